@@ -7,4 +7,6 @@
 //
 // It runs itself under go vet, so it takes go vet's flags (among them -overlay, -json and one flag a rule) and its
 // results are cached. Read main.go first, then package rules.
+//
+// With the single flag -tree, run from the repository root, it checks the top-level layout, make targets and links in the docs.
 package main

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/tools/go/analysis/unitchecker"
 
+	"mirrorsim/cmd/mirrorlint/internal/tree"
 	"mirrorsim/cmd/mirrorlint/rules"
 )
 
@@ -18,7 +19,23 @@ func main() {
 	if calledByVet(args) {
 		unitchecker.Main(rules.All()...)
 	}
+	if slices.Equal(args, []string{"-tree"}) {
+		os.Exit(checkTree())
+	}
 	os.Exit(vet(args))
+}
+
+// checkTree applies the repository-wide rules to the working directory and returns the exit status.
+func checkTree() int {
+	problems, err := tree.Check(os.DirFS("."))
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "mirrorlint:", err)
+		return 2
+	}
+	for _, problem := range problems {
+		fmt.Fprintln(os.Stderr, problem)
+	}
+	return min(len(problems), 1)
 }
 
 // calledByVet tells go vet's own calls of its tool, and a question for help, from a person's call with package names.

@@ -16,6 +16,9 @@ func init() { go func() {}() }
 
 // TestOverlay runs the command as a person does, over a package of the model with a goroutine laid over it.
 func TestOverlay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the linter")
+	}
 	dir := t.TempDir()
 	tool := filepath.Join(dir, "mirrorlint")
 	if out, err := exec.Command("go", "build", "-o", tool, ".").CombinedOutput(); err != nil {
