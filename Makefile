@@ -12,11 +12,14 @@ ARGS      ?=
 NAME      ?=
 ALL       ?=
 
+RELEASE       := ffa82ac
+GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+
 .DEFAULT_GOAL := help
-.PHONY: help build run sweep compare reach explore soak proof mutants test lint bench long race
+.PHONY: help build run sweep compare reach explore soak proof mutants test test-long compat lint bench long race
 
 help: ## print this list
-	@sed -n 's/^\([a-z]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
+	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
 
 build: ## compile everything, and put the command into bin/
 	go build ./...
@@ -48,13 +51,21 @@ proof: ## show that every property can fail, NAME=exact-cut one of them, and tha
 mutants: ## make 300 small changes of model/, ALL=1 all of them, and tell which no check notices; interrupted, it goes on (mutants.jsonl)
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
-test: ## run all tests
-	go test ./...
+test: ## run the quick tests
+	go test -short ./...
 
-lint: ## check the format, go vet, and the project's own rules (go run ./cmd/mirrorlint help)
+test-long: ## run every test, including the slow suites (the browser test needs Chromium)
+	go test -timeout 60m ./...
+
+compat: ## check that the Go API is compatible with the release
+	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go run ./cmd/mirrorcompat "$$old" .
+
+lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the release
 	@unformatted=$$(gofmt -l .) && test -z "$$unformatted" || { echo "run gofmt -w on:"; echo "$$unformatted"; exit 1; }
 	go vet ./...
 	go run ./cmd/mirrorlint ./...
+	go run ./cmd/mirrorlint -tree
+	$(GOLANGCI_LINT) run --new-from-rev=$(RELEASE)
 
 bench: ## measure in short form: BENCHTIME=200ms a benchmark, BENCH=the packages
 	go test -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)

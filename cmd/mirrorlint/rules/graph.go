@@ -42,6 +42,7 @@ var graph = map[string][]string{
 	"cmd/mirrorsim/...":  {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "model/protocol", "scenarios", "scenarios/format"},
 	"cmd/overlay":        {},
+	"cmd/mirrorcompat":   {},
 	"cmd/mirrorlint/...": {"cmd/mirrorlint/..."},
 	"cmd/mirrormutants/...": {
 		"cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",

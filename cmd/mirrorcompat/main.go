@@ -1,0 +1,78 @@
+package main
+
+import (
+	"fmt"
+	"go/types"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"golang.org/x/exp/apidiff"
+	"golang.org/x/tools/go/packages"
+)
+
+func main() { os.Exit(run(os.Args[1:], os.Stdout)) }
+
+func run(args []string, out io.Writer) int {
+	if len(args) != 2 {
+		fmt.Fprintln(out, "usage: mirrorcompat OLD-DIR NEW-DIR")
+		return 2
+	}
+	var apis [2]*types.Package
+	for i, dir := range args {
+		var err error
+		if apis[i], err = loadAPI(dir); err != nil {
+			fmt.Fprintf(out, "mirrorcompat: %s: %v\n", dir, err)
+			return 2
+		}
+	}
+	broken := 0
+	for _, change := range apidiff.Changes(apis[0], apis[1]).Changes {
+		if !change.Compatible {
+			fmt.Fprintln(out, change.Message)
+			broken++
+		}
+	}
+	fmt.Fprintf(out, "%d released names, %d incompatible changes\n", apis[0].Scope().Len(), broken)
+	return min(broken, 1)
+}
+
+// loadAPI merges the module in dir into one package, in which p.X is named "X(p)". To apidiff, a move between two of the module's
+// packages is then a rename, which it follows through the alias.
+func loadAPI(dir string) (*types.Package, error) {
+	loaded, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.LoadSyntax}, "./...")
+	if err != nil {
+		return nil, err
+	}
+	api := types.NewPackage("api", "api")
+	for _, p := range loaded {
+		if len(p.Errors) > 0 {
+			return nil, p.Errors[0]
+		}
+		importable := p.Name != "main" && !slices.Contains(strings.Split(p.PkgPath, "/"), "internal")
+		for _, name := range p.Types.Scope().Names() {
+			obj := move(p.Types.Scope().Lookup(name), api, name+"("+p.PkgPath+")")
+			if importable && obj.Exported() {
+				api.Scope().Insert(obj)
+			}
+		}
+	}
+	return api, nil
+}
+
+// move returns obj as a member of another package, under a new name.
+func move(obj types.Object, to *types.Package, name string) types.Object {
+	switch obj := obj.(type) {
+	case *types.TypeName:
+		// A named type points back to its TypeName, so this one has to change in place.
+		*obj = *types.NewTypeName(obj.Pos(), to, name, obj.Type())
+		return obj
+	case *types.Const:
+		return types.NewConst(obj.Pos(), to, name, obj.Type(), obj.Val())
+	case *types.Func:
+		return types.NewFunc(obj.Pos(), to, name, obj.Signature())
+	default:
+		return types.NewVar(obj.Pos(), to, name, obj.Type())
+	}
+}
