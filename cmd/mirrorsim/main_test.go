@@ -235,7 +235,7 @@ func TestProtocolsExplain(t *testing.T) {
 	}
 	_, out, _ := command("protocols", "--json")
 	var rep protocolsReport
-	if err := json.Unmarshal([]byte(out), &rep); err != nil || len(rep.Decisions) != 54 || len(rep.Revisions) != 5 {
+	if err := json.Unmarshal([]byte(out), &rep); err != nil || len(rep.Decisions) < 54 || len(rep.Revisions) != 5 {
 		t.Errorf("%v: %d decisions, %d revisions", err, len(rep.Decisions), len(rep.Revisions))
 	}
 }

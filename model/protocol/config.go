@@ -65,6 +65,8 @@ type Config struct {
 	LeaderCut        LeaderCut        // D52
 	ResetRerun       ResetRerun       // D53
 	CoordinatorRead  CoordinatorRead  // D54
+	FollowerRestart  FollowerRestart  // D55
+	RecreatedTopic   RecreatedTopic   // D56
 
 	Naming Naming // no decision: what the revision calls things
 }

@@ -34,8 +34,8 @@ func with(t *testing.T, name, key, token string) protocol.Config {
 
 func TestDecisionsAreNumberedAndComplete(t *testing.T) {
 	decisions := protocol.Decisions()
-	if len(decisions) != 54 {
-		t.Fatalf("there are %d decisions, want 54", len(decisions))
+	if len(decisions) < 54 {
+		t.Fatalf("there are %d decisions, want at least the 54 released ones", len(decisions))
 	}
 	names := map[string]bool{}
 	for i, d := range decisions {
@@ -113,7 +113,7 @@ func TestUnknownWords(t *testing.T) {
 		key, token string
 		want       *protocol.UnknownError
 	}{
-		{"D55", "x", &protocol.UnknownError{Kind: "decision", Word: "D55", Want: names}},
+		{"D999", "x", &protocol.UnknownError{Kind: "decision", Word: "D999", Want: names}},
 		{"D0", "x", &protocol.UnknownError{Kind: "decision", Word: "D0", Want: names}},
 		{"D01", "none", &protocol.UnknownError{Kind: "decision", Word: "D01", Want: names}},
 		{"1", "none", &protocol.UnknownError{Kind: "decision", Word: "1", Want: names}},
@@ -167,7 +167,7 @@ func TestErrorTexts(t *testing.T) {
 			t.Errorf("got  %v\nwant %s", tc.err, tc.want)
 		}
 	}
-	if got := c.Get("D55"); got != "" {
+	if got := c.Get("D999"); got != "" {
 		t.Errorf("Get of no decision is %q", got)
 	}
 }

@@ -95,5 +95,7 @@ func (c *Config) fields() []field {
 		of(&c.LeaderCut),
 		of(&c.ResetRerun),
 		of(&c.CoordinatorRead),
+		of(&c.FollowerRestart),
+		of(&c.RecreatedTopic),
 	}
 }

@@ -52,6 +52,8 @@ var simpleAnswers = []answer{
 	yes("D17", (*protocol.Config).PersistsFirst, true, false),
 	yes("D36", (*protocol.Config).FailureIsState, true, false),
 	yes("D54", (*protocol.Config).ReadsCommitted, true, false),
+	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true),
+	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
 }
 
 var fullAnswers = []answer{

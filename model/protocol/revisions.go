@@ -134,6 +134,9 @@ func first() Preset {
 				"records, and no failover accounts for them; the price is that a failback after DeleteMirror is refused as well"},
 			{"D52", "forget", Changed, "with keep a leader that has cut its own log counts the log ends its followers had before " +
 				"the cut, and raises the high watermark over records that they do not have (corpus leader-cut-kept)"},
+			{"D55", "no-overlap", Changed, "with below-start a follower keeps records and open transactions that its leader discarded when " +
+				"it restarted its log at the source's log start offset"},
+			{"D56", "fenced", Changed, "with unchecked a follower that has not seen the topic's deletion counts as a replica of the new topic"},
 		},
 	}
 }
@@ -269,5 +272,7 @@ func table() []row {
 		choose("D52", "keep*", "keep*", "keep"),
 		choose("D53", "again*", "again*", "again"),
 		choose("D54", "committed*", "committed*", "committed"),
+		choose("D55", "below-start*", "below-start*", "below-start"),
+		choose("D56", "unchecked*", "unchecked*", "unchecked"),
 	}
 }

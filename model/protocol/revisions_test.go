@@ -66,6 +66,8 @@ D51 pattern-stop       –                mirroring        mirroring-or-paused
 D52 leader-cut         keep*            keep*            keep
 D53 reset-rerun        again*           again*           again
 D54 coordinator-read   committed*       committed*       committed
+D55 follower-restart   below-start*     below-start*     below-start
+D56 recreated-topic    unchecked*       unchecked*       unchecked
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

@@ -31,7 +31,9 @@ var readers = map[string]string{
 	"LoadingAnswer": "ReadsWhileLoading", "BumpCompare": "BumpSeen", "UnknownStop": "StopsUnknown",
 	"RepeatRequest": "OnRepeat", "StateCheck": "ChecksActual", "LookupMissing": "MissingRowFails",
 	"LSOMoment": "CutAwaitsDrain", "LeaderCut": "ForgetsFollowers", "ResetRerun": "ResetsAgain",
-	"CoordinatorRead": "ReadsCommitted", "EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
+	"CoordinatorRead": "ReadsCommitted",
+	"FollowerRestart": "RestartsWithoutOverlap", "RecreatedTopic": "FencesRecreatedTopic",
+	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names",
 }
 
@@ -93,8 +95,8 @@ func sources(t *testing.T) map[string]*ast.File {
 func TestEachFieldIsReadByItsOneMethod(t *testing.T) {
 	files := sources(t)
 	fields := fieldsOf(files["config.go"])
-	if len(fields) != 55 {
-		t.Fatalf("Config has %d fields, want 54 and Naming", len(fields))
+	if len(fields) != len(Decisions())+1 {
+		t.Fatalf("Config has %d fields, want one for each decision and Naming", len(fields))
 	}
 	found := map[string]string{}
 	for _, file := range files {
