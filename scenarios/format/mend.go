@@ -76,6 +76,7 @@ func (p *parser) mend(before Scenario, words []string) {
 				p.doubtful = append(p.doubtful, strings.ToLower(words[1])) // its nodes
 			}
 		}
+	case words[0] == "finding" || slices.Contains(textStatements, words[0]): // no other line depends on these
 	case words[0] == "repeat":
 		p.lost = true
 		_ = p.parseWords([]string{"repeat", "1"}) // too deep a one has its end refused, which follows

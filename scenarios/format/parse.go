@@ -25,6 +25,11 @@ const (
 // statements are all kinds of lines but for the acts, which acts lists, in the order of the manual.
 var statements = []statement{
 	{"scenario", early, parseScenario},
+	{"title", early, parseText},
+	{"finding", early, parseFinding},
+	{"evidence", early, parseText},
+	{"fix", early, parseText},
+	{"cost", early, parseText},
 	{"protocol", early, parseProtocol},
 	{"set", early, parseSet},
 	{"setting", early, parseSetting},

@@ -25,6 +25,12 @@ type Scenario struct {
 	Expect       []Expect
 	Wrong        []Wrong
 	EndNote      string // the comments below the last statement
+
+	Title    Text     // a one-line summary for lists; optional
+	Finding  *Finding // nil unless the scenario demonstrates a flaw
+	Evidence Text     // where the flaw is in the KIP or the prototype
+	Fix      Text     // how to fix the flaw
+	Cost     Text     // what the fix costs
 }
 
 // Pos is where a statement stands in its file, and the comment above it or behind it, which printing keeps.

@@ -1,0 +1,120 @@
+package format
+
+import (
+	"slices"
+	"strings"
+)
+
+// Finding classifies the flaw that a scenario demonstrates. It does not affect the run.
+type Finding struct {
+	Pos
+	Class    string // design, prototype, fixed or interpretation
+	Harm     string // unavailable, divergence, loss, consumers, recopy or bookkeeping
+	Basis    string // text (the KIP), code (the prototype) or interpretation (ours)
+	Upstream string // reproduced, read, documented or simulation
+	Version  string // the prototype version that reproduced the flaw; set only if Upstream is "reproduced"
+	Cause    string // the scenario that describes the root cause; empty if this one does
+}
+
+// Text is the free text of a title, evidence, fix or cost statement.
+type Text struct {
+	Pos
+	Text string
+}
+
+// textStatements are the statements whose argument is the rest of the line, in canonical order.
+var textStatements = []string{"title", "evidence", "fix", "cost"}
+
+// text returns the field that one of textStatements fills.
+func (s *Scenario) text(keyword string) *Text {
+	return []*Text{&s.Title, &s.Evidence, &s.Fix, &s.Cost}[slices.Index(textStatements, keyword)]
+}
+
+// parseText reads one of textStatements:
+//
+//	title Failover can leave a transaction open forever
+func parseText(l *line) {
+	keyword := l.words[0]
+	field := l.p.s.text(keyword)
+	if field.Text != "" {
+		l.fail(keyword, "this statement is given twice")
+	}
+	l.word("text up to the end of the line")
+	l.next = len(l.words)
+	*field = Text{l.p.pos(), strings.Join(l.words[1:], " ")}
+}
+
+// findingOption is one key=value word of the finding statement.
+type findingOption struct {
+	key    string
+	value  *string
+	values []string // the accepted values of a required option; nil for an optional one
+}
+
+func (f *Finding) options() []findingOption {
+	return []findingOption{
+		{"class", &f.Class, []string{"design", "prototype", "fixed", "interpretation"}},
+		{"harm", &f.Harm, []string{"unavailable", "divergence", "loss", "consumers", "recopy", "bookkeeping"}},
+		{"basis", &f.Basis, []string{"text", "code", "interpretation"}},
+		{"upstream", &f.Upstream, []string{"reproduced", "read", "documented", "simulation"}},
+		{"version", &f.Version, nil},
+		{"cause", &f.Cause, nil},
+	}
+}
+
+// parseFinding reads:
+//
+//	finding class=prototype harm=consumers basis=code upstream=simulation cause=abort-that-failed
+func parseFinding(l *line) {
+	if l.p.s.Finding != nil {
+		l.fail("finding", "this statement is given twice")
+	}
+	f := &Finding{Pos: l.p.pos()}
+	options := f.options()
+	var forms []string
+	for _, o := range options {
+		forms = append(forms, o.key+"="+strings.ToUpper(o.key))
+	}
+	given := map[string]string{}
+	for l.more() {
+		key, value := l.option("finding", forms...)
+		given[key] = value
+	}
+	for _, o := range options {
+		*o.value = given[o.key]
+		switch {
+		case o.values == nil:
+		case *o.value == "":
+			l.fail("", "the option "+o.key+" is missing", o.values...)
+		case !slices.Contains(o.values, *o.value):
+			l.fail(*o.value, "unknown value of "+o.key, o.values...)
+		}
+	}
+	if (f.Upstream == "reproduced") != (f.Version != "") {
+		l.fail("", "upstream=reproduced and version=VERSION must be given together")
+	}
+	l.p.s.Finding = f
+}
+
+func (f *Finding) appendText(dst []byte) []byte {
+	dst = append(dst, "finding"...)
+	for _, o := range f.options() {
+		if *o.value != "" {
+			dst = append(dst, " "+o.key+"="+*o.value...)
+		}
+	}
+	return dst
+}
+
+// appendMetadata appends the statements that describe the scenario. The finding statement follows the title.
+func (s *Scenario) appendMetadata(dst []byte) []byte {
+	for _, keyword := range textStatements {
+		if t := s.text(keyword); t.Text != "" {
+			dst = append(appendNote(dst, t.Note, ""), keyword+" "+t.Text+"\n"...)
+		}
+		if keyword == "title" && s.Finding != nil {
+			dst = appendStatement(dst, s.Finding.Pos, s.Finding)
+		}
+	}
+	return dst
+}
