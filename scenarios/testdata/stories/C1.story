@@ -1,9 +1,8 @@
 C1: --protocol first
 
-On cluster A retention.ms and min.insync.replicas of orders are changed while B mirrors it, and later retention.ms is deleted.
-The rule: dynamic configs are synchronised within two intervals, but for those that the mirror excludes, among them
-min.insync.replicas by default. What is deleted at the source stays, and what is changed at the destination is overwritten.
-While the topic is paused nothing of it is changed.
+While B mirrors orders, A changes retention.ms and min.insync.replicas, then deletes retention.ms.
+Expected: Dynamic configs reach B within two sync intervals, except excluded ones such as min.insync.replicas. A
+config deleted on A stays on B, and one changed on B is overwritten. A paused topic is not synced.
 
 1. produce p A/orders-0 3
       0.1s  a0      orders-0 appends 0-2@0 for a producer

@@ -1,10 +1,9 @@
 C10: --protocol first --set lookup-missing=fail-over-records --set stop-from=any
 
-Cluster A is mirrored by clusters B and C. C was stopped after 2 records, and has taken 4 of its own since; B has all 3. A is lost for
-good, and an operator gives B's mirror C for its source.
-The rule: C has never mirrored from B and tells of no position, so that nobody knows what the two have in common. B's log holds a
-record that C lacks: the partition is FAILED, and its log stays as it is. Who wants C's history deletes B's copy first. If no position meant
-that everything is copied anew, the record would be gone, and no failover would account for it.
+B and C mirror A. C is stopped after 2 records and takes 4 of its own; B has all 3. A is lost, and the operator
+makes C the source of B's mirror.
+Expected: With no last mirrored epoch (LME) to go by, the partition fails and keeps its log. Copying from scratch
+would silently lose the record that C lacks. To adopt C's history, delete B's copy first.
 
 1. produce p A/t-0 2
       0.1s  a0      t-0 appends 0-1@0 for a producer

@@ -1,9 +1,8 @@
 C2: --protocol first
 
-Cluster A grants access to orders and to a group, and takes one of the grants back while B mirrors. B has grants of its own.
-The rule: the ACLs that the mirror's list includes are made equal to the source's, what is removed there is removed here;
-those on mirrors are never touched, nor what the list does not include. A second pass without a change writes nothing.
-While the topic is paused its ACLs are left alone.
+A grants access to orders and to a group, then revokes one grant while B mirrors. B has grants of its own.
+Expected: Included ACLs are added and removed to match the source. ACLs on mirrors, ACLs outside the include list
+and those of a paused topic are untouched. A sync with nothing to change writes nothing.
 
 1. acl add topic:orders alice read on A
       0.1s  a-log   ACL topic:orders alice read is added

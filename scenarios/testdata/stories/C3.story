@@ -1,10 +1,8 @@
 C3: --protocol first
 
-Cluster B mirrors what orders-.* matches on A, but not orders-internal. orders-eu is stopped; then A gets the topics orders-jp and
-payments.
-The rule: what include matches and exclude does not is started at the next interval, unless it is configured already, and what
-is stopped counts as configured: orders-eu stays stopped and writable over four intervals, orders-jp appears, orders-internal
-and payments never do.
+B mirrors orders-.* except orders-internal. orders-eu is stopped, then A creates orders-jp and payments.
+Expected: New matching topics are started, and stopped ones stay stopped. orders-jp appears at the next sync;
+orders-internal and payments never do.
 
 1. produce p A/orders-eu-0 2
 2. until state B/orders-eu-0=MIRRORING within 10s

@@ -1,9 +1,8 @@
 C4: --protocol first
 
-Cluster B mirrors what orders-.* matches on A. The operator stops by the pattern orders-e.*, which stops orders-eu, and later by
-orders-.* itself.
-The rule: the pattern leaves include, where it stands there, and joins exclude in any case; each topic of the mirror that the
-new exclude matches is stopped, and none is discovered again.
+B mirrors orders-.*. The operator stops the pattern orders-e.*, which matches orders-eu, and later orders-.* itself.
+Expected: Matching topics are stopped and never rediscovered. The pattern is removed from include and added to
+exclude.
 
 1. produce p A/orders-eu-0 2
       0.1s  a0      orders-eu-0 appends 0-1@0 for a producer

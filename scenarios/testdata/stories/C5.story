@@ -1,8 +1,8 @@
 C5: --protocol first
 
-Cluster A gives orders a second partition while B mirrors it, and a third one after the stop.
-The rule: B gets the new partition after the next interval and mirrors it from offset 0; a user of B still may not grow the
-topic. A stopped topic is B's own, and is not grown any more.
+A adds a partition to orders while B mirrors it, and another after the stop.
+Expected: The mirror adds new partitions until the topic is stopped. They are mirrored from offset 0. Users of B
+cannot add partitions to a mirrored topic.
 
 1. produce p A/orders-0 3
       0.1s  a0      orders-0 appends 0-2@0 for a producer

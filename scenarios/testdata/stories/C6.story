@@ -1,9 +1,7 @@
 C6: --protocol first
 
-Cluster B has a topic called orders of its own, with another topic id than that of cluster A. The operator starts orders and
-users in one request.
-The rule: two topics that happen to have one name are two topics. orders is refused with INCONSISTENT_TOPIC_ID and its data
-is not touched; users is started.
+B has its own topic named orders. The operator starts orders and users in one request.
+Expected: The clashing topic is refused with INCONSISTENT_TOPIC_ID. Its data is untouched, and users is started.
 
 1. produce p A/orders-0 3
       0.1s  a0      orders-0 appends 0-2@0 for a producer

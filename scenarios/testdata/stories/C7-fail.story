@@ -1,8 +1,8 @@
 C7-fail: --protocol first --set source-deleted=fail --set stop-from=any
 
-As C7, with source-deleted=fail: what is to become of the copy is for the operator to say.
-The rule: B is FAILED with the reason, for good: it is not tried again by itself. It keeps what it has and stays read-only until
-the operator stops it. The report is of a failover then, and says that the source's topic was deleted.
+Like C7, with source-deleted=fail.
+Expected: The copy is FAILED and read-only until the operator stops it. It keeps its records and is not retried. The
+loss report names the deletion.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

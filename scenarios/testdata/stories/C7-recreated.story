@@ -1,9 +1,8 @@
 C7-recreated: --protocol first --set source-deleted=fail --set stop-from=any --set start-topic=create --set repeat-request=error
 
-Cluster B mirrors topic t of cluster A. At A the topic is deleted, and another one of that name comes in its place: A's own mirror
-of cluster C creates it, under the id that it has at C.
-The rule: a topic is its id, not its name. B never mixes the two: its log stays as it is, it is FAILED with the reason that its
-source's topic is deleted, and a start, which finds the new id under the old name, is refused.
+B mirrors t from A. A deletes t, then gets another topic named t by mirroring C.
+Expected: The two topics are never mixed. B keeps its log and fails because its source topic was deleted. A new
+start is refused.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

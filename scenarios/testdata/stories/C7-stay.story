@@ -1,8 +1,8 @@
 C7-stay: --protocol first --set source-deleted=stay
 
-As C7, with source-deleted=stay: the mirror waits for a topic that may never come back.
-The rule: B keeps its state and what it has, and is read-only; its lag is what it heard last, not a false sign of life; the
-operator's stop makes it writable.
+Like C7, with source-deleted=stay.
+Expected: The copy keeps its state and records until the operator stops it. It stays read-only and reports the last
+known lag.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

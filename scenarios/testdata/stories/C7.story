@@ -1,9 +1,9 @@
 C7: --protocol first --set source-deleted=stop
 
-Cluster B mirrors 3 records of cluster A when the topic is deleted at A. With source-deleted=stop the mirror stops it: a deletion
-at the source promotes the destination, and nobody at B has asked for that.
-The rule: B keeps what it has, appends its reset, and is writable; the loss report says that it was the deletion of the source's
-topic which put B in charge.
+B has mirrored 3 records when A deletes the topic. With source-deleted=stop, this promotes B without an operator
+request.
+Expected: The copy keeps its records and becomes writable. The loss report names the deletion as the cause of the
+failover.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,9 +1,9 @@
 C8: --protocol first
 
-While cluster B mirrors orders of cluster A a user of B asks to delete records of it, to delete it together with a topic of
-his own, and to give it more partitions.
-The rule: what belongs to a mirror is the mirror's. Each request is refused for orders with MIRROR_TOPIC_NOT_STOPPED, and done
-for the topic that stands beside it. After the stop all three are accepted.
+While B mirrors orders, a user of B tries to delete its records, delete it along with a local topic, and add
+partitions.
+Expected: They are refused with MIRROR_TOPIC_NOT_STOPPED until the stop. The local topic in the same request is
+unaffected by the refusal.
 
 1. produce p A/orders-0 3
       0.1s  a0      orders-0 appends 0-2@0 for a producer

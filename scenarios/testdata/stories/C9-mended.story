@@ -1,8 +1,7 @@
 C9-mended: --protocol first
 
-As C9, and the disk of cluster A's leader is mended after 2 seconds.
-The rule: FAILED is tried again by itself. With the next good fetch partition 0 is MIRRORING again, its attempts are 0, and it
-has each record once.
+Like C9, but the disk of A's leader is repaired after 2 seconds.
+Expected: The partition recovers by itself, with no duplicates. Its attempt count returns to 0.
 
 1. produce p A/t-0 8
       0.1s  a0      t-0 appends 0-7@0 for a producer

@@ -1,9 +1,8 @@
 C9: --protocol first
 
-A bit of the record at 4 of partition 0 turns round on the disk of cluster A's leader, before cluster B has mirrored it.
-Partition 1 is well.
-The rule: the batch does not have its CRC, and B's leader does not append it. Partition 0 is FAILED with its log end at 4, is
-tried again, and is FAILED for good when the retries run out. Partition 1 goes on mirroring as if nothing had happened.
+A bit flips in offset 4 of partition 0 on A's leader before B has mirrored it.
+Expected: Only that partition fails, and the batch is never appended. It stays FAILED at offset 4 once its retries
+run out. Partition 1 keeps mirroring.
 
 1. produce p A/t-0 8
       0.1s  a0      t-0 appends 0-7@0 for a producer

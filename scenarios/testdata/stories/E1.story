@@ -1,9 +1,8 @@
 E1: --protocol first --set epoch-floor=fenced
 
-Seven elections have brought cluster A's partition to leader epoch 7 before its 3 records, and two have brought B's to 2. B
-becomes a mirror of A.
-The rule: no batch of epoch 7 stands on B before B's leader epoch is at least 7. B goes to EPOCH_FENCING and asks its
-controller for 17, the source's epoch and 10, so that it need not ask at each election of the source; then it mirrors.
+A's 3 records have leader epoch 7. B is in leader epoch 2 when it starts mirroring.
+Expected: The destination bumps its leader epoch before it appends. In EPOCH_FENCING it asks for epoch 17; the
+margin of 10 avoids a bump for every source election.
 
 1. elect A/t-0
 1. until quiet

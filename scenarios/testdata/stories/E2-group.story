@@ -1,9 +1,9 @@
 E2-group: --protocol first
 
-Elections have brought cluster A's partition to leader epoch 7 before its 3 records; cluster B's is in epoch 1. A group on A
-reads them and commits 3 with epoch 7, which comes to B. After the failover the group goes on there.
-The rule: B's metadata know the epoch of the committed offset, so that the group reads on. Where B takes batches above its
-own leader epoch, the group learns 7 from the offset, finds B's metadata older than that, and waits for newer ones for ever.
+A's 3 records have leader epoch 7; B is in epoch 1. A group commits offset 3 with epoch 7 on A and moves to B after
+the failover.
+Expected: The group resumes on the destination. Without an epoch bump it would treat B's metadata as stale and wait
+forever.
 
 1. elect A/t-0
 1. until quiet

@@ -1,9 +1,8 @@
 E2: --protocol first
 
-Elections have brought cluster A's partition to leader epoch 7 before its 3 records; cluster B's is in epoch 1. B mirrors A,
-and a consumer on B reads, and later its leader moves.
-The rule: the epoch that the consumer takes from the records is one that B's metadata know. Where B takes batches above its
-own leader epoch, the consumer learns 7 from them, finds B's metadata older than that, and waits for newer ones for ever.
+A's 3 records have leader epoch 7; B is in epoch 1. A consumer reads them on B, and then B's leader changes.
+Expected: The consumer never sees an epoch above the one in the metadata. Without an epoch bump it would treat B's
+metadata as stale and wait forever.
 
 1. elect A/t-0
 1. until quiet

@@ -1,9 +1,7 @@
 E3-fail: --protocol first --set divergence=fail-or-recover
 
-The same as E3, but a mirror without support for unclean elections is not to cut what it has: cluster B mirrored 30 records of
-cluster A, and an unclean election there has the history go on with 5 others from 20 on.
-The rule: B is FAILED with the reason that its source has another history, keeps its 30 records, and is not tried again: the
-operator must say which of the two histories is to be kept. Stopped, B is writable with its own.
+Like E3, but a topic without unclean election support stops mirroring when its source diverges.
+Expected: The partition fails and waits for the operator. It is not retried, and a stop makes it writable.
 
 1. produce p A/t-0 20
 2. until quiet

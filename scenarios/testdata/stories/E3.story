@@ -1,9 +1,8 @@
 E3: --protocol first --set divergence=truncate
 
-Cluster B mirrored 30 records of cluster A, of which A's replica a1 has 20 only. An unclean election makes a1 the leader of
-epoch 1, and A's history goes on with 5 others from 20 on.
-The rule: B's last fetched epoch tells the new leader where the two part. B is cut to 20 as a follower would be, and copies
-the 5. A mirror that goes on asking from 30 never gets an answer that it can use; and its lag, 25 less 30, is not 0.
+B has mirrored 30 records. A's replica a1 has only 20, is elected uncleanly, and takes 5 new ones.
+Expected: The mirror truncates to the divergence point, as a follower would. It then copies the 5 records. A mirror
+that kept fetching from 30 would never progress.
 
 1. produce p A/t-0 20
 2. until quiet

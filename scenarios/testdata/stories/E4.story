@@ -1,9 +1,8 @@
 E4: --protocol first --set divergence=fail-or-recover
 
-The same as E3, but cluster B's topic supports unclean elections of mirrors, and its follower b1 is down when the source's
-history goes on differently from offset 20.
-The rule: b0 cuts its log to 20 and is in ULE_RECOVERY until b1 is back and has followed the cut: an unclean election could
-otherwise bring back the 10 records that A does not have any more. Then B mirrors on.
+Like E3, but B's topic supports unclean elections and its follower b1 is down.
+Expected: The mirror waits in ULE_RECOVERY until every replica has truncated. Otherwise an unclean election of b1
+could bring back the 10 records that A lost.
 
 1. produce p A/t-0 20
 2. until quiet

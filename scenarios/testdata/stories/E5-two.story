@@ -1,8 +1,8 @@
 E5-two: --protocol first
 
-The same as E5, but cluster B's topic needs 2 in-sync replicas.
-The rule: what the leader has mirrored its follower can copy. Where followers refuse it, the ISR is the leader alone after the
-lag time, which is too few: the high watermark never moves, and the lag never drains.
+Like E5, but B's topic needs 2 in-sync replicas.
+Expected: The high watermark advances. If followers rejected the batches, the ISR would shrink below the minimum and
+the lag would never drain.
 
 1. elect A/t-0
 1. until quiet

@@ -1,10 +1,8 @@
 E5: --protocol first
 
-Elections have brought cluster A's partition to leader epoch 7 before its 3 records; B's is in epoch 0, raised to 1 by one
-election. B becomes a mirror of A.
-The rule: what the leader has mirrored its follower can copy. B raises its leader epoch over the mirrored ones first. Where it
-does not, and followers refuse batches above their leader epoch, no follower ever appends; after the lag time the ISR is the
-leader alone, and the high watermark goes on with one copy of each record.
+A's 3 records have leader epoch 7. B is in leader epoch 1 when it starts mirroring.
+Expected: Followers replicate everything that their leader mirrors. Without an epoch bump, followers that reject
+batches above their leader epoch leave the ISR, and each record has one copy.
 
 1. elect A/t-0
 1. until quiet

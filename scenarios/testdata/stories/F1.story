@@ -1,10 +1,9 @@
 F1: --protocol first
 
-A data centre is given up and taken back. Cluster A has 3 records and cluster B mirrors them. The operator stops the
-mirror, which makes B writable, and B takes 1 record. Two clients have not heard of it and write 2 more to A, where
-nobody will ever mirror them. Then A becomes the mirror of B under the same mirror name.
-The rule: A is cut back to the 3 records that both had, its 2 later ones are listed as discarded, and A copies the
-rest of B. The reset at offset 3 is the stop's own control batch; its epoch is above that of every mirrored batch.
+B mirrors 3 records from A. The operator stops the mirror, which makes B writable, and B takes 1 record. Stale
+clients write 2 more to A. Then A fails back by mirroring B.
+Expected: The old source truncates to the shared records and copies the rest. Its 2 late records are reported as
+discarded. Offset 3 is the stop's MIRROR_PID_RESET marker, in an epoch above every mirrored batch.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

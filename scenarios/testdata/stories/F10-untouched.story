@@ -1,9 +1,8 @@
 F10-untouched: --protocol first
 
-Cluster B mirrors 50 topics of cluster A, which one request stops. B's only controller crashes before the metadata log has heard
-of the request, and is away for longer than the operator's client waits.
-The rule: the client is told that nobody has answered, and not one of the topics is stopped in part: all 50 go on mirroring. Asked
-again, the controller stops all of them.
+One request stops 50 topics. B's only controller crashes before writing it and stays down until the client times
+out.
+Expected: No topic is partly stopped. All 50 keep mirroring, and a second request stops them.
 
 1. produce p A/t01-0 1
       0.1s  a0      t01-0 appends 0@0 for a producer

@@ -1,9 +1,9 @@
 F10: --protocol first
 
-Cluster B mirrors 50 topics of cluster A, which one request stops. The controller that has taken the request crashes while the
-topics' leaders ask it for their bumps: some have theirs and are STOPPED, the others wait in STOPPING.
-The rule: the request was written for all 50 topics at once. A topic is either stopped, with its reset, and takes clients, or it
-still refuses them; none of them replicates any more. Asked again, the next controller says that all are stopped, and they are.
+One request stops 50 topics. The controller crashes during the epoch bumps, leaving some STOPPED and others
+STOPPING.
+Expected: All topics finish stopping under the next controller. Meanwhile none mirrors, and only the STOPPED ones
+accept writes.
 
 1. produce p A/t01-0 1
       0.1s  a0      t01-0 appends 0@0 for a producer

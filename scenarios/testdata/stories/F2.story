@@ -1,10 +1,8 @@
 F2: --protocol first
 
-Cluster B mirrored 10 records of cluster A, was promoted and took 5 of its own. For the way back the operator gives the
-mirror another name. B stored the last mirrored position under the old name.
-The rule: B looks over every mirror that came from A, whatever its name, and answers epoch 0. A cuts nothing, keeps
-its 10 records and copies the reset and the 5 new ones. If B looked under the name of the mirror that asks only, it would
-answer -1, and A would give up its 10 records and copy all 16 offsets.
+B mirrors 10 records, is promoted and takes 5. A fails back through a mirror with another name.
+Expected: The last mirrored epoch (LME) is found under any mirror name. A keeps its 10 records. A lookup by name
+would return -1, and A would copy all 16 offsets.
 
 1. produce p A/t-0 10
       0.1s  a0      t-0 appends 0-9@0 for a producer

@@ -1,10 +1,9 @@
 F3: --protocol first
 
-Cluster B mirrored 5 records of cluster A and was promoted. A's replica a1 had fallen behind and has 3 of them. An unclean
-election makes it the leader of epoch 1, and clients who still write to A add 2 records at 3 and 4: other records than those
-that B has there, in an epoch that B's own batches have as well.
-The rule: the last mirrored epoch, 0, tells A to cut what is of later epochs, and it gets the 2 lost records back from B. Told
-an offset instead, 5, A sees nothing beyond it, keeps its own 3 and 4, and calls itself in step.
+B mirrors 5 records and is promoted. A's replica a1 has only 3, is elected uncleanly as epoch 1, and takes 2
+different records at offsets 3 and 4.
+Expected: Truncating by epoch removes records that truncating by offset would keep. A truncates to the end of epoch
+0 and gets the 2 lost records back from B.
 
 1. produce p A/t-0 3
 2. until quiet

@@ -1,10 +1,9 @@
 F4: --protocol first
 
-Cluster B mirrored 3 records of cluster A, was promoted and took 1. On A the leadership moves, nothing wrong with that,
-and clients that still write to A add 2 records under the new leader epoch 1. B's own records are of epoch 1 as well,
-because its stop raised the epoch from 0: the same offsets and the same epoch on both sides, with different records.
-The rule: the fetch protocol compares epochs and cannot see it. Only the last mirrored epoch, 0, tells A to cut
-everything of later epochs before it mirrors. Without that marker A keeps its own 3 and 4 and calls itself in step.
+B mirrors 3 records, is promoted to epoch 1 and takes 1 record. A clean election also takes A to epoch 1, and stale
+clients write 2 records there.
+Expected: The LME removes a divergence that the fetch protocol cannot see. Without the last mirrored epoch, A keeps
+its own offsets 3 and 4 and reports lag 0.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

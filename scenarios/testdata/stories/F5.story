@@ -1,10 +1,9 @@
 F5: --protocol first --set fetch-above=newest --set alignment-wait=isr-or-all
 
-Two unclean elections around a failover. On cluster A a0 never gets the second record, of epoch 1, and becomes the leader
-uncleanly: the history goes on in epoch 2, and cluster B follows it. B is promoted and takes 2. Then a0 goes down, a1 comes
-back with its old record and is elected uncleanly as epoch 3, and clients who still write to A add 6. A becomes B's mirror.
-The rule: all that is of an epoch beyond the last mirrored one is cut, a1's 6 records; its record of epoch 1, which B does not
-have, is found by the fetch; and A waits for a0, since unclean elections are supported.
+a0 is elected uncleanly without a record of epoch 1, and B follows it in epoch 2. B is promoted and takes 2 records.
+Then a1, which has the old record, is elected uncleanly as epoch 3 and takes 6. A fails back.
+Expected: LME truncation and fetch truncation together converge the logs. The first removes the 6 records and the
+second the record of epoch 1. A waits for a0 because the topic supports unclean elections.
 
 1. produce p A/t-0 1
 2. until quiet

@@ -1,9 +1,8 @@
 F6-refused: --protocol first --set stop-from=mirroring-or-paused
 
-The same as F6, but a stop is accepted of what is MIRRORING or PAUSED only, and this partition is FAILED.
-The rule: the operator is told so, with INVALID_CLUSTER_MIRROR_STATE, and describe names the state and the reason: the topic is
-not silently read-only. The way out is to recover it: for as long as the source is not given up again it is MIRRORING, and the
-stop, asked once more, is accepted and comes to its end without the source.
+Like F6, but a stop is accepted only in MIRRORING or PAUSED.
+Expected: The operator gets INVALID_CLUSTER_MIRROR_STATE, and describe gives the reason. A stop succeeds only
+between a recover request and the next failure.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,9 +1,8 @@
 F6: --protocol first --set stop-from=any
 
-Cluster A burns down while cluster B mirrors 3 records of it. The partition is FAILED, is tried again once, and then no more.
-The operator stops the topic.
-The rule: a stop needs nothing of the source, and is accepted in FAILED. B comes to STOPPED, has what it mirrored, and takes
-the writes of clients. What may never be is a topic that is refused to clients and to the operator alike.
+All of A goes down after B has mirrored 3 records. The partition fails and runs out of retries. The operator stops
+the topic.
+Expected: A stop works in FAILED and needs nothing from the source. B keeps its records and accepts writes.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,10 +1,8 @@
 F7: --protocol first --set reverse-check=checked
 
-Cluster B mirrors 3 records of cluster A. By mistake the operator starts the reverse mirror on A before he has stopped the
-one on B. Nothing was ever stopped, so B has no last mirrored position to tell A.
-The rule: B says that it still mirrors from A. A is FAILED with that reason and keeps its records, and B goes on. Once B is
-stopped a recover brings A on. Without the check A takes "no position" for "nothing in common" and is cut to nothing, and B,
-which finds its source's log shorter than its own, is cut as well: the records are gone on both sides.
+B mirrors 3 records. By mistake, the operator starts the reverse mirror on A without stopping B's.
+Expected: The reverse mirror fails and truncates nothing. It can be recovered once B is stopped. Without the check A
+truncates to 0, B follows, and both lose the records.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,9 +1,8 @@
 F8: --protocol first
 
-A chain: cluster B mirrors A, and cluster C mirrors B. Producer id 5 writes 2 records on A. B is promoted, and B's controller
-gives out id 5 as well, to a producer of its own that begins at sequence 0 and writes 2. C goes on mirroring B.
-The rule: B's reset travels with the log. C appends it between the two, forgets A's producer 5 as B did, and takes B's as a new
-one: B and C are equal, and no sequence is out of order. Where the ids are rewritten instead the two meet under one id on C.
+B mirrors A, and C mirrors B. Producer ID 5 writes on A. B is promoted and assigns ID 5 to a new producer.
+Expected: The reset marker is mirrored, so the last cluster also forgets the old producer. If IDs were rewritten
+instead, the two producers would collide on C.
 
 1. produce p A/t-0 2 pid=5
       0.1s  a0      t-0 appends 0-1@0 for a producer

@@ -1,9 +1,8 @@
 F9-refused: --protocol first --set stop-from=mirroring --set source-deleted=fail
 
-The same as F9, but a stop is accepted of what mirrors only. Three topics of one mirror are stopped in one request: orders is
-MIRRORING, users is PAUSED, and logs is FAILED, because the topic was deleted at the source.
-The rule: each topic has its own result. orders is stopped, with its reset behind what was mirrored; users and logs are
-refused, each with the reason why, and stay what they are. The operator sees which is which from the one answer.
+Like F9, but a stop is accepted only in MIRRORING.
+Expected: Each topic gets its own result. orders is stopped; users and logs are refused with a reason and keep their
+state.
 
 1. produce p A/orders-0 1
       0.1s  a0      orders-0 appends 0@0 for a producer

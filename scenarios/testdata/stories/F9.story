@@ -1,9 +1,8 @@
 F9: --protocol first --set stop-from=any --set source-deleted=fail
 
-Three topics of one mirror are stopped in one request: orders is MIRRORING, users is PAUSED, and logs is FAILED, because the
-topic was deleted at the source.
-The rule: a stop is accepted in each of these states, and each topic has its own result. All three come to STOPPED with their
-reset behind what was mirrored. Nothing is left half done because of another topic of the request.
+One request stops three topics: orders is MIRRORING, users is PAUSED, and logs is FAILED because its source was
+deleted.
+Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its own result and its own reset marker.
 
 1. produce p A/orders-0 1
       0.1s  a0      orders-0 appends 0@0 for a producer

@@ -1,9 +1,8 @@
 L1-group: --protocol first
 
-A group on cluster A has committed 30 of 50 records, and so it has on cluster B, which mirrors them and is paused. A takes 60
-more, and its retention removes the first 100. Resumed, B drops its log and starts again at 100.
-The rule: the group's offset on B goes up to 100 with the log start: below it is a gap that nobody can read, and which the
-reset policy of the group might answer by passing over the rest too.
+Like L1, with a group that has committed offset 30 on both clusters.
+Expected: The group's offset moves up to the new log start. Left below 100, it would trigger the reset policy, which
+might skip the remaining records.
 
 1. produce p A/t-0 30 batch=10
       0.1s  a0      t-0 appends 0-29@0 for a producer

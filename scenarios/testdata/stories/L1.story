@@ -1,9 +1,8 @@
 L1: --protocol first
 
-Cluster B mirrored 50 records of cluster A and is paused. A takes 60 more, and its retention removes the first 100: the next
-50 that B would copy are gone.
-The rule: resumed, B cannot go on at 50. It drops its log and starts again at 100, where A's begins. 50 records were never
-mirrored and never will be. What B had is reported as trimmed, and no failover is said to have lost anything.
+B mirrors 50 records and is paused. A takes 60 more, and retention removes the first 100.
+Expected: The mirror restarts at the source's log start. Offsets 50-99 are never mirrored. B's old records are
+reported as trimmed, not as lost in a failover.
 
 1. produce p A/t-0 50 batch=10
       0.1s  a0      t-0 appends 0-49@0 for a producer

@@ -1,8 +1,7 @@
 L2: --protocol first --set lookup-missing=minus-one
 
-Cluster A's log begins at 20 when cluster B, which has 5 records of its own, becomes a mirror of it.
-The rule: nothing of B's log is A's. B drops it, starts at 20, where A's log begins, and copies from there; its start and its
-end are never on two sides of a hole.
+A's log starts at 20. B has 5 records of its own when it starts mirroring.
+Expected: The destination drops its log and leaves no hole. It copies from offset 20.
 
 1. produce p A/t-0 25 batch=5
 2. until quiet

@@ -1,7 +1,7 @@
 L3: --protocol first
 
-Cluster B mirrored 8 records of cluster A when its leader changes, and then A removes its first 3.
-The rule: B's log start follows the source's, on the new leader as on the old one, and nothing else of B's log changes.
+B mirrors 8 records and changes leader. Then A deletes its first 3 records.
+Expected: The log start advances under a new leader too. Nothing else in B's log changes.
 
 1. produce p A/t-0 8
       0.1s  a0      t-0 appends 0-7@0 for a producer

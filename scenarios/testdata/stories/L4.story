@@ -1,9 +1,8 @@
 L4: --protocol first
 
-Cluster A's log is compacted: of its first 8 offsets 0, 3 and 7 are left. Cluster B, whose log is empty, mirrors it, and is
-compacted itself in its turn.
-The rule: the gaps are preserved. B's records stand at the offsets that they have at A, on every replica, and its log ends at 8;
-a cut and a look-up by epoch go by offsets, whether or not a record stands there.
+Compaction has left offsets 0, 3 and 7 on A. B mirrors them and is compacted in turn.
+Expected: Offsets and gaps are preserved on every replica. Truncation and epoch lookups work even where an offset
+has no record.
 
 1. produce p A/t-0 8
 2. until quiet

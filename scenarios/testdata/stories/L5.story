@@ -1,7 +1,7 @@
 L5: --protocol first
 
-All 40 records of cluster A have expired: its log begins and ends at 40. Cluster B, whose log is empty, becomes a mirror of it.
-The rule: B's log begins and ends at 40 as well, so that the next record of A gets the same offset on B.
+All 40 of A's records have expired when B starts mirroring.
+Expected: The empty copy starts at the source's log end. A's next record has offset 40 on both clusters.
 
 1. produce p A/t-0 40 batch=10
 2. until quiet

@@ -1,9 +1,8 @@
 L6: --protocol first
 
-Cluster B mirrored 10 records of cluster A, but its follower b1 has 5 of them only, so B's high watermark is 5. A removes its
-first 8 records, and nothing is written to it any more.
-The rule: B's log start never passes its high watermark. It goes to 5 at most, and to 8 as soon as b1 has caught up, though
-no record of A arrives that could take it there.
+B has mirrored 10 records, but its follower has only 5. A deletes its first 8 records and goes idle.
+Expected: The log start never passes the high watermark. It reaches 8 when the follower catches up, without any new
+record from A.
 
 1. produce p A/t-0 5
       0.1s  a0      t-0 appends 0-4@0 for a producer

@@ -1,8 +1,8 @@
 O1-stop: --protocol first
 
-Cluster B has 7 of cluster A's records when its fetcher is cut off. A group on A has read 10 and committed that, and the pass
-that brings offsets to B has run, when B is stopped: its RESET is 7, and its own records are 8 to 11. The group moves to B.
-The rule: it goes on at 7, and reads all 4. With an offset of 10 it would pass over 8 and 9, which it has never read.
+B has mirrored 7 records when a group commits offset 10 on A. Offsets are synced, B is stopped, and it takes records
+8-11. The group moves to B.
+Expected: The group skips none of the destination's new records. It resumes at 7; from 10 it would miss 8 and 9.
 
 1. produce p A/t-0 7
       0.1s  a0      t-0 appends 0-6@0 for a producer

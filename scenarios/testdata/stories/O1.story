@@ -1,9 +1,8 @@
 O1: --protocol first
 
-Cluster B has 7 of cluster A's records when its fetcher is cut off; A has 12, of which a group has read 10, and committed
-that. Later B gets the rest; then A's records below 5 are deleted, and an admin puts the group on A back to 3.
-The rule: an offset that comes to B stands within B's log. It is 7, as long as B has no more, with the epoch of record 6;
-then 10; and at last 5, where B's log begins.
+B has 7 of A's 12 records when a group commits offset 10. B catches up. Then A deletes the records below 5, and the
+group is reset to 3.
+Expected: A synced offset always lies within the destination's log. It is 7, then 10, then 5.
 
 1. produce p A/t-0 7
       0.1s  a0      t-0 appends 0-6@0 for a producer

@@ -1,9 +1,8 @@
 O2: --protocol first
 
-A group on cluster A has read and committed 50 records. Cluster B mirrors them, and its offset, and is stopped. The group
-moves to B, and commits what it reads there.
-The rule: it commits 51, as the producer reset takes an offset, and that is B's alone from now on: it stays over three
-intervals of the sync, though the group on A still has 50.
+A group commits offset 50 on A. B mirrors the records and the offset and is stopped. The group moves to B and
+commits 51, after the reset marker.
+Expected: Commits made after the failover are not overwritten. The offset stays at 51 for three sync intervals.
 
 1. produce p A/t-0 50 batch=10
       0.1s  a0      t-0 appends 0-49@0 for a producer

@@ -1,8 +1,7 @@
 O3: --protocol first
 
-A group is active on cluster B, which mirrors cluster A, and has read and committed 5 there. On A an admin sets the group of
-the same name to 2.
-The rule: an active group is not overwritten: its coordinator on B refuses. B stays at 5 over three intervals of the sync.
+A group is active on B and has committed offset 5. On A, the group of the same name is reset to 2.
+Expected: An active group's offsets are not overwritten. B stays at 5 for three sync intervals.
 
 1. produce p A/t-0 5
       0.1s  a0      t-0 appends 0-4@0 for a producer

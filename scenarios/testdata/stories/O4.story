@@ -1,8 +1,8 @@
 O4: --protocol first
 
-A group on cluster A has committed 2 for three topics. Cluster B mirrors the first, has been a mirror of the second and is
-stopped, and has the third as a topic of its own.
-The rule: offsets come for the topic that is being mirrored, and for no other.
+A group on A has offsets for three topics. On B the first is mirrored, the second is stopped, and the third is
+local.
+Expected: Offsets are synced only for topics that are being mirrored.
 
 1. start t u in m
 2. until state B/u-0=MIRRORING

@@ -1,9 +1,7 @@
 O5: --protocol first
 
-A group on cluster A has read 5 records when the pass runs that brings its offset to cluster B; it reads 5 more, which B
-mirrors as well, and commits 10 on A. Before the next pass B is stopped, and the group moves there.
-The rule: what a group has committed since the last pass it reads again, and passes over nothing: it goes on at 5 and reads
-5 records for the second time. The report counts them.
+A group's offset 5 is synced. It then commits 10 on A, but B is stopped before the next sync. The group moves to B.
+Expected: The group rereads records and skips none. The report counts the 5 records read twice.
 
 1. produce p A/t-0 5
       0.1s  a0      t-0 appends 0-4@0 for a producer

@@ -1,9 +1,7 @@
 S1: --protocol first
 
-Cluster B mirrors 3 records of cluster A and is paused. A takes another record, and a client who believes that B is its
-cluster now writes to B.
-The rule: a pause is not a failover. B stays at 3 and refuses the client with READ_ONLY_TOPIC. Resumed, it goes on from its
-log end and copies the record that it lacks; nothing is aligned and nothing is cut.
+B mirrors 3 records and is paused. A takes another record, and a client writes to B.
+Expected: A paused topic stays read-only and resumes without truncating. The client gets READ_ONLY_TOPIC.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

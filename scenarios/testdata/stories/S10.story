@@ -1,9 +1,9 @@
 S10: --protocol first
 
-Cluster B is stopped while its active controller cannot reach the metadata log any more, and does not know yet that it has
-been replaced: the request to bump the leader epoch goes to the old one.
-The rule: it is asked again until a controller answers that is one, and the stop goes on only when the leader's own metadata
-show the bump. The reset has the new epoch, and STOPPED comes after it.
+B is stopped while its controller has been replaced without knowing it. The epoch bump request goes to the old
+controller.
+Expected: The stop retries until the bump shows in the leader's metadata. The reset marker has the new epoch and
+precedes STOPPED.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,10 +1,9 @@
 S11: --protocol first
 
-Cluster B is stopped. What the coordinator on b2 appends from then on does not reach b1, the other replica of __mirror_state, and
-3 seconds later b2 goes down for good; b1 takes over with what it has.
-The rule: b2 answers only what b1 has as well. So the stop waits for its position, b0 writes it again to b1, and nothing that b0
-has acted upon is lost. A coordinator that answers at its own append lets b0 bump, reset and take clients; then b1 knows neither
-STOPPED nor the position, and b0 stops once more.
+During a stop, the coordinator on b2 cannot replicate __mirror_state to b1. After 3 seconds b2 dies and b1 takes
+over.
+Expected: The coordinator acknowledges only committed writes. The stop waits and stores its LME on b1. With an early
+acknowledgement, b1 would know neither STOPPED nor the LME, and the stop would run twice.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

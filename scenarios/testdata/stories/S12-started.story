@@ -1,9 +1,8 @@
 S12-started: --protocol first --set unknown-state=read-only
 
-The same as S12, but B's topic has been started again as a mirror before its leadership moves to b1, and cluster A cannot be
-reached, so that it stays in PREPARING.
-The rule: b1 takes no client's write before it knows the state, nor when it does: PREPARING is a mirror's. A leader that takes
-writes meanwhile acknowledges what the alignment is going to cut.
+Like S12, but the mirror is restarted before the leader changes. A is unreachable, so the partition stays in
+PREPARING.
+Expected: The new leader accepts no writes. Log alignment would truncate anything that it acknowledged.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

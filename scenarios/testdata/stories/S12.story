@@ -1,9 +1,8 @@
 S12: --protocol first --set unknown-state=read-only
 
-Cluster B was promoted, and the leadership of its partition moves to b1. b1 knows that the topic belongs to a mirror and was
-stopped, but its question about the state takes 3 seconds to the coordinator on b2. A client writes at once.
-The rule: a leader that does not know the state takes no client's write: the topic may have been started again. As soon as
-the answer says STOPPED it takes them.
+After B's promotion the leader moves to b1, whose state lookup takes 3 seconds. A client writes at once.
+Expected: Writes are refused until the leader learns that the state is STOPPED. The mirror might have been restarted
+meanwhile.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,9 +1,8 @@
 S13: --protocol first --set lookup-missing=minus-one
 
-Cluster B mirrored 3 records of cluster A and was promoted. The operator tidies up and deletes the mirror, and with it what B
-has stored of it. B takes a record, and then A becomes a mirror of B.
-The rule: B has no position for A any more, and says so. A gives up its log and copies all of B's, and the report says that
-it was a full copy and no failback as usual: 3 records that both had have crossed the link again.
+B mirrors 3 records and is promoted. The operator deletes the mirror, and with it the stored LME. B takes a record,
+and A fails back.
+Expected: The failback is a full copy, and the report says so. The 3 shared records cross the link again.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

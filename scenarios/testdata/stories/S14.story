@@ -1,9 +1,9 @@
 S14: --protocol first
 
-The operator asks for the state of a mirrored partition all the time: before it begins, while its source cannot be reached,
-when it mirrors, paused, and when it is stopped.
-The rule: each answer has what is desired, what is so, the reason, the attempts and the lag. The lag is unknown as long as
-the source was not heard in the present leader epoch; it is never shown as 0 because nobody knows better.
+The operator describes a partition before the start, while the source is unreachable, and while it is mirroring,
+paused and stopped.
+Expected: An unknown lag is never shown as 0. Each response has the desired state, the actual state, the failure
+reason and the attempts.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,10 +1,7 @@
 S2: --protocol first
 
-Cluster B mirrors 6 records of cluster A when the leadership of its partition moves from b0 to b1. The new leader must
-first ask what state the partition is in, and the mirror coordinator, on b2, takes 3 seconds longer to answer. In the
-meantime A takes another record.
-The rule: a leader that does not know the state yet does nothing. It does not take "no answer" for "no state", which
-would align the log anew and cut it; the log stays at 6 until the answer says MIRRORING and the fetch goes on there.
+B has mirrored 6 records when its leader moves to b1, whose state lookup takes 3 seconds. A takes another record.
+Expected: The new leader waits for the state and does not truncate. It resumes fetching at offset 6.
 
 1. produce p A/t-0 6
       0.1s  a0      t-0 appends 0-5@0 for a producer

@@ -1,10 +1,9 @@
 S3: --protocol first
 
-Cluster B was promoted and is started again as a mirror. b0, its leader of epoch 1, writes PREPARING, but the link to the
-coordinator on b2 is slow and the write 8 seconds on its way. Meanwhile b0 is deposed; b1, the leader of epoch 2, mirrors
-and, as the operator has changed his mind, stores STOPPED. Then the write arrives. (PREPARING, because it may follow STOPPED.)
-The rule: a write of a leader epoch below one that was stored is answered with FENCED_LEADER_EPOCH, and the state stays
-STOPPED. Without the fence a leader that nobody has any more puts a promoted partition back into PREPARING.
+B's mirror is restarted, and leader b0's write of PREPARING is delayed by 8 seconds. Meanwhile b1 becomes leader,
+mirrors, and stores STOPPED after another stop.
+Expected: The write is rejected with FENCED_LEADER_EPOCH. Without the fence it would put a promoted partition back
+into PREPARING.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

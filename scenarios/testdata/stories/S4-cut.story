@@ -1,9 +1,9 @@
 S4-cut: --protocol first
 
-The same as S4, but it is not b2 that goes down: the link from b0 to it is cut for a second, and the position is lost on it.
-The rule: the leader waits for the answer, and sends the position again. The failback then cuts A's own 2 records only. If it
-does not wait, nobody sends it again; STOPPED is, and is stored. The failback is answered -1, as if nothing had ever been
-mirrored: A gives up all of its 5 records and copies B from offset 0, and nobody is told why.
+Like S4, but the coordinator stays up and a 1-second network partition drops the write of the last mirrored epoch
+(LME).
+Expected: The leader resends the LME before it goes on. The failback truncates only A's 2 late records. Without the
+resend, A would silently recopy the whole log.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,10 +1,8 @@
 S4: --protocol first
 
-Cluster B mirrored 3 records of cluster A and is stopped. Its __mirror_state has one replica, on b2, and b2 goes down right
-after STOPPING was stored and before the last mirrored position is. Meanwhile A's leadership moves, and A takes 2 records.
-The rule: the stop waits. Only when b2 is back and the position, epoch 0, is durable does it go on to the bump, the reset and
-STOPPED, so the failback cuts A's own 3 and 4. A stop that does not wait bumps and resets without it; when b2 is back it runs
-again and records epoch 1, its own, under which A keeps the 2 records that B never had.
+B mirrors 3 records and is stopped. Its only coordinator goes down before the last mirrored epoch (LME) is stored. A
+changes leader and takes 2 records.
+Expected: The stop waits until the LME is durable. The failback then truncates exactly offsets 3 and 4 on A.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

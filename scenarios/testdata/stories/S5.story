@@ -1,9 +1,7 @@
 S5: --protocol first --set stop-from=any
 
-Cluster B mirrors 3 records of cluster A. The operator pauses the topic, and at once stops it: PAUSING, on a slow link to the
-coordinator on b2, is not stored yet.
-The rule: the stop is accepted and wins. What is under way is finished, or given up, and the partition comes to STOPPED and is
-writable; it does not stay in PAUSED because that was asked first.
+The operator pauses a topic and stops it at once, before PAUSING has been stored.
+Expected: The stop wins, and the topic becomes writable.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

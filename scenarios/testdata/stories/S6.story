@@ -1,9 +1,7 @@
 S6: --protocol first --set stop-from=any
 
-A topic is started on cluster B, and right then the link from cluster A is cut for good: B is in PREPARING and asks a source
-that does not answer. The operator stops it.
-The rule: the stop needs nothing of the source. It wins in bounded time, B is writable, and its reset is the first batch of
-its log.
+The link to A fails right after a start, leaving B in PREPARING. The operator stops the topic.
+Expected: The stop completes without the source. The reset marker is the first batch in B's log.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,9 +1,8 @@
 S7: --protocol first
 
-Cluster B mirrored two topics of cluster A. orders was promoted and took a record of its own, users is paused. Then the leaders
-of the __mirror_state partitions that hold their states move, and more is written to A.
-The rule: a coordinator that has just loaded says what was stored, and nothing more. Nothing starts again: orders stays with
-what it has, without another reset, and users does not fetch.
+On B, orders has been promoted and users is paused. The leaders of their __mirror_state partitions move, and A takes
+more records.
+Expected: Stopped and paused topics stay as they are. There is no second reset marker and no fetch.
 
 1. produce p A/orders-0 3
       0.1s  a0      orders-0 appends 0-2@0 for a producer

@@ -1,9 +1,7 @@
 S8: --protocol first
 
-Cluster B mirrors two partitions of cluster A when the link between them goes down and up three times, each time for less
-than a second: sooner than the source counts as unreachable.
-The rule: nobody makes a failure of it. Both partitions stay MIRRORING with no failed attempt, and what they have copied after
-it stands once, at its offset.
+The link between the clusters fails three times, each for less than a second.
+Expected: Short outages cause no failure and no duplicates. Both partitions stay in MIRRORING.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

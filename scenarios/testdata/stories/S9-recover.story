@@ -1,8 +1,7 @@
 S9-recover: --protocol first
 
-The same as S9, but a failure is tried again once only, and A is down for two minutes.
-The rule: when the attempts have run out the partition stays FAILED, also when A is back: it waits for the operator, whose
-recover brings it to MIRRORING with the attempts at 0.
+Like S9, but with one retry and a 2-minute outage.
+Expected: The partition stays FAILED until the operator recovers it. Recovery resets the attempt count.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

@@ -1,9 +1,7 @@
 S9: --protocol first
 
-Cluster B mirrors 3 records of cluster A when both brokers of A go down for 20 seconds.
-The rule: after 10 seconds without an answer the partition is FAILED, with the reason that its source cannot be reached, and
-is tried again by itself. Soon after A is back it mirrors again, and the first good fetch sets the attempts back to 0. Nobody
-has to do anything. (A's leader epoch is 3 by then: it moved to a1, to nobody, and back.)
+Both of A's brokers go down for 20 seconds while B mirrors.
+Expected: The partition fails and recovers by itself. The first successful fetch resets the attempt count.
 
 1. produce p A/t-0 3
       0.1s  a0      t-0 appends 0-2@0 for a producer

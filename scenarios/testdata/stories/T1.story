@@ -1,10 +1,8 @@
 T1: --protocol first
 
-Cluster A has a record of an open transaction, one of no transaction, and one of another open transaction. Cluster B mirrored
-all three when A is given up: the coordinators that could end the two transactions are A's.
-The rule: the stop aborts them on B, with one ABORT marker each in the order of their producers, before its reset. Readers of
-committed records then get to the end and see the one plain record. Cut to the last stable offset instead, B would lose all
-three, the plain one, acknowledged and mirrored, among them.
+B has mirrored two open transactions with a plain record between them. Their coordinators are lost with A.
+Expected: The stop aborts each open transaction before the reset marker. read_committed consumers see the plain
+record. Truncating to the last stable offset would lose it.
 
 1. produce tx A/t-0 1
       0.1s  a1      transaction of tx is Ongoing, Empty before: producer id 0 epoch 0, partitions: 1

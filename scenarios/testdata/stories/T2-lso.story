@@ -1,9 +1,8 @@
 T2-lso: --protocol first --set fetch-bound=lso
 
-The same as T2, but cluster B mirrors up to the last stable offset of its source, so that it never has a record of an open
-transaction.
-The rule: one open transaction holds back all that stands behind it. B has 2 of the 10 records when A is given up, its stop
-finds no transaction open, and the other 8 are lost, 7 of which have nothing to do with the transaction.
+Like T2, but B fetches only up to the source's last stable offset.
+Expected: One open transaction holds back every later record. The failover loses 8 of 10 records, 7 of them outside
+the transaction.
 
 1. produce p A/t-0 2
       0.1s  a0      t-0 appends 0-1@0 for a producer

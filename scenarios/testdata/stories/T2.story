@@ -1,9 +1,8 @@
 T2: --protocol first --set fetch-bound=hw
 
-A transaction is open on cluster A at offset 2, between other records; A's high watermark is 10. Cluster B mirrors up to the
-high watermark, so it has all 10 when A is given up.
-The rule: nothing is missing. The stop appends an ABORT marker at 10 and its reset at 11. Cut to the last stable offset
-instead, B would lose 8 records, 7 of which have nothing to do with the transaction.
+A has 10 records and an open transaction at offset 2. B mirrors all 10 and is stopped.
+Expected: The failover loses nothing. The ABORT marker is at 10 and the reset marker at 11. Truncating to the last
+stable offset would lose 8 records.
 
 1. produce p A/t-0 2
       0.1s  a0      t-0 appends 0-1@0 for a producer

@@ -1,10 +1,8 @@
 T3: --protocol first
 
-Cluster A has a record of an open transaction at 0 and one of no transaction at 1. Cluster B mirrors both, and a consumer on B
-reads committed records only.
-The rule: B's last stable offset stays at 0, where the transaction begins, and the consumer sees nothing until it has ended.
-Where B rewrites the ids of A's producers to negative ones, so as not to mistake them for its own, such batches have no producer
-state: nobody on B knows of the transaction, its last stable offset is 2, and the consumer is given what may be aborted yet.
+B mirrors an open transaction at offset 0 and a plain record at 1. A read_committed consumer reads B.
+Expected: The consumer sees nothing until the transaction ends. If producer IDs were mapped to negative ones, B
+would not track the transaction and would expose its record.
 
 1. produce tx A/t-0 1
       0.1s  a1      transaction of tx is Ongoing, Empty before: producer id 0 epoch 0, partitions: 1

@@ -1,10 +1,9 @@
 T4: --protocol first
 
-Cluster B mirrored two batches of producer id 1 from cluster A, with sequences 0-1 and 2-3. After the failover B's own
-controller gives out id 1 once more, to another producer, which begins at sequence 0 as every new producer does.
-The rule: the stop's reset has removed what B remembers of A's producers, so the batch is new, stands at 5-6 and is
-acknowledged there. If B kept that memory it would take the batch for a retry of the one at 0-1: acknowledged, never
-stored, and nobody is told.
+B mirrors sequences 0-3 of producer ID 1. After the failover B assigns ID 1 to a new producer, which starts at
+sequence 0.
+Expected: The new producer's batch is not mistaken for a duplicate. Without the reset marker it would be
+acknowledged and never stored.
 
 1. produce p A/t-0 4 pid=1 batch=2
       0.1s  a0      t-0 appends 0-3@0 for a producer

@@ -1,8 +1,8 @@
 T5-reject: --protocol first --set unknown-producer=reject
 
-The same as T5, but cluster B refuses the first batch of a producer that it does not know, unless its sequence is 0.
-The rule: the producer, whose memory on B the stop's reset has removed, is told UNKNOWN_PRODUCER_ID once. It goes on with a new
-epoch and with sequences from 0, and sends again what was refused: 38-39 stand twice on B here as well, and are counted.
+Like T5, but B rejects an unknown producer's first batch unless its sequence is 0.
+Expected: The producer recovers from UNKNOWN_PRODUCER_ID with a new epoch. It resends the batch, and the 2
+duplicates are counted.
 
 1. start t in m
 2. until state B/t-0=MIRRORING

@@ -1,10 +1,9 @@
 T5: --protocol first --set unknown-producer=accept
 
-An idempotent producer, id 9, has written sequences 0 to 37 to cluster A. Its batch of 38-39 is appended, and mirrored to B,
-but the answer is lost on the way back. A is given up, and the producer goes on against B: it sends 38-39 again, then 40.
-The rule: the stop's reset has removed what B knew of the producer, so both are new to B and are accepted, the retry at 41-42
-behind the 38-39 that were mirrored: these 2 records stand twice, and the loss report counts them as duplicates across the
-reset. That is a limit of mirroring, not an error of the producer.
+An idempotent producer's batch of sequences 38-39 is appended and mirrored, but the response is lost. After the
+failover it retries on B.
+Expected: The retry is duplicated, and the report counts it. The reset marker cleared B's producer state, so
+idempotence does not span a failover.
 
 1. start t in m
 2. until state B/t-0=MIRRORING

@@ -1,8 +1,8 @@
 T6-unverified: --protocol first
 
-The same as T6, but cluster B does not verify the first batch of a transaction at its coordinator.
-The rule: the batch is appended, and its transaction hangs, for B's coordinator has never heard of the id and is never going
-to end it. The last stable offset stays where it begins, and the report lists it. The commit fails all the same.
+Like T6, but B does not verify transactions with its coordinator.
+Expected: The transaction hangs, and the report lists it. B appends the batch, but its coordinator does not know the
+ID and the commit fails.
 
 1. produce p A/t-0 1
       0.1s  a0      t-0 appends 0@0 for a producer

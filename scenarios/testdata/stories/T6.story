@@ -1,10 +1,8 @@
 T6: --protocol first
 
-A transactional producer has written 2 records to cluster A and not committed when A is given up. It goes on against
-cluster B with the same transactional id.
-The rule: what B mirrored of the transaction is aborted by the stop. B's transaction coordinator has never heard of the id, so
-a batch of the transaction is refused with INVALID_TXN_STATE, and the commit with INVALID_PRODUCER_ID_MAPPING. Nothing of it is
-left open on B.
+A transactional producer writes 2 records to A, then continues on B with the same transactional ID.
+Expected: The transaction is aborted and cannot continue. B refuses its next batch and its commit, and nothing is
+left open.
 
 1. produce p A/t-0 1
       0.1s  a0      t-0 appends 0@0 for a producer

@@ -1,9 +1,8 @@
 T7-refused: --protocol first --set abort-failure=retry
 
-Cluster B mirrored an open transaction of 2 records, and needs 2 in-sync replicas. b1 is down and out of the ISR when B is stopped:
-the append of the ABORT marker is refused.
-The rule: it is done again, and only then the reset follows. The last stable offset passes the reset. A stop that goes on
-without its marker leaves the transaction open for ever, and readers of committed records never get past it.
+B has mirrored an open transaction and is stopped while its ISR is below min.insync.replicas.
+Expected: The stop retries the marker before it goes on. Without the marker, read_committed consumers would block
+forever.
 
 1. produce tx A/t-0 2
       0.1s  a1      transaction of tx is Ongoing, Empty before: producer id 0 epoch 0, partitions: 1

@@ -1,9 +1,8 @@
 T7: --protocol first --set abort-failure=retry
 
-Cluster B mirrored an open transaction of 2 records when it is stopped. Right before the ABORT marker is appended b1, which is in
-the ISR, loses its link to b0 for 45 seconds: the marker is not below the high watermark within 30, and the append times out.
-The rule: the append counts as failed until the marker is committed, and the stop waits. Only then the reset follows, and the last
-stable offset passes it. The marker that is in the log already is waited for, and not appended twice.
+B is stopped with an open transaction. An in-sync follower is disconnected for 45 seconds, so the marker's append
+times out.
+Expected: The stop waits for the marker and does not append it twice. The reset marker follows once it is committed.
 
 1. produce tx A/t-0 2
       0.1s  a1      transaction of tx is Ongoing, Empty before: producer id 0 epoch 0, partitions: 1

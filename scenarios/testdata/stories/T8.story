@@ -1,9 +1,8 @@
 T8: --protocol first
 
-A transaction on cluster A wrote a record and was committed, but the marker is on a0 only, and an unclean election makes a1
-the leader: the transaction's coordinator has nothing left to do, and on A it is open for ever. Cluster B mirrors that.
-The rule: the stop of B ends it with an ABORT marker at 1, and readers on B get past it. Cut to the last stable offset
-instead, B would lose the record and all that may stand behind it.
+An unclean election on A loses a COMMIT marker, leaving the transaction open forever. B mirrors it.
+Expected: The stop aborts it, which unblocks consumers. Truncating to the last stable offset would lose every record
+from there on.
 
 1. produce tx A/t-0 1
 2. until quiet

@@ -1,7 +1,7 @@
 T9: --protocol first
 
-Cluster B mirrors a topic of 10 partitions of cluster A, one record in each, and is stopped. Nothing goes wrong.
-The rule: each partition is stopped by its own leader, and gets one reset, at 1: ten in all, and no stop runs twice.
+B mirrors 10 partitions with one record each and is stopped. There are no faults.
+Expected: Each partition gets exactly one reset marker.
 
 1. produce p A/t-0 1
       0.1s  a0      t-0 appends 0@0 for a producer
