@@ -111,3 +111,22 @@ func (LeaderCut) decision() Decision {
 // ForgetsFollowers is D52 (leader-cut; section 4 of the design): true when a leader that truncated its own log knows no
 // LEO of a follower until a fetch that was sent after the cut (forget), false when it goes on with what it knew (keep).
 func (c *Config) ForgetsFollowers() bool { return c.LeaderCut == CutForgets }
+
+// AlignmentMinISR is D58: does alignment wait for min.insync.replicas?
+type AlignmentMinISR uint8
+
+// The options of D58.
+const (
+	MinISRIgnored AlignmentMinISR = iota // ignore
+	MinISRAwaited                        // wait
+)
+
+func (AlignmentMinISR) decision() Decision {
+	return decide("D58", "alignment-min-isr", "Does alignment wait for min.insync.replicas?",
+		"docs/protocol.md, section 6",
+		option("ignore", "No. It completes with an ISR of any size."),
+		option("wait", "Yes. The partition stays in PREPARING while the ISR is too small."))
+}
+
+// AlignmentNeedsMinISR reports whether alignment waits until the ISR has min.insync.replicas members (D58).
+func (c *Config) AlignmentNeedsMinISR() bool { return c.AlignmentMinISR == MinISRAwaited }

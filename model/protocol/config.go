@@ -67,6 +67,14 @@ type Config struct {
 	CoordinatorRead  CoordinatorRead  // D54
 	FollowerRestart  FollowerRestart  // D55
 	RecreatedTopic   RecreatedTopic   // D56
+	SourceError      SourceError      // D57
+	AlignmentMinISR  AlignmentMinISR  // D58
+	FailedStop       FailedStop       // D59
+	CoordinatorMove  CoordinatorMove  // D60
+	BelowSourceStart BelowSourceStart // D61
+	SourceLacks      SourceLacks      // D62
+	SyncRecheck      SyncRecheck      // D63
+	RetryLimit       RetryLimit       // D64
 
 	Naming Naming // no decision: what the revision calls things
 }

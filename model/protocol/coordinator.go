@@ -140,3 +140,22 @@ func (CoordinatorRead) decision() Decision {
 // ReadsCommitted is D54 (coordinator-read; section 8 of the design): true when a read is answered from what is below
 // the high watermark (committed), false when the coordinator's own uncommitted records count too (local).
 func (c *Config) ReadsCommitted() bool { return c.CoordinatorRead == ReadCommitted }
+
+// CoordinatorMove is D60: which leaders repeat their state's action when the coordinator moves?
+type CoordinatorMove uint8
+
+// The options of D60.
+const (
+	MoveRerunsAll   CoordinatorMove = iota // all-leaders
+	MoveRerunsLocal                        // local-leader
+)
+
+func (CoordinatorMove) decision() Decision {
+	return decide("D60", "coordinator-move", "Which leaders repeat their state's action when the coordinator moves?",
+		"docs/protocol.md, section 8",
+		option("all-leaders", "All of them. A stop in progress restarts from its first step."),
+		option("local-leader", "Only a leader on the new coordinator's broker. Others just retry a pending request."))
+}
+
+// RerunsRemoteLeaders reports whether a new coordinator makes leaders on other brokers repeat their state's action (D60).
+func (c *Config) RerunsRemoteLeaders() bool { return c.CoordinatorMove == MoveRerunsAll }

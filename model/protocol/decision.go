@@ -2,7 +2,7 @@ package protocol
 
 // Decision is one decision point of section 12 of the design, as data for printing and for generators.
 type Decision struct {
-	ID      string   // "D1" to "D54"
+	ID      string   // such as "D7"
 	Name    string   // as in --set NAME=TOKEN, such as "stop-bump"
 	Doc     string   // what it decides
 	Source  string   // where the question comes from: a step of a seed, or a section of the design
@@ -16,7 +16,7 @@ type Option struct {
 	Doc   string // what it means
 }
 
-// Decisions are all decision points, D1 to D54 in the order of their numbers. The caller owns the answer.
+// Decisions are all decision points, in the order of their numbers. The caller owns the answer.
 func Decisions() []Decision {
 	var c Config
 	fields := c.fields()

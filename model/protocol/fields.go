@@ -97,5 +97,13 @@ func (c *Config) fields() []field {
 		of(&c.CoordinatorRead),
 		of(&c.FollowerRestart),
 		of(&c.RecreatedTopic),
+		of(&c.SourceError),
+		of(&c.AlignmentMinISR),
+		of(&c.FailedStop),
+		of(&c.CoordinatorMove),
+		of(&c.BelowSourceStart),
+		of(&c.SourceLacks),
+		of(&c.SyncRecheck),
+		of(&c.RetryLimit),
 	}
 }

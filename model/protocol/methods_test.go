@@ -54,6 +54,14 @@ var simpleAnswers = []answer{
 	yes("D54", (*protocol.Config).ReadsCommitted, true, false),
 	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true),
 	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
+	yes("D57", (*protocol.Config).FailsOnFirstError, false, true),
+	yes("D58", (*protocol.Config).AlignmentNeedsMinISR, false, true),
+	yes("D59", (*protocol.Config).StopsFailed, true, false),
+	yes("D60", (*protocol.Config).RerunsRemoteLeaders, true, false),
+	yes("D61", (*protocol.Config).DropsBelowSourceStart, true, false),
+	yes("D62", (*protocol.Config).ReportsMissingPartition, true, false),
+	yes("D63", (*protocol.Config).RechecksSync, true, false),
+	yes("D64", (*protocol.Config).CountsAlignmentFailures, false, true),
 }
 
 var fullAnswers = []answer{

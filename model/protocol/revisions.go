@@ -24,13 +24,14 @@ type Mark uint8
 
 // The marks of section 12 of the design, and one for what is changed on purpose.
 const (
-	Said    Mark = iota // the revision's own text says so
-	Reading             // the text is silent, and this is the design's reading
-	Unasked             // the design chooses nothing, as nothing in this revision asks
-	Changed             // it is chosen against the base, for the reason given
+	Said      Mark = iota // the revision's own text says so
+	Reading               // the text is silent, and this is the design's reading
+	Unasked               // the design chooses nothing, as nothing in this revision asks
+	Changed               // it is chosen against the base, for the reason given
+	Prototype             // the prototype's code does so; the reason names the class
 )
 
-// String is the mark as the table of section 12 prints it: "", "*" or "–". A change has "+".
+// String is the mark as the table of section 12 prints it: "", "*" or "–". A change has "+", prototype code "†".
 func (m Mark) String() string {
 	switch m {
 	case Reading:
@@ -39,8 +40,25 @@ func (m Mark) String() string {
 		return "–"
 	case Changed:
 		return "+"
+	case Prototype:
+		return "†"
 	}
 	return ""
+}
+
+// Basis names what a choice with this mark rests on.
+func (m Mark) Basis() string {
+	switch m {
+	case Reading:
+		return "our interpretation"
+	case Unasked:
+		return "not applicable"
+	case Changed:
+		return "our change"
+	case Prototype:
+		return "prototype code"
+	}
+	return "KIP text"
 }
 
 // Revisions are the named sets of choices, each after the one that it is based on. The caller owns the answer.
@@ -137,6 +155,9 @@ func first() Preset {
 			{"D55", "no-overlap", Changed, "with below-start a follower keeps records and open transactions that its leader discarded when " +
 				"it restarted its log at the source's log start offset"},
 			{"D56", "fenced", Changed, "with unchecked a follower that has not seen the topic's deletion counts as a replica of the new topic"},
+			{"D61", "drop", Changed, "With keep, a failback can retain records that the new source never had, hidden below its log start offset."},
+			{"D62", "keep-log", Changed, "With no-lme, a partition that exists only on the destination is treated as a new, empty mirror."},
+			{"D63", "recheck", Changed, "With none, a sync in progress can change a topic after its failover, or restore an outdated config."},
 		},
 	}
 }
@@ -193,6 +214,13 @@ type row struct {
 	id     string
 	tokens [3]string
 	why    string
+	code   string // where the prototype makes the choice whose token ends in "†"
+}
+
+// in names the class or method of the prototype that a choice comes from.
+func (r row) in(code string) row {
+	r.code = code
+	return r
 }
 
 func (r row) change(at column) Change {
@@ -202,6 +230,9 @@ func (r row) change(at column) Change {
 	}
 	if word, ok := strings.CutSuffix(token, Unasked.String()); ok {
 		return Change{r.id, word, Unasked, r.why}
+	}
+	if word, ok := strings.CutSuffix(token, Prototype.String()); ok {
+		return Change{r.id, word, Prototype, r.code}
 	}
 	return Change{r.id, token, Said, ""}
 }
@@ -214,65 +245,73 @@ func table() []row {
 	}
 	unasked := func(why string, r row) row { r.why = why; return r }
 	return []row{
-		choose("D1", "epoch", "epoch", "epoch-and-offset"),
-		choose("D2", "log*", "leader", "cache"),
+		choose("D1", "epoch", "epoch", "epoch-and-offset†").in("MirrorMetadataManager.handleStopping"),
+		choose("D2", "log*", "leader", "cache†").in("MirrorMetadataManager.handleStopping"),
 		choose("D3", "fetchers,bump,transactions,record,reset", "fetchers,record,bump,transactions,reset",
 			"fetchers,record,bump,transactions,reset"),
 		choose("D4", "truncate-to-lso", "abort", "abort"),
-		choose("D5", "overwrite*", "overwrite*", "overwrite"),
-		choose("D6", "await*", "await", "fire-and-forget"),
-		choose("D7", "above-log", "above-log", "if-not-above"),
+		choose("D5", "overwrite*", "overwrite*", "overwrite†").in("MirrorMetadataManager.handleStopping"),
+		choose("D6", "await*", "await", "fire-and-forget†").in("MirrorMetadataManager.handleStopping"),
+		choose("D7", "above-log", "above-log", "if-not-above†").in("MirrorMetadataManager.handleStopping"),
 		choose("D8", "preserve", "preserve", "preserve"),
 		choose("D9", "keep-and-reset", "keep-and-reset", "keep-and-reset"),
-		choose("D10", "hw*", "hw*", "hw"),
-		choose("D11", "truncate", "truncate*", "fail-or-recover"),
+		choose("D10", "hw*", "hw*", "hw*"),
+		choose("D11", "truncate", "truncate*", "fail-or-recover†").in("AbstractFetcherThread.maybeTruncateToEpochEndOffsets"),
 		choose("D12", "isr-or-all", "isr-or-all*", "isr-or-all"),
-		choose("D13", "retry*", "retry*", "retry"),
-		choose("D14", "keep-all", "keep-all*", "cut-all"),
-		choose("D15", "unconstrained*", "unconstrained*", "fenced"),
-		choose("D16", "leader-epoch-equal*", "none*", "leader-and-state-epoch"),
-		choose("D17", "persist-first*", "persist-first*", "persist-first"),
-		choose("D18", "mirroring", "any*", "mirroring-or-paused"),
-		choose("D19", "none*", "none*", "leo"),
-		choose("D20", "unchecked*", "unchecked*", "checked"),
+		choose("D13", "retry*", "retry*", "retry†").in("MirrorMetadataManager.handleLogAlignment"),
+		choose("D14", "keep-all", "keep-all*", "cut-all*"),
+		choose("D15", "unconstrained*", "unconstrained*", "fenced†").in("MirrorFetcherThread.validateLeaderEpoch"),
+		choose("D16", "leader-epoch-equal*", "none*", "leader-and-state-epoch†").in("MirrorMetadataManager.prepareStateWrites"),
+		choose("D17", "persist-first*", "persist-first*", "persist-first†").in("MirrorMetadataManager.transitionTo"),
+		choose("D18", "mirroring", "any*", "mirroring-or-paused†").in("MirrorMetadataManager.validateStopMirrorStates"),
+		choose("D19", "none*", "none*", "leo†").in("MirrorSourceSyncer.resolvePartitionLogInfo"),
+		choose("D20", "unchecked*", "unchecked*", "checked†").in("MirrorMetadataManager.hasMirrorLoop"),
 		choose("D21", "producers", "producers", "producers"),
-		choose("D22", "same-name*", "same-name*", "max"),
-		choose("D23", "retry*", "retry*", "ignore"),
-		choose("D24", "stop*", "stop*", "fail"),
-		choose("D25", "refuse", "refuse", "drop"),
-		choose("D26", "read-only*", "read-only*", "read-only"),
+		choose("D22", "same-name*", "same-name*", "max*"),
+		choose("D23", "retry*", "retry*", "ignore†").in("MirrorMetadataManager.abortOngoingTransactions"),
+		choose("D24", "stop*", "stop*", "fail*"),
+		choose("D25", "refuse", "refuse", "drop†").in("MirrorMetadataManager.validatePauseMirrorStates"),
+		choose("D26", "read-only*", "read-only*", "read-only*"),
 		choose("D27", "after-reset", "after-reset", "after-reset"),
-		choose("D28", "metadata*", "metadata*", "metadata"),
-		choose("D29", "after-commit*", "after-commit*", "after-commit"),
-		choose("D30", "leo*", "leo*", "leo"),
-		choose("D31", "no*", "no*", "no"),
-		choose("D32", "stops*", "stops*", "stops"),
-		choose("D33", "out-of-range*", "out-of-range*", "out-of-range"),
-		choose("D34", "epoch-start*", "epoch-start*", "last-epoch"),
-		choose("D35", "accept*", "accept*", "accept"),
-		choose("D36", "failed*", "failed*", "failed"),
-		choose("D37", "refuse", "create*", "create"),
-		choose("D38", "error*", "error*", "ignore"),
-		choose("D39", "as-state*", "as-state*", "none"),
+		choose("D28", "metadata*", "metadata*", "metadata*"),
+		choose("D29", "after-commit*", "after-commit*", "after-commit*"),
+		choose("D30", "leo*", "leo*", "leo*"),
+		choose("D31", "no*", "no*", "no*"),
+		choose("D32", "stops*", "stops*", "stops†").in("MirrorSourceSyncer.syncGroupOffsets"),
+		choose("D33", "out-of-range*", "out-of-range*", "out-of-range*"),
+		choose("D34", "epoch-start*", "epoch-start*", "last-epoch*"),
+		choose("D35", "accept*", "accept*", "accept*"),
+		choose("D36", "failed*", "failed*", "failed†").in("MirrorMetadataManager.handleFailed"),
+		choose("D37", "refuse", "create*", "create†").in("MirrorMetadataManager.validateStartMirrorStates"),
+		choose("D38", "error*", "error*", "ignore†").in("MirrorMetadataManager.prepareStateWrites"),
+		choose("D39", "as-state*", "as-state*", "none†").in("ClusterMirrorCoordinatorShard.writeLastMirrorPositions"),
 		unasked("marker=epoch records no offset; leo, as in aligned, waits for nothing",
-			choose("D40", "leo–", "leo–", "leo")),
-		choose("D41", "fetch-only*", "fetch-only*", "fetch-only"),
-		choose("D42", "error*", "error*", "error"),
-		choose("D43", "floored*", "floored*", "floored"),
-		choose("D44", "none*", "none*", "log-start"),
-		choose("D45", "at-least*", "at-least*", "at-least"),
-		choose("D46", "illegal*", "illegal*", "illegal"),
-		choose("D47", "error", "error", "success"),
-		choose("D48", "actual*", "actual*", "actual"),
+			choose("D40", "leo–", "leo–", "leo†").in("MirrorMetadataManager.handleStopping")),
+		choose("D41", "fetch-only*", "fetch-only*", "fetch-only†").in("Partition.maybeCompleteTruncation"),
+		choose("D42", "error*", "error*", "error*"),
+		choose("D43", "floored*", "floored*", "floored†").in("MirrorFetcherThread.partitionLag"),
+		choose("D44", "none*", "none*", "log-start†").in("MirrorSourceSyncer.resolvePartitionLogInfo"),
+		choose("D45", "at-least*", "at-least*", "at-least*"),
+		choose("D46", "illegal*", "illegal*", "illegal†").in("MirrorPartitionMetadata.isValidStateTransition"),
+		choose("D47", "error", "error", "success†").in("MirrorMetadataManager.validateMirrorStates"),
+		choose("D48", "actual*", "actual*", "actual†").in("MirrorMetadataManager.validateMirrorStates"),
 		choose("D49", "minus-one", "minus-one*", "minus-one"),
 		unasked("open-transactions=abort truncates nothing; at-once, as in add-remove, waits for nothing",
 			choose("D50", "at-once*", "at-once–", "at-once–")),
 		unasked("there are no patterns; mirroring, as in start-stop, stops fewer topics",
-			choose("D51", "mirroring–", "mirroring", "mirroring-or-paused")),
-		choose("D52", "keep*", "keep*", "keep"),
-		choose("D53", "again*", "again*", "again"),
-		choose("D54", "committed*", "committed*", "committed"),
-		choose("D55", "below-start*", "below-start*", "below-start"),
-		choose("D56", "unchecked*", "unchecked*", "unchecked"),
+			choose("D51", "mirroring–", "mirroring", "mirroring-or-paused*")),
+		choose("D52", "keep*", "keep*", "keep*"),
+		choose("D53", "again*", "again*", "again†").in("MirrorMetadataManager.handleStopping"),
+		choose("D54", "committed*", "committed*", "committed†").in("MirrorMetadataManager.validateMirrorStates"),
+		choose("D55", "below-start*", "below-start*", "below-start*"),
+		choose("D56", "unchecked*", "unchecked*", "unchecked*"),
+		choose("D57", "after-timeout*", "after-timeout*", "first-error†").in("AbstractFetcherThread"),
+		choose("D58", "ignore*", "ignore*", "wait†").in("Partition.maybeCompleteTruncation"),
+		choose("D59", "at-once*", "at-once*", "after-retry†").in("MirrorMetadataManager.applyStateTransition"),
+		choose("D60", "all-leaders*", "all-leaders*", "local-leader†").in("MirrorMetadataManager"),
+		choose("D61", "keep*", "keep*", "keep†").in("MirrorFetcherThread.truncate"),
+		choose("D62", "no-lme*", "no-lme*", "no-lme†").in("MirrorMetadataManager.handleLogAlignment"),
+		choose("D63", "none*", "none*", "none†").in("MirrorSourceSyncer"),
+		choose("D64", "since-alignment*", "since-alignment*", "consecutive†").in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
 	}
 }

@@ -10,64 +10,72 @@ import (
 )
 
 // designTable is the table of section 12 of the design, typed again: id, name, add-remove, start-stop, aligned. The marks
-// are the table's, "*" for a reading and "–" for a cell that chooses nothing.
+// are the table's, "*" for a reading, "†" for prototype code and "–" for a cell that chooses nothing.
 const designTable = `
-D1  marker             epoch            epoch            epoch-and-offset
-D2  epoch-source       log*             leader           cache
+D1  marker             epoch            epoch            epoch-and-offset†
+D2  epoch-source       log*             leader           cache†
 D3  stop-order         fetchers,bump,transactions,record,reset fetchers,record,bump,transactions,reset fetchers,record,bump,transactions,reset
 D4  open-transactions  truncate-to-lso  abort            abort
-D5  marker-rerun       overwrite*       overwrite*       overwrite
-D6  marker-write       await*           await            fire-and-forget
-D7  stop-bump          above-log        above-log        if-not-above
+D5  marker-rerun       overwrite*       overwrite*       overwrite†
+D6  marker-write       await*           await            fire-and-forget†
+D7  stop-bump          above-log        above-log        if-not-above†
 D8  batch-epoch        preserve         preserve         preserve
 D9  producer-ids       keep-and-reset   keep-and-reset   keep-and-reset
-D10 fetch-bound        hw*              hw*              hw
-D11 divergence         truncate         truncate*        fail-or-recover
+D10 fetch-bound        hw*              hw*              hw*
+D11 divergence         truncate         truncate*        fail-or-recover†
 D12 alignment-wait     isr-or-all       isr-or-all*      isr-or-all
-D13 lookup-failure     retry*           retry*           retry
-D14 lookup-above       keep-all         keep-all*        cut-all
-D15 epoch-floor        unconstrained*   unconstrained*   fenced
-D16 coordinator-fence  leader-epoch-equal* none*         leader-and-state-epoch
-D17 persist-order      persist-first*   persist-first*   persist-first
-D18 stop-from          mirroring        any*             mirroring-or-paused
-D19 offset-clamp       none*            none*            leo
-D20 reverse-check      unchecked*       unchecked*       checked
+D13 lookup-failure     retry*           retry*           retry†
+D14 lookup-above       keep-all         keep-all*        cut-all*
+D15 epoch-floor        unconstrained*   unconstrained*   fenced†
+D16 coordinator-fence  leader-epoch-equal* none*         leader-and-state-epoch†
+D17 persist-order      persist-first*   persist-first*   persist-first†
+D18 stop-from          mirroring        any*             mirroring-or-paused†
+D19 offset-clamp       none*            none*            leo†
+D20 reverse-check      unchecked*       unchecked*       checked†
 D21 reset-scope        producers        producers        producers
-D22 lookup-over        same-name*       same-name*       max
-D23 abort-failure      retry*           retry*           ignore
-D24 source-deleted     stop*            stop*            fail
-D25 early-pause        refuse           refuse           drop
-D26 unknown-state      read-only*       read-only*       read-only
+D22 lookup-over        same-name*       same-name*       max*
+D23 abort-failure      retry*           retry*           ignore†
+D24 source-deleted     stop*            stop*            fail*
+D25 early-pause        refuse           refuse           drop†
+D26 unknown-state      read-only*       read-only*       read-only*
 D27 stopped-when       after-reset      after-reset      after-reset
-D28 bump-done          metadata*        metadata*        metadata
-D29 coordinator-ack    after-commit*    after-commit*    after-commit
-D30 followed-means     leo*             leo*             leo
-D31 offset-reclamp     no*              no*              no
-D32 offset-after-stop  stops*           stops*           stops
-D33 fetch-above        out-of-range*    out-of-range*    out-of-range
-D34 isr-join           epoch-start*     epoch-start*     last-epoch
-D35 unknown-producer   accept*          accept*          accept
-D36 failure-state      failed*          failed*          failed
-D37 start-topic        refuse           create*          create
-D38 illegal-edge       error*           error*           ignore
-D39 position-fence     as-state*        as-state*        none
-D40 position-end       –                –                leo
-D41 absent-replica     fetch-only*      fetch-only*      fetch-only
-D42 loading-answer     error*           error*           error
-D43 lag-sign           floored*         floored*         floored
-D44 offset-floor       none*            none*            log-start
-D45 bump-compare       at-least*        at-least*        at-least
-D46 unknown-stop       illegal*         illegal*         illegal
-D47 repeat-request     error            error            success
-D48 state-check        actual*          actual*          actual
+D28 bump-done          metadata*        metadata*        metadata*
+D29 coordinator-ack    after-commit*    after-commit*    after-commit*
+D30 followed-means     leo*             leo*             leo*
+D31 offset-reclamp     no*              no*              no*
+D32 offset-after-stop  stops*           stops*           stops†
+D33 fetch-above        out-of-range*    out-of-range*    out-of-range*
+D34 isr-join           epoch-start*     epoch-start*     last-epoch*
+D35 unknown-producer   accept*          accept*          accept*
+D36 failure-state      failed*          failed*          failed†
+D37 start-topic        refuse           create*          create†
+D38 illegal-edge       error*           error*           ignore†
+D39 position-fence     as-state*        as-state*        none†
+D40 position-end       –                –                leo†
+D41 absent-replica     fetch-only*      fetch-only*      fetch-only†
+D42 loading-answer     error*           error*           error*
+D43 lag-sign           floored*         floored*         floored†
+D44 offset-floor       none*            none*            log-start†
+D45 bump-compare       at-least*        at-least*        at-least*
+D46 unknown-stop       illegal*         illegal*         illegal†
+D47 repeat-request     error            error            success†
+D48 state-check        actual*          actual*          actual†
 D49 lookup-missing     minus-one        minus-one*       minus-one
 D50 lso-moment         at-once*         –                –
-D51 pattern-stop       –                mirroring        mirroring-or-paused
-D52 leader-cut         keep*            keep*            keep
-D53 reset-rerun        again*           again*           again
-D54 coordinator-read   committed*       committed*       committed
-D55 follower-restart   below-start*     below-start*     below-start
-D56 recreated-topic    unchecked*       unchecked*       unchecked
+D51 pattern-stop       –                mirroring        mirroring-or-paused*
+D52 leader-cut         keep*            keep*            keep*
+D53 reset-rerun        again*           again*           again†
+D54 coordinator-read   committed*       committed*       committed†
+D55 follower-restart   below-start*     below-start*     below-start*
+D56 recreated-topic    unchecked*       unchecked*       unchecked*
+D57 source-error       after-timeout*   after-timeout*   first-error†
+D58 alignment-min-isr  ignore*          ignore*          wait†
+D59 failed-stop        at-once*         at-once*         after-retry†
+D60 coordinator-move   all-leaders*     all-leaders*     local-leader†
+D61 below-source-start keep*            keep*            keep†
+D62 source-lacks       no-lme*          no-lme*          no-lme†
+D63 sync-recheck       none*            none*            none†
+D64 retry-limit        since-alignment* since-alignment* consecutive†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.
@@ -85,7 +93,7 @@ func TestRevisionsAreTheDesignsTable(t *testing.T) {
 			for j, line := range lines {
 				words := strings.Fields(line)
 				id, decision, cell := words[0], words[1], words[2+i]
-				token := strings.TrimSuffix(cell, "*")
+				token := strings.TrimRight(cell, "*†")
 				if cell == "–" {
 					token = harmless[id]
 				}
@@ -130,6 +138,7 @@ func TestRevisionFields(t *testing.T) {
 		UnknownStop: protocol.UnknownStopIllegal, RepeatRequest: protocol.RepeatError, StateCheck: protocol.CheckActual,
 		LookupMissing: protocol.MissingIsMinusOne, LSOMoment: protocol.LSOAtOnce, PatternStop: protocol.PatternStopsMirroring,
 		LeaderCut: protocol.CutKeeps, ResetRerun: protocol.ResetAgain, CoordinatorRead: protocol.ReadCommitted,
+		BelowSourceStart: protocol.BelowStartKept, SourceLacks: protocol.LacksMeansNoLME, SyncRecheck: protocol.SyncUnchecked,
 	}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("add-remove (-want +got):\n%s", d)

@@ -35,6 +35,14 @@ var readers = map[string]string{
 	"FollowerRestart": "RestartsWithoutOverlap", "RecreatedTopic": "FencesRecreatedTopic",
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names",
+	"SourceError":      "FailsOnFirstError",
+	"AlignmentMinISR":  "AlignmentNeedsMinISR",
+	"FailedStop":       "StopsFailed",
+	"CoordinatorMove":  "RerunsRemoteLeaders",
+	"BelowSourceStart": "DropsBelowSourceStart",
+	"SourceLacks":      "ReportsMissingPartition",
+	"SyncRecheck":      "RechecksSync",
+	"RetryLimit":       "CountsAlignmentFailures",
 }
 
 // fieldsOf are the fields of Config in a file; nil when it declares no Config.

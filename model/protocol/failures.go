@@ -1,0 +1,58 @@
+package protocol
+
+// SourceError is D57: when does an unreachable source make the partition FAILED?
+type SourceError uint8
+
+// The options of D57.
+const (
+	SourceErrorTimeout SourceError = iota // after-timeout
+	SourceErrorFirst                      // first-error
+)
+
+func (SourceError) decision() Decision {
+	return decide("D57", "source-error", "When does an unreachable source make the partition FAILED?",
+		"docs/protocol.md, section 3",
+		option("after-timeout", "After source-timeout without any response. Stale source metadata is refreshed once first."),
+		option("first-error", "At the first fetch that gets no response or shows stale source metadata."))
+}
+
+// FailsOnFirstError reports whether one failed fetch makes the partition FAILED (D57).
+func (c *Config) FailsOnFirstError() bool { return c.SourceError == SourceErrorFirst }
+
+// FailedStop is D59: when does an accepted stop apply to a FAILED partition?
+type FailedStop uint8
+
+// The options of D59.
+const (
+	FailedStopsAtOnce     FailedStop = iota // at-once
+	FailedStopsAfterRetry                   // after-retry
+)
+
+func (FailedStop) decision() Decision {
+	return decide("D59", "failed-stop", "When does an accepted stop apply to a FAILED partition?",
+		"docs/protocol.md, section 3",
+		option("at-once", "Immediately: FAILED goes to STOPPING."),
+		option("after-retry", "After a retry or RecoverMirrorTopics has restored the previous state."))
+}
+
+// StopsFailed reports whether a FAILED partition goes straight to STOPPING once a stop is accepted (D59).
+func (c *Config) StopsFailed() bool { return c.FailedStop == FailedStopsAtOnce }
+
+// RetryLimit is D64: which failures count towards the retry limit and the backoff?
+type RetryLimit uint8
+
+// The options of D64.
+const (
+	RetriesSinceAlignment RetryLimit = iota // since-alignment
+	RetriesConsecutive                      // consecutive
+)
+
+func (RetryLimit) decision() Decision {
+	return decide("D64", "retry-limit", "Which failures count towards the retry limit and the backoff?",
+		"docs/protocol.md, section 3",
+		option("since-alignment", "Those since the last entry into PREPARING, so alignment is retried forever. The default limit is 3."),
+		option("consecutive", "All consecutive failures, including those of alignment. The default limit is 20."))
+}
+
+// CountsAlignmentFailures reports whether a retry of PREPARING keeps the failure count (D64).
+func (c *Config) CountsAlignmentFailures() bool { return c.RetryLimit == RetriesConsecutive }

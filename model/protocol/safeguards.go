@@ -1,0 +1,60 @@
+package protocol
+
+// BelowSourceStart is D61: what happens to a truncated log that lies wholly below the source's log start offset?
+type BelowSourceStart uint8
+
+// The options of D61.
+const (
+	BelowStartDropped BelowSourceStart = iota // drop
+	BelowStartKept                            // keep
+)
+
+func (BelowSourceStart) decision() Decision {
+	return decide("D61", "below-source-start", "What happens to a truncated log that lies wholly below the source's log start offset?",
+		"docs/protocol.md, section 10",
+		option("drop", "It is discarded and restarted at the source's log start offset, because it cannot be verified."),
+		option("keep", "It is kept, and the ordinary fetch rules apply."))
+}
+
+// DropsBelowSourceStart reports whether the leader discards a log that lies wholly below the source's log start offset
+// (D61).
+func (c *Config) DropsBelowSourceStart() bool { return c.BelowSourceStart == BelowStartDropped }
+
+// SourceLacks is D62: what does alignment do when the source lacks the topic or partition?
+type SourceLacks uint8
+
+// The options of D62.
+const (
+	LacksKeepsLog   SourceLacks = iota // keep-log
+	LacksMeansNoLME                    // no-lme
+)
+
+func (SourceLacks) decision() Decision {
+	return decide("D62", "source-lacks", "What does alignment do when the source lacks the topic or partition?",
+		"docs/protocol.md, section 6",
+		option("keep-log", "It leaves the log alone. A missing partition is FAILED, and a missing topic follows source-deleted."),
+		option("no-lme", "It treats the response as one without an LME (see lookup-missing)."))
+}
+
+// ReportsMissingPartition reports whether an LME lookup distinguishes a missing partition from a missing LME (D62).
+func (c *Config) ReportsMissingPartition() bool { return c.SourceLacks == LacksKeepsLog }
+
+// SyncRecheck is D63: does a metadata sync check that its inputs are still current before it writes?
+type SyncRecheck uint8
+
+// The options of D63.
+const (
+	SyncRechecked SyncRecheck = iota // recheck
+	SyncUnchecked                    // none
+)
+
+func (SyncRecheck) decision() Decision {
+	return decide("D63", "sync-recheck", "Does a metadata sync check that its inputs are still current before it writes?",
+		"docs/protocol.md, section 9",
+		option("recheck", "Yes. It ignores outdated source metadata, and each write is checked against the topic's desired state."),
+		option("none", "No. Config, ACL and offset writes are ordinary admin requests and can land after a pause or stop."))
+}
+
+// RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has
+// overtaken (D63).
+func (c *Config) RechecksSync() bool { return c.SyncRecheck == SyncRechecked }
