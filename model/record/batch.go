@@ -16,6 +16,9 @@ const (
 	Abort
 	Commit
 	MirrorPidReset
+	// OtherControl is a control batch that only DecodeV2 produces: a marker that the cleaner has emptied, or KRaft's
+	// types 2 to 6, which may take several offsets. Its bytes are in Raw.
+	OtherControl
 )
 
 // String is the word that log strips use.
@@ -27,6 +30,8 @@ func (c Control) String() string {
 		return "commit"
 	case MirrorPidReset:
 		return "reset"
+	case OtherControl:
+		return "control"
 	}
 	return "data"
 }

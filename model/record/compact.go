@@ -1,10 +1,15 @@
 package record
 
 // Compacted tells whether compaction has removed records from the batch.
-func (b *Batch) Compacted() bool { return b.Deltas != nil }
+func (b *Batch) Compacted() bool {
+	return b.Deltas != nil || b.Raw != nil && int64(b.rawCount()) < b.Count()
+}
 
 // Size is the number of records that a data batch holds.
 func (b *Batch) Size() int {
+	if b.Raw != nil && b.IsData() {
+		return b.rawCount()
+	}
 	return len(b.Records) + len(b.States) + len(b.Transactions) + len(b.Groups)
 }
 
@@ -41,13 +46,19 @@ func (b *Batch) Compact(keep func(i int) bool) *Batch {
 
 // Covers tells whether c is b, or what compaction can leave of b: the same batch by its offsets, its producer fields and
 // its kind, with no record that b has not at that offset. Leader epochs and producer ids may differ, for mirrors may
-// change them (D8, D9).
+// change them (D8, D9). Compressed records are not read: such a batch covers only itself and its emptied form.
 func (b *Batch) Covers(c *Batch) bool {
 	if b == c {
 		return true
 	}
 	if b.Base != c.Base || b.Last != c.Last || b.ProducerEpoch != c.ProducerEpoch || b.BaseSequence != c.BaseSequence ||
-		b.Control != c.Control || b.Transactional != c.Transactional {
+		b.Transactional != c.Transactional {
+		return false
+	}
+	if b.Raw != nil || c.Raw != nil {
+		return b.coversBytes(c)
+	}
+	if b.Control != c.Control {
 		return false
 	}
 	if len(b.Records) < b.Size() || len(c.Records) < c.Size() {

@@ -18,7 +18,7 @@ const (
 	FlawOffset                 // offsets that are negative, do not fit, or do not rise
 	FlawCount                  // a number of records that cannot be in so many bytes, or so many offsets
 	FlawRecord                 // a record whose lengths do not fit
-	FlawControl                // a control batch of an unknown type, or not of one record
+	FlawControl                // a control batch of an unknown type, or a marker of several records
 	FlawAttributes             // an unknown compression
 	flaws
 )
@@ -71,7 +71,8 @@ func DecodeV2(src []byte) (*Batch, int, error) {
 	if err := b.decodeCovered(src); err != nil {
 		return nil, 0, err
 	}
-	if b.Deltas != nil && len(b.Records) != len(b.Deltas) || !bytes.Equal(b.appendCovered(nil), src[crcStart:]) {
+	if b.Control == OtherControl || b.Deltas != nil && len(b.Records) != len(b.Deltas) ||
+		!bytes.Equal(b.appendCovered(nil), src[crcStart:]) {
 		b.Records, b.Deltas, b.Raw = nil, nil, bytes.Clone(src[crcStart:])
 	}
 	return b, len(src), nil
@@ -125,12 +126,16 @@ func (b *Batch) decodeCovered(src []byte) error {
 	return r.ends()
 }
 
-// decodeControl decodes the one record of a control batch.
+// decodeControl decodes a control batch: one marker, no record (after compaction), or KRaft control records.
 func (b *Batch) decodeControl(src []byte, count int64, attributes uint16) error {
-	if count != 1 || b.Last != b.Base || attributes&compression != 0 {
-		return flaw(FlawControl, headerSize-4)
+	if attributes&compression != 0 {
+		return flaw(FlawControl, crcStart)
 	}
 	r := reader{src: src, at: headerSize}
+	if count == 0 {
+		b.Control = OtherControl
+		return r.ends()
+	}
 	x, err := r.record()
 	if err != nil {
 		return err
@@ -144,12 +149,20 @@ func (b *Batch) decodeControl(src []byte, count int64, attributes uint16) error 
 		b.Control = Abort
 	case 1:
 		b.Control = Commit
-	case 7:
+	case 2, 3, 4, 5, 6:
+		b.Control = OtherControl
+		for range count - 1 {
+			if _, err := r.record(); err != nil {
+				return err
+			}
+		}
+		return r.ends()
+	case 7: // every layout of the value begins with a version
 		b.Control, size = MirrorPidReset, 2
 	default:
 		return flaw(FlawControl, headerSize)
 	}
-	if len(x.value) < size {
+	if len(x.value) < size || b.Last != b.Base {
 		return flaw(FlawControl, headerSize)
 	}
 	if size == 6 {

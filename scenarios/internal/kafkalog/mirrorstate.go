@@ -1,0 +1,78 @@
+package kafkalog
+
+import (
+	"encoding/base64"
+	"encoding/binary"
+
+	"mirrorsim/model/record"
+)
+
+// MirrorKey identifies a mirrored partition in __mirror_state.
+type MirrorKey struct {
+	Mirror    string
+	TopicID   string
+	Partition int32
+}
+
+// LastMirrored is the last mirrored epoch and offset that a failover stored.
+type LastMirrored struct {
+	Epoch     int32
+	Offset    int64 // -1 if not stored
+	Timestamp int64 // of the record, in milliseconds
+}
+
+// ReadLastMirrored replays a partition of __mirror_state and returns the positions that it holds. It reads the layout of
+// the July 2026 prototype, which has only the epoch, and the later layouts, in which the offset follows.
+func ReadLastMirrored(dir string) (map[MirrorKey]LastMirrored, error) {
+	segments, err := listSegments(dir)
+	if err != nil {
+		return nil, err
+	}
+	stored := map[MirrorKey]LastMirrored{}
+	var records Records
+	err = each(segments, func(b *Batch) error {
+		if b.Control != record.Data {
+			return nil
+		}
+		for records.Reset(b); records.Next(); {
+			if !replayLastMirrored(stored, &records.Record) {
+				return b.corrupt("the __mirror_state record at offset %d has an unknown layout", records.Offset)
+			}
+		}
+		return records.Err()
+	})
+	if err != nil {
+		return nil, err
+	}
+	return stored, nil
+}
+
+// replayLastMirrored applies one record and reports whether its layout is known.
+//
+//	key:   int16 type, int16 length and mirror name, 16-byte topic id, int32 partition
+//	value: int16 version, int32 epoch, [int64 offset, further fields,] tagged fields
+func replayLastMirrored(stored map[MirrorKey]LastMirrored, r *Record) bool {
+	if len(r.Key) < 4 {
+		return false
+	}
+	if binary.BigEndian.Uint16(r.Key) != uint16(record.LastMirroredEpochs) {
+		return true
+	}
+	idAt := 4 + int(binary.BigEndian.Uint16(r.Key[2:]))
+	if len(r.Key) != idAt+16+4 {
+		return false
+	}
+	key := MirrorKey{string(r.Key[4:idAt]), base64.RawURLEncoding.EncodeToString(r.Key[idAt : idAt+16]), int32At(r.Key, idAt+16)}
+	const epochOnly, withOffset = 2 + 4 + 1, 2 + 4 + 8 + 1
+	switch v := r.Value; {
+	case v == nil:
+		delete(stored, key)
+	case len(v) != epochOnly && len(v) < withOffset || binary.BigEndian.Uint16(v) != 0:
+		return false
+	case len(v) == epochOnly:
+		stored[key] = LastMirrored{int32At(v, 2), record.NoPosition, r.Timestamp}
+	default:
+		stored[key] = LastMirrored{int32At(v, 2), int64At(v, 6), r.Timestamp}
+	}
+	return true
+}

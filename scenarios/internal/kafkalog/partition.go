@@ -1,0 +1,123 @@
+package kafkalog
+
+import (
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"mirrorsim/model/disk"
+	"mirrorsim/model/record"
+)
+
+const swapSuffix = ".swap"
+
+// Segment is one log segment file.
+type Segment struct {
+	Path string
+	Base int64 // base offset, from the file name
+	Size int64 // in bytes, when the partition was opened; later appends are not read
+}
+
+// Partition is one replica's directory.
+type Partition struct {
+	Dir      string
+	TopicID  string       // as Kafka prints it; "" without partition.metadata
+	Epochs   []disk.Epoch // empty without leader-epoch-checkpoint
+	Segments []Segment    // by base offset
+}
+
+// Open lists the segments in a partition directory and reads its metadata files. It keeps no file open.
+func Open(dir string) (*Partition, error) {
+	p := &Partition{Dir: dir}
+	var err error
+	if p.Segments, err = listSegments(dir); err != nil {
+		return nil, err
+	}
+	if p.TopicID, err = optional(readTopicID(filepath.Join(dir, "partition.metadata"))); err != nil {
+		return nil, err
+	}
+	if p.Epochs, err = optional(ReadEpochs(filepath.Join(dir, "leader-epoch-checkpoint"))); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// ReadAll returns every batch in a partition directory as a batch of the model. It fails at the first corrupt batch.
+func ReadAll(dir string) ([]*record.Batch, error) {
+	p, err := Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	var batches []*record.Batch
+	err = each(p.Segments, func(b *Batch) error {
+		decoded, _, err := record.DecodeV2(b.Bytes)
+		if err != nil {
+			return b.corrupt("%v", err)
+		}
+		batches = append(batches, decoded)
+		return nil
+	})
+	return batches, err
+}
+
+// each visits batches until the first error.
+func each(segments []Segment, visit func(*Batch) error) error {
+	r := NewReader(segments, Position{})
+	defer r.Close()
+	for {
+		b, err := r.Next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err == nil {
+			err = visit(b)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+func segmentBase(name string) (int64, bool) {
+	digits, ok := strings.CutSuffix(name, ".log")
+	if !ok || len(digits) != 20 {
+		return 0, false
+	}
+	base, err := strconv.ParseUint(digits, 10, 63)
+	return int64(base), err == nil
+}
+
+// listSegments returns the live segments, without .deleted and .cleaned files.
+//
+// A .swap file is the cleaner's finished replacement for a run of segments, which are deleted in order. While the first
+// of them exists they are all intact and the .swap file is ignored. After that it replaces those it overlaps.
+func listSegments(dir string) ([]Segment, error) {
+	entries, err := os.ReadDir(dir) // sorted by name: by base offset, .log before .log.swap
+	if err != nil {
+		return nil, err
+	}
+	var segments []Segment
+	var next int64
+	for _, e := range entries {
+		name, swap := strings.CutSuffix(e.Name(), swapSuffix)
+		base, ok := segmentBase(name)
+		if !ok || base < next {
+			continue
+		}
+		path := filepath.Join(dir, e.Name())
+		info, err := os.Stat(path)
+		if err != nil {
+			return nil, err
+		}
+		s := Segment{path, base, info.Size()}
+		segments, next = append(segments, s), base+1
+		if swap {
+			// An error here recurs when the caller reads the segment.
+			_ = each([]Segment{s}, func(b *Batch) error { next = b.Last + 1; return nil })
+		}
+	}
+	return segments, nil
+}

@@ -1,0 +1,162 @@
+package kafkalog
+
+import (
+	"bytes"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"math"
+	"os"
+)
+
+const (
+	// MaxBatchBytes bounds a batch, both on disk and decompressed. Kafka's default limit on disk is 1 MiB.
+	MaxBatchBytes = 64 << 20
+	readBytes     = 128 << 10
+)
+
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
+// Position locates a batch in a partition. The zero value is the first batch.
+type Position struct {
+	Segment int // index into the partition's segments
+	Byte    int64
+}
+
+// Reader streams the batches of a partition and verifies their CRCs.
+type Reader struct {
+	segments  []Segment
+	at        Position
+	file      *os.File // the segment of at, once it has been read from
+	buf       []byte
+	from, to  int   // buf[from:to] holds the file's bytes from at on
+	minOffset int64 // the lowest base offset that the next batch may have
+	batch     Batch
+}
+
+// NewReader returns a reader that begins with the batch at from.
+func NewReader(segments []Segment, from Position) *Reader {
+	return &Reader{segments: segments, at: from}
+}
+
+// Close releases the open segment file.
+func (r *Reader) Close() {
+	if r.file != nil {
+		closeInput(r.file)
+		r.file = nil
+	}
+}
+
+// Next returns the next batch, which is valid until the following call, or io.EOF. After a *CorruptError reading can
+// continue: with the next batch if the corrupt one has a plausible length, otherwise with the next segment.
+func (r *Reader) Next() (*Batch, error) {
+	for r.at.Segment < len(r.segments) {
+		r.batch.File, r.batch.Position = r.segments[r.at.Segment].Path, r.at
+		src, err := r.frame()
+		if src != nil {
+			r.skip(len(src))
+			return r.verify(src)
+		}
+		r.Close()
+		r.at, r.from, r.to = Position{Segment: r.at.Segment + 1}, 0, 0
+		if err != nil {
+			return nil, err
+		}
+	}
+	return nil, io.EOF
+}
+
+// frame returns the bytes of the next batch, or nil if the segment has no further readable batch.
+func (r *Reader) frame() ([]byte, error) {
+	left := r.left()
+	head, err := r.peek(int(min(left, headerSize)))
+	switch {
+	case err != nil || left == 0:
+		return nil, err
+	case left < leaderEpochAt: // zeros too: a base offset begins with them
+		return nil, r.batch.corrupt("torn tail: the file ends %d bytes into a batch header", left)
+	case int32At(head, lengthAt) == 0:
+		return nil, r.skipPreallocated()
+	}
+	size := leaderEpochAt + int64(int32At(head, lengthAt))
+	switch {
+	case size > left:
+		return nil, r.batch.corrupt("torn tail: the file ends %d bytes into a batch of %d", left, size)
+	case size > magicAt && head[magicAt] != 2:
+		return nil, r.batch.corrupt("magic byte %d: only message format v2 is supported", head[magicAt])
+	case size < headerSize || size > MaxBatchBytes:
+		return nil, r.batch.corrupt("batch size %d is outside the limits of %d to %d bytes", size, headerSize, MaxBatchBytes)
+	}
+	return r.peek(int(size))
+}
+
+// skipPreallocated checks that the rest of the segment is zeros, as log.preallocate leaves it.
+func (r *Reader) skipPreallocated() error {
+	for r.left() > 0 {
+		chunk, err := r.peek(int(min(r.left(), readBytes)))
+		if err != nil {
+			return err
+		}
+		if bytes.Count(chunk, []byte{0}) != len(chunk) {
+			return r.batch.corrupt("batch length 0, but the rest of the file is not empty")
+		}
+		r.skip(len(chunk))
+	}
+	return nil
+}
+
+func (r *Reader) verify(src []byte) (*Batch, error) {
+	b := &r.batch
+	if stored, computed := uint32(int32At(src, crcAt)), crc32.Checksum(src[attributesAt:], castagnoli); stored != computed {
+		return nil, b.corrupt("bad CRC in the batch at offset %d: stored %d, computed %d", int64At(src, 0), stored, computed)
+	}
+	if err := b.parse(src); err != nil {
+		return nil, err
+	}
+	// The CRC does not cover the base offset.
+	base, later := r.segments[r.at.Segment].Base, r.segments[r.at.Segment+1:]
+	switch {
+	case b.Base < r.minOffset:
+		return nil, b.corrupt("offset %d follows offset %d", b.Base, r.minOffset-1)
+	case b.Last < base || b.Last-base > math.MaxInt32 || len(later) > 0 && b.Base >= later[0].Base:
+		return nil, b.corrupt("offset %d does not belong in this segment", b.Base)
+	}
+	r.minOffset = b.Last + 1
+	return b, nil
+}
+
+func (r *Reader) left() int64 { return r.segments[r.at.Segment].Size - r.at.Byte }
+
+func (r *Reader) skip(n int) {
+	r.from += n
+	r.at.Byte += int64(n)
+}
+
+// peek returns the next n bytes of the segment, which must have that many left.
+func (r *Reader) peek(n int) ([]byte, error) {
+	if r.to-r.from < n {
+		if err := r.fill(n); err != nil {
+			return nil, err
+		}
+	}
+	return r.buf[r.from : r.from+n], nil
+}
+
+func (r *Reader) fill(n int) (err error) {
+	if r.file == nil {
+		if r.file, err = openRegular(r.batch.File); err != nil {
+			return err
+		}
+	}
+	unread := r.buf[r.from:r.to]
+	size := int(min(r.left(), int64(max(n+headerSize, readBytes))))
+	if size > len(r.buf) {
+		r.buf = make([]byte, size+size/4)
+	}
+	kept := copy(r.buf, unread)
+	r.from, r.to = 0, size
+	if _, err = r.file.ReadAt(r.buf[kept:size], r.at.Byte+int64(kept)); err == io.EOF {
+		return fmt.Errorf("%s: the file shrank while it was being read", r.batch.File)
+	}
+	return err
+}
