@@ -3,6 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/plog"
 	"mirrorsim/model/point"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -146,29 +147,30 @@ func (m *Manager) lookupTimedOut(p *partition, env *replica.Env) {
 // cut truncates the local log at the position looked up: -1 means to 0, and everything is copied; otherwise at the start
 // of the first local epoch beyond the last mirrored epoch, at the recorded offset, or at the smaller of both (D1).
 func (m *Manager) cut(p *partition, env *replica.Env) {
-	m.cutTo(p, cutOffset(p, env), env)
+	m.cutTo(p, AlignmentOffset(p.replica.Log, env.Config, p.position.epoch, p.position.offset), env)
 }
 
-func cutOffset(p *partition, env *replica.Env) int64 {
-	byEpoch, byOffset := env.Config.MarkerParts()
-	end := p.replica.Log.End()
+// AlignmentOffset returns the offset to which alignment truncates log, given the last mirrored epoch and offset.
+func AlignmentOffset(log *plog.Log, config *protocol.Config, epoch int32, offset int64) int64 {
+	byEpoch, byOffset := config.MarkerParts()
+	end := log.End()
 	switch {
 	case !byEpoch && !byOffset:
 		return end
-	case p.position == noPosition:
+	case position{epoch: epoch, offset: offset} == noPosition:
 		return 0
 	}
 	at := end
 	if byEpoch {
-		switch _, epochEnd, ok := p.replica.Log.EndOffsetFor(p.position.epoch); {
+		switch _, epochEnd, ok := log.EndOffsetFor(epoch); {
 		case ok:
 			at = min(at, epochEnd)
-		case p.replica.Log.LatestEpoch() >= 0 && !env.Config.AboveKeepsAll():
+		case log.LatestEpoch() >= 0 && !config.AboveKeepsAll():
 			at = 0
 		}
 	}
 	if byOffset {
-		at = min(at, max(p.position.offset, 0))
+		at = min(at, max(offset, 0))
 	}
 	return at
 }

@@ -128,7 +128,7 @@ func keyOf(b *record.Batch, i int) recordKey {
 func (l *Log) newestOfKeys(n int) func(b *record.Batch, i int, offset int64) bool {
 	newest := map[recordKey]int64{}
 	for _, b := range l.files.Batches[:n] {
-		if l.aborted(b) {
+		if l.aborted(b) || b.Raw != nil {
 			continue
 		}
 		for i := range b.Size() {
