@@ -9,7 +9,9 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
 
@@ -173,7 +175,7 @@ func drawDeviation(t *rapid.T) choice.Deviation {
 }
 
 // wrongs are what a run violated of what must hold whatever happens: assertions of the model and safety properties.
-func wrongs(r *Result) []string {
+func wrongs(r *runner.Result) []string {
 	var list []string
 	live := map[string]bool{}
 	for _, p := range checkers.Properties() {
@@ -211,24 +213,24 @@ type fataler interface {
 // mustBeSafe runs s, and fails with a scenario that repeats what it violates.
 func mustBeSafe(t fataler, s *format.Scenario, cross bool) {
 	t.Helper()
-	d, err := Choose(s, "", nil)
+	d, err := runner.Choose(s, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, Options{Protocol: d.Config, CrossCheck: cross})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, CrossCheck: cross})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if list := wrongs(r); len(list) > 0 {
 		t.Fatalf("%s\n\nSave these lines as found.scn and run: mirrorsim run found.scn\n\n%s", strings.Join(list, "\n"),
-			Baked(s, d, r).AppendText(nil))
+			runner.Baked(s, d, r).AppendText(nil))
 	}
 }
 
 // A drawn failure is a file that fails by itself: under a design that is known to be wrong the property finds one, and what
 // it prints violates the same property when it is read again.
 func TestFoundScenarioFailsByItself(t *testing.T) {
-	file, err := Find("F4")
+	file, err := catalogue.Find("F4")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -254,11 +256,11 @@ func TestFoundScenarioFailsByItself(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := Choose(again, "", nil)
+	d, err := runner.Choose(again, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(again, Options{Protocol: d.Config})
+	r, err := runner.Run(again, runner.Options{Protocol: d.Config})
 	if err != nil {
 		t.Fatal(err)
 	}

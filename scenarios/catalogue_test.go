@@ -10,12 +10,15 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestCatalogueHasTheCases(t *testing.T) {
 	var names []string
-	for _, f := range Catalogue() {
+	for _, f := range catalogue.All() {
 		names = append(names, f.Name)
 	}
 	for _, want := range []string{"C1", "C2", "C3", "C4", "C5", "C6", "C7", "C7-fail", "C7-recreated", "C7-stay", "C8",
@@ -32,7 +35,7 @@ func TestCatalogueHasTheCases(t *testing.T) {
 
 // What falls in a revision is a finding: SCENARIOS.md and PROOF.md tell of single choices only.
 func TestCatalogueNamesNoRevisionAsWrong(t *testing.T) {
-	for _, f := range Catalogue() {
+	for _, f := range catalogue.All() {
 		s, err := f.Scenario()
 		if err != nil {
 			t.Fatal(err)
@@ -47,18 +50,18 @@ func TestCatalogueNamesNoRevisionAsWrong(t *testing.T) {
 
 // Each case is as its file says, on the calm schedule and under two seeds, and its property falls under each wrong line.
 func TestCatalogueHolds(t *testing.T) {
-	alone(t)
-	for _, f := range Catalogue() {
+	testenv.Long(t)
+	for _, f := range catalogue.All() {
 		t.Run(f.Name, func(t *testing.T) {
 			s, err := f.Scenario()
 			if err != nil {
 				t.Fatal(err)
 			}
-			d, err := Choose(s, "", nil)
+			d, err := runner.Choose(s, "", nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			checks, err := Verify(t.Context(), f.Name, s, d, 2)
+			checks, err := runner.Verify(t.Context(), f.Name, s, d, 2)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -72,7 +75,7 @@ func TestCatalogueHolds(t *testing.T) {
 }
 
 func TestCatalogueFilesAreCanonical(t *testing.T) {
-	for _, f := range Catalogue() {
+	for _, f := range catalogue.All() {
 		t.Run(f.Name, func(t *testing.T) {
 			s, err := f.Scenario()
 			if err != nil {
@@ -95,19 +98,19 @@ func TestCatalogueFilesAreCanonical(t *testing.T) {
 }
 
 func TestFind(t *testing.T) {
-	f, err := Find("s4-CUT")
+	f, err := catalogue.Find("s4-CUT")
 	if err != nil || f.Name != "S4-cut" {
 		t.Errorf("Find gives %q, %v", f.Name, err)
 	}
 	var unknown *format.InputError
-	if _, err = Find("F99"); !errors.As(err, &unknown) || unknown.Word != "F99" || !slices.Contains(unknown.Want, "F1") {
+	if _, err = catalogue.Find("F99"); !errors.As(err, &unknown) || unknown.Word != "F99" || !slices.Contains(unknown.Want, "F1") {
 		t.Errorf("Find(F99) gives %v", err)
 	}
 }
 
 // TestLateWriteIsFenced: what S3's late write is answered, which no expectation can say.
 func TestLateWriteIsFenced(t *testing.T) {
-	f, err := Find("S3")
+	f, err := catalogue.Find("S3")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -115,7 +118,7 @@ func TestLateWriteIsFenced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := Choose(s, "", nil)
+	d, err := runner.Choose(s, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -125,7 +128,7 @@ func TestLateWriteIsFenced(t *testing.T) {
 			refused[w.Code]++
 		}
 	}
-	if _, err := Run(s, Options{Protocol: d.Config, Deliver: hear}); err != nil {
+	if _, err := runner.Run(s, runner.Options{Protocol: d.Config, Deliver: hear}); err != nil {
 		t.Fatal(err)
 	}
 	if refused[wire.FencedLeaderEpoch] != 1 || len(refused) != 1 {

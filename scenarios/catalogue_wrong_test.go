@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 // wrongChoice is the steps of a file up to a line, others after it, and what is so then, under other choices than the file's.
@@ -126,7 +128,7 @@ expect position B/t-0=-1
 func TestCatalogueUnderWrongChoices(t *testing.T) {
 	for _, c := range wrongChoices {
 		t.Run(c.file+" "+c.name, func(t *testing.T) {
-			f, err := Find(c.file)
+			f, err := catalogue.Find(c.file)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -136,11 +138,11 @@ func TestCatalogueUnderWrongChoices(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			d, err := Choose(s, c.revision, c.sets)
+			d, err := runner.Choose(s, c.revision, c.sets)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := Run(s, Options{Protocol: d.Config})
+			r, err := runner.Run(s, runner.Options{Protocol: d.Config})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
 )
 
 // The corpus is what sweeps and reviews have found, each shrunk to a small scenario: it holds under the default design, and
 // under each of its wrong lines the property falls that it was found by.
 func TestCorpus(t *testing.T) {
-	alone(t)
+	testenv.Long(t)
 	files, err := filepath.Glob("corpus/*.scn")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
@@ -29,11 +31,11 @@ func TestCorpus(t *testing.T) {
 			if s.Story == "" {
 				t.Error("it does not say what happened and what the rule is")
 			}
-			d, err := Choose(s, "", nil)
+			d, err := runner.Choose(s, "", nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			checks, err := Verify(t.Context(), file, s, d, 5)
+			checks, err := runner.Verify(t.Context(), file, s, d, 5)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -11,6 +11,8 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
 )
 
 // A decision file shows one option of one decision: D7-plus-one.scn sets D7=plus-one, and its expectations hold with that
@@ -47,7 +49,7 @@ func startStopChoices(t *testing.T) protocol.Config {
 }
 
 func TestDecisionFiles(t *testing.T) {
-	alone(t)
+	testenv.Long(t)
 	base := startStopChoices(t)
 	for _, name := range decisionFiles(t) {
 		t.Run(name, func(t *testing.T) {
@@ -104,13 +106,13 @@ func shown(t *testing.T, s *format.Scenario) optionRef {
 }
 
 // runWithToken runs s on the calm schedule with token for the decision that it is about, all else as the file has it.
-func runWithToken(t *testing.T, s *format.Scenario, token string) *Result {
+func runWithToken(t *testing.T, s *format.Scenario, token string) *runner.Result {
 	t.Helper()
-	d, err := Choose(s, "", []string{shown(t, s).id + "=" + token})
+	d, err := runner.Choose(s, "", []string{shown(t, s).id + "=" + token})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, Options{Protocol: d.Config})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,8 +120,8 @@ func runWithToken(t *testing.T, s *format.Scenario, token string) *Result {
 }
 
 // refuted tells whether an expectation of a fact failed in r: what is so, and not whether a property holds.
-func refuted(s *format.Scenario, r *Result) bool {
-	return slices.ContainsFunc(r.Failures, func(f Failure) bool {
+func refuted(s *format.Scenario, r *runner.Result) bool {
+	return slices.ContainsFunc(r.Failures, func(f runner.Failure) bool {
 		return slices.ContainsFunc(s.Expect, func(e format.Expect) bool {
 			_, property := e.Do.(format.Holds)
 			return e.Line == f.Line && !property

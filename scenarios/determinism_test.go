@@ -9,28 +9,32 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
 )
 
 // hashes runs every file of the catalogue on the calm schedule and under two seeds, and has one line a run: the hash of
 // its history, and how many choices were asked.
 func hashes(t *testing.T) string {
 	var b strings.Builder
-	for _, f := range Catalogue() {
+	for _, f := range catalogue.All() {
 		s, err := f.Scenario()
 		if err != nil {
 			t.Fatal(err)
 		}
-		d, err := Choose(s, "", nil)
+		d, err := runner.Choose(s, "", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, seed := range []int64{-1, 1, 1<<53 - 1} {
-			o := Options{Protocol: d.Config}
+			o := runner.Options{Protocol: d.Config}
 			schedule := "calm"
 			if seed >= 0 {
 				o, schedule = o.WithSeed(uint64(seed)), fmt.Sprint("seed ", seed)
 			}
-			r, err := Run(s, o)
+			r, err := runner.Run(s, o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -46,7 +50,7 @@ const goldenHashes = "testdata/hashes.golden"
 // compared by every build, so it holds with the race detector and on other machines as well. A change of behaviour
 // changes it; go test ./scenarios -run SameInput -update rewrites it.
 func TestSameInputSameHash(t *testing.T) {
-	alone(t)
+	testenv.Long(t)
 	first := hashes(t)
 	if *update {
 		if err := os.WriteFile(goldenHashes, []byte(first), 0o644); err != nil {
@@ -71,7 +75,7 @@ func TestSameInputSameHash(t *testing.T) {
 
 // A fresh process comes to the same hashes.
 func TestFreshProcessSameHash(t *testing.T) {
-	alone(t)
+	testenv.Long(t)
 	if os.Getenv("MIRRORSIM_PRINT_HASHES") != "" {
 		fmt.Print("\n" + hashes(t))
 		return

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
 
@@ -73,7 +74,7 @@ func TestRichScenario(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := runUnder(t, s, Options{CrossCheck: true})
+	r := runUnder(t, s, runner.Options{CrossCheck: true})
 	if list := wrongs(r); len(list) > 0 || len(r.Failures) > 0 {
 		t.Fatalf("calm it violates %v, and fails %v", list, r.Failures)
 	}

@@ -1,27 +1,25 @@
 package scenarios
 
 import (
+	"flag"
 	"testing"
 
-	"go.uber.org/goleak"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
-// A sweep starts goroutines; none may be left when the tests are over.
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+var update = flag.Bool("update", false, "rewrite the golden files")
 
-// alone skips a long test that starts no goroutine under -short, by which the race detector is run: make test runs it.
-func alone(t *testing.T) {
+func runUnder(t *testing.T, s *format.Scenario, o runner.Options) *runner.Result {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("it starts no goroutine")
+	var err error
+	if o.Protocol, err = protocol.Revision(runner.DefaultRevision); err != nil {
+		t.Fatal(err)
 	}
-}
-
-// sweeps leaves out a long test under -short, which the race detector takes, whose goroutines are those of
-// TestSweepDoesNotDependOnJobs.
-func sweeps(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("its goroutines are those of another sweep")
+	r, err := runner.Run(s, o)
+	if err != nil {
+		t.Fatal(err)
 	}
+	return r
 }

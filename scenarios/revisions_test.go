@@ -8,6 +8,9 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
 )
 
 const revisionsGolden = "testdata/revisions.golden"
@@ -17,9 +20,9 @@ const revisionsGolden = "testdata/revisions.golden"
 // revision that wants such a decision, an expectation that names the numbers of one revision's epochs, or a property that falls.
 // With -update the test writes the golden.
 func TestCatalogueUnderEveryRevision(t *testing.T) {
-	alone(t)
+	testenv.Long(t)
 	var lines strings.Builder
-	for _, f := range Catalogue() {
+	for _, f := range catalogue.All() {
 		for _, p := range protocol.Revisions() {
 			fmt.Fprintf(&lines, "%-13s %-10s %s\n", f.Name, p.Name, underRevision(t, &f, p.Name))
 		}
@@ -44,17 +47,17 @@ func TestCatalogueUnderEveryRevision(t *testing.T) {
 }
 
 // underRevision runs a file calmly under a revision and the file's own choices, and says in a few words what came of it.
-func underRevision(t *testing.T, f *File, revision string) string {
+func underRevision(t *testing.T, f *catalogue.File, revision string) string {
 	t.Helper()
 	s, err := f.Scenario()
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := Choose(s, revision, nil)
+	d, err := runner.Choose(s, revision, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, Options{Protocol: d.Config})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
 	if err != nil {
 		t.Fatal(err)
 	}

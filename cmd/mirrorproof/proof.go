@@ -8,8 +8,9 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 // optionsDir is where the scenarios are that an option of a decision spoils and that are no cases of the catalogue.
@@ -41,7 +42,7 @@ func proven() []property {
 	for _, p := range checkers.Properties() {
 		list = append(list, property{p.ID, p.Doc})
 	}
-	return append(list, property{scenarios.Determinism, "the same run, done again, has the same history"})
+	return append(list, property{runner.Determinism, "the same run, done again, has the same history"})
 }
 
 // proofs are all of them, in the order of the properties; of one property the options come first. The error says that a file
@@ -83,7 +84,7 @@ func optionProofs(root string) (list []*proof, err error) {
 		}
 		return nil
 	}
-	for _, f := range scenarios.Catalogue() {
+	for _, f := range catalogue.All() {
 		if err := add(f.Name, f.Path, f.Source); err != nil {
 			return nil, err
 		}

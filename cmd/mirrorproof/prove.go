@@ -13,7 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
 )
 
 // outcome is what a proof came to.
@@ -29,13 +29,13 @@ type prover struct {
 	root, binary string
 
 	mutex sync.Mutex
-	right map[string]func() (*scenarios.Report, error) // runs without anything wrong, by scenario
+	right map[string]func() (*runner.Report, error) // runs without anything wrong, by scenario
 }
 
 // newProver builds the wrong command, with all defects, into dir.
 func newProver(root, dir string, defects []*defect) (*prover, error) {
 	binary, err := buildWrong(root, dir, defects)
-	return &prover{root: root, binary: binary, right: map[string]func() (*scenarios.Report, error){}}, err
+	return &prover{root: root, binary: binary, right: map[string]func() (*runner.Report, error){}}, err
 }
 
 // prove runs the proofs, one a core, and answers what they came to, in their order. The error says that the command does not
@@ -64,7 +64,7 @@ func (v *prover) one(p *proof) (outcome, error) {
 		o.failed = fmt.Sprintf("the scenario is %s without it: %s", right.Verdict, reported(right))
 		return o, nil
 	}
-	if p.property == scenarios.Determinism {
+	if p.property == runner.Determinism {
 		return v.repeated(o)
 	}
 	o.without = judged(right, p.property)
@@ -83,7 +83,7 @@ func (v *prover) one(p *proof) (outcome, error) {
 }
 
 // judged is what a run says of a property.
-func judged(r *scenarios.Report, property string) string {
+func judged(r *runner.Report, property string) string {
 	for _, p := range r.Properties {
 		if p.ID == property {
 			return fmt.Sprintf("%s (%s)", p.Verdict, checkers.Several(p.Occasions, "occasion", "occasions"))
@@ -127,11 +127,11 @@ func environment(p *proof) []string {
 }
 
 // without is the run of p's scenario without anything wrong, done once for all proofs that use it.
-func (v *prover) without(p *proof) (*scenarios.Report, error) {
+func (v *prover) without(p *proof) (*runner.Report, error) {
 	v.mutex.Lock()
 	run := v.right[p.scenario]
 	if run == nil {
-		run = sync.OnceValues(func() (*scenarios.Report, error) { return v.run(p.scenario, nil, nil) })
+		run = sync.OnceValues(func() (*runner.Report, error) { return v.run(p.scenario, nil, nil) })
 		v.right[p.scenario] = run
 	}
 	v.mutex.Unlock()
@@ -139,7 +139,7 @@ func (v *prover) without(p *proof) (*scenarios.Report, error) {
 }
 
 // run runs the wrong command.
-func (v *prover) run(scenario string, sets, environment []string) (*scenarios.Report, error) {
+func (v *prover) run(scenario string, sets, environment []string) (*runner.Report, error) {
 	c := v.command(scenario, sets, environment)
 	c.Args = append(c.Args, "--json")
 	var diagnostics strings.Builder
@@ -149,7 +149,7 @@ func (v *prover) run(scenario string, sets, environment []string) (*scenarios.Re
 	if err != nil && !errors.As(err, &exit) {
 		return nil, err
 	}
-	r := new(scenarios.Report)
+	r := new(runner.Report)
 	if json.Unmarshal(out, r) != nil {
 		return nil, fmt.Errorf("%s %s: no report, %w: %s", strings.Join(environment, " "), c, err, &diagnostics)
 	}
@@ -166,7 +166,7 @@ func (v *prover) command(scenario string, sets, environment []string) *exec.Cmd 
 }
 
 // reported is what a run says instead: its violations by their properties, or what was expected and is not so.
-func reported(r *scenarios.Report) string {
+func reported(r *runner.Report) string {
 	var list []string
 	for _, p := range r.Properties {
 		if p.Violations > 0 {

@@ -14,7 +14,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/report"
 )
 
 // aHistory is what check judges.
@@ -52,7 +52,7 @@ func check(ctx context.Context, name string, in io.Reader, out io.Writer, asJSON
 	} else {
 		name = "standard input"
 	}
-	r, err := scenarios.CheckHistory(ctx, name, in, true)
+	r, err := report.CheckHistory(ctx, name, in, true)
 	var path *fs.PathError
 	if errors.As(err, &path) {
 		return unreadable(name, aHistory, err)
@@ -73,7 +73,7 @@ func check(ctx context.Context, name string, in io.Reader, out io.Writer, asJSON
 
 // printChecked prints what a history came to: what failed in sentences, with the facts and the events before it, what was not
 // understood, the table and the verdict.
-func printChecked(out io.Writer, name string, r *scenarios.CheckedHistory) {
+func printChecked(out io.Writer, name string, r *report.CheckedHistory) {
 	fmt.Fprint(out, name)
 	if r.About != "" {
 		fmt.Fprint(out, ": ", r.About)
@@ -103,7 +103,7 @@ func printChecked(out io.Writer, name string, r *scenarios.CheckedHistory) {
 }
 
 // printFallen prints a property that is violated.
-func printFallen(out io.Writer, v *checkers.Verdict, r *scenarios.CheckedHistory) {
+func printFallen(out io.Writer, v *checkers.Verdict, r *report.CheckedHistory) {
 	for _, x := range v.Violations {
 		fmt.Fprintf(out, "VIOLATED %s: %s\n", v.Property, x.Sentence)
 		for i, fact := range x.Facts {
@@ -117,13 +117,13 @@ func printFallen(out io.Writer, v *checkers.Verdict, r *scenarios.CheckedHistory
 			fmt.Fprintf(out, "  %s%s\n", fact, where)
 		}
 	}
-	told := func(s scenarios.Scene) bool { return s.Property == v.Property }
+	told := func(s report.Scene) bool { return s.Property == v.Property }
 	i := slices.IndexFunc(r.Scenes, told)
 	if i < 0 || len(r.Scenes[i].Rows) == 0 {
 		return
 	}
 	// Properties that fall together have one scene.
-	first := slices.IndexFunc(r.Scenes, func(s scenarios.Scene) bool { return slices.Equal(s.Rows, r.Scenes[i].Rows) })
+	first := slices.IndexFunc(r.Scenes, func(s report.Scene) bool { return slices.Equal(s.Rows, r.Scenes[i].Rows) })
 	if first < i {
 		fmt.Fprintf(out, "The last events before it are those before %s fell.\n\n", r.Scenes[first].Property)
 		return

@@ -11,7 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
 )
 
 // takeHistory runs a scenario with --history, and answers the file and the exit status of the run.
@@ -26,7 +27,7 @@ func takeHistory(t *testing.T, args ...string) (file string, code int) {
 }
 
 // checked is the JSON report of a check.
-func checked(t *testing.T, args ...string) (rep scenarios.HistoryReport, code int) {
+func checked(t *testing.T, args ...string) (rep report.HistoryReport, code int) {
 	t.Helper()
 	code, out, diag := command(append([]string{"check", "--json"}, args...)...)
 	if err := json.Unmarshal([]byte(out), &rep); err != nil || rep.Schema != "mirrorsim.check/1" {
@@ -49,7 +50,7 @@ func TestCheck(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			file, want := takeHistory(t, c.args...)
 			_, out, _ := command(append([]string{"run", "--json"}, c.args...)...)
-			var run scenarios.Report
+			var run runner.Report
 			if err := json.Unmarshal([]byte(out), &run); err != nil {
 				t.Fatal(err)
 			}
@@ -57,7 +58,7 @@ func TestCheck(t *testing.T) {
 			if code != want || rep.Verdict != run.Verdict || !rep.Complete || rep.Events != run.Events || rep.VirtualUs != run.VirtualUs {
 				t.Errorf("exit status %d, of the run %d: %+v", code, want, rep)
 			}
-			judged := map[string]scenarios.ReportProperty{}
+			judged := map[string]runner.ReportProperty{}
 			for _, p := range rep.Properties {
 				judged[p.ID] = p
 			}

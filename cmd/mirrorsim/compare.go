@@ -7,8 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 )
 
 // compareFlags are the flags of compare.
@@ -75,7 +76,7 @@ func compareCommand(asJSON *bool) *cobra.Command {
 }
 
 // parse reads the flags.
-func (f *compareFlags) parse() (o scenarios.CompareDesignsOptions, err error) {
+func (f *compareFlags) parse() (o sweep.CompareDesignsOptions, err error) {
 	if err = f.excludes(); err != nil {
 		return o, err
 	}
@@ -87,14 +88,14 @@ func (f *compareFlags) parse() (o scenarios.CompareDesignsOptions, err error) {
 	}
 	o.Count, o.Jobs = f.count, f.jobs
 	if f.decision == "" && !f.stopOrders {
-		o.Kind = scenarios.CompareProtocols
+		o.Kind = sweep.CompareProtocols
 		revisions := f.protocols
 		if revisions == "" {
 			revisions = comparedRevisions
 		}
 		designs, err := designsOf("protocols", revisions, f.design.sets)
 		for _, d := range designs {
-			o.Columns = append(o.Columns, scenarios.CompareDesign{Name: d.Revision, Design: d})
+			o.Columns = append(o.Columns, sweep.CompareDesign{Name: d.Revision, Design: d})
 		}
 		return o, err
 	}
@@ -102,17 +103,17 @@ func (f *compareFlags) parse() (o scenarios.CompareDesignsOptions, err error) {
 	if revision == "" {
 		revision = comparedBase
 	}
-	base, err := scenarios.Choose(&format.Scenario{}, revision, f.design.sets)
+	base, err := runner.Choose(&format.Scenario{}, revision, f.design.sets)
 	if err != nil {
 		return o, err
 	}
 	if f.stopOrders {
-		o.Kind = scenarios.CompareStopOrders
-		o.Columns, err = scenarios.CompareOrdersOf(base)
+		o.Kind = sweep.CompareStopOrders
+		o.Columns, err = sweep.CompareOrdersOf(base)
 		return o, err
 	}
-	o.Kind = scenarios.CompareDecision
-	o.Columns, err = scenarios.CompareOptionsOf(base, f.decision)
+	o.Kind = sweep.CompareDecision
+	o.Columns, err = sweep.CompareOptionsOf(base, f.decision)
 	return o, err
 }
 
@@ -147,7 +148,7 @@ func (f *compareFlags) run(ctx context.Context, out, diag io.Writer) error {
 		}
 		bar.Add(1)
 	}
-	rep, err := scenarios.CompareDesigns(ctx, o)
+	rep, err := sweep.CompareDesigns(ctx, o)
 	bar.Exit()
 	if err != nil {
 		return err

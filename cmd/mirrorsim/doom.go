@@ -11,7 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/shrink"
 )
 
 // doomFlags are the flags of doom.
@@ -52,10 +53,10 @@ func doomCommand(asJSON *bool) *cobra.Command {
 	}
 	f.what.add(c, faultsGenerated)
 	addFailure(c, &f.property, &f.group, "count only failures of this group")
-	c.Flags().StringVar(&f.noise, "noise", "", "fault `LEVEL` of whose runs the continuations have the network: "+strings.Join(scenarios.Levels(), ", ")+
+	c.Flags().StringVar(&f.noise, "noise", "", "fault `LEVEL` of whose runs the continuations have the network: "+strings.Join(generate.Levels(), ", ")+
 		"\n(default: the network of the run; of one without a seed, that of run SCENARIO --seed N)")
 	addFaultsEnd(c, &f.faultsEnd, "")
-	c.Flags().IntVar(&f.runs, "runs", scenarios.DefaultDoomRuns, "continuations of each moment")
+	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultDoomRuns, "continuations of each moment")
 	return c
 }
 
@@ -70,10 +71,10 @@ func endWithoutDoom() error {
 }
 
 // options reads the flags.
-func (f *doomFlags) options(x *source) (o scenarios.DoomOptions, err error) {
-	o = scenarios.DoomOptions{Design: x.design, Choices: x.options.Choices, Net: x.options.Net, Runs: f.runs, Group: f.group,
+func (f *doomFlags) options(x *source) (o shrink.DoomOptions, err error) {
+	o = shrink.DoomOptions{Design: x.design, Choices: x.options.Choices, Net: x.options.Net, Runs: f.runs, Group: f.group,
 		Property: f.property, FaultsEnd: f.faultsEnd}
-	if err := cmp.Or(fromLeast("runs", f.runs, 1), known("property", f.property, scenarios.Judged()), isGroup(f.group)); err != nil {
+	if err := cmp.Or(fromLeast("runs", f.runs, 1), known("property", f.property, shrink.Judged()), isGroup(f.group)); err != nil {
 		return o, err
 	}
 	if f.noise == "" {
@@ -106,12 +107,12 @@ func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
 		bar.ChangeMax(about)
 		bar.Set(runs)
 	}
-	r, err := scenarios.Doom(ctx, x.name, x.scenario, o)
+	r, err := shrink.Doom(ctx, x.name, x.scenario, o)
 	bar.Exit()
 	switch {
 	case errors.Is(err, context.Canceled):
 		if *f.json {
-			printJSON(out, scenarios.UnmeasuredDoom(x.name, o, x.command))
+			printJSON(out, shrink.UnmeasuredDoom(x.name, o, x.command))
 		}
 		fmt.Fprintln(diag, "mirrorsim: stopped before anything was measured")
 		return status(exitUnknown)

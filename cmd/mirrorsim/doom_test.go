@@ -7,7 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
 )
 
 // What doom prints for people has what its JSON has, and the same again.
@@ -15,7 +16,7 @@ func TestDoom(t *testing.T) {
 	args := []string{"doom", "../../scenarios/findings/position-below-the-next-leaders-log.scn", "--protocol", "first", "--set",
 		"marker=epoch-and-offset", "--set", "position-end=hw", "--property", "position-durable", "--faults-end", "--runs", "10"}
 	code, out, diag := command(append(args, "--json")...)
-	var r scenarios.DoomReport
+	var r shrink.DoomReport
 	if err := json.Unmarshal([]byte(out), &r); err != nil || code != 0 || diag != "" {
 		t.Fatalf("exit status %d, %v: %s%s", code, err, out, diag)
 	}
@@ -48,7 +49,7 @@ func TestDoomOfExplored(t *testing.T) {
 	}
 	_, told, _ := command("run", file)
 	_, out, diag := command("doom", file, "--runs", "10", "--json")
-	var r scenarios.DoomReport
+	var r shrink.DoomReport
 	if err := json.Unmarshal([]byte(out), &r); err != nil || r.FirstDoomed == nil {
 		t.Fatalf("%v: %s%s", err, out, diag)
 	}
@@ -87,14 +88,14 @@ func TestNoiseOfDoom(t *testing.T) {
 		args  []string
 		delay uint16
 	}{
-		{"calm run", nil, scenarios.Noise.Delay},
-		{"seed", seeds, scenarios.Noise.Delay},
+		{"calm run", nil, runner.Noise.Delay},
+		{"seed", seeds, runner.Noise.Delay},
 		{"seed and level", append(seeds, "--faults", "light"), 1 << 8},
 		{"said", append(seeds, "--faults", "light", "--noise", "none"), 1 << 7},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, out, diag := command(append(f4, c.args...)...)
-			var r scenarios.DoomReport
+			var r shrink.DoomReport
 			if err := json.Unmarshal([]byte(out), &r); err != nil || r.Noise.Delay != c.delay {
 				t.Errorf("%v, %+v, want a delay in %d of 65536\n%s", err, r.Noise, c.delay, diag)
 			}

@@ -13,14 +13,15 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 // exploreFlags are the flags of explore.
 type exploreFlags struct {
 	design  designFlags
-	o       scenarios.ExploreOptions
+	o       explore.ExploreOptions
 	quantum string
 	out     string
 	json    *bool
@@ -63,7 +64,7 @@ func exploreCommand(asJSON *bool) *cobra.Command {
 	flags.IntVar(&f.o.MaxStates, "max-states", 40_000_000, "stop when about so many states are known; 0: no bound. One takes 32 to 64 bytes, and\nwhile it waits some 50 KB: those that wait grow with --crashes")
 	flags.IntVar(&f.o.From, "from", 1, "the first step in which runs depart and nodes crash")
 	flags.IntVar(&f.o.To, "to", 0, "the last such step (default the last one)")
-	flags.StringVar(&f.quantum, "quantum", "", "timers fire at multiples of this `TIME`, unless the file has timer-quantum (default "+scenarios.DefaultQuantum.String()+")")
+	flags.StringVar(&f.quantum, "quantum", "", "timers fire at multiples of this `TIME`, unless the file has timer-quantum (default "+explore.DefaultQuantum.String()+")")
 	flags.IntVar(&f.o.Jobs, "jobs", 0, "states expanded at the same time (default one a core)")
 	flags.StringVarP(&f.out, "out", "o", "", "`FILE` to write the shortest violation to, an expectation only if nothing else is violated")
 	return c
@@ -80,16 +81,16 @@ func (f *exploreFlags) run(ctx context.Context, name string, out, diag io.Writer
 	if isFile(name) {
 		f.o.File = name
 	}
-	if f.o.Design, err = scenarios.Choose(s, f.design.revision, f.design.sets); err != nil {
+	if f.o.Design, err = runner.Choose(s, f.design.revision, f.design.sets); err != nil {
 		return err
 	}
 	f.o.Command = f.command(name)
 	bar := newBar(diag, -1, "explore")
-	f.o.Progress = func(p scenarios.ExploreProgress) {
+	f.o.Progress = func(p explore.ExploreProgress) {
 		bar.Describe(fmt.Sprintf("explore, depth %d, %d states wait", p.Depth, p.Frontier))
 		bar.Set(p.States)
 	}
-	rep, err := scenarios.Explore(ctx, s, f.o)
+	rep, err := explore.Explore(ctx, s, f.o)
 	bar.Exit()
 	if err != nil {
 		return err
@@ -107,7 +108,7 @@ func explorable(name string) (*format.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !scenarios.IsRecording(src) {
+	if !runner.IsRecording(src) {
 		return format.Parse(name, src)
 	}
 	s, err := load(name)
@@ -136,7 +137,7 @@ func (f *exploreFlags) parse() error {
 // command is the command line that repeats the exploration.
 func (f *exploreFlags) command(name string) string {
 	o := &f.o
-	text := fmt.Sprintf("mirrorsim explore %s --departures %d --crashes %d --max-states %d --from %d", scenarios.Quoted(name), o.Departures, o.Crashes, o.MaxStates, o.From)
+	text := fmt.Sprintf("mirrorsim explore %s --departures %d --crashes %d --max-states %d --from %d", runner.Quoted(name), o.Departures, o.Crashes, o.MaxStates, o.From)
 	if o.To != 0 {
 		text += fmt.Sprintf(" --to %d", o.To)
 	}
@@ -152,7 +153,7 @@ func (f *exploreFlags) command(name string) string {
 	return text + " " + o.Design.Flags()
 }
 
-func (f *exploreFlags) tell(out, diag io.Writer, r *scenarios.ExploreReport) error {
+func (f *exploreFlags) tell(out, diag io.Writer, r *explore.ExploreReport) error {
 	kept := shortest(r)
 	if f.out != "" && kept >= 0 {
 		if err := replace(f.out, r.Violations[kept].Scenario); err != nil {
@@ -175,8 +176,8 @@ func (f *exploreFlags) tell(out, diag io.Writer, r *scenarios.ExploreReport) err
 
 // shortest is the violation that goes into the file, by its place: the shortest one of a property, as an expectation may be one of
 // the calm schedule, by which doom does not judge; without one the shortest of all. It is -1 if there is none.
-func shortest(r *scenarios.ExploreReport) int {
-	property := func(v scenarios.ExploreViolation) bool { return v.Property != scenarios.Expectation }
+func shortest(r *explore.ExploreReport) int {
+	property := func(v explore.ExploreViolation) bool { return v.Property != runner.Expectation }
 	if i := slices.IndexFunc(r.Violations, property); i >= 0 || len(r.Violations) == 0 {
 		return i
 	}
@@ -193,7 +194,7 @@ func unwritten(file string) string {
 }
 
 // print prints the violations, each with what leads to it, and what was explored. The one at kept is in the file.
-func (f *exploreFlags) print(out io.Writer, r *scenarios.ExploreReport, kept int) {
+func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) {
 	fmt.Fprintf(out, "explore %s: %s, steps %d to %d, departures up to %d, crashes up to %d\n\n", r.Scenario, f.o.Design.Flags(), r.From, r.To,
 		r.Departures, r.Crashes)
 	for i := range r.Violations {

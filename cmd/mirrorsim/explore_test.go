@@ -9,7 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/explore"
+	"mirrorsim/scenarios/runner"
 )
 
 const explored = "../../scenarios/explore/stop-and-failback.scn"
@@ -18,7 +19,7 @@ const explored = "../../scenarios/explore/stop-and-failback.scn"
 func TestExplore(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "found.scn")
 	code, out, diag := command("explore", explored, "--from", "5", "--departures", "1", "--protocol", "start-stop", "-o", file, "--json")
-	var rep scenarios.ExploreReport
+	var rep explore.ExploreReport
 	if err := json.Unmarshal([]byte(out), &rep); err != nil {
 		t.Fatalf("%v: %s%s", err, out, diag)
 	}
@@ -45,8 +46,8 @@ func TestExploreWritesAProperty(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "found.scn")
 	args := []string{"explore", "F1", "--departures", "1", "--protocol", "start-stop", "--set", "marker=none", "-o", file}
 	_, out, diag := command(append(args, "--json")...)
-	var rep scenarios.ExploreReport
-	if err := json.Unmarshal([]byte(out), &rep); err != nil || len(rep.Violations) < 2 || rep.Violations[0].Property != scenarios.Expectation {
+	var rep explore.ExploreReport
+	if err := json.Unmarshal([]byte(out), &rep); err != nil || len(rep.Violations) < 2 || rep.Violations[0].Property != runner.Expectation {
 		t.Fatalf("%v: %s%s", err, out, diag)
 	}
 	if text, err := os.ReadFile(file); err != nil || string(text) != rep.Violations[1].Scenario {
@@ -146,7 +147,7 @@ func TestExploreRefusesBadInput(t *testing.T) {
 
 // What was explored and does not come out as a scenario is a fault of this program, and no bad input.
 func TestUnrepeatedIsInternal(t *testing.T) {
-	for _, err := range []error{&scenarios.UnrepeatedError{Property: "no-loop"}, fmt.Errorf("behind it: %w", &scenarios.PanicError{})} {
+	for _, err := range []error{&explore.UnrepeatedError{Property: "no-loop"}, fmt.Errorf("behind it: %w", &runner.PanicError{})} {
 		if !internal(err) {
 			t.Errorf("%T is taken for bad input", err)
 		}

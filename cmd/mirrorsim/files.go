@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"os"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 )
 
@@ -22,7 +22,7 @@ func read(file, want string) ([]byte, error) {
 // unreadable says of a file that the command line names why it cannot be read.
 func unreadable(file, want string, err error) error {
 	message := fmt.Sprintf("%s cannot be read: %v", file, reason(err))
-	if f, err := scenarios.Find(file); err == nil {
+	if f, err := catalogue.Find(file); err == nil {
 		message += fmt.Sprintf("; %s is a scenario of the catalogue, not a file", f.Name)
 	}
 	return &format.InputError{Word: file, Message: message, Want: []string{want}}

@@ -10,7 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/guide"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 )
 
 // guideFlags are the flags of guide.
@@ -46,7 +48,7 @@ func guideCommand(asJSON *bool) *cobra.Command {
 			return interruptible(c, f.run)
 		},
 	}
-	f.design.add(c, scenarios.DefaultRevision)
+	f.design.add(c, runner.DefaultRevision)
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", 500, "how many runs; with --compare, of each blind search")
 	c.Flags().StringVar(&f.dir, "out", "", "`DIR` that exists: write a failing run of each group there, as PROPERTY-GROUP.scn")
@@ -57,7 +59,7 @@ func guideCommand(asJSON *bool) *cobra.Command {
 }
 
 // parse reads the flags as those of a sweep, which has them too.
-func (f *guideFlags) parse() (o scenarios.SweepOptions, err error) {
+func (f *guideFlags) parse() (o sweep.SweepOptions, err error) {
 	s := &sweepFlags{design: f.design, start: f.start, count: f.count, level: f.level}
 	if o, err = s.parse(); err != nil {
 		return o, err
@@ -82,8 +84,8 @@ func (f *guideFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return f.compared(ctx, o, out, diag)
 	}
 	bar := newBar(diag, o.Count, "guide")
-	r, err := scenarios.Guide(ctx, scenarios.GuideOptions{Start: o.Start, Count: o.Count, Level: o.Level, Design: o.Designs[0],
-		Each: func(*scenarios.GuidedRun) { bar.Add(1) }})
+	r, err := guide.Guide(ctx, guide.GuideOptions{Start: o.Start, Count: o.Count, Level: o.Level, Design: o.Designs[0],
+		Each: func(*guide.GuidedRun) { bar.Add(1) }})
 	bar.Exit()
 	if err == nil {
 		err = f.write(r)
@@ -103,7 +105,7 @@ func (f *guideFlags) run(ctx context.Context, out, diag io.Writer) error {
 }
 
 // write writes a failing run of each group.
-func (f *guideFlags) write(r *scenarios.GuideReport) error {
+func (f *guideFlags) write(r *guide.GuideReport) error {
 	for _, x := range r.Failures {
 		if f.dir == "" {
 			return nil
@@ -117,7 +119,7 @@ func (f *guideFlags) write(r *scenarios.GuideReport) error {
 }
 
 // printGuide prints what failed and how the runs came there, then what the search has done.
-func printGuide(out io.Writer, r *scenarios.GuideReport, d *scenarios.Design) {
+func printGuide(out io.Writer, r *guide.GuideReport, d *runner.Design) {
 	fmt.Fprintf(out, "guide: %s, faults %s, from seed %d on\n\n", d.Flags(), r.Faults, r.SeedStart)
 	for _, x := range r.Failures {
 		fmt.Fprintf(out, "VIOLATED %s in %s, group %s, first in run %d: %s\n", x.Property, checkers.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
@@ -146,9 +148,9 @@ func printGuide(out io.Writer, r *scenarios.GuideReport, d *scenarios.Design) {
 }
 
 // compared compares guided searches with blind ones.
-func (f *guideFlags) compared(ctx context.Context, o scenarios.SweepOptions, out, diag io.Writer) error {
+func (f *guideFlags) compared(ctx context.Context, o sweep.SweepOptions, out, diag io.Writer) error {
 	bar := newBar(diag, f.compare*len(o.Designs), "compare")
-	c, err := scenarios.MeasureGuidance(ctx, scenarios.GuidanceOptions{Designs: o.Designs, Level: o.Level, Start: o.Start, Bases: f.compare,
+	c, err := guide.MeasureGuidance(ctx, guide.GuidanceOptions{Designs: o.Designs, Level: o.Level, Start: o.Start, Bases: f.compare,
 		Runs: o.Count, Each: func() { bar.Add(1) }})
 	bar.Exit()
 	if err != nil {
@@ -167,7 +169,7 @@ func (f *guideFlags) compared(ctx context.Context, o scenarios.SweepOptions, out
 }
 
 // printCompared prints the table of what was compared, and what it comes to.
-func (f *guideFlags) printCompared(out io.Writer, c *scenarios.Guidance, designs []*scenarios.Design) {
+func (f *guideFlags) printCompared(out io.Writer, c *guide.Guidance, designs []*runner.Design) {
 	var flags []string
 	for _, d := range designs {
 		flags = append(flags, d.Flags())

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/guide"
 )
 
 // A failing run of a guided search is a file that fails by itself, by the same property in the same group.
@@ -16,7 +16,7 @@ func TestGuide(t *testing.T) {
 	dir := t.TempDir()
 	args := []string{"guide", "--protocol", "start-stop", "--seed-start", "1", "--count", "14"}
 	code, out, diag := command(append(args, "--out", dir, "--json")...)
-	var r scenarios.GuideReport
+	var r guide.GuideReport
 	if err := json.Unmarshal([]byte(out), &r); err != nil || code != 1 || diag != "" {
 		t.Fatalf("exit status %d, %v: %s%s", code, err, out, diag)
 	}
@@ -44,7 +44,7 @@ func TestCompareGuide(t *testing.T) {
 	sweeps(t)
 	args := []string{"guide", "--protocol", "start-stop", "--count", "4", "--compare", "1"}
 	code, out, diag := command(append(args, "--json")...)
-	var c scenarios.Guidance
+	var c guide.Guidance
 	if err := json.Unmarshal([]byte(out), &c); err != nil || code != 0 || diag != "" || c.Schema != "mirrorsim.guidance/1" || len(c.Rows) == 0 {
 		t.Fatalf("exit status %d, %v: %s%s", code, err, out, diag)
 	}

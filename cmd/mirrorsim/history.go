@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/runner"
 )
 
 // takenDown is the history of a run under way; nil: nobody takes it down.
@@ -25,7 +25,7 @@ func (f *runFlags) takeDown(x *source) (*takenDown, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--history: %w", err)
 	}
-	h := &takenDown{to, history.NewWriter(to, "mirrorsim "+scenarios.Version+": "+x.command)}
+	h := &takenDown{to, history.NewWriter(to, "mirrorsim "+runner.Version+": "+x.command)}
 	x.options.History = h.writer
 	return h, nil
 }

@@ -179,7 +179,10 @@ func sortedKeys(m map[string]string) (list []string) {
 // page is written anew.
 func TestPagesJSON(t *testing.T) {
 	p := printed{}
-	for _, dir := range []string{"../../scenarios", "../../scenarios/plan", "."} {
+	for _, dir := range []string{
+		"../../scenarios/runner", "../../scenarios/report", "../../scenarios/shrink", "../../scenarios/sweep",
+		"../../scenarios/explore", "../../scenarios/guide", "../../scenarios/plan", ".",
+	} {
 		p.read(t, dir)
 	}
 	want := p.page(t)

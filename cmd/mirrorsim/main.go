@@ -11,8 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 // The exit statuses, besides those of a verdict.
@@ -31,8 +32,8 @@ func main() { os.Exit(execute(context.Background(), os.Args[1:], os.Stdout, os.S
 
 // internal tells whether an error is a fault of this program.
 func internal(err error) bool {
-	var panicked *scenarios.PanicError
-	var unrepeated *scenarios.UnrepeatedError
+	var panicked *runner.PanicError
+	var unrepeated *explore.UnrepeatedError
 	return errors.As(err, &panicked) || errors.As(err, &unrepeated)
 }
 
@@ -147,7 +148,7 @@ func printJSON(out io.Writer, v any) {
 }
 
 // ofScenario is the revision of a command that runs a scenario and is told none.
-const ofScenario = "the scenario's, else " + scenarios.DefaultRevision
+const ofScenario = "the scenario's, else " + runner.DefaultRevision
 
 // designFlags are the flags that choose a design.
 type designFlags struct {

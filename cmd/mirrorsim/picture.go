@@ -6,12 +6,12 @@ import (
 	"path/filepath"
 	"strings"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
 )
 
 // pictures writes a page for each violation of cross-check, and answers their files, in the order of the violations. They go into
 // the directory that was asked for, otherwise into a new temporary one; who asks for JSON gets them only where he asks for them.
-func (f *runFlags) pictures(x *source, r *scenarios.Result) ([]string, error) {
+func (f *runFlags) pictures(x *source, r *runner.Result) ([]string, error) {
 	if len(r.Pictures) == 0 || f.pictureDir == "" && *f.json {
 		return nil, nil
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
 )
 
 // unexplained is a run in which porcupine finds no order for the operations on B/t-0.
@@ -57,7 +57,7 @@ func TestPicturesWithJSON(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, out, _ := command(c.args...)
-			var rep scenarios.Report
+			var rep runner.Report
 			if err := json.Unmarshal([]byte(out), &rep); err != nil {
 				t.Fatal(err)
 			}

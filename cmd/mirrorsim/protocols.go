@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
 )
 
 // protocolsReport is the decision points and revisions as JSON, schema mirrorsim.protocols/1.
@@ -93,7 +93,7 @@ func protocolsCommand(asJSON *bool) *cobra.Command {
 
 // printStates prints the state machine as a table, as a diagram, or as JSON.
 func printStates(out io.Writer, explain string, states, mermaid, asJSON bool) error {
-	m := scenarios.States()
+	m := report.States()
 	switch {
 	case !states:
 		return &format.InputError{Word: "--mermaid", Message: "--mermaid is a form of --states", Want: []string{"--states --mermaid"}}

@@ -6,12 +6,12 @@ import (
 	"io"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
 )
 
 // record runs x and writes its recording, unless it was stopped.
-func (f *runFlags) record(x *source) (*scenarios.Result, error) {
-	r, rec, err := scenarios.Record(x.scenario, x.design, x.options)
+func (f *runFlags) record(x *source) (*runner.Result, error) {
+	r, rec, err := runner.Record(x.scenario, x.design, x.options)
 	if err != nil {
 		return nil, err
 	}
@@ -27,19 +27,19 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	rec, err := scenarios.ParseRecording(f.replayFrom, src)
+	rec, err := runner.ParseRecording(f.replayFrom, src)
 	if err != nil {
 		return err
 	}
-	d, err := scenarios.Choose(rec.Scenario, f.what.design.revision, f.what.design.sets)
+	d, err := runner.Choose(rec.Scenario, f.what.design.revision, f.what.design.sets)
 	if err != nil {
 		return err
 	}
-	if err := scenarios.Runnable(rec.Scenario, d.Config); err != nil {
+	if err := runner.Runnable(rec.Scenario, d.Config); err != nil {
 		return err
 	}
-	x := &source{scenario: rec.Scenario, name: f.replayFrom, design: d, options: scenarios.Options{Protocol: d.Config, CrossCheck: true},
-		command: "mirrorsim run --replay " + scenarios.Quoted(f.replayFrom)}
+	x := &source{scenario: rec.Scenario, name: f.replayFrom, design: d, options: runner.Options{Protocol: d.Config, CrossCheck: true},
+		command: "mirrorsim run --replay " + runner.Quoted(f.replayFrom)}
 	h, err := f.takeDown(x)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if *f.json {
 		rep := x.report(played.Result)
 		rep.Pictures = pictures
-		rep.Replay = &scenarios.ReportReplay{Same: played.Differs == nil, Removed: played.Removed, Unused: played.Unused}
+		rep.Replay = &runner.ReportReplay{Same: played.Differs == nil, Removed: played.Removed, Unused: played.Unused}
 		if played.Differs != nil {
 			rep.Replay.Differs = played.Differs.String()
 		}
@@ -83,7 +83,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	return nil
 }
 
-func printReplay(out io.Writer, x *scenarios.Replay) {
+func printReplay(out io.Writer, x *runner.Replay) {
 	switch {
 	case x.Differs != nil:
 		fmt.Fprintf(out, "\nNot the recorded run: %v.\n", x.Differs)

@@ -11,8 +11,9 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
 )
 
 // runFlags are the flags of run.
@@ -137,7 +138,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 }
 
 // stopped tells of a run that was interrupted: it is not judged, and no file of it is whole.
-func (f *runFlags) stopped(x *source, r *scenarios.Result, out, diag io.Writer) error {
+func (f *runFlags) stopped(x *source, r *runner.Result, out, diag io.Writer) error {
 	if *f.json {
 		printJSON(out, x.report(r))
 	}
@@ -151,11 +152,11 @@ func (f *runFlags) stopped(x *source, r *scenarios.Result, out, diag io.Writer) 
 }
 
 // make runs x, and records it when that is asked for.
-func (f *runFlags) make(x *source) (*scenarios.Result, error) {
+func (f *runFlags) make(x *source) (*runner.Result, error) {
 	if f.recordTo != "" {
 		return f.record(x)
 	}
-	return scenarios.Run(x.scenario, x.options)
+	return runner.Run(x.scenario, x.options)
 }
 
 // head prints what is run, and has the run tell its story.
@@ -168,7 +169,7 @@ func (f *runFlags) head(out io.Writer, x *source) {
 	}
 	printHead(out, x.name, x.scenario.Story, x.design, x.schedule())
 	if x.options.Story = &x.tail; !f.quiet {
-		x.options.Story = scenarios.NewStory(out)
+		x.options.Story = runner.NewStory(out)
 	}
 }
 
@@ -177,7 +178,7 @@ func (x *source) schedule() string {
 	switch n := len(x.scenario.Schedule); {
 	case x.made:
 		return fmt.Sprintf("seed %d, faults %v", *x.seed, x.level)
-	case x.level != scenarios.NoFaults:
+	case x.level != generate.NoFaults:
 		return fmt.Sprintf("seed %d, delays and losses as under faults %v", *x.seed, x.level)
 	case x.seed != nil:
 		return fmt.Sprintf("seed %d", *x.seed)
@@ -187,7 +188,7 @@ func (x *source) schedule() string {
 	return "calm schedule"
 }
 
-func printHead(out io.Writer, name, story string, d *scenarios.Design, schedule string) {
+func printHead(out io.Writer, name, story string, d *runner.Design, schedule string) {
 	fmt.Fprintf(out, "%s: %s, %s\n", name, d.Flags(), schedule)
 	if story != "" {
 		fmt.Fprintf(out, "\n%s\n", story)
@@ -196,7 +197,7 @@ func printHead(out io.Writer, name, story string, d *scenarios.Design, schedule 
 
 // printVerdict prints what the run came to: what failed in sentences, the command that repeats it and, of a run that was
 // not told, the acts before it; then the table. pictures are the files that show the violations of cross-check, in their order.
-func printVerdict(out io.Writer, r *scenarios.Result, command string, acts, pictures []string) {
+func printVerdict(out io.Writer, r *runner.Result, command string, acts, pictures []string) {
 	fmt.Fprintln(out)
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated {
@@ -209,10 +210,10 @@ func printVerdict(out io.Writer, r *scenarios.Result, command string, acts, pict
 		}
 	}
 	for _, x := range r.Failures {
-		fmt.Fprintf(out, "FAILED %s%s: %s\n", scenarios.AtLine(x.Line), x.Text, x.Got)
+		fmt.Fprintf(out, "FAILED %s%s: %s\n", runner.AtLine(x.Line), x.Text, x.Got)
 	}
 	for _, x := range r.Refused {
-		fmt.Fprintf(out, "REFUSED step %d: %v: %s%s\n", x.Step, x.Code, scenarios.AtLine(x.Line), x.Text)
+		fmt.Fprintf(out, "REFUSED step %d: %v: %s%s\n", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
 	}
 	for _, x := range r.Accepted {
 		fmt.Fprintf(out, "ACCEPTED LIMIT %s\n", x)

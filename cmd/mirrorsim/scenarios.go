@@ -10,8 +10,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
 )
 
 func scenariosCommand(asJSON *bool) *cobra.Command {
@@ -45,7 +47,7 @@ func listCommand(asJSON *bool) *cobra.Command {
 		Args:  arguments(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			l := listing{Schema: "mirrorsim.scenarios/1"}
-			for _, f := range scenarios.Catalogue() {
+			for _, f := range catalogue.All() {
 				s, err := f.Scenario()
 				if err != nil {
 					return err
@@ -108,14 +110,14 @@ func showCommand(asJSON *bool) *cobra.Command {
 
 // tellStory is the story of a calm run.
 func tellStory(name string, s *format.Scenario, design *designFlags) (string, error) {
-	d, err := scenarios.Choose(s, design.revision, design.sets)
+	d, err := runner.Choose(s, design.revision, design.sets)
 	if err != nil {
 		return "", err
 	}
 	if !isFile(name) {
 		name = s.Name // as the catalogue writes it
 	}
-	return scenarios.Tell(name, s, d)
+	return report.Tell(name, s, d)
 }
 
 func runManyCommand(asJSON *bool) *cobra.Command {
@@ -189,7 +191,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				return err
 			}
 			if len(args) == 0 {
-				for _, f := range scenarios.Catalogue() {
+				for _, f := range catalogue.All() {
 					args = append(args, f.Name)
 				}
 			}
@@ -239,11 +241,11 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 	if err != nil {
 		return err
 	}
-	d, err := scenarios.Choose(s, design.revision, design.sets)
+	d, err := runner.Choose(s, design.revision, design.sets)
 	if err != nil {
 		return err
 	}
-	checks, err := scenarios.Verify(ctx, name, s, d, seeds)
+	checks, err := runner.Verify(ctx, name, s, d, seeds)
 	if err != nil {
 		return err
 	}

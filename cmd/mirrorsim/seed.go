@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/generate"
 )
 
 const maxSeed = 1<<53 - 1
@@ -23,11 +23,11 @@ func parseSeed(flag, value string) (uint64, error) {
 
 // addFaults adds the flag of a fault level; what is what the level means to the command, "" where it is the faults of all runs.
 func addFaults(c *cobra.Command, level *string, what string) {
-	c.Flags().StringVar(level, "faults", scenarios.NoFaults.String(), "fault `LEVEL`: "+strings.Join(scenarios.Levels(), ", ")+what)
+	c.Flags().StringVar(level, "faults", generate.NoFaults.String(), "fault `LEVEL`: "+strings.Join(generate.Levels(), ", ")+what)
 }
 
 // parseSeeds reads the flags that say which seeds are run at which fault level.
-func parseSeeds(first, level string, count int) (start uint64, l scenarios.Level, err error) {
+func parseSeeds(first, level string, count int) (start uint64, l generate.Level, err error) {
 	if start, err = parseSeed("seed-start", first); err != nil {
 		return start, l, err
 	}
@@ -42,10 +42,10 @@ func parseSeeds(first, level string, count int) (start uint64, l scenarios.Level
 }
 
 // parseLevel is the level of faults that a flag names.
-func parseLevel(flag, word string) (scenarios.Level, error) {
-	l, err := scenarios.ParseLevel(word)
+func parseLevel(flag, word string) (generate.Level, error) {
+	l, err := generate.ParseLevel(word)
 	if err != nil {
-		return l, wrongValue(flag, word, "no level of faults is called so", scenarios.Levels()...)
+		return l, wrongValue(flag, word, "no level of faults is called so", generate.Levels()...)
 	}
 	return l, nil
 }

@@ -11,8 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
 )
 
 // shrinkFlags are the flags of shrink.
@@ -48,7 +49,7 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 	f.what.add(c, faultsGenerated)
 	addFailure(c, &f.property, &f.group, "keep the failure of this group")
 	c.Flags().StringVarP(&f.out, "out", "o", "", "`FILE` to write (default: print it)")
-	c.Flags().IntVar(&f.runs, "runs", scenarios.DefaultShrinkRuns, "most runs to take")
+	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "most runs to take")
 	c.Flags().BoolVar(&f.doom, "doom", false, "say where the shrunk run was lost, as mirrorsim doom does; with -o or --json")
 	addFaultsEnd(c, &f.faultsEnd, "with --doom: ")
 	return c
@@ -56,7 +57,7 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 
 // parse checks the flags that can be judged without a run.
 func (f *shrinkFlags) parse() error {
-	all := append([]string{scenarios.Expectation}, format.Properties()...)
+	all := append([]string{runner.Expectation}, format.Properties()...)
 	if err := cmp.Or(fromLeast("runs", f.runs, 1), known("property", f.property, all), isGroup(f.group), creatable("out", f.out)); err != nil {
 		return err
 	}
@@ -71,18 +72,18 @@ func (f *shrinkFlags) parse() error {
 
 // shrunkReport is a shrinking as JSON, schema mirrorsim.shrink/1.
 type shrunkReport struct {
-	Schema       string         `json:"schema"`         // mirrorsim.shrink/1
-	Property     string         `json:"property"`       // that is violated
-	Group        string         `json:"group"`          // of the failure
-	Sentence     string         `json:"sentence"`       // what contradicts the property
-	Runs         int            `json:"runs"`           // that it took
-	Before       scenarios.Size `json:"before"`         // the size of the scenario as it came
-	After        scenarios.Size `json:"after"`          // the size of what is left
-	StoppedEarly bool           `json:"stopped_early"`  // interrupted, or out of runs
-	File         string         `json:"file,omitempty"` // into which it was written
-	Scenario     string         `json:"scenario"`       // what is left, as text; empty where it was interrupted before anything was
+	Schema       string      `json:"schema"`         // mirrorsim.shrink/1
+	Property     string      `json:"property"`       // that is violated
+	Group        string      `json:"group"`          // of the failure
+	Sentence     string      `json:"sentence"`       // what contradicts the property
+	Runs         int         `json:"runs"`           // that it took
+	Before       shrink.Size `json:"before"`         // the size of the scenario as it came
+	After        shrink.Size `json:"after"`          // the size of what is left
+	StoppedEarly bool        `json:"stopped_early"`  // interrupted, or out of runs
+	File         string      `json:"file,omitempty"` // into which it was written
+	Scenario     string      `json:"scenario"`       // what is left, as text; empty where it was interrupted before anything was
 
-	Doom *scenarios.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
+	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
 }
 
 func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
@@ -94,13 +95,13 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	bar := newBar(diag, f.runs, "shrink")
-	shrunk, err := scenarios.Shrink(ctx, x.scenario, scenarios.ShrinkOptions{Design: x.design, Choices: x.options.Choices,
-		Net: x.options.Net, Runs: f.runs, Found: x.command, Property: f.property, Group: f.group, Progress: func(p scenarios.ShrinkProgress) {
+	shrunk, err := shrink.Shrink(ctx, x.scenario, shrink.ShrinkOptions{Design: x.design, Choices: x.options.Choices,
+		Net: x.options.Net, Runs: f.runs, Found: x.command, Property: f.property, Group: f.group, Progress: func(p shrink.ShrinkProgress) {
 			bar.Describe(fmt.Sprintf("shrink, %d steps, %d deviations", p.Steps, p.Deviations))
 			bar.Set(p.Runs)
 		}})
 	bar.Exit()
-	var unrepeatable *scenarios.UnrepeatableError
+	var unrepeatable *shrink.UnrepeatableError
 	switch {
 	case errors.As(err, &unrepeatable):
 		fmt.Fprintf(diag, "mirrorsim: %v\n", err)
@@ -114,7 +115,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	case err != nil:
 		return noFailure(err, "a run that fails")
 	}
-	var doom *scenarios.DoomReport
+	var doom *shrink.DoomReport
 	if f.doom && !shrunk.StoppedEarly {
 		if doom, err = f.lost(ctx, diag, shrunk, x.design); err != nil {
 			return err
@@ -124,14 +125,14 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 }
 
 // lost says where the shrunk run was lost; nil when its failure is not one that continuations are judged by, or when it was stopped.
-func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *scenarios.Shrunk, d *scenarios.Design) (*scenarios.DoomReport, error) {
-	bar := newBar(diag, scenarios.DefaultDoomRuns, "doom")
+func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *shrink.Shrunk, d *runner.Design) (*shrink.DoomReport, error) {
+	bar := newBar(diag, shrink.DefaultDoomRuns, "doom")
 	defer bar.Exit()
 	r, err := x.Doom(ctx, d, f.faultsEnd, func(runs, about int) {
 		bar.ChangeMax(about)
 		bar.Set(runs)
 	})
-	var unjudged *scenarios.NoFailureError
+	var unjudged *shrink.NoFailureError
 	if errors.As(err, &unjudged) || errors.Is(err, context.Canceled) {
 		fmt.Fprintf(diag, "mirrorsim: where it was lost is not known: %v\n", err)
 		return nil, nil
@@ -140,7 +141,7 @@ func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *scenarios.Shr
 }
 
 // tell writes the shrunk scenario to its file, or prints it, and says what it came to.
-func (f *shrinkFlags) tell(out, diag io.Writer, x *scenarios.Shrunk, doom *scenarios.DoomReport) error {
+func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.DoomReport) error {
 	text := string(x.Scenario.AppendText(nil))
 	if f.out != "" {
 		if err := replace(f.out, text); err != nil {
@@ -173,5 +174,5 @@ func runnable(file string) string {
 	if !isFile(file) {
 		file = "." + string(os.PathSeparator) + file
 	}
-	return scenarios.Quoted(file)
+	return runner.Quoted(file)
 }

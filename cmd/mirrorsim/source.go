@@ -7,8 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+	"mirrorsim/scenarios/sweep"
 )
 
 // runSource is what the command line says of a run: of which scenario, under which design, on which schedule.
@@ -37,13 +41,13 @@ func (f *runSource) add(c *cobra.Command, faults string) {
 type source struct {
 	scenario *format.Scenario
 	name     string
-	design   *scenarios.Design
-	options  scenarios.Options
+	design   *runner.Design
+	options  runner.Options
 	seed     *uint64 // nil: the calm schedule
-	level    scenarios.Level
-	made     bool           // the scenario is generated, with the faults of the level
-	command  string         // that repeats it
-	tail     scenarios.Tail // the last acts of a run that is not told
+	level    generate.Level
+	made     bool        // the scenario is generated, with the faults of the level
+	command  string      // that repeats it
+	tail     runner.Tail // the last acts of a run that is not told
 }
 
 // take reads the argument of a command that takes a failing run: a scenario, or none and a seed of which one is generated.
@@ -65,7 +69,7 @@ func addFailure(c *cobra.Command, property, group *string, only string) {
 
 // noFailure says what is accepted in place of a run that does not fail in the way that is meant: what it fails by, or want.
 func noFailure(err error, want string) error {
-	var none *scenarios.NoFailureError
+	var none *shrink.NoFailureError
 	if !errors.As(err, &none) {
 		return err
 	}
@@ -97,9 +101,9 @@ func (f *runSource) load() (*source, error) {
 	case f.generated && x.seed == nil:
 		return nil, wrongValue("faults", f.level, "without a SCENARIO it means the generated scenario of a seed", "with --seed N", "with a SCENARIO")
 	case f.generated:
-		x.scenario = scenarios.Generate(*x.seed, x.level)
+		x.scenario = generate.Generate(*x.seed, x.level)
 		x.name = x.scenario.Name
-	case x.level != scenarios.NoFaults && x.seed == nil:
+	case x.level != generate.NoFaults && x.seed == nil:
 		return nil, wrongValue("faults", f.level, "on the calm schedule no message is late", "with --seed N", "none")
 	default:
 		if x.scenario, err = load(f.name); err != nil {
@@ -109,19 +113,19 @@ func (f *runSource) load() (*source, error) {
 			x.name = x.scenario.Name // as the catalogue writes it
 		}
 	}
-	if x.design, err = scenarios.Choose(x.scenario, f.design.revision, f.design.sets); err != nil {
+	if x.design, err = runner.Choose(x.scenario, f.design.revision, f.design.sets); err != nil {
 		return nil, err
 	}
-	if err := scenarios.Runnable(x.scenario, x.design.Config); err != nil {
+	if err := runner.Runnable(x.scenario, x.design.Config); err != nil {
 		return nil, err
 	}
-	x.options = scenarios.Options{Protocol: x.design.Config, CrossCheck: true}
-	x.command = scenarios.Reproduce(x.name, x.design, x.seed)
+	x.options = runner.Options{Protocol: x.design.Config, CrossCheck: true}
+	x.command = runner.Reproduce(x.name, x.design, x.seed)
 	switch {
 	case f.generated:
 		x.options = x.options.WithLevel(*x.seed, x.level)
-		x.command = scenarios.ReproduceSeed(x.design, *x.seed, x.level)
-	case x.level != scenarios.NoFaults:
+		x.command = sweep.ReproduceSeed(x.design, *x.seed, x.level)
+	case x.level != generate.NoFaults:
 		x.options = x.options.WithLevel(*x.seed, x.level)
 		x.command += " --faults " + x.level.String()
 	case x.seed != nil:
@@ -131,7 +135,7 @@ func (f *runSource) load() (*source, error) {
 }
 
 // report is a run of x as JSON.
-func (x *source) report(r *scenarios.Result) *scenarios.Report {
+func (x *source) report(r *runner.Result) *runner.Report {
 	rep := r.Report(x.name, x.design, x.seed)
 	rep.Faults, rep.Reproduce = x.level.String(), x.command
 	return rep
@@ -144,7 +148,7 @@ func isFile(name string) bool { return strings.ContainsAny(name, "/.") }
 // recording: then its scenario with its choose lines.
 func load(name string) (*format.Scenario, error) {
 	if !isFile(name) {
-		f, err := scenarios.Find(name)
+		f, err := catalogue.Find(name)
 		var unknown *format.InputError
 		if errors.As(err, &unknown) {
 			unknown.Want = append([]string{"a file, such as mine.scn or ./mine"}, unknown.Want...)
@@ -158,8 +162,8 @@ func load(name string) (*format.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	if scenarios.IsRecording(src) {
-		rec, err := scenarios.ParseRecording(name, src)
+	if runner.IsRecording(src) {
+		rec, err := runner.ParseRecording(name, src)
 		if err != nil {
 			return nil, err
 		}

@@ -10,8 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 )
 
 // sweepFlags are the flags of sweep.
@@ -61,7 +62,7 @@ func sweepCommand(asJSON *bool) *cobra.Command {
 			return interruptible(c, f.run)
 		},
 	}
-	f.design.add(c, scenarios.DefaultRevision)
+	f.design.add(c, runner.DefaultRevision)
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", 500, "how many seeds")
 	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")
@@ -80,7 +81,7 @@ func sweepCommand(asJSON *bool) *cobra.Command {
 }
 
 // parse reads the flags.
-func (f *sweepFlags) parse() (o scenarios.SweepOptions, err error) {
+func (f *sweepFlags) parse() (o sweep.SweepOptions, err error) {
 	if o.Start, o.Level, err = parseSeeds(f.start, f.level, f.count); err != nil {
 		return o, err
 	}
@@ -103,14 +104,14 @@ func (f *sweepFlags) parse() (o scenarios.SweepOptions, err error) {
 
 // designsOf are the designs of a flag's value: revisions with commas between them, each with the same decisions chosen. Without a
 // value it is the default revision.
-func designsOf(flag, value string, sets []string) (list []*scenarios.Design, err error) {
+func designsOf(flag, value string, sets []string) (list []*runner.Design, err error) {
 	var seen []string
 	for revision := range strings.SplitSeq(value, ",") {
 		if slices.Contains(seen, revision) || revision == "" && value != "" {
 			return nil, wrongValue(flag, value, fmt.Sprintf("%q is empty or stands there twice", revision), "revisions with commas between them, each once")
 		}
 		seen = append(seen, revision)
-		d, err := scenarios.Choose(&format.Scenario{}, revision, sets)
+		d, err := runner.Choose(&format.Scenario{}, revision, sets)
 		if err != nil {
 			return nil, err
 		}
@@ -120,11 +121,11 @@ func designsOf(flag, value string, sets []string) (list []*scenarios.Design, err
 }
 
 // sweep sweeps, in blocks that are noted in a file where one is given.
-func (f *sweepFlags) sweep(ctx context.Context, o scenarios.SweepOptions) (*scenarios.SweepReport, error) {
+func (f *sweepFlags) sweep(ctx context.Context, o sweep.SweepOptions) (*sweep.SweepReport, error) {
 	if f.resume != "" {
-		return scenarios.Soak(ctx, o, f.resume)
+		return sweep.Soak(ctx, o, f.resume)
 	}
-	return scenarios.Sweep(ctx, o)
+	return sweep.Sweep(ctx, o)
 }
 
 func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
@@ -134,7 +135,7 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	bar := newBar(diag, o.Count, "sweep")
 	failed := 0
-	o.Each = func(_ uint64, r *scenarios.Result) {
+	o.Each = func(_ uint64, r *runner.Result) {
 		if r.Violated() {
 			failed++
 			bar.Describe(fmt.Sprintf("sweep, %d failed", failed))

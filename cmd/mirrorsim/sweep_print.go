@@ -8,10 +8,12 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 )
 
 // printSweep prints what failed, the table of properties, what the runs met and came to, and the verdict.
-func printSweep(out io.Writer, r *scenarios.SweepReport, designs []*scenarios.Design) {
+func printSweep(out io.Writer, r *sweep.SweepReport, designs []*runner.Design) {
 	last := r.SeedStart + uint64(r.Count) - 1
 	var flags []string
 	for _, d := range designs {
@@ -54,7 +56,7 @@ func printSweep(out io.Writer, r *scenarios.SweepReport, designs []*scenarios.De
 }
 
 // printFailure prints one group of failures, with its design where there are several.
-func printFailure(out io.Writer, f *scenarios.SweepFailure, several bool) {
+func printFailure(out io.Writer, f *sweep.SweepFailure, several bool) {
 	under := ""
 	if _, design, ok := strings.Cut(f.Reproduce, "--protocol "); ok && several {
 		under = " under " + design
@@ -85,7 +87,7 @@ func printFailure(out io.Writer, f *scenarios.SweepFailure, several bool) {
 }
 
 // printArms prints which strategy found what.
-func printArms(out io.Writer, arms []*scenarios.SweepArm) {
+func printArms(out io.Writer, arms []*sweep.SweepArm) {
 	if len(arms) == 0 {
 		return
 	}
@@ -100,7 +102,7 @@ func printArms(out io.Writer, arms []*scenarios.SweepArm) {
 const rarestShown = 4
 
 // printReach prints how many things of each sort were hit, which the least often, and which never.
-func printReach(out io.Writer, r *scenarios.SweepReport) {
+func printReach(out io.Writer, r *sweep.SweepReport) {
 	fmt.Fprintln(out)
 	var unfallen []string
 	for i := range r.Reach {
@@ -144,8 +146,8 @@ func printReach(out io.Writer, r *scenarios.SweepReport) {
 
 // wanted says how often what must be hit is to be hit, where there are runs enough to judge by it.
 func wanted(runs int) string {
-	if runs < scenarios.MustHitRuns {
+	if runs < sweep.MustHitRuns {
 		return ""
 	}
-	return fmt.Sprintf(" (want %d)", scenarios.MustHit*runs/scenarios.MustHitRuns)
+	return fmt.Sprintf(" (want %d)", sweep.MustHit*runs/sweep.MustHitRuns)
 }

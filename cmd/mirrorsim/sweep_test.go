@@ -13,14 +13,15 @@ import (
 	"testing"
 	"time"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 )
 
 // swept runs a sweep of a design that fails, in JSON.
-func swept(t *testing.T, args ...string) *scenarios.SweepReport {
+func swept(t *testing.T, args ...string) *sweep.SweepReport {
 	t.Helper()
 	code, out, diag := command(append([]string{"sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none", "--json"}, args...)...)
-	var rep scenarios.SweepReport
+	var rep sweep.SweepReport
 	if err := json.Unmarshal([]byte(out), &rep); err != nil {
 		t.Fatalf("%v: %s%s", err, out, diag)
 	}
@@ -31,14 +32,14 @@ func swept(t *testing.T, args ...string) *scenarios.SweepReport {
 }
 
 // reportOf is a run in JSON.
-func reportOf(t *testing.T, line string) *scenarios.Report {
+func reportOf(t *testing.T, line string) *runner.Report {
 	t.Helper()
 	words := strings.Fields(line)
 	if words[0] != "mirrorsim" {
 		t.Fatalf("not a command of this program: %s", line)
 	}
 	_, out, diag := command(append(words[1:], "--json")...)
-	var rep scenarios.Report
+	var rep runner.Report
 	if err := json.Unmarshal([]byte(out), &rep); err != nil {
 		t.Fatalf("%s: %v: %s%s", line, err, out, diag)
 	}
@@ -46,7 +47,7 @@ func reportOf(t *testing.T, line string) *scenarios.Report {
 }
 
 // violates tells whether a run failed by that property in that group.
-func violates(r *scenarios.Report, property, group string) bool {
+func violates(r *runner.Report, property, group string) bool {
 	for _, v := range r.Violations {
 		if v.Property == property && v.Group == group {
 			return true
@@ -182,7 +183,7 @@ func TestSweepInterrupted(t *testing.T) {
 	if took := time.Since(began); took > 20*time.Second { // a second on an idle machine; this is only to find one that goes on
 		t.Errorf("it took %v to stop", took)
 	}
-	var rep scenarios.SweepReport
+	var rep sweep.SweepReport
 	if err := json.Unmarshal(out.Bytes(), &rep); err != nil {
 		t.Fatalf("%v: %s", err, out.String())
 	}

@@ -36,11 +36,28 @@ var graph = map[string][]string{
 	"sim": {
 		"model/assert", "model/disk", "model/event", "model/id", "model/node", "model/point", "model/wire", "sim/choice",
 	},
-	"faults":             with(contract, "sim", "sim/choice"),
-	"checkers":           {"model/event", "model/id", "model/protocol", "model/record"},
-	"scenarios/...":      {"checkers/...", "faults/...", "model/...", "scenarios/...", "sim/..."},
+	"faults":   with(contract, "sim", "sim/choice"),
+	"checkers": {"model/event", "model/id", "model/protocol", "model/record"},
+
+	"scenarios":                scenario("..."),
+	"scenarios/apart":          scenario(),
+	"scenarios/format":         scenario(),
+	"scenarios/history":        scenario(),
+	"scenarios/catalogue":      scenario("format"),
+	"scenarios/findings":       scenario("catalogue", "format"),
+	"scenarios/generate":       scenario("format"),
+	"scenarios/runner":         scenario("format", "history"),
+	"scenarios/report":         scenario("format", "history", "runner"),
+	"scenarios/shrink":         scenario("format", "runner"),
+	"scenarios/sweep":          scenario("apart", "format", "generate", "runner", "shrink"),
+	"scenarios/explore":        scenario("format", "runner"),
+	"scenarios/guide":          scenario("format", "generate", "runner"),
+	"scenarios/internal/...":   scenario(),
+	"scenarios/internal/pages": scenario("catalogue", "findings", "format", "report", "runner", "sweep"),
+	"scenarios/plan":           with(scenario("apart", "format", "generate", "runner"), "scenarios"),
+
 	"cmd/mirrorsim/...":  {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
-	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "model/protocol", "scenarios", "scenarios/format"},
+	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "model/protocol", "scenarios/..."},
 	"cmd/overlay":        {},
 	"cmd/mirrorcompat":   {},
 	"cmd/mirrorlint/...": {"cmd/mirrorlint/..."},
@@ -50,6 +67,15 @@ var graph = map[string][]string{
 }
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }
+
+// scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
+func scenario(siblings ...string) []string {
+	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats"}
+	for _, name := range siblings {
+		may = append(may, "scenarios/"+name)
+	}
+	return may
+}
 
 // row answers what a directory may import; ok is false for a directory that the table does not know.
 func row(dir string) (may []string, ok bool) {

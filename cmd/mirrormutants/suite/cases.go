@@ -7,8 +7,11 @@ import (
 	"path/filepath"
 	"strings"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 )
 
 // seeds is how many swarm seeds are run, from 0 on. Every fifth is dealt a published revision, the others are of hardened.
@@ -22,12 +25,12 @@ var published = []string{"add-remove", "start-stop", "aligned"}
 // testCase is one case of the suite. run answers the runs that it consists of, with their problems.
 type testCase struct {
 	name string
-	run  func() ([]scenarios.Check, error)
+	run  func() ([]runner.Check, error)
 }
 
 // cases are all cases, in the order in which a mutant meets them. root is the module's. The error says that one cannot be read.
 func cases(root string) (list []testCase, err error) {
-	for _, f := range scenarios.Catalogue() {
+	for _, f := range catalogue.All() {
 		list = append(list, testCase{"catalogue/" + f.Name, verify(f.Path, f.Source, "")})
 	}
 	for _, dir := range []struct{ name, revision string }{{"corpus", ""}, {"findings", "hardened"}} {
@@ -45,30 +48,30 @@ func cases(root string) (list []testCase, err error) {
 		}
 	}
 	for seed := range uint64(seeds) {
-		list = append(list, testCase{fmt.Sprint("seed/", seed), func() ([]scenarios.Check, error) { return generated(seed) }})
+		list = append(list, testCase{fmt.Sprint("seed/", seed), func() ([]runner.Check, error) { return generated(seed) }})
 	}
 	return list, nil
 }
 
 // verify runs a scenario as its file means it, or under another revision.
-func verify(path string, source []byte, revision string) func() ([]scenarios.Check, error) {
-	return func() ([]scenarios.Check, error) {
+func verify(path string, source []byte, revision string) func() ([]runner.Check, error) {
+	return func() ([]runner.Check, error) {
 		s, err := format.Parse(path, source)
 		if err != nil {
 			return nil, err
 		}
-		d, err := scenarios.Choose(s, revision, nil)
+		d, err := runner.Choose(s, revision, nil)
 		if err != nil {
 			return nil, err
 		}
-		return scenarios.Verify(context.Background(), path, s, d, 0)
+		return runner.Verify(context.Background(), path, s, d, 0)
 	}
 }
 
 // generated runs the scenario of a seed as a sweep does. Every property is to hold under hardened. The published revisions lose
 // some in such runs, and a change of the code may well show another of those: there only an assertion tells against the code.
-func generated(seed uint64) ([]scenarios.Check, error) {
-	level, err := scenarios.ParseLevel("swarm")
+func generated(seed uint64) ([]runner.Check, error) {
+	level, err := generate.ParseLevel("swarm")
 	if err != nil {
 		return nil, err
 	}
@@ -76,20 +79,20 @@ func generated(seed uint64) ([]scenarios.Check, error) {
 	if seed%publishedEvery == publishedEvery-1 {
 		revision = published[seed/publishedEvery%uint64(len(published))]
 	}
-	d, err := scenarios.Choose(&format.Scenario{}, revision, nil)
+	d, err := runner.Choose(&format.Scenario{}, revision, nil)
 	if err != nil {
 		return nil, err
 	}
-	o := scenarios.Options{Protocol: d.Config, CrossCheck: seed%16 == 0}.WithLevel(seed, level)
-	r, err := scenarios.Run(scenarios.Generate(seed, level), o)
+	o := runner.Options{Protocol: d.Config, CrossCheck: seed%16 == 0}.WithLevel(seed, level)
+	r, err := runner.Run(generate.Generate(seed, level), o)
 	if err != nil {
 		return nil, err
 	}
-	c := scenarios.Check{Command: scenarios.ReproduceSeed(d, seed, level), Result: r}
+	c := runner.Check{Command: sweep.ReproduceSeed(d, seed, level), Result: r}
 	if r.Violated() && (revision == "hardened" || r.Assertion != "") {
 		c.Problem = r.Summary()
 	}
-	return []scenarios.Check{c}, nil
+	return []runner.Check{c}, nil
 }
 
 // judge runs a case and says what it fell by, "" for nothing. A panic, and a scenario that cannot be run, are problems too.

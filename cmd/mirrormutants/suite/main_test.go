@@ -12,7 +12,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -63,22 +63,22 @@ func TestChoose(t *testing.T) {
 
 // What a case falls by is told apart.
 func TestJudge(t *testing.T) {
-	of := func(c scenarios.Check, err error) func() ([]scenarios.Check, error) {
-		return func() ([]scenarios.Check, error) { return []scenarios.Check{{Result: &scenarios.Result{}}, c}, err }
+	of := func(c runner.Check, err error) func() ([]runner.Check, error) {
+		return func() ([]runner.Check, error) { return []runner.Check{{Result: &runner.Result{}}, c}, err }
 	}
-	asserted := &scenarios.Result{Assertion: "the log has no hole"}
+	asserted := &runner.Result{Assertion: "the log has no hole"}
 	for _, c := range []struct {
 		how, problem string
-		run          func() ([]scenarios.Check, error)
+		run          func() ([]runner.Check, error)
 	}{
-		{"", "", of(scenarios.Check{Result: &scenarios.Result{}}, nil)},
-		{"property", "durability: lost", of(scenarios.Check{Result: &scenarios.Result{}, Problem: "durability: lost"}, nil)},
-		{"expectation", "line 3: x: y", of(scenarios.Check{Result: &scenarios.Result{}, Problem: "line 3: x: y"}, nil)},
+		{"", "", of(runner.Check{Result: &runner.Result{}}, nil)},
+		{"property", "durability: lost", of(runner.Check{Result: &runner.Result{}, Problem: "durability: lost"}, nil)},
+		{"expectation", "line 3: x: y", of(runner.Check{Result: &runner.Result{}, Problem: "line 3: x: y"}, nil)},
 		{"expectation", "under its line wrong w: no-loop holds",
-			of(scenarios.Check{Result: &scenarios.Result{}, Problem: "no-loop holds", Wrong: "wrong w"}, nil)},
-		{"assertion", "the log has no hole", of(scenarios.Check{Result: asserted, Problem: "assertion: #"}, nil)},
-		{"error", "no such word", of(scenarios.Check{}, errors.New("no such word"))},
-		{"panic", "oh", func() ([]scenarios.Check, error) { panic("oh") }},
+			of(runner.Check{Result: &runner.Result{}, Problem: "no-loop holds", Wrong: "wrong w"}, nil)},
+		{"assertion", "the log has no hole", of(runner.Check{Result: asserted, Problem: "assertion: #"}, nil)},
+		{"error", "no such word", of(runner.Check{}, errors.New("no such word"))},
+		{"panic", "oh", func() ([]runner.Check, error) { panic("oh") }},
 	} {
 		if how, problem, _ := (testCase{"x", c.run}).judge(); how != c.how || problem != c.problem {
 			t.Errorf("%s %q, want %s %q", how, problem, c.how, c.problem)

@@ -1,0 +1,2 @@
+// Package narrate formats events, lists and durations as text.
+package narrate

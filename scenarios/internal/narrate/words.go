@@ -1,0 +1,84 @@
+package narrate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/id"
+)
+
+// InSeconds is a virtual time in seconds, to the millisecond.
+func InSeconds(us int64) string { return fmt.Sprintf("%.3f", float64(us)/float64(id.Second)) }
+
+// mostNames is how many partitions a row names one by one.
+const mostNames = 3
+
+// List is names in a row, those with a lower number first, without those between the first and the last if they are many.
+func List(names []string) string {
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
+	if len(names) <= mostNames {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s … %s (%d)", names[0], names[len(names)-1], len(names))
+}
+
+// mostWords is how long a step may be that the page prints as it is.
+const mostWords = 12
+
+// Shortened is a step without the middle of a long list of names: start t01 … t50 in m.
+func Shortened(act string) string {
+	words := strings.Fields(act)
+	last := slices.Index(words, "in")
+	if last < 0 {
+		last = slices.Index(words, "on")
+	}
+	if len(words) <= mostWords || last < mostWords/2 {
+		return act
+	}
+	first := 2 // the act and the first name
+	if words[0] == "at" || words[0] == "after" {
+		first += 2
+	}
+	return strings.Join(words[:first], " ") + " … " + strings.Join(words[last-1:], " ")
+}
+
+// Status is a status as JSON has it: without a blank.
+func Status(s checkers.Status) string { return strings.ReplaceAll(s.String(), " ", "-") }
+
+// Folded is a text behind a prefix, in lines of at most 118 characters.
+func Folded(prefix, text string) string {
+	var b strings.Builder
+	WriteFolded(&b, prefix, text)
+	return b.String()
+}
+
+// WriteFolded writes text behind a prefix, in lines of at most 118 characters.
+func WriteFolded(b *strings.Builder, prefix, text string) {
+	for line := range strings.SplitSeq(Fold(text, 118-len(prefix)), "\n") {
+		b.WriteString(prefix + line + "\n")
+		prefix = strings.Repeat(" ", len(prefix))
+	}
+}
+
+// Fold breaks text into lines of at most width characters.
+func Fold(text string, width int) string {
+	var b strings.Builder
+	column := 0
+	for _, word := range strings.Fields(text) {
+		switch {
+		case column == 0:
+		case column+1+len(word) > width:
+			b.WriteByte('\n')
+			column = 0
+		default:
+			b.WriteByte(' ')
+			column++
+		}
+		b.WriteString(word)
+		column += len(word)
+	}
+	return b.String()
+}

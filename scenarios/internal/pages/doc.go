@@ -1,0 +1,2 @@
+// Package pages generates the documentation pages that are derived from code and scenario files.
+package pages

@@ -1,0 +1,2 @@
+// Package stats holds the statistics that the searches share.
+package stats

@@ -1,0 +1,3 @@
+// Package report presents results: a run as text ([Tell]), the verdicts on a history file ([CheckHistory]) and the
+// mirror state machine ([States]).
+package report

@@ -1,0 +1,257 @@
+package runner
+
+import (
+	"maps"
+	"slices"
+	"sort"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim"
+	"mirrorsim/sim/choice"
+)
+
+// Execution is a scenario in progress, for searches that step and fork it; most callers want [Run].
+// It can be forked between any two inputs: what it waits for is data, and what it is to do later
+// works on the run that it is given.
+type Execution struct {
+	*wiring
+	Options Options
+	Lean    bool // it is explored: nobody asks what it covered
+	World   *sim.World
+	At      progress
+	Due     []timed         // ends of faults, ordered by time
+	doing   *format.Step    // nil before the first one
+	turns   uint            // of waits, for Options.Stop
+	created map[topicOn]int // create-topics steps so far
+	Result  *Result
+
+	FaultsEnd bool // faults that have not fallen yet never do
+}
+
+// progress is how far a run has come in its scenario, and what it waits for.
+type progress struct {
+	Steps []format.Due // of the whole scenario; never changed
+	Next  int          // the step that is waited for or under way
+	Phase phase
+	wait  done
+	Limit id.Duration // since the start of the run: when the wait is over
+}
+
+// phase is where a run stands with a step.
+type phase uint8
+
+const (
+	awaited  phase = iota // the step is not due yet
+	UnderWay              // it has begun and not completed
+	Settling              // the last step has completed, and what is pending goes on
+	Finished              // nothing is left to do
+)
+
+type timed struct {
+	At   id.Duration
+	Line int // of the step that began it; 0: none did
+	Kind faults.Kind
+	do   func(*Execution)
+}
+
+// stepLimit bounds a step that waits for operations of clients: longer than delivery.timeout.ms and the admin's time-out.
+const stepLimit = 10 * id.Minute
+
+// settleLimit bounds how long a run goes on behind its last step until nothing is pending.
+const settleLimit = 2 * id.Minute
+
+func newRun(w *wiring, o Options) *Execution {
+	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, Result: &Result{Names: &w.Names, Unpromised: o.Unpromised}}
+}
+
+// runOf is the run that goes on in w.
+func runOf(w *sim.World) *Execution { return w.Host().(*Execution) }
+
+// Fork is a second run that goes on from here, answered by c (nil: the same chooser, which both then share). Nobody listens to
+// it, and it takes no history down. It must not be called in the midst of a step.
+func (r *Execution) Fork(c choice.Chooser) *Execution {
+	f := new(Execution)
+	*f = *r
+	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
+	f.World = r.World.Fork(c)
+	f.World.SetHost(f)
+	f.Due = slices.Clone(r.Due)
+	f.created = maps.Clone(r.created)
+	f.Result = new(Result)
+	*f.Result = *r.Result
+	f.Result.Failures = slices.Clone(r.Result.Failures)
+	return f
+}
+
+// steps does the scenario's steps, and judges the expectations behind each when it has completed. A step that does not
+// complete ends the run: what follows was meant to come after it.
+func (r *Execution) steps() {
+	for r.Begin(); r.Turn(); {
+	}
+}
+
+// Turn goes on by what comes next: an input is handled, a fault ends, a step begins, or a wait is given up. It answers false when
+// the run is over. Between two turns a run can be forked.
+func (r *Execution) Turn() bool {
+	if !r.Waiting() {
+		return false
+	}
+	if !r.Elapse(r.At.Limit) {
+		r.GiveUp()
+	}
+	return true
+}
+
+// Begin judges what is expected before the first step.
+func (r *Execution) Begin() {
+	r.At = progress{Steps: r.Scenario.Unroll()}
+	r.judge(r.At.Steps[0].Expect)
+	r.await(1)
+}
+
+// await waits until the nth step is due; behind the last one the run is over.
+func (r *Execution) await(n int) {
+	if n == len(r.At.Steps) {
+		r.At.Phase = Finished
+		return
+	}
+	r.At.Next, r.At.Phase, r.At.wait, r.At.Limit = n, awaited, done{met: never}, r.dueAt(r.At.Steps[n].Step.When)
+}
+
+// dueAt is when a step is due that is the next one now.
+func (r *Execution) dueAt(w format.When) id.Duration {
+	switch w.Kind {
+	case format.At:
+		return max(r.World.Now(), w.Time)
+	case format.After:
+		return r.World.Now() + w.Time
+	}
+	return r.World.Now()
+}
+
+// Waiting tells whether something must happen before the run goes on. Until then it does the steps as far as they go by
+// themselves.
+func (r *Execution) Waiting() bool {
+	for r.At.Phase != Finished {
+		if _, met := r.At.wait.met(r); !met {
+			if r.stopped() {
+				r.At.Phase = Finished
+			}
+			return r.At.Phase != Finished
+		}
+		r.completed()
+	}
+	return false
+}
+
+// Elapse lets one thing happen, at most at that time: an input is handled, or a fault ends. It answers false when nothing is
+// left to happen by then, or nothing at all.
+func (r *Execution) Elapse(at id.Duration) bool {
+	limit := at
+	if len(r.Due) > 0 && r.Due[0].At < at {
+		limit = r.Due[0].At
+	}
+	switch {
+	case r.World.NextUntil(limit):
+		return true
+	case r.failed() || limit == at:
+		return false
+	}
+	d := r.Due[0]
+	r.Due = r.Due[1:]
+	d.do(r)
+	return true
+}
+
+// GiveUp ends a wait when no more happens in its time. A step that is waited for is due then.
+func (r *Execution) GiveUp() {
+	step := &r.At.Steps[r.At.Next]
+	switch {
+	case r.At.Phase == awaited:
+		r.start(step)
+	case r.At.Phase == UnderWay && (!r.At.wait.orGoOn || r.failed()):
+		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met))
+		r.At.Phase = Finished
+	default:
+		r.completed()
+	}
+}
+
+// waitsFor says what is so instead of what is waited for.
+func (r *Execution) waitsFor(met condition) string {
+	if text, failed := r.World.Failure(); failed {
+		return "an assertion of the model ended the run: " + text
+	}
+	waits, _ := met(r)
+	return waits
+}
+
+// start begins a step.
+func (r *Execution) start(step *format.Due) {
+	if r.Options.Story != nil {
+		r.Options.Story.step(r, step.Number, step.Step.String())
+	}
+	r.doing = step.Step
+	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {
+		r.At.wait = atOnce
+	} else {
+		r.At.wait = r.do(step.Number, step.Step.Do)
+	}
+	if next := r.At.Next + 1; next < len(r.At.Steps) && r.At.Steps[next].Step.When.Kind == format.At && len(step.Expect) == 0 {
+		r.await(next) // it begins at its time, whether or not this one has completed
+		return
+	}
+	r.At.Phase, r.At.Limit = UnderWay, r.World.Now()+r.At.wait.limit
+}
+
+// completed judges what is expected behind a step and goes on to the next; behind the last one the run comes to rest first, so
+// that the end is judged at rest.
+func (r *Execution) completed() {
+	last := r.At.Next == len(r.At.Steps)-1
+	if last && r.At.Phase == UnderWay && !r.At.wait.atRest {
+		r.At.Phase, r.At.wait, r.At.Limit = Settling, done{met: quiet}, r.World.Now()+settleLimit
+		return
+	}
+	r.judge(r.At.Steps[r.At.Next].Expect)
+	r.await(r.At.Next + 1)
+}
+
+// until lets things happen until met, at most until that time. If it was not met it says what is so instead.
+func (r *Execution) until(met condition, at id.Duration) (waits string, ok bool) {
+	for {
+		if waits, ok = met(r); ok || r.stopped() {
+			return waits, ok
+		}
+		if !r.Elapse(at) {
+			return r.waitsFor(met), false
+		}
+	}
+}
+
+// stopEvery is how many waits lie between two questions whether to stop: far less than a second's work.
+const stopEvery = 4096
+
+// stopped tells whether the run is to end at once.
+func (r *Execution) stopped() bool {
+	if r.turns++; r.turns%stopEvery == 0 && r.Options.Stop != nil && r.Options.Stop() {
+		r.Result.Stopped = true
+	}
+	return r.Result.Stopped
+}
+
+func (r *Execution) failed() bool {
+	_, failed := r.World.Failure()
+	return failed
+}
+
+// after has a fault of that kind ended at a later time of the run, whatever the steps do meanwhile.
+func (r *Execution) after(d id.Duration, of faults.Kind, do func(*Execution)) {
+	t := timed{At: r.World.Now() + d, Kind: of, do: do}
+	if r.doing != nil {
+		t.Line = r.doing.Line
+	}
+	i := sort.Search(len(r.Due), func(i int) bool { return r.Due[i].At > t.At })
+	r.Due = slices.Insert(r.Due, i, t)
+}

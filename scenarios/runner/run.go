@@ -1,0 +1,209 @@
+package runner
+
+import (
+	"fmt"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/history"
+	"mirrorsim/sim"
+	"mirrorsim/sim/choice"
+)
+
+// Options say how a scenario is run.
+type Options struct {
+	Protocol protocol.Config
+	Choices  choice.Chooser // nil: the file's choose lines, and calm where there is none
+	Net      sim.Network    // what the choices may do to messages; the zero value is a calm network
+	// Deliver hears every message right before its receiver handles it, Listen every event, and Story tells the run. Nil:
+	// nobody listens.
+	Deliver func(at id.Duration, from, to id.Node, b wire.Body)
+	Listen  func(*event.Event)
+	Story   Narrator
+	// Look hears every event with the ledger that has folded it in; it must not keep the ledger. Nil: nobody looks.
+	Look func(*checkers.Ledger, *event.Event)
+	// CrossCheck has porcupine look at the operations too; the run then has a verdict on cross-check. It costs about as
+	// much as the run itself.
+	CrossCheck bool
+	// Unpromised: the run's faults are beyond the budget, so that it does not hold, whatever it comes to.
+	Unpromised bool
+	// History takes the history down, from the header to the end; the caller closes it. Nil: nobody does.
+	History *history.Writer
+	// Stop is asked every few thousand inputs whether the run is to end at once; nil: it never is.
+	Stop func() bool
+}
+
+// Result is what a run came to.
+type Result struct {
+	Verdicts   []checkers.Verdict
+	Failures   []Failure // expectations and waits that were not met, in order
+	Refused    []Refusal // steps that were answered with an error nobody expected, in order
+	Assertion  string    // of the model; "" if none fired
+	Hash       uint64
+	Deviations []choice.Deviation
+	Unused     int  // choose lines that did not apply
+	Stopped    bool // by Options.Stop: no verdict of the run counts
+	Unpromised bool // Options.Unpromised
+
+	Deliveries, Events, Choices uint64
+	Virtual                     id.Duration
+	Coverage                    Coverage
+	Reach                       Reach
+	Cost                        Cost
+	Crossed                     checkers.CrossCounts // with Options.CrossCheck
+	Pictures                    []*checkers.Picture  // of the violations of cross-check, in their order
+	Accepted                    []string             // waits that the design accepts, found by the second phase; in words
+	Waits                       []string             // with Options.Look, what the nodes wait for at the end: NODE says: WHAT
+
+	Names   *id.Names
+	Ledger  *checkers.Ledger
+	points  []pointReached // in order, for the groups of failures
+	cluster []id.Cluster   // by node
+}
+
+// Failure is an expectation that was not met, or a step that did not complete.
+type Failure struct {
+	Line int    // of the scenario
+	Text string // the line
+	Got  string // what was so instead, and which steps before it were refused
+}
+
+// Violated tells whether the run violated a property or an expectation.
+func (r *Result) Violated() bool {
+	return AnyIs(r.Verdicts, checkers.Violated) || len(r.Failures) > 0
+}
+
+// Runnable is nil when s can be run under config, and otherwise the error that Run would answer.
+func Runnable(s *format.Scenario, config protocol.Config) error {
+	_, err := wireUp(s, config)
+	return err
+}
+
+// Run runs a scenario to its end. The error says that it cannot be run: a bad setting.
+func Run(s *format.Scenario, o Options) (*Result, error) {
+	r, err := Prepare(s, o)
+	if err != nil {
+		return nil, err
+	}
+	if o.History != nil {
+		t := r.topology()
+		o.History.Begin(&t, r.roles)
+		r.AlsoListen(o.History.Event)
+	}
+	if o.Look != nil {
+		r.AlsoListen(func(e *event.Event) {
+			if r.World != nil { // which it is not while its nodes are booted
+				o.Look(r.Ledger(), e)
+			}
+		})
+	}
+	if err := r.Boot(); err != nil {
+		return nil, err
+	}
+	r.steps()
+	if o.Story != nil {
+		o.Story.end(r)
+	}
+	r.Finish()
+	return r.Result, nil
+}
+
+// Boot makes the world.
+func (r *Execution) Boot() error {
+	chooser := r.Options.Choices
+	if chooser == nil {
+		chooser = choice.Replay(r.Scenario.Schedule, &r.Result.Unused)
+	}
+	suite, err := checkers.NewSuite(r.topology(), r.properties()...)
+	if err != nil {
+		return err
+	}
+	w := &watch{suite: suite, lean: r.Lean, cover: newCovering(r.Cluster), reach: reaching{Reach: NewReach(), brokers: r.Brokers},
+		cost: costing{cluster: r.Cluster}, cluster: r.Cluster, clients: make([]clientWork, len(r.boots)), listen: r.Options.Listen, bare: r.bareName}
+	r.created = map[topicOn]int{}
+	if r.Options.CrossCheck {
+		w.cross = checkers.NewCrossCheck(r.topology())
+	}
+	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.Options.Net,
+		Deliver: r.Options.Deliver, Monitor: w,
+		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
+		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
+	r.World.SetHost(r)
+	return nil
+}
+
+// watch is to be read only: a fork may share it.
+func (r *Execution) watch() *watch            { return r.World.Monitor().(*watch) }
+func (r *Execution) Ledger() *checkers.Ledger { return r.watch().suite.Ledger() }
+
+// watchToChange is the watch for what the run itself notes there.
+func (r *Execution) watchToChange() *watch { return r.World.MonitorToChange().(*watch) }
+
+// Finish has every replica report its state and every client close what it has open, and asks for the verdicts.
+func (r *Execution) Finish() {
+	for n := range r.boots {
+		r.World.Inject(id.Node(n), &wire.ReportCommand{})
+	}
+	next := r.World.NextUntil
+	if r.Lean {
+		next = r.World.Calm
+	}
+	for next(r.World.Now()) {
+	}
+	r.watchToChange().suite.Finish()
+	res := r.Result
+	if r.Options.Look != nil {
+		res.Waits = r.waits()
+	}
+	res.Coverage = r.watch().cover.Coverage
+	res.Reach = r.watch().reach.Reach
+	res.Cost = r.watch().cost.total(r.Ledger())
+	res.Coverage.LostAtFailover = lost(r.Ledger())
+	res.Verdicts, res.Ledger, res.Hash = r.watch().suite.Verdicts(), r.Ledger(), r.World.Hash()
+	res.Assertion, _ = r.World.Failure()
+	NameAssertion(res.Verdicts, res.Assertion)
+	if r.Options.History != nil && !res.Stopped {
+		r.Options.History.End(r.World.Now(), res.Assertion)
+	}
+	res.Refused = r.refusals()
+	res.points, res.cluster = r.watch().points, r.Cluster
+	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
+	res.Deliveries, res.Events, res.Choices = r.World.Count()
+	if cross := r.watch().cross; cross != nil {
+		v, counts := cross.Verdict(res.Events)
+		res.Verdicts, res.Crossed, res.Pictures = append(res.Verdicts, v), counts, cross.Pictures()
+	}
+}
+
+// judge judges expectations at the present moment.
+func (r *Execution) judge(list []*format.Expect) {
+	calm := len(r.World.Choices().Deviations()) == 0
+	for _, e := range list {
+		if e.Calm && !calm {
+			continue
+		}
+		if err := e.Do.Check(view{r}); err != nil {
+			r.fail(e.Line, e.String(), err.Error())
+		}
+	}
+}
+
+func (r *Execution) fail(line int, text, got string) {
+	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.refused()})
+}
+
+// PanicError says that the program itself failed in a run: a panic that is no assertion of the model.
+type PanicError struct {
+	Reproduce string // the command that repeats it
+	Reason    any
+	Stack     string
+}
+
+// Error is the reason, the command and the stack.
+func (e *PanicError) Error() string {
+	return fmt.Sprintf("%v\nRepeat it with: %s\n%s", e.Reason, e.Reproduce, e.Stack)
+}

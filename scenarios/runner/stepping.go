@@ -1,0 +1,110 @@
+package runner
+
+import (
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// Prepare builds the topology of s without starting it. To run it, call Boot and Begin, then Turn until it returns false,
+// then Finish.
+func Prepare(s *format.Scenario, o Options) (*Execution, error) {
+	w, err := wireUp(s, o.Protocol)
+	if err != nil {
+		return nil, err
+	}
+	r := newRun(w, o)
+	if o.Story != nil {
+		o.Story.listen(r)
+	}
+	return r, nil
+}
+
+// Suite returns the run's checkers. It is read-only because forks may share it.
+func (r *Execution) Suite() *checkers.Suite { return r.watch().suite }
+
+// InLivenessPhase reports whether the liveness phase has begun.
+func (r *Execution) InLivenessPhase() bool { return r.watch().cover.over }
+
+// SetListener replaces the function that receives each event of a booted run.
+func (r *Execution) SetListener(f func(*event.Event)) { r.watchToChange().listen = f }
+
+// ResultSoFar returns the verdicts of an unfinished run, with enough context for [Result.Problems].
+func (r *Execution) ResultSoFar() *Result {
+	_, events, _ := r.World.Count()
+	return &Result{Verdicts: r.Suite().Verdicts(), Events: events, Names: &r.Names, points: r.watch().points, cluster: r.Cluster}
+}
+
+// Hooks is a Narrator made of functions. Nil functions are skipped.
+type Hooks struct {
+	Start func(r *Execution)                          // called before the nodes boot
+	Step  func(r *Execution, number int, text string) // called when a step begins
+	End   func(r *Execution)                          // called after the last step
+}
+
+func (h *Hooks) listen(r *Execution) {
+	if h.Start != nil {
+		h.Start(r)
+	}
+}
+
+func (h *Hooks) step(r *Execution, number int, text string) {
+	if h.Step != nil {
+		h.Step(r, number, text)
+	}
+}
+
+func (h *Hooks) end(r *Execution) {
+	if h.End != nil {
+		h.End(r)
+	}
+}
+
+// NextOwn is when the run does something by itself, if nothing happens before.
+func (r *Execution) NextOwn() id.Duration {
+	if len(r.Due) > 0 && r.Due[0].At < r.At.Limit {
+		return r.Due[0].At
+	}
+	return r.At.Limit
+}
+
+// properties are those that a run is judged by; none means all. Of an explored run noHotLoop is not asked: between two ticks no
+// time passes, so that a second has as many events as the ticks in it have work.
+func (r *Execution) properties() (ids []string) {
+	if !r.Lean {
+		return nil
+	}
+	for _, p := range checkers.Properties() {
+		if p.ID != checkers.NoHotLoop.String() {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids
+}
+
+// ViolatedProperties are the properties that are violated by now.
+func (r *Execution) ViolatedProperties() []string {
+	so := &Result{Verdicts: r.Suite().Verdicts()}
+	return so.ViolatedProperties()
+}
+
+// Insert puts a step before the first one that has a later time and is not looked at yet. It answers false if there is none.
+func (r *Execution) Insert(step format.Step) bool {
+	steps := r.At.Steps
+	for i := r.At.Next + 2; i < len(steps); i++ {
+		n, w := steps[i].Number, steps[i].Step.When
+		if w.Kind != format.At || w.Time <= step.When.Time || steps[i-1].Number >= n {
+			continue
+		}
+		changed := *r.Scenario
+		changed.Steps = slices.Insert(slices.Clone(changed.Steps), n-1, step)
+		rewired := *r.wiring
+		rewired.Scenario = &changed
+		r.wiring, r.At.Steps = &rewired, changed.Unroll()
+		return true
+	}
+	return false
+}

@@ -1,0 +1,111 @@
+package runner
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
+)
+
+// Narrator tells a run while it goes on: a Story, or a Tail.
+type Narrator interface {
+	listen(r *Execution)                        // before the world is made
+	step(r *Execution, number int, text string) // a step begins
+	end(r *Execution)                           // the last step is over
+}
+
+// Story tells a run step by step: who did what, in columns of time, node and act, and after each step the logs as strips.
+type Story struct {
+	out    io.Writer
+	tell   *narrate.Teller
+	idle   *narrate.Idle
+	strips string // as printed last
+}
+
+// NewStory is a story that is written to out.
+func NewStory(out io.Writer) *Story { return &Story{out: out} }
+
+// listen has the story told of what the run does.
+func (t *Story) listen(r *Execution) {
+	t.tell, t.idle = &narrate.Teller{Names: &r.Names}, narrate.NewIdle(r.Cluster)
+	r.AlsoListen(t.event)
+}
+
+// AlsoListen has f hear every event, after whoever listens already.
+func (r *Execution) AlsoListen(f func(*event.Event)) {
+	listen := r.Options.Listen
+	if listen == nil {
+		r.Options.Listen = f
+		return
+	}
+	r.Options.Listen = func(e *event.Event) {
+		listen(e)
+		f(e)
+	}
+}
+
+// step ends the step before it with the strips, if they have changed, and begins the next.
+func (t *Story) step(r *Execution, number int, text string) {
+	t.end(r)
+	fmt.Fprintf(t.out, "\n%d. %s\n", number, text)
+}
+
+func (t *Story) end(r *Execution) {
+	if s := Strips(r); s != t.strips {
+		fmt.Fprint(t.out, s)
+		t.strips = s
+	}
+}
+
+func (t *Story) event(e *event.Event) {
+	if text := t.tell.Sentence(e); text != "" && !t.idle.Pass(e) {
+		fmt.Fprintf(t.out, "%s\n", t.tell.Row(e, text))
+	}
+}
+
+// Strips are the logs of every data partition, as a person would draw them; followers only where they differ.
+func Strips(r *Execution) string {
+	var b strings.Builder
+	for _, p := range r.Ledger().Partitions() {
+		if format.Internal(r.Names.Topic(p.Topic)) {
+			continue
+		}
+		for c := range r.Names.Clusters {
+			writeStrip(&b, r, id.Cluster(c), p)
+		}
+	}
+	return b.String()
+}
+
+// strip is a log as scenario files write it.
+func strip(s *checkers.Shadow) string {
+	return string(format.AppendRuns(nil, format.RunsOf(s.Batches())))
+}
+
+func writeStrip(b *strings.Builder, r *Execution, c id.Cluster, p id.Partition) {
+	leader, epoch := r.Ledger().Leader(c, p)
+	var log *checkers.Shadow
+	if leader != id.None {
+		log = r.Ledger().Log(leader, p)
+	}
+	if log == nil {
+		return
+	}
+	own := strip(log)
+	fmt.Fprintf(b, "  | %s/%s  %s  end %d  high watermark %d  leader %s in epoch %d\n", r.Names.Clusters[c], r.Names.Partition(p),
+		own, log.End, log.HighWatermark, r.Names.Node(leader), epoch)
+	for n := range r.Brokers {
+		other := r.Ledger().Log(id.Node(n), p)
+		if other == nil || r.Cluster[n] != c || id.Node(n) == leader {
+			continue
+		}
+		if s := strip(other); s != own {
+			fmt.Fprintf(b, "  |        %s: %s  end %d\n", r.Names.Node(id.Node(n)), s, other.End)
+		}
+	}
+}
