@@ -1,7 +1,10 @@
 package broker
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
+	"mirrorsim/model/metadata"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -72,7 +75,7 @@ func (b *Broker) describe(from id.Node, req *wire.DescribeMirrorsRequest, env *r
 }
 
 // deleteRecords moves the log start of a partition that this broker leads. The log of a mirrored topic that is not STOPPED
-// is the source's, its start too, and nobody deletes from an internal topic.
+// is the source's, its start too, and nobody deletes from an internal or compact-only topic.
 func (b *Broker) deleteRecords(from id.Node, req *wire.DeleteRecordsRequest, env *replica.Env) {
 	res := &wire.DeleteRecordsResponse{Partition: req.Partition, LogStart: -1, Correlation: req.Correlation}
 	t, r := b.image.Topic(req.Partition.Topic), b.find(req.Partition)
@@ -83,6 +86,10 @@ func (b *Broker) deleteRecords(from id.Node, req *wire.DeleteRecordsRequest, env
 		res.Code = wire.InvalidRequest
 	case !b.mirror.Writable(r, env):
 		res.Code = wire.MirrorTopicNotStopped
+	case slices.Contains(t.Configs, metadata.Config{Key: record.CleanupPolicy, Value: "compact"}):
+		res.Code = wire.PolicyViolation
+	case req.Offset < -1 || req.Offset > r.Log.HighWatermark():
+		res.Code = wire.OffsetOutOfRange
 	default:
 		res.LogStart = r.DeleteRecords(req.Offset, env)
 	}

@@ -176,7 +176,14 @@ func TestDeleteRecords(t *testing.T) {
 	}
 	r.message(b1, &wire.FetchRequest{Partition: tp, Replica: b1, LastFetchedEpoch: 0, FetchOffset: 3, Correlation: 1})
 	start := func(p id.Partition) int64 { return r.disk.Find(p).Start }
-	for _, row := range []struct{ offset, want int64 }{{1, 1}, {0, 1}, {4, 3}, {-1, 3}} {
+	for _, offset := range []int64{4, 1000, -2} {
+		same(t, fmt.Sprint("up to ", offset), deleteRecords(r, tp, offset).Code, wire.OffsetOutOfRange)
+	}
+	r.meta(&record.TopicConfigRecord{Topic: tp.Topic, Key: record.CleanupPolicy, Value: "compact"})
+	same(t, "compact only", deleteRecords(r, tp, 1).Code, wire.PolicyViolation)
+	same(t, "start after the refusals", start(tp), int64(0))
+	r.meta(&record.TopicConfigRecord{Topic: tp.Topic, Key: record.CleanupPolicy, Value: "compact,delete"})
+	for _, row := range []struct{ offset, want int64 }{{1, 1}, {0, 1}, {3, 3}, {-1, 3}} {
 		res := deleteRecords(r, tp, row.offset)
 		same(t, fmt.Sprint("up to ", row.offset), []any{res.Code, res.LogStart, start(tp)}, []any{wire.OK, row.want, row.want})
 	}
@@ -201,7 +208,7 @@ func TestDeleteRecords(t *testing.T) {
 	same(t, "not known to be STOPPED", deleteRecords(r, tp, 4).Code, wire.MirrorTopicNotStopped)
 	same(t, "start", start(tp), int64(3))
 	r.meta(want(record.WantNone))
-	same(t, "in no mirror any more", deleteRecords(r, tp, 5).LogStart, int64(3))
+	same(t, "in no mirror any more", deleteRecords(r, tp, 3).LogStart, int64(3))
 }
 
 // TestFollowerFollowsTheStart: b0 follows the leader's log start, up to its own high watermark.

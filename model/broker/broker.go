@@ -171,6 +171,8 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		r.Lagging(t.Peer, env)
 	case replica.TimerAlter:
 		r.AlterAgain(env)
+	case replica.TimerTruncated:
+		r.ExpireTruncated()
 	case coordinator.TimerLoad:
 		b.coordinator.Load(r, env)
 	case coordinator.TimerSweep:

@@ -121,6 +121,9 @@ func TestStrayOfTheSameID(t *testing.T) {
 // log: it is refused, and counts for nothing. When it has heard it is answered.
 func TestFollowerOfAnEarlierTopic(t *testing.T) {
 	r := running(t)
+	if err := r.config.Set("recreated-topic", "fenced"); err != nil {
+		t.Fatal(err)
+	}
 	r.meta(&record.RemoveTopicRecord{Topic: tp.Topic}, &record.TopicRecord{Topic: tp.Topic, Name: "t", Partitions: 1, MinISR: 1})
 	r.meta(&record.PartitionRecord{Partition: tp, Replicas: []id.Node{b0, b1}, ISR: id.SetOf(b0, b1), Leader: b0})
 	r.produce(wire.ProduceRequest{Partition: tp, Acks: 1, Batch: plain()})

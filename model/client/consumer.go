@@ -203,13 +203,15 @@ func (r *reader) read(f *wire.FetchResponse, out *node.Effects) bool {
 	return intact
 }
 
-// located takes the end of the log that was asked for as the position.
+// located takes the end of the log that was asked for as the position. As in Kafka's consumer, a reset position has no epoch
+// to validate; the epoch of the response only updates the metadata.
 func (c *consumer) located(r *reader, l *wire.ListOffsetsResponse, out *node.Effects) {
 	if l.Code != wire.OK {
 		c.retry(r, out)
 		return
 	}
-	r.position, r.epoch, r.phase, r.tries = l.Offset, l.LeaderEpoch, fetching, 0
+	r.position, r.epoch, r.phase, r.tries = l.Offset, -1, fetching, 0
+	r.metadata.seen(l.LeaderEpoch)
 	r.moved(wire.OK, out)
 	c.ask(r, out)
 }

@@ -98,12 +98,12 @@ func TestConsumerReadsCommitted(t *testing.T) {
 	l := request[*wire.ListOffsetsRequest](d, 3)
 	d.answer(3, &wire.ListOffsetsResponse{Partition: tp, Offset: 5, LeaderEpoch: 0, Correlation: l.Correlation})
 	f := request[*wire.FetchRequest](d, 3)
-	if !f.ReadCommitted || f.FetchOffset != 5 || f.LastFetchedEpoch != 0 {
+	if !f.ReadCommitted || f.FetchOffset != 5 || f.LastFetchedEpoch != -1 {
 		t.Errorf("fetch %+v", *f)
 	}
 	b := batch(4, 3, 1) // the log start is inside of it
 	d.answer(3, &wire.FetchResponse{Partition: tp, Batches: []*record.Batch{batch(2, 2, 0), b}, Correlation: f.Correlation})
-	d.history("moved 1/0 NONE to 5@0", fmt.Sprintf("read 1/0 from 3 [5,7) @1 committed 1 digest %x", event.MixBatch(0, b)))
+	d.history("moved 1/0 NONE to 5@-1", fmt.Sprintf("read 1/0 from 3 [5,7) @1 committed 1 digest %x", event.MixBatch(0, b)))
 }
 
 // KIP-320: at 12@3, epoch 3 now ends at 10.
@@ -203,8 +203,8 @@ func TestConsumerOutOfRange(t *testing.T) {
 			d.fire(retryTimer)
 			l = request[*wire.ListOffsetsRequest](d, 1)
 			d.answer(1, &wire.ListOffsetsResponse{Partition: tp, Offset: 20, LeaderEpoch: 4, Correlation: l.Correlation})
-			wantFetch(t, request[*wire.FetchRequest](d, 1), 4, 4, 20)
-			d.history("moved 0/0 NONE to 20@4")
+			wantFetch(t, request[*wire.FetchRequest](d, 1), 4, -1, 20)
+			d.history("moved 0/0 NONE to 20@-1")
 		})
 	}
 	t.Run("no policy", func(t *testing.T) {

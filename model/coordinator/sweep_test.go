@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/coordinator"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -115,7 +116,10 @@ func TestLoadOfDeletedMirror(t *testing.T) {
 func TestSweepNeedsTheISR(t *testing.T) {
 	r := stopped(t)
 	few := *r.image.Topic(stateTopic).TopicRecord
-	few.MinISR = 3
+	few.MinISR = 2
+	shrunk := *r.replica.Reg
+	shrunk.ISR = id.SetOf(self)
+	r.replica.Reg = &shrunk
 	enough := r.image.Topics[0].TopicRecord
 	r.image.Topics[0].TopicRecord = &few
 	r.replica.SetTopic(r.image.Topic(stateTopic), r.env())

@@ -325,7 +325,11 @@ func TestCoordinator(t *testing.T) {
 			at, ok := m.CoordinatorOf(1, p)
 			uuid := metadata.TopicUUID(orders)
 			key := fmt.Sprintf("m:%s:%d", base64.RawURLEncoding.EncodeToString(uuid[:]), index)
-			want := uint16(uint32(metadata.Murmur2([]byte(key))) & 0x7fffffff % uint32(n))
+			var hash int32
+			for _, c := range key {
+				hash = 31*hash + c
+			}
+			want := uint16(max(hash, -hash) % int32(n))
 			if !ok || at.Topic != state || at.Index != want || at.Index != metadata.Coordinator("m", p, n) {
 				t.Fatalf("orders-%d is placed at %v of %d, %v", index, at, n, ok)
 			}

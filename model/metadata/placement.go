@@ -1,14 +1,17 @@
 package metadata
 
 import (
+	"math"
 	"strconv"
+	"unicode/utf16"
+	"unicode/utf8"
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
 // Coordinator is the partition of __mirror_state that stores the state of p under the mirror of that name, one of n:
-// murmur2 of "name:topicId:partition", made positive, modulo n (section 8 of the design; seed 000, "Add", 10).
+// String.hashCode of "name:topicId:partition", made positive, modulo n (section 8 of the design; seed 000, "Add", 10).
 func Coordinator(name string, p id.Partition, n uint16) uint16 {
 	var buf [64]byte
 	key := append(buf[:0], name...)
@@ -19,8 +22,19 @@ func Coordinator(name string, p id.Partition, n uint16) uint16 {
 	return place(key, n)
 }
 
+// place is Kafka's Utils.abs(key.hashCode()) % n. Java hashes UTF-16 code units, and Utils.abs maps the smallest int to 0.
 func place(key []byte, n uint16) uint16 {
-	return uint16((uint32(Murmur2(key)) & 0x7fffffff) % uint32(n))
+	var h int32
+	for len(key) > 0 {
+		r, size := utf8.DecodeRune(key)
+		key = key[size:]
+		if r > math.MaxUint16 {
+			high, low := utf16.EncodeRune(r)
+			h, r = 31*h+high, low
+		}
+		h = 31*h + r
+	}
+	return uint16(max(h, -h, 0) % int32(n))
 }
 
 // CoordinatorOf is where m's image places the state of p under mirror x; false while the image lacks either.
@@ -32,7 +46,7 @@ func (m *Image) CoordinatorOf(x id.Mirror, p id.Partition) (id.Partition, bool) 
 	return id.Partition{Topic: m.StateTopic.Topic, Index: Coordinator(r.Name, p, m.StateTopic.Partitions)}, true
 }
 
-// MirrorWide is the partition of __mirror_state whose leader does the mirror-wide work of x: murmur2 of the mirror's name, made
+// MirrorWide is the partition of __mirror_state whose leader does the mirror-wide work of x: String.hashCode of the mirror's name, made
 // positive, modulo the number of partitions (section 8 of the design); false while the image lacks either.
 func (m *Image) MirrorWide(x id.Mirror) (id.Partition, bool) {
 	r := m.Mirror(x)
@@ -43,7 +57,7 @@ func (m *Image) MirrorWide(x id.Mirror) (id.Partition, bool) {
 }
 
 // TransactionPartition is the partition of __transaction_state, one of n, that stores the transactions of a transactional
-// id: murmur2 of its decimal text, made positive, modulo n. A transactional id is the client that uses it.
+// id: String.hashCode of its decimal text, made positive, modulo n. A transactional id is the client that uses it.
 func TransactionPartition(client id.Node, n uint16) uint16 {
 	var buf [4]byte
 	return place(strconv.AppendUint(buf[:0], uint64(client), 10), n)
@@ -68,7 +82,7 @@ func (m *Image) TransactionCoordinator(client id.Node) id.Node {
 	return id.None
 }
 
-// GroupsOf is where m's image places group g: the partition of __consumer_offsets that murmur2 of the group's id names, made
+// GroupsOf is where m's image places group g: the partition of __consumer_offsets that String.hashCode of the group's id names, made
 // positive, modulo their number; false while the image lacks that topic.
 func (m *Image) GroupsOf(g record.Group) (id.Partition, bool) {
 	if m.GroupTopic == nil {

@@ -95,9 +95,13 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 		res.Code = wire.UnknownLeaderEpoch
 		return res
 	case req.Replica != id.None && r.follower(req.Replica) == nil:
-		res.Code = wire.UnknownTopicOrPartition // not one of the replicas (KAFKA-9672)
+		// Not one of the replicas (KAFKA-9672): Kafka's Partition.followerReplicaOrThrow.
+		res.Code = wire.UnknownLeaderEpoch
+		if req.CurrentLeaderEpoch < 0 {
+			res.Code = wire.NotLeaderOrFollower
+		}
 		return res
-	case r.ofAnother(req):
+	case r.ofAnother(req) && env.Config.FencesRecreatedTopic():
 		// One of the two has not heard yet that the topic was deleted and created again under its id.
 		res.Code = wire.UnknownTopicOrPartition
 		return res
@@ -189,21 +193,22 @@ func (r *Replica) follower(n id.Node) *follower {
 	return nil
 }
 
-// ListOffsets answers an end of the log.
+// ListOffsets answers a client as Kafka's Partition.fetchOffsetForTimestamp does. The earliest offset comes with its own epoch,
+// the latest with the current leader epoch. A new leader withholds the latest offset until its high watermark has reached the
+// start of its epoch, because the previous leader may have answered a higher one (KIP-207).
 func (r *Replica) ListOffsets(from id.Node, req *wire.ListOffsetsRequest, env *Env) {
 	res := &wire.ListOffsetsResponse{Partition: r.ID(), Offset: -1, LeaderEpoch: -1, Correlation: req.Correlation}
 	switch {
 	case r.Role != Leader:
 		res.Code = r.notLeader()
 	case req.Earliest:
-		res.Offset = r.Log.Start()
+		res.Offset, res.LeaderEpoch = r.Log.Start(), r.Log.EpochAt(r.Log.Start())
+	case r.Log.HighWatermark() < r.epochStart:
+		res.Code = wire.OffsetNotAvailable
 	case req.ReadCommitted:
-		res.Offset = r.Log.LastStable()
+		res.Offset, res.LeaderEpoch = r.Log.LastStable(), r.Reg.LeaderEpoch
 	default:
-		res.Offset = r.Log.HighWatermark()
-	}
-	if res.Offset > r.Log.Start() {
-		res.LeaderEpoch = r.Log.EpochAt(res.Offset - 1)
+		res.Offset, res.LeaderEpoch = r.Log.HighWatermark(), r.Reg.LeaderEpoch
 	}
 	env.Out.Send(from, res)
 }

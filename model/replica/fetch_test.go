@@ -98,7 +98,7 @@ func TestFetchBounds(t *testing.T) {
 // A follower that has not heard that the topic was deleted and created again fetches for the old one. When it has heard, it counts its
 // fetches anew, from below, and they are answered.
 func TestFetchesOfAnEarlierTopicOfTheID(t *testing.T) {
-	l := newHost(t, a, spec{}).hold(t, "0-5@4").commit(6)
+	l := newHost(t, a, spec{set: []string{"recreated-topic=fenced"}}).hold(t, "0-5@4").commit(6)
 	l.register(a, 7, a, b)
 	l.next = 20
 	earlier := l.fetch(b, 10, 4, func(r *wire.FetchRequest) { r.CreatedAt = 9 })

@@ -79,17 +79,19 @@ func (r *Replica) backOff(env *Env) {
 	env.Out.Arm(node.Timer{Kind: TimerFetch, Partition: r.ID()}, env.Settings.RetryBackoff, env.Settings.RetryBackoff/5)
 }
 
-// outOfRange: a log that is longer than the leader's is cut to the leader's end, and goes on from there (KAFKA-2143); any other is
-// dropped and started at the leader's log start (section 4 of the design), also one that ends within the leader's, whose epoch is above
-// all of the leader's (D33). An empty one asks again: by the time of the answer the leader may have come to where it ends.
+// outOfRange follows Kafka's AbstractFetcherThread.fetchOffsetAndTruncate. A log longer than the leader's is truncated to the
+// leader's end (KAFKA-2143), and one that ends below the leader's log start restarts there. A log that ends within the leader's
+// is kept, and the follower repeats its fetch.
 func (r *Replica) outOfRange(res *wire.FetchResponse, env *Env) {
 	switch {
 	case r.Log.End() > res.LogEnd:
 		if cut := r.cutOutsideCleaned(res.LogEnd, env); !r.startsWithLeader(cut, res, env) {
 			r.truncate(cut, event.BeyondLeader, env)
 		}
-	case r.Log.End() < res.LogStart || r.Log.Start() < r.Log.End():
+	case r.Log.End() < res.LogStart:
 		r.Log.RestartAt(res.LogStart, r.Reg.LeaderEpoch, env.Out)
+	case r.Log.Start() < r.Log.End():
+		r.startsWithLeader(r.Log.End(), res, env)
 	}
 }
 
@@ -101,14 +103,13 @@ func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
 	}
 }
 
-// startsWithLeader has the log of a mirrored topic of which a cut would leave nothing begin at its leader's log start. Where that is
-// not lower, it is as if it ended below: the leader may have started its own log anew, and know nothing of what was open below; a
-// follower that kept it would never see it end. In a topic that is not mirrored there are no such leaders: what is known of producers
-// outlives their records (KAFKA-7190). Where this log's start is higher, it hides what stood below, and the leader may have started
-// anew at its source's, because its own did.
+// startsWithLeader implements follower-restart=no-overlap. If this log, truncated to cut, would have no offset in common with the
+// leader's, it restarts the log at the leader's log start and returns true. A mirror's leader may have restarted its own log,
+// forgetting its epochs and open transactions, and no comparison of epochs would show that. Leaders of other topics never do.
 func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env) bool {
-	hidden := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
-	if !r.mirrored || !hidden && (res.LogStart == 0 || cut > res.LogStart) {
+	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
+	below := res.LogStart > 0 && cut <= res.LogStart
+	if !r.mirrored || !env.Config.RestartsWithoutOverlap() || !above && !below {
 		return false
 	}
 	r.Log.RestartAt(res.LogStart, r.Reg.LeaderEpoch, env.Out)

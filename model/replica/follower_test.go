@@ -84,7 +84,7 @@ func TestCutToLogStart(t *testing.T) {
 		{"not mirrored, and the leader is empty", record.WantNone, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 5, LogEnd: 5}, 0, 1},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			f := newHost(t, b, spec{desired: test.desired}).hold(t, "0-1@1")
+			f := newHost(t, b, spec{desired: test.desired, set: []string{"follower-restart=no-overlap"}}).hold(t, "0-1@1")
 			f.Log.AppendAsIs(open, 1, event.FromLeader, &f.out)
 			f.hold(t, "3-6@1")
 			f.register(a, 2, a, b)
@@ -122,7 +122,7 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 		{"not mirrored", record.WantNone, diverging(4), 4, 4},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			f := newHost(t, b, spec{desired: test.desired})
+			f := newHost(t, b, spec{desired: test.desired, set: []string{"follower-restart=no-overlap"}})
 			f.Log.RestartAt(5, 1, &f.out)
 			if !strings.Contains(test.name, "is empty") {
 				f.hold(t, "5-7@2")
@@ -134,17 +134,14 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 	}
 }
 
-// fetch-above, D33: a follower whose epoch is above all entries of its leader. Answered OFFSET_OUT_OF_RANGE, it is cut
-// to the leader's end if it is longer, and then starts anew at the leader's start, as its epoch is still above all of the leader's;
-// told the newest epoch, it looks up its own end of that.
+// fetch-above, D33: a follower whose epoch is above all entries of its leader.
+// Told the newest epoch, it looks up its own end of that.
 func TestFetchAbove(t *testing.T) {
 	for _, test := range []struct {
 		token, log string
 		cuts       []int64
 		want       string
 	}{
-		{"out-of-range", "0-1@1 2-3@9", []int64{0}, "0-3@1"},
-		{"out-of-range", "0-1@1 2-6@9", []int64{4, 0}, "0-3@1"},
 		{"newest", "0-1@1 2-3@9", []int64{2}, "0-3@1"},
 		{"newest", "0-1@1 2-6@9", []int64{2}, "0-3@1"},
 	} {
@@ -162,8 +159,8 @@ func TestFetchAbove(t *testing.T) {
 }
 
 // A follower that is told OFFSET_OUT_OF_RANGE though it ends within its leader's log: by the time of the answer the leader may
-// have come to where an empty log ends, which asks again. One with records has an epoch above all of the leader's (D33), and starts
-// anew at the leader's log start. Both ask at once.
+// have come to where an empty log ends, which asks again. One that ends below the leader's log start
+// restarts there. Both ask at once.
 func TestOutOfRangeWithinTheLeadersLog(t *testing.T) {
 	for _, test := range []struct {
 		log   string

@@ -404,8 +404,10 @@ func TestKAFKA9672(t *testing.T) {
 	l := newHost(t, a, spec{replicas: []id.Node{a, b}}).hold(t, "0-9@1")
 	l.register(a, 1, a, b)
 	for range 2 {
-		equal(t, "code", l.fetch(c, 10, 1).Code, wire.UnknownTopicOrPartition)
+		equal(t, "code", l.fetch(c, 10, 1).Code, wire.UnknownLeaderEpoch)
 	}
+	noEpoch := func(r *wire.FetchRequest) { r.CurrentLeaderEpoch = -1 }
+	equal(t, "code without a leader epoch", l.fetch(c, 10, 1, noEpoch).Code, wire.NotLeaderOrFollower)
 	equal(t, "ISR changes asked for", l.alters(), nil)
 }
 

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"math"
+	"slices"
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
@@ -52,7 +53,7 @@ func (r *Replica) stepDown(env *Env) {
 		env.Out.Cancel(r.lagTimer(r.followers[i].node))
 	}
 	r.followers = r.followers[:0]
-	r.failWaiters(-1)
+	r.failWaiters(wire.NotLeaderOrFollower, func(Waiter) bool { return true })
 	r.pending = 0
 	env.Out.Cancel(node.Timer{Kind: TimerAlter, Partition: r.ID()})
 	r.answerParked(env)
@@ -72,7 +73,7 @@ func (r *Replica) Produce(from id.Node, req *wire.ProduceRequest, env *Env) {
 	case r.Role != Leader:
 		refuse(r.notLeader())
 		return
-	case req.Acks == wire.AcksAll && r.Reg.ISR.Len() < r.minISR:
+	case req.Acks == wire.AcksAll && !r.enoughReplicas():
 		refuse(wire.NotEnoughReplicas)
 		return
 	case !req.Batch.Intact():
@@ -201,15 +202,16 @@ func (r *Replica) RestartOwn(offset int64, env *Env) {
 	r.cutOwn(env)
 }
 
-// DeleteRecords moves the start of the leader's log to offset, -1 for the high watermark, and never above that. It answers
-// the log start. Followers follow when they hear of it, in the answer to their next fetch (section 10 of the design has the
-// mirror fetcher do the same).
+// DeleteRecords moves the start of the leader's log to offset, -1 for the high watermark, and returns the log start. An
+// offset above the high watermark deletes nothing. Followers and mirror fetchers learn the new start from their next fetch.
 func (r *Replica) DeleteRecords(offset int64, env *Env) int64 {
 	assert.That(r.Role == Leader, "DeleteRecords is the leader's")
 	if offset < 0 {
 		offset = r.Log.HighWatermark()
 	}
-	r.Log.MoveStart(offset, env.Out)
+	if offset <= r.Log.HighWatermark() {
+		r.Log.MoveStart(offset, env.Out)
+	}
 	return r.Log.Start()
 }
 
@@ -222,7 +224,7 @@ func (r *Replica) Retain(before int64, env *Env) {
 func (r *Replica) cutOwn(env *Env) {
 	r.cuts++
 	r.epochStart = min(r.epochStart, r.Log.End())
-	r.failWaiters(r.Log.End())
+	r.truncateWaiters(env)
 	r.aligned = min(r.aligned, r.Log.End())
 	for i := range r.followers {
 		f := &r.followers[i]
@@ -241,13 +243,28 @@ func (r *Replica) wait(w Waiter) {
 	r.complete()
 }
 
-// failWaiters refuses who waits for the high watermark beyond end: what they appended will not be committed by this
-// leader, and other batches may stand there later.
-func (r *Replica) failWaiters(end int64) {
+// truncateWaiters handles the waiters whose batches this leader has truncated. With leader-cut=forget they are refused. Kafka's
+// DelayedProduce looks at the high watermark alone, so with leader-cut=keep a request waits until that passes it or it times out.
+func (r *Replica) truncateWaiters(env *Env) {
+	r.failWaiters(wire.NotLeaderOrFollower, func(w Waiter) bool {
+		return r.truncated(w) && (w.Kind == ForStop || env.Config.ForgetsFollowers())
+	})
+	if slices.ContainsFunc(r.waiters, r.truncated) {
+		env.Out.Arm(node.Timer{Kind: TimerTruncated, Partition: r.ID()}, env.Settings.RequestTimeout, 0)
+	}
+}
+
+// ExpireTruncated handles TimerTruncated: requests that wait for offsets beyond the log end time out.
+func (r *Replica) ExpireTruncated() { r.failWaiters(wire.RequestTimedOut, r.truncated) }
+
+func (r *Replica) truncated(w Waiter) bool { return w.End > r.Log.End() }
+
+// failWaiters completes the waiters that match with code.
+func (r *Replica) failWaiters(code wire.Code, match func(Waiter) bool) {
 	kept := r.waiters[:0]
 	for _, w := range r.waiters {
-		if w.End > end {
-			r.Done = append(r.Done, Completion{w, wire.NotLeaderOrFollower})
+		if match(w) {
+			r.Done = append(r.Done, Completion{w, code})
 		} else {
 			kept = append(kept, w)
 		}
@@ -255,18 +272,18 @@ func (r *Replica) failWaiters(end int64) {
 	r.waiters = kept
 }
 
-// complete moves the waiters that the high watermark has passed to Done, and the producers and transaction coordinators
-// whose batch it has not passed while the ISR is too small. The stop sequence waits on: its batches are in the log, and the ISR may grow again.
+// complete moves the waiters that the high watermark has passed to Done. Only then does the size of the ISR matter, as in Kafka's
+// Partition.checkEnoughReplicasReachOffset: until then the ISR may grow again.
 func (r *Replica) complete() {
 	kept := r.waiters[:0]
 	for _, w := range r.waiters {
 		switch {
-		case w.End <= r.Log.HighWatermark():
-			r.Done = append(r.Done, Completion{w, wire.OK})
+		case w.End > r.Log.HighWatermark():
+			kept = append(kept, w)
 		case w.Kind != ForStop && !r.enoughReplicas():
 			r.Done = append(r.Done, Completion{w, wire.NotEnoughReplicasAfterAppend})
 		default:
-			kept = append(kept, w)
+			r.Done = append(r.Done, Completion{w, wire.OK})
 		}
 	}
 	r.waiters = kept
@@ -278,7 +295,7 @@ func (r *Replica) raiseHighWatermark(env *Env) {
 	if r.Role != Leader {
 		return
 	}
-	if r.Reg.ISR.Len() < min(r.minISR, len(r.Reg.Replicas)) {
+	if !r.enoughReplicas() {
 		return
 	}
 	hw := r.Log.End()

@@ -101,26 +101,6 @@ func TestProduce(t *testing.T) {
 		code(t, l.produce(1, 1), wire.OK)
 		equal(t, "log after acks=1", l.strip(), "0@1")
 	})
-	t.Run("NOT_ENOUGH_REPLICAS_AFTER_APPEND", func(t *testing.T) {
-		l := newHost(t, a, spec{minISR: 2})
-		l.register(a, 1, a, b)
-		code(t, l.produce(wire.AcksAll, 2))
-		l.Wait(2)
-		l.register(a, 1, a)
-		code(t, l.produced(), wire.NotEnoughReplicasAfterAppend)
-		equal(t, "the batch stays", l.Log.End(), 2)
-		l.fetch(b, 2, 1)
-		l.register(a, 1, a, b)
-		equal(t, "the stop sequence waited on", len(l.Done), 1)
-		equal(t, "and is answered", l.Done[0].Code, wire.OK)
-	})
-	t.Run("NOT_ENOUGH_REPLICAS_AFTER_APPEND by a bump", func(t *testing.T) {
-		l := newHost(t, a, spec{minISR: 2})
-		l.register(a, 1, a, b)
-		code(t, l.produce(wire.AcksAll, 1))
-		l.register(a, 2, a)
-		code(t, l.produced(), wire.NotEnoughReplicasAfterAppend)
-	})
 	t.Run("acknowledged when the high watermark passes it", func(t *testing.T) {
 		l := newHost(t, a, spec{})
 		l.register(a, 1, a, b)
@@ -208,7 +188,7 @@ func TestWaitersOfACut(t *testing.T) {
 		"restarted": func(l *host) { l.RestartOwn(0, &l.env) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := newHost(t, a, spec{set: []string{"divergence=truncate-or-recover"}})
+			l := newHost(t, a, spec{set: []string{"divergence=truncate-or-recover", "leader-cut=forget"}})
 			l.register(a, 1, a, b)
 			l.produce(wire.AcksAll, 8)
 			l.want(record.WantMirroring)
@@ -284,10 +264,10 @@ func TestListOffsets(t *testing.T) {
 		req  wire.ListOffsetsRequest
 		want wire.ListOffsetsResponse
 	}{
-		{"the high watermark", wire.ListOffsetsRequest{}, wire.ListOffsetsResponse{Offset: 6, LeaderEpoch: 2}},
-		{"the log start", wire.ListOffsetsRequest{Earliest: true}, wire.ListOffsetsResponse{Offset: 0, LeaderEpoch: -1}},
+		{"the high watermark", wire.ListOffsetsRequest{}, wire.ListOffsetsResponse{Offset: 6, LeaderEpoch: 3}},
+		{"the log start", wire.ListOffsetsRequest{Earliest: true}, wire.ListOffsetsResponse{Offset: 0, LeaderEpoch: 1}},
 		{"the last stable offset", wire.ListOffsetsRequest{ReadCommitted: true}, wire.ListOffsetsResponse{Offset: 5,
-			LeaderEpoch: 1}},
+			LeaderEpoch: 3}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			l := newHost(t, a, spec{}).hold(t, "0-4@1")

@@ -27,10 +27,11 @@ type Env struct {
 
 // The timers of a replica; the broker passes them on. Kinds below 16 are the replica's.
 const (
-	TimerFetch  uint8 = iota + 1 // follower: fetch again after a back-off, or because the answer was lost
-	TimerParked                  // leader: the fetch of Peer has waited for long enough
-	TimerLag                     // leader: Peer has not caught up for replica.lag.time.max.ms
-	TimerAlter                   // leader: ask for the ISR change again
+	TimerFetch     uint8 = iota + 1 // follower: fetch again after a back-off, or because the answer was lost
+	TimerParked                     // leader: the fetch of Peer has waited for long enough
+	TimerLag                        // leader: Peer has not caught up for replica.lag.time.max.ms
+	TimerAlter                      // leader: ask for the ISR change again
+	TimerTruncated                  // leader: the requests whose batches it truncated have timed out
 )
 
 // Role is what a replica does in its present leader epoch.
@@ -236,7 +237,8 @@ func (r *Replica) Refusal(env *Env) wire.Code {
 	return wire.OK
 }
 
-func (r *Replica) enoughReplicas() bool { return r.Reg.ISR.Len() >= r.minISR }
+// enoughReplicas reports whether the ISR meets min.insync.replicas, capped at the replica count (Kafka's Partition.effectiveMinIsr).
+func (r *Replica) enoughReplicas() bool { return r.Reg.ISR.Len() >= min(r.minISR, len(r.Reg.Replicas)) }
 
 // Clone is a deep copy that keeps its log on files.
 func (r *Replica) Clone(files *disk.Partition) *Replica {

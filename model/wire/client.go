@@ -73,7 +73,8 @@ type ListOffsetsRequest struct {
 	Correlation   uint32
 }
 
-// ListOffsetsResponse answers the offset and the leader epoch of the record before it, -1 if there is none.
+// ListOffsetsResponse answers the offset with a leader epoch: that of the earliest offset (-1 if unknown), or for the latest
+// offset the current one.
 type ListOffsetsResponse struct {
 	Partition   id.Partition
 	Code        Code

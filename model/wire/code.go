@@ -54,7 +54,9 @@ const (
 	UnknownMemberId              // the group has another member, or none; or it is active and the commit is foreign
 	IllegalGeneration            // the group has had a join since
 	InvalidConfig
-	KafkaStorageError // the disk of this broker cannot take or read the log
+	KafkaStorageError  // the disk of this broker cannot take or read the log
+	OffsetNotAvailable // a new leader's high watermark is below the start of its epoch (KIP-207)
+	PolicyViolation    // DeleteRecords on a compact-only topic
 	codes
 )
 
@@ -70,7 +72,7 @@ var codeNames = [codes]string{"NONE", "UNKNOWN_TOPIC_OR_PARTITION", "UNSUPPORTED
 	"ELIGIBLE_LEADERS_NOT_AVAILABLE", "INVALID_UPDATE_VERSION", "STALE_BROKER_EPOCH", "LEADER_NOT_AVAILABLE",
 	"INELIGIBLE_REPLICA", "LOG_TRUNCATION", "COORDINATOR_NOT_AVAILABLE", "CONCURRENT_TRANSACTIONS", "PRODUCER_FENCED",
 	"INVALID_PRODUCER_ID_MAPPING", "TRANSACTION_COORDINATOR_FENCED", "UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION", "INVALID_CONFIG",
-	"KAFKA_STORAGE_ERROR"}
+	"KAFKA_STORAGE_ERROR", "OFFSET_NOT_AVAILABLE", "POLICY_VIOLATION"}
 
 // String is Kafka's name of the code.
 func (c Code) String() string {
@@ -95,7 +97,7 @@ func (c Code) Retriable() bool {
 	switch c {
 	case UnknownTopicOrPartition, NotController, NotCoordinator, CoordinatorLoadInProgress, RequestTimedOut,
 		NotLeaderOrFollower, FencedLeaderEpoch, UnknownLeaderEpoch, NotEnoughReplicas, NotEnoughReplicasAfterAppend,
-		LeaderNotAvailable, StaleBrokerEpoch, CoordinatorNotAvailable, ConcurrentTransactions, KafkaStorageError:
+		LeaderNotAvailable, StaleBrokerEpoch, CoordinatorNotAvailable, ConcurrentTransactions, KafkaStorageError, OffsetNotAvailable:
 		return true
 	}
 	return false

@@ -13,9 +13,9 @@ var codeDocs = [codes]string{
 	FencedLeaderEpoch:            "the request is of an older leader epoch than the one asked knows",
 	UnknownLeaderEpoch:           "the request is of a newer leader epoch than the one asked knows",
 	FencedStateEpoch:             "between brokers: a mirror state is written over one that the writer has not read (D16)",
-	OffsetOutOfRange:             "a fetch is below the log start or above the log end",
+	OffsetOutOfRange:             "a fetch is below the log start or above the log end, or DeleteRecords is above the high watermark",
 	NotEnoughReplicas:            "the ISR is below min.insync.replicas, or a transaction cannot be verified yet: nothing is appended",
-	NotEnoughReplicasAfterAppend: "the ISR fell below min.insync.replicas after the append, so that the batch may stay or go",
+	NotEnoughReplicasAfterAppend: "the high watermark has passed the batch, but the ISR is below min.insync.replicas",
 	OutOfOrderSequenceNumber:     "an idempotent batch does not follow the producer's last one",
 	InvalidProducerEpoch:         "the producer epoch is below one that the partition or the coordinator knows",
 	UnknownProducerId:            "the partition knows nothing of a producer whose sequence is above 0 (D35)",
@@ -52,6 +52,8 @@ var codeDocs = [codes]string{
 	IllegalGeneration:            "the group has had a join since",
 	KafkaStorageError:            "the disk of the broker asked cannot take the batch or read the log: nothing is appended",
 	InvalidConfig:                "the model does not know that topic config, or the config does not take the value",
+	OffsetNotAvailable:           "ListOffsets latest: the new leader's high watermark has not reached the start of its epoch",
+	PolicyViolation:              "DeleteRecords: the topic's cleanup.policy does not include delete",
 }
 
 // Doc says in a sentence when the code is answered; see scenarios/REFERENCE.md.
