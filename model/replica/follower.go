@@ -4,6 +4,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
@@ -109,7 +110,9 @@ func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
 func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env) bool {
 	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
 	below := res.LogStart > 0 && cut <= res.LogStart
-	if !r.mirrored || !env.Config.RestartsWithoutOverlap() || !above && !below {
+	realigned := res.Diverging && env.Config.AbsentReplicas() == protocol.AbsentRealigns // see realigns, which relies on the restart
+	enabled := r.mirrored && (env.Config.RestartsWithoutOverlap() || realigned)
+	if !enabled || !above && !below {
 		return false
 	}
 	r.Log.RestartAt(res.LogStart, r.Reg.LeaderEpoch, env.Out)
