@@ -55,12 +55,13 @@ func (b *Broker) drop(r *replica.Replica, env *replica.Env) {
 // dropStrays removes the replicas that this broker holds of topics which were deleted while it was down: its image, which
 // has come to its own registration, does not place them here, or has them from a topic that was created again under its id.
 // Kafka tells the old topic by its id, which is never given out twice in a cluster that is no mirror; a mirror gives a topic
-// the source's id each time that it creates it, so that the record which created it must tell.
+// the source's id each time that it creates it, so that the record which created it must tell (D56).
 func (b *Broker) dropStrays(env *replica.Env) {
+	byID := !env.Config.FencesRecreatedTopic()
 	for i := 0; i < len(b.replicas); {
 		r := b.replicas[i]
 		p, t := b.image.Partition(r.ID()), b.image.Topic(r.ID().Topic)
-		if p != nil && id.SetOf(p.Replicas...).Has(b.self) && b.disk.Find(r.ID()).CreatedAt == t.CreatedAt {
+		if p != nil && id.SetOf(p.Replicas...).Has(b.self) && (byID || b.disk.Find(r.ID()).CreatedAt == t.CreatedAt) {
 			i++
 			continue
 		}

@@ -104,7 +104,7 @@ func TestStrayReplicas(t *testing.T) {
 // TestStrayOfTheSameID: the topic was deleted and created again under its id while b0 was down, with b0 among its replicas. The
 // old log is of another topic.
 func TestStrayOfTheSameID(t *testing.T) {
-	r := running(t)
+	r := running(t, "recreated-topic", "fenced")
 	r.produce(wire.ProduceRequest{Partition: tp, Acks: 1, Batch: plain()})
 	f := rebooted(r)
 	f.meta(append(basics(), &record.RemoveTopicRecord{Topic: tp.Topic}, &record.TopicRecord{Topic: tp.Topic, Name: "t", Partitions: 1},

@@ -35,7 +35,7 @@ func TestAlterAcls(t *testing.T) {
 		{"of no mirror", 9, nil},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := active(t, append(mirrored(), lists, idle))
+			r := active(t, append(mirrored(), lists, idle), "sync-recheck=recheck")
 			for _, removed := range []bool{false, true, true} {
 				var want []record.Metadata
 				for _, a := range test.want {

@@ -44,7 +44,7 @@ func TestIncrementalAlterConfigs(t *testing.T) {
 			[]wire.Code{wire.UnknownTopicOrPartition, wire.InvalidRequest}, nil},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := active(t, mirrored())
+			r := active(t, mirrored(), "sync-recheck=recheck")
 			before := len(r.records())
 			req := &wire.IncrementalAlterConfigsRequest{Changes: test.changes, Mirror: test.mirror, Client: admin, Correlation: 5}
 			res := call[*wire.IncrementalAlterConfigsResponse](r, a, x, req)

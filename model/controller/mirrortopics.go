@@ -20,6 +20,13 @@ func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out 
 		c.commit(q, nil, res, out)
 		return
 	}
+	if c.inWrongState(req) {
+		for _, t := range req.Topics {
+			res.Results = append(res.Results, wire.TopicResult{Topic: t, Code: wire.InvalidClusterMirrorState})
+		}
+		c.commit(q, nil, res, out)
+		return
+	}
 	var records []record.Metadata
 	for i, t := range req.Topics {
 		list, code := []record.Metadata(nil), wire.InvalidRequest
@@ -78,18 +85,25 @@ func intent(t *metadata.Topic, desired record.Desired) *record.MirrorTopicRecord
 	return &record.MirrorTopicRecord{Topic: t.Topic, Mirror: t.Mirror, Desired: desired, Recovery: t.Recovery}
 }
 
-// validateStop: the topic is in a state that D18 accepts, by the reading of D48; one that is stopped already succeeds. Where
-// the source has deleted the topic (D24) its state is not asked for.
+// validateStop: the topic is in a state that D18 accepts, by the reading of D48; a repeated stop succeeds only if D18
+// accepts any state or D47 any repeat. Where the source has deleted the topic (D24) its state is not asked for.
 func (c *Controller) validateStop(req *wire.MirrorTopicsRequest, t *metadata.Topic) (record.Desired, wire.Code) {
 	if t.Desired == record.WantStopped {
-		return record.WantNone, wire.OK
+		if req.Deleted || c.spec.Config.StopAccepted(false, false) {
+			return record.WantNone, wire.OK
+		}
+		return record.WantNone, c.repeated(wire.InvalidClusterMirrorState)
 	}
 	mirroring, paused := t.Desired == record.WantMirroring, t.Desired == record.WantPaused
+	accepted := c.spec.Config.StopAccepted(mirroring, paused)
 	if c.spec.Config.ChecksActual() {
-		mirroring, paused = every(req.Actual, t, is(record.Mirroring)), every(req.Actual, t, is(record.Paused))
+		paused = every(req.Actual, t, is(record.Paused))
+		accepted = c.spec.Config.StopAccepted(false, false) || every(req.Actual, t, func(s record.State) bool {
+			return c.spec.Config.StopAccepted(s == record.Mirroring, s == record.Paused)
+		})
 	}
 	switch {
-	case req.Deleted, c.spec.Config.StopAccepted(mirroring, paused):
+	case req.Deleted, accepted:
 		return record.WantStopped, wire.OK
 	case paused:
 		return record.WantNone, wire.MirrorTopicAlreadyPaused

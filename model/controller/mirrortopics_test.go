@@ -113,7 +113,10 @@ func TestStopMirrorTopics(t *testing.T) {
 		{"stop no topic", desired(), 1, missing, nil, wire.UnknownTopicOrPartition, 0},
 		{"stop one of no mirror", desired(), 1, none, nil, wire.TopicNotInClusterMirror, 0},
 		{"stop one of another mirror", desired(), 2, mirroring, nil, wire.TopicNotInClusterMirror, 0},
-		{"stop a stopped one", desired("stop-from=mirroring"), 1, stopped, nil, wire.OK, 0},
+		{"stop a stopped one", desired("stop-from=mirroring"), 1, stopped, nil, wire.InvalidClusterMirrorState, 0},
+		{"stop a stopped one, D18 any", desired("stop-from=any"), 1, stopped, nil, wire.OK, 0},
+		{"partitions mirroring and paused", actual("stop-from=mirroring-or-paused"), 1, paused,
+			in(paused, record.Mirroring, record.Paused), wire.OK, record.WantStopped},
 		{"stop a mirroring one", desired("stop-from=mirroring"), 1, mirroring, nil, wire.OK, record.WantStopped},
 		{"stop a paused one, D18 mirroring", desired("stop-from=mirroring"), 1, paused, nil,
 			wire.MirrorTopicAlreadyPaused, 0},
@@ -257,7 +260,7 @@ func TestStopOfDeletedTopic(t *testing.T) {
 
 // A batch that partly fails has one result per topic, in the order of the request, and writes those that pass.
 func TestMirrorTopicsBatch(t *testing.T) {
-	r := active(t, mirrored(), "state-check=desired", "stop-from=mirroring")
+	r := active(t, mirrored(), "repeat-request=success", "state-check=desired", "stop-from=mirroring")
 	before := len(r.records())
 	res := call[*wire.MirrorTopicsResponse](r, a, x, &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: 1,
 		Topics: []id.Topic{paused, mirroring, none, stopped, mirroring}})

@@ -89,7 +89,7 @@ func TestCreatePartitions(t *testing.T) {
 		equal(t, "one more", grow(r, 5, stopped), []wire.TopicResult{{Topic: stopped}})
 	})
 	t.Run("mirror-wide work", func(t *testing.T) {
-		r := active(t, mirrored())
+		r := active(t, mirrored(), "sync-recheck=recheck")
 		before := len(r.records())
 		res := call[*wire.CreatePartitionsResponse](r, a, x, &wire.CreatePartitionsRequest{Partitions: 3, Mirror: 1,
 			Topics: []id.Topic{mirroring, paused, stopped, none, missing, mirroring}})

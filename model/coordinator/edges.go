@@ -36,6 +36,8 @@ func (e *Edge) taken(c *protocol.Config) bool {
 	case e.Mark == ifRecovers:
 		d := c.OnDivergence()
 		return d == protocol.DivergenceFails || d == protocol.DivergenceRecovers
+	case e.Mark == ifStopsFailed:
+		return c.StopsFailed()
 	case e.Mark == ifFailed:
 		return c.FailureIsState()
 	}

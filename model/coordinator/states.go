@@ -34,10 +34,11 @@ func Machine() []Row {
 }
 
 const (
-	ifFenced    = "D15 epoch-floor"
-	ifRecovers  = "D11 divergence"
-	ifFailed    = "D36 failure-state=failed"
-	ifActsFirst = "D17 persist-order=act-first"
+	ifFenced      = "D15 epoch-floor"
+	ifRecovers    = "D11 divergence"
+	ifFailed      = "D36 failure-state=failed"
+	ifStopsFailed = "D59 failed-stop=at-once"
+	ifActsFirst   = "D17 persist-order=act-first"
 )
 
 // mirroringRows are the states up to MIRRORING, and those that it leaves for and returns from.
@@ -98,7 +99,8 @@ func stoppingRows() []Row {
 		switch s {
 		case record.Stopping, record.Stopped:
 		case record.Failed:
-			stopping.From = append(stopping.From, Edge{State: s, When: stop + ": D18 stop-from allows it, or had allowed it before the failure"})
+			stopping.From = append(stopping.From, Edge{State: s, When: stop + ": D18 stop-from allows it, or had allowed it before the failure",
+				Mark: ifStopsFailed})
 		default:
 			stopping.From = append(stopping.From, Edge{State: s, When: stop})
 		}

@@ -27,8 +27,12 @@ func (m *Image) HasAcl(a record.Acl) bool {
 
 // AclIncluded tells whether the ACL include list of r matches the binding: an entry is a resource type, a colon, and a literal or
 // a pattern for the name. ACLs on MIRROR resources are never synchronised, whatever the list says (section 9 of the design).
+// An empty list includes every other ACL.
 func AclIncluded(r *record.MirrorRecord, a record.Acl) bool {
-	return a.Resource != record.MirrorResource && slices.ContainsFunc(r.Acls, func(entry string) bool {
+	if a.Resource == record.MirrorResource {
+		return false
+	}
+	return len(r.Acls) == 0 || slices.ContainsFunc(r.Acls, func(entry string) bool {
 		kind, name, _ := strings.Cut(entry, ":")
 		resource, known := record.ParseResourceType(kind)
 		return known && resource == a.Resource && Matches(name, a.Name)

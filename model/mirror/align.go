@@ -246,6 +246,9 @@ func (m *Manager) replicasFollowed(p *partition, env *replica.Env) {
 		m.store(p, record.Mirroring, env)
 		return
 	}
+	if p.lacksMinISR(env) {
+		return
+	}
 	p.agreed, p.followed = true, true
 	p.aligns()
 	p.alignedAt(p.replica.Log.End())
@@ -253,6 +256,11 @@ func (m *Manager) replicasFollowed(p *partition, env *replica.Env) {
 	e := env.Out.Emit(event.Aligned, p.id)
 	e.Mirror, e.LeaderEpoch, e.Offset = p.mirror, p.replica.LeaderEpoch(), p.replica.Log.End()
 	m.reach(p, point.ReplicasFollowed, goMirrorOn)
+}
+
+// lacksMinISR reports whether alignment has to wait for the ISR to reach min.insync.replicas (D58).
+func (p *partition) lacksMinISR(env *replica.Env) bool {
+	return p.state == record.Preparing && env.Config.AlignmentNeedsMinISR() && p.replica.Refusal(env) == wire.NotEnoughReplicas
 }
 
 // alignedAt notes that the log was cut to end. A replica may have been away since before an earlier cut, of this run or

@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/metadata"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -12,12 +13,17 @@ import (
 // here, by the log of the partition, which r leads; r is nil where this broker has no replica (section 9 of the design). A
 // bounded offset has the local epoch of the record before it. Where that is not known, as at the log start, one that D19 has
 // lowered is not committed; one that D44 has raised to the log start, below which nothing is left to read, has epoch -1.
+//
+// With offset-clamp=local-leo a syncing broker that has a replica asks itself, leader or not. Any other sees only the high
+// watermark, as ListOffsets reports it.
 func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.Replica, env *replica.Env) {
 	res := &wire.BoundOffsetResponse{Partition: req.Partition, Offset: -1, Epoch: record.NoPosition, Correlation: req.Correlation}
+	local := env.Config.Clamp() == protocol.ClampLocal
+	ownReplica := local && from == env.Self
 	switch t := env.Image.Topic(req.Partition.Topic); {
-	case r == nil || !r.IsLeader() || t == nil:
+	case r == nil || !r.IsLeader() && !ownReplica || t == nil:
 		res.Code = wire.NotLeaderOrFollower
-	case t.Mirror != req.Mirror || !syncsOffsets(t.Desired, env) || !m.settled(r.ID(), env):
+	case syncOvertaken(t, req.Mirror, env) || !m.settled(r.ID(), env):
 		res.Code = wire.TopicNotInClusterMirror
 	default:
 		log := r.Log
@@ -25,6 +31,9 @@ func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.R
 		if most < 0 {
 			res.Code = wire.UnknownLeaderEpoch
 			break
+		}
+		if local && !ownReplica {
+			most = min(most, log.HighWatermark())
 		}
 		res.Offset = env.Config.OffsetAtLeast(most, log.Start())
 		if res.Epoch = req.Epoch; res.Offset != req.Offset {
@@ -62,6 +71,12 @@ func epochEnd(r *replica.Replica, offset int64, epoch int32) int64 {
 func syncsOffsets(desired record.Desired, env *replica.Env) bool {
 	return desired == record.WantMirroring ||
 		desired == record.WantStopped && env.Config.OffsetsAfterStop() == protocol.SyncContinues
+}
+
+// syncOvertaken reports whether an offset sync in progress notices that mirror x no longer syncs the topic (D63).
+func syncOvertaken(t *metadata.Topic, x id.Mirror, env *replica.Env) bool {
+	rechecks := env.Config.RechecksSync() || env.Config.OffsetsAfterStop() == protocol.SyncFenced
+	return rechecks && (t.Mirror != x || !syncsOffsets(t.Desired, env))
 }
 
 // settled tells whether the partition's leader vouches for its log: with offset-after-stop=fenced it must be MIRRORING, with

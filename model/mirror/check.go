@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -29,10 +30,10 @@ func (m *Manager) Check(from id.Node, request wire.Body, env *replica.Env) {
 	g := &gather{from: from, request: request}
 	switch r := request.(type) {
 	case *wire.MirrorTopicsRequest:
-		switch {
-		case r.Action == wire.StartMirrorTopics:
+		if r.Action == wire.StartMirrorTopics {
 			g.askSource(r, env)
-		case readsActual(r, env):
+		}
+		if readsActual(r, env) {
 			for _, t := range r.Topics {
 				g.readTopic(r.Mirror, t, env)
 			}
@@ -46,13 +47,16 @@ func (m *Manager) Check(from id.Node, request wire.Body, env *replica.Env) {
 }
 
 // readsActual tells whether the validation of a request reads actual states: by D48, but for a stop that D18 accepts from
-// every state and for a resume, which is about the desired state. A recovery is about FAILED, which only the actual is.
+// every state and, unless repeat-request=invalid-state, for a start or resume.
+// A recovery is about FAILED, which only the actual is.
 func readsActual(r *wire.MirrorTopicsRequest, env *replica.Env) bool {
 	switch r.Action {
 	case wire.StopMirrorTopics:
 		return env.Config.ChecksActual() && !r.Deleted && !env.Config.StopAccepted(false, false)
 	case wire.PauseMirrorTopics:
 		return env.Config.ChecksActual()
+	case wire.StartMirrorTopics, wire.ResumeMirrorTopics:
+		return env.Config.ChecksActual() && env.Config.OnRepeat() == protocol.RepeatInvalidState
 	}
 	return r.Action == wire.RecoverMirrorTopics
 }

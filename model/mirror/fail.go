@@ -124,12 +124,14 @@ func (m *Manager) StorageChanged(r *replica.Replica, t *metadata.Topic, env *rep
 	}
 }
 
-// silent counts a request that no broker of the source has answered. It answers whether the source is unreachable, and
-// the partition failed.
+// silent counts a request that the source did not answer, and reports whether the partition failed because of it (D57).
 func (m *Manager) silent(p *partition, env *replica.Env) bool {
 	p.silence++
 	p.unknown = 0
-	if id.Duration(p.silence)*env.Settings.FetchTimeout < env.Settings.SourceTimeout {
+	// A retry counts as a fetch from its first request on: the prototype goes straight to the cached source leader.
+	fetching := p.state == record.Mirroring && (p.fetcher.leader != id.None || p.failures > 0)
+	failsNow := fetching && env.Config.FailsOnFirstError()
+	if !failsNow && id.Duration(p.silence)*env.Settings.FetchTimeout < env.Settings.SourceTimeout {
 		return false
 	}
 	p.silence = 0

@@ -53,10 +53,16 @@ func (m *Manager) tooHigh(p *partition, batchEpoch int32, env *replica.Env) bool
 		m.store(p, record.EpochFencing, env)
 		return true
 	}
-	if minimum, needed := floor.Bump(batchEpoch, p.fetcher.epoch, own); needed && minimum > max(p.raised, own) {
+	m.keepAhead(p, batchEpoch, env)
+	return false
+}
+
+// keepAhead requests a bump if sourceEpoch is too close to the local leader epoch and none is pending.
+func (m *Manager) keepAhead(p *partition, sourceEpoch int32, env *replica.Env) {
+	own := p.replica.LeaderEpoch()
+	if minimum, needed := env.Config.Floor().Bump(sourceEpoch, p.fetcher.epoch, own); needed && minimum > max(p.raised, own) {
 		m.raise(p, minimum, env)
 	}
-	return false
 }
 
 // raise schedules a bump while MIRRORING goes on. Nobody waits for it; the periodic check asks again.
@@ -70,21 +76,39 @@ func (m *Manager) raise(p *partition, minimum int32, env *replica.Env) {
 
 func epochTimer(p *partition) node.Timer { return node.Timer{Kind: TimerEpoch, Partition: p.id} }
 
-// armEpochCheck arms the periodic check of the source's leader epoch, where D15 asks for one.
+// armEpochCheck arms the periodic check of the source's leader epoch, under fenced-exactly (D15).
 func (m *Manager) armEpochCheck(p *partition, env *replica.Env) {
-	if env.Config.Floor() >= protocol.FloorFenced {
+	if env.Config.Floor() == protocol.FloorExact {
 		env.Out.Arm(epochTimer(p), env.Settings.EpochCheck, 0)
 	}
 }
 
-// checkEpoch compares the source's leader epoch, as the fetcher knows it, with the local one, as a batch's is compared.
+// checkEpochsAfterSync schedules the epoch check of the fenced option, which the prototype runs at the end of each
+// metadata sync, after the group offsets have been written.
+func (m *Manager) checkEpochsAfterSync(env *replica.Env) {
+	if env.Config.Floor() != protocol.FloorFenced {
+		return
+	}
+	for _, p := range m.partitions {
+		if p.state == record.Mirroring {
+			env.Out.Arm(epochTimer(p), env.Settings.FetchTimeout, 0)
+		}
+	}
+}
+
+// checkEpoch compares the source's leader epoch, as the fetcher knows it, with the local one. Under fenced it only requests
+// a bump; under fenced-exactly a higher epoch leads to EPOCH_FENCING.
 func (m *Manager) checkEpoch(p *partition, env *replica.Env) {
 	if p.state != record.Mirroring || !p.fetcher.on {
 		return
 	}
 	p.raised = 0 // a bump that was asked for may have been lost
 	m.armEpochCheck(p, env)
-	if p.phase == idle && p.fetcher.leader != id.None {
+	switch {
+	case p.phase != idle || p.fetcher.leader == id.None:
+	case env.Config.Floor() == protocol.FloorFenced:
+		m.keepAhead(p, p.fetcher.epoch, env)
+	default:
 		m.tooHigh(p, p.fetcher.epoch, env)
 	}
 }
@@ -98,7 +122,9 @@ func (m *Manager) recoverUnclean(p *partition, env *replica.Env) {
 		m.awaitSource(p, env)
 		return
 	}
-	m.cutDiverged(p, p.cut, p.cutStart, env)
+	if env.Config.OnDivergence() != protocol.DivergenceFails { // under which the fetcher has truncated already
+		m.cutDiverged(p, p.cut, p.cutStart, env)
+	}
 	p.cut, p.cutStart = noCut, 0
 	m.awaitReplicas(p, env)
 }
@@ -115,8 +141,11 @@ func (m *Manager) cutDiverged(p *partition, offset, sourceStart int64, env *repl
 // dropBelow drops a log of which all lies below the source's log start, and starts it there, as where the source's start is
 // above the log end (section 10 of the design): of what the source has deleted nobody can tell whether it is the same. An
 // epoch whose end the source has deleted as well is answered as ending at its log start, so that a cut may leave records that
-// the source never had.
+// the source never had. Only below-source-start=drop does this (D61).
 func (m *Manager) dropBelow(p *partition, sourceStart int64, env *replica.Env) {
+	if !env.Config.DropsBelowSourceStart() {
+		return
+	}
 	if log := p.replica.Log; log.End() <= sourceStart && log.Start() < sourceStart {
 		p.replica.RestartOwn(sourceStart, env)
 	}

@@ -157,8 +157,9 @@ func TestFloor(t *testing.T) {
 				same(t, "it goes on", r.end(), int64(5))
 			}
 			none[*wire.BumpLeaderEpochRequest](r, "once is enough")
+			r.fire(mirror.TimerSync)
 			_, checks := r.armed(mirror.TimerEpoch)
-			same(t, "epoch check", checks, row.option == "fenced")
+			same(t, "epoch check", checks, row.option == "fenced" && r.stored.State == record.Mirroring)
 		})
 	}
 }
@@ -210,15 +211,16 @@ func TestFloorOfRewritten(t *testing.T) {
 	none[*wire.BumpLeaderEpochRequest](r, "17 shows")
 }
 
-// TestEpochCheck: every 10 s the source's leader epoch is compared as a batch's is, so that a source that was elected anew
+// TestEpochCheck: after each metadata sync the source's leader epoch is compared as a batch's is, so that a source that was elected anew
 // and writes nothing is not forgotten. A bump whose request was lost is asked for again.
 func TestEpochCheck(t *testing.T) {
 	r := fenced(t, 12, 7)
 	r.mute[wire.Fetch] = true
 	check := func(what string, want ...int32) {
 		t.Helper()
+		r.fire(mirror.TimerSync)
 		op := r.fire(mirror.TimerEpoch)
-		same(t, what+": after", op.After, 10*id.Second)
+		same(t, what+": after", op.After, 2*id.Second)
 		r.pump()
 		for _, minimum := range want {
 			same(t, what, bumpRequest(r).Minimum, minimum)
@@ -241,7 +243,7 @@ func TestEpochCheck(t *testing.T) {
 	r.mute[wire.Metadata] = false
 	r.pump()
 	check("10 below", 40)
-	same(t, "state", r.stored.State, record.EpochFencing)
+	same(t, "state", r.stored.State, record.Mirroring)
 	r.mute[wire.Fetch] = false
 	r.bumped(40)
 	r.pump()
@@ -262,6 +264,7 @@ func TestEpochCheckOfUnknownSource(t *testing.T) {
 	r.mute[wire.Metadata], r.mute[wire.BumpLeaderEpoch] = true, true
 	r.want(record.WantMirroring)
 	r.pump()
+	r.fire(mirror.TimerSync)
 	r.fire(mirror.TimerEpoch)
 	none[*wire.BumpLeaderEpochRequest](r, "the source's epoch is not known")
 }
@@ -348,7 +351,7 @@ func TestLateFetcherIsFenced(t *testing.T) {
 		r.follower = true
 		r.pump()
 		same(t, "log", r.strip(), row.log)
-		same(t, "last writes", r.writes[2:], []string{"STOPPING", "position 17,-1", "STOPPED"})
+		same(t, "last writes", r.writes[2:], []string{"STOPPING", "position 0,-1", "STOPPED"})
 	}
 }
 
@@ -360,4 +363,23 @@ func dropBumps(r *rig) (kept []node.Send) {
 		}
 	}
 	return kept
+}
+
+// An empty fetch response counts as epoch -1, so it triggers a bump in local epochs 0 and 1 only.
+func TestBumpOnEmptyFetch(t *testing.T) {
+	for local := range int32(3) {
+		r := newRig(t, "epoch-floor", "fenced")
+		if local > 0 {
+			r.bumped(local)
+		}
+		r.mute[wire.Fetch], r.mute[wire.BumpLeaderEpoch] = true, true
+		r.want(record.WantMirroring)
+		r.pump()
+		none[*wire.BumpLeaderEpochRequest](r, "before the first response")
+		r.answer(newestMirrorFetch(r), wire.FetchResponse{})
+		if local < 2 {
+			same(t, "minimum", bumpRequest(r).Minimum, int32(10))
+		}
+		none[*wire.BumpLeaderEpochRequest](r, "after the response")
+	}
 }

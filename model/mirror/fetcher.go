@@ -85,6 +85,8 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 			m.fetchLater(p, env)
 		}
 		return
+	case res.Code == wire.UnknownTopicOrPartition && !env.Config.ReportsMissingPartition() && m.lackingAtSource(p, env):
+		return
 	}
 	p.unknown = 0
 	if res.Code != wire.OK || res.LeaderEpoch < p.fetcher.epoch {
@@ -212,6 +214,10 @@ func (m *Manager) diverged(p *partition, offset, sourceStart int64, env *replica
 		return false // the same fetch again, after a back-off
 	}
 	then := env.Config.OnDivergence()
+	if then == protocol.DivergenceFails {
+		m.cutDiverged(p, offset, sourceStart, env) // the prototype's fetcher truncates before it reports the divergence
+		m.stopFetcher(p, env)
+	}
 	if t := env.Image.Topic(p.id.Topic); t != nil && t.MirrorUnclean && then >= protocol.DivergenceFails {
 		if !p.leaving() {
 			p.cut, p.cutStart = offset, sourceStart
@@ -275,6 +281,10 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 	if start := min(res.LogStart, log.HighWatermark()); start > log.Start() {
 		log.MoveStart(start, env.Out)
 	}
+	if len(res.Batches) == 0 {
+		// MirrorFetcherThread.validateLeaderEpoch takes an empty response as epoch -1, which is near local epochs 0 and 1.
+		m.tooHigh(p, record.NoPosition, env)
+	}
 	m.wentWell(p, env)
 	return true
 }
@@ -282,7 +292,7 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 // refuses tells whether a batch is not appended. One that does not fit at the log end, which may be inside the first batch of
 // an empty log, is fetched again. A corrupt one fails the partition, and so does one that this broker's disk does not take. One
 // whose epoch is above the source leader epoch of the fetch means stale source metadata: they are refreshed, and if it comes
-// again the partition fails (section 5 of the design). One above the local leader epoch is D15.
+// again, or at once by D57, the partition fails (section 5 of the design). One above the local leader epoch is D15.
 func (m *Manager) refuses(p *partition, b *record.Batch, env *replica.Env) bool {
 	switch {
 	case b.Base < p.replica.Log.End() && (p.state != record.Mirroring || !p.replica.StartsInside(b)):
@@ -290,7 +300,7 @@ func (m *Manager) refuses(p *partition, b *record.Batch, env *replica.Env) bool 
 		m.fail(p, record.CorruptBatch, env)
 	case env.DiskFull:
 		m.fail(p, record.StorageError, env)
-	case b.LeaderEpoch > p.fetcher.epoch && p.fetcher.stale:
+	case b.LeaderEpoch > p.fetcher.epoch && (p.fetcher.stale || env.Config.FailsOnFirstError()):
 		m.fail(p, record.StaleSource, env)
 	case b.LeaderEpoch > p.fetcher.epoch:
 		p.fetcher.stale = true

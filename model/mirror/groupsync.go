@@ -158,9 +158,15 @@ func (m *Manager) askOffset(s *groupSync, i int, stage syncStage, env *replica.E
 		to = id.None
 		if reg := env.Image.Partition(o.partition); reg != nil {
 			to = reg.Leader
+			if boundsLocally(reg, env) {
+				to = env.Self
+			}
 		}
 		body = &wire.BoundOffsetRequest{Mirror: s.mirror, Partition: o.partition, Offset: o.offset, Epoch: o.epoch, Correlation: m.sequence}
 	case committing:
+		if !env.Config.FencesRecreatedTopic() {
+			o.createdAt = 0
+		}
 		body = &wire.OffsetCommitRequest{Group: o.group, Generation: -1, Partition: o.partition, Offset: o.offset, Epoch: o.epoch,
 			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Correlation: m.sequence}
 	}
@@ -171,15 +177,21 @@ func (m *Manager) askOffset(s *groupSync, i int, stage syncStage, env *replica.E
 	env.Out.Send(to, body)
 }
 
-// Bounded takes the offset as it may be committed here, and commits it, if the topic is still one whose offsets are
-// synchronised. Above the log's end, where nothing bounds it, there is no epoch but the source's.
+// boundsLocally reports whether this broker clamps offsets by its own replica (D19). A fenced sync needs the leader (D32).
+func boundsLocally(reg *record.PartitionRecord, env *replica.Env) bool {
+	return env.Config.Clamp() == protocol.ClampLocal && env.Config.OffsetsAfterStop() != protocol.SyncFenced &&
+		slices.Contains(reg.Replicas, env.Self)
+}
+
+// Bounded takes the offset as it may be committed here, and commits it, unless it notices that the topic is no longer
+// synchronised (D63). Above the log's end, where nothing bounds it, there is no epoch but the source's.
 func (m *Manager) Bounded(res *wire.BoundOffsetResponse, env *replica.Env) {
 	s, i := m.syncing(bounding, res.Correlation)
 	if s == nil {
 		return
 	}
 	t := env.Image.Topic(res.Partition.Topic)
-	if res.Code != wire.OK || t == nil || t.Mirror != s.mirror || !syncsOffsets(t.Desired, env) {
+	if res.Code != wire.OK || t == nil || syncOvertaken(t, s.mirror, env) {
 		s.drop(i)
 		return
 	}

@@ -19,10 +19,14 @@ type chain struct {
 
 // LookUp begins to answer a position lookup of another cluster: the mirrors are found from this broker's metadata, their
 // coordinators are read, and the answer is taken over them (D22; section 6 of the design). A topic that this cluster lacks,
-// or of which it has fewer partitions, has no position, not even -1, by which the asker would drop its log.
+// or of which it has fewer partitions, has no position, not even -1, by which the asker would drop its log, unless
+// source-lacks=no-lme (D62).
 func (m *Manager) LookUp(from id.Node, req *wire.LastMirroredPositionRequest, env *replica.Env) {
 	g := &gather{from: from, request: req}
 	switch {
+	case env.Image.Partition(req.Partition) == nil && !env.Config.ReportsMissingPartition():
+		env.Out.Send(from, g.position(req, wire.OK, env))
+		return
 	case env.Image.Topic(req.Partition.Topic) == nil:
 		env.Out.Send(from, g.position(req, wire.UnknownTopicOrPartition, env))
 		return
@@ -77,7 +81,7 @@ func (g *gather) active(env *replica.Env) bool {
 // stored tells whether a mirror from the asker has a state of the partition stored that is not STOPPED. This broker's metadata may be
 // so old that they do not say that the topic is in that mirror.
 func (g *gather) stored(env *replica.Env) bool {
-	if !env.Config.ChecksReverse() {
+	if env.Config.LoopCheck() != protocol.ReverseChecked {
 		return false
 	}
 	for i := range g.reads {
@@ -93,7 +97,7 @@ func (g *gather) stored(env *replica.Env) bool {
 // whether there is something to wait for.
 func (m *Manager) asksUpstream(g *gather, env *replica.Env) bool {
 	req, ok := g.request.(*wire.LastMirroredPositionRequest)
-	if !ok || g.chain.mirror == 0 || g.chain.asked != 0 || !g.active(env) {
+	if !ok || env.Config.LoopCheck() != protocol.ReverseChecked || g.chain.mirror == 0 || g.chain.asked != 0 || !g.active(env) {
 		return false
 	}
 	r := env.Image.Mirror(g.chain.mirror)

@@ -128,7 +128,7 @@ func TestTwoLookups(t *testing.T) {
 
 // TestLookupOfNoTopic: a cluster that lacks the topic has no position of it, not even -1.
 func TestLookupOfNoTopic(t *testing.T) {
-	r := newRig(t)
+	r := newRig(t, "source-lacks", "keep-log")
 	r.message(a1, &wire.LastMirroredPositionRequest{Asker: clusterA, Mirror: mirrorM, Partition: id.Partition{Topic: 99}, Correlation: 77})
 	res, to := take[*wire.LastMirroredPositionResponse](r)
 	same(t, "answer", []any{to, *res}, []any{a1, wire.LastMirroredPositionResponse{Cluster: clusterB, Partition: id.Partition{Topic: 99},
@@ -329,7 +329,7 @@ func TestReverseDoesNotCount(t *testing.T) {
 
 // TestFewerPartitionsAtTheSource: a source that has the topic and lacks the partition has not deleted it (D24).
 func TestFewerPartitionsAtTheSource(t *testing.T) {
-	r := mirroring(t, plain(0, 0, 2), "source-deleted", "stop")
+	r := mirroring(t, plain(0, 0, 2), "source-deleted", "stop", "source-lacks", "keep-log")
 	r.refreshes()
 	for range 4 {
 		r.told(func(m *wire.MetadataResponse) {

@@ -215,8 +215,11 @@ func (m *Manager) Intent(r *replica.Replica, t *metadata.Topic, env *replica.Env
 // placed there read their state again, and the rules run once that coordinator has loaded and answers: a stop under way
 // runs again from its first step, what is MIRRORING is asserted anew, and STOPPED stays (sections 3 and 7 of the design).
 // Until then a fetcher goes on, and a writable topic stays so. A stop that has stored STOPPED before its reset (D27) is not
-// begun again: it goes on to the reset.
+// begun again: it goes on to the reset. With coordinator-move=local-leader (D60) only the new coordinator's broker reacts.
 func (m *Manager) CoordinatorMoved(state id.Partition, env *replica.Env) {
+	if reg := env.Image.Partition(state); !env.Config.RerunsRemoteLeaders() && (reg == nil || reg.Leader != env.Self) {
+		return
+	}
 	for _, p := range m.partitions {
 		if at, ok := env.Image.CoordinatorOf(p.mirror, p.id); ok && at == state && !p.early {
 			p.entered = false

@@ -183,7 +183,7 @@ func TestLogBelowTheSourcesStart(t *testing.T) {
 		"the end is above it": {wire.FetchResponse{LogStart: 3, LogEnd: 9, HighWatermark: 9}, [2]int64{0, 4}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := newRig(t, "alignment-wait", "source-then-isr-or-all")
+			r := newRig(t, "alignment-wait", "source-then-isr-or-all", "below-source-start", "drop")
 			r.lookup = found(0, -1)
 			r.holds(4, plain(0, 0, 4)...)
 			r.mute[wire.Fetch], r.follower = true, false
@@ -196,7 +196,7 @@ func TestLogBelowTheSourcesStart(t *testing.T) {
 			same(t, "log", [2]int64{f.Start, f.End}, row.want)
 		})
 	}
-	r := mirroring(t, plain(0, 0, 5), "divergence", "truncate")
+	r := mirroring(t, plain(0, 0, 5), "divergence", "truncate", "below-source-start", "drop")
 	r.answer(takeMirrorFetch(r), wire.FetchResponse{Diverging: true, DivergingEpoch: 0, DivergingOffset: 3, LogStart: 3, LogEnd: 9})
 	m := takeMirrorFetch(r)
 	same(t, "fetch while MIRRORING", []any{m.FetchOffset, m.LastFetchedEpoch, r.disk.Find(tp).Start}, []any{int64(3), int32(-1), int64(3)})
@@ -219,7 +219,7 @@ func TestNothingIsLeftAboveTheSourcesStart(t *testing.T) {
 		for _, state := range []record.State{record.Stopped, record.Mirroring} {
 			for _, divergence := range []string{"truncate-or-recover", "truncate"} {
 				t.Run(name+", "+state.String()+" before, "+divergence, func(t *testing.T) {
-					r := newRig(t, "alignment-wait", "source-then-isr-or-all", "divergence", divergence)
+					r := newRig(t, "alignment-wait", "source-then-isr-or-all", "divergence", divergence, "below-source-start", "drop")
 					r.stored, r.lookup = stored(state), found(1, -1)
 					r.holds(5, plain(3, 1, 2)...)
 					r.disk.Find(tp).Start = 3

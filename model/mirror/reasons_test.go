@@ -162,13 +162,17 @@ var moreReasons = []reason{
 }
 
 // TestReasons: how each reason comes, in which state, and whether FAILED is tried again by itself. What is known of the
-// log stays as it is: nothing is cut for a failure.
+// log stays as it is: only a divergence truncates.
 func TestReasons(t *testing.T) {
 	for _, row := range slices.Concat(reasons, moreReasons) {
 		t.Run(row.name, func(t *testing.T) {
 			r := row.fails(t)
 			same(t, "failed", append(r.failure(), r.stored.Previous), []any{record.Failed, row.reason, row.attempts, row.previous})
-			same(t, "log", []any{r.strip(), len(r.kinds(event.Truncated))}, []any{"0@0 1@0", 0})
+			want := []any{"0@0 1@0", 0}
+			if row.reason == record.SourceDiverged {
+				want = []any{"0@0", 1}
+			}
+			same(t, "log", []any{r.strip(), len(r.kinds(event.Truncated))}, want)
 			if _, fetches := r.armed(mirror.TimerFetch); fetches {
 				t.Error("a fetch timer is armed")
 			}

@@ -34,12 +34,15 @@ func target(p *partition, env *replica.Env) record.State {
 	actual := p.state
 	if actual == record.Failed {
 		switch {
-		case p.desired == record.WantStopped:
+		case p.desired == record.WantStopped && env.Config.StopsFailed():
 			return record.Stopping // the stop was accepted
 		case !p.retried:
 			return record.Failed
 		}
 		actual = p.failedFrom()
+		if p.desired == record.WantStopped && actual != record.Stopping {
+			return wanted(record.WantMirroring, actual, env) // the retry comes first, then the stop (D59)
+		}
 	}
 	to := wanted(p.desired, actual, env)
 	if p.state == record.Failed && !coordinator.Legal(record.Failed, to, env.Config) {

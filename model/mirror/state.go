@@ -153,6 +153,9 @@ func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield 
 		case following:
 			wait, _ := followWait(p, env)
 			what = fmt.Sprintf(what, fmt.Sprint("node ", p.replica.Laggard(wait, env)))
+			if p.lacksMinISR(env) {
+				what = "the ISR is smaller than min.insync.replicas"
+			}
 		case cutting:
 			what = fmt.Sprintf(what, fmt.Sprint("node ", p.replica.Laggard(protocol.WaitISR, env)))
 		}

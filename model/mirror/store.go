@@ -20,7 +20,14 @@ func (m *Manager) store(p *partition, to record.State, env *replica.Env) {
 		p.lowering.first = p.lowering.first || p.run == 0
 		p.run++
 		p.agreed = p.agreed && (p.state == record.Preparing || p.state == record.Failed) // it is stored again: the log is the same
-		p.followed, p.hasFirst, p.failures, p.reason = false, false, 0, record.NoReason
+		p.followed, p.hasFirst = false, false
+		if !env.Config.CountsAlignmentFailures() {
+			p.failures, p.reason = 0, record.NoReason
+		}
+	case record.Mirroring:
+		if p.state == record.Preparing && env.Config.CountsAlignmentFailures() {
+			p.failures, p.reason = 0, record.NoReason
+		}
 	case record.Stopped, record.Paused:
 		p.failures, p.reason = 0, record.NoReason
 	}

@@ -85,14 +85,14 @@ func (m *Manager) findPass(x id.Mirror) *pass {
 }
 
 // answered is the pass that an answer of a source is for, and its mirror; nil when it is late, or ends the pass: this broker
-// does the mirror's work no more, the answer is of another cluster, or older than one that was heard of that cluster before.
+// does the mirror's work no more, the answer is of another cluster, or older than one that was heard of that cluster (D63).
 func (m *Manager) answered(correlation uint32, c id.Cluster, offset int64, env *replica.Env) (*pass, *record.MirrorRecord) {
 	for _, p := range m.passes {
 		if p.correlation != correlation {
 			continue
 		}
 		r := env.Image.Mirror(p.mirror)
-		if r == nil || r.Source != c || !wide(p.mirror, env) || offset < m.heardOf(c) {
+		if r == nil || r.Source != c || !wide(p.mirror, env) || offset < m.heardOf(c) && env.Config.RechecksSync() {
 			m.endPass(p.mirror, env)
 			return nil, nil
 		}
@@ -161,10 +161,6 @@ func (m *Manager) ConfigsTold(res *wire.DescribeConfigsResponse, env *replica.En
 	}
 	if len(req.Changes) > 0 {
 		m.ask(p, req, env)
-	}
-	if len(r.Acls) == 0 {
-		m.passDone(p, env)
-		return
 	}
 	env.Out.Send(p.server, &wire.DescribeAclsRequest{Correlation: m.inquire(p, authorizing, env)})
 }

@@ -19,7 +19,7 @@ var (
 // working is a rig of which b0 does the mirror-wide work of m, which is to mirror tp's topic, and has the lists of r.
 func working(t testing.TB, r record.MirrorRecord) *rig {
 	t.Helper()
-	x := unbooted(t)
+	x := unbooted(t, "sync-recheck", "recheck")
 	r.Mirror, r.Name, r.Source, r.Bootstrap = mirrorM, "m", clusterA, []id.Node{a0, a1}
 	for i, m := range x.metadata {
 		switch m.(type) {
@@ -76,8 +76,13 @@ func TestPass(t *testing.T) {
 		config(tp.Topic, "of.a.newer.version", "1"), config(tp.Topic, "retention.ms", "5"), config(second, "retention.ms", "5")}})
 	alter, to := take[*wire.IncrementalAlterConfigsRequest](r)
 	same(t, "configs", []any{to, alter.Changes, alter.Mirror, alter.Client}, []any{bC0, []wire.TopicConfig{config(tp.Topic, "retention.ms", "5")}, mirrorM, b0})
+	acls, _ := take[*wire.DescribeAclsRequest](r)
+	r.message(first, &wire.DescribeAclsResponse{Cluster: clusterA, Offset: 6, Correlation: acls.Correlation,
+		Acls: []record.Acl{acl(record.GroupResource, "g"), acl(record.MirrorResource, "m")}})
+	create, _ := take[*wire.CreateAclsRequest](r)
+	same(t, "ACLs copied by default", create.Acls, []record.Acl{acl(record.GroupResource, "g")})
 	done := r.kinds(event.MirrorSynced)
-	same(t, "done", []any{len(done), done[0].Mirror, done[0].Peer, done[0].Sequence}, []any{1, mirrorM, first, int32(3)})
+	same(t, "done", []any{len(done), done[0].Mirror, done[0].Peer, done[0].Sequence}, []any{1, mirrorM, first, int32(4)})
 	_, then := begun(r)
 	same(t, "another broker is asked", then != first, true)
 }

@@ -23,6 +23,7 @@ func (m *Manager) syncAll(env *replica.Env) {
 		}
 	}
 	armSync(env)
+	m.checkEpochsAfterSync(env)
 }
 
 // wide tells whether this broker does the mirror-wide work of x, by its own metadata.

@@ -11,6 +11,7 @@ const (
 	ClampLEO                      // the destination's log end offset
 	ClampHW                       // the destination's high watermark
 	ClampEpoch                    // that, and the end of the offset's epoch in the destination's log
+	ClampLocal                    // the log end offset of the syncing broker's replica; the high watermark if it has none
 )
 
 func (OffsetClamp) decision() Decision {
@@ -20,16 +21,20 @@ func (OffsetClamp) decision() Decision {
 		option("leo", "the destination's log end offset"),
 		option("hw", "the destination's high watermark"),
 		option("hw-and-epoch", "the destination's high watermark, and where the epoch of the offset ends in its log; an offset of "+
-			"which the destination's log does not know the epoch, or has it elsewhere, is not written; ours"))
+			"which the destination's log does not know the epoch, or has it elsewhere, is not written; ours"),
+		option("local-leo", "The log end offset of the syncing broker's own replica, or the high watermark if it has none."))
 }
+
+// Clamp returns the upper bound of synchronized group offsets (D19).
+func (c *Config) Clamp() OffsetClamp { return c.OffsetClamp }
 
 // OffsetAtMost is D19 (offset-clamp; section 9 of the design): a source group's offset as it may be committed over a log with
 // that end and high watermark, 0 or more. epochEnd is where the source's epoch of the record before the offset ends in that
 // log: NoEpochEnd where the source has no epoch or the log agrees, below 0 where the log does not know the epoch. A negative
 // answer: it may not be committed.
 func (c *Config) OffsetAtMost(offset, logEnd, highWatermark, epochEnd int64) int64 {
-	switch c.OffsetClamp {
-	case ClampLEO:
+	switch c.Clamp() {
+	case ClampLEO, ClampLocal:
 		return min(offset, logEnd)
 	case ClampHW:
 		return min(offset, highWatermark)

@@ -31,7 +31,7 @@ var simpleAnswers = []answer{
 	yes("D10", (*protocol.Config).FetchesCommittedOnly, false, true),
 	yes("D13", (*protocol.Config).RetriesLookup, false, true),
 	yes("D14", (*protocol.Config).AboveKeepsAll, false, true),
-	yes("D20", (*protocol.Config).ChecksReverse, false, true),
+	yes("D20", (*protocol.Config).ChecksReverse, false, true, true),
 	yes("D21", (*protocol.Config).ResetClearsTransactions, false, true),
 	yes("D23", (*protocol.Config).RetriesAbort, false, true),
 	yes("D26", (*protocol.Config).UnknownIsWritable, false, true),
@@ -76,8 +76,8 @@ var fullAnswers = []answer{
 		return is(c.OpenTransactionsAtStop(), protocol.TruncateToLSO, protocol.AbortOpen, protocol.LeaveOpen)
 	}, []string{"0", "1", "2"}},
 	{"D47", func(c *protocol.Config) string {
-		return is(c.OnRepeat(), protocol.RepeatError, protocol.RepeatSuccess, protocol.RepeatNumbered)
-	}, []string{"0", "1", "2"}},
+		return is(c.OnRepeat(), protocol.RepeatError, protocol.RepeatSuccess, protocol.RepeatNumbered, protocol.RepeatInvalidState)
+	}, []string{"0", "1", "2", "3"}},
 	{"D7", func(c *protocol.Config) string {
 		return bumps(c, [][3]int32{{5, 3, 9}, {3, 5, 9}, {3, 5, 4}, {5, 5, 2}, {0, -1, -1}, {0x730005, 3, 9}, {3, 0x7ff30005, 9}})
 	}, []string{
@@ -138,7 +138,7 @@ var fullAnswers = []answer{
 		no := protocol.NoEpochEnd
 		return fmt.Sprint(c.OffsetAtMost(5, 9, 7, no), c.OffsetAtMost(8, 9, 7, no), c.OffsetAtMost(10, 9, 7, no),
 			c.OffsetAtMost(8, 9, 7, 3), c.OffsetAtMost(8, 9, 7, -1))
-	}, []string{"5 8 10 8 8", "5 8 9 8 8", "5 7 7 7 7", "5 7 7 3 -1"}},
+	}, []string{"5 8 10 8 8", "5 8 9 8 8", "5 7 7 7 7", "5 7 7 3 -1", "5 8 9 8 8"}},
 	{"D31", func(c *protocol.Config) string {
 		synced, all := c.LowersOffsets()
 		return fmt.Sprint(synced, all)

@@ -27,7 +27,7 @@ type Divergence uint8
 const (
 	DivergenceTruncates Divergence = iota // truncate as a follower does, and fetch again
 	DivergenceIgnored                     // fetch again at the same offset
-	DivergenceFails                       // FAILED, or ULE_RECOVERY with unclean support
+	DivergenceFails                       // truncate, then FAILED, or ULE_RECOVERY with unclean support
 	DivergenceRecovers                    // truncate, or ULE_RECOVERY with unclean support; what may be missing below is copied again
 )
 

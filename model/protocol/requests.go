@@ -37,18 +37,22 @@ type ReverseCheck uint8
 const (
 	ReverseUnchecked ReverseCheck = iota // not looked at
 	ReverseChecked                       // refused, as is a loop
+	ReverseDirect                        // refused, but a loop through a third cluster is not detected
 )
 
 func (ReverseCheck) decision() Decision {
 	return decide("D20", "reverse-check", "starting while the reverse mirror is not STOPPED, and loops",
 		"both seeds are silent; sections 1 and 3 of the design",
 		option("unchecked", "not looked at"),
-		option("checked", "PREPARING does not go on before the reverse mirror is STOPPED"))
+		option("checked", "PREPARING does not go on before the reverse mirror is STOPPED"),
+		option("direct", "PREPARING fails while the source mirrors the topic from this cluster. Longer loops go undetected."))
 }
 
-// ChecksReverse is D20 (reverse-check; section 3 of the design): true when PREPARING does not go on while the topic is
-// mirrored the other way and not STOPPED (checked), false when it does not look (unchecked).
-func (c *Config) ChecksReverse() bool { return c.ReverseCheck == ReverseChecked }
+// LoopCheck returns how far PREPARING looks for a mirror that runs the other way (D20).
+func (c *Config) LoopCheck() ReverseCheck { return c.ReverseCheck }
+
+// ChecksReverse reports whether PREPARING fails while the topic is mirrored the other way and not STOPPED (D20).
+func (c *Config) ChecksReverse() bool { return c.LoopCheck() != ReverseUnchecked }
 
 // EarlyPause is D25: a pause is asked before MIRRORING is reached, or between its times.
 type EarlyPause uint8
@@ -100,9 +104,10 @@ type RepeatRequest uint8
 
 // The options of D47.
 const (
-	RepeatError    RepeatRequest = iota // an error that says so
-	RepeatSuccess                       // success
-	RepeatNumbered                      // an error, unless it is known by its number to be the same request
+	RepeatError        RepeatRequest = iota // an error that says so
+	RepeatSuccess                           // success
+	RepeatNumbered                          // an error, unless it is known by its number to be the same request
+	RepeatInvalidState                      // INVALID_CLUSTER_MIRROR_STATE for the whole request
 )
 
 func (RepeatRequest) decision() Decision {
@@ -113,7 +118,8 @@ func (RepeatRequest) decision() Decision {
 		option("success", "success, and nothing changes"),
 		option("numbered", "as error; but a request carries a number of its admin's, the same in every attempt, and the metadata log has the "+
 			"newest one of each admin with what it changed, or found so: that one succeeds once more and changes nothing, and an older one is refused "+
-			"(INVALID_REQUEST), however late it comes: not in the design"))
+			"(INVALID_REQUEST), however late it comes: not in the design"),
+		option("invalid-state", "INVALID_CLUSTER_MIRROR_STATE for the whole request, if any topic's desired or actual state does not allow it."))
 }
 
 // OnRepeat is D47 (repeat-request; seed 000, Add, 3; seed 004, Pause, 2 and Resume, 2; section 2 of the design): what becomes of a

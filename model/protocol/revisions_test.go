@@ -13,7 +13,7 @@ import (
 // are the table's, "*" for a reading, "†" for prototype code and "–" for a cell that chooses nothing.
 const designTable = `
 D1  marker             epoch            epoch            epoch-and-offset†
-D2  epoch-source       log*             leader           cache†
+D2  epoch-source       log*             cache†           cache†
 D3  stop-order         fetchers,bump,transactions,record,reset fetchers,record,bump,transactions,reset fetchers,record,bump,transactions,reset
 D4  open-transactions  truncate-to-lso  abort            abort
 D5  marker-rerun       overwrite*       overwrite*       overwrite†
@@ -30,13 +30,13 @@ D15 epoch-floor        unconstrained*   unconstrained*   fenced†
 D16 coordinator-fence  leader-epoch-equal* none*         leader-and-state-epoch†
 D17 persist-order      persist-first*   persist-first*   persist-first†
 D18 stop-from          mirroring        any*             mirroring-or-paused†
-D19 offset-clamp       none*            none*            leo†
-D20 reverse-check      unchecked*       unchecked*       checked†
+D19 offset-clamp       none*            none*            local-leo†
+D20 reverse-check      unchecked*       unchecked*       direct†
 D21 reset-scope        producers        producers        producers
 D22 lookup-over        same-name*       same-name*       max*
 D23 abort-failure      retry*           retry*           ignore†
 D24 source-deleted     stop*            stop*            fail*
-D25 early-pause        refuse           refuse           drop†
+D25 early-pause        refuse           refuse           refuse†
 D26 unknown-state      read-only*       read-only*       read-only*
 D27 stopped-when       after-reset      after-reset      after-reset
 D28 bump-done          metadata*        metadata*        metadata*
@@ -58,7 +58,7 @@ D43 lag-sign           floored*         floored*         floored†
 D44 offset-floor       none*            none*            log-start†
 D45 bump-compare       at-least*        at-least*        at-least*
 D46 unknown-stop       illegal*         illegal*         illegal†
-D47 repeat-request     error            error            success†
+D47 repeat-request     error            error            invalid-state†
 D48 state-check        actual*          actual*          actual†
 D49 lookup-missing     minus-one        minus-one*       minus-one
 D50 lso-moment         at-once*         –                –

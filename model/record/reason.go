@@ -69,7 +69,7 @@ func (r Reason) WayOut() string {
 	case RemoteStorage:
 		return "tiered storage is switched off, then RecoverMirrorTopics"
 	case SourceDiverged:
-		return "it is stopped and started again, which aligns it anew"
+		return "RecoverMirrorTopics, which resumes from the truncated log"
 	}
 	return "RecoverMirrorTopics, once the cause is gone"
 }

@@ -122,7 +122,7 @@ func (s *Settings) Table() []Setting {
 		d("metadata-max-age", "a client asks for metadata again after so long", &s.MetadataMaxAge),
 		d("periodic-scan", "interval of the mirror state machine's scan", &s.PeriodicScan),
 		d("metadata-refresh", "interval of mirror-wide work: discovery, topic configs, groups and ACLs", &s.MetadataRefresh),
-		d("epoch-check", "interval of the comparison of the source's leader epoch with the local one", &s.EpochCheck),
+		d("epoch-check", "with epoch-floor=fenced-exactly, interval of the check of the source's leader epoch", &s.EpochCheck),
 		d("source-timeout", "a source that answers nothing for so long is unreachable, and the partition FAILED", &s.SourceTimeout),
 		d("failure-retry", "pause before FAILED is tried again; doubles", &s.FailureRetry),
 		d("failure-retry-max", "longest pause before FAILED is tried again", &s.FailureRetryMax),

@@ -29,7 +29,7 @@ type Mirror struct {
 	NoGroups []string // mirror.groups.exclude, which wins
 
 	ExcludeConfigs []string // topic configs that are not synchronised; nil: record.DefaultConfigExclude
-	Acls           []string // ACLs that are synchronised, TYPE:NAME or TYPE:PATTERN
+	Acls           []string // ACLs that are synchronised, TYPE:NAME or TYPE:PATTERN; all if empty
 }
 
 // Excludes is mirror.topics.exclude: as written, otherwise Kafka's default, the internal topics (section 2 of the design).

@@ -45,11 +45,17 @@ type topicOn struct {
 // ScenarioAttempts is the default of failure-attempts in scenario files: the model's 100 take 27,811 virtual seconds.
 const ScenarioAttempts = 3
 
+// upstreamAttempts is the default of failure-attempts under retry-limit=consecutive.
+const upstreamAttempts = 20
+
 // wireUp makes the wiring of s under config. The error is one of a setting.
 func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	w := &wiring{Scenario: s, config: config, Settings: setting.Default(), Node: map[string]id.Node{},
 		topic: map[topicOn]id.Topic{}, again: map[topicOn][]id.Topic{}, mirror: map[string]id.Mirror{}}
 	w.Settings.FailureAttempts = ScenarioAttempts
+	if config.CountsAlignmentFailures() {
+		w.Settings.FailureAttempts = upstreamAttempts
+	}
 	w.Names.Topics = map[id.Topic]string{}
 	for _, set := range s.Settings {
 		if err := w.Settings.Set(set.Key, set.Token); err != nil {
