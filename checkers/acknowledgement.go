@@ -3,6 +3,8 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -39,18 +41,18 @@ func (c *acknowledgement) Clone() Checker { return c }
 
 // Observe judges e.
 func (c *acknowledgement) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
 		if event.Origin(e.Cause) == event.FromClient && e.Batch.HasProducer() {
 			c.appended(l, pt, e, r)
 		}
 		return
 	}
-	if !l.was.closed {
+	if !l.Was.Closed {
 		return
 	}
-	o := &l.was.op
-	if e.To == codeOK && o.acks != acksNone {
+	o := &l.Was.Op
+	if e.To == codes.OK && o.Acks != codes.AcksNone {
 		c.offset(l, pt, o, e, r)
 		c.order(l, pt, o, e, r)
 	}
@@ -62,11 +64,11 @@ func (c *acknowledgement) Observe(l *Ledger, e *event.Event, r *Reporter) {
 const walked = 128
 
 // appended looks for the same batch further down, above the last reset.
-func (c *acknowledgement) appended(l *Ledger, pt *part, e *event.Event, r *Reporter) {
-	s, b := pt.replicas[e.Node], e.Batch
+func (c *acknowledgement) appended(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	s, b := pt.Replicas[e.Node], e.Batch
 	r.Exercised(AckOffset)
-	for i := len(s.log) - 2; i >= 0 && i >= len(s.log)-walked; i-- {
-		x := s.log[i].batch
+	for i := len(s.Log) - 2; i >= 0 && i >= len(s.Log)-walked; i-- {
+		x := s.Log[i].Batch
 		if x.Control == record.MirrorPidReset {
 			return
 		}
@@ -74,7 +76,7 @@ func (c *acknowledgement) appended(l *Ledger, pt *part, e *event.Event, r *Repor
 			continue
 		}
 		if x.BaseSequence == b.BaseSequence && x.CRC == b.CRC {
-			c.duplicate(l, pt, &s.log[i], e, r)
+			c.duplicate(l, pt, &s.Log[i], e, r)
 			return
 		}
 		if record.AddSequence(x.LastSequence(), 1) == b.BaseSequence {
@@ -83,66 +85,66 @@ func (c *acknowledgement) appended(l *Ledger, pt *part, e *event.Event, r *Repor
 	}
 }
 
-func (*acknowledgement) duplicate(l *Ledger, pt *part, x *entry, e *event.Event, r *Reporter) {
+func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e *event.Event, r *Reporter) {
 	b := e.Batch
-	text := l.replica(pt, e.Node) + " holds one batch of producer " + num(b.ProducerID) + ", sequence " +
-		num(int64(b.BaseSequence)) + ", at offset " + num(x.batch.Base) + " and again at " + num(b.Base)
-	v := complaint(text, "it stands at "+spell(x.batch), "it was appended again at "+spell(b), x.index, e)
+	text := l.Replica(pt, e.Node) + " holds one batch of producer " + ledger.Num(b.ProducerID) + ", sequence " +
+		ledger.Num(int64(b.BaseSequence)) + ", at offset " + ledger.Num(x.Batch.Base) + " and again at " + ledger.Num(b.Base)
+	v := ledger.Complaint(text, "it stands at "+ledger.Spell(x.Batch), "it was appended again at "+ledger.Spell(b), x.Index, e)
 	r.Violated(AckOffset, v)
-	if pt.replicas[e.Node].reset >= 0 {
+	if pt.Replicas[e.Node].Reset >= 0 {
 		r.Violated(FreshProducer, v)
 	}
 	v.Sentence = "duplicate: " + v.Sentence
 	r.Violated(LinearizableLog, v)
 }
 
-func (c *acknowledgement) offset(l *Ledger, pt *part, o *op, e *event.Event, r *Reporter) {
+func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	r.Exercised(AckOffset)
-	if why := pt.takenForOld(id.Cluster(e.From), e); why != "" {
-		v := complaint(acknowledged(l, pt, e)+" at offset "+num(e.Offset)+" as one of before the reset, which that log has lost", why,
-			"the batch was taken for an old one", o.called, e)
+	if why := takenForOld(pt, id.Cluster(e.From), e); why != "" {
+		v := ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+" as one of before the reset, which that log has lost", why,
+			"the batch was taken for an old one", o.Called, e)
 		for _, p := range []ID{AckOffset, LinearizableLog} {
 			r.Violated(p, v)
 			r.Excused(p, why)
 		}
 		return
 	}
-	if o.floor > e.Offset {
-		r.Violated(AckOffset, complaint(acknowledged(l, pt, e)+" at offset "+num(e.Offset)+", below the log end "+
-			num(o.floor)+" at its first send", "the log end was "+num(o.floor)+" when the batch was first sent",
-			l.name(e.Node)+" was answered base offset "+num(e.Offset), o.called, e))
+	if o.Floor > e.Offset {
+		r.Violated(AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", below the log end "+
+			ledger.Num(o.Floor)+" at its first send", "the log end was "+ledger.Num(o.Floor)+" when the batch was first sent",
+			l.Name(e.Node)+" was answered base offset "+ledger.Num(e.Offset), o.Called, e))
 	}
-	if b, _ := o.storedAt(e.Offset, nil); b == nil {
+	if b, _ := o.StoredAt(e.Offset, nil); b == nil {
 		c.nowhere(l, pt, o, e, r)
 	}
 }
 
 // takenForOld tells whether cluster c may have taken the batch for one that stands below its last reset, and was acknowledged long ago,
 // because the broker that answered has lost the reset beyond the fault budget, and how; "" if not.
-func (pt *part) takenForOld(c id.Cluster, e *event.Event) string {
-	cp := pt.in[c]
-	if cp.reset == nil || e.Offset >= cp.reset.Base {
+func takenForOld(pt *ledger.Part, c id.Cluster, e *event.Event) string {
+	cp := pt.In[c]
+	if cp.Reset == nil || e.Offset >= cp.Reset.Base {
 		return ""
 	}
-	return cp.resetGone(pt.replicas[e.Peer])
+	return cp.ResetGone(pt.Replicas[e.Peer])
 }
 
 // acknowledged says who acknowledged a batch to whom.
-func acknowledged(l *Ledger, pt *part, e *event.Event) string {
-	return l.where(pt, id.Cluster(e.From)) + "@" + l.name(e.Peer) + " acknowledged a batch of " + l.name(e.Node)
+func acknowledged(l *Ledger, pt *ledger.Part, e *event.Event) string {
+	return l.Where(pt, id.Cluster(e.From)) + "@" + l.Name(e.Peer) + " acknowledged a batch of " + l.Name(e.Node)
 }
 
 // nowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
-func (*acknowledgement) nowhere(l *Ledger, pt *part, o *op, e *event.Event, r *Reporter) {
+func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	stands := "no broker of the cluster has appended it"
-	if b := o.stored[0]; b != nil {
-		stands = "it was appended at " + spell(b)
-	} else if s := l.leaderLog(pt, id.Cluster(e.From)); s != nil && s.at(e.Offset) != nil {
-		stands += "; there stands " + contents(s.at(e.Offset).batch)
+	if b := o.Stored[0]; b != nil {
+		stands = "it was appended at " + ledger.Spell(b)
+	} else if s := l.LeaderLog(pt, id.Cluster(e.From)); s != nil && s.At(e.Offset) != nil {
+		stands += "; there stands " + ledger.Contents(s.At(e.Offset).Batch)
 	}
-	v := complaint(acknowledged(l, pt, e)+" (producer "+num(o.producer)+", sequence "+num(int64(o.sequence))+") at offset "+
-		num(e.Offset)+", where it was never appended: "+stands, stands,
-		l.name(e.Node)+" was answered base offset "+num(e.Offset), o.called, e)
+	v := ledger.Complaint(acknowledged(l, pt, e)+" (producer "+ledger.Num(o.Producer)+", sequence "+ledger.Num(int64(o.Sequence))+") at offset "+
+		ledger.Num(e.Offset)+", where it was never appended: "+stands, stands,
+		l.Name(e.Node)+" was answered base offset "+ledger.Num(e.Offset), o.Called, e)
 	r.Violated(AckOffset, v)
 	v.Sentence = "inconsistent offset: " + v.Sentence
 	r.Violated(LinearizableLog, v)
@@ -150,69 +152,69 @@ func (*acknowledgement) nowhere(l *Ledger, pt *part, o *op, e *event.Event, r *R
 
 // order judges real time. It is left out when the era has changed meanwhile: an alignment may have lowered the log end. So it is
 // where the batch was taken for an old one, which offset has told.
-func (*acknowledgement) order(l *Ledger, pt *part, o *op, e *event.Event, r *Reporter) {
-	cp := pt.in[e.From]
-	if o.acks != acksAll || o.era != cp.era || cp.mirrored || pt.takenForOld(id.Cluster(e.From), e) != "" {
+func (*acknowledgement) order(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
+	cp := pt.In[e.From]
+	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored || takenForOld(pt, id.Cluster(e.From), e) != "" {
 		return
 	}
 	r.Exercised(LinearizableLog)
-	if e.Offset >= o.order {
+	if e.Offset >= o.Order {
 		return
 	}
-	r.Violated(LinearizableLog, complaint("inconsistent offset: "+l.where(pt, id.Cluster(e.From))+" acknowledged offset "+
-		num(e.Offset)+" to "+l.name(e.Node)+", but an append that ends at "+num(o.order)+
+	r.Violated(LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
+		ledger.Num(e.Offset)+" to "+l.Name(e.Node)+", but an append that ends at "+ledger.Num(o.Order)+
 		" had been acknowledged before that one was called",
-		"an append that ends at "+num(o.order)+" was acknowledged", "a later call was given offset "+num(e.Offset),
-		o.called, e))
-	for i := range cp.acked { // the appends beyond may have been taken away since
-		if a := &cp.acked[i]; a.batch.Last >= e.Offset && a.batch.LeaderEpoch < cp.excusedBelow {
-			r.Excused(LinearizableLog, cp.excuse)
+		"an append that ends at "+ledger.Num(o.Order)+" was acknowledged", "a later call was given offset "+ledger.Num(e.Offset),
+		o.Called, e))
+	for i := range cp.Acked { // the appends beyond may have been taken away since
+		if a := &cp.Acked[i]; a.Batch.Last >= e.Offset && a.Batch.LeaderEpoch < cp.ExcusedBelow {
+			r.Excused(LinearizableLog, cp.Excuse)
 		}
 	}
 }
 
-func (*acknowledgement) fresh(l *Ledger, pt *part, o *op, e *event.Event, r *Reporter) {
+func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	cl := id.Cluster(e.From)
-	s, cp := l.leaderLog(pt, cl), pt.in[cl]
-	if o.fresh < 0 || s == nil || s.reset != o.fresh || o.era != cp.era || cp.mirrored {
+	s, cp := l.LeaderLog(pt, cl), pt.In[cl]
+	if o.Fresh < 0 || s == nil || s.Reset != o.Fresh || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
 	what := ""
 	switch e.To {
-	case codeOK:
-		if o.acks == acksNone {
+	case codes.OK:
+		if o.Acks == codes.AcksNone {
 			return
 		}
 		r.Exercised(FreshProducer)
-		if b, _ := o.storedAt(e.Offset, nil); b != nil && e.Offset > o.fresh {
+		if b, _ := o.StoredAt(e.Offset, nil); b != nil && e.Offset > o.Fresh {
 			return
 		}
-		what = "was acknowledged at offset " + num(e.Offset) + " where nothing of it was stored"
-	case codeOutOfOrderSequenceNumber, codeInvalidProducerEpoch, codeUnknownProducerID:
-		if s.hasProducer(o.producer, o.fresh) || e.To == codeInvalidProducerEpoch && l.fencedProducer(cl, o) {
+		what = "was acknowledged at offset " + ledger.Num(e.Offset) + " where nothing of it was stored"
+	case codes.OutOfOrderSequenceNumber, codes.InvalidProducerEpoch, codes.UnknownProducerID:
+		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cl, o) {
 			return
 		}
-		what = l.name(e.Peer) + " refused it with error code " + num(int64(e.To))
+		what = l.Name(e.Peer) + " refused it with error code " + ledger.Num(int64(e.To))
 	default:
 		return
 	}
-	start := "producer " + num(o.producer) + " started at sequence 0 after the reset at " + num(o.fresh) + " of " +
-		l.where(pt, cl)
-	r.Violated(FreshProducer, complaint(start+", but "+what, start, what, o.called, e))
+	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset at " + ledger.Num(o.Fresh) + " of " +
+		l.Where(pt, cl)
+	r.Violated(FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
 }
 
 // fencedProducer tells whether the transaction coordinator of cluster c has given the transactional id of the client another producer id,
 // or a higher epoch, than the batch has.
-func (l *Ledger) fencedProducer(c id.Cluster, o *op) bool {
-	return slices.ContainsFunc(l.txns, func(x coordinated) bool {
-		return x.cluster == c && x.client == o.client && (x.producer != o.producer || x.epoch > o.epoch)
+func fencedProducer(l *Ledger, c id.Cluster, o *ledger.Op) bool {
+	return slices.ContainsFunc(l.Txns, func(x ledger.Coordinated) bool {
+		return x.Cluster == c && x.Client == o.Client && (x.Producer != o.Producer || x.Epoch > o.Epoch)
 	})
 }
 
 // hasProducer tells whether a batch of the producer stands above offset after.
-func (s *Shadow) hasProducer(producer, after int64) bool {
-	for i := s.position(after + 1); i < len(s.log); i++ {
-		if s.log[i].batch.ProducerID == producer {
+func hasProducer(s *Shadow, producer, after int64) bool {
+	for i := s.Position(after + 1); i < len(s.Log); i++ {
+		if s.Log[i].Batch.ProducerID == producer {
 			return true
 		}
 	}

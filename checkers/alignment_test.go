@@ -264,7 +264,7 @@ func TestPastIsForgotten(t *testing.T) {
 		for _, n := range nodes {
 			b.on(event.StartMoved, n, event.Event{Offset: 2})
 		}
-		return len(fold(b).part(t0).in[clusterA].past)
+		return len(fold(b).Part(t0).In[clusterA].Past)
 	}
 	if n := start(a0, a1); n != 2 {
 		t.Errorf("%d batches are remembered when the source has trimmed 2, want 2", n)

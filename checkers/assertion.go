@@ -1,6 +1,9 @@
 package checkers
 
-import "mirrorsim/model/event"
+import (
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+)
 
 // plain is a checker that keeps nothing of its own: all that it needs is in the ledger.
 type plain struct{}
@@ -25,8 +28,8 @@ func (*assertion) Kinds() []event.Kind { return []event.Kind{event.Started, even
 func (*assertion) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(Assertion)
 	if e.Kind == event.Asserted {
-		name := l.name(e.Node)
-		r.Violated(Assertion, complaint("an assertion of the model fired on "+name,
+		name := l.Name(e.Node)
+		r.Violated(Assertion, ledger.Complaint("an assertion of the model fired on "+name,
 			"the model asserts what holds under every setting", "an assertion fired on "+name, 0, e))
 	}
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -236,10 +237,10 @@ func (b *builder) returned(client id.Node, c id.Cluster, op uint32, base int64, 
 
 // produce is a whole produce with acks=all of one batch.
 func (b *builder) produce(client id.Node, c id.Cluster, x *record.Batch) {
-	op := b.call(client, c, x, acksAll)
+	op := b.call(client, c, x, codes.AcksAll)
 	x = b.append(b.leader[c], x, event.FromClient)
 	b.replicate(c)
-	b.returned(client, c, op, x.Base, codeOK)
+	b.returned(client, c, op, x.Base, codes.OK)
 }
 
 // consume reads all that is below the leader's high watermark, from offset from.

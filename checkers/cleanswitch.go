@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -21,7 +22,7 @@ type cleanSwitch struct{ perCluster[cleanStop] }
 
 // cleanStop is a stop that began clean, by its destination.
 type cleanStop struct {
-	stop   stopKey
+	stop   ledger.StopKey
 	phase  uint8
 	source id.Cluster
 	mirror id.Mirror
@@ -56,7 +57,7 @@ func (c *cleanSwitch) Clone() Checker { return &cleanSwitch{c.clone()} }
 func (c *cleanSwitch) AppendState(dst []byte) []byte {
 	for i := range c.rows {
 		x := &c.rows[i]
-		dst = words(dst, uint64(x.phase)<<16|uint64(x.source)<<8|uint64(x.mirror), uint64(x.end), uint64(x.beyond))
+		dst = ledger.Words(dst, uint64(x.phase)<<16|uint64(x.source)<<8|uint64(x.mirror), uint64(x.end), uint64(x.beyond))
 	}
 	return dst
 }
@@ -69,17 +70,17 @@ func (c *cleanSwitch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	switch e.Kind {
 	case event.StateEntered:
-		if record.State(e.To) == record.Stopping && pt.in[cl].current(e.Node, pt.replicas[e.Node]) {
+		if record.State(e.To) == record.Stopping && pt.In[cl].Current(e.Node, pt.Replicas[e.Node]) {
 			c.at(l, pt, cl).move(l, pt, cl, e, r)
 		}
 	case event.StateStored:
-		if e.From != e.To && l.stored(pt.in[cl], e) {
+		if e.From != e.To && l.Stored(pt.In[cl], e) {
 			c.at(l, pt, cl).move(l, pt, cl, e, r)
 		}
 	case event.EntryRemoved:
 		*c.at(l, pt, cl) = cleanStop{}
 	case event.Truncated:
-		if len(l.cut) > 0 && pt.in[cl].current(e.Node, pt.replicas[e.Node]) {
+		if len(l.Cut) > 0 && pt.In[cl].Current(e.Node, pt.Replicas[e.Node]) {
 			c.sourceCut(l, pt, cl, e, r)
 		}
 	case event.MirrorFetched:
@@ -88,16 +89,16 @@ func (c *cleanSwitch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // move follows the state of a destination. A stop begins when STOPPING is stored, or entered where that comes first (D17).
-func (x *cleanStop) move(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
+func (x *cleanStop) move(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	switch record.State(e.To) {
 	case record.Stopping:
-		stop := pt.in[c].stopKey()
+		stop := pt.In[c].StopKey()
 		if x.stop == stop {
 			return
 		}
 		*x = cleanStop{stop: stop}
-		source := l.source(c, e.Mirror)
-		if end, clean := l.cleanNow(pt, c, source); clean && record.State(e.From) == record.Mirroring {
+		source := l.SourceCluster(c, e.Mirror)
+		if end, clean := cleanNow(l, pt, c, source); clean && record.State(e.From) == record.Mirroring {
 			*x = cleanStop{stop, cleanStopping, source, e.Mirror, end, beyond(pt, c, source), e.Index}
 		}
 	case record.Stopped:
@@ -110,24 +111,26 @@ func (x *cleanStop) move(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *R
 	}
 }
 
-func beyond(pt *part, a, b id.Cluster) int32 { return pt.in[a].excusedBelow + pt.in[b].excusedBelow }
+func beyond(pt *ledger.Part, a, b id.Cluster) int32 {
+	return pt.In[a].ExcusedBelow + pt.In[b].ExcusedBelow
+}
 
 // cleanNow tells whether a stop of the mirror from source to cluster c would begin clean, and where both logs end.
-func (l *Ledger) cleanNow(pt *part, c, source id.Cluster) (end int64, clean bool) {
-	cp := pt.in[c]
-	h := &cp.heard
-	if source == noCluster || !cp.aligned || !h.known || h.leaderEpoch != cp.leaderEpoch || l.cluster(h.source) != source {
+func cleanNow(l *Ledger, pt *ledger.Part, c, source id.Cluster) (end int64, clean bool) {
+	cp := pt.In[c]
+	h := &cp.Heard
+	if source == ledger.NoCluster || !cp.Aligned || !h.Known || h.LeaderEpoch != cp.LeaderEpoch || l.Cluster(h.Source) != source {
 		return 0, false
 	}
-	d, s := l.leaderLog(pt, c), pt.replicas[h.source]
-	if s == nil || !cp.current(h.node, d) || h.version != s.version || !quietSource(l, pt, s, h) {
+	d, s := l.LeaderLog(pt, c), pt.Replicas[h.Source]
+	if s == nil || !cp.Current(h.Node, d) || h.Version != s.Version || !quietSource(l, pt, s, h) {
 		return 0, false
 	}
 	if d.HighWatermark != s.End || d.End != s.End {
 		return 0, false
 	}
-	for n, o := range pt.replicas {
-		if cp.isr.Has(id.Node(n)) && (o == nil || o.End != d.End) {
+	for n, o := range pt.Replicas {
+		if cp.ISR.Has(id.Node(n)) && (o == nil || o.End != d.End) {
 			return 0, false
 		}
 	}
@@ -135,67 +138,69 @@ func (l *Ledger) cleanNow(pt *part, c, source id.Cluster) (end int64, clean bool
 }
 
 // lost judges that the destination has all that stood on both sides, now that it is STOPPED.
-func (x *cleanStop) lost(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
-	d, s := l.standingLog(pt, c), l.standingLog(pt, x.source)
+func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
+	d, s := l.StandingLog(pt, c), l.StandingLog(pt, x.source)
 	if d == nil || s == nil || s.End < x.end || x.beyond != beyond(pt, c, x.source) {
 		x.phase = notClean
 		return
 	}
 	r.Exercised(CleanSwitch)
-	if over := l.recordsPassedOver(pt, d, s); len(over) > 0 {
+	if over := l.RecordsPassedOver(pt, d, s); len(over) > 0 {
 		x.passedOver(l, pt, c, over, e, r)
 		return
 	}
 	from := max(d.Start, s.Start)
-	if d.End >= x.end && (from >= x.end || s.equal(d, from, x.end, true)) {
+	if d.End >= x.end && (from >= x.end || s.Equal(d, from, x.end, true)) {
 		x.leftOut(l, pt, c, e, r)
 		return
 	}
-	words, facts, events := l.difference(pt, l.nodeOf(pt, s), l.nodeOf(pt, d), from, x.end)
-	r.Violated(CleanSwitch, Violation{"the stop of " + l.where(pt, c) + " began clean at offset " + num(x.end) +
+	words, facts, events := l.Difference(pt, nodeOf(l, pt, s), nodeOf(l, pt, d), from, x.end)
+	r.Violated(CleanSwitch, Violation{"the stop of " + l.Where(pt, c) + " began clean at offset " + ledger.Num(x.end) +
 		", and lost something: " + words, facts, events})
 }
 
 // leftOut reports a record that the destination has never had, because a cleaner had removed it from the log that it was copied
 // from on account of what the source has lost since.
-func (x *cleanStop) leftOut(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
-	d, s := l.standingLog(pt, c), l.standingLog(pt, x.source)
-	b, offset, found := l.leftOut(d, s, x.end)
+func (x *cleanStop) leftOut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
+	d, s := l.StandingLog(pt, c), l.StandingLog(pt, x.source)
+	b, offset, found := leftOut(l, d, s, x.end)
 	if !found {
 		return
 	}
-	gap := l.replica(pt, l.nodeOf(pt, d)) + " has a gap at " + num(offset) + ", where a cleaner had removed " + contents(b) +
+	gap := l.Replica(pt, nodeOf(l, pt, d)) + " has a gap at " + ledger.Num(offset) + ", where a cleaner had removed " + ledger.Contents(b) +
 		" for what its source has not any more"
-	has := l.replica(pt, l.nodeOf(pt, s)) + " has it"
-	r.Violated(CleanSwitch, complaint("the stop of "+l.where(pt, c)+" began clean at offset "+num(x.end)+", and lost something: "+gap+
+	has := l.Replica(pt, nodeOf(l, pt, s)) + " has it"
+	r.Violated(CleanSwitch, ledger.Complaint("the stop of "+l.Where(pt, c)+" began clean at offset "+ledger.Num(x.end)+", and lost something: "+gap+
 		", and "+has, gap, has, x.index, e))
 }
 
 // passedOver reports records that the destination's log start hides, and that its log has never held. What that cluster has had as its
 // own, and lost beyond the budget of faults before it was aligned, is excused, as the alignment itself is: nobody could tell.
-func (x *cleanStop) passedOver(l *Ledger, pt *part, c id.Cluster, over []*record.Batch, e *event.Event, r *Reporter) {
-	cp := pt.in[c]
-	i := l.lostHere(pt, c, over)
-	words, facts := l.beginsAbove(pt, l.nodeOf(pt, l.standingLog(pt, c)), l.nodeOf(pt, l.standingLog(pt, x.source)), over[max(i, 0):])
-	r.Violated(CleanSwitch, complaint("the stop of "+l.where(pt, c)+" began clean at offset "+num(x.end)+", and lost something: "+
+func (x *cleanStop) passedOver(l *Ledger, pt *ledger.Part, c id.Cluster, over []*record.Batch, e *event.Event, r *Reporter) {
+	cp := pt.In[c]
+	i := l.LostHere(pt, c, over)
+	words, facts := l.BeginsAbove(pt, nodeOf(l, pt, l.StandingLog(pt, c)), nodeOf(l, pt, l.StandingLog(pt, x.source)), over[max(i, 0):])
+	r.Violated(CleanSwitch, ledger.Complaint("the stop of "+l.Where(pt, c)+" began clean at offset "+ledger.Num(x.end)+", and lost something: "+
 		words, facts[0], facts[1], x.index, e))
 	if i < 0 {
-		r.Excused(CleanSwitch, cp.excuse+" took it from that cluster, and its log start hides that it was there")
+		r.Excused(CleanSwitch, cp.Excuse+" took it from that cluster, and its log start hides that it was there")
 	}
 }
 
 // nodeOf is the node of a replica's log.
-func (l *Ledger) nodeOf(pt *part, s *Shadow) id.Node { return id.Node(slices.Index(pt.replicas, s)) }
+func nodeOf(l *Ledger, pt *ledger.Part, s *Shadow) id.Node {
+	return id.Node(slices.Index(pt.Replicas, s))
+}
 
 // sourceCut judges what the leader of an old source was cut of.
-func (c *cleanSwitch) sourceCut(l *Ledger, pt *part, source id.Cluster, e *event.Event, r *Reporter) {
-	b := l.cut[0].batch
-	for d := range pt.in {
+func (c *cleanSwitch) sourceCut(l *Ledger, pt *ledger.Part, source id.Cluster, e *event.Event, r *Reporter) {
+	b := l.Cut[0].Batch
+	for d := range pt.In {
 		x := c.at(l, pt, id.Cluster(d))
 		if x.phase == notClean || x.source != source || b.Last >= x.end {
 			continue
 		}
-		back := x.phase == cleanStopped && pt.in[source].mirrored && l.aligningTo(pt.in[source], source) == id.Cluster(d)
+		back := x.phase == cleanStopped && pt.In[source].Mirrored && l.AligningTo(pt.In[source], source) == id.Cluster(d)
 		if back && x.beyond == beyond(pt, id.Cluster(d), source) {
 			x.cutBack(l, pt, id.Cluster(d), e, r)
 		}
@@ -205,20 +210,20 @@ func (c *cleanSwitch) sourceCut(l *Ledger, pt *part, source id.Cluster, e *event
 
 // cutBack judges a cut of the old source by its alignment to d. What lies below the new source's log start goes rightly, and what is
 // copied again above a gap that compaction had left.
-func (x *cleanStop) cutBack(l *Ledger, pt *part, d id.Cluster, e *event.Event, r *Reporter) {
-	o := l.standingLog(pt, d)
-	for i := range l.cut {
-		b := l.cut[i].batch
-		if b.Last >= x.end || o == nil || l.thinnedFor(o) {
+func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.Event, r *Reporter) {
+	o := l.StandingLog(pt, d)
+	for i := range l.Cut {
+		b := l.Cut[i].Batch
+		if b.Last >= x.end || o == nil || l.ThinnedFor(o) {
 			return
 		}
 		if b.Last < o.Start {
 			continue
 		}
-		cut := l.replica(pt, e.Node) + " was cut to " + num(e.Offset) + " and lost " + contents(b)
-		clean := "the stop of " + l.where(pt, d) + " began clean at offset " + num(x.end)
-		r.Violated(CleanSwitch, complaint(clean+", but at the failback "+cut, clean, cut, x.index, e))
-		if why := l.stateExcuse(d); why != "" {
+		cut := l.Replica(pt, e.Node) + " was cut to " + ledger.Num(e.Offset) + " and lost " + ledger.Contents(b)
+		clean := "the stop of " + l.Where(pt, d) + " began clean at offset " + ledger.Num(x.end)
+		r.Violated(CleanSwitch, ledger.Complaint(clean+", but at the failback "+cut, clean, cut, x.index, e))
+		if why := l.StateExcuse(d); why != "" {
 			r.Excused(CleanSwitch, why)
 		}
 		return
@@ -226,9 +231,9 @@ func (x *cleanStop) cutBack(l *Ledger, pt *part, d id.Cluster, e *event.Event, r
 }
 
 // failedBack takes note that the old source was aligned to the destination of a clean stop, and nothing was cut.
-func (c *cleanSwitch) failedBack(l *Ledger, pt *part, source id.Cluster, e *event.Event, r *Reporter) {
-	d := l.source(source, e.Mirror)
-	if d == noCluster || len(c.rows) == 0 || !l.provesAligned(pt, source, e) {
+func (c *cleanSwitch) failedBack(l *Ledger, pt *ledger.Part, source id.Cluster, e *event.Event, r *Reporter) {
+	d := l.SourceCluster(source, e.Mirror)
+	if d == ledger.NoCluster || len(c.rows) == 0 || !l.ProvesAligned(pt, source, e) {
 		return
 	}
 	if x := c.at(l, pt, d); x.phase == cleanStopped && x.source == source {

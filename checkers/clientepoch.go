@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -24,27 +25,27 @@ func (c *clientEpoch) Clone() Checker { return c }
 
 // Observe judges e.
 func (*clientEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt, c := l.part(e.Partition), id.Cluster(e.From)
-	epoch, did := e.LeaderEpoch, l.name(e.Node)+" took epoch "+num(int64(e.LeaderEpoch))
+	pt, c := l.Part(e.Partition), id.Cluster(e.From)
+	epoch, did := e.LeaderEpoch, l.Name(e.Node)+" took epoch "+ledger.Num(int64(e.LeaderEpoch))
 	if e.Kind == event.OffsetStored {
-		c = l.cluster(e.Node)
-		epoch, did = e.BatchEpoch, "the committed offset of "+l.name(e.Peer)+" has epoch "+num(int64(e.BatchEpoch))
+		c = l.Cluster(e.Node)
+		epoch, did = e.BatchEpoch, "the committed offset of "+l.Name(e.Peer)+" has epoch "+ledger.Num(int64(e.BatchEpoch))
 	}
-	cp := pt.in[c]
-	if epoch < 0 || !cp.registered {
+	cp := pt.In[c]
+	if epoch < 0 || !cp.Registered {
 		return
 	}
-	if cp.era > 0 {
+	if cp.Era > 0 {
 		r.Exercised(ClientEpoch)
 	}
-	if epoch <= cp.leaderEpoch {
+	if epoch <= cp.LeaderEpoch {
 		return
 	}
 	offset := e.Offset
 	if e.Kind == event.ConsumerRead {
 		offset = e.End
 	}
-	known := num(int64(cp.leaderEpoch))
-	r.Violated(ClientEpoch, complaint(did+" for its position "+num(offset)+" in "+l.where(pt, c)+", where the leader epoch is "+known,
+	known := ledger.Num(int64(cp.LeaderEpoch))
+	r.Violated(ClientEpoch, ledger.Complaint(did+" for its position "+ledger.Num(offset)+" in "+l.Where(pt, c)+", where the leader epoch is "+known,
 		"the metadata log has leader epoch "+known, did, 0, e))
 }

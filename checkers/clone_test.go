@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -138,7 +140,7 @@ func TestStateTellsHistoriesApart(t *testing.T) {
 	for name, more := range map[string]func(b *builder){
 		"an append":         func(b *builder) { b.append(a0, b.data(p1, 1, -1, -1), event.FromClient) },
 		"a high watermark":  func(b *builder) { b.highWatermark(b0, 2) },
-		"a call":            func(b *builder) { b.call(p1, clusterA, b.data(p1, 1, 7, 3), acksAll) },
+		"a call":            func(b *builder) { b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll) },
 		"an intent":         func(b *builder) { b.intent(clusterB, 3) },
 		"a leader epoch":    func(b *builder) { b.elect(clusterA, a0, event.EpochBump) },
 		"an ISR":            func(b *builder) { b.register(clusterA, event.IsrChange, id.SetOf(a0)) },
@@ -162,20 +164,20 @@ func TestStateTellsHistoriesApart(t *testing.T) {
 // exploration that merges by the state found that a stop with another source epoch was the same.
 func TestStateHasWhatIsAskedForLater(t *testing.T) {
 	events := mirrored().events
-	state := func(change func(*clusterPart)) []byte {
+	state := func(change func(*ledger.ClusterPart)) []byte {
 		s := judge(t, events)
-		cp := s.Ledger().part(t0).in[clusterB]
-		cp.stop.active, cp.heard.known = true, true
+		cp := s.Ledger().Part(t0).In[clusterB]
+		cp.Stop.Active, cp.Heard.Known = true, true
 		change(cp)
 		return s.AppendState(nil)
 	}
-	base := state(func(*clusterPart) {})
-	for name, change := range map[string]func(*clusterPart){
-		"the source's epoch at the stop": func(cp *clusterPart) { cp.stop.sourceEpoch++ },
-		"the mirror that is stopped":     func(cp *clusterPart) { cp.stop.mirror++ },
-		"its run":                        func(cp *clusterPart) { cp.stop.run++ },
-		"the first own batch":            func(cp *clusterPart) { cp.stop.fixed = !cp.stop.fixed },
-		"the source's epoch as heard":    func(cp *clusterPart) { cp.heard.sourceEpoch++ },
+	base := state(func(*ledger.ClusterPart) {})
+	for name, change := range map[string]func(*ledger.ClusterPart){
+		"the source's epoch at the stop": func(cp *ledger.ClusterPart) { cp.Stop.SourceEpoch++ },
+		"the mirror that is stopped":     func(cp *ledger.ClusterPart) { cp.Stop.Mirror++ },
+		"its run":                        func(cp *ledger.ClusterPart) { cp.Stop.Run++ },
+		"the first own batch":            func(cp *ledger.ClusterPart) { cp.Stop.Fixed = !cp.Stop.Fixed },
+		"the source's epoch as heard":    func(cp *ledger.ClusterPart) { cp.Heard.SourceEpoch++ },
 	} {
 		if bytes.Equal(base, state(change)) {
 			t.Errorf("%s does not show in the state", name)
@@ -227,13 +229,13 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 	if late := len(s.AppendState(nil)); late > early {
 		t.Errorf("the state has grown from %d to %d bytes", early, late)
 	}
-	pt := s.Ledger().part(t0)
+	pt := s.Ledger().Part(t0)
 	for _, n := range brokers(clusterA) {
-		if x := pt.replicas[n]; cap(x.log) > 200 || len(x.log) != 20 {
-			t.Errorf("%d batches in room for %d on %s", len(x.log), cap(x.log), topology.Names.Node(n))
+		if x := pt.Replicas[n]; cap(x.Log) > 200 || len(x.Log) != 20 {
+			t.Errorf("%d batches in room for %d on %s", len(x.Log), cap(x.Log), topology.Names.Node(n))
 		}
 	}
-	if acked := pt.in[clusterA].acked; cap(acked) > 200 {
+	if acked := pt.In[clusterA].Acked; cap(acked) > 200 {
 		t.Errorf("%d acknowledgements in room for %d", len(acked), cap(acked))
 	}
 	wantClean(t, s)
@@ -242,38 +244,40 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 // A mirror that is created in a clone, where one was deleted before, is none of the original's.
 func TestClonesCreateMirrors(t *testing.T) {
 	original := judge(t, mirrored().events).ledger
-	of := func(l *Ledger) id.Cluster { return l.source(clusterB, mirrorM) }
+	of := func(l *Ledger) id.Cluster { return l.SourceCluster(clusterB, mirrorM) }
 	fold := func(l *Ledger, k event.Kind) {
-		l.foldMetadata(&event.Event{Kind: k, Node: bLog, Mirror: mirrorM, To: uint8(clusterA)})
+		l.FoldMetadata(&event.Event{Kind: k, Node: bLog, Mirror: mirrorM, To: uint8(clusterA)})
 	}
 	fold(original, event.MirrorRemoved)
 	clone := original.Clone()
 	fold(clone, event.MirrorCreated)
-	if of(original) != noCluster || of(clone) != clusterA {
-		t.Errorf("the mirror's source is %d in the original and %d in the clone, want %d and %d", of(original), of(clone), noCluster, clusterA)
+	if of(original) != ledger.NoCluster || of(clone) != clusterA {
+		t.Errorf("the mirror's source is %d in the original and %d in the clone, want %d and %d", of(original), of(clone), ledger.NoCluster, clusterA)
 	}
 }
 
 // What the waits and expectations of a scenario ask for tells states apart.
 func TestStateSeesWhatIsAskedFor(t *testing.T) {
-	pass := func(l *Ledger) { l.foldSynced(&event.Event{Mirror: mirrorM}, clusterB) }
+	pass := func(l *Ledger) { l.FoldSynced(&event.Event{Mirror: mirrorM}, clusterB) }
 	begun := func() *Ledger {
 		l := judge(t, mirrored().events).ledger
 		pass(l)
-		l.groupReads(r1, 0).on = []groupOn{{cluster: clusterB}}
+		l.ReadsOfGroup(r1, 0).On = []ledger.GroupOn{{Cluster: clusterB}}
 		return l
 	}
 	before := string(begun().AppendState(nil))
-	for name, change := range map[string]func(l *Ledger, cp *clusterPart){
-		"a pass":               func(l *Ledger, _ *clusterPart) { pass(l) },
-		"a source":             func(l *Ledger, _ *clusterPart) { l.sources[clusterB] = []id.Cluster{noCluster, noCluster} },
-		"a description":        func(_ *Ledger, cp *clusterPart) { cp.described = []Description{{Mirror: mirrorM}} },
-		"a failure":            func(_ *Ledger, cp *clusterPart) { cp.failure.attempts++ },
-		"a record read again":  func(l *Ledger, _ *clusterPart) { l.groupReads(r1, 0).on[0].again++ },
-		"a record passed over": func(l *Ledger, _ *clusterPart) { l.groupReads(r1, 0).on[0].skipped++ },
+	for name, change := range map[string]func(l *Ledger, cp *ledger.ClusterPart){
+		"a pass": func(l *Ledger, _ *ledger.ClusterPart) { pass(l) },
+		"a source": func(l *Ledger, _ *ledger.ClusterPart) {
+			l.Sources[clusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
+		},
+		"a description":        func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []Description{{Mirror: mirrorM}} },
+		"a failure":            func(_ *Ledger, cp *ledger.ClusterPart) { cp.Failure.Attempts++ },
+		"a record read again":  func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(r1, 0).On[0].Again++ },
+		"a record passed over": func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(r1, 0).On[0].Skipped++ },
 	} {
 		l := begun()
-		change(l, l.parts[0].in[clusterB])
+		change(l, l.Parts[0].In[clusterB])
 		if string(l.AppendState(nil)) == before {
 			t.Errorf("%s does not show in the state", name)
 		}

@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -29,57 +31,57 @@ func (*convergence) AppendState(dst []byte) []byte { return dst }
 
 // Observe judges e.
 func (c *convergence) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	if e.Kind == event.FetchAnswered {
-		if event.Fetcher(e.From) == event.MirrorFetcher && e.Cause == 1 && e.To == codeOK {
+		if event.Fetcher(e.From) == event.MirrorFetcher && e.Cause == 1 && e.To == codes.OK {
 			c.stuck(l, pt, e, r)
 		}
 		return
 	}
-	if cl := l.cluster(e.Node); cl != noCluster && pt.in[cl].leader == e.Node {
+	if cl := l.Cluster(e.Node); cl != ledger.NoCluster && pt.In[cl].Leader == e.Node {
 		c.judge(l, pt, cl, r)
 	}
 }
 
 // Finish judges how the run ends.
 func (c *convergence) Finish(l *Ledger, r *Reporter) {
-	for _, x := range l.index {
-		for cl := range l.parts[x.slot].in {
-			c.judge(l, l.parts[x.slot], id.Cluster(cl), r)
+	for _, x := range l.Index {
+		for cl := range l.Parts[x.Slot].In {
+			c.judge(l, l.Parts[x.Slot], id.Cluster(cl), r)
 		}
 	}
 }
 
 // judge compares both ends if the lag of the partition on cluster cl is 0 and its source is quiet.
-func (*convergence) judge(l *Ledger, pt *part, cl id.Cluster, r *Reporter) {
-	cp := pt.in[cl]
-	h := &cp.heard
-	if !h.known || cp.state != record.Mirroring || int(h.source) >= len(pt.replicas) {
+func (*convergence) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, r *Reporter) {
+	cp := pt.In[cl]
+	h := &cp.Heard
+	if !h.Known || cp.State != record.Mirroring || int(h.Source) >= len(pt.Replicas) {
 		return
 	}
-	d, s := l.leaderLog(pt, cl), pt.replicas[h.source]
-	if s == nil || !cp.current(h.node, d) || h.leaderEpoch != cp.leaderEpoch || d.HighWatermark != h.end {
+	d, s := l.LeaderLog(pt, cl), pt.Replicas[h.Source]
+	if s == nil || !cp.Current(h.Node, d) || h.LeaderEpoch != cp.LeaderEpoch || d.HighWatermark != h.End {
 		return
 	}
-	if h.version != s.version || !quietSource(l, pt, s, h) {
+	if h.Version != s.Version || !quietSource(l, pt, s, h) {
 		return
 	}
 	r.Exercised(Convergence)
 	from := max(s.Start, d.Start)
-	if d.End == s.End && s.equal(d, from, s.End, true) {
+	if d.End == s.End && s.Equal(d, from, s.End, true) {
 		return
 	}
-	words, facts, events := l.difference(pt, h.source, h.node, from, max(s.End, d.End))
-	r.Violated(Convergence, Violation{l.replica(pt, h.node) + " is MIRRORING with lag 0 at " + num(h.end) +
-		", but differs from its source " + l.replica(pt, h.source) + ": " + words, facts, events})
+	words, facts, events := l.Difference(pt, h.Source, h.Node, from, max(s.End, d.End))
+	r.Violated(Convergence, Violation{l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at " + ledger.Num(h.End) +
+		", but differs from its source " + l.Replica(pt, h.Source) + ": " + words, facts, events})
 }
 
 // quietSource tells whether s is the present leader of its cluster in the epoch that the fetch named, with nothing
 // above its high watermark and no open transaction, and ends where its answer said.
-func quietSource(l *Ledger, pt *part, s *Shadow, h *heard) bool {
-	cp := pt.in[l.cluster(h.source)]
-	return cp.current(h.source, s) && s.leaderEpoch == h.sourceEpoch && s.End == s.HighWatermark && h.end == s.End &&
-		s.lastStable() == s.End
+func quietSource(l *Ledger, pt *ledger.Part, s *Shadow, h *ledger.Heard) bool {
+	cp := pt.In[l.Cluster(h.Source)]
+	return cp.Current(h.Source, s) && s.LeaderEpoch == h.SourceEpoch && s.End == s.HighWatermark && h.End == s.End &&
+		s.LastStable() == s.End
 }
 
 // mostIgnored is how many divergences a leader may hear while it waits to ask again for a state that was refused.
@@ -89,26 +91,26 @@ const mostIgnored = 8
 // state since, and its fetcher runs. One that was stopped waits to say that it is FAILED, and what is answered then is a
 // fetch that comes twice; and a leader that has asked for another state, such as ULE_RECOVERY, fetches again until it is stored, and for
 // the time of a back-off where that was refused.
-func (*convergence) stuck(l *Ledger, pt *part, e *event.Event, r *Reporter) {
-	cl := l.cluster(e.Peer)
-	if cl == noCluster {
+func (*convergence) stuck(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	cl := l.Cluster(e.Peer)
+	if cl == ledger.NoCluster {
 		return
 	}
-	cp, d, s, before := pt.in[cl], pt.replicas[e.Peer], pt.replicas[e.Node], l.was.probe
-	if d == nil || !cp.current(e.Peer, d) || cp.state != record.Mirroring || !d.endsIn(e.BatchEpoch) || d.End != e.Offset ||
-		cp.halted || cp.leaving == cp.leaderEpoch && cp.ignored < mostIgnored {
+	cp, d, s, before := pt.In[cl], pt.Replicas[e.Peer], pt.Replicas[e.Node], l.Was.Probe
+	if d == nil || !cp.Current(e.Peer, d) || cp.State != record.Mirroring || !endsIn(d, e.BatchEpoch) || d.End != e.Offset ||
+		cp.Halted || cp.Leaving == cp.LeaderEpoch && cp.Ignored < mostIgnored {
 		return
 	}
-	if !before.diverging || !before.applied || before.source != e.Node || before.offset != e.Offset ||
-		before.epoch != e.BatchEpoch || before.version != s.version {
+	if !before.Diverging || !before.Applied || before.Source != e.Node || before.Offset != e.Offset ||
+		before.Epoch != e.BatchEpoch || before.Version != s.Version {
 		return
 	}
 	r.Exercised(Convergence)
 	if s.HighWatermark > d.HighWatermark {
 		return // its lag shows that it is behind
 	}
-	r.Violated(Convergence, complaint(l.replica(pt, e.Peer)+" is MIRRORING at "+num(d.HighWatermark)+
-		", not behind its source "+l.replica(pt, e.Node)+" at "+num(s.HighWatermark)+
-		", and stays diverged from it at offset "+num(e.Offset),
-		"a divergence at "+num(e.Offset)+" was answered before and heard", "the same fetch diverges again", 0, e))
+	r.Violated(Convergence, ledger.Complaint(l.Replica(pt, e.Peer)+" is MIRRORING at "+ledger.Num(d.HighWatermark)+
+		", not behind its source "+l.Replica(pt, e.Node)+" at "+ledger.Num(s.HighWatermark)+
+		", and stays diverged from it at offset "+ledger.Num(e.Offset),
+		"a divergence at "+ledger.Num(e.Offset)+" was answered before and heard", "the same fetch diverges again", 0, e))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -63,7 +64,7 @@ var correctReplication = []correctCase{
 	{"an uncommitted tail is lost in an election, and its acks=all producer tries again", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
 		x := b.data(p1, 1, 7, 1)
-		op := b.call(p1, clusterA, x, acksAll)
+		op := b.call(p1, clusterA, x, codes.AcksAll)
 		b.append(a0, x, event.FromClient)
 		b.append(a0, b.data(p2, 1, -1, -1), event.FromClient)
 		b.elect(clusterA, a1, event.CleanElection)
@@ -71,7 +72,7 @@ var correctReplication = []correctCase{
 		b.truncate(a0, 1, event.Diverged)
 		x = b.append(a1, x, event.FromClient)
 		b.replicate(clusterA)
-		b.returned(p1, clusterA, op, x.Base, codeOK)
+		b.returned(p1, clusterA, op, x.Base, codes.OK)
 	}},
 	{"an ISR member loses its tail with the power and catches up again", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 2, 7, 0))

@@ -1,8 +1,8 @@
 package checkers
 
 import (
-	"slices"
-
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -35,9 +35,9 @@ func (*durability) AppendState(dst []byte) []byte { return dst }
 
 // Observe judges e.
 func (c *durability) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	if e.Kind == event.ProduceReturned {
-		if l.was.closed && e.To == codeOK && l.was.op.acks == acksAll {
+		if l.Was.Closed && e.To == codes.OK && l.Was.Op.Acks == codes.AcksAll {
 			r.Exercised(Durability)
 			c.lost(l, pt, id.Cluster(e.From), e, r)
 		}
@@ -47,102 +47,71 @@ func (c *durability) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.compacted(l, pt, e, r)
 		return
 	}
-	cl := l.cluster(e.Node)
-	if cp := pt.in[cl]; len(cp.acked) > 0 && !cp.mirrored && cp.current(e.Node, pt.replicas[e.Node]) {
+	cl := l.Cluster(e.Node)
+	if cp := pt.In[cl]; len(cp.Acked) > 0 && !cp.Mirrored && cp.Current(e.Node, pt.Replicas[e.Node]) {
 		r.Exercised(Durability)
 		c.lost(l, pt, cl, e, r)
 	}
 }
 
-func (*durability) lost(l *Ledger, pt *part, cl id.Cluster, e *event.Event, r *Reporter) {
-	for i := range l.missing {
-		m := &l.missing[i]
-		n := pt.in[cl].leader
-		reportLost(l, pt, n, &m.ack, e.Index, r)
-		if m.excused != "" {
-			why := m.excused + " lost " + spell(m.ack.batch) + " of " + l.where(pt, cl)
+func (*durability) lost(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
+	for i := range l.Missing {
+		m := &l.Missing[i]
+		n := pt.In[cl].Leader
+		reportLost(l, pt, n, &m.Ack, e.Index, r)
+		if m.Excused != "" {
+			why := m.Excused + " lost " + ledger.Spell(m.Ack.Batch) + " of " + l.Where(pt, cl)
 			r.Excused(Durability, why)
 			r.Excused(LinearizableLog, why)
 		}
 	}
 }
 
-func reportLost(l *Ledger, pt *part, n id.Node, a *ack, index uint64, r *Reporter) {
-	text := spell(a.batch) + ", acknowledged to " + l.name(a.client) + " with acks=all"
-	facts := [2]string{text, l.replica(pt, n) + " leads with log end " + num(pt.replicas[n].End) + " and does not hold it"}
-	events := [2]uint64{a.index, index}
-	r.Violated(Durability, Violation{"leader " + l.replica(pt, n) + " lacks " + text, facts, events})
-	r.Violated(LinearizableLog, Violation{"lost write: leader " + l.replica(pt, n) + " lacks " + text, facts, events})
+func reportLost(l *Ledger, pt *ledger.Part, n id.Node, a *ledger.Ack, index uint64, r *Reporter) {
+	text := ledger.Spell(a.Batch) + ", acknowledged to " + l.Name(a.Client) + " with acks=all"
+	facts := [2]string{text, l.Replica(pt, n) + " leads with log end " + ledger.Num(pt.Replicas[n].End) + " and does not hold it"}
+	events := [2]uint64{a.Index, index}
+	r.Violated(Durability, Violation{"leader " + l.Replica(pt, n) + " lacks " + text, facts, events})
+	r.Violated(LinearizableLog, Violation{"lost write: leader " + l.Replica(pt, n) + " lacks " + text, facts, events})
 }
 
 // compacted judges how far a cleaner went: what is not decided, at or above the last stable offset, is not its own.
-func (*durability) compacted(l *Ledger, pt *part, e *event.Event, r *Reporter) {
+func (*durability) compacted(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	r.Exercised(Durability)
-	stable := pt.replicas[e.Node].lastStable()
+	stable := pt.Replicas[e.Node].LastStable()
 	if e.End <= stable {
 		return
 	}
-	r.Violated(Durability, complaint(l.replica(pt, e.Node)+"'s cleaner removed records up to "+num(e.End)+
-		", beyond its last stable offset "+num(stable), "the last stable offset is "+num(stable),
-		"records up to "+num(e.End)+" were removed", 0, e))
+	r.Violated(Durability, ledger.Complaint(l.Replica(pt, e.Node)+"'s cleaner removed records up to "+ledger.Num(e.End)+
+		", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),
+		"records up to "+ledger.Num(e.End)+" were removed", 0, e))
 }
 
 // Finish looks for every acknowledged append of the present era in the final log of its leader.
 func (c *durability) Finish(l *Ledger, r *Reporter) {
-	for _, x := range l.index {
-		pt := l.parts[x.slot]
-		for cl, cp := range pt.in {
-			s := l.leaderLog(pt, id.Cluster(cl))
-			if cp.mirrored || s == nil || s.role == NoRole && s.lostEnd > 0 {
+	for _, x := range l.Index {
+		pt := l.Parts[x.Slot]
+		for cl, cp := range pt.In {
+			s := l.LeaderLog(pt, id.Cluster(cl))
+			if cp.Mirrored || s == nil || s.Role == NoRole && s.LostEnd > 0 {
 				continue // or it is back from a power loss, and does not lead: the controller has not heard of it yet
 			}
-			for i := range cp.acked {
-				a := &cp.acked[i]
-				if a.era != cp.era || a.gone {
+			for i := range cp.Acked {
+				a := &cp.Acked[i]
+				if a.Era != cp.Era || a.Gone {
 					continue
 				}
 				r.Exercised(Durability)
 				r.Exercised(LinearizableLog)
-				if !cp.lacks(a, s) {
+				if !cp.Lacks(a, s) {
 					continue
 				}
-				reportLost(l, pt, cp.leader, a, 0, r)
-				if a.batch.LeaderEpoch < cp.excusedBelow {
-					r.Excused(Durability, cp.excuse)
-					r.Excused(LinearizableLog, cp.excuse)
+				reportLost(l, pt, cp.Leader, a, 0, r)
+				if a.Batch.LeaderEpoch < cp.ExcusedBelow {
+					r.Excused(Durability, cp.Excuse)
+					r.Excused(LinearizableLog, cp.Excuse)
 				}
 			}
 		}
 	}
-}
-
-// findMissing looks for the present era's acknowledged appends in the log of the present leader. What is missing is
-// named once. A cluster that is aligned to another one is left to the loss report.
-func (l *Ledger) findMissing(cp *clusterPart, n id.Node, s *Shadow) {
-	l.missing = l.missing[:0]
-	if cp.mirrored || !cp.current(n, s) {
-		return
-	}
-	for i := range cp.acked {
-		if cp.lacks(&cp.acked[i], s) {
-			l.miss(cp, i)
-		}
-	}
-}
-
-// lacks tells whether a must stand in the leader's log s and does not. What lies below the log start was removed by
-// retention or DeleteRecords.
-func (cp *clusterPart) lacks(a *ack, s *Shadow) bool {
-	return !a.gone && a.era == cp.era && a.batch.Last >= s.Start && !s.holds(a.batch)
-}
-
-// miss names the i-th acknowledgement as missing. Clones share the list, so it is copied before it is changed.
-func (l *Ledger) miss(cp *clusterPart, i int) {
-	m := missing{ack: cp.acked[i]}
-	if m.ack.batch.LeaderEpoch < cp.excusedBelow {
-		m.excused = cp.excuse
-	}
-	cp.acked = slices.Clone(cp.acked)
-	cp.acked[i].gone = true
-	l.missing = append(l.missing, m)
 }

@@ -3,6 +3,8 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -69,42 +71,42 @@ func (c *exactCut) Clone() Checker {
 func (c *exactCut) AppendState(dst []byte) []byte {
 	for i := range c.rows {
 		x := &c.rows[i]
-		dst = words(dst, uint64(x.run)<<4|uint64(id.Bit(x.active)|id.Bit(x.excused)<<1|id.Bit(x.own)<<2|id.Bit(x.forgotten)<<3), uint64(x.asker))
+		dst = ledger.Words(dst, uint64(x.run)<<4|uint64(id.Bit(x.active)|id.Bit(x.excused)<<1|id.Bit(x.own)<<2|id.Bit(x.forgotten)<<3), uint64(x.asker))
 		for _, g := range x.cut {
-			dst = words(dst, uint64(g.batch.Base), uint64(g.batch.CRC), id.Bit64(g.byPosition))
+			dst = ledger.Words(dst, uint64(g.batch.Base), uint64(g.batch.CRC), id.Bit64(g.byPosition))
 		}
 		for _, g := range x.orphans {
-			dst = words(dst, uint64(g.offset), uint64(g.batch.CRC))
+			dst = ledger.Words(dst, uint64(g.offset), uint64(g.batch.CRC))
 		}
-		dst = words(dst, uint64(len(x.cut)), uint64(len(x.orphans)))
+		dst = ledger.Words(dst, uint64(len(x.cut)), uint64(len(x.orphans)))
 	}
 	return dst
 }
 
 // Observe judges e.
 func (c *exactCut) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	cl := l.cluster(e.Node)
-	if cl == noCluster {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster {
 		return
 	}
-	pt := l.part(e.Partition)
-	cp := pt.in[cl]
+	pt := l.Part(e.Partition)
+	cp := pt.In[cl]
 	x := c.at(l, pt, cl)
 	switch e.Kind {
 	case event.StateStored:
-		if record.State(e.To) == record.Preparing && l.stored(cp, e) {
-			forgotten := x.forgotten || !x.active && cp.began != e.Index && record.State(e.From) != record.Mirroring
+		if record.State(e.To) == record.Preparing && l.Stored(cp, e) {
+			forgotten := x.forgotten || !x.active && cp.Began != e.Index && record.State(e.From) != record.Mirroring
 			x.begin(e)
 			x.forgotten = forgotten
 		}
 		return
 	case event.StateEntered:
-		if record.State(e.To) == record.Preparing && cp.current(e.Node, pt.replicas[e.Node]) {
+		if record.State(e.To) == record.Preparing && cp.Current(e.Node, pt.Replicas[e.Node]) {
 			x.begin(e)
 		}
 		return
 	}
-	if !x.active || cp.leader != e.Node {
+	if !x.active || cp.Leader != e.Node {
 		return
 	}
 	switch e.Kind {
@@ -115,7 +117,7 @@ func (c *exactCut) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.Truncated:
 		x.noteCut(l, pt, cl, e)
 	case event.MirrorFetched:
-		if l.provesAligned(pt, cl, e) {
+		if l.ProvesAligned(pt, cl, e) {
 			x.end(l, pt, cl, e, r)
 		}
 	}
@@ -131,34 +133,34 @@ func (x *alignment) begin(e *event.Event) {
 }
 
 // lookedUp judges an answer -1.
-func (x *alignment) lookedUp(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
-	source := l.source(c, e.Mirror)
+func (x *alignment) lookedUp(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
+	source := l.SourceCluster(c, e.Mirror)
 	x.excused = false
-	if e.To != codeOK || source == noCluster || !l.topology.PositionEpoch && !l.topology.PositionOffset {
+	if e.To != codes.OK || source == ledger.NoCluster || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
 	r.Exercised(ExactCut)
 	if e.Cause == 1 {
 		return
 	}
-	from := pt.in[source]
-	for i := range from.mirrors {
-		if m := &from.mirrors[i]; !m.position.nothing() && l.source(source, m.mirror) == c {
-			has := "the position of epoch " + num(int64(m.position.epoch)) + ", offset " + num(m.position.offset)
-			why := l.where(pt, source) + " stores " + has + " under mirror " + l.topology.Names.Mirror(m.mirror)
-			r.Violated(ExactCut, complaint(l.replica(pt, e.Node)+" was told by "+l.name(e.Peer)+" that nothing is in common (-1), but "+
-				why, why, l.name(e.Peer)+" answered -1", 0, e))
+	from := pt.In[source]
+	for i := range from.Mirrors {
+		if m := &from.Mirrors[i]; !m.Position.Nothing() && l.SourceCluster(source, m.Mirror) == c {
+			has := "the position of epoch " + ledger.Num(int64(m.Position.Epoch)) + ", offset " + ledger.Num(m.Position.Offset)
+			why := l.Where(pt, source) + " stores " + has + " under mirror " + l.Topology.Names.Mirror(m.Mirror)
+			r.Violated(ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+" that nothing is in common (-1), but "+
+				why, why, l.Name(e.Peer)+" answered -1", 0, e))
 			x.unpromised(l, source, r)
 			return
 		}
 	}
-	x.excused, x.asker = !x.own && !from.hasPosition(l, source, c), e.Node
+	x.excused, x.asker = !x.own && !hasPosition(from, l, source, c), e.Node
 }
 
 // hasPosition tells whether the cluster source has stored a position from a mirror of cluster c, be it that nothing is there.
-func (cp *clusterPart) hasPosition(l *Ledger, source, c id.Cluster) bool {
-	for i := range cp.mirrors {
-		if m := &cp.mirrors[i]; m.position.known && l.source(source, m.mirror) == c {
+func hasPosition(cp *ledger.ClusterPart, l *Ledger, source, c id.Cluster) bool {
+	for i := range cp.Mirrors {
+		if m := &cp.Mirrors[i]; m.Position.Known && l.SourceCluster(source, m.Mirror) == c {
 			return true
 		}
 	}
@@ -167,7 +169,7 @@ func (cp *clusterPart) hasPosition(l *Ledger, source, c id.Cluster) bool {
 
 // unpromised says so if the __mirror_state of cluster c may have lost something beyond the budget of faults.
 func (*alignment) unpromised(l *Ledger, c id.Cluster, r *Reporter) {
-	if why := l.stateExcuse(c); why != "" {
+	if why := l.StateExcuse(c); why != "" {
 		r.Excused(ExactCut, why)
 	}
 }
@@ -175,80 +177,80 @@ func (*alignment) unpromised(l *Ledger, c id.Cluster, r *Reporter) {
 // noteCut keeps what the leader has cut and the source has. What lies below the log start of a broker of the source, at which
 // the log is started anew, is not the source's: it was deleted there, be it that another leader is elected before it hears of
 // that, and has it still.
-func (x *alignment) noteCut(l *Ledger, pt *part, c id.Cluster, e *event.Event) {
-	source, byPosition := l.aligningTo(pt.in[c], c), event.TruncateCause(e.Cause) == event.AlignedToLME
-	if source == noCluster || !pt.in[c].current(e.Node, pt.replicas[e.Node]) || byPosition && x.excused && x.asker == e.Node {
+func (x *alignment) noteCut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) {
+	source, byPosition := l.AligningTo(pt.In[c], c), event.TruncateCause(e.Cause) == event.AlignedToLME
+	if source == ledger.NoCluster || !pt.In[c].Current(e.Node, pt.Replicas[e.Node]) || byPosition && x.excused && x.asker == e.Node {
 		return
 	}
-	for _, g := range l.orphans(pt.replicas[e.Node]) {
+	for _, g := range orphans(l, pt.Replicas[e.Node]) {
 		g.node, g.to, g.index = e.Node, e.Offset, e.Index
 		x.orphans = append(x.orphans, g)
 	}
-	o, deleted := l.standingLog(pt, source), int64(0)
-	if l.thinnedFor(o) {
+	o, deleted := l.StandingLog(pt, source), int64(0)
+	if l.ThinnedFor(o) {
 		return
 	}
-	for n, s := range pt.replicas {
-		if s != nil && event.TruncateCause(e.Cause) == event.RestartedAt && s.Start == e.Offset && l.cluster(id.Node(n)) == source {
+	for n, s := range pt.Replicas {
+		if s != nil && event.TruncateCause(e.Cause) == event.RestartedAt && s.Start == e.Offset && l.Cluster(id.Node(n)) == source {
 			deleted = e.Offset
 		}
 	}
-	for i := range l.cut {
-		if b := l.cut[i].batch; b.IsData() && b.Last >= deleted && l.topology.mirroredAt(o, b) != nil {
+	for i := range l.Cut {
+		if b := l.Cut[i].Batch; b.IsData() && b.Last >= deleted && l.Topology.MirroredAt(o, b) != nil {
 			x.cut = append(x.cut, commonCut{b, e.Node, e.Offset, e.Index, byPosition})
 		}
 	}
 }
 
 // end judges the alignment when the source has answered without divergence.
-func (x *alignment) end(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
+func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	r.Exercised(ExactCut)
 	cut, orphans, forgotten := x.cut, x.orphans, x.forgotten
 	*x = alignment{}
-	s, o := pt.replicas[e.Node], pt.replicas[e.Peer]
+	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
 	if s == nil || o == nil {
 		return
 	}
-	if p := &pt.in[c].probe; p.source == e.Peer && p.offset == e.Offset && p.cuts == o.cuts && s.End == e.Offset {
-		if from := max(s.Start, o.Start); from < e.Offset && !o.equal(s, from, e.Offset, true) {
-			words, facts, events := l.difference(pt, e.Peer, e.Node, from, e.Offset)
-			r.Violated(ExactCut, Violation{"alignment has left " + l.replica(pt, e.Node) + " with what its source " +
-				l.replica(pt, e.Peer) + " does not have: " + words, facts, events})
+	if p := &pt.In[c].Probe; p.Source == e.Peer && p.Offset == e.Offset && p.Cuts == o.Cuts && s.End == e.Offset {
+		if from := max(s.Start, o.Start); from < e.Offset && !o.Equal(s, from, e.Offset, true) {
+			words, facts, events := l.Difference(pt, e.Peer, e.Node, from, e.Offset)
+			r.Violated(ExactCut, Violation{"alignment has left " + l.Replica(pt, e.Node) + " with what its source " +
+				l.Replica(pt, e.Peer) + " does not have: " + words, facts, events})
 			return
 		}
-		if over := l.recordsPassedOver(pt, s, o); len(over) > 0 {
-			words, facts := l.beginsAbove(pt, e.Node, e.Peer, over)
-			r.Violated(ExactCut, complaint("alignment has left too high a log start: "+words, facts[0], facts[1], 0, e))
-			if l.lostHere(pt, c, over) < 0 {
-				r.Excused(ExactCut, pt.in[c].excuse+" took it from that cluster, and its log start hides that it was there")
+		if over := l.RecordsPassedOver(pt, s, o); len(over) > 0 {
+			words, facts := l.BeginsAbove(pt, e.Node, e.Peer, over)
+			r.Violated(ExactCut, ledger.Complaint("alignment has left too high a log start: "+words, facts[0], facts[1], 0, e))
+			if l.LostHere(pt, c, over) < 0 {
+				r.Excused(ExactCut, pt.In[c].Excuse+" took it from that cluster, and its log start hides that it was there")
 			}
 			return
 		}
 	}
 	for _, g := range orphans {
-		x, y := s.at(g.batch.Base), o.at(g.batch.Base)
-		if x == nil || x.holdsAt(g.offset) || y == nil || !y.holdsAt(g.offset) || !l.topology.mirrors(x.batch, y.batch) {
+		x, y := s.At(g.batch.Base), o.At(g.batch.Base)
+		if x == nil || x.HoldsAt(g.offset) || y == nil || !y.HoldsAt(g.offset) || !l.Topology.Mirrors(x.Batch, y.Batch) {
 			continue
 		}
-		what := l.replica(pt, g.node) + " was cut to " + num(g.to) + " and keeps a gap at " + num(g.offset) +
-			", where a cleaner had removed " + contents(g.batch) + " for what was cut"
-		has := l.replica(pt, e.Peer) + " has it"
-		r.Violated(ExactCut, complaint(what+", although its source "+has, what, has, g.index, e))
+		what := l.Replica(pt, g.node) + " was cut to " + ledger.Num(g.to) + " and keeps a gap at " + ledger.Num(g.offset) +
+			", where a cleaner had removed " + ledger.Contents(g.batch) + " for what was cut"
+		has := l.Replica(pt, e.Peer) + " has it"
+		r.Violated(ExactCut, ledger.Complaint(what+", although its source "+has, what, has, g.index, e))
 		return
 	}
 	for _, g := range cut {
-		if l.topology.mirroredAt(s, g.batch) != nil || l.topology.mirroredAt(o, g.batch) == nil {
+		if l.Topology.MirroredAt(s, g.batch) != nil || l.Topology.MirroredAt(o, g.batch) == nil {
 			continue
 		}
-		what := l.replica(pt, g.node) + " was cut to " + num(g.to) + " and lost " + contents(g.batch)
-		has := l.replica(pt, e.Peer) + " has it"
-		r.Violated(ExactCut, complaint(what+" by its alignment, although its source "+has, what, has, g.index, e))
-		if x.unpromised(l, l.cluster(e.Peer), r); forgotten {
+		what := l.Replica(pt, g.node) + " was cut to " + ledger.Num(g.to) + " and lost " + ledger.Contents(g.batch)
+		has := l.Replica(pt, e.Peer) + " has it"
+		r.Violated(ExactCut, ledger.Complaint(what+" by its alignment, although its source "+has, what, has, g.index, e))
+		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten {
 			x.unpromised(l, c, r) // what it goes by now is of the last stop, and the log has followed the source since
 		}
-		if from := pt.in[l.cluster(e.Peer)]; g.byPosition && from.excusedAt > from.stop.index && from.stop.leaves(g.batch) &&
-			l.source(l.cluster(e.Peer), from.stop.mirror) == c {
-			r.Excused(ExactCut, from.excuse+" has brought it back, and the position is of the log before")
+		if from := pt.In[l.Cluster(e.Peer)]; g.byPosition && from.ExcusedAt > from.Stop.Index && from.Stop.Leaves(g.batch) &&
+			l.SourceCluster(l.Cluster(e.Peer), from.Stop.Mirror) == c {
+			r.Excused(ExactCut, from.Excuse+" has brought it back, and the position is of the log before")
 		}
 		return
 	}

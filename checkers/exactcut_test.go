@@ -3,6 +3,8 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -47,7 +49,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)
-				b.on(event.LookupReturned, a0, event.Event{Mirror: mirrorM, Peer: b0, To: codeRequestTimedOut})
+				b.on(event.LookupReturned, a0, event.Event{Mirror: mirrorM, Peer: b0, To: codes.RequestTimedOut})
 				b.cut(clusterA, 0, event.AlignedToLME)
 				b.catchUp(clusterA)
 				return b.events
@@ -146,7 +148,7 @@ var exactCutCases = []stateCase{
 	{"asked again, the source does not answer", Violated, "", func(b *builder) {
 		hasOne(b)
 		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0, To: codeRequestTimedOut})
+		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0, To: codes.RequestTimedOut})
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.fetch(clusterB, false)
 	}},
@@ -464,11 +466,11 @@ func TestDivergencesThatLeadToSomething(t *testing.T) {
 func TestCleanedOnceMore(t *testing.T) {
 	x := new(builder).data(p1, 3, 7, 0).At(0, 0)
 	left := func(n int) *record.Batch { return x.Compact(func(i int) bool { return i < n }) }
-	s := newShadow()
-	s.push(x, left(2), removal{cleaned: 9}, 1, &topology)
+	s := ledger.NewShadow()
+	s.Push(x, left(2), ledger.Removal{Cleaned: 9}, 1, &topology)
 	s.End = 3
-	s.compact(0, left(1))
-	if got := s.at(0).cleaned; got != 9 {
+	s.Compact(0, left(1))
+	if got := s.At(0).Cleaned; got != 9 {
 		t.Errorf("it knew of what is below %d, want 9", got)
 	}
 }

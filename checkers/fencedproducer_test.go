@@ -3,6 +3,7 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -23,17 +24,17 @@ func TestFreshProducerThatWasFenced(t *testing.T) {
 		code uint8
 		want Status
 	}{
-		{"nobody has fenced it", func(*builder) {}, codeInvalidProducerEpoch, Violated},
-		{"a higher epoch", stored(clusterB, p2, 7, 1), codeInvalidProducerEpoch, NotExercised},
-		{"another producer id", stored(clusterB, p2, 8, 0), codeInvalidProducerEpoch, NotExercised},
-		{"a higher epoch, and a gap in the sequence", stored(clusterB, p2, 7, 1), codeOutOfOrderSequenceNumber, Violated},
-		{"the epoch of the batch", stored(clusterB, p2, 7, 0), codeInvalidProducerEpoch, Violated},
-		{"another client's", stored(clusterB, p1, 7, 1), codeInvalidProducerEpoch, Violated},
-		{"another cluster's", stored(clusterA, p2, 7, 1), codeInvalidProducerEpoch, Violated},
+		{"nobody has fenced it", func(*builder) {}, codes.InvalidProducerEpoch, Violated},
+		{"a higher epoch", stored(clusterB, p2, 7, 1), codes.InvalidProducerEpoch, NotExercised},
+		{"another producer id", stored(clusterB, p2, 8, 0), codes.InvalidProducerEpoch, NotExercised},
+		{"a higher epoch, and a gap in the sequence", stored(clusterB, p2, 7, 1), codes.OutOfOrderSequenceNumber, Violated},
+		{"the epoch of the batch", stored(clusterB, p2, 7, 0), codes.InvalidProducerEpoch, Violated},
+		{"another client's", stored(clusterB, p1, 7, 1), codes.InvalidProducerEpoch, Violated},
+		{"another cluster's", stored(clusterA, p2, 7, 1), codes.InvalidProducerEpoch, Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
-			op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), acksAll)
+			op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), codes.AcksAll)
 			c.then(b)
 			b.returned(p2, clusterB, op, -1, c.code)
 			if v := verdictOf(t, judge(t, b.events), FreshProducer.String()); v.Status != c.want {

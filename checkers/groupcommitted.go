@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -26,11 +27,11 @@ func (p groupPlaces) find(c id.Cluster, group id.Node) *groupPlace {
 
 // note learns the place of a group from an offset that was stored: what its coordinator has appended last is that.
 func (p *groupPlaces) note(l *Ledger, e *event.Event) {
-	c := l.cluster(e.Node)
+	c := l.Cluster(e.Node)
 	slot, newest := int32(-1), uint64(0)
-	for _, pt := range l.parts {
-		if s := pt.replicas[e.Node]; l.topics[pt.topic].offsets && s != nil && len(s.log) > 0 && s.log[len(s.log)-1].index > newest {
-			slot, newest = pt.slot, s.log[len(s.log)-1].index
+	for _, pt := range l.Parts {
+		if s := pt.Replicas[e.Node]; l.Topics[pt.Topic].Offsets && s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Index > newest {
+			slot, newest = pt.Slot, s.Log[len(s.Log)-1].Index
 		}
 	}
 	if x := p.find(c, e.Peer); x != nil {
@@ -43,13 +44,13 @@ func (p *groupPlaces) note(l *Ledger, e *event.Event) {
 // judgeCommitted judges that an offset is taken for committed only when its record is below the high watermark of its partition of
 // __consumer_offsets: until then it may yet be gone, and a group that was told of it would go on behind what it resumes from later.
 func (p groupPlaces) judgeCommitted(l *Ledger, e *event.Event, r *Reporter) {
-	c := l.cluster(e.Node)
+	c := l.Cluster(e.Node)
 	x := p.find(c, e.Peer)
 	if x == nil || x.slot < 0 {
 		return
 	}
-	place := l.parts[x.slot]
-	s := place.replicas[e.Node]
+	place := l.Parts[x.slot]
+	s := place.Replicas[e.Node]
 	if s == nil {
 		return
 	}
@@ -57,14 +58,14 @@ func (p groupPlaces) judgeCommitted(l *Ledger, e *event.Event, r *Reporter) {
 	if e.End <= s.HighWatermark {
 		return
 	}
-	r.Violated(GroupOffset, complaint(l.name(e.Node)+" takes "+num(e.Offset)+" of "+l.name(e.Peer)+" in "+l.where(l.part(e.Partition), c)+
-		" for committed, whose record ends at "+num(e.End)+" in "+l.replica(place, e.Node)+", above the high watermark, "+
-		num(s.HighWatermark), "the high watermark is "+num(s.HighWatermark), "the offset ends at "+num(e.End), 0, e))
+	r.Violated(GroupOffset, ledger.Complaint(l.Name(e.Node)+" takes "+ledger.Num(e.Offset)+" of "+l.Name(e.Peer)+" in "+l.Where(l.Part(e.Partition), c)+
+		" for committed, whose record ends at "+ledger.Num(e.End)+" in "+l.Replica(place, e.Node)+", above the high watermark, "+
+		ledger.Num(s.HighWatermark), "the high watermark is "+ledger.Num(s.HighWatermark), "the offset ends at "+ledger.Num(e.End), 0, e))
 }
 
 func (p groupPlaces) appendState(dst []byte) []byte {
 	for _, x := range p {
-		dst = words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(uint32(x.slot)))
+		dst = ledger.Words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(uint32(x.slot)))
 	}
 	return dst
 }

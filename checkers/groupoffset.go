@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -48,7 +49,7 @@ func (c *groupOffset) Clone() Checker {
 func (c *groupOffset) AppendState(dst []byte) []byte {
 	dst = c.places.appendState(dst)
 	for _, x := range c.own {
-		dst = words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(x.at.Word()), uint64(x.offset))
+		dst = ledger.Words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(x.at.Word()), uint64(x.offset))
 	}
 	return dst
 }
@@ -60,7 +61,7 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		judgeResumed(l, e, r)
 	case event.IntentChanged:
 		if record.Desired(e.To) == record.WantMirroring {
-			cluster := l.cluster(e.Node)
+			cluster := l.Cluster(e.Node)
 			c.own = slices.DeleteFunc(c.own, func(x ownCommit) bool { return x.cluster == cluster && x.at.Topic == e.Partition.Topic })
 		}
 	case event.OffsetCommitted:
@@ -84,65 +85,65 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 
 // note keeps a commit of the group's own, or an admin's, that is made after STOPPED.
 func (c *groupOffset) note(l *Ledger, e *event.Event) {
-	cluster := l.cluster(e.Node)
+	cluster := l.Cluster(e.Node)
 	c.own = slices.DeleteFunc(c.own, func(x ownCommit) bool { return x.cluster == cluster && x.group == e.Peer && x.at == e.Partition })
-	pt := l.part(e.Partition)
-	if l.topics[pt.topic].desired[cluster] == record.WantStopped && pt.in[cluster].state == record.Stopped {
+	pt := l.Part(e.Partition)
+	if l.Topics[pt.Topic].Desired[cluster] == record.WantStopped && pt.In[cluster].State == record.Stopped {
 		c.own = append(c.own, ownCommit{cluster, e.Peer, e.Partition, e.Index, e.Offset})
 	}
 }
 
 // judgeReplaced judges that a mirror's commit replaces none that was made after STOPPED.
 func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
-	cluster := l.cluster(e.Node)
+	cluster := l.Cluster(e.Node)
 	for _, x := range c.own {
 		if x.cluster == cluster && x.group == e.Peer && x.at == e.Partition {
-			r.Violated(GroupOffset, complaint("the mirror committed "+num(e.Offset)+" for "+l.name(e.Peer)+" in "+
-				l.where(l.part(e.Partition), cluster)+", in the place of "+num(x.offset)+", which was committed there after STOPPED",
-				num(x.offset)+" was committed after STOPPED", "the mirror committed "+num(e.Offset), x.index, e))
+			r.Violated(GroupOffset, ledger.Complaint("the mirror committed "+ledger.Num(e.Offset)+" for "+l.Name(e.Peer)+" in "+
+				l.Where(l.Part(e.Partition), cluster)+", in the place of "+ledger.Num(x.offset)+", which was committed there after STOPPED",
+				ledger.Num(x.offset)+" was committed after STOPPED", "the mirror committed "+ledger.Num(e.Offset), x.index, e))
 		}
 	}
 }
 
 // judgeBounds judges where a mirror's commit stands in the destination's log.
 func judgeBounds(l *Ledger, e *event.Event, r *Reporter) {
-	c, pt := l.cluster(e.Node), l.part(e.Partition)
-	s := l.leaderLog(pt, c)
+	c, pt := l.Cluster(e.Node), l.Part(e.Partition)
+	s := l.LeaderLog(pt, c)
 	if s == nil {
 		return
 	}
 	r.Exercised(GroupOffset)
 	high := s.HighWatermark // that of a leader that was elected just now may lag behind
-	for n, x := range pt.replicas {
-		if x != nil && pt.in[c].isr.Has(id.Node(n)) {
+	for n, x := range pt.Replicas {
+		if x != nil && pt.In[c].ISR.Has(id.Node(n)) {
 			high = max(high, x.HighWatermark)
 		}
 	}
-	commit := "the mirror committed " + num(e.Offset) + "@" + num(int64(e.BatchEpoch)) + " for " + l.name(e.Peer) + " in " + l.where(pt, c)
+	commit := "the mirror committed " + ledger.Num(e.Offset) + "@" + ledger.Num(int64(e.BatchEpoch)) + " for " + l.Name(e.Peer) + " in " + l.Where(pt, c)
 	switch {
 	case e.Offset > high:
-		r.Violated(GroupOffset, complaint(commit+", above the high watermark, "+num(high), "the high watermark is "+num(high), commit, 0, e))
+		r.Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark, "+ledger.Num(high), "the high watermark is "+ledger.Num(high), commit, 0, e))
 		return
 	case e.Offset < s.Start:
-		r.Violated(GroupOffset, complaint(commit+", below the log start, "+num(s.Start), "the log start is "+num(s.Start), commit, 0, e))
+		r.Violated(GroupOffset, ledger.Complaint(commit+", below the log start, "+ledger.Num(s.Start), "the log start is "+ledger.Num(s.Start), commit, 0, e))
 		return
-	case e.BatchEpoch < 0 && l.withoutEpoch(e, c, pt):
+	case e.BatchEpoch < 0 && withoutEpoch(l, e, c, pt):
 		return
-	case e.Offset == s.Start && e.BatchEpoch < 0 && !l.raised(e, c, pt):
-		r.Violated(GroupOffset, complaint(commit+", at the log start, where no record is before it, and the group has committed nothing "+
-			"below that at the source", "the log start is "+num(s.Start), commit, 0, e))
+	case e.Offset == s.Start && e.BatchEpoch < 0 && !raised(l, e, c, pt):
+		r.Violated(GroupOffset, ledger.Complaint(commit+", at the log start, where no record is before it, and the group has committed nothing "+
+			"below that at the source", "the log start is "+ledger.Num(s.Start), commit, 0, e))
 		return
 	case e.Offset == s.Start:
 		return
 	}
-	for i := len(s.log) - 1; i >= 0; i-- {
-		b := s.log[i].batch
+	for i := len(s.Log) - 1; i >= 0; i-- {
+		b := s.Log[i].Batch
 		if b.Base >= e.Offset {
 			continue
 		}
 		if b.LeaderEpoch != e.BatchEpoch {
-			r.Violated(GroupOffset, complaint(commit+", though the record before it is "+contents(b), l.replica(pt, pt.in[c].leader)+
-				" has "+contents(b), commit, s.log[i].index, e))
+			r.Violated(GroupOffset, ledger.Complaint(commit+", though the record before it is "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
+				" has "+ledger.Contents(b), commit, s.Log[i].Index, e))
 		}
 		return
 	}
@@ -150,38 +151,38 @@ func judgeBounds(l *Ledger, e *event.Event, r *Reporter) {
 
 // withoutEpoch tells whether the group has committed that offset without an epoch at the source of the mirror. It may have
 // committed another since.
-func (l *Ledger) withoutEpoch(e *event.Event, c id.Cluster, pt *part) bool {
-	x := l.committedAtSource(e, c, pt)
-	return x != nil && slices.Contains(x.bare, e.Offset)
+func withoutEpoch(l *Ledger, e *event.Event, c id.Cluster, pt *ledger.Part) bool {
+	x := committedAtSource(l, e, c, pt)
+	return x != nil && slices.Contains(x.Bare, e.Offset)
 }
 
 // raised tells whether the group has committed an offset below that at the source of the mirror.
-func (l *Ledger) raised(e *event.Event, c id.Cluster, pt *part) bool {
-	x := l.committedAtSource(e, c, pt)
-	return x != nil && x.lowest < e.Offset
+func raised(l *Ledger, e *event.Event, c id.Cluster, pt *ledger.Part) bool {
+	x := committedAtSource(l, e, c, pt)
+	return x != nil && x.Lowest < e.Offset
 }
 
 // committedAtSource is what the group of a mirror's commit has committed at the source; nil if it has nothing there.
-func (l *Ledger) committedAtSource(e *event.Event, c id.Cluster, pt *part) *groupCommit {
-	source := l.source(c, e.Mirror)
-	if source == noCluster {
+func committedAtSource(l *Ledger, e *event.Event, c id.Cluster, pt *ledger.Part) *ledger.GroupCommit {
+	source := l.SourceCluster(c, e.Mirror)
+	if source == ledger.NoCluster {
 		return nil
 	}
-	return l.committed(e.Peer, source, pt.slot)
+	return l.Committed(e.Peer, source, pt.Slot)
 }
 
 // judgeResumed judges the first read of a group that has resumed from a committed offset.
 func judgeResumed(l *Ledger, e *event.Event, r *Reporter) {
-	if !l.was.resumed.judged {
+	if !l.Was.Resumed.Judged {
 		return
 	}
 	r.Exercised(GroupOffset)
-	if l.was.resumed.skipped == 0 {
+	if l.Was.Resumed.Skipped == 0 {
 		return
 	}
-	pt := l.part(e.Partition)
-	where := l.where(pt, id.Cluster(e.From))
-	r.Violated(GroupOffset, complaint(l.name(e.Node)+" resumed at "+num(e.Offset)+" in "+where+", and passes over "+
-		Several(l.was.resumed.skipped, "record", "records")+" that it has never read, the first of them "+contents(l.was.resumed.first),
-		where+" has "+contents(l.was.resumed.first), l.name(e.Node)+" read on from "+num(e.Offset), 0, e))
+	pt := l.Part(e.Partition)
+	where := l.Where(pt, id.Cluster(e.From))
+	r.Violated(GroupOffset, ledger.Complaint(l.Name(e.Node)+" resumed at "+ledger.Num(e.Offset)+" in "+where+", and passes over "+
+		Several(l.Was.Resumed.Skipped, "record", "records")+" that it has never read, the first of them "+ledger.Contents(l.Was.Resumed.First),
+		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(e.Node)+" read on from "+ledger.Num(e.Offset), 0, e))
 }

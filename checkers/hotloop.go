@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -63,11 +65,11 @@ func (c *noHotLoop) Clone() Checker { return &noHotLoop{c.clone(), slices.Clone(
 // AppendState appends the counts.
 func (c *noHotLoop) AppendState(dst []byte) []byte {
 	for i := range c.rows {
-		dst = words(dst, uint64(c.rows[i].count))
+		dst = ledger.Words(dst, uint64(c.rows[i].count))
 	}
 	for i := range c.beside {
 		x := &c.beside[i]
-		dst = words(dst, uint64(x.cluster)<<32|uint64(x.mirror)<<16|uint64(x.group), uint64(x.count))
+		dst = ledger.Words(dst, uint64(x.cluster)<<32|uint64(x.mirror)<<16|uint64(x.group), uint64(x.count))
 	}
 	return dst
 }
@@ -75,7 +77,7 @@ func (c *noHotLoop) AppendState(dst []byte) []byte {
 // Observe counts e. A second that has too many is reported once.
 func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	cl := triesOn(l, e)
-	if cl == noCluster {
+	if cl == ledger.NoCluster {
 		return
 	}
 	x := c.of(l, cl, e)
@@ -84,8 +86,8 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		r.Exercised(NoHotLoop)
 	}
 	if x.count++; x.count == hotLoopBound+1 {
-		more := "more than " + num(hotLoopBound) + " events in its second " + num(int64(x.second)-1)
-		r.Violated(NoHotLoop, complaint(looping(l, cl, e)+" has "+more+", the last of them "+e.Kind.String()+" of "+l.name(e.Node),
+		more := "more than " + ledger.Num(hotLoopBound) + " events in its second " + ledger.Num(int64(x.second)-1)
+		r.Violated(NoHotLoop, ledger.Complaint(looping(l, cl, e)+" has "+more+", the last of them "+e.Kind.String()+" of "+l.Name(e.Node),
 			"the first of them was at that second's begin", more, x.first, e))
 	}
 }
@@ -93,13 +95,13 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 // triesOn is the cluster on which e tells of an attempt, noCluster where it tells of none. A client's home is not where it tries.
 func triesOn(l *Ledger, e *event.Event) id.Cluster {
 	switch {
-	case e.Kind == event.FetchAnswered && e.To == codeOK && e.Cause == 0,
+	case e.Kind == event.FetchAnswered && e.To == codes.OK && e.Cause == 0,
 		e.Kind == event.OffsetStored && record.CommitOrigin(e.Cause) == record.CommitAdmin:
-		return noCluster
+		return ledger.NoCluster
 	case e.Kind == event.ConsumerMoved || e.Kind == event.GroupJoined:
 		return id.Cluster(e.From)
 	}
-	return l.cluster(e.Node)
+	return l.Cluster(e.Node)
 }
 
 // of is the second in which e counts: its partition's, or its group's or mirror's.
@@ -113,7 +115,7 @@ func (c *noHotLoop) of(l *Ledger, cl id.Cluster, e *event.Event) *busySecond {
 	case event.GroupJoined:
 		x.group = e.Node
 	default:
-		return c.at(l, l.part(e.Partition), cl)
+		return c.at(l, l.Part(e.Partition), cl)
 	}
 	i, found := slices.BinarySearchFunc(c.beside, x, func(x, y besidePartitions) int {
 		return cmp.Or(cmp.Compare(x.cluster, y.cluster), cmp.Compare(x.mirror, y.mirror), cmp.Compare(x.group, y.group))
@@ -126,14 +128,14 @@ func (c *noHotLoop) of(l *Ledger, cl id.Cluster, e *event.Event) *busySecond {
 
 // looping names what e counts for.
 func looping(l *Ledger, cl id.Cluster, e *event.Event) string {
-	on := " on " + l.topology.Names.Cluster(cl)
+	on := " on " + l.Topology.Names.Cluster(cl)
 	switch e.Kind {
 	case event.MirrorSynced:
-		return "the work of mirror " + l.topology.Names.Mirror(e.Mirror) + on
+		return "the work of mirror " + l.Topology.Names.Mirror(e.Mirror) + on
 	case event.GroupStored:
-		return "group " + l.name(e.Peer) + on
+		return "group " + l.Name(e.Peer) + on
 	case event.GroupJoined:
-		return "group " + l.name(e.Node) + on
+		return "group " + l.Name(e.Node) + on
 	}
-	return l.where(l.part(e.Partition), cl)
+	return l.Where(l.Part(e.Partition), cl)
 }

@@ -3,6 +3,8 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -68,7 +70,7 @@ func (c *intentObeyed) AppendState(dst []byte) []byte {
 		dst = append(dst, byte(h.stored), id.Bit(h.isStored)|id.Bit(h.ran)<<1|id.Bit(h.asked)<<2, byte(h.node))
 	}
 	for _, x := range c.sights {
-		dst = words(dst, uint64(x.node)<<16|uint64(x.topic))
+		dst = ledger.Words(dst, uint64(x.node)<<16|uint64(x.topic))
 	}
 	return dst
 }
@@ -96,11 +98,11 @@ func (c *intentObeyed) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 		return
 	}
-	cl := l.cluster(e.Node)
-	if cl == noCluster {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster {
 		return
 	}
-	h := c.halt(l, l.part(e.Partition), cl)
+	h := c.halt(l, l.Part(e.Partition), cl)
 	switch e.Kind {
 	case event.StateStored:
 		c.stored(l, h, cl, e, r)
@@ -122,8 +124,8 @@ func (c *intentObeyed) Observe(l *Ledger, e *event.Event, r *Reporter) {
 // stepFetchers is the step of the stop sequence that removes the fetcher, by its number in a StopStepDone event.
 const stepFetchers = 0
 
-func (c *intentObeyed) halt(l *Ledger, pt *part, cl id.Cluster) *halt {
-	k := int(pt.slot)*l.clusters + int(cl)
+func (c *intentObeyed) halt(l *Ledger, pt *ledger.Part, cl id.Cluster) *halt {
+	k := int(pt.Slot)*l.Clusters + int(cl)
 	for len(c.halts) <= k {
 		c.halts = append(c.halts, halt{node: id.None})
 	}
@@ -143,7 +145,7 @@ func (c *intentObeyed) seen(e *event.Event) {
 
 // stored takes a state as stored. A coordinator that was deposed may append what nobody will hear of.
 func (c *intentObeyed) stored(l *Ledger, h *halt, cl id.Cluster, e *event.Event, r *Reporter) {
-	if l.deposedCoordinator(cl, e.Node) {
+	if l.DeposedCoordinator(cl, e.Node) {
 		return
 	}
 	s := record.State(e.To)
@@ -170,7 +172,7 @@ func (h *halt) ask(e *event.Event) {
 		}
 		h.asked = true
 	default:
-		if e.Cause != codeOK {
+		if e.Cause != codes.OK {
 			h.trouble = e.At
 		}
 		h.asked = false
@@ -179,26 +181,26 @@ func (h *halt) ask(e *event.Event) {
 
 // appended judges a mirrored batch.
 func (c *intentObeyed) appended(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
-	cl := l.cluster(e.Node)
+	pt := l.Part(e.Partition)
+	cl := l.Cluster(e.Node)
 	h := c.halt(l, pt, cl)
 	if h.isStored && h.ran && h.node == e.Node {
-		r.Violated(IntentObeyed, complaint(l.replica(pt, e.Node)+" appended "+spell(e.Batch)+" from its mirror in leader epoch "+
-			num(int64(e.LeaderEpoch))+", though "+h.stored.String()+" is stored and its action has run",
-			h.stored.String()+" is stored, and "+l.name(e.Node)+" has removed its fetcher",
-			l.name(e.Node)+" appended "+spell(e.Batch)+" from its mirror", h.storedAt, e))
+		r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from its mirror in leader epoch "+
+			ledger.Num(int64(e.LeaderEpoch))+", though "+h.stored.String()+" is stored and its action has run",
+			h.stored.String()+" is stored, and "+l.Name(e.Node)+" has removed its fetcher",
+			l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" from its mirror", h.storedAt, e))
 	}
 	for i := range c.sights {
 		x := &c.sights[i]
-		if x.node != e.Node || x.topic != pt.id.Topic {
+		if x.node != e.Node || x.topic != pt.ID.Topic {
 			continue
 		}
-		if since := max(x.at, l.calm, h.trouble); e.At-since > intentBound {
-			r.Violated(IntentObeyed, complaint(l.replica(pt, e.Node)+" appended "+spell(e.Batch)+" from its mirror "+
-				(e.At-x.at).String()+" after it saw that the topic is "+l.topics[pt.topic].seen[e.Node].String()+
+		if since := max(x.at, l.Calm, h.trouble); e.At-since > intentBound {
+			r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from its mirror "+
+				(e.At-x.at).String()+" after it saw that the topic is "+l.Topics[pt.Topic].Seen[e.Node].String()+
 				", with nothing in the way",
-				l.name(e.Node)+" saw that the topic is "+l.topics[pt.topic].seen[e.Node].String(),
-				l.name(e.Node)+" still appends "+spell(e.Batch)+" from its mirror", x.index, e))
+				l.Name(e.Node)+" saw that the topic is "+l.Topics[pt.Topic].Seen[e.Node].String(),
+				l.Name(e.Node)+" still appends "+ledger.Spell(e.Batch)+" from its mirror", x.index, e))
 		}
 	}
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
@@ -124,7 +125,7 @@ var obeyed = []struct {
 		b.intent(clusterB, record.WantStopped)
 		b.on(event.StateReadCalled, b0, event.Event{Mirror: mirrorM})
 		b.later(100*id.Second, func() {
-			b.on(event.StateReadReturned, b0, event.Event{Mirror: mirrorM, Cause: codeRequestTimedOut})
+			b.on(event.StateReadReturned, b0, event.Event{Mirror: mirrorM, Cause: codes.RequestTimedOut})
 			b.later(30*id.Second, b.mirrorOne)
 		})
 	}},

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -22,79 +23,67 @@ func (c *transactionIsolation) Clone() Checker { return c }
 
 // Observe judges e.
 func (c *transactionIsolation) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	if e.To != 1 || !l.was.judgeable {
+	if e.To != 1 || !l.Was.Judgeable {
 		return
 	}
-	pt := l.part(e.Partition)
-	s := pt.replicas[e.Peer]
-	if next := l.was.next; next >= s.Start && next < e.Offset {
-		for i := s.position(next); i < len(s.log) && s.log[i].batch.Base < e.Offset; i++ {
-			if b := s.log[i].now; b != nil && b.Transactional && !s.hidden(b) {
-				c.report(l, pt, e, r, "its position was "+num(next)+", where "+contents(b)+" of a committed transaction stands",
-					"it was given the records from "+num(e.Offset), s.log[i].index)
+	pt := l.Part(e.Partition)
+	s := pt.Replicas[e.Peer]
+	if next := l.Was.Next; next >= s.Start && next < e.Offset {
+		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < e.Offset; i++ {
+			if b := s.Log[i].Now; b != nil && b.Transactional && !s.Hidden(b) {
+				c.report(l, pt, e, r, "its position was "+ledger.Num(next)+", where "+ledger.Contents(b)+" of a committed transaction stands",
+					"it was given the records from "+ledger.Num(e.Offset), s.Log[i].Index)
 				break
 			}
 		}
 	}
-	if !l.was.isolated {
+	if !l.Was.Isolated {
 		return
 	}
 	r.Exercised(TransactionIsolation)
 	switch {
-	case e.End > l.was.stable:
-		c.report(l, pt, e, r, "the last stable offset was "+num(l.was.stable)+" when "+l.name(e.Peer)+" answered: "+
-			pinned(s, l.was.stable), "it read up to "+num(e.End), 0)
-	case e.Digest != l.was.digest:
+	case e.End > l.Was.Stable:
+		c.report(l, pt, e, r, "the last stable offset was "+ledger.Num(l.Was.Stable)+" when "+l.Name(e.Peer)+" answered: "+
+			ledger.Pinned(s, l.Was.Stable), "it read up to "+ledger.Num(e.End), 0)
+	case e.Digest != l.Was.Digest:
 		fact, index := differs(s, e)
 		c.report(l, pt, e, r, fact, "what it was given has another digest than the committed records there", index)
 	}
 }
 
-// pinned says which transaction keeps the last stable offset of s where it is.
-func pinned(s *Shadow, stable int64) string {
-	for _, list := range [][]txn{s.open, s.ended} {
-		for i := range list {
-			if list[i].first == stable {
-				return spellTxn(&list[i]) + " was open"
-			}
-		}
-	}
-	return "what is above was not committed"
-}
-
 // differs says what a read with a wrong digest was given or not given, as far as one batch or one transaction explains it.
 func differs(s *Shadow, e *event.Event) (string, uint64) {
-	last := s.position(e.End)
+	last := s.Position(e.End)
 	digest := func(flipped func(*record.Batch) bool) uint64 {
 		var h uint64
-		for i := s.position(e.Offset); i < last; i++ {
-			if b := s.log[i].now; b != nil && b.IsData() && s.hidden(b) == flipped(b) {
+		for i := s.Position(e.Offset); i < last; i++ {
+			if b := s.Log[i].Now; b != nil && b.IsData() && s.Hidden(b) == flipped(b) {
 				h = event.MixBatch(h, b)
 			}
 		}
 		return h
 	}
-	for i := s.position(e.Offset); i < last; i++ {
-		x := &s.log[i]
-		if !x.batch.Transactional || !x.batch.IsData() {
+	for i := s.Position(e.Offset); i < last; i++ {
+		x := &s.Log[i]
+		if !x.Batch.Transactional || !x.Batch.IsData() {
 			continue
 		}
-		t := s.transactionOf(x.batch)
-		alone := digest(func(b *record.Batch) bool { return b == x.batch })
-		whole := digest(func(b *record.Batch) bool { return b.Transactional && s.transactionOf(b) == t })
+		t := s.TransactionOf(x.Batch)
+		alone := digest(func(b *record.Batch) bool { return b == x.Batch })
+		whole := digest(func(b *record.Batch) bool { return b.Transactional && s.TransactionOf(b) == t })
 		if e.Digest != alone && e.Digest != whole || t == nil {
 			continue
 		}
 		given := ", which it was not given, is of "
-		if s.hidden(x.batch) {
+		if s.Hidden(x.Batch) {
 			given = ", which it was given, is of "
 		}
-		return contents(x.batch) + given + spellTxn(t) + ", which is " + t.how.String(), x.index
+		return ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String(), x.Index
 	}
-	return "between " + num(e.Offset) + " and " + num(e.End) + " the log holds transactional records", 0
+	return "between " + ledger.Num(e.Offset) + " and " + ledger.Num(e.End) + " the log holds transactional records", 0
 }
 
-func (*transactionIsolation) report(l *Ledger, pt *part, e *event.Event, r *Reporter, fact1, fact2 string, index uint64) {
-	r.Violated(TransactionIsolation, complaint(l.name(e.Node)+" read offsets "+num(e.Offset)+" to "+num(e.End)+" of "+
-		l.where(pt, id.Cluster(e.From))+"@"+l.name(e.Peer)+" with read_committed: "+fact1+", but "+fact2, fact1, fact2, index, e))
+func (*transactionIsolation) report(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, fact1, fact2 string, index uint64) {
+	r.Violated(TransactionIsolation, ledger.Complaint(l.Name(e.Node)+" read offsets "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End)+" of "+
+		l.Where(pt, id.Cluster(e.From))+"@"+l.Name(e.Peer)+" with read_committed: "+fact1+", but "+fact2, fact1, fact2, index, e))
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -44,7 +45,7 @@ func (c *leaderEpoch) AppendState(dst []byte) []byte {
 	for i := range c.rings {
 		x := &c.rings[i]
 		for _, a := range x.ring[:min(x.n, len(x.ring))] {
-			dst = words(dst, uint64(uint32(a.epoch))<<8|uint64(a.node))
+			dst = ledger.Words(dst, uint64(uint32(a.epoch))<<8|uint64(a.node))
 		}
 		dst = append(dst, byte(min(x.n, len(x.ring))))
 	}
@@ -57,17 +58,17 @@ func (c *leaderEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.forget(l, e)
 		return
 	}
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	if e.Kind == event.PartitionChanged {
-		if l.was.leaderEpoch < 0 {
+		if l.Was.LeaderEpoch < 0 {
 			return
 		}
 		r.Exercised(LeaderEpoch)
-		if e.LeaderEpoch < l.was.leaderEpoch {
-			where := l.where(pt, l.cluster(e.Node))
-			r.Violated(LeaderEpoch, complaint(where+" went from leader epoch "+num(int64(l.was.leaderEpoch))+" back to "+
-				num(int64(e.LeaderEpoch))+" in the metadata log",
-				"the leader epoch was "+num(int64(l.was.leaderEpoch)), "it is "+num(int64(e.LeaderEpoch)), 0, e))
+		if e.LeaderEpoch < l.Was.LeaderEpoch {
+			where := l.Where(pt, l.Cluster(e.Node))
+			r.Violated(LeaderEpoch, ledger.Complaint(where+" went from leader epoch "+ledger.Num(int64(l.Was.LeaderEpoch))+" back to "+
+				ledger.Num(int64(e.LeaderEpoch))+" in the metadata log",
+				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "it is "+ledger.Num(int64(e.LeaderEpoch)), 0, e))
 		}
 		return
 	}
@@ -78,15 +79,15 @@ func (c *leaderEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 
 // forget drops who appended to a topic that was deleted: one that is created under its id later begins with epoch 0 again.
 func (c *leaderEpoch) forget(l *Ledger, e *event.Event) {
-	for _, pt := range l.parts {
-		if k := int(pt.slot)*l.clusters + int(l.cluster(e.Node)); pt.id.Topic == e.Partition.Topic && k < len(c.rings) {
+	for _, pt := range l.Parts {
+		if k := int(pt.Slot)*l.Clusters + int(l.Cluster(e.Node)); pt.ID.Topic == e.Partition.Topic && k < len(c.rings) {
 			c.rings[k] = appenders{}
 		}
 	}
 }
 
-func (c *leaderEpoch) appended(l *Ledger, pt *part, e *event.Event, r *Reporter) {
-	k := int(pt.slot)*l.clusters + int(l.cluster(e.Node))
+func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	k := int(pt.Slot)*l.Clusters + int(l.Cluster(e.Node))
 	for len(c.rings) <= k {
 		c.rings = append(c.rings, appenders{})
 	}
@@ -98,10 +99,10 @@ func (c *leaderEpoch) appended(l *Ledger, pt *part, e *event.Event, r *Reporter)
 		}
 		r.Exercised(LeaderEpoch)
 		if a.node != e.Node {
-			r.Violated(LeaderEpoch, complaint(l.where(pt, l.cluster(e.Node))+": "+l.name(a.node)+" and "+l.name(e.Node)+
-				" both appended as leader in leader epoch "+num(int64(e.LeaderEpoch))+", the second at offset "+num(e.Offset),
-				l.name(a.node)+" appended in leader epoch "+num(int64(a.epoch)),
-				l.name(e.Node)+" appended "+spell(e.Batch)+" in it", a.index, e))
+			r.Violated(LeaderEpoch, ledger.Complaint(l.Where(pt, l.Cluster(e.Node))+": "+l.Name(a.node)+" and "+l.Name(e.Node)+
+				" both appended as leader in leader epoch "+ledger.Num(int64(e.LeaderEpoch))+", the second at offset "+ledger.Num(e.Offset),
+				l.Name(a.node)+" appended in leader epoch "+ledger.Num(int64(a.epoch)),
+				l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" in it", a.index, e))
 		}
 		return
 	}
@@ -126,28 +127,28 @@ func (c *eraBoundary) Clone() Checker { return c }
 
 // Observe judges e.
 func (*eraBoundary) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	if !l.was.firstOwn || event.Origin(e.Cause) != event.FromStop && event.Origin(e.Cause) != event.FromClient {
+	if !l.Was.FirstOwn || event.Origin(e.Cause) != event.FromStop && event.Origin(e.Cause) != event.FromClient {
 		return
 	}
-	pt := l.part(e.Partition)
-	s, cp := pt.replicas[e.Node], pt.in[l.cluster(e.Node)]
+	pt := l.Part(e.Partition)
+	s, cp := pt.Replicas[e.Node], pt.In[l.Cluster(e.Node)]
 	r.Exercised(EraBoundary)
-	var highest *entry
-	for i := range s.log[:len(s.log)-1] {
-		if highest == nil || s.log[i].batch.LeaderEpoch >= highest.batch.LeaderEpoch {
-			highest = &s.log[i]
+	var highest *ledger.Entry
+	for i := range s.Log[:len(s.Log)-1] {
+		if highest == nil || s.Log[i].Batch.LeaderEpoch >= highest.Batch.LeaderEpoch {
+			highest = &s.Log[i]
 		}
 	}
-	if highest != nil && highest.batch.LeaderEpoch >= e.Batch.LeaderEpoch {
-		r.Violated(EraBoundary, complaint(l.replica(pt, e.Node)+" offset "+num(e.Batch.Base)+
-			", its first own batch after the stop, has epoch "+num(int64(e.Batch.LeaderEpoch))+", not above epoch "+
-			num(int64(highest.batch.LeaderEpoch))+" of offset "+num(highest.batch.Base),
-			"below it stands "+spell(highest.batch), "it appended "+spell(e.Batch), highest.index, e))
+	if highest != nil && highest.Batch.LeaderEpoch >= e.Batch.LeaderEpoch {
+		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" offset "+ledger.Num(e.Batch.Base)+
+			", its first own batch after the stop, has epoch "+ledger.Num(int64(e.Batch.LeaderEpoch))+", not above epoch "+
+			ledger.Num(int64(highest.Batch.LeaderEpoch))+" of offset "+ledger.Num(highest.Batch.Base),
+			"below it stands "+ledger.Spell(highest.Batch), "it appended "+ledger.Spell(e.Batch), highest.Index, e))
 	}
-	if cp.ended >= 0 && e.Batch.LeaderEpoch <= cp.ended {
-		r.Violated(EraBoundary, complaint(l.replica(pt, e.Node)+" offset "+num(e.Batch.Base)+" begins an era with epoch "+
-			num(int64(e.Batch.LeaderEpoch))+", but an earlier era of "+l.topology.Names.Cluster(l.cluster(e.Node))+
-			" has used epochs up to "+num(int64(cp.ended)),
-			"an earlier era used epoch "+num(int64(cp.ended)), "it appended "+spell(e.Batch), cp.endedBy, e))
+	if cp.Ended >= 0 && e.Batch.LeaderEpoch <= cp.Ended {
+		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" offset "+ledger.Num(e.Batch.Base)+" begins an era with epoch "+
+			ledger.Num(int64(e.Batch.LeaderEpoch))+", but an earlier era of "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
+			" has used epochs up to "+ledger.Num(int64(cp.Ended)),
+			"an earlier era used epoch "+ledger.Num(int64(cp.Ended)), "it appended "+ledger.Spell(e.Batch), cp.EndedBy, e))
 	}
 }

@@ -5,10 +5,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
 )
 
 // fold is a ledger of the builder's history.
@@ -18,24 +19,6 @@ func fold(b *builder) *Ledger {
 		l.Fold(&b.events[i])
 	}
 	return l
-}
-
-func TestCodesAreThoseOfTheWire(t *testing.T) {
-	for code, want := range map[wire.Code]int{wire.OK: codeOK, wire.OutOfOrderSequenceNumber: codeOutOfOrderSequenceNumber,
-		wire.InvalidProducerEpoch: codeInvalidProducerEpoch, wire.UnknownProducerId: codeUnknownProducerID,
-		wire.OffsetOutOfRange: codeOffsetOutOfRange, wire.ReadOnlyTopic: codeReadOnlyTopic, wire.RequestTimedOut: codeRequestTimedOut,
-		wire.TopicAlreadyInClusterMirror: codeTopicAlreadyInClusterMirror,
-		wire.TopicNotInClusterMirror:     codeTopicNotInClusterMirror} {
-		if int(code) != want {
-			t.Errorf("%v is %d, not %d", code, code, want)
-		}
-	}
-	if wire.DeleteMirror != apiDeleteMirror {
-		t.Errorf("DeleteMirror is %d in an event, not %d", wire.DeleteMirror, apiDeleteMirror)
-	}
-	if all := wire.AcksAll; uint8(all) != acksAll {
-		t.Errorf("acks=all is %d in an event, not %d", uint8(all), acksAll)
-	}
 }
 
 func TestQueriesAfterF1(t *testing.T) {
@@ -56,7 +39,7 @@ func TestQueriesAfterF1(t *testing.T) {
 	s := l.Log(a1, t0)
 	var strip string
 	for _, b := range s.Batches() {
-		strip += " " + spell(b)
+		strip += " " + ledger.Spell(b)
 	}
 	if strip != " 0@0 1@0 2@0 3@1:reset 4@1" || s.Start != 0 || s.End != 5 || s.HighWatermark != 5 {
 		t.Errorf("a1 holds%s, start %d, end %d, high watermark %d", strip, s.Start, s.End, s.HighWatermark)
@@ -84,12 +67,12 @@ func TestNothingIsKnownOfWhatTheHistoryHasNotNamed(t *testing.T) {
 // pendingOps is the number of operations that a client has called and that have not returned. A produce counts from the
 // moment that its batch is first handed to sending.
 func pendingOps(l *Ledger, client id.Node) int {
-	return l.clients[client].called - l.clients[client].returned
+	return l.Clients[client].Called - l.Clients[client].Returned
 }
 
 // lastResult is the newest result of a client; false if it has none.
 func lastResult(l *Ledger, client id.Node) (OpResult, bool) {
-	done := l.clients[client].done
+	done := l.Clients[client].Done
 	if len(done) == 0 {
 		return OpResult{}, false
 	}
@@ -98,7 +81,7 @@ func lastResult(l *Ledger, client id.Node) (OpResult, bool) {
 
 func TestOperationResults(t *testing.T) {
 	b := mirrored()
-	op := b.call(p1, clusterA, b.data(p1, 1, 7, 3), acksAll)
+	op := b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll)
 	l := fold(b)
 	if n := pendingOps(l, p1); n != 1 {
 		t.Errorf("%d operations pending, want 1", n)
@@ -106,9 +89,9 @@ func TestOperationResults(t *testing.T) {
 	if _, done := l.Op(op); done {
 		t.Error("an operation under way has a result")
 	}
-	b.returned(p1, clusterA, op, -1, codeReadOnlyTopic)
+	b.returned(p1, clusterA, op, -1, codes.ReadOnlyTopic)
 	l = fold(b)
-	want := OpResult{Op: op, Client: p1, Partition: t0, Done: true, Code: codeReadOnlyTopic, Base: -1}
+	want := OpResult{Op: op, Client: p1, Partition: t0, Done: true, Code: codes.ReadOnlyTopic, Base: -1}
 	got, _ := l.Op(op)
 	if d := cmp.Diff(want, got, cmp.AllowUnexported(OpResult{})); d != "" {
 		t.Error(d)
@@ -145,7 +128,7 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 	}{
 		{"nothing", "", func(*builder) {}},
 		{"a produce", "an operation of p1 has not returned", func(b *builder) {
-			b.call(p1, clusterA, b.data(p1, 1, 7, 3), acksAll)
+			b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll)
 		}},
 		{"no leader", "A/t-0 has no leader", func(b *builder) {
 			b.leader[clusterA] = id.None
@@ -258,94 +241,6 @@ func TestLastStableOffset(t *testing.T) {
 			}
 			if got := l.LastStable(a0, t0); got != c.want {
 				t.Errorf("last stable offset %d, want %d", got, c.want)
-			}
-		})
-	}
-}
-
-// Where a mirror may change epochs and producers, the rest of a batch must still be equal.
-func TestContentLeavesOutWhatAMirrorChanges(t *testing.T) {
-	x := record.NewData(7, 0, 0, []record.Record{{Key: 1, Value: 1}}).At(0, 3)
-	epoch := x.At(0, 9)
-	producer := *x
-	producer.ProducerID = -9
-	producer.Sealed()
-	value := *x
-	value.Records = []record.Record{{Key: 1, Value: 2}}
-	value.Sealed()
-	for _, c := range []struct {
-		name                          string
-		t                             Topology
-		epoch, producer, value, plain bool
-	}{
-		{"preserved", Topology{}, false, false, false, true},
-		{"epochs", Topology{RewritesEpochs: true}, true, false, false, true},
-		{"producers", Topology{RewritesProducers: true}, false, true, false, true},
-	} {
-		shadow := func(b *record.Batch) *Shadow {
-			s := newShadow()
-			s.append(b, 0, 0, &c.t)
-			return s
-		}
-		same := func(b *record.Batch) bool { return shadow(x).equal(shadow(b), 0, 1, true) }
-		if same(epoch) != c.epoch || same(&producer) != c.producer || same(&value) != c.value || same(x) != c.plain {
-			t.Errorf("%s: epoch %v, producer %v, value %v, itself %v", c.name, same(epoch), same(&producer), same(&value), same(x))
-		}
-	}
-}
-
-func TestNewestResetAfterCuts(t *testing.T) {
-	s := newShadow()
-	for i, x := range []*record.Batch{record.NewReset(), record.NewData(7, 0, 0, make([]record.Record, 1)), record.NewReset()} {
-		s.append(x.At(int64(i), 0), 0, 0, &Topology{})
-	}
-	for _, c := range []struct {
-		name string
-		cut  func()
-		want int64
-	}{
-		{"whole", func() {}, 2},
-		{"the newer one cut", func() { s.truncate(2) }, 0},
-		{"the older one below the log start", func() { s.moveStart(1) }, -1},
-	} {
-		if c.cut(); s.reset != c.want {
-			t.Errorf("%s: the newest reset is at %d, want %d", c.name, s.reset, c.want)
-		}
-	}
-}
-
-func TestShadowEpochs(t *testing.T) {
-	at := func(base int64, epoch int32) func(*Shadow) {
-		return func(s *Shadow) {
-			s.append(record.NewData(-1, -1, -1, make([]record.Record, 1)).At(base, epoch), 0, 0, &Topology{})
-		}
-	}
-	led := func(epoch int32) func(*Shadow) { return func(s *Shadow) { s.addEpoch(epoch, s.End) } }
-	for _, c := range []struct {
-		name string
-		do   []func(*Shadow)
-		want []Epoch
-	}{
-		{"batches", []func(*Shadow){at(0, 0), at(1, 0), at(2, 3)}, []Epoch{{0, 0}, {3, 2}}},
-		{"a leader that writes", []func(*Shadow){at(0, 0), led(2), at(1, 2)}, []Epoch{{0, 0}, {2, 1}}},
-		{"a leader that writes nothing is replaced", []func(*Shadow){at(0, 0), led(2), led(4)}, []Epoch{{0, 0}, {4, 1}}},
-		{"mirrored batches go on below its epoch", []func(*Shadow){at(0, 0), led(9), at(1, 0)}, []Epoch{{0, 0}}},
-		{"and behind a gap", []func(*Shadow){at(0, 0), led(9), at(4, 1)}, []Epoch{{0, 0}, {1, 4}}},
-		{"a cut drops entries at the log end", []func(*Shadow){at(0, 0), at(1, 1), led(2), func(s *Shadow) { s.truncate(1) }},
-			[]Epoch{{0, 0}}},
-		{"the log start moves into an epoch", []func(*Shadow){at(0, 0), at(1, 1), at(2, 1), func(s *Shadow) { s.moveStart(2) }},
-			[]Epoch{{1, 2}}},
-		{"recovery lowers the start of the first entry", []func(*Shadow){at(3, 1), at(4, 2),
-			func(s *Shadow) { s.rebuildEpoch(Epoch{1, 2}) }, func(s *Shadow) { s.rebuildEpoch(Epoch{2, 4}) }},
-			[]Epoch{{1, 2}, {2, 4}}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			s := newShadow()
-			for _, do := range c.do {
-				do(s)
-			}
-			if d := cmp.Diff(c.want, s.Epochs()); d != "" {
-				t.Error(d)
 			}
 		})
 	}

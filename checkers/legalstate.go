@@ -3,6 +3,8 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -36,15 +38,15 @@ type legalState struct {
 // entryHistory is what may be read of one entry, and by whom it was written.
 type entryHistory struct {
 	committed stateValue
-	stored    []stateValue    // since the last commit, oldest first
-	forgot    bool            // older ones of these are not kept
-	positions []positionValue // stored and not committed
-	reads     []pendingRead   // under way
-	written   []answerOf      // what the newest writes are to be answered
-	recent    [4]stateValue   // the last commits
+	stored    []stateValue           // since the last commit, oldest first
+	forgot    bool                   // older ones of these are not kept
+	positions []ledger.PositionValue // stored and not committed
+	reads     []pendingRead          // under way
+	written   []answerOf             // what the newest writes are to be answered
+	recent    [4]stateValue          // the last commits
 	commits   int
-	place     positionValue // the position committed last
-	highest   int32         // the highest leader epoch of a committed write
+	place     ledger.PositionValue // the position committed last
+	highest   int32                // the highest leader epoch of a committed write
 	highestBy uint64
 	removed   bool // the mirror was deleted, and committed is of the one before; nothing is stored of a new one
 	void      bool // the metadata log has deleted the mirror or the topic, and the tombstone is not stored
@@ -54,12 +56,6 @@ type stateValue struct {
 	state       record.State
 	epoch       int32
 	run         int32
-	leaderEpoch int32
-}
-
-type positionValue struct {
-	epoch, run  int32
-	offset      int64
 	leaderEpoch int32
 }
 
@@ -82,28 +78,6 @@ type answerOf struct {
 // keptValues bounds what is kept of an entry; what is older is not judged. A deposed coordinator stores one value every few
 // seconds that never takes effect.
 const keptValues = 32
-
-// legalFrom is, by the new state, the set of states that it may follow (section 3 of the design).
-var legalFrom = [record.States]uint16{
-	record.Preparing:    from(record.Unknown, record.Stopped, record.Failed),
-	record.EpochFencing: from(record.Mirroring),
-	record.UleRecovery:  from(record.Mirroring),
-	record.Mirroring: from(record.Preparing, record.EpochFencing, record.UleRecovery, record.Paused,
-		record.Failed),
-	record.Pausing:  from(record.Mirroring, record.Preparing, record.EpochFencing, record.UleRecovery),
-	record.Paused:   from(record.Pausing),
-	record.Stopping: ^from(record.Stopped),
-	record.Stopped:  from(record.Stopping),
-	record.Failed:   ^from(record.Stopped),
-}
-
-func from(states ...record.State) uint16 {
-	var set uint16
-	for _, s := range states {
-		set |= 1 << s
-	}
-	return set
-}
 
 // Properties are those that this checker judges.
 func (*legalState) Properties() []ID { return []ID{LegalState} }
@@ -130,12 +104,12 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.void(l, e)
 		return
 	}
-	cl := l.cluster(e.Node)
-	if cl == noCluster || l.toldLate(cl, e) {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster || l.ToldLate(cl, e) {
 		return
 	}
-	pt := l.part(e.Partition)
-	h := c.entry(l.entry(pt.in[cl], e.Mirror).number)
+	pt := l.Part(e.Partition)
+	h := c.entry(l.Entry(pt.In[cl], e.Mirror).Number)
 	switch e.Kind {
 	case event.EntryRemoved:
 		if record.MirrorStateKind(e.From) == record.MirrorPartitionState {
@@ -154,7 +128,7 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		if len(h.positions) == keptValues {
 			h.positions = slices.Delete(h.positions, 0, 1)
 		}
-		h.positions = append(h.positions, positionValue{e.BatchEpoch, e.Sequence, e.Offset, e.LeaderEpoch})
+		h.positions = append(h.positions, ledger.PositionValue{e.BatchEpoch, e.Sequence, e.Offset, e.LeaderEpoch})
 	case event.PositionCommitted:
 		h.commitPosition(l, pt, cl, e, r)
 	case event.StateReadCalled:
@@ -169,7 +143,7 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 // violated reports v of an entry of cluster c, whose __mirror_state may have lost what was committed, beyond the budget of faults.
 func violated(l *Ledger, c id.Cluster, v Violation, r *Reporter) {
 	r.Violated(LegalState, v)
-	if why := l.stateExcuse(c); why != "" {
+	if why := l.StateExcuse(c); why != "" {
 		r.Excused(LegalState, why)
 	}
 }
@@ -184,14 +158,14 @@ func (c *legalState) entry(number int) *entryHistory {
 // void takes in that the metadata log has deleted a mirror or a topic. What is stored of it is of a former life from now on, and who
 // asks for that of the next one may be told UNKNOWN before the tombstones are there, which a full disk may delay.
 func (c *legalState) void(l *Ledger, e *event.Event) {
-	cl := l.cluster(e.Node)
-	if cl == noCluster {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster {
 		return
 	}
-	for _, pt := range l.parts {
-		for _, x := range pt.in[cl].mirrors {
-			if e.Kind == event.MirrorRemoved && x.mirror == e.Mirror || e.Kind == event.TopicRemoved && pt.id.Topic == e.Partition.Topic {
-				h := c.entry(x.number)
+	for _, pt := range l.Parts {
+		for _, x := range pt.In[cl].Mirrors {
+			if e.Kind == event.MirrorRemoved && x.Mirror == e.Mirror || e.Kind == event.TopicRemoved && pt.ID.Topic == e.Partition.Topic {
+				h := c.entry(x.Number)
 				h.void = true
 				h.show(stateValue{})
 			}
@@ -201,21 +175,21 @@ func (c *legalState) void(l *Ledger, e *event.Event) {
 
 // begin makes h, a new entry, what follows the one that a tombstone has just ended.
 func (c *legalState) begin(l *Ledger, h *entryHistory) {
-	old := c.entry(l.was.entry)
+	old := c.entry(l.Was.Entry)
 	h.committed, h.reads, old.reads = old.committed, old.reads, nil
 	h.removed, h.stored, h.forgot = true, []stateValue{{}}, false
 	h.show(stateValue{})
 }
 
-func judgeEdge(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
+func judgeEdge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	before, after := record.State(e.From), record.State(e.To)
 	r.Exercised(LegalState)
-	if before == after || int(after) < record.States && legalFrom[after]&(1<<before) != 0 {
+	if before == after || int(after) < record.States && ledger.LegalFrom[after]&(1<<before) != 0 {
 		return
 	}
 	edge := before.String() + " → " + after.String()
-	violated(l, c, complaint(l.where(pt, c)+": coordinator "+l.name(e.Node)+" stored the illegal edge "+edge+" for "+
-		l.name(e.Peer)+" of leader epoch "+num(int64(e.LeaderEpoch)),
+	violated(l, c, ledger.Complaint(l.Where(pt, c)+": coordinator "+l.Name(e.Node)+" stored the illegal edge "+edge+" for "+
+		l.Name(e.Peer)+" of leader epoch "+ledger.Num(int64(e.LeaderEpoch)),
 		"the stored state was "+before.String(), "it stored "+after.String(), 0, e), r)
 }
 
@@ -236,7 +210,7 @@ func (h *entryHistory) show(v stateValue) {
 }
 
 // commit takes v as committed, with all that was stored before it.
-func (h *entryHistory) commit(l *Ledger, pt *part, c id.Cluster, v stateValue, e *event.Event, r *Reporter) {
+func (h *entryHistory) commit(l *Ledger, pt *ledger.Part, c id.Cluster, v stateValue, e *event.Event, r *Reporter) {
 	if h.removed { // it stands before the tombstone, which is not committed yet
 		h.committed = v
 		h.show(v)
@@ -256,31 +230,31 @@ func (h *entryHistory) commit(l *Ledger, pt *part, c id.Cluster, v stateValue, e
 }
 
 // commitPosition takes the position as committed, with all that was stored before it.
-func (h *entryHistory) commitPosition(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
-	i := slices.IndexFunc(h.positions, func(p positionValue) bool {
-		return p == positionValue{e.BatchEpoch, e.Sequence, e.Offset, e.LeaderEpoch}
+func (h *entryHistory) commitPosition(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
+	i := slices.IndexFunc(h.positions, func(p ledger.PositionValue) bool {
+		return p == ledger.PositionValue{e.BatchEpoch, e.Sequence, e.Offset, e.LeaderEpoch}
 	})
 	if i < 0 {
 		return
 	}
 	v := h.positions[i]
 	h.positions = slices.Delete(h.positions, 0, i+1)
-	if v.epoch == h.place.epoch && v.offset == h.place.offset && v.run == h.place.run {
+	if v.Epoch == h.place.Epoch && v.Offset == h.place.Offset && v.Run == h.place.Run {
 		return // written again as it was (D5=keep-first), which changes nothing
 	}
 	h.place = v
-	h.took(l, pt, c, v.leaderEpoch, "position epoch "+num(int64(v.epoch)), e, r)
+	h.took(l, pt, c, v.LeaderEpoch, "position epoch "+ledger.Num(int64(v.Epoch)), e, r)
 }
 
 // took judges that a write of leader epoch epoch has taken effect.
-func (h *entryHistory) took(l *Ledger, pt *part, c id.Cluster, epoch int32, what string, e *event.Event, r *Reporter) {
+func (h *entryHistory) took(l *Ledger, pt *ledger.Part, c id.Cluster, epoch int32, what string, e *event.Event, r *Reporter) {
 	if h.highest >= 0 {
 		r.Exercised(LegalState)
 	}
 	if epoch < h.highest {
-		violated(l, c, complaint(l.where(pt, c)+": a write of "+what+" by leader epoch "+num(int64(epoch))+
-			" took effect at coordinator "+l.name(e.Node)+" after one of leader epoch "+num(int64(h.highest)),
-			"a write of leader epoch "+num(int64(h.highest))+" was committed", "one of leader epoch "+num(int64(epoch))+
+		violated(l, c, ledger.Complaint(l.Where(pt, c)+": a write of "+what+" by leader epoch "+ledger.Num(int64(epoch))+
+			" took effect at coordinator "+l.Name(e.Node)+" after one of leader epoch "+ledger.Num(int64(h.highest)),
+			"a write of leader epoch "+ledger.Num(int64(h.highest))+" was committed", "one of leader epoch "+ledger.Num(int64(epoch))+
 				" was committed after it", h.highestBy, e), r)
 		return
 	}
@@ -298,14 +272,14 @@ func (h *entryHistory) call(e *event.Event) {
 }
 
 // answer judges what a read was told. A read that was refused tells nothing, nor does that of a deposed leader.
-func (h *entryHistory) answer(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
+func (h *entryHistory) answer(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	i := slices.IndexFunc(h.reads, func(p pendingRead) bool { return p.op == e.Op && p.node == e.Node })
 	if i < 0 {
 		return
 	}
 	read := h.reads[i]
 	h.reads = slices.Delete(h.reads, i, i+1)
-	if cp := pt.in[c]; e.Cause != codeOK || cp.registered && cp.leader != e.Node {
+	if cp := pt.In[c]; e.Cause != codes.OK || cp.Registered && cp.Leader != e.Node {
 		return
 	}
 	got := record.State(e.To)
@@ -320,10 +294,10 @@ func (h *entryHistory) answer(l *Ledger, pt *part, c id.Cluster, e *event.Event,
 	}
 	could := ""
 	for _, v := range read.seen {
-		could += " " + v.state.String() + "#" + num(int64(v.epoch))
+		could += " " + v.state.String() + "#" + ledger.Num(int64(v.epoch))
 	}
-	answer := got.String() + "#" + num(int64(e.Sequence))
-	violated(l, c, complaint(l.where(pt, c)+": "+l.name(e.Node)+" was told that the state is "+answer+
+	answer := got.String() + "#" + ledger.Num(int64(e.Sequence))
+	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" was told that the state is "+answer+
 		", which it was at no time between call and return; it was"+could,
 		"the entry was"+could, "the read answered "+answer, read.called, e), r)
 }
@@ -336,25 +310,25 @@ func (h *entryHistory) expect(a answerOf) {
 }
 
 // answerWrite judges what a write was told.
-func (h *entryHistory) answerWrite(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
+func (h *entryHistory) answerWrite(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	told, was, right := answerOf{e.Op, record.State(e.To), e.Sequence}, "", false
 	h.written = slices.DeleteFunc(h.written, func(a answerOf) bool {
 		if a.op != e.Op {
 			return false
 		}
-		was += " " + a.state.String() + "#" + num(int64(a.epoch))
+		was += " " + a.state.String() + "#" + ledger.Num(int64(a.epoch))
 		right = right || a == told
 		return true
 	})
-	if e.Cause != codeOK || was == "" {
+	if e.Cause != codes.OK || was == "" {
 		return
 	}
 	r.Exercised(LegalState)
 	if right {
 		return
 	}
-	answer := told.state.String() + "#" + num(int64(told.epoch))
-	violated(l, c, complaint(l.where(pt, c)+": "+l.name(e.Node)+" was told that its write was stored as "+answer+
+	answer := told.state.String() + "#" + ledger.Num(int64(told.epoch))
+	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" was told that its write was stored as "+answer+
 		", but it was stored as"+was, "it was stored as"+was, "the write was answered "+answer, 0, e), r)
 }
 
@@ -376,24 +350,24 @@ func (c *legalState) Clone() Checker {
 // AppendState appends what may still be read and what may no longer be written.
 func (c *legalState) AppendState(dst []byte) []byte {
 	for _, h := range c.entries {
-		dst = words(dst, uint64(h.highest), uint64(len(h.stored)), uint64(len(h.positions)), uint64(len(h.reads)),
+		dst = ledger.Words(dst, uint64(h.highest), uint64(len(h.stored)), uint64(len(h.positions)), uint64(len(h.reads)),
 			id.Bit64(h.removed)|id.Bit64(h.forgot)<<1|id.Bit64(h.void)<<2, uint64(len(h.written)))
 		for _, a := range h.written {
-			dst = words(dst, uint64(a.op)<<8|uint64(a.state), uint64(a.epoch))
+			dst = ledger.Words(dst, uint64(a.op)<<8|uint64(a.state), uint64(a.epoch))
 		}
 		dst = h.committed.append(dst)
 		for k := range h.recent { // the oldest first
 			dst = h.recent[(h.commits+k)%len(h.recent)].append(dst)
 		}
-		dst = words(dst, uint64(h.place.epoch), uint64(h.place.run), uint64(h.place.offset))
+		dst = ledger.Words(dst, uint64(h.place.Epoch), uint64(h.place.Run), uint64(h.place.Offset))
 		for _, v := range h.stored {
 			dst = v.append(dst)
 		}
 		for _, p := range h.positions {
-			dst = words(dst, uint64(p.epoch), uint64(p.run), uint64(p.offset), uint64(p.leaderEpoch))
+			dst = ledger.Words(dst, uint64(p.Epoch), uint64(p.Run), uint64(p.Offset), uint64(p.LeaderEpoch))
 		}
 		for _, p := range h.reads {
-			dst = words(dst, uint64(p.op), uint64(p.node), uint64(len(p.seen))<<1|id.Bit64(p.unsure))
+			dst = ledger.Words(dst, uint64(p.op), uint64(p.node), uint64(len(p.seen))<<1|id.Bit64(p.unsure))
 			for _, v := range p.seen {
 				dst = v.append(dst)
 			}
@@ -403,5 +377,5 @@ func (c *legalState) AppendState(dst []byte) []byte {
 }
 
 func (v stateValue) append(dst []byte) []byte {
-	return words(dst, uint64(v.state), uint64(v.epoch), uint64(v.run), uint64(v.leaderEpoch))
+	return ledger.Words(dst, uint64(v.state), uint64(v.epoch), uint64(v.run), uint64(v.leaderEpoch))
 }

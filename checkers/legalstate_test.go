@@ -3,6 +3,8 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -90,11 +92,11 @@ func TestAnswerOfAWrite(t *testing.T) {
 		code     uint8
 		want     string
 	}{
-		{"as it was stored", []int32{9}, 9, codeOK, ""},
-		{"as its repeat was stored", []int32{9, 10}, 10, codeOK, ""},
-		{"refused", []int32{9}, 0, codeRequestTimedOut, ""},
-		{"never stored", nil, 9, codeOK, ""},
-		{"with another state epoch", []int32{9, 10}, 8, codeOK,
+		{"as it was stored", []int32{9}, 9, codes.OK, ""},
+		{"as its repeat was stored", []int32{9, 10}, 10, codes.OK, ""},
+		{"refused", []int32{9}, 0, codes.RequestTimedOut, ""},
+		{"never stored", nil, 9, codes.OK, ""},
+		{"with another state epoch", []int32{9, 10}, 8, codes.OK,
 			"B/t-0: b0 was told that its write was stored as STOPPED#8, but it was stored as STOPPED#9 STOPPED#10"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -128,7 +130,7 @@ func TestLegalStateKnowsTheLastCommits(t *testing.T) {
 		return h
 	}
 	placed := history(1, 2, 3, 4)
-	placed.place = positionValue{offset: 7}
+	placed.place = ledger.PositionValue{Offset: 7}
 	seen := map[string]int{}
 	for _, h := range []*entryHistory{history(), history(1, 2, 3, 4), history(2, 1, 3, 4), placed, history(9, 1, 2, 3, 4)} {
 		seen[string((&legalState{entries: []*entryHistory{h}}).AppendState(nil))]++

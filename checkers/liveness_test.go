@@ -144,8 +144,8 @@ func TestPending(t *testing.T) {
 			l := judge(t, c.make().events).Ledger()
 			var got []string
 			for _, p := range l.Pending(c.core) {
-				got = append(got, fmt.Sprintf("%v: %s/%s %s", p.Property, l.topology.Names.Cluster(p.Cluster),
-					l.topology.Names.Partition(p.Partition), p.Why))
+				got = append(got, fmt.Sprintf("%v: %s/%s %s", p.Property, l.Topology.Names.Cluster(p.Cluster),
+					l.Topology.Names.Partition(p.Partition), p.Why))
 				if p.Facts[0] == "" || p.Facts[1] == "" {
 					t.Errorf("%v names the facts %q", p.Property, p.Facts)
 				}
@@ -255,7 +255,7 @@ func TestFailedWithoutAWayOut(t *testing.T) {
 					Cause: uint8(record.SourceDeleted), Digest: uint64(uint16(attempts)), Offset: int64(b.run[clusterB]), LeaderEpoch: b.epoch[clusterB]})
 			}
 			l := fold(b)
-			l.topology.RefusesFailed = c.refuses
+			l.Topology.RefusesFailed = c.refuses
 			var got []string
 			for _, p := range l.Pending(wholeCore) {
 				got = append(got, p.Property.String()+": "+p.Why)

@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -29,39 +31,39 @@ func (c *logMatching) Clone() Checker { return c }
 
 // Observe judges e.
 func (c *logMatching) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	switch e.Kind {
 	case event.FetchAnswered:
-		if e.To == codeOK && e.Cause == 0 && int(e.Peer) < len(pt.replicas) && pt.replicas[e.Peer] != nil {
+		if e.To == codes.OK && e.Cause == 0 && int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
 			c.fetched(l, pt, e, r)
 		}
 	case event.HighWatermark:
-		c.inSync(l, pt, l.cluster(e.Node), e, r, e.Offset > l.was.hw)
+		c.inSync(l, pt, l.Cluster(e.Node), e, r, e.Offset > l.Was.HW)
 	case event.BecameLeader, event.PartitionChanged:
-		c.inSync(l, pt, l.cluster(e.Node), e, r, false)
+		c.inSync(l, pt, l.Cluster(e.Node), e, r, false)
 	case event.ReplicaReported:
-		s := pt.replicas[e.Node]
+		s := pt.Replicas[e.Node]
 		c.itself(l, pt, e, r, s, s.HighWatermark == e.ProducerID)
 	case event.Recovered:
-		c.itself(l, pt, e, r, pt.replicas[e.Node], true)
+		c.itself(l, pt, e, r, pt.Replicas[e.Node], true)
 	}
 }
 
 // fetched compares a fetcher with the leader that answered it.
-func (*logMatching) fetched(l *Ledger, pt *part, e *event.Event, r *Reporter) {
-	s, o := pt.replicas[e.Node], pt.replicas[e.Peer]
+func (*logMatching) fetched(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
 	if o.End != e.Offset {
 		return
 	}
 	mirrored := event.Fetcher(e.From) == event.MirrorFetcher
 	switch event.Fetcher(e.From) {
 	case event.Follower:
-		if o.role != Following || o.leader != e.Node || o.leaderEpoch != e.LeaderEpoch || s.leaderEpoch != e.LeaderEpoch {
+		if o.Role != Following || o.Leader != e.Node || o.LeaderEpoch != e.LeaderEpoch || s.LeaderEpoch != e.LeaderEpoch {
 			return
 		}
 	case event.MirrorFetcher:
-		cp := pt.in[l.cluster(e.Peer)]
-		if !cp.mirrored || !cp.current(e.Peer, o) || !l.topology.RewritesEpochs && !o.endsIn(e.BatchEpoch) {
+		cp := pt.In[l.Cluster(e.Peer)]
+		if !cp.Mirrored || !cp.Current(e.Peer, o) || !l.Topology.RewritesEpochs && !endsIn(o, e.BatchEpoch) {
 			return
 		}
 	default:
@@ -72,67 +74,67 @@ func (*logMatching) fetched(l *Ledger, pt *part, e *event.Event, r *Reporter) {
 		return
 	}
 	r.Exercised(LogMatching)
-	if s.equal(o, from, e.Offset, mirrored) {
+	if s.Equal(o, from, e.Offset, mirrored) {
 		return
 	}
-	words, facts, events := l.difference(pt, e.Node, e.Peer, from, e.Offset)
-	r.Violated(LogMatching, Violation{l.replica(pt, e.Node) + " answered " + l.replica(pt, e.Peer) + " at offset " +
-		num(e.Offset) + " without divergence, but the logs differ: " + words, facts, events})
+	words, facts, events := l.Difference(pt, e.Node, e.Peer, from, e.Offset)
+	r.Violated(LogMatching, Violation{l.Replica(pt, e.Node) + " answered " + l.Replica(pt, e.Peer) + " at offset " +
+		ledger.Num(e.Offset) + " without divergence, but the logs differ: " + words, facts, events})
 }
 
 // endsIn tells whether epoch is what a fetcher with this log names as its last: the newest entry of its cache, or the
 // epoch of its newest batch.
-func (s *Shadow) endsIn(epoch int32) bool {
-	b := s.newest()
-	return s.newestEpoch().Epoch == epoch || b != nil && b.LeaderEpoch == epoch || b == nil && epoch == -1
+func endsIn(s *Shadow, epoch int32) bool {
+	b := s.Newest()
+	return s.NewestEpoch().Epoch == epoch || b != nil && b.LeaderEpoch == epoch || b == nil && epoch == -1
 }
 
 // inSync compares the ISR members with the leader below its high watermark; raised says that it has just moved up.
-func (c *logMatching) inSync(l *Ledger, pt *part, cl id.Cluster, e *event.Event, r *Reporter, raised bool) {
-	cp := pt.in[cl]
-	n := cp.leader
-	if n == id.None || e.Kind != event.PartitionChanged && n != e.Node || int(n) >= len(pt.replicas) {
+func (c *logMatching) inSync(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter, raised bool) {
+	cp := pt.In[cl]
+	n := cp.Leader
+	if n == id.None || e.Kind != event.PartitionChanged && n != e.Node || int(n) >= len(pt.Replicas) {
 		return
 	}
-	s := pt.replicas[n]
-	if !cp.current(n, s) {
+	s := pt.Replicas[n]
+	if !cp.Current(n, s) {
 		return
 	}
-	for m, o := range pt.replicas {
-		if id.Node(m) == n || !cp.isr.Has(id.Node(m)) || o == nil {
+	for m, o := range pt.Replicas {
+		if id.Node(m) == n || !cp.ISR.Has(id.Node(m)) || o == nil {
 			continue
 		}
 		from, to := max(s.Start, o.Start), min(s.HighWatermark, o.End)
 		if from < s.HighWatermark {
 			r.Exercised(LogMatching)
 		}
-		if from < to && !s.equal(o, from, to, false) {
-			words, facts, events := l.difference(pt, n, id.Node(m), from, to)
-			r.Violated(LogMatching, Violation{"ISR member " + l.replica(pt, id.Node(m)) + " differs from leader " + l.name(n) +
-				" below its high watermark " + num(s.HighWatermark) + ": " + words, facts, events})
+		if from < to && !s.Equal(o, from, to, false) {
+			words, facts, events := l.Difference(pt, n, id.Node(m), from, to)
+			r.Violated(LogMatching, Violation{"ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
+				" below its high watermark " + ledger.Num(s.HighWatermark) + ": " + words, facts, events})
 		}
-		if raised && o.End < s.HighWatermark && o.lostEnd < s.HighWatermark {
-			r.Violated(LogMatching, complaint("leader "+l.replica(pt, n)+" raised its high watermark to "+
-				num(s.HighWatermark)+", but the log of ISR member "+l.name(id.Node(m))+" ends at "+num(o.End),
-				l.name(id.Node(m))+"'s log ends at "+num(o.End), "the high watermark is "+num(s.HighWatermark), 0, e))
+		if raised && o.End < s.HighWatermark && o.LostEnd < s.HighWatermark {
+			r.Violated(LogMatching, ledger.Complaint("leader "+l.Replica(pt, n)+" raised its high watermark to "+
+				ledger.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at "+ledger.Num(o.End),
+				l.Name(id.Node(m))+"'s log ends at "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e))
 		}
 	}
 }
 
 // itself compares what a replica reports of its log with what its events have told.
-func (*logMatching) itself(l *Ledger, pt *part, e *event.Event, r *Reporter, s *Shadow, marks bool) {
+func (*logMatching) itself(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, s *Shadow, marks bool) {
 	r.Exercised(LogMatching)
-	if s.Start == e.Offset && s.End == e.End && marks && s.digest() == e.Digest {
+	if s.Start == e.Offset && s.End == e.End && marks && s.Digest() == e.Digest {
 		return
 	}
-	told := "log " + num(s.Start) + " to " + num(s.End) + ", high watermark " + num(s.HighWatermark)
-	says := "log " + num(e.Offset) + " to " + num(e.End)
+	told := "log " + ledger.Num(s.Start) + " to " + ledger.Num(s.End) + ", high watermark " + ledger.Num(s.HighWatermark)
+	says := "log " + ledger.Num(e.Offset) + " to " + ledger.Num(e.End)
 	if e.Kind == event.ReplicaReported {
-		says += ", high watermark " + num(e.ProducerID)
+		says += ", high watermark " + ledger.Num(e.ProducerID)
 	}
 	if s.Start == e.Offset && s.End == e.End && marks {
 		says += " with other batches"
 	}
-	r.Violated(LogMatching, complaint(l.replica(pt, e.Node)+" reports "+says+"; its events told of "+told,
+	r.Violated(LogMatching, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+"; its events told of "+told,
 		"its events told of "+told, "it reports "+says, 0, e))
 }

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -40,12 +41,12 @@ func (*lossAccounted) AppendState(dst []byte) []byte { return dst }
 
 // Finish compares the accounts of every partition for which a stop was completed.
 func (c *lossAccounted) Finish(l *Ledger, r *Reporter) {
-	for _, x := range l.index {
-		pt := l.parts[x.slot]
-		if !pt.loss.judged(pt) || pt.loss.authority == noCluster || l.topics[pt.topic].internal {
+	for _, x := range l.Index {
+		pt := l.Parts[x.Slot]
+		if !pt.Loss.Judged(pt) || pt.Loss.Authority == ledger.NoCluster || l.Topics[pt.Topic].Internal {
 			continue
 		}
-		if final := l.standingLog(pt, pt.loss.authority); final != nil {
+		if final := l.StandingLog(pt, pt.Loss.Authority); final != nil {
 			c.unreported(l, pt, final, r)
 			c.untrue(l, pt, final, r)
 		}
@@ -53,34 +54,34 @@ func (c *lossAccounted) Finish(l *Ledger, r *Reporter) {
 }
 
 // unreported looks for acknowledged appends that are gone and that no failover accounts for in the report.
-func (*lossAccounted) unreported(l *Ledger, pt *part, final *Shadow, r *Reporter) {
-	after := l.after(pt)
-	for c, cp := range pt.in {
-		if !pt.loss.leadsToAuthority(id.Cluster(c)) {
+func (*lossAccounted) unreported(l *Ledger, pt *ledger.Part, final *Shadow, r *Reporter) {
+	after := l.After(pt)
+	for c, cp := range pt.In {
+		if !leadsToAuthority(&pt.Loss, id.Cluster(c)) {
 			continue
 		}
-		for i := range cp.acked {
-			a := &cp.acked[i]
-			if a.batch.Last < final.Start && a.trimmed || a.deleted && !final.mirrors(a.batch) {
+		for i := range cp.Acked {
+			a := &cp.Acked[i]
+			if a.Batch.Last < final.Start && a.Trimmed || a.Deleted && !final.Mirrors(a.Batch) {
 				continue
 			}
 			r.Exercised(LossAccounted)
 			switch {
-			case final.mirrors(a.batch):
-				b := final.at(a.batch.Base).batch
-				if final.cleaned(b) || !cp.told(a.batch) || !final.hidden(b) || l.accountsOutcome(pt, final, b) {
+			case final.Mirrors(a.Batch):
+				b := final.At(a.Batch.Base).Batch
+				if final.Cleaned(b) || !cp.Told(a.Batch) || !final.Hidden(b) || l.AccountsOutcome(pt, final, b) {
 					continue
 				}
-				r.Violated(LossAccounted, pt.loss.turnedUntold(l, pt, id.Cluster(c), a))
-				if why := l.transactionExcuse(id.Cluster(c)); why != "" { // its coordinator may have lost that it was committed
+				r.Violated(LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), a))
+				if why := l.TransactionExcuse(id.Cluster(c)); why != "" { // its coordinator may have lost that it was committed
 					r.Excused(LossAccounted, why)
 				}
-			case pt.loss.accounts(a.batch) || named(after, a.batch):
+			case pt.Loss.Accounts(a.Batch) || ledger.Named(after, a.Batch):
 				continue
 			default:
-				r.Violated(LossAccounted, pt.loss.unaccounted(l, pt, id.Cluster(c), a))
+				r.Violated(LossAccounted, unaccounted(&pt.Loss, l, pt, id.Cluster(c), a))
 			}
-			if why := pt.excuses(id.Cluster(c), a); why != "" {
+			if why := excuses(pt, id.Cluster(c), a); why != "" {
 				r.Excused(LossAccounted, why)
 			}
 		}
@@ -88,54 +89,54 @@ func (*lossAccounted) unreported(l *Ledger, pt *part, final *Shadow, r *Reporter
 }
 
 // unaccounted says what is wrong with a's being gone.
-func (x *losses) unaccounted(l *Ledger, pt *part, c id.Cluster, a *ack) Violation {
+func unaccounted(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a *ledger.Ack) Violation {
 	fact, sentence := "neither the final log nor the report has it", "the loss report does not list it"
-	if x.unexplained.named(a.batch) || x.recopied.named(a.batch) || x.followed.named(a.batch) {
+	if x.Unexplained.Named(a.Batch) || x.Recopied.Named(a.Batch) || x.Followed.Named(a.Batch) {
 		fact = "an alignment cut it, and no failover accounts for it"
 		sentence = "no failover accounts for it: an alignment cut it"
 	}
-	if start := l.standingLog(pt, x.authority).Start; a.batch.Last < start {
-		fact = "the final log begins at " + num(start) + ", and no log that held it has lost it to its log start"
-		sentence = "no failover or retention accounts for it: that log begins at " + num(start)
+	if start := l.StandingLog(pt, x.Authority).Start; a.Batch.Last < start {
+		fact = "the final log begins at " + ledger.Num(start) + ", and no log that held it has lost it to its log start"
+		sentence = "no failover or retention accounts for it: that log begins at " + ledger.Num(start)
 	}
 	return Violation{
-		Sentence: l.where(pt, c) + " " + contents(a.batch) + ", acknowledged to " + l.name(a.client) +
-			", is not in the final log of " + l.standingReplica(pt, x.authority) + ", and " + sentence,
-		Facts:  [2]string{spell(a.batch) + " was acknowledged with acks=all", fact},
-		Events: [2]uint64{a.index, 0}}
+		Sentence: l.Where(pt, c) + " " + ledger.Contents(a.Batch) + ", acknowledged to " + l.Name(a.Client) +
+			", is not in the final log of " + standingReplica(l, pt, x.Authority) + ", and " + sentence,
+		Facts:  [2]string{ledger.Spell(a.Batch) + " was acknowledged with acks=all", fact},
+		Events: [2]uint64{a.Index, 0}}
 }
 
 // turnedUntold says that a's transaction is not committed in the final log, and that nobody tells.
-func (x *losses) turnedUntold(l *Ledger, pt *part, c id.Cluster, a *ack) Violation {
-	final := l.standingReplica(pt, x.authority)
+func turnedUntold(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a *ledger.Ack) Violation {
+	final := standingReplica(l, pt, x.Authority)
 	return Violation{
-		Sentence: l.where(pt, c) + " " + contents(a.batch) + " is of a transaction of producer " + num(a.batch.ProducerID) +
-			", epoch " + num(int64(a.batch.ProducerEpoch)) + ", that " + l.name(a.client) + " was told is committed, is not so in " +
+		Sentence: l.Where(pt, c) + " " + ledger.Contents(a.Batch) + " is of a transaction of producer " + ledger.Num(a.Batch.ProducerID) +
+			", epoch " + ledger.Num(int64(a.Batch.ProducerEpoch)) + ", that " + l.Name(a.Client) + " was told is committed, is not so in " +
 			"the final log of " + final + ", and the loss report does not list it",
-		Facts:  [2]string{l.name(a.client) + " was told that it is committed", "it is not committed in the final log of " + final},
-		Events: [2]uint64{a.index, 0}}
+		Facts:  [2]string{l.Name(a.Client) + " was told that it is committed", "it is not committed in the final log of " + final},
+		Events: [2]uint64{a.Index, 0}}
 }
 
 // standingReplica names the replica whose log standingLog is.
-func (l *Ledger) standingReplica(pt *part, c id.Cluster) string {
-	s := l.standingLog(pt, c)
-	for n := range pt.replicas {
-		if pt.replicas[n] == s {
-			return l.replica(pt, id.Node(n))
+func standingReplica(l *Ledger, pt *ledger.Part, c id.Cluster) string {
+	s := l.StandingLog(pt, c)
+	for n := range pt.Replicas {
+		if pt.Replicas[n] == s {
+			return l.Replica(pt, id.Node(n))
 		}
 	}
-	return l.where(pt, c)
+	return l.Where(pt, c)
 }
 
 // excuses tells how the run went beyond the fault budget so that a, acknowledged by cluster c, may be gone; "" if it did
 // not. On another cluster a record has no leader epoch to go by, only the time.
-func (pt *part) excuses(c id.Cluster, a *ack) string {
-	if cp := pt.in[c]; a.batch.LeaderEpoch < cp.excusedBelow {
-		return cp.excuse
+func excuses(pt *ledger.Part, c id.Cluster, a *ledger.Ack) string {
+	if cp := pt.In[c]; a.Batch.LeaderEpoch < cp.ExcusedBelow {
+		return cp.Excuse
 	}
-	for o, cp := range pt.in {
-		if id.Cluster(o) != c && cp.excusedAt > a.index && pt.loss.leadsToAuthority(id.Cluster(o)) {
-			return cp.excuse
+	for o, cp := range pt.In {
+		if id.Cluster(o) != c && cp.ExcusedAt > a.Index && leadsToAuthority(&pt.Loss, id.Cluster(o)) {
+			return cp.Excuse
 		}
 	}
 	return ""
@@ -143,42 +144,42 @@ func (pt *part) excuses(c id.Cluster, a *ack) string {
 
 // untrue looks for records that the report calls gone and that stand in the final log at their offsets. An unclean
 // election may bring back what was gone, so a partition that had one is not judged.
-func (*lossAccounted) untrue(l *Ledger, pt *part, final *Shadow, r *Reporter) {
-	for _, cp := range pt.in {
-		if cp.excusedBelow >= 0 {
+func (*lossAccounted) untrue(l *Ledger, pt *ledger.Part, final *Shadow, r *Reporter) {
+	for _, cp := range pt.In {
+		if cp.ExcusedBelow >= 0 {
 			return
 		}
 	}
 	for _, h := range []struct {
 		name string
-		list []loss
-	}{{"lost", pt.loss.lost.all()}, {"discarded", pt.loss.discarded.all()}, {"cut-by-stop", pt.loss.cutByStop.all()},
-		{"unexplained", pt.loss.unexplained.all()}} {
+		list []ledger.Loss
+	}{{"lost", pt.Loss.Lost.All()}, {"discarded", pt.Loss.Discarded.All()}, {"cut-by-stop", pt.Loss.CutByStop.All()},
+		{"unexplained", pt.Loss.Unexplained.All()}} {
 		for _, x := range h.list {
 			r.Exercised(LossAccounted)
-			if !final.mirrors(x.batch) {
+			if !final.Mirrors(x.Batch) {
 				continue
 			}
-			where := l.where(pt, x.cluster)
+			where := l.Where(pt, x.Cluster)
 			r.Violated(LossAccounted, Violation{
-				Sentence: "the loss report lists " + where + " " + contents(x.batch) + " as " + h.name +
-					", but it stands in the final log of " + l.standingReplica(pt, pt.loss.authority),
+				Sentence: "the loss report lists " + where + " " + ledger.Contents(x.Batch) + " as " + h.name +
+					", but it stands in the final log of " + standingReplica(l, pt, pt.Loss.Authority),
 				Facts: [2]string{"the report lists it as " + h.name, "the final log holds it"}})
 		}
 	}
 }
 
 // leadsToAuthority tells whether the last failovers lead from cluster c to the authority.
-func (x *losses) leadsToAuthority(c id.Cluster) bool {
-	for range len(x.failovers) + 1 {
-		if c == x.authority {
+func leadsToAuthority(x *ledger.Losses, c id.Cluster) bool {
+	for range len(x.Failovers) + 1 {
+		if c == x.Authority {
 			return true
 		}
-		d := x.departure(c)
-		if !d.known {
+		d := x.Departure(c)
+		if !d.Known {
 			return false
 		}
-		c = d.to
+		c = d.To
 	}
 	return false
 }

@@ -3,16 +3,17 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 )
 
-// takenForOld is B, stopped, that elects b1 with its log cut to end, and answers offset to a new producer. B's reset stands at 3.
-func takenForOld(cause event.ChangeCause, end, offset int64) []event.Event {
+// takenForOldHistory is B, stopped, that elects b1 with its log cut to end, and answers offset to a new producer. B's reset stands at 3.
+func takenForOldHistory(cause event.ChangeCause, end, offset int64) []event.Event {
 	b := stopped()
 	b.truncate(b1, end, event.Diverged)
 	b.elect(clusterB, b1, cause)
-	op := b.call(p2, clusterB, b.data(p2, 1, 0, 0), acksAll)
-	b.returned(p2, clusterB, op, offset, codeOK)
+	op := b.call(p2, clusterB, b.data(p2, 1, 0, 0), codes.AcksAll)
+	b.returned(p2, clusterB, op, offset, codes.OK)
 	return b.events
 }
 
@@ -32,7 +33,7 @@ func TestWhatALostResetExcuses(t *testing.T) {
 		{"above the reset", event.UncleanElection, 3, 9, Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			events := takenForOld(c.cause, c.end, c.offset)
+			events := takenForOldHistory(c.cause, c.end, c.offset)
 			if v := verdictOf(t, judge(t, events), AckOffset.String()); v.Status != c.want {
 				t.Errorf("ack-offset is %v because %q, %v, want %v", v.Status, v.Why, v.Violations, c.want)
 			}
@@ -47,8 +48,8 @@ func TestALostResetAndRealTime(t *testing.T) {
 		b.truncate(b1, end, event.Diverged)
 		b.elect(clusterB, b1, event.UncleanElection)
 		b.produce(p1, clusterB, b.data(p1, 1, 9, 0))
-		op := b.call(p2, clusterB, b.data(p2, 1, 0, 0), acksAll)
-		b.returned(p2, clusterB, op, 0, codeOK)
+		op := b.call(p2, clusterB, b.data(p2, 1, 0, 0), codes.AcksAll)
+		b.returned(p2, clusterB, op, 0, codes.OK)
 		if v := verdictOf(t, judge(t, b.events), LinearizableLog.String()); v.Status != want {
 			t.Errorf("log end %d: %v because %q, %v, want %v", end, v.Status, v.Why, v.Violations, want)
 		}
@@ -68,7 +69,7 @@ func TestCrossCheckOfALostReset(t *testing.T) {
 		{"lost, and an offset above the log", 3, 9, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if anomalies, _ := crossed(takenForOld(event.UncleanElection, c.end, c.offset)); len(anomalies) != c.anomalies {
+			if anomalies, _ := crossed(takenForOldHistory(event.UncleanElection, c.end, c.offset)); len(anomalies) != c.anomalies {
 				t.Errorf("%v, want %d", anomalies, c.anomalies)
 			}
 		})

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"testing"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -14,33 +15,33 @@ func TestLossListSettles(t *testing.T) {
 	b := &builder{}
 	at := func(base int64) *record.Batch { return b.data(p1, 2, -1, -1).At(base, 0) }
 	first, second, third := at(0), at(2), at(4)
-	var x lossList
+	var x ledger.LossList
 	for _, y := range []*record.Batch{first, second, third, second} {
-		x.add(clusterA, y)
+		x.Add(clusterA, y)
 	}
-	x.settle(3)
-	if len(x.settled) != 1 || len(x.live) != 2 {
-		t.Fatalf("%d settled below 3, %d not", len(x.settled), len(x.live))
+	x.Settle(3)
+	if len(x.Settled) != 1 || len(x.Live) != 2 {
+		t.Fatalf("%d settled below 3, %d not", len(x.Settled), len(x.Live))
 	}
 	clone := x
-	clone.clip()
-	clone.add(clusterB, at(6))
-	standing := newShadow()
-	standing.append(third.At(0, 0), 1, 0, &Topology{}) // another place
-	x.drop(standing.mirrors)
-	if len(x.all()) != 3 {
-		t.Errorf("%d are left, but none of them stands in the log", len(x.all()))
+	clone.Clip()
+	clone.Add(clusterB, at(6))
+	standing := ledger.NewShadow()
+	standing.Append(third.At(0, 0), 1, 0, &Topology{}) // another place
+	x.Drop(standing.Mirrors)
+	if len(x.All()) != 3 {
+		t.Errorf("%d are left, but none of them stands in the log", len(x.All()))
 	}
-	standing = newShadow()
-	standing.append(third, 1, 0, &Topology{})
-	x.drop(standing.mirrors)
-	if all := x.all(); len(all) != 2 || all[0].batch != first || all[1].batch != second {
+	standing = ledger.NewShadow()
+	standing.Append(third, 1, 0, &Topology{})
+	x.Drop(standing.Mirrors)
+	if all := x.All(); len(all) != 2 || all[0].Batch != first || all[1].Batch != second {
 		t.Errorf("%v are left when the third stands in the log", all)
 	}
-	if all := clone.all(); len(all) != 4 || all[2].batch != third {
+	if all := clone.All(); len(all) != 4 || all[2].Batch != third {
 		t.Errorf("the clone has %v", all)
 	}
-	if !x.named(first) || !x.named(second) || x.named(third) {
+	if !x.Named(first) || !x.Named(second) || x.Named(third) {
 		t.Error("the first and the second are named, and not the third")
 	}
 }
@@ -49,8 +50,8 @@ func TestLossListSettles(t *testing.T) {
 func TestLossListReleases(t *testing.T) {
 	b := &builder{}
 	gone := b.data(p1, 2, -1, -1).At(4, 0)
-	holds, lacks := newShadow(), newShadow()
-	holds.append(gone, 1, 0, &Topology{})
+	holds, lacks := ledger.NewShadow(), ledger.NewShadow()
+	holds.Append(gone, 1, 0, &Topology{})
 	for _, c := range []struct {
 		name        string
 		before, now *Shadow
@@ -67,17 +68,17 @@ func TestLossListReleases(t *testing.T) {
 		{"the next one has no log", holds, nil, false, 1, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			var x lossList
-			x.add(clusterA, gone)
-			x.drop(holds.mirrors)
-			if len(x.all()) != 0 || len(x.held) != 1 {
-				t.Fatalf("%d are listed and %d held", len(x.all()), len(x.held))
+			var x ledger.LossList
+			x.Add(clusterA, gone)
+			x.Drop(holds.Mirrors)
+			if len(x.All()) != 0 || len(x.Held) != 1 {
+				t.Fatalf("%d are listed and %d held", len(x.All()), len(x.Held))
 			}
-			x.release(c.before, c.now, c.tookOver)
-			if len(x.all()) != c.listed || len(x.held) != c.held {
-				t.Errorf("%d are listed and %d held, want %d and %d", len(x.all()), len(x.held), c.listed, c.held)
+			x.Release(c.before, c.now, c.tookOver)
+			if len(x.All()) != c.listed || len(x.Held) != c.held {
+				t.Errorf("%d are listed and %d held, want %d and %d", len(x.All()), len(x.Held), c.listed, c.held)
 			}
-			if x.settle(gone.Last + 1); len(x.held) != 0 {
+			if x.Settle(gone.Last + 1); len(x.Held) != 0 {
 				t.Error("it is held below every log start")
 			}
 		})
@@ -100,13 +101,13 @@ func TestTakenAgain(t *testing.T) {
 		{"by a cluster that is not in charge", clusterB, gone.At(4, 1), 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			x := losses{authority: clusterA}
-			for _, list := range x.gone() {
-				list.add(clusterA, gone)
+			x := ledger.Losses{Authority: clusterA}
+			for _, list := range x.Gone() {
+				list.Add(clusterA, gone)
 			}
-			x.takenAgain(c.cluster, c.batch)
-			for i, list := range x.gone() {
-				if n := len(list.all()); n != c.left {
+			x.TakenAgain(c.cluster, c.batch)
+			for i, list := range x.Gone() {
+				if n := len(list.All()); n != c.left {
 					t.Errorf("%d are left of list %d, want %d", n, i, c.left)
 				}
 			}
@@ -129,40 +130,40 @@ func TestNothingIsKeptBelowEveryLogStart(t *testing.T) {
 	b.catchUp(clusterB)
 	end := b.end(a0)
 	l := judge(t, b.events).Ledger()
-	if cp := l.part(t0).in[clusterB]; len(cp.acked) < 6 || !cp.mirrored || len(l.groups[0].seen) < 6 {
-		t.Fatalf("%d acknowledgements, mirrored %v, %d batches read", len(cp.acked), cp.mirrored, len(l.groups[0].seen))
+	if cp := l.Part(t0).In[clusterB]; len(cp.Acked) < 6 || !cp.Mirrored || len(l.Groups[0].Seen) < 6 {
+		t.Fatalf("%d acknowledgements, mirrored %v, %d batches read", len(cp.Acked), cp.Mirrored, len(l.Groups[0].Seen))
 	}
 	b.trim(clusterA, end)
 	b.produce(p1, clusterA, b.data(p1, 1, 9, 0))
 	b.catchUp(clusterB)
 	b.trim(clusterB, end)
 	l = judge(t, b.events).Ledger()
-	cp := l.part(t0).in[clusterB]
-	if len(cp.acked) > 0 || len(cp.past) > 0 || len(l.groups[0].seen) > 1 {
-		t.Errorf("%d acknowledgements, %d past batches, %d batches read", len(cp.acked), len(cp.past), len(l.groups[0].seen))
+	cp := l.Part(t0).In[clusterB]
+	if len(cp.Acked) > 0 || len(cp.Past) > 0 || len(l.Groups[0].Seen) > 1 {
+		t.Errorf("%d acknowledgements, %d past batches, %d batches read", len(cp.Acked), len(cp.Past), len(l.Groups[0].Seen))
 	}
-	cut := &l.part(t0).loss.discarded
-	if len(cut.live) != 0 || len(cut.settled) != 1 || len(l.LossReport(t0).Discarded) != 1 {
-		t.Errorf("what was cut is listed as %v and %v", cut.settled, cut.live)
+	cut := &l.Part(t0).Loss.Discarded
+	if len(cut.Live) != 0 || len(cut.Settled) != 1 || len(l.LossReport(t0).Discarded) != 1 {
+		t.Errorf("what was cut is listed as %v and %v", cut.Settled, cut.Live)
 	}
 }
 
 // A group may read again, on another cluster, a batch that a log start has cut in two.
 func TestGroupReadsAcrossALogStart(t *testing.T) {
-	g := groupReads{}
+	g := ledger.GroupReads{}
 	b := &builder{}
 	for i := range 4 {
-		g.add(b.data(p1, 3, -1, -1).At(int64(3*i), 0))
+		g.Add(b.data(p1, 3, -1, -1).At(int64(3*i), 0))
 	}
-	g.add(b.data(p1, 3, -1, -1).At(6, 1)) // of another history
-	g.add(b.data(p1, 1, -1, -1).At(7, 1)) // of another history, too, and whole below 8
-	g.forget(8)
-	if len(g.seen) != 3 || g.seen[0].offset != 6 || g.seen[1].offset != 6 || g.seen[2].offset != 9 {
-		t.Errorf("%v are left, want both that begin at 6, and the one at 9", g.seen)
+	g.Add(b.data(p1, 3, -1, -1).At(6, 1)) // of another history
+	g.Add(b.data(p1, 1, -1, -1).At(7, 1)) // of another history, too, and whole below 8
+	g.Forget(8)
+	if len(g.Seen) != 3 || g.Seen[0].Offset != 6 || g.Seen[1].Offset != 6 || g.Seen[2].Offset != 9 {
+		t.Errorf("%v are left, want both that begin at 6, and the one at 9", g.Seen)
 	}
-	g.forget(12)
-	if len(g.seen) != 0 {
-		t.Errorf("%v are left", g.seen)
+	g.Forget(12)
+	if len(g.Seen) != 0 {
+		t.Errorf("%v are left", g.Seen)
 	}
 }
 
@@ -221,7 +222,7 @@ func TestSecondOpinionIsBoundedUnderRetention(t *testing.T) {
 		for ; told < len(b.events); told++ {
 			c.Observe(&b.events[told])
 		}
-		most = max(most, len(c.log(clusterA, id.Partition{Topic: topicT}).chain))
+		most = max(most, len(c.Log(clusterA, id.Partition{Topic: topicT}).Chain))
 	}
 	anomalies, counts := c.Finish(uint64(told))
 	if len(anomalies) > 0 || counts.Operations < 1000 || counts.NotChecked > 0 {

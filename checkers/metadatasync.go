@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -26,36 +27,8 @@ type metadataSync struct {
 	links []link // those that are down or late, ordered by their ends
 }
 
-const (
-	// syncPasses are the passes of two intervals, one more for what was lost in one of them, and the last: when it is told to be
-	// done it has heard all that it asked the source for, and its requests to the controller are only on their way.
-	syncPasses = 4
-	// syncIntervals are the intervals of so many passes, and one more: a pass that is under way may have asked before.
-	syncIntervals = syncPasses + 1
-	// syncSettles is how long what is under way may take: requests of a pass, which time out after 2 s each, and what the
-	// controller has to do before it takes what was asked.
-	syncSettles = 30 * id.Second
-	// passLasts is the longest time of one pass: the time-outs of its three questions.
-	passLasts = 6 * id.Second
-)
-
 // link is one direction between two nodes.
 type link struct{ from, to id.Node }
-
-// SyncLists is what the mirror-wide work of a mirror is to synchronise besides partitions.
-type SyncLists struct {
-	Cluster  id.Cluster // the destination
-	Mirror   id.Mirror
-	Excluded [record.ConfigKeys]bool
-	Acls     []SyncedAcl // those that the list includes
-}
-
-// SyncedAcl is an ACL binding by its number, and the topics of the name that it is about, which may be created anew: none where
-// it is about no topic.
-type SyncedAcl struct {
-	Word   uint64
-	Topics []id.Topic
-}
 
 // Properties are those that this checker judges.
 func (*metadataSync) Properties() []ID { return []ID{MetadataSync} }
@@ -82,7 +55,7 @@ func (c *metadataSync) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case e.Kind == event.LinkSet:
 		c.linkSet(e)
 	case e.Kind == event.MirrorSynced:
-		if x := l.syncLists(l.cluster(e.Node), e.Mirror); x != nil {
+		if x := syncLists(l, l.Cluster(e.Node), e.Mirror); x != nil {
 			c.due(l, x, r)
 		}
 	case e.Kind == event.IntentChanged && e.Cause == 1:
@@ -100,15 +73,15 @@ func (c *metadataSync) Observe(l *Ledger, e *event.Event, r *Reporter) {
 
 // Finish judges what is different at the end.
 func (c *metadataSync) Finish(l *Ledger, r *Reporter) {
-	for i := range l.topology.Sync {
-		c.due(l, &l.topology.Sync[i], r)
+	for i := range l.Topology.Sync {
+		c.due(l, &l.Topology.Sync[i], r)
 	}
 }
 
 // syncLists are those of a mirror on cluster c, nil where the topology has none.
-func (l *Ledger) syncLists(c id.Cluster, m id.Mirror) *SyncLists {
-	for i := range l.topology.Sync {
-		if x := &l.topology.Sync[i]; x.Cluster == c && x.Mirror == m {
+func syncLists(l *Ledger, c id.Cluster, m id.Mirror) *SyncLists {
+	for i := range l.Topology.Sync {
+		if x := &l.Topology.Sync[i]; x.Cluster == c && x.Mirror == m {
 			return x
 		}
 	}
@@ -129,9 +102,9 @@ func (c *metadataSync) linkSet(e *event.Event) {
 
 // troubled tells whether a node of one of the clusters is down, or a link between nodes of theirs that are up.
 func (c *metadataSync) troubled(l *Ledger, a, b id.Cluster) bool {
-	of := func(n id.Node) bool { return l.cluster(n) == a || l.cluster(n) == b }
-	for n := range l.nodes {
-		if l.nodes[n].down && of(id.Node(n)) {
+	of := func(n id.Node) bool { return l.Cluster(n) == a || l.Cluster(n) == b }
+	for n := range l.Nodes {
+		if l.Nodes[n].Down && of(id.Node(n)) {
 			return true
 		}
 	}
@@ -141,20 +114,20 @@ func (c *metadataSync) troubled(l *Ledger, a, b id.Cluster) bool {
 // due judges what the mirror's work should have made equal by now.
 func (c *metadataSync) due(l *Ledger, lists *SyncLists, r *Reporter) {
 	cl := lists.Cluster
-	src := l.source(cl, lists.Mirror)
-	if src == noCluster || c.troubled(l, cl, src) {
+	src := l.SourceCluster(cl, lists.Mirror)
+	if src == ledger.NoCluster || c.troubled(l, cl, src) {
 		return
 	}
 	began := id.Duration(-1) // since when the mirror mirrors something
-	for _, t := range l.topics {
-		if t.desired[cl] != record.WantMirroring || t.mirror[cl] != lists.Mirror {
+	for _, t := range l.Topics {
+		if t.Desired[cl] != record.WantMirroring || t.Mirror[cl] != lists.Mirror {
 			continue
 		}
-		if began < 0 || t.desiredAt[cl] < began {
-			began = t.desiredAt[cl]
+		if began < 0 || t.DesiredAt[cl] < began {
+			began = t.DesiredAt[cl]
 		}
 		for k := range record.ConfigKeys {
-			if x := t.config(src, record.ConfigKey(k)); x.set && !lists.Excluded[k] {
+			if x := t.Config(src, record.ConfigKey(k)); x.Set && !lists.Excluded[k] {
 				c.dueConfig(l, lists, src, t, record.ConfigKey(k), r)
 			}
 		}
@@ -167,72 +140,72 @@ func (c *metadataSync) due(l *Ledger, lists *SyncLists, r *Reporter) {
 
 // overdue tells whether what both sides have had since then should be equal by now. What mirror-wide work has done here itself
 // is no reason to wait longer.
-func (l *Ledger) overdue(lists *SyncLists, since ...id.Duration) bool {
-	from := max(slices.Max(since), l.calm)
-	if i, found := l.findPasses(lists.Cluster, lists.Mirror); found && l.passes[i].recent[0] > from+passLasts {
+func overdue(l *Ledger, lists *SyncLists, since ...id.Duration) bool {
+	from := max(slices.Max(since), l.Calm)
+	if i, found := l.FindPasses(lists.Cluster, lists.Mirror); found && l.SyncPasses[i].Recent[0] > from+ledger.PassLasts {
 		return true
 	}
-	return l.topology.MetadataRefresh > 0 && l.now-from > syncIntervals*l.topology.MetadataRefresh+syncSettles
+	return l.Topology.MetadataRefresh > 0 && l.Now-from > ledger.SyncIntervals*l.Topology.MetadataRefresh+ledger.SyncSettles
 }
 
-func (c *metadataSync) dueConfig(l *Ledger, lists *SyncLists, src id.Cluster, t *topic, k record.ConfigKey, r *Reporter) {
-	x, y := t.config(src, k), t.config(lists.Cluster, k)
-	if !l.overdue(lists, x.since, y.asked, t.desiredAt[lists.Cluster]) {
+func (c *metadataSync) dueConfig(l *Ledger, lists *SyncLists, src id.Cluster, t *ledger.Topic, k record.ConfigKey, r *Reporter) {
+	x, y := t.Config(src, k), t.Config(lists.Cluster, k)
+	if !overdue(l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster]) {
 		return
 	}
 	r.Exercised(MetadataSync)
-	if y.set && y.number == x.number {
+	if y.Set && y.Number == x.Number {
 		return
 	}
 	here := "is not set"
-	if y.set {
-		here = "is " + record.ConfigText(k, y.number)
+	if y.Set {
+		here = "is " + record.ConfigText(k, y.Number)
 	}
-	topic := l.topology.Names.Topic(t.id)
-	r.Violated(MetadataSync, Violation{Sentence: "the config " + k.String() + " of " + topic + " is " + record.ConfigText(k, x.number) + " on " +
-		l.topology.Names.Cluster(src) + " since " + x.since.String() + ", and on " + l.topology.Names.Cluster(lists.Cluster) + ", which mirrors it, it " + here,
-		Facts: [2]string{k.String() + "=" + record.ConfigText(k, x.number) + " was set at the source", "it " + here + " at the destination"}, Events: [2]uint64{x.index, y.index}})
+	topic := l.Topology.Names.Topic(t.ID)
+	r.Violated(MetadataSync, Violation{Sentence: "the config " + k.String() + " of " + topic + " is " + record.ConfigText(k, x.Number) + " on " +
+		l.Topology.Names.Cluster(src) + " since " + x.Since.String() + ", and on " + l.Topology.Names.Cluster(lists.Cluster) + ", which mirrors it, it " + here,
+		Facts: [2]string{k.String() + "=" + record.ConfigText(k, x.Number) + " was set at the source", "it " + here + " at the destination"}, Events: [2]uint64{x.Index, y.Index}})
 }
 
-func (c *metadataSync) dueGrowth(l *Ledger, lists *SyncLists, src id.Cluster, t *topic, r *Reporter) {
-	x, y := t.partitions[src], t.partitions[lists.Cluster]
-	if x.since == 0 && y.n >= x.n || !l.overdue(lists, x.since, y.asked, t.desiredAt[lists.Cluster]) {
+func (c *metadataSync) dueGrowth(l *Ledger, lists *SyncLists, src id.Cluster, t *ledger.Topic, r *Reporter) {
+	x, y := t.Partitions[src], t.Partitions[lists.Cluster]
+	if x.Since == 0 && y.N >= x.N || !overdue(l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster]) {
 		return
 	}
 	r.Exercised(MetadataSync)
-	if y.n < x.n {
-		topic := l.topology.Names.Topic(t.id)
-		r.Violated(MetadataSync, Violation{Sentence: topic + " has " + Several(int64(x.n), "partition", "partitions") + " on " + l.topology.Names.Cluster(src) + " since " +
-			x.since.String() + ", and " + num(int64(y.n)) + " on " + l.topology.Names.Cluster(lists.Cluster) + ", which mirrors it",
-			Facts: [2]string{"the source has " + Several(int64(x.n), "partition", "partitions"), "the destination has " + num(int64(y.n))}, Events: [2]uint64{x.index, y.index}})
+	if y.N < x.N {
+		topic := l.Topology.Names.Topic(t.ID)
+		r.Violated(MetadataSync, Violation{Sentence: topic + " has " + Several(int64(x.N), "partition", "partitions") + " on " + l.Topology.Names.Cluster(src) + " since " +
+			x.Since.String() + ", and " + ledger.Num(int64(y.N)) + " on " + l.Topology.Names.Cluster(lists.Cluster) + ", which mirrors it",
+			Facts: [2]string{"the source has " + Several(int64(x.N), "partition", "partitions"), "the destination has " + ledger.Num(int64(y.N))}, Events: [2]uint64{x.Index, y.Index}})
 	}
 }
 
 func (c *metadataSync) dueAcls(l *Ledger, lists *SyncLists, src id.Cluster, began id.Duration, r *Reporter) {
 	for _, a := range lists.Acls {
-		x, y := l.acl(src, a.Word), l.acl(lists.Cluster, a.Word)
+		x, y := l.ACL(src, a.Word), l.ACL(lists.Cluster, a.Word)
 		since := began
 		halted := false // a topic of that name is not to be mirrored now
-		for _, t := range l.topics {
-			if slices.Contains(a.Topics, t.id) {
-				d := t.desired[lists.Cluster]
+		for _, t := range l.Topics {
+			if slices.Contains(a.Topics, t.ID) {
+				d := t.Desired[lists.Cluster]
 				halted = halted || d == record.WantPaused || d == record.WantStopped
-				since = max(since, t.desiredAt[lists.Cluster])
+				since = max(since, t.DesiredAt[lists.Cluster])
 			}
 		}
 		if halted {
 			continue
 		}
-		_, with, z := l.contended(lists.Cluster, lists.Mirror, a.Word)
-		if with && z.there != x.there || x.index == 0 && y.index == 0 || !l.overdue(lists, x.since, z.since, y.asked, since) {
+		_, with, z := contended(l, lists.Cluster, lists.Mirror, a.Word)
+		if with && z.There != x.There || x.Index == 0 && y.Index == 0 || !overdue(l, lists, x.Since, z.Since, y.Asked, since) {
 			continue
 		}
 		r.Exercised(MetadataSync)
-		if x.there != y.there {
+		if x.There != y.There {
 			has := [...]string{"has it not", "has it"}
-			r.Violated(MetadataSync, Violation{Sentence: "the ACL " + l.topology.Names.Acl(a.Word) + " is included in mirror " + l.topology.Names.Mirror(lists.Mirror) +
-				": " + l.topology.Names.Cluster(src) + " " + has[id.Bit(x.there)] + ", and " + l.topology.Names.Cluster(lists.Cluster) + " " + has[id.Bit(y.there)],
-				Facts: [2]string{"the source " + has[id.Bit(x.there)], "the destination " + has[id.Bit(y.there)]}, Events: [2]uint64{x.index, y.index}})
+			r.Violated(MetadataSync, Violation{Sentence: "the ACL " + l.Topology.Names.Acl(a.Word) + " is included in mirror " + l.Topology.Names.Mirror(lists.Mirror) +
+				": " + l.Topology.Names.Cluster(src) + " " + has[id.Bit(x.There)] + ", and " + l.Topology.Names.Cluster(lists.Cluster) + " " + has[id.Bit(y.There)],
+				Facts: [2]string{"the source " + has[id.Bit(x.There)], "the destination " + has[id.Bit(y.There)]}, Events: [2]uint64{x.Index, y.Index}})
 		}
 	}
 }

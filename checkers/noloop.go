@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -28,48 +29,48 @@ func (*noLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if event.Origin(e.Cause) != event.FromMirror || !e.Batch.IsData() {
 		return
 	}
-	pt, c := l.part(e.Partition), l.cluster(e.Node)
-	first := l.aligningTo(pt.in[c], c)
-	if first == noCluster || len(pt.in[first].mirrors) == 0 {
+	pt, c := l.Part(e.Partition), l.Cluster(e.Node)
+	first := l.AligningTo(pt.In[c], c)
+	if first == ledger.NoCluster || len(pt.In[first].Mirrors) == 0 {
 		return
 	}
 	r.Exercised(NoLoop)
-	from, path := first, l.topology.Names.Cluster(c)
-	for range l.clusters {
-		path = l.topology.Names.Cluster(from) + "→" + path
+	from, path := first, l.Topology.Names.Cluster(c)
+	for range l.Clusters {
+		path = l.Topology.Names.Cluster(from) + "→" + path
 		if from == c {
 			break
 		}
-		if !l.hasMirrored(pt, from, e.Batch) {
+		if !hasMirrored(l, pt, from, e.Batch) {
 			return
 		}
-		if from = l.aligningTo(pt.in[from], from); from == noCluster {
+		if from = l.AligningTo(pt.In[from], from); from == ledger.NoCluster {
 			return
 		}
 	}
 	if from != c {
 		return
 	}
-	b := contents(e.Batch)
-	r.Violated(NoLoop, complaint(l.replica(pt, e.Node)+" appended "+b+" from its mirror of "+l.topology.Names.Cluster(first)+
-		", which has it from there: "+path, l.where(pt, first)+" has mirrored "+b+", and goes on mirroring",
-		l.replica(pt, e.Node)+" appended "+b+" from its mirror", pt.in[first].began, e))
+	b := ledger.Contents(e.Batch)
+	r.Violated(NoLoop, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+b+" from its mirror of "+l.Topology.Names.Cluster(first)+
+		", which has it from there: "+path, l.Where(pt, first)+" has mirrored "+b+", and goes on mirroring",
+		l.Replica(pt, e.Node)+" appended "+b+" from its mirror", pt.In[first].Began, e))
 }
 
 // hasMirrored tells whether cluster c, in its present run, has mirrored the records of b: it holds them, and all its
 // replicas that do have appended them since the run began. A PREPARING that is merely stored mirrors nothing: it may never
 // be committed, and the partition reads STOPPED, and takes records of its own, as before.
-func (l *Ledger) hasMirrored(pt *part, c id.Cluster, b *record.Batch) bool {
-	cp, held := pt.in[c], false
-	for n, s := range pt.replicas {
-		if s == nil || l.cluster(id.Node(n)) != c {
+func hasMirrored(l *Ledger, pt *ledger.Part, c id.Cluster, b *record.Batch) bool {
+	cp, held := pt.In[c], false
+	for n, s := range pt.Replicas {
+		if s == nil || l.Cluster(id.Node(n)) != c {
 			continue
 		}
-		if x := s.at(b.Base); x != nil && sameRecords(x.batch, b) {
-			if held = true; x.index < cp.began {
+		if x := s.At(b.Base); x != nil && ledger.SameRecords(x.Batch, b) {
+			if held = true; x.Index < cp.Began {
 				return false
 			}
 		}
 	}
-	return held && cp.mirrored && cp.begun
+	return held && cp.Mirrored && cp.Begun
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -46,26 +47,26 @@ func (c *noOpenTransaction) Clone() Checker { return &noOpenTransaction{slices.C
 func (c *noOpenTransaction) AppendState(dst []byte) []byte {
 	for i := range c.stops {
 		x := &c.stops[i]
-		dst = words(append(dst, id.Bit(x.active)|id.Bit(x.exercise)<<1), uint64(x.limit))
+		dst = ledger.Words(append(dst, id.Bit(x.active)|id.Bit(x.exercise)<<1), uint64(x.limit))
 	}
 	return dst
 }
 
 // Observe judges e.
 func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	cl := l.cluster(e.Node)
-	if cl == noCluster {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster {
 		return
 	}
 	if e.Kind == event.TopicRemoved {
-		for _, pt := range l.parts {
-			if pt.id.Topic == e.Partition.Topic {
+		for _, pt := range l.Parts {
+			if pt.ID.Topic == e.Partition.Topic {
 				c.stop(l, pt, cl).active = false
 			}
 		}
 		return
 	}
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	x := c.stop(l, pt, cl)
 	if e.Kind == event.PartitionChanged {
 		c.judge(l, pt, cl, x, e.Index, r)
@@ -76,21 +77,21 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.stable(l, pt, cl, x, r)
 		x.active = false
 	case record.Stopped:
-		if l.deposedCoordinator(cl, e.Node) {
+		if l.DeposedCoordinator(cl, e.Node) {
 			return
 		}
-		if s := l.leaderLog(pt, cl); !x.active && s != nil && !pt.in[cl].mirrored {
-			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.open)+len(s.ended) > 0}
-			if s.reset >= pt.in[cl].stop.boundary && s.reset >= 0 {
-				x.limit = s.reset
+		if s := l.LeaderLog(pt, cl); !x.active && s != nil && !pt.In[cl].Mirrored {
+			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0}
+			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
+				x.limit = s.Reset
 			}
 			c.judge(l, pt, cl, x, e.Index, r)
 		}
 	}
 }
 
-func (c *noOpenTransaction) stop(l *Ledger, pt *part, cl id.Cluster) *endedStop {
-	k := int(pt.slot)*l.clusters + int(cl)
+func (c *noOpenTransaction) stop(l *Ledger, pt *ledger.Part, cl id.Cluster) *endedStop {
+	k := int(pt.Slot)*l.Clusters + int(cl)
 	for len(c.stops) <= k {
 		c.stops = append(c.stops, endedStop{})
 	}
@@ -98,27 +99,27 @@ func (c *noOpenTransaction) stop(l *Ledger, pt *part, cl id.Cluster) *endedStop 
 }
 
 // judge looks for a transaction from below the reset that is open on an ISR member.
-func (*noOpenTransaction) judge(l *Ledger, pt *part, cl id.Cluster, x *endedStop, index uint64, r *Reporter) {
+func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *endedStop, index uint64, r *Reporter) {
 	if !x.active {
 		return
 	}
 	if x.exercise {
 		r.Exercised(NoOpenTransaction)
 	}
-	cp := pt.in[cl]
-	for n, s := range pt.replicas {
-		if s == nil || !cp.isr.Has(id.Node(n)) || s.lostEnd > 0 {
+	cp := pt.In[cl]
+	for n, s := range pt.Replicas {
+		if s == nil || !cp.ISR.Has(id.Node(n)) || s.LostEnd > 0 {
 			continue // one that lost its tail with the power gets it again from its leader
 		}
-		for i := range s.open {
-			t := &s.open[i]
-			if t.first >= x.limit {
+		for i := range s.Open {
+			t := &s.Open[i]
+			if t.First >= x.limit {
 				continue
 			}
-			r.Violated(NoOpenTransaction, Violation{"STOPPED is stored for " + l.where(pt, cl) + ", with the log end of the stop at " +
-				num(x.limit) + ", and on ISR member " + l.name(id.Node(n)) + " " + spellTxn(t) + " is open",
-				[2]string{spellTxn(t) + " began", "STOPPED is stored, and it is open on " + l.name(id.Node(n))},
-				[2]uint64{t.index, index}})
+			r.Violated(NoOpenTransaction, Violation{"STOPPED is stored for " + l.Where(pt, cl) + ", with the log end of the stop at " +
+				ledger.Num(x.limit) + ", and on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is open",
+				[2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored, and it is open on " + l.Name(id.Node(n))},
+				[2]uint64{t.Index, index}})
 			excuseOpen(cp, x, s, r)
 		}
 	}
@@ -126,24 +127,24 @@ func (*noOpenTransaction) judge(l *Ledger, pt *part, cl id.Cluster, x *endedStop
 
 // excuseOpen takes note that a marker which had ended a transaction may be gone from log s, beyond the budget of faults: since STOPPED
 // was stored, or since the reset was appended, where a leader that was deposed meanwhile has STOPPED stored.
-func excuseOpen(cp *clusterPart, x *endedStop, s *Shadow, r *Reporter) {
-	if cp.excusedAt > x.index || cp.resetGone(s) != "" {
-		r.Excused(NoOpenTransaction, cp.excuse)
+func excuseOpen(cp *ledger.ClusterPart, x *endedStop, s *Shadow, r *Reporter) {
+	if cp.ExcusedAt > x.index || cp.ResetGone(s) != "" {
+		r.Excused(NoOpenTransaction, cp.Excuse)
 	}
 }
 
 // stable judges that the last stable offset of the leader has passed the reset, if the time for that is over.
-func (*noOpenTransaction) stable(l *Ledger, pt *part, cl id.Cluster, x *endedStop, r *Reporter) {
-	cp, s := pt.in[cl], l.leaderLog(pt, cl)
-	since := max(x.at, l.calm)
-	if !x.active || !cp.current(cp.leader, s) || l.now-since <= stableBound || cp.isr.Len() < int(l.topics[pt.topic].minISR[cl]) {
+func (*noOpenTransaction) stable(l *Ledger, pt *ledger.Part, cl id.Cluster, x *endedStop, r *Reporter) {
+	cp, s := pt.In[cl], l.LeaderLog(pt, cl)
+	since := max(x.at, l.Calm)
+	if !x.active || !cp.Current(cp.Leader, s) || l.Now-since <= stableBound || cp.ISR.Len() < int(l.Topics[pt.Topic].MinISR[cl]) {
 		return
 	}
-	if stable := s.lastStable(); stable < x.limit {
-		r.Violated(NoOpenTransaction, Violation{"the last stable offset of " + l.replica(pt, cp.leader) + " is " + num(stable) +
-			", " + (l.now - x.at).String() + " after STOPPED was stored, and has not passed the stop at " + num(x.limit),
-			[2]string{"STOPPED is stored, with the log end of the stop at " + num(x.limit),
-				"the last stable offset is " + num(stable)}, [2]uint64{x.index, 0}})
+	if stable := s.LastStable(); stable < x.limit {
+		r.Violated(NoOpenTransaction, Violation{"the last stable offset of " + l.Replica(pt, cp.Leader) + " is " + ledger.Num(stable) +
+			", " + (l.Now - x.at).String() + " after STOPPED was stored, and has not passed the stop at " + ledger.Num(x.limit),
+			[2]string{"STOPPED is stored, with the log end of the stop at " + ledger.Num(x.limit),
+				"the last stable offset is " + ledger.Num(stable)}, [2]uint64{x.index, 0}})
 		excuseOpen(cp, x, s, r)
 	}
 }
@@ -151,7 +152,7 @@ func (*noOpenTransaction) stable(l *Ledger, pt *part, cl id.Cluster, x *endedSto
 // Finish judges how the run ends.
 func (c *noOpenTransaction) Finish(l *Ledger, r *Reporter) {
 	for k := range c.stops {
-		pt, cl := l.parts[k/l.clusters], id.Cluster(k%l.clusters)
+		pt, cl := l.Parts[k/l.Clusters], id.Cluster(k%l.Clusters)
 		c.judge(l, pt, cl, &c.stops[k], 0, r)
 		c.stable(l, pt, cl, &c.stops[k], r)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 )
@@ -42,11 +43,11 @@ var changes = []struct {
 }{
 	{"an acknowledgement at another offset", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
 		e.Offset += []int64{-2, -1, 1, 2}[rng.IntN(4)]
-		return e.Kind == event.ProduceReturned && e.To == codeOK && h.waitsForAll(e.Op)
+		return e.Kind == event.ProduceReturned && e.To == codes.OK && h.waitsForAll(e.Op)
 	}},
 	{"an acknowledgement of an append that failed", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
-		failed := e.Kind == event.ProduceReturned && e.To != codeOK && h.waitsForAll(e.Op)
-		e.To, e.Offset = codeOK, int64(rng.IntN(40))
+		failed := e.Kind == event.ProduceReturned && e.To != codes.OK && h.waitsForAll(e.Op)
+		e.To, e.Offset = codes.OK, int64(rng.IntN(40))
 		return failed && !h.standsAt(e.Op, e.Offset)
 	}},
 	{"a read of other bytes", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
@@ -82,7 +83,7 @@ func (h *randomHistory) called(op uint32) *event.Event {
 	return nil
 }
 
-func (h *randomHistory) waitsForAll(op uint32) bool { return h.called(op).To == acksAll }
+func (h *randomHistory) waitsForAll(op uint32) bool { return h.called(op).To == codes.AcksAll }
 
 // standsAt tells whether the batch of an operation is appended at that offset, sooner or later: to whoever looks at the log, an
 // acknowledgement of it came at a right time.

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -106,7 +107,7 @@ func (h *randomHistory) callProduce() {
 	if len(h.open) >= 6 {
 		return
 	}
-	f := &flight{client: []id.Node{p1, p2}[h.rng.IntN(2)], acks: acksAll}
+	f := &flight{client: []id.Node{p1, p2}[h.rng.IntN(2)], acks: codes.AcksAll}
 	n := 1 + h.rng.IntN(2)
 	if f.client == p1 {
 		f.batch = h.data(p1, n, 7, h.sequence)
@@ -147,9 +148,9 @@ func (h *randomHistory) finish() {
 	n := h.leader[clusterA]
 	switch {
 	case f.appended && (f.acks == 1 || f.batch.Last < h.hw[n]):
-		h.returned(f.client, clusterA, f.op, f.batch.Base, codeOK)
+		h.returned(f.client, clusterA, f.op, f.batch.Base, codes.OK)
 	case h.rng.IntN(3) == 0:
-		h.returned(f.client, clusterA, f.op, -1, codeRequestTimedOut)
+		h.returned(f.client, clusterA, f.op, -1, codes.RequestTimedOut)
 		if !f.appended && f.client == p2 && h.rng.IntN(2) == 0 {
 			h.append(n, f.batch, event.FromClient) // the request arrives after its client has given up
 		}
@@ -216,21 +217,21 @@ func (h *randomHistory) spoil() {
 		}
 	case h.wants("an append acknowledged and never made"):
 		h.replicate(clusterA)
-		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), acksAll)
-		h.returned(p2, clusterA, op, h.end(n), codeOK)
+		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), codes.AcksAll)
+		h.returned(p2, clusterA, op, h.end(n), codes.OK)
 		h.corrupted = true
 		h.produce(p2, clusterA, h.data(p2, 1, -1, -1))
 	case h.wants("an append acknowledged at an offset of another") && len(log) > 0:
 		h.replicate(clusterA)
-		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), acksAll)
-		h.returned(p2, clusterA, op, h.end(n)-1, codeOK)
+		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), codes.AcksAll)
+		h.returned(p2, clusterA, op, h.end(n)-1, codes.OK)
 		h.corrupted = true
 	case h.wants("an append acknowledged below one that came before") && len(log) > 3:
 		x := h.data(p2, 1, -1, -1)
-		op := h.call(p2, clusterA, x, acksAll)
+		op := h.call(p2, clusterA, x, codes.AcksAll)
 		h.append(n, x, event.FromClient)
 		h.replicate(clusterA)
-		h.returned(p2, clusterA, op, log[1].Base, codeOK)
+		h.returned(p2, clusterA, op, log[1].Base, codes.OK)
 		h.corrupted = true
 	case h.wants("an acknowledged append lost"):
 		h.replicate(clusterA)

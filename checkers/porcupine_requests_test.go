@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -41,43 +43,43 @@ var otherIntents = []struct {
 	words string
 }{
 	{"a stop by patterns alone", func(b *builder) {
-		returned := b.mirrorRequest(actionStop)
+		returned := b.mirrorRequest(linearize.ActionStop)
 		b.desires(record.WantStopped, 0)
-		returned(codeOK)
+		returned(codes.OK)
 	}, ""},
 	{"a stop by patterns whose answer was lost", func(b *builder) {
-		b.mirrorRequest(actionStop)(codeRequestTimedOut)
+		b.mirrorRequest(linearize.ActionStop)(codes.RequestTimedOut)
 		b.desires(record.WantStopped, 0)
 	}, ""},
 	{"a stop that nobody asked for", func(b *builder) { b.desires(record.WantStopped, 0) }, "the desired state stopped"},
 	{"a stop behind the request", func(b *builder) {
-		b.mirrorRequest(actionStop)(codeOK)
+		b.mirrorRequest(linearize.ActionStop)(codes.OK)
 		b.desires(record.WantStopped, 0)
 	}, "the desired state stopped"},
 	{"a pattern stops what is stopped", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
-		b.mirrorRequest(actionStop)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		b.mirrorRequest(linearize.ActionStop)
 		b.desires(record.WantStopped, 0)
 	}, "the desired state stopped in the metadata log there is no place for the stop by a pattern"},
 	{"the mirror is deleted", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
-		returned := b.mirrorRequest(apiDeleteMirror)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		returned := b.mirrorRequest(codes.APIDeleteMirror)
 		b.desires(record.WantNone, 0)
-		returned(codeOK)
-		b.request(actionStart).changed().returned(codeOK)
+		returned(codes.OK)
+		b.request(linearize.ActionStart).changed().returned(codes.OK)
 	}, ""},
 	{"a mirror that is not stopped is deleted", func(b *builder) {
-		returned := b.mirrorRequest(apiDeleteMirror)
+		returned := b.mirrorRequest(codes.APIDeleteMirror)
 		b.desires(record.WantNone, 0)
-		returned(codeOK)
+		returned(codes.OK)
 	}, "the deletion of the mirror"},
 	{"a topic leaves its mirror by itself", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
 		b.desires(record.WantNone, 0)
 	}, "the desired state none"},
 	{"a recovery", func(b *builder) {
 		b.desires(record.WantMirroring, 1)
-		b.request(actionStop).changed()
+		b.request(linearize.ActionStop).changed()
 	}, ""},
 	{"a recovery that changes the desired state", func(b *builder) { b.desires(record.WantPaused, 1) }, "the desired state paused"},
 	{"the source has deleted the topic", func(b *builder) {
@@ -85,28 +87,28 @@ var otherIntents = []struct {
 		b.desires(record.WantStopped, 0)
 	}, ""},
 	{"the topic is deleted and made anew", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
 		b.removes(bLog)
-		b.request(actionStart).changed().returned(codeOK)
+		b.request(linearize.ActionStart).changed().returned(codes.OK)
 	}, ""},
 	{"a topic that was deleted is discovered", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
 		b.removes(bLog)
 		b.discovers()
 	}, ""},
 	{"a topic is discovered while its start is under way", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
 		b.removes(bLog)
-		r := b.request(actionStart)
+		r := b.request(linearize.ActionStart)
 		b.discovers()
-		r.returned(codeTopicAlreadyInClusterMirror)
+		r.returned(codes.TopicAlreadyInClusterMirror)
 	}, ""},
 	{"a stopped topic is discovered", func(b *builder) {
-		b.request(actionStop).changed().returned(codeOK)
+		b.request(linearize.ActionStop).changed().returned(codes.OK)
 		b.discovers()
 	}, "the discovery of the topic"},
 	{"a mirrored topic is deleted", func(b *builder) { b.removes(bLog) }, "the deletion of the topic"},
-	{"a pause that is dropped", func(b *builder) { b.request(actionPause).returned(codeOK) }, ""},
+	{"a pause that is dropped", func(b *builder) { b.request(linearize.ActionPause).returned(codes.OK) }, ""},
 }
 
 // What changes a desired state besides the requests that name the topic, and what does not.
@@ -114,10 +116,10 @@ func TestIntentsOfOtherRequests(t *testing.T) {
 	for _, c := range otherIntents {
 		t.Run(c.name, func(t *testing.T) {
 			b := booted()
-			b.request(actionStart).changed().returned(codeOK)
+			b.request(linearize.ActionStart).changed().returned(codes.OK)
 			c.write(b)
 			x := NewCrossCheck(topology)
-			x.topology.DropsEarlyPauses, x.topology.StopsDeleted = true, true
+			x.Topology.DropsEarlyPauses, x.Topology.StopsDeleted = true, true
 			for i := range b.events {
 				x.Observe(&b.events[i])
 			}
@@ -135,11 +137,11 @@ func TestIntentsOfOtherRequests(t *testing.T) {
 	}
 	t.Run("where a pause is not dropped, and a deletion does not stop", func(t *testing.T) {
 		for _, write := range []func(b *builder){
-			func(b *builder) { b.request(actionPause).returned(codeOK) },
+			func(b *builder) { b.request(linearize.ActionPause).returned(codes.OK) },
 			func(b *builder) { b.removes(aLog); b.desires(record.WantStopped, 0) },
 		} {
 			b := booted()
-			b.request(actionStart).changed().returned(codeOK)
+			b.request(linearize.ActionStart).changed().returned(codes.OK)
 			write(b)
 			if anomalies, _ := crossed(b.events); len(anomalies) != 1 {
 				t.Errorf("%v, want one", anomalies)

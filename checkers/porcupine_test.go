@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -43,21 +45,21 @@ func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
 		nodes int
 		want  CrossCounts
 	}{
-		{"as many operations as there may be", windowOperations - 2, 1, CrossCounts{Windows: 1, Operations: windowOperations}},
-		{"one operation more", windowOperations - 1, 1, CrossCounts{NotChecked: 1}},
-		{"as many clients as there may be", 40, windowClients - 2, CrossCounts{Windows: 1, Operations: 42}},
-		{"one client more", 40, windowClients - 1, CrossCounts{NotChecked: 1}},
+		{"as many operations as there may be", linearize.WindowOperations - 2, 1, CrossCounts{Windows: 1, Operations: linearize.WindowOperations}},
+		{"one operation more", linearize.WindowOperations - 1, 1, CrossCounts{NotChecked: 1}},
+		{"as many clients as there may be", 40, linearize.WindowClients - 2, CrossCounts{Windows: 1, Operations: 42}},
+		{"one client more", 40, linearize.WindowClients - 1, CrossCounts{NotChecked: 1}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := booted()
 			open := b.data(p2, 1, -1, -1)
-			op := b.call(p2, clusterA, open, acksAll) // pending all the time: the window is not cut
+			op := b.call(p2, clusterA, open, codes.AcksAll) // pending all the time: the window is not cut
 			for i := range c.ops {
 				b.plain(id.Node(20 + i%c.nodes))
 			}
 			open = b.append(a0, open, event.FromClient)
 			b.replicate(clusterA)
-			b.returned(p2, clusterA, op, open.Base, codeOK)
+			b.returned(p2, clusterA, op, open.Base, codes.OK)
 			if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != c.want {
 				t.Errorf("%v, %+v, want %+v", anomalies, counts, c.want)
 			}
@@ -67,11 +69,11 @@ func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
 
 func TestWindowIsCutWhereNothingIsPending(t *testing.T) {
 	b := booted()
-	for range 10 * cutAfter {
+	for range 10 * linearize.CutAfter {
 		b.plain(p1)
 	}
 	// Each window ends with the leader's log as one more operation.
-	want := CrossCounts{Windows: 10, Operations: 10 * (cutAfter + 1)}
+	want := CrossCounts{Windows: 10, Operations: 10 * (linearize.CutAfter + 1)}
 	if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != want {
 		t.Errorf("%v, %+v", anomalies, counts)
 	}
@@ -112,10 +114,10 @@ func lose(acks uint8, why func(b *builder)) []event.Event {
 	x := b.data(p2, 1, -1, -1)
 	op := b.call(p2, clusterA, x, acks)
 	x = b.append(a0, x, event.FromClient)
-	if acks == acksAll {
+	if acks == codes.AcksAll {
 		b.highWatermark(a0, b.end(a0))
 	}
-	b.returned(p2, clusterA, op, x.Base, codeOK)
+	b.returned(p2, clusterA, op, x.Base, codes.OK)
 	why(b)
 	b.plain(p1)
 	return b.events
@@ -134,14 +136,14 @@ func TestWhatIsLost(t *testing.T) {
 		anomalies int
 		want      uint64 // windows that are broken off
 	}{
-		{"clean election", lose(acksAll, elected(event.CleanElection)), 1, 0},
+		{"clean election", lose(codes.AcksAll, elected(event.CleanElection)), 1, 0},
 		{"clean election, acks=1", lose(1, elected(event.CleanElection)), 0, 0},
-		{"unclean election", lose(acksAll, elected(event.UncleanElection)), 0, 1},
-		{"power loss of an ISR member", lose(acksAll, func(b *builder) {
+		{"unclean election", lose(codes.AcksAll, elected(event.UncleanElection)), 0, 1},
+		{"power loss of an ISR member", lose(codes.AcksAll, func(b *builder) {
 			b.on(event.Crashed, a0, event.Event{Cause: uint8(event.PowerLoss)})
 			elected(event.CleanElection)(b)
 		}), 0, 1},
-		{"process crash", lose(acksAll, func(b *builder) {
+		{"process crash", lose(codes.AcksAll, func(b *builder) {
 			b.on(event.Crashed, a0, event.Event{})
 			elected(event.CleanElection)(b)
 		}), 1, 0},
@@ -194,39 +196,39 @@ func TestIntentsAreLinearizable(t *testing.T) {
 		words string // of the anomaly; "" if there is none
 	}{
 		{"start, stop, start", func(b *builder) {
-			b.request(start).changed().returned(codeOK)
-			b.request(stop).changed().returned(codeOK)
-			b.request(start).changed().returned(codeOK)
+			b.request(start).changed().returned(codes.OK)
+			b.request(stop).changed().returned(codes.OK)
+			b.request(start).changed().returned(codes.OK)
 		}, ""},
 		{"an earlier attempt took effect", func(b *builder) {
-			b.request(start).changed().returned(codeTopicAlreadyInClusterMirror)
+			b.request(start).changed().returned(codes.TopicAlreadyInClusterMirror)
 		}, ""},
 		{"one that timed out takes effect later", func(b *builder) {
-			r := b.request(start).returned(codeRequestTimedOut)
+			r := b.request(start).returned(codes.RequestTimedOut)
 			r.changed()
-			b.request(stop).changed().returned(codeOK)
+			b.request(stop).changed().returned(codes.OK)
 		}, ""},
 		{"one that timed out takes effect twice", func(b *builder) {
-			r := b.request(start).returned(codeRequestTimedOut)
+			r := b.request(start).returned(codes.RequestTimedOut)
 			r.changed()
-			b.request(stop).changed().returned(codeOK)
+			b.request(stop).changed().returned(codes.OK)
 			r.changed()
 		}, "the desired state mirroring in the metadata log"},
 		{"a start takes effect again after the stop", func(b *builder) {
-			r := b.request(start).changed().returned(codeOK)
-			b.request(stop).changed().returned(codeOK)
+			r := b.request(start).changed().returned(codes.OK)
+			b.request(stop).changed().returned(codes.OK)
 			r.changed()
 		}, "the desired state mirroring in the metadata log"},
 		{"a stop that changed nothing", func(b *builder) {
-			b.request(start).changed().returned(codeOK)
-			b.request(stop).returned(codeOK)
+			b.request(start).changed().returned(codes.OK)
+			b.request(stop).returned(codes.OK)
 		}, "the desired state mirroring in the metadata log"},
 		{"a start of a plain topic is refused", func(b *builder) {
-			b.request(start).returned(codeTopicAlreadyInClusterMirror)
+			b.request(start).returned(codes.TopicAlreadyInClusterMirror)
 		}, "the request for mirroring by b-admin"},
 		{"a stop of a mirrored topic is refused", func(b *builder) {
-			b.request(start).changed().returned(codeOK)
-			b.request(stop).returned(codeTopicNotInClusterMirror)
+			b.request(start).changed().returned(codes.OK)
+			b.request(stop).returned(codes.TopicNotInClusterMirror)
 		}, "the request for stopped by b-admin"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -249,8 +251,8 @@ func TestIntentsAreLinearizable(t *testing.T) {
 // A metadata log that starts again writes what it holds into the history once more; that is nobody's request.
 func TestMetadataLogStartsAgain(t *testing.T) {
 	b := booted()
-	b.request(0).changed().returned(codeOK)
-	b.request(1).changed().returned(codeOK)
+	b.request(0).changed().returned(codes.OK)
+	b.request(1).changed().returned(codes.OK)
 	started := *b.emit(event.Event{Kind: event.Started, Node: bLog, Sequence: 2})
 	for _, want := range []record.Desired{record.WantMirroring, record.WantStopped} {
 		e := b.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM, To: uint8(want)})
@@ -266,7 +268,7 @@ func TestCrossVerdict(t *testing.T) {
 	if v, _ := c.Verdict(0); v.Status != NotExercised || v.Property != "cross-check" {
 		t.Errorf("without an event: %+v", v)
 	}
-	events := lose(acksAll, func(b *builder) {
+	events := lose(codes.AcksAll, func(b *builder) {
 		b.elect(clusterA, a1, event.CleanElection)
 		b.truncate(a0, 1, event.Diverged)
 	})

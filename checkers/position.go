@@ -3,6 +3,8 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -28,7 +30,7 @@ type positionDurable struct {
 // ownBatch is the first batches that were appended for a stop, of each leader whose log held none of those before. Which one
 // of them counts shows when STOPPED is visible: the log in charge holds one. Never changed in place.
 type ownBatch struct {
-	stop  stopKey
+	stop  ledger.StopKey
 	first []*record.Batch
 }
 
@@ -36,7 +38,7 @@ type ownBatch struct {
 func (x *ownBatch) in(s *Shadow) *record.Batch {
 	var found *record.Batch
 	for _, b := range x.first {
-		if s.holds(b) && (found == nil || b.Base < found.Base) {
+		if s.Holds(b) && (found == nil || b.Base < found.Base) {
 			found = b
 		}
 	}
@@ -46,7 +48,7 @@ func (x *ownBatch) in(s *Shadow) *record.Batch {
 // storedPosition is what a visible STOPPED has made of an entry's position.
 type storedPosition struct {
 	sealed bool
-	at     mirrorPosition
+	at     ledger.MirrorPosition
 	index  uint64       // of the event that made STOPPED visible
 	home   id.Partition // of __mirror_state; where the position was stored last
 }
@@ -74,13 +76,13 @@ func (c *positionDurable) AppendState(dst []byte) []byte {
 	for i := range c.own.rows {
 		list := c.own.rows[i].first
 		for _, b := range list {
-			dst = words(dst, uint64(b.Base), uint64(b.CRC))
+			dst = ledger.Words(dst, uint64(b.Base), uint64(b.CRC))
 		}
 		dst = append(dst, byte(len(list)))
 	}
 	for i := range c.entries {
 		x := &c.entries[i]
-		dst = words(x.at.append(dst), uint64(x.home.Word())<<1|id.Bit64(x.sealed))
+		dst = ledger.Words(x.at.Append(dst), uint64(x.home.Word())<<1|id.Bit64(x.sealed))
 	}
 	return dst
 }
@@ -94,39 +96,39 @@ func (c *positionDurable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if !ok {
 		return
 	}
-	cp := pt.in[cl]
+	cp := pt.In[cl]
 	switch e.Kind {
 	case event.Appended:
 		c.appended(l, pt, cl, e)
 		return
 	case event.CoordinatorLoaded:
-		if !cp.deposed(e.Node) {
+		if !cp.Deposed(e.Node) {
 			c.loaded(l, pt, cl, e, r)
 		}
 		return
 	}
-	m := l.entry(cp, e.Mirror)
-	x := c.entry(m.number)
-	if l.toldLate(cl, e) {
+	m := l.Entry(cp, e.Mirror)
+	x := c.entry(m.Number)
+	if l.ToldLate(cl, e) {
 		return
 	}
 	switch e.Kind {
 	case event.StateStored:
-		if record.State(e.To) == record.Stopping && e.From != e.To && l.stored(cp, e) {
+		if record.State(e.To) == record.Stopping && e.From != e.To && l.Stored(cp, e) {
 			x.sealed = false
 		}
 	case event.StateCommitted, event.StateReadReturned:
-		visible := e.Kind == event.StateCommitted || e.Cause == codeOK
-		if record.State(e.To) == record.Stopped && visible && !x.sealed && l.stored(cp, e) {
+		visible := e.Kind == event.StateCommitted || e.Cause == codes.OK
+		if record.State(e.To) == record.Stopped && visible && !x.sealed && l.Stored(cp, e) {
 			c.seal(l, pt, cl, m, e, r)
 		}
 	case event.PositionStored:
-		if home := l.nodes[e.Node].states; home != nil {
+		if home := l.Nodes[e.Node].States; home != nil {
 			x.home = *home
 		}
 	case event.PositionCommitted:
 		if x.sealed {
-			x.changed(l, pt, cl, m.position, e, r)
+			x.changed(l, pt, cl, m.Position, e, r)
 		}
 	case event.EntryRemoved:
 		x.sealed = false
@@ -142,9 +144,9 @@ func (c *positionDurable) entry(number int) *storedPosition {
 
 // appended keeps the first batch that a leader has appended for the stop, if its log holds none yet. A leader that has been
 // deposed and does not know may append one as well: it counts if that leader, with its log, is elected again.
-func (c *positionDurable) appended(l *Ledger, pt *part, cl id.Cluster, e *event.Event) {
-	s := pt.replicas[e.Node]
-	if s == nil || e.LeaderEpoch < pt.in[cl].eraFloor {
+func (c *positionDurable) appended(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event) {
+	s := pt.Replicas[e.Node]
+	if s == nil || e.LeaderEpoch < pt.In[cl].EraFloor {
 		return
 	}
 	if x := c.ownBatch(l, pt, cl); x.in(s) == nil {
@@ -153,20 +155,20 @@ func (c *positionDurable) appended(l *Ledger, pt *part, cl id.Cluster, e *event.
 }
 
 // ownBatch is that of the present stop.
-func (c *positionDurable) ownBatch(l *Ledger, pt *part, cl id.Cluster) *ownBatch {
+func (c *positionDurable) ownBatch(l *Ledger, pt *ledger.Part, cl id.Cluster) *ownBatch {
 	x := c.own.at(l, pt, cl)
-	if stop := pt.in[cl].stopKey(); x.stop != stop {
+	if stop := pt.In[cl].StopKey(); x.stop != stop {
 		*x = ownBatch{stop: stop}
 	}
 	return x
 }
 
 // seal judges the position at the moment at which STOPPED became visible.
-func (c *positionDurable) seal(l *Ledger, pt *part, cl id.Cluster, m *mirrorEntry, e *event.Event, r *Reporter) {
-	cp, x := pt.in[cl], c.entry(m.number)
-	x.sealed, x.at, x.index = true, m.position, e.Index
-	s := l.standingLog(pt, cl)
-	if s == nil || !cp.stop.active || cp.stop.mirror != m.mirror || cp.stop.run != m.run {
+func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *ledger.MirrorEntry, e *event.Event, r *Reporter) {
+	cp, x := pt.In[cl], c.entry(m.Number)
+	x.sealed, x.at, x.index = true, m.Position, e.Index
+	s := l.StandingLog(pt, cl)
+	if s == nil || !cp.Stop.Active || cp.Stop.Mirror != m.Mirror || cp.Stop.Run != m.Run {
 		return
 	}
 	r.Exercised(PositionDurable)
@@ -174,30 +176,30 @@ func (c *positionDurable) seal(l *Ledger, pt *part, cl id.Cluster, m *mirrorEntr
 	if first := c.ownBatch(l, pt, cl).in(s); first != nil {
 		boundary = first.Base
 	}
-	where := "the boundary is " + num(boundary)
-	if !cp.aligned {
-		boundary = l.agreed(pt, cl, s, boundary)
-		where = "the logs, which were not aligned, are known to be equal up to " + num(boundary)
+	where := "the boundary is " + ledger.Num(boundary)
+	if !cp.Aligned {
+		boundary = agreed(l, pt, cl, s, boundary)
+		where = "the logs, which were not aligned, are known to be equal up to " + ledger.Num(boundary)
 	}
-	want := mirrorPosition{}
-	if !l.topology.PositionEpoch && !l.topology.PositionOffset {
+	want := ledger.MirrorPosition{}
+	if !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		where = "the marker is none"
-	} else if i := len(there(s.log[:s.position(boundary)])); i > 0 {
-		want = mirrorPosition{there(s.log[:s.position(boundary)])[i-1].now.LeaderEpoch, boundary, m.mirror, true, m.run}
+	} else if i := len(ledger.There(s.Log[:s.Position(boundary)])); i > 0 {
+		want = ledger.MirrorPosition{ledger.There(s.Log[:s.Position(boundary)])[i-1].Now.LeaderEpoch, boundary, m.Mirror, true, m.Run}
 	}
-	has := m.position
-	if !cp.aligned && (!has.known || has.run != m.run) || l.topology.positionIs(has, want, m.run) {
+	has := m.Position
+	if !cp.Aligned && (!has.Known || has.Run != m.Run) || positionIs(&l.Topology, has, want, m.Run) {
 		return
 	}
-	stores := "stores " + l.topology.spellPosition(has)
-	if has.known && has.run != m.run {
-		stores += " of the earlier run " + num(int64(has.run))
+	stores := "stores " + spellPosition(&l.Topology, has)
+	if has.Known && has.Run != m.Run {
+		stores += " of the earlier run " + ledger.Num(int64(has.Run))
 	}
-	right := where + ", where the position is " + l.topology.spellPosition(want)
-	r.Violated(PositionDurable, complaint(l.where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "it "+stores, 0, e))
-	why := l.stateExcuse(cl)
-	if cp.excusedAt > cp.stop.index {
-		why = cp.excuse // the log may have lost since what the position stands for
+	right := where + ", where the position is " + spellPosition(&l.Topology, want)
+	r.Violated(PositionDurable, ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "it "+stores, 0, e))
+	why := l.StateExcuse(cl)
+	if cp.ExcusedAt > cp.Stop.Index {
+		why = cp.Excuse // the log may have lost since what the position stands for
 	}
 	if why != "" {
 		r.Excused(PositionDurable, why)
@@ -205,80 +207,80 @@ func (c *positionDurable) seal(l *Ledger, pt *part, cl id.Cluster, m *mirrorEntr
 }
 
 // agreed is up to where log s of cluster c, which was stopped before it was aligned, is that of its source.
-func (l *Ledger) agreed(pt *part, c id.Cluster, s *Shadow, boundary int64) int64 {
-	source := l.source(c, pt.in[c].stop.mirror)
-	if source == noCluster {
+func agreed(l *Ledger, pt *ledger.Part, c id.Cluster, s *Shadow, boundary int64) int64 {
+	source := l.SourceCluster(c, pt.In[c].Stop.Mirror)
+	if source == ledger.NoCluster {
 		return s.Start
 	}
-	if o := l.standingLog(pt, source); o != nil {
-		return l.common(s, o, boundary, false)
+	if o := l.StandingLog(pt, source); o != nil {
+		return l.Common(s, o, boundary, false)
 	}
 	return boundary
 }
 
 // positionIs tells whether a stored position is the right one of the run, in what D1 stores of it.
-func (t *Topology) positionIs(has, want mirrorPosition, run int32) bool {
-	if has.nothing() || !want.known {
-		return has.nothing() && !want.known
+func positionIs(t *Topology, has, want ledger.MirrorPosition, run int32) bool {
+	if has.Nothing() || !want.Known {
+		return has.Nothing() && !want.Known
 	}
-	return has.run == run && (!t.PositionEpoch || has.epoch == want.epoch) && (!t.PositionOffset || has.offset == want.offset)
+	return has.Run == run && (!t.PositionEpoch || has.Epoch == want.Epoch) && (!t.PositionOffset || has.Offset == want.Offset)
 }
 
 // spellPosition says what D1 stores of p.
-func (t *Topology) spellPosition(p mirrorPosition) string {
+func spellPosition(t *Topology, p ledger.MirrorPosition) string {
 	switch {
-	case p.nothing():
+	case p.Nothing():
 		return "nothing"
 	case !t.PositionOffset:
-		return "epoch " + num(int64(p.epoch))
+		return "epoch " + ledger.Num(int64(p.Epoch))
 	case !t.PositionEpoch:
-		return "offset " + num(p.offset)
+		return "offset " + ledger.Num(p.Offset)
 	}
-	return "epoch " + num(int64(p.epoch)) + ", offset " + num(p.offset)
+	return "epoch " + ledger.Num(int64(p.Epoch)) + ", offset " + ledger.Num(p.Offset)
 }
 
 // changed judges what the position is now against what it was when STOPPED became visible.
-func (x *storedPosition) changed(l *Ledger, pt *part, c id.Cluster, now mirrorPosition, e *event.Event, r *Reporter) {
+func (x *storedPosition) changed(l *Ledger, pt *ledger.Part, c id.Cluster, now ledger.MirrorPosition, e *event.Event, r *Reporter) {
 	r.Exercised(PositionDurable)
 	if now == x.at {
 		return
 	}
-	was, is := "it was "+l.topology.spellPosition(x.at)+" when STOPPED was visible", "it is "+l.topology.spellPosition(now)
-	r.Violated(PositionDurable, complaint("the last mirrored position of "+l.where(pt, c)+" has changed after STOPPED: "+was+
-		", and "+is+" at coordinator "+l.name(e.Node), was, is, x.index, e))
-	if why := l.stateExcuse(c); why != "" {
+	was, is := "it was "+spellPosition(&l.Topology, x.at)+" when STOPPED was visible", "it is "+spellPosition(&l.Topology, now)
+	r.Violated(PositionDurable, ledger.Complaint("the last mirrored position of "+l.Where(pt, c)+" has changed after STOPPED: "+was+
+		", and "+is+" at coordinator "+l.Name(e.Node), was, is, x.index, e))
+	if why := l.StateExcuse(c); why != "" {
 		r.Excused(PositionDurable, why)
 	}
 	x.at = now
 }
 
 // loaded judges what a new coordinator has replayed of the positions that it must have.
-func (c *positionDurable) loaded(l *Ledger, pt *part, cl id.Cluster, e *event.Event, r *Reporter) {
-	s := pt.replicas[e.Node]
+func (c *positionDurable) loaded(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
+	s := pt.Replicas[e.Node]
 	if s == nil {
 		return
 	}
-	for _, y := range l.index {
-		data := l.parts[y.slot]
-		for _, m := range data.in[cl].mirrors {
-			if x := c.entry(m.number); x.sealed && x.at.known && x.home == pt.id {
-				x.changed(l, data, cl, s.positionOf(m.mirror, data.id), e, r)
+	for _, y := range l.Index {
+		data := l.Parts[y.Slot]
+		for _, m := range data.In[cl].Mirrors {
+			if x := c.entry(m.Number); x.sealed && x.at.Known && x.home == pt.ID {
+				x.changed(l, data, cl, positionOf(s, m.Mirror, data.ID), e, r)
 			}
 		}
 	}
 }
 
 // positionOf is the newest position of p under mirror m that this log of __mirror_state holds.
-func (s *Shadow) positionOf(m id.Mirror, p id.Partition) mirrorPosition {
-	for i := len(s.log) - 1; i >= 0; i-- {
-		for k := len(s.log[i].batch.States) - 1; k >= 0; k-- {
-			if x := &s.log[i].batch.States[k]; x.Kind == record.LastMirroredEpochs && x.Mirror == m && x.Partition == p {
+func positionOf(s *Shadow, m id.Mirror, p id.Partition) ledger.MirrorPosition {
+	for i := len(s.Log) - 1; i >= 0; i-- {
+		for k := len(s.Log[i].Batch.States) - 1; k >= 0; k-- {
+			if x := &s.Log[i].Batch.States[k]; x.Kind == record.LastMirroredEpochs && x.Mirror == m && x.Partition == p {
 				if x.Tombstone {
-					return mirrorPosition{}
+					return ledger.MirrorPosition{}
 				}
-				return mirrorPosition{x.Epoch, x.Offset, m, true, x.Run}
+				return ledger.MirrorPosition{x.Epoch, x.Offset, m, true, x.Run}
 			}
 		}
 	}
-	return mirrorPosition{}
+	return ledger.MirrorPosition{}
 }

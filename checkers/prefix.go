@@ -3,6 +3,8 @@ package checkers
 import (
 	"bytes"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -53,7 +55,7 @@ func (c *mirrorPrefix) Clone() Checker { return &mirrorPrefix{c.clone()} }
 func (c *mirrorPrefix) AppendState(dst []byte) []byte {
 	for i := range c.rows {
 		x := &c.rows[i]
-		dst = words(dst, uint64(x.source)<<16|uint64(x.node)<<8|id.Bit64(x.suspended), uint64(x.upto), uint64(x.cut),
+		dst = ledger.Words(dst, uint64(x.source)<<16|uint64(x.node)<<8|id.Bit64(x.suspended), uint64(x.upto), uint64(x.cut),
 			uint64(x.following), uint64(x.floor))
 	}
 	return dst
@@ -61,18 +63,18 @@ func (c *mirrorPrefix) AppendState(dst []byte) []byte {
 
 // Observe judges e.
 func (c *mirrorPrefix) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
-	cl := l.cluster(e.Node)
-	if cl == noCluster {
+	pt := l.Part(e.Partition)
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster {
 		return
 	}
-	cp := pt.in[cl]
-	if !cp.mirrored {
+	cp := pt.In[cl]
+	if !cp.Mirrored {
 		return
 	}
 	x := c.at(l, pt, cl)
-	if x.era != cp.era {
-		*x = prefixState{era: cp.era, source: noCluster, node: id.None}
+	if x.era != cp.Era {
+		*x = prefixState{era: cp.Era, source: ledger.NoCluster, node: id.None}
 	}
 	switch e.Kind {
 	case event.PartitionChanged:
@@ -89,13 +91,13 @@ func (c *mirrorPrefix) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			return
 		}
 	}
-	if cp.leader == e.Node && cp.aligned && !cp.stop.active && !x.suspended && x.source != noCluster {
+	if cp.Leader == e.Node && cp.Aligned && !cp.Stop.Active && !x.suspended && x.source != ledger.NoCluster {
 		x.judge(l, pt, cl, e, r)
 	}
 }
 
 // truncated takes note that a log was cut to end, and by a leader's cut of the ISR members that must follow it.
-func (x *prefixState) truncated(pt *part, cp *clusterPart, e *event.Event, end int64) {
+func (x *prefixState) truncated(pt *ledger.Part, cp *ledger.ClusterPart, e *event.Event, end int64) {
 	restarted := e.Kind == event.Truncated && event.TruncateCause(e.Cause) == event.RestartedAt
 	if x.node == e.Node {
 		x.upto = min(x.upto, end)
@@ -103,40 +105,40 @@ func (x *prefixState) truncated(pt *part, cp *clusterPart, e *event.Event, end i
 	if x.following.Has(e.Node) && (end <= x.cut || restarted) {
 		x.following = x.following.Without(e.Node)
 	}
-	if e.Kind != event.Truncated || !cp.current(e.Node, pt.replicas[e.Node]) {
+	if e.Kind != event.Truncated || !cp.Current(e.Node, pt.Replicas[e.Node]) {
 		return
 	}
 	if x.following == 0 || end < x.cut {
 		x.cut = end
 	}
-	for n, s := range pt.replicas {
-		if s != nil && id.Node(n) != e.Node && cp.isr.Has(id.Node(n)) && (s.End > x.cut || restarted && len(s.log) > 0) {
+	for n, s := range pt.Replicas {
+		if s != nil && id.Node(n) != e.Node && cp.ISR.Has(id.Node(n)) && (s.End > x.cut || restarted && len(s.Log) > 0) {
 			x.following = x.following.With(id.Node(n))
 		}
 	}
 }
 
 // hear takes the answer to a mirror fetch, and tells whether it says that the logs match.
-func (x *prefixState) hear(l *Ledger, pt *part, c id.Cluster, e *event.Event) bool {
+func (x *prefixState) hear(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) bool {
 	switch {
-	case l.provesAligned(pt, c, e):
-		if s := pt.replicas[e.Peer]; s != nil && (x.suspended || x.source == noCluster) {
+	case l.ProvesAligned(pt, c, e):
+		if s := pt.Replicas[e.Peer]; s != nil && (x.suspended || x.source == ledger.NoCluster) {
 			if x.floor = 0; e.Offset > s.Start {
 				x.floor = s.Start
 			}
 		}
-		x.source, x.suspended, x.following = l.source(c, e.Mirror), false, x.following.Without(e.Node)
+		x.source, x.suspended, x.following = l.SourceCluster(c, e.Mirror), false, x.following.Without(e.Node)
 		return true
-	case e.To == codeOK && e.Cause == 1, e.To == codeOffsetOutOfRange:
+	case e.To == codes.OK && e.Cause == 1, e.To == codes.OffsetOutOfRange:
 		x.suspended = true
 	}
 	return false
 }
 
 // judge looks at what has come below the high watermark since it looked last.
-func (x *prefixState) judge(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
-	s := pt.replicas[e.Node]
-	if !pt.in[c].current(e.Node, s) {
+func (x *prefixState) judge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
+	s := pt.Replicas[e.Node]
+	if !pt.In[c].Current(e.Node, s) {
 		return
 	}
 	if x.node != e.Node {
@@ -146,23 +148,23 @@ func (x *prefixState) judge(l *Ledger, pt *part, c id.Cluster, e *event.Event, r
 		return
 	}
 	to := s.HighWatermark
-	if x.upto >= to || !pt.in[x.source].registered {
+	if x.upto >= to || !pt.In[x.source].Registered {
 		return // where the source was deleted nothing tells what it had
 	}
 	r.Exercised(MirrorPrefix)
 	from := max(x.upto, s.Start)
 	x.upto = to
-	for i := s.position(from); i < len(s.log) && s.log[i].batch.Last < to; i++ {
-		if s.log[i].now != nil && !x.standing(l, pt, c, e, i, r) {
+	for i := s.Position(from); i < len(s.Log) && s.Log[i].Batch.Last < to; i++ {
+		if s.Log[i].Now != nil && !x.standing(l, pt, c, e, i, r) {
 			return // what follows differs because this one does
 		}
 	}
 }
 
 // take goes on with another replica's log: from the log start, unless it is known to be what was judged.
-func (x *prefixState) take(pt *part, n id.Node, s *Shadow) {
+func (x *prefixState) take(pt *ledger.Part, n id.Node, s *Shadow) {
 	if x.node != id.None {
-		if o := pt.replicas[x.node]; x.upto > min(o.End, s.End) || !s.equal(o, max(o.Start, s.Start), x.upto, false) {
+		if o := pt.Replicas[x.node]; x.upto > min(o.End, s.End) || !s.Equal(o, max(o.Start, s.Start), x.upto, false) {
 			x.upto = 0
 		}
 	}
@@ -170,30 +172,30 @@ func (x *prefixState) take(pt *part, n id.Node, s *Shadow) {
 }
 
 // standing judges the i-th batch of the leader's log.
-func (x *prefixState) standing(l *Ledger, pt *part, c id.Cluster, e *event.Event, i int, r *Reporter) bool {
-	s := pt.replicas[e.Node]
-	b, after := s.log[i].batch, s.Start
+func (x *prefixState) standing(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, i int, r *Reporter) bool {
+	s := pt.Replicas[e.Node]
+	b, after := s.Log[i].Batch, s.Start
 	if i > 0 {
-		after = s.log[i-1].batch.Last + 1
+		after = s.Log[i-1].Batch.Last + 1
 	}
-	found, bare := l.stood(pt, x.source, b, after)
+	found, bare := l.Stood(pt, x.source, b, after)
 	if found != nil && (bare || after >= b.Base) {
-		return !compared(c, pt.id, b.Base) || x.sameBytes(l, pt, found, e, i, r)
+		return !compared(c, pt.ID, b.Base) || x.sameBytes(l, pt, found, e, i, r)
 	}
-	holds := l.replica(pt, e.Node) + " holds " + contents(b)
+	holds := l.Replica(pt, e.Node) + " holds " + ledger.Contents(b)
 	if found == nil {
-		if b.Last < x.floor || l.trimmed(pt, x.source, b.Base) {
+		if b.Last < x.floor || l.Trimmed(pt, x.source, b.Base) {
 			return true
 		}
-		why := "no such batch has stood at offset " + num(b.Base) + " of " + l.where(pt, x.source)
-		r.Violated(MirrorPrefix, complaint(holds+" below its high watermark "+num(s.HighWatermark)+", but "+why+
-			" below a high watermark there", holds, why, s.log[i].index, e))
+		why := "no such batch has stood at offset " + ledger.Num(b.Base) + " of " + l.Where(pt, x.source)
+		r.Violated(MirrorPrefix, ledger.Complaint(holds+" below its high watermark "+ledger.Num(s.HighWatermark)+", but "+why+
+			" below a high watermark there", holds, why, s.Log[i].Index, e))
 		return false
 	}
-	lacks := l.replica(pt, e.Node) + " has nothing at offsets " + num(after) + " to " + num(b.Base-1)
-	why := "in " + l.where(pt, x.source) + " something stood there"
-	r.Violated(MirrorPrefix, complaint(lacks+", below its high watermark "+num(s.HighWatermark)+", but "+why,
-		lacks, why, s.log[i].index, e))
+	lacks := l.Replica(pt, e.Node) + " has nothing at offsets " + ledger.Num(after) + " to " + ledger.Num(b.Base-1)
+	why := "in " + l.Where(pt, x.source) + " something stood there"
+	r.Violated(MirrorPrefix, ledger.Complaint(lacks+", below its high watermark "+ledger.Num(s.HighWatermark)+", but "+why,
+		lacks, why, s.Log[i].Index, e))
 	return false
 }
 
@@ -205,21 +207,21 @@ func compared(c id.Cluster, p id.Partition, offset int64) bool {
 // sameBytes compares the i-th batch of the leader's log with the source's in Kafka's format, of both what is encoded anew: a
 // CRC that is right for other bytes does not help. What compaction has changed on either side is not compared, and what the
 // protocol lets a mirror change is changed first.
-func (x *prefixState) sameBytes(l *Ledger, pt *part, at *record.Batch, e *event.Event, i int, r *Reporter) bool {
-	s := pt.replicas[e.Node]
-	b := s.log[i].now
+func (x *prefixState) sameBytes(l *Ledger, pt *ledger.Part, at *record.Batch, e *event.Event, i int, r *Reporter) bool {
+	s := pt.Replicas[e.Node]
+	b := s.Log[i].Now
 	if b.Compacted() || at.Compacted() {
 		return true
 	}
 	r.Exercised(MirrorPrefix)
-	if l.topology.RewritesEpochs || l.topology.RewritesProducers {
-		at = like(at, b)
+	if l.Topology.RewritesEpochs || l.Topology.RewritesProducers {
+		at = ledger.Like(at, b)
 	}
 	if bytes.Equal(b.AppendV2(nil), at.AppendV2(nil)) {
 		return true
 	}
-	holds := l.replica(pt, e.Node) + " holds " + contents(b)
-	why := "the bytes of the batch at that offset of " + l.where(pt, x.source) + " are others"
-	r.Violated(MirrorPrefix, complaint(holds+", but "+why, holds, why, s.log[i].index, e))
+	holds := l.Replica(pt, e.Node) + " holds " + ledger.Contents(b)
+	why := "the bytes of the batch at that offset of " + l.Where(pt, x.source) + " are others"
+	r.Violated(MirrorPrefix, ledger.Complaint(holds+", but "+why, holds, why, s.Log[i].Index, e))
 	return false
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 )
@@ -25,21 +26,21 @@ func (c *producerReset) Clone() Checker { return c }
 
 // Observe judges e.
 func (c *producerReset) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	if e.Kind == event.ProducersReset {
 		r.Exercised(ProducerReset)
 		if e.Sequence != 0 {
-			r.Violated(ProducerReset, complaint(l.replica(pt, e.Node)+" still holds "+num(int64(e.Sequence))+
-				" producer entries after the reset at offset "+num(e.Offset),
-				"the reset at "+num(e.Offset)+" removes all entries", num(int64(e.Sequence))+" are left", 0, e))
+			r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" still holds "+ledger.Num(int64(e.Sequence))+
+				" producer entries after the reset at offset "+ledger.Num(e.Offset),
+				"the reset at "+ledger.Num(e.Offset)+" removes all entries", ledger.Num(int64(e.Sequence))+" are left", 0, e))
 		}
 		return
 	}
-	if !l.report.complete(e.Node) {
+	if !l.Report.Complete(e.Node) {
 		return
 	}
-	s := pt.replicas[e.Node]
-	if s.reset >= 0 {
+	s := pt.Replicas[e.Node]
+	if s.Reset >= 0 {
 		r.Exercised(ProducerReset)
 		c.below(l, pt, s, e, r)
 	}
@@ -47,47 +48,47 @@ func (c *producerReset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // below looks for entries and, where the reset closes them, open transactions from below the reset.
-func (*producerReset) below(l *Ledger, pt *part, s *Shadow, e *event.Event, r *Reporter) {
-	for _, p := range l.report.producers {
+func (*producerReset) below(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {
+	for _, p := range l.Report.Producers {
 		what := ""
 		switch {
-		case p.last >= 0 && p.last < s.reset:
-			what = "an entry of producer " + num(p.producer) + " whose last batch ends at " + num(p.last)
-		case l.topology.ResetClosesTransactions && p.transaction >= 0 && p.transaction < s.reset:
-			what = "an open transaction of producer " + num(p.producer) + " from offset " + num(p.transaction)
+		case p.Last >= 0 && p.Last < s.Reset:
+			what = "an entry of producer " + ledger.Num(p.Producer) + " whose last batch ends at " + ledger.Num(p.Last)
+		case l.Topology.ResetClosesTransactions && p.Transaction >= 0 && p.Transaction < s.Reset:
+			what = "an open transaction of producer " + ledger.Num(p.Producer) + " from offset " + ledger.Num(p.Transaction)
 		default:
 			continue
 		}
-		r.Violated(ProducerReset, complaint(l.replica(pt, e.Node)+" has its log end at "+num(s.End)+", above the reset at "+
-			num(s.reset)+", and holds "+what, "the reset stands at "+num(s.reset), "it holds "+what, 0, e))
+		r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" has its log end at "+ledger.Num(s.End)+", above the reset at "+
+			ledger.Num(s.Reset)+", and holds "+what, "the reset stands at "+ledger.Num(s.Reset), "it holds "+what, 0, e))
 	}
 }
 
 // compare walks the log above the last reset, newest batch first. It takes the time of the log, at the few moments at
 // which replicas report.
-func (*producerReset) compare(l *Ledger, pt *part, s *Shadow, e *event.Event, r *Reporter) {
+func (*producerReset) compare(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {
 	var done []int64
-	for i := len(s.log) - 1; i >= 0 && s.log[i].batch.Base > s.reset && s.log[i].batch.Base >= s.Start; i-- {
-		b := s.log[i].batch
+	for i := len(s.Log) - 1; i >= 0 && s.Log[i].Batch.Base > s.Reset && s.Log[i].Batch.Base >= s.Start; i-- {
+		b := s.Log[i].Batch
 		if !b.HasProducer() || slices.Contains(done, b.ProducerID) {
 			continue
 		}
 		done = append(done, b.ProducerID)
-		if b.Control != record.Data || s.log[i].now == nil {
+		if b.Control != record.Data || s.Log[i].Now == nil {
 			continue // a marker may have raised the epoch and dropped the batches; of what compaction removed only a snapshot knows
 		}
 		r.Exercised(ProducerReset)
-		k := slices.IndexFunc(l.report.producers, func(p producerEntry) bool { return p.producer == b.ProducerID })
+		k := slices.IndexFunc(l.Report.Producers, func(p ledger.ProducerEntry) bool { return p.Producer == b.ProducerID })
 		has := "no entry of it"
 		if k >= 0 {
-			p := l.report.producers[k]
-			if p.epoch == int32(b.ProducerEpoch) && p.sequence == b.LastSequence() {
+			p := l.Report.Producers[k]
+			if p.Epoch == int32(b.ProducerEpoch) && p.Sequence == b.LastSequence() {
 				continue
 			}
-			has = "epoch " + num(int64(p.epoch)) + ", last sequence " + num(int64(p.sequence))
+			has = "epoch " + ledger.Num(int64(p.Epoch)) + ", last sequence " + ledger.Num(int64(p.Sequence))
 		}
-		r.Violated(ProducerReset, complaint(l.replica(pt, e.Node)+" at log end "+num(s.End)+" holds "+spell(b)+" of producer "+
-			num(b.ProducerID)+", epoch "+num(int64(b.ProducerEpoch))+", last sequence "+num(int64(b.LastSequence()))+
-			", but reports "+has, "its log holds "+spell(b), "it reports "+has, s.log[i].index, e))
+		r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" at log end "+ledger.Num(s.End)+" holds "+ledger.Spell(b)+" of producer "+
+			ledger.Num(b.ProducerID)+", epoch "+ledger.Num(int64(b.ProducerEpoch))+", last sequence "+ledger.Num(int64(b.LastSequence()))+
+			", but reports "+has, "its log holds "+ledger.Spell(b), "it reports "+has, s.Log[i].Index, e))
 	}
 }

@@ -161,8 +161,8 @@ func TestMorePending(t *testing.T) {
 				if p.Accepted {
 					star = "*"
 				}
-				got = append(got, fmt.Sprintf("%s%v: %s/%s %s", star, p.Property, l.topology.Names.Cluster(p.Cluster),
-					l.topology.Names.Partition(p.Partition), p.Why))
+				got = append(got, fmt.Sprintf("%s%v: %s/%s %s", star, p.Property, l.Topology.Names.Cluster(p.Cluster),
+					l.Topology.Names.Partition(p.Partition), p.Why))
 				if p.Facts[0] == "" || p.Facts[1] == "" {
 					t.Errorf("%v names the facts %q", p.Property, p.Facts)
 				}

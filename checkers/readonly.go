@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -24,46 +26,46 @@ func (c *readOnly) Clone() Checker { return c }
 
 // Observe judges e.
 func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
+	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
 		if event.Origin(e.Cause) == event.FromClient {
 			judgeAppend(l, pt, e, r)
 		}
 		return
 	}
-	if e.To == codeReadOnlyTopic {
+	if e.To == codes.ReadOnlyTopic {
 		r.Exercised(ReadOnly)
 	}
-	if !l.was.closed || e.To != codeOK || l.was.op.acks != acksAll || pt.in[e.From].ended < 0 && !pt.in[e.From].mirrored {
+	if !l.Was.Closed || e.To != codes.OK || l.Was.Op.Acks != codes.AcksAll || pt.In[e.From].Ended < 0 && !pt.In[e.From].Mirrored {
 		return
 	}
 	r.Exercised(ReadOnly)
-	if o := &l.was.op; o.tookReadOnly(e.Offset) {
-		where := l.where(pt, id.Cluster(e.From))
-		r.Violated(ReadOnly, complaint(where+" acknowledged offset "+num(e.Offset)+" to "+l.name(e.Node)+
+	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
+		where := l.Where(pt, id.Cluster(e.From))
+		r.Violated(ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
 			" with acks=all, though the batch was appended after PREPARING was stored and before STOPPED",
-			"PREPARING was stored before the append", l.name(e.Peer)+" acknowledged it", o.called, e))
-		if pt.in[e.From].excusedBelow >= 0 {
-			r.Excused(ReadOnly, pt.in[e.From].excuse)
+			"PREPARING was stored before the append", l.Name(e.Peer)+" acknowledged it", o.Called, e))
+		if pt.In[e.From].ExcusedBelow >= 0 {
+			r.Excused(ReadOnly, pt.In[e.From].Excuse)
 		}
 	}
 }
 
-func judgeAppend(l *Ledger, pt *part, e *event.Event, r *Reporter) {
-	seen := l.topics[pt.topic].seen[e.Node]
+func judgeAppend(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	seen := l.Topics[pt.Topic].Seen[e.Node]
 	if seen == record.WantNone {
 		return
 	}
 	r.Exercised(ReadOnly)
-	s := pt.replicas[e.Node]
-	if s.knows && s.known == record.Stopped {
+	s := pt.Replicas[e.Node]
+	if s.Knows && s.Known == record.Stopped {
 		return
 	}
 	knows := "has not read its mirror state"
-	if s.knows {
-		knows = "has read " + s.known.String() + " last"
+	if s.Knows {
+		knows = "has read " + s.Known.String() + " last"
 	}
-	r.Violated(ReadOnly, complaint(l.replica(pt, e.Node)+" appended client batch "+spell(e.Batch)+
+	r.Violated(ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" appended client batch "+ledger.Spell(e.Batch)+
 		", though it sees the topic as mirrored (wanted: "+seen.String()+") and "+knows,
-		"the broker sees the topic as "+seen.String()+" and "+knows, "it appended "+spell(e.Batch), 0, e))
+		"the broker sees the topic as "+seen.String()+" and "+knows, "it appended "+ledger.Spell(e.Batch), 0, e))
 }

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -23,41 +24,41 @@ func (c *reads) Clone() Checker { return c }
 
 // Observe judges e.
 func (c *reads) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.part(e.Partition)
-	next := l.was.next
+	pt := l.Part(e.Partition)
+	next := l.Was.Next
 	if next >= 0 {
 		r.Exercised(LinearizableLog)
 	}
 	if next > e.Offset {
-		c.report(l, pt, e, r, "non-monotonic poll", "its position was "+num(next),
-			"it was given the records from "+num(e.Offset))
+		c.report(l, pt, e, r, "non-monotonic poll", "its position was "+ledger.Num(next),
+			"it was given the records from "+ledger.Num(e.Offset))
 	}
-	if !l.was.judgeable {
+	if !l.Was.Judgeable {
 		return
 	}
 	r.Exercised(LinearizableLog)
-	s := pt.replicas[e.Peer]
-	i := s.position(next)
-	for i < len(s.log) && s.log[i].now == nil {
+	s := pt.Replicas[e.Peer]
+	i := s.Position(next)
+	for i < len(s.Log) && s.Log[i].Now == nil {
 		i++
 	}
-	if next >= 0 && next < e.Offset && i < len(s.log) && s.log[i].batch.Base < e.Offset {
-		c.report(l, pt, e, r, "poll skip", "its position was "+num(next)+", where "+spell(s.log[i].batch)+" stands",
-			"it was given the records from "+num(e.Offset))
+	if next >= 0 && next < e.Offset && i < len(s.Log) && s.Log[i].Batch.Base < e.Offset {
+		c.report(l, pt, e, r, "poll skip", "its position was "+ledger.Num(next)+", where "+ledger.Spell(s.Log[i].Batch)+" stands",
+			"it was given the records from "+ledger.Num(e.Offset))
 	}
 	switch {
-	case e.End > l.was.high:
-		c.report(l, pt, e, r, "unstable read", "the high watermark is "+num(l.was.high), "it read up to "+num(e.End))
-	case e.To == 1 && e.End > l.was.stable:
-		c.report(l, pt, e, r, "aborted read", "the last stable offset is "+num(l.was.stable),
-			"with read_committed it read up to "+num(e.End))
-	case e.Digest != l.was.digest:
-		c.report(l, pt, e, r, "unseen", "the log holds other batches from "+num(e.Offset)+" to "+num(e.End),
+	case e.End > l.Was.High:
+		c.report(l, pt, e, r, "unstable read", "the high watermark is "+ledger.Num(l.Was.High), "it read up to "+ledger.Num(e.End))
+	case e.To == 1 && e.End > l.Was.Stable:
+		c.report(l, pt, e, r, "aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
+			"with read_committed it read up to "+ledger.Num(e.End))
+	case e.Digest != l.Was.Digest:
+		c.report(l, pt, e, r, "unseen", "the log holds other batches from "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End),
 			"what it read has another digest")
 	}
 }
 
-func (*reads) report(l *Ledger, pt *part, e *event.Event, r *Reporter, anomaly, fact1, fact2 string) {
-	r.Violated(LinearizableLog, complaint(anomaly+": "+l.name(e.Node)+" read offsets "+num(e.Offset)+" to "+
-		num(e.End)+" of "+l.where(pt, id.Cluster(e.From))+"@"+l.name(e.Peer)+": "+fact1+", but "+fact2, fact1, fact2, 0, e))
+func (*reads) report(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, anomaly, fact1, fact2 string) {
+	r.Violated(LinearizableLog, ledger.Complaint(anomaly+": "+l.Name(e.Node)+" read offsets "+ledger.Num(e.Offset)+" to "+
+		ledger.Num(e.End)+" of "+l.Where(pt, id.Cluster(e.From))+"@"+l.Name(e.Peer)+": "+fact1+", but "+fact2, fact1, fact2, 0, e))
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -49,8 +50,8 @@ func TestADeletedMirrorEnds(t *testing.T) {
 	wantClean(t, s)
 	l := s.Ledger()
 	_, _, known := l.Position(clusterB, t0)
-	if known || l.State(clusterB, t0) != record.Unknown || l.source(clusterB, mirrorM) != noCluster {
-		t.Errorf("position known: %v, state %v, source %v", known, l.State(clusterB, t0), l.source(clusterB, mirrorM))
+	if known || l.State(clusterB, t0) != record.Unknown || l.SourceCluster(clusterB, mirrorM) != ledger.NoCluster {
+		t.Errorf("position known: %v, state %v, source %v", known, l.State(clusterB, t0), l.SourceCluster(clusterB, mirrorM))
 	}
 	if quiet, why := l.Quiet(); !quiet {
 		t.Errorf("the mirror is deleted, but %s", why)

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -66,9 +67,9 @@ func (c *replicasAligned) AppendState(dst []byte) []byte {
 		x := &c.rows[i]
 		dst = append(dst, id.Bit(x.open)|id.Bit(x.unpromised)<<1|id.Bit(x.elected)<<2|id.Bit(x.waits)<<3)
 		for _, g := range x.gone {
-			dst = words(dst, uint64(g.batch.Base)<<1|id.Bit64(g.left), uint64(g.batch.CRC))
+			dst = ledger.Words(dst, uint64(g.batch.Base)<<1|id.Bit64(g.left), uint64(g.batch.CRC))
 		}
-		dst = words(dst, uint64(len(x.gone)))
+		dst = ledger.Words(dst, uint64(len(x.gone)))
 	}
 	return dst
 }
@@ -79,14 +80,14 @@ func (c *replicasAligned) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if !ok {
 		return
 	}
-	cp := pt.in[cl]
-	if cp.era == 0 {
+	cp := pt.In[cl]
+	if cp.Era == 0 {
 		return // it was never aligned
 	}
 	x := c.at(l, pt, cl)
 	switch e.Kind {
 	case event.StateStored:
-		if e.From == e.To || !l.stored(cp, e) {
+		if e.From == e.To || !l.Stored(cp, e) {
 			return
 		}
 		switch record.State(e.To) {
@@ -114,28 +115,28 @@ func (c *replicasAligned) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // observe goes on where something was removed.
-func (x *removals) observe(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
-	cp := pt.in[c]
+func (x *removals) observe(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
+	cp := pt.In[c]
 	switch e.Kind {
 	case event.Appended:
-		if event.Origin(e.Cause) != event.FromLeader && cp.current(e.Node, pt.replicas[e.Node]) {
-			x.takeBack(&l.topology, e.Batch)
+		if event.Origin(e.Cause) != event.FromLeader && cp.Current(e.Node, pt.Replicas[e.Node]) {
+			x.takeBack(&l.Topology, e.Batch)
 		}
 	case event.HighWatermark:
-		if s := pt.replicas[e.Node]; x.open && cp.current(e.Node, s) && s.HighWatermark > l.was.hw {
-			x.judge(l, pt, c, e, l.was.hw, r)
+		if s := pt.Replicas[e.Node]; x.open && cp.Current(e.Node, s) && s.HighWatermark > l.Was.HW {
+			x.judge(l, pt, c, e, l.Was.HW, r)
 		}
 	case event.StartMoved:
 		x.prune(l, pt, c)
 	case event.MirrorFetched:
-		if x.elected && l.provesAligned(pt, c, e) {
+		if x.elected && l.ProvesAligned(pt, c, e) {
 			x.elected = false
 			x.settle(l, pt, c, r)
 			x.judgeAll(l, pt, c, e, r)
 		}
 	case event.PartitionChanged:
 		x.elected = x.elected || event.ChangeCause(e.Cause) != event.IsrChange
-		if event.ChangeCause(e.Cause) == event.UncleanElection && (x.waits || !l.uncleanSupport(pt, c)) {
+		if event.ChangeCause(e.Cause) == event.UncleanElection && (x.waits || !l.UncleanSupport(pt, c)) {
 			x.unpromised = true
 		}
 		x.judgeAll(l, pt, c, e, r)
@@ -148,17 +149,17 @@ func (x *removals) observe(l *Ledger, pt *part, c id.Cluster, e *event.Event, r 
 // remove takes what the leader has cut from its log while it is aligned to another cluster, or follows it. What its source had
 // and has deleted is not cut as another history, where the log is started anew at the source's log start: it may come back as it
 // does where a replica is elected uncleanly that has not heard of a log start.
-func (x *removals) remove(l *Ledger, pt *part, c id.Cluster, e *event.Event) {
-	cp := pt.in[c]
-	if !cp.mirrored || event.TruncateCause(e.Cause) == event.CutToLastStable || !cp.current(e.Node, pt.replicas[e.Node]) {
+func (x *removals) remove(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) {
+	cp := pt.In[c]
+	if !cp.Mirrored || event.TruncateCause(e.Cause) == event.CutToLastStable || !cp.Current(e.Node, pt.Replicas[e.Node]) {
 		return
 	}
-	for i := range l.cut {
-		b := l.cut[i].batch
-		if event.TruncateCause(e.Cause) == event.RestartedAt && b.Last < e.Offset && l.wasTrimmed(pt, b) {
+	for i := range l.Cut {
+		b := l.Cut[i].Batch
+		if event.TruncateCause(e.Cause) == event.RestartedAt && b.Last < e.Offset && l.WasTrimmed(pt, b) {
 			continue
 		}
-		if at, found := x.find(&l.topology, b); !found {
+		if at, found := x.find(&l.Topology, b); !found {
 			x.gone = slices.Insert(x.gone, at, removed{batch: b, index: e.Index})
 		}
 	}
@@ -166,12 +167,12 @@ func (x *removals) remove(l *Ledger, pt *part, c id.Cluster, e *event.Event) {
 
 // settle takes note that whoever had to follow has followed. What the leader and its source both hold then has come back rightly, be
 // it that the source had deleted it and has it again, and is another matter from here on.
-func (x *removals) settle(l *Ledger, pt *part, c id.Cluster, r *Reporter) {
-	leader, source := l.leaderLog(pt, c), l.lastSource(pt, c)
+func (x *removals) settle(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter) {
+	leader, source := l.LeaderLog(pt, c), lastSource(l, pt, c)
 	if leader != nil && source != nil {
 		n := len(x.gone)
 		x.gone = slices.DeleteFunc(x.gone, func(g removed) bool {
-			return leader.holds(g.batch) && l.topology.mirroredAt(source, g.batch) != nil
+			return leader.Holds(g.batch) && l.Topology.MirroredAt(source, g.batch) != nil
 		})
 		if len(x.gone) < n {
 			r.Exercised(ReplicasAligned)
@@ -183,12 +184,12 @@ func (x *removals) settle(l *Ledger, pt *part, c id.Cluster, r *Reporter) {
 }
 
 // follow takes note of what no ISR member holds any more, from offset on.
-func (x *removals) follow(pt *part, c id.Cluster, offset int64) {
+func (x *removals) follow(pt *ledger.Part, c id.Cluster, offset int64) {
 	for i := x.from(offset); i < len(x.gone); i++ {
 		g := &x.gone[i]
 		held := false
-		for n, s := range pt.replicas {
-			held = held || s != nil && pt.in[c].isr.Has(id.Node(n)) && s.holds(g.batch)
+		for n, s := range pt.Replicas {
+			held = held || s != nil && pt.In[c].ISR.Has(id.Node(n)) && s.Holds(g.batch)
 		}
 		g.left = g.left || !held
 	}
@@ -198,7 +199,7 @@ func (x *removals) follow(pt *part, c id.Cluster, offset int64) {
 func (x *removals) find(t *Topology, b *record.Batch) (int, bool) {
 	at := x.from(b.Base)
 	for i := at; i < len(x.gone) && x.gone[i].batch.Base == b.Base; i++ {
-		if t.mirrors(x.gone[i].batch, b) {
+		if t.Mirrors(x.gone[i].batch, b) {
 			return i, true
 		}
 	}
@@ -219,10 +220,10 @@ func (x *removals) takeBack(t *Topology, b *record.Batch) {
 }
 
 // prune drops what is below every log start of the cluster.
-func (x *removals) prune(l *Ledger, pt *part, c id.Cluster) {
+func (x *removals) prune(l *Ledger, pt *ledger.Part, c id.Cluster) {
 	low, held := int64(0), false
-	for n, s := range pt.replicas {
-		if s != nil && l.nodes[n].cluster == c && len(s.log) > 0 && (!held || s.Start < low) {
+	for n, s := range pt.Replicas {
+		if s != nil && l.Nodes[n].Cluster == c && len(s.Log) > 0 && (!held || s.Start < low) {
 			low, held = s.Start, true
 		}
 	}
@@ -232,7 +233,7 @@ func (x *removals) prune(l *Ledger, pt *part, c id.Cluster) {
 }
 
 // judgeAll judges whatever is below the high watermark of the present leader.
-func (x *removals) judgeAll(l *Ledger, pt *part, c id.Cluster, e *event.Event, r *Reporter) {
+func (x *removals) judgeAll(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	if len(x.gone) > 0 && x.open {
 		x.judge(l, pt, c, e, 0, r)
 	}
@@ -240,25 +241,25 @@ func (x *removals) judgeAll(l *Ledger, pt *part, c id.Cluster, e *event.Event, r
 
 // judge looks for removed batches that end at or beyond offset low, on each replica that must not hold them. A gap that compaction has
 // left, and the source's as it was mirrored, holds nothing.
-func (x *removals) judge(l *Ledger, pt *part, c id.Cluster, e *event.Event, low int64, r *Reporter) {
-	cp := pt.in[c]
-	leader := l.leaderLog(pt, c)
-	if leader == nil || !cp.current(cp.leader, leader) {
+func (x *removals) judge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, low int64, r *Reporter) {
+	cp := pt.In[c]
+	leader := l.LeaderLog(pt, c)
+	if leader == nil || !cp.Current(cp.Leader, leader) {
 		return
 	}
 	i := x.from(low)
 	for i > 0 && x.gone[i-1].batch.Last >= low {
 		i--
 	}
-	source := l.lastSource(pt, c)
+	source := lastSource(l, pt, c)
 	for ; i < len(x.gone) && x.gone[i].batch.Base < leader.HighWatermark; i++ {
 		b := x.gone[i].batch
-		if b.Last >= leader.HighWatermark || b.Base < leader.Start || !x.gone[i].left && leader.holds(b) {
+		if b.Last >= leader.HighWatermark || b.Base < leader.Start || !x.gone[i].left && leader.Holds(b) {
 			continue
 		}
 		r.Exercised(ReplicasAligned)
-		for n, s := range pt.replicas {
-			if s != nil && x.bound(l, pt, c, id.Node(n)) && s.holds(b) && !s.cleaned(b) && l.topology.mirroredAt(source, b) == nil {
+		for n, s := range pt.Replicas {
+			if s != nil && x.bound(l, pt, c, id.Node(n)) && s.Holds(b) && !s.Cleaned(b) && l.Topology.MirroredAt(source, b) == nil {
 				x.complain(l, pt, c, id.Node(n), i, e, r)
 			}
 		}
@@ -266,33 +267,33 @@ func (x *removals) judge(l *Ledger, pt *part, c id.Cluster, e *event.Event, low 
 }
 
 // lastSource is the leader's log of the cluster that c was aligned to last, nil if there is none.
-func (l *Ledger) lastSource(pt *part, c id.Cluster) *Shadow {
-	cp := pt.in[c]
-	source := l.aligningTo(cp, c)
-	if source == noCluster && cp.stop.active {
-		source = l.source(c, cp.stop.mirror)
+func lastSource(l *Ledger, pt *ledger.Part, c id.Cluster) *Shadow {
+	cp := pt.In[c]
+	source := l.AligningTo(cp, c)
+	if source == ledger.NoCluster && cp.Stop.Active {
+		source = l.SourceCluster(c, cp.Stop.Mirror)
 	}
-	if source == noCluster {
+	if source == ledger.NoCluster {
 		return nil
 	}
-	return l.standingLog(pt, source)
+	return l.StandingLog(pt, source)
 }
 
 // bound tells whether replica n must not hold what was removed.
-func (x *removals) bound(l *Ledger, pt *part, c id.Cluster, n id.Node) bool {
-	return l.nodes[n].cluster == c && (pt.in[c].isr.Has(n) || l.uncleanSupport(pt, c) && !x.waits && !l.nodes[n].down)
+func (x *removals) bound(l *Ledger, pt *ledger.Part, c id.Cluster, n id.Node) bool {
+	return l.Nodes[n].Cluster == c && (pt.In[c].ISR.Has(n) || l.UncleanSupport(pt, c) && !x.waits && !l.Nodes[n].Down)
 }
 
-func (x *removals) complain(l *Ledger, pt *part, c id.Cluster, n id.Node, i int, e *event.Event, r *Reporter) {
+func (x *removals) complain(l *Ledger, pt *ledger.Part, c id.Cluster, n id.Node, i int, e *event.Event, r *Reporter) {
 	g, who := x.gone[i], "live replica "
-	if pt.in[c].isr.Has(n) {
+	if pt.In[c].ISR.Has(n) {
 		who = "ISR member "
 	}
-	holds := who + l.replica(pt, n) + " holds " + contents(g.batch)
+	holds := who + l.Replica(pt, n) + " holds " + ledger.Contents(g.batch)
 	gone := "an alignment or a divergence had removed it from the leader's log"
-	r.Violated(ReplicasAligned, complaint(holds+" below the high watermark "+num(l.leaderLog(pt, c).HighWatermark)+" of leader "+
-		l.name(pt.in[c].leader)+", though "+gone, gone, holds, g.index, e))
+	r.Violated(ReplicasAligned, ledger.Complaint(holds+" below the high watermark "+ledger.Num(l.LeaderLog(pt, c).HighWatermark)+" of leader "+
+		l.Name(pt.In[c].Leader)+", though "+gone, gone, holds, g.index, e))
 	if x.unpromised {
-		r.Excused(ReplicasAligned, pt.in[c].excuse)
+		r.Excused(ReplicasAligned, pt.In[c].Excuse)
 	}
 }

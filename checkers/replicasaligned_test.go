@@ -221,11 +221,11 @@ func TestRemovalsAreForgotten(t *testing.T) {
 	}
 	for i := range b.events {
 		s.Observe(&b.events[i])
-		if c := s.checkers[0].(*replicasAligned); i == len(b.events)-2 && len(c.at(s.ledger, s.ledger.part(t0), clusterA).gone) != 1 {
+		if c := s.checkers[0].(*replicasAligned); i == len(b.events)-2 && len(c.at(s.ledger, s.ledger.Part(t0), clusterA).gone) != 1 {
 			t.Error("what was removed is forgotten while a log start is below it")
 		}
 	}
-	if c := s.checkers[0].(*replicasAligned); len(c.at(s.ledger, s.ledger.part(t0), clusterA).gone) != 0 {
+	if c := s.checkers[0].(*replicasAligned); len(c.at(s.ledger, s.ledger.Part(t0), clusterA).gone) != 0 {
 		t.Error("what was removed is kept though every log start is above it")
 	}
 }

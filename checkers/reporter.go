@@ -1,48 +1,14 @@
 package checkers
 
-import "mirrorsim/model/id"
-
-// Status is what is known of a property at the end of a run.
-type Status uint8
-
-// The statuses. A run is violated if one property is, else unknown if one is.
-const (
-	Holds        Status = iota // it had occasions to fail and did not
-	Violated                   // it failed within the fault budget
-	NotPromised                // the run went beyond the budget under which it is promised, whether it failed or not
-	NotExercised               // it had no occasion to fail: not a pass
-	Unknown                    // the run was not finished
+import (
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
 )
-
-var statusNames = [...]string{"holds", "violated", "not promised", "not exercised", "unknown"}
-
-// String is the word that verdicts are printed with.
-func (s Status) String() string { return statusNames[s] }
-
-// Violation is two facts that contradict each other, in words for people, and the events that show them.
-type Violation struct {
-	Sentence string    // names cluster, partition, replica and offsets
-	Facts    [2]string // the earlier fact and the later one
-	Events   [2]uint64 // the indexes of their events; 0 and 0 when a fact is that something is missing
-}
-
-// Verdict is what a run says of one property.
-type Verdict struct {
-	Property   string
-	Status     Status
-	Occasions  uint64      // how often it could have failed
-	Count      uint64      // of violations
-	Violations []Violation // the first 16 that say something different
-	Why        string      // NotPromised: how the run went beyond the budget
-}
-
-// keptViolations bounds the violations that are kept of one property; all are counted.
-const keptViolations = 16
 
 // Reporter collects what the checkers find.
 type Reporter struct {
-	rows     [properties]row
-	selected [properties]bool
+	rows     [property.Count]row
+	selected [property.Count]bool
 }
 
 type row struct {
@@ -72,7 +38,7 @@ func (r *Reporter) Violated(p ID, v Violation) {
 	x := &r.rows[p]
 	x.violated++
 	x.last = counted
-	if !r.selected[p] || len(x.kept) == keptViolations {
+	if !r.selected[p] || len(x.kept) == property.KeptViolations {
 		return
 	}
 	for i := range x.kept {
@@ -93,7 +59,7 @@ func (r *Reporter) Excused(p ID, why string) {
 	x.violated--
 	x.excused++
 	if n := len(x.kept); x.last == keptToo {
-		if len(x.excuses) < keptViolations {
+		if len(x.excuses) < property.KeptViolations {
 			x.excuses = append(x.excuses, x.kept[n-1])
 		}
 		x.kept = x.kept[: n-1 : n-1]

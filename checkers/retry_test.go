@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -117,15 +118,15 @@ func TestRetryOfWhatIsRefused(t *testing.T) {
 // What is refused in a retry cannot go on beside others either, and a transaction that is open there is ended by a stop only.
 func TestRefusedInARetryIsAsFailed(t *testing.T) {
 	l := judge(t, tried(2, record.ReverseActive).events).Ledger()
-	pt := l.seek(t0)
-	if got := l.afflicted(pt, clusterA, wholeCore); got != "is FAILED: the reverse mirror is active" {
+	pt := l.Seek(t0)
+	if got := l.Afflicted(pt, clusterA, wholeCore); got != "is FAILED: the reverse mirror is active" {
 		t.Errorf("afflicted: %q", got)
 	}
-	if !l.endless(task{pt: pt, cp: pt.in[clusterA], cluster: clusterA}, wholeCore) {
+	if !l.Endless(ledger.Task{Pt: pt, Cp: pt.In[clusterA], Cluster: clusterA}, wholeCore) {
 		t.Error("an open transaction there is said to end")
 	}
 	l = judge(t, tried(1, record.ReverseActive).events).Ledger()
-	if got := l.afflicted(l.seek(t0), clusterA, wholeCore); got != "" {
+	if got := l.Afflicted(l.Seek(t0), clusterA, wholeCore); got != "" {
 		t.Errorf("the first retry is afflicted: %q", got)
 	}
 }

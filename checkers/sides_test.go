@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -103,7 +105,7 @@ func TestBothWritable(t *testing.T) {
 	if r.BothWritable != until-from {
 		t.Errorf("both sides writable for %v, want %v", r.BothWritable, until-from)
 	}
-	if want := "  both sides were writable for " + spellAge(until-from) + "\n"; !strings.Contains(string(r.AppendText(nil, topology.Names)), want) {
+	if want := "  both sides were writable for " + ledger.SpellAge(until-from) + "\n"; !strings.Contains(string(r.AppendText(nil, topology.Names)), want) {
 		t.Errorf("no line %q in\n%s", want, r.AppendText(nil, topology.Names))
 	}
 }
@@ -164,7 +166,7 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 		return func(*testing.T) []event.Event {
 			b := mirrored()
 			x := b.data(p1, 1, 7, 0)
-			b.on(event.ProduceCalled, p1, event.Event{Partition: other, Op: 1, ProducerID: 7, Digest: uint64(x.CRC), End: 1, To: acksAll})
+			b.on(event.ProduceCalled, p1, event.Event{Partition: other, Op: 1, ProducerID: 7, Digest: uint64(x.CRC), End: 1, To: codes.AcksAll})
 			x = x.At(3, 0)
 			for _, m := range []id.Node{a0, b0} { // which lead both partitions
 				b.on(event.Appended, m, event.Event{Partition: other, End: 4, Batch: x})

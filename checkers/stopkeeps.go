@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -13,7 +14,7 @@ type stopKeepsMirrored struct{ perCluster[keptByStop] }
 
 // keptByStop is what the present stop of a partition must keep.
 type keptByStop struct {
-	stop  stopKey
+	stop  ledger.StopKey
 	begun bool  // a step is done
 	below int64 // the high watermark then
 	index uint64
@@ -36,28 +37,28 @@ func (c *stopKeepsMirrored) Clone() Checker { return &stopKeepsMirrored{c.clone(
 // AppendState appends what the stops must keep.
 func (c *stopKeepsMirrored) AppendState(dst []byte) []byte {
 	for i := range c.rows {
-		dst = words(dst, uint64(c.rows[i].below), id.Bit64(c.rows[i].begun))
+		dst = ledger.Words(dst, uint64(c.rows[i].below), id.Bit64(c.rows[i].begun))
 	}
 	return dst
 }
 
 // Observe judges e.
 func (c *stopKeepsMirrored) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	cl := l.cluster(e.Node)
-	if cl == noCluster {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster {
 		return
 	}
-	pt := l.part(e.Partition)
-	cp := pt.in[cl]
-	if !cp.stop.active {
+	pt := l.Part(e.Partition)
+	cp := pt.In[cl]
+	if !cp.Stop.Active {
 		return
 	}
 	x := c.at(l, pt, cl)
-	if x.stop != cp.stopKey() {
-		*x = keptByStop{stop: cp.stopKey()}
+	if x.stop != cp.StopKey() {
+		*x = keptByStop{stop: cp.StopKey()}
 	}
-	switch s := pt.replicas[e.Node]; {
-	case !cp.current(e.Node, s):
+	switch s := pt.Replicas[e.Node]; {
+	case !cp.Current(e.Node, s):
 	case e.Kind == event.StopStepDone && !x.begun:
 		x.begun, x.below, x.index = true, s.HighWatermark, e.Index
 		if s.HighWatermark > s.Start {
@@ -69,19 +70,19 @@ func (c *stopKeepsMirrored) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // judge looks at what the leader has cut.
-func (x *keptByStop) judge(l *Ledger, pt *part, e *event.Event, r *Reporter) {
-	for i := range l.cut {
-		b := l.cut[i].batch
+func (x *keptByStop) judge(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	for i := range l.Cut {
+		b := l.Cut[i].Batch
 		if b.Last >= x.below {
 			return
 		}
 		if b.Transactional && b.IsData() && !x.ended(l, i) {
 			continue
 		}
-		cut := l.replica(pt, e.Node) + " was cut to " + num(e.Offset) + " by the stop"
-		r.Violated(StopKeepsMirrored, complaint(cut+" and lost "+contents(b)+", which stood below its high watermark "+num(x.below)+
+		cut := l.Replica(pt, e.Node) + " was cut to " + ledger.Num(e.Offset) + " by the stop"
+		r.Violated(StopKeepsMirrored, ledger.Complaint(cut+" and lost "+ledger.Contents(b)+", which stood below its high watermark "+ledger.Num(x.below)+
 			" and belongs to no open transaction",
-			"the high watermark was "+num(x.below)+" when the first step of the stop was done", cut, x.index, e))
+			"the high watermark was "+ledger.Num(x.below)+" when the first step of the stop was done", cut, x.index, e))
 		return
 	}
 }
@@ -89,13 +90,13 @@ func (x *keptByStop) judge(l *Ledger, pt *part, e *event.Event, r *Reporter) {
 // ended tells whether the transaction of the i-th batch that was cut had ended below the high watermark: behind it stands
 // a marker of its producer, or a reset where that closes transactions.
 func (x *keptByStop) ended(l *Ledger, i int) bool {
-	producer := l.cut[i].batch.ProducerID
-	for _, g := range l.cut[i+1:] {
-		b := g.batch
+	producer := l.Cut[i].Batch.ProducerID
+	for _, g := range l.Cut[i+1:] {
+		b := g.Batch
 		if b.Last >= x.below {
 			return false
 		}
-		if b.Control == record.MirrorPidReset && l.topology.ResetClosesTransactions ||
+		if b.Control == record.MirrorPidReset && l.Topology.ResetClosesTransactions ||
 			b.Transactional && !b.IsData() && b.ProducerID == producer {
 			return true
 		}

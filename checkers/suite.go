@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 )
 
@@ -92,15 +93,15 @@ func (r *Reporter) choose(ids []string) error {
 	}
 	for _, name := range ids {
 		found := false
-		for i := range table {
-			if table[i].ID == name {
+		for i := range property.Table {
+			if property.Table[i].ID == name {
 				r.selected[i], found = true, true
 			}
 		}
 		if !found {
 			var all []string
-			for i := range table {
-				all = append(all, table[i].ID)
+			for i := range property.Table {
+				all = append(all, property.Table[i].ID)
 			}
 			return fmt.Errorf("no property is called %q; there are %s", name, strings.Join(all, ", "))
 		}
@@ -137,8 +138,8 @@ func (s *Suite) Finish() {
 // failed is Unknown. A run without a second phase has none on liveness.
 func (s *Suite) Verdicts() []Verdict {
 	var all []Verdict
-	for i := range table {
-		if s.reporter.selected[i] && (s.lived || !table[i].Liveness) && !table[i].Sampled {
+	for i := range property.Table {
+		if s.reporter.selected[i] && (s.lived || !property.Table[i].Liveness) && !property.Table[i].Sampled {
 			all = append(all, s.reporter.verdict(ID(i), s.finished))
 		}
 	}
@@ -153,7 +154,7 @@ func (s *Suite) Violated() bool {
 // Fallen is how many of the chosen properties have been violated so far.
 func (s *Suite) Fallen() int {
 	n := 0
-	for i := range table {
+	for i := range property.Table {
 		if s.reporter.selected[i] && s.reporter.rows[i].violated > 0 {
 			n++
 		}
@@ -179,7 +180,7 @@ func (s *Suite) Clone() *Suite {
 }
 
 // Share says that clones will be taken, by several goroutines at a time.
-func (s *Suite) Share() { s.ledger.share() }
+func (s *Suite) Share() { s.ledger.Share() }
 
 // AppendState appends all that a later verdict depends on, without indexes and times.
 func (s *Suite) AppendState(dst []byte) []byte {

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -23,23 +24,23 @@ func (c *topicIdentity) Clone() Checker { return c }
 
 // Observe judges e.
 func (c *topicIdentity) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	if len(l.topics) < 2 || !e.Batch.IsData() {
+	if len(l.Topics) < 2 || !e.Batch.IsData() {
 		return
 	}
-	pt, cl := l.part(e.Partition), l.cluster(e.Node)
+	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
 	from, found := cl, false
 	switch event.Origin(e.Cause) {
 	case event.FromClient:
 		r.Exercised(TopicIdentity)
-		found = pt.in[cl].called(e.Batch)
+		found = called(pt.In[cl], e.Batch)
 	case event.FromMirror:
 		r.Exercised(TopicIdentity)
-		if from = l.aligningTo(pt.in[cl], cl); from == noCluster {
+		if from = l.AligningTo(pt.In[cl], cl); from == ledger.NoCluster {
 			return
 		}
-		found = l.someHolds(pt, from, e.Node, e.Batch)
+		found = someHolds(l, pt, from, e.Node, e.Batch)
 	case event.FromLeader:
-		found = l.someHolds(pt, cl, e.Node, e.Batch)
+		found = someHolds(l, pt, cl, e.Node, e.Batch)
 	default:
 		return
 	}
@@ -49,9 +50,9 @@ func (c *topicIdentity) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // called tells whether the batch is of an operation of a client that is under way.
-func (cp *clusterPart) called(b *record.Batch) bool {
-	for i := range cp.pending {
-		if cp.pending[i].crc == b.CRC {
+func called(cp *ledger.ClusterPart, b *record.Batch) bool {
+	for i := range cp.Pending {
+		if cp.Pending[i].Crc == b.CRC {
 			return true
 		}
 	}
@@ -59,12 +60,12 @@ func (cp *clusterPart) called(b *record.Batch) bool {
 }
 
 // someHolds tells whether a replica of cluster c, other than that on node n, has the records of b at their offsets.
-func (l *Ledger) someHolds(pt *part, c id.Cluster, n id.Node, b *record.Batch) bool {
-	if s := l.leaderLog(pt, c); s != nil && pt.in[c].leader != n && s.mirrors(b) {
+func someHolds(l *Ledger, pt *ledger.Part, c id.Cluster, n id.Node, b *record.Batch) bool {
+	if s := l.LeaderLog(pt, c); s != nil && pt.In[c].Leader != n && s.Mirrors(b) {
 		return true
 	}
-	for m, s := range pt.replicas {
-		if s != nil && id.Node(m) != n && l.cluster(id.Node(m)) == c && s.mirrors(b) {
+	for m, s := range pt.Replicas {
+		if s != nil && id.Node(m) != n && l.Cluster(id.Node(m)) == c && s.Mirrors(b) {
 			return true
 		}
 	}
@@ -72,20 +73,20 @@ func (l *Ledger) someHolds(pt *part, c id.Cluster, n id.Node, b *record.Batch) b
 }
 
 // elsewhere looks for the batch under the other topic ids on cluster from.
-func (*topicIdentity) elsewhere(l *Ledger, pt *part, from id.Cluster, e *event.Event, r *Reporter) {
-	for _, x := range l.parts {
-		if x.id.Topic == pt.id.Topic {
+func (*topicIdentity) elsewhere(l *Ledger, pt *ledger.Part, from id.Cluster, e *event.Event, r *Reporter) {
+	for _, x := range l.Parts {
+		if x.ID.Topic == pt.ID.Topic {
 			continue
 		}
 		client := event.Origin(e.Cause) == event.FromClient
-		if client && !x.in[from].called(e.Batch) || !client && !l.someHolds(x, from, id.None, e.Batch) {
+		if client && !called(x.In[from], e.Batch) || !client && !someHolds(l, x, from, id.None, e.Batch) {
 			continue
 		}
-		where := l.where(x, from)
-		fact := contents(e.Batch) + " is of " + where
-		r.Violated(TopicIdentity, complaint(l.replica(pt, e.Node)+" appended "+contents(e.Batch)+", which is of "+where+
-			", a topic of another id ("+num(int64(x.id.Topic))+", not "+num(int64(pt.id.Topic))+")", fact,
-			l.replica(pt, e.Node)+" appended it", 0, e))
+		where := l.Where(x, from)
+		fact := ledger.Contents(e.Batch) + " is of " + where
+		r.Violated(TopicIdentity, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Contents(e.Batch)+", which is of "+where+
+			", a topic of another id ("+ledger.Num(int64(x.ID.Topic))+", not "+ledger.Num(int64(pt.ID.Topic))+")", fact,
+			l.Replica(pt, e.Node)+" appended it", 0, e))
 		return
 	}
 }

@@ -122,9 +122,9 @@ func TestDeletedByTheClusterInCharge(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := c.history()
 			b.trim(clusterB, 2)
-			for i, a := range fold(b).part(t0).in[clusterA].acked {
-				if want := i < 2; a.trimmed != want || a.deleted != (want && c.want) {
-					t.Errorf("record %d: trimmed %v, deleted %v", i, a.trimmed, a.deleted)
+			for i, a := range fold(b).Part(t0).In[clusterA].Acked {
+				if want := i < 2; a.Trimmed != want || a.Deleted != (want && c.want) {
+					t.Errorf("record %d: trimmed %v, deleted %v", i, a.Trimmed, a.Deleted)
 				}
 			}
 		})
@@ -183,7 +183,7 @@ func TestWasTrimmedInAnotherEpoch(t *testing.T) {
 		{"another record", b.data(p1, 1, 7, 0).At(0, 5), false},
 		{"a control batch in another epoch", record.NewReset().At(0, 5), false},
 	} {
-		if got := l.wasTrimmed(l.part(t0), c.b); got != c.want {
+		if got := l.WasTrimmed(l.Part(t0), c.b); got != c.want {
 			t.Errorf("%s: %v", c.name, got)
 		}
 	}

@@ -3,6 +3,7 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -239,11 +240,11 @@ func TestProduceDefectsAreReported(t *testing.T) {
 	twice := func(*testing.T) []event.Event {
 		b := stopped()
 		x := b.data(p2, 2, 7, 0)
-		op := b.call(p2, clusterB, x, acksAll)
+		op := b.call(p2, clusterB, x, codes.AcksAll)
 		b.append(b0, x, event.FromClient)
 		b.append(b0, x, event.FromClient)
 		b.replicate(clusterB)
-		b.returned(p2, clusterB, op, 4, codeOK)
+		b.returned(p2, clusterB, op, 4, codes.OK)
 		return b.events
 	}
 	atZero := answered(0, func(e *event.Event) { e.Offset = 0 })
@@ -263,16 +264,16 @@ func TestProduceDefectsAreReported(t *testing.T) {
 			[]string{"producer 7 started at sequence 0 after the reset at 3 of B/t-0, but b0 refused it with error code 14"},
 			func(t *testing.T) []event.Event {
 				b := stopped()
-				op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), acksAll)
-				b.returned(p2, clusterB, op, -1, codeOutOfOrderSequenceNumber)
+				op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), codes.AcksAll)
+				b.returned(p2, clusterB, op, -1, codes.OutOfOrderSequenceNumber)
 				return b.events
 			}},
 		{"against real time", LinearizableLog,
 			[]string{"A/t-0 acknowledged offset 1 to p2, but an append that ends at 3 had been acknowledged before"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
-				op := b.call(p2, clusterA, b.logs[a0][1], acksAll)
-				b.returned(p2, clusterA, op, 1, codeOK)
+				op := b.call(p2, clusterA, b.logs[a0][1], codes.AcksAll)
+				b.returned(p2, clusterA, op, 1, codes.OK)
 				return b.events
 			}},
 	} {

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -43,27 +44,27 @@ func (c *oneWritableSide) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if e.Kind == event.Appended && event.Origin(e.Cause) != event.FromClient {
 		return
 	}
-	pt := l.part(e.Partition)
-	for n, cp := range pt.in {
-		if cp.fenced {
+	pt := l.Part(e.Partition)
+	for n, cp := range pt.In {
+		if cp.Fenced {
 			c.judge(l, pt, id.Cluster(n), e, r)
 		}
 	}
 }
 
-func (c *oneWritableSide) judge(l *Ledger, pt *part, cl id.Cluster, e *event.Event, r *Reporter) {
-	cp := pt.in[cl]
+func (c *oneWritableSide) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
+	cp := pt.In[cl]
 	if e.Kind != event.Appended {
 		r.Exercised(OneWritableSide)
 	}
-	k := int(pt.slot)*l.clusters + int(cl)
+	k := int(pt.Slot)*l.Clusters + int(cl)
 	for len(c.seen) <= k {
 		c.seen = append(c.seen, false)
 	}
 	// An append proves it, whatever the leader has said: one that does not know the stored state yet says nothing (D26).
-	takes := l.writable(pt, cl) || e.Kind == event.Appended && l.cluster(e.Node) == cl && cp.current(e.Node, pt.replicas[e.Node])
-	other := l.otherWritable(pt, cl)
-	if !takes || other == noCluster {
+	takes := l.PartWritable(pt, cl) || e.Kind == event.Appended && l.Cluster(e.Node) == cl && cp.Current(e.Node, pt.Replicas[e.Node])
+	other := l.OtherWritable(pt, cl)
+	if !takes || other == ledger.NoCluster {
 		c.seen[k] = c.seen[k] && e.Kind == event.Appended
 		return
 	}
@@ -71,9 +72,9 @@ func (c *oneWritableSide) judge(l *Ledger, pt *part, cl id.Cluster, e *event.Eve
 		return
 	}
 	c.seen[k] = true
-	fact1 := l.where(pt, cl) + " is a mirror of " + l.topology.Names.Cluster(other) + ", where " + l.name(pt.in[other].leader) +
+	fact1 := l.Where(pt, cl) + " is a mirror of " + l.Topology.Names.Cluster(other) + ", where " + l.Name(pt.In[other].Leader) +
 		" takes client writes"
-	fact2 := l.name(cp.leader) + " takes client writes in leader epoch " + num(int64(cp.leaderEpoch))
-	r.Violated(OneWritableSide, complaint(fact1+"; but "+l.replica(pt, cp.leader)+" takes them too, in leader epoch "+
-		num(int64(cp.leaderEpoch)), fact1, fact2, cp.began, e))
+	fact2 := l.Name(cp.Leader) + " takes client writes in leader epoch " + ledger.Num(int64(cp.LeaderEpoch))
+	r.Violated(OneWritableSide, ledger.Complaint(fact1+"; but "+l.Replica(pt, cp.Leader)+" takes them too, in leader epoch "+
+		ledger.Num(int64(cp.LeaderEpoch)), fact1, fact2, cp.Began, e))
 }

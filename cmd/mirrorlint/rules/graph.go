@@ -11,6 +11,9 @@ var contract = []string{
 	"model/setting", "model/wire",
 }
 
+// observed are the model packages that checkers may import.
+var observed = []string{"model/event", "model/id", "model/protocol", "model/record"}
+
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
 	"model/plog", "model/metadata", "model/controller", "model/replica", "model/coordinator", "model/txn", "model/group",
@@ -36,8 +39,13 @@ var graph = map[string][]string{
 	"sim": {
 		"model/assert", "model/disk", "model/event", "model/id", "model/node", "model/point", "model/wire", "sim/choice",
 	},
-	"faults":   with(contract, "sim", "sim/choice"),
-	"checkers": {"model/event", "model/id", "model/protocol", "model/record"},
+	"faults": with(contract, "sim", "sim/choice"),
+
+	"checkers":                with(observed, "checkers/..."),
+	"checkers/internal/codes": {},
+	"checkers/property":       observed,
+	"checkers/ledger":         with(observed, "checkers/internal/codes", "checkers/property"),
+	"checkers/linearize":      with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
 
 	"scenarios":                scenario("..."),
 	"scenarios/apart":          scenario(),

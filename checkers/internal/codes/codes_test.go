@@ -1,0 +1,25 @@
+package codes
+
+import (
+	"testing"
+
+	"mirrorsim/model/wire"
+)
+
+func TestCodesAreThoseOfTheWire(t *testing.T) {
+	for code, want := range map[wire.Code]int{wire.OK: OK, wire.OutOfOrderSequenceNumber: OutOfOrderSequenceNumber,
+		wire.InvalidProducerEpoch: InvalidProducerEpoch, wire.UnknownProducerId: UnknownProducerID,
+		wire.OffsetOutOfRange: OffsetOutOfRange, wire.ReadOnlyTopic: ReadOnlyTopic, wire.RequestTimedOut: RequestTimedOut,
+		wire.TopicAlreadyInClusterMirror: TopicAlreadyInClusterMirror,
+		wire.TopicNotInClusterMirror:     TopicNotInClusterMirror} {
+		if int(code) != want {
+			t.Errorf("%v is %d, not %d", code, code, want)
+		}
+	}
+	if wire.DeleteMirror != APIDeleteMirror {
+		t.Errorf("DeleteMirror is %d in an event, not %d", wire.DeleteMirror, APIDeleteMirror)
+	}
+	if all := wire.AcksAll; uint8(all) != AcksAll {
+		t.Errorf("acks=all is %d in an event, not %d", uint8(all), AcksAll)
+	}
+}

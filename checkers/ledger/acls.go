@@ -1,0 +1,48 @@
+package ledger
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// ACLBinding is an ACL binding that a cluster has, or had.
+type ACLBinding struct {
+	word   uint64 // the binding, as record.Acl has it
+	There  bool
+	Since  id.Duration // when it was added or removed last
+	Index  uint64      // of the event that says so
+	Mirror id.Mirror   // whose work did so; 0 for a user
+	Asked  id.Duration // when a user added or removed it last
+}
+
+// foldAcl takes in that an ACL binding was added or removed on cluster c.
+func (l *Ledger) foldAcl(e *event.Event, c id.Cluster) {
+	i, found := findAcl(l.acls[c], e.Digest)
+	if !found {
+		l.acls[c] = slices.Insert(l.acls[c], i, ACLBinding{word: e.Digest})
+	}
+	x := &l.acls[c][i]
+	l.Was.ACL = *x
+	x.There, x.Since, x.Index, x.Mirror = e.To == 1, e.At, e.Index, e.Mirror
+	if e.Mirror == 0 {
+		x.Asked = e.At
+	}
+}
+
+func findAcl(list []ACLBinding, word uint64) (int, bool) {
+	return slices.BinarySearchFunc(list, word, func(x ACLBinding, word uint64) int { return cmp.Compare(x.word, word) })
+}
+
+// ACL is a binding on cluster c.
+func (l *Ledger) ACL(c id.Cluster, word uint64) ACLBinding {
+	if i, found := findAcl(l.acls[c], word); found {
+		return l.acls[c][i]
+	}
+	return ACLBinding{word: word}
+}
+
+// HasAcl tells whether a cluster has an ACL binding; word is the binding's, as record.Acl has it.
+func (l *Ledger) HasAcl(c id.Cluster, word uint64) bool { return l.ACL(c, word).There }

@@ -1,0 +1,393 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Op is a produce that has not returned.
+type Op struct {
+	id       uint32
+	Client   id.Node
+	Producer int64
+	Epoch    int32 // of the producer
+	Sequence int32
+	Crc      uint32
+	Acks     uint8
+	sent     bool
+	readOnly uint8 // by place in stored: it was appended after PREPARING of a run was committed
+	Era      int32 // of the cluster when it was called
+	Called   uint64
+	Floor    int64 // the lowest end of a leader's log since it was first sent; -1 until then
+	Order    int64 // what the real-time order demands: the end of the highest append acknowledged before the call
+	Fresh    int64 // the reset that it is a fresh start after; -1 if it is none
+	// The batch as brokers of the cluster appended it, the last four times. Retries that a failed leader had taken may
+	// leave several.
+	Stored   [4]*record.Batch
+	storedIn [4]int32 // the era of the cluster then, by place in stored
+	appends  uint8
+}
+
+// Ack is an append that was acknowledged with acks=all.
+type Ack struct {
+	Batch  *record.Batch // as it was appended at the acknowledged offset
+	Client id.Node
+	Index  uint64 // of ProduceReturned
+	Era    int32  // of the cluster when it was appended
+	Gone   bool   // excused or reported already
+	// Trimmed: a log that held it, of whichever cluster, has lost it to its log start; deleted: one of the cluster in charge has, or
+	// its cleaner has removed it.
+	Trimmed, Deleted bool
+}
+
+// client is what is known of a client node.
+type client struct {
+	Called, Returned int
+	group            bool       // it is the member of a group
+	ended            uint64     // index of the event that told of its last transaction's end
+	admin            []OpResult // under way
+	reads            []readState
+	Done             []OpResult // the last results, oldest first; appended to or cut, never changed in place
+}
+
+// recentOps is how many results are kept of one client, at least.
+const recentOps = 32
+
+// readState is one consumer's reading of one partition.
+type readState struct {
+	slot    int32
+	cluster id.Cluster
+	next    int64 // the position; -1 if it is not known
+	count   int64 // data records read
+	server  id.Node
+	offset  int64  // the fetch that was answered last
+	cuts    uint64 // how often the serving log had been cut then
+	high    int64  // its high watermark then
+	stable  int64  // its last stable offset then
+
+	committed bool // isolation.level=read_committed
+	given     bool // it has told the application of an error, and reads no more
+	left      bool // it has left its group there
+}
+
+// OpResult is one operation of a client.
+type OpResult struct {
+	Op        uint32
+	Client    id.Node
+	Cluster   id.Cluster
+	Partition id.Partition // of an admin request: the topic, of the first result
+	Admin     bool
+	Done      bool
+	Code      uint8 // the error code; of an admin request the first that is not NONE
+	Base      int64 // of a produce
+	waits     int
+}
+
+func (l *Ledger) client(n id.Node) *client {
+	if l.Clients[n] == nil {
+		l.Clients[n] = &client{}
+	}
+	return l.Clients[n]
+}
+
+func (k *client) read(slot int32, c id.Cluster) *readState {
+	for i := range k.reads {
+		if k.reads[i].slot == slot && k.reads[i].cluster == c {
+			return &k.reads[i]
+		}
+	}
+	k.reads = append(k.reads, readState{slot: slot, cluster: c, next: -1, server: id.None})
+	return &k.reads[len(k.reads)-1]
+}
+
+// finish keeps a result, and forgets half of them when there are twice as many as must be kept.
+func (k *client) finish(r OpResult) {
+	if n := len(k.Done); n == 2*recentOps {
+		k.Done = append(make([]OpResult, 0, 2*recentOps), k.Done[n-recentOps:]...)
+	}
+	k.Done = append(k.Done, r)
+}
+
+// stored notes that a broker has appended b, if b is of an operation that is under way. Batches are told apart by
+// their CRC, which covers the producer, the sequence and the records, and records are unique in a run.
+func (cp *ClusterPart) stored(b *record.Batch) {
+	for i := range cp.Pending {
+		if o := &cp.Pending[i]; o.Crc == b.CRC {
+			k := o.appends % uint8(len(o.Stored))
+			o.Stored[k], o.storedIn[k], o.readOnly = b, cp.Era, o.readOnly&^(1<<k)|id.Bit(cp.committed)<<k
+			o.appends++
+			return
+		}
+	}
+}
+
+// TookReadOnly tells whether o was appended at offset base after PREPARING was committed, and not after STOPPED too: what a
+// deposed leader appended meanwhile says nothing about a repeat that is appended elsewhere once the topic is writable.
+func (o *Op) TookReadOnly(base int64) bool {
+	took := false
+	for k, b := range o.Stored {
+		if b != nil && b.Base == base {
+			if took = o.readOnly>>k&1 != 0; !took {
+				return false
+			}
+		}
+	}
+	return took
+}
+
+// StoredAt is the batch of o that was appended at offset base, and the era of the cluster then; nil if there is none. Two leaders
+// may have appended it there, in epochs of their own, when the later one had not heard of it: then it is the one that stands in the
+// log of the present leader s, or else the newest.
+func (o *Op) StoredAt(base int64, s *Shadow) (found *record.Batch, era int32) {
+	for i := range o.Stored {
+		k := (int(o.appends) + i) % len(o.Stored)
+		b := o.Stored[k]
+		if b == nil || b.Base != base {
+			continue
+		}
+		if found, era = b, o.storedIn[k]; s != nil && s.Holds(b) {
+			break
+		}
+	}
+	return found, era
+}
+
+// foldClient takes in what clients called, sent and heard. Node is the client, From the cluster it spoke to.
+func (l *Ledger) foldClient(e *event.Event) {
+	if e.Kind == event.MirrorDescribed {
+		l.foldDescribed(e)
+		return
+	}
+	if int(e.Node) >= len(l.Clients) || int(e.From) >= l.Clusters {
+		return
+	}
+	switch e.Kind {
+	case event.ProduceCalled:
+		l.foldProduceCalled(e)
+	case event.ProduceSent:
+		l.foldProduceSent(e)
+	case event.ProduceReturned:
+		l.foldProduceReturned(e)
+	case event.ConsumerRead:
+		l.foldConsumerRead(e)
+	case event.ConsumerMoved:
+		r := l.client(e.Node).read(l.Part(e.Partition).Slot, id.Cluster(e.From))
+		r.next, r.given, r.left, r.committed = e.Offset, e.To != codes.OK, false, e.Cause == 1
+		l.foldGroupMoved(e)
+	case event.TransactionCalled:
+		l.client(e.Node).Called++
+	case event.TransactionReturned:
+		l.foldTransactionReturned(e)
+	case event.ConsumerAssigned:
+		r := l.client(e.Node).read(l.Part(e.Partition).Slot, id.Cluster(e.From))
+		r.next, r.given, r.left = -1, false, false
+	case event.GroupJoined:
+		l.client(e.Node).group = true
+	case event.OffsetFetched:
+		o := l.ReadsOfGroup(e.Node, l.Part(e.Partition).Slot).at(id.Cluster(e.From))
+		o.fetched, o.resets = e.Offset >= 0, e.Offset < 0
+	case event.GroupCalled:
+		l.client(e.Node).Called++
+	case event.GroupReturned:
+		l.client(e.Node).groupReturned(e)
+	case event.AdminCalled:
+		l.client(e.Node).adminCalled(e)
+	case event.AdminReturned:
+		l.client(e.Node).adminReturned(e)
+	}
+}
+
+func (l *Ledger) foldProduceCalled(e *event.Event) {
+	k := l.client(e.Node)
+	k.Called++
+	pt := l.Part(e.Partition)
+	cp := pt.In[e.From]
+	o := Op{id: e.Op, Client: e.Node, Producer: e.ProducerID, Epoch: e.BatchEpoch, Sequence: e.Sequence, Crc: uint32(e.Digest), Acks: e.To,
+		Era: cp.Era, Called: e.Index, Floor: -1, Order: cp.ackedEnd, Fresh: -1}
+	if s := l.LeaderLog(pt, id.Cluster(e.From)); s != nil && e.Sequence == 0 && e.ProducerID >= 0 && !cp.Mirrored {
+		o.Fresh = s.Reset
+	}
+	cp.Pending = append(cp.Pending, o)
+}
+
+// foldProduceSent notes the log end at the moment of the first send. A broker that was deposed and does not know it may
+// answer acks=1, so the floor is the lowest end among all that believe to lead.
+func (l *Ledger) foldProduceSent(e *event.Event) {
+	pt := l.Part(e.Partition)
+	cp := pt.In[e.From]
+	i := cp.find(e.Op)
+	if i < 0 || cp.Pending[i].sent {
+		return
+	}
+	o := &cp.Pending[i]
+	o.sent = true
+	s := l.LeaderLog(pt, id.Cluster(e.From))
+	if s == nil {
+		return
+	}
+	o.Floor = s.End
+	for n, x := range pt.Replicas {
+		if x != nil && x.Role == Leading && l.Nodes[n].Cluster == id.Cluster(e.From) {
+			o.Floor = min(o.Floor, x.End)
+		}
+	}
+}
+
+func (cp *ClusterPart) find(id uint32) int {
+	for i := range cp.Pending {
+		if cp.Pending[i].id == id {
+			return i
+		}
+	}
+	return -1
+}
+
+func (l *Ledger) foldProduceReturned(e *event.Event) {
+	k := l.client(e.Node)
+	k.Returned++
+	k.finish(OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Partition: e.Partition, Done: true,
+		Code: e.To, Base: e.Offset})
+	pt := l.Part(e.Partition)
+	cp := pt.In[e.From]
+	i := cp.find(e.Op)
+	l.Was.Closed, l.Missing = i >= 0, l.Missing[:0]
+	if i < 0 {
+		return
+	}
+	o := &cp.Pending[i]
+	l.Was.Op = *o
+	leader := l.LeaderLog(pt, id.Cluster(e.From))
+	b, era := o.StoredAt(e.Offset, leader)
+	if e.To == codes.OK && o.Acks == codes.AcksAll && b != nil && !cp.deleted(b, era, leader) && !leader.Cleaned(b) {
+		cp.Acked = append(cp.Acked, Ack{Batch: b, Client: e.Node, Index: e.Index, Era: era})
+		if era == cp.Era && !cp.Mirrored {
+			cp.ackedEnd = max(cp.ackedEnd, b.Last+1)
+			if i := len(cp.Acked) - 1; cp.Current(cp.Leader, leader) && cp.Lacks(&cp.Acked[i], leader) {
+				l.miss(cp, i)
+			}
+		}
+	}
+	copy(cp.Pending[i:], cp.Pending[i+1:])
+	cp.Pending[len(cp.Pending)-1] = Op{}
+	cp.Pending = cp.Pending[:len(cp.Pending)-1]
+}
+
+// deleted tells whether an operator had b, which was appended in an era of the cluster, deleted before the client heard of it: with
+// its topic, or with the records of a cluster whose log start is its own. Nothing is promised of it.
+func (cp *ClusterPart) deleted(b *record.Batch, era int32, leader *Shadow) bool {
+	return era < cp.born || era == cp.Era && !cp.Mirrored && cp.Current(cp.Leader, leader) && b.Last < leader.Start
+}
+
+// foldConsumerRead walks the serving log over what was read: it counts the records, and takes the digest that the read
+// should have. Both can be told only if that log was not cut between the answer and its arrival. The digest is of all
+// batches; under read_committed of those that the application is given: data of transactions that were committed, or of
+// none.
+func (l *Ledger) foldConsumerRead(e *event.Event) {
+	pt := l.Part(e.Partition)
+	r := l.client(e.Node).read(pt.Slot, id.Cluster(e.From))
+	l.Was.Next, l.Was.Digest, l.Was.Judgeable, l.Was.Isolated = r.next, 0, false, false
+	l.Was.High, l.Was.Stable = r.high, r.stable
+	r.next, r.committed, l.Was.Resumed = e.End, e.To == 1, resumed{}
+	if int(e.Peer) >= len(pt.Replicas) || pt.Replicas[e.Peer] == nil {
+		r.count += e.End - e.Offset
+		return
+	}
+	s := pt.Replicas[e.Peer]
+	l.Was.Judgeable = r.server == e.Peer && r.offset == e.Offset && r.cuts == s.Cuts && e.Offset >= s.Start
+	for i := s.Position(e.Offset); i < len(s.Log) && s.Log[i].Batch.Base < e.End; i++ {
+		b := s.Log[i].Now
+		if b == nil {
+			continue
+		}
+		l.Was.Isolated = l.Was.Isolated || b.Transactional && b.IsData()
+		if r.committed && s.Hidden(b) {
+			continue
+		}
+		l.Was.Digest = event.MixBatch(l.Was.Digest, b)
+		for n := range b.Records {
+			if b.OffsetOf(n) >= e.Offset {
+				r.count++
+			}
+		}
+	}
+	l.foldGroupRead(pt, s, l.Was.Judgeable, e)
+}
+
+// groupReturned takes the end of a commit, or of a leave, behind which the client reads nothing on that cluster.
+func (k *client) groupReturned(e *event.Event) {
+	k.Returned++
+	k.finish(OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Done: true, Code: e.To})
+	for i := range k.reads {
+		if r := &k.reads[i]; e.Cause == 1 && r.cluster == id.Cluster(e.From) {
+			r.left = true
+		}
+	}
+}
+
+func (k *client) adminCalled(e *event.Event) {
+	for i := range k.admin {
+		if k.admin[i].Op == e.Op {
+			k.admin[i].waits++
+			return
+		}
+	}
+	k.Called++
+	k.admin = append(k.admin, OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Partition: e.Partition,
+		Admin: true, waits: 1})
+}
+
+// adminReturned takes one topic's result; the request has returned when every topic has.
+func (k *client) adminReturned(e *event.Event) {
+	for i := range k.admin {
+		r := &k.admin[i]
+		if r.Op != e.Op {
+			continue
+		}
+		if r.Code == codes.OK {
+			r.Code = e.To
+		}
+		if r.waits--; r.waits > 0 {
+			return
+		}
+		r.Done = true
+		k.Returned++
+		k.finish(*r)
+		k.admin = append(k.admin[:i], k.admin[i+1:]...)
+		return
+	}
+}
+
+// findMissing looks for the present era's acknowledged appends in the log of the present leader. What is missing is
+// named once. A cluster that is aligned to another one is left to the loss report.
+func (l *Ledger) findMissing(cp *ClusterPart, n id.Node, s *Shadow) {
+	l.Missing = l.Missing[:0]
+	if cp.Mirrored || !cp.Current(n, s) {
+		return
+	}
+	for i := range cp.Acked {
+		if cp.Lacks(&cp.Acked[i], s) {
+			l.miss(cp, i)
+		}
+	}
+}
+
+// Lacks tells whether a must stand in the leader's log s and does not. What lies below the log start was removed by
+// retention or DeleteRecords.
+func (cp *ClusterPart) Lacks(a *Ack, s *Shadow) bool {
+	return !a.Gone && a.Era == cp.Era && a.Batch.Last >= s.Start && !s.Holds(a.Batch)
+}
+
+// miss names the i-th acknowledgement as missing. Clones share the list, so it is copied before it is changed.
+func (l *Ledger) miss(cp *ClusterPart, i int) {
+	m := missing{Ack: cp.Acked[i]}
+	if m.Ack.Batch.LeaderEpoch < cp.ExcusedBelow {
+		m.Excused = cp.Excuse
+	}
+	cp.Acked = slices.Clone(cp.Acked)
+	cp.Acked[i].Gone = true
+	l.Missing = append(l.Missing, m)
+}

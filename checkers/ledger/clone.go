@@ -1,0 +1,312 @@
+package ledger
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"mirrorsim/model/id"
+)
+
+// Clone is a copy of which neither side sees the other's events. Batches are shared, and so are the lists that are only
+// appended to, as far as they go now: both sides append behind, the clone in an array of its own.
+func (l *Ledger) Clone() *Ledger {
+	c := *l
+	c.Index = slices.Clone(l.Index)
+	c.Nodes, c.Txns, c.commits = slices.Clone(l.Nodes), slices.Clone(l.Txns), slices.Clone(l.commits)
+	c.SyncPasses = slices.Clone(l.SyncPasses)
+	c.Groups = make([]GroupReads, len(l.Groups))
+	for i := range l.Groups {
+		c.Groups[i] = l.Groups[i].clone()
+	}
+	c.Cut, c.Missing = nil, nil
+	c.Report.Epochs, c.Report.Producers = slices.Clone(l.Report.Epochs), slices.Clone(l.Report.Producers)
+	c.Parts = make([]*Part, len(l.Parts))
+	parts := make([]Part, len(l.Parts))
+	for i, pt := range l.Parts {
+		c.Parts[i] = &parts[i]
+		pt.clone(&parts[i])
+	}
+	for _, t := range l.Topics {
+		if !t.shared { // it is read only where Share was called before
+			t.shared = true
+		}
+	}
+	c.Topics = slices.Clone(l.Topics)
+	c.control = slices.Clone(l.control)
+	c.acls = make([][]ACLBinding, len(l.acls))
+	for i, list := range l.acls {
+		c.acls[i] = slices.Clone(list)
+	}
+	c.Sources = slices.Clone(l.Sources)
+	c.Clients = make([]*client, len(l.Clients))
+	for i, k := range l.Clients {
+		if k != nil {
+			u := *k
+			u.admin, u.reads, u.Done = slices.Clone(k.admin), slices.Clone(k.reads), k.Done[:len(k.Done):len(k.Done)]
+			c.Clients[i] = &u
+		}
+	}
+	return &c
+}
+
+// topicToChange is the topic at i, which no clone shares any more.
+func (l *Ledger) topicToChange(i int32) *Topic {
+	if t := l.Topics[i]; t.shared {
+		u := *t
+		u.shared = false
+		u.Desired, u.Mirror, u.Seen = slices.Clone(t.Desired), slices.Clone(t.Mirror), slices.Clone(t.Seen)
+		u.Partitions, u.DesiredAt, u.DesiredBy = slices.Clone(t.Partitions), slices.Clone(t.DesiredAt), slices.Clone(t.DesiredBy)
+		u.MinISR, u.madeMinISR, u.configs = slices.Clone(t.MinISR), slices.Clone(t.madeMinISR), slices.Clone(t.configs)
+		l.Topics[i] = &u
+	}
+	return l.Topics[i]
+}
+
+// Share says that clones will be taken, by several goroutines at a time: Clone then changes nothing.
+func (l *Ledger) Share() {
+	for _, t := range l.Topics {
+		if !t.shared { // another ledger may have it too
+			t.shared = true
+		}
+	}
+	for _, pt := range l.Parts {
+		for _, s := range pt.Replicas {
+			if s != nil {
+				s.shared = true
+			}
+		}
+	}
+}
+
+// clone makes c a copy of pt.
+func (pt *Part) clone(c *Part) {
+	*c = *pt
+	c.Replicas = make([]*Shadow, len(pt.Replicas))
+	n := 0
+	for _, s := range pt.Replicas {
+		n += int(id.Bit(s != nil))
+	}
+	shadows := make([]Shadow, n)
+	for i, s := range pt.Replicas {
+		if s != nil {
+			n--
+			u := &shadows[n]
+			if !s.shared { // it is read only where Share was called before
+				s.shared = true
+			}
+			*u = *s
+			u.Log = s.Log[:len(s.Log):len(s.Log)]
+			u.epochs = s.epochs[:len(s.epochs):len(s.epochs)]
+			u.Open, u.Ended = slices.Clone(s.Open), s.Ended[:len(s.Ended):len(s.Ended)]
+			c.Replicas[i] = u
+		}
+	}
+	c.In = make([]*ClusterPart, len(pt.In))
+	in := make([]ClusterPart, len(pt.In))
+	for i, cp := range pt.In {
+		in[i] = *cp
+		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
+		in[i].Acked, in[i].commits = cp.Acked[:len(cp.Acked):len(cp.Acked)], cp.commits[:len(cp.commits):len(cp.commits)]
+		in[i].Past = slices.Clone(cp.Past)
+		c.In[i] = &in[i]
+	}
+	x := &c.Loss
+	x.Failovers = x.Failovers[:len(x.Failovers):len(x.Failovers)]
+	x.alignments = x.alignments[:len(x.alignments):len(x.alignments)]
+	x.turned = x.turned[:len(x.turned):len(x.turned)]
+	for _, list := range x.lists() {
+		list.Clip()
+	}
+}
+
+func (x *Losses) lists() []*LossList {
+	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained}
+}
+
+// AppendState appends what later answers and verdicts depend on, in the order of ids and without indexes and times, and so what
+// the waits and expectations of a scenario ask for. What nobody asks for any more is left out.
+func (l *Ledger) AppendState(dst []byte) []byte {
+	for i := range l.Nodes {
+		dst = append(dst, id.Bit(l.Nodes[i].Down))
+	}
+	for _, x := range l.Index {
+		pt := l.Parts[x.Slot]
+		dst = Words(dst, uint64(x.word))
+		t := l.Topics[pt.Topic]
+		for c, d := range t.Desired {
+			dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], byte(t.Partitions[c].N))
+			dst = t.configs[c].appendState(dst)
+		}
+		for _, d := range t.Seen {
+			dst = append(dst, byte(d))
+		}
+		for _, s := range pt.Replicas {
+			dst = s.appendState(dst)
+		}
+		for _, cp := range pt.In {
+			dst = cp.appendState(dst)
+		}
+		dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
+	}
+	for _, k := range l.Clients {
+		dst = k.appendState(l, dst)
+	}
+	for c, list := range l.acls {
+		for _, x := range list {
+			if x.There || x.Mirror != 0 {
+				dst = Words(dst, uint64(c)<<16|uint64(x.Mirror)<<1|id.Bit64(x.There), x.word)
+			}
+		}
+	}
+	for _, x := range l.SyncPasses {
+		dst = Words(dst, uint64(x.cluster)<<8|uint64(x.mirror), uint64(x.asked)<<32|uint64(x.done))
+	}
+	for c, list := range l.Sources {
+		for m, source := range list {
+			if source != NoCluster {
+				dst = Words(dst, uint64(c)<<16|uint64(m)<<8|uint64(source))
+			}
+		}
+	}
+	for _, x := range l.Txns {
+		dst = Words(dst, uint64(x.Cluster)<<16|uint64(x.Client)<<8|uint64(x.state), uint64(x.Producer), uint64(uint32(x.Epoch)))
+	}
+	for i := range l.commits {
+		dst = l.commits[i].appendState(l, dst)
+	}
+	for i := range l.Groups {
+		dst = l.Groups[i].appendState(l, dst)
+	}
+	return dst
+}
+
+func (s *Shadow) appendState(dst []byte) []byte {
+	if s == nil {
+		return append(dst, 0)
+	}
+	sum, content := s.sums(len(s.Log))
+	dst = Words(append(dst, 1), uint64(s.Start), uint64(s.End), uint64(s.HighWatermark), sum-s.below.sum,
+		content-s.below.content, uint64(uint32(s.LeaderEpoch))<<32|uint64(s.Leader)<<24|uint64(s.Role)<<16|
+			uint64(s.Known)<<8|id.Bit64(s.Knows)<<1|id.Bit64(s.writable), uint64(s.LostEnd), uint64(s.shown))
+	for i := range s.Log {
+		if x := &s.Log[i]; x.Now == nil {
+			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Cleaned)<<1|id.Bit64(x.Copied))
+		} else if x.Now != x.Batch {
+			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Now.CRC), uint64(x.Cleaned)<<1|id.Bit64(x.Copied))
+		}
+	}
+	for _, x := range s.epochs {
+		dst = Words(dst, uint64(x.Epoch), uint64(x.Start))
+	}
+	for i := range s.Open {
+		dst = Words(dst, uint64(s.Open[i].producer), uint64(s.Open[i].First))
+	}
+	return Words(dst, uint64(len(s.epochs)), uint64(len(s.Open)))
+}
+
+func (cp *ClusterPart) appendState(dst []byte) []byte {
+	dst = Words(dst, uint64(cp.Leader)<<32|uint64(uint32(cp.LeaderEpoch)), uint64(cp.partitionEpoch), uint64(cp.ISR),
+		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt),
+		uint64(cp.State)<<8|id.Bit64(cp.Begun)<<4|id.Bit64(cp.followed)<<3|id.Bit64(cp.committed)<<2|id.Bit64(cp.Aligned)<<1|id.Bit64(cp.Mirrored),
+		uint64(uint32(cp.position.Epoch)), uint64(cp.position.Offset), id.Bit64(cp.position.Known),
+		uint64(uint32(cp.recalled.Epoch)), uint64(cp.recalled.Offset), id.Bit64(cp.recalled.Known),
+		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
+		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|
+			uint64(uint32(cp.Heard.LeaderEpoch)), uint64(cp.Heard.End), uint64(cp.EraFloor), uint64(cp.eraMax),
+		uint64(cp.Ended), uint64(cp.ackedEnd), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
+		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
+			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
+		uint64(cp.Probe.Offset), uint64(cp.departed), id.Bit64(cp.refused)<<26|uint64(cp.Ignored)<<18|id.Bit64(cp.Leaving == cp.LeaderEpoch)<<17|id.Bit64(cp.Halted)<<16|id.Bit64(cp.Fenced)<<8|uint64(cp.Failure.reason), uint64(len(cp.commits)),
+		uint64(uint16(cp.Failure.Attempts)), uint64(cp.Era-cp.born), uint64(cp.retry.reason)<<2|id.Bit64(cp.retry.underWay)<<1|id.Bit64(cp.retry.longest > 0))
+	if st := &cp.Stop; st.Active {
+		dst = Words(dst, uint64(st.Mirror)<<1|id.Bit64(st.Fixed), uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))
+	}
+	for _, d := range cp.Described {
+		dst = Words(dst, uint64(d.Mirror)<<40|uint64(uint16(d.Attempts))<<24|uint64(d.Reason)<<16|uint64(d.State)<<8|uint64(d.Desired),
+			uint64(d.Lag)<<1|id.Bit64(d.LagKnown), uint64(uint32(d.Epoch)), uint64(d.Offset))
+	}
+	if cp.Heard.Known {
+		dst = Words(dst, uint64(uint32(cp.Heard.SourceEpoch)))
+	}
+	if cp.Reset != nil {
+		dst = Words(dst, uint64(cp.Reset.Base), uint64(cp.Reset.LeaderEpoch))
+	}
+	for _, m := range cp.Mirrors {
+		dst = Words(dst, uint64(m.Mirror)<<16|id.Bit64(m.ended)<<9|id.Bit64(m.positionEnded)<<8|uint64(m.state), uint64(m.Run))
+		dst = m.Position.Append(dst)
+	}
+	for _, p := range cp.Past {
+		dst = Words(dst, uint64(p.batch.Base), uint64(p.batch.CRC), uint64(p.before)<<1|id.Bit64(p.trimmed))
+	}
+	for _, d := range cp.decided {
+		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
+	}
+	for _, x := range cp.commits {
+		dst = Words(dst, uint64(x.producer), uint64(uint32(x.epoch)), uint64(x.last))
+	}
+	for i := range cp.Pending {
+		o := &cp.Pending[i]
+		dst = Words(dst, uint64(o.id), uint64(o.Crc), uint64(o.Floor), uint64(o.Order), uint64(o.Fresh),
+			uint64(cp.Era-o.Era), uint64(uint32(o.Epoch)), uint64(o.readOnly)<<16|id.Bit64(o.sent)<<1|uint64(o.appends)<<8)
+		for k, b := range o.Stored {
+			if b != nil {
+				dst = Words(dst, uint64(k), uint64(b.Base), uint64(b.LeaderEpoch), uint64(cp.Era-o.storedIn[k]))
+			}
+		}
+	}
+	for i := range cp.Acked {
+		a := &cp.Acked[i]
+		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), id.Bit64(a.Gone)|id.Bit64(a.Trimmed)<<1|id.Bit64(a.Deleted)<<2)
+	}
+	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.Past)), uint64(len(cp.decided)), id.Bit64(cp.Reset != nil))
+}
+
+func (p MirrorPosition) Append(dst []byte) []byte {
+	return Words(dst, uint64(uint32(p.Epoch))<<32|uint64(uint32(p.Run)), uint64(p.Offset), id.Bit64(p.Known))
+}
+
+func (x *Losses) appendState(dst []byte) []byte {
+	dst = append(dst, byte(x.Authority))
+	for i := range x.Failovers {
+		f := &x.Failovers[i]
+		dst = Words(dst, uint64(f.Source)<<32|uint64(f.Destination)<<24|uint64(f.Mirror)<<8|id.Bit64(f.Undone), uint64(f.Run),
+			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
+	}
+	for _, y := range x.turned {
+		dst = Words(dst, uint64(y.source)<<16|uint64(y.destination)<<8|id.Bit64(y.committed), uint64(y.first), uint64(y.marker))
+	}
+	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))
+	for _, list := range x.lists() {
+		all := list.All()
+		for _, g := range slices.Concat(all, list.Held) {
+			dst = Words(dst, uint64(g.Cluster)<<1|id.Bit64(g.trimmed), uint64(g.Batch.Base), uint64(g.Batch.CRC))
+		}
+		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))
+	}
+	return dst
+}
+
+func (k *client) appendState(l *Ledger, dst []byte) []byte {
+	if k == nil {
+		return append(dst, 0)
+	}
+	dst = Words(append(dst, 1), uint64(k.Called-k.Returned))
+	if n := len(k.Done); n > 0 {
+		dst = Words(dst, uint64(k.Done[n-1].Code), uint64(k.Done[n-1].Base))
+	}
+	for _, r := range k.admin {
+		dst = Words(dst, uint64(r.Op), uint64(r.waits), uint64(r.Code))
+	}
+	for _, r := range k.reads {
+		dst = Words(dst, uint64(l.Parts[r.slot].ID.Word()), uint64(r.cluster), uint64(r.next), uint64(r.count),
+			uint64(r.server), uint64(r.offset), uint64(r.high), uint64(r.stable), uint64(id.Bit(r.committed)|id.Bit(r.given)<<1|id.Bit(r.left)<<2))
+	}
+	return Words(dst, uint64(len(k.admin)), uint64(len(k.reads)))
+}
+
+func Words(dst []byte, all ...uint64) []byte {
+	for _, w := range all {
+		dst = binary.LittleEndian.AppendUint64(dst, w)
+	}
+	return dst
+}

@@ -1,0 +1,489 @@
+package ledger
+
+import (
+	"math"
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// ClusterPart is one partition on one cluster.
+type ClusterPart struct {
+	Registered                  bool
+	Leader                      id.Node
+	LeaderEpoch, partitionEpoch int32
+	ISR                         id.Set
+	replicas                    id.Set // never changed
+
+	// The fault budget. Batches of a leader epoch below excusedBelow may be gone: an unclean election, or a power loss
+	// on every ISR member at once, lies between.
+	ExcusedBelow int32
+	Excuse       string
+	ExcusedAt    uint64 // index of the event that went beyond the budget last
+	dark         id.Set // ISR members whose tail a power loss may have taken and that have not caught up again
+
+	corrupt   int // batches on disks of which a bit is not as it was written
+	Mirrors   []MirrorEntry
+	State     record.State // committed last, over all mirrors
+	committed bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
+	position  MirrorPosition
+	recalled  MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
+	looked    lookedUp       // the answer to the last position lookup
+	Failure   failure
+	retry     retry
+	Described []Description // newest last
+	Heard     Heard
+	Probe     probe
+	Halted    bool  // the mirror fetcher was removed, and not started again
+	refused   bool  // the state write that was called last was answered with an error
+	Ignored   uint8 // divergences heard since then
+	Leaving   int32 // the leader epoch in which another state was asked to be stored that is not committed yet; -1: in none
+
+	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
+	// earlier one has used.
+	Era      int32
+	born     int32  // the first one of the topic: another of that id was deleted before
+	Mirrored bool   // PREPARING of a run is stored, and STOPPED is not
+	Began    uint64 // index of the event that stored that PREPARING
+	Begun    bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
+	Fenced   bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
+	followed bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
+	Aligned  bool   // in the last run a fetch of the leader was answered without divergence by that of the source
+	departed int64  // from where the source's leader has cut its log since this one's leader heard from it last; -1: it has not
+	EraFloor int32
+	eraMax   int32
+	eraIndex uint64 // of the event that raised eraMax
+	Ended    int32
+	EndedBy  uint64
+	Stop     stop
+	stopStep uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
+	Reset    *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
+
+	Pending  []Op // client operations that have not returned, oldest first
+	Acked    []Ack
+	decided  []decision // by its transaction coordinator, and still open in the log; copied before it is changed
+	commits  []commit   // of transactions with batches in acked; appended to or cut, never changed in place
+	ackedEnd int64      // the end of the highest append that was acknowledged with acks=all in this era
+	Past     []pastBatch
+}
+
+// stop is what the ledger knows of the last stop of a partition.
+type stop struct {
+	Active      bool
+	Mirror      id.Mirror
+	Run         int32
+	Index       uint64 // of the event by which it began
+	floor       int32  // the leader epoch in which it began
+	began       id.Set // the brokers that have appended a batch of their own since
+	Boundary    int64  // the log end before the first own batch
+	Fixed       bool   // the first own batch is there
+	sourceEnd   int64  // the log end of the source's leader at the first step; -1 if it has not come yet, or nobody led
+	sourceStood int64  // that of the source's log then, whoever led; -1 if it has not come yet, or there was none
+	SourceEpoch int32  // the source's leader epoch when it began; -1 if the source is not known
+}
+
+// Leaves tells whether b lies at or beyond the boundary of the stop, which is known.
+func (s *stop) Leaves(b *record.Batch) bool { return s.Fixed && b.Base >= s.Boundary }
+
+// Heard is what the destination leader has heard last from the source.
+type Heard struct {
+	Node        id.Node
+	LeaderEpoch int32
+	Source      id.Node
+	SourceEpoch int32  // the source leader epoch that the fetch named
+	End         int64  // the source's high watermark
+	Version     uint64 // of the source's log when it answered; 0 if that is not known
+	Known       bool
+}
+
+// probe is the last answer that a source leader gave to this partition's mirror fetcher.
+type probe struct {
+	Source    id.Node
+	Version   uint64 // of the source's log when it answered
+	Cuts      uint64 // how often the source's log had been cut then
+	Offset    int64
+	Epoch     int32 // the last fetched epoch
+	Diverging bool
+	Applied   bool // the fetcher has heard a divergence since
+}
+
+func newClusterPart() *ClusterPart {
+	return &ClusterPart{Leader: id.None, LeaderEpoch: -1, Leaving: -1, ExcusedBelow: -1, eraMax: -1, Ended: -1, departed: -1,
+		Heard: Heard{Node: id.None}, Probe: probe{Source: id.None}, position: unknownPosition}
+}
+
+// Current tells whether s is the replica of the leader that the metadata log names, and knows it.
+func (cp *ClusterPart) Current(n id.Node, s *Shadow) bool {
+	return cp.Leader == n && s != nil && s.Role == Leading && s.LeaderEpoch == cp.LeaderEpoch
+}
+
+// darken notes that broker n has lost power. When every ISR member is in that state the durability of what they held
+// is no longer promised.
+func (cp *ClusterPart) darken(n id.Node, index uint64) {
+	if !cp.ISR.Has(n) {
+		return
+	}
+	cp.dark = cp.dark.With(n)
+	if cp.ISR&^cp.dark == 0 {
+		cp.beyondBudget(cp.LeaderEpoch+1, "a power loss hit every ISR member at once", index)
+	}
+}
+
+// beyondBudget excuses the loss of batches of leader epochs below epoch.
+func (cp *ClusterPart) beyondBudget(epoch int32, why string, index uint64) {
+	cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt = max(cp.ExcusedBelow, epoch), why, index
+	cp.ackedEnd = 0
+	for i := range cp.Pending {
+		cp.Pending[i].Order = 0
+	}
+}
+
+// ResetGone says how the run went beyond the fault budget so that the log of leader s has lost the reset of the cluster's last stop,
+// and ends or goes on with other batches where it stood; "" if it has not. Such a leader knows producers from below the reset.
+func (cp *ClusterPart) ResetGone(s *Shadow) string {
+	b := cp.Reset
+	if b == nil || s == nil || b.LeaderEpoch >= cp.ExcusedBelow || b.Base < s.Start || s.Holds(b) {
+		return ""
+	}
+	return cp.Excuse
+}
+
+// FoldMetadata takes in what the metadata log of a cluster says.
+func (l *Ledger) FoldMetadata(e *event.Event) {
+	c := l.Cluster(e.Node)
+	if c == NoCluster {
+		return
+	}
+	switch e.Kind {
+	case event.TopicCreated:
+		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
+		t.Partitions[c], t.MinISR[c], t.madeMinISR[c] = partitionCount{uint16(e.Sequence), e.At, e.Index, e.At}, e.To, e.To
+		t.states, t.Offsets, t.Internal = e.From&1 != 0, e.From&16 != 0, e.From&(1|8|16) != 0
+		t.unclean |= uint64(e.From>>2&1) << c
+	case event.TopicGrown:
+		x := &l.topicToChange(l.TopicIndex(e.Partition.Topic)).Partitions[c]
+		x.N, x.Since, x.Index = uint16(e.Sequence), e.At, e.Index
+		if e.Mirror == 0 {
+			x.Asked = e.At
+		}
+	case event.ConfigChanged:
+		l.foldConfig(e, c)
+	case event.AclChanged:
+		l.foldAcl(e, c)
+	case event.IntentChanged:
+		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
+		l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
+		t.Desired[c], t.Mirror[c], t.DesiredAt[c], t.DesiredBy[c] = record.Desired(e.To), e.Mirror, e.At, e.Index
+	case event.MirrorCreated:
+		l.Sources[c] = slices.Clone(l.Sources[c]) // clones share it
+		for len(l.Sources[c]) <= int(e.Mirror) {
+			l.Sources[c] = append(l.Sources[c], NoCluster)
+		}
+		l.Sources[c][e.Mirror] = id.Cluster(e.To)
+	case event.MirrorRemoved:
+		if int(e.Mirror) < len(l.Sources[c]) {
+			l.Sources[c] = slices.Clone(l.Sources[c])
+			l.Sources[c][e.Mirror] = NoCluster
+		}
+	case event.TopicRemoved:
+		l.foldTopicRemoved(e.Partition.Topic, c)
+	case event.BrokerChanged:
+		l.Calm = e.At
+	case event.ControllerElected:
+		l.Calm, l.control[c] = e.At, e.Peer
+	case event.PartitionChanged:
+		l.Calm = e.At
+		pt := l.Part(e.Partition)
+		cp := pt.In[c]
+		l.Was.LeaderEpoch = cp.LeaderEpoch
+		if cause := event.ChangeCause(e.Cause); cp.Mirrored && !cp.followed && cause != event.IsrChange && cause != event.EpochBump {
+			cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
+		}
+		if e.LeaderEpoch != cp.LeaderEpoch {
+			cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
+		}
+		cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
+		cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
+		if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
+			cp.beyondBudget(cp.LeaderEpoch+1, "a power loss hit every ISR member at once", e.Index)
+		}
+		if event.ChangeCause(e.Cause) == event.UncleanElection {
+			cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)
+			if int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
+				l.recordDeparture(pt, c, pt.Replicas[e.Peer].End)
+			}
+		}
+		l.weighSides(pt)
+	}
+}
+
+// foldTopicRemoved takes in that topic t was deleted on cluster c. What its mirrors' coordinator has stored stays until
+// the mirror is deleted. A topic of that id may be created there again, and begins anew.
+func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
+	x := l.topicToChange(l.TopicIndex(t))
+	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
+	for _, pt := range l.Parts {
+		if pt.ID.Topic == t {
+			cp := newClusterPart()
+			old := pt.In[c]
+			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
+			cp.Era, cp.born = old.Era+1, old.Era+1
+			pt.In[c] = cp
+			l.forgetResumed(pt.Slot, c)
+			if pt.Loss.Authority == c {
+				pt.Loss.Authority = NoCluster // the operator has deleted what was in charge
+			}
+			l.weighSides(pt)
+		}
+	}
+}
+
+// foldReplica takes in what happened to one replica's log.
+func (l *Ledger) foldReplica(e *event.Event) {
+	if e.Kind == event.IntentSeen {
+		i := l.TopicIndex(e.Partition.Topic)
+		l.topicToChange(i).Seen[e.Node] = record.Desired(e.To)
+		for _, pt := range l.Parts {
+			if pt.Topic == i {
+				l.weighSides(pt)
+			}
+		}
+		return
+	}
+	pt := l.Part(e.Partition)
+	s := l.shadow(pt, e.Node)
+	switch e.Kind {
+	case event.Appended:
+		l.foldAppended(pt, s, e)
+	case event.HighWatermark:
+		l.Was.HW = s.HighWatermark
+		s.show(e.Offset)
+	case event.EpochAdded:
+		x := Epoch{e.BatchEpoch, e.Offset}
+		if l.Was.Epoch = NoEpoch; s.Role == NoRole {
+			s.rebuildEpoch(x)
+		} else if s.NewestEpoch() != x {
+			s.dropUnwritten(x.Epoch)
+			l.Was.Epoch = s.NewestEpoch()
+			s.addEpoch(x.Epoch, x.Start)
+		}
+	case event.FetchAnswered:
+		l.foldFetchAnswered(pt, s, e)
+	case event.Truncated:
+		l.foldTruncated(pt, s, e)
+	case event.StartMoved:
+		l.foldStartMoved(pt, s, e)
+	case event.Compacted:
+		l.foldCompacted(pt, s, e)
+	case event.Recovered:
+		l.Was.End = s.End
+		shown := s.shown
+		l.Cut = s.recover(e.Offset, e.End)
+		pt.In[l.Cluster(e.Node)].keep(l.Cut, shown, s)
+		l.Was.lostTail = s.LostEnd > 0
+		s.forgetRole()
+		if !l.Was.lostTail {
+			cp := pt.In[l.Cluster(e.Node)]
+			cp.dark = cp.dark.Without(e.Node)
+		}
+	case event.BecameLeader:
+		cp := pt.In[l.Cluster(e.Node)]
+		s.Role, s.Leader, s.LeaderEpoch = Leading, e.Node, e.LeaderEpoch
+		s.show(e.End)
+		cp.lowerFloors(s.End)
+		l.findMissing(cp, e.Node, s)
+		l.weighSides(pt)
+	case event.BecameFollower:
+		s.forgetRole()
+		s.Role, s.Leader, s.LeaderEpoch = Following, e.Peer, e.LeaderEpoch
+		l.weighSides(pt)
+	case event.ReplicaFailed, event.ReplicaRemoved:
+		l.foldGone(pt, s, e)
+	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
+		l.Report.add(e)
+	}
+}
+
+// foldGone takes in that a replica is there no more, for good or until its broker starts again.
+func (l *Ledger) foldGone(pt *Part, s *Shadow, e *event.Event) {
+	if e.Kind == event.ReplicaRemoved {
+		s.remove()
+		l.topicToChange(pt.Topic).Seen[e.Node] = record.WantNone // its image has no such topic
+	} else {
+		s.forgetRole()
+	}
+	l.weighSides(pt)
+}
+
+// add takes in one event of a replica's report.
+func (r *replicaReport) add(e *event.Event) {
+	switch e.Kind {
+	case event.ReplicaReported:
+		r.node, r.Epochs, r.Producers, r.waits = e.Node, r.Epochs[:0], r.Producers[:0], e.Sequence+int32(e.Op)
+		return
+	case event.EpochReported:
+		r.Epochs = append(r.Epochs, Epoch{e.BatchEpoch, e.Offset})
+	case event.ProducerReported:
+		r.Producers = append(r.Producers, ProducerEntry{e.ProducerID, e.BatchEpoch, e.Sequence, e.Offset, e.End})
+	}
+	r.waits--
+}
+
+// Complete tells whether the last entry of node n's report has come.
+func (r *replicaReport) Complete(n id.Node) bool { return r.node == n && r.waits == 0 }
+
+func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
+	b := e.Batch
+	cp := pt.In[l.Cluster(e.Node)]
+	l.Was.End, l.Was.FirstOwn = s.End, false
+	lost := s.LostEnd > 0
+	if b.Base < s.End {
+		s.truncate(b.Base) // no log is written like that; the checkers say so
+	}
+	origin, r := l.adopt(pt, e.Node, s, b, e.Index)
+	s.Append(b, e.Index, e.At, &l.Topology)
+	if origin != b {
+		s.Log = s.Log[:len(s.Log)-1]
+		s.Push(origin, b, r, e.Index, &l.Topology)
+	}
+	if lost && s.LostEnd == 0 {
+		cp.dark = cp.dark.Without(e.Node)
+	}
+	switch event.Origin(e.Cause) {
+	case event.FromInternal:
+		if len(b.States) > 0 {
+			l.Nodes[e.Node].States = &pt.ID
+		}
+		return
+	case event.FromClient:
+		cp.stored(b)
+		if cp.Current(e.Node, s) {
+			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
+		}
+	case event.FromStop:
+		if b.Control == record.Abort && cp.Current(e.Node, s) {
+			l.abortedByStop(pt, cp, l.Cluster(e.Node), s)
+		}
+	case event.FromCoordinator:
+		if b.Control == record.Commit {
+			pt.Loss.committedAtSource(l.Cluster(e.Node), s)
+		}
+	default:
+		return
+	}
+	if e.LeaderEpoch < cp.EraFloor {
+		return // a leader of an earlier era that does not know yet that it was deposed
+	}
+	if b.LeaderEpoch > cp.eraMax {
+		cp.eraMax, cp.eraIndex = b.LeaderEpoch, e.Index
+	}
+	if b.Control == record.MirrorPidReset {
+		cp.Reset = b
+	}
+	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
+		l.Was.FirstOwn = true
+		st.began = st.began.With(e.Node)
+		if !st.Fixed {
+			st.Boundary, st.Fixed = b.Base, true
+		}
+	}
+}
+
+func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
+	cp := pt.In[l.Cluster(e.Node)]
+	l.Was.End = s.End
+	cause, shown := event.TruncateCause(e.Cause), s.shown
+	if cause == event.RestartedAt {
+		l.Cut = s.restart(e.Offset)
+	} else {
+		l.Cut = s.truncate(e.Offset)
+	}
+	cp.keep(l.Cut, shown, s)
+	if l.thinned = len(l.Cut) > 0 && l.Cut[0].Now != l.Cut[0].Batch; l.thinned {
+		l.cleaned = l.Cut[0].Cleaned
+	}
+	l.Cut = There(l.Cut)
+	if s.Role == Leading {
+		cp.lowerFloors(s.End)
+	}
+	if cause == event.AlignedToLME && cp.looked.known {
+		pt.Loss.align(cp.looked.alignment)
+		cp.looked.known = false
+	}
+	l.findMissing(cp, e.Node, s)
+	// Where nobody leads, the last in-sync replica may go on as a leader that does not know yet, and its log is what stands.
+	if cp.Current(e.Node, s) || s.Role == Leading && cp.Leader == id.None && s == l.StandingLog(pt, l.Cluster(e.Node)) {
+		l.recordCut(pt, l.Cluster(e.Node), cause, l.Cut)
+		l.recordDeparture(pt, l.Cluster(e.Node), s.End)
+	}
+}
+
+// lowerFloors takes note that a leader's log ends at end: a batch that is under way may be appended there.
+func (cp *ClusterPart) lowerFloors(end int64) {
+	for i := range cp.Pending {
+		cp.Pending[i].Floor = min(cp.Pending[i].Floor, end)
+	}
+}
+
+func (l *Ledger) foldFetchAnswered(pt *Part, s *Shadow, e *event.Event) {
+	switch event.Fetcher(e.From) {
+	case event.MirrorFetcher:
+		if c := l.Cluster(e.Peer); c != NoCluster && e.To == codes.OK {
+			cp := pt.In[c]
+			l.Was.Probe = cp.Probe
+			cp.Probe = probe{Source: e.Node, Version: s.Version, Cuts: s.Cuts, Offset: e.Offset, Epoch: e.BatchEpoch,
+				Diverging: e.Cause == 1}
+		}
+	case event.Consumer:
+		if int(e.Peer) < len(l.Clients) {
+			r := l.client(e.Peer).read(pt.Slot, l.Cluster(e.Node))
+			r.server, r.offset, r.cuts = e.Node, e.Offset, s.Cuts
+			r.high, r.stable = s.HighWatermark, s.LastStable()
+			if e.To == codes.OffsetOutOfRange && l.client(e.Peer).group {
+				l.ReadsOfGroup(e.Peer, pt.Slot).at(l.Cluster(e.Node)).resets = true
+			}
+		}
+	}
+}
+
+// prune drops the acknowledgements of records that retention or DeleteRecords has removed from their leader's log:
+// nothing is promised of them any more. It is not called for a cluster that is aligned to another one, whose log start
+// is not its own.
+func (cp *ClusterPart) prune(start int64) {
+	cp.dropAcked(start, func(a *Ack) bool { return a.Batch.Last < start })
+}
+
+// dropAcked drops acknowledgements, of which it is known that they end below offset start, and the commits below it with them.
+// Clones share both lists.
+func (cp *ClusterPart) dropAcked(start int64, is func(*Ack) bool) {
+	n := 0
+	for i := range cp.Acked {
+		n += int(id.Bit(!is(&cp.Acked[i])))
+	}
+	if n == len(cp.Acked) {
+		return
+	}
+	kept := make([]Ack, 0, 2*n)
+	for i := range cp.Acked {
+		if !is(&cp.Acked[i]) {
+			kept = append(kept, cp.Acked[i])
+		}
+	}
+	cp.Acked = kept
+	cp.commits = slices.DeleteFunc(slices.Clone(cp.commits), func(x commit) bool { return x.last < start })
+}
+
+// startMirroring ends the era of local writing: the cluster is going to be aligned to another one.
+func (cp *ClusterPart) startMirroring() {
+	cp.Era++
+	cp.Mirrored, cp.Aligned, cp.followed, cp.departed = true, false, false, -1
+	if cp.eraMax > cp.Ended {
+		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex
+	}
+	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
+	cp.Stop = stop{}
+	cp.ackedEnd = 0
+}

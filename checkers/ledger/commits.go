@@ -1,0 +1,67 @@
+package ledger
+
+import (
+	"math"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// GroupCommit is what a group has committed of a partition on a cluster, below the high watermark of __consumer_offsets.
+type GroupCommit struct {
+	cluster id.Cluster
+	group   id.Node
+	slot    int32 // of the partition
+	offset  int64 // -1: nothing, or a tombstone
+	epoch   int32
+	origin  record.CommitOrigin
+	Bare    []int64 // every offset that was committed without an epoch; appended to, never changed in place
+	Lowest  int64   // of all that it has ever committed there
+}
+
+// foldOffsetCommitted takes in a committed offset, or its tombstone.
+func (l *Ledger) foldOffsetCommitted(c id.Cluster, e *event.Event) {
+	slot := l.Part(e.Partition).Slot
+	x := l.Committed(e.Peer, c, slot)
+	if x == nil {
+		l.commits = append(l.commits, GroupCommit{cluster: c, group: e.Peer, slot: slot, Lowest: math.MaxInt64})
+		x = &l.commits[len(l.commits)-1]
+	}
+	x.offset, x.epoch, x.origin = e.Offset, e.BatchEpoch, record.CommitOrigin(e.Cause)
+	if e.Offset >= 0 {
+		x.Lowest = min(x.Lowest, e.Offset)
+	}
+	if e.BatchEpoch < 0 && !slices.Contains(x.Bare, e.Offset) {
+		x.Bare = append(x.Bare[:len(x.Bare):len(x.Bare)], e.Offset)
+	}
+}
+
+func (l *Ledger) Committed(group id.Node, c id.Cluster, slot int32) *GroupCommit {
+	for i := range l.commits {
+		if x := &l.commits[i]; x.slot == slot && x.group == group && x.cluster == c {
+			return x
+		}
+	}
+	return nil
+}
+
+// CommittedOffset is what a group has committed of p on cluster c, with the leader epoch of the record before it, -1 where
+// none was given; ok is false if it has committed nothing.
+func (l *Ledger) CommittedOffset(group id.Node, c id.Cluster, p id.Partition) (offset int64, epoch int32, ok bool) {
+	if pt := l.Seek(p); pt != nil {
+		if x := l.Committed(group, c, pt.Slot); x != nil && x.offset >= 0 {
+			return x.offset, x.epoch, true
+		}
+	}
+	return -1, -1, false
+}
+
+func (x *GroupCommit) appendState(l *Ledger, dst []byte) []byte {
+	for _, offset := range x.Bare {
+		dst = Words(dst, uint64(offset))
+	}
+	return Words(dst, uint64(len(x.Bare)), uint64(x.cluster)<<48|uint64(x.group)<<40|uint64(x.origin)<<32|uint64(l.Parts[x.slot].ID.Word()),
+		uint64(x.offset), uint64(uint32(x.epoch)), uint64(x.Lowest))
+}

@@ -1,0 +1,185 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Compact takes what the cleaner has left of the batch that starts at base; nil is nothing. Where a clone shares the log it is
+// copied before it is changed, and not once more for the next of the many batches that a cleaner goes through.
+func (s *Shadow) Compact(base int64, left *record.Batch) {
+	if i := s.Position(base); i < len(s.Log) && s.Log[i].Batch.Base == base {
+		if s.shared {
+			s.Log, s.shared = slices.Clone(s.Log), false
+		}
+		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(s.Log[i].Cleaned, s.End)}
+		s.Version++
+		s.Cuts++ // an answer given before shows another log
+	}
+}
+
+// Cleaned tells whether compaction has left no record of b in the log; s may be nil.
+func (s *Shadow) Cleaned(b *record.Batch) bool {
+	if s == nil {
+		return false
+	}
+	x := s.At(b.Base)
+	return x != nil && x.Batch.Same(b) && (x.Now == nil || x.Now.Size() == 0)
+}
+
+// ThinnedFor tells whether a cut, l.cut, began at a gap that compaction had left on account of what had to be cut: the source's
+// log o lacks something of what was, or the log had not got all yet that the cleaner knew of.
+func (l *Ledger) ThinnedFor(o *Shadow) bool {
+	lacks := func(g Entry) bool { return o == nil || l.Topology.MirroredAt(o, g.Batch) == nil }
+	return l.thinned && (l.cleaned > l.Was.End || slices.ContainsFunc(l.Cut, lacks))
+}
+
+// emptied tells whether compaction has left nothing of the batch that holds b's records in the log; s may be nil.
+func (s *Shadow) emptied(b *record.Batch) bool {
+	return s != nil && s.Mirrors(b) && s.Cleaned(s.At(b.Base).Batch)
+}
+
+// foldCompacted takes in that a cleaner has removed records of a batch. Of an acknowledgement nothing is promised any more
+// when a cleaner has removed all of it: that replica may lead next.
+func (l *Ledger) foldCompacted(pt *Part, s *Shadow, e *event.Event) {
+	s.Compact(e.Offset, e.Batch)
+	for _, o := range pt.Replicas {
+		if o != nil {
+			o.Thinned = true
+		}
+	}
+	if e.Sequence != 0 {
+		return
+	}
+	cp := pt.In[l.Cluster(e.Node)]
+	gone := func(a Ack) bool { return a.Batch.Base == e.Offset && s.Holds(a.Batch) }
+	if slices.ContainsFunc(cp.Acked, gone) {
+		cp.Acked = slices.DeleteFunc(slices.Clone(cp.Acked), gone)
+	}
+	if x := s.At(e.Offset); x != nil && l.Cluster(e.Node) == pt.Loss.Authority {
+		pt.markTrimmed([]Entry{*x}, true)
+	}
+}
+
+// adopt finds, before b is appended to s on node n, what compaction removed of b, and before it from the log end on, in the log
+// that it came from: it answers b as it was, and what is known of the cleaner that removed something of it, and adds entries for
+// what was removed whole. Where no log tells, b is as it comes and nothing is added: a gap for which no compaction accounts shows
+// when logs are compared.
+func (l *Ledger) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index uint64) (was *record.Batch, r Removal) {
+	if b.Base == s.End && !b.Compacted() {
+		return b, Removal{}
+	}
+	from := []id.Node{s.Leader} // a follower has it from its leader
+	if h := &pt.In[l.Cluster(n)].Heard; h.Known {
+		from = append(from, h.Source) // and the leader of a mirror from its source
+	}
+	for m := range pt.Replicas {
+		from = append(from, id.Node(m))
+	}
+	for _, trimmed := range [2]bool{false, true} {
+		for _, m := range from {
+			if was, r = l.adoptFrom(pt, n, m, s, b, trimmed, index); was != nil {
+				return was, r
+			}
+		}
+	}
+	return b, Removal{}
+}
+
+// adoptFrom does so from the log of node m; nil where that cannot be the one that b came from. trimmed is that its log start may
+// have passed what was removed, so that it tells of b alone.
+func (l *Ledger) adoptFrom(pt *Part, n, m id.Node, s *Shadow, b *record.Batch, trimmed bool, index uint64) (*record.Batch, Removal) {
+	if int(m) >= len(pt.Replicas) || pt.Replicas[m] == nil || m == n {
+		return nil, Removal{}
+	}
+	o := pt.Replicas[m]
+	i := o.Position(b.Base)
+	if i == len(o.Log) || !o.Log[i].Batch.Covers(b) {
+		return nil, Removal{}
+	}
+	k := i
+	for k > 0 && o.Log[k-1].Now == nil && o.Log[k-1].Batch.Base >= s.End {
+		k--
+	}
+	if k == 0 && o.Start > s.End && !trimmed {
+		return nil, Removal{}
+	}
+	if k > 0 && o.Log[k-1].Now != nil && o.Log[k-1].Batch.Base >= s.End {
+		return nil, Removal{} // what stands there was not removed: this is not the log that it came from
+	}
+	for ; k < i; k++ {
+		s.Push(Like(o.Log[k].Batch, b), nil, o.copied(k, nil), index, &l.Topology)
+	}
+	return Like(o.Log[i].Batch, b), o.copied(i, b)
+}
+
+// copied is what is known of what is missing of the i-th batch where it was copied as now, nil if not at all.
+func (s *Shadow) copied(i int, now *record.Batch) Removal {
+	if now != nil && !now.Compacted() {
+		return Removal{}
+	}
+	x, above := Entry{Batch: s.Log[i].Batch, Now: now, Removal: s.Log[i].Removal}, s.Log[i+1:]
+	for k, r := range x.Batch.Records {
+		if !s.Log[i].Copied && !x.HoldsAt(x.Batch.OffsetOf(k)) && !x.OutdatedBy(above, r.Key) {
+			return x.Removal
+		}
+	}
+	return Removal{x.Cleaned, true}
+}
+
+// Like is batch x with the leader epoch and the producer id that a mirror gave to b, which came with it (D8, D9).
+func Like(x, b *record.Batch) *record.Batch {
+	if x.Base == b.Base && x.ProducerID != b.ProducerID {
+		x = x.WithProducer(b.ProducerID)
+	}
+	if x.Base == b.Base && x.LeaderEpoch != b.LeaderEpoch {
+		x = x.At(x.Base, b.LeaderEpoch)
+	}
+	return x
+}
+
+// There are the entries of which compaction has left something.
+func There(list []Entry) []Entry {
+	if !slices.ContainsFunc(list, func(x Entry) bool { return x.Now == nil }) {
+		return list
+	}
+	return slices.DeleteFunc(slices.Clone(list), func(x Entry) bool { return x.Now == nil })
+}
+
+// HoldsAt tells whether compaction has left the record at that offset.
+func (x *Entry) HoldsAt(offset int64) bool {
+	if x.Now == nil {
+		return false
+	}
+	for k := range x.Now.Records {
+		if x.Now.OffsetOf(k) == offset {
+			return true
+		}
+	}
+	return false
+}
+
+// OutdatedBy tells whether the list of entries has a record of that key, or the marker that aborted the batch, and had it already when
+// the cleaner removed something of the batch.
+func (x *Entry) OutdatedBy(list []Entry, key uint64) bool {
+	n, _ := slices.BinarySearchFunc(list, x.Cleaned, func(y Entry, end int64) int { return int(y.Batch.Base - end) })
+	list = list[:n]
+	return AbortedIn(list, x.Batch) || slices.ContainsFunc(list, func(y Entry) bool {
+		return y.Batch.IsData() && slices.ContainsFunc(y.Batch.Records, func(r record.Record) bool { return r.Key == key })
+	})
+}
+
+// AbortedIn tells whether the first marker of its producer behind b in the list of entries aborts it.
+func AbortedIn(list []Entry, b *record.Batch) bool {
+	if !b.Transactional {
+		return false
+	}
+	i := slices.IndexFunc(list, func(x Entry) bool {
+		c := x.Batch.Control
+		return x.Batch.Base > b.Base && x.Batch.ProducerID == b.ProducerID && (c == record.Abort || c == record.Commit)
+	})
+	return i >= 0 && list[i].Batch.Control == record.Abort
+}

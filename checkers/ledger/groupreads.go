@@ -1,0 +1,217 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// GroupReads is what a group has read of a partition, on whichever cluster: a record is told by its offset and by what it
+// is, so that one that was mirrored is the same.
+type GroupReads struct {
+	group id.Node
+	slot  int32
+	Seen  []seenRecord // the first of each batch; ordered by offset
+	until int64        // an admin has set the offset to this, above the log end of then: what has come below it is passed over on purpose
+	On    []GroupOn
+}
+
+// seenRecord is a record that the group has read, or has given up by a reset.
+type seenRecord struct {
+	Offset int64
+	record record.Record
+	last   int64 // of its batch
+}
+
+// GroupOn is how a group goes on on one cluster.
+type GroupOn struct {
+	Cluster id.Cluster
+	fetched bool  // it has a committed offset, and takes it as its position next
+	resets  bool  // it has none, or one that is out of range: its reset policy gives the next position
+	due     bool  // it has resumed from a committed offset, and read nothing since
+	Again   int64 // records that it has read there, and had read before
+	Skipped int64 // records that it has passed over by resuming there
+}
+
+// resumed is what a read of a group that has resumed tells: how many records stand between the last one that it had read of
+// this history and its position, and which is the first.
+type resumed struct {
+	Judged  bool
+	Skipped int64
+	First   *record.Batch
+}
+
+// reads is what the group has read of the partition, made when there is nothing.
+func (l *Ledger) ReadsOfGroup(group id.Node, slot int32) *GroupReads {
+	for i := range l.Groups {
+		if g := &l.Groups[i]; g.group == group && g.slot == slot {
+			return g
+		}
+	}
+	l.Groups = append(l.Groups, GroupReads{group: group, slot: slot})
+	return &l.Groups[len(l.Groups)-1]
+}
+
+func (g *GroupReads) at(c id.Cluster) *GroupOn {
+	for i := range g.On {
+		if g.On[i].Cluster == c {
+			return &g.On[i]
+		}
+	}
+	g.On = append(g.On, GroupOn{Cluster: c})
+	return &g.On[len(g.On)-1]
+}
+
+// find is where b's first record is, or would be, among those that were read.
+func (g *GroupReads) find(b *record.Batch) (int, bool) {
+	i, _ := slices.BinarySearchFunc(g.Seen, b.Base, func(x seenRecord, offset int64) int { return int(x.Offset - offset) })
+	for ; i < len(g.Seen) && g.Seen[i].Offset == b.Base; i++ {
+		if g.Seen[i].record == b.Records[0] {
+			return i, true
+		}
+	}
+	return i, false
+}
+
+// Add notes that b was read; again tells whether it had been before.
+func (g *GroupReads) Add(b *record.Batch) (again bool) {
+	i, found := g.find(b)
+	if !found {
+		g.Seen = slices.Insert(g.Seen, i, seenRecord{b.Base, b.Records[0], b.Last})
+	}
+	return found
+}
+
+// Forget drops the batches that end below offset low. One that begins there may reach above it.
+func (g *GroupReads) Forget(low int64) {
+	g.Seen = slices.DeleteFunc(g.Seen, func(x seenRecord) bool { return x.last < low })
+}
+
+// giveUp notes that the group passes over what stands below offset on cluster c on purpose: an admin has set its offset, or
+// its reset policy its position.
+func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
+	s := l.LeaderLog(l.Parts[g.slot], c)
+	if s != nil && offset > s.End {
+		g.until = max(g.until, offset)
+	}
+	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
+		if b := s.Log[i].Batch; len(b.Records) > 0 {
+			g.Add(b)
+		}
+	}
+}
+
+// foldGroupMoved takes a position that is not where the last read ended.
+func (l *Ledger) foldGroupMoved(e *event.Event) {
+	if e.To != codes.OK || !l.client(e.Node).group {
+		return
+	}
+	g := l.ReadsOfGroup(e.Node, l.Part(e.Partition).Slot)
+	o := g.at(id.Cluster(e.From))
+	switch {
+	case o.fetched:
+		o.due = true
+	case o.resets:
+		o.due = false
+		l.giveUp(g, o.Cluster, e.Offset)
+	}
+	o.fetched, o.resets = false, false
+}
+
+// foldGroupRead takes what a group's member has read from the log s; known tells whether that log is still as it was when it
+// answered.
+func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) {
+	if !l.client(e.Node).group {
+		return
+	}
+	g := l.ReadsOfGroup(e.Node, pt.Slot)
+	o := g.at(id.Cluster(e.From))
+	if o.due && known {
+		l.Was.Resumed = g.passedOver(s, e.Offset)
+		o.Skipped += l.Was.Resumed.Skipped
+	}
+	o.due = false
+	for i := s.Position(e.Offset); i < len(s.Log) && s.Log[i].Batch.Base < e.End; i++ {
+		if b := s.Log[i].Batch; len(b.Records) > 0 && g.Add(b) {
+			o.Again += int64(len(b.Records))
+		}
+	}
+}
+
+// passedOver walks down from a position to the last record that the group has read, or to the log start.
+func (g *GroupReads) passedOver(s *Shadow, position int64) resumed {
+	r := resumed{Judged: true}
+	for i := len(s.Log) - 1; i >= 0; i-- {
+		b := s.Log[i].Batch
+		if b.Last >= position || b.Base < g.until || len(b.Records) == 0 {
+			continue
+		}
+		if _, found := g.find(b); found {
+			break
+		}
+		r.Skipped += int64(len(b.Records))
+		r.First = b
+	}
+	return r
+}
+
+// forgetResumed takes in that the topic was deleted on cluster c, and the committed offsets with it. A member that goes on at its
+// position in another copy of the topic has not resumed there.
+func (l *Ledger) forgetResumed(slot int32, c id.Cluster) {
+	for i := range l.Groups {
+		for k := range l.Groups[i].On {
+			if o := &l.Groups[i].On[k]; o.Cluster == c && l.Groups[i].slot == slot {
+				o.fetched, o.resets, o.due = false, false, false
+			}
+		}
+	}
+}
+
+// GroupReads are how many records of p a group has read again on cluster c, and how many it has passed over there by resuming
+// from a committed offset.
+func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again, skipped int64) {
+	pt := l.Seek(p)
+	for i := range l.Groups {
+		if g := &l.Groups[i]; pt != nil && g.group == group && g.slot == pt.Slot {
+			for _, o := range g.On {
+				if o.Cluster == c {
+					return o.Again, o.Skipped
+				}
+			}
+		}
+	}
+	return 0, 0
+}
+
+// groupReports are those of a partition, in the order of the groups' first reads.
+func (l *Ledger) groupReports(pt *Part) (list []GroupReport) {
+	for i := range l.Groups {
+		g := &l.Groups[i]
+		for _, o := range g.On {
+			if g.slot == pt.Slot && o.Again+o.Skipped > 0 {
+				list = append(list, GroupReport{g.group, o.Cluster, o.Again, o.Skipped})
+			}
+		}
+	}
+	return list
+}
+
+func (g *GroupReads) clone() GroupReads {
+	c := *g
+	c.Seen, c.On = slices.Clone(g.Seen), slices.Clone(g.On)
+	return c
+}
+
+func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
+	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until))
+	for _, x := range g.Seen {
+		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
+	}
+	for _, o := range g.On {
+		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2), uint64(o.Again), uint64(o.Skipped))
+	}
+	return dst
+}

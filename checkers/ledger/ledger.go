@@ -1,0 +1,303 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Topology is what a ledger must know before the first event: to which cluster each node belongs, how to print names,
+// and the choices of the protocol that change what a correct history looks like.
+type Topology struct {
+	Cluster []id.Cluster // by node
+	Names   *id.Names    // for printing only; nil prints numbers
+
+	RewritesEpochs          bool // D8=rewrite: a mirrored batch carries the destination's leader epoch
+	RewritesProducers       bool // D9=map-negative: a mirrored batch carries another producer id
+	ResetClosesTransactions bool // D21=producers-and-transactions
+	PositionEpoch           bool // D1: a last mirrored position has an epoch
+	PositionOffset          bool // D1: it has an offset; with neither, nothing is stored
+	DropsEarlyPauses        bool // D25=drop: a pause may be answered as a success and never done
+	StopsDeleted            bool // D24=stop: the deletion of the source's topic stops it
+	RefusesFailed           bool // D18, by what D48 reads: a stop is refused while a partition is FAILED
+	ChecksReverse           bool // D20=checked: a lookup waits until it is known that the chain of mirrors is no loop
+
+	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms
+	Sync            []SyncLists // of each mirror
+}
+
+// Ledger is one fold of a history. Every checker, wait, expectation, report and story reads it, so that they cannot
+// disagree about what happened. It holds nothing that grows with the length of the run but what was lost for good.
+type Ledger struct {
+	Topology   Topology
+	Clusters   int
+	Index      []slotOf // sorted by word
+	last       slotOf   // the partition of the last event: events of one partition come in runs
+	Parts      []*Part  // by slot, in the order in which they were first seen
+	Topics     []*Topic
+	Nodes      []nodeState
+	control    []id.Node      // by cluster: the active controller as the metadata log says, id.None before the first
+	Sources    [][]id.Cluster // of mirrors: by destination cluster, then mirror; noCluster where none
+	Clients    []*client      // by node; nil for a node that is no client
+	entries    int            // how many (cluster, mirror, partition) have an entry number
+	Txns       []Coordinated  // by cluster and transactional id
+	Groups     []GroupReads   // in the order in which they first read
+	commits    []GroupCommit  // committed offsets, in the order in which they were first committed
+	SyncPasses []passes       // ordered by cluster and mirror
+	acls       [][]ACLBinding // by cluster, ordered by word
+	Now        id.Duration    // of the last event
+	Calm       id.Duration    // since when no node, link, registration or controller has changed
+
+	// What the event that was folded in last has changed, for the checkers that are asked about it.
+	Was struct {
+		End, HW     int64
+		Epoch       Epoch // EpochAdded: the newest entry before, noEpoch if it is not judged
+		LeaderEpoch int32 // of the partition's registration
+		lostTail    bool  // Recovered: the log came back shorter
+		FirstOwn    bool  // Appended: the broker's first local batch after a stop
+		Next        int64 // ConsumerRead: the position before; -1 if unknown
+		Judgeable   bool  // ConsumerRead: the serving log has not been cut since it answered
+		High        int64 // ConsumerRead: the high watermark of the serving log when it answered
+		Stable      int64 // ConsumerRead: its last stable offset then
+		Isolated    bool  // ConsumerRead: what was read has transactional batches
+		Digest      uint64
+		Resumed     resumed        // ConsumerRead: of a group
+		Probe       probe          // FetchAnswered to a mirror fetcher: the answer before
+		Entry       int            // EntryRemoved: the number of the entry that has ended
+		Config      topicConfig    // ConfigChanged: the config before
+		ACL         ACLBinding     // AclChanged: the binding before
+		Desired     record.Desired // IntentChanged: the desired state before
+		DesiredBy   uint64         // IntentChanged: the event that said so
+		Op          Op             // ProduceReturned: the operation that it closes
+		Closed      bool
+	}
+	Cut     []Entry   // Truncated, Recovered: what the log lost
+	thinned bool      // Truncated: the cut begins with a batch that compaction had removed something from
+	cleaned int64     // Truncated: and how far the cleaner knew
+	Missing []missing // BecameLeader, Truncated, ProduceReturned: acknowledged appends found missing
+	Report  replicaReport
+}
+
+// replicaReport is what a replica says of itself: its events stand together in the history.
+type replicaReport struct {
+	node      id.Node
+	Epochs    []Epoch
+	Producers []ProducerEntry
+	waits     int32 // entries that have not come yet
+}
+
+// ProducerEntry is one entry of a replica's producer state as it reports it.
+type ProducerEntry struct {
+	Producer    int64
+	Epoch       int32
+	Sequence    int32
+	Transaction int64 // the first offset of its open transaction; -1 if none
+	Last        int64 // the last offset of its newest batch
+}
+
+// missing is an acknowledged append that the leader's log does not have any more.
+type missing struct {
+	Ack     Ack
+	Excused string // why its loss is beyond the fault budget; "" if it is not
+}
+
+// NoCluster stands for "no cluster" in tables.
+const NoCluster id.Cluster = 255
+
+type slotOf struct {
+	word uint32
+	Slot int32
+}
+
+type nodeState struct {
+	Cluster id.Cluster
+	Down    bool
+	States  *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
+}
+
+// Topic holds what is known of a topic: by cluster what the controller wants, by node what a broker has seen of it.
+type Topic struct {
+	ID         id.Topic
+	Partitions []partitionCount // by cluster
+	Internal   bool             // __mirror_state, __transaction_state or __consumer_offsets
+	states     bool             // __mirror_state
+	Offsets    bool             // __consumer_offsets
+	MinISR     []uint8          // by cluster: min.insync.replicas
+	madeMinISR []uint8          // by cluster: that with which it was created
+	configs    []topicConfigs   // by cluster
+	Desired    []record.Desired // by cluster
+	DesiredAt  []id.Duration    // by cluster: when it changed last
+	DesiredBy  []uint64         // by cluster: the event that said so
+	Mirror     []id.Mirror      // by cluster: the one that the desired state belongs to
+	Seen       []record.Desired // by node
+	unclean    uint64           // the clusters on which it has mirror.support.unclean.leader.election
+	shared     bool             // a clone has the same topic
+}
+
+// partitionCount is how many partitions a topic has on a cluster, since when, which event said so, and when a user asked for
+// it last.
+type partitionCount struct {
+	N     uint16
+	Since id.Duration
+	Index uint64
+	Asked id.Duration
+}
+
+// Part is one partition on all clusters.
+type Part struct {
+	ID       id.Partition
+	Slot     int32
+	Topic    int32
+	Replicas []*Shadow      // by node; nil where the node has none
+	In       []*ClusterPart // by cluster
+	Loss     Losses
+	sides    sides
+}
+
+// NewLedger is an empty ledger.
+func NewLedger(t Topology) *Ledger {
+	l := &Ledger{Topology: t}
+	for _, c := range t.Cluster {
+		l.Nodes = append(l.Nodes, nodeState{Cluster: c})
+		l.Clusters = max(l.Clusters, int(c)+1)
+	}
+	l.Clients = make([]*client, len(t.Cluster))
+	l.Sources = make([][]id.Cluster, l.Clusters)
+	l.control = slices.Repeat([]id.Node{id.None}, l.Clusters)
+	l.acls = make([][]ACLBinding, l.Clusters)
+	l.last.Slot = -1
+	if l.Topology.Names == nil {
+		l.Topology.Names = &id.Names{}
+	}
+	return l
+}
+
+// Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
+func (l *Ledger) Fold(e *event.Event) {
+	l.Now = e.At
+	switch k := e.Kind; {
+	case k >= event.ProducerIdReceived:
+		l.foldClient(e)
+	case k >= event.StateReadCalled:
+		l.foldMirror(e)
+	case k >= event.Recovered:
+		l.foldReplica(e)
+	case k >= event.TopicCreated:
+		l.FoldMetadata(e)
+	default:
+		l.foldWorld(e)
+	}
+}
+
+// foldWorld takes in crashes and starts.
+func (l *Ledger) foldWorld(e *event.Event) {
+	if int(e.Node) >= len(l.Nodes) {
+		return
+	}
+	if e.Kind != event.PointReached {
+		l.Calm = e.At
+	}
+	switch e.Kind {
+	case event.Corrupted:
+		l.foldCorrupted(e)
+	case event.Started:
+		l.Nodes[e.Node].Down = false
+	case event.Crashed:
+		l.Nodes[e.Node].Down = true
+		for _, pt := range l.Parts {
+			if s := pt.Replicas[e.Node]; s != nil {
+				s.forgetRole()
+			}
+			if event.CrashCause(e.Cause) == event.PowerLoss {
+				pt.In[l.Nodes[e.Node].Cluster].darken(e.Node, e.Index)
+			}
+			l.weighSides(pt)
+		}
+		for i := range l.Topics {
+			l.topicToChange(int32(i)).Seen[e.Node] = record.WantNone // a broker replays the metadata log again when it starts
+		}
+	}
+}
+
+// Part is the partition's entry, made at first sight.
+func (l *Ledger) Part(p id.Partition) *Part {
+	w := p.Word()
+	if l.last.word == w && l.last.Slot >= 0 {
+		return l.Parts[l.last.Slot]
+	}
+	i, found := l.find(w)
+	if !found {
+		l.Index = slices.Insert(l.Index, i, slotOf{w, int32(len(l.Parts))})
+		l.Parts = append(l.Parts, l.newPart(p))
+	}
+	l.last = l.Index[i]
+	return l.Parts[l.last.Slot]
+}
+
+// Seek is the partition's entry, or nil.
+func (l *Ledger) Seek(p id.Partition) *Part {
+	if i, found := l.find(p.Word()); found {
+		return l.Parts[l.Index[i].Slot]
+	}
+	return nil
+}
+
+func (l *Ledger) find(word uint32) (int, bool) {
+	lo, hi := 0, len(l.Index)
+	for lo < hi {
+		mid := (lo + hi) / 2
+		if l.Index[mid].word < word {
+			lo = mid + 1
+		} else {
+			hi = mid
+		}
+	}
+	return lo, lo < len(l.Index) && l.Index[lo].word == word
+}
+
+func (l *Ledger) newPart(p id.Partition) *Part {
+	pt := &Part{ID: p, Slot: int32(len(l.Parts)), Topic: l.TopicIndex(p.Topic), Loss: Losses{Authority: NoCluster}}
+	pt.Replicas = make([]*Shadow, len(l.Nodes))
+	pt.In = make([]*ClusterPart, l.Clusters)
+	for c := range pt.In {
+		pt.In[c] = newClusterPart()
+	}
+	return pt
+}
+
+// TopicIndex is the topic's place in l.topics, made at first sight.
+func (l *Ledger) TopicIndex(t id.Topic) int32 {
+	for i, x := range l.Topics {
+		if x.ID == t {
+			return int32(i)
+		}
+	}
+	l.Topics = append(l.Topics, &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
+		Mirror: make([]id.Mirror, l.Clusters), Seen: make([]record.Desired, len(l.Nodes)), MinISR: make([]uint8, l.Clusters),
+		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters),
+		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)})
+	return int32(len(l.Topics) - 1)
+}
+
+// Cluster is the cluster of node n.
+func (l *Ledger) Cluster(n id.Node) id.Cluster {
+	if int(n) < len(l.Nodes) {
+		return l.Nodes[n].Cluster
+	}
+	return NoCluster
+}
+
+// shadow is the replica of pt on node n, made at first sight.
+func (l *Ledger) shadow(pt *Part, n id.Node) *Shadow {
+	s := pt.Replicas[n]
+	if s == nil {
+		s = NewShadow()
+		pt.Replicas[n] = s
+		for _, o := range pt.Replicas {
+			s.Thinned = s.Thinned || o != nil && o.Thinned
+		}
+	}
+	return s
+}

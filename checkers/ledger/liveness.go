@@ -1,0 +1,305 @@
+package ledger
+
+import (
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Pending is a partition of which a liveness property does not hold yet, and why.
+type Pending struct {
+	Property  property.ID
+	Cluster   id.Cluster
+	Partition id.Partition
+	Why       string    // what follows "B/t-0 "
+	Facts     [2]string // what is asked for, and what is so
+	Accepted  bool      // the wait is one that the design accepts (section 13): a limit, and no violation
+	Excuse    string    // why nothing is promised of it: the run went beyond the budget of faults; "" if it did not
+}
+
+// Task is one partition on one cluster of which one liveness property is asked.
+type Task struct {
+	Property property.ID
+	Pt       *Part
+	Cp       *ClusterPart
+	Cluster  id.Cluster
+	client   id.Node    // ConsumerProgress: the consumer
+	read     *readState // and its reading
+}
+
+// Pending is everything that is not as the second phase of a run asks for, while the brokers of core are up, and the
+// others down for good. It is ordered by partition, cluster and property.
+//
+// A cluster without a broker in the core is lost: nothing is asked of it, and no partition is asked to catch up with it.
+func (l *Ledger) Pending(core id.Set) []Pending {
+	var list []Pending
+	l.Tasks(core, func(t Task) {
+		if p, ok := l.PendingOf(t, core); ok {
+			list = append(list, p)
+		}
+	})
+	return list
+}
+
+// Tasks are what the second phase asks of each partition.
+func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
+	for _, x := range l.Index {
+		pt := l.Parts[x.Slot]
+		for n, cp := range pt.In {
+			c := id.Cluster(n)
+			if !cp.Registered || l.lost(c, core) {
+				continue
+			}
+			ask := func(p property.ID) { yield(Task{Property: p, Pt: pt, Cp: cp, Cluster: c}) }
+			ask(property.IsrHeals)
+			want := l.Topics[pt.Topic].Desired[c]
+			source := l.SourceCluster(c, l.Topics[pt.Topic].Mirror[c])
+			gone := source != NoCluster && l.lost(source, core)
+			left := want == record.WantNone && len(cp.Mirrors) > 0
+			if want == record.WantStopped || want != record.WantNone && !gone || left {
+				ask(property.ReachesDesired)
+			}
+			there := source == NoCluster || pt.In[source].Registered // a topic that its source has deleted has no lag
+			if want == record.WantMirroring && !gone && there && !l.failed(pt, c) {
+				ask(property.LagDrains)
+			}
+			if want == record.WantMirroring && !gone && l.Afflicted(pt, c, core) == "" {
+				if other, _ := l.beside(pt, c, core); other != nil {
+					ask(property.FaultIsolation)
+				}
+			}
+			if want == record.WantStopped || left {
+				ask(property.BecomesWritable)
+			}
+			l.readings(pt, c, func(n id.Node, r *readState) {
+				yield(Task{Property: property.ConsumerProgress, Pt: pt, Cp: cp, Cluster: c, client: n, read: r})
+			})
+		}
+	}
+}
+
+// readings are the consumers of the partition on a cluster that go on reading. One that told the application of an error
+// has stopped, and so has one that has left its group there.
+func (l *Ledger) readings(pt *Part, c id.Cluster, yield func(id.Node, *readState)) {
+	for n, k := range l.Clients {
+		if k == nil || l.Nodes[n].Down {
+			continue
+		}
+		for i := range k.reads {
+			if r := &k.reads[i]; r.slot == pt.Slot && r.cluster == c && !r.given && !r.left {
+				yield(id.Node(n), r)
+			}
+		}
+	}
+}
+
+// lost tells whether no broker of the cluster is in the core.
+func (l *Ledger) lost(c id.Cluster, core id.Set) bool {
+	for n := range l.Nodes {
+		if l.Nodes[n].Cluster == c && core.Has(id.Node(n)) {
+			return false
+		}
+	}
+	return true
+}
+
+// PendingOf tells whether t is not done, and says why.
+func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
+	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID}
+	switch t.Property {
+	case property.IsrHeals:
+		p.Why, p.Facts = l.unhealed(t.Cp, core)
+	case property.ReachesDesired:
+		if p.Why, p.Facts = l.unreached(t, l.Topics[t.Pt.Topic].Desired[t.Cluster]); p.Why == "" {
+			p.Why, p.Facts = l.groundless(t)
+		}
+		if p.Why == "" {
+			p.Why, p.Facts = l.stuck(t)
+		}
+		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
+	case property.LagDrains:
+		p.Why, p.Facts = l.lagging(t)
+		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
+	case property.FaultIsolation:
+		p.Why, p.Facts = l.infected(t, core)
+	case property.BecomesWritable:
+		p.Why, p.Facts = l.readOnlyStill(t)
+	case property.ConsumerProgress:
+		p.Why, p.Facts, p.Accepted = l.unread(t, core)
+		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && t.read.next >= s.LastStable() {
+			p.Excuse = t.Cp.Excuse // the marker that is missing may have gone with what was lost
+		}
+	}
+	return p, p.Why != ""
+}
+
+// awaitsReplica tells whether the partition waits for a replica that is down for good, as alignment and ULE_RECOVERY do
+// under unclean-election support, for ever if need be (section 13 of the design).
+func (l *Ledger) awaitsReplica(t Task, core id.Set) bool {
+	waits := t.Cp.State == record.Preparing || t.Cp.State == record.UleRecovery
+	return waits && l.UncleanSupport(t.Pt, t.Cluster) && t.Cp.replicas&^core != 0
+}
+
+// awaitsChain tells whether the partition's lookup waits for a cluster that is lost. Where reverse mirrors are checked (D20) its
+// source asks the one that it mirrors the topic from itself whether the chain leads back, and only a clear answer will do: a cluster that
+// cannot be reached may come back and close the loop. The way out is a stop of the mirror from the lost cluster.
+func (l *Ledger) awaitsChain(t Task, core id.Set) bool {
+	if !l.Topology.ChecksReverse || t.Cp.State != record.Preparing {
+		return false
+	}
+	at := l.upstream(t.Pt, t.Cluster)
+	for range l.Clusters {
+		if at == NoCluster || l.lost(at, core) {
+			return false
+		}
+		if at = l.upstream(t.Pt, at); at != NoCluster && l.lost(at, core) {
+			return true
+		}
+	}
+	return false
+}
+
+// unread says what a consumer has not read yet: it is to be at the leader's high watermark, at the end of all that is
+// there. A transaction that stays open for ever is no end for read_committed, but where only a stop could end it.
+func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
+	r, s := t.read, l.LeaderLog(t.Pt, t.Cluster)
+	if s == nil || r.next == s.HighWatermark {
+		return "", [2]string{}, false
+	}
+	facts := [2]string{"the high watermark is " + Num(s.HighWatermark), l.Name(t.client) + " is at " + Num(r.next)}
+	why := "has " + l.Name(t.client) + " at " + Num(r.next) + ", and its high watermark is " + Num(s.HighWatermark)
+	if r.next < 0 {
+		why = "has " + l.Name(t.client) + " without a position"
+	}
+	accepted := false
+	if stable := s.LastStable(); r.committed && r.next >= stable {
+		why += "; its last stable offset does not pass: " + Pinned(s, stable)
+		accepted = l.Endless(t, core)
+	}
+	return why, facts, accepted
+}
+
+// Endless tells whether only an operator could end a transaction that is open in a mirror: the partition is paused, or FAILED, with the
+// way out that he has, or follows a cluster that is lost, or one of which the same is so; or the two follow each other, which both are
+// refused (D20).
+func (l *Ledger) Endless(t Task, core id.Set) bool {
+	at := t.Cluster
+	for range l.Clusters {
+		source := l.AligningTo(t.Pt.In[at], at)
+		switch {
+		case source == NoCluster:
+			return false
+		case l.lost(source, core), l.failed(t.Pt, at), t.Pt.In[at].State == record.Paused, source == t.Cluster:
+			return true
+		}
+		at = source
+	}
+	return false
+}
+
+func (l *Ledger) unhealed(cp *ClusterPart, core id.Set) (string, [2]string) {
+	if cp.Leader == id.None {
+		return "has no leader, its ISR is" + l.set(cp.ISR),
+			[2]string{"in the core are" + l.set(core), "the metadata log names no leader"}
+	}
+	if out := cp.replicas & core &^ cp.ISR; out != 0 {
+		return "has not" + l.set(out) + " in its ISR, which is" + l.set(cp.ISR),
+			[2]string{"live replicas are" + l.set(cp.replicas&core), "the ISR is" + l.set(cp.ISR)}
+	}
+	return "", [2]string{}
+}
+
+// set spells brokers out, each with a space before it.
+func (l *Ledger) set(s id.Set) string {
+	text := ""
+	for n := id.Node(0); n < id.MaxBrokers; n++ {
+		if s.Has(n) {
+			text += " " + l.Name(n)
+		}
+	}
+	if text == "" {
+		return " empty"
+	}
+	return text
+}
+
+// desiredStates are the actual states that desired ones ask for.
+var desiredStates = [...]record.State{record.WantNone: record.Unknown, record.WantMirroring: record.Mirroring, record.WantPaused: record.Paused,
+	record.WantStopped: record.Stopped}
+
+func (l *Ledger) unreached(t Task, desired record.Desired) (string, [2]string) {
+	want, state := desiredStates[desired], t.Cp.State
+	if state == want || l.refused(t.Pt, t.Cluster) != record.NoReason {
+		return "", [2]string{}
+	}
+	facts := [2]string{"wanted is " + want.String(), "committed is " + state.String()}
+	if state == record.Failed {
+		return "is FAILED without a reason, wanted is " + want.String(), facts
+	}
+	return "is " + state.String() + ", wanted is " + want.String(), facts
+}
+
+// groundless tells of a partition that is FAILED for good because its source has no last mirrored position: that is to save its
+// records, and where it has none nothing needs to be saved, and no request would bring it on (D49).
+func (l *Ledger) groundless(t Task) (string, [2]string) {
+	s := l.StandingLog(t.Pt, t.Cluster)
+	if t.Cp.State != record.Failed || t.Cp.Failure.reason != record.PositionMissing || s == nil {
+		return "", [2]string{}
+	}
+	for i := range s.Log {
+		if b := s.Log[i].Batch; b.Control != record.MirrorPidReset && b.Control != record.Abort {
+			return "", [2]string{}
+		}
+	}
+	return "is FAILED, as " + t.Cp.Failure.reason.String() + ", but its own log holds no record that a copy would replace",
+		[2]string{"it is FAILED for good: " + t.Cp.Failure.reason.String(), "its log holds nothing but what stops append"}
+}
+
+// stuck tells of a partition that is FAILED for good and has no sure way out: it is not tried again, a recovery brings it back to a
+// state that fails for the same reason, what is mirrored can neither be deleted nor written, and a stop is refused as well (D18), but in
+// the moment between a recovery and the next failure.
+func (l *Ledger) stuck(t Task) (string, [2]string) {
+	if !l.Topology.RefusesFailed || t.Cp.State != record.Failed || t.Cp.Failure.Attempts != record.NotRetryable {
+		return "", [2]string{}
+	}
+	return "is FAILED for good, as " + t.Cp.Failure.reason.String() + ", and has no sure way out: a stop is refused there",
+		[2]string{"it is not tried again: " + t.Cp.Failure.reason.String(), "a stop is accepted in other states only"}
+}
+
+// lagging holds the destination against its source as it is, not only against what the destination has heard last: that
+// is 0 as long as nothing is heard.
+func (l *Ledger) lagging(t Task) (string, [2]string) {
+	facts := [2]string{"it is to be mirroring", ""}
+	lag, known := l.Lag(t.Cluster, t.Pt.ID)
+	if !known {
+		facts[1] = "its lag is unknown"
+		return "has not heard its source in leader epoch " + Num(int64(t.Cp.LeaderEpoch)), facts
+	}
+	source := l.SourceCluster(t.Cluster, l.Topics[t.Pt.Topic].Mirror[t.Cluster])
+	if source != NoCluster {
+		if s := l.LeaderLog(t.Pt, source); s != nil {
+			lag += s.HighWatermark - t.Cp.Heard.End
+		}
+	}
+	if lag == 0 {
+		return "", facts
+	}
+	facts[1] = "its lag is " + Num(lag)
+	return "has lag " + Num(lag), facts
+}
+
+func (l *Ledger) readOnlyStill(t Task) (string, [2]string) {
+	s, wanted := l.LeaderLog(t.Pt, t.Cluster), "to be stopped"
+	takes := s != nil && s.writable && t.Cp.Current(t.Cp.Leader, s)
+	if l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantNone {
+		takes, wanted = l.PartWritable(t.Pt, t.Cluster), "to be a plain topic"
+	}
+	if takes {
+		return "", [2]string{}
+	}
+	leader := "nobody leads"
+	if t.Cp.Leader != id.None {
+		leader = l.Name(t.Cp.Leader) + " leads in epoch " + Num(int64(t.Cp.LeaderEpoch)) + " and takes no writes"
+	}
+	return "is " + wanted + " and is not writable: " + leader, [2]string{"it is " + wanted, leader}
+}

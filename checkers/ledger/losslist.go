@@ -1,0 +1,113 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Loss is a data batch that is gone from the log of cluster.
+type Loss struct {
+	Cluster id.Cluster
+	Batch   *record.Batch
+	trimmed bool // a log start has passed it, or a cleaner removed it, in a log that held it; known of what was cut to be copied again
+}
+
+// LossList is what stands under one heading of the loss report, in the order in which it was listed. A report is as long as what
+// was lost, but what a failover costs is not: what is below every log start is in no log any more, will not be cut again, and is
+// not looked at until the report is asked for.
+type LossList struct {
+	Settled []Loss // below every log start
+	Live    []Loss // behind those
+	Held    []Loss // not listed, because the cluster in charge holds it, and may not be in charge for good
+}
+
+// All is the whole list; it is not to be changed.
+func (x *LossList) All() []Loss {
+	if len(x.Settled) == 0 {
+		return x.Live
+	}
+	return slices.Concat(x.Settled, x.Live)
+}
+
+// Add lists a data batch once: a new leader may have to cut again what the old one cut.
+func (x *LossList) Add(c id.Cluster, b *record.Batch) {
+	if b.IsData() && len(b.Records) > 0 && !listed(x.Live, c, b) {
+		x.Live = append(x.Live, Loss{Cluster: c, Batch: b})
+	}
+}
+
+// trim notes of what is on the list that a log which held it has lost it to its log start, or to its cleaner.
+func (x *LossList) trim(gone []Entry) {
+	if slices.ContainsFunc(x.Live, func(g Loss) bool { return among(gone, g.Batch) }) {
+		x.Live = slices.Clone(x.Live) // clones share the old one
+		for i := range x.Live {
+			x.Live[i].trimmed = x.Live[i].trimmed || among(gone, x.Live[i].Batch)
+		}
+	}
+}
+
+// Drop takes off the list what stands again in the log that counts.
+func (x *LossList) Drop(stands func(*record.Batch) bool) {
+	is := func(g Loss) bool { return stands(g.Batch) }
+	if slices.ContainsFunc(x.Live, is) {
+		for _, g := range x.Live {
+			if is(g) && !listed(x.Held, g.Cluster, g.Batch) {
+				x.Held = append(x.Held, g)
+			}
+		}
+		x.Live = slices.DeleteFunc(slices.Clone(x.Live), is) // clones share the old one
+	}
+}
+
+// Release lists again what was held and still is in the log before, but not in the log that counts now, which did not
+// take over from that one. Where it did, the failover says what became of it. Either may be nil.
+func (x *LossList) Release(before, now *Shadow, tookOver bool) {
+	var held []Loss
+	for _, g := range x.Held {
+		switch {
+		case now != nil && now.Mirrors(g.Batch):
+			held = append(held, g)
+		case !tookOver && before != nil && before.Mirrors(g.Batch) && !listed(x.Live, g.Cluster, g.Batch):
+			x.Live = append(x.Live, g)
+		}
+	}
+	x.Held = held
+}
+
+// Settle takes note that every log begins at or above low.
+func (x *LossList) Settle(low int64) {
+	n := 0
+	for n < len(x.Live) && x.Live[n].Batch.Last < low {
+		n++
+	}
+	if n > 0 {
+		x.Settled, x.Live = append(x.Settled, x.Live[:n]...), x.Live[n:]
+	}
+	if below := func(g Loss) bool { return g.Batch.Last < low }; slices.ContainsFunc(x.Held, below) {
+		x.Held = slices.DeleteFunc(slices.Clone(x.Held), below)
+	}
+}
+
+// Clip has a clone share what both have, and neither see what the other appends.
+func (x *LossList) Clip() {
+	x.Settled, x.Live, x.Held = slices.Clip(x.Settled), slices.Clip(x.Live), slices.Clip(x.Held)
+}
+
+// Named tells whether the list has the batch, of whatever cluster.
+func (x *LossList) Named(b *record.Batch) bool { return Named(x.Live, b) || Named(x.Settled, b) }
+
+func Named(list []Loss, b *record.Batch) bool {
+	return slices.ContainsFunc(list, func(g Loss) bool { return SameRecords(g.Batch, b) })
+}
+
+// listed looks from the newest entry on, where a batch that is listed twice is found soon.
+func listed(list []Loss, c id.Cluster, b *record.Batch) bool {
+	for i := len(list) - 1; i >= 0; i-- {
+		if list[i].Cluster == c && list[i].Batch.Same(b) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,429 @@
+package ledger
+
+import (
+	"math"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// MirrorEntry is what the coordinator holds of one (mirror, partition) on one cluster.
+type MirrorEntry struct {
+	Mirror id.Mirror
+	Number int          // its entry number, dense over the ledger
+	state  record.State // stored last
+	Run    int32
+
+	Position MirrorPosition // committed last
+
+	// ended by a tombstone, and nothing was stored since: what is committed still stands before the tombstone.
+	ended, positionEnded bool
+}
+
+// MirrorPosition is a last mirrored position.
+type MirrorPosition struct {
+	Epoch  int32
+	Offset int64
+	Mirror id.Mirror
+	Known  bool
+	Run    int32 // in which it was stored
+}
+
+// Nothing tells whether p reads as -1: none is stored, or one that says that nothing was mirrored.
+func (p MirrorPosition) Nothing() bool {
+	return !p.Known || p.Epoch == record.NoPosition && p.Offset == record.NoPosition
+}
+
+var unknownPosition = MirrorPosition{Epoch: record.NoPosition, Offset: record.NoPosition}
+
+// Entry is the entry of mirror m, made at first sight.
+func (l *Ledger) Entry(cp *ClusterPart, m id.Mirror) *MirrorEntry {
+	for i := range cp.Mirrors {
+		if cp.Mirrors[i].Mirror == m {
+			return &cp.Mirrors[i]
+		}
+	}
+	cp.Mirrors = append(cp.Mirrors, MirrorEntry{Mirror: m, Number: l.entries})
+	l.entries++
+	return &cp.Mirrors[len(cp.Mirrors)-1]
+}
+
+// SourceCluster is the source cluster of mirror m on cluster c.
+func (l *Ledger) SourceCluster(c id.Cluster, m id.Mirror) id.Cluster {
+	if int(m) < len(l.Sources[c]) {
+		return l.Sources[c][m]
+	}
+	return NoCluster
+}
+
+// foldMirror takes in what the mirror state machine and its coordinator did. Node is a broker of the destination.
+func (l *Ledger) foldMirror(e *event.Event) {
+	c := l.Cluster(e.Node)
+	if c == NoCluster {
+		return
+	}
+	if l.foldStored(c, e) {
+		return
+	}
+	pt := l.Part(e.Partition)
+	if e.Kind == event.CoordinatorLoaded {
+		l.foldLoaded(pt, c, e)
+		return
+	}
+	cp := pt.In[c]
+	if l.ToldLate(c, e) {
+		return
+	}
+	switch e.Kind {
+	case event.StateReadReturned, event.StateWriteReturned:
+		if e.Kind == event.StateWriteReturned {
+			cp.refused = e.Cause != codes.OK
+		}
+		if s := pt.Replicas[e.Node]; s != nil && e.Cause == codes.OK {
+			s.Known, s.Knows = record.State(e.To), true
+		}
+	case event.StateStored:
+		l.foldStateStored(pt, cp, c, e)
+	case event.StateEntered:
+		l.foldEntered(pt, cp, c, e)
+	case event.StateCommitted:
+		if !l.Entry(cp, e.Mirror).ended {
+			cp.commit(record.State(e.To))
+			cp.Leaving = -1
+		}
+	case event.PositionStored:
+		l.Entry(cp, e.Mirror).positionEnded = false
+	case event.PositionCommitted:
+		if x := l.Entry(cp, e.Mirror); !x.positionEnded {
+			cp.position = MirrorPosition{e.BatchEpoch, e.Offset, e.Mirror, true, e.Sequence}
+			x.Position = cp.position
+		}
+	case event.EntryRemoved:
+		l.foldEntryRemoved(cp, e)
+		l.weighSides(pt)
+	case event.PositionRecalled:
+		cp.recalled = MirrorPosition{Epoch: e.BatchEpoch, Offset: e.Offset, Mirror: e.Mirror, Known: e.Cause == 1}
+	case event.LookupReturned:
+		l.foldLookup(cp, c, e)
+	case event.MirrorFetchStarted, event.MirrorFetchStopped:
+		cp.Heard.Known, cp.Halted = false, e.Kind == event.MirrorFetchStopped
+	case event.StateWriteCalled:
+		if record.State(e.To) != cp.State {
+			cp.Leaving, cp.refused, cp.Ignored = e.LeaderEpoch, false, 0
+		}
+	case event.MirrorFetched:
+		cp.foldFetched(e)
+		l.foldConsent(pt, c, e)
+	case event.StopStepDone:
+		cp.stopStep = e.To + 1
+		l.foldStopStep(pt, cp, c, e)
+	case event.WritableChanged:
+		if s := pt.Replicas[e.Node]; s != nil {
+			s.writable = e.To == 1
+		}
+		l.weighSides(pt)
+	}
+}
+
+// foldStored takes in what is of no one partition's mirror: what other coordinators store, and mirror-wide work. It is false
+// for what is of one.
+func (l *Ledger) foldStored(c id.Cluster, e *event.Event) bool {
+	switch e.Kind {
+	case event.TransactionStored:
+		l.foldTransactionStored(c, e)
+	case event.MirrorSynced:
+		l.FoldSynced(e, c)
+	case event.OffsetCommitted:
+		l.foldOffsetCommitted(c, e)
+	case event.OffsetStored:
+		if record.CommitOrigin(e.Cause) == record.CommitAdmin {
+			l.giveUp(l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot), c, e.Offset)
+		}
+	case event.GroupStored:
+	default:
+		return false
+	}
+	return true
+}
+
+// lookedUp is by what a partition is going to be aligned, until its log is cut: one that cannot go on is not aligned.
+type lookedUp struct {
+	alignment Alignment
+	known     bool
+}
+
+// foldLookup notes by which position the partition is going to be aligned: the source's answer, or the greater one that this
+// cluster has itself recorded.
+func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, e *event.Event) {
+	if cp.looked.known = e.To == codes.OK; !cp.looked.known {
+		return
+	}
+	a := Alignment{Cluster: c, Source: l.SourceCluster(c, e.Mirror), Mirror: e.Mirror, Run: l.Entry(cp, e.Mirror).Run,
+		Found: e.Cause == 1, Epoch: e.BatchEpoch, Offset: e.Offset}
+	if own := cp.recalled; own.Known && own.Mirror == e.Mirror {
+		a.Found = true
+		if own.Epoch > a.Epoch || own.Epoch == a.Epoch && own.Offset > a.Offset {
+			a.Epoch, a.Offset = own.Epoch, own.Offset
+		}
+	}
+	cp.looked.alignment = a
+}
+
+// foldEntered takes in that a leader begins the action of a state, which may come before it is stored (D17): PREPARING
+// fences the partition until STOPPED, and STOPPING begins the stop.
+func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
+	if !cp.Current(e.Node, pt.Replicas[e.Node]) {
+		return
+	}
+	l.beginAligning(pt, cp, c, e)
+	switch record.State(e.To) {
+	case record.Preparing:
+		cp.Fenced = true
+	case record.Stopping:
+		if cp.Mirrored {
+			l.beginStop(pt, cp, c, e)
+		}
+	case record.Stopped:
+		cp.Fenced = false
+	}
+}
+
+// foldEntryRemoved takes in that a mirror was deleted: what is stored under its name later is another mirror's.
+func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
+	if record.MirrorStateKind(e.From) == record.LastMirroredEpochs {
+		x := l.Entry(cp, e.Mirror)
+		x.Position, x.positionEnded = MirrorPosition{}, true
+		if cp.position.Mirror == e.Mirror {
+			cp.position = unknownPosition
+		}
+		return
+	}
+	x := l.Entry(cp, e.Mirror)
+	l.Was.Entry = x.Number
+	*x = MirrorEntry{Mirror: e.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
+	l.entries++
+	cp.State, cp.committed = record.Unknown, false
+	for i := range cp.Mirrors {
+		if cp.Mirrors[i].state != record.Unknown {
+			cp.State = cp.Mirrors[i].state
+		}
+	}
+}
+
+// commit takes a state as committed.
+func (cp *ClusterPart) commit(state record.State) {
+	cp.State, cp.stopStep = state, 0
+	switch state {
+	case record.Preparing:
+		cp.committed, cp.followed = true, false
+	case record.Mirroring:
+		cp.followed = true
+	case record.Stopped:
+		cp.committed = false
+	}
+}
+
+// foldLoaded takes what a new coordinator has replayed: all of it is committed now, also what the old one had appended
+// and no event has called committed. It walks the coordinator's log, as the coordinator did. One that was deposed before it had
+// loaded, and does not know yet, tells of an older log.
+func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
+	s := pt.Replicas[e.Node]
+	if s == nil || pt.In[c].Deposed(e.Node) {
+		return
+	}
+	for i := range s.Log {
+		for k := range s.Log[i].Batch.States {
+			x := &s.Log[i].Batch.States[k]
+			cp := l.Part(x.Partition).In[c]
+			switch {
+			case x.Kind == record.MirrorPartitionState && x.Tombstone:
+				cp.commit(record.Unknown)
+			case x.Kind == record.MirrorPartitionState:
+				cp.commit(x.State)
+			case x.Kind == record.LastMirroredEpochs && !x.Tombstone:
+				cp.position = MirrorPosition{x.Epoch, x.Offset, x.Mirror, true, x.Run}
+				l.Entry(cp, x.Mirror).Position = cp.position
+			case x.Kind == record.LastMirroredEpochs:
+				if l.Entry(cp, x.Mirror).Position = (MirrorPosition{}); cp.position.Mirror == x.Mirror {
+					cp.position = unknownPosition
+				}
+			}
+		}
+	}
+}
+
+// Deposed tells whether another broker leads the partition by the metadata log.
+func (cp *ClusterPart) Deposed(n id.Node) bool { return cp.Leader != id.None && cp.Leader != n }
+
+// foldConsent takes in what the source says of the log of the mirror's leader: that they agree, be it for now. Until the replicas have
+// followed nothing is appended, and a source that has changed meanwhile may take it back.
+func (l *Ledger) foldConsent(pt *Part, c id.Cluster, e *event.Event) {
+	cp := pt.In[c]
+	switch {
+	case l.ProvesAligned(pt, c, e):
+		cp.Aligned = true
+	case !l.betweenLeaders(pt, c, e):
+	case e.To == codes.OK || e.To == codes.OffsetOutOfRange:
+		cp.Aligned = cp.Aligned && cp.followed
+	default:
+		return
+	}
+	if l.betweenLeaders(pt, c, e) && !(e.To == codes.OK && cp.Probe.outdated(e.Peer, pt.Replicas[e.Peer])) {
+		cp.departed = -1
+	}
+}
+
+// outdated tells whether the log s of node source has been cut since that answered.
+func (p *probe) outdated(source id.Node, s *Shadow) bool {
+	return p.Source == source && s != nil && p.Cuts != s.Cuts
+}
+
+// ProvesAligned tells whether a mirror fetch of the leader that cluster c has now was answered without divergence by the
+// leader that the source has now.
+func (l *Ledger) ProvesAligned(pt *Part, c id.Cluster, e *event.Event) bool {
+	return e.To == codes.OK && e.Cause != 1 && l.betweenLeaders(pt, c, e)
+}
+
+// betweenLeaders tells whether e is an answer of the leader that the source has now to a mirror fetch of the leader that cluster c
+// has now. What a deposed leader asks or answers says nothing about the log in charge.
+func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, e *event.Event) bool {
+	source := l.SourceCluster(c, e.Mirror)
+	if source == NoCluster {
+		return false
+	}
+	from, to := pt.In[source], pt.In[c]
+	return from.Leader == e.Peer && from.LeaderEpoch == e.BatchEpoch &&
+		to.Leader == e.Node && to.LeaderEpoch == e.LeaderEpoch
+}
+
+// foldFetched keeps what the destination leader has heard. A divergence says that the logs differ, so that a lag
+// computed from its high watermark would mean nothing.
+func (cp *ClusterPart) foldFetched(e *event.Event) {
+	if e.To != codes.OK {
+		return
+	}
+	if e.Cause == 1 {
+		cp.Heard.Known, cp.Probe.Applied = false, cp.Probe.Applied || e.LeaderEpoch == cp.LeaderEpoch
+		if cp.refused {
+			cp.Ignored = min(cp.Ignored, math.MaxUint8-1) + 1
+		}
+		return
+	}
+	cp.Heard = Heard{Node: e.Node, LeaderEpoch: e.LeaderEpoch, Source: e.Peer, SourceEpoch: e.BatchEpoch, End: e.End,
+		Known: true}
+	if cp.Probe.Source == e.Peer && cp.Probe.Offset == e.Offset {
+		cp.Heard.Version = cp.Probe.Version
+	}
+}
+
+func (l *Ledger) foldStateStored(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
+	x, deposed := l.Entry(cp, e.Mirror), l.DeposedCoordinator(c, e.Node)
+	if !deposed { // else its successor has stored what counts
+		cp.Failure = failureOf(e)
+		cp.retry.fold(e)
+	}
+	if run := int32(e.Offset); deposed && (run < x.Run || run == x.Run && x.state == record.Stopped) {
+		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
+	}
+	x.state, x.Run, x.ended = record.State(e.To), int32(e.Offset), false
+	if x.state != record.Mirroring || cp.Leaving == cp.LeaderEpoch {
+		cp.Probe.Applied = false // a divergence that was heard has led to something, or is going to lead to it anew
+	}
+	if x.state == record.Mirroring {
+		cp.Leaving = -1
+	}
+	switch x.state {
+	case record.Preparing:
+		if !cp.Mirrored {
+			cp.Began = e.Index
+			cp.startMirroring()
+			if source := l.SourceCluster(c, e.Mirror); source != NoCluster && pt.Loss.Authority == NoCluster {
+				l.setAuthority(pt, source, true) // the topic may have been deleted where it was in charge: what that had not mirrored is not lost
+			}
+		}
+	case record.Stopping:
+		l.beginStop(pt, cp, c, e)
+	case record.Stopped:
+		cp.Mirrored, cp.Begun, cp.Fenced = false, false, false
+		if cp.Stop.Active && record.State(e.From) != record.Stopped { // else a new leader only says it again
+			l.recordFailover(pt, cp, c)
+		}
+	}
+	l.weighSides(pt)
+}
+
+// beginStop begins a stop when STOPPING is stored, or entered where that comes first (D17). What stores or enters it again
+// goes on with the stop of the same run.
+func (l *Ledger) beginStop(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
+	if cp.Stop.Active && cp.Stop.Run == int32(e.Offset) {
+		return
+	}
+	cp.Stop = stop{Active: true, Mirror: e.Mirror, Run: int32(e.Offset), Index: e.Index, floor: e.LeaderEpoch, Boundary: -1,
+		sourceEnd: -1, sourceStood: -1, SourceEpoch: -1}
+	if source := l.SourceCluster(c, e.Mirror); source != NoCluster {
+		cp.Stop.SourceEpoch = pt.In[source].LeaderEpoch
+	}
+	cp.EraFloor = e.LeaderEpoch
+}
+
+// DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
+func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
+	states := l.Nodes[n].States
+	return states != nil && l.Part(*states).In[c].Leader != n
+}
+
+// ToldLate tells whether e is a commit of which a broker tells that leads that partition of __mirror_state no more. A deposed
+// coordinator may learn only then, from a fetch that was under way for long, that what it has stored was committed: its
+// successor has loaded that, and what the successor has stored since comes after it.
+func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
+	if e.Kind != event.StateCommitted && e.Kind != event.PositionCommitted {
+		return false
+	}
+	i, found := l.find(e.Op)
+	return found && l.Parts[l.Index[i].Slot].In[c].Leader != e.Node
+}
+
+// foldStopStep follows the boundary: the log end after any truncation by the stop and before its first own batch.
+func (l *Ledger) foldStopStep(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
+	st := &cp.Stop
+	if !st.Active || !cp.Current(e.Node, pt.Replicas[e.Node]) {
+		return
+	}
+	if !st.Fixed {
+		st.Boundary = e.Offset
+	}
+	if st.sourceEnd >= 0 {
+		return
+	}
+	if source := l.SourceCluster(c, st.Mirror); source != NoCluster {
+		if s := l.LeaderLog(pt, source); s != nil {
+			st.sourceEnd, st.sourceStood = s.End, s.End
+		} else if s := l.StandingLog(pt, source); s != nil && st.sourceStood < 0 {
+			st.sourceStood = s.End
+		}
+	}
+}
+
+// StandingLog is the log in which the committed records of cluster c stand: the leader's, or when nobody leads that of
+// the last ISR member, which becomes the leader when it is back. It is nil if there is none.
+func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
+	if s := l.LeaderLog(pt, c); s != nil {
+		return s
+	}
+	for n, s := range pt.Replicas {
+		if s != nil && n < id.MaxBrokers && pt.In[c].ISR.Has(id.Node(n)) {
+			return s
+		}
+	}
+	return nil
+}
+
+// LeaderLog is the log of the leader that the metadata log of cluster c names, nil if nobody leads.
+func (l *Ledger) LeaderLog(pt *Part, c id.Cluster) *Shadow {
+	if n := pt.In[c].Leader; n != id.None && int(n) < len(pt.Replicas) {
+		return pt.Replicas[n]
+	}
+	return nil
+}

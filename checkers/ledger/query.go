@@ -1,0 +1,218 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// cp is the partition p on cluster c, nil if the history has not named it.
+func (l *Ledger) cp(c id.Cluster, p id.Partition) *ClusterPart {
+	if pt := l.Seek(p); pt != nil && int(c) < l.Clusters {
+		return pt.In[c]
+	}
+	return nil
+}
+
+// Partitions are the partitions that the history has named, ordered by topic and index; those of internal topics too.
+func (l *Ledger) Partitions() []id.Partition {
+	all := make([]id.Partition, len(l.Index))
+	for i, x := range l.Index {
+		all[i] = l.Parts[x.Slot].ID
+	}
+	return all
+}
+
+// Leader is the leader of p that the metadata log of c names, and its leader epoch: id.None and -1 if the partition is
+// not registered there, id.None if nobody leads.
+func (l *Ledger) Leader(c id.Cluster, p id.Partition) (id.Node, int32) {
+	if cp := l.cp(c, p); cp != nil {
+		return cp.Leader, cp.LeaderEpoch
+	}
+	return id.None, -1
+}
+
+// Source is the cluster that mirror m of c leads from; false while c has no such mirror.
+func (l *Ledger) Source(c id.Cluster, m id.Mirror) (id.Cluster, bool) {
+	from := l.SourceCluster(c, m)
+	return from, from != NoCluster
+}
+
+// Controller is the active controller of c as its metadata log says, id.None before the first.
+func (l *Ledger) Controller(c id.Cluster) id.Node { return l.control[c] }
+
+// ISR is the ISR of p in the metadata log of c.
+func (l *Ledger) ISR(c id.Cluster, p id.Partition) id.Set {
+	if cp := l.cp(c, p); cp != nil {
+		return cp.ISR
+	}
+	return 0
+}
+
+// Replicas are those of p on c by the metadata log.
+func (l *Ledger) Replicas(c id.Cluster, p id.Partition) id.Set {
+	if cp := l.cp(c, p); cp != nil {
+		return cp.replicas
+	}
+	return 0
+}
+
+// Coordinates tells whether n leads a partition of __mirror_state of its cluster by the metadata log.
+func (l *Ledger) Coordinates(n id.Node) bool {
+	c := l.Cluster(n)
+	return c != NoCluster && slices.ContainsFunc(l.Parts, func(pt *Part) bool { return l.Topics[pt.Topic].states && pt.In[c].Leader == n })
+}
+
+// Spared tells whether every partition would keep an ISR member that is up and whose log is whole, if n went down.
+func (l *Ledger) Spared(n id.Node) bool {
+	for _, pt := range l.Parts {
+		for _, cp := range pt.In {
+			if !cp.ISR.Has(n) {
+				continue
+			}
+			good := cp.ISR.Without(n) &^ cp.dark
+			for m := range l.Nodes {
+				if l.Nodes[m].Down && m < id.MaxBrokers {
+					good = good.Without(id.Node(m))
+				}
+			}
+			if good == 0 {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// Log is the log of p on broker n, nil if it holds none. It is good until the next event.
+func (l *Ledger) Log(n id.Node, p id.Partition) *Shadow {
+	if pt := l.Seek(p); pt != nil && int(n) < len(pt.Replicas) {
+		return pt.Replicas[n]
+	}
+	return nil
+}
+
+// LastStable is the last stable offset of p on broker n; 0 if it holds no log.
+func (l *Ledger) LastStable(n id.Node, p id.Partition) int64 {
+	if s := l.Log(n, p); s != nil {
+		return s.LastStable()
+	}
+	return 0
+}
+
+// State is the mirror state of p on c that was committed last; Unknown if none was. Over several mirrors of one
+// partition it is the newest.
+func (l *Ledger) State(c id.Cluster, p id.Partition) record.State {
+	if cp := l.cp(c, p); cp != nil {
+		return cp.State
+	}
+	return record.Unknown
+}
+
+// Desired is what the controller of c wants of p's topic.
+func (l *Ledger) Desired(c id.Cluster, p id.Partition) record.Desired {
+	if pt := l.Seek(p); pt != nil && int(c) < l.Clusters {
+		return l.Topics[pt.Topic].Desired[c]
+	}
+	return record.WantNone
+}
+
+// Writable tells whether the leader of p on c has said that it takes client writes of a mirrored topic.
+func (l *Ledger) Writable(c id.Cluster, p id.Partition) bool {
+	pt := l.Seek(p)
+	if pt == nil || int(c) >= l.Clusters {
+		return false
+	}
+	s := l.LeaderLog(pt, c)
+	return s != nil && s.writable
+}
+
+// Position is the last mirrored position of p that was committed last on c; ok is false if none was.
+func (l *Ledger) Position(c id.Cluster, p id.Partition) (epoch int32, offset int64, ok bool) {
+	if cp := l.cp(c, p); cp != nil {
+		return cp.position.Epoch, cp.position.Offset, cp.position.Known
+	}
+	return record.NoPosition, record.NoPosition, false
+}
+
+// Lag is the source's high watermark, heard last by the present leader of p on c in its present leader epoch, less its
+// own (section 2 of the design). It is unknown before the first answer and after a divergence, and may be negative.
+func (l *Ledger) Lag(c id.Cluster, p id.Partition) (int64, bool) {
+	pt := l.Seek(p)
+	if pt == nil || int(c) >= l.Clusters {
+		return 0, false
+	}
+	cp := pt.In[c]
+	s := l.LeaderLog(pt, c)
+	if s == nil || !cp.Heard.Known || cp.Heard.Node != cp.Leader || cp.Heard.LeaderEpoch != cp.LeaderEpoch {
+		return 0, false
+	}
+	return cp.Heard.End - s.HighWatermark, true
+}
+
+// Op is the result of an operation: one that has returned, among the last 32 of its client, or an admin request under
+// way.
+func (l *Ledger) Op(op uint32) (OpResult, bool) {
+	n := op >> 24
+	if int(n) >= len(l.Clients) || l.Clients[n] == nil {
+		return OpResult{}, false
+	}
+	k := l.Clients[n]
+	for i := len(k.Done) - 1; i >= 0; i-- {
+		if k.Done[i].Op == op {
+			return k.Done[i], true
+		}
+	}
+	for _, r := range k.admin {
+		if r.Op == op {
+			return r, true
+		}
+	}
+	return OpResult{}, false
+}
+
+// ReadTo is the number of data records of p that the client has read on cluster c; a record read twice counts twice.
+func (l *Ledger) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
+	pt := l.Seek(p)
+	if pt == nil || int(client) >= len(l.Clients) || l.Clients[client] == nil {
+		return 0
+	}
+	for _, r := range l.Clients[client].reads {
+		if r.slot == pt.Slot && r.cluster == c {
+			return r.count
+		}
+	}
+	return 0
+}
+
+// Lost is the number of records of p that the loss report lists as lost at a failover away from cluster c: they stood
+// in c's log, and the other cluster had not mirrored them when it was stopped.
+func (l *Ledger) Lost(c id.Cluster, p id.Partition) int64 {
+	return l.count(c, p, func(x *Losses) *LossList { return &x.Lost })
+}
+
+// Discarded is the number of records of p that were cut from cluster c's log when it was aligned to another cluster and
+// that this one does not have.
+func (l *Ledger) Discarded(c id.Cluster, p id.Partition) int64 {
+	return l.count(c, p, func(x *Losses) *LossList { return &x.Discarded })
+}
+
+// CutByStop is the number of records of p that a stop on cluster c cut from its log (D4).
+func (l *Ledger) CutByStop(c id.Cluster, p id.Partition) int64 {
+	return l.count(c, p, func(x *Losses) *LossList { return &x.CutByStop })
+}
+
+func (l *Ledger) count(c id.Cluster, p id.Partition, of func(*Losses) *LossList) int64 {
+	pt := l.Seek(p)
+	if pt == nil {
+		return 0
+	}
+	var n int64
+	for _, x := range of(&pt.Loss).All() {
+		if x.Cluster == c {
+			n += int64(len(x.Batch.Records))
+		}
+	}
+	return n
+}

@@ -1,0 +1,84 @@
+package ledger
+
+import (
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Quiet tells whether nothing is left to do: no operation of a client is pending; every live ISR member of every
+// partition stands at the leader's log end, with its high watermark there; every mirrored partition is in the state that
+// is wanted of it; mirroring ones have a known lag of 0, and leaders of stopped ones take client writes. If not, the
+// string says in words what is still pending.
+func (l *Ledger) Quiet() (bool, string) {
+	for n, k := range l.Clients {
+		if k != nil && k.Called > k.Returned {
+			return false, "an operation of " + l.Name(id.Node(n)) + " has not returned"
+		}
+	}
+	for _, x := range l.Index {
+		pt := l.Parts[x.Slot]
+		for c, cp := range pt.In {
+			if !cp.Registered {
+				continue
+			}
+			if why := l.unsettled(pt, cp, id.Cluster(c)); why != "" {
+				return false, l.Where(pt, id.Cluster(c)) + " " + why
+			}
+		}
+	}
+	return true, ""
+}
+
+// unsettled says what the partition waits for on cluster c, "" if nothing.
+func (l *Ledger) unsettled(pt *Part, cp *ClusterPart, c id.Cluster) string {
+	if cp.Leader == id.None {
+		return "has no leader"
+	}
+	s := l.LeaderLog(pt, c)
+	if !cp.Current(cp.Leader, s) {
+		return "waits for " + l.Name(cp.Leader) + " to take the leadership of epoch " + Num(int64(cp.LeaderEpoch))
+	}
+	if s.HighWatermark != s.End {
+		return "has high watermark " + Num(s.HighWatermark) + " below the log end " + Num(s.End)
+	}
+	for n, r := range pt.Replicas {
+		if !cp.ISR.Has(id.Node(n)) || l.Nodes[n].Down {
+			continue
+		}
+		if r == nil || r.End != s.End || r.HighWatermark != s.End {
+			return "waits for " + l.Name(id.Node(n)) + " to follow to " + Num(s.End)
+		}
+	}
+	return l.unfinished(pt, cp, c)
+}
+
+// unfinished says how the actual mirror state differs from the desired one.
+func (l *Ledger) unfinished(pt *Part, cp *ClusterPart, c id.Cluster) string {
+	var want record.State
+	switch l.Topics[pt.Topic].Desired[c] {
+	case record.WantNone:
+		want = record.Unknown // its mirror was deleted, and what was stored of it goes too
+	case record.WantMirroring:
+		want = record.Mirroring
+	case record.WantPaused:
+		want = record.Paused
+	case record.WantStopped:
+		want = record.Stopped
+	}
+	if cp.State != want {
+		return "is " + cp.State.String() + ", wanted is " + want.String()
+	}
+	if want == record.Mirroring {
+		lag, known := l.Lag(c, pt.ID)
+		if !known {
+			return "has not heard its source yet"
+		}
+		if lag != 0 {
+			return "has lag " + Num(lag)
+		}
+	}
+	if want == record.Stopped && !l.LeaderLog(pt, c).writable {
+		return "is STOPPED, but its leader does not take writes yet"
+	}
+	return ""
+}

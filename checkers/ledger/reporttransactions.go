@@ -1,0 +1,306 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// TurnedTransaction is a transaction that its coordinator committed at the source, and that the stop of the mirror had
+// aborted at the destination (section 13 of the design). A failback copies the ABORT marker and turns the outcome round
+// at the old source too.
+type TurnedTransaction struct {
+	Source, Destination id.Cluster // one cluster, if it was its own and was stopped before its log was cut for the mirror
+	ProducerID          int64
+	Epoch               int32  // of the producer
+	First               int64  // the offset of its first batch
+	Abort               int64  // that of the stop's marker at the destination
+	Records             int    // in the destination's log
+	AtSource            string // what the log of the source says of it now; "gone" if it holds none of it
+}
+
+// HangingTransaction is a transaction that is open in the log of a cluster that is not mirroring the partition, and that
+// no transaction coordinator there is going to end (KIP-664).
+type HangingTransaction struct {
+	Cluster    id.Cluster
+	ProducerID int64
+	Epoch      int32       // of the producer
+	First      int64       // the offset of its first batch
+	Age        id.Duration // since that was appended
+}
+
+// DuplicateRecord is a record that stands on both sides of a producer reset: its producer tried again on the cluster that
+// took over, which had forgotten what was mirrored.
+type DuplicateRecord struct {
+	Cluster       id.Cluster
+	Key, Value    uint64
+	First, Second int64 // offsets
+}
+
+// turned is a transaction that a stop has aborted.
+type turned struct {
+	source, destination id.Cluster
+	producer            int64
+	epoch               int32
+	first, marker       int64
+	committed           bool // at the source
+}
+
+// is tells whether x, of some log, is the transaction that y tells of. A log may have lost its first batches, but no two
+// transactions of one producer overlap.
+func (y *turned) is(x *txn) bool {
+	return x.First == y.first || x.producer == y.producer && x.epoch == y.epoch && x.First < y.marker &&
+		(x.marker < 0 || x.marker > y.first)
+}
+
+// commit is a transaction of which a client has heard that it is committed.
+type commit struct {
+	producer int64
+	epoch    int32
+	last     int64 // the last offset of its acknowledged batches
+}
+
+// Coordinated is a transaction as its coordinator has stored it last.
+type Coordinated struct {
+	Cluster  id.Cluster
+	Client   id.Node // the transactional id
+	Producer int64
+	Epoch    int32
+	state    record.TransactionState
+}
+
+func (l *Ledger) foldTransactionStored(c id.Cluster, e *event.Event) {
+	i := slices.IndexFunc(l.Txns, func(x Coordinated) bool { return x.Cluster == c && x.Client == e.Peer })
+	if i < 0 {
+		i = len(l.Txns)
+		l.Txns = append(l.Txns, Coordinated{Cluster: c, Client: e.Peer})
+	}
+	x := &l.Txns[i]
+	x.Producer, x.Epoch, x.state = e.ProducerID, e.BatchEpoch, record.TransactionState(e.To)
+	for _, pt := range l.Parts {
+		pt.Loss.decided(x)
+		pt.In[c].decide(l.StandingLog(pt, c), x)
+	}
+}
+
+// decided takes note that a coordinator commits its transaction, in whichever partition a stop has aborted it: after a
+// failback the log there takes no COMMIT marker any more.
+func (x *Losses) decided(by *Coordinated) {
+	for i := range x.turned {
+		if y := &x.turned[i]; by.commits(y) && !y.committed {
+			x.turned = slices.Clone(x.turned)
+			x.turned[i].committed = true
+		}
+	}
+}
+
+// decision is a transaction that the cluster's own coordinator has decided to commit.
+type decision struct {
+	producer int64
+	epoch    int32 // of its batches
+}
+
+// decide takes note that the coordinator of the cluster commits the transaction of x, if it is open in log s there. The markers of one
+// that has become a mirror's find nothing to append to, and the coordinator goes on. What has ended in the log is forgotten.
+func (cp *ClusterPart) decide(s *Shadow, by *Coordinated) {
+	if by.state != record.PrepareCommit || s == nil {
+		return
+	}
+	cp.decided = slices.DeleteFunc(slices.Clone(cp.decided), func(d decision) bool {
+		return !slices.ContainsFunc(s.Open, func(x txn) bool { return d == decision{x.producer, x.epoch} })
+	})
+	for i := range s.Open {
+		if x := &s.Open[i]; x.producer == by.Producer && (by.Epoch-1 == x.epoch || by.Epoch == x.epoch) {
+			cp.decided = append(cp.decided, decision{x.producer, x.epoch})
+		}
+	}
+}
+
+// commits tells whether x is a coordinator's decision to commit the transaction of y, whose markers may still be on their way.
+// The coordinator stores it with the producer epoch raised by one (KIP-890).
+func (x *Coordinated) commits(y *turned) bool {
+	return x.state == record.PrepareCommit && x.Cluster == y.source && x.Producer == y.producer &&
+		(x.Epoch-1 == y.epoch || x.Epoch == y.epoch)
+}
+
+// foldTransactionReturned notes in which partitions the transaction that a client has committed wrote what was
+// acknowledged. Its batches were acknowledged after the end of the one before.
+func (l *Ledger) foldTransactionReturned(e *event.Event) {
+	k := l.client(e.Node)
+	k.Returned++
+	k.finish(OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Done: true, Code: e.To})
+	for _, pt := range l.Parts {
+		cp := pt.In[e.From]
+		for i := len(cp.Acked) - 1; i >= 0 && cp.Acked[i].Index > k.ended && e.To == codes.OK && e.Cause == 1; i-- {
+			a := &cp.Acked[i]
+			if a.Client == e.Node && a.Batch.Transactional && a.Batch.ProducerID == e.ProducerID &&
+				int32(a.Batch.ProducerEpoch) == e.BatchEpoch {
+				cp.commits = append(cp.commits, commit{e.ProducerID, e.BatchEpoch, a.Batch.Last})
+				break
+			}
+		}
+	}
+	k.ended = e.Index
+}
+
+// Told tells whether a client has heard that b's transaction is committed. A producer's epoch rises with every transaction
+// (KIP-890), and where it does not, the acknowledged batches reach up to the last one's.
+func (cp *ClusterPart) Told(b *record.Batch) bool {
+	return b.Transactional && slices.ContainsFunc(cp.commits, func(x commit) bool {
+		return x.producer == b.ProducerID && x.epoch == int32(b.ProducerEpoch) && b.Last <= x.last
+	})
+}
+
+// abortedByStop takes note of the transaction that the newest batch of log s, an ABORT marker of the stop on cluster c, has
+// ended.
+func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shadow) {
+	n := len(s.Ended)
+	if n == 0 || s.Ended[n-1].marker != s.Newest().Base {
+		return
+	}
+	x := s.Ended[n-1]
+	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
+		marker: x.marker}
+	var source *Shadow
+	if y.source != NoCluster {
+		source = l.StandingLog(pt, y.source)
+	}
+	switch first := s.At(y.first); {
+	case !cp.Aligned && first != nil && (source == nil || !source.Mirrors(first.Batch)):
+		y.source = c // its own, which the stop found before the log was cut for the mirror
+		y.committed = slices.Contains(cp.decided, decision{y.producer, y.epoch})
+	case source != nil:
+		y.committed = source.outcome(&y) == committed
+	}
+	if y.source != NoCluster {
+		y.committed = y.committed || slices.ContainsFunc(l.Txns, func(x Coordinated) bool { return x.commits(&y) })
+	}
+	pt.Loss.turned = slices.DeleteFunc(slices.Clone(pt.Loss.turned), func(z turned) bool {
+		again := z.destination == c && z.is(&x)
+		y.committed = y.committed || again && z.committed // the source has been turned round meanwhile, too
+		return again
+	})
+	pt.Loss.turned = append(pt.Loss.turned, y)
+}
+
+// committedAtSource takes note of the transaction that the newest batch of log s, a COMMIT marker on cluster c, has ended.
+func (x *Losses) committedAtSource(c id.Cluster, s *Shadow) {
+	n := len(s.Ended)
+	if len(x.turned) == 0 || n == 0 || s.Ended[n-1].marker != s.Newest().Base {
+		return
+	}
+	for i := range x.turned {
+		if y := &x.turned[i]; y.source == c && y.is(&s.Ended[n-1]) && !y.committed {
+			x.turned = slices.Clone(x.turned)
+			x.turned[i].committed = true
+		}
+	}
+}
+
+// outcome is how the transaction of y stands in the log; open if the log knows nothing of it.
+func (s *Shadow) outcome(y *turned) ending {
+	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker > y.first; i-- {
+		if y.is(&s.Ended[i]) {
+			return s.Ended[i].How
+		}
+	}
+	return open
+}
+
+func (l *Ledger) turnedTransactions(pt *Part) []TurnedTransaction {
+	var all []TurnedTransaction
+	for _, x := range pt.Loss.turned {
+		if !x.committed {
+			continue
+		}
+		t := TurnedTransaction{Source: x.source, Destination: x.destination, ProducerID: x.producer, Epoch: x.epoch,
+			First: x.first, Abort: x.marker, AtSource: "gone"}
+		if s := l.StandingLog(pt, x.source); s != nil && s.At(x.first) != nil {
+			t.AtSource = s.outcome(&x).String()
+		}
+		if s := l.StandingLog(pt, x.destination); s != nil {
+			for i := s.Position(x.first); i < len(s.Log) && s.Log[i].Batch.Base < x.marker; i++ {
+				if b := s.Log[i].Now; b != nil && b.Transactional && b.ProducerID == x.producer {
+					t.Records += len(b.Records)
+				}
+			}
+		}
+		all = append(all, t)
+	}
+	return all
+}
+
+// AccountsOutcome tells whether the report says that b, which a client heard to be committed, is not so in the log final:
+// its transaction was turned round by a stop, or hangs there.
+func (l *Ledger) AccountsOutcome(pt *Part, final *Shadow, b *record.Batch) bool {
+	x := final.TransactionOf(b)
+	if x == nil {
+		return false
+	}
+	if x.How == open {
+		return l.hanging(pt.Loss.Authority, x)
+	}
+	return slices.ContainsFunc(pt.Loss.turned, func(y turned) bool { return y.committed && y.is(x) })
+}
+
+// hanging tells whether no coordinator of cluster c is going to end the open transaction x.
+func (l *Ledger) hanging(c id.Cluster, x *txn) bool {
+	return !slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
+		prepared := y.state == record.PrepareCommit || y.state == record.PrepareAbort // which may have raised the epoch
+		return y.Cluster == c && y.Producer == x.producer && (prepared && y.Epoch >= x.epoch ||
+			y.state == record.TransactionOngoing && y.Epoch == x.epoch)
+	})
+}
+
+func (l *Ledger) hangingTransactions(pt *Part) []HangingTransaction {
+	var all []HangingTransaction
+	for c, cp := range pt.In {
+		s := l.StandingLog(pt, id.Cluster(c))
+		if s == nil || cp.Mirrored {
+			continue
+		}
+		for i := range s.Open {
+			if x := &s.Open[i]; l.hanging(id.Cluster(c), x) {
+				all = append(all, HangingTransaction{id.Cluster(c), x.producer, x.epoch, x.First, l.Now - x.at})
+			}
+		}
+	}
+	return all
+}
+
+func (l *Ledger) hangs(pt *Part) bool { return len(l.hangingTransactions(pt)) > 0 }
+
+// duplicates walks the log of the cluster in charge, if it holds a reset.
+func (l *Ledger) duplicates(pt *Part) []DuplicateRecord {
+	c := pt.Loss.Authority
+	if c == NoCluster {
+		return nil
+	}
+	s := l.StandingLog(pt, c)
+	if s == nil || s.Reset < 0 {
+		return nil
+	}
+	var all []DuplicateRecord
+	resets := 0
+	type place struct {
+		offset int64
+		resets int
+	}
+	seen := map[record.Record]place{}
+	for _, b := range s.Batches() {
+		if b.Control == record.MirrorPidReset {
+			resets++
+		}
+		for n, r := range b.Records {
+			at := place{b.OffsetOf(n), resets}
+			if old, ok := seen[r]; ok && old.resets < resets {
+				all = append(all, DuplicateRecord{c, r.Key, r.Value, old.offset, at.offset})
+			}
+			seen[r] = at
+		}
+	}
+	return all
+}

@@ -1,0 +1,73 @@
+package ledger
+
+import (
+	"strconv"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Where is the partition on a cluster as people write it: B/t-0.
+func (l *Ledger) Where(pt *Part, c id.Cluster) string {
+	return l.Topology.Names.Cluster(c) + "/" + l.Topology.Names.Partition(pt.ID)
+}
+
+// Replica is the partition on a node: B/t-0@b1.
+func (l *Ledger) Replica(pt *Part, n id.Node) string {
+	return l.Where(pt, l.Cluster(n)) + "@" + l.Name(n)
+}
+
+func (l *Ledger) Name(n id.Node) string { return l.Topology.Names.Node(n) }
+
+func Num(n int64) string { return strconv.FormatInt(n, 10) }
+
+// Spell is a batch as log strips write it: 3-4@1, 5@1:reset.
+func Spell(b *record.Batch) string {
+	s := Num(b.Base)
+	if b.Last > b.Base {
+		s += "-" + Num(b.Last)
+	}
+	s += "@" + Num(int64(b.LeaderEpoch))
+	if b.Control != record.Data {
+		s += ":" + b.Control.String()
+	}
+	return s
+}
+
+// Contents is a batch with its first record, so that two at one place can be told apart.
+func Contents(b *record.Batch) string {
+	s := Spell(b)
+	if len(b.Records) > 0 {
+		s += " (record " + strconv.FormatUint(b.Records[0].Key, 10) + "/" + strconv.FormatUint(b.Records[0].Value, 10) + ")"
+	}
+	return s
+}
+
+// Complaint makes a violation of a sentence, its two facts and the events that show them.
+func Complaint(sentence, fact1, fact2 string, event1 uint64, e *event.Event) property.Violation {
+	return property.Violation{Sentence: sentence, Facts: [2]string{fact1, fact2}, Events: [2]uint64{event1, e.Index}}
+}
+
+// Difference is the first place in [from, to) where two logs differ, in words, and the events that appended what stands
+// there. It walks both logs, but only when they are known to differ.
+func (l *Ledger) Difference(pt *Part, a, b id.Node, from, to int64) (string, [2]string, [2]uint64) {
+	s, o := pt.Replicas[a], pt.Replicas[b]
+	i, j := s.first(from, o), o.first(from, s)
+	for i < len(s.Log) && j < len(o.Log) && s.Log[i].Batch.Same(o.Log[j].Batch) {
+		i, j = i+1, j+1
+	}
+	x, xi := l.standing(pt, a, i, to)
+	y, yi := l.standing(pt, b, j, to)
+	return x + ", but " + y, [2]string{x, y}, [2]uint64{xi, yi}
+}
+
+// standing says what a log has as its i-th batch.
+func (l *Ledger) standing(pt *Part, n id.Node, i int, to int64) (string, uint64) {
+	s := pt.Replicas[n]
+	if i >= len(s.Log) || s.Log[i].Batch.Base >= to {
+		return l.Replica(pt, n) + " has nothing more below " + Num(to), 0
+	}
+	return l.Replica(pt, n) + " has " + Contents(s.Log[i].Batch), s.Log[i].Index
+}

@@ -1,0 +1,186 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// ending is how a transaction ended in one log.
+type ending uint8
+
+// The endings. A transaction that a reset has dropped (D21) was neither committed nor aborted by anybody.
+const (
+	open ending = iota
+	committed
+	aborted
+	dropped
+)
+
+// String is the word for people.
+func (x ending) String() string {
+	return [...]string{"open", "committed", "aborted", "dropped by a reset"}[x]
+}
+
+// txn is one transaction as the batches of a log tell it. A batch of a producer whose id the protocol has mapped (D9)
+// counts like any other: whether its records were committed does not depend on what the id is.
+type txn struct {
+	producer int64
+	epoch    int32       // of its newest batch
+	First    int64       // the offset of its first batch
+	at       id.Duration // when that was appended here
+	Index    uint64      // and the event
+	below    bool        // a reset stands above first, so that a new batch of that id is of another transaction
+	marker   int64       // the offset of the batch that ended it; -1 while it is open
+	How      ending
+}
+
+// foldTransaction follows the transactions of the log behind its newest batch b.
+func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, resetCloses bool) {
+	switch {
+	case b.Control == record.MirrorPidReset:
+		for i := range s.Open {
+			s.Open[i].below = true
+		}
+		for resetCloses && len(s.Open) > 0 {
+			s.endTransaction(0, b.Base, dropped)
+		}
+	case b.Control == record.Data:
+		for i := len(s.Open) - 1; i >= 0; i-- {
+			if x := &s.Open[i]; x.producer == b.ProducerID && !x.below {
+				x.epoch = int32(b.ProducerEpoch)
+				return
+			}
+		}
+		s.Open = append(s.Open, txn{producer: b.ProducerID, epoch: int32(b.ProducerEpoch), First: b.Base, at: at, Index: index,
+			marker: -1})
+	default:
+		how := aborted
+		if b.Control == record.Commit {
+			how = committed
+		}
+		if i := s.endedBy(b); i >= 0 {
+			s.endTransaction(i, b.Base, how)
+		}
+	}
+}
+
+// endedBy is the open transaction that marker b is for, -1 if there is none: the newest of its own epoch, or else the
+// newest of a lower one, since a coordinator may raise the epoch with the marker (KIP-890).
+func (s *Shadow) endedBy(b *record.Batch) int {
+	best := -1
+	for i := range s.Open {
+		x := &s.Open[i]
+		if x.producer != b.ProducerID || x.epoch > int32(b.ProducerEpoch) {
+			continue
+		}
+		if best < 0 || x.epoch == int32(b.ProducerEpoch) || s.Open[best].epoch < int32(b.ProducerEpoch) {
+			best = i
+		}
+	}
+	return best
+}
+
+func (s *Shadow) endTransaction(i int, marker int64, how ending) {
+	x := s.Open[i]
+	s.Open = slices.Delete(s.Open, i, i+1)
+	x.marker, x.How = marker, how
+	s.Ended = append(s.Ended, x)
+}
+
+// cutTransactions takes the transactions back to what they were below offset end, at which what was cut began: a marker
+// that is gone has ended nothing. The log end may be above it, inside a batch that went as a whole.
+func (s *Shadow) cutTransactions(end int64) {
+	n := len(s.Ended)
+	for n > 0 && s.Ended[n-1].marker >= end {
+		n--
+	}
+	for _, x := range s.Ended[n:] {
+		if x.First >= end {
+			continue
+		}
+		x.marker, x.How = -1, open
+		i := slices.IndexFunc(s.Open, func(y txn) bool { return y.First > x.First })
+		if i < 0 {
+			i = len(s.Open)
+		}
+		s.Open = slices.Insert(s.Open, i, x)
+	}
+	s.Ended = s.Ended[:n:n]
+	s.Open = slices.DeleteFunc(s.Open, func(x txn) bool { return x.First >= end })
+	for i := range s.Open {
+		s.Open[i].below = s.Open[i].First < s.Reset
+	}
+}
+
+// dropTransactions forgets the transactions that ended below the log start. One that is open from there stays so.
+func (s *Shadow) dropTransactions() {
+	n := 0
+	for n < len(s.Ended) && s.Ended[n].marker < s.Start {
+		n++
+	}
+	s.Ended = s.Ended[n:]
+}
+
+// TransactionOf is the transaction that a transactional data batch of the log is part of; nil if it is not known. Where a reset
+// has left one open below it there are two of one producer id: the batch is of the one that began last before it.
+func (s *Shadow) TransactionOf(b *record.Batch) *txn {
+	var found *txn
+	i, _ := slices.BinarySearchFunc(s.Ended, b.Base, func(x txn, o int64) int { return int(min(max(x.marker-o, -1), 1)) })
+	for ; i < len(s.Ended); i++ {
+		if x := &s.Ended[i]; x.producer == b.ProducerID && x.First <= b.Base && (found == nil || x.First > found.First) {
+			found = x
+		}
+	}
+	for i := len(s.Open) - 1; i >= 0; i-- {
+		if x := &s.Open[i]; x.producer == b.ProducerID && x.First <= b.Base && (found == nil || x.First > found.First) {
+			found = x
+		}
+	}
+	return found
+}
+
+// Hidden tells whether read_committed does not show the batch: it is a control batch, or of a transaction that was not
+// committed.
+func (s *Shadow) Hidden(b *record.Batch) bool {
+	if !b.IsData() {
+		return true
+	}
+	if !b.Transactional {
+		return false
+	}
+	x := s.TransactionOf(b)
+	return x == nil || x.How != committed
+}
+
+// LastStable is the last stable offset: the smallest of the high watermark, the first offset of the oldest open
+// transaction, and that of the oldest ended one whose marker is not yet below the high watermark (section 4 of the
+// design), never below the log start.
+func (s *Shadow) LastStable() int64 {
+	stable := s.HighWatermark
+	for i := range s.Open {
+		stable = min(stable, s.Open[i].First)
+	}
+	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker >= s.HighWatermark; i-- {
+		stable = min(stable, s.Ended[i].First)
+	}
+	return max(stable, s.Start)
+}
+
+// SpellTxn is a transaction in words.
+func SpellTxn(x *txn) string {
+	return "the transaction of producer " + Num(x.producer) + ", epoch " + Num(int64(x.epoch)) + ", from offset " + Num(x.First)
+}
+
+// Pinned says which transaction keeps the last stable offset of s where it is.
+func Pinned(s *Shadow, stable int64) string {
+	for _, list := range [][]txn{s.Open, s.Ended} {
+		for i := range list {
+			if list[i].First == stable {
+				return SpellTxn(&list[i]) + " was open"
+			}
+		}
+	}
+	return "what is above was not committed"
+}
