@@ -261,6 +261,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.Past)), uint64(len(cp.decided)), id.Bit64(cp.Reset != nil))
 }
 
+// Append appends the position to a state fingerprint.
 func (p MirrorPosition) Append(dst []byte) []byte {
 	return Words(dst, uint64(uint32(p.Epoch))<<32|uint64(uint32(p.Run)), uint64(p.Offset), id.Bit64(p.Known))
 }
@@ -304,6 +305,7 @@ func (k *client) appendState(l *Ledger, dst []byte) []byte {
 	return Words(dst, uint64(len(k.admin)), uint64(len(k.reads)))
 }
 
+// Words appends integers to a state fingerprint.
 func Words(dst []byte, all ...uint64) []byte {
 	for _, w := range all {
 		dst = binary.LittleEndian.AppendUint64(dst, w)

@@ -38,6 +38,7 @@ func (l *Ledger) foldOffsetCommitted(c id.Cluster, e *event.Event) {
 	}
 }
 
+// Committed looks up a group's committed offset.
 func (l *Ledger) Committed(group id.Node, c id.Cluster, slot int32) *GroupCommit {
 	for i := range l.commits {
 		if x := &l.commits[i]; x.slot == slot && x.group == group && x.cluster == c {

@@ -2,6 +2,7 @@ package ledger
 
 import "mirrorsim/model/record"
 
+// PositionValue is a stored last mirrored epoch and offset.
 type PositionValue struct {
 	Epoch, Run  int32
 	Offset      int64

@@ -30,6 +30,7 @@ func (l *Ledger) FoldSynced(e *event.Event, c id.Cluster) {
 	x.Recent[syncPasses-1] = e.At
 }
 
+// FindPasses searches SyncPasses for a mirror.
 func (l *Ledger) FindPasses(c id.Cluster, m id.Mirror) (int, bool) {
 	return slices.BinarySearchFunc(l.SyncPasses, passes{cluster: c, mirror: m}, func(x, y passes) int {
 		return (int(x.cluster)-int(y.cluster))<<8 + int(x.mirror) - int(y.mirror)

@@ -184,6 +184,7 @@ func (l *Ledger) Trimmed(pt *Part, c id.Cluster, offset int64) bool {
 // the same.
 type StopKey struct{ era, run int32 }
 
+// StopKey identifies the partition's latest stop.
 func (cp *ClusterPart) StopKey() StopKey { return StopKey{cp.Era, cp.Stop.Run} }
 
 // Stored tells whether the ledger took the state of e as the entry's: a deposed coordinator's store is not heard of.

@@ -19,8 +19,10 @@ func (l *Ledger) Replica(pt *Part, n id.Node) string {
 	return l.Where(pt, l.Cluster(n)) + "@" + l.Name(n)
 }
 
+// Name returns the name of a node.
 func (l *Ledger) Name(n id.Node) string { return l.Topology.Names.Node(n) }
 
+// Num formats an integer in decimal.
 func Num(n int64) string { return strconv.FormatInt(n, 10) }
 
 // Spell is a batch as log strips write it: 3-4@1, 5@1:reset.

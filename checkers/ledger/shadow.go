@@ -73,6 +73,7 @@ type Removal struct {
 	Copied  bool  // it was another log's, and all that is missing was outdated or aborted there
 }
 
+// NewShadow returns the shadow of an empty log.
 func NewShadow() *Shadow { return &Shadow{LeaderEpoch: -1, Leader: id.None, Reset: -1} }
 
 // Batches is the log from the log start, oldest first.

@@ -56,6 +56,7 @@ type Property struct {
 	Sampled  bool   // judged by a CrossCheck, in the runs that ask for it; in others there is no verdict on it
 }
 
+// Table describes each property, indexed by ID. It is read-only.
 var Table = [Count]Property{
 	EpochOrder: {ID: "epoch-order",
 		Doc: "batch epochs never decrease with the offset, and the leader-epoch cache is strictly increasing and " +

@@ -21,6 +21,7 @@ type Reach struct {
 	Pairs   [][record.States]int              // by kind and state: it hit a partition that was in the state, see hit
 }
 
+// NewReach returns a Reach with all counts at zero.
 func NewReach() Reach {
 	n := len(faults.Kinds())
 	return Reach{Kinds: make([]int, n), Pairs: make([][record.States]int, n)}

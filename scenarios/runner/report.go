@@ -119,6 +119,7 @@ func (r *Result) Verdict() string {
 	return checkers.Holds.String()
 }
 
+// Unknown reports whether any property was left undecided.
 func (r *Result) Unknown() bool {
 	return AnyIs(r.Verdicts, checkers.Unknown)
 }

@@ -137,7 +137,9 @@ func (r *Execution) Boot() error {
 }
 
 // watch is to be read only: a fork may share it.
-func (r *Execution) watch() *watch            { return r.World.Monitor().(*watch) }
+func (r *Execution) watch() *watch { return r.World.Monitor().(*watch) }
+
+// Ledger returns the facts of the run so far. It is read-only.
 func (r *Execution) Ledger() *checkers.Ledger { return r.watch().suite.Ledger() }
 
 // watchToChange is the watch for what the run itself notes there.

@@ -127,7 +127,8 @@ func receiverName(e ast.Expr) string {
 func checkSpec(pass *analysis.Pass, decl *ast.GenDecl, spec ast.Spec) {
 	switch spec := spec.(type) {
 	case *ast.TypeSpec:
-		if !hasText(spec.Doc) && (decl.Lparen.IsValid() || !hasText(decl.Doc)) {
+		// Aliases may share the comment of their group.
+		if !hasText(spec.Doc) && (decl.Lparen.IsValid() && !spec.Assign.IsValid() || !hasText(decl.Doc)) {
 			undocumented(pass, "type", spec.Name)
 		}
 	case *ast.ValueSpec:

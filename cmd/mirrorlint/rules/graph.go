@@ -50,7 +50,7 @@ var graph = map[string][]string{
 	"scenarios":                scenario("..."),
 	"scenarios/apart":          scenario(),
 	"scenarios/format":         scenario(),
-	"scenarios/history":        scenario(),
+	"scenarios/history":        scenario("format"),
 	"scenarios/catalogue":      scenario("format"),
 	"scenarios/findings":       scenario("catalogue", "format"),
 	"scenarios/generate":       scenario("format"),

@@ -237,6 +237,7 @@ func (t *Teller) log(e *event.Event) string {
 	return ""
 }
 
+// Span formats a range of offsets.
 func Span(first, last int64) string {
 	if first == last {
 		return fmt.Sprint(first)
