@@ -1,6 +1,8 @@
 package broker
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
@@ -29,7 +31,9 @@ func (b *Broker) describeTopics(from id.Node, req *wire.DescribeTopicPartitionsR
 	res := &wire.DescribeTopicPartitionsResponse{Cluster: b.spec.Cluster, Offset: b.image.Offset, Correlation: req.Correlation}
 	for i := range b.image.Topics {
 		if t := &b.image.Topics[i]; t.Internal == record.NotInternal {
-			res.Topics = append(res.Topics, wire.SourceTopic{Topic: t.Topic, Name: t.Name, Partitions: t.Partitions})
+			discovers := func(m metadata.Mirror) bool { return metadata.Discovers(m.MirrorRecord, t.Name) }
+			mirrored := env.Config.DiscoverySkipsCopies() && (t.Desired != record.WantNone || slices.ContainsFunc(b.image.Mirrors, discovers))
+			res.Topics = append(res.Topics, wire.SourceTopic{Topic: t.Topic, Name: t.Name, Partitions: t.Partitions, Mirrored: mirrored})
 		}
 	}
 	env.Out.Send(from, res)

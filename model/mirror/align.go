@@ -116,6 +116,8 @@ func (m *Manager) LookedUp(from id.Node, res *wire.LastMirroredPositionResponse,
 		m.backOff(p, goLookUp, env)
 	case res.Code == wire.OK && !found && env.Config.MissingRowFails(p.holdsRecords()):
 		m.fail(p, record.PositionMissing, env)
+	case m.awaitsConfigs(r, res.Configs, env):
+		m.backOff(p, goLookUp, env)
 	default:
 		if res.Code == wire.OK && found {
 			p.position = position{res.Epoch, res.Offset}.or(p.own)

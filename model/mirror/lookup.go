@@ -163,6 +163,7 @@ func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code,
 	if res.Code != wire.OK || req.Trace > 0 {
 		return res
 	}
+	res.Configs = lookupConfigs(req.Partition.Topic, env)
 	var best record.MirrorState
 	latest := env.Config.LookupOver() >= protocol.LookupLatestRun
 	for i := range g.reads {

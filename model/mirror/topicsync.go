@@ -126,6 +126,7 @@ func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *rep
 			if s.Partitions > t.Partitions {
 				m.ask(p, &wire.CreatePartitionsRequest{Topics: []id.Topic{s.Topic}, Partitions: s.Partitions, Mirror: p.mirror}, env)
 			}
+		case t != nil && s.Mirrored: // the source's topic may be a copy of this one (D65)
 		case (t == nil || t.Desired == record.WantNone) && metadata.Discovers(r, s.Name):
 			discovered.Topics, discovered.Sources = append(discovered.Topics, s.Topic), append(discovered.Sources, s)
 		}
@@ -148,17 +149,7 @@ func (m *Manager) ConfigsTold(res *wire.DescribeConfigsResponse, env *replica.En
 	if p == nil {
 		return
 	}
-	req := &wire.IncrementalAlterConfigsRequest{Mirror: p.mirror}
-	for _, c := range res.Configs {
-		t := env.Image.Topic(c.Topic)
-		k, known := record.ParseConfigKey(c.Key)
-		if t == nil || t.Mirror != p.mirror || t.Desired != record.WantMirroring || !known || metadata.ConfigExcluded(r, k) {
-			continue
-		}
-		if value, _ := t.Config(k); value != c.Value {
-			req.Changes = append(req.Changes, c)
-		}
-	}
+	req := &wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Changes: configChanges(r, res.Configs, env)}
 	if len(req.Changes) > 0 {
 		m.ask(p, req, env)
 	}

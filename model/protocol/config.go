@@ -75,6 +75,8 @@ type Config struct {
 	SourceLacks      SourceLacks      // D62
 	SyncRecheck      SyncRecheck      // D63
 	RetryLimit       RetryLimit       // D64
+	Discovery        Discovery        // D65
+	ConfigSync       ConfigSync       // D66
 
 	Naming Naming // no decision: what the revision calls things
 }

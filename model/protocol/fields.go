@@ -105,5 +105,7 @@ func (c *Config) fields() []field {
 		of(&c.SourceLacks),
 		of(&c.SyncRecheck),
 		of(&c.RetryLimit),
+		of(&c.Discovery),
+		of(&c.ConfigSync),
 	}
 }

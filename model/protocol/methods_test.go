@@ -54,6 +54,8 @@ var simpleAnswers = []answer{
 	yes("D54", (*protocol.Config).ReadsCommitted, true, false),
 	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true),
 	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
+	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
+	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true),
 	yes("D57", (*protocol.Config).FailsOnFirstError, false, true),
 	yes("D58", (*protocol.Config).AlignmentNeedsMinISR, false, true),
 	yes("D59", (*protocol.Config).StopsFailed, true, false),

@@ -155,6 +155,10 @@ func first() Preset {
 			{"D55", "no-overlap", Changed, "with below-start a follower keeps records and open transactions that its leader discarded when " +
 				"it restarted its log at the source's log start offset"},
 			{"D56", "fenced", Changed, "with unchecked a follower that has not seen the topic's deletion counts as a replica of the new topic"},
+			{"D65", "skip-copies", Changed, "with any, two clusters whose patterns match one topic mirror each other and neither is writable " +
+				"(finding two-way-patterns)"},
+			{"D66", "before-mirroring", Changed, "with periodic, a topic that is stopped before the first sync never gets the source's configs " +
+				"(finding promoted-without-configs)"},
 			{"D61", "drop", Changed, "With keep, a failback can retain records that the new source never had, hidden below its log start offset."},
 			{"D62", "keep-log", Changed, "With no-lme, a partition that exists only on the destination is treated as a new, empty mirror."},
 			{"D63", "recheck", Changed, "With none, a sync in progress can change a topic after its failover, or restore an outdated config."},
@@ -313,5 +317,7 @@ func table() []row {
 		choose("D62", "no-lme*", "no-lme*", "no-lme†").in("MirrorMetadataManager.handleLogAlignment"),
 		choose("D63", "none*", "none*", "none†").in("MirrorSourceSyncer"),
 		choose("D64", "since-alignment*", "since-alignment*", "consecutive†").in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
+		choose("D65", "any*", "any*", "any*"),
+		choose("D66", "periodic", "periodic", "periodic"),
 	}
 }

@@ -76,6 +76,8 @@ D61 below-source-start keep*            keep*            keep†
 D62 source-lacks       no-lme*          no-lme*          no-lme†
 D63 sync-recheck       none*            none*            none†
 D64 retry-limit        since-alignment* since-alignment* consecutive†
+D65 discovery          any*             any*             any*
+D66 config-sync        periodic         periodic         periodic
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

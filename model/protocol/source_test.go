@@ -33,6 +33,7 @@ var readers = map[string]string{
 	"LSOMoment": "CutAwaitsDrain", "LeaderCut": "ForgetsFollowers", "ResetRerun": "ResetsAgain",
 	"CoordinatorRead": "ReadsCommitted",
 	"FollowerRestart": "RestartsWithoutOverlap", "RecreatedTopic": "FencesRecreatedTopic",
+	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "SyncsConfigsFirst",
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names",
 	"SourceError":      "FailsOnFirstError",

@@ -53,6 +53,7 @@ type SourceTopic struct {
 	Topic      id.Topic
 	Name       string
 	Partitions uint16 // 0: the source has no such topic
+	Mirrored   bool   // the source has the topic in a mirror, or a pattern that would discover it; only with discovery=skip-copies
 }
 
 // MirrorTopicsResponse has one result per topic, in the order of the request. Code is for the request as a whole.

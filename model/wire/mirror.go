@@ -34,6 +34,7 @@ type LastMirroredPositionResponse struct {
 	Epoch       int32
 	Offset      int64
 	Correlation uint32
+	Configs     *DescribeConfigsResponse // the topic's dynamic configs; only with config-sync=before-mirroring
 }
 
 // ReadMirrorStatesRequest reads what the coordinator stores of one partition in the present life of mirror and topic

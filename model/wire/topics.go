@@ -30,7 +30,7 @@ func (b *DescribeTopicPartitionsResponse) Words(dst []uint64) []uint64 {
 
 func sourceWords(dst []uint64, list []SourceTopic) []uint64 {
 	for _, x := range list {
-		dst = append(dst, uint64(x.Topic), record.TextWord(x.Name), uint64(x.Partitions))
+		dst = append(dst, uint64(x.Topic), record.TextWord(x.Name), uint64(x.Partitions)|id.Bit64(x.Mirrored)<<16)
 	}
 	return append(dst, uint64(len(list)))
 }

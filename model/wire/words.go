@@ -66,6 +66,9 @@ func (b *LastMirroredPositionRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *LastMirroredPositionResponse) Words(dst []uint64) []uint64 {
+	if b.Configs != nil {
+		dst = b.Configs.Words(dst)
+	}
 	return append(dst, uint64(b.Cluster), uint64(b.Partition.Word()), uint64(b.Code), id.Bit64(b.Lacks), id.Bit64(b.Found), uint64(b.Epoch), uint64(b.Offset))
 }
 

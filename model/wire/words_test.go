@@ -83,6 +83,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = []string{"p"}
 	case *string:
 		*x = "name"
+	case **DescribeConfigsResponse:
+		*x = &DescribeConfigsResponse{}
 	case **record.MirrorRecord:
 		*x = &record.MirrorRecord{Mirror: 2}
 	case *record.MirrorState:

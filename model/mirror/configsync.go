@@ -1,0 +1,54 @@
+package mirror
+
+import (
+	"mirrorsim/model/id"
+	"mirrorsim/model/metadata"
+	"mirrorsim/model/record"
+	"mirrorsim/model/replica"
+	"mirrorsim/model/wire"
+)
+
+// configChanges returns the source configs that mirror r has yet to apply on this cluster.
+func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, env *replica.Env) (changes []wire.TopicConfig) {
+	for _, c := range source {
+		t := env.Image.Topic(c.Topic)
+		k, known := record.ParseConfigKey(c.Key)
+		if t == nil || t.Mirror != r.Mirror || t.Desired != record.WantMirroring || !known || metadata.ConfigExcluded(r, k) {
+			continue
+		}
+		if value, _ := t.Config(k); value != c.Value {
+			changes = append(changes, c)
+		}
+	}
+	return changes
+}
+
+// lookupConfigs returns the topic configs that accompany an LME lookup response under config-sync=before-mirroring, or nil.
+func lookupConfigs(topic id.Topic, env *replica.Env) *wire.DescribeConfigsResponse {
+	t := env.Image.Topic(topic)
+	if !env.Config.SyncsConfigsFirst() || t == nil || len(t.Configs) == 0 {
+		return nil
+	}
+	res := &wire.DescribeConfigsResponse{Cluster: env.Cluster, Offset: env.Image.Offset}
+	for _, c := range t.Configs {
+		res.Configs = append(res.Configs, wire.TopicConfig{Topic: topic, Key: c.Key.String(), Value: c.Value})
+	}
+	return res
+}
+
+// awaitsConfigs asks the controller to apply the source configs that differ here, and reports whether there were any.
+// The caller then repeats the lookup, so a lost request is resent.
+func (m *Manager) awaitsConfigs(r *record.MirrorRecord, source *wire.DescribeConfigsResponse, env *replica.Env) bool {
+	if r == nil || source == nil {
+		return false
+	}
+	changes := configChanges(r, source.Configs, env)
+	// A source broker with stale metadata must not undo what a more recent one has reported.
+	if len(changes) > 0 && env.Controller != id.None && source.Offset >= m.heardOf(source.Cluster) {
+		m.newest[source.Cluster] = source.Offset
+		m.sequence++
+		env.Out.Send(env.Controller,
+			&wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self, Correlation: m.sequence})
+	}
+	return len(changes) > 0
+}
