@@ -12,11 +12,13 @@ ARGS      ?=
 NAME      ?=
 ALL       ?=
 
+DIST          ?= bin/dist
+PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 RELEASE       := ffa82ac
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help build run sweep compare reach explore soak proof mutants test test-long compat lint bench long race
+.PHONY: help build install dist run sweep compare reach explore soak proof mutants test test-long compat lint bench long race
 
 help: ## print this list
 	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
@@ -24,6 +26,12 @@ help: ## print this list
 build: ## compile everything, and put the command into bin/
 	go build ./...
 	go build -o bin/ ./cmd/mirrorsim
+
+install: ## install mirrorsim into GOBIN (by default ~/go/bin)
+	go install ./cmd/mirrorsim
+
+dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
+	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
 run: ## a failover and a failback, told step by step, then 500 generated runs under light faults
 	go run ./cmd/mirrorsim run

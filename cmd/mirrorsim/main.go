@@ -81,6 +81,7 @@ func rootCommand(asJSON *bool) *cobra.Command {
 		Args:              cobra.ArbitraryArgs, // so that commandMissing sees them
 		RunE:              commandMissing,
 		PersistentPreRunE: nothingEmpty,
+		Version:           version(),
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 	}

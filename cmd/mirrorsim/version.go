@@ -1,0 +1,25 @@
+package main
+
+import (
+	"fmt"
+	"runtime"
+	"runtime/debug"
+
+	"mirrorsim/scenarios/runner"
+)
+
+// version is the text of --version: the release, the commit if the build recorded it, and the platform.
+func version() string {
+	commit := ""
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, s := range info.Settings {
+			switch {
+			case s.Key == "vcs.revision":
+				commit += fmt.Sprintf("commit %.12s, ", s.Value)
+			case s.Key == "vcs.modified" && s.Value == "true":
+				commit += "modified, "
+			}
+		}
+	}
+	return fmt.Sprintf("%s (%s%s %s/%s)", runner.Version, commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+}
