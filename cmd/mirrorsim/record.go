@@ -57,6 +57,9 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if err := h.put(); err != nil {
 		return err
 	}
+	if err := f.writeReport(x, played.Result, diag); err != nil {
+		return err
+	}
 	pictures, err := f.pictures(x, played.Result)
 	if err != nil {
 		return err

@@ -25,6 +25,7 @@ type runFlags struct {
 	replayFrom string
 	pictureDir string
 	historyTo  string
+	reportTo   string
 	json       *bool
 }
 
@@ -50,7 +51,7 @@ func runCommand(asJSON *bool) *cobra.Command {
 				f.what.name = args[0]
 			}
 			f.what.generated = len(args) == 0 && c.Flags().Changed("faults")
-			if err := f.fit(c, args); err != nil {
+			if err := cmp.Or(f.fit(c, args), creatable("report", f.reportTo)); err != nil {
 				return err
 			}
 			if f.replayFrom != "" {
@@ -63,6 +64,7 @@ func runCommand(asJSON *bool) *cobra.Command {
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "do not tell the steps")
 	c.Flags().BoolVar(&f.print, "print", false, "print the scenario instead of running it")
 	c.Flags().StringVar(&f.historyTo, "history", "", "write the history of the run to this `FILE`, as lines of JSON")
+	c.Flags().StringVar(&f.reportTo, "report", "", "write an interactive HTML page of the run to this `FILE`")
 	c.Flags().StringVar(&f.recordTo, "record", "", "write a recording of the run to this `FILE`")
 	c.Flags().StringVar(&f.replayFrom, "replay", "", "repeat the recording in this `FILE`")
 	c.Flags().StringVar(&f.pictureDir, "pictures", "", "`DIR` for the pages that show violations of cross-check (default: a new\n"+
@@ -80,7 +82,7 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 	case f.replayFrom != "" && len(args) > 0:
 		return &format.InputError{Word: args[0], Message: args[0] + ": the recording of --replay has the scenario", Want: []string{"no SCENARIO"}}
 	case f.replayFrom != "":
-		err := only(c, "replay", "the recording has the scenario and the schedule", "protocol", "set", "history", "pictures", "quiet", "json")
+		err := only(c, "replay", "the recording has the scenario and the schedule", "protocol", "set", "history", "report", "pictures", "quiet", "json")
 		return cmp.Or(err, directory("pictures", f.pictureDir))
 	}
 	return directory("pictures", f.pictureDir)
@@ -120,6 +122,9 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err := h.put(); err != nil {
 		return err
 	}
+	if err := f.writeReport(x, r, diag); err != nil {
+		return err
+	}
 	pictures, err := f.pictures(x, r)
 	if err != nil {
 		return err
@@ -143,7 +148,7 @@ func (f *runFlags) stopped(x *source, r *runner.Result, out, diag io.Writer) err
 		printJSON(out, x.report(r))
 	}
 	fmt.Fprintf(diag, "mirrorsim: the run was interrupted after %s: it is not judged\n", checkers.Several(r.Deliveries, "delivery", "deliveries"))
-	for _, file := range []string{f.recordTo, f.historyTo} {
+	for _, file := range []string{f.recordTo, f.historyTo, f.reportTo} {
 		if file != "" {
 			fmt.Fprintf(diag, "mirrorsim: %s is not written\n", file)
 		}

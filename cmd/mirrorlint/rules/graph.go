@@ -56,6 +56,7 @@ var graph = map[string][]string{
 	"scenarios/generate":       scenario("format"),
 	"scenarios/runner":         scenario("format", "history"),
 	"scenarios/report":         scenario("format", "history", "runner"),
+	"scenarios/report/webpage": scenario("format", "runner"),
 	"scenarios/shrink":         scenario("format", "runner"),
 	"scenarios/sweep":          scenario("apart", "format", "generate", "runner", "shrink"),
 	"scenarios/explore":        scenario("format", "runner"),

@@ -1,0 +1,34 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"mirrorsim/scenarios/report/webpage"
+	"mirrorsim/scenarios/runner"
+)
+
+// writeReport writes the page of --report, if one is asked for, by repeating the finished run r.
+func (f *runFlags) writeReport(x *source, r *runner.Result, diag io.Writer) error {
+	if f.reportTo == "" {
+		return nil
+	}
+	var page strings.Builder
+	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Stop: x.options.Stop}
+	again, err := webpage.Run(&page, runner.Baked(x.scenario, x.design, r), o, x.command)
+	switch {
+	case err != nil:
+		return err
+	case again.Stopped:
+		fmt.Fprintf(diag, "mirrorsim: interrupted; %s is not written\n", f.reportTo)
+		return status(exitUnknown)
+	case again.Hash != r.Hash:
+		panic("the run for --report differs from the run that was checked")
+	}
+	if err := replace(f.reportTo, page.String()); err != nil {
+		return err
+	}
+	fmt.Fprintln(diag, "Wrote", f.reportTo)
+	return nil
+}

@@ -1,0 +1,33 @@
+// Helpers shared by the timeline and the log strips. Text from the run only ever reaches the page through textContent.
+
+const WIDTH = 1200;
+const byId = id => document.getElementById(id);
+const seconds = event => event.seconds.toFixed(3) + " s";
+const clamp = (n, low, high) => Math.max(low, Math.min(n, high));
+
+// asOf returns the value that a list of changes had at an event index.
+const asOf = (changes, index) => changes?.findLast(change => change.index <= index)?.value;
+
+function shape(parent, tag, attributes, text = "") {
+  const node = document.createElementNS(parent.namespaceURI, tag);
+  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
+  node.textContent = text;
+  return parent.appendChild(node);
+}
+
+const label = (parent, x, y, text, style = "") => shape(parent, "text", {x, y, class: style}, text);
+const box = (parent, x, y, width, height, style, fill = "inherit") => shape(parent, "rect", {x, y, width, height, class: style, fill});
+
+// fittedLabel centres text at x and condenses it if it would be wider than width.
+function fittedLabel(parent, x, y, text, width, style = "") {
+  const node = label(parent, x, y, text, "middle " + style);
+  if (text.length * 6.5 <= width) return;
+  node.setAttribute("textLength", width);
+  node.setAttribute("lengthAdjust", "spacingAndGlyphs");
+}
+
+function withTooltip(parent, text) {
+  const group = shape(parent, "g", {});
+  shape(group, "title", {}, text);
+  return group;
+}

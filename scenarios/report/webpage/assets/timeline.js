@@ -1,0 +1,77 @@
+// The timeline: a lane for the operator and, for each cluster, one for its mirror state and one per broker.
+
+const LANE_LEFT = 130, LANE_HEIGHT = 20;
+const SYMBOLS = {request: "▼", fault: "✖", recovery: "○", election: "★", truncation: "✂", lme: "◆", append: "ı"};
+const STATE_COLOURS = {MIRRORING: "#cfe6ff", STOPPED: "#d3f0d5", FAILED: "#ffd0cb", PAUSED: "#e4e4e4"};
+
+// drawTimeline draws the events around the cursor. A click calls seek with a position in events.
+function drawTimeline(trace, partition, events, cursor, zoom, seek) {
+  const svg = byId("timeline");
+  svg.replaceChildren();
+  const count = Math.ceil(events.length / zoom);
+  const first = clamp(cursor - (count >> 1), 0, events.length - count);
+  const shown = events.slice(first, first + count);
+  const pitch = (WIDTH - LANE_LEFT - 10) / count;
+  const x = position => LANE_LEFT + position * pitch;
+
+  let y = 14;
+  const lane = (name, style) => {
+    y += LANE_HEIGHT;
+    label(svg, 0, y, name, style);
+    box(svg, LANE_LEFT, y - 4, WIDTH - LANE_LEFT, 1, "rule");
+    return y;
+  };
+  const operatorLane = lane("Operator", "bold");
+  const lanes = new Map();
+  for (const cluster of trace.clusters) {
+    lanes.set(cluster.name, lane(cluster.name + " mirror state", "bold"));
+    drawStates(svg, partition.sides.find(side => side.cluster === cluster.name)?.changes, shown, x, y);
+    for (const broker of cluster.brokers) lanes.set(broker, lane("broker " + broker));
+  }
+  const otherLane = lane("Other nodes", "bold");
+
+  const taken = new Set(); // one symbol of a kind per few pixels keeps long runs quick to draw
+  let requestEnd = 0;
+  shown.forEach((event, i) => {
+    const laneY = event.kind === "request" ? operatorLane : lanes.get(event.lane) ?? otherLane;
+    const slot = [event.kind, laneY, Math.round(x(i) / 4)].join();
+    if (!SYMBOLS[event.kind] || taken.has(slot)) return;
+    taken.add(slot);
+    label(withTooltip(svg, `${seconds(event)} ${event.node}: ${event.text}`), x(i), laneY, SYMBOLS[event.kind], "middle " + event.kind);
+    if (event.kind === "request" && x(i) > requestEnd) {
+      requestEnd = x(i) + 6 + label(svg, x(i) - 4, laneY - 11, event.verb, "small request").getComputedTextLength();
+    }
+  });
+
+  let pinned = false;
+  shown.forEach((event, i) => {
+    if (event.kind !== "violation") return;
+    const pin = withTooltip(svg, event.text), leftwards = x(i) > WIDTH / 4;
+    box(pin, x(i) - 1, 12, 2, y - 6, "violation");
+    label(pin, x(i) - 3, 11, "⚑", "violation");
+    if (!pinned) label(pin, x(i) + (leftwards ? -7 : 12), 11, event.verb, "violation bold" + (leftwards ? " right" : ""));
+    pinned = true;
+  });
+  for (let i = 0; i < count && x(i) < WIDTH - 60; i += Math.ceil(count / 10)) label(svg, x(i), y + 26, seconds(shown[i]), "small muted");
+  box(svg, x(cursor - first) - 0.75, 14, 1.5, y - 6, "cursor");
+  label(svg, x(cursor - first), y + 15, "▲", "cursor middle");
+  svg.setAttribute("viewBox", `0 0 ${WIDTH} ${y + 30}`);
+  svg.onclick = click => {
+    const bounds = svg.getBoundingClientRect();
+    seek(first + Math.round(((click.clientX - bounds.left) * WIDTH / bounds.width - LANE_LEFT) / pitch));
+  };
+}
+
+function drawStates(svg, changes, shown, x, y) {
+  const states = shown.map(event => asOf(changes, event.index)?.state);
+  for (let from = 0, to = 1; to <= states.length; to++) {
+    const state = states[from], width = x(to) - x(from);
+    if (states[to] === state) continue;
+    if (state) {
+      const band = withTooltip(svg, state);
+      box(band, x(from), y - 12, width, 16, "box", STATE_COLOURS[state] ?? "#ffedb8");
+      label(band, x(from) + 2, y, state.slice(0, Math.floor(width / 7)), "small");
+    }
+    from = to;
+  }
+}

@@ -1,0 +1,96 @@
+package webpage
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"mirrorsim/scenarios/internal/testenv"
+)
+
+// browser is a tab of headless Chromium.
+type browser struct {
+	t   *testing.T
+	ctx context.Context
+}
+
+func newBrowser(t *testing.T) browser {
+	t.Helper()
+	testenv.Long(t)
+	path, err := exec.LookPath("chromium")
+	if err != nil && os.Getenv("CI") == "" {
+		t.Skip("chromium is not on PATH")
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
+	t.Cleanup(cancel)
+	ctx, cancel = chromedp.NewExecAllocator(ctx, append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path),
+		chromedp.WSURLReadTimeout(2*time.Minute), chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.DisableGPU,
+		chromedp.Flag("disable-component-update", true), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND"))...)
+	t.Cleanup(cancel)
+	ctx, cancel = chromedp.NewContext(ctx)
+	t.Cleanup(cancel)
+	return browser{t, ctx}
+}
+
+func (b browser) do(actions ...chromedp.Action[chromedp.Void]) {
+	b.t.Helper()
+	if err := chromedp.Do(b.ctx, actions...); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b browser) open(page []byte) {
+	b.t.Helper()
+	file := filepath.Join(b.t.TempDir(), "run.html")
+	if err := os.WriteFile(file, page, 0o600); err != nil {
+		b.t.Fatal(err)
+	}
+	b.do(chromedp.Navigate("file://"+file), chromedp.WaitReady("#events tr[aria-current]"))
+}
+
+// expect matches the text of the selected elements, joined by spaces, against a regular expression.
+func (b browser) expect(selector, pattern string) {
+	b.t.Helper()
+	script := "[...document.querySelectorAll('" + selector + "')].map(e => e.textContent || e.tagName).join(' ')"
+	got, err := chromedp.Run(b.ctx, chromedp.Evaluate[string](script))
+	if err != nil || !regexp.MustCompile(pattern).MatchString(got) {
+		b.t.Errorf("%s: got %q, %v; want %s", selector, got, err, pattern)
+	}
+}
+
+func TestInBrowser(t *testing.T) {
+	b, s := newBrowser(t), failback(t)
+	s.Story = markup
+
+	// A clean failback opens at its end, where A holds B's records.
+	page, _ := render(t, s, options(t, s, ""))
+	b.open(page)
+	b.expect("img", "^$")
+	b.expect("[data-broker=a0] .cell text", "^e0 A e0 A e0 A e1 reset e1 B$")
+	b.expect("[data-broker=a0] > text", "HW LME ✂ truncated from 5 to 3")
+	b.expect("#timeline text", "broker a0 broker a1 .*MIRRORING.*STOPPED.*broker b1.*start.*stop.*✂")
+	b.expect("svg .violation", "^$")
+
+	// The keyboard moves through time.
+	b.do(chromedp.Focus("#time"), chromedp.KeyEvent(kb.Home))
+	b.expect(".cell", "^$")
+	b.do(chromedp.Focus("#next"), chromedp.KeyEvent(kb.Enter))
+	b.expect("#now", "start t")
+	b.expect("[data-broker=a0] .cell text", "^e0 A e0 A e0 A$")
+
+	// Without an LME, A keeps its own records. The page opens at the violation and can return to it.
+	page, _ = render(t, s, options(t, s, "start-stop", "marker=none"))
+	b.open(page)
+	b.expect("#now", "is violated")
+	b.expect("#logs .violation", "^3≠ 4≠$")
+	b.expect("#timeline text.violation", "⚑")
+	b.do(chromedp.Focus("#time"), chromedp.KeyEvent(kb.Home), chromedp.Focus("body > .problem button"), chromedp.KeyEvent(kb.Enter))
+	b.expect("#events [aria-current]", "is violated")
+}

@@ -1,0 +1,92 @@
+package webpage
+
+import (
+	"bytes"
+	"compress/gzip"
+	"embed"
+	"encoding/json"
+	"errors"
+	"html/template"
+	"io"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+//go:embed assets
+var assets embed.FS
+
+var pages = template.Must(template.New("").Funcs(template.FuncMap{
+	"style":  inline[template.CSS]("style.css"),
+	"script": inline[template.JS]("draw.js", "timeline.js", "logs.js", "main.js"),
+}).ParseFS(assets, "assets/pages.html"))
+
+// inline returns a template function that concatenates assets.
+func inline[T template.CSS | template.JS](names ...string) func() (T, error) {
+	return func() (all T, err error) {
+		for _, name := range names {
+			text, err := assets.ReadFile("assets/" + name)
+			if err != nil {
+				return "", err
+			}
+			all += T(text)
+		}
+		return all, nil
+	}
+}
+
+// runPage is the data of the "run" template.
+type runPage struct {
+	Title, Verdict, Description, Command string
+	Violations                           []violation
+	Unmet                                []runner.Failure
+	Verdicts                             []checkers.Verdict
+	Losses, Scenario                     string
+	Trace                                []byte // gzipped JSON, which the template writes as base64
+}
+
+// Run runs s and writes its page to w. The page shows command as the way to reproduce the run. Run replaces o.Story, and writes
+// nothing if o.Stop ends the run early.
+func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*runner.Result, error) {
+	t, result, err := collect(s, o)
+	if err != nil || result.Stopped {
+		return result, err
+	}
+	page := runPage{
+		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command, Violations: t.pinViolations(result),
+		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: string(s.AppendText(nil)),
+	}
+	if s.Title.Text != "" {
+		page.Title += ": " + s.Title.Text
+	}
+	for _, losses := range result.Ledger.LossReports() {
+		page.Losses += string(losses.AppendText(nil, result.Names))
+	}
+	var packed bytes.Buffer
+	z := gzip.NewWriter(&packed)
+	if err := errors.Join(json.NewEncoder(z).Encode(t), z.Close()); err != nil {
+		return nil, err
+	}
+	page.Trace = packed.Bytes()
+	return result, pages.ExecuteTemplate(w, "run", page)
+}
+
+// Index is the front page of a sweep's report.
+type Index struct {
+	Title, Verdict, Summary string
+	Failures                []Failure
+}
+
+// Failure is one group of failed runs in an [Index].
+type Failure struct {
+	Page     string // relative URL of the page that [Run] wrote for the example
+	Property string
+	Runs     int
+	Sentence string // the example's violation
+	Command  string // reproduces the example
+	Note     string // such as whether the example is minimized
+}
+
+// Write writes the index as HTML.
+func (x *Index) Write(w io.Writer) error { return pages.ExecuteTemplate(w, "index", x) }

@@ -1,0 +1,174 @@
+package webpage
+
+import (
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
+)
+
+// trace is everything that the page's scripts draw.
+type trace struct {
+	Clusters   []cluster    `json:"clusters"`
+	Partitions []*partition `json:"partitions"`
+	Events     []entry      `json:"events"`
+
+	run     *runner.Execution
+	teller  narrate.Teller
+	idle    *narrate.Idle
+	acts    map[string]format.Act // by the text of their step
+	numbers map[id.Partition]int  // indexes into Partitions
+	times   []id.Duration         // by event index
+	down    map[id.Node]bool
+	noticed map[string]uint64 // by property, the event at which its checker first reported a violation
+	booted  bool
+}
+
+type cluster struct {
+	Name    string   `json:"name"`
+	Brokers []string `json:"brokers"`
+}
+
+// entry is a row of the event table: an event of the history, a step of the scenario, or a violation.
+type entry struct {
+	Index     uint64  `json:"index"` // of the last event of the history that had happened
+	Seconds   float64 `json:"seconds"`
+	Kind      kind    `json:"kind"`
+	Node      string  `json:"node"`
+	Lane      string  `json:"lane,omitempty"` // the broker whose lane has the symbol
+	Verb      string  `json:"verb,omitempty"` // the symbol's caption
+	Text      string  `json:"text"`
+	Partition int     `json:"partition"` // index into Partitions, or none
+	Offset    int64   `json:"offset"`    // to scroll the logs to, or none
+}
+
+const none = -1
+
+// kind selects an entry's symbol on the timeline.
+type kind string
+
+const (
+	kindDetail     kind = "detail"
+	kindAppend     kind = "append"
+	kindElection   kind = "election"
+	kindFault      kind = "fault"
+	kindLME        kind = "lme"
+	kindRecovery   kind = "recovery"
+	kindRequest    kind = "request"
+	kindState      kind = "state"
+	kindTruncation kind = "truncation"
+	kindViolation  kind = "violation"
+)
+
+// collect runs s and returns its trace.
+func collect(s *format.Scenario, o runner.Options) (*trace, *runner.Result, error) {
+	t := &trace{Partitions: []*partition{}, acts: map[string]format.Act{}, numbers: map[id.Partition]int{}, down: map[id.Node]bool{},
+		noticed: map[string]uint64{}}
+	o.Story = &runner.Hooks{Start: t.start, Step: t.step}
+	result, err := runner.Run(s, o)
+	if err != nil {
+		return nil, nil, err
+	}
+	t.note(kindState, "", "end of the run")
+	return t, result, nil
+}
+
+func (t *trace) start(r *runner.Execution) {
+	t.run, t.teller, t.idle = r, narrate.Teller{Names: &r.Names}, narrate.NewIdle(r.Cluster)
+	for _, name := range r.Names.Clusters {
+		t.Clusters = append(t.Clusters, cluster{Name: name})
+	}
+	for n, c := range r.Cluster[:r.Brokers] {
+		t.Clusters[c].Brokers = append(t.Clusters[c].Brokers, r.Names.Nodes[n])
+	}
+	for _, due := range r.Scenario.Unroll() {
+		if due.Step != nil {
+			t.acts[due.Step.String()] = due.Step.Do
+		}
+	}
+	r.AlsoListen(t.event)
+}
+
+func (t *trace) step(_ *runner.Execution, _ int, text string) {
+	switch verb := t.acts[text].Keyword(); verb {
+	case "produce", "consume", "commit", "abort", "leave", "move", "until", "wait", "live", "fault":
+		t.note(kindDetail, "", text) // not an operator's request; a fault has events of its own
+	default:
+		t.note(kindRequest, verb, text)
+	}
+}
+
+// note adds an entry that is not an event of the history.
+func (t *trace) note(k kind, verb, text string) {
+	t.Events = append(t.Events, entry{Index: uint64(max(len(t.times)-1, 0)), Seconds: seconds(t.run.World.Now()),
+		Kind: k, Node: "scenario", Verb: verb, Text: text, Partition: none, Offset: none})
+}
+
+func (t *trace) event(e *event.Event) {
+	t.times = append(t.times, e.At)
+	if t.run.World == nil { // the nodes are booting, and the ledger cannot be read yet
+		return
+	}
+	t.updateLogs(e)
+	t.noticeViolations(e.Index)
+	text := t.teller.Sentence(e)
+	if t.idle.Pass(e) || text == "" {
+		return
+	}
+	node := t.run.Names.Node(e.Node)
+	x := entry{Index: e.Index, Seconds: seconds(e.At), Kind: kindOf(e), Node: node, Lane: node, Text: text, Partition: none, Offset: none}
+	if number, ok := t.numbers[e.Partition]; ok && !aboutTopic(e.Kind) {
+		x.Partition = number
+	} else if x.Kind == kindElection || x.Kind == kindTruncation {
+		x.Kind = kindDetail // of an internal topic
+	}
+	switch x.Kind {
+	case kindElection:
+		x.Lane = t.run.Names.Node(e.Peer)
+	case kindAppend, kindTruncation:
+		x.Offset = e.Offset
+	}
+	t.Events = append(t.Events, x)
+}
+
+// aboutTopic reports whether the Partition of such an event stands for its whole topic.
+func aboutTopic(k event.Kind) bool {
+	switch k {
+	case event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged, event.AdminReturned:
+		return true
+	}
+	return false
+}
+
+func kindOf(e *event.Event) kind {
+	when := func(condition bool, then, otherwise kind) kind {
+		if condition {
+			return then
+		}
+		return otherwise
+	}
+	switch e.Kind {
+	case event.Crashed, event.Caught, event.ReplicaFailed:
+		return kindFault
+	case event.Started:
+		return kindRecovery
+	case event.LinkSet:
+		return when(e.To == 0 || e.Offset > 0, kindFault, kindRecovery)
+	case event.NodeSet, event.Corrupted:
+		return when(e.To == 1, kindFault, kindRecovery)
+	case event.PartitionChanged:
+		return when(event.ChangeCause(e.Cause) == event.IsrChange || e.Peer == id.None, kindState, kindElection)
+	case event.Appended:
+		return kindAppend
+	case event.Truncated:
+		return when(e.Offset != e.End, kindTruncation, kindDetail)
+	case event.PositionStored, event.LookupReturned:
+		return kindLME
+	case event.StateEntered:
+		return kindState
+	}
+	return kindDetail
+}
+
+func seconds(d id.Duration) float64 { return float64(d/id.Millisecond) / 1000 }
