@@ -53,8 +53,27 @@ func Matches(entry, name string) bool {
 	if literal(entry) {
 		return entry == name
 	}
+	if matches, ok := matchAffix(entry, name); ok {
+		return matches
+	}
 	pattern, err := regexp.Compile(`^(?:` + entry + `)$`)
 	return err == nil && pattern.MatchString(name)
+}
+
+// matchAffix matches the patterns PREFIX.* and .*SUFFIX, which every default list uses, without compiling them. ok is false
+// for any other pattern.
+func matchAffix(entry, name string) (matches, ok bool) {
+	has := strings.HasPrefix
+	quoted, ok := strings.CutSuffix(entry, ".*")
+	if !ok {
+		has = strings.HasSuffix
+		quoted, ok = strings.CutPrefix(entry, ".*")
+	}
+	text := strings.ReplaceAll(quoted, `\.`, ".")
+	if !ok || !literal(text) || regexp.QuoteMeta(text) != quoted {
+		return false, false
+	}
+	return has(name, text) && !strings.Contains(name, "\n"), true
 }
 
 // ValidEntries tells whether each entry is a literal or a valid RE2 pattern.
