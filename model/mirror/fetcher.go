@@ -134,7 +134,7 @@ func (m *Manager) fetch(p *partition, env *replica.Env) {
 	env.Out.Send(p.fetcher.leader, &wire.FetchRequest{Partition: p.id, Replica: id.None, CurrentLeaderEpoch: p.fetcher.epoch,
 		LastFetchedEpoch: last, FetchOffset: log.End(), MaxWait: wait,
 		ReadCommitted: env.Config.FetchesCommittedOnly(), Mirror: true, Correlation: m.sequence})
-	env.Out.Arm(fetchTimer(p), env.Settings.FetchTimeout, 0)
+	env.Out.Arm(fetchTimer(p), env.Settings.FetchDeadline(wait), 0)
 }
 
 // Fetched applies the source leader's answer; the fetch offset must still be the local log end.

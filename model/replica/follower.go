@@ -35,7 +35,7 @@ func (r *Replica) fetch(env *Env) {
 	env.Out.Send(r.Reg.Leader, &wire.FetchRequest{Partition: r.ID(), Replica: env.Self,
 		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.lastEpoch(), FetchOffset: r.Log.End(),
 		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts, Correlation: r.fetches})
-	env.Out.Arm(t, env.Settings.FetchTimeout, 0)
+	env.Out.Arm(t, env.Settings.FetchDeadline(env.Settings.FetchMaxWait), 0)
 }
 
 // lastEpoch is the epoch that this log's last record has; an empty log has none.

@@ -43,6 +43,16 @@ type Settings struct {
 	ProducerIdBlock int64       // producer ids in one block
 	TimerQuantum    id.Duration // timers fire at multiples of it, in an order of their own; 0: at their time
 	TimerLead       id.Duration // with TimerQuantum, how much earlier than what is next a timer may fire; 0: however much
+	LongPollTimeout id.Duration // replaces FetchTimeout for a fetch that the leader may hold; 0: FetchTimeout
+}
+
+// FetchDeadline returns how long a follower or mirror fetcher waits for the response to a fetch that the leader may hold
+// for maxWait.
+func (s *Settings) FetchDeadline(maxWait id.Duration) id.Duration {
+	if maxWait > 0 && s.LongPollTimeout > 0 {
+		return s.LongPollTimeout
+	}
+	return s.FetchTimeout
 }
 
 // Default are Kafka's defaults.
@@ -143,6 +153,7 @@ func (s *Settings) Table() []Setting {
 		from0("timer-quantum", "timers fire at multiples of it, in an order that the state decides, as exploration needs it; 0us: at their time", &s.TimerQuantum),
 		from0("timer-lead", "with timer-quantum, how much earlier than what is next in calm order a timer may fire, and so how late a message may "+
 			"be; 0us: however much", &s.TimerLead),
+		from0("long-poll-timeout", "replaces fetch-timeout for a fetch that the leader may hold; set it above fetch-max-wait; 0us: fetch-timeout", &s.LongPollTimeout),
 	}
 }
 
