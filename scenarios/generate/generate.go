@@ -22,6 +22,7 @@ func Generate(seed uint64, level faults.Level) *format.Scenario {
 func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	g := &generator{c: c, level: level, s: &format.Scenario{Name: "generated"}}
 	g.topology()
+	g.polling()
 	g.operator()
 	g.hit()
 	g.live()
@@ -87,6 +88,7 @@ const (
 	uncleanOf
 	hastyOf
 	nthStateOf
+	pollingOf
 )
 
 // The bounds of the number of records of a run.

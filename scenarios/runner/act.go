@@ -23,10 +23,13 @@ var (
 // done says when an act has completed, and how long that may take.
 type done struct {
 	met   condition
+	holds func(*Execution) bool // met without the cost of its message; may be nil
 	limit id.Duration
 
 	orGoOn bool // one that has not completed by then is no failure
 	atRest bool // the run need not go on behind it
+
+	recheckAt uint64 // the condition is known to be false while the history has fewer events
 }
 
 var atOnce = done{met: always}
@@ -54,7 +57,7 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Fault:
 		return r.fault(a.Plan)
 	case *format.Until:
-		return done{met: func(r *Execution) (string, bool) { return a.Cond.Met(view{r}) }, limit: a.Limit(), orGoOn: a.OrGoOn}
+		return done{met: func(r *Execution) (string, bool) { return a.Cond.Met(view{r}) }, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}
 	case *format.Retention:
 		return r.retain(a)
 	case *format.Compact:
@@ -138,7 +141,11 @@ func (r *Execution) clientOn(name, on string) (id.Node, id.Cluster) {
 // asked waits until n operations that a step asks of a client have returned.
 func (r *Execution) asked(step int, client id.Node, n int) done {
 	at := r.watchToChange().ask(r.doing, step, client, n)
-	return done{limit: stepLimit, met: func(r *Execution) (string, bool) {
+	holds := func(r *Execution) bool {
+		c := &r.watch().clients[client]
+		return c.steps[at].done(c)
+	}
+	return done{limit: stepLimit, holds: holds, met: func(r *Execution) (string, bool) {
 		c := &r.watch().clients[client]
 		s := &c.steps[at]
 		left := s.upto - c.returned

@@ -53,16 +53,16 @@ func (c *covering) observe(l *checkers.Ledger, e *event.Event) {
 	case event.Crashed:
 		c.set(&c.down[e.Node], true)
 		c.set(c.hindrance(e.Node, event.Paused), false) // it ends with the process
-		c.fault(c.inMotion(l))
+		c.faultDuring(l)
 	case event.LinkSet:
 		c.set(&c.impaired[int(e.Node)*len(c.cluster)+int(e.Peer)], e.To == 0 || e.Offset > 0)
-		c.fault(c.inMotion(l))
+		c.faultDuring(l)
 	case event.NodeSet:
 		c.set(c.hindrance(e.Node, event.Hindrance(e.Cause)), e.To == 1)
-		c.fault(c.inMotion(l))
+		c.faultDuring(l)
 	case event.Caught:
 		c.faults++
-		c.fault(c.inMotion(l))
+		c.faultDuring(l)
 		c.faults--
 	case event.StateCommitted:
 		c.fault(moving(record.State(e.To)))
@@ -93,6 +93,13 @@ func (c *covering) set(fault *bool, on bool) {
 func (c *covering) fault(moving bool) {
 	if moving && c.faults > 0 && !c.over {
 		c.FaultWhileAligningOrStopping = true
+	}
+}
+
+// faultDuring is fault for a fault event. It scans the partitions only while the result can still change.
+func (c *covering) faultDuring(l *checkers.Ledger) {
+	if !c.FaultWhileAligningOrStopping && c.faults > 0 && !c.over {
+		c.fault(c.inMotion(l))
 	}
 }
 

@@ -135,7 +135,7 @@ func (r *Execution) dueAt(w format.When) id.Duration {
 // themselves.
 func (r *Execution) Waiting() bool {
 	for r.At.Phase != Finished {
-		if _, met := r.At.wait.met(r); !met {
+		if !r.At.wait.over(r) {
 			if r.stopped() {
 				r.At.Phase = Finished
 			}
