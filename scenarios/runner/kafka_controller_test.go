@@ -103,7 +103,7 @@ func kafka9672(t *testing.T) {
 		s := newStage(t, staging{brokers: 3, replicas: 2, scripted: []string{"a2"}})
 		s.play("produce p A/t-0 10\nuntil quiet")
 		for range 2 {
-			s.equal("the leader's answer", s.fetch("a2", "a0", 10, 0).Code, wire.UnknownTopicOrPartition)
+			s.equal("the leader's answer", s.fetch("a2", "a0", 10, 0).Code, wire.NotLeaderOrFollower)
 		}
 		s.play("fault cut a1\nuntil isr A/t-0=1\nproduce p A/t-0 1\nfault heal a1\nuntil isr A/t-0=2")
 		s.fetch("a2", "a0", 11, 0)
