@@ -7,7 +7,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/model/node"
+	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -20,12 +20,9 @@ const (
 	TimerSweep                   // entries that are to be removed are still there
 )
 
-// loadDelay is how long a new coordinator takes until it has replayed its partition.
-const loadDelay = id.Millisecond
-
 // Coordinator is the part of a broker that coordinates the partitions of __mirror_state which it leads.
 type Coordinator struct {
-	shards []*shard // ordered by partition
+	shards lifecycle.Shards[*shard]
 	points []reached
 }
 
@@ -40,39 +37,27 @@ type reached struct {
 // epoch) loads again: what was pending may not have survived.
 func (c *Coordinator) Elected(r *replica.Replica, env *replica.Env) {
 	c.Resigned(r.ID(), env)
-	s := &shard{partition: r.ID(), goal: r.Log.End(), stale: true}
-	i := 0
-	for i < len(c.shards) && c.shards[i].partition.Less(s.partition) {
-		i++
-	}
-	c.shards = append(c.shards, nil)
-	copy(c.shards[i+1:], c.shards[i:])
-	c.shards[i] = s
-	env.Out.Arm(node.Timer{Kind: TimerLoad, Partition: r.ID()}, loadDelay, loadDelay)
+	c.shards.Elect(&shard{stale: true}, r, TimerLoad, env.Out)
 }
 
 // Resigned ends the coordination of p. Writes under way have an unknown outcome; their writers ask the next coordinator.
 func (c *Coordinator) Resigned(p id.Partition, env *replica.Env) {
-	for i, s := range c.shards {
-		if s.partition != p {
-			continue
-		}
-		for _, w := range s.pending {
-			answer(w, wire.NotCoordinator, env)
-		}
-		c.shards = append(c.shards[:i], c.shards[i+1:]...)
-		c.points = slices.DeleteFunc(c.points, func(r reached) bool { return r.partition == p })
-		env.Out.Cancel(node.Timer{Kind: TimerLoad, Partition: p})
-		env.Out.Cancel(sweepTimer(s))
+	s := c.shards.Resign(p, TimerLoad, env.Out)
+	if s == nil {
 		return
 	}
+	for _, w := range s.pending {
+		answer(w, wire.NotCoordinator, env)
+	}
+	c.points = slices.DeleteFunc(c.points, func(r reached) bool { return r.partition == p })
+	env.Out.Cancel(sweepTimer(s))
 }
 
 // Load begins to replay the partition from its start. It is loaded once the high watermark has reached the log end that it had at
 // the election: what an earlier coordinator answered is below that.
 func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || s.replayed || s.held {
+	s := c.shards.Find(r.ID())
+	if s == nil || s.Replayed || s.held {
 		return
 	}
 	c.reach(s, point.LoadBegun, write{})
@@ -81,7 +66,7 @@ func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
 // reach has a shard wait at a point: the step ends, and what follows runs when the world resumes.
 func (c *Coordinator) reach(s *shard, at point.Point, w write) {
 	s.held = true
-	c.points = append(c.points, reached{s.partition, at, w})
+	c.points = append(c.points, reached{s.Partition, at, w})
 }
 
 // Point is where the step must yield; point.None if nowhere.
@@ -96,7 +81,7 @@ func (c *Coordinator) Point() point.Point {
 func (c *Coordinator) Resume(find func(id.Partition) *replica.Replica, env *replica.Env) *replica.Replica {
 	x := c.points[0]
 	c.points = append(c.points[:0], c.points[1:]...)
-	s, r := c.shard(x.partition), find(x.partition)
+	s, r := c.shards.Find(x.partition), find(x.partition)
 	s.held = false
 	switch x.point {
 	case point.LoadBegun:
@@ -113,8 +98,7 @@ func (c *Coordinator) Resume(find func(id.Partition) *replica.Replica, env *repl
 
 // replay reads the partition from its start.
 func (c *Coordinator) replay(s *shard, r *replica.Replica) {
-	s.replayed = true
-	r.Log.Replay(func(b *record.Batch) {
+	s.Replay(r, func(b *record.Batch) {
 		for i := range b.States {
 			x := b.States[i]
 			if x.Kind == record.LastMirroredEpochs || x.Tombstone {
@@ -129,24 +113,23 @@ func (c *Coordinator) replay(s *shard, r *replica.Replica) {
 
 // Advanced commits what the high watermark has passed, and answers who waits for that.
 func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || !s.replayed || s.held {
+	s := c.shards.Find(r.ID())
+	if s == nil || !s.Replayed || s.held {
 		return
 	}
 	n := 0
 	for n < len(s.pending) && s.pending[n].end <= r.Log.HighWatermark() {
 		w := s.pending[n]
 		s.commit(w.record)
-		if s.loaded && !w.record.Tombstone {
-			committed(w.record, s.partition, env)
+		if s.Loaded && !w.record.Tombstone {
+			committed(w.record, s.Partition, env)
 		}
 		answer(w, wire.OK, env)
 		n++
 	}
 	s.pending = append(s.pending[:0], s.pending[n:]...)
-	if !s.loaded && r.Log.HighWatermark() >= s.goal {
-		s.loaded = true
-		e := env.Out.Emit(event.CoordinatorLoaded, s.partition)
+	if s.FinishLoad(r) {
+		e := env.Out.Emit(event.CoordinatorLoaded, s.Partition)
 		e.LeaderEpoch, e.Sequence = r.LeaderEpoch(), int32(len(s.entries))
 	}
 	c.sweep(s, r, env)
@@ -258,23 +241,7 @@ func (c *Coordinator) route(x id.Mirror, p id.Partition, life int64, env *replic
 	if !ok || life != env.Image.Life(x, p.Topic) {
 		return nil, wire.NotCoordinator
 	}
-	s := c.shard(at)
-	switch {
-	case s == nil:
-		return nil, wire.NotCoordinator
-	case !s.loaded:
-		return s, wire.CoordinatorLoadInProgress
-	}
-	return s, wire.OK
-}
-
-func (c *Coordinator) shard(p id.Partition) *shard {
-	for _, s := range c.shards {
-		if s.partition == p {
-			return s
-		}
-	}
-	return nil
+	return c.shards.Serving(at)
 }
 
 func answer(w write, code wire.Code, env *replica.Env) {
@@ -317,18 +284,13 @@ func committed(r record.MirrorState, in id.Partition, env *replica.Env) {
 
 // Clone is a deep copy.
 func (c *Coordinator) Clone() Coordinator {
-	d := Coordinator{shards: make([]*shard, len(c.shards)), points: append([]reached(nil), c.points...)}
-	for i, s := range c.shards {
-		d.shards[i] = s.clone()
-	}
-	return d
+	return Coordinator{shards: c.shards.Clone((*shard).clone), points: append([]reached(nil), c.points...)}
 }
 
 // AppendState appends what is not derived from the log: how far each shard has loaded, and whom it owes an answer.
 func (c *Coordinator) AppendState(dst []byte) []byte {
 	for _, s := range c.shards {
-		dst = binary.LittleEndian.AppendUint32(dst, s.partition.Word())
-		dst = append(dst, id.Bit(s.replayed), id.Bit(s.loaded), id.Bit(s.stale), id.Bit(s.held))
+		dst = append(s.AppendState(dst), id.Bit(s.stale), id.Bit(s.held))
 		for _, w := range s.pending {
 			dst = binary.LittleEndian.AppendUint64(dst, uint64(w.end))
 			dst = append(dst, byte(w.to))
@@ -340,7 +302,7 @@ func (c *Coordinator) AppendState(dst []byte) []byte {
 // Waits says which shards are still loading.
 func (c *Coordinator) Waits(yield func(string) bool) bool {
 	for _, s := range c.shards {
-		if !s.loaded && !yield(fmt.Sprintf("the coordinator of __mirror_state-%d is loading", s.partition.Index)) {
+		if !s.Loaded && !yield(fmt.Sprintf("the coordinator of __mirror_state-%d is loading", s.Partition.Index)) {
 			return false
 		}
 	}

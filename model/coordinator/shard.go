@@ -2,19 +2,17 @@ package coordinator
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/record"
 )
 
 // shard is one partition of __mirror_state that this broker leads.
 type shard struct {
-	partition id.Partition
-	replayed  bool  // the log has been read from its start
-	goal      int64 // loaded once the high watermark has reached the log end of the election
-	loaded    bool
-	held      bool    // at a point: it goes on when the world resumes
-	stale     bool    // entries may be of a mirror or a topic that is gone: see sweep
-	entries   []entry // ordered by mirror and partition
-	pending   []write // appended, not below the high watermark yet, in offset order
+	lifecycle.Shard
+	held    bool    // at a point: it goes on when the world resumes
+	stale   bool    // entries may be of a mirror or a topic that is gone: see sweep
+	entries []entry // ordered by mirror and partition
+	pending []write // appended, not below the high watermark yet, in offset order
 }
 
 // entry is what is stored of one partition under one mirror: the newest value of each kind, and the newest that is below

@@ -15,7 +15,7 @@ import (
 func (c *Coordinator) Removed(find func(id.Partition) *replica.Replica, env *replica.Env) {
 	for _, s := range c.shards {
 		s.stale = true
-		c.sweep(s, find(s.partition), env)
+		c.sweep(s, find(s.Partition), env)
 	}
 }
 
@@ -24,7 +24,7 @@ func (c *Coordinator) Removed(find func(id.Partition) *replica.Replica, env *rep
 // It runs when the image loses a mirror or topic and when a new coordinator has loaded; while an append with acks=all is
 // refused it is tried again: nobody writes any more what is gone, so no write would bring it about.
 func (c *Coordinator) sweep(s *shard, state *replica.Replica, env *replica.Env) {
-	if !s.stale || !s.loaded {
+	if !s.stale || !s.Loaded {
 		return
 	}
 	var list []record.MirrorState
@@ -49,11 +49,11 @@ func (c *Coordinator) sweep(s *shard, state *replica.Replica, env *replica.Env) 
 	c.Advanced(state, env)
 }
 
-func sweepTimer(s *shard) node.Timer { return node.Timer{Kind: TimerSweep, Partition: s.partition} }
+func sweepTimer(s *shard) node.Timer { return node.Timer{Kind: TimerSweep, Partition: s.Partition} }
 
 // SweepAgain tries to remove what could not be removed from the partition of __mirror_state that r is.
 func (c *Coordinator) SweepAgain(r *replica.Replica, env *replica.Env) {
-	if s := c.shard(r.ID()); s != nil {
+	if s := c.shards.Find(r.ID()); s != nil {
 		c.sweep(s, r, env)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -21,8 +22,8 @@ const (
 // Coordinator is the part of a broker that coordinates the groups which the partitions of __consumer_offsets that it leads
 // stand for.
 type Coordinator struct {
-	node.Heard          // of the clients that ask it
-	shards     []*shard // ordered by partition
+	node.Heard // of the clients that ask it
+	shards     lifecycle.Shards[*shard]
 }
 
 // route finds the shard of a group and whether this broker may answer.
@@ -31,35 +32,14 @@ func (c *Coordinator) route(g record.Group, env *replica.Env) (*shard, wire.Code
 	if !ok {
 		return nil, wire.NotCoordinator
 	}
-	return c.serving(at)
-}
-
-// serving finds the shard of a partition of __consumer_offsets and whether this broker may answer.
-func (c *Coordinator) serving(at id.Partition) (*shard, wire.Code) {
-	s := c.shard(at)
-	switch {
-	case s == nil:
-		return nil, wire.NotCoordinator
-	case !s.loaded:
-		return nil, wire.CoordinatorLoadInProgress
-	}
-	return s, wire.OK
-}
-
-func (c *Coordinator) shard(p id.Partition) *shard {
-	for _, s := range c.shards {
-		if s.partition == p {
-			return s
-		}
-	}
-	return nil
+	return c.shards.Serving(at)
 }
 
 // List are the groups that this broker coordinates, by partition of __consumer_offsets; those of one that loads are missing.
 func (c *Coordinator) List() (list []record.Group) {
 	for _, s := range c.shards {
 		for i := range s.groups {
-			if s.loaded && s.groups[i].exists() {
+			if s.Loaded && s.groups[i].exists() {
 				list = append(list, s.groups[i].id)
 			}
 		}
@@ -79,19 +59,14 @@ func (g *group) exists() bool {
 
 // Clone is a deep copy; requests and records are shared.
 func (c *Coordinator) Clone() Coordinator {
-	d := Coordinator{shards: make([]*shard, len(c.shards)), Heard: c.Heard.Clone()}
-	for i, s := range c.shards {
-		d.shards[i] = s.clone()
-	}
-	return d
+	return Coordinator{shards: c.shards.Clone((*shard).clone), Heard: c.Heard.Clone()}
 }
 
 // AppendState appends what is not derived from the log: how far each shard has loaded, what members read, and whom it owes an
 // answer.
 func (c *Coordinator) AppendState(dst []byte) []byte {
 	for _, s := range c.shards {
-		dst = binary.LittleEndian.AppendUint32(dst, s.partition.Word())
-		dst = append(dst, id.Bit(s.replayed), id.Bit(s.loaded), id.Bit(s.stale), byte(len(s.pending)))
+		dst = append(s.AppendState(dst), id.Bit(s.stale), byte(len(s.pending)))
 		for i := range s.groups {
 			dst = s.groups[i].reads.appendState(dst)
 		}
@@ -108,10 +83,10 @@ func (c *Coordinator) Waits(yield func(string) bool) bool {
 	for _, s := range c.shards {
 		what := ""
 		switch {
-		case !s.loaded:
-			what = fmt.Sprintf("the coordinator of __consumer_offsets-%d is loading", s.partition.Index)
+		case !s.Loaded:
+			what = fmt.Sprintf("the coordinator of __consumer_offsets-%d is loading", s.Partition.Index)
 		case len(s.pending) > 0:
-			what = fmt.Sprintf("__consumer_offsets-%d waits for %d writes", s.partition.Index, len(s.pending))
+			what = fmt.Sprintf("__consumer_offsets-%d waits for %d writes", s.Partition.Index, len(s.pending))
 		}
 		if what != "" && !yield(what) {
 			return false

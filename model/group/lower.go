@@ -14,7 +14,7 @@ import (
 // answer says that no such offset above the cut is left.
 func (c *Coordinator) Lower(from id.Node, req *wire.LowerOffsetsRequest, r *replica.Replica, env *replica.Env) {
 	to := reply{from, req}
-	s, code := c.serving(req.Groups)
+	s, code := c.shards.Serving(req.Groups)
 	if code != wire.OK {
 		to.answer(code, env)
 		return
@@ -53,7 +53,7 @@ func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest
 func (c *Coordinator) Removed(find func(id.Partition) *replica.Replica, env *replica.Env) {
 	for _, s := range c.shards {
 		s.stale = true
-		c.sweep(s, find(s.partition), env)
+		c.sweep(s, find(s.Partition), env)
 	}
 }
 
@@ -61,7 +61,7 @@ func (c *Coordinator) Removed(find func(id.Partition) *replica.Replica, env *rep
 // coordinator does. It runs when the image loses a topic and when a new coordinator has loaded; while an append with acks=all is
 // refused it is tried again.
 func (c *Coordinator) sweep(s *shard, r *replica.Replica, env *replica.Env) {
-	if !s.stale || !s.loaded {
+	if !s.stale || !s.Loaded {
 		return
 	}
 	list := s.outlived(env)
@@ -76,11 +76,11 @@ func (c *Coordinator) sweep(s *shard, r *replica.Replica, env *replica.Env) {
 	s.store(list, noReply, r, env)
 }
 
-func sweepTimer(s *shard) node.Timer { return node.Timer{Kind: TimerSweep, Partition: s.partition} }
+func sweepTimer(s *shard) node.Timer { return node.Timer{Kind: TimerSweep, Partition: s.Partition} }
 
 // SweepAgain tries to remove what could not be removed from the partition of __consumer_offsets that r is.
 func (c *Coordinator) SweepAgain(r *replica.Replica, env *replica.Env) {
-	if s := c.shard(r.ID()); s != nil {
+	if s := c.shards.Find(r.ID()); s != nil {
 		c.sweep(s, r, env)
 	}
 }

@@ -72,8 +72,8 @@ func (c *Coordinator) Leave(from id.Node, req *wire.LeaveGroupRequest, r *replic
 
 // Expired takes a member out of its group that has sent no heartbeat for session.timeout.ms.
 func (c *Coordinator) Expired(client id.Node, r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || !s.loaded {
+	s := c.shards.Find(r.ID())
+	if s == nil || !s.Loaded {
 		return
 	}
 	for i := range s.groups {

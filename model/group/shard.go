@@ -3,24 +3,19 @@ package group
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
-// loadDelay is how long a new coordinator takes until it has replayed its partition.
-const loadDelay = id.Millisecond
-
 // shard is one partition of __consumer_offsets that this broker leads.
 type shard struct {
-	partition id.Partition
-	replayed  bool    // the log has been read from its start
-	goal      int64   // loaded once the high watermark has reached the log end of the election
-	loaded    bool    // requests are answered
-	stale     bool    // a topic was deleted: tombstones may be missing
-	groups    []group // ordered by client
-	pending   []write // appended, and not below the high watermark yet, in their order
+	lifecycle.Shard
+	stale   bool    // a topic was deleted: tombstones may be missing
+	groups  []group // ordered by client
+	pending []write // appended, and not below the high watermark yet, in their order
 }
 
 // group is what the coordinator knows of one group. Membership is what was appended last: a request is judged by it, as
@@ -98,7 +93,7 @@ func (g *group) of(p id.Partition) *offset {
 }
 
 func sessionTimer(s *shard, g *group) node.Timer {
-	return node.Timer{Kind: TimerSession, Partition: s.partition, Peer: g.id.Client}
+	return node.Timer{Kind: TimerSession, Partition: s.Partition, Peer: g.id.Client}
 }
 
 func (s *shard) clone() *shard {
@@ -126,45 +121,33 @@ func (s *shard) take(r record.GroupRecord, version int64) {
 // epoch) loads again: what was on its way may not have survived.
 func (c *Coordinator) Elected(r *replica.Replica, env *replica.Env) {
 	c.Resigned(r.ID(), env)
-	i := 0
-	for i < len(c.shards) && c.shards[i].partition.Less(r.ID()) {
-		i++
-	}
-	c.shards = append(c.shards, nil)
-	copy(c.shards[i+1:], c.shards[i:])
-	c.shards[i] = &shard{partition: r.ID(), goal: r.Log.End()}
-	env.Out.Arm(node.Timer{Kind: TimerLoad, Partition: r.ID()}, loadDelay, loadDelay)
+	c.shards.Elect(&shard{}, r, TimerLoad, env.Out)
 }
 
 // Resigned ends the coordination of p, also while it is loading. Requests under way have an unknown outcome; who asked asks
 // the next coordinator.
 func (c *Coordinator) Resigned(p id.Partition, env *replica.Env) {
-	for i, s := range c.shards {
-		if s.partition != p {
-			continue
-		}
-		env.Out.Cancel(node.Timer{Kind: TimerLoad, Partition: p})
-		env.Out.Cancel(sweepTimer(s))
-		for j := range s.groups {
-			env.Out.Cancel(sessionTimer(s, &s.groups[j]))
-		}
-		c.shards = append(c.shards[:i], c.shards[i+1:]...)
-		for _, w := range s.pending {
-			w.reply.answer(wire.NotCoordinator, env)
-		}
+	s := c.shards.Resign(p, TimerLoad, env.Out)
+	if s == nil {
 		return
+	}
+	env.Out.Cancel(sweepTimer(s))
+	for j := range s.groups {
+		env.Out.Cancel(sessionTimer(s, &s.groups[j]))
+	}
+	for _, w := range s.pending {
+		w.reply.answer(wire.NotCoordinator, env)
 	}
 }
 
 // Load replays the partition from its start. It is loaded once the high watermark has reached the log end that it had at
 // the election: what an earlier coordinator answered is below that.
 func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || s.replayed {
+	s := c.shards.Find(r.ID())
+	if s == nil || s.Replayed {
 		return
 	}
-	s.replayed = true
-	r.Log.Replay(func(b *record.Batch) {
+	s.Replay(r, func(b *record.Batch) {
 		for i := range b.Groups {
 			s.take(b.Groups[i], b.OffsetOf(i)+1)
 		}
@@ -175,13 +158,13 @@ func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
 // Advanced takes up what the high watermark has passed: a load that is complete, and records, whose requests are answered.
 // A member that an earlier coordinator had begins its session anew.
 func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || !s.replayed {
+	s := c.shards.Find(r.ID())
+	if s == nil || !s.Replayed {
 		return
 	}
 	hw := r.Log.HighWatermark()
-	if !s.loaded && hw >= s.goal {
-		s.loaded, s.stale = true, true
+	if s.FinishLoad(r) {
+		s.stale = true
 		for i := range s.groups {
 			g := &s.groups[i]
 			for k := range g.offsets {

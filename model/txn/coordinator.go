@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -24,9 +25,9 @@ const (
 // Coordinator is the part of a broker that coordinates the transactional ids which the partitions of __transaction_state
 // that it leads stand for. Its correlations begin above those of the starts of the broker before.
 type Coordinator struct {
-	node.Heard          // of the clients that ask it
-	shards     []*shard // ordered by partition
-	sequence   uint32   // of markers
+	node.Heard // of the clients that ask it
+	shards     lifecycle.Shards[*shard]
+	sequence   uint32 // of markers
 	points     []prepared
 }
 
@@ -48,7 +49,7 @@ func (c *Coordinator) Point() point.Point {
 func (c *Coordinator) Resume(find func(id.Partition) *replica.Replica, env *replica.Env) *replica.Replica {
 	x := c.points[0]
 	c.points = append(c.points[:0], c.points[1:]...)
-	s, r := c.shard(x.partition), find(x.partition)
+	s, r := c.shards.Find(x.partition), find(x.partition)
 	c.sendMarkers(s, s.find(x.client), r, env)
 	return r
 }
@@ -173,41 +174,27 @@ func position(list []id.Partition, p id.Partition) (int, bool) {
 // route finds the entry of a transactional id and whether this broker may answer; the entry is never nil.
 func (c *Coordinator) route(client id.Node, env *replica.Env) (*entry, wire.Code) {
 	at, ok := env.Image.TransactionsOf(client)
-	s := c.shard(at)
-	switch {
-	case !ok || s == nil:
+	if !ok {
 		return &entry{}, wire.NotCoordinator
-	case !s.loaded:
-		return &entry{}, wire.CoordinatorLoadInProgress
+	}
+	s, code := c.shards.Serving(at)
+	if code != wire.OK {
+		return &entry{}, code
 	}
 	return s.find(client), wire.OK
 }
 
-func (c *Coordinator) shard(p id.Partition) *shard {
-	for _, s := range c.shards {
-		if s.partition == p {
-			return s
-		}
-	}
-	return nil
-}
-
 // Clone is a deep copy.
 func (c *Coordinator) Clone() Coordinator {
-	d := Coordinator{shards: make([]*shard, len(c.shards)), Heard: c.Heard.Clone(), sequence: c.sequence,
+	return Coordinator{shards: c.shards.Clone((*shard).clone), Heard: c.Heard.Clone(), sequence: c.sequence,
 		points: append([]prepared(nil), c.points...)}
-	for i, s := range c.shards {
-		d.shards[i] = s.clone()
-	}
-	return d
 }
 
 // AppendState appends what is not derived from the log: how far each shard has loaded, whom it owes an answer, and which
 // markers it waits for.
 func (c *Coordinator) AppendState(dst []byte) []byte {
 	for _, s := range c.shards {
-		dst = binary.LittleEndian.AppendUint32(dst, s.partition.Word())
-		dst = append(dst, id.Bit(s.replayed), id.Bit(s.loaded))
+		dst = s.AppendState(dst)
 		for i := range s.entries {
 			e := &s.entries[i]
 			if e.end == 0 && len(e.markers) == 0 && !e.dropped && e.last < 0 {
@@ -226,7 +213,7 @@ func (c *Coordinator) AppendState(dst []byte) []byte {
 // Waits says which shards are still loading, and which transactions wait for their markers.
 func (c *Coordinator) Waits(yield func(string) bool) bool {
 	for _, s := range c.shards {
-		if !s.loaded && !yield(fmt.Sprintf("the coordinator of __transaction_state-%d is loading", s.partition.Index)) {
+		if !s.Loaded && !yield(fmt.Sprintf("the coordinator of __transaction_state-%d is loading", s.Partition.Index)) {
 			return false
 		}
 		for i := range s.entries {

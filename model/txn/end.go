@@ -94,8 +94,8 @@ func (c *Coordinator) fence(e *entry, r *replica.Replica, env *replica.Env) bool
 
 // Expired aborts a transaction that has lasted transaction.timeout.ms.
 func (c *Coordinator) Expired(client id.Node, r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || !s.loaded {
+	s := c.shards.Find(r.ID())
+	if s == nil || !s.Loaded {
 		return
 	}
 	e := s.find(client)
@@ -114,7 +114,7 @@ func (c *Coordinator) prepared(s *shard, e *entry, env *replica.Env) {
 		c.sequence++
 		e.markers = append(e.markers, marker{p, c.sequence})
 	}
-	c.points = append(c.points, prepared{s.partition, e.client})
+	c.points = append(c.points, prepared{s.Partition, e.client})
 }
 
 // sendMarkers sends every marker that has no answer, and completes the end when there is none left. A partition of a topic
@@ -141,8 +141,8 @@ func (c *Coordinator) sendMarkers(s *shard, e *entry, r *replica.Replica, env *r
 
 // MarkersAgain sends the markers of a client again that have no answer, or tries again to store that all have one.
 func (c *Coordinator) MarkersAgain(client id.Node, r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || !s.loaded {
+	s := c.shards.Find(r.ID())
+	if s == nil || !s.Loaded {
 		return
 	}
 	e := s.find(client)
@@ -183,7 +183,7 @@ func (c *Coordinator) MarkerWritten(res *wire.WriteTxnMarkersResponse, find func
 				switch res.Code {
 				case wire.OK, wire.ReadOnlyTopic:
 					e.markers = append(e.markers[:j], e.markers[j+1:]...)
-					if len(e.markers) == 0 && c.complete(e, find(s.partition), env) {
+					if len(e.markers) == 0 && c.complete(e, find(s.Partition), env) {
 						env.Out.Cancel(s.timer(TimerMarkers, e.client))
 					}
 				case wire.InvalidProducerEpoch, wire.TransactionCoordinatorFenced:

@@ -5,22 +5,17 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
-// loadDelay is how long a new coordinator takes until it has replayed its partition.
-const loadDelay = id.Millisecond
-
 // shard is one partition of __transaction_state that this broker leads.
 type shard struct {
-	partition id.Partition
-	replayed  bool    // the log has been read from its start
-	goal      int64   // loaded once the high watermark has reached the log end of the election
-	loaded    bool    // requests are answered
-	entries   []entry // ordered by transactional id
+	lifecycle.Shard
+	entries []entry // ordered by transactional id
 }
 
 // entry is what the coordinator knows of one transactional id: what is stored below the high watermark, and the one record
@@ -68,7 +63,7 @@ func (s *shard) find(client id.Node) *entry {
 }
 
 func (s *shard) timer(kind uint8, client id.Node) node.Timer {
-	return node.Timer{Kind: kind, Partition: s.partition, Peer: client}
+	return node.Timer{Kind: kind, Partition: s.Partition, Peer: client}
 }
 
 func (s *shard) clone() *shard {
@@ -84,45 +79,33 @@ func (s *shard) clone() *shard {
 // epoch) loads again: what was on its way may not have survived.
 func (c *Coordinator) Elected(r *replica.Replica, env *replica.Env) {
 	c.Resigned(r.ID(), env)
-	i := 0
-	for i < len(c.shards) && c.shards[i].partition.Less(r.ID()) {
-		i++
-	}
-	c.shards = append(c.shards, nil)
-	copy(c.shards[i+1:], c.shards[i:])
-	c.shards[i] = &shard{partition: r.ID(), goal: r.Log.End()}
-	env.Out.Arm(node.Timer{Kind: TimerLoad, Partition: r.ID()}, loadDelay, loadDelay)
+	c.shards.Elect(&shard{}, r, TimerLoad, env.Out)
 }
 
 // Resigned ends the coordination of p, also while it is loading; the next election loads it anew (KAFKA-18137). Requests
 // under way have an unknown outcome; their clients ask the next coordinator.
 func (c *Coordinator) Resigned(p id.Partition, env *replica.Env) {
-	for i, s := range c.shards {
-		if s.partition != p {
-			continue
-		}
-		env.Out.Cancel(node.Timer{Kind: TimerLoad, Partition: p})
-		for j := range s.entries {
-			e := &s.entries[j]
-			e.reply.answer(wire.NotCoordinator, e, env)
-			env.Out.Cancel(s.timer(TimerExpire, e.client))
-			env.Out.Cancel(s.timer(TimerMarkers, e.client))
-		}
-		c.shards = append(c.shards[:i], c.shards[i+1:]...)
-		c.points = slices.DeleteFunc(c.points, func(x prepared) bool { return x.partition == p })
+	s := c.shards.Resign(p, TimerLoad, env.Out)
+	if s == nil {
 		return
 	}
+	for j := range s.entries {
+		e := &s.entries[j]
+		e.reply.answer(wire.NotCoordinator, e, env)
+		env.Out.Cancel(s.timer(TimerExpire, e.client))
+		env.Out.Cancel(s.timer(TimerMarkers, e.client))
+	}
+	c.points = slices.DeleteFunc(c.points, func(x prepared) bool { return x.partition == p })
 }
 
 // Load replays the partition from its start. It is loaded once the high watermark has reached the log end that it had at
 // the election: what an earlier coordinator answered is below that.
 func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || s.replayed {
+	s := c.shards.Find(r.ID())
+	if s == nil || s.Replayed {
 		return
 	}
-	s.replayed = true
-	r.Log.Replay(func(b *record.Batch) {
+	s.Replay(r, func(b *record.Batch) {
 		for i := range b.Transactions {
 			e := s.find(b.Transactions[i].Client)
 			e.stored, e.known = b.Transactions[i], true
@@ -134,13 +117,12 @@ func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
 // Advanced takes up what the high watermark has passed: a load that is complete, and records of requests, which are acted
 // on and answered.
 func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
-	s := c.shard(r.ID())
-	if s == nil || !s.replayed {
+	s := c.shards.Find(r.ID())
+	if s == nil || !s.Replayed {
 		return
 	}
 	hw := r.Log.HighWatermark()
-	if !s.loaded && hw >= s.goal {
-		s.loaded = true
+	if s.FinishLoad(r) {
 		for i := range s.entries {
 			c.resume(s, &s.entries[i], env)
 		}
