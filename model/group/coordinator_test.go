@@ -1,0 +1,143 @@
+package group_test
+
+import (
+	"slices"
+	"testing"
+
+	"mirrorsim/model/group"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/replica"
+	"mirrorsim/model/wire"
+)
+
+func TestCommitWaitsForTheHighWatermark(t *testing.T) {
+	r := newRig(t, self, follower)
+	equal(t, "response before replication", r.commit(byMirror(7)), nil)
+	equal(t, "offset before replication", r.fetch().Offset, -1)
+	r.replicate()
+	equal(t, "response", response[*wire.OffsetCommitResponse](r).Code, wire.OK)
+	equal(t, "offset", r.fetch().Offset, 7)
+}
+
+func TestElectionFailsPendingWritesAndReloads(t *testing.T) {
+	r := newRig(t, self, follower)
+	r.commit(byMirror(7))
+	r.elect(self, follower)
+	equal(t, "pending commit", response[*wire.OffsetCommitResponse](r).Code, wire.NotCoordinator)
+	equal(t, "load timer", r.armed(group.TimerLoad), true)
+	equal(t, "before the replay", r.fetch().Code, wire.CoordinatorLoadInProgress)
+	r.Load(r.replica, r.env)
+	equal(t, "before replication", r.fetch().Code, wire.CoordinatorLoadInProgress)
+	equal(t, "groups listed while loading", len(r.List()), 0)
+	r.replicate()
+	equal(t, "offset", r.fetch().Offset, 7)
+	equal(t, "group is listed", slices.Contains(r.List(), billing), true)
+}
+
+func TestMemberSurvivesACoordinatorChange(t *testing.T) {
+	r := newRig(t, self)
+	m := r.join(0)
+	r.Resigned(offsets, r.env)
+	equal(t, "heartbeat after resigning", r.heartbeat(m), wire.NotCoordinator)
+	equal(t, "timers after resigning", r.armed(group.TimerSession) || r.armed(group.TimerLoad), false)
+	r.elect(self)
+	r.Load(r.replica, r.env)
+	equal(t, "session timer after loading", r.armed(group.TimerSession), true)
+	equal(t, "heartbeat after loading", r.heartbeat(m), wire.OK)
+}
+
+func TestJoinFencesEarlierGenerations(t *testing.T) {
+	r := newRig(t, self)
+	first := r.join(0)
+	rejoined := r.join(first.Member)
+	equal(t, "old generation", r.commit(byMember(first, 1)).Code, wire.IllegalGeneration)
+	equal(t, "current generation", r.commit(byMember(rejoined, 2)).Code, wire.OK)
+	r.join(0)
+	equal(t, "replaced member", r.commit(byMember(rejoined, 3)).Code, wire.UnknownMemberId)
+	equal(t, "offset", r.fetch().Offset, 2)
+}
+
+func TestMirrorCommitsOnlyToAnEmptyGroup(t *testing.T) {
+	r := newRig(t, self)
+	m := r.join(0)
+	equal(t, "active group", r.commit(byMirror(1)).Code, wire.UnknownMemberId)
+	r.Leave(client, &wire.LeaveGroupRequest{Group: billing, Member: m.Member}, r.replica, r.env)
+	equal(t, "after the member left", r.commit(byMirror(2)).Code, wire.OK)
+	r.join(0)
+	r.Expired(client, r.replica, r.env)
+	equal(t, "after the session expired", r.commit(byMirror(3)).Code, wire.OK)
+}
+
+func TestUnchangedMirrorCommitIsNotWritten(t *testing.T) {
+	r := newRig(t, self)
+	r.commit(byMirror(7))
+	equal(t, "repeat", r.commit(byMirror(7)).Code, wire.OK)
+	equal(t, "log end", r.replica.Log.End(), 1)
+}
+
+func TestConditionalCommit(t *testing.T) {
+	r := newRig(t, self)
+	r.commit(byMirror(7))
+	req := byMirror(8)
+	req.Expected = r.fetch().Version
+	equal(t, "current version", r.commit(req).Code, wire.OK)
+	req.Offset = 9
+	equal(t, "stale version", r.commit(req).Code, wire.InvalidUpdateVersion)
+	equal(t, "offset", r.fetch().Offset, 8)
+}
+
+func TestLower(t *testing.T) {
+	r := newRig(t, self)
+	r.commit(byMirror(7))
+	r.lower(9, false)
+	equal(t, "mirrored offset below the truncation", r.fetch().Offset, 7)
+	r.lower(5, false)
+	equal(t, "mirrored offset above the truncation", r.fetch().Offset, 5)
+	m := r.join(0)
+	r.commit(byMember(m, 8))
+	r.lower(5, false)
+	equal(t, "member's offset", r.fetch().Offset, 8)
+	r.lower(5, true)
+	equal(t, "member's offset when all are lowered", r.fetch().Offset, 5)
+	equal(t, "member's stale position", r.commit(byMember(m, 8)).Code, wire.IllegalGeneration)
+}
+
+func TestRetriedLowerWaitsForTheFirst(t *testing.T) {
+	r := newRig(t, self, follower)
+	r.commit(byMirror(7))
+	r.replicate()
+	r.lower(5, false)
+	equal(t, "response before replication", r.lower(5, false), nil)
+	r.replicate()
+	for range 2 {
+		equal(t, "response", response[*wire.LowerOffsetsResponse](r).Code, wire.OK)
+	}
+}
+
+func TestDeletedTopicLosesItsOffsets(t *testing.T) {
+	r := newRig(t, self)
+	r.commit(byMirror(7))
+	r.env.DiskFull = true
+	r.env.Image.Apply(&record.RemoveTopicRecord{Topic: orders.Topic})
+	r.Removed(func(id.Partition) *replica.Replica { return r.replica }, r.env)
+	equal(t, "tombstone is retried", r.armed(group.TimerSweep), true)
+	equal(t, "commit to the deleted topic", r.commit(byMirror(8)).Code, wire.UnknownTopicOrPartition)
+	r.createOrders()
+	equal(t, "offset in the recreated topic", r.fetch().Offset, -1)
+	equal(t, "commit to a full disk", r.commit(byMirror(8)).Code, wire.CoordinatorNotAvailable)
+	r.env.DiskFull = false
+	r.SweepAgain(r.replica, r.env)
+	equal(t, "tombstone", r.replica.Log.LastBatch().Groups[0].Tombstone, true)
+}
+
+func TestCloneIsIndependent(t *testing.T) {
+	r := newRig(t, self)
+	m := r.join(0)
+	r.commit(byMember(m, 7))
+	clone := r.Clone()
+	r.commit(byMember(r.join(0), 8))
+	r.Coordinator = clone
+	equal(t, "offset", r.fetch().Offset, 7)
+	equal(t, "heartbeat", r.heartbeat(m), wire.OK)
+}
