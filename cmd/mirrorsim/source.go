@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
@@ -144,11 +144,11 @@ func (x *source) report(r *runner.Result) *runner.Report {
 // isFile tells whether a name is that of a file, and not of a scenario of the catalogue.
 func isFile(name string) bool { return strings.ContainsAny(name, "/.") }
 
-// load is the scenario of that name from the catalogue, or from a file when the name looks like a path. The file may be a
+// load returns the catalogue case or finding of that name, or reads a file when the name looks like a path. The file may be a
 // recording: then its scenario with its choose lines.
 func load(name string) (*format.Scenario, error) {
 	if !isFile(name) {
-		f, err := catalogue.Find(name)
+		f, err := findings.Find(name)
 		var unknown *format.InputError
 		if errors.As(err, &unknown) {
 			unknown.Want = append([]string{"a file, such as mine.scn or ./mine"}, unknown.Want...)
