@@ -3,6 +3,7 @@
 
 BENCH     ?= ./sim/... ./model/... ./checkers/... ./scenarios/...
 BENCHTIME ?= 200ms
+FUZZTIME  ?= 10s
 COUNT     ?= 2000
 SEED      ?= 0
 FAULTS    ?= light
@@ -18,7 +19,7 @@ RELEASE       := ffa82ac
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help build install dist run sweep compare reach explore soak proof mutants test test-long compat lint bench long race
+.PHONY: help fuzz build install dist run sweep compare reach explore soak proof mutants test test-long compat lint bench long race
 
 help: ## print this list
 	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
@@ -64,6 +65,13 @@ test: ## run the quick tests
 
 test-long: ## run every test, including the slow suites (the browser test needs Chromium)
 	go test -timeout 60m ./...
+
+fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
+	@targets=$$(grep -rEo --include='*_test.go' --exclude-dir=testdata '^func $(or $(NAME),Fuzz[A-Za-z0-9_]*)\(' . | sed 's|/[^/]*:func | |; s|($$||'); \
+	test -n "$$targets" || { echo "no fuzz target is called $(NAME)"; exit 2; }; \
+	echo "$$targets" | while read -r dir name; do \
+		echo "$$dir $$name"; go test "$$dir" -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x || exit 1; \
+	done
 
 compat: ## check that the Go API is compatible with the release
 	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go run ./cmd/mirrorcompat "$$old" .
