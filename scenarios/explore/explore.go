@@ -20,15 +20,15 @@ import (
 
 // ExploreOptions say what is explored.
 type ExploreOptions struct {
-	Design      *runner.Design
-	Departures  int  // at most, of one run; up to 14
-	Crashes     int  // at most, of one run
-	Controllers bool // crash controllers too, not brokers only
-	From, To    int  // the steps between whose begins and ends runs depart and nodes crash, from 1; To 0: the last one
-	MaxStates   int  // 0: no bound
-	Jobs        int  // 0: one a core. What comes out does not depend on it
-	AllOrders   bool // what commutes with the calm move is made before it too
-	Apart       bool // equal states are not merged: for tests of the merging
+	Design      *runner.Design // nil: the protocol that the scenario names
+	Departures  int            // at most, of one run; up to 14
+	Crashes     int            // at most, of one run
+	Controllers bool           // crash controllers too, not brokers only
+	From, To    int            // the steps between whose begins and ends runs depart and nodes crash, from 1; To 0: the last one
+	MaxStates   int            // 0: no bound
+	Jobs        int            // 0: one a core. What comes out does not depend on it
+	AllOrders   bool           // what commutes with the calm move is made before it too
+	Apart       bool           // equal states are not merged: for tests of the merging
 	Quantum     id.Duration
 	Progress    func(ExploreProgress)
 	Command     string // that repeats the exploration
@@ -81,6 +81,13 @@ const (
 // Explore follows every run of a scenario that departs from the calm one at most so often with at most so many crashes. The error
 // is one of the scenario or of the options. When the context is done, the report says what was done until then.
 func Explore(ctx context.Context, s *format.Scenario, o ExploreOptions) (*ExploreReport, error) {
+	var err error
+	if o.Design, err = o.Design.Resolve(s); err != nil {
+		return nil, err
+	}
+	if err := runner.Runnable(s, o.Design.Config); err != nil {
+		return nil, err
+	}
 	x, first, err := newExploration(s, o)
 	if err != nil {
 		return nil, err
@@ -225,7 +232,7 @@ func (x *exploration) block(block []*state, depth int) error {
 			e := expander{exploration: x, price: &x.prices[job], ahead: x.ahead[job], space: &x.spaces[job], left: &x.left[job]}
 			defer func() {
 				if p := recover(); p != nil {
-					err = &runner.PanicError{x.options.Command, p, string(debug.Stack())}
+					err = &runner.PanicError{Reproduce: x.options.Command, Reason: p, Stack: string(debug.Stack())}
 				}
 			}()
 			for i := job; i < len(block); i += x.options.Jobs {

@@ -14,6 +14,10 @@ import (
 // Tell is the calm run of a scenario as text for people: what the file says of it, the run in outline, what was violated or not
 // as expected, and what was lost. name is how a command names the scenario. The error says that it cannot be run.
 func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
+	d, err := d.Resolve(s)
+	if err != nil {
+		return "", err
+	}
 	o := &runner.Outline{}
 	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Story: o, CrossCheck: true})
 	if err != nil {

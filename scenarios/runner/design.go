@@ -24,8 +24,11 @@ type Set struct{ Name, Token string }
 
 // Choose is the design under which s runs: the file's revision and its set lines, then what the command line says, which
 // overrides the file: revision is "" or a revision's name, sets are of the form NAME=TOKEN. The error is a
-// *format.InputError.
+// *format.InputError. s may be nil, to choose a design for generated scenarios.
 func Choose(s *format.Scenario, revision string, sets []string) (*Design, error) {
+	if s == nil {
+		s = &format.Scenario{}
+	}
 	d := &Design{Revision: DefaultRevision}
 	var overrides []string
 	if s.Revision != "" {
@@ -102,6 +105,9 @@ func DecisionName(key string) string {
 
 // Flags are the design as command-line flags.
 func (d *Design) Flags() string {
+	if d == nil {
+		return ""
+	}
 	text := "--protocol " + d.Revision
 	for _, s := range d.Sets {
 		text += " --set " + s.Name + "=" + s.Token
@@ -111,6 +117,9 @@ func (d *Design) Flags() string {
 
 // Report is the design as reports have it.
 func (d *Design) Report() ReportProtocol {
+	if d == nil {
+		d = &Design{}
+	}
 	p := ReportProtocol{d.Revision, map[string]string{}}
 	for _, s := range d.Sets {
 		p.Set[s.Name] = s.Token

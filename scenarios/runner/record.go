@@ -24,6 +24,13 @@ type Recording struct {
 
 // Record runs s and records it. o.Protocol is d.Config; o.Listen is called as well. The error is that of Run.
 func Record(s *format.Scenario, d *Design, o Options) (*Result, *Recording, error) {
+	d, err := d.Resolve(s)
+	if err != nil {
+		return nil, nil, err
+	}
+	if o.Protocol == (Options{}).Protocol {
+		o.Protocol = d.Config
+	}
 	t := &tracer{}
 	o.Listen = both(t.keep, o.Listen)
 	r, err := Run(s, o)
@@ -37,9 +44,11 @@ func Record(s *format.Scenario, d *Design, o Options) (*Result, *Recording, erro
 // the same history by itself.
 func Baked(s *format.Scenario, d *Design, r *Result) *format.Scenario {
 	b := *s
-	b.Revision, b.Sets = d.Revision, nil
-	for _, x := range d.Sets {
-		b.Sets = append(b.Sets, format.Set{Key: x.Name, Token: x.Token})
+	if d != nil {
+		b.Revision, b.Sets = d.Revision, nil
+		for _, x := range d.Sets {
+			b.Sets = append(b.Sets, format.Set{Key: x.Name, Token: x.Token})
+		}
 	}
 	b.Schedule = slices.Clone(r.Deviations)
 	return &b

@@ -3,6 +3,7 @@ package runner
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
@@ -178,5 +179,5 @@ func Reproduce(name string, d *Design, seed *uint64) string {
 	if seed != nil {
 		text += fmt.Sprint(" --seed ", *seed)
 	}
-	return text + " " + d.Flags()
+	return strings.TrimSpace(text + " " + d.Flags())
 }

@@ -16,9 +16,9 @@ import (
 
 // Options say how a scenario is run.
 type Options struct {
-	Protocol protocol.Config
-	Choices  choice.Chooser // nil: the file's choose lines, and calm where there is none
-	Net      sim.Network    // what the choices may do to messages; the zero value is a calm network
+	Protocol protocol.Config // zero: the protocol and set lines of the scenario
+	Choices  choice.Chooser  // nil: the file's choose lines, and calm where there is none
+	Net      sim.Network     // what the choices may do to messages; the zero value is a calm network
 	// Deliver hears every message right before its receiver handles it, Listen every event, and Story tells the run. Nil:
 	// nobody listens.
 	Deliver func(at id.Duration, from, to id.Node, b wire.Body)
@@ -35,6 +35,8 @@ type Options struct {
 	History *history.Writer
 	// Stop is asked every few thousand inputs whether the run is to end at once; nil: it never is.
 	Stop func() bool
+	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
+	Invariants []Invariant
 }
 
 // Result is what a run came to.
@@ -79,7 +81,7 @@ func (r *Result) Violated() bool {
 
 // Runnable is nil when s can be run under config, and otherwise the error that Run would answer.
 func Runnable(s *format.Scenario, config protocol.Config) error {
-	_, err := wireUp(s, config)
+	_, err := Prepare(s, Options{Protocol: config})
 	return err
 }
 
@@ -125,6 +127,7 @@ func (r *Execution) Boot() error {
 	w := &watch{suite: suite, lean: r.Lean, cover: newCovering(r.Cluster), reach: reaching{Reach: NewReach(), brokers: r.Brokers},
 		cost: costing{cluster: r.Cluster}, cluster: r.Cluster, clients: make([]clientWork, len(r.boots)), listen: r.Options.Listen, bare: r.bareName}
 	r.created = map[topicOn]int{}
+	w.invariants = startInvariants(r.Options.Invariants)
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
@@ -175,6 +178,9 @@ func (r *Execution) Finish() {
 	res.points, res.cluster = r.watch().points, r.Cluster
 	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
 	res.Deliveries, res.Events, res.Choices = r.World.Count()
+	for _, x := range r.watch().invariants {
+		res.Verdicts = append(res.Verdicts, x.finish(res.Ledger))
+	}
 	if cross := r.watch().cross; cross != nil {
 		v, counts := cross.Verdict(res.Events)
 		res.Verdicts, res.Crossed, res.Pictures = append(res.Verdicts, v), counts, cross.Pictures()

@@ -19,7 +19,8 @@ import (
 // on a connection; timers fire late. Nothing is lost, doubled or overtaken on its link; that takes a fault.
 var Noise = sim.Network{Delay: 1 << 12, Jitter: 1 << 14, MaxDelay: 100 * id.Millisecond}
 
-// WithSeed are o with the choices of a seed, from 0 to 2^53-1.
+// WithSeed returns o with the schedule of a seed, from 0 to 2^53-1, as in "mirrorsim run SCENARIO --seed N". For the
+// scenario generated from the same seed it equals WithLevel, so the run is the one that a sweep makes.
 func (o Options) WithSeed(seed uint64) Options {
 	o.Choices, o.Net = choice.Seeded(seed), Noise
 	return o
@@ -42,6 +43,10 @@ type Check struct {
 // before. name is how a command names the scenario. When the context is done, the answer is the runs that were made by then. The
 // error says that it cannot be run.
 func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, seeds int) ([]Check, error) {
+	d, err := d.Resolve(s)
+	if err != nil {
+		return nil, err
+	}
 	var list []Check
 	options, calm := Options{Protocol: d.Config, CrossCheck: true, Stop: func() bool { return ctx.Err() != nil }}, true
 	for i := -1; i < seeds; i++ {

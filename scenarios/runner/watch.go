@@ -30,6 +30,8 @@ type watch struct {
 	points  []pointReached        // so far
 	last    pointReached          // where the last event was: its node and partition
 	holders atomic.Int32          // how many worlds share it at most; 0: it is one world's alone
+
+	invariants []*invariantRun // not cloned
 }
 
 // clientWork is what the steps have asked of one client, and what has returned.
@@ -118,6 +120,9 @@ func (w *watch) result(step int) (code wire.Code, done, asked bool) {
 // Observe takes in the next event of the history.
 func (w *watch) Observe(e *event.Event) {
 	w.suite.Observe(e)
+	for _, x := range w.invariants {
+		x.observe(w.suite.Ledger(), e)
+	}
 	if w.cross != nil {
 		w.cross.Observe(e)
 	}
@@ -214,7 +219,7 @@ func (w *watch) Share() {
 // Own is the watch itself if no other world holds it and nobody listens to it, or else a clone. A world gives up its hold only when
 // it has its clone, so that nobody changes what is being cloned.
 func (w *watch) Own() sim.Monitor {
-	if w.holders.Load() <= 1 && w.listen == nil && w.cross == nil {
+	if w.holders.Load() <= 1 && w.listen == nil && w.cross == nil && w.invariants == nil {
 		w.holders.Store(0)
 		return w
 	}

@@ -17,7 +17,7 @@ const DefaultDoomRuns = 40
 
 // DoomOptions say of which failing run it is looked for where it was lost, and how.
 type DoomOptions struct {
-	Design  *runner.Design
+	Design  *runner.Design // nil: the protocol that the scenario names
 	Choices choice.Chooser // of the failing run; nil: the file's choose lines
 	Net     sim.Network    // of the failing run
 	// Noise is the network of the continuations; nil: that of the failing run, or the package's Noise where that one is calm.
@@ -47,6 +47,13 @@ func (o *DoomOptions) noise() sim.Network {
 // moments are found by halving what lies between one where few fail and one where all do. When the context is done, the answer is
 // what is known by then. The error is a *NoFailureError, the context's, or that of Run.
 func Doom(ctx context.Context, name string, s *format.Scenario, o DoomOptions) (*DoomReport, error) {
+	var err error
+	if o.Design, err = o.Design.Resolve(s); err != nil {
+		return nil, err
+	}
+	if err := runner.Runnable(s, o.Design.Config); err != nil {
+		return nil, err
+	}
 	d, err := newDooming(ctx, name, s, o)
 	if err != nil {
 		return nil, err

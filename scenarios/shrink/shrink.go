@@ -18,7 +18,7 @@ const DefaultShrinkRuns = 3000
 
 // ShrinkOptions say how a failure is shrunk.
 type ShrinkOptions struct {
-	Design  *runner.Design
+	Design  *runner.Design // nil: the protocol that the scenario names
 	Choices choice.Chooser // of the failing run; nil: the file's choose lines
 	Net     sim.Network    // of the failing run
 	Runs    int            // at most; 0: DefaultShrinkRuns
@@ -26,6 +26,7 @@ type ShrinkOptions struct {
 	// Property and Group name the failure that is kept; empty: any, the first one of the run.
 	Property, Group string
 	Progress        func(ShrinkProgress)
+	Invariants      []runner.Invariant // checked in addition to the built-in properties
 }
 
 // ShrinkProgress is how far a shrinker is.
@@ -67,6 +68,10 @@ func (e *UnrepeatableError) Error() string {
 // the same group. When the context is done, the answer is the best so far. The error is a *NoFailureError, an
 // *UnrepeatableError, the context's before there was anything to answer, or that of Run.
 func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, error) {
+	var err error
+	if o.Design, err = o.Design.Resolve(s); err != nil {
+		return nil, err
+	}
 	k := &shrinker{ctx: ctx, options: o, most: o.Runs, seen: map[uint64]bool{}}
 	if k.most == 0 {
 		k.most = DefaultShrinkRuns
@@ -110,7 +115,8 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	if err := k.ctx.Err(); err != nil {
 		return Size{}, err
 	}
-	o := runner.Options{Protocol: k.options.Design.Config, Choices: k.options.Choices, Net: k.options.Net, CrossCheck: true}
+	o := runner.Options{Protocol: k.options.Design.Config, Choices: k.options.Choices, Net: k.options.Net, CrossCheck: true,
+		Invariants: k.options.Invariants}
 	first, differs, err := (&runner.Twice{Ctx: k.ctx}).Run(s, o)
 	switch {
 	case err != nil:
@@ -160,7 +166,7 @@ func (k *shrinker) try(c *format.Scenario) bool {
 	}
 	k.runs++
 	r, err := runner.Run(parsed, runner.Options{Protocol: k.options.Design.Config, CrossCheck: k.property == checkers.Crossed.String(),
-		Stop: func() bool { return k.ctx.Err() != nil }})
+		Invariants: k.options.Invariants, Stop: func() bool { return k.ctx.Err() != nil }})
 	failed := false
 	if err == nil && !r.Stopped {
 		var problem runner.Problem

@@ -50,6 +50,9 @@ const compareBlock = 50
 // CompareDesigns sweeps the same seeds under each of the designs. When the context is done it stops within a moment and reports what
 // was done. The error is one of Sweep.
 func CompareDesigns(ctx context.Context, o CompareDesignsOptions) (*DesignComparison, error) {
+	if err := o.resolve(); err != nil {
+		return nil, err
+	}
 	began := time.Now()
 	r := newDesignComparison(&o)
 	if o.block == 0 {
@@ -85,6 +88,9 @@ func CompareDesigns(ctx context.Context, o CompareDesignsOptions) (*DesignCompar
 // CompareOptionsOf are the options of a decision, an id or a name, put one after the other into a revision. The error is a
 // *format.InputError.
 func CompareOptionsOf(base *runner.Design, key string) (list []CompareDesign, err error) {
+	if base, err = base.Resolve(nil); err != nil {
+		return nil, err
+	}
 	for _, d := range protocol.Decisions() {
 		if d.Name != runner.DecisionName(key) {
 			continue
@@ -108,6 +114,9 @@ func CompareOptionsOf(base *runner.Design, key string) (list []CompareDesign, er
 
 // CompareOrdersOf are all orders of the steps of a stop, put one after the other into a revision.
 func CompareOrdersOf(base *runner.Design) (list []CompareDesign, err error) {
+	if base, err = base.Resolve(nil); err != nil {
+		return nil, err
+	}
 	for _, d := range protocol.Decisions() {
 		if !d.All {
 			continue

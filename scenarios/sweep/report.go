@@ -119,6 +119,9 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 	for _, p := range checkers.Properties() {
 		r.Properties = append(r.Properties, SweepProperty{ID: p.ID, sampled: p.Sampled || p.Beside})
 	}
+	for _, x := range o.Invariants {
+		r.Properties = append(r.Properties, SweepProperty{ID: x.Name})
+	}
 	for _, s := range situations {
 		r.Coverage = append(r.Coverage, SweepCoverage{ID: s.id, Want: s.want})
 	}
@@ -144,7 +147,8 @@ func (r *SweepReport) add(x *swept) {
 	r.Deliveries += x.result.Deliveries
 	r.Events += x.result.Events
 	for i := range x.result.Verdicts {
-		r.Properties[i].add(&x.result.Verdicts[i])
+		v := &x.result.Verdicts[i]
+		r.Properties[slices.IndexFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property })].add(v)
 	}
 	for i := range situations {
 		if situations[i].met(&x.result.Coverage) {

@@ -39,6 +39,9 @@ type soakHead struct {
 // interrupted it goes on behind the last block noted; with one of another sweep, or of a program built of other sources, the error
 // is a *format.SyntaxError and nothing is run. The report is of all blocks, the earlier ones included.
 func Soak(ctx context.Context, o SweepOptions, file string) (*SweepReport, error) {
+	if err := o.resolve(); err != nil {
+		return nil, err
+	}
 	if o.block == 0 {
 		o.block = soakBlock
 	}
@@ -86,7 +89,7 @@ func Soak(ctx context.Context, o SweepOptions, file string) (*SweepReport, error
 func (o *SweepOptions) fitBlocks(file string, blocks []*SweepReport) error {
 	for i, b := range blocks {
 		start, count := o.Start+uint64(i*o.block), min(o.block, o.Count-i*o.block)
-		if b.SeedStart != start || b.Count != count || b.Runs != count || len(b.Properties) != len(checkers.Properties()) {
+		if b.SeedStart != start || b.Count != count || b.Runs != count || len(b.Properties) != len(checkers.Properties())+len(o.Invariants) {
 			return &format.SyntaxError{File: file, Line: i + 2, Word: fmt.Sprintf("seeds %d to %d", b.SeedStart, b.SeedStart+uint64(b.Count)-1),
 				Message: "not a block of this sweep: it has another number of seeds, or the file was changed",
 				Want:    []string{fmt.Sprintf("seeds %d to %d", start, int64(start)+int64(count)-1), "another file"}}

@@ -25,12 +25,14 @@ type SweepOptions struct {
 	Count int    // of seeds, one after the other
 	Jobs  int    // runs at the same time; 0: one a core. What comes out does not depend on it
 	Level faults.Level
-	// Designs are dealt over the seeds, one after the other: at least one.
+	// Designs are dealt over the seeds, one after the other. None means the default revision.
 	Designs []*runner.Design
 	Shrink  int  // most runs to shrink one failure of each group with; 0: nothing is shrunk
 	Doom    bool // say of each failure that was shrunk where it was lost
 	// FaultsEnd is DoomOptions.FaultsEnd of that.
 	FaultsEnd bool
+	// Invariants are checked in every run, in addition to the built-in properties.
+	Invariants []runner.Invariant
 
 	// Each is called once a seed, in the order of the seeds, with what the run came to; Shrinking when the seeds are
 	// done and failures are shrunk. Both may be nil, and are called by one goroutine at a time.
@@ -47,6 +49,9 @@ type SweepOptions struct {
 // twice and compared before anything else is made of them. When the context is done it stops within a moment and reports
 // what was done. The error says that something cannot be run, or is a *PanicError.
 func Sweep(ctx context.Context, o SweepOptions) (*SweepReport, error) {
+	if err := o.resolve(); err != nil {
+		return nil, err
+	}
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
@@ -143,11 +148,12 @@ func (w *sweep) merge(end bool) {
 func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = &runner.PanicError{ReproduceSeed(w.options.designOf(seed), seed, w.options.Level), p, string(debug.Stack())}
+			err = &runner.PanicError{Reproduce: ReproduceSeed(w.options.designOf(seed), seed, w.options.Level), Reason: p, Stack: string(debug.Stack())}
 		}
 	}()
 	s, design := generate.Generate(seed, w.options.Level), w.options.designOf(seed)
 	o := runner.Options{Protocol: design.Config, CrossCheck: seed%crossedEvery == 0}.WithLevel(seed, w.options.Level)
+	o.Invariants = w.options.Invariants
 	t := w.twice(ctx, seed)
 	r, differs, err := t.Run(s, o)
 	if err != nil {
@@ -218,13 +224,13 @@ func (w *sweep) shrink(ctx context.Context) error {
 func (w *sweep) shrinkOne(ctx context.Context, f *SweepFailure) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = &runner.PanicError{f.Reproduce, p, string(debug.Stack())}
+			err = &runner.PanicError{Reproduce: f.Reproduce, Reason: p, Stack: string(debug.Stack())}
 		}
 	}()
 	seed := f.Examples[0]
 	o := runner.Options{}.WithLevel(seed, w.options.Level)
 	x, err := shrink.Shrink(ctx, generate.Generate(seed, w.options.Level), shrink.ShrinkOptions{Design: w.options.designOf(seed), Choices: o.Choices,
-		Net: o.Net, Runs: w.options.Shrink, Found: f.Reproduce, Property: f.Property, Group: f.Group})
+		Net: o.Net, Runs: w.options.Shrink, Found: f.Reproduce, Property: f.Property, Group: f.Group, Invariants: w.options.Invariants})
 	var none *shrink.NoFailureError
 	var unrepeatable *shrink.UnrepeatableError
 	switch {

@@ -1,0 +1,61 @@
+package runner
+
+import (
+	"errors"
+	"fmt"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim/choice"
+)
+
+var errNoScenario = errors.New("the scenario is nil or has no clusters")
+
+// Resolve returns d with its defaults filled in. A nil or zero design means the protocol that s names, and a design
+// without a Config gets that of its Revision and Sets. s may be nil, as for [Choose].
+func (d *Design) Resolve(s *format.Scenario) (*Design, error) {
+	if d == nil {
+		return Choose(s, "", nil)
+	}
+	if d.Config.StopOrder != (protocol.Config{}).StopOrder {
+		return d, nil
+	}
+	if d.Config != (protocol.Config{}) {
+		return nil, errors.New("the protocol configuration is incomplete: start from protocol.Revision")
+	}
+	var sets []string
+	for _, x := range d.Sets {
+		sets = append(sets, x.Name+"="+x.Token)
+	}
+	return Choose(s, d.Revision, sets)
+}
+
+// resolve validates the options and fills in the defaults that depend on the scenario.
+func (o Options) resolve(s *format.Scenario) (Options, error) {
+	if s == nil || len(s.Clusters) == 0 {
+		return o, errNoScenario
+	}
+	d, err := (&Design{Config: o.Protocol}).Resolve(s)
+	if err != nil {
+		return o, err
+	}
+	o.Protocol = d.Config
+	if o.Net == Noise { // set by WithSeed
+		if seed, level, ok := origin(s); ok && o.Choices == choice.Seeded(seed) {
+			o = o.WithLevel(seed, level)
+		}
+	}
+	return o, validateInvariants(o.Invariants)
+}
+
+// origin returns the seed and fault level of a generated scenario. They are read from its name, which survives printing
+// and parsing.
+func origin(s *format.Scenario) (seed uint64, level faults.Level, ok bool) {
+	var word string
+	if _, err := fmt.Sscanf(s.Name, "seed-%d-%s", &seed, &word); err != nil {
+		return 0, 0, false
+	}
+	level, err := faults.ParseLevel(word)
+	return seed, level, err == nil
+}
