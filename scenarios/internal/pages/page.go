@@ -16,6 +16,7 @@ import (
 type family struct{ letters, title string }
 
 var families = []family{
+	{"K", "Runs recorded on real brokers"},
 	{"F", "Failover and failback"},
 	{"T", "Transactions and producers"},
 	{"S", "State machine, coordinator, controller"},
