@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -68,7 +69,7 @@ func TestPrototypeRuns(t *testing.T) {
 	}
 }
 
-func runAligned(t *testing.T, name string, hooks *runner.Hooks) *runner.Result {
+func runAligned(t *testing.T, name string, story runner.Narrator) *runner.Result {
 	t.Helper()
 	file, err := catalogue.Find(name)
 	if err != nil {
@@ -83,7 +84,7 @@ func runAligned(t *testing.T, name string, hooks *runner.Hooks) *runner.Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := runner.Run(s, runner.Options{Protocol: design.Config, Story: hooks})
+	result, err := runner.Run(s, runner.Options{Protocol: design.Config, Story: story})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,4 +129,15 @@ func logLayout(batches []*record.Batch, epochs []disk.Epoch, renumber func(int32
 		}
 	}
 	return lines
+}
+
+func TestAlignedPrintsLogAlignment(t *testing.T) {
+	var trace strings.Builder
+	runAligned(t, "K1", runner.NewStory(&trace))
+	if text := trace.String(); !strings.Contains(text, "LOG_ALIGNMENT") || strings.Contains(text, "PREPARING") {
+		t.Errorf("the trace should say LOG_ALIGNMENT and never PREPARING:\n%s", text)
+	}
+	if state, _ := record.ParseState("LOG_ALIGNMENT"); state != record.Preparing {
+		t.Errorf("LOG_ALIGNMENT parses as %v", state)
+	}
 }

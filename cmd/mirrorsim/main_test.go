@@ -227,8 +227,10 @@ func TestShowStory(t *testing.T) {
 }
 
 func TestProtocolsExplain(t *testing.T) {
-	for word, want := range map[string]string{"marker": "D1 marker", "d7": "D7 stop-bump", "first": "start-stop but for",
-		"add-remove": "names AddTopicsToMirror, RemoveTopicsFromMirror, .paused, .removed"} {
+	for word, want := range map[string]string{"marker": "D1 marker", "d7": "D7 stop-bump", "first": "Changes from start-stop",
+		"abort-failure": "ignore (prototype code: MirrorMetadataManager.abortOngoingTransactions)",
+		"stop-from":     "any (our interpretation)", "aligned": "abort (KIP text)",
+		"add-remove": "AddTopicsToMirror, RemoveTopicsFromMirror, .paused, .removed"} {
 		if code, out, _ := command("protocols", "--explain", word); code != 0 || !strings.Contains(out, want) {
 			t.Errorf("--explain %s: exit status %d\n%s", word, code, out)
 		}
@@ -246,7 +248,7 @@ func TestProtocolsStates(t *testing.T) {
 		args []string
 		want []string
 	}{
-		{nil, []string{"\nEPOCH_FENCING (", "  from   UNKNOWN       stopped is desired (D46 unknown-stop=stopping)\n", "(D25 early-pause)\n"}},
+		{nil, []string{"\nEPOCH_FENCING (", "  from   UNKNOWN       a stop was accepted (D46 unknown-stop=stopping)\n", "(D25 early-pause)\n"}},
 		{[]string{"--mermaid"}, []string{"stateDiagram-v2\n", "    [*] --> STOPPING: D46 unknown-stop=stopping\n", "    PAUSED --> MIRRORING\n"}},
 		{[]string{"--json"}, []string{`{"schema":"mirrorsim.states/1"`, `"decision":"D25 early-pause"`}},
 	} {

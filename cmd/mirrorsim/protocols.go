@@ -50,7 +50,8 @@ type changeReport struct {
 	Decision string `json:"decision"`         // its id
 	Name     string `json:"name"`             // of the decision
 	Token    string `json:"token"`            // that the revision chooses
-	Mark     string `json:"mark,omitempty"`   // *: a reading of the text; –: the text does not ask; +: changed from the base
+	Mark     string `json:"mark,omitempty"`   // the basis as a symbol: none, †, *, – or +
+	Basis    string `json:"basis"`            // KIP text, prototype code, our interpretation, not applicable or our change
 	Reason   string `json:"reason,omitempty"` // of the choice
 }
 
@@ -59,13 +60,12 @@ func protocolsCommand(asJSON *bool) *cobra.Command {
 	var states, mermaid bool
 	c := &cobra.Command{
 		Use:   "protocols",
-		Short: "Print the revisions of the design and its decision points",
-		Long: "protocols prints the revisions, what each one that is based on another changes and why, and the decision points\n" +
-			"with the option that each revision chooses. --explain says all about one decision or one revision. A token with *\n" +
-			"is a reading where the revision's text is silent, one with – is chosen though nothing asks, one with + is changed.\n\n" +
-			"--states prints the state machine of a mirrored partition instead, with the decisions that its edges depend on;\n" +
-			"with --mermaid as a diagram in Mermaid's language.",
-		Args: arguments(0, 0),
+		Short: "List the protocol revisions and their design decisions",
+		Long: "A decision is a point where versions of KIP-1279 differ or leave the behaviour open. A revision chooses one\n" +
+			"option for each decision. Other commands take --protocol REVISION and --set DECISION=OPTION.\n\n" +
+			"Each choice shows its basis: the KIP text, the prototype's code, or our interpretation.",
+		Example: "  mirrorsim protocols --explain stop-from\n  mirrorsim protocols --explain hardened\n  mirrorsim protocols --states",
+		Args:    arguments(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if states || mermaid {
 				return printStates(c.OutOrStdout(), explain, states, mermaid, *asJSON)
@@ -85,9 +85,9 @@ func protocolsCommand(asJSON *bool) *cobra.Command {
 			return nil
 		},
 	}
-	c.Flags().StringVar(&explain, "explain", "", "say all about one decision, by `NAME` or id, or about one revision")
+	c.Flags().StringVar(&explain, "explain", "", "describe the decision or revision `NAME`")
 	c.Flags().BoolVar(&states, "states", false, "print the state machine of a mirrored partition")
-	c.Flags().BoolVar(&mermaid, "mermaid", false, "with --states: as a Mermaid diagram")
+	c.Flags().BoolVar(&mermaid, "mermaid", false, "with --states, print a Mermaid diagram")
 	return c
 }
 
@@ -96,11 +96,11 @@ func printStates(out io.Writer, explain string, states, mermaid, asJSON bool) er
 	m := report.States()
 	switch {
 	case !states:
-		return &format.InputError{Word: "--mermaid", Message: "--mermaid is a form of --states", Want: []string{"--states --mermaid"}}
+		return &format.InputError{Word: "--mermaid", Message: "--mermaid requires --states", Want: []string{"--states --mermaid"}}
 	case explain != "":
-		return &format.InputError{Word: "--explain", Message: "--explain says nothing of states", Want: []string{"--states", "--states --mermaid"}}
+		return &format.InputError{Word: "--explain", Message: "--explain cannot be combined with --states", Want: []string{"--states", "--states --mermaid"}}
 	case mermaid && asJSON:
-		return &format.InputError{Word: "--json", Message: "a diagram is not printed as JSON", Want: []string{"--states --mermaid", "--states --json"}}
+		return &format.InputError{Word: "--json", Message: "--mermaid cannot be combined with --json", Want: []string{"--states --mermaid", "--states --json"}}
 	case asJSON:
 		printJSON(out, m)
 	case mermaid:
@@ -135,12 +135,12 @@ func protocolsOf(only string) (*protocolsReport, error) {
 		}
 		row := revisionReport{p.Name, p.Doc, p.Base, namesOf(p.Name), nil}
 		for _, x := range p.Changes {
-			row.Changes = append(row.Changes, changeReport{x.Decision, names[x.Decision], x.Token, x.Mark.String(), x.Reason})
+			row.Changes = append(row.Changes, changeReport{x.Decision, names[x.Decision], x.Token, x.Mark.String(), x.Mark.Basis(), x.Reason})
 		}
 		rep.Revisions = append(rep.Revisions, row)
 	}
 	if len(rep.Decisions)+len(rep.Revisions) == 0 {
-		return nil, &format.InputError{Word: only, Message: fmt.Sprintf("--explain %s: no decision or revision is called so", only), Want: want}
+		return nil, &format.InputError{Word: only, Message: fmt.Sprintf("--explain %s: unknown decision or revision", only), Want: want}
 	}
 	return rep, nil
 }
@@ -162,73 +162,4 @@ func chosenBy(decision, token string) []string {
 		}
 	}
 	return list
-}
-
-func printProtocols(out io.Writer, rep *protocolsReport) {
-	fmt.Fprintln(out, "Revisions")
-	for _, r := range rep.Revisions {
-		fmt.Fprintf(out, "  %-11s %s\n", r.Name, r.Doc)
-		if r.Base != "" {
-			printChanges(out, r)
-		}
-	}
-	fmt.Fprintf(out, "\nDecisions (mirrorsim protocols --explain NAME says more)\n  %-4s %-18s", "", "")
-	for _, r := range rep.Revisions {
-		fmt.Fprintf(out, " %-24s", r.Name)
-	}
-	fmt.Fprintln(out)
-	for _, d := range rep.Decisions {
-		fmt.Fprintf(out, "  %-4s %-18s", d.ID, d.Name)
-		for _, r := range rep.Revisions {
-			c, err := protocol.Revision(r.Name)
-			if err != nil {
-				panic(err)
-			}
-			fmt.Fprintf(out, " %-24s", c.Get(d.Name)+markOf(r, d.ID))
-		}
-		fmt.Fprintln(out)
-	}
-}
-
-func markOf(r revisionReport, decision string) string {
-	for _, c := range r.Changes {
-		if c.Decision == decision {
-			return c.Mark
-		}
-	}
-	return ""
-}
-
-func printChanges(out io.Writer, r revisionReport) {
-	if len(r.Changes) == 0 {
-		fmt.Fprintf(out, "    is %s\n", r.Base)
-		return
-	}
-	fmt.Fprintf(out, "    is %s but for:\n", r.Base)
-	for _, x := range r.Changes {
-		fmt.Fprintf(out, "    %-4s %s=%s: %s\n", x.Decision, x.Name, x.Token, x.Reason)
-	}
-}
-
-func printExplained(out io.Writer, rep *protocolsReport) {
-	for _, d := range rep.Decisions {
-		fmt.Fprintf(out, "%s %s: %s\nSource: %s\n", d.ID, d.Name, d.Doc, d.Source)
-		for _, o := range d.Options {
-			in := ""
-			if len(o.In) > 0 {
-				in = " [" + strings.Join(o.In, ", ") + "]"
-			}
-			fmt.Fprintf(out, "  %-24s %s%s\n", o.Token, o.Doc, in)
-		}
-	}
-	for _, r := range rep.Revisions {
-		fmt.Fprintf(out, "%s: %s\n  names %s\n", r.Name, r.Doc, strings.Join(r.Names, ", "))
-		if r.Base != "" {
-			printChanges(out, r)
-			continue
-		}
-		for _, x := range r.Changes {
-			fmt.Fprintf(out, "  %-4s %-18s %s%s\n", x.Decision, x.Name, x.Token, x.Mark)
-		}
-	}
 }

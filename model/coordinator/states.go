@@ -44,82 +44,78 @@ const (
 // mirroringRows are the states up to MIRRORING, and those that it leaves for and returns from.
 func mirroringRows() []Row {
 	return []Row{
-		{State: record.Unknown, Action: "nothing is stored; the topic is read-only (D26 unknown-state)",
-			Then: "PREPARING where mirroring or paused is desired", Source: "seed 000, Add, 6"},
+		{State: record.Unknown, Action: "none; no state is stored yet, and the topic is read-only",
+			Then: "PREPARING when the topic is started", Source: "add-remove text, Add 6"},
 		{State: record.Preparing,
-			Action: "refuse while the reverse mirror is active (D20); look up the last mirrored position at the source; truncate the " +
-				"log there; wait until the replicas have followed (D12, D30)",
-			Then: "MIRRORING", Source: "seed 000, Add, 6 and 7",
+			Action: "check for a reverse mirror, look up the LME at the source, truncate to it and wait for the followers; " +
+				"aligned calls this state LOG_ALIGNMENT",
+			Then: "MIRRORING", Source: "add-remove text, Add 6 and 7",
 			From: []Edge{
-				{State: record.Unknown, When: "mirroring or paused is desired"},
-				{State: record.Stopped, When: "mirroring or paused is desired again: a new run"},
-				{State: record.Failed, When: "it failed from UNKNOWN or PREPARING, and is tried again or recovered"},
+				{State: record.Unknown, When: "the topic is started"},
+				{State: record.Stopped, When: "the topic is started again"},
+				{State: record.Failed, When: "a failed alignment is retried"},
 			}},
 		{State: record.EpochFencing,
-			Action: "remove the fetcher; refresh the source's metadata; have the controller raise the leader epoch to at least the " +
-				"source's; wait until this broker's metadata show it",
-			Then: "MIRRORING", Source: "section 5 of the design",
+			Action: "remove the fetcher, refresh the source's metadata and raise the leader epoch to at least the source's",
+			Then:   "MIRRORING", Source: "docs/protocol.md, section 5",
 			From: []Edge{{State: record.Mirroring, When: "a fetched batch or the source's leader epoch is above the leader epoch",
 				Mark: ifFenced}}},
 		{State: record.UleRecovery,
-			Action: "remove the fetcher; truncate where the source's history differs, of which D12 may have a leader that does not " +
-				"know it ask; wait until all replicas have followed",
-			Then: "MIRRORING", Source: "section 3 of the design",
-			From: []Edge{{State: record.Mirroring, When: "the source's history differs, and the topic supports unclean elections",
+			Action: "remove the fetcher, truncate to the point of divergence and wait for all replicas",
+			Then:   "MIRRORING", Source: "docs/protocol.md, section 3",
+			From: []Edge{{State: record.Mirroring, When: "the source's log has diverged, and the topic supports unclean elections",
 				Mark: ifRecovers}}},
-		{State: record.Mirroring, Action: "start the fetcher at the log end", Then: "stays", Source: "seed 000, Add, 8",
+		{State: record.Mirroring, Action: "start the fetcher at the log end", Then: "no automatic transition", Source: "add-remove text, Add 8",
 			From: []Edge{
-				{State: record.Preparing, When: "the replicas have followed"},
+				{State: record.Preparing, When: "the replicas have truncated"},
 				{State: record.EpochFencing, When: "the leader epoch shows in this broker's metadata", Mark: ifFenced},
-				{State: record.UleRecovery, When: "all replicas have followed", Mark: ifRecovers},
-				{State: record.Paused, When: "mirroring is desired again (resume): no truncation"},
-				{State: record.Failed, When: "it failed from MIRRORING, EPOCH_FENCING, ULE_RECOVERY, PAUSING or PAUSED, and is tried " +
-					"again or recovered"},
+				{State: record.UleRecovery, When: "all replicas have truncated", Mark: ifRecovers},
+				{State: record.Paused, When: "the topic is resumed; nothing is truncated"},
+				{State: record.Failed, When: "a failure after alignment is retried"},
 			}},
 		{State: record.Pausing, Action: "remove the fetcher", Then: "PAUSED",
-			Source: "seed 004, Pause, 3 and 4",
-			From: []Edge{{State: record.Mirroring, When: "paused is desired; a pause that was accepted earlier is applied here",
+			Source: "start-stop text, Pause 3 and 4",
+			From: []Edge{{State: record.Mirroring, When: "the topic is paused",
 				Mark: "D25 early-pause"}}},
-		{State: record.Paused, Action: "stays read-only", Then: "stays", Source: "seed 004, Pause, 5 and Resume, 4",
+		{State: record.Paused, Action: "none; the topic stays read-only", Then: "no automatic transition", Source: "start-stop text, Pause 5 and Resume 4",
 			From: []Edge{{State: record.Pausing, When: "the fetcher is removed"}}},
 	}
 }
 
 // stoppingRows are the states of the stop, and FAILED.
 func stoppingRows() []Row {
-	const stop = "stopped is desired"
-	stopping := Row{State: record.Stopping, Action: "the stop sequence (D3): all steps in order, again from the first after a change of leader",
-		Then: "STOPPED", Source: "seed 000, Remove, 3 and 4; seed 004, Stop, 4 and 5",
+	const stop = "a stop was accepted"
+	stopping := Row{State: record.Stopping, Action: "run the steps of stop-order; a new leader starts again from the first",
+		Then: "STOPPED", Source: "add-remove text, Remove 3 and 4; start-stop text, Stop 4 and 5",
 		From: []Edge{{State: record.Unknown, When: stop, Mark: "D46 unknown-stop=stopping", only: (*protocol.Config).StopsUnknown}}}
 	failed := Row{State: record.Failed,
-		Action: "store the reason, the attempts and the state that it failed from; try again after 1 s, doubling to 300 s, with 20 % " +
-			"jitter, 100 times unless failure-attempts says otherwise, where the reason may pass by itself; PREPARING counts anew",
-		Then: "by the rules, with the state that it failed from as the actual one", Source: "section 3 of the design"}
+		Action: "store the error, the attempt count and the previous state; retry a transient error after 1 s, doubling to 300 s " +
+			"with 20% jitter, up to failure-attempts times",
+		Then: "the previous state, on a retry or RecoverMirrorTopics", Source: "docs/protocol.md, section 3"}
 	for s := record.Preparing; s <= record.Failed; s++ {
 		switch s {
 		case record.Stopping, record.Stopped:
 		case record.Failed:
-			stopping.From = append(stopping.From, Edge{State: s, When: stop + ": D18 stop-from allows it, or had allowed it before the failure",
-				Mark: ifStopsFailed})
+			stopping.From = append(stopping.From, Edge{State: s, When: stop, Mark: ifStopsFailed})
 		default:
 			stopping.From = append(stopping.From, Edge{State: s, When: stop})
 		}
 	}
 	for s := record.Unknown; s <= record.Stopping; s++ {
-		e := Edge{State: s, When: "its action cannot go on", Mark: ifFailed}
+		e := Edge{State: s, When: "the action fails", Mark: ifFailed}
 		switch s {
 		case record.Unknown:
-			e.When, e.Mark = "PREPARING was begun before it was stored, and cannot go on", ifActsFirst
+			e.When, e.Mark = "alignment fails before PREPARING is stored", ifActsFirst
 		case record.UleRecovery:
-			e.When, e.Unaware = "the source is to be asked (D12) and cannot be, or a leader that has not heard of this state stores it", true
+			e.When, e.Unaware = "the source is unreachable, or a stale leader writes FAILED", true
 		case record.Pausing, record.Paused, record.Stopping:
-			e.When, e.Unaware = "nothing that it does can fail: only a leader that has not heard of this state stores it", true
+			e.When, e.Unaware = "a stale leader writes FAILED", true
 		}
 		failed.From = append(failed.From, e)
 	}
 	return []Row{stopping,
-		{State: record.Stopped, Action: "the topic is writable (D27 stopped-when)", Then: "PREPARING where mirroring or paused is desired",
-			Source: "seed 000, Remove, 5; seed 004, Stop, 6",
+		{State: record.Stopped, Action: "make the topic writable", Then: "PREPARING when the topic is started",
+			Source: "add-remove text, Remove 5; start-stop text, Stop 6",
 			From:   []Edge{{State: record.Stopping, When: "the stop sequence is done"}}},
 		failed}
 }

@@ -9,6 +9,8 @@ type Names struct {
 	Topics   map[Topic]string  // looked up, never ranged over
 	Mirrors  []string          // by Mirror; index 0 is unused
 	Acls     map[uint64]string // the ACL bindings that a run may have, by their numbers; looked up, never ranged over
+
+	LogAlignment bool // the PREPARING state is printed as LOG_ALIGNMENT
 }
 
 // Cluster is the name of c.

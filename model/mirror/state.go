@@ -124,13 +124,14 @@ var waits = [...]string{
 
 // Waits says what each unfinished partition waits for.
 func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield func(string) bool) bool {
+	names := &id.Names{LogAlignment: env.Config.SaysLogAlignment()}
 	for _, p := range m.partitions {
 		what := waits[p.phase]
 		switch p.phase {
 		case idle:
 			switch {
 			case len(p.behind) > 0:
-				what = fmt.Sprintf(waits[storing], p.behind[0].State)
+				what = fmt.Sprintf(waits[storing], p.behind[0].State.Name(names))
 			case p.fetcher.on && p.lowering.acked != nil:
 				what = loweringWait(p, env)
 			case p.fetcher.on && p.fetcher.leader == id.None:
@@ -149,7 +150,7 @@ func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield 
 		case loweringStop:
 			what = loweringWait(p, env)
 		case storing:
-			what = fmt.Sprintf(what, p.target)
+			what = fmt.Sprintf(what, p.target.Name(names))
 		case following:
 			wait, _ := followWait(p, env)
 			what = fmt.Sprintf(what, fmt.Sprint("node ", p.replica.Laggard(wait, env)))
@@ -159,7 +160,7 @@ func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield 
 		case cutting:
 			what = fmt.Sprintf(what, fmt.Sprint("node ", p.replica.Laggard(protocol.WaitISR, env)))
 		}
-		if what != "" && !yield(fmt.Sprintf("%s in %s: %s", name(p.id), p.state, what)) {
+		if what != "" && !yield(fmt.Sprintf("%s in %s: %s", name(p.id), p.state.Name(names), what)) {
 			return false
 		}
 	}

@@ -12,13 +12,13 @@ const (
 )
 
 func (AlignmentWait) decision() Decision {
-	return decide("D12", "alignment-wait", "whom alignment waits for, before MIRRORING",
-		"seed 000, Add, 7 and 8; seed 004 is silent; section 6 of the design",
-		option("none", "nobody"),
-		option("isr", "every in-sync replica"),
-		option("isr-or-all", "every in-sync replica; with mirror.support.unclean.leader.election every replica"),
-		option("source-then-isr-or-all", "the source has answered a fetch from the log end without divergence; then as isr-or-all; so has a new "+
-			"leader in ULE_RECOVERY, that does not know where to cut"))
+	return decide("D12", "alignment-wait", "Whom does alignment wait for before MIRRORING?",
+		"add-remove text, Add 7 and 8; docs/protocol.md, section 6",
+		option("none", "Nobody."),
+		option("isr", "The ISR."),
+		option("isr-or-all", "The ISR, or all replicas with mirror.support.unclean.leader.election."),
+		option("source-then-isr-or-all", "First the source, which must answer a fetch from the log end without divergence. Then as "+
+			"isr-or-all. A new leader in ULE_RECOVERY also asks the source."))
 }
 
 // Wait says for which replicas alignment waits.
@@ -58,11 +58,11 @@ const (
 )
 
 func (Followed) decision() Decision {
-	return decide("D30", "followed-means", "when a replica counts as having followed a truncation",
-		"seed 000, Add, 7 and 8 (\"complete the truncation\"); section 6 of the design",
-		option("leo", "its last known LEO is not ahead of the leader's"),
-		option("leo-and-epoch", "its last known LEO is not ahead, and its last fetched epoch is the leader's there"),
-		option("leo-fresh", "its LEO is not ahead in a fetch that was sent after the cut"))
+	return decide("D30", "followed-means", "When has a follower completed a truncation?",
+		"add-remove text, Add 7 and 8; docs/protocol.md, section 6",
+		option("leo", "When its last known log end offset is not above the leader's."),
+		option("leo-and-epoch", "As leo, and its last fetched epoch matches the leader's log."),
+		option("leo-fresh", "As leo, in a fetch sent after the truncation."))
 }
 
 // FollowedMeans is D30 (followed-means; seed 000, Add, 7 and 8; sections 6 and 7 of the design): when a replica counts
@@ -80,11 +80,12 @@ const (
 )
 
 func (AbsentReplica) decision() Decision {
-	return decide("D41", "absent-replica", "a replica outside the ISR while alignment cut the leader",
-		"both seeds are silent; section 6 of the design",
-		option("fetch-only", "it aligns by ordinary replication when it is back"),
-		option("wait-all", "alignment waits for every replica"),
-		option("realign", "its leader has it cut to the log end of the alignment, which is stored, before it gives it data; to 0 from the second run on"))
+	return decide("D41", "absent-replica", "How is a replica aligned that was outside the ISR during alignment?",
+		"docs/protocol.md, section 6",
+		option("fetch-only", "By ordinary replication when it returns."),
+		option("wait-all", "Alignment waits for every replica."),
+		option("realign", "The lowest truncation offset is stored with the state, and the leader makes a returning replica truncate to "+
+			"it."))
 }
 
 // AbsentReplicas is D41 (absent-replica; section 6 of the design): what is done about replicas that were outside the ISR
@@ -102,10 +103,11 @@ const (
 )
 
 func (LeaderCut) decision() Decision {
-	return decide("D52", "leader-cut", "what a leader knows of its followers after it truncated its own log",
-		"both seeds are silent; section 4 of the design",
-		option("forget", "no LEO, for HW, acks=all, ISR growth and followed-means, until a fetch sent after the cut"),
-		option("keep", "the last LEO that each has told"))
+	return decide("D52", "leader-cut",
+		"Does a leader keep its followers' log end offsets after it truncates its own log?",
+		"docs/protocol.md, section 4",
+		option("forget", "No. Each is unknown until that follower fetches again."),
+		option("keep", "Yes, even though they may refer to truncated records."))
 }
 
 // ForgetsFollowers is D52 (leader-cut; section 4 of the design): true when a leader that truncated its own log knows no

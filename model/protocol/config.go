@@ -78,7 +78,8 @@ type Config struct {
 	Discovery        Discovery        // D65
 	ConfigSync       ConfigSync       // D66
 
-	Naming Naming // no decision: what the revision calls things
+	Naming       Naming // no decision: what the revision calls things
+	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT
 }
 
 // Set chooses the option token for the decision key, which is an id such as "D7" (in either case) or a name such as

@@ -12,12 +12,12 @@ const (
 )
 
 func (CoordinatorFence) decision() Decision {
-	return decide("D16", "coordinator-fence", "what the coordinator checks of a writer",
-		"both seeds are silent; section 8 of the design",
-		option("none", "nothing"),
-		option("leader-epoch-equal", "that its leader epoch equals the one that the coordinator knows"),
-		option("leader-epoch", "that its leader epoch is not below the highest seen"),
-		option("leader-and-state-epoch", "as leader-epoch, and that its state epoch is the stored one"))
+	return decide("D16", "coordinator-fence", "How does the coordinator fence a stale writer?",
+		"docs/protocol.md, section 8",
+		option("none", "It does not."),
+		option("leader-epoch-equal", "The writer's leader epoch must equal the one in the coordinator's metadata."),
+		option("leader-epoch", "The writer's leader epoch must be at least the highest one stored."),
+		option("leader-and-state-epoch", "As leader-epoch, and the writer's state epoch must equal the stored one."))
 }
 
 // WriteFenced is D16 (coordinator-fence; section 8 of the design): whether a write is refused with
@@ -51,10 +51,10 @@ const (
 )
 
 func (PositionFence) decision() Decision {
-	return decide("D39", "position-fence", "whether a write of the last mirrored position is fenced",
-		"both seeds are silent; section 8 of the design",
-		option("as-state", "as coordinator-fence says for a state"),
-		option("none", "never"))
+	return decide("D39", "position-fence", "Is a write of the LME fenced?",
+		"docs/protocol.md, section 8",
+		option("as-state", "Yes, like a state write (see coordinator-fence)."),
+		option("none", "No."))
 }
 
 // FencesPosition is D39 (position-fence; section 8 of the design): true when a write of the position is checked as a
@@ -71,10 +71,10 @@ const (
 )
 
 func (CoordinatorAck) decision() Decision {
-	return decide("D29", "coordinator-ack", "when the coordinator answers a write",
-		"seed 000, Add, 10 and seed 004, Pause, 6 (\"persisted\"); section 8 of the design",
-		option("after-commit", "when the high watermark of __mirror_state has passed it"),
-		option("before-commit", "when it is appended"))
+	return decide("D29", "coordinator-ack", "When does the coordinator acknowledge a write?",
+		"add-remove text, Add 10; start-stop text, Pause 6; docs/protocol.md, section 8",
+		option("after-commit", "When the high watermark of __mirror_state has passed it."),
+		option("before-commit", "As soon as it is appended."))
 }
 
 // AcksAfterCommit is D29 (coordinator-ack; seed 000, Add, 10; section 8 of the design): true when a write is answered
@@ -91,10 +91,10 @@ const (
 )
 
 func (IllegalEdge) decision() Decision {
-	return decide("D38", "illegal-edge", "the coordinator's answer to a write of an illegal edge",
-		"both seeds are silent; section 3 of the design",
-		option("error", "INVALID_CLUSTER_MIRROR_STATE"),
-		option("ignore", "success, with no record written"))
+	return decide("D38", "illegal-edge", "How does the coordinator answer an illegal state transition?",
+		"docs/protocol.md, section 3",
+		option("error", "With INVALID_CLUSTER_MIRROR_STATE."),
+		option("ignore", "With success, but it writes nothing."))
 }
 
 // IllegalEdgeIsError is D38 (illegal-edge; section 3 of the design): true when the write of an illegal edge is answered
@@ -111,10 +111,10 @@ const (
 )
 
 func (LoadingAnswer) decision() Decision {
-	return decide("D42", "loading-answer", "the coordinator's answer to a read while it loads",
-		"both seeds are silent; section 8 of the design",
-		option("error", "COORDINATOR_LOAD_IN_PROGRESS"),
-		option("from-memory", "what it has read so far"))
+	return decide("D42", "loading-answer", "How does a loading coordinator answer a read?",
+		"docs/protocol.md, section 8",
+		option("error", "With COORDINATOR_LOAD_IN_PROGRESS."),
+		option("from-memory", "From the records it has replayed so far."))
 }
 
 // ReadsWhileLoading is D42 (loading-answer; section 8 of the design): true when a coordinator that loads answers a read
@@ -131,10 +131,10 @@ const (
 )
 
 func (CoordinatorRead) decision() Decision {
-	return decide("D54", "coordinator-read", "a coordinator's answer to a read",
-		"both seeds are silent; section 8 of the design",
-		option("committed", "what is below the high watermark of __mirror_state"),
-		option("local", "what it has appended, committed or not"))
+	return decide("D54", "coordinator-read", "Which records does the coordinator serve reads from?",
+		"docs/protocol.md, section 8",
+		option("committed", "Those below the high watermark of __mirror_state."),
+		option("local", "All that it has appended."))
 }
 
 // ReadsCommitted is D54 (coordinator-read; section 8 of the design): true when a read is answered from what is below

@@ -21,15 +21,14 @@ const (
 )
 
 func (StopBump) decision() Decision {
-	return decide("D7", "stop-bump", "the new leader epoch at the stop",
-		"seed 000, Add, 9 and Remove, 4.2; seed 004, Stop, 5.3; section 5 of the design",
-		option("plus-one", "leader epoch + 1"),
-		option("above-log", "max(leader epoch, epoch of the newest batch) + 1"),
-		option("above-position", "max(leader epoch, epoch of the newest batch, recorded epoch) + 1"),
-		option("if-not-above", "as above-log, but no bump where the leader epoch is above the newest batch's already"),
-		option("own-era", "the first epoch of the next era: (era of max(leader epoch, epoch of the newest batch) + 1) * 2^20 + "+
-			"cluster * 2^16, so that no two clusters that were promoted write under one epoch number; era 0 is of whoever created the "+
-			"topic, and each run of a stop takes an era, of 2,048: not in the design"))
+	return decide("D7", "stop-bump", "Which leader epoch does a stop request?",
+		"add-remove text, Add 9 and Remove 4.2; start-stop text, Stop 5.3; docs/protocol.md, section 5",
+		option("plus-one", "Leader epoch + 1."),
+		option("above-log", "max(leader epoch, epoch of the last batch) + 1."),
+		option("above-position", "max(leader epoch, epoch of the last batch, LME) + 1."),
+		option("if-not-above", "As above-log, but no bump if the leader epoch is already above that of the last batch."),
+		option("own-era", "The start of a range reserved for this cluster: n * 2^20 + cluster * 2^16, where each run of a stop raises "+
+			"n, up to 2,047. No two promoted clusters write in the same epoch."))
 }
 
 // BumpTarget is D7 (stop-bump; seed 000, Remove, 4.2; seed 004, Stop, 5.3; section 5 of the design): the leader epoch
@@ -64,10 +63,10 @@ const (
 )
 
 func (BatchEpoch) decision() Decision {
-	return decide("D8", "batch-epoch", "the leader epoch of a mirrored batch",
-		"seed 000, Add, 9; section 5 of the design",
-		option("preserve", "the one that it has at the source"),
-		option("rewrite", "the destination's leader epoch"))
+	return decide("D8", "batch-epoch", "Which leader epoch does a mirrored batch carry?",
+		"add-remove text, Add 9; docs/protocol.md, section 5",
+		option("preserve", "The one it has at the source."),
+		option("rewrite", "The destination's current leader epoch."))
 }
 
 // MirroredEpoch is D8 (batch-epoch; seed 000, Add, 9; section 5 of the design): the leader epoch under which a batch of
@@ -91,12 +90,14 @@ const (
 )
 
 func (EpochFloor) decision() Decision {
-	return decide("D15", "epoch-floor", "the destination's leader epoch against the epochs of mirrored batches",
-		"both seeds are silent; section 5 of the design",
-		option("unconstrained", "independent, and followers accept batches above their leader epoch"),
-		option("unconstrained-refusing", "independent, and followers skip batches above their leader epoch"),
-		option("fenced", "at or above every mirrored epoch: a higher batch waits for EPOCH_FENCING"),
-		option("fenced-exactly", "likewise, but raised to the source's leader epoch and not 10 above it, and only where it is below: not in the design"))
+	return decide("D15", "epoch-floor",
+		"Must the destination's leader epoch keep up with the epochs of mirrored batches?",
+		"docs/protocol.md, section 5",
+		option("unconstrained", "No, and followers accept batches above their leader epoch."),
+		option("unconstrained-refusing", "No, but followers skip batches above their leader epoch."),
+		option("fenced", "Yes. A higher batch waits for EPOCH_FENCING. One within 3 triggers a bump to the source's epoch + 10. An "+
+			"empty fetch counts as epoch -1."),
+		option("fenced-exactly", "Yes, but the epoch is raised only when it is too low, and only to the source's epoch."))
 }
 
 // Floor is D15 (epoch-floor; section 5 of the design): how the destination's leader epoch stands to the epochs of
@@ -143,10 +144,10 @@ const (
 )
 
 func (BumpDone) decision() Decision {
-	return decide("D28", "bump-done", "when a bump of the leader epoch counts as done",
-		"both seeds are silent; section 5 of the design",
-		option("metadata", "when the requesting broker's own metadata shows it"),
-		option("response", "when the controller has answered"))
+	return decide("D28", "bump-done", "When is a leader epoch bump complete?",
+		"docs/protocol.md, section 5",
+		option("metadata", "When the requesting broker's metadata shows it."),
+		option("response", "When the controller responds."))
 }
 
 // BumpAwaitsMetadata is D28 (bump-done; section 5 of the design): true when a bump is done once the requesting broker's
@@ -163,10 +164,10 @@ const (
 )
 
 func (BumpCompare) decision() Decision {
-	return decide("D45", "bump-compare", "how the leader epoch that metadata shows is held against the asked minimum",
-		"both seeds are silent; section 5 of the design",
-		option("at-least", "a bump is seen at or above the minimum"),
-		option("above", "a bump is seen above the minimum only"))
+	return decide("D45", "bump-compare", "Which leader epoch satisfies a bump request?",
+		"docs/protocol.md, section 5",
+		option("at-least", "The requested minimum or higher."),
+		option("above", "Only one above the requested minimum."))
 }
 
 // BumpSeen is D45 (bump-compare; section 5 of the design): whether a broker whose metadata shows the leader epoch shown

@@ -10,10 +10,10 @@ const (
 )
 
 func (FollowerRestart) decision() Decision {
-	return decide("D55", "follower-restart", "when a follower of a mirrored topic discards its log",
-		"Kafka's AbstractFetcherThread.fetchOffsetAndTruncate",
-		option("below-start", "when it ends below the leader's log start offset"),
-		option("no-overlap", "whenever it has no offset in common with the leader's log: not in the KIP"))
+	return decide("D55", "follower-restart", "When does a follower of a mirrored topic discard its log?",
+		"Kafka's AbstractFetcherThread.fetchOffsetAndTruncate; docs/protocol.md, section 4",
+		option("below-start", "When it ends below the leader's log start offset, as in Kafka."),
+		option("no-overlap", "Whenever it has no offset in common with the leader's log."))
 }
 
 // RestartsWithoutOverlap is D55 (follower-restart; section 4 of the design): true for no-overlap.
@@ -29,10 +29,13 @@ const (
 )
 
 func (RecreatedTopic) decision() Decision {
-	return decide("D56", "recreated-topic", "a follower fetches for a deleted topic whose id a mirror has created again",
-		"Kafka's Fetch request, which identifies a topic by its id",
-		option("unchecked", "the leader serves the fetch"),
-		option("fenced", "the leader refuses a fetch for another incarnation of the topic: not in the KIP"))
+	return decide("D56", "recreated-topic",
+		"Do brokers notice that a topic was deleted and mirrored again under the same topic id?",
+		"docs/protocol.md, section 4",
+		option("unchecked", "No. As in Kafka, the id alone identifies the topic, so a broker that missed the deletion keeps the old "+
+			"log."),
+		option("fenced", "Yes, by the metadata offset of its creation. Logs, fetches and synchronized offsets of the earlier topic are "+
+			"rejected."))
 }
 
 // FencesRecreatedTopic is D56 (recreated-topic; section 4 of the design): true for fenced.

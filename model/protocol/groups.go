@@ -15,13 +15,13 @@ const (
 )
 
 func (OffsetClamp) decision() Decision {
-	return decide("D19", "offset-clamp", "the upper bound of a synchronised group offset",
-		"seed 000, Add, 11 names the sync only; section 9 of the design",
-		option("none", "none"),
-		option("leo", "the destination's log end offset"),
-		option("hw", "the destination's high watermark"),
-		option("hw-and-epoch", "the destination's high watermark, and where the epoch of the offset ends in its log; an offset of "+
-			"which the destination's log does not know the epoch, or has it elsewhere, is not written; ours"),
+	return decide("D19", "offset-clamp", "What is the upper bound of a synchronized group offset?",
+		"add-remove text, Add 11; docs/protocol.md, section 9",
+		option("none", "There is none."),
+		option("leo", "The destination leader's log end offset."),
+		option("hw", "The destination's high watermark."),
+		option("hw-and-epoch", "The high watermark, and the local end of the offset's epoch. An offset whose epoch does not fit the "+
+			"local log is skipped."),
 		option("local-leo", "The log end offset of the syncing broker's own replica, or the high watermark if it has none."))
 }
 
@@ -58,11 +58,11 @@ const (
 )
 
 func (OffsetReclamp) decision() Decision {
-	return decide("D31", "offset-reclamp", "group offsets above a cut",
-		"both seeds are silent; section 9 of the design",
-		option("no", "they stay"),
-		option("synced", "synchronised ones are lowered to the cut"),
-		option("all", "all are lowered to the cut, those that clients committed here too"))
+	return decide("D31", "offset-reclamp", "What happens to group offsets above a truncation point?",
+		"docs/protocol.md, section 9",
+		option("no", "They are kept."),
+		option("synced", "Those written by the mirror are lowered to it."),
+		option("all", "All are lowered to it, including those committed by local consumers."))
 }
 
 // LowersOffsets is D31 (offset-reclamp; section 9 of the design): whether the group offsets above a cut of the log are lowered
@@ -82,12 +82,11 @@ const (
 )
 
 func (OffsetAfterStop) decision() Decision {
-	return decide("D32", "offset-after-stop", "the sync of group offsets after the stop",
-		"both seeds are silent; section 9 of the design",
-		option("stops", "it ends with the stop"),
-		option("continues", "it goes on"),
-		option("fenced", "it ends with the stop: the partition's leader answers for its log while it is MIRRORING only, and a commit "+
-			"replaces none but the one that was read before the leader was asked; ours"))
+	return decide("D32", "offset-after-stop", "Are group offsets synchronized after a stop?",
+		"docs/protocol.md, section 9",
+		option("stops", "No, but a commit already in flight can still land."),
+		option("continues", "Yes."),
+		option("fenced", "No. The leader approves an offset only while MIRRORING, and the commit is a compare-and-set."))
 }
 
 // OffsetsAfterStop is D32 (offset-after-stop; section 9 of the design): whether group offsets are synchronised for a topic that
@@ -104,10 +103,10 @@ const (
 )
 
 func (OffsetFloor) decision() Decision {
-	return decide("D44", "offset-floor", "the lower bound of a synchronised group offset",
-		"both seeds are silent; section 9 of the design",
-		option("none", "none"),
-		option("log-start", "the destination's log start offset"))
+	return decide("D44", "offset-floor", "What is the lower bound of a synchronized group offset?",
+		"docs/protocol.md, section 9",
+		option("none", "There is none."),
+		option("log-start", "The destination's log start offset."))
 }
 
 // OffsetAtLeast is D44 (offset-floor; section 9 of the design): the same over a log that starts there.
@@ -128,10 +127,10 @@ const (
 )
 
 func (LagSign) decision() Decision {
-	return decide("D43", "lag-sign", "the lag of a destination that is ahead of its source",
-		"both seeds are silent; section 2 of the design",
-		option("floored", "shows 0"),
-		option("signed", "shows \"source behind\""))
+	return decide("D43", "lag-sign", "What lag is reported when the destination is ahead of the source?",
+		"docs/protocol.md, section 2",
+		option("floored", "Zero."),
+		option("signed", "A negative lag, shown as \"source behind\"."))
 }
 
 // LagShown is D43 (lag-sign; section 2 of the design): the lag that DescribeMirrors shows for one of lag records, which is

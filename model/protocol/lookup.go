@@ -10,10 +10,10 @@ const (
 )
 
 func (LookupFailure) decision() Decision {
-	return decide("D13", "lookup-failure", "a position lookup that fails, times out, or finds the coordinator loading",
-		"both seeds are silent; section 6 of the design",
-		option("minus-one", "counts as no position: everything is copied again"),
-		option("retry", "is asked again, until there is an answer"))
+	return decide("D13", "lookup-failure", "What happens when the LME lookup fails or times out?",
+		"docs/protocol.md, section 6",
+		option("minus-one", "The LME counts as -1, and everything is copied again."),
+		option("retry", "The lookup is retried."))
 }
 
 // RetriesLookup is D13 (lookup-failure; section 6 of the design): true when a lookup that failed is asked again
@@ -30,10 +30,10 @@ const (
 )
 
 func (LookupAbove) decision() Decision {
-	return decide("D14", "lookup-above", "a last mirrored epoch above every local epoch",
-		"seed 000, Add, 7 (\"the first epoch beyond the LME\"); seed 004 is silent; section 6 of the design",
-		option("cut-all", "everything is truncated and copied again"),
-		option("keep-all", "nothing is truncated, as no local epoch is beyond it"))
+	return decide("D14", "lookup-above", "What does alignment do when the LME is above every local epoch?",
+		"add-remove text, Add 7; docs/protocol.md, section 6",
+		option("cut-all", "It truncates the whole log."),
+		option("keep-all", "It truncates nothing."))
 }
 
 // AboveKeepsAll is D14 (lookup-above; seed 000, Add, 7; section 6 of the design): true when alignment truncates nothing
@@ -52,13 +52,13 @@ const (
 )
 
 func (LookupOver) decision() Decision {
-	return decide("D22", "lookup-over", "the answer to a position lookup when several mirrors had the asker as source",
-		"both seeds are silent; section 6 of the design",
-		option("same-name", "the position of the mirror that has the asker's mirror name; -1 if there is none"),
-		option("max", "the greatest position of all of them"),
-		option("latest-run", "the position that has the highest run number"),
-		option("latest-run-or-own", "that, or the position that the asker itself recorded when it last stopped mirroring from there, "+
-			"where that is greater: not in the design"))
+	return decide("D22", "lookup-over",
+		"Which LME does a lookup return when several mirrors have copied from the requester?",
+		"docs/protocol.md, section 6",
+		option("same-name", "That of the mirror with the requester's mirror name, or -1."),
+		option("max", "The highest."),
+		option("latest-run", "The one with the highest run number. A run is one start of a partition in a mirror."),
+		option("latest-run-or-own", "As latest-run, or the LME of the requester's own last stop if that is higher."))
 }
 
 // LookupOver is D22 (lookup-over; section 6 of the design): over which mirrors the answer to a position lookup is
@@ -76,13 +76,11 @@ const (
 )
 
 func (LookupMissing) decision() Decision {
-	return decide("D49", "lookup-missing",
-		"a lookup answered without a row for the partition, or a source that lacks the request",
-		"seed 000, Add, 7 (\"if the source has no LME knowledge\"); seed 004 is silent; section 6 of the design",
-		option("minus-one", "counts as no position: everything is copied again"),
-		option("fail", "the partition cannot go on, as failure-state says"),
-		option("fail-over-records", "it cannot where its own log holds records, which nobody may have mirrored; what a stop appends "+
-			"are none: not in the design"))
+	return decide("D49", "lookup-missing", "What happens when the source has no LME for the partition?",
+		"add-remove text, Add 7; docs/protocol.md, section 6",
+		option("minus-one", "The LME counts as -1: the log is truncated to 0 and copied from scratch."),
+		option("fail", "The partition fails."),
+		option("fail-over-records", "The partition fails if its log holds anything other than a stop's markers."))
 }
 
 // MissingRowFails is D49 (lookup-missing; seed 000, Add, 7; section 6 of the design): true when a partition whose

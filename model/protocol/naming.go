@@ -23,6 +23,9 @@ func (n Naming) String() string {
 // Names is the naming of the revision that c began as; no --set changes it.
 func (c *Config) Names() Naming { return c.Naming }
 
+// SaysLogAlignment reports whether the revision calls the PREPARING state LOG_ALIGNMENT.
+func (c *Config) SaysLogAlignment() bool { return c.LogAlignment }
+
 // pausedSuffix is the same in both seeds (seed 004, Pause, 2).
 const pausedSuffix = ".paused"
 

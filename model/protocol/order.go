@@ -71,17 +71,16 @@ type sequence struct{ at *Order }
 
 func (s sequence) decision() Decision {
 	return Decision{
-		ID:   "D3",
-		Name: "stop-order",
-		Doc:  "the order of the five steps of a stop",
-		Source: "seed 000, Remove, 4.1 to 4.5; seed 004, Stop, 5.1 to 5.5; " +
-			"section 7 of the design",
+		ID:     "D3",
+		Name:   "stop-order",
+		Doc:    "In which order does a stop run its five steps? List all five, separated by commas.",
+		Source: "add-remove text, Remove 4; start-stop text, Stop 5; docs/protocol.md, section 7",
 		Options: []Option{
-			option("fetchers", "remove the mirror fetcher"),
-			option("record", "record the last mirrored position in __mirror_state"),
-			option("bump", "raise the leader epoch, as stop-bump says"),
-			option("transactions", "deal with open transactions, as open-transactions says"),
-			option("reset", "append MIRROR_PID_RESET, where producer-ids says so"),
+			option("fetchers", "Remove the mirror fetcher."),
+			option("record", "Record the LME in __mirror_state."),
+			option("bump", "Raise the leader epoch (see stop-bump)."),
+			option("transactions", "End open transactions (see open-transactions)."),
+			option("reset", "Append MIRROR_PID_RESET (see producer-ids)."),
 		},
 		All: true,
 	}

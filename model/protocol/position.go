@@ -12,12 +12,12 @@ const (
 )
 
 func (Marker) decision() Decision {
-	return decide("D1", "marker", "what is recorded as the last mirrored position, and by what alignment truncates",
-		"seed 000, Add, 7 and Remove, 4.4; seed 004, Stop, 5.2; section 6 of the design",
-		option("none", "nothing is recorded, and alignment truncates nothing"),
-		option("offset", "the log end; alignment truncates to it"),
-		option("epoch", "the last mirrored epoch; alignment truncates at the first local epoch beyond it"),
-		option("epoch-and-offset", "both; alignment truncates to the smaller of the two"))
+	return decide("D1", "marker", "What does a failover record for a later failback?",
+		"add-remove text, Add 7 and Remove 4.4; start-stop text, Stop 5.2; docs/protocol.md, section 6",
+		option("none", "Nothing. Alignment truncates nothing."),
+		option("offset", "The log end offset. Alignment truncates to it."),
+		option("epoch", "The last mirrored epoch (LME). Alignment truncates at the start of the first local epoch after it."),
+		option("epoch-and-offset", "Both. Alignment truncates to the lower of the two."))
 }
 
 // MarkerParts is D1 (marker; seed 000, Add, 7 and Remove, 4.4; seed 004, Stop, 5.2; section 6 of the design): whether
@@ -40,12 +40,13 @@ const (
 )
 
 func (EpochSource) decision() Decision {
-	return decide("D2", "epoch-source", "which epoch is recorded as the last mirrored epoch",
-		"seed 000, Remove, 4.4; seed 004, Stop, 5.2 (\"the current leader epoch\"); section 6 of the design",
-		option("mirrored", "the epoch of the newest batch that came from the source: neither a reset nor an ABORT marker"),
-		option("log", "the epoch of the newest batch, own markers included"),
-		option("cache", "the newest entry of the leader-epoch cache"),
-		option("leader", "the partition's leader epoch, as seed 004 words it"))
+	return decide("D2", "epoch-source", "Which epoch is recorded as the LME?",
+		"add-remove text, Add 7 and Remove 4.4; start-stop text, Stop 5.2; docs/protocol.md, section 6",
+		option("mirrored", "That of the last batch that is neither a reset marker nor an ABORT marker."),
+		option("log", "That of the last batch, including the stop's own markers."),
+		option("cache", "The latest entry of the leader-epoch cache."),
+		option("leader", "The partition's leader epoch. The start-stop text says \"the current leader epoch\", but its prototype used "+
+			"the cache."))
 }
 
 // RecordedEpoch is D2 (epoch-source; seed 000, Remove, 4.4; seed 004, Stop, 5.2; section 6 of the design): which epoch a
@@ -75,12 +76,11 @@ const (
 
 func (MarkerRerun) decision() Decision {
 	return decide("D5", "marker-rerun",
-		"the recorded position when STOPPING runs again after a crash or a leader change",
-		"both seeds are silent; section 7 of the design",
-		option("overwrite", "it is recorded anew"),
-		option("keep-first", "what this stop has recorded first stays"),
-		option("keep-longest", "it stays, unless the log of a later leader has mirrored batches behind the recorded offset (D1), as that of "+
-			"one that was deposed before the stop, did not hear of it and mirrored on: then it is recorded anew; not in the design"))
+		"What happens to the stored LME when a stop runs again after a crash or leader change?",
+		"docs/protocol.md, section 7",
+		option("overwrite", "It is overwritten."),
+		option("keep-first", "The first LME of this stop is kept. An empty one may be overwritten."),
+		option("keep-longest", "As keep-first, unless the new leader has mirrored beyond the stored offset."))
 }
 
 // KeepsFirstPosition is D5 (marker-rerun; section 7 of the design): keeps is true when a stop whose steps run again keeps the
@@ -100,10 +100,10 @@ const (
 )
 
 func (MarkerWrite) decision() Decision {
-	return decide("D6", "marker-write", "whether the stop waits until a remote coordinator has stored the position",
-		"seed 004, Stop, 5 (\"execute sequentially\") and 5.2; sections 7 and 8 of the design",
-		option("await", "the next step waits for the coordinator's answer"),
-		option("fire-and-forget", "the next step follows at once, and an error goes unseen"))
+	return decide("D6", "marker-write", "Does a stop wait for a remote coordinator to store the LME?",
+		"start-stop text, Stop 5; docs/protocol.md, section 7",
+		option("await", "Yes. The next step waits for the response."),
+		option("fire-and-forget", "No. The next step starts immediately, and an error is ignored."))
 }
 
 // AwaitsPosition is D6 (marker-write; seed 004, Stop, 5.2; section 7 of the design): true when the stop goes on only
@@ -120,10 +120,10 @@ const (
 )
 
 func (PositionEnd) decision() Decision {
-	return decide("D40", "position-end", "which end of the log is recorded as the offset, where marker has one",
-		"section 7 of the design",
-		option("leo", "the log end offset at once"),
-		option("hw", "the high watermark; the stop first waits until it equals the log end offset"))
+	return decide("D40", "position-end", "Which offset is recorded as the last mirrored offset?",
+		"docs/protocol.md, section 7",
+		option("leo", "The log end offset, immediately."),
+		option("hw", "The high watermark, once it has reached the log end offset."))
 }
 
 // PositionAwaitsHW is D40 (position-end; section 7 of the design): true when the stop waits until the high watermark

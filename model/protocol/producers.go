@@ -11,11 +11,11 @@ const (
 )
 
 func (OpenTransactions) decision() Decision {
-	return decide("D4", "open-transactions", "the transactions that are open at the stop",
-		"seed 000, Remove, 4.3; seed 004, Stop, 5.4; section 7 of the design",
-		option("truncate-to-lso", "the log is truncated to the last stable offset, and the ISR follows"),
-		option("abort", "an ABORT marker is appended for each, in ascending order of producer ids"),
-		option("leave", "they stay open"))
+	return decide("D4", "open-transactions", "What does a stop do with open transactions?",
+		"add-remove text, Remove 4.3; start-stop text, Stop 5.4; docs/protocol.md, section 7",
+		option("truncate-to-lso", "It truncates to the last stable offset and waits for the ISR to follow."),
+		option("abort", "It appends an ABORT marker for each, in producer id order."),
+		option("leave", "It leaves them open."))
 }
 
 // OpenTransactionsAtStop is D4 (open-transactions; seed 000, Remove, 4.3; seed 004, Stop, 5.4; section 7 of the
@@ -32,10 +32,10 @@ const (
 )
 
 func (LSOMoment) decision() Decision {
-	return decide("D50", "lso-moment", "which last stable offset open-transactions=truncate-to-lso means",
-		"seed 000, Remove, 4.3; section 7 of the design",
-		option("at-once", "the present one, at most the present HW"),
-		option("after-drain", "the one that holds once HW = LEO, for which the stop waits"))
+	return decide("D50", "lso-moment", "With open-transactions=truncate-to-lso, when is the last stable offset read?",
+		"add-remove text, Remove 4.3; docs/protocol.md, section 7",
+		option("at-once", "Immediately, so it is at most the current high watermark."),
+		option("after-drain", "After the high watermark has reached the log end offset."))
 }
 
 // CutAwaitsDrain is D50 (lso-moment; seed 000, Remove, 4.3; section 7 of the design): true when a stop that truncates
@@ -52,10 +52,10 @@ const (
 )
 
 func (AbortFailure) decision() Decision {
-	return decide("D23", "abort-failure", "the append of an ABORT marker fails during the stop",
-		"both seeds are silent; section 7 of the design",
-		option("ignore", "the stop goes on, and the transaction stays open"),
-		option("retry", "it is appended again before the stop goes on"))
+	return decide("D23", "abort-failure", "What does a stop do when an ABORT marker cannot be appended?",
+		"docs/protocol.md, section 7",
+		option("ignore", "It continues, and the transaction stays open."),
+		option("retry", "It retries until the marker is written."))
 }
 
 // RetriesAbort is D23 (abort-failure; section 7 of the design): true when an ABORT append that failed is done again
@@ -73,11 +73,11 @@ const (
 )
 
 func (ProducerIDs) decision() Decision {
-	return decide("D9", "producer-ids", "the producer ids of mirrored batches",
-		"seed 000, Remove, 4.5; seed 004, Stop, 5.5; section 7 of the design",
-		option("keep-and-reset", "kept, and the stop appends MIRROR_PID_RESET"),
-		option("keep", "kept, and the stop appends no reset"),
-		option("map-negative", "an id >= 0 becomes -(id+2), a negative one stays; no producer state, hence no reset"))
+	return decide("D9", "producer-ids", "What happens to the producer ids of mirrored batches?",
+		"add-remove text, Remove 4.5; start-stop text, Stop 5.5; docs/protocol.md, section 7",
+		option("keep-and-reset", "They are kept, and the stop appends MIRROR_PID_RESET."),
+		option("keep", "They are kept, with no reset marker."),
+		option("map-negative", "An id >= 0 becomes -(id+2). Such batches have no producer state, so there is no reset marker."))
 }
 
 // MirroredProducer is D9 (producer-ids; seed 000, Remove, 4.5; seed 004, Stop, 5.5; section 7 of the design): the
@@ -106,10 +106,10 @@ const (
 )
 
 func (ResetScope) decision() Decision {
-	return decide("D21", "reset-scope", "what MIRROR_PID_RESET clears on a replica",
-		"seed 000, Remove, 4.5; seed 004, Stop, 5.5; section 7 of the design",
-		option("producers", "the producer entries; a transaction that is open still holds the LSO"),
-		option("producers-and-transactions", "the producer entries and the open transactions"))
+	return decide("D21", "reset-scope", "What does MIRROR_PID_RESET clear?",
+		"add-remove text, Remove 4.5; start-stop text, Stop 5.5; docs/protocol.md, section 7",
+		option("producers", "Producer state only. An open transaction still holds back the last stable offset."),
+		option("producers-and-transactions", "Producer state and open transactions."))
 }
 
 // ResetClearsTransactions is D21 (reset-scope; seed 000, Remove, 4.5; seed 004, Stop, 5.5; section 7 of the design):
@@ -126,10 +126,10 @@ const (
 )
 
 func (ResetRerun) decision() Decision {
-	return decide("D53", "reset-rerun", "the reset when STOPPING runs again after a crash or a leader change",
-		"both seeds are silent; section 7 of the design",
-		option("again", "it is appended again"),
-		option("skip-if-last-batch-is-reset", "it is not appended where the newest batch is a reset"))
+	return decide("D53", "reset-rerun", "Does a stop that runs again append another reset marker?",
+		"docs/protocol.md, section 7",
+		option("again", "Yes."),
+		option("skip-if-last-batch-is-reset", "Not if the last batch is already a reset marker."))
 }
 
 // ResetsAgain is D53 (reset-rerun; section 7 of the design): whether the reset step of a stop whose steps run again
@@ -150,12 +150,11 @@ const (
 )
 
 func (UnknownProducer) decision() Decision {
-	return decide("D35", "unknown-producer",
-		"the first batch of a producer the partition does not know, with a sequence above 0",
-		"both seeds are silent; section 4 of the design",
-		option("accept", "it is accepted, as in Kafka since 2.5"),
-		option("accept-unless-log-never-used", "it is accepted, unless the log has never had a batch"),
-		option("reject", "UNKNOWN_PRODUCER_ID"))
+	return decide("D35", "unknown-producer", "Is an unknown producer's first batch accepted with a sequence above 0?",
+		"docs/protocol.md, section 4",
+		option("accept", "Yes."),
+		option("accept-unless-log-never-used", "Yes, unless the log has never held a batch."),
+		option("reject", "No. The leader returns UNKNOWN_PRODUCER_ID."))
 }
 
 // UnknownProducer is D35 (unknown-producer; section 4 of the design): what a leader answers to the first batch of a

@@ -10,10 +10,10 @@ const (
 )
 
 func (FetchBound) decision() Decision {
-	return decide("D10", "fetch-bound", "how far the mirror fetcher reads",
-		"seed 000, Add, 8 (\"consumer Fetch requests\"); section 10 of the design",
-		option("hw", "up to the source's high watermark"),
-		option("lso", "up to the source's last stable offset"))
+	return decide("D10", "fetch-bound", "How far does the mirror fetcher read?",
+		"add-remove text, Add 8; docs/protocol.md, section 10",
+		option("hw", "To the source's high watermark."),
+		option("lso", "To the source's last stable offset."))
 }
 
 // FetchesCommittedOnly is D10 (fetch-bound; seed 000, Add, 8; section 10 of the design): true when the mirror fetcher
@@ -32,14 +32,14 @@ const (
 )
 
 func (Divergence) decision() Decision {
-	return decide("D11", "divergence", "the source's history differs while MIRRORING",
-		"seed 000, Add, 8 (\"any offset level divergence\"); seed 004 is silent; sections 6 and 10 of the design",
-		option("truncate", "the destination leader truncates as a follower does, and fetches again"),
-		option("ignore", "it fetches again at the same offset"),
-		option("fail-or-recover", "FAILED, or ULE_RECOVERY with mirror.support.unclean.leader.election"),
-		option("truncate-or-recover", "truncate, or ULE_RECOVERY with mirror.support.unclean.leader.election, and so too where the log is "+
-			"empty and begins above the source's; a log that was cleaned beyond a cut is cut to where its cleaner has removed something "+
-			"first, and a cut that ends in a gap goes back to the newest batch: not in the design"))
+	return decide("D11", "divergence", "What happens when the source's log diverges during MIRRORING?",
+		"add-remove text, Add 8; docs/protocol.md, section 10",
+		option("truncate", "The leader truncates like a follower and fetches again."),
+		option("ignore", "The leader repeats the same fetch."),
+		option("fail-or-recover", "The leader truncates and is FAILED with no retry. With mirror.support.unclean.leader.election it "+
+			"enters ULE_RECOVERY instead."),
+		option("truncate-or-recover", "The leader truncates, through ULE_RECOVERY with mirror.support.unclean.leader.election. It also "+
+			"copies again any range that compaction, a gap or an empty log could hide."))
 }
 
 // OnDivergence is D11 (divergence; seed 000, Add, 8; sections 6 and 10 of the design): what the destination leader does
@@ -56,10 +56,10 @@ const (
 )
 
 func (FetchAbove) decision() Decision {
-	return decide("D33", "fetch-above", "a leader's answer to a last fetched epoch above all of its entries",
-		"both seeds are silent; section 4 of the design",
-		option("out-of-range", "OFFSET_OUT_OF_RANGE"),
-		option("newest", "its newest epoch and its LEO, as a divergence"))
+	return decide("D33", "fetch-above", "How does a leader answer a fetch whose last epoch is above all of its own?",
+		"docs/protocol.md, section 4",
+		option("out-of-range", "With OFFSET_OUT_OF_RANGE."),
+		option("newest", "With a divergence at its latest epoch and log end offset."))
 }
 
 // AnswersNewestAbove is D33 (fetch-above; section 4 of the design): true when a fetch with an epoch above all entries
@@ -77,10 +77,11 @@ const (
 )
 
 func (ISRJoin) decision() Decision {
-	return decide("D34", "isr-join", "the second condition to join the ISR of a mirrored, not stopped partition",
-		"both seeds are silent; section 4 of the design",
-		option("epoch-start", "LEO at or above the leader's at its election, lowered to the cut when it truncates"),
-		option("last-epoch", "the leader's cache gives its newest epoch for the follower's LEO"))
+	return decide("D34", "isr-join",
+		"Besides reaching the high watermark, what does a follower of a mirrored partition need to join the ISR?",
+		"docs/protocol.md, section 4",
+		option("epoch-start", "It must reach the leader's log end offset at election, or a later truncation point."),
+		option("last-epoch", "Its log end offset must lie in the latest epoch of the leader's cache."))
 }
 
 // JoinsByLastEpoch is D34 (isr-join; section 4 of the design): true when a follower of a mirrored, not stopped

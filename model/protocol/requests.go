@@ -11,11 +11,11 @@ const (
 )
 
 func (StopFrom) decision() Decision {
-	return decide("D18", "stop-from", "from which states a stop is accepted",
-		"seed 000, Remove, 2; seed 004, Stop, 2 and 3; section 2 of the design",
-		option("mirroring", "from MIRRORING"),
-		option("mirroring-or-paused", "from MIRRORING and PAUSED"),
-		option("any", "from every state"))
+	return decide("D18", "stop-from", "In which states is a stop accepted?",
+		"add-remove text, Remove 2; start-stop text, Stop 2 and 3; docs/protocol.md, section 2",
+		option("mirroring", "MIRRORING."),
+		option("mirroring-or-paused", "MIRRORING or PAUSED."),
+		option("any", "Any state."))
 }
 
 // StopAccepted is D18 (stop-from; seed 000, Remove, 2; section 2 of the design): whether a stop is accepted of a topic
@@ -41,10 +41,11 @@ const (
 )
 
 func (ReverseCheck) decision() Decision {
-	return decide("D20", "reverse-check", "starting while the reverse mirror is not STOPPED, and loops",
-		"both seeds are silent; sections 1 and 3 of the design",
-		option("unchecked", "not looked at"),
-		option("checked", "PREPARING does not go on before the reverse mirror is STOPPED"),
+	return decide("D20", "reverse-check", "Does alignment check for a mirror that runs the other way?",
+		"docs/protocol.md, section 6",
+		option("unchecked", "No."),
+		option("checked", "PREPARING fails until the reverse mirror is STOPPED. Loops of up to 8 clusters are detected, even with stale "+
+			"metadata at the source."),
 		option("direct", "PREPARING fails while the source mirrors the topic from this cluster. Longer loops go undetected."))
 }
 
@@ -65,11 +66,11 @@ const (
 )
 
 func (EarlyPause) decision() Decision {
-	return decide("D25", "early-pause", "a pause that is asked in PREPARING, EPOCH_FENCING or ULE_RECOVERY",
-		"seed 004, Pause, 2; sections 2 and 3 of the design",
-		option("refuse", "refused at the request"),
-		option("drop", "accepted and never done"),
-		option("apply-later", "done when the partition can be paused"))
+	return decide("D25", "early-pause", "What happens to a pause requested in PREPARING, EPOCH_FENCING or ULE_RECOVERY?",
+		"start-stop text, Pause 2; docs/protocol.md, section 2",
+		option("refuse", "It is refused."),
+		option("drop", "It is accepted and never applied."),
+		option("apply-later", "It is applied once the partition is MIRRORING."))
 }
 
 // OnEarlyPause is D25 (early-pause; seed 004, Pause, 2; sections 2 and 3 of the design): what becomes of a pause that is
@@ -87,12 +88,11 @@ const (
 )
 
 func (StartTopic) decision() Decision {
-	return decide("D37", "start-topic", "a started topic that the destination lacks",
-		"seed 000, Add, 3 (\"each topic exists\"); seed 004 is silent; section 2 of the design",
-		option("refuse", "UNKNOWN_TOPIC_OR_PARTITION"),
-		option("create", "created with the source's topic id and partition count, replicated as the destination does"),
-		option("create-above", "create, and where the cluster has had a topic of that id before, the leader epochs begin above all that "+
-			"it had: the id stands for one topic to clients, and they believe no lower epoch: not in the design"))
+	return decide("D37", "start-topic", "What happens when a started topic does not exist on the destination?",
+		"add-remove text, Add 3; docs/protocol.md, section 2",
+		option("refuse", "The request fails with UNKNOWN_TOPIC_OR_PARTITION."),
+		option("create", "It is created with the source's topic id and partition count."),
+		option("create-above", "As create, with leader epochs above any that this topic id has had on the cluster."))
 }
 
 // OnMissingTopic is D37 (start-topic; seed 000, Add, 3; section 2 of the design): what becomes of a started topic that the
@@ -111,15 +111,14 @@ const (
 )
 
 func (RepeatRequest) decision() Decision {
-	return decide("D47", "repeat-request",
-		"start of a mirroring topic, pause of a paused one, resume of a mirroring one",
-		"seed 000, Add, 3; seed 004, Pause, 2 and Resume, 2; section 2 of the design",
-		option("error", "TOPIC_ALREADY_IN_CLUSTER_MIRROR, MIRROR_TOPIC_ALREADY_PAUSED, MIRROR_TOPIC_NOT_PAUSED"),
-		option("success", "success, and nothing changes"),
-		option("numbered", "as error; but a request carries a number of its admin's, the same in every attempt, and the metadata log has the "+
-			"newest one of each admin with what it changed, or found so: that one succeeds once more and changes nothing, and an older one is refused "+
-			"(INVALID_REQUEST), however late it comes: not in the design"),
-		option("invalid-state", "INVALID_CLUSTER_MIRROR_STATE for the whole request, if any topic's desired or actual state does not allow it."))
+	return decide("D47", "repeat-request", "How is a repeated start, stop, pause or resume answered?",
+		"add-remove text, Add 3; start-stop text, Pause 2 and Resume 2; docs/protocol.md, section 2",
+		option("error", "With an error such as TOPIC_ALREADY_IN_CLUSTER_MIRROR. A repeated stop succeeds if stop-from is any."),
+		option("success", "With success. Nothing changes."),
+		option("numbered", "As error, but requests carry a sequence number. A retry of the latest one succeeds, and an older one gets "+
+			"INVALID_REQUEST."),
+		option("invalid-state", "INVALID_CLUSTER_MIRROR_STATE for the whole request, if any topic's desired or actual state does not "+
+			"allow it."))
 }
 
 // OnRepeat is D47 (repeat-request; seed 000, Add, 3; seed 004, Pause, 2 and Resume, 2; section 2 of the design): what becomes of a
@@ -136,10 +135,10 @@ const (
 )
 
 func (StateCheck) decision() Decision {
-	return decide("D48", "state-check", "what a validation's \"is mirroring\" reads",
-		"seed 000, Remove, 2; seed 004, Pause, 2 (\"currently in MIRRORING state\"); section 2 of the design",
-		option("desired", "the controller's record of the desired state"),
-		option("actual", "what the coordinators hold for every partition, asked by the broker that takes the request"))
+	return decide("D48", "state-check", "Which state does request validation check?",
+		"add-remove text, Remove 2; start-stop text, Pause 2; docs/protocol.md, section 2",
+		option("desired", "The topic's desired state, held by the controller."),
+		option("actual", "Each partition's actual state, which the forwarding broker reads from the coordinators."))
 }
 
 // ChecksActual is D48 (state-check; seed 000, Remove, 2; seed 004, Pause, 2; section 2 of the design): true when the
@@ -157,10 +156,10 @@ const (
 )
 
 func (PatternStop) decision() Decision {
-	return decide("D51", "pattern-stop", "which topics a stop by pattern stops",
-		"seed 004, Stop, 2 (\"any currently mirroring topic\"); section 2 of the design",
-		option("mirroring", "those that are mirroring"),
-		option("mirroring-or-paused", "those that are mirroring or paused"))
+	return decide("D51", "pattern-stop", "Which matching topics does a stop by pattern stop?",
+		"start-stop text, Stop 2; docs/protocol.md, section 2",
+		option("mirroring", "Those that are mirroring."),
+		option("mirroring-or-paused", "Those that are mirroring or paused."))
 }
 
 // PatternStopsPaused is D51 (pattern-stop; seed 004, Stop, 2; section 2 of the design): true when a stop by pattern stops

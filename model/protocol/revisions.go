@@ -63,12 +63,12 @@ func (m Mark) Basis() string {
 
 // Revisions are the named sets of choices, each after the one that it is based on. The caller owns the answer.
 func Revisions() []Preset {
-	older := published("add-remove", "the older seed (seed 000): AddTopicsToMirror and RemoveTopicsFromMirror", addRemove)
+	older := published("add-remove", "Early KIP-1279 text: a failover truncates to the last stable offset.", addRemove)
 	older.Names = OlderNames
 	return []Preset{
 		older,
-		published("start-stop", "the newer seed (seed 004): StartMirrorTopics and StopMirrorTopics", startStop),
-		published("aligned", "the latest public design, KIP-1279, with LOG_ALIGNMENT", aligned),
+		published("start-stop", "Later KIP-1279 text: a failover aborts open transactions.", startStop),
+		published("aligned", "The KIP-1279 prototype, as in its development fork, with LOG_ALIGNMENT.", aligned),
 		first(),
 		hardened(),
 	}
@@ -89,7 +89,7 @@ func Revision(name string) (Config, error) {
 
 // config is p's choices over those of its base, which is one of presets.
 func (p Preset) config(presets []Preset) Config {
-	c := Config{Naming: p.Names}
+	c := Config{Naming: p.Names, LogAlignment: p.Name == "aligned"}
 	for _, base := range presets {
 		if p.Base == base.Name {
 			c = base.config(presets)
@@ -107,58 +107,51 @@ func (p Preset) config(presets []Preset) Config {
 func first() Preset {
 	return Preset{
 		Name: "first",
-		Doc:  "start-stop, with the choices under which the first failovers and failbacks hold",
+		Doc:  "Ours, and the default: start-stop with fixes for ordinary failover and failback.",
 		Base: "start-stop",
 		Changes: []Change{
-			{"D2", "log", Changed, "with leader a stop records the partition's leader epoch, which can be below the epochs of the " +
-				"mirrored batches (the failback cuts and copies what is common) or above them (it keeps what is not)"},
-			{"D5", "keep-first", Changed, "with overwrite a stop that runs again records the epoch of its own markers, and the old " +
-				"source keeps at the failback what it never had in common"},
-			{"D11", "truncate-or-recover", Changed, "with truncate a replica that is away comes back, and may be elected, with records " +
-				"that the source's history never had, though the topic supports unclean elections; with fail-or-recover two failbacks " +
-				"in five end in FAILED, as the last mirrored epoch does not tell where inside an epoch the logs differ; with any other " +
-				"a mirror with an empty log passes over what a source that began anew has below its end"},
-			{"D12", "source-then-isr-or-all", Changed, "with isr-or-all MIRRORING begins before what differs inside the last common " +
-				"epoch is cut, and a stop right then keeps it"},
-			{"D15", "fenced-exactly", Changed, "with unconstrained a consumer takes an epoch from the records that the cluster's metadata " +
-				"do not know yet, and waits for metadata for ever (case E2); a mirror of this cluster takes its metadata for stale"},
-			{"D16", "leader-epoch", Changed, "with none a write of a deposed leader that arrives late takes effect after one of " +
-				"its successor (case S3)"},
-			{"D19", "hw-and-epoch", Changed, "with none a group's offset comes to the destination before its records do, and after a stop right " +
-				"then the group passes over what is written there (case O1); with leo the same after an election of a replica that lags; " +
-				"with hw the source's offset may be of a history that the destination has not got, as after a failback to that source"},
-			{"D20", "checked", Changed, "with unchecked a mirror that is started the other way while the first one runs cuts both " +
-				"sides to nothing (case F7)"},
-			{"D21", "producers-and-transactions", Changed, "with producers a replica may keep a transaction open of which its leader, whose " +
-				"log was started anew at the source's log start, knows nothing: no ABORT comes for it, and if that replica leads its last " +
-				"stable offset stays where it is"},
-			{"D22", "latest-run-or-own", Changed, "a failback under another mirror name finds the position too; " +
-				"same-name answers -1 there, and copies everything again (case F2); a mirror that is stopped and started again finds " +
-				"what its own stop recorded, where the source knows only of an earlier one, or of none; not safe where the source's log " +
-				"was deleted and replaced meanwhile"},
-			{"D31", "all", Changed, "with no a group that went on at the old source resumes above the cut of the failback, and passes over what " +
-				"the other side wrote; with synced so does one whose own commit stands there: epochs do not tell, as both sides use the same"},
-			{"D32", "fenced", Changed, "with stops a commit of the mirror that is on its way at the stop puts a group back that has moved to the " +
-				"destination meanwhile"},
-			{"D33", "newest", Changed, "with out-of-range a mirror whose newest epoch is above all of its source's asks the same for " +
-				"ever, and a follower drops its whole log; its own cluster can have written that epoch"},
-			{"D41", "realign", Changed, "with fetch-only a replica that was away during alignment comes back with records of an " +
-				"epoch that the new history uses for others"},
-			{"D44", "log-start", Changed, "with none a group's offset may be out of range at the destination, where its reset policy may pass " +
-				"over everything"},
-			{"D46", "stopping", Changed, "with illegal a topic that is stopped before it began to mirror stays UNKNOWN, and refuses " +
-				"clients for ever"},
-			{"D49", "fail-over-records", Changed, "with minus-one a mirror that is started over a log which nobody ever mirrored drops its " +
-				"records, and no failover accounts for them; the price is that a failback after DeleteMirror is refused as well"},
-			{"D52", "forget", Changed, "with keep a leader that has cut its own log counts the log ends its followers had before " +
-				"the cut, and raises the high watermark over records that they do not have (corpus leader-cut-kept)"},
-			{"D55", "no-overlap", Changed, "with below-start a follower keeps records and open transactions that its leader discarded when " +
-				"it restarted its log at the source's log start offset"},
-			{"D56", "fenced", Changed, "with unchecked a follower that has not seen the topic's deletion counts as a replica of the new topic"},
-			{"D65", "skip-copies", Changed, "with any, two clusters whose patterns match one topic mirror each other and neither is writable " +
-				"(finding two-way-patterns)"},
-			{"D66", "before-mirroring", Changed, "with periodic, a topic that is stopped before the first sync never gets the source's configs " +
-				"(finding promoted-without-configs)"},
+			{"D2", "log", Changed, "With cache, an election or bump during the stop records an epoch that was never mirrored, and the " +
+				"failback keeps divergent records."},
+			{"D5", "keep-first", Changed, "With overwrite, a stop that runs again records the epoch of its own markers, and the " +
+				"failback keeps divergent records."},
+			{"D11", "truncate-or-recover", Changed, "With truncate, an offline replica can return with records that the source has " +
+				"lost. With fail-or-recover, divergence inside the last common epoch fails the failback. Both miss records hidden by " +
+				"compaction or an empty log."},
+			{"D12", "source-then-isr-or-all", Changed, "With isr-or-all, MIRRORING starts before divergence inside the last common " +
+				"epoch is truncated, and an immediate stop keeps it."},
+			{"D15", "fenced-exactly", Changed, "With unconstrained, a consumer sees a batch epoch above the leader epoch and waits for " +
+				"newer metadata forever (scenario E2)."},
+			{"D16", "leader-epoch", Changed, "With none, a deposed leader's late write can overwrite its successor's (scenario S3)."},
+			{"D19", "hw-and-epoch", Changed, "With none or leo, an offset can point past the replicated records, and the group skips " +
+				"new ones after a failover (scenario O1). With hw, it can refer to records that the destination never had."},
+			{"D20", "checked", Changed, "With unchecked, two mirrors in opposite directions truncate both logs to 0 (scenario F7)."},
+			{"D21", "producers-and-transactions", Changed, "With producers, a follower can keep a transaction open that its leader " +
+				"never knew about. If it is elected, its last stable offset is stuck."},
+			{"D22", "latest-run-or-own", Changed, "With same-name, a failback under another mirror name (scenario F2) or a restarted " +
+				"mirror copies everything again. This option needs stop-bump=own-era if the source's log can be replaced."},
+			{"D31", "all", Changed, "With no or synced, a group that kept reading on the old source resumes above the truncation point " +
+				"and skips records."},
+			{"D32", "fenced", Changed, "With stops, a commit in flight during the failover can rewind a group that has moved to the " +
+				"destination."},
+			{"D33", "newest", Changed, "With out-of-range, a fetcher whose last epoch is above all of its leader's repeats the same " +
+				"fetch forever."},
+			{"D41", "realign", Changed, "With fetch-only, a replica that missed alignment can return with different records in the " +
+				"same epoch (scenario K4)."},
+			{"D44", "log-start", Changed, "With none, a group's offset can be out of range on the destination, and its reset policy " +
+				"can skip every record."},
+			{"D46", "stopping", Changed, "With illegal, a partition that is stopped before it starts mirroring stays read-only " +
+				"forever."},
+			{"D49", "fail-over-records", Changed, "With minus-one, starting a mirror deletes local records that were never mirrored. " +
+				"The cost is that a failback after DeleteMirror is refused too."},
+			{"D52", "forget", Changed, "With keep, a leader that has truncated can raise the high watermark over records that its " +
+				"followers lack."},
+			{"D55", "no-overlap", Changed, "With below-start, a follower keeps records and open transactions that its leader " +
+				"discarded."},
+			{"D56", "fenced", Changed, "With unchecked, a broker that missed a topic's deletion counts as a replica of the new topic."},
+			{"D65", "skip-copies", Changed, "With any, two clusters whose patterns match one topic mirror each other, and neither is " +
+				"writable."},
+			{"D66", "before-mirroring", Changed, "With periodic, a topic that fails over before the first sync never gets the source's " +
+				"configs."},
 			{"D61", "drop", Changed, "With keep, a failback can retain records that the new source never had, hidden below its log start offset."},
 			{"D62", "keep-log", Changed, "With no-lme, a partition that exists only on the destination is treated as a new, empty mirror."},
 			{"D63", "recheck", Changed, "With none, a sync in progress can change a topic after its failover, or restore an outdated config."},
@@ -170,26 +163,21 @@ func first() Preset {
 func hardened() Preset {
 	return Preset{
 		Name: "hardened",
-		Doc:  "first, with the choices under which every property is to hold within the fault budget",
+		Doc:  "Ours: first with further fixes, meant to satisfy every property within the fault model.",
 		Base: "first",
 		Changes: []Change{
-			{"D1", "epoch-and-offset", Changed, "a second safeguard where D11 is truncate-or-recover, as in first, which has an old source start " +
-				"anew whose log start has passed the boundary; with epoch and any other D11 it is cut to that start, as its cache knows of " +
-				"nothing below, and never gets what the new source has between the two (finding trimmed-beyond-the-boundary)"},
-			{"D5", "keep-longest", Changed, "with keep-first, and with marker=epoch-and-offset beside it, a leader that was deposed before the " +
-				"stop and mirrored on is elected in the stop with a record behind the kept offset, and the failback cuts that record although " +
-				"both sides have it (finding position-below-the-next-leaders-log)"},
-			{"D7", "own-era", Changed, "with above-log two clusters write different records under one epoch number: a mirror whose " +
-				"source is aligned to a third cluster, or a log that was, goes by the number and keeps records that differ (findings " +
-				"one-epoch-two-histories and own-position-of-a-gone-log)"},
-			{"D37", "create-above", Changed, "with create a mirror that is deleted and started again has its topic id back and leader epochs " +
-				"from 0 on; who knows a higher one of that id, a consumer or another mirror, waits for a leader for ever (finding " +
-				"topic-id-that-comes-back)"},
-			{"D47", "numbered", Changed, "with error an admin's request that comes twice takes effect twice: a start whose answer was lost, sent " +
-				"again, undoes a stop that was accepted in between, and the promoted side is aligned to the old source (finding " +
-				"start-that-undoes-a-stop)"},
-			{"D40", "hw", Changed, "with leo a stop that runs again on a leader with a shorter log keeps an offset (D5) that this one " +
-				"never mirrored (finding offset-of-records-of-one-replica)"},
+			{"D1", "epoch-and-offset", Changed, "A second safeguard next to divergence=truncate-or-recover. With epoch alone, an old " +
+				"source whose log start offset has passed the failover offset can miss records."},
+			{"D5", "keep-longest", Changed, "With keep-first, a later leader that mirrored further keeps too low an offset, and the " +
+				"failback truncates records that both sides have."},
+			{"D7", "own-era", Changed, "With above-log, two clusters can write different records in the same leader epoch, which " +
+				"hides the divergence."},
+			{"D37", "create-above", Changed, "With create, a topic that is deleted and mirrored again restarts at epoch 0 under its " +
+				"old id. Clients that saw a higher epoch wait forever."},
+			{"D47", "numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +
+				"promoted cluster."},
+			{"D40", "hw", Changed, "With leo, a stop that runs again on a leader with a shorter log keeps an offset that this leader " +
+				"never mirrored."},
 		},
 	}
 }
@@ -230,7 +218,7 @@ func (r row) in(code string) row {
 func (r row) change(at column) Change {
 	token := r.tokens[at]
 	if word, ok := strings.CutSuffix(token, Reading.String()); ok {
-		return Change{r.id, word, Reading, "the text is silent; the design reads it so"}
+		return Change{r.id, word, Reading, "Not settled by the KIP text or prototype code that we checked."}
 	}
 	if word, ok := strings.CutSuffix(token, Unasked.String()); ok {
 		return Change{r.id, word, Unasked, r.why}
@@ -289,7 +277,7 @@ func table() []row {
 		choose("D37", "refuse", "create*", "create†").in("MirrorMetadataManager.validateStartMirrorStates"),
 		choose("D38", "error*", "error*", "ignore†").in("MirrorMetadataManager.prepareStateWrites"),
 		choose("D39", "as-state*", "as-state*", "none†").in("ClusterMirrorCoordinatorShard.writeLastMirrorPositions"),
-		unasked("marker=epoch records no offset; leo, as in aligned, waits for nothing",
+		unasked("This revision records no offset.",
 			choose("D40", "leo–", "leo–", "leo†").in("MirrorMetadataManager.handleStopping")),
 		choose("D41", "fetch-only*", "fetch-only*", "fetch-only†").in("Partition.maybeCompleteTruncation"),
 		choose("D42", "error*", "error*", "error*"),
@@ -300,9 +288,9 @@ func table() []row {
 		choose("D47", "error", "error", "invalid-state†").in("MirrorMetadataManager.validateMirrorStates"),
 		choose("D48", "actual*", "actual*", "actual†").in("MirrorMetadataManager.validateMirrorStates"),
 		choose("D49", "minus-one", "minus-one*", "minus-one"),
-		unasked("open-transactions=abort truncates nothing; at-once, as in add-remove, waits for nothing",
+		unasked("This revision does not truncate during a stop.",
 			choose("D50", "at-once*", "at-once–", "at-once–")),
-		unasked("there are no patterns; mirroring, as in start-stop, stops fewer topics",
+		unasked("This revision has no stop by pattern.",
 			choose("D51", "mirroring–", "mirroring", "mirroring-or-paused*")),
 		choose("D52", "keep*", "keep*", "keep*"),
 		choose("D53", "again*", "again*", "again†").in("MirrorMetadataManager.handleStopping"),

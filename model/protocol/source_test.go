@@ -35,7 +35,7 @@ var readers = map[string]string{
 	"FollowerRestart": "RestartsWithoutOverlap", "RecreatedTopic": "FencesRecreatedTopic",
 	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "SyncsConfigsFirst",
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
-	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names",
+	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names", "LogAlignment": "SaysLogAlignment",
 	"SourceError":      "FailsOnFirstError",
 	"AlignmentMinISR":  "AlignmentNeedsMinISR",
 	"FailedStop":       "StopsFailed",
@@ -104,8 +104,8 @@ func sources(t *testing.T) map[string]*ast.File {
 func TestEachFieldIsReadByItsOneMethod(t *testing.T) {
 	files := sources(t)
 	fields := fieldsOf(files["config.go"])
-	if len(fields) != len(Decisions())+1 {
-		t.Fatalf("Config has %d fields, want one for each decision and Naming", len(fields))
+	if len(fields) != len(Decisions())+2 {
+		t.Fatalf("Config has %d fields, want one for each decision and two for names", len(fields))
 	}
 	found := map[string]string{}
 	for _, file := range files {
@@ -130,7 +130,7 @@ func TestTheTableHoldsEveryField(t *testing.T) {
 		}
 		return true
 	})
-	want := slices.DeleteFunc(fieldsOf(files["config.go"]), func(name string) bool { return name == "Naming" }) // no decision
+	want := slices.DeleteFunc(fieldsOf(files["config.go"]), func(name string) bool { return name == "Naming" || name == "LogAlignment" }) // no decision
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("the table of fields (-Config +table):\n%s", d)
 	}

@@ -10,10 +10,10 @@ const (
 )
 
 func (PersistOrder) decision() Decision {
-	return decide("D17", "persist-order", "the order of storing a state and acting on it",
-		"seed 000, Add, 10 and seed 004, Pause, 6 (\"on each state change\"); section 3 of the design",
-		option("persist-first", "the action runs once the coordinator has acknowledged the state"),
-		option("act-first", "the action runs at once, while the state is written"))
+	return decide("D17", "persist-order", "Is a state stored before its action runs?",
+		"add-remove text, Add 10; start-stop text, Pause 6; docs/protocol.md, section 3",
+		option("persist-first", "Yes. The action waits for the coordinator's acknowledgement."),
+		option("act-first", "No. The action runs while the state is being written."))
 }
 
 // PersistsFirst is D17 (persist-order; seed 000, Add, 10; section 3 of the design): true when a state's action runs once
@@ -31,11 +31,11 @@ const (
 )
 
 func (SourceDeleted) decision() Decision {
-	return decide("D24", "source-deleted", "the source topic is deleted",
-		"both seeds are silent; sections 3 and 10 of the design",
-		option("stop", "the topic is stopped and becomes writable"),
-		option("fail", "the partition is FAILED, not retryable"),
-		option("stay", "the partition keeps its state"))
+	return decide("D24", "source-deleted", "What happens when the source topic is deleted?",
+		"docs/protocol.md, section 10",
+		option("stop", "The topic is stopped and becomes writable."),
+		option("fail", "The partition is FAILED with no retry."),
+		option("stay", "The partition keeps its state."))
 }
 
 // OnSourceDeleted is D24 (source-deleted; sections 3 and 10 of the design): what the destination leader does when the
@@ -52,10 +52,10 @@ const (
 )
 
 func (UnknownState) decision() Decision {
-	return decide("D26", "unknown-state", "client writes at a leader that does not know the stored state yet",
-		"seed 000, Remove, 5 (\"the read only flag is cleared\"); section 11 of the design",
-		option("read-only", "READ_ONLY_TOPIC"),
-		option("writable", "accepted"))
+	return decide("D26", "unknown-state", "Does a leader accept writes before it has read the mirror state?",
+		"add-remove text, Remove 5; docs/protocol.md, section 11",
+		option("read-only", "No. It returns READ_ONLY_TOPIC."),
+		option("writable", "Yes."))
 }
 
 // UnknownIsWritable is D26 (unknown-state; seed 000, Remove, 5; section 11 of the design): true when a leader that
@@ -73,10 +73,10 @@ const (
 )
 
 func (StoppedWhen) decision() Decision {
-	return decide("D27", "stopped-when", "when STOPPED is stored",
-		"seed 000, Remove, 5; seed 004, Stop, 6; section 7 of the design",
-		option("after-reset", "when the reset is acknowledged"),
-		option("before-reset", "right before the reset step"))
+	return decide("D27", "stopped-when", "When is STOPPED stored?",
+		"add-remove text, Remove 5; start-stop text, Stop 6; docs/protocol.md, section 7",
+		option("after-reset", "After the reset marker is acknowledged."),
+		option("before-reset", "Just before the reset marker is appended."))
 }
 
 // StoppedAfterReset is D27 (stopped-when; seed 000, Remove, 5; seed 004, Stop, 6; section 7 of the design): true when
@@ -93,10 +93,10 @@ const (
 )
 
 func (FailureState) decision() Decision {
-	return decide("D36", "failure-state", "a partition that cannot go on",
-		"both seeds are silent; section 3 of the design",
-		option("failed", "it becomes FAILED, and is retried with exponential backoff"),
-		option("in-place", "it keeps its state, and is retried with the same backoff"))
+	return decide("D36", "failure-state", "What happens to a partition that hits an error?",
+		"docs/protocol.md, section 3",
+		option("failed", "It becomes FAILED and is retried with exponential backoff."),
+		option("in-place", "It keeps its state and is retried with the same backoff."))
 }
 
 // FailureIsState is D36 (failure-state; section 3 of the design): true when a partition that cannot go on becomes FAILED
@@ -113,10 +113,10 @@ const (
 )
 
 func (UnknownStop) decision() Decision {
-	return decide("D46", "unknown-stop", "a stop that is desired while the state is UNKNOWN",
-		"both seeds are silent; section 3 of the design",
-		option("illegal", "the edge is illegal, and the state stays UNKNOWN"),
-		option("stopping", "the partition goes to STOPPING"))
+	return decide("D46", "unknown-stop", "Can a partition in state UNKNOWN be stopped?",
+		"docs/protocol.md, section 3",
+		option("illegal", "No. It stays UNKNOWN and read-only."),
+		option("stopping", "Yes. It goes to STOPPING."))
 }
 
 // StopsUnknown is D46 (unknown-stop; section 3 of the design): true when UNKNOWN goes to STOPPING where a stop is

@@ -10,10 +10,10 @@ const (
 )
 
 func (Discovery) decision() Decision {
-	return decide("D65", "discovery", "an include pattern matches a topic that already exists on this cluster",
-		"section 9",
-		option("any", "the topic is started unless it already belongs to a mirror"),
-		option("skip-copies", "it is also skipped if the source mirrors it or has a pattern for it: not in the KIP"))
+	return decide("D65", "discovery", "Can an include pattern start mirroring into an existing local topic?",
+		"docs/protocol.md, section 9",
+		option("any", "Yes, unless the topic already belongs to a mirror."),
+		option("skip-copies", "As any, but not if the source mirrors that topic or has a pattern for it."))
 }
 
 // DiscoverySkipsCopies is D65 (discovery; section 9 of the design): true for skip-copies.
@@ -29,10 +29,10 @@ const (
 )
 
 func (ConfigSync) decision() Decision {
-	return decide("D66", "config-sync", "when topic configs are copied from the source",
-		"section 9",
-		option("periodic", "once per metadata refresh interval"),
-		option("before-mirroring", "also with the LME lookup; log alignment waits for them: not in the KIP"))
+	return decide("D66", "config-sync", "When are topic configs copied from the source?",
+		"add-remove text, Add 11; docs/protocol.md, section 9",
+		option("periodic", "Once per metadata refresh interval."),
+		option("before-mirroring", "Also with the LME lookup. Alignment waits for them."))
 }
 
 // SyncsConfigsFirst is D66 (config-sync; section 9 of the design): true for before-mirroring.

@@ -31,8 +31,22 @@ func (s State) String() string {
 	return "?"
 }
 
-// ParseState is the state of that name.
+// logAlignment is the prototype's name for PREPARING.
+const logAlignment = "LOG_ALIGNMENT"
+
+// Name returns the name that a run with these names prints for the state. names may be nil.
+func (s State) Name(names *id.Names) string {
+	if s == Preparing && names != nil && names.LogAlignment {
+		return logAlignment
+	}
+	return s.String()
+}
+
+// ParseState is the state of that name. LOG_ALIGNMENT is another name for PREPARING.
 func ParseState(s string) (State, bool) {
+	if s == logAlignment {
+		return Preparing, true
+	}
 	for i, n := range stateNames {
 		if n == s {
 			return State(i), true

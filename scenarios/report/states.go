@@ -48,8 +48,8 @@ func States() *StateMachine {
 // String is the table for a terminal: a block a state.
 func (m *StateMachine) String() string {
 	var b strings.Builder
-	b.WriteString("The states of a mirrored partition. Its leader does what stands at action; a state may be stored over those at\n" +
-		"from, and over itself, which runs its action again.\n")
+	b.WriteString("The states of a mirrored partition, each with its leader's action and the transitions into it.\n" +
+		"Storing the current state again is always legal and repeats the action.\n")
 	for _, s := range m.States {
 		fmt.Fprintf(&b, "\n%s (%s)\n", s.State, s.Source)
 		narrate.WriteFolded(&b, "  action ", s.Action)
@@ -68,7 +68,7 @@ func (e EdgeReport) text() string {
 	return e.When + " (" + e.Decision + ")"
 }
 
-// Markdown is the table of PROTOCOL.md. Edges from several states for one reason stand together.
+// Markdown is the state machine as a table. Edges from several states for one reason stand together.
 func (m *StateMachine) Markdown() string {
 	var b strings.Builder
 	b.WriteString("| state | the leader's action | then | is stored over | source |\n|---|---|---|---|---|\n")

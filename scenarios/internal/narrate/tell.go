@@ -250,17 +250,17 @@ func (t *Teller) mirror(e *event.Event) string {
 	switch e.Kind {
 	case event.StateReadReturned:
 		if e.Cause == 0 {
-			return fmt.Sprintf("%s reads its state: %s", p, record.State(e.To))
+			return fmt.Sprintf("%s reads its state: %s", p, record.State(e.To).Name(t.Names))
 		}
 		return fmt.Sprintf("%s cannot read its state: %s", p, wire.Code(e.Cause))
 	case event.StateWriteReturned:
 		if e.Cause != 0 {
-			return fmt.Sprintf("%s write of %s refused: %s", p, record.State(e.To), wire.Code(e.Cause))
+			return fmt.Sprintf("%s write of %s refused: %s", p, record.State(e.To).Name(t.Names), wire.Code(e.Cause))
 		}
 	case event.StateStored:
-		return fmt.Sprintf("%s state %s stored by coordinator, %s before%s", p, record.State(e.To), record.State(e.From), failure(e))
+		return fmt.Sprintf("%s state %s stored by coordinator, %s before%s", p, record.State(e.To).Name(t.Names), record.State(e.From).Name(t.Names), failure(e))
 	case event.StateEntered:
-		return fmt.Sprintf("%s is %s%s", p, record.State(e.To), doing[e.To])
+		return fmt.Sprintf("%s is %s%s", p, record.State(e.To).Name(t.Names), doing[e.To])
 	case event.EntryRemoved:
 		what := "state"
 		if record.MirrorStateKind(e.From) == record.LastMirroredEpochs {
@@ -400,7 +400,7 @@ func (t *Teller) description(e *event.Event) string {
 	if e.Cause != 0 {
 		attempts = fmt.Sprintf(" (%s), attempts %d", record.Reason(e.Cause), e.Sequence)
 	}
-	return fmt.Sprintf("desired %s, %s%s, lag %s, last mirrored epoch %d%s", record.Desired(e.From), record.State(e.To), attempts,
+	return fmt.Sprintf("desired %s, %s%s, lag %s, last mirrored epoch %d%s", record.Desired(e.From), record.State(e.To).Name(t.Names), attempts,
 		lag, e.BatchEpoch, offset(e.ProducerID))
 }
 
