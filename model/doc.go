@@ -17,6 +17,5 @@
 //     ACLs and groups;
 //   - broker, client: all of that wired into one broker, and the clients that use it.
 //
-// PROTOCOL.md beside this file says the rules in prose; WALKTHROUGH.md follows one failover and failback message by
-// message.
+// docs/protocol.md states the rules in prose.
 package model

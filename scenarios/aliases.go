@@ -120,9 +120,6 @@ func Page() (string, error) { return pages.Page() }
 // Reference calls [pages.Reference].
 func Reference() (string, error) { return pages.Reference() }
 
-// Walkthrough calls [pages.Walkthrough].
-func Walkthrough() (string, error) { return pages.Walkthrough() }
-
 // Types of package report.
 type (
 	CheckedHistory   = report.CheckedHistory

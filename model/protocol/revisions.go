@@ -262,7 +262,7 @@ func table() []row {
 		choose("D22", "same-name*", "same-name*", "max*"),
 		choose("D23", "retry*", "retry*", "ignore†").in("MirrorMetadataManager.abortOngoingTransactions"),
 		choose("D24", "stop*", "stop*", "fail*"),
-		choose("D25", "refuse", "refuse", "refuse†").in("MirrorMetadataManager.validatePauseMirrorStates"),
+		choose("D25", "refuse*", "refuse", "refuse†").in("MirrorMetadataManager.validatePauseMirrorStates"),
 		choose("D26", "read-only*", "read-only*", "read-only*"),
 		choose("D27", "after-reset", "after-reset", "after-reset"),
 		choose("D28", "metadata*", "metadata*", "metadata*"),

@@ -36,7 +36,7 @@ D21 reset-scope        producers        producers        producers
 D22 lookup-over        same-name*       same-name*       max*
 D23 abort-failure      retry*           retry*           ignore†
 D24 source-deleted     stop*            stop*            fail*
-D25 early-pause        refuse           refuse           refuse†
+D25 early-pause        refuse*          refuse           refuse†
 D26 unknown-state      read-only*       read-only*       read-only*
 D27 stopped-when       after-reset      after-reset      after-reset
 D28 bump-done          metadata*        metadata*        metadata*

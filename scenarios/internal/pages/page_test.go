@@ -5,17 +5,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/testenv"
-	"mirrorsim/scenarios/report"
 )
 
 var update = flag.Bool("update", false, "rewrite the generated pages")
@@ -29,7 +26,6 @@ func TestPages(t *testing.T) {
 	}{
 		{"../../../SCENARIOS.md", Page},
 		{"../../REFERENCE.md", Reference},
-		{"../../../model/WALKTHROUGH.md", Walkthrough},
 		{"../../../FINDINGS.md", FindingsPage},
 	} {
 		t.Run(filepath.Base(page.path), func(t *testing.T) {
@@ -50,37 +46,6 @@ func TestPages(t *testing.T) {
 				t.Errorf("out of step; rewrite it with go test ./scenarios/internal/pages -run Pages -update (-generated +page):\n%s", d)
 			}
 		})
-	}
-}
-
-// What stands between these lines of PROTOCOL.md is generated.
-const (
-	statesBegin = "<!-- generated: mirrorsim protocols --states -->\n"
-	statesEnd   = "<!-- end of generated -->\n"
-)
-
-// TestPagesStates: PROTOCOL.md has the state machine that the code has. With -update it is written anew.
-func TestPagesStates(t *testing.T) {
-	const path = "../../../model/PROTOCOL.md"
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	head, rest, ok := strings.Cut(string(text), statesBegin)
-	got, tail, closed := strings.Cut(rest, statesEnd)
-	if !ok || !closed {
-		t.Fatalf("%s has no block between %q and %q", path, statesBegin, statesEnd)
-	}
-	m := report.States()
-	want := "\n" + m.Markdown() + "\n```mermaid\n" + m.Mermaid() + "```\n\n"
-	if *update {
-		if err := os.WriteFile(path, []byte(head+statesBegin+want+statesEnd+tail), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		return
-	}
-	if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(got, "\n")); d != "" {
-		t.Errorf("out of step; rewrite it with go test ./scenarios/internal/pages -run Pages -update (-generated +page):\n%s", d)
 	}
 }
 
@@ -142,46 +107,4 @@ func TestReferenceIsComplete(t *testing.T) {
 			seen[doc] = word
 		}
 	}
-}
-
-// TestPagesProtocol: what model/PROTOCOL.md names exists, and it passes over no decision and no option that is not built.
-func TestPagesProtocol(t *testing.T) {
-	text, err := os.ReadFile("../../../model/PROTOCOL.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	page := string(text)
-	t.Run("code", func(t *testing.T) {
-		found := regexp.MustCompile("`([a-z]+/[a-z]+\\.go)`((?:,\\s+`[A-Za-z]+`)+)").FindAllStringSubmatch(page, -1)
-		if len(found) < 40 {
-			t.Errorf("the page names code in %d places only", len(found))
-		}
-		for _, m := range found {
-			source, err := os.ReadFile("../../../model/" + m[1])
-			if err != nil {
-				t.Error(err)
-				continue
-			}
-			for _, name := range regexp.MustCompile("[A-Za-z]+").FindAllString(m[2], -1) {
-				declared := regexp.MustCompile(`(?m)^(func (\([^)]*\) )?|type |var |\t)` + name + `\b`)
-				if !declared.Match(source) {
-					t.Errorf("model/%s does not declare %s", m[1], name)
-				}
-			}
-		}
-	})
-	t.Run("decisions", func(t *testing.T) {
-		named := map[string]string{}
-		for _, m := range regexp.MustCompile("(D[0-9]+)\\s+`([a-z-]+)`").FindAllStringSubmatch(page, -1) {
-			if other, ok := named[m[1]]; ok && other != m[2] {
-				t.Errorf("%s is called %s and %s", m[1], other, m[2])
-			}
-			named[m[1]] = m[2]
-		}
-		for _, d := range protocol.Decisions() {
-			if named[d.ID] != d.Name {
-				t.Errorf("%s is %s, the page calls it %q", d.ID, d.Name, named[d.ID])
-			}
-		}
-	})
 }

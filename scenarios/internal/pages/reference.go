@@ -24,7 +24,7 @@ Every word that a scenario file may use besides the language itself, which is on
 Generated from the tables in the code: edit those, then run
 ` + "`go test ./scenarios/internal/pages ./cmd/mirrorsim -run Pages -update`" + `.
 Revisions, with what each changes and why, are printed by ` + "`mirrorsim protocols`" + `, the states of a mirrored partition with their
-edges by ` + "`mirrorsim protocols --states`" + `; [model/PROTOCOL.md](../model/PROTOCOL.md) has them too.
+edges by ` + "`mirrorsim protocols --states`" + `; [docs/protocol.md](../docs/protocol.md) has them too.
 `
 
 // referenceTables are the tables of the page, in its order.

@@ -1,0 +1,119 @@
+package pages
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/report"
+)
+
+const protocolPath = "../../../docs/protocol.md"
+
+func protocolPage(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile(protocolPath)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+func decisionTable() string {
+	var b strings.Builder
+	revisions := protocol.Revisions()
+	b.WriteString("\n| Decision |")
+	for _, r := range revisions {
+		fmt.Fprintf(&b, " `%s` |", r.Name)
+	}
+	b.WriteString("\n|" + strings.Repeat("---|", len(revisions)+1))
+	for _, d := range protocol.Decisions() {
+		fmt.Fprintf(&b, "\n| %s `%s` |", d.ID, d.Name)
+		for _, r := range revisions {
+			for _, c := range r.Changes {
+				switch {
+				case c.Decision != d.ID:
+				case c.Mark == protocol.Unasked:
+					b.WriteString(" –")
+				default:
+					b.WriteString(" " + strings.ReplaceAll(c.Token, ",", ", ") + strings.Trim(c.Mark.String(), "+"))
+				}
+			}
+			b.WriteString(" |")
+		}
+	}
+	return b.String() + "\n\n"
+}
+
+func TestPagesDecisionTable(t *testing.T) {
+	const begin, end = "<!-- generated: decisions -->\n", "<!-- end of generated -->\n"
+	head, rest, _ := strings.Cut(protocolPage(t), begin)
+	got, tail, found := strings.Cut(rest, end)
+	if !found {
+		t.Fatalf("%s has no generated block", protocolPath)
+	}
+	if *update {
+		if err := os.WriteFile(protocolPath, []byte(head+begin+decisionTable()+end+tail), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	} else if d := cmp.Diff(decisionTable(), got); d != "" {
+		t.Errorf("run go test ./scenarios/internal/pages -run PagesDecisionTable -update (-code +page):\n%s", d)
+	}
+}
+
+func TestProtocolDiagramHasOnlyLegalTransitions(t *testing.T) {
+	drawn := regexp.MustCompile(` \S+ --> [A-Z_]+`).FindAllString(protocolPage(t), -1)
+	if len(drawn) == 0 {
+		t.Fatal("the page has no state diagram")
+	}
+	legal := report.States().Mermaid()
+	for _, edge := range drawn {
+		if !strings.Contains(legal, edge) {
+			t.Errorf("the state machine has no transition%s", edge)
+		}
+	}
+}
+
+// TestSectionCitationsResolve pins the subject of each section that the code cites by number.
+func TestSectionCitationsResolve(t *testing.T) {
+	subjects := map[string]string{
+		"1": "Actors", "2": "requests", "3": "states", "4": "replication", "5": "epochs", "6": "alignment", "7": "stop",
+		"8": "coordinator", "9": "synchronization", "10": "fetcher", "11": "Writability", "12": "Decisions", "13": "limits",
+	}
+	page := protocolPage(t)
+	for number, subject := range subjects {
+		if !regexp.MustCompile(`\n## ` + number + `\. .*` + subject).MatchString(page) {
+			t.Errorf("section %s is not about %q", number, subject)
+		}
+	}
+	citation, digits := regexp.MustCompile(`ections?[\s/]+\d+((,| and| to)[\s/]+\d+)*`), regexp.MustCompile(`\d+`)
+	cited := 0
+	err := filepath.WalkDir("../../..", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(path) != ".go" {
+			return err
+		}
+		source, err := os.ReadFile(path)
+		for _, at := range citation.FindAllIndex(source, -1) {
+			if c := source[at[0]-1]; c != 's' && c != 'S' { // "elections 2"
+				continue
+			}
+			for _, number := range digits.FindAllString(string(source[at[0]:at[1]]), -1) {
+				cited++
+				if subjects[number] == "" {
+					t.Errorf("%s cites section %s, which is not pinned here", path, number)
+				}
+			}
+		}
+		return err
+	})
+	if err != nil || cited == 0 {
+		t.Errorf("found %d citations, error %v", cited, err)
+	}
+}

@@ -1,0 +1,27 @@
+package scenarios
+
+import (
+	"strings"
+
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/runner"
+)
+
+// Walkthrough returns the trace of scenario F1, a failover and failback, under the default revision and schedule.
+func Walkthrough() (string, error) {
+	file, err := catalogue.Find("F1")
+	if err != nil {
+		return "", err
+	}
+	s, err := file.Scenario()
+	if err != nil {
+		return "", err
+	}
+	config, err := s.Config(runner.DefaultRevision)
+	if err != nil {
+		return "", err
+	}
+	var trace strings.Builder
+	_, err = runner.Run(s, runner.Options{Protocol: config, Story: runner.NewStory(&trace)})
+	return trace.String(), err
+}
