@@ -106,6 +106,9 @@ const (
 	ConsumerProgress     = property.ConsumerProgress
 	FaultIsolation       = property.FaultIsolation
 	Crossed              = property.Crossed
+	FailoverAvailable    = property.FailoverAvailable
+	SafeDiscovery        = property.SafeDiscovery
+	PromotedConfigs      = property.PromotedConfigs
 	Holds                = property.Holds
 	Violated             = property.Violated
 	NotPromised          = property.NotPromised

@@ -55,6 +55,9 @@ var makers = []func() Checker{
 	func() Checker { return &noHotLoop{} },
 	func() Checker { return &reads{} },
 	func() Checker { return &lossAccounted{} },
+	func() Checker { return &failoverAvailable{} },
+	func() Checker { return &safeDiscovery{} },
+	func() Checker { return &promotedConfigs{} },
 }
 
 // Suite is the ledger and the checkers: all that watches a run. It has the methods of sim.Monitor but for Clone, which

@@ -11,7 +11,8 @@ func TestF1Holds(t *testing.T) {
 	s := judge(t, f1().events)
 	for _, v := range s.Verdicts() {
 		switch v.Property {
-		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String():
+		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String(),
+			FailoverAvailable.String(), SafeDiscovery.String(), PromotedConfigs.String():
 			continue
 		}
 		if v.Status != Holds || v.Occasions == 0 {

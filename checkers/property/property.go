@@ -43,6 +43,9 @@ const (
 	ConsumerProgress
 	FaultIsolation
 	Crossed
+	FailoverAvailable
+	SafeDiscovery
+	PromotedConfigs
 	Count int = iota
 )
 
@@ -52,7 +55,7 @@ type Property struct {
 	Doc      string // what is promised, in one sentence
 	Asked    string // of a liveness property: of what it is asked, and when it is met
 	Liveness bool   // judged in the second phase of a run; without one there is no verdict on it
-	Beside   bool   // judged only where a partition cannot go on, which few runs meet: a sweep may have no occasion
+	Beside   bool   // checked only in situations that few runs reach, so a sweep may never check it
 	Sampled  bool   // judged by a CrossCheck, in the runs that ask for it; in others there is no verdict on it
 }
 
@@ -159,6 +162,12 @@ var Table = [Count]Property{
 		Doc: "beside a partition that cannot go on, every other one's lag still returns to 0, and none is FAILED for it"},
 	Crossed: {ID: "cross-check", Sampled: true,
 		Doc: "porcupine finds an order that explains the operations on each log, mirror state and desired state"},
+	FailoverAvailable: {ID: "failover-available", Beside: true,
+		Doc: "a stop is not refused because of a partition whose source is unreachable"},
+	SafeDiscovery: {ID: "safe-discovery", Beside: true,
+		Doc: "an include pattern never turns a writable topic into a mirror of its own copy"},
+	PromotedConfigs: {ID: "promoted-configs", Beside: true,
+		Doc: "a promoted topic has the configs that its source had when mirroring started"},
 }
 
 // String is the property's id.

@@ -12,6 +12,9 @@ const (
 	ReadOnlyTopic               = 19
 	TopicAlreadyInClusterMirror = 24
 	TopicNotInClusterMirror     = 25
+	InvalidClusterMirrorState   = 26
+
+	ActionStop = 1 // To of AdminCalled
 
 	APIDeleteMirror = 16 // To of AdminCalled, where it is no action
 

@@ -11,10 +11,14 @@ func TestCodesAreThoseOfTheWire(t *testing.T) {
 		wire.InvalidProducerEpoch: InvalidProducerEpoch, wire.UnknownProducerId: UnknownProducerID,
 		wire.OffsetOutOfRange: OffsetOutOfRange, wire.ReadOnlyTopic: ReadOnlyTopic, wire.RequestTimedOut: RequestTimedOut,
 		wire.TopicAlreadyInClusterMirror: TopicAlreadyInClusterMirror,
+		wire.InvalidClusterMirrorState:   InvalidClusterMirrorState,
 		wire.TopicNotInClusterMirror:     TopicNotInClusterMirror} {
 		if int(code) != want {
 			t.Errorf("%v is %d, not %d", code, code, want)
 		}
+	}
+	if wire.StopMirrorTopics != ActionStop {
+		t.Errorf("StopMirrorTopics is %d in an event, not %d", wire.StopMirrorTopics, ActionStop)
 	}
 	if wire.DeleteMirror != APIDeleteMirror {
 		t.Errorf("DeleteMirror is %d in an event, not %d", wire.DeleteMirror, APIDeleteMirror)

@@ -15,12 +15,12 @@ Expected: A stop works in FAILED and needs nothing from the source. B keeps its 
 4. until lag B/t-0=0
 5. until quiet
             b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
+      0.2s  b1      t-0 state PREPARING stored by coordinator, UNKNOWN before
+            b0      t-0 last mirrored position by a1: epoch -1
             b0      t-0 fetches from a0 at 0 (source leader epoch 0)
       0.3s  b0      t-0 fetcher removed at 0
             b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
+            b1      t-0 state MIRRORING stored by coordinator, PREPARING before
             b0      t-0 fetches from a0 at 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
@@ -39,10 +39,10 @@ Expected: A stop works in FAILED and needs nothing from the source. B keeps its 
             a-log   t-0, __mirror_state-0 has no leader: leader epoch 2
             a-log   __mirror_state-1 has no leader: leader epoch 1
      10.4s  b0      t-0 fetcher removed at 3
-            b0      t-0 state FAILED stored by coordinator, MIRRORING before: no broker of the source answers; attempt 1
-     11.4s  b0      t-0 state MIRRORING stored by coordinator, FAILED before
+            b1      t-0 state FAILED stored by coordinator, MIRRORING before: no broker of the source answers; attempt 1
+     11.4s  b1      t-0 state MIRRORING stored by coordinator, FAILED before
      21.4s  b0      t-0 fetcher removed at 3
-            b0      t-0 state FAILED stored by coordinator, MIRRORING before: no broker of the source answers; attempt 2
+            b1      t-0 state FAILED stored by coordinator, MIRRORING before: no broker of the source answers; attempt 2
   | B/t-0  0-2@0  leader b0 in epoch 0
 
 10. produce q B/t-0 1
@@ -51,16 +51,16 @@ Expected: A stop works in FAILED and needs nothing from the source. B keeps its 
 11. stop t in m
 12. until state B/t-0=STOPPED
             b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, FAILED before
-            b0      t-0 last mirrored position stored: epoch 0
+            b1      t-0 state STOPPING stored by coordinator, FAILED before
+            b1      t-0 last mirrored position stored: epoch 0
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset 3@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
-            b0      t-0 is writable
+            b1      t-0 state STOPPED stored by coordinator, STOPPING before
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
 13. produce q B/t-0 1
 14. until isr B/t-0=2
+            b0      t-0 is writable
             b0      t-0 appends 4@1 for a producer
             q       t-0 acknowledged at 4 by b0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

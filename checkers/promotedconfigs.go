@@ -1,0 +1,120 @@
+package checkers
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// promotedConfigs checks that a topic that has reached MIRRORING is promoted with the configs that its source had at the
+// start. Later changes are asynchronous like records, and a failover may lose them. A missing config is outside the fault
+// model if the source's brokers may not have known of it yet.
+type promotedConfigs struct {
+	plain
+	outages   outages       // within one cluster
+	staleTill []id.Duration // by cluster: until when a past fault may leave its brokers with stale metadata
+	runs      []mirrorRun   // by topic and cluster
+}
+
+// configPropagation is the time that a healthy cluster gets to tell its brokers of a config. It covers one lost metadata fetch.
+const configPropagation = 3 * id.Second
+
+// mirrorRun is the period from the start of a mirror topic to its stop.
+type mirrorRun struct {
+	at       id.Duration
+	index    uint64 // of the start; 0 if the topic is not started
+	mirrored bool   // a partition has been aligned and has reached MIRRORING
+	stale    bool   // the source's metadata may have been stale during that alignment
+}
+
+// Properties implements Checker.
+func (*promotedConfigs) Properties() []ID { return []ID{PromotedConfigs} }
+
+// Kinds implements Checker.
+func (*promotedConfigs) Kinds() []event.Kind {
+	return []event.Kind{event.IntentChanged, event.StateCommitted, event.LinkSet, event.NodeSet, event.Caught, event.Crashed, event.Started}
+}
+
+// Clone implements Checker.
+func (c *promotedConfigs) Clone() Checker {
+	return &promotedConfigs{outages: c.outages, staleTill: slices.Clone(c.staleTill), runs: slices.Clone(c.runs)}
+}
+
+// AppendState implements Checker.
+func (c *promotedConfigs) AppendState(dst []byte) []byte {
+	for _, x := range c.runs {
+		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2)
+	}
+	return c.outages.appendState(dst)
+}
+
+// Observe implements Checker.
+func (c *promotedConfigs) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	here := l.Cluster(e.Node)
+	if here == ledger.NoCluster {
+		return
+	}
+	if c.staleTill == nil {
+		c.staleTill = make([]id.Duration, l.Clusters)
+	}
+	switch {
+	case e.Kind == event.IntentChanged || e.Kind == event.StateCommitted:
+		c.observeRun(l, e, here, r)
+	case e.Kind == event.Started && e.At == 0:
+	case e.Peer == id.None || l.Cluster(e.Peer) == here:
+		c.outages = c.outages.observe(e)
+		c.staleTill[here] = max(c.staleTill[here], e.At+id.Duration(e.Offset)+ledger.SyncSettles)
+	}
+}
+
+func (c *promotedConfigs) observeRun(l *Ledger, e *event.Event, dst id.Cluster, r *Reporter) {
+	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
+	for len(c.runs) <= k {
+		c.runs = append(c.runs, mirrorRun{})
+	}
+	run, src := &c.runs[k], l.SourceCluster(dst, e.Mirror)
+	switch {
+	case src == ledger.NoCluster:
+	case e.Kind == event.StateCommitted:
+		if record.State(e.To) == record.Mirroring && run.index > 0 && !run.mirrored && l.Part(e.Partition).In[dst].Began > run.index {
+			run.mirrored = true
+			run.stale = c.staleTill[src] > run.at || slices.ContainsFunc(c.outages, func(x outage) bool { return l.Cluster(x.from) == src })
+		}
+	case record.Desired(e.To) == record.WantStopped:
+		if run.mirrored {
+			run.check(l, e, src, dst, r)
+		}
+		*run = mirrorRun{}
+	case record.Desired(e.To) == record.WantMirroring && run.index == 0:
+		*run = mirrorRun{at: e.At, index: e.Index}
+	}
+}
+
+// check compares the configs of both clusters at the stop e.
+func (run *mirrorRun) check(l *Ledger, e *event.Event, src, dst id.Cluster, r *Reporter) {
+	lists := syncLists(l, dst, e.Mirror)
+	if lists == nil {
+		return
+	}
+	t, names := l.Topics[l.TopicIndex(e.Partition.Topic)], l.Topology.Names
+	for k := range record.ConfigKey(record.ConfigKeys) {
+		want, got := t.Config(src, k), t.Config(dst, k)
+		if overridden := got.Index > run.index && got.Asked >= run.at; !want.Set || lists.Excluded[k] || want.Index > run.index || overridden {
+			continue
+		}
+		r.Exercised(PromotedConfigs)
+		if got.Set && got.Number == want.Number {
+			continue
+		}
+		config := k.String() + "=" + record.ConfigText(k, want.Number)
+		effect := names.Topic(t.ID) + " was promoted on " + names.Cluster(dst) + " without " + config
+		r.Violated(PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
+			names.Cluster(src)+" has "+config, effect, want.Index, e))
+		if run.stale || run.at-want.Since < configPropagation {
+			r.Excused(PromotedConfigs, "the brokers of "+names.Cluster(src)+" may not have known of "+config+" when mirroring started")
+		}
+	}
+}
