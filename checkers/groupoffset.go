@@ -34,7 +34,7 @@ func (*groupOffset) Properties() []ID { return []ID{GroupOffset} }
 
 // Kinds are the events that it looks at.
 func (*groupOffset) Kinds() []event.Kind {
-	return []event.Kind{event.OffsetStored, event.OffsetCommitted, event.ConsumerRead, event.IntentChanged}
+	return []event.Kind{event.OffsetStored, event.OffsetCommitted, event.ConsumerRead, event.FetchAnswered, event.IntentChanged}
 }
 
 // Finish has nothing left to judge.
@@ -58,7 +58,11 @@ func (c *groupOffset) AppendState(dst []byte) []byte {
 func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
 	case event.ConsumerRead:
-		judgeResumed(l, e, r)
+		judgeResumed(l, e, e.Node, id.Cluster(e.From), r)
+	case event.FetchAnswered:
+		if event.Fetcher(e.From) == event.Consumer {
+			judgeResumed(l, e, e.Peer, l.Cluster(e.Node), r)
+		}
 	case event.IntentChanged:
 		if record.Desired(e.To) == record.WantMirroring {
 			cluster := l.Cluster(e.Node)
@@ -171,8 +175,8 @@ func committedAtSource(l *Ledger, e *event.Event, c id.Cluster, pt *ledger.Part)
 	return l.Committed(e.Peer, source, pt.Slot)
 }
 
-// judgeResumed judges the first read of a group that has resumed from a committed offset.
-func judgeResumed(l *Ledger, e *event.Event, r *Reporter) {
+// judgeResumed judges the first read, or an empty fetch before it, of a group that has resumed from a committed offset.
+func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Reporter) {
 	if !l.Was.Resumed.Judged {
 		return
 	}
@@ -181,8 +185,8 @@ func judgeResumed(l *Ledger, e *event.Event, r *Reporter) {
 		return
 	}
 	pt := l.Part(e.Partition)
-	where := l.Where(pt, id.Cluster(e.From))
-	r.Violated(GroupOffset, ledger.Complaint(l.Name(e.Node)+" resumed at "+ledger.Num(e.Offset)+" in "+where+", and passes over "+
+	where := l.Where(pt, c)
+	r.Violated(GroupOffset, ledger.Complaint(l.Name(group)+" resumed at "+ledger.Num(e.Offset)+" in "+where+", and passes over "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it has never read, the first of them "+ledger.Contents(l.Was.Resumed.First),
-		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(e.Node)+" read on from "+ledger.Num(e.Offset), 0, e))
+		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" read on from "+ledger.Num(e.Offset), 0, e))
 }

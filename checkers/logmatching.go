@@ -13,7 +13,8 @@ import (
 //     fetcher follows the answering leader in the same leader epoch and still ends where it fetched;
 //   - an ISR member that lost the tail of its log with the power is shorter until it has caught up, and one that has
 //     followed a cut is shorter than the next leader until that one cuts as well: only what both hold is compared, and
-//     a short log counts only at the moment when the leader raises its high watermark over it;
+//     a short log counts only at the moment when the leader raises its high watermark over it, or when the member
+//     itself drops committed records (keepsCommitted);
 //   - a leader that the metadata log does not name any more is not compared with the ISR.
 type logMatching struct{ plain }
 
@@ -23,7 +24,7 @@ func (*logMatching) Properties() []ID { return []ID{LogMatching} }
 // Kinds are the events that it looks at.
 func (*logMatching) Kinds() []event.Kind {
 	return []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged,
-		event.ReplicaReported, event.Recovered}
+		event.ReplicaReported, event.Recovered, event.Truncated}
 }
 
 // Clone is the checker itself, which keeps nothing.
@@ -46,6 +47,9 @@ func (c *logMatching) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.itself(l, pt, e, r, s, s.HighWatermark == e.ProducerID)
 	case event.Recovered:
 		c.itself(l, pt, e, r, pt.Replicas[e.Node], true)
+		keepsCommitted(l, pt, e, r)
+	case event.Truncated:
+		keepsCommitted(l, pt, e, r)
 	}
 }
 

@@ -107,7 +107,7 @@ func (pt *Part) clone(c *Part) {
 		in[i] = *cp
 		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
 		in[i].Acked, in[i].commits = cp.Acked[:len(cp.Acked):len(cp.Acked)], cp.commits[:len(cp.commits):len(cp.commits)]
-		in[i].Past = slices.Clone(cp.Past)
+		in[i].Past, in[i].compacted = slices.Clone(cp.Past), slices.Clip(cp.compacted)
 		c.In[i] = &in[i]
 	}
 	x := &c.Loss
@@ -120,14 +120,14 @@ func (pt *Part) clone(c *Part) {
 }
 
 func (x *Losses) lists() []*LossList {
-	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained}
+	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.orphans}
 }
 
 // AppendState appends what later answers and verdicts depend on, in the order of ids and without indexes and times, and so what
 // the waits and expectations of a scenario ask for. What nobody asks for any more is left out.
 func (l *Ledger) AppendState(dst []byte) []byte {
 	for i := range l.Nodes {
-		dst = append(dst, id.Bit(l.Nodes[i].Down))
+		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1)
 	}
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]

@@ -62,12 +62,13 @@ type ClusterPart struct {
 	stopStep uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
 	Reset    *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
 
-	Pending  []Op // client operations that have not returned, oldest first
-	Acked    []Ack
-	decided  []decision // by its transaction coordinator, and still open in the log; copied before it is changed
-	commits  []commit   // of transactions with batches in acked; appended to or cut, never changed in place
-	ackedEnd int64      // the end of the highest append that was acknowledged with acks=all in this era
-	Past     []pastBatch
+	Pending   []Op // client operations that have not returned, oldest first
+	Acked     []Ack
+	compacted []Ack      // moved from Acked when a cleaner removed the batch; for the loss report only
+	decided   []decision // by its transaction coordinator, and still open in the log; copied before it is changed
+	commits   []commit   // of transactions with batches in acked; appended to or cut, never changed in place
+	ackedEnd  int64      // the end of the highest append that was acknowledged with acks=all in this era
+	Past      []pastBatch
 }
 
 // stop is what the ledger knows of the last stop of a partition.
@@ -405,6 +406,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if l.thinned = len(l.Cut) > 0 && l.Cut[0].Now != l.Cut[0].Batch; l.thinned {
 		l.cleaned = l.Cut[0].Cleaned
 	}
+	pt.recordOrphans(l.Cluster(e.Node), s, l.Cut)
 	l.Cut = There(l.Cut)
 	if s.Role == Leading {
 		cp.lowerFloors(s.End)
@@ -438,12 +440,16 @@ func (l *Ledger) foldFetchAnswered(pt *Part, s *Shadow, e *event.Event) {
 				Diverging: e.Cause == 1}
 		}
 	case event.Consumer:
+		l.Was.Resumed = resumed{}
 		if int(e.Peer) < len(l.Clients) {
 			r := l.client(e.Peer).read(pt.Slot, l.Cluster(e.Node))
 			r.server, r.offset, r.cuts = e.Node, e.Offset, s.Cuts
 			r.high, r.stable = s.HighWatermark, s.LastStable()
 			if e.To == codes.OffsetOutOfRange && l.client(e.Peer).group {
 				l.ReadsOfGroup(e.Peer, pt.Slot).at(l.Cluster(e.Node)).resets = true
+			}
+			if empty := e.Offset >= r.high || r.committed && e.Offset >= r.stable; empty && r.next == e.Offset && !r.left {
+				l.foldGroupPolled(pt, s, e)
 			}
 		}
 	}
@@ -459,6 +465,9 @@ func (cp *ClusterPart) prune(start int64) {
 // dropAcked drops acknowledgements, of which it is known that they end below offset start, and the commits below it with them.
 // Clones share both lists.
 func (cp *ClusterPart) dropAcked(start int64, is func(*Ack) bool) {
+	if below := func(a Ack) bool { return a.Batch.Last < start }; slices.ContainsFunc(cp.compacted, below) {
+		cp.compacted = slices.DeleteFunc(slices.Clone(cp.compacted), below)
+	}
 	n := 0
 	for i := range cp.Acked {
 		n += int(id.Bit(!is(&cp.Acked[i])))

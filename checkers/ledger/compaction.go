@@ -56,7 +56,8 @@ func (l *Ledger) foldCompacted(pt *Part, s *Shadow, e *event.Event) {
 	}
 	cp := pt.In[l.Cluster(e.Node)]
 	gone := func(a Ack) bool { return a.Batch.Base == e.Offset && s.Holds(a.Batch) }
-	if slices.ContainsFunc(cp.Acked, gone) {
+	if i := slices.IndexFunc(cp.Acked, gone); i >= 0 {
+		cp.compacted = append(cp.compacted, cp.Acked[i])
 		cp.Acked = slices.DeleteFunc(slices.Clone(cp.Acked), gone)
 	}
 	if x := s.At(e.Offset); x != nil && l.Cluster(e.Node) == pt.Loss.Authority {

@@ -141,6 +141,21 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) 
 	}
 }
 
+// foldGroupPolled takes in a fetch response without records. If the leader accepts the position that a group has resumed from,
+// the group has skipped the unread records below it, whether or not another record is ever written.
+func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, e *event.Event) {
+	c := l.Cluster(e.Node)
+	if e.To != codes.OK || e.Cause == 1 || !l.client(e.Peer).group || !pt.In[c].Current(e.Node, s) {
+		return
+	}
+	g := l.ReadsOfGroup(e.Peer, pt.Slot)
+	if o := g.at(c); o.due {
+		l.Was.Resumed = g.passedOver(s, e.Offset)
+		o.Skipped += l.Was.Resumed.Skipped
+		o.due = l.Was.Resumed.Skipped == 0 // the records below the position may still be replaced before the first read
+	}
+}
+
 // passedOver walks down from a position to the last record that the group has read, or to the log start.
 func (g *GroupReads) passedOver(s *Shadow, position int64) resumed {
 	r := resumed{Judged: true}

@@ -63,7 +63,7 @@ type Ledger struct {
 		Stable      int64 // ConsumerRead: its last stable offset then
 		Isolated    bool  // ConsumerRead: what was read has transactional batches
 		Digest      uint64
-		Resumed     resumed        // ConsumerRead: of a group
+		Resumed     resumed        // ConsumerRead, FetchAnswered to a consumer: of a group
 		Probe       probe          // FetchAnswered to a mirror fetcher: the answer before
 		Entry       int            // EntryRemoved: the number of the entry that has ended
 		Config      topicConfig    // ConfigChanged: the config before
@@ -112,9 +112,10 @@ type slotOf struct {
 }
 
 type nodeState struct {
-	Cluster id.Cluster
-	Down    bool
-	States  *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
+	Cluster   id.Cluster
+	Down      bool
+	lostPower bool          // its last crash was a power loss
+	States    *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
 }
 
 // Topic holds what is known of a topic: by cluster what the controller wants, by node what a broker has seen of it.
@@ -205,7 +206,8 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	case event.Started:
 		l.Nodes[e.Node].Down = false
 	case event.Crashed:
-		l.Nodes[e.Node].Down = true
+		n := &l.Nodes[e.Node]
+		n.Down, n.lostPower = true, n.Down && n.lostPower || event.CrashCause(e.Cause) == event.PowerLoss
 		for _, pt := range l.Parts {
 			if s := pt.Replicas[e.Node]; s != nil {
 				s.forgetRole()

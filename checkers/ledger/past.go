@@ -70,12 +70,12 @@ func (cp *ClusterPart) pastFrom(offset int64) int {
 }
 
 // forget drops what is below every log start, for nothing comes back from there: past batches, acknowledgements of what some log
-// has lost to its log start, and what groups have read. What is listed as lost there is settled. An empty log holds nothing, and
-// will not get any of it.
+// has lost to its log start, and what groups have read. What is listed as lost there is settled. An empty log counts only if it is
+// a mirror's: a fetch response with batches that the source has deleted since may be on its way to it.
 func (l *Ledger) forget(pt *Part) {
 	low, held := int64(0), false
-	for _, s := range pt.Replicas {
-		if s != nil && len(s.Log) > 0 && (!held || s.Start < low) {
+	for n, s := range pt.Replicas {
+		if s != nil && (len(s.Log) > 0 || pt.In[l.Nodes[n].Cluster].Mirrored) && (!held || s.Start < low) {
 			low, held = s.Start, true
 		}
 	}

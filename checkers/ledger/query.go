@@ -216,3 +216,9 @@ func (l *Ledger) count(c id.Cluster, p id.Partition, of func(*Losses) *LossList)
 	}
 	return n
 }
+
+// DiskDamaged reports whether a power loss or a corrupt batch can explain that broker n has recovered a shorter log of pt.
+func (l *Ledger) DiskDamaged(pt *Part, n id.Node) bool {
+	cp := pt.In[l.Cluster(n)]
+	return l.Nodes[n].lostPower || cp.dark.Has(n) || cp.corrupt > 0
+}

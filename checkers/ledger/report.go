@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -62,7 +64,7 @@ type LossReport struct {
 	// Unexplained is what is gone and no failover accounts for. An alignment cut it: it stood in the log of the cluster in
 	// charge, or below the boundary, and nobody has it now. Or the cluster in charge has never had it, since its log begins
 	// above, and no retention or DeleteRecords took it: the cluster that it took over from has it still. Section 13 of the
-	// design accepts no such loss.
+	// design accepts no such loss. Orphans are listed here too.
 	Unexplained []LostRecord
 
 	Turned     []TurnedTransaction // committed by their coordinator, and aborted at the destination by the stop
@@ -116,7 +118,7 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Trimmed = l.records(pt, x.trimmed.All())
 	r.Recopied = l.records(pt, recopied)
 	r.Followed = l.records(pt, x.Followed.All())
-	r.Unexplained = l.records(pt, append(unexplained, x.Unexplained.All()...))
+	r.Unexplained = l.records(pt, slices.Concat(unexplained, x.Unexplained.All(), l.Orphans(pt)))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
 	r.Groups = l.groupReports(pt)
 	r.BothWritable = pt.sides.duration(l.Now)
@@ -181,10 +183,6 @@ func (l *Ledger) records(pt *Part, from []Loss) []LostRecord {
 
 // acknowledged tells whether a client heard that b stands at its offset.
 func (cp *ClusterPart) acknowledged(b *record.Batch) bool {
-	for i := range cp.Acked {
-		if SameRecords(cp.Acked[i].Batch, b) {
-			return true
-		}
-	}
-	return false
+	is := func(a Ack) bool { return SameRecords(a.Batch, b) }
+	return slices.ContainsFunc(cp.Acked, is) || slices.ContainsFunc(cp.compacted, is)
 }

@@ -34,6 +34,7 @@ type Losses struct {
 	Recopied    LossList
 	Followed    LossList
 	Unexplained LossList
+	orphans     LossList // see Orphans
 	turned      []turned // by stops, in order; copied before it is changed
 }
 

@@ -115,7 +115,7 @@ func (r *LossReport) headings() []heading {
 		{"cut-by-stop", "cut by the stop, to the last stable offset", r.CutByStop},
 		{"discarded", "cut when the log was aligned, and the new source does not have them", r.Discarded},
 		{"trimmed", "cut, and below the log start of the new source", r.Trimmed},
-		{"unexplained", "cut when the log was aligned, or below the log start of the cluster in charge, and no failover or retention accounts for it", r.Unexplained},
+		{"unexplained", "truncated, compacted in favour of a truncated record, or below the log start, and no failover or retention accounts for it", r.Unexplained},
 		{"followed", "cut from a mirror's copy, because the source did not have them any more", r.Followed},
 		{"copied again", "cut, and the new source or the cluster in charge has it", r.Recopied},
 	}

@@ -167,6 +167,7 @@ func (c *CrossCheck) tellRequest(o *crossIntent, r *crossRequest, code uint8, re
 // intentChanged takes a change that the metadata log took. It is the effect of one request, the oldest that asks for it
 // and has had none; without one it stands there unexplained.
 func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
+	before := o.value
 	o.value = intentState{record.Desired(e.To), e.Mirror}
 	recovers := e.Sequence > o.recoveries
 	o.recoveries = e.Sequence
@@ -175,6 +176,7 @@ func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
 	})
 	switch how := c.command(o, e); {
 	case recovers: // the desired state is written once more
+	case i < 0 && o.value == before && c.overtaken(o):
 	case i < 0 && how != "":
 		o.window.tell(e.Node, &commandAct{o.value, how}, e.Index, e.Index)
 	case i >= 0:
@@ -199,7 +201,6 @@ func (c *CrossCheck) command(o *crossIntent, e *event.Event) string {
 			})
 		})
 	}
-	gone := slices.ContainsFunc(c.deleted, func(d deletedTopic) bool { return d.topic == o.topic && d.cluster != o.cluster })
 	switch {
 	case e.Cause == 1:
 		return "the discovery of the topic"
@@ -207,10 +208,23 @@ func (c *CrossCheck) command(o *crossIntent, e *event.Event) string {
 		return "the deletion of the mirror"
 	case o.value.desired == record.WantStopped && asked(ActionStop):
 		return "the stop by a pattern"
-	case o.value.desired == record.WantStopped && c.Topology.StopsDeleted && gone:
+	case o.value.desired == record.WantStopped && c.leaderMayStop(o):
 		return "the stop by the partition's leader"
 	}
 	return ""
+}
+
+// leaderMayStop reports whether the partition's leader may stop the topic by itself, because the source has deleted it (D24).
+func (c *CrossCheck) leaderMayStop(o *crossIntent) bool {
+	return c.Topology.StopsDeleted && slices.ContainsFunc(c.deleted, func(d deletedTopic) bool {
+		return d.topic == o.topic && d.cluster != o.cluster
+	})
+}
+
+// overtaken reports whether a second "stopped" record can be that of a request which was credited with the first: the leader's
+// own stop may have overtaken it, and repeat-request=numbered also records a request that changes nothing.
+func (c *CrossCheck) overtaken(o *crossIntent) bool {
+	return o.value.desired == record.WantStopped && c.leaderMayStop(o)
 }
 
 // intentRemoved follows the deletion of the topic.

@@ -112,7 +112,7 @@ func TestCheckOfLess(t *testing.T) {
 		verdict string
 		want    []string
 	}{
-		{"cut off", func(s string) string { return withoutLines(s, `{"us":730`) }, 4, "unknown", []string{"UNKNOWN the history has no line of kind end", "durability             unknown"}},
+		{"cut off", func(s string) string { return s[:strings.LastIndex(s, `{"us":`)] }, 4, "unknown", []string{"UNKNOWN the history has no line of kind end", "durability             unknown"}},
 		{"without a second phase", func(s string) string { return s }, 0, "holds", []string{"isr-heals              not exercised        0 occasions"}},
 		{"of unknown kinds", func(s string) string {
 			head, rest, _ := strings.Cut(s, "\n")

@@ -276,6 +276,7 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 		if p.replica.StartsInside(b) {
 			p.replica.RestartOwn(b.Base, env)
 		}
+		log.NoteCopiedGap(b, res.LogEnd)
 		p.replica.AppendMirrored(asMirrored(b, p.replica.LeaderEpoch(), env), env)
 	}
 	if start := min(res.LogStart, log.HighWatermark()); start > log.Start() {

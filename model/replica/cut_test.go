@@ -191,10 +191,16 @@ func TestCutOutsideCleaned(t *testing.T) {
 			equal(t, "the leader's log end", l.Log.End(), test.end)
 			f := cleaned(b)
 			f.register(a, 2, a, b)
+			if test.end < test.cut {
+				f.answer(f.request(), wire.FetchResponse{Diverging: true, DivergingEpoch: 1, DivergingOffset: test.cut, LogEnd: 9})
+				equal(t, "the follower's log end while it is in the ISR", f.Log.End(), 6)
+				f.register(a, 2, a)
+				f.FetchAgain(&f.env)
+			}
 			f.answer(f.request(), wire.FetchResponse{Diverging: true, DivergingEpoch: 1, DivergingOffset: test.cut, LogEnd: 9})
 			equal(t, "the follower's log end", f.Log.End(), test.end)
 			f = cleaned(b)
-			f.register(a, 2, a, b)
+			f.register(a, 2, a)
 			f.answer(f.request(), wire.FetchResponse{Code: wire.OffsetOutOfRange, LogEnd: test.cut})
 			equal(t, "the log end of one that was longer", f.Log.End(), test.end)
 		})

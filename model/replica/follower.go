@@ -56,6 +56,9 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		return
 	}
 	switch {
+	case r.mustLeaveISR(res, env):
+		r.backOff(env)
+		return
 	case res.Code == wire.OffsetOutOfRange:
 		r.outOfRange(res, env)
 	case res.Code != wire.OK:
@@ -73,6 +76,20 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		}
 	}
 	r.fetch(env)
+}
+
+// mustLeaveISR reports whether this follower has to put off the truncation that res asks for. To refill its compaction gaps
+// (cutOutsideCleaned) it would also drop committed records that the leader keeps, and an ISR member must not. The leader counts
+// no fetch that diverges, so it removes the follower from the ISR after replica.lag.time.max.ms.
+func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
+	cut := res.LogEnd
+	if res.Diverging {
+		cut = CutPoint(r.Log, res.DivergingEpoch, res.DivergingOffset)
+	} else if res.Code != wire.OffsetOutOfRange {
+		return false
+	}
+	from := max(r.cutOutsideCleaned(cut, env), res.LogStart)
+	return r.Reg.ISR.Has(env.Self) && from < cut && len(r.Log.Read(from, cut, 1)) > 0
 }
 
 func (r *Replica) backOff(env *Env) {
@@ -144,6 +161,7 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 		if b.Base < r.Log.End() || !b.Intact() || !r.accepts(b, env) {
 			break
 		}
+		r.Log.NoteCopiedGap(b, res.LogEnd)
 		r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromLeader, env.Out)
 		if b.Control == record.MirrorPidReset {
 			r.Report(event.ReportStopped, env)

@@ -1,0 +1,35 @@
+package checkers
+
+import (
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+)
+
+// keepsCommitted checks, for log-matching, that a follower in the ISR has not just dropped records that its leader holds below the
+// high watermark. Such a follower could be elected, cleanly, without them.
+//
+// Two losses are legitimate. A power loss or a corrupt disk takes a log's tail. And a mirror's previous leader may have told the
+// follower of a truncation that the current leader has yet to make.
+func keepsCommitted(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	cluster := l.Cluster(e.Node)
+	cp, leader, follower := pt.In[cluster], l.LeaderLog(pt, cluster), pt.Replicas[e.Node]
+	switch {
+	case len(l.Cut) == 0 || leader == nil || leader == follower || !cp.ISR.Has(e.Node):
+		return
+	case e.Kind == event.Recovered && l.DiskDamaged(pt, e.Node):
+		return
+	case e.Kind == event.Truncated && len(cp.Mirrors) > 0 && follower.Leader != cp.Leader:
+		return
+	}
+	r.Exercised(LogMatching)
+	for i := range l.Cut {
+		b := l.Cut[i].Batch
+		if b.Last >= leader.HighWatermark || !leader.Holds(b) || leader.At(b.Base).Now == nil {
+			continue
+		}
+		lost := "ISR member " + l.Replica(pt, e.Node) + " lost " + ledger.Contents(b)
+		held := "leader " + l.Name(cp.Leader) + " holds it below its high watermark " + ledger.Num(leader.HighWatermark)
+		r.Violated(LogMatching, ledger.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e))
+		return
+	}
+}

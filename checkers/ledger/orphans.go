@@ -1,0 +1,63 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// An orphan is a record that compaction removed because of a newer record, or an ABORT marker, which a mirror then truncated.
+// Its key is left with no value at all, although the record lies below the failover offset.
+
+// recordOrphans notes the records that the truncation of gone has orphaned in s, a log of cluster c.
+func (pt *Part) recordOrphans(c id.Cluster, s *Shadow, gone []Entry) {
+	if !s.Thinned || !pt.In[c].Mirrored {
+		return
+	}
+	for i := range s.Log {
+		if x := &s.Log[i]; x.Now != x.Batch {
+			pt.Loss.orphans.Add(c, x.Batch.Compact(func(k int) bool {
+				return !x.HoldsAt(x.Batch.OffsetOf(k)) && x.OutdatedBy(gone, x.Batch.Records[k].Key)
+			}))
+		}
+	}
+}
+
+// Orphans returns the orphans that the log of the cluster in charge has neither copied again nor superseded.
+func (l *Ledger) Orphans(pt *Part) []Loss {
+	if pt.Loss.Authority == NoCluster {
+		return nil
+	}
+	var lost LossList
+	final := l.StandingLog(pt, pt.Loss.Authority)
+	for _, g := range pt.Loss.orphans.Live {
+		if final == nil || !final.Mirrors(g.Batch) {
+			continue
+		}
+		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
+			return final.lacksKey(g.Batch, k) && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
+				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
+			})
+		}))
+	}
+	return lost.Live
+}
+
+// lacksKey reports whether the k-th record of b is missing from s, although nothing in s deletes, aborts or supersedes it.
+func (s *Shadow) lacksKey(b *record.Batch, k int) bool {
+	offset := b.OffsetOf(k)
+	rest := s.Log[s.Position(offset):]
+	if offset < s.Start || rest[0].HoldsAt(offset) || AbortedIn(rest, rest[0].Batch) {
+		return false
+	}
+	for i := range rest {
+		newer := rest[i].Batch
+		for n, r := range newer.Records {
+			if r.Key == b.Records[k].Key && newer.OffsetOf(n) > offset && !AbortedIn(rest, newer) {
+				return false
+			}
+		}
+	}
+	return true
+}
