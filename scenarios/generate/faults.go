@@ -39,7 +39,7 @@ func (g *generator) field() faults.Field {
 // insert adds a step that has a time before the first step that has a later one. Steps without a time stay behind the
 // one that they follow, so a wait may have the fault fall late; it never waits for a fault.
 func (g *generator) insert(step format.Step) {
-	i := 0
+	i := g.setup
 	for k := range g.s.Steps {
 		if w := g.s.Steps[k].When; w.Kind == format.At && w.Time <= step.When.Time {
 			i = k + 1
@@ -48,7 +48,7 @@ func (g *generator) insert(step format.Step) {
 	g.s.Steps = slices.Insert(g.s.Steps, i, step)
 }
 
-// live adds the second phase. In about half of the runs with faults a node is down in it for good, or a whole cluster
+// live adds the second phase. In more than half of the runs with faults a node is down in it for good, or a whole cluster
 // that the operator has given up.
 func (g *generator) live() {
 	live := &format.Live{}
@@ -58,10 +58,16 @@ func (g *generator) live() {
 	g.s.Steps = append(g.s.Steps, format.Step{When: format.When{Kind: format.At, Time: g.now}, Do: live})
 }
 
+// canLoseBroker reports whether t keeps min.insync.replicas on a cluster after one broker is lost.
+func (g *generator) canLoseBroker(cluster string) bool {
+	t := g.s.TopicOf(cluster, "t")
+	return t.MinInSync() < t.Replicas
+}
+
 // core is the brokers that live on, nil for all. A side that lives loses one broker at most: then every partition has a
 // replica, and as many as min.insync.replicas asks for.
 func (g *generator) core() []string {
-	permanent := g.chance(coreOf, 55)
+	permanent := g.chance(coreOf, 62)
 	if !permanent && g.lost == "" {
 		return nil
 	}
@@ -70,7 +76,7 @@ func (g *generator) core() []string {
 	for i := range g.s.Clusters {
 		c := &g.s.Clusters[i]
 		down := -1
-		if permanent && (loser == i || loser == 2) {
+		if permanent && (loser == i || loser == 2) && g.canLoseBroker(c.Name) {
 			down = g.ask(whichBroker, c.Brokers)
 		}
 		for b := range c.Brokers {

@@ -21,12 +21,21 @@ func Generate(seed uint64, level faults.Level) *format.Scenario {
 // GenerateFrom is Generate with other choices than those of a seed. The calm one is a small failover without a fault.
 func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	g := &generator{c: c, level: level, s: &format.Scenario{Name: "generated"}}
+	if level.Budget().Portfolio && g.chance(denseOf, densePercent) {
+		g.denseScenario()
+	} else {
+		g.broadScenario()
+	}
+	g.live()
+	return g.s
+}
+
+// broadScenario fills in a scenario with several partitions and topics, in which the operator waits for each phase.
+func (g *generator) broadScenario() {
 	g.topology()
 	g.polling()
 	g.operator()
 	g.hit()
-	g.live()
-	return g.s
 }
 
 // ArmOf is the strategy that a seed is dealt, where the level of faults deals any.
@@ -106,6 +115,7 @@ type generator struct {
 	timed   []timedAct    // of the present window
 	moments []id.Duration // when the operator asks for something
 	records int
+	setup   int // how many leading steps complete before any fault
 	grown   int // partitions that t has been given
 	// How the story goes.
 	failback, second bool

@@ -148,7 +148,7 @@ func TestSizesOfGeneratedScenarios(t *testing.T) {
 	var failbacks, seconds int
 	seen := map[string]bool{}
 	for seed := range uint64(seeds) {
-		s := Generate(seed, faults.Swarm)
+		s := broad(seed, faults.Swarm)
 		m := measure(s)
 		if m.brokers < 2 || m.brokers > 3 || m.partitions < 1 || m.partitions > 3 || m.clients < 3 || m.clients > 6 ||
 			m.records < fewestRecords || m.records > mostRecords || m.stops != 1 {
@@ -203,20 +203,19 @@ func TestGeneratedRunsCover(t *testing.T) {
 				}
 			}
 			slices.Sort(deliveries)
-			if median := deliveries[seeds/2]; median < 10_000 || median > 60_000 {
+			if median := deliveries[seeds/2]; median < 2_000 || median > 8_000 {
 				t.Errorf("the median run has %d deliveries", median)
 			}
 		})
 	}
 }
 
-// Some runs change metadata for mirror-wide work: configs, ACLs, partitions, and a topic that a pattern matches; a run without
-// faults never does.
+// Some runs change metadata for mirror-wide work: configs, ACLs, partitions, and a topic that a pattern matches.
 func TestGeneratedChangesOfMetadata(t *testing.T) {
 	seen := map[string]int{}
 	for _, level := range allLevels {
 		for seed := range uint64(200) {
-			s := Generate(seed, level)
+			s := broad(seed, level)
 			for i := range s.Steps {
 				switch do := s.Steps[i].Do.(type) {
 				case *format.Config, *format.AlterAcl, *format.CreatePartitions, *format.CreateTopics:
@@ -225,14 +224,14 @@ func TestGeneratedChangesOfMetadata(t *testing.T) {
 			}
 		}
 	}
-	for _, level := range []string{"light ", "swarm "} {
+	for _, level := range []string{"none ", "light ", "swarm "} {
 		for _, act := range []string{"config", "acl", "create-partitions", "create-topics"} {
 			if seen[level+act] < 10 {
 				t.Errorf("%s%s stands %d times in 200 runs", level, act, seen[level+act])
 			}
 		}
 	}
-	if len(seen) != 12 {
+	if len(seen) != 16 {
 		t.Errorf("%v", seen)
 	}
 }
@@ -241,7 +240,7 @@ func TestGeneratedChangesOfMetadata(t *testing.T) {
 func TestGeneratedCompactionOfOffsets(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(600) {
-		s := Generate(seed, faults.Swarm)
+		s := broad(seed, faults.Swarm)
 		for i := range s.Steps {
 			if do, ok := s.Steps[i].Do.(*format.Compact); ok && do.Partition.Topic == format.GroupTopic {
 				seen[do.Partition.Cluster]++

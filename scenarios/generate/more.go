@@ -38,6 +38,7 @@ func (g *generator) moreTopology() {
 	g.x.transactions(g)
 	g.addGroups()
 	if g.level == faults.None {
+		g.synchronisation()
 		return
 	}
 	t := &g.s.Topics[0]
@@ -210,6 +211,9 @@ func (g *generator) rounds() {
 func (g *generator) roles() (roles []string) {
 	for i := range g.s.Topics {
 		t := &g.s.Topics[i]
+		if format.Internal(t.Name) {
+			continue
+		}
 		for p := range t.Partitions {
 			tp := format.TP{Cluster: t.On, Topic: t.Name, Partition: p}
 			roles = append(roles, "leader "+tp.String())

@@ -56,8 +56,8 @@ func (g *generator) trimStopped(to string) {
 
 func (g *generator) trim(cluster string) *format.DeleteRecords {
 	before := int64(-1)
-	if g.ask(trimOf, 4) != 3 {
-		before = int64(1 + g.ask(startOf, farthestStart))
+	if g.ask(trimOf, 3) != 2 {
+		before = int64(1 + min(g.ask(startOf, farthestStart), g.ask(startOf, farthestStart)))
 	}
 	return &format.DeleteRecords{Partition: g.anyPartition(cluster), Before: before}
 }

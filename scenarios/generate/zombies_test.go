@@ -18,7 +18,7 @@ func TestGeneratedZombies(t *testing.T) {
 		seen := map[string]int{}
 		for seed := range uint64(seeds) {
 			has := map[string]bool{}
-			for _, step := range Generate(seed, level).Steps {
+			for _, step := range broad(seed, level).Steps {
 				note := func(what string, so bool) { has[what] = has[what] || so }
 				switch a := step.Do.(type) {
 				case *format.Fault:

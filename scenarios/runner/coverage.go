@@ -28,19 +28,19 @@ type covering struct {
 	impaired []bool       // by link: cut, or slow
 	hindered []bool       // by node and hindrance
 	faults   int          // nodes that are down or hindered, and links that are cut or slow
-	stopped  []bool       // by cluster: whether it has finished a stop
+	promoted id.Cluster   // the first cluster to finish a stop; set with FinishedStop
 	over     bool         // the second phase has begun: its faults are for good
 }
 
 func newCovering(cluster []id.Cluster) covering {
 	n := len(cluster)
-	return covering{cluster: cluster, down: make([]bool, n), impaired: make([]bool, n*n), stopped: make([]bool, n),
+	return covering{cluster: cluster, down: make([]bool, n), impaired: make([]bool, n*n),
 		hindered: make([]bool, n*event.Hindrances)}
 }
 
 func (c *covering) clone() covering {
 	d := *c
-	d.down, d.impaired, d.stopped = slices.Clone(c.down), slices.Clone(c.impaired), slices.Clone(c.stopped)
+	d.down, d.impaired = slices.Clone(c.down), slices.Clone(c.impaired)
 	d.hindered = slices.Clone(c.hindered)
 	return d
 }
@@ -108,8 +108,8 @@ func moving(s record.State) bool { return s == record.Preparing || s == record.S
 // inMotion tells whether a partition is PREPARING or STOPPING on any cluster. It is asked when a fault falls.
 func (c *covering) inMotion(l *checkers.Ledger) bool {
 	for _, p := range l.Partitions() {
-		for n := range c.stopped {
-			if moving(l.State(id.Cluster(n), p)) {
+		for n := range slices.Max(c.cluster) + 1 {
+			if moving(l.State(n, p)) {
 				return true
 			}
 		}
@@ -128,15 +128,15 @@ func (c *covering) every(l *checkers.Ledger, e *event.Event, so func(id.Cluster,
 }
 
 func (c *covering) stop(l *checkers.Ledger, e *event.Event) {
-	if !c.stopped[c.cluster[e.Node]] && c.every(l, e, func(cl id.Cluster, p id.Partition) bool {
+	if !c.FinishedStop && c.every(l, e, func(cl id.Cluster, p id.Partition) bool {
 		return l.Desired(cl, p) == record.WantStopped && l.State(cl, p) == record.Stopped && l.Writable(cl, p)
 	}) {
-		c.stopped[c.cluster[e.Node]], c.FinishedStop = true, true
+		c.promoted, c.FinishedStop = c.cluster[e.Node], true
 	}
 }
 
 func (c *covering) failedBack(l *checkers.Ledger, e *event.Event) {
-	if c.FinishedFailback || !c.FinishedStop || c.stopped[c.cluster[e.Node]] {
+	if c.FinishedFailback || !c.FinishedStop || c.promoted == c.cluster[e.Node] {
 		return
 	}
 	c.FinishedFailback = c.every(l, e, func(cl id.Cluster, p id.Partition) bool {

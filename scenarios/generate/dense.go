@@ -1,0 +1,295 @@
+package generate
+
+import (
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// The subjects of the choices that shape a dense scenario.
+const (
+	denseOf work = iota + 192
+	ingredientOf
+	gapOf
+	durationOf
+	sideOf
+	variantOf
+	restartOf
+	minISROf
+)
+
+// densePercent is the share of swarm seeds that get a dense scenario.
+const densePercent = 60
+
+// recovery is how long a cluster may need after a fault to notice a lost fetch and restore the ISR.
+const recovery = 12 * id.Second
+
+// dense builds a scenario in which everything happens to one partition: several failovers, with client activity and faults
+// packed around each operator request. Every step has a fixed time, so the operator does not wait for the previous request.
+type dense struct {
+	*generator
+	from, to string            // the source and destination of the latest start
+	spare    string            // a third cluster that mirrors one of them; empty if there is none
+	source   map[string]string // by cluster: the source of its mirror
+	stopped  bool              // the destination was asked to stop since then
+	leader   map[string]int    // by cluster: the replica last elected. Faults may have moved the leadership since
+	absent   []faults.Target   // crashed brokers that stay down until a later phase
+	healedAt id.Duration       // when the faults added so far have ended
+	menu     []ingredient
+}
+
+// denseScenario fills in the topology and all steps before the liveness phase.
+func (g *generator) denseScenario() {
+	d := &dense{generator: g, from: "A", to: "B", source: map[string]string{}, leader: map[string]int{}}
+	d.world()
+	d.chooseIngredients()
+	// Nothing touches a destination before its first start: in Kafka, that start is what creates the topic.
+	d.then(request(format.StartTopics, "B"))
+	if d.spare != "" {
+		d.then(request(format.StartTopics, d.spare))
+	}
+	d.then(d.smallWrite("A"))
+	d.consume()
+	d.setup = len(d.s.Steps)
+	d.now = 500 * id.Millisecond
+	for phase := range 3 + d.ask(roundsOf, 5) {
+		d.mix(d.ask(burstsOf, 4), d.anyGap)
+		if d.stopped {
+			d.restart(phase == 1)
+		} else {
+			d.failOver()
+		}
+	}
+	d.mix(d.ask(burstsOf, 3), d.anyGap)
+	d.now += id.Second
+	d.flush()
+	if d.chance(denseOf, 35) {
+		d.hit()
+	}
+}
+
+// world draws two or three small clusters that share one partition.
+func (d *dense) world() {
+	d.x.unclean = d.chance(uncleanOf, 25)
+	d.s.Mirrors = []format.Mirror{{Name: "m", From: "A", To: "B"}, {Name: "m", From: "B", To: "A"}}
+	d.cluster("A")
+	d.cluster("B")
+	if d.chance(thirdOf, 25) {
+		d.spare = "C"
+		d.cluster(d.spare)
+		d.s.Mirrors = append(d.s.Mirrors, format.Mirror{Name: "m", From: pick(d, sideOf, "A", "A", "B"), To: d.spare})
+	}
+	for _, m := range d.s.Mirrors {
+		d.source[m.To] = m.From
+	}
+	d.s.Clients = []format.Client{{Name: "p", On: "A"}, {Name: "q", On: "B"}, {Name: "r", Kind: format.Consumer, On: d.side()}}
+	d.x.transactions(d.generator)
+	d.addGroups()
+	for _, key := range []string{"state-partitions", "transaction-partitions"} {
+		d.set(key, "1")
+	}
+	if len(d.groups()) > 0 {
+		d.set("metadata-refresh", "3s")
+		d.set("group-commit", "2s")
+		for _, c := range d.s.Clusters {
+			d.s.Topics = append(d.s.Topics, format.Topic{Name: format.GroupTopic, On: c.Name, Partitions: 1, Replicas: c.Brokers,
+				Assign: d.assign(c, c.Brokers)})
+		}
+	}
+	if d.x.unclean {
+		d.set("replica-lag", uncleanLag)
+	}
+	d.polling()
+}
+
+// cluster adds a cluster with its copy of t. The first broker hosts the mirror coordinator and may or may not be a replica.
+func (d *dense) cluster(name string) {
+	c := format.Cluster{Name: name, Brokers: 2 + d.ask(brokersOf, 2), Controllers: pick(d, controllersOf, 1, 1, 2)}
+	t := format.Topic{Name: "t", On: name, Partitions: 1, Replicas: 2, Unclean: d.x.unclean, MirrorUnclean: d.x.unclean}
+	if name != "A" {
+		t.IDOf = "A"
+	}
+	if d.chance(replicasOf, 20) {
+		t.Replicas = c.Brokers
+	}
+	if d.chance(minISROf, 15) {
+		t.MinISR = t.Replicas
+	}
+	t.Assign = d.assign(c, t.Replicas)
+	d.s.Clusters, d.s.Topics = append(d.s.Clusters, c), append(d.s.Topics, t)
+}
+
+// assign returns consecutive brokers of a cluster, starting at a random one.
+func (d *dense) assign(c format.Cluster, replicas int) (brokers []string) {
+	first := d.ask(whichBroker, c.Brokers)
+	for i := range replicas {
+		brokers = append(brokers, c.Node((first+i)%c.Brokers))
+	}
+	return brokers
+}
+
+// failOver stops the mirror. Groups may follow to the destination, and the old source may keep taking writes.
+func (d *dense) failOver() {
+	d.operate(format.StopTopics)
+	d.stopped = true
+	for _, group := range d.groups() {
+		if d.chance(groupMoveOf, 50) {
+			d.visit(group, d.to)
+		}
+	}
+	d.settle()
+	d.feedSource()
+}
+
+// restart ends a stopped phase: with a failback, by mirroring in the same direction again, by mirroring from scratch, or
+// by promoting the spare cluster to be the source.
+func (d *dense) restart(first bool) {
+	switch n := d.ask(restartOf, 10); {
+	case n < 5 || first && n < 9:
+		d.from, d.to = d.to, d.from
+	case n == 9:
+		d.do(&format.DeleteTopics{Topics: []string{"t"}, On: d.to})
+		d.now += id.Second
+	case n < 8 && d.spare != "":
+		d.do(request(format.StopTopics, d.spare))
+		d.from, d.spare = d.spare, d.from
+		d.now += id.Second
+	}
+	if d.source[d.to] != d.from {
+		d.source[d.to] = d.from
+		mirror := format.MirrorRef{Cluster: d.to, Name: "m"}
+		d.do(&format.DeleteMirror{Mirror: mirror})
+		d.now += id.Second
+		create := &format.CreateMirror{Mirror: mirror}
+		if d.s.FindMirror(mirror).From != d.from {
+			create.From = d.from
+		}
+		d.do(create)
+		d.now += id.Second
+	}
+	d.operate(format.StartTopics)
+	d.stopped = false
+	d.settle()
+}
+
+// operate sends a request to the destination, with ingredients immediately before and after it.
+func (d *dense) operate(what format.Request) {
+	d.moment()
+	d.mix(d.ask(burstsOf, 4), d.shortGap)
+	d.feedSource()
+	if d.chance(variantOf, 35) {
+		d.injectAt(d.failpoint(what), d.interruption())
+	}
+	if d.chance(variantOf, 15) {
+		d.injectAt(d.failpoint(what), d.sideFault())
+	}
+	d.do(request(what, d.to))
+	d.now += d.shortGap()
+	if d.chance(burstsOf, 60) {
+		d.do(d.smallWrite(d.from))
+	}
+	d.mix(d.ask(burstsOf, 2), d.shortGap)
+}
+
+// feedSource usually writes to the source, sometimes in a new leader epoch.
+func (d *dense) feedSource() {
+	if !d.chance(burstsOf, 70) {
+		return
+	}
+	newEpoch := d.chance(electsOf, 40)
+	if newEpoch {
+		d.elect(d.from, false)
+		d.now += 10 * id.Millisecond
+	}
+	d.do(d.smallWrite(d.from))
+	if newEpoch {
+		d.now += 400 * id.Millisecond // the producer and the mirror find the new leader
+	}
+	d.now += d.shortGap()
+}
+
+// settle usually gives the last request time to complete. Then clients write, and absent replicas may return.
+func (d *dense) settle() {
+	switch d.ask(windowOf, 8) {
+	case 7:
+		d.now += d.anyGap()
+	case 6:
+		d.now = max(d.now, d.healedAt) + 3*id.Second
+	default:
+		d.now = max(d.now, d.healedAt+recovery) + 3*id.Second
+	}
+	if d.chance(burstsOf, 75) {
+		d.do(d.smallWrite(d.writable()))
+		d.now += d.shortGap()
+	}
+	d.absent = slices.DeleteFunc(d.absent, func(broker faults.Target) bool {
+		returns := d.chance(durationOf, 60)
+		if returns {
+			d.inject(faults.Fault{Kind: faults.Heal, Target: broker})
+		}
+		return returns
+	})
+}
+
+// shortGap is between nothing and a few round trips between clusters.
+func (d *dense) shortGap() id.Duration {
+	return id.Millisecond * pick[id.Duration](d, gapOf, 0, 1, 3, 10, 25, 45, 100, 250)
+}
+
+// anyGap is a short gap or up to a few seconds.
+func (d *dense) anyGap() id.Duration {
+	return d.shortGap() + id.Second*pick[id.Duration](d, gapOf, 0, 0, 0, 1, 1, 5)
+}
+
+// duration is the length of a fault, below or above a broker's session timeout.
+func (d *dense) duration() id.Duration {
+	return id.Second * pick[id.Duration](d, durationOf, 1, 3, 7, 12, 16)
+}
+
+// pick returns one of the values, each equally likely.
+func pick[T any](d *dense, of work, values ...T) T { return values[d.ask(of, len(values))] }
+
+// side is the source or, more often, the destination.
+func (d *dense) side() string { return pick(d, sideOf, d.to, d.to, d.from) }
+
+// writable is the cluster that the operator expects clients to use.
+func (d *dense) writable() string {
+	if d.stopped {
+		return d.to
+	}
+	return d.from
+}
+
+// replica is the broker n places after the presumed leader in the cluster's assignment.
+func (d *dense) replica(cluster string, n int) string {
+	assigned := d.s.TopicOf(cluster, "t").Assign
+	return assigned[(d.leader[cluster]+n)%len(assigned)]
+}
+
+// leaderOf targets whichever broker leads the partition when the fault begins.
+func (d *dense) leaderOf(cluster string) faults.Target {
+	return faults.Target{Role: "leader " + d.anyPartition(cluster).String()}
+}
+
+// smallWrite produces a few records to a cluster.
+func (d *dense) smallWrite(cluster string) *format.Produce {
+	count := 1 + d.ask(countOf, 4)
+	client := "q"
+	if cluster == "A" {
+		client = "p"
+	}
+	return &format.Produce{Client: client, To: d.anyPartition(cluster), Count: count, Batch: d.batch(count, 4), Acks: -1, PID: -1}
+}
+
+func (d *dense) do(act format.Act) { d.at(d.now, act) }
+
+// inject begins a fault at the current time.
+func (d *dense) inject(f faults.Fault) { d.injectAt(faults.When{}, f) }
+
+// injectAt arms a fault at the current time.
+func (d *dense) injectAt(when faults.When, f faults.Fault) {
+	d.do(&format.Fault{Plan: faults.Planned{When: when, Fault: f}})
+	d.healedAt = max(d.healedAt, d.now+f.For)
+}
