@@ -30,14 +30,15 @@ func guideCommand(asJSON *bool) *cobra.Command {
 	f := &guideFlags{json: asJSON}
 	c := &cobra.Command{
 		Use:   "guide",
-		Short: "Search for failures by extending generated runs from states that were rarely seen",
-		Long: "guide runs generated scenarios as sweep does, and keeps snapshots of runs that enter a coarse state which at most one\n" +
+		Short: "Experimental: extend generated runs from rarely seen states",
+		Long: "guide is experimental: it has not found failures faster than sweep. Prefer sweep.\n\n" +
+			"guide runs generated scenarios as sweep does, and keeps snapshots of runs that enter a coarse state which at most one\n" +
 			"run in a hundred has entered. A coarse state is of one partition on one cluster: its mirror state, the step of its stop,\n" +
 			"and of each replica its role, whether its leader epoch is the present one, whether its log is the same as the leader's,\n" +
 			"behind it, ahead of it or diverged from it, whether its high watermark is below its log end, and whether it is in the ISR. About every second\n" +
 			"run extends a snapshot by new choices; half of these meet one more fault. The rest are runs of new seeds.\n\n" +
 			"A failing run is a scenario file with choose lines that fails by itself: --out DIR writes one of each group. It has been\n" +
-			"run once, and compared. Equal input gives equal output. scenarios/GUIDANCE.md says what it is worth.\n\n" +
+			"run once, and compared. Equal input gives equal output.\n\n" +
 			"--compare N makes N pairs of searches for each design, one blind and one guided, which ends when it has handled as many\n" +
 			"deliveries, and prints when each saw each property violated first, as a table in Markdown.\n\n" +
 			"Exit status: 0 no run failed, 1 something is violated, 2 bad input, 3 internal error, 4 unknown: it was stopped early, or\n" +
