@@ -52,7 +52,7 @@ func TestInterrupted(t *testing.T) {
 	}
 	fails := []string{"F4", "--protocol", "start-stop", "--set", "marker=none"}
 	for _, args := range [][]string{
-		{"run", "--seed", "7", "--faults", "swarm", "--quiet"},
+		{"run", "--seed", "7", "--faults", "light", "--quiet"},
 		{"check", history},
 		{"sweep", "--count", "5", "--faults", "light"},
 		{"compare", "--count", "5"},
@@ -92,7 +92,7 @@ func TestInterruptedUnderway(t *testing.T) {
 		t.Errorf("exit status %d: %s%s", code, out, diag)
 	}
 	dir := t.TempDir()
-	code, out, diag = underway(0, "run", "--seed", "7", "--faults", "swarm", "--json", "--record", filepath.Join(dir, "x.rec"),
+	code, out, diag = underway(0, "run", "--seed", "7", "--faults", "light", "--json", "--record", filepath.Join(dir, "x.rec"),
 		"--history", filepath.Join(dir, "x.jsonl"))
 	var rep runner.Report
 	if err := json.Unmarshal([]byte(out), &rep); err != nil || code != exitUnknown || rep.Verdict != "unknown" || len(rep.Properties) != 0 ||
