@@ -149,7 +149,8 @@ func (m *Manager) lookupTimedOut(p *partition, env *replica.Env) {
 // cut truncates the local log at the position looked up: -1 means to 0, and everything is copied; otherwise at the start
 // of the first local epoch beyond the last mirrored epoch, at the recorded offset, or at the smaller of both (D1).
 func (m *Manager) cut(p *partition, env *replica.Env) {
-	m.cutTo(p, AlignmentOffset(p.replica.Log, env.Config, p.position.epoch, p.position.offset), env)
+	offset := AlignmentOffset(p.replica.Log, env.Config, p.position.epoch, p.position.offset)
+	m.cutTo(p, p.customTruncation(offset, env), env)
 }
 
 // AlignmentOffset returns the offset to which alignment truncates log, given the last mirrored epoch and offset.

@@ -94,6 +94,7 @@ func (m *Manager) recordPosition(p *partition, env *replica.Env) {
 	}
 	if epoch {
 		p.position.epoch = env.Config.RecordedEpoch(log.LastMirroredEpoch(), log.LastBatchEpoch(), log.LatestEpoch(), p.replica.LeaderEpoch())
+		p.position.epoch = p.customEpoch(p.position.epoch, env)
 	}
 	if offset {
 		p.position.offset = log.End()
@@ -143,6 +144,7 @@ func (m *Manager) recorded(p *partition, res *wire.WriteMirrorStatesResponse, en
 // bump has the controller raise the leader epoch, to what D7 says.
 func (m *Manager) bump(p *partition, env *replica.Env) {
 	asked, needed := env.Config.BumpTarget(p.replica.LeaderEpoch(), p.replica.Log.LastBatchEpoch(), p.position.epoch, uint8(env.Cluster))
+	asked, needed = p.customBump(asked, needed, env)
 	if !needed {
 		m.stepDone(p, env)
 		return

@@ -80,6 +80,8 @@ type Config struct {
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT
+
+	Rules *Rules `json:"-"` // overrides in Go; nil in every revision
 }
 
 // Set chooses the option token for the decision key, which is an id such as "D7" (in either case) or a name such as
