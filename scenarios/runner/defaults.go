@@ -10,7 +10,7 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-var errNoScenario = errors.New("the scenario is nil or has no clusters")
+var errNoScenario = errors.New("the scenario is nil")
 
 // Resolve returns d with its defaults filled in. A nil or zero design means the protocol that s names, and a design
 // without a Config gets that of its Revision and Sets. s may be nil, as for [Choose].
@@ -33,7 +33,7 @@ func (d *Design) Resolve(s *format.Scenario) (*Design, error) {
 
 // resolve validates the options and fills in the defaults that depend on the scenario.
 func (o Options) resolve(s *format.Scenario) (Options, error) {
-	if s == nil || len(s.Clusters) == 0 {
+	if s == nil {
 		return o, errNoScenario
 	}
 	d, err := (&Design{Config: o.Protocol}).Resolve(s)
