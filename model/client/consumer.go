@@ -210,9 +210,15 @@ func (c *consumer) located(r *reader, l *wire.ListOffsetsResponse, out *node.Eff
 		c.retry(r, out)
 		return
 	}
+	// The last stable offset can be below the log start offset, so a reset can return the offset that was just refused.
+	refused := r.committed && r.latest && l.Offset == r.position
 	r.position, r.epoch, r.phase, r.tries = l.Offset, -1, fetching, 0
 	r.metadata.seen(l.LeaderEpoch)
 	r.moved(wire.OK, out)
+	if refused {
+		c.retry(r, out)
+		return
+	}
 	c.ask(r, out)
 }
 
