@@ -201,7 +201,7 @@ func (s *Shadow) appendState(dst []byte) []byte {
 	for i := range s.Open {
 		dst = Words(dst, uint64(s.Open[i].producer), uint64(s.Open[i].First))
 	}
-	return Words(dst, uint64(len(s.epochs)), uint64(len(s.Open)))
+	return Words(dst, uint64(len(s.epochs)), uint64(len(s.Open)), uint64(s.LastStable()))
 }
 
 func (cp *ClusterPart) appendState(dst []byte) []byte {

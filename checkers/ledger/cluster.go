@@ -305,6 +305,9 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldGone(pt, s, e)
 	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
 		l.Report.add(e)
+		if l.Report.reloaded && l.Report.Complete(e.Node) {
+			s.reloadTransactions(l.Report.Producers, e)
+		}
 	}
 }
 
@@ -324,6 +327,7 @@ func (r *replicaReport) add(e *event.Event) {
 	switch e.Kind {
 	case event.ReplicaReported:
 		r.node, r.Epochs, r.Producers, r.waits = e.Node, r.Epochs[:0], r.Producers[:0], e.Sequence+int32(e.Op)
+		r.reloaded = event.ReportCause(e.Cause) == event.ReportReloaded
 		return
 	case event.EpochReported:
 		r.Epochs = append(r.Epochs, Epoch{e.BatchEpoch, e.Offset})

@@ -86,6 +86,7 @@ type replicaReport struct {
 	Epochs    []Epoch
 	Producers []ProducerEntry
 	waits     int32 // entries that have not come yet
+	reloaded  bool  // it follows a truncation or restart
 }
 
 // ProducerEntry is one entry of a replica's producer state as it reports it.

@@ -74,7 +74,7 @@ func TestShadowEpochs(t *testing.T) {
 		{"batches", []func(*Shadow){at(0, 0), at(1, 0), at(2, 3)}, []Epoch{{0, 0}, {3, 2}}},
 		{"a leader that writes", []func(*Shadow){at(0, 0), led(2), at(1, 2)}, []Epoch{{0, 0}, {2, 1}}},
 		{"a leader that writes nothing is replaced", []func(*Shadow){at(0, 0), led(2), led(4)}, []Epoch{{0, 0}, {4, 1}}},
-		{"mirrored batches go on below its epoch", []func(*Shadow){at(0, 0), led(9), at(1, 0)}, []Epoch{{0, 0}}},
+		{"mirrored batches go on below its epoch", []func(*Shadow){at(0, 0), led(9), at(1, 0)}, []Epoch{{0, 1}}},
 		{"and behind a gap", []func(*Shadow){at(0, 0), led(9), at(4, 1)}, []Epoch{{0, 0}, {1, 4}}},
 		{"a cut drops entries at the log end", []func(*Shadow){at(0, 0), at(1, 1), led(2), func(s *Shadow) { s.truncate(1) }},
 			[]Epoch{{0, 0}}},

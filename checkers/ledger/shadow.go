@@ -36,6 +36,10 @@ type Shadow struct {
 	below  Entry   // the sums of all that was dropped from the front
 	epochs []Epoch // likewise
 
+	// settled is the offset below which markers need not hold back the last stable offset: the high watermark has passed
+	// them once, or a producer snapshot may cover them. Snapshots do not record unreplicated markers.
+	settled int64
+
 	Role        Role
 	LeaderEpoch int32
 	Leader      id.Node      // whom it follows
@@ -93,7 +97,6 @@ func (s *Shadow) Epochs() []Epoch { return slices.Clone(s.epochs) }
 // Append adds a batch at the end of the log, and its epoch to the cache, as every replica does.
 func (s *Shadow) Append(b *record.Batch, index uint64, at id.Duration, t *Topology) {
 	s.Push(b, b, Removal{}, index, t)
-	s.dropUnwritten(b.LeaderEpoch)
 	s.End = b.Last + 1
 	s.Version++
 	if b.Transactional || b.Control == record.MirrorPidReset {
@@ -105,7 +108,7 @@ func (s *Shadow) Append(b *record.Batch, index uint64, at id.Duration, t *Topolo
 	if s.End >= s.LostEnd {
 		s.LostEnd = 0
 	}
-	if n := len(s.epochs); n == 0 || s.epochs[n-1].Epoch != b.LeaderEpoch {
+	if n := len(s.epochs); n == 0 || s.epochs[n-1].Epoch != b.LeaderEpoch || s.epochs[n-1].Start > b.Base {
 		s.addEpoch(b.LeaderEpoch, b.Base)
 	}
 }
@@ -136,19 +139,16 @@ func mixContent(b *record.Batch, t *Topology) uint64 {
 	return h
 }
 
-// addEpoch adds an entry to the cache. An entry with the start of an old one replaces it; one that is not above the
-// newest epoch is not added (section 4 of the design).
+// addEpoch adds an entry to the cache, in place of those whose epoch or start offset is not lower.
 func (s *Shadow) addEpoch(epoch int32, start int64) {
 	n := len(s.epochs)
-	for n > 0 && s.epochs[n-1].Start >= start {
+	for n > 0 && (s.epochs[n-1].Start >= start || s.epochs[n-1].Epoch >= epoch) {
 		n--
 	}
 	if n < len(s.epochs) {
 		s.epochs = s.epochs[:n:n]
 	}
-	if n == 0 || s.epochs[n-1].Epoch < epoch {
-		s.epochs = append(s.epochs, Epoch{epoch, start})
-	}
+	s.epochs = append(s.epochs, Epoch{epoch, start})
 }
 
 // dropUnwritten drops entries of epochs above the given one that no batch stands for: mirrored batches may go on below
@@ -198,6 +198,9 @@ func (s *Shadow) Newest() *record.Batch {
 // truncate cuts the log to end and answers what went. The answer is good until the next event. Below the log start nothing
 // is known any more, of transactions neither: the log begins anew there.
 func (s *Shadow) truncate(end int64) []Entry {
+	if end < s.End {
+		s.settled = end
+	}
 	if end < s.Start {
 		s.Open, s.Ended = nil, nil
 	}
@@ -237,22 +240,22 @@ func (s *Shadow) lastReset() int64 {
 // restart drops the whole log and starts it at offset start.
 func (s *Shadow) restart(start int64) []Entry {
 	gone := s.truncate(s.Start)
-	s.Start, s.End, s.HighWatermark, s.shown = start, start, start, start
+	s.Start, s.End, s.HighWatermark, s.shown, s.settled = start, start, start, start, start
 	s.Open, s.Ended = nil, nil
 	return gone
 }
 
 // show moves the high watermark.
 func (s *Shadow) show(to int64) {
-	s.HighWatermark, s.shown = to, max(s.shown, to)
+	s.HighWatermark, s.shown, s.settled = to, max(s.shown, to), max(s.settled, to)
 }
 
 // recover takes the log as it came back after a crash: a power loss may have taken its tail.
 func (s *Shadow) recover(start, end int64) []Entry {
 	was := s.End
 	gone := s.truncate(end)
-	s.Start, s.HighWatermark = start, start
-	if end < was {
+	s.Start, s.HighWatermark, s.settled = start, start, end
+	if len(There(gone)) > 0 { // a restart also closes a gap at the log end, which loses nothing
 		s.LostEnd = max(s.LostEnd, was)
 	}
 	return gone

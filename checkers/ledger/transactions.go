@@ -1,8 +1,10 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -67,12 +69,13 @@ func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, 
 }
 
 // endedBy is the open transaction that marker b is for, -1 if there is none: the newest of its own epoch, or else the
-// newest of a lower one, since a coordinator may raise the epoch with the marker (KIP-890).
+// newest of a lower one, since a coordinator may raise the epoch with the marker (KIP-890). Failing that, it is the
+// producer's current transaction, whatever its epoch.
 func (s *Shadow) endedBy(b *record.Batch) int {
 	best := -1
 	for i := range s.Open {
 		x := &s.Open[i]
-		if x.producer != b.ProducerID || x.epoch > int32(b.ProducerEpoch) {
+		if x.producer != b.ProducerID || x.epoch > int32(b.ProducerEpoch) && (x.below || best >= 0) {
 			continue
 		}
 		if best < 0 || x.epoch == int32(b.ProducerEpoch) || s.Open[best].epoch < int32(b.ProducerEpoch) {
@@ -123,6 +126,39 @@ func (s *Shadow) dropTransactions() {
 	s.Ended = s.Ended[n:]
 }
 
+// reloadTransactions applies the producer state that a replica reports after a truncation or restart. Kafka can forget
+// a transaction's deleted batches, or find them again in the first segment. The report is trusted only for offsets below
+// the log start: a transaction with a batch in the log stays open from that batch.
+func (s *Shadow) reloadTransactions(reported []ProducerEntry, e *event.Event) {
+	for i := range s.Open {
+		if x := &s.Open[i]; x.First < s.Start && !x.below {
+			x.First = s.firstBatchOf(x.producer)
+		}
+	}
+	for _, p := range reported {
+		if p.Transaction < 0 || p.Transaction >= s.Start {
+			continue
+		}
+		if i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == p.Producer && !x.below }); i >= 0 {
+			s.Open[i].First = p.Transaction
+		} else {
+			s.Open = append(s.Open, txn{producer: p.Producer, epoch: p.Epoch, First: p.Transaction, at: e.At, Index: e.Index, marker: -1})
+		}
+	}
+	s.Open = slices.DeleteFunc(s.Open, func(x txn) bool { return x.First < 0 })
+	slices.SortStableFunc(s.Open, func(a, b txn) int { return cmp.Compare(a.First, b.First) })
+}
+
+// firstBatchOf returns the base offset of the producer's first batch in the log, or -1.
+func (s *Shadow) firstBatchOf(producer int64) int64 {
+	for i := range s.Log {
+		if b := s.Log[i].Now; b != nil && b.ProducerID == producer {
+			return b.Base
+		}
+	}
+	return -1
+}
+
 // TransactionOf is the transaction that a transactional data batch of the log is part of; nil if it is not known. Where a reset
 // has left one open below it there are two of one producer id: the batch is of the one that began last before it.
 func (s *Shadow) TransactionOf(b *record.Batch) *txn {
@@ -154,15 +190,14 @@ func (s *Shadow) Hidden(b *record.Batch) bool {
 	return x == nil || x.How != committed
 }
 
-// LastStable is the last stable offset: the smallest of the high watermark, the first offset of the oldest open
-// transaction, and that of the oldest ended one whose marker is not yet below the high watermark (section 4 of the
-// design), never below the log start.
+// LastStable is the highest last stable offset that Kafka can report: the smallest of the high watermark and the first
+// offsets of the transactions that are open or whose marker is not settled. It is never below the log start.
 func (s *Shadow) LastStable() int64 {
 	stable := s.HighWatermark
 	for i := range s.Open {
 		stable = min(stable, s.Open[i].First)
 	}
-	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker >= s.HighWatermark; i-- {
+	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker >= max(s.HighWatermark, s.settled); i-- {
 		stable = min(stable, s.Ended[i].First)
 	}
 	return max(stable, s.Start)

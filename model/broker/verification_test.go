@@ -142,16 +142,16 @@ func TestWriteTxnMarkers(t *testing.T) {
 	same(t, "marker", []any{write(1, 2), end()}, []any{wire.OK, int64(2)})
 	last := r.disk.Find(tp1).Batches[1]
 	same(t, "batch", []any{last.Control, last.ProducerEpoch, last.CoordinatorEpoch}, []any{record.Abort, int16(1), int32(2)})
-	same(t, "a repeat", []any{write(1, 2), end()}, []any{wire.OK, int64(2)})
-	same(t, "an older coordinator", []any{write(2, 1), end()}, []any{wire.TransactionCoordinatorFenced, int64(2)})
-	same(t, "an older epoch", []any{write(0, 2), end()}, []any{wire.InvalidProducerEpoch, int64(2)})
+	same(t, "a repeat", []any{write(1, 2), end()}, []any{wire.OK, int64(3)})
+	same(t, "an older coordinator", []any{write(2, 1), end()}, []any{wire.TransactionCoordinatorFenced, int64(3)})
+	same(t, "an older epoch", []any{write(0, 2), end()}, []any{wire.InvalidProducerEpoch, int64(3)})
 	r.codeOf(r.sendBatch(inTransaction(1, 0)))
-	same(t, "late, when the next transaction is open", []any{write(1, 2), end()}, []any{wire.InvalidProducerEpoch, int64(3)})
-	same(t, "the marker of that one", []any{write(2, 3), end()}, []any{wire.OK, int64(4)})
+	same(t, "late, when the next transaction is open", []any{write(1, 2), end()}, []any{wire.InvalidProducerEpoch, int64(4)})
+	same(t, "the marker of that one", []any{write(2, 3), end()}, []any{wire.OK, int64(5)})
 	r.meta(want(record.WantMirroring))
-	same(t, "a topic that follows a source", []any{write(3, 3), end()}, []any{wire.ReadOnlyTopic, int64(4)})
+	same(t, "a topic that follows a source", []any{write(3, 3), end()}, []any{wire.ReadOnlyTopic, int64(5)})
 	r.meta(want(record.WantStopped))
-	same(t, "one that is not stopped yet", []any{write(3, 3), end()}, []any{wire.NotLeaderOrFollower, int64(4)})
+	same(t, "one that is not stopped yet", []any{write(3, 3), end()}, []any{wire.NotLeaderOrFollower, int64(5)})
 }
 
 // TestMarkerAcksAll: a marker is answered once it is below the high watermark, and once only however often it was sent.
@@ -161,7 +161,7 @@ func TestMarkerAcksAll(t *testing.T) {
 	r.message(b2, req)
 	r.message(b2, req)
 	same(t, "at once", sends[*wire.WriteTxnMarkersResponse](r), false)
-	same(t, "origin", []any{r.count(event.Appended), r.events[len(r.events)-1].Kind}, []any{1, event.Appended})
+	same(t, "origin", []any{r.count(event.Appended), r.events[len(r.events)-1].Kind}, []any{2, event.Appended})
 	same(t, "cause", r.events[len(r.events)-1].Cause, uint8(event.FromCoordinator))
 	r.message(b1, &wire.FetchRequest{Partition: tp, Replica: b1, LastFetchedEpoch: 0, FetchOffset: 1, Correlation: 1})
 	take[*wire.WriteTxnMarkersResponse](r)

@@ -1,6 +1,8 @@
 package disk
 
 import (
+	"slices"
+
 	"mirrorsim/model/assert"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -58,6 +60,17 @@ type Partition struct {
 	CleanedFrom     int64      // the first offset at which the cleaner has removed something
 	CleanedTo       int64      // up to where what it knew of for that lies; 0 if it has removed nothing
 	Flipped         []int64    // first offsets of batches of which a bit is not as it was written; appended to or cut
+
+	Segments []int64         // base offsets of the segments after the first, ascending
+	Hidden   []*record.Batch // batches of the first segment that lie wholly below Start; recovery still reads them
+	Aborted  []Aborted       // the transaction index, in the order of the markers
+	Closed   bool            // the log was shut down cleanly and needs no recovery
+}
+
+// Aborted is an entry of the transaction index: a transaction from offset First to its ABORT marker at Last.
+type Aborted struct {
+	ProducerID  int64
+	First, Last int64
 }
 
 // Disk is what one node keeps.
@@ -135,6 +148,7 @@ func (d *Disk) Clone() *Disk {
 		files[i].Epochs = p.Epochs[:len(p.Epochs):len(p.Epochs)]
 		files[i].Flipped = p.Flipped[:len(p.Flipped):len(p.Flipped)]
 		files[i].Snapshots = p.Snapshots[:len(p.Snapshots):len(p.Snapshots)]
+		files[i].Segments, files[i].Hidden, files[i].Aborted = slices.Clip(p.Segments), slices.Clip(p.Hidden), slices.Clip(p.Aborted)
 		c.Partitions[i] = &files[i]
 	}
 	return &c
@@ -150,6 +164,9 @@ func (d *Disk) PowerLoss(keep func(f File, synced, written int64) int64) {
 			p.End = p.Start
 			if n > 0 {
 				p.End = p.Batches[n-1].Last + 1
+			}
+			if k := len(p.Segments); k > 0 {
+				p.End = max(p.End, p.Segments[k-1]) // an empty segment keeps its base offset
 			}
 		}
 		e := ask(keep, EpochFile, p.EpochsSynced, len(p.Epochs))
@@ -195,10 +212,13 @@ func (d *Disk) AppendState(dst []byte) []byte {
 		dst = word(word(dst, uint64(p.CleanedFrom)), uint64(p.CleanedTo))
 		dst = word(dst, uint64(len(p.Batches))<<32|uint64(len(p.Epochs)))
 		dst = word(dst, uint64(p.BatchesSynced)<<32|uint64(p.EpochsSynced))
-		for _, b := range p.Batches {
-			dst = word(dst, uint64(b.Base))
-			dst = word(dst, uint64(b.Last))
-			dst = word(dst, uint64(b.LeaderEpoch)<<32|uint64(b.CRC))
+		dst = word(dst, id.Bit64(p.Closed)<<63|uint64(len(p.Hidden))<<40|uint64(len(p.Segments))<<20|uint64(len(p.Aborted)))
+		dst = appendBatches(appendBatches(dst, p.Hidden), p.Batches)
+		for _, base := range p.Segments {
+			dst = word(dst, uint64(base))
+		}
+		for _, t := range p.Aborted {
+			dst = word(word(word(dst, uint64(t.ProducerID)), uint64(t.First)), uint64(t.Last))
 		}
 		for _, e := range p.Epochs {
 			dst = word(dst, uint64(e.Epoch))
@@ -210,6 +230,13 @@ func (d *Disk) AppendState(dst []byte) []byte {
 		for _, s := range p.Snapshots {
 			dst = s.State.AppendState(word(dst, uint64(s.Offset)))
 		}
+	}
+	return dst
+}
+
+func appendBatches(dst []byte, batches []*record.Batch) []byte {
+	for _, b := range batches {
+		dst = word(word(word(dst, uint64(b.Base)), uint64(b.Last)), uint64(b.LeaderEpoch)<<32|uint64(b.CRC))
 	}
 	return dst
 }

@@ -146,6 +146,7 @@ const (
 	ReportStopped ReportCause = iota
 	ReportAligned
 	ReportEnd
+	ReportReloaded // a truncation or restart reloaded producer state, in a log with deleted records
 )
 
 // CrashCause is the Cause of Crashed.

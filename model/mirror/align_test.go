@@ -115,6 +115,7 @@ func TestLookupFailure(t *testing.T) {
 func lookupFails(t *testing.T, failure wire.Code, option string) {
 	r := unbooted(t, "lookup-failure", option)
 	r.holds(5, oldSource()...)
+	r.metadata[len(r.metadata)-1] = r.changed(led(b0, 5))
 	r.boot()
 	r.mute[wire.LastMirroredPosition], r.mute[wire.Fetch] = true, true
 	r.want(record.WantMirroring)
@@ -163,7 +164,7 @@ func threeReplicas(t *testing.T, unclean bool, sets ...string) *rig {
 	r := unbooted(t, sets...)
 	r.reg.Replicas = []id.Node{b0, b1, b2}
 	n := len(r.metadata)
-	r.metadata[n-1] = r.changed(func(*record.PartitionRecord) {})
+	r.metadata[n-1] = r.changed(led(b0, 5))
 	r.metadata[n-2] = &record.TopicRecord{Topic: tp.Topic, Name: "t", Partitions: 1, MinISR: 1, MirrorUnclean: unclean}
 	r.holds(5, oldSource()...)
 	r.boot()

@@ -278,6 +278,10 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 		}
 		log.NoteCopiedGap(b, res.LogEnd)
 		p.replica.AppendMirrored(asMirrored(b, p.replica.LeaderEpoch(), env), env)
+		if log.End() <= b.Base {
+			m.fail(p, record.AppendRejected, env)
+			return false
+		}
 	}
 	if start := min(res.LogStart, log.HighWatermark()); start > log.Start() {
 		log.MoveStart(start, env.Out)

@@ -78,19 +78,14 @@ func (l *Log) cleanable() int {
 	return n
 }
 
-// swap puts the cleaned batches in the place of the first n. Kafka syncs what it has cleaned before it swaps the files, and
-// keeps what it knows of producers there in a snapshot.
+// swap replaces the first n batches with the cleaned ones. Kafka cleans only rolled segments, so a segment boundary is
+// placed after them. The cleaned segment keeps nothing below the log start offset.
 func (l *Log) swap(n int, cleaned []*record.Batch) {
 	at := l.files.Batches[n].Base
 	state := l.stateAt(at)
-	l.files.BatchesSynced = len(cleaned) + max(0, l.files.BatchesSynced-n)
-	l.files.Batches = append(cleaned, l.files.Batches[n:]...)
-	snapshots := slices.DeleteFunc(slices.Clone(l.files.Snapshots), func(s disk.Snapshot) bool { return s.Offset == at })
-	i := 0
-	for i < len(snapshots) && snapshots[i].Offset < at {
-		i++
-	}
-	l.files.Snapshots = slices.Insert(snapshots, i, disk.Snapshot{Offset: at, State: &state})
+	l.rollAt(at, &state)
+	l.files.BatchesSynced -= n - len(cleaned)
+	l.files.Batches, l.files.Hidden = append(cleaned, l.files.Batches[n:]...), nil
 }
 
 // endsProducer tells whether the batch holds the last sequence that is known of its producer.
@@ -146,14 +141,14 @@ func (l *Log) aborted(b *record.Batch) bool { return l.abortMarker(b) >= 0 }
 func (l *Log) abortMarker(b *record.Batch) int64 {
 	i := -1
 	if b.Transactional {
-		i = slices.IndexFunc(l.ended, func(t transaction) bool {
-			return t.aborted && t.producerID == b.ProducerID && t.start <= b.Base && b.Base < t.marker
+		i = slices.IndexFunc(l.files.Aborted, func(t disk.Aborted) bool {
+			return t.ProducerID == b.ProducerID && t.First <= b.Base && b.Base < t.Last
 		})
 	}
 	if i < 0 {
 		return -1
 	}
-	return l.ended[i].marker
+	return l.files.Aborted[i].Last
 }
 
 // emitCompacted reports what is left of a batch; left is nil where nothing is.

@@ -135,13 +135,13 @@ func TestCompactedProducersAreKnown(t *testing.T) {
 	}
 	check("at first", true)
 	f.reopen()
-	check("after a restart", true)
+	check("after a restart", false)
 	f.commit(9)
 	f.truncate(10)
-	check("after a truncation behind it", true)
+	check("after a truncation behind it", false)
 	f.MoveStart(4, f.out)
 	f.reopen()
-	check("after the log start moved", true)
+	check("after the log start moved", false)
 	f.truncate(8)
 	check("after a truncation into it", false)
 	if f.Producers() != 3 {
@@ -198,8 +198,8 @@ func TestCompactSyncsAndTells(t *testing.T) {
 	if got := f.left(); got != "2-3@0[2] 4@0[] 5@1[] 6@1:commit 7@1[] 8@1:abort" || f.End() != 9 {
 		t.Errorf("after a power loss: %s, end %d", got, f.End())
 	}
-	if base, duplicate, _ := f.CheckProducer(idempotent(4, 0, 0, 2), plog.Reject); !duplicate || base != 0 {
-		t.Error("after a power loss the first batch is not known any more")
+	if base, duplicate, _ := f.CheckProducer(idempotent(4, 0, 2, 1), plog.Reject); !duplicate || base != 4 {
+		t.Error("after a power loss the producer's last batch is not known any more")
 	}
 }
 

@@ -4,8 +4,9 @@
 // ones); what leaves are views for fetches (Read), answers to endOffsetFor, and the events of every act, read back
 // after it.
 //
-// The batches and the leader-epoch checkpoint live on the files that the world lends (disk.Partition); everything else
-// is rebuilt from them by Open. Who may append, when the high watermark moves and what a truncation is for is decided
+// Segments, producer snapshots, the transaction index and the leader-epoch checkpoint are stored in a disk.Partition;
+// Open rebuilds everything else. cmd/mirrorconform compares the package with Kafka's UnifiedLog (docs/fidelity.md).
+// Who may append, when the high watermark moves and what a truncation is for is decided
 // elsewhere: the log knows no leader, no replica set and no mirror.
 //
 // Read log.go first, then epochs.go, producers.go, transactions.go, watermark.go, truncate.go and compact.go; recover.go and

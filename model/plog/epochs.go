@@ -50,41 +50,44 @@ func (l *Log) EndOffsetFor(epoch int32) (e int32, end int64, ok bool) {
 	return epoch, entries[0].Start, true
 }
 
-// AssignEpoch adds the entry of a new leader, which starts at the log end and replaces an entry that starts there: the
-// cache has the epoch before the leader writes (KAFKA-7415). It is ignored unless the epoch is above the newest one.
+// AssignEpoch adds a leader's epoch to the cache at the log end, before the leader writes (KAFKA-7415). A negative epoch
+// is ignored.
 func (l *Log) AssignEpoch(epoch int32, start int64, out *node.Effects) {
-	if epoch <= l.LatestEpoch() {
+	if epoch < 0 || l.inLatestEpoch(epoch, start) {
 		return
 	}
 	assert.That(start == l.files.End, "a new leader's epoch starts at its log end")
 	l.assignEpoch(epoch, start, out)
 }
 
-// assignEpoch makes the newest entry one of that epoch, writes the checkpoint and reports the newest entry. As in
-// Kafka the cache stays strictly increasing in both columns whatever arrives: entries of a later epoch, or that start
-// at or beyond start, make room. Where batch epochs fall (stop-bump=plus-one can do that) older batches lose theirs.
-// An earlier entry of the same epoch stays, as it still covers its batches: that happens when mirrored batches go on
-// below the epoch of a leader which wrote nothing.
+// assignEpoch adds and reports an entry, unless the newest one covers it.
 func (l *Log) assignEpoch(epoch int32, start int64, out *node.Effects) {
-	entries := l.files.Epochs
-	if epoch == l.LatestEpoch() {
-		return
+	if !l.inLatestEpoch(epoch, start) {
+		l.addEpoch(epoch, start)
+		l.emitEpochAdded(len(l.files.Epochs)-1, out)
 	}
+}
+
+func (l *Log) inLatestEpoch(epoch int32, offset int64) bool {
+	n := len(l.files.Epochs)
+	return n > 0 && l.files.Epochs[n-1].Epoch == epoch && l.files.Epochs[n-1].Start <= offset
+}
+
+// addEpoch appends an entry after removing those whose epoch or start offset is not lower (LeaderEpochFileCache.assign).
+// When epochs decrease, older batches therefore lose their entry, even those of the same epoch.
+func (l *Log) addEpoch(epoch int32, start int64) {
+	entries := l.files.Epochs
 	keep := len(entries)
-	for keep > 0 && (entries[keep-1].Epoch > epoch || entries[keep-1].Start >= start) {
+	for keep > 0 && (entries[keep-1].Epoch >= epoch || entries[keep-1].Start >= start) {
 		keep--
 	}
 	l.keepEpochs(keep)
-	if epoch != l.LatestEpoch() {
-		l.files.Epochs = append(l.files.Epochs, disk.Epoch{Epoch: epoch, Start: start})
-	}
-	l.emitEpochAdded(out)
+	l.files.Epochs = append(l.files.Epochs, disk.Epoch{Epoch: epoch, Start: start})
 }
 
-func (l *Log) emitEpochAdded(out *node.Effects) {
-	n := len(l.files.Epochs)
+func (l *Log) emitEpochAdded(i int, out *node.Effects) {
 	e := out.Emit(event.EpochAdded, l.files.ID)
-	e.BatchEpoch, e.Offset, e.Sequence = l.files.Epochs[n-1].Epoch, l.files.Epochs[n-1].Start, int32(n)
+	e.BatchEpoch, e.Offset, e.Sequence = l.files.Epochs[i].Epoch, l.files.Epochs[i].Start, int32(i+1)
 }
 
 // keepEpochs cuts the checkpoint to its first n entries. A clone may share the array, so what is cut is capped.

@@ -132,8 +132,8 @@ func TestKAFKA16541(t *testing.T) {
 		f.lead(2, plain(3))
 		f.files().Epochs = []disk.Epoch{{Epoch: 0, Start: 0}, {Epoch: 1, Start: 1}, {Epoch: 3, Start: 4}}
 		f.reopen()
-		if f.epochs() != "0→0 1→1 2→2" {
-			t.Errorf("cache %s: what agrees with the batches stays, the rest is rebuilt", f.epochs())
+		if f.epochs() != "0→0 1→1 3→4" {
+			t.Errorf("cache %s: recovery adds only epochs above the newest entry", f.epochs())
 		}
 	})
 }
@@ -201,9 +201,15 @@ func TestKAFKA7190(t *testing.T) {
 	if _, _, code := f.CheckProducer(retry, plog.Accept); code != wire.OutOfOrderSequenceNumber {
 		t.Errorf("a sequence beyond the next: %v", code)
 	}
-	f.truncate(7)
+	f.Roll()
+	f.lead(0, plain(1))
+	f.truncate(8)
 	if _, _, code := f.CheckProducer(next, plog.Reject); code != wire.OK {
-		t.Errorf("the next sequence after a truncation above the log start: %v", code)
+		t.Errorf("the next sequence after a truncation to a snapshot: %v", code)
+	}
+	f.truncate(7)
+	if _, _, code := f.CheckProducer(next, plog.Reject); code != wire.UnknownProducerId {
+		t.Errorf("the next sequence after a truncation below every snapshot: %v", code)
 	}
 }
 

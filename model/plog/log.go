@@ -1,6 +1,8 @@
 package plog
 
 import (
+	"slices"
+
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
@@ -23,7 +25,11 @@ type Log struct {
 	rules Rules
 	hw    int64
 	state producerState // as of the log end
-	ended []transaction // by marker; those whose marker is below the log start are gone
+
+	// unreplicated holds the ended transactions whose marker the high watermark has not passed, in marker order.
+	unreplicated []transaction
+	// firstUnstable is cached as in Kafka: appends and updates of the high watermark or log start offset refresh it.
+	firstUnstable int64
 }
 
 // Clone is a log that goes on by itself on files, a clone of this log's files.
@@ -31,7 +37,7 @@ func (l *Log) Clone(files *disk.Partition) *Log {
 	c := *l
 	c.files = files
 	c.state = l.state.clone()
-	c.ended = l.ended[:len(l.ended):len(l.ended)]
+	c.unreplicated = slices.Clone(l.unreplicated)
 	return &c
 }
 
@@ -94,11 +100,17 @@ func (l *Log) AppendLeader(b *record.Batch, epoch int32, origin event.Origin, ou
 	return placed
 }
 
-// AppendAsIs appends a batch that keeps its offsets and epoch: a followed or a mirrored one. Compaction may have left a
-// gap below it, never an overlap. Its producer's sequence is not checked: replicas and recovery accept whatever the
-// leader accepted (section 4 of the design, KAFKA-6003). leaderEpoch is the epoch in which this replica acts.
-// The caller has checked the batch's CRC.
+// AppendAsIs appends a replicated or mirrored batch, which keeps its offsets and epoch. Compaction may have left a gap
+// below it, never an overlap. leaderEpoch is the epoch in which this replica acts. The caller has checked the CRC.
+//
+// Producer epoch and sequence are not checked (KAFKA-6003). But Kafka rejects a non-transactional batch whose producer
+// has an open transaction, even on a follower (INVALID_TXN_STATE). End then stays at or below b.Base, and only the
+// leader-epoch cache is updated.
 func (l *Log) AppendAsIs(b *record.Batch, leaderEpoch int32, origin event.Origin, out *node.Effects) {
+	if l.state.interruptsTransaction(b) {
+		l.assignEpoch(b.LeaderEpoch, b.Base, out)
+		return
+	}
 	l.append(b, leaderEpoch, origin, out)
 }
 
@@ -110,6 +122,7 @@ func (l *Log) append(b *record.Batch, leaderEpoch int32, origin event.Origin, ou
 	l.emitAppended(leaderEpoch, origin, out)
 	l.assignEpoch(b.LeaderEpoch, b.Base, out)
 	l.apply(b, out)
+	l.updateFirstUnstable()
 }
 
 // emitAppended reports the newest batch as the files hold it.

@@ -179,6 +179,7 @@ func TestCloneSharesNothingThatChanges(t *testing.T) {
 	}
 	f.lead(0, transactional(9, 0, 0, 1), idempotent(9, 0, 1, 1), commit(9, 0))
 	f.commit(13)
+	f.Roll()
 	f.MoveStart(6, f.out)
 	c := f.clone()
 	act := func(x *fixture, producer int64, start int64) string {

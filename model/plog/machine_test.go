@@ -64,7 +64,11 @@ func (m *machine) actions() map[string]func(*rapid.T) {
 			gap := rapid.Int64Range(0, 2).Draw(t, "gap")
 			b := m.batch(t).At(m.model.end+gap, m.epochOf(t))
 			m.log.AppendAsIs(b, 9, event.FromLeader, m.log.out)
-			m.model.add(b)
+			if m.model.rejects(b) {
+				m.model.addEpoch(b.LeaderEpoch, b.Base)
+			} else {
+				m.model.add(b)
+			}
 		},
 		"assign": func(t *rapid.T) {
 			epoch := m.log.LatestEpoch() + int32(rapid.IntRange(0, 2).Draw(t, "above"))
@@ -76,7 +80,7 @@ func (m *machine) actions() map[string]func(*rapid.T) {
 		"commit": func(t *rapid.T) {
 			hw := m.offset(t, "high watermark")
 			m.log.commit(hw)
-			m.model.hw = min(max(hw, m.model.start), m.model.end)
+			m.model.commit(hw)
 		},
 		"truncate": func(t *rapid.T) {
 			to := m.offset(t, "to")
@@ -149,8 +153,8 @@ func (m *machine) checkCache(t *rapid.T) {
 		}
 	}
 	for _, b := range m.model.batches {
-		if at := max(b.Base, m.model.start); m.log.EpochAt(at) != b.LeaderEpoch {
-			t.Fatalf("EpochAt(%d) = %d, the batch there has %d; cache %v", at, m.log.EpochAt(at), b.LeaderEpoch, entries)
+		if at := max(b.Base, m.model.start); m.log.EpochAt(at) != m.model.epochAt(at) {
+			t.Fatalf("EpochAt(%d) = %d, want %d; cache %v", at, m.log.EpochAt(at), m.model.epochAt(at), entries)
 		}
 	}
 	for epoch := int32(-1); epoch <= m.log.LatestEpoch()+1; epoch++ {
@@ -191,11 +195,11 @@ func (m *machine) checkProducers(t *rapid.T) {
 			}
 			asked[again] = true
 		}
-		after := idempotent(id, epoch, next, 1000)
+		after := transactional(id, epoch, next, 1000)
 		if got := check(m.log, after, plog.Reject); got != (verdict{-1, false, wire.OK}) {
 			t.Fatalf("producer %d, sequence %d in epoch %d: %v", id, next, epoch, got)
 		}
-		if got := check(m.log, idempotent(id, epoch, next+1, 1000), plog.Accept); got.code == wire.OK {
+		if got := check(m.log, transactional(id, epoch, next+1, 1000), plog.Accept); got.code == wire.OK {
 			t.Fatalf("producer %d, sequence %d in epoch %d after a hole: %v", id, next+1, epoch, got)
 		}
 	}

@@ -13,28 +13,61 @@ import (
 type plainLog struct {
 	clears         bool // D21
 	start, end, hw int64
-	gone           []*record.Batch // removed by retention: their producers are remembered
+	gone           []*record.Batch // removed by retention: recovery still reads them
 	batches        []*record.Batch
 	epochs         []disk.Epoch
+
+	applied    []*record.Batch           // the batches that producer state reflects
+	snapshots  map[int64][]*record.Batch // applied, by offset
+	loaded     int64                     // offset of the snapshot that was loaded last
+	replayed   int64                     // log end at that time
+	replicated int64                     // markers below it do not hold back the last stable offset
+	unstable   int64
+	aborts     []plog.AbortedTransaction
 }
 
 func (m *plainLog) add(b *record.Batch) {
-	m.batches = append(slices.Clip(m.batches), b)
+	m.batches, m.applied = append(slices.Clip(m.batches), b), append(slices.Clip(m.applied), b)
 	m.end = b.Last + 1
 	m.addEpoch(b.LeaderEpoch, b.Base)
+	m.indexAborts(b.Base)
+	m.markReplicated(0)
+}
+
+func (m *plainLog) rejects(b *record.Batch) bool {
+	return !b.Transactional && slices.ContainsFunc(m.transactions(), func(t span) bool {
+		return t.producer == b.ProducerID && t.marker < 0 && t.start > m.lastReset()
+	})
+}
+
+// reload starts from the newest usable snapshot.
+func (m *plainLog) reload() {
+	usable := map[int64][]*record.Batch{}
+	m.loaded = 0
+	for offset, applied := range m.snapshots {
+		if offset > m.start && offset <= m.end {
+			usable[offset], m.loaded = applied, max(m.loaded, offset)
+		}
+	}
+	m.applied = slices.Concat(usable[m.loaded], m.read(m.loaded, m.end))
+	usable[m.end] = m.applied
+	m.snapshots, m.replicated, m.replayed = usable, m.loaded, m.end
+}
+
+func (m *plainLog) commit(hw int64) {
+	m.hw = min(max(hw, m.start), m.end)
+	m.markReplicated(m.hw)
 }
 
 // addEpoch keeps the entries that a new one leaves standing.
 func (m *plainLog) addEpoch(epoch int32, start int64) {
-	if n := len(m.epochs); n > 0 && m.epochs[n-1].Epoch == epoch {
+	if n := len(m.epochs); n > 0 && m.epochs[n-1].Epoch == epoch && m.epochs[n-1].Start <= start {
 		return
 	}
 	m.epochs = slices.DeleteFunc(slices.Clone(m.epochs), func(e disk.Epoch) bool {
-		return e.Epoch > epoch || e.Start >= start
+		return e.Epoch >= epoch || e.Start >= start
 	})
-	if n := len(m.epochs); n == 0 || m.epochs[n-1].Epoch != epoch {
-		m.epochs = append(m.epochs, disk.Epoch{Epoch: epoch, Start: start})
-	}
+	m.epochs = append(m.epochs, disk.Epoch{Epoch: epoch, Start: start})
 }
 
 func (m *plainLog) dropEpochs() {
@@ -44,16 +77,19 @@ func (m *plainLog) dropEpochs() {
 func (m *plainLog) truncate(offset int64) {
 	if offset < m.end {
 		m.batches = slices.DeleteFunc(slices.Clone(m.batches), func(b *record.Batch) bool { return b.Last >= offset })
-		m.end, m.hw = offset, min(m.hw, offset)
-		if offset < m.start {
-			m.start, m.gone = offset, nil
+		m.gone = slices.DeleteFunc(slices.Clone(m.gone), func(b *record.Batch) bool { return b.Last >= offset })
+		m.start, m.end = min(m.start, offset), offset
+		m.reload()
+		m.indexAborts(offset)
+		if m.hw >= offset {
+			m.commit(offset)
 		}
 	}
 	m.dropEpochs()
 }
 
 func (m *plainLog) restart(offset int64) {
-	*m = plainLog{clears: m.clears, start: offset, end: offset, hw: offset}
+	*m = plainLog{clears: m.clears, start: offset, end: offset, hw: offset, unstable: offset}
 }
 
 func (m *plainLog) moveStart(offset int64) {
@@ -66,6 +102,11 @@ func (m *plainLog) moveStart(offset int64) {
 		m.gone = append(slices.Clip(m.gone), m.batches[0])
 		m.batches = m.batches[1:]
 	}
+	m.markReplicated(offset)
+	m.raiseEpochs(offset)
+}
+
+func (m *plainLog) raiseEpochs(offset int64) {
 	var left []disk.Epoch
 	for i, e := range m.epochs {
 		if i+1 == len(m.epochs) || m.epochs[i+1].Start > offset {
@@ -80,26 +121,30 @@ func (m *plainLog) moveStart(offset int64) {
 
 // recover keeps what a power loss left: the first batches and entries. hw and start are the checkpoints.
 func (m *plainLog) recover(batches, entries int, hw, start int64) {
-	if batches < len(m.batches) {
-		m.batches = m.batches[:batches]
-		m.end = m.start
-		if batches > 0 {
-			m.end = m.batches[batches-1].Last + 1
+	m.batches, m.epochs = m.batches[:batches], m.epochs[:entries]
+	if batches > 0 {
+		start = min(m.start, max(start, m.batches[0].Base))
+		if entries > 0 && m.epochs[0].Start == m.start {
+			m.epochs[0].Start = start
+		}
+		m.start = start
+	}
+	m.applied, m.end = slices.Concat(m.gone, m.batches), 0
+	for _, b := range m.applied {
+		m.end = b.Last + 1
+		if n := len(m.epochs); n == 0 || b.LeaderEpoch > m.epochs[n-1].Epoch {
+			m.addEpoch(b.LeaderEpoch, b.Base)
 		}
 	}
-	if len(m.batches) > 0 && m.batches[0].Base < m.start {
-		m.start = min(m.start, max(start, m.batches[0].Base))
+	if m.end < m.start {
+		m.restart(m.start)
 	}
-	m.hw = min(max(hw, m.start), m.end)
-	m.epochs = m.epochs[:entries]
 	m.dropEpochs()
-	for _, b := range m.batches {
-		first := max(b.Base, m.start)
-		if m.epochAt(first) != b.LeaderEpoch {
-			m.epochs = slices.DeleteFunc(slices.Clone(m.epochs), func(e disk.Epoch) bool { return e.Start >= first })
-			m.addEpoch(b.LeaderEpoch, first)
-		}
-	}
+	m.raiseEpochs(m.start)
+	m.indexAborts(0)
+	m.snapshots = map[int64][]*record.Batch{m.end: m.applied}
+	m.reload()
+	m.commit(hw)
 }
 
 func (m *plainLog) epochAt(offset int64) int32 {
@@ -134,12 +179,9 @@ func (m *plainLog) endOffsetFor(epoch int32) answer {
 	return found
 }
 
-// known is every batch whose producer the log may remember.
-func (m *plainLog) known() []*record.Batch { return append(slices.Clip(m.gone), m.batches...) }
-
 func (m *plainLog) lastReset() int64 {
 	at := int64(-1)
-	for _, b := range m.known() {
+	for _, b := range m.applied {
 		if b.Control == record.MirrorPidReset {
 			at = b.Base
 		}
@@ -150,7 +192,7 @@ func (m *plainLog) lastReset() int64 {
 // producers is the ids with a batch above the newest reset.
 func (m *plainLog) producers() []int64 {
 	var ids []int64
-	for _, b := range m.known() {
+	for _, b := range m.applied {
 		if b.HasProducer() && b.Base > m.lastReset() {
 			ids = append(ids, b.ProducerID)
 		}
@@ -161,19 +203,35 @@ func (m *plainLog) producers() []int64 {
 
 // newest is the newest data batches of a producer in its newest epoch, at most five, oldest first.
 func (m *plainLog) newest(producer int64) (epoch int16, batches []*record.Batch) {
-	for _, b := range m.known() {
+	var loaded []*record.Batch
+	for _, b := range m.applied {
 		if b.ProducerID != producer || b.Base <= m.lastReset() {
 			continue
 		}
-		if b.ProducerEpoch != epoch {
+		if b.ProducerEpoch != epoch || b.IsData() && b.Last < m.loaded {
 			batches = nil
 		}
 		epoch = b.ProducerEpoch
 		if b.IsData() {
 			batches = append(batches, b)
 		}
+		if b.Last < m.loaded {
+			loaded = batches
+		} else if b == m.lastReplayed(producer) && len(loaded) > 0 &&
+			loaded[0].ProducerEpoch == epoch && !slices.Contains(batches, loaded[0]) {
+			batches = slices.Concat(loaded, batches) // the replay ended in the snapshot's epoch
+		}
 	}
 	return epoch, batches[max(0, len(batches)-5):]
+}
+
+func (m *plainLog) lastReplayed(producer int64) (last *record.Batch) {
+	for _, b := range m.applied {
+		if b.ProducerID == producer && b.Last < m.replayed {
+			last = b
+		}
+	}
+	return last
 }
 
 // span is one transaction: between two resets each producer has one at a time.
@@ -188,7 +246,7 @@ type span struct {
 func (m *plainLog) transactions() []span {
 	var all []span
 	resetAt := int64(-1)
-	for _, b := range m.known() {
+	for _, b := range m.applied {
 		if b.Control == record.MirrorPidReset {
 			resetAt = b.Base
 			if m.clears {
@@ -219,6 +277,9 @@ func (m *plainLog) transactions() []span {
 				best = i
 			}
 		}
+		if best < 0 {
+			best = slices.IndexFunc(all, func(t span) bool { return mine(t) && t.start > resetAt })
+		}
 		if best >= 0 {
 			all[best].marker, all[best].aborted = b.Base, b.Control == record.Abort
 		}
@@ -226,15 +287,21 @@ func (m *plainLog) transactions() []span {
 	return all
 }
 
-// lastStable is the definition of section 4 of the design.
-func (m *plainLog) lastStable() int64 {
-	stable := m.hw
+func (m *plainLog) lastStable() int64 { return min(m.hw, m.unstable) }
+
+func (m *plainLog) markReplicated(offset int64) {
+	m.replicated, m.unstable = max(m.replicated, offset), m.end
 	for _, t := range m.transactions() {
-		if t.marker < 0 || t.marker >= m.hw {
-			stable = min(stable, t.start)
+		if t.marker < 0 || t.marker >= m.replicated {
+			m.unstable = min(m.unstable, t.start)
 		}
 	}
-	return max(stable, m.start)
+	if m.unstable < m.start {
+		m.unstable = m.end
+		if len(m.batches) > 0 {
+			m.unstable = m.batches[0].Base
+		}
+	}
 }
 
 func (m *plainLog) openStarts() [][2]int64 {
@@ -248,15 +315,24 @@ func (m *plainLog) openStarts() [][2]int64 {
 	return open
 }
 
-func (m *plainLog) aborted() []plog.AbortedTransaction {
-	var found []plog.AbortedTransaction
+// indexAborts rebuilds the index for the markers at or after from.
+func (m *plainLog) indexAborts(from int64) {
+	m.aborts = slices.DeleteFunc(m.aborts, func(t plog.AbortedTransaction) bool { return t.Last >= from })
 	for _, t := range m.transactions() {
-		if t.aborted && t.marker >= m.start {
-			found = append(found, plog.AbortedTransaction{ProducerID: t.producer, First: t.start, Last: t.marker})
+		if t.aborted && t.marker >= from {
+			m.aborts = append(m.aborts, plog.AbortedTransaction{ProducerID: t.producer, First: t.start, Last: t.marker})
 		}
 	}
-	slices.SortFunc(found, func(a, b plog.AbortedTransaction) int { return int(a.Last - b.Last) })
-	return found
+	slices.SortFunc(m.aborts, func(a, b plog.AbortedTransaction) int { return int(a.Last - b.Last) })
+}
+
+func (m *plainLog) aborted() []plog.AbortedTransaction {
+	for i, t := range m.aborts {
+		if t.Last >= m.start {
+			return m.aborts[i:]
+		}
+	}
+	return nil
 }
 
 // read is the whole batches below bound that hold an offset at or above from.

@@ -62,7 +62,8 @@ func (s *producerState) clone() producerState {
 // CheckProducer judges a client's batch before a leader appends it (section 4 of the design, Produce). A batch that is
 // one of the producer's last five, by epoch and first and last sequence, is a duplicate: it is answered with the base
 // offset it has in the log and is not appended. Otherwise the code is OK, InvalidProducerEpoch,
-// OutOfOrderSequenceNumber or UnknownProducerId, and the base offset -1. A batch without a producer id is always OK.
+// OutOfOrderSequenceNumber, UnknownProducerId or InvalidTxnState, and the base offset -1. A batch
+// without a producer id is always OK.
 func (l *Log) CheckProducer(
 	b *record.Batch, unknown UnknownRule,
 ) (duplicateBase int64, duplicate bool, code wire.Code) {
@@ -77,7 +78,15 @@ func (l *Log) CheckProducer(
 	if base, ok := p.duplicate(b); ok {
 		return base, true, wire.OK
 	}
-	return -1, false, p.check(b)
+	if code = p.check(b); code == wire.OK && l.state.interruptsTransaction(b) {
+		code = wire.InvalidTxnState
+	}
+	return -1, false, code
+}
+
+// interruptsTransaction reports whether b is non-transactional data from a producer with an open transaction.
+func (s *producerState) interruptsTransaction(b *record.Batch) bool {
+	return b.IsData() && !b.Transactional && s.openOf(b.ProducerID) != nil
 }
 
 func (l *Log) checkUnknown(b *record.Batch, unknown UnknownRule) wire.Code {

@@ -26,6 +26,14 @@ func (l *Log) Report(cause event.ReportCause, leaderEpoch int32, out *node.Effec
 	}
 }
 
+// reportReload reports the log after producer state was reloaded, if records have been deleted. Which producers of
+// deleted records survive depends on snapshots and segments, which no other event shows.
+func (l *Log) reportReload(leaderEpoch int32, out *node.Effects) {
+	if l.files.Start > 0 {
+		l.Report(event.ReportReloaded, leaderEpoch, out)
+	}
+}
+
 // openStart is where the producer's open transaction starts, -1 if it has none above the newest reset.
 func (s *producerState) openStart(id int64) int64 {
 	if t := s.openOf(id); t != nil {
@@ -48,13 +56,9 @@ func (l *Log) digest() uint64 {
 func (l *Log) AppendState(dst []byte) []byte {
 	dst = word(dst, l.hw)
 	dst = l.state.AppendState(dst)
-	dst = word(dst, int64(len(l.ended)))
-	for _, t := range l.ended {
-		marker := t.marker << 1
-		if t.aborted {
-			marker |= 1
-		}
-		dst = word(word(word(dst, t.producerID), t.start), marker)
+	dst = word(word(dst, l.firstUnstable), int64(len(l.unreplicated)))
+	for _, t := range l.unreplicated {
+		dst = word(word(dst, t.start), t.marker)
 	}
 	return dst
 }

@@ -1,59 +1,87 @@
 package plog
 
 import (
-	"math"
+	"slices"
 
 	"mirrorsim/model/disk"
-	"mirrorsim/model/node"
+	"mirrorsim/model/record"
 )
 
-// The log keeps a producer snapshot where batches go that a replay of the log will not see again: at the log start
-// (KAFKA-7190), and where compaction has ended. Kafka keeps one for every segment.
-
-// stateAt is what is known of producers at offset: the newest snapshot at or below it, and the batches from there on that
-// end below offset.
-func (l *Log) stateAt(offset int64) producerState {
-	state, from := emptyState(), int64(math.MinInt64)
-	for _, s := range l.files.Snapshots {
-		if s.Offset <= offset {
-			state, from = s.State.(*producerState).clone(), s.Offset
+// takeSnapshot writes state as the producer snapshot at offset, unless one exists. As in Kafka, a snapshot keeps only
+// the last batch of each producer, so a log that loads it does not recognize retries of the earlier ones.
+func (l *Log) takeSnapshot(offset int64, state *producerState) {
+	snapshots := l.files.Snapshots
+	i := len(snapshots)
+	for i > 0 && snapshots[i-1].Offset > offset {
+		i--
+	}
+	if offset <= l.files.Start || i > 0 && snapshots[i-1].Offset == offset {
+		return
+	}
+	saved := state.clone()
+	for k := range saved.producers {
+		if p := &saved.producers[k]; p.count > 1 {
+			p.batches[0], p.count = p.batches[p.count-1], 1
 		}
 	}
-	for _, b := range l.files.Batches {
-		if b.Last >= offset {
-			break
+	l.files.Snapshots = slices.Insert(slices.Clip(snapshots), i, disk.Snapshot{Offset: offset, State: &saved})
+}
+
+// loadSnapshot returns the newest snapshot at or below limit and its offset, or an empty state and 0.
+func (l *Log) loadSnapshot(limit int64) (producerState, int64) {
+	for _, s := range slices.Backward(l.files.Snapshots) {
+		if s.Offset <= limit {
+			return s.State.(*producerState).clone(), s.Offset
 		}
-		if b.Last >= from {
+	}
+	return emptyState(), 0
+}
+
+func (l *Log) deleteSnapshots(stale func(offset int64) bool) {
+	l.files.Snapshots = without(l.files.Snapshots, func(s disk.Snapshot) bool { return stale(s.Offset) })
+}
+
+// stateAt reconstructs the producer state that the log had when it ended at offset.
+func (l *Log) stateAt(offset int64) producerState {
+	state, from := l.loadSnapshot(offset)
+	l.scanSegments(from, func(b *record.Batch) {
+		if b.Last < offset {
 			state.apply(b, l.rules)
 		}
-	}
+	})
 	return state
 }
 
-// snapshotStart writes the snapshot of a new log start, and drops those below. It is called while the batches below are there.
-func (l *Log) snapshotStart(start int64) {
-	state := l.stateAt(start)
-	kept := []disk.Snapshot{{Offset: start, State: &state}}
-	for _, s := range l.files.Snapshots {
-		if s.Offset > start {
-			kept = append(kept, s)
+// rebuild reloads producer state from the newest snapshot and the batches after it, and takes a snapshot at the log end
+// (UnifiedLog.rebuildProducerState). Snapshots at or below the log start offset are not used. Without a later one, a
+// producer whose batches are all deleted is forgotten, along with its open transaction.
+func (l *Log) rebuild() {
+	f := l.files
+	l.deleteSnapshots(func(offset int64) bool { return offset <= f.Start || offset > f.End })
+	loaded, from := l.loadSnapshot(f.End)
+	l.state, l.unreplicated = loaded.clone(), nil
+	for _, b := range f.Batches[l.find(from):] {
+		if t, ended := l.state.apply(b, l.rules); ended {
+			l.unreplicated = append(l.unreplicated, t)
 		}
 	}
-	l.files.Snapshots = kept // a clone may share the old array
+	l.state.keepLoadedBatches(&loaded)
+	l.takeSnapshot(f.End, &l.state)
 }
 
-// rebuild derives producers and transactions anew as of the log end. It walks the log: truncations are rare. The walk knows
-// nothing of what compaction has removed, so that the snapshots have the last word.
-func (l *Log) rebuild(out *node.Effects) {
-	first := l.files.End
-	if len(l.files.Batches) > 0 {
-		first = l.files.Batches[0].Last
+// keepLoadedBatches restores the snapshot's batch of each producer whose epoch changed and changed back during a replay.
+// Kafka merges a whole replay into the loaded entry at once, so it does not see the epochs in between.
+func (s *producerState) keepLoadedBatches(loaded *producerState) {
+	if s.resetAt != loaded.resetAt {
+		return
 	}
-	l.state, l.ended = l.stateAt(first), nil
-	for _, b := range l.files.Batches {
-		l.apply(b, out)
-	}
-	if n := len(l.files.Snapshots); n > 0 && l.files.Snapshots[n-1].Offset > first {
-		l.state = l.stateAt(l.files.End)
+	for _, old := range loaded.producers {
+		i, _ := s.find(old.id)
+		p := &s.producers[i]
+		if old.count > 0 && p.epoch == old.epoch && p.count < remembered && !slices.Contains(p.batches[:p.count], old.batches[0]) {
+			copy(p.batches[1:], p.batches[:p.count])
+			p.batches[0] = old.batches[0]
+			p.count++
+		}
 	}
 }

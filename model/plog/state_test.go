@@ -10,7 +10,7 @@ import (
 // producer entry has as many batches as it counts.
 func TestStateTellsFieldsApart(t *testing.T) {
 	apart.Found(t, 20)(apart.Collisions(func() *Log {
-		return &Log{ended: make([]transaction, 1), state: producerState{producers: make([]producer, 1), open: make([]OpenTransaction, 1)}}
+		return &Log{unreplicated: make([]transaction, 1), state: producerState{producers: make([]producer, 1), open: make([]OpenTransaction, 1)}}
 	}, func(l *Log) []byte { return l.AppendState(nil) }, ".state.producers.count"))
 	states := map[string]bool{}
 	for _, p := range []producer{{}, {count: 1}, {count: 2}, {count: 1, batches: [remembered]producerBatch{{firstSequence: 1}}},

@@ -3,6 +3,7 @@ package plog
 import (
 	"slices"
 
+	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -27,9 +28,7 @@ type AbortedTransaction struct {
 
 // transaction is one that a marker ended.
 type transaction struct {
-	producerID    int64
 	start, marker int64
-	aborted       bool
 }
 
 // OpenTransactions is the open transactions by ascending producer id, nil if there is none. The caller may append
@@ -47,10 +46,10 @@ func (l *Log) InTransaction(producerID int64, producerEpoch int16) bool {
 	return t != nil && t.ProducerEpoch == producerEpoch
 }
 
-// CheckMarker judges a coordinator's marker before a leader appends it, and tells whether it is a repeat of one that is in
-// the log already. A coordinator raises the producer epoch with every marker (KIP-890), so a marker of the epoch in which
-// the open transaction is ended the transaction before that one, and comes late (KIP-1228). The code is OK,
-// TransactionCoordinatorFenced or InvalidProducerEpoch.
+// CheckMarker validates a coordinator's marker before a leader appends it. A coordinator raises the producer epoch with
+// every marker (KIP-890), so a marker with the epoch of the open transaction belongs to an earlier one (KIP-1228). The
+// code is OK, InvalidProducerEpoch or TransactionCoordinatorFenced. repeat is always false: Kafka does not deduplicate
+// markers, and appends a retried one again.
 func (l *Log) CheckMarker(producerID int64, producerEpoch int16, coordinatorEpoch int32) (repeat bool, code wire.Code) {
 	i, known := l.state.find(producerID)
 	if !known {
@@ -58,25 +57,26 @@ func (l *Log) CheckMarker(producerID int64, producerEpoch int16, coordinatorEpoc
 	}
 	p := &l.state.producers[i]
 	switch {
-	case coordinatorEpoch < p.coordinatorEpoch:
-		return false, wire.TransactionCoordinatorFenced
 	case producerEpoch < p.epoch, l.InTransaction(producerID, producerEpoch):
 		return false, wire.InvalidProducerEpoch
+	case coordinatorEpoch < p.coordinatorEpoch:
+		return false, wire.TransactionCoordinatorFenced
 	}
-	return producerEpoch == p.epoch && p.count == 0, wire.OK
+	return false, wire.OK
 }
 
 // Aborted is the aborted transactions with an offset at or above from and below to, in the order of their markers; nil
 // if there is none.
 func (l *Log) Aborted(from, to int64) []AbortedTransaction {
 	var found []AbortedTransaction
-	first := len(l.ended)
-	for first > 0 && l.ended[first-1].marker >= from {
+	index := l.files.Aborted
+	first := len(index)
+	for first > 0 && index[first-1].Last >= from {
 		first--
 	}
-	for _, t := range l.ended[first:] {
-		if t.aborted && t.start < to {
-			found = append(found, AbortedTransaction{t.producerID, t.start, t.marker})
+	for _, t := range index[first:] {
+		if t.First < to {
+			found = append(found, AbortedTransaction(t))
 		}
 	}
 	return found
@@ -85,9 +85,12 @@ func (l *Log) Aborted(from, to int64) []AbortedTransaction {
 // apply folds the newest batch into what the log derives, and reports a reset with the entries that are really left.
 func (l *Log) apply(b *record.Batch, out *node.Effects) {
 	if t, ok := l.state.apply(b, l.rules); ok {
-		l.ended = append(l.ended, t)
+		l.unreplicated = append(l.unreplicated, t)
+		if b.Control == record.Abort {
+			l.files.Aborted = append(l.files.Aborted, disk.Aborted{ProducerID: b.ProducerID, First: t.start, Last: t.marker})
+		}
 	}
-	if b.Control == record.MirrorPidReset && out != nil {
+	if b.Control == record.MirrorPidReset {
 		e := out.Emit(event.ProducersReset, l.files.ID)
 		e.Offset, e.Sequence = b.Base, int32(len(l.state.producers))
 	}
@@ -107,20 +110,21 @@ func (s *producerState) begin(b *record.Batch) {
 
 // end closes the transaction that the marker b is for. A producer has one open transaction, and a second one only where
 // a reset left one open below it: then the marker is for the newest of its own epoch, or else for the newest of a lower
-// one, since a coordinator may raise the epoch with the marker (KIP-890).
+// one, since a coordinator may raise the epoch with the marker (KIP-890). Failing that, it ends the producer's current
+// transaction whatever its epoch, as a replicated marker does in Kafka.
 func (s *producerState) end(b *record.Batch) (t transaction, ended bool) {
 	best := -1
 	for i := s.findOpen(b.ProducerID); i < len(s.open) && s.open[i].ProducerID == b.ProducerID; i++ {
 		epoch := s.open[i].ProducerEpoch
 		exact := best >= 0 && s.open[best].ProducerEpoch == b.ProducerEpoch
-		if epoch == b.ProducerEpoch || epoch < b.ProducerEpoch && !exact {
+		if epoch == b.ProducerEpoch || epoch < b.ProducerEpoch && !exact || best < 0 && s.open[i].Start > s.resetAt {
 			best = i
 		}
 	}
 	if best < 0 {
 		return transaction{}, false // a marker for a transaction that wrote nothing here, or nothing that is left
 	}
-	t = transaction{b.ProducerID, s.open[best].Start, b.Base, b.Control == record.Abort}
+	t = transaction{s.open[best].Start, b.Base}
 	s.open = slices.Delete(s.open, best, best+1)
 	return t, true
 }

@@ -101,8 +101,8 @@ func TestLastStable(t *testing.T) {
 		{"the first marker committed", 6, 3},
 		{"both markers committed", 7, 7},
 		{"all committed", 10, 10},
-		{"fallen again below the second marker", 6, 3},
-		{"fallen again below both", 3, 2},
+		{"fallen again below the second marker", 6, 6},
+		{"fallen again below both", 3, 3},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			f.commit(c.hw)
@@ -220,7 +220,7 @@ func TestResetScope(t *testing.T) {
 }
 
 // A new producer with the id of a transaction that stayed open below a reset has a transaction of its own, and each
-// marker ends its own: the one of its epoch, the newer of two of one epoch, or the newest below it.
+// marker ends its own: the one of its epoch, the newer of two of one epoch, the newest below it, or else the new one.
 func TestMarkersEndTheirOwn(t *testing.T) {
 	for _, c := range []struct {
 		name       string
@@ -232,7 +232,7 @@ func TestMarkersEndTheirOwn(t *testing.T) {
 		{"of the old one's epoch", 3, 0, 3, []int64{2}},
 		{"of both", 0, 0, 0, []int64{0}},
 		{"above both", 0, 1, 2, []int64{0}},
-		{"below both", 3, 3, 2, []int64{0, 2}},
+		{"below both", 3, 3, 2, []int64{0}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			f := newFixture(scope(false))

@@ -2,28 +2,36 @@ package plog
 
 import (
 	"mirrorsim/model/assert"
+	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/node"
+	"mirrorsim/model/record"
 )
 
 // TruncateTo truncates the log to offset, at least 0 (section 4 of the design). Below the log end it removes every
 // batch whose last offset is at or beyond offset, which is the log end then, gap or not; log start and high watermark
 // are at most that. At or above the log end it removes no batch. Either way the leader-epoch cache drops the entries
-// that start at or beyond the log end, and everything derived is as of there.
+// that start at or beyond the log end, and producer state is as of there.
 func (l *Log) TruncateTo(offset int64, leaderEpoch int32, cause event.TruncateCause, out *node.Effects) {
 	assert.That(offset >= 0, "a log is truncated to an offset")
 	before, start, hw := l.files.End, l.files.Start, l.hw
 	if offset < before {
 		l.keepBatches(l.find(offset))
 		l.files.End = offset
-		l.lowerStart(min(start, offset))
-		l.hw = min(hw, offset)
+		l.files.Start = min(start, offset)
+		l.truncateSegments(offset)
 		l.clampCheckpoints()
-		l.rebuild(nil)
+		l.rebuild()
+		if hw >= offset {
+			l.updateHighWatermark(offset)
+		}
 	}
 	l.dropEpochsFrom(l.files.End)
 	l.emitTruncated(before, leaderEpoch, cause, out)
 	l.emitMoved(start, hw, leaderEpoch, out)
+	if start <= offset && offset < before {
+		l.reportReload(leaderEpoch, out)
+	}
 }
 
 // RestartAt drops everything and starts the log at offset: log start, log end and high watermark are offset (section 4
@@ -36,13 +44,15 @@ func (l *Log) RestartAt(offset int64, leaderEpoch int32, out *node.Effects) {
 	l.files.Start, l.files.End, l.hw = offset, offset, offset
 	l.Checkpoint()
 	l.files.Snapshots, l.files.CleanedFrom, l.files.CleanedTo = nil, 0, 0
-	l.rebuild(nil)
+	l.files.Segments, l.files.Hidden, l.files.Aborted = nil, nil, nil
+	l.rebuild()
+	l.updateFirstUnstable()
 	l.emitTruncated(before, leaderEpoch, event.RestartedAt, out)
 	l.emitMoved(start, hw, leaderEpoch, out)
 }
 
 // MoveStart raises the log start to offset, but never above the high watermark (KAFKA-5634), and drops the batches that
-// lie wholly below it. Producer entries outlive their batches (KAFKA-7190), by a snapshot.
+// lie wholly below it. Producer entries outlive their batches (KAFKA-7190) until a truncation or restart reloads them.
 func (l *Log) MoveStart(offset int64, out *node.Effects) {
 	start := l.files.Start
 	offset = min(offset, l.hw)
@@ -53,16 +63,17 @@ func (l *Log) MoveStart(offset int64, out *node.Effects) {
 	for gone < len(l.files.Batches) && l.files.Batches[gone].Last < offset {
 		gone++
 	}
-	at := offset
-	if gone < len(l.files.Batches) {
-		at = min(at, l.files.Batches[gone].Base) // a crash may take the start back to there
-	}
-	l.snapshotStart(at)
+	l.files.Hidden = append(l.files.Hidden, l.files.Batches[:gone]...)
 	l.files.Batches = l.files.Batches[gone:]
 	l.files.BatchesSynced = max(0, l.files.BatchesSynced-gone)
 	l.files.Start = offset
 	l.raiseEpochs(offset)
-	l.forgetEnded()
+	l.files.Aborted = without(l.files.Aborted, func(t disk.Aborted) bool { return t.Last < offset })
+	l.markReplicated(offset)
+	l.deleteSegments()
+	if len(l.files.Hidden) >= maxHidden && len(l.files.Segments) == 0 {
+		l.Roll()
+	}
 	l.emitMoved(start, l.hw, -1, out)
 }
 
@@ -87,12 +98,15 @@ func (l *Log) keepBatches(n int) {
 	}
 }
 
-// lowerStart sets the log start after a truncation. Below the old one nothing is known of producers any more.
-func (l *Log) lowerStart(start int64) {
-	if start < l.files.Start {
-		l.files.Start = start
-		l.files.Snapshots = nil
-	}
+// truncateSegments removes the segments, hidden batches and index entries beyond a new log end offset.
+func (l *Log) truncateSegments(end int64) {
+	l.files.Segments = without(l.files.Segments, func(base int64) bool { return base > end })
+	l.files.Hidden = without(l.files.Hidden, func(b *record.Batch) bool { return b.Last >= end })
+	l.truncateAborted(end)
+}
+
+func (l *Log) truncateAborted(end int64) {
+	l.files.Aborted = without(l.files.Aborted, func(t disk.Aborted) bool { return t.Last >= end })
 }
 
 // clampCheckpoints lets no file remember an offset that a truncation or a power loss removed (KAFKA-3330): the log may
@@ -103,20 +117,6 @@ func (l *Log) clampCheckpoints() {
 	if l.files.CleanedTo = min(l.files.CleanedTo, l.files.End); l.files.CleanedFrom >= l.files.CleanedTo {
 		l.files.CleanedFrom, l.files.CleanedTo = 0, 0
 	}
-	keep := len(l.files.Snapshots)
-	for keep > 0 && l.files.Snapshots[keep-1].Offset > l.files.End {
-		keep--
-	}
-	l.files.Snapshots = l.files.Snapshots[:keep:keep]
-}
-
-// forgetEnded drops the ended transactions whose marker is below the log start.
-func (l *Log) forgetEnded() {
-	gone := 0
-	for gone < len(l.ended) && l.ended[gone].marker < l.files.Start {
-		gone++
-	}
-	l.ended = l.ended[gone:]
 }
 
 func (l *Log) emitTruncated(before int64, leaderEpoch int32, cause event.TruncateCause, out *node.Effects) {

@@ -19,10 +19,13 @@ func TestTruncateTo(t *testing.T) {
 		events  []string
 	}{
 		{"at a batch", 5, "2-4@1", "1→2", [4]int64{3, 5, 5, 5},
-			[]string{"truncated L9 B0 5..11 seq 0 cause 1", "high-watermark L9 B0 5..5 seq 0 cause 0"}},
+			[]string{"truncated L9 B0 5..11 seq 0 cause 1", "high-watermark L9 B0 5..5 seq 0 cause 0",
+				"replica-reported L9 B0 3..5 seq 1 cause 3", "epoch-reported L0 B1 3..0 seq 0 cause 0"}},
 		{"inside a batch: it goes, the log end is there", 6, "2-4@1", "1→2 2→5", [4]int64{3, 6, 6, 6},
-			[]string{"truncated L9 B0 6..11 seq 0 cause 1", "high-watermark L9 B0 6..6 seq 0 cause 0"}},
-		{"in a gap", 9, "2-4@1 5-6@2", "1→2 2→5", [4]int64{3, 7, 7, 9}, []string{"truncated L9 B0 9..11 seq 0 cause 1"}},
+			[]string{"truncated L9 B0 6..11 seq 0 cause 1", "high-watermark L9 B0 6..6 seq 0 cause 0",
+				"replica-reported L9 B0 3..6 seq 2 cause 3", "epoch-reported L0 B1 3..0 seq 0 cause 0", "epoch-reported L0 B2 5..0 seq 0 cause 0"}},
+		{"in a gap", 9, "2-4@1 5-6@2", "1→2 2→5", [4]int64{3, 7, 7, 9}, []string{"truncated L9 B0 9..11 seq 0 cause 1",
+			"replica-reported L9 B0 3..9 seq 2 cause 3", "epoch-reported L0 B1 3..0 seq 0 cause 0", "epoch-reported L0 B2 5..0 seq 0 cause 0"}},
 		{"at the log end", 11, "2-4@1 5-6@2 9-10@4", "1→2 2→5 4→9", [4]int64{3, 7, 7, 11},
 			[]string{"truncated L9 B0 11..11 seq 0 cause 1"}},
 		{"above the log end", 40, "2-4@1 5-6@2 9-10@4", "1→2 2→5 4→9", [4]int64{3, 7, 7, 11},
@@ -256,14 +259,13 @@ func TestRecoveryReadsTheLogBack(t *testing.T) {
 	mustFail(t, "a log end inside a batch", f.reopen)
 }
 
-// A leader's entry is kept out unless it is above the newest, and replaces one that starts where it does.
+// A leader's entry is not repeated, and replaces one that starts where it does.
 func TestAssignEpoch(t *testing.T) {
 	f := newFixture(scope(false))
 	f.AssignEpoch(2, 0, f.out)
 	f.AssignEpoch(3, 0, f.out)
 	f.events()
 	f.AssignEpoch(3, 0, f.out)
-	f.AssignEpoch(1, 0, f.out)
 	if f.epochs() != "3→0" || len(f.events()) != 0 {
 		t.Errorf("cache %s", f.epochs())
 	}
@@ -275,10 +277,10 @@ func TestAssignEpoch(t *testing.T) {
 	t.Run("a batch of the epoch below it takes its place", func(t *testing.T) {
 		f.events()
 		f.follow(2, 3, 1)
-		if f.epochs() != "3→0" {
+		if f.epochs() != "3→2" {
 			t.Errorf("cache %s", f.epochs())
 		}
-		if diff := cmp.Diff("epoch-added L0 B3 0..0 seq 1 cause 0", f.events()[1]); diff != "" {
+		if diff := cmp.Diff("epoch-added L0 B3 2..0 seq 1 cause 0", f.events()[1]); diff != "" {
 			t.Error(diff)
 		}
 	})
@@ -286,7 +288,7 @@ func TestAssignEpoch(t *testing.T) {
 }
 
 // Batch epochs may fall where a stop raised the leader epoch too little; the cache stays strictly increasing as Kafka's
-// does, and recovery neither fails nor changes it.
+// does, and recovery restores the highest epoch.
 func TestFallingBatchEpochs(t *testing.T) {
 	f := newFixture(scope(false))
 	f.lead(0, plain(1))
@@ -296,7 +298,7 @@ func TestFallingBatchEpochs(t *testing.T) {
 		t.Errorf("cache %s", f.epochs())
 	}
 	f.reopen()
-	if f.epochs() != "0→0 1→3" || f.LastBatchEpoch() != 1 {
+	if f.epochs() != "0→0 2→1" || f.LastBatchEpoch() != 1 {
 		t.Errorf("recovered cache %s", f.epochs())
 	}
 }

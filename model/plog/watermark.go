@@ -1,6 +1,9 @@
 package plog
 
 import (
+	"math"
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/node"
 )
@@ -9,29 +12,47 @@ import (
 // the log end.
 func (l *Log) HighWatermark() int64 { return l.hw }
 
-// LastStable is the last stable offset (section 4 of the design): the smallest of the high watermark, the first offset
-// of the oldest open transaction, and the first offset of the oldest ended transaction whose marker is not yet below
-// the high watermark. Like Kafka's it is never below the log start, though a transaction may have begun there. It
-// costs the number of such transactions.
-func (l *Log) LastStable() int64 {
-	stable := l.hw
+// LastStable is the last stable offset: the high watermark, or the first offset of the oldest transaction that is open or
+// whose marker is not yet replicated, if that is lower. A transaction that began below the log start offset counts from
+// the base offset of the first batch, which can itself be below the log start offset.
+func (l *Log) LastStable() int64 { return min(l.hw, l.firstUnstable) }
+
+func (l *Log) updateFirstUnstable() {
+	first := int64(math.MaxInt64)
 	for i := range l.state.open {
-		stable = min(stable, l.state.open[i].Start)
+		first = min(first, l.state.open[i].Start)
 	}
-	for i := len(l.ended) - 1; i >= 0 && l.ended[i].marker >= l.hw; i-- {
-		stable = min(stable, l.ended[i].start)
+	for i := range l.unreplicated {
+		first = min(first, l.unreplicated[i].start)
 	}
-	return max(stable, l.files.Start)
+	if first < l.files.Start {
+		first = l.files.End
+		if len(l.files.Batches) > 0 {
+			first = l.files.Batches[0].Base
+		}
+	}
+	l.firstUnstable = first
+}
+
+// markReplicated releases the transactions whose marker is below offset. A lower high watermark does not bring them back.
+func (l *Log) markReplicated(offset int64) {
+	l.unreplicated = slices.DeleteFunc(l.unreplicated, func(t transaction) bool { return t.marker < offset })
+	l.updateFirstUnstable()
+}
+
+func (l *Log) updateHighWatermark(hw int64) {
+	l.hw = min(max(hw, l.files.Start), l.files.End)
+	l.markReplicated(l.hw)
 }
 
 // SetHighWatermark sets the high watermark to hw, but not below the log start nor above the log end, and tells whether
 // it changed. A leader only raises it; a follower takes its leader's, which may be lower after an election.
 func (l *Log) SetHighWatermark(hw int64, leaderEpoch int32, out *node.Effects) bool {
-	hw = min(max(hw, l.files.Start), l.files.End)
-	if hw == l.hw {
+	before := l.hw
+	l.updateHighWatermark(hw)
+	if l.hw == before {
 		return false
 	}
-	l.hw = hw
 	l.emitHighWatermark(leaderEpoch, out)
 	return true
 }

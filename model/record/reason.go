@@ -17,23 +17,30 @@ const (
 	ReverseActive            // the source mirrors the topic from here, or a chain of mirrors leads back here (D20)
 	PositionMissing          // the source has no last mirrored position (D49)
 	PartitionMissing         // the source's topic has fewer partitions than the one here
-	Reasons           int    = iota
+	AppendRejected           // a non-transactional batch has the producer id of a transaction that is open here
+	NumReasons        int    = iota
 )
 
-var reasonTexts = [Reasons]string{"", "no broker of the source answers", "a batch of the source is corrupt",
+// Reasons counts the reasons up to PartitionMissing.
+//
+// Deprecated: Use NumReasons, which counts all of them.
+const Reasons int = 12
+
+var reasonTexts = [NumReasons]string{"", "no broker of the source answers", "a batch of the source is corrupt",
 	"the source's metadata are stale", "this broker's storage fails", "the source has deleted the topic",
 	"the source is another cluster", "tiered storage is on for the topic",
 	"the source's history differs from what was mirrored", "the reverse mirror is active",
-	"the source has no last mirrored position", "the source has no such partition"}
+	"the source has no last mirrored position", "the source has no such partition",
+	"a batch conflicts with an open transaction (INVALID_TXN_STATE)"}
 
 // reasonTokens are the reasons as scenario files write them.
-var reasonTokens = [Reasons]string{"none", "source-unreachable", "corrupt-batch", "stale-source", "storage-error",
+var reasonTokens = [NumReasons]string{"none", "source-unreachable", "corrupt-batch", "stale-source", "storage-error",
 	"source-deleted", "source-replaced", "remote-storage", "source-diverged", "reverse-active", "position-missing",
-	"partition-missing"}
+	"partition-missing", "append-rejected"}
 
 // Token is the reason in one word; "none" for none.
 func (r Reason) Token() string {
-	if int(r) < Reasons {
+	if int(r) < NumReasons {
 		return reasonTokens[r]
 	}
 	return "?"
@@ -51,7 +58,7 @@ func ParseReason(token string) (Reason, bool) {
 
 // String is the error text that FAILED stores; empty for none.
 func (r Reason) String() string {
-	if int(r) < Reasons {
+	if int(r) < NumReasons {
 		return reasonTexts[r]
 	}
 	return "?"

@@ -163,6 +163,9 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 		}
 		r.Log.NoteCopiedGap(b, res.LogEnd)
 		r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromLeader, env.Out)
+		if r.Log.End() <= b.Base {
+			break // the log rejected it (INVALID_TXN_STATE)
+		}
 		if b.Control == record.MirrorPidReset {
 			r.Report(event.ReportStopped, env)
 		}

@@ -85,6 +85,9 @@ func (r *Replica) Produce(from id.Node, req *wire.ProduceRequest, env *Env) {
 		rule = plog.StartAtZero
 	}
 	base, duplicate, code := r.Log.CheckProducer(req.Batch, rule)
+	if duplicate || code != wire.OK {
+		r.Log.AssignEpoch(r.Reg.LeaderEpoch, r.Log.End(), env.Out) // Kafka updates the cache before it validates
+	}
 	if code != wire.OK {
 		refuse(code)
 		return
@@ -145,7 +148,7 @@ func (r *Replica) append(b *record.Batch, origin event.Origin, env *Env) *record
 }
 
 // AppendMirrored appends batches that the mirror fetcher brought; they keep their offsets, and their epochs unless D8
-// rewrites them.
+// rewrites them. The log may reject a batch: see plog.Log.AppendAsIs.
 func (r *Replica) AppendMirrored(b *record.Batch, env *Env) {
 	assert.That(r.Role == Leader && !env.DiskFull, "only a leader whose disk is not full appends mirrored batches")
 	r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromMirror, env.Out)

@@ -321,7 +321,7 @@ func drawCondition(t *rapid.T, s *Scenario) Condition {
 		ISRIs{tp, int(n)}, ReadIs{"r", n}, Quiet{}, Becomes{OffsetIs{Offset(n % 4), at, n, n%2 == 1}}, Becomes{LeaderIs{tp, broker}},
 		Becomes{EpochIs{tp, comparisons[n%6], int32(n)}}, Becomes{PositionIs{tp, n - 1}}, Becomes{CommittedIs{"g", tp, n, int32(n - 1), true}},
 		Becomes{AttemptsAre{tp, int(n) - 1}},
-		Becomes{ReasonIs{tp, record.Reason(n) % record.Reason(record.Reasons)}}, Becomes{drawConfigIs(t, tp)},
+		Becomes{ReasonIs{tp, record.Reason(n) % record.Reason(record.NumReasons)}}, Becomes{drawConfigIs(t, tp)},
 		PassesAre{MirrorRef{"B", "m"}, n}, Becomes{drawAclIs(t, tp)}}).Draw(t, "condition")
 }
 
@@ -332,7 +332,7 @@ func drawExpect(t *rapid.T, s *Scenario) Expect {
 		LogIs{at, drawRuns(t)}, OffsetIs{Offset(n % 4), at, n, n%2 == 1}, Now{StateIs{tp, record.State(n % int64(record.States))}},
 		EpochIs{tp, comparisons[n%6], int32(n)}, ReportIs{Heading(n % int64(len(headings))), tp, n}, PositionIs{tp, n - 1},
 		Holds{rapid.SampledFrom(Properties()).Draw(t, "property")}, AttemptsAre{tp, small%1000 - 1},
-		ReasonIs{tp, record.Reason(n % int64(record.Reasons))}, Now{ISRIs{tp, small % maxBrokers}}, ReadsAre{"g", n}, CommittedIs{Client: "g", TP: tp, Offset: n - 1}, GroupReadIs{n%2 == 0, "g", tp, n},
+		ReasonIs{tp, record.Reason(n % int64(record.NumReasons))}, Now{ISRIs{tp, small % maxBrokers}}, ReadsAre{"g", n}, CommittedIs{Client: "g", TP: tp, Offset: n - 1}, GroupReadIs{n%2 == 0, "g", tp, n},
 		LeaderIs{tp, rapid.SampledFrom([]string{noLeader, strings.ToLower(tp.Cluster) + "0"}).Draw(t, "leader")},
 		LagWas{tp, rapid.SampledFrom([]string{unknownLag, "0", "-5", "12"}).Draw(t, "lag")}, Aborted{at, small}, drawDescribed(t, s),
 		drawConfigIs(t, tp), AskedIs{MirrorRef{"", "n"}, n}, drawAclIs(t, tp),

@@ -80,7 +80,7 @@ func (l *line) reason(word, text string) record.Reason {
 	r, ok := record.ParseReason(text)
 	if !ok {
 		var want []string
-		for i := range record.Reasons {
+		for i := range record.NumReasons {
 			want = append(want, record.Reason(i).Token())
 		}
 		l.fail(word, "unknown reason", want...)

@@ -21,7 +21,8 @@ var (
 	changeWords = wordsOf([]string{event.PartitionCreated: "created", event.CleanElection: "clean-election",
 		event.UncleanElection: "unclean-election", event.NoLeader: "no-leader", event.EpochBump: "epoch-bump",
 		event.IsrChange: "isr-change"})
-	reportWords  = wordsOf([]string{event.ReportStopped: "stopped", event.ReportAligned: "aligned", event.ReportEnd: "end"})
+	reportWords = wordsOf([]string{event.ReportStopped: "stopped", event.ReportAligned: "aligned", event.ReportEnd: "end",
+		event.ReportReloaded: "reloaded"})
 	fetcherWords = wordsOf([]string{event.Follower: "follower", event.MirrorFetcher: "mirror-fetcher",
 		event.Consumer: "consumer"})
 	commitWords = wordsOf([]string{record.CommitMember: "member", record.CommitMirror: "mirror", record.CommitAdmin: "admin",
@@ -41,7 +42,7 @@ var (
 	apiWords         = called("a request or response by its name in Kafka", list(len(wire.Messages()),
 		func(i int) string { return wire.API(i).String() }))
 	adminWords  = called("a request by its name in Kafka or the KIP", adminRequests())
-	reasonWords = called("a reason", list(record.Reasons, reason))
+	reasonWords = called("a reason", list(record.NumReasons, reason))
 )
 
 // called is wordsOf a list that is too long for a page, by what it is of.

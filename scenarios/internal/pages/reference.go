@@ -177,7 +177,7 @@ func codeRows() (rows [][]string) {
 }
 
 func reasonRows() (rows [][]string) {
-	for r := range record.Reasons {
+	for r := range record.NumReasons {
 		if reason := record.Reason(r); reason != record.NoReason {
 			rows = append(rows, []string{code(reason.Token()), reason.String(), yes(reason.Retryable()), reason.WayOut()})
 		}
