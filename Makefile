@@ -9,6 +9,7 @@ SEED      ?= 0
 FAULTS    ?= light
 DEPARTURES ?= 0
 CRASHES   ?= 1
+OPS       ?= 100000
 ARGS      ?=
 NAME      ?=
 ALL       ?=
@@ -19,7 +20,7 @@ RELEASE       := ffa82ac
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help fuzz build install dist run sweep compare reach explore soak proof mutants test test-long compat lint bench long race
+.PHONY: help fuzz build install dist run sweep compare reach explore soak proof mutants test test-long conformance compat lint bench long race
 
 help: ## print this list
 	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
@@ -72,6 +73,11 @@ fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 	echo "$$targets" | while read -r dir name; do \
 		echo "$$dir $$name"; go test "$$dir" -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x || exit 1; \
 	done
+
+conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random operations (needs JDK 17 and Maven)
+	mvn -B -q -f cmd/mirrorconform/harness/pom.xml dependency:build-classpath -Dmdep.outputFile="$(CURDIR)/bin/kafka.classpath"
+	go build -o bin/ ./cmd/mirrorconform
+	bin/mirrorconform -classpath "$$(cat bin/kafka.classpath)" -ops $(OPS) $(ARGS)
 
 compat: ## check that the Go API is compatible with the release
 	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go run ./cmd/mirrorcompat "$$old" .

@@ -70,6 +70,9 @@ var graph = map[string][]string{
 	"cmd/overlay":        {},
 	"cmd/mirrorcompat":   {},
 	"cmd/mirrorlint/...": {"cmd/mirrorlint/..."},
+	"cmd/mirrorconform": {
+		"model/disk", "model/event", "model/id", "model/node", "model/plog", "model/record", "model/wire",
+	},
 	"cmd/mirrormutants/...": {
 		"cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",
 	},
