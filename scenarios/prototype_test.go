@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/disk"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafkalog"
 	"mirrorsim/scenarios/runner"
 )
@@ -139,5 +140,46 @@ func TestAlignedPrintsLogAlignment(t *testing.T) {
 	}
 	if state, _ := record.ParseState("LOG_ALIGNMENT"); state != record.Preparing {
 		t.Errorf("LOG_ALIGNMENT parses as %v", state)
+	}
+}
+
+// The prototype truncates before it fails, so a divergence is not a dead end even though a stop is refused.
+func TestAlignedRecoversFromDivergence(t *testing.T) {
+	const diverge = `scenario diverge
+cluster A brokers=2
+cluster B brokers=1
+topic t on A partitions=1 replicas=2
+client p producer on A
+mirror m from A to B
+produce p A/t-0 2
+fault cut a1>a0
+until isr A/t-0=1
+produce p A/t-0 1
+start t in m
+until leo B/t-0=3
+elect A/t-0 to=a1 unclean
+fault heal a1>a0
+produce p A/t-0 2
+until reason B/t-0=source-diverged
+`
+	for _, ending := range []string{
+		"live within 1m\nexpect holds reaches-desired\n",
+		"after 1s recover t in m\nuntil leo B/t-0=4\nexpect log B/t-0=0-1@0 2-3@1\n",
+	} {
+		s, err := format.Parse("diverge.scn", []byte(diverge+ending))
+		if err != nil {
+			t.Fatal(err)
+		}
+		config, err := s.Config("aligned")
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := runner.Run(s, runner.Options{Protocol: config})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(result.Failures) > 0 {
+			t.Errorf("%+v", result.Failures)
+		}
 	}
 }

@@ -262,6 +262,9 @@ func (l *Ledger) stuck(t Task) (string, [2]string) {
 	if !l.Topology.RefusesFailed || t.Cp.State != record.Failed || t.Cp.Failure.Attempts != record.NotRetryable {
 		return "", [2]string{}
 	}
+	if t.Cp.Failure.reason == record.SourceDiverged { // the log was truncated before it failed, so a recovery succeeds
+		return "", [2]string{}
+	}
 	return "is FAILED for good, as " + t.Cp.Failure.reason.String() + ", and has no sure way out: a stop is refused there",
 		[2]string{"it is not tried again: " + t.Cp.Failure.reason.String(), "a stop is accepted in other states only"}
 }

@@ -188,3 +188,14 @@ func TestPartitionsCreated(t *testing.T) {
 	res, _ := take[*wire.MetadataResponse](r)
 	same(t, "partitions", res.Partitions, uint16(3))
 }
+
+// Kafka identifies a log by its topic id alone, so the published revisions keep the deleted topic's log.
+func TestStrayOfTheSameIDIsKeptUnlessFenced(t *testing.T) {
+	r := running(t, "recreated-topic", "unchecked")
+	r.produce(wire.ProduceRequest{Partition: tp, Acks: 1, Batch: plain()})
+	f := rebooted(r)
+	f.meta(append(basics(), &record.RemoveTopicRecord{Topic: tp.Topic}, &record.TopicRecord{Topic: tp.Topic, Name: "t", Partitions: 1},
+		&record.PartitionRecord{Partition: tp, Replicas: []id.Node{b0, b1}, ISR: id.SetOf(b0, b1), Leader: b1},
+		&record.BrokerRecord{Broker: b0, Incarnation: 2, Fenced: true})...)
+	same(t, "batches", len(f.disk.Find(tp).Batches), 1)
+}
