@@ -19,7 +19,7 @@ type ask struct {
 }
 
 func (a *ask) words(dst []uint64) []uint64 {
-	return append(dst, uint64(a.topic)|uint64(a.tried)<<16|uint64(flags(a.done, a.told))<<24,
+	return append(dst, uint64(a.topic)|uint64(a.tried)<<16|uint64(flags(a.done, a.told, a.answer.Mirrored))<<24,
 		record.TextWord(a.answer.Name), uint64(a.answer.Partitions))
 }
 
