@@ -1,10 +1,6 @@
 package record
 
-import (
-	"encoding/binary"
-
-	"mirrorsim/model/id"
-)
+import "encoding/binary"
 
 // The header of a version 2 record batch.
 const (
@@ -82,7 +78,7 @@ func (b *Batch) appendCovered(dst []byte) []byte {
 func (b *Batch) appendControl(dst []byte) []byte {
 	var key [4]byte
 	var value [6]byte
-	n := 2 // a reset's value is its version alone
+	n := 3 // a reset's value is a flexible message: its version, and no tagged fields
 	switch b.Control {
 	case Abort:
 		n = 6
@@ -91,20 +87,27 @@ func (b *Batch) appendControl(dst []byte) []byte {
 	case MirrorPidReset:
 		key[3] = 7
 	}
-	binary.BigEndian.PutUint32(value[2:], uint32(b.CoordinatorEpoch))
+	if n == 6 {
+		binary.BigEndian.PutUint32(value[2:], uint32(b.CoordinatorEpoch))
+	}
 	return appendRecord(dst, 0, key[:], value[:n])
 }
 
 // appendRecord appends one record without headers: length, attributes, timestamp delta, offset delta, key, value.
+// A nil value is encoded as null.
 func appendRecord(dst []byte, delta int32, key, value []byte) []byte {
-	size := 3 + varintSize(int64(delta)) + varintSize(int64(len(key))) + len(key) + varintSize(int64(len(value))) + len(value)
+	valueSize := int64(len(value))
+	if value == nil {
+		valueSize = -1
+	}
+	size := 3 + varintSize(int64(delta)) + varintSize(int64(len(key))) + len(key) + varintSize(valueSize) + len(value)
 	dst = binary.AppendVarint(dst, int64(size))
 	dst = append(dst, 0)                         // attributes
 	dst = append(dst, 0)                         // timestamp delta
 	dst = binary.AppendVarint(dst, int64(delta)) // offset delta
 	dst = binary.AppendVarint(dst, int64(len(key)))
 	dst = append(dst, key...)
-	dst = binary.AppendVarint(dst, int64(len(value)))
+	dst = binary.AppendVarint(dst, valueSize)
 	dst = append(dst, value...)
 	return binary.AppendVarint(dst, 0) // headers
 }
@@ -116,33 +119,6 @@ func varintSize(v int64) int {
 		n++
 	}
 	return n
-}
-
-// appendRecord appends a __mirror_state record: fixed-width fields, big endian; a tombstone has an empty value.
-func (s *MirrorState) appendRecord(dst []byte, delta int32) []byte {
-	var key [6]byte
-	key[0], key[1] = byte(s.Kind), byte(s.Mirror)
-	binary.BigEndian.PutUint32(key[2:], s.Partition.Word())
-	var buf [40]byte
-	value := buf[:0]
-	switch {
-	case s.Tombstone:
-	case s.Kind == LastMirroredEpochs:
-		value = binary.BigEndian.AppendUint32(value, uint32(s.Run))
-		value = binary.BigEndian.AppendUint64(value, uint64(s.Life))
-		value = binary.BigEndian.AppendUint32(value, uint32(s.Epoch))
-		value = binary.BigEndian.AppendUint64(value, uint64(s.Offset))
-	default:
-		value = binary.BigEndian.AppendUint32(value, uint32(s.Run))
-		value = binary.BigEndian.AppendUint64(value, uint64(s.Life))
-		value = append(value, byte(s.State), byte(s.Previous), byte(s.Reason), byte(s.Attempts>>8), byte(s.Attempts))
-		value = binary.BigEndian.AppendUint32(value, uint32(s.Recovery))
-		value = binary.BigEndian.AppendUint32(value, uint32(s.LeaderEpoch))
-		value = binary.BigEndian.AppendUint32(value, uint32(s.StateEpoch))
-		value = binary.BigEndian.AppendUint64(value, uint64(s.Aligned))
-		value = append(value, id.Bit(s.Agreed))
-	}
-	return appendRecord(dst, delta, key[:], value)
 }
 
 // checksum is the CRC-32C of the covered part. Batches of a usual size are encoded on the stack.

@@ -6,16 +6,16 @@ import (
 	"testing"
 )
 
-// The vector of the contracts: MIRROR_PID_RESET at offset 3, epoch 1, timestamps 0.
+// MIRROR_PID_RESET at offset 3, epoch 1, timestamps 0. The value is the prototype's 00 00 00.
 func TestResetBytes(t *testing.T) {
-	const want = "00000000000000030000003e00000001029ca5be0100200000000000000000000000000000000000000000ffffffffffffffffffffffffffff0000000118000000080000000704000000"
+	const want = "00000000000000030000003f000000010278a6003800200000000000000000000000000000000000000000ffffffffffffffffffffffffffff000000011a00000008000000070600000000"
 	b := NewReset().At(3, 1)
 	got := hex.EncodeToString(b.AppendV2(nil))
 	if got != want {
 		t.Errorf("reset at 3@1:\n got %s\nwant %s", got, want)
 	}
-	if b.CRC != 0x9ca5be01 {
-		t.Errorf("crc %08x, want 9ca5be01", b.CRC)
+	if b.CRC != 0x78a60038 {
+		t.Errorf("crc %08x, want 78a60038", b.CRC)
 	}
 }
 

@@ -67,6 +67,7 @@ func (g *GroupRecord) appendRecord(dst []byte, delta int32) []byte {
 	}
 	switch {
 	case g.Tombstone:
+		value = nil
 	case g.Kind == OffsetCommit:
 		value = binary.BigEndian.AppendUint64(value, uint64(g.Offset))
 		value = binary.BigEndian.AppendUint32(value, uint32(g.Epoch))

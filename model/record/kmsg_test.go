@@ -82,7 +82,8 @@ func TestGroupRecordBytes(t *testing.T) {
 			if err := r.ReadFrom(k.Records); err != nil {
 				t.Fatal(err)
 			}
-			if key, value := hex.EncodeToString(r.Key), hex.EncodeToString(r.Value); key != c.key || value != c.value {
+			if key, value := hex.EncodeToString(r.Key), hex.EncodeToString(r.Value); key != c.key || value != c.value ||
+				(r.Value == nil) != c.record.Tombstone {
 				t.Errorf("key %s, value %s; want %s, %s", key, value, c.key, c.value)
 			}
 		})

@@ -84,7 +84,7 @@ func ParseDesired(word string) (Desired, bool) {
 // MirrorStateKind is the record type in the key of a __mirror_state record.
 type MirrorStateKind uint8
 
-// The two record types and their numbers (section 8 of the design).
+// The two record types, numbered as in the July 2026 prototype. An encoded key has Apache Kafka's 0 for a state.
 const (
 	LastMirroredEpochs   MirrorStateKind = 1
 	MirrorPartitionState MirrorStateKind = 2
