@@ -49,13 +49,16 @@ func (r *Reader) Close() {
 
 // Next returns the next batch, which is valid until the following call, or io.EOF. After a *CorruptError reading can
 // continue: with the next batch if the corrupt one has a plausible length, otherwise with the next segment.
-func (r *Reader) Next() (*Batch, error) {
+func (r *Reader) Next() (*Batch, error) { return r.NextLike(nil) }
+
+// NextLike is Next, but does not compute the CRC of a batch that equals twin, the current batch of another Reader.
+func (r *Reader) NextLike(twin *Batch) (*Batch, error) {
 	for r.at.Segment < len(r.segments) {
 		r.batch.File, r.batch.Position = r.segments[r.at.Segment].Path, r.at
 		src, err := r.frame()
 		if src != nil {
 			r.skip(len(src))
-			return r.verify(src)
+			return r.verify(src, twin)
 		}
 		r.Close()
 		r.at, r.from, r.to = Position{Segment: r.at.Segment + 1}, 0, 0
@@ -105,10 +108,12 @@ func (r *Reader) skipPreallocated() error {
 	return nil
 }
 
-func (r *Reader) verify(src []byte) (*Batch, error) {
+func (r *Reader) verify(src []byte, twin *Batch) (*Batch, error) {
 	b := &r.batch
-	if stored, computed := uint32(int32At(src, crcAt)), crc32.Checksum(src[attributesAt:], castagnoli); stored != computed {
-		return nil, b.corrupt("bad CRC in the batch at offset %d: stored %d, computed %d", int64At(src, 0), stored, computed)
+	if twin == nil || !bytes.Equal(src, twin.Bytes) {
+		if stored, computed := uint32(int32At(src, crcAt)), crc32.Checksum(src[attributesAt:], castagnoli); stored != computed {
+			return nil, b.corrupt("bad CRC in the batch at offset %d: stored %d, computed %d", int64At(src, 0), stored, computed)
+		}
 	}
 	if err := b.parse(src); err != nil {
 		return nil, err

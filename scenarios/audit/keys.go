@@ -1,0 +1,192 @@
+package audit
+
+import (
+	"hash/maphash"
+	"maps"
+	"slices"
+	"strconv"
+)
+
+// maxPendingKeys bounds the memory of the key check. Beyond it the keys are split by hash over several passes.
+const maxPendingKeys = 800_000
+
+// keyHash stands for a key. A collision, one pair of keys in 2^64, could hide a missing key.
+type keyHash uint64
+
+var keySeed = maphash.MakeSeed()
+
+// shard is the keys whose hash has the given low bits.
+type shard struct{ mask, bits keyHash }
+
+func (s shard) has(h keyHash) bool { return h&s.mask == s.bits }
+
+// absence is the newest record of a key that one log lacks.
+type absence struct {
+	offset    int64
+	discarded bool // the log has a newer record of the key, but a failback discards it
+	refetched bool // a failback copies a newer record of the key from the other log
+}
+
+// keySide is the state of the key check for one log.
+type keySide struct {
+	*cursor
+	other      *keySide
+	truncateTo int64 // where a failback truncates this log, or noOffset
+	pending    map[keyHash]absence
+	missing    int
+	examples   []int64 // offsets of missing records, including the lowest maxListed
+}
+
+// keyCheck decides whether compaction explains the gaps in two logs. The cleaner removes a record only if it is aborted,
+// is an expired tombstone, or has a newer record with the same key in the same log.
+type keyCheck struct {
+	*comparison
+	sides [2]keySide
+	limit int
+	shard shard   // of the current pass
+	later []shard // left for further passes
+}
+
+func (c *comparison) checkKeys(limit int) {
+	c.gaps = span{max(c.gaps.from, c.common.from), min(c.gaps.to, c.common.to)}
+	if c.gaps.from >= c.gaps.to {
+		return
+	}
+	k := keyCheck{comparison: c, limit: limit, later: []shard{{}}}
+	for i, side := range []Side{Source, Mirror} {
+		k.sides[i] = keySide{other: &k.sides[1-i], truncateTo: noOffset, pending: map[keyHash]absence{}}
+		if f := c.result.Failback; f != nil && f.Truncates == side {
+			k.sides[i].truncateTo = f.TruncateTo
+		}
+	}
+	for len(k.later) > 0 {
+		k.shard, k.later = k.later[0], k.later[1:]
+		k.pass()
+	}
+	k.report(&k.sides[0])
+	k.report(&k.sides[1])
+}
+
+func (k *keyCheck) pass() {
+	s, m := &k.sides[0], &k.sides[1]
+	s.cursor, m.cursor = newCursor(k.source, k.gaps.from), newCursor(k.mirror, k.gaps.from)
+	defer s.reader.Close()
+	defer m.reader.Close()
+	for {
+		offset, pending := min(s.Offset, m.Offset), len(s.pending)+len(m.pending)
+		if offset == noOffset || offset >= k.gaps.to && pending == 0 {
+			break
+		}
+		if pending > k.limit {
+			k.split()
+		}
+		alone := s.Offset != m.Offset && offset < k.gaps.to
+		for _, side := range [...]*keySide{s, m} {
+			if side.Offset == offset {
+				if alone || len(side.pending) > 0 || offset >= side.other.truncateTo {
+					k.visit(side, alone)
+				}
+				side.advance()
+			}
+		}
+	}
+	k.collect(s)
+	k.collect(m)
+}
+
+// split leaves half of the current shard's keys for a later pass.
+func (k *keyCheck) split() {
+	bit := k.shard.mask + 1
+	k.shard.mask |= bit
+	k.later = append(k.later, shard{k.shard.mask, k.shard.bits | bit})
+	for i := range k.sides {
+		maps.DeleteFunc(k.sides[i].pending, func(h keyHash, _ absence) bool { return !k.shard.has(h) })
+	}
+}
+
+// visit handles the current record of s. If alone, the other log has a gap at its offset.
+func (k *keyCheck) visit(s *keySide, alone bool) {
+	other := s.other
+	absent := alone && !other.unreadable(s.Offset)
+	if firstPass := k.shard.bits == 0; absent && firstPass {
+		s.log.InOtherGaps++
+		if s.Key == nil && s.committed && !other.log.cleaned { // the cleaner drops every record without a key
+			other.miss(s.Offset)
+		}
+	}
+	if !s.committed || s.Key == nil {
+		return
+	}
+	h := keyHash(maphash.Bytes(keySeed, s.Key))
+	if !k.shard.has(h) {
+		return
+	}
+	own, otherHasOlder := s.pending[h]
+	if otherHasOlder && s.Offset >= s.truncateTo && own.offset < s.truncateTo {
+		own.discarded = true
+		s.pending[h] = own
+	} else if otherHasOlder {
+		delete(s.pending, h)
+	}
+	switch {
+	case absent && (s.Value != nil || otherHasOlder): // a tombstone expires only after the value that it deletes
+		other.pending[h] = absence{offset: s.Offset}
+	case alone:
+		delete(other.pending, h)
+	case s.Offset >= other.truncateTo:
+		if a, ok := other.pending[h]; ok {
+			a.refetched = true
+			other.pending[h] = a
+		}
+	}
+}
+
+// collect counts the absences that nothing in the log explained.
+func (k *keyCheck) collect(s *keySide) {
+	for _, a := range s.pending {
+		if !a.discarded {
+			s.miss(a.offset)
+		} else if !a.refetched {
+			k.result.Failback.LostKeys++
+		}
+	}
+	clear(s.pending)
+}
+
+func (s *keySide) miss(offset int64) {
+	s.missing++
+	if s.examples = append(s.examples, offset); len(s.examples) > 2*maxListed {
+		s.trimExamples()
+	}
+}
+
+func (s *keySide) trimExamples() {
+	slices.Sort(s.examples)
+	s.examples = s.examples[:min(len(s.examples), maxListed)]
+}
+
+func (k *keyCheck) report(s *keySide) {
+	lacks, has := s.log, s.other.log
+	s.trimExamples()
+	switch {
+	case s.missing == 0:
+		return
+	case lacks.lastGapEnd > k.common.to:
+		k.result.warn("the %s lacks %s that the %s has, the first at offset %d; expired tombstones at or after offset %d may explain this",
+			lacks.side, plural(s.missing, "key"), has.side, s.examples[0], k.common.to)
+		return
+	}
+	for _, offset := range s.examples {
+		at := newCursor(has, offset)
+		at.reader.Close()
+		p := Problem{Kind: MissingKey, Side: lacks.side, Offset: offset}
+		if at.Key == nil {
+			k.result.add(p, "the record at offset %d, which has no key, is missing on the %s", offset, lacks.side)
+			continue
+		}
+		quoted := strconv.Quote(string(at.Key[:min(len(at.Key), 64)]))
+		p.Key = quoted[1 : len(quoted)-1]
+		k.result.add(p, "key %s at offset %d is missing on the %s, which has no newer record for it", quoted, offset, lacks.side)
+	}
+	k.result.ProblemCounts[MissingKey] += s.missing - len(s.examples)
+}

@@ -1,0 +1,139 @@
+package audit
+
+import "fmt"
+
+// Report is the result of an audit, schema mirrorsim.audit/1.
+type Report struct {
+	Schema     string      `json:"schema"`            // mirrorsim.audit/1
+	Consistent bool        `json:"consistent"`        // no partition is diverged or defective
+	Partitions []Partition `json:"partitions"`        // ordered by topic and index
+	Skipped    []string    `json:"skipped,omitempty"` // internal topics and directories that the broker does not serve
+	Warnings   []string    `json:"warnings,omitempty"`
+}
+
+// Status summarizes a partition.
+type Status string
+
+// The statuses. A partition has the first one that applies.
+const (
+	Diverged   Status = "diverged"    // the logs hold different data at one offset
+	Defective  Status = "defective"   // there is at least one Problem
+	SourceOnly Status = "source-only" // the mirror's directory has no such partition
+	MirrorOnly Status = "mirror-only" // the source's directory has no such partition
+	NoOverlap  Status = "no-overlap"  // the logs have no offset in common, so nothing was compared
+	Consistent Status = "consistent"  // equal, apart from lag, retention and compaction
+)
+
+// Side names one of the two directories.
+type Side string
+
+// The sides.
+const (
+	Source Side = "source"
+	Mirror Side = "mirror"
+)
+
+// Partition is the result for one partition. Record counts include aborted records and exclude control records.
+type Partition struct {
+	Partition            string              `json:"partition"` // such as "orders-0"
+	Status               Status              `json:"status"`
+	FirstDifferingOffset *int64              `json:"first_differing_offset"` // nil unless Diverged
+	Difference           string              `json:"difference,omitempty"`   // what differs at that offset
+	OnlyOnSource         int64               `json:"only_on_source"`         // the source's records from that offset on
+	OnlyOnMirror         int64               `json:"only_on_mirror"`         // the mirror's records from that offset on
+	Source               *Log                `json:"source"`                 // nil if absent
+	Mirror               *Log                `json:"mirror"`                 // nil if absent
+	Problems             []Problem           `json:"problems,omitempty"`     // at most 100 of each kind
+	ProblemCounts        map[ProblemKind]int `json:"problem_counts,omitempty"`
+	Failback             *Failback           `json:"failback,omitempty"` // nil if no LME is known
+	Warnings             []string            `json:"warnings,omitempty"` // limits of this result
+}
+
+// Log describes one side of a partition.
+type Log struct {
+	Dir             string `json:"dir"`
+	Start           int64  `json:"log_start"`
+	End             int64  `json:"log_end"`
+	Records         int64  `json:"records"`                   // from the log start on
+	Ahead           int64  `json:"records_ahead"`             // lag: beyond the other log's end; 0 if diverged
+	BelowOtherStart int64  `json:"records_below_other_start"` // retention: deleted from the other log
+	InOtherGaps     int64  `json:"records_in_other_gaps"`     // compaction or loss: at offsets that the other log skips
+}
+
+// ProblemKind classifies a Problem.
+type ProblemKind string
+
+// The kinds of problems.
+const (
+	Corrupt            ProblemKind = "corrupt"             // a torn tail, a bad CRC or an unreadable batch
+	TopicIDMismatch    ProblemKind = "topic-id"            // the directories belong to different topics
+	TransactionOutcome ProblemKind = "transaction-outcome" // records on both sides, with different outcomes
+	OpenAcrossReset    ProblemKind = "open-across-reset"   // a transaction without a marker before a MIRROR_PID_RESET
+	EpochRegression    ProblemKind = "epoch-regression"    // a batch with a lower leader epoch than its predecessor
+	MissingKey         ProblemKind = "missing-key"         // a gap in one log that compaction does not explain
+)
+
+// Problem is one defect.
+type Problem struct {
+	Kind       ProblemKind `json:"kind"`
+	Side       Side        `json:"side,omitempty"` // empty if it concerns both
+	Offset     int64       `json:"offset"`
+	Message    string      `json:"message"`
+	File       string      `json:"file,omitempty"`        // for Corrupt
+	Position   *int64      `json:"position,omitempty"`    // for Corrupt: the batch's byte position in File
+	ProducerID *int64      `json:"producer_id,omitempty"` // for transactions
+	Key        string      `json:"key,omitempty"`         // for MissingKey: the first 64 bytes, with Go escapes
+}
+
+// Failback predicts the result of mirroring the promoted side back onto the other.
+type Failback struct {
+	LME        LME    `json:"lme"`
+	LMEFrom    string `json:"lme_from"`            // "flag", "__mirror_state" or "reset marker"
+	Truncates  Side   `json:"truncates"`           // the side that becomes the mirror
+	AlignedTo  int64  `json:"aligned_to"`          // its log end after truncating to the LME
+	TruncateTo int64  `json:"truncate_to"`         // its log end after the fetcher's epoch check as well
+	Discarded  int64  `json:"discarded_records"`   // records that the truncation removes
+	Survives   bool   `json:"divergence_survives"` // the logs would still differ, if only in markers
+	Surviving  int64  `json:"surviving_records"`   // divergent records that remain
+	LostKeys   int    `json:"lost_keys"`           // keys compacted away in favor of records that are discarded
+	Stalls     bool   `json:"stalls"`              // the promoted side answers the fetch with OFFSET_OUT_OF_RANGE
+}
+
+// LME is a last mirrored epoch, with the last mirrored offset if that is known.
+type LME struct {
+	Epoch  int32  `json:"epoch"`            // -1 means that nothing was mirrored
+	Offset *int64 `json:"offset,omitempty"` // the end of the mirrored records, exclusive
+}
+
+const maxListed = 100
+
+// add counts a problem, and lists it unless there are already maxListed of its kind.
+func (p *Partition) add(problem Problem, format string, args ...any) {
+	if p.ProblemCounts == nil {
+		p.ProblemCounts = map[ProblemKind]int{}
+	}
+	if p.ProblemCounts[problem.Kind]++; p.ProblemCounts[problem.Kind] <= maxListed {
+		problem.Message = fmt.Sprintf(format, args...)
+		p.Problems = append(p.Problems, problem)
+	}
+}
+
+func (p *Partition) warn(format string, args ...any) {
+	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
+}
+
+func (p *Partition) status() Status {
+	switch s, m := p.Source, p.Mirror; {
+	case p.FirstDifferingOffset != nil:
+		return Diverged
+	case len(p.Problems) > 0:
+		return Defective
+	case m == nil:
+		return SourceOnly
+	case s == nil:
+		return MirrorOnly
+	case s.End != m.End && max(s.Start, m.Start) >= min(s.End, m.End):
+		return NoOverlap
+	}
+	return Consistent
+}

@@ -1,0 +1,113 @@
+package audit
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Limits of the text report. The JSON report has the rest.
+const (
+	shownProblems = 5  // of each kind in a partition
+	shownHealthy  = 20 // partitions of each status that have nothing to explain
+)
+
+// String formats the report for a terminal: a summary, then the partitions, worst first.
+func (r *Report) String() string {
+	var summary []string
+	var b strings.Builder
+	for _, status := range []Status{Diverged, Defective, NoOverlap, SourceOnly, MirrorOnly, Consistent} {
+		var count, hidden int
+		for i := range r.Partitions {
+			p := &r.Partitions[i]
+			if p.Status != status {
+				continue
+			}
+			if count++; count > shownHealthy && status != Diverged && p.Problems == nil && p.Warnings == nil && p.Failback == nil {
+				hidden++
+			} else {
+				p.write(&b)
+			}
+		}
+		if hidden > 0 {
+			fmt.Fprintf(&b, "\n... and %d more %s (see --json)\n", hidden, status)
+		}
+		if count > 0 {
+			summary = append(summary, fmt.Sprint(count, " ", status))
+		}
+	}
+	head := fmt.Sprintf("%s: %s\n", plural(len(r.Partitions), "partition"), strings.Join(summary, ", "))
+	if len(r.Skipped) > 0 {
+		head += fmt.Sprintf("Skipped %s (internal topics, or deleted, future or stray).\n", plural(len(r.Skipped), "replica"))
+	}
+	for _, w := range r.Warnings {
+		head += "Warning: " + w + "\n"
+	}
+	return head + b.String()
+}
+
+func (p *Partition) write(b *strings.Builder) {
+	fmt.Fprintf(b, "\n%s: %s", p.Partition, p.Status)
+	if p.FirstDifferingOffset != nil {
+		fmt.Fprintf(b, " at offset %d; %s only on the source, %d only on the mirror\n  %s",
+			*p.FirstDifferingOffset, plural(p.OnlyOnSource, "record"), p.OnlyOnMirror, p.Difference)
+	}
+	b.WriteByte('\n')
+	p.Source.write(b, Source, Mirror)
+	p.Mirror.write(b, Mirror, Source)
+	seen := map[ProblemKind]int{}
+	for _, x := range p.Problems {
+		if seen[x.Kind]++; seen[x.Kind] <= shownProblems {
+			fmt.Fprintf(b, "  %s: %s\n", x.Kind, x.Message)
+		} else if seen[x.Kind] == shownProblems+1 {
+			fmt.Fprintf(b, "  %s: ... and %d more\n", x.Kind, p.ProblemCounts[x.Kind]-shownProblems)
+		}
+	}
+	if p.Failback != nil {
+		p.Failback.write(b, p.Status == Diverged)
+	} else if p.Status == Diverged {
+		b.WriteString("  failback: no last mirrored epoch found; give one with --lme\n")
+	}
+	for _, w := range p.Warnings {
+		fmt.Fprintf(b, "  warning: %s\n", w)
+	}
+}
+
+func (l *Log) write(b *strings.Builder, side, other Side) {
+	if l == nil {
+		return
+	}
+	fmt.Fprintf(b, "  %s: log start %d, end %d, %s", side, l.Start, l.End, plural(l.Records, "record"))
+	if l.BelowOtherStart > 0 {
+		fmt.Fprintf(b, "; %d below the %s's log start", l.BelowOtherStart, other)
+	}
+	if l.InOtherGaps > 0 {
+		fmt.Fprintf(b, "; %d in gaps of the %s", l.InOtherGaps, other)
+	}
+	if l.Ahead > 0 {
+		fmt.Fprintf(b, "; %d ahead of the %s", l.Ahead, other)
+	}
+	b.WriteByte('\n')
+}
+
+func (f *Failback) write(b *strings.Builder, diverged bool) {
+	fmt.Fprintf(b, "  failback: with LME %d (%s), the %s truncates to offset %d and discards %s\n",
+		f.LME.Epoch, f.LMEFrom, f.Truncates, f.TruncateTo, plural(f.Discarded, "record"))
+	if f.Survives {
+		fmt.Fprintf(b, "  failback: THE LOGS WOULD STILL DIFFER; %s would survive\n", plural(f.Surviving, "divergent record"))
+	} else if diverged {
+		b.WriteString("  failback: no divergent record would survive\n")
+	}
+	if f.LostKeys > 0 {
+		fmt.Fprintf(b, "  failback: the %s would lose %s whose older records it has compacted away\n", f.Truncates, plural(f.LostKeys, "key"))
+	}
+	if f.Stalls {
+		fmt.Fprintf(b, "  failback: mirroring would stall, because the %s's last leader epoch is above the other side's\n", f.Truncates)
+	}
+}
+
+func plural[N int | int64](n N, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}

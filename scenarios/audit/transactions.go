@@ -1,0 +1,127 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/kafkalog"
+)
+
+// sharedTransactions holds, by producer id, the transactions that have records in both logs and have not ended in both.
+type sharedTransactions map[int64]sharedTransaction
+
+type sharedTransaction struct {
+	first          int64
+	source, mirror outcome
+}
+
+// outcome is the control batch that ended a transaction. The zero value means that it is open.
+type outcome struct {
+	marker record.Control
+	offset int64
+}
+
+func (o outcome) ended() bool { return o.marker != record.Data }
+
+func (o outcome) String() string {
+	switch o.marker {
+	case record.Commit:
+		return fmt.Sprint("committed at ", o.offset)
+	case record.Abort:
+		return fmt.Sprint("aborted at ", o.offset)
+	}
+	return "open"
+}
+
+func (s *scan) trackTransaction(b *kafkalog.Batch) {
+	switch _, open := s.open[b.ProducerID]; {
+	case open && b.Control != record.Data:
+		s.endTransaction(b.ProducerID, outcome{b.Control, b.Base})
+	case !open && b.Control == record.Data && b.Count > 0:
+		s.open[b.ProducerID] = b.Base
+	}
+}
+
+func (s *scan) endTransaction(producer int64, o outcome) {
+	if o.marker != record.Commit {
+		s.uncommitted[producer] = append(s.uncommitted[producer], span{s.open[producer], o.offset})
+	}
+	delete(s.open, producer)
+	t, ok := s.shared[producer]
+	own := &t.source
+	if s.side == Mirror {
+		own = &t.mirror
+	}
+	if !ok || own.ended() {
+		return
+	}
+	*own = o
+	switch {
+	case o.marker == record.OtherControl: // an emptied marker does not say how the transaction ended
+		delete(s.shared, producer)
+	case t.source.ended() && t.mirror.ended():
+		s.result.compareOutcomes(producer, t)
+		delete(s.shared, producer)
+	default:
+		s.shared[producer] = t
+	}
+}
+
+// reportOpenAt reports the transactions that are open at a reset. The promoted cluster has no coordinator for them.
+func (s *scan) reportOpenAt(reset int64) {
+	byOffset := func(a, b int64) int { return cmp.Compare(s.open[a], s.open[b]) }
+	for _, producer := range slices.SortedFunc(maps.Keys(s.open), byOffset) {
+		s.result.add(Problem{Kind: OpenAcrossReset, Side: s.side, Offset: s.open[producer], ProducerID: new(producer)},
+			"the transaction of producer %d from offset %d is still open at the %s's reset marker at offset %d, "+
+				"which blocks read_committed consumers", producer, s.open[producer], s.side, reset)
+		s.endTransaction(producer, outcome{record.MirrorPidReset, reset})
+	}
+}
+
+// abandonTransactions treats the open transactions as uncommitted.
+func (s *scan) abandonTransactions() {
+	for producer, first := range s.open {
+		s.uncommitted[producer] = append(s.uncommitted[producer], span{first, s.End})
+	}
+	clear(s.open)
+}
+
+// forgetTransactions also excludes the open transactions from the comparison of outcomes.
+func (s *scan) forgetTransactions() {
+	for producer := range s.open {
+		delete(s.shared, producer)
+	}
+	s.abandonTransactions()
+}
+
+// shareTransaction notes that both logs hold the transactional data batch b.
+func (c *comparison) shareTransaction(b *kafkalog.Batch) {
+	t, ok := c.shared[b.ProducerID]
+	if ok && !t.source.ended() && !t.mirror.ended() {
+		return
+	}
+	if ok { // one log lacks the marker of the producer's previous transaction
+		c.result.compareOutcomes(b.ProducerID, t)
+	}
+	c.shared[b.ProducerID] = sharedTransaction{first: b.Base}
+}
+
+// compareUnfinished reports the transactions that ended in one log only, unless lag explains it.
+func (c *comparison) compareUnfinished() {
+	for _, producer := range slices.Sorted(maps.Keys(c.shared)) {
+		if t := c.shared[producer]; c.diverged() || max(t.source.offset, t.mirror.offset) < c.common.to {
+			c.result.compareOutcomes(producer, t)
+		}
+	}
+}
+
+func (p *Partition) compareOutcomes(producer int64, t sharedTransaction) {
+	if t.source.marker != t.mirror.marker && t.source.String() != t.mirror.String() {
+		p.add(Problem{Kind: TransactionOutcome, Offset: t.first, ProducerID: new(producer)},
+			"the transaction of producer %d from offset %d is %v on the source and %v on the mirror",
+			producer, t.first, t.source, t.mirror)
+	}
+}
