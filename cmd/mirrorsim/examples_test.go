@@ -18,6 +18,7 @@ var cheap = map[string]struct {
 }{
 	"run":     {nil, []int{0, 1}},
 	"check":   {nil, []int{0}},
+	"audit":   {nil, []int{1}},
 	"sweep":   {[]string{"--count", "2", "--shrink-runs", "9"}, []int{0, 1, 4}},
 	"compare": {[]string{"--count", "1"}, []int{0, 1, 4}},
 	"plan":    {[]string{"--count", "2"}, []int{0, 1, 4}},
@@ -48,6 +49,10 @@ func TestExamples(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+	}
+	const logs = "scenarios/testdata/kafka"
+	if err := os.CopyFS(logs, os.DirFS(filepath.Join(here, "../..", logs))); err != nil {
+		t.Fatal(err)
 	}
 	// What an example takes that none leaves: a recording of a failing run.
 	if code, _, diag := command("run", "F4", "--protocol", "start-stop", "--set", "marker=none", "--record", "run.rec", "--quiet"); code != 1 {

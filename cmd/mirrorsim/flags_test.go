@@ -45,6 +45,9 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"sweep", "shrink-runs", "-1", "a whole number from 0"},
 	{"compare", "protocols", "first,hardend", "perhaps hardened is meant"},
 	{"compare", "decision", "markr", "perhaps marker is meant"},
+	{"audit", "source", "no-such", "a Kafka log directory"},
+	{"audit", "mirror", "no-such", "a Kafka log directory"},
+	{"audit", "lme", "-2", "EPOCH[:OFFSET]"},
 	{"doom", "noise", "swrm", "perhaps swarm is meant"},
 	{"explore", "departures", "-1", "a whole number from 0 to 14"},
 	{"explore", "crashes", "256", "a whole number from 0 to 255"},
@@ -70,6 +73,8 @@ func besides(t *testing.T, command, flag string) []string {
 			t.Fatal(err)
 		}
 		return map[bool][]string{true: {file, "--show"}, false: {file}}[flag == "seed"]
+	case command == "audit":
+		return []string{"--source", "../../scenarios/testdata/kafka/a", "--mirror", "../../scenarios/testdata/kafka/b"}
 	case command == "scenarios show":
 		return []string{"F1", "--story"}
 	}

@@ -87,7 +87,7 @@ func rootCommand(asJSON *bool) *cobra.Command {
 	}
 	root.PersistentFlags().BoolVar(asJSON, "json", *asJSON, "print JSON instead of text")
 	for _, command := range []func(*bool) *cobra.Command{runCommand, checkCommand, sweepCommand, compareCommand, planCommand, exploreCommand,
-		shrinkCommand, doomCommand, guideCommand, scenariosCommand, protocolsCommand} {
+		auditCommand, shrinkCommand, doomCommand, guideCommand, scenariosCommand, protocolsCommand} {
 		root.AddCommand(command(asJSON))
 	}
 	root.SetFlagErrorFunc(flagError)

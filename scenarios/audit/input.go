@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafkalog"
 )
 
@@ -43,7 +44,7 @@ func openInput(side Side, path string, r *Report) (*input, error) {
 		err = pathErr.Err
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s %s: %w; expected a Kafka log directory or partition directory", side, path, err)
+		return nil, notLogs(side, path, err.Error())
 	}
 	in := &input{side: side, path: path, dirs: map[string]string{}}
 	if in.resolved, err = filepath.Abs(path); err != nil {
@@ -59,7 +60,7 @@ func openInput(side Side, path string, r *Report) (*input, error) {
 		in.dirs[in.single] = path
 		listing, _ = kafkalog.List(logDir) // only to find __mirror_state, which is optional
 	case len(listing.Partitions) == 0:
-		return nil, fmt.Errorf("%s %s: found no partition directories (such as orders-0) and no .log segments", side, path)
+		return nil, notLogs(side, path, "found no partition directories (such as orders-0) and no .log segments")
 	default:
 		in.addPartitions(listing, r)
 	}
@@ -68,6 +69,11 @@ func openInput(side Side, path string, r *Report) (*input, error) {
 	}
 	in.starts, err = kafkalog.LogStarts(logDir)
 	return in, err
+}
+
+func notLogs(side Side, path, cause string) error {
+	return &format.InputError{Word: path, Message: fmt.Sprintf("%s %s: %s", side, path, cause),
+		Want: []string{"a Kafka log directory or partition directory"}}
 }
 
 func (in *input) addPartitions(listing kafkalog.Listing, r *Report) {

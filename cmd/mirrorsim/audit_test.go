@@ -1,0 +1,36 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestAudit(t *testing.T) {
+	t.Chdir("../../scenarios/testdata/kafka")
+	for _, c := range []struct {
+		args string
+		code int
+		want string
+	}{
+		{"--source a --mirror b", 1, "5 partitions: 2 diverged, 1 source-only, 2 consistent"},
+		{"--source a --mirror b --json", 1, `"partition":"new-epoch-0","status":"diverged","first_differing_offset":24`},
+		{"--source a/trimmed-0/ --mirror b --json", 0, `"first_differing_offset":null,"only_on_source":0,"only_on_mirror":0`},
+		{"--source a/trimmed-0 --mirror b/trimmed-0", 0, "source: log start 22, end 40, 18 records"},
+		{"--source a --mirror b --lme 4", 1, "6 divergent records would survive"},
+		{"--source a --mirror b --lme 4 --lme same-epoch-0=4:20", 1, "truncates to offset 20 and discards 6 records"},
+		{"--source a --mirror a", 0, "the same directory"},
+		{"--source a", 2, "--mirror"},
+		{"--source a --mirror c", 2, "mirror c: no such file"},
+		{"--source a --mirror expected.json", 2, "not a directory"},
+		{"--source tools --mirror b", 2, "found no partition directories"},
+		{"--source a/mixed-0 --mirror b", 2, "no partition in common"},
+		{"--source a --mirror b --lme 4:x", 2, "[PARTITION=]EPOCH[:OFFSET]"},
+		{"--source a --mirror b --lme 4 --lme 5", 2, "an earlier --lme"},
+		{"--source a --mirror b --lme typo-0=4", 2, "typo-0"},
+	} {
+		code, out, diag := command(strings.Fields("audit " + c.args)...)
+		if code != c.code || !strings.Contains(out+diag, c.want) {
+			t.Errorf("audit %s: want exit %d and %q, got exit %d:\n%s%s", c.args, c.code, c.want, code, out, diag)
+		}
+	}
+}
