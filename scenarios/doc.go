@@ -13,6 +13,7 @@
 //	explore    bounded exhaustive search
 //	guide      coverage-guided search
 //	plan       failover plan -> predicted cost
+//	mirrortest helpers for go test, rapid and fuzzing: start here
 //
 // The tests in this directory run the catalogue, the regression corpus and the decision files end to end.
 package scenarios

@@ -1,0 +1,93 @@
+package mirrortest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"time"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+// Time limits for minimizing. go test kills a fuzzing worker that spends 10 seconds on one input.
+const (
+	shrinkTime     = time.Minute
+	fuzzShrinkTime = 2 * time.Second
+)
+
+// failure is the report of a failed trial. All work happens in String: rapid fails a property hundreds of times while it
+// shrinks, but formats only the log of the last failure.
+type failure struct {
+	*trial
+	result  *runner.Result
+	problem runner.Problem
+	test    string
+}
+
+// String minimizes the scenario, saves it and returns the report.
+func (f *failure) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s: %s\n\nReproduce:\n  %s\n", f.problem.Property, f.problem.Sentence, goTestCommand(f.test))
+	if f.command != "" {
+		fmt.Fprintf(&b, "  %s\n", f.command)
+	}
+	s, heading := f.minimize()
+	if path, err := save(s); err != nil {
+		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", err)
+	} else {
+		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
+	}
+	if len(f.options.Invariants) > 0 || f.design.Config.Rules != nil {
+		b.WriteString("The mirrorsim command runs without this test's Go invariants and rules.\n")
+	}
+	fmt.Fprintf(&b, "\n%s:\n\n%s", heading, s)
+	return b.String()
+}
+
+// minimize returns a self-contained scenario that fails in the same way, and a heading for it.
+func (f *failure) minimize() (s *format.Scenario, heading string) {
+	limit := shrinkTime
+	if fuzzing() {
+		limit = fuzzShrinkTime
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), limit)
+	defer cancel()
+	small, err := shrink.Shrink(ctx, f.scenario, shrink.ShrinkOptions{
+		Design: f.design, Choices: f.options.Choices, Net: f.options.Net, Invariants: f.options.Invariants,
+		Property: f.problem.Property, Group: f.problem.Group,
+	})
+	switch {
+	case err != nil:
+		return runner.Baked(f.scenario, f.design, f.result), fmt.Sprintf("Scenario (not minimized: %v)", err)
+	case small.StoppedEarly:
+		return small.Scenario, "Partly minimized scenario"
+	}
+	return small.Scenario, "Minimized scenario"
+}
+
+// save writes s to a temporary file that outlives the test.
+func save(s *format.Scenario) (path string, err error) {
+	file, err := os.CreateTemp("", "mirrortest-*.scn")
+	if err != nil {
+		return "", err
+	}
+	_, err = file.WriteString(s.String())
+	if err = errors.Join(err, file.Close()); err != nil {
+		return "", errors.Join(err, os.Remove(file.Name()))
+	}
+	return file.Name(), nil
+}
+
+// packageDir is the directory of the package under test, read before a test can change it.
+var packageDir, _ = os.Getwd()
+
+// goTestCommand returns the command that runs exactly the named test, from any directory.
+func goTestCommand(test string) string {
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^") + "$"
+	return fmt.Sprintf("go test -C %s -run %s", runner.Quoted(packageDir), runner.Quoted(pattern))
+}

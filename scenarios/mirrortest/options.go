@@ -1,0 +1,109 @@
+package mirrortest
+
+import (
+	"errors"
+	"fmt"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// maxSeed is the largest seed that the mirrorsim command accepts.
+const maxSeed = 1<<53 - 1
+
+// Option configures a test.
+type Option func(*config)
+
+type config struct {
+	revision   string
+	sets       []string
+	first      uint64
+	count      int
+	invariants []runner.Invariant
+	rules      *protocol.Rules
+	want       string
+	err        error // an invalid option
+}
+
+// Protocol selects a revision and overrides single options, as --protocol and --set do:
+//
+//	mirrortest.Protocol("aligned", "abort-failure=retry")
+//
+// An empty revision keeps the scenario's protocol line, or else [runner.DefaultRevision].
+func Protocol(revision string, sets ...string) Option {
+	return func(c *config) { c.revision, c.sets = revision, sets }
+}
+
+// Seeds runs seeds 0 to count-1.
+func Seeds(count int) Option { return SeedRange(0, count) }
+
+// SeedRange runs count seeds, starting at first.
+func SeedRange(first uint64, count int) Option {
+	return func(c *config) {
+		c.first, c.count = first, count
+		if count < 1 || first > maxSeed || uint64(count-1) > maxSeed-first {
+			c.err = fmt.Errorf("%d seeds from %d: want at least one seed, and none above 2^53-1", count, first)
+		}
+	}
+}
+
+// Invariant adds a property that is checked after every event. All runs share check, so it must not keep state.
+func Invariant(name string, check runner.EventCheck) Option {
+	return Invariants(runner.Invariant{Name: name, Check: check})
+}
+
+// Invariants adds properties that may keep state or be checked at the end of a run.
+func Invariants(list ...runner.Invariant) Option {
+	return func(c *config) { c.invariants = append(c.invariants, list...) }
+}
+
+// Rules replaces the revision's rules for the last mirrored epoch, the truncation offset and the epoch bump.
+func Rules(rules protocol.Rules) Option {
+	return func(c *config) { c.rules = &rules }
+}
+
+// WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does.
+func WantViolation(property string) Option {
+	return func(c *config) {
+		if c.want = property; property == "" {
+			c.err = errors.New("WantViolation needs the name of a property")
+		}
+	}
+}
+
+func configure(t TB, options []Option) *config {
+	t.Helper()
+	c := &config{}
+	for _, apply := range options {
+		if apply != nil {
+			apply(c)
+		}
+	}
+	must(t, c.err)
+	return c
+}
+
+// design returns the protocol under which s runs. s is nil for generated scenarios.
+func (c *config) design(t TB, s *format.Scenario) *runner.Design {
+	t.Helper()
+	d, err := runner.Choose(s, c.revision, c.sets)
+	must(t, err)
+	d.Config.Rules = c.rules
+	return d
+}
+
+func checkLevel(level faults.Level) error {
+	if int(level) >= len(faults.Levels()) {
+		return fmt.Errorf("unknown fault level %d", level)
+	}
+	return nil
+}
+
+func must(t TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatalf("mirrortest: %v", err)
+	}
+}

@@ -1,0 +1,167 @@
+package mirrortest
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"mirrorsim/checkers"
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
+)
+
+const defaultSweepSeeds = 100
+
+// TB is the part of *testing.T, *testing.B and *rapid.T that this package uses. Fatalf must not return.
+type TB interface {
+	Helper()
+	Name() string
+	Logf(format string, args ...any)
+	Fatalf(format string, args ...any)
+}
+
+// Run runs s on its default schedule and returns that result. With [Seeds] it then runs s under each seed, as subtests
+// if t is a *testing.T. It stops the test at the first violated property or unmet expectation.
+func Run(t TB, s *format.Scenario, options ...Option) *runner.Result {
+	t.Helper()
+	return run(t, s, "", options)
+}
+
+// RunFile is [Run] for a .scn file.
+func RunFile(t TB, path string, options ...Option) *runner.Result {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	must(t, err)
+	s, err := format.Parse(path, text)
+	must(t, err)
+	path, err = filepath.Abs(path)
+	must(t, err)
+	return run(t, s, path, options)
+}
+
+// RunText is [Run] for the text of a scenario.
+func RunText(t TB, text string, options ...Option) *runner.Result {
+	t.Helper()
+	s, err := format.Parse("scenario", []byte(text))
+	must(t, err)
+	return run(t, s, "", options)
+}
+
+// RunNamed is [Run] for a catalogue case or a finding.
+func RunNamed(t TB, name string, options ...Option) *runner.Result {
+	t.Helper()
+	file, err := findings.Find(name)
+	must(t, err)
+	s, err := file.Scenario()
+	must(t, err)
+	return run(t, s, file.Name, options)
+}
+
+// Sweep runs the generated scenario of each seed, as "mirrorsim sweep" does, and stops the test at the first failure.
+// The default is 100 seeds. They are subtests if t is a *testing.T.
+func Sweep(t TB, level faults.Level, options ...Option) {
+	t.Helper()
+	must(t, checkLevel(level))
+	c := configure(t, options)
+	c.count = cmp.Or(c.count, defaultSweepSeeds)
+	d := c.design(t, nil)
+	c.eachSeed(t, func(seed uint64) *trial {
+		x := c.trial(generate.Generate(seed, level), d)
+		x.options, x.command = x.options.WithLevel(seed, level), sweep.ReproduceSeed(d, seed, level)
+		return x
+	})
+}
+
+// run implements Run. name is the argument that selects s on the command line, or "" if there is none.
+func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result {
+	t.Helper()
+	c := configure(t, options)
+	d := c.design(t, s)
+	under := func(seed *uint64) *trial {
+		x := c.trial(s, d)
+		if seed != nil {
+			x.options = x.options.WithSeed(*seed)
+		}
+		if name != "" {
+			x.command = runner.Reproduce(name, d, seed)
+		}
+		return x
+	}
+	result, found := c.check(t, under(nil))
+	if !found {
+		c.eachSeed(t, func(seed uint64) *trial { return under(&seed) })
+	}
+	return result
+}
+
+// trial is one run of a test.
+type trial struct {
+	scenario *format.Scenario
+	design   *runner.Design
+	options  runner.Options
+	command  string // the mirrorsim command for the same run; "" if the scenario has no name or file
+}
+
+func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
+	// porcupine's goroutines would make every input look like new coverage to the fuzzer.
+	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: !fuzzing()}
+	return &trial{scenario: s, design: d, options: o}
+}
+
+// eachSeed checks the trial of each seed until one fails or shows the wanted violation.
+func (c *config) eachSeed(t TB, trialOf func(seed uint64) *trial) {
+	t.Helper()
+	for seed := c.first; seed < c.first+uint64(c.count); seed++ {
+		found := false
+		subtest(t, fmt.Sprint("seed=", seed), func(t TB) {
+			t.Helper()
+			_, found = c.check(t, trialOf(seed))
+		})
+		if found {
+			return
+		}
+	}
+	if c.want != "" {
+		t.Fatalf("no run violated %s", c.want)
+	}
+}
+
+// subtest calls f, as a subtest if t supports them, and stops t if f fails.
+func subtest(t TB, name string, f func(TB)) {
+	t.Helper()
+	parent, ok := t.(*testing.T)
+	if !ok {
+		f(t)
+	} else if !parent.Run(name, func(t *testing.T) { t.Helper(); f(t) }) {
+		parent.FailNow()
+	}
+}
+
+// check runs x and stops the test if it fails. Under WantViolation it reports whether x violated that property instead.
+func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
+	t.Helper()
+	result, err := runner.Run(x.scenario, x.options)
+	must(t, err)
+	for _, p := range result.Problems() {
+		switch c.want {
+		case "":
+			t.Logf("%v", &failure{trial: x, result: result, problem: p, test: t.Name()})
+			t.Fatalf("%s is violated", p.Property)
+		case p.Property:
+			t.Logf("%s is violated, as expected: %s", p.Property, p.Sentence)
+			return result, true
+		}
+	}
+	for _, v := range result.Verdicts {
+		if v.Status == checkers.Unknown {
+			t.Logf("%s could not be decided", v.Property)
+		}
+	}
+	return result, false
+}

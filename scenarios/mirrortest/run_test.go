@@ -1,0 +1,232 @@
+package mirrortest
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"mirrorsim/checkers"
+	"mirrorsim/faults"
+	"mirrorsim/model/event"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
+)
+
+const failback = "testdata/failback.scn"
+
+// recorder captures the output of a test that is meant to fail.
+type recorder struct {
+	rapid.TB
+	log    strings.Builder
+	failed bool
+}
+
+func (r *recorder) Logf(f string, args ...any)   { fmt.Fprintf(&r.log, f+"\n", args...) }
+func (r *recorder) Errorf(f string, args ...any) { r.Logf(f, args...); r.failed = true }
+func (r *recorder) Fatalf(f string, args ...any) { r.Errorf(f, args...); r.FailNow() }
+func (r *recorder) FailNow()                     { runtime.Goexit() }
+func (r *recorder) Failed() bool                 { return r.failed }
+
+// failureOf returns the output of test, which must fail.
+func failureOf(t *testing.T, test func(*recorder)) string {
+	t.Helper()
+	t.Setenv("TMPDIR", t.TempDir())
+	r, done := &recorder{TB: t}, make(chan struct{})
+	go func() {
+		defer close(done)
+		test(r)
+	}()
+	<-done
+	if !r.failed {
+		t.Fatalf("the test passed:\n%s", &r.log)
+	}
+	return r.log.String()
+}
+
+// saved returns the minimized scenario that a failure report names.
+func saved(t *testing.T, report string) *format.Scenario {
+	t.Helper()
+	match := regexp.MustCompile(`mirrorsim run '?(.*mirrortest-\d+\.scn)`).FindStringSubmatch(report)
+	if match == nil {
+		t.Fatalf("no saved scenario in:\n%s", report)
+	}
+	text, err := os.ReadFile(match[1])
+	must(t, err)
+	if !strings.Contains(report, "Minimized scenario:\n\n"+string(text)) {
+		t.Errorf("the saved scenario is not the printed one:\n%s", report)
+	}
+	s, err := format.Parse(match[1], text)
+	must(t, err)
+	return s
+}
+
+func TestFailureReproduces(t *testing.T) {
+	report := failureOf(t, func(r *recorder) { RunNamed(r, "f4", Protocol("start-stop", "marker=none")) })
+	for _, want := range []string{"-run '^TestFailureReproduces$'", "mirrorsim run F4 --protocol start-stop", "--set marker=none"} {
+		if !strings.Contains(report, want) {
+			t.Errorf("missing %q in:\n%s", want, report)
+		}
+	}
+	property, _, _ := strings.Cut(report, ":")
+	Run(t, saved(t, report), WantViolation(property))
+}
+
+func TestSeedIsTheSweepsSeed(t *testing.T) {
+	var got, want []uint64
+	hash := runner.Invariant{Name: "hash", NewCheck: func() runner.EventCheck {
+		got = append(got, 0)
+		return func(_ *checkers.Ledger, e *event.Event) error {
+			got[len(got)-1] = e.Mix(got[len(got)-1])
+			return nil
+		}
+	}}
+	_, err := sweep.Sweep(t.Context(), sweep.SweepOptions{Start: 5, Count: 2, Jobs: 1, Level: faults.Light,
+		Designs: []*runner.Design{{Revision: "hardened"}}, Invariants: []runner.Invariant{hash}})
+	must(t, err)
+	want, got = slices.Compact(got), nil // a sweep runs some seeds twice
+	Sweep(t, faults.Light, SeedRange(5, 2), Protocol("hardened"), Invariants(hash))
+	if len(got) != 2 || !slices.Equal(got, want) {
+		t.Errorf("histories hash to %x, want %x", got, want)
+	}
+}
+
+func TestStatefulInvariantIsMinimized(t *testing.T) {
+	oneWrite := Invariants(runner.Invariant{Name: "one-write", NewCheck: func() runner.EventCheck {
+		writes := 0
+		return func(_ *checkers.Ledger, e *event.Event) error {
+			if e.Kind == event.ProduceReturned {
+				if writes++; writes > 1 {
+					return errors.New("second write")
+				}
+			}
+			return nil
+		}
+	}})
+	s := saved(t, failureOf(t, func(r *recorder) { RunFile(r, failback, oneWrite) }))
+	if len(s.Steps) != 1 {
+		t.Errorf("want one step:\n%s", s)
+	}
+	Run(t, s, oneWrite, WantViolation("one-write"))
+}
+
+func TestDefaultRulesChangeNothing(t *testing.T) {
+	epoch := func(in protocol.StopInput) int32 { return in.Default }
+	rules := &protocol.Rules{LastMirroredEpoch: epoch, BumpEpoch: epoch,
+		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default }}
+	for seed, revision := range []string{"add-remove", "start-stop", "aligned", "first", "hardened"} {
+		s := generate.Generate(uint64(seed), faults.Light)
+		config, err := protocol.Revision(revision)
+		must(t, err)
+		want, err := runner.Run(s, runner.Options{Protocol: config})
+		must(t, err)
+		config.Rules = rules
+		got, err := runner.Run(s, runner.Options{Protocol: config})
+		must(t, err)
+		if got.Hash != want.Hash {
+			t.Errorf("%s: the history changed", revision)
+		}
+	}
+}
+
+func TestWrongRulesAreCaught(t *testing.T) {
+	for _, c := range []struct {
+		name, property string
+		rules          protocol.Rules
+	}{
+		{"no epoch recorded", "position-durable", protocol.Rules{LastMirroredEpoch: func(protocol.StopInput) int32 { return -5 }}},
+		{"no bump", "era-boundary", protocol.Rules{BumpEpoch: func(in protocol.StopInput) int32 { return in.LeaderEpoch }}},
+		{"negative offset", "exact-cut", protocol.Rules{TruncationOffset: func(protocol.TruncationInput) int64 { return -9 }}},
+	} {
+		t.Run(c.name, func(t *testing.T) { RunNamed(t, "F1", Rules(c.rules), WantViolation(c.property)) })
+	}
+}
+
+func TestBadInput(t *testing.T) {
+	pass := func(*checkers.Ledger, *event.Event) error { return nil }
+	for want, test := range map[string]func(*recorder){
+		"scenario is nil":            func(r *recorder) { Run(r, nil, nil) },
+		"missing.scn":                func(r *recorder) { RunFile(r, "missing.scn") },
+		"scenario:2":                 func(r *recorder) { RunText(r, "scenario x\nbogus") },
+		"F99":                        func(r *recorder) { RunNamed(r, "F99") },
+		"hardend":                    func(r *recorder) { Sweep(r, faults.None, Protocol("hardend")) },
+		"unknown fault level":        func(r *recorder) { Sweep(r, 99) },
+		"0 seeds":                    func(r *recorder) { Sweep(r, faults.None, Seeds(0)) },
+		"2 seeds":                    func(r *recorder) { Sweep(r, faults.None, SeedRange(maxSeed, 2)) },
+		"has no check":               func(r *recorder) { RunFile(r, failback, Invariant("x", nil)) },
+		"has no name":                func(r *recorder) { RunFile(r, failback, Invariant("", pass)) },
+		"another property":           func(r *recorder) { RunFile(r, failback, Invariant("durability", pass)) },
+		"no run violated durability": func(r *recorder) { RunFile(r, failback, WantViolation("durability")) },
+	} {
+		if got := failureOf(t, test); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q in it", got, want)
+		}
+	}
+}
+
+func TestRapidShrinksToFewSteps(t *testing.T) {
+	testenv.Long(t)
+	for seed := 1; seed <= 3; seed++ {
+		setFlag(t, "rapid.seed", fmt.Sprint(1000*seed))
+		setFlag(t, "rapid.nofailfile", "true")
+		var last *format.Scenario
+		report := failureOf(t, func(r *recorder) {
+			rapid.Check(r, func(t *rapid.T) {
+				last = Scenarios(faults.Swarm).Draw(t, "scenario")
+				Run(t, last, Protocol("add-remove"))
+			})
+		})
+		t.Logf("%d steps after rapid, %d after minimizing", len(last.Steps), len(saved(t, report).Steps))
+		if len(last.Steps) > 12 {
+			t.Errorf("want at most 12 steps:\n%s", report)
+		}
+	}
+}
+
+func setFlag(t *testing.T, name, value string) {
+	old := flag.Lookup(name).Value.String()
+	must(t, flag.Set(name, value))
+	t.Cleanup(func() { must(t, flag.Set(name, old)) })
+}
+
+func TestFuzzInputsAreScenarios(t *testing.T) {
+	want := generate.Generate(3, faults.Swarm)
+	for edits, same := range map[string]bool{"": true, "\x00\x00": true, "\x01\x01\x01\x01\x01": false} {
+		got := edited(3, []byte(edits), faults.Swarm)
+		if got.Name = want.Name; (got.String() == want.String()) != same {
+			t.Errorf("edits %q: equal to the seed's scenario: %v", edits, !same)
+		}
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		s := edited(rapid.Uint64().Draw(t, "seed"), rapid.SliceOfN(rapid.Byte(), 200, 400).Draw(t, "edits"), faults.Swarm)
+		_, err := format.Parse("edited", []byte(s.String()))
+		must(t, err)
+	})
+}
+
+func TestManualListsTestedCode(t *testing.T) {
+	page, err := os.ReadFile("../../docs/go-testing.md")
+	must(t, err)
+	code, err := os.ReadFile("usage_test.go")
+	must(t, err)
+	listings := regexp.MustCompile("(?s)```go\n(func .*?)```").FindAllStringSubmatch(string(page), -1)
+	if len(listings) == 0 {
+		t.Fatal("the page has no listings")
+	}
+	for _, listing := range listings {
+		if !strings.Contains(string(code), listing[1]) {
+			t.Errorf("not in usage_test.go:\n%s", listing[1])
+		}
+	}
+}

@@ -1,0 +1,52 @@
+package mirrortest_test
+
+// These tests are the listings of docs/go-testing.md. TestOutsideModule also runs this file in another module.
+
+import (
+	"fmt"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"mirrorsim/checkers"
+	"mirrorsim/faults"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/mirrortest"
+)
+
+func TestFailback(t *testing.T) {
+	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Seeds(20))
+}
+
+func TestHardenedIsSafe(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := mirrortest.Scenarios(faults.Swarm).Draw(t, "scenario")
+		mirrortest.Run(t, s, mirrortest.Protocol("hardened"))
+	})
+}
+
+func FuzzHardened(f *testing.F) {
+	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"))
+}
+
+func TestLeaderIsInISR(t *testing.T) {
+	check := func(l *checkers.Ledger, e *event.Event) error {
+		isr := l.ISR(l.Topology.Cluster[e.Node], e.Partition)
+		if e.Kind == event.PartitionChanged && e.Peer != id.None && !isr.Has(e.Peer) {
+			return fmt.Errorf("leader %s is not in the ISR", l.Name(e.Peer))
+		}
+		return nil
+	}
+	mirrortest.Sweep(t, faults.Light, mirrortest.Seeds(10), mirrortest.Protocol("hardened"),
+		mirrortest.Invariant("leader-in-isr", check))
+}
+
+func TestOffByOneIsCaught(t *testing.T) {
+	rules := protocol.Rules{
+		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default - 1 },
+	}
+	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Rules(rules),
+		mirrortest.WantViolation("exact-cut"))
+}
