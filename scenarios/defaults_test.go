@@ -1,0 +1,72 @@
+package scenarios
+
+import (
+	"testing"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+)
+
+func hashOfRun(t *testing.T, s *format.Scenario, o Options) uint64 {
+	t.Helper()
+	r, err := Run(s, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r.Hash
+}
+
+func TestZeroOptionsUseTheScenariosProtocol(t *testing.T) {
+	for _, revision := range []string{"", "add-remove", "hardened"} {
+		s := Generate(1, faults.None)
+		s.Revision, s.Sets = revision, []format.Set{{Key: "stop-bump", Token: "plus-one"}}
+		d, err := Choose(s, "", nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if hashOfRun(t, s, Options{}) != hashOfRun(t, s, Options{Protocol: d.Config}) {
+			t.Errorf("protocol %q was ignored", revision)
+		}
+	}
+}
+
+func TestWithSeedRepeatsTheSweep(t *testing.T) {
+	for level := range faults.Level(len(faults.Levels())) {
+		var want uint64
+		_, err := Sweep(t.Context(), SweepOptions{Start: 9, Count: 1, Level: level, Each: func(_ uint64, r *Result) { want = r.Hash }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := hashOfRun(t, Generate(9, level), Options{}.WithSeed(9)); got != want {
+			t.Errorf("%v: hash %x, in the sweep %x", level, got, want)
+		}
+	}
+}
+
+func errorOf[T any](_ T, err error) error { return err }
+
+func TestMeaninglessZeroValuesAreErrors(t *testing.T) {
+	ctx := t.Context()
+	_, _, recordErr := Record(nil, nil, Options{})
+	for name, err := range map[string]error{
+		"Run":             errorOf(Run(nil, Options{})),
+		"partial Config":  errorOf(Run(Generate(1, faults.None), Options{Protocol: protocol.Config{Marker: 1}})),
+		"Record":          recordErr,
+		"Replay":          errorOf(new(Recording).Replay(Options{})),
+		"Verify":          errorOf(Verify(ctx, "", nil, nil, 0)),
+		"Tell":            errorOf(Tell("", nil, nil)),
+		"Shrink":          errorOf(Shrink(ctx, nil, ShrinkOptions{})),
+		"Doom":            errorOf(Doom(ctx, "", nil, DoomOptions{})),
+		"Explore":         errorOf(Explore(ctx, nil, ExploreOptions{})),
+		"Sweep":           errorOf(Sweep(ctx, SweepOptions{})),
+		"Soak":            errorOf(Soak(ctx, SweepOptions{}, "")),
+		"CompareDesigns":  errorOf(CompareDesigns(ctx, CompareDesignsOptions{})),
+		"Guide":           errorOf(Guide(ctx, GuideOptions{})),
+		"MeasureGuidance": errorOf(MeasureGuidance(ctx, GuidanceOptions{})),
+	} {
+		if err == nil {
+			t.Errorf("%s: no error", name)
+		}
+	}
+}
