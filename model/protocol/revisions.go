@@ -194,7 +194,7 @@ const (
 // published is one column of the table of section 12 of the design.
 func published(name, doc string, at column) Preset {
 	p := Preset{Name: name, Doc: doc}
-	for _, row := range table() {
+	for _, row := range table {
 		p.Changes = append(p.Changes, row.change(at))
 	}
 	return p
@@ -207,6 +207,15 @@ type row struct {
 	tokens [3]string
 	why    string
 	code   string // where the prototype makes the choice whose token ends in "†"
+}
+
+func choose(id, addRemove, startStop, aligned string) row {
+	return row{id: id, tokens: [3]string{addRemove, startStop, aligned}}
+}
+
+func unasked(why string, r row) row {
+	r.why = why
+	return r
 }
 
 // in names the class or method of the prototype that a choice comes from.
@@ -231,81 +240,75 @@ func (r row) change(at column) Change {
 
 // table is section 12 of the design: what add-remove, start-stop and aligned choose. A dash takes the token of the
 // neighbouring column, which is never asked for.
-func table() []row {
-	choose := func(id, addRemove, startStop, aligned string) row {
-		return row{id: id, tokens: [3]string{addRemove, startStop, aligned}}
-	}
-	unasked := func(why string, r row) row { r.why = why; return r }
-	return []row{
-		choose("D1", "epoch", "epoch", "epoch-and-offset†").in("MirrorMetadataManager.handleStopping"),
-		choose("D2", "log*", "cache†", "cache†").in("MirrorCoordinator.collectAndUpdateLastMirrorEpochs, later MirrorMetadataManager.handleStopping"),
-		choose("D3", "fetchers,bump,transactions,record,reset", "fetchers,record,bump,transactions,reset",
-			"fetchers,record,bump,transactions,reset"),
-		choose("D4", "truncate-to-lso", "abort", "abort"),
-		choose("D5", "overwrite*", "overwrite*", "overwrite†").in("MirrorMetadataManager.handleStopping"),
-		choose("D6", "await*", "await", "fire-and-forget†").in("MirrorMetadataManager.handleStopping"),
-		choose("D7", "above-log", "above-log", "if-not-above†").in("MirrorMetadataManager.handleStopping"),
-		choose("D8", "preserve", "preserve", "preserve"),
-		choose("D9", "keep-and-reset", "keep-and-reset", "keep-and-reset"),
-		choose("D10", "hw*", "hw*", "hw*"),
-		choose("D11", "truncate", "truncate*", "fail-or-recover†").in("AbstractFetcherThread.maybeTruncateToEpochEndOffsets"),
-		choose("D12", "isr-or-all", "isr-or-all*", "isr-or-all"),
-		choose("D13", "retry*", "retry*", "retry†").in("MirrorMetadataManager.handleLogAlignment"),
-		choose("D14", "keep-all", "keep-all*", "cut-all*"),
-		choose("D15", "unconstrained*", "unconstrained*", "fenced†").in("MirrorFetcherThread.validateLeaderEpoch"),
-		choose("D16", "leader-epoch-equal*", "none*", "leader-and-state-epoch†").in("MirrorMetadataManager.prepareStateWrites"),
-		choose("D17", "persist-first*", "persist-first*", "persist-first†").in("MirrorMetadataManager.transitionTo"),
-		choose("D18", "mirroring", "any*", "mirroring-or-paused†").in("MirrorMetadataManager.validateStopMirrorStates"),
-		choose("D19", "none*", "none*", "local-leo†").in("MirrorSourceSyncer.resolvePartitionLogInfo"),
-		choose("D20", "unchecked*", "unchecked*", "direct†").in("MirrorMetadataManager.hasMirrorLoop"),
-		choose("D21", "producers", "producers", "producers"),
-		choose("D22", "same-name*", "same-name*", "max*"),
-		choose("D23", "retry*", "retry*", "ignore†").in("MirrorMetadataManager.abortOngoingTransactions"),
-		choose("D24", "stop*", "stop*", "fail*"),
-		choose("D25", "refuse*", "refuse", "refuse†").in("MirrorMetadataManager.validatePauseMirrorStates"),
-		choose("D26", "read-only*", "read-only*", "read-only*"),
-		choose("D27", "after-reset", "after-reset", "after-reset"),
-		choose("D28", "metadata*", "metadata*", "metadata*"),
-		choose("D29", "after-commit*", "after-commit*", "after-commit*"),
-		choose("D30", "leo*", "leo*", "leo*"),
-		choose("D31", "no*", "no*", "no*"),
-		choose("D32", "stops*", "stops*", "stops†").in("MirrorSourceSyncer.syncGroupOffsets"),
-		choose("D33", "out-of-range*", "out-of-range*", "out-of-range*"),
-		choose("D34", "epoch-start*", "epoch-start*", "last-epoch*"),
-		choose("D35", "accept*", "accept*", "accept*"),
-		choose("D36", "failed*", "failed*", "failed†").in("MirrorMetadataManager.handleFailed"),
-		choose("D37", "refuse", "create*", "create†").in("MirrorMetadataManager.validateStartMirrorStates"),
-		choose("D38", "error*", "error*", "ignore†").in("MirrorMetadataManager.prepareStateWrites"),
-		choose("D39", "as-state*", "as-state*", "none†").in("ClusterMirrorCoordinatorShard.writeLastMirrorPositions"),
-		unasked("This revision records no offset.",
-			choose("D40", "leo–", "leo–", "leo†").in("MirrorMetadataManager.handleStopping")),
-		choose("D41", "fetch-only*", "fetch-only*", "fetch-only†").in("Partition.maybeCompleteTruncation"),
-		choose("D42", "error*", "error*", "error*"),
-		choose("D43", "floored*", "floored*", "floored†").in("MirrorFetcherThread.partitionLag"),
-		choose("D44", "none*", "none*", "log-start†").in("MirrorSourceSyncer.resolvePartitionLogInfo"),
-		choose("D45", "at-least*", "at-least*", "at-least*"),
-		choose("D46", "illegal*", "illegal*", "illegal†").in("MirrorPartitionMetadata.isValidStateTransition"),
-		choose("D47", "error", "error", "invalid-state†").in("MirrorMetadataManager.validateMirrorStates"),
-		choose("D48", "actual*", "actual*", "actual†").in("MirrorMetadataManager.validateMirrorStates"),
-		choose("D49", "minus-one", "minus-one*", "minus-one"),
-		unasked("This revision does not truncate during a stop.",
-			choose("D50", "at-once*", "at-once–", "at-once–")),
-		unasked("This revision has no stop by pattern.",
-			choose("D51", "mirroring–", "mirroring", "mirroring-or-paused*")),
-		choose("D52", "keep*", "keep*", "keep*"),
-		choose("D53", "again*", "again*", "again†").in("MirrorMetadataManager.handleStopping"),
-		choose("D54", "committed*", "committed*", "committed†").in("MirrorMetadataManager.validateMirrorStates"),
-		choose("D55", "below-start*", "below-start*", "below-start*"),
-		choose("D56", "unchecked*", "unchecked*", "unchecked*"),
-		choose("D57", "after-timeout*", "after-timeout*", "first-error†").in("AbstractFetcherThread"),
-		choose("D58", "ignore*", "ignore*", "wait†").in("Partition.maybeCompleteTruncation"),
-		choose("D59", "at-once*", "at-once*", "after-retry†").in("MirrorMetadataManager.applyStateTransition"),
-		choose("D60", "all-leaders*", "all-leaders*", "local-leader†").in("MirrorMetadataManager"),
-		choose("D61", "keep*", "keep*", "keep†").in("MirrorFetcherThread.truncate"),
-		choose("D62", "no-lme*", "no-lme*", "no-lme†").in("MirrorMetadataManager.handleLogAlignment"),
-		choose("D63", "none*", "none*", "none†").in("MirrorSourceSyncer"),
-		choose("D64", "since-alignment*", "since-alignment*", "consecutive†").in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
-		choose("D65", "any*", "any*", "any*"),
-		choose("D66", "periodic", "periodic", "periodic"),
-	}
+var table = []row{
+	choose("D1", "epoch", "epoch", "epoch-and-offset†").in("MirrorMetadataManager.handleStopping"),
+	choose("D2", "log*", "cache†", "cache†").in("MirrorCoordinator.collectAndUpdateLastMirrorEpochs, later MirrorMetadataManager.handleStopping"),
+	choose("D3", "fetchers,bump,transactions,record,reset", "fetchers,record,bump,transactions,reset",
+		"fetchers,record,bump,transactions,reset"),
+	choose("D4", "truncate-to-lso", "abort", "abort"),
+	choose("D5", "overwrite*", "overwrite*", "overwrite†").in("MirrorMetadataManager.handleStopping"),
+	choose("D6", "await*", "await", "fire-and-forget†").in("MirrorMetadataManager.handleStopping"),
+	choose("D7", "above-log", "above-log", "if-not-above†").in("MirrorMetadataManager.handleStopping"),
+	choose("D8", "preserve", "preserve", "preserve"),
+	choose("D9", "keep-and-reset", "keep-and-reset", "keep-and-reset"),
+	choose("D10", "hw*", "hw*", "hw*"),
+	choose("D11", "truncate", "truncate*", "fail-or-recover†").in("AbstractFetcherThread.maybeTruncateToEpochEndOffsets"),
+	choose("D12", "isr-or-all", "isr-or-all*", "isr-or-all"),
+	choose("D13", "retry*", "retry*", "retry†").in("MirrorMetadataManager.handleLogAlignment"),
+	choose("D14", "keep-all", "keep-all*", "cut-all*"),
+	choose("D15", "unconstrained*", "unconstrained*", "fenced†").in("MirrorFetcherThread.validateLeaderEpoch"),
+	choose("D16", "leader-epoch-equal*", "none*", "leader-and-state-epoch†").in("MirrorMetadataManager.prepareStateWrites"),
+	choose("D17", "persist-first*", "persist-first*", "persist-first†").in("MirrorMetadataManager.transitionTo"),
+	choose("D18", "mirroring", "any*", "mirroring-or-paused†").in("MirrorMetadataManager.validateStopMirrorStates"),
+	choose("D19", "none*", "none*", "local-leo†").in("MirrorSourceSyncer.resolvePartitionLogInfo"),
+	choose("D20", "unchecked*", "unchecked*", "direct†").in("MirrorMetadataManager.hasMirrorLoop"),
+	choose("D21", "producers", "producers", "producers"),
+	choose("D22", "same-name*", "same-name*", "max*"),
+	choose("D23", "retry*", "retry*", "ignore†").in("MirrorMetadataManager.abortOngoingTransactions"),
+	choose("D24", "stop*", "stop*", "fail*"),
+	choose("D25", "refuse*", "refuse", "refuse†").in("MirrorMetadataManager.validatePauseMirrorStates"),
+	choose("D26", "read-only*", "read-only*", "read-only*"),
+	choose("D27", "after-reset", "after-reset", "after-reset"),
+	choose("D28", "metadata*", "metadata*", "metadata*"),
+	choose("D29", "after-commit*", "after-commit*", "after-commit*"),
+	choose("D30", "leo*", "leo*", "leo*"),
+	choose("D31", "no*", "no*", "no*"),
+	choose("D32", "stops*", "stops*", "stops†").in("MirrorSourceSyncer.syncGroupOffsets"),
+	choose("D33", "out-of-range*", "out-of-range*", "out-of-range*"),
+	choose("D34", "epoch-start*", "epoch-start*", "last-epoch*"),
+	choose("D35", "accept*", "accept*", "accept*"),
+	choose("D36", "failed*", "failed*", "failed†").in("MirrorMetadataManager.handleFailed"),
+	choose("D37", "refuse", "create*", "create†").in("MirrorMetadataManager.validateStartMirrorStates"),
+	choose("D38", "error*", "error*", "ignore†").in("MirrorMetadataManager.prepareStateWrites"),
+	choose("D39", "as-state*", "as-state*", "none†").in("ClusterMirrorCoordinatorShard.writeLastMirrorPositions"),
+	unasked("This revision records no offset.",
+		choose("D40", "leo–", "leo–", "leo†").in("MirrorMetadataManager.handleStopping")),
+	choose("D41", "fetch-only*", "fetch-only*", "fetch-only†").in("Partition.maybeCompleteTruncation"),
+	choose("D42", "error*", "error*", "error*"),
+	choose("D43", "floored*", "floored*", "floored†").in("MirrorFetcherThread.partitionLag"),
+	choose("D44", "none*", "none*", "log-start†").in("MirrorSourceSyncer.resolvePartitionLogInfo"),
+	choose("D45", "at-least*", "at-least*", "at-least*"),
+	choose("D46", "illegal*", "illegal*", "illegal†").in("MirrorPartitionMetadata.isValidStateTransition"),
+	choose("D47", "error", "error", "invalid-state†").in("MirrorMetadataManager.validateMirrorStates"),
+	choose("D48", "actual*", "actual*", "actual†").in("MirrorMetadataManager.validateMirrorStates"),
+	choose("D49", "minus-one", "minus-one*", "minus-one"),
+	unasked("This revision does not truncate during a stop.",
+		choose("D50", "at-once*", "at-once–", "at-once–")),
+	unasked("This revision has no stop by pattern.",
+		choose("D51", "mirroring–", "mirroring", "mirroring-or-paused*")),
+	choose("D52", "keep*", "keep*", "keep*"),
+	choose("D53", "again*", "again*", "again†").in("MirrorMetadataManager.handleStopping"),
+	choose("D54", "committed*", "committed*", "committed†").in("MirrorMetadataManager.validateMirrorStates"),
+	choose("D55", "below-start*", "below-start*", "below-start*"),
+	choose("D56", "unchecked*", "unchecked*", "unchecked*"),
+	choose("D57", "after-timeout*", "after-timeout*", "first-error†").in("AbstractFetcherThread"),
+	choose("D58", "ignore*", "ignore*", "wait†").in("Partition.maybeCompleteTruncation"),
+	choose("D59", "at-once*", "at-once*", "after-retry†").in("MirrorMetadataManager.applyStateTransition"),
+	choose("D60", "all-leaders*", "all-leaders*", "local-leader†").in("MirrorMetadataManager"),
+	choose("D61", "keep*", "keep*", "keep†").in("MirrorFetcherThread.truncate"),
+	choose("D62", "no-lme*", "no-lme*", "no-lme†").in("MirrorMetadataManager.handleLogAlignment"),
+	choose("D63", "none*", "none*", "none†").in("MirrorSourceSyncer"),
+	choose("D64", "since-alignment*", "since-alignment*", "consecutive†").in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
+	choose("D65", "any*", "any*", "any*"),
+	choose("D66", "periodic", "periodic", "periodic"),
 }
