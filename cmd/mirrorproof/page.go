@@ -70,7 +70,7 @@ func scenarioLink(name string) string {
 		short := strings.TrimSuffix(file[strings.LastIndexByte(file, '/')+1:], ".scn")
 		return "[" + short + "](" + file + ")"
 	}
-	return "[" + name + "](../SCENARIOS.md#" + strings.ToLower(name) + ")"
+	return "[" + name + "](../scenarios/catalogue/" + name + ".scn)"
 }
 
 func writeProof(b *strings.Builder, o outcome) {

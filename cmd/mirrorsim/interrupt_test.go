@@ -82,7 +82,7 @@ func TestInterrupted(t *testing.T) {
 
 // What was done by then is printed: of scenarios those before, of a run that leaves files none.
 func TestInterruptedUnderway(t *testing.T) {
-	const first, second = "F1                 1 run, 0 not as the file says\n", "F2 "
+	const first, second = "F1                 1 run, 0 failed\n", "F2 "
 	code, out, _ := underway(1, "scenarios", "verify", "F1", "F2")
 	if code != exitUnknown || !strings.Contains(out, first) || strings.Contains(out, second) || !strings.Contains(out, "UNKNOWN: stopped early") {
 		t.Errorf("exit status %d: %s", code, out)

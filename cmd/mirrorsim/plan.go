@@ -165,7 +165,7 @@ func (f *planFlags) print(p *plan.Plan, o plan.Options, out io.Writer) error {
 		return together("show", "no partition of the plan can be in a scenario", "plan without --show, which says why")
 	}
 	if *f.json {
-		printJSON(out, listing{"mirrorsim.scenarios/1", []listed{{Name: p.Name, Text: text}}})
+		printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{{Name: p.Name, Text: text}}})
 		return nil
 	}
 	_, err := io.WriteString(out, text)

@@ -96,7 +96,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if f.print {
 		text := string(x.scenario.AppendText(nil))
 		if *f.json {
-			printJSON(out, listing{"mirrorsim.scenarios/1", []listed{{Name: x.scenario.Name, Story: x.scenario.Story, Text: text}}})
+			printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{{Name: x.scenario.Name, Story: x.scenario.Story, Text: text}}})
 			return nil
 		}
 		_, err := io.WriteString(out, text)

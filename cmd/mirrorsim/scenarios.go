@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -28,41 +29,66 @@ func scenariosCommand(asJSON *bool) *cobra.Command {
 
 // listed is one scenario of the catalogue.
 type listed struct {
-	Name  string `json:"name"`           // of the scenario
-	Story string `json:"story"`          // what it tells
-	Text  string `json:"text,omitempty"` // the file, of show
-	Run   string `json:"run,omitempty"`  // told as show --story tells it
+	Name  string `json:"name"`            // of the scenario
+	Title string `json:"title,omitempty"` // a one-line summary; only from list
+	Story string `json:"story"`           // what it tells
+	Text  string `json:"text,omitempty"`  // the file, of show
+	Run   string `json:"run,omitempty"`   // told as show --story tells it
 }
 
 // listing is scenarios of the catalogue as JSON, schema mirrorsim.scenarios/1.
 type listing struct {
-	Schema    string   `json:"schema"`    // mirrorsim.scenarios/1
-	Scenarios []listed `json:"scenarios"` // of the catalogue
+	Schema    string   `json:"schema"`             // mirrorsim.scenarios/1
+	Scenarios []listed `json:"scenarios"`          // of the catalogue
+	Findings  []listed `json:"findings,omitempty"` // the built-in findings; only from list
 }
 
 func listCommand(asJSON *bool) *cobra.Command {
 	return &cobra.Command{
 		Use:   "list",
-		Short: "List the catalogue",
+		Short: "List the built-in test cases and findings",
 		Args:  arguments(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
-			l := listing{Schema: "mirrorsim.scenarios/1"}
-			for _, f := range catalogue.All() {
-				s, err := f.Scenario()
-				if err != nil {
-					return err
-				}
-				l.Scenarios = append(l.Scenarios, listed{Name: f.Name, Story: s.Story})
-				if !*asJSON {
-					first, _, _ := strings.Cut(strings.ReplaceAll(s.Story, "\n", " "), ". ")
-					fmt.Fprintf(c.OutOrStdout(), "%-18s %s.\n", f.Name, strings.TrimSuffix(first, "."))
-				}
+			cases, err := summarize(catalogue.All())
+			if err != nil {
+				return err
 			}
+			flaws, err := summarize(findings.All())
+			if err != nil {
+				return err
+			}
+			out := c.OutOrStdout()
 			if *asJSON {
-				printJSON(c.OutOrStdout(), l)
+				printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: cases, Findings: flaws})
+				return nil
 			}
+			printTitles(out, "Test cases (mirrorsim run NAME):", cases)
+			printTitles(out, "\nFindings (mirrorsim run NAME --protocol REVISION; ranked in FINDINGS.md):", flaws)
 			return nil
 		},
+	}
+}
+
+// summarize returns the name, title and description of each file.
+func summarize(files []catalogue.File) (list []listed, err error) {
+	for _, f := range files {
+		s, err := f.Scenario()
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, listed{Name: f.Name, Title: s.Title.Text, Story: s.Story})
+	}
+	return list, nil
+}
+
+func printTitles(out io.Writer, heading string, list []listed) {
+	width := 0
+	for _, x := range list {
+		width = max(width, len(x.Name))
+	}
+	fmt.Fprintln(out, heading)
+	for _, x := range list {
+		fmt.Fprintf(out, "  %-*s  %s\n", width, x.Name, x.Title)
 	}
 }
 
@@ -71,10 +97,9 @@ func showCommand(asJSON *bool) *cobra.Command {
 	var story bool
 	c := &cobra.Command{
 		Use:   "show SCENARIO",
-		Short: "Print a scenario's file, or the story of its run",
-		Long: "show prints the file of a scenario. With --story it runs it on the calm schedule and tells what happened in short: the\n" +
-			"acts, what leaders, controllers and clients did, the logs as strips where they changed, and what was lost.\n" +
-			"mirrorsim run tells the same run at length, with the verdict on every property.",
+		Short: "Print a scenario file, or a short trace of its run",
+		Long: "Print a scenario file. With --story, run it on the default schedule and print a short trace instead:\n" +
+			"each step, the logs that changed, and any lost records.",
 		Example: "  mirrorsim scenarios show F1\n  mirrorsim scenarios show F1 --story\n  mirrorsim scenarios show F4 --story --set marker=none",
 		Args:    arguments(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -96,7 +121,7 @@ func showCommand(asJSON *bool) *cobra.Command {
 				text = x.Run
 			}
 			if *asJSON {
-				printJSON(c.OutOrStdout(), listing{"mirrorsim.scenarios/1", []listed{x}})
+				printJSON(c.OutOrStdout(), listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{x}})
 				return nil
 			}
 			fmt.Fprint(c.OutOrStdout(), text)
@@ -104,7 +129,7 @@ func showCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	design.add(c, ofScenario)
-	c.Flags().BoolVar(&story, "story", false, "run it, and tell what happened in short")
+	c.Flags().BoolVar(&story, "story", false, "run the scenario and print a short trace")
 	return c
 }
 
@@ -124,10 +149,9 @@ func runManyCommand(asJSON *bool) *cobra.Command {
 	f := &runFlags{json: asJSON, quiet: true}
 	c := &cobra.Command{
 		Use:   "run SCENARIO...",
-		Short: "Run scenarios and print their verdicts, without the stories",
-		Long: "run runs scenarios of the catalogue or files, one after the other, and prints the verdict on every property of each. Flags\n" +
-			"are as of mirrorsim run.\n\n" +
-			"Exit status: 0 all holds, 1 something is violated in one of them, 2 bad input, 3 internal error, 4 unknown or interrupted.",
+		Short: "Run several scenarios and print their verdicts",
+		Long: "Run built-in scenarios or files one after another and print each verdict. The flags are those of mirrorsim run.\n\n" +
+			"Exit status: 0 passed, 1 violation, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
 		Args: arguments(1, -1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error { return f.runMany(ctx, args, out, diag) })
@@ -180,12 +204,11 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 	var seeds int
 	c := &cobra.Command{
 		Use:   "verify [SCENARIO...]",
-		Short: "Run scenarios as their files mean them: expectations hold, and each wrong line breaks its property",
-		Long: "verify runs each scenario (default: the whole catalogue) on the calm schedule and under --seeds seeds; expectations\n" +
-			"and properties must hold; an expectation that is marked calm is judged on the calm schedule only. Then it runs it once under each\n" +
-			"of its wrong lines; the named property must be violated, and no other safety property than those that the file's wrong\n" +
-			"lines name for the same choices.\n\n" +
-			"Exit status: 0 all is as the files say, 1 something is not, 2 bad input, 3 internal error, 4 interrupted.",
+		Short: "Check everything that a scenario file claims",
+		Long: "Verify scenarios, by default all built-in test cases. Properties and expectations must hold on the default\n" +
+			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
+			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n\n" +
+			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 interrupted.",
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := fromLeast("seeds", seeds, 0); err != nil {
 				return err
@@ -201,7 +224,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	design.add(c, ofScenario)
-	c.Flags().IntVar(&seeds, "seeds", 0, "how many seeds besides the calm schedule")
+	c.Flags().IntVar(&seeds, "seeds", 0, "number of random schedules to run besides the default one")
 	return c
 }
 
@@ -258,11 +281,11 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 		failed++
 		rep.Problems = append(rep.Problems, verifyFailed{name, x.Wrong, x.Problem, x.Command})
 		if !asJSON {
-			fmt.Fprintf(out, "%s: %s\n  repeat it with: %s\n", strings.TrimSpace(name+" "+x.Wrong), x.Problem, x.Command)
+			fmt.Fprintf(out, "%s: %s\n  reproduce: %s\n", strings.TrimSpace(name+" "+x.Wrong), x.Problem, x.Command)
 		}
 	}
 	if !asJSON {
-		fmt.Fprintf(out, "%-18s %s, %d not as the file says\n", name, checkers.Several(len(checks), "run", "runs"), failed)
+		fmt.Fprintf(out, "%-18s %s, %d failed\n", name, checkers.Several(len(checks), "run", "runs"), failed)
 	}
 	return nil
 }
@@ -271,9 +294,9 @@ func fmtCommand(asJSON *bool) *cobra.Command {
 	var write bool
 	c := &cobra.Command{
 		Use:   "fmt FILE...",
-		Short: "Print scenario files in the canonical form",
-		Long: "fmt prints scenario files as show prints those of the catalogue: one blank between words, options in the order of the\n" +
-			"manual, scenarios/FORMAT.md. Comments stay. With -w it writes that back; of several files none is written unless all parse.",
+		Short: "Format scenario files",
+		Long: "Print scenario files in canonical form, keeping their comments. With -w, rewrite them in place.\n" +
+			"Nothing is written unless every file parses.",
 		Args: arguments(1, -1),
 		RunE: func(c *cobra.Command, args []string) error {
 			l := listing{Schema: "mirrorsim.scenarios/1"}

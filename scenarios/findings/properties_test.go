@@ -19,13 +19,18 @@ func parse(t *testing.T, source []byte) *format.Scenario {
 	return s
 }
 
-func run(t *testing.T, s *format.Scenario, revision string) *runner.Result {
+func design(t *testing.T, s *format.Scenario, revision string) *runner.Design {
 	t.Helper()
 	d, err := runner.Choose(s, revision, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
+	return d
+}
+
+func run(t *testing.T, s *format.Scenario, revision string) *runner.Result {
+	t.Helper()
+	r, err := runner.Run(s, runner.Options{Protocol: design(t, s, revision).Config})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,6 @@ import (
 
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
 )
 
 // family is a group of cases whose names begin with one of the letters.
@@ -25,26 +24,28 @@ var families = []family{
 	{"Q", "Runbook: what operators ask before they do it"},
 }
 
-const pageHead = `# The catalogue
+const pageHead = `# Scenarios
 
-Generated from the files in scenarios/catalogue: edit those, then run
-` + "`go test ./scenarios/internal/pages ./cmd/mirrorsim -run Pages -update`" + `.
-How to read and write them is in [scenarios/FORMAT.md](scenarios/FORMAT.md).
+The built-in test cases. Each passes under the default protocol with the options that its file sets, and many also name
+an option that must violate a property. The flaws found in KIP-1279 are in [FINDINGS.md](FINDINGS.md).
 
-` + "`o@e`" + ` means the record at offset o, in a batch of leader epoch e; ` + "`[0-1]@0`" + ` is one batch of two records, and
-` + "`3:reset@1`" + ` the control batch MIRROR_PID_RESET at offset 3. Expectations marked calm are checked on the calm
-schedule only, all others and every property on each schedule. ` + "`mirrorsim scenarios verify`" + ` checks all that this
-page says, and ` + "`mirrorsim scenarios show NAME --story`" + ` tells in short what happens.
+    mirrorsim run F1               # run a case
+    mirrorsim scenarios show F1    # print its file, with the full description
+    mirrorsim scenarios verify     # check every case
+
+A stop is a failover: it makes the destination writable. LME is the last mirrored epoch, and the reset marker is the
+MIRROR_PID_RESET control batch.
+
+<!-- Generated from scenarios/catalogue: go test ./scenarios/internal/pages -run Pages -update -->
 `
 
-// Page is SCENARIOS.md: every case of the catalogue with its story, the command that runs it, and what is expected. The
-// error is of a file of the catalogue that cannot be parsed.
+// Page returns SCENARIOS.md: the title, claim and command of every case. It fails if a file cannot be parsed.
 func Page() (string, error) {
 	var b strings.Builder
 	b.WriteString(pageHead)
 	for i := range families {
 		f := &families[i]
-		title := "\n## " + f.title + "\n"
+		title := "\n## " + f.title + "\n\n| Case | What it proves | Command |\n|---|---|---|\n"
 		for _, file := range f.files() {
 			s, err := file.Scenario()
 			if err != nil {
@@ -78,74 +79,9 @@ func number(name string) int {
 	return n
 }
 
+// writeCase writes a table row. The claim is the first sentence after "Expected:" in the description.
 func writeCase(b *strings.Builder, s *format.Scenario) {
-	fmt.Fprintf(b, "\n### %s\n\n%s\n\n    mirrorsim run %s\n\n", s.Name, s.Story, s.Name)
-	for _, x := range s.Sets {
-		fmt.Fprintf(b, "- the file sets `%s=%s`\n", x.Key, x.Token)
-	}
-	writeExpected(b, s)
-	writeWrong(b, s)
-}
-
-// writeExpected lists the expectations by the step that they are judged after, the calm ones apart.
-func writeExpected(b *strings.Builder, s *format.Scenario) {
-	line := ""
-	for i := range s.Expect {
-		e := &s.Expect[i]
-		begin := "- " + whenJudged(s, e) + ": "
-		if begin != line {
-			if line != "" {
-				b.WriteByte('\n')
-			}
-			b.WriteString(begin)
-			line = begin
-		} else {
-			b.WriteString(",\n  ")
-		}
-		fmt.Fprintf(b, "`%s`", e.Do.AppendText(nil))
-	}
-	if line != "" {
-		b.WriteByte('\n')
-	}
-}
-
-func whenJudged(s *format.Scenario, e *format.Expect) string {
-	text := "at the end"
-	switch {
-	case e.After == 0:
-		text = "at the beginning"
-	case e.After < len(s.Steps):
-		act, _, _ := strings.Cut(string(s.Steps[e.After-1].Do.AppendText(nil)), "\n")
-		text = fmt.Sprintf("after step %d, `%s`", e.After, narrate.Shortened(act))
-	}
-	if e.Calm {
-		text += ", calm"
-	}
-	return text
-}
-
-// writeWrong lists what must be violated under a choice or a defect that the case exposes.
-func writeWrong(b *strings.Builder, s *format.Scenario) {
-	line := ""
-	for _, w := range s.Wrong {
-		begin := "- wrong under"
-		for _, x := range w.Sets {
-			begin += fmt.Sprintf(" `--set %s=%s`", x.Key, x.Token)
-		}
-		if w.Defect != "" {
-			begin += fmt.Sprintf(" defect `%s`", w.Defect)
-		}
-		if begin != line {
-			if line != "" {
-				b.WriteByte('\n')
-			}
-			fmt.Fprintf(b, "%s, violates: `%s`", begin, w.Property)
-			line = begin
-		} else {
-			fmt.Fprintf(b, ", `%s`", w.Property)
-		}
-	}
-	if line != "" {
-		b.WriteByte('\n')
-	}
+	_, expected, _ := strings.Cut(strings.ReplaceAll(s.Story, "\n", " ")+" ", "Expected: ")
+	claim, _, _ := strings.Cut(expected, ". ")
+	fmt.Fprintf(b, "| %s | %s | `mirrorsim run %s` |\n", s.Title.Text, claim, s.Name)
 }

@@ -12,14 +12,12 @@ import (
 
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "rewrite the generated pages")
 
 // TestPages: the generated pages are what the catalogue and the runs give. With -update it rewrites them.
 func TestPages(t *testing.T) {
-	testenv.Long(t)
 	for _, page := range []struct {
 		path string
 		make func() (string, error)
@@ -55,8 +53,11 @@ func TestPageHasEveryCase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if strings.Contains(page, "|  |") {
+		t.Error(`a case lacks its title or its "Expected: " sentence`)
+	}
 	for _, f := range catalogue.All() {
-		if n := strings.Count(page, "\n### "+f.Name+"\n"); n != 1 {
+		if n := strings.Count(page, "`mirrorsim run "+f.Name+"`"); n != 1 {
 			t.Errorf("the page has %s %d times", f.Name, n)
 		}
 	}

@@ -1,0 +1,146 @@
+package findings_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+)
+
+// eachFinding runs f as a subtest for every finding.
+func eachFinding(t *testing.T, f func(*testing.T, *format.Scenario)) {
+	t.Helper()
+	for _, file := range findings.All() {
+		t.Run(file.Name, func(t *testing.T) { f(t, parse(t, file.Source)) })
+	}
+}
+
+// verify returns the claims of the file that are not true.
+func verify(t *testing.T, s *format.Scenario) (problems []string) {
+	t.Helper()
+	checks, err := runner.Verify(t.Context(), s.Name, s, design(t, s, ""), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range checks {
+		if c.Problem != "" {
+			problems = append(problems, c.Command+": "+c.Problem)
+		}
+	}
+	return problems
+}
+
+func TestFilesAreCanonical(t *testing.T) {
+	for _, f := range findings.All() {
+		s := parse(t, f.Source)
+		if d := cmp.Diff(string(f.Source), string(s.AppendText(nil))); d != "" || s.Name != f.Name {
+			t.Errorf("%s holds scenario %s (-file +canonical):\n%s", f.Path, s.Name, d)
+		}
+	}
+}
+
+func TestFilesAreComplete(t *testing.T) {
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		if s.Finding == nil || s.Title.Text == "" || !strings.Contains(s.Story, "\nFinding: ") {
+			t.Fatal(`want a title, a finding statement and a "Finding: " paragraph`)
+		}
+		if s.Revision != findings.Hardened || len(s.Sets) > 0 || len(s.Wrong) == 0 {
+			t.Error("want protocol hardened, no set statement, and a wrong line")
+		}
+		if s.Finding.Cause == "" {
+			if s.Fix.Text == "" || s.Cost.Text == "" {
+				t.Error("a root cause needs a fix and its cost")
+			}
+			if s.Finding.Upstream != "simulation" && s.Evidence.Text == "" {
+				t.Error("a claim about upstream needs evidence")
+			}
+		}
+		for _, w := range s.Wrong {
+			if w.Revision == "" || (len(w.Mend) == 0) != (w.Revision == findings.Hardened) {
+				t.Errorf("%s: want a revision and its fix, or hardened with a fix removed", &w)
+			}
+		}
+		aligned := slices.ContainsFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == "aligned" })
+		if s.Finding.Class == "fixed" && aligned || s.Finding.Upstream == "reproduced" && !aligned {
+			t.Errorf("class=%s upstream=%s, but violated under aligned: %v", s.Finding.Class, s.Finding.Upstream, aligned)
+		}
+	})
+}
+
+// TestFindings checks each violation and each fix, and that hardened violates nothing.
+func TestFindings(t *testing.T) {
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		if s.Finding.Upstream != "reproduced" {
+			testenv.Long(t)
+		}
+		for _, problem := range verify(t, s) {
+			t.Error(problem)
+		}
+	})
+}
+
+func TestFilesListEveryViolation(t *testing.T) {
+	testenv.Long(t)
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		for _, revision := range []string{"add-remove", "start-stop", "aligned", "first"} {
+			for _, property := range run(t, s, revision).ViolatedProperties() {
+				if !lists(s, revision, property) {
+					t.Errorf("%s violates %s, and no line says so", revision, property)
+				}
+			}
+		}
+	})
+}
+
+// lists reports whether s says that the unmodified revision violates the property.
+func lists(s *format.Scenario, revision, property string) bool {
+	return slices.ContainsFunc(s.Wrong, func(w format.Wrong) bool {
+		return w.Revision == revision && len(w.Sets) == 0 && w.Property == property
+	})
+}
+
+func TestEveryOptionOfAFixIsNeeded(t *testing.T) {
+	testenv.Long(t)
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		for _, w := range s.Wrong {
+			for i := 0; i < len(w.Mend) && len(w.Mend) > 1; i++ {
+				less := w
+				less.Mend = slices.Delete(slices.Clone(w.Mend), i, i+1)
+				if c, err := runner.VerifyWrong(s.Name, s, design(t, s, ""), &less); err != nil || c.Problem == "" {
+					t.Errorf("%s: %s is not needed (error: %v)", &w, w.Mend[i].Key, err)
+				}
+			}
+		}
+	})
+}
+
+// TestEveryStepIsNeeded exempts waits, which also serve the reader.
+func TestEveryStepIsNeeded(t *testing.T) {
+	testenv.Long(t)
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		for i, step := range s.Steps {
+			if step.Do.Keyword() == "until" {
+				continue
+			}
+			less := *s
+			less.Steps = slices.Delete(slices.Clone(s.Steps), i, i+1)
+			parsed, err := format.Parse(s.Name, less.AppendText(nil))
+			if err == nil && usedBeforeMirrored(parsed) == "" && stillViolates(t, parsed) && len(verify(t, parsed)) == 0 {
+				t.Errorf("line %d can be left out: %s", step.Line, step.String())
+			}
+		}
+	})
+}
+
+// stillViolates is a cheap first check: it runs only the first wrong line.
+func stillViolates(t *testing.T, s *format.Scenario) bool {
+	t.Helper()
+	c, err := runner.VerifyWrong(s.Name, s, design(t, s, ""), &s.Wrong[0])
+	return err == nil && c.Problem == ""
+}
