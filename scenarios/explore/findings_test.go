@@ -55,6 +55,7 @@ var insides = []inside{
 		},
 		outside: tooLate,
 	},
+	{name: "config-sync-after-failover"},
 	{name: "consumer-ahead-of-the-epoch",
 		needs: []way{
 			{lines: "start-stop", departures: 1},
@@ -64,18 +65,12 @@ var insides = []inside{
 	{name: "consumer-that-waits"},
 	{name: "cut-into-a-gap"},
 	{name: "cut-to-the-last-stable-offset"},
-	{name: "epoch-of-an-earlier-era",
-		needs: []way{
-			{latencies: true},
-			{lines: "hardened set stop-bump=if-not-above", departures: 2, slow: true},
-		},
-	},
 	{name: "epoch-of-the-leader"},
-	{name: "failed-above-its-source"},
+	{name: "epoch-reused-after-a-restart"},
 	{name: "failed-and-never-stopped"},
 	{name: "failed-over-own-records"},
+	{name: "failover-with-dead-source"},
 	{name: "first-mirror-over-own-records"},
-	{name: "group-of-the-deleted-records"},
 	{name: "group-offset-below-the-log-start"},
 	{name: "group-offset-without-records",
 		late: []way{
@@ -122,14 +117,7 @@ var insides = []inside{
 		},
 		outside: "b2 does not hear b1 for 6 s",
 	},
-	{name: "mirroring-before-the-cut",
-		needs: []way{
-			{lines: "start-stop", latencies: true},
-			{lines: "start-stop", departures: 3, from: 2, settings: "timer-lead=500ms", slow: true},
-		},
-	},
 	{name: "mirroring-below-a-log-start"},
-	{name: "offset-epoch-above-the-leaders"},
 	{name: "offset-of-records-of-one-replica",
 		late: []way{
 			{lines: "start-stop", without: "fault cut b0>b1, fault cut b0 for", departures: 1, from: 2},
@@ -208,6 +196,7 @@ var insides = []inside{
 		outside: tooLate,
 	},
 	{name: "position-under-another-name"},
+	{name: "promoted-without-configs"},
 	{name: "replica-that-missed-the-alignment",
 		late: []way{
 			{none: true, without: "fault cut a1, until isr", departures: 1, from: 2, to: 4, settings: "timer-lead=1ms"},
@@ -227,19 +216,7 @@ var insides = []inside{
 		},
 		outside: "a0 does not hear a1, for good",
 	},
-	{name: "replica-with-the-deleted-records",
-		crashes: []way{
-			{lines: "start-stop", without: "fault crash b1, fault heal b1", crashes: 1, from: 2, to: 5},
-			{lines: "add-remove, aligned, hardened set absent-replica=fetch-only",
-				without: "fault crash b1, fault heal b1", crashes: 1, from: 2, to: 5, slow: true},
-		},
-	},
-	{name: "reset-taken-for-mirrored",
-		crashes: []way{
-			{lines: "add-remove, start-stop, aligned", without: "fault crash b0", crashes: 1, from: 3},
-			{lines: "hardened set marker-rerun=overwrite", without: "fault crash b0", crashes: 1, from: 3, slow: true},
-		},
-	},
+	{name: "ring-of-three"},
 	{name: "source-that-begins-below",
 		needs: []way{
 			{lines: "add-remove, start-stop violates loss-accounted, start-stop violates clean-switch, aligned violates loss-accounted, " +
@@ -285,10 +262,6 @@ var insides = []inside{
 			{lines: "start-stop, hardened set reset-scope=producers", without: "fault cut b0", departures: 1, from: 5},
 		},
 	},
-	{name: "transaction-without-its-abort",
-		crashes: []way{
-			{without: "fault crash b1, fault heal b1", crashes: 1, from: 4},
-		},
-	},
 	{name: "trimmed-beyond-the-boundary"},
+	{name: "two-way-patterns"},
 }

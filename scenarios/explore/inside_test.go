@@ -313,8 +313,8 @@ func (w *way) finds(t *testing.T, world *format.Scenario, d *runner.Design, want
 		AllOrders: w.putOff != "", avoid: w.avoid()}, want)
 	for _, p := range want {
 		if found[p] != right || !right && !r.Complete {
-			t.Errorf("%s under %s violates %s with %s from step %d to %d, without %q: found %v, want %v; %d states, cut %q", world.Name,
-				d.Flags(), p, w.bounds(), w.from, w.to, w.without, found[p], right, r.States, r.Cut)
+			t.Errorf("%s under %s violates %s with K=%d C=%d from step %d to %d, without %q: found %v, want %v; %d states, cut %q", world.Name,
+				d.Flags(), p, w.departures, w.crashes, w.from, w.to, w.without, found[p], right, r.States, r.Cut)
 		}
 	}
 }

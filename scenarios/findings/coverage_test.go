@@ -48,6 +48,15 @@ var withoutFinding = map[string]string{
 	"D34": "epoch-start is Kafka's rule for ordinary topics. A mirror can refetch what a new leader lacks.",
 	"D38": "Ignoring an illegal transition only makes a new leader repeat a stop that is already stored.",
 	"D51": "It only selects the topics that a pattern stops.",
+	"D55": "A follower would keep a transaction open whose records are deleted; see decisions/D55-no-overlap.scn.",
+	"D56": "A follower of a deleted topic would count as in sync; see decisions/D56-fenced.scn.",
+	"D57": "Tolerating a short outage only avoids a round through FAILED.",
+	"D58": "It only decides whether a partition below the minimum ISR waits before MIRRORING or in it.",
+	"D59": "An accepted stop would wait for the next retry; see decisions/D59-after-retry.scn.",
+	"D60": "It only decides which leaders repeat their action when the coordinator moves.",
+	"D61": "A failback would serve records that the new source never had; see decisions/D61-drop.scn.",
+	"D62": "A failback would wipe a partition that the new source lacks; see decisions/D62-keep-log.scn.",
+	"D64": "It only decides how retries are counted.",
 }
 
 func TestHardenedDiffersFromAlignedForAReason(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 type Finding struct {
 	Pos
 	Class    string // design, prototype, fixed or interpretation
-	Harm     string // unavailable, divergence, loss, consumers, misconfiguration, recopy or bookkeeping
+	Harm     string // failover, divergence, loss, unavailable, consumers, misconfiguration, recopy or bookkeeping
 	Basis    string // text (the KIP), code (the prototype) or interpretation (ours)
 	Upstream string // reproduced, read, documented or simulation
 	Version  string // the prototype version that reproduced the flaw; set only if Upstream is "reproduced"
@@ -54,7 +54,7 @@ type findingOption struct {
 func (f *Finding) options() []findingOption {
 	return []findingOption{
 		{"class", &f.Class, []string{"design", "prototype", "fixed", "interpretation"}},
-		{"harm", &f.Harm, []string{"unavailable", "divergence", "loss", "consumers", "misconfiguration", "recopy", "bookkeeping"}},
+		{"harm", &f.Harm, []string{"failover", "divergence", "loss", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}},
 		{"basis", &f.Basis, []string{"text", "code", "interpretation"}},
 		{"upstream", &f.Upstream, []string{"reproduced", "read", "documented", "simulation"}},
 		{"version", &f.Version, nil},

@@ -16,12 +16,12 @@ import (
 var findingsTemplate string
 
 // harms are the values of a finding's harm, worst first.
-var harms = []string{"unavailable", "divergence", "loss", "consumers", "misconfiguration", "recopy", "bookkeeping"}
+var harms = []string{"failover", "divergence", "loss", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}
 
 // labels are the page's words for a finding's harm, basis and upstream status.
 var labels = map[string]string{
 	"unavailable": "unavailable", "divergence": "logs diverge", "loss": "data loss", "consumers": "consumers affected",
-	"misconfiguration": "wrong configs", "recopy": "needless recopy", "bookkeeping": "wrong stored state",
+	"failover": "failover blocked", "misconfiguration": "wrong configs", "recopy": "needless recopy", "bookkeeping": "wrong stored state",
 
 	"text": "KIP text", "code": "prototype code", "interpretation": "our interpretation",
 

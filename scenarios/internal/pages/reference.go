@@ -2,8 +2,6 @@ package pages
 
 import (
 	"fmt"
-	"regexp"
-	"slices"
 	"strings"
 
 	"mirrorsim/checkers"
@@ -99,22 +97,6 @@ func chosenIn(d *protocol.Decision, token string) string {
 		return ""
 	}
 	return " [" + strings.Join(in, ", ") + "]"
-}
-
-// decisionNumber is a decision by its number, in brackets or at the begin of a row.
-var decisionNumber = regexp.MustCompile(`\((D\d+)\)|(?m:^\| (D\d+) )`)
-
-// linked is a text of a page in the root with each decision's number leading to what REFERENCE.md says of it.
-func linked(text string) string {
-	return decisionNumber.ReplaceAllStringFunc(text, func(word string) string {
-		number := strings.Trim(word, "(|) ")
-		i := slices.IndexFunc(protocol.Decisions(), func(d protocol.Decision) bool { return d.ID == number })
-		if i < 0 {
-			return word
-		}
-		link := fmt.Sprintf("[%s](scenarios/REFERENCE.md#%s-%s)", number, strings.ToLower(number), protocol.Decisions()[i].Name)
-		return strings.Replace(word, number, link, 1)
-	})
 }
 
 // code is a word as the pages set words of scenario files.
