@@ -145,7 +145,7 @@ func (b *builder) addEpoch(n id.Node, epoch int32, start int64) {
 	for k > 0 && b.epochs[n][k-1].Start >= start {
 		k--
 	}
-	b.epochs[n] = append(slices.Clone(b.epochs[n][:k]), Epoch{epoch, start})
+	b.epochs[n] = append(slices.Clone(b.epochs[n][:k]), Epoch{Epoch: epoch, Start: start})
 	b.on(event.EpochAdded, n, event.Event{BatchEpoch: epoch, Offset: start, Sequence: int32(k + 1)})
 }
 

@@ -155,8 +155,8 @@ func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 		return
 	}
 	words, facts, events := l.Difference(pt, nodeOf(l, pt, s), nodeOf(l, pt, d), from, x.end)
-	r.Violated(CleanSwitch, Violation{"the stop of " + l.Where(pt, c) + " began clean at offset " + ledger.Num(x.end) +
-		", and lost something: " + words, facts, events})
+	r.Violated(CleanSwitch, Violation{Sentence: "the stop of " + l.Where(pt, c) + " began clean at offset " + ledger.Num(x.end) +
+		", and lost something: " + words, Facts: facts, Events: events})
 }
 
 // leftOut reports a record that the destination has never had, because a cleaner had removed it from the log that it was copied

@@ -72,8 +72,8 @@ func (*convergence) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, r *Reporter
 		return
 	}
 	words, facts, events := l.Difference(pt, h.Source, h.Node, from, max(s.End, d.End))
-	r.Violated(Convergence, Violation{l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at " + ledger.Num(h.End) +
-		", but differs from its source " + l.Replica(pt, h.Source) + ": " + words, facts, events})
+	r.Violated(Convergence, Violation{Sentence: l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at " + ledger.Num(h.End) +
+		", but differs from its source " + l.Replica(pt, h.Source) + ": " + words, Facts: facts, Events: events})
 }
 
 // quietSource tells whether s is the present leader of its cluster in the epoch that the fetch named, with nothing

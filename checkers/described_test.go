@@ -25,7 +25,7 @@ func TestDescribed(t *testing.T) {
 	for i := range b.events[1:] {
 		before.Fold(&b.events[1+i])
 	}
-	first := Description{mirrorM, record.WantStopped, record.Failed, record.SourceDeleted, -1, -4, true, 3, record.NoPosition}
+	first := Description{Mirror: mirrorM, Desired: record.WantStopped, State: record.Failed, Reason: record.SourceDeleted, Attempts: -1, Lag: -4, LagKnown: true, Epoch: 3, Offset: record.NoPosition}
 	if got, ok := other.Described(clusterB, 0, t0); !ok || got != first {
 		t.Errorf("the clone says %+v, %v", got, ok)
 	}

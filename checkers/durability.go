@@ -71,8 +71,8 @@ func reportLost(l *Ledger, pt *ledger.Part, n id.Node, a *ledger.Ack, index uint
 	text := ledger.Spell(a.Batch) + ", acknowledged to " + l.Name(a.Client) + " with acks=all"
 	facts := [2]string{text, l.Replica(pt, n) + " leads with log end " + ledger.Num(pt.Replicas[n].End) + " and does not hold it"}
 	events := [2]uint64{a.Index, index}
-	r.Violated(Durability, Violation{"leader " + l.Replica(pt, n) + " lacks " + text, facts, events})
-	r.Violated(LinearizableLog, Violation{"lost write: leader " + l.Replica(pt, n) + " lacks " + text, facts, events})
+	r.Violated(Durability, Violation{Sentence: "leader " + l.Replica(pt, n) + " lacks " + text, Facts: facts, Events: events})
+	r.Violated(LinearizableLog, Violation{Sentence: "lost write: leader " + l.Replica(pt, n) + " lacks " + text, Facts: facts, Events: events})
 }
 
 // compacted judges how far a cleaner went: what is not decided, at or above the last stable offset, is not its own.

@@ -72,9 +72,9 @@ func (*epochOrder) added(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter
 		return
 	}
 	r.Violated(EpochOrder, ledger.Complaint(
-		l.Replica(pt, e.Node)+" has the epoch entry "+entryText(Epoch{e.BatchEpoch, e.Offset})+" after "+entryText(before)+
+		l.Replica(pt, e.Node)+" has the epoch entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" after "+entryText(before)+
 			"; both columns must increase",
-		"the newest entry was "+entryText(before), "the entry "+entryText(Epoch{e.BatchEpoch, e.Offset})+" was added", 0, e))
+		"the newest entry was "+entryText(before), "the entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" was added", 0, e))
 }
 
 func (*epochOrder) reported(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {

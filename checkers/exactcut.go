@@ -214,8 +214,8 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 	if p := &pt.In[c].Probe; p.Source == e.Peer && p.Offset == e.Offset && p.Cuts == o.Cuts && s.End == e.Offset {
 		if from := max(s.Start, o.Start); from < e.Offset && !o.Equal(s, from, e.Offset, true) {
 			words, facts, events := l.Difference(pt, e.Peer, e.Node, from, e.Offset)
-			r.Violated(ExactCut, Violation{"alignment has left " + l.Replica(pt, e.Node) + " with what its source " +
-				l.Replica(pt, e.Peer) + " does not have: " + words, facts, events})
+			r.Violated(ExactCut, Violation{Sentence: "alignment has left " + l.Replica(pt, e.Node) + " with what its source " +
+				l.Replica(pt, e.Peer) + " does not have: " + words, Facts: facts, Events: events})
 			return
 		}
 		if over := l.RecordsPassedOver(pt, s, o); len(over) > 0 {

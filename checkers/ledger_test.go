@@ -44,7 +44,7 @@ func TestQueriesAfterF1(t *testing.T) {
 	if strip != " 0@0 1@0 2@0 3@1:reset 4@1" || s.Start != 0 || s.End != 5 || s.HighWatermark != 5 {
 		t.Errorf("a1 holds%s, start %d, end %d, high watermark %d", strip, s.Start, s.End, s.HighWatermark)
 	}
-	if d := cmp.Diff([]Epoch{{0, 0}, {1, 3}}, s.Epochs()); d != "" {
+	if d := cmp.Diff([]Epoch{{Epoch: 0, Start: 0}, {Epoch: 1, Start: 3}}, s.Epochs()); d != "" {
 		t.Error(d)
 	}
 }

@@ -128,7 +128,7 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		if len(h.positions) == keptValues {
 			h.positions = slices.Delete(h.positions, 0, 1)
 		}
-		h.positions = append(h.positions, ledger.PositionValue{e.BatchEpoch, e.Sequence, e.Offset, e.LeaderEpoch})
+		h.positions = append(h.positions, ledger.PositionValue{Epoch: e.BatchEpoch, Run: e.Sequence, Offset: e.Offset, LeaderEpoch: e.LeaderEpoch})
 	case event.PositionCommitted:
 		h.commitPosition(l, pt, cl, e, r)
 	case event.StateReadCalled:
@@ -232,7 +232,7 @@ func (h *entryHistory) commit(l *Ledger, pt *ledger.Part, c id.Cluster, v stateV
 // commitPosition takes the position as committed, with all that was stored before it.
 func (h *entryHistory) commitPosition(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	i := slices.IndexFunc(h.positions, func(p ledger.PositionValue) bool {
-		return p == ledger.PositionValue{e.BatchEpoch, e.Sequence, e.Offset, e.LeaderEpoch}
+		return p == ledger.PositionValue{Epoch: e.BatchEpoch, Run: e.Sequence, Offset: e.Offset, LeaderEpoch: e.LeaderEpoch}
 	})
 	if i < 0 {
 		return

@@ -82,8 +82,8 @@ func (*logMatching) fetched(l *Ledger, pt *ledger.Part, e *event.Event, r *Repor
 		return
 	}
 	words, facts, events := l.Difference(pt, e.Node, e.Peer, from, e.Offset)
-	r.Violated(LogMatching, Violation{l.Replica(pt, e.Node) + " answered " + l.Replica(pt, e.Peer) + " at offset " +
-		ledger.Num(e.Offset) + " without divergence, but the logs differ: " + words, facts, events})
+	r.Violated(LogMatching, Violation{Sentence: l.Replica(pt, e.Node) + " answered " + l.Replica(pt, e.Peer) + " at offset " +
+		ledger.Num(e.Offset) + " without divergence, but the logs differ: " + words, Facts: facts, Events: events})
 }
 
 // endsIn tells whether epoch is what a fetcher with this log names as its last: the newest entry of its cache, or the
@@ -114,8 +114,8 @@ func (c *logMatching) inSync(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event
 		}
 		if from < to && !s.Equal(o, from, to, false) {
 			words, facts, events := l.Difference(pt, n, id.Node(m), from, to)
-			r.Violated(LogMatching, Violation{"ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
-				" below its high watermark " + ledger.Num(s.HighWatermark) + ": " + words, facts, events})
+			r.Violated(LogMatching, Violation{Sentence: "ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
+				" below its high watermark " + ledger.Num(s.HighWatermark) + ": " + words, Facts: facts, Events: events})
 		}
 		if raised && o.End < s.HighWatermark && o.LostEnd < s.HighWatermark {
 			r.Violated(LogMatching, ledger.Complaint("leader "+l.Replica(pt, n)+" raised its high watermark to "+

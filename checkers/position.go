@@ -185,7 +185,7 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	if !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		where = "the marker is none"
 	} else if i := len(ledger.There(s.Log[:s.Position(boundary)])); i > 0 {
-		want = ledger.MirrorPosition{ledger.There(s.Log[:s.Position(boundary)])[i-1].Now.LeaderEpoch, boundary, m.Mirror, true, m.Run}
+		want = ledger.MirrorPosition{Epoch: ledger.There(s.Log[:s.Position(boundary)])[i-1].Now.LeaderEpoch, Offset: boundary, Mirror: m.Mirror, Known: true, Run: m.Run}
 	}
 	has := m.Position
 	if !cp.Aligned && (!has.Known || has.Run != m.Run) || positionIs(&l.Topology, has, want, m.Run) {
@@ -278,7 +278,7 @@ func positionOf(s *Shadow, m id.Mirror, p id.Partition) ledger.MirrorPosition {
 				if x.Tombstone {
 					return ledger.MirrorPosition{}
 				}
-				return ledger.MirrorPosition{x.Epoch, x.Offset, m, true, x.Run}
+				return ledger.MirrorPosition{Epoch: x.Epoch, Offset: x.Offset, Mirror: m, Known: true, Run: x.Run}
 			}
 		}
 	}

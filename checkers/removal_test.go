@@ -353,7 +353,7 @@ func TestHangingTransactions(t *testing.T) {
 	})].At
 	b.coordinates(clusterA, 7, 1, record.TransactionOngoing)
 	last := func() id.Duration { return b.events[len(b.events)-1].At }
-	want := []HangingTransaction{{clusterA, 7, 0, 6, last() - at}}
+	want := []HangingTransaction{{Cluster: clusterA, ProducerID: 7, Epoch: 0, First: 6, Age: last() - at}}
 	if d := cmp.Diff(want, hanging(b)); d != "" {
 		t.Errorf("one that its coordinator has gone past (-want +got)\n%s", d)
 	}

@@ -19,7 +19,7 @@ func (b *builder) trim(c id.Cluster, offset int64) {
 		if len(b.logs[n]) == 0 {
 			b.epochs[n] = nil
 		} else {
-			b.epochs[n] = []Epoch{{b.logs[n][0].LeaderEpoch, offset}}
+			b.epochs[n] = []Epoch{{Epoch: b.logs[n][0].LeaderEpoch, Start: offset}}
 		}
 		b.on(event.StartMoved, n, event.Event{Offset: offset})
 	}

@@ -48,12 +48,12 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 		NotPromised: []runner.ReportExcuse{}, Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
 		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped}
 	for _, v := range r.Table() {
-		rep.Properties = append(rep.Properties, runner.ReportProperty{v.Property, narrate.Status(v.Status), v.Occasions, v.Count})
+		rep.Properties = append(rep.Properties, runner.ReportProperty{ID: v.Property, Verdict: narrate.Status(v.Status), Occasions: v.Occasions, Violations: v.Count})
 		for _, x := range v.Violations {
 			rep.Violations = append(rep.Violations, r.violation(v.Property, &x))
 		}
 		if v.Status == checkers.NotPromised {
-			rep.NotPromised = append(rep.NotPromised, runner.ReportExcuse{v.Property, v.Why})
+			rep.NotPromised = append(rep.NotPromised, runner.ReportExcuse{Property: v.Property, Why: v.Why})
 		}
 	}
 	for _, u := range r.Unknown {

@@ -180,12 +180,12 @@ func TestPagesHistory(t *testing.T) {
 	page := string(text)
 	for begin, want := range map[string]string{kindsBegin: history.Tables(), needsBegin: needsTable(t)} {
 		head, rest, ok := strings.Cut(page, begin)
-		got, tail, closed := strings.Cut(rest, statesEnd)
+		got, tail, closed := strings.Cut(rest, blockEnd)
 		if !ok || !closed {
-			t.Fatalf("%s has no block between %q and %q", path, begin, statesEnd)
+			t.Fatalf("%s has no block between %q and %q", path, begin, blockEnd)
 		}
 		want = "\n" + strings.TrimSpace(want) + "\n\n"
-		page = head + begin + want + statesEnd + tail
+		page = head + begin + want + blockEnd + tail
 		if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(got, "\n")); d != "" && !*update {
 			t.Errorf("out of step; rewrite it with go test ./scenarios/report -run Pages -update (-generated +page):\n%s", d)
 		}
@@ -240,3 +240,6 @@ func needsTable(t *testing.T) string {
 	}
 	return b.String()
 }
+
+// blockEnd closes a generated block of a page.
+const blockEnd = "<!-- end of generated -->\n"

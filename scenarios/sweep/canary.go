@@ -23,7 +23,7 @@ type SweepCanary struct {
 }
 
 // canaries are the changes, the first that is one of a design being taken. Each violates a property in one run of seven or more.
-var canaries = []runner.Set{{"producer-ids", "keep"}, {"divergence", "ignore"}}
+var canaries = []runner.Set{{Name: "producer-ids", Token: "keep"}, {Name: "divergence", Token: "ignore"}}
 
 // canarySeeds is how many seeds are tried at most: with one in seven that fails, one sweep in 20,000 misses.
 const canarySeeds = 64
