@@ -100,7 +100,7 @@ function drawTruncation(row, truncation, scale) {
   if (!truncation) return 0;
   const from = scale.x(truncation.to), text = `✂ truncated from ${truncation.from} to ${truncation.to} at ${seconds(truncation)}`;
   box(row, from, 33, scale.x(truncation.from) - from, 13, "removed");
-  if (from > WIDTH / 2) label(row, from - 4, 43, text, "small truncation right");
+  if (from > STRIP_LEFT + 50) label(row, from - 4, 43, text, "small truncation right");
   else label(row, from + 4, 43, text, "small truncation");
   return 16;
 }
