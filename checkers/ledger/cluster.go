@@ -365,11 +365,11 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		return
 	case event.FromClient:
 		cp.stored(b)
-		if cp.Current(e.Node, s) {
+		if l.leadsStanding(pt, e.Node) {
 			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
 		}
 	case event.FromStop:
-		if b.Control == record.Abort && cp.Current(e.Node, s) {
+		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
 			l.abortedByStop(pt, cp, l.Cluster(e.Node), s)
 		}
 	case event.FromCoordinator:
@@ -420,8 +420,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		cp.looked.known = false
 	}
 	l.findMissing(cp, e.Node, s)
-	// Where nobody leads, the last in-sync replica may go on as a leader that does not know yet, and its log is what stands.
-	if cp.Current(e.Node, s) || s.Role == Leading && cp.Leader == id.None && s == l.StandingLog(pt, l.Cluster(e.Node)) {
+	if l.leadsStanding(pt, e.Node) {
 		l.recordCut(pt, l.Cluster(e.Node), cause, l.Cut)
 		l.recordDeparture(pt, l.Cluster(e.Node), s.End)
 	}

@@ -388,7 +388,7 @@ func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
 // foldStopStep follows the boundary: the log end after any truncation by the stop and before its first own batch.
 func (l *Ledger) foldStopStep(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
 	st := &cp.Stop
-	if !st.Active || !cp.Current(e.Node, pt.Replicas[e.Node]) {
+	if !st.Active || !l.leadsStanding(pt, e.Node) {
 		return
 	}
 	if !st.Fixed {
@@ -406,18 +406,26 @@ func (l *Ledger) foldStopStep(pt *Part, cp *ClusterPart, c id.Cluster, e *event.
 	}
 }
 
-// StandingLog is the log in which the committed records of cluster c stand: the leader's, or when nobody leads that of
-// the last ISR member, which becomes the leader when it is back. It is nil if there is none.
+// StandingLog is the log in which the committed records of cluster c stand: the leader's, or else that of an ISR member, which is
+// going to lead. A leader that is back from a power loss with a shorter log is about to be replaced. It is nil if there is none.
 func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
-	if s := l.LeaderLog(pt, c); s != nil {
-		return s
+	leader := l.LeaderLog(pt, c)
+	if leader != nil && (leader.Role != NoRole || leader.LostEnd == 0) {
+		return leader
 	}
 	for n, s := range pt.Replicas {
-		if s != nil && n < id.MaxBrokers && pt.In[c].ISR.Has(id.Node(n)) {
+		if s != nil && n < id.MaxBrokers && pt.In[c].ISR.Has(id.Node(n)) && (leader == nil || s.LostEnd == 0) {
 			return s
 		}
 	}
-	return nil
+	return leader
+}
+
+// leadsStanding reports whether broker n acts as the leader and its log is the standing one. It may not have heard yet that it
+// was fenced as the last ISR member, or elected again.
+func (l *Ledger) leadsStanding(pt *Part, n id.Node) bool {
+	s := pt.Replicas[n]
+	return s != nil && s.Role == Leading && s == l.StandingLog(pt, l.Cluster(n))
 }
 
 // LeaderLog is the log of the leader that the metadata log of cluster c names, nil if nobody leads.

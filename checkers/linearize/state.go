@@ -237,6 +237,9 @@ func (o *crossEntry) answer(c *CrossCheck, e *event.Event) {
 		if e.Cause == codes.OK && !o.broken && !deposed {
 			o.window.tell(w.node, &readAct{w.act.who, record.State(e.To), e.Sequence, int32(e.Offset)}, w.called, e.Index)
 		}
+	case e.Cause != codes.OK && w.committed > 0: // the coordinator's successor has committed it
+		o.ops = slices.Delete(o.ops, i, i+1)
+		o.tell(w, w.committed)
 	case e.Cause != codes.OK:
 		o.ops[i].lost = true
 	case o.holds(w.op) || w.committed > 0:

@@ -55,6 +55,7 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 	if r.Role != Follower || from != r.Reg.Leader || res.Correlation != r.fetches || res.FetchOffset != r.Log.End() {
 		return
 	}
+	r.mirrored = r.mirrored || res.Mirrored
 	switch {
 	case r.mustLeaveISR(res, env):
 		r.backOff(env)

@@ -45,6 +45,7 @@ type FetchResponse struct {
 	Code            Code
 	LeaderEpoch     int32 // of the answering leader
 	FetchOffset     int64 // echoed: what the batches continue
+	Mirrored        bool  // follower-restart=no-overlap: the topic is in a mirror, which the follower may not know yet
 	Diverging       bool
 	DivergingEpoch  int32 // the leader's answer to endOffsetFor(last fetched epoch)
 	DivergingOffset int64
