@@ -18,6 +18,7 @@ const (
 	variantOf
 	restartOf
 	minISROf
+	lagOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario.
@@ -178,6 +179,9 @@ func (d *dense) restart(first bool) {
 func (d *dense) operate(what format.Request) {
 	d.moment()
 	d.mix(d.ask(burstsOf, 4), d.shortGap)
+	if d.chance(lagOf, 25) {
+		d.laggingFollower()
+	}
 	d.feedSource()
 	if d.chance(variantOf, 35) {
 		d.injectAt(d.failpoint(what), d.interruption())
