@@ -17,7 +17,7 @@ func (d *dense) chooseIngredients() {
 	for _, x := range []ingredient{
 		(*dense).electionBurst, (*dense).absentReplica, (*dense).laggingFollower, (*dense).deposedLeader, (*dense).bounceLeader,
 		(*dense).partitionClusters, (*dense).delayRequest, (*dense).loseAdminResponse, (*dense).backToBackRequests,
-		(*dense).removeRecords, (*dense).moveCoordinator,
+		(*dense).removeRecords, (*dense).moveCoordinator, (*dense).changeMetadata,
 	} {
 		if d.chance(ingredientOf, 30) {
 			d.menu = append(d.menu, x)
@@ -181,6 +181,9 @@ func (d *dense) moveCoordinator() {
 	cluster := d.side()
 	d.do(&format.Elect{Partition: d.anyPartition(cluster), Coordinator: format.MirrorRef{Cluster: cluster, Name: "m"}})
 }
+
+// changeMetadata changes a topic config or an ACL on the writable cluster.
+func (d *dense) changeMetadata() { d.do(d.change(d.writable())) }
 
 // transaction writes in a transaction, then commits it, aborts it or leaves it open.
 func (d *dense) transaction() {

@@ -23,7 +23,7 @@ func (g *generator) synchronisation() {
 	for i := range g.s.Mirrors {
 		if m := &g.s.Mirrors[i]; m.Name == "m" {
 			m.Acls = []string{"topic:t", "group:.*"}
-			if g.x.discovers && m.To == "B" {
+			if g.x.discovers && (m.To == "B" || g.chance(discoversOf, 50)) { // some operators configure both directions alike
 				m.Include = []string{discovered + ".*"}
 			}
 		}
@@ -61,6 +61,13 @@ func (g *generator) changes(from, to string, first bool) {
 		if g.chance(discoversOf, 30) {
 			g.at(g.now, g.asked(format.StopTopics, discovered, "B", "m"))
 		}
+	}
+}
+
+// lateChanges sometimes changes metadata during and after a failover, mostly on the old source.
+func (g *generator) lateChanges(from, to string) {
+	if g.x.syncs && g.chance(syncsOf, 40) {
+		g.changes(from, to, false)
 	}
 }
 
