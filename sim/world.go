@@ -45,6 +45,10 @@ type Spec struct {
 	Lead id.Duration
 	// Deliver hears every message right before its receiver handles it; nil: nobody listens. A fork does not inherit it.
 	Deliver func(at id.Duration, from, to id.Node, b wire.Body)
+	// Disks, by node, are what the nodes first boot from; nil: empty disks. The world takes them over.
+	Disks []*disk.Disk
+	// Past are the events that led to Disks. They open the history, at time 0.
+	Past []event.Event
 }
 
 // World is one run under way. It is not safe for concurrent use; a fork may go on in another goroutine only if what the
@@ -123,6 +127,12 @@ func New(s Spec) *World {
 	}
 	for i := range w.nodes {
 		w.nodes[i] = member{disk: &disk.Disk{}, alive: true}
+	}
+	for i, d := range s.Disks {
+		w.nodes[i].disk = d
+	}
+	for _, e := range s.Past {
+		w.report(e.Node, e)
 	}
 	for i := range w.nodes {
 		w.start(id.Node(i))

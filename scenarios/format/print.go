@@ -13,6 +13,7 @@ func (s *Scenario) AppendText(dst []byte) []byte {
 	dst = s.appendMetadata(dst)
 	dst = s.appendProtocol(dst)
 	dst = s.appendTopology(dst)
+	dst = s.Initial.AppendText(dst)
 	dst = s.appendSteps(dst)
 	dst = s.appendSchedule(dst)
 	for i := range s.Wrong {

@@ -19,6 +19,7 @@ type Scenario struct {
 	Topics       []Topic
 	Clients      []Client
 	Mirrors      []Mirror
+	Initial      Initial
 	Steps        []Step
 	Schedule     []choice.Deviation // the choose lines: the answers that are not calm
 	ScheduleNote string             // the comments above the choose lines

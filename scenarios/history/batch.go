@@ -148,10 +148,10 @@ func batchError(err error) *refusal {
 var batchFields = []string{"base_offset", "last_offset", "leader_epoch", "crc", "producer_id", "producer_epoch", "base_sequence",
 	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups"}
 
-// placed refuses a batch that can stand at no offset.
+// placed refuses a batch that can stand at no offset. Only the sparse batches of initial logs are wider than Kafka's.
 func placed(b *record.Batch) *refusal {
 	switch {
-	case b.Base < 0 || b.Last < b.Base || b.Last > maxOffset || b.Last-b.Base > math.MaxInt32-1:
+	case b.Base < 0 || b.Last < b.Base || b.Last > maxOffset || b.Last-b.Base > math.MaxInt32-1 && b.Deltas == nil:
 		return refuse(fmt.Sprintf("a batch cannot stand from %d to %d", b.Base, b.Last), "0 <= base_offset <= last_offset")
 	case b.LeaderEpoch < 0:
 		return refuse("the batch has no leader epoch", "leader_epoch from 0")

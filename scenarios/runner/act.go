@@ -58,6 +58,8 @@ func (r *Execution) do(step int, a format.Act) done {
 		return r.fault(a.Plan)
 	case *format.Until:
 		return done{met: func(r *Execution) (string, bool) { return a.Cond.Met(view{r}) }, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}
+	case *format.Wait:
+		return done{met: never, limit: a.For, orGoOn: true}
 	case *format.Retention:
 		return r.retain(a)
 	case *format.Compact:

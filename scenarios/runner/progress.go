@@ -75,6 +75,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := new(Execution)
 	*f = *r
 	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
+	f.Options.BeforeStep = nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.Due = slices.Clone(r.Due)
@@ -192,6 +193,9 @@ func (r *Execution) waitsFor(met condition) string {
 func (r *Execution) start(step *format.Due) {
 	if r.Options.Story != nil {
 		r.Options.Story.step(r, step.Number, step.Step.String())
+	}
+	if r.Options.BeforeStep != nil {
+		r.Options.BeforeStep(r.Ledger(), step.Step)
 	}
 	r.doing = step.Step
 	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {

@@ -26,6 +26,8 @@ type Options struct {
 	Story   Narrator
 	// Look hears every event with the ledger that has folded it in; it must not keep the ledger. Nil: nobody looks.
 	Look func(*checkers.Ledger, *event.Event)
+	// BeforeStep, if not nil, is called as each step begins.
+	BeforeStep func(*checkers.Ledger, *format.Step)
 	// CrossCheck has porcupine look at the operations too; the run then has a verdict on cross-check. It costs about as
 	// much as the run itself.
 	CrossCheck bool
@@ -131,10 +133,12 @@ func (r *Execution) Boot() error {
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
+	disks, past := r.initialDisks()
 	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.Options.Net,
-		Deliver: r.Options.Deliver, Monitor: w,
+		Deliver: r.Options.Deliver, Monitor: w, Disks: disks, Past: past,
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
+	clear(w.clients) // requests in the past belong to no step
 	r.World.SetHost(r)
 	return nil
 }
