@@ -56,6 +56,10 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"explore", "to", "-1", "a whole number from 1 to 13"},
 	{"explore", "quantum", "0s", "such as 500ms"},
 	{"plan", "ask", "Q6", "Q1, Q2, Q3, Q4, Q5"},
+	{"plan", "partition", "orders-7", "orders-0"},
+	{"plan import", "source", "no-such", "saved tool output"},
+	{"plan import", "mirror", "no-such", "saved tool output"},
+	{"plan import", "state", "STOPED", "perhaps STOPPED is meant"},
 	{"protocols", "explain", "markr", "perhaps marker is meant"},
 }
 
@@ -72,7 +76,9 @@ func besides(t *testing.T, command, flag string) []string {
 		if err := os.WriteFile(file, []byte(plan.Example), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		return map[bool][]string{true: {file, "--show"}, false: {file}}[flag == "seed"]
+		return map[bool][]string{true: {file, "--show"}, false: {file}}[flag == "seed" || flag == "partition"]
+	case command == "plan import":
+		return []string{"--source", "../../scenarios/testdata/kafka/tools/a"}
 	case command == "audit":
 		return []string{"--source", "../../scenarios/testdata/kafka/a", "--mirror", "../../scenarios/testdata/kafka/b"}
 	case command == "scenarios show":
@@ -87,6 +93,8 @@ func leaves(c *cobra.Command) (list []*cobra.Command) {
 	for _, sub := range c.Commands() {
 		switch {
 		case sub.Name() == "help" || sub.Name() == "completion":
+		case sub.Name() == "plan":
+			list = append(append(list, sub), leaves(sub)...)
 		case sub.HasSubCommands():
 			list = append(list, leaves(sub)...)
 		default:

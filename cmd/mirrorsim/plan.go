@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/plan"
 )
 
@@ -18,6 +18,8 @@ type planFlags struct {
 	count, jobs int
 	level       string
 	ask         []string
+	partition   string
+	budget      uint64
 	show        bool
 	example     bool
 	json        *bool
@@ -30,15 +32,16 @@ func planCommand(asJSON *bool) *cobra.Command {
 	f := &planFlags{json: asJSON}
 	c := &cobra.Command{
 		Use:   "plan FILE",
-		Short: "Say before a failover or a failback what it will lose, discard, skip and leave undone",
-		Long: "plan reads what an operator knows of his two clusters (partitions, ends, epochs, lag, groups, producers) and the steps\n" +
-			"that he intends, as YAML or JSON, and answers five questions over many schedules: Q1 what is lost at the failover,\n" +
-			"Q2 what the failback discards, Q3 what groups skip or read again, Q4 who still writes to the old side, Q5 what is not\n" +
-			"finished. Each is certain (in every schedule), possible (in how many, and the worst), never (in none of N: at most\n" +
-			"3/N with 95 % confidence) or not answered, and why. A file that is empty, partial or contradicts itself is refused.\n" +
-			"scenarios/plan/PLAN.md describes the file and the JSON; plan --example prints a file to begin with.\n\n" +
-			"Exit status: 0 all is answered, and nothing is lost, discarded, skipped, read again, written to the old side or left\n" +
-			"unfinished in any schedule; 1 something is; 2 bad input; 3 internal error; 4 something is not answered.",
+		Short: "Predict what a failover or failback will lose, discard, skip or leave unfinished",
+		Long: "plan reads a YAML or JSON file that describes two clusters and the steps you intend, simulates it on many schedules,\n" +
+			"and answers five questions:\n\n" +
+			"  Q1  What is lost at the failover?\n  Q2  What does the failback discard?\n" +
+			"  Q3  Does a consumer group skip records or read them again?\n  Q4  Does a producer still write to the old side?\n" +
+			"  Q5  Does every step and partition finish?\n\n" +
+			"Each answer is certain (in every run), possible (in some), never (in none) or not answered (with the reason).\n" +
+			"Start from plan import or plan --example. docs/plans.md describes the file.\n\n" +
+			"Exit status: 0 every question is answered and nothing was found; 1 something was found; 2 bad input;\n" +
+			"3 internal error; 4 a question is not fully answered.",
 		Example: "  mirrorsim plan --example > mine.yaml\n  mirrorsim plan mine.yaml\n  mirrorsim plan mine.yaml --ask Q1,Q3 --json\n" +
 			"  mirrorsim plan mine.yaml --count 1000 --faults swarm\n  mirrorsim plan mine.yaml --show > mine.scn && mirrorsim run mine.scn",
 		Args: func(c *cobra.Command, args []string) error {
@@ -58,25 +61,30 @@ func planCommand(asJSON *bool) *cobra.Command {
 			if err := f.onlyShown(c); err != nil {
 				return err
 			}
+			if !c.Flags().Changed("count") {
+				f.budget = plan.DefaultBudget
+			}
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error { return f.run(ctx, args[0], out, diag) })
 		},
 	}
 	c.Flags().StringVar(&f.design.revision, "protocol", "", "`REVISION` of the design (default the file's, else "+plan.Default+")")
 	c.Flags().StringArrayVar(&f.design.sets, "set", nil, "choose an option of a decision: `NAME=TOKEN` or ID=TOKEN; may be repeated")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
-	c.Flags().IntVar(&f.count, "count", planCount, "over how many schedules")
+	c.Flags().IntVar(&f.count, "count", planCount, "number of schedules; unless it is given, a large plan may get fewer")
 	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")
-	c.Flags().StringVar(&f.level, "faults", "light", "fault `LEVEL` that is considered: "+strings.Join(scenarios.Levels(), ", "))
+	c.Flags().StringVar(&f.level, "faults", "light", "fault `LEVEL`: "+strings.Join(generate.Levels(), ", "))
 	c.Flags().StringSliceVar(&f.ask, "ask", nil, "the `QUESTIONS`, with commas between them (default those of the file, else all)")
-	c.Flags().BoolVar(&f.show, "show", false, "print the scenario that is made of the plan instead of running it")
-	c.Flags().StringVar(&f.seed, "seed", "", "with --show: that of this `SEED`, with its faults (default: the calm one)")
-	c.Flags().BoolVar(&f.example, "example", false, "print an example of a plan")
+	c.Flags().BoolVar(&f.show, "show", false, "print the scenario of one partition instead of running the plan")
+	c.Flags().StringVar(&f.partition, "partition", "", "with --show: the `TOPIC-N` to print (default the first)")
+	c.Flags().StringVar(&f.seed, "seed", "", "with --show: include the faults of this `SEED` (default none)")
+	c.Flags().BoolVar(&f.example, "example", false, "print an example plan")
+	c.AddCommand(planImportCommand(asJSON))
 	return c
 }
 
 // onlyShown refuses what a plan that is only shown does not do.
 func (f *planFlags) onlyShown(c *cobra.Command) error {
-	allowed := []string{"protocol", "set", "seed", "json"}
+	allowed := []string{"protocol", "set", "seed", "json", "partition"}
 	switch {
 	case !f.show:
 		return nil
@@ -97,7 +105,10 @@ func (f *planFlags) parse() (o plan.Options, err error) {
 	if f.seed != "" && !f.show {
 		return o, together("seed", "of a scenario that is shown", "--show --seed N", "--seed-start N --count 1, to run one schedule")
 	}
-	o.Count, o.Jobs = f.count, f.jobs
+	if f.partition != "" && !f.show {
+		return o, together("partition", "of a scenario that is shown", "--show --partition TOPIC-N")
+	}
+	o.Count, o.Jobs, o.Budget = f.count, f.jobs, f.budget
 	return o, nil
 }
 
@@ -133,7 +144,7 @@ func (f *planFlags) run(ctx context.Context, file string, out, diag io.Writer) e
 		return f.print(p, o, out)
 	}
 	bar := newBar(diag, o.Count, "plan")
-	o.Each = func() { bar.Add(1) }
+	o.Progress = func(fraction float64) { _ = bar.Set(int(fraction * float64(o.Count))) }
 	r, err := p.Run(ctx, o)
 	bar.Exit()
 	if err != nil {
@@ -160,14 +171,14 @@ func (f *planFlags) print(p *plan.Plan, o plan.Options, out io.Writer) error {
 		}
 		v.Seed = &n
 	}
-	text := p.Scenario(v)
-	if text == "" {
-		return together("show", "no partition of the plan can be in a scenario", "plan without --show, which says why")
+	text, err := p.PartitionScenario(f.partition, v)
+	if err != nil {
+		return err
 	}
 	if *f.json {
 		printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{{Name: p.Name, Text: text}}})
 		return nil
 	}
-	_, err := io.WriteString(out, text)
+	_, err = io.WriteString(out, text)
 	return err
 }

@@ -41,7 +41,7 @@ func TestPlanExitStatus(t *testing.T) {
 	}{
 		{"nothing", []string{"--ask", "Q1,Q5"}, 0, []string{"Q1  What will be lost", "NEVER.", "Q5  Is it finished?", "YES.", "exit status 0"}},
 		{"a group reads again", []string{"--ask", "Q3"}, 1, []string{"90 records read again", "mirrorsim run", "exit status 1"}},
-		{"all", nil, 1, []string{"Q1  ", "Q2  ", "Q3  ", "Q4  ", "Q5  ", "This rests on:"}},
+		{"all", nil, 1, []string{"Q1  ", "Q2  ", "Q3  ", "Q4  ", "Q5  ", "Assumptions:"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			code, out, diag := command(append([]string{"plan", file, "--count", "6"}, c.args...)...)
@@ -89,11 +89,28 @@ func TestPlanShowRuns(t *testing.T) {
 		t.Fatalf("%v: %s%s", err, text, diag)
 	}
 	r := reportOf(t, "mirrorsim run "+scn+" --seed 3 --faults light")
-	if r.Verdict != "holds" || r.Protocol.Revision != "hardened" || r.Events < 1000 || len(r.Failures) > 0 {
+	if r.Verdict != "holds" || r.Protocol.Revision != "hardened" || r.Events < 500 || len(r.Failures) > 0 {
 		t.Errorf("%+v", r)
 	}
-	if code, out, diag := command("plan", file, "--show"); code != 0 || !strings.HasPrefix(out, "# Made of the plan failover-and-back, on the calm schedule.\n") || diag != "" {
+	history := filepath.Join(t.TempDir(), "3.jsonl")
+	for _, args := range [][]string{{"run", scn, "--quiet", "--history", history}, {"check", history}} {
+		if code, out, diag := command(args...); code != 0 {
+			t.Errorf("%v: exit status %d: %s%s", args, code, out, diag)
+		}
+	}
+	if code, out, diag := command("plan", file, "--show"); code != 0 || !strings.HasPrefix(out, "# Partition orders-0 of plan failover-and-back, default schedule.\n") || diag != "" {
 		t.Errorf("exit status %d: %s%s", code, out, diag)
+	}
+}
+
+func TestPlanImport(t *testing.T) {
+	const tools = "../../scenarios/testdata/kafka/tools/"
+	code, text, diag := command("plan", "import", "--source", tools+"a", "--mirror", tools+"b", "--state", "PAUSED")
+	if code != 0 || !strings.Contains(diag, "leader epochs") {
+		t.Fatalf("exit status %d: %s", code, diag)
+	}
+	if code, out, _ := command("plan", planFile(t, text), "--count", "2"); code != 1 || !strings.Contains(out, "about 67 records lost") {
+		t.Errorf("exit status %d: %s", code, out)
 	}
 }
 
@@ -116,6 +133,9 @@ func TestBadInputOfPlans(t *testing.T) {
 		{"seed of a scenario", []string{"plan", file, "--show", "--seed", "x"}, []string{"x", "0 to"}},
 		{"revision", []string{"plan", file, "--protocol", "hardend"}, []string{"hardend", "hardened"}},
 		{"decision", []string{"plan", file, "--set", "marker=epok"}, []string{"epok", "epoch-and-offset"}},
+		{"partition", []string{"plan", file, "--show", "--partition", "orders-7"}, []string{"no partition orders-7", "orders-0"}},
+		{"import of nothing", []string{"plan", "import"}, []string{"--source", "kafka-topics"}},
+		{"import of no directory", []string{"plan", "import", "--source", "none/such"}, []string{"none/such"}},
 		{"example of a file", []string{"plan", "--example", file}, []string{"1 argument", "plan FILE"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

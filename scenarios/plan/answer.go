@@ -5,185 +5,211 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/scenarios/runner"
 )
 
-// answers folds the outcomes of runs, which are in the order of their seeds.
-type answers struct {
-	*runner
-	report *PlanReport
-	runs   []*outcome
+func (s *simulation) report(d *runner.Design) *PlanReport {
+	r := &PlanReport{Schema: "mirrorsim.plan/1", Version: runner.Version, Plan: s.Name, File: s.File, Revision: d.Revision,
+		Set: map[string]string{}, Faults: s.options.Level.String(), SeedStart: s.options.Start, Count: s.options.Count, Runs: s.seeds,
+		StoppedEarly: !s.done(), Factor: 1, Partitions: len(s.parts), Simulated: len(s.classes), Warnings: s.warnings(), Notes: s.notes(),
+		Violations: s.violations()}
+	for _, x := range d.Sets {
+		r.Set[x.Name] = x.Token
+	}
+	doubts := s.doubts()
+	for _, q := range s.Ask {
+		a := &answerer{simulation: s, doubts: doubts, said: map[Unanswered]bool{},
+			result: Answer{Question: q.String(), Text: q.Text(), Items: []Item{}, Unanswered: []Unanswered{}}}
+		a.answer(q)
+		r.Answers = append(r.Answers, a.result)
+	}
+	r.Exit = r.exit()
+	return r
 }
 
-// answer answers a question.
-func (a *answers) answer(q Question) Answer {
-	x := Answer{Question: q.String(), Text: q.Text(), Items: []Item{}, Unanswered: []Unanswered{}}
-	if !a.nobody(q) {
-		a.unfit(&x, q)
-	}
-	switch q {
-	case Lost:
-		a.lost(&x)
-	case Discarded:
-		a.discarded(&x)
-	case Groups:
-		a.groups(&x)
-	case Writing:
-		a.writing(&x)
-	case Finished:
-		a.finished(&x)
-	}
-	a.conclude(&x, q)
-	return x
-}
-
-// unfit says of which partitions nothing can be said.
-func (a *answers) unfit(x *Answer, q Question) {
-	for i := range a.plan.Topics {
-		t := &a.plan.Topics[i]
-		for k := range t.Partitions {
-			if p := &t.Partitions[k]; p.unfit != "" && (q != Groups || a.read(i, k)) {
-				x.not(p.title(), p.unfit)
+// violations reports each property for the class that violates it most often.
+func (s *simulation) violations() []Violation {
+	all := []Violation{}
+	for _, c := range s.classes {
+		for _, v := range c.results.violations {
+			v.Sentence, v.Command = s.translate(c.parts[0], v.Sentence), s.command(c.parts[0], v.Seed)
+			if i := slices.IndexFunc(all, func(o Violation) bool { return o.Property == v.Property }); i < 0 {
+				all = append(all, v)
+			} else if v.Runs > all[i].Runs {
+				all[i] = v
 			}
 		}
 	}
+	return all
+}
+
+// answerer builds the answer to one question.
+type answerer struct {
+	*simulation
+	doubts map[*part]string
+	said   map[Unanswered]bool
+	result Answer
+}
+
+func (a *answerer) answer(q Question) {
 	switch {
-	case len(a.runs) > 0 || a.script == nil:
-	case a.report.StoppedEarly:
-		x.not("", "it was stopped before a run was made")
+	case q == Groups && a.GroupsSaid && len(a.Groups) == 0:
+		a.nobody("groups", "skipped")
+		return
+	case q == Writing && a.ProducersSaid && len(a.Producers) == 0:
+		a.nobody("producers", "written")
+		return
+	case !a.done():
+		a.open("", "interrupted after "+several(a.seeds, "run"))
+	}
+	if n := len(a.unknown); n > 0 {
+		a.open("", "the file lists as unknown: "+a.unknown[0]+when(n > 1, " (and "+several(n-1, "other fact")+")"))
+	}
+	if a.seeds > 0 {
+		[questions]func(){a.lost, a.discarded, a.groups, a.writing, a.finished}[q]()
+	}
+	a.conclude(q)
+}
+
+// nobody answers a question about groups or producers where the file says that there are none.
+func (a *answerer) nobody(who, what string) {
+	x := &a.result
+	x.Answer, x.Sentence, x.Bound = Never, "The plan has no "+who+".", new(min(1, 3/float64(max(a.seeds, 1))))
+	x.Items = append(x.Items, Item{Subject: "all " + who, What: what, Answer: Never, Of: a.seeds, Sentence: "there are none"})
+}
+
+// open notes that part of the question is not answered.
+func (a *answerer) open(subject, why string) {
+	if u := (Unanswered{subject, why}); !a.said[u] {
+		a.said[u] = true
+		a.result.Unanswered = append(a.result.Unanswered, u)
+	}
+}
+
+// add adds an item. If there is a doubt about it, it stays only as a lower bound, never as a zero.
+func (a *answerer) add(p *part, i Item, doubts ...string) {
+	doubt := cmp.Or(a.doubts[p], cmp.Or(doubts...))
+	if doubt != "" {
+		a.open(i.Subject, doubt)
+	}
+	if doubt == "" || i.Runs > 0 {
+		a.result.Items = append(a.result.Items, i)
+	}
+}
+
+// unreached says in how many runs the steps did not get far enough to count, or returns "".
+func (a *answerer) unreached(t *tally, what string) string {
+	if t.of == a.seeds {
+		return ""
+	}
+	return fmt.Sprintf("%s in %d of %s", what, a.seeds-t.of, several(a.seeds, "run"))
+}
+
+// conclude puts the worst items first and sums them up.
+func (a *answerer) conclude(q Question) {
+	x := &a.result
+	x.Items = worstFirst(x.Items)
+	has := func(answer string) bool {
+		return slices.ContainsFunc(x.Items, func(i Item) bool { return i.Answer == answer })
+	}
+	switch {
+	case has(Certain):
+		x.Answer, x.Sentence = Certain, "In every run "+found(x, q)
+	case has(Possible):
+		x.Answer, x.Sentence = Possible, "In some runs "+found(x, q)
+	case len(x.Items) == 0:
+		x.Answer, x.Sentence = NotAnswered, "Nothing could be counted."
+	case len(x.Unanswered) > 0:
+		x.Answer, x.Sentence = NotAnswered, "Only part of the question could be answered."
 	default:
-		x.not("", "no run was made that begins with the numbers of the file")
+		x.Answer, x.Bound = Never, new(min(1, 3/float64(a.seeds)))
+		x.Sentence = fmt.Sprintf("%s in %s (95%% upper bound per partition: %.3g%%).", nothingFound[q], several(a.seeds, "run"), 100**x.Bound)
 	}
 }
 
-// nobody tells whether the file says that there is nobody whom the question is about: that is an answer, whatever runs show.
-func (a *answers) nobody(q Question) bool {
-	return q == Groups && a.plan.GroupsSaid && len(a.plan.Groups) == 0 || q == Writing && a.plan.ProducersSaid && len(a.plan.Producers) == 0
-}
-
-// none is the item of a question that is about nobody.
-func (a *answers) none(subject, what string) Item {
-	return Item{Subject: subject, What: what, Answer: Never, Of: len(a.runs), Sentence: "there is none"}
-}
-
-// read tells whether a group of the plan reads a partition.
-func (a *answers) read(topic, partition int) bool {
-	return slices.ContainsFunc(a.plan.Groups, func(g Group) bool {
-		return slices.ContainsFunc(g.Offsets, func(o GroupOffset) bool { return o.Topic == topic && o.Partition == partition })
+// worstFirst orders items by records, then by frequency. It sorts indexes, since items are large.
+func worstFirst(items []Item) []Item {
+	order := make([]int, len(items))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(i, k int) int {
+		return cmp.Or(cmp.Compare(items[k].Most, items[i].Most), items[k].Runs-items[i].Runs, i-k)
 	})
+	sorted := make([]Item, len(items))
+	for i, k := range order {
+		sorted[i] = items[k]
+	}
+	return sorted
 }
 
-// not notes that a part of the question is not answered.
-func (x *Answer) not(subject, why string) {
-	if n := (Unanswered{subject, why}); !slices.Contains(x.Unanswered, n) {
-		x.Unanswered = append(x.Unanswered, n)
-	}
-}
+var nothingFound = [questions]string{Lost: "Nothing was lost", Discarded: "Nothing was discarded",
+	Groups: "No group skipped or reread a record", Writing: "No producer wrote to the old side after the stop",
+	Finished: "Nothing was left unfinished"}
 
-// conclude makes the answer of the items.
-func (a *answers) conclude(x *Answer, q Question) {
-	x.Items = slices.DeleteFunc(x.Items, func(i Item) bool {
-		if i.Of == 0 && len(a.runs) > 0 {
-			x.not(i.Subject, "in no run the steps got so far"+whyNot[q])
-		}
-		return i.Of == 0 && !a.nobody(q)
-	})
-	x.Answer = NotAnswered
-	rank := []string{NotAnswered, Never, Possible, Certain}
-	for _, i := range x.Items {
-		if slices.Index(rank, i.Answer) > slices.Index(rank, x.Answer) {
-			x.Answer = i.Answer
-		}
-	}
-	if x.Answer == NotAnswered && len(x.Unanswered) == 0 {
-		x.not("", "no partition that it is about can be in a run; see the other questions")
-	}
-	if x.Answer == Never && len(a.runs) > 0 {
-		least := len(a.runs)
-		for _, i := range x.Items {
-			least = min(least, i.Of)
-		}
-		bound := min(1, 3/float64(least))
-		x.Bound = &bound
-	}
-	x.Sentence = a.sentence(x, q)
-}
+var verbs = map[string]string{"lost": "lost", "discarded": "discarded", "skipped": "skipped", "read-again": "read again",
+	"written": "written to the old side after the stop"}
 
-// whyNot is where the reason is told why no run got so far.
-var whyNot = [questions]string{Lost: ": see Q5", Discarded: ": see Q5", Groups: ": the group did not resume there, see Q5"}
+// found completes the sentence of an answer with the sum of each item's worst run.
+func found(x *Answer, q Question) string {
+	var subjects, totals []string
+	sums := map[string]amount{}
+	for k := range x.Items {
+		if i := &x.Items[k]; i.Runs > 0 {
+			subjects = append(subjects, i.Subject)
+			sums[i.What] = amount{records: sums[i.What].records + i.Most, about: sums[i.What].about || i.About}
+		}
+	}
+	for _, what := range []string{"lost", "discarded", "skipped", "read-again", "written"} {
+		if sum := sums[what]; sum.records > 0 {
+			totals = append(totals, when(sum.about, "about ")+records(sum.records)+" "+verbs[what])
+		}
+	}
+	partial := when(len(x.Unanswered) > 0, " Part of the question is not answered, so there may be more.")
+	if q == Finished {
+		return "something is unfinished: " + list(few(subjects)) + "." + partial
+	}
+	return fmt.Sprintf("records are affected. At worst: %s (%s).%s", list(totals), list(few(subjects)), partial)
+}
 
 // tally counts an amount over runs.
 type tally struct {
-	of, runs    int
-	least, most int64
-	about       bool
-	worst       *outcome
-	at          amount // of the worst
+	of, runs int // runs that got far enough, and runs with records
+	least    int64
+	about    bool
+	worst    amount
+	seed     uint64 // of the worst
 }
 
-// take counts one run that got so far.
-func (t *tally) take(x *outcome, n amount) {
-	t.of++
-	if n.records == 0 {
-		return
+// take counts the runs of a sample and reports whether they are the first or the worst so far.
+func (t *tally) take(s sample, n amount) bool {
+	worst := t.of == 0 || n.records > t.worst.records
+	if worst {
+		t.worst, t.seed = n, s.seed
 	}
-	if t.runs++; t.runs == 1 {
-		t.least = n.records
-	}
-	t.least = min(t.least, n.records)
-	t.about = t.about || n.about
-	if n.records > t.most {
-		t.most, t.worst, t.at = n.records, x, n
-	}
-}
-
-// put puts what was counted into an item.
-func (a *answers) put(i *Item, t *tally) {
-	i.Runs, i.Of, i.Least, i.Most, i.About = t.runs, t.of, t.least, t.most, t.about
-	switch {
-	case t.runs == 0:
-		i.Answer = Never
-	case t.runs == len(a.runs):
-		i.Answer = Certain
-	default:
-		i.Answer = Possible
-	}
-	if t.worst != nil {
-		ranges := t.at.ranges
-		slices.SortFunc(ranges, func(x, y Range) int { return cmp.Compare(x.First, y.First) })
-		i.Worst = &Worst{t.worst.seed, t.most, t.at.acknowledged, ranges, a.command(t.worst.seed)}
-	}
-}
-
-// often says in how many runs.
-func often(i *Item) string {
-	switch {
-	case i.Runs == 0:
-		return fmt.Sprintf("in none of %s", runs(i.Of))
-	case i.Runs == i.Of:
-		return fmt.Sprintf("in each of %s", runs(i.Of))
-	}
-	return fmt.Sprintf("in %d of %s", i.Runs, runs(i.Of))
-}
-
-func runs(n int) string { return checkers.Several(n, "run", "runs") }
-
-// item is an item about a partition.
-func item(what string, x *Partition) Item {
-	return Item{Subject: x.title(), Topic: x.topic.Name, Partition: &x.Index, What: what}
-}
-
-// violations are the properties that fell.
-func (a *answers) violations() {
-	for _, x := range a.runs {
-		for k, property := range x.properties {
-			i := slices.IndexFunc(a.report.Violations, func(v Violation) bool { return v.Property == property })
-			if i < 0 {
-				i = len(a.report.Violations)
-				a.report.Violations = append(a.report.Violations, Violation{Property: property, Sentence: x.violations[k],
-					Seed: x.seed, Command: a.command(x.seed)})
-			}
-			a.report.Violations[i].Runs++
+	t.of += s.runs
+	t.about = t.about || s.estimate
+	if n.records > 0 {
+		if t.runs == 0 || n.records < t.least {
+			t.least = n.records
 		}
+		t.runs, t.about = t.runs+s.runs, t.about || n.about
 	}
+	return worst
+}
+
+// item reports a tally for partition p on cluster c.
+func (a *answerer) item(what string, p *part, c int, t *tally) Item {
+	i := Item{Subject: p.title(), Topic: p.load.topic.Name, Partition: &p.Index, Cluster: a.Clusters[c].Name, What: what,
+		Answer: Never, Runs: t.runs, Of: t.of, Least: t.least, Most: t.worst.records, About: t.about}
+	if t.runs == 0 {
+		i.Sentence = "no records " + verbs[what] + " in " + several(t.of, "run")
+		return i
+	}
+	if i.Answer = Possible; t.runs == a.seeds {
+		i.Answer = Certain
+	}
+	i.Worst = &Worst{t.seed, i.Most, t.worst.acknowledged, t.worst.ranges, a.command(p, t.seed)}
+	i.Sentence = fmt.Sprintf("%s record%s %s in %d of %s", i.amount(), when(i.Most != 1, "s"), verbs[what], t.runs, several(t.of, "run"))
+	return i
 }

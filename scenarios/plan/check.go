@@ -27,7 +27,7 @@ func (p *parser) checkSide(f map[string]*yaml.Node, c int, s *Side, what string)
 	}
 	for _, b := range s.ISR {
 		if f["isr"] != nil && f["replicas"] != nil && !slices.Contains(s.Replicas, b) {
-			p.fail(f["isr"], fmt.Sprint(b), "the ISR of "+what+" has a broker that is no replica", words(s.Replicas)...)
+			p.fail(f["isr"], fmt.Sprint(b), "the ISR of "+what+" has a broker that is not a replica", words(s.Replicas)...)
 		}
 	}
 	if f["leader"] != nil && f["replicas"] != nil {
@@ -39,10 +39,6 @@ func (p *parser) checkSide(f map[string]*yaml.Node, c int, s *Side, what string)
 			p.fail(f["epochs"], fmt.Sprint(last.Start), fmt.Sprintf("the newest epoch of %s begins above its end %d", what, s.End),
 				upTo(s.End))
 		}
-		if e := s.LeaderEpoch; e != nil && *e < last.Epoch {
-			p.fail(f["leader-epoch"], fmt.Sprint(*e), fmt.Sprintf("the leader epoch of %s is below its newest epoch", what),
-				fmt.Sprintf("%d or more", last.Epoch))
-		}
 	}
 }
 
@@ -52,7 +48,7 @@ func (p *parser) checkLeader(n *yaml.Node, cluster *Cluster, s *Side, what strin
 	case s.Leader < 0 && len(up) > 0:
 		p.fail(n, n.Value, "nobody leads "+what+", though an in-sync replica is up", words(up)...)
 	case s.Leader >= 0 && !slices.Contains(up, s.Leader):
-		p.fail(n, n.Value, "the leader of "+what+" is no in-sync replica that is up",
+		p.fail(n, n.Value, "the leader of "+what+" is down or not in the ISR",
 			append(words(up), "none, where no in-sync replica is up")...)
 	}
 }
@@ -83,28 +79,30 @@ func (p *parser) checkPartition(f map[string]*yaml.Node, t *Topic, x *Partition)
 	}
 	aged := x.LagAge != nil || source.Age != nil || copied.Age != nil
 	behind := source.End - copied.End
+	least, most := valueOr(source.HighWatermark, source.End)-copied.End, source.End-valueOr(copied.HighWatermark, copied.End)
 	switch {
-	case behind < 0 && (x.Lag != nil && *x.Lag > 0 || !aged):
+	case behind < 0 && aged:
+		source.End = copied.End // the source was measured first
+	case behind < 0 && x.Lag != nil && *x.Lag > 0:
 		p.fail(f[to], fmt.Sprint(copied.End), fmt.Sprintf("%s is mirrored to %d on %s, beyond its end %d on %s", what, copied.End, to,
 			source.End, from), upTo(source.End), "age: the time since the end on "+from+" was measured")
-	case x.Lag != nil && *x.Lag != behind && behind >= 0 && !aged:
+	case x.Lag != nil && behind >= 0 && !aged && (*x.Lag < least || *x.Lag > most):
 		p.fail(f["lag"], fmt.Sprint(*x.Lag), fmt.Sprintf("the lag of %s is not the difference of its ends, %d - %d", what, source.End,
 			copied.End), fmt.Sprint(behind), "lag-age: the time since the lag was measured")
 	}
 }
 
 func (p *parser) checkStopped(f map[string]*yaml.Node, x *Partition, copied *Side, to, what string) {
-	if n := f["lag"]; n != nil {
+	if n := f["lag"]; n != nil && *x.Lag != 0 {
 		p.fail(n, n.Value, what+" is STOPPED: it has no lag", "a partition without lag")
 	}
 	n := f["mirrored-end"]
 	if n == nil {
-		p.fail(f["state"], "STOPPED", what+" is STOPPED, and nothing says from where on the records of "+to+" are its own",
+		p.fail(f["state"], "STOPPED", what+" is STOPPED, but the offset at which "+to+" took over is missing",
 			"mirrored-end: OFFSET, that of the producer reset (MIRROR_PID_RESET) on "+to)
 		return
 	}
-	if *x.MirroredEnd >= copied.End || *x.MirroredEnd < copied.Start {
-		p.fail(n, n.Value, fmt.Sprintf("the producer reset of the stop stands at this offset, which is not in the log of %s on %s", what, to),
-			fmt.Sprintf("%d to %d", copied.Start, copied.End-1))
+	if *x.MirroredEnd > copied.End {
+		p.fail(n, n.Value, fmt.Sprintf("the failover offset of %s is beyond its log end on %s", what, to), upTo(copied.End))
 	}
 }

@@ -1,13 +1,12 @@
-// Package plan answers what an operator asks before a failover or a failback. What enters is his plan, a YAML or JSON file
-// that PLAN.md describes: the numbers that his tools show of his clusters, and the steps that he intends. What leaves are
-// answers to five questions, over many schedules: what is lost, what a failback discards, what groups skip or read again,
-// who still writes to the old side, and what is not finished.
+// Package plan predicts what a failover or failback will cost. A plan file describes two real clusters and the intended steps.
+// The report says what is lost, discarded, skipped or read again, written to the old side, and left unfinished.
 //
-// Read file.go first (what a plan is; example.go has one), then how it is read: parse.go, parse_topics.go and parse_steps.go
-// on top of reader.go, with shape.go (what a key takes, for errors), check.go (contradictory numbers are refused) and fit.go
-// (numbers with which no run can begin). How it becomes a scenario whose start has those numbers: scale.go (offsets that run
-// to billions become a short log, and back), scenario.go, setup.go, intend.go (the steps) and vary.go (what a schedule
-// changes). How that is run: run.go, observe.go and outcome.go (what one run came to, in the operator's numbers), with
-// turned.go (transactions that the stop aborted), unseen.go (what nobody has measured) and words.go (the operator's names).
-// What all runs come to: answer.go, answers.go and sentence.go; report.go is that as JSON, text.go for people.
+//	p, err := plan.Parse("failover.yaml", src)
+//	report, err := p.Run(ctx, plan.Options{Count: 200, Level: faults.Light})
+//
+// Each partition becomes a scenario whose brokers boot from the described state. Equivalent partitions form a class, which is
+// simulated once per seed. A run's outcome names pieces of the log, and each partition of the class measures them with its own
+// offsets. Consumer groups are replayed against the outcome. [Import] writes a plan from the output of Kafka's tools.
+//
+// docs/plans.md describes the file and the method.
 package plan

@@ -1,15 +1,15 @@
-# What is known of two clusters, and what is intended: a failover of the topic orders from east to west, and the way back.
-# Every number is as the tools show it. mirrorsim plan FILE says what comes of it; PLAN.md describes every key.
+# A failover of the topic orders from east to west, then a mirror back to east.
+# Run it with mirrorsim plan FILE. docs/plans.md describes every key.
 plan: failover-and-back
 measured: 30s                     # how long ago the numbers were taken
 
 clusters:
-  east: {controllers: 3}          # down: [2] for brokers that are down; reachable: false where there is no way to them
+  east: {controllers: 3}          # down: [2] for brokers that are down; reachable: false for a network partition
   west: {}
 
 mirrors:
   to-west: {name: dr, from: east, to: west}
-  to-east: {name: dr, from: west, to: east}    # the same name, as lookup-over=same-name asks for
+  to-east: {name: dr, from: west, to: east}    # the same name, which some revisions require
 
 topics:
   orders:
@@ -27,7 +27,7 @@ topics:
 
 groups:                           # kafka-consumer-groups --describe, on both clusters
   billing:
-    active: false                 # true: a member goes on reading until the group is moved
+    active: false                 # true: a member keeps reading until the group is moved
     offsets:
       orders:
         0: {east: 1499990, west: 1499900}

@@ -26,7 +26,9 @@ type Plan struct {
 
 	GroupsSaid, ProducersSaid bool // the file says which there are, if only that there are none
 
-	overridden string // the flags that stand above the file
+	overridden string   // the flags that stand above the file
+	unknown    []string // facts that the file declares missing
+	ignored    []string // topic configs that are not simulated
 }
 
 // Default is the revision of a plan whose file and command name none.
@@ -60,6 +62,9 @@ type Topic struct {
 	Mirror     int // into Mirrors: the one that it is in
 	Configs    [2]Configs
 	Partitions []Partition
+
+	compacted bool    // cleanup.policy includes compact on either cluster
+	tiered    [2]bool // remote.storage.enable
 }
 
 // Configs are the topic configs that matter here.
@@ -79,16 +84,8 @@ type Partition struct {
 	MirroredEnd *int64 // STOPPED: where the destination's own records begin
 	LastEpoch   *int64 // STOPPED: the last mirrored epoch that is recorded
 
-	topic   *Topic
-	line    int
-	unfit   string // why no scenario can begin with these numbers; "" if one can
-	leftOut []leftOut
-}
-
-// leftOut is a replica that the scenario does not have: out of the ISR, though its broker is up.
-type leftOut struct {
-	side   int
-	broker int64
+	line   int
+	reason record.Reason // of FAILED; NoReason if it is not given or the model does not know it
 }
 
 // Side is a partition on one cluster.
@@ -118,7 +115,6 @@ type GroupOffset struct {
 	Topic     int
 	Partition int // into the topic's Partitions
 	At        [2]int64
-	line      int
 }
 
 // Producer is an application that writes.
@@ -225,9 +221,6 @@ func ParseQuestions(words []string) (list []Question, err error) {
 	return slices.Compact(list), nil
 }
 
-// source is the cluster that the topic is mirrored from.
-func (p *Plan) source(t *Topic) int { return p.Mirrors[t.Mirror].From }
-
 // age is how old what is known of one side of a partition is.
 func (p *Plan) age(s *Side) id.Duration {
 	if s.Age != nil {
@@ -236,26 +229,10 @@ func (p *Plan) age(s *Side) id.Duration {
 	return p.Measured
 }
 
-// mirrored is where the destination's log ends that came from the source.
-func (p *Plan) mirrored(x *Partition) int64 {
-	if x.MirroredEnd != nil {
-		return *x.MirroredEnd
-	}
-	return x.Sides[p.Mirrors[x.topic.Mirror].To].End
-}
-
-// reachable tells whether the source of a topic can be read from the other cluster: some broker of it is up, and there is a
-// way.
-func (p *Plan) reachable(c int) bool { return p.Clusters[c].Reachable && !p.dark(c) }
-
 // dark tells whether every broker that the file names of a cluster is down.
 func (p *Plan) dark(c int) bool {
-	for _, b := range p.brokers(c) {
-		if !slices.Contains(p.Clusters[c].Down, b) {
-			return false
-		}
-	}
-	return len(p.brokers(c)) > 0
+	brokers := p.brokers(c)
+	return len(brokers) > 0 && len(p.Clusters[c].up(brokers)) == 0
 }
 
 // brokers are the brokers of a cluster that the file names, ascending.
@@ -278,11 +255,3 @@ func named[T any](list []T, name func(*T) string) (names []string) {
 }
 
 func (p *Plan) clusterNames() []string { return []string{p.Clusters[0].Name, p.Clusters[1].Name} }
-func (p *Plan) mirrorNames() []string {
-	return named(p.Mirrors, func(m *Mirror) string { return m.Name })
-}
-func (p *Plan) topicNames() []string { return named(p.Topics, func(t *Topic) string { return t.Name }) }
-func (p *Plan) groupNames() []string { return named(p.Groups, func(g *Group) string { return g.Name }) }
-func (p *Plan) producerNames() []string {
-	return named(p.Producers, func(x *Producer) string { return x.Name })
-}

@@ -1,260 +1,282 @@
 package plan
 
 import (
+	"fmt"
+	"math/bits"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
 )
 
-// at is one record at its place in the log of a cluster of the scenario.
-type at struct {
-	cluster    int
-	offset     int64
-	key, value uint64
-}
-
-// observer looks at one run while it goes on, for what only the moment shows: where a group resumed and what it had read
-// before, what producers wrote to a side after its fence, and where logs were cut.
+// observer watches one run and builds its outcome from snapshots of the two logs.
 type observer struct {
-	script *script
-	groups map[id.Node]int // by client
-
-	moves   []*move
-	reads   []*reading
-	fenced  []copied // the old side, from the stop of a mirror on: no producer may write there
-	wrote   []wrote
-	cuts    []cut
-	aligned []copied // to the other side
-	acked   map[acked]bool
-	kept    map[copied][]at // what an old side had when it was aligned
-}
-
-// acked is where a client heard that its batch stands. Those of a plan have one record each.
-type acked struct {
-	copied
-	offset int64
-}
-
-// reading is what a group has read of a partition on the cluster that it reads from.
-type reading struct {
-	group     int
+	*script
+	lines     map[int]line
+	nodes     []string
+	ledger    *ledger.Ledger // nil until the first event after the boot
 	partition id.Partition
-	cluster   int
-	until     int64 // the end of its last read there
-	moving    *move // it has resumed on the other cluster, and read nothing there yet
+	outcome   outcome
+
+	pieces  map[batchID]piece
+	written []writtenBatch
+	acked   map[[2]int64]bool // by cluster and base offset
+
+	changed  [2]bool // since the boot, the leader has changed or restarted, or the log was truncated
+	crashed  id.Set
+	fenced   [2]bool      // the other cluster has taken over from this one
+	stopping [2]*snapshot // the source's log when a stop on this cluster began
+	aligning [2]*alignment
+	syncing  [2]int // the mirror whose offset sync is under way
 }
 
-// move is a group's going on on another cluster.
-type move struct {
-	group          int
-	partition      id.Partition
-	from, to       int
-	before, resume int64 // its offset on the old cluster, and where it goes on on the new one
-	again, skipped []at
-	committed      int64 // on the new cluster; -1: nothing
+// batchID identifies a batch on any replica, even if a mirror has rewritten its epoch or producer id.
+type batchID struct {
+	base    int64
+	control record.Control
+	first   record.Record
 }
 
-// copied is a partition on a cluster.
-type copied struct {
-	partition id.Partition
-	cluster   int
-}
-
-// wrote is a record that a producer wrote to the old side behind the fence.
-type wrote struct {
-	partition id.Partition
-	record    at
-}
-
-// cut is the lowest offset that the leader of a log was cut to.
-type cut struct {
-	partition id.Partition
-	cluster   int
-	offset    int64
-	anew      bool // and the log was begun anew
-}
-
-func (s *script) observer(nodes []string) *observer {
-	o := &observer{script: s, groups: map[id.Node]int{}, acked: map[acked]bool{}, kept: map[copied][]at{}}
-	for n, name := range nodes {
-		if i := slices.Index(s.groups, name); i >= 0 {
-			o.groups[id.Node(n)] = i
-		}
+func idOf(b *record.Batch) batchID {
+	x := batchID{base: b.Base, control: b.Control}
+	if len(b.Records) > 0 {
+		x.first = b.Records[0]
 	}
+	return x
+}
+
+type writtenBatch struct {
+	piece
+	producerID int64
+}
+
+// alignment is a cluster on its way to becoming a mirror.
+type alignment struct {
+	before    snapshot
+	truncated int64 // the lowest offset that its leader truncated to, or -1
+	restarted bool
+	aligned   bool
+}
+
+func (s *script) observer(nodes []string, lines map[int]line) *observer {
+	o := &observer{script: s, lines: lines, nodes: nodes, pieces: map[batchID]piece{}, acked: map[[2]int64]bool{}}
+	o.fenced[s.part.from] = s.part.state == record.Stopped
+	o.outcome.stray.fenced = o.fenced[s.part.from]
 	return o
 }
 
-// look takes an event.
-func (o *observer) look(l *checkers.Ledger, e *event.Event) {
-	switch e.Kind {
-	case event.ConsumerMoved:
-		if g, ok := o.groups[e.Node]; ok && e.To == 0 {
-			o.moved(l, g, e)
-		}
-	case event.ConsumerRead:
-		if g, ok := o.groups[e.Node]; ok {
-			o.read(g, e)
-		}
-	case event.StateCommitted:
-		if record.State(e.To) == record.Stopping {
-			o.fence(e.Partition, 1-int(o.script.clusterOf(e)))
-		}
-	case event.Appended:
-		if event.Origin(e.Cause) == event.FromClient && e.Batch != nil {
-			o.appended(l, e)
-		}
-	case event.ProduceReturned:
-		if e.To == codeOK {
-			o.acked[acked{copied{e.Partition, int(e.From)}, e.Offset}] = true
-		}
-	case event.Truncated:
-		o.truncated(l, e)
-	case event.Aligned:
-		o.aligned = append(o.aligned, copied{e.Partition, int(o.script.clusterOf(e))})
-		o.keep(l, e)
-	}
-}
-
-// codeOK is an answer without an error.
-const codeOK = 0
-
-// acknowledged tells whether a client has heard that a record is stored, on either cluster: a copy has the offset of its source.
-func (o *observer) acknowledged(p id.Partition, r at) bool {
-	return o.acked[acked{copied{p, 0}, r.offset}] || o.acked[acked{copied{p, 1}, r.offset}]
-}
-
-// clusterOf is the cluster of the broker that an event is of: brokers are numbered cluster by cluster.
-func (s *script) clusterOf(e *event.Event) id.Cluster {
-	if int(e.Node) < s.brokerCount(0) {
+// clusterOf returns the cluster of a broker. Brokers are numbered cluster by cluster.
+func (o *observer) clusterOf(n id.Node) int {
+	if int(n) < len(o.part.sides[0].roles) {
 		return 0
 	}
 	return 1
 }
 
-func (o *observer) reading(group int, p id.Partition) *reading {
-	for _, r := range o.reads {
-		if r.group == group && r.partition == p {
-			return r
+// listen names each batch when it first appears, those of the initial logs included.
+func (o *observer) listen(e *event.Event) {
+	if e.Kind == event.IntentChanged {
+		o.partition = e.Partition
+	}
+	if e.Kind != event.Appended || e.Partition != o.partition {
+		return
+	}
+	key, c := idOf(e.Batch), o.clusterOf(e.Node)
+	if _, known := o.pieces[key]; known {
+		return
+	}
+	x := piece{cluster: c, base: key.base}
+	switch {
+	case !e.Batch.IsData():
+		x.kind = control
+	case event.Origin(e.Cause) == event.FromClient:
+		i := slices.IndexFunc(o.clients, func(k *client) bool { return k.name == o.nodes[key.first.Key-1] })
+		x.kind, x.burst = produced, o.clients[i].bursts[key.first.Value]
+		o.written = append(o.written, writtenBatch{x, e.Batch.ProducerID})
+		if o.fenced[c] {
+			o.outcome.stray.add(x)
+		}
+	default:
+		x.mark = o.part.rank(key.base)
+		if x.base = o.part.marks[x.mark]; x.base < o.part.common {
+			x.cluster = bothClusters
 		}
 	}
-	r := &reading{group: group, partition: p, cluster: o.script.home(group)}
-	o.reads = append(o.reads, r)
-	return r
+	o.pieces[key] = x
 }
 
-// moved takes a group's position that is not where its last read ended.
-func (o *observer) moved(l *checkers.Ledger, group int, e *event.Event) {
-	r := o.reading(group, e.Partition)
-	to := int(e.From)
-	if to == r.cluster {
+// look follows stops and alignments.
+func (o *observer) look(l *ledger.Ledger, e *event.Event) {
+	o.ledger = l
+	for c, source := range o.stopping {
+		if source != nil && l.State(id.Cluster(c), o.partition) == record.Stopped {
+			o.endStop(c)
+		}
+	}
+	if e.Kind == event.Crashed {
+		o.crashed = o.crashed.With(e.Node)
+	}
+	if e.Partition != o.partition {
 		return
 	}
-	if r.moving == nil {
-		r.moving = &move{group: group, partition: e.Partition, from: r.cluster, to: to}
-		o.moves = append(o.moves, r.moving)
+	switch c := o.clusterOf(e.Node); e.Kind {
+	case event.StateEntered:
+		o.entered(c, record.State(e.To))
+	case event.ProduceReturned:
+		if wire.Code(e.To) == wire.OK {
+			o.acked[[2]int64{int64(e.From), e.Offset}] = true
+		}
+	case event.BecameLeader:
+		o.changed[c] = o.changed[c] || o.nodes[e.Node] != brokerName(c, 0) || o.crashed.Has(e.Node)
+	case event.Truncated:
+		o.changed[c] = true
+		if leader, _ := l.Leader(id.Cluster(c), o.partition); leader == e.Node && o.aligning[c] != nil {
+			o.aligning[c].truncate(e)
+		}
+	case event.Aligned:
+		if a := o.aligning[c]; a != nil {
+			a.aligned = true
+		}
 	}
-	m := r.moving
-	m.resume, m.before = e.Offset, r.until
-	if committed, _, ok := l.CommittedOffset(e.Node, id.Cluster(m.from), e.Partition); ok {
-		m.before = max(m.before, committed)
-	}
-	m.committed = -1
-	if committed, _, ok := l.CommittedOffset(e.Node, id.Cluster(to), e.Partition); ok {
-		m.committed = committed
-	}
-	o.compare(l, m)
 }
 
-// compare finds what the group is going to read again, and what it passes over: the records of the new log at or above its
-// position that it had read, and those below that it had not. What stands below the new log's start it passes over too.
-func (o *observer) compare(l *checkers.Ledger, m *move) {
-	from, to := o.log(l, m.from, m.partition), o.log(l, m.to, m.partition)
-	m.again, m.skipped = nil, nil
-	if from == nil || to == nil {
-		return
+func (a *alignment) truncate(e *event.Event) {
+	a.restarted = a.restarted || event.TruncateCause(e.Cause) == event.RestartedAt || e.Offset == 0 && e.End > 0
+	if e.Offset < e.End && (a.truncated < 0 || e.Offset < a.truncated) {
+		a.truncated = e.Offset
 	}
-	read := map[int64]record.Record{}
-	for _, b := range from.Batches() {
-		for n, x := range b.Records {
-			if off := b.OffsetOf(n); b.IsData() && off < m.before {
-				read[off] = x
-			} else if b.IsData() && off < min(m.resume, to.Start) {
-				m.skipped = append(m.skipped, at{m.from, off, x.Key, x.Value})
+}
+
+func (o *observer) entered(c int, state record.State) {
+	switch {
+	case state == record.Failed:
+		o.outcome.failed = true
+	case state == record.Preparing && o.aligning[c] == nil:
+		o.followMoves()
+		o.aligning[c], o.fenced[1-c] = &alignment{before: o.snapshot(c), truncated: -1}, false
+	case state == record.Stopping && o.stopping[c] == nil && o.ledger.State(id.Cluster(c), o.partition) != record.Stopped:
+		o.endAlignment(c)
+		source := o.snapshot(1 - c)
+		o.stopping[c], o.fenced[c], o.fenced[1-c], o.outcome.stray.fenced = &source, false, true, true
+	}
+}
+
+// step acts on the cue of a scenario line.
+func (o *observer) step(l *ledger.Ledger, s *format.Step) {
+	o.ledger = l
+	switch x := o.lines[s.Line]; x.cue {
+	case moveGroupCue:
+		o.groupEvent(groupEvent{kind: groupsMove, step: x.step, cluster: o.Steps[x.step].To})
+	case waitEndedCue:
+		if why := o.unmet(&o.Steps[x.step]); why != "" {
+			o.outcome.problems = append(o.outcome.problems, stepProblem{step: x.step,
+				why: fmt.Sprintf("the wait timed out after %v: %s", o.Steps[x.step].Within, why)})
+		}
+	}
+}
+
+// unmet says why the condition of a wait does not hold, or returns "".
+func (o *observer) unmet(s *Step) string {
+	c := id.Cluster(o.Mirrors[s.Mirror].To)
+	state := o.ledger.State(c, o.partition)
+	switch lag, known := o.ledger.Lag(c, o.partition); {
+	case s.Act == actWaitForState && state != s.State:
+		return "the partition is " + state.String()
+	case s.Act == actWaitForLag && (!known || lag != 0):
+		return "the lag is not known to be 0, and the partition is " + state.String()
+	}
+	return ""
+}
+
+// deliver notes when the mirror synchronises or lowers committed offsets. A leader also lowers them when it starts; at the boot
+// that is ignored, since the real leader did not restart.
+func (o *observer) deliver(_ id.Duration, from, to id.Node, body wire.Body) {
+	switch m := body.(type) {
+	case *wire.BoundOffsetRequest:
+		o.syncing[o.clusterOf(to)] = o.mirrorIndex(m.Mirror, o.clusterOf(to))
+	case *wire.BoundOffsetResponse:
+		if c := o.clusterOf(from); m.Code == wire.OK {
+			o.groupEvent(groupEvent{kind: offsetsSynced, cluster: c, mirror: o.syncing[c]})
+		}
+	case *wire.LowerOffsetsRequest:
+		if c := o.clusterOf(from); o.changed[c] {
+			o.groupEvent(groupEvent{kind: offsetsLowered, cluster: c})
+		}
+	}
+}
+
+// mirrorIndex finds a mirror of cluster c. The simulation numbers distinct mirror names from 1.
+func (o *observer) mirrorIndex(m id.Mirror, c int) int {
+	var names []string
+	for _, x := range o.Mirrors {
+		if !slices.Contains(names, x.Resource) {
+			names = append(names, x.Resource)
+		}
+	}
+	return slices.IndexFunc(o.Mirrors, func(x Mirror) bool { return x.To == c && x.Resource == names[m-1] })
+}
+
+func (o *observer) groupEvent(e groupEvent) {
+	e.logs = [2]snapshot{o.snapshot(0), o.snapshot(1)}
+	if e.kind == groupsMove {
+		e.later = e.logs[e.cluster]
+	}
+	events := &o.outcome.groups.events
+	if n := len(*events); n == 0 || fmt.Sprint((*events)[n-1]) != fmt.Sprint(e) {
+		*events = append(*events, e)
+	}
+}
+
+// followMoves adds to each move the records that have been mirrored since. A group that has already read them reads them again.
+func (o *observer) followMoves() {
+	for i := range o.outcome.groups.events {
+		e := &o.outcome.groups.events[i]
+		if e.kind != groupsMove {
+			continue
+		}
+		now := o.snapshot(e.cluster).pieces
+		n := len(e.later.pieces)
+		if n > len(now) || !slices.Equal(now[:n], e.later.pieces) {
+			continue
+		}
+		for n < len(now) && slices.Contains(e.logs[1-e.cluster].pieces, now[n]) {
+			n++
+		}
+		e.later.pieces = now[:n]
+	}
+}
+
+// standingLog returns the leader's log or, without a leader, that of the first in-sync replica.
+func (o *observer) standingLog(c int) *ledger.Shadow {
+	n, _ := o.ledger.Leader(id.Cluster(c), o.partition)
+	if n == id.None {
+		n = id.Node(bits.TrailingZeros64(uint64(o.ledger.ISR(id.Cluster(c), o.partition))))
+	}
+	return o.ledger.Log(n, o.partition)
+}
+
+// snapshot describes the log of cluster c. A log that does not consist of whole, adjacent pieces makes the outcome an estimate.
+func (o *observer) snapshot(c int) snapshot {
+	log, marks := o.standingLog(c), o.part.marks
+	s := snapshot{start: o.part.rank(log.Start), epoch: record.NoPosition}
+	_, s.leaderEpoch = o.ledger.Leader(id.Cluster(c), o.partition)
+	next := marks[s.start]
+	for _, b := range log.Batches() {
+		x := o.pieces[idOf(b)]
+		if n := len(s.pieces); n == 0 || s.pieces[n-1] != x {
+			o.outcome.estimate = o.outcome.estimate || b.Base != next
+			if s.pieces, next = append(s.pieces, x), b.Last+1; x.kind == initialData {
+				next = marks[x.mark+1]
 			}
 		}
-	}
-	for _, b := range to.Batches() {
-		for n, x := range b.Records {
-			off := b.OffsetOf(n)
-			seen := read[off] == x || off < from.Start && off < m.before
-			switch {
-			case !b.IsData():
-			case off >= m.resume && seen:
-				m.again = append(m.again, at{m.to, off, x.Key, x.Value})
-			case off < m.resume && !seen:
-				m.skipped = append(m.skipped, at{m.to, off, x.Key, x.Value})
-			}
+		if b.Last < log.HighWatermark {
+			s.committed, s.epoch = len(s.pieces), b.LeaderEpoch
 		}
 	}
-}
-
-// log is the log of a partition's leader, or where nobody leads the longest that a broker of the cluster has.
-func (o *observer) log(l *checkers.Ledger, c int, p id.Partition) (longest *checkers.Shadow) {
-	if n, _ := l.Leader(id.Cluster(c), p); n != id.None {
-		return l.Log(n, p)
-	}
-	first := c * o.script.brokerCount(0)
-	for n := first; n < first+o.script.brokerCount(c); n++ {
-		if s := l.Log(id.Node(n), p); s != nil && (longest == nil || s.End > longest.End) {
-			longest = s
-		}
-	}
-	return longest
-}
-
-func (o *observer) read(group int, e *event.Event) {
-	r := o.reading(group, e.Partition)
-	if int(e.From) != r.cluster {
-		r.cluster, r.moving, r.until = int(e.From), nil, 0
-	}
-	r.until = max(r.until, e.End)
-}
-
-func (o *observer) fence(p id.Partition, old int) {
-	for i := range o.fenced {
-		if o.fenced[i].partition == p {
-			o.fenced[i].cluster = old
-			return
-		}
-	}
-	o.fenced = append(o.fenced, copied{p, old})
-}
-
-func (o *observer) appended(l *checkers.Ledger, e *event.Event) {
-	c := int(o.script.clusterOf(e))
-	if !slices.Contains(o.fenced, copied{e.Partition, c}) {
-		return
-	}
-	for n, x := range e.Batch.Records {
-		o.wrote = append(o.wrote, wrote{e.Partition, at{c, e.Batch.OffsetOf(n), x.Key, x.Value}})
-	}
-}
-
-func (o *observer) truncated(l *checkers.Ledger, e *event.Event) {
-	c := o.script.clusterOf(e)
-	leader, _ := l.Leader(c, e.Partition)
-	if leader != e.Node || e.Offset >= e.End || event.TruncateCause(e.Cause) == event.CutToLastStable {
-		return
-	}
-	anew := event.TruncateCause(e.Cause) == event.RestartedAt || e.Offset == 0
-	for i := range o.cuts {
-		if x := &o.cuts[i]; x.partition == e.Partition && x.cluster == int(c) {
-			x.offset, x.anew = min(x.offset, e.Offset), x.anew || anew
-			return
-		}
-	}
-	o.cuts = append(o.cuts, cut{e.Partition, int(c), e.Offset, anew})
+	o.outcome.estimate = o.outcome.estimate || log.End != next
+	return s
 }

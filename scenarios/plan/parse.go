@@ -3,28 +3,43 @@ package plan
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v4"
 
+	"mirrorsim/model/metadata"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/setting"
 )
 
 var (
 	topKeys = []string{"plan", "measured", "protocol", "set", "settings", "ask", "clusters", "mirrors", "topics", "groups",
-		"producers", "steps"}
+		"producers", "steps", "unknown"}
 	topRequired = []string{"plan", "clusters", "mirrors", "topics", "steps"}
 	reserved    = regexp.MustCompile(`\.(paused|stopped|removed)$|^\.{1,2}$`)
 	kafkaName   = regexp.MustCompile(`^[a-zA-Z0-9._-]{1,249}$`)
 )
 
-// mostPartitions bounds a plan: each partition is a log of its own in every run.
-const mostPartitions = 100
-
 // parser makes a plan of nodes.
 type parser struct {
 	reader
 	plan *Plan
+
+	clusterNames, mirrorNames, topicNames, groupNames, producerNames nameList
+	partitionNames                                                   []nameList // by topic
+}
+
+// nameList holds the names of one kind in the order of the file.
+type nameList struct {
+	names []string
+	index map[string]int
+}
+
+func (l *nameList) add(name string) {
+	if l.index == nil {
+		l.index = map[string]int{}
+	}
+	l.index[name], l.names = len(l.names), append(l.names, name)
 }
 
 // Parse reads a plan. The error is a *format.SyntaxError with all that is wrong with the file, at most ten.
@@ -57,7 +72,6 @@ func Parse(file string, src []byte) (*Plan, error) {
 	if err := p.err(); err != nil {
 		return nil, err
 	}
-	p.plan.fit()
 	return p.plan, nil
 }
 
@@ -69,7 +83,7 @@ func (p *parser) sound() bool {
 
 func (p *parser) head(f map[string]*yaml.Node) {
 	if n := f["plan"]; n != nil {
-		if p.plan.Name = p.text(n, "the plan's name"); !kafkaName.MatchString(p.plan.Name) {
+		if p.plan.Name = p.text(n, "the plan's name"); !kafkaName.MatchString(p.plan.Name) || strings.Trim(p.plan.Name, ".") == "" {
 			p.fail(n, wordOf(n), "not a name", legal)
 		}
 	}
@@ -93,6 +107,9 @@ func (p *parser) head(f map[string]*yaml.Node) {
 			s := setting.Default()
 			return s.Set(key, value)
 		})
+	}
+	if n := f["unknown"]; n != nil && (n.Kind != yaml.SequenceNode || len(n.Content) > 0) {
+		p.plan.unknown = p.words(n, "unknown")
 	}
 	p.plan.Ask = Questions()
 	if n := f["ask"]; n != nil {
@@ -131,6 +148,7 @@ func (p *parser) clusters(n *yaml.Node) {
 		return
 	}
 	for i, x := range list {
+		p.clusterNames.add(x.name)
 		c := &p.plan.Clusters[i]
 		*c = Cluster{Name: x.name, Controllers: 1, Reachable: true}
 		if !kafkaName.MatchString(x.name) {
@@ -138,7 +156,8 @@ func (p *parser) clusters(n *yaml.Node) {
 		}
 		f := p.fields(x.value, "a cluster", []string{"controllers", "down", "reachable"}, nil)
 		if v := f["controllers"]; v != nil {
-			c.Controllers = int(p.number(v, "the number of controllers", 1, 3))
+			c.Controllers = int(p.number(v, "the number of controllers", 1, 99))
+			c.Controllers = min(c.Controllers, 3) // more standbys change nothing
 		}
 		if v := f["down"]; v != nil {
 			c.Down = p.ids(v, "down")
@@ -192,10 +211,10 @@ func (p *parser) mirrors(n *yaml.Node) {
 			m.To = 1 - m.From
 		}
 		if v := f["groups"]; v != nil {
-			m.Groups = p.words(v, "groups")
+			m.Groups = p.patterns(v, "groups")
 		}
 		if v := f["exclude-groups"]; v != nil {
-			m.NoGroups = p.words(v, "exclude-groups")
+			m.NoGroups = p.patterns(v, "exclude-groups")
 		}
 		if !kafkaName.MatchString(m.Resource) || reserved.MatchString(m.Resource) {
 			p.fail(x.key, m.Resource, "not a name for a mirror", legal+", and no end in .paused, .stopped or .removed")
@@ -205,6 +224,7 @@ func (p *parser) mirrors(n *yaml.Node) {
 				p.fail(x.key, m.Resource, "cluster "+names[m.To]+" has a mirror of this name already", "another name")
 			}
 		}
+		p.mirrorNames.add(m.Name)
 		p.plan.Mirrors = append(p.plan.Mirrors, m)
 	}
 	if n.Kind == yaml.MappingNode && len(n.Content) == 0 {
@@ -212,17 +232,29 @@ func (p *parser) mirrors(n *yaml.Node) {
 	}
 }
 
-// index is where a name stands in a list of names; -1, with an error, where it does not.
-func (p *parser) index(n *yaml.Node, what, word string, names []string) int {
-	i := slices.Index(names, word)
-	switch {
-	case i >= 0, slices.Contains(p.refused[what], word):
-	case len(names) == 0:
+// patterns reads a list of group names and RE2 patterns.
+func (p *parser) patterns(n *yaml.Node, what string) []string {
+	list := p.words(n, what)
+	for _, w := range list {
+		if !metadata.ValidEntries([]string{w}) {
+			p.fail(n, w, "not a group name or an RE2 pattern")
+		}
+	}
+	return list
+}
+
+// index returns the position of a name in a list. For an unknown name it notes an error and returns -1.
+func (p *parser) index(n *yaml.Node, what, word string, known nameList) int {
+	switch i, ok := known.index[word]; {
+	case ok:
+		return i
+	case slices.Contains(p.refused[what], word):
+	case len(known.names) == 0:
 		p.none(n, word, what)
 	default:
-		p.fail(n, word, "there is no such "+what, names...)
+		p.fail(n, word, "there is no such "+what, known.names...)
 	}
-	return i
+	return -1
 }
 
 // none says once of a sort of things that the file has none, whatever names one.
@@ -234,7 +266,7 @@ func (p *parser) none(n *yaml.Node, word, what string) {
 }
 
 // indexes are the places of the words of a node in a list of names.
-func (p *parser) indexes(n *yaml.Node, what string, names []string) (list []int) {
+func (p *parser) indexes(n *yaml.Node, what string, names nameList) (list []int) {
 	for _, w := range p.words(n, what+"s") {
 		if i := p.index(n, what, w, names); i >= 0 {
 			list = append(list, i)

@@ -3,7 +3,6 @@ package plan
 import (
 	"fmt"
 	"slices"
-	"strconv"
 
 	"go.yaml.in/yaml/v4"
 
@@ -23,28 +22,25 @@ func (p *parser) groups(n *yaml.Node) {
 			g.Reset = p.oneOf(v, "a value of auto.offset.reset", "earliest", "latest")
 		}
 		if v := f["offsets"]; v != nil {
-			p.offsets(v, &g)
-			if len(v.Content) == 0 && v.Kind == yaml.MappingNode {
+			before := len(p.errs)
+			if p.offsets(v, &g); len(g.Offsets) == 0 && len(p.errs) == before && (before == 0 || len(v.Content) == 0) {
 				p.fail(v, "", "group "+x.name+" has no offsets", "TOPIC: {PARTITION: {CLUSTER: OFFSET, CLUSTER: OFFSET}}")
 			}
 		}
+		p.groupNames.add(g.Name)
 		p.plan.Groups = append(p.plan.Groups, g)
 	}
 }
 
 func (p *parser) offsets(n *yaml.Node, g *Group) {
 	for _, x := range p.pairs(n, "the offsets of group "+g.Name) {
-		ti := p.index(x.key, "topic", x.name, p.plan.topicNames())
+		ti := p.index(x.key, "topic", x.name, p.topicNames)
 		if ti < 0 {
 			continue
 		}
-		t := &p.plan.Topics[ti]
-		var names []string
-		for i := range t.Partitions {
-			names = append(names, strconv.Itoa(t.Partitions[i].Index))
-		}
+		names := p.partitionNames[ti]
 		for _, y := range p.pairs(x.value, "the offsets of group "+g.Name+" of topic "+x.name) {
-			if len(names) == 0 {
+			if len(names.names) == 0 {
 				continue // which is said of the topic
 			}
 			if pi := p.index(y.key, "partition of topic "+x.name, y.name, names); pi >= 0 {
@@ -56,16 +52,15 @@ func (p *parser) offsets(n *yaml.Node, g *Group) {
 
 func (p *parser) groupOffset(x pair, g *Group, ti, pi int) {
 	names := p.plan.clusterNames()
-	o := GroupOffset{Topic: ti, Partition: pi, line: x.key.Line}
+	o := GroupOffset{Topic: ti, Partition: pi}
 	f := p.fields(x.value, "group "+g.Name, names, names)
-	part := &p.plan.Topics[ti].Partitions[pi]
 	for c, name := range names {
 		n := f[name]
 		o.At[c] = -1
 		if n == nil {
 			continue
 		}
-		if n.Value == "none" {
+		if isNone(n) {
 			if g.Reset == "" {
 				p.fail(n, n.Value, "group "+g.Name+" has no committed offset on "+name+", and nothing says where it begins to read there",
 					"reset: earliest", "reset: latest")
@@ -73,13 +68,6 @@ func (p *parser) groupOffset(x pair, g *Group, ti, pi int) {
 			continue
 		}
 		o.At[c] = p.number(n, "a committed offset", 0, largest)
-		end := part.Sides[c].End
-		if part.MirroredEnd == nil {
-			end = max(part.Sides[0].End, part.Sides[1].End) // an offset may be synchronised before its records are
-		}
-		if o.At[c] > end {
-			p.fail(n, n.Value, fmt.Sprintf("group %s has committed this on %s, beyond the end %d", g.Name, name, end), upTo(end))
-		}
 	}
 	if o.At[0] < 0 && o.At[1] < 0 {
 		p.fail(x.key, x.name, "group "+g.Name+" has a committed offset of this partition on neither cluster",
@@ -99,12 +87,12 @@ func (p *parser) producers(n *yaml.Node) {
 			w.Cluster = max(0, slices.Index(names, p.oneOf(v, "a cluster", names...)))
 		}
 		if v := f["topics"]; v != nil {
-			w.Topics = p.indexes(v, "topic", p.plan.topicNames())
+			w.Topics = p.indexes(v, "topic", p.topicNames)
 		}
 		if v := f["rate"]; v != nil {
 			w.Rate = p.number(v, "the rate in records a second", 1, 1_000_000_000)
 		}
-		if v := f["acks"]; v != nil {
+		if v := f["acks"]; v != nil && v.Value != "-1" {
 			w.Acks = p.oneOf(v, "a number of acknowledgements", "all", "1", "0")
 		}
 		if v := f["transactional"]; v != nil {
@@ -117,6 +105,7 @@ func (p *parser) producers(n *yaml.Node) {
 		if w.Transactional && (w.Acks != "all" || !w.Idempotent) {
 			p.fail(f["transactional"], "true", "a transactional producer is idempotent and waits for all in-sync replicas", "acks: all")
 		}
+		p.producerNames.add(w.Name)
 		p.plan.Producers = append(p.plan.Producers, w)
 	}
 }
@@ -209,14 +198,14 @@ func (w *intent) body(n *yaml.Node, s *Step) {
 	case s.Act == actWaitForLag, s.Act == actWaitForState:
 		w.wait(n, s)
 	case s.Act == actStopProducers:
-		s.Names = w.indexes(n, "producer", w.plan.producerNames())
+		s.Names = w.indexes(n, "producer", w.producerNames)
 		w.leave(n, s)
 	case s.Act == actMoveProducers, s.Act == actMoveGroups:
 		w.move(n, s)
 	case s.Act == actWait:
 		s.For = w.duration(n, "how long to wait")
 	case s.Act == actRestore:
-		if s.To = w.index(n, "cluster", w.text(n, "a cluster"), w.plan.clusterNames()); s.To >= 0 {
+		if s.To = w.index(n, "cluster", w.text(n, "a cluster"), w.clusterNames); s.To >= 0 {
 			w.dark[s.To] = false
 		}
 	}
@@ -253,13 +242,13 @@ func (w *intent) mirrorsOf(t int) (names []string) {
 
 func (w *intent) mirrorAndTopics(n *yaml.Node, f map[string]*yaml.Node, s *Step) {
 	if v := f["mirror"]; v != nil {
-		s.Mirror = w.index(v, "mirror", w.text(v, "a mirror"), w.plan.mirrorNames())
+		s.Mirror = w.index(v, "mirror", w.text(v, "a mirror"), w.mirrorNames)
 	}
 	if s.Mirror >= 0 && f["mirror"] != nil {
 		w.lit(f["mirror"], s, w.plan.Mirrors[s.Mirror].To)
 	}
 	if v := f["topics"]; v != nil {
-		s.Topics = w.indexes(v, "topic", w.plan.topicNames())
+		s.Topics = w.indexes(v, "topic", w.topicNames)
 		return
 	}
 	for i := range w.plan.Topics {
@@ -297,11 +286,11 @@ func (w *intent) wait(n *yaml.Node, s *Step) {
 }
 
 func stateOf(word string) record.State {
-	for x := record.Unknown; ; x++ {
-		if x.String() == word {
-			return x
-		}
+	if word == "LOG_ALIGNMENT" {
+		return record.Preparing
 	}
+	state, _ := record.ParseState(word)
+	return state
 }
 
 // leave notes that producers do not write any more.
@@ -315,23 +304,23 @@ func (w *intent) leave(n *yaml.Node, s *Step) {
 }
 
 func (w *intent) move(n *yaml.Node, s *Step) {
-	what, names := "group", w.plan.groupNames()
+	what, names := "group", w.groupNames
 	if s.Act == actMoveProducers {
-		what, names = "producer", w.plan.producerNames()
+		what, names = "producer", w.producerNames
 	}
 	f := w.fields(n, s.Act, []string{what + "s", "to"}, []string{"to"})
 	if v := f["to"]; v != nil {
-		s.To = w.index(v, "cluster", w.text(v, "a cluster"), w.plan.clusterNames())
+		s.To = w.index(v, "cluster", w.text(v, "a cluster"), w.clusterNames)
 		w.lit(v, s, s.To)
 	}
 	if v := f[what+"s"]; v != nil {
 		s.Names = w.indexes(v, what, names)
 	} else {
-		for i := range names {
+		for i := range names.names {
 			s.Names = append(s.Names, i)
 		}
 	}
-	if len(names) == 0 {
+	if len(names.names) == 0 {
 		w.none(n, "", what)
 	}
 	for _, i := range s.Names {

@@ -1,15 +1,17 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
+
+	"mirrorsim/model/record"
 )
 
 func (p *parser) topics(n *yaml.Node) {
-	partitions := 0
 	for _, x := range p.pairs(n, "topics") {
 		t := Topic{Name: x.name, Configs: [2]Configs{{MinInSync: 1}, {MinInSync: 1}}}
 		if !kafkaName.MatchString(x.name) || strings.HasPrefix(x.name, "__") {
@@ -17,7 +19,7 @@ func (p *parser) topics(n *yaml.Node) {
 		}
 		f := p.fields(x.value, "a topic", []string{"mirror", "configs", "partitions"}, []string{"mirror", "partitions"})
 		if v := f["mirror"]; v != nil {
-			if t.Mirror = p.index(v, "mirror", p.text(v, "a mirror"), p.plan.mirrorNames()); t.Mirror < 0 {
+			if t.Mirror = p.index(v, "mirror", p.text(v, "a mirror"), p.mirrorNames); t.Mirror < 0 {
 				p.refuse("topic", x.name)
 				continue
 			}
@@ -28,54 +30,47 @@ func (p *parser) topics(n *yaml.Node) {
 		if v := f["partitions"]; v != nil && f["mirror"] != nil {
 			p.partitions(v, &t)
 		}
-		partitions += len(t.Partitions)
+		var partitions nameList
+		for i := range t.Partitions {
+			partitions.add(strconv.Itoa(t.Partitions[i].Index))
+		}
+		p.topicNames.add(t.Name)
+		p.partitionNames = append(p.partitionNames, partitions)
 		p.plan.Topics = append(p.plan.Topics, t)
 	}
-	switch {
-	case n.Kind == yaml.MappingNode && len(n.Content) == 0:
+	if n.Kind == yaml.MappingNode && len(n.Content) == 0 {
 		p.fail(n, "", "there is no topic", "NAME: {mirror: MIRROR, partitions: {0: ...}}")
-	case partitions > mostPartitions:
-		p.fail(n, strconv.Itoa(partitions), "too many partitions for one plan", "up to "+strconv.Itoa(mostPartitions))
-	}
-	for i := range p.plan.Topics {
-		t := &p.plan.Topics[i]
-		for k := range t.Partitions {
-			t.Partitions[k].topic = t
-		}
-	}
-	p.checkBrokers(n)
-}
-
-// mostBrokers is how many brokers of a cluster a scenario can have.
-const mostBrokers = 16
-
-func (p *parser) checkBrokers(n *yaml.Node) {
-	for c := range p.plan.Clusters {
-		if b := len(p.plan.brokers(c)); b > mostBrokers {
-			p.fail(n, p.plan.Clusters[c].Name, "the replicas of these topics are on "+strconv.Itoa(b)+" brokers of this cluster",
-				"topics on up to "+strconv.Itoa(mostBrokers)+" brokers")
-		}
 	}
 }
+
+// simulatedConfigs are the topic configs that affect a plan. Others are ignored, with a note.
+var simulatedConfigs = []string{"min.insync.replicas", "unclean.leader.election.enable", "mirror.support.unclean.leader.election",
+	"remote.storage.enable", "cleanup.policy"}
 
 func (p *parser) configs(n *yaml.Node, t *Topic) {
-	names := p.plan.clusterNames()
-	for _, x := range p.pairs(n, "configs") {
-		c := p.index(x.key, "cluster", x.name, names)
+	for _, side := range p.pairs(n, "configs") {
+		c := p.index(side.key, "cluster", side.name, p.clusterNames)
 		if c < 0 {
 			continue
 		}
-		k := &t.Configs[c]
-		f := p.fields(x.value, "the configs of a topic", []string{"min.insync.replicas", "unclean.leader.election.enable",
-			"mirror.support.unclean.leader.election"}, nil)
-		if v := f["min.insync.replicas"]; v != nil {
-			k.MinInSync = int(p.number(v, "min.insync.replicas", 1, mostBrokers))
-		}
-		if v := f["unclean.leader.election.enable"]; v != nil {
-			k.Unclean = p.truth(v, "unclean.leader.election.enable")
-		}
-		if v := f["mirror.support.unclean.leader.election"]; v != nil {
-			k.MirrorUnclean = p.truth(v, "mirror.support.unclean.leader.election")
+		for _, x := range p.pairs(side.value, "the configs of a topic") {
+			switch k := &t.Configs[c]; x.name {
+			case "min.insync.replicas":
+				k.MinInSync = int(p.number(x.value, x.name, 1, 1<<31-1))
+			case "unclean.leader.election.enable":
+				k.Unclean = p.truth(x.value, x.name)
+			case "mirror.support.unclean.leader.election":
+				k.MirrorUnclean = p.truth(x.value, x.name)
+			case "remote.storage.enable":
+				t.tiered[c] = p.truth(x.value, x.name)
+			case "cleanup.policy":
+				policies := append([]*yaml.Node{x.value}, x.value.Content...)
+				t.compacted = t.compacted || slices.ContainsFunc(policies, func(v *yaml.Node) bool { return strings.Contains(v.Value, "compact") })
+			case "compact": // YAML splits {cleanup.policy: delete,compact} at the comma
+				t.compacted = true
+			default:
+				p.plan.ignored = append(p.plan.ignored, clip(x.name))
+			}
 		}
 	}
 }
@@ -114,14 +109,15 @@ func (p *parser) mirrorState(f map[string]*yaml.Node, part *Partition) {
 		part.State = p.oneOf(v, "a state of a mirrored partition", states...)
 	}
 	if v := f["reason"]; v != nil {
-		part.Unreachable = p.text(v, "a reason") == "source-unreachable"
+		part.reason, _ = record.ParseReason(p.text(v, "a reason"))
+		part.Unreachable = part.reason == record.SourceUnreachable
 		if part.State != "FAILED" {
 			p.fail(v, wordOf(v), "only a FAILED partition has a reason", "state: FAILED")
 		}
 	}
 	part.Lag, part.MirroredEnd = p.offset(f["lag"], "a lag"), p.offset(f["mirrored-end"], "an offset")
 	if v := f["last-mirrored-epoch"]; v != nil {
-		e := p.number(v, "a leader epoch", 0, 1<<31-1)
+		e := p.number(v, "a leader epoch", -1, maxEpoch)
 		if part.LastEpoch = &e; part.State != "STOPPED" {
 			p.fail(v, wordOf(v), "only a STOPPED partition has a last mirrored epoch", "state: STOPPED")
 		}
@@ -152,12 +148,12 @@ func (p *parser) side(n *yaml.Node, c int, s *Side, what string) {
 	}
 	if v := f["leader"]; v != nil {
 		s.Leader = -1
-		if v.Value != "none" {
+		if !isNone(v) {
 			s.Leader = p.number(v, "the leader", 0, 1<<31-1)
 		}
 	}
 	if v := f["leader-epoch"]; v != nil {
-		e := p.number(v, "a leader epoch", 0, 1<<31-1)
+		e := p.number(v, "a leader epoch", 0, maxEpoch)
 		s.LeaderEpoch = &e
 	}
 	if v := f["log-start"]; v != nil {
@@ -177,19 +173,25 @@ func (p *parser) side(n *yaml.Node, c int, s *Side, what string) {
 	p.checkSide(f, c, s, what)
 }
 
+// maxEpoch leaves room for the elections and bumps of a run.
+const maxEpoch = 1<<31 - 1<<16
+
+// epochs reads a leader-epoch cache. The order of its keys does not matter.
 func (p *parser) epochs(n *yaml.Node, s *Side, what string) {
+	keys := map[EpochStart]*yaml.Node{}
 	for _, x := range p.pairs(n, "epochs") {
 		e, err := strconv.ParseInt(x.name, 10, 32)
-		if err != nil || e < 0 {
+		if err != nil || e < 0 || e > maxEpoch {
 			p.fail(x.key, x.name, "not a leader epoch", "EPOCH: OFFSET, such as 7: 1200")
 			continue
 		}
-		next := EpochStart{e, p.number(x.value, "an offset", 0, largest)}
-		if k := len(s.Epochs); k > 0 && (next.Epoch <= s.Epochs[k-1].Epoch || next.Start <= s.Epochs[k-1].Start) {
-			p.fail(x.key, x.name, "the epoch history of "+what+" does not ascend, in epochs and in offsets",
-				"the leader-epoch cache from its first entry on")
-			continue
+		entry := EpochStart{e, p.number(x.value, "an offset", 0, largest)}
+		keys[entry], s.Epochs = x.key, append(s.Epochs, entry)
+	}
+	slices.SortFunc(s.Epochs, func(a, b EpochStart) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.Epoch, b.Epoch)) })
+	for i := 1; i < len(s.Epochs); i++ {
+		if a, b := s.Epochs[i-1], s.Epochs[i]; b.Epoch <= a.Epoch || b.Start == a.Start {
+			p.fail(keys[b], keys[b].Value, "the epoch history of "+what+" does not ascend", "a higher start offset for each higher epoch")
 		}
-		s.Epochs = append(s.Epochs, next)
 	}
 }

@@ -14,11 +14,12 @@ import (
 	"go.uber.org/goleak"
 
 	"mirrorsim/faults"
-	"mirrorsim/scenarios"
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
-var update = flag.Bool("update", false, "rewrite the reports in testdata and the example of PLAN.md")
+var update = flag.Bool("update", false, "rewrite the reports in testdata")
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
@@ -33,7 +34,7 @@ func load(t *testing.T, name string) *Plan {
 	return parsed(t, file, string(src))
 }
 
-func parsed(t *testing.T, file, src string) *Plan {
+func parsed(t testing.TB, file, src string) *Plan {
 	t.Helper()
 	p, err := Parse(file, []byte(src))
 	if err != nil {
@@ -42,7 +43,7 @@ func parsed(t *testing.T, file, src string) *Plan {
 	return p
 }
 
-func answered(t *testing.T, p *Plan, o Options) *PlanReport {
+func answered(t testing.TB, p *Plan, o Options) *PlanReport {
 	t.Helper()
 	r, err := p.Run(context.Background(), o)
 	if err != nil {
@@ -215,13 +216,20 @@ func TestPlans(t *testing.T) {
 					}
 				}
 			}
-			golden(t, filepath.Join("testdata", c.name+".txt"), r.AppendText(nil))
-			text, err := json.MarshalIndent(r, "", " ")
-			if err != nil {
-				t.Fatal(err)
-			}
-			golden(t, filepath.Join("testdata", c.name+".json"), append(text, '\n'))
 		})
+	}
+}
+
+// These reports are the same on every fault-free schedule, so a change to the model's timing leaves them as they are.
+func TestReportLayout(t *testing.T) {
+	for _, name := range []string{"failback", "groups", "broker-down", "down-since"} {
+		r := answered(t, load(t, name), faultFree)
+		golden(t, filepath.Join("testdata", name+".txt"), r.AppendText(nil))
+		text, err := json.MarshalIndent(r, "", " ")
+		if err != nil {
+			t.Fatal(err)
+		}
+		golden(t, filepath.Join("testdata", name+".json"), append(text, '\n'))
 	}
 }
 
@@ -260,25 +268,6 @@ func TestSameReport(t *testing.T) {
 	}
 }
 
-// A run leaves the script as it was, which all runs share.
-func TestRunsShareTheScript(t *testing.T) {
-	p := load(t, "paused")
-	d, err := p.design(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	w := &runner{plan: p, design: d, options: light, script: p.write()}
-	seed := uint64(27)
-	before := w.script.text(Schedule{&seed, faults.Light})
-	x, err := w.seed(context.Background(), seed)
-	if err != nil || len(x.lost) != 2 || len(x.lost[0].ranges) == 0 {
-		t.Fatalf("%v: %+v", err, x)
-	}
-	if diff := cmp.Diff(before.text, w.script.text(Schedule{&seed, faults.Light}).text); diff != "" {
-		t.Error(diff)
-	}
-}
-
 // The scenario that --show prints for the worst seed runs to what the report says of it.
 func TestWorstRepeats(t *testing.T) {
 	p := load(t, "lag-and-live-producers")
@@ -288,11 +277,11 @@ func TestWorstRepeats(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := scenarios.Choose(s, "", nil)
+	d, err := runner.Choose(s, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := scenarios.Run(s, scenarios.Options{Protocol: d.Config}.WithLevel(seed, faults.Light))
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config}.WithLevel(seed, faults.Light))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -345,23 +334,6 @@ func TestStopped(t *testing.T) {
 	}
 }
 
-// A run that does not begin with the numbers of the file counts for nothing.
-func TestUnmade(t *testing.T) {
-	p := load(t, "failback")
-	p.Settings = append(p.Settings, Setting{Key: "delivery-timeout", Value: "1us"}) // no record is there in time
-	o := light
-	o.Count = 3
-	r := answered(t, p, o)
-	if r.Runs != 0 || r.Unmade != 3 || r.Exit != 4 || !strings.Contains(r.UnmadeWhy, "seed 0: until") {
-		t.Errorf("%d runs, %d not made: %s, exit %d", r.Runs, r.Unmade, r.UnmadeWhy, r.Exit)
-	}
-	for _, a := range r.Answers {
-		if a.Answer != NotAnswered && a.Question != "Q4" {
-			t.Errorf("%s is answered: %+v", a.Question, a)
-		}
-	}
-}
-
 // Under a revision that synchronises offsets beyond what is mirrored, a group skips what the new side writes there.
 func TestOverride(t *testing.T) {
 	p := load(t, "failback")
@@ -381,39 +353,16 @@ func TestOverride(t *testing.T) {
 	}
 }
 
-// PLAN.md has the example, and what it comes to.
-func TestPages(t *testing.T) {
-	page, err := os.ReadFile("PLAN.md")
+func TestManualNamesEveryKey(t *testing.T) {
+	page, err := os.ReadFile("../../docs/plans.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := os.ReadFile("testdata/planned.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := between(string(page), "<!-- example.yaml -->\n", "\n## Keys", "```yaml\n"+Example+"```\n\n```text\n"+string(text)+"```\n")
-	if *update {
-		if err := os.WriteFile("PLAN.md", []byte(want), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		page = []byte(want)
-	}
-	if diff := cmp.Diff(want, string(page)); diff != "" {
-		t.Errorf("PLAN.md differs; go test ./scenarios/plan -update\n%s", diff)
-	}
-	for _, keys := range [][]string{topKeys, sideKeys, acts, states[:4], questionWords()} {
-		for _, k := range keys {
-			if !strings.Contains(string(page), k) {
-				t.Errorf("PLAN.md does not speak of %s", k)
-			}
+	for _, k := range slices.Concat(topKeys, sideKeys, acts, states[:4], questionWords(), simulatedConfigs) {
+		if !strings.Contains(string(page), k) {
+			t.Errorf("docs/plans.md does not mention %s", k)
 		}
 	}
-}
-
-// between puts text between two marks.
-func between(page, from, to, text string) string {
-	i := strings.Index(page, from) + len(from)
-	return page[:i] + text + page[i+strings.Index(page[i:], to):]
 }
 
 // What --show prints parses, and printed by the format it is the same scenario, on the calm schedule and under every level.
@@ -422,7 +371,7 @@ func TestScenarios(t *testing.T) {
 		p := load(t, name)
 		seen := map[string]bool{}
 		for seed := range uint64(12) {
-			for _, level := range []scenarios.Level{faults.None, faults.Light, faults.Swarm} {
+			for _, level := range []faults.Level{faults.None, faults.Light, faults.Swarm} {
 				text := p.Scenario(Schedule{&seed, level})
 				if seen[text] && level != faults.None {
 					t.Logf("%s: seed %d is as another", name, seed)
@@ -445,17 +394,16 @@ func TestScenarios(t *testing.T) {
 // What fell is told by the operator's names, also where he calls a cluster as the scenario calls the other one.
 func TestTranslate(t *testing.T) {
 	p := parsed(t, "mine.yaml", strings.NewReplacer("east", "B", "west", "A").Replace(sound))
-	f := &folder{script: p.write(), nodes: []string{"a0", "a1", "a2", "b0", "b1"}}
-	name := f.parts[0].name
+	s := newStudy(p, &protocol.Config{})
+	name := s.newScript(s.parts[0]).topic
 	for text, want := range map[string]string{
-		"A/" + name + "-0@a1 was cut to 10, although its source B/" + name + "-0@b0 has it": "orders-0 on broker 2 of B was cut to 10, " +
+		"A/" + name + "-0@a1 was cut to 10, although its source B/" + name + "-0@b0 has it": "orders-0 on broker 1 of B was cut to 10, " +
 			"although its source orders-0 on broker 11 of A has it",
 		"the stop of B/" + name + "-0 began": "the stop of orders-0 on A began",
-		"node 3 waits for node 9":            "broker 11 of A waits for node 9",
 		"the mirror of A appended":           "the mirror of B appended",
-		"a7 says: APPEND":                    "a7 says: APPEND",
+		"a7 says: APPEND":                    "another broker of B says: APPEND",
 	} {
-		if got := f.translate(text); got != want {
+		if got := s.translate(s.parts[0], text); got != want {
 			t.Errorf("%s: %q, want %q", text, got, want)
 		}
 	}
@@ -463,20 +411,18 @@ func TestTranslate(t *testing.T) {
 
 // The commands of a report are such as a shell takes them, and what is VIOLATED has no letters of the scenario.
 func TestReportOfViolations(t *testing.T) {
-	p := parsed(t, "my plan.yaml", Example)
-	if err := p.Override("start-stop", nil); err != nil {
+	p := load(t, "failback")
+	p.File = "my plan.yaml"
+	if err := p.Override("start-stop", []string{"marker=none"}); err != nil {
 		t.Fatal(err)
 	}
-	r, err := p.Run(t.Context(), Options{Count: 6, Level: scenarios.NoFaults})
+	r, err := p.Run(t.Context(), Options{Count: 6, Level: faults.None})
 	if err != nil || len(r.Violations) == 0 {
 		t.Fatalf("%v, %d violations", err, len(r.Violations))
 	}
 	for _, v := range r.Violations {
-		if !strings.HasPrefix(v.Command, "mirrorsim plan 'my plan.yaml' --protocol start-stop --show ") || scenarioWord.MatchString(v.Sentence) {
+		if !strings.HasPrefix(v.Command, "mirrorsim plan 'my plan.yaml' --protocol start-stop --set marker=none --show ") || scenarioWord.MatchString(v.Sentence) {
 			t.Errorf("%s: %s", v.Sentence, v.Command)
 		}
-	}
-	if text := string(r.AppendText(nil)); !strings.Contains(text, "are those of the scenario, whose logs are shorter") {
-		t.Errorf("it does not say whose offsets these are:\n%s", text)
 	}
 }

@@ -43,11 +43,11 @@ func (r *reader) root(src []byte) *yaml.Node {
 }
 
 func (r *reader) notYAML(src []byte, err error) {
-	e := &format.SyntaxError{File: r.file, Line: 1, Want: []string{"what scenarios/plan/PLAN.md describes; mirrorsim plan --example prints some"},
+	e := &format.SyntaxError{File: r.file, Line: 1, Want: []string{"a plan as in docs/plans.md; mirrorsim plan --example prints one"},
 		Message: "neither YAML nor JSON: " + strings.ReplaceAll(err.Error(), "\n", " ")}
 	var at *yaml.LoadError
 	if errors.As(err, &at) {
-		e.Line, e.Message = max(at.Mark.Line, 1), "neither YAML nor JSON: "+at.Message
+		e.Line, e.Message = max(at.Mark.Line, 1), "neither YAML nor JSON: "+clip(at.Message)
 		if i := at.Mark.Index; strings.Contains(at.Message, "tab character") || i < len(src) && src[i] == '\t' {
 			e.Word, e.Message, e.Want = "\t", "YAML takes no tabs for indentation", []string{"spaces"}
 		}
@@ -55,9 +55,27 @@ func (r *reader) notYAML(src []byte, err error) {
 	r.errs = append(r.errs, e)
 }
 
+// Bounds that keep errors short, whatever the file holds.
+const (
+	maxWord     = 80   // bytes of a word in a message
+	maxScalar   = 2000 // bytes of a name or value
+	maxAccepted = 16   // alternatives in a message
+)
+
+// clip shortens a word for a message.
+func clip(word string) string {
+	if len(word) <= maxWord {
+		return word
+	}
+	return strings.ToValidUTF8(word[:maxWord], "") + "..."
+}
+
 // fail notes an error at a node; word is what is wrong, as the file has it.
 func (r *reader) fail(n *yaml.Node, word, message string, want ...string) {
-	r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: n.Line, Word: word, Message: message, Want: want})
+	if len(want) > maxAccepted {
+		want = append(want[:maxAccepted:maxAccepted], "...")
+	}
+	r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: n.Line, Word: clip(word), Message: message, Want: want})
 }
 
 // refuse notes that the entry of a name is refused: what names it later on is not wrong for that.
@@ -88,12 +106,15 @@ func onceEach(errs []*format.SyntaxError) (list []*format.SyntaxError) {
 			return e.Word != "" && o.Word == e.Word && o.Message == e.Message && slices.Equal(o.Want, e.Want)
 		}
 		if i := slices.IndexFunc(list, same); i < 0 {
-			list = append(list, e)
-		} else if line := strconv.Itoa(e.Line); e.Line > list[i].Line && !slices.Contains(again[list[i]], line) {
+			if len(list) < mostErrors {
+				list = append(list, e)
+			}
+		} else if line := strconv.Itoa(e.Line); e.Line > list[i].Line {
 			again[list[i]] = append(again[list[i]], line)
 		}
 	}
 	for e, lines := range again {
+		lines = few(lines)
 		e.Message += fmt.Sprintf(", also in %s %s", checkers.Noun(len(lines), "line", "lines"), strings.Join(lines, ", "))
 	}
 	return list
@@ -112,16 +133,18 @@ func (r *reader) pairs(n *yaml.Node, what string) (list []pair) {
 		return nil
 	}
 	r.joinThousands(n)
+	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		k, v := n.Content[i], n.Content[i+1]
 		switch {
-		case k.Kind != yaml.ScalarNode || k.Tag == "!!merge":
+		case k.Kind != yaml.ScalarNode || k.Tag == "!!merge" || len(k.Value) > maxScalar:
 			r.fail(k, wordOf(k), "not a name for an entry of "+what)
-		case slices.ContainsFunc(list, func(p pair) bool { return p.name == k.Value }):
+		case seen[k.Value]:
 			r.fail(k, k.Value, what+" has this entry already")
 		case v.Kind == yaml.AliasNode:
 			r.fail(v, "*"+v.Value, "aliases are not accepted", "the value itself")
 		default:
+			seen[k.Value] = true
 			list = append(list, pair{k.Value, k, v})
 		}
 	}
@@ -214,32 +237,41 @@ func wordOf(n *yaml.Node) string {
 
 // text is a word or a number, as it is written.
 func (r *reader) text(n *yaml.Node, what string) string {
-	if n.Kind != yaml.ScalarNode || n.Tag == "!!null" {
-		r.fail(n, wordOf(n), what+" is one word")
+	if n.Kind != yaml.ScalarNode || n.Tag == "!!null" || len(n.Value) > maxScalar {
+		r.fail(n, wordOf(n), what+" must be one word of at most 2000 bytes")
 		return ""
 	}
 	return n.Value
 }
 
-// oneOf is one of the words.
+// oneOf returns the word that the node holds. Case is ignored if no word matches exactly.
 func (r *reader) oneOf(n *yaml.Node, what string, words ...string) string {
+	before := len(r.errs)
 	s := r.text(n, what)
-	if s != "" && !slices.Contains(words, s) {
-		r.fail(n, s, "not "+what, words...)
-		return ""
+	if len(r.errs) > before || slices.Contains(words, s) {
+		return s
 	}
-	return s
+	if i := slices.IndexFunc(words, func(w string) bool { return strings.EqualFold(w, s) }); i >= 0 {
+		return words[i]
+	}
+	r.fail(n, s, "not "+what, words...)
+	return ""
+}
+
+// isNone reports whether a node says that there is no leader or offset, in any of the ways of Kafka's tools.
+func isNone(n *yaml.Node) bool {
+	return strings.EqualFold(n.Value, "none") || n.Value == "-" || n.Value == "-1"
 }
 
 // number is a whole number from least to most.
 func (r *reader) number(n *yaml.Node, what string, least, most int64) int64 {
 	v, err := strconv.ParseInt(n.Value, 10, 64)
 	if whole := strings.ReplaceAll(n.Value, ",", ""); whole != n.Value && n.Kind == yaml.ScalarNode && digits.MatchString(whole) {
-		r.fail(n, wordOf(n), "a number has no commas", whole)
+		r.fail(n, wordOf(n), "a number has no commas", clip(whole))
 		return least
 	}
 	if n.Kind != yaml.ScalarNode || err != nil || v < least || v > most {
-		r.fail(n, wordOf(n), what+" is a whole number", fmt.Sprintf("%d to %d", least, most))
+		r.fail(n, wordOf(n), what+" must be a whole number", fmt.Sprintf("%d to %d", least, most))
 		return least
 	}
 	return v
@@ -255,14 +287,21 @@ func (r *reader) offset(n *yaml.Node, what string) *int64 {
 }
 
 func (r *reader) truth(n *yaml.Node, what string) bool {
-	return r.oneOf(n, what, "true", "false") == "true"
+	switch strings.ToLower(n.Value) {
+	case "true", "yes", "on":
+		return true
+	case "false", "no", "off":
+	default:
+		r.fail(n, wordOf(n), what+" must be true or false", "true", "false")
+	}
+	return false
 }
 
 // duration is a time such as 30s.
 func (r *reader) duration(n *yaml.Node, what string) id.Duration {
 	d, err := id.ParseDuration(n.Value)
 	if n.Kind != yaml.ScalarNode || err != nil || d < 0 || d > longest {
-		r.fail(n, wordOf(n), what+" is a time", "a whole number and us, ms, s, m or h, up to 1000h, such as 30s")
+		r.fail(n, wordOf(n), what+" must be a duration", "a whole number and us, ms, s, m or h, up to 1000h, such as 30s")
 		return 0
 	}
 	return d
@@ -280,12 +319,14 @@ func (r *reader) words(n *yaml.Node, what string) (list []string) {
 		r.fail(n, wordOf(n), what+" is a list", "[NAME, NAME]")
 		return nil
 	}
+	seen := map[string]bool{}
 	for _, x := range n.Content {
 		s := r.text(x, what)
-		if slices.Contains(list, s) {
+		if seen[s] {
 			r.fail(x, s, what+" names this twice")
 			continue
 		}
+		seen[s] = true
 		list = append(list, s)
 	}
 	return list

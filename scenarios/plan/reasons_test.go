@@ -3,11 +3,8 @@ package plan
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-
-	"mirrorsim/scenarios"
 )
 
 // unanswerable are changes of the sound plan after which something cannot be answered.
@@ -51,7 +48,7 @@ func TestUnansweredHasReason(t *testing.T) {
 
 func hasReasons(t *testing.T, name string, p *Plan) {
 	t.Helper()
-	r, err := p.Run(t.Context(), Options{Count: 1, Level: scenarios.NoFaults})
+	r, err := p.Run(t.Context(), Options{Count: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,8 +56,8 @@ func hasReasons(t *testing.T, name string, p *Plan) {
 		if a.Answer == NotAnswered && (len(a.Unanswered) == 0 || a.Unanswered[0].Why == "") {
 			t.Errorf("%s: %s is not answered and has no reason", name, a.Question)
 		}
-		if slices.ContainsFunc(a.Unanswered, func(u Unanswered) bool { return strings.Contains(u.Why, "see the other questions") }) {
-			t.Errorf("%s: %s has only the reason of last resort", name, a.Question)
+		if a.Answer == Never && len(a.Unanswered) > 0 {
+			t.Errorf("%s: %s is partial and reads as an all-clear", name, a.Question)
 		}
 	}
 }
@@ -78,7 +75,7 @@ func TestFiveMistakes(t *testing.T) {
 		file + `:11: "wst": not a cluster, also in line 12, perhaps west is meant; accepted: east, west`,
 		file + `:24: "replica": unknown key of orders-0 on west, perhaps replicas is meant; accepted: replicas, isr, `,
 		file + `:25: "RUNNING": not a state of a mirrored partition; accepted: MIRRORING, PAUSED, `,
-		file + `:33: "1600000": group billing has committed this on east, beyond the end 1500020; accepted: 0 to 1500020`,
+		file + `:33: "1.6M": a committed offset must be a whole number; accepted: 0 to `,
 		file + `:36: "checkout": the file has no producers; accepted: producers: {NAME: {cluster: CLUSTER, `,
 	}
 	lines := strings.Split(err.Error(), "\n")

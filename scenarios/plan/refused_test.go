@@ -4,7 +4,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -102,17 +101,15 @@ var refusals = []struct {
 	{"epochs", "{5: 10, 7: 90}", "{5: 10, 7: 10}", 13, "7", []string{"does not ascend"}},
 	{"epochs fall", "{5: 10, 7: 90}", "{5: 10, 4: 90}", 13, "4", []string{"does not ascend"}},
 	{"epoch beyond the end", "{5: 10, 7: 90}", "{5: 10, 7: 121}", 13, "121", []string{"above its end 120"}},
-	{"leader epoch", "leader-epoch: 7", "leader-epoch: 6", 13, "6", []string{"below its newest epoch", "7 or more"}},
-	{"ISR", "isr: [1, 2]", "isr: [1, 2, 4]", 13, "4", []string{"no replica"}},
-	{"leader out of the ISR", "leader: 2", "leader: 3", 13, "3", []string{"no in-sync replica that is up", "none"}},
+	{"ISR", "isr: [1, 2]", "isr: [1, 2, 4]", 13, "4", []string{"not a replica"}},
+	{"leader out of the ISR", "leader: 2", "leader: 3", 13, "3", []string{"down or not in the ISR", "none"}},
 	{"nobody leads", "leader: 2", "leader: none", 13, "none", []string{"nobody leads orders-0 on east", "1, 2"}},
 	{"no mirrored end", "        mirrored-end: 40\n", "", 23, "STOPPED", []string{"mirrored-end: OFFSET"}},
-	{"mirrored end at the end", "mirrored-end: 40", "mirrored-end: 60", 24, "60", []string{"producer reset", "0 to 59"}},
+	{"mirrored end beyond the end", "mirrored-end: 40", "mirrored-end: 61", 24, "61", []string{"failover offset", "0 to 60"}},
 	{"last epoch of a mirroring one", "lag: 20", "lag: 20\n        last-mirrored-epoch: 7", 17, "7", []string{"only a STOPPED partition"}},
 	{"mirrored end of a mirroring one", "lag: 20", "lag: 20\n        mirrored-end: 40", 17, "40", []string{"only a STOPPED partition"}},
 	{"group without offsets", "offsets: {orders: {0: {east: 90, west: 80}}}", "offsets: {}", 26, "", []string{"group billing has no offsets"}},
 	{"group of one side", "{east: 90, west: 80}", "{east: 90}", 26, "", []string{"lacks west"}},
-	{"group beyond the end", "{east: 90, west: 80}", "{east: 121, west: 80}", 26, "121", []string{"beyond the end 120"}},
 	{"group without reset", "{east: 90, west: 80}", "{east: 90, west: none}", 26, "none", []string{"reset: earliest"}},
 	{"group of no topic", "{orders: {0: {east: 90", "{order: {0: {east: 90", 26, "order", []string{"orders", "users"}},
 	{"group of no partition", "{orders: {0: {east: 90", "{orders: {1: {east: 90", 26, "1", []string{"no such partition of topic orders"}},
@@ -178,7 +175,7 @@ func TestNoPlan(t *testing.T) {
 
 // All that is wrong with a file is told at once.
 func TestAllErrors(t *testing.T) {
-	src := strings.NewReplacer("lag: 20", "lag: 19", "mirrored-end: 40", "mirrored-end: 60", "rate: 5", "rate: x").Replace(sound)
+	src := strings.NewReplacer("lag: 20", "lag: 19", "mirrored-end: 40", "mirrored-end: 61", "rate: 5", "rate: x").Replace(sound)
 	_, err := Parse("mine.yaml", []byte(src))
 	var e *format.SyntaxError
 	if !errors.As(err, &e) || e.Line != 16 || len(e.More) != 2 || e.More[0].Line != 24 || e.More[1].Line != 28 {
@@ -221,77 +218,6 @@ func TestDarkCluster(t *testing.T) {
 	}
 	if _, err := Parse("mine.yaml", []byte(strings.Replace(dark, "- start:", "- restore: east\n- start:", 1))); err != nil {
 		t.Error(err)
-	}
-}
-
-// Why no scenario can begin with numbers that are accepted all the same.
-func TestUnfit(t *testing.T) {
-	for _, c := range []struct{ name, old, new, want string }{
-		{"state in passing", "state: MIRRORING", "state: STOPPING", "a state in passing"},
-		{"failed otherwise", "state: MIRRORING", "state: FAILED\n        reason: corrupt-batch", "another reason than source-unreachable"},
-		{"failed, and reachable", "state: MIRRORING", "state: FAILED\n        reason: source-unreachable", "has the source reachable"},
-		{"high watermark", "end: 120", "end: 120, high-watermark: 118", "its high watermark on east is 2 below its end"},
-		{"source has lost", "mirrored-end: 40", "mirrored-end: 55", "ends at 50, below 55"},
-		{"departed", "west: {replicas: [11, 12], log-start: 10, end: 100}",
-			"west: {replicas: [11, 12], log-start: 10, end: 100, epochs: {5: 10, 6: 95}}", "departed from each other below 100"},
-		{"last mirrored epoch", "mirrored-end: 40", "mirrored-end: 40\n        last-mirrored-epoch: 3", ""},
-		{"log start", "west: {replicas: [11, 12], log-start: 10, end: 100}", "west: {replicas: [11, 12], log-start: 11, end: 100}",
-			"its log start on west is above that on east"},
-		{"too few in sync", "topics:\n  orders:\n    mirror: to-west\n",
-			"topics:\n  orders:\n    configs: {west: {min.insync.replicas: 3}}\n    mirror: to-west\n", "fewer in-sync replicas than min.insync.replicas"},
-		{"single replica", "replicas: [1, 2, 3], isr: [1, 2], leader: 2", "replicas: [1]", "a single replica has had more than one leader epoch"},
-		{"unclean and out of the ISR", "topics:\n  orders:\n    mirror: to-west\n",
-			"topics:\n  orders:\n    configs: {east: {mirror.support.unclean.leader.election: true}}\n    mirror: to-west\n", ""},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			src := strings.Replace(sound, c.old, c.new, 1)
-			if src == sound {
-				t.Fatal("nothing was changed")
-			}
-			p := parsed(t, "mine.yaml", src)
-			why := p.Topics[0].Partitions[0].unfit + p.Topics[1].Partitions[0].unfit
-			if !strings.Contains(why, c.want) || (c.want == "") != (why == "") {
-				t.Errorf("%q, want %q", why, c.want)
-			}
-			if why != "" && strings.Count(p.Scenario(Schedule{}), "\ntopic ") != 2 { // those of the other topic
-				t.Errorf("the partition is in the scenario all the same:\n%s", p.Scenario(Schedule{}))
-			}
-		})
-	}
-}
-
-// A replica out of the ISR that may lead uncleanly lacks nobody knows what: with it, what was mirrored may be lost too.
-func TestUnfitUnclean(t *testing.T) {
-	unclean := []string{"orders:\n    mirror", "orders:\n    configs: {east: {unclean.leader.election.enable: true}}\n    mirror"}
-	out := []string{"isr: [1, 2], leader: 2", "isr: [2], leader: 2"}
-	for _, c := range []struct {
-		name    string
-		changes []string
-		want    bool
-	}{
-		{"its broker is down", unclean, false},
-		{"its broker is up", slices.Concat(unclean, out), true},
-		{"its broker is up, and it may not lead", out, false},
-		{"its broker is down, and comes back", append([]string{"- move-producers", "- restore: east\n- move-producers"}, unclean...), true},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			src := strings.NewReplacer(c.changes...).Replace(sound)
-			why := parsed(t, "mine.yaml", src).Topics[0].Partitions[0].unfit
-			if strings.Contains(why, "unclean.leader.election.enable may have it lead") != c.want || !c.want && why != "" {
-				t.Errorf("%q, want %v", why, c.want)
-			}
-		})
-	}
-}
-
-// A recorded position that is not of the last mirrored record is none that the stop of a scenario records.
-func TestUnfitPosition(t *testing.T) {
-	for epoch, want := range map[string]string{"2": "", "3": "its last mirrored epoch is 3, but the record below 40 is of epoch 2"} {
-		src := strings.NewReplacer("log-start: 0, end: 50}", "log-start: 0, end: 50, epochs: {2: 0, 3: 40}}",
-			"mirrored-end: 40", "mirrored-end: 40\n        last-mirrored-epoch: "+epoch).Replace(sound)
-		if why := parsed(t, "mine.yaml", src).Topics[1].Partitions[0].unfit; !strings.HasPrefix(why, want) || (want == "") != (why == "") {
-			t.Errorf("epoch %s: %q, want %q", epoch, why, want)
-		}
 	}
 }
 

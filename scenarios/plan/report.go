@@ -1,11 +1,5 @@
 package plan
 
-import (
-	"fmt"
-
-	"mirrorsim/scenarios"
-)
-
 // PlanReport is what a plan comes to, as JSON, schema mirrorsim.plan/1. Fields may be added within a version, none removed.
 type PlanReport struct {
 	Schema       string            `json:"schema"`               // mirrorsim.plan/1
@@ -17,11 +11,14 @@ type PlanReport struct {
 	Faults       string            `json:"faults"`               // the level of faults
 	SeedStart    uint64            `json:"seed_start"`           // the first seed
 	Count        int               `json:"count"`                // of schedules, as asked for
-	Runs         int               `json:"runs"`                 // that count: they were done, and began with the numbers of the file
-	StoppedEarly bool              `json:"stopped_early"`        // not all were done
-	Unmade       int               `json:"unmade"`               // runs that did not begin with the numbers of the file, and do not count
-	UnmadeWhy    string            `json:"unmade_why,omitempty"` // why the first of them did not
-	Factor       int64             `json:"factor"`               // the most records that one of the scenario stands for; 1: every one is kept
+	Runs         int               `json:"runs"`                 // schedules that were run for every partition
+	StoppedEarly bool              `json:"stopped_early"`        // it was interrupted
+	Unmade       int               `json:"unmade"`               // always 0: every run boots from the file's state
+	UnmadeWhy    string            `json:"unmade_why,omitempty"` // always empty
+	Factor       int64             `json:"factor"`               // always 1: offsets are not scaled
+	Partitions   int               `json:"partitions"`           // in the plan
+	Simulated    int               `json:"simulated"`            // classes of equivalent partitions, each simulated once per schedule
+	Warnings     []string          `json:"warnings"`             // FAILED partitions, gaps and other conditions that need attention
 	Notes        []string          `json:"notes"`                // what was taken to be so, and what differs from the file, in words
 	Answers      []Answer          `json:"answers"`              // to the questions that were asked, in order
 	Violations   []Violation       `json:"violations"`           // properties of the design that fell
@@ -33,7 +30,7 @@ const (
 	Certain     = "certain"      // in every run
 	Possible    = "possible"     // in some
 	Never       = "never"        // in none of those that were made
-	NotAnswered = "not-answered" // the file does not have what it takes, or no run got so far
+	NotAnswered = "not-answered" // nothing was found, but some or all of the question is open
 )
 
 // Answer is the answer to one question: the worst of its items. Of Q5 an item is what is not finished.
@@ -43,7 +40,7 @@ type Answer struct {
 	Answer     string       `json:"answer"`          // certain, possible, never or not-answered
 	Sentence   string       `json:"sentence"`        // the answer in words
 	Bound      *float64     `json:"bound,omitempty"` // of never: with 95 % confidence it happens in at most this share of schedules
-	Items      []Item       `json:"items"`           // what was counted, one thing each
+	Items      []Item       `json:"items"`           // what was counted, worst first
 	Unanswered []Unanswered `json:"unanswered"`      // what part of it is not answered
 }
 
@@ -55,7 +52,7 @@ type Item struct {
 	Cluster   string `json:"cluster,omitempty"`   // of whose log or mirror it is, or where a group went
 	Group     string `json:"group,omitempty"`     // of Q3
 	Producer  string `json:"producer,omitempty"`  // of Q4
-	Step      int    `json:"step,omitempty"`      // of Q5, from 1: a step that was answered with an error, or did not end
+	Step      int    `json:"step,omitempty"`      // of Q5, from 1: a step that was refused, timed out or did not complete
 	What      string `json:"what"`                // lost, discarded, skipped, read-again, written, unfinished
 
 	Answer string `json:"answer"`          // certain, possible or never
@@ -63,7 +60,7 @@ type Item struct {
 	Of     int    `json:"of"`              // how many got so far
 	Least  int64  `json:"least"`           // records, of the runs in which there were any
 	Most   int64  `json:"most"`            // likewise
-	About  bool   `json:"about"`           // some records stand within a stretch that was shortened
+	About  bool   `json:"about"`           // the count is an estimate
 	Worst  *Worst `json:"worst,omitempty"` // the run with the most
 
 	SourceEnd   *int64     `json:"source_end,omitempty"`   // of Q1: the log end of the source by the file
@@ -74,7 +71,7 @@ type Item struct {
 	CopiedAgain int64      `json:"copied_again,omitempty"` // the most records that were cut and copied again
 	Unexplained int64      `json:"unexplained,omitempty"`  // records of the worst that no failover accounts for
 	Before      *int64     `json:"before,omitempty"`       // of Q3: the group's offset on the old cluster, in the worst run
-	BeforePast  bool       `json:"before_past,omitempty"`  // that is the end by the file, and the group had read on from there
+	BeforePast  bool       `json:"before_past,omitempty"`  // that is beyond the log end in the file
 	Resume      *int64     `json:"resume,omitempty"`       // where it goes on on the new one
 	Why         string     `json:"why,omitempty"`          // of Q1 and Q2 what else is among the records, of Q3 how the two stand to each other, of Q5 what is waited for
 	State       string     `json:"state,omitempty"`        // of Q5: the first state that is not finished
@@ -101,7 +98,7 @@ type Range struct {
 type CutPoint struct {
 	Least int64 `json:"least"` // the lowest offset
 	Most  int64 `json:"most"`  // the highest
-	About bool  `json:"about"` // one of them is within a stretch that was shortened
+	About bool  `json:"about"` // the offsets are estimates
 	Runs  int   `json:"runs"`  // in which it was cut
 	Anew  int   `json:"anew"`  // in so many the log was copied again from its start
 }
@@ -123,46 +120,9 @@ type Unanswered struct {
 type Violation struct {
 	Property string `json:"property"` // by its name
 	Runs     int    `json:"runs"`     // in how many
-	Sentence string `json:"sentence"` // what contradicts it, by the names of the file; offsets are those of the scenario
+	Sentence string `json:"sentence"` // what contradicts it, by the names of the file
 	Seed     uint64 `json:"seed"`     // of the first
 	Command  string `json:"command"`  // that repeats it
-}
-
-// report folds what was done.
-func (w *runner) report() *PlanReport {
-	p := w.plan
-	r := &PlanReport{Schema: "mirrorsim.plan/1", Version: scenarios.Version, Plan: p.Name, File: p.File, Revision: w.design.Revision,
-		Set: map[string]string{}, Faults: w.options.Level.String(), SeedStart: w.options.Start, Count: w.options.Count, Factor: 1,
-		Notes: []string{}, Violations: []Violation{}}
-	for _, x := range w.design.Sets {
-		r.Set[x.Name] = x.Token
-	}
-	a := &answers{runner: w, report: r}
-	for _, x := range w.outcomes {
-		switch {
-		case x == nil:
-			r.StoppedEarly = r.StoppedEarly || w.script != nil
-		case x.unmade != "":
-			if r.Unmade++; r.UnmadeWhy == "" {
-				r.UnmadeWhy = fmt.Sprintf("seed %d: %s", x.seed, x.unmade)
-			}
-		default:
-			a.runs = append(a.runs, x)
-		}
-	}
-	r.Runs = len(a.runs)
-	if w.script != nil {
-		for _, x := range w.script.parts {
-			r.Factor = max(r.Factor, x.scales[0].factor(), x.scales[1].factor())
-		}
-	}
-	r.Notes = append(r.Notes, p.notes(w.script)...)
-	for _, q := range p.Ask {
-		r.Answers = append(r.Answers, a.answer(q))
-	}
-	a.violations()
-	r.Exit = r.exit()
-	return r
 }
 
 // exit is the exit status: 1 something is certain or possible, or a property fell; 4 something is not answered; else 0.

@@ -2,27 +2,42 @@ package plan
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
 
-	"mirrorsim/scenarios"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
-// Options say over which schedules a plan is answered.
+// Options select the schedules over which a plan is answered.
 type Options struct {
 	Start uint64 // the first seed; all are at most 2^53-1
 	Count int    // of seeds, at least 1
-	Jobs  int    // runs at the same time; 0: one a core. What comes out does not depend on it
-	Level scenarios.Level
-	Each  func() // called once a seed, by one goroutine at a time; nil: not
+	Jobs  int    // concurrent runs; 0: one per core. The report does not depend on it
+	Level faults.Level
+	Each  func() // if not nil, called once per seed, by one goroutine at a time
+
+	// Budget, unless 0, ends a large plan before Count seeds, once the simulated nodes have handled this many inputs. Every
+	// partition gets the same seeds, and at least 8 or Count of them.
+	Budget uint64
+	// Progress, if not nil, is told what fraction of the work is done, by one goroutine at a time.
+	Progress func(fraction float64)
 }
+
+// DefaultBudget is the Budget of the plan command without --count.
+const DefaultBudget = 40_000_000
+
+const (
+	minSeeds   = 8  // run whatever the budget says
+	runsPerJob = 16 // between two collections of results
+)
 
 // Override has what a command line says take the place of what the file says: the revision, unless it is empty, and decisions
 // of the form NAME=TOKEN. The error says what would be accepted.
@@ -45,116 +60,149 @@ func (p *Plan) Override(revision string, sets []string) error {
 }
 
 // design is the protocol that the plan runs under.
-func (p *Plan) design(sets []string) (*scenarios.Design, error) {
+func (p *Plan) design(sets []string) (*runner.Design, error) {
 	var all []string
 	for _, x := range p.Sets {
 		all = append(all, x.Key+"="+x.Value)
 	}
-	return scenarios.Choose(&format.Scenario{}, p.revision(), append(all, sets...))
+	return runner.Choose(&format.Scenario{}, p.revision(), append(all, sets...))
 }
 
-// Scenario is the plan as a scenario file for a schedule. It is empty where no partition can be in one.
+// Scenario returns the scenario file of the plan's first partition for a schedule. It is empty if the plan's protocol is invalid.
 func (p *Plan) Scenario(v Schedule) string {
-	s := p.write()
-	if s == nil {
-		return ""
-	}
-	return s.text(v).text
+	text, _ := p.PartitionScenario("", v)
+	return text
 }
 
-// Run runs the plan on every schedule and answers its questions. When the context is done it stops within a moment, and answers
-// from what was done. The error is a *scenarios.PanicError, or says that the plan cannot be run.
+// PartitionScenario returns the scenario file of a partition such as "orders-0", or of the first one for "".
+func (p *Plan) PartitionScenario(partition string, v Schedule) (string, error) {
+	d, err := p.design(nil)
+	if err != nil {
+		return "", err
+	}
+	s := newStudy(p, &d.Config)
+	i := slices.IndexFunc(s.parts, func(x *part) bool { return partition == "" || x.title() == partition })
+	if i < 0 {
+		return "", &format.InputError{Word: clip(partition), Message: p.File + " has no partition " + clip(partition), Want: few(titles(s.parts))}
+	}
+	text, _ := s.newScript(s.parts[i]).text(v)
+	return text, nil
+}
+
+// Run simulates the plan and answers its questions. If ctx ends, it reports on the seeds that are complete. The error is a
+// *runner.PanicError, or says that the plan cannot be run.
 func (p *Plan) Run(ctx context.Context, o Options) (*PlanReport, error) {
 	d, err := p.design(nil)
 	if err != nil {
 		return nil, err
 	}
-	w := &runner{plan: p, design: d, options: o, script: p.write(), outcomes: make([]*outcome, o.Count)}
-	if w.script != nil {
-		if o.Jobs <= 0 {
-			o.Jobs = runtime.GOMAXPROCS(0)
-		}
-		group, inner := errgroup.WithContext(ctx)
-		for range min(o.Jobs, o.Count) {
-			group.Go(func() error { return w.work(inner) })
+	if o.Jobs <= 0 {
+		o.Jobs = runtime.GOMAXPROCS(0)
+	}
+	s := &simulation{study: newStudy(p, &d.Config), options: o}
+	s.classes = s.classify()
+	if err := s.run(ctx); err != nil {
+		return nil, err
+	}
+	return s.report(d), nil
+}
+
+// simulation runs every class on every seed.
+type simulation struct {
+	*study
+	options Options
+	classes []*class
+	seeds   int        // complete so far
+	pending []*outcome // of the seed under way, by class
+	work    uint64     // of the complete seeds
+}
+
+func (s *simulation) done() bool {
+	return s.seeds >= s.options.Count || s.options.Budget > 0 && s.work >= s.options.Budget && s.seeds >= minSeeds
+}
+
+// run works in batches and collects their outcomes in order, so that the report does not depend on the number of jobs.
+func (s *simulation) run(ctx context.Context) error {
+	n, size := len(s.classes), runsPerJob*min(s.options.Jobs, runtime.GOMAXPROCS(0))
+	for n > 0 && !s.done() && ctx.Err() == nil {
+		outcomes := make([]*outcome, min(size, min(s.options.Count-s.seeds, size)*n-len(s.pending)))
+		var group errgroup.Group
+		group.SetLimit(s.options.Jobs)
+		for i := range outcomes {
+			k := len(s.pending) + i
+			group.Go(func() (err error) {
+				outcomes[i], err = s.runOnce(ctx, s.classes[k%n].script, s.options.Start+uint64(s.seeds+k/n))
+				return err
+			})
 		}
 		if err := group.Wait(); err != nil {
-			return nil, err
-		}
-	}
-	return w.report(), nil
-}
-
-// runner is a plan that is being run.
-type runner struct {
-	plan     *Plan
-	design   *scenarios.Design
-	options  Options
-	script   *script
-	taken    atomic.Int64
-	mutex    sync.Mutex
-	outcomes []*outcome // by seed, from Start on; nil: not done
-}
-
-func (w *runner) work(ctx context.Context) error {
-	for ctx.Err() == nil {
-		i := int(w.taken.Add(1)) - 1
-		if i >= w.options.Count {
-			return nil
-		}
-		x, err := w.seed(ctx, w.options.Start+uint64(i))
-		if err != nil {
 			return err
 		}
-		if x.stopped {
-			return nil
+		for _, x := range outcomes {
+			if !s.done() && ctx.Err() == nil {
+				s.collect(x)
+			}
 		}
-		w.mutex.Lock()
-		w.outcomes[i] = x
-		if w.options.Each != nil {
-			w.options.Each()
-		}
-		w.mutex.Unlock()
 	}
 	return nil
 }
 
-// seed runs the schedule of a seed.
-func (w *runner) seed(ctx context.Context, seed uint64) (x *outcome, err error) {
-	v := Schedule{&seed, w.options.Level}
-	defer func() {
-		if p := recover(); p != nil {
-			err = &scenarios.PanicError{Reproduce: w.command(seed), Reason: p, Stack: string(debug.Stack())}
+func (s *simulation) collect(x *outcome) {
+	if s.pending = append(s.pending, x); len(s.pending) == len(s.classes) {
+		for i, c := range s.classes {
+			c.results.add(s.pending[i], s.options.Start+uint64(s.seeds))
+			s.work += s.pending[i].work
 		}
-	}()
-	s, lines, err := w.script.scenario(v)
-	if err != nil {
-		return nil, fmt.Errorf("seed %d: the plan makes no scenario: %w", seed, err)
+		s.seeds, s.pending = s.seeds+1, s.pending[:0]
+		if s.options.Each != nil {
+			s.options.Each()
+		}
 	}
-	o := w.script.observer(s.Nodes())
-	options := scenarios.Options{Protocol: w.design.Config, Look: o.look, Stop: func() bool { return ctx.Err() != nil }}
-	if w.options.Level == scenarios.NoFaults {
-		options = options.WithSeed(seed) // as mirrorsim run does
-	} else {
-		options = options.WithLevel(seed, w.options.Level)
+	if s.options.Progress == nil {
+		return
 	}
-	r, err := scenarios.Run(s, options)
-	if err != nil {
-		return nil, err
+	expected := float64(s.options.Count)
+	if s.options.Budget > 0 && s.work > 0 {
+		expected = min(expected, max(minSeeds, float64(s.seeds)*float64(s.options.Budget)/float64(s.work)))
 	}
-	return w.script.folded(seed, r, o, lines), nil
+	s.options.Progress(min(1, (float64(s.seeds)+float64(len(s.pending))/float64(len(s.classes)))/expected))
 }
 
-// command is how somebody sees the run of a seed for himself.
-func (w *runner) command(seed uint64) string {
-	flags, level := "", fmt.Sprintf(" --faults %v", w.options.Level)
-	if w.plan.overridden != "" {
-		flags = " " + w.plan.overridden
+// runOnce runs one schedule of a script. It returns no outcome if ctx has ended.
+func (s *simulation) runOnce(ctx context.Context, x *script, seed uint64) (_ *outcome, err error) {
+	if ctx.Err() != nil {
+		return nil, nil
 	}
-	again := level
-	if w.options.Level == scenarios.NoFaults {
-		again = ""
+	defer func() {
+		if p := recover(); p != nil {
+			err = &runner.PanicError{Reproduce: s.command(x.part, seed), Reason: p, Stack: string(debug.Stack())}
+		}
+	}()
+	text, lines := x.text(Schedule{&seed, s.options.Level})
+	scenario, err := format.Parse(s.File, []byte(text))
+	if bad, ok := errors.AsType[*format.SyntaxError](err); ok {
+		return nil, &format.SyntaxError{File: s.File, Line: x.part.line, Word: x.part.title(),
+			Message: "this partition cannot be simulated: " + bad.Message, Want: bad.Want}
 	}
-	return fmt.Sprintf("mirrorsim plan %s%s --show --seed %d%s > %d.scn && mirrorsim run %d.scn --seed %d%s", scenarios.Quoted(w.plan.File), flags,
-		seed, level, seed, seed, seed, again)
+	o := x.observer(scenario.Nodes(), lines)
+	options := runner.Options{Protocol: *s.config, Listen: o.listen, Look: o.look, Deliver: o.deliver, BeforeStep: o.step,
+		Stop: func() bool { return ctx.Err() != nil }}
+	if s.options.Level == faults.None {
+		options = options.WithSeed(seed) // as mirrorsim run does
+	} else {
+		options = options.WithLevel(seed, s.options.Level)
+	}
+	r, err := runner.Run(scenario, options)
+	if err != nil || r.Stopped {
+		return nil, err
+	}
+	return o.finish(r), nil
+}
+
+// command returns the shell command that repeats the run of a partition on a seed.
+func (s *simulation) command(p *part, seed uint64) string {
+	level := " --faults " + s.options.Level.String()
+	return fmt.Sprintf("mirrorsim plan %s%s --show%s --seed %d%s > %[4]d.scn && mirrorsim run %[4]d.scn --seed %[4]d%[6]s",
+		runner.Quoted(when(strings.HasPrefix(s.File, "-"), "./")+s.File), when(s.overridden != "", " "+s.overridden),
+		when(len(s.parts) > 1, " --partition "+p.title()), seed, level, when(s.options.Level != faults.None, level))
 }

@@ -4,81 +4,106 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
 	"mirrorsim/checkers"
 )
 
-// stuck finds the steps that were refused, or did not come to their end.
-func (f *folder) stuck(lines []int) {
-	note := func(line int, what string) {
-		step := sort.SearchInts(lines, line+1) - 1
-		if step >= 0 && step < len(f.plan.Steps) {
-			f.outcome.ends = append(f.outcome.ends, end{part: -1, cluster: -1, step: step, state: f.plan.Steps[step].Act,
-				waits: f.translate(what)})
-		}
-	}
-	for _, r := range f.result.Refused {
-		if slices.ContainsFunc(acts, func(a string) bool { return strings.HasPrefix(r.Text, a+" ") }) {
-			note(r.Line, "it was refused with "+r.Code.String())
-		}
-	}
-	for _, x := range f.result.Failures {
-		note(x.Line, "it did not come to its end, and nothing behind it was done: "+x.Got)
-	}
-}
+// scenarioWord matches the scenario's names for the partition, a replica of it, a broker or a cluster.
+var scenarioWord = regexp.MustCompile(`\b([AB])/[A-Za-z0-9._-]+\.\d+-0(?:@([ab]\d+))?\b|\b([ab]\d+)\b|\b[AB]\b`)
 
-// scenarioWord is a name that the scenario has for something of the operator's: a replica of a partition, a partition, a node by its
-// name or its number, a cluster.
-var scenarioWord = regexp.MustCompile(`\b([AB])/([A-Za-z0-9._-]+)-0(?:@([ab])(\d+))?\b|\b([ab])(\d+)\b|\bnode (\d+)\b|\b([AB])\b`)
-
-// translate puts the operator's names for those of the scenario. It does so in one pass, as an operator may call a cluster A as well.
-func (f *folder) translate(text string) string {
+// translate replaces the scenario's names with those that the file has for p. It takes one pass, as a real cluster may be called A.
+func (s *study) translate(p *part, text string) string {
+	cluster := func(letter string) string { return s.Clusters[letter[0]-'A'].Name }
+	broker := func(name string) string {
+		c := int(name[0] - 'a')
+		if i, err := strconv.Atoi(name[1:]); err == nil && i < len(p.sides[c].brokers) {
+			return fmt.Sprintf("broker %d of %s", p.sides[c].brokers[i], s.Clusters[c].Name)
+		}
+		return "another broker of " + s.Clusters[c].Name
+	}
 	return scenarioWord.ReplaceAllStringFunc(text, func(w string) string {
-		m := scenarioWord.FindStringSubmatch(w)
-		switch {
+		switch m := scenarioWord.FindStringSubmatch(w); {
 		case m[2] != "":
-			return f.partition(m)
-		case m[6] != "":
-			return f.broker(m[5], m[6], w)
-		case m[7] != "":
-			if n, _ := strconv.Atoi(m[7]); n < len(f.nodes) {
-				return f.translate(f.nodes[n])
-			}
-			return w
+			return p.title() + " on " + broker(m[2])
+		case m[1] != "":
+			return p.title() + " on " + cluster(m[1])
+		case m[3] != "":
+			return broker(m[3])
 		}
-		return f.plan.Clusters[strings.Index("AB", w)].Name
+		return cluster(w)
 	})
 }
 
-// partition is a partition of the scenario by its name, on a cluster or on a broker; m is the match of scenarioWord.
-func (f *folder) partition(m []string) string {
-	for _, x := range f.parts {
-		if x.name != m[2] {
-			continue
-		}
-		if m[4] != "" {
-			return x.title() + " on " + f.broker(m[3], m[4], m[3]+m[4])
-		}
-		return x.title() + " on " + f.plan.Clusters[strings.Index("AB", m[1])].Name
+// title returns the partition as Kafka prints it.
+func (p *part) title() string { return p.load.topic.Name + "-" + strconv.Itoa(p.Index) }
+
+func titles(parts []*part) (names []string) {
+	for _, p := range parts {
+		names = append(names, p.title())
 	}
-	return m[0]
+	return names
 }
 
-// broker is a broker of the scenario by its id; one that the file does not have keeps its name.
-func (f *folder) broker(letter, number, name string) string {
-	c := strings.Index("ab", letter)
-	n, _ := strconv.Atoi(number)
-	if list := f.plan.brokers(c); n < len(list) {
-		return fmt.Sprintf("broker %d of %s", list[n], f.plan.Clusters[c].Name)
+// when returns the text if the condition holds, and otherwise "".
+func when(condition bool, text string) string {
+	if condition {
+		return text
 	}
-	return name
+	return ""
 }
 
-// title is a partition as Kafka prints it.
-func (x *Partition) title() string { return x.topic.Name + "-" + strconv.Itoa(x.Index) }
+// several returns a number with a regular noun: "1 run", "1,200 runs".
+func several(n int, noun string) string { return count(int64(n)) + " " + noun + when(n != 1, "s") }
+
+// maxNames is how many names a sentence lists.
+const maxNames = 4
+
+// few returns the first distinct names, followed by the number of the others.
+func few(names []string) (some []string) {
+	seen := map[string]bool{}
+	for _, n := range names {
+		if !seen[n] && len(some) < maxNames {
+			some = append(some, n)
+		}
+		seen[n] = true
+	}
+	if n := len(seen) - maxNames; n > 0 {
+		some = append(some, several(n, "other"))
+	}
+	return some
+}
+
+// joinClauses joins the clauses that are not empty.
+func joinClauses(clauses ...string) string {
+	return strings.Join(slices.DeleteFunc(clauses, func(c string) bool { return c == "" }), "; ")
+}
+
+// remarks collects the subjects of each remark, so that it is printed once.
+type remarks struct {
+	order    []string
+	subjects map[string][]string
+}
+
+func (r *remarks) add(subject, remark string) {
+	if r.subjects == nil {
+		r.subjects = map[string][]string{}
+	}
+	if r.subjects[remark] == nil {
+		r.order = append(r.order, remark)
+	}
+	r.subjects[remark] = append(r.subjects[remark], subject)
+}
+
+// lines returns "subjects: remark" for each remark.
+func (r *remarks) lines() (lines []string) {
+	for _, remark := range r.order {
+		subjects := list(few(r.subjects[remark]))
+		lines = append(lines, subjects+when(subjects != "", ": ")+remark)
+	}
+	return lines
+}
 
 // count is a number with commas between its thousands.
 func count(n int64) string {

@@ -30,7 +30,7 @@ groups:                           # kafka-consumer-groups --describe, on both cl
     active: false                 # true: a member goes on reading until the group is moved
     offsets:
       orders:
-        0: {east: 1600000, west: 1499900}
+        0: {east: 1.6M, west: 1499900}
 
 steps:
   - stop-producers: checkout

@@ -1,0 +1,73 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+)
+
+// results collects the outcomes of a class. Most runs end alike, so its size does not grow with the number of seeds.
+type results struct {
+	losses     histogram[loss]
+	discards   [2]histogram[discard]
+	groups     histogram[groupHistory]
+	strays     histogram[strayWrites]
+	endings    [2]histogram[ending]
+	problems   histogram[stepProblem]
+	violations []Violation // the first of each property, with the number of runs
+	failed     int         // runs in which the partition was FAILED at some time
+}
+
+// histogram counts equal values in order of first appearance. T must hold no pointers or maps.
+type histogram[T any] struct {
+	index map[string]int
+	bins  []bin[T]
+}
+
+type bin[T any] struct {
+	value T
+	sample
+}
+
+// sample stands for the runs that had the same result.
+type sample struct {
+	runs     int
+	seed     uint64 // the first
+	estimate bool
+}
+
+func (h *histogram[T]) add(value T, s sample) {
+	key := fmt.Sprint(value, s.estimate)
+	if i, ok := h.index[key]; ok {
+		h.bins[i].runs++
+		return
+	}
+	if h.index == nil {
+		h.index = map[string]int{}
+	}
+	h.index[key] = len(h.bins)
+	h.bins = append(h.bins, bin[T]{value, s})
+}
+
+func (r *results) add(x *outcome, seed uint64) {
+	s := sample{1, seed, x.estimate}
+	r.losses.add(x.loss, s)
+	r.groups.add(x.groups, s)
+	r.strays.add(x.stray, s)
+	for c := range letters {
+		r.discards[c].add(x.discards[c], s)
+		r.endings[c].add(x.endings[c], s)
+	}
+	for _, p := range x.problems {
+		r.problems.add(p, s)
+	}
+	if x.failed {
+		r.failed++
+	}
+	for _, v := range x.violations {
+		i := slices.IndexFunc(r.violations, func(o Violation) bool { return o.Property == v.Property })
+		if v.Seed = seed; i < 0 {
+			i, r.violations = len(r.violations), append(r.violations, v)
+		}
+		r.violations[i].Runs++
+	}
+}

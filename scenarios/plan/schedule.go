@@ -1,0 +1,132 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim/choice"
+)
+
+// Schedule is one schedule of a plan: the default one, or that of a seed under a fault level.
+type Schedule struct {
+	Seed  *uint64 // nil: the default schedule, without faults
+	Level faults.Level
+}
+
+// text returns the scenario of a schedule, and its steps by line number.
+func (s *script) text(v Schedule) (string, map[int]line) {
+	var b strings.Builder
+	schedule := "default schedule"
+	if v.Seed != nil {
+		schedule = fmt.Sprintf("seed %d, faults %v", *v.Seed, v.Level)
+	}
+	fmt.Fprintf(&b, "# Partition %s of plan %s, %s.\n%s", s.part.title(), s.Name, schedule, s.head)
+	number, lines := strings.Count(b.String(), "\n"), map[int]line{}
+	add := func(step int, lists ...[]line) {
+		for _, l := range slices.Concat(lists...) {
+			number++
+			l.step = step
+			lines[number] = l
+			b.WriteString(l.text + "\n")
+		}
+	}
+	add(0, s.opening, s.headStart(v))
+	before, after := s.faults(v)
+	for k, x := range s.steps {
+		first, second, comment := x.act, x.writes, linef("# After the last step.")
+		if k < len(s.Steps) {
+			comment = linef("# Step %d: %s.", k+1, s.Steps[k].Act)
+			if operates(s.Steps[k].Act) && writesFirst(v) {
+				first, second = second, first
+			}
+		}
+		add(min(k, len(s.Steps)-1), []line{comment}, before[k], first, second, after[k], x.waits)
+	}
+	return b.String(), lines
+}
+
+// smallLag is the largest lag that a mirror may copy before the first step.
+const smallLag = 50
+
+var headStarts = [...]id.Duration{0, 0, 100 * id.Millisecond, 2500 * id.Millisecond}
+
+// headStart lets a mirror with a small lag run before the first step in some schedules.
+func (s *script) headStart(v Schedule) []line {
+	if v.Seed == nil || s.part.lag() > smallLag {
+		return nil
+	}
+	c := choice.NewSource(choice.Seeded(*v.Seed))
+	if d := headStarts[c.Int(choice.Workload, 0, uint32(len(headStarts)), 1<<16-1-1<<14)]; d > 0 {
+		return []line{linef("wait %v", d)}
+	}
+	return nil
+}
+
+// writesFirst is true in half of the schedules. Producers then write just before a mirror request, which finds their records
+// in flight and their transactions open. Otherwise they write just after it.
+func writesFirst(v Schedule) bool {
+	return v.Seed != nil && choice.NewSource(choice.Seeded(*v.Seed)).Int(choice.Workload, 1, 2, 1<<15) > 0
+}
+
+const (
+	stepSpacing = 5 * id.Second  // between steps on the timeline that faults are drawn on
+	longestCut  = 10 * id.Second // replaces a heal, which would also end an outage that the file describes
+)
+
+// faults returns the faults of a schedule by step. Those at failpoints are armed before the step; the others follow its action.
+func (s *script) faults(v Schedule) (before, after [][]line) {
+	n := len(s.steps)
+	before, after = make([][]line, n), make([][]line, n)
+	field := s.field()
+	if v.Seed == nil || v.Level == faults.None || len(field.Sides) == 0 {
+		return before, after
+	}
+	last := make([]id.Duration, n)
+	for _, x := range faults.Draw(choice.NewSource(choice.Seeded(*v.Seed)), v.Level.Budget(), field) {
+		if x.Fault.Kind == faults.Heal {
+			continue
+		}
+		if x.Fault.Kind == faults.Cut && x.Fault.For == 0 {
+			x.Fault.For = longestCut
+		}
+		k, delay := min(int(x.When.At/stepSpacing), n-1), x.When.At%stepSpacing
+		x.When.At = 0
+		text := (&format.Fault{Plan: x}).AppendText(nil)
+		if x.When.Point != 0 {
+			before[k] = append(before[k], linef("%s", text))
+			continue
+		}
+		after[k] = append(after[k], linef("after %v %s", max(delay-last[k], 0), text))
+		last[k] = delay
+	}
+	return before, after
+}
+
+// field lists the targets of faults. Brokers that are down are not among them.
+func (s *script) field() faults.Field {
+	f := faults.Field{End: stepSpacing * id.Duration(len(s.steps))}
+	for k := range s.steps {
+		f.Moments = append(f.Moments, stepSpacing*id.Duration(k))
+	}
+	for c := range letters {
+		x := format.Cluster{Name: letters[c]}
+		side := faults.Side{Name: x.Name, Log: x.Log(), Brokers: s.brokersWith(c, inSync, spare)}
+		for k := range s.Clusters[c].Controllers {
+			side.Controllers = append(side.Controllers, x.Controller(k))
+		}
+		if len(side.Brokers) > 0 {
+			f.Sides = append(f.Sides, side)
+			f.Roles = append(f.Roles, fmt.Sprint("leader ", s.tp(c)))
+		}
+	}
+	for i, m := range s.Mirrors {
+		if !s.down[m.To] {
+			f.Roles = append(f.Roles, fmt.Sprintf("coordinator %v %v", s.mirror(i), s.tp(m.To)))
+		}
+	}
+	return f
+}

@@ -1,0 +1,122 @@
+package plan
+
+import (
+	"fmt"
+	"math/bits"
+	"slices"
+
+	"mirrorsim/model/id"
+)
+
+// workload is what the steps and producers of a plan do to each partition of one topic.
+type workload struct {
+	topic   *Topic
+	applies []bool // by step: it names the topic
+	writers []writer
+	key     string // equal for topics that are treated alike
+}
+
+// writer is the producers of a topic that differ only in name and rate. One simulated client writes for all of them.
+type writer struct {
+	producers     []int
+	cluster       int
+	acks          string
+	idempotent    bool
+	transactional bool
+	named         []bool // by step: it stops or moves these producers
+}
+
+func (p *Plan) workloads() []workload {
+	loads := make([]workload, len(p.Topics))
+	for t := range loads {
+		loads[t] = workload{topic: &p.Topics[t], applies: make([]bool, len(p.Steps))}
+	}
+	for k := range p.Steps {
+		for _, t := range p.Steps[k].Topics {
+			loads[t].applies[k] = true
+		}
+	}
+	named := p.namedBy(len(p.Producers), actStopProducers, actMoveProducers)
+	for i, x := range p.Producers {
+		w := writer{cluster: x.Cluster, acks: x.Acks, idempotent: x.Idempotent, transactional: x.Transactional, named: named[i]}
+		for _, t := range x.Topics {
+			load := &loads[t]
+			k := slices.IndexFunc(load.writers, func(o writer) bool { return o.key() == w.key() })
+			if k < 0 {
+				k, load.writers = len(load.writers), append(load.writers, w)
+			}
+			load.writers[k].producers = append(load.writers[k].producers, i)
+		}
+	}
+	for t := range loads {
+		load := &loads[t]
+		load.key = fmt.Sprint(load.topic.Mirror, load.topic.Configs, load.topic.tiered, load.applies)
+		for _, w := range load.writers {
+			load.key += w.key()
+		}
+	}
+	return loads
+}
+
+func (w *writer) key() string {
+	return fmt.Sprintln(w.cluster, w.acks, w.idempotent, w.transactional, w.named)
+}
+
+// namedBy returns, for each of n groups or producers and each step, whether the step is one of the acts and names it.
+func (p *Plan) namedBy(n int, acts ...string) [][]bool {
+	named := make([][]bool, n)
+	for i := range named {
+		named[i] = make([]bool, len(p.Steps))
+	}
+	for k := range p.Steps {
+		if slices.Contains(acts, p.Steps[k].Act) {
+			for _, i := range p.Steps[k].Names {
+				named[i][k] = true
+			}
+		}
+	}
+	return named
+}
+
+// burst is what one writer sends to a partition during one step, as a single batch.
+type burst struct {
+	writer int
+	step   int // sinceMeasured for the time before the first step
+}
+
+const sinceMeasured = -1
+
+// duration is how long producers write during the step.
+func (s *Step) duration() id.Duration {
+	if s.Act == actWait {
+		return s.For
+	}
+	return s.Takes
+}
+
+func (s *study) burstTime(p *part, b burst) id.Duration {
+	if b.step == sinceMeasured {
+		return s.age(&p.Sides[p.load.writers[b.writer].cluster])
+	}
+	return s.Steps[b.step].duration()
+}
+
+// burstSize returns the number of records in a burst, and whether it needed no rounding.
+func (s *study) burstSize(p *part, b burst) (n int64, exact bool) {
+	exact = true
+	for _, i := range p.load.writers[b.writer].producers {
+		share, whole := s.share(i, s.burstTime(p, b))
+		n, exact = n+share, exact && whole
+	}
+	return n, exact
+}
+
+// share returns how many records a producer writes to each of its partitions in a time, at least one.
+func (s *study) share(producer int, d id.Duration) (n int64, exact bool) {
+	if d == 0 {
+		return 0, true
+	}
+	hi, lo := bits.Mul64(uint64(s.Producers[producer].Rate), uint64(d))
+	quotient, rest := bits.Div64(hi, lo, uint64(id.Second)*uint64(s.fanOut[producer]))
+	return max(int64(quotient), 1), rest == 0
+}
