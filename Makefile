@@ -20,7 +20,7 @@ RELEASE       := ffa82ac
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help fuzz build install dist run sweep compare reach explore soak proof mutants test test-long conformance compat lint bench long race
+.PHONY: help fuzz build install dist run sweep compare reach explore soak proof mutants test test-long conformance compat lint bench bench-search bench-speed long race
 
 help: ## print this list
 	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
@@ -91,6 +91,13 @@ lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code w
 
 bench: ## measure in short form: BENCHTIME=200ms a benchmark, BENCH=the packages
 	go test -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
+
+bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
+	GOMAXPROCS=1 go run ./cmd/mirrorbench search -runs $(COUNT) $(ARGS)
+
+bench-speed: build ## compare swarm runs per CPU-second with the release, on COUNT=2000 fresh seeds
+	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go build -C "$$old" -o "$(CURDIR)/bin/mirrorsim-$(RELEASE)" ./cmd/mirrorsim
+	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(RELEASE) bin/mirrorsim
 
 long: ## explore every finding, and measure what a checker takes for an event in the first and in the tenth million of a run, and the heap (some minutes)
 	go test ./scenarios/explore ./scenarios/runner -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long

@@ -68,6 +68,7 @@ var graph = map[string][]string{
 
 	"cmd/mirrorsim/...":  {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "model/protocol", "scenarios/..."},
+	"cmd/mirrorbench":    {"checkers", "faults", "model/protocol", "scenarios/..."},
 	"cmd/overlay":        {},
 	"cmd/mirrorcompat":   {},
 	"cmd/mirrorlint/...": {"cmd/mirrorlint/..."},

@@ -1,0 +1,11 @@
+// Command mirrorbench measures how quickly generated runs find bugs.
+//
+//	mirrorbench search [-runs N] [-seed-start SEED] [-only REGEXP] [-all] [-dir DIR]
+//	mirrorbench speed [-runs N] [-seed-start SEED] OLD NEW
+//
+// search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to
+// the first violation. speed compares the swarm runs per CPU-second of two mirrorsim binaries. The method and the results
+// are in docs/performance.md.
+//
+// The exit status is 0 after a measurement and 2 after an error.
+package main
