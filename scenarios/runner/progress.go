@@ -235,7 +235,7 @@ func (r *Execution) until(met condition, at id.Duration) (waits string, ok bool)
 }
 
 // stopEvery is how many waits lie between two questions whether to stop: far less than a second's work.
-const stopEvery = 4096
+const stopEvery = 512
 
 // stopped tells whether the run is to end at once.
 func (r *Execution) stopped() bool {

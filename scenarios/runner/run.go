@@ -35,7 +35,7 @@ type Options struct {
 	Unpromised bool
 	// History takes the history down, from the header to the end; the caller closes it. Nil: nobody does.
 	History *history.Writer
-	// Stop is asked every few thousand inputs whether the run is to end at once; nil: it never is.
+	// Stop is asked every few hundred inputs whether the run is to end at once; nil: it never is.
 	Stop func() bool
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
