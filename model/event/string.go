@@ -7,10 +7,9 @@ import (
 
 // String formats the event on one line with the fields that its kind declares. Nodes and topics appear as numbers.
 func (e Event) String() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "#%d %v node %d %v", e.Index, e.At, e.Node, e.Kind)
+	text := fmt.Sprintf("#%d %v node %d %v", e.Index, e.At, e.Node, e.Kind)
 	if int(e.Kind) >= Kinds {
-		return b.String()
+		return text
 	}
 	values := map[string]any{
 		"Peer": e.Peer, "Mirror": e.Mirror, "From": e.From, "To": e.To, "Cause": e.Cause,
@@ -23,10 +22,10 @@ func (e Event) String() string {
 	}
 	for _, field := range schemas[e.Kind].Fields {
 		name, meaning, explained := strings.Cut(field, ":")
-		fmt.Fprintf(&b, " %s=%v", name, values[name])
+		text += fmt.Sprintf(" %s=%v", name, values[name])
 		if explained {
-			fmt.Fprintf(&b, " (%s)", meaning)
+			text += fmt.Sprintf(" (%s)", meaning)
 		}
 	}
-	return b.String()
+	return text
 }
