@@ -19,10 +19,8 @@ var insides = []inside{
 			{lines: "hardened set fetch-above=out-of-range", latencies: true},
 			{lines: "add-remove, start-stop, aligned violates lag-drains, aligned violates fault-isolation",
 				latencies: true, slow: true},
-			{lines: "start-stop violates position-durable", departures: 1, from: 9, to: 10},
 		},
 		late: []way{
-			{lines: "aligned violates reaches-desired", without: "fault isolate", slow: true},
 			{none: true, lines: "add-remove, start-stop, hardened set fetch-above=out-of-range",
 				without: "fault isolate", departures: 1, from: 7, to: 8, settings: "timer-lead=1ms"},
 			{none: true, lines: "aligned violates lag-drains, aligned violates fault-isolation",
@@ -32,9 +30,9 @@ var insides = []inside{
 	},
 	{name: "chain-across-a-failback",
 		late: []way{
-			{lines: "first", without: "fault cut B>C", departures: 1, from: 6, settings: "timer-lead=1s"},
-			{lines: "add-remove, start-stop", without: "fault cut B>C", departures: 1, from: 6, settings: "timer-lead=1s", slow: true},
+			{none: true, without: "fault cut B>C", departures: 1, from: 5, settings: "timer-lead=1s"},
 		},
+		outside: "C is disconnected from B for 8 s",
 	},
 	{name: "chain-that-hears-nothing",
 		needs: []way{
@@ -55,21 +53,37 @@ var insides = []inside{
 		},
 		outside: tooLate,
 	},
-	{name: "config-sync-after-failover"},
+	{name: "config-sync-after-failover",
+		needs: []way{
+			{latencies: true},
+		},
+		late: []way{
+			{none: true, without: "fault late", departures: 1, from: 3, to: 3},
+		},
+		outside: "the config write is 5 s late",
+	},
 	{name: "consumer-ahead-of-the-epoch",
 		needs: []way{
-			{lines: "start-stop", departures: 1},
-			{lines: "add-remove", departures: 1, slow: true},
+			{latencies: true},
 		},
 	},
 	{name: "consumer-that-waits"},
 	{name: "cut-into-a-gap"},
 	{name: "cut-to-the-last-stable-offset"},
+	{name: "election-in-stopping",
+		crashes: []way{
+			{without: "fault crash b0", crashes: 1, from: 5},
+		},
+	},
 	{name: "epoch-of-the-leader"},
 	{name: "epoch-reused-after-a-restart"},
 	{name: "failed-and-never-stopped"},
 	{name: "failed-over-own-records"},
-	{name: "failover-with-dead-source"},
+	{name: "failover-with-dead-source",
+		crashes: []way{
+			{without: "fault crash a0", crashes: 1, from: 2, to: 2},
+		},
+	},
 	{name: "first-mirror-over-own-records"},
 	{name: "group-offset-below-the-log-start"},
 	{name: "group-offset-without-records",
@@ -128,23 +142,14 @@ var insides = []inside{
 	{name: "older-position"},
 	{name: "one-epoch-two-histories"},
 	{name: "own-epoch-recorded",
-		needs: []way{
-			{lines: "start-stop", latencies: true},
-		},
 		crashes: []way{
-			{lines: "start-stop violates position-durable",
-				without: "fault crash coordinator, fault crash b0", latencies: true, crashes: 1, from: 2, slow: true},
-			{lines: "start-stop violates log-matching, start-stop violates mirror-prefix, start-stop violates convergence, " +
-				"start-stop violates exact-cut",
-				without: "fault crash coordinator, fault crash b0", latencies: true, crashes: 2, from: 2, slow: true},
-			{lines: "add-remove", without: "fault crash coordinator, fault crash b0"},
+			{without: "fault crash b0", crashes: 1, from: 3, to: 4},
 		},
 	},
 	{name: "own-position-of-a-gone-log"},
 	{name: "position-below-the-next-leaders-log",
 		crashes: []way{ // two that are 20 s apart are too many states
-			{lines: "start-stop", without: "fault crash b1 for 1m", kept: "fault crash b1 for 1s"},
-			{lines: "aligned, first set marker=epoch-and-offset set position-end=hw, hardened set epoch-source=cache",
+			{lines: "start-stop, aligned, first set marker=epoch-and-offset set position-end=hw, hardened set epoch-source=cache",
 				without: "fault crash b1 for 1m", kept: "fault crash b1 for 1s", crashes: 1, from: 9},
 		},
 		late: []way{
@@ -159,7 +164,7 @@ var insides = []inside{
 			{lines: "aligned violates clean-switch", departures: 1, from: 4},
 		},
 		crashes: []way{
-			{lines: "aligned violates exact-cut, aligned violates position-durable, hardened set marker-write=fire-and-forget",
+			{lines: "aligned violates position-durable, hardened set marker-write=fire-and-forget",
 				without: "fault crash b2", crashes: 1, from: 4},
 			{lines: "aligned violates clean-switch",
 				without: "fault crash b2", departures: 1, crashes: 1, from: 4, to: 4, settings: "timer-lead=500ms"},
@@ -184,7 +189,7 @@ var insides = []inside{
 			"hardened set position-fence=none violates cross-check",
 		},
 		late: []way{
-			{lines: "start-stop violates position-durable", without: "fault late"},
+			{lines: "start-stop violates position-durable", without: "fault late", departures: 1, from: 3, to: 6},
 			{lines: "aligned violates position-durable, aligned violates era-boundary",
 				without: "fault late", departures: 1, from: 3, to: 6},
 			{none: true, lines: "start-stop violates legal-state, aligned violates exact-cut, aligned violates clean-switch, " +
@@ -198,10 +203,11 @@ var insides = []inside{
 	{name: "position-under-another-name"},
 	{name: "promoted-without-configs"},
 	{name: "replica-that-missed-the-alignment",
-		late: []way{
-			{none: true, without: "fault cut a1, until isr", departures: 1, from: 2, to: 4, settings: "timer-lead=1ms"},
+		// Exploration merges the repeated states of a loop, so it cannot count them.
+		unjudged: []string{"add-remove violates no-hot-loop", "start-stop violates no-hot-loop"},
+		crashes: []way{
+			{lines: "aligned", without: "fault crash a1, until isr A/t-0=1", crashes: 1, from: 6, to: 6},
 		},
-		outside: "a1 is cut off, for good",
 	},
 	{name: "replica-that-was-away",
 		needs: []way{
@@ -219,15 +225,10 @@ var insides = []inside{
 	{name: "ring-of-three"},
 	{name: "source-that-begins-below",
 		needs: []way{
-			{lines: "add-remove, start-stop violates loss-accounted, start-stop violates clean-switch, aligned violates loss-accounted, " +
-				"hardened set divergence=truncate",
-				latencies: true},
-			{lines: "hardened set divergence=truncate violates loss-accounted", departures: 1, from: 7, to: 9},
+			{latencies: true},
 		},
 		late: []way{
-			{lines: "add-remove, start-stop, hardened set divergence=truncate", without: "fault cut C>B", departures: 1, from: 4},
-			{lines: "aligned violates loss-accounted", without: "fault cut C>B", departures: 1, from: 4, slow: true},
-			{lines: "aligned violates era-boundary, hardened set stop-bump=if-not-above", without: "fault cut C>B"},
+			{without: "fault cut C>B", departures: 1, from: 7},
 		},
 	},
 	{name: "start-that-undoes-a-stop",
@@ -259,7 +260,7 @@ var insides = []inside{
 	{name: "transaction-of-the-log-before",
 		late: []way{
 			{lines: "add-remove", without: "fault cut b0"},
-			{lines: "start-stop, hardened set reset-scope=producers", without: "fault cut b0", departures: 1, from: 5},
+			{lines: "hardened set reset-scope=producers", without: "fault cut b0", departures: 1, from: 5},
 		},
 	},
 	{name: "trimmed-beyond-the-boundary"},

@@ -254,7 +254,7 @@ func (x *inside) notJudged(t *testing.T, s *format.Scenario) {
 	t.Helper()
 	for _, line := range x.unjudged {
 		w := (&way{lines: line}).chosen(t, s)
-		if len(w) != 1 || w[0].Property != checkers.Crossed.String() {
+		if len(w) != 1 || w[0].Property != checkers.Crossed.String() && w[0].Property != checkers.NoHotLoop.String() {
 			t.Fatalf("an exploration has a judge of %s", line)
 		}
 		world, err := explorable(s, 0)
@@ -265,7 +265,7 @@ func (x *inside) notJudged(t *testing.T, s *format.Scenario) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !slices.Contains(r.ViolatedProperties(), checkers.Crossed.String()) {
+		if !slices.Contains(r.ViolatedProperties(), w[0].Property) {
 			t.Errorf("%s is not so in the world that is explored", line)
 		}
 	}

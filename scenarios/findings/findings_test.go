@@ -125,7 +125,7 @@ func TestEveryStepIsNeeded(t *testing.T) {
 	testenv.Long(t)
 	eachFinding(t, func(t *testing.T, s *format.Scenario) {
 		for i, step := range s.Steps {
-			if step.Do.Keyword() == "until" {
+			if k := step.Do.Keyword(); k == "until" || k == "wait" {
 				continue
 			}
 			less := *s

@@ -103,7 +103,13 @@ func (g *generator) stop(from, to string, last bool) {
 		g.flush()
 		return
 	}
-	g.window(func() { g.bursts(from); g.elections(); g.trims(from); g.x.zombies.repeat(g, to); g.lateChanges(from, to) })
+	g.window(func() {
+		g.bursts(from)
+		g.elections()
+		g.trims(from)
+		g.x.zombies.repeat(g, to)
+		g.lateChanges(from, to)
+	})
 	g.waitStopped(to)
 	if g.chance(againOf, 50) { // an operator who makes sure
 		g.then(request(format.StopTopics, to))
