@@ -80,14 +80,15 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	if err != nil {
 		return nil, err
 	}
-	for again := true; again && !k.over(); {
-		before := k.taken
-		k.deviations()
-		k.steps()
-		k.acts()
-		k.topology()
-		k.values()
-		again = k.taken > before
+	// Hold back some runs, so that unused declarations go even when the steps use up the budget.
+	reserve := min(k.most/4, len(s.Clients)+len(s.Clusters))
+	k.most -= reserve
+	k.passes()
+	exhausted := k.over()
+	k.most += reserve
+	if exhausted {
+		k.dropUnused()
+		k.passes()
 	}
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Runs: k.runs, Before: first, After: sizeOf(k.best),
 		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil}
@@ -108,6 +109,19 @@ type shrinker struct {
 	property, group string // what is kept
 	best            *format.Scenario
 	last            runner.Problem // of best's run
+}
+
+// passes repeats all passes until none makes progress.
+func (k *shrinker) passes() {
+	for again := true; again && !k.over(); {
+		before := k.taken
+		k.deviations()
+		k.steps()
+		k.acts()
+		k.topology()
+		k.values()
+		again = k.taken > before
+	}
 }
 
 // begin runs the failure twice, finds what it fails by, and makes it a scenario of its own.

@@ -7,19 +7,16 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-// topology drops what no step names any more and makes the rest smaller: settings, clients, mirrors, topics, clusters,
+// topology drops what no step names any more and makes the rest smaller: settings, clients, clusters, mirrors, topics,
 // then brokers, controllers, partitions and replicas by number, and options. A candidate in which something is still named does not
 // parse, and one that needs what was dropped does not fail: both are left as they were.
 func (k *shrinker) topology() {
 	k.dropEach(func(s *format.Scenario) int { return len(s.Settings) },
 		func(s *format.Scenario, i int) { s.Settings = without(s.Settings, i) })
-	k.dropEach(func(s *format.Scenario) int { return len(s.Clients) },
-		func(s *format.Scenario, i int) { s.Clients = without(s.Clients, i) })
+	k.dropUnused()
 	k.dropEach(func(s *format.Scenario) int { return len(s.Mirrors) },
 		func(s *format.Scenario, i int) { s.Mirrors = without(s.Mirrors, i) })
 	k.dropTopics()
-	k.dropEach(func(s *format.Scenario) int { return len(s.Clusters) },
-		func(s *format.Scenario, i int) { s.Clusters = without(s.Clusters, i) })
 	for i := range k.best.Clusters {
 		k.fewerBrokers(i)
 		k.smaller(func(s *format.Scenario) bool { return s.Clusters[i].Controllers > 1 },
