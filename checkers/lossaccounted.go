@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -91,15 +92,19 @@ func (*lossAccounted) unreported(l *Ledger, pt *ledger.Part, final *Shadow, r *R
 // unaccounted says what is wrong with a's being gone.
 func unaccounted(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a *ledger.Ack) Violation {
 	fact, sentence := "neither the final log nor the report has it", "the loss report does not list it"
+	check := "unlisted"
 	if x.Unexplained.Named(a.Batch) || x.Recopied.Named(a.Batch) || x.Followed.Named(a.Batch) {
 		fact = "an alignment cut it, and no failover accounts for it"
 		sentence = "no failover accounts for it: an alignment cut it"
+		check = "truncated"
 	}
 	if start := l.StandingLog(pt, x.Authority).Start; a.Batch.Last < start {
 		fact = "the final log begins at " + ledger.Num(start) + ", and no log that held it has lost it to its log start"
 		sentence = "no failover or retention accounts for it: that log begins at " + ledger.Num(start)
+		check = "below-log-start"
 	}
 	return Violation{
+		Site: property.Site{Check: check},
 		Sentence: l.Where(pt, c) + " " + ledger.Contents(a.Batch) + ", acknowledged to " + l.Name(a.Client) +
 			", is not in the final log of " + standingReplica(l, pt, x.Authority) + ", and " + sentence,
 		Facts:  [2]string{ledger.Spell(a.Batch) + " was acknowledged with acks=all", fact},
@@ -110,6 +115,7 @@ func unaccounted(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a *
 func turnedUntold(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a *ledger.Ack) Violation {
 	final := standingReplica(l, pt, x.Authority)
 	return Violation{
+		Site: property.Site{Check: "uncommitted"},
 		Sentence: l.Where(pt, c) + " " + ledger.Contents(a.Batch) + " is of a transaction of producer " + ledger.Num(a.Batch.ProducerID) +
 			", epoch " + ledger.Num(int64(a.Batch.ProducerEpoch)) + ", that " + l.Name(a.Client) + " was told is committed, is not so in " +
 			"the final log of " + final + ", and the loss report does not list it",
@@ -162,6 +168,7 @@ func (*lossAccounted) untrue(l *Ledger, pt *ledger.Part, final *Shadow, r *Repor
 			}
 			where := l.Where(pt, x.Cluster)
 			r.Violated(LossAccounted, Violation{
+				Site: property.Site{Check: "falsely-listed"},
 				Sentence: "the loss report lists " + where + " " + ledger.Contents(x.Batch) + " as " + h.name +
 					", but it stands in the final log of " + standingReplica(l, pt, pt.Loss.Authority),
 				Facts: [2]string{"the report lists it as " + h.name, "the final log holds it"}})

@@ -9,6 +9,8 @@ import (
 type Reporter struct {
 	rows     [property.Count]row
 	selected [property.Count]bool
+
+	unlocated bool // a violation was kept since the last call of locate
 }
 
 type row struct {
@@ -47,6 +49,7 @@ func (r *Reporter) Violated(p ID, v Violation) {
 		}
 	}
 	x.kept, x.last = append(x.kept, v), keptToo
+	r.unlocated = true
 }
 
 // Excused says of the violation that was reported last that the run went beyond the fault budget for it, and how: it is not

@@ -127,6 +127,9 @@ func (s *Suite) Observe(e *event.Event) {
 	for _, i := range s.byKind[e.Kind] {
 		s.checkers[i].Observe(s.ledger, e, &s.reporter)
 	}
+	if s.reporter.unlocated {
+		s.reporter.locate(s.ledger, e)
+	}
 }
 
 // Finish judges what can only be judged at the end of the run. Call it once, after the last event.

@@ -1,5 +1,7 @@
 package property
 
+import "mirrorsim/model/id"
+
 // Status is what is known of a property at the end of a run.
 type Status uint8
 
@@ -22,6 +24,14 @@ type Violation struct {
 	Sentence string    // names cluster, partition, replica and offsets
 	Facts    [2]string // the earlier fact and the later one
 	Events   [2]uint64 // the indexes of their events; 0 and 0 when a fact is that something is missing
+	Site     Site      // zero if unknown
+}
+
+// Site says where a violation was detected, independently of its wording. Failures are grouped by property and Check.
+type Site struct {
+	Check     string // distinguishes the checks of one property; by default the kind of event that revealed the violation
+	Cluster   id.Cluster
+	Partition id.Partition // topic 0: unknown, and so is Cluster
 }
 
 // Verdict is what a run says of one property.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
@@ -19,7 +20,7 @@ import (
 type Problem struct {
 	Property string   // its id, or Expectation, or Determinism
 	Sentence string   // what contradicts what, for people
-	Group    string   // 4 hex digits of Property and Trail
+	Group    string   // 4 hex digits: a hash of the property and the check that failed
 	Trail    []string // the last points of the protocol before it, with nodes named by role
 
 	at uint64 // the index of the later event that shows it
@@ -31,7 +32,7 @@ const (
 	Determinism = "determinism" // the same run, done twice, differed
 )
 
-// trailLength is how many points a group is told apart by.
+// trailLength is the number of failpoints in a trail.
 const trailLength = 5
 
 // pointReached is where the protocol was at an event: a point that a broker reached, for which partition.
@@ -77,48 +78,19 @@ func (r *Result) Problems() []Problem {
 	return list
 }
 
-// problem is a violation with its group.
+// problem assigns a violation to its group, which depends on neither names nor the wording of the violation.
 func (r *Result) problem(v *checkers.Verdict, x *checkers.Violation) Problem {
 	p := Problem{Property: v.Property, Sentence: x.Sentence, at: max(x.Events[0], x.Events[1])}
 	if p.at == 0 {
 		p.at = r.Events // something is missing: that is known at the end
 	}
-	p.Trail = r.trail(x.Sentence, p.at)
-	p.Group = GroupOf(v.Property, r.which(v.Property, x.Sentence), p.Trail)
+	p.Trail = r.trail(x.Site, p.at)
+	cause := x.Site.Check
+	if v.Property == checkers.Assertion.String() {
+		cause = r.Assertion // a constant that identifies the assertion
+	}
+	p.Group = GroupOf(v.Property, cause, nil)
 	return p
-}
-
-// which tells apart what one property covers: which assertion fired, what a partition had not reached at the end, and
-// whether a loss or the report of it is wrong. It is "" for the other properties.
-func (r *Result) which(property, sentence string) string {
-	if property == checkers.Assertion.String() {
-		return r.withoutNames(r.Assertion)
-	}
-	if property == checkers.LossAccounted.String() {
-		return r.withoutNames(sentence[strings.LastIndex(sentence, ", ")+1:])
-	}
-	for _, p := range checkers.Properties() {
-		if p.ID == property && p.Liveness {
-			head, _, _ := strings.Cut(sentence, " after the last fault")
-			return r.withoutNames(head)
-		}
-	}
-	return ""
-}
-
-// withoutNames is a text with each partition, node and number in it, and each row of them, as one number sign.
-func (r *Result) withoutNames(text string) string {
-	var words []string
-	for word := range strings.FieldsSeq(text) {
-		bare := strings.Trim(word, ",.:;")
-		if _, ok := format.ParseTP(bare); ok || slices.Contains(r.Names.Nodes, bare) {
-			word = "#"
-		}
-		if word = withoutNumbers(word); word != "#" || len(words) == 0 || words[len(words)-1] != "#" {
-			words = append(words, word)
-		}
-	}
-	return strings.Join(words, " ")
 }
 
 // Find is the problem of that property and group, if the run failed by it. A property that is violated often is looked at
@@ -153,15 +125,13 @@ func Unmet(f Failure) Problem {
 	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.Got, Group: GroupOf(Expectation, text, nil)}
 }
 
-// trail is the last points that were reached before event at for the partition, on the clusters, that the sentence names;
-// for any when it names none. A point that comes again counts where it came last, so that a retry makes no group of its
-// own. Neither faults nor choices are part of it: those that a failure does not need would split its group.
-func (r *Result) trail(sentence string, at uint64) []string {
-	named := r.named(sentence)
+// trail returns the last failpoints that the site's partition passed before event at, or that any partition passed if the site
+// names none. A repeated failpoint is listed once.
+func (r *Result) trail(site property.Site, at uint64) []string {
 	var trail []string
 	for i := len(r.points) - 1; i >= 0 && len(trail) < trailLength; i-- {
 		x := &r.points[i]
-		if x.index > at || !r.concerns(x, named) {
+		if x.index > at || !r.concerns(x, site) {
 			continue
 		}
 		if role := r.role(x); !slices.Contains(trail, role) {
@@ -172,22 +142,10 @@ func (r *Result) trail(sentence string, at uint64) []string {
 	return trail
 }
 
-// named are the partitions that a sentence names, each with its cluster.
-func (r *Result) named(sentence string) []format.TP {
-	return slices.DeleteFunc(PartitionsNamed(sentence), func(tp format.TP) bool { return !slices.Contains(r.Names.Clusters, tp.Cluster) })
-}
-
-// concerns tells whether a point is about one of the partitions.
-func (r *Result) concerns(x *pointReached, named []format.TP) bool {
-	cluster := r.Names.Cluster(r.cluster[x.node])
-	for _, tp := range named {
-		unknown := x.partition.Topic == 0
-		same := r.Names.Topic(x.partition.Topic) == tp.Topic && int(x.partition.Index) == tp.Partition
-		if tp.Cluster == cluster && (unknown || same) {
-			return true
-		}
-	}
-	return len(named) == 0
+// concerns reports whether a failpoint may belong to the site's partition.
+func (r *Result) concerns(x *pointReached, site property.Site) bool {
+	return site.Partition.Topic == 0 ||
+		r.cluster[x.node] == site.Cluster && (x.partition.Topic == 0 || x.partition == site.Partition)
 }
 
 // role is a point with its node named by role: "B leader stop.epoch-bumped".
@@ -199,7 +157,7 @@ func (r *Result) role(x *pointReached) string {
 	return r.Names.Cluster(r.cluster[x.node]) + " " + role + " " + x.point.String()
 }
 
-// GroupOf is the short name of a group. text tells apart what has neither points nor a property of its own.
+// GroupOf is the short name of a group. text distinguishes the causes within a property.
 func GroupOf(property, text string, trail []string) string {
 	h := fnv.New32a()
 	fmt.Fprintf(h, "%s\n%s\n%s", property, text, strings.Join(trail, "\n"))

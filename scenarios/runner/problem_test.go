@@ -1,11 +1,14 @@
 package runner
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 	"mirrorsim/scenarios/catalogue"
@@ -27,11 +30,14 @@ func at(node id.Node, index uint16, p point.Point, leads bool) pointReached {
 	return pointReached{node: node, partition: id.Partition{Index: index}, point: p, leads: leads}
 }
 
-func problemOf(r *Result, property, sentence string, events ...uint64) Problem {
-	v := checkers.Verdict{Property: property}
-	x := checkers.Violation{Sentence: sentence}
+func siteAt(cluster id.Cluster, index uint16, check string) property.Site {
+	return property.Site{Check: check, Cluster: cluster, Partition: id.Partition{Topic: id.NewTopic(0, 1), Index: index}}
+}
+
+func problemOf(r *Result, name string, site property.Site, events ...uint64) Problem {
+	x := checkers.Violation{Site: site}
 	copy(x.Events[:], events)
-	return r.problem(&v, &x)
+	return r.problem(&checkers.Verdict{Property: name}, &x)
 }
 
 func TestTrail(t *testing.T) {
@@ -48,47 +54,42 @@ func TestTrail(t *testing.T) {
 	)
 	r.points[8].partition = id.Partition{} // which one is not known
 	for _, c := range []struct {
-		name, sentence string
-		events         []uint64
-		want           []string
+		name   string
+		site   property.Site
+		events []uint64
+		want   []string
 	}{
-		{"one partition on one cluster", "B/t-0 is wrong", []uint64{3, 85}, []string{"B leader stop.fetcher-removed",
+		{"one partition on one cluster", siteAt(1, 0, ""), []uint64{3, 85}, []string{"B leader stop.fetcher-removed",
 			"B leader stop.epoch-bumped", "B broker stop.transactions-done", "B leader state.stored", "B leader stop.producers-reset"}},
-		{"up to the later event", "B/t-0@b0: offset 3", []uint64{55, 3}, []string{"B leader state.stored", "B leader stop.fetcher-removed",
+		{"up to the later event", siteAt(1, 0, ""), []uint64{55, 3}, []string{"B leader state.stored", "B leader stop.fetcher-removed",
 			"B leader stop.epoch-bumped"}},
-		{"both clusters", "B/t-0@b0 has 3, but A/t-0@a0, which is a mirror, has 4", []uint64{1, 55}, []string{"B leader state.stored",
-			"B leader stop.fetcher-removed", "A leader alignment.log-aligned", "B leader stop.epoch-bumped"}},
-		{"a point of an unknown partition", "B/t-1: gone", []uint64{0, 0}, []string{"B leader stop.position-recorded",
+		{"a point of an unknown partition", siteAt(1, 1, ""), []uint64{0, 0}, []string{"B leader stop.position-recorded",
 			"B leader alignment.lookup-answered"}},
-		{"no partition named", "an assertion fired on b0", []uint64{0, 45}, []string{"B leader state.stored", "B leader stop.fetcher-removed",
+		{"no partition named", property.Site{}, []uint64{0, 45}, []string{"B leader state.stored", "B leader stop.fetcher-removed",
 			"B leader stop.position-recorded", "A leader alignment.log-aligned"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if d := cmp.Diff(c.want, problemOf(r, "log-matching", c.sentence, c.events...).Trail); d != "" {
+			if d := cmp.Diff(c.want, problemOf(r, "log-matching", c.site, c.events...).Trail); d != "" {
 				t.Error(d)
 			}
 		})
 	}
 }
 
-// What belongs together: not the offsets, epochs and partitions of a failure, but its property and where the protocol was.
+// A group is a property and a check, on any cluster or partition.
 func TestGroups(t *testing.T) {
 	stop := twoPartitions(at(1, 0, point.FetcherRemoved, true), at(1, 1, point.FetcherRemoved, true), at(1, 0, point.EpochBumped, true))
-	first := problemOf(stop, "log-matching", "B/t-0@b0 has 3@1 below 4", 5, 25)
-	live := problemOf(stop, "lag-drains", "B/t-0 has lag 3, 5m after the last fault; b0 says: wait", 0, 0)
+	first := problemOf(stop, "log-matching", siteAt(1, 0, "x"), 5, 25)
 	for _, c := range []struct {
 		name  string
 		other Problem
 		of    Problem
 		same  bool
 	}{
-		{"other offsets", problemOf(stop, "log-matching", "B/t-0@b0 has 7-9@2 below 14", 5, 25), first, true},
-		{"other partition", problemOf(stop, "log-matching", "B/t-1@b0 has 3@1 below 4", 5, 25), first, true},
-		{"other property", problemOf(stop, "durability", "B/t-0@b0 has 3@1 below 4", 5, 25), first, false},
-		{"later in the protocol", problemOf(stop, "log-matching", "B/t-0@b0 has 3@1 below 4", 5, 35), first, false},
-		{"other cluster", problemOf(stop, "log-matching", "A/t-0@a0 has 3@1 below 4", 5, 25), first, false},
-		{"other lag", problemOf(stop, "lag-drains", "B/t-0 has lag 12, 1m after the last fault; b0 says: other", 0, 0), live, true},
-		{"not a lag", problemOf(stop, "lag-drains", "B/t-0 has not heard its source, 5m after the last fault; b0 says: wait", 0, 0), live, false},
+		{"other partition", problemOf(stop, "log-matching", siteAt(1, 1, "x"), 5, 35), first, true},
+		{"other cluster", problemOf(stop, "log-matching", siteAt(0, 0, "x"), 5, 35), first, true},
+		{"other property", problemOf(stop, "durability", siteAt(1, 0, "x"), 5, 35), first, false},
+		{"other check", problemOf(stop, "log-matching", siteAt(1, 0, "y"), 5, 35), first, false},
 		{"step renumbered", Unmet(Failure{Text: "expect error 3=NONE"}), Unmet(Failure{Text: "expect error 12=NONE", Got: "x"}), true},
 		{"other expectation", Unmet(Failure{Text: "expect hw A/t-0=3"}), Unmet(Failure{Text: "expect hw A/t-0=4"}), false},
 	} {
@@ -97,6 +98,33 @@ func TestGroups(t *testing.T) {
 				t.Errorf("%v and %v: one group is %t", c.other, c.of, got)
 			}
 		})
+	}
+}
+
+func TestGroupsIgnoreClusterNamesAndWording(t *testing.T) {
+	s, d := failing(t)
+	swap := strings.NewReplacer("A", "B", "B", "A", "a", "b", "b", "a")
+	text := regexp.MustCompile(`\b([AB]|[ab]\d)\b`).ReplaceAllStringFunc(string(s.AppendText(nil)), swap.Replace)
+	swapped, err := format.Parse("swapped", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	groups := func(s *format.Scenario, sentence string) (list []string) {
+		r, err := Run(s, Options{Protocol: d.Config})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, v := range r.Verdicts {
+			for _, x := range v.Violations {
+				x.Sentence = sentence
+				list = append(list, r.problem(&v, &x).Group)
+			}
+		}
+		return list
+	}
+	want := groups(s, "A/t-0 is wrong")
+	if diff := cmp.Diff(want, groups(swapped, "other words")); diff != "" || len(want) == 0 {
+		t.Errorf("%d violations:\n%s", len(want), diff)
 	}
 }
 
