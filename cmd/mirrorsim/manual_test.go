@@ -1,0 +1,115 @@
+package main
+
+import (
+	"cmp"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// manualPages returns the text of every page of the manual, by file name, with continued shell lines joined.
+func manualPages(t *testing.T) map[string]string {
+	t.Helper()
+	files, err := filepath.Glob("../../docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages := map[string]string{}
+	for _, file := range append(files, "../../README.md", "../../FINDINGS.md", "../../SCENARIOS.md") {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		pages[filepath.Base(file)] = strings.ReplaceAll(string(text), "\\\n", "")
+	}
+	return pages
+}
+
+var (
+	mentionedCommand = regexp.MustCompile("(?m)(?:`|^ +|^\\$ )mirrorsim ([a-z][^`#|&;\n]*)")
+	fencedBlock      = regexp.MustCompile("(?ms)^```(\\w*)(?: title=(\\S+))?\n(.*?)^```$")
+	exitComment      = regexp.MustCompile(`#.*\bexit (\d)|$`)
+)
+
+// Every command that the manual mentions exists and has the flags that the manual gives it.
+func TestManualNamesRealFlags(t *testing.T) {
+	found := 0
+	for name, page := range manualPages(t) {
+		page = fencedBlock.ReplaceAllStringFunc(page, func(block string) string { return strings.ReplaceAll(block, "\n", "\n ") })
+		for _, m := range mentionedCommand.FindAllStringSubmatch(page, -1) {
+			found++
+			words := strings.Fields(m[1])
+			c, _, err := rootCommand(new(bool)).Find(words)
+			if err != nil || !c.HasParent() {
+				t.Errorf("%s: no such command: mirrorsim %s", name, m[1])
+				continue
+			}
+			c.InitDefaultHelpFlag()
+			for _, word := range words {
+				word, _, _ = strings.Cut(word, "=")
+				if flag, ok := strings.CutPrefix(word, "--"); ok && flag != "" && c.Flag(flag) == nil {
+					t.Errorf("%s: %s has no flag %s", name, c.CommandPath(), word)
+				}
+			}
+		}
+	}
+	if found < 100 {
+		t.Errorf("found only %d commands", found)
+	}
+}
+
+// TestManualCommands runs the mirrorsim commands of each page's sh blocks in order, in one directory per page. A command must exit
+// with 0, or as its comment says ("# exit 1"), unless it is marked "# not run". A block with title=FILE is written to that file.
+func TestManualCommands(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the binary and runs sweeps")
+	}
+	bin := t.TempDir()
+	if out, err := exec.Command("go", "build", "-o", bin, ".").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	scenarioDir, err := filepath.Abs("../../scenarios")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, page := range manualPages(t) {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			if err := os.Symlink(scenarioDir, "scenarios"); err != nil {
+				t.Fatal(err)
+			}
+			for _, block := range fencedBlock.FindAllStringSubmatch(page, -1) {
+				if language, file, text := block[1], block[2], block[3]; file != "" {
+					if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+						t.Fatal(err)
+					}
+				} else if language == "sh" {
+					runShellBlock(t, text)
+				}
+			}
+		})
+	}
+}
+
+var shellVariable = regexp.MustCompile(`^\w+=\S+\n`)
+
+func runShellBlock(t *testing.T, block string) {
+	t.Helper()
+	variables := ""
+	for line := range strings.Lines(block) {
+		variables += shellVariable.FindString(line)
+		if !strings.HasPrefix(line, "mirrorsim ") || strings.Contains(line, "# not run") {
+			continue
+		}
+		cmd := exec.Command("sh", "-c", variables+line)
+		out, err := cmd.CombinedOutput()
+		if want := cmp.Or(exitComment.FindStringSubmatch(line)[1], "0"); strconv.Itoa(cmd.ProcessState.ExitCode()) != want {
+			t.Errorf("%sgot %v, want exit status %s\n%.1500s", line, err, want, out)
+		}
+	}
+}
