@@ -95,8 +95,7 @@ func (d drawer) oneOf(label string, words ...string) string {
 
 // steps draws a phase of client steps and faults before each request of the runbook, and one after the last.
 func (d drawer) steps() []string {
-	phase := rapid.SliceOfN(nested(d, drawer.step), 0, maxStepsPerPhase)
-	steps := phase.Draw(d.t, "steps")
+	steps := d.phase("A") // B's topic stays empty until it is a mirror
 	for i := range d.number("requests", 1, 2*len(runbook)) {
 		r := runbook[i%len(runbook)]
 		request := fmt.Sprintf("%s t in %s/m", r.request, r.cluster)
@@ -104,15 +103,21 @@ func (d drawer) steps() []string {
 		// B must be a mirror before anything else is requested. Later requests may overlap.
 		if i == 0 || d.number("wait", 0, 3) > 0 {
 			for p := range d.partitions {
-				steps = append(steps, fmt.Sprintf("until state %s/t-%d=%s within 3m or-go-on", r.cluster, p, r.state))
+				steps = append(steps, fmt.Sprintf("until state %s/t-%d=%s within 1m or-go-on", r.cluster, p, r.state))
 			}
 		}
-		steps = append(steps, phase.Draw(d.t, "steps")...)
+		steps = append(steps, d.phase("A", "B")...)
 		if d.number("repeat", 0, 7) == 7 {
 			steps = append(steps, request)
 		}
 	}
 	return steps
+}
+
+// phase draws steps on the given clusters.
+func (d drawer) phase(clusters ...string) []string {
+	step := nested(d, func(d drawer) string { return d.step(d.oneOf("cluster", clusters...)) })
+	return rapid.SliceOfN(step, 0, maxStepsPerPhase).Draw(d.t, "steps")
 }
 
 // schedule draws perturbations of messages, timers and disks.

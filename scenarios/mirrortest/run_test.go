@@ -180,6 +180,7 @@ func TestRapidShrinksToFewSteps(t *testing.T) {
 	for seed := 1; seed <= 3; seed++ {
 		setFlag(t, "rapid.seed", fmt.Sprint(1000*seed))
 		setFlag(t, "rapid.nofailfile", "true")
+		setFlag(t, "rapid.shrinktime", "5m") // so that the result does not depend on machine load
 		var last *format.Scenario
 		report := failureOf(t, func(r *recorder) {
 			rapid.Check(r, func(t *rapid.T) {

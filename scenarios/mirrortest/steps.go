@@ -8,12 +8,12 @@ import (
 )
 
 // step draws one line of a scenario.
-func (d drawer) step() string {
+func (d drawer) step(cluster string) string {
 	kinds := []func(cluster string) string{d.produce, d.elect, d.catchUp, d.consume, d.endTransaction}
 	if d.level > faults.None {
 		kinds = append(kinds, d.crash, d.disconnect, d.delay)
 	}
-	line := kinds[d.number("kind", 0, len(kinds)-1)](d.oneOf("cluster", "A", "B"))
+	line := kinds[d.number("kind", 0, len(kinds)-1)](cluster)
 	if ms := d.number("after", 0, 12000); ms > 0 && !strings.HasPrefix(line, "until") {
 		line = fmt.Sprintf("after %dms %s", ms, line)
 	}
