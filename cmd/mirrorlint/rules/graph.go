@@ -61,6 +61,7 @@ var graph = map[string][]string{
 	"scenarios/sweep":              scenario("apart", "format", "generate", "runner", "shrink"),
 	"scenarios/explore":            scenario("format", "runner"),
 	"scenarios/guide":              scenario("format", "generate", "runner"),
+	"scenarios/audit":              scenario("format", "internal/kafkalog"),
 	"scenarios/mirrortest":         scenario("findings", "format", "generate", "runner", "shrink", "sweep"),
 	"scenarios/internal/...":       scenario(),
 	"scenarios/internal/kafkatool": scenario("format", "internal/kafkalog"),
