@@ -93,6 +93,9 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Runs: k.runs, Before: first, After: sizeOf(k.best),
 		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil}
 	out.Scenario.Name, out.Scenario.Story = s.Name+"-shrunk", out.story(o.Found)
+	// What the original claims, such as a reproduction on brokers, need not be true of the result.
+	out.Scenario.Title, out.Scenario.Evidence, out.Scenario.Finding = format.Text{}, format.Text{}, nil
+	out.Scenario.Fix, out.Scenario.Cost = format.Text{}, format.Text{}
 	return out, nil
 }
 
