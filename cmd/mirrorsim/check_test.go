@@ -85,8 +85,8 @@ func TestCheck(t *testing.T) {
 func TestCheckPrints(t *testing.T) {
 	file, _ := takeHistory(t, "F4", "--protocol", "start-stop", "--set", "marker=none")
 	_, out, _ := command("check", file)
-	for _, want := range []string{"mirrorsim run F4 --protocol start-stop --set marker=none", "VIOLATED log-matching: ", "The last events before it:\n",
-		"fetches from b0", "are those before log-matching fell", "\n  log-matching           violated ", "partition t-0: B is in charge", "\nviolated: "} {
+	for _, want := range []string{"mirrorsim run F4 --protocol start-stop --set marker=none", "VIOLATED log-matching: ", "  Line ", "Key events for t-0",
+		"Logs at ", "0-2@0 3:reset@1 4@1", "VIOLATED convergence: ", "\nviolated: "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it lacks %q:\n%s", want, out)
 		}
@@ -112,22 +112,22 @@ func TestCheckOfLess(t *testing.T) {
 		verdict string
 		want    []string
 	}{
-		{"cut off", func(s string) string { return s[:strings.LastIndex(s, `{"us":`)] }, 4, "unknown", []string{"UNKNOWN the history has no line of kind end", "durability             unknown"}},
-		{"without a second phase", func(s string) string { return s }, 0, "holds", []string{"isr-heals              not exercised        0 occasions"}},
+		{"cut off", func(s string) string { return s[:strings.LastIndex(s, `{"us":`)] }, 4, "unknown", []string{`UNKNOWN the history has no "end" line`, "durability             unknown"}},
+		{"without a second phase", func(s string) string { return s }, 0, "holds", []string{"isr-heals              not exercised        0 checks"}},
 		{"of unknown kinds", func(s string) string {
 			head, rest, _ := strings.Cut(s, "\n")
 			rest = strings.ReplaceAll(rest, `"kind":"point-reached"`, `"kind":"pass"`)
 			return head + "\n" + rest
-		}, 0, "holds", []string{"NOT UNDERSTOOD ", "of kind pass"}},
+		}, 0, "holds", []string{"SKIPPED ", "of unknown kind pass"}},
 		{"a header and an end", func(s string) string {
 			head, _, _ := strings.Cut(s, "\n")
 			return head + "\n" + `{"us":0,"kind":"end","events":0}` + "\n"
-		}, 4, "unknown", []string{"UNKNOWN no property had an occasion", "durability             not exercised"}},
+		}, 4, "unknown", []string{"UNKNOWN the history exercises no property", "durability             not exercised"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file, _ := takeHistory(t, "F4")
 			edit(t, file, c.change)
-			code, out, diag := command("check", file)
+			code, out, diag := command("check", file, "--verbose")
 			if code != c.code {
 				t.Errorf("exit status %d: %s%s", code, out, diag)
 			}
@@ -188,7 +188,7 @@ func TestHistoryIsWholeOrNot(t *testing.T) {
 	if code, _, diag := command("run", "F1", "--history", filepath.Join(dir, "none", "h.jsonl")); code != exitBadInput || !strings.Contains(diag, "--history ") {
 		t.Errorf("exit status %d: %s", code, diag)
 	}
-	if code, _, diag := command("run", "F1", "--print", "--history", file); code != exitBadInput || !strings.Contains(diag, "beside --print") {
+	if code, _, diag := command("run", "F1", "--print", "--history", file); code != exitBadInput || !strings.Contains(diag, "with --print") {
 		t.Errorf("exit status %d: %s", code, diag)
 	}
 	if code, _, diag := command("run", "F1", "--quiet", "--history", dir); code != exitBadInput || !strings.Contains(diag, "--history ") {

@@ -123,7 +123,7 @@ func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if *f.json {
 		printJSON(out, r)
 	} else {
-		printHead(out, x.name, "", x.design, x.schedule())
+		fmt.Fprint(out, x.heading())
 		r.WriteText(out)
 	}
 	if r.StoppedEarly {

@@ -130,7 +130,7 @@ func TestExploreRefusesWhatItCannot(t *testing.T) {
 
 func TestExploreRefusesBadInput(t *testing.T) {
 	for want, args := range map[string][]string{
-		"explore is given 0 arguments":    {},
+		"explore cannot take 0 arguments":    {},
 		"no scenario is called":           {"F99"},
 		"--quantum 5: not a time above 0": {explored, "--quantum", "5"},
 		"--max-states -1":                 {explored, "--max-states", "-1"},

@@ -37,6 +37,7 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"guide", "out", "no-such", "a directory that exists"},
 	{"guide", "compare", "-1", "a whole number from 0"},
 	{"run", "record", "no/such/x.rec", "a directory that exists"},
+	{"run", "report", "no/such/x.html", "a directory that exists"},
 	{"run", "replay", "no/such/x.rec", "a recording"},
 	{"run", "history", "no/such/x.jsonl", "a directory that exists"},
 	{"run", "pictures", "no-such", "a directory that exists"},

@@ -23,6 +23,8 @@ const (
 	exitUnknown  = 4 // of a command that was stopped before there was a verdict
 )
 
+const exitStatusHelp = "Exit status: 0 passed, 1 failed, 2 bad input, 3 internal error, 4 inconclusive or interrupted."
+
 // status is an error that has been told already and only sets the exit status.
 type status int
 
@@ -41,7 +43,7 @@ func internal(err error) bool {
 func execute(ctx context.Context, args []string, out, diag io.Writer) (code int) {
 	defer func() {
 		if p := recover(); p != nil {
-			fmt.Fprintf(diag, "mirrorsim: internal error: %v\nThis is a bug of mirrorsim, not of the protocol under test.\n", p)
+			fmt.Fprintf(diag, "mirrorsim: internal error: %v\nThis is a bug in mirrorsim, not in the protocol under test.\n", p)
 			code = exitInternal
 		}
 	}()
@@ -70,14 +72,16 @@ func rootCommand(asJSON *bool) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "mirrorsim",
 		Short: "A deterministic testbed for Kafka cluster mirroring (KIP-1279)",
-		Long: "mirrorsim runs the mirroring protocol of KIP-1279 in simulated Kafka clusters: failovers and failbacks told step by\n" +
-			"step, with checkers that would catch a lost record. To begin with:\n\n" +
-			"  mirrorsim run                                        a failover and a failback, told step by step\n" +
-			"  mirrorsim scenarios list                             the catalogue of cases; mirrorsim run NAME tells one\n" +
-			"  mirrorsim protocols                                  the revisions of the design, and what they choose\n" +
-			"  mirrorsim sweep --faults light --protocol hardened   500 generated runs under faults\n" +
-			"  mirrorsim plan --example                             a file to ask what a failover of your own will lose\n\n" +
-			"Exit status: 0 all holds, 1 something is violated, 2 bad input, 3 internal error, 4 it is not known, as after Ctrl-C.",
+		Long: `mirrorsim runs Kafka cluster mirroring (KIP-1279) on simulated clusters, injects faults, and checks that
+failover and failback keep the logs correct. Every run is repeatable. Start with:
+
+  mirrorsim run                                        watch a failover and a failback
+  mirrorsim run abort-that-failed --protocol aligned   reproduce a known flaw
+  mirrorsim scenarios list                             list the built-in scenarios
+  mirrorsim sweep --faults light --protocol hardened   check 500 random scenarios
+  mirrorsim plan --example                             print a failover plan to adapt to your clusters
+
+` + exitStatusHelp,
 		Args:              cobra.ArbitraryArgs, // so that commandMissing sees them
 		RunE:              commandMissing,
 		PersistentPreRunE: nothingEmpty,
@@ -86,10 +90,17 @@ func rootCommand(asJSON *bool) *cobra.Command {
 		SilenceUsage:      true,
 	}
 	root.PersistentFlags().BoolVar(asJSON, "json", *asJSON, "print JSON instead of text")
-	for _, command := range []func(*bool) *cobra.Command{runCommand, checkCommand, sweepCommand, compareCommand, planCommand, exploreCommand,
-		auditCommand, shrinkCommand, doomCommand, guideCommand, scenariosCommand, protocolsCommand} {
-		root.AddCommand(command(asJSON))
+	group := func(title string, commands ...func(*bool) *cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+		for _, command := range commands {
+			c := command(asJSON)
+			c.GroupID = title
+			root.AddCommand(c)
+		}
 	}
+	group("Everyday commands", runCommand, sweepCommand, shrinkCommand, scenariosCommand, protocolsCommand)
+	group("Real clusters", planCommand, auditCommand, checkCommand)
+	group("Deeper analysis", compareCommand, doomCommand, exploreCommand, guideCommand)
 	root.SetFlagErrorFunc(flagError)
 	refuseUnknown(root)
 	return root
@@ -159,6 +170,6 @@ type designFlags struct {
 
 // add adds them; fallback says which revision it is where none is named.
 func (d *designFlags) add(c *cobra.Command, fallback string) {
-	c.Flags().StringVar(&d.revision, "protocol", "", "`REVISION` of the design, as mirrorsim protocols lists them (default "+fallback+")")
-	c.Flags().StringArrayVar(&d.sets, "set", nil, "choose an option of a decision: `NAME=TOKEN` or ID=TOKEN, such as marker=epoch; may be repeated")
+	c.Flags().StringVar(&d.revision, "protocol", "", "protocol `REVISION` from mirrorsim protocols (default: "+fallback+")")
+	c.Flags().StringArrayVar(&d.sets, "set", nil, "override a protocol option with `NAME=TOKEN`, such as marker=epoch (repeatable)")
 }

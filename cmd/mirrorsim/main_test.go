@@ -4,11 +4,14 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"flag"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 )
+
+var update = flag.Bool("update", false, "rewrite generated files")
 
 // command runs one command line in this process.
 func command(args ...string) (code int, out, diag string) {
@@ -178,9 +181,7 @@ func TestReproduce(t *testing.T) {
 
 func TestOverrideIsSaid(t *testing.T) {
 	_, out, _ := command("run", "F7", "--set", "reverse-check=unchecked", "--quiet")
-	if line, _, _ := strings.Cut(out, "\n"); !strings.Contains(line, "overrides") || !strings.Contains(line, "the file says checked") {
-		t.Errorf("the first line is %q", line)
-	}
+	wantInOrder(t, out, "overrides", "the file says checked")
 }
 
 func TestShowAndFmtRoundTrip(t *testing.T) {
@@ -268,23 +269,6 @@ func TestProtocolsStates(t *testing.T) {
 	}
 }
 
-// A failed run that was not told shows what led to its first violation; one that was told has shown it.
-func TestLastActs(t *testing.T) {
-	const title, act = "The last acts before it:", "a1      t-0 fetches from b0 at 5 (source leader epoch 1)"
-	_, quiet, _ := command("run", "F4", "--protocol", "start-stop", "--set", "marker=none", "--quiet")
-	_, after, found := strings.Cut(quiet, title)
-	acts, _, _ := strings.Cut(after, "\n\n")
-	if lines := strings.Split(strings.TrimSpace(acts), "\n"); !found || !strings.HasSuffix(lines[len(lines)-1], act) {
-		t.Errorf("the acts before the violation are %s", acts)
-	}
-	if _, told, _ := command("run", "F4", "--protocol", "start-stop", "--set", "marker=none"); strings.Contains(told, title) {
-		t.Error("a run that was told lists its last acts again")
-	}
-	if _, holds, _ := command("run", "F4", "--protocol", "start-stop", "--quiet"); strings.Contains(holds, title) {
-		t.Error("a run that holds lists its last acts")
-	}
-}
-
 // A step that was answered with an error is told at the end, whatever the verdict is, unless the scenario expects it.
 func TestRefusedStepIsTold(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "x.scn")
@@ -320,14 +304,14 @@ func TestFaultLevelIsSaid(t *testing.T) {
 		{[]string{"--seed", "7", "--faults", "none"}, ", seed 7, faults none\n"},
 		{[]string{"F4", "--seed", "7", "--faults", "light"}, ", seed 7, delays and losses as under faults light\n"},
 		{[]string{"F4", "--seed", "7"}, ", seed 7\n"},
-		{[]string{"F4"}, ", calm schedule\n"},
+		{[]string{"F4"}, ", default schedule\n"},
 	} {
 		_, out, diag := command(append([]string{"run", "--quiet"}, c.args...)...)
 		if first, _, _ := strings.Cut(out, "\n"); !strings.HasSuffix(first+"\n", c.want) {
 			t.Errorf("%v: the head is %q%s", c.args, first, diag)
 		}
 	}
-	for name, want := range map[string]string{"run": "it only sets how likely", "scenarios run": "the faults are those of the scenario"} {
+	for name, want := range map[string]string{"run": "it only sets the rate", "scenarios run": "adds no faults to a scenario"} {
 		if _, out, _ := command(append(strings.Fields(name), "--help")...); !strings.Contains(out, want) {
 			t.Errorf("%s --help lacks %q:\n%s", name, want, out)
 		}

@@ -26,14 +26,11 @@ func TestPictures(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			code, out, diag := command(c.args...)
-			_, rest, found := strings.Cut(out, "VIOLATED cross-check: no order of the 2 operations on B/t-0 ")
-			lines := strings.Split(rest, "\n")
-			if code != 1 || !found || len(lines) < 2 {
+			wantInOrder(t, out, "VIOLATED cross-check: ", "\n  Diagram: ")
+			_, rest, _ := strings.Cut(out, "  Diagram: ")
+			file, _, _ := strings.Cut(rest, "\n")
+			if code != 1 || !strings.HasPrefix(file, c.dir) || filepath.Base(file) != "T4-B-t-0.html" {
 				t.Fatalf("exit status %d\n%s%s", code, out, diag)
-			}
-			file, named := strings.CutPrefix(lines[1], "  picture for a browser: ")
-			if !named || !strings.HasPrefix(file, c.dir) || filepath.Base(file) != "T4-B-t-0.html" {
-				t.Fatalf("no path below the sentence, but %q", lines[1])
 			}
 			page, err := os.ReadFile(file)
 			if err != nil || !strings.Contains(string(page), `"append of q at offset 0"`) {
@@ -81,7 +78,7 @@ func TestPicturesOfAReplay(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, out, diag := command("run", "--replay", rec, "--quiet", "--pictures", dir)
-	if !strings.Contains(out, "  picture for a browser: "+filepath.Join(dir, "T4-B-t-0.html")) {
+	if !strings.Contains(out, "  Diagram: "+filepath.Join(dir, "T4-B-t-0.html")) {
 		t.Errorf("%s%s", out, diag)
 	}
 }

@@ -23,7 +23,7 @@ func (f *runFlags) record(x *source) (*runner.Result, error) {
 
 // replay runs a recording, and says whether it is the recorded run before it says what it came to.
 func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
-	src, err := read(f.replayFrom, "a recording, as run --record FILE writes one")
+	src, err := read(f.replayFrom, "a recording written by run --record FILE")
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,10 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	x := &source{scenario: rec.Scenario, name: f.replayFrom, design: d, options: runner.Options{Protocol: d.Config, CrossCheck: true},
-		command: "mirrorsim run --replay " + runner.Quoted(f.replayFrom)}
+		text: src, command: "mirrorsim run --replay " + runnable(f.replayFrom)}
+	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
+		x.command += " " + d.Flags()
+	}
 	h, err := f.takeDown(x)
 	if err != nil {
 		return err
@@ -73,8 +76,10 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 		}
 		printJSON(out, rep)
 	} else {
-		printReplay(out, played)
-		printVerdict(out, played.Result, x.command, nil, pictures)
+		f.printResult(out, x, played.Result, replayText(played), pictures)
+	}
+	if played.Differs == nil || f.verbose { // after a difference, most of the schedule is unused
+		x.warnUnusedChoices(diag, played.Result)
 	}
 	code := played.Result.ExitStatus()
 	if code == 0 && played.Differs != nil {
@@ -86,17 +91,18 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	return nil
 }
 
-func printReplay(out io.Writer, x *runner.Replay) {
-	switch {
-	case x.Differs != nil:
-		fmt.Fprintf(out, "\nNot the recorded run: %v.\n", x.Differs)
-	default:
-		fmt.Fprintf(out, "\nThe recorded run, event by event: %s.\n", checkers.Several(x.Result.Events, "event", "events"))
+// replayText says how a replay compares with its recording.
+func replayText(x *runner.Replay) string {
+	text := fmt.Sprintf("The replay matches the recording (%s).\n", checkers.Several(x.Result.Events, "event", "events"))
+	if x.Differs != nil {
+		text = fmt.Sprintf("The replay does not match the recording. The model or the options may have changed since it was recorded.\n"+
+			"First difference: %v.\n", x.Differs)
 	}
 	if x.Removed > 0 {
-		fmt.Fprintf(out, "%s taken out of the recording.\n", checkers.Several(x.Removed, "deviation was", "deviations were"))
+		text += checkers.Several(x.Removed, "choose line was", "choose lines were") + " removed from the recording.\n"
 	}
 	if x.Unused > 0 {
-		fmt.Fprintf(out, "%s.\n", checkers.Several(x.Unused, "deviation no longer applies", "deviations no longer apply"))
+		text += checkers.Several(x.Unused, "choose line", "choose lines") + " never applied.\n"
 	}
+	return "\n" + text
 }

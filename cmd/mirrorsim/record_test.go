@@ -55,19 +55,19 @@ func TestReplay(t *testing.T) {
 		not    []string
 	}{
 		{"as recorded", func(s string) string { return s },
-			[]string{"The recorded run, event by event", "VIOLATED log-matching"}, []string{"taken out", "no longer"}},
+			[]string{"The replay matches", "VIOLATED log-matching"}, []string{"removed from the recording", "never applied"}},
 		{"deviations removed", func(s string) string { return withoutLines(s, "choose ") },
-			[]string{"Not the recorded run: event ", " deviations were taken out"}, []string{"no longer"}},
+			[]string{"The model or the options may have changed", "First difference: event ", " choose lines were removed"}, []string{"never applied"}},
 		{"one that does not apply", func(s string) string {
 			return strings.Replace(s, "\nevents ", "\nchoose net-delay 9 #9999=1\nevents ", 1)
 		},
-			[]string{"The recorded run", "1 deviation no longer applies"}, []string{"taken out"}},
+			[]string{"The replay matches", "1 choose line never applied"}, []string{"removed from the recording"}},
 		{"one event more", func(s string) string {
 			begin, rest, _ := strings.Cut(s, "\nevents ")
 			count, hashes, _ := strings.Cut(rest, "\n")
 			n, _ := strconv.Atoi(count)
 			return begin + "\nevents " + strconv.Itoa(n+1) + "\n" + hashes + "00000000\n"
-		}, []string{"Not the recorded run: event ", " is missing"}, nil},
+		}, []string{"The model or the options may have changed", "First difference: event ", " is missing"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := recordFailure(t)
@@ -83,7 +83,7 @@ func TestReplay(t *testing.T) {
 					t.Errorf("it has %q:\n%s", w, out)
 				}
 			}
-			if strings.HasPrefix(c.want[0], "The recorded run") != reportOf(t, "mirrorsim run --replay "+file).Replay.Same {
+			if strings.HasPrefix(c.want[0], "The replay matches") != reportOf(t, "mirrorsim run --replay "+file).Replay.Same {
 				t.Error("its JSON says something else")
 			}
 		})
@@ -105,7 +105,7 @@ func TestReplayOfAnotherRun(t *testing.T) {
 		t.Errorf("exit status %d\n%s", code, out)
 	}
 	edit(t, file, func(s string) string { return strings.Replace(s, "produce p A/t-0 2", "produce p A/t-0 3", 1) })
-	if code, out, _ := command("run", "--replay", file, "--quiet"); code != 4 || !strings.Contains(out, "Not the recorded run") {
+	if code, out, _ := command("run", "--replay", file, "--quiet"); code != 4 || !strings.Contains(out, "does not match the recording") {
 		t.Errorf("exit status %d\n%s", code, out)
 	}
 }

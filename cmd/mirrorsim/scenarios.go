@@ -158,6 +158,7 @@ func runManyCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.what.add(c, faultsNamed)
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every violation, property and lost record")
 	return c
 }
 

@@ -16,7 +16,7 @@ const maxSeed = 1<<53 - 1
 func parseSeed(flag, value string) (uint64, error) {
 	n, err := strconv.ParseUint(value, 10, 64)
 	if err != nil || n > maxSeed {
-		return 0, wrongValue(flag, value, "not a seed", fmt.Sprintf("a whole number from 0 to %d", uint64(maxSeed)))
+		return 0, wrongValue(flag, value, "invalid seed", fmt.Sprintf("a whole number from 0 to %d", uint64(maxSeed)))
 	}
 	return n, nil
 }
@@ -36,7 +36,7 @@ func parseSeeds(first, level string, count int) (start uint64, l generate.Level,
 	}
 	if count < 1 || uint64(count-1) > maxSeed-start {
 		most := uint64(maxSeed) - start + 1
-		err = wrongValue("count", strconv.Itoa(count), "not a number of seeds", fmt.Sprintf("a whole number from 1 to %d, as the last seed is %d", most, uint64(maxSeed)))
+		err = wrongValue("count", strconv.Itoa(count), "out of range", fmt.Sprintf("a whole number from 1 to %d (the largest seed is %d)", most, uint64(maxSeed)))
 	}
 	return start, l, err
 }
@@ -45,7 +45,7 @@ func parseSeeds(first, level string, count int) (start uint64, l generate.Level,
 func parseLevel(flag, word string) (generate.Level, error) {
 	l, err := generate.ParseLevel(word)
 	if err != nil {
-		return l, wrongValue(flag, word, "no level of faults is called so", generate.Levels()...)
+		return l, wrongValue(flag, word, "unknown fault level", generate.Levels()...)
 	}
 	return l, nil
 }

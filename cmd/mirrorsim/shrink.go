@@ -169,9 +169,9 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	return nil
 }
 
-// runnable is a file as run takes it on a command line: a name without a point needs a slash.
+// runnable quotes a file as an argument of run, which must not mistake it for a built-in scenario or a flag.
 func runnable(file string) string {
-	if !isFile(file) {
+	if !isFile(file) || file[0] == '-' {
 		file = "." + string(os.PathSeparator) + file
 	}
 	return runner.Quoted(file)

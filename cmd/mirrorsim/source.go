@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 	"mirrorsim/scenarios/sweep"
@@ -26,14 +27,14 @@ type runSource struct {
 
 // What a fault level means to a command that runs a scenario of its own, and to one that runs generated scenarios too.
 const (
-	faultsNamed     = "\n(the faults are those of the scenario: it only sets how likely delays and losses are)"
-	faultsGenerated = "\n(without a SCENARIO that of the seed's generated scenario; with one it only sets how likely delays and losses are)"
+	faultsNamed     = "\n(adds no faults to a scenario; it only sets the rate of message delay and loss)"
+	faultsGenerated = "\n(with a SCENARIO, it only sets the rate of message delay and loss)"
 )
 
 // add adds the flags; faults is what the fault level means to the command.
 func (f *runSource) add(c *cobra.Command, faults string) {
 	f.design.add(c, ofScenario)
-	c.Flags().StringVar(&f.seed, "seed", "", "`SEED` of the schedule, 0 to 2^53-1 (default: the calm schedule)")
+	c.Flags().StringVar(&f.seed, "seed", "", "random `SEED`, 0 to 2^53-1 (default: messages arrive in order and on time)")
 	addFaults(c, &f.level, faults)
 }
 
@@ -45,9 +46,10 @@ type source struct {
 	options  runner.Options
 	seed     *uint64 // nil: the calm schedule
 	level    generate.Level
-	made     bool        // the scenario is generated, with the faults of the level
-	command  string      // that repeats it
-	tail     runner.Tail // the last acts of a run that is not told
+	made     bool   // the scenario is generated, with the faults of the level
+	command  string // that repeats it
+	text     []byte // of the scenario's file; nil if it is generated
+	summary  report.Summary
 }
 
 // take reads the argument of a command that takes a failing run: a scenario, or none and a seed of which one is generated.
@@ -55,16 +57,16 @@ func (f *runSource) take(command string, args []string) error {
 	if f.generated = len(args) == 0; !f.generated {
 		f.name = args[0]
 	} else if f.seed == "" {
-		return &format.InputError{Word: command, Message: command + " is told no run",
-			Want: []string{"the name of a scenario", "a file: a scenario or a recording", "--seed N --faults LEVEL, the generated scenario of a seed"}}
+		return &format.InputError{Word: command, Message: command + " needs a failing run",
+			Want: []string{"the name of a scenario", "a file with a scenario or recording", "--seed N --faults LEVEL"}}
 	}
 	return nil
 }
 
 // addFailure adds the flags of a command that says which failure of a run is meant.
 func addFailure(c *cobra.Command, property, group *string, only string) {
-	c.Flags().StringVar(property, "property", "", "the failure that is meant, by its `PROPERTY` (default: the first one of the run)")
-	c.Flags().StringVar(group, "group", "", only+", as sweep and run --json name it: `HEX` digits (default: any of the property)")
+	c.Flags().StringVar(property, "property", "", "select the violation of `PROPERTY` (default: the run's first failure)")
+	c.Flags().StringVar(group, "group", "", only+": the `HEX` ID that sweep and run --json print")
 }
 
 // noFailure says what is accepted in place of a run that does not fail in the way that is meant: what it fails by, or want.
@@ -76,7 +78,7 @@ func noFailure(err error, want string) error {
 	x := &format.InputError{Word: cmp.Or(none.Group, none.Property, none.Name), Message: err.Error(), Want: []string{want}}
 	for i, p := range none.Fails {
 		if i == 0 {
-			x.Message, x.Want = x.Message+", but otherwise", nil
+			x.Message, x.Want = x.Message+"; it has other failures", nil
 		}
 		x.Want = append(x.Want, "--property "+p)
 	}
@@ -99,14 +101,14 @@ func (f *runSource) load() (*source, error) {
 	}
 	switch {
 	case f.generated && x.seed == nil:
-		return nil, wrongValue("faults", f.level, "without a SCENARIO it means the generated scenario of a seed", "with --seed N", "with a SCENARIO")
+		return nil, wrongValue("faults", f.level, "generating a scenario needs a seed", "with --seed N", "with a SCENARIO")
 	case f.generated:
 		x.scenario = generate.Generate(*x.seed, x.level)
 		x.name = x.scenario.Name
 	case x.level != generate.NoFaults && x.seed == nil:
-		return nil, wrongValue("faults", f.level, "on the calm schedule no message is late", "with --seed N", "none")
+		return nil, wrongValue("faults", f.level, "random delays and losses need a seed", "with --seed N", "none")
 	default:
-		if x.scenario, err = load(f.name); err != nil {
+		if x.scenario, x.text, err = loadWithText(f.name); err != nil {
 			return nil, err
 		}
 		if !isFile(f.name) {
@@ -147,6 +149,12 @@ func isFile(name string) bool { return strings.ContainsAny(name, "/.") }
 // load returns the catalogue case or finding of that name, or reads a file when the name looks like a path. The file may be a
 // recording: then its scenario with its choose lines.
 func load(name string) (*format.Scenario, error) {
+	s, _, err := loadWithText(name)
+	return s, err
+}
+
+// loadWithText is like load and also returns the text that it parsed.
+func loadWithText(name string) (*format.Scenario, []byte, error) {
 	if !isFile(name) {
 		f, err := findings.Find(name)
 		var unknown *format.InputError
@@ -154,20 +162,22 @@ func load(name string) (*format.Scenario, error) {
 			unknown.Want = append([]string{"a file, such as mine.scn or ./mine"}, unknown.Want...)
 		}
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		return f.Scenario()
+		s, err := f.Scenario()
+		return s, f.Source, err
 	}
-	src, err := read(name, "a scenario file, a recording, or a name that mirrorsim scenarios list has")
+	src, err := read(name, "a scenario file, a recording, or a name from mirrorsim scenarios list")
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if runner.IsRecording(src) {
 		rec, err := runner.ParseRecording(name, src)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		return rec.Scenario, nil
+		return rec.Scenario, src, nil
 	}
-	return format.Parse(name, src)
+	s, err := format.Parse(name, src)
+	return s, src, err
 }

@@ -36,7 +36,7 @@ func flagError(c *cobra.Command, err error) error {
 		if invalid.GetFlag().Value.Type() == "bool" {
 			want = []string{"true", "false"}
 		}
-		return wrongValue(invalid.GetFlag().Name, invalid.GetValue(), "not a value of this flag", want...)
+		return wrongValue(invalid.GetFlag().Name, invalid.GetValue(), "invalid value", want...)
 	}
 	return err
 }
@@ -62,7 +62,7 @@ func only(c *cobra.Command, beside, why string, allowed ...string) (err error) {
 	}
 	c.Flags().Visit(func(f *pflag.Flag) {
 		if f.Name != beside && !slices.Contains(allowed, f.Name) && err == nil {
-			err = together(f.Name, "it does nothing beside --"+beside+": "+why, want...)
+			err = together(f.Name, "has no effect with --"+beside+": "+why, want...)
 		}
 	})
 	return err
@@ -73,7 +73,7 @@ func only(c *cobra.Command, beside, why string, allowed ...string) (err error) {
 func nothingEmpty(c *cobra.Command, _ []string) (err error) {
 	c.Flags().Visit(func(f *pflag.Flag) {
 		if v := f.Value.String(); (v == "" || v == "[]") && err == nil {
-			err = &format.InputError{Word: "--" + f.Name, Message: "--" + f.Name + " has an empty value", Want: []string{"--" + f.Name + " VALUE, or nothing of it"}}
+			err = &format.InputError{Word: "--" + f.Name, Message: "--" + f.Name + " has an empty value", Want: []string{"--" + f.Name + " VALUE"}}
 		}
 	})
 	return err
@@ -92,7 +92,7 @@ func isGroup(name string) error {
 	if _, err := strconv.ParseUint(name, 16, 16); name == "" || err == nil && len(name) == 4 && strings.ToLower(name) == name {
 		return nil
 	}
-	return wrongValue("group", name, "not a group of failures", "4 hex digits, as sweep and run --json name a group")
+	return wrongValue("group", name, "invalid failure group", "4 hex digits, as printed by sweep and run --json")
 }
 
 // together says that a flag does not go with what else the command line has, and why; want is what does.
@@ -106,7 +106,7 @@ func arguments(least, most int) cobra.PositionalArgs {
 		if n := len(args); n >= least && (most < 0 || n <= most) {
 			return nil
 		}
-		x := &format.InputError{Word: c.Name(), Message: fmt.Sprintf("%s is given %s", strings.TrimPrefix(c.CommandPath(), "mirrorsim "), checkers.Several(len(args), "argument", "arguments")),
+		x := &format.InputError{Word: c.Name(), Message: fmt.Sprintf("%s cannot take %s", strings.TrimPrefix(c.CommandPath(), "mirrorsim "), checkers.Several(len(args), "argument", "arguments")),
 			Want: []string{strings.TrimSuffix(c.UseLine(), " [flags]")}}
 		if most >= 0 && len(args) > most {
 			x.Word = args[most]

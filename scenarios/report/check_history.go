@@ -6,11 +6,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -18,7 +15,7 @@ import (
 type CheckedHistory struct {
 	About    string // where it is from, in its own words
 	Verdicts []checkers.Verdict
-	Scenes   []Scene           // of the properties that fell before the end, in the order in which they did
+	Scenes   []Scene           // of the violated properties, in order of detection
 	Unknown  []history.Unknown // kinds of events that were not understood
 	Accepted []string          // waits that the design accepts (section 13), in words
 	Complete bool              // it has its last line. Without it nothing is judged that only the end can show
@@ -28,12 +25,13 @@ type CheckedHistory struct {
 	Virtual  id.Duration
 	Crossed  checkers.CrossCounts
 
-	Names   *id.Names
-	Ledger  *checkers.Ledger
-	livedAt uint64 // the index of the event behind that line
+	Names     *id.Names
+	Ledger    *checkers.Ledger
+	snapshots []*snapshot
+	livedAt   uint64 // the index of the event behind that line
 }
 
-// Scene is what happened before a property fell: the last events that have to do with it, in columns of time, node and act.
+// Scene holds the key events before a violation, in columns of time, node and description.
 type Scene struct {
 	Property string
 	Rows     []string
@@ -48,7 +46,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 		return nil, err
 	}
 	t := in.Topology()
-	c := &historyCheck{in: in, topology: t, result: &CheckedHistory{About: in.About(), Names: t.Names}}
+	c := &historyCheck{in: in, observer: newObserver(), result: &CheckedHistory{About: in.About(), Names: t.Names}}
 	if c.suite, err = checkers.NewSuite(t); err != nil {
 		return nil, err
 	}
@@ -67,17 +65,16 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 	}
 	c.result.Stopped = ctx.Err() != nil && !in.Ended()
 	c.finish()
+	c.collectScenes()
 	return c.result, nil
 }
 
 // historyCheck is a check under way.
 type historyCheck struct {
 	in        *history.Reader
-	topology  checkers.Topology
 	suite     *checkers.Suite
 	cross     *checkers.CrossCheck // nil: nobody asked for it
-	recent    recent
-	fallen    int
+	observer  *observer
 	assertion string
 	result    *CheckedHistory
 }
@@ -85,35 +82,35 @@ type historyCheck struct {
 func (c *historyCheck) take(l history.Line) {
 	switch {
 	case l.Event != nil:
-		c.recent.keep(l.Event)
 		c.suite.Observe(l.Event)
 		if c.cross != nil {
 			c.cross.Observe(l.Event)
 		}
-		c.look()
+		c.observer.observe(c.suite, l.Event)
 	case l.Live != nil:
 		c.result.Lived = true
 		c.result.livedAt, _ = c.in.Events()
 		c.suite.JudgeLive(l.Live.Core, l.Live.Bound, l.Live.Waits)
-		c.look()
+		c.observer.notice(c.suite.Ledger(), c.suite.Verdicts(), nil)
 	case l.End != nil:
 		c.assertion = l.End.Assertion
 	}
 }
 
-// look makes the scenes of properties that have fallen since it looked last.
-func (c *historyCheck) look() {
-	n := c.suite.Fallen()
-	if n == c.fallen {
-		return
-	}
-	c.fallen = n
-	for _, v := range c.suite.Verdicts() {
-		had := slices.ContainsFunc(c.result.Scenes, func(s Scene) bool { return s.Property == v.Property })
-		if v.Count > 0 && !had {
-			rows := c.recent.rows(&c.topology, v.Violations[0].Sentence)
-			c.result.Scenes = append(c.result.Scenes, Scene{v.Property, rows})
+// sceneRows is the most events in a Scene.
+const sceneRows = 12
+
+// collectScenes adds the violations found at the end and fills in the result's scenes.
+func (c *historyCheck) collectScenes() {
+	r := c.result
+	c.observer.notice(r.Ledger, r.Verdicts, nil)
+	r.snapshots = c.observer.snapshots
+	for _, s := range r.snapshots {
+		scene := Scene{Property: s.property}
+		for _, row := range cheapest(s.rows, sceneRows) {
+			scene.Rows = append(scene.Rows, row.text)
 		}
+		r.Scenes = append(r.Scenes, scene)
 	}
 }
 
@@ -124,7 +121,6 @@ func (c *historyCheck) finish() {
 	r.Complete, r.Unknown = c.in.Ended(), c.in.Unknown()
 	if r.Complete {
 		c.suite.Finish()
-		c.look()
 	}
 	r.Verdicts, r.Accepted, r.Ledger = c.suite.Verdicts(), c.suite.Accepted(), c.suite.Ledger()
 	runner.NameAssertion(r.Verdicts, c.assertion)
@@ -178,50 +174,4 @@ func (r *CheckedHistory) Line(index uint64) uint64 {
 		line++
 	}
 	return line
-}
-
-// What recent keeps, and what of it a scene shows.
-const (
-	recentEvents = 1024
-	sceneRows    = 12
-)
-
-// recent is the last events of a history that a person would be told.
-type recent struct {
-	events [recentEvents]event.Event
-	n      int // how many there were
-}
-
-func (r *recent) keep(e *event.Event) {
-	switch e.Kind {
-	case event.FetchAnswered:
-		if e.Cause == 0 {
-			return
-		}
-	case event.HighWatermark, event.MirrorFetched, event.EpochAdded, event.LinkSet, event.PointReached, event.MirrorSynced:
-		return
-	}
-	r.events[r.n%recentEvents] = *e
-	r.n++
-}
-
-// rows are the last of the events that have to do with what a sentence names, oldest first: those of the partitions, on any
-// cluster, of their topics, and what befell nodes.
-func (r *recent) rows(t *checkers.Topology, sentence string) []string {
-	tell, named := &narrate.Teller{Names: t.Names}, runner.PartitionsNamed(sentence)
-	concerns := func(e *event.Event) bool {
-		topic := t.Names.Topic(e.Partition.Topic)
-		return e.Kind < event.TopicCreated || len(named) == 0 || slices.ContainsFunc(named, func(tp format.TP) bool {
-			return tp.Topic == topic && (e.Kind < event.Recovered || tp.Partition == int(e.Partition.Index))
-		})
-	}
-	var rows []string
-	for i := r.n - 1; i >= max(0, r.n-recentEvents) && len(rows) < sceneRows; i-- {
-		e := &r.events[i%recentEvents]
-		if text := tell.Sentence(e); text != "" && concerns(e) {
-			rows = append(rows, tell.Row(e, text))
-		}
-	}
-	slices.Reverse(rows)
-	return rows
 }

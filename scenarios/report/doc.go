@@ -1,3 +1,3 @@
-// Package report presents results: a run as text ([Tell]), the verdicts on a history file ([CheckHistory]) and the
-// mirror state machine ([States]).
+// Package report presents results: a run on one screen ([Summary]) or step by step ([Tell]), the verdicts on a history
+// file ([CheckHistory]) and the mirror state machine ([States]).
 package report

@@ -31,7 +31,7 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 		}
 	}
 	for _, x := range r.Failures {
-		fmt.Fprintf(&b, "FAILED %s%s: %s\n", runner.AtLine(x.Line), x.Text, x.Got)
+		fmt.Fprintln(&b, failureText(x))
 	}
 	writeLosses(&b, r)
 	return b.String(), nil

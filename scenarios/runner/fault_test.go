@@ -239,12 +239,12 @@ func TestHindrancesAreTold(t *testing.T) {
 	} {
 		got = append(got, told.Sentence(&e))
 	}
-	want := []string{"pauses", "goes on after its pause", "handles every input 2s later", "handles its inputs at once again",
-		"sends its answers 5ms later", "sends its answers at once again",
-		"has a full disk", "has room on its disk again", "can neither read nor write the log of t-2", "can neither read nor write its logs",
-		"has a disk that is well again", "t-2 is offline: its log directory has failed",
-		"FetchRequest to b1 is lost", "FetchRequest to b1 is 7us late",
-		"FetchResponse to b1 comes twice, 1ms apart"}
+	want := []string{"pauses", "resumes", "slows down: every input waits 2s", "is back to normal speed",
+		"delays its responses by 5ms", "stops delaying its responses",
+		"runs out of disk space", "has disk space again", "gets disk errors on t-2", "gets disk errors on all logs",
+		"has a working disk again", "t-2 is offline: its log directory has failed",
+		"FetchRequest to b1 is dropped", "FetchRequest to b1 is delayed by 7us",
+		"FetchResponse to b1 is delivered twice, 1ms apart"}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Error(d)
 	}

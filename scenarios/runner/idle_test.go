@@ -23,14 +23,14 @@ func TestStoryLeavesIdlePassesOut(t *testing.T) {
 	if _, err := Run(s, Options{Protocol: d.Config, Story: NewStory(&out)}); err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(out.String(), " is synchronised with "); n != 2 {
+	if n := strings.Count(out.String(), " syncs metadata from "); n != 2 {
 		t.Errorf("%d passes are told, want 2:\n%s", n, &out)
 	}
 	tail := &Tail{}
 	if _, err := Run(s, Options{Protocol: d.Config, Story: tail}); err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(strings.Join(tail.Rows(), "\n"), " is synchronised with "); n != 2 {
+	if n := strings.Count(strings.Join(tail.Rows(), "\n"), " syncs metadata from "); n != 2 {
 		t.Errorf("%d passes are among the last acts, want 2: %v", n, tail.Rows())
 	}
 }

@@ -108,7 +108,7 @@ func (o *Outline) inRange(row *outlineRow, e *event.Event) {
 		row.before, row.after = "acknowledged at ", " by "+o.tell.Names.Node(e.Peer)
 	case e.Kind == event.ConsumerRead:
 		row.first, row.last = e.Offset, e.End-1
-		row.before = "read "
+		row.before = "consumes "
 	}
 }
 

@@ -37,9 +37,9 @@ func TestOutlineRows(t *testing.T) {
 		want   []string
 	}{
 		{"offsets that follow", []event.Event{data(0, 0), ack(0), data(0, 1), ack(1), data(0, 2)},
-			[]string{"a0 t-0 appends 0-2@0 for a producer", "p t-0 acknowledged at 0-1 by a1"}},
+			[]string{"a0 t-0 appends 0-2@0 from a producer", "p t-0 acknowledged at 0-1 by a1"}},
 		{"offsets that do not", []event.Event{data(0, 0), data(0, 5)},
-			[]string{"a0 t-0 appends 0@0 for a producer", "a0 t-0 appends 5@0 for a producer"}},
+			[]string{"a0 t-0 appends 0@0 from a producer", "a0 t-0 appends 5@0 from a producer"}},
 		{"base offsets", []event.Event{ack(0), ack(10)}, []string{"p t-0 acknowledged at 0-10 by a1"}},
 		{"what followers copy", []event.Event{copied}, nil},
 		{"several partitions", []event.Event{writable(0, 1), writable(1, 1), writable(2, 1)}, []string{"a0 t-0, t-1, t-2 is writable"}},
@@ -48,7 +48,7 @@ func TestOutlineRows(t *testing.T) {
 		{"the order of a partition", []event.Event{writable(0, 1), writable(1, 1), writable(0, 0), writable(0, 1)},
 			[]string{"a0 t-0, t-1 is writable", "a0 t-0 is read-only", "a0 t-0 is writable"}},
 		{"again", []event.Event{writable(0, 1), writable(0, 1)}, []string{"a0 t-0 is writable (2 times)"}},
-		{"links", []event.Event{link(1, 0), link(2, 0), link(1, 1)}, []string{"a0 link to p, a1 is cut", "a0 link to a1 works"}},
+		{"links", []event.Event{link(1, 0), link(2, 0), link(1, 1)}, []string{"a0 link to p, a1 goes down", "a0 link to a1 is restored"}},
 		{"links that were well", []event.Event{link(1, 1)}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -90,13 +90,13 @@ type Difference struct {
 func (d *Difference) String() string {
 	switch {
 	case d.Choices != [2]uint64{}:
-		return fmt.Sprintf("all %d events are equal, but the runs asked %d and %d choices", d.Index, d.Choices[0], d.Choices[1])
+		return fmt.Sprintf("all %d events are equal, but the runs made %d and %d choices", d.Index, d.Choices[0], d.Choices[1])
 	case d.Kind == 0:
 		return fmt.Sprintf("event %d is missing: this run ends before it, at %v", d.Index, d.At)
 	case d.Ended:
-		return fmt.Sprintf("event %d is new: %s at %v on %s, but the run before ended there", d.Index, d.Kind, d.At, d.Node)
+		return fmt.Sprintf("event %d is new: %s at %v on %s, after the end of the earlier run", d.Index, d.Kind, d.At, d.Node)
 	}
-	return fmt.Sprintf("event %d differs: now it is %s at %v on %s", d.Index, d.Kind, d.At, d.Node)
+	return fmt.Sprintf("event %d differs: this run has %s at %v on %s", d.Index, d.Kind, d.At, d.Node)
 }
 
 // tracer folds a history into its running hash and keeps 32 bits of it after every event, or compares them with those of
@@ -217,7 +217,7 @@ func (p *recordingParser) fail(line int, word, message string, want ...string) {
 func (p *recordingParser) number(line int, word, text string) int {
 	n, err := strconv.ParseUint(text, 10, 31)
 	if err != nil {
-		p.fail(line, word, "not a number that is accepted here", "a whole number from 0 on")
+		p.fail(line, word, "invalid number", "a whole number from 0")
 	}
 	return int(n)
 }

@@ -175,6 +175,9 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 
 // Reproduce is the command that repeats a run.
 func Reproduce(name string, d *Design, seed *uint64) string {
+	if strings.HasPrefix(name, "-") {
+		name = "./" + name // otherwise it would be read as a flag
+	}
 	text := "mirrorsim run " + Quoted(name)
 	if seed != nil {
 		text += fmt.Sprint(" --seed ", *seed)

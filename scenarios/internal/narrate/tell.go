@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
@@ -28,7 +29,7 @@ func (t *Teller) world(e *event.Event) string {
 	switch e.Kind {
 	case event.Started:
 		if e.Sequence > 1 {
-			return fmt.Sprintf("starts again (incarnation %d)", e.Sequence)
+			return fmt.Sprintf("restarts (incarnation %d)", e.Sequence)
 		}
 	case event.Crashed:
 		if event.CrashCause(e.Cause) == event.PowerLoss {
@@ -38,22 +39,22 @@ func (t *Teller) world(e *event.Event) string {
 	case event.LinkSet:
 		switch {
 		case e.To == 0:
-			return fmt.Sprintf("link to %s is cut", t.Names.Node(e.Peer))
+			return fmt.Sprintf("link to %s goes down", t.Names.Node(e.Peer))
 		case e.Offset > 0:
-			return fmt.Sprintf("link to %s takes %v longer", t.Names.Node(e.Peer), id.Duration(e.Offset))
+			return fmt.Sprintf("link to %s slows by %v", t.Names.Node(e.Peer), id.Duration(e.Offset))
 		}
-		return fmt.Sprintf("link to %s works", t.Names.Node(e.Peer))
+		return fmt.Sprintf("link to %s is restored", t.Names.Node(e.Peer))
 	case event.NodeSet:
 		return t.hindrance(e)
 	case event.Caught:
 		return t.caught(e)
 	case event.Corrupted:
 		if e.To == 0 {
-			return fmt.Sprintf("the batch at %d of %s is whole again on its disk", e.Offset, t.Names.Partition(e.Partition))
+			return fmt.Sprintf("the corrupt batch at offset %d of %s is repaired", e.Offset, t.Names.Partition(e.Partition))
 		}
-		return fmt.Sprintf("a bit of the batch at %d of %s turns round on its disk", e.Offset, t.Names.Partition(e.Partition))
+		return fmt.Sprintf("the batch at offset %d of %s is corrupted on disk", e.Offset, t.Names.Partition(e.Partition))
 	case event.Asserted:
-		return "an assertion of the model fired"
+		return "fails a model assertion"
 	}
 	return ""
 }
@@ -65,36 +66,36 @@ func (t *Teller) hindrance(e *event.Event) string {
 	case what == event.Paused && on:
 		return "pauses"
 	case what == event.Paused:
-		return "goes on after its pause"
+		return "resumes"
 	case what == event.SlowInputs && on:
-		return fmt.Sprintf("handles every input %v later", by)
+		return fmt.Sprintf("slows down: every input waits %v", by)
 	case what == event.SlowInputs:
-		return "handles its inputs at once again"
+		return "is back to normal speed"
 	case what == event.DiskFull && on:
-		return "has a full disk"
+		return "runs out of disk space"
 	case what == event.DiskFull:
-		return "has room on its disk again"
+		return "has disk space again"
 	case what == event.DiskBroken && on && e.Partition != id.Partition{}:
-		return "can neither read nor write the log of " + t.Names.Partition(e.Partition)
+		return "gets disk errors on " + t.Names.Partition(e.Partition)
 	case what == event.DiskBroken && on:
-		return "can neither read nor write its logs"
+		return "gets disk errors on all logs"
 	case what == event.DiskBroken:
-		return "has a disk that is well again"
+		return "has a working disk again"
 	case on:
-		return fmt.Sprintf("sends its answers %v later", by)
+		return fmt.Sprintf("delays its responses by %v", by)
 	}
-	return "sends its answers at once again"
+	return "stops delaying its responses"
 }
 
 func (t *Teller) caught(e *event.Event) string {
 	text := wire.API(e.To).String() + " to " + t.Names.Node(e.Peer)
 	switch by := id.Duration(e.Offset); event.Catch(e.Cause) {
 	case event.Late:
-		return fmt.Sprintf("%s is %v late", text, by)
+		return fmt.Sprintf("%s is delayed by %v", text, by)
 	case event.Twice:
-		return fmt.Sprintf("%s comes twice, %v apart", text, by)
+		return fmt.Sprintf("%s is delivered twice, %v apart", text, by)
 	}
-	return text + " is lost"
+	return text + " is dropped"
 }
 
 func (t *Teller) metadata(e *event.Event) string {
@@ -103,10 +104,10 @@ func (t *Teller) metadata(e *event.Event) string {
 		return t.partitionChanged(e)
 	case event.TopicCreated:
 		if e.At > 0 {
-			return fmt.Sprintf("%s is created, partitions: %d", t.Names.Topic(e.Partition.Topic), e.Sequence)
+			return fmt.Sprintf("%s is created with %s", t.Names.Topic(e.Partition.Topic), partitions(e))
 		}
 	case event.TopicGrown:
-		return fmt.Sprintf("%s is grown%s, partitions: %d", t.Names.Topic(e.Partition.Topic), t.byMirror(e), e.Sequence)
+		return fmt.Sprintf("%s is expanded to %s%s", t.Names.Topic(e.Partition.Topic), partitions(e), t.byMirror(e))
 	case event.TopicRemoved:
 		return t.Names.Topic(e.Partition.Topic) + " is deleted"
 	case event.MirrorCreated:
@@ -132,15 +133,19 @@ func (t *Teller) metadata(e *event.Event) string {
 	return ""
 }
 
+func partitions(e *event.Event) string {
+	return checkers.Several(int(e.Sequence), "partition", "partitions")
+}
+
 func (t *Teller) partitionChanged(e *event.Event) string {
 	p := t.Names.Partition(e.Partition)
 	switch event.ChangeCause(e.Cause) {
 	case event.CleanElection:
-		return fmt.Sprintf("%s elects %s: leader epoch %d", p, t.Names.Node(e.Peer), e.LeaderEpoch)
+		return fmt.Sprintf("%s elects leader %s in epoch %d", p, t.Names.Node(e.Peer), e.LeaderEpoch)
 	case event.UncleanElection:
-		return fmt.Sprintf("%s elects %s uncleanly: leader epoch %d", p, t.Names.Node(e.Peer), e.LeaderEpoch)
+		return fmt.Sprintf("%s elects leader %s in epoch %d (unclean election)", p, t.Names.Node(e.Peer), e.LeaderEpoch)
 	case event.NoLeader:
-		return fmt.Sprintf("%s has no leader: leader epoch %d", p, e.LeaderEpoch)
+		return fmt.Sprintf("%s has no leader in epoch %d", p, e.LeaderEpoch)
 	case event.EpochBump:
 		return fmt.Sprintf("%s leader epoch bumped to %d", p, e.LeaderEpoch)
 	case event.IsrChange:
@@ -154,12 +159,19 @@ func (t *Teller) intentChanged(e *event.Event) string {
 	if record.Desired(e.To) == record.WantNone {
 		return fmt.Sprintf("%s leaves mirror %s", topic, mirror)
 	}
-	text := fmt.Sprintf("%s desired: %s in mirror %s", topic, record.Desired(e.To), mirror)
+	action := "start mirroring"
+	switch record.Desired(e.To) {
+	case record.WantPaused:
+		action = "pause mirroring"
+	case record.WantStopped:
+		action = "stop mirroring and fail over"
+	}
+	text := fmt.Sprintf("%s is asked to %s (mirror %s)", topic, action, mirror)
 	if e.Cause == 1 {
-		text += ", discovered"
+		text += " by topic discovery"
 	}
 	if e.Sequence > 0 {
-		text += fmt.Sprintf(", recoveries: %d", e.Sequence)
+		text += fmt.Sprintf(", recovery request %d", e.Sequence)
 	}
 	return text
 }
@@ -187,7 +199,7 @@ func (t *Teller) set(s id.Set) string {
 			text += " " + t.Names.Node(n)
 		}
 	}
-	return "{" + text + " }"
+	return "[" + strings.TrimSpace(text) + "]"
 }
 
 func (t *Teller) log(e *event.Event) string {
@@ -197,42 +209,45 @@ func (t *Teller) log(e *event.Event) string {
 		if event.Origin(e.Cause) == event.FromInternal || strings.HasPrefix(t.Names.Topic(e.Partition.Topic), "__") {
 			return ""
 		}
-		what := e.Batch.Control.String()
-		if e.Batch.IsData() {
-			what = "batch"
+		what := ""
+		if !e.Batch.IsData() {
+			what = e.Batch.Control.String() + " marker "
 		}
-		from := [...]string{event.FromClient: " for a producer", event.FromMirror: " from the source",
-			event.FromStop: " of its own", event.FromLeader: " from the leader",
-			event.FromCoordinator: " for the transaction coordinator"}[e.Cause]
-		return fmt.Sprintf("%s appends %s %s@%d%s", p, what, Span(e.Batch.Base, e.Batch.Last), e.BatchEpoch, from)
+		from := [...]string{event.FromClient: " from a producer", event.FromMirror: " from the source",
+			event.FromStop: " while stopping", event.FromLeader: " from the leader",
+			event.FromCoordinator: " from the transaction coordinator"}[e.Cause]
+		if e.Batch.IsData() && e.Batch.Transactional {
+			from += " (transactional)"
+		}
+		return fmt.Sprintf("%s appends %s%s@%d%s", p, what, Span(e.Batch.Base, e.Batch.Last), e.BatchEpoch, from)
 	case event.Truncated:
-		why := [...]string{event.Diverged: "diverged", event.AlignedToLME: "aligned to the last mirrored position",
-			event.CutToLastStable: "cut to the last stable offset", event.BeyondLeader: "longer than the leader's",
-			event.RestartedAt: "started anew"}[e.Cause]
+		why := [...]string{event.Diverged: "diverging epoch", event.AlignedToLME: "alignment to the LME",
+			event.CutToLastStable: "last stable offset", event.BeyondLeader: "offset out of range",
+			event.RestartedAt: "restart from an empty log"}[e.Cause]
 		if e.Offset == e.End {
-			return fmt.Sprintf("%s keeps all up to %d: %s", p, e.End, why)
+			return fmt.Sprintf("%s has nothing to truncate at offset %d (%s)", p, e.End, why)
 		}
-		return fmt.Sprintf("%s cut from %d to %d: %s", p, e.End, e.Offset, why)
+		return fmt.Sprintf("%s truncates from offset %d to %d (%s)", p, e.End, e.Offset, why)
 	case event.FetchAnswered:
 		if e.Cause == 1 {
-			return fmt.Sprintf("%s tells %s: diverging, epoch %d ends at %d", p, t.Names.Node(e.Peer), e.Sequence, e.End)
+			return fmt.Sprintf("%s reports divergence to %s: epoch %d ends at offset %d", p, t.Names.Node(e.Peer), e.Sequence, e.End)
 		}
 	case event.StartMoved:
-		return fmt.Sprintf("%s log start moved from %d to %d", p, e.End, e.Offset)
+		return fmt.Sprintf("%s log start offset moves from %d to %d", p, e.End, e.Offset)
 	case event.ReplicaFailed:
 		return p + " is offline: its log directory has failed"
 	case event.Compacted:
 		switch {
 		case e.Batch == nil:
-			return fmt.Sprintf("%s cleaner removes batch %s", p, Span(e.Offset, e.End-1))
+			return fmt.Sprintf("%s compaction removes batch %s", p, Span(e.Offset, e.End-1))
 		case e.Sequence == 0:
-			return fmt.Sprintf("%s cleaner removes the records of batch %s, which stays for its producer", p, Span(e.Offset, e.End-1))
+			return fmt.Sprintf("%s compaction empties batch %s, keeping its producer state", p, Span(e.Offset, e.End-1))
 		}
-		return fmt.Sprintf("%s cleaner leaves %d of batch %s", p, e.Sequence, Span(e.Offset, e.End-1))
+		return fmt.Sprintf("%s compaction keeps %d of the records in batch %s", p, e.Sequence, Span(e.Offset, e.End-1))
 	case event.ReplicaRemoved:
-		return p + " replica removed with its log"
+		return p + " replica and its log are deleted"
 	case event.ProducersReset:
-		return fmt.Sprintf("%s producer entries reset at %d, %d left", p, e.Offset, e.Sequence)
+		return fmt.Sprintf("%s resets producer state at offset %d (entries left: %d)", p, e.Offset, e.Sequence)
 	}
 	return ""
 }
@@ -250,56 +265,56 @@ func (t *Teller) mirror(e *event.Event) string {
 	switch e.Kind {
 	case event.StateReadReturned:
 		if e.Cause == 0 {
-			return fmt.Sprintf("%s reads its state: %s", p, record.State(e.To).Name(t.Names))
+			return fmt.Sprintf("%s reads its mirror state: %s", p, record.State(e.To).Name(t.Names))
 		}
-		return fmt.Sprintf("%s cannot read its state: %s", p, wire.Code(e.Cause))
+		return fmt.Sprintf("%s cannot read its mirror state: %s", p, wire.Code(e.Cause))
 	case event.StateWriteReturned:
 		if e.Cause != 0 {
-			return fmt.Sprintf("%s write of %s refused: %s", p, record.State(e.To).Name(t.Names), wire.Code(e.Cause))
+			return fmt.Sprintf("%s cannot store state %s: %s", p, record.State(e.To).Name(t.Names), wire.Code(e.Cause))
 		}
 	case event.StateStored:
-		return fmt.Sprintf("%s state %s stored by coordinator, %s before%s", p, record.State(e.To).Name(t.Names), record.State(e.From).Name(t.Names), failure(e))
+		return fmt.Sprintf("%s state %s -> %s%s", p, record.State(e.From).Name(t.Names), record.State(e.To).Name(t.Names), failure(e))
 	case event.StateEntered:
-		return fmt.Sprintf("%s is %s%s", p, record.State(e.To).Name(t.Names), doing[e.To])
+		return fmt.Sprintf("%s enters %s%s", p, record.State(e.To).Name(t.Names), doing[e.To])
 	case event.EntryRemoved:
 		what := "state"
 		if record.MirrorStateKind(e.From) == record.LastMirroredEpochs {
-			what = "last mirrored position"
+			what = "LME"
 		}
-		return fmt.Sprintf("%s %s under mirror %s removed", p, what, t.Names.Mirror(e.Mirror))
+		return fmt.Sprintf("%s %s in mirror %s is deleted", p, what, t.Names.Mirror(e.Mirror))
 	case event.TransactionStored:
-		return fmt.Sprintf("transaction of %s is %s, %s before: producer id %d epoch %d, partitions: %d", t.Names.Node(e.Peer),
-			record.TransactionState(e.To), record.TransactionState(e.From), e.ProducerID, e.BatchEpoch, e.Sequence)
+		return fmt.Sprintf("transaction of %s is %s, was %s (producer ID %d, epoch %d, %s)", t.Names.Node(e.Peer),
+			record.TransactionState(e.To), record.TransactionState(e.From), e.ProducerID, e.BatchEpoch, partitions(e))
 	case event.GroupStored:
 		if e.To == 1 {
-			return fmt.Sprintf("group %s has its member, generation %d", t.Names.Node(e.Peer), e.Sequence)
+			return fmt.Sprintf("group %s is active in generation %d", t.Names.Node(e.Peer), e.Sequence)
 		}
 		return fmt.Sprintf("group %s is empty", t.Names.Node(e.Peer))
 	case event.OffsetStored:
 		if e.To == 1 {
-			return fmt.Sprintf("%s offset of group %s removed with its topic", p, t.Names.Node(e.Peer))
+			return fmt.Sprintf("%s offset of group %s is deleted with the topic", p, t.Names.Node(e.Peer))
 		}
-		return fmt.Sprintf("%s offset of group %s stored: %d@%d, by %s", p, t.Names.Node(e.Peer), e.Offset, e.BatchEpoch,
+		return fmt.Sprintf("%s offset of group %s is set to %d@%d by %s", p, t.Names.Node(e.Peer), e.Offset, e.BatchEpoch,
 			committer(record.CommitOrigin(e.Cause)))
 	case event.PositionStored:
-		return fmt.Sprintf("%s last mirrored position stored: epoch %d%s", p, e.BatchEpoch, offset(e.Offset))
+		return fmt.Sprintf("%s stores the last mirrored epoch (LME): %s", p, lme(e))
 	case event.PositionRecalled:
-		return fmt.Sprintf("%s last mirrored position recorded here: epoch %d%s", p, e.BatchEpoch, offset(e.Offset))
+		return fmt.Sprintf("%s reads its own cluster's LME: %s", p, lme(e))
 	case event.LookupReturned:
 		if e.To != 0 {
-			return fmt.Sprintf("%s lookup at %s failed: %s", p, t.Names.Node(e.Peer), wire.Code(e.To))
+			return fmt.Sprintf("%s LME lookup at %s fails: %s", p, t.Names.Node(e.Peer), wire.Code(e.To))
 		}
-		return fmt.Sprintf("%s last mirrored position by %s: epoch %d%s", p, t.Names.Node(e.Peer), e.BatchEpoch, offset(e.Offset))
+		return fmt.Sprintf("%s looks up the LME at %s: %s", p, t.Names.Node(e.Peer), lme(e))
 	case event.Aligned:
-		return fmt.Sprintf("%s replicas have followed, log end %d", p, e.Offset)
+		return fmt.Sprintf("%s finishes alignment at offset %d", p, e.Offset)
 	case event.MirrorFetchStarted:
-		return fmt.Sprintf("%s fetches from %s at %d (source leader epoch %d)", p, t.Names.Node(e.Peer), e.Offset, e.BatchEpoch)
+		return fmt.Sprintf("%s fetches from %s at offset %d (source leader epoch %d)", p, t.Names.Node(e.Peer), e.Offset, e.BatchEpoch)
 	case event.MirrorFetchStopped:
-		return fmt.Sprintf("%s fetcher removed at %d", p, e.Offset)
+		return fmt.Sprintf("%s stops fetching at offset %d", p, e.Offset)
 	case event.StopStepDone:
-		return fmt.Sprintf("%s stop step done: %s", p, protocol.Step(e.To))
+		return fmt.Sprintf("%s completes stop step %q", p, protocol.Step(e.To))
 	case event.MirrorSynced:
-		return fmt.Sprintf("mirror %s is synchronised with %s, requests to the controller: %d", t.Names.Mirror(e.Mirror), t.Names.Node(e.Peer), e.Sequence)
+		return fmt.Sprintf("mirror %s syncs metadata from %s (controller requests: %d)", t.Names.Mirror(e.Mirror), t.Names.Node(e.Peer), e.Sequence)
 	case event.WritableChanged:
 		if e.To == 1 {
 			return p + " is writable"
@@ -313,20 +328,20 @@ func (t *Teller) mirror(e *event.Event) string {
 func committer(o record.CommitOrigin) string {
 	switch o {
 	case record.CommitMember:
-		return "its member"
+		return "its consumer"
 	case record.CommitMirror:
 		return "the mirror"
 	case record.CommitAdmin:
 		return "an admin"
 	}
-	return "the leader, which has cut its log"
+	return "the leader, after a truncation"
 }
 
 // doing says of a state what its action waits for, where the state's name does not.
 var doing = [record.States]string{
-	record.EpochFencing: ": the leader epoch is to reach the source's",
-	record.UleRecovery:  ": every replica is to follow the cut",
-	record.Pausing:      ": the fetcher goes",
+	record.EpochFencing: " to raise its leader epoch",
+	record.UleRecovery:  " to wait for every replica to truncate",
+	record.Pausing:      " to remove its fetcher",
 }
 
 // failure is the reason and the attempts that are stored with a state; "" for none.
@@ -336,9 +351,17 @@ func failure(e *event.Event) string {
 	case reason == record.NoReason:
 		return ""
 	case attempts < 0:
-		return fmt.Sprintf(": %s; not tried again", reason)
+		return fmt.Sprintf(": %s; no more retries", reason)
 	}
 	return fmt.Sprintf(": %s; attempt %d", reason, attempts)
+}
+
+// lme formats the last mirrored epoch and offset of an event.
+func lme(e *event.Event) string {
+	if e.BatchEpoch < 0 && e.Offset < 0 {
+		return "none"
+	}
+	return fmt.Sprintf("epoch %d%s", e.BatchEpoch, offset(e.Offset))
 }
 
 func offset(o int64) string {
@@ -355,17 +378,17 @@ func (t *Teller) client(e *event.Event) string {
 		if e.To == 0 {
 			return fmt.Sprintf("%s acknowledged at %d by %s", p, e.Offset, t.Names.Node(e.Peer))
 		}
-		return fmt.Sprintf("%s refused: %s", p, wire.Code(e.To))
+		return fmt.Sprintf("%s produce fails: %s", p, wire.Code(e.To))
 	case event.TransactionCalled:
-		return fmt.Sprintf("%s its transaction on %s (producer id %d epoch %d)", [...]string{"aborts", "commits"}[e.To&1],
+		return fmt.Sprintf("%s its transaction on %s (producer ID %d, epoch %d)", [...]string{"aborts", "commits"}[e.To&1],
 			t.Names.Cluster(id.Cluster(e.From)), e.ProducerID, e.BatchEpoch)
 	case event.TransactionReturned:
-		return fmt.Sprintf("%s of its transaction answered: %s", [...]string{"abort", "commit"}[e.Cause&1], wire.Code(e.To))
+		return fmt.Sprintf("transaction %s %s", [...]string{"abort", "commit"}[e.Cause&1], response(e))
 	case event.GroupJoined:
 		return fmt.Sprintf("joins its group on %s, generation %d", t.Names.Cluster(id.Cluster(e.From)), e.Sequence)
 	case event.GroupReturned:
-		return fmt.Sprintf("%s on %s answered: %s", [...]string{"commit of its positions", "leave of its group"}[e.Cause&1],
-			t.Names.Cluster(id.Cluster(e.From)), wire.Code(e.To))
+		return fmt.Sprintf("%s on %s %s", [...]string{"offset commit", "leaving the group"}[e.Cause&1],
+			t.Names.Cluster(id.Cluster(e.From)), response(e))
 	case event.OffsetFetched:
 		if e.Offset < 0 {
 			return p + " has no committed offset"
@@ -380,15 +403,23 @@ func (t *Teller) client(e *event.Event) string {
 		case e.Mirror != 0:
 			what = "mirror " + t.Names.Mirror(e.Mirror)
 		default:
-			what = "its request"
+			what = "admin"
 		}
-		return fmt.Sprintf("%s answered: %s", what, wire.Code(e.To))
+		return fmt.Sprintf("%s request %s", what, response(e))
 	case event.ConsumerRead:
-		return fmt.Sprintf("%s read %s", p, Span(e.Offset, e.End-1))
+		return fmt.Sprintf("%s consumes %s", p, Span(e.Offset, e.End-1))
 	case event.ConsumerMoved:
-		return fmt.Sprintf("%s position %d: %s", p, e.Offset, wire.Code(e.To))
+		return fmt.Sprintf("%s consumer is at offset %d (%s)", p, e.Offset, wire.Code(e.To))
 	}
 	return ""
+}
+
+// response describes the error code of a response.
+func response(e *event.Event) string {
+	if code := wire.Code(e.To); code != wire.OK {
+		return "fails: " + code.String()
+	}
+	return "succeeds"
 }
 
 // description is what DescribeMirrors answered.
@@ -406,5 +437,22 @@ func (t *Teller) description(e *event.Event) string {
 
 // Row is an event as a line of fixed columns: virtual time, node, what it did.
 func (t *Teller) Row(e *event.Event, text string) string {
-	return fmt.Sprintf("  %9.3fs  %-7s %s", float64(e.At)/float64(id.Second), t.Names.Node(e.Node), text)
+	return Columns(e.At, t.Names.Node(e.Node), text)
+}
+
+// Columns formats a line of a trace.
+func Columns(at id.Duration, who, text string) string {
+	return fmt.Sprintf("  %9.3fs  %-7s %s", float64(at)/float64(id.Second), who, text)
+}
+
+// TextColumn indents a line to the text of [Columns].
+const TextColumn = "                      "
+
+// AboutTopic reports whether the Partition of such an event stands for its whole topic.
+func AboutTopic(k event.Kind) bool {
+	switch k {
+	case event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged, event.AdminReturned:
+		return true
+	}
+	return false
 }

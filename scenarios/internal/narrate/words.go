@@ -82,3 +82,16 @@ func Fold(text string, width int) string {
 	}
 	return b.String()
 }
+
+// Wrap breaks a line at spaces to fit a terminal and indents the continuation lines. Unlike Fold it keeps runs of spaces.
+func Wrap(text, indent string) (lines []string) {
+	const width = 110
+	for len(text) > width {
+		at := strings.LastIndexByte(text[:width+1], ' ')
+		if at <= len(indent) {
+			break
+		}
+		lines, text = append(lines, text[:at]), indent+text[at+1:]
+	}
+	return append(lines, text)
+}

@@ -118,7 +118,7 @@ func (t *trace) event(e *event.Event) {
 	}
 	node := t.run.Names.Node(e.Node)
 	x := entry{Index: e.Index, Seconds: seconds(e.At), Kind: kindOf(e), Node: node, Lane: node, Text: text, Partition: none, Offset: none}
-	if number, ok := t.numbers[e.Partition]; ok && !aboutTopic(e.Kind) {
+	if number, ok := t.numbers[e.Partition]; ok && !narrate.AboutTopic(e.Kind) {
 		x.Partition = number
 	} else if x.Kind == kindElection || x.Kind == kindTruncation {
 		x.Kind = kindDetail // of an internal topic
@@ -130,15 +130,6 @@ func (t *trace) event(e *event.Event) {
 		x.Offset = e.Offset
 	}
 	t.Events = append(t.Events, x)
-}
-
-// aboutTopic reports whether the Partition of such an event stands for its whole topic.
-func aboutTopic(k event.Kind) bool {
-	switch k {
-	case event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged, event.AdminReturned:
-		return true
-	}
-	return false
 }
 
 func kindOf(e *event.Event) kind {

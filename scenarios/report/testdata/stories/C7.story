@@ -6,7 +6,7 @@ Expected: The copy keeps its records and becomes writable. The loss report names
 failover.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -15,14 +15,14 @@ failover.
 3. until state B/t-0=MIRRORING
 4. until leo B/t-0=3
 5. until quiet
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -30,21 +30,21 @@ failover.
 6. delete-topics t on A
 7. until state B/t-0=STOPPED
             a-log   t is deleted
-            a0      t-0 replica removed with its log
-            a1      t-0 replica removed with its log
-      0.8s  b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      t-0 last mirrored position stored: epoch 0
+            a0      t-0 replica and its log are deleted
+            a1      t-0 replica and its log are deleted
+      0.8s  b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 3@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
-            b0      t-0 is writable
+            b0      t-0 appends reset marker 3@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
 8. produce q B/t-0 1
 9. until quiet
-            b0      t-0 appends 4@1 for a producer
+            b0      t-0 is writable
+            b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 

@@ -1,22 +1,22 @@
 E3-fail: --protocol first --set divergence=fail-or-recover
 
 Like E3, but a topic without unclean election support stops mirroring when its source diverges.
-Expected: The partition fails and waits for the operator. It is not retried, and a stop makes it writable.
+Expected: The partition truncates, fails and waits for the operator. It is not retried, and a stop makes it writable.
 
 1. produce p A/t-0 20
 2. until quiet
-      0.1s  a0      t-0 appends 0-19@0 for a producer
+      0.1s  a0      t-0 appends 0-19@0 from a producer
             p       t-0 acknowledged at 0-19 by a0
   | A/t-0  0-19@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 3. fault cut a1>a0
 4. until isr A/t-0=1
-            a1      link to a0 is cut
-     30.1s  a-log   t-0 ISR is { a0 }
+            a1      link to a0 goes down
+     30.1s  a-log   t-0 ISR is [a0]
 
 5. produce p A/t-0 10
-            a0      t-0 appends 20-29@0 for a producer
+            a0      t-0 appends 20-29@0 from a producer
             p       t-0 acknowledged at 20-29 by a0
   | A/t-0  0-29@0  leader a0 in epoch 0
   |      a1: 0-19@0
@@ -25,45 +25,48 @@ Expected: The partition fails and waits for the operator. It is not retried, and
 6. start t in m
 7. until state B/t-0=MIRRORING
 8. until lag B/t-0=0
-     30.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-     30.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+     30.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+     30.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
      30.4s  b0      t-0 appends 0-29@0 from the source
   | A/t-0  0-29@0  leader a0 in epoch 0
   |      a1: 0-19@0
   | B/t-0  0-29@0  leader b0 in epoch 0
 
 9. elect A/t-0 to=a1 unclean
-            a-log   t-0 elects a1 uncleanly: leader epoch 1
-            a1      t-0 tells a0: diverging, epoch 0 ends at 20
+            a-log   t-0 elects leader a1 in epoch 1 (unclean election)
+            a1      t-0 reports divergence to a0: epoch 0 ends at offset 20
   | A/t-0  0-19@0  leader a1 in epoch 1
   |      a0: 0-29@0
   | B/t-0  0-29@0  leader b0 in epoch 0
 
 10. fault heal a1>a0
 11. until isr A/t-0=2
-            a1      link to a0 works
-     30.5s  b0      t-0 fetches from a1 at 30 (source leader epoch 1)
-     30.6s  a1      t-0 tells b0: diverging, epoch 0 ends at 20
-            b0      t-0 fetcher removed at 30
-            b0      t-0 state FAILED stored by coordinator, MIRRORING before: the source's history differs from what was mirrored; not tried again
-     32.4s  a1      t-0 tells a0: diverging, epoch 0 ends at 20
-            a0      t-0 cut from 30 to 20: diverged
-            a-log   t-0 ISR is { a0 a1 }
+            a1      link to a0 is restored
+     30.5s  b0      t-0 fetches from a1 at offset 30 (source leader epoch 1)
+     30.6s  a1      t-0 reports divergence to b0: epoch 0 ends at offset 20
+            b0      t-0 truncates from offset 30 to 20 (diverging epoch)
+            b0      t-0 reports divergence to b1: epoch 0 ends at offset 20
+            b0      t-0 stops fetching at offset 20
+            b1      t-0 truncates from offset 30 to 20 (diverging epoch)
+            b1      t-0 state MIRRORING -> FAILED: the source's history differs from what was mirrored; no more retries
+     32.4s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 20
+            a0      t-0 truncates from offset 30 to 20 (diverging epoch)
+            a-log   t-0 ISR is [a0 a1]
   | A/t-0  0-19@0  leader a1 in epoch 1
-  | B/t-0  0-29@0  leader b0 in epoch 0
+  | B/t-0  0-19@0  leader b0 in epoch 0
 
 12. produce q A/t-0 5
 13. until state B/t-0=FAILED
-            a1      t-0 appends 20-24@1 for a producer
+            a1      t-0 appends 20-24@1 from a producer
             q       t-0 acknowledged at 20-24 by a1
   | A/t-0  0-19@0 20-24@1  leader a1 in epoch 1
-  | B/t-0  0-29@0  leader b0 in epoch 0
+  | B/t-0  0-19@0  leader b0 in epoch 0
 
 14. after 5m describe B/t-0 in m
     332.4s  b-admin t-0 described: desired mirroring, FAILED (the source's history differs from what was mirrored), attempts -1, lag unknown, last mirrored epoch -1
@@ -71,23 +74,33 @@ Expected: The partition fails and waits for the operator. It is not retried, and
 15. stop t in m
 16. until state B/t-0=STOPPED
 17. until quiet
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, FAILED before
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state FAILED -> STOPPING
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 30@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 20@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-19@0 20-24@1  leader a1 in epoch 1
-  | B/t-0  0-29@0 30:reset@1  leader b0 in epoch 1
+  | B/t-0  0-19@0 20:reset@1  leader b0 in epoch 1
 
 t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 20, own log end 30, source end 25, position epoch 0
+  failover A -> B by mirror m: mirrored up to 20, source end 25, position epoch 0
   alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
   lost: 5 not mirrored when the failover's stop began
     A 20@1 record 10/1, acknowledged
     A 21@1 record 10/2, acknowledged
     A 22@1 record 10/3, acknowledged
     A 23@1 record 10/4, acknowledged
     A 24@1 record 10/5, acknowledged
+  followed: 10 cut from a mirror's copy, because the source did not have them any more
+    B 20@0 record 9/21
+    B 21@0 record 9/22
+    B 22@0 record 9/23
+    B 23@0 record 9/24
+    B 24@0 record 9/25
+    B 25@0 record 9/26
+    B 26@0 record 9/27
+    B 27@0 record 9/28
+    B 28@0 record 9/29
+    B 29@0 record 9/30

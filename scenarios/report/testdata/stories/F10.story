@@ -6,7 +6,7 @@ Expected: All topics finish stopping under the next controller. Meanwhile none m
 accept writes.
 
 1. produce p A/t01-0 1
-      0.1s  a0      t01-0 appends 0@0 for a producer
+      0.1s  a0      t01-0 appends 0@0 from a producer
             p       t01-0 acknowledged at 0 by a0
   | A/t01-0  0@0  leader a0 in epoch 0
   | B/t01-0  empty  leader b0 in epoch 0
@@ -14,126 +14,130 @@ accept writes.
   | B/t02-0 … t50-0 (49)  empty  leader b0 in epoch 0
 
 2. produce p A/t25-0 1
-            a0      t25-0 appends 0@0 for a producer
+            a0      t25-0 appends 0@0 from a producer
             p       t25-0 acknowledged at 0 by a0
   | A/t25-0  0@0  leader a0 in epoch 0
   | B/t25-0  empty  leader b0 in epoch 0
 
 3. produce p A/t50-0 1
-            a0      t50-0 appends 0@0 for a producer
+            a0      t50-0 appends 0@0 from a producer
             p       t50-0 acknowledged at 0 by a0
   | A/t50-0  0@0  leader a0 in epoch 0
   | B/t50-0  empty  leader b0 in epoch 0
 
-4. start t01 … t50 in m
+4. start t01 … t50 in n
 5. until quiet
-      0.2s  b-log   t01 … t50 (50) desired: mirroring in mirror m
-            b0      t01-0 … t50-0 (29) state PREPARING stored by coordinator, UNKNOWN before
-            b1      t02-0 … t48-0 (21) state PREPARING stored by coordinator, UNKNOWN before
-            b0      t01-0 … t50-0 (50) last mirrored position by a1: epoch -1
-            b0      t01-0 … t50-0 (50) fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t01-0 … t50-0 (50) fetcher removed at 0
-            b0      t01-0 … t50-0 (50) replicas have followed, log end 0
-            b0      t01-0 … t50-0 (29) state MIRRORING stored by coordinator, PREPARING before
-            b1      t02-0 … t48-0 (21) state MIRRORING stored by coordinator, PREPARING before
-            b0      t01-0 … t50-0 (50) fetches from a0 at 0 (source leader epoch 0)
+      0.2s  b-log   t01 … t50 (50) is asked to start mirroring (mirror n)
+            b0      t01-0 … t49-0 (26) state UNKNOWN -> PREPARING
+            b1      t02-0 … t50-0 (24) state UNKNOWN -> PREPARING
+            b0      t01-0 … t50-0 (50) looks up the LME at a1: none
+            b0      t01-0 … t50-0 (50) fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t01-0 … t50-0 (50) stops fetching at offset 0
+            b0      t01-0 … t50-0 (50) finishes alignment at offset 0
+            b0      t01-0 … t49-0 (26) state PREPARING -> MIRRORING
+            b1      t02-0 … t50-0 (24) state PREPARING -> MIRRORING
+            b0      t01-0 … t50-0 (50) fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t01-0, t25-0, t50-0 appends 0@0 from the source
   | A/t01-0, t25-0, t50-0  0@0  leader a0 in epoch 0
   | B/t01-0, t25-0, t50-0  0@0  leader b0 in epoch 0
 
-6. at 20s stop t01 … t50 in m
-     20.0s  b-log   t01 … t50 (50) desired: stopped in mirror m
-            b0      t01-0 … t50-0 (29) state STOPPING stored by coordinator, MIRRORING before
-            b1      t02-0 … t48-0 (21) state STOPPING stored by coordinator, MIRRORING before
-            b0      t01-0, t25-0, t50-0 fetcher removed at 1
-            b0      t01-0, t25-0, t50-0 last mirrored position stored: epoch 0
-            b0      t02-0 … t49-0 (47) fetcher removed at 0
-            b0      t03-0 … t49-0 (26) last mirrored position stored: epoch -1
-            b1      t02-0 … t48-0 (21) last mirrored position stored: epoch -1
-            b-log   t01-0 … t30-0 (15) leader epoch bumped to 1
-            b0      t01-0, t25-0 appends reset 1@1 of its own
-            b0      t03-0 … t29-0 (12) appends reset 0@1 of its own
-            b0      t01-0 … t27-0 (13) state STOPPED stored by coordinator, STOPPING before
-            b0      t01-0 … t25-0 (11) is writable
-  | A/t01-0, t25-0  0@0  leader a0 in epoch 0
-  | B/t01-0, t25-0  0@0 1:reset@1  leader b0 in epoch 1
-  | A/t03-0 … t27-0 (11)  empty  leader a0 in epoch 0
-  | B/t03-0 … t27-0 (11)  0:reset@1  leader b0 in epoch 1
-  | A/t29-0  empty  leader a0 in epoch 0
-  | B/t29-0  0:reset@1  high watermark 0  leader b0 in epoch 1
+6. at 20s stop t01 … t50 in n
+     20.0s  b-log   t01 … t50 (50) is asked to stop mirroring and fail over (mirror n)
+            b0      t01-0 … t49-0 (26) state MIRRORING -> STOPPING
+            b1      t02-0 … t50-0 (24) state MIRRORING -> STOPPING
+            b0      t01-0, t25-0, t50-0 stops fetching at offset 1
+            b0      t01-0 stores the last mirrored epoch (LME): epoch 0
+            b0      t02-0 … t49-0 (47) stops fetching at offset 0
+            b0      t03-0 … t49-0 (25) stores the last mirrored epoch (LME): none
+            b1      t02-0 … t44-0 (22) stores the last mirrored epoch (LME): none
+            b1      t25-0, t50-0 stores the last mirrored epoch (LME): epoch 0
+            b-log   t01-0 … t33-0 (15) leader epoch bumped to 1
+            b0      t01-0 appends reset marker 1@1 while stopping
+            b0      t03-0 … t31-0 (13) appends reset marker 0@1 while stopping
+            b0      t01-0 … t30-0 (13) state STOPPING -> STOPPED
+            b0      t01-0 … t26-0 (11) is writable
+  | A/t01-0  0@0  leader a0 in epoch 0
+  | B/t01-0  0@0 1:reset@1  leader b0 in epoch 1
+  | A/t03-0 … t30-0 (12)  empty  leader a0 in epoch 0
+  | B/t03-0 … t30-0 (12)  0:reset@1  leader b0 in epoch 1
+  | A/t31-0  empty  leader a0 in epoch 0
+  | B/t31-0  0:reset@1  high watermark 0  leader b0 in epoch 1
   |      b1: empty
-  | A/t30-0  empty  leader a0 in epoch 0
-  | B/t30-0  empty  leader b0 in epoch 1
+  | A/t33-0  empty  leader a0 in epoch 0
+  | B/t33-0  empty  leader b0 in epoch 1
 
 7. at 20020ms fault crash b-c0 for 30s
             b-c0    crashes
-            b0      t30-0 appends reset 0@1 of its own
-            b0      t29-0, t30-0 state STOPPED stored by coordinator, STOPPING before
-            b0      t26-0 … t30-0 (4) is writable
-  | A/t29-0, t30-0  empty  leader a0 in epoch 0
-  | B/t29-0, t30-0  0:reset@1  leader b0 in epoch 1
+            b0      t33-0 appends reset marker 0@1 while stopping
+            b0      t31-0, t33-0 state STOPPING -> STOPPED
+            b0      t29-0 … t33-0 (4) is writable
+  | A/t31-0, t33-0  empty  leader a0 in epoch 0
+  | B/t31-0, t33-0  0:reset@1  leader b0 in epoch 1
 
 8. after 2s produce p A/t01-0 1
-     22.0s  a0      t01-0 appends 1@0 for a producer
+     22.0s  a0      t01-0 appends 1@0 from a producer
             p       t01-0 acknowledged at 1 by a0
   | A/t01-0  0-1@0  leader a0 in epoch 0
   | B/t01-0  0@0 1:reset@1  leader b0 in epoch 1
 
 9. produce p A/t50-0 1
-            a0      t50-0 appends 1@0 for a producer
+            a0      t50-0 appends 1@0 from a producer
             p       t50-0 acknowledged at 1 by a0
   | A/t50-0  0-1@0  leader a0 in epoch 0
   | B/t50-0  0@0  leader b0 in epoch 0
 
 10. produce q B/t01-0 1
-            b0      t01-0 appends 2@1 for a producer
+            b0      t01-0 appends 2@1 from a producer
             q       t01-0 acknowledged at 2 by b0
   | A/t01-0  0-1@0  leader a0 in epoch 0
   | B/t01-0  0@0 1:reset@1 2@1  leader b0 in epoch 1
 
 11. produce q B/t50-0 1
-            q       t50-0 refused: READ_ONLY_TOPIC
+            q       t50-0 produce fails: READ_ONLY_TOPIC
 
-12. stop t01 … t50 in m
+12. stop t01 … t50 in n
 13. until quiet
      30.0s  b-log   t02-0 … t50-0 (35) leader epoch bumped to 1
-            b0      t02-0 … t49-0 (34) appends reset 0@1 of its own
-            b0      t31-0 … t49-0 (13) state STOPPED stored by coordinator, STOPPING before
-            b0      t31-0 … t49-0 (13) is writable
-            b0      t50-0 appends reset 1@1 of its own
-            b0      t50-0 state STOPPED stored by coordinator, STOPPING before
-            b1      t02-0 … t48-0 (21) state STOPPED stored by coordinator, STOPPING before
-            b0      t02-0 … t50-0 (22) is writable
-     50.0s  b-c0    starts again (incarnation 2)
-  | A/t02-0 … t49-0 (34)  empty  leader a0 in epoch 0
-  | B/t02-0 … t49-0 (34)  0:reset@1  leader b0 in epoch 1
+            b0      t02-0 … t49-0 (33) appends reset marker 0@1 while stopping
+            b0      t34-0 … t49-0 (11) state STOPPING -> STOPPED
+            b0      t34-0 … t49-0 (11) is writable
+            b1      t02-0 … t23-0 (14) state STOPPING -> STOPPED
+            b0      t02-0 … t23-0 (14) is writable
+            b0      t25-0, t50-0 appends reset marker 1@1 while stopping
+            b1      t25-0 … t50-0 (10) state STOPPING -> STOPPED
+            b0      t25-0 … t50-0 (10) is writable
+     50.0s  b-c0    restarts (incarnation 2)
+  | A/t02-0 … t49-0 (33)  empty  leader a0 in epoch 0
+  | B/t02-0 … t49-0 (33)  0:reset@1  leader b0 in epoch 1
+  | A/t25-0  0@0  leader a0 in epoch 0
+  | B/t25-0  0@0 1:reset@1  leader b0 in epoch 1
   | A/t50-0  0-1@0  leader a0 in epoch 0
   | B/t50-0  0@0 1:reset@1  leader b0 in epoch 1
 
 t01-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
+  failover A -> B by mirror n: mirrored up to 1, source end 1, position epoch 0
+  alignment B <- A by mirror n: no position, so the log is copied anew
   both sides were writable for 32.1s
   after: 1 taken by the old source after the failover, and still there only
     A 1@0 record 11/4, acknowledged
-t02-0 … t49-0 (34): B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
+t02-0 … t49-0 (33): B is in charge
+  failover A -> B by mirror n: mirrored up to 0, source end 0, position epoch -1
+  alignment B <- A by mirror n: no position, so the log is copied anew
   both sides were writable for 22.1s
   nothing is lost
-t03-0 … t30-0 (13): B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
+t03-0 … t33-0 (14): B is in charge
+  failover A -> B by mirror n: mirrored up to 0, source end 0, position epoch -1
+  alignment B <- A by mirror n: no position, so the log is copied anew
   both sides were writable for 32.1s
   nothing is lost
 t25-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 32.1s
+  failover A -> B by mirror n: mirrored up to 1, source end 1, position epoch 0
+  alignment B <- A by mirror n: no position, so the log is copied anew
+  both sides were writable for 22.1s
   nothing is lost
 t50-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
+  failover A -> B by mirror n: mirrored up to 1, source end 1, position epoch 0
+  alignment B <- A by mirror n: no position, so the log is copied anew
   both sides were writable for 22.1s
   after: 1 taken by the old source after the failover, and still there only
     A 1@0 record 11/5, acknowledged

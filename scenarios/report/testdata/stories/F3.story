@@ -7,18 +7,18 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
 
 1. produce p A/t-0 3
 2. until quiet
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 3. fault cut a1>a0
 4. until isr A/t-0=1
-            a1      link to a0 is cut
-     30.1s  a-log   t-0 ISR is { a0 }
+            a1      link to a0 goes down
+     30.1s  a-log   t-0 ISR is [a0]
 
 5. produce p A/t-0 2
-            a0      t-0 appends 3-4@0 for a producer
+            a0      t-0 appends 3-4@0 from a producer
             p       t-0 acknowledged at 3-4 by a0
   | A/t-0  0-4@0  leader a0 in epoch 0
   |      a1: 0-2@0
@@ -27,52 +27,52 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
 6. start t in B/m
 7. until state B/t-0=MIRRORING
 8. until lag B/t-0=0
-     30.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-     32.2s  b0      t-0 last mirrored position by a0: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-     32.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-     32.4s  b0      t-0 appends 0-4@0 from the source
+     30.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+     30.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+     30.4s  b0      t-0 appends 0-4@0 from the source
   | A/t-0  0-4@0  leader a0 in epoch 0
   |      a1: 0-2@0
   | B/t-0  0-4@0  leader b0 in epoch 0
 
 9. stop t in B/m
 10. until state B/t-0=STOPPED
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 5
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 5
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 5@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
-            b0      t-0 is writable
+            b0      t-0 appends reset marker 5@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
   | A/t-0  0-4@0  leader a0 in epoch 0
   |      a1: 0-2@0
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1
 
 11. elect A/t-0 to=a1 unclean
-            a-log   t-0 elects a1 uncleanly: leader epoch 1
-            a1      t-0 tells a0: diverging, epoch 0 ends at 3
+            b0      t-0 is writable
+            a-log   t-0 elects leader a1 in epoch 1 (unclean election)
+            a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
   | A/t-0  0-2@0  leader a1 in epoch 1
   |      a0: 0-4@0
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1
 
 12. fault heal a1>a0
 13. until isr A/t-0=2
-            a1      link to a0 works
-     34.4s  a1      t-0 tells a0: diverging, epoch 0 ends at 3
-            a0      t-0 cut from 5 to 3: diverged
-            a-log   t-0 ISR is { a0 a1 }
+            a1      link to a0 is restored
+     32.4s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
+            a0      t-0 truncates from offset 5 to 3 (diverging epoch)
+            a-log   t-0 ISR is [a0 a1]
   | A/t-0  0-2@0  leader a1 in epoch 1
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1
 
 14. produce q A/t-0 2
 15. until quiet
-            a1      t-0 appends 3-4@1 for a producer
+            a1      t-0 appends 3-4@1 from a producer
             q       t-0 acknowledged at 3-4 by a1
   | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1
@@ -81,19 +81,19 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
 17. until state A/t-0=MIRRORING
 18. until lag A/t-0=0
 19. until quiet
-            a-log   t desired: mirroring in mirror m
-            a0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-     34.5s  a1      t-0 last mirrored position by b1: epoch 0
-            a1      t-0 cut from 5 to 3: aligned to the last mirrored position
-            a1      t-0 tells a0: diverging, epoch 0 ends at 3
-            a0      t-0 cut from 5 to 3: diverged
-            a1      t-0 fetches from b0 at 3 (source leader epoch 1)
-            a1      t-0 fetcher removed at 3
-            a1      t-0 replicas have followed, log end 3
-            a0      t-0 state MIRRORING stored by coordinator, PREPARING before
-     34.6s  a1      t-0 fetches from b0 at 3 (source leader epoch 1)
+            a-log   t is asked to start mirroring (mirror m)
+            a1      t-0 state UNKNOWN -> PREPARING
+     32.5s  a1      t-0 looks up the LME at b1: epoch 0
+            a1      t-0 truncates from offset 5 to 3 (alignment to the LME)
+            a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
+            a0      t-0 truncates from offset 5 to 3 (diverging epoch)
+            a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+            a1      t-0 stops fetching at offset 3
+            a1      t-0 finishes alignment at offset 3
+            a1      t-0 state PREPARING -> MIRRORING
+     32.6s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
             a1      t-0 appends 3-4@0 from the source
-            a1      t-0 appends reset 5@1 from the source
+            a1      t-0 appends reset marker 5@1 from the source
   | A/t-0  0-4@0 5:reset@1  leader a1 in epoch 1
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1
 

@@ -6,7 +6,7 @@ Expected: The LME removes a divergence that the fetch protocol cannot see. Witho
 its own offsets 3 and 4 and reports lag 0.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -14,14 +14,14 @@ its own offsets 3 and 4 and reports lag 0.
 2. start t in B/m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -29,30 +29,30 @@ its own offsets 3 and 4 and reports lag 0.
 5. stop t in B/m
 6. until state B/t-0=STOPPED
 7. until quiet
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 3@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 3@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
 8. produce q B/t-0 1
-            b0      t-0 appends 4@1 for a producer
+            b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
 9. elect A/t-0
-            a-log   t-0 elects a1: leader epoch 1
+            a-log   t-0 elects leader a1 in epoch 1
   | A/t-0  0-2@0  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
 10. produce p A/t-0 2
-      0.5s  a1      t-0 appends 3-4@1 for a producer
+      0.5s  a1      t-0 appends 3-4@1 from a producer
             p       t-0 acknowledged at 3-4 by a1
   | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
@@ -61,18 +61,18 @@ its own offsets 3 and 4 and reports lag 0.
 12. until state A/t-0=MIRRORING
 13. until lag A/t-0=0
 14. until quiet
-            a-log   t desired: mirroring in mirror m
-            a0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.6s  a1      t-0 last mirrored position by b1: epoch 0
-            a1      t-0 cut from 5 to 3: aligned to the last mirrored position
-            a1      t-0 tells a0: diverging, epoch 0 ends at 3
-            a0      t-0 cut from 5 to 3: diverged
-            a1      t-0 fetches from b0 at 3 (source leader epoch 1)
-            a1      t-0 fetcher removed at 3
-            a1      t-0 replicas have followed, log end 3
-            a0      t-0 state MIRRORING stored by coordinator, PREPARING before
-      0.7s  a1      t-0 fetches from b0 at 3 (source leader epoch 1)
-            a1      t-0 appends reset 3@1 from the source
+            a-log   t is asked to start mirroring (mirror m)
+            a1      t-0 state UNKNOWN -> PREPARING
+      0.6s  a1      t-0 looks up the LME at b1: epoch 0
+            a1      t-0 truncates from offset 5 to 3 (alignment to the LME)
+            a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
+            a0      t-0 truncates from offset 5 to 3 (diverging epoch)
+            a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+            a1      t-0 stops fetching at offset 3
+            a1      t-0 finishes alignment at offset 3
+            a1      t-0 state PREPARING -> MIRRORING
+      0.7s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+            a1      t-0 appends reset marker 3@1 from the source
             a1      t-0 appends 4@1 from the source
   | A/t-0  0-2@0 3:reset@1 4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

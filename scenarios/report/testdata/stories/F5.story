@@ -7,46 +7,46 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 
 1. produce p A/t-0 1
 2. until quiet
-      0.1s  a0      t-0 appends 0@0 for a producer
+      0.1s  a0      t-0 appends 0@0 from a producer
             p       t-0 acknowledged at 0 by a0
   | A/t-0  0@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 3. start t in B/m
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.3s  b0      t-0 appends 0@0 from the source
   | A/t-0  0@0  leader a0 in epoch 0
   | B/t-0  0@0  leader b0 in epoch 0
 
 5. elect A/t-0 to=a1
 6. until quiet
-            a-log   t-0 elects a1: leader epoch 1
+            a-log   t-0 elects leader a1 in epoch 1
   | A/t-0  0@0  leader a1 in epoch 1
   | B/t-0  0@0  leader b0 in epoch 0
 
 7. fault cut a0>a1
 8. until isr A/t-0=1
-            a0      link to a1 is cut
-      0.5s  b0      t-0 fetches from a1 at 1 (source leader epoch 1)
-     10.2s  b0      t-0 state EPOCH_FENCING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 1 (2 times)
+            a0      link to a1 goes down
+      0.5s  b0      t-0 fetches from a1 at offset 1 (source leader epoch 1)
+     10.2s  b1      t-0 state MIRRORING -> EPOCH_FENCING
+            b0      t-0 stops fetching at offset 1 (2 times)
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 state MIRRORING stored by coordinator, EPOCH_FENCING before
-     10.3s  b0      t-0 fetches from a1 at 1 (source leader epoch 1)
-     30.3s  a-log   t-0 ISR is { a1 }
+            b1      t-0 state EPOCH_FENCING -> MIRRORING
+     10.3s  b0      t-0 fetches from a1 at offset 1 (source leader epoch 1)
+     30.3s  a-log   t-0 ISR is [a1]
   | A/t-0  0@0  leader a1 in epoch 1
   | B/t-0  0@0  leader b0 in epoch 1
 
 9. produce p A/t-0 1
 10. until leo B/t-0=2
 11. until quiet within 1s or-go-on
-     30.4s  a1      t-0 appends 1@1 for a producer
+     30.4s  a1      t-0 appends 1@1 from a producer
             p       t-0 acknowledged at 1 by a1
             b0      t-0 appends 1@1 from the source
   | A/t-0  0@0 1@1  leader a1 in epoch 1
@@ -54,8 +54,8 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   | B/t-0  0@0 1@1  leader b0 in epoch 1
 
 12. elect A/t-0 to=a0 unclean
-            a-log   t-0 elects a0 uncleanly: leader epoch 2
-            a0      t-0 tells a1: diverging, epoch 0 ends at 1
+            a-log   t-0 elects leader a0 in epoch 2 (unclean election)
+            a0      t-0 reports divergence to a1: epoch 0 ends at offset 1
   | A/t-0  0@0  leader a0 in epoch 2
   |      a1: 0@0 1@1
   | B/t-0  0@0 1@1  leader b0 in epoch 1
@@ -67,18 +67,18 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 15. until leo B/t-0=3
 16. until lag B/t-0=0
 17. until quiet within 1s or-go-on
-            a0      t-0 appends 1-2@2 for a producer
+            a0      t-0 appends 1-2@2 from a producer
             x       t-0 acknowledged at 1-2 by a0
-     32.4s  b0      t-0 fetches from a0 at 2 (source leader epoch 2)
-     32.5s  a0      t-0 tells b0: diverging, epoch 0 ends at 1
-            b0      t-0 cut from 2 to 1: diverged
-            b0      t-0 tells b1: diverging, epoch 0 ends at 1
-            b1      t-0 cut from 2 to 1: diverged
-            b0      t-0 state EPOCH_FENCING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 1 (2 times)
+     32.4s  b0      t-0 fetches from a0 at offset 2 (source leader epoch 2)
+     32.5s  a0      t-0 reports divergence to b0: epoch 0 ends at offset 1
+            b0      t-0 truncates from offset 2 to 1 (diverging epoch)
+            b0      t-0 reports divergence to b1: epoch 0 ends at offset 1
+            b1      t-0 truncates from offset 2 to 1 (diverging epoch)
+            b1      t-0 state MIRRORING -> EPOCH_FENCING
+            b0      t-0 stops fetching at offset 1 (2 times)
      34.6s  b-log   t-0 leader epoch bumped to 2
-            b0      t-0 state MIRRORING stored by coordinator, EPOCH_FENCING before
-     36.6s  b0      t-0 fetches from a0 at 1 (source leader epoch 2)
+            b1      t-0 state EPOCH_FENCING -> MIRRORING
+     36.6s  b0      t-0 fetches from a0 at offset 1 (source leader epoch 2)
             b0      t-0 appends 1-2@2 from the source
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
@@ -87,39 +87,39 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 18. stop t in B/m
 19. until state B/t-0=STOPPED
 20. until quiet within 1s or-go-on
-     37.6s  b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      t-0 last mirrored position stored: epoch 2
+     37.6s  b-log   t is asked to stop mirroring and fail over (mirror m)
+     37.7s  b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b1      t-0 stores the last mirrored epoch (LME): epoch 2
             b-log   t-0 leader epoch bumped to 3
-            b0      t-0 appends reset 3@3 of its own
-     37.7s  b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 3@3 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2 3:reset@3  leader b0 in epoch 3
 
 21. produce q B/t-0 2
-     38.7s  b0      t-0 appends 4-5@3 for a producer
+     38.7s  b0      t-0 appends 4-5@3 from a producer
             q       t-0 acknowledged at 4-5 by b0
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
 22. fault heal a1
-            a0      link to a1 works
-            a1      starts again (incarnation 2)
+            a0      link to a1 is restored
+            a1      restarts (incarnation 2)
 
 23. fault cut a0>a1
-            a0      link to a1 is cut
+            a0      link to a1 goes down
             a-log   a1 is fenced
-            a-log   __mirror_state-0 has no leader: leader epoch 1
-            a0      t-0 tells a1: diverging, epoch 0 ends at 1
+            a-log   __mirror_state-0 has no leader in epoch 1
+            a0      t-0 reports divergence to a1: epoch 0 ends at offset 1
             a-log   a1 is unfenced
-            a-log   __mirror_state-0 elects a1: leader epoch 2
+            a-log   __mirror_state-0 elects leader a1 in epoch 2
 
 24. after 1s elect A/t-0 to=a1 unclean
-     39.7s  a-log   t-0 elects a1 uncleanly: leader epoch 3
+     39.7s  a-log   t-0 elects leader a1 in epoch 3 (unclean election)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
@@ -129,7 +129,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 
 26. produce y A/t-0 6
      47.0s  a-log   a0 is fenced
-     99.9s  a1      t-0 appends 2-7@3 for a producer
+     99.9s  a1      t-0 appends 2-7@3 from a producer
             y       t-0 acknowledged at 2-7 by a1
   | A/t-0  0@0 1@1 2-7@3  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
@@ -137,10 +137,10 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 
 27. start t in A/m
 28. until state A/t-0=PREPARING
-            a-log   t desired: mirroring in mirror m
-            a1      t-0 state PREPARING stored by coordinator, UNKNOWN before
-    100.0s  a1      t-0 last mirrored position by b1: epoch 2
-            a1      t-0 cut from 8 to 2: aligned to the last mirrored position
+            a-log   t is asked to start mirroring (mirror m)
+            a1      t-0 state UNKNOWN -> PREPARING
+    100.0s  a1      t-0 looks up the LME at b1: epoch 2
+            a1      t-0 truncates from offset 8 to 2 (alignment to the LME)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
@@ -149,31 +149,31 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
     135.0s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
 
 30. fault heal a0
-            a0      link to a1 works
-            a0      starts again (incarnation 2)
+            a0      link to a1 is restored
+            a0      restarts (incarnation 2)
 
 31. fault heal a0>a1
 32. until state A/t-0=MIRRORING
 33. until lag A/t-0=0
 34. until quiet
             a-log   a0 is fenced
-            a1      t-0 tells a0: diverging, epoch 1 ends at 2
+            a1      t-0 reports divergence to a0: epoch 1 ends at offset 2
             a-log   a0 is unfenced
-            a0      t-0 cut from 3 to 1: diverged
-            a1      t-0 replicas have followed, log end 2
-            a1      t-0 state MIRRORING stored by coordinator, PREPARING before
-            a-log   t-0 ISR is { a0 a1 }
-    135.1s  a1      t-0 fetches from b0 at 2 (source leader epoch 3)
-            b0      t-0 tells a1: diverging, epoch 0 ends at 1
-            a1      t-0 state ULE_RECOVERY stored by coordinator, MIRRORING before
-            a1      t-0 fetcher removed at 2
-            a1      t-0 cut from 2 to 1: diverged
-            a1      t-0 tells a0: diverging, epoch 0 ends at 1
-            a0      t-0 cut from 2 to 1: diverged
-            a1      t-0 state MIRRORING stored by coordinator, ULE_RECOVERY before
-            a1      t-0 fetches from b0 at 1 (source leader epoch 3)
+            a0      t-0 truncates from offset 3 to 1 (diverging epoch)
+            a1      t-0 finishes alignment at offset 2
+            a1      t-0 state PREPARING -> MIRRORING
+            a-log   t-0 ISR is [a0 a1]
+    135.1s  a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
+            b0      t-0 reports divergence to a1: epoch 0 ends at offset 1
+            a1      t-0 state MIRRORING -> ULE_RECOVERY
+            a1      t-0 stops fetching at offset 2
+            a1      t-0 truncates from offset 2 to 1 (diverging epoch)
+            a1      t-0 reports divergence to a0: epoch 0 ends at offset 1
+            a0      t-0 truncates from offset 2 to 1 (diverging epoch)
+            a1      t-0 state ULE_RECOVERY -> MIRRORING
+            a1      t-0 fetches from b0 at offset 1 (source leader epoch 3)
     135.2s  a1      t-0 appends 1-2@2 from the source
-            a1      t-0 appends reset 3@3 from the source
+            a1      t-0 appends reset marker 3@3 from the source
             a1      t-0 appends 4-5@3 from the source
   | A/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader a1 in epoch 3
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
@@ -190,7 +190,7 @@ t-0: B is in charge
     A 5@3 record 11/4, acknowledged
     A 6@3 record 11/5, acknowledged
     A 7@3 record 11/6, acknowledged
-  unexplained: 1 cut when the log was aligned, or below the log start of the cluster in charge, and no failover or retention accounts for it
+  unexplained: 1 truncated, compacted in favour of a truncated record, or below the log start, and no failover or retention accounts for it
     A 1@1 record 9/2, acknowledged
   followed: 1 cut from a mirror's copy, because the source did not have them any more
     B 1@1 record 9/2

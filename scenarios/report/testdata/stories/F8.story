@@ -5,7 +5,7 @@ Expected: The reset marker is mirrored, so the last cluster also forgets the old
 instead, the two producers would collide on C.
 
 1. produce p A/t-0 2 pid=5
-      0.1s  a0      t-0 appends 0-1@0 for a producer
+      0.1s  a0      t-0 appends 0-1@0 from a producer
             p       t-0 acknowledged at 0-1 by a0
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -14,15 +14,15 @@ instead, the two producers would collide on C.
 2. start t in m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-            b0      t-0 appends 0-1@0 from the source
+            b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+      0.2s  b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.4s  b0      t-0 appends 0-1@0 from the source
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
   | C/t-0  empty  leader c0 in epoch 0
@@ -30,14 +30,14 @@ instead, the two producers would collide on C.
 5. start t in n
 6. until state C/t-0=MIRRORING
 7. until lag C/t-0=0
-      0.4s  c-log   t desired: mirroring in mirror n
-            c0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.5s  c0      t-0 last mirrored position by b1: epoch -1
-            c0      t-0 fetches from b0 at 0 (source leader epoch 0)
-      0.6s  c0      t-0 fetcher removed at 0
-            c0      t-0 replicas have followed, log end 0
-            c0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            c0      t-0 fetches from b0 at 0 (source leader epoch 0)
+            c-log   t is asked to start mirroring (mirror n)
+            c0      t-0 state UNKNOWN -> PREPARING
+      0.5s  c0      t-0 looks up the LME at b1: none
+            c0      t-0 fetches from b0 at offset 0 (source leader epoch 0)
+      0.6s  c0      t-0 stops fetching at offset 0
+            c0      t-0 finishes alignment at offset 0
+            c0      t-0 state PREPARING -> MIRRORING
+            c0      t-0 fetches from b0 at offset 0 (source leader epoch 0)
             c0      t-0 appends 0-1@0 from the source
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
@@ -46,13 +46,13 @@ instead, the two producers would collide on C.
 8. stop t in m
 9. until state B/t-0=STOPPED
 10. until quiet
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 2
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 2
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 2@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 2@1 while stopping
+      0.7s  b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0 2:reset@1  leader b0 in epoch 1
@@ -61,15 +61,15 @@ instead, the two producers would collide on C.
 11. produce q B/t-0 2 pid=5
 12. until leo C/t-0=5
 13. until quiet
-            b0      t-0 appends 3-4@1 for a producer
-      0.7s  q       t-0 acknowledged at 3-4 by b0
-      0.8s  c0      t-0 fetches from b0 at 2 (source leader epoch 1)
-      0.9s  c0      t-0 state EPOCH_FENCING stored by coordinator, MIRRORING before
-            c0      t-0 fetcher removed at 2 (2 times)
+            b0      t-0 appends 3-4@1 from a producer
+            q       t-0 acknowledged at 3-4 by b0
+      0.8s  c0      t-0 fetches from b0 at offset 2 (source leader epoch 1)
+      0.9s  c0      t-0 state MIRRORING -> EPOCH_FENCING
+            c0      t-0 stops fetching at offset 2 (2 times)
             c-log   t-0 leader epoch bumped to 1
-            c0      t-0 state MIRRORING stored by coordinator, EPOCH_FENCING before
-            c0      t-0 fetches from b0 at 2 (source leader epoch 1)
-      1.0s  c0      t-0 appends reset 2@1 from the source
+            c0      t-0 state EPOCH_FENCING -> MIRRORING
+            c0      t-0 fetches from b0 at offset 2 (source leader epoch 1)
+      1.0s  c0      t-0 appends reset marker 2@1 from the source
             c0      t-0 appends 3-4@1 from the source
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0 2:reset@1 3-4@1  leader b0 in epoch 1

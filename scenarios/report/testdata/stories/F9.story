@@ -5,7 +5,7 @@ deleted.
 Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its own result and its own reset marker.
 
 1. produce p A/orders-0 1
-      0.1s  a0      orders-0 appends 0@0 for a producer
+      0.1s  a0      orders-0 appends 0@0 from a producer
             p       orders-0 acknowledged at 0 by a0
   | A/orders-0  0@0  leader a0 in epoch 0
   | B/orders-0  empty  leader b0 in epoch 0
@@ -13,13 +13,13 @@ Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its o
   | B/logs-0, users-0  empty  leader b0 in epoch 0
 
 2. produce p A/users-0 2
-            a0      users-0 appends 0-1@0 for a producer
+            a0      users-0 appends 0-1@0 from a producer
             p       users-0 acknowledged at 0-1 by a0
   | A/users-0  0-1@0  leader a0 in epoch 0
   | B/users-0  empty  leader b0 in epoch 0
 
 3. produce p A/logs-0 3
-            a0      logs-0 appends 0-2@0 for a producer
+            a0      logs-0 appends 0-2@0 from a producer
             p       logs-0 acknowledged at 0-2 by a0
   | A/logs-0  0-2@0  leader a0 in epoch 0
   | B/logs-0  empty  leader b0 in epoch 0
@@ -29,19 +29,19 @@ Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its o
 6. until lag B/users-0=0
 7. until lag B/logs-0=0
 8. until quiet
-      0.2s  b-log   logs, users, orders desired: mirroring in mirror m
-            b0      logs-0, orders-0 state PREPARING stored by coordinator, UNKNOWN before
-            b1      users-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      logs-0, users-0, orders-0 last mirrored position by a1: epoch -1
-            b0      logs-0, users-0, orders-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      logs-0, users-0, orders-0 fetcher removed at 0
-            b0      logs-0, users-0, orders-0 replicas have followed, log end 0
-            b0      logs-0, orders-0 state MIRRORING stored by coordinator, PREPARING before
-            b1      users-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      logs-0, users-0, orders-0 fetches from a0 at 0 (source leader epoch 0)
-      0.4s  b0      logs-0, users-0, orders-0 appends 0@0 from the source
+      0.2s  b-log   logs, users, orders is asked to start mirroring (mirror m)
+            b0      users-0 state UNKNOWN -> PREPARING
+            b1      logs-0, orders-0 state UNKNOWN -> PREPARING
+            b0      logs-0, users-0, orders-0 looks up the LME at a1: none
+            b0      logs-0, users-0, orders-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      logs-0, users-0, orders-0 stops fetching at offset 0
+            b0      logs-0, users-0, orders-0 finishes alignment at offset 0
+            b0      users-0 state PREPARING -> MIRRORING
+            b1      logs-0, orders-0 state PREPARING -> MIRRORING
+            b0      logs-0, users-0, orders-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.4s  b0      users-0 appends 0-1@0 from the source
+            b0      logs-0, orders-0 appends 0@0 from the source
             b0      logs-0 appends 1-2@0 from the source
-            b0      users-0 appends 1@0 from the source
   | A/orders-0  0@0  leader a0 in epoch 0
   | B/orders-0  0@0  leader b0 in epoch 0
   | A/users-0  0-1@0  leader a0 in epoch 0
@@ -51,18 +51,18 @@ Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its o
 
 9. pause users in m
 10. until state B/users-0=PAUSED
-            b-log   users desired: paused in mirror m
-            b1      users-0 state PAUSING stored by coordinator, MIRRORING before
-            b0      users-0 fetcher removed at 2
-            b1      users-0 state PAUSED stored by coordinator, PAUSING before
+            b-log   users is asked to pause mirroring (mirror m)
+            b0      users-0 state MIRRORING -> PAUSING
+            b0      users-0 stops fetching at offset 2
+            b0      users-0 state PAUSING -> PAUSED
 
 11. delete-topics logs on A
 12. until state B/logs-0=FAILED
             a-log   logs is deleted
-            a0      logs-0 replica removed with its log
-            a1      logs-0 replica removed with its log
-      0.8s  b0      logs-0 fetcher removed at 3
-            b0      logs-0 state FAILED stored by coordinator, MIRRORING before: the source has deleted the topic; not tried again
+            a0      logs-0 replica and its log are deleted
+            a1      logs-0 replica and its log are deleted
+      0.8s  b0      logs-0 stops fetching at offset 3
+            b1      logs-0 state MIRRORING -> FAILED: the source has deleted the topic; no more retries
   | B/logs-0  0-2@0  leader b0 in epoch 0
 
 13. stop orders users logs in m
@@ -70,22 +70,21 @@ Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its o
 15. until state B/users-0=STOPPED
 16. until state B/logs-0=STOPPED
 17. until quiet
-            b-log   logs, users, orders desired: stopped in mirror m
-            b0      orders-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      logs-0 state STOPPING stored by coordinator, FAILED before
-            b1      users-0 state STOPPING stored by coordinator, PAUSED before
-            b0      orders-0 fetcher removed at 1
-            b0      logs-0, orders-0 last mirrored position stored: epoch 0
-            b1      users-0 last mirrored position stored: epoch 0
+            b-log   logs, users, orders is asked to stop mirroring and fail over (mirror m)
+            b0      users-0 state PAUSED -> STOPPING
+            b1      orders-0 state MIRRORING -> STOPPING
+            b1      logs-0 state FAILED -> STOPPING
+            b0      users-0 stores the last mirrored epoch (LME): epoch 0
+            b0      orders-0 stops fetching at offset 1
+            b1      logs-0, orders-0 stores the last mirrored epoch (LME): epoch 0
             b-log   logs-0, users-0, orders-0 leader epoch bumped to 1
-            b0      orders-0 appends reset 1@1 of its own
-            b0      users-0 appends reset 2@1 of its own
-            b0      orders-0 state STOPPED stored by coordinator, STOPPING before
-            b0      logs-0 appends reset 3@1 of its own
-            b0      orders-0 is writable
-            b1      users-0 state STOPPED stored by coordinator, STOPPING before
-            b0      logs-0 state STOPPED stored by coordinator, STOPPING before
-            b0      logs-0, users-0 is writable
+            b0      users-0 appends reset marker 2@1 while stopping
+            b0      users-0 state STOPPING -> STOPPED
+            b0      orders-0 appends reset marker 1@1 while stopping
+            b0      users-0 is writable
+            b0      logs-0 appends reset marker 3@1 while stopping
+            b1      logs-0, orders-0 state STOPPING -> STOPPED
+            b0      logs-0, orders-0 is writable
   | A/orders-0  0@0  leader a0 in epoch 0
   | B/orders-0  0@0 1:reset@1  leader b0 in epoch 1
   | A/users-0  0-1@0  leader a0 in epoch 0

@@ -5,7 +5,7 @@ Expected: The group's offset moves up to the new log start. Left below 100, it w
 might skip the remaining records.
 
 1. produce p A/t-0 30 batch=10
-      0.1s  a0      t-0 appends 0-29@0 for a producer
+      0.1s  a0      t-0 appends 0-29@0 from a producer
             p       t-0 acknowledged at 0-20 by a0
   | A/t-0  0-29@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -14,13 +14,13 @@ might skip the remaining records.
 3. until read g=30
             g       joins its group on A, generation 1
             g       t-0 has no committed offset
-            g       t-0 read 0-29
+            g       t-0 consumes 0-29
 
 4. leave g
-            a1      t-0 offset of group g stored: 30@0, by its member
+            a1      t-0 offset of group g is set to 30@0 by its consumer
 
 5. produce p A/t-0 20 batch=10
-            a0      t-0 appends 30-49@0 for a producer
+            a0      t-0 appends 30-49@0 from a producer
             p       t-0 acknowledged at 30-40 by a0
   | A/t-0  0-49@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -28,35 +28,35 @@ might skip the remaining records.
 6. start t in m
 7. until lag B/t-0=0
 8. until committed g B/t-0=30
-      0.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+      0.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-49@0 from the source
-     60.1s  b1      t-0 offset of group g stored: 30@0, by the mirror
+     60.1s  b1      t-0 offset of group g is set to 30@0 by the mirror
   | A/t-0  0-49@0  leader a0 in epoch 0
   | B/t-0  0-49@0  leader b0 in epoch 0
 
 9. pause t in m
 10. until state B/t-0=PAUSED
-            b-log   t desired: paused in mirror m
-            b0      t-0 state PAUSING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 50
-            b0      t-0 state PAUSED stored by coordinator, PAUSING before
+            b-log   t is asked to pause mirroring (mirror m)
+            b1      t-0 state MIRRORING -> PAUSING
+            b0      t-0 stops fetching at offset 50
+            b1      t-0 state PAUSING -> PAUSED
 
 11. produce p A/t-0 60 batch=10
-            a0      t-0 appends 50-109@0 for a producer
+            a0      t-0 appends 50-109@0 from a producer
             p       t-0 acknowledged at 50-100 by a0
   | A/t-0  0-109@0  leader a0 in epoch 0
   | B/t-0  0-49@0  leader b0 in epoch 0
 
 12. delete-records A/t-0 before=100
 13. until start A/t-0=100
-            a0      t-0 log start moved from 0 to 100
+            a0      t-0 log start offset moves from 0 to 100
   | A/t-0  [100-109]@0  log start 100  leader a0 in epoch 0
   |      a1: 0-109@0
   | B/t-0  0-49@0  leader b0 in epoch 0
@@ -64,16 +64,16 @@ might skip the remaining records.
 14. resume t in m
 15. until leo B/t-0=110
 16. until committed g B/t-0=100 within 5m or-go-on
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state MIRRORING stored by coordinator, PAUSED before
-            b0      t-0 fetches from a0 at 50 (source leader epoch 0)
-     60.2s  b0      t-0 cut from 50 to 100: started anew
-            b0      t-0 log start moved from 0 to 100
-            b1      t-0 cut from 50 to 100: started anew
-            b1      t-0 log start moved from 0 to 100
+            b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state PAUSED -> MIRRORING
+            b0      t-0 fetches from a0 at offset 50 (source leader epoch 0)
+     60.2s  b0      t-0 truncates from offset 50 to 100 (restart from an empty log)
+            b0      t-0 log start offset moves from 0 to 100
+            b1      t-0 truncates from offset 50 to 100 (restart from an empty log)
+            b1      t-0 log start offset moves from 0 to 100
             b0      t-0 appends 100-109@0 from the source
-     60.6s  a1      t-0 log start moved from 0 to 100
-    120.1s  b1      t-0 offset of group g stored: 100@-1, by the mirror
+     60.6s  a1      t-0 log start offset moves from 0 to 100
+    120.1s  b1      t-0 offset of group g is set to 100@-1 by the mirror
   | A/t-0  [100-109]@0  log start 100  leader a0 in epoch 0
   | B/t-0  [100-109]@0  log start 100  leader b0 in epoch 0
 
@@ -81,8 +81,8 @@ might skip the remaining records.
 18. until read g=40
     120.2s  g       joins its group on B, generation 1
             g       t-0 committed offset is 100@-1
-    120.3s  g       t-0 read 100-109
+    120.3s  g       t-0 consumes 100-109
 
 19. leave g on B
-            b1      t-0 offset of group g stored: 110@0, by its member
+            b1      t-0 offset of group g is set to 110@0 by its consumer
 

@@ -5,20 +5,20 @@ Expected: The destination drops its log and leaves no hole. It copies from offse
 
 1. produce p A/t-0 25 batch=5
 2. until quiet
-      0.1s  a0      t-0 appends 0-24@0 for a producer
+      0.1s  a0      t-0 appends 0-24@0 from a producer
             p       t-0 acknowledged at 0-20 by a0
   | A/t-0  0-24@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 3. delete-records A/t-0 before=20
 4. until start A/t-0=20
-            a0      t-0 log start moved from 0 to 20
+            a0      t-0 log start offset moves from 0 to 20
   | A/t-0  [20-24]@0  log start 20  leader a0 in epoch 0
   |      a1: 0-24@0
   | B/t-0  empty  leader b0 in epoch 0
 
 5. produce q B/t-0 5
-            b0      t-0 appends 0-4@0 for a producer
+            b0      t-0 appends 0-4@0 from a producer
             q       t-0 acknowledged at 0-4 by b0
   | A/t-0  [20-24]@0  log start 20  leader a0 in epoch 0
   |      a1: 0-24@0
@@ -27,20 +27,20 @@ Expected: The destination drops its log and leaves no hole. It copies from offse
 6. start t in m
 7. until leo B/t-0=25
 8. until quiet
-      0.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 cut from 5 to 0: aligned to the last mirrored position
-            b1      t-0 cut from 5 to 0: longer than the leader's
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 cut from 0 to 20: started anew
-            b0      t-0 log start moved from 0 to 20
-            b1      t-0 cut from 0 to 20: started anew
-            b1      t-0 log start moved from 0 to 20
-            b0      t-0 fetcher removed at 20
-            b0      t-0 replicas have followed, log end 20
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-      0.4s  b0      t-0 fetches from a0 at 20 (source leader epoch 0)
+      0.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 truncates from offset 5 to 0 (alignment to the LME)
+            b1      t-0 truncates from offset 5 to 0 (offset out of range)
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 truncates from offset 0 to 20 (restart from an empty log)
+            b0      t-0 log start offset moves from 0 to 20
+            b1      t-0 truncates from offset 0 to 20 (restart from an empty log)
+            b1      t-0 log start offset moves from 0 to 20
+            b0      t-0 stops fetching at offset 20
+            b0      t-0 finishes alignment at offset 20
+            b1      t-0 state PREPARING -> MIRRORING
+      0.4s  b0      t-0 fetches from a0 at offset 20 (source leader epoch 0)
             b0      t-0 appends 20-24@0 from the source
   | A/t-0  [20-24]@0  log start 20  leader a0 in epoch 0
   |      a1: 0-24@0

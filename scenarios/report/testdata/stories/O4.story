@@ -6,45 +6,47 @@ Expected: Offsets are synced only for topics that are being mirrored.
 
 1. start t u in m
 2. until state B/u-0=MIRRORING
-      0.1s  b-log   t, u desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b1      u-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0, u-0 last mirrored position by a1: epoch -1
-            b0      t-0, u-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0, u-0 fetcher removed at 0
-            b0      t-0, u-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b1      u-0 state MIRRORING stored by coordinator, PREPARING before
+      0.1s  b-log   t, u is asked to start mirroring (mirror m)
+            b0      u-0 state UNKNOWN -> PREPARING
+            b1      t-0 state UNKNOWN -> PREPARING
+      0.2s  b0      t-0, u-0 looks up the LME at a1: none
+            b0      t-0, u-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      u-0 stops fetching at offset 0
+            b0      u-0 finishes alignment at offset 0
+            b0      u-0 state PREPARING -> MIRRORING
   | A/t-0, u-0, v-0  empty  leader a0 in epoch 0
   | B/t-0, u-0, v-0  empty  leader b0 in epoch 0
 
 3. stop u in m
 4. until state B/u-0=STOPPED
-            b-log   u desired: stopped in mirror m
-            b1      u-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      u-0 fetcher removed at 0
-            b1      u-0 last mirrored position stored: epoch -1
+            b-log   u is asked to stop mirroring and fail over (mirror m)
+            b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b0      u-0 state MIRRORING -> STOPPING
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      u-0 stops fetching at offset 0
+            b0      u-0 stores the last mirrored epoch (LME): none
             b-log   u-0 leader epoch bumped to 1
-            b0      u-0 appends reset 0@1 of its own
-            b1      u-0 state STOPPED stored by coordinator, STOPPING before
+            b0      u-0 appends reset marker 0@1 while stopping
+            b0      u-0 state STOPPING -> STOPPED
+            b0      u-0 is writable
   | A/u-0  empty  leader a0 in epoch 0
   | B/u-0  0:reset@1  leader b0 in epoch 1
 
 5. produce p A/t-0 2
-            b0      u-0 is writable
-            a0      t-0 appends 0-1@0 for a producer
+            a0      t-0 appends 0-1@0 from a producer
             p       t-0 acknowledged at 0-1 by a0
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 6. produce p A/u-0 2
-            a0      u-0 appends 0-1@0 for a producer
+            a0      u-0 appends 0-1@0 from a producer
             p       u-0 acknowledged at 0-1 by a0
   | A/u-0  0-1@0  leader a0 in epoch 0
   | B/u-0  0:reset@1  leader b0 in epoch 1
 
 7. produce p A/v-0 2
-            a0      v-0 appends 0-1@0 for a producer
+            a0      v-0 appends 0-1@0 from a producer
             p       v-0 acknowledged at 0-1 by a0
   | A/v-0  0-1@0  leader a0 in epoch 0
   | B/v-0  empty  leader b0 in epoch 0
@@ -60,11 +62,11 @@ Expected: Offsets are synced only for topics that are being mirrored.
 14. until committed g B/t-0=2
             g       joins its group on A, generation 1
             g       t-0, u-0, v-0 has no committed offset
-            g       t-0, u-0, v-0 read 0-1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            g       t-0, u-0, v-0 consumes 0-1
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
             b0      t-0 appends 0-1@0 from the source
-      5.3s  a1      t-0, u-0, v-0 offset of group g stored: 2@0, by its member
-     60.1s  b1      t-0 offset of group g stored: 2@0, by the mirror
+      5.3s  a1      t-0, u-0, v-0 offset of group g is set to 2@0 by its consumer
+     60.1s  b1      t-0 offset of group g is set to 2@0 by the mirror
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
 

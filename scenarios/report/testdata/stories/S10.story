@@ -6,7 +6,7 @@ Expected: The stop retries until the bump shows in the leader's metadata. The re
 precedes STOPPED.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -15,14 +15,14 @@ precedes STOPPED.
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
 5. until quiet
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -30,20 +30,20 @@ precedes STOPPED.
 6. fault cut b-c0>b-log for 30s at-point stop.position-recorded
 
 7. stop t in m
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      t-0 last mirrored position stored: epoch 0
-            b-c0    link to b-log is cut
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
+            b-c0    link to b-log goes down
 
 8. after 1s produce p A/t-0 1
 9. until state B/t-0=STOPPED
 10. until quiet
-      1.4s  a0      t-0 appends 3@0 for a producer
+      1.4s  a0      t-0 appends 3@0 from a producer
             p       t-0 acknowledged at 3 by a0
      10.5s  b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 3@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 3@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
@@ -51,6 +51,5 @@ precedes STOPPED.
 t-0: B is in charge
   failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
   alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
   after: 1 taken by the old source after the failover, and still there only
     A 3@0 record 11/4, acknowledged

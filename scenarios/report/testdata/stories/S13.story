@@ -5,7 +5,7 @@ and A fails back.
 Expected: The failback is a full copy, and the report says so. The 3 shared records cross the link again.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -13,14 +13,14 @@ Expected: The failback is a full copy, and the report says so. The 3 shared reco
 2. start t in B/m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -28,13 +28,13 @@ Expected: The failback is a full copy, and the report says so. The 3 shared reco
 5. stop t in B/m
 6. until state B/t-0=STOPPED
 7. until quiet
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 3@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 3@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
@@ -43,11 +43,11 @@ Expected: The failback is a full copy, and the report says so. The 3 shared reco
             b-log   t leaves mirror m
             b-log   mirror m is deleted
             b0      t-0 is read-only
-            b0      t-0 last mirrored position under mirror m removed
-            b0      t-0 state under mirror m removed
+            b1      t-0 LME in mirror m is deleted
+            b1      t-0 state in mirror m is deleted
 
 9. produce q B/t-0 1
-            b0      t-0 appends 4@1 for a producer
+            b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
@@ -56,23 +56,23 @@ Expected: The failback is a full copy, and the report says so. The 3 shared reco
 11. until state A/t-0=MIRRORING
 12. until lag A/t-0=0
 13. until quiet
-            a-log   t desired: mirroring in mirror m
-            a0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.5s  a0      t-0 last mirrored position by b1: epoch -1
-            a0      t-0 cut from 3 to 0: aligned to the last mirrored position
-            a1      t-0 cut from 3 to 0: longer than the leader's
-            a0      t-0 fetches from b0 at 0 (source leader epoch 1)
-            a0      t-0 fetcher removed at 0
-            a0      t-0 replicas have followed, log end 0
-            a0      t-0 state MIRRORING stored by coordinator, PREPARING before
-      0.6s  a0      t-0 fetches from b0 at 0 (source leader epoch 1)
+            a-log   t is asked to start mirroring (mirror m)
+            a1      t-0 state UNKNOWN -> PREPARING
+      0.5s  a0      t-0 looks up the LME at b1: none
+            a0      t-0 truncates from offset 3 to 0 (alignment to the LME)
+            a1      t-0 truncates from offset 3 to 0 (offset out of range)
+            a0      t-0 fetches from b0 at offset 0 (source leader epoch 1)
+            a0      t-0 stops fetching at offset 0
+            a0      t-0 finishes alignment at offset 0
+            a1      t-0 state PREPARING -> MIRRORING
+      0.6s  a0      t-0 fetches from b0 at offset 0 (source leader epoch 1)
             a0      t-0 appends 0-2@0 from the source
-            a0      t-0 state EPOCH_FENCING stored by coordinator, MIRRORING before
-            a0      t-0 fetcher removed at 3 (2 times)
+            a1      t-0 state MIRRORING -> EPOCH_FENCING
+            a0      t-0 stops fetching at offset 3 (2 times)
       0.7s  a-log   t-0 leader epoch bumped to 1
-            a0      t-0 state MIRRORING stored by coordinator, EPOCH_FENCING before
-            a0      t-0 fetches from b0 at 3 (source leader epoch 1)
-            a0      t-0 appends reset 3@1 from the source
+            a1      t-0 state EPOCH_FENCING -> MIRRORING
+            a0      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+      0.8s  a0      t-0 appends reset marker 3@1 from the source
             a0      t-0 appends 4@1 from the source
   | A/t-0  0-2@0 3:reset@1 4@1  leader a0 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

@@ -6,7 +6,7 @@ Expected: The leader resends the LME before it goes on. The failback truncates o
 resend, A would silently recopy the whole log.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -14,14 +14,14 @@ resend, A would silently recopy the whole log.
 2. start t in B/m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-      0.2s  b2      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b2      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b2      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b2      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -31,27 +31,27 @@ resend, A would silently recopy the whole log.
 6. stop t in B/m
 7. until state B/t-0=STOPPED
 8. until quiet
-            b-log   t desired: stopped in mirror m
-            b2      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      link to b2 is cut
-      1.4s  b0      link to b2 works
-      2.4s  b2      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b2      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b0      link to b2 goes down
+      1.4s  b0      link to b2 is restored
+      2.4s  b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 3@1 of its own
-            b2      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 3@1 while stopping
+            b2      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
 9. produce p A/t-0 2
-            a0      t-0 appends 3-4@0 for a producer
+            a0      t-0 appends 3-4@0 from a producer
             p       t-0 acknowledged at 3-4 by a0
   | A/t-0  0-4@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
 10. produce q B/t-0 1
-            b0      t-0 appends 4@1 for a producer
+            b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | A/t-0  0-4@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
@@ -60,25 +60,25 @@ resend, A would silently recopy the whole log.
 12. until state A/t-0=MIRRORING
 13. until lag A/t-0=0
 14. until quiet
-            a-log   t desired: mirroring in mirror m
-            a0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      2.5s  a0      t-0 last mirrored position by b1: epoch 0
-            a0      t-0 keeps all up to 5: aligned to the last mirrored position
-            a0      t-0 fetches from b0 at 5 (source leader epoch 1)
-            b0      t-0 tells a0: diverging, epoch 0 ends at 3
-            a0      t-0 cut from 5 to 3: diverged
-            a0      t-0 tells a1: diverging, epoch 0 ends at 3
-            a1      t-0 cut from 5 to 3: diverged
-      2.6s  a0      t-0 fetcher removed at 3
-            a0      t-0 replicas have followed, log end 3
-            a0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            a0      t-0 fetches from b0 at 3 (source leader epoch 1)
-      2.7s  a0      t-0 state EPOCH_FENCING stored by coordinator, MIRRORING before
-            a0      t-0 fetcher removed at 3 (2 times)
+            a-log   t is asked to start mirroring (mirror m)
+            a1      t-0 state UNKNOWN -> PREPARING
+      2.5s  a0      t-0 looks up the LME at b1: epoch 0
+            a0      t-0 has nothing to truncate at offset 5 (alignment to the LME)
+            a0      t-0 fetches from b0 at offset 5 (source leader epoch 1)
+            b0      t-0 reports divergence to a0: epoch 0 ends at offset 3
+            a0      t-0 truncates from offset 5 to 3 (diverging epoch)
+            a0      t-0 reports divergence to a1: epoch 0 ends at offset 3
+            a1      t-0 truncates from offset 5 to 3 (diverging epoch)
+      2.6s  a0      t-0 stops fetching at offset 3
+            a0      t-0 finishes alignment at offset 3
+            a1      t-0 state PREPARING -> MIRRORING
+            a0      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+      2.7s  a1      t-0 state MIRRORING -> EPOCH_FENCING
+            a0      t-0 stops fetching at offset 3 (2 times)
             a-log   t-0 leader epoch bumped to 1
-            a0      t-0 state MIRRORING stored by coordinator, EPOCH_FENCING before
-            a0      t-0 fetches from b0 at 3 (source leader epoch 1)
-      2.8s  a0      t-0 appends reset 3@1 from the source
+            a1      t-0 state EPOCH_FENCING -> MIRRORING
+            a0      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+      2.8s  a0      t-0 appends reset marker 3@1 from the source
             a0      t-0 appends 4@1 from the source
   | A/t-0  0-2@0 3:reset@1 4@1  leader a0 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

@@ -5,7 +5,7 @@ changes leader and takes 2 records.
 Expected: The stop waits until the LME is durable. The failback then truncates exactly offsets 3 and 4 on A.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -13,14 +13,14 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
 2. start t in B/m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-      0.2s  b2      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b2      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b2      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b2      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -28,39 +28,39 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
 5. fault crash b2 for 5s at-point stop.fetcher-removed
 
 6. stop t in B/m
-            b-log   t desired: stopped in mirror m
-            b2      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b2      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
             b2      crashes
 
 7. after 1s elect A/t-0
-      1.4s  a-log   t-0 elects a1: leader epoch 1
+      1.4s  a-log   t-0 elects leader a1 in epoch 1
   | A/t-0  0-2@0  leader a1 in epoch 1
   | B/t-0  0-2@0  leader b0 in epoch 0
 
 8. produce p A/t-0 2
 9. until state B/t-0=STOPPED
 10. until quiet
-      1.5s  a1      t-0 appends 3-4@1 for a producer
+      1.5s  a1      t-0 appends 3-4@1 from a producer
             p       t-0 acknowledged at 3-4 by a1
-      5.4s  b2      starts again (incarnation 2)
+      5.4s  b2      restarts (incarnation 2)
             b-log   b2 is fenced
-            b-log   __mirror_state-0 has no leader: leader epoch 1
+            b-log   __mirror_state-0 has no leader in epoch 1
             b-log   b2 is unfenced
-            b-log   __mirror_state-0 elects b2: leader epoch 2
-            b0      t-0 cannot read its state: COORDINATOR_LOAD_IN_PROGRESS
-      5.5s  b0      t-0 reads its state: STOPPING
-            b2      t-0 state STOPPING stored by coordinator, STOPPING before
-            b2      t-0 last mirrored position stored: epoch 0
+            b-log   __mirror_state-0 elects leader b2 in epoch 2
+            b0      t-0 cannot read its mirror state: COORDINATOR_LOAD_IN_PROGRESS
+      5.5s  b0      t-0 reads its mirror state: STOPPING
+            b2      t-0 state STOPPING -> STOPPING
+            b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 3@1 of its own
-            b2      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 3@1 while stopping
+            b2      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
 11. produce q B/t-0 1
-            b0      t-0 appends 4@1 for a producer
+            b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
@@ -69,18 +69,18 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
 13. until state A/t-0=MIRRORING
 14. until lag A/t-0=0
 15. until quiet
-            a-log   t desired: mirroring in mirror m
-            a0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      5.6s  a1      t-0 last mirrored position by b1: epoch 0
-            a1      t-0 cut from 5 to 3: aligned to the last mirrored position
-            a1      t-0 tells a0: diverging, epoch 0 ends at 3
-            a0      t-0 cut from 5 to 3: diverged
-            a1      t-0 fetches from b0 at 3 (source leader epoch 1)
-            a1      t-0 fetcher removed at 3
-            a1      t-0 replicas have followed, log end 3
-            a0      t-0 state MIRRORING stored by coordinator, PREPARING before
-      5.7s  a1      t-0 fetches from b0 at 3 (source leader epoch 1)
-            a1      t-0 appends reset 3@1 from the source
+            a-log   t is asked to start mirroring (mirror m)
+            a1      t-0 state UNKNOWN -> PREPARING
+      5.6s  a1      t-0 looks up the LME at b1: epoch 0
+            a1      t-0 truncates from offset 5 to 3 (alignment to the LME)
+            a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
+            a0      t-0 truncates from offset 5 to 3 (diverging epoch)
+            a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+            a1      t-0 stops fetching at offset 3
+            a1      t-0 finishes alignment at offset 3
+            a1      t-0 state PREPARING -> MIRRORING
+      5.7s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+            a1      t-0 appends reset marker 3@1 from the source
             a1      t-0 appends 4@1 from the source
   | A/t-0  0-2@0 3:reset@1 4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

@@ -4,7 +4,7 @@ The link to A fails right after a start, leaving B in PREPARING. The operator st
 Expected: The stop completes without the source. The reset marker is the first batch in B's log.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -13,40 +13,40 @@ Expected: The stop completes without the source. The reset marker is the first b
 
 3. start t in m
 4. until state B/t-0=PREPARING
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  a0      link to b0 … b-log (4) is cut
-            a1      link to b0 … b-log (4) is cut
-            a-log   link to b0 … b-log (4) is cut
-            a-c0    link to b0 … b-log (4) is cut
+            b-log   t is asked to start mirroring (mirror m)
+      0.2s  b1      t-0 state UNKNOWN -> PREPARING
 
 5. stop t in m
 6. until state B/t-0=STOPPED within 30s
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, PREPARING before
+            a0      link to b0 … b-log (4) goes down
+            a1      link to b0 … b-log (4) goes down
+            a-log   link to b0 … b-log (4) goes down
+            a-c0    link to b0 … b-log (4) goes down
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state PREPARING -> STOPPING
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 0@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 0@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0:reset@1  leader b0 in epoch 1
 
-7. produce q B/t-0 1
+7. after 1s produce q B/t-0 1
 8. until quiet
-            b0      t-0 appends 1@1 for a producer
+      1.2s  b0      t-0 appends 1@1 from a producer
             q       t-0 acknowledged at 1 by b0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0:reset@1 1@1  leader b0 in epoch 1
 
 9. live within 5m
-            a0      link to b0 … b-log (4) works
-            a1      link to b0 … b-log (4) works
-            a-log   link to b0 … b-log (4) works
-            a-c0    link to b0 … b-log (4) works
+            a0      link to b0 … b-log (4) is restored
+            a1      link to b0 … b-log (4) is restored
+            a-log   link to b0 … b-log (4) is restored
+            a-c0    link to b0 … b-log (4) is restored
 
 t-0: B is in charge
   failover A -> B by mirror m: mirrored up to 0, source end 3, position epoch -1
-  both sides were writable for 0.0s
+  both sides were writable for 1.0s
   lost: 3 not mirrored when the failover's stop began
     A 0@0 record 9/1, acknowledged
     A 1@0 record 9/2, acknowledged

@@ -4,7 +4,7 @@ The link between the clusters fails three times, each for less than a second.
 Expected: Short outages cause no failure and no duplicates. Both partitions stay in MIRRORING.
 
 1. produce p A/t-0 3
-      0.1s  a0      t-0 appends 0-2@0 for a producer
+      0.1s  a0      t-0 appends 0-2@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -12,7 +12,7 @@ Expected: Short outages cause no failure and no duplicates. Both partitions stay
   | B/t-1  empty  leader b1 in epoch 0
 
 2. produce p A/t-1 3
-            a1      t-1 appends 0-2@0 for a producer
+            a1      t-1 appends 0-2@0 from a producer
             p       t-1 acknowledged at 0-2 by a1
   | A/t-1  0-2@0  leader a1 in epoch 0
   | B/t-1  empty  leader b1 in epoch 0
@@ -20,20 +20,21 @@ Expected: Short outages cause no failure and no duplicates. Both partitions stay
 3. start t in m
 4. until lag B/t-0=0
 5. until lag B/t-1=0
-      0.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0, t-1 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b1      t-1 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-            b1      t-1 fetches from a1 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b1      t-1 fetcher removed at 0
-            b1      t-1 replicas have followed, log end 0
-            b0      t-1 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-            b1      t-1 fetches from a1 at 0 (source leader epoch 0)
+      0.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-1 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b1      t-1 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+            b1      t-1 fetches from a1 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-1 stops fetching at offset 0
+            b1      t-1 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-1 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+            b1      t-1 fetches from a1 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-2@0 from the source
             b1      t-1 appends 0-2@0 from the source
   | A/t-0  0-2@0  leader a0 in epoch 0
@@ -48,36 +49,36 @@ Expected: Short outages cause no failure and no duplicates. Both partitions stay
 7. until leo B/t-0=6
 8. until leo B/t-1=6
 9. until quiet
-            a0      link to b0 … b-log (4) is cut
-            a1      link to b0 … b-log (4) is cut
-            a-log   link to b0 … b-log (4) is cut
-            a-c0    link to b0 … b-log (4) is cut
-      0.5s  a0      t-0 appends 3-5@0 for a producer
+            a0      link to b0 … b-log (4) goes down
+            a1      link to b0 … b-log (4) goes down
+            a-log   link to b0 … b-log (4) goes down
+            a-c0    link to b0 … b-log (4) goes down
+      0.5s  a0      t-0 appends 3-5@0 from a producer
             p       t-0 acknowledged at 3-5 by a0
-            a1      t-1 appends 3-5@0 for a producer
+            a1      t-1 appends 3-5@0 from a producer
             p       t-1 acknowledged at 3-5 by a1
-      0.6s  a0      link to b0 … b-log (4) works
-            a1      link to b0 … b-log (4) works
-            a-log   link to b0 … b-log (4) works
-            a-c0    link to b0 … b-log (4) works
-      0.8s  a0      link to b0 … b-log (4) is cut
-            a1      link to b0 … b-log (4) is cut
-            a-log   link to b0 … b-log (4) is cut
-            a-c0    link to b0 … b-log (4) is cut
-      1.0s  a0      link to b0 … b-log (4) works
-            a1      link to b0 … b-log (4) works
-            a-log   link to b0 … b-log (4) works
-            a-c0    link to b0 … b-log (4) works
-      1.2s  a0      link to b0 … b-log (4) is cut
-            a1      link to b0 … b-log (4) is cut
-            a-log   link to b0 … b-log (4) is cut
-            a-c0    link to b0 … b-log (4) is cut
-      1.4s  a0      link to b0 … b-log (4) works
-            a1      link to b0 … b-log (4) works
-            a-log   link to b0 … b-log (4) works
-            a-c0    link to b0 … b-log (4) works
-      2.4s  b0      t-0 fetches from a0 at 3 (source leader epoch 0)
-            b1      t-1 fetches from a1 at 3 (source leader epoch 0)
+      0.6s  a0      link to b0 … b-log (4) is restored
+            a1      link to b0 … b-log (4) is restored
+            a-log   link to b0 … b-log (4) is restored
+            a-c0    link to b0 … b-log (4) is restored
+      0.8s  a0      link to b0 … b-log (4) goes down
+            a1      link to b0 … b-log (4) goes down
+            a-log   link to b0 … b-log (4) goes down
+            a-c0    link to b0 … b-log (4) goes down
+      1.0s  a0      link to b0 … b-log (4) is restored
+            a1      link to b0 … b-log (4) is restored
+            a-log   link to b0 … b-log (4) is restored
+            a-c0    link to b0 … b-log (4) is restored
+      1.2s  a0      link to b0 … b-log (4) goes down
+            a1      link to b0 … b-log (4) goes down
+            a-log   link to b0 … b-log (4) goes down
+            a-c0    link to b0 … b-log (4) goes down
+      1.4s  a0      link to b0 … b-log (4) is restored
+            a1      link to b0 … b-log (4) is restored
+            a-log   link to b0 … b-log (4) is restored
+            a-c0    link to b0 … b-log (4) is restored
+      2.4s  b0      t-0 fetches from a0 at offset 3 (source leader epoch 0)
+            b1      t-1 fetches from a1 at offset 3 (source leader epoch 0)
             b0      t-0 appends 3-5@0 from the source
             b1      t-1 appends 3-5@0 from the source
   | A/t-0  0-5@0  leader a0 in epoch 0

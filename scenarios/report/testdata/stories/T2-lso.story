@@ -5,21 +5,21 @@ Expected: One open transaction holds back every later record. The failover loses
 the transaction.
 
 1. produce p A/t-0 2
-      0.1s  a0      t-0 appends 0-1@0 for a producer
+      0.1s  a0      t-0 appends 0-1@0 from a producer
             p       t-0 acknowledged at 0-1 by a0
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 2. produce tx A/t-0 1
-            a1      transaction of tx is Ongoing, Empty before: producer id 1000 epoch 0, partitions: 1
-            a0      t-0 appends 2@0 for a producer
+            a1      transaction of tx is Ongoing, was Empty (producer ID 1000, epoch 0, 1 partition)
+            a0      t-0 appends 2@0 from a producer (transactional)
             tx      t-0 acknowledged at 2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 3. produce p A/t-0 7
 4. until quiet
-            a0      t-0 appends 3-9@0 for a producer
+            a0      t-0 appends 3-9@0 from a producer
             p       t-0 acknowledged at 3-9 by a0
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -27,14 +27,14 @@ the transaction.
 5. start t in m
 6. until state B/t-0=MIRRORING
 7. until hw B/t-0=2
-      0.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+      0.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+      0.3s  b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+            b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-1@0 from the source
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
@@ -42,13 +42,13 @@ the transaction.
 8. stop t in m
 9. until state B/t-0=STOPPED
 10. until quiet
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 2
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 2
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 2@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 2@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-1@0 2:reset@1  leader b0 in epoch 1
@@ -56,7 +56,6 @@ the transaction.
 t-0: B is in charge
   failover A -> B by mirror m: mirrored up to 2, source end 10, position epoch 0
   alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
   lost: 8 not mirrored when the failover's stop began
     A 2@0 record 10/1, acknowledged
     A 3@0 record 9/3, acknowledged

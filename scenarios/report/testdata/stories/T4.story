@@ -6,7 +6,7 @@ Expected: The new producer's batch is not mistaken for a duplicate. Without the 
 acknowledged and never stored.
 
 1. produce p A/t-0 4 pid=1 batch=2
-      0.1s  a0      t-0 appends 0-3@0 for a producer
+      0.1s  a0      t-0 appends 0-3@0 from a producer
             p       t-0 acknowledged at 0-2 by a0
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -14,35 +14,35 @@ acknowledged and never stored.
 2. start t in m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-            b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-            b0      t-0 appends 0-3@0 from the source
+            b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+      0.2s  b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.4s  b0      t-0 appends 0-3@0 from the source
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-3@0  leader b0 in epoch 0
 
 5. stop t in m
 6. until state B/t-0=STOPPED
 7. until quiet
-      0.4s  b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 4
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 4
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 4@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 4@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-3@0 4:reset@1  leader b0 in epoch 1
 
 8. produce q B/t-0 2 pid=1 batch=2
 9. until quiet
-            b0      t-0 appends 5-6@1 for a producer
+            b0      t-0 appends 5-6@1 from a producer
             q       t-0 acknowledged at 5 by b0
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-3@0 4:reset@1 [5-6]@1  leader b0 in epoch 1

@@ -7,33 +7,33 @@ idempotence does not span a failover.
 
 1. start t in m
 2. until state B/t-0=MIRRORING
-      0.1s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-      0.2s  b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
+      0.1s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+      0.2s  b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
   | A/t-0  empty  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 3. produce p A/t-0 38 pid=9
 4. until leo B/t-0=38
-            a0      t-0 appends 0-37@0 for a producer
+            a0      t-0 appends 0-37@0 from a producer
             p       t-0 acknowledged at 0-37 by a0
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
             b0      t-0 appends 0-37@0 from the source
   | A/t-0  0-37@0  leader a0 in epoch 0
   | B/t-0  0-37@0  high watermark 0  leader b0 in epoch 0
   |      b1: empty
 
 5. fault cut a0>p
-            a0      link to p is cut
+            a0      link to p goes down
   | A/t-0  0-37@0  leader a0 in epoch 0
   | B/t-0  0-37@0  leader b0 in epoch 0
 
 6. at 5s produce p A/t-0 2 batch=2
-      5.0s  a0      t-0 appends 38-39@0 for a producer
+      5.0s  a0      t-0 appends 38-39@0 from a producer
             b0      t-0 appends 38-39@0 from the source
   | A/t-0  0-39@0  leader a0 in epoch 0
   | B/t-0  0-39@0  leader b0 in epoch 0
@@ -41,26 +41,26 @@ idempotence does not span a failover.
 7. at 8s stop t in m
 8. until state B/t-0=STOPPED
 9. until quiet within 1s or-go-on
-      8.0s  b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 40
-            b0      t-0 last mirrored position stored: epoch 0
+      8.0s  b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 40
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends reset 40@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends reset marker 40@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-39@0  leader a0 in epoch 0
   | B/t-0  0-39@0 40:reset@1  leader b0 in epoch 1
 
 10. move p A/t-0 to B/t-0
-      9.0s  p       t-0 refused: REQUEST_TIMED_OUT
-      9.1s  b0      t-0 appends 41-42@1 for a producer
+      9.0s  p       t-0 produce fails: REQUEST_TIMED_OUT
+      9.1s  b0      t-0 appends 41-42@1 from a producer
             p       t-0 acknowledged at 41 by b0
   | A/t-0  0-39@0  leader a0 in epoch 0
   | B/t-0  0-39@0 40:reset@1 [41-42]@1  leader b0 in epoch 1
 
 11. produce p B/t-0 1
-            b0      t-0 appends 43@1 for a producer
+            b0      t-0 appends 43@1 from a producer
             p       t-0 acknowledged at 43 by b0
   | A/t-0  0-39@0  leader a0 in epoch 0
   | B/t-0  0-39@0 40:reset@1 41-43@1  leader b0 in epoch 1

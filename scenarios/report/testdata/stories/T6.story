@@ -5,14 +5,14 @@ Expected: The transaction is aborted and cannot continue. B refuses its next bat
 left open.
 
 1. produce p A/t-0 1
-      0.1s  a0      t-0 appends 0@0 for a producer
+      0.1s  a0      t-0 appends 0@0 from a producer
             p       t-0 acknowledged at 0 by a0
   | A/t-0  0@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
 
 2. produce tx A/t-0 2
-            a1      transaction of tx is Ongoing, Empty before: producer id 1000 epoch 0, partitions: 1
-            a0      t-0 appends 1-2@0 for a producer
+            a1      transaction of tx is Ongoing, was Empty (producer ID 1000, epoch 0, 1 partition)
+            a0      t-0 appends 1-2@0 from a producer (transactional)
             tx      t-0 acknowledged at 1-2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -20,40 +20,41 @@ left open.
 3. start t in m
 4. until state B/t-0=MIRRORING
 5. until lag B/t-0=0
-      0.2s  b-log   t desired: mirroring in mirror m
-            b0      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b0      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.4s  b0      t-0 appends 0-2@0 from the source
+      0.2s  b-log   t is asked to start mirroring (mirror m)
+            b1      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b1      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.4s  b0      t-0 appends 0@0 from the source
+            b0      t-0 appends 1-2@0 from the source (transactional)
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
 
 6. stop t in m
 7. until state B/t-0=STOPPED
 8. until quiet
-            b-log   t desired: stopped in mirror m
-            b0      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 3
-            b0      t-0 last mirrored position stored: epoch 0
+            b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 3
+            b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-            b0      t-0 appends abort 3@1 of its own
-            b0      t-0 appends reset 4@1 of its own
-            b0      t-0 state STOPPED stored by coordinator, STOPPING before
+            b0      t-0 appends abort marker 3@1 while stopping
+            b0      t-0 appends reset marker 4@1 while stopping
+            b1      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:abort@1 4:reset@1  leader b0 in epoch 1
 
 9. produce tx B/t-0 1
-      0.5s  tx      t-0 refused: INVALID_TXN_STATE
+      0.5s  tx      t-0 produce fails: INVALID_TXN_STATE
 
 10. commit tx on B
 11. until quiet
-            tx      commits its transaction on B (producer id 1000 epoch 0)
-            tx      commit of its transaction answered: INVALID_PRODUCER_ID_MAPPING
+            tx      commits its transaction on B (producer ID 1000, epoch 0)
+            tx      transaction commit fails: INVALID_PRODUCER_ID_MAPPING
 
 t-0: B is in charge
   failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0

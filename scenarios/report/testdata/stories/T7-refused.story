@@ -5,8 +5,8 @@ Expected: The stop retries the marker before it goes on. Without the marker, rea
 forever.
 
 1. produce tx A/t-0 2
-      0.1s  a1      transaction of tx is Ongoing, Empty before: producer id 0 epoch 0, partitions: 1
-            a0      t-0 appends 0-1@0 for a producer
+      0.1s  a1      transaction of tx is Ongoing, was Empty (producer ID 0, epoch 0, 1 partition)
+            a0      t-0 appends 0-1@0 from a producer (transactional)
             tx      t-0 acknowledged at 0-1 by a0
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
@@ -14,15 +14,15 @@ forever.
 2. start t in m
 3. until state B/t-0=MIRRORING
 4. until lag B/t-0=0
-      0.2s  b-log   t desired: mirroring in mirror m
-            b2      t-0 state PREPARING stored by coordinator, UNKNOWN before
-            b0      t-0 last mirrored position by a1: epoch -1
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.3s  b0      t-0 fetcher removed at 0
-            b0      t-0 replicas have followed, log end 0
-            b2      t-0 state MIRRORING stored by coordinator, PREPARING before
-            b0      t-0 fetches from a0 at 0 (source leader epoch 0)
-      0.4s  b0      t-0 appends 0-1@0 from the source
+      0.2s  b-log   t is asked to start mirroring (mirror m)
+            b2      t-0 state UNKNOWN -> PREPARING
+            b0      t-0 looks up the LME at a1: none
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 finishes alignment at offset 0
+            b2      t-0 state PREPARING -> MIRRORING
+            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+      0.4s  b0      t-0 appends 0-1@0 from the source (transactional)
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
 
@@ -30,25 +30,25 @@ forever.
 6. until isr B/t-0=1
             b1      crashes
       9.0s  b-log   b1 is fenced
-            b-log   t-0 ISR is { b0 }
-            b-log   __transaction_state-1 elects b2: leader epoch 1
+            b-log   t-0 ISR is [b0]
+            b-log   __transaction_state-1 elects leader b2 in epoch 1
 
 7. stop t in m
 8. until state B/t-0=STOPPED within 1s or-go-on
 9. until state B/t-0=STOPPED
 10. until quiet
-     39.1s  b-log   t desired: stopped in mirror m
-            b2      t-0 state STOPPING stored by coordinator, MIRRORING before
-            b0      t-0 fetcher removed at 2
-            b2      t-0 last mirrored position stored: epoch 0
+     39.1s  b-log   t is asked to stop mirroring and fail over (mirror m)
+            b2      t-0 state MIRRORING -> STOPPING
+            b0      t-0 stops fetching at offset 2
+            b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
-     40.4s  b1      starts again (incarnation 2)
+     40.4s  b1      restarts (incarnation 2)
             b-log   b1 is fenced
             b-log   b1 is unfenced
-     40.9s  b-log   t-0 ISR is { b0 b1 }
-     41.6s  b0      t-0 appends abort 2@1 of its own
-            b0      t-0 appends reset 3@1 of its own
-            b2      t-0 state STOPPED stored by coordinator, STOPPING before
+     40.9s  b-log   t-0 ISR is [b0 b1]
+     41.6s  b0      t-0 appends abort marker 2@1 while stopping
+            b0      t-0 appends reset marker 3@1 while stopping
+            b2      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0 2:abort@1 3:reset@1  leader b0 in epoch 1

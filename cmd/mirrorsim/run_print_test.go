@@ -1,0 +1,124 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"mirrorsim/scenarios/findings"
+)
+
+// wantInOrder checks that text contains the parts one after another.
+func wantInOrder(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	rest := text
+	for _, part := range parts {
+		var found bool
+		if _, rest, found = strings.Cut(rest, part); !found {
+			t.Fatalf("%q is missing or out of order:\n%s", part, text)
+		}
+	}
+}
+
+// writeScenario writes a one-broker scenario into a new working directory. The steps begin at line 5.
+func writeScenario(t *testing.T, file, steps string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	const topology = "scenario X\ncluster A brokers=1\ntopic t on A partitions=2 replicas=1\nclient p producer on A\n"
+	if err := os.WriteFile(file, []byte(topology+steps), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestFirstRun(t *testing.T) {
+	_, out, _ := command("run")
+	wantInOrder(t, out, "fail over", "(LME): epoch 0", "reset marker 3@1", "A/t-0 a0,a1  0-4@0 ", "truncates from offset 5 to 3",
+		"A/t-0 a0,a1  0-2@0 3:reset@1 4@1", "Discarded at failback: 2 records (2 acknowledged) in A/t-0 3-4@0", "\nholds: ", "--report")
+	if n := strings.Count(out, "\n"); n > 35 {
+		t.Errorf("%d lines:\n%s", n, out)
+	}
+}
+
+func TestDetailFlags(t *testing.T) {
+	for flags, want := range map[string][3]bool{ // key events, trace, table
+		"": {true, false, false}, "--quiet": {}, "--verbose": {false, true, true}, "--quiet --verbose": {false, false, true},
+	} {
+		_, out, _ := command(strings.Fields("run " + flags)...)
+		got := [3]bool{strings.Contains(out, "Key events"), strings.Contains(out, "\n1. produce"), strings.Contains(out, "\n  log-matching ")}
+		if got != want {
+			t.Errorf("run %s: got %v, want %v:\n%s", flags, got, want, out)
+		}
+	}
+}
+
+func TestFailuresFitOneScreen(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	runs := []string{"--seed 3 --faults light --protocol aligned", "F4 --protocol start-stop --set marker=none"}
+	for _, revision := range []string{"aligned", "start-stop", "add-remove"} {
+		for _, f := range findings.All() {
+			runs = append(runs, f.Name+" --protocol "+revision)
+		}
+		for seed := range 40 {
+			runs = append(runs, fmt.Sprintf("--seed %d --faults swarm --protocol %s", seed, revision))
+		}
+	}
+	violated := 0
+	for i, args := range runs {
+		if testing.Short() && i%20 > 1 {
+			continue
+		}
+		_, out, diag := command(strings.Fields("run " + args)...)
+		if n := strings.Count(out, "\n"); n == 0 || n > 50 {
+			t.Errorf("run %s prints %d lines:\n%s%s", args, n, out, diag)
+		}
+		for line := range strings.Lines(out) {
+			if utf8.RuneCountInString(line) > 120 && !strings.HasPrefix(line, "  Diagram: ") && !strings.Contains(line, "--protocol") {
+				t.Errorf("run %s prints a long line: %s", args, line)
+			}
+		}
+		if strings.Contains(out, "VIOLATED") {
+			violated++
+			wantInOrder(t, out, "VIOLATED ", "Property: ", "Key events", "\nviolated: ", "Reproduce: mirrorsim run ")
+		}
+	}
+	if violated == 0 {
+		t.Error("no run violated a property")
+	}
+}
+
+// A copies offset 5 from B after the violation, so its final log differs from the one shown.
+func TestLogsAreThoseOfTheViolation(t *testing.T) {
+	for _, flags := range []string{"", "--quiet"} {
+		_, out, _ := command(strings.Fields("run cut-into-a-gap --protocol aligned " + flags)...)
+		wantInOrder(t, out, "VIOLATED exact-cut", "compaction removes batch 3", "truncates from offset 7 to 5", "Logs at", "A/t-0 a0  0-2@0   ")
+	}
+}
+
+func TestUnmetExpectationIsNotAViolation(t *testing.T) {
+	for step, label := range map[string]string{"expect leo A/t-1=3": "UNMET EXPECTATION", "until leo A/t-1=3 within 1s": "UNFINISHED STEP"} {
+		writeScenario(t, "-x.scn", "produce p A/t-1 2\n"+step+"\nproduce p A/t-1 4\n")
+		code, out, _ := command("run", "--", "-x.scn")
+		wantInOrder(t, out, label+" line 6: ", "A/t-1 a0  0-1@0 ", "\nnot as expected: ", "Reproduce: mirrorsim run ./-x.scn ")
+		if code != 1 || strings.Contains(strings.ToLower(out), "violated") {
+			t.Errorf("exit status %d:\n%s", code, out)
+		}
+	}
+}
+
+func TestUnusedChooseLines(t *testing.T) {
+	file := recordFailure(t) // all of its choose lines apply
+	var line int
+	edit(t, file, func(s string) string {
+		line = strings.Count(s[:strings.Index(s, "\nevents ")], "\n") + 2
+		return strings.Replace(s, "\nevents ", "\nchoose net-delay 9 #9999=1\n# choose wisely\n  choose net-delay 9 #9998=1\nevents ", 1)
+	})
+	for _, args := range [][]string{{"run", file}, {"run", file, "--json"}, {"run", "--replay", file}} {
+		_, _, diag := command(args...)
+		wantInOrder(t, diag, fmt.Sprintf("%s:%d: warning", file, line), "#9999", fmt.Sprintf("%s:%d: warning", file, line+2), "#9998")
+		if n := strings.Count(diag, "never applied"); n != 2 {
+			t.Errorf("%v: %d warnings:\n%s", args, n, diag)
+		}
+	}
+}

@@ -1,0 +1,139 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
+)
+
+// replicaLog is a log at one moment, with the brokers of one cluster that hold it.
+type replicaLog struct {
+	name    string // cluster/partition
+	brokers []string
+	runs    []format.Run
+	status  string
+}
+
+// logsOf copies the logs of a partition on every cluster. Identical replicas share an entry, and the leader's comes first.
+func logsOf(l *checkers.Ledger, about subject) []replicaLog {
+	var logs []replicaLog
+	for _, p := range l.Partitions() {
+		if partitionSubject(l.Topology.Names, p) == about {
+			for c := range l.Topology.Names.Clusters {
+				logs = append(logs, clusterLogs(l, id.Cluster(c), p)...)
+			}
+		}
+	}
+	return logs
+}
+
+func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []replicaLog) {
+	names := l.Topology.Names
+	leader, epoch := l.Leader(c, p)
+	var brokers []id.Node
+	for n := range id.Node(min(len(l.Topology.Cluster), id.MaxBrokers)) {
+		switch {
+		case !l.Replicas(c, p).Has(n) || l.Log(n, p) == nil:
+		case n == leader:
+			brokers = slices.Insert(brokers, 0, n)
+		default:
+			brokers = append(brokers, n)
+		}
+	}
+	var contents [][]*record.Batch
+	for _, n := range brokers {
+		broker, batches := names.Node(n), l.Log(n, p).Batches()
+		if l.Nodes[n].Down {
+			broker += "(down)"
+		}
+		if i := slices.IndexFunc(contents, func(other []*record.Batch) bool { return slices.EqualFunc(batches, other, sameBatch) }); i >= 0 {
+			logs[i].brokers = append(logs[i].brokers, broker)
+			continue
+		}
+		status := "follower"
+		if n == leader {
+			status = fmt.Sprintf("leader %s, epoch %d, HW %d", names.Node(n), epoch, l.Log(n, p).HighWatermark)
+		} else if leader == id.None {
+			status = "no leader"
+		}
+		if state := l.State(c, p); state != record.Unknown && len(logs) == 0 {
+			status += ", " + state.Name(names)
+		}
+		contents = append(contents, batches)
+		logs = append(logs, replicaLog{names.Cluster(c) + "/" + names.Partition(p), []string{broker}, runsOf(batches), status})
+	}
+	return logs
+}
+
+func sameBatch(a, b *record.Batch) bool {
+	return a.Base == b.Base && a.LeaderEpoch == b.LeaderEpoch && a.CRC == b.CRC
+}
+
+// runsOf ignores batch boundaries and shows the gaps that compaction left.
+func runsOf(batches []*record.Batch) (runs []format.Run) {
+	for _, b := range batches {
+		if b.Deltas == nil {
+			runs = extend(runs, format.Run{First: b.Base, Last: b.Last, Control: b.Control, Epoch: b.LeaderEpoch})
+		}
+		for i := range b.Deltas {
+			runs = extend(runs, format.Run{First: b.OffsetOf(i), Last: b.OffsetOf(i), Control: b.Control, Epoch: b.LeaderEpoch})
+		}
+	}
+	return runs
+}
+
+func extend(runs []format.Run, r format.Run) []format.Run {
+	if n := len(runs) - 1; n >= 0 && runs[n].Last+1 == r.First && runs[n].Control == r.Control && runs[n].Epoch == r.Epoch {
+		runs[n].Last = r.Last
+		return runs
+	}
+	return append(runs, r)
+}
+
+// stripWidth leaves room on a line for the brokers and the status.
+const stripWidth = 42
+
+// strip formats as many runs around an offset as fit in stripWidth.
+func strip(runs []format.Run, around int64) string {
+	if len(runs) == 0 {
+		return "empty"
+	}
+	window := func(from, to int) string {
+		text := string(format.AppendRuns(nil, runs[max(from, 0):min(to, len(runs))]))
+		if from > 0 {
+			text = "... " + text
+		}
+		if to < len(runs) {
+			text += " ..."
+		}
+		return text
+	}
+	at := sort.Search(len(runs)-1, func(i int) bool { return runs[i].Last >= around })
+	for extra := stripWidth; ; extra-- {
+		if text := window(at-extra/2, at+1+(extra+1)/2); len(text) <= stripWidth || extra == 0 {
+			return text
+		}
+	}
+}
+
+// logLines formats logs as aligned columns.
+func logLines(logs []replicaLog, around int64) (lines []string) {
+	var labels, strips []string
+	var labelColumn, stripColumn int
+	for i, log := range logs {
+		labels = append(labels, log.name+" "+strings.ReplaceAll(narrate.List(log.brokers), ", ", ","))
+		strips = append(strips, strip(log.runs, around))
+		labelColumn, stripColumn = max(labelColumn, len(labels[i])), max(stripColumn, len(strips[i]))
+	}
+	for i, log := range logs {
+		lines = append(lines, fmt.Sprintf("  | %-*s  %-*s  %s", labelColumn, labels[i], stripColumn, strips[i], log.status))
+	}
+	return lines
+}

@@ -1,0 +1,113 @@
+package report
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// observer follows a run or a history and takes a snapshot when a property is first violated. That is when its checker reports
+// it, which can be later than the events that the violation cites.
+type observer struct {
+	timeline   timeline
+	alignments map[subject]alignment // the latest of each partition
+	snapshots  []*snapshot           // in order of detection
+}
+
+func newObserver() *observer {
+	return &observer{
+		timeline:   timeline{entries: map[subject]map[class][]*entry{}, latest: map[subject]*entry{}, faulty: map[[2]id.Node]bool{}},
+		alignments: map[subject]alignment{},
+	}
+}
+
+// alignment holds the logs of a partition at an LME lookup, before the truncation that follows it.
+type alignment struct {
+	index uint64
+	logs  []replicaLog
+}
+
+// snapshot is one partition at one moment: its logs and the events that led there.
+type snapshot struct {
+	property  string // that was violated then, if any
+	at        id.Duration
+	about     subject
+	offset    int64 // the part of a long log to show
+	rows      []row
+	logs      []replicaLog
+	alignment alignment
+}
+
+// observe takes an event that the suite has already seen.
+func (o *observer) observe(suite *checkers.Suite, e *event.Event) {
+	l := suite.Ledger()
+	o.timeline.add(l, e)
+	if e.Kind == event.LookupReturned && e.To == 0 && importanceOf(l, e) == major {
+		about := subjectOf(l.Topology.Names, e)
+		o.alignments[about] = alignment{e.Index, logsOf(l, about)}
+	}
+	if suite.Fallen() > len(o.snapshots) {
+		o.notice(l, suite.Verdicts(), e)
+	}
+}
+
+// notice takes a snapshot for each newly violated property. trigger is nil unless an event revealed the violation.
+func (o *observer) notice(l *checkers.Ledger, verdicts []checkers.Verdict, trigger *event.Event) {
+	for _, v := range verdicts {
+		if v.Status != checkers.Violated || slices.ContainsFunc(o.snapshots, func(s *snapshot) bool { return s.property == v.Property }) {
+			continue
+		}
+		first := v.Violations[0]
+		s := o.snapshot(l, v.Property, first.Sentence, first.Events[:])
+		if trigger != nil {
+			if text := (&entry{Event: *trigger}).format(l); text != "" {
+				s.rows = append(slices.DeleteFunc(s.rows, func(r row) bool { return r.index == trigger.Index }), row{trigger.Index, text, 0})
+			}
+		}
+		o.snapshots = append(o.snapshots, s)
+	}
+}
+
+var (
+	namePattern   = regexp.MustCompile(`[\w.-]*\w`)
+	offsetPattern = regexp.MustCompile(`offsets? (\d+)| (\d+)(?:-\d+)?@\d`)
+)
+
+// snapshot captures the partition and the offset that a message is about.
+func (o *observer) snapshot(l *checkers.Ledger, property, message string, cited []uint64) *snapshot {
+	about := o.subjectIn(l, message)
+	s := &snapshot{property: property, at: l.Now, about: about, offset: math.MaxInt64,
+		rows: o.timeline.rows(l, about, property, cited), logs: logsOf(l, about), alignment: o.alignments[about]}
+	if m := offsetPattern.FindStringSubmatch(message); m != nil {
+		s.offset, _ = strconv.ParseInt(m[1]+m[2], 10, 64) // an overflow gives the default
+	}
+	return s
+}
+
+// subjectIn returns the first partition that a message names. Failing that it returns the most eventful partition of a topic
+// that the message names, or of any topic.
+func (o *observer) subjectIn(l *checkers.Ledger, message string) subject {
+	var all []subject
+	for _, p := range l.Partitions() {
+		if s := partitionSubject(l.Topology.Names, p); !format.Internal(s.topic) {
+			all = append(all, s)
+		}
+	}
+	if len(all) == 0 {
+		return subject{}
+	}
+	slices.SortStableFunc(all, func(a, b subject) int { return len(o.timeline.entries[b]) - len(o.timeline.entries[a]) })
+	words := namePattern.FindAllString(message, -1)
+	for _, word := range words {
+		if i := slices.IndexFunc(all, func(s subject) bool { return s.String() == word }); i >= 0 {
+			return all[i]
+		}
+	}
+	return all[max(0, slices.IndexFunc(all, func(s subject) bool { return slices.Contains(words, s.topic) }))]
+}

@@ -1,0 +1,230 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
+)
+
+// outcome is the content of a summary, for a run or a history.
+type outcome struct {
+	verdict, totals string
+	verdicts        []checkers.Verdict
+	ledger          *checkers.Ledger
+	violations      []*snapshot // in order of detection
+	fallback        *snapshot   // shown if no property is violated
+	failures        []runner.Failure
+	refused         []runner.Refusal
+	accepted        []string
+	notes           []string
+	pictures        []string
+	lineOf          func(event uint64) uint64 // nil unless the events come from a file
+}
+
+// layout limits each part of a summary.
+type layout struct {
+	events    int // rows of the timeline
+	items     int // entries of each list
+	logs      int // lines of each group of logs
+	paragraph int // lines of each message
+}
+
+var (
+	// layouts are tried in order until the text fits.
+	layouts       = []layout{{14, 3, 9, 6}, {12, 2, 6, 4}, {12, 1, 6, 4}, {9, 1, 6, 3}, {6, 1, 4, 3}, {4, 1, 3, 2}}
+	verboseLayout = layout{30, math.MaxInt, math.MaxInt, math.MaxInt}
+)
+
+// screen is a summary being laid out.
+type screen struct {
+	*outcome
+	layout
+	verbose bool
+	lines   []string
+}
+
+func (o *outcome) text(verbose bool, maxLines int) string {
+	var s screen
+	for _, l := range layouts {
+		if verbose {
+			l = verboseLayout
+		}
+		s = screen{outcome: o, layout: l, verbose: verbose}
+		if s.write(); verbose || maxLines == 0 || len(s.lines) <= maxLines {
+			break
+		}
+	}
+	return strings.Join(s.lines, "\n") + "\n"
+}
+
+func (s *screen) write() {
+	violated := s.violated()
+	s.writeViolations(violated)
+	list(s, s.failures, "unmet", failureText)
+	if len(violated) == 0 && s.fallback != nil {
+		s.writeSnapshot(s.fallback)
+	}
+	list(s, s.refused, "refused", func(x runner.Refusal) string {
+		return fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
+	})
+	list(s, s.accepted, "known limitations", func(wait string) string { return "KNOWN LIMITATION " + wait })
+	list(s, s.notes, "notes", func(note string) string { return note })
+	if s.verbose {
+		s.writeTables()
+	} else if len(violated) == 0 {
+		for _, line := range lossLines(s.ledger) {
+			s.say(line)
+		}
+	}
+	s.say(s.verdictLine())
+}
+
+// say adds a message, wrapped and limited to the length of a paragraph.
+func (s *screen) say(text string) {
+	lines := narrate.Wrap(text, "    ")
+	if len(lines) > s.paragraph {
+		lines = lines[:s.paragraph]
+		lines[len(lines)-1] += " ..."
+	}
+	s.lines = append(s.lines, lines...)
+}
+
+func (s *screen) blank() {
+	if n := len(s.lines); n > 0 && s.lines[n-1] != "" {
+		s.lines = append(s.lines, "")
+	}
+}
+
+// list adds the first items and counts the rest.
+func list[T any](s *screen, items []T, what string, text func(T) string) {
+	for _, x := range items[:min(len(items), s.items)] {
+		s.say(text(x))
+	}
+	if len(items) > s.items {
+		s.say(fmt.Sprintf("    (%s: %d more)", what, len(items)-s.items))
+	}
+}
+
+func failureText(f runner.Failure) string {
+	label := "UNFINISHED STEP"
+	if strings.HasPrefix(f.Text, "expect ") {
+		label = "UNMET EXPECTATION"
+	}
+	return fmt.Sprintf("%s %s%s: %s", label, runner.AtLine(f.Line), f.Text, f.Got)
+}
+
+func (o *outcome) snapshotIndex(v checkers.Verdict) int {
+	return slices.IndexFunc(o.violations, func(s *snapshot) bool { return s.property == v.Property })
+}
+
+// violated returns the violated properties in order of detection.
+func (o *outcome) violated() []checkers.Verdict {
+	all := slices.DeleteFunc(slices.Clone(o.verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
+	slices.SortStableFunc(all, func(a, b checkers.Verdict) int { return o.snapshotIndex(a) - o.snapshotIndex(b) })
+	return all
+}
+
+// writeViolations explains the first violation in full. Later ones are often its consequences.
+func (s *screen) writeViolations(violated []checkers.Verdict) {
+	var others []string
+	for i, v := range violated {
+		if i > s.items && v.Property != checkers.Crossed.String() { // which has a picture to point at
+			others = append(others, v.Property)
+			continue
+		}
+		s.writeViolation(v, i == 0 || s.verbose)
+		if at := s.snapshotIndex(v); i == 0 && at >= 0 {
+			s.writeSnapshot(s.violations[at])
+		}
+	}
+	if len(others) > 0 {
+		s.say("VIOLATED as well: " + strings.Join(others, ", "))
+	}
+}
+
+func (s *screen) writeViolation(v checkers.Verdict, explain bool) {
+	for i, x := range v.Violations {
+		s.say("VIOLATED " + v.Property + ": " + x.Sentence)
+		if v.Property == checkers.Crossed.String() && i < len(s.pictures) {
+			s.lines = append(s.lines, "  Diagram: "+s.pictures[i])
+		}
+		for k, fact := range x.Facts {
+			if explain && s.lineOf != nil && fact != "" && x.Events != [2]uint64{} {
+				s.say(fmt.Sprintf("  Line %d: %s", s.lineOf(x.Events[k]), fact))
+			}
+		}
+		if !s.verbose {
+			break
+		}
+	}
+	for _, p := range checkers.Properties() {
+		if explain && p.ID == v.Property {
+			s.say("  Property: " + p.Doc)
+		}
+	}
+}
+
+func (s *screen) writeSnapshot(x *snapshot) {
+	s.blank()
+	if len(x.rows) > 0 {
+		heading := "Key events:"
+		if x.about != (subject{}) {
+			heading = fmt.Sprintf("Key events for %v (3-4@1 means offsets 3 to 4, written in leader epoch 1):", x.about)
+		}
+		s.say(heading)
+	}
+	for _, r := range cheapest(x.rows, s.events) {
+		s.lines = append(s.lines, narrate.Wrap(r.text, narrate.TextColumn)...)
+		if r.index == x.alignment.index && len(x.alignment.logs) <= s.logs {
+			s.lines = append(s.lines, logLines(x.alignment.logs, x.offset)...)
+		}
+	}
+	if len(x.logs) > 0 {
+		heading := "Logs at " + narrate.InSeconds(int64(x.at)) + "s"
+		if len(x.logs) > s.logs {
+			heading += fmt.Sprintf(" (%d of %d)", s.logs, len(x.logs))
+		}
+		s.say(heading + ":")
+		s.lines = append(s.lines, logLines(x.logs[:min(len(x.logs), s.logs)], x.offset)...)
+	}
+	s.blank()
+}
+
+// writeTables adds the verdict on each property and the full loss reports.
+func (s *screen) writeTables() {
+	s.blank()
+	for _, v := range s.verdicts {
+		s.lines = append(s.lines, fmt.Sprintf("  %-22s %-14s %7d %s", v.Property, v.Status, v.Occasions, checkers.Noun(v.Occasions, "check", "checks")))
+		if v.Status == checkers.NotPromised {
+			s.say("    outside the fault model: " + v.Why)
+		}
+	}
+	for _, losses := range s.ledger.LossReports() {
+		s.lines = append(s.lines, "", strings.TrimSuffix(string(losses.AppendText(nil, s.ledger.Topology.Names)), "\n"))
+	}
+	s.blank()
+}
+
+func (o *outcome) verdictLine() string {
+	count := map[checkers.Status]int{}
+	for _, v := range o.verdicts {
+		count[v.Status]++
+	}
+	parts := []string{checkers.Several(count[checkers.Holds], "property holds", "properties hold")}
+	for status, label := range [...]string{checkers.Violated: "violated", checkers.NotPromised: "outside the fault model",
+		checkers.NotExercised: "not exercised", checkers.Unknown: "undecided"} {
+		if n := count[checkers.Status(status)]; n > 0 && label != "" {
+			parts = append(parts, fmt.Sprint(n, " ", label))
+		}
+	}
+	verdict := o.verdict
+	if count[checkers.Violated] == 0 && len(o.failures) > 0 {
+		verdict = "not as expected"
+	}
+	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)
+}

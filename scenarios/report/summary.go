@@ -1,0 +1,83 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
+)
+
+// Summary describes one run on about one screen: the first violation with the logs and events behind it, or the key events of
+// a run that passed. Set runner.Options.Story to [Summary.Narrator] before the run and call [Summary.Text] after it.
+type Summary struct {
+	Quiet    bool     // omit the events and logs of a run that passed
+	Verbose  bool     // list every violation, property and lost record
+	MaxLines int      // shorten the text towards this length, unless Verbose; 0 for no limit
+	Pictures []string // the files of Result.Pictures, to mention with the linearizability violations
+
+	observer *observer
+	unmet    *snapshot // at the first unmet expectation
+}
+
+// Narrator returns the hooks that collect events and logs. Without them the summary has only the verdicts.
+func (s *Summary) Narrator() runner.Narrator {
+	s.observer, s.unmet = newObserver(), nil
+	start := func(r *runner.Execution) {
+		r.AlsoListen(func(e *event.Event) {
+			if r.World != nil { // nil while the nodes boot
+				s.noticeUnmet(r)
+				s.observer.observe(r.Suite(), e)
+			}
+		})
+	}
+	return &runner.Hooks{Start: start, Step: func(r *runner.Execution, _ int, _ string) { s.noticeUnmet(r) }, End: s.noticeUnmet}
+}
+
+func (s *Summary) noticeUnmet(r *runner.Execution) {
+	if s.unmet == nil && len(r.Result.Failures) > 0 {
+		s.unmet = s.observer.snapshot(r.Ledger(), "", r.Result.Failures[0].Text, nil)
+	}
+}
+
+// Text returns the summary of the finished run.
+func (s *Summary) Text(r *runner.Result) string {
+	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, failures: r.Failures, refused: r.Refused,
+		accepted: r.Accepted, pictures: s.Pictures, totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
+	if r.Unpromised {
+		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
+	}
+	if s.observer != nil {
+		s.observer.notice(r.Ledger, r.Verdicts, nil)
+		o.violations, o.fallback = s.observer.snapshots, s.unmet
+		if !r.Violated() && !s.Quiet {
+			o.fallback = s.observer.snapshot(r.Ledger, "", "", nil)
+		}
+	}
+	return o.text(s.Verbose, s.MaxLines)
+}
+
+// HistoryText returns the summary of a checked history. It needs no narrator.
+func (s *Summary) HistoryText(r *CheckedHistory) string {
+	o := outcome{verdict: r.Verdict(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.snapshots,
+		lineOf: r.Line, totals: totals(r.Events, r.Virtual)}
+	switch {
+	case r.Stopped:
+		o.notes = append(o.notes, "UNKNOWN interrupted before the end of the history; end-of-run checks were skipped")
+	case !r.Complete:
+		o.notes = append(o.notes, `UNKNOWN the history has no "end" line and may be truncated; end-of-run checks were skipped`)
+	case !slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 }):
+		o.notes = append(o.notes, "UNKNOWN the history exercises no property")
+	}
+	for _, u := range r.Unknown {
+		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", checkers.Several(u.Events, "event", "events"), u.Kind))
+	}
+	return o.text(s.Verbose, s.MaxLines)
+}
+
+func totals(events uint64, elapsed id.Duration) string {
+	return checkers.Several(events, "event", "events") + " in " + narrate.InSeconds(int64(elapsed)) + "s"
+}
