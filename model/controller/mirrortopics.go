@@ -31,7 +31,7 @@ func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out 
 	for i, t := range req.Topics {
 		list, code := []record.Metadata(nil), wire.InvalidRequest
 		if !slices.Contains(req.Topics[:i], t) {
-			list, code = c.validate(req, t)
+			list, code = c.validateOnce(req, t)
 		}
 		res.Results = append(res.Results, wire.TopicResult{Topic: t, Code: code})
 		records = append(records, list...)
@@ -44,12 +44,25 @@ func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out 
 	c.commit(q, records, res, out)
 }
 
-// validate answers the records to write for a topic, none where nothing changes, and the topic's result.
-func (c *Controller) validate(req *wire.MirrorTopicsRequest, t id.Topic) ([]record.Metadata, wire.Code) {
-	topic := c.image.Topic(t)
+// validateOnce gives a duplicate of a numbered request (D47) the result of the original, whether that was accepted or refused.
+// A refusal that the admin retries is not final, and is not recorded.
+func (c *Controller) validateOnce(req *wire.MirrorTopicsRequest, t id.Topic) ([]record.Metadata, wire.Code) {
+	if r := c.image.Refusal(t, req.Client, req.Number); r != nil {
+		return nil, wire.Code(r.Code)
+	}
 	if code, old := c.taken(req, t); old {
 		return nil, code
 	}
+	records, code := c.validate(req, t)
+	if c.numbers(req) && code != wire.OK && (!code.Retriable() || code == wire.UnknownTopicOrPartition) {
+		records = append(records, &record.RefusalRecord{Topic: t, Admin: req.Client, Number: req.Number, Code: uint8(code)})
+	}
+	return records, code
+}
+
+// validate answers the records to write for a topic, none where nothing changes, and the topic's result.
+func (c *Controller) validate(req *wire.MirrorTopicsRequest, t id.Topic) ([]record.Metadata, wire.Code) {
+	topic := c.image.Topic(t)
 	switch {
 	case c.image.Mirror(req.Mirror) == nil:
 		return nil, wire.UnknownClusterMirror

@@ -146,7 +146,8 @@ const (
 	ReportStopped ReportCause = iota
 	ReportAligned
 	ReportEnd
-	ReportReloaded // a truncation or restart reloaded producer state, in a log with deleted records
+	ReportReloaded   // a truncation or restart reloaded producer state, in a log with deleted records
+	ReportOffsetSync // the leader bounds a group offset that the mirror synchronizes
 )
 
 // CrashCause is the Cause of Crashed.

@@ -3,6 +3,7 @@ package group
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -19,6 +20,10 @@ func (c *Coordinator) Lower(from id.Node, req *wire.LowerOffsetsRequest, r *repl
 		to.answer(code, env)
 		return
 	}
+	if fencedByStop(req, env) {
+		to.answer(wire.TopicNotInClusterMirror, env)
+		return
+	}
 	var list []record.GroupRecord
 	for i := range s.groups {
 		list = s.groups[i].lowered(list, req, env)
@@ -31,6 +36,14 @@ func (c *Coordinator) Lower(from id.Node, req *wire.LowerOffsetsRequest, r *repl
 	default:
 		to.answer(wire.OK, env)
 	}
+}
+
+// fencedByStop reports whether offset-after-stop=fenced refuses the request: the topic has been stopped since it was sent, so the
+// offsets above the truncation may be of new records. A stop that truncates by itself sends such requests on purpose.
+func fencedByStop(req *wire.LowerOffsetsRequest, env *replica.Env) bool {
+	t := env.Image.Topic(req.Partition.Topic)
+	return env.Config.OffsetsAfterStop() == protocol.SyncFenced && env.Config.OpenTransactionsAtStop() != protocol.TruncateToLSO &&
+		t != nil && t.Desired == record.WantStopped
 }
 
 // lowered appends what lowers the group's offset of the request's partition. A member that does not read it yet may be about to

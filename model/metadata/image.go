@@ -55,7 +55,8 @@ type Image struct {
 	TxnTopic       *record.TopicRecord       // __transaction_state
 	GroupTopic     *record.TopicRecord       // __consumer_offsets
 	NextProducerID int64
-	Deleted        []Deleted // in the order of the last deletion of each id; shared, never changed
+	Deleted        []Deleted               // in the order of the last deletion of each id; shared, never changed
+	Refusals       []*record.RefusalRecord // oldest first
 }
 
 // Apply replays the record at Offset.
@@ -98,6 +99,8 @@ func (m *Image) Apply(r record.Metadata) {
 		assert.That(t != nil, "a desired state is that of a topic that exists")
 		t.Mirror, t.Desired, t.Recovery = r.Mirror, r.Desired, r.Recovery
 		t.take(r)
+	case *record.RefusalRecord:
+		m.applyRefusal(r)
 	case *record.AclRecord:
 		m.applyAcl(r)
 	case *record.BrokerRecord:

@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/protocol"
@@ -26,6 +27,7 @@ func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.R
 	case syncOvertaken(t, req.Mirror, env) || !m.settled(r.ID(), env):
 		res.Code = wire.TopicNotInClusterMirror
 	default:
+		r.Report(event.ReportOffsetSync, env)
 		log := r.Log
 		most := env.Config.OffsetAtMost(req.Offset, log.End(), log.HighWatermark(), epochEnd(r, req.Offset, req.Epoch))
 		if most < 0 {

@@ -1,0 +1,17 @@
+package record
+
+import "mirrorsim/model/id"
+
+// RefusalRecord says that the controller has refused a mirror request for a topic, so that a duplicate of the request is refused
+// too. Only repeat-request=numbered writes it; it is not in the KIP.
+type RefusalRecord struct {
+	Topic  id.Topic
+	Admin  id.Node
+	Number uint32
+	Code   uint8 // a wire.Code
+}
+
+// Words of the record; see Metadata.
+func (r *RefusalRecord) Words(dst []uint64) []uint64 {
+	return append(dst, 12, uint64(r.Topic), uint64(r.Admin), uint64(r.Number), uint64(r.Code))
+}
