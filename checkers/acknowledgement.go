@@ -191,6 +191,9 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		}
 		what = "was acknowledged at offset " + ledger.Num(e.Offset) + " where nothing of it was stored"
 	case codes.OutOfOrderSequenceNumber, codes.InvalidProducerEpoch, codes.UnknownProducerID:
+		if refuser := l.Log(e.Peer, pt.ID); refuser != nil && hasProducer(refuser, o.Producer, o.Fresh) {
+			return // a deposed leader may have taken a later batch first
+		}
 		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cl, o) {
 			return
 		}

@@ -23,7 +23,7 @@ import (
 //
 // Excused is only an answer -1 from a cluster that holds no position of this partition from a mirror whose source was the asker, and
 // what the leader that was told so cuts by it. Any other -1 violates, unless what is stored reads as -1 itself; a lookup that fails
-// excuses nothing.
+// excuses nothing. Where DeleteMirror has left only an older position, copying again is outside the fault model.
 type exactCut struct{ perCluster[alignment] }
 
 // alignment is one entry into PREPARING and what has been cut since.
@@ -247,6 +247,9 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		r.Violated(ExactCut, ledger.Complaint(what+" by its alignment, although its source "+has, what, has, g.index, e))
 		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten {
 			x.unpromised(l, c, r) // what it goes by now is of the last stop, and the log has followed the source since
+		}
+		if g.byPosition && g.batch.Base < max(pt.In[c].ForgottenEnd, pt.In[l.Cluster(e.Peer)].ForgottenEnd) {
+			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered it")
 		}
 		if from := pt.In[l.Cluster(e.Peer)]; g.byPosition && from.ExcusedAt > from.Stop.Index && from.Stop.Leaves(g.batch) &&
 			l.SourceCluster(l.Cluster(e.Peer), from.Stop.Mirror) == c {

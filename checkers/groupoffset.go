@@ -16,8 +16,15 @@ import (
 // passes over is meant. What a group's member, or an admin, commits after STOPPED is replaced by no mirror until the topic is
 // started again. A coordinator takes an offset for committed only when its record is below the high watermark.
 type groupOffset struct {
-	places groupPlaces
-	own    []ownCommit // since STOPPED; in the order in which they came
+	places  groupPlaces
+	bounded perCluster[boundedAt]
+	own     []ownCommit // since STOPPED; in the order in which they came
+}
+
+// boundedAt is the leader's log start when it last bounded an offset for the mirror. The start may move on before that is stored.
+type boundedAt struct {
+	known bool
+	start int64
 }
 
 // ownCommit is a commit that a group's member or an admin has made on a cluster that has stopped mirroring the partition.
@@ -34,7 +41,8 @@ func (*groupOffset) Properties() []ID { return []ID{GroupOffset} }
 
 // Kinds are the events that it looks at.
 func (*groupOffset) Kinds() []event.Kind {
-	return []event.Kind{event.OffsetStored, event.OffsetCommitted, event.ConsumerRead, event.FetchAnswered, event.IntentChanged}
+	return []event.Kind{event.OffsetStored, event.OffsetCommitted, event.ConsumerRead, event.FetchAnswered, event.IntentChanged,
+		event.ReplicaReported}
 }
 
 // Finish has nothing left to judge.
@@ -42,12 +50,15 @@ func (*groupOffset) Finish(*Ledger, *Reporter) {}
 
 // Clone is a copy of which neither side sees the other's changes.
 func (c *groupOffset) Clone() Checker {
-	return &groupOffset{places: slices.Clone(c.places), own: slices.Clone(c.own)}
+	return &groupOffset{places: slices.Clone(c.places), bounded: c.bounded.clone(), own: slices.Clone(c.own)}
 }
 
 // AppendState appends the commits since STOPPED, and where groups are placed.
 func (c *groupOffset) AppendState(dst []byte) []byte {
 	dst = c.places.appendState(dst)
+	for _, x := range c.bounded.rows {
+		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known))
+	}
 	for _, x := range c.own {
 		dst = ledger.Words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(x.at.Word()), uint64(x.offset))
 	}
@@ -62,6 +73,10 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.FetchAnswered:
 		if event.Fetcher(e.From) == event.Consumer {
 			judgeResumed(l, e, e.Peer, l.Cluster(e.Node), r)
+		}
+	case event.ReplicaReported:
+		if event.ReportCause(e.Cause) == event.ReportOffsetSync {
+			*c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)) = boundedAt{true, e.Offset}
 		}
 	case event.IntentChanged:
 		if record.Desired(e.To) == record.WantMirroring {
@@ -79,7 +94,7 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		case record.CommitMirror, record.CommitLower:
 			c.judgeReplaced(l, e, r)
 			if origin == record.CommitMirror {
-				judgeBounds(l, e, r)
+				judgeBounds(l, e, *c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)), r)
 			}
 		default:
 			c.note(l, e)
@@ -110,7 +125,7 @@ func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // judgeBounds judges where a mirror's commit stands in the destination's log.
-func judgeBounds(l *Ledger, e *event.Event, r *Reporter) {
+func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 	c, pt := l.Cluster(e.Node), l.Part(e.Partition)
 	s := l.LeaderLog(pt, c)
 	if s == nil {
@@ -127,6 +142,8 @@ func judgeBounds(l *Ledger, e *event.Event, r *Reporter) {
 	switch {
 	case e.Offset > high:
 		r.Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark, "+ledger.Num(high), "the high watermark is "+ledger.Num(high), commit, 0, e))
+		return
+	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
 		return
 	case e.Offset < s.Start:
 		r.Violated(GroupOffset, ledger.Complaint(commit+", below the log start, "+ledger.Num(s.Start), "the log start is "+ledger.Num(s.Start), commit, 0, e))

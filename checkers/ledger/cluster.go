@@ -25,22 +25,23 @@ type ClusterPart struct {
 	ExcusedAt    uint64 // index of the event that went beyond the budget last
 	dark         id.Set // ISR members whose tail a power loss may have taken and that have not caught up again
 
-	corrupt   int // batches on disks of which a bit is not as it was written
-	Mirrors   []MirrorEntry
-	State     record.State // committed last, over all mirrors
-	committed bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
-	position  MirrorPosition
-	recalled  MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
-	looked    lookedUp       // the answer to the last position lookup
-	Failure   failure
-	retry     retry
-	Described []Description // newest last
-	Heard     Heard
-	Probe     probe
-	Halted    bool  // the mirror fetcher was removed, and not started again
-	refused   bool  // the state write that was called last was answered with an error
-	Ignored   uint8 // divergences heard since then
-	Leaving   int32 // the leader epoch in which another state was asked to be stored that is not committed yet; -1: in none
+	corrupt      int // batches on disks of which a bit is not as it was written
+	Mirrors      []MirrorEntry
+	State        record.State // committed last, over all mirrors
+	committed    bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
+	position     MirrorPosition
+	recalled     MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
+	ForgottenEnd int64          // the highest failover offset whose LME was deleted with its mirror
+	looked       lookedUp       // the answer to the last position lookup
+	Failure      failure
+	retry        retry
+	Described    []Description // newest last
+	Heard        Heard
+	Probe        probe
+	Halted       bool  // the mirror fetcher was removed, and not started again
+	refused      bool  // the state write that was called last was answered with an error
+	Ignored      uint8 // divergences heard since then
+	Leaving      int32 // the leader epoch in which another state was asked to be stored that is not committed yet; -1: in none
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.
@@ -163,7 +164,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
 		t.Partitions[c], t.MinISR[c], t.madeMinISR[c] = partitionCount{uint16(e.Sequence), e.At, e.Index, e.At}, e.To, e.To
 		t.states, t.Offsets, t.Internal = e.From&1 != 0, e.From&16 != 0, e.From&(1|8|16) != 0
-		t.unclean |= uint64(e.From>>2&1) << c
+		t.unclean = t.unclean&^(1<<c) | uint64(e.From>>2&1)<<c
 	case event.TopicGrown:
 		x := &l.topicToChange(l.TopicIndex(e.Partition.Topic)).Partitions[c]
 		x.N, x.Since, x.Index = uint16(e.Sequence), e.At, e.Index
@@ -185,6 +186,11 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		}
 		l.Sources[c][e.Mirror] = id.Cluster(e.To)
 	case event.MirrorRemoved:
+		for _, pt := range l.Parts {
+			if cp := pt.In[c]; cp.position.Known && cp.position.Mirror == e.Mirror {
+				cp.ForgottenEnd = max(cp.ForgottenEnd, cp.position.Offset, cp.Stop.Boundary)
+			}
+		}
 		if int(e.Mirror) < len(l.Sources[c]) {
 			l.Sources[c] = slices.Clone(l.Sources[c])
 			l.Sources[c][e.Mirror] = NoCluster
@@ -402,7 +408,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		cp.looked.known = false
 	}
 	l.findMissing(cp, e.Node, s)
-	if l.leadsStanding(pt, e.Node) {
+	if s == l.StandingLog(pt, l.Cluster(e.Node)) { // a new leader that does not know yet may still follow the old one's truncation
 		l.recordCut(pt, l.Cluster(e.Node), cause, l.Cut)
 		l.recordDeparture(pt, l.Cluster(e.Node), s.End)
 	}

@@ -181,15 +181,17 @@ func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
 
 // Endless tells whether only an operator could end a transaction that is open in a mirror: the partition is paused, or FAILED, with the
 // way out that he has, or follows a cluster that is lost, or one of which the same is so; or the two follow each other, which both are
-// refused (D20).
+// refused (D20); or its alignment waits for a replica or a cluster that is down for good.
 func (l *Ledger) Endless(t Task, core id.Set) bool {
 	at := t.Cluster
 	for range l.Clusters {
-		source := l.AligningTo(t.Pt.In[at], at)
+		source, link := l.AligningTo(t.Pt.In[at], at), Task{Pt: t.Pt, Cp: t.Pt.In[at], Cluster: at}
 		switch {
 		case source == NoCluster:
 			return false
 		case l.lost(source, core), l.failed(t.Pt, at), t.Pt.In[at].State == record.Paused, source == t.Cluster:
+			return true
+		case l.awaitsReplica(link, core), l.awaitsChain(link, core):
 			return true
 		}
 		at = source

@@ -340,6 +340,9 @@ func (l *Ledger) foldStateStored(pt *Part, cp *ClusterPart, c id.Cluster, e *eve
 			cp.Began = e.Index
 			cp.startMirroring()
 			if source := l.SourceCluster(c, e.Mirror); source != NoCluster && pt.Loss.Authority == NoCluster {
+				if own := l.StandingLog(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
+					source = c // a partition that the source lacks has records here only
+				}
 				l.setAuthority(pt, source, true) // the topic may have been deleted where it was in charge: what that had not mirrored is not lost
 			}
 		}
@@ -366,6 +369,7 @@ func (l *Ledger) beginStop(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Eve
 		cp.Stop.SourceEpoch = pt.In[source].LeaderEpoch
 	}
 	cp.EraFloor = e.LeaderEpoch
+	cp.Aligned = cp.Aligned && record.State(e.From) != record.Unknown // an earlier mirror's alignment does not count
 }
 
 // DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.

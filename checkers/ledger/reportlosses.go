@@ -20,7 +20,8 @@ import (
 //     the design), and what an earlier failover had lost stands in the log in charge again.
 //   - When both clusters have been stopped, the later stop counts. What the other one took and takes is "after".
 //   - A start takes nothing over by itself. But when the cluster in charge begins to follow the one it took over from,
-//     and that one has not begun to follow it meanwhile, the failover is undone.
+//     and that one has not begun to follow it meanwhile, the failover is undone. It also gives up the charge when it
+//     begins to follow one that once took over from it. If that one is a mirror itself, the head of the chain is in charge.
 //   - When two opposite mirrors run at once (D20) no stop has put the second source in charge. The authority stays, and
 //     no failover accounts for what an alignment cuts from its log.
 type Losses struct {
@@ -230,18 +231,50 @@ func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, e *event
 		return
 	}
 	cp.Begun = true
-	if pt.Loss.Authority != c || pt.In[source].Begun {
+	loss := &pt.Loss
+	i, head := loss.between(c, source), l.chainHead(pt, source)
+	if loss.Authority != c || head == NoCluster || i < 0 {
 		return
 	}
-	loss := &pt.Loss
-	for i := len(loss.Failovers) - 1; i >= 0; i-- {
-		if f := &loss.Failovers[i]; f.Destination == c && f.Source == source {
-			loss.Failovers = slices.Clone(loss.Failovers)
-			loss.Failovers[i].Undone = true
-			l.setAuthority(pt, source, true)
-			return
+	if loss.Failovers[i].Destination == c {
+		loss.Failovers = slices.Clone(loss.Failovers)
+		loss.Failovers[i].Undone = true
+	}
+	l.setAuthority(pt, head, true)
+}
+
+// chainHead returns the cluster at which the chain of running mirrors into c begins: c if it follows none, NoCluster in a loop.
+func (l *Ledger) chainHead(pt *Part, c id.Cluster) id.Cluster {
+	for range l.Clusters {
+		if c == NoCluster || !pt.In[c].Begun {
+			return c
+		}
+		c = l.AligningTo(pt.In[c], c)
+	}
+	return NoCluster
+}
+
+// between returns the index of the latest failover between two clusters, in either direction, or -1.
+func (x *Losses) between(a, b id.Cluster) int {
+	for i, f := range slices.Backward(x.Failovers) {
+		if f.Source == a && f.Destination == b || f.Source == b && f.Destination == a {
+			return i
 		}
 	}
+	return -1
+}
+
+// departureTo is where the log of c and that of other parted, by the latest failover between the two.
+func (x *Losses) departureTo(c, other id.Cluster) departure {
+	i := x.between(c, other)
+	if i < 0 {
+		return departure{}
+	}
+	f := &x.Failovers[i]
+	if f.Source == c {
+		return departure{true, other, f.Common, f.sourceEpoch}
+	}
+	return departure{true, other, f.Common, f.epoch}
 }
 
 // followsSource tells whether a log follows its mirror's source in that state.
@@ -283,6 +316,10 @@ func (l *Ledger) recordCut(pt *Part, c id.Cluster, cause event.TruncateCause, go
 		switch {
 		case other != nil && other.Mirrors(g.Batch) || l.heldInCharge(pt, c, g.Batch):
 			x.Recopied.Add(c, g.Batch)
+			if (other == nil || !other.Mirrors(g.Batch)) && l.beyondFailover(pt, c, source, g.Batch) {
+				x.Discarded.Add(c, g.Batch)
+				x.Discarded.Drop(g.Batch.Same) // held: it is listed if the next cluster in charge does not take over from this one
+			}
 			if other.emptied(g.Batch) {
 				x.Recopied.trim([]Entry{g})
 			}
@@ -318,7 +355,7 @@ func (l *Ledger) beyondFailover(pt *Part, c, source id.Cluster, b *record.Batch)
 		st := &to.Stop
 		return to.Mirrored && st.Active && st.Boundary >= 0 && b.Base >= st.Boundary && l.SourceCluster(source, st.Mirror) == c
 	}
-	return !pt.In[c].Aligned && pt.Loss.Departure(c).covers(b)
+	return !pt.In[c].Aligned && (pt.Loss.Departure(c).covers(b) || pt.Loss.departureTo(c, source).covers(b))
 }
 
 // AligningTo is the source of the mirror that cluster c runs for the partition, noCluster if it runs none.

@@ -14,7 +14,7 @@ func (l *Ledger) foldStartMoved(pt *Part, s *Shadow, e *event.Event) {
 	cp := pt.In[l.Cluster(e.Node)]
 	gone := s.moveStart(e.Offset)
 	cp.keepTrimmed(gone)
-	pt.markTrimmed(gone, l.Cluster(e.Node) == pt.Loss.Authority)
+	pt.markTrimmed(gone, l.Cluster(e.Node) == pt.Loss.Authority || !cp.Mirrored && s.Role == Leading)
 	l.forget(pt)
 	if !cp.Mirrored && cp.Current(e.Node, s) {
 		cp.prune(s.Start)

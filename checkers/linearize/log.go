@@ -273,6 +273,9 @@ func (c *CrossCheck) commit(o *crossLog, r *copiedLog, e *event.Event) {
 // explain finds the operation that a committed batch is of. Whatever no operation explains and a client has written is
 // not told: then the log holds more than the operations have made.
 func (c *CrossCheck) explain(o *crossLog, b *record.Batch, e *event.Event) {
+	if b.Control == record.MirrorPidReset {
+		c.producersReset(o)
+	}
 	i := slices.IndexFunc(o.ops, func(p crossProduce) bool { return p.crc == b.CRC && (p.plain || p.committed == 0) })
 	if i < 0 {
 		if !b.IsData() || !b.HasProducer() || b.Base < o.inherited || o.forgot {
@@ -287,6 +290,18 @@ func (c *CrossCheck) explain(o *crossLog, b *record.Batch, e *event.Event) {
 	}
 	if p.returned {
 		o.forget(i)
+	}
+}
+
+// producersReset follows a committed producer reset: the retry of a batch committed below it may be appended once more.
+func (c *CrossCheck) producersReset(o *crossLog) {
+	for i := range o.ops {
+		if p := &o.ops[i]; p.committed > 0 && !p.plain {
+			if !slices.Contains(p.places, p.base) {
+				c.tellAppend(o, p, p.base, p.committed)
+			}
+			p.plain = true
+		}
 	}
 }
 

@@ -240,6 +240,13 @@ func (o *crossEntry) answer(c *CrossCheck, e *event.Event) {
 	case e.Cause != codes.OK && w.committed > 0: // the coordinator's successor has committed it
 		o.ops = slices.Delete(o.ops, i, i+1)
 		o.tell(w, w.committed)
+	case e.Cause == codes.OK && w.kind == event.StateWriteCalled && w.committed > 0 && e.Sequence > w.act.epoch:
+		// The request was stored twice, and this answers the duplicate, which is told as a repeat.
+		o.ops = slices.Delete(o.ops, i, i+1)
+		o.tell(w, w.committed)
+		if !o.broken {
+			o.window.tell(w.node, &readAct{w.act.who, w.act.to, e.Sequence, w.act.run}, w.called, e.Index)
+		}
 	case e.Cause != codes.OK:
 		o.ops[i].lost = true
 	case o.holds(w.op) || w.committed > 0:

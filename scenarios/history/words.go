@@ -22,7 +22,7 @@ var (
 		event.UncleanElection: "unclean-election", event.NoLeader: "no-leader", event.EpochBump: "epoch-bump",
 		event.IsrChange: "isr-change"})
 	reportWords = wordsOf([]string{event.ReportStopped: "stopped", event.ReportAligned: "aligned", event.ReportEnd: "end",
-		event.ReportReloaded: "reloaded"})
+		event.ReportReloaded: "reloaded", event.ReportOffsetSync: "offset-sync"})
 	fetcherWords = wordsOf([]string{event.Follower: "follower", event.MirrorFetcher: "mirror-fetcher",
 		event.Consumer: "consumer"})
 	commitWords = wordsOf([]string{record.CommitMember: "member", record.CommitMirror: "mirror", record.CommitAdmin: "admin",
