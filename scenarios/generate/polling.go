@@ -8,7 +8,7 @@ import (
 // polling lengthens the poll intervals of most runs. With Kafka's defaults, nine deliveries in ten belong to an empty fetch
 // or a heartbeat. A held fetch still returns as soon as there is data, so replication is no slower.
 func (g *generator) polling() {
-	if !g.chance(pollingOf, 97) {
+	if !g.chance(pollingOf, 99) {
 		return
 	}
 	wait := 12 * id.Second // one lost fetch does not exceed the replica lag time
