@@ -5,6 +5,9 @@ import (
 	"io"
 	"strings"
 
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+	jsonv1 "github.com/go-json-experiment/json/v1"
 	"github.com/spf13/cobra"
 
 	"mirrorsim/scenarios/generate"
@@ -151,14 +154,22 @@ func (f *planFlags) run(ctx context.Context, file string, out, diag io.Writer) e
 		return err
 	}
 	if *f.json {
-		printJSON(out, r)
-	} else if _, err := out.Write(r.AppendText(nil)); err != nil {
+		err = streamJSON(out, r)
+	} else {
+		_, err = out.Write(r.AppendText(nil))
+	}
+	if err != nil {
 		return err
 	}
 	if r.Exit != 0 {
 		return status(r.Exit)
 	}
 	return nil
+}
+
+// streamJSON prints what printJSON prints without holding it in memory: a large plan's report takes 100 MB.
+func streamJSON(out io.Writer, r *plan.PlanReport) error {
+	return json.MarshalEncode(jsontext.NewEncoder(out, jsonv1.DefaultOptionsV1(), jsontext.EscapeForHTML(false)), r)
 }
 
 // print prints the scenario of the calm schedule, or of a seed.

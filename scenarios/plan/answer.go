@@ -108,15 +108,15 @@ func (a *answerer) unreached(t *tally, what string) string {
 // conclude puts the worst items first and sums them up.
 func (a *answerer) conclude(q Question) {
 	x := &a.result
-	x.Items = worstFirst(x.Items)
+	sortWorstFirst(x.Items)
 	has := func(answer string) bool {
 		return slices.ContainsFunc(x.Items, func(i Item) bool { return i.Answer == answer })
 	}
 	switch {
 	case has(Certain):
-		x.Answer, x.Sentence = Certain, "In every run "+found(x, q)
+		x.Answer, x.Sentence = Certain, found(x, q, "every run")
 	case has(Possible):
-		x.Answer, x.Sentence = Possible, "In some runs "+found(x, q)
+		x.Answer, x.Sentence = Possible, found(x, q, "some runs")
 	case len(x.Items) == 0:
 		x.Answer, x.Sentence = NotAnswered, "Nothing could be counted."
 	case len(x.Unanswered) > 0:
@@ -127,8 +127,8 @@ func (a *answerer) conclude(q Question) {
 	}
 }
 
-// worstFirst orders items by records, then by frequency. It sorts indexes, since items are large.
-func worstFirst(items []Item) []Item {
+// sortWorstFirst orders items by records, then by frequency. Items are large and many, so each is moved once, in place.
+func sortWorstFirst(items []Item) {
 	order := make([]int, len(items))
 	for i := range order {
 		order[i] = i
@@ -136,11 +136,13 @@ func worstFirst(items []Item) []Item {
 	slices.SortFunc(order, func(i, k int) int {
 		return cmp.Or(cmp.Compare(items[k].Most, items[i].Most), items[k].Runs-items[i].Runs, i-k)
 	})
-	sorted := make([]Item, len(items))
-	for i, k := range order {
-		sorted[i] = items[k]
+	for first := range order {
+		saved, i := items[first], first
+		for order[i] != first {
+			items[i], order[i], i = items[order[i]], i, order[i]
+		}
+		items[i], order[i] = saved, i
 	}
-	return sorted
 }
 
 var nothingFound = [questions]string{Lost: "Nothing was lost", Discarded: "Nothing was discarded",
@@ -150,8 +152,8 @@ var nothingFound = [questions]string{Lost: "Nothing was lost", Discarded: "Nothi
 var verbs = map[string]string{"lost": "lost", "discarded": "discarded", "skipped": "skipped", "read-again": "read again",
 	"written": "written to the old side after the stop"}
 
-// found completes the sentence of an answer with the sum of each item's worst run.
-func found(x *Answer, q Question) string {
+// found returns the sentence of an answer with the sum of each item's worst run.
+func found(x *Answer, q Question, runs string) string {
 	var subjects, totals []string
 	sums := map[string]amount{}
 	for k := range x.Items {
@@ -167,9 +169,9 @@ func found(x *Answer, q Question) string {
 	}
 	partial := when(len(x.Unanswered) > 0, " Part of the question is not answered, so there may be more.")
 	if q == Finished {
-		return "something is unfinished: " + list(few(subjects)) + "." + partial
+		return "Unfinished in " + runs + ": " + list(few(subjects)) + "." + partial
 	}
-	return fmt.Sprintf("records are affected. At worst: %s (%s).%s", list(totals), list(few(subjects)), partial)
+	return fmt.Sprintf("At worst %s: %s.%s", list(totals), list(few(subjects)), partial)
 }
 
 // tally counts an amount over runs.

@@ -125,6 +125,7 @@ func TestFailbackMatchesArithmetic(t *testing.T) {
 				drawSide(t, start, end, drawEpochs(t, end)), drawSide(t, westStart, westEnd, ""))
 			s.want[[2]string{fmt.Sprint("t-", i), "discarded"}] = end - max(failover, start) + max(min(westStart, failover)-start, 0)
 		}
-		s.check(t, "clusters: {east: {}, west: {}}\nsteps: [start: {mirror: back}, wait-for-lag: {mirror: back}]\n")
+		s.check(t, "clusters: {east: {}, west: {}}\nproducers: {p: {cluster: west, topics: t, rate: 1200}}\n"+
+			"steps: [start: {mirror: back}, wait-for-lag: {mirror: back}]\n")
 	})
 }

@@ -81,6 +81,7 @@ func TestImportReadsOtherForms(t *testing.T) {
 	for name, change := range map[string]func(string) string{
 		"CRLF":        replacing("\n", "\r\n"),
 		"spaces":      replacing("\t", "    "),
+		"pasted":      replacing(" ", "\u00a0", "GROUP", "\x1b[32mGROUP\x1b[0m"),
 		"without ELR": replacing("\tElr: \tLastKnownElr: ", ""),
 		"reassigning": replacing("\tElr:", "\tAdding Replicas: 1\tRemoving Replicas: \tElr:"),
 		"terminal":    func(s string) string { return "\ufeff$ kafka.sh\nConsumer group 'audit' has no active members.\n" + s },
@@ -122,6 +123,7 @@ func TestImportErrors(t *testing.T) {
 		"an earlier line or file gives offset 67": replacing(":67", ":67\nmixed:0:68"),
 		"topics-describe.txt:2: ":                 replacing("Leader: 1", "Leader: x"),
 		"consumer-groups-describe.txt:3: ":        replacing("audit ", "Error: timed out\naudit "),
+		"lines end in CR alone":                   replacing("\n", "\r"),
 		"found no output of kafka-topics":         replacing("Topic:", ""),
 	} {
 		if _, err := Import(rewritten(t, change)); err == nil || !strings.Contains(err.Error(), want) {

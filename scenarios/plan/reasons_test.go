@@ -28,7 +28,10 @@ func TestUnansweredHasReason(t *testing.T) {
 		"log-start: 0, end: 60", "log-start: 0, end: 50").Replace(sound)
 	for _, base := range []string{sound, all} {
 		for _, a := range unanswerable {
-			for _, b := range unanswerable[:5] {
+			for i, b := range unanswerable[:5] {
+				if i > 0 && testing.Short() {
+					break
+				}
 				src := strings.Replace(strings.Replace(base, a.old, a.new, 1), b.old, b.new, 1)
 				if strings.Contains(src, "groups: {}") || !strings.Contains(src, "groups:\n") {
 					src = strings.Replace(src, "- move-groups: {to: west}\n", "", 1)

@@ -147,7 +147,11 @@ func (p *preload) writeLog(x *format.InitialLog, beforeStop bool) {
 			if (b.First < failover) != beforeStop || !committed && n != leader {
 				continue
 			}
-			log.AppendAsIs(initialBatch(b, c, part), x.LeaderEpoch, event.FromLeader, &p.out)
+			origin := event.FromLeader
+			if n == leader && b.First == failover { // the checkers find the failover offset by this batch
+				origin = event.FromStop
+			}
+			log.AppendAsIs(initialBatch(b, c, part), x.LeaderEpoch, origin, &p.out)
 			if committed {
 				log.SetHighWatermark(log.End(), x.LeaderEpoch, &p.out)
 			}
@@ -160,7 +164,7 @@ func (p *preload) writeLog(x *format.InitialLog, beforeStop bool) {
 }
 
 // deletedFrom returns batches that retention must have removed from a log: the shared ones that another cluster still has, and
-// the one whose epoch a stop recorded.
+// those around the failover offset.
 func (p *preload) deletedFrom(x *format.InitialLog) (deleted []format.InitialBatch) {
 	next := int64(-1)
 	add := func(b format.InitialBatch) { deleted, next = append(deleted, b), b.Last+1 }
@@ -172,11 +176,13 @@ func (p *preload) deletedFrom(x *format.InitialLog) (deleted []format.InitialBat
 			}
 		}
 	}
-	if stop := p.stopOf(x.TP); stop.Failover <= x.Start && stop.Failover > max(next, 0) && stop.Epoch >= 0 {
+	if stop := p.stopOf(x.TP); stop.Failover <= x.Start {
 		if next < 0 {
-			next = stop.Failover - 1
+			next = max(stop.Failover-1, 0)
 		}
-		add(format.InitialBatch{First: next, Last: stop.Failover - 1, Epoch: stop.Epoch})
+		if next < stop.Failover {
+			add(format.InitialBatch{First: next, Last: stop.Failover - 1, Epoch: max(stop.Epoch, 0)})
+		}
 	}
 	if next >= 0 && next < x.Start {
 		epoch := x.LeaderEpoch

@@ -2,6 +2,7 @@ package kafkatool
 
 import (
 	"bufio"
+	"bytes"
 	"fmt"
 	"io"
 	"os"
@@ -145,15 +146,18 @@ func (c *Cluster) readFile(path string) error {
 	if err != nil && err != io.EOF {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	parse := c.parserFor(strings.ToLower(filepath.Base(path)), head)
+	parse := c.parserFor(strings.ToLower(filepath.Base(path)), []byte(plain(string(head))))
 	if parse == nil {
 		c.Skipped = append(c.Skipped, path)
 		return nil
 	}
+	if bytes.Contains(head, []byte("\r")) && !bytes.Contains(head, []byte("\n")) {
+		return &format.SyntaxError{File: path, Line: 1, Message: "lines end in CR alone", Want: []string{"LF", "CRLF"}}
+	}
 	lines, number := bufio.NewScanner(text), 1
 	lines.Buffer(nil, maxLine)
 	for ; lines.Scan(); number++ {
-		if line := strings.TrimSpace(lines.Text()); !chatter.MatchString(line) {
+		if line := strings.TrimSpace(plain(lines.Text())); !chatter.MatchString(line) {
 			if err := parse(line); err != nil {
 				return &format.SyntaxError{File: path, Line: number, Word: fmt.Sprintf("%.60s", line), Message: err.Error()}
 			}

@@ -22,6 +22,14 @@ var (
 	chatter = regexp.MustCompile(`^($|[#$] |#$|\[\d{4}-|SLF4J|log4j|Picked up |Warning: |WARN|Consumer group '|Skip getting offsets)`)
 )
 
+var (
+	colour = regexp.MustCompile(`\x1b\[[0-9;]*[mK]`)
+	blanks = strings.NewReplacer("\u00a0", " ", "\r", "\n")
+)
+
+// plain removes what a terminal or a web page adds to copied text.
+func plain(text string) string { return blanks.Replace(colour.ReplaceAllString(text, "")) }
+
 // parserFor returns the parser for the lines of a file, given its lower-case name and its first bytes, or nil.
 func (c *Cluster) parserFor(name string, head []byte) func(line string) error {
 	switch {
