@@ -29,17 +29,17 @@ func doomCommand(asJSON *bool) *cobra.Command {
 	f := &doomFlags{json: asJSON}
 	c := &cobra.Command{
 		Use:   "doom [SCENARIO]",
-		Short: "Say where a failing run was lost: from which moment on its failure was inevitable",
-		Long: "doom takes a failing run: of SCENARIO, which is a name of the catalogue, a scenario file or a recording, or of the\n" +
-			"generated scenario of a --seed. It forks the run at moments all over it, has 40 random continuations go on from each,\n" +
-			"counts those that fail by the same property, and halves what lies between the moments where few do and those where all\n" +
-			"do. A moment is the end of a turn, in which one input was handled or one step began, or a point of the protocol that\n" +
-			"was reached in the midst of one. Named are the last moment that was safe, where at most a tenth fails, and the first that\n" +
-			"was doomed, where all fail; both are measured twice.\n\n" +
-			"A continuation keeps the steps that are left, faults included, and draws the choices anew. --faults-end leaves out the\n" +
-			"faults that have not fallen yet: then it shows after which fault there was no way back.\n" +
-			"Equal input gives equal output. scenarios/DOOM.md says how to read it, and what its JSON means.\n\n" +
-			"Exit status: 0 it was measured, 2 bad input or no such failure, 3 internal error, 4 it was stopped early.",
+		Short: "Find the point of no return in a failing run",
+		Long: `A violation often appears long after its cause. doom forks a failing run at many moments, finishes each fork
+with 40 random schedules, and counts how many violate the same property. It bisects to the last safe moment
+(at most 10% fail) and the first doomed one (all fail).
+
+The forks keep the scenario's remaining steps and faults. With --faults-end they skip the remaining faults,
+which shows the fault that made the failure inevitable. See docs/search.md.
+
+SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
+
+Exit status: 0 measured, 2 bad input or no such failure, 3 internal error, 4 interrupted.`,
 		Example: "  mirrorsim doom --seed 8 --faults light --protocol start-stop\n" +
 			"  mirrorsim doom F4 --protocol start-stop --set marker=none --property log-matching\n" +
 			"  mirrorsim doom small.scn --noise swarm --json",
@@ -52,22 +52,22 @@ func doomCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.what.add(c, faultsGenerated)
-	addFailure(c, &f.property, &f.group, "count only failures of this group")
-	c.Flags().StringVar(&f.noise, "noise", "", "fault `LEVEL` of whose runs the continuations have the network: "+strings.Join(generate.Levels(), ", ")+
-		"\n(default: the network of the run; of one without a seed, that of run SCENARIO --seed N)")
+	addFailure(c, &f.property, &f.group, "count only one failure group")
+	c.Flags().StringVar(&f.noise, "noise", "", "give the forks the network of this fault `LEVEL`: "+strings.Join(generate.Levels(), ", ")+
+		"\n(default: the run's own, or mild delays if it has no seed)")
 	addFaultsEnd(c, &f.faultsEnd, "")
-	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultDoomRuns, "continuations of each moment")
+	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultDoomRuns, "number of forks at each moment")
 	return c
 }
 
 // addFaultsEnd adds the flag that leaves out faults of continuations; when is when it may be given.
 func addFaultsEnd(c *cobra.Command, end *bool, when string) {
-	c.Flags().BoolVar(end, "faults-end", false, when+"continuations go without the faults of the scenario that have not fallen yet")
+	c.Flags().BoolVar(end, "faults-end", false, when+"forks skip the faults that have not been injected yet")
 }
 
 // endWithoutDoom refuses that flag where there are no continuations.
 func endWithoutDoom() error {
-	return together("faults-end", "without --doom there are no continuations", "--doom --faults-end")
+	return together("faults-end", "has no effect without --doom", "--doom --faults-end")
 }
 
 // options reads the flags.
@@ -117,7 +117,7 @@ func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
 		fmt.Fprintln(diag, "mirrorsim: stopped before anything was measured")
 		return status(exitUnknown)
 	case err != nil:
-		return noFailure(err, "a run that fails by anything but "+checkers.Crossed.String()+", which judges whole runs only, and what is expected on the calm schedule")
+		return noFailure(err, "a run with a failure other than "+checkers.Crossed.String()+" or an on-schedule calm expectation")
 	}
 	r.Reproduce = x.command
 	if *f.json {
@@ -127,7 +127,7 @@ func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
 		r.WriteText(out)
 	}
 	if r.StoppedEarly {
-		fmt.Fprintln(diag, "mirrorsim: stopped early; the moments are not found yet")
+		fmt.Fprintln(diag, "mirrorsim: stopped early; the measurements are incomplete")
 		return status(exitUnknown)
 	}
 	return nil

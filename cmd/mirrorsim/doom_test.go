@@ -30,7 +30,7 @@ func TestDoom(t *testing.T) {
 	code, text, diag := command(args...)
 	words := strings.Join(strings.Fields(text), " ")
 	for _, want := range append(r.Conclusion, r.Sentence, "0+0 (last safe) b1 t-0 completes stop step", "10+10 #################### (first doomed) b1 crashes",
-		"without the faults among them", "position-durable: B/t-0 is STOPPED") {
+		"skips the remaining faults", "position-durable: B/t-0 is STOPPED") {
 		if code != 0 || diag != "" || !strings.Contains(words, strings.Join(strings.Fields(want), " ")) {
 			t.Errorf("exit status %d, it lacks %q:\n%s%s", code, want, text, diag)
 		}
@@ -72,7 +72,7 @@ func TestDoomOfCalmExpectation(t *testing.T) {
 	}
 	for _, args := range [][]string{{"doom", file}, {"doom", file, "--property", "expectation"}} {
 		code, _, diag := command(args...)
-		if code != exitBadInput || !strings.Contains(diag, "(what is expected on the calm schedule only is not judged)") ||
+		if code != exitBadInput || !strings.Contains(diag, "(on-schedule calm expectations are skipped)") ||
 			strings.Contains(diag, "--property") || strings.Contains(diag, "otherwise") {
 			t.Errorf("%v: exit status %d, %s", args, code, diag)
 		}
@@ -139,7 +139,7 @@ func TestDoomOfShrunk(t *testing.T) {
 	sweeps(t)
 	file := filepath.Join(t.TempDir(), "small.scn")
 	code, out, diag := command("shrink", "F4", "--seed", "5", "--protocol", "start-stop", "--set", "marker=none", "--doom", "-o", file)
-	if code != 0 || diag != "" || !strings.Contains(out, "Where it was lost:") || !strings.Contains(out, "from the start") {
+	if code != 0 || diag != "" || !strings.Contains(out, "Point of no return:") || !strings.Contains(out, "from the start") {
 		t.Errorf("exit status %d: %s%s", code, out, diag)
 	}
 	rep := swept(t, "--seed-start", "10", "--count", "1", "--shrink-runs", "60", "--doom")

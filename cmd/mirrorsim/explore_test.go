@@ -34,7 +34,7 @@ func TestExplore(t *testing.T) {
 		t.Errorf("the file violates %+v", again.Violations)
 	}
 	code, text, _ := command(append(strings.Fields(rep.Reproduce)[1:], "-o", file)...)
-	for _, want := range []string{rep.Violations[0].Sentence, "Repeat it with: mirrorsim run " + file, "violated: complete within a timer lead of 1s", "departures up to 1"} {
+	for _, want := range []string{rep.Violations[0].Sentence, "Reproduce: mirrorsim run " + file, "violated: complete within a timer lead of 1s", "up to 1 reordering and 0 crashes"} {
 		if code != 1 || !strings.Contains(text, want) {
 			t.Errorf("exit status %d, no %q in\n%s", code, want, text)
 		}
@@ -55,7 +55,7 @@ func TestExploreWritesAProperty(t *testing.T) {
 	}
 	_, out, _ = command(args...)
 	before, after, _ := strings.Cut(out, "VIOLATED "+rep.Violations[1].Property)
-	if strings.Contains(before, "mirrorsim run ") || !strings.Contains(after, "Repeat it with: mirrorsim run "+file) || !strings.Contains(before, "The scenario that repeats it") {
+	if strings.Contains(before, "mirrorsim run ") || !strings.Contains(after, "Reproduce: mirrorsim run "+file) || !strings.Contains(before, "UNMET EXPECTATION") {
 		t.Errorf("it does not say that the file repeats %s:\n%s", rep.Violations[1].Property, out)
 	}
 	if code, _, diag := command("doom", file, "--runs", "1"); code != 0 {
@@ -66,7 +66,7 @@ func TestExploreWritesAProperty(t *testing.T) {
 // A file of another run is left, and called so.
 func TestExploreLeavesWhatItDidNotWrite(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "found.scn")
-	const unwritten, older = "nothing was written to ", "what stands there is not of this run"
+	const unwritten, older = "nothing was written to ", "the existing file is unchanged"
 	for _, asJSON := range []bool{false, true} {
 		args := []string{"explore", explored, "-o", file, "--departures", "0"}
 		if asJSON {
@@ -112,8 +112,8 @@ func TestExploreRefusesWhatItCannot(t *testing.T) {
 	}
 	for _, c := range []struct{ file, want, accepted string }{
 		{"mine.scn", "mine.scn:7: ", "every fault but pause and slow"},
-		{"x.rec", "x.rec is the recording of a run that was not calm", "a scenario file without choose lines"},
-		{"nofile.scn", "nofile.scn cannot be read", "a scenario file without choose lines, or a name that"},
+		{"x.rec", "x.rec has a recorded schedule", "a scenario file without choose lines"},
+		{"nofile.scn", "nofile.scn cannot be read", "a scenario file without choose lines, or a name from"},
 	} {
 		code, out, diag := command("explore", c.file)
 		if code != exitBadInput || out != "" || !strings.Contains(diag, c.want) || !strings.Contains(diag, "accepted: "+c.accepted) ||
@@ -130,13 +130,13 @@ func TestExploreRefusesWhatItCannot(t *testing.T) {
 
 func TestExploreRefusesBadInput(t *testing.T) {
 	for want, args := range map[string][]string{
-		"explore cannot take 0 arguments":    {},
-		"no scenario is called":           {"F99"},
-		"--quantum 5: not a time above 0": {explored, "--quantum", "5"},
-		"--max-states -1":                 {explored, "--max-states", "-1"},
-		"--from 11":                       {explored, "--from", "11"},
-		"--departures 20":                 {explored, "--departures", "20"},
-		"no revision":                     {explored, "--protocol", "last"},
+		"explore cannot take 0 arguments":      {},
+		"no scenario is called":                {"F99"},
+		"--quantum 5: not a positive duration": {explored, "--quantum", "5"},
+		"--max-states -1":                      {explored, "--max-states", "-1"},
+		"--from 11":                            {explored, "--from", "11"},
+		"--departures 20":                      {explored, "--departures", "20"},
+		"no revision":                          {explored, "--protocol", "last"},
 	} {
 		code, out, diag := command(append([]string{"explore"}, args...)...)
 		if code != exitBadInput || out != "" || !strings.Contains(diag, want) {

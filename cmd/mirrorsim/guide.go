@@ -31,18 +31,14 @@ func guideCommand(asJSON *bool) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "guide",
 		Short: "Experimental: extend generated runs from rarely seen states",
-		Long: "guide is experimental: it has not found failures faster than sweep. Prefer sweep.\n\n" +
-			"guide runs generated scenarios as sweep does, and keeps snapshots of runs that enter a coarse state which at most one\n" +
-			"run in a hundred has entered. A coarse state is of one partition on one cluster: its mirror state, the step of its stop,\n" +
-			"and of each replica its role, whether its leader epoch is the present one, whether its log is the same as the leader's,\n" +
-			"behind it, ahead of it or diverged from it, whether its high watermark is below its log end, and whether it is in the ISR. About every second\n" +
-			"run extends a snapshot by new choices; half of these meet one more fault. The rest are runs of new seeds.\n\n" +
-			"A failing run is a scenario file with choose lines that fails by itself: --out DIR writes one of each group. It has been\n" +
-			"run once, and compared. Equal input gives equal output.\n\n" +
-			"--compare N makes N pairs of searches for each design, one blind and one guided, which ends when it has handled as many\n" +
-			"deliveries, and prints when each saw each property violated first, as a table in Markdown.\n\n" +
-			"Exit status: 0 no run failed, 1 something is violated, 2 bad input, 3 internal error, 4 unknown: it was stopped early, or\n" +
-			"what is promised is not promised at this level of faults. With --compare: 0 compared, 4 stopped early.",
+		Long: `guide is experimental: it has not found failures faster than sweep. Prefer sweep.
+
+It runs generated scenarios and keeps snapshots of runs that reach a rare state. About half of its runs continue
+a snapshot with a new schedule, and sometimes an extra fault. The others start from new seeds. --compare measures
+guided against unguided search at equal cost and prints a Markdown table. See docs/search.md.
+
+` + exitStatusHelp + `
+With --compare: 0 compared, 4 interrupted.`,
 		Example: "  mirrorsim guide --protocol start-stop --count 200 --out .\n  mirrorsim guide --protocol aligned,first --count 300 --compare 5",
 		Args:    arguments(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -51,9 +47,9 @@ func guideCommand(asJSON *bool) *cobra.Command {
 	}
 	f.design.add(c, runner.DefaultRevision)
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
-	c.Flags().IntVar(&f.count, "count", 500, "how many runs; with --compare, of each blind search")
-	c.Flags().StringVar(&f.dir, "out", "", "`DIR` that exists: write a failing run of each group there, as PROPERTY-GROUP.scn")
-	c.Flags().IntVar(&f.compare, "compare", 0, "compare with blind searches: so many pairs for each design")
+	c.Flags().IntVar(&f.count, "count", 500, "number of runs (with --compare, of each unguided search)")
+	c.Flags().StringVar(&f.dir, "out", "", "write one PROPERTY-GROUP.scn per failure group to the existing `DIR`")
+	c.Flags().IntVar(&f.compare, "compare", 0, "run `N` pairs of guided and unguided searches for each revision")
 	addFaults(c, &f.level, "")
 	c.Flags().Lookup("faults").DefValue, f.level = "swarm", "swarm"
 	return c
@@ -69,7 +65,7 @@ func (f *guideFlags) parse() (o sweep.SweepOptions, err error) {
 	case f.compare < 0:
 		return o, fromLeast("compare", f.compare, 0)
 	case f.compare == 0 && len(o.Designs) > 1:
-		return o, wrongValue("protocol", f.design.revision, "a search is of one design", "one revision", "several with --compare N")
+		return o, wrongValue("protocol", f.design.revision, "guide searches one revision at a time", "one revision", "several with --compare N")
 	case f.compare > 0 && f.dir != "":
 		return o, together("out", "a comparison writes no files", "--out DIR", "--compare N")
 	}
@@ -121,31 +117,31 @@ func (f *guideFlags) write(r *guide.GuideReport) error {
 
 // printGuide prints what failed and how the runs came there, then what the search has done.
 func printGuide(out io.Writer, r *guide.GuideReport, d *runner.Design) {
-	fmt.Fprintf(out, "guide: %s, faults %s, from seed %d on\n\n", d.Flags(), r.Faults, r.SeedStart)
+	fmt.Fprintf(out, "guide: %s, faults %s, from seed %d\n\n", d.Flags(), r.Faults, r.SeedStart)
 	for _, x := range r.Failures {
-		fmt.Fprintf(out, "VIOLATED %s in %s, group %s, first in run %d: %s\n", x.Property, checkers.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
-		fmt.Fprintf(out, "  the run of seed %d\n", x.Seed)
+		fmt.Fprintf(out, "VIOLATED %s in %s, group %s, first in run %d:\n  %s\n", x.Property, checkers.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
+		fmt.Fprintf(out, "  started from seed %d\n", x.Seed)
 		for _, b := range x.Branches {
-			fmt.Fprintf(out, "  from turn %d on by choices of its own, number %d, where a partition was %s\n", b.Turn, b.Seed, b.State)
+			fmt.Fprintf(out, "  branched at turn %d with schedule seed %d, in state %s\n", b.Turn, b.Seed, b.State)
 			for _, fault := range b.Faults {
-				fmt.Fprintf(out, "    with: %s\n", fault)
+				fmt.Fprintf(out, "    extra fault: %s\n", fault)
 			}
 		}
 		switch {
 		case x.File != "":
-			fmt.Fprintf(out, "Repeat it with: mirrorsim run %s\n\n", runnable(x.File))
+			fmt.Fprintf(out, "Reproduce: mirrorsim run %s\n\n", runnable(x.File))
 		case len(x.Branches) == 0:
-			fmt.Fprintf(out, "Repeat it with: mirrorsim run --seed %d --faults %s %s\n\n", x.Seed, r.Faults, d.Flags())
+			fmt.Fprintf(out, "Reproduce: mirrorsim run --seed %d --faults %s %s\n\n", x.Seed, r.Faults, d.Flags())
 		default:
-			fmt.Fprint(out, "Repeat it with the file that --out DIR writes.\n\n")
+			fmt.Fprint(out, "Add --out DIR to save a scenario that reproduces it.\n\n")
 		}
 	}
 	if r.StoppedEarly {
-		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %d runs were made\n", r.Runs, r.Count)
+		fmt.Fprintf(out, "UNKNOWN: stopped early, after %d of %d runs\n", r.Runs, r.Count)
 	}
-	fmt.Fprintf(out, "%s: %s, %d of new seeds, %s, %d of them with one more fault; %d violated; %s; %s\n", r.Verdict,
+	fmt.Fprintf(out, "%s: %s, %d from new seeds and %s (%d with an extra fault); %d failed\nCoverage: %s in %s\n", r.Verdict,
 		checkers.Several(r.Runs, "run", "runs"), r.Seeds, checkers.Several(r.Extended, "extension", "extensions"), r.Planted, r.Violated,
-		checkers.Several(r.States, "coarse state", "coarse states"), checkers.Several(r.Deliveries, "delivery", "deliveries"))
+		checkers.Several(r.States, "abstract state", "abstract states"), checkers.Several(r.Deliveries, "delivery", "deliveries"))
 }
 
 // compared compares guided searches with blind ones.
@@ -163,7 +159,7 @@ func (f *guideFlags) compared(ctx context.Context, o sweep.SweepOptions, out, di
 		f.printCompared(out, c, o.Designs)
 	}
 	if c.StoppedEarly {
-		fmt.Fprintf(diag, "mirrorsim: stopped early, when %d of %s were made\n", c.Pairs, checkers.Several(f.compare*len(o.Designs), "pair", "pairs"))
+		fmt.Fprintf(diag, "mirrorsim: stopped early, after %d of %s\n", c.Pairs, checkers.Several(f.compare*len(o.Designs), "pair", "pairs"))
 		return status(exitUnknown)
 	}
 	return nil
@@ -175,11 +171,11 @@ func (f *guideFlags) printCompared(out io.Writer, c *guide.Guidance, designs []*
 	for _, d := range designs {
 		flags = append(flags, d.Flags())
 	}
-	fmt.Fprintf(out, "%s, faults %s: %s each, from seed %d on; a blind one is %s\n\n", strings.Join(flags, ", "), c.Faults,
+	fmt.Fprintf(out, "%s, faults %s: %s each, from seed %d; an unguided search makes %s\n\n", strings.Join(flags, ", "), c.Faults,
 		checkers.Several(c.Bases, "pair of searches", "pairs of searches"), c.Start, checkers.Several(c.Runs, "run", "runs"))
 	c.WriteMarkdown(out)
 	sooner, later, same := c.Tally()
-	fmt.Fprintf(out, "\nOf what a blind search does not find within its first few runs, guidance found %d sooner, %d later and %d "+
-		"neither,\nby the median of deliveries. The guided searches made %s, the blind ones %d, of %.1f and %.1f million deliveries.\n", sooner, later,
+	fmt.Fprintf(out, "\nOf the violations that take more than a few runs, guidance found %d sooner and %d later, with %d tied\n"+
+		"(by median deliveries). Guided: %s; unguided: %d. Millions of deliveries: %.1f and %.1f.\n", sooner, later,
 		same, checkers.Several(c.Guided.Runs, "run", "runs"), c.Blind.Runs, float64(c.Guided.Deliveries)/1e6, float64(c.Blind.Deliveries)/1e6)
 }

@@ -33,7 +33,7 @@ func TestGuide(t *testing.T) {
 		}
 	}
 	code, text, diag := command(args...)
-	for _, want := range []string{"VIOLATED " + r.Failures[0].Property, "the run of seed ", "violated: 14 runs, ", "Repeat it with: mirrorsim run --seed "} {
+	for _, want := range []string{"VIOLATED " + r.Failures[0].Property, "started from seed ", "violated: 14 runs, ", "Reproduce: mirrorsim run --seed "} {
 		if code != 1 || diag != "" || !strings.Contains(text, want) {
 			t.Errorf("exit status %d, it lacks %q:\n%s%s", code, want, text, diag)
 		}

@@ -30,13 +30,14 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 	f := &shrinkFlags{json: asJSON}
 	c := &cobra.Command{
 		Use:   "shrink [SCENARIO]",
-		Short: "Make a failing run small: a scenario file that fails by itself in the same way",
-		Long: "shrink takes a failing run: of SCENARIO, which is a name of the catalogue, a scenario file or a recording, or of the\n" +
-			"generated scenario of a --seed. It drops steps, faults, deviations from the calm schedule, and parts of the topology\n" +
-			"as long as the run fails by the same property after the same last points of the protocol. The result is a scenario\n" +
-			"file. Ctrl-C leaves the smallest one so far.\n\n" +
-			"Exit status: 0 it was shrunk, 1 the failing run does not repeat, 2 bad input or no failure, 3 internal error, 4 it was\n" +
-			"stopped early; the file that is left fails all the same.",
+		Short: "Minimize a failing run to a small scenario file",
+		Long: `Remove steps, faults, schedule perturbations and brokers from a failing run for as long as it fails in the same
+way. The result is a scenario file that fails without any flags. Ctrl-C keeps the smallest one so far.
+
+SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
+
+Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no failure, 3 internal error,
+4 stopped early (the result still fails).`,
 		Example: "  mirrorsim shrink --seed 8 --faults light --protocol start-stop -o small.scn\n  mirrorsim shrink F4 --protocol start-stop --set marker=none\n  mirrorsim shrink run.rec",
 		Args:    arguments(0, 1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -47,10 +48,10 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.what.add(c, faultsGenerated)
-	addFailure(c, &f.property, &f.group, "keep the failure of this group")
-	c.Flags().StringVarP(&f.out, "out", "o", "", "`FILE` to write (default: print it)")
-	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "most runs to take")
-	c.Flags().BoolVar(&f.doom, "doom", false, "say where the shrunk run was lost, as mirrorsim doom does; with -o or --json")
+	addFailure(c, &f.property, &f.group, "select a failure group")
+	c.Flags().StringVarP(&f.out, "out", "o", "", "write the scenario to `FILE` (default: standard output)")
+	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "maximum number of runs to try")
+	c.Flags().BoolVar(&f.doom, "doom", false, "also find the point of no return, as mirrorsim doom does (needs -o or --json)")
 	addFaultsEnd(c, &f.faultsEnd, "with --doom: ")
 	return c
 }
@@ -62,7 +63,7 @@ func (f *shrinkFlags) parse() error {
 		return err
 	}
 	if f.doom && f.out == "" && !*f.json {
-		return together("doom", "what is printed is the scenario alone", "with -o FILE", "with --json")
+		return together("doom", "standard output is taken by the scenario", "with -o FILE", "with --json")
 	}
 	if f.faultsEnd && !f.doom {
 		return endWithoutDoom()
@@ -97,7 +98,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	bar := newBar(diag, f.runs, "shrink")
 	shrunk, err := shrink.Shrink(ctx, x.scenario, shrink.ShrinkOptions{Design: x.design, Choices: x.options.Choices,
 		Net: x.options.Net, Runs: f.runs, Found: x.command, Property: f.property, Group: f.group, Progress: func(p shrink.ShrinkProgress) {
-			bar.Describe(fmt.Sprintf("shrink, %d steps, %d deviations", p.Steps, p.Deviations))
+			bar.Describe(fmt.Sprintf("shrink, %d steps, %d perturbations", p.Steps, p.Deviations))
 			bar.Set(p.Runs)
 		}})
 	bar.Exit()
@@ -110,7 +111,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 		if *f.json {
 			printJSON(out, shrunkReport{Schema: "mirrorsim.shrink/1", Property: f.property, Group: f.group, StoppedEarly: true})
 		}
-		fmt.Fprintln(diag, "mirrorsim: stopped before there was anything to leave")
+		fmt.Fprintln(diag, "mirrorsim: stopped before the failure was confirmed; nothing was written")
 		return status(exitUnknown)
 	case err != nil:
 		return noFailure(err, "a run that fails")
@@ -134,7 +135,7 @@ func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *shrink.Shrunk
 	})
 	var unjudged *shrink.NoFailureError
 	if errors.As(err, &unjudged) || errors.Is(err, context.Canceled) {
-		fmt.Fprintf(diag, "mirrorsim: where it was lost is not known: %v\n", err)
+		fmt.Fprintf(diag, "mirrorsim: cannot find the point of no return: %v\n", err)
 		return nil, nil
 	}
 	return r, err
@@ -155,15 +156,15 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	case f.out == "":
 		fmt.Fprint(out, text)
 	default:
-		fmt.Fprintf(out, "%s: %s\nShrunk in %s from %v to %v.\nRun it with: mirrorsim run %s\n", x.Problem.Property,
+		fmt.Fprintf(out, "%s: %s\nShrunk in %s from %v to %v.\nReproduce: mirrorsim run %s\n", x.Problem.Property,
 			x.Problem.Sentence, checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runnable(f.out))
 	}
 	if doom != nil && !*f.json {
-		fmt.Fprintln(out, "\nWhere it was lost:")
+		fmt.Fprintln(out, "\nPoint of no return:")
 		doom.WriteText(out)
 	}
 	if x.StoppedEarly {
-		fmt.Fprintln(diag, "mirrorsim: stopped early; smaller may be possible")
+		fmt.Fprintln(diag, "mirrorsim: stopped early; a smaller scenario may exist")
 		return status(exitUnknown)
 	}
 	return nil

@@ -139,8 +139,8 @@ func (o *ExploreOptions) within(steps int) error {
 		flag               string
 		value, least, most int
 		what               string
-	}{{"--from", o.From, 1, steps, "the number of a step"}, {"--to", o.To, o.From, steps, "the number of a step from --from on"},
-		{"--departures", o.Departures, 0, mostDepartures, "a number of departures"}, {"--crashes", o.Crashes, 0, mostCrashes, "a number of crashes"}} {
+	}{{"--from", o.From, 1, steps, "a step number"}, {"--to", o.To, o.From, steps, "a step number at or after --from"},
+		{"--departures", o.Departures, 0, mostDepartures, "in range"}, {"--crashes", o.Crashes, 0, mostCrashes, "in range"}} {
 		if n.value < n.least || n.value > n.most {
 			return &format.InputError{Word: strconv.Itoa(n.value), Message: fmt.Sprintf("%s %d: not %s", n.flag, n.value, n.what),
 				Want: []string{fmt.Sprintf("a whole number from %d to %d", n.least, n.most)}}
@@ -170,7 +170,7 @@ func (x *exploration) bounds(first *state) error {
 			for i := range x.scenario.Clusters[c].Controllers {
 				n := first.Node[x.scenario.Clusters[c].Controller(i)]
 				if n >= id.MaxBrokers {
-					return &format.InputError{Word: "--controllers", Message: "--controllers: the world has too many nodes for controllers to crash",
+					return &format.InputError{Word: "--controllers", Message: "--controllers: the scenario has too many nodes",
 						Want: []string{fmt.Sprintf("a scenario of at most %d brokers and controllers", id.MaxBrokers)}}
 				}
 				x.nodes = append(x.nodes, n)

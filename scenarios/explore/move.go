@@ -156,13 +156,13 @@ const DefaultQuantum = 500 * id.Millisecond
 // is of what cannot be explored.
 func explorable(s *format.Scenario, quantum id.Duration) (*format.Scenario, error) {
 	if len(s.Schedule) > 0 {
-		return nil, &format.InputError{Word: s.Name, Message: s.Name + " has a schedule of its own, which would be departed from",
+		return nil, &format.InputError{Word: s.Name, Message: s.Name + " has its own schedule, but explore starts from the default one",
 			Want: []string{"a scenario without choose lines"}}
 	}
 	for _, due := range s.Unroll()[1:] {
 		if a, ok := due.Step.Do.(*format.Fault); ok && (a.Plan.Fault.Kind == faults.Pause || a.Plan.Fault.Kind == faults.Slow) {
 			return nil, &format.SyntaxError{File: s.Name, Line: due.Step.Line, Word: a.Plan.Fault.Kind.String(),
-				Message: "what waits at a node that is paused or slow is in no fingerprint", Want: []string{"every fault but pause and slow"}}
+				Message: "explore does not support paused or slow nodes", Want: []string{"every fault but pause and slow"}}
 		}
 	}
 	c := *s

@@ -8,7 +8,7 @@ import (
 	"mirrorsim/sim"
 )
 
-// order says which moves of a state may as well be made behind the calm one, in the state that it leads to. EXPLORE.md has the
+// order says which moves of a state may as well be made behind the calm one, in the state that it leads to. docs/search.md has the
 // argument.
 type order struct {
 	*sim.Lookahead

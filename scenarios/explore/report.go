@@ -127,7 +127,7 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 	}
 	parsed, err := format.Parse(c.Name+".scn", c.AppendText(nil))
 	if err != nil {
-		return nil, &UnrepeatedError{f.property, "it cannot be written down: " + err.Error(), x.options.Command, string(c.AppendText(nil))}
+		return nil, &UnrepeatedError{f.property, "its scenario does not parse: " + err.Error(), x.options.Command, string(c.AppendText(nil))}
 	}
 	tail := &runner.Tail{}
 	r, err := runner.Run(parsed, runner.Options{Protocol: x.options.Design.Config, Story: tail})
@@ -141,16 +141,16 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 				Crashes: f.crashes, Moves: f.depth, Scenario: string(c.AppendText(nil)), Acts: tail.Rows(), Result: r}, nil
 		}
 	}
-	return nil, &UnrepeatedError{f.property, "as a scenario it does not", x.options.Command, string(c.AppendText(nil))}
+	return nil, &UnrepeatedError{f.property, "its scenario does not", x.options.Command, string(c.AppendText(nil))}
 }
 
 // story is the comment at the head of a violation's file.
 func (x *exploration) story(p *runner.Problem, f *shortest) string {
 	bounds := func(departures, crashes int, and string) string {
-		return checkers.Several(departures, "departure", "departures") + and + checkers.Several(crashes, "crash", "crashes")
+		return checkers.Several(departures, "reordering", "reorderings") + and + checkers.Several(crashes, "crash", "crashes")
 	}
-	return fmt.Sprintf("%s: %s.\nFound by an exploration of %s with %s: %s.\n"+
-		"The choose lines count the things that happen, each a turn, from 0.", p.Property, p.Sentence, x.scenario.Name,
+	return fmt.Sprintf("%s: %s.\nFound by exploring %s with up to %s. This run has %s.\n"+
+		"In the choose lines, #N counts turns from 0.", p.Property, p.Sentence, x.scenario.Name,
 		bounds(x.options.Departures, x.options.Crashes, " and "), bounds(f.departures, f.crashes, ", "))
 }
 
@@ -160,7 +160,7 @@ type UnrepeatedError struct{ Property, Why, Command, Scenario string }
 
 // Error is the property, the command that repeats the exploration, and the scenario.
 func (e *UnrepeatedError) Error() string {
-	return "an explored run violates " + e.Property + ", but " + e.Why + "\nRepeat it with: " + e.Command + "\n" + e.Scenario
+	return "an explored run violates " + e.Property + ", but " + e.Why + "\nReproduce: " + e.Command + "\n" + e.Scenario
 }
 
 // isExpectation tells an expectation that was not met from a step that did not complete.

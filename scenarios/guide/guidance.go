@@ -218,9 +218,9 @@ func (c *Guidance) Tally() (sooner, later, same int) {
 	return sooner, later, same
 }
 
-// WriteMarkdown writes the table of GUIDANCE.md.
+// WriteMarkdown writes the comparison as a table.
 func (c *Guidance) WriteMarkdown(w io.Writer) {
-	fmt.Fprintln(w, "| design | property | found by, blind | runs | Mdeliveries | found by, guided | runs | Mdeliveries |")
+	fmt.Fprintln(w, "| revision | property | found unguided | runs | deliveries (M) | found guided | runs | deliveries (M) |")
 	fmt.Fprintln(w, "|---|---|---|---|---|---|---|---|")
 	for _, r := range c.Rows {
 		design := strings.ReplaceAll(strings.TrimPrefix(r.Design, "--protocol "), " --set ", " ")

@@ -67,7 +67,7 @@ func (r *GuideReport) add(g *guide, x *GuidedRun) {
 	p := x.Problems[0]
 	if x.Differs {
 		p = runner.Problem{Property: runner.Determinism, Group: runner.GroupOf(runner.Determinism, "", nil),
-			Sentence: "the file of the run does not run to the same history"}
+			Sentence: "the saved scenario does not reproduce the run"}
 	}
 	i := slices.IndexFunc(r.Failures, func(f *GuideFailure) bool { return f.Property == p.Property && f.Group == p.Group })
 	if i < 0 {

@@ -64,7 +64,8 @@ func (o *observer) notice(l *checkers.Ledger, verdicts []checkers.Verdict, trigg
 			continue
 		}
 		first := v.Violations[0]
-		s := o.snapshot(l, v.Property, first.Sentence, first.Events[:])
+		// The site is the fallback for a sentence that names no partition.
+		s := o.snapshot(l, v.Property, first.Sentence+" "+l.Topology.Names.Partition(first.Site.Partition), first.Events[:])
 		if trigger != nil {
 			if text := (&entry{Event: *trigger}).format(l); text != "" {
 				s.rows = append(slices.DeleteFunc(s.rows, func(r row) bool { return r.index == trigger.Index }), row{trigger.Index, text, 0})

@@ -154,7 +154,7 @@ func (r *Execution) asked(step int, client id.Node, n int) done {
 		if s.op != 0 {
 			left = s.waits
 		}
-		return fmt.Sprintf("%s still waits for %s", r.Names.Node(client), checkers.Several(left, "answer", "answers")), s.done(c)
+		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), checkers.Several(left, "response", "responses")), s.done(c)
 	}}
 }
 

@@ -183,7 +183,7 @@ func (r *Execution) GiveUp() {
 // waitsFor says what is so instead of what is waited for.
 func (r *Execution) waitsFor(met condition) string {
 	if text, failed := r.World.Failure(); failed {
-		return "an assertion of the model ended the run: " + text
+		return "a failed model assertion ended the run: " + text
 	}
 	waits, _ := met(r)
 	return waits

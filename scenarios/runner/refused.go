@@ -47,7 +47,7 @@ func (r *Execution) refused() string {
 	var text string
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
-		text += fmt.Sprintf("; step %d, `%s`, was answered %v", x.Step, x.Text, x.Code)
+		text += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
 	}
 	return text
 }

@@ -20,7 +20,7 @@ func TestRefusalIsTold(t *testing.T) {
 	if diff := cmp.Diff(want, r.Refused); diff != "" {
 		t.Fatal(diff)
 	}
-	const got = "the state of B/t-0 is STOPPED; step 7, `pause t in B/m`, was answered MIRROR_TOPIC_BEING_STOPPED"
+	const got = "the state of B/t-0 is STOPPED; step 7, `pause t in B/m`, failed with MIRROR_TOPIC_BEING_STOPPED"
 	if len(r.Failures) != 1 || r.Failures[0].Got != got {
 		t.Errorf("the failures are %+v", r.Failures)
 	}
@@ -56,7 +56,7 @@ resume t in B/m
 	if diff := cmp.Diff(want, r.Refused); diff != "" {
 		t.Fatal(diff)
 	}
-	if len(r.Failures) != 1 || strings.Contains(r.Failures[0].Got, "step 7") || strings.Count(r.Failures[0].Got, "was answered") != 3 {
+	if len(r.Failures) != 1 || strings.Contains(r.Failures[0].Got, "step 7") || strings.Count(r.Failures[0].Got, "failed with") != 3 {
 		t.Errorf("the failures are %+v", r.Failures)
 	}
 }

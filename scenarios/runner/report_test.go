@@ -49,7 +49,7 @@ func TestAssertionIsTold(t *testing.T) {
 	if s := r.Summary(); s != "assertion: an assertion of the model fired on b1: "+says {
 		t.Errorf("the summary is %q", s)
 	}
-	if len(r.Failures) != 1 || r.Failures[0].Got != "an assertion of the model ended the run: "+says {
+	if len(r.Failures) != 1 || r.Failures[0].Got != "a failed model assertion ended the run: "+says {
 		t.Errorf("the failures are %+v", r.Failures)
 	}
 	text, err := json.Marshal(r.Report("test", &Design{Revision: DefaultRevision}, nil))

@@ -217,5 +217,5 @@ type PanicError struct {
 
 // Error is the reason, the command and the stack.
 func (e *PanicError) Error() string {
-	return fmt.Sprintf("%v\nRepeat it with: %s\n%s", e.Reason, e.Reproduce, e.Stack)
+	return fmt.Sprintf("%v\nReproduce: %s\n%s", e.Reason, e.Reproduce, e.Stack)
 }

@@ -63,7 +63,7 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 		if r.Violated() {
 			c.Problem = r.Summary()
 			if calm = calm && i >= 0; calm && r.onlyExpected() {
-				c.Problem += "; it is so on the calm schedule: if it may be otherwise on another, it is expected on-schedule calm"
+				c.Problem += "; it holds on the default schedule, so add on-schedule calm if it depends on timing"
 			}
 		}
 		list = append(list, c)
@@ -82,7 +82,7 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
 	if w.Defect != "" {
 		return Check{}, &format.SyntaxError{File: name, Line: w.Line, Word: "defect", Want: []string{"set DECISION=TOKEN"},
-			Message: "a defect of the code cannot be put in place here"}
+			Message: "verify cannot apply code defects"}
 	}
 	broken, err := d.Under(w)
 	if err != nil {
@@ -118,9 +118,9 @@ func notMended(r *Result, property string, before []string) string {
 	for _, id := range r.ViolatedProperties() {
 		switch {
 		case id == property:
-			return id + " is violated, but the file says that this is mended"
+			return id + " is violated, but the file says that these options fix it"
 		case !slices.Contains(before, id):
-			return id + " is violated by what mends " + property
+			return id + " is violated by the fix for " + property
 		}
 	}
 	return ""
@@ -160,7 +160,7 @@ func notViolated(r *Result, property string) string {
 			return fmt.Sprintf("%s %s, but the file says that it is violated", v.Property, v.Status)
 		}
 	}
-	return property + " is not judged, but the file says that it is violated" // a second phase that is not reached, say
+	return property + " was not checked, but the file says that it is violated" // a second phase that is not reached, say
 }
 
 // named are the properties that are violated under these choices, by the file's wrong lines.
@@ -181,7 +181,7 @@ func violatedToo(r *Result, named []string) string {
 	}
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated && !live[v.Property] && !slices.Contains(named, v.Property) {
-			return fmt.Sprintf("%s is violated too, which no wrong line with these choices says: %s", v.Property, v.Violations[0].Sentence)
+			return fmt.Sprintf("%s is violated too, but no `wrong` line with these options lists it: %s", v.Property, v.Violations[0].Sentence)
 		}
 	}
 	return ""

@@ -44,7 +44,7 @@ func TestVerifyCalm(t *testing.T) {
 		want   string // in the problem of seed 0; "" for none
 	}{
 		{"marked", func(s string) string { return s }, ""},
-		{"not marked", unmarked, "it is so on the calm schedule: if it may be otherwise on another, it is expected on-schedule calm"},
+		{"not marked", unmarked, "it holds on the default schedule, so add on-schedule calm if it depends on timing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := problems(t, "F10", c.change, 1)
@@ -58,7 +58,7 @@ func TestVerifyCalm(t *testing.T) {
 			return strings.Replace(s, "expect hw A/t-0=5 on-schedule calm", "expect hw A/t-0=6", 1)
 		}
 		got := problems(t, "F1", wrongValue, 1)
-		if len(got) != 2 || got[0] == "" || got[1] == "" || strings.Contains(strings.Join(got, " "), "on the calm schedule") {
+		if len(got) != 2 || got[0] == "" || got[1] == "" || strings.Contains(strings.Join(got, " "), "on the default schedule") {
 			t.Errorf("calm and seed 0: %q", got)
 		}
 	})
@@ -74,7 +74,7 @@ func TestVerifyWrong(t *testing.T) {
 	}{
 		{"all named", func(s string) string { return s }, ""},
 		{"one not named", func(s string) string { return strings.Replace(s, line+more+"\n", "", 1) },
-			"convergence is violated too, which no wrong line with these choices says: A/t-0@a1 is MIRRORING with lag 0"},
+			"convergence is violated too, but no `wrong` line with these options lists it: A/t-0@a1 is MIRRORING with lag 0"},
 		{"named for other choices", func(s string) string {
 			return strings.Replace(s, line+more, "wrong set marker=offset set lookup-over=same-name violates "+more, 1)
 		}, "convergence is violated too"},
@@ -82,7 +82,7 @@ func TestVerifyWrong(t *testing.T) {
 			"durability not promised, but the file says that it is violated"},
 		{"not judged", func(s string) string {
 			return strings.Replace(s, line+more, line+more+"\nwrong set epoch-floor=unconstrained-refusing violates isr-heals", 1)
-		}, "is not judged, but the file says that it is violated"},
+		}, "was not checked, but the file says that it is violated"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := problems(t, "F3", c.change, 0)
@@ -105,12 +105,12 @@ func TestVerifyWrongRevision(t *testing.T) {
 	for _, c := range []struct{ name, lines, want string }{
 		{"mended", lines(" mended set marker-write=await"), ""},
 		{"not said how", lines(""), ""},
-		{"not mended", lines(" mended set lookup-over=same-name"), "position-durable is violated, but the file says that this is mended"},
-		{"mended in part", lines(" mended set lookup-above=keep-all"), "position-durable is violated, but the file says that this is mended"},
+		{"not mended", lines(" mended set lookup-over=same-name"), "position-durable is violated, but the file says that these options fix it"},
+		{"mended in part", lines(" mended set lookup-above=keep-all"), "position-durable is violated, but the file says that these options fix it"},
 		{"the others mended by that", under + "exact-cut mended set lookup-above=keep-all" + under +
 			"clean-switch mended set lookup-above=keep-all" + under + "position-durable mended set marker-write=await", ""},
 		{"mended by what breaks another", under + "exact-cut" + under + "position-durable" + under +
-			"clean-switch mended set epoch-floor=fenced-exactly", "log-matching is violated by what mends clean-switch"},
+			"clean-switch mended set epoch-floor=fenced-exactly", "log-matching is violated by the fix for clean-switch"},
 		{"one not named", under + "position-durable mended set marker-write=await", "exact-cut is violated too"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

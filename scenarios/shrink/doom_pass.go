@@ -35,7 +35,7 @@ func (m *moment) what() string {
 		text += fmt.Sprintf("; and %d more", more)
 	}
 	if m.point != point.None {
-		text += ", up to the point " + m.point.String()
+		text += ", at failpoint " + m.point.String()
 	}
 	return text
 }
@@ -74,7 +74,7 @@ func (d *dooming) pass(s *format.Scenario) error {
 	}
 	if !k.over { // it is judged when all is over
 		r.Finish()
-		k.now.told = append(k.now.told, "the run is over")
+		k.now.told = append(k.now.told, "the run ends")
 		k.end(nil)
 	}
 	return nil
@@ -193,11 +193,11 @@ func (k *recorder) close(nth int, at point.Point) {
 	case m.node != id.None:
 		m.told = []string{"a timer fires"}
 	default:
-		m.told = []string{"what was waited for is given up"}
+		m.told = []string{"a wait times out"}
 	}
 	k.d.list = append(k.d.list, m)
 	k.now, k.heard, k.drawn = moment{node: id.None}, "", len(drawn)
 	if nth > 0 {
-		k.now.node, k.heard = m.node, "goes on"
+		k.now.node, k.heard = m.node, "continues"
 	}
 }

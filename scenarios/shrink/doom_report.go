@@ -13,7 +13,7 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-// DoomReport says where a failing run was lost, as JSON, schema mirrorsim.doom/1. The page DOOM.md says how to read it.
+// DoomReport says where a failing run was lost, as JSON, schema mirrorsim.doom/1. docs/search.md says how to read it.
 type DoomReport struct {
 	Schema        string                `json:"schema"`              // mirrorsim.doom/1
 	Version       string                `json:"version"`             // of this program
@@ -145,21 +145,20 @@ func drawn(c choice.Deviation, n *id.Names) string {
 // conclude says in sentences what was found.
 func (r *DoomReport) conclude() (list []string) {
 	if r.StoppedEarly {
-		return []string{fmt.Sprintf("It was stopped early, with %s measured: the last safe and the first doomed one are not known.",
+		return []string{fmt.Sprintf("The search stopped early, with %s measured. The point of no return is unknown.",
 			checkers.Several(len(r.Measured), "moment", "moments"))}
 	}
 	switch {
 	case r.LastSafe != nil:
 		list = append(list, "Last safe: "+r.place(r.LastSafe)+".")
 	case r.Measured[0].Low*100 > safePercent:
-		list = append(list, fmt.Sprintf("No moment is safe: already at the start %s. The scenario and its faults bring the failure "+
-			"about, or the continuations do, more than what was drawn in this run.", r.figure(r.Measured[0])))
+		list = append(list, fmt.Sprintf("No moment is safe: at the start, %s. The failure does not need this run's schedule.", r.figure(r.Measured[0])))
 	default:
-		list = append(list, fmt.Sprintf("No moment is safe: at the start %s.", r.figure(r.Measured[0])))
+		list = append(list, fmt.Sprintf("No moment is safe: at the start, %s.", r.figure(r.Measured[0])))
 	}
 	switch d := r.FirstDoomed; {
 	case d == nil:
-		list = append(list, fmt.Sprintf("Never doomed before it failed: right before, %s. The failure is what happens in turn %d: %s.",
+		list = append(list, fmt.Sprintf("The failure was never inevitable: just before it, %s. It happens in turn %d: %s.",
 			r.figure(r.Measured[len(r.Measured)-1]), r.Failure.Turn, r.Failure.words()))
 	case d.Turn == 0:
 		list = append(list, "Doomed from the start.")
@@ -167,7 +166,7 @@ func (r *DoomReport) conclude() (list []string) {
 		list = append(list, "First doomed: "+r.place(d)+".")
 	}
 	if len(r.Fall) > 0 {
-		list = append(list, fmt.Sprintf("It did not only rise: after %s %s, but later, after %s, %s. The two above are of the last rise.",
+		list = append(list, fmt.Sprintf("The failure rate also drops: after %s, %s, but after %s, %s. The moments above mark its last rise.",
 			r.Fall[0].when(), r.figure(r.Fall[0]), r.Fall[1].when(), r.figure(r.Fall[1])))
 	}
 	return list
@@ -177,7 +176,7 @@ func (r *DoomReport) conclude() (list []string) {
 func (r *DoomReport) place(m *DoomMoment) string {
 	text := fmt.Sprintf("after %s, %s: %s", m.when(), m.words(), r.figure(m))
 	if len(m.Drawn) > 0 {
-		text += "; drawn there: " + strings.Join(m.Drawn, ", ")
+		text += "; schedule perturbations: " + strings.Join(m.Drawn, ", ")
 	}
 	return text
 }
@@ -193,29 +192,29 @@ func (m *DoomMoment) words() string {
 	return m.Node + " " + m.What
 }
 
-// figure is how many fail from a moment on.
+// figure says how many forks of a moment fail, over both measurements.
 func (r *DoomReport) figure(m *DoomMoment) string {
-	text := fmt.Sprintf("%d of %d fail", m.Fail, r.Each)
-	if m.SameGroup < m.Fail {
-		text += fmt.Sprintf(", in the same group %d", m.SameGroup)
-	}
+	failed, forks := m.Fail, r.Each
 	if m.Again != nil {
-		text += fmt.Sprintf(", of other %d %d", r.Each, *m.Again)
+		failed, forks = failed+*m.Again, 2*r.Each
 	}
-	return text + fmt.Sprintf(" (95 %%: %.0f to %.0f %%)", m.Low*100, m.High*100)
+	text := fmt.Sprintf("%d of %d forks fail (95%% interval: %.0f-%.0f%%", failed, forks, m.Low*100, m.High*100)
+	if m.SameGroup < m.Fail {
+		text += fmt.Sprintf("; %d of the first %d failures are in the same group", m.SameGroup, m.Fail)
+	}
+	return text + ")"
 }
 
 func seconds(us int64) float64 { return float64(us) / float64(id.Second) }
 
-// keeps is what a continuation keeps and what it draws anew.
+// keeps explains the table.
 func (r *DoomReport) keeps() string {
-	kept := "the steps that are left, with the faults among them, those that wait for a point and the ends of those that last"
+	faults := "keeps"
 	if r.FaultsEnd {
-		kept = "the steps that are left, without the faults among them and without those that wait for a point; faults that last " +
-			"end in time"
+		faults = "skips"
 	}
-	return "A continuation keeps the scenario: " + kept + ". It draws anew what the choices decide: which messages are late, lost, " +
-		"doubled or overtaken, how late timers fire, and what a power loss takes. Its second phase is calm, as that of every run is."
+	return fmt.Sprintf("The run was forked %s at each moment below. A fork gets a new random schedule and %s the remaining faults. "+
+		"N+M marks a moment that was measured twice.", checkers.Several(r.Each, "time", "times"), faults)
 }
 
 // barWidth is how many characters the bar of a moment has of which all continuations fail.
@@ -223,9 +222,9 @@ const barWidth = 20
 
 // WriteText writes the report for people: a strip of the moments that were measured, then what was found.
 func (r *DoomReport) WriteText(w io.Writer) {
-	fmt.Fprintf(w, "%s: %s\n\n%s\n", r.Property, r.Sentence, narrate.Folded("", r.keeps()))
+	fmt.Fprintf(w, "%s\n%s\n", narrate.Folded("", r.Property+": "+r.Sentence), narrate.Folded("", r.keeps()))
 	fmt.Fprintf(w, "  %7s  %9s  %-7s  %-*s  %s\n", "turn", "time", "fail", barWidth, fmt.Sprintf("of %d", r.Each),
-		"what happened last")
+		"last event")
 	for _, m := range r.Measured {
 		fail := fmt.Sprint(m.Fail)
 		if m.Again != nil {
@@ -250,5 +249,6 @@ func (r *DoomReport) row(w io.Writer, m *DoomMoment, fail, bar string) {
 	case r.FirstDoomed:
 		mark = "(first doomed) "
 	}
-	fmt.Fprintf(w, "  %7d  %8.3fs  %-7s  %-*s  %s%s\n", m.Turn, seconds(m.TimeUs), fail, barWidth, bar, mark, m.words())
+	columns := fmt.Sprintf("  %7d  %8.3fs  %-7s  %-*s  ", m.Turn, seconds(m.TimeUs), fail, barWidth, bar)
+	fmt.Fprint(w, narrate.Folded(columns, mark+m.words()))
 }

@@ -63,10 +63,10 @@ func TestDoomIsWhereItMustBe(t *testing.T) {
 			DoomOptions{Property: "log-matching", Runs: 10}, "a timer fires", "handles FetchResponse from a0", "net-drop a1>a0=1", true},
 		{"the crash at a point", "../findings/position-below-the-next-leaders-log.scn",
 			[]string{"marker=epoch-and-offset", "position-end=hw"}, DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},
-			"t-0 stop step done: bump, up to the point stop.epoch-bumped", "crashes", "", true},
+			`t-0 completes stop step "bump", at failpoint stop.epoch-bumped`, "crashes", "", true},
 		{"the cut at a point, in the midst of a turn", "../findings/offset-of-records-of-one-replica.scn",
 			[]string{"marker=epoch-and-offset"}, DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},
-			"t-0 stop step done: bump, up to the point stop.epoch-bumped", "link to a0 is cut", "", true},
+			`t-0 completes stop step "bump", at failpoint stop.epoch-bumped`, "link to a0 goes down", "", true},
 		{"the faults of the file, which all fall", "../findings/offset-of-records-of-one-replica.scn",
 			[]string{"marker=epoch-and-offset"}, DoomOptions{Property: "position-durable", Runs: 10}, "", "the start", "", false},
 		{"the design", "../catalogue/F4.scn", []string{"marker=none", "lookup-missing=minus-one"}, DoomOptions{Property: "convergence", Runs: 5},
@@ -186,16 +186,16 @@ func TestDoomSearch(t *testing.T) {
 	}{
 		{"one step", 1000, func(at int) int { return step(at, 613, 0, 1000) }, 612, 613, false, "Last safe: after turn 612"},
 		{"two steps", 1000, func(at int) int { return step(at, 300, 0, step(at, 811, 500, 1000)) }, 299, 811, false, "First doomed: after turn 811"},
-		{"never doomed", 500, func(at int) int { return step(at, 200, 0, 600) }, 199, -1, false, "Never doomed before it failed: right before, 2"},
+		{"never doomed", 500, func(at int) int { return step(at, 200, 0, 600) }, 199, -1, false, "The failure was never inevitable: just before it, "},
 		{"safe to the end", 500, func(int) int { return 10 }, 499, -1, false, "Last safe: after turn 499"},
-		{"never safe", 400, func(at int) int { return step(at, 100, 400, 1000) }, -1, 100, false, "No moment is safe: already at the start 16 of 40 fail"},
+		{"never safe", 400, func(at int) int { return step(at, 100, 400, 1000) }, -1, 100, false, "No moment is safe: at the start, 16 of 40 forks fail"},
 		{"doomed from the start", 400, func(int) int { return 1000 }, -1, 0, false, "Doomed from the start."},
 		{"danger, an escape, and doom", 800, func(at int) int {
 			if at >= 90 && at < 310 {
 				return 1000
 			}
 			return step(at, 700, 0, 1000)
-		}, 699, 700, true, "It did not only rise: after turn 99"},
+		}, 699, 700, true, "The failure rate also drops: after turn 99"},
 		// Of the first 40 continuations none survives, of the other 40 three do.
 		{"all of the first 40 only", 1000, func(at int) int { return step(at, 300, 0, step(at, 502, 966, 1000)) }, 299, 502, false, "First doomed: after turn 502"},
 		{"a failure in the first turn", 1, func(int) int { return 0 }, 0, -1, false, "Last safe: after turn 0"},

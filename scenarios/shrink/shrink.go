@@ -60,7 +60,7 @@ type UnrepeatableError struct {
 
 // Error is one sentence.
 func (e *UnrepeatableError) Error() string {
-	return e.Name + " fails but does not repeat, so it is not shrunk: " + e.Differs.String()
+	return e.Name + " fails but is not deterministic, so it cannot be minimized: " + e.Differs.String()
 }
 
 // Shrink makes a failing scenario small, by delta debugging over its deviations and steps and by simpler acts, smaller
@@ -227,5 +227,5 @@ func (x *Shrunk) story(found string) string {
 
 // String is the size in words.
 func (s Size) String() string {
-	return fmt.Sprintf("%s and %s", checkers.Several(s.Steps, "step", "steps"), checkers.Several(s.Deviations, "deviation", "deviations"))
+	return fmt.Sprintf("%s and %s", checkers.Several(s.Steps, "step", "steps"), checkers.Several(s.Deviations, "perturbation", "perturbations"))
 }

@@ -57,7 +57,7 @@ func (e *NoFailureError) Error() string {
 		text += " in group " + e.Group
 	}
 	if e.Calm {
-		text += " (what is expected on the calm schedule only is not judged)"
+		text += " (on-schedule calm expectations are skipped)"
 	}
 	return text
 }
