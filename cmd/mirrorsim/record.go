@@ -96,7 +96,7 @@ func replayText(x *runner.Replay) string {
 	text := fmt.Sprintf("The replay matches the recording (%s).\n", checkers.Several(x.Result.Events, "event", "events"))
 	if x.Differs != nil {
 		text = fmt.Sprintf("The replay does not match the recording. The model or the options may have changed since it was recorded.\n"+
-			"First difference: %v.\n", x.Differs)
+			"The runs agree until %v.\n", x.Differs)
 	}
 	if x.Removed > 0 {
 		text += checkers.Several(x.Removed, "choose line was", "choose lines were") + " removed from the recording.\n"

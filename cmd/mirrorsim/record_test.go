@@ -57,7 +57,7 @@ func TestReplay(t *testing.T) {
 		{"as recorded", func(s string) string { return s },
 			[]string{"The replay matches", "VIOLATED log-matching"}, []string{"removed from the recording", "never applied"}},
 		{"deviations removed", func(s string) string { return withoutLines(s, "choose ") },
-			[]string{"The model or the options may have changed", "First difference: event ", " choose lines were removed"}, []string{"never applied"}},
+			[]string{"The model or the options may have changed", "The runs agree until event ", " choose lines were removed"}, []string{"never applied"}},
 		{"one that does not apply", func(s string) string {
 			return strings.Replace(s, "\nevents ", "\nchoose net-delay 9 #9999=1\nevents ", 1)
 		},
@@ -67,7 +67,7 @@ func TestReplay(t *testing.T) {
 			count, hashes, _ := strings.Cut(rest, "\n")
 			n, _ := strconv.Atoi(count)
 			return begin + "\nevents " + strconv.Itoa(n+1) + "\n" + hashes + "00000000\n"
-		}, []string{"The model or the options may have changed", "First difference: event ", " is missing"}, nil},
+		}, []string{"The model or the options may have changed", "The runs agree until event ", " is missing"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := recordFailure(t)

@@ -96,7 +96,7 @@ func (d *Difference) String() string {
 	case d.Ended:
 		return fmt.Sprintf("event %d is new: %s at %v on %s, after the end of the earlier run", d.Index, d.Kind, d.At, d.Node)
 	}
-	return fmt.Sprintf("event %d differs: this run has %s at %v on %s", d.Index, d.Kind, d.At, d.Node)
+	return fmt.Sprintf("event %d differs: it is of kind %q, at %v on %s", d.Index, d.Kind, d.At, d.Node)
 }
 
 // tracer folds a history into its running hash and keeps 32 bits of it after every event, or compares them with those of
