@@ -1,6 +1,7 @@
 package format
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,9 +15,10 @@ import (
 //	cluster B brokers=3 controllers=3
 //
 // Its brokers are called a0, a1, … after it, its controllers a-c0, …, its metadata log a-log and its admin a-admin.
+// If the name has a digit or a dash, the brokers are dc1-b0, dc1-b1, …, so that no two clusters share a node name.
 type Cluster struct {
 	Pos
-	Name        string // letters only
+	Name        string // letters, digits and dashes
 	Brokers     int    // 1 to 16
 	Controllers int    // 1 to 3
 }
@@ -30,7 +32,12 @@ const (
 )
 
 // Node names the broker of that index.
-func (c *Cluster) Node(broker int) string { return strings.ToLower(c.Name) + strconv.Itoa(broker) }
+func (c *Cluster) Node(broker int) string {
+	if strings.ContainsAny(c.Name, "-0123456789") {
+		return strings.ToLower(c.Name) + "-b" + strconv.Itoa(broker)
+	}
+	return strings.ToLower(c.Name) + strconv.Itoa(broker)
+}
 
 // Log names the node that holds the cluster's metadata log.
 func (c *Cluster) Log() string { return strings.ToLower(c.Name) + "-log" }
@@ -43,8 +50,8 @@ func (c *Cluster) Admin() string { return strings.ToLower(c.Name) + "-admin" }
 
 func parseCluster(l *line) {
 	c := Cluster{Name: l.name("a name for the cluster"), Controllers: 1}
-	if l.err == nil && !lettersOnly(c.Name) {
-		l.fail(c.Name, "not a name for a cluster", "1 to 16 letters, such as A")
+	if l.err == nil && !clusterName.MatchString(c.Name) {
+		l.fail(c.Name, "not a name for a cluster", "1 to 63 letters, digits and inner dashes, such as A or us-east-1")
 	}
 	for _, o := range l.p.s.Clusters {
 		if strings.EqualFold(o.Name, c.Name) {
@@ -77,6 +84,11 @@ func (l *line) checkNodes(word string) {
 	if len(l.p.s.Clusters) > maxClusters || brokers > id.MaxBrokers || len(nodes) > maxNodes {
 		l.fail(word, "the topology is too large", "at most 16 clusters, 64 brokers and 255 nodes")
 	}
+	for _, c := range l.p.s.Clusters { // a fault's target may be either
+		if slices.Contains(nodes, c.Name) && l.p.s.client(c.Name) == nil {
+			l.fail(word, "a cluster and a node would both be named "+c.Name)
+		}
+	}
 	slices.Sort(nodes)
 	for i := 1; i < len(nodes); i++ {
 		if nodes[i] == nodes[i-1] {
@@ -85,14 +97,7 @@ func (l *line) checkNodes(word string) {
 	}
 }
 
-func lettersOnly(s string) bool {
-	for i := range len(s) {
-		if c := s[i] | 0x20; c < 'a' || c > 'z' {
-			return false
-		}
-	}
-	return s != "" && len(s) <= 16
-}
+var clusterName = regexp.MustCompile(`^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$`)
 
 func (c *Cluster) appendText(dst []byte) []byte {
 	dst = append(dst, "cluster "+c.Name...)

@@ -23,6 +23,7 @@ var expectations = []struct {
 	{"leader", parseLeaderIs},
 	{"isr", func(l *line) Expectation { return Now{parseISRIs(l)} }},
 	{"epoch", parseEpochIs},
+	{"epoch-cache", parseEpochCacheIs},
 	{"position", parsePositionIs},
 	{"committed", parseCommittedIs},
 	{"config", parseConfigIs},

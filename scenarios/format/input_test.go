@@ -39,7 +39,7 @@ func TestUnknown(t *testing.T) {
 		words int
 	}{
 		{"revision", revision, `--x y: no revision is called "hardend", perhaps hardened is meant; accepted: add-remove, start-stop, `, 5},
-		{"decision", c.Set("markr", "none"), `--x y: no decision is called "markr", perhaps marker is meant; accepted: marker, `, 54},
+		{"decision", c.Set("markr", "none"), `--x y: no decision is called "markr", perhaps marker is meant; accepted: marker, `, len(protocol.Decisions())},
 		{"option", c.Set("marker", "epok"), `--x y: "epok" is no option of marker; accepted: `, 4},
 		{"order", c.Set("stop-order", "fence"), `--x y: "fence" is not a list of all that stop-order takes; accepted: `, 1},
 	} {

@@ -73,7 +73,7 @@ func (p *parser) mend(before Scenario, words []string) {
 		if len(words) > 1 {
 			p.doubtful = append(p.doubtful, words[1])
 			if words[0] == "cluster" {
-				p.doubtful = append(p.doubtful, strings.ToLower(words[1])) // its nodes
+				p.doubtful = append(p.doubtful, strings.ToLower(words[1]), strings.ToLower(words[1])+"-b") // its nodes
 			}
 		}
 	case words[0] == "finding" || slices.Contains(textStatements, words[0]): // no other line depends on these

@@ -34,7 +34,7 @@ func TestWhatFollows(t *testing.T) {
 		{"no scenario statement", "cluster A brokers=2\ntopic t on A partitions=x\n", []int{1, 2}},
 		{"no scenario file", "{\"schema\": 1}\n[]\n", []int{1}},
 		{"keyword of a cluster", "scenario x\nclster A brokers=2\ntopic t on A partitions=1 replicas=2\n", []int{2}},
-		{"name of a cluster", "scenario x\ncluster A1 brokers=2\ntopic t on A1 partitions=1 replicas=2 assign=a10\n", []int{2}},
+		{"name of a cluster", "scenario x\ncluster A_1 brokers=2\ntopic t on A_1 partitions=1 replicas=2 assign=a10\n", []int{2}},
 		{"number of a topic", top + "topic u on A partitions=none\nclient p producer on A\nproduce p A/u-7 1\n", []int{6}},
 		{"id of a topic", top + "topic u on A partitions=1 replicas=1\ntopic u on B id-of=A replicas=9\nmirror m from A to B\n" +
 			"start u in m\n", []int{7}},

@@ -1,6 +1,9 @@
 package format
 
-import "math"
+import (
+	"math"
+	"strings"
+)
 
 // ResetOffset has a cluster's admin set the committed offset of a group, as AlterConsumerGroupOffsets does:
 //
@@ -15,8 +18,12 @@ type ResetOffset struct {
 
 func parseResetOffset(l *line) Act {
 	a := &ResetOffset{Client: l.client("have its offset reset", Group), Partition: l.tp()}
-	key, value := l.option("reset-offset", "to=N")
-	a.To = l.number(key+"="+value, value, 0, math.MaxInt64)
+	key, value := l.option("reset-offset", "to=N[@EPOCH]")
+	offset, epoch, hasEpoch := strings.Cut(value, "@")
+	a.To = l.number(key+"="+value, offset, 0, math.MaxInt64)
+	if hasEpoch {
+		return &ResetOffsetWithEpoch{*a, int32(l.number(key+"="+value, epoch, -1, math.MaxInt32))}
+	}
 	return a
 }
 
@@ -31,3 +38,16 @@ func (a *ResetOffset) AppendText(dst []byte) []byte {
 
 // Simpler is nothing.
 func (a *ResetOffset) Simpler() []Act { return nil }
+
+// ResetOffsetWithEpoch is a ResetOffset that commits a leader epoch with the offset:
+//
+//	reset-offset g B/orders-0 to=20@3
+type ResetOffsetWithEpoch struct {
+	ResetOffset
+	Epoch int32 // -1: none
+}
+
+// AppendText appends the line.
+func (a *ResetOffsetWithEpoch) AppendText(dst []byte) []byte {
+	return append(a.ResetOffset.AppendText(dst), "@"+itoa(int(a.Epoch))...)
+}

@@ -38,7 +38,7 @@ func TestMalformedFiles(t *testing.T) {
 		{"decision twice", "scenario a\nset marker=none\nset d1=epoch", `x.scn:3: "d1": this decision is set already`},
 		{"setting value", "scenario a\nsetting replica-lag=5", `x.scn:2: "replica-lag=5": setting replica-lag takes a time of 1us to 9007199254740992us, such as 500ms or 2s, not "5"`},
 		{"setting twice", "scenario a\nsetting checkpoint=5s\nsetting checkpoint=6s", `x.scn:3: "checkpoint": this setting is set already`},
-		{"cluster name", "scenario a\ncluster A1 brokers=2", `x.scn:2: "A1": not a name for a cluster; accepted: 1 to 16 letters, such as A`},
+		{"cluster name", "scenario a\ncluster A_1 brokers=2", `x.scn:2: "A_1": not a name for a cluster; accepted: 1 to 63 letters, digits and inner dashes, such as A or us-east-1`},
 		{"cluster twice", "scenario a\ncluster A brokers=2\ncluster a brokers=2", `x.scn:3: "a": there is a cluster of this name already, and node names are in lower case`},
 		{"cluster without brokers", "scenario a\ncluster A", `x.scn:2: a cluster needs its number of brokers; accepted: brokers=N`},
 		{"option of cluster", "scenario a\ncluster A brokrs=2", `x.scn:2: "brokrs=2": unknown option of cluster, perhaps brokers=N is meant; accepted: brokers=N, controllers=N`},

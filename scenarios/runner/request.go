@@ -55,13 +55,19 @@ func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, resu
 		c, p := r.partition(a.Partition)
 		return c, &wire.DeleteRecordsRequest{Partition: p, Offset: a.Before}, 1
 	case *format.ResetOffset:
-		c, p := r.partition(a.Partition)
-		return c, &wire.OffsetCommitRequest{Group: record.Group{Client: r.Node[a.Client], Name: a.Client}, Generation: -1, Partition: p,
-			Offset: a.To, Epoch: -1, Origin: record.CommitAdmin, Expected: wire.AnyVersion}, 1
+		return r.resetOffset(a, -1)
+	case *format.ResetOffsetWithEpoch:
+		return r.resetOffset(&a.ResetOffset, a.Epoch)
 	case *format.Elect:
 		return r.elect(a)
 	}
 	return 0, nil, 0
+}
+
+func (r *Execution) resetOffset(a *format.ResetOffset, epoch int32) (id.Cluster, wire.Body, int) {
+	c, p := r.partition(a.Partition)
+	return c, &wire.OffsetCommitRequest{Group: record.Group{Client: r.Node[a.Client], Name: a.Client}, Generation: -1, Partition: p,
+		Offset: a.To, Epoch: epoch, Origin: record.CommitAdmin, Expected: wire.AnyVersion}, 1
 }
 
 var actions = [...]wire.MirrorAction{format.StartTopics: wire.StartMirrorTopics, format.StopTopics: wire.StopMirrorTopics,

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"mirrorsim/checkers"
+	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -29,6 +30,15 @@ func (v view) Log(tp format.TP) (format.Log, bool) {
 	}
 	return format.Log{Node: v.Names.Node(n), Start: s.Start, End: s.End, HighWatermark: s.HighWatermark,
 		LastStable: v.Ledger().LastStable(n, p), Batches: s.Batches()}, true
+}
+
+// EpochCache implements format.EpochCacheView.
+func (v view) EpochCache(broker string, tp format.TP) []disk.Epoch {
+	_, p := v.partition(tp)
+	if files := v.World.Disk(v.Node[broker]).Find(p); files != nil {
+		return files.Epochs
+	}
+	return nil
 }
 
 // State is the last committed actual mirror state.

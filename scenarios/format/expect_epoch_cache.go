@@ -1,0 +1,78 @@
+package format
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/disk"
+)
+
+// EpochCacheIs expects the entries of a replica's leader epoch cache, each written EPOCH:START-OFFSET:
+//
+//	expect epoch-cache A/orders-0=0:0,1:5
+//	expect epoch-cache B/orders-0@b1=none
+type EpochCacheIs struct {
+	TP      TP // without a node: on the current leader
+	Entries []disk.Epoch
+}
+
+// EpochCacheView is the optional part of a View that EpochCacheIs needs.
+type EpochCacheView interface {
+	// EpochCache returns the leader epoch cache of tp's replica on the given broker.
+	EpochCache(broker string, tp TP) []disk.Epoch
+}
+
+const noEntries = "none"
+
+func parseEpochCacheIs(l *line) Expectation {
+	key, value := l.pair("TP=EPOCH:OFFSET,...")
+	e := EpochCacheIs{TP: l.parseTP(key+"="+value, key)}
+	if value == noEntries {
+		return e
+	}
+	for entry := range strings.SplitSeq(value, ",") {
+		epoch, start, ok := strings.Cut(entry, ":")
+		if !ok {
+			l.fail(entry, "invalid epoch cache entry", "EPOCH:OFFSET", noEntries)
+			break
+		}
+		e.Entries = append(e.Entries, disk.Epoch{
+			Epoch: int32(l.number(entry, epoch, 0, math.MaxInt32)),
+			Start: l.number(entry, start, 0, math.MaxInt64),
+		})
+	}
+	return e
+}
+
+// AppendText appends the expectation.
+func (e EpochCacheIs) AppendText(dst []byte) []byte {
+	return fmt.Appendf(dst, "epoch-cache %v=%s", e.TP, cmp.Or(epochCacheText(e.Entries), noEntries))
+}
+
+// Check compares the whole cache.
+func (e EpochCacheIs) Check(v View) error {
+	log, ok := v.Log(e.TP)
+	if !ok {
+		return unknownLog(e.TP)
+	}
+	caches, ok := v.(EpochCacheView)
+	if !ok {
+		return errors.New("this view does not show epoch caches")
+	}
+	if got := caches.EpochCache(log.Node, e.TP); !slices.Equal(got, e.Entries) {
+		return fmt.Errorf("the epoch cache of %v on %s is %s", e.TP, log.Node, cmp.Or(epochCacheText(got), "empty"))
+	}
+	return nil
+}
+
+func epochCacheText(entries []disk.Epoch) string {
+	var list []string
+	for _, e := range entries {
+		list = append(list, fmt.Sprintf("%d:%d", e.Epoch, e.Start))
+	}
+	return strings.Join(list, ",")
+}
