@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // InputError says of a word that stands in no file, but on a command line, that it is not accepted, and what would be. It maps to
@@ -17,7 +18,9 @@ type InputError struct {
 }
 
 // Error is one sentence: what is wrong, which of what would be accepted may be meant, and all of that.
-func (e *InputError) Error() string { return e.Message + accepted(e.Word, e.Want) }
+func (e *InputError) Error() string {
+	return textfile.ClipMessage(e.Message) + accepted(e.Word, e.Want)
+}
 
 // Unknown is what the protocol package says of a word of the command line, behind where the word stands: "", or a flag with its value
 // and a colon. Another error it answers as it is.
@@ -35,13 +38,13 @@ func Unknown(where string, err error) error {
 	return &InputError{unknown.Word, fmt.Sprintf("%sno %s is called %q", where, unknown.Kind, unknown.Word), unknown.Want}
 }
 
-// accepted is the end of an error: which of several words that would be accepted in the place of one may be meant, and all of them.
+// accepted is the end of an error: which of several words that would be accepted in the place of one may be meant, and the list.
 func accepted(word string, want []string) (text string) {
 	if near := Nearest(word, want); near != "" && len(want) > 1 {
 		text = ", perhaps " + near + " is meant"
 	}
 	if len(want) > 0 {
-		text += "; accepted: " + strings.Join(want, ", ")
+		text += "; accepted: " + textfile.ClipMessage(strings.Join(want, ", "))
 	}
 	return text
 }
@@ -49,8 +52,12 @@ func accepted(word string, want []string) (text string) {
 // Nearest is the one of the words that the word is closest to, with a third of its letters wrong at most; "" if there is none, or
 // if the word is one of them.
 func Nearest(word string, words []string) string {
+	const maxOptionValue = 256
 	best, most := "", len(word)
 	for _, k := range words {
+		if len(word) > 2*len(k)+maxOptionValue {
+			continue // cannot be a typo, and distance is quadratic
+		}
 		switch n := distance(word, k); {
 		case n == 0:
 			return ""

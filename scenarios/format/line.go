@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // line reads the words of one line. The first thing that goes wrong is kept and everything after it answers zero values,
@@ -21,7 +22,8 @@ type line struct {
 // fail keeps the first error.
 func (l *line) fail(word, message string, want ...string) {
 	if l.err == nil {
-		l.err = &SyntaxError{File: l.p.file, Line: l.p.line, Word: word, Want: want, Message: message}
+		l.err = &SyntaxError{File: l.p.file, Line: l.p.line, Word: textfile.Clip(word), Want: want,
+			Message: textfile.ClipMessage(message)}
 	}
 }
 

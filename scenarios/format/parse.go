@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // statement is one kind of line by its first word.
@@ -58,6 +60,8 @@ type parser struct {
 	named    bool     // the scenario statement was seen
 	open     []*Step  // the repeats that are not ended yet, outermost first
 	steps    int      // steps of the run so far, repeats counted out
+	records  int64    // produced by those steps
+	batches  int64    // in which they are produced
 	grown    []*CreatePartitions
 	replaced []*CreateMirror // those with another source
 	created  map[string]int  // topics that the steps create so far, by cluster, repeats counted out
@@ -67,10 +71,14 @@ type parser struct {
 }
 
 // Parse reads a scenario file; file is its name for errors, which are of type *SyntaxError: the first one, which has up to
-// nine others of the file with it.
+// nine others of the file with it. src is UTF-8 or UTF-16, optionally compressed with gzip.
 func Parse(file string, src []byte) (*Scenario, error) {
+	decoded, err := textfile.Decode(src)
+	if err != nil {
+		return nil, &SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{textfile.Accepted}}
+	}
 	p := &parser{file: file, s: &Scenario{}}
-	for text := range strings.Lines(string(src)) {
+	for text := range strings.Lines(decoded) {
 		p.line++
 		if !p.parseLine(text) || len(p.errors) == maxErrors {
 			break

@@ -1,6 +1,9 @@
 package format
 
-import "strconv"
+import (
+	"fmt"
+	"strconv"
+)
 
 // Produce has a producer write records to a partition:
 //
@@ -18,6 +21,23 @@ type Produce struct {
 }
 
 const maxRecords = 1_000_000
+
+// Limits for a whole scenario. Every record and batch stays in memory until the run ends, so a run at either limit already needs
+// many gigabytes.
+const (
+	maxTotalRecords = 500_000_000
+	maxTotalBatches = 10_000_000
+)
+
+// countProduced adds a step that runs the given number of times to the scenario's totals.
+func (l *line) countProduced(a *Produce, times int64) {
+	l.p.records += times * int64(a.Count)
+	l.p.batches += times * int64((a.Count+a.Batch-1)/a.Batch)
+	if l.p.records > maxTotalRecords || l.p.batches > maxTotalBatches {
+		l.fail("produce", "the scenario produces too many records, counting repeats",
+			fmt.Sprintf("at most %d records in %d batches", maxTotalRecords, maxTotalBatches))
+	}
+}
 
 var ackWords = []string{"all", "0", "1"}
 

@@ -114,6 +114,9 @@ func (l *line) addStep(when When, do Act) {
 	if l.p.steps += times; l.p.steps > maxSteps {
 		l.fail(l.words[0], "with all repeats there are more than 100000 steps")
 	}
+	if a, ok := do.(*Produce); ok && l.err == nil {
+		l.countProduced(a, int64(times))
+	}
 	if n := len(l.p.open); n > 0 {
 		r := l.p.open[n-1].Do.(*Repeat)
 		r.Body = append(r.Body, step)

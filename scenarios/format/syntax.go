@@ -3,6 +3,8 @@ package format
 import (
 	"fmt"
 	"strings"
+
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // SyntaxError says what is wrong with a scenario file: where, at which word, and what would be accepted there. It maps
@@ -10,7 +12,7 @@ import (
 type SyntaxError struct {
 	File    string
 	Line    int            // from 1
-	Word    string         // as written; empty at the end of a line
+	Word    string         // as written, shortened if very long; empty at the end of a line
 	Want    []string       // what would be accepted, in the order of the manual; may be empty
 	Message string         // one clause without the word
 	More    []*SyntaxError // others of the same file, behind this one and at most 9; they have none themselves
@@ -30,7 +32,7 @@ func (e *SyntaxError) Error() string {
 func (e *SyntaxError) write(b *strings.Builder) {
 	fmt.Fprintf(b, "%s:%d: ", e.File, e.Line)
 	if e.Word != "" {
-		fmt.Fprintf(b, "%q: ", e.Word)
+		fmt.Fprintf(b, "%q: ", textfile.Clip(e.Word))
 	}
-	b.WriteString(e.Message + accepted(e.Word, e.Want))
+	b.WriteString(textfile.ClipMessage(e.Message) + accepted(e.Word, e.Want))
 }

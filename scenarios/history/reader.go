@@ -2,6 +2,7 @@ package history
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // maxLine bounds a line, in bytes.
@@ -60,9 +62,14 @@ type Line struct {
 }
 
 // NewReader reads the header of a history. file is its name for errors, which are of type *format.SyntaxError, or those of
-// src.
+// src. src is UTF-8 or UTF-16, optionally compressed with gzip.
 func NewReader(file string, src io.Reader) (*Reader, error) {
-	r := &Reader{file: file, lines: bufio.NewScanner(src)}
+	r := &Reader{file: file}
+	src, err := textfile.NewReader(src)
+	if err != nil {
+		return nil, r.readError(err)
+	}
+	r.lines = bufio.NewScanner(src)
 	r.lines.Buffer(make([]byte, 0, 1<<16), maxLine)
 	text, err := r.next()
 	if err == io.EOF {
@@ -77,7 +84,7 @@ func NewReader(file string, src io.Reader) (*Reader, error) {
 		r.topology, r.names, bad = header.topology()
 	}
 	if bad != nil {
-		return nil, r.at(bad, 1)
+		return nil, r.at(bad, r.number)
 	}
 	return r, nil
 }
@@ -95,26 +102,41 @@ func (r *Reader) Unknown() []Unknown { return r.unknown }
 // Events is how many events there were so far, those of unknown kinds too, and Now the time of the last line.
 func (r *Reader) Events() (n uint64, now id.Duration) { return r.events, r.now }
 
+// LineNumber returns the number of the last line read, from 1.
+func (r *Reader) LineNumber() int { return r.number }
+
 // Ended tells whether the line was read that says that the history is whole.
 func (r *Reader) Ended() bool { return r.ended }
 
-// next is the next line of the file.
+// next returns the next line that is not blank.
 func (r *Reader) next() ([]byte, error) {
-	if r.lines.Scan() {
+	for r.lines.Scan() && r.lines.Err() == nil { // after a read error, Scan still yields the partial line
 		r.number++
-		return r.lines.Bytes(), nil
+		if len(bytes.TrimSpace(r.lines.Bytes())) > 0 {
+			return r.lines.Bytes(), nil
+		}
 	}
-	switch err := r.lines.Err(); {
-	case errors.Is(err, bufio.ErrTooLong):
-		return nil, r.at(problem("", "the line is too long", fmt.Sprintf("at most %d bytes", maxLine)), r.number+1)
-	case err != nil:
-		return nil, fmt.Errorf("%s: %w", r.file, err)
+	if err := r.lines.Err(); err != nil {
+		return nil, r.readError(err)
 	}
 	return nil, io.EOF
 }
 
+// readError adds the position to an error from reading the next line.
+func (r *Reader) readError(err error) error {
+	var encoding textfile.Error
+	switch {
+	case errors.Is(err, bufio.ErrTooLong):
+		return r.at(problem("", "the line is too long", fmt.Sprintf("at most %d bytes", maxLine)), r.number+1)
+	case errors.As(err, &encoding):
+		return r.at(problem("", encoding.Error(), textfile.Accepted), r.number+1)
+	}
+	return fmt.Errorf("%s: %w", r.file, err)
+}
+
 func (r *Reader) at(x *format.SyntaxError, line int) *format.SyntaxError {
 	x.File, x.Line = r.file, line
+	x.Word, x.Message = textfile.Clip(x.Word), textfile.ClipMessage(x.Message)
 	return x
 }
 

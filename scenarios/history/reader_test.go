@@ -71,7 +71,6 @@ var refused = []struct {
 	{"a line that is cut off", []string{header, created[:40]}, 2, []string{"not a JSON object"}},
 	{"a list", []string{header, `[1]`}, 2, []string{"not a JSON object"}},
 	{"two objects", []string{header, created + created}, 2, []string{"something follows"}},
-	{"an empty line", []string{header, "", created}, 2, []string{"not a JSON object"}},
 	{"a field twice", []string{header, strings.Replace(created, `"us":1`, `"us":1,"us":1`, 1)}, 2, []string{`"us"`, "twice"}},
 	{"no kind", []string{header, `{"us":1}`}, 2, []string{`"kind"`, "missing"}},
 	{"no time", []string{header, strings.Replace(created, `"us":1,`, "", 1)}, 2, []string{`"us"`, "missing", "whole number"}},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"slices"
+	"sort"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
@@ -28,8 +29,10 @@ type CheckedHistory struct {
 	Names     *id.Names
 	Ledger    *checkers.Ledger
 	snapshots []*snapshot
-	livedAt   uint64 // the index of the event behind that line
+	resumes   []eventLine // the events that follow a blank line or another line without an event, in order
 }
+
+type eventLine struct{ index, line uint64 }
 
 // Scene holds the key events before a violation, in columns of time, node and description.
 type Scene struct {
@@ -54,6 +57,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 		c.cross = checkers.NewCrossCheck(t)
 	}
 	for ctx.Err() == nil {
+		index, _ := in.Events()
 		line, err := in.Next()
 		if err == io.EOF {
 			break
@@ -61,6 +65,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 		if err != nil {
 			return nil, err
 		}
+		c.result.locate(index, uint64(in.LineNumber()))
 		c.take(line)
 	}
 	c.result.Stopped = ctx.Err() != nil && !in.Ended()
@@ -89,7 +94,6 @@ func (c *historyCheck) take(l history.Line) {
 		c.observer.observe(c.suite, l.Event)
 	case l.Live != nil:
 		c.result.Lived = true
-		c.result.livedAt, _ = c.in.Events()
 		c.suite.JudgeLive(l.Live.Core, l.Live.Bound, l.Live.Waits)
 		c.observer.notice(c.suite.Ledger(), c.suite.Verdicts(), nil)
 	case l.End != nil:
@@ -169,9 +173,16 @@ func (r *CheckedHistory) ExitStatus() int {
 
 // Line is the line of the file in which the event of that index stands: the header is the first.
 func (r *CheckedHistory) Line(index uint64) uint64 {
-	line := index + 2
-	if r.Lived && index >= r.livedAt {
-		line++
+	from := eventLine{index: 0, line: 2}
+	if i := sort.Search(len(r.resumes), func(i int) bool { return r.resumes[i].index > index }); i > 0 {
+		from = r.resumes[i-1]
 	}
-	return line
+	return from.line + index - from.index
+}
+
+// locate records the line of an event index, unless it follows from the lines before.
+func (r *CheckedHistory) locate(index, line uint64) {
+	if r.Line(index) != line {
+		r.resumes = append(r.resumes, eventLine{index, line})
+	}
 }

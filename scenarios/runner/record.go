@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,10 +10,11 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/textfile"
 )
 
-// Recording is a run that can be repeated event by event, also by a later version of this program: RECORDING.md is the
-// format. It holds no seed.
+// Recording is a run that can be repeated event by event, also by a later version of this program: docs/file-formats.md
+// has the format. It holds no seed.
 type Recording struct {
 	// Scenario is what was run, with its design in protocol and set lines and the schedule as choose lines.
 	Scenario *format.Scenario
@@ -171,24 +171,32 @@ func (r *Recording) AppendText(dst []byte) []byte {
 }
 
 // IsRecording tells whether a file is meant as a recording, by its first word.
-func IsRecording(src []byte) bool { return bytes.HasPrefix(src, []byte(recordingHead)) }
+func IsRecording(src []byte) bool {
+	text, err := textfile.Decode(src)
+	return err == nil && strings.HasPrefix(strings.TrimSpace(text), recordingHead)
+}
 
 // ParseRecording reads a recording; file is its name for errors, which are of type *format.SyntaxError.
 func ParseRecording(file string, src []byte) (*Recording, error) {
-	p := &recordingParser{file: file, lines: strings.Split(strings.TrimSuffix(string(src), "\n"), "\n")}
-	r := &Recording{Made: p.head()}
-	events := slices.IndexFunc(p.lines, func(l string) bool { return strings.HasPrefix(l, eventsWord+" ") })
+	text, err := textfile.Decode(src)
+	if err != nil {
+		return nil, &format.SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{textfile.Accepted}}
+	}
+	p := &recordingParser{file: file, lines: strings.Split(strings.TrimSuffix(text, "\n"), "\n")}
+	top := max(0, slices.IndexFunc(p.lines, func(l string) bool { return strings.TrimSpace(l) != "" })) + 1
+	r := &Recording{Made: p.head(top)}
+	events := slices.IndexFunc(p.lines, func(l string) bool { return strings.HasPrefix(strings.TrimSpace(l), eventsWord+" ") })
 	if p.err == nil && events < 0 {
 		p.fail(len(p.lines), "", "the recording has no events line", eventsWord+" N")
 	}
 	if p.err != nil {
 		return nil, p.err
 	}
-	s, err := format.Parse(file, []byte(strings.Join(p.lines[1:events], "\n")))
+	s, err := format.Parse(file, []byte(strings.Join(p.lines[top:events], "\n")))
 	if syntax, ok := err.(*format.SyntaxError); ok {
-		syntax.Line++ // the head stands above
+		syntax.Line += top // the head stands above
 		for _, m := range syntax.More {
-			m.Line++
+			m.Line += top
 		}
 		return nil, syntax
 	}
@@ -210,7 +218,7 @@ type recordingParser struct {
 // fail notes an error in a line, counted from 1.
 func (p *recordingParser) fail(line int, word, message string, want ...string) {
 	if p.err == nil {
-		p.err = &format.SyntaxError{File: p.file, Line: line, Word: word, Want: want, Message: message}
+		p.err = &format.SyntaxError{File: p.file, Line: line, Word: textfile.Clip(word), Want: want, Message: message}
 	}
 }
 
@@ -222,23 +230,23 @@ func (p *recordingParser) number(line int, word, text string) int {
 	return int(n)
 }
 
-// head reads the first line and answers how many deviations were recorded.
-func (p *recordingParser) head() int {
-	words := strings.Fields(p.lines[0])
+// head parses the header, on the given line, and returns the recorded number of choose lines.
+func (p *recordingParser) head(line int) int {
+	words := strings.Fields(p.lines[line-1])
 	switch {
 	case len(words) == 0 || words[0] != recordingHead:
-		p.fail(1, strings.Join(words[:min(len(words), 1)], ""), "not a recording of this version", recordingHead)
+		p.fail(line, strings.Join(words[:min(len(words), 1)], ""), "not a recording of this version", recordingHead)
 		return 0
 	case len(words) != 2 || !strings.HasPrefix(words[1], deviationsWord):
-		p.fail(1, strings.Join(words[1:], " "), "the number of deviations is missing", deviationsWord+"N")
+		p.fail(line, strings.Join(words[1:], " "), "the number of deviations is missing", deviationsWord+"N")
 		return 0
 	}
-	return p.number(1, words[1], words[1][len(deviationsWord):])
+	return p.number(line, words[1], words[1][len(deviationsWord):])
 }
 
 // hashes reads what stands from the events line on, which is the line of that index.
 func (p *recordingParser) hashes(events int) []uint32 {
-	count := strings.TrimSpace(strings.TrimPrefix(p.lines[events], eventsWord))
+	count := strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(p.lines[events]), eventsWord))
 	want := p.number(events+1, count, count)
 	var list []uint32
 	for i := events + 1; i < len(p.lines); i++ {
