@@ -1,31 +1,53 @@
 package main
 
 import (
+	"cmp"
+	"fmt"
 	"os"
 	"path/filepath"
 )
 
-// replace puts text in place of the file at once, or leaves it as it was.
-func replace(file, text string) error {
-	b, err := writeBeside(file)
+// replace atomically writes a file that the user named. It follows symbolic links.
+func replace(file, text string) error { return writeWhole(writeBeside, file, text) }
+
+// replaceEntry is replace for a name that mirrorsim chose in an output directory. A link of that name is replaced and not
+// followed, since it could lead to any file.
+func replaceEntry(file, text string) error { return writeWhole(temporaryFor, file, text) }
+
+func writeWhole(open func(string) (*beside, error), file, text string) error {
+	b, err := open(file)
+	if err == nil {
+		defer b.drop()
+		if _, err = b.WriteString(text); err == nil {
+			err = b.put()
+		}
+	}
 	if err != nil {
-		return err
+		return fmt.Errorf("cannot write %s: %w", file, reason(err))
 	}
-	defer b.drop()
-	if _, err := b.WriteString(text); err != nil {
-		return err
-	}
-	return b.put()
+	return nil
 }
 
-// beside is a file under way. It stands beside the one that it is to replace, under another name, until it is whole.
+// beside is an output in progress: a temporary file next to its destination, or a device or pipe that is written directly.
 type beside struct {
 	*os.File
-	file string
+	file string // the destination; empty for a device or pipe
 }
 
-// writeBeside makes an empty one in the directory of file.
+// writeBeside starts the output to a file that the user named.
 func writeBeside(file string) (*beside, error) {
+	if isStream(file) {
+		stream, err := os.OpenFile(file, os.O_WRONLY, 0)
+		return &beside{File: stream}, err
+	}
+	file, err := followLinks(file)
+	if err != nil {
+		return nil, err
+	}
+	return temporaryFor(file)
+}
+
+func temporaryFor(file string) (*beside, error) {
 	temp, err := os.CreateTemp(filepath.Dir(file), ".mirrorsim-*")
 	if err != nil {
 		return nil, err
@@ -33,9 +55,12 @@ func writeBeside(file string) (*beside, error) {
 	return &beside{temp, file}, nil
 }
 
-// put puts what was written in the file's place.
+// put completes the output and moves it to its destination.
 func (b *beside) put() error {
-	if err := b.Close(); err != nil {
+	if b.file == "" {
+		return b.Close()
+	}
+	if err := cmp.Or(b.Sync(), b.Close()); err != nil {
 		return err
 	}
 	mode := os.FileMode(0o644) // of a new file; a temporary one is its owner's alone
@@ -50,6 +75,8 @@ func (b *beside) put() error {
 
 // drop removes what was written, unless it was put in place.
 func (b *beside) drop() {
-	b.Close()
-	os.Remove(b.Name())
+	_ = b.Close()
+	if b.file != "" {
+		_ = os.Remove(b.Name())
+	}
 }

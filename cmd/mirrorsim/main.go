@@ -84,7 +84,7 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 ` + exitStatusHelp,
 		Args:              cobra.ArbitraryArgs, // so that commandMissing sees them
 		RunE:              commandMissing,
-		PersistentPreRunE: nothingEmpty,
+		PersistentPreRunE: checkCommandLine,
 		Version:           version(),
 		SilenceErrors:     true,
 		SilenceUsage:      true,
@@ -104,6 +104,21 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 	root.SetFlagErrorFunc(flagError)
 	refuseUnknown(root)
 	return root
+}
+
+// checkCommandLine runs before every command.
+func checkCommandLine(c *cobra.Command, args []string) error {
+	if err := nothingEmpty(c, args); err != nil {
+		return err
+	}
+	// Commands allocate per job. Results do not depend on the number of jobs, so an absurd one is lowered and not refused.
+	const maxJobs = 1024
+	if jobs, err := c.Flags().GetInt("jobs"); err == nil && jobs > maxJobs {
+		if err := c.Flags().Set("jobs", fmt.Sprint(maxJobs)); err != nil {
+			return err
+		}
+	}
+	return distinctOutputs(c, args)
 }
 
 // errorReport is an error of the input as JSON, schema mirrorsim.error/1.

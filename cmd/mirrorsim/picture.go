@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mirrorsim/scenarios/runner"
@@ -23,18 +24,19 @@ func (f *runFlags) pictures(x *source, r *runner.Result) ([]string, error) {
 		}
 	}
 	var files []string
-	taken := map[string]int{}
+	taken := []string{x.name, f.recordTo, f.historyTo, f.reportTo}
 	for _, p := range r.Pictures {
 		name := fileName(x.scenario.Name + " " + p.Object)
-		if taken[name]++; taken[name] > 1 {
-			name += fmt.Sprint("-", taken[name])
+		file := filepath.Join(dir, name+".html")
+		for n := 2; slices.ContainsFunc(taken, func(other string) bool { return sameFile(file, other) }); n++ {
+			file = filepath.Join(dir, fmt.Sprint(name, "-", n, ".html"))
 		}
+		taken = append(taken, file)
 		var page strings.Builder
 		if err := p.Write(&page); err != nil {
 			return nil, err
 		}
-		file := filepath.Join(dir, name+".html")
-		if err := replace(file, page.String()); err != nil {
+		if err := replaceEntry(file, page.String()); err != nil {
 			return nil, err
 		}
 		files = append(files, file)

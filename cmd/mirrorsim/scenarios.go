@@ -303,6 +303,9 @@ func fmtCommand(asJSON *bool) *cobra.Command {
 			l := listing{Schema: "mirrorsim.scenarios/1"}
 			for _, file := range args { // all are parsed before one is written
 				src, err := read(file, "a scenario file")
+				if err == nil && write {
+					err = rewritable(file, src)
+				}
 				if err != nil {
 					return err
 				}

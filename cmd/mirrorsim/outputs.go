@@ -1,0 +1,105 @@
+package main
+
+import (
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// The flags that name a file or directory, in any command.
+var (
+	inputFlags  = []string{"replay", "source", "mirror"}
+	outputFlags = []string{"resume", "record", "history", "report", "out", "pictures"}
+)
+
+// distinctOutputs refuses a command line on which an output is the same file as an input or another output.
+func distinctOutputs(c *cobra.Command, args []string) error {
+	type use struct{ path, role string }
+	var used []use
+	for _, arg := range args {
+		if isFile(arg) {
+			used = append(used, use{arg, "the input " + arg})
+		}
+	}
+	for _, name := range slices.Concat(inputFlags, outputFlags) {
+		if !c.Flags().Changed(name) {
+			continue
+		}
+		path := c.Flags().Lookup(name).Value.String()
+		if slices.Contains(outputFlags, name) && !isStream(path) {
+			if i := slices.IndexFunc(used, func(u use) bool { return sameFile(path, u.path) }); i >= 0 {
+				return wrongValue(name, path, "would overwrite "+used[i].role, "a different path")
+			}
+			if writesTo(c.OutOrStdout(), path) || writesTo(c.ErrOrStderr(), path) {
+				return wrongValue(name, path, "would overwrite the command's redirected output", "a different path")
+			}
+		}
+		used = append(used, use{path, "the --" + name + " file " + path})
+	}
+	return nil
+}
+
+// isStream reports whether path is a device or a pipe, which is written to and never replaced.
+func isStream(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
+}
+
+func writesTo(w io.Writer, path string) bool {
+	f, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	a, errA := f.Stat()
+	b, errB := os.Stat(path)
+	return errA == nil && errB == nil && os.SameFile(a, b)
+}
+
+// sameFile reports whether two paths lead to one file, or will once it is created.
+func sameFile(a, b string) bool {
+	if sameExisting(a, b) {
+		return true
+	}
+	a, errA := followLinks(a)
+	b, errB := followLinks(b)
+	if errA != nil || errB != nil || !sameExisting(filepath.Dir(a), filepath.Dir(b)) {
+		return false
+	}
+	a, b = filepath.Base(a), filepath.Base(b)
+	ignoresCase := runtime.GOOS == "darwin" || runtime.GOOS == "windows"
+	return a == b || ignoresCase && strings.EqualFold(a, b)
+}
+
+func sameExisting(a, b string) bool {
+	x, errA := os.Stat(a)
+	y, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(x, y)
+}
+
+// followLinks returns the path that a write to path reaches. Unlike with filepath.EvalSymlinks, the file need not exist.
+// It never cleans an unresolved path, because "link/.." is not ".".
+func followLinks(path string) (string, error) {
+	const maxLinks = 40
+	for range maxLinks {
+		dir, name := filepath.Split(path)
+		dir, err := filepath.EvalSymlinks(dir + ".")
+		if err != nil {
+			return "", err
+		}
+		path = filepath.Join(dir, name)
+		target, err := os.Readlink(path)
+		if err != nil {
+			return path, nil // not a link
+		}
+		if path = target; !filepath.IsAbs(target) {
+			path = dir + string(filepath.Separator) + target
+		}
+	}
+	return "", errors.New("too many levels of symbolic links")
+}

@@ -1,0 +1,111 @@
+//go:build unix
+
+package main
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// spellings creates links to a file of the current directory and returns paths that lead to it.
+func spellings(t *testing.T, file string) []string {
+	t.Helper()
+	noError(t, os.MkdirAll("a/b", 0o755))
+	for link, target := range map[string]string{"here": ".", "deep": "a/b", "soft": file, "a/chain": "../soft"} {
+		noError(t, os.Symlink(target, link))
+	}
+	abs, err := filepath.Abs(file)
+	noError(t, err)
+	return []string{file, abs, "a/../" + file, "here/" + file, "deep/../../" + file, "./soft", "a/chain"}
+}
+
+func TestOutputNeverOverwritesInput(t *testing.T) {
+	inInputs(t)
+	const file = "overwritten.scn"
+	before := contentOf(t, file)
+	noError(t, os.Link(file, "hard"))
+	for _, path := range append(spellings(t, file), "./hard") {
+		for _, line := range []string{
+			"run IN --history OUT", "run IN --record OUT", "run IN --report OUT", "run --replay IN --history OUT",
+			"run --replay IN --report OUT", "shrink IN -o OUT", "explore IN -o OUT",
+		} {
+			wantExit(t, 2, strings.NewReplacer("IN", file, "OUT", path).Replace(line), "would overwrite")
+			wantExit(t, 2, strings.NewReplacer("IN", path, "OUT", file).Replace(line), "would overwrite")
+		}
+	}
+	if contentOf(t, file) != before {
+		t.Error("the input changed")
+	}
+	wantExit(t, 0, "run F1 --record F1", "") // a built-in scenario is not a file
+}
+
+func TestOutputsNeverShareAFile(t *testing.T) {
+	inInputs(t)
+	for _, path := range spellings(t, "new") {
+		wantExit(t, 2, "run F1 --record new --history "+path, "would overwrite")
+		wantExit(t, 2, "run F1 --report new --record "+path, "would overwrite")
+	}
+	stdout, err := os.OpenFile("new", os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) // fails if a refused command wrote it
+	noError(t, err)
+	if code := execute(t.Context(), []string{"run", "F1", "--history", "new"}, stdout, io.Discard); code != exitBadInput {
+		t.Errorf("--history new > new: exit %d", code)
+	}
+	noError(t, stdout.Close())
+}
+
+func TestEveryPathFlagIsChecked(t *testing.T) {
+	for commands := []*cobra.Command{rootCommand(new(bool))}; len(commands) > 0; commands = commands[1:] {
+		commands = append(commands, commands[0].Commands()...)
+		commands[0].Flags().VisitAll(func(f *pflag.Flag) {
+			kind, _ := pflag.UnquoteUsage(f)
+			if slices.Contains([]string{"FILE", "DIR", "PATH"}, kind) && !slices.Contains(slices.Concat(inputFlags, outputFlags), f.Name) {
+				t.Errorf("%s --%s is in neither inputFlags nor outputFlags", commands[0].Name(), f.Name)
+			}
+		})
+	}
+}
+
+func TestOnlyLinksThatTheUserNamedAreFollowed(t *testing.T) {
+	inInputs(t)
+	noError(t, os.Symlink("target", "link"))
+	noError(t, replace("link", "first"))
+	noError(t, replaceEntry("link", "second"))
+	if target, link := contentOf(t, "target"), contentOf(t, "link"); target != "first" || link != "second" {
+		t.Errorf("target has %q, link has %q", target, link)
+	}
+	noError(t, os.Symlink("loop", "loop"))
+	wantExit(t, 2, "run F1 --record loop", "symbolic links")
+}
+
+func TestPipeIsWrittenNotReplaced(t *testing.T) {
+	inInputs(t)
+	noError(t, syscall.Mkfifo("pipe", 0o600))
+	pipe, err := os.OpenFile("pipe", os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	noError(t, err)
+	wantExit(t, 0, "run overwritten.scn --record pipe", "") // fits in the pipe's buffer
+	got, err := io.ReadAll(pipe)
+	noError(t, err)
+	noError(t, pipe.Close())
+	if !isStream("pipe") || !strings.HasPrefix(string(got), "mirrorsim.recording/1") {
+		t.Errorf("still a pipe: %t; read %q", isStream("pipe"), got)
+	}
+}
+
+func TestFmtWritesNothingIfOneFileIsCompressed(t *testing.T) {
+	inInputs(t)
+	const untidy = "scenario   x"
+	saveAs(t, "x.scn", untidy)
+	saveAs(t, "x.scn.gz", gzipped(t, untidy))
+	wantExit(t, 2, "scenarios fmt -w x.scn x.scn.gz", "gzip")
+	if contentOf(t, "x.scn") != untidy {
+		t.Error("x.scn was rewritten")
+	}
+}
