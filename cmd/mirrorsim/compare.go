@@ -22,6 +22,7 @@ type compareFlags struct {
 	count, jobs int
 	level       string
 	markdown    bool
+	verbose     bool
 	json        *bool
 }
 
@@ -37,17 +38,18 @@ func compareCommand(asJSON *bool) *cobra.Command {
 	f := &compareFlags{json: asJSON}
 	c := &cobra.Command{
 		Use:   "compare",
-		Short: "Run the same generated scenarios under several designs, and print what falls under each",
-		Long: "compare runs the generated scenario of every seed from --seed-start on under each of several designs, and prints for\n" +
-			"each property and design in how many runs it holds, in how many it is violated, with the smallest seed and what that\n" +
-			"violates, and in how many it is not promised. The designs are the revisions of --protocols; or with --decision NAME\n" +
-			"every option of that decision, or with --stop-orders every order of the five steps of a stop, each put into\n" +
-			"--protocol, which is hardened unless said. --set is put into all of them.\n\n" +
-			"It also prints what an operator feels: the median and the mean virtual time of a stop and of a failback, and the records\n" +
-			"that are copied again. Runs are made as sweep makes them; nothing is shrunk. Ctrl-C prints what was done.\n\n" +
-			"Exit status: 0 all designs hold, 1 something is violated under one of them (which one is in the table and in the JSON:\n" +
-			"a design that falls is no error of the command), 2 bad input, 3 internal error, 4 unknown: it was stopped, or the\n" +
-			"faults are beyond the budget.",
+		Short: "Compare revisions or options on the same generated scenarios",
+		Long: `Run the same seeds under several protocol designs, and print a table of the properties that each one violates,
+its failover and failback times, and the records that it copies twice. Choose what to compare:
+
+  --protocols A,B    revisions (the default)
+  --decision NAME    every option of one decision, applied to --protocol
+  --stop-orders      all 120 orders of the stop sequence, applied to --protocol
+
+--set applies to every design. Failures are not minimized. Ctrl-C prints the results so far.
+
+Exit status: 0 every design passed, 1 some design violated a property, 2 bad input, 3 internal error,
+4 inconclusive (interrupted, or outside the fault model).`,
 		Example: "  mirrorsim compare --protocols add-remove,start-stop,aligned,hardened --count 300 --faults swarm\n" +
 			"  mirrorsim compare --decision marker --faults light --markdown\n  mirrorsim compare --stop-orders --faults light --json",
 		Args: arguments(0, 0),
@@ -56,15 +58,16 @@ func compareCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.design.add(c, comparedBase)
-	c.Flags().StringVar(&f.protocols, "protocols", "", "`REVISIONS` with commas between them (default "+comparedRevisions+")")
+	c.Flags().StringVar(&f.protocols, "protocols", "", "comma-separated `REVISIONS` to compare (default "+comparedRevisions+")")
 	c.Flags().StringVar(&f.decision, "decision", "", "compare the options of this decision, by `NAME` or id, in --protocol")
-	c.Flags().BoolVar(&f.stopOrders, "stop-orders", false, "compare the orders of the steps of a stop in --protocol")
+	c.Flags().BoolVar(&f.stopOrders, "stop-orders", false, "compare the orders of the stop sequence in --protocol")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", 0,
-		fmt.Sprintf("how many seeds of each design (default %d, of --stop-orders %d)", comparedSeeds, comparedOrders))
-	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")
+		fmt.Sprintf("seeds per design (default %d, or %d with --stop-orders)", comparedSeeds, comparedOrders))
+	c.Flags().IntVar(&f.jobs, "jobs", 0, "parallel runs (default one per core)")
 	addFaults(c, &f.level, "")
-	c.Flags().BoolVar(&f.markdown, "markdown", false, "print Markdown instead of text")
+	c.Flags().BoolVar(&f.markdown, "markdown", false, "print the full comparison as Markdown")
+	c.Flags().BoolVar(&f.verbose, "verbose", false, "print every property, and an example of each violation")
 	c.PreRun = func(c *cobra.Command, _ []string) {
 		if !c.Flags().Changed("count") {
 			if f.count = comparedSeeds; f.stopOrders {
@@ -122,14 +125,14 @@ func (f *compareFlags) excludes() error {
 	one := f.decision != "" || f.stopOrders
 	switch {
 	case f.decision != "" && f.stopOrders:
-		return together("stop-orders", "--decision says another thing to compare", "--decision NAME", "--stop-orders")
+		return together("stop-orders", "cannot be combined with --decision", "--decision NAME", "--stop-orders")
 	case one && f.protocols != "":
-		return together("protocols", "the designs themselves, which --decision and --stop-orders make of one",
-			"with --decision and --stop-orders: --protocol, the one design that they change")
+		return together("protocols", "cannot be combined with --decision or --stop-orders",
+			"--protocol REVISION, to choose the revision that they change")
 	case !one && f.design.revision != "":
-		return together("protocol", "the design that --decision and --stop-orders change", "without them: --protocols, the designs that are compared")
+		return together("protocol", "needs --decision or --stop-orders", "--protocols A,B, to compare revisions")
 	case f.markdown && *f.json:
-		return together("markdown", "--json is another form", "--markdown", "--json")
+		return together("markdown", "cannot be combined with --json", "--markdown", "--json")
 	}
 	return nil
 }
@@ -158,8 +161,10 @@ func (f *compareFlags) run(ctx context.Context, out, diag io.Writer) error {
 		printJSON(out, rep)
 	case f.markdown:
 		fmt.Fprint(out, rep.Markdown())
-	default:
+	case f.verbose:
 		fmt.Fprint(out, rep.Text())
+	default:
+		fmt.Fprint(out, rep.Summary())
 	}
 	if code := rep.ExitStatus(); code != 0 {
 		return status(code)

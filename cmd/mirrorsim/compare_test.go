@@ -2,6 +2,8 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -21,7 +23,8 @@ func TestCompareForms(t *testing.T) {
 		len(rep.Columns) != 2 {
 		t.Fatalf("exit status %d, %+v%s", code, rep, diag)
 	}
-	_, text, _ := command(args...)
+	_, text, _ := command(append(args, "--verbose")...)
+	_, brief, _ := command(args...)
 	_, page, _ := command(append(args, "--markdown")...)
 	fallen := 0
 	for i, c := range rep.Columns {
@@ -33,6 +36,9 @@ func TestCompareForms(t *testing.T) {
 				continue
 			}
 			fallen++
+			if cell := fmt.Sprintf(`(?m)^  %s .* %d \(seed %d\)`, x.ID, x.Violated, *x.Seed); !regexp.MustCompile(cell).MatchString(brief) {
+				t.Errorf("no match for %s in\n%s", cell, brief)
+			}
 			r := reportOf(t, x.Reproduce)
 			var says []string
 			for _, v := range r.Violations {
@@ -77,8 +83,8 @@ func TestCompareOneDecision(t *testing.T) {
 func TestCompareDefaults(t *testing.T) {
 	sweeps(t)
 	code, out, diag := command("compare", "--stop-orders", "--protocol", "start-stop", "--seed-start", "3", "--count", "1")
-	const head = "compare: 120 orders of the steps of a stop, seeds 3 to 3, faults none, base --protocol start-stop\n"
-	if code != 0 && code != 1 || !strings.Contains(out, head) {
+	const head = "Comparison of 120 orders of the stop sequence, seeds 3 to 3, faults none, base --protocol start-stop\n"
+	if code != 0 && code != 1 || !strings.Contains(out, head) || strings.Count(out, "\n") > 50 {
 		t.Errorf("exit status %d: %s%s", code, out, diag)
 	}
 	for _, x := range []struct{ args, want string }{{"", "200"}, {"--stop-orders", "10"}, {"--stop-orders --count=7", "7"}} {
@@ -99,18 +105,18 @@ func TestBadInputOfCompare(t *testing.T) {
 		want []string
 	}{
 		{"--protocols newest", []string{"newest", "add-remove", "hardened"}},
-		{"--protocols aligned,aligned", []string{"--protocols aligned,aligned", "stands there twice"}},
+		{"--protocols aligned,aligned", []string{"--protocols aligned,aligned", "listed twice"}},
 		{"--protocols aligned,", []string{"--protocols", "empty"}},
 		{"--protocol aligned", []string{"--protocols"}},
 		{"--decision D99", []string{"D99", "marker"}},
 		{"--decision stop-order", []string{"--stop-orders"}},
-		{"--decision D1 --stop-orders", []string{"another thing to compare"}},
-		{"--decision D1 --protocols aligned", []string{"--protocol, the one"}},
+		{"--decision D1 --stop-orders", []string{"combined with --decision"}},
+		{"--decision D1 --protocols aligned", []string{"--protocol REVISION"}},
 		{"--decision D1 --protocol newest", []string{"newest", "hardened"}},
 		{"--count 0", []string{"--count 0", "from 1"}},
 		{"--jobs -1", []string{"--jobs -1"}},
 		{"--faults heavy", []string{"heavy", "swarm"}},
-		{"--markdown --json", []string{"another form"}},
+		{"--markdown --json", []string{"combined with --json"}},
 		{"F1", []string{"compare"}},
 	} {
 		t.Run(c.args, func(t *testing.T) {

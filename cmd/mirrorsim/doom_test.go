@@ -118,7 +118,6 @@ func TestBadInputOfDoom(t *testing.T) {
 		{[]string{"doom", "F99"}, []string{"F99", "F1"}},
 		{[]string{"shrink", "F4", "--doom"}, []string{"--doom", "-o FILE", "--json"}},
 		{[]string{"sweep", "--doom", "--no-shrink"}, []string{"--doom", "--no-shrink"}},
-		{[]string{"sweep", "--doom", "--resume", "x"}, []string{"--doom", "--resume"}},
 	} {
 		t.Run(strings.Join(c.args, " "), func(t *testing.T) {
 			code, out, diag := command(c.args...)
@@ -150,7 +149,7 @@ func TestDoomOfShrunk(t *testing.T) {
 	}
 	_, out, _ = command("sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none", "--seed-start", "10", "--count", "1",
 		"--shrink-runs", "60", "--doom")
-	if !strings.Contains(out, "Where it was lost:\n") {
+	if !strings.Contains(out, "Point of no return:\n") {
 		t.Errorf("it does not say where it was lost:\n%s", out)
 	}
 }

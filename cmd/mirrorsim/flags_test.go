@@ -43,6 +43,10 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"run", "pictures", "no-such", "a directory that exists"},
 	{"scenarios verify", "seeds", "-1", "a whole number from 0"},
 	{"sweep", "resume", "no/such/x.jsonl", "a directory that exists"},
+	{"sweep", "shard", "4/4", "I from 0 to N-1"},
+	{"sweep", "duration", "10", "such as 90s"},
+	{"sweep", "report", "no/such/dir", "a directory that exists"},
+	{"merge", "report", "no/such/dir", "a directory that exists"},
 	{"sweep", "shrink-runs", "-1", "a whole number from 0"},
 	{"compare", "protocols", "first,hardend", "perhaps hardened is meant"},
 	{"compare", "decision", "markr", "perhaps marker is meant"},
@@ -86,7 +90,7 @@ func besides(t *testing.T, command, flag string) []string {
 		return []string{"F1", "--story"}
 	}
 	return map[string][]string{"run": {"F1"}, "scenarios run": {"F1"}, "scenarios verify": {"F1"}, "explore": {"F1"}, "doom": {"F1"},
-		"shrink": {"F1"}, "check": {"-"}, "scenarios fmt": {"x.scn"}}[command]
+		"shrink": {"F1"}, "check": {"-"}, "merge": {"x.json"}, "scenarios fmt": {"x.scn"}}[command]
 }
 
 // leaves are all commands that do something, by their names.

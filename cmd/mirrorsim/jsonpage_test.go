@@ -105,7 +105,7 @@ func (p printed) fields(x *ast.TypeSpec) (list []*ast.Field) {
 
 func jsonName(f *ast.Field) (name string, optional bool) {
 	name, rest, _ := strings.Cut(reflect.StructTag(strings.Trim(f.Tag.Value, "`")).Get("json"), ",")
-	return name, rest == "omitempty"
+	return name, rest == "omitempty" || rest == "omitzero"
 }
 
 // jsonType says of a Go type what it is in JSON, and which struct it is made of, if any.

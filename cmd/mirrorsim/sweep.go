@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -25,53 +27,60 @@ type sweepFlags struct {
 	doom        bool
 	faultsEnd   bool
 	resume      string
-	json        *bool
+	shard       string
+	duration    string
+	countGiven  bool
+	output      sweepOutput
 }
 
 // sweepShrinkRuns is how many runs a sweep takes to shrink one failure, unless said.
 const sweepShrinkRuns = 600
 
 func sweepCommand(asJSON *bool) *cobra.Command {
-	f := &sweepFlags{json: asJSON}
+	f := &sweepFlags{}
 	c := &cobra.Command{
 		Use:   "sweep",
-		Short: "Run many generated scenarios under faults, and group and shrink what fails",
-		Long: "sweep runs the generated scenario of every seed from --seed-start on: a topology, clients, failovers and failbacks,\n" +
-			"and faults of that level. 5 % of the seeds and every failing one are run twice and compared. Failures are grouped\n" +
-			"by their property and the last points of the protocol before them; one of each group is shrunk. Ctrl-C stops at\n" +
-			"once and reports what was done. What comes out does not depend on --jobs. Several revisions, as in\n" +
-			"--protocol add-remove,aligned, are dealt over the seeds, one after the other.\n\n" +
-			"Under swarm faults each seed is dealt one of five strategies, which the report compares: faults of every kind equally\n" +
-			"often, by weights of the run's own, half of the kinds switched off, nodes that work by changing priorities, and faults\n" +
-			"at points of the protocol only. All stay within what the properties are promised for. beyond is swarm beyond that:\n" +
-			"no run holds then, at best it is not promised.\n\n" +
-			"A sweep of 500 runs or more under faults also runs its first seeds with one option changed for the worse, the canary,\n" +
-			"until that is found; and under swarm faults one of 2,000 runs or more must hit every state transition, crashes between\n" +
-			"all steps of a stop, and every kind of fault in every state that matters, at least 20 times in 2,000 runs.\n\n" +
-			"With --resume FILE each 1,000 seeds are noted in the file when they are done; the same command goes on from there after an\n" +
-			"interruption, and reports on all of them. A program that was built of other sources refuses the file.\n\n" +
-			"Exit status: 0 all holds, 1 something is violated, 2 bad input, 3 internal error, 4 unknown: the sweep was stopped or is\n" +
-			"beyond the budget, a property had no occasion to fail, the canary was not found, or the runs did not meet what they must.",
-		Example: "  mirrorsim sweep --count 20000 --faults swarm --protocol hardened --resume soak.jsonl\n  mirrorsim sweep --count 2000 --faults light\n  mirrorsim sweep --count 200 --faults swarm --protocol start-stop --json\n" +
-			"  mirrorsim sweep --count 2000 --faults swarm --protocol add-remove,start-stop,aligned --no-shrink",
+		Short: "Run many generated scenarios, then group and minimize the failures",
+		Long: `Run one generated scenario per seed: clusters, clients, failovers, failbacks and faults. Failures are grouped by
+cause, and one example of each group is minimized. Ctrl-C prints the results so far.
+
+Fault levels:
+  none     occasional message delays only
+  light    delays, broker crashes and a network partition
+  swarm    every kind of fault in the fault model
+  beyond   swarm, plus power losses that can destroy acknowledged records; never counts as a pass
+
+A sweep with faults also checks its own coverage and, from 500 seeds, that it catches a planted bug (the canary).
+Several revisions (--protocol add-remove,aligned) take the seeds in turn. See docs/sweeps.md.
+
+Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
+4 inconclusive (interrupted, too little coverage, canary missed, or outside the fault model).`,
+		Example: `  mirrorsim sweep --faults light --protocol hardened
+  mirrorsim sweep --faults swarm --protocol aligned --report failures
+  mirrorsim sweep --faults swarm --protocol hardened --seed-start random --duration 10m --resume soak.jsonl
+  mirrorsim sweep --faults swarm --count 20000 --shard 0/2 --json > shard-0.json`,
 		Args: arguments(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("no-shrink") && c.Flags().Changed("shrink-runs") {
-				return together("no-shrink", "--shrink-runs says how far to shrink", "--no-shrink", "--shrink-runs N")
+				return together("no-shrink", "cannot be combined with --shrink-runs", "--no-shrink", "--shrink-runs N")
 			}
+			f.countGiven = c.Flags().Changed("count")
 			return interruptible(c, f.run)
 		},
 	}
 	f.design.add(c, runner.DefaultRevision)
-	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
-	c.Flags().IntVar(&f.count, "count", 500, "how many seeds")
-	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")
+	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`, or random")
+	c.Flags().IntVar(&f.count, "count", 500, "number of seeds, over all shards; with --duration there is no limit unless given")
+	c.Flags().StringVar(&f.duration, "duration", "", "start no more seeds after this `TIME`, such as 90s or 2h")
+	c.Flags().StringVar(&f.shard, "shard", "", "run only shard `I/N` of the seeds, with I from 0; see mirrorsim merge")
+	f.output.add(c, asJSON)
+	c.Flags().IntVar(&f.jobs, "jobs", 0, "parallel runs (default one per core)")
 	addFaults(c, &f.level, "")
-	c.Flags().IntVar(&f.shrink, "shrink-runs", sweepShrinkRuns, "most runs to shrink one failure of each group with")
-	c.Flags().StringVar(&f.resume, "resume", "", "note every 1,000 seeds in this `FILE`, and go on behind those that it has from before")
-	c.Flags().BoolVar(&f.doom, "doom", false, "say of each failure that was shrunk where it was lost, as mirrorsim doom does")
+	c.Flags().IntVar(&f.shrink, "shrink-runs", sweepShrinkRuns, "maximum runs spent minimizing each group")
+	c.Flags().StringVar(&f.resume, "resume", "", "save progress in `FILE`, and continue from it if it exists")
+	c.Flags().BoolVar(&f.doom, "doom", false, "find the point of no return of each minimized failure, like mirrorsim doom")
 	addFaultsEnd(c, &f.faultsEnd, "with --doom: ")
-	c.Flags().Bool("no-shrink", false, "do not shrink failures")
+	c.Flags().Bool("no-shrink", false, "do not minimize failures")
 	c.PreRun = func(c *cobra.Command, _ []string) {
 		if off, _ := c.Flags().GetBool("no-shrink"); off {
 			f.shrink = 0
@@ -82,24 +91,57 @@ func sweepCommand(asJSON *bool) *cobra.Command {
 
 // parse reads the flags.
 func (f *sweepFlags) parse() (o sweep.SweepOptions, err error) {
-	if o.Start, o.Level, err = parseSeeds(f.start, f.level, f.count); err != nil {
+	if err = f.parseRange(&o); err != nil {
 		return o, err
 	}
-	if err = cmp.Or(fromLeast("jobs", f.jobs, 0), fromLeast("shrink-runs", f.shrink, 0), creatable("resume", f.resume)); err != nil {
+	if err = cmp.Or(fromLeast("jobs", f.jobs, 0), fromLeast("shrink-runs", f.shrink, 0), creatable("resume", f.resume),
+		f.output.check(f.resume)); err != nil {
 		return o, err
 	}
 	if f.doom && f.shrink == 0 {
-		return o, together("doom", "it is said of failures that were shrunk", "without --no-shrink and --shrink-runs 0")
-	}
-	if f.doom && f.resume != "" {
-		return o, together("doom", "what --resume notes has no runs that could be continued", "--doom", "--resume FILE")
+		return o, together("doom", "needs minimized failures", "--doom without --no-shrink or --shrink-runs 0")
 	}
 	if f.faultsEnd && !f.doom {
 		return o, endWithoutDoom()
 	}
-	o.Count, o.Jobs, o.Shrink, o.Doom, o.FaultsEnd = f.count, f.jobs, f.shrink, f.doom, f.faultsEnd
+	o.Jobs, o.Shrink, o.Doom, o.FaultsEnd = f.jobs, f.shrink, f.doom, f.faultsEnd
 	o.Designs, err = designsOf("protocol", f.design.revision, f.design.sets)
 	return o, err
+}
+
+// parseRange reads the flags that select the seeds.
+func (f *sweepFlags) parseRange(o *sweep.SweepOptions) (err error) {
+	start := f.start
+	if o.RandomStart = start == "random"; o.RandomStart {
+		start = "0"
+	}
+	if o.Start, o.Level, err = parseSeeds(start, f.level, f.count); err != nil {
+		return err
+	}
+	if f.duration != "" {
+		if o.Duration, err = time.ParseDuration(f.duration); err != nil || o.Duration <= 0 {
+			return wrongValue("duration", f.duration, "not a positive duration", "a time such as 90s, 10m or 2h")
+		}
+	}
+	if f.duration == "" || f.countGiven {
+		o.Count = f.count
+	}
+	if f.shard == "" {
+		return nil
+	}
+	index, count, _ := strings.Cut(f.shard, "/")
+	i, errIndex := strconv.Atoi(index)
+	n, errCount := strconv.Atoi(count)
+	switch {
+	case errIndex != nil || errCount != nil || i < 0 || i >= n:
+		return wrongValue("shard", f.shard, "not a shard", "I/N with I from 0 to N-1, such as 0/4")
+	case o.Count > 0 && n > o.Count:
+		return wrongValue("shard", f.shard, "more shards than seeds", "fewer shards", "a larger --count")
+	case o.RandomStart && n > 1:
+		return wrongValue("seed-start", f.start, "each shard would draw a different start", "the same number for every --shard")
+	}
+	o.Shard = sweep.Shard{Index: i, Count: n}
+	return nil
 }
 
 // designsOf are the designs of a flag's value: revisions with commas between them, each with the same decisions chosen. Without a
@@ -108,7 +150,7 @@ func designsOf(flag, value string, sets []string) (list []*runner.Design, err er
 	var seen []string
 	for revision := range strings.SplitSeq(value, ",") {
 		if slices.Contains(seen, revision) || revision == "" && value != "" {
-			return nil, wrongValue(flag, value, fmt.Sprintf("%q is empty or stands there twice", revision), "revisions with commas between them, each once")
+			return nil, wrongValue(flag, value, fmt.Sprintf("%q is empty or listed twice", revision), "a comma-separated list of distinct revisions")
 		}
 		seen = append(seen, revision)
 		d, err := runner.Choose(&format.Scenario{}, revision, sets)
@@ -120,7 +162,7 @@ func designsOf(flag, value string, sets []string) (list []*runner.Design, err er
 	return list, nil
 }
 
-// sweep sweeps, in blocks that are noted in a file where one is given.
+// sweep runs the sweep, with a resume file if one is given.
 func (f *sweepFlags) sweep(ctx context.Context, o sweep.SweepOptions) (*sweep.SweepReport, error) {
 	if f.resume != "" {
 		return sweep.Soak(ctx, o, f.resume)
@@ -133,7 +175,19 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	bar := newBar(diag, o.Count, "sweep")
+	bar := newBar(io.Discard, 1, "") // until the number of runs is known
+	o.Started = func(start uint64, resumed, runs int) {
+		if o.RandomStart {
+			fmt.Fprintf(diag, "Using --seed-start %d\n", start)
+		}
+		if resumed > 0 && !*f.output.json {
+			fmt.Fprintf(diag, "Resuming %s after run %d\n", f.resume, resumed)
+		}
+		if runs -= resumed; runs <= 0 {
+			runs = -1 // a spinner
+		}
+		bar = newBar(diag, runs, "sweep")
+	}
 	failed := 0
 	o.Each = func(_ uint64, r *runner.Result) {
 		if r.Violated() {
@@ -143,20 +197,12 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 		bar.Add(1)
 	}
 	o.Shrinking = func(group, groups int) {
-		bar.Describe(fmt.Sprintf("shrinking failure %d of %d", group, groups))
+		bar.Describe(fmt.Sprintf("minimizing group %d of %d", group, groups))
 	}
 	rep, err := f.sweep(ctx, o)
 	bar.Exit()
 	if err != nil {
 		return err
 	}
-	if *f.json {
-		printJSON(out, rep)
-	} else {
-		printSweep(out, rep, o.Designs)
-	}
-	if code := rep.ExitStatus(); code != 0 {
-		return status(code)
-	}
-	return nil
+	return f.output.write(out, diag, rep)
 }

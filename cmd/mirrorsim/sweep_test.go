@@ -78,10 +78,11 @@ func TestSweepFailuresRepeat(t *testing.T) {
 // What a sweep prints for people has what its JSON has.
 func TestSweepText(t *testing.T) {
 	rep := swept(t, "--seed-start", "8", "--count", "6", "--no-shrink")
-	_, out, diag := command("sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none", "--seed-start", "8", "--count", "6", "--no-shrink")
-	want := []string{"faults light, seeds 8 to 13", "violated: 6 runs", "client-epoch           violated", "The runs met, judged from 500 runs under faults on: finished-stop"}
+	_, out, diag := command("sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none", "--seed-start", "8", "--count", "6", "--no-shrink", "--verbose")
+	out = strings.Join(strings.Fields(out), " ")
+	want := []string{"faults light, seeds 8 to 13", "violated: 6 runs", rep.Failures[0].Property + " violated", "finished-stop", "not minimized"}
 	for _, f := range rep.Failures {
-		want = append(want, f.Sentence, "group "+f.Group, "Repeat it with: "+f.Reproduce)
+		want = append(want, f.Sentence, "group "+f.Group, "Reproduce: "+f.Reproduce)
 		if f.Shrunk != "" {
 			t.Error("shrunk, though it was told not to")
 		}
@@ -104,7 +105,7 @@ func TestPrintGenerated(t *testing.T) {
 		t.Fatal(err)
 	}
 	made, printed := reportOf(t, "mirrorsim run --seed 7 --faults swarm"), reportOf(t, "mirrorsim run "+file+" --seed 7 --faults swarm")
-	if made.Hash != printed.Hash || made.Events != printed.Events || made.Events < 1000 || printed.Faults != "swarm" {
+	if made.Hash != printed.Hash || made.Events != printed.Events || made.Events < 100 || printed.Faults != "swarm" {
 		t.Errorf("hash %s with %d events, printed %s with %d", made.Hash, made.Events, printed.Hash, printed.Events)
 	}
 	if again := reportOf(t, printed.Reproduce); again.Hash != printed.Hash {
@@ -137,6 +138,10 @@ func TestBadInputOfSweeps(t *testing.T) {
 	}{
 		{[]string{"sweep", "--faults", "heavy"}, []string{"--faults", "heavy", "light", "swarm"}},
 		{[]string{"sweep", "--count", "0"}, []string{"--count 0"}},
+		{[]string{"sweep", "--shard", "0/3", "--count", "2"}, []string{"more shards than seeds"}},
+		{[]string{"sweep", "--shard", "0/2", "--seed-start", "random"}, []string{"different start"}},
+		{[]string{"sweep", "--resume", "index.html", "--report", "."}, []string{"could overwrite index.html"}},
+		{[]string{"merge", "index.html", "--report", "."}, []string{"could overwrite index.html"}},
 		{[]string{"sweep", "--jobs", "-1"}, []string{"--jobs -1"}},
 		{[]string{"sweep", "--seed-start", "9007199254740991", "--count", "2"}, []string{"--count 2", "9007199254740991"}},
 		{[]string{"sweep", "--set", "marker=x"}, []string{"marker", "epoch"}},

@@ -18,8 +18,9 @@ func (a *SweepArm) add(x *swept) {
 
 // countGroups says which strategy found how many groups of failures.
 func (r *SweepReport) countGroups() {
-	for _, f := range r.Failures {
-		for _, a := range r.Arms {
+	for _, a := range r.Arms {
+		a.Groups, a.Alone = 0, 0
+		for _, f := range r.Failures {
 			if f.Arms[a.Name] > 0 {
 				a.Groups++
 				if len(f.Arms) == 1 {

@@ -28,54 +28,55 @@ var canaries = []runner.Set{{Name: "producer-ids", Token: "keep"}, {Name: "diver
 // canarySeeds is how many seeds are tried at most: with one in seven that fails, one sweep in 20,000 misses.
 const canarySeeds = 64
 
-// canary looks for the mistake in a standard sweep that was not stopped.
-func (w *sweep) canary(ctx context.Context) error {
-	r, o := w.report, &w.options
-	if r.Runs < standardRuns || r.level == faults.None || ctx.Err() != nil {
-		return nil
-	}
+// needsCanary reports whether this process runs the canary. The first shard runs it for the whole sweep.
+func (o *SweepOptions) needsCanary() bool {
+	return o.Level != faults.None && o.Shard.Index == 0 && (o.Count >= standardRuns || o.Count == 0)
+}
+
+// canary runs the sweep's first seeds with a planted bug until one catches it. It returns nil if ctx is done first.
+func (o *SweepOptions) canary(ctx context.Context) (*SweepCanary, error) {
 	c := &SweepCanary{}
-	for seed := o.Start; seed < o.Start+canarySeeds && c.Seed == nil; seed++ {
+	for seed := o.Start; seed < o.Start+canarySeeds; seed++ {
 		wrong, change, err := mistaken(o.designOf(seed))
 		if err != nil {
-			return err
+			return nil, err
 		}
 		c.Change = change
 		c.Tried++
-		run, err := w.again(ctx, seed, wrong)
-		if err != nil {
-			return err
+		planted, err := o.runUnder(ctx, seed, wrong)
+		if err != nil || planted.Stopped {
+			return nil, err
 		}
-		if run.Stopped {
-			return nil
+		if !planted.Violated() {
+			continue
 		}
-		for _, id := range run.ViolatedProperties() {
-			if !slices.Contains(r.judged[seed], id) {
-				c.found(seed, id, run, ReproduceSeed(wrong, seed, o.Level))
-				break
+		baseline, err := o.runUnder(ctx, seed, o.designOf(seed))
+		if err != nil || baseline.Stopped {
+			return nil, err
+		}
+		for _, id := range planted.ViolatedProperties() {
+			if !slices.Contains(baseline.ViolatedProperties(), id) {
+				c.found(seed, id, planted, ReproduceSeed(wrong, seed, o.Level))
+				return c, nil
 			}
 		}
 	}
-	r.Canary = c
-	return nil
+	return c, nil
 }
 
-// again is the run of a seed under another design.
-func (w *sweep) again(ctx context.Context, seed uint64, d *runner.Design) (*runner.Result, error) {
-	o := runner.Options{Protocol: d.Config, Stop: func() bool { return ctx.Err() != nil }}.WithLevel(seed, w.options.Level)
-	return runner.Run(generate.Generate(seed, w.options.Level), o)
+func (o *SweepOptions) runUnder(ctx context.Context, seed uint64, d *runner.Design) (*runner.Result, error) {
+	run := runner.Options{Protocol: d.Config, Stop: func() bool { return ctx.Err() != nil }}.WithLevel(seed, o.Level)
+	return runner.Run(generate.Generate(seed, o.Level), run)
 }
 
 // mistaken is the design with one option changed, and the change.
 func mistaken(d *runner.Design) (wrong *runner.Design, change string, err error) {
-	for _, x := range canaries {
-		if d.Config.Get(x.Name) == x.Token {
-			continue
-		}
-		wrong = &runner.Design{Config: d.Config, Revision: d.Revision, Sets: slices.Clone(d.Sets)}
-		return wrong, x.Name + "=" + x.Token, wrong.Set(x.Name, x.Token)
+	x := canaries[0] // if d has every planted bug already, nothing changes and the canary is missed
+	if i := slices.IndexFunc(canaries, func(x runner.Set) bool { return d.Config.Get(x.Name) != x.Token }); i >= 0 {
+		x = canaries[i]
 	}
-	panic("scenarios: two canaries change two decisions, or one of them to two options")
+	wrong = &runner.Design{Config: d.Config, Revision: d.Revision, Sets: slices.Clone(d.Sets)}
+	return wrong, x.Name + "=" + x.Token, wrong.Set(x.Name, x.Token)
 }
 
 func (c *SweepCanary) found(seed uint64, property string, r *runner.Result, command string) {
@@ -89,6 +90,6 @@ func (c *SweepCanary) found(seed uint64, property string, r *runner.Result, comm
 
 // missed says why a sweep without its canary proves nothing.
 func (c *SweepCanary) missed() string {
-	return fmt.Sprintf("the canary was not found: %s violates nothing in the first %s, so this sweep would not find what it is to find",
+	return fmt.Sprintf("the canary was not found: %s is a planted bug, but the first %s did not catch it",
 		c.Change, checkers.Several(c.Tried, "seed", "seeds"))
 }

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"context"
 	"strings"
 	"testing"
 
@@ -13,13 +12,11 @@ import (
 // A standard sweep finds its canary, says where, and its command repeats it.
 func TestCanary(t *testing.T) {
 	testenv.Long(t)
-	w := &sweep{options: SweepOptions{Count: standardRuns, Level: faults.Light, Designs: []*runner.Design{hardenedOf(t)}}}
-	w.report = newSweepReport(&w.options)
-	w.report.Runs = standardRuns
-	if err := w.canary(context.Background()); err != nil {
+	o := SweepOptions{Count: standardRuns, Level: faults.Light, Designs: []*runner.Design{hardenedOf(t)}}
+	c, err := o.canary(t.Context())
+	if err != nil {
 		t.Fatal(err)
 	}
-	c := w.report.Canary
 	if c == nil || c.Seed == nil {
 		t.Fatalf("%+v", c)
 	}
@@ -30,13 +27,9 @@ func TestCanary(t *testing.T) {
 		t.Errorf("found by seed %d, tried %d", *c.Seed, c.Tried)
 	}
 	// A property that the seed violates anyway is no sign of it.
-	w.report.judged[*c.Seed] = []string{c.Property}
-	seed := *c.Seed
-	if err := w.canary(context.Background()); err != nil {
-		t.Fatal(err)
-	}
-	if again := w.report.Canary; again.Seed != nil && *again.Seed == seed && again.Property == c.Property {
-		t.Errorf("%+v", again)
+	o.Designs = []*runner.Design{designOf(t, "producer-ids=keep", "divergence=ignore")}
+	if c, err = o.canary(t.Context()); err != nil || c.Seed != nil {
+		t.Errorf("%+v, %v", c, err)
 	}
 }
 
@@ -56,10 +49,7 @@ func TestCanaryChanges(t *testing.T) {
 	if err != nil || change != "divergence=ignore" {
 		t.Errorf("%s, %v", change, err)
 	}
-	w := &sweep{options: SweepOptions{Count: 10, Level: faults.Light, Designs: []*runner.Design{designOf(t)}}}
-	w.report = newSweepReport(&w.options)
-	w.report.Runs = 10
-	if err := w.canary(context.Background()); err != nil || w.report.Canary != nil {
-		t.Errorf("%+v, %v", w.report.Canary, err)
+	if r := sweepOf(t, SweepOptions{Count: 1, Level: faults.Light}); r.Canary != nil {
+		t.Errorf("%+v", r.Canary)
 	}
 }

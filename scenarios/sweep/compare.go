@@ -73,7 +73,10 @@ func CompareDesigns(ctx context.Context, o CompareDesignsOptions) (*DesignCompar
 						o.Each(x.Violated())
 					}
 				}}
-			rep, err := Sweep(ctx, s)
+			if err := s.resolve(); err != nil {
+				return nil, err
+			}
+			rep, err := s.runBlock(ctx, 0, 0)
 			if err != nil {
 				return nil, err
 			}
@@ -96,8 +99,8 @@ func CompareOptionsOf(base *runner.Design, key string) (list []CompareDesign, er
 			continue
 		}
 		if d.All {
-			return nil, &format.InputError{Word: key, Message: fmt.Sprintf("--decision %s: %s is a list of all its steps and has no single options",
-				key, d.Name), Want: []string{"--stop-orders, which compares the lists"}}
+			return nil, &format.InputError{Word: key, Message: fmt.Sprintf("--decision %s: %s is an order of steps, not a choice between options",
+				key, d.Name), Want: []string{"--stop-orders, which compares all orders"}}
 		}
 		for _, o := range d.Options {
 			x, err := withOption(base, d.Name, o.Token)

@@ -11,10 +11,10 @@ import (
 	"mirrorsim/scenarios/internal/narrate"
 )
 
-// table is a comparison as rows of cells, the first being the head.
-func (r *DesignComparison) table() [][]string {
+// table is a comparison as rows of cells, the first being the head. Unless verbose, it omits the properties that hold everywhere.
+func (r *DesignComparison) table(verbose bool) [][]string {
 	if r.Kind == CompareStopOrders {
-		return r.ordersTable()
+		return r.ordersTable(verbose)
 	}
 	head := []string{"property"}
 	for _, c := range r.Columns {
@@ -25,8 +25,12 @@ func (r *DesignComparison) table() [][]string {
 		row, any := []string{r.Columns[0].Properties[i].ID}, false
 		for _, c := range r.Columns {
 			x := &c.Properties[i]
-			row = append(row, x.String())
-			any = any || x.Holds+x.Violated+x.NotPromised+x.Unknown > 0
+			if verbose {
+				row = append(row, x.String())
+			} else {
+				row = append(row, x.brief())
+			}
+			any = any || x.Violated+x.Unknown > 0 || verbose && x.Holds+x.NotPromised > 0
 		}
 		if any {
 			rows = append(rows, row)
@@ -47,13 +51,13 @@ var compareSums = []struct {
 	name string
 	of   func(c *CompareColumn) string
 }{
-	{"runs violated", func(c *CompareColumn) string { return fmt.Sprintf("%d of %d", c.Violated, c.Runs) }},
-	{"stops finished", func(c *CompareColumn) string { return fmt.Sprint(c.Stops.Finished) }},
-	{"stop: median, mean", func(c *CompareColumn) string { return c.Stops.String() }},
+	{"failed runs", func(c *CompareColumn) string { return fmt.Sprintf("%d of %d", c.Violated, c.Runs) }},
+	{"failovers finished", func(c *CompareColumn) string { return fmt.Sprint(c.Stops.Finished) }},
+	{"failover: median, mean", func(c *CompareColumn) string { return c.Stops.String() }},
 	{"failbacks finished", func(c *CompareColumn) string { return fmt.Sprint(c.Failbacks.Finished) }},
 	{"failback: median, mean", func(c *CompareColumn) string { return c.Failbacks.String() }},
-	{"copied again a run", func(c *CompareColumn) string { return c.perRun(uint64(c.CopiedAgain)) }},
-	{"deliveries a run", func(c *CompareColumn) string { return c.perRun(c.Deliveries) }},
+	{"records recopied per run", func(c *CompareColumn) string { return c.perRun(uint64(c.CopiedAgain)) }},
+	{"deliveries per run", func(c *CompareColumn) string { return c.perRun(c.Deliveries) }},
 	{"highest leader epoch", (*CompareColumn).highestEpoch},
 }
 
@@ -86,17 +90,30 @@ func (x *CompareCell) String() string {
 	if x.Holds+x.Violated+x.NotPromised+x.Unknown == 0 {
 		return "-"
 	}
-	text := fmt.Sprint(x.Holds)
+	text := fmt.Sprint(x.Holds, " passed")
 	if x.Violated > 0 {
-		text += fmt.Sprintf(", %d violated #%d", x.Violated, *x.Seed)
+		text += fmt.Sprintf(", %d violated (seed %d)", x.Violated, *x.Seed)
 	}
 	if x.NotPromised > 0 {
-		text += fmt.Sprintf(", %d not promised", x.NotPromised)
+		text += fmt.Sprintf(", %d outside the fault model", x.NotPromised)
 	}
 	if x.Unknown > 0 {
 		text += fmt.Sprintf(", %d unknown", x.Unknown)
 	}
 	return text
+}
+
+// brief is the cell without the runs that passed.
+func (x *CompareCell) brief() string {
+	switch {
+	case x.Violated > 0:
+		return fmt.Sprintf("%d (seed %d)", x.Violated, *x.Seed)
+	case x.Unknown > 0:
+		return fmt.Sprint(x.Unknown, " unknown")
+	case x.Holds == 0:
+		return "-"
+	}
+	return "0"
 }
 
 func (c *CompareColumn) title() string {
@@ -106,22 +123,50 @@ func (c *CompareColumn) title() string {
 	return c.Name
 }
 
-// ordersTable has a row for each order: there are more of them than fit beside each other.
-func (r *DesignComparison) ordersTable() [][]string {
-	rows := [][]string{{"order", "violated", "smallest seed", "properties", "stop: median, mean"}}
-	for _, c := range r.Columns {
+// shownOrders bounds the rows of a brief table of stop orders.
+const shownOrders = 24
+
+// ordersTable has a row for each order. Unless verbose, orders that violate the same properties share the row of the first one.
+func (r *DesignComparison) ordersTable(verbose bool) [][]string {
+	rows := [][]string{{"order", "failed runs", "first seed", "violated (runs)", "failover: median, mean"}}
+	for _, like := range r.likeOrders(verbose) {
+		c, title := like[0], like[0].title()
+		if len(like) > 1 {
+			title += fmt.Sprintf(" and %d more", len(like)-1)
+		}
 		var fallen []string
 		seed := "-"
 		for _, x := range c.Fallen() {
-			fallen = append(fallen, fmt.Sprintf("%s %d", x.ID, x.Violated))
+			fallen = append(fallen, fmt.Sprintf("%s (%d)", x.ID, x.Violated))
 		}
 		if first := c.first(); first != nil {
 			seed = fmt.Sprint(*first.Seed)
 		}
-		rows = append(rows, []string{c.title(), fmt.Sprintf("%d of %d", c.Violated, c.Runs), seed, strings.Join(fallen, ", "),
+		rows = append(rows, []string{title, fmt.Sprintf("%d of %d", c.Violated, c.Runs), seed, strings.Join(fallen, ", "),
 			c.Stops.String()})
 	}
+	if !verbose && len(rows) > shownOrders {
+		return append(rows[:shownOrders], []string{fmt.Sprintf("(%d more rows)", len(rows)-shownOrders)})
+	}
 	return rows
+}
+
+// likeOrders groups the columns by the properties that they violate. The base comes first and stands alone, as do all if verbose.
+func (r *DesignComparison) likeOrders(verbose bool) (groups [][]*CompareColumn) {
+	for _, c := range r.Columns {
+		i := slices.IndexFunc(groups, func(g []*CompareColumn) bool {
+			return !g[0].Base && slices.EqualFunc(g[0].Fallen(), c.Fallen(), func(a, b *CompareCell) bool { return a.ID == b.ID })
+		})
+		switch {
+		case c.Base && !verbose:
+			groups = slices.Insert(groups, 0, []*CompareColumn{c})
+		case verbose || i < 0:
+			groups = append(groups, []*CompareColumn{c})
+		default:
+			groups[i] = append(groups[i], c)
+		}
+	}
+	return groups
 }
 
 // Fallen are the properties that some run violates.
@@ -144,14 +189,12 @@ func (c *CompareColumn) first() *CompareCell {
 }
 
 // compareLegend says what the cells of the table are.
-const compareLegend = "A cell: runs in which the property holds, then those that violate it and the smallest seed, then those in\n" +
-	"which it is not promised; the rest had no occasion, or, of cross-check, was not judged: that looks at some runs only, and\n" +
-	"at all that fail. A stop takes from the request until all partitions are STOPPED\n" +
-	"and writable, a failback until all have lag 0: virtual time, of those that were finished.\n"
+const compareLegend = "Cells count runs, and name the first failing seed. A dash means that the property was not checked.\n" +
+	"Times are simulated: a failover lasts until all partitions are writable, a failback until their lag is 0.\n"
 
 // head says what was compared and how much of it was run.
 func (r *DesignComparison) head() string {
-	text := fmt.Sprintf("compare: %d %s, seeds %d to %d, faults %s", len(r.Columns), compareNouns[r.Kind], r.SeedStart,
+	text := fmt.Sprintf("Comparison of %d %s, seeds %d to %d, faults %s", len(r.Columns), compareNouns[r.Kind], r.SeedStart,
 		r.SeedStart+uint64(r.Count)-1, r.Faults)
 	for i, c := range r.Columns {
 		switch {
@@ -162,39 +205,58 @@ func (r *DesignComparison) head() string {
 		}
 	}
 	if r.StoppedEarly {
-		text += "; STOPPED before all runs were made"
+		text += "; STOPPED before all runs finished"
 	}
 	return text
 }
 
 // compareNouns are what the columns of each kind are called.
 var compareNouns = map[string]string{CompareProtocols: "revisions", CompareDecision: "options of one decision",
-	CompareStopOrders: "orders of the steps of a stop"}
+	CompareStopOrders: "orders of the stop sequence"}
 
-// Text is the comparison for a terminal.
-func (r *DesignComparison) Text() string {
+// Summary is the comparison in about one screen: the violated properties, the costs, and one command to reproduce a failure.
+func (r *DesignComparison) Summary() string {
 	var b strings.Builder
+	r.writeTable(&b, false)
+	b.WriteString("Only violations are listed. Add --verbose for the full table and an example of each.\n")
+	for _, c := range r.Columns {
+		if x := c.first(); x != nil {
+			fmt.Fprintf(&b, "Reproduce a failure by its seed, for example: %s\n", x.Reproduce)
+			break
+		}
+	}
+	fmt.Fprintf(&b, "\n%s (%.1f s)\n", r.Verdict, r.WallSeconds)
+	return b.String()
+}
+
+func (r *DesignComparison) writeTable(b *strings.Builder, verbose bool) {
 	b.WriteString(r.head() + "\n\n")
-	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for _, row := range r.table() {
+	w := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	for _, row := range r.table(verbose) {
 		fmt.Fprintf(w, "  %s\n", strings.Join(row, "\t"))
 	}
-	w.Flush()
+	_ = w.Flush() // a strings.Builder does not fail
 	b.WriteString("\n" + r.legend())
+}
+
+// Text is the full comparison for a terminal.
+func (r *DesignComparison) Text() string {
+	var b strings.Builder
+	r.writeTable(&b, true)
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			fmt.Fprintf(&b, "\n%s violates %s in %s, first in that of seed %d:\n", c.Name, x.ID, checkers.Several(x.Violated, "run", "runs"), *x.Seed)
+			fmt.Fprintf(&b, "\n%s violates %s in %s, first with seed %d:\n", c.Name, x.ID, checkers.Several(x.Violated, "run", "runs"), *x.Seed)
 			narrate.WriteFolded(&b, "  ", x.Sentence)
 			fmt.Fprintf(&b, "  %s\n", x.Reproduce)
 		}
 	}
-	fmt.Fprintf(&b, "\n%s; %.1f s\n", r.Verdict, r.WallSeconds)
+	fmt.Fprintf(&b, "\n%s (%.1f s)\n", r.Verdict, r.WallSeconds)
 	return b.String()
 }
 
 func (r *DesignComparison) legend() string {
 	if r.Kind == CompareStopOrders {
-		return "Behind a property stands in how many runs it is violated.\n"
+		return "The figures in a row are those of the order that it names. Times are simulated.\n"
 	}
 	return compareLegend
 }
@@ -211,7 +273,7 @@ func (c *CompareColumn) shown(kind string) []*CompareCell {
 func (r *DesignComparison) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.head() + "\n\n")
-	for i, row := range r.table() {
+	for i, row := range r.table(true) {
 		b.WriteString("| " + strings.Join(row, " | ") + " |\n")
 		if i == 0 {
 			b.WriteString(strings.Repeat("|---", len(row)) + "|\n")
@@ -220,7 +282,7 @@ func (r *DesignComparison) Markdown() string {
 	b.WriteString("\n" + r.legend() + "\n")
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			fmt.Fprintf(&b, "- %s violates `%s` in %s, first in that of seed %d: %s  \n  `%s`\n", c.Name, x.ID, checkers.Several(x.Violated, "run", "runs"),
+			fmt.Fprintf(&b, "- %s violates `%s` in %s, first with seed %d: %s  \n  `%s`\n", c.Name, x.ID, checkers.Several(x.Violated, "run", "runs"),
 				*x.Seed, x.Sentence, x.Reproduce)
 		}
 	}

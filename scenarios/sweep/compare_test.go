@@ -213,7 +213,7 @@ func TestCompareStopOrdersFindsWhatFalls(t *testing.T) {
 	const turned = "reset,transactions,bump,record,fetchers"
 	list = slices.DeleteFunc(list, func(x CompareDesign) bool { return !x.Base && x.Name != turned })
 	r := compareOf(t, CompareDesignsOptions{Kind: CompareStopOrders, Count: 4, Level: faults.Light, Columns: list})
-	table := r.table()
+	table := r.table(true)
 	if len(table) != 3 || table[1][0] != "fetchers,record,bump,transactions,reset (base)" || table[1][1] != "0 of 4" {
 		t.Fatalf("%q", table)
 	}
@@ -239,19 +239,19 @@ func TestCompareForms(t *testing.T) {
 	}
 	r.Columns[0].Violated, r.Columns[1].Holds = 2, 20
 	r.finish()
-	cells := []string{"durability", "15, 2 violated #12, 1 not promised, 1 unknown", "20"}
-	times := []string{"stop: median, mean", "1.000, 2.005 s", "1.000, 2.005 s"}
-	none, runs := []string{"failback: median, mean", "-", "-"}, []string{"runs violated", "2 of 20", "0 of 20"}
+	cells := []string{"durability", "15 passed, 2 violated (seed 12), 1 outside the fault model, 1 unknown", "20 passed"}
+	times := []string{"failover: median, mean", "1.000, 2.005 s", "1.000, 2.005 s"}
+	none, runs := []string{"failback: median, mean", "-", "-"}, []string{"failed runs", "2 of 20", "0 of 20"}
 	for _, want := range [][]string{{"property", "x", "y (base)"}, cells, times, none, runs} {
-		if !slices.ContainsFunc(r.table(), func(row []string) bool { return slices.Equal(row, want) }) {
-			t.Errorf("no row %q in %q", want, r.table())
+		if !slices.ContainsFunc(r.table(true), func(row []string) bool { return slices.Equal(row, want) }) {
+			t.Errorf("no row %q in %q", want, r.table(true))
 		}
 		if row := "| " + strings.Join(want, " | ") + " |\n"; !strings.Contains(r.Markdown(), row) {
 			t.Errorf("no row %q in\n%s", row, r.Markdown())
 		}
 	}
 	for _, want := range []string{"options of one decision, seeds 3 to 22, faults none, base --protocol first",
-		"x violates durability in 2 runs, first in that of seed 12:\n  record 5 is lost\n",
+		"x violates durability in 2 runs, first with seed 12:\n  record 5 is lost\n",
 		"  mirrorsim run --seed 12 --faults none --protocol first\n"} {
 		if !strings.Contains(r.Text(), want) {
 			t.Errorf("it lacks %q:\n%s", want, r.Text())

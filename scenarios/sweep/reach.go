@@ -167,7 +167,7 @@ func (s *SweepReach) short(runs int) (list []string) {
 	for _, h := range s.Hits {
 		if h.Count*MustHitRuns < h.Want*runs {
 			list = append(list, fmt.Sprintf("%s %s was hit %s in %s, want at least %d", s.ID, h.Name, checkers.Several(h.Count, "time", "times"), checkers.Several(runs, "run", "runs"),
-				h.Want*runs/MustHitRuns))
+				(h.Want*runs+MustHitRuns-1)/MustHitRuns))
 		}
 	}
 	return list

@@ -12,7 +12,7 @@ import (
 )
 
 // SweepReport is a sweep as JSON, schema mirrorsim.sweep/1. Fields may be added within a version, none removed. But for
-// WallSeconds it is a function of the options, Jobs not among them, unless the sweep was stopped.
+// WallSeconds it is a function of the options, Jobs not among them, unless the sweep was stopped or has a time limit.
 type SweepReport struct {
 	Schema       string                  `json:"schema"`           // mirrorsim.sweep/1
 	Version      string                  `json:"version"`          // of the program
@@ -20,7 +20,7 @@ type SweepReport struct {
 	Protocols    []runner.ReportProtocol `json:"protocols"`        // dealt over the seeds
 	Faults       string                  `json:"faults"`           // the level of faults
 	SeedStart    uint64                  `json:"seed_start"`       // the first seed
-	Count        int                     `json:"count"`            // as asked for
+	Count        int                     `json:"count"`            // seeds asked for, over all shards; 0 if only time limits them
 	Runs         int                     `json:"runs"`             // done; a second run of a seed does not count
 	Holds        int                     `json:"holds"`            // runs in which everything held
 	Violated     int                     `json:"violated"`         // runs in which something did not
@@ -40,10 +40,18 @@ type SweepReport struct {
 	Events       uint64                  `json:"events"`           // entries of the histories of all runs
 	WallSeconds  float64                 `json:"wall_seconds"`     // that the sweep took; the one field that differs between two equal sweeps
 
-	designs []*runner.Design
-	level   faults.Level
-	reached reached
-	judged  map[uint64][]string // the properties that the first seeds violated, for the canary
+	Simulation      string         `json:"simulation,omitempty"`       // the simulation version; only results of one version are summed
+	Shard           Shard          `json:"shard,omitzero"`             // with --shard: the share of the seeds that this report covers
+	DurationSeconds float64        `json:"duration_seconds,omitempty"` // the time limit
+	ShrinkRuns      int            `json:"shrink_runs,omitempty"`      // the minimizer's run budget per group
+	Doom            bool           `json:"doom,omitempty"`             // --doom was given
+	FaultsEnd       bool           `json:"faults_end,omitempty"`       // --faults-end was given
+	Earlier         []*SweepReport `json:"earlier,omitempty"`          // results of other simulation versions in the resume file, not counted in this report
+
+	designs    []*runner.Design
+	level      faults.Level
+	reached    reached
+	invariants []runner.Invariant
 }
 
 // SweepProperty is one property over all runs.
@@ -53,8 +61,9 @@ type SweepProperty struct {
 	Occasions   uint64 `json:"occasions"`    // in all runs
 	Violations  uint64 `json:"violations"`   // in all runs
 	NotPromised int    `json:"not_promised"` // runs that were beyond its fault budget and violated it or had no occasion
-	unknown     bool
-	sampled     bool // it is judged in some runs only: none of them need be in a sweep
+
+	Seed      *uint64 `json:"seed,omitempty"`      // the lowest seed that violates it
+	Reproduce string  `json:"reproduce,omitempty"` // the command that runs that seed
 }
 
 // SweepCoverage is one situation that the runs of a sweep must meet.
@@ -68,7 +77,7 @@ type SweepCoverage struct {
 // SweepFailure is a group of failures.
 type SweepFailure struct {
 	Property   string         `json:"property"`              // that is violated
-	Group      string         `json:"group"`                 // a hash of property and trail: failures of one group are likely to have one reason
+	Group      string         `json:"group"`                 // a hash of the property and the failed check: failures of one group are likely to have one reason
 	Trail      []string       `json:"trail"`                 // the last points of the protocol before it
 	Runs       int            `json:"runs"`                  // that belong to it
 	Arms       map[string]int `json:"arms,omitempty"`        // of the runs, those of each strategy
@@ -81,7 +90,8 @@ type SweepFailure struct {
 
 	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
 
-	design *runner.Design
+	ShrunkPartly bool   `json:"shrunk_partly,omitempty"` // the minimizer was interrupted or used up its runs
+	NotShrunk    string `json:"not_shrunk,omitempty"`    // why there is no minimized scenario
 }
 
 // keptExamples bounds the examples of a group.
@@ -104,9 +114,10 @@ var situations = []struct {
 }
 
 func newSweepReport(o *SweepOptions) *SweepReport {
-	r := &SweepReport{Schema: "mirrorsim.sweep/1", Version: runner.Version, Faults: o.Level.String(), SeedStart: o.Start,
+	r := &SweepReport{Schema: reportSchema, Version: runner.Version, Faults: o.Level.String(), SeedStart: o.Start,
 		Count: o.Count, Short: []string{}, Arms: []*SweepArm{}, Failures: []*SweepFailure{}, designs: o.Designs, level: o.Level,
-		reached: newReached(), judged: map[uint64][]string{}}
+		reached: newReached(), invariants: o.Invariants, Shard: o.Shard, DurationSeconds: o.Duration.Seconds(),
+		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd}
 	for _, d := range o.Designs {
 		r.Protocols = append(r.Protocols, d.Report())
 	}
@@ -117,7 +128,7 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 		}
 	}
 	for _, p := range checkers.Properties() {
-		r.Properties = append(r.Properties, SweepProperty{ID: p.ID, sampled: p.Sampled || p.Beside})
+		r.Properties = append(r.Properties, SweepProperty{ID: p.ID})
 	}
 	for _, x := range o.Invariants {
 		r.Properties = append(r.Properties, SweepProperty{ID: x.Name})
@@ -148,7 +159,11 @@ func (r *SweepReport) add(x *swept) {
 	r.Events += x.result.Events
 	for i := range x.result.Verdicts {
 		v := &x.result.Verdicts[i]
-		r.Properties[slices.IndexFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property })].add(v)
+		p := &r.Properties[slices.IndexFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property })]
+		p.add(v)
+		if v.Status == checkers.Violated && p.Seed == nil {
+			p.Seed, p.Reproduce = new(x.seed), ReproduceSeed(x.design, x.seed, r.level)
+		}
 	}
 	for i := range situations {
 		if situations[i].met(&x.result.Coverage) {
@@ -158,9 +173,6 @@ func (r *SweepReport) add(x *swept) {
 	r.reached.take(x)
 	if len(r.Arms) > 0 {
 		r.Arms[x.arm].add(x)
-	}
-	if r.Runs <= canarySeeds {
-		r.judged[x.seed] = x.result.ViolatedProperties()
 	}
 	if len(x.problems) > 0 {
 		r.group(x)
@@ -175,32 +187,19 @@ func (p *SweepProperty) add(v *checkers.Verdict) {
 	case checkers.NotPromised:
 		p.NotPromised++
 	case checkers.Unknown:
-		p.unknown = true
+		p.Verdict = narrate.Status(checkers.Unknown)
 	}
 }
 
 // group files a failing run under what it failed by first: what came later may only follow from it.
 func (r *SweepReport) group(x *swept) {
 	p := &x.problems[0]
-	i := slices.IndexFunc(r.Failures, func(f *SweepFailure) bool {
-		return f.Property == p.Property && f.Group == p.Group && f.design == x.design
-	})
-	if i < 0 {
-		i = len(r.Failures)
-		r.Failures = append(r.Failures, &SweepFailure{Property: p.Property, Group: p.Group, Trail: append([]string{}, p.Trail...),
-			Sentence: p.Sentence, Reproduce: ReproduceSeed(x.design, x.seed, r.level), design: x.design})
-	}
-	f := r.Failures[i]
-	f.Runs++
-	if len(f.Examples) < keptExamples {
-		f.Examples = append(f.Examples, x.seed)
-	}
+	f := &SweepFailure{Property: p.Property, Group: p.Group, Trail: append([]string{}, p.Trail...), Runs: 1, Examples: []uint64{x.seed},
+		Sentence: p.Sentence, Reproduce: ReproduceSeed(x.design, x.seed, r.level)}
 	if len(r.Arms) > 0 {
-		if f.Arms == nil {
-			f.Arms = map[string]int{}
-		}
-		f.Arms[x.arm.String()]++
+		f.Arms = map[string]int{x.arm.String(): 1}
 	}
+	r.Failures = sumBy(r.Failures, []*SweepFailure{f}, r.causeOf, sumFailures)
 }
 
 // finish judges the sweep as a whole.
@@ -209,13 +208,16 @@ func (r *SweepReport) finish(interrupted bool) {
 	r.conclude(interrupted)
 }
 
-// conclude judges what was counted.
-func (r *SweepReport) conclude(interrupted bool) {
-	r.StoppedEarly = interrupted && r.Runs < r.Count
-	if r.StoppedEarly {
-		r.Short = append(r.Short, fmt.Sprintf("the sweep was stopped after %d of %s", r.Runs, checkers.Several(r.Count, "run", "runs")))
-	} else if r.Runs < r.Count {
-		r.Short = append(r.Short, fmt.Sprintf("%d of %s made", r.Runs, checkers.Several(r.Count, "run was", "runs were")))
+// conclude derives the verdicts from the counts. It may be called again after more runs were added.
+func (r *SweepReport) conclude(stopped bool) {
+	r.StoppedEarly, r.Short = stopped, []string{}
+	done := checkers.Several(r.Runs, "run", "runs")
+	want := r.Shard.share(r.Count)
+	if want > 0 {
+		done = fmt.Sprintf("%d of %s", r.Runs, checkers.Several(want, "run", "runs"))
+	}
+	if stopped || r.Runs < want && r.DurationSeconds == 0 {
+		r.Short = append(r.Short, "the sweep was stopped after "+done)
 	}
 	for i := range r.Properties {
 		p := &r.Properties[i]
@@ -223,35 +225,46 @@ func (r *SweepReport) conclude(interrupted bool) {
 		if p.status() == checkers.Holds && p.NotPromised > 0 && !r.level.Promised() {
 			p.Verdict = narrate.Status(checkers.NotPromised)
 		}
-		if p.Occasions == 0 && r.Runs > 0 && !p.sampled {
-			r.Short = append(r.Short, fmt.Sprintf("%s had no occasion to fail in %s", p.ID, checkers.Several(r.Runs, "run", "runs")))
-		}
 	}
-	standard := r.Runs >= standardRuns && r.level != faults.None
 	for i := range r.Coverage {
-		c := &r.Coverage[i]
-		c.Percent = float64(c.Runs) * 100 / float64(max(r.Runs, 1))
-		if standard && c.Runs*100 < c.Want*r.Runs {
-			r.Short = append(r.Short, fmt.Sprintf("%s in %.1f %% of the runs, want at least %d %%", c.ID, c.Percent, c.Want))
-		}
-	}
-	for i := range r.Reach {
-		if r.Runs >= MustHitRuns {
-			r.Short = append(r.Short, r.Reach[i].short(r.Runs)...)
-		}
+		r.Coverage[i].Percent = float64(r.Coverage[i].Runs) * 100 / float64(max(r.Runs, 1))
 	}
 	r.countGroups()
 	if c := r.Canary; c != nil && c.Seed == nil {
 		r.Short = append(r.Short, c.missed())
 	}
+	if r.level != faults.None && r.Shard.Count <= 1 && r.Runs > 0 {
+		r.Short = append(r.Short, r.coverageGaps()...)
+	}
 	r.Verdict = narrate.Status(r.status())
+}
+
+// coverageGaps lists the coverage requirements that a whole sweep with faults has missed.
+func (r *SweepReport) coverageGaps() (gaps []string) {
+	for _, p := range r.Properties {
+		optional := slices.ContainsFunc(checkers.Properties(), func(x checkers.Property) bool { return x.ID == p.ID && (x.Sampled || x.Beside) })
+		if p.Occasions == 0 && !optional {
+			gaps = append(gaps, fmt.Sprintf("%s was not exercised in %s", p.ID, checkers.Several(r.Runs, "run", "runs")))
+		}
+	}
+	for _, c := range r.Coverage {
+		if r.Runs >= standardRuns && c.Runs*100 < c.Want*r.Runs {
+			gaps = append(gaps, fmt.Sprintf("%s occurred in %.1f%% of the runs; %d%% is required", c.ID, c.Percent, c.Want))
+		}
+	}
+	if r.Runs >= MustHitRuns {
+		for i := range r.Reach {
+			gaps = append(gaps, r.Reach[i].short(r.Runs)...)
+		}
+	}
+	return gaps
 }
 
 func (p *SweepProperty) status() checkers.Status {
 	switch {
 	case p.Violations > 0:
 		return checkers.Violated
-	case p.unknown:
+	case p.Verdict == narrate.Status(checkers.Unknown):
 		return checkers.Unknown
 	case p.Occasions == 0:
 		return checkers.NotExercised

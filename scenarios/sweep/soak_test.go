@@ -5,11 +5,14 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"runtime"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
@@ -27,89 +30,134 @@ func reportText(t *testing.T, r *SweepReport) string {
 	return string(text)
 }
 
-// A soak that is interrupted goes on behind the last block, and comes to what a sweep comes to.
+func soakOf(t *testing.T, o SweepOptions, file string) *SweepReport {
+	t.Helper()
+	r, err := Soak(t.Context(), o, file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func fileWith(t *testing.T, text string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "soak.jsonl")
+	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+func textOf(t *testing.T, file string) string {
+	t.Helper()
+	data, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}
+
+// A sweep that is interrupted, resumed and extended runs each seed once and equals an uninterrupted one.
 func TestSoakResumes(t *testing.T) {
-	testenv.Long(t)
-	const block = 12
-	o := SweepOptions{Count: 2*block + 5, block: block, Level: faults.None, Designs: []*runner.Design{designOf(t, "marker=none")}}
+	o := SweepOptions{Count: 7, Jobs: 1, Shrink: 3, Level: faults.Swarm, Designs: []*runner.Design{designOf(t, "marker=none")}}
 	whole := sweepOf(t, o)
 	file := filepath.Join(t.TempDir(), "soak.jsonl")
-	ctx, cancel := context.WithCancel(context.Background())
-	interrupted := o
-	interrupted.Each = func(seed uint64, _ *runner.Result) {
-		if seed == block+3 {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	runs := 0
+	o.Count, o.Each = 5, func(uint64, *runner.Result) {
+		if runs++; runs == 3 {
 			cancel()
 		}
 	}
-	r, err := Soak(ctx, interrupted, file)
-	if err != nil {
-		t.Fatal(err)
+	r, err := Soak(ctx, o, file)
+	if err != nil || !r.StoppedEarly || r.Runs != 3 {
+		t.Fatalf("%v, %+v", err, r)
 	}
-	if !r.StoppedEarly || r.Runs < block+3 || r.Runs >= o.Count {
-		t.Fatalf("%d runs, stopped early: %t", r.Runs, r.StoppedEarly)
+	for _, o.Count = range []int{5, 7, 7} {
+		r = soakOf(t, o, file)
 	}
-	var again []uint64
-	o.Each = func(seed uint64, _ *runner.Result) { again = append(again, seed) }
-	r, err = Soak(context.Background(), o, file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(again) != block+5 || again[0] != block {
-		t.Errorf("%d seeds were run, from %d on", len(again), again[0])
-	}
-	if d := cmp.Diff(reportText(t, whole), reportText(t, r)); d != "" {
-		t.Errorf("(-sweep +soak)\n%s", d)
-	}
-	again = nil
-	if r, err = Soak(context.Background(), o, file); err != nil || len(again) > 0 || r.Runs != o.Count {
-		t.Errorf("a soak that is done runs %v, %v", again, err)
+	if d := cmp.Diff(reportText(t, whole), reportText(t, r)); d != "" || runs != 7 {
+		t.Errorf("%d runs (-sweep +soak)\n%s", runs, d)
 	}
 }
 
-// A block that was cut off while it was written is swept again; a file of another sweep is refused and stays as it is.
+func TestSoakKeepsItsRandomStart(t *testing.T) {
+	o, file := SweepOptions{Count: 1, RandomStart: true}, fileWith(t, "")
+	first, resumed, fresh := soakOf(t, o, file), soakOf(t, o, file), sweepOf(t, o)
+	if resumed.SeedStart != first.SeedStart || fresh.SeedStart == first.SeedStart {
+		t.Errorf("first %d, resumed %d, fresh %d", first.SeedStart, resumed.SeedStart, fresh.SeedStart)
+	}
+}
+
 func TestSoakFiles(t *testing.T) {
-	d := designOf(t, "marker=none")
-	o := SweepOptions{Count: 3, Level: faults.None, Designs: []*runner.Design{d}}
-	file := filepath.Join(t.TempDir(), "soak.jsonl")
-	if _, err := Soak(context.Background(), o, file); err != nil {
-		t.Fatal(err)
-	}
-	whole, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(file, whole[:len(whole)-20], 0o644); err != nil {
-		t.Fatal(err)
-	}
-	if r, err := Soak(context.Background(), o, file); err != nil || r.Runs != 3 {
-		t.Fatalf("%+v, %v", r, err)
-	}
-	lines := strings.SplitAfter(string(whole), "\n")
-	for _, c := range []struct {
-		name, text string
-		o          SweepOptions
-		want       string
-	}{
-		{"another design", string(whole), SweepOptions{Count: 3, Level: faults.None, Designs: []*runner.Design{designOf(t)}}, "its design is another"},
-		{"another level", string(whole), SweepOptions{Count: 3, Level: faults.Light, Designs: []*runner.Design{d}}, "its level of faults is another"},
-		{"another seed", string(whole), SweepOptions{Start: 1, Count: 3, Level: faults.None, Designs: []*runner.Design{d}}, "its first seed is another"},
-		{"another program", strings.Replace(string(whole), `"program":"`, `"program":"0`, 1), o, "its program is another"},
-		{"a larger count", string(whole), SweepOptions{Count: 4, Level: faults.None, Designs: []*runner.Design{d}}, "soak.jsonl:2: \"seeds 0 to 2\": not a block of this sweep"},
-		{"a smaller count", string(whole), SweepOptions{Count: 2, Level: faults.None, Designs: []*runner.Design{d}}, "soak.jsonl:2: \"seeds 0 to 2\": not a block of this sweep"},
-		{"no soak", "scenario x\n", o, "soak.jsonl:1: not the file of a sweep that can be resumed"},
-		{"no block", lines[0] + "{}\n", o, "soak.jsonl:2: not the report of a block of seeds"},
+	o, file := SweepOptions{Count: 2}, fileWith(t, "")
+	soakOf(t, o, file)
+	whole := textOf(t, file)
+	lines := strings.SplitAfter(whole, "\n")
+	for text, want := range map[string]int{
+		whole[:len(whole)-20]: 0, whole[:len(whole)-1]: 2, byteOrderMark + strings.ReplaceAll(whole, "\n", "\r\n\r\n"): 2,
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			if err := os.WriteFile(file, []byte(c.text), 0o644); err != nil {
-				t.Fatal(err)
+		resumed := -1
+		r := soakOf(t, SweepOptions{Count: 2, Started: func(_ uint64, n, _ int) { resumed = n }}, fileWith(t, text))
+		if resumed != want || r.Runs != 2 {
+			t.Errorf("%d runs, %d resumed, want %d", r.Runs, resumed, want)
+		}
+	}
+	for _, c := range []struct {
+		text string
+		o    SweepOptions
+		want string
+	}{
+		{whole, SweepOptions{Count: 2, Designs: []*runner.Design{hardenedOf(t)}}, "--protocol first, not --protocol hardened"},
+		{whole[:len(whole)-20], SweepOptions{Count: 2, Level: faults.Light}, "--faults none, not --faults light"},
+		{whole, SweepOptions{Start: 1, Count: 2}, "--seed-start 0, not --seed-start 1"},
+		{whole, SweepOptions{Count: 8, Shard: Shard{1, 2}}, "not --shard 1/2"},
+		{whole, SweepOptions{Count: 1}, ":2: the file already holds 2 runs"},
+		{`{"my":"notes"}`, o, "soak.jsonl:1: not a resume file"},
+		{"{", o, ":1: not a resume file"},
+		{"scenario x\nno newline", o, ":1: not a resume file"},
+		{lines[1], o, ":1: not a resume file"},
+		{`{"schema":"mirrorsim.soak/3"}`, o, "needs a newer mirrorsim"},
+		{lines[0] + "{}\n", o, ":2: not a complete"},
+		{whole + "my notes", o, ":3: not a complete"},
+		{whole + lines[1], o, ":3: the report does not continue"},
+		{whole + whole, o, ":3: a second header"},
+	} {
+		file := fileWith(t, c.text)
+		if _, err := Soak(t.Context(), c.o, file); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("got %v, want %q", err, c.want)
+		}
+		if textOf(t, file) != c.text {
+			t.Errorf("%s: the file was changed", c.want)
+		}
+	}
+}
+
+// A report keeps nothing per seed, whether runs pass or fail.
+func TestReportMemoryIsFlat(t *testing.T) {
+	testenv.Long(t)
+	o := SweepOptions{Count: 100_000, Level: faults.Swarm, Designs: []*runner.Design{designOf(t)}}
+	total := newSweepReport(&o)
+	heapAfter := func(runs int) int64 {
+		for total.Runs < runs {
+			block := newSweepReport(&o)
+			for i := range 1000 {
+				x := sweptRun(uint64(total.Runs+i), checkers.Holds)
+				if x.design = o.Designs[0]; i%2 == 0 {
+					x.problems = []runner.Problem{{Property: "durability", Group: strconv.Itoa(i % 20)}}
+				}
+				block.add(x)
 			}
-			_, err := Soak(context.Background(), c.o, file)
-			if err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Errorf("%v, want %q", err, c.want)
-			}
-			if left, _ := os.ReadFile(file); string(left) != c.text {
-				t.Error("the file was changed")
-			}
-		})
+			block.finish(false)
+			total.absorb(block)
+		}
+		runtime.GC()
+		var m runtime.MemStats
+		runtime.ReadMemStats(&m)
+		return int64(m.HeapAlloc)
+	}
+	if early, late := heapAfter(5000), heapAfter(o.Count); late-early > 200<<10 || total.Violated != o.Count/2 {
+		t.Errorf("the heap grew from %d to %d bytes; %d runs failed", early, late, total.Violated)
 	}
 }

@@ -58,7 +58,7 @@ var graph = map[string][]string{
 	"scenarios/report":             scenario("format", "history", "runner"),
 	"scenarios/report/webpage":     scenario("format", "runner"),
 	"scenarios/shrink":             scenario("format", "runner"),
-	"scenarios/sweep":              scenario("apart", "format", "generate", "runner", "shrink"),
+	"scenarios/sweep":              scenario("apart", "format", "generate", "report/webpage", "runner", "shrink"),
 	"scenarios/explore":            scenario("format", "runner"),
 	"scenarios/guide":              scenario("format", "generate", "runner"),
 	"scenarios/audit":              scenario("format", "internal/kafkalog"),

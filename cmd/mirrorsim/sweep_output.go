@@ -1,0 +1,74 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"mirrorsim/scenarios/sweep"
+)
+
+// sweepOutput holds the output flags that sweep and merge share.
+type sweepOutput struct {
+	json    *bool
+	verbose bool
+	dir     string
+}
+
+func (f *sweepOutput) add(c *cobra.Command, asJSON *bool) {
+	f.json = asJSON
+	c.Flags().BoolVar(&f.verbose, "verbose", false, "print every group of failures, its minimized scenario, and the coverage tables")
+	c.Flags().StringVar(&f.dir, "report", "", "write index.html, and a page and a scenario per group of failures, to `DIR`")
+}
+
+// check refuses a report directory that cannot be written, or in which a page could replace one of the other files.
+func (f *sweepOutput) check(others ...string) error {
+	if f.dir == "" {
+		return nil
+	}
+	dir := filepath.Clean(f.dir)
+	for _, file := range others {
+		path, err := followLinks(file)
+		if ext := filepath.Ext(path); file != "" && err == nil && sameExisting(filepath.Dir(path), dir) && (ext == ".html" || ext == ".scn") {
+			return wrongValue("report", f.dir, "the report could overwrite "+file, "another directory")
+		}
+	}
+	if _, err := os.Stat(dir); err != nil {
+		dir = filepath.Dir(dir)
+	}
+	if creatable("report", filepath.Join(dir, "index.html")) != nil {
+		return wrongValue("report", f.dir, "cannot write there", "a directory that exists, or a new one in it")
+	}
+	return nil
+}
+
+// write prints the report, writes its pages, and returns its exit status. Printing comes first, so that a full disk does not lose
+// the result.
+func (f *sweepOutput) write(out, diag io.Writer, r *sweep.SweepReport) error {
+	if *f.json {
+		printJSON(out, r)
+	} else {
+		fmt.Fprint(out, r.Text(f.verbose))
+	}
+	if f.dir != "" {
+		if err := r.Pages(f.writePage); err != nil {
+			fmt.Fprintf(diag, "mirrorsim: --report %s: %v\n", f.dir, err)
+			return status(exitBadInput)
+		}
+		fmt.Fprintln(diag, "Wrote", filepath.Join(f.dir, "index.html"))
+	}
+	if code := r.ExitStatus(); code != 0 {
+		return status(code)
+	}
+	return nil
+}
+
+func (f *sweepOutput) writePage(name, content string) error {
+	if err := os.MkdirAll(f.dir, 0o755); err != nil {
+		return err
+	}
+	return replace(filepath.Join(f.dir, name), content)
+}

@@ -1,0 +1,77 @@
+package sweep
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/report/webpage"
+	"mirrorsim/scenarios/runner"
+)
+
+// unsafeInName matches what a property read from a file must not put into a file name.
+var unsafeInName = regexp.MustCompile(`[^a-zA-Z0-9-]`)
+
+// Pages calls write with each file of an HTML report: a page and the minimized scenario for each group of failures, then index.html.
+// It repeats the example runs, so r must come from this simulation version. The page of a group that was not minimized shows the
+// whole run.
+func (r *SweepReport) Pages(write func(name, content string) error) error {
+	if r.Simulation != simulationVersion() {
+		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), simulationVersion())
+	}
+	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
+		Summary: r.counts() + ". " + r.violatedProperties(r.Failures)}
+	if len(r.Short) > 0 {
+		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
+	}
+	for _, f := range r.largestFirst() {
+		name := fmt.Sprintf("%.60s-seed-%d", unsafeInName.ReplaceAllString(f.Property, "_"), f.Examples[0])
+		page, err := r.page(f, name+".scn")
+		if err == nil {
+			err = write(name+".html", page)
+		}
+		if err == nil && f.Shrunk != "" {
+			err = write(name+".scn", f.Shrunk)
+		}
+		if err != nil {
+			return err
+		}
+		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Runs: f.Runs,
+			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization()})
+	}
+	var b strings.Builder
+	if err := index.Write(&b); err != nil {
+		return err
+	}
+	return write("index.html", b.String())
+}
+
+func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error) {
+	seed := f.Examples[0]
+	design, err := r.designOf(seed)
+	if err != nil {
+		return "", err
+	}
+	o := runner.Options{Protocol: design.Config, CrossCheck: true, Invariants: r.invariants}
+	var s *format.Scenario
+	command := "mirrorsim run " + scenarioFile
+	if f.Shrunk == "" {
+		s, o, command = generate.Generate(seed, r.level), o.WithLevel(seed, r.level), f.Reproduce
+	} else if s, err = format.Parse(scenarioFile, []byte(f.Shrunk)); err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	_, err = webpage.Run(&b, s, o, command)
+	return b.String(), err
+}
+
+// designOf returns the design that a seed ran under. A report read from a file has only its name and options.
+func (r *SweepReport) designOf(seed uint64) (*runner.Design, error) {
+	if len(r.designs) > 0 {
+		return r.designs[seed%uint64(len(r.designs))], nil
+	}
+	p := r.protocolOf(seed)
+	return runner.Choose(nil, p.Revision, setsOf(p))
+}

@@ -1,0 +1,73 @@
+package sweep
+
+import (
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/runner"
+)
+
+const (
+	reportSchema   = "mirrorsim.sweep/1"
+	maxReportBytes = 64 << 20
+	byteOrderMark  = "\ufeff"
+)
+
+// decodeReport parses a stored report and checks everything that summing and printing rely on.
+func decodeReport(data []byte) (*SweepReport, error) {
+	r := &SweepReport{}
+	if err := json.Unmarshal(data, r); err != nil || r.Schema != reportSchema {
+		return nil, errors.New("not a complete " + reportSchema + " report")
+	}
+	var err error
+	if r.level, err = faults.ParseLevel(r.Faults); err != nil || !r.consistent() {
+		return nil, errors.New("the report is damaged: fields are missing or contradict each other")
+	}
+	r.Earlier = nil // results of other simulation versions are never summed
+	return r, nil
+}
+
+func (r *SweepReport) consistent() bool {
+	grouped := 0
+	for _, f := range r.Failures {
+		if f == nil || len(f.Examples) == 0 || f.Shrunk != "" && f.ShrunkTo == nil {
+			return false
+		}
+		grouped += f.Runs
+	}
+	return len(r.Protocols) > 0 && len(r.Properties) > 0 && r.Shard.valid() && !slices.Contains(r.Arms, nil) &&
+		min(r.Count, r.Holds, r.Violated, r.Unknown, r.NotPromised) >= 0 &&
+		r.Runs == r.Holds+r.Violated+r.Unknown+r.NotPromised && grouped == r.Violated &&
+		(r.Count == 0 || r.Runs <= r.Shard.share(r.Count))
+}
+
+// firstDifference compares two lists of settings that have the same layout.
+func firstDifference(a, b []string) (inA, inB string, differ bool) {
+	for i := range a {
+		if a[i] != b[i] {
+			return a[i], b[i], true
+		}
+	}
+	return "", "", false
+}
+
+// protocolsText names revisions and their changed options.
+func protocolsText(list []runner.ReportProtocol) string {
+	var words []string
+	for _, p := range list {
+		words = append(words, strings.Join(append([]string{p.Revision}, setsOf(p)...), " --set "))
+	}
+	return strings.Join(words, ",")
+}
+
+// setsOf returns a protocol's changed options as NAME=TOKEN.
+func setsOf(p runner.ReportProtocol) (sets []string) {
+	for _, name := range slices.Sorted(maps.Keys(p.Set)) {
+		sets = append(sets, name+"="+p.Set[name])
+	}
+	return sets
+}

@@ -1,0 +1,263 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
+)
+
+// These bounds keep a report to about one screen, unless it is verbose.
+const (
+	failureLines = 28
+	shownReasons = 4
+)
+
+// Text returns the report for a terminal. Verbose adds every group of failures with its minimized scenario, and the coverage tables.
+func (r *SweepReport) Text(verbose bool) string {
+	var b strings.Builder
+	for _, old := range r.Earlier {
+		fmt.Fprintf(&b, "Earlier results from %s, kept in the resume file and not counted in this sweep:\n", old.origin())
+		text := old.title() + "\n" + old.violatedProperties(nil) + old.summary() + "\n"
+		if verbose {
+			text = old.body(true)
+		}
+		b.WriteString(indent(text) + "\n")
+	}
+	if r.Simulation != simulationVersion() {
+		fmt.Fprintf(&b, "These results are from %s. Their seeds may run differently in this build.\n", r.origin())
+	}
+	return b.String() + r.body(verbose)
+}
+
+func (r *SweepReport) body(verbose bool) string {
+	var b strings.Builder
+	b.WriteString(r.title() + "\n\n")
+	shown := r.writeFailures(&b, verbose)
+	reasons := firstOf(r.Short, shownReasons)
+	if verbose {
+		reasons = r.Short
+		r.writeTables(&b)
+	}
+	b.WriteString(r.violatedProperties(shown))
+	r.writeOtherProperties(&b)
+	if c := r.Canary; c != nil && c.Seed != nil {
+		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
+	}
+	for _, reason := range reasons {
+		narrate.WriteFolded(&b, "Incomplete: ", reason)
+	}
+	if r.Shard.Count > 1 {
+		b.WriteString("Coverage is checked when the shards' --json reports are combined with mirrorsim merge.\n")
+	}
+	if !verbose && len(r.Failures) > 0 {
+		b.WriteString("Add --verbose for every group and its minimized scenario, or --report DIR for HTML pages.\n")
+	}
+	return b.String() + "\n" + r.summary() + "\n"
+}
+
+func (r *SweepReport) title() string {
+	text := fmt.Sprintf("Sweep of %s, faults %s, ", protocolsText(r.Protocols), r.Faults)
+	if r.Count > 0 {
+		text += fmt.Sprintf("seeds %d to %d", r.SeedStart, r.SeedStart+uint64(r.Count)-1)
+	} else {
+		text += fmt.Sprintf("seeds from %d", r.SeedStart)
+	}
+	if r.DurationSeconds > 0 {
+		text += fmt.Sprint(", time limit ", r.duration())
+	}
+	if r.Shard.Count > 0 {
+		text += fmt.Sprint(", shard ", r.Shard)
+	}
+	return text
+}
+
+func (r *SweepReport) summary() string { return r.Verdict + ": " + r.counts() }
+
+func (r *SweepReport) counts() string {
+	text := fmt.Sprintf("%s, %d passed, %d failed", checkers.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
+	if len(r.Failures) > 0 {
+		text += " in " + checkers.Several(len(r.Failures), "group", "groups")
+	}
+	if r.Unknown > 0 {
+		text += fmt.Sprintf(", %d inconclusive", r.Unknown)
+	}
+	if r.NotPromised > 0 {
+		text += fmt.Sprintf(", %d outside the fault model", r.NotPromised)
+	}
+	return fmt.Sprintf("%s (%.1f s)", text, r.WallSeconds)
+}
+
+func (r *SweepReport) largestFirst() []*SweepFailure {
+	return slices.SortedStableFunc(slices.Values(r.Failures), func(a, b *SweepFailure) int { return cmp.Compare(b.Runs, a.Runs) })
+}
+
+// writeFailures writes as many groups as fit, and returns them.
+func (r *SweepReport) writeFailures(b *strings.Builder, verbose bool) []*SweepFailure {
+	list, lines := r.largestFirst(), 0
+	for i, f := range list {
+		text := f.text(verbose)
+		if full := text + "\n" + indent(f.Shrunk); f.Shrunk != "" && (verbose || strings.Count(full, "\n") < failureLines/len(list)) {
+			text = full
+		}
+		if lines += strings.Count(text, "\n") + 1; lines > failureLines && i > 0 && !verbose && !r.Doom {
+			b.WriteString(hiddenGroups(list[i:]))
+			return list[:i]
+		}
+		b.WriteString(text + "\n")
+	}
+	return list
+}
+
+func hiddenGroups(list []*SweepFailure) string {
+	runs, unminimized := 0, 0
+	for _, f := range list {
+		if runs += f.Runs; f.Shrunk == "" {
+			unminimized++
+		}
+	}
+	text := fmt.Sprintf("Not shown: %s with %s", checkers.Several(len(list), "more group", "more groups"), checkers.Several(runs, "run", "runs"))
+	if unminimized > 0 {
+		text += fmt.Sprintf(" (%d not minimized)", unminimized)
+	}
+	return text + ".\n"
+}
+
+func (f *SweepFailure) text(verbose bool) string {
+	var b strings.Builder
+	label := "VIOLATED " + f.Property
+	if f.Property == runner.Expectation {
+		label = "UNMET EXPECTATION"
+	}
+	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, checkers.Several(f.Runs, "run", "runs"), f.Group, f.minimization())
+	for _, p := range checkers.Properties() {
+		if p.ID == f.Property {
+			narrate.WriteFolded(&b, "  Property:  ", p.Doc)
+		}
+	}
+	narrate.WriteFolded(&b, "  Example:   ", f.Sentence)
+	fmt.Fprintf(&b, "  Reproduce: %s\n", f.Reproduce)
+	if verbose {
+		fmt.Fprintf(&b, "  Seeds: %s\n", strings.Trim(fmt.Sprint(f.Examples), "[]"))
+		var arms []string
+		for _, name := range slices.Sorted(maps.Keys(f.Arms)) {
+			arms = append(arms, fmt.Sprint(name, " ", f.Arms[name]))
+		}
+		b.WriteString(labelled("  Fault strategies: ", arms) + labelled("  Last failpoints: ", f.Trail))
+	}
+	if f.Doom != nil {
+		b.WriteString("  Point of no return:\n")
+		for _, text := range f.Doom.Conclusion {
+			narrate.WriteFolded(&b, "    ", text)
+		}
+	}
+	return b.String()
+}
+
+func (f *SweepFailure) minimization() string {
+	if f.Shrunk == "" {
+		return strings.TrimSuffix("not minimized: "+f.NotShrunk, ": ")
+	}
+	text := "minimized to " + checkers.Several(f.ShrunkTo.Steps, "step", "steps")
+	if f.ShrunkPartly {
+		return "partly " + text
+	}
+	return text
+}
+
+// violatedProperties lists, each with an example seed, the violated properties that none of the shown groups stands for.
+func (r *SweepReport) violatedProperties(shown []*SweepFailure) string {
+	var ids, list []string
+	for _, f := range shown {
+		ids = append(ids, f.Property)
+	}
+	add := func(id, example string) {
+		if !slices.Contains(ids, id) {
+			ids, list = append(ids, id), append(list, id+example)
+		}
+	}
+	for _, f := range r.Failures {
+		add(f.Property, r.example(f.Examples[0]))
+	}
+	for _, p := range r.Properties {
+		if p.Seed != nil {
+			add(p.ID, r.example(*p.Seed))
+		} else if p.Violations > 0 { // older reports have no seed
+			add(p.ID, "")
+		}
+	}
+	if len(shown) > 0 {
+		return labelled("Also violated: ", list)
+	}
+	return labelled("Violated: ", list)
+}
+
+func (r *SweepReport) example(seed uint64) string {
+	if len(r.Protocols) > 1 {
+		return fmt.Sprintf(" (seed %d under %s)", seed, r.protocolOf(seed).Revision)
+	}
+	return fmt.Sprintf(" (seed %d)", seed)
+}
+
+func (r *SweepReport) protocolOf(seed uint64) runner.ReportProtocol {
+	return r.Protocols[seed%uint64(len(r.Protocols))]
+}
+
+func (r *SweepReport) writeOtherProperties(b *strings.Builder) {
+	if r.Runs == 0 {
+		return
+	}
+	with := func(status checkers.Status) (ids []string) {
+		for _, p := range r.Properties {
+			if p.Verdict == narrate.Status(status) {
+				ids = append(ids, p.ID)
+			}
+		}
+		return ids
+	}
+	fmt.Fprintf(b, "%d of %d properties hold.\n", len(with(checkers.Holds)), len(r.Properties))
+	b.WriteString(labelled("Not exercised: ", with(checkers.NotExercised)))
+	b.WriteString(labelled("Outside the fault model: ", with(checkers.NotPromised)))
+	b.WriteString(labelled("Inconclusive: ", with(checkers.Unknown)))
+}
+
+// labelled returns a list after a label, wrapped between items, or "" for an empty list.
+func labelled(label string, items []string) string {
+	const width = 118
+	if len(items) == 0 {
+		return ""
+	}
+	text, line := "", label+items[0]
+	for _, item := range items[1:] {
+		if len(line)+len(item)+len(", ,") > width {
+			text, line = text+line+",\n", strings.Repeat(" ", len(label))+item
+		} else {
+			line += ", " + item
+		}
+	}
+	return text + line + "\n"
+}
+
+// firstOf shortens a list to n items, of which the last counts those left out.
+func firstOf(items []string, n int) []string {
+	if len(items) <= n {
+		return items
+	}
+	return append(slices.Clone(items[:n-1]), fmt.Sprintf("and %d more", len(items)-n+1))
+}
+
+func indent(text string) string {
+	var b strings.Builder
+	for line := range strings.Lines(text) {
+		if line != "\n" {
+			b.WriteString("    ")
+		}
+		b.WriteString(line)
+	}
+	return b.String()
+}
