@@ -100,18 +100,18 @@ func TestVerifyWrongRevision(t *testing.T) {
 	testenv.Long(t)
 	const under = "\nwrong protocol aligned violates "
 	lines := func(mend string) string {
-		return under + "exact-cut" + mend + under + "clean-switch" + mend + under + "position-durable" + mend
+		return under + "clean-switch" + mend + under + "position-durable" + mend
 	}
 	for _, c := range []struct{ name, lines, want string }{
 		{"mended", lines(" mended set marker-write=await"), ""},
 		{"not said how", lines(""), ""},
 		{"not mended", lines(" mended set lookup-over=same-name"), "position-durable is violated, but the file says that these options fix it"},
-		{"mended in part", lines(" mended set lookup-above=keep-all"), "position-durable is violated, but the file says that these options fix it"},
-		{"the others mended by that", under + "exact-cut mended set lookup-above=keep-all" + under +
-			"clean-switch mended set lookup-above=keep-all" + under + "position-durable mended set marker-write=await", ""},
-		{"mended by what breaks another", under + "exact-cut" + under + "position-durable" + under +
-			"clean-switch mended set epoch-floor=fenced-exactly", "log-matching is violated by the fix for clean-switch"},
-		{"one not named", under + "position-durable mended set marker-write=await", "exact-cut is violated too"},
+		{"mended in part", lines(" mended set lookup-missing=fail-over-records"), "position-durable is violated, but the file says that these options fix it"},
+		{"the others mended by that", under +
+			"clean-switch mended set lookup-missing=fail-over-records" + under + "position-durable mended set marker-write=await", ""},
+		{"mended by what breaks another", under + "position-durable" + under +
+			"clean-switch mended set marker=none set epoch-floor=fenced-exactly", "log-matching is violated by the fix for clean-switch"},
+		{"one not named", under + "position-durable mended set marker-write=await", "clean-switch is violated too"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := problems(t, "S4", func(s string) string { return s[:strings.Index(s, "# The position that")] + c.lines + "\n" }, 0)
