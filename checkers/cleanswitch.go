@@ -217,7 +217,7 @@ func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.E
 		if b.Last >= x.end || o == nil || l.ThinnedFor(o) {
 			return
 		}
-		if b.Last < o.Start {
+		if b.Last < o.Start || l.Topology.MirroredAt(o, b) == nil { // or it was written after the old log was deleted
 			continue
 		}
 		cut := l.Replica(pt, e.Node) + " was cut to " + ledger.Num(e.Offset) + " and lost " + ledger.Contents(b)

@@ -67,7 +67,7 @@ func hasMirrored(l *Ledger, pt *ledger.Part, c id.Cluster, b *record.Batch) bool
 			continue
 		}
 		if x := s.At(b.Base); x != nil && ledger.SameRecords(x.Batch, b) {
-			if held = true; x.Index < cp.Began {
+			if held = true; x.Index < cp.Began || x.Produced { // a deposed leader takes writes after the run has begun
 				return false
 			}
 		}

@@ -353,6 +353,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		return
 	case event.FromClient:
 		cp.stored(b)
+		s.Log[len(s.Log)-1].Produced = true
 		if l.leadsStanding(pt, e.Node) {
 			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
 		}

@@ -97,6 +97,13 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
 	if s != nil && offset > s.End {
 		g.until = max(g.until, offset)
 	}
+	for _, cp := range l.Parts[g.slot].In {
+		for _, x := range cp.Past[:cp.pastFrom(offset)] {
+			if x.trimmed && len(x.batch.Records) > 0 {
+				g.Add(x.batch) // deleted, but a replica that has not heard of that may be elected
+			}
+		}
+	}
 	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
 		if b := s.Log[i].Batch; len(b.Records) > 0 {
 			g.Add(b)

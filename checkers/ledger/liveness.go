@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -116,7 +118,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		if p.Why == "" {
 			p.Why, p.Facts = l.stuck(t)
 		}
-		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
+		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
 	case property.LagDrains:
 		p.Why, p.Facts = l.lagging(t)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
@@ -138,6 +140,16 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 func (l *Ledger) awaitsReplica(t Task, core id.Set) bool {
 	waits := t.Cp.State == record.Preparing || t.Cp.State == record.UleRecovery
 	return waits && l.UncleanSupport(t.Pt, t.Cluster) && t.Cp.replicas&^core != 0
+}
+
+// awaitsDeletion reports whether the source lacks the partition and one of its brokers is down for good. A mirror believes that
+// only when every source broker has said so, because one may have stale metadata. There is nothing to mirror; the way out is a stop.
+func (l *Ledger) awaitsDeletion(t Task, core id.Set) bool {
+	source := l.upstream(t.Pt, t.Cluster)
+	if source == NoCluster || t.Pt.In[source].Registered || l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped {
+		return false
+	}
+	return slices.ContainsFunc(l.Parts, func(pt *Part) bool { return pt.In[source].replicas&^core != 0 })
 }
 
 // awaitsChain tells whether the partition's lookup waits for a cluster that is lost. Where reverse mirrors are checked (D20) its
@@ -191,7 +203,7 @@ func (l *Ledger) Endless(t Task, core id.Set) bool {
 			return false
 		case l.lost(source, core), l.failed(t.Pt, at), t.Pt.In[at].State == record.Paused, source == t.Cluster:
 			return true
-		case l.awaitsReplica(link, core), l.awaitsChain(link, core):
+		case l.awaitsReplica(link, core), l.awaitsChain(link, core), l.awaitsDeletion(link, core):
 			return true
 		}
 		at = source

@@ -234,14 +234,16 @@ func (l *Ledger) turnedTransactions(pt *Part) []TurnedTransaction {
 }
 
 // AccountsOutcome tells whether the report says that b, which a client heard to be committed, is not so in the log final:
-// its transaction was turned round by a stop, or hangs there.
+// its transaction was turned round by a stop, or hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
 func (l *Ledger) AccountsOutcome(pt *Part, final *Shadow, b *record.Batch) bool {
 	x := final.TransactionOf(b)
 	if x == nil {
 		return false
 	}
 	if x.How == open {
-		return l.hanging(pt.Loss.Authority, x)
+		return l.hanging(pt.Loss.Authority, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
+			return y.commits(&turned{source: pt.Loss.Authority, producer: x.producer, epoch: x.epoch})
+		})
 	}
 	return slices.ContainsFunc(pt.Loss.turned, func(y turned) bool { return y.committed && y.is(x) })
 }

@@ -67,6 +67,7 @@ type Entry struct {
 	Batch *record.Batch // as it was appended first in this history
 	Now   *record.Batch // what compaction has left of it; batch itself where nothing was removed, nil where all was
 	Removal
+	Produced     bool   // this replica appended it for a client
 	Index        uint64 // of the event that appended it
 	sum, content uint64 // content leaves out what a mirror may change (Topology)
 }
@@ -121,7 +122,7 @@ func (s *Shadow) Push(b, now *record.Batch, r Removal, index uint64, t *Topology
 	if t.RewritesEpochs || t.RewritesProducers {
 		g = mixContent(b, t)
 	}
-	s.Log = append(s.Log, Entry{b, now, r, index, sum + h, content + g})
+	s.Log = append(s.Log, Entry{b, now, r, false, index, sum + h, content + g})
 }
 
 // mixContent is the hash of a batch without what the protocol lets a mirror change.

@@ -172,7 +172,8 @@ func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
 	recovers := e.Sequence > o.recoveries
 	o.recoveries = e.Sequence
 	i := slices.IndexFunc(o.ops, func(r crossRequest) bool {
-		return e.Cause == 0 && r.changed == 0 && r.mirror == e.Mirror && asksFor[r.action] == o.value.desired
+		return e.Cause == 0 && r.changed == 0 && r.mirror == e.Mirror && asksFor[r.action] == o.value.desired &&
+			(o.value.desired != record.WantMirroring || (r.action == actionResume) == (before.desired == record.WantPaused))
 	})
 	switch how := c.command(o, e); {
 	case recovers: // the desired state is written once more

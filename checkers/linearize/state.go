@@ -171,7 +171,9 @@ func (c *CrossCheck) observeState(e *event.Event) {
 			o.store(at.batch, e)
 			c.cutEntry(o, e.Index)
 		}
-		if e.Kind == event.StateStored {
+		coordinator := c.Log(cl, o.home).leader
+		stale := record.State(e.To) == record.Stopped && coordinator != id.None && coordinator != e.Node
+		if e.Kind == event.StateStored && !stale {
 			c.mirror(c.Log(cl, e.Partition), record.State(e.To), e)
 		}
 	}

@@ -268,6 +268,9 @@ func (m *Manager) fetchOutOfRange(p *partition, res *wire.FetchResponse, env *re
 // mirrored appends what the source sent, then follows its log start up to the local high watermark. It answers false when
 // nothing more is to be fetched now: a batch was refused.
 func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.Env) bool {
+	if len(res.Batches) > 0 && p.replica.AwaitsTruncation(env) {
+		return false
+	}
 	log := p.replica.Log
 	for _, b := range res.Batches {
 		if m.refuses(p, b, env) {
@@ -276,7 +279,7 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 		if p.replica.StartsInside(b) {
 			p.replica.RestartOwn(b.Base, env)
 		}
-		log.NoteCopiedGap(b, res.LogEnd)
+		log.NoteCopiedGap(b, res.CleanedEnd)
 		p.replica.AppendMirrored(asMirrored(b, p.replica.LeaderEpoch(), env), env)
 		if log.End() <= b.Base {
 			m.fail(p, record.AppendRejected, env)

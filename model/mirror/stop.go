@@ -1,6 +1,9 @@
 package mirror
 
 import (
+	"math"
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
@@ -23,6 +26,9 @@ func (m *Manager) nextStep(p *partition, env *replica.Env) {
 		return
 	case !ok:
 		m.store(p, record.Stopped, env)
+		return
+	case step != protocol.StepFetchers && p.replica.AwaitsTruncation(env):
+		m.backOff(p, goNextStep, env)
 		return
 	case step == protocol.StepReset && !env.Config.StoppedAfterReset() && !p.early:
 		p.early = true
@@ -99,7 +105,28 @@ func (m *Manager) recordPosition(p *partition, env *replica.Env) {
 	if offset {
 		p.position.offset = log.End()
 	}
+	if exact, ok := p.exactPosition(env); ok {
+		p.position = exact
+	}
 	m.sendPosition(p, env)
+}
+
+// exactPosition returns the position for a stop that runs again under marker-rerun=keep-longest, position-end=hw and
+// stop-bump=own-era. The epochs tell the stop's own markers from mirrored ones, so the position is where the log ends without them.
+func (p *partition) exactPosition(env *replica.Env) (position, bool) {
+	epoch, offset := env.Config.MarkerParts()
+	_, corrects := env.Config.KeepsFirstPosition()
+	_, eras := env.Config.OwnsEpoch(p.first.epoch, uint8(env.Cluster))
+	if !p.hasFirst || !corrects || !epoch || !offset || !eras || !env.Config.PositionAwaitsHW() {
+		return noPosition, false
+	}
+	log := p.replica.Log
+	for _, b := range slices.Backward(log.Read(log.Start(), log.End(), math.MaxInt32)) {
+		if own, _ := env.Config.OwnsEpoch(b.LeaderEpoch, uint8(env.Cluster)); !own || b.LeaderEpoch <= p.first.epoch {
+			return position{b.LeaderEpoch, b.Last + 1}, true
+		}
+	}
+	return noPosition, true
 }
 
 // outgrown tells whether the log of this leader has mirrored what the first position of the stop (D5) does not cover, and so holds
@@ -107,6 +134,9 @@ func (m *Manager) recordPosition(p *partition, env *replica.Env) {
 // leader whose log was empty as the source had deleted all: kept is a position, not the word that there is none. And this leader
 // may be one that was deposed before the stop, did not hear of it, and mirrored on.
 func (p *partition) outgrown(env *replica.Env) bool {
+	if exact, ok := p.exactPosition(env); ok {
+		return exact != p.first
+	}
 	_, offset := env.Config.MarkerParts()
 	_, grows := env.Config.KeepsFirstPosition()
 	further := grows && offset && p.replica.Log.MirroredEnd() > p.first.offset

@@ -77,6 +77,8 @@ type Config struct {
 	RetryLimit       RetryLimit       // D64
 	Discovery        Discovery        // D65
 	ConfigSync       ConfigSync       // D66
+	AppendWait       AppendWait       // D67
+	UnusedEpoch      UnusedEpoch      // D68
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -31,6 +31,15 @@ func (StopBump) decision() Decision {
 			"n, up to 2,047. No two promoted clusters write in the same epoch."))
 }
 
+// OwnsEpoch reports whether a leader epoch lies in one of the ranges that stop-bump=own-era reserves for the cluster. Under the
+// other options known is false.
+func (c *Config) OwnsEpoch(epoch int32, cluster uint8) (owns, known bool) {
+	const eraShift = clusterBits + electionBits
+	first, _ := c.BumpTarget(0, 0, 0, cluster)
+	known = first>>eraShift > 0
+	return known && epoch>>eraShift > 0 && epoch>>electionBits&(1<<clusterBits-1) == int32(cluster), known
+}
+
 // BumpTarget is D7 (stop-bump; seed 000, Remove, 4.2; seed 004, Stop, 5.3; section 5 of the design): the leader epoch
 // that the stop asks for as its minimum. lastBatchEpoch is of the newest batch and recorded of the recorded position,
 // each -1 where there is none; cluster, below 16, is the one that stops. The second result is false when no bump is needed;

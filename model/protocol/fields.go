@@ -107,5 +107,7 @@ func (c *Config) fields() []field {
 		of(&c.RetryLimit),
 		of(&c.Discovery),
 		of(&c.ConfigSync),
+		of(&c.AppendWait),
+		of(&c.UnusedEpoch),
 	}
 }

@@ -80,7 +80,8 @@ func (MarkerRerun) decision() Decision {
 		"docs/protocol.md, section 7",
 		option("overwrite", "It is overwritten."),
 		option("keep-first", "The first LME of this stop is kept. An empty one may be overwritten."),
-		option("keep-longest", "As keep-first, unless the new leader has mirrored beyond the stored offset."))
+		option("keep-longest", "As keep-first, unless the new leader has mirrored beyond the stored offset. With stop-bump=own-era "+
+			"and position-end=hw, a shorter log corrects it too."))
 }
 
 // KeepsFirstPosition is D5 (marker-rerun; section 7 of the design): keeps is true when a stop whose steps run again keeps the

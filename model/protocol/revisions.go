@@ -155,6 +155,10 @@ func first() Preset {
 			{"D61", "drop", Changed, "With keep, a failback can retain records that the new source never had, hidden below its log start offset."},
 			{"D62", "keep-log", Changed, "With no-lme, a partition that exists only on the destination is treated as a new, empty mirror."},
 			{"D63", "recheck", Changed, "With none, a sync in progress can change a topic after its failover, or restore an outdated config."},
+			{"D67", "isr", Changed, "With none, an ISR member that missed the truncation can be elected, and its committed records " +
+				"differ from those that the old leader appended in their place."},
+			{"D68", "drop", Changed, "With keep, an election during a stop that is taken back leaves mirrored records without an " +
+				"entry in the leader epoch cache."},
 		},
 	}
 }
@@ -311,4 +315,6 @@ var table = []row{
 	choose("D64", "since-alignment*", "since-alignment*", "consecutive†").in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
 	choose("D65", "any*", "any*", "any*"),
 	choose("D66", "periodic", "periodic", "periodic"),
+	choose("D67", "none*", "none*", "none*"),
+	choose("D68", "keep*", "keep*", "keep*"),
 }

@@ -78,6 +78,8 @@ D63 sync-recheck       none*            none*            none†
 D64 retry-limit        since-alignment* since-alignment* consecutive†
 D65 discovery          any*             any*             any*
 D66 config-sync        periodic         periodic         periodic
+D67 append-wait        none*            none*            none*
+D68 unused-epoch       keep*            keep*            keep*
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

@@ -33,7 +33,7 @@ var readers = map[string]string{
 	"LSOMoment": "CutAwaitsDrain", "LeaderCut": "ForgetsFollowers", "ResetRerun": "ResetsAgain",
 	"CoordinatorRead": "ReadsCommitted",
 	"FollowerRestart": "RestartsWithoutOverlap", "RecreatedTopic": "FencesRecreatedTopic",
-	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "SyncsConfigsFirst",
+	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "SyncsConfigsFirst", "AppendWait": "AppendsAfterISR", "UnusedEpoch": "DropsUnusedEpoch",
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names", "LogAlignment": "SaysLogAlignment",
 	"SourceError":      "FailsOnFirstError",

@@ -162,7 +162,7 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 		if b.Base < r.Log.End() || !b.Intact() || !r.accepts(b, env) {
 			break
 		}
-		r.Log.NoteCopiedGap(b, res.LogEnd)
+		r.Log.NoteCopiedGap(b, res.CleanedEnd)
 		r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromLeader, env.Out)
 		if r.Log.End() <= b.Base {
 			break // the log rejected it (INVALID_TXN_STATE)

@@ -1,6 +1,8 @@
 package replica
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/protocol"
@@ -115,6 +117,13 @@ func (r *Replica) Laggard(wait protocol.Wait, env *Env) id.Node {
 		}
 	}
 	return id.None
+}
+
+// AwaitsTruncation reports whether append-wait=isr holds back this leader's appends: an ISR member has not followed its truncation.
+func (r *Replica) AwaitsTruncation(env *Env) bool {
+	return env.Config.AppendsAfterISR() && slices.ContainsFunc(r.followers, func(f follower) bool {
+		return (r.Reg.ISR | r.pending).Has(f.node) && f.cut != r.cuts
+	})
 }
 
 func (r *Replica) hasFollowed(f *follower, means protocol.Followed) bool {

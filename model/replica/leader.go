@@ -151,6 +151,9 @@ func (r *Replica) append(b *record.Batch, origin event.Origin, env *Env) *record
 // rewrites them. The log may reject a batch: see plog.Log.AppendAsIs.
 func (r *Replica) AppendMirrored(b *record.Batch, env *Env) {
 	assert.That(r.Role == Leader && !env.DiskFull, "only a leader whose disk is not full appends mirrored batches")
+	if env.Config.DropsUnusedEpoch() && b.LeaderEpoch < r.Log.LatestEpoch() && b.LeaderEpoch == r.Log.LastBatchEpoch() {
+		r.Log.TruncateTo(r.Log.End(), r.Reg.LeaderEpoch, event.Diverged, env.Out) // removes only the epochs without records
+	}
 	r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromMirror, env.Out)
 	r.appended(env)
 }
