@@ -106,7 +106,9 @@ func (m *Manager) recordPosition(p *partition, env *replica.Env) {
 		p.position.offset = log.End()
 	}
 	if exact, ok := p.exactPosition(env); ok {
-		p.position = exact
+		if p.position = exact; exact != noPosition {
+			p.position.epoch = env.Config.RecordedEpoch(exact.epoch, log.LastBatchEpoch(), log.LatestEpoch(), p.replica.LeaderEpoch())
+		}
 	}
 	m.sendPosition(p, env)
 }
@@ -135,7 +137,7 @@ func (p *partition) exactPosition(env *replica.Env) (position, bool) {
 // may be one that was deposed before the stop, did not hear of it, and mirrored on.
 func (p *partition) outgrown(env *replica.Env) bool {
 	if exact, ok := p.exactPosition(env); ok {
-		return exact != p.first
+		return exact.offset != p.first.offset
 	}
 	_, offset := env.Config.MarkerParts()
 	_, grows := env.Config.KeepsFirstPosition()
