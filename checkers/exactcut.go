@@ -205,7 +205,7 @@ func (x *alignment) noteCut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.E
 // end judges the alignment when the source has answered without divergence.
 func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	r.Exercised(ExactCut)
-	cut, orphans, forgotten := x.cut, x.orphans, x.forgotten
+	cut, orphans, forgotten, own := x.cut, x.orphans, x.forgotten, x.own
 	*x = alignment{}
 	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
 	if s == nil || o == nil {
@@ -247,6 +247,9 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		r.Violated(ExactCut, ledger.Complaint(what+" by its alignment, although its source "+has, what, has, g.index, e))
 		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten {
 			x.unpromised(l, c, r) // what it goes by now is of the last stop, and the log has followed the source since
+		}
+		if cp := pt.In[c]; g.byPosition && own && cp.ExcusedAt > cp.PreviousStop {
+			r.Excused(ExactCut, cp.Excuse+" has replaced the log that the last mirrored epoch describes")
 		}
 		if g.byPosition && g.batch.Base < max(pt.In[c].ForgottenEnd, pt.In[l.Cluster(e.Peer)].ForgottenEnd) {
 			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered it")

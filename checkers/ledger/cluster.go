@@ -45,23 +45,24 @@ type ClusterPart struct {
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.
-	Era      int32
-	born     int32  // the first one of the topic: another of that id was deleted before
-	Mirrored bool   // PREPARING of a run is stored, and STOPPED is not
-	Began    uint64 // index of the event that stored that PREPARING
-	Begun    bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
-	Fenced   bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
-	followed bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
-	Aligned  bool   // in the last run a fetch of the leader was answered without divergence by that of the source
-	departed int64  // from where the source's leader has cut its log since this one's leader heard from it last; -1: it has not
-	EraFloor int32
-	eraMax   int32
-	eraIndex uint64 // of the event that raised eraMax
-	Ended    int32
-	EndedBy  uint64
-	Stop     stop
-	stopStep uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
-	Reset    *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
+	Era          int32
+	born         int32  // the first one of the topic: another of that id was deleted before
+	Mirrored     bool   // PREPARING of a run is stored, and STOPPED is not
+	Began        uint64 // index of the event that stored that PREPARING
+	Begun        bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
+	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
+	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
+	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
+	departed     int64  // from where the source's leader has cut its log since this one's leader heard from it last; -1: it has not
+	EraFloor     int32
+	eraMax       int32
+	eraIndex     uint64 // of the event that raised eraMax
+	Ended        int32
+	EndedBy      uint64
+	Stop         stop
+	PreviousStop uint64        // Stop.Index of the run before
+	stopStep     uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
+	Reset        *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
 
 	Pending   []Op // client operations that have not returned, oldest first
 	Acked     []Ack
@@ -212,8 +213,10 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		if e.LeaderEpoch != cp.LeaderEpoch {
 			cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
 		}
+		stood := l.StandingLog(pt, c)
 		cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
 		cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
+		l.recordHandover(pt, c, stood)
 		if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
 			cp.beyondBudget(cp.LeaderEpoch+1, "a power loss hit every ISR member at once", e.Index)
 		}
@@ -485,6 +488,6 @@ func (cp *ClusterPart) startMirroring() {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex
 	}
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
-	cp.Stop = stop{}
+	cp.PreviousStop, cp.Stop = cp.Stop.Index, stop{}
 	cp.ackedEnd = 0
 }

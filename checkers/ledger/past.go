@@ -12,7 +12,7 @@ import (
 // the power, or trimmed. A mirror may have it still. It is kept until it is below every log start.
 type pastBatch struct {
 	batch  *record.Batch
-	before int64 // where the batch before it ended; -1 if that is not known
+	before int64 // where the batch before it ended, compacted ones apart; -1 if that is not known
 	// trimmed: the log start of a log that held it has passed it.
 	trimmed bool
 }
@@ -29,7 +29,9 @@ func (cp *ClusterPart) keep(gone []Entry, shown int64, s *Shadow) {
 			return
 		}
 		cp.keepBatch(b, before, false)
-		before = b.Last + 1
+		if gone[i].Now != nil {
+			before = b.Last + 1
+		}
 	}
 }
 
@@ -38,7 +40,9 @@ func (cp *ClusterPart) keepTrimmed(gone []Entry) {
 	before := int64(-1)
 	for i := range gone {
 		cp.keepBatch(gone[i].Batch, before, true)
-		before = gone[i].Batch.Last + 1
+		if gone[i].Now != nil {
+			before = gone[i].Batch.Last + 1
+		}
 	}
 }
 
@@ -48,7 +52,7 @@ func (cp *ClusterPart) keepBatch(b *record.Batch, before int64, trimmed bool) {
 	at := i
 	for ; i < len(cp.Past) && cp.Past[i].batch.Base == b.Base; i++ {
 		if cp.Past[i].batch.Same(b) {
-			cp.Past[i].trimmed = cp.Past[i].trimmed || trimmed
+			cp.Past[i].trimmed, cp.Past[i].before = cp.Past[i].trimmed || trimmed, min(cp.Past[i].before, before)
 			return
 		}
 	}

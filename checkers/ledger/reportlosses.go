@@ -335,6 +335,21 @@ func (l *Ledger) recordCut(pt *Part, c id.Cluster, cause event.TruncateCause, go
 	}
 }
 
+// recordHandover takes in that another log than before may be the standing one of cluster c. A deposed leader may have aligned its
+// log meanwhile; that truncation takes effect when it is elected again.
+func (l *Ledger) recordHandover(pt *Part, c id.Cluster, before *Shadow) {
+	now, source := l.StandingLog(pt, c), l.AligningTo(pt.In[c], c)
+	if before == nil || now == nil || now == before || now.Cuts == 0 || source == NoCluster {
+		return
+	}
+	other := l.StandingLog(pt, source)
+	for _, x := range There(before.Log) {
+		if !now.Mirrors(x.Batch) && (other == nil || !other.Mirrors(x.Batch)) && l.beyondFailover(pt, c, source, x.Batch) {
+			l.recordCut(pt, c, event.AlignedToLME, []Entry{x})
+		}
+	}
+}
+
 // heldInCharge tells whether another cluster than c is in charge, and holds b: it may have taken over from c, which goes back to an
 // earlier source.
 func (l *Ledger) heldInCharge(pt *Part, c id.Cluster, b *record.Batch) bool {

@@ -164,6 +164,9 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	x := s.Ended[n-1]
 	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
 		marker: x.marker}
+	if origin := l.producedOn(pt, s.At(y.first)); origin != NoCluster && origin != c {
+		y.source = origin // in a chain, the transaction's coordinator is further upstream
+	}
 	var source *Shadow
 	if y.source != NoCluster {
 		source = l.StandingLog(pt, y.source)
@@ -173,7 +176,7 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 		y.source = c // its own, which the stop found before the log was cut for the mirror
 		y.committed = slices.Contains(cp.decided, decision{y.producer, y.epoch})
 	case source != nil:
-		y.committed = source.outcome(&y) == committed
+		y.committed = source.outcome(&y) == committed || slices.Contains(pt.In[y.source].decided, decision{y.producer, y.epoch})
 	}
 	if y.source != NoCluster {
 		y.committed = y.committed || slices.ContainsFunc(l.Txns, func(x Coordinated) bool { return x.commits(&y) })
@@ -184,6 +187,16 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 		return again
 	})
 	pt.Loss.turned = append(pt.Loss.turned, y)
+}
+
+// producedOn returns the cluster on which a client wrote the batch of x, or NoCluster if no log tells. x may be nil.
+func (l *Ledger) producedOn(pt *Part, x *Entry) id.Cluster {
+	for n, s := range pt.Replicas {
+		if x != nil && s != nil && s.Mirrors(x.Batch) && s.At(x.Batch.Base).Produced {
+			return l.Nodes[n].Cluster
+		}
+	}
+	return NoCluster
 }
 
 // committedAtSource takes note of the transaction that the newest batch of log s, a COMMIT marker on cluster c, has ended.

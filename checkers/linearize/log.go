@@ -264,6 +264,7 @@ func (c *CrossCheck) commit(o *crossLog, r *copiedLog, e *event.Event) {
 		if c.internal[o.partition.Topic] {
 			c.commitStates(o, b, e)
 		} else {
+			c.forgetProducers(o, r.batches[0].Base)
 			c.explain(o, b, e)
 		}
 	}
@@ -274,7 +275,7 @@ func (c *CrossCheck) commit(o *crossLog, r *copiedLog, e *event.Event) {
 // not told: then the log holds more than the operations have made.
 func (c *CrossCheck) explain(o *crossLog, b *record.Batch, e *event.Event) {
 	if b.Control == record.MirrorPidReset {
-		c.producersReset(o)
+		c.forgetProducers(o, b.Base)
 	}
 	i := slices.IndexFunc(o.ops, func(p crossProduce) bool { return p.crc == b.CRC && (p.plain || p.committed == 0) })
 	if i < 0 {
@@ -293,10 +294,11 @@ func (c *CrossCheck) explain(o *crossLog, b *record.Batch, e *event.Event) {
 	}
 }
 
-// producersReset follows a committed producer reset: the retry of a batch committed below it may be appended once more.
-func (c *CrossCheck) producersReset(o *crossLog) {
+// forgetProducers allows the retry of a batch committed below an offset to be appended once more. The offset is that of a producer
+// reset, or the log start, below which Kafka forgets producers when it reloads their state.
+func (c *CrossCheck) forgetProducers(o *crossLog, below int64) {
 	for i := range o.ops {
-		if p := &o.ops[i]; p.committed > 0 && !p.plain {
+		if p := &o.ops[i]; p.committed > 0 && !p.plain && p.base < below {
 			if !slices.Contains(p.places, p.base) {
 				c.tellAppend(o, p, p.base, p.committed)
 			}

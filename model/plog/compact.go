@@ -59,13 +59,20 @@ func (l *Log) noteCleaned(from, to int64) {
 	l.files.CleanedFrom, l.files.CleanedTo = from, max(to, l.files.CleanedTo)
 }
 
-// CutOutsideCleaned is offset, but where what the cleaner knew of goes beyond it, the first offset at which that has removed something, or
-// the log start if that is higher. What the cleaner removed below a cut may have been outdated, or aborted, by what is cut alone.
+// CutOutsideCleaned returns where to truncate instead of at offset. If the cleaner has looked beyond offset, that is the first gap
+// below it, because the record or ABORT marker that caused the gap may be truncated.
 func (l *Log) CutOutsideCleaned(offset int64) int64 {
 	if offset >= l.files.CleanedTo || offset >= l.files.End {
 		return offset
 	}
-	return min(offset, max(l.files.CleanedFrom, l.files.Start))
+	gap := max(l.files.CleanedFrom, l.files.Start)
+	for _, b := range l.files.Batches[l.find(gap):] {
+		if b.Base > gap || b.Compacted() {
+			break
+		}
+		gap = b.Last + 1
+	}
+	return min(offset, gap)
 }
 
 // cleanable is how many batches the cleaner may look at. It ends at one that it cannot read: Kafka's marks the partition as
