@@ -11,7 +11,7 @@ const tooLate = "what is late has to be later"
 var insides = []inside{
 	{name: "abort-that-failed",
 		crashes: []way{
-			{without: "fault crash b1, fault heal b1", crashes: 1, from: 2},
+			{without: "fault crash b1, fault heal b1", crashes: 1, from: 4, to: 4},
 		},
 	},
 	{name: "beside-a-failed-partition",
@@ -147,6 +147,7 @@ var insides = []inside{
 		},
 	},
 	{name: "own-position-of-a-gone-log"},
+	{name: "partition-added-at-the-old-source"},
 	{name: "position-below-the-next-leaders-log",
 		crashes: []way{ // two that are 20 s apart are too many states
 			{lines: "start-stop, aligned, first set marker=epoch-and-offset set position-end=hw, hardened set epoch-source=cache",
