@@ -23,7 +23,7 @@ func TestNothingIsSwallowed(t *testing.T) {
 		{"compare --protocols=", "--protocols", "--protocols VALUE"},
 		{"compare --decision=", "--decision", "--decision VALUE"},
 		{"compare --protocol first", "--protocol", "--protocols"},
-		{"compare --protocols first --decision marker", "--protocols", "--protocol, the one"},
+		{"compare --protocols first --decision marker", "--protocols", "--protocol REVISION"},
 		{"plan --example --count 3", "--count", "--example"},
 		{"plan x.yaml --show --count 3", "--count", "with --seed"},
 		{"plan x.yaml --show --jobs 3", "--jobs", "with --protocol"},
