@@ -83,27 +83,27 @@ var kindRows = [kinds]kindRow{
 
 // kindDocs say what happens.
 var kindDocs = [kinds]string{
-	Crash:           "the process of a node ends; its disk keeps all that was written",
-	PowerLoss:       "the machine of a node goes down; its disk keeps what was synced, and more or less of the rest by a `choose` line",
-	Cut:             "messages on a link are lost",
-	Delay:           "messages on a link take `by=` longer",
-	Heal:            "a node starts again and nothing hinders it; a link loses and delays nothing any more",
-	Pause:           "a node handles nothing, and then at once what has come meanwhile: a stop-the-world pause",
-	Slow:            "a node handles every input `by=` later",
-	Isolate:         "messages between a cluster, its clients included, and everybody else are lost",
-	Stale:           "a broker or controller hears nothing new of the metadata log; all else goes on",
-	MoveController:  "another controller of a cluster becomes the active one",
-	MoveCoordinator: "another in-sync replica becomes the leader of a partition of `__mirror_state`, and loads it",
-	Drop:            "a message is lost; if it is an answer, behind the effect of its request",
-	Late:            "a message, and what follows on its link, comes `by=` later",
-	Twice:           "a message comes a second time, `by=` later",
-	DiskSlow:        "the answers of a node leave `by=` later",
-	DiskFull:        "the disk of a broker takes no batch",
-	DiskError:       "the log of a partition, or every log of a broker, can be neither read nor written",
-	Corrupt:         "a bit of the batch that holds `offset=` turns round on the disk of the partition's leader, under the batch's CRC",
-	FenceProducer: "another instance of the application behind a transactional client initialises: the coordinator aborts what is " +
-		"open and raises the producer epoch, and the client goes on as a zombie",
-	RepeatRequest: "the admin of a cluster sends the last mirror request of a step again, or with `nth=` the nth last: an old script that runs anew",
+	Crash:           "kills the process; all writes survive",
+	PowerLoss:       "kills the machine; the schedule decides which unsynced writes survive (default: all)",
+	Cut:             "drops all messages on a link",
+	Delay:           "adds `by=` to a link's latency",
+	Heal:            "restarts a node, or clears the faults of a node, link or isolated cluster",
+	Pause:           "freezes a node, as a GC pause does; its inputs queue up",
+	Slow:            "delays a node's messages and timers by `by=`",
+	Isolate:         "partitions a cluster and its clients from everything else",
+	Stale:           "withholds metadata updates from a broker or controller",
+	MoveController:  "makes another controller active",
+	MoveCoordinator: "elects another leader for a `__mirror_state` partition",
+	Drop:            "drops one request or response",
+	Late:            "delays one message, and those after it on the link",
+	Twice:           "delivers one message again, `by=` later",
+	DiskSlow:        "delays a node's responses by `by=`",
+	DiskFull:        "fails a broker's appends with KAFKA_STORAGE_ERROR",
+	DiskError:       "takes one or all of a broker's logs offline; healing restarts the broker",
+	Corrupt:         "flips a bit of the batch at `offset=` on the leader's disk",
+	FenceProducer: "calls InitProducerId with the client's transactional id, " +
+		"which makes the client a zombie",
+	RepeatRequest: "resends the last mirror request, or the nth last, with its original topic ids",
 }
 
 // Doc says what happens, for the page scenarios/REFERENCE.md.

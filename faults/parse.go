@@ -47,7 +47,7 @@ func Parse(words []string) (Planned, error) {
 	r.receiver(f)
 	r.lasting(f)
 	if f.Spare = r.skip("if-spared"); f.Spare && !f.Kind.Downs() {
-		r.fail("if-spared", "only a crash or a power loss depends on the ISR")
+		r.fail("if-spared", "this option applies only to crash and power-loss")
 	}
 	if r.skip("at-point") {
 		p.When = r.when()
@@ -80,7 +80,7 @@ func (r *reader) word(what string) string {
 		return ""
 	}
 	if r.next == len(r.words) {
-		r.fail("", "the fault ends too early", what)
+		r.fail("", "incomplete fault", what)
 		return ""
 	}
 	r.next++
@@ -134,7 +134,7 @@ func (r *reader) target(k Kind) Target {
 	case node == "" || link && peer == "" || node == peer:
 		r.fail(w, "not a target", k.targets()...)
 	case link && !k.OfLinks():
-		r.fail(w, k.String()+" falls upon no link", k.targets()...)
+		r.fail(w, k.String()+" cannot target a link", k.targets()...)
 	}
 	return Target{Node: node, Peer: peer}
 }
@@ -167,11 +167,11 @@ func (r *reader) there(p *Planned) {
 	switch f := &p.Fault; {
 	case f.Target.Role != There:
 	case p.When.Point == point.None:
-		r.fail(There, "somebody is there when a point is reached", "at-point POINT")
+		r.fail(There, "this target requires a failpoint", "at-point POINT")
 	case f.TP != "":
-		r.fail(f.TP, "whoever is there may have no log of it; without a partition all of its logs are meant")
+		r.fail(f.TP, "the node at the failpoint may not host this partition; omit it to fail all its logs")
 	case !p.When.Point.OfBroker() && (f.Kind.OfDisk() || f.Kind == Stale):
-		r.fail(p.When.Point.String(), f.Kind.String()+" falls upon a broker, and none reaches this point", brokerPoints()...)
+		r.fail(p.When.Point.String(), f.Kind.String()+" targets a broker, but no broker reaches this failpoint", brokerPoints()...)
 	}
 }
 
@@ -190,7 +190,7 @@ func (r *reader) amount(f *Fault) {
 	if f.Kind.row().falls == onBatch {
 		value, ok := r.option("offset=")
 		if !ok {
-			r.fail("", "what is corrupted has an offset", "offset=N")
+			r.fail("", "corrupt needs an offset", "offset=N")
 		}
 		f.Amount = r.offset(value)
 		return
@@ -198,9 +198,9 @@ func (r *reader) amount(f *Fault) {
 	value, ok := r.option("by=")
 	switch {
 	case ok && !f.Kind.Takes():
-		r.fail("by="+value, f.Kind.String()+" takes no amount")
+		r.fail("by="+value, f.Kind.String()+" does not take a delay")
 	case !ok && f.Kind.Takes():
-		r.fail("", f.Kind.String()+" needs an amount", "by=TIME")
+		r.fail("", f.Kind.String()+" needs a delay", "by=TIME")
 	case ok:
 		f.Amount = int64(r.time(value))
 	}
@@ -214,9 +214,9 @@ func (r *reader) message(f *Fault) {
 	}
 	switch f.API, ok = wire.ParseAPI(value); {
 	case !f.Kind.OfMessages():
-		r.fail("api="+value, f.Kind.String()+" waits for no message")
+		r.fail("api="+value, f.Kind.String()+" does not take a message type")
 	case value == "":
-		r.fail("", f.Kind.String()+" needs to know of which message", "api=MESSAGE")
+		r.fail("", f.Kind.String()+" needs a message type", "api=MESSAGE")
 	case !ok:
 		r.fail("api="+value, "unknown message", messages()...)
 	}
@@ -233,7 +233,7 @@ func (r *reader) past(f *Fault) {
 	f.Nth = 1
 	if value, ok := r.option("nth="); ok {
 		if f.Nth = r.nth(value); f.Nth > MostRepeated {
-			r.fail("nth="+value, "so many requests are not remembered", "nth=1 to nth="+strconv.Itoa(MostRepeated))
+			r.fail("nth="+value, "only the most recent requests can be repeated", "nth=1 to nth="+strconv.Itoa(MostRepeated))
 		}
 	}
 }
@@ -251,7 +251,7 @@ func (r *reader) receiver(f *Fault) {
 	value, ok := r.option("to=")
 	switch {
 	case ok && !f.Kind.Moves():
-		r.fail("to="+value, f.Kind.String()+" gives no role to anybody")
+		r.fail("to="+value, f.Kind.String()+" does not take a destination node")
 	case ok && value == "":
 		r.fail("to=", "not a node", "to=NODE")
 	}
@@ -264,14 +264,14 @@ func (r *reader) lasting(f *Fault) {
 		f.For = r.time(r.word("a time"))
 		switch {
 		case f.Kind.row().lasts == atOnce:
-			r.fail("for", f.Kind.String()+" does not last")
+			r.fail("for", f.Kind.String()+" does not take a duration")
 		case f.Nth > 0:
-			r.fail("for", "one message is meant, or every one for a time", "nth=N", "for TIME")
+			r.fail("for", "nth= and for cannot be combined", "nth=N", "for TIME")
 		}
 		return
 	}
 	if f.Kind.row().lasts == mustLast {
-		r.fail("", f.Kind.String()+" needs its time", "for TIME")
+		r.fail("", f.Kind.String()+" needs a duration", "for TIME")
 	}
 	if f.Kind.OfMessages() && f.Nth == 0 {
 		f.Nth = 1
@@ -300,16 +300,16 @@ func (r *reader) when() When {
 func (r *reader) time(w string) id.Duration {
 	d, err := id.ParseDuration(w)
 	if err != nil || d == 0 {
-		r.fail(w, "not a time above 0", "a whole number and us, ms, s, m or h, such as 500ms")
+		r.fail(w, "not a positive duration", "an integer with unit us, ms, s, m or h, such as 500ms")
 	}
 	return d
 }
 
 func (r *reader) point() point.Point {
-	w := r.word("a point of the protocol")
+	w := r.word("a failpoint")
 	p, err := point.Parse(w)
 	if err != nil {
-		r.fail(w, "unknown point", Points()...)
+		r.fail(w, "unknown failpoint", Points()...)
 	}
 	return p
 }
@@ -317,7 +317,7 @@ func (r *reader) point() point.Point {
 func (r *reader) nth(value string) uint32 {
 	n, err := strconv.ParseUint(value, 10, 32)
 	if err != nil || n == 0 {
-		r.fail("nth="+value, "not a number that is accepted here", "a whole number from 1 on")
+		r.fail("nth="+value, "invalid number", "an integer of at least 1")
 	}
 	return uint32(n)
 }
@@ -325,7 +325,7 @@ func (r *reader) nth(value string) uint32 {
 func (r *reader) offset(value string) int64 {
 	n, err := strconv.ParseInt(value, 10, 64)
 	if err != nil || n < 0 {
-		r.fail("offset="+value, "not a number that is accepted here", "a whole number from 0 on")
+		r.fail("offset="+value, "invalid number", "an integer of at least 0")
 	}
 	return n
 }

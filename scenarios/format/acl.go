@@ -22,7 +22,7 @@ type AlterAcl struct {
 }
 
 func parseAlterAcl(l *line) Act {
-	a := &AlterAcl{Remove: l.oneOf("unknown change of an ACL", "add", "remove") == 1}
+	a := &AlterAcl{Remove: l.oneOf("unknown ACL action", "add", "remove") == 1}
 	a.Acl, a.On = l.acl()
 	return a
 }
@@ -37,7 +37,7 @@ func (l *line) acl() (a record.Acl, cluster string) {
 	l.checkAcl(words)
 	a, ok := record.ParseAcl(words...)
 	if l.err == nil && !ok {
-		l.fail("on", "no ACL binding stands before on CLUSTER", "TYPE:NAME PRINCIPAL OPERATION [deny]")
+		l.fail("on", "the ACL binding is missing", "TYPE:NAME PRINCIPAL OPERATION [deny]")
 	}
 	return a, cluster
 }
@@ -49,9 +49,9 @@ func (l *line) checkAcl(words []string) {
 		_, known := record.ParseResourceType(kind)
 		switch {
 		case i == 0 && (!known || name == ""):
-			l.fail(w, "not a resource: its type, a colon, and its name", aclResources()...)
+			l.fail(w, "expected a resource as TYPE:NAME", aclResources()...)
 		case i == 2 && !slices.Contains(record.AclOperations(), w):
-			l.fail(w, "unknown operation of an ACL", record.AclOperations()...)
+			l.fail(w, "unknown ACL operation", record.AclOperations()...)
 		case i == 3 && w != "deny":
 			l.fail(w, "unexpected word", "deny", "on CLUSTER")
 		case i > 3:

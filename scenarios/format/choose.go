@@ -31,7 +31,7 @@ func parseChoose(l *line) {
 	d.Value = uint32(l.number(w, value, 1, most))
 	for _, o := range l.p.s.Schedule {
 		if o.Key == d.Key {
-			l.fail(w, "this choice is made already")
+			l.fail(w, "duplicate choose line")
 		}
 	}
 	l.p.s.Schedule = append(l.p.s.Schedule, d)

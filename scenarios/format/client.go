@@ -35,7 +35,7 @@ func (k ClientKind) String() string { return clientKinds[k] }
 func parseClient(l *line) {
 	c := Client{Name: l.name("a name for the client")}
 	if l.p.s.client(c.Name) != nil {
-		l.fail(c.Name, "there is a client of this name already")
+		l.fail(c.Name, "duplicate client name")
 	}
 	c.Kind = ClientKind(l.oneOf("unknown kind of client", clientKinds...))
 	l.keyword("on")

@@ -51,11 +51,11 @@ func (c *Cluster) Admin() string { return strings.ToLower(c.Name) + "-admin" }
 func parseCluster(l *line) {
 	c := Cluster{Name: l.name("a name for the cluster"), Controllers: 1}
 	if l.err == nil && !clusterName.MatchString(c.Name) {
-		l.fail(c.Name, "not a name for a cluster", "1 to 63 letters, digits and inner dashes, such as A or us-east-1")
+		l.fail(c.Name, "invalid cluster name", "1 to 63 letters, digits and inner dashes, such as A or us-east-1")
 	}
 	for _, o := range l.p.s.Clusters {
 		if strings.EqualFold(o.Name, c.Name) {
-			l.fail(c.Name, "there is a cluster of this name already, and node names are in lower case")
+			l.fail(c.Name, "duplicate cluster name (case is ignored)")
 		}
 	}
 	for l.more() {
@@ -67,7 +67,7 @@ func parseCluster(l *line) {
 		}
 	}
 	if l.err == nil && c.Brokers == 0 {
-		l.fail("", "a cluster needs its number of brokers", "brokers=N")
+		l.fail("", "the number of brokers is missing", "brokers=N")
 	}
 	c.Pos = l.p.pos()
 	l.p.s.Clusters = append(l.p.s.Clusters, c)

@@ -71,7 +71,7 @@ func parseConfigIs(l *line) Expectation {
 		return e
 	}
 	if e.Topic = topics[0]; len(topics) > 1 {
-		l.fail(topics[1], "an expectation names one topic")
+		l.fail(topics[1], "expected exactly one topic")
 	}
 	var known bool
 	if e.Key, known = record.ParseConfigKey(key); !known {
@@ -79,7 +79,7 @@ func parseConfigIs(l *line) Expectation {
 	} else if v, ok := record.ParseConfig(e.Key, value); ok {
 		e.Value = v.Text
 	} else if value != "" {
-		l.fail(key+"="+value, "not a value that the config takes", record.ConfigForm(e.Key))
+		l.fail(key+"="+value, "invalid value for this config", record.ConfigForm(e.Key))
 	}
 	return e
 }

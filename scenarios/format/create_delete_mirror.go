@@ -31,7 +31,7 @@ func parseCreateMirror(l *line) Act {
 		return a
 	}
 	if m := l.p.s.FindMirror(a.Mirror); a.From == m.To {
-		l.fail(a.From, "a mirror leads to another cluster", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
+		l.fail(a.From, "a mirror's source and destination must differ", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
 	} else if a.From == m.From {
 		a.From = "" // as the statement says
 	}

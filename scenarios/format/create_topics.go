@@ -19,7 +19,7 @@ func parseCreateTopics(l *line) Act {
 	a.Topics, a.On = l.topicsOnCluster()
 	for _, t := range a.Topics {
 		if l.err == nil && l.p.s.topic(a.On, t) == nil {
-			l.fail(t, "no topic statement says what this topic is like on cluster "+a.On)
+			l.fail(t, "no topic statement declares this topic on cluster "+a.On)
 		}
 	}
 	l.countCreated(a)
@@ -43,7 +43,7 @@ func (l *line) countCreated(a *CreateTopics) {
 		l.p.created = map[string]int{}
 	}
 	if l.p.created[a.On] += n; l.p.created[a.On] > maxCreated {
-		l.fail("create-topics", "with all repeats more than "+itoa(maxCreated)+" topics are created on cluster "+a.On)
+		l.fail("create-topics", "counting repeats, more than "+itoa(maxCreated)+" topics are created on cluster "+a.On)
 	}
 }
 

@@ -43,7 +43,7 @@ func parseElect(l *line) Act {
 // checkDestination wants a partition on the mirror's destination.
 func (l *line) checkDestination(r MirrorRef, tp TP) {
 	if m := l.p.s.FindMirror(r); l.err == nil && m.To != tp.Cluster {
-		l.fail(tp.String(), "the mirror leads to cluster "+m.To, m.To+"/"+tp.Topic+"-"+itoa(tp.Partition))
+		l.fail(tp.String(), "the mirror's destination is cluster "+m.To, m.To+"/"+tp.Topic+"-"+itoa(tp.Partition))
 	}
 }
 

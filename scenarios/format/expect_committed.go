@@ -57,7 +57,7 @@ func (e CommittedIs) Check(v View) error {
 	case !ok && e.Offset < 0, ok && offset == e.Offset && (!e.Exact || epoch == e.Epoch):
 		return nil
 	case !ok:
-		return fmt.Errorf("%s has committed nothing of %v", e.Client, e.TP)
+		return fmt.Errorf("%s has no committed offset for %v", e.Client, e.TP)
 	}
-	return fmt.Errorf("%s has committed %d@%d of %v", e.Client, offset, epoch, e.TP)
+	return fmt.Errorf("%s has committed %d@%d for %v", e.Client, offset, epoch, e.TP)
 }

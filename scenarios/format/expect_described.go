@@ -57,7 +57,7 @@ func parseDescribedIs(l *line) Expectation {
 		}
 	}
 	if l.err == nil && len(l.seen) == 0 {
-		l.fail("", "nothing is expected of the description", "desired=DESIRED", "state=STATE", "reason=REASON", "attempts=N",
+		l.fail("", "expected at least one field to compare", "desired=DESIRED", "state=STATE", "reason=REASON", "attempts=N",
 			"lag=N|unknown", "position=N")
 	}
 	return e
@@ -141,7 +141,7 @@ func (e DescribedIs) options(d *Description) []describedOption {
 func (e DescribedIs) Check(v View) error {
 	d, ok := v.Described(e.Mirror, e.TP)
 	if !ok {
-		return fmt.Errorf("no describe of %v was answered", e.TP)
+		return fmt.Errorf("no describe request for %v has completed", e.TP)
 	}
 	for _, x := range e.options(&d) {
 		if x.want != "" && x.want != x.got {

@@ -28,7 +28,7 @@ func (e AttemptsAre) AppendText(dst []byte) []byte {
 // Check compares the number.
 func (e AttemptsAre) Check(v View) error {
 	if _, n := v.Failure(e.TP); n != e.N {
-		return fmt.Errorf("the attempts of %v are %d", e.TP, n)
+		return fmt.Errorf("the retry count of %v is %d", e.TP, n)
 	}
 	return nil
 }
@@ -54,7 +54,7 @@ func (e ReasonIs) AppendText(dst []byte) []byte {
 // Check compares the reason.
 func (e ReasonIs) Check(v View) error {
 	if r, _ := v.Failure(e.TP); r != e.Reason {
-		return fmt.Errorf("the reason of %v is %s", e.TP, r.Token())
+		return fmt.Errorf("the failure reason of %v is %s", e.TP, r.Token())
 	}
 	return nil
 }

@@ -42,7 +42,7 @@ func (e GroupReadIs) Check(v View) error {
 	n, passed := v.GroupReads(e.Client, e.TP)
 	what := "read %s of %v again"
 	if e.PassedOver {
-		n, what = passed, "passed over %s of %v"
+		n, what = passed, "skipped %s of %v"
 	}
 	if n != e.N {
 		return fmt.Errorf("%s has "+what, e.Client, checkers.Several(n, "record", "records"), e.TP)

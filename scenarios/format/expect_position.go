@@ -38,7 +38,7 @@ func (e PositionIs) Check(v View) error {
 		return nil
 	}
 	if !ok {
-		return fmt.Errorf("no last mirrored position of %v is stored", e.TP)
+		return fmt.Errorf("no last mirrored epoch or offset of %v is stored", e.TP)
 	}
-	return fmt.Errorf("the last mirrored position of %v is epoch %d, offset %d", e.TP, epoch, offset)
+	return fmt.Errorf("%v has last mirrored epoch %d and offset %d", e.TP, epoch, offset)
 }

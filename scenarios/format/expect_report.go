@@ -37,17 +37,17 @@ var headings = []string{"lost", "after", "cut-by-stop", "discarded", "trimmed", 
 	"duplicates", "turned-round", "hanging"}
 
 var headingDocs = [...]string{
-	Lost:        "at a failover: in the source's log, and not mirrored",
-	TakenAfter:  "taken by an old source after its failover, and still there only",
-	CutByStop:   "cut from the destination by the stop",
-	Discarded:   "at a failback: cut from the old source, and the new one does not have them",
-	Trimmed:     "cut when a log was copied anew, and below the new source's log start",
-	CopiedAgain: "cut, and the new source or the cluster in charge has it",
-	Followed:    "cut from a mirror's copy, because the source did not have them any more",
-	Unexplained: "cut when a log was aligned, and no failover accounts for it",
-	Duplicates:  "twice in the log of the cluster in charge, on both sides of a producer reset",
-	TurnedRound: "transactions that this cluster's stop has aborted and the source has committed",
-	Hanging:     "transactions that are open in the log, and that no coordinator is going to end",
+	Lost:        "records not yet mirrored at failover",
+	TakenAfter:  "records written to the old source after failover, and still only there",
+	CutByStop:   "records truncated from the destination at failover",
+	Discarded:   "records truncated at failback that the new source lacks",
+	Trimmed:     "records dropped in a full re-copy, below the new source's log start",
+	CopiedAgain: "truncated records that the new source or writable cluster still has",
+	Followed:    "records truncated from the mirror because the source lost them",
+	Unexplained: "records truncated by log alignment that no failover explains",
+	Duplicates:  "records written both before and after a producer reset",
+	TurnedRound: "transactions aborted at failover but committed on the source",
+	Hanging:     "open transactions that no coordinator will end",
 }
 
 // String is the heading's word.

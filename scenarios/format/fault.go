@@ -72,7 +72,7 @@ func (l *line) checkFault(f faults.Fault) {
 	case f.Kind.OfDisk() && t.Role == "":
 		l.checkDisk(f)
 	case f.Kind == faults.Stale:
-		l.checkOneOf(t.Node, "no broker or controller", l.p.s.replaying())
+		l.checkOneOf(t.Node, "not a broker or controller", l.p.s.replaying())
 	case f.Kind == faults.Heal && t.Peer == "":
 		l.checkOneOf(t.Node, "unknown node or cluster", append(l.p.s.Nodes(), l.p.s.clusters()...))
 	case t.Peer == "":
@@ -101,7 +101,7 @@ func (l *line) checkDisk(f faults.Fault) {
 	for i := range l.p.s.Clusters {
 		all = append(all, l.p.s.Clusters[i].brokers()...)
 	}
-	l.checkOneOf(f.Target.Node, "no broker", all)
+	l.checkOneOf(f.Target.Node, "not a broker", all)
 	for i := range l.p.s.Clusters {
 		if c := &l.p.s.Clusters[i]; c.broker(f.Target.Node) >= 0 && f.TP != "" {
 			l.checkOn(f.TP, c.Name)
@@ -112,7 +112,7 @@ func (l *line) checkDisk(f faults.Fault) {
 // checkOn wants a partition of that cluster.
 func (l *line) checkOn(text, cluster string) {
 	if tp := l.plainTP(text, text); l.err == nil && tp.Cluster != cluster {
-		l.fail(text, "the broker is of cluster "+cluster, cluster+"/"+tp.Topic+"-"+itoa(tp.Partition))
+		l.fail(text, "the broker belongs to cluster "+cluster, cluster+"/"+tp.Topic+"-"+itoa(tp.Partition))
 	}
 }
 
@@ -158,9 +158,9 @@ func (l *line) checkRepeat(t faults.Target) {
 		}
 	}
 	if len(able) == 0 {
-		able = []string{"a cluster that a mirror statement above leads to"}
+		able = []string{"the destination of a mirror"}
 	}
-	l.checkOneOf(t.Node, "no mirror leads to this cluster, so its admin has no mirror request to repeat", able)
+	l.checkOneOf(t.Node, "this cluster is not a mirror destination, so it has no request to repeat", able)
 }
 
 // replaying are the nodes that replay a metadata log.

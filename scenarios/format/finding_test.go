@@ -28,11 +28,11 @@ protocol hardened
 func TestBadMetadataIsRefused(t *testing.T) {
 	const finding = "finding class=design harm=loss basis=code upstream="
 	for text, want := range map[string]string{
-		"title":                               "x.scn:2: the line ends too early",
+		"title":                               "x.scn:2: incomplete statement",
 		"title a\ntitle b":                    `x.scn:3: "title": this statement is given twice`,
 		"finding class=design":                "x.scn:2: the option harm is missing",
 		finding + "seen":                      `x.scn:2: "seen": unknown value of upstream`,
-		finding + "read color=red":            "unknown option of finding",
+		finding + "read color=red":            "unknown option for finding",
 		finding + "reproduced":                "must be given together",
 		finding + "read version=1":            "must be given together",
 		finding + "read\n" + finding + "read": "given twice",

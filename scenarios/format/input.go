@@ -30,18 +30,18 @@ func Unknown(where string, err error) error {
 	case !errors.As(err, &unknown):
 		return err
 	case unknown.All:
-		return &InputError{unknown.Word, fmt.Sprintf("%s%q is not a list of all that %s takes", where, unknown.Word, unknown.Of),
+		return &InputError{unknown.Word, fmt.Sprintf("%s%q must list every option of %s", where, unknown.Word, unknown.Of),
 			[]string{strings.Join(unknown.Want, ",") + ", in any order"}}
 	case unknown.Of != "":
-		return &InputError{unknown.Word, fmt.Sprintf("%s%q is no option of %s", where, unknown.Word, unknown.Of), unknown.Want}
+		return &InputError{unknown.Word, fmt.Sprintf("%s%q is not an option of %s", where, unknown.Word, unknown.Of), unknown.Want}
 	}
-	return &InputError{unknown.Word, fmt.Sprintf("%sno %s is called %q", where, unknown.Kind, unknown.Word), unknown.Want}
+	return &InputError{unknown.Word, fmt.Sprintf("%sunknown %s %q", where, unknown.Kind, unknown.Word), unknown.Want}
 }
 
 // accepted is the end of an error: which of several words that would be accepted in the place of one may be meant, and the list.
 func accepted(word string, want []string) (text string) {
 	if near := Nearest(word, want); near != "" && len(want) > 1 {
-		text = ", perhaps " + near + " is meant"
+		text = " (did you mean " + near + "?)"
 	}
 	if len(want) > 0 {
 		text += "; accepted: " + textfile.ClipMessage(strings.Join(want, ", "))

@@ -38,10 +38,10 @@ func TestUnknown(t *testing.T) {
 		want  string
 		words int
 	}{
-		{"revision", revision, `--x y: no revision is called "hardend", perhaps hardened is meant; accepted: add-remove, start-stop, `, 5},
-		{"decision", c.Set("markr", "none"), `--x y: no decision is called "markr", perhaps marker is meant; accepted: marker, `, len(protocol.Decisions())},
-		{"option", c.Set("marker", "epok"), `--x y: "epok" is no option of marker; accepted: `, 4},
-		{"order", c.Set("stop-order", "fence"), `--x y: "fence" is not a list of all that stop-order takes; accepted: `, 1},
+		{"revision", revision, `--x y: unknown revision "hardend" (did you mean hardened?); accepted: add-remove, start-stop, `, 5},
+		{"decision", c.Set("markr", "none"), `--x y: unknown decision "markr" (did you mean marker?); accepted: marker, `, len(protocol.Decisions())},
+		{"option", c.Set("marker", "epok"), `--x y: "epok" is not an option of marker; accepted: `, 4},
+		{"order", c.Set("stop-order", "fence"), `--x y: "fence" must list every option of stop-order; accepted: `, 1},
 	} {
 		t.Run(x.name, func(t *testing.T) {
 			var e *InputError

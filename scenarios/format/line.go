@@ -44,7 +44,7 @@ func (l *line) word(what string) string {
 		return ""
 	}
 	if l.next == len(l.words) {
-		l.fail("", "the line ends too early", what)
+		l.fail("", "incomplete statement", what)
 		return ""
 	}
 	l.next++
@@ -95,7 +95,7 @@ func (l *line) option(of string, want ...string) (key, value string) {
 			continue
 		}
 		if takes != valued || takes && value == "" {
-			l.fail(w, "not the form of this option", o)
+			l.fail(w, "malformed option", o)
 		}
 		if slices.Contains(l.seen, key) {
 			l.fail(w, "this option is given twice")
@@ -103,7 +103,7 @@ func (l *line) option(of string, want ...string) (key, value string) {
 		l.seen = append(l.seen, key)
 		return key, value
 	}
-	l.fail(w, "unknown option of "+of, want...)
+	l.fail(w, "unknown option for "+of, want...)
 	return "", ""
 }
 
@@ -121,7 +121,7 @@ func (l *line) pair(form string) (key, value string) {
 func (l *line) number(word, text string, least, most int64) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if l.err == nil && (err != nil || n < least || n > most || text[0] == '+') {
-		l.fail(word, "not a number that is accepted here", "a whole number of "+strconv.FormatInt(least, 10)+" to "+
+		l.fail(word, "invalid number", "an integer from "+strconv.FormatInt(least, 10)+" to "+
 			strconv.FormatInt(most, 10))
 		return least
 	}
@@ -141,7 +141,7 @@ func (l *line) count(what string, most int64) int {
 func (l *line) time(word, text string) id.Duration {
 	d, err := id.ParseDuration(text)
 	if l.err == nil && err != nil {
-		l.fail(word, "not a time", "a whole number and us, ms, s, m or h, such as 500ms")
+		l.fail(word, "not a duration", "an integer with unit us, ms, s, m or h, such as 500ms")
 	}
 	return d
 }

@@ -37,13 +37,13 @@ func (a *Live) Limit() id.Duration {
 func parseLive(l *line) Act {
 	a := &Live{}
 	if len(l.p.open) > 0 {
-		l.fail("live", "the second phase stands in no repeat", "end")
+		l.fail("live", "live cannot be inside a repeat", "end")
 	}
 	if word, ok := strings.CutPrefix(l.peek(), "core="); ok {
 		l.next++
 		a.Core = l.core("core="+word, strings.Split(word, ","))
 	}
-	a.Within = l.within("a phase takes some time")
+	a.Within = l.within("the timeout cannot be zero")
 	return a
 }
 
@@ -69,7 +69,7 @@ func (l *line) within(why string) id.Duration {
 	w := l.word("a time")
 	d := l.time(w, w)
 	if d == 0 {
-		l.fail(w, why, "a time above 0")
+		l.fail(w, why, "a positive duration")
 	}
 	return d
 }

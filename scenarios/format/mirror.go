@@ -50,11 +50,11 @@ func parseMirror(l *line) {
 	l.keyword("to")
 	m.To = l.cluster().Name
 	if l.err == nil && m.From == m.To {
-		l.fail(m.To, "a mirror leads to another cluster", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
+		l.fail(m.To, "a mirror's source and destination must differ", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
 	}
 	for _, o := range l.p.s.Mirrors {
 		if o.Name == m.Name && o.To == m.To {
-			l.fail(m.Name, "cluster "+m.To+" has a mirror of this name already", "another name", "another destination")
+			l.fail(m.Name, "cluster "+m.To+" already has a mirror with this name", "another name", "another destination")
 		}
 	}
 	for l.more() {
@@ -96,7 +96,7 @@ func (l *line) checkMirror(m *Mirror) {
 	}
 	for _, entry := range m.Acls {
 		if !metadata.ValidAclEntries([]string{entry}) {
-			l.fail(entry, "not a resource type, a colon, and a name or RE2 pattern", record.ResourceTypes()...)
+			l.fail(entry, "expected TYPE:NAME or TYPE:PATTERN", record.ResourceTypes()...)
 		}
 	}
 }

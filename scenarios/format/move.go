@@ -21,7 +21,7 @@ func parseMove(l *line) Act {
 	}
 	switch {
 	case a.From.Cluster == a.To.Cluster:
-		l.fail(a.To.String(), "a producer moves to another cluster")
+		l.fail(a.To.String(), "the producer must move to a different cluster")
 	case a.From.Partition != a.To.Partition || l.p.s.idOf(a.From) != l.p.s.idOf(a.To):
 		l.fail(a.To.String(), "not the same partition, by topic id and index, as "+a.From.String())
 	}

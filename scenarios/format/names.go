@@ -22,7 +22,7 @@ func (l *line) tp() TP {
 func (l *line) plainTP(word, text string) TP {
 	t := l.parseTP(word, text)
 	if t.Node != "" {
-		l.fail(word, "a replica is not accepted here", "a partition without @")
+		l.fail(word, "expected a partition, not a replica", "a partition without @")
 	}
 	return t
 }

@@ -147,7 +147,7 @@ func splitLine(text string) (words []string, comment string, commented bool) {
 func (l *line) statement() {
 	w := l.words[0]
 	if !l.p.named && w != "scenario" {
-		l.fail(w, "a file begins with its scenario statement", "scenario NAME")
+		l.fail(w, "the file must start with a scenario statement", "scenario NAME")
 		return
 	}
 	for _, s := range statements {
@@ -155,10 +155,10 @@ func (l *line) statement() {
 			continue
 		}
 		if s.place == early && l.p.steps+len(l.p.s.Expect) > 0 {
-			l.fail(w, "this statement stands before the first step and the first expectation")
+			l.fail(w, "this statement must come before all steps and expectations")
 		}
 		if s.place != step && len(l.p.open) > 0 {
-			l.fail(w, "only steps stand in a repeat", "end")
+			l.fail(w, "a repeat may contain only steps", "end")
 		}
 		if l.err != nil {
 			return
@@ -215,7 +215,7 @@ func (p *parser) finish() {
 //	scenario F1
 func parseScenario(l *line) {
 	if l.p.named {
-		l.fail("scenario", "a file holds one scenario")
+		l.fail("scenario", "a file may contain only one scenario")
 	}
 	l.p.s.Name = l.name("a name for the scenario")
 	l.p.s.Story = l.p.pos().Note

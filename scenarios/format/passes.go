@@ -34,7 +34,7 @@ func (c PassesAre) AppendText(dst []byte) []byte {
 // Met compares the number.
 func (c PassesAre) Met(v View) (string, bool) {
 	done, _ := v.Passes(c.Mirror)
-	return fmt.Sprintf("the passes over %v are %d", c.Mirror, done), int64(done) >= c.N
+	return fmt.Sprintf("the metadata sync count of mirror %v is %d", c.Mirror, done), int64(done) >= c.N
 }
 
 // AskedIs is that the last pass over the topics of a mirror asked the controller for so many changes:
@@ -57,9 +57,9 @@ func (e AskedIs) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "asked 
 func (e AskedIs) Check(v View) error {
 	switch done, asked := v.Passes(e.Mirror); {
 	case done == 0:
-		return fmt.Errorf("no pass over %v is done", e.Mirror)
+		return fmt.Errorf("mirror %v has not completed a metadata sync", e.Mirror)
 	case int64(asked) != e.N:
-		return fmt.Errorf("the last pass over %v had %s to the controller", e.Mirror, checkers.Several(asked, "request", "requests"))
+		return fmt.Errorf("the last metadata sync of mirror %v sent %s to the controller", e.Mirror, checkers.Several(asked, "request", "requests"))
 	}
 	return nil
 }

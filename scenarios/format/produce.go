@@ -59,7 +59,7 @@ func parseProduce(l *line) Act {
 	case a.PID >= 0 && c.Plain:
 		l.fail("pid="+strconv.FormatInt(a.PID, 10), "a plain producer has no producer id")
 	case a.Acks != -1 && c.Kind == Transactional:
-		l.fail("acks="+ackWords[a.Acks+1], "a transactional producer waits for all in-sync replicas", "acks=all")
+		l.fail("acks="+ackWords[a.Acks+1], "a transactional producer requires acks=all", "acks=all")
 	}
 	return a
 }
@@ -70,7 +70,7 @@ func (l *line) acks(value string) int8 {
 			return int8(i - 1)
 		}
 	}
-	l.fail("acks="+value, "unknown number of acknowledgements", "acks=0", "acks=1", "acks=all")
+	l.fail("acks="+value, "invalid acks value", "acks=0", "acks=1", "acks=all")
 	return -1
 }
 

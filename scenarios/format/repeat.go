@@ -23,9 +23,9 @@ const (
 )
 
 func parseRepeat(l *line) {
-	r := &Repeat{Count: l.count("how often", maxRepeat)}
+	r := &Repeat{Count: l.count("a repeat count", maxRepeat)}
 	if len(l.p.open) == maxDepth {
-		l.fail("repeat", "repeats are at most 4 deep")
+		l.fail("repeat", "repeats may be nested at most 4 deep")
 	}
 	l.end()
 	if l.err == nil {

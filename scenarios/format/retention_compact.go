@@ -21,7 +21,7 @@ func parseRetention(l *line) Act {
 	w := l.peek()
 	a := &Retention{Partition: l.tp()}
 	if l.err == nil && Internal(a.Partition.Topic) {
-		l.fail(w, "an internal topic is compacted: nothing is deleted from it by age")
+		l.fail(w, "retention does not apply to internal topics, which are compacted")
 	}
 	key, value := l.option("retention", "before=N")
 	a.Before = l.number(key+"="+value, value, 1, 1<<53)
@@ -60,7 +60,7 @@ func parseCompact(l *line) Act {
 			a.Keep = append(a.Keep, l.number(key+"="+value, text, 0, 1<<53))
 		}
 		if l.err == nil && !slices.IsSorted(a.Keep) {
-			l.fail(key+"="+value, "the offsets do not rise")
+			l.fail(key+"="+value, "offsets must be in ascending order")
 		}
 	}
 	return a

@@ -29,9 +29,9 @@ func (l *line) parseRuns(first string) []Run {
 	}
 	runs := []Run{l.parseRun(first)}
 	for l.more() && l.peek() != "on-schedule" {
-		r := l.parseRun(l.word("a run"))
+		r := l.parseRun(l.word("an offset range"))
 		if last := runs[len(runs)-1]; l.err == nil && (r.First <= last.Last || r.Epoch < last.Epoch) {
-			l.fail(string(appendRun(nil, r)), "offsets rise from run to run, and epochs do not fall")
+			l.fail(string(appendRun(nil, r)), "offsets must increase and epochs must not decrease")
 		}
 		runs = append(runs, r)
 	}
@@ -46,7 +46,7 @@ func (l *line) parseRun(word string) Run {
 	var r Run
 	text, epoch, ok := strings.Cut(word, "@")
 	if !ok {
-		l.fail(word, "not a run of a log", form, "["+form[:10]+"]@EPOCH", "OFFSET:reset|abort|commit@EPOCH", "empty")
+		l.fail(word, "invalid offset range", form, "["+form[:10]+"]@EPOCH", "OFFSET:reset|abort|commit@EPOCH", "empty")
 		return r
 	}
 	r.Epoch = int32(l.number(word, epoch, 0, 1<<31-1))

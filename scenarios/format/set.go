@@ -17,7 +17,7 @@ const DefaultRevision = "first"
 //	protocol start-stop
 func parseProtocol(l *line) {
 	if l.p.s.Revision != "" {
-		l.fail("protocol", "the file has a protocol statement already")
+		l.fail("protocol", "duplicate protocol statement")
 	}
 	l.p.s.Revision = l.revision()
 	l.p.s.RevisionAt = l.p.pos()
@@ -42,7 +42,7 @@ func parseSet(l *line) {
 	s := l.decision()
 	for _, o := range l.p.s.Sets {
 		if decisionID(o.Key) == decisionID(s.Key) {
-			l.fail(s.Key, "this decision is set already")
+			l.fail(s.Key, "this decision is already set")
 		}
 	}
 	s.Pos = l.p.pos()
@@ -57,7 +57,7 @@ func parseSetting(l *line) {
 	key, value := l.pair("SETTING=VALUE")
 	for _, o := range l.p.s.Settings {
 		if o.Key == key {
-			l.fail(key, "this setting is set already")
+			l.fail(key, "this setting is already set")
 		}
 	}
 	scratch := setting.Default()

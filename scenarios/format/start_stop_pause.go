@@ -59,7 +59,7 @@ func (l *line) list(word, text string) []string {
 	list := strings.Split(text, ",")
 	for i, entry := range list {
 		if l.err == nil && (entry == "" || slices.Contains(list[:i], entry)) {
-			l.fail(word, "a list has entries between its commas, each once", "ENTRY,ENTRY")
+			l.fail(word, "the list has an empty or duplicate entry", "ENTRY,ENTRY")
 		}
 	}
 	return list

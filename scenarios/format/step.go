@@ -69,7 +69,7 @@ func parseTimed(l *line) {
 
 // act reads an act from its first word on.
 func (l *line) act() Act {
-	w := l.word("an act")
+	w := l.word("an action")
 	if l.err != nil {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (l *line) act() Act {
 			return a.parse(l)
 		}
 	}
-	l.fail(w, "unknown act", actKeywords()...)
+	l.fail(w, "unknown action", actKeywords()...)
 	return nil
 }
 
@@ -103,7 +103,7 @@ func (l *line) addStep(when When, do Act) {
 	l.end()
 	if n := len(l.p.s.Steps); n > 0 && l.err == nil {
 		if _, ok := l.p.s.Steps[n-1].Do.(*Live); ok {
-			l.fail(l.words[0], "no step follows the second phase", "expect", "choose", "wrong")
+			l.fail(l.words[0], "live must be the last step", "expect", "choose", "wrong")
 		}
 	}
 	step := Step{l.p.pos(), when, do}
@@ -112,7 +112,7 @@ func (l *line) addStep(when When, do Act) {
 		times *= r.Do.(*Repeat).Count
 	}
 	if l.p.steps += times; l.p.steps > maxSteps {
-		l.fail(l.words[0], "with all repeats there are more than 100000 steps")
+		l.fail(l.words[0], "the scenario has more than 100000 steps, counting repeats")
 	}
 	if a, ok := do.(*Produce); ok && l.err == nil {
 		l.countProduced(a, int64(times))

@@ -77,7 +77,7 @@ func parseTopic(l *line) {
 		l.fail(t.Name, "names that begin with __ are for internal topics", "another name", StateTopic, TransactionTopic, GroupTopic)
 	}
 	if t.Name == "in" || t.Name == "on" {
-		l.fail(t.Name, "this word ends the list of topics in a request", "another name")
+		l.fail(t.Name, "this keyword cannot be a topic name", "another name")
 	}
 	l.keyword("on")
 	c := l.cluster()
@@ -121,7 +121,7 @@ func (l *line) topicOption(t *Topic, c *Cluster) {
 		t.Assign = strings.Split(value, ",")
 		for i, name := range t.Assign {
 			if c.broker(name) < 0 || slices.Contains(t.Assign[:i], name) {
-				l.fail(word, "brokers of cluster "+c.Name+", each once, are assigned", c.brokers()...)
+				l.fail(word, "expected distinct brokers of cluster "+c.Name, c.brokers()...)
 			}
 		}
 	}
@@ -131,22 +131,22 @@ func (l *line) checkTopic(t *Topic, c *Cluster) {
 	switch {
 	case l.err != nil:
 	case l.p.s.topic(t.On, t.Name) != nil:
-		l.fail(t.Name, "this topic is on cluster "+t.On+" already")
+		l.fail(t.Name, "duplicate topic on cluster "+t.On)
 	case t.Partitions == 0:
-		l.fail("", "a topic needs its number of partitions", "partitions=N")
+		l.fail("", "the number of partitions is missing", "partitions=N")
 	case t.Replicas == 0:
-		l.fail("", "a topic needs its number of replicas", "replicas=N")
+		l.fail("", "the number of replicas is missing", "replicas=N")
 	case t.MinISR > t.Replicas:
 		l.fail("min-isr", "min-isr is above the number of replicas", "min-isr=1 to min-isr="+strconv.Itoa(t.Replicas))
 	case len(t.Assign) > 0 && len(t.Assign) != t.Replicas:
-		l.fail("assign="+strings.Join(t.Assign, ","), "as many brokers are assigned as there are replicas",
+		l.fail("assign="+strings.Join(t.Assign, ","), "assign must list one broker per replica",
 			"assign="+strings.Join(c.brokers()[:t.Replicas], ","))
 	case Internal(t.Name) && t.IDOf != "":
-		l.fail("id-of="+t.IDOf, "an internal topic has an id of its own")
+		l.fail("id-of="+t.IDOf, "an internal topic cannot share a topic id")
 	case Internal(t.Name) && t.Absent:
-		l.fail("absent", "an internal topic is there from the beginning")
+		l.fail("absent", "an internal topic cannot be absent")
 	case Internal(t.Name) && (t.MirrorUnclean || t.RemoteStorage):
-		l.fail(t.Name, "an internal topic is not mirrored, and stays on the brokers' disks")
+		l.fail(t.Name, "an internal topic cannot use mirroring or tiered storage options")
 	}
 }
 

@@ -96,7 +96,7 @@ func conditionKeywords() (list []string) {
 
 func parseUntil(l *line) {
 	a := &Until{Cond: conditions[l.oneOf("unknown condition", conditionKeywords()...)].parse(l)}
-	a.Within = l.within("a wait takes some time")
+	a.Within = l.within("the timeout cannot be zero")
 	a.OrGoOn = l.skip("or-go-on")
 	l.addStep(When{}, a)
 }

@@ -141,7 +141,7 @@ func batchError(err error) *refusal {
 	if errors.Is(err, json.ErrUnknownName) {
 		return refuse(where+" is not known", batchFields...)
 	}
-	return refuse(where + " has no such value")
+	return refuse(where + " has an invalid value")
 }
 
 // batchFields are the fields of a batch.
@@ -152,12 +152,12 @@ var batchFields = []string{"base_offset", "last_offset", "leader_epoch", "crc", 
 func placed(b *record.Batch) *refusal {
 	switch {
 	case b.Base < 0 || b.Last < b.Base || b.Last > maxOffset || b.Last-b.Base > math.MaxInt32-1 && b.Deltas == nil:
-		return refuse(fmt.Sprintf("a batch cannot stand from %d to %d", b.Base, b.Last), "0 <= base_offset <= last_offset")
+		return refuse(fmt.Sprintf("invalid batch offsets %d to %d", b.Base, b.Last), "0 <= base_offset <= last_offset")
 	case b.LeaderEpoch < 0:
 		return refuse("the batch has no leader epoch", "leader_epoch from 0")
 	case b.ProducerID < -maxOffset || b.ProducerID > maxOffset || b.ProducerEpoch < -1 || b.BaseSequence < -1:
 		// Below -1 is the id of a mirrored batch under producer-ids=map-negative.
-		return refuse("the batch has no such producer", "producer_id a number, producer_epoch and base_sequence from -1")
+		return refuse("the batch has invalid producer fields", "producer_id a number, producer_epoch and base_sequence from -1")
 	}
 	return nil
 }
@@ -175,7 +175,7 @@ func (x *batch) contents(b *record.Batch, n *names) *refusal {
 		b.States = append(b.States, s)
 	}
 	if x.Transactions < 0 || x.Transactions > mostCounted || x.Groups < 0 || x.Groups > mostCounted {
-		return refuse("so many records are in no batch", fmt.Sprintf("transactions and groups from 0 to %d", mostCounted))
+		return refuse("the batch's record count is out of range", fmt.Sprintf("transactions and groups from 0 to %d", mostCounted))
 	}
 	if x.Transactions > 0 {
 		b.Transactions = countedTransactions[:x.Transactions]
@@ -222,7 +222,7 @@ func filled(b *record.Batch, x *batch) *refusal {
 	outside := func(d int32) bool { return d < 0 || int64(d) >= b.Count() }
 	switch {
 	case !b.IsData() && (b.Size() > 0 || b.Last != b.Base || x.Deltas != nil):
-		return refuse("a control batch has one offset and no records", "last_offset equal to base_offset")
+		return refuse("a control batch must have one offset and no records", "last_offset equal to base_offset")
 	case !b.IsData():
 		return nil
 	case kinds > 1:
@@ -232,7 +232,7 @@ func filled(b *record.Batch, x *batch) *refusal {
 			fmt.Sprintf("%d: one for each of its offsets, or of its deltas", want))
 	case !slices.IsSorted(x.Deltas) || len(slices.Compact(slices.Clone(x.Deltas))) != len(x.Deltas) ||
 		slices.ContainsFunc(x.Deltas, outside):
-		return refuse("the deltas are not those of offsets of the batch", fmt.Sprintf("ascending numbers from 0 to %d", b.Count()-1))
+		return refuse("the deltas do not match the batch's offsets", fmt.Sprintf("ascending numbers from 0 to %d", b.Count()-1))
 	}
 	return nil
 }
@@ -246,7 +246,7 @@ func setAppended(e *event.Event, b *record.Batch) {
 // setCompacted puts what a cleaner has left of a batch into the event that tells of it.
 func setCompacted(e *event.Event, b *record.Batch) *refusal {
 	if b.Base != e.Offset || b.Last+1 != e.End {
-		return refuse(fmt.Sprintf("the batch stands from %d to %d, and the event is of another", b.Base, b.Last),
+		return refuse(fmt.Sprintf("the batch's offsets %d to %d do not match the event", b.Base, b.Last),
 			"a batch from base_offset to before end")
 	}
 	e.Batch, e.Sequence = b, int32(b.Size())

@@ -29,7 +29,7 @@ func TestRowsHaveTheSchema(t *testing.T) {
 			for _, f := range rows[k].fields {
 				got = append(got, slotNames[f.slot])
 				if seen[f.name] || f.name == "" || f.form.accepts == "" {
-					t.Errorf("field %q stands twice, or has no form", f.name)
+					t.Errorf("field %q appears twice, or has no form", f.name)
 				}
 				seen[f.name] = true
 			}

@@ -71,7 +71,7 @@ func number(least, most int64) form {
 		func(raw jsontext.Value, _ *names) (int64, *refusal) {
 			v, err := strconv.ParseInt(string(raw), 10, 64)
 			if err != nil || v < least || v > most {
-				return 0, refuse("not a number that is accepted here", accepts)
+				return 0, refuse("invalid number", accepts)
 			}
 			return v, nil
 		}}
@@ -104,7 +104,7 @@ var flag = form{"true or false",
 		case 'f':
 			return 0, nil
 		}
-		return 0, refuse("not a truth value", "true", "false")
+		return 0, refuse("not a boolean", "true", "false")
 	}}
 
 // wordsOf is one word of a list; an empty one is never taken.
@@ -129,7 +129,7 @@ func wordsOf(list []string) form {
 					return v, nil
 				}
 			}
-			return 0, refuse("not a word that is accepted here", want...)
+			return 0, refuse("unknown value", want...)
 		}}
 }
 
@@ -152,7 +152,7 @@ var flags = form{"a list of " + strings.Join(flagWords, ", "),
 			return i >= 0
 		})
 		if !ok {
-			return 0, refuse("not a list of words that are accepted here", flagWords...)
+			return 0, refuse("invalid list of flags", flagWords...)
 		}
 		return v, nil
 	}}
@@ -210,7 +210,7 @@ var acks = form{"-1 (all), 0, 1",
 		case "1":
 			return 1, nil
 		}
-		return 0, refuse("not acks", "-1", "0", "1")
+		return 0, refuse("invalid acks value", "-1", "0", "1")
 	}}
 
 // found is the id that a name stands for.
@@ -242,9 +242,9 @@ func node(accepts string, may ...Role) form {
 				}
 				return some(list)
 			}
-			v, bad := found(raw, n, n.nodes, "not a node that is accepted here", all)
+			v, bad := found(raw, n, n.nodes, "unknown node, or one with the wrong role", all)
 			if bad == nil && !is(n, v) {
-				bad = refuse("not a node that is accepted here", all()...)
+				bad = refuse("unknown node, or one with the wrong role", all()...)
 			}
 			return v, bad
 		}}
@@ -329,12 +329,12 @@ func takePartition(raw jsontext.Value, n *names) (int64, *refusal) {
 	}
 	t, ok := n.topics[string(word[:cut])]
 	if !ok {
-		return 0, refuse("a partition of no topic", n.topicNames()...)
+		return 0, refuse("the partition's topic is not in the header", n.topicNames()...)
 	}
 	i, err := strconv.ParseUint(string(word[cut+1:]), 10, 16)
 	switch had := n.partitions[t]; {
 	case had == 0:
-		return 0, refuse("a partition of a topic that no topic-created has told of", "a topic-created before it")
+		return 0, refuse("the partition's topic has not been created", "a topic-created before it")
 	case err != nil || int64(i) >= had:
 		return 0, refuse(fmt.Sprintf("the topic has had %s so far", checkers.Several(had, "partition", "partitions")), fmt.Sprintf("an index from 0 to %d", had-1))
 	}

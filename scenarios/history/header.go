@@ -152,13 +152,13 @@ func parseHeader(line []byte) (*Header, *format.SyntaxError) {
 	var syntax *jsontext.SyntacticError
 	if errors.As(err, &syntax) {
 		word, _, _ := strings.Cut(string(line), " ")
-		return nil, &format.SyntaxError{Word: word, Message: "the first line is a header in JSON", Want: []string{`{"schema":"` + Schema + `",...}`}}
+		return nil, &format.SyntaxError{Word: word, Message: "the first line must be a JSON header", Want: []string{`{"schema":"` + Schema + `",...}`}}
 	}
 	if err != nil {
 		return nil, headerError(err)
 	}
 	if head.Schema != Schema {
-		return nil, &format.SyntaxError{Word: head.Schema, Message: "the first line is not a header of this schema",
+		return nil, &format.SyntaxError{Word: head.Schema, Message: "the header has an unsupported schema",
 			Want: []string{`{"schema":"` + Schema + `",...}`}}
 	}
 	h := &Header{}
@@ -173,18 +173,18 @@ var headerFields = []string{"schema", "about", "clusters", "nodes", "topics", "m
 
 // headerError says in one clause what is wrong with a header.
 func headerError(err error) *format.SyntaxError {
-	x := &format.SyntaxError{Message: "not a header: " + strings.TrimPrefix(err.Error(), "json: "), Want: headerFields}
+	x := &format.SyntaxError{Message: "invalid header: " + strings.TrimPrefix(err.Error(), "json: "), Want: headerFields}
 	var semantic *json.SemanticError
 	if errors.As(err, &semantic) {
 		x.Word = string(semantic.JSONPointer)
-		x.Message = "not a header: "
+		x.Message = "invalid header: "
 		switch {
 		case errors.Is(err, json.ErrUnknownName):
-			x.Message += "the field is not known"
+			x.Message += "unknown field"
 		case semantic.GoType != nil:
-			x.Message += "a " + jsonKind(semantic.GoType.Kind().String()) + " belongs here"
+			x.Message += "wrong type, expected " + jsonKind(semantic.GoType.Kind().String())
 		default:
-			x.Message += "it does not belong here"
+			x.Message += "unexpected value"
 		}
 	}
 	return x
@@ -214,11 +214,11 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	b.mirrors(h.Mirrors)
 	d := h.Design
 	if d == nil {
-		b.fail("design", "the header has none, and what is promised depends on it", `"design":{"position_epoch":true,"position_offset":true} and the like`)
+		b.fail("design", "this header field is required; it determines which guarantees are checked", `"design":{"position_epoch":true,"position_offset":true} or similar`)
 		return nil, nil, b.err
 	}
 	if d.MetadataRefreshUs < 0 || d.MetadataRefreshUs > maxTime {
-		b.fail(fmt.Sprint(d.MetadataRefreshUs), "design.metadata_refresh_us is not a time", "microseconds from 0 to 2^53")
+		b.fail(fmt.Sprint(d.MetadataRefreshUs), "design.metadata_refresh_us is not a duration", "microseconds from 0 to 2^53")
 	}
 	if b.err != nil {
 		return nil, nil, b.err

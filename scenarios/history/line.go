@@ -48,7 +48,7 @@ func (l *line) split(text []byte) *format.SyntaxError {
 		return notAnObject(err)
 	}
 	if len(bytes.TrimSpace(text[l.decoder.InputOffset():])) > 0 {
-		return problem("", "something follows the object", "one JSON object a line")
+		return problem("", "unexpected text after the JSON object", "one JSON object per line")
 	}
 	return nil
 }
@@ -99,11 +99,11 @@ func (l *line) left() (string, bool) {
 
 // notAnObject says why a line is no JSON object.
 func notAnObject(err error) *format.SyntaxError {
-	x := problem("", "not a JSON object", "one JSON object a line")
+	x := problem("", "not a JSON object", "one JSON object per line")
 	var syntactic *jsontext.SyntacticError
 	switch {
 	case errors.Is(err, jsontext.ErrDuplicateName):
-		x.Message, x.Want = "a field stands twice", []string{"each field once"}
+		x.Message, x.Want = "a field appears twice", []string{"each field once"}
 		errors.As(err, &syntactic)
 		x.Word = syntactic.JSONPointer.LastToken()
 	case errors.As(err, &syntactic):

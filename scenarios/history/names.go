@@ -77,9 +77,9 @@ func (b *headerBuilder) name(what, name string, taken bool) {
 	blank := func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }
 	switch {
 	case name == "" || strings.ContainsFunc(name, blank):
-		b.fail(name, what+" is not a name", "printable characters without a blank")
+		b.fail(name, what+" has an invalid name", "printable characters without spaces")
 	case taken:
-		b.fail(name, what+" stands twice", "a name of its own")
+		b.fail(name, what+" appears twice", "a unique name")
 	}
 }
 
@@ -99,7 +99,7 @@ func (b *headerBuilder) clusters(list []string) {
 func (b *headerBuilder) cluster(what, name string) id.Cluster {
 	c, ok := b.names.clusters[name]
 	if !ok {
-		b.fail(name, what+" is on no cluster", b.names.of.Clusters...)
+		b.fail(name, what+" refers to an unknown cluster", b.names.of.Clusters...)
 	}
 	return c
 }
@@ -132,7 +132,7 @@ func (b *headerBuilder) node(x *Node) {
 	b.name("the node", x.Name, taken)
 	role := slices.Index(roleNames[:], x.Role)
 	if role < 0 {
-		b.fail(x.Role, "node "+x.Name+" has no such role", roleNames[:]...)
+		b.fail(x.Role, "node "+x.Name+" has an unknown role", roleNames[:]...)
 	}
 	n.nodes[x.Name] = id.Node(len(n.cluster))
 	n.of.Nodes = append(n.of.Nodes, x.Name)
@@ -151,7 +151,7 @@ func (b *headerBuilder) topics(list []Topic) {
 		b.name("the topic", name, false)
 		c := b.cluster("topic "+x.ID, x.On)
 		if created[c]++; created[c] > maxTopics {
-			b.fail(x.ID, "the cluster has created more topics than fit", fmt.Sprintf("%d topics of one cluster", maxTopics))
+			b.fail(x.ID, "the cluster has too many topics", fmt.Sprintf("%d topics per cluster", maxTopics))
 			return
 		}
 		t := id.NewTopic(c, created[c])
@@ -162,7 +162,7 @@ func (b *headerBuilder) topics(list []Topic) {
 func (b *headerBuilder) topic(what, name string) id.Topic {
 	t, ok := b.names.topics[name]
 	if !ok {
-		b.fail(name, what+" is of no topic in topics", b.names.topicNames()...)
+		b.fail(name, what+" refers to an unknown topic", b.names.topicNames()...)
 	}
 	return t
 }
@@ -199,7 +199,7 @@ func (b *headerBuilder) mirrors(list []Mirror) {
 			n.of.Mirrors = append(n.of.Mirrors, x.Name)
 		}
 		if len(n.of.Mirrors)-1 > maxMirrors {
-			b.fail(x.Name, "there are too many mirrors", fmt.Sprintf("%d names of mirrors", maxMirrors))
+			b.fail(x.Name, "there are too many mirrors", fmt.Sprintf("%d mirror names", maxMirrors))
 			return
 		}
 		b.syncLists(x)
@@ -210,7 +210,7 @@ func (b *headerBuilder) mirrors(list []Mirror) {
 func (b *headerBuilder) syncLists(x *Mirror) {
 	if x.To == "" {
 		if len(x.ExcludedConfigs)+len(x.Acls) > 0 {
-			b.fail(x.Name, "the mirror has lists and no cluster", `"to" with them`)
+			b.fail(x.Name, "a mirror with excluded_configs or acls needs a destination", `a "to" field`)
 		}
 		return
 	}

@@ -173,7 +173,7 @@ func missing(kind, name, accepts string) *format.SyntaxError {
 // parse reads one line.
 func (r *Reader) parse(text []byte) (Line, *format.SyntaxError) {
 	if r.ended {
-		return Line{}, problem("", "a line stands behind the end", "nothing behind the line of kind "+endKind)
+		return Line{}, problem("", "unexpected line after the end of the history", "nothing after the line of kind "+endKind)
 	}
 	if bad := r.line.split(text); bad != nil {
 		return Line{}, bad
@@ -219,7 +219,7 @@ func (r *Reader) time(kind string) *format.SyntaxError {
 	}
 	v, bad := duration.take(raw, r.names)
 	if bad == nil && id.Duration(v) < r.now {
-		bad = refuse("the line is out of order: the one before it is later", fmt.Sprintf("microseconds from %d", int64(r.now)))
+		bad = refuse("the line is out of order: its time is before the previous line's", fmt.Sprintf("microseconds from %d", int64(r.now)))
 	}
 	if bad != nil {
 		return fieldError(kind, "us", raw, bad)
@@ -259,7 +259,7 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 	}
 	v, bad := anyNode.take(raw, r.names)
 	if bad == nil && !row.comesFrom(r.names.role[v]) {
-		bad = refuse("such an event does not come from a "+r.names.role[v].String(), row.roles()...)
+		bad = refuse("this event cannot come from a node with role "+r.names.role[v].String(), row.roles()...)
 	}
 	if bad != nil {
 		return fieldError(kind, "node", raw, bad)
@@ -314,7 +314,7 @@ func (r *Reader) value(f *field, raw jsontext.Value) *refusal {
 // live reads the line that the second phase is over.
 func (r *Reader) live() (Line, *format.SyntaxError) {
 	if r.lived {
-		return Line{}, problem(liveKind, "the second phase is over already", "one such line")
+		return Line{}, problem(liveKind, "the liveness phase has already ended", "one such line")
 	}
 	x := &Live{}
 	for _, f := range []struct {
@@ -340,7 +340,7 @@ func (r *Reader) live() (Line, *format.SyntaxError) {
 		x.Waits = append(x.Waits, string(text))
 		return ok
 	}) {
-		return Line{}, fieldError(liveKind, "waits", raw, refuse("not a list of strings", "what nodes wait for, in words"))
+		return Line{}, fieldError(liveKind, "waits", raw, refuse("not a list of strings", "a list of strings"))
 	}
 	if name, ok := r.line.left(); ok {
 		return Line{}, problem(name, liveKind+" has no such field", "us", "kind", "core", "bound_us", "waits")
@@ -354,7 +354,7 @@ func (r *Reader) end() (Line, *format.SyntaxError) {
 	x := &End{}
 	raw := r.line.take("events")
 	if raw == nil {
-		return Line{}, missing(endKind, "events", "how many events there are")
+		return Line{}, missing(endKind, "events", "the number of events")
 	}
 	v, bad := offset.take(raw, r.names)
 	if bad == nil && uint64(v) != r.events {
@@ -366,7 +366,7 @@ func (r *Reader) end() (Line, *format.SyntaxError) {
 	if raw := r.line.take("assertion"); raw != nil {
 		text, ok := r.names.text(raw)
 		if !ok {
-			return Line{}, fieldError(endKind, "assertion", raw, refuse("not a text", "a string"))
+			return Line{}, fieldError(endKind, "assertion", raw, refuse("not a string", "a string"))
 		}
 		x.Assertion = string(text)
 	}

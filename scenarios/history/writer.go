@@ -61,7 +61,7 @@ func (w *Writer) Event(e *event.Event) {
 		if f := &rows[e.Kind].fields[i]; !f.absent(e) {
 			w.buf = append(append(append(w.buf, `,"`...), f.name...), `":`...)
 			if !w.put(f, e) {
-				w.fail(fmt.Errorf("event %d of the history, %s: %s has no text", e.Index, e.Kind, f.name))
+				w.fail(fmt.Errorf("event %d of the history, %s: cannot encode %s", e.Index, e.Kind, f.name))
 				return
 			}
 		}
@@ -106,7 +106,7 @@ func (w *Writer) Live(at id.Duration, core id.Set, bound id.Duration, waits []st
 	w.buf = append(w.buf, `,"core":`...)
 	var ok bool
 	if w.buf, ok = brokers.put(w.buf, w.names, int64(core)); !ok {
-		w.fail(fmt.Errorf("the history's second phase: core has no text"))
+		w.fail(fmt.Errorf("cannot encode the core of the liveness phase"))
 		return
 	}
 	w.buf = strconv.AppendInt(append(w.buf, `,"bound_us":`...), int64(bound), 10)
