@@ -108,7 +108,7 @@ func (f *guideFlags) write(r *guide.GuideReport) error {
 			return nil
 		}
 		x.File = filepath.Join(f.dir, x.Property+"-"+x.Group+".scn")
-		if err := replace(x.File, x.Scenario); err != nil {
+		if err := replaceEntry(x.File, x.Scenario); err != nil {
 			return err
 		}
 	}
