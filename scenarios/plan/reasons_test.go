@@ -75,8 +75,8 @@ func TestFiveMistakes(t *testing.T) {
 	}
 	_, err = Parse(file, src)
 	want := []string{
-		file + `:11: "wst": not a cluster, also in line 12, perhaps west is meant; accepted: east, west`,
-		file + `:24: "replica": unknown key of orders-0 on west, perhaps replicas is meant; accepted: replicas, isr, `,
+		file + `:11: "wst": not a cluster, also in line 12 (did you mean west?); accepted: east, west`,
+		file + `:24: "replica": unknown key of orders-0 on west (did you mean replicas?); accepted: replicas, isr, `,
 		file + `:25: "RUNNING": not a state of a mirrored partition; accepted: MIRRORING, PAUSED, `,
 		file + `:33: "1.6M": a committed offset must be a whole number; accepted: 0 to `,
 		file + `:36: "checkout": the file has no producers; accepted: producers: {NAME: {cluster: CLUSTER, `,

@@ -196,10 +196,10 @@ func TestOneErrorACause(t *testing.T) {
 			`mine.yaml:10: a topic lacks partitions; accepted: partitions: {0: {CLUSTER: {replicas`},
 		{"mirror that leads nowhere", "to-west: {from: east, to: west}", "to-west: {from: east}", `mine.yaml:6: a mirror lacks to; accepted: to: CLUSTER`},
 		{"misspelt key that must be there", "log-start: 10, end: 100", "log-start: 10, ends: 100",
-			`mine.yaml:14: "ends": unknown key of orders-0 on west, perhaps end is meant; accepted: replicas, `},
+			`mine.yaml:14: "ends": unknown key of orders-0 on west (did you mean end?); accepted: replicas, `},
 		{"number with commas", "end: 120", "end: 1,500,020", `mine.yaml:13: "1,500,020": a number has no commas; accepted: 1500020`},
 		{"name that is wrong throughout", "topics: [orders]", "topics: [order]",
-			`mine.yaml:28: "order": there is no such topic, also in lines 30, 31, perhaps orders is meant; accepted: orders, users`},
+			`mine.yaml:28: "order": there is no such topic, also in lines 30, 31 (did you mean orders?); accepted: orders, users`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := Parse("mine.yaml", []byte(strings.ReplaceAll(sound, c.old, c.new)))

@@ -114,8 +114,8 @@ expect copied-again A/t-0=1
 	for _, f := range r.Failures {
 		got = append(got, f.Got)
 	}
-	want := []string{"the leader of B/t-0 is b0", "the lag of B/t-0 is unknown", "the attempts of B/t-0 are 0",
-		"the reason of B/t-0 is none", "no describe of B/t-0 was answered",
+	want := []string{"the leader of B/t-0 is b0", "the lag of B/t-0 is unknown", "the retry count of B/t-0 is 0",
+		"the failure reason of B/t-0 is none", "no describe request for B/t-0 has completed",
 		"the loss report has 0 records of A/t-0 as copied-again"}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("(-want +got)\n%s", d)
