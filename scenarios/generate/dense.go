@@ -19,6 +19,8 @@ const (
 	restartOf
 	minISROf
 	lagOf
+	stateWriteOf
+	shortRetentionOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario.
@@ -31,14 +33,15 @@ const recovery = 12 * id.Second
 // packed around each operator request. Every step has a fixed time, so the operator does not wait for the previous request.
 type dense struct {
 	*generator
-	from, to string            // the source and destination of the latest start
-	spare    string            // a third cluster that mirrors one of them; empty if there is none
-	source   map[string]string // by cluster: the source of its mirror
-	stopped  bool              // the destination was asked to stop since then
-	leader   map[string]int    // by cluster: the replica last elected. Faults may have moved the leadership since
-	absent   []faults.Target   // crashed brokers that stay down until a later phase
-	healedAt id.Duration       // when the faults added so far have ended
-	menu     []ingredient
+	from, to       string            // the source and destination of the latest start
+	spare          string            // a third cluster that mirrors one of them; empty if there is none
+	source         map[string]string // by cluster: the source of its mirror
+	stopped        bool              // the destination was asked to stop since then
+	leader         map[string]int    // by cluster: the replica last elected. Faults may have moved the leadership since
+	absent         []faults.Target   // crashed brokers that stay down until a later phase
+	healedAt       id.Duration       // when the faults added so far have ended
+	shortRetention bool              // the source deletes its records before every operator request
+	menu           []ingredient
 }
 
 // denseScenario fills in the topology and all steps before the liveness phase.
@@ -46,6 +49,7 @@ func (g *generator) denseScenario() {
 	d := &dense{generator: g, from: "A", to: "B", source: map[string]string{}, leader: map[string]int{}}
 	d.world()
 	d.chooseIngredients()
+	d.shortRetention = d.chance(shortRetentionOf, 10)
 	// Nothing touches a destination before its first start: in Kafka, that start is what creates the topic.
 	d.then(request(format.StartTopics, "B"))
 	if d.spare != "" {
@@ -179,6 +183,9 @@ func (d *dense) restart(first bool) {
 func (d *dense) operate(what format.Request) {
 	d.moment()
 	d.mix(d.ask(burstsOf, 4), d.shortGap)
+	if d.shortRetention {
+		d.expireRecords()
+	}
 	if d.chance(lagOf, 25) {
 		d.laggingFollower()
 	}
@@ -188,6 +195,9 @@ func (d *dense) operate(what format.Request) {
 	}
 	if d.chance(variantOf, 15) {
 		d.injectAt(d.failpoint(what), d.sideFault())
+	}
+	if d.chance(stateWriteOf, 6) {
+		d.delayStateWrite()
 	}
 	d.do(request(what, d.to))
 	d.now += d.shortGap()

@@ -146,6 +146,14 @@ func (d *dense) delay(api wire.API) {
 		API: api, Nth: pick[uint32](d, variantOf, 1, 1, 2, 3), Amount: int64(2 * d.duration())})
 }
 
+// delayStateWrite holds up one of the destination leader's next state writes until after an election.
+func (d *dense) delayStateWrite() {
+	d.inject(faults.Fault{Kind: faults.Late, Target: d.leaderOf(d.to), API: wire.WriteMirrorStates,
+		Nth: pick[uint32](d, stateWriteOf, 1, 2, 3), Amount: int64(3 * id.Second)})
+	d.leader[d.to]++
+	d.at(d.now+500*id.Millisecond, &format.Elect{Partition: d.anyPartition(d.to)})
+}
+
 // loseAdminResponse makes the admin client retry a request that has already taken effect.
 func (d *dense) loseAdminResponse() {
 	cluster := format.Cluster{Name: d.side()}
@@ -177,6 +185,14 @@ func (d *dense) removeRecords() {
 	}
 }
 
+// expireRecords deletes all of the source's records, whether or not they were consumed or their transaction has ended.
+func (d *dense) expireRecords() {
+	d.transaction()
+	d.now += 500 * id.Millisecond
+	d.do(&format.DeleteRecords{Partition: d.anyPartition(d.from), Before: -1})
+	d.now += 2 * d.duration() // the new log start takes up to two long polls to reach the destination's followers
+}
+
 func (d *dense) moveCoordinator() {
 	cluster := d.side()
 	d.do(&format.Elect{Partition: d.anyPartition(cluster), Coordinator: format.MirrorRef{Cluster: cluster, Name: "m"}})
@@ -189,7 +205,7 @@ func (d *dense) changeMetadata() { d.do(d.change(d.writable())) }
 func (d *dense) transaction() {
 	write := d.smallWrite(d.writable())
 	if write.Client = d.transactional(write.To.Cluster); write.Client == "" {
-		return // the third cluster has no transactional producer
+		return // this cluster has no transactional producer
 	}
 	d.do(write)
 	d.now += d.shortGap()
