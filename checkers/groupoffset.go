@@ -145,6 +145,8 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 		return
 	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
 		return
+	case bounded.known && e.Offset == bounded.start && e.BatchEpoch < 0 && raised(l, e, c, pt):
+		return // raised to the log start of an earlier leader
 	case e.Offset < s.Start:
 		r.Violated(GroupOffset, ledger.Complaint(commit+", below the log start, "+ledger.Num(s.Start), "the log start is "+ledger.Num(s.Start), commit, 0, e))
 		return

@@ -282,6 +282,9 @@ func (h *entryHistory) answer(l *Ledger, pt *ledger.Part, c id.Cluster, e *event
 	if cp := pt.In[c]; e.Cause != codes.OK || cp.Registered && cp.Leader != e.Node {
 		return
 	}
+	if s := pt.Replicas[e.Node]; s != nil && s.Role == Leading && s.LeaderEpoch < h.highest {
+		return // it has been elected again, but still acts in the epoch in which it was deposed
+	}
 	got := record.State(e.To)
 	for _, v := range read.seen {
 		if v.state == got && (got == record.Unknown || v.epoch == e.Sequence && v.run == int32(e.Offset)) {

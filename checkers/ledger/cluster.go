@@ -53,6 +53,7 @@ type ClusterPart struct {
 	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
 	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
 	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
+	deposedCut   bool   // a deposed leader has truncated its log in this run
 	departed     int64  // from where the source's leader has cut its log since this one's leader heard from it last; -1: it has not
 	EraFloor     int32
 	eraMax       int32
@@ -415,6 +416,8 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if s == l.StandingLog(pt, l.Cluster(e.Node)) { // a new leader that does not know yet may still follow the old one's truncation
 		l.recordCut(pt, l.Cluster(e.Node), cause, l.Cut)
 		l.recordDeparture(pt, l.Cluster(e.Node), s.End)
+	} else if s.Role == Leading {
+		cp.deposedCut = true
 	}
 }
 
@@ -483,6 +486,7 @@ func (cp *ClusterPart) dropAcked(start int64, is func(*Ack) bool) {
 // startMirroring ends the era of local writing: the cluster is going to be aligned to another one.
 func (cp *ClusterPart) startMirroring() {
 	cp.Era++
+	cp.deposedCut = false
 	cp.Mirrored, cp.Aligned, cp.followed, cp.departed = true, false, false, -1
 	if cp.eraMax > cp.Ended {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex

@@ -204,6 +204,9 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
 	l.Was.Entry = x.Number
 	*x = MirrorEntry{Mirror: e.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
 	l.entries++
+	if cp.Mirrored && l.AligningTo(cp, l.Cluster(e.Node)) == NoCluster { // a late PREPARING raced with the deletion
+		cp.Mirrored, cp.Begun, cp.Fenced, cp.EraFloor = false, false, false, cp.LeaderEpoch
+	}
 	cp.State, cp.committed = record.Unknown, false
 	for i := range cp.Mirrors {
 		if cp.Mirrors[i].state != record.Unknown {

@@ -97,6 +97,8 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 		f.Common = l.Common(own, source, f.Boundary, cp.Aligned)
 		if d := x.Departure(c); !cp.Aligned && d.Known && d.To == f.Source {
 			f.Common = min(f.Common, d.from) // as when c left the charge; the source's log start may hide by now what differs
+		} else if d := x.departureTo(c, f.Source); !cp.Aligned && source.Start > own.Start {
+			f.Common = min(f.Common, max(d.from, own.Start)) // likewise, with a third cluster in between
 		}
 	}
 	x.Failovers = append(x.Failovers, f)
@@ -339,7 +341,15 @@ func (l *Ledger) recordCut(pt *Part, c id.Cluster, cause event.TruncateCause, go
 // log meanwhile; that truncation takes effect when it is elected again.
 func (l *Ledger) recordHandover(pt *Part, c id.Cluster, before *Shadow) {
 	now, source := l.StandingLog(pt, c), l.AligningTo(pt.In[c], c)
-	if before == nil || now == nil || now == before || now.Cuts == 0 || source == NoCluster {
+	if before == nil || now == nil || now == before {
+		return
+	}
+	if c == pt.Loss.Authority && now.Start < before.Start { // deleted records are back
+		for _, list := range pt.Loss.Gone() {
+			list.Drop(now.Mirrors)
+		}
+	}
+	if !pt.In[c].deposedCut || source == NoCluster {
 		return
 	}
 	other := l.StandingLog(pt, source)

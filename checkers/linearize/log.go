@@ -341,7 +341,8 @@ func (c *CrossCheck) produceReturned(o *crossLog, e *event.Event) {
 	}
 	p := &o.ops[i]
 	p.returned = true
-	switch counts := e.To == codes.OK && p.all && !p.stale && (p.called >= o.begun && !o.unreset || e.Offset >= o.first); {
+	own := e.Offset >= o.first && (!o.unreset || e.Offset >= o.inherited)
+	switch counts := e.To == codes.OK && p.all && !p.stale && (p.called >= o.begun && !o.unreset || own); {
 	case !o.open || slices.Contains(p.places, e.Offset):
 	case counts:
 		c.tellAppend(o, p, e.Offset, e.Index)

@@ -235,7 +235,7 @@ func (o *crossEntry) answer(c *CrossCheck, e *event.Event) {
 	case w.kind == event.StateReadCalled:
 		o.ops = slices.Delete(o.ops, i, i+1)
 		log := c.Log(o.cluster, o.partition)
-		deposed := log.leaderEpoch >= 0 && log.leader != e.Node // its read is not judged (legalState)
+		deposed := log.leaderEpoch >= 0 && log.leader != e.Node || w.act.leaderEpoch < o.value.highest // its read is not judged (legalState)
 		if e.Cause == codes.OK && !o.broken && !deposed {
 			o.window.tell(w.node, &readAct{w.act.who, record.State(e.To), e.Sequence, int32(e.Offset)}, w.called, e.Index)
 		}

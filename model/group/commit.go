@@ -2,6 +2,7 @@ package group
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -25,6 +26,8 @@ func (c *Coordinator) Commit(from id.Node, req *wire.OffsetCommitRequest, r *rep
 	switch {
 	case env.Image.Partition(req.Partition) == nil, req.CreatedAt != 0 && req.CreatedAt != t.CreatedAt:
 		code = wire.UnknownTopicOrPartition
+	case req.Origin == record.CommitMirror && t.Desired == record.WantStopped && env.Config.OffsetsAfterStop() == protocol.SyncFenced:
+		code = wire.TopicNotInClusterMirror // from a broker that has not heard of the stop
 	case foreign && g.member != 0:
 		code = wire.UnknownMemberId
 	case !foreign:

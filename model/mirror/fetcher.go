@@ -144,6 +144,12 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 		res.FetchOffset != p.replica.Log.End() {
 		return
 	}
+	if p.sourceRecreated(res, env) {
+		if !m.sourceDeleted(p, env) {
+			m.fetchLater(p, env)
+		}
+		return
+	}
 	if beginsBelow(p, res, env) {
 		res = divergingAtStart(res)
 	}
@@ -255,7 +261,10 @@ func (m *Manager) fetchOutOfRange(p *partition, res *wire.FetchResponse, env *re
 	if p.state != record.Mirroring {
 		return false // as in diverged: the markers of a stop are not the source's to drop
 	}
-	if res.LogStart > p.replica.Log.End() {
+	if log := p.replica.Log; res.LogStart > log.End() {
+		if log.Start() < log.End() && recoversFromRestart(p, env) {
+			return m.diverged(p, log.End(), res.LogStart, env)
+		}
 		p.replica.RestartOwn(res.LogStart, env)
 		return true
 	}
@@ -263,6 +272,13 @@ func (m *Manager) fetchOutOfRange(p *partition, res *wire.FetchResponse, env *re
 		return m.diverged(p, res.LogEnd, res.LogStart, env)
 	}
 	return false
+}
+
+// recoversFromRestart reports whether the log is dropped in ULE_RECOVERY, which waits for every replica. The source's log start
+// hides whether the records diverged, so an unclean election must not bring them back.
+func recoversFromRestart(p *partition, env *replica.Env) bool {
+	t := env.Image.Topic(p.id.Topic)
+	return t != nil && t.MirrorUnclean && env.Config.OnDivergence() == protocol.DivergenceRecovers && env.Config.DropsBelowSourceStart()
 }
 
 // mirrored appends what the source sent, then follows its log start up to the local high watermark. It answers false when

@@ -97,6 +97,8 @@ type partition struct {
 	fetcher  fetcher
 	lowering lowering
 
+	sourceCreatedAt int64 // see sourceRecreated; 0 before the first fetch response of a run
+
 	behind            []record.MirrorState // acted on and not stored yet, oldest first (D17=act-first)
 	behindCorrelation uint32               // of the write of the first of them; 0 during a back-off
 }

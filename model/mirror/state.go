@@ -68,6 +68,7 @@ func (m *Manager) AppendState(dst []byte) []byte {
 			dst = append(dst, flags(acked))
 		}
 		word(uint64(p.cutStart))
+		word(uint64(p.sourceCreatedAt))
 		for i := range p.behind {
 			dst = appendBehind(dst, &p.behind[i])
 		}

@@ -19,6 +19,7 @@ func (m *Manager) store(p *partition, to record.State, env *replica.Env) {
 	case record.Preparing:
 		p.lowering.first = p.lowering.first || p.run == 0
 		p.run++
+		p.sourceCreatedAt = 0
 		p.agreed = p.agreed && (p.state == record.Preparing || p.state == record.Failed) // it is stored again: the log is the same
 		p.followed, p.hasFirst = false, false
 		if !env.Config.CountsAlignmentFailures() {

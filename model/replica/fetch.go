@@ -107,7 +107,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 		return res
 	}
 	l := r.Log
-	res.CleanedEnd = l.CleanedEnd()
+	res.CleanedEnd, res.CreatedAt = l.CleanedEnd(), r.createdAt
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
 	if req.FetchOffset < l.Start() { // whether epochs diverge or not, as in Kafka's Partition.readRecords

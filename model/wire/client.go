@@ -52,6 +52,7 @@ type FetchResponse struct {
 	HighWatermark   int64
 	LastStable      int64
 	LogStart        int64
+	CreatedAt       int64 // recreated-topic=fenced: the metadata offset at which the topic was created
 	CleanedEnd      int64 // divergence=truncate-or-recover: see plog.Log.CleanedEnd
 	LogEnd          int64
 	Cut             uint32 // how often this leader has truncated its own log since it was elected

@@ -56,7 +56,6 @@ var withoutFinding = map[string]string{
 	"D60": "It only decides which leaders repeat their action when the coordinator moves.",
 	"D61": "A failback would serve records that the new source never had; see decisions/D61-drop.scn.",
 	"D64": "It only decides how retries are counted.",
-	"D67": "Two ISR members would differ after an election; see corpus/stop-before-the-isr-truncated.scn.",
 	"D68": "The epoch cache would lose an entry; see decisions/D68-drop.scn.",
 }
 
