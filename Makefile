@@ -1,5 +1,4 @@
-# Everything here needs Go and make, and nothing else but a C compiler for `race`, which Go's race detector asks for.
-# Go fetches the libraries that go.sum pins.
+# Every target needs Go and make; `make help` names anything else that one needs.
 
 BENCH     ?= ./sim/... ./model/... ./checkers/... ./scenarios/...
 BENCHTIME ?= 200ms
@@ -20,10 +19,10 @@ RELEASE       := ffa82ac
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help fuzz build install dist run sweep compare reach explore soak proof mutants test test-long conformance compat lint bench bench-search bench-speed long race
+.PHONY: help generate fuzz build install dist run sweep compare reach explore soak proof mutants test test-long conformance compat lint bench bench-search bench-speed long race
 
 help: ## print this list
-	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1	\2/p' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
 
 build: ## compile everything, and put the command into bin/
 	go build ./...
@@ -35,30 +34,30 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## a failover and a failback, told step by step, then 500 generated runs under light faults
+run: ## run one failover and failback, then 500 random scenarios with faults
 	go run ./cmd/mirrorsim run
 	go run ./cmd/mirrorsim sweep --count 500 --faults light --protocol hardened
 
-sweep: ## generated runs under faults: COUNT=2000, FAULTS=light, SEED=0 the first seed, ARGS=--protocol=start-stop and the like
+sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)
 
-compare: ## what falls under each revision in COUNT=2000 generated runs, as a table: FAULTS=light, SEED=0, ARGS=--decision=marker and the like (status 1: the older ones fall)
+compare: ## tabulate the violations of each revision on the same seeds (fails: the published ones have flaws)
 	go run ./cmd/mirrorsim compare --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)
 
-reach: ## COUNT=2000 swarm seeds dealt over the three published revisions: what they hit of the protocol, and what never (status 1: those revisions fall)
-	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults swarm --protocol add-remove,start-stop,aligned --no-shrink $(ARGS)
+reach: ## show which parts of the protocol COUNT=2000 swarm seeds cover in the published revisions (fails likewise)
+	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults swarm --protocol add-remove,start-stop,aligned --no-shrink --verbose $(ARGS)
 
-soak: ## 20,000 swarm seeds of hardened, from SEED=0 on; interrupted, it goes on where it was (soak.jsonl)
+soak: ## run 20,000 swarm seeds under hardened from SEED=0; resumes from soak.jsonl
 	go run ./cmd/mirrorsim sweep --count 20000 --seed-start $(SEED) --faults swarm --protocol hardened --resume soak.jsonl $(ARGS)
 
-explore: ## search every schedule of a failover and failback (docs/search.md): DEPARTURES=0 CRASHES=1 ARGS=--protocol=start-stop
+explore: ## try every schedule of a failover and failback within DEPARTURES=0 perturbations and CRASHES=1
 	go run ./cmd/mirrorsim explore scenarios/explore/stop-and-failback.scn --from 5 --departures $(DEPARTURES) --crashes $(CRASHES) $(ARGS)
 
-proof: ## show that every property can fail, NAME=exact-cut one of them, and that two judges agree on 10,000 histories
+proof: ## show that every property, or NAME=exact-cut, can fail, and compare the checkers with porcupine
 	go run ./cmd/mirrorproof $(NAME)
 	@test -n "$(NAME)" || go test ./checkers -run '^TestSecondOpinionAgrees$$' -v -histories 10000
 
-mutants: ## make 300 small changes of model/, ALL=1 all of them, and tell which no check notices; interrupted, it goes on (mutants.jsonl)
+mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutants.jsonl
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
 test: ## run the quick tests
@@ -66,6 +65,11 @@ test: ## run the quick tests
 
 test-long: ## run every test, including the slow suites (the browser test needs Chromium)
 	go test -timeout 60m ./...
+
+generate: ## rewrite the generated pages, golden files and the simulation version
+	go generate ./...
+	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -update \
+		-run 'Page|Stories|SameInputSameHash|UnderEveryRevision|ReportLayout|RewrittenCode'
 
 fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 	@targets=$$(grep -rEo --include='*_test.go' --exclude-dir=testdata '^func $(or $(NAME),Fuzz[A-Za-z0-9_]*)\(' . | sed 's|/[^/]*:func | |; s|($$||'); \
@@ -89,7 +93,7 @@ lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code w
 	go run ./cmd/mirrorlint -tree
 	$(GOLANGCI_LINT) run --new-from-rev=$(RELEASE)
 
-bench: ## measure in short form: BENCHTIME=200ms a benchmark, BENCH=the packages
+bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 	go test -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
 
 bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
@@ -99,8 +103,8 @@ bench-speed: build ## compare swarm runs per CPU-second with the release, on COU
 	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go build -C "$$old" -o "$(CURDIR)/bin/mirrorsim-$(RELEASE)" ./cmd/mirrorsim
 	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(RELEASE) bin/mirrorsim
 
-long: ## explore every finding, and measure what a checker takes for an event in the first and in the tenth million of a run, and the heap (some minutes)
+long: ## explore every finding at full depth, and benchmark a run of ten million events
 	go test ./scenarios/explore ./scenarios/runner -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
 
-race: ## run the tests under the race detector, but the longest of those that start no goroutine (needs a C compiler)
+race: ## run the quick tests under the race detector (needs a C compiler)
 	go test -race -short ./...

@@ -219,6 +219,9 @@ func TestFuzzInputsAreScenarios(t *testing.T) {
 func TestManualListsTestedCode(t *testing.T) {
 	page, err := os.ReadFile("../../docs/go-testing.md")
 	must(t, err)
+	readme, err := os.ReadFile("../../README.md")
+	must(t, err)
+	page = append(page, readme...)
 	code, err := os.ReadFile("usage_test.go")
 	must(t, err)
 	listings := regexp.MustCompile("(?s)```go\n(func .*?)```").FindAllStringSubmatch(string(page), -1)

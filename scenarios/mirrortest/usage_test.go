@@ -1,6 +1,6 @@
 package mirrortest_test
 
-// These tests are the listings of docs/go-testing.md. TestOutsideModule also runs this file in another module.
+// These tests are the listings of the README and docs/go-testing.md. TestOutsideModule also runs this file in another module.
 
 import (
 	"fmt"
@@ -18,6 +18,10 @@ import (
 
 func TestFailback(t *testing.T) {
 	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Seeds(20))
+}
+
+func TestBuiltInFailback(t *testing.T) {
+	mirrortest.RunNamed(t, "F1", mirrortest.Seeds(20))
 }
 
 func TestHardenedIsSafe(t *testing.T) {
