@@ -159,7 +159,7 @@ func (t *trace) updateSide(p *partition, c id.Cluster, e *event.Event) {
 	status := p.Sides[c].Changes.last()
 	status.Leader, status.LeaderEpoch, status.State = t.run.Names.Node(leader), epoch, ""
 	if state := t.run.Ledger().State(c, p.id); state != record.Unknown {
-		status.State = state.String()
+		status.State = state.Name(&t.run.Names)
 	}
 	switch {
 	case e.Kind == event.PositionStored && t.run.Cluster[e.Node] == c:
