@@ -13,6 +13,7 @@ import (
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/guide"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/noise"
 	"mirrorsim/scenarios/internal/pages"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -183,10 +184,10 @@ const (
 	Version         = runner.Version
 )
 
-// Variables of package runner.
-var (
-	Noise = runner.Noise
-)
+// Noise holds the delays that a seed may add to a written scenario. See [runner.Noise].
+var Noise = runner.Noise()
+
+func init() { noise.Network = &Noise }
 
 // Choose calls [runner.Choose].
 func Choose(s *format.Scenario, revision string, sets []string) (*Design, error) {

@@ -88,8 +88,8 @@ func TestNoiseOfDoom(t *testing.T) {
 		args  []string
 		delay uint16
 	}{
-		{"calm run", nil, runner.Noise.Delay},
-		{"seed", seeds, runner.Noise.Delay},
+		{"calm run", nil, runner.Noise().Delay},
+		{"seed", seeds, runner.Noise().Delay},
 		{"seed and level", append(seeds, "--faults", "light"), 1 << 8},
 		{"said", append(seeds, "--faults", "light", "--noise", "none"), 1 << 7},
 	} {

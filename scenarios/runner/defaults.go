@@ -41,7 +41,7 @@ func (o Options) resolve(s *format.Scenario) (Options, error) {
 		return o, err
 	}
 	o.Protocol = d.Config
-	if o.Net == Noise { // set by WithSeed
+	if o.Net == Noise() { // set by WithSeed
 		if seed, level, ok := origin(s); ok && o.Choices == choice.Seeded(seed) {
 			o = o.WithLevel(seed, level)
 		}

@@ -8,21 +8,21 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
-	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/noise"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
 
 // Noise is what a seed may do to the network of a scenario run: messages are late, and all behind them on their link, as
 // on a connection; timers fire late. Nothing is lost, doubled or overtaken on its link; that takes a fault.
-var Noise = sim.Network{Delay: 1 << 12, Jitter: 1 << 14, MaxDelay: 100 * id.Millisecond}
+func Noise() sim.Network { return *noise.Network }
 
 // WithSeed returns o with the schedule of a seed, from 0 to 2^53-1, as in "mirrorsim run SCENARIO --seed N". For the
 // scenario generated from the same seed it equals WithLevel, so the run is the one that a sweep makes.
 func (o Options) WithSeed(seed uint64) Options {
-	o.Choices, o.Net = choice.Seeded(seed), Noise
+	o.Choices, o.Net = choice.Seeded(seed), Noise()
 	return o
 }
 

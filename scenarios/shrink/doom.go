@@ -37,7 +37,7 @@ func (o *DoomOptions) noise() sim.Network {
 	case o.Noise != nil:
 		return *o.Noise
 	case o.Net == sim.Network{}:
-		return runner.Noise
+		return runner.Noise()
 	}
 	return o.Net
 }

@@ -163,7 +163,7 @@ func TestShrinkRefuses(t *testing.T) {
 		t.Errorf("a run that holds: %v", err)
 	}
 	s, d = failing(t)
-	_, err = Shrink(context.Background(), s, ShrinkOptions{Design: d, Choices: &forgetful{}, Net: runner.Noise})
+	_, err = Shrink(context.Background(), s, ShrinkOptions{Design: d, Choices: &forgetful{}, Net: runner.Noise()})
 	var unrepeatable *UnrepeatableError
 	if !errors.As(err, &unrepeatable) || !strings.Contains(err.Error(), "event ") {
 		t.Errorf("a run that does not repeat: %v", err)

@@ -54,7 +54,7 @@ var graph = map[string][]string{
 	"scenarios/catalogue":          scenario("format"),
 	"scenarios/findings":           scenario("catalogue", "format"),
 	"scenarios/generate":           scenario("format"),
-	"scenarios/runner":             scenario("format", "history"),
+	"scenarios/runner":             scenario("format", "history", "internal/noise"),
 	"scenarios/report":             scenario("format", "history", "runner"),
 	"scenarios/report/webpage":     scenario("format", "runner"),
 	"scenarios/shrink":             scenario("format", "runner"),

@@ -18,6 +18,7 @@ import (
 var pure = []string{
 	"bytes", "cmp", "container/heap", "container/list", "encoding/binary", "encoding/hex", "errors", "fmt", "hash/crc32",
 	"hash/fnv", "iter", "maps", "math", "math/bits", "regexp", "slices", "sort", "strconv", "strings", "unicode", "unicode/utf8",
+	"unicode/utf16",
 }
 
 // impure says, for the packages that people reach for, what takes their place here.
