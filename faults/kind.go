@@ -106,7 +106,7 @@ var kindDocs = [kinds]string{
 	RepeatRequest: "resends the last mirror request, or the nth last, with its original topic ids",
 }
 
-// Doc says what happens, for the page scenarios/REFERENCE.md.
+// Doc says what happens, for the page docs/scenario-language.md.
 func (k Kind) Doc() string {
 	if k < kinds {
 		return kindDocs[k]

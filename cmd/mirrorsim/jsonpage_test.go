@@ -1,201 +1,86 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"os"
-	"path/filepath"
+	"maps"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/audit"
+	"mirrorsim/scenarios/explore"
+	"mirrorsim/scenarios/guide"
+	"mirrorsim/scenarios/plan"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+	"mirrorsim/scenarios/sweep"
 )
 
-const jsonHead = `# JSON
+// schemas are the types that --json prints, by the NAME in mirrorsim.NAME/1.
+var schemas = map[string]any{
+	"audit": audit.Report{}, "check": report.HistoryReport{}, "compare": sweep.DesignComparison{}, "doom": shrink.DoomReport{},
+	"error": errorReport{}, "explore": explore.ExploreReport{}, "guidance": guide.Guidance{}, "guide": guide.GuideReport{},
+	"import": plan.ImportReport{}, "plan": plan.PlanReport{}, "protocols": protocolsReport{}, "run": runner.Report{},
+	"scenarios": listing{}, "shrink": shrunkReport{}, "states": report.StateMachine{}, "sweep": sweep.SweepReport{},
+	"verify": verified{},
+}
 
-Generated from the structs that are printed: edit their comments, then run
-` + "`go test ./cmd/mirrorsim -run Pages -update`" + `.
-
-With ` + "`--json`" + ` a command prints one line of JSON instead of its text. The field ` + "`schema`" + ` says which of the tables below it
-follows. Within a version fields may be added, and none is removed or changes its meaning. Fields marked optional are left out
-where they have nothing to say. Histories have a page of their own, [model/event/HISTORY.md](../../model/event/HISTORY.md).
-`
-
-// schemaName is how the comment of a struct says that it is printed.
-var schemaName = regexp.MustCompile(`schema\s+(mirrorsim\.[a-z]+/\d+)`)
-
-// printed are the structs that may be printed, by name.
-type printed map[string]*ast.TypeSpec
-
-// read takes in the structs of a folder's files. A type of the same name in another folder would hide one.
-func (p printed) read(t *testing.T, dir string) {
-	files, err := filepath.Glob(filepath.Join(dir, "*.go"))
-	if err != nil || len(files) == 0 {
-		t.Fatalf("%s: %v, %d files", dir, err, len(files))
-	}
-	for _, name := range files {
-		if strings.HasSuffix(name, "_test.go") {
-			continue
-		}
-		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, d := range f.Decls {
-			g, ok := d.(*ast.GenDecl)
-			if !ok || g.Tok != token.TYPE {
+// jsonKeys returns the keys of a type as dotted paths. An optional key ends in a question mark.
+func jsonKeys(t reflect.Type, prefix string) (keys []string) {
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
+		return jsonKeys(t.Elem(), prefix)
+	case reflect.Struct:
+		for _, f := range reflect.VisibleFields(t) {
+			name, option, _ := strings.Cut(f.Tag.Get("json"), ",")
+			if name == "" || name == "-" {
 				continue
 			}
-			for _, x := range g.Specs {
-				x := x.(*ast.TypeSpec)
-				if _, ok := x.Type.(*ast.StructType); ok {
-					if x.Doc == nil {
-						x.Doc = g.Doc
-					}
-					p[x.Name.Name] = x
-				}
+			key := prefix + name
+			if strings.HasPrefix(option, "omit") {
+				key += "?"
+			}
+			keys = append(append(keys, key), jsonKeys(f.Type, prefix+name+".")...)
+		}
+	}
+	return keys
+}
+
+// Each line of the fixture is an object's path and its released keys. No key may disappear or become optional.
+func TestReleasedJSONKeysExist(t *testing.T) {
+	var keys []string
+	for name, value := range schemas {
+		keys = append(keys, jsonKeys(reflect.TypeOf(value), name+".")...)
+	}
+	for line := range strings.Lines(contentOf(t, "testdata/v1/json-keys.txt")) {
+		object, released, _ := strings.Cut(line, ": ")
+		for key := range strings.FieldsSeq(released) {
+			if path := object + "." + key; !slices.Contains(keys, path) && !slices.Contains(keys, strings.TrimSuffix(path, "?")) {
+				t.Errorf("%s is missing or has become optional", path)
 			}
 		}
 	}
 }
 
-// table is one row a field, and the structs that fields are made of.
-func (p printed) table(t *testing.T, b *bytes.Buffer, x *ast.TypeSpec) (parts []string) {
-	b.WriteString("\n| field | type | what it says |\n|---|---|---|\n")
-	for _, f := range p.fields(x) {
-		kind, part := jsonType(f.Type)
-		if part != "" && p[part] != nil {
-			parts = append(parts, part)
-		}
-		name, optional := jsonName(f)
-		if optional {
-			kind += ", optional"
-		}
-		says := strings.TrimSpace(strings.ReplaceAll(f.Comment.Text(), "\n", " "))
-		if says == "" {
-			t.Errorf("%s.%s is printed and says nothing of itself", x.Name.Name, name)
-		}
-		fmt.Fprintf(b, "| `%s` | %s | %s |\n", name, kind, strings.ReplaceAll(says, "|", "\\|"))
-	}
-	return parts
-}
-
-// fields are those that are printed, embedded structs taken apart.
-func (p printed) fields(x *ast.TypeSpec) (list []*ast.Field) {
-	for _, f := range x.Type.(*ast.StructType).Fields.List {
-		if id, ok := f.Type.(*ast.Ident); ok && len(f.Names) == 0 {
-			list = append(list, p.fields(p[id.Name])...)
-			continue
-		}
-		if f.Tag == nil {
-			continue
-		}
-		if name, _ := jsonName(f); name != "-" {
-			list = append(list, f)
-		}
-	}
-	return list
-}
-
-func jsonName(f *ast.Field) (name string, optional bool) {
-	name, rest, _ := strings.Cut(reflect.StructTag(strings.Trim(f.Tag.Value, "`")).Get("json"), ",")
-	return name, rest == "omitempty" || rest == "omitzero"
-}
-
-// jsonType says of a Go type what it is in JSON, and which struct it is made of, if any.
-func jsonType(x ast.Expr) (kind, part string) {
-	switch x := x.(type) {
-	case *ast.StarExpr:
-		kind, part = jsonType(x.X)
-		if part == "" {
-			kind += " or null"
-		}
-		return kind, part
-	case *ast.ArrayType:
-		kind, part = jsonType(x.Elt)
-		if x.Len != nil {
-			return x.Len.(*ast.BasicLit).Value + " of " + kind, part
-		}
-		return "list of " + kind, part
-	case *ast.MapType:
-		kind, part = jsonType(x.Value)
-		return "object of " + kind, part
-	case *ast.SelectorExpr:
-		return x.Sel.Name, x.Sel.Name
-	case *ast.Ident:
-		switch x.Name {
-		case "string", "bool":
-			return x.Name, ""
-		case "float64", "int", "int32", "int64", "uint64", "uint32":
-			return "number", ""
-		}
-		return x.Name, x.Name
-	}
-	return "?", ""
-}
-
-// page is the whole page: a section a schema, in the order of their names, with the structs that it is made of.
-func (p printed) page(t *testing.T) string {
-	schemas := map[string]string{}
-	for name, x := range p {
-		if m := schemaName.FindStringSubmatch(x.Doc.Text()); m != nil {
-			schemas[m[1]] = name
-		}
-	}
-	var b bytes.Buffer
-	b.WriteString(jsonHead)
-	for _, schema := range sortedKeys(schemas) {
-		x := p[schemas[schema]]
-		fmt.Fprintf(&b, "\n## %s\n\n%s", schema, x.Doc.Text())
-		told := []string{x.Name.Name}
-		for rest := p.table(t, &b, x); len(rest) > 0; rest = rest[1:] {
-			if slices.Contains(told, rest[0]) {
-				continue
-			}
-			told = append(told, rest[0])
-			part := p[rest[0]]
-			fmt.Fprintf(&b, "\n### %s\n\n%s", rest[0], part.Doc.Text())
-			rest = append(rest, p.table(t, &b, part)...)
-		}
-	}
-	return b.String()
-}
-
-func sortedKeys(m map[string]string) (list []string) {
-	for k := range m {
-		list = append(list, k)
-	}
-	slices.Sort(list)
-	return list
-}
-
-// TestPagesJSON: every field of every schema that is printed stands on the page, with what its comment says. With -update the
-// page is written anew.
 func TestPagesJSON(t *testing.T) {
-	p := printed{}
-	for _, dir := range []string{
-		"../../scenarios/runner", "../../scenarios/report", "../../scenarios/shrink", "../../scenarios/sweep",
-		"../../scenarios/explore", "../../scenarios/guide", "../../scenarios/plan", ".",
-	} {
-		p.read(t, dir)
+	const path = "../../docs/file-formats.md"
+	const begin, end = "<!-- generated: go test ./cmd/mirrorsim -run Pages -update -->\n", "\n<!-- end of generated -->"
+	want := "\n| Name | Go type | Keys |\n|---|---|---|\n"
+	for _, name := range slices.Sorted(maps.Keys(schemas)) {
+		keys := slices.DeleteFunc(jsonKeys(reflect.TypeOf(schemas[name]), ""), func(k string) bool {
+			return k == "schema" || strings.Contains(k, ".")
+		})
+		want += fmt.Sprintf("| %s | `%T` | %s |\n", name, schemas[name], strings.Join(keys, ", "))
 	}
-	want := p.page(t)
-	if *update {
-		if err := os.WriteFile("JSON.md", []byte(want), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	got, err := os.ReadFile("JSON.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(string(got), "\n")); d != "" {
-		t.Errorf("JSON.md is out of step; rewrite it with go test ./cmd/mirrorsim -run Pages -update:\n%s", d)
+	head, rest, _ := strings.Cut(contentOf(t, path), begin)
+	got, tail, ok := strings.Cut(rest, end)
+	if *update && ok {
+		saveAs(t, path, head+begin+want+end+tail)
+	} else if d := cmp.Diff(want, got); d != "" {
+		t.Errorf("%s is out of date; run this test with -update:\n%s", path, d)
 	}
 }

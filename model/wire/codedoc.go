@@ -56,7 +56,7 @@ var codeDocs = [codes]string{
 	PolicyViolation:              "DeleteRecords: the topic's cleanup.policy does not include delete",
 }
 
-// Doc says in a sentence when the code is answered; see scenarios/REFERENCE.md.
+// Doc says in a sentence when the code is answered; see docs/scenario-language.md.
 func (c Code) Doc() string {
 	if c < codes {
 		return codeDocs[c]

@@ -10,9 +10,9 @@ import (
 	"mirrorsim/model/record"
 )
 
-// TestDigestOfThePage: HISTORY.md has an example of a digest, for who computes one in another language.
+// TestDigestOfThePage: docs/file-formats.md has an example of a digest, for who computes one in another language.
 func TestDigestOfThePage(t *testing.T) {
-	page, err := os.ReadFile("../../model/event/HISTORY.md")
+	page, err := os.ReadFile("../../docs/file-formats.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -144,3 +144,21 @@ func TestHistoryOfASwarm(t *testing.T) {
 		}
 	}
 }
+
+// designsOf are the design of a scenario, and that of each of its wrong lines.
+func designsOf(t *testing.T, s *format.Scenario) []*runner.Design {
+	t.Helper()
+	d, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	designs := []*runner.Design{d}
+	for i := range s.Wrong {
+		broken, err := d.Under(&s.Wrong[i])
+		if err != nil {
+			t.Fatal(err)
+		}
+		designs = append(designs, broken)
+	}
+	return designs
+}

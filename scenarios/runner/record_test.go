@@ -177,19 +177,19 @@ func TestBadRecordings(t *testing.T) {
 	}
 }
 
-// The example of RECORDING.md is one, but for the hashes that it leaves out.
+// The example of docs/file-formats.md is one, but for the hashes that it leaves out.
 func TestPagesRecording(t *testing.T) {
-	page, err := os.ReadFile("../RECORDING.md")
+	page, err := os.ReadFile("../../docs/file-formats.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, rest, _ := strings.Cut(string(page), "```\n"+recordingHead)
 	text, _, ok := strings.Cut(rest, "```\n")
 	if !ok {
-		t.Fatal("RECORDING.md has no example")
+		t.Fatal("docs/file-formats.md has no example")
 	}
 	text = recordingHead + text
-	example, err := ParseRecording("../RECORDING.md", []byte(strings.ReplaceAll(text, "...", strings.Repeat(" 00000000", 33))))
+	example, err := ParseRecording("../../docs/file-formats.md", []byte(strings.ReplaceAll(text, "...", strings.Repeat(" 00000000", 33))))
 	if err != nil {
 		t.Fatal(err)
 	}

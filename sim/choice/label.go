@@ -29,20 +29,17 @@ var labelNames = [Labels]string{"net-drop", "net-delay", "net-duplicate", "net-r
 
 // labelDocs say what is asked, and about what.
 var labelDocs = [Labels]struct{ asks, subject string }{
-	NetDrop:       {"is this message lost?", "link"},
-	NetDelay:      {"by how many steps is this message late, and its link with it?", "link"},
-	NetDuplicate:  {"by how many steps does a second copy of this message come after it? 0: there is none", "link"},
-	NetReorder:    {"by how many steps is this message late, while later ones overtake it?", "link"},
-	TimerJitter:   {"by how many steps of its jitter does this timer fire late?", "node and timer kind"},
-	PowerLossKeep: {"how many unsynced entries of this file does a power loss take?", "node and file"},
-	PointFault: {"does this node crash at this point in this turn, counted from 1? 1: it does, 2: and is started at once. With " +
-		"timer-quantum only; elsewhere a fault at a point is planned", "node and point"},
-	Plan:     {"what does the adversary plan? Asked before a run, while a scenario is generated", "which part of the plan"},
-	Workload: {"what do the clients do? Asked before a run, while a scenario is generated", "which part of the workload"},
-	Order: {"which of the things that could happen does in this turn, in calm order? With timer-quantum only: each thing that " +
-		"happens is a turn", "0"},
-	NodeFault: {"what befalls this node right before this turn? 1: it is started, 2: it crashes, 3: both, the crash first. With " +
-		"timer-quantum only", "node"},
+	NetDrop:       {"1 drops the message", "link"},
+	NetDelay:      {"steps of delay for the message and those after it", "link"},
+	NetDuplicate:  {"steps until a duplicate arrives", "link"},
+	NetReorder:    {"steps of delay; later messages overtake it", "link"},
+	TimerJitter:   {"steps by which the timer is late", "node and timer kind"},
+	PowerLossKeep: {"unsynced entries lost", "node and file"},
+	PointFault:    {"with timer-quantum: 1 crashes, 2 restarts at the failpoint", "node and failpoint"},
+	Plan:          {"a draw of the fault generator", "part of the plan"},
+	Workload:      {"a draw of the workload generator", "part of the workload"},
+	Order:         {"with timer-quantum: the enabled action to take in this turn", "0"},
+	NodeFault:     {"with timer-quantum: 1 starts, 2 crashes, 3 restarts before this turn", "node"},
 }
 
 // Doc says which question is asked, and what its subject is. A link and the two halves of a node and something of it are one

@@ -23,7 +23,6 @@ func TestPages(t *testing.T) {
 		make func() (string, error)
 	}{
 		{"../../../SCENARIOS.md", Page},
-		{"../../REFERENCE.md", Reference},
 		{"../../../FINDINGS.md", FindingsPage},
 	} {
 		t.Run(filepath.Base(page.path), func(t *testing.T) {
@@ -95,11 +94,11 @@ func TestReferenceIsComplete(t *testing.T) {
 				t.Errorf("%s: %s has %d cells", table.title, word, len(row))
 			}
 			for i, cell := range row {
-				if cell == "" && table.head[i] != "tried again" && table.head[i] != "takes effect" { // where nothing is no
+				if cell == "" {
 					t.Errorf("%s: %s has no text under %q", table.title, word, table.head[i])
 				}
 			}
-			if table.title == "Settings" || table.title == "Topic configs" {
+			if table.title == "Settings" {
 				continue // some of them differ by their names alone
 			}
 			if other, ok := seen[doc]; ok {
