@@ -75,6 +75,12 @@ func TestSampleInputs(t *testing.T) {
 	wantExit(t, 0, "run commit-with-old-epoch.scn", "")
 	wantExit(t, 2, "run many-records.scn", "many-records.scn:12: ")
 
+	foreign := contentOf(t, "one-line.json")
+	wantExit(t, 2, "sweep --count 2 --resume one-line.json", "one-line.json:1")
+	if contentOf(t, "one-line.json") != foreign {
+		t.Error("--resume replaced a foreign file")
+	}
+
 	saveAs(t, "current.scn", strings.ReplaceAll(contentOf(t, "commit-with-old-epoch.scn"), "8@0", "8@1"))
 	wantExit(t, 1, "run current.scn", "read 2")
 }

@@ -70,5 +70,5 @@ func (f *sweepOutput) writePage(name, content string) error {
 	if err := os.MkdirAll(f.dir, 0o755); err != nil {
 		return err
 	}
-	return replace(filepath.Join(f.dir, name), content)
+	return replaceEntry(filepath.Join(f.dir, name), content)
 }
