@@ -30,10 +30,13 @@ var schemas = map[string]any{
 }
 
 // jsonKeys returns the keys of a type as dotted paths. An optional key ends in a question mark.
-func jsonKeys(t reflect.Type, prefix string) (keys []string) {
+func jsonKeys(t reflect.Type, prefix string, outer ...reflect.Type) (keys []string) {
+	if slices.Contains(outer, t) {
+		return nil // a recursive type
+	}
 	switch t.Kind() {
 	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
-		return jsonKeys(t.Elem(), prefix)
+		return jsonKeys(t.Elem(), prefix, outer...)
 	case reflect.Struct:
 		for _, f := range reflect.VisibleFields(t) {
 			name, option, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -44,7 +47,7 @@ func jsonKeys(t reflect.Type, prefix string) (keys []string) {
 			if strings.HasPrefix(option, "omit") {
 				key += "?"
 			}
-			keys = append(append(keys, key), jsonKeys(f.Type, prefix+name+".")...)
+			keys = append(append(keys, key), jsonKeys(f.Type, prefix+name+".", append(outer, t)...)...)
 		}
 	}
 	return keys

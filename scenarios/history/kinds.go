@@ -30,7 +30,7 @@ func metadataRows() map[event.Kind]row {
 			need("partition_epoch", sequence, count, ""), need("isr", digestSlot, brokers, ""),
 			need("replicas", offsetSlot, brokers, ""),
 			need("cause", cause, changeWords, "")),
-		event.MirrorCreated: rowOf(fromLog, ofMirror, need("source", to, cluster, "")),
+		event.MirrorCreated: rowOf(fromLog, ofMirror, need("source", to, cluster, "a cluster")),
 		event.MirrorRemoved: rowOf(fromLog, ofMirror),
 		event.IntentChanged: rowOf(fromLog, ofTopic, ofMirror, need("desired", to, desiredWords, ""),
 			may("recoveries", sequence, count, 0, "count"),
