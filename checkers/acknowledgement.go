@@ -87,9 +87,9 @@ func (c *acknowledgement) appended(l *Ledger, pt *ledger.Part, e *event.Event, r
 
 func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e *event.Event, r *Reporter) {
 	b := e.Batch
-	text := l.Replica(pt, e.Node) + " holds one batch of producer " + ledger.Num(b.ProducerID) + ", sequence " +
+	text := l.Replica(pt, e.Node) + " stored the same batch twice: producer " + ledger.Num(b.ProducerID) + ", sequence " +
 		ledger.Num(int64(b.BaseSequence)) + ", at offset " + ledger.Num(x.Batch.Base) + " and again at " + ledger.Num(b.Base)
-	v := ledger.Complaint(text, "it stands at "+ledger.Spell(x.Batch), "it was appended again at "+ledger.Spell(b), x.Index, e)
+	v := ledger.Complaint(text, "the first copy is at "+ledger.Spell(x.Batch), "the second copy is at "+ledger.Spell(b), x.Index, e)
 	r.Violated(AckOffset, v)
 	if pt.Replicas[e.Node].Reset >= 0 {
 		r.Violated(FreshProducer, v)
@@ -101,8 +101,9 @@ func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e
 func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	r.Exercised(AckOffset)
 	if why := takenForOld(pt, id.Cluster(e.From), e); why != "" {
-		v := ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+" as one of before the reset, which that log has lost", why,
-			"the batch was taken for an old one", o.Called, e)
+		v := ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+
+			" as a duplicate of a batch from before the reset marker, which the log has lost", why,
+			"the batch was mistaken for a duplicate", o.Called, e)
 		for _, p := range []ID{AckOffset, LinearizableLog} {
 			r.Violated(p, v)
 			r.Excused(p, why)
@@ -110,9 +111,9 @@ func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *ev
 		return
 	}
 	if o.Floor > e.Offset {
-		r.Violated(AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", below the log end "+
-			ledger.Num(o.Floor)+" at its first send", "the log end was "+ledger.Num(o.Floor)+" when the batch was first sent",
-			l.Name(e.Node)+" was answered base offset "+ledger.Num(e.Offset), o.Called, e))
+		r.Violated(AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
+			ledger.Num(o.Floor)+" when the batch was first sent", "the log end offset was "+ledger.Num(o.Floor)+" when the batch was first sent",
+			l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e))
 	}
 	if b, _ := o.StoredAt(e.Offset, nil); b == nil {
 		c.nowhere(l, pt, o, e, r)
@@ -131,20 +132,20 @@ func takenForOld(pt *ledger.Part, c id.Cluster, e *event.Event) string {
 
 // acknowledged says who acknowledged a batch to whom.
 func acknowledged(l *Ledger, pt *ledger.Part, e *event.Event) string {
-	return l.Where(pt, id.Cluster(e.From)) + "@" + l.Name(e.Peer) + " acknowledged a batch of " + l.Name(e.Node)
+	return l.Where(pt, id.Cluster(e.From)) + " on " + l.Name(e.Peer) + " acknowledged a batch from " + l.Name(e.Node)
 }
 
 // nowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
 func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
-	stands := "no broker of the cluster has appended it"
+	stands := "no broker in the cluster appended it"
 	if b := o.Stored[0]; b != nil {
 		stands = "it was appended at " + ledger.Spell(b)
 	} else if s := l.LeaderLog(pt, id.Cluster(e.From)); s != nil && s.At(e.Offset) != nil {
-		stands += "; there stands " + ledger.Contents(s.At(e.Offset).Batch)
+		stands += "; the log has a different batch at " + ledger.Contents(s.At(e.Offset).Batch)
 	}
 	v := ledger.Complaint(acknowledged(l, pt, e)+" (producer "+ledger.Num(o.Producer)+", sequence "+ledger.Num(int64(o.Sequence))+") at offset "+
-		ledger.Num(e.Offset)+", where it was never appended: "+stands, stands,
-		l.Name(e.Node)+" was answered base offset "+ledger.Num(e.Offset), o.Called, e)
+		ledger.Num(e.Offset)+", but "+stands, stands,
+		l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)
 	r.Violated(AckOffset, v)
 	v.Sentence = "inconsistent offset: " + v.Sentence
 	r.Violated(LinearizableLog, v)
@@ -162,9 +163,9 @@ func (*acknowledgement) order(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		return
 	}
 	r.Violated(LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
-		ledger.Num(e.Offset)+" to "+l.Name(e.Node)+", but an append that ends at "+ledger.Num(o.Order)+
-		" had been acknowledged before that one was called",
-		"an append that ends at "+ledger.Num(o.Order)+" was acknowledged", "a later call was given offset "+ledger.Num(e.Offset),
+		ledger.Num(e.Offset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
+		" was acknowledged before this one was sent",
+		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(e.Offset),
 		o.Called, e))
 	for i := range cp.Acked { // the appends beyond may have been taken away since
 		if a := &cp.Acked[i]; a.Batch.Last >= e.Offset && a.Batch.LeaderEpoch < cp.ExcusedBelow {
@@ -189,7 +190,7 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		if b, _ := o.StoredAt(e.Offset, nil); b != nil && e.Offset > o.Fresh {
 			return
 		}
-		what = "was acknowledged at offset " + ledger.Num(e.Offset) + " where nothing of it was stored"
+		what = "its batch was acknowledged at offset " + ledger.Num(e.Offset) + " without being stored there"
 	case codes.OutOfOrderSequenceNumber, codes.InvalidProducerEpoch, codes.UnknownProducerID:
 		if refuser := l.Log(e.Peer, pt.ID); refuser != nil && hasProducer(refuser, o.Producer, o.Fresh) {
 			return // a deposed leader may have taken a later batch first
@@ -197,11 +198,11 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cl, o) {
 			return
 		}
-		what = l.Name(e.Peer) + " refused it with error code " + ledger.Num(int64(e.To))
+		what = l.Name(e.Peer) + " rejected its batch with " + codes.Name(e.To)
 	default:
 		return
 	}
-	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset at " + ledger.Num(o.Fresh) + " of " +
+	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
 	r.Violated(FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
 }

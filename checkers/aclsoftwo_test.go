@@ -24,7 +24,7 @@ func TestAclsOfTwoMirrors(t *testing.T) {
 		want      Status
 		write     func(b *syncing)
 	}{
-		{"they undo each other's writes", "the mirrors m and n of B both include the ACL group:g alice read, and their sources differ in it",
+		{"they undo each other's writes", "mirrors m and n of B both include ACL group:g alice read, and their sources disagree on it",
 			NotPromised, func(b *syncing) {
 				b.acl(aLog, aclOfGroup, 1, 0)
 				for range 9 {

@@ -80,15 +80,16 @@ func unseen(b *builder) {
 
 func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
-		{"another record", MirrorPrefix, []string{"B/t-0@b0 holds 1@0 (record 99/99) below its high watermark 3",
-			"no such batch has stood at offset 1 of A/t-0"},
+		{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, record 99/99) below its high watermark 3",
+			"but that batch was never committed at offset 1 of the source A/t-0"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
-		{"another epoch", MirrorPrefix, []string{"B/t-0@b0 holds 2@1", "no such batch has stood at offset 2"},
+		{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, record 7/3) below its high watermark 3",
+			"but that batch was never committed at offset 2 of the source A/t-0"},
 			func(*testing.T) []event.Event {
 				return rewritten(2, func(b *record.Batch) { b.LeaderEpoch = 1 }, b0, b1)
 			}},
 		{"something is missing", MirrorPrefix,
-			[]string{"B/t-0@b0 has nothing at offsets 3 to 3, below its high watermark 5, but in A/t-0 something stood there"},
+			[]string{"B/t-0 on b0 has a gap at offsets 3 to 3, below its high watermark 5, but the source A/t-0 had records there"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -97,7 +98,7 @@ func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 				b.replicate(clusterB)
 				return b.events
 			}},
-		{"the first is missing", MirrorPrefix, []string{"B/t-0@b0 has nothing at offsets 0 to 0, below its high watermark 2"},
+		{"the first is missing", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0, below its high watermark 2"},
 			func(*testing.T) []event.Event {
 				b := &builder{}
 				b.boot()
@@ -109,7 +110,8 @@ func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 				b.replicate(clusterB)
 				return b.events
 			}},
-		{"it was never below the source's high watermark", MirrorPrefix, []string{"B/t-0@b0 holds 3@0", "below its high watermark 4"},
+		{"it was never below the source's high watermark", MirrorPrefix,
+			[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4", "below its high watermark 4"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				x := b.append(a0, b.data(p1, 1, 7, 3), event.FromClient)
@@ -117,7 +119,8 @@ func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 				b.replicate(clusterB)
 				return b.events
 			}},
-		{"it was never below it, and the source has cut it since", MirrorPrefix, []string{"B/t-0@b0 holds 3@0"},
+		{"it was never below it, and the source has cut it since", MirrorPrefix,
+			[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.append(b0, b.append(a0, b.data(p1, 1, 7, 3), event.FromClient), event.FromMirror)
@@ -126,7 +129,7 @@ func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 				b.highWatermark(b0, 4)
 				return b.events
 			}},
-		{"in PAUSED", MirrorPrefix, []string{"B/t-0@b0 holds 3@0"},
+		{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.append(b0, b.data(p1, 1, -1, -1), event.FromMirror)
@@ -135,7 +138,9 @@ func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 				b.replicate(clusterB)
 				return b.events
 			}},
-		{"in the second run, from its log start on", MirrorPrefix, []string{"A/t-0@a0 holds 3@0", "offset 3 of B/t-0"},
+		{"in the second run, from its log start on", MirrorPrefix,
+			[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4",
+				"but that batch was never committed at offset 3 of the source B/t-0"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))

@@ -29,8 +29,8 @@ func (*assertion) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(Assertion)
 	if e.Kind == event.Asserted {
 		name := l.Name(e.Node)
-		r.Violated(Assertion, ledger.Complaint("an assertion of the model fired on "+name,
-			"the model asserts what holds under every setting", "an assertion fired on "+name, 0, e))
+		r.Violated(Assertion, ledger.Complaint("a model assertion failed on "+name,
+			"the model's assertions must hold under every protocol", "an assertion failed on "+name, 0, e))
 	}
 }
 

@@ -155,8 +155,8 @@ func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 		return
 	}
 	words, facts, events := l.Difference(pt, nodeOf(l, pt, s), nodeOf(l, pt, d), from, x.end)
-	r.Violated(CleanSwitch, Violation{Sentence: "the stop of " + l.Where(pt, c) + " began clean at offset " + ledger.Num(x.end) +
-		", and lost something: " + words, Facts: facts, Events: events})
+	r.Violated(CleanSwitch, Violation{Sentence: "the failover to " + l.Where(pt, c) + " began with no lag at offset " + ledger.Num(x.end) +
+		" but lost records: " + words, Facts: facts, Events: events})
 }
 
 // leftOut reports a record that the destination has never had, because a cleaner had removed it from the log that it was copied
@@ -167,11 +167,12 @@ func (x *cleanStop) leftOut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.E
 	if !found {
 		return
 	}
-	gap := l.Replica(pt, nodeOf(l, pt, d)) + " has a gap at " + ledger.Num(offset) + ", where a cleaner had removed " + ledger.Contents(b) +
-		" for what its source has not any more"
-	has := l.Replica(pt, nodeOf(l, pt, s)) + " has it"
-	r.Violated(CleanSwitch, ledger.Complaint("the stop of "+l.Where(pt, c)+" began clean at offset "+ledger.Num(x.end)+", and lost something: "+gap+
-		", and "+has, gap, has, x.index, e))
+	gap := l.Replica(pt, nodeOf(l, pt, d)) + " has a gap at offset " + ledger.Num(offset) + ", where compaction removed " + ledger.Contents(b) +
+		" in favour of a record that the source no longer has"
+	has := l.Replica(pt, nodeOf(l, pt, s)) + " still has the removed batch"
+	r.Violated(CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
+		" but lost records: "+gap+
+		"; "+has, gap, has, x.index, e))
 }
 
 // passedOver reports records that the destination's log start hides, and that its log has never held. What that cluster has had as its
@@ -180,10 +181,11 @@ func (x *cleanStop) passedOver(l *Ledger, pt *ledger.Part, c id.Cluster, over []
 	cp := pt.In[c]
 	i := l.LostHere(pt, c, over)
 	words, facts := l.BeginsAbove(pt, nodeOf(l, pt, l.StandingLog(pt, c)), nodeOf(l, pt, l.StandingLog(pt, x.source)), over[max(i, 0):])
-	r.Violated(CleanSwitch, ledger.Complaint("the stop of "+l.Where(pt, c)+" began clean at offset "+ledger.Num(x.end)+", and lost something: "+
+	r.Violated(CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
+		" but lost records: "+
 		words, facts[0], facts[1], x.index, e))
 	if i < 0 {
-		r.Excused(CleanSwitch, cp.Excuse+" took it from that cluster, and its log start hides that it was there")
+		r.Excused(CleanSwitch, cp.Excuse+": the cluster lost the batch, and its log start offset hides the loss")
 	}
 }
 
@@ -220,9 +222,10 @@ func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.E
 		if b.Last < o.Start || l.Topology.MirroredAt(o, b) == nil { // or it was written after the old log was deleted
 			continue
 		}
-		cut := l.Replica(pt, e.Node) + " was cut to " + ledger.Num(e.Offset) + " and lost " + ledger.Contents(b)
-		clean := "the stop of " + l.Where(pt, d) + " began clean at offset " + ledger.Num(x.end)
-		r.Violated(CleanSwitch, ledger.Complaint(clean+", but at the failback "+cut, clean, cut, x.index, e))
+		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) +
+			" and lost " + ledger.Contents(b)
+		clean := "the failover to " + l.Where(pt, d) + " began with no lag at offset " + ledger.Num(x.end)
+		r.Violated(CleanSwitch, ledger.Complaint(clean+", but during failback "+cut, clean, cut, x.index, e))
 		if why := l.StateExcuse(d); why != "" {
 			r.Excused(CleanSwitch, why)
 		}

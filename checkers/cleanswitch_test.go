@@ -20,14 +20,16 @@ func dirtyCut(b *builder) {
 func TestCleanSwitchDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"lost by the stop", CleanSwitch,
-			[]string{"the stop of B/t-0 began clean at offset 3, and lost something: A/t-0@a0 has 2@0 (record 7/3)"},
+			[]string{"the failover to B/t-0 began with no lag at offset 3 but lost records: A/t-0 on a0 has offset 2 (leader epoch 0, record" +
+				" 7/3)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				dirtyCut(b)
 				return b.events
 			}},
 		{"cut at the failback", CleanSwitch,
-			[]string{"the stop of B/t-0 began clean at offset 3, but at the failback A/t-0@a0 was cut to 1 and lost 1@0 (record 7/2)"},
+			[]string{"the failover to B/t-0 began with no lag at offset 3, but during failback broker a0 truncated A/t-0 to offset 1 and " +
+				"lost offset 1 (leader epoch 0, record 7/2)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3)) // which may be cut
@@ -187,7 +189,7 @@ var cleanSwitchCases = []stateCase{
 	}},
 	{"what had outdated it was mirrored", Holds, "", func(b *builder) { leftOutHistory(b, 0, false) }},
 	{"the position was lost beyond the budget", NotPromised,
-		"unclean election of b0 of B/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of b0 in B/" + topology.Names.Partition(statesP), func(b *builder) {
 			three(b)
 			b.stopMirror(clusterB)
 			b.loseStates(clusterB)

@@ -26,10 +26,10 @@ func (c *clientEpoch) Clone() Checker { return c }
 // Observe judges e.
 func (*clientEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt, c := l.Part(e.Partition), id.Cluster(e.From)
-	epoch, did := e.LeaderEpoch, l.Name(e.Node)+" took epoch "+ledger.Num(int64(e.LeaderEpoch))
+	epoch, did := e.LeaderEpoch, l.Name(e.Node)+" received leader epoch "+ledger.Num(int64(e.LeaderEpoch))
 	if e.Kind == event.OffsetStored {
 		c = l.Cluster(e.Node)
-		epoch, did = e.BatchEpoch, "the committed offset of "+l.Name(e.Peer)+" has epoch "+ledger.Num(int64(e.BatchEpoch))
+		epoch, did = e.BatchEpoch, "group "+l.Name(e.Peer)+" has committed leader epoch "+ledger.Num(int64(e.BatchEpoch))
 	}
 	cp := pt.In[c]
 	if epoch < 0 || !cp.Registered {
@@ -46,6 +46,7 @@ func (*clientEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		offset = e.End
 	}
 	known := ledger.Num(int64(cp.LeaderEpoch))
-	r.Violated(ClientEpoch, ledger.Complaint(did+" for its position "+ledger.Num(offset)+" in "+l.Where(pt, c)+", where the leader epoch is "+known,
+	r.Violated(ClientEpoch, ledger.Complaint(did+" for offset "+ledger.Num(offset)+" of "+l.Where(pt, c)+
+		", but the partition's leader epoch is only "+known,
 		"the metadata log has leader epoch "+known, did, 0, e))
 }

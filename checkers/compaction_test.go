@@ -121,11 +121,12 @@ func TestCompactionDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []defect{
-		{"a gap that compaction does not explain", MirrorPrefix, []string{"B/t-0@b0 has nothing at offsets 2 to 7", "something stood there"},
+		{"a gap that compaction does not explain", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 2 to 7",
+			"but the source A/t-0 had records there"},
 			history(func(b *builder) { five(b, true); copyOf(b, 4) })},
-		{"and the logs differ", LogMatching, []string{"the logs differ"},
+		{"and the logs differ", LogMatching, []string{"but their logs differ"},
 			history(func(b *builder) { five(b, true); copyOf(b, 4) })},
-		{"above the last stable offset", Durability, []string{"A/t-0@a0's cleaner removed records up to 4, beyond its last stable offset 2"},
+		{"above the last stable offset", Durability, []string{"A/t-0 on a0 was compacted up to offset 4, beyond its last stable offset 2"},
 			history(func(b *builder) {
 				b.boot()
 				b.produce(p1, clusterA, b.data(p1, 2, 7, 0))

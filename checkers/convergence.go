@@ -72,7 +72,7 @@ func (*convergence) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, r *Reporter
 		return
 	}
 	words, facts, events := l.Difference(pt, h.Source, h.Node, from, max(s.End, d.End))
-	r.Violated(Convergence, Violation{Sentence: l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at " + ledger.Num(h.End) +
+	r.Violated(Convergence, Violation{Sentence: l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at offset " + ledger.Num(h.End) +
 		", but differs from its source " + l.Replica(pt, h.Source) + ": " + words, Facts: facts, Events: events})
 }
 
@@ -109,8 +109,8 @@ func (*convergence) stuck(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporte
 	if s.HighWatermark > d.HighWatermark {
 		return // its lag shows that it is behind
 	}
-	r.Violated(Convergence, ledger.Complaint(l.Replica(pt, e.Peer)+" is MIRRORING at "+ledger.Num(d.HighWatermark)+
-		", not behind its source "+l.Replica(pt, e.Node)+" at "+ledger.Num(s.HighWatermark)+
-		", and stays diverged from it at offset "+ledger.Num(e.Offset),
-		"a divergence at "+ledger.Num(e.Offset)+" was answered before and heard", "the same fetch diverges again", 0, e))
+	r.Violated(Convergence, ledger.Complaint(l.Replica(pt, e.Peer)+" is MIRRORING with high watermark "+ledger.Num(d.HighWatermark)+
+		" and shows no lag behind its source "+l.Replica(pt, e.Node)+" (high watermark "+ledger.Num(s.HighWatermark)+
+		"), but its fetch at offset "+ledger.Num(e.Offset)+" keeps diverging",
+		"the mirror was already told that its fetch at offset "+ledger.Num(e.Offset)+" diverges", "the same fetch diverges again", 0, e))
 }

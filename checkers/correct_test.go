@@ -254,11 +254,11 @@ func TestBeyondTheBudgetNothingIsPromised(t *testing.T) {
 		name, why string
 		build     func(b *builder)
 	}{
-		{"unclean election", "unclean election of a1 lost 2@0 of A/t-0", func(b *builder) {
+		{"unclean election", "unclean election of a1 caused the loss of offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
 			b.truncate(a1, 2, event.Diverged)
 			b.elect(clusterA, a1, event.UncleanElection)
 		}},
-		{"power loss on the whole ISR", "a power loss hit every ISR member at once lost 2@0 of A/t-0", func(b *builder) {
+		{"power loss on the whole ISR", "power loss on every ISR member caused the loss of offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
 			for _, n := range []id.Node{a0, a1} {
 				b.emit(event.Event{Kind: event.Crashed, Node: n, Cause: uint8(event.PowerLoss)})
 				b.truncate(n, 2, event.Diverged)

@@ -60,7 +60,7 @@ func (*durability) lost(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Even
 		n := pt.In[cl].Leader
 		reportLost(l, pt, n, &m.Ack, e.Index, r)
 		if m.Excused != "" {
-			why := m.Excused + " lost " + ledger.Spell(m.Ack.Batch) + " of " + l.Where(pt, cl)
+			why := m.Excused + " caused the loss of " + ledger.Spell(m.Ack.Batch) + " of " + l.Where(pt, cl)
 			r.Excused(Durability, why)
 			r.Excused(LinearizableLog, why)
 		}
@@ -68,11 +68,13 @@ func (*durability) lost(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Even
 }
 
 func reportLost(l *Ledger, pt *ledger.Part, n id.Node, a *ledger.Ack, index uint64, r *Reporter) {
-	text := ledger.Spell(a.Batch) + ", acknowledged to " + l.Name(a.Client) + " with acks=all"
-	facts := [2]string{text, l.Replica(pt, n) + " leads with log end " + ledger.Num(pt.Replicas[n].End) + " and does not hold it"}
+	text := ledger.Spell(a.Batch) + ", which was acknowledged to " + l.Name(a.Client) + " with acks=all"
+	facts := [2]string{"the log had " + text, l.Replica(pt, n) + " is the leader, with log end offset " +
+		ledger.Num(pt.Replicas[n].End) + ", and does not have the batch"}
 	events := [2]uint64{a.Index, index}
-	r.Violated(Durability, Violation{Sentence: "leader " + l.Replica(pt, n) + " lacks " + text, Facts: facts, Events: events})
-	r.Violated(LinearizableLog, Violation{Sentence: "lost write: leader " + l.Replica(pt, n) + " lacks " + text, Facts: facts, Events: events})
+	r.Violated(Durability, Violation{Sentence: "leader " + l.Replica(pt, n) + " is missing the batch at " + text, Facts: facts, Events: events})
+	r.Violated(LinearizableLog, Violation{Sentence: "lost write: leader " + l.Replica(pt, n) + " is missing the batch at " + text,
+		Facts: facts, Events: events})
 }
 
 // compacted judges how far a cleaner went: what is not decided, at or above the last stable offset, is not its own.
@@ -82,9 +84,9 @@ func (*durability) compacted(l *Ledger, pt *ledger.Part, e *event.Event, r *Repo
 	if e.End <= stable {
 		return
 	}
-	r.Violated(Durability, ledger.Complaint(l.Replica(pt, e.Node)+"'s cleaner removed records up to "+ledger.Num(e.End)+
+	r.Violated(Durability, ledger.Complaint(l.Replica(pt, e.Node)+" was compacted up to offset "+ledger.Num(e.End)+
 		", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),
-		"records up to "+ledger.Num(e.End)+" were removed", 0, e))
+		"compaction removed records up to offset "+ledger.Num(e.End), 0, e))
 }
 
 // Finish looks for every acknowledged append of the present era in the final log of its leader.

@@ -44,8 +44,9 @@ func (*epochOrder) appended(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Even
 	b := e.Batch
 	if b.Base < l.Was.End {
 		r.Exercised(EpochOrder)
-		r.Violated(EpochOrder, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(b)+" below its log end "+ledger.Num(l.Was.End),
-			"the log end is "+ledger.Num(l.Was.End), "the batch starts at "+ledger.Num(b.Base), 0, e))
+		r.Violated(EpochOrder, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(b)+" below its log end offset "+
+			ledger.Num(l.Was.End),
+			"the log end offset is "+ledger.Num(l.Was.End), "the batch starts at offset "+ledger.Num(b.Base), 0, e))
 	}
 	n := len(s.Log)
 	if n < 2 {
@@ -54,9 +55,10 @@ func (*epochOrder) appended(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Even
 	r.Exercised(EpochOrder)
 	if before := s.Log[n-2].Batch; before.LeaderEpoch > b.LeaderEpoch {
 		r.Violated(EpochOrder, ledger.Complaint(
-			l.Replica(pt, e.Node)+" offset "+ledger.Num(b.Base)+" has epoch "+ledger.Num(int64(b.LeaderEpoch))+" below epoch "+
-				ledger.Num(int64(before.LeaderEpoch))+" of offset "+ledger.Num(before.Base),
-			"it holds "+ledger.Spell(before), "it appended "+ledger.Spell(b), s.Log[n-2].Index, e))
+			l.Replica(pt, e.Node)+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
+				", after the higher epoch "+
+				ledger.Num(int64(before.LeaderEpoch))+" at offset "+ledger.Num(before.Base),
+			"the log has "+ledger.Spell(before), "the broker appended "+ledger.Spell(b), s.Log[n-2].Index, e))
 	}
 }
 
@@ -72,9 +74,10 @@ func (*epochOrder) added(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter
 		return
 	}
 	r.Violated(EpochOrder, ledger.Complaint(
-		l.Replica(pt, e.Node)+" has the epoch entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" after "+entryText(before)+
-			"; both columns must increase",
-		"the newest entry was "+entryText(before), "the entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" was added", 0, e))
+		l.Replica(pt, e.Node)+" added the leader epoch cache entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" after "+
+			entryText(before)+
+			"; epoch and start offset must both increase",
+		"the latest entry was "+entryText(before), "the entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" was added", 0, e))
 }
 
 func (*epochOrder) reported(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {
@@ -82,9 +85,9 @@ func (*epochOrder) reported(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Even
 	for i := 1; i < len(cache); i++ {
 		if cache[i].Epoch <= cache[i-1].Epoch || cache[i].Start <= cache[i-1].Start {
 			r.Violated(EpochOrder, ledger.Complaint(
-				l.Replica(pt, e.Node)+" reports the epoch entry "+entryText(cache[i])+" after "+entryText(cache[i-1])+
-					"; both columns must increase",
-				"it reports "+entryText(cache[i-1]), "then "+entryText(cache[i]), e.Index, e))
+				l.Replica(pt, e.Node)+" has the leader epoch cache entry "+entryText(cache[i])+" after "+entryText(cache[i-1])+
+					"; epoch and start offset must both increase",
+				"the cache has "+entryText(cache[i-1]), "the next entry is "+entryText(cache[i]), e.Index, e))
 			return
 		}
 	}
@@ -105,15 +108,17 @@ func (*epochOrder) reported(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Even
 }
 
 func reportMismatch(l *Ledger, pt *ledger.Part, b *record.Batch, cache []Epoch, index uint64, e *event.Event, r *Reporter) {
-	says := "no entry for it"
+	says := "no entry for that offset"
 	if k := len(cache); k > 0 {
 		says = "the entry " + entryText(cache[k-1])
 	}
 	r.Violated(EpochOrder, ledger.Complaint(
-		l.Replica(pt, e.Node)+" offset "+ledger.Num(b.Base)+" has epoch "+ledger.Num(int64(b.LeaderEpoch))+
-			", but its leader-epoch cache has "+says,
-		"it holds "+ledger.Spell(b), "its cache has "+says, index, e))
+		l.Replica(pt, e.Node)+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
+			", but its leader epoch cache has "+says,
+		"the log has "+ledger.Spell(b), "the cache has "+says, index, e))
 }
 
 // entryText is a cache entry as people write it: epoch and start offset.
-func entryText(x Epoch) string { return ledger.Num(int64(x.Epoch)) + "→" + ledger.Num(x.Start) }
+func entryText(x Epoch) string {
+	return "(epoch " + ledger.Num(int64(x.Epoch)) + ", start offset " + ledger.Num(x.Start) + ")"
+}

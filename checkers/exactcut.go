@@ -146,10 +146,11 @@ func (x *alignment) lookedUp(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.
 	from := pt.In[source]
 	for i := range from.Mirrors {
 		if m := &from.Mirrors[i]; !m.Position.Nothing() && l.SourceCluster(source, m.Mirror) == c {
-			has := "the position of epoch " + ledger.Num(int64(m.Position.Epoch)) + ", offset " + ledger.Num(m.Position.Offset)
-			why := l.Where(pt, source) + " stores " + has + " under mirror " + l.Topology.Names.Mirror(m.Mirror)
-			r.Violated(ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+" that nothing is in common (-1), but "+
-				why, why, l.Name(e.Peer)+" answered -1", 0, e))
+			has := "last mirrored epoch " + ledger.Num(int64(m.Position.Epoch)) + ", offset " + ledger.Num(m.Position.Offset)
+			why := l.Where(pt, source) + " stores " + has + " for mirror " + l.Topology.Names.Mirror(m.Mirror)
+			r.Violated(ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+
+				" that there is no last mirrored epoch (-1), but "+
+				why, why, l.Name(e.Peer)+" returned -1", 0, e))
 			x.unpromised(l, source, r)
 			return
 		}
@@ -214,15 +215,15 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 	if p := &pt.In[c].Probe; p.Source == e.Peer && p.Offset == e.Offset && p.Cuts == o.Cuts && s.End == e.Offset {
 		if from := max(s.Start, o.Start); from < e.Offset && !o.Equal(s, from, e.Offset, true) {
 			words, facts, events := l.Difference(pt, e.Peer, e.Node, from, e.Offset)
-			r.Violated(ExactCut, Violation{Sentence: "alignment has left " + l.Replica(pt, e.Node) + " with what its source " +
+			r.Violated(ExactCut, Violation{Sentence: "after alignment, " + l.Replica(pt, e.Node) + " still has records that its source " +
 				l.Replica(pt, e.Peer) + " does not have: " + words, Facts: facts, Events: events})
 			return
 		}
 		if over := l.RecordsPassedOver(pt, s, o); len(over) > 0 {
 			words, facts := l.BeginsAbove(pt, e.Node, e.Peer, over)
-			r.Violated(ExactCut, ledger.Complaint("alignment has left too high a log start: "+words, facts[0], facts[1], 0, e))
+			r.Violated(ExactCut, ledger.Complaint("the log start offset is too high after alignment: "+words, facts[0], facts[1], 0, e))
 			if l.LostHere(pt, c, over) < 0 {
-				r.Excused(ExactCut, pt.In[c].Excuse+" took it from that cluster, and its log start hides that it was there")
+				r.Excused(ExactCut, pt.In[c].Excuse+": the cluster lost the batch, and its log start offset hides the loss")
 			}
 			return
 		}
@@ -232,19 +233,21 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		if x == nil || x.HoldsAt(g.offset) || y == nil || !y.HoldsAt(g.offset) || !l.Topology.Mirrors(x.Batch, y.Batch) {
 			continue
 		}
-		what := l.Replica(pt, g.node) + " was cut to " + ledger.Num(g.to) + " and keeps a gap at " + ledger.Num(g.offset) +
-			", where a cleaner had removed " + ledger.Contents(g.batch) + " for what was cut"
-		has := l.Replica(pt, e.Peer) + " has it"
-		r.Violated(ExactCut, ledger.Complaint(what+", although its source "+has, what, has, g.index, e))
+		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
+			" during alignment and kept a gap at offset " + ledger.Num(g.offset) +
+			", where compaction had removed " + ledger.Contents(g.batch) + " in favour of a record that is now truncated"
+		has := l.Replica(pt, e.Peer) + " still has that batch"
+		r.Violated(ExactCut, ledger.Complaint(what+"; the source "+has, what, has, g.index, e))
 		return
 	}
 	for _, g := range cut {
 		if l.Topology.MirroredAt(s, g.batch) != nil || l.Topology.MirroredAt(o, g.batch) == nil {
 			continue
 		}
-		what := l.Replica(pt, g.node) + " was cut to " + ledger.Num(g.to) + " and lost " + ledger.Contents(g.batch)
-		has := l.Replica(pt, e.Peer) + " has it"
-		r.Violated(ExactCut, ledger.Complaint(what+" by its alignment, although its source "+has, what, has, g.index, e))
+		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
+			" during alignment and lost " + ledger.Contents(g.batch)
+		has := l.Replica(pt, e.Peer) + " still has that batch"
+		r.Violated(ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
 		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten {
 			x.unpromised(l, c, r) // what it goes by now is of the last stop, and the log has followed the source since
 		}
@@ -252,11 +255,11 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 			r.Excused(ExactCut, cp.Excuse+" has replaced the log that the last mirrored epoch describes")
 		}
 		if g.byPosition && g.batch.Base < max(pt.In[c].ForgottenEnd, pt.In[l.Cluster(e.Peer)].ForgottenEnd) {
-			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered it")
+			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered the batch")
 		}
 		if from := pt.In[l.Cluster(e.Peer)]; g.byPosition && from.ExcusedAt > from.Stop.Index && from.Stop.Leaves(g.batch) &&
 			l.SourceCluster(l.Cluster(e.Peer), from.Stop.Mirror) == c {
-			r.Excused(ExactCut, from.Excuse+" has brought it back, and the position is of the log before")
+			r.Excused(ExactCut, from.Excuse+" restored the batch after the last mirrored epoch was stored")
 		}
 		return
 	}

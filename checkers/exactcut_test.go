@@ -13,14 +13,17 @@ import (
 func TestExactCutDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a common batch is cut", ExactCut,
-			[]string{"A/t-0@a0 was cut to 2 and lost 2@0 (record 7/3) by its alignment, although its source B/t-0@b0 has it"},
+			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, record 7/3), although the " +
+				"source B/t-0 on b0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, true, 2, event.AlignedToLME)
 				b.catchUp(clusterA)
 				return b.events
 			}},
-		{"a leader that died cut a common batch", ExactCut, []string{"A/t-0@a0 was cut to 2 and lost 2@0", "A/t-0", "B/t-0@b0 has it"},
+		{"a leader that died cut a common batch", ExactCut,
+			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, record 7/3)", "A/t-0",
+				"although the source B/t-0 on b0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)
@@ -30,7 +33,8 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"a differing batch stays", ExactCut,
-			[]string{"alignment has left A/t-0@a0 with what its source B/t-0@b0 does not have", "A/t-0@a0 has 3@0 (record 7/4)"},
+			[]string{"after alignment, A/t-0 on a0 still has records that its source B/t-0 on b0 does not have",
+				"A/t-0 on a0 has offset 3 (leader epoch 0, record 7/4)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -39,13 +43,15 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"-1 where a position is stored", ExactCut,
-			[]string{"A/t-0@a0 was told by b0 that nothing is in common (-1), but B/t-0 stores the position of epoch 0, offset 3 under mirror m"},
+			[]string{"A/t-0 on a0 was told by b0 that there is no last mirrored epoch (-1), but B/t-0 stores last mirrored epoch 0, offset 3" +
+				" for mirror m"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, false, 0, event.AlignedToLME)
 				return b.events
 			}},
-		{"a lookup that fails excuses nothing", ExactCut, []string{"A/t-0@a0 was cut to 0 and lost 0@0"},
+		{"a lookup that fails excuses nothing", ExactCut,
+			[]string{"broker a0 truncated A/t-0 to offset 0 during alignment and lost offset 0 (leader epoch 0, record 7/1)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)
@@ -153,7 +159,7 @@ var exactCutCases = []stateCase{
 		b.fetch(clusterB, false)
 	}},
 	{"an unclean election at the source has brought back what its position leaves out", NotPromised,
-		"unclean election of b1 has brought it back, and the position is of the log before", func(b *builder) {
+		"unclean election of b1 restored the batch after the last mirrored epoch was stored", func(b *builder) {
 			broughtBack(b, event.UncleanElection, true, 2)
 		}},
 	{"an election that is not unclean", Violated, "", func(b *builder) { broughtBack(b, event.CleanElection, true, 2) }},
@@ -167,9 +173,10 @@ var exactCutCases = []stateCase{
 		b.cut(clusterA, 2, event.Diverged)
 		b.fetch(clusterA, false)
 	}},
-	{"a log start hides what was lost uncleanly", NotPromised, "unclean election of a1 took it from that cluster, and its log start hides that it was there",
+	{"a log start hides what was lost uncleanly", NotPromised,
+		"unclean election of a1: the cluster lost the batch, and its log start offset hides the loss",
 		func(b *builder) { b.events = uncleanlyLost(func(*builder) {}).events }},
-	{"and at the next alignment too", NotPromised, "unclean election of a1 took it from that cluster, and its log start hides that it was there",
+	{"and at the next alignment too", NotPromised, "unclean election of a1: the cluster lost the batch, and its log start offset hides the loss",
 		func(b *builder) { *b = *twiceAligned(func(*builder) {}) }},
 	{"a log start hides what was never there", Violated, "", func(b *builder) {
 		*b = *twiceAligned(func(b *builder) {
@@ -253,7 +260,7 @@ var exactCutCases = []stateCase{
 		b.catchUp(clusterB)
 	}},
 	{"the coordinator of the source lost the position beyond the budget", NotPromised,
-		"unclean election of b0 of B/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of b0 in B/" + topology.Names.Partition(statesP), func(b *builder) {
 			three(b)
 			b.stopMirror(clusterB)
 			b.loseStates(clusterB)
@@ -267,13 +274,13 @@ var exactCutCases = []stateCase{
 		b.start(clusterA, false, 0, event.AlignedToLME)
 	}},
 	{"the coordinator lost MIRRORING beyond the budget, and the log begins anew", NotPromised,
-		"unclean election of a0 of A/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of a0 in A/" + topology.Names.Partition(statesP), func(b *builder) {
 			failedBack(b)
 			b.loseStates(clusterA)
 			beginAgain(b, record.Unknown)
 		}},
 	{"the coordinator lost what came after PREPARING", NotPromised,
-		"unclean election of a0 of A/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of a0 in A/" + topology.Names.Partition(statesP), func(b *builder) {
 			failedBack(b)
 			b.loseStates(clusterA)
 			beginAgain(b, record.Preparing)

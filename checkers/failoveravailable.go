@@ -83,7 +83,7 @@ func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r
 		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
 			continue
 		}
-		cause := l.Where(pt, dst) + " is " + state.String() + " and cannot reach its source " + l.Topology.Names.Cluster(src)
+		cause := l.Where(pt, dst) + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
 		const effect = "the failover was refused with INVALID_CLUSTER_MIRROR_STATE"
 		r.Violated(FailoverAvailable, ledger.Complaint(cause+", and "+effect, cause, effect, stop.index, e))
 	}

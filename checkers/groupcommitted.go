@@ -58,9 +58,11 @@ func (p groupPlaces) judgeCommitted(l *Ledger, e *event.Event, r *Reporter) {
 	if e.End <= s.HighWatermark {
 		return
 	}
-	r.Violated(GroupOffset, ledger.Complaint(l.Name(e.Node)+" takes "+ledger.Num(e.Offset)+" of "+l.Name(e.Peer)+" in "+l.Where(l.Part(e.Partition), c)+
-		" for committed, whose record ends at "+ledger.Num(e.End)+" in "+l.Replica(place, e.Node)+", above the high watermark, "+
-		ledger.Num(s.HighWatermark), "the high watermark is "+ledger.Num(s.HighWatermark), "the offset ends at "+ledger.Num(e.End), 0, e))
+	r.Violated(GroupOffset, ledger.Complaint(l.Name(e.Node)+" treats offset "+ledger.Num(e.Offset)+" of group "+l.Name(e.Peer)+" in "+
+		l.Where(l.Part(e.Partition), c)+
+		" as committed, but the commit record ends at offset "+ledger.Num(e.End)+" in "+l.Replica(place, e.Node)+", above the high watermark "+
+		ledger.Num(s.HighWatermark), "the high watermark is "+ledger.Num(s.HighWatermark), "the commit record ends at offset "+
+		ledger.Num(e.End), 0, e))
 }
 
 func (p groupPlaces) appendState(dst []byte) []byte {

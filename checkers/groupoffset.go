@@ -117,9 +117,9 @@ func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
 	cluster := l.Cluster(e.Node)
 	for _, x := range c.own {
 		if x.cluster == cluster && x.group == e.Peer && x.at == e.Partition {
-			r.Violated(GroupOffset, ledger.Complaint("the mirror committed "+ledger.Num(e.Offset)+" for "+l.Name(e.Peer)+" in "+
-				l.Where(l.Part(e.Partition), cluster)+", in the place of "+ledger.Num(x.offset)+", which was committed there after STOPPED",
-				ledger.Num(x.offset)+" was committed after STOPPED", "the mirror committed "+ledger.Num(e.Offset), x.index, e))
+			r.Violated(GroupOffset, ledger.Complaint("the mirror committed offset "+ledger.Num(e.Offset)+" for group "+l.Name(e.Peer)+" in "+
+				l.Where(l.Part(e.Partition), cluster)+", overwriting offset "+ledger.Num(x.offset)+", which was committed there after STOPPED",
+				"offset "+ledger.Num(x.offset)+" was committed after STOPPED", "the mirror committed offset "+ledger.Num(e.Offset), x.index, e))
 		}
 	}
 }
@@ -138,23 +138,27 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 			high = max(high, x.HighWatermark)
 		}
 	}
-	commit := "the mirror committed " + ledger.Num(e.Offset) + "@" + ledger.Num(int64(e.BatchEpoch)) + " for " + l.Name(e.Peer) + " in " + l.Where(pt, c)
+	commit := "the mirror committed offset " + ledger.Num(e.Offset) + " (leader epoch " + ledger.Num(int64(e.BatchEpoch)) +
+		") for group " + l.Name(e.Peer) + " in " + l.Where(pt, c)
 	switch {
 	case e.Offset > high:
-		r.Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark, "+ledger.Num(high), "the high watermark is "+ledger.Num(high), commit, 0, e))
+		r.Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark "+ledger.Num(high),
+			"the high watermark is "+ledger.Num(high), commit, 0, e))
 		return
 	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
 		return
 	case bounded.known && e.Offset == bounded.start && e.BatchEpoch < 0 && raised(l, e, c, pt):
 		return // raised to the log start of an earlier leader
 	case e.Offset < s.Start:
-		r.Violated(GroupOffset, ledger.Complaint(commit+", below the log start, "+ledger.Num(s.Start), "the log start is "+ledger.Num(s.Start), commit, 0, e))
+		r.Violated(GroupOffset, ledger.Complaint(commit+", below the log start offset "+ledger.Num(s.Start), "the log start offset is "+
+			ledger.Num(s.Start), commit, 0, e))
 		return
 	case e.BatchEpoch < 0 && withoutEpoch(l, e, c, pt):
 		return
 	case e.Offset == s.Start && e.BatchEpoch < 0 && !raised(l, e, c, pt):
-		r.Violated(GroupOffset, ledger.Complaint(commit+", at the log start, where no record is before it, and the group has committed nothing "+
-			"below that at the source", "the log start is "+ledger.Num(s.Start), commit, 0, e))
+		r.Violated(GroupOffset, ledger.Complaint(commit+
+			", at the log start offset, although the group committed no lower offset at the source", "the log start offset is "+
+			ledger.Num(s.Start), commit, 0, e))
 		return
 	case e.Offset == s.Start:
 		return
@@ -165,7 +169,7 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 			continue
 		}
 		if b.LeaderEpoch != e.BatchEpoch {
-			r.Violated(GroupOffset, ledger.Complaint(commit+", though the record before it is "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
+			r.Violated(GroupOffset, ledger.Complaint(commit+", but the preceding batch is at "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
 				" has "+ledger.Contents(b), commit, s.Log[i].Index, e))
 		}
 		return
@@ -205,7 +209,7 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	}
 	pt := l.Part(e.Partition)
 	where := l.Where(pt, c)
-	r.Violated(GroupOffset, ledger.Complaint(l.Name(group)+" resumed at "+ledger.Num(e.Offset)+" in "+where+", and passes over "+
-		Several(l.Was.Resumed.Skipped, "record", "records")+" that it has never read, the first of them "+ledger.Contents(l.Was.Resumed.First),
-		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" read on from "+ledger.Num(e.Offset), 0, e))
+	r.Violated(GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(e.Offset)+" in "+where+" and skipped "+
+		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
+		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(e.Offset), 0, e))
 }

@@ -35,19 +35,27 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []defect{
-		{"above the high watermark", GroupOffset, []string{"the mirror committed 4@0 for r1 in B/t-0, above the high watermark, 3"}, mirrorCommits(4, 0)},
-		{"another epoch", GroupOffset, []string{"the mirror committed 2@1 for r1 in B/t-0, though the record before it is 1@0"}, mirrorCommits(2, 1)},
-		{"no epoch", GroupOffset, []string{"the mirror committed 2@-1 for r1 in B/t-0, though the record before it is 1@0"}, mirrorCommits(2, -1)},
-		{"lowered to the log start", GroupOffset, []string{"the mirror committed 0@-1 for r1 in B/t-0, at the log start, where no record is before it, " +
-			"and the group has committed nothing below that at the source"}, mirrorCommits(0, -1)},
-		{"below the log start", GroupOffset, []string{"the mirror committed 1@0 for r1 in B/t-0, below the log start, 2"},
+		{"above the high watermark", GroupOffset,
+			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, above the high watermark 3"}, mirrorCommits(4, 0)},
+		{"another epoch", GroupOffset,
+			[]string{"the mirror committed offset 2 (leader epoch 1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
+				"epoch 0, record 7/2)"}, mirrorCommits(2, 1)},
+		{"no epoch", GroupOffset, []string{"the mirror committed offset 2 (leader epoch -1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
+			"epoch 0, record 7/2)"}, mirrorCommits(2, -1)},
+		{"lowered to the log start", GroupOffset,
+			[]string{"the mirror committed offset 0 (leader epoch -1) for group r1 in B/t-0, at the log start offset, although the group " +
+				"committed no lower offset at the source"}, mirrorCommits(0, -1)},
+		{"below the log start", GroupOffset,
+			[]string{"the mirror committed offset 1 (leader epoch 0) for group r1 in B/t-0, below the log start offset 2"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.on(event.StartMoved, b0, event.Event{Offset: 2})
 				b.commitStored(clusterB, record.CommitMirror, 1, 0)
 				return b.events
 			}},
-		{"passes over records", GroupOffset, []string{"r1 resumed at 2 in B/t-0, and passes over 1 record that it has never read, the first of them 1@0 (record 7/2)"},
+		{"passes over records", GroupOffset,
+			[]string{"group r1 resumed at offset 2 in B/t-0 and skipped 1 record that it never read, starting with offset 1 (leader epoch 0," +
+				" record 7/2)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.resume(clusterA, -1)
@@ -59,11 +67,14 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 				b.resume(clusterB, 2)
 				return b.events
 			}},
-		{"replaces a member's", GroupOffset, []string{"the mirror committed 3 for r1 in B/t-0, in the place of 4, which was committed there after STOPPED"},
+		{"replaces a member's", GroupOffset,
+			[]string{"the mirror committed offset 3 for group r1 in B/t-0, overwriting offset 4, which was committed there after STOPPED"},
 			replaces(record.CommitMember, record.CommitMirror)},
-		{"replaces an admin's", GroupOffset, []string{"in the place of 4, which was committed there after STOPPED"},
+		{"replaces an admin's", GroupOffset,
+			[]string{"the mirror committed offset 3 for group r1 in B/t-0, overwriting offset 4, which was committed there after STOPPED"},
 			replaces(record.CommitAdmin, record.CommitLower)},
-		{"epoch above the cluster's", ClientEpoch, []string{"the committed offset of r1 has epoch 1 for its position 2 in B/t-0, where the leader epoch is 0"},
+		{"epoch above the cluster's", ClientEpoch,
+			[]string{"group r1 has committed leader epoch 1 for offset 2 of B/t-0, but the partition's leader epoch is only 0"},
 			mirrorCommits(2, 1)},
 	} {
 		t.Run(d.name, d.run)
@@ -190,7 +201,8 @@ func (b *builder) offsetsLog(i uint16, base, to int64) {
 // An offset is committed when its record is below the high watermark of the partition on which its group is placed, and not before;
 // how far another partition is does not matter. Of a group of which nothing was stored it is not known where it is placed.
 func TestCommittedBelowTheHighWatermark(t *testing.T) {
-	const above = "b0 takes 2 of r1 in B/t-0 for committed, whose record ends at 2 in B/__consumer_offsets-1@b0, above the high watermark, 1"
+	const above = "b0 treats offset 2 of group r1 in B/t-0 as committed, but the commit record ends at offset 2 in B/__consumer_offsets-1" +
+		" on b0, above the high watermark 1"
 	stored, committed := event.OffsetStored, event.OffsetCommitted
 	for _, c := range []struct {
 		name string

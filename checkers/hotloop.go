@@ -86,9 +86,10 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		r.Exercised(NoHotLoop)
 	}
 	if x.count++; x.count == hotLoopBound+1 {
-		more := "more than " + ledger.Num(hotLoopBound) + " events in its second " + ledger.Num(int64(x.second)-1)
-		r.Violated(NoHotLoop, ledger.Complaint(looping(l, cl, e)+" has "+more+", the last of them "+e.Kind.String()+" of "+l.Name(e.Node),
-			"the first of them was at that second's begin", more, x.first, e))
+		more := "more than " + ledger.Num(hotLoopBound) + " events during second " + ledger.Num(int64(x.second)-1)
+		r.Violated(NoHotLoop, ledger.Complaint(looping(l, cl, e)+" is in a busy loop: "+more+" of the run; the last was '"+
+			e.Kind.String()+"' on "+l.Name(e.Node),
+			"the first event of that second", more, x.first, e))
 	}
 }
 
@@ -131,7 +132,7 @@ func looping(l *Ledger, cl id.Cluster, e *event.Event) string {
 	on := " on " + l.Topology.Names.Cluster(cl)
 	switch e.Kind {
 	case event.MirrorSynced:
-		return "the work of mirror " + l.Topology.Names.Mirror(e.Mirror) + on
+		return "the metadata sync of mirror " + l.Topology.Names.Mirror(e.Mirror) + on
 	case event.GroupStored:
 		return "group " + l.Name(e.Peer) + on
 	case event.GroupJoined:

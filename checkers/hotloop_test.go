@@ -61,7 +61,8 @@ func TestHotLoopIsTold(t *testing.T) {
 		b.on(event.Truncated, a1, event.Event{Cause: uint8(event.Diverged)}).At = 100 * id.Second
 	}
 	v := verdictOf(t, judge(t, b.events), NoHotLoop.String())
-	if v.Count != 1 || v.Violations[0].Sentence != "A/t-0 has more than 200 events in its second 100, the last of them truncated of a1" {
+	if v.Count != 1 || v.Violations[0].Sentence != "A/t-0 is in a busy loop: more than 200 events during second 100 of the run; "+
+		"the last was 'truncated' on a1" {
 		t.Errorf("%d violations: %v", v.Count, v.Violations)
 	}
 }
@@ -73,14 +74,15 @@ func TestHotLoopIsToldWhereItIs(t *testing.T) {
 		words        string      // "" where it is no loop
 	}{
 		{event.Event{Kind: event.ConsumerMoved, Node: r1, From: uint8(clusterA)}, event.Event{Kind: event.Truncated, Node: a0},
-			"A/t-0 has more than 200 events in its second 100, the last of them consumer-moved of r1"},
+			"A/t-0 is in a busy loop: more than 200 events during second 100 of the run; the last was 'consumer-moved' on r1"},
 		{event.Event{Kind: event.ConsumerMoved, Node: r1, From: uint8(clusterA)}, event.Event{Kind: event.Truncated, Node: b0}, ""},
 		{event.Event{Kind: event.GroupStored, Node: a0, Peer: r1}, event.Event{Kind: event.GroupJoined, Node: r1, From: uint8(clusterA)},
-			"group r1 on A has more than 200 events in its second 100, the last of them group-stored of a0"},
+			"group r1 on A is in a busy loop: more than 200 events during second 100 of the run; the last was 'group-stored' on a0"},
 		{event.Event{Kind: event.GroupStored, Node: a0, Peer: r1}, event.Event{Kind: event.GroupJoined, Node: r1, From: uint8(clusterB)}, ""},
 		{event.Event{Kind: event.GroupStored, Node: a0, Peer: r1}, event.Event{Kind: event.GroupStored, Node: a0, Peer: p1}, ""},
 		{event.Event{Kind: event.MirrorSynced, Node: b0, Mirror: mirrorM}, event.Event{Kind: event.MirrorSynced, Node: b1, Mirror: mirrorM},
-			"the work of mirror m on B has more than 200 events in its second 100, the last of them mirror-synced of b0"},
+			"the metadata sync of mirror m on B is in a busy loop: more than 200 events during second 100 of the run; the last was " +
+				"'mirror-synced' on b0"},
 	} {
 		b := booted()
 		for range hotLoopBound/2 + 1 {

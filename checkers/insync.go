@@ -28,7 +28,7 @@ func keepsCommitted(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 			continue
 		}
 		lost := "ISR member " + l.Replica(pt, e.Node) + " lost " + ledger.Contents(b)
-		held := "leader " + l.Name(cp.Leader) + " holds it below its high watermark " + ledger.Num(leader.HighWatermark)
+		held := "leader " + l.Name(cp.Leader) + " has that batch below its high watermark " + ledger.Num(leader.HighWatermark)
 		r.Violated(LogMatching, ledger.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e))
 		return
 	}

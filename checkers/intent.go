@@ -185,10 +185,10 @@ func (c *intentObeyed) appended(l *Ledger, e *event.Event, r *Reporter) {
 	cl := l.Cluster(e.Node)
 	h := c.halt(l, pt, cl)
 	if h.isStored && h.ran && h.node == e.Node {
-		r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from its mirror in leader epoch "+
-			ledger.Num(int64(e.LeaderEpoch))+", though "+h.stored.String()+" is stored and its action has run",
-			h.stored.String()+" is stored, and "+l.Name(e.Node)+" has removed its fetcher",
-			l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" from its mirror", h.storedAt, e))
+		r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from the source in leader epoch "+
+			ledger.Num(int64(e.LeaderEpoch))+", after "+h.stored.Name(l.Topology.Names)+" was stored and the fetcher was removed",
+			h.stored.Name(l.Topology.Names)+" is stored, and "+l.Name(e.Node)+" has removed its fetcher",
+			l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" from the source", h.storedAt, e))
 	}
 	for i := range c.sights {
 		x := &c.sights[i]
@@ -196,11 +196,11 @@ func (c *intentObeyed) appended(l *Ledger, e *event.Event, r *Reporter) {
 			continue
 		}
 		if since := max(x.at, l.Calm, h.trouble); e.At-since > intentBound {
-			r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from its mirror "+
-				(e.At-x.at).String()+" after it saw that the topic is "+l.Topics[pt.Topic].Seen[e.Node].String()+
-				", with nothing in the way",
-				l.Name(e.Node)+" saw that the topic is "+l.Topics[pt.Topic].Seen[e.Node].String(),
-				l.Name(e.Node)+" still appends "+ledger.Spell(e.Batch)+" from its mirror", x.index, e))
+			r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from the source "+
+				(e.At-x.at).String()+" after it saw the desired state '"+l.Topics[pt.Topic].Seen[e.Node].String()+
+				"', and no fault explains the delay",
+				l.Name(e.Node)+" saw the desired state change to "+l.Topics[pt.Topic].Seen[e.Node].String(),
+				l.Name(e.Node)+" still appended "+ledger.Spell(e.Batch)+" from the source", x.index, e))
 		}
 	}
 }

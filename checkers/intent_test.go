@@ -45,26 +45,32 @@ func (b *builder) later(d id.Duration, then func()) {
 func TestIntentDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a response in flight is applied while PAUSED", IntentObeyed,
-			[]string{"B/t-0@b0 appended 3@0 from its mirror in leader epoch 0, though PAUSED is stored and its action has run"},
+			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0) from the source in leader epoch 0, after PAUSED was stored and the " +
+				"fetcher was removed"},
 			func(*testing.T) []event.Event {
 				b := paused()
 				b.mirrorOne()
 				return b.events
 			}},
-		{"after STOPPED", IntentObeyed, []string{"B/t-0@b0 appended 4@0 from its mirror in leader epoch 1, though STOPPED is stored"},
+		{"after STOPPED", IntentObeyed,
+			[]string{"B/t-0 on b0 appended offset 4 (leader epoch 0) from the source in leader epoch 1, after STOPPED was stored and the " +
+				"fetcher was removed"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.mirrorOne()
 				return b.events
 			}},
-		{"in STOPPING, when the fetcher is removed", IntentObeyed, []string{"though STOPPING is stored"},
+		{"in STOPPING, when the fetcher is removed", IntentObeyed, []string{"after STOPPING was stored and the fetcher was removed"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.stopWith(clusterB, b.mirrorOne)
 				return b.events
 			}},
 		{"a leader that sees the stop goes on", IntentObeyed,
-			[]string{"B/t-0@b0 appended 3@0 from its mirror 130", "after it saw that the topic is stopped, with nothing in the way"},
+			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0) from the source 130011ms after it saw the desired state 'stopped', and " +
+				"no fault explains the delay",
+				"B/t-0 on b0 appended offset 3 (leader epoch 0) from the source 130011ms after it saw the desired state 'stopped', and " +
+					"no fault explains the delay"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.intent(clusterB, record.WantStopped)

@@ -31,8 +31,9 @@ func (c *transactionIsolation) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if next := l.Was.Next; next >= s.Start && next < e.Offset {
 		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < e.Offset; i++ {
 			if b := s.Log[i].Now; b != nil && b.Transactional && !s.Hidden(b) {
-				c.report(l, pt, e, r, "its position was "+ledger.Num(next)+", where "+ledger.Contents(b)+" of a committed transaction stands",
-					"it was given the records from "+ledger.Num(e.Offset), s.Log[i].Index)
+				c.report(l, pt, e, r, "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Contents(b)+
+					" from a committed transaction",
+					"the response started at offset "+ledger.Num(e.Offset), s.Log[i].Index)
 				break
 			}
 		}
@@ -43,11 +44,11 @@ func (c *transactionIsolation) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(TransactionIsolation)
 	switch {
 	case e.End > l.Was.Stable:
-		c.report(l, pt, e, r, "the last stable offset was "+ledger.Num(l.Was.Stable)+" when "+l.Name(e.Peer)+" answered: "+
-			ledger.Pinned(s, l.Was.Stable), "it read up to "+ledger.Num(e.End), 0)
+		c.report(l, pt, e, r, "the last stable offset was "+ledger.Num(l.Was.Stable)+" when "+l.Name(e.Peer)+" responded, because "+
+			ledger.Pinned(s, l.Was.Stable), "the consumer read up to offset "+ledger.Num(e.End), 0)
 	case e.Digest != l.Was.Digest:
 		fact, index := differs(s, e)
-		c.report(l, pt, e, r, fact, "what it was given has another digest than the committed records there", index)
+		c.report(l, pt, e, r, fact, "the records received differ from the committed records", index)
 	}
 }
 
@@ -74,16 +75,16 @@ func differs(s *Shadow, e *event.Event) (string, uint64) {
 		if e.Digest != alone && e.Digest != whole || t == nil {
 			continue
 		}
-		given := ", which it was not given, is of "
+		given := " was withheld and belongs to "
 		if s.Hidden(x.Batch) {
-			given = ", which it was given, is of "
+			given = " was delivered and belongs to "
 		}
-		return ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String(), x.Index
+		return "the batch at " + ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String(), x.Index
 	}
-	return "between " + ledger.Num(e.Offset) + " and " + ledger.Num(e.End) + " the log holds transactional records", 0
+	return "between offsets " + ledger.Num(e.Offset) + " and " + ledger.Num(e.End) + " the log holds transactional records", 0
 }
 
 func (*transactionIsolation) report(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, fact1, fact2 string, index uint64) {
 	r.Violated(TransactionIsolation, ledger.Complaint(l.Name(e.Node)+" read offsets "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End)+" of "+
-		l.Where(pt, id.Cluster(e.From))+"@"+l.Name(e.Peer)+" with read_committed: "+fact1+", but "+fact2, fact1, fact2, index, e))
+		l.Where(pt, id.Cluster(e.From))+" on "+l.Name(e.Peer)+" with read_committed: "+fact1+"; "+fact2, fact1, fact2, index, e))
 }

@@ -68,7 +68,7 @@ func (c *leaderEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			where := l.Where(pt, l.Cluster(e.Node))
 			r.Violated(LeaderEpoch, ledger.Complaint(where+" went from leader epoch "+ledger.Num(int64(l.Was.LeaderEpoch))+" back to "+
 				ledger.Num(int64(e.LeaderEpoch))+" in the metadata log",
-				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "it is "+ledger.Num(int64(e.LeaderEpoch)), 0, e))
+				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "the leader epoch is now "+ledger.Num(int64(e.LeaderEpoch)), 0, e))
 		}
 		return
 	}
@@ -100,9 +100,9 @@ func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, e *event.Event, r *Re
 		r.Exercised(LeaderEpoch)
 		if a.node != e.Node {
 			r.Violated(LeaderEpoch, ledger.Complaint(l.Where(pt, l.Cluster(e.Node))+": "+l.Name(a.node)+" and "+l.Name(e.Node)+
-				" both appended as leader in leader epoch "+ledger.Num(int64(e.LeaderEpoch))+", the second at offset "+ledger.Num(e.Offset),
+				" both appended as leader in leader epoch "+ledger.Num(int64(e.LeaderEpoch))+", the latter at offset "+ledger.Num(e.Offset),
 				l.Name(a.node)+" appended in leader epoch "+ledger.Num(int64(a.epoch)),
-				l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" in it", a.index, e))
+				l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" in the same epoch", a.index, e))
 		}
 		return
 	}
@@ -140,15 +140,17 @@ func (*eraBoundary) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 	}
 	if highest != nil && highest.Batch.LeaderEpoch >= e.Batch.LeaderEpoch {
-		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" offset "+ledger.Num(e.Batch.Base)+
-			", its first own batch after the stop, has epoch "+ledger.Num(int64(e.Batch.LeaderEpoch))+", not above epoch "+
-			ledger.Num(int64(highest.Batch.LeaderEpoch))+" of offset "+ledger.Num(highest.Batch.Base),
-			"below it stands "+ledger.Spell(highest.Batch), "it appended "+ledger.Spell(e.Batch), highest.Index, e))
+		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(e.Batch.Base)+
+			", its first local batch after the failover, in leader epoch "+ledger.Num(int64(e.Batch.LeaderEpoch))+", which is not above epoch "+
+			ledger.Num(int64(highest.Batch.LeaderEpoch))+" at offset "+ledger.Num(highest.Batch.Base),
+			"the log already has "+ledger.Spell(highest.Batch), "the broker appended "+ledger.Spell(e.Batch), highest.Index, e))
 	}
 	if cp.Ended >= 0 && e.Batch.LeaderEpoch <= cp.Ended {
-		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" offset "+ledger.Num(e.Batch.Base)+" begins an era with epoch "+
-			ledger.Num(int64(e.Batch.LeaderEpoch))+", but an earlier era of "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
-			" has used epochs up to "+ledger.Num(int64(cp.Ended)),
-			"an earlier era used epoch "+ledger.Num(int64(cp.Ended)), "it appended "+ledger.Spell(e.Batch), cp.EndedBy, e))
+		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(e.Batch.Base)+
+			", its first batch since becoming writable, in leader epoch "+
+			ledger.Num(int64(e.Batch.LeaderEpoch))+", but cluster "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
+			" was writable before and already used epochs up to "+ledger.Num(int64(cp.Ended)),
+			"an earlier writable period used leader epoch "+ledger.Num(int64(cp.Ended)), "the broker appended "+ledger.Spell(e.Batch),
+			cp.EndedBy, e))
 	}
 }

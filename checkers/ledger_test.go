@@ -41,7 +41,9 @@ func TestQueriesAfterF1(t *testing.T) {
 	for _, b := range s.Batches() {
 		strip += " " + ledger.Spell(b)
 	}
-	if strip != " 0@0 1@0 2@0 3@1:reset 4@1" || s.Start != 0 || s.End != 5 || s.HighWatermark != 5 {
+	const batches = " offset 0 (leader epoch 0) offset 1 (leader epoch 0) offset 2 (leader epoch 0)" +
+		" offset 3 (leader epoch 1, reset marker) offset 4 (leader epoch 1)"
+	if strip != batches || s.Start != 0 || s.End != 5 || s.HighWatermark != 5 {
 		t.Errorf("a1 holds%s, start %d, end %d, high watermark %d", strip, s.Start, s.End, s.HighWatermark)
 	}
 	if d := cmp.Diff([]Epoch{{Epoch: 0, Start: 0}, {Epoch: 1, Start: 3}}, s.Epochs()); d != "" {
@@ -127,21 +129,21 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 		build      func(b *builder)
 	}{
 		{"nothing", "", func(*builder) {}},
-		{"a produce", "an operation of p1 has not returned", func(b *builder) {
+		{"a produce", "a request from p1 is still in flight", func(b *builder) {
 			b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll)
 		}},
 		{"no leader", "A/t-0 has no leader", func(b *builder) {
 			b.leader[clusterA] = id.None
 			b.register(clusterA, event.NoLeader, id.SetOf(a0))
 		}},
-		{"an election", "A/t-0 waits for a1 to take the leadership of epoch 1", func(b *builder) {
+		{"an election", "A/t-0 is waiting for a1 to become leader in epoch 1", func(b *builder) {
 			b.leader[clusterA], b.epoch[clusterA] = a1, 1
 			b.register(clusterA, event.CleanElection, id.SetOf(a0, a1))
 		}},
-		{"uncommitted", "A/t-0 has high watermark 3 below the log end 4", func(b *builder) {
+		{"uncommitted", "A/t-0 has high watermark 3, below the log end offset 4", func(b *builder) {
 			b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
 		}},
-		{"a follower", "A/t-0 waits for a1 to follow to 4", func(b *builder) {
+		{"a follower", "A/t-0 is waiting for a1 to catch up to offset 4", func(b *builder) {
 			b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
 			b.highWatermark(a0, 4)
 		}},
@@ -156,11 +158,11 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 			b.replicate(clusterA)
 			b.fetch(clusterB, false)
 		}},
-		{"unheard", "B/t-0 has not heard its source yet", func(b *builder) {
+		{"unheard", "B/t-0 has had no fetch response from its source yet", func(b *builder) {
 			b.on(event.MirrorFetchStarted, b0, event.Event{Mirror: mirrorM, Peer: a0})
 		}},
-		{"a stop", "B/t-0 is MIRRORING, wanted is STOPPED", func(b *builder) { b.intent(clusterB, record.WantStopped) }},
-		{"not writable yet", "B/t-0 is STOPPED, but its leader does not take writes yet", func(b *builder) {
+		{"a stop", "B/t-0 is MIRRORING instead of STOPPED", func(b *builder) { b.intent(clusterB, record.WantStopped) }},
+		{"not writable yet", "B/t-0 is STOPPED, but its leader does not accept writes yet", func(b *builder) {
 			b.intent(clusterB, record.WantStopped)
 			b.store(clusterB, record.Stopping)
 			b.store(clusterB, record.Stopped)

@@ -187,10 +187,10 @@ func judgeEdge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Repo
 	if before == after || int(after) < record.States && ledger.LegalFrom[after]&(1<<before) != 0 {
 		return
 	}
-	edge := before.String() + " → " + after.String()
-	violated(l, c, ledger.Complaint(l.Where(pt, c)+": coordinator "+l.Name(e.Node)+" stored the illegal edge "+edge+" for "+
-		l.Name(e.Peer)+" of leader epoch "+ledger.Num(int64(e.LeaderEpoch)),
-		"the stored state was "+before.String(), "it stored "+after.String(), 0, e), r)
+	edge := before.Name(l.Topology.Names) + " → " + after.Name(l.Topology.Names)
+	violated(l, c, ledger.Complaint(l.Where(pt, c)+": coordinator "+l.Name(e.Node)+" stored the illegal transition "+edge+", requested by "+
+		l.Name(e.Peer)+" in leader epoch "+ledger.Num(int64(e.LeaderEpoch)),
+		"the stored state was "+before.Name(l.Topology.Names), "the coordinator stored "+after.Name(l.Topology.Names), 0, e), r)
 }
 
 func (h *entryHistory) store(v stateValue) {
@@ -226,7 +226,7 @@ func (h *entryHistory) commit(l *Ledger, pt *ledger.Part, c id.Cluster, v stateV
 		h.stored, h.forgot = slices.Delete(h.stored, 0, i+1), false
 	}
 	h.show(v)
-	h.took(l, pt, c, v.leaderEpoch, v.state.String(), e, r)
+	h.took(l, pt, c, v.leaderEpoch, v.state.Name(l.Topology.Names), e, r)
 }
 
 // commitPosition takes the position as committed, with all that was stored before it.
@@ -243,7 +243,7 @@ func (h *entryHistory) commitPosition(l *Ledger, pt *ledger.Part, c id.Cluster, 
 		return // written again as it was (D5=keep-first), which changes nothing
 	}
 	h.place = v
-	h.took(l, pt, c, v.LeaderEpoch, "position epoch "+ledger.Num(int64(v.Epoch)), e, r)
+	h.took(l, pt, c, v.LeaderEpoch, "last mirrored epoch "+ledger.Num(int64(v.Epoch)), e, r)
 }
 
 // took judges that a write of leader epoch epoch has taken effect.
@@ -252,10 +252,10 @@ func (h *entryHistory) took(l *Ledger, pt *ledger.Part, c id.Cluster, epoch int3
 		r.Exercised(LegalState)
 	}
 	if epoch < h.highest {
-		violated(l, c, ledger.Complaint(l.Where(pt, c)+": a write of "+what+" by leader epoch "+ledger.Num(int64(epoch))+
-			" took effect at coordinator "+l.Name(e.Node)+" after one of leader epoch "+ledger.Num(int64(h.highest)),
-			"a write of leader epoch "+ledger.Num(int64(h.highest))+" was committed", "one of leader epoch "+ledger.Num(int64(epoch))+
-				" was committed after it", h.highestBy, e), r)
+		violated(l, c, ledger.Complaint(l.Where(pt, c)+": a stale write of "+what+" from leader epoch "+ledger.Num(int64(epoch))+
+			" took effect at coordinator "+l.Name(e.Node)+" after a write from leader epoch "+ledger.Num(int64(h.highest)),
+			"a write from leader epoch "+ledger.Num(int64(h.highest))+" was committed", "a write from leader epoch "+ledger.Num(int64(epoch))+
+				" was committed later", h.highestBy, e), r)
 		return
 	}
 	h.highest, h.highestBy = epoch, e.Index
@@ -297,12 +297,12 @@ func (h *entryHistory) answer(l *Ledger, pt *ledger.Part, c id.Cluster, e *event
 	}
 	could := ""
 	for _, v := range read.seen {
-		could += " " + v.state.String() + "#" + ledger.Num(int64(v.epoch))
+		could += " " + v.state.Name(l.Topology.Names) + "#" + ledger.Num(int64(v.epoch))
 	}
-	answer := got.String() + "#" + ledger.Num(int64(e.Sequence))
-	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" was told that the state is "+answer+
-		", which it was at no time between call and return; it was"+could,
-		"the entry was"+could, "the read answered "+answer, read.called, e), r)
+	answer := got.Name(l.Topology.Names) + "#" + ledger.Num(int64(e.Sequence))
+	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" read the mirror state "+answer+
+		", but during the read the stored state was only ever"+could,
+		"the stored state was"+could, "the read returned "+answer, read.called, e), r)
 }
 
 func (h *entryHistory) expect(a answerOf) {
@@ -319,7 +319,7 @@ func (h *entryHistory) answerWrite(l *Ledger, pt *ledger.Part, c id.Cluster, e *
 		if a.op != e.Op {
 			return false
 		}
-		was += " " + a.state.String() + "#" + ledger.Num(int64(a.epoch))
+		was += " " + a.state.Name(l.Topology.Names) + "#" + ledger.Num(int64(a.epoch))
 		right = right || a == told
 		return true
 	})
@@ -330,9 +330,9 @@ func (h *entryHistory) answerWrite(l *Ledger, pt *ledger.Part, c id.Cluster, e *
 	if right {
 		return
 	}
-	answer := told.state.String() + "#" + ledger.Num(int64(told.epoch))
+	answer := told.state.Name(l.Topology.Names) + "#" + ledger.Num(int64(told.epoch))
 	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" was told that its write was stored as "+answer+
-		", but it was stored as"+was, "it was stored as"+was, "the write was answered "+answer, 0, e), r)
+		", but the coordinator stored"+was, "the coordinator stored"+was, "the write returned "+answer, 0, e), r)
 }
 
 // Clone copies the entries.

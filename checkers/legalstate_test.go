@@ -97,7 +97,7 @@ func TestAnswerOfAWrite(t *testing.T) {
 		{"refused", []int32{9}, 0, codes.RequestTimedOut, ""},
 		{"never stored", nil, 9, codes.OK, ""},
 		{"with another state epoch", []int32{9, 10}, 8, codes.OK,
-			"B/t-0: b0 was told that its write was stored as STOPPED#8, but it was stored as STOPPED#9 STOPPED#10"},
+			"B/t-0: b0 was told that its write was stored as STOPPED#8, but the coordinator stored STOPPED#9 STOPPED#10"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()

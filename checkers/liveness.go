@@ -19,7 +19,7 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 			return
 		}
 		where := s.ledger.Where(t.Pt, t.Cluster)
-		sentence := where + " " + p.Why + ", " + bound.String() + " after the last fault; " + quote(where, waits)
+		sentence := bound.String() + " after the last fault, " + where + " " + p.Why + "; " + quote(where, waits)
 		if p.Accepted {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
 			return
@@ -46,7 +46,7 @@ func quote(where string, waits []string) string {
 		}
 	}
 	if len(list) == 0 {
-		return "no node says that it waits for anything there"
+		return "no node reports waiting on this partition"
 	}
 	return strings.Join(list, "; ")
 }

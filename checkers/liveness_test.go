@@ -57,7 +57,7 @@ var pendings = []struct {
 		b := mirrored()
 		b.register(clusterB, event.IsrChange, id.SetOf(b0))
 		return b
-	}, wholeCore, []string{"isr-heals: B/t-0 has not b1 in its ISR, which is b0"}},
+	}, wholeCore, []string{"isr-heals: B/t-0 is missing b1 from its ISR, which is b0"}},
 	{"that replica is not in the core", func() *builder {
 		b := mirrored()
 		b.register(clusterB, event.IsrChange, id.SetOf(b0))
@@ -68,7 +68,7 @@ var pendings = []struct {
 		b.leader[clusterA] = id.None
 		b.register(clusterA, event.NoLeader, id.SetOf(a1))
 		return b
-	}, wholeCore, []string{"isr-heals: A/t-0 has no leader, its ISR is a1"}},
+	}, wholeCore, []string{"isr-heals: A/t-0 has no leader; its ISR is a1"}},
 	{"records that are not mirrored", func() *builder {
 		b := mirrored()
 		b.want(clusterB, record.WantMirroring)
@@ -76,11 +76,11 @@ var pendings = []struct {
 		b.on(event.MirrorFetched, b0, event.Event{Peer: a0, Offset: 3, End: 4})
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1"}},
-	{"a new leader that has not heard its source", func() *builder {
+	{"a new leader that has had no fetch response from its source", func() *builder {
 		b := mirrored()
 		b.elect(clusterB, b1, event.CleanElection)
 		return b
-	}, wholeCore, []string{"lag-drains: B/t-0 has not heard its source in leader epoch 1"}},
+	}, wholeCore, []string{"lag-drains: B/t-0 has had no fetch response from its source in leader epoch 1"}},
 	{"nothing is asked of the lag of a topic that its source has deleted", func() *builder {
 		b := mirrored()
 		b.elect(clusterB, b1, event.CleanElection)
@@ -96,40 +96,41 @@ var pendings = []struct {
 		b := mirrored()
 		b.want(clusterB, record.WantStopped)
 		return b
-	}, wholeCore, []string{"reaches-desired: B/t-0 is MIRRORING, wanted is STOPPED",
-		"becomes-writable: B/t-0 is to be stopped and is not writable: b0 leads in epoch 0 and takes no writes"}},
+	}, wholeCore, []string{"reaches-desired: B/t-0 is MIRRORING instead of STOPPED",
+		"becomes-writable: B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes"}},
 	{"the same when the source is lost", func() *builder {
 		b := mirrored()
 		b.want(clusterB, record.WantStopped)
 		return b
-	}, id.SetOf(b0, b1), []string{"reaches-desired: B/t-0 is MIRRORING, wanted is STOPPED",
-		"becomes-writable: B/t-0 is to be stopped and is not writable: b0 leads in epoch 0 and takes no writes"}},
+	}, id.SetOf(b0, b1), []string{"reaches-desired: B/t-0 is MIRRORING instead of STOPPED",
+		"becomes-writable: B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes"}},
 	{"a stopped topic with a new leader", func() *builder {
 		b := stopped()
 		b.elect(clusterB, b1, event.CleanElection)
 		return b
-	}, wholeCore, []string{"becomes-writable: B/t-0 is to be stopped and is not writable: b1 leads in epoch 2 and takes no writes"}},
+	}, wholeCore, []string{"becomes-writable: B/t-0 should be stopped but is not writable: b1 is the leader in epoch 2 and rejects writes"}},
 	{"beside a corrupt batch", func() *builder {
 		b := besides()
 		b.emit(event.Event{Kind: event.Corrupted, Node: a0, Partition: id.Partition{Topic: topicT, Index: 1}, To: 1})
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1",
 		"fault-isolation: B/t-0 has lag 1, while B/t-1 has a corrupt batch at its source",
-		"reaches-desired: B/t-1 is UNKNOWN, wanted is MIRRORING", "lag-drains: B/t-1 has not heard its source in leader epoch 0"}},
+		"reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING", "lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"beside one that is whole again", func() *builder {
 		b := besides()
 		for _, to := range []uint8{1, 0} {
 			b.emit(event.Event{Kind: event.Corrupted, Node: a0, Partition: id.Partition{Topic: topicT, Index: 1}, To: to})
 		}
 		return b
-	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1", "reaches-desired: B/t-1 is UNKNOWN, wanted is MIRRORING",
-		"lag-drains: B/t-1 has not heard its source in leader epoch 0"}},
+	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1", "reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
+		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"beside one that waits for a group coordinator", func() *builder { return awaitsCoordinator(id.None) }, wholeCore,
 		[]string{"lag-drains: B/t-0 has lag 1",
-			"fault-isolation: B/t-0 has lag 1, while B/t-1 waits for the leader of B/__consumer_offsets-0, to lower the offsets above its end",
-			"lag-drains: B/t-1 has not heard its source in leader epoch 0", "isr-heals: B/__consumer_offsets-0 has no leader, its ISR is b1"}},
+			"fault-isolation: B/t-0 has lag 1, while B/t-1 is waiting for a leader of B/__consumer_offsets-0 to lower group offsets that are above its log end offset",
+			"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0",
+			"isr-heals: B/__consumer_offsets-0 has no leader; its ISR is b1"}},
 	{"beside one that waits for a live one", func() *builder { return awaitsCoordinator(b1) }, wholeCore,
-		[]string{"lag-drains: B/t-0 has lag 1", "lag-drains: B/t-1 has not heard its source in leader epoch 0"}},
+		[]string{"lag-drains: B/t-0 has lag 1", "lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"a lost cluster is asked nothing", func() *builder {
 		b := mirrored()
 		b.want(clusterB, record.WantStopped)
@@ -175,10 +176,9 @@ func TestJudgeLive(t *testing.T) {
 	s.JudgeLive(wholeCore, 90*id.Second, []string{"b0 says: B/t-0 in MIRRORING: the controller's answer", "b1 says: B/t-00: nothing"})
 	s.Finish()
 	want := map[string]string{
-		"reaches-desired": "B/t-0 is MIRRORING, wanted is STOPPED, 90s after the last fault; " +
+		"reaches-desired": "90s after the last fault, B/t-0 is MIRRORING instead of STOPPED; " +
 			"b0 says: B/t-0 in MIRRORING: the controller's answer",
-		"becomes-writable": "B/t-0 is to be stopped and is not writable: b0 leads in epoch 0 and takes no writes, 90s after the " +
-			"last fault; b0 says: B/t-0 in MIRRORING: the controller's answer",
+		"becomes-writable": "90s after the last fault, B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes; b0 says: B/t-0 in MIRRORING: the controller's answer",
 	}
 	occasions := map[string]uint64{}
 	got := map[string]string{}
@@ -262,7 +262,7 @@ func TestFailedWithoutAWayOut(t *testing.T) {
 			}
 			var want []string
 			if c.stuck {
-				want = []string{"reaches-desired: is FAILED for good, as the source has deleted the topic, and has no sure way out: a stop is refused there"}
+				want = []string{"reaches-desired: is permanently FAILED because the source has deleted the topic, and cannot be stopped in that state"}
 			}
 			if d := cmp.Diff(want, got); d != "" {
 				t.Error(d)

@@ -82,8 +82,9 @@ func (*logMatching) fetched(l *Ledger, pt *ledger.Part, e *event.Event, r *Repor
 		return
 	}
 	words, facts, events := l.Difference(pt, e.Node, e.Peer, from, e.Offset)
-	r.Violated(LogMatching, Violation{Sentence: l.Replica(pt, e.Node) + " answered " + l.Replica(pt, e.Peer) + " at offset " +
-		ledger.Num(e.Offset) + " without divergence, but the logs differ: " + words, Facts: facts, Events: events})
+	r.Violated(LogMatching, Violation{Sentence: l.Replica(pt, e.Node) + " reported no divergence to " + l.Replica(pt, e.Peer) +
+		" at fetch offset " +
+		ledger.Num(e.Offset) + ", but their logs differ: " + words, Facts: facts, Events: events})
 }
 
 // endsIn tells whether epoch is what a fetcher with this log names as its last: the newest entry of its cache, or the
@@ -115,12 +116,12 @@ func (c *logMatching) inSync(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event
 		if from < to && !s.Equal(o, from, to, false) {
 			words, facts, events := l.Difference(pt, n, id.Node(m), from, to)
 			r.Violated(LogMatching, Violation{Sentence: "ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
-				" below its high watermark " + ledger.Num(s.HighWatermark) + ": " + words, Facts: facts, Events: events})
+				" below the high watermark " + ledger.Num(s.HighWatermark) + ": " + words, Facts: facts, Events: events})
 		}
 		if raised && o.End < s.HighWatermark && o.LostEnd < s.HighWatermark {
 			r.Violated(LogMatching, ledger.Complaint("leader "+l.Replica(pt, n)+" raised its high watermark to "+
-				ledger.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at "+ledger.Num(o.End),
-				l.Name(id.Node(m))+"'s log ends at "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e))
+				ledger.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at offset "+ledger.Num(o.End),
+				l.Name(id.Node(m))+"'s log ends at offset "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e))
 		}
 	}
 }
@@ -131,14 +132,14 @@ func (*logMatching) itself(l *Ledger, pt *ledger.Part, e *event.Event, r *Report
 	if s.Start == e.Offset && s.End == e.End && marks && s.Digest() == e.Digest {
 		return
 	}
-	told := "log " + ledger.Num(s.Start) + " to " + ledger.Num(s.End) + ", high watermark " + ledger.Num(s.HighWatermark)
-	says := "log " + ledger.Num(e.Offset) + " to " + ledger.Num(e.End)
+	told := "offsets " + ledger.Num(s.Start) + " to " + ledger.Num(s.End) + ", high watermark " + ledger.Num(s.HighWatermark)
+	says := "offsets " + ledger.Num(e.Offset) + " to " + ledger.Num(e.End)
 	if e.Kind == event.ReplicaReported {
 		says += ", high watermark " + ledger.Num(e.ProducerID)
 	}
 	if s.Start == e.Offset && s.End == e.End && marks {
-		says += " with other batches"
+		says += " with different batches"
 	}
-	r.Violated(LogMatching, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+"; its events told of "+told,
-		"its events told of "+told, "it reports "+says, 0, e))
+	r.Violated(LogMatching, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+", but its events add up to "+told,
+		"the replica's events add up to "+told, "the replica reports "+says, 0, e))
 }

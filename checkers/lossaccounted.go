@@ -91,23 +91,23 @@ func (*lossAccounted) unreported(l *Ledger, pt *ledger.Part, final *Shadow, r *R
 
 // unaccounted says what is wrong with a's being gone.
 func unaccounted(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a *ledger.Ack) Violation {
-	fact, sentence := "neither the final log nor the report has it", "the loss report does not list it"
+	fact, sentence := "the batch is in neither the final log nor the loss report", "the loss report does not list it"
 	check := "unlisted"
 	if x.Unexplained.Named(a.Batch) || x.Recopied.Named(a.Batch) || x.Followed.Named(a.Batch) {
-		fact = "an alignment cut it, and no failover accounts for it"
-		sentence = "no failover accounts for it: an alignment cut it"
+		fact = "alignment truncated the batch, and no failover explains the loss"
+		sentence = "alignment truncated it, and no failover explains the loss"
 		check = "truncated"
 	}
 	if start := l.StandingLog(pt, x.Authority).Start; a.Batch.Last < start {
-		fact = "the final log begins at " + ledger.Num(start) + ", and no log that held it has lost it to its log start"
-		sentence = "no failover or retention accounts for it: that log begins at " + ledger.Num(start)
+		fact = "the final log starts at offset " + ledger.Num(start) + ", but neither retention nor DeleteRecords removed the batch"
+		sentence = "no failover or retention explains why that log starts at offset " + ledger.Num(start)
 		check = "below-log-start"
 	}
 	return Violation{
 		Site: property.Site{Check: check},
-		Sentence: l.Where(pt, c) + " " + ledger.Contents(a.Batch) + ", acknowledged to " + l.Name(a.Client) +
-			", is not in the final log of " + standingReplica(l, pt, x.Authority) + ", and " + sentence,
-		Facts:  [2]string{ledger.Spell(a.Batch) + " was acknowledged with acks=all", fact},
+		Sentence: l.Where(pt, c) + " acknowledged " + ledger.Contents(a.Batch) + " to " + l.Name(a.Client) +
+			", but the batch is missing from the final log of " + standingReplica(l, pt, x.Authority) + ": " + sentence,
+		Facts:  [2]string{"the batch at " + ledger.Spell(a.Batch) + " was acknowledged with acks=all", fact},
 		Events: [2]uint64{a.Index, 0}}
 }
 
@@ -116,10 +116,12 @@ func turnedUntold(x *ledger.Losses, l *Ledger, pt *ledger.Part, c id.Cluster, a 
 	final := standingReplica(l, pt, x.Authority)
 	return Violation{
 		Site: property.Site{Check: "uncommitted"},
-		Sentence: l.Where(pt, c) + " " + ledger.Contents(a.Batch) + " is of a transaction of producer " + ledger.Num(a.Batch.ProducerID) +
-			", epoch " + ledger.Num(int64(a.Batch.ProducerEpoch)) + ", that " + l.Name(a.Client) + " was told is committed, is not so in " +
-			"the final log of " + final + ", and the loss report does not list it",
-		Facts:  [2]string{l.Name(a.Client) + " was told that it is committed", "it is not committed in the final log of " + final},
+		Sentence: l.Where(pt, c) + " stored " + ledger.Contents(a.Batch) + " in a transaction (producer " + ledger.Num(a.Batch.ProducerID) +
+			", epoch " + ledger.Num(int64(a.Batch.ProducerEpoch)) + ") that " + l.Name(a.Client) +
+			" committed successfully, but the transaction is not committed in the final log of " + final +
+			", and the loss report does not list it",
+		Facts: [2]string{l.Name(a.Client) + " was told that the transaction committed",
+			"the transaction is not committed in the final log of " + final},
 		Events: [2]uint64{a.Index, 0}}
 }
 
@@ -170,8 +172,8 @@ func (*lossAccounted) untrue(l *Ledger, pt *ledger.Part, final *Shadow, r *Repor
 			r.Violated(LossAccounted, Violation{
 				Site: property.Site{Check: "falsely-listed"},
 				Sentence: "the loss report lists " + where + " " + ledger.Contents(x.Batch) + " as " + h.name +
-					", but it stands in the final log of " + standingReplica(l, pt, pt.Loss.Authority),
-				Facts: [2]string{"the report lists it as " + h.name, "the final log holds it"}})
+					", but the batch is in the final log of " + standingReplica(l, pt, pt.Loss.Authority),
+				Facts: [2]string{"the loss report lists the batch as " + h.name, "the final log has the batch"}})
 		}
 	}
 }

@@ -162,9 +162,12 @@ func (c *metadataSync) dueConfig(l *Ledger, lists *SyncLists, src id.Cluster, t 
 		here = "is " + record.ConfigText(k, y.Number)
 	}
 	topic := l.Topology.Names.Topic(t.ID)
-	r.Violated(MetadataSync, Violation{Sentence: "the config " + k.String() + " of " + topic + " is " + record.ConfigText(k, x.Number) + " on " +
-		l.Topology.Names.Cluster(src) + " since " + x.Since.String() + ", and on " + l.Topology.Names.Cluster(lists.Cluster) + ", which mirrors it, it " + here,
-		Facts: [2]string{k.String() + "=" + record.ConfigText(k, x.Number) + " was set at the source", "it " + here + " at the destination"}, Events: [2]uint64{x.Index, y.Index}})
+	r.Violated(MetadataSync, Violation{Sentence: "config " + k.String() + " of topic " + topic + " has been " + record.ConfigText(k,
+		x.Number) + " on " +
+		l.Topology.Names.Cluster(src) + " since " + x.Since.String() + ", but on the destination " +
+		l.Topology.Names.Cluster(lists.Cluster) + " it " + here,
+		Facts: [2]string{k.String() + "=" + record.ConfigText(k, x.Number) + " was set at the source",
+			"the config " + here + " at the destination"}, Events: [2]uint64{x.Index, y.Index}})
 }
 
 func (c *metadataSync) dueGrowth(l *Ledger, lists *SyncLists, src id.Cluster, t *ledger.Topic, r *Reporter) {
@@ -175,8 +178,9 @@ func (c *metadataSync) dueGrowth(l *Ledger, lists *SyncLists, src id.Cluster, t 
 	r.Exercised(MetadataSync)
 	if y.N < x.N {
 		topic := l.Topology.Names.Topic(t.ID)
-		r.Violated(MetadataSync, Violation{Sentence: topic + " has " + Several(int64(x.N), "partition", "partitions") + " on " + l.Topology.Names.Cluster(src) + " since " +
-			x.Since.String() + ", and " + ledger.Num(int64(y.N)) + " on " + l.Topology.Names.Cluster(lists.Cluster) + ", which mirrors it",
+		r.Violated(MetadataSync, Violation{Sentence: "topic " + topic + " has had " + Several(int64(x.N), "partition", "partitions") +
+			" on " + l.Topology.Names.Cluster(src) + " since " +
+			x.Since.String() + ", but has " + ledger.Num(int64(y.N)) + " on the destination " + l.Topology.Names.Cluster(lists.Cluster),
 			Facts: [2]string{"the source has " + Several(int64(x.N), "partition", "partitions"), "the destination has " + ledger.Num(int64(y.N))}, Events: [2]uint64{x.Index, y.Index}})
 	}
 }
@@ -202,9 +206,11 @@ func (c *metadataSync) dueAcls(l *Ledger, lists *SyncLists, src id.Cluster, bega
 		}
 		r.Exercised(MetadataSync)
 		if x.There != y.There {
-			has := [...]string{"has it not", "has it"}
-			r.Violated(MetadataSync, Violation{Sentence: "the ACL " + l.Topology.Names.Acl(a.Word) + " is included in mirror " + l.Topology.Names.Mirror(lists.Mirror) +
-				": " + l.Topology.Names.Cluster(src) + " " + has[id.Bit(x.There)] + ", and " + l.Topology.Names.Cluster(lists.Cluster) + " " + has[id.Bit(y.There)],
+			has := [...]string{"lacks the ACL", "has the ACL"}
+			r.Violated(MetadataSync, Violation{Sentence: "ACL " + l.Topology.Names.Acl(a.Word) + " is not synced by mirror " +
+				l.Topology.Names.Mirror(lists.Mirror) +
+				": " + l.Topology.Names.Cluster(src) + " " + has[id.Bit(x.There)] + ", but " + l.Topology.Names.Cluster(lists.Cluster) + " " +
+				has[id.Bit(y.There)],
 				Facts: [2]string{"the source " + has[id.Bit(x.There)], "the destination " + has[id.Bit(y.There)]}, Events: [2]uint64{x.Index, y.Index}})
 		}
 	}

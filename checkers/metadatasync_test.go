@@ -78,12 +78,12 @@ var syncCases = []struct {
 	{"a config does not come", func(b *syncing) {
 		b.sets(aLog, record.CleanupPolicy, 1, 0)
 		b.wait(4)
-	}, "the config cleanup.policy of t is compact on A since 1s, and on B, which mirrors it, it is not set"},
+	}, "config cleanup.policy of topic t has been compact on A since 1s, but on the destination B it is not set"},
 	{"it has another value", func(b *syncing) {
 		b.sets(bLog, record.RetentionMs, 4, 0)
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.wait(4)
-	}, "and on B, which mirrors it, it is 4"},
+	}, "config retention.ms of topic t has been 5 on A since 1s, but on the destination B it is 4"},
 	{"it has another value, which mirror-wide work has set late", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 4, 0)
 		b.sets(aLog, record.RetentionMs, 5, 0)
@@ -92,7 +92,7 @@ var syncCases = []struct {
 		for range 4 {
 			b.passes(5 * id.Second)
 		}
-	}, "and on B, which mirrors it, it is 4"},
+	}, "config retention.ms of topic t has been 5 on A since 1s, but on the destination B it is 4"},
 	{"it has not had the time", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.wait(3)
@@ -105,7 +105,7 @@ var syncCases = []struct {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.now += 331 * id.Second
 		b.emits(event.HighWatermark, b0, event.Event{})
-	}, "retention.ms of t is 5 on A"},
+	}, "config retention.ms of topic t has been 5 on A since 1s"},
 	{"the topic was resumed just now", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.desires(record.WantPaused, 0)
@@ -128,18 +128,18 @@ var syncCases = []struct {
 		b.link(b0, a1, 0, 0)
 		b.link(b0, a1, 1, 0)
 		b.wait(4)
-	}, "retention.ms of t is 5 on A"},
+	}, "config retention.ms of topic t has been 5 on A since 1s"},
 	{"an excluded config is set", func(b *syncing) { b.sets(bLog, record.MinInsyncReplicas, 2, mirrorM) },
-		"on B the work of mirror m set the config min.insync.replicas, which is excluded"},
+		"on cluster B, the metadata sync of mirror m set config min.insync.replicas, which is excluded"},
 	{"a config is deleted", func(b *syncing) {
 		b.sets(bLog, record.RetentionMs, 5, 0)
 		b.deletes(bLog, record.RetentionMs, mirrorM)
-	}, "deleted the config retention.ms, but deletions are not synchronised"},
+	}, "the metadata sync of mirror m deleted config retention.ms, although deletions must not be synced"},
 	{"a config is written again", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.sets(bLog, record.RetentionMs, 5, mirrorM)
 		b.sets(bLog, record.RetentionMs, 5, mirrorM)
-	}, "set the config retention.ms to 5, which it was already"},
+	}, "the metadata sync of mirror m set config retention.ms to 5, the value it already had"},
 	{"a value is set that the source had a moment ago", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.sets(aLog, record.RetentionMs, 6, 0)
@@ -149,12 +149,12 @@ var syncCases = []struct {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.wait(1)
 		b.sets(bLog, record.RetentionMs, 6, mirrorM)
-	}, "set the config retention.ms to 6, which the source does not have"},
+	}, "the metadata sync of mirror m set config retention.ms to 6, which is not the source's value"},
 	{"a config of a paused topic is set", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.desires(record.WantPaused, 0)
 		b.sets(bLog, record.RetentionMs, 5, mirrorM)
-	}, "set the config retention.ms of t, which is desired to be paused"},
+	}, "the metadata sync of mirror m set config retention.ms for topic t, whose desired state is paused"},
 	{"a user sets one of a stopped topic", func(b *syncing) {
 		b.desires(record.WantStopped, 0)
 		b.sets(bLog, record.RetentionMs, 5, 0)
@@ -162,11 +162,11 @@ var syncCases = []struct {
 	{"a stopped topic is grown", func(b *syncing) {
 		b.desires(record.WantStopped, 0)
 		b.grows(bLog, 2, mirrorM)
-	}, "added partitions of t, which is desired to be stopped"},
+	}, "the metadata sync of mirror m added partitions for topic t, whose desired state is stopped"},
 	{"partitions do not come", func(b *syncing) {
 		b.grows(aLog, 2, 0)
 		b.wait(4)
-	}, "t has 2 partitions on A since 1s, and 1 on B, which mirrors it"},
+	}, "topic t has had 2 partitions on A since 1s, but has 1 on the destination B"},
 	{"partitions come", func(b *syncing) {
 		b.grows(aLog, 2, 0)
 		b.grows(bLog, 2, mirrorM)
@@ -175,7 +175,7 @@ var syncCases = []struct {
 	{"a stopped topic is discovered", func(b *syncing) {
 		b.desires(record.WantStopped, 0)
 		b.desires(record.WantMirroring, 1)
-	}, "started t, which was desired to be stopped"},
+	}, "the metadata sync of mirror m started mirroring t, whose desired state was already stopped"},
 	{"a plain topic is discovered", func(b *syncing) {
 		b.desires(record.WantNone, 0)
 		b.desires(record.WantMirroring, 1)
@@ -189,8 +189,8 @@ var syncCases = []struct {
 		b.wait(9)
 	}, ""},
 	{"an ACL does not come", func(b *syncing) { b.acl(aLog, aclOfT, 1, 0); b.wait(4) },
-		"the ACL topic:t alice read is included in mirror m: A has it, and B has it not"},
-	{"an ACL does not go", func(b *syncing) { b.acl(bLog, aclOfGroup, 1, 0); b.wait(4) }, "A has it not, and B has it"},
+		"ACL topic:t alice read is not synced by mirror m: A has the ACL, but B lacks the ACL"},
+	{"an ACL does not go", func(b *syncing) { b.acl(bLog, aclOfGroup, 1, 0); b.wait(4) }, "A lacks the ACL, but B has the ACL"},
 	{"an ACL of a topic that is paused does not come", func(b *syncing) {
 		b.desires(record.WantPaused, 0)
 		b.acl(aLog, aclOfT, 1, 0)
@@ -200,22 +200,22 @@ var syncCases = []struct {
 		b.desires(record.WantPaused, 0)
 		b.acl(aLog, aclOfT, 1, 0)
 		b.acl(bLog, aclOfT, 1, mirrorM)
-	}, "added the ACL topic:t alice read, and t is desired to be paused"},
+	}, "the metadata sync of mirror m added ACL topic:t alice read, although the desired state of t is paused"},
 	{"one that is not included is added", func(b *syncing) {
 		b.acl(aLog, aclOfNone, 1, 0)
 		b.acl(bLog, aclOfNone, 1, mirrorM)
-	}, "added the ACL mirror:m alice alter, which its list does not include"},
+	}, "the metadata sync of mirror m added ACL mirror:m alice alter, which is not in its include list"},
 	{"one is added twice", func(b *syncing) {
 		b.acl(aLog, aclOfT, 1, 0)
 		b.acl(bLog, aclOfT, 1, mirrorM)
 		b.acl(bLog, aclOfT, 1, mirrorM)
-	}, "added the ACL topic:t alice read, which was so already"},
+	}, "the metadata sync of mirror m added ACL topic:t alice read, which changed nothing"},
 	{"one is removed that the source has", func(b *syncing) {
 		b.acl(aLog, aclOfT, 1, 0)
 		b.acl(bLog, aclOfT, 1, mirrorM)
 		b.wait(1)
 		b.acl(bLog, aclOfT, 0, mirrorM)
-	}, "removed the ACL topic:t alice read, but the source has it otherwise"},
+	}, "the metadata sync of mirror m removed ACL topic:t alice read, which contradicts the source"},
 }
 
 // Each clause of metadata-sync, and what must not be taken for a violation of it.

@@ -14,7 +14,7 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(MetadataSync)
 	cl, k := l.Cluster(e.Node), record.ConfigKey(e.To)
 	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
-	what := "set the config " + k.String()
+	what := "set config " + k.String()
 	c.halted(l, e, e.Partition.Topic, what, r)
 	if src == ledger.NoCluster || lists == nil {
 		return
@@ -24,11 +24,11 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 	case lists.Excluded[k]:
 		c.wrote(l, e, what+", which is excluded", x.Index, r)
 	case e.From == 0:
-		c.wrote(l, e, "deleted the config "+k.String()+", but deletions are not synchronised", x.Index, r)
+		c.wrote(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
 	case l.Was.Config.Set && l.Was.Config.Number == e.Offset:
-		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", which it was already", l.Was.Config.Index, r)
+		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", the value it already had", l.Was.Config.Index, r)
 	case !(x.Set && x.Number == e.Offset) && c.longSince(l, cl, src, x.Since):
-		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", which the source does not have", x.Index, r)
+		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", which is not the source's value", x.Index, r)
 	}
 }
 
@@ -40,7 +40,7 @@ func (c *metadataSync) aclWritten(l *Ledger, e *event.Event, r *Reporter) {
 	if src == ledger.NoCluster || lists == nil {
 		return
 	}
-	what := [...]string{"removed", "added"}[e.To&1] + " the ACL " + l.Topology.Names.Acl(e.Digest)
+	what := [...]string{"removed", "added"}[e.To&1] + " ACL " + l.Topology.Names.Acl(e.Digest)
 	x := l.ACL(src, e.Digest)
 	included := false
 	for _, a := range lists.Acls {
@@ -55,11 +55,11 @@ func (c *metadataSync) aclWritten(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	switch {
 	case !included:
-		c.wrote(l, e, what+", which its list does not include", 0, r)
+		c.wrote(l, e, what+", which is not in its include list", 0, r)
 	case l.Was.ACL.There == (e.To == 1):
-		c.wrote(l, e, what+", which was so already", l.Was.ACL.Index, r)
+		c.wrote(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
 	case x.There != (e.To == 1) && c.longSince(l, cl, src, x.Since):
-		c.wrote(l, e, what+", but the source has it otherwise", x.Index, r)
+		c.wrote(l, e, what+", which contradicts the source", x.Index, r)
 	default:
 		c.undone(l, e, what, x, r)
 	}
@@ -74,9 +74,9 @@ func (c *metadataSync) undone(l *Ledger, e *event.Event, what string, x ledger.A
 		return
 	}
 	names := l.Topology.Names
-	c.wrote(l, e, what+", and so undid what the work of mirror "+names.Mirror(other)+" wrote", was.Index, r)
-	r.NotPromised(MetadataSync, "the mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
-		names.Cluster(cl)+" both include the ACL "+names.Acl(e.Digest)+", and their sources differ in it")
+	c.wrote(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
+	r.NotPromised(MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
+		names.Cluster(cl)+" both include ACL "+names.Acl(e.Digest)+", and their sources disagree on it")
 }
 
 // contended is another mirror of cluster c than m that mirrors something and whose list includes the ACL binding too, and the
@@ -112,14 +112,14 @@ func (c *metadataSync) halted(l *Ledger, e *event.Event, t id.Topic, what string
 	if x.Desired[cl] == record.WantMirroring && x.Mirror[cl] == e.Mirror {
 		return
 	}
-	c.wrote(l, e, what+" of "+l.Topology.Names.Topic(t)+", which is desired to be "+x.Desired[cl].String(), x.DesiredBy[cl], r)
+	c.wrote(l, e, what+" for topic "+l.Topology.Names.Topic(t)+", whose desired state is "+x.Desired[cl].String(), x.DesiredBy[cl], r)
 }
 
 // haltedAcl judges that a topic of whose ACLs mirror-wide work has written one is not paused or stopped.
 func (c *metadataSync) haltedAcl(l *Ledger, e *event.Event, x *ledger.Topic, what string, r *Reporter) {
 	cl := l.Cluster(e.Node)
 	if d := x.Desired[cl]; d == record.WantPaused || d == record.WantStopped {
-		c.wrote(l, e, what+", and "+l.Topology.Names.Topic(x.ID)+" is desired to be "+d.String(), x.DesiredBy[cl], r)
+		c.wrote(l, e, what+", although the desired state of "+l.Topology.Names.Topic(x.ID)+" is "+d.String(), x.DesiredBy[cl], r)
 	}
 }
 
@@ -127,12 +127,14 @@ func (c *metadataSync) haltedAcl(l *Ledger, e *event.Event, x *ledger.Topic, wha
 func (c *metadataSync) discovered(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(MetadataSync)
 	if l.Was.Desired != record.WantNone {
-		c.wrote(l, e, "started "+l.Topology.Names.Topic(e.Partition.Topic)+", which was desired to be "+l.Was.Desired.String(), l.Was.DesiredBy, r)
+		c.wrote(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", whose desired state was already "+
+			l.Was.Desired.String(), l.Was.DesiredBy, r)
 	}
 }
 
 // wrote reports what mirror-wide work should not have written; index is the event that shows why.
 func (c *metadataSync) wrote(l *Ledger, e *event.Event, what string, index uint64, r *Reporter) {
 	cluster, mirror := l.Topology.Names.Cluster(l.Cluster(e.Node)), l.Topology.Names.Mirror(e.Mirror)
-	r.Violated(MetadataSync, ledger.Complaint("on "+cluster+" the work of mirror "+mirror+" "+what, "what was so before", "mirror "+mirror+" "+what, index, e))
+	r.Violated(MetadataSync, ledger.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
+		"the previous change", "mirror "+mirror+" "+what, index, e))
 }

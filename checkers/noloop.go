@@ -52,9 +52,9 @@ func (*noLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		return
 	}
 	b := ledger.Contents(e.Batch)
-	r.Violated(NoLoop, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+b+" from its mirror of "+l.Topology.Names.Cluster(first)+
-		", which has it from there: "+path, l.Where(pt, first)+" has mirrored "+b+", and goes on mirroring",
-		l.Replica(pt, e.Node)+" appended "+b+" from its mirror", pt.In[first].Began, e))
+	r.Violated(NoLoop, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+b+" from its source "+l.Topology.Names.Cluster(first)+
+		", but the batch has come back through a mirror loop: "+path, l.Where(pt, first)+" mirrored "+b+" and is still mirroring",
+		l.Replica(pt, e.Node)+" appended "+b+" from its source", pt.In[first].Began, e))
 }
 
 // hasMirrored tells whether cluster c, in its present run, has mirrored the records of b: it holds them, and all its

@@ -116,9 +116,9 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 			if t.First >= x.limit {
 				continue
 			}
-			r.Violated(NoOpenTransaction, Violation{Sentence: "STOPPED is stored for " + l.Where(pt, cl) + ", with the log end of the stop at " +
-				ledger.Num(x.limit) + ", and on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is open",
-				Facts:  [2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored, and it is open on " + l.Name(id.Node(n))},
+			r.Violated(NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
+				ledger.Num(x.limit) + ", but on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is still open",
+				Facts:  [2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored while the transaction is open on " + l.Name(id.Node(n))},
 				Events: [2]uint64{t.Index, index}})
 			excuseOpen(cp, x, s, r)
 		}
@@ -141,9 +141,10 @@ func (*noOpenTransaction) stable(l *Ledger, pt *ledger.Part, cl id.Cluster, x *e
 		return
 	}
 	if stable := s.LastStable(); stable < x.limit {
-		r.Violated(NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is " + ledger.Num(stable) +
-			", " + (l.Now - x.at).String() + " after STOPPED was stored, and has not passed the stop at " + ledger.Num(x.limit),
-			Facts: [2]string{"STOPPED is stored, with the log end of the stop at " + ledger.Num(x.limit),
+		r.Violated(NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
+			ledger.Num(stable) +
+			", " + (l.Now - x.at).String() + " after STOPPED was stored; it should have reached offset " + ledger.Num(x.limit),
+			Facts: [2]string{"STOPPED was stored with log end offset " + ledger.Num(x.limit),
 				"the last stable offset is " + ledger.Num(stable)}, Events: [2]uint64{x.index, 0}})
 		excuseOpen(cp, x, s, r)
 	}

@@ -225,11 +225,11 @@ func TestIntentsAreLinearizable(t *testing.T) {
 		}, "the desired state mirroring in the metadata log"},
 		{"a start of a plain topic is refused", func(b *builder) {
 			b.request(start).returned(codes.TopicAlreadyInClusterMirror)
-		}, "the request for mirroring by b-admin"},
+		}, "the request for desired state mirroring by b-admin"},
 		{"a stop of a mirrored topic is refused", func(b *builder) {
 			b.request(start).changed().returned(codes.OK)
 			b.request(stop).returned(codes.TopicNotInClusterMirror)
-		}, "the request for stopped by b-admin"},
+		}, "the request for desired state stopped by b-admin"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := booted()

@@ -47,9 +47,9 @@ func pageOf(t *testing.T, p *Picture) (string, drawn) {
 // A violation has a picture that names the object, the nodes and the operations, and in which no box hides another.
 func TestPictures(t *testing.T) {
 	for _, c := range []struct{ corruption, object, operation, row, state, note string }{
-		{"two records swapped in a read", "A/t-0", "read of r1 from offset ", "r1", "the log ends at ",
-			"what it returned is not what was committed there"},
-		{"an append doubled", "A/t-0", "append of p1 at offset ", "p1", "the log ends at ", ""},
+		{"two records swapped in a read", "A/t-0", "read by r1 from offset ", "r1", "the log ends at ",
+			"the records returned differ from the committed records"},
+		{"an append doubled", "A/t-0", "append by p1 at offset ", "p1", "the log ends at ", ""},
 		{"a stale read of the state", "mirror m of B/t-0", "read of PREPARING#1 by b", "b0",
 			"PREPARING#1, run 1, written in leader epoch ", ""},
 	} {
@@ -64,7 +64,7 @@ func TestPictures(t *testing.T) {
 				t.Fatalf("%d anomalies, %d pictures", len(anomalies), len(x.Pictures()))
 			}
 			page, d := pageOf(t, x.Pictures()[0])
-			for _, want := range []string{"<title>" + c.object + "</title>", "<h1", c.object, "<p>no order of the "} {
+			for _, want := range []string{"<title>" + c.object + "</title>", "<h1", c.object, "<p>the history of "} {
 				if !strings.Contains(page, want) {
 					t.Errorf("the page has no %q", want)
 				}

@@ -176,14 +176,14 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	if first := c.ownBatch(l, pt, cl).in(s); first != nil {
 		boundary = first.Base
 	}
-	where := "the boundary is " + ledger.Num(boundary)
+	where := "the failover offset is " + ledger.Num(boundary)
 	if !cp.Aligned {
 		boundary = agreed(l, pt, cl, s, boundary)
-		where = "the logs, which were not aligned, are known to be equal up to " + ledger.Num(boundary)
+		where = "alignment did not finish and the logs are known to match up to offset " + ledger.Num(boundary)
 	}
 	want := ledger.MirrorPosition{}
 	if !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
-		where = "the marker is none"
+		where = "the protocol has marker=none"
 	} else if i := len(ledger.There(s.Log[:s.Position(boundary)])); i > 0 {
 		want = ledger.MirrorPosition{Epoch: ledger.There(s.Log[:s.Position(boundary)])[i-1].Now.LeaderEpoch, Offset: boundary, Mirror: m.Mirror, Known: true, Run: m.Run}
 	}
@@ -193,10 +193,10 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	}
 	stores := "stores " + spellPosition(&l.Topology, has)
 	if has.Known && has.Run != m.Run {
-		stores += " of the earlier run " + ledger.Num(int64(has.Run))
+		stores += " from the earlier mirroring run " + ledger.Num(int64(has.Run))
 	}
-	right := where + ", where the position is " + spellPosition(&l.Topology, want)
-	r.Violated(PositionDurable, ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "it "+stores, 0, e))
+	right := where + ", so it should store " + spellPosition(&l.Topology, want)
+	r.Violated(PositionDurable, ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "the coordinator "+stores, 0, e))
 	why := l.StateExcuse(cl)
 	if cp.ExcusedAt > cp.Stop.Index {
 		why = cp.Excuse // the log may have lost since what the position stands for
@@ -232,11 +232,11 @@ func spellPosition(t *Topology, p ledger.MirrorPosition) string {
 	case p.Nothing():
 		return "nothing"
 	case !t.PositionOffset:
-		return "epoch " + ledger.Num(int64(p.Epoch))
+		return "last mirrored epoch " + ledger.Num(int64(p.Epoch))
 	case !t.PositionEpoch:
-		return "offset " + ledger.Num(p.Offset)
+		return "last mirrored offset " + ledger.Num(p.Offset)
 	}
-	return "epoch " + ledger.Num(int64(p.Epoch)) + ", offset " + ledger.Num(p.Offset)
+	return "last mirrored epoch " + ledger.Num(int64(p.Epoch)) + ", offset " + ledger.Num(p.Offset)
 }
 
 // changed judges what the position is now against what it was when STOPPED became visible.
@@ -245,8 +245,8 @@ func (x *storedPosition) changed(l *Ledger, pt *ledger.Part, c id.Cluster, now l
 	if now == x.at {
 		return
 	}
-	was, is := "it was "+spellPosition(&l.Topology, x.at)+" when STOPPED was visible", "it is "+spellPosition(&l.Topology, now)
-	r.Violated(PositionDurable, ledger.Complaint("the last mirrored position of "+l.Where(pt, c)+" has changed after STOPPED: "+was+
+	was, is := "the entry had "+spellPosition(&l.Topology, x.at)+" at STOPPED", "now it has "+spellPosition(&l.Topology, now)
+	r.Violated(PositionDurable, ledger.Complaint("the __mirror_state entry of "+l.Where(pt, c)+" changed after the failover: "+was+
 		", and "+is+" at coordinator "+l.Name(e.Node), was, is, x.index, e))
 	if why := l.StateExcuse(c); why != "" {
 		r.Excused(PositionDurable, why)

@@ -59,14 +59,17 @@ func changedPositions(with func(*event.Event)) func(*testing.T) []event.Event {
 
 var positionDefects = []defect{
 	{"nothing is stored", PositionDurable,
-		[]string{"B/t-0 is STOPPED and stores nothing, but the boundary is 3, where the position is epoch 0"},
+		[]string{"B/t-0 is STOPPED and stores nothing, but the failover offset is 3, so it should store last mirrored epoch 0"},
 		changedPositions(func(e *event.Event) { e.Kind = event.PointReached })},
-	{"another epoch", PositionDurable, []string{"stores epoch 1, but the boundary is 3, where the position is epoch 0"},
+	{"another epoch", PositionDurable,
+		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 1, but the failover offset is 3, so it should store last mirrored " +
+			"epoch 0"},
 		changedPositions(func(e *event.Event) { e.BatchEpoch = 1 })},
-	{"of an earlier run", PositionDurable, []string{"stores epoch 0 of the earlier run 0, but the boundary is 3"},
+	{"of an earlier run", PositionDurable,
+		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 0 from the earlier mirroring run 0, but the failover offset is 3"},
 		changedPositions(func(e *event.Event) { e.Sequence = 0 })},
 	{"stored though the log is empty", PositionDurable,
-		[]string{"B/t-0 is STOPPED and stores epoch 0, but the boundary is 0, where the position is nothing"},
+		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 0, but the failover offset is 0, so it should store nothing"},
 		func(*testing.T) []event.Event {
 			b := &builder{}
 			b.boot()
@@ -76,7 +79,8 @@ var positionDefects = []defect{
 			b.stopMirror(clusterB)
 			return b.events
 		}},
-	{"of the markers of a stop that runs again", PositionDurable, []string{"stores epoch 1, but the boundary is 3"},
+	{"of the markers of a stop that runs again", PositionDurable,
+		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 1, but the failover offset is 3"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.store(clusterB, record.Stopping)
@@ -91,7 +95,8 @@ var positionDefects = []defect{
 			return b.events
 		}},
 	{"of a log that the source has not agreed to", PositionDurable,
-		[]string{"A/t-0 is STOPPED and stores epoch 1, but the logs, which were not aligned, are known to be equal up to 3"},
+		[]string{"A/t-0 is STOPPED and stores last mirrored epoch 1, but alignment did not finish and the logs are known to match up to " +
+			"offset 3"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.stopMirror(clusterB)
@@ -104,13 +109,14 @@ var positionDefects = []defect{
 			return b.events
 		}},
 	{"changed after STOPPED", PositionDurable,
-		[]string{"the last mirrored position of B/t-0 has changed after STOPPED: it was epoch 0", "it is epoch 4 at coordinator b1"},
+		[]string{"the __mirror_state entry of B/t-0 changed after the failover: the entry had last mirrored epoch 0 at STOPPED",
+			"and now it has last mirrored epoch 4 at coordinator b1"},
 		func(*testing.T) []event.Event {
 			b := stopped()
 			b.position(clusterB, 4)
 			return b.events
 		}},
-	{"lost by a new coordinator", PositionDurable, []string{"has changed after STOPPED", "it is nothing at coordinator b0"},
+	{"lost by a new coordinator", PositionDurable, []string{"changed after the failover", "and now it has nothing at coordinator b0"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.home(b1, 0)
@@ -206,7 +212,7 @@ var positionCases = []stateCase{
 		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.LastMirroredEpochs)})
 		b.position(clusterB, 4)
 	}},
-	{"lost beyond the budget", NotPromised, "unclean election of b0 of B/" + topology.Names.Partition(statesP), func(b *builder) {
+	{"lost beyond the budget", NotPromised, "unclean election of b0 in B/" + topology.Names.Partition(statesP), func(b *builder) {
 		three(b)
 		b.loseStates(clusterB)
 		b.stopMirror(clusterB)

@@ -182,18 +182,18 @@ func (x *prefixState) standing(l *Ledger, pt *ledger.Part, c id.Cluster, e *even
 	if found != nil && (bare || after >= b.Base) {
 		return !compared(c, pt.ID, b.Base) || x.sameBytes(l, pt, found, e, i, r)
 	}
-	holds := l.Replica(pt, e.Node) + " holds " + ledger.Contents(b)
+	holds := l.Replica(pt, e.Node) + " has " + ledger.Contents(b)
 	if found == nil {
 		if b.Last < x.floor || l.Trimmed(pt, x.source, b.Base) {
 			return true
 		}
-		why := "no such batch has stood at offset " + ledger.Num(b.Base) + " of " + l.Where(pt, x.source)
-		r.Violated(MirrorPrefix, ledger.Complaint(holds+" below its high watermark "+ledger.Num(s.HighWatermark)+", but "+why+
-			" below a high watermark there", holds, why, s.Log[i].Index, e))
+		why := "that batch was never committed at offset " + ledger.Num(b.Base) + " of the source " + l.Where(pt, x.source)
+		r.Violated(MirrorPrefix, ledger.Complaint(holds+" below its high watermark "+ledger.Num(s.HighWatermark)+", but "+why, holds,
+			why, s.Log[i].Index, e))
 		return false
 	}
-	lacks := l.Replica(pt, e.Node) + " has nothing at offsets " + ledger.Num(after) + " to " + ledger.Num(b.Base-1)
-	why := "in " + l.Where(pt, x.source) + " something stood there"
+	lacks := l.Replica(pt, e.Node) + " has a gap at offsets " + ledger.Num(after) + " to " + ledger.Num(b.Base-1)
+	why := "the source " + l.Where(pt, x.source) + " had records there"
 	r.Violated(MirrorPrefix, ledger.Complaint(lacks+", below its high watermark "+ledger.Num(s.HighWatermark)+", but "+why,
 		lacks, why, s.Log[i].Index, e))
 	return false
@@ -220,8 +220,8 @@ func (x *prefixState) sameBytes(l *Ledger, pt *ledger.Part, at *record.Batch, e 
 	if bytes.Equal(b.AppendV2(nil), at.AppendV2(nil)) {
 		return true
 	}
-	holds := l.Replica(pt, e.Node) + " holds " + ledger.Contents(b)
-	why := "the bytes of the batch at that offset of " + l.Where(pt, x.source) + " are others"
+	holds := l.Replica(pt, e.Node) + " has " + ledger.Contents(b)
+	why := "the batch at that offset of the source " + l.Where(pt, x.source) + " has different bytes"
 	r.Violated(MirrorPrefix, ledger.Complaint(holds+", but "+why, holds, why, s.Log[i].Index, e))
 	return false
 }

@@ -30,9 +30,10 @@ func (c *producerReset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if e.Kind == event.ProducersReset {
 		r.Exercised(ProducerReset)
 		if e.Sequence != 0 {
-			r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" still holds "+ledger.Num(int64(e.Sequence))+
-				" producer entries after the reset at offset "+ledger.Num(e.Offset),
-				"the reset at "+ledger.Num(e.Offset)+" removes all entries", ledger.Num(int64(e.Sequence))+" are left", 0, e))
+			entries := Several(int64(e.Sequence), "producer state entry", "producer state entries")
+			r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" still has "+entries+
+				" after the reset marker at offset "+ledger.Num(e.Offset),
+				"the reset marker at offset "+ledger.Num(e.Offset)+" clears all producer state", entries+" remained", 0, e))
 		}
 		return
 	}
@@ -53,14 +54,15 @@ func (*producerReset) below(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Even
 		what := ""
 		switch {
 		case p.Last >= 0 && p.Last < s.Reset:
-			what = "an entry of producer " + ledger.Num(p.Producer) + " whose last batch ends at " + ledger.Num(p.Last)
+			what = "state for producer " + ledger.Num(p.Producer) + ", whose last batch ends at offset " + ledger.Num(p.Last)
 		case l.Topology.ResetClosesTransactions && p.Transaction >= 0 && p.Transaction < s.Reset:
-			what = "an open transaction of producer " + ledger.Num(p.Producer) + " from offset " + ledger.Num(p.Transaction)
+			what = "an open transaction of producer " + ledger.Num(p.Producer) + " starting at offset " + ledger.Num(p.Transaction)
 		default:
 			continue
 		}
-		r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" has its log end at "+ledger.Num(s.End)+", above the reset at "+
-			ledger.Num(s.Reset)+", and holds "+what, "the reset stands at "+ledger.Num(s.Reset), "it holds "+what, 0, e))
+		r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" has log end offset "+ledger.Num(s.End)+
+			", past the reset marker at offset "+
+			ledger.Num(s.Reset)+", but still has "+what, "the reset marker is at offset "+ledger.Num(s.Reset), "the replica has "+what, 0, e))
 	}
 }
 
@@ -79,7 +81,7 @@ func (*producerReset) compare(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Ev
 		}
 		r.Exercised(ProducerReset)
 		k := slices.IndexFunc(l.Report.Producers, func(p ledger.ProducerEntry) bool { return p.Producer == b.ProducerID })
-		has := "no entry of it"
+		has := "no entry for that producer"
 		if k >= 0 {
 			p := l.Report.Producers[k]
 			if p.Epoch == int32(b.ProducerEpoch) && p.Sequence == b.LastSequence() {
@@ -87,8 +89,9 @@ func (*producerReset) compare(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Ev
 			}
 			has = "epoch " + ledger.Num(int64(p.Epoch)) + ", last sequence " + ledger.Num(int64(p.Sequence))
 		}
-		r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" at log end "+ledger.Num(s.End)+" holds "+ledger.Spell(b)+" of producer "+
+		r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+", with log end offset "+ledger.Num(s.End)+", has "+
+			ledger.Spell(b)+" from producer "+
 			ledger.Num(b.ProducerID)+", epoch "+ledger.Num(int64(b.ProducerEpoch))+", last sequence "+ledger.Num(int64(b.LastSequence()))+
-			", but reports "+has, "its log holds "+ledger.Spell(b), "it reports "+has, s.Log[i].Index, e))
+			", but its producer state has "+has, "the log has "+ledger.Spell(b), "the producer state has "+has, s.Log[i].Index, e))
 	}
 }

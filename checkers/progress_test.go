@@ -48,20 +48,20 @@ var more = []struct {
 		b := mirrored()
 		b.fail(clusterB, record.NoReason)
 		return b
-	}, wholeCore, []string{"reaches-desired: B/t-0 is FAILED without a reason, wanted is MIRRORING"}},
+	}, wholeCore, []string{"reaches-desired: B/t-0 is FAILED with no recorded error instead of MIRRORING"}},
 	{"FAILED, and to be stopped", func() *builder {
 		b := mirrored()
 		b.fail(clusterB, record.SourceUnreachable)
 		b.want(clusterB, record.WantStopped)
 		return b
 	}, wholeCore, []string{
-		"becomes-writable: B/t-0 is to be stopped and is not writable: b0 leads in epoch 0 and takes no writes"}},
+		"becomes-writable: B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes"}},
 	{"paused", paused, wholeCore, nil},
 	{"to be paused", func() *builder {
 		b := mirrored()
 		b.want(clusterB, record.WantPaused)
 		return b
-	}, wholeCore, []string{"reaches-desired: B/t-0 is MIRRORING, wanted is PAUSED"}},
+	}, wholeCore, []string{"reaches-desired: B/t-0 is MIRRORING instead of PAUSED"}},
 	{"its mirror was deleted", func() *builder {
 		b := stopped()
 		b.deleteMirror(clusterB)
@@ -72,8 +72,8 @@ var more = []struct {
 		b.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM})
 		b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM})
 		return b
-	}, wholeCore, []string{"reaches-desired: B/t-0 is STOPPED, wanted is UNKNOWN",
-		"becomes-writable: B/t-0 is to be a plain topic and is not writable: b0 leads in epoch 1 and takes no writes"}},
+	}, wholeCore, []string{"reaches-desired: B/t-0 is STOPPED instead of UNKNOWN",
+		"becomes-writable: B/t-0 should be an ordinary topic but is not writable: b0 is the leader in epoch 1 and rejects writes"}},
 	{"alignment waits for a replica that is down for good", func() *builder {
 		b := mirrored()
 		b.uncleanSupport()
@@ -82,14 +82,14 @@ var more = []struct {
 		b.elect(clusterB, b0, event.EpochBump)
 		b.register(clusterB, event.IsrChange, id.SetOf(b0))
 		return b
-	}, wholeCore.Without(b1), []string{"*reaches-desired: B/t-0 is ULE_RECOVERY, wanted is MIRRORING",
-		"*lag-drains: B/t-0 has not heard its source in leader epoch 1"}},
+	}, wholeCore.Without(b1), []string{"*reaches-desired: B/t-0 is ULE_RECOVERY instead of MIRRORING",
+		"*lag-drains: B/t-0 has had no fetch response from its source in leader epoch 1"}},
 	{"the same without unclean-election support", func() *builder {
 		b := mirrored()
 		b.store(clusterB, record.UleRecovery)
 		b.register(clusterB, event.IsrChange, id.SetOf(b0))
 		return b
-	}, wholeCore.Without(b1), []string{"reaches-desired: B/t-0 is ULE_RECOVERY, wanted is MIRRORING"}},
+	}, wholeCore.Without(b1), []string{"reaches-desired: B/t-0 is ULE_RECOVERY instead of MIRRORING"}},
 	{"a consumer has read all", func() *builder {
 		b := mirrored()
 		b.consume(r1, clusterB, 0)
@@ -100,12 +100,12 @@ var more = []struct {
 		b.consume(r1, clusterB, 0)
 		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1})
 		return b
-	}, wholeCore, []string{"consumer-progress: B/t-0 has r1 at 1, and its high watermark is 3"}},
+	}, wholeCore, []string{"consumer-progress: B/t-0 has consumer r1 stuck at offset 1, with the high watermark at 3"}},
 	{"a consumer is beyond the end", func() *builder {
 		b := mirrored()
 		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 9})
 		return b
-	}, wholeCore, []string{"consumer-progress: B/t-0 has r1 at 9, and its high watermark is 3"}},
+	}, wholeCore, []string{"consumer-progress: B/t-0 has consumer r1 stuck at offset 9, with the high watermark at 3"}},
 	{"a consumer has told its application of an error", func() *builder {
 		b := mirrored()
 		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1, To: 40})
@@ -115,7 +115,7 @@ var more = []struct {
 		b := mirrored()
 		b.on(event.ConsumerAssigned, r1, event.Event{From: uint8(clusterB)})
 		return b
-	}, wholeCore, []string{"consumer-progress: B/t-0 has r1 without a position"}},
+	}, wholeCore, []string{"consumer-progress: B/t-0 has consumer r1 without a fetch position"}},
 	{"a group's member has left", func() *builder {
 		b := mirrored()
 		b.on(event.ConsumerAssigned, r1, event.Event{From: uint8(clusterB)})
@@ -132,22 +132,19 @@ var more = []struct {
 		b := transactions()
 		b.consumeCommitted(clusterA, 0, 6, 0, 1, 5)
 		return b
-	}, wholeCore, []string{"consumer-progress: A/t-0 has r1 at 6, and its high watermark is 7; its last stable offset does not " +
-		"pass: the transaction of producer 7, epoch 0, from offset 6 was open"}},
+	}, wholeCore, []string{"consumer-progress: A/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
 	{"the same on a mirror whose source is lost", func() *builder {
 		b := mirroredTransactions()
 		b.consumeCommitted(clusterB, 0, 6, 0, 1, 5)
 		return b
-	}, id.SetOf(b0, b1), []string{"*consumer-progress: B/t-0 has r1 at 6, and its high watermark is 7; its last stable offset " +
-		"does not pass: the transaction of producer 7, epoch 0, from offset 6 was open"}},
+	}, id.SetOf(b0, b1), []string{"*consumer-progress: B/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
 	{"the same on a mirror that is FAILED", func() *builder {
 		b := mirroredTransactions()
 		b.consumeCommitted(clusterB, 0, 6, 0, 1, 5)
 		b.store(clusterB, record.Failed)
 		return b
-	}, wholeCore, []string{"reaches-desired: B/t-0 is FAILED without a reason, wanted is MIRRORING",
-		"*consumer-progress: B/t-0 has r1 at 6, and its high watermark is 7; its last stable offset " +
-			"does not pass: the transaction of producer 7, epoch 0, from offset 6 was open"}},
+	}, wholeCore, []string{"reaches-desired: B/t-0 is FAILED with no recorded error instead of MIRRORING",
+		"*consumer-progress: B/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
 }
 
 func TestMorePending(t *testing.T) {
@@ -185,7 +182,7 @@ func TestAcceptedWaitsAreNoViolation(t *testing.T) {
 	if v := verdictOf(t, s, ReachesDesired.String()); v.Status != Holds || v.Occasions != 1 {
 		t.Errorf("%v, %d occasions: %v", v.Status, v.Occasions, v.Violations)
 	}
-	want := "reaches-desired: B/t-0 is ULE_RECOVERY, wanted is MIRRORING, 1m after the last fault; no node says"
+	want := "reaches-desired: 1m after the last fault, B/t-0 is ULE_RECOVERY instead of MIRRORING; no node reports"
 	if got := s.Clone().Accepted(); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 		t.Errorf("accepted: %q", got)
 	}

@@ -41,10 +41,10 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	r.Exercised(ReadOnly)
 	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
-		where := l.Where(pt, id.Cluster(e.From))
+		where, aligning := l.Where(pt, id.Cluster(e.From)), record.Preparing.Name(l.Topology.Names)
 		r.Violated(ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
-			" with acks=all, though the batch was appended after PREPARING was stored and before STOPPED",
-			"PREPARING was stored before the append", l.Name(e.Peer)+" acknowledged it", o.Called, e))
+			" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
+			aligning+" was stored before the append", l.Name(e.Peer)+" acknowledged the batch", o.Called, e))
 		if pt.In[e.From].ExcusedBelow >= 0 {
 			r.Excused(ReadOnly, pt.In[e.From].Excuse)
 		}
@@ -61,11 +61,11 @@ func judgeAppend(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	if s.Knows && s.Known == record.Stopped {
 		return
 	}
-	knows := "has not read its mirror state"
+	knows := "has not read the mirror state"
 	if s.Knows {
-		knows = "has read " + s.Known.String() + " last"
+		knows = "last read the state " + s.Known.Name(l.Topology.Names)
 	}
-	r.Violated(ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" appended client batch "+ledger.Spell(e.Batch)+
-		", though it sees the topic as mirrored (wanted: "+seen.String()+") and "+knows,
-		"the broker sees the topic as "+seen.String()+" and "+knows, "it appended "+ledger.Spell(e.Batch), 0, e))
+	r.Violated(ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" accepted a client write at "+ledger.Spell(e.Batch)+
+		", although the broker knows that the topic is mirrored (desired state: "+seen.String()+") and "+knows,
+		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+ledger.Spell(e.Batch), 0, e))
 }

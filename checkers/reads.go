@@ -30,8 +30,8 @@ func (c *reads) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		r.Exercised(LinearizableLog)
 	}
 	if next > e.Offset {
-		c.report(l, pt, e, r, "non-monotonic poll", "its position was "+ledger.Num(next),
-			"it was given the records from "+ledger.Num(e.Offset))
+		c.report(l, pt, e, r, "non-monotonic poll", "the consumer was at offset "+ledger.Num(next),
+			"the response started at offset "+ledger.Num(e.Offset))
 	}
 	if !l.Was.Judgeable {
 		return
@@ -43,22 +43,22 @@ func (c *reads) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		i++
 	}
 	if next >= 0 && next < e.Offset && i < len(s.Log) && s.Log[i].Batch.Base < e.Offset {
-		c.report(l, pt, e, r, "poll skip", "its position was "+ledger.Num(next)+", where "+ledger.Spell(s.Log[i].Batch)+" stands",
-			"it was given the records from "+ledger.Num(e.Offset))
+		c.report(l, pt, e, r, "poll skip", "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Spell(s.Log[i].Batch),
+			"the response started at offset "+ledger.Num(e.Offset))
 	}
 	switch {
 	case e.End > l.Was.High:
-		c.report(l, pt, e, r, "unstable read", "the high watermark is "+ledger.Num(l.Was.High), "it read up to "+ledger.Num(e.End))
+		c.report(l, pt, e, r, "unstable read", "the high watermark is "+ledger.Num(l.Was.High), "the consumer read up to offset "+ledger.Num(e.End))
 	case e.To == 1 && e.End > l.Was.Stable:
 		c.report(l, pt, e, r, "aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
-			"with read_committed it read up to "+ledger.Num(e.End))
+			"the read_committed consumer read up to offset "+ledger.Num(e.End))
 	case e.Digest != l.Was.Digest:
-		c.report(l, pt, e, r, "unseen", "the log holds other batches from "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End),
-			"what it read has another digest")
+		c.report(l, pt, e, r, "unseen", "the log has one set of batches at offsets "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End),
+			"the consumer received another")
 	}
 }
 
 func (*reads) report(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, anomaly, fact1, fact2 string) {
 	r.Violated(LinearizableLog, ledger.Complaint(anomaly+": "+l.Name(e.Node)+" read offsets "+ledger.Num(e.Offset)+" to "+
-		ledger.Num(e.End)+" of "+l.Where(pt, id.Cluster(e.From))+"@"+l.Name(e.Peer)+": "+fact1+", but "+fact2, fact1, fact2, 0, e))
+		ledger.Num(e.End)+" of "+l.Where(pt, id.Cluster(e.From))+" on "+l.Name(e.Peer)+": "+fact1+", but "+fact2, fact1, fact2, 0, e))
 }

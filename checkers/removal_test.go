@@ -179,7 +179,7 @@ func TestADeletedTopicEnds(t *testing.T) {
 	wantClean(t, s)
 	r := s.Ledger().LossReport(t0)
 	if text := string(r.AppendText(nil, topology.Names)); !strings.HasPrefix(text,
-		"partition t-0: no cluster is in charge, the topic was deleted\n") {
+		"partition t-0: no active cluster, the topic was deleted\n") {
 		t.Error(text)
 	}
 }
@@ -199,12 +199,12 @@ func TestTransactionResults(t *testing.T) {
 }
 
 var transactionReports = []reportCase{
-	{"turned round, and then at the old source too", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 7, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  turned round: 1 transaction committed at the source, and aborted by the stop
-    A -> B producer 7 epoch 0 from 6: 1 record, aborted at 7; at the source it is aborted
+	{"turned round, and then at the old source too", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  reversed: 1 transaction committed at the source but aborted by the failover
+    A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 7; at the source it is aborted
 `, func(b *builder) {
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 		b.marker(clusterA, record.Commit, 7, 0)
@@ -212,59 +212,59 @@ var transactionReports = []reportCase{
 		b.start(clusterA, true, 7, event.Diverged)
 		b.catchUp(clusterA)
 	}},
-	{"committed at the source before the stop, and not mirrored", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 8, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  turned round: 1 transaction committed at the source, and aborted by the stop
-    A -> B producer 7 epoch 0 from 6: 1 record, aborted at 7; at the source it is committed
+	{"committed at the source before the stop, and not mirrored", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 8, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  reversed: 1 transaction committed at the source but aborted by the failover
+    A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 7; at the source it is committed
 `, func(b *builder) {
 		b.marker(clusterA, record.Commit, 7, 0)
 		b.committed(clusterA, 7, 0)
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 	}},
-	{"decided at the source before the stop, and the marker is on its way", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 7, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  turned round: 1 transaction committed at the source, and aborted by the stop
-    A -> B producer 7 epoch 0 from 6: 1 record, aborted at 7; at the source it is open
+	{"decided at the source before the stop, and the marker is on its way", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  reversed: 1 transaction committed at the source but aborted by the failover
+    A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 7; at the source it is open
 `, func(b *builder) {
 		b.coordinates(clusterA, 7, 1, record.PrepareCommit)
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 	}},
-	{"a later one is decided, and that of another producer, and another cluster's", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 7, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+	{"a later one is decided, and that of another producer, and another cluster's", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost
 `, func(b *builder) {
 		b.coordinates(clusterB, 7, 1, record.PrepareCommit)
 		b.coordinates(clusterA, 8, 1, record.PrepareCommit)
 		b.coordinates(clusterA, 7, 2, record.PrepareCommit)
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 	}},
-	{"aborted on both sides", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 7, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+	{"aborted on both sides", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost
 `, func(b *builder) {
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 		b.marker(clusterA, record.Abort, 7, 0)
 	}},
-	{"cut by the stop, and in charge again where it was never cut", `partition t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 6, source end 7, position epoch 0
-  failover B -> A by mirror m: mirrored up to 6, own log end 7, source end 7, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+	{"cut by the stop, and in charge again where it was never cut", `partition t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 6, source log end 7, LME 0
+  failover B -> A by mirror m: mirrored up to offset 6, destination log end 7, source log end 7, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost
 `, func(b *builder) {
 		b.stopWith(clusterB, func() { b.cut(clusterB, 6, event.CutToLastStable) })
 		b.prepare(clusterA)
 		b.stopWith(clusterA, func() {})
 		b.marker(clusterA, record.Abort, 7, 0)
 	}},
-	{"a record that was tried again after the reset", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 7, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  duplicates: 1 record that stands on both sides of a producer reset
-    B record 8/4 at 5 and 9
+	{"a record that was tried again after the reset", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  duplicates: 1 record stored both before and after a reset marker
+    B record 8/4 at offsets 5 and 9
 `, func(b *builder) {
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 		x := *b.logs[b0][5]
@@ -358,7 +358,7 @@ func TestHangingTransactions(t *testing.T) {
 		t.Errorf("one that its coordinator has gone past (-want +got)\n%s", d)
 	}
 	if text := string(fold(b).LossReports()[0].AppendText(nil, topology.Names)); !strings.HasPrefix(text,
-		"partition t-0: no stop was completed\n  hanging: 1 transaction that no coordinator is going to end\n    A t-0 producer 7 epoch 0 from 6, for ") {
+		"partition t-0: no failover completed\n  hanging: 1 transaction that no coordinator will end\n    A t-0 producer 7 epoch 0 from offset 6, open for ") {
 		t.Errorf("the report says\n%s", text)
 	}
 	b.coordinates(clusterA, 7, 0, record.TransactionOngoing)
@@ -384,6 +384,8 @@ func TestUntoldOutcomeIsReported(t *testing.T) {
 			e.Cause = uint8(event.FromLeader) // nothing tells that the stop did it
 		}
 	}
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 6@0 (record 7/5) is of a transaction of producer 7, epoch 0, "+
-		"that p1 was told is committed, is not so in the final log of B/t-0@b0, and the loss report does not list it")
+	wantViolated(t, judge(t, b.events), LossAccounted.String(),
+		"A/t-0 stored offset 6 (leader epoch 0, record 7/5) in a transaction (producer 7, epoch 0) that p1 committed "+
+			"successfully, but the transaction is not committed in the final log of B/t-0 on b0, and the loss report does not list "+
+			"it")
 }

@@ -289,10 +289,10 @@ func (x *removals) complain(l *Ledger, pt *ledger.Part, c id.Cluster, n id.Node,
 	if pt.In[c].ISR.Has(n) {
 		who = "ISR member "
 	}
-	holds := who + l.Replica(pt, n) + " holds " + ledger.Contents(g.batch)
-	gone := "an alignment or a divergence had removed it from the leader's log"
+	holds := who + l.Replica(pt, n) + " still has " + ledger.Contents(g.batch)
+	gone := "the leader truncated that batch to match the source"
 	r.Violated(ReplicasAligned, ledger.Complaint(holds+" below the high watermark "+ledger.Num(l.LeaderLog(pt, c).HighWatermark)+" of leader "+
-		l.Name(pt.In[c].Leader)+", though "+gone, gone, holds, g.index, e))
+		l.Name(pt.In[c].Leader)+", although "+gone, gone, holds, g.index, e))
 	if x.unpromised {
 		r.Excused(ReplicasAligned, pt.In[c].Excuse)
 	}

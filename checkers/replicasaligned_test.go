@@ -203,8 +203,8 @@ func TestReplicasAlignedSentence(t *testing.T) {
 	absent(b)
 	b.register(clusterA, event.IsrChange, id.SetOf(a0, a1))
 	wantViolated(t, judge(t, b.events), ReplicasAligned.String(),
-		"ISR member A/t-0@a1 holds 3@0 (record 7/5) below the high watermark 5 of leader a0",
-		"an alignment or a divergence had removed it from the leader's log")
+		"ISR member A/t-0 on a1 still has offset 3 (leader epoch 0, record 7/5) below the high watermark 5 of leader a0",
+		"although the leader truncated that batch to match the source")
 }
 
 // What was removed is forgotten when it is below every log start of the cluster.

@@ -21,31 +21,31 @@ var reportsFall = map[string][]ID{
 }
 
 var failoverReports = []reportCase{
-	{"no stop", "partition t-0: no stop was completed\n", func(*builder) {}},
-	{"nothing lost", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+	{"no stop", "partition t-0: no failover completed\n", func(*builder) {}},
+	{"nothing lost", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost
 `, func(b *builder) { b.stopMirror(clusterB) }},
-	{"lost at the failover, and taken after it", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 4, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 1 not mirrored when the failover's stop began
+	{"lost at the failover, and taken after it", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 1 not yet mirrored when the failover began
     A 3@0 record 7/4, acknowledged
-  after: 1 taken by the old source after the failover, and still there only
+  after: 1 written to the old source after the failover and stored only there
     A 4@0 record 7/5
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.stopMirror(clusterB)
 		b.append(a0, b.data(p1, 1, 7, 4), event.FromClient)
 	}},
-	{"failback", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 4, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  lost: 1 not mirrored when the failover's stop began
+	{"failback", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  lost: 1 not yet mirrored when the failover began
     A 3@0 record 7/4, acknowledged
-  discarded: 2 cut when the log was aligned, and the new source does not have them
+  discarded: 2 truncated during alignment and missing from the new source
     A 3@0 record 7/4, acknowledged
     A 4@0 record 7/5, acknowledged
 `, func(b *builder) {
@@ -58,11 +58,11 @@ var failoverReports = []reportCase{
 }
 
 var alignmentReports = []reportCase{
-	{"restarted at the new source's log start", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  trimmed: 3 cut, and below the log start of the new source
+	{"restarted at the new source's log start", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  trimmed: 3 truncated, and below the new source's log start offset
     A 0@0 record 7/1, acknowledged
     A 1@0 record 7/2, acknowledged
     A 2@0 record 7/3, acknowledged
@@ -73,26 +73,26 @@ var alignmentReports = []reportCase{
 		b.on(event.Truncated, a0, event.Event{Offset: 4, End: 3, Cause: uint8(event.RestartedAt)})
 		b.on(event.StartMoved, a0, event.Event{Offset: 4})
 	}},
-	{"copied anew, with the new source's log start above", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: no position, so the log is copied anew
-  trimmed: 2 cut, and below the log start of the new source
+	{"copied anew, with the new source's log start above", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: no LME, so the log is copied from scratch
+  trimmed: 2 truncated, and below the new source's log start offset
     A 0@0 record 7/1, acknowledged
     A 1@0 record 7/2, acknowledged
-  copied again: 1 cut, and the new source or the cluster in charge has it
+  copied again: 1 truncated, but still on the new source or the active cluster
     A 2@0 record 7/3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
 		b.on(event.StartMoved, b0, event.Event{Offset: 2})
 		b.start(clusterA, false, 0, event.AlignedToLME)
 	}},
-	{"cut by the stop", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 3, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 1 not mirrored when the failover's stop began
+	{"cut by the stop", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 3, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 1 not yet mirrored when the failover began
     A 2@0 record 7/3, acknowledged
-  cut-by-stop: 1 cut by the stop, to the last stable offset
+  cut-by-stop: 1 removed when the failover truncated to the last stable offset
     B 2@0 record 7/3
 `, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
@@ -145,10 +145,10 @@ func TestNothingIsListedTwice(t *testing.T) {
 func TestTurnedTransactionsOfTheClustersOwn(t *testing.T) {
 	mirrored := TurnedTransaction{Source: clusterA, Destination: clusterB, ProducerID: 7, First: 6, Abort: 9, Records: 1, AtSource: "committed"}
 	own := TurnedTransaction{Source: clusterB, Destination: clusterB, ProducerID: 8, Epoch: 2, First: 7, Abort: 10, Records: 3, AtSource: "aborted"}
-	of := "  turned round: 1 transaction committed at the source, and aborted by the stop\n" +
-		"    A -> B producer 7 epoch 0 from 6: 1 record, aborted at 9; at the source it is committed\n"
-	ofOwn := "  turned round: 1 transaction of the cluster's own, which its coordinator committed, and aborted by the stop\n" +
-		"    B producer 8 epoch 2 from 7: 3 records, aborted at 10\n"
+	of := "  reversed: 1 transaction committed at the source but aborted by the failover\n" +
+		"    A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 9; at the source it is committed\n"
+	ofOwn := "  reversed: 1 transaction committed by this cluster's own coordinator but aborted by the failover\n" +
+		"    B producer 8 epoch 2 from offset 7: 3 records, aborted at offset 10\n"
 	for _, c := range []struct {
 		name, want string
 		turned     []TurnedTransaction
@@ -159,7 +159,7 @@ func TestTurnedTransactionsOfTheClustersOwn(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := LossReport{Partition: t0, Authority: clusterB, Decided: true, Turned: c.turned}
-			if got, want := string(r.AppendText(nil, topology.Names)), "partition t-0: B is in charge\n"+c.want; got != want {
+			if got, want := string(r.AppendText(nil, topology.Names)), "partition t-0: B is the active cluster\n"+c.want; got != want {
 				t.Errorf("got\n%s\nwant\n%s", got, want)
 			}
 		})

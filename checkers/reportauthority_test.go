@@ -26,13 +26,13 @@ func newer(b *builder) {
 
 // Stops that come when the logs are not equal, and starts over one another.
 var authorityReports = []reportCase{
-	{"stopped before it was aligned", `partition t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 4, position epoch 0
-  failover B -> A by mirror m: mirrored up to 3, own log end 6, source end 5, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 1 not mirrored when the failover's stop began
+	{"stopped before it was aligned", `partition t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0
+  failover B -> A by mirror m: mirrored up to offset 3, destination log end 6, source log end 5, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 1 not yet mirrored when the failover began
     B 4@1 record 8/5, acknowledged
-  after: 1 taken by the old source after the failover, and still there only
+  after: 1 written to the old source after the failover and stored only there
     B 5@1 record 8/8, acknowledged
 `, func(b *builder) {
 		newer(b)
@@ -42,11 +42,11 @@ var authorityReports = []reportCase{
 		b.stopMirror(clusterA)
 		b.produce(p2, clusterB, b.data(p2, 1, 7, 1))
 	}},
-	{"stopped when it was cut, and nothing copied yet", `partition t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  failover B -> A by mirror m: mirrored up to 1, source end 4, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 2 not mirrored when the failover's stop began
+	{"stopped when it was cut, and nothing copied yet", `partition t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  failover B -> A by mirror m: mirrored up to offset 1, source log end 4, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 2 not yet mirrored when the failover began
     B 1@0 record 7/2
     B 2@0 record 7/3
 `, func(b *builder) {
@@ -55,29 +55,29 @@ var authorityReports = []reportCase{
 		b.cut(clusterA, 1, event.AlignedToLME)
 		b.stopMirror(clusterA)
 	}},
-	{"started again without a failback", `partition t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 4, position epoch 0, undone
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment B <- A by mirror m: position epoch 0
-  discarded: 1 cut when the log was aligned, and the new source does not have them
+	{"started again without a failback", `partition t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0, undone
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment B <- A by mirror m: LME 0
+  discarded: 1 truncated during alignment and missing from the new source
     B 4@1 record 8/5, acknowledged
 `, func(b *builder) {
 		newer(b)
 		b.start(clusterB, true, 3, event.AlignedToLME)
 		b.catchUp(clusterB)
 	}},
-	{"started again, and not aligned yet", `partition t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 4, position epoch 0, undone
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  after: 1 taken by the old source after the failover, and still there only
+	{"started again, and not aligned yet", `partition t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0, undone
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  after: 1 written to the old source after the failover and stored only there
     B 4@1 record 8/5, acknowledged
 `, func(b *builder) {
 		newer(b)
 		b.prepare(clusterB)
 	}},
-	{"the failback began before the stop was done", `partition t-0: no stop was completed, A was the source first
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  discarded: 1 cut when the log was aligned, and the new source does not have them
+	{"the failback began before the stop was done", `partition t-0: no failover completed, A was the original source
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  discarded: 1 truncated during alignment and missing from the new source
     A 3@0 record 7/4, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -87,10 +87,10 @@ var authorityReports = []reportCase{
 		b.prepare(clusterA)
 		b.cut(clusterA, 3, event.AlignedToLME)
 	}},
-	{"nobody leads the old source", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 1 not mirrored when the failover's stop began
+	{"nobody leads the old source", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 1 not yet mirrored when the failover began
     A 3@0 record 7/4, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -100,12 +100,12 @@ var authorityReports = []reportCase{
 		b.epoch[clusterA] = 0 // the position that B records is that of the batches
 		b.stopMirror(clusterB)
 	}},
-	{"nobody leads the old source, and it takes another when it is back", `partition t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 1 not mirrored when the failover's stop began
+	{"nobody leads the old source, and it takes another when it is back", `partition t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 1 not yet mirrored when the failover began
     A 3@0 record 7/4, acknowledged
-  after: 1 taken by the old source after the failover, and still there only
+  after: 1 written to the old source after the failover and stored only there
     A 4@2 record 7/5, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -141,8 +141,9 @@ func TestOppositeMirrorsAreNotAccountedFor(t *testing.T) {
 			b := mirrored()
 			opposite(b)
 			c.build(b)
-			wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 2@0 (record 7/3), acknowledged to p1, is not in "+
-				"the final log of", "no failover accounts for it")
+			wantViolated(t, judge(t, b.events), LossAccounted.String(),
+				"A/t-0 acknowledged offset 2 (leader epoch 0, record 7/3) to p1, but the batch is missing from the final log of",
+				"no failover explains the loss")
 			r := fold(b).LossReport(t0)
 			if len(r.Unexplained) != 3 || len(r.Followed) != 3 || len(r.Recopied)+len(r.Discarded)+len(r.Lost) > 0 {
 				t.Errorf("%d records unexplained and %d followed, want 3 of each and nothing else:\n%s", len(r.Unexplained),
@@ -162,8 +163,9 @@ func TestMirrorStartedOverItsOwnSource(t *testing.T) {
 	b.cut(clusterB, 0, event.AlignedToLME)
 	b.fetch(clusterA, true)
 	b.cut(clusterA, 0, event.Diverged)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "B/t-0 4@1 (record 8/5), acknowledged to p2, is not in the "+
-		"final log of B/t-0@b0", "no failover accounts for it")
+	wantViolated(t, judge(t, b.events), LossAccounted.String(),
+		"B/t-0 acknowledged offset 4 (leader epoch 1, record 8/5) to p2, but the batch is missing from the final log of B/t-0 "+
+			"on b0", "no failover explains the loss")
 }
 
 // skip has B mirror a later record of A and not the one before it.
@@ -180,7 +182,7 @@ func TestRecordMissingBelowTheBoundary(t *testing.T) {
 	b := mirrored()
 	skip(b)
 	b.stopMirror(clusterB)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 3@0 (record 7/4), acknowledged to p1",
+	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 3 (leader epoch 0, record 7/4) to p1",
 		"the loss report does not list it")
 }
 
@@ -280,7 +282,7 @@ func TestUndoneFailoverIsJudged(t *testing.T) {
 	b.prepare(clusterB)
 	b.truncate(b1, 4, event.Diverged)
 	b.elect(clusterB, b1, event.CleanElection)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "B/t-0 4@1 (record 8/5), acknowledged to p2",
+	wantViolated(t, judge(t, b.events), LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1, record 8/5) to p2",
 		"the loss report does not list it")
 }
 
@@ -337,8 +339,8 @@ func TestFirstMirrorOverOwnRecords(t *testing.T) {
 	b.start(clusterA, false, 0, event.AlignedToLME)
 	b.catchUp(clusterA)
 	b.stopMirror(clusterA)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 0@0 (record 7/1), acknowledged to p1",
-		"no failover accounts for it")
+	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 0 (leader epoch 0, record 7/1) to p1",
+		"no failover explains the loss")
 	if r := fold(b).LossReport(t0); len(r.Unexplained) != 1 || len(r.Followed) > 0 {
 		t.Errorf("%d unexplained, %d followed, want 1 and 0", len(r.Unexplained), len(r.Followed))
 	}

@@ -26,8 +26,8 @@ func tried(times int, why record.Reason) *builder {
 }
 
 // waiting is what is pending of A/t-0 in a PREPARING that is to go on.
-var waiting = []string{"reaches-desired: A/t-0 is PREPARING, wanted is MIRRORING",
-	"lag-drains: A/t-0 has not heard its source in leader epoch 0"}
+var waiting = []string{"reaches-desired: A/t-0 is PREPARING instead of MIRRORING",
+	"lag-drains: A/t-0 has had no fetch response from its source in leader epoch 0"}
 
 // retries are histories with a retry of A/t-0, and what is pending of it.
 var retries = []struct {
@@ -73,8 +73,8 @@ var retries = []struct {
 		b := tried(2, record.ReverseActive)
 		b.want(clusterA, record.WantStopped)
 		return b
-	}, []string{"reaches-desired: A/t-0 is PREPARING, wanted is STOPPED",
-		"becomes-writable: A/t-0 is to be stopped and is not writable: a0 leads in epoch 0 and takes no writes"}},
+	}, []string{"reaches-desired: A/t-0 is PREPARING instead of STOPPED",
+		"becomes-writable: A/t-0 should be stopped but is not writable: a0 is the leader in epoch 0 and rejects writes"}},
 	{"another reason in between", func() *builder {
 		b := tried(1, record.SourceUnreachable)
 		b.fail(clusterA, record.ReverseActive)

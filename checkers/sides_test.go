@@ -14,28 +14,28 @@ import (
 func TestSideDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a mirror says that it takes client writes", OneWritableSide,
-			[]string{"B/t-0 is a mirror of A, where a0 takes client writes; but B/t-0@b0 takes them too, in leader epoch 0"},
+			[]string{"B/t-0 mirrors cluster A, where a0 accepts client writes, but B/t-0 on b0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM, To: 1})
 				return b.events
 			}},
 		{"a new leader that knows no state takes a client's batch", OneWritableSide,
-			[]string{"but B/t-0@b1 takes them too, in leader epoch 1"}, func(*testing.T) []event.Event {
+			[]string{"but B/t-0 on b1 also accepts them, in leader epoch 1"}, func(*testing.T) []event.Event {
 				b := mirrored()
 				b.elect(clusterB, b1, event.CleanElection)
 				b.append(b1, b.data(p2, 1, -1, -1), event.FromClient)
 				return b.events
 			}},
 		{"the old source stays writable when it is fenced", OneWritableSide,
-			[]string{"A/t-0 is a mirror of B, where b0 takes client writes; but A/t-0@a0 takes them too"},
+			[]string{"A/t-0 mirrors cluster B, where b0 accepts client writes, but A/t-0 on a0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, true, 3, event.Diverged)
 				b.on(event.WritableChanged, a0, event.Event{Mirror: mirrorM, To: 1})
 				return b.events
 			}},
-		{"the source takes a batch only afterwards", OneWritableSide, []string{"but B/t-0@b0 takes them too"},
+		{"the source takes a batch only afterwards", OneWritableSide, []string{"but B/t-0 on b0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.leader[clusterA] = id.None
@@ -105,7 +105,8 @@ func TestBothWritable(t *testing.T) {
 	if r.BothWritable != until-from {
 		t.Errorf("both sides writable for %v, want %v", r.BothWritable, until-from)
 	}
-	if want := "  both sides were writable for " + ledger.SpellAge(until-from) + "\n"; !strings.Contains(string(r.AppendText(nil, topology.Names)), want) {
+	if want := "  both clusters were writable for " + ledger.SpellAge(until-from) +
+		"\n"; !strings.Contains(string(r.AppendText(nil, topology.Names)), want) {
 		t.Errorf("no line %q in\n%s", want, r.AppendText(nil, topology.Names))
 	}
 }
@@ -118,8 +119,9 @@ func TestLoopsAreReported(t *testing.T) {
 		b.catchUp(clusterA)
 		return b.events
 	}
-	d := defect{"both mirrors run", NoLoop, []string{"A/t-0@a0 appended 0@0 (record 7/1) from its mirror of B, which has it from " +
-		"there: A→B→A"}, loop}
+	d := defect{"both mirrors run", NoLoop,
+		[]string{"A/t-0 on a0 appended offset 0 (leader epoch 0, record 7/1) from its source B, but the batch has come back through a " +
+			"mirror loop: A→B→A"}, loop}
 	t.Run(d.name, d.run)
 	for _, c := range []struct {
 		name  string
@@ -176,11 +178,14 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []defect{
-		{"a client's batch", TopicIdentity, []string{"A/t-0@a0 appended 3@0 (record 7/4), which is of A/", "a topic of another id"},
+		{"a client's batch", TopicIdentity,
+			[]string{"A/t-0 on a0 appended offset 3 (leader epoch 0, record 7/4) from A/topic2-0, which has a different topic id (2, not 1)", "which has a different topic id (2, not 1)"},
 			strayed(a0, event.FromClient)},
-		{"a mirrored batch", TopicIdentity, []string{"B/t-0@b0 appended 3@0 (record 7/4), which is of A/"},
+		{"a mirrored batch", TopicIdentity,
+			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0, record 7/4) from A/topic2-0, which has a different topic id (2, not 1)"},
 			strayed(b0, event.FromMirror)},
-		{"a replicated batch", TopicIdentity, []string{"B/t-0@b1 appended 3@0 (record 7/4), which is of B/"},
+		{"a replicated batch", TopicIdentity,
+			[]string{"B/t-0 on b1 appended offset 3 (leader epoch 0, record 7/4) from B/topic2-0, which has a different topic id (2, not 1)"},
 			strayed(b1, event.FromLeader)},
 	} {
 		t.Run(d.name, d.run)
@@ -213,13 +218,14 @@ func TestClientEpochDefectsAreReported(t *testing.T) {
 		return b
 	}
 	for _, d := range []defect{
-		{"by reading", ClientEpoch, []string{"r1 took epoch 1 for its position 1 in B/t-0, where the leader epoch is 0"},
+		{"by reading", ClientEpoch, []string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
 			func(*testing.T) []event.Event {
 				b := ahead()
 				b.consume(r1, clusterB, 0)
 				return b.events
 			}},
-		{"by locating an end", ClientEpoch, []string{"r1 took epoch 1 for its position 1 in B/t-0, where the leader epoch is 0"},
+		{"by locating an end", ClientEpoch,
+			[]string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
 			func(*testing.T) []event.Event {
 				b := ahead()
 				b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1, LeaderEpoch: 1})

@@ -79,10 +79,11 @@ func (x *keptByStop) judge(l *Ledger, pt *ledger.Part, e *event.Event, r *Report
 		if b.Transactional && b.IsData() && !x.ended(l, i) {
 			continue
 		}
-		cut := l.Replica(pt, e.Node) + " was cut to " + ledger.Num(e.Offset) + " by the stop"
-		r.Violated(StopKeepsMirrored, ledger.Complaint(cut+" and lost "+ledger.Contents(b)+", which stood below its high watermark "+ledger.Num(x.below)+
-			" and belongs to no open transaction",
-			"the high watermark was "+ledger.Num(x.below)+" when the first step of the stop was done", cut, x.index, e))
+		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) + " during failover"
+		r.Violated(StopKeepsMirrored, ledger.Complaint(cut+" and lost "+ledger.Contents(b)+"; the batch was below the high watermark "+
+			ledger.Num(x.below)+
+			" and not part of an open transaction",
+			"the high watermark was "+ledger.Num(x.below)+" after the first step of the stop", cut, x.index, e))
 		return
 	}
 }

@@ -10,7 +10,8 @@ import (
 func TestStopKeepsMirroredDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a plain batch", StopKeepsMirrored,
-			[]string{"B/t-0@b0 was cut to 2 by the stop and lost 2@0 (record 7/3), which stood below its high watermark 3"},
+			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, record 7/3); the batch was " +
+				"below the high watermark 3 and not part of an open transaction"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				dirtyCut(b)
@@ -111,9 +112,9 @@ func TestStopKeepsWhatAResetClosed(t *testing.T) {
 		dirtyCut(b)
 		with := topology
 		with.ResetClosesTransactions = closes
-		want := "lost 4@0:reset"
+		want := "lost offset 4 (leader epoch 0, reset marker)"
 		if closes {
-			want = "lost 2-3@0"
+			want = "lost offsets 2-3 (leader epoch 0, record 7/3)"
 		}
 		s, err := NewSuite(with)
 		if err != nil {

@@ -106,7 +106,7 @@ func (r *Reporter) choose(ids []string) error {
 			for i := range property.Table {
 				all = append(all, property.Table[i].ID)
 			}
-			return fmt.Errorf("no property is called %q; there are %s", name, strings.Join(all, ", "))
+			return fmt.Errorf("unknown property %q; valid properties: %s", name, strings.Join(all, ", "))
 		}
 	}
 	return nil

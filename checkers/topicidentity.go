@@ -83,10 +83,10 @@ func (*topicIdentity) elsewhere(l *Ledger, pt *ledger.Part, from id.Cluster, e *
 			continue
 		}
 		where := l.Where(x, from)
-		fact := ledger.Contents(e.Batch) + " is of " + where
-		r.Violated(TopicIdentity, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Contents(e.Batch)+", which is of "+where+
-			", a topic of another id ("+ledger.Num(int64(x.ID.Topic))+", not "+ledger.Num(int64(pt.ID.Topic))+")", fact,
-			l.Replica(pt, e.Node)+" appended it", 0, e))
+		fact := "the batch at " + ledger.Contents(e.Batch) + " belongs to " + where
+		r.Violated(TopicIdentity, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Contents(e.Batch)+" from "+where+
+			", which has a different topic id ("+ledger.Num(int64(x.ID.Topic))+", not "+ledger.Num(int64(pt.ID.Topic))+")", fact,
+			l.Replica(pt, e.Node)+" appended that batch", 0, e))
 		return
 	}
 }

@@ -117,19 +117,23 @@ func TestIsolationDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []defect{
-		{"a record of an aborted transaction", TransactionIsolation, []string{"r1 read offsets 0 to 6 of A/t-0@a0",
-			"3@0 (record 7/3), which it was given, is of the transaction of producer 6, epoch 0, from offset 3, which is aborted"},
+		{"a record of an aborted transaction", TransactionIsolation, []string{"r1 read offsets 0 to 6 of A/t-0 on a0",
+			"the batch at offset 3 (leader epoch 0, record 7/3) was delivered and belongs to the transaction of producer 6 (epoch " +
+				"0, first offset 3), which is aborted"},
 			read(0, 6, 0, 1, 3, 5)},
-		{"a record of an open transaction", TransactionIsolation, []string{"the last stable offset was 6 when a0 answered",
-			"the transaction of producer 7, epoch 0, from offset 6 was open", "it read up to 7"}, read(0, 7, 0, 1, 5, 6)},
+		{"a record of an open transaction", TransactionIsolation, []string{"the last stable offset was 6 when a0 responded",
+			"because the transaction of producer 7 (epoch 0, first offset 6) was open", "the consumer read up to offset 7"},
+			read(0, 7, 0, 1, 5, 6)},
 		{"a record of a committed transaction is left out", TransactionIsolation,
-			[]string{"1@0 (record 7/2), which it was not given, is of the transaction of producer 5, epoch 0, from offset 0, " +
-				"which is committed"}, read(0, 6, 0, 5)},
+			[]string{"the batch at offset 1 (leader epoch 0, record 7/2) was withheld and belongs to the transaction of producer 5 (epoch 0," +
+				" first offset 0), which is committed"}, read(0, 6, 0, 5)},
 		{"nothing that one transaction explains", TransactionIsolation,
-			[]string{"between 0 and 6 the log holds transactional records"}, read(0, 6, 0, 3)},
-		{"a control batch is given", TransactionIsolation, []string{"has another digest"}, read(0, 6, 0, 1, 2, 5)},
+			[]string{"between offsets 0 and 6 the log holds transactional records"}, read(0, 6, 0, 3)},
+		{"a control batch is given", TransactionIsolation, []string{"the records received differ from the committed records"},
+			read(0, 6, 0, 1, 2, 5)},
 		{"a committed record is skipped", TransactionIsolation,
-			[]string{"its position was 1, where 1@0 (record 7/2) of a committed transaction stands"},
+			[]string{"the consumer was at offset 1 and the log has offset 1 (leader epoch 0, record 7/2) from a committed transaction; the " +
+				"response started at offset 3"},
 			func(*testing.T) []event.Event {
 				b := transactions()
 				b.consumeCommitted(clusterA, 0, 1, 0)
@@ -137,7 +141,7 @@ func TestIsolationDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"open when it was answered, and committed when it arrives", TransactionIsolation,
-			[]string{"the last stable offset was 6 when a0 answered", "it read up to 7"}, func(*testing.T) []event.Event {
+			[]string{"the last stable offset was 6 when a0 responded", "the consumer read up to offset 7"}, func(*testing.T) []event.Event {
 				b := transactions()
 				read := *b.consumeCommitted(clusterA, 5, 7, 5, 6)
 				b.events = b.events[:len(b.events)-1]
@@ -201,8 +205,8 @@ func TestIsolationIsNotExercised(t *testing.T) {
 func TestOpenTransactionDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"left open at the stop", NoOpenTransaction, []string{
-			"STOPPED is stored for B/t-0, with the log end of the stop at 7, and on ISR member b0 " +
-				"the transaction of producer 7, epoch 0, from offset 6 is open"},
+			"B/t-0 is STOPPED at offset 7, but on ISR member b0 the transaction of producer 7 (epoch 0, first offset 6) is still " +
+				"open"},
 			func(*testing.T) []event.Event {
 				b := mirroredTransactions()
 				b.stopMirror(clusterB)
@@ -231,7 +235,7 @@ func TestOpenTransactionDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"the last stable offset does not pass", NoOpenTransaction, []string{
-			"the last stable offset of B/t-0@b0 is 5, 200s after STOPPED was stored, and has not passed the stop at 8"},
+			"the last stable offset of B/t-0 on b0 is still 5, 200s after STOPPED was stored; it should have reached offset 8"},
 			func(*testing.T) []event.Event {
 				b := mirroredTransactions()
 				b.stopWith(clusterB, b.abortByStop(clusterB, 7))

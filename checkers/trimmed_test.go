@@ -52,17 +52,20 @@ func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 	}
 	b := passedBy(5)
 	s := judge(t, b.events)
-	wantViolated(t, s, ExactCut.String(), "alignment has left too high a log start: A/t-0@a0 begins at 5, and has never held 4@1",
-		"which B/t-0@b0 has")
+	wantViolated(t, s, ExactCut.String(),
+		"the log start offset is too high after alignment: A/t-0 on a0 starts at offset 5 and never copied offset 4 (leader "+
+			"epoch 1, record 8/4)",
+		"B/t-0 on b0 has that batch")
 	if v := verdictOf(t, s, LossAccounted.String()); v.Status == Violated {
 		t.Errorf("B is in charge and has all, but %v", v.Violations)
 	}
 	b.stopMirror(clusterA)
 	s = judge(t, b.events)
-	wantViolated(t, s, CleanSwitch.String(), "the stop of A/t-0 began clean at offset 7, and lost something: A/t-0@a0 begins at 5",
-		"has never held 4@1")
-	wantViolated(t, s, LossAccounted.String(), "B/t-0 4@1", "is not in the final log of A/t-0@a0, and no failover or retention accounts",
-		"that log begins at 5")
+	wantViolated(t, s, CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 but lost records: A/t-0 on a0 starts at offset 5",
+		"never copied offset 4 (leader epoch 1,")
+	wantViolated(t, s, LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1,",
+		"is missing from the final log of A/t-0 on a0: no failover or retention explains",
+		"that log starts at offset 5")
 	r := s.Ledger().LossReport(t0)
 	if len(r.Unexplained) != 1 || r.Unexplained[0].Offset != 4 || r.Unexplained[0].Cluster != clusterB || len(r.Lost) != 0 {
 		t.Errorf("unexplained are %v and lost %v, want B's record at 4", r.Unexplained, r.Lost)
@@ -89,7 +92,7 @@ func TestStoppedUnalignedAboveWhatTheSourceHas(t *testing.T) {
 		t.Errorf("lost are %v and unexplained %v, want B's record at 4 lost", r.Lost, r.Unexplained)
 	}
 	if f := r.Failovers[1]; f.Common != 3 || f.Boundary != 6 {
-		t.Errorf("in common up to %d, own log end %d, want 3 and 6", f.Common, f.Boundary)
+		t.Errorf("in common up to %d, destination log end %d, want 3 and 6", f.Common, f.Boundary)
 	}
 }
 
@@ -155,14 +158,15 @@ func uncleanlyLost(more func(*builder)) *builder {
 // What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost; what it has never had, it has.
 func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 	v := verdictOf(t, judge(t, uncleanlyLost(func(*builder) {}).events), CleanSwitch.String())
-	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1 took it from that cluster") {
+	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1: the cluster lost the batch") {
 		t.Errorf("%v because %q: %v", v.Status, v.Why, v.Violations)
 	}
 	own := uncleanlyLost(func(b *builder) {
 		b.produce(p2, clusterB, b.data(p2, 1, 8, 0))
 		b.produce(p1, clusterA, b.data(p1, 1, 9, 2))
 	})
-	wantViolated(t, judge(t, own.events), CleanSwitch.String(), "has never held 5@1 (record 8/7), which B/t-0@b0 has")
+	wantViolated(t, judge(t, own.events), CleanSwitch.String(),
+		"A/t-0 on a1 starts at offset 6 and never copied offset 5 (leader epoch 1, record 8/7); B/t-0 on b0 has that batch")
 }
 
 // What a log start has passed is deleted, be it that it comes back in another leader epoch, with the same records at the same

@@ -68,28 +68,30 @@ func (d *defect) run(t *testing.T) {
 
 func TestEpochDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
-		{"batch epoch falls", EpochOrder, []string{"B/t-0@b0 offset 4 has epoch 0 below epoch 1 of offset 3"},
+		{"batch epoch falls", EpochOrder, []string{"B/t-0 on b0 has offset 4 in leader epoch 0, after the higher epoch 1 at offset 3"},
 			func(*testing.T) []event.Event {
 				return rewritten(4, func(b *record.Batch) { b.LeaderEpoch = 0 }, b0)
 			}},
-		{"batch below the log end", EpochOrder, []string{"A/t-0@a0 appended 1@0 below its log end 2"},
+		{"batch below the log end", EpochOrder, []string{"A/t-0 on a0 appended offset 1 (leader epoch 0) below its log end offset 2"},
 			func(t *testing.T) []event.Event {
 				return rewritten(2, func(b *record.Batch) { b.Base, b.Last = 1, 1 }, a0)
 			}},
-		{"cache entry not above the newest", EpochOrder, []string{"A/t-0@a0 has the epoch entry 0→2 after 0→0"},
+		{"cache entry not above the newest", EpochOrder,
+			[]string{"A/t-0 on a0 added the leader epoch cache entry (epoch 0, start offset 2) after (epoch 0, start offset 0)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.on(event.EpochAdded, a0, event.Event{BatchEpoch: 0, Offset: 2, Sequence: 2})
 				return b.events
 			}},
-		{"cache not increasing", EpochOrder, []string{"B/t-0@b0 reports the epoch entry 1→0 after 0→0"},
+		{"cache not increasing", EpochOrder,
+			[]string{"B/t-0 on b0 has the leader epoch cache entry (epoch 1, start offset 0) after (epoch 0, start offset 0)"},
 			func(t *testing.T) []event.Event {
 				return change(t, 0, func(e *event.Event) bool {
 					return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
 				}, func(e *event.Event) { e.Offset = 0 })
 			}},
 		{"cache does not name the epoch", EpochOrder,
-			[]string{"B/t-0@b0 offset 3 has epoch 1, but its leader-epoch cache has the entry 0→0"},
+			[]string{"B/t-0 on b0 has offset 3 in leader epoch 1, but its leader epoch cache has the entry (epoch 0, start offset 0)"},
 			func(t *testing.T) []event.Event {
 				return change(t, 0, func(e *event.Event) bool {
 					return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
@@ -109,7 +111,8 @@ func TestEpochDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"no bump at the stop", EraBoundary,
-			[]string{"B/t-0@b0 offset 3, its first own batch after the stop, has epoch 0, not above epoch 0 of offset 2"},
+			[]string{"B/t-0 on b0 wrote offset 3, its first local batch after the failover, in leader epoch 0, which is not above epoch 0 at" +
+				" offset 2"},
 			func(*testing.T) []event.Event {
 				return rewritten(3, func(b *record.Batch) {
 					if b.Control == record.MirrorPidReset {
@@ -118,7 +121,8 @@ func TestEpochDefectsAreReported(t *testing.T) {
 				}, b0)
 			}},
 		{"two eras with one epoch", EraBoundary,
-			[]string{"A/t-0@a0 offset 5 begins an era with epoch 2, but an earlier era of A has used epochs up to 2"},
+			[]string{"A/t-0 on a0 wrote offset 5, its first batch since becoming writable, in leader epoch 2, but cluster A was writable " +
+				"before and already used epochs up to 2"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p2, clusterB, b.data(p2, 1, 7, 0))
@@ -141,19 +145,20 @@ func TestLogDefectsAreReported(t *testing.T) {
 	mirrorDiffers := func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }
 	for _, d := range []defect{
 		{"follower differs", LogMatching,
-			[]string{"A/t-0@a0 answered A/t-0@a1 at offset 2 without divergence", "A/t-0@a1 has 1@0 (record 99/99)"},
+			[]string{"A/t-0 on a0 reported no divergence to A/t-0 on a1 at fetch offset 2, but their logs differ",
+				"A/t-0 on a1 has offset 1 (leader epoch 0, record 99/99)"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, a1) }},
-		{"ISR member differs", LogMatching, []string{"ISR member A/t-0@a1 differs from leader a0 below its high watermark 2"},
+		{"ISR member differs", LogMatching, []string{"ISR member A/t-0 on a1 differs from leader a0 below the high watermark 2"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, a1) }},
 		{"high watermark over a short follower", LogMatching,
-			[]string{"leader A/t-0@a0 raised its high watermark to 3, but the log of ISR member a1 ends at 2"},
+			[]string{"leader A/t-0 on a0 raised its high watermark to 3, but the log of ISR member a1 ends at offset 2"},
 			func(t *testing.T) []event.Event {
 				return change(t, 0, func(e *event.Event) bool {
 					return e.Kind == event.Appended && e.Node == a1 && e.Offset == 2
 				}, func(e *event.Event) { e.Kind = event.PointReached })
 			}},
 		{"high watermark over a follower that has caught up and is cut", LogMatching,
-			[]string{"leader A/t-0@a0 raised its high watermark to 4, but the log of ISR member a1 ends at 2"},
+			[]string{"leader A/t-0 on a0 raised its high watermark to 4, but the log of ISR member a1 ends at offset 2"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
@@ -169,15 +174,18 @@ func TestLogDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"mirror differs", LogMatching,
-			[]string{"A/t-0@a0 answered B/t-0@b0 at offset 3 without divergence", "B/t-0@b0 has 1@0 (record 99/99)"}, mirrorDiffers},
-		{"replica is not what its events told", LogMatching, []string{"B/t-0@b1 reports log 0 to 4", "with other batches"},
+			[]string{"A/t-0 on a0 reported no divergence to B/t-0 on b0 at fetch offset 3, but their logs differ",
+				"B/t-0 on b0 has offset 1 (leader epoch 0, record 99/99)"}, mirrorDiffers},
+		{"replica is not what its events told", LogMatching, []string{"B/t-0 on b1 reports offsets 0 to 4",
+			"high watermark 4 with different batches"},
 			func(t *testing.T) []event.Event {
 				return change(t, 0, kindOn(event.ReplicaReported, b1), func(e *event.Event) { e.Digest++ })
 			}},
 		{"lag 0 over different logs", Convergence,
-			[]string{"B/t-0@b0 is MIRRORING with lag 0 at 3, but differs from its source A/t-0@a0", "record 99/99"}, mirrorDiffers},
+			[]string{"B/t-0 on b0 is MIRRORING with lag 0 at offset 3, but differs from its source A/t-0 on a0", "record 99/99"}, mirrorDiffers},
 		{"a divergence that leads to nothing", Convergence,
-			[]string{"B/t-0@b0 is MIRRORING at 3, not behind its source A/t-0@a0 at 3, and stays diverged"},
+			[]string{"B/t-0 on b0 is MIRRORING with high watermark 3 and shows no lag behind its source A/t-0 on a0 (high watermark 3), but " +
+				"its fetch at offset 3 keeps diverging"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.fetch(clusterB, true)
@@ -196,16 +204,18 @@ func TestLossesAreReported(t *testing.T) {
 		return b.events
 	}
 	for _, d := range []defect{
-		{"leader cuts an acknowledged batch", Durability, []string{"leader A/t-0@a0 lacks 2@0, acknowledged to p1"}, cutByLeader},
-		{"lost write", LinearizableLog, []string{"lost write: leader A/t-0@a0 lacks 2@0"}, cutByLeader},
-		{"clean election of a short replica", Durability, []string{"leader A/t-0@a1 lacks 2@0"},
+		{"leader cuts an acknowledged batch", Durability,
+			[]string{"leader A/t-0 on a0 is missing the batch at offset 2 (leader epoch 0), which was acknowledged to p1 with acks=all"},
+			cutByLeader},
+		{"lost write", LinearizableLog, []string{"lost write: leader A/t-0 on a0 is missing the batch at offset 2 (leader epoch 0)"}, cutByLeader},
+		{"clean election of a short replica", Durability, []string{"leader A/t-0 on a1 is missing the batch at offset 2 (leader epoch 0)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.truncate(a1, 2, event.Diverged)
 				b.elect(clusterA, a1, event.CleanElection)
 				return b.events
 			}},
-		{"lost at the end", Durability, []string{"leader A/t-0@a1 lacks 2@0"},
+		{"lost at the end", Durability, []string{"leader A/t-0 on a1 is missing the batch at offset 2 (leader epoch 0)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.truncate(a1, 2, event.Diverged)
@@ -214,10 +224,12 @@ func TestLossesAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"acknowledged and gone without a line", LossAccounted,
-			[]string{"A/t-0 1@0 (record 7/2), acknowledged to p1, is not in the final log of B/t-0@b0"},
+			[]string{"A/t-0 acknowledged offset 1 (leader epoch 0, record 7/2) to p1, but the batch is missing from the final log of B/t-0 " +
+				"on b0"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
 		{"listed but not gone", LossAccounted,
-			[]string{"the loss report lists A/t-0 3@0 (record 7/4) as lost, but it stands in the final log of B/t-0@b0"},
+			[]string{"the loss report lists A/t-0 offset 3 (leader epoch 0, record 7/4) as lost, but the batch is in the final log of B/t-0 " +
+				"on b0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -250,18 +262,23 @@ func TestProduceDefectsAreReported(t *testing.T) {
 	atZero := answered(0, func(e *event.Event) { e.Offset = 0 })
 	for _, d := range []defect{
 		{"below the log end", AckOffset,
-			[]string{"B/t-0@b0 acknowledged a batch of p2 at offset 0, below the log end 4 at its first send"}, atZero},
-		{"where it was never appended", AckOffset, []string{"at offset 9, where it was never appended: it was appended at 4@1"},
+			[]string{"B/t-0 on b0 acknowledged a batch from p2 at offset 0, but the log end offset was already 4 when the batch was first " +
+				"sent"}, atZero},
+		{"where it was never appended", AckOffset,
+			[]string{"B/t-0 on b0 acknowledged a batch from p2 (producer 7, sequence 0) at offset 9, but it was appended at offset 4 (leader" +
+				" epoch 1)"},
 			answered(0, func(e *event.Event) { e.Offset = 9 })},
 		{"inconsistent offset", LinearizableLog, []string{"inconsistent offset", "at offset 9"},
 			answered(0, func(e *event.Event) { e.Offset = 9 })},
-		{"stands twice", AckOffset, []string{"B/t-0@b0 holds one batch of producer 7, sequence 0, at offset 4 and again at 6"}, twice},
-		{"duplicate", LinearizableLog, []string{"duplicate: B/t-0@b0", "at offset 4 and again at 6"}, twice},
+		{"stands twice", AckOffset, []string{"B/t-0 on b0 stored the same batch twice: producer 7, sequence 0, at offset 4 and again at 6"}, twice},
+		{"duplicate", LinearizableLog, []string{"duplicate: B/t-0 on b0", "at offset 4 and again at 6"}, twice},
 		{"fresh producer stored twice", FreshProducer, []string{"at offset 4 and again at 6"}, twice},
 		{"fresh producer deduplicated against the past", FreshProducer,
-			[]string{"producer 7 started at sequence 0 after the reset at 3 of B/t-0, but was acknowledged at offset 0"}, atZero},
+			[]string{"producer 7 started at sequence 0 after the reset marker at offset 3 of B/t-0, but its batch was acknowledged at offset" +
+				" 0 without being stored there"}, atZero},
 		{"fresh producer refused", FreshProducer,
-			[]string{"producer 7 started at sequence 0 after the reset at 3 of B/t-0, but b0 refused it with error code 14"},
+			[]string{"producer 7 started at sequence 0 after the reset marker at offset 3 of B/t-0, but b0 rejected its batch with " +
+				"OUT_OF_ORDER_SEQUENCE_NUMBER"},
 			func(t *testing.T) []event.Event {
 				b := stopped()
 				op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), codes.AcksAll)
@@ -269,7 +286,7 @@ func TestProduceDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"against real time", LinearizableLog,
-			[]string{"A/t-0 acknowledged offset 1 to p2, but an append that ends at 3 had been acknowledged before"},
+			[]string{"A/t-0 acknowledged offset 1 to p2, but an append ending at offset 3 was acknowledged before this one was sent"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				op := b.call(p2, clusterA, b.logs[a0][1], codes.AcksAll)
@@ -284,13 +301,15 @@ func TestProduceDefectsAreReported(t *testing.T) {
 func TestReadOnlyDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"append while mirroring", ReadOnly,
-			[]string{"B/t-0@b0 appended client batch 3@0", "(wanted: mirroring) and has read MIRRORING last"},
+			[]string{"B/t-0 on b0 accepted a client write at offset 3 (leader epoch 0)",
+				"although the broker knows that the topic is mirrored (desired state: mirroring) and last read the state MIRRORING"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.append(b0, b.data(p2, 1, -1, -1), event.FromClient)
 				return b.events
 			}},
-		{"append before the state is read", ReadOnly, []string{"B/t-0@b1 appended client batch 4@2", "has not read its mirror state"},
+		{"append before the state is read", ReadOnly, []string{"B/t-0 on b1 accepted a client write at offset 4 (leader epoch 2)",
+			"although the broker knows that the topic is mirrored (desired state: stopped) and has not read the mirror state"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.elect(clusterB, b1, event.CleanElection)
@@ -298,7 +317,7 @@ func TestReadOnlyDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"acknowledged between PREPARING and STOPPED", ReadOnly,
-			[]string{"B/t-0 acknowledged offset 3 to p2 with acks=all", "after PREPARING was stored and before STOPPED"},
+			[]string{"B/t-0 acknowledged offset 3 to p2 with acks=all", "between PREPARING and STOPPED"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				for i := range b.events {
@@ -320,16 +339,16 @@ func TestProducerDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"an entry is left after the reset", ProducerReset,
-			[]string{"B/t-0@b1 still holds 1 producer entries after the reset at offset 3"},
+			[]string{"B/t-0 on b1 still has 1 producer state entry after the reset marker at offset 3"},
 			func(t *testing.T) []event.Event {
 				return change(t, 0, kindOn(event.ProducersReset, b1), func(e *event.Event) { e.Sequence = 1 })
 			}},
 		{"an entry from below the reset", ProducerReset,
-			[]string{"B/t-0@b1 has its log end at 5, above the reset at 3, and holds an entry of producer 7"},
+			[]string{"B/t-0 on b1 has log end offset 5, past the reset marker at offset 3, but still has state for producer 7"},
 			entry(func(e *event.Event) { e.End = 2 })},
-		{"another last sequence", ProducerReset, []string{"B/t-0@b1", "last sequence 0, but reports epoch 0, last sequence 5"},
+		{"another last sequence", ProducerReset, []string{"B/t-0 on b1", "last sequence 0, but its producer state has epoch 0, last sequence 5"},
 			entry(func(e *event.Event) { e.Sequence = 5 })},
-		{"no entry of a producer", ProducerReset, []string{"B/t-0@b1", "but reports no entry of it"},
+		{"no entry of a producer", ProducerReset, []string{"B/t-0 on b1", "but its producer state has no entry for that producer"},
 			entry(func(e *event.Event) { e.ProducerID = 8 })},
 	} {
 		t.Run(d.name, d.run)
@@ -343,13 +362,14 @@ func TestStateDefectsAreReported(t *testing.T) {
 		b.on(kind+1, b1, x)
 	}
 	for _, d := range []defect{
-		{"illegal edge", LegalState, []string{"B/t-0: coordinator b1 stored the illegal edge MIRRORING → PREPARING for b0"},
+		{"illegal edge", LegalState,
+			[]string{"B/t-0: coordinator b1 stored the illegal transition MIRRORING → PREPARING, requested by b0 in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.store(clusterB, record.Preparing)
 				return b.events
 			}},
-		{"stale read", LegalState, []string{"B/t-0: b0 was told that the state is PREPARING#1", "it was STOPPED#4"},
+		{"stale read", LegalState, []string{"B/t-0: b0 read the mirror state PREPARING#1, but during the read the stored state was only ever STOPPED#4", "but during the read the stored state was only ever STOPPED#4"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.state[clusterB], b.version[clusterB] = record.Preparing, 1
@@ -357,19 +377,21 @@ func TestStateDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"state of an older leader", LegalState,
-			[]string{"B/t-0: a write of MIRRORING by leader epoch 0 took effect at coordinator b1 after one of leader epoch 1"},
+			[]string{"B/t-0: a stale write of MIRRORING from leader epoch 0 took effect at coordinator b1 after a write from leader epoch 1"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				commit(b, event.StateStored, 0)
 				return b.events
 			}},
-		{"position of an older leader", LegalState, []string{"a write of position epoch 4 by leader epoch 0 took effect"},
+		{"position of an older leader", LegalState,
+			[]string{"a stale write of last mirrored epoch 4 from leader epoch 0 took effect at coordinator b1 after a write from leader " +
+				"epoch 1"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				commit(b, event.PositionStored, 0)
 				return b.events
 			}},
-		{"assertion", Assertion, []string{"an assertion of the model fired on b0"},
+		{"assertion", Assertion, []string{"a model assertion failed on b0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.emit(event.Event{Kind: event.Asserted, Node: b0})
@@ -394,11 +416,12 @@ func TestReadDefectsAreReported(t *testing.T) {
 	}
 	none := func(*event.Event) {}
 	for _, d := range []defect{
-		{"unseen", LinearizableLog, []string{"unseen: r1 read offsets 4 to 6 of B/t-0@b0"},
+		{"unseen", LinearizableLog, []string{"unseen: r1 read offsets 4 to 6 of B/t-0 on b0"},
 			reading(4, func(e *event.Event) { e.Digest++ })},
-		{"poll skip", LinearizableLog, []string{"poll skip: r1 read offsets 5 to 6", "its position was 4, where 4@1 stands"},
+		{"poll skip", LinearizableLog, []string{"poll skip: r1 read offsets 5 to 6",
+			"the consumer was at offset 4 and the log has offset 4 (leader epoch 1)"},
 			reading(5, none)},
-		{"non-monotonic poll", LinearizableLog, []string{"non-monotonic poll: r1 read offsets 3 to 6", "its position was 4"},
+		{"non-monotonic poll", LinearizableLog, []string{"non-monotonic poll: r1 read offsets 3 to 6", "the consumer was at offset 4"},
 			reading(3, none)},
 		{"unstable read", LinearizableLog, []string{"unstable read: r1", "the high watermark is 6"},
 			reading(4, func(e *event.Event) { e.End = 7 })},

@@ -72,9 +72,9 @@ func (c *oneWritableSide) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, e *ev
 		return
 	}
 	c.seen[k] = true
-	fact1 := l.Where(pt, cl) + " is a mirror of " + l.Topology.Names.Cluster(other) + ", where " + l.Name(pt.In[other].Leader) +
-		" takes client writes"
-	fact2 := l.Name(cp.Leader) + " takes client writes in leader epoch " + ledger.Num(int64(cp.LeaderEpoch))
-	r.Violated(OneWritableSide, ledger.Complaint(fact1+"; but "+l.Replica(pt, cp.Leader)+" takes them too, in leader epoch "+
+	fact1 := l.Where(pt, cl) + " mirrors cluster " + l.Topology.Names.Cluster(other) + ", where " + l.Name(pt.In[other].Leader) +
+		" accepts client writes"
+	fact2 := l.Name(cp.Leader) + " accepts client writes in leader epoch " + ledger.Num(int64(cp.LeaderEpoch))
+	r.Violated(OneWritableSide, ledger.Complaint(fact1+", but "+l.Replica(pt, cp.Leader)+" also accepts them, in leader epoch "+
 		ledger.Num(int64(cp.LeaderEpoch)), fact1, fact2, cp.Began, e))
 }

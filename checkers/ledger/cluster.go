@@ -132,7 +132,7 @@ func (cp *ClusterPart) darken(n id.Node, index uint64) {
 	}
 	cp.dark = cp.dark.With(n)
 	if cp.ISR&^cp.dark == 0 {
-		cp.beyondBudget(cp.LeaderEpoch+1, "a power loss hit every ISR member at once", index)
+		cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", index)
 	}
 }
 
@@ -219,7 +219,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
 		l.recordHandover(pt, c, stood)
 		if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
-			cp.beyondBudget(cp.LeaderEpoch+1, "a power loss hit every ISR member at once", e.Index)
+			cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", e.Index)
 		}
 		if event.ChangeCause(e.Cause) == event.UncleanElection {
 			cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)

@@ -33,13 +33,13 @@ func (l *Ledger) Afflicted(pt *Part, c id.Cluster, core id.Set) string {
 	case from.corrupt > 0:
 		return "has a corrupt batch at its source"
 	case !from.Registered:
-		return "has lost its source's topic"
+		return "mirrors a topic that the source has deleted"
 	case l.failed(pt, c) && why != record.CorruptBatch && why != record.SourceDeleted:
 		return "is FAILED: " + why.String()
 	case l.awaitsReplica(Task{Pt: pt, Cp: cp, Cluster: c}, core):
-		return "waits for a replica that is down for good"
+		return "is waiting for a replica that is permanently down"
 	case l.awaitsChain(Task{Pt: pt, Cp: cp, Cluster: c}, core):
-		return "waits for a lost cluster from which its source mirrors it, to tell that the chain is no loop"
+		return "is waiting for a lost upstream cluster to rule out a mirror loop"
 	case cp.State == record.Mirroring && !l.hears(pt, c):
 		return l.withoutCoordinator(c, core)
 	}
@@ -58,7 +58,7 @@ func (l *Ledger) withoutCoordinator(c id.Cluster, core id.Set) string {
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
 		if cp := pt.In[c]; l.Topics[pt.Topic].Offsets && cp.Registered && !core.Has(cp.Leader) {
-			return "waits for the leader of " + l.Where(pt, c) + ", to lower the offsets above its end"
+			return "is waiting for a leader of " + l.Where(pt, c) + " to lower group offsets that are above its log end offset"
 		}
 	}
 	return ""
@@ -84,7 +84,8 @@ func (l *Ledger) infected(t Task, core id.Set) (string, [2]string) {
 	fact := l.Where(other, t.Cluster) + " " + why
 	if l.failed(t.Pt, t.Cluster) {
 		reason := l.refused(t.Pt, t.Cluster).String()
-		return "is FAILED: " + reason + ", with which its source has nothing to do, while " + fact, [2]string{fact, "it is FAILED: " + reason}
+		return "is FAILED: " + reason + ", which is not true of its own source partition, while " + fact, [2]string{fact,
+			"the partition is FAILED: " + reason}
 	}
 	lags, facts := l.lagging(t)
 	if lags == "" {

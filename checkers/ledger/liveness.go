@@ -192,14 +192,14 @@ func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
 	if s == nil || r.next == s.HighWatermark {
 		return "", [2]string{}, false
 	}
-	facts := [2]string{"the high watermark is " + Num(s.HighWatermark), l.Name(t.client) + " is at " + Num(r.next)}
-	why := "has " + l.Name(t.client) + " at " + Num(r.next) + ", and its high watermark is " + Num(s.HighWatermark)
+	facts := [2]string{"the high watermark is " + Num(s.HighWatermark), l.Name(t.client) + " is at offset " + Num(r.next)}
+	why := "has consumer " + l.Name(t.client) + " stuck at offset " + Num(r.next) + ", with the high watermark at " + Num(s.HighWatermark)
 	if r.next < 0 {
-		why = "has " + l.Name(t.client) + " without a position"
+		why = "has consumer " + l.Name(t.client) + " without a fetch position"
 	}
 	accepted := false
 	if stable := s.LastStable(); r.committed && r.next >= stable {
-		why += "; its last stable offset does not pass: " + Pinned(s, stable)
+		why += "; the last stable offset is stuck because " + Pinned(s, stable)
 		accepted = l.Endless(t, core)
 	}
 	return why, facts, accepted
@@ -227,12 +227,12 @@ func (l *Ledger) Endless(t Task, core id.Set) bool {
 
 func (l *Ledger) unhealed(cp *ClusterPart, core id.Set) (string, [2]string) {
 	if cp.Leader == id.None {
-		return "has no leader, its ISR is" + l.set(cp.ISR),
-			[2]string{"in the core are" + l.set(core), "the metadata log names no leader"}
+		return "has no leader; its ISR is" + l.set(cp.ISR),
+			[2]string{"the live brokers are" + l.set(core), "the metadata log names no leader"}
 	}
 	if out := cp.replicas & core &^ cp.ISR; out != 0 {
-		return "has not" + l.set(out) + " in its ISR, which is" + l.set(cp.ISR),
-			[2]string{"live replicas are" + l.set(cp.replicas&core), "the ISR is" + l.set(cp.ISR)}
+		return "is missing" + l.set(out) + " from its ISR, which is" + l.set(cp.ISR),
+			[2]string{"the live replicas are" + l.set(cp.replicas&core), "the ISR is" + l.set(cp.ISR)}
 	}
 	return "", [2]string{}
 }
@@ -260,11 +260,11 @@ func (l *Ledger) unreached(t Task, desired record.Desired) (string, [2]string) {
 	if state == want || l.refused(t.Pt, t.Cluster) != record.NoReason {
 		return "", [2]string{}
 	}
-	facts := [2]string{"wanted is " + want.String(), "committed is " + state.String()}
+	facts := [2]string{"the desired state is " + want.String(), "the committed state is " + state.Name(l.Topology.Names)}
 	if state == record.Failed {
-		return "is FAILED without a reason, wanted is " + want.String(), facts
+		return "is FAILED with no recorded error instead of " + want.String(), facts
 	}
-	return "is " + state.String() + ", wanted is " + want.String(), facts
+	return "is " + state.Name(l.Topology.Names) + " instead of " + want.String(), facts
 }
 
 // groundless tells of a partition that is FAILED for good because its source has no last mirrored position: that is to save its
@@ -279,8 +279,8 @@ func (l *Ledger) groundless(t Task) (string, [2]string) {
 			return "", [2]string{}
 		}
 	}
-	return "is FAILED, as " + t.Cp.Failure.reason.String() + ", but its own log holds no record that a copy would replace",
-		[2]string{"it is FAILED for good: " + t.Cp.Failure.reason.String(), "its log holds nothing but what stops append"}
+	return "is FAILED because " + t.Cp.Failure.reason.String() + ", although its log has no records that mirroring could overwrite",
+		[2]string{"the partition is permanently FAILED: " + t.Cp.Failure.reason.String(), "its log has only markers written by earlier stops"}
 }
 
 // stuck tells of a partition that is FAILED for good and has no sure way out: it is not tried again, a recovery brings it back to a
@@ -293,18 +293,18 @@ func (l *Ledger) stuck(t Task) (string, [2]string) {
 	if t.Cp.Failure.reason == record.SourceDiverged { // the log was truncated before it failed, so a recovery succeeds
 		return "", [2]string{}
 	}
-	return "is FAILED for good, as " + t.Cp.Failure.reason.String() + ", and has no sure way out: a stop is refused there",
-		[2]string{"it is not tried again: " + t.Cp.Failure.reason.String(), "a stop is accepted in other states only"}
+	return "is permanently FAILED because " + t.Cp.Failure.reason.String() + ", and cannot be stopped in that state",
+		[2]string{"the failure is not retried: " + t.Cp.Failure.reason.String(), "a stop is rejected while the partition is FAILED"}
 }
 
 // lagging holds the destination against its source as it is, not only against what the destination has heard last: that
 // is 0 as long as nothing is heard.
 func (l *Ledger) lagging(t Task) (string, [2]string) {
-	facts := [2]string{"it is to be mirroring", ""}
+	facts := [2]string{"the partition should be mirroring", ""}
 	lag, known := l.Lag(t.Cluster, t.Pt.ID)
 	if !known {
 		facts[1] = "its lag is unknown"
-		return "has not heard its source in leader epoch " + Num(int64(t.Cp.LeaderEpoch)), facts
+		return "has had no fetch response from its source in leader epoch " + Num(int64(t.Cp.LeaderEpoch)), facts
 	}
 	source := l.SourceCluster(t.Cluster, l.Topics[t.Pt.Topic].Mirror[t.Cluster])
 	if source != NoCluster {
@@ -320,17 +320,17 @@ func (l *Ledger) lagging(t Task) (string, [2]string) {
 }
 
 func (l *Ledger) readOnlyStill(t Task) (string, [2]string) {
-	s, wanted := l.LeaderLog(t.Pt, t.Cluster), "to be stopped"
+	s, wanted := l.LeaderLog(t.Pt, t.Cluster), "stopped"
 	takes := s != nil && s.writable && t.Cp.Current(t.Cp.Leader, s)
 	if l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantNone {
-		takes, wanted = l.PartWritable(t.Pt, t.Cluster), "to be a plain topic"
+		takes, wanted = l.PartWritable(t.Pt, t.Cluster), "an ordinary topic"
 	}
 	if takes {
 		return "", [2]string{}
 	}
-	leader := "nobody leads"
+	leader := "there is no leader"
 	if t.Cp.Leader != id.None {
-		leader = l.Name(t.Cp.Leader) + " leads in epoch " + Num(int64(t.Cp.LeaderEpoch)) + " and takes no writes"
+		leader = l.Name(t.Cp.Leader) + " is the leader in epoch " + Num(int64(t.Cp.LeaderEpoch)) + " and rejects writes"
 	}
-	return "is " + wanted + " and is not writable: " + leader, [2]string{"it is " + wanted, leader}
+	return "should be " + wanted + " but is not writable: " + leader, [2]string{"the partition should be " + wanted, leader}
 }

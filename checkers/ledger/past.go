@@ -216,7 +216,7 @@ func (l *Ledger) TransactionExcuse(c id.Cluster) string {
 func (l *Ledger) excuseOf(c id.Cluster, is func(*Topic) bool) string {
 	for _, pt := range l.Parts {
 		if is(l.Topics[pt.Topic]) && pt.In[c].Excuse != "" {
-			return pt.In[c].Excuse + " of " + l.Where(pt, c)
+			return pt.In[c].Excuse + " in " + l.Where(pt, c)
 		}
 	}
 	return ""

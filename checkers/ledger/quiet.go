@@ -12,7 +12,7 @@ import (
 func (l *Ledger) Quiet() (bool, string) {
 	for n, k := range l.Clients {
 		if k != nil && k.Called > k.Returned {
-			return false, "an operation of " + l.Name(id.Node(n)) + " has not returned"
+			return false, "a request from " + l.Name(id.Node(n)) + " is still in flight"
 		}
 	}
 	for _, x := range l.Index {
@@ -36,17 +36,17 @@ func (l *Ledger) unsettled(pt *Part, cp *ClusterPart, c id.Cluster) string {
 	}
 	s := l.LeaderLog(pt, c)
 	if !cp.Current(cp.Leader, s) {
-		return "waits for " + l.Name(cp.Leader) + " to take the leadership of epoch " + Num(int64(cp.LeaderEpoch))
+		return "is waiting for " + l.Name(cp.Leader) + " to become leader in epoch " + Num(int64(cp.LeaderEpoch))
 	}
 	if s.HighWatermark != s.End {
-		return "has high watermark " + Num(s.HighWatermark) + " below the log end " + Num(s.End)
+		return "has high watermark " + Num(s.HighWatermark) + ", below the log end offset " + Num(s.End)
 	}
 	for n, r := range pt.Replicas {
 		if !cp.ISR.Has(id.Node(n)) || l.Nodes[n].Down {
 			continue
 		}
 		if r == nil || r.End != s.End || r.HighWatermark != s.End {
-			return "waits for " + l.Name(id.Node(n)) + " to follow to " + Num(s.End)
+			return "is waiting for " + l.Name(id.Node(n)) + " to catch up to offset " + Num(s.End)
 		}
 	}
 	return l.unfinished(pt, cp, c)
@@ -66,19 +66,19 @@ func (l *Ledger) unfinished(pt *Part, cp *ClusterPart, c id.Cluster) string {
 		want = record.Stopped
 	}
 	if cp.State != want {
-		return "is " + cp.State.String() + ", wanted is " + want.String()
+		return "is " + cp.State.Name(l.Topology.Names) + " instead of " + want.String()
 	}
 	if want == record.Mirroring {
 		lag, known := l.Lag(c, pt.ID)
 		if !known {
-			return "has not heard its source yet"
+			return "has had no fetch response from its source yet"
 		}
 		if lag != 0 {
 			return "has lag " + Num(lag)
 		}
 	}
 	if want == record.Stopped && !l.LeaderLog(pt, c).writable {
-		return "is STOPPED, but its leader does not take writes yet"
+		return "is STOPPED, but its leader does not accept writes yet"
 	}
 	return ""
 }

@@ -13,15 +13,15 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 	dst = append(dst, "partition "+names.Partition(r.Partition)...)
 	switch {
 	case r.Decided && r.Authority == NoCluster:
-		dst = append(dst, ": no cluster is in charge, the topic was deleted\n"...)
+		dst = append(dst, ": no active cluster, the topic was deleted\n"...)
 	case r.Decided:
-		dst = append(dst, ": "+names.Cluster(r.Authority)+" is in charge\n"...)
+		dst = append(dst, ": "+names.Cluster(r.Authority)+" is the active cluster\n"...)
 	case r.empty():
-		return append(dst, ": no stop was completed\n"...)
+		return append(dst, ": no failover completed\n"...)
 	case r.Authority == NoCluster:
-		dst = append(dst, ": no stop was completed\n"...)
+		dst = append(dst, ": no failover completed\n"...)
 	default:
-		dst = append(dst, ": no stop was completed, "+names.Cluster(r.Authority)+" was the source first\n"...)
+		dst = append(dst, ": no failover completed, "+names.Cluster(r.Authority)+" was the original source\n"...)
 	}
 	for i := range r.Failovers {
 		dst = r.Failovers[i].appendText(dst, names)
@@ -30,7 +30,7 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 		dst = r.Alignments[i].appendText(dst, names)
 	}
 	if r.BothWritable > 0 {
-		dst = append(dst, "  both sides were writable for "+SpellAge(r.BothWritable)+"\n"...)
+		dst = append(dst, "  both clusters were writable for "+SpellAge(r.BothWritable)+"\n"...)
 	}
 	for _, h := range r.headings() {
 		if len(h.records) == 0 {
@@ -42,13 +42,13 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 		}
 	}
 	if r.empty() {
-		dst = append(dst, "  nothing is lost\n"...)
+		dst = append(dst, "  no records lost\n"...)
 	} else {
 		dst = r.appendTransactions(dst, names)
 	}
 	for _, g := range r.Groups {
 		dst = append(dst, "  group "+names.Node(g.Group)+" on "+names.Cluster(g.Cluster)+": "+Several(g.Again, "record", "records")+" read again, "+
-			Num(g.PassedOver)+" passed over\n"...)
+			Num(g.PassedOver)+" skipped\n"...)
 	}
 	return dst
 }
@@ -57,18 +57,18 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 func (r *LossReport) appendTransactions(dst []byte, names *id.Names) []byte {
 	dst = r.appendTurned(dst, names)
 	if n := len(r.Hanging); n > 0 {
-		dst = append(dst, "  hanging: "+Several(n, "transaction", "transactions")+" that no coordinator is going to end\n"...)
+		dst = append(dst, "  hanging: "+Several(n, "transaction", "transactions")+" that no coordinator will end\n"...)
 	}
 	for _, x := range r.Hanging {
 		dst = append(dst, "    "+names.Cluster(x.Cluster)+" "+names.Partition(r.Partition)+" producer "+Num(x.ProducerID)+" epoch "+
-			Num(int64(x.Epoch))+" from "+Num(x.First)+", for "+SpellAge(x.Age)+"\n"...)
+			Num(int64(x.Epoch))+" from offset "+Num(x.First)+", open for "+SpellAge(x.Age)+"\n"...)
 	}
 	if n := len(r.Duplicates); n > 0 {
-		dst = append(dst, "  duplicates: "+Several(n, "record", "records")+" that "+Noun(n, "stands", "stand")+" on both sides of a producer reset\n"...)
+		dst = append(dst, "  duplicates: "+Several(n, "record", "records")+" stored both before and after a reset marker\n"...)
 	}
 	for _, x := range r.Duplicates {
 		dst = append(dst, "    "+names.Cluster(x.Cluster)+" record "+strconv.FormatUint(x.Key, 10)+"/"+
-			strconv.FormatUint(x.Value, 10)+" at "+Num(x.First)+" and "+Num(x.Second)+"\n"...)
+			strconv.FormatUint(x.Value, 10)+" at offsets "+Num(x.First)+" and "+Num(x.Second)+"\n"...)
 	}
 	return dst
 }
@@ -77,7 +77,7 @@ func (r *LossReport) appendTransactions(dst []byte, names *id.Names) []byte {
 func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 	own := slices.DeleteFunc(slices.Clone(r.Turned), func(x TurnedTransaction) bool { return x.Source != x.Destination })
 	if n := len(r.Turned) - len(own); n > 0 {
-		dst = append(dst, "  turned round: "+Several(n, "transaction", "transactions")+" committed at the source, and aborted by the stop\n"...)
+		dst = append(dst, "  reversed: "+Several(n, "transaction", "transactions")+" committed at the source but aborted by the failover\n"...)
 	}
 	for _, x := range r.Turned {
 		if x.Source != x.Destination {
@@ -85,8 +85,8 @@ func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 		}
 	}
 	if n := len(own); n > 0 {
-		dst = append(dst, "  turned round: "+Several(n, "transaction", "transactions")+" of the cluster's own, which its coordinator "+
-			"committed, and aborted by the stop\n"...)
+		dst = append(dst, "  reversed: "+Several(n, "transaction", "transactions")+
+			" committed by this cluster's own coordinator but aborted by the failover\n"...)
 	}
 	for i := range own {
 		dst = append(dst, "    "+own[i].text(names)+"\n"...)
@@ -96,8 +96,9 @@ func (r *LossReport) appendTurned(dst []byte, names *id.Names) []byte {
 
 // text is the transaction as it stands where the stop has aborted it.
 func (x *TurnedTransaction) text(names *id.Names) string {
-	return names.Cluster(x.Destination) + " producer " + Num(x.ProducerID) + " epoch " + Num(int64(x.Epoch)) + " from " + Num(x.First) + ": " +
-		Several(x.Records, "record", "records") + ", aborted at " + Num(x.Abort)
+	return names.Cluster(x.Destination) + " producer " + Num(x.ProducerID) + " epoch " + Num(int64(x.Epoch)) + " from offset " +
+		Num(x.First) + ": " +
+		Several(x.Records, "record", "records") + ", aborted at offset " + Num(x.Abort)
 }
 
 // SpellAge is a time in whole milliseconds.
@@ -110,14 +111,14 @@ type heading struct {
 
 func (r *LossReport) headings() []heading {
 	return []heading{
-		{"lost", "not mirrored when the failover's stop began", r.Lost},
-		{"after", "taken by the old source after the failover, and still there only", r.After},
-		{"cut-by-stop", "cut by the stop, to the last stable offset", r.CutByStop},
-		{"discarded", "cut when the log was aligned, and the new source does not have them", r.Discarded},
-		{"trimmed", "cut, and below the log start of the new source", r.Trimmed},
-		{"unexplained", "truncated, compacted in favour of a truncated record, or below the log start, and no failover or retention accounts for it", r.Unexplained},
-		{"followed", "cut from a mirror's copy, because the source did not have them any more", r.Followed},
-		{"copied again", "cut, and the new source or the cluster in charge has it", r.Recopied},
+		{"lost", "not yet mirrored when the failover began", r.Lost},
+		{"after", "written to the old source after the failover and stored only there", r.After},
+		{"cut-by-stop", "removed when the failover truncated to the last stable offset", r.CutByStop},
+		{"discarded", "truncated during alignment and missing from the new source", r.Discarded},
+		{"trimmed", "truncated, and below the new source's log start offset", r.Trimmed},
+		{"unexplained", "truncated, compacted in favour of a truncated record, or below the log start offset, with no failover or retention to explain it", r.Unexplained},
+		{"followed", "truncated from the destination to match the source", r.Followed},
+		{"copied again", "truncated, but still on the new source or the active cluster", r.Recopied},
 	}
 }
 
@@ -133,22 +134,22 @@ func (r *LossReport) empty() bool {
 func (f *Failover) appendText(dst []byte, names *id.Names) []byte {
 	dst = append(dst, "  failover "...)
 	dst = append(dst, clusterName(f.Source, names)+" -> "+names.Cluster(f.Destination)+" by mirror "+
-		names.Mirror(f.Mirror)+": mirrored up to "...)
+		names.Mirror(f.Mirror)+": mirrored up to offset "...)
 	dst = strconv.AppendInt(dst, f.Common, 10)
 	if f.Common != f.Boundary {
-		dst = strconv.AppendInt(append(dst, ", own log end "...), f.Boundary, 10)
+		dst = strconv.AppendInt(append(dst, ", destination log end "...), f.Boundary, 10)
 	}
 	if f.SourceEnd < 0 {
-		dst = append(dst, ", source end unknown"...)
+		dst = append(dst, ", source log end unknown"...)
 	} else {
-		dst = strconv.AppendInt(append(dst, ", source end "...), f.SourceEnd, 10)
+		dst = strconv.AppendInt(append(dst, ", source log end "...), f.SourceEnd, 10)
 	}
-	dst = strconv.AppendInt(append(dst, ", position epoch "...), int64(f.PositionEpoch), 10)
+	dst = strconv.AppendInt(append(dst, ", LME "...), int64(f.PositionEpoch), 10)
 	if f.SourceDeleted {
 		dst = append(dst, ", the source had deleted the topic"...)
 	}
 	if f.ByDeletion {
-		dst = append(dst, ", and that put "+names.Cluster(f.Destination)+" in charge (source-deleted=stop)"...)
+		dst = append(dst, ", which made "+names.Cluster(f.Destination)+" the active cluster (source-deleted=stop)"...)
 	}
 	if f.Undone {
 		dst = append(dst, ", undone"...)
@@ -160,9 +161,9 @@ func (a *Alignment) appendText(dst []byte, names *id.Names) []byte {
 	dst = append(dst, "  alignment "+names.Cluster(a.Cluster)+" <- "+clusterName(a.Source, names)+" by mirror "+
 		names.Mirror(a.Mirror)+": "...)
 	if !a.Found {
-		return append(dst, "no position, so the log is copied anew\n"...)
+		return append(dst, "no LME, so the log is copied from scratch\n"...)
 	}
-	dst = strconv.AppendInt(append(dst, "position epoch "...), int64(a.Epoch), 10)
+	dst = strconv.AppendInt(append(dst, "LME "...), int64(a.Epoch), 10)
 	return append(dst, '\n')
 }
 

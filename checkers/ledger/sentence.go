@@ -14,9 +14,9 @@ func (l *Ledger) Where(pt *Part, c id.Cluster) string {
 	return l.Topology.Names.Cluster(c) + "/" + l.Topology.Names.Partition(pt.ID)
 }
 
-// Replica is the partition on a node: B/t-0@b1.
+// Replica is the partition on a node: "B/t-0 on b1".
 func (l *Ledger) Replica(pt *Part, n id.Node) string {
-	return l.Where(pt, l.Cluster(n)) + "@" + l.Name(n)
+	return l.Where(pt, l.Cluster(n)) + " on " + l.Name(n)
 }
 
 // Name returns the name of a node.
@@ -25,26 +25,27 @@ func (l *Ledger) Name(n id.Node) string { return l.Topology.Names.Node(n) }
 // Num formats an integer in decimal.
 func Num(n int64) string { return strconv.FormatInt(n, 10) }
 
-// Spell is a batch as log strips write it: 3-4@1, 5@1:reset.
-func Spell(b *record.Batch) string {
-	s := Num(b.Base)
-	if b.Last > b.Base {
-		s += "-" + Num(b.Last)
+// Spell describes a batch: "offsets 3-4 (leader epoch 1)", "offset 5 (leader epoch 1, reset marker)".
+func Spell(b *record.Batch) string { return describeBatch(b, "") }
+
+// Contents is like Spell but adds the key and value of the first record, to tell apart two batches at the same offset.
+func Contents(b *record.Batch) string {
+	if len(b.Records) == 0 {
+		return Spell(b)
 	}
-	s += "@" + Num(int64(b.LeaderEpoch))
-	if b.Control != record.Data {
-		s += ":" + b.Control.String()
-	}
-	return s
+	return describeBatch(b, ", record "+strconv.FormatUint(b.Records[0].Key, 10)+"/"+strconv.FormatUint(b.Records[0].Value, 10))
 }
 
-// Contents is a batch with its first record, so that two at one place can be told apart.
-func Contents(b *record.Batch) string {
-	s := Spell(b)
-	if len(b.Records) > 0 {
-		s += " (record " + strconv.FormatUint(b.Records[0].Key, 10) + "/" + strconv.FormatUint(b.Records[0].Value, 10) + ")"
+func describeBatch(b *record.Batch, detail string) string {
+	s := "offset " + Num(b.Base)
+	if b.Last > b.Base {
+		s = "offsets " + Num(b.Base) + "-" + Num(b.Last)
 	}
-	return s
+	s += " (leader epoch " + Num(int64(b.LeaderEpoch))
+	if b.Control != record.Data {
+		s += ", " + b.Control.String() + " marker"
+	}
+	return s + detail + ")"
 }
 
 // Complaint makes a violation of a sentence, its two facts and the events that show them.
@@ -69,7 +70,7 @@ func (l *Ledger) Difference(pt *Part, a, b id.Node, from, to int64) (string, [2]
 func (l *Ledger) standing(pt *Part, n id.Node, i int, to int64) (string, uint64) {
 	s := pt.Replicas[n]
 	if i >= len(s.Log) || s.Log[i].Batch.Base >= to {
-		return l.Replica(pt, n) + " has nothing more below " + Num(to), 0
+		return l.Replica(pt, n) + " has no further batch below offset " + Num(to), 0
 	}
 	return l.Replica(pt, n) + " has " + Contents(s.Log[i].Batch), s.Log[i].Index
 }

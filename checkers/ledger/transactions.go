@@ -205,7 +205,7 @@ func (s *Shadow) LastStable() int64 {
 
 // SpellTxn is a transaction in words.
 func SpellTxn(x *txn) string {
-	return "the transaction of producer " + Num(x.producer) + ", epoch " + Num(int64(x.epoch)) + ", from offset " + Num(x.First)
+	return "the transaction of producer " + Num(x.producer) + " (epoch " + Num(int64(x.epoch)) + ", first offset " + Num(x.First) + ")"
 }
 
 // Pinned says which transaction keeps the last stable offset of s where it is.
@@ -217,5 +217,5 @@ func Pinned(s *Shadow, stable int64) string {
 			}
 		}
 	}
-	return "what is above was not committed"
+	return "later offsets were not committed"
 }

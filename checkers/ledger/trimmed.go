@@ -86,9 +86,9 @@ func (l *Ledger) RecordsPassedOver(pt *Part, s, o *Shadow) []*record.Batch {
 // BeginsAbove says that the log of node n begins above the batches that it passed over, and node source has them.
 func (l *Ledger) BeginsAbove(pt *Part, n, source id.Node, over []*record.Batch) (words string, facts [2]string) {
 	facts = [2]string{l.Replica(pt, source) + " has " + Contents(over[0]),
-		l.Replica(pt, n) + " begins at " + Num(pt.Replicas[n].Start) + ", and nobody has deleted that"}
-	return l.Replica(pt, n) + " begins at " + Num(pt.Replicas[n].Start) + ", and has never held " + Contents(over[0]) + ", which " +
-		l.Replica(pt, source) + " has and no log start has passed in a log that held it", facts
+		l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + ", although that batch was never deleted"}
+	return l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + " and never copied " + Contents(over[0]) + "; " +
+		l.Replica(pt, source) + " has that batch, and neither retention nor DeleteRecords removed it", facts
 }
 
 // LostHere is the index of the first of the batches passed over that cluster c has not had as its own and lost beyond the budget of

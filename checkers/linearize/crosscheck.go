@@ -107,7 +107,7 @@ func (c *CrossCheck) Verdict(end uint64) (property.Verdict, CrossCounts) {
 	v := property.Verdict{Property: property.Crossed.String(), Occasions: counts.Windows, Count: uint64(len(anomalies))}
 	for _, a := range anomalies[:min(len(anomalies), property.KeptViolations)] {
 		v.Violations = append(v.Violations, property.Violation{Sentence: a.Sentence, Events: a.Events,
-			Facts: [2]string{"operations on " + a.Object + " returned", "no order explains what they returned"}})
+			Facts: [2]string{"the operations on " + a.Object + " completed", "no sequential order explains their results"}})
 	}
 	switch {
 	case len(anomalies) > 0:

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -30,7 +29,7 @@ type intentState struct {
 
 func (s intentState) describe(n *id.Names) string {
 	if s.desired == record.WantNone {
-		return "in no mirror"
+		return "not mirrored"
 	}
 	return s.desired.String() + " in mirror " + n.Mirror(s.mirror)
 }
@@ -86,8 +85,8 @@ func (a *requestAct) apply(s intentState) (intentState, bool) {
 	return s, true
 }
 
-func (a *requestAct) String() string {
-	return "the request for " + a.desired.String() + " by " + a.name + ", answered with error code " + ledger.Num(int64(a.code))
+func (a *requestAct) describe(*id.Names) string {
+	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + codes.Name(a.code)
 }
 
 // intentAct is what the metadata log shows.
@@ -95,7 +94,7 @@ type intentAct struct{ intentState }
 
 func (a *intentAct) apply(s intentState) (intentState, bool) { return s, s == a.intentState }
 
-func (a *intentAct) String() string {
+func (a *intentAct) describe(*id.Names) string {
 	return "the desired state " + a.desired.String() + " in the metadata log"
 }
 
@@ -118,7 +117,7 @@ func (a *commandAct) apply(s intentState) (intentState, bool) {
 	return a.to, s.mirror == a.to.mirror && s.desired != record.WantNone && s.desired != record.WantStopped
 }
 
-func (a *commandAct) String() string { return a.how }
+func (a *commandAct) describe(*id.Names) string { return a.how }
 
 func (c *CrossCheck) intent(cl id.Cluster, t id.Topic) *crossIntent {
 	for _, o := range c.intents {
@@ -208,7 +207,7 @@ func (c *CrossCheck) command(o *crossIntent, e *event.Event) string {
 	case o.value.desired == record.WantNone && asked(codes.APIDeleteMirror):
 		return "the deletion of the mirror"
 	case o.value.desired == record.WantStopped && asked(ActionStop):
-		return "the stop by a pattern"
+		return "the stop by topic pattern"
 	case o.value.desired == record.WantStopped && c.leaderMayStop(o):
 		return "the stop by the partition's leader"
 	}

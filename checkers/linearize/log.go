@@ -69,7 +69,7 @@ type logState struct {
 	hash uint64
 }
 
-func (s logState) describe(*id.Names) string { return "the log ends at " + ledger.Num(s.end) }
+func (s logState) describe(*id.Names) string { return "the log ends at offset " + ledger.Num(s.end) }
 
 func chained(h uint64, base, last int64, crc uint32) uint64 {
 	return event.Mix(event.Mix(event.Mix(h, uint64(base)), uint64(last)), uint64(crc))
@@ -86,8 +86,8 @@ func (a *appendAct) apply(s logState) (logState, bool) {
 	return logState{a.last + 1, chained(s.hash, a.base, a.last, a.crc)}, s.end == a.base
 }
 
-func (a *appendAct) String() string {
-	return "the append of " + a.who + " at offset " + ledger.Num(a.base)
+func (a *appendAct) describe(*id.Names) string {
+	return "the append by " + a.who + " at offset " + ledger.Num(a.base)
 }
 
 // fetchAct is a fetch that returned the batches from one offset up to another.
@@ -103,8 +103,8 @@ func (a *fetchAct) apply(s logState) (logState, bool) {
 	return s, a.same && s.end >= a.to && (s.end > a.to || s.hash == a.hash)
 }
 
-func (a *fetchAct) String() string {
-	return "the read of " + a.who + " from offset " + ledger.Num(a.from) + " to " + ledger.Num(a.to)
+func (a *fetchAct) describe(*id.Names) string {
+	return "the read by " + a.who + " from offset " + ledger.Num(a.from) + " to " + ledger.Num(a.to)
 }
 
 // doubt says why the read has no place in any order.
@@ -112,7 +112,7 @@ func (a *fetchAct) doubt() string {
 	if a.same {
 		return ""
 	}
-	return "what it returned is not what was committed there"
+	return "the records returned differ from the committed records"
 }
 
 // standAct is the leader's log at the end of a window: it holds all that the operations have made.
@@ -127,8 +127,8 @@ func (a *standAct) apply(s logState) (logState, bool) {
 	return s, ok && h == s.hash
 }
 
-func (a *standAct) String() string {
-	return "the log of " + a.who + ", which ends at " + ledger.Num(a.end)
+func (a *standAct) describe(*id.Names) string {
+	return "the log of " + a.who + ", which ends at offset " + ledger.Num(a.end)
 }
 
 // Log is the object of a partition on a cluster, made at first sight.

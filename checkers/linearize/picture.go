@@ -91,13 +91,15 @@ func (c *CrossCheck) rows(ops []porcupine.Operation) (drawn []porcupine.Operatio
 func picture[S specified](c *CrossCheck, object string, init S, ops []porcupine.Operation) *Picture {
 	drawn, names := c.rows(ops)
 	p := &Picture{Object: object, model: specification(init)}
-	p.model.DescribeOperation = func(input, _ any) string { return strings.TrimPrefix(input.(act[S]).String(), "the ") }
+	p.model.DescribeOperation = func(input, _ any) string {
+		return strings.TrimPrefix(input.(act[S]).describe(c.Topology.Names), "the ")
+	}
 	p.model.DescribeState = func(state any) string { return html.EscapeString(state.(S).describe(c.Topology.Names)) }
 	p.model.DescribeOperationMetadata = func(x any) string { return x.(string) }
 	for i := range drawn {
-		drawn[i].Metadata = html.EscapeString(spoken(drawn[i]))
+		drawn[i].Metadata = html.EscapeString(spoken(c.Topology.Names, drawn[i]))
 		if d, ok := drawn[i].Input.(interface{ doubt() string }); ok && d.doubt() != "" {
-			drawn[i].Metadata = html.EscapeString(spoken(drawn[i]) + ": " + d.doubt())
+			drawn[i].Metadata = html.EscapeString(spoken(c.Topology.Names, drawn[i]) + ": " + d.doubt())
 		}
 	}
 	_, p.info = porcupine.CheckOperationsVerbose(p.model, drawn, 0)
@@ -111,6 +113,6 @@ func picture[S specified](c *CrossCheck, object string, init S, ops []porcupine.
 			BackgroundColor: "#ffffff"})
 	}
 	p.info.AddAnnotations(rows)
-	p.sentence = complain(object, ops, p.info)
+	p.sentence = complain(c.Topology.Names, object, ops, p.info)
 	return p
 }

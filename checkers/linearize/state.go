@@ -37,8 +37,8 @@ type entryState struct {
 	highest int32 // the highest leader epoch of which a write took effect
 }
 
-func (s entryState) describe(*id.Names) string {
-	text := s.state.String() + "#" + ledger.Num(int64(s.epoch)) + ", run " + ledger.Num(int64(s.run))
+func (s entryState) describe(names *id.Names) string {
+	text := s.state.Name(names) + "#" + ledger.Num(int64(s.epoch)) + ", run " + ledger.Num(int64(s.run))
 	if s.highest >= 0 {
 		text += ", written in leader epoch " + ledger.Num(int64(s.highest))
 	}
@@ -102,11 +102,11 @@ func (a *writeAct) apply(s entryState) (entryState, bool) {
 	return s, legal
 }
 
-func (a *writeAct) String() string {
+func (a *writeAct) describe(names *id.Names) string {
 	if a.position {
-		return "the write of the position by " + a.who + " in leader epoch " + ledger.Num(int64(a.leaderEpoch))
+		return "the write of the last mirrored epoch by " + a.who + " in leader epoch " + ledger.Num(int64(a.leaderEpoch))
 	}
-	return "the write of " + a.to.String() + "#" + ledger.Num(int64(a.epoch)) + " by " + a.who + " in leader epoch " +
+	return "the write of " + a.to.Name(names) + "#" + ledger.Num(int64(a.epoch)) + " by " + a.who + " in leader epoch " +
 		ledger.Num(int64(a.leaderEpoch))
 }
 
@@ -121,8 +121,8 @@ func (a *readAct) apply(s entryState) (entryState, bool) {
 	return s, s.state == a.state && (a.state == record.Unknown || s.epoch == a.epoch && s.run == a.run)
 }
 
-func (a *readAct) String() string {
-	return "the read of " + a.state.String() + "#" + ledger.Num(int64(a.epoch)) + " by " + a.who
+func (a *readAct) describe(names *id.Names) string {
+	return "the read of " + a.state.Name(names) + "#" + ledger.Num(int64(a.epoch)) + " by " + a.who
 }
 
 func (c *CrossCheck) entry(cl id.Cluster, m id.Mirror, p id.Partition) *crossEntry {
@@ -344,7 +344,7 @@ func (o *crossEntry) tellRepeats() {
 
 func (o *crossEntry) tellRepeat(x *committedWrite) {
 	if s := &x.record; !x.again && !o.told(s) {
-		o.tell(crossWrite{node: x.node, called: x.at, act: writeAct{"a repeat", s.Kind == record.LastMirroredEpochs, s.State,
+		o.tell(crossWrite{node: x.node, called: x.at, act: writeAct{"a retry", s.Kind == record.LastMirroredEpochs, s.State,
 			s.StateEpoch, s.Run, s.LeaderEpoch}}, x.at)
 	}
 }
@@ -400,7 +400,7 @@ func (c *CrossCheck) closeEntry(o *crossEntry, at uint64) {
 		}
 	}
 	if len(o.window.ops) > 0 {
-		o.window.claim(id.None, &readAct{"the log of __mirror_state", o.value.state, o.value.epoch, o.value.run}, at)
+		o.window.claim(id.None, &readAct{"the __mirror_state log", o.value.state, o.value.epoch, o.value.run}, at)
 	}
 	o.window.close(c, "mirror "+c.Topology.Names.Mirror(o.mirror)+" of "+c.where(o.cluster, o.partition), o.base, at)
 	o.base = o.value

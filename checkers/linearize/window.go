@@ -27,7 +27,7 @@ type specified interface {
 // there and return what it did.
 type act[S specified] interface {
 	apply(S) (S, bool)
-	String() string
+	describe(*id.Names) string
 }
 
 // window is the operations of one object between two moments at which nothing of it is pending.
@@ -107,7 +107,7 @@ func specification[S specified](init S) porcupine.Model {
 }
 
 // complain says how far the search came: the operation that could be placed last, and the first one that could not.
-func complain(object string, ops []porcupine.Operation, info porcupine.LinearizationInfo) string {
+func complain(names *id.Names, object string, ops []porcupine.Operation, info porcupine.LinearizationInfo) string {
 	var longest []int
 	for _, list := range info.PartialLinearizations()[0] {
 		if len(list) > len(longest) || len(list) == len(longest) && slices.Compare(list, longest) < 0 {
@@ -120,13 +120,15 @@ func complain(object string, ops []porcupine.Operation, info porcupine.Lineariza
 			stuck = i
 		}
 	}
-	text := "no order of the " + ledger.Num(int64(len(ops))) + " operations on " + object + " explains them: "
+	text := "the history of " + object + " (" + ledger.Several(len(ops), "operation", "operations") + ") is not linearizable: "
 	if n := len(longest); n > 0 {
-		text += "after " + spoken(ops[longest[n-1]])
+		text += "after " + spoken(names, ops[longest[n-1]])
 	} else {
-		text += "at the beginning"
+		text += "from the initial state"
 	}
-	return text + " there is no place for " + spoken(ops[stuck])
+	return text + ", no valid order can include " + spoken(names, ops[stuck])
 }
 
-func spoken(o porcupine.Operation) string { return o.Input.(interface{ String() string }).String() }
+func spoken(names *id.Names, o porcupine.Operation) string {
+	return o.Input.(interface{ describe(*id.Names) string }).describe(names)
+}

@@ -213,7 +213,7 @@ func TestShowAndFmtRoundTrip(t *testing.T) {
 func TestShowStory(t *testing.T) {
 	code, out, _ := command("scenarios", "show", "f4", "--story")
 	if code != 0 || !strings.HasPrefix(out, "F4: --protocol first\n") || !strings.Contains(out, "\n  | A/t-0  0-2@0 3:reset@1 4@1  leader a") ||
-		!strings.Contains(out, "  discarded: 2 cut") || strings.Contains(out, "VIOLATED") {
+		!strings.Contains(out, "  discarded: 2 truncated") || strings.Contains(out, "VIOLATED") {
 		t.Errorf("exit status %d:\n%s", code, out)
 	}
 	code, other, _ := command("scenarios", "show", "F4", "--story", "--set", "marker=none", "--set", "lookup-missing=minus-one")

@@ -33,7 +33,7 @@ func TestPictures(t *testing.T) {
 				t.Fatalf("exit status %d\n%s%s", code, out, diag)
 			}
 			page, err := os.ReadFile(file)
-			if err != nil || !strings.Contains(string(page), `"append of q at offset 0"`) {
+			if err != nil || !strings.Contains(string(page), `"append by q at offset 0"`) {
 				t.Errorf("%v: the page has not the operation", err)
 			}
 		})

@@ -154,7 +154,7 @@ func TestWaits(t *testing.T) {
 	var words []string
 	r.node.Waits(func(s string) bool { words = append(words, s); return true })
 	same(t, "waits", words, []string{
-		"B/t-0 in UNKNOWN: the coordinator has not answered the read of its state",
-		"B/t-1 in UNKNOWN: the coordinator has not answered the read of its state",
+		"B/t-0 in UNKNOWN: the coordinator has not returned the mirror state",
+		"B/t-1 in UNKNOWN: the coordinator has not returned the mirror state",
 	})
 }

@@ -103,13 +103,13 @@ func (a *admin) receive(body wire.Body, out *node.Effects) {
 	case *wire.DescribeMirrorsResponse:
 		a.described(body, out)
 	default:
-		assert.That(false, "an admin takes admin commands, report commands and the answers to its requests")
+		assert.That(false, "an admin receives only admin commands, report commands and responses")
 	}
 }
 
 // command starts a request.
 func (a *admin) command(request wire.Body, out *node.Effects) {
-	assert.That(len(a.calls) < maxCalls, "an admin has at most 200 requests under way")
+	assert.That(len(a.calls) < maxCalls, "an admin has at most 200 requests in flight")
 	a.calls = append(a.calls, call{request: request, op: a.nextOp(), slot: a.freeSlot(), peer: id.None})
 	c := &a.calls[len(a.calls)-1]
 	a.emitEach(c, event.AdminCalled, actionOf(request), out)
@@ -401,7 +401,7 @@ func (a *admin) Waits(yield func(what string) bool) {
 		c := &a.calls[i]
 		what := "its back-off after " + c.code.String()
 		if c.correlation != 0 {
-			what = "the answer of " + describeNode(c.peer)
+			what = "a response from " + describeNode(c.peer)
 		}
 		if !yield(c.request.API().String() + " waits for " + what) {
 			return

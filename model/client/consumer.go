@@ -84,7 +84,7 @@ func (c *consumer) Step(in node.Input, out *node.Effects) {
 	case nil:
 		c.fired(in.Timer, out)
 	default:
-		assert.That(false, "a consumer takes consume commands, report commands and the answers to its requests")
+		assert.That(false, "a consumer receives only consume commands, report commands and responses")
 	}
 }
 
@@ -317,11 +317,11 @@ func (r *reader) waitsFor() string {
 	case r.phase == resuming:
 		return "the committed offset"
 	case r.metadata.leader == id.None:
-		return "a leader to be known"
+		return "leader discovery"
 	case r.retrying:
 		return "its back-off"
 	case r.phase == locating:
-		return "the log's end from " + describeNode(r.peer)
+		return "the log end offset from " + describeNode(r.peer)
 	}
 	return ""
 }

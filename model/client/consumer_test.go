@@ -172,7 +172,7 @@ func TestConsumerFollowsTheLeader(t *testing.T) {
 	r := request[*wire.MetadataRequest](d, 1)
 	d.answer(1, &wire.MetadataResponse{Partition: tp, Code: wire.LeaderNotAvailable, Leader: id.None, LeaderEpoch: 4,
 		Correlation: r.Correlation})
-	if diff := cmp.Diff([]string{"reading cluster0/topic1-0 waits for a leader to be known"}, waits(d.node)); diff != "" {
+	if diff := cmp.Diff([]string{"reading cluster0/topic1-0 waits for leader discovery"}, waits(d.node)); diff != "" {
 		t.Error(diff)
 	}
 	d.fire(retryTimer)

@@ -122,7 +122,7 @@ func TestGroupWaitsForEpoch(t *testing.T) {
 	d.fire(metadataRetryTimer)
 	d.leader(1, 0, 3)
 	d.quiet()
-	if w := waits(d.node); len(w) != 1 || w[0] != "reading cluster0/topic1-0 waits for a leader to be known" {
+	if w := waits(d.node); len(w) != 1 || w[0] != "reading cluster0/topic1-0 waits for leader discovery" {
 		t.Errorf("waits: %v", w)
 	}
 	d.fire(metadataRetryTimer)

@@ -201,9 +201,9 @@ func (m *member) appendState(dst []byte) []byte {
 func (m *member) waitsFor() string {
 	switch {
 	case m.asking != 0 && m.coordinator == id.None:
-		return "a coordinator to be known"
+		return "coordinator discovery"
 	case m.asking != 0:
-		return "the answer of " + describeNode(m.coordinator)
+		return "a response from " + describeNode(m.coordinator)
 	case m.waiting:
 		return "its back-off"
 	}

@@ -77,7 +77,7 @@ func (p *producer) take(in node.Input, out *node.Effects) {
 	case nil:
 		p.fired(in.Timer, out)
 	default:
-		assert.That(p.transaction != nil, "a producer takes produce, move and report commands and the answers to its requests")
+		assert.That(p.transaction != nil, "a producer receives only produce, move and report commands and responses")
 		p.takeTransactional(in.Body, out)
 	}
 }
@@ -399,9 +399,9 @@ func (p *producer) waitOf(a *accumulator) string {
 	b := &a.queue[0]
 	switch {
 	case b.inFlight():
-		return "the answer of " + describeNode(b.peer)
+		return "a response from " + describeNode(b.peer)
 	case a.metadata.leader == id.None:
-		return "a leader to be known"
+		return "leader discovery"
 	case a.retrying:
 		return "its back-off after " + b.code.String()
 	case b.idempotent && p.as.id == record.NoProducer:
@@ -409,5 +409,5 @@ func (p *producer) waitOf(a *accumulator) string {
 	case p.transaction != nil && !p.transaction.has(a.metadata.partition):
 		return "its partition to be added to the transaction"
 	}
-	return "the batches before it"
+	return "earlier batches"
 }

@@ -325,18 +325,18 @@ func TestProducerWaits(t *testing.T) {
 		}
 	}
 	d.command(&wire.ProduceCommand{Partition: tp, Count: 2, Batch: 1, Acks: wire.AcksAll, ProducerID: -1})
-	want("a leader to be known")
+	want("leader discovery")
 	d.leader(0, 0, 0)
 	want("a producer id")
 	i := request[*wire.InitProducerIdRequest](d, 0)
 	d.answer(0, &wire.InitProducerIdResponse{ProducerID: 4, Correlation: i.Correlation})
-	want("the answer of node0")
+	want("a response from node0")
 	r := request[*wire.ProduceRequest](d, 0)
 	d.produced(r, wire.NotEnoughReplicas, 0)
 	want("its back-off after NOT_ENOUGH_REPLICAS")
 	d.fire(retryTimer)
 	r = request[*wire.ProduceRequest](d, 0)
-	want("the answer of node0")
+	want("a response from node0")
 }
 
 // BenchmarkProduce is a command, its request and its answer: three allocations, the records, the batch and the request.

@@ -147,9 +147,9 @@ func (t *transaction) appendState(dst []byte) []byte {
 func (t *transaction) waitOf() string {
 	switch {
 	case t.asking != 0 && t.coordinator == id.None:
-		return "a coordinator to be known"
+		return "coordinator discovery"
 	case t.asking != 0:
-		return "the answer of " + describeNode(t.coordinator)
+		return "a response from " + describeNode(t.coordinator)
 	case t.waiting:
 		return "its back-off"
 	}

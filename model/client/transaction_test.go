@@ -402,7 +402,7 @@ func TestReportEndsTransaction(t *testing.T) {
 	d, r := begun(t)
 	d.produced(r, wire.OK, 0)
 	d.end(0, true)
-	if w := waits(d.node); len(w) != 1 || w[0] != "the end of the transaction waits for the answer of node1" {
+	if w := waits(d.node); len(w) != 1 || w[0] != "the end of the transaction waits for a response from node1" {
 		t.Errorf("waits: %q", w)
 	}
 	d.command(&wire.ReportCommand{})

@@ -211,7 +211,7 @@ func (c *Controller) enqueue(q request, out *node.Effects) {
 
 // commit appends records and keeps the answer until the log has them. Without records the answer is sent at once.
 func (c *Controller) commit(q request, records []record.Metadata, answer wire.Body, out *node.Effects) {
-	assert.That(c.under == nil, "a controller has one append under way")
+	assert.That(c.under == nil, "a controller has at most one append in flight")
 	if len(records) == 0 {
 		if answer != nil {
 			out.Send(q.from, answer)
@@ -370,8 +370,8 @@ func (q request) words(dst []uint64) []uint64 {
 func (c *Controller) Waits(yield func(string) bool) {
 	switch {
 	case c.epoch > 0 && !c.active():
-		yield("the new active controller replays the metadata log before it answers")
+		yield("the new active controller is replaying the metadata log")
 	case c.under != nil:
-		yield("a change waits for the metadata log to take it")
+		yield("a change waits to be appended to the metadata log")
 	}
 }

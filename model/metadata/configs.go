@@ -28,7 +28,7 @@ func (t *Topic) config(k record.ConfigKey) (int, bool) {
 // applyConfig sets a dynamic config, or deletes it. Clones share the list, so that the topic gets another one.
 func (m *Image) applyConfig(r *record.TopicConfigRecord) {
 	t := m.Topic(r.Topic)
-	assert.That(t != nil, "a config is that of a topic that exists")
+	assert.That(t != nil, "a config refers to an existing topic")
 	i, set := t.config(r.Key)
 	t.Configs = slices.Clone(t.Configs)
 	switch {
@@ -49,7 +49,7 @@ func (t *Topic) takeEffect() {
 	c.MinISR, c.Unclean, c.RemoteStorage = t.Made.MinISR, t.Made.Unclean, t.Made.RemoteStorage
 	for _, x := range t.Configs {
 		v, ok := record.ParseConfig(x.Key, x.Value)
-		assert.That(ok, "the metadata log holds values that the configs take")
+		assert.That(ok, "config values in the metadata log are valid")
 		switch x.Key {
 		case record.MinInsyncReplicas:
 			c.MinISR = uint8(min(v.Number, 1<<8-1))

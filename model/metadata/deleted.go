@@ -20,7 +20,7 @@ type Deleted struct {
 // that this image gets another one.
 func (m *Image) removeTopic(t id.Topic) {
 	i, ok := m.topic(t)
-	assert.That(ok, "a topic that exists is deleted")
+	assert.That(ok, "only an existing topic is deleted")
 	taken := m.Topics[i].Taken
 	m.Topics = slices.Delete(m.Topics, i, i+1)
 	highest := m.EarlierEpoch(t)

@@ -96,7 +96,7 @@ func (m *Image) Apply(r record.Metadata) {
 		m.removeMirror(r.Mirror)
 	case *record.MirrorTopicRecord:
 		t := m.Topic(r.Topic)
-		assert.That(t != nil, "a desired state is that of a topic that exists")
+		assert.That(t != nil, "a desired state refers to an existing topic")
 		t.Mirror, t.Desired, t.Recovery = r.Mirror, r.Desired, r.Recovery
 		t.take(r)
 	case *record.RefusalRecord:
@@ -119,7 +119,7 @@ func (m *Image) Apply(r record.Metadata) {
 // growTopic changes the number of partitions; records are shared, so that the topic gets another one.
 func (m *Image) growTopic(r *record.TopicPartitionsRecord) {
 	t := m.Topic(r.Topic)
-	assert.That(t != nil && r.Partitions > t.Partitions, "a topic that exists gets more partitions")
+	assert.That(t != nil && r.Partitions > t.Partitions, "adding partitions raises the count of an existing topic")
 	grown := *t.TopicRecord
 	grown.Partitions = r.Partitions
 	t.TopicRecord = &grown
@@ -139,7 +139,7 @@ func (m *Image) applyMirror(r *record.MirrorRecord) {
 
 // removeMirror forgets a mirror; clones share the list, so that this image gets another one.
 func (m *Image) removeMirror(x id.Mirror) {
-	assert.That(m.mirror(x) >= 0, "a mirror that exists is deleted")
+	assert.That(m.mirror(x) >= 0, "only an existing mirror is deleted")
 	m.Mirrors = slices.DeleteFunc(slices.Clone(m.Mirrors), func(r Mirror) bool { return r.Mirror == x })
 }
 

@@ -71,7 +71,7 @@ func TestEpochFencingRefreshes(t *testing.T) {
 	r.pump()
 	same(t, "the fetcher is removed", len(r.kinds(event.MirrorFetchStopped)), 1)
 	same(t, "refreshing", []any{r.stored.State, r.waits()}, []any{record.EpochFencing,
-		[]string{"cluster1/topic1-0 in EPOCH_FENCING: the source has not told its leader epoch"}})
+		[]string{"cluster1/topic1-0 in EPOCH_FENCING: the source has not returned its leader epoch"}})
 	none[*wire.BumpLeaderEpochRequest](r, "the source has not answered")
 	r.told(func(m *wire.MetadataResponse) { m.Code, m.Leader, m.LeaderEpoch = wire.LeaderNotAvailable, id.None, 8 })
 	none[*wire.BumpLeaderEpochRequest](r, "it has no leader")

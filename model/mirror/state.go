@@ -106,21 +106,21 @@ func flags(bits ...bool) byte {
 // waits are the phases in words.
 var waits = [...]string{
 	idle:         "",
-	reading:      "the coordinator has not answered the read of its state",
+	reading:      "the coordinator has not returned the mirror state",
 	storing:      "the coordinator has not acknowledged the write of state %s",
-	atPoint:      "a point of the protocol",
-	lookingUp:    "the source has not answered the lookup of the last mirrored position",
-	probing:      "the source has not answered a fetch without divergence",
-	following:    "replica %s has not followed the truncation",
+	atPoint:      "held at a failpoint",
+	lookingUp:    "the source has not returned the last mirrored epoch",
+	probing:      "no fetch has confirmed that the log matches the source",
+	following:    "replica %s has not truncated yet",
 	draining:     "the high watermark has not reached the log end",
-	recording:    "the coordinator has not acknowledged the last mirrored position",
-	bumping:      "the metadata do not show the leader epoch bump",
-	cutting:      "replica %s has not followed the cut to the last stable offset",
-	appending:    "the in-sync replicas do not have the markers or the reset",
-	pausing:      "a back-off",
-	refreshing:   "the source has not told its leader epoch",
+	recording:    "the coordinator has not acknowledged the last mirrored epoch",
+	bumping:      "the leader epoch bump has not reached this broker's metadata",
+	cutting:      "replica %s has not truncated to the last stable offset",
+	appending:    "the ISR has not replicated the ABORT markers or the reset marker",
+	pausing:      "backing off before a retry",
+	refreshing:   "the source has not returned its leader epoch",
 	loweringStop: "has not lowered the group offsets above the log end",
-	recalling:    "the coordinators here have not told the last mirrored position",
+	recalling:    "the local coordinators have not returned the last mirrored epoch",
 }
 
 // Waits says what each unfinished partition waits for.
@@ -138,15 +138,15 @@ func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield 
 			case p.fetcher.on && p.fetcher.leader == id.None:
 				what = "the source's leader is not known"
 			case p.known && p.state == record.Failed && p.triedAgain(env):
-				what = p.reason.String() + "; it is tried again"
+				what = p.reason.String() + "; will retry"
 			case p.known && p.state == record.Failed:
-				what = p.reason.String() + "; the way out: " + p.reason.WayOut()
+				what = p.reason.String() + "; to recover: " + p.reason.WayOut()
 			case p.known && p.state == record.Unknown && p.desired == record.WantStopped:
-				what = "it never began to mirror, and unknown-stop=illegal (D46) keeps it so: read-only"
+				what = "mirroring never started, and unknown-stop=illegal leaves the partition read-only"
 			}
 		case pausing:
 			if p.then == goEnter {
-				what = p.reason.String() + "; it is tried again" // in place (D36)
+				what = p.reason.String() + "; will retry" // in place (D36)
 			}
 		case loweringStop:
 			what = loweringWait(p, env)

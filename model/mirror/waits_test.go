@@ -29,23 +29,28 @@ func TestWaits(t *testing.T) {
 		in   func(*testing.T) *rig
 		want string
 	}{
-		{"read", muted(wire.ReadMirrorStates, record.Mirroring, record.WantMirroring), "UNKNOWN: the coordinator has not answered the read of its state"},
+		{"read", muted(wire.ReadMirrorStates, record.Mirroring, record.WantMirroring),
+			"UNKNOWN: the coordinator has not returned the mirror state"},
 		{"write", muted(wire.WriteMirrorStates, record.Mirroring, record.WantPaused), "MIRRORING: the coordinator has not acknowledged the write of state PAUSING"},
 		{"write behind", func(t *testing.T) *rig { return actsFirst(t, nil) }, "MIRRORING: the coordinator has not acknowledged the write of state PREPARING"},
-		{"lookup", muted(wire.LastMirroredPosition, record.Unknown, record.WantMirroring), "PREPARING: the source has not answered the lookup of the last mirrored position"},
+		{"lookup", muted(wire.LastMirroredPosition, record.Unknown, record.WantMirroring),
+			"PREPARING: the source has not returned the last mirrored epoch"},
 		{"source", muted(wire.Metadata, record.Mirroring, record.WantMirroring), "MIRRORING: the source's leader is not known"},
-		{"refresh", muted(wire.Metadata, record.EpochFencing, record.WantMirroring), "EPOCH_FENCING: the source has not told its leader epoch"},
+		{"refresh", muted(wire.Metadata, record.EpochFencing, record.WantMirroring), "EPOCH_FENCING: the source has not returned its leader epoch"},
 		{"bump", muted(wire.BumpLeaderEpoch, record.EpochFencing, record.WantMirroring, "epoch-floor", "fenced"),
-			"EPOCH_FENCING: the metadata do not show the leader epoch bump"},
-		{"bump of a stop", muted(wire.BumpLeaderEpoch, record.Mirroring, record.WantStopped), "STOPPING: the metadata do not show the leader epoch bump"},
-		{"retried", failed(1, record.SourceUnreachable), "FAILED: no broker of the source answers; it is tried again"},
-		{"exhausted", failed(101, record.CorruptBatch), "FAILED: a batch of the source is corrupt; the way out: RecoverMirrorTopics, once the cause is gone"},
-		{"not retryable", failed(-1, record.SourceReplaced), "FAILED: the source is another cluster; the way out: it is stopped, which makes the topic writable here"},
+			"EPOCH_FENCING: the leader epoch bump has not reached this broker's metadata"},
+		{"bump of a stop", muted(wire.BumpLeaderEpoch, record.Mirroring, record.WantStopped),
+			"STOPPING: the leader epoch bump has not reached this broker's metadata"},
+		{"retried", failed(1, record.SourceUnreachable), "FAILED: no broker of the source answers; will retry"},
+		{"exhausted", failed(101, record.CorruptBatch),
+			"FAILED: a batch of the source is corrupt; to recover: fix the cause, then call RecoverMirrorTopics"},
+		{"not retryable", failed(-1, record.SourceReplaced),
+			"FAILED: the source is another cluster; to recover: stop mirroring, which makes the topic writable"},
 		{"in place", func(t *testing.T) *rig {
 			r := mirroring(t, plain(0, 0, 2), "failure-state", "in-place")
 			r.corrupt()
 			return r
-		}, "MIRRORING: a batch of the source is corrupt; it is tried again"},
+		}, "MIRRORING: a batch of the source is corrupt; will retry"},
 		{"a write's back-off", func(t *testing.T) *rig {
 			r := mirroring(t, plain(0, 0, 2))
 			r.mute[wire.WriteMirrorStates] = true
@@ -53,9 +58,9 @@ func TestWaits(t *testing.T) {
 			m, _ := take[*wire.WriteMirrorStatesRequest](r)
 			r.message(b2, refused(m, wire.NotCoordinator))
 			return r
-		}, "MIRRORING: a back-off"},
+		}, "MIRRORING: backing off before a retry"},
 		{"UNKNOWN for good", func(t *testing.T) *rig { return leads(t, stored(record.Unknown), record.WantStopped) },
-			"UNKNOWN: it never began to mirror, and unknown-stop=illegal (D46) keeps it so: read-only"},
+			"UNKNOWN: mirroring never started, and unknown-stop=illegal leaves the partition read-only"},
 		{"MIRRORING", func(t *testing.T) *rig { return mirroring(t, nil) }, ""},
 		{"PAUSED", func(t *testing.T) *rig { return pausedRig(t, nil) }, ""},
 		{"STOPPED", func(t *testing.T) *rig { r := mirroring(t, nil); r.stop(); return r }, ""},

@@ -13,7 +13,7 @@ import (
 // are at most that. At or above the log end it removes no batch. Either way the leader-epoch cache drops the entries
 // that start at or beyond the log end, and producer state is as of there.
 func (l *Log) TruncateTo(offset int64, leaderEpoch int32, cause event.TruncateCause, out *node.Effects) {
-	assert.That(offset >= 0, "a log is truncated to an offset")
+	assert.That(offset >= 0, "the truncation offset is not negative")
 	before, start, hw := l.files.End, l.files.Start, l.hw
 	if offset < before {
 		l.keepBatches(l.find(offset))
@@ -37,7 +37,7 @@ func (l *Log) TruncateTo(offset int64, leaderEpoch int32, cause event.TruncateCa
 // RestartAt drops everything and starts the log at offset: log start, log end and high watermark are offset (section 4
 // of the design, "fully truncate and start at").
 func (l *Log) RestartAt(offset int64, leaderEpoch int32, out *node.Effects) {
-	assert.That(offset >= 0, "a log starts at an offset")
+	assert.That(offset >= 0, "the log start offset is not negative")
 	before, start, hw := l.files.End, l.files.Start, l.hw
 	l.keepBatches(0)
 	l.keepEpochs(0)

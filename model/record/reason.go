@@ -68,17 +68,17 @@ func (r Reason) String() string {
 func (r Reason) WayOut() string {
 	switch r {
 	case PositionMissing:
-		return "a mirror that has the records here as its own is started the other way; or it is stopped, its records are deleted, and it is started again"
+		return "mirror in the other direction to keep the local records, or stop the topic, delete its records and start it again"
 	case ReverseActive:
-		return "the other mirror is stopped, then RecoverMirrorTopics"
+		return "stop the other mirror, then call RecoverMirrorTopics"
 	case SourceDeleted, SourceReplaced:
-		return "it is stopped, which makes the topic writable here"
+		return "stop mirroring, which makes the topic writable"
 	case RemoteStorage:
-		return "tiered storage is switched off, then RecoverMirrorTopics"
+		return "disable tiered storage, then call RecoverMirrorTopics"
 	case SourceDiverged:
-		return "RecoverMirrorTopics, which resumes from the truncated log"
+		return "call RecoverMirrorTopics, which resumes from the truncated log"
 	}
-	return "RecoverMirrorTopics, once the cause is gone"
+	return "fix the cause, then call RecoverMirrorTopics"
 }
 
 // Retryable tells whether FAILED is tried again by itself: what may pass without anybody's doing (section 3 of the

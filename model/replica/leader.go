@@ -166,7 +166,7 @@ func (r *Replica) appended(env *Env) {
 // TruncateOwn cuts the leader's own log, in alignment, at the stop or where the source's history differs. What it knows
 // of its followers from before the cut it keeps or forgets, by D52.
 func (r *Replica) TruncateOwn(offset int64, cause event.TruncateCause, env *Env) {
-	assert.That(r.Role == Leader, "TruncateOwn is the leader's")
+	assert.That(r.Role == Leader, "only a leader calls TruncateOwn")
 	before := r.Log.End()
 	if cause != event.CutToLastStable {
 		offset = r.cutOutsideCleaned(offset, env)
@@ -203,7 +203,7 @@ func (r *Replica) cutOutsideCleaned(offset int64, env *Env) int64 {
 
 // RestartOwn drops the leader's whole log and starts it at offset.
 func (r *Replica) RestartOwn(offset int64, env *Env) {
-	assert.That(r.Role == Leader, "RestartOwn is the leader's")
+	assert.That(r.Role == Leader, "only a leader calls RestartOwn")
 	r.Log.RestartAt(offset, r.Reg.LeaderEpoch, env.Out)
 	r.cutOwn(env)
 }
@@ -211,7 +211,7 @@ func (r *Replica) RestartOwn(offset int64, env *Env) {
 // DeleteRecords moves the start of the leader's log to offset, -1 for the high watermark, and returns the log start. An
 // offset above the high watermark deletes nothing. Followers and mirror fetchers learn the new start from their next fetch.
 func (r *Replica) DeleteRecords(offset int64, env *Env) int64 {
-	assert.That(r.Role == Leader, "DeleteRecords is the leader's")
+	assert.That(r.Role == Leader, "only a leader calls DeleteRecords")
 	if offset < 0 {
 		offset = r.Log.HighWatermark()
 	}
@@ -223,7 +223,7 @@ func (r *Replica) DeleteRecords(offset int64, env *Env) int64 {
 
 // Retain deletes the oldest whole batches that end below before and below the high watermark.
 func (r *Replica) Retain(before int64, env *Env) {
-	assert.That(r.Role == Leader, "Retain is the leader's")
+	assert.That(r.Role == Leader, "only a leader calls Retain")
 	r.Log.MoveStart(r.Log.Deletable(before), env.Out)
 }
 

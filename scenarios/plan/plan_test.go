@@ -399,9 +399,10 @@ func TestTranslate(t *testing.T) {
 	for text, want := range map[string]string{
 		"A/" + name + "-0@a1 was cut to 10, although its source B/" + name + "-0@b0 has it": "orders-0 on broker 1 of B was cut to 10, " +
 			"although its source orders-0 on broker 11 of A has it",
-		"the stop of B/" + name + "-0 began": "the stop of orders-0 on A began",
-		"the mirror of A appended":           "the mirror of B appended",
-		"a7 says: APPEND":                    "another broker of B says: APPEND",
+		"the stop of B/" + name + "-0 began":    "the stop of orders-0 on A began",
+		"broker a1 lags B/" + name + "-0 on b0": "broker 1 of B lags orders-0 on broker 11 of A",
+		"the mirror of A appended":              "the mirror of B appended",
+		"a7 says: APPEND":                       "another broker of B says: APPEND",
 	} {
 		if got := s.translate(s.parts[0], text); got != want {
 			t.Errorf("%s: %q, want %q", text, got, want)

@@ -11,7 +11,7 @@ import (
 )
 
 // scenarioWord matches the scenario's names for the partition, a replica of it, a broker or a cluster.
-var scenarioWord = regexp.MustCompile(`\b([AB])/[A-Za-z0-9._-]+\.\d+-0(?:@([ab]\d+))?\b|\b([ab]\d+)\b|\b[AB]\b`)
+var scenarioWord = regexp.MustCompile(`\b([AB])/[A-Za-z0-9._-]+\.\d+-0(?:(?:@| on )([ab]\d+))?\b|\b(?:broker )?([ab]\d+)\b|\b[AB]\b`)
 
 // translate replaces the scenario's names with those that the file has for p. It takes one pass, as a real cluster may be called A.
 func (s *study) translate(p *part, text string) string {

@@ -58,7 +58,7 @@ func writeLosses(b *strings.Builder, r *runner.Result) {
 
 // roundly is a report with the time for which both sides were writable to a tenth of a second: it is never twice the same.
 func roundly(text string, d id.Duration) string {
-	const words = "both sides were writable for "
+	const words = "both clusters were writable for "
 	before, after, found := strings.Cut(text, words)
 	if !found {
 		return text

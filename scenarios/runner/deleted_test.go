@@ -10,9 +10,9 @@ import (
 // The loss report of C7 says that the source's topic was deleted, and under source-deleted=stop that the deletion has put the
 // destination in charge.
 func TestReportTellsOfTheDeletion(t *testing.T) {
-	const failover = "partition t-0: B is in charge\n  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0"
+	const failover = "partition t-0: B is the active cluster\n  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0"
 	for name, want := range map[string]string{
-		"C7":      failover + ", the source had deleted the topic, and that put B in charge (source-deleted=stop)\n",
+		"C7":      failover + ", the source had deleted the topic, which made B the active cluster (source-deleted=stop)\n",
 		"C7-fail": failover + ", the source had deleted the topic\n",
 		"C7-stay": failover + ", the source had deleted the topic\n",
 	} {
@@ -34,7 +34,7 @@ func TestReportTellsOfTheDeletion(t *testing.T) {
 			t.Fatalf("%s: %d reports", name, len(reports))
 		}
 		text := string(reports[0].AppendText(nil, res.Names))
-		if text != want+"  alignment B <- A by mirror m: no position, so the log is copied anew\n  nothing is lost\n" {
+		if text != want+"  alignment B <- A by mirror m: no LME, so the log is copied from scratch\n  no records lost\n" {
 			t.Errorf("%s: the report says\n%s", name, text)
 		}
 	}

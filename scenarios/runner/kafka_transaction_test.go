@@ -367,7 +367,7 @@ func kip664(t *testing.T) {
 		age := s.history[len(s.history)-1].At - at[len(at)-1].At
 		s.equal("hanging", reports[0].Hanging, []checkers.HangingTransaction{{Cluster: 0, ProducerID: 0, Epoch: 1, First: 3, Age: age}})
 		s.equal("about five minutes", age > 5*id.Minute-id.Second, true)
-		const line = "A t-0 producer 0 epoch 1 from 3, for "
+		const line = "A t-0 producer 0 epoch 1 from offset 3, open for "
 		if text := string(reports[0].AppendText(nil, &s.Names)); !strings.Contains(text, line) {
 			t.Errorf("the report does not say %q:\n%s", line, text)
 		}

@@ -149,7 +149,8 @@ expect state A/t-0=PREPARING
 	if s := r.Summary(); s != "" {
 		t.Error(s)
 	}
-	if text := strings.Join(r.Accepted, "\n"); !strings.Contains(text, "reaches-desired: A/t-0 is PREPARING") || !strings.Contains(text, "lag-drains: A/t-0") {
+	if text := strings.Join(r.Accepted, "\n"); !strings.Contains(text, "reaches-desired: 5m after the last fault, A/t-0 is PREPARING") ||
+		!strings.Contains(text, "lag-drains: 5m after the last fault, A/t-0") {
 		t.Errorf("accepted are %q", text)
 	}
 	met(t, chain+`stop t in n

@@ -27,3 +27,14 @@ func TestCodesAreThoseOfTheWire(t *testing.T) {
 		t.Errorf("acks=all is %d in an event, not %d", uint8(all), AcksAll)
 	}
 }
+
+func TestName(t *testing.T) {
+	for code, name := range names {
+		if got, want := Name(uint8(code)), wire.Code(code).String(); name != "" && got != want {
+			t.Errorf("Name(%d) = %s, want %s", code, got, want)
+		}
+	}
+	if got := Name(200); got != "model error code 200" {
+		t.Errorf("Name(200) = %s", got)
+	}
+}

@@ -144,10 +144,10 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
             b-admin link to p … a-admin (6) is restored
             c-admin link to p … a-admin (6) is restored
 
-t-0: B is in charge
-  failover A -> C by mirror k: mirrored up to 2, source end 2, position epoch 0
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment C <- A by mirror k: no position, so the log is copied anew
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 60.4s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> C by mirror k: mirrored up to offset 2, source log end 2, LME 0
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment C <- A by mirror k: no LME, so the log is copied from scratch
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 60.4s
+  no records lost

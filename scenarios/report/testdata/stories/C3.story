@@ -67,8 +67,8 @@ orders-internal and payments never do.
   | A/orders-eu-0  0-1@0  leader a0 in epoch 0
   | B/orders-eu-0  0-1@0 2:reset@1 3@1  leader b0 in epoch 1
 
-orders-eu-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 25.0s
-  nothing is lost
+orders-eu-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 25.0s
+  no records lost

@@ -83,13 +83,13 @@ exclude.
   | A/orders-jp-0  empty  leader a0 in epoch 0
   | B/orders-jp-0  0:reset@1 1@1  leader b0 in epoch 1
 
-orders-eu-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 20.0s
-  nothing is lost
-orders-jp-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 20.0s
-  nothing is lost
+orders-eu-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 20.0s
+  no records lost
+orders-jp-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 20.0s
+  no records lost

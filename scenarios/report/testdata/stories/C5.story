@@ -83,13 +83,13 @@ cannot add partitions to a mirrored topic.
             p       orders-2 acknowledged at 0 by a0
   | A/orders-2  0@0  leader a0 in epoch 0
 
-orders-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 20.0s
-  nothing is lost
-orders-1: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 20.0s
-  nothing is lost
+orders-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 20.0s
+  no records lost
+orders-1: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 20.0s
+  no records lost

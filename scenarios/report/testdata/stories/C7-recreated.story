@@ -88,7 +88,7 @@ start is refused.
             b0      t-0 is writable
             b-admin t request fails: INCONSISTENT_TOPIC_ID
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0, the source had deleted the topic
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0, the source had deleted the topic
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

@@ -48,7 +48,7 @@ failover.
             q       t-0 acknowledged at 4 by b0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0, the source had deleted the topic, and that put B in charge (source-deleted=stop)
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0, the source had deleted the topic, which made B the active cluster (source-deleted=stop)
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

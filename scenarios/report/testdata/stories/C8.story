@@ -75,8 +75,8 @@ unaffected by the refusal.
             b1      orders-0 state in mirror m is deleted
   | A/orders-0  0-2@0  leader a0 in epoch 0
 
-orders-0: no cluster is in charge, the topic was deleted
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
+orders-0: no active cluster, the topic was deleted
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost

@@ -87,8 +87,8 @@ forever.
 16. leave g on B
             b1      t-0 offset of group g is set to 5@8 by its consumer
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 7
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.3s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 7
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.3s
+  no records lost

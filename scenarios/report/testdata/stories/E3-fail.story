@@ -84,16 +84,16 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
   | A/t-0  0-19@0 20-24@1  leader a1 in epoch 1
   | B/t-0  0-19@0 20:reset@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 20, source end 25, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 5 not mirrored when the failover's stop began
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 20, source log end 25, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 5 not yet mirrored when the failover began
     A 20@1 record 10/1, acknowledged
     A 21@1 record 10/2, acknowledged
     A 22@1 record 10/3, acknowledged
     A 23@1 record 10/4, acknowledged
     A 24@1 record 10/5, acknowledged
-  followed: 10 cut from a mirror's copy, because the source did not have them any more
+  followed: 10 truncated from the destination to match the source
     B 20@0 record 9/21
     B 21@0 record 9/22
     B 22@0 record 9/23

@@ -101,22 +101,22 @@ Expected: No topic is partly stopped. All 50 keep mirroring, and a second reques
   | A/t02-0 … t49-0 (47)  empty  leader a0 in epoch 0
   | B/t02-0 … t49-0 (47)  0:reset@1  leader b0 in epoch 1
 
-t01-0, t25-0, t50-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
-t02-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.1s
-  nothing is lost
-t03-0 … t48-0 (45): B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
-t49-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t01-0, t25-0, t50-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost
+t02-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.1s
+  no records lost
+t03-0 … t48-0 (45): B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost
+t49-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

@@ -114,30 +114,30 @@ accept writes.
   | A/t50-0  0-1@0  leader a0 in epoch 0
   | B/t50-0  0@0 1:reset@1  leader b0 in epoch 1
 
-t01-0: B is in charge
-  failover A -> B by mirror n: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror n: no position, so the log is copied anew
-  both sides were writable for 32.1s
-  after: 1 taken by the old source after the failover, and still there only
+t01-0: B is the active cluster
+  failover A -> B by mirror n: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror n: no LME, so the log is copied from scratch
+  both clusters were writable for 32.1s
+  after: 1 written to the old source after the failover and stored only there
     A 1@0 record 11/4, acknowledged
-t02-0 … t49-0 (33): B is in charge
-  failover A -> B by mirror n: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror n: no position, so the log is copied anew
-  both sides were writable for 22.1s
-  nothing is lost
-t03-0 … t33-0 (14): B is in charge
-  failover A -> B by mirror n: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror n: no position, so the log is copied anew
-  both sides were writable for 32.1s
-  nothing is lost
-t25-0: B is in charge
-  failover A -> B by mirror n: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror n: no position, so the log is copied anew
-  both sides were writable for 22.1s
-  nothing is lost
-t50-0: B is in charge
-  failover A -> B by mirror n: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror n: no position, so the log is copied anew
-  both sides were writable for 22.1s
-  after: 1 taken by the old source after the failover, and still there only
+t02-0 … t49-0 (33): B is the active cluster
+  failover A -> B by mirror n: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror n: no LME, so the log is copied from scratch
+  both clusters were writable for 22.1s
+  no records lost
+t03-0 … t33-0 (14): B is the active cluster
+  failover A -> B by mirror n: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror n: no LME, so the log is copied from scratch
+  both clusters were writable for 32.1s
+  no records lost
+t25-0: B is the active cluster
+  failover A -> B by mirror n: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror n: no LME, so the log is copied from scratch
+  both clusters were writable for 22.1s
+  no records lost
+t50-0: B is the active cluster
+  failover A -> B by mirror n: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror n: no LME, so the log is copied from scratch
+  both clusters were writable for 22.1s
+  after: 1 written to the old source after the failover and stored only there
     A 1@0 record 11/5, acknowledged

@@ -68,9 +68,9 @@ would return -1, and A would copy all 16 offsets.
   | A/t-0  0-9@0 10:reset@1 11-15@1  leader a0 in epoch 1
   | B/t-0  0-9@0 10:reset@1 11-15@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 10, source end 10, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror back: position epoch 0
-  both sides were writable for 0.0s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 10, source log end 10, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror back: LME 0
+  both clusters were writable for 0.0s
+  no records lost

@@ -97,11 +97,11 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
   | A/t-0  0-4@0 5:reset@1  leader a1 in epoch 1
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 5, source end 5, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  both sides were writable for 2.1s
-  discarded: 2 cut when the log was aligned, and the new source does not have them
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 5, source log end 5, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  both clusters were writable for 2.1s
+  discarded: 2 truncated during alignment and missing from the new source
     A 3@1 record 10/1, acknowledged
     A 4@1 record 10/2, acknowledged

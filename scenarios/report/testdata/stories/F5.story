@@ -178,19 +178,19 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   | A/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader a1 in epoch 3
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 2
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 2
-  both sides were writable for 62.3s
-  discarded: 6 cut when the log was aligned, and the new source does not have them
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 2
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 2
+  both clusters were writable for 62.3s
+  discarded: 6 truncated during alignment and missing from the new source
     A 2@3 record 11/1, acknowledged
     A 3@3 record 11/2, acknowledged
     A 4@3 record 11/3, acknowledged
     A 5@3 record 11/4, acknowledged
     A 6@3 record 11/5, acknowledged
     A 7@3 record 11/6, acknowledged
-  unexplained: 1 truncated, compacted in favour of a truncated record, or below the log start, and no failover or retention accounts for it
+  unexplained: 1 truncated, compacted in favour of a truncated record, or below the log start offset, with no failover or retention to explain it
     A 1@1 record 9/2, acknowledged
-  followed: 1 cut from a mirror's copy, because the source did not have them any more
+  followed: 1 truncated from the destination to match the source
     B 1@1 record 9/2

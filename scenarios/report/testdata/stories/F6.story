@@ -69,7 +69,7 @@ Expected: A stop works in FAILED and needs nothing from the source. B keeps its 
             a-log   crashes
             a-c0    crashes
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

@@ -75,9 +75,9 @@ instead, the two producers would collide on C.
   | B/t-0  0-1@0 2:reset@1 3-4@1  leader b0 in epoch 1
   | C/t-0  0-1@0 2:reset@1 3-4@1  leader c0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment C <- B by mirror n: no position, so the log is copied anew
-  both sides were writable for 0.3s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment C <- B by mirror n: no LME, so the log is copied from scratch
+  both clusters were writable for 0.3s
+  no records lost

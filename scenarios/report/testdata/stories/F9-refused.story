@@ -81,8 +81,8 @@ state.
   | A/orders-0  0@0  leader a0 in epoch 0
   | B/orders-0  0@0 1:reset@1  leader b0 in epoch 1
 
-orders-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 150.0s
-  nothing is lost
+orders-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 150.0s
+  no records lost

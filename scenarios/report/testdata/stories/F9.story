@@ -91,17 +91,17 @@ Expected: MIRRORING, PAUSED and FAILED topics all reach STOPPED. Each gets its o
   | B/users-0  0-1@0 2:reset@1  leader b0 in epoch 1
   | B/logs-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-orders-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
-users-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
-logs-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end unknown, position epoch 0, the source had deleted the topic
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+orders-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost
+users-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost
+logs-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0, the source had deleted the topic
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

@@ -96,12 +96,12 @@ Expected: B aborts the transaction. A discards its late writes and ends with B's
   | A/t-0  0-3@0 4:abort@10 5:reset@10 6@10 7:reset@20 8@20  leader a0 in epoch 20
   | B/t-0  0-3@0 4:abort@10 5:reset@10 6@10  leader b0 in epoch 10
 
-t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 4, source end 4, position epoch 0
-  failover B -> A by mirror m: mirrored up to 7, source end 7, position epoch 10
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  both sides were writable for 0.1s
-  discarded: 2 cut when the log was aligned, and the new source does not have them
+t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 4, source log end 4, LME 0
+  failover B -> A by mirror m: mirrored up to offset 7, source log end 7, LME 10
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  both clusters were writable for 0.1s
+  discarded: 2 truncated during alignment and missing from the new source
     A 4@0 record 7/4, acknowledged
     A 5@0 record 7/5, acknowledged

@@ -66,8 +66,8 @@ Expected: The stop waits for the ISR and aborts the transaction.
   | A/x-0  0@0  leader a0 in epoch 0
   | B/x-0  0@0 1:abort@1 2:reset@1 3@1  leader b0 in epoch 1
 
-x-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
+x-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost

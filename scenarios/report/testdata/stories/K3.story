@@ -79,11 +79,11 @@ Expected: A truncates below the gap and copies both records back from B.
   | A/c-0  0-4@0 5:reset@1 6@1  leader a0 in epoch 1
   | B/c-0  0-4@0 5:reset@1 6@1  leader b0 in epoch 1
 
-c-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 5, source end 5, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  both sides were writable for 0.0s
-  discarded: 2 cut when the log was aligned, and the new source does not have them
+c-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 5, source log end 5, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  both clusters were writable for 0.0s
+  discarded: 2 truncated during alignment and missing from the new source
     A 5@0 record 7/6, acknowledged
     A 6@0 record 7/7, acknowledged

@@ -122,10 +122,10 @@ Expected: b1 truncates before it rejoins.
   | A/w-0  0@0 1:reset@10 2@10  leader a0 in epoch 10
   | B/w-0  0@0 1:reset@10 2@10  leader b0 in epoch 20
 
-w-0: A is in charge
-  failover B -> A by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment A <- B by mirror m: no position, so the log is copied anew
-  alignment B <- A by mirror m: position epoch 0
-  both sides were writable for 8.7s
-  discarded: 1 cut when the log was aligned, and the new source does not have them
+w-0: A is the active cluster
+  failover B -> A by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment A <- B by mirror m: no LME, so the log is copied from scratch
+  alignment B <- A by mirror m: LME 0
+  both clusters were writable for 8.7s
+  discarded: 1 truncated during alignment and missing from the new source
     B 1@10 record 8/2, acknowledged

@@ -73,11 +73,11 @@ Expected: The group skips none of the destination's new records. It resumes at 7
 15. leave g on B
             b1      t-0 offset of group g is set to 12@1 by its consumer
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 7, source end 10, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 2.3s
-  lost: 3 not mirrored when the failover's stop began
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 7, source log end 10, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 2.3s
+  lost: 3 not yet mirrored when the failover began
     A 7@0 record 9/8, acknowledged
     A 8@0 record 9/9, acknowledged
     A 9@0 record 9/10, acknowledged

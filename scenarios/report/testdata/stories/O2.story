@@ -59,8 +59,8 @@ Expected: Commits made after the failover are not overwritten. The offset stays 
 12. after 190s describe B/t-0 in m
     255.3s  b-admin t-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 50, source end 50, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 195.2s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 50, source log end 50, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 195.2s
+  no records lost

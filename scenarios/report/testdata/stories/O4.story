@@ -73,10 +73,10 @@ Expected: Offsets are synced only for topics that are being mirrored.
 15. after 130s describe B/t-0 in m
     190.1s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
 
-u-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 0, position epoch -1
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 189.8s
-  after: 2 taken by the old source after the failover, and still there only
+u-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 0, source log end 0, LME -1
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 189.8s
+  after: 2 written to the old source after the failover and stored only there
     A 0@0 record 9/3, acknowledged
     A 1@0 record 9/4, acknowledged

@@ -69,9 +69,9 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
 
 14. leave g on B
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 10, source end 10, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 5.2s
-  nothing is lost
-  group g on B: 5 records read again, 0 passed over
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 10, source log end 10, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 5.2s
+  no records lost
+  group g on B: 5 records read again, 0 skipped

@@ -48,8 +48,8 @@ precedes STOPPED.
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  after: 1 taken by the old source after the failover, and still there only
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  after: 1 written to the old source after the failover and stored only there
     A 3@0 record 11/4, acknowledged

@@ -92,8 +92,8 @@ Expected: The new leader accepts no writes. Log alignment would truncate anythin
     127.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
     128.4s  b2      t-0 state FAILED -> PREPARING
 
-t-0: A is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0, undone
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 4.0s
-  nothing is lost
+t-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0, undone
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 4.0s
+  no records lost

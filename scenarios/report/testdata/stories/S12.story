@@ -64,8 +64,8 @@ meanwhile.
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1 4@2  leader b1 in epoch 2
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 2.0s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 2.0s
+  no records lost

@@ -77,12 +77,12 @@ Expected: The failback is a full copy, and the report says so. The 3 shared reco
   | A/t-0  0-2@0 3:reset@1 4@1  leader a0 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  copied again: 3 cut, and the new source or the cluster in charge has it
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  copied again: 3 truncated, but still on the new source or the active cluster
     A 0@0 record 9/1, acknowledged
     A 1@0 record 9/2, acknowledged
     A 2@0 record 9/3, acknowledged

@@ -101,8 +101,8 @@ reason and the attempts.
 23. describe B/t-0 in m
             b-admin t-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost

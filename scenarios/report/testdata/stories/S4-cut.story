@@ -83,11 +83,11 @@ resend, A would silently recopy the whole log.
   | A/t-0  0-2@0 3:reset@1 4@1  leader a0 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  alignment A <- B by mirror m: position epoch 0
-  both sides were writable for 0.1s
-  discarded: 2 cut when the log was aligned, and the new source does not have them
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  alignment A <- B by mirror m: LME 0
+  both clusters were writable for 0.1s
+  discarded: 2 truncated during alignment and missing from the new source
     A 3@0 record 10/4, acknowledged
     A 4@0 record 10/5, acknowledged

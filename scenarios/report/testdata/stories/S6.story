@@ -44,10 +44,10 @@ Expected: The stop completes without the source. The reset marker is the first b
             a-log   link to b0 … b-log (4) is restored
             a-c0    link to b0 … b-log (4) is restored
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 0, source end 3, position epoch -1
-  both sides were writable for 1.0s
-  lost: 3 not mirrored when the failover's stop began
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 0, source log end 3, LME -1
+  both clusters were writable for 1.0s
+  lost: 3 not yet mirrored when the failover began
     A 0@0 record 9/1, acknowledged
     A 1@0 record 9/2, acknowledged
     A 2@0 record 9/3, acknowledged

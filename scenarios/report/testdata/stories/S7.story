@@ -94,9 +94,9 @@ Expected: Stopped and paused topics stay as they are. There is no second reset m
 19. until quiet
             b-admin orders-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
 
-orders-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 60.0s
-  after: 1 taken by the old source after the failover, and still there only
+orders-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 60.0s
+  after: 1 written to the old source after the failover and stored only there
     A 3@0 record 9/7, acknowledged

@@ -53,10 +53,10 @@ the transaction.
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-1@0 2:reset@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 10, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  lost: 8 not mirrored when the failover's stop began
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 10, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  lost: 8 not yet mirrored when the failover began
     A 2@0 record 10/1, acknowledged
     A 3@0 record 9/3, acknowledged
     A 4@0 record 9/4, acknowledged

@@ -56,7 +56,7 @@ stable offset would lose 8 records.
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-9@0 10:abort@1 11:reset@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 10, source end 10, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 10, source log end 10, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

@@ -47,8 +47,8 @@ acknowledged and never stored.
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-3@0 4:reset@1 [5-6]@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 4, source end 4, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 4, source log end 4, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost

@@ -61,10 +61,10 @@ duplicates are counted.
   | A/t-0  0-39@0  leader a0 in epoch 0
   | B/t-0  0-39@0 40:reset@1 41-43@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 40, source end 40, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 1.2s
-  duplicates: 2 records that stand on both sides of a producer reset
-    B record 9/39 at 38 and 41
-    B record 9/40 at 39 and 42
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 40, source log end 40, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 1.2s
+  duplicates: 2 records stored both before and after a reset marker
+    B record 9/39 at offsets 38 and 41
+    B record 9/40 at offsets 39 and 42

@@ -59,9 +59,9 @@ ID and the commit fails.
             tx      commits its transaction on B (producer ID 1000, epoch 0)
             tx      transaction commit fails: INVALID_PRODUCER_ID_MAPPING
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.2s
-  hanging: 1 transaction that no coordinator is going to end
-    B t-0 producer 1000 epoch 0 from 5, for 101ms
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.2s
+  hanging: 1 transaction that no coordinator will end
+    B t-0 producer 1000 epoch 0 from offset 5, open for 101ms

@@ -56,8 +56,8 @@ left open.
             tx      commits its transaction on B (producer ID 1000, epoch 0)
             tx      transaction commit fails: INVALID_PRODUCER_ID_MAPPING
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 3, source end 3, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.2s
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.2s
+  no records lost

@@ -53,7 +53,7 @@ Expected: The stop waits for the marker and does not append it twice. The reset 
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0 2:abort@1 3:reset@1  leader b0 in epoch 1
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 2, source end 2, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 2, source log end 2, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost

@@ -88,11 +88,11 @@ from there on.
 18. until quiet
             r       t-0 consumes 0-3
 
-t-0: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  turned round: 1 transaction committed at the source, and aborted by the stop
-    A -> B producer 0 epoch 0 from 0: 1 record, aborted at 1; at the source it is open
-  hanging: 1 transaction that no coordinator is going to end
-    A t-0 producer 0 epoch 0 from 0, for 42240ms
+t-0: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  reversed: 1 transaction committed at the source but aborted by the failover
+    A -> B producer 0 epoch 0 from offset 0: 1 record, aborted at offset 1; at the source it is open
+  hanging: 1 transaction that no coordinator will end
+    A t-0 producer 0 epoch 0 from offset 0, open for 42240ms

@@ -131,12 +131,12 @@ Expected: Each partition gets exactly one reset marker.
   | A/t-1 … t-9 (5)  0@0  leader a1 in epoch 0
   | B/t-1 … t-9 (5)  0@0 1:reset@1  leader b1 in epoch 1
 
-t-0 … t-8 (9): B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  both sides were writable for 0.0s
-  nothing is lost
-t-9: B is in charge
-  failover A -> B by mirror m: mirrored up to 1, source end 1, position epoch 0
-  alignment B <- A by mirror m: no position, so the log is copied anew
-  nothing is lost
+t-0 … t-8 (9): B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 0.0s
+  no records lost
+t-9: B is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost
