@@ -17,11 +17,11 @@ func draw(all []rewrite.Mutant, o options) ([]rewrite.Mutant, error) {
 	case len(o.chosen) > 0:
 		return choose(all, o.chosen)
 	case o.all && o.counted:
-		return nil, fmt.Errorf("-count %d: with -all all mutants are run; accepted: one of the two", o.count)
+		return nil, fmt.Errorf("-count %d cannot be combined with -all", o.count)
 	case o.all:
 		return all, nil
 	case o.count < 1 || o.count > len(all):
-		return nil, fmt.Errorf("-count %d: a whole number from 1 to %d is accepted", o.count, len(all))
+		return nil, fmt.Errorf("-count %d: want an integer from 1 to %d", o.count, len(all))
 	}
 	list := slices.Clone(all)
 	slices.SortFunc(list, func(a, b rewrite.Mutant) int { return cmp.Compare(lot(a, o.seed), lot(b, o.seed)) })
@@ -52,7 +52,7 @@ func choose(all []rewrite.Mutant, texts []string) (list []rewrite.Mutant, err er
 		}
 	}
 	if i := slices.Index(found, false); i >= 0 {
-		return nil, fmt.Errorf("%q is in the name of no mutant; accepted: a part of a line of -list -all", texts[i])
+		return nil, fmt.Errorf("no mutant name contains %q; -list -all prints the names", texts[i])
 	}
 	return list, nil
 }

@@ -27,7 +27,7 @@ func parseEquivalent(text []byte) (map[string]string, error) {
 	reasons, key, at := map[string]string{}, "", 0
 	missing := func() error {
 		if key != "" && reasons[key] == "" {
-			return fmt.Errorf("%s:%d: no reason stands below it, in a line that begins with a tab", equivalentFile, at)
+			return fmt.Errorf("%s:%d: missing reason; add it on the next line, indented with a tab", equivalentFile, at)
 		}
 		return nil
 	}
@@ -44,7 +44,7 @@ func parseEquivalent(text []byte) (map[string]string, error) {
 				return nil, err
 			}
 			if key, at = line, i+1; reasons[key] != "" {
-				return nil, fmt.Errorf("%s:%d: this mutant stands there twice", equivalentFile, i+1)
+				return nil, fmt.Errorf("%s:%d: duplicate mutant", equivalentFile, i+1)
 			}
 		}
 	}

@@ -30,16 +30,17 @@ type options struct {
 func main() {
 	var o options
 	flag.BoolVar(&o.all, "all", false, "run all mutants")
-	flag.BoolVar(&o.list, "list", false, "print the mutants that would be run, and run none")
-	number(&o.count, "count", 300, "how many mutants are drawn")
-	number(&o.seed, "seed", 1, "by which they are drawn")
-	number(&o.jobs, "jobs", runtime.NumCPU(), "mutants run at the same time")
+	flag.BoolVar(&o.list, "list", false, "list the selected mutants without running them")
+	number(&o.count, "count", 300, "how many mutants to sample")
+	number(&o.seed, "seed", 1, "random seed for the sample")
+	number(&o.jobs, "jobs", runtime.NumCPU(), "how many mutants to run in parallel")
 	flag.StringVar(&o.out, "out", "mutants.jsonl",
-		"the file that notes each mutant that was run; with the same sources a call goes on behind them")
+		"results `file`; a later run on the same sources resumes from it")
 	flag.Usage = func() {
-		fmt.Fprintf(flag.CommandLine.Output(), "mirrormutants [FLAG]... [TEXT]... makes mutants of model/ and tells which of them "+
-			"the suite and the tests notice.\nWith TEXTs it runs those with one of them in the name that -list prints.\n"+
-			"Exit status: 0 all are noticed or explained, 1 one is not, 2 bad input, 3 internal error, 4 it was stopped early.\n")
+		fmt.Fprintf(flag.CommandLine.Output(), "Usage: mirrormutants [FLAG]... [TEXT]...\n\n"+
+			"Mutation-tests model/ and reports the mutants that no scenario or test detects.\n"+
+			"With TEXT, runs only the mutants whose name (see -list) contains it.\n\n"+
+			"Exit status: 0 all killed or listed as equivalent, 1 otherwise, 2 bad input, 3 internal error, 4 interrupted.\n\n")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -57,10 +58,10 @@ func main() {
 // number is a flag that takes a whole number, and says so.
 func number[T int | uint64](to *T, name string, value T, usage string) {
 	*to = value
-	flag.Func(name, fmt.Sprintf("%s: a whole `number` (default %d)", usage, value), func(text string) error {
+	flag.Func(name, fmt.Sprintf("%s (a `number`, default %d)", usage, value), func(text string) error {
 		n, err := strconv.ParseUint(text, 10, 62)
 		if err != nil {
-			return errors.New("a whole number from 0 is accepted")
+			return errors.New("want a non-negative integer")
 		}
 		*to = T(n)
 		return nil
@@ -76,7 +77,7 @@ func moduleRoot() (string, error) {
 		return "", err
 	}
 	if _, none := os.Stat(filepath.Join(root, equivalentFile)); err != nil || root == "" || none != nil {
-		return "", fmt.Errorf("there is no %s in the module of this directory: run it in the root of the project", equivalentFile)
+		return "", fmt.Errorf("%s not found; run mirrormutants from the repository root", equivalentFile)
 	}
 	return root, nil
 }

@@ -54,10 +54,10 @@ func TestParseEquivalent(t *testing.T) {
 		t.Error(d)
 	}
 	for _, c := range []struct{ name, text, want string }{
-		{"no reason", "# what\nmodel/a f: x => y\nmodel/a g: x => y\n\tWhy.\n", ":2: no reason stands below it"},
-		{"no reason at the end", "model/a f: x => y", ":1: no reason stands below it"},
+		{"no reason", "# what\nmodel/a f: x => y\nmodel/a g: x => y\n\tWhy.\n", ":2: missing reason"},
+		{"no reason at the end", "model/a f: x => y", ":1: missing reason"},
 		{"no mutant", "\n# a\n\tWhy.\n", ":3: a reason without a mutant"},
-		{"twice", "a f: x => y\n\tWhy.\na f: x => y\n\tWhy.\n", ":3: this mutant stands there twice"},
+		{"twice", "a f: x => y\n\tWhy.\na f: x => y\n\tWhy.\n", ":3: duplicate mutant"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if _, err := parseEquivalent([]byte(c.text)); err == nil || !strings.Contains(err.Error(), equivalentFile+c.want) {
@@ -103,9 +103,9 @@ func TestDraw(t *testing.T) {
 		o    options
 		want string
 	}{
-		{options{count: 0}, "-count 0: a whole number from 1 to 50 is accepted"},
-		{options{count: 51}, "-count 51: a whole number from 1 to 50 is accepted"},
-		{options{chosen: []string{"(3)", "model/b"}}, `"model/b" is in the name of no mutant; accepted: `},
+		{options{count: 0}, "-count 0: want an integer from 1 to 50"},
+		{options{count: 51}, "-count 51: want an integer from 1 to 50"},
+		{options{chosen: []string{"(3)", "model/b"}}, `no mutant name contains "model/b"; `},
 	} {
 		if _, err := draw(all, c.o); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("%v, want %s", err, c.want)
@@ -149,7 +149,7 @@ func TestNotebook(t *testing.T) {
 	}
 	before, _ := os.ReadFile(name)
 	_, err = openNotebook(name, head{"mirrorsim.mutants/1", 3, "other"})
-	if err == nil || !strings.Contains(err.Error(), name+":1: it is of other sources") {
+	if err == nil || !strings.Contains(err.Error(), name+":1: the results are for different sources") {
 		t.Errorf("%v", err)
 	}
 	if after, _ := os.ReadFile(name); string(after) != string(before) {
@@ -172,11 +172,12 @@ func TestCheckNotes(t *testing.T) {
 		{"of as many", named("three", three), ""},
 		{"empty", named("empty", ""), ""},
 		{"none yet", filepath.Join(dir, "new"), ""},
-		{"of other sources", named("other", strings.Replace(three, "3", "4", 1)), "other:1: it is of other sources; delete it to begin anew, or name another"},
-		{"no file of mutants", named("page.md", "# Page\n"), "page.md:1: it is no file of mutants; name another"},
+		{"of other sources", named("other", strings.Replace(three, "3", "4", 1)),
+			"other:1: the results are for different sources; delete the file to start over, or choose another"},
+		{"no file of mutants", named("page.md", "# Page\n"), "page.md:1: not a mirrormutants results file; choose another"},
 		{"no result", named("torn", three+"{}\n"), "torn:2: "},
-		{"directory", dir, "a file is accepted"},
-		{"no directory", filepath.Join(dir, "nowhere", "x"), "a file in a directory that exists"},
+		{"directory", dir, "want a readable file"},
+		{"no directory", filepath.Join(dir, "nowhere", "x"), "a file in an existing, writable directory"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			before, _ := os.ReadFile(c.file)
@@ -215,15 +216,15 @@ func TestRefusedBeforeItIsBuilt(t *testing.T) {
 		args []string
 		want string
 	}{
-		{"../..", []string{"-count", "0"}, "-count 0: a whole number from 1 to "},
-		{"../..", []string{"-count", "x"}, `invalid value "x" for flag -count: a whole number from 0 is accepted`},
-		{"../..", []string{"-seed", "-1"}, `invalid value "-1" for flag -seed: a whole number from 0 is accepted`},
-		{"../..", []string{"-all", "-count", "3"}, "-count 3: with -all all mutants are run; accepted: one of the two"},
-		{"../..", []string{"-jobs", "0"}, "-jobs 0: a whole number from 1 is accepted"},
-		{"../..", []string{"no such mutant"}, `"no such mutant" is in the name of no mutant; accepted: a part of a line of -list -all`},
+		{"../..", []string{"-count", "0"}, "-count 0: want an integer from 1 to "},
+		{"../..", []string{"-count", "x"}, `invalid value "x" for flag -count: want a non-negative integer`},
+		{"../..", []string{"-seed", "-1"}, `invalid value "-1" for flag -seed: want a non-negative integer`},
+		{"../..", []string{"-all", "-count", "3"}, "-count 3 cannot be combined with -all"},
+		{"../..", []string{"-jobs", "0"}, "-jobs 0: want at least 1"},
+		{"../..", []string{"no such mutant"}, `no mutant name contains "no such mutant"; -list -all prints the names`},
 		{"../..", []string{"-out", "nowhere/x"}, "-out nowhere/x: "},
-		{"../..", []string{"-out", "README.md"}, "README.md:1: it is no file of mutants"},
-		{t.TempDir(), nil, "run it in the root of the project"},
+		{"../..", []string{"-out", "README.md"}, "README.md:1: not a mirrormutants results file"},
+		{t.TempDir(), nil, "run mirrormutants from the repository root"},
 	} {
 		command := exec.Command(binary, c.args...)
 		command.Dir = c.dir
@@ -293,7 +294,7 @@ func TestJudgesNothingInterrupted(t *testing.T) {
 }
 
 func TestReport(t *testing.T) {
-	r := &report{mutants: 9, drawn: "6 drawn by seed 1", reasons: map[string]string{"equal": "why", "not equal": "why"}}
+	r := &report{mutants: 9, drawn: "6 sampled with seed 1", reasons: map[string]string{"equal": "why", "not equal": "why"}}
 	r.results = []result{
 		{Mutant: "a", Outcome: killed, Stage: "catalogue", How: "property"},
 		{Mutant: "b", Outcome: killed, Stage: "seed", How: "assertion"},
@@ -304,11 +305,11 @@ func TestReport(t *testing.T) {
 	var b strings.Builder
 	r.print(&b)
 	for _, want := range []string{
-		"9 mutants of model/, 6 drawn by seed 1\n", "killed        3  by stage: seed 2, catalogue 1\n",
-		"by what: property 2, assertion 1\n",
+		"9 mutants of model/, 6 sampled with seed 1\n", "killed        3  by stage: seed 2, catalogue 1\n",
+		"by cause: property 2, assertion 1\n",
 		"lived         1\n", "uncovered     1\n", "timed out     1  not in the score\n",
-		"score      60.0 %; 75.0 % without the 1 that ",
-		"\nuncovered f.go:1: c\n", "\nkilled by seed/3, but explained as equivalent: : not equal\n", "\ntimed out f.go:2: d, in \n",
+		"score      60.0 %; 75.0 % excluding the 1 listed in ",
+		"\nuncovered f.go:1: c\n", "\nkilled by seed/3, but listed as equivalent: : not equal\n", "\ntimed out f.go:2: d, in \n",
 	} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("no %q in\n%s", want, &b)

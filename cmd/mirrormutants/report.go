@@ -70,17 +70,17 @@ func (r *report) print(w io.Writer) {
 	explained := r.count(lived) + r.count(uncovered) - len(r.survivors())
 	fmt.Fprintf(w, "%d mutants of model/, %s\n", r.mutants, r.drawn)
 	fmt.Fprintf(w, "killed     %4d  by stage: %s\n", r.count(killed), r.by(func(x result) string { return x.Stage }))
-	fmt.Fprintf(w, "%16s by what: %s\n", "", r.by(func(x result) string { return x.How }))
+	fmt.Fprintf(w, "%16s by cause: %s\n", "", r.by(func(x result) string { return x.How }))
 	fmt.Fprintf(w, "lived      %4d\nuncovered  %4d\n", r.count(lived), r.count(uncovered))
 	fmt.Fprintf(w, "timed out  %4d  not in the score\n", r.count(timedOut))
-	fmt.Fprintf(w, "score      %.1f %%; %.1f %% without the %d that %s explains\n", r.score(false), r.score(true), explained,
+	fmt.Fprintf(w, "score      %.1f %%; %.1f %% excluding the %d listed in %s\n", r.score(false), r.score(true), explained,
 		equivalentFile)
-	fmt.Fprintf(w, "%.0f s, of these %.0f to build and to run everything without a mutant\n", r.wall, r.build)
+	fmt.Fprintf(w, "took %.0f s, including %.0f s for the build and the baseline run\n", r.wall, r.build)
 	for _, x := range r.survivors() {
 		fmt.Fprintf(w, "%-9s %s: %s\n", x.Outcome, x.Place, x.Mutant)
 	}
 	for _, x := range r.refuted() {
-		fmt.Fprintf(w, "killed by %s, but explained as equivalent: %s: %s\n", x.Part, x.Place, x.Mutant)
+		fmt.Fprintf(w, "killed by %s, but listed as equivalent: %s: %s\n", x.Part, x.Place, x.Mutant)
 	}
 	for _, x := range r.of(timedOut) {
 		fmt.Fprintf(w, "timed out %s: %s, in %s\n", x.Place, x.Mutant, x.Part)

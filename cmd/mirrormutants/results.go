@@ -91,13 +91,13 @@ func checkNotes(name string, mutants int) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("-out %s: %w; a file in a directory that exists and may be written to is accepted", name, err)
+		return fmt.Errorf("-out %s: %w; want a file in an existing, writable directory", name, err)
 	}
 	return file.Close()
 }
 
 func otherSources(name string) error {
-	return fmt.Errorf("%s:1: it is of other sources; delete it to begin anew, or name another file by -out", name)
+	return fmt.Errorf("%s:1: the results are for different sources; delete the file to start over, or choose another with -out", name)
 }
 
 // read reads a file, if there is one, and answers its first line, nil if there is none, and how long it is without a line that was
@@ -108,7 +108,7 @@ func (n *notebook) read(name string) (was *head, end int64, err error) {
 		return nil, 0, nil
 	}
 	if err != nil {
-		return nil, 0, fmt.Errorf("-out %s: %w; a file is accepted", name, err)
+		return nil, 0, fmt.Errorf("-out %s: %w; want a readable file", name, err)
 	}
 	text = text[:bytes.LastIndexByte(text, '\n')+1]
 	number := 0
@@ -116,13 +116,13 @@ func (n *notebook) read(name string) (was *head, end int64, err error) {
 		if number++; number == 1 {
 			was = new(head)
 			if err := json.Unmarshal(s.Bytes(), was); err != nil || was.Schema != schema {
-				return nil, 0, fmt.Errorf("%s:1: it is no file of mutants; name another file by -out", name)
+				return nil, 0, fmt.Errorf("%s:1: not a mirrormutants results file; choose another with -out", name)
 			}
 			continue
 		}
 		var r result
 		if err := json.Unmarshal(s.Bytes(), &r); err != nil || r.Index == 0 {
-			return nil, 0, fmt.Errorf("%s:%d: %.40q is no result of a mutant", name, number, s.Text())
+			return nil, 0, fmt.Errorf("%s:%d: %.40q is not a valid result", name, number, s.Text())
 		}
 		n.done[r.Index] = r
 	}

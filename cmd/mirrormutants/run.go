@@ -61,7 +61,7 @@ func run(ctx context.Context, out io.Writer, diagnostics *os.File, o options) (s
 	rep := &report{mutants: len(l.mutants), drawn: o.drawn(len(list)), reasons: reasons}
 	if status, err = l.fill(ctx, rep, r.Files, list, o, diagnostics); err != nil {
 		if ctx.Err() != nil {
-			return stopped, errors.New("stopped early; what is noted in a file is not run again by a call with the same sources")
+			return stopped, errors.New("interrupted; a rerun on the same sources skips the mutants already in the results file")
 		}
 		return status, err
 	}
@@ -97,7 +97,7 @@ func (l *laboratory) fill(ctx context.Context, rep *report, files map[string]str
 // check refuses what can be known to be refused before anything is built; mutants is how many there are.
 func (o *options) check(mutants int) error {
 	if o.jobs < 1 {
-		return fmt.Errorf("-jobs %d: a whole number from 1 is accepted", o.jobs)
+		return fmt.Errorf("-jobs %d: want at least 1", o.jobs)
 	}
 	if len(o.chosen) > 0 {
 		return nil
@@ -154,5 +154,5 @@ func (o options) drawn(n int) string {
 	case o.all:
 		return "all run"
 	}
-	return fmt.Sprintf("%d drawn by seed %d", n, o.seed)
+	return fmt.Sprintf("%d sampled with seed %d", n, o.seed)
 }

@@ -118,7 +118,7 @@ func (c testCase) judge() (how, problem, hash string) {
 			how, problem = "property", x.Problem
 		}
 		if problem != "" && x.Wrong != "" && how == "property" {
-			how, problem = "expectation", "under its line "+x.Wrong+": "+x.Problem
+			how, problem = "expectation", "with "+x.Wrong+": "+x.Problem
 		}
 	}
 	return how, problem, hash

@@ -32,8 +32,9 @@ type answer struct {
 func main() {
 	list := flag.Bool("list", false, "print the names of the cases")
 	flag.Usage = func() {
-		fmt.Fprintf(flag.CommandLine.Output(), "suite [-list] CASE[=SECONDS]... runs the cases until one is not as it is to be.\n"+
-			"It is called in the module's root. Exit status: 0 all are, 1 one is not, 2 bad input, 4 one took too long.\n")
+		fmt.Fprintf(flag.CommandLine.Output(),
+			"Usage: suite [-list] CASE[=SECONDS]...\n\nRuns the cases from the repository root and stops at the first failure.\n"+
+				"Exit status: 0 all passed, 1 one failed, 2 bad input, 4 one timed out.\n")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -80,12 +81,12 @@ func choose(all []testCase, names []string) ([]limited, error) {
 		name, text, has := strings.Cut(arg, "=")
 		x := limited{testCase: byName[name]}
 		if x.run == nil {
-			return nil, fmt.Errorf("%q: accepted: a name that -list prints", name)
+			return nil, fmt.Errorf("unknown case %q; -list prints the names", name)
 		}
 		if has {
 			seconds, err := strconv.ParseFloat(text, 64)
 			if err != nil || seconds <= 0 {
-				return nil, fmt.Errorf("%s: %q: accepted: a number of seconds above 0", arg, text)
+				return nil, fmt.Errorf("%s: invalid time limit %q; want a positive number of seconds", arg, text)
 			}
 			x.limit = time.Duration(seconds * float64(time.Second))
 		}
@@ -124,7 +125,7 @@ func watch(x limited, began time.Duration) (end func()) {
 			return
 		}
 		if took := processorTime() - began; took > x.limit {
-			tell(answer{Case: x.name, Seconds: took.Seconds(), How: "time", Problem: fmt.Sprintf("it took more than %v", x.limit)})
+			tell(answer{Case: x.name, Seconds: took.Seconds(), How: "time", Problem: fmt.Sprintf("timed out after %v", x.limit)})
 			os.Exit(timedOut)
 		}
 		timer.Reset(moment)

@@ -51,9 +51,9 @@ func TestChoose(t *testing.T) {
 		t.Errorf("%v %v", err, list)
 	}
 	for _, c := range []struct{ arg, want string }{
-		{"seed/40", `"seed/40": accepted: a name that -list prints`},
-		{"seed/3=fast", `seed/3=fast: "fast": accepted: a number of seconds above 0`},
-		{"seed/3=0", `seed/3=0: "0": accepted: a number of seconds above 0`},
+		{"seed/40", `unknown case "seed/40"; -list prints the names`},
+		{"seed/3=fast", `seed/3=fast: invalid time limit "fast"; want a positive number of seconds`},
+		{"seed/3=0", `seed/3=0: invalid time limit "0"; want a positive number of seconds`},
 	} {
 		if _, err := choose(all, []string{c.arg}); err == nil || err.Error() != c.want {
 			t.Errorf("%v, want %s", err, c.want)
@@ -74,7 +74,7 @@ func TestJudge(t *testing.T) {
 		{"", "", of(runner.Check{Result: &runner.Result{}}, nil)},
 		{"property", "durability: lost", of(runner.Check{Result: &runner.Result{}, Problem: "durability: lost"}, nil)},
 		{"expectation", "line 3: x: y", of(runner.Check{Result: &runner.Result{}, Problem: "line 3: x: y"}, nil)},
-		{"expectation", "under its line wrong w: no-loop holds",
+		{"expectation", "with wrong w: no-loop holds",
 			of(runner.Check{Result: &runner.Result{}, Problem: "no-loop holds", Wrong: "wrong w"}, nil)},
 		{"assertion", "the log has no hole", of(runner.Check{Result: asserted, Problem: "assertion: #"}, nil)},
 		{"error", "no such word", of(runner.Check{}, errors.New("no such word"))},
