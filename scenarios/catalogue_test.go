@@ -33,7 +33,7 @@ func TestCatalogueHasTheCases(t *testing.T) {
 	}
 }
 
-// What falls in a revision is a finding: SCENARIOS.md and PROOF.md tell of single choices only.
+// What falls in a revision is a finding: SCENARIOS.md and docs/properties.md tell of single choices only.
 func TestCatalogueNamesNoRevisionAsWrong(t *testing.T) {
 	for _, f := range catalogue.All() {
 		s, err := f.Scenario()

@@ -15,7 +15,6 @@ const defectsDir = "checkers/defects"
 // once, and what is to stand there: whole statements.
 type defect struct {
 	name       string
-	story      string
 	file       string // from the module's root
 	scenario   string // a name of the catalogue, or a file from the module's root
 	violates   string // the id of a property, or determinism
@@ -48,14 +47,12 @@ func parseDefect(name, text string) (*defect, error) {
 	d := &defect{name: name}
 	head, change, found := strings.Cut(text, "--- old\n")
 	if d.old, d.new, found = strings.Cut(change, "--- new\n"); !found {
-		return nil, fmt.Errorf("%s/%s.defect: no lines --- old and --- new, with statements behind each", defectsDir, name)
+		return nil, fmt.Errorf("%s/%s.defect: missing --- old or --- new section", defectsDir, name)
 	}
-	var story []string
 	for i, line := range strings.Split(strings.TrimSuffix(head, "\n"), "\n") {
 		key, value, _ := strings.Cut(line, " ")
 		switch key {
 		case "#":
-			story = append(story, value)
 		case "file":
 			d.file = value
 		case "scenario":
@@ -65,12 +62,12 @@ func parseDefect(name, text string) (*defect, error) {
 		case "assertions":
 			d.assertions = value == "on"
 		default:
-			return nil, fmt.Errorf("%s/%s.defect:%d: %q: accepted: #, file, scenario, violates, assertions on, --- old, --- new",
+			return nil, fmt.Errorf("%s/%s.defect:%d: unknown keyword %q; want #, file, scenario, violates, assertions on, --- old, --- new",
 				defectsDir, name, i+1, key)
 		}
 	}
-	if d.story = strings.Join(story, "\n"); d.file == "" || d.scenario == "" || d.violates == "" {
-		return nil, fmt.Errorf("%s/%s.defect: wants a line each for file, scenario and violates", defectsDir, name)
+	if d.file == "" || d.scenario == "" || d.violates == "" {
+		return nil, fmt.Errorf("%s/%s.defect: file, scenario and violates lines are required", defectsDir, name)
 	}
 	if d.scenario == name {
 		d.scenario = defectsDir + "/" + name + ".scn"

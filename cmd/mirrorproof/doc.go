@@ -11,5 +11,5 @@
 // and must violate the property by its id.
 //
 // It prints a table, and its exit status is 1 when something is not caught. The same runs are the tests of this package, which
-// write checkers/PROOF.md too. Read proof.go first, then defect.go and overlay.go, prove.go, page.go.
+// also check the table in docs/properties.md. Read proof.go first, then defect.go and overlay.go, prove.go.
 package main

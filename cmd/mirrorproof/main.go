@@ -11,10 +11,12 @@ import (
 )
 
 func main() {
-	tell := flag.Bool("tell", false, "tell each run that must fail, step by step")
+	tell := flag.Bool("tell", false, "also print the output of each run that must fail")
 	flag.Usage = func() {
-		fmt.Fprintf(flag.CommandLine.Output(), "mirrorproof [-tell] [NAME]... proves that properties can fail; NAME is a property or "+
-			"a defect, default all.\nExit status: 0 all are caught, 1 one is not, 2 bad input.\n")
+		fmt.Fprintf(flag.CommandLine.Output(), "Usage: mirrorproof [-tell] [NAME]...\n\n"+
+			"Shows that each property can fail, by injecting a bug or choosing an unsafe protocol option.\n"+
+			"NAME is a property or a defect in checkers/defects. The default is all of them.\n\n"+
+			"Exit status: 0 all caught, 1 one not caught, 2 bad input.\n\n")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -91,7 +93,7 @@ func chosen(all []*proof, names []string) ([]*proof, error) {
 			}
 		}
 		if len(list) == n {
-			return nil, fmt.Errorf("%q: accepted: the id of a property, or the name of a file of %s without its ending", name, defectsDir)
+			return nil, fmt.Errorf("unknown name %q; want a property, or a file in %s without its extension", name, defectsDir)
 		}
 	}
 	return list, nil
@@ -110,7 +112,7 @@ func withoutProof(all []*proof) (list []string) {
 // tell runs p as a person would run it.
 func (v *prover) tell(out io.Writer, p *proof) error {
 	c := v.command(p.scenario, p.sets, environment(p))
-	fmt.Fprintf(out, "== %s, under %s, is to violate %s\n", p.scenario, p.wrong(), p.property)
+	fmt.Fprintf(out, "== %s with %s must violate %s\n", p.scenario, p.wrong(), p.property)
 	c.Stdout, c.Stderr = out, out
 	if err := c.Run(); err != nil && c.ProcessState == nil {
 		return err
@@ -132,8 +134,8 @@ func printTable(out io.Writer, outcomes []outcome, without []string) {
 		fmt.Fprintf(out, "%-22s %-10s %s: %s\n%34s%s\n", o.property, verdict, o.scenario, o.wrong(), "", text)
 	}
 	for _, id := range without {
-		fmt.Fprintf(out, "%-22s %-10s nothing is known that breaks it\n", id, "NO PROOF")
+		fmt.Fprintf(out, "%-22s %-10s no defect or option violates this property\n", id, "NO PROOF")
 	}
-	fmt.Fprintf(out, "%d of %d proofs are caught; %d properties, %d without a proof\n", good, len(outcomes), len(proven()),
+	fmt.Fprintf(out, "%d of %d expected violations caught; %d properties, %d without a proof\n", good, len(outcomes), len(proven()),
 		len(without))
 }

@@ -18,16 +18,16 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-var update = flag.Bool("update", false, "rewrite the generated page")
-
 // built is what the tests share: one build, and every proof run once.
 type built struct {
-	dir      string
 	defects  []*defect
 	all      []*proof
 	prover   *prover
 	outcomes []outcome
 }
+
+// buildDir is empty until a test needs the build.
+var buildDir string
 
 var build = sync.OnceValues(func() (*built, error) {
 	root, err := moduleRoot()
@@ -35,7 +35,7 @@ var build = sync.OnceValues(func() (*built, error) {
 		return nil, err
 	}
 	x := &built{}
-	if x.dir, err = os.MkdirTemp("", "mirrorproof"); err != nil {
+	if buildDir, err = os.MkdirTemp("", "mirrorproof"); err != nil {
 		return nil, err
 	}
 	// That these tests depend on the command, which they only build, go test learns from a look at its files.
@@ -54,7 +54,7 @@ var build = sync.OnceValues(func() (*built, error) {
 	if x.all, err = proofs(root, x.defects); err != nil {
 		return nil, err
 	}
-	if x.prover, err = newProver(root, x.dir, x.defects); err != nil {
+	if x.prover, err = newProver(root, buildDir, x.defects); err != nil {
 		return nil, err
 	}
 	x.outcomes, err = x.prover.prove(x.all)
@@ -64,8 +64,8 @@ var build = sync.OnceValues(func() (*built, error) {
 func TestMain(m *testing.M) {
 	flag.Parse()
 	code := m.Run()
-	if x, err := build(); err == nil {
-		os.RemoveAll(x.dir)
+	if buildDir != "" {
+		_ = os.RemoveAll(buildDir)
 	}
 	if code == 0 {
 		if err := goleak.Find(); err != nil {
@@ -78,6 +78,9 @@ func TestMain(m *testing.M) {
 
 func setUp(t *testing.T) *built {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("builds mirrorsim with every defect")
+	}
 	x, err := build()
 	if err != nil {
 		t.Fatal(err)
@@ -100,29 +103,6 @@ func TestProofs(t *testing.T) {
 	}
 }
 
-// TestPages: PROOF.md is what the runs give. With -update it is rewritten.
-func TestPages(t *testing.T) {
-	const path = "../../checkers/PROOF.md"
-	want := page(setUp(t).outcomes)
-	if *update {
-		if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	got, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(string(got), "\n")); d != "" {
-		t.Errorf("out of step; rewrite it with go test ./cmd/mirrorproof -run Pages -update (-runs +page):\n%s", d)
-	}
-	for _, p := range proven() {
-		if n := strings.Count(want, "\n| ["+p.id+"](#"); n != 1 {
-			t.Errorf("%s has %d rows", p.id, n)
-		}
-	}
-}
-
 // What is no proof is told from what is one, and a property that nothing breaks is not passed over.
 func TestNotCaught(t *testing.T) {
 	x := setUp(t)
@@ -142,12 +122,12 @@ func TestNotCaught(t *testing.T) {
 		want string
 	}{
 		{"caught as another property", proof{property: "durability", scenario: aborted.scenario, defect: aborted},
-			"not reported, but transaction-isolation violated"},
+			"not violated; instead: transaction-isolation violated"},
 		{"a scenario that never comes to it", proof{property: "transaction-isolation", scenario: "E1", defect: aborted},
-			"not reported, but everything holds"},
+			"not violated; instead: everything holds"},
 		{"a scenario that falls anyway", proof{property: "log-matching", scenario: "scenarios/decisions/D12-none.scn",
-			sets: []string{"marker=none"}}, "the scenario is violated without it: log-matching violated; replicas-aligned violated"},
-		{"a run that is repeatable", proof{property: "determinism", scenario: "F1", defect: aborted}, "20 runs have one hash, "},
+			sets: []string{"marker=none"}}, "the baseline run is violated: log-matching violated; replicas-aligned violated"},
+		{"a run that is repeatable", proof{property: "determinism", scenario: "F1", defect: aborted}, "20 runs had the same hash, "},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			list, err := x.prover.prove([]*proof{&c.p})
@@ -159,7 +139,7 @@ func TestNotCaught(t *testing.T) {
 			}
 			var table strings.Builder
 			printTable(&table, list, []string{"no-loop"})
-			for _, want := range []string{"NOT CAUGHT", c.want, "no-loop                NO PROOF", "0 of 1 proofs are caught"} {
+			for _, want := range []string{"NOT CAUGHT", c.want, "no-loop                NO PROOF", "0 of 1 expected violations caught"} {
 				if !strings.Contains(table.String(), want) {
 					t.Errorf("no %q in\n%s", want, &table)
 				}
@@ -174,18 +154,21 @@ func TestNotCaught(t *testing.T) {
 
 // The command as a person calls it, for one defect.
 func TestProve(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds mirrorsim with every defect")
+	}
 	var out strings.Builder
 	caught, err := prove(&out, []string{"shows-aborted"}, true)
 	if err != nil || !caught {
 		t.Fatalf("%v %v\n%s", caught, err, &out)
 	}
-	for _, want := range []string{"VIOLATED transaction-isolation: ", "transaction-isolation  ok ", "1 of 1 proofs are caught"} {
+	for _, want := range []string{"VIOLATED transaction-isolation: ", "transaction-isolation  ok ", "1 of 1 expected violations caught"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}
 	}
 	_, err = prove(&out, []string{"shows-abortd"}, false)
-	if err == nil || !strings.HasPrefix(err.Error(), `"shows-abortd": accepted: `) {
+	if err == nil || !strings.HasPrefix(err.Error(), `unknown name "shows-abortd"; want `) {
 		t.Errorf("%v", err)
 	}
 }
@@ -193,13 +176,13 @@ func TestProve(t *testing.T) {
 func TestParseDefect(t *testing.T) {
 	const good = "# Why.\nfile f.go\nscenario d\nviolates durability\n--- old\n\ta()\n--- new\n\tb()\n"
 	d, err := parseDefect("d", good)
-	if err != nil || d.scenario != "checkers/defects/d.scn" || d.story != "Why." || d.diff() != "-\ta()\n+\tb()\n" {
+	if err != nil || d.scenario != "checkers/defects/d.scn" || d.old != "\ta()\n" || d.new != "\tb()\n" {
 		t.Fatalf("%v %+v", err, d)
 	}
 	for _, c := range []struct{ name, text, want string }{
-		{"no new text", strings.Replace(good, "--- new", "--- now", 1), "d.defect: no lines --- old and --- new"},
-		{"unknown word", strings.Replace(good, "file f.go", "files f.go", 1), `d.defect:2: "files": accepted: #, file, `},
-		{"no property", strings.Replace(good, "violates durability\n", "", 1), "wants a line each for file, scenario and violates"},
+		{"no new text", strings.Replace(good, "--- new", "--- now", 1), "d.defect: missing --- old or --- new section"},
+		{"unknown word", strings.Replace(good, "file f.go", "files f.go", 1), `d.defect:2: unknown keyword "files"; want #, file, `},
+		{"no property", strings.Replace(good, "violates durability\n", "", 1), "file, scenario and violates lines are required"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if _, err := parseDefect("d", c.text); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -209,15 +192,15 @@ func TestParseDefect(t *testing.T) {
 	}
 	t.Run("unknown property", func(t *testing.T) {
 		d := &defect{name: "d", scenario: "F1", violates: "endurance"}
-		_, err := proofs(setUp(t).prover.root, []*defect{d})
-		if err == nil || !strings.Contains(err.Error(), `no property is called "endurance"`) {
+		_, err := proofs(repoRoot, []*defect{d})
+		if err == nil || !strings.Contains(err.Error(), `unknown property "endurance"`) {
 			t.Errorf("%v", err)
 		}
 	})
 	t.Run("text that is not there", func(t *testing.T) {
 		d := &defect{name: "d", file: "model/assert/assert.go", old: "\tnothing of it()\n", new: "\n"}
-		_, err := buildWrong(setUp(t).prover.root, t.TempDir(), []*defect{d})
-		if err == nil || !strings.Contains(err.Error(), "stands 0 times in model/assert/assert.go") {
+		_, err := buildWrong(repoRoot, t.TempDir(), []*defect{d})
+		if err == nil || !strings.Contains(err.Error(), "occurs 0 times in model/assert/assert.go") {
 			t.Errorf("%v", err)
 		}
 	})
@@ -225,13 +208,12 @@ func TestParseDefect(t *testing.T) {
 
 // The scenarios of defects and options are as the printer prints them, and each is used.
 func TestScenarioFiles(t *testing.T) {
-	x := setUp(t)
 	used := map[string]bool{}
-	for _, p := range x.all {
+	for _, p := range readProofs(t) {
 		used[p.scenario] = true
 	}
 	for _, dir := range []string{defectsDir, optionsDir} {
-		paths, err := filepath.Glob(filepath.Join(x.prover.root, dir, "*.scn"))
+		paths, err := filepath.Glob(filepath.Join(repoRoot, dir, "*.scn"))
 		if err != nil || len(paths) == 0 {
 			t.Fatalf("%v: %d files in %s", err, len(paths), dir)
 		}

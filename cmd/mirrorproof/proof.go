@@ -20,7 +20,6 @@ const optionsDir = "checkers/options"
 type proof struct {
 	property string
 	scenario string  // a name of the catalogue, or a file from the module's root
-	story    string  // of the scenario
 	defect   *defect // nil: options do it
 	sets     []string
 }
@@ -42,7 +41,7 @@ func proven() []property {
 	for _, p := range checkers.Properties() {
 		list = append(list, property{p.ID, p.Doc})
 	}
-	return append(list, property{runner.Determinism, "the same run, done again, has the same history"})
+	return append(list, property{runner.Determinism, "repeating a run produces the same history"})
 }
 
 // proofs are all of them, in the order of the properties; of one property the options come first. The error says that a file
@@ -61,7 +60,7 @@ func proofs(root string, defects []*defect) ([]*proof, error) {
 	}
 	for _, p := range list {
 		if _, ok := rank[p.property]; !ok {
-			return nil, fmt.Errorf("%s, under %s: no property is called %q", p.scenario, p.wrong(), p.property)
+			return nil, fmt.Errorf("%s with %s: unknown property %q", p.scenario, p.wrong(), p.property)
 		}
 	}
 	slices.SortStableFunc(list, func(a, b *proof) int { return rank[a.property] - rank[b.property] })
@@ -76,7 +75,7 @@ func optionProofs(root string) (list []*proof, err error) {
 			return err
 		}
 		for i := range s.Wrong {
-			p := &proof{property: s.Wrong[i].Property, scenario: name, story: s.Story}
+			p := &proof{property: s.Wrong[i].Property, scenario: name}
 			for _, x := range s.Wrong[i].Sets {
 				p.sets = append(p.sets, x.Key+"="+x.Token)
 			}

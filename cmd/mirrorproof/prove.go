@@ -12,14 +12,12 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"mirrorsim/checkers"
 	"mirrorsim/scenarios/runner"
 )
 
 // outcome is what a proof came to.
 type outcome struct {
 	*proof
-	without  string // what the run without it says of the property
 	sentence string // the violation
 	failed   string // why it is no proof; "" if it is one
 }
@@ -61,13 +59,12 @@ func (v *prover) one(p *proof) (outcome, error) {
 		return o, err
 	}
 	if right.Verdict != "holds" {
-		o.failed = fmt.Sprintf("the scenario is %s without it: %s", right.Verdict, reported(right))
+		o.failed = fmt.Sprintf("the baseline run is %s: %s", right.Verdict, reported(right))
 		return o, nil
 	}
 	if p.property == runner.Determinism {
 		return v.repeated(o)
 	}
-	o.without = judged(right, p.property)
 	wrong, err := v.run(p.scenario, p.sets, environment(p))
 	if err != nil {
 		return o, err
@@ -78,18 +75,8 @@ func (v *prover) one(p *proof) (outcome, error) {
 			return o, nil
 		}
 	}
-	o.failed = "not reported, but " + reported(wrong)
+	o.failed = "not violated; instead: " + reported(wrong)
 	return o, nil
-}
-
-// judged is what a run says of a property.
-func judged(r *runner.Report, property string) string {
-	for _, p := range r.Properties {
-		if p.ID == property {
-			return fmt.Sprintf("%s (%s)", p.Verdict, checkers.Several(p.Occasions, "occasion", "occasions"))
-		}
-	}
-	return "not judged"
 }
 
 // repeats is how often a run is done whose hash is to differ: a map of two entries is in the same order every second time.
@@ -106,11 +93,11 @@ func (v *prover) repeated(o outcome) (outcome, error) {
 		if i == 0 {
 			first = r.Hash
 		} else if r.Hash != first {
-			o.sentence = "the same run, done again, has another hash"
+			o.sentence = "repeating the run produced a different hash"
 			return o, nil
 		}
 	}
-	o.failed = fmt.Sprintf("%d runs have one hash, %s", repeats, first)
+	o.failed = fmt.Sprintf("%d runs had the same hash, %s", repeats, first)
 	return o, nil
 }
 

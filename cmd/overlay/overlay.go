@@ -33,7 +33,7 @@ func (o *Overlay) Replace(file, old, text string) error {
 		source = string(raw)
 	}
 	if n := strings.Count(source, old); n != 1 {
-		return fmt.Errorf("the old text stands %d times in %s, and must stand there once:\n%s", n, file, old)
+		return fmt.Errorf("the old text occurs %d times in %s, want exactly once:\n%s", n, file, old)
 	}
 	o.Files[file] = strings.Replace(source, old, text, 1)
 	return nil

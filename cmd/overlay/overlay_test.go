@@ -41,7 +41,7 @@ func TestBuild(t *testing.T) {
 	if text, err := os.ReadFile(filepath.Join(root, "main.go")); err != nil || string(text) != source {
 		t.Errorf("%v: the tree has changed: %s", err, text)
 	}
-	if err := o.Replace("main.go", "fmt", ""); err == nil || !strings.Contains(err.Error(), "stands 2 times in main.go") {
+	if err := o.Replace("main.go", "fmt", ""); err == nil || !strings.Contains(err.Error(), "occurs 2 times in main.go") {
 		t.Errorf("%v", err)
 	}
 	if err := o.Go("build", "./nothing"); err == nil || !strings.Contains(err.Error(), "nothing") {

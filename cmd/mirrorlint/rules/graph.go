@@ -69,7 +69,7 @@ var graph = map[string][]string{
 	"scenarios/plan":               scenario("format", "runner", "internal/kafkatool"),
 
 	"cmd/mirrorsim/...":  {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
-	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "model/protocol", "scenarios/..."},
+	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":    {"checkers", "faults", "model/protocol", "scenarios/..."},
 	"cmd/overlay":        {},
 	"cmd/mirrorcompat":   {},
