@@ -61,9 +61,10 @@ func (f *guideFlags) parse() (o sweep.SweepOptions, err error) {
 	if o, err = s.parse(); err != nil {
 		return o, err
 	}
+	if err := retainedCount("compare", f.compare); err != nil {
+		return o, err
+	}
 	switch {
-	case f.compare < 0:
-		return o, fromLeast("compare", f.compare, 0)
 	case f.compare == 0 && len(o.Designs) > 1:
 		return o, wrongValue("protocol", f.design.revision, "guide searches one revision at a time", "one revision", "several with --compare N")
 	case f.compare > 0 && f.dir != "":

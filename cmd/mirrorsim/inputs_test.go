@@ -163,6 +163,8 @@ func TestOversizedInputs(t *testing.T) {
 	saveAs(t, "huge.scn", "")
 	noError(t, os.Truncate("huge.scn", maxFileBytes+1))
 	wantExit(t, 2, "run huge.scn", "larger than 1 GiB")
+	wantExit(t, 2, "guide --compare 2000000000", "too large")
+	wantExit(t, 2, "scenarios verify F1 --seeds 2000000000", "too large")
 	if !testing.Short() {
 		saveAs(t, "bomb.gz", strings.Repeat(gzipped(t, strings.Repeat("#", 1<<20)), 4096))
 		wantExit(t, 2, "run bomb.gz", "more than 64 MiB")

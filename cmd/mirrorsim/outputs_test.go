@@ -53,6 +53,7 @@ func TestOutputsNeverShareAFile(t *testing.T) {
 		wantExit(t, 2, "run F1 --record new --history "+path, "would overwrite")
 		wantExit(t, 2, "run F1 --report new --record "+path, "would overwrite")
 	}
+	wantExit(t, 2, "sweep --count 2 --resume new --report new/", "would overwrite")
 	stdout, err := os.OpenFile("new", os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) // fails if a refused command wrote it
 	noError(t, err)
 	if code := execute(t.Context(), []string{"run", "F1", "--history", "new"}, stdout, io.Discard); code != exitBadInput {

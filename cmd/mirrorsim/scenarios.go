@@ -211,7 +211,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 interrupted.",
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := fromLeast("seeds", seeds, 0); err != nil {
+			if err := retainedCount("seeds", seeds); err != nil {
 				return err
 			}
 			if len(args) == 0 {

@@ -31,6 +31,9 @@ func (f *sweepOutput) check(others ...string) error {
 	}
 	dir := filepath.Clean(f.dir)
 	for _, file := range others {
+		if file != "" && sameFile(dir, file) {
+			return wrongValue("report", f.dir, "would overwrite "+file, "another directory")
+		}
 		path, err := followLinks(file)
 		if ext := filepath.Ext(path); file != "" && err == nil && sameExisting(filepath.Dir(path), dir) && (ext == ".html" || ext == ".scn") {
 			return wrongValue("report", f.dir, "the report could overwrite "+file, "another directory")

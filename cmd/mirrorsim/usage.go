@@ -54,6 +54,15 @@ func fromLeast(flag string, n, least int) error {
 	return wrongValue(flag, strconv.Itoa(n), "too small", fmt.Sprintf("a whole number from %d", least))
 }
 
+// retainedCount checks a flag that counts runs whose results all stay in memory.
+func retainedCount(flag string, n int) error {
+	const most = 200_000
+	if n > most {
+		return wrongValue(flag, strconv.Itoa(n), "too large", fmt.Sprint("at most ", most))
+	}
+	return fromLeast(flag, n, 0)
+}
+
 // only refuses flags that do nothing beside a flag, and says why; beside it those of allowed are accepted.
 func only(c *cobra.Command, beside, why string, allowed ...string) (err error) {
 	want := []string{"--" + beside}

@@ -29,11 +29,10 @@ func parseChoose(l *line) {
 	}
 	d.Key.Nth = uint32(l.number(w, nth, 0, most))
 	d.Value = uint32(l.number(w, value, 1, most))
-	for _, o := range l.p.s.Schedule {
-		if o.Key == d.Key {
-			l.fail(w, "duplicate choose line")
-		}
+	if l.p.chosen[d.Key] {
+		l.fail(w, "duplicate choose line")
 	}
+	l.p.chosen[d.Key] = true
 	l.p.s.Schedule = append(l.p.s.Schedule, d)
 	if note := l.p.pos().Note; note != "" {
 		l.p.s.ScheduleNote = strings.TrimPrefix(l.p.s.ScheduleNote+"\n"+note, "\n")

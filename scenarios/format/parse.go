@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/sim/choice"
 )
 
 // statement is one kind of line by its first word.
@@ -51,6 +52,12 @@ var statements = []statement{
 	{"wrong", judged, parseWrong},
 }
 
+// These limits bound the time and memory spent on a large file that is not a scenario.
+const (
+	maxBadLines = 1000      // repeated errors are reported once, so maxErrors alone does not stop the parser
+	maxWords    = 1_000_000 // per line
+)
+
 // parser is the state between the lines.
 type parser struct {
 	file     string
@@ -62,6 +69,9 @@ type parser struct {
 	steps    int      // steps of the run so far, repeats counted out
 	records  int64    // produced by those steps
 	batches  int64    // in which they are produced
+	replicas int      // of all partitions that exist at the start
+	badLines int      // refused so far, whether reported or not
+	chosen   map[choice.Key]bool
 	grown    []*CreatePartitions
 	replaced []*CreateMirror // those with another source
 	created  map[string]int  // topics that the steps create so far, by cluster, repeats counted out
@@ -77,14 +87,14 @@ func Parse(file string, src []byte) (*Scenario, error) {
 	if err != nil {
 		return nil, &SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{textfile.Accepted}}
 	}
-	p := &parser{file: file, s: &Scenario{}}
+	p := &parser{file: file, s: &Scenario{}, chosen: map[choice.Key]bool{}}
 	for text := range strings.Lines(decoded) {
 		p.line++
-		if !p.parseLine(text) || len(p.errors) == maxErrors {
+		if !p.parseLine(text) || len(p.errors) == maxErrors || p.badLines == maxBadLines {
 			break
 		}
 	}
-	if len(p.errors) < maxErrors {
+	if len(p.errors) < maxErrors && p.badLines < maxBadLines {
 		p.finish()
 	}
 	if len(p.errors) > 0 {
@@ -109,6 +119,7 @@ func (p *parser) parseLine(text string) bool {
 	if err == nil {
 		return true
 	}
+	p.badLines++
 	p.refuse(words, err)
 	if !named && !p.named {
 		p.named = slices.Contains(keywords(), words[0])
@@ -121,6 +132,10 @@ func (p *parser) parseLine(text string) bool {
 // parseWords reads a line that has words. The error is the first of the line.
 func (p *parser) parseWords(words []string) *SyntaxError {
 	l := &line{p: p, words: words}
+	if len(words) > maxWords {
+		l.fail(words[0], "the line has too many words", "at most "+itoa(maxWords))
+		return l.err
+	}
 	l.statement()
 	l.end()
 	return l.err
@@ -129,7 +144,7 @@ func (p *parser) parseWords(words []string) *SyntaxError {
 // splitLine cuts a line into words and the comment. A number sign begins a comment where a word would begin, but for the
 // fourth word of a choose line.
 func splitLine(text string) (words []string, comment string, commented bool) {
-	for rest := strings.TrimSpace(text); rest != ""; rest = strings.TrimSpace(rest) {
+	for rest := strings.TrimSpace(text); rest != "" && len(words) <= maxWords; rest = strings.TrimSpace(rest) {
 		if rest[0] == '#' && !(len(words) == 3 && words[0] == "choose") {
 			return words, strings.TrimPrefix(rest[1:], " "), true
 		}

@@ -25,7 +25,7 @@ const maxRecords = 1_000_000
 // Limits for a whole scenario. Every record and batch stays in memory until the run ends, so a run at either limit already needs
 // many gigabytes.
 const (
-	maxTotalRecords = 500_000_000
+	maxTotalRecords = 200_000_000
 	maxTotalBatches = 10_000_000
 )
 

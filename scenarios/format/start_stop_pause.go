@@ -57,10 +57,8 @@ func parseOperate(l *line) Act {
 // list reads text, a part of word, as a list of at least one entry. An entry has no comma, as in Kafka's configurations.
 func (l *line) list(word, text string) []string {
 	list := strings.Split(text, ",")
-	for i, entry := range list {
-		if l.err == nil && (entry == "" || slices.Contains(list[:i], entry)) {
-			l.fail(word, "the list has an empty or duplicate entry", "ENTRY,ENTRY")
-		}
+	if distinct := slices.Compact(slices.Sorted(slices.Values(list))); distinct[0] == "" || len(distinct) < len(list) {
+		l.fail(word, "the list has an empty or duplicate entry", "ENTRY,ENTRY")
 	}
 	return list
 }

@@ -37,6 +37,9 @@ type Topic struct {
 
 const maxPartitions = 1000
 
+// maxTotalReplicas bounds the memory that a run needs to start.
+const maxTotalReplicas = 5_000_000
+
 // MinInSync is min.insync.replicas: as written, or 2 at three replicas and more, else 1.
 func (t *Topic) MinInSync() int {
 	switch {
@@ -86,6 +89,11 @@ func parseTopic(l *line) {
 		l.topicOption(&t, c)
 	}
 	l.checkTopic(&t, c)
+	if !t.Absent && l.err == nil {
+		if l.p.replicas += t.Partitions * t.Replicas; l.p.replicas > maxTotalReplicas {
+			l.fail(t.Name, "the scenario has too many partition replicas", "at most "+itoa(maxTotalReplicas))
+		}
+	}
 	t.Pos = l.p.pos()
 	l.p.s.Topics = append(l.p.s.Topics, t)
 }

@@ -152,7 +152,8 @@ func parseHeader(line []byte) (*Header, *format.SyntaxError) {
 	var syntax *jsontext.SyntacticError
 	if errors.As(err, &syntax) {
 		word, _, _ := strings.Cut(string(line), " ")
-		return nil, &format.SyntaxError{Word: word, Message: "the first line must be a JSON header", Want: []string{`{"schema":"` + Schema + `",...}`}}
+		return nil, &format.SyntaxError{Word: word, Message: "the first line must be a JSON header (" + notAnObject(err).Message + ")",
+			Want: []string{`{"schema":"` + Schema + `",...}`}}
 	}
 	if err != nil {
 		return nil, headerError(err)
