@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/binary"
 	"encoding/json"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -137,6 +138,18 @@ func TestBlankLinesCountInCitedLines(t *testing.T) {
 	dense := cited(history)
 	if spaced := cited("\n" + strings.ReplaceAll(history, "\n", "\n\n")); dense[1] == 0 || spaced != [2]uint64{2 * dense[0], 2 * dense[1]} {
 		t.Errorf("lines %v become %v with a blank line before each", dense, spaced)
+	}
+}
+
+func TestUnusedChoicesOfACompressedFile(t *testing.T) {
+	inInputs(t)
+	text := "scenario x\ncluster A brokers=1\n"
+	for i := range 50 {
+		text += fmt.Sprintf("choose net-delay 9999 #%d=1\n", i)
+	}
+	saveAs(t, "x.gz", gzipped(t, text))
+	if out := wantExit(t, 0, "run x.gz", "x.gz:3: warning"); strings.Count(out, "warning") != 11 || !strings.Contains(out, "50 choose lines") {
+		t.Errorf("want ten warnings and the total:\n%s", out)
 	}
 }
 

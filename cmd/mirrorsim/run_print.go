@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -96,7 +97,7 @@ func (x *source) failingRevision() string {
 	return ""
 }
 
-// warnUnusedChoices warns about each choose line that had no effect on the run.
+// warnUnusedChoices warns about the choose lines that had no effect on the run.
 func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 	applied := map[choice.Deviation]bool{}
 	why := "--seed replaces the file's schedule"
@@ -106,13 +107,16 @@ func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 			applied[d] = true
 		}
 	}
-	rest := x.scenario.Schedule // in the order of the file
-	for i, line := range strings.Split(string(x.text), "\n") {
-		if words := strings.Fields(line); len(rest) > 0 && len(words) > 0 && words[0] == "choose" {
-			if !applied[rest[0]] {
-				fmt.Fprintf(diag, "%s:%d: warning: \"choose %v\" never applied: %s\n", x.name, i+1, rest[0], why)
+	const shown = 10
+	unused := 0
+	for i, line := range format.ChooseLines(x.text) {
+		if d := x.scenario.Schedule[i]; !applied[d] {
+			if unused++; unused <= shown {
+				fmt.Fprintf(diag, "%s:%d: warning: \"choose %v\" never applied: %s\n", x.name, line, d, why)
 			}
-			rest = rest[1:]
 		}
+	}
+	if unused > shown {
+		fmt.Fprintf(diag, "%s: warning: %d choose lines in all never applied\n", x.name, unused)
 	}
 }

@@ -3,6 +3,7 @@ package format
 import (
 	"strings"
 
+	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/sim/choice"
 )
 
@@ -37,6 +38,21 @@ func parseChoose(l *line) {
 	if note := l.p.pos().Note; note != "" {
 		l.p.s.ScheduleNote = strings.TrimPrefix(l.p.s.ScheduleNote+"\n"+note, "\n")
 	}
+}
+
+// ChooseLines returns the line numbers of the choose statements in a scenario or recording that parses, in the order of
+// Scenario.Schedule.
+func ChooseLines(src []byte) (lines []int) {
+	text, err := textfile.Decode(src)
+	if err != nil {
+		return nil
+	}
+	for i, line := range strings.Split(text, "\n") {
+		if words, _, _ := splitLine(line); len(words) > 0 && words[0] == "choose" {
+			lines = append(lines, i+1)
+		}
+	}
+	return lines
 }
 
 func labels() (names []string) {
