@@ -196,7 +196,7 @@ func (o *observer) ending(c int, waits []string) ending {
 		e.pending += fmt.Sprintf("; its ISR has %s and min.insync.replicas is %d", several(isr, "replica"), want)
 	case e.state != record.Failed.String():
 		for _, w := range waits {
-			if _, what, found := strings.Cut(w, fmt.Sprintf("%v in %s: ", o.tp(c), e.state)); found {
+			if _, what, found := strings.Cut(w, fmt.Sprintf("%v in %s: ", o.tp(c), l.State(cluster, o.partition).Name(l.Topology.Names))); found {
 				e.pending += "; " + what
 			}
 		}
