@@ -78,77 +78,79 @@ func unseen(b *builder) {
 	b.follow(b0, b1)
 }
 
+var mirrorPrefixDefects = []defect{
+	{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, record 99/99) below its high watermark 3",
+		"but that batch was never committed at offset 1 of the source A/t-0"},
+		func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
+	{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, record 7/3) below its high watermark 3",
+		"but that batch was never committed at offset 2 of the source A/t-0"},
+		func(*testing.T) []event.Event {
+			return rewritten(2, func(b *record.Batch) { b.LeaderEpoch = 1 }, b0, b1)
+		}},
+	{"something is missing", MirrorPrefix,
+		[]string{"B/t-0 on b0 has a gap at offsets 3 to 3, below its high watermark 5, but the source A/t-0 had records there"},
+		func(*testing.T) []event.Event {
+			b := mirrored()
+			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
+			b.produce(p1, clusterA, b.data(p1, 1, 7, 4))
+			b.append(b0, b.logs[a0][4], event.FromMirror)
+			b.replicate(clusterB)
+			return b.events
+		}},
+	{"the first is missing", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0, below its high watermark 2"},
+		func(*testing.T) []event.Event {
+			b := &builder{}
+			b.boot()
+			b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
+			b.produce(p1, clusterA, b.data(p1, 1, 7, 1))
+			b.start(clusterB, false, 0, event.AlignedToLME)
+			b.fetch(clusterB, false)
+			b.append(b0, b.logs[a0][1], event.FromMirror)
+			b.replicate(clusterB)
+			return b.events
+		}},
+	{"it was never below the source's high watermark", MirrorPrefix,
+		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4", "below its high watermark 4"},
+		func(*testing.T) []event.Event {
+			b := mirrored()
+			x := b.append(a0, b.data(p1, 1, 7, 3), event.FromClient)
+			b.append(b0, x, event.FromMirror)
+			b.replicate(clusterB)
+			return b.events
+		}},
+	{"it was never below it, and the source has cut it since", MirrorPrefix,
+		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
+		func(*testing.T) []event.Event {
+			b := mirrored()
+			b.append(b0, b.append(a0, b.data(p1, 1, 7, 3), event.FromClient), event.FromMirror)
+			b.follow(b0, b1)
+			b.truncate(a0, 3, event.Diverged)
+			b.highWatermark(b0, 4)
+			return b.events
+		}},
+	{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
+		func(*testing.T) []event.Event {
+			b := mirrored()
+			b.append(b0, b.data(p1, 1, -1, -1), event.FromMirror)
+			b.store(clusterB, record.Pausing)
+			b.store(clusterB, record.Paused)
+			b.replicate(clusterB)
+			return b.events
+		}},
+	{"in the second run, from its log start on", MirrorPrefix,
+		[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4",
+			"but that batch was never committed at offset 3 of the source B/t-0"},
+		func(*testing.T) []event.Event {
+			b := stopped()
+			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
+			b.start(clusterA, true, 4, event.AlignedToLME)
+			b.fetch(clusterA, false)
+			return b.events
+		}},
+}
+
 func TestMirrorPrefixDefectsAreReported(t *testing.T) {
-	for _, d := range []defect{
-		{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, record 99/99) below its high watermark 3",
-			"but that batch was never committed at offset 1 of the source A/t-0"},
-			func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
-		{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, record 7/3) below its high watermark 3",
-			"but that batch was never committed at offset 2 of the source A/t-0"},
-			func(*testing.T) []event.Event {
-				return rewritten(2, func(b *record.Batch) { b.LeaderEpoch = 1 }, b0, b1)
-			}},
-		{"something is missing", MirrorPrefix,
-			[]string{"B/t-0 on b0 has a gap at offsets 3 to 3, below its high watermark 5, but the source A/t-0 had records there"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 4))
-				b.append(b0, b.logs[a0][4], event.FromMirror)
-				b.replicate(clusterB)
-				return b.events
-			}},
-		{"the first is missing", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0, below its high watermark 2"},
-			func(*testing.T) []event.Event {
-				b := &builder{}
-				b.boot()
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 1))
-				b.start(clusterB, false, 0, event.AlignedToLME)
-				b.fetch(clusterB, false)
-				b.append(b0, b.logs[a0][1], event.FromMirror)
-				b.replicate(clusterB)
-				return b.events
-			}},
-		{"it was never below the source's high watermark", MirrorPrefix,
-			[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4", "below its high watermark 4"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				x := b.append(a0, b.data(p1, 1, 7, 3), event.FromClient)
-				b.append(b0, x, event.FromMirror)
-				b.replicate(clusterB)
-				return b.events
-			}},
-		{"it was never below it, and the source has cut it since", MirrorPrefix,
-			[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				b.append(b0, b.append(a0, b.data(p1, 1, 7, 3), event.FromClient), event.FromMirror)
-				b.follow(b0, b1)
-				b.truncate(a0, 3, event.Diverged)
-				b.highWatermark(b0, 4)
-				return b.events
-			}},
-		{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				b.append(b0, b.data(p1, 1, -1, -1), event.FromMirror)
-				b.store(clusterB, record.Pausing)
-				b.store(clusterB, record.Paused)
-				b.replicate(clusterB)
-				return b.events
-			}},
-		{"in the second run, from its log start on", MirrorPrefix,
-			[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4",
-				"but that batch was never committed at offset 3 of the source B/t-0"},
-			func(*testing.T) []event.Event {
-				b := stopped()
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-				b.start(clusterA, true, 4, event.AlignedToLME)
-				b.fetch(clusterA, false)
-				return b.events
-			}},
-	} {
+	for _, d := range mirrorPrefixDefects {
 		t.Run(d.name, d.run)
 	}
 }

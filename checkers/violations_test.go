@@ -66,77 +66,79 @@ func (d *defect) run(t *testing.T) {
 	wantViolated(t, judge(t, d.build(t)), d.property.String(), d.words...)
 }
 
+var epochDefects = []defect{
+	{"batch epoch falls", EpochOrder, []string{"B/t-0 on b0 has offset 4 in leader epoch 0, after the higher epoch 1 at offset 3"},
+		func(*testing.T) []event.Event {
+			return rewritten(4, func(b *record.Batch) { b.LeaderEpoch = 0 }, b0)
+		}},
+	{"batch below the log end", EpochOrder, []string{"A/t-0 on a0 appended offset 1 (leader epoch 0) below its log end offset 2"},
+		func(t *testing.T) []event.Event {
+			return rewritten(2, func(b *record.Batch) { b.Base, b.Last = 1, 1 }, a0)
+		}},
+	{"cache entry not above the newest", EpochOrder,
+		[]string{"A/t-0 on a0 added the leader epoch cache entry (epoch 0, start offset 2) after (epoch 0, start offset 0)"},
+		func(*testing.T) []event.Event {
+			b := mirrored()
+			b.on(event.EpochAdded, a0, event.Event{BatchEpoch: 0, Offset: 2, Sequence: 2})
+			return b.events
+		}},
+	{"cache not increasing", EpochOrder,
+		[]string{"B/t-0 on b0 has the leader epoch cache entry (epoch 1, start offset 0) after (epoch 0, start offset 0)"},
+		func(t *testing.T) []event.Event {
+			return change(t, 0, func(e *event.Event) bool {
+				return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
+			}, func(e *event.Event) { e.Offset = 0 })
+		}},
+	{"cache does not name the epoch", EpochOrder,
+		[]string{"B/t-0 on b0 has offset 3 in leader epoch 1, but its leader epoch cache has the entry (epoch 0, start offset 0)"},
+		func(t *testing.T) []event.Event {
+			return change(t, 0, func(e *event.Event) bool {
+				return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
+			}, func(e *event.Event) { e.Offset = 4 })
+		}},
+	{"leader epoch falls", LeaderEpoch, []string{"B/t-0 went from leader epoch 1 back to 0"},
+		func(*testing.T) []event.Event {
+			b := stopped()
+			b.epoch[clusterB] = 0
+			b.register(clusterB, event.IsrChange, id.SetOf(b0, b1))
+			return b.events
+		}},
+	{"two leaders in one epoch", LeaderEpoch, []string{"A/t-0", "a0 and a1 both appended as leader in leader epoch 0"},
+		func(*testing.T) []event.Event {
+			b := mirrored()
+			b.append(a1, b.data(p2, 1, -1, -1), event.FromClient)
+			return b.events
+		}},
+	{"no bump at the stop", EraBoundary,
+		[]string{"B/t-0 on b0 wrote offset 3, its first local batch after the failover, in leader epoch 0, which is not above epoch 0 at" +
+			" offset 2"},
+		func(*testing.T) []event.Event {
+			return rewritten(3, func(b *record.Batch) {
+				if b.Control == record.MirrorPidReset {
+					b.LeaderEpoch = 0
+				}
+			}, b0)
+		}},
+	{"two eras with one epoch", EraBoundary,
+		[]string{"A/t-0 on a0 wrote offset 5, its first batch since becoming writable, in leader epoch 2, but cluster A was writable " +
+			"before and already used epochs up to 2"},
+		func(*testing.T) []event.Event {
+			b := stopped()
+			b.produce(p2, clusterB, b.data(p2, 1, 7, 0))
+			b.elect(clusterA, a0, event.EpochBump)
+			b.elect(clusterA, a0, event.EpochBump)
+			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
+			b.start(clusterA, true, 3, event.Diverged)
+			b.catchUp(clusterA)
+			b.intent(clusterA, record.WantStopped)
+			b.store(clusterA, record.Stopping)
+			b.append(a0, record.NewReset(), event.FromStop) // stop-bump=if-not-above: epoch 2 is above 1
+			return b.events
+		}},
+}
+
 func TestEpochDefectsAreReported(t *testing.T) {
-	for _, d := range []defect{
-		{"batch epoch falls", EpochOrder, []string{"B/t-0 on b0 has offset 4 in leader epoch 0, after the higher epoch 1 at offset 3"},
-			func(*testing.T) []event.Event {
-				return rewritten(4, func(b *record.Batch) { b.LeaderEpoch = 0 }, b0)
-			}},
-		{"batch below the log end", EpochOrder, []string{"A/t-0 on a0 appended offset 1 (leader epoch 0) below its log end offset 2"},
-			func(t *testing.T) []event.Event {
-				return rewritten(2, func(b *record.Batch) { b.Base, b.Last = 1, 1 }, a0)
-			}},
-		{"cache entry not above the newest", EpochOrder,
-			[]string{"A/t-0 on a0 added the leader epoch cache entry (epoch 0, start offset 2) after (epoch 0, start offset 0)"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				b.on(event.EpochAdded, a0, event.Event{BatchEpoch: 0, Offset: 2, Sequence: 2})
-				return b.events
-			}},
-		{"cache not increasing", EpochOrder,
-			[]string{"B/t-0 on b0 has the leader epoch cache entry (epoch 1, start offset 0) after (epoch 0, start offset 0)"},
-			func(t *testing.T) []event.Event {
-				return change(t, 0, func(e *event.Event) bool {
-					return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
-				}, func(e *event.Event) { e.Offset = 0 })
-			}},
-		{"cache does not name the epoch", EpochOrder,
-			[]string{"B/t-0 on b0 has offset 3 in leader epoch 1, but its leader epoch cache has the entry (epoch 0, start offset 0)"},
-			func(t *testing.T) []event.Event {
-				return change(t, 0, func(e *event.Event) bool {
-					return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
-				}, func(e *event.Event) { e.Offset = 4 })
-			}},
-		{"leader epoch falls", LeaderEpoch, []string{"B/t-0 went from leader epoch 1 back to 0"},
-			func(*testing.T) []event.Event {
-				b := stopped()
-				b.epoch[clusterB] = 0
-				b.register(clusterB, event.IsrChange, id.SetOf(b0, b1))
-				return b.events
-			}},
-		{"two leaders in one epoch", LeaderEpoch, []string{"A/t-0", "a0 and a1 both appended as leader in leader epoch 0"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				b.append(a1, b.data(p2, 1, -1, -1), event.FromClient)
-				return b.events
-			}},
-		{"no bump at the stop", EraBoundary,
-			[]string{"B/t-0 on b0 wrote offset 3, its first local batch after the failover, in leader epoch 0, which is not above epoch 0 at" +
-				" offset 2"},
-			func(*testing.T) []event.Event {
-				return rewritten(3, func(b *record.Batch) {
-					if b.Control == record.MirrorPidReset {
-						b.LeaderEpoch = 0
-					}
-				}, b0)
-			}},
-		{"two eras with one epoch", EraBoundary,
-			[]string{"A/t-0 on a0 wrote offset 5, its first batch since becoming writable, in leader epoch 2, but cluster A was writable " +
-				"before and already used epochs up to 2"},
-			func(*testing.T) []event.Event {
-				b := stopped()
-				b.produce(p2, clusterB, b.data(p2, 1, 7, 0))
-				b.elect(clusterA, a0, event.EpochBump)
-				b.elect(clusterA, a0, event.EpochBump)
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-				b.start(clusterA, true, 3, event.Diverged)
-				b.catchUp(clusterA)
-				b.intent(clusterA, record.WantStopped)
-				b.store(clusterA, record.Stopping)
-				b.append(a0, record.NewReset(), event.FromStop) // stop-bump=if-not-above: epoch 2 is above 1
-				return b.events
-			}},
-	} {
+	for _, d := range epochDefects {
 		t.Run(d.name, d.run)
 	}
 }
