@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"path/filepath"
 	"testing"
 
 	"mirrorsim/faults"
@@ -50,23 +51,39 @@ func TestMeaninglessZeroValuesAreErrors(t *testing.T) {
 	ctx := t.Context()
 	_, _, recordErr := Record(nil, nil, Options{})
 	for name, err := range map[string]error{
-		"Run":             errorOf(Run(nil, Options{})),
-		"partial Config":  errorOf(Run(Generate(1, faults.None), Options{Protocol: protocol.Config{Marker: 1}})),
-		"Record":          recordErr,
-		"Replay":          errorOf(new(Recording).Replay(Options{})),
-		"Verify":          errorOf(Verify(ctx, "", nil, nil, 0)),
-		"Tell":            errorOf(Tell("", nil, nil)),
-		"Shrink":          errorOf(Shrink(ctx, nil, ShrinkOptions{})),
-		"Doom":            errorOf(Doom(ctx, "", nil, DoomOptions{})),
-		"Explore":         errorOf(Explore(ctx, nil, ExploreOptions{})),
-		"Sweep":           errorOf(Sweep(ctx, SweepOptions{})),
-		"Soak":            errorOf(Soak(ctx, SweepOptions{}, "")),
-		"CompareDesigns":  errorOf(CompareDesigns(ctx, CompareDesignsOptions{})),
-		"Guide":           errorOf(Guide(ctx, GuideOptions{})),
-		"MeasureGuidance": errorOf(MeasureGuidance(ctx, GuidanceOptions{})),
+		"Run":            errorOf(Run(nil, Options{})),
+		"partial Config": errorOf(Run(Generate(1, faults.None), Options{Protocol: protocol.Config{Marker: 1}})),
+		"Record":         recordErr,
+		"Replay":         errorOf(new(Recording).Replay(Options{})),
+		"Verify":         errorOf(Verify(ctx, "", nil, nil, 0)),
+		"Tell":           errorOf(Tell("", nil, nil)),
+		"Shrink":         errorOf(Shrink(ctx, nil, ShrinkOptions{})),
+		"Doom":           errorOf(Doom(ctx, "", nil, DoomOptions{})),
+		"Explore":        errorOf(Explore(ctx, nil, ExploreOptions{})),
 	} {
 		if err == nil {
 			t.Errorf("%s: no error", name)
 		}
+	}
+}
+
+func TestZeroCountsRunNothing(t *testing.T) {
+	ctx, o := t.Context(), SweepOptions{Level: faults.Light}
+	if r, err := Sweep(ctx, o); err != nil || r.Runs != 0 || r.Canary != nil || r.Verdict != "unknown" {
+		t.Errorf("Sweep: %+v, %v", r, err)
+	}
+	if r, err := Soak(ctx, o, filepath.Join(t.TempDir(), "resume.jsonl")); err != nil || r.Runs != 0 || r.Verdict != "unknown" {
+		t.Errorf("Soak: %+v, %v", r, err)
+	}
+	for _, columns := range [][]CompareDesign{nil, {{Name: "default"}}} {
+		if r, err := CompareDesigns(ctx, CompareDesignsOptions{Columns: columns}); err != nil || len(r.Columns) != len(columns) {
+			t.Errorf("CompareDesigns: %+v, %v", r, err)
+		}
+	}
+	if r, err := Guide(ctx, GuideOptions{}); err != nil || r.Runs != 0 {
+		t.Errorf("Guide: %+v, %v", r, err)
+	}
+	if r, err := MeasureGuidance(ctx, GuidanceOptions{}); err != nil || r.Pairs != 0 {
+		t.Errorf("MeasureGuidance: %+v, %v", r, err)
 	}
 }

@@ -83,7 +83,7 @@ func insideOf(t *testing.T, name string) *inside {
 	t.Helper()
 	i := slices.IndexFunc(insides, func(x inside) bool { return x.name == name })
 	if i < 0 {
-		t.Fatalf("insides in explore_findings_test.go does not say where %s lies", name)
+		t.Fatalf("insides does not say where %s lies", name)
 	}
 	return &insides[i]
 }

@@ -73,8 +73,8 @@ type First struct {
 // first. Searches go on side by side, one a core, which makes no difference to what comes out. When the context is done, the answer
 // is the pairs that were made by then. The error is that of Guide.
 func MeasureGuidance(ctx context.Context, o GuidanceOptions) (*Guidance, error) {
-	if len(o.Designs) == 0 || slices.Contains(o.Designs, nil) || o.Bases < 1 || o.Runs < 1 {
-		return nil, errors.New("guide: Designs, Bases and Runs must be set")
+	if slices.Contains(o.Designs, nil) || o.Bases < 0 {
+		return nil, errors.New("guide: a design is nil, or Bases is negative")
 	}
 	c := &Guidance{Schema: "mirrorsim.guidance/1", Faults: o.Level.String(), Start: o.Start, Bases: o.Bases, Runs: o.Runs,
 		Rows: []*GuidanceRow{}}

@@ -2,7 +2,6 @@ package guide
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -67,9 +66,6 @@ type guide struct {
 // every second run extend one of these by new choices instead of beginning anew; half of the extensions meet one more fault. It
 // ends early when the context is done. Equal options give equal runs. The error is that of Run.
 func Guide(ctx context.Context, o GuideOptions) (*GuideReport, error) {
-	if o.Count < 1 {
-		return nil, errors.New("guide: Count must be at least 1")
-	}
 	var err error
 	if o.Design, err = o.Design.Resolve(nil); err != nil {
 		return nil, err

@@ -30,7 +30,7 @@ const canarySeeds = 64
 
 // needsCanary reports whether this process runs the canary. The first shard runs it for the whole sweep.
 func (o *SweepOptions) needsCanary() bool {
-	return o.Level != faults.None && o.Shard.Index == 0 && (o.Count >= standardRuns || o.Count == 0)
+	return o.Level != faults.None && o.Shard.Index == 0 && (o.Count >= standardRuns || o.unbounded())
 }
 
 // canary runs the sweep's first seeds with a planted bug until one catches it. It returns nil if ctx is done first.

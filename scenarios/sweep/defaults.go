@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -20,8 +19,14 @@ const (
 
 // seeds returns the most seeds that this process runs.
 func (o *SweepOptions) seeds() int {
-	return o.Shard.share(cmp.Or(o.Count, int(min(seedSpace-o.Start, math.MaxInt))))
+	if o.unbounded() {
+		return o.Shard.share(int(min(seedSpace-o.Start, math.MaxInt)))
+	}
+	return o.Shard.share(o.Count)
 }
+
+// unbounded reports whether only Duration limits the sweep.
+func (o *SweepOptions) unbounded() bool { return o.Count == 0 && o.Duration > 0 }
 
 // resolve validates the options and fills in their defaults.
 func (o *SweepOptions) resolve() (err error) {
@@ -34,11 +39,11 @@ func (o *SweepOptions) resolve() (err error) {
 	switch {
 	case o.Duration < 0:
 		return fmt.Errorf("sweep: Duration is negative: %v", o.Duration)
-	case o.Count < 0, o.Count == 0 && o.Duration == 0:
-		return fmt.Errorf("sweep: Count is %d, want at least 1", o.Count)
+	case o.Count < 0:
+		return fmt.Errorf("sweep: Count is negative: %d", o.Count)
 	case o.Start >= seedSpace || uint64(o.Count) > seedSpace-o.Start:
 		return fmt.Errorf("sweep: %d seeds from %d go past the last seed, 2^53-1", o.Count, o.Start)
-	case !o.Shard.valid() || o.seeds() == 0:
+	case !o.Shard.valid() || o.Shard.Count > 1 && o.seeds() == 0:
 		return fmt.Errorf("sweep: shard %v has no seeds", o.Shard)
 	case o.RandomStart && o.Shard.Count > 1:
 		return errors.New("sweep: shards need a common Start, so they cannot use RandomStart")
@@ -58,11 +63,8 @@ func (o *SweepOptions) resolve() (err error) {
 	return nil
 }
 
-// resolve validates the options and fills in the defaults of each column's design.
+// resolve fills in the defaults of each column's design.
 func (o *CompareDesignsOptions) resolve() (err error) {
-	if o.Count < 1 || len(o.Columns) == 0 {
-		return fmt.Errorf("compare: %d seeds and %d columns, want at least 1 of each", o.Count, len(o.Columns))
-	}
 	o.Columns = slices.Clone(o.Columns)
 	for i, c := range o.Columns {
 		if o.Columns[i].Design, err = c.Design.Resolve(nil); err != nil {

@@ -218,6 +218,8 @@ func (r *SweepReport) conclude(stopped bool) {
 	}
 	if stopped || r.Runs < want && r.DurationSeconds == 0 {
 		r.Short = append(r.Short, "the sweep was stopped after "+done)
+	} else if r.Runs == 0 {
+		r.Short = append(r.Short, "no seed was run")
 	}
 	for i := range r.Properties {
 		p := &r.Properties[i]
