@@ -30,7 +30,7 @@ func design(t *testing.T, s *format.Scenario, revision string) *runner.Design {
 
 func run(t *testing.T, s *format.Scenario, revision string) *runner.Result {
 	t.Helper()
-	r, err := runner.Run(s, runner.Options{Protocol: design(t, s, revision).Config})
+	r, err := runner.Run(s, runner.Options{Protocol: design(t, s, revision).Config, CrossCheck: true})
 	if err != nil {
 		t.Fatal(err)
 	}
