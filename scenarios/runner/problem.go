@@ -12,7 +12,6 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
-	"mirrorsim/scenarios/format"
 )
 
 // Problem is one thing that a run failed by, with the group that it belongs to: failures of one group are likely to have
@@ -187,16 +186,6 @@ func (r *Result) ViolatedProperties() (list []string) {
 	for i := range r.Verdicts {
 		if v := &r.Verdicts[i]; v.Status == checkers.Violated {
 			list = append(list, v.Property)
-		}
-	}
-	return list
-}
-
-// PartitionsNamed are the partitions that a sentence names.
-func PartitionsNamed(sentence string) (list []format.TP) {
-	for word := range strings.FieldsSeq(sentence) {
-		if tp, ok := format.ParseTP(strings.TrimRight(word, ",.:;")); ok {
-			list = append(list, tp)
 		}
 	}
 	return list
