@@ -105,6 +105,7 @@ func mirrorRows() map[event.Kind]row {
 	writer := need("writer", peer, broker, "")
 	before := need("before", from, stateWords, "a state")
 	source := need("source", peer, broker, "a broker")
+	answeredBy := may("source", peer, broker, nobody, "a broker; none after a timeout")
 	at := need("stored_at", end, offset, "offset in __mirror_state")
 	foundFlag := need("found", cause, flag, "")
 	sourceEpoch := need("source_epoch", batchEpoch, someEpoch, "")
@@ -125,7 +126,7 @@ func mirrorRows() map[event.Kind]row {
 		event.CoordinatorLoaded: rowOf(fromBroker, ofPartition, ofEpoch, need("entries", sequence, count, "")),
 		event.StateEntered:      rowOf(fromBroker, ofPartition, ofMirror, before, ofState, ofEpoch, ofRun),
 		event.PositionRecalled:  rowOf(fromBroker, ofPartition, ofMirror, lmeEpoch, lmeOffset, foundFlag),
-		event.LookupReturned:    rowOf(fromBroker, ofPartition, ofMirror, source, lmeEpoch, lmeOffset, ofCode, foundFlag),
+		event.LookupReturned:    rowOf(fromBroker, ofPartition, ofMirror, answeredBy, lmeEpoch, lmeOffset, ofCode, foundFlag),
 		event.Aligned:           rowOf(fromBroker, ofPartition, ofMirror, ofEpoch, logEnd),
 		event.MirrorFetchStarted: rowOf(fromBroker, ofPartition, ofMirror, source, need("fetch_offset", offsetSlot, offset, ""),
 			ofEpoch, sourceEpoch),

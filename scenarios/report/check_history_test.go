@@ -103,9 +103,14 @@ func TestHistoryOfTheCatalogue(t *testing.T) {
 }
 
 // TestHistoryOfTheCorpus: so is what sweeps have found.
-func TestHistoryOfTheCorpus(t *testing.T) {
+func TestHistoryOfTheCorpus(t *testing.T) { checkRoundTrips(t, "../corpus/*.scn") }
+
+// TestHistoryOfEveryOption covers the events that only an unusual option emits.
+func TestHistoryOfEveryOption(t *testing.T) { checkRoundTrips(t, "../decisions/*.scn") }
+
+func checkRoundTrips(t *testing.T, pattern string) {
 	testenv.Long(t)
-	files, err := filepath.Glob("../corpus/*.scn")
+	files, err := filepath.Glob(pattern)
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
 	}
