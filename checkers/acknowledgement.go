@@ -205,6 +205,9 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
 	r.Violated(FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
+	if why := cp.ResetGone(s); why != "" {
+		r.Excused(FreshProducer, why)
+	}
 }
 
 // fencedProducer tells whether the transaction coordinator of cluster c has given the transactional id of the client another producer id,

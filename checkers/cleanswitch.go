@@ -219,6 +219,9 @@ func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.E
 		if b.Last >= x.end || o == nil || l.ThinnedFor(o) {
 			return
 		}
+		if b.Last < e.Offset && l.WasTrimmed(pt, b) {
+			continue // the log restarts at the log start of the source's previous leader
+		}
 		if b.Last < o.Start || l.Topology.MirroredAt(o, b) == nil { // or it was written after the old log was deleted
 			continue
 		}

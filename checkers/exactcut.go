@@ -248,7 +248,7 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 			" during alignment and lost " + ledger.Contents(g.batch)
 		has := l.Replica(pt, e.Peer) + " still has that batch"
 		r.Violated(ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
-		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten {
+		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten || g.byPosition && pt.In[c].PreviousStop > 0 {
 			x.unpromised(l, c, r) // what it goes by now is of the last stop, and the log has followed the source since
 		}
 		if cp := pt.In[c]; g.byPosition && own && cp.ExcusedAt > cp.PreviousStop {

@@ -212,4 +212,7 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	r.Violated(GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(e.Offset)+" in "+where+" and skipped "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
 		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(e.Offset), 0, e))
+	if cp := pt.In[c]; l.Was.Resumed.Appended < cp.ExcusedAt && l.Was.Resumed.First.LeaderEpoch < cp.ExcusedBelow {
+		r.Excused(GroupOffset, cp.Excuse) // it may have brought the records back after the group had read others at their offsets
+	}
 }

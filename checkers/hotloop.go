@@ -37,9 +37,10 @@ type besidePartitions struct {
 
 // busySecond is how many events there were in the newest second in which there was one.
 type busySecond struct {
-	second id.Duration // in whole seconds since the start, from 1
-	count  int
-	first  uint64 // the index of the first of them
+	second    id.Duration // in whole seconds since the start, from 1
+	count     int
+	elections int
+	first     uint64 // the index of the first of them
 }
 
 // attempts are the kinds that are counted, FetchAnswered only where it gives nothing.
@@ -65,7 +66,7 @@ func (c *noHotLoop) Clone() Checker { return &noHotLoop{c.clone(), slices.Clone(
 // AppendState appends the counts.
 func (c *noHotLoop) AppendState(dst []byte) []byte {
 	for i := range c.rows {
-		dst = ledger.Words(dst, uint64(c.rows[i].count))
+		dst = ledger.Words(dst, uint64(c.rows[i].count), uint64(c.rows[i].elections))
 	}
 	for i := range c.beside {
 		x := &c.beside[i]
@@ -84,6 +85,11 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if second := e.At/id.Second + 1; x.second != second {
 		*x = busySecond{second: second, first: e.Index}
 		r.Exercised(NoHotLoop)
+	}
+	if cause := event.ChangeCause(e.Cause); e.Kind == event.PartitionChanged && x.count < hotLoopBound &&
+		(cause == event.CleanElection || cause == event.UncleanElection) {
+		x.count = x.elections // the work that each election causes is not a repetition; the elections themselves still add up
+		x.elections++
 	}
 	if x.count++; x.count == hotLoopBound+1 {
 		more := "more than " + ledger.Num(hotLoopBound) + " events during second " + ledger.Num(int64(x.second)-1)

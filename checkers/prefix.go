@@ -177,6 +177,8 @@ func (x *prefixState) standing(l *Ledger, pt *ledger.Part, c id.Cluster, e *even
 	b, after := s.Log[i].Batch, s.Start
 	if i > 0 {
 		after = s.Log[i-1].Batch.Last + 1
+	} else {
+		after = pastCompacted(pt, after)
 	}
 	found, bare := l.Stood(pt, x.source, b, after)
 	if found != nil && (bare || after >= b.Base) {
@@ -197,6 +199,20 @@ func (x *prefixState) standing(l *Ledger, pt *ledger.Part, c id.Cluster, e *even
 	r.Violated(MirrorPrefix, ledger.Complaint(lacks+", below its high watermark "+ledger.Num(s.HighWatermark)+", but "+why,
 		lacks, why, s.Log[i].Index, e))
 	return false
+}
+
+// pastCompacted returns the end of the batch that a log start lies inside, if a cleaner has removed that batch, and otherwise start.
+// A log that began at start afterwards has no trace of the batch.
+func pastCompacted(pt *ledger.Part, start int64) int64 {
+	for _, s := range pt.Replicas {
+		if s == nil {
+			continue
+		}
+		if i := s.Position(start); i < len(s.Log) && s.Log[i].Now == nil && s.Log[i].Batch.Base < start {
+			return s.Log[i].Batch.Last + 1
+		}
+	}
+	return start
 }
 
 // compared tells whether the batch at that offset is one of the hundredth part that are compared byte for byte.

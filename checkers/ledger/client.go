@@ -114,11 +114,15 @@ func (k *client) finish(r OpResult) {
 
 // stored notes that a broker has appended b, if b is of an operation that is under way. Batches are told apart by
 // their CRC, which covers the producer, the sequence and the records, and records are unique in a run.
-func (cp *ClusterPart) stored(b *record.Batch) {
+func (cp *ClusterPart) stored(b *record.Batch, inDeletedTopic bool) {
+	era := cp.Era
+	if inDeletedTopic {
+		era = cp.born - 1
+	}
 	for i := range cp.Pending {
 		if o := &cp.Pending[i]; o.Crc == b.CRC {
 			k := o.appends % uint8(len(o.Stored))
-			o.Stored[k], o.storedIn[k], o.readOnly = b, cp.Era, o.readOnly&^(1<<k)|id.Bit(cp.committed)<<k
+			o.Stored[k], o.storedIn[k], o.readOnly = b, era, o.readOnly&^(1<<k)|id.Bit(cp.committed)<<k
 			o.appends++
 			return
 		}

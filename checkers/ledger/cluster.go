@@ -204,31 +204,36 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 	case event.ControllerElected:
 		l.Calm, l.control[c] = e.At, e.Peer
 	case event.PartitionChanged:
-		l.Calm = e.At
-		pt := l.Part(e.Partition)
-		cp := pt.In[c]
-		l.Was.LeaderEpoch = cp.LeaderEpoch
-		if cause := event.ChangeCause(e.Cause); cp.Mirrored && !cp.followed && cause != event.IsrChange && cause != event.EpochBump {
-			cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
-		}
-		if e.LeaderEpoch != cp.LeaderEpoch {
-			cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
-		}
-		stood := l.StandingLog(pt, c)
-		cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
-		cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
-		l.recordHandover(pt, c, stood)
-		if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
-			cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", e.Index)
-		}
-		if event.ChangeCause(e.Cause) == event.UncleanElection {
-			cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)
-			if int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
-				l.recordDeparture(pt, c, pt.Replicas[e.Peer].End)
-			}
-		}
-		l.weighSides(pt)
+		l.foldPartitionChanged(e, c)
 	}
+}
+
+// foldPartitionChanged takes in a new leader, leader epoch or ISR on cluster c.
+func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
+	l.Calm = e.At
+	pt := l.Part(e.Partition)
+	cp := pt.In[c]
+	l.Was.LeaderEpoch = cp.LeaderEpoch
+	if cause := event.ChangeCause(e.Cause); cp.Mirrored && !cp.followed && cause != event.IsrChange && cause != event.EpochBump {
+		cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
+	}
+	if e.LeaderEpoch != cp.LeaderEpoch {
+		cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
+	}
+	stood := l.StandingLog(pt, c)
+	cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
+	cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
+	l.recordHandover(pt, c, stood)
+	if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
+		cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", e.Index)
+	}
+	if event.ChangeCause(e.Cause) == event.UncleanElection {
+		cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)
+		if int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
+			l.recordDeparture(pt, c, pt.Replicas[e.Peer].End)
+		}
+	}
+	l.weighSides(pt)
 }
 
 // foldTopicRemoved takes in that topic t was deleted on cluster c. What its mirrors' coordinator has stored stays until
@@ -238,11 +243,17 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
+			l.markDeleted(pt, c)
 			cp := newClusterPart()
 			old := pt.In[c]
 			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
 			cp.Era, cp.born = old.Era+1, old.Era+1
 			pt.In[c] = cp
+			for n, s := range pt.Replicas {
+				if s != nil && l.Nodes[n].Cluster == c {
+					s.deleted = s.Role == Leading
+				}
+			}
 			l.forgetResumed(pt.Slot, c)
 			if pt.Loss.Authority == c {
 				pt.Loss.Authority = NoCluster // the operator has deleted what was in charge
@@ -356,7 +367,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		}
 		return
 	case event.FromClient:
-		cp.stored(b)
+		cp.stored(b, s.deleted)
 		s.Log[len(s.Log)-1].Produced = true
 		if l.leadsStanding(pt, e.Node) {
 			pt.Loss.TakenAgain(l.Cluster(e.Node), b)

@@ -39,9 +39,10 @@ type GroupOn struct {
 // resumed is what a read of a group that has resumed tells: how many records stand between the last one that it had read of
 // this history and its position, and which is the first.
 type resumed struct {
-	Judged  bool
-	Skipped int64
-	First   *record.Batch
+	Judged   bool
+	Skipped  int64
+	First    *record.Batch
+	Appended uint64 // the event that appended First
 }
 
 // reads is what the group has read of the partition, made when there is nothing.
@@ -175,7 +176,7 @@ func (g *GroupReads) passedOver(s *Shadow, position int64) resumed {
 			break
 		}
 		r.Skipped += int64(len(b.Records))
-		r.First = b
+		r.First, r.Appended = b, s.Log[i].Index
 	}
 	return r
 }

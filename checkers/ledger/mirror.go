@@ -174,10 +174,13 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, e *event.Event) {
 // foldEntered takes in that a leader begins the action of a state, which may come before it is stored (D17): PREPARING
 // fences the partition until STOPPED, and STOPPING begins the stop.
 func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
-	if !cp.Current(e.Node, pt.Replicas[e.Node]) {
+	current := cp.Current(e.Node, pt.Replicas[e.Node])
+	if current || cp.committed { // a deposed leader aligns its log too
+		l.beginAligning(pt, cp, c, e)
+	}
+	if !current {
 		return
 	}
-	l.beginAligning(pt, cp, c, e)
 	switch record.State(e.To) {
 	case record.Preparing:
 		cp.Fenced = true
@@ -223,7 +226,7 @@ func (cp *ClusterPart) commit(state record.State) {
 		cp.committed, cp.followed = true, false
 	case record.Mirroring:
 		cp.followed = true
-	case record.Stopped:
+	case record.Stopped, record.Unknown:
 		cp.committed = false
 	}
 }

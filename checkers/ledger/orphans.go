@@ -12,7 +12,14 @@ import (
 
 // recordOrphans notes the records that the truncation of gone has orphaned in s, a log of cluster c.
 func (pt *Part) recordOrphans(c id.Cluster, s *Shadow, gone []Entry) {
-	if !s.Thinned || !pt.In[c].Mirrored {
+	if !s.Thinned || len(gone) == 0 {
+		return
+	}
+	if !pt.In[c].Mirrored { // ordinary replication: the records that take these offsets next have outdated nothing
+		s.Log = slices.Clone(s.Log)
+		for i := range s.Log {
+			s.Log[i].Cleaned = min(s.Log[i].Cleaned, s.End)
+		}
 		return
 	}
 	for i := range s.Log {

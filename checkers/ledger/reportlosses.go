@@ -344,7 +344,7 @@ func (l *Ledger) recordHandover(pt *Part, c id.Cluster, before *Shadow) {
 	if before == nil || now == nil || now == before {
 		return
 	}
-	if c == pt.Loss.Authority && now.Start < before.Start { // deleted records are back
+	if c == pt.Loss.Authority { // the new leader may have records that the old one had deleted, or never got
 		for _, list := range pt.Loss.Gone() {
 			list.Drop(now.Mirrors)
 		}

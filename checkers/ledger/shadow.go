@@ -53,6 +53,7 @@ type Shadow struct {
 	Version     uint64 // counts the changes of the log
 	Cuts        uint64 // counts the truncations and restarts
 	shown       int64  // how far what the log holds has been below its high watermark at some time
+	deleted     bool   // the topic is deleted, and this broker has not heard of it
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
 }
 
@@ -290,7 +291,7 @@ func (s *Shadow) moveStart(start int64) []Entry {
 }
 
 func (s *Shadow) forgetRole() {
-	s.Role, s.Leader, s.writable, s.Knows = NoRole, id.None, false, false
+	s.Role, s.Leader, s.writable, s.Knows, s.deleted = NoRole, id.None, false, false, false
 }
 
 // remove forgets all of a replica that was deleted with its topic.

@@ -43,6 +43,22 @@ func (pt *Part) markTrimmed(gone []Entry, inCharge bool) {
 	pt.Loss.Recopied.trim(gone)
 }
 
+// markDeleted takes in that the operator deletes the topic on cluster c. If c is in charge, nothing is promised of its records any
+// more, except of those that a running mirror has copied.
+func (l *Ledger) markDeleted(pt *Part, c id.Cluster) {
+	s := l.StandingLog(pt, c)
+	if s == nil || pt.Loss.Authority != c {
+		return
+	}
+	gone := slices.Clone(s.Log)
+	for o, cp := range pt.In {
+		if mirror := l.StandingLog(pt, id.Cluster(o)); mirror != nil && cp.Aligned && l.AligningTo(cp, id.Cluster(o)) == c {
+			gone = slices.DeleteFunc(gone, func(x Entry) bool { return mirror.Mirrors(x.Batch) })
+		}
+	}
+	pt.markTrimmed(gone, true)
+}
+
 // among tells whether b's records are in the list of entries, which is in the order of offsets.
 func among(list []Entry, b *record.Batch) bool {
 	if b.Last < list[0].Batch.Base || b.Base > list[len(list)-1].Batch.Last {

@@ -247,6 +247,9 @@ func (c *CrossCheck) observeReplica(e *event.Event) {
 	case event.ReplicaRemoved:
 		delete(c.replicas, key)
 	case event.Recovered:
+		if e.End < r.end && o.isr == id.SetOf(e.Node) { // it has become the last ISR member since its power loss
+			c.breakOff(o)
+		}
 		r.truncate(e.End)
 		r.leading, r.end, r.hw = false, e.End, e.Offset
 	case event.BecameLeader:

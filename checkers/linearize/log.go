@@ -259,6 +259,11 @@ func (c *CrossCheck) commit(o *crossLog, r *copiedLog, e *event.Event) {
 		if b.Base < o.end {
 			continue
 		}
+		if b.Base > o.end && b.Base < o.inherited { // a gap that was copied from a compacted log
+			o.cleaned = true
+			c.breakOff(o)
+			return
+		}
 		o.Chain = append(o.Chain, b)
 		o.end = b.Last + 1
 		if c.internal[o.partition.Topic] {
@@ -367,7 +372,9 @@ func (o *crossLog) unknown() int {
 
 func (o *crossLog) fetchAnswered(e *event.Event) {
 	o.answered = slices.DeleteFunc(o.answered, func(f answeredFetch) bool { return f.client == e.Peer })
-	o.answered = append(o.answered, answeredFetch{e.Peer, e.Offset, e.Index})
+	if e.LeaderEpoch >= o.floor { // an earlier leader may serve another log, such as that of a deleted topic
+		o.answered = append(o.answered, answeredFetch{e.Peer, e.Offset, e.Index})
+	}
 }
 
 // consumerRead takes what a consumer was given. Its claim was true when the broker answered and stays true while the

@@ -17,7 +17,7 @@ type crossEntry struct {
 	partition id.Partition
 	home      id.Partition         // the partition of __mirror_state that holds it, once known
 	broken    bool                 // what was committed may be gone, and the coordinator's log has not been read again
-	life      int64                // the newest record.MirrorState.Life that was committed
+	life      int64                // the newest record.MirrorState.Life that was stored
 	retired   int64                // records of this life and of earlier ones are of a mirror or topic that was deleted; -1: none
 	value     entryState           // that is committed
 	place     ledger.PositionValue // that is committed, if placed
@@ -304,6 +304,9 @@ func (o *crossEntry) commit(s *record.MirrorState, b *record.Batch, e *event.Eve
 // store takes note of whose record a coordinator has appended.
 func (o *crossEntry) store(b *record.Batch, e *event.Event) {
 	w := storedWrite{op: e.Op, batch: b, at: e.Index}
+	if len(b.States) > 0 {
+		o.life = max(o.life, b.States[0].Life)
+	}
 	for i := range o.committed {
 		if x := o.committed[i]; x.batch.Same(b) {
 			o.committed = slices.Delete(o.committed, i, i+1)

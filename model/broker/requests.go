@@ -66,6 +66,8 @@ func (b *Broker) answerMetadata(from id.Node, req *wire.MetadataRequest, env *re
 	res := &wire.MetadataResponse{Partition: req.Partition, Cluster: b.spec.Cluster, Leader: id.None, LeaderEpoch: -1,
 		Brokers: b.image.Live(), Correlation: req.Correlation}
 	switch p := b.image.Partition(req.Partition); {
+	case b.image.Offset == 0: // a Kafka broker serves nothing until it has loaded the metadata
+		res.Code = wire.LeaderNotAvailable
 	case p == nil:
 		res.Code = wire.UnknownTopicOrPartition
 	case p.Leader == id.None:

@@ -27,6 +27,9 @@ func (m *Manager) LookUp(from id.Node, req *wire.LastMirroredPositionRequest, en
 	case env.Image.Partition(req.Partition) == nil && !env.Config.ReportsMissingPartition():
 		env.Out.Send(from, g.position(req, wire.OK, env))
 		return
+	case env.Image.Offset == 0: // a Kafka broker serves nothing until it has loaded the metadata
+		env.Out.Send(from, g.position(req, wire.CoordinatorLoadInProgress, env))
+		return
 	case env.Image.Topic(req.Partition.Topic) == nil:
 		env.Out.Send(from, g.position(req, wire.UnknownTopicOrPartition, env))
 		return
@@ -125,10 +128,10 @@ func (m *Manager) Traced(res *wire.LastMirroredPositionResponse, env *replica.En
 		if g.chain.asked == 0 || g.chain.asked != res.Correlation {
 			continue
 		}
-		switch res.Code {
-		case wire.OK, wire.UnknownTopicOrPartition: // a cluster without the topic has it from nowhere
+		switch {
+		case res.Code == wire.OK, res.Code == wire.UnknownTopicOrPartition, res.Lacks: // a cluster without the partition ends the chain
 			m.finish(g, wire.OK, env)
-		case wire.InvalidClusterMirrorState:
+		case res.Code == wire.InvalidClusterMirrorState:
 			g.chain.loops = true
 			m.finish(g, wire.OK, env)
 		default:

@@ -73,6 +73,7 @@ func (m *Manager) learn(p *partition, res *wire.ReadMirrorStatesResponse) {
 	p.known, p.state, p.stateEpoch, p.run = true, s.State, s.StateEpoch, s.Run
 	p.previous, p.reason, p.recovery, p.retried = s.Previous, s.Reason, s.Recovery, false
 	p.asserted = s.LeaderEpoch == p.replica.LeaderEpoch()
+	p.sourceCreatedAt = s.SourceCreatedAt
 	p.failures = max(s.Attempts, 0)
 	p.followed = s.Agreed || same && followed
 	p.aligned, p.agreed, p.position = record.NoPosition, p.followed || same && agreed, noPosition

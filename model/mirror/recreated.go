@@ -9,7 +9,6 @@ import (
 
 // sourceRecreated reports whether the source's topic was deleted and created again under its id between two fetches, and
 // recreated-topic=fenced treats that as a deletion (D24). Following the new, empty log could wipe the last copy of the records.
-// The incarnation is not stored, so a new leader accepts whichever it finds.
 func (p *partition) sourceRecreated(res *wire.FetchResponse, env *replica.Env) bool {
 	if !env.Config.FencesRecreatedTopic() || env.Config.OnSourceDeleted() != protocol.DeletedStops || res.CreatedAt == 0 {
 		return false

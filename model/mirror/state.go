@@ -90,6 +90,7 @@ func appendBehind(dst []byte, r *record.MirrorState) []byte {
 	dst = binary.LittleEndian.AppendUint16(dst, uint16(r.Attempts))
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(r.Run))
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(r.Recovery))
+	dst = binary.LittleEndian.AppendUint64(dst, uint64(r.SourceCreatedAt))
 	return binary.LittleEndian.AppendUint64(dst, uint64(r.Aligned))
 }
 

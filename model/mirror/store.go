@@ -62,6 +62,7 @@ func (m *Manager) stateRecord(p *partition, env *replica.Env) record.MirrorState
 func (m *Manager) complete(p *partition, r record.MirrorState, env *replica.Env) record.MirrorState {
 	r.Mirror, r.Partition, r.Run, r.Life = p.mirror, p.id, p.run, env.Image.Life(p.mirror, p.id.Topic)
 	r.LeaderEpoch, r.StateEpoch, r.Aligned, r.Agreed = p.replica.LeaderEpoch(), p.stateEpoch, p.aligned, p.followed
+	r.SourceCreatedAt = p.sourceCreatedAt
 	return r
 }
 

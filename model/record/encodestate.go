@@ -34,7 +34,7 @@ func (s *MirrorState) appendKey(dst []byte) []byte {
 }
 
 func (s *MirrorState) appendValue(dst []byte) []byte {
-	var buf [32]byte
+	var buf [40]byte
 	own := binary.BigEndian.AppendUint32(buf[:0], uint32(s.Run))
 	own = binary.BigEndian.AppendUint64(own, uint64(s.Life))
 	dst = append(dst, 0, 0) // version
@@ -51,6 +51,9 @@ func (s *MirrorState) appendValue(dst []byte) []byte {
 		own = binary.BigEndian.AppendUint32(own, uint32(s.Recovery))
 		own = binary.BigEndian.AppendUint64(own, uint64(s.Aligned))
 		own = append(own, id.Bit(s.Agreed))
+		if s.SourceCreatedAt != 0 {
+			own = binary.BigEndian.AppendUint64(own, uint64(s.SourceCreatedAt))
+		}
 	}
 	dst = append(dst, 1, modelTag, byte(len(own)))
 	return append(dst, own...)

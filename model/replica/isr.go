@@ -119,10 +119,11 @@ func (r *Replica) Laggard(wait protocol.Wait, env *Env) id.Node {
 	return id.None
 }
 
-// AwaitsTruncation reports whether append-wait=isr holds back this leader's appends: an ISR member has not followed its truncation.
+// AwaitsTruncation reports whether append-wait=isr holds back this leader's appends: an ISR member has not followed its truncation,
+// or has not fetched from it yet and so may have missed the previous leader's.
 func (r *Replica) AwaitsTruncation(env *Env) bool {
 	return env.Config.AppendsAfterISR() && slices.ContainsFunc(r.followers, func(f follower) bool {
-		return (r.Reg.ISR | r.pending).Has(f.node) && f.cut != r.cuts
+		return (r.Reg.ISR | r.pending).Has(f.node) && (f.cut != r.cuts || f.end == unknownEnd)
 	})
 }
 
