@@ -25,7 +25,8 @@ type ClusterPart struct {
 	ExcusedAt    uint64 // index of the event that went beyond the budget last
 	dark         id.Set // ISR members whose tail a power loss may have taken and that have not caught up again
 
-	corrupt      int // batches on disks of which a bit is not as it was written
+	wasCorrupt   bool // corrupt has been above 0
+	corrupt      int  // batches on disks of which a bit is not as it was written
 	Mirrors      []MirrorEntry
 	State        record.State // committed last, over all mirrors
 	committed    bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged

@@ -16,6 +16,7 @@ func (l *Ledger) foldCorrupted(e *event.Event) {
 	cp := l.Part(e.Partition).In[l.Cluster(e.Node)]
 	if e.To == 1 {
 		cp.corrupt++
+		cp.wasCorrupt = true
 	} else {
 		cp.corrupt--
 	}
@@ -34,7 +35,7 @@ func (l *Ledger) Afflicted(pt *Part, c id.Cluster, core id.Set) string {
 		return "has a corrupt batch at its source"
 	case !from.Registered:
 		return "mirrors a topic that the source has deleted"
-	case l.failed(pt, c) && why != record.CorruptBatch && why != record.SourceDeleted:
+	case l.failed(pt, c) && (why != record.CorruptBatch || from.wasCorrupt) && why != record.SourceDeleted:
 		return "is FAILED: " + why.String()
 	case l.awaitsReplica(Task{Pt: pt, Cp: cp, Cluster: c}, core):
 		return "is waiting for a replica that is permanently down"

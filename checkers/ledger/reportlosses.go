@@ -323,7 +323,7 @@ func (l *Ledger) recordCut(pt *Part, c id.Cluster, cause event.TruncateCause, go
 				x.Discarded.Drop(g.Batch.Same) // held: it is listed if the next cluster in charge does not take over from this one
 			}
 			if other.emptied(g.Batch) {
-				x.Recopied.trim([]Entry{g})
+				pt.markTrimmed([]Entry{g}, source == x.Authority)
 			}
 		case other != nil && g.Batch.Last < other.Start:
 			x.trimmed.Add(c, g.Batch)

@@ -110,5 +110,5 @@ func (l *Ledger) BeginsAbove(pt *Part, n, source id.Node, over []*record.Batch) 
 // LostHere is the index of the first of the batches passed over that cluster c has not had as its own and lost beyond the budget of
 // faults; -1 if there is none: its log start hides that they were there, and nobody could tell.
 func (l *Ledger) LostHere(pt *Part, c id.Cluster, over []*record.Batch) (other int) {
-	return slices.IndexFunc(over, func(b *record.Batch) bool { return b.LeaderEpoch >= pt.In[c].ExcusedBelow || !l.stoodOn(pt, c, b) })
+	return slices.IndexFunc(over, func(b *record.Batch) bool { return b.LeaderEpoch > pt.In[c].ExcusedBelow || !l.stoodOn(pt, c, b) })
 }

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/point"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -229,6 +230,9 @@ func fenced(e *entry, rec *record.MirrorState, leaderEpoch int32, env *replica.E
 		return wire.FencedLeaderEpoch
 	case byState:
 		return wire.FencedStateEpoch
+	case env.Config.OnRepeat() == protocol.RepeatNumbered && e.state.hasNewest && rec.Run < e.state.newest.Run &&
+		rec.LeaderEpoch == e.state.newest.LeaderEpoch:
+		return wire.FencedStateEpoch // a duplicate from an earlier run
 	}
 	return wire.OK
 }

@@ -204,7 +204,7 @@ func (m *Manager) probed(p *partition, res *wire.FetchResponse, env *replica.Env
 	end := log.End()
 	p.heed(res)
 	switch {
-	case res.Code == wire.OffsetOutOfRange && res.LogStart > log.End():
+	case res.Code == wire.OffsetOutOfRange && p.belowSource(res, env):
 		p.replica.RestartOwn(res.LogStart, env)
 	case res.Code == wire.OffsetOutOfRange && res.LogEnd >= log.End(): // an epoch above all of the source's (D33)
 		m.fetchLater(p, env)

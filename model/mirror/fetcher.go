@@ -261,7 +261,7 @@ func (m *Manager) fetchOutOfRange(p *partition, res *wire.FetchResponse, env *re
 	if p.state != record.Mirroring {
 		return false // as in diverged: the markers of a stop are not the source's to drop
 	}
-	if log := p.replica.Log; res.LogStart > log.End() {
+	if log := p.replica.Log; p.belowSource(res, env) {
 		if log.Start() < log.End() && recoversFromRestart(p, env) {
 			return m.diverged(p, log.End(), res.LogStart, env)
 		}
@@ -272,6 +272,13 @@ func (m *Manager) fetchOutOfRange(p *partition, res *wire.FetchResponse, env *re
 		return m.diverged(p, res.LogEnd, res.LogStart, env)
 	}
 	return false
+}
+
+// belowSource reports whether the log has to restart at the source's log start. Under below-source-start=drop that includes a log
+// which ends exactly there: an empty source may have no epoch to compare with, and would answer OFFSET_OUT_OF_RANGE for ever.
+func (p *partition) belowSource(res *wire.FetchResponse, env *replica.Env) bool {
+	log := p.replica.Log
+	return log.End() < res.LogStart || log.End() == res.LogStart && log.Start() < log.End() && env.Config.DropsBelowSourceStart()
 }
 
 // recoversFromRestart reports whether the log is dropped in ULE_RECOVERY, which waits for every replica. The source's log start
