@@ -171,6 +171,9 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	if s == nil || !cp.Stop.Active || cp.Stop.Mirror != m.Mirror || cp.Stop.Run != m.Run {
 		return
 	}
+	if own := c.ownBatch(l, pt, cl); own.in(s) == nil && slices.ContainsFunc(own.first, func(b *record.Batch) bool { return l.WasTrimmed(pt, b) }) {
+		return // the partition is writable already, and the records at the boundary are deleted
+	}
 	r.Exercised(PositionDurable)
 	boundary := s.End
 	if first := c.ownBatch(l, pt, cl).in(s); first != nil {

@@ -29,6 +29,7 @@ type mirrorPrefix struct{ perCluster[prefixState] }
 type prefixState struct {
 	era       int32 // of the cluster: another one, another run
 	source    id.Cluster
+	created   int32   // the source topic's incarnation when it last found the logs to match
 	node      id.Node // whose log was judged
 	upto      int64   // below which it was
 	floor     int64   // below which the source had nothing to compare when it found the logs to match
@@ -56,7 +57,7 @@ func (c *mirrorPrefix) AppendState(dst []byte) []byte {
 	for i := range c.rows {
 		x := &c.rows[i]
 		dst = ledger.Words(dst, uint64(x.source)<<16|uint64(x.node)<<8|id.Bit64(x.suspended), uint64(x.upto), uint64(x.cut),
-			uint64(x.following), uint64(x.floor))
+			uint64(x.following), uint64(x.floor), uint64(x.created))
 	}
 	return dst
 }
@@ -128,6 +129,7 @@ func (x *prefixState) hear(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Ev
 			}
 		}
 		x.source, x.suspended, x.following = l.SourceCluster(c, e.Mirror), false, x.following.Without(e.Node)
+		x.created = pt.In[x.source].Incarnation()
 		return true
 	case e.To == codes.OK && e.Cause == 1, e.To == codes.OffsetOutOfRange:
 		x.suspended = true
@@ -148,7 +150,7 @@ func (x *prefixState) judge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.E
 		return
 	}
 	to := s.HighWatermark
-	if x.upto >= to || !pt.In[x.source].Registered {
+	if x.upto >= to || !pt.In[x.source].Registered || pt.In[x.source].Incarnation() != x.created {
 		return // where the source was deleted nothing tells what it had
 	}
 	r.Exercised(MirrorPrefix)

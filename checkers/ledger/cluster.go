@@ -120,6 +120,9 @@ func newClusterPart() *ClusterPart {
 		Heard: Heard{Node: id.None}, Probe: probe{Source: id.None}, position: unknownPosition}
 }
 
+// Incarnation changes whenever the topic is deleted on this cluster.
+func (cp *ClusterPart) Incarnation() int32 { return cp.born }
+
 // Current tells whether s is the replica of the leader that the metadata log names, and knows it.
 func (cp *ClusterPart) Current(n id.Node, s *Shadow) bool {
 	return cp.Leader == n && s != nil && s.Role == Leading && s.LeaderEpoch == cp.LeaderEpoch

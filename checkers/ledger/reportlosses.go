@@ -419,5 +419,8 @@ func SameRecords(a, b *record.Batch) bool {
 	if a.Base != b.Base || a.Last != b.Last || a.Control != b.Control || len(a.Records) != len(b.Records) {
 		return false
 	}
-	return len(a.Records) == 0 || a.Records[0] == b.Records[0]
+	if len(a.Records) == 0 {
+		return len(a.States)+len(a.Groups)+len(a.Transactions) == 0 || a.CRC == b.CRC
+	}
+	return a.Records[0] == b.Records[0]
 }

@@ -99,6 +99,7 @@ func (m *Manager) LookedUp(from id.Node, res *wire.LastMirroredPositionResponse,
 		e.Cause = 1
 	}
 	found := res.Found || p.ownFound
+	p.sourceEpoch = res.LeaderEpoch
 	p.silence = 0
 	if res.Code != wire.UnknownTopicOrPartition {
 		p.unknown = 0
@@ -194,6 +195,9 @@ func (m *Manager) awaitSource(p *partition, env *replica.Env) {
 	}
 	p.phase = probing
 	m.startFetcher(p, env)
+	if p.state == record.Preparing {
+		p.fetcher.epoch = p.sourceEpoch // an earlier leader of the source may lack records below the LME
+	}
 }
 
 // probed takes the source's answer to a fetch from the local log end in PREPARING or ULE_RECOVERY: where it diverges the log is cut, and

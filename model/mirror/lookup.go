@@ -167,6 +167,9 @@ func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code,
 		return res
 	}
 	res.Configs = lookupConfigs(req.Partition.Topic, env)
+	if reg := env.Image.Partition(req.Partition); reg != nil {
+		res.LeaderEpoch = reg.LeaderEpoch
+	}
 	var best record.MirrorState
 	latest := env.Config.LookupOver() >= protocol.LookupLatestRun
 	for i := range g.reads {

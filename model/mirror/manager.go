@@ -97,6 +97,7 @@ type partition struct {
 	fetcher  fetcher
 	lowering lowering
 
+	sourceEpoch     int32 // the source's leader epoch at the last LME lookup
 	sourceCreatedAt int64 // see sourceRecreated; 0 before the first fetch response of a run
 
 	behind            []record.MirrorState // acted on and not stored yet, oldest first (D17=act-first)

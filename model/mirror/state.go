@@ -69,6 +69,7 @@ func (m *Manager) AppendState(dst []byte) []byte {
 		}
 		word(uint64(p.cutStart))
 		word(uint64(p.sourceCreatedAt))
+		word(uint64(p.sourceEpoch))
 		for i := range p.behind {
 			dst = appendBehind(dst, &p.behind[i])
 		}

@@ -34,6 +34,7 @@ type LastMirroredPositionResponse struct {
 	Epoch       int32
 	Offset      int64
 	Correlation uint32
+	LeaderEpoch int32                    // of the partition, as the answering broker knows it
 	Configs     *DescribeConfigsResponse // the topic's dynamic configs; only with config-sync=before-mirroring
 }
 

@@ -66,6 +66,7 @@ func (b *LastMirroredPositionRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *LastMirroredPositionResponse) Words(dst []uint64) []uint64 {
+	dst = append(dst, uint64(b.LeaderEpoch))
 	if b.Configs != nil {
 		dst = b.Configs.Words(dst)
 	}
