@@ -83,7 +83,7 @@ func (f *guideFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	bar := newBar(diag, o.Count, "guide")
 	r, err := guide.Guide(ctx, guide.GuideOptions{Start: o.Start, Count: o.Count, Level: o.Level, Design: o.Designs[0],
-		Each: func(*guide.GuidedRun) { bar.Add(1) }})
+		Each: func(*guide.GuidedRun) { _ = bar.Add(1) }})
 	bar.Exit()
 	if err == nil {
 		err = f.write(r)

@@ -110,7 +110,9 @@ func TestKilledShardResumes(t *testing.T) {
 	if err := child.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
-	<-exited
+	if err := <-exited; err == nil {
+		t.Fatal("the shard finished before it was killed")
+	}
 	var saved struct{ Runs int }
 	if err := json.Unmarshal([]byte(strings.Split(sweepFile(t, "shard.jsonl"), "\n")[1]), &saved); err != nil || saved.Runs == 0 {
 		t.Fatalf("%d runs were saved: %v", saved.Runs, err)
