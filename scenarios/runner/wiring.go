@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -48,7 +49,7 @@ const ScenarioAttempts = 3
 // upstreamAttempts is the default of failure-attempts under retry-limit=consecutive.
 const upstreamAttempts = 20
 
-// wireUp makes the wiring of s under config. The error is one of a setting.
+// wireUp makes the wiring of s under config. It fails on a bad setting or too many topics.
 func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	w := &wiring{Scenario: s, config: config, Settings: setting.Default(), Node: map[string]id.Node{},
 		topic: map[topicOn]id.Topic{}, again: map[topicOn][]id.Topic{}, mirror: map[string]id.Mirror{}}
@@ -65,7 +66,9 @@ func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	}
 	w.nameMirrors()
 	w.nameNodes()
-	w.nameTopics()
+	if err := w.nameTopics(); err != nil {
+		return nil, err
+	}
 	w.nameAcls()
 	w.bootNodes()
 	return w, nil
@@ -124,12 +127,20 @@ func (w *wiring) clusterOf(name string) id.Cluster {
 	panic("scenarios: no cluster " + name)
 }
 
+// maxTopicIDs is the number of topics that an id.Topic can tell apart in one cluster.
+const maxTopicIDs = 4095
+
 // nameTopics gives each topic an id: one of its own, or that of the topic of its name on another cluster. The state topic
 // of each cluster is there whether the scenario mentions it or not. What a step may create anew gets an id too.
-func (w *wiring) nameTopics() {
+// It fails if a cluster runs out of ids.
+func (w *wiring) nameTopics() (err error) {
 	next := make([]uint16, len(w.Scenario.Clusters))
 	another := func(c id.Cluster, name string) id.Topic {
-		next[c]++
+		if next[c]++; next[c] > maxTopicIDs && err == nil {
+			cluster := w.Scenario.Clusters[c]
+			err = fmt.Errorf("scenario %s: %scluster %s has more than %d topics, counting internal ones",
+				w.Scenario.Name, AtLine(cluster.Line), cluster.Name, maxTopicIDs)
+		}
 		t := id.NewTopic(c, next[c])
 		w.Names.Topics[t] = name
 		return t
@@ -157,6 +168,7 @@ func (w *wiring) nameTopics() {
 		}
 	}
 	w.nameNewTopics(another)
+	return err
 }
 
 // nameNewTopics gives an id to each topic that a create-topics step may create under a name that its cluster had before: one
