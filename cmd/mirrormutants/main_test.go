@@ -263,7 +263,7 @@ func TestInterrupted(t *testing.T) {
 		t.Error(err)
 	}
 	_ = command.Wait() // the status says more
-	if command.ProcessState.ExitCode() != stopped || !strings.Contains(said.String(), "stopped early") {
+	if command.ProcessState.ExitCode() != stopped || !strings.Contains(said.String(), "mirrormutants: interrupted") {
 		t.Errorf("%v: %s", command.ProcessState, &said)
 	}
 	if list, _ := os.ReadDir(dir); len(list) > 0 {
