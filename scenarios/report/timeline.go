@@ -49,7 +49,7 @@ type class struct {
 type timeline struct {
 	entries map[subject]map[class][]*entry
 	latest  map[subject]*entry
-	faulty  map[[2]id.Node]bool // links, by sender and receiver
+	faulty  narrate.FaultyLinks
 }
 
 const entriesPerClass = 4
@@ -127,15 +127,8 @@ func subjectOf(names *id.Names, e *event.Event) subject {
 
 func (t *timeline) add(l *checkers.Ledger, e *event.Event) {
 	rank := importanceOf(l, e)
-	if rank == omitted {
+	if rank == omitted || t.faulty.Redundant(e) {
 		return
-	}
-	if e.Kind == event.LinkSet {
-		link, faulty := [2]id.Node{e.Node, e.Peer}, e.To == 0 || e.Offset > 0
-		if !faulty && !t.faulty[link] {
-			return // healing a node also sets its healthy links
-		}
-		t.faulty[link] = faulty
 	}
 	about := subjectOf(l.Topology.Names, e)
 	if format.Internal(about.topic) || t.latest[about].merge(e) {

@@ -93,4 +93,11 @@ func TestInBrowser(t *testing.T) {
 	b.expect("#timeline text.violation", "⚑")
 	b.do(chromedp.Focus("#time"), chromedp.KeyEvent(kb.Home), chromedp.Focus("body > .problem button"), chromedp.KeyEvent(kb.Enter))
 	b.expect("#events [aria-current]", "is violated")
+
+	// Keys lost to compaction show as a gap that the source does not have.
+	s = builtIn(t, "K3")
+	page, _ = render(t, s, options(t, s, "aligned"))
+	b.open(page)
+	b.expect("[data-broker=a0] > text", "gap: no records")
+	b.expect("[data-broker=b0] .gap", "^$")
 }

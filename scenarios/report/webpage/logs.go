@@ -33,6 +33,7 @@ type sideStatus struct {
 	LeaderEpoch int32  `json:"leaderEpoch"`
 	State       string `json:"state"` // empty if the partition was never mirrored here
 	LME         int32  `json:"lme"`
+	LMEOffset   int64  `json:"lmeOffset"` // -1 if the revision stores none
 	LMESource   string `json:"lmeSource"` // empty until an LME is stored or looked up
 }
 
@@ -163,9 +164,9 @@ func (t *trace) updateSide(p *partition, c id.Cluster, e *event.Event) {
 	}
 	switch {
 	case e.Kind == event.PositionStored && t.run.Cluster[e.Node] == c:
-		status.LME, status.LMESource = e.BatchEpoch, "stored at failover"
+		status.LME, status.LMEOffset, status.LMESource = e.BatchEpoch, e.Offset, "stored at failover"
 	case e.Kind == event.LookupReturned && t.run.Cluster[e.Node] == c && e.To == 0:
-		status.LME, status.LMESource = e.BatchEpoch, "found at the source"
+		status.LME, status.LMEOffset, status.LMESource = e.BatchEpoch, e.Offset, "found at the source"
 	}
 	p.Sides[c].Changes.set(e.Index, status)
 }

@@ -27,9 +27,11 @@ func options(t *testing.T, s *format.Scenario, revision string, sets ...string) 
 }
 
 // failback is a scenario in which both clusters write offsets 3 and 4 in leader epoch 1.
-func failback(t *testing.T) *format.Scenario {
+func failback(t *testing.T) *format.Scenario { return builtIn(t, "F4") }
+
+func builtIn(t *testing.T, name string) *format.Scenario {
 	t.Helper()
-	file, err := catalogue.Find("F4")
+	file, err := catalogue.Find(name)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,6 +22,7 @@ type trace struct {
 	times   []id.Duration         // by event index
 	down    map[id.Node]bool
 	noticed map[string]uint64 // by property, the event at which its checker first reported a violation
+	faulty  narrate.FaultyLinks
 	booted  bool
 }
 
@@ -64,7 +65,7 @@ const (
 // collect runs s and returns its trace.
 func collect(s *format.Scenario, o runner.Options) (*trace, *runner.Result, error) {
 	t := &trace{Partitions: []*partition{}, acts: map[string]format.Act{}, numbers: map[id.Partition]int{}, down: map[id.Node]bool{},
-		noticed: map[string]uint64{}}
+		noticed: map[string]uint64{}, faulty: narrate.FaultyLinks{}}
 	o.Story = &runner.Hooks{Start: t.start, Step: t.step}
 	result, err := runner.Run(s, o)
 	if err != nil {
@@ -113,14 +114,14 @@ func (t *trace) event(e *event.Event) {
 	t.updateLogs(e)
 	t.noticeViolations(e.Index)
 	text := t.teller.Sentence(e)
-	if t.idle.Pass(e) || text == "" {
+	if t.idle.Pass(e) || t.faulty.Redundant(e) || text == "" {
 		return
 	}
 	node := t.run.Names.Node(e.Node)
 	x := entry{Index: e.Index, Seconds: seconds(e.At), Kind: kindOf(e), Node: node, Lane: node, Text: text, Partition: none, Offset: none}
 	if number, ok := t.numbers[e.Partition]; ok && !narrate.AboutTopic(e.Kind) {
 		x.Partition = number
-	} else if x.Kind == kindElection || x.Kind == kindTruncation {
+	} else if e.Kind == event.PartitionChanged || x.Kind == kindTruncation {
 		x.Kind = kindDetail // of an internal topic
 	}
 	switch x.Kind {
@@ -156,10 +157,12 @@ func kindOf(e *event.Event) kind {
 		return when(e.Offset != e.End, kindTruncation, kindDetail)
 	case event.PositionStored, event.LookupReturned:
 		return kindLME
-	case event.StateEntered:
+	case event.AdminReturned:
+		return when(e.To != 0, kindState, kindDetail)
+	case event.StateEntered, event.Compacted:
 		return kindState
 	}
 	return kindDetail
 }
 
-func seconds(d id.Duration) float64 { return float64(d/id.Millisecond) / 1000 }
+func seconds(d id.Duration) float64 { return float64(d) / float64(id.Second) }

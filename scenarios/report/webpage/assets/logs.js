@@ -69,7 +69,18 @@ function cellsOf(batches, log, scale, contents) {
   return cells;
 }
 
+function drawGaps(row, cells, log, scale) {
+  let from = log.start;
+  for (const cell of [...cells, {from: log.end}]) {
+    const x = scale.x(from), width = scale.x(cell.from) - x;
+    if (width > 2) box(withTooltip(row, "gap"), x + 1, 0, width - 2, 30, "gap");
+    if (width > 24) label(row, x + width / 2, 19, width > 120 ? "gap: no records" : "gap", "middle bold");
+    from = cell.to;
+  }
+}
+
 function drawCells(row, cells, log, scale) {
+  drawGaps(row, cells, log, scale);
   for (const {from, to, batch, marker, caption} of cells) {
     const x = scale.x(from), width = scale.x(to) - x, offsets = to - from > 1 ? `offsets ${from}-${to - 1}` : `offset ${from}`;
     const cell = withTooltip(row, `${offsets}: ${marker ? caption + " marker, " : ""}leader epoch ${batch.epoch}, written on ${batch.origin}`);
@@ -88,10 +99,11 @@ function drawMarkers(row, batches, log, status, scale) {
     box(row, scale.x(log.highWatermark), -10, 2, 40, "");
     label(row, scale.x(log.highWatermark) + 4, -2, "HW", "small bold");
   }
-  const mirrored = status.lmeSource && batches.findLast(batch => batch.epoch <= status.lme);
-  if (mirrored && scale.shows(mirrored.last + 1)) {
-    box(row, scale.x(mirrored.last + 1) - 2, -10, 2, 40, "lme");
-    label(row, scale.x(mirrored.last + 1) - 4, -2, "LME", "small bold right lme");
+  const epochEnd = batches.find(batch => batch.epoch > status.lme)?.base ?? log.end;
+  const lmeEnd = status.lmeOffset < 0 ? epochEnd : Math.min(epochEnd, status.lmeOffset);
+  if (status.lmeSource && status.lme >= 0 && lmeEnd > log.start && scale.shows(lmeEnd)) {
+    box(row, scale.x(lmeEnd) - 2, -10, 2, 40, "lme");
+    label(row, scale.x(lmeEnd) - 4, -2, "LME", "small bold right lme");
   }
 }
 

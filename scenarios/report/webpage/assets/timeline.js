@@ -26,6 +26,7 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
   for (const cluster of trace.clusters) {
     lanes.set(cluster.name, lane(cluster.name + " mirror state", "bold"));
     drawStates(svg, partition.sides.find(side => side.cluster === cluster.name)?.changes, shown, x, y);
+    y += 10;
     for (const broker of cluster.brokers) lanes.set(broker, lane("broker " + broker));
   }
   const otherLane = lane("Other nodes", "bold");
@@ -68,9 +69,13 @@ function drawStates(svg, changes, shown, x, y) {
     const state = states[from], width = x(to) - x(from);
     if (states[to] === state) continue;
     if (state) {
-      const band = withTooltip(svg, state);
-      box(band, x(from), y - 12, width, 16, "box", STATE_COLOURS[state] ?? "#ffedb8");
-      label(band, x(from) + 2, y, state.slice(0, Math.floor(width / 7)), "small");
+      const lasted = (shown[to] ?? shown.at(-1)).seconds - shown[from].seconds;
+      const duration = lasted < 1 ? Math.round(lasted * 1000) + " ms" : Math.round(lasted) + " s";
+      const band = withTooltip(svg, `${state} for ${duration}`), room = Math.floor(width / 5);
+      box(band, x(from), y - 12, width, 26, "box", STATE_COLOURS[state] ?? "#ffedb8");
+      const name = state.length <= room ? state : state.slice(0, room - 1) + "…";
+      if (room > 1) fittedLabel(band, x(from) + width / 2, y - 1, name, width - 4, "small");
+      if (room >= duration.length) fittedLabel(band, x(from) + width / 2, y + 10, duration, width - 4, "small muted");
     }
     from = to;
   }
