@@ -289,7 +289,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		s.show(e.Offset)
 	case event.EpochAdded:
 		x := Epoch{e.BatchEpoch, e.Offset}
-		if l.Was.Epoch = NoEpoch; s.Role == NoRole {
+		if l.Was.Epoch = NoEpoch; s.Role == NoRole || s.resumesEpoch(x) {
 			s.rebuildEpoch(x)
 		} else if s.NewestEpoch() != x {
 			s.dropUnwritten(x.Epoch)

@@ -179,6 +179,13 @@ func (s *Shadow) rebuildEpoch(x Epoch) {
 	s.addEpoch(x.Epoch, x.Start)
 }
 
+// resumesEpoch reports whether x moves the newest cache entry back over earlier batches of the same epoch. A history can do so
+// when an append has removed a higher epoch that had no batches.
+func (s *Shadow) resumesEpoch(x Epoch) bool {
+	newest, i := s.NewestEpoch(), s.Position(x.Start)
+	return x.Epoch == newest.Epoch && x.Start < newest.Start && i < len(s.Log) && s.Log[i].Batch.LeaderEpoch == x.Epoch
+}
+
 // NewestEpoch is the newest entry of the cache, {-1, -1} if it is empty.
 func (s *Shadow) NewestEpoch() Epoch {
 	if n := len(s.epochs); n > 0 {

@@ -68,7 +68,7 @@ func TestStoredHistories(t *testing.T) {
 		Complete   bool
 		Properties []struct{ ID, Verdict string }
 	}
-	for _, name := range []string{"holds", "violated"} {
+	for _, name := range []string{"holds", "violated", "resumed"} {
 		var want report
 		if err := json.Unmarshal(storedFile(t, name+".verdicts.json"), &want); err != nil {
 			t.Fatal(err)
