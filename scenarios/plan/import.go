@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io/fs"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -38,7 +39,7 @@ var importedNames = [2]string{"source", "mirror"}
 type importer struct {
 	clusters [2]*kafkatool.Cluster
 	state    string
-	included map[kafkatool.Partition]bool
+	included map[kafkatool.Partition][2]int64 // with their log ends
 	body     bytes.Buffer
 	unknown  remarks // facts without which no answer is an all-clear
 	assumed  remarks // facts that have a default, or that the report asks for
@@ -46,7 +47,7 @@ type importer struct {
 
 // Import writes a plan from saved tool output. Its steps are a failover, or a failback if the state is STOPPED.
 func Import(o ImportOptions) (*ImportReport, error) {
-	m := &importer{state: cmp.Or(strings.ToUpper(o.State), "MIRRORING"), included: map[kafkatool.Partition]bool{}}
+	m := &importer{state: cmp.Or(strings.ToUpper(o.State), "MIRRORING"), included: map[kafkatool.Partition][2]int64{}}
 	if known := []string{"MIRRORING", "PAUSED", "STOPPED"}; !slices.Contains(known, m.state) {
 		return nil, &format.InputError{Word: clip(o.State), Message: "--state " + clip(o.State) + ": not a state to import", Want: known}
 	}
@@ -58,14 +59,15 @@ func Import(o ImportOptions) (*ImportReport, error) {
 			return nil, err
 		}
 	}
+	m.checkDistinct(o)
 	m.writeTopics()
 	if len(m.included) == 0 {
 		return nil, &format.InputError{Message: "no partition is described in full on both clusters",
 			Want: []string{"output for the same topics from --source and --mirror"}}
 	}
 	m.writeSteps(m.writeGroups())
-	m.assumed.add("", "producers and their rates: add producers, or producers: {} for none")
-	m.assumed.add("", "the age of the output, brokers that are down and the revision: add measured, down and protocol")
+	m.unknown.add("", "producers and their rates: add producers, or producers: {} for none")
+	m.assumed.add("", "the age of the output and brokers that are down: add measured and down")
 	m.assumed.add("", "records above the high watermark, which kafka-get-offsets does not show")
 	r := &ImportReport{Schema: "mirrorsim.import/1", Plan: m.text(), Missing: slices.Concat(m.unknown.lines(), m.assumed.lines())}
 	if _, err := Parse("the imported plan", []byte(r.Plan)); err != nil {
@@ -95,8 +97,43 @@ func (m *importer) read(c int, paths []string) error {
 	for _, path := range x.Skipped {
 		m.assumed.add(filepath.Base(path), "skipped, not the output of a known tool")
 	}
+	if x.Groups != nil && len(x.Groups) == 0 {
+		m.assumed.add("", "the kafka-consumer-groups output of the "+importedNames[c]+" is empty, taken to mean that it has no groups")
+	}
 	m.clusters[c] = x
 	return nil
+}
+
+// checkDistinct notes a file or directory that is given for both clusters, under any name.
+func (m *importer) checkDistinct(o ImportOptions) {
+	for _, source := range o.Source {
+		a, errA := os.Stat(source)
+		for _, mirror := range o.Mirror {
+			if b, errB := os.Stat(mirror); errA == nil && errB == nil && os.SameFile(a, b) {
+				m.unknown.add(source, "given as both --source and --mirror, so a cluster is compared with itself")
+			}
+		}
+	}
+}
+
+// logEnd returns the highest log end that any file shows, and notes where the files disagree.
+func (m *importer) logEnd(c int, p kafkatool.Partition) int64 {
+	x := m.clusters[c]
+	end := x.Latest[p]
+	differs := func(witness string, offset int64) {
+		m.unknown.add(p.String(), "on the "+importedNames[c]+", kafka-get-offsets and "+witness+
+			" disagree about the log end; the highest is used, and the log may still be growing")
+		end = max(end, offset)
+	}
+	for _, offset := range x.GroupEnds[p] {
+		if offset != x.Latest[p] {
+			differs("kafka-consumer-groups", offset)
+		}
+	}
+	if epochs := x.Epochs[p]; epochs != nil && epochs[len(epochs)-1].Start > end {
+		differs("leader-epoch-checkpoint", epochs[len(epochs)-1].Start)
+	}
+	return end
 }
 
 // sortedKeys returns the keys of two maps, each once.
@@ -117,14 +154,12 @@ func (m *importer) side(c int, p kafkatool.Partition) (Side, bool) {
 		m.unknown.add(p.String(), "left out, since on the "+importedNames[c]+" "+why)
 		return Side{}, false
 	}
-	s := Side{Replicas: a.Replicas, Start: start, End: end}
+	s := Side{Replicas: a.Replicas, Start: start, End: m.logEnd(c, p)}
 	if a.Leader >= 0 { // it leads by coming first, so that the plan stays valid when brokers are marked as down
 		s.ISR = append([]int64{a.Leader}, slices.DeleteFunc(slices.Clone(a.ISR), func(b int64) bool { return b == a.Leader })...)
 	}
 	for _, e := range x.Epochs[p] {
-		if e.Start <= end { // the checkpoint may be newer than the offsets
-			s.Epochs = append(epochsBelow(s.Epochs, e.Start), EpochStart{int64(e.Epoch), e.Start})
-		}
+		s.Epochs = append(epochsBelow(s.Epochs, e.Start), EpochStart{int64(e.Epoch), e.Start})
 	}
 	if s.Epochs == nil {
 		m.assumed.add(p.String(), "leader epochs, which only leader-epoch-checkpoint files show")

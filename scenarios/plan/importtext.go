@@ -19,7 +19,7 @@ func (m *importer) text() string {
 	for _, l := range m.assumed.lines() {
 		fmt.Fprintf(&b, "#   - %s\n", strings.Join(strings.Fields(l), " "))
 	}
-	b.WriteString("plan: imported\n")
+	b.WriteString("plan: imported\nprotocol: aligned # the revision closest to real brokers\n")
 	for i, l := range m.unknown.lines() {
 		fmt.Fprintf(&b, "%s  - %q\n", when(i == 0, "unknown: # no answer is an all-clear until you settle and delete these\n"), l)
 	}
@@ -65,7 +65,7 @@ func (m *importer) writeTopic(name string, source, mirror *kafkatool.Topic) {
 		if offset, stopped := m.failoverOffset(p, &a, &b); stopped {
 			m.printf("        mirrored-end: %d\n", offset)
 		}
-		m.included[p], head = true, ""
+		m.included[p], head = [2]int64{a.End, b.End}, ""
 	}
 }
 
@@ -115,25 +115,29 @@ func (m *importer) writeGroups() (some bool) {
 		if g[1-home].Active {
 			m.unknown.add(name, "the group has members on the "+importedNames[1-home]+", but the plan starts it on the "+importedNames[home])
 		}
-		some = m.writeGroup(name, g, g[home].Active) || some
+		some = m.writeGroup(name, g, home) || some
 	}
 	m.printf("%s\n", when(!some, " {}"))
 	return some
 }
 
-func (m *importer) writeGroup(name string, g [2]*kafkatool.Group, active bool) (written bool) {
+func (m *importer) writeGroup(name string, g [2]*kafkatool.Group, home int) (written bool) {
 	topic := ""
 	for _, p := range sortedPartitions(g[0].Offsets, g[1].Offsets) {
-		if !m.included[p] {
+		ends, included := m.included[p]
+		if !included {
 			continue
 		}
 		if topic == "" {
-			m.printf("\n  %q:\n    active: %t\n    reset: latest\n    offsets:", name, active)
+			m.printf("\n  %q:\n    active: %t\n    reset: latest\n    offsets:", name, g[home].Active)
 			m.assumed.add(name, "auto.offset.reset, taken to be Kafka's default, latest")
 		}
 		if topic != p.Topic {
 			topic = p.Topic
 			m.printf("\n      %q:", topic)
+		}
+		if g[home].Offsets[p] > ends[home] {
+			m.unknown.add(p.String(), "a group has committed beyond the log end on the "+importedNames[home]+": the log has grown, or was truncated")
 		}
 		at := [2]string{"none", "none"}
 		for c := range at {

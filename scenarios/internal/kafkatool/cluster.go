@@ -23,6 +23,7 @@ type Cluster struct {
 	Topics           map[string]*Topic
 	Earliest, Latest map[Partition]int64
 	Groups           map[string]*Group
+	GroupEnds        map[Partition][]int64 // the LOG-END-OFFSET of each row of kafka-consumer-groups
 	Epochs           map[Partition][]disk.Epoch
 	Skipped          []string // files in the given directories that hold none of this
 }
@@ -63,7 +64,8 @@ const (
 )
 
 // Read reads files and directories. A directory may hold tool output, partition directories, or both. Files are recognised by
-// content, except that the name of kafka-get-offsets output must contain "earliest" or "latest".
+// content, except that the name of kafka-get-offsets output must contain "earliest" or "latest", and that of empty
+// kafka-consumer-groups output "group".
 func Read(paths []string) (*Cluster, error) {
 	c := &Cluster{Epochs: map[Partition][]disk.Epoch{}}
 	for _, path := range paths {

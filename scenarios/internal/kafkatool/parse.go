@@ -37,7 +37,7 @@ func (c *Cluster) parserFor(name string, head []byte) func(line string) error {
 	case topicLine.Match(head):
 		allocate(&c.Topics)
 		return c.parseTopic
-	case groupHead.Match(head):
+	case groupHead.Match(head), strings.Contains(name, "group") && !strings.Contains(name, "stderr") && len(bytes.TrimSpace(head)) == 0:
 		allocate(&c.Groups)
 		return (&groupTable{cluster: c}).parse
 	case offsetLine.Match(head):
@@ -68,14 +68,18 @@ const (
 	offsetBits = 53
 )
 
-// put adds an offset. Two different ones for a partition mean that output from two clusters or times is mixed.
-func put(offsets map[Partition]int64, topic, index, offset string) error {
+func partitionOffset(topic, index, offset string) (Partition, int64, error) {
 	i, indexErr := number("the partition", index, indexBits)
 	n, err := number("the offset", offset, offsetBits)
-	if err := cmp.Or(indexErr, err); err != nil {
+	return Partition{topic, int(i)}, n, cmp.Or(indexErr, err)
+}
+
+// put adds an offset. Two different ones for a partition mean that output from two clusters or times is mixed.
+func put(offsets map[Partition]int64, topic, index, offset string) error {
+	p, n, err := partitionOffset(topic, index, offset)
+	if err != nil {
 		return err
 	}
-	p := Partition{topic, int(i)}
 	if old, ok := offsets[p]; ok && old != n {
 		return fmt.Errorf("an earlier line or file gives offset %d", old)
 	}
@@ -194,6 +198,14 @@ func (t *groupTable) parse(line string) error {
 		t.cluster.Groups[cells[0]] = g
 	}
 	g.Active = g.Active || cells[lag+1] != "-" // CONSUMER-ID
+	if end := slices.Index(t.columns[:lag], "LOG-END-OFFSET"); end >= 0 && !strings.HasPrefix(cells[end], "-") {
+		p, n, err := partitionOffset(cells[1], cells[2], cells[end])
+		if err != nil {
+			return err
+		}
+		allocate(&t.cluster.GroupEnds)
+		t.cluster.GroupEnds[p] = append(t.cluster.GroupEnds[p], n)
+	}
 	if cells[offset] == "-" {
 		return nil
 	}

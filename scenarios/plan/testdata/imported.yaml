@@ -3,13 +3,14 @@
 #   - mixed-0: leader epochs, which only leader-epoch-checkpoint files show
 #   - new-epoch-0: the failover offset: mirrored-end is where the mirror's first own epoch starts
 #   - audit, billing and live: auto.offset.reset, taken to be Kafka's default, latest
-#   - producers and their rates: add producers, or producers: {} for none
-#   - the age of the output, brokers that are down and the revision: add measured, down and protocol
+#   - the age of the output and brokers that are down: add measured and down
 #   - records above the high watermark, which kafka-get-offsets does not show
 plan: imported
+protocol: aligned # the revision closest to real brokers
 unknown: # no answer is an all-clear until you settle and delete these
   - "compacted-0, mixed-0, same-epoch-0 and trimmed-0: mirrored-end is only an upper bound; mirrorsim audit finds the offset in the logs"
   - "live: the group has members on the source, but the plan starts it on the mirror"
+  - "producers and their rates: add producers, or producers: {} for none"
 clusters: {source: {}, mirror: {}}
 mirrors:
   forward: {name: dr, from: source, to: mirror}
