@@ -16,9 +16,9 @@ func (s *simulation) report(d *runner.Design) *PlanReport {
 	for _, x := range d.Sets {
 		r.Set[x.Name] = x.Token
 	}
-	doubts := s.doubts()
+	doubts, catchUp := s.doubts(), s.catchUp()
 	for _, q := range s.Ask {
-		a := &answerer{simulation: s, doubts: doubts, said: map[Unanswered]bool{},
+		a := &answerer{simulation: s, doubts: doubts, assumption: catchUp, said: map[Unanswered]bool{},
 			result: Answer{Question: q.String(), Text: q.Text(), Items: []Item{}, Unanswered: []Unanswered{}}}
 		a.answer(q)
 		r.Answers = append(r.Answers, a.result)
@@ -49,6 +49,10 @@ type answerer struct {
 	doubts map[*part]string
 	said   map[Unanswered]bool
 	result Answer
+
+	assumption   string // the catch-up rate that the waits need, as a sentence
+	acknowledged int64  // Q1, Q2: the most records that producers can have seen acknowledged
+	expired      int64  // Q2: records of the worst runs that were mirrored and are below the other cluster's log start
 }
 
 func (a *answerer) answer(q Question) {
@@ -114,9 +118,9 @@ func (a *answerer) conclude(q Question) {
 	}
 	switch {
 	case has(Certain):
-		x.Answer, x.Sentence = Certain, found(x, q, "every run")
+		x.Answer, x.Sentence = Certain, a.found(q, "every run")
 	case has(Possible):
-		x.Answer, x.Sentence = Possible, found(x, q, "some runs")
+		x.Answer, x.Sentence = Possible, a.found(q, "some runs")
 	case len(x.Items) == 0:
 		x.Answer, x.Sentence = NotAnswered, "Nothing could be counted."
 	case len(x.Unanswered) > 0:
@@ -124,6 +128,9 @@ func (a *answerer) conclude(q Question) {
 	default:
 		x.Answer, x.Bound = Never, new(min(1, 3/float64(a.seeds)))
 		x.Sentence = fmt.Sprintf("%s in %s (95%% upper bound per partition: %.3g%%).", nothingFound[q], several(a.seeds, "run"), 100**x.Bound)
+	}
+	if q != Writing && x.Answer != NotAnswered {
+		x.Sentence += a.assumption
 	}
 }
 
@@ -153,7 +160,8 @@ var verbs = map[string]string{"lost": "lost", "discarded": "discarded", "skipped
 	"written": "written to the old side after the stop"}
 
 // found returns the sentence of an answer with the sum of each item's worst run.
-func found(x *Answer, q Question, runs string) string {
+func (a *answerer) found(q Question, runs string) string {
+	x := &a.result
 	var subjects, totals []string
 	sums := map[string]amount{}
 	for k := range x.Items {
@@ -164,23 +172,46 @@ func found(x *Answer, q Question, runs string) string {
 	}
 	for _, what := range []string{"lost", "discarded", "skipped", "read-again", "written"} {
 		if sum := sums[what]; sum.records > 0 {
-			totals = append(totals, when(sum.about, "about ")+records(sum.records)+" "+verbs[what])
+			totals = append(totals, a.total(sum, verbs[what]))
 		}
 	}
 	partial := when(len(x.Unanswered) > 0, " Part of the question is not answered, so there may be more.")
 	if q == Finished {
 		return "Unfinished in " + runs + ": " + list(few(subjects)) + "." + partial
 	}
-	return fmt.Sprintf("At worst %s: %s.%s", list(totals), list(few(subjects)), partial)
+	return fmt.Sprintf("At worst %s: %s.%s%s", list(totals), list(few(subjects)),
+		a.acknowledgedOf(sums["lost"].records+sums["discarded"].records), partial)
+}
+
+// total states a sum, keeping apart the records that retention has already removed from the other cluster.
+func (a *answerer) total(sum amount, verb string) string {
+	const expired = " mirrored earlier and since expired on the other cluster"
+	about := when(sum.about, "about ")
+	if a.expired == sum.records {
+		return about + records(sum.records) + " " + verb + ", all" + expired
+	}
+	return about + records(sum.records-a.expired) + " " + verb + when(a.expired > 0, ", plus "+about+count(a.expired)+expired)
+}
+
+// acknowledgedOf returns a sentence if fewer than all n records were acknowledged.
+func (a *answerer) acknowledgedOf(n int64) string {
+	switch {
+	case a.acknowledged >= n:
+		return ""
+	case a.acknowledged == 0:
+		return " None was acknowledged with acks=all."
+	}
+	return " At most " + count(a.acknowledged) + " had been acknowledged with acks=all."
 }
 
 // tally counts an amount over runs.
 type tally struct {
-	of, runs int // runs that got far enough, and runs with records
-	least    int64
-	about    bool
-	worst    amount
-	seed     uint64 // of the worst
+	of, runs     int // runs that got far enough, and runs with records
+	least        int64
+	about        bool
+	worst        amount
+	seed         uint64 // of the worst
+	acknowledged int64  // the most in any run
 }
 
 // take counts the runs of a sample and reports whether they are the first or the worst so far.
@@ -189,7 +220,7 @@ func (t *tally) take(s sample, n amount) bool {
 	if worst {
 		t.worst, t.seed = n, s.seed
 	}
-	t.of += s.runs
+	t.of, t.acknowledged = t.of+s.runs, max(t.acknowledged, n.acknowledged+n.committing)
 	t.about = t.about || s.estimate
 	if n.records > 0 {
 		if t.runs == 0 || n.records < t.least {

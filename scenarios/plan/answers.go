@@ -39,6 +39,7 @@ func (a *answerer) lostOf(p *part, stops [2]bool) {
 		source = p.to
 	}
 	i := a.item("lost", p, source, &t)
+	a.acknowledged += t.acknowledged
 	i.Why = joinClauses(p.gapWarning(), when(aborted > 0, fmt.Sprintf("the worst run includes %s in transactions that %s committed and "+
 		"the stop aborted; read_committed consumers never see them", records(aborted), i.Cluster)))
 	if p.MirroredEnd == nil {
@@ -87,6 +88,7 @@ func (a *answerer) discardedOf(p *part, c int) {
 		}
 	}
 	i := a.item("discarded", p, c, &t)
+	a.acknowledged, a.expired = a.acknowledged+t.acknowledged, a.expired+size(worst.trimmed)
 	i.Cut, i.CopiedAgain, i.Unexplained = cut, recopied, size(worst.unexplained)
 	includes := func(pieces []piece, what string) string {
 		return when(len(pieces) > 0, "the worst run includes "+records(size(pieces))+" "+what)

@@ -1,5 +1,5 @@
 # A failover of the topic orders from east to west, then a mirror back to east.
-# Run it with mirrorsim plan FILE. docs/plans.md describes every key.
+# Run it with mirrorsim plan FILE. docs/plans.md describes every key. Add --protocol aligned for real brokers.
 plan: failover-and-back
 measured: 30s                     # how long ago the numbers were taken
 

@@ -126,6 +126,10 @@ func (o *observer) look(l *ledger.Ledger, e *event.Event) {
 	switch c := o.clusterOf(e.Node); e.Kind {
 	case event.StateEntered:
 		o.entered(c, record.State(e.To))
+	case event.StateStored:
+		if f := (failure{c, record.Reason(e.Cause)}); record.State(e.To) == record.Failed && !slices.Contains(o.outcome.failures, f) {
+			o.outcome.failures = append(o.outcome.failures, f)
+		}
 	case event.ProduceReturned:
 		if wire.Code(e.To) == wire.OK {
 			o.acked[[2]int64{int64(e.From), e.Offset}] = true
@@ -153,8 +157,6 @@ func (a *alignment) truncate(e *event.Event) {
 
 func (o *observer) entered(c int, state record.State) {
 	switch {
-	case state == record.Failed:
-		o.outcome.failed = true
 	case state == record.Preparing && o.aligning[c] == nil:
 		o.followMoves()
 		o.aligning[c], o.fenced[1-c] = &alignment{before: o.snapshot(c), truncated: -1}, false

@@ -21,9 +21,15 @@ type outcome struct {
 	endings    [2]ending
 	problems   []stepProblem
 	violations []Violation
-	failed     bool // the partition was FAILED at some time
+	failures   []failure
 	estimate   bool
 	work       uint64 // inputs that the simulated nodes handled
+}
+
+// failure is where and why the partition became FAILED at some time.
+type failure struct {
+	cluster int
+	reason  record.Reason
 }
 
 // loss is what failovers left behind.

@@ -61,6 +61,7 @@ type amount struct {
 	records      int64
 	about        bool // it is an estimate
 	acknowledged int64
+	committing   int64   // above the file's high watermark, but a healthy ISR is about to commit them
 	ranges       []Range // of the records that existed at the start
 }
 
@@ -78,6 +79,7 @@ func (s *study) measure(p *part, pieces, unacked []piece) (sum amount) {
 		first, committed := p.marks[x.mark], p.marks[x.mark+1]
 		if x.cluster != bothClusters {
 			committed = min(committed, valueOr(p.Sides[x.cluster].HighWatermark, committed))
+			sum.committing += max(min(first+n, p.sides[x.cluster].committed)-max(committed, first), 0)
 		}
 		sum.acknowledged += max(committed-first, 0)
 		if k := len(sum.ranges) - 1; k >= 0 && sum.ranges[k].Last == first-1 {

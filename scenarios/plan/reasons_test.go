@@ -27,9 +27,9 @@ func TestUnansweredHasReason(t *testing.T) {
 	all := strings.NewReplacer("state: MIRRORING", "state: STOPPING", "state: STOPPED\n        mirrored-end: 40", "state: PAUSING\n        lag: 0",
 		"log-start: 0, end: 60", "log-start: 0, end: 50").Replace(sound)
 	for _, base := range []string{sound, all} {
-		for _, a := range unanswerable {
+		for k, a := range unanswerable {
 			for i, b := range unanswerable[:5] {
-				if i > 0 && testing.Short() {
+				if testing.Short() && (i > 0 || k%4 != 2) {
 					break
 				}
 				src := strings.Replace(strings.Replace(base, a.old, a.new, 1), b.old, b.new, 1)

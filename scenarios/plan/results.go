@@ -14,7 +14,7 @@ type results struct {
 	endings    [2]histogram[ending]
 	problems   histogram[stepProblem]
 	violations []Violation // the first of each property, with the number of runs
-	failed     int         // runs in which the partition was FAILED at some time
+	failures   histogram[failure]
 }
 
 // histogram counts equal values in order of first appearance. T must hold no pointers or maps.
@@ -60,8 +60,8 @@ func (r *results) add(x *outcome, seed uint64) {
 	for _, p := range x.problems {
 		r.problems.add(p, s)
 	}
-	if x.failed {
-		r.failed++
+	for _, f := range x.failures {
+		r.failures.add(f, sample{runs: 1, seed: seed})
 	}
 	for _, v := range x.violations {
 		i := slices.IndexFunc(r.violations, func(o Violation) bool { return o.Property == v.Property })

@@ -54,9 +54,9 @@ const smallLag = 50
 
 var headStarts = [...]id.Duration{0, 0, 100 * id.Millisecond, 2500 * id.Millisecond}
 
-// headStart lets a mirror with a small lag run before the first step in some schedules.
+// headStart lets a mirror with a small lag, or a divergence to discover, run before the first step in some schedules.
 func (s *script) headStart(v Schedule) []line {
-	if v.Seed == nil || s.part.lag() > smallLag {
+	if v.Seed == nil || s.failing(s.part) || s.part.lag() > smallLag && !s.part.diverged() {
 		return nil
 	}
 	c := choice.NewSource(choice.Seeded(*v.Seed))

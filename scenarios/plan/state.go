@@ -211,10 +211,21 @@ func (s *study) initialState(p *part) format.InitialState {
 	x := format.InitialState{State: p.state, Epoch: int32(p.lastEpoch), Failover: valueOr(p.MirroredEnd, 0)}
 	if p.state == record.Failed {
 		x.Reason = cmp.Or(p.reason, record.SourceUnreachable)
-		x.Exhausted = !p.Unreachable || s.connected() && !p.sides[p.from].leaderless
+		x.Exhausted = !p.Unreachable || s.sourceAvailable(p)
 	}
 	return x
 }
+
+func (s *study) sourceAvailable(p *part) bool { return s.connected() && !p.sides[p.from].leaderless }
+
+// failing reports whether the mirror is trying to reach an unavailable source at the start, which makes it FAILED.
+func (s *study) failing(p *part) bool {
+	idle := slices.Contains([]record.State{record.Pausing, record.Paused, record.Stopping, record.Stopped}, p.state)
+	return !idle && !s.sourceAvailable(p) && s.config.FailureIsState()
+}
+
+// diverged reports whether the destination holds mirrored records that the source does not have.
+func (p *part) diverged() bool { return p.common < p.mirrored }
 
 // lag is the number of offsets that the mirror has yet to copy.
 func (p *part) lag() int64 {

@@ -10,6 +10,7 @@ import (
 
 const (
 	bootTime    = 800 * id.Millisecond // for brokers to load their logs and coordinators
+	outageTime  = 30 * id.Second       // how long an unavailable source has been so before the first step
 	lagPoll     = 2 * id.Second        // before the lag is first read, so that the mirror has heard of the latest writes
 	groupJoin   = 2 * id.Second        // the simulated time of move-groups
 	midStep     = 500 * id.Millisecond // before the writes of a step, so that an earlier request has taken effect
@@ -85,7 +86,7 @@ func link(verb string) []line {
 }
 
 // boot takes down what the file says is down. A running mirror is held back while the brokers start, so that the first step finds
-// the lag of the file.
+// the lag of the file. One whose source is unavailable has time to fail, so that no request arrives before the first fetch error.
 func (w *stepWriter) boot() (lines []line) {
 	p := w.part
 	for c := range letters {
@@ -99,6 +100,9 @@ func (w *stepWriter) boot() (lines []line) {
 		lines = append(lines, link("cut")...)
 	}
 	lines = append(lines, linef("wait %v", bootTime))
+	if w.failing(p) {
+		lines = append(lines, linef("wait %v", outageTime), linef("until state %v=FAILED within %v or-go-on", w.tp(p.to), outageTime))
+	}
 	for _, x := range w.active {
 		if w.stalled(p, x.cluster) {
 			lines = append(lines, w.produce(x, sinceMeasured)...)

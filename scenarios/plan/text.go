@@ -22,6 +22,9 @@ func (r *PlanReport) AppendText(dst []byte) []byte {
 	b := bytes.NewBuffer(dst)
 	fmt.Fprintf(b, "plan %s: %s, %s from seed %d, faults %s, %s\n", r.Plan, several(r.Partitions, "partition"), several(r.Runs, "run"),
 		r.SeedStart, r.Faults, r.design())
+	if r.Revision == "hardened" {
+		b.WriteString("These answers assume mirrorsim's own fixes, which no broker runs. For real brokers, use --protocol aligned.\n")
+	}
 	if r.StoppedEarly {
 		fmt.Fprintf(b, "It was stopped early: %s of %d were done.\n", several(r.Runs, "run"), r.Count)
 	}
@@ -37,6 +40,7 @@ func (r *PlanReport) AppendText(dst []byte) []byte {
 	printLines(b, "WARNING ", r.Warnings)
 	for _, v := range r.Violations {
 		b.WriteString("\n" + narrate.Folded("", fmt.Sprintf("VIOLATED %s in %s: %s", v.Property, several(v.Runs, "run"), v.Sentence)))
+		b.WriteString(narrate.Folded("    ", riskOf(v.Property)))
 		fmt.Fprintf(b, "    %s\n", strings.ReplaceAll(v.Command, " && ", "\n    "))
 	}
 	for i := range r.Answers {

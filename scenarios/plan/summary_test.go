@@ -1,0 +1,89 @@
+package plan
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"mirrorsim/checkers"
+)
+
+// summary returns the report up to its details, on one line.
+func summary(r *PlanReport) string {
+	text, _, _ := strings.Cut(string(r.AppendText(nil)), " in detail")
+	return strings.Join(strings.Fields(text), " ")
+}
+
+func TestStopDoesNotOutrunAnOutage(t *testing.T) {
+	for _, outage := range []string{"down: [1, 2]", "reachable: false"} {
+		for _, state := range []string{"MIRRORING", "FAILED\n        reason: source-unreachable", "PAUSED"} {
+			for _, revision := range []string{"aligned", "hardened"} {
+				p := changed(t, "east: {}", "east: {"+outage+"}", "PAUSED", state, "[Q1, Q5]", "Q5\nprotocol: "+revision)
+				want := Never
+				if revision == "aligned" && state != "PAUSED" {
+					want = Certain
+				}
+				if r := answered(t, p, Options{Count: 2}); r.Answers[0].Answer != want {
+					t.Errorf("%s, %s: want %s: %s", outage, state, want, summary(r))
+				}
+			}
+		}
+	}
+}
+
+func TestSummary(t *testing.T) {
+	const wait = "steps:\n- wait-for-lag: {mirror: out, within: 10s}"
+	aligned := []string{"ask:", "protocol: aligned\nask:"}
+	dead := []string{"east: {}", "east: {down: [1, 2]}"}
+	running := []string{"PAUSED", "MIRRORING"}
+	huge := []string{"end: 1030", "end: 5000001000", "steps:", wait}
+	compacted := []string{"configs: {}", "configs: {east: {cleanup.policy: compact}}"}
+	failback := []string{"end: 1000", "end: 9001000", "PAUSED", "STOPPED\n        mirrored-end: 1000", "[Q1, Q5]", "Q2",
+		"stop: {mirror: out}", "start: {mirror: back}", "state: {mirror: out, state: STOPPED", "lag: {mirror: back", "30s", "29s"}
+	expired := []string{"100, end: 9001000", "3000, end: 9001000"}
+	watermark := func(offset string) []string { return []string{"end: 1030", "end: 1030, high-watermark: " + offset} }
+	for _, c := range []struct {
+		text    string
+		want    bool
+		changes [][]string
+	}{
+		{"use --protocol aligned", true, nil},
+		{"no broker runs", false, [][]string{aligned}},
+		{"at least 500,000,000 records a second, or step 1 times out", true, [][]string{running, huge}},
+		{"at least 300,000 records a second, or step 2", true, [][]string{failback}},
+		{"at least 36,003 records a second", true, [][]string{{"steps:", wait, "steps:", "measured: 1h\nsteps:\n- resume: {mirror: out}",
+			"producers: {}", "producers: {p: {cluster: east, topics: [t], rate: 110}}"}}},
+		{"records a second", false, [][]string{huge}},
+		{"can lose keys", true, [][]string{failback, compacted, aligned}},
+		{"can lose keys", false, [][]string{failback, compacted}},
+		{"can lose keys", false, [][]string{compacted, aligned}},
+		{"30 records discarded, plus 900 mirrored earlier", true, [][]string{failback, expired}},
+		{"900 records discarded, all mirrored earlier", true, [][]string{failback, expired, {"1030", "1000"}}},
+		{"30 records lost: t-0. None was acknowledged", true, [][]string{dead, watermark("1000")}},
+		{"At most 20 had been acknowledged", true, [][]string{dead, watermark("1020")}},
+		{"acknowledged", false, [][]string{watermark("1000")}},
+		{"becomes FAILED on west (no broker of the source answers)", true, [][]string{dead, running}},
+		{"At risk: the topic stays read-only", true, [][]string{dead, running, aligned}},
+	} {
+		got := summary(answered(t, changed(t, slices.Concat(c.changes...)...), Options{Count: 1}))
+		if strings.Contains(got, c.text) != c.want {
+			t.Errorf("contains %q: want %t: %s", c.text, c.want, got)
+		}
+	}
+}
+
+func TestRisksNameRealPropertiesAndFindings(t *testing.T) {
+	page, err := os.ReadFile("../../FINDINGS.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, r := range risks {
+		if !slices.ContainsFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == name }) {
+			t.Errorf("%s is not a property", name)
+		}
+		if !strings.Contains(string(page), "### "+r.finding+"\n") {
+			t.Errorf("FINDINGS.md has no section %q", r.finding)
+		}
+	}
+}
