@@ -113,6 +113,8 @@ func (l *Ledger) foldMirror(e *event.Event) {
 		if record.State(e.To) != cp.State {
 			cp.Leaving, cp.refused, cp.Ignored = e.LeaderEpoch, false, 0
 		}
+	case event.Aligned:
+		cp.Aligned = cp.Aligned || e.Cause == 1 // an initial state declares it; within a run only a fetch proves it
 	case event.MirrorFetched:
 		cp.foldFetched(e)
 		l.foldConsent(pt, c, e)

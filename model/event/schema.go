@@ -101,7 +101,7 @@ var schemas = [Kinds]Schema{
 	StateEntered:          {"state-entered", []string{"Partition", "Mirror", "From:state before", "To:state", "LeaderEpoch", "Offset:run"}},
 	PositionRecalled:      {"position-recalled", []string{"Partition", "Mirror", "BatchEpoch:last mirrored epoch", "Offset", "Cause:1 found"}},
 	LookupReturned:        {"lookup-returned", []string{"Partition", "Mirror", "Peer:answering broker", "BatchEpoch:last mirrored epoch", "Offset", "To:code", "Cause:1 found"}},
-	Aligned:               {"aligned", []string{"Partition", "Mirror", "LeaderEpoch", "Offset:log end"}},
+	Aligned:               {"aligned", []string{"Partition", "Mirror", "LeaderEpoch", "Offset:log end", "Cause:1 initial"}},
 	MirrorFetchStarted:    {"mirror-fetch-started", []string{"Partition", "Mirror", "Peer:source leader", "Offset", "LeaderEpoch", "BatchEpoch:source leader epoch"}},
 	MirrorFetched:         {"mirror-fetched", []string{"Partition", "Mirror", "Peer:source leader", "Offset:fetch offset", "End:source high watermark", "LeaderEpoch", "BatchEpoch:source leader epoch", "To:code", "Cause:1 diverging"}},
 	MirrorFetchStopped:    {"mirror-fetch-stopped", []string{"Partition", "Mirror", "LeaderEpoch", "Offset:log end"}},

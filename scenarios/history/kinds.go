@@ -127,7 +127,7 @@ func mirrorRows() map[event.Kind]row {
 		event.StateEntered:      rowOf(fromBroker, ofPartition, ofMirror, before, ofState, ofEpoch, ofRun),
 		event.PositionRecalled:  rowOf(fromBroker, ofPartition, ofMirror, lmeEpoch, lmeOffset, foundFlag),
 		event.LookupReturned:    rowOf(fromBroker, ofPartition, ofMirror, answeredBy, lmeEpoch, lmeOffset, ofCode, foundFlag),
-		event.Aligned:           rowOf(fromBroker, ofPartition, ofMirror, ofEpoch, logEnd),
+		event.Aligned:           rowOf(fromBroker, ofPartition, ofMirror, ofEpoch, logEnd, may("initial", cause, flag, 0, "before the history began")),
 		event.MirrorFetchStarted: rowOf(fromBroker, ofPartition, ofMirror, source, need("fetch_offset", offsetSlot, offset, ""),
 			ofEpoch, sourceEpoch),
 		event.MirrorFetched: rowOf(fromBroker, ofPartition, ofMirror, source, need("fetch_offset", offsetSlot, offset, ""),

@@ -136,7 +136,7 @@ func TestRealClusterStates(t *testing.T) {
 		"destination trimmed further": {[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000"}, loses(30, "")},
 		"diverged": {[]string{"[1, 2]", "[1, 2], epochs: {1: 0, 3: 990}", "[11, 12]", "[11, 12], epochs: {1: 0}"},
 			loses(40, "the logs have diverged")},
-		"mirror ahead":           {[]string{"end: 1030", "end: 990"}, result{1, "never never", nil, "the logs have diverged"}},
+		"mirror ahead":           {[]string{"end: 1030", "end: 990"}, result{0, "never never", nil, "the logs have diverged"}},
 		"min ISR above replicas": {[]string{"configs: {}", "configs: {west: {min.insync.replicas: 3}}"}, loses(30, "")},
 		"compacted":              {[]string{"configs: {}", "configs: {east: {cleanup.policy: delete,compact}}"}, loses(30, "about 30 records")},
 		"five controllers":       {[]string{"east: {}", "east: {controllers: 5, reachable: Yes}"}, loses(30, "")},

@@ -110,6 +110,9 @@ func (p *part) fillEpochs(config *protocol.Config) {
 		dest.epochs = copied
 	}
 	leaderEpoch := max(newest(dest.epochs), source.leaderEpoch)
+	if raised, due := config.Floor().Bump(int32(leaderEpoch), int32(leaderEpoch), int32(leaderEpoch)); due {
+		leaderEpoch = int64(raised) // the mirror did this when it started; at the boot it would race with the first step
+	}
 	if p.MirroredEnd != nil {
 		if p.mirrored > 0 {
 			p.lastEpoch = valueOr(p.LastEpoch, newest(copied))

@@ -32,6 +32,18 @@ func TestStopDoesNotOutrunAnOutage(t *testing.T) {
 	}
 }
 
+func TestDeclaredStateViolatesNothing(t *testing.T) {
+	for _, revision := range []string{"aligned", "hardened"} {
+		for _, source := range []string{"end: 1000", "end: 950, epochs: {0: 0, 2: 900}"} {
+			p := changed(t, "end: 1000", "end: 1000, epochs: {0: 0}", "end: 1030", source, "PAUSED", "MIRRORING",
+				"ask:", "protocol: "+revision+"\nask:")
+			if r := answered(t, p, Options{Count: 8}); len(r.Violations) > 0 {
+				t.Errorf("%s: %s", source, summary(r))
+			}
+		}
+	}
+}
+
 func TestSummary(t *testing.T) {
 	const wait = "steps:\n- wait-for-lag: {mirror: out, within: 10s}"
 	aligned := []string{"ask:", "protocol: aligned\nask:"}

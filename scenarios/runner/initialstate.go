@@ -87,6 +87,10 @@ func (p *preload) writeStates(x *format.InitialState) {
 	for _, s := range pathTo(x.State) {
 		r.Previous, r.State, r.StateEpoch, r.Agreed = r.State, s, r.StateEpoch+1, s != record.Preparing
 		switch s {
+		case record.Mirroring:
+			e := p.out.Emit(event.Aligned, part)
+			e.Mirror, e.LeaderEpoch, e.Offset, e.Cause = m, reg.LeaderEpoch, log.End(), 1
+			p.flush(leader)
 		case record.Failed:
 			if r.Reason, r.Attempts = x.Reason, 1; x.Exhausted {
 				r.Attempts = int16(min(p.Settings.FailureAttempts+1, math.MaxInt16))
