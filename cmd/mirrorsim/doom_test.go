@@ -14,7 +14,8 @@ import (
 // What doom prints for people has what its JSON has, and the same again.
 func TestDoom(t *testing.T) {
 	args := []string{"doom", "../../scenarios/findings/position-below-the-next-leaders-log.scn", "--protocol", "first", "--set",
-		"marker=epoch-and-offset", "--set", "position-end=hw", "--property", "position-durable", "--faults-end", "--runs", "10"}
+		"marker=epoch-and-offset", "--set", "position-end=hw", "--set", "append-wait=none",
+		"--property", "position-durable", "--faults-end", "--runs", "10"}
 	code, out, diag := command(append(args, "--json")...)
 	var r shrink.DoomReport
 	if err := json.Unmarshal([]byte(out), &r); err != nil || code != 0 || diag != "" {

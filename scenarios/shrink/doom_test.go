@@ -59,10 +59,12 @@ func TestDoomIsWhereItMustBe(t *testing.T) {
 		drawn      string
 		adjacent   bool // nothing lies between the two
 	}{
-		{"the choice of the file", "../corpus/leader-cut-kept.scn", []string{"leader-cut=keep", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"},
+		{"the choice of the file", "../corpus/leader-cut-kept.scn",
+			[]string{"leader-cut=keep", "append-wait=none", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"},
 			DoomOptions{Property: "log-matching", Runs: 10}, "a timer fires", "handles FetchResponse from a0", "net-drop a1>a0=1", true},
 		{"the crash at a point", "../findings/position-below-the-next-leaders-log.scn",
-			[]string{"marker=epoch-and-offset", "position-end=hw"}, DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},
+			[]string{"marker=epoch-and-offset", "position-end=hw", "append-wait=none"},
+			DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},
 			`t-0 completes stop step "bump", at failpoint stop.epoch-bumped`, "crashes", "", true},
 		{"the cut at a point, in the midst of a turn", "../findings/offset-of-records-of-one-replica.scn",
 			[]string{"marker=epoch-and-offset"}, DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},
@@ -96,7 +98,8 @@ func TestDoomIsDeterministic(t *testing.T) {
 	testenv.Long(t)
 	var texts []string
 	for range 2 {
-		r := doomOf(t, "../corpus/leader-cut-kept.scn", []string{"leader-cut=keep", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"}, DoomOptions{Runs: 8})
+		r := doomOf(t, "../corpus/leader-cut-kept.scn",
+			[]string{"leader-cut=keep", "append-wait=none", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"}, DoomOptions{Runs: 8})
 		text, err := json.Marshal(r)
 		if err != nil {
 			t.Fatal(err)
@@ -275,7 +278,7 @@ func TestDoomStops(t *testing.T) {
 func TestDoomOfAGroup(t *testing.T) {
 	testenv.Long(t)
 	const file = "../corpus/leader-cut-kept.scn"
-	sets := []string{"leader-cut=keep", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"}
+	sets := []string{"leader-cut=keep", "append-wait=none", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"}
 	all := doomOf(t, file, sets, DoomOptions{Property: "log-matching", Runs: 10})
 	one := doomOf(t, file, sets, DoomOptions{Property: "log-matching", Group: all.Group, Runs: 10})
 	if !one.GroupOnly || all.GroupOnly || one.Group != all.Group {
