@@ -318,7 +318,7 @@ func drawCondition(t *rapid.T, s *Scenario) Condition {
 	tp, n := drawTP(t, s), rapid.Int64Range(0, 16).Draw(t, "n")
 	at, broker := drawReplica(t, s), strings.ToLower(tp.Cluster)+"1"
 	return rapid.SampledFrom([]Condition{StateIs{tp, record.State(n) % record.State(record.States)}, LagIs{tp, n},
-		ISRIs{tp, int(n)}, ReadIs{"r", n}, Quiet{}, Becomes{OffsetIs{Offset(n % 4), at, n, n%2 == 1}}, Becomes{LeaderIs{tp, broker}},
+		ISRIs{tp, int(n)}, ReadIs{"r", n}, Quiet{}, writable{tp}, Becomes{OffsetIs{Offset(n % 4), at, n, n%2 == 1}}, Becomes{LeaderIs{tp, broker}},
 		Becomes{EpochIs{tp, comparisons[n%6], int32(n)}}, Becomes{PositionIs{tp, n - 1}}, Becomes{CommittedIs{"g", tp, n, int32(n - 1), true}},
 		Becomes{AttemptsAre{tp, int(n) - 1}},
 		Becomes{ReasonIs{tp, record.Reason(n) % record.Reason(record.NumReasons)}}, Becomes{drawConfigIs(t, tp)},

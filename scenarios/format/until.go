@@ -15,6 +15,7 @@ import (
 //	until passes m=2
 //	until acl topic:orders alice read on B
 //	until quiet
+//	until writable B/orders-0
 //	until state A/orders-0=MIRRORING within 1m or-go-on
 //
 // It has completed when the condition is met. One that is not met within its time fails the run, and says what it waits
@@ -68,6 +69,7 @@ var conditions = []struct {
 	{"acl", becomes(parseAclIs)},
 	{"no-acl", becomes(parseAclIs)},
 	{"quiet", func(*line) Condition { return Quiet{} }},
+	{"writable", func(l *line) Condition { return writable{l.tp()} }},
 }
 
 // Becomes waits until an expectation of the same words is met:

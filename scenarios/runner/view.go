@@ -41,6 +41,13 @@ func (v view) EpochCache(broker string, tp format.TP) []disk.Epoch {
 	return nil
 }
 
+// Writable implements format.WritableView.
+func (v view) Writable(tp format.TP) bool {
+	c, p := v.partition(tp)
+	part := v.Ledger().Seek(p)
+	return part != nil && v.Ledger().PartWritable(part, c)
+}
+
 // State is the last committed actual mirror state.
 func (v view) State(tp format.TP) record.State { return v.Ledger().State(v.partition(tp)) }
 
