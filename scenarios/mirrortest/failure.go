@@ -60,6 +60,7 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	small, err := shrink.Shrink(ctx, f.scenario, shrink.ShrinkOptions{
 		Design: f.design, Choices: f.options.Choices, Net: f.options.Net, Invariants: f.options.Invariants,
 		Property: f.problem.Property, Group: f.problem.Group,
+		ScheduleOnly: f.problem.Property == runner.Expectation, // an expectation means nothing without its steps
 	})
 	switch {
 	case err != nil:

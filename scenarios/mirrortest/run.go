@@ -152,6 +152,9 @@ func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 		switch c.want {
 		case "":
 			t.Logf("%v", &failure{trial: x, result: result, problem: p, test: t.Name()})
+			if p.Property == runner.Expectation {
+				t.Fatalf("an expectation was not met or a step did not finish")
+			}
 			t.Fatalf("%s is violated", p.Property)
 		case p.Property:
 			t.Logf("%s is violated, as expected: %s", p.Property, p.Sentence)

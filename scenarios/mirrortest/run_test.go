@@ -224,7 +224,7 @@ func TestManualListsTestedCode(t *testing.T) {
 	page = append(page, readme...)
 	code, err := os.ReadFile("usage_test.go")
 	must(t, err)
-	listings := regexp.MustCompile("(?s)```go\n(func .*?)```").FindAllStringSubmatch(string(page), -1)
+	listings := regexp.MustCompile("(?s)```go\n((?:func |import \\().*?)```").FindAllStringSubmatch(string(page), -1)
 	if len(listings) == 0 {
 		t.Fatal("the page has no listings")
 	}

@@ -27,6 +27,7 @@ type ShrinkOptions struct {
 	Property, Group string
 	Progress        func(ShrinkProgress)
 	Invariants      []runner.Invariant // checked in addition to the built-in properties
+	ScheduleOnly    bool               // keep the steps and the topology
 }
 
 // ShrinkProgress is how far a shrinker is.
@@ -67,6 +68,7 @@ func (e *UnrepeatableError) Error() string {
 // topology and fewer settings in turn, until none of it gets it any smaller. What is left fails by the same property in
 // the same group. When the context is done, the answer is the best so far. The error is a *NoFailureError, an
 // *UnrepeatableError, the context's before there was anything to answer, or that of Run.
+// An expectation that fails only under a perturbed schedule keeps all its steps.
 func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, error) {
 	var err error
 	if o.Design, err = o.Design.Resolve(s); err != nil {
@@ -80,16 +82,7 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	if err != nil {
 		return nil, err
 	}
-	// Hold back some runs, so that unused declarations go even when the steps use up the budget.
-	reserve := min(k.most/4, len(s.Clients)+len(s.Clusters))
-	k.most -= reserve
-	k.passes()
-	exhausted := k.over()
-	k.most += reserve
-	if exhausted {
-		k.dropUnused()
-		k.passes()
-	}
+	k.minimize()
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Runs: k.runs, Before: first, After: sizeOf(k.best),
 		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil}
 	out.Scenario.Name, out.Scenario.Story = s.Name+"-shrunk", out.story(o.Found)
@@ -112,6 +105,26 @@ type shrinker struct {
 	property, group string // what is kept
 	best            *format.Scenario
 	last            runner.Problem // of best's run
+}
+
+// minimize reduces the schedule and, where that keeps the cause, the rest of the scenario.
+func (k *shrinker) minimize() {
+	if k.options.ScheduleOnly || k.property == runner.Expectation {
+		// If the schedule causes an unmet expectation, removing steps would only make it fail for another reason.
+		if k.deviations(); k.options.ScheduleOnly || len(k.best.Schedule) > 0 {
+			return
+		}
+	}
+	// Hold back some runs, so that unused declarations go even when the steps use up the budget.
+	reserve := min(k.most/4, len(k.best.Clients)+len(k.best.Clusters))
+	k.most -= reserve
+	k.passes()
+	exhausted := k.over()
+	k.most += reserve
+	if exhausted {
+		k.dropUnused()
+		k.passes()
+	}
 }
 
 // passes repeats all passes until none makes progress.
