@@ -79,10 +79,10 @@ func unseen(b *builder) {
 }
 
 var mirrorPrefixDefects = []defect{
-	{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, record 99/99) below its high watermark 3",
+	{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, key=99 value=99) below its high watermark 3",
 		"but that batch was never committed at offset 1 of the source A/t-0"},
 		func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
-	{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, record 7/3) below its high watermark 3",
+	{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, key=7 value=3) below its high watermark 3",
 		"but that batch was never committed at offset 2 of the source A/t-0"},
 		func(*testing.T) []event.Event {
 			return rewritten(2, func(b *record.Batch) { b.LeaderEpoch = 1 }, b0, b1)
@@ -110,7 +110,7 @@ var mirrorPrefixDefects = []defect{
 			return b.events
 		}},
 	{"it was never below the source's high watermark", MirrorPrefix,
-		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4", "below its high watermark 4"},
+		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4", "below its high watermark 4"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			x := b.append(a0, b.data(p1, 1, 7, 3), event.FromClient)
@@ -119,7 +119,7 @@ var mirrorPrefixDefects = []defect{
 			return b.events
 		}},
 	{"it was never below it, and the source has cut it since", MirrorPrefix,
-		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
+		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.append(b0, b.append(a0, b.data(p1, 1, 7, 3), event.FromClient), event.FromMirror)
@@ -128,7 +128,7 @@ var mirrorPrefixDefects = []defect{
 			b.highWatermark(b0, 4)
 			return b.events
 		}},
-	{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4"},
+	{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.append(b0, b.data(p1, 1, -1, -1), event.FromMirror)
@@ -138,7 +138,7 @@ var mirrorPrefixDefects = []defect{
 			return b.events
 		}},
 	{"in the second run, from its log start on", MirrorPrefix,
-		[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, record 7/4) below its high watermark 4",
+		[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4",
 			"but that batch was never committed at offset 3 of the source B/t-0"},
 		func(*testing.T) []event.Event {
 			b := stopped()

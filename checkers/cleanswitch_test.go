@@ -29,7 +29,7 @@ func TestCleanSwitchDefectsAreReported(t *testing.T) {
 			}},
 		{"cut at the failback", CleanSwitch,
 			[]string{"the failover to B/t-0 began with no lag at offset 3, but during failback broker a0 truncated A/t-0 to offset 1 and " +
-				"lost offset 1 (leader epoch 0, record 7/2)"},
+				"lost offset 1 (leader epoch 0, key=7 value=2)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3)) // which may be cut

@@ -13,7 +13,7 @@ import (
 func TestExactCutDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a common batch is cut", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, record 7/3), although the " +
+			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, key=7 value=3), although the " +
 				"source B/t-0 on b0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
@@ -22,7 +22,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"a leader that died cut a common batch", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, record 7/3)", "A/t-0",
+			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, key=7 value=3)", "A/t-0",
 				"although the source B/t-0 on b0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
@@ -34,7 +34,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 			}},
 		{"a differing batch stays", ExactCut,
 			[]string{"after alignment, A/t-0 on a0 still has records that its source B/t-0 on b0 does not have",
-				"A/t-0 on a0 has offset 3 (leader epoch 0, record 7/4)"},
+				"A/t-0 on a0 has offset 3 (leader epoch 0, key=7 value=4)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -51,7 +51,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"a lookup that fails excuses nothing", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 0 during alignment and lost offset 0 (leader epoch 0, record 7/1)"},
+			[]string{"broker a0 truncated A/t-0 to offset 0 during alignment and lost offset 0 (leader epoch 0, key=7 value=1)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)

@@ -39,9 +39,9 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, above the high watermark 3"}, mirrorCommits(4, 0)},
 		{"another epoch", GroupOffset,
 			[]string{"the mirror committed offset 2 (leader epoch 1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
-				"epoch 0, record 7/2)"}, mirrorCommits(2, 1)},
+				"epoch 0, key=7 value=2)"}, mirrorCommits(2, 1)},
 		{"no epoch", GroupOffset, []string{"the mirror committed offset 2 (leader epoch -1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
-			"epoch 0, record 7/2)"}, mirrorCommits(2, -1)},
+			"epoch 0, key=7 value=2)"}, mirrorCommits(2, -1)},
 		{"lowered to the log start", GroupOffset,
 			[]string{"the mirror committed offset 0 (leader epoch -1) for group r1 in B/t-0, at the log start offset, although the group " +
 				"committed no lower offset at the source"}, mirrorCommits(0, -1)},
@@ -55,7 +55,7 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 			}},
 		{"passes over records", GroupOffset,
 			[]string{"group r1 resumed at offset 2 in B/t-0 and skipped 1 record that it never read, starting with offset 1 (leader epoch 0," +
-				" record 7/2)"},
+				" key=7 value=2)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.resume(clusterA, -1)

@@ -48,7 +48,7 @@ func TestMirrorPrefixComparesBytes(t *testing.T) {
 		t.Errorf("other bytes at %d: %v", sampled[0], v.Status)
 	}
 	wantViolated(t, judge(t, mirroredLong(records, sampled[0], (*record.Batch).Flipped)), "mirror-prefix",
-		"B/t-0 on b0 has offset 155 (leader epoch 0, record 7/157)",
+		"B/t-0 on b0 has offset 155 (leader epoch 0, key=7 value=157)",
 		"but the batch at that offset of the source A/t-0 has different bytes")
 	if v := verdict(mirroredLong(records, sampled[0]+1, (*record.Batch).Flipped)); v.Status == Violated {
 		t.Error("one that is not compared byte for byte is violated")

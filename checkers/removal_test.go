@@ -264,7 +264,7 @@ var transactionReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   duplicates: 1 record stored both before and after a reset marker
-    B record 8/4 at offsets 5 and 9
+    B key=8 value=4 at offsets 5 and 9
 `, func(b *builder) {
 		b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 		x := *b.logs[b0][5]
@@ -385,7 +385,7 @@ func TestUntoldOutcomeIsReported(t *testing.T) {
 		}
 	}
 	wantViolated(t, judge(t, b.events), LossAccounted.String(),
-		"A/t-0 stored offset 6 (leader epoch 0, record 7/5) in a transaction (producer 7, epoch 0) that p1 committed "+
+		"A/t-0 stored offset 6 (leader epoch 0, key=7 value=5) in a transaction (producer 7, epoch 0) that p1 committed "+
 			"successfully, but the transaction is not committed in the final log of B/t-0 on b0, and the loss report does not list "+
 			"it")
 }

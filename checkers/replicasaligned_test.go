@@ -203,7 +203,7 @@ func TestReplicasAlignedSentence(t *testing.T) {
 	absent(b)
 	b.register(clusterA, event.IsrChange, id.SetOf(a0, a1))
 	wantViolated(t, judge(t, b.events), ReplicasAligned.String(),
-		"ISR member A/t-0 on a1 still has offset 3 (leader epoch 0, record 7/5) below the high watermark 5 of leader a0",
+		"ISR member A/t-0 on a1 still has offset 3 (leader epoch 0, key=7 value=5) below the high watermark 5 of leader a0",
 		"although the leader truncated that batch to match the source")
 }
 

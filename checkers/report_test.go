@@ -31,9 +31,9 @@ var failoverReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 1 not yet mirrored when the failover began
-    A 3@0 record 7/4, acknowledged
+    A 3@0 key=7 value=4, acknowledged
   after: 1 written to the old source after the failover and stored only there
-    A 4@0 record 7/5
+    A 4@0 key=7 value=5
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.stopMirror(clusterB)
@@ -44,10 +44,10 @@ var failoverReports = []reportCase{
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment A <- B by mirror m: LME 0
   lost: 1 not yet mirrored when the failover began
-    A 3@0 record 7/4, acknowledged
+    A 3@0 key=7 value=4, acknowledged
   discarded: 2 truncated during alignment and missing from the new source
-    A 3@0 record 7/4, acknowledged
-    A 4@0 record 7/5, acknowledged
+    A 3@0 key=7 value=4, acknowledged
+    A 4@0 key=7 value=5, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.stopMirror(clusterB)
@@ -63,9 +63,9 @@ var alignmentReports = []reportCase{
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment A <- B by mirror m: LME 0
   trimmed: 3 truncated, and below the new source's log start offset
-    A 0@0 record 7/1, acknowledged
-    A 1@0 record 7/2, acknowledged
-    A 2@0 record 7/3, acknowledged
+    A 0@0 key=7 value=1, acknowledged
+    A 1@0 key=7 value=2, acknowledged
+    A 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
 		b.on(event.StartMoved, b0, event.Event{Offset: 4})
@@ -78,10 +78,10 @@ var alignmentReports = []reportCase{
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment A <- B by mirror m: no LME, so the log is copied from scratch
   trimmed: 2 truncated, and below the new source's log start offset
-    A 0@0 record 7/1, acknowledged
-    A 1@0 record 7/2, acknowledged
+    A 0@0 key=7 value=1, acknowledged
+    A 1@0 key=7 value=2, acknowledged
   copied again: 1 truncated, but still on the new source or the active cluster
-    A 2@0 record 7/3, acknowledged
+    A 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
 		b.on(event.StartMoved, b0, event.Event{Offset: 2})
@@ -91,9 +91,9 @@ var alignmentReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 2, source log end 3, LME -1
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 1 not yet mirrored when the failover began
-    A 2@0 record 7/3, acknowledged
+    A 2@0 key=7 value=3, acknowledged
   cut-by-stop: 1 removed when the failover truncated to the last stable offset
-    B 2@0 record 7/3
+    B 2@0 key=7 value=3
 `, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
 		b.store(clusterB, record.Stopping)

@@ -31,9 +31,9 @@ var authorityReports = []reportCase{
   failover B -> A by mirror m: mirrored up to offset 3, destination log end 6, source log end 5, LME -1
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 1 not yet mirrored when the failover began
-    B 4@1 record 8/5, acknowledged
+    B 4@1 key=8 value=5, acknowledged
   after: 1 written to the old source after the failover and stored only there
-    B 5@1 record 8/8, acknowledged
+    B 5@1 key=8 value=8, acknowledged
 `, func(b *builder) {
 		newer(b)
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 4))
@@ -47,8 +47,8 @@ var authorityReports = []reportCase{
   failover B -> A by mirror m: mirrored up to offset 1, source log end 4, LME -1
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 2 not yet mirrored when the failover began
-    B 1@0 record 7/2
-    B 2@0 record 7/3
+    B 1@0 key=7 value=2
+    B 2@0 key=7 value=3
 `, func(b *builder) {
 		b.stopMirror(clusterB)
 		b.prepare(clusterA)
@@ -60,7 +60,7 @@ var authorityReports = []reportCase{
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment B <- A by mirror m: LME 0
   discarded: 1 truncated during alignment and missing from the new source
-    B 4@1 record 8/5, acknowledged
+    B 4@1 key=8 value=5, acknowledged
 `, func(b *builder) {
 		newer(b)
 		b.start(clusterB, true, 3, event.AlignedToLME)
@@ -70,7 +70,7 @@ var authorityReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0, undone
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   after: 1 written to the old source after the failover and stored only there
-    B 4@1 record 8/5, acknowledged
+    B 4@1 key=8 value=5, acknowledged
 `, func(b *builder) {
 		newer(b)
 		b.prepare(clusterB)
@@ -78,7 +78,7 @@ var authorityReports = []reportCase{
 	{"the failback began before the stop was done", `partition t-0: no failover completed, A was the original source
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   discarded: 1 truncated during alignment and missing from the new source
-    A 3@0 record 7/4, acknowledged
+    A 3@0 key=7 value=4, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.intent(clusterB, record.WantStopped)
@@ -91,7 +91,7 @@ var authorityReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 1 not yet mirrored when the failover began
-    A 3@0 record 7/4, acknowledged
+    A 3@0 key=7 value=4, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.leader[clusterA] = id.None
@@ -104,9 +104,9 @@ var authorityReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 1 not yet mirrored when the failover began
-    A 3@0 record 7/4, acknowledged
+    A 3@0 key=7 value=4, acknowledged
   after: 1 written to the old source after the failover and stored only there
-    A 4@2 record 7/5, acknowledged
+    A 4@2 key=7 value=5, acknowledged
 `, func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.leader[clusterA] = id.None
@@ -142,7 +142,7 @@ func TestOppositeMirrorsAreNotAccountedFor(t *testing.T) {
 			opposite(b)
 			c.build(b)
 			wantViolated(t, judge(t, b.events), LossAccounted.String(),
-				"A/t-0 acknowledged offset 2 (leader epoch 0, record 7/3) to p1, but the batch is missing from the final log of",
+				"A/t-0 acknowledged offset 2 (leader epoch 0, key=7 value=3) to p1, but the batch is missing from the final log of",
 				"no failover explains the loss")
 			r := fold(b).LossReport(t0)
 			if len(r.Unexplained) != 3 || len(r.Followed) != 3 || len(r.Recopied)+len(r.Discarded)+len(r.Lost) > 0 {
@@ -164,7 +164,7 @@ func TestMirrorStartedOverItsOwnSource(t *testing.T) {
 	b.fetch(clusterA, true)
 	b.cut(clusterA, 0, event.Diverged)
 	wantViolated(t, judge(t, b.events), LossAccounted.String(),
-		"B/t-0 acknowledged offset 4 (leader epoch 1, record 8/5) to p2, but the batch is missing from the final log of B/t-0 "+
+		"B/t-0 acknowledged offset 4 (leader epoch 1, key=8 value=5) to p2, but the batch is missing from the final log of B/t-0 "+
 			"on b0", "no failover explains the loss")
 }
 
@@ -182,7 +182,7 @@ func TestRecordMissingBelowTheBoundary(t *testing.T) {
 	b := mirrored()
 	skip(b)
 	b.stopMirror(clusterB)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 3 (leader epoch 0, record 7/4) to p1",
+	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 3 (leader epoch 0, key=7 value=4) to p1",
 		"the loss report does not list it")
 }
 
@@ -282,7 +282,7 @@ func TestUndoneFailoverIsJudged(t *testing.T) {
 	b.prepare(clusterB)
 	b.truncate(b1, 4, event.Diverged)
 	b.elect(clusterB, b1, event.CleanElection)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1, record 8/5) to p2",
+	wantViolated(t, judge(t, b.events), LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1, key=8 value=5) to p2",
 		"the loss report does not list it")
 }
 
@@ -339,7 +339,7 @@ func TestFirstMirrorOverOwnRecords(t *testing.T) {
 	b.start(clusterA, false, 0, event.AlignedToLME)
 	b.catchUp(clusterA)
 	b.stopMirror(clusterA)
-	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 0 (leader epoch 0, record 7/1) to p1",
+	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 0 (leader epoch 0, key=7 value=1) to p1",
 		"no failover explains the loss")
 	if r := fold(b).LossReport(t0); len(r.Unexplained) != 1 || len(r.Followed) > 0 {
 		t.Errorf("%d unexplained, %d followed, want 1 and 0", len(r.Unexplained), len(r.Followed))

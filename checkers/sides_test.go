@@ -120,7 +120,7 @@ func TestLoopsAreReported(t *testing.T) {
 		return b.events
 	}
 	d := defect{"both mirrors run", NoLoop,
-		[]string{"A/t-0 on a0 appended offset 0 (leader epoch 0, record 7/1) from its source B, but the batch has come back through a " +
+		[]string{"A/t-0 on a0 appended offset 0 (leader epoch 0, key=7 value=1) from its source B, but the batch has come back through a " +
 			"mirror loop: A→B→A"}, loop}
 	t.Run(d.name, d.run)
 	for _, c := range []struct {
@@ -179,13 +179,13 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"a client's batch", TopicIdentity,
-			[]string{"A/t-0 on a0 appended offset 3 (leader epoch 0, record 7/4) from A/topic2-0, which has a different topic id (2, not 1)", "which has a different topic id (2, not 1)"},
+			[]string{"A/t-0 on a0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)", "which has a different topic id (2, not 1)"},
 			strayed(a0, event.FromClient)},
 		{"a mirrored batch", TopicIdentity,
-			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0, record 7/4) from A/topic2-0, which has a different topic id (2, not 1)"},
+			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)"},
 			strayed(b0, event.FromMirror)},
 		{"a replicated batch", TopicIdentity,
-			[]string{"B/t-0 on b1 appended offset 3 (leader epoch 0, record 7/4) from B/topic2-0, which has a different topic id (2, not 1)"},
+			[]string{"B/t-0 on b1 appended offset 3 (leader epoch 0, key=7 value=4) from B/topic2-0, which has a different topic id (2, not 1)"},
 			strayed(b1, event.FromLeader)},
 	} {
 		t.Run(d.name, d.run)

@@ -10,7 +10,7 @@ import (
 func TestStopKeepsMirroredDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a plain batch", StopKeepsMirrored,
-			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, record 7/3); the batch was " +
+			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, key=7 value=3); the batch was " +
 				"below the high watermark 3 and not part of an open transaction"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
@@ -114,7 +114,7 @@ func TestStopKeepsWhatAResetClosed(t *testing.T) {
 		with.ResetClosesTransactions = closes
 		want := "lost offset 4 (leader epoch 0, reset marker)"
 		if closes {
-			want = "lost offsets 2-3 (leader epoch 0, record 7/3)"
+			want = "lost offsets 2-3 (leader epoch 0, key=7 value=3)"
 		}
 		s, err := NewSuite(with)
 		if err != nil {

@@ -118,21 +118,21 @@ func TestIsolationDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"a record of an aborted transaction", TransactionIsolation, []string{"r1 read offsets 0 to 6 of A/t-0 on a0",
-			"the batch at offset 3 (leader epoch 0, record 7/3) was delivered and belongs to the transaction of producer 6 (epoch " +
+			"the batch at offset 3 (leader epoch 0, key=7 value=3) was delivered and belongs to the transaction of producer 6 (epoch " +
 				"0, first offset 3), which is aborted"},
 			read(0, 6, 0, 1, 3, 5)},
 		{"a record of an open transaction", TransactionIsolation, []string{"the last stable offset was 6 when a0 responded",
 			"because the transaction of producer 7 (epoch 0, first offset 6) was open", "the consumer read up to offset 7"},
 			read(0, 7, 0, 1, 5, 6)},
 		{"a record of a committed transaction is left out", TransactionIsolation,
-			[]string{"the batch at offset 1 (leader epoch 0, record 7/2) was withheld and belongs to the transaction of producer 5 (epoch 0," +
+			[]string{"the batch at offset 1 (leader epoch 0, key=7 value=2) was withheld and belongs to the transaction of producer 5 (epoch 0," +
 				" first offset 0), which is committed"}, read(0, 6, 0, 5)},
 		{"nothing that one transaction explains", TransactionIsolation,
 			[]string{"between offsets 0 and 6 the log holds transactional records"}, read(0, 6, 0, 3)},
 		{"a control batch is given", TransactionIsolation, []string{"the records received differ from the committed records"},
 			read(0, 6, 0, 1, 2, 5)},
 		{"a committed record is skipped", TransactionIsolation,
-			[]string{"the consumer was at offset 1 and the log has offset 1 (leader epoch 0, record 7/2) from a committed transaction; the " +
+			[]string{"the consumer was at offset 1 and the log has offset 1 (leader epoch 0, key=7 value=2) from a committed transaction; the " +
 				"response started at offset 3"},
 			func(*testing.T) []event.Event {
 				b := transactions()

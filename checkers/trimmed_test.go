@@ -54,7 +54,7 @@ func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 	s := judge(t, b.events)
 	wantViolated(t, s, ExactCut.String(),
 		"the log start offset is too high after alignment: A/t-0 on a0 starts at offset 5 and never copied offset 4 (leader "+
-			"epoch 1, record 8/4)",
+			"epoch 1, key=8 value=4)",
 		"B/t-0 on b0 has that batch")
 	if v := verdictOf(t, s, LossAccounted.String()); v.Status == Violated {
 		t.Errorf("B is in charge and has all, but %v", v.Violations)
@@ -166,7 +166,7 @@ func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 		b.produce(p1, clusterA, b.data(p1, 1, 9, 2))
 	})
 	wantViolated(t, judge(t, own.events), CleanSwitch.String(),
-		"A/t-0 on a1 starts at offset 6 and never copied offset 5 (leader epoch 1, record 8/7); B/t-0 on b0 has that batch")
+		"A/t-0 on a1 starts at offset 6 and never copied offset 5 (leader epoch 1, key=8 value=7); B/t-0 on b0 has that batch")
 }
 
 // What a log start has passed is deleted, be it that it comes back in another leader epoch, with the same records at the same

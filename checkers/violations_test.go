@@ -148,7 +148,7 @@ func TestLogDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"follower differs", LogMatching,
 			[]string{"A/t-0 on a0 reported no divergence to A/t-0 on a1 at fetch offset 2, but their logs differ",
-				"A/t-0 on a1 has offset 1 (leader epoch 0, record 99/99)"},
+				"A/t-0 on a1 has offset 1 (leader epoch 0, key=99 value=99)"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, a1) }},
 		{"ISR member differs", LogMatching, []string{"ISR member A/t-0 on a1 differs from leader a0 below the high watermark 2"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, a1) }},
@@ -177,14 +177,14 @@ func TestLogDefectsAreReported(t *testing.T) {
 			}},
 		{"mirror differs", LogMatching,
 			[]string{"A/t-0 on a0 reported no divergence to B/t-0 on b0 at fetch offset 3, but their logs differ",
-				"B/t-0 on b0 has offset 1 (leader epoch 0, record 99/99)"}, mirrorDiffers},
+				"B/t-0 on b0 has offset 1 (leader epoch 0, key=99 value=99)"}, mirrorDiffers},
 		{"replica is not what its events told", LogMatching, []string{"B/t-0 on b1 reports offsets 0 to 4",
 			"high watermark 4 with different batches"},
 			func(t *testing.T) []event.Event {
 				return change(t, 0, kindOn(event.ReplicaReported, b1), func(e *event.Event) { e.Digest++ })
 			}},
 		{"lag 0 over different logs", Convergence,
-			[]string{"B/t-0 on b0 is MIRRORING with lag 0 at offset 3, but differs from its source A/t-0 on a0", "record 99/99"}, mirrorDiffers},
+			[]string{"B/t-0 on b0 is MIRRORING with lag 0 at offset 3, but differs from its source A/t-0 on a0", "key=99 value=99"}, mirrorDiffers},
 		{"a divergence that leads to nothing", Convergence,
 			[]string{"B/t-0 on b0 is MIRRORING with high watermark 3 and shows no lag behind its source A/t-0 on a0 (high watermark 3), but " +
 				"its fetch at offset 3 keeps diverging"},
@@ -226,11 +226,11 @@ func TestLossesAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"acknowledged and gone without a line", LossAccounted,
-			[]string{"A/t-0 acknowledged offset 1 (leader epoch 0, record 7/2) to p1, but the batch is missing from the final log of B/t-0 " +
+			[]string{"A/t-0 acknowledged offset 1 (leader epoch 0, key=7 value=2) to p1, but the batch is missing from the final log of B/t-0 " +
 				"on b0"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
 		{"listed but not gone", LossAccounted,
-			[]string{"the loss report lists A/t-0 offset 3 (leader epoch 0, record 7/4) as lost, but the batch is in the final log of B/t-0 " +
+			[]string{"the loss report lists A/t-0 offset 3 (leader epoch 0, key=7 value=4) as lost, but the batch is in the final log of B/t-0 " +
 				"on b0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()

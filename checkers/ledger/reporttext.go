@@ -67,8 +67,8 @@ func (r *LossReport) appendTransactions(dst []byte, names *id.Names) []byte {
 		dst = append(dst, "  duplicates: "+Several(n, "record", "records")+" stored both before and after a reset marker\n"...)
 	}
 	for _, x := range r.Duplicates {
-		dst = append(dst, "    "+names.Cluster(x.Cluster)+" record "+strconv.FormatUint(x.Key, 10)+"/"+
-			strconv.FormatUint(x.Value, 10)+" at offsets "+Num(x.First)+" and "+Num(x.Second)+"\n"...)
+		dst = append(dst, "    "+names.Cluster(x.Cluster)+" "+describeRecord(x.Key, x.Value)+
+			" at offsets "+Num(x.First)+" and "+Num(x.Second)+"\n"...)
 	}
 	return dst
 }
@@ -178,8 +178,7 @@ func (x *LostRecord) appendText(dst []byte, names *id.Names) []byte {
 	dst = append(dst, "    "+names.Cluster(x.Cluster)+" "...)
 	dst = strconv.AppendInt(dst, x.Offset, 10)
 	dst = strconv.AppendInt(append(dst, '@'), int64(x.Epoch), 10)
-	dst = strconv.AppendUint(append(dst, " record "...), x.Key, 10)
-	dst = strconv.AppendUint(append(dst, '/'), x.Value, 10)
+	dst = append(dst, " "+describeRecord(x.Key, x.Value)...)
 	if x.Acknowledged {
 		return append(dst, ", acknowledged\n"...)
 	}

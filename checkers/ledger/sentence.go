@@ -33,7 +33,11 @@ func Contents(b *record.Batch) string {
 	if len(b.Records) == 0 {
 		return Spell(b)
 	}
-	return describeBatch(b, ", record "+strconv.FormatUint(b.Records[0].Key, 10)+"/"+strconv.FormatUint(b.Records[0].Value, 10))
+	return describeBatch(b, ", "+describeRecord(b.Records[0].Key, b.Records[0].Value))
+}
+
+func describeRecord(key, value uint64) string {
+	return "key=" + strconv.FormatUint(key, 10) + " value=" + strconv.FormatUint(value, 10)
 }
 
 func describeBatch(b *record.Batch, detail string) string {

@@ -122,3 +122,24 @@ func TestUnusedChooseLines(t *testing.T) {
 		}
 	}
 }
+
+func TestFindingSaysThatItsFixIsOn(t *testing.T) {
+	const notice = "The fix is on in hardened. To see the flaw: mirrorsim "
+	for i, file := range findings.All() {
+		if testing.Short() && i%10 != 0 {
+			continue
+		}
+		_, out, _ := command("run", file.Name)
+		wantInOrder(t, out, notice, "Finding: ")
+		_, rest, _ := strings.Cut(out, notice)
+		args, _, _ := strings.Cut(rest, "\n")
+		if code, out, _ := command(strings.Fields(args)...); code != 1 || strings.Contains(out, notice) {
+			t.Errorf("%s: exit %d:\n%s", args, code, out)
+		}
+	}
+}
+
+func TestAdviceOmitsARefusedStop(t *testing.T) {
+	_, out, _ := command("run", "failed-and-never-stopped", "--protocol", "aligned")
+	wantInOrder(t, strings.Join(strings.Fields(out), " "), "cannot be stopped", "a stop would need stop-from=any")
+}

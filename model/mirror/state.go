@@ -142,7 +142,7 @@ func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield 
 			case p.known && p.state == record.Failed && p.triedAgain(env):
 				what = p.reason.String() + "; will retry"
 			case p.known && p.state == record.Failed:
-				what = p.reason.String() + "; to recover: " + p.reason.WayOut()
+				what = p.reason.String() + "; " + recoveryAdvice(p.reason, env)
 			case p.known && p.state == record.Unknown && p.desired == record.WantStopped:
 				what = "mirroring never started, and unknown-stop=illegal leaves the partition read-only"
 			}
@@ -176,4 +176,13 @@ func (m *Manager) State(x id.Partition) (record.State, bool) {
 		return p.state, true
 	}
 	return record.Unknown, false
+}
+
+// recoveryAdvice says how to leave a permanent FAILED state. It never suggests a stop that the protocol would refuse.
+func recoveryAdvice(reason record.Reason, env *replica.Env) string {
+	needsStop := reason == record.SourceDeleted || reason == record.SourceReplaced || reason == record.PositionMissing
+	if needsStop && env.Config.ChecksActual() && !env.Config.StopAccepted(false, false) {
+		return "a stop would need stop-from=any"
+	}
+	return "to recover: " + reason.WayOut()
 }

@@ -81,7 +81,7 @@ var insides = []inside{
 	{name: "failed-over-own-records"},
 	{name: "failover-with-dead-source",
 		crashes: []way{
-			{without: "fault crash a0", crashes: 1, from: 2, to: 2},
+			{without: "fault crash a0", crashes: 1, from: 4, to: 4},
 		},
 	},
 	{name: "first-mirror-over-own-records"},
@@ -207,7 +207,7 @@ var insides = []inside{
 		// Exploration merges the repeated states of a loop, so it cannot count them.
 		unjudged: []string{"add-remove violates no-hot-loop", "start-stop violates no-hot-loop"},
 		crashes: []way{
-			{lines: "aligned", without: "fault crash a1, until isr A/t-0=1", crashes: 1, from: 6, to: 6},
+			{lines: "aligned", without: "fault crash a1, until isr A/t-0=1", crashes: 1, from: 8, to: 8},
 		},
 	},
 	{name: "replica-that-was-away",

@@ -144,3 +144,14 @@ func stillViolates(t *testing.T, s *format.Scenario) bool {
 	c, err := runner.VerifyWrong(s.Name, s, design(t, s, ""), &s.Wrong[0])
 	return err == nil && c.Problem == ""
 }
+
+func TestDeadSourceFailsAtTheFirstFetch(t *testing.T) {
+	file, err := findings.Find("failover-with-dead-source")
+	if err != nil {
+		t.Fatal(err)
+	}
+	head, tail, found := strings.Cut(string(file.Source), "=FAILED")
+	if r := run(t, parse(t, []byte(head+"=FAILED within 2s"+tail)), "aligned"); !found || len(r.Failures) > 0 {
+		t.Errorf("not FAILED within one fetch timeout: %v", r.Failures)
+	}
+}

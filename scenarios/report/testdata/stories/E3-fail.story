@@ -88,19 +88,19 @@ t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 20, source log end 25, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 5 not yet mirrored when the failover began
-    A 20@1 record 10/1, acknowledged
-    A 21@1 record 10/2, acknowledged
-    A 22@1 record 10/3, acknowledged
-    A 23@1 record 10/4, acknowledged
-    A 24@1 record 10/5, acknowledged
+    A 20@1 key=10 value=1, acknowledged
+    A 21@1 key=10 value=2, acknowledged
+    A 22@1 key=10 value=3, acknowledged
+    A 23@1 key=10 value=4, acknowledged
+    A 24@1 key=10 value=5, acknowledged
   followed: 10 truncated from the destination to match the source
-    B 20@0 record 9/21
-    B 21@0 record 9/22
-    B 22@0 record 9/23
-    B 23@0 record 9/24
-    B 24@0 record 9/25
-    B 25@0 record 9/26
-    B 26@0 record 9/27
-    B 27@0 record 9/28
-    B 28@0 record 9/29
-    B 29@0 record 9/30
+    B 20@0 key=9 value=21
+    B 21@0 key=9 value=22
+    B 22@0 key=9 value=23
+    B 23@0 key=9 value=24
+    B 24@0 key=9 value=25
+    B 25@0 key=9 value=26
+    B 26@0 key=9 value=27
+    B 27@0 key=9 value=28
+    B 28@0 key=9 value=29
+    B 29@0 key=9 value=30

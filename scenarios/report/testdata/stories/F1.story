@@ -85,5 +85,5 @@ t-0: B is the active cluster
   alignment A <- B by mirror m: LME 0
   both clusters were writable for 0.1s
   discarded: 2 truncated during alignment and missing from the new source
-    A 3@0 record 9/4, acknowledged
-    A 4@0 record 9/5, acknowledged
+    A 3@0 key=9 value=4, acknowledged
+    A 4@0 key=9 value=5, acknowledged

@@ -119,7 +119,7 @@ t01-0: B is the active cluster
   alignment B <- A by mirror n: no LME, so the log is copied from scratch
   both clusters were writable for 32.1s
   after: 1 written to the old source after the failover and stored only there
-    A 1@0 record 11/4, acknowledged
+    A 1@0 key=11 value=4, acknowledged
 t02-0 … t49-0 (33): B is the active cluster
   failover A -> B by mirror n: mirrored up to offset 0, source log end 0, LME -1
   alignment B <- A by mirror n: no LME, so the log is copied from scratch
@@ -140,4 +140,4 @@ t50-0: B is the active cluster
   alignment B <- A by mirror n: no LME, so the log is copied from scratch
   both clusters were writable for 22.1s
   after: 1 written to the old source after the failover and stored only there
-    A 1@0 record 11/5, acknowledged
+    A 1@0 key=11 value=5, acknowledged

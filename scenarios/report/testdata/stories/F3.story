@@ -103,5 +103,5 @@ t-0: B is the active cluster
   alignment A <- B by mirror m: LME 0
   both clusters were writable for 2.1s
   discarded: 2 truncated during alignment and missing from the new source
-    A 3@1 record 10/1, acknowledged
-    A 4@1 record 10/2, acknowledged
+    A 3@1 key=10 value=1, acknowledged
+    A 4@1 key=10 value=2, acknowledged

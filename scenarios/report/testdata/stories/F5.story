@@ -184,13 +184,13 @@ t-0: B is the active cluster
   alignment A <- B by mirror m: LME 2
   both clusters were writable for 62.3s
   discarded: 6 truncated during alignment and missing from the new source
-    A 2@3 record 11/1, acknowledged
-    A 3@3 record 11/2, acknowledged
-    A 4@3 record 11/3, acknowledged
-    A 5@3 record 11/4, acknowledged
-    A 6@3 record 11/5, acknowledged
-    A 7@3 record 11/6, acknowledged
+    A 2@3 key=11 value=1, acknowledged
+    A 3@3 key=11 value=2, acknowledged
+    A 4@3 key=11 value=3, acknowledged
+    A 5@3 key=11 value=4, acknowledged
+    A 6@3 key=11 value=5, acknowledged
+    A 7@3 key=11 value=6, acknowledged
   unexplained: 1 truncated, compacted in favour of a truncated record, or below the log start offset, with no failover or retention to explain it
-    A 1@1 record 9/2, acknowledged
+    A 1@1 key=9 value=2, acknowledged
   followed: 1 truncated from the destination to match the source
-    B 1@1 record 9/2
+    B 1@1 key=9 value=2

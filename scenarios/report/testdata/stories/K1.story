@@ -103,5 +103,5 @@ t-0: A is the active cluster
   alignment A <- B by mirror m: LME 0
   both clusters were writable for 0.1s
   discarded: 2 truncated during alignment and missing from the new source
-    A 4@0 record 7/4, acknowledged
-    A 5@0 record 7/5, acknowledged
+    A 4@0 key=7 value=4, acknowledged
+    A 5@0 key=7 value=5, acknowledged

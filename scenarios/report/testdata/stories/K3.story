@@ -85,5 +85,5 @@ c-0: B is the active cluster
   alignment A <- B by mirror m: LME 0
   both clusters were writable for 0.0s
   discarded: 2 truncated during alignment and missing from the new source
-    A 5@0 record 7/6, acknowledged
-    A 6@0 record 7/7, acknowledged
+    A 5@0 key=7 value=6, acknowledged
+    A 6@0 key=7 value=7, acknowledged

@@ -128,4 +128,4 @@ w-0: A is the active cluster
   alignment B <- A by mirror m: LME 0
   both clusters were writable for 8.7s
   discarded: 1 truncated during alignment and missing from the new source
-    B 1@10 record 8/2, acknowledged
+    B 1@10 key=8 value=2, acknowledged

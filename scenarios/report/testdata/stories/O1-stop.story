@@ -78,6 +78,6 @@ t-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 2.3s
   lost: 3 not yet mirrored when the failover began
-    A 7@0 record 9/8, acknowledged
-    A 8@0 record 9/9, acknowledged
-    A 9@0 record 9/10, acknowledged
+    A 7@0 key=9 value=8, acknowledged
+    A 8@0 key=9 value=9, acknowledged
+    A 9@0 key=9 value=10, acknowledged

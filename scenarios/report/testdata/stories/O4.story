@@ -78,5 +78,5 @@ u-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 189.8s
   after: 2 written to the old source after the failover and stored only there
-    A 0@0 record 9/3, acknowledged
-    A 1@0 record 9/4, acknowledged
+    A 0@0 key=9 value=3, acknowledged
+    A 1@0 key=9 value=4, acknowledged

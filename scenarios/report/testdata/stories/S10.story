@@ -52,4 +52,4 @@ t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   after: 1 written to the old source after the failover and stored only there
-    A 3@0 record 11/4, acknowledged
+    A 3@0 key=11 value=4, acknowledged

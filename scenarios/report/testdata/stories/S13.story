@@ -83,6 +83,6 @@ t-0: B is the active cluster
   alignment A <- B by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 0.0s
   copied again: 3 truncated, but still on the new source or the active cluster
-    A 0@0 record 9/1, acknowledged
-    A 1@0 record 9/2, acknowledged
-    A 2@0 record 9/3, acknowledged
+    A 0@0 key=9 value=1, acknowledged
+    A 1@0 key=9 value=2, acknowledged
+    A 2@0 key=9 value=3, acknowledged

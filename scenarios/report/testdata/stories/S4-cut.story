@@ -89,5 +89,5 @@ t-0: B is the active cluster
   alignment A <- B by mirror m: LME 0
   both clusters were writable for 0.1s
   discarded: 2 truncated during alignment and missing from the new source
-    A 3@0 record 10/4, acknowledged
-    A 4@0 record 10/5, acknowledged
+    A 3@0 key=10 value=4, acknowledged
+    A 4@0 key=10 value=5, acknowledged

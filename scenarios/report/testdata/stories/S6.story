@@ -48,6 +48,6 @@ t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 0, source log end 3, LME -1
   both clusters were writable for 1.0s
   lost: 3 not yet mirrored when the failover began
-    A 0@0 record 9/1, acknowledged
-    A 1@0 record 9/2, acknowledged
-    A 2@0 record 9/3, acknowledged
+    A 0@0 key=9 value=1, acknowledged
+    A 1@0 key=9 value=2, acknowledged
+    A 2@0 key=9 value=3, acknowledged

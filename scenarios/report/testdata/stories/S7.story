@@ -99,4 +99,4 @@ orders-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 60.0s
   after: 1 written to the old source after the failover and stored only there
-    A 3@0 record 9/7, acknowledged
+    A 3@0 key=9 value=7, acknowledged

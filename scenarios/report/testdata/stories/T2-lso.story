@@ -57,11 +57,11 @@ t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 2, source log end 10, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 8 not yet mirrored when the failover began
-    A 2@0 record 10/1, acknowledged
-    A 3@0 record 9/3, acknowledged
-    A 4@0 record 9/4, acknowledged
-    A 5@0 record 9/5, acknowledged
-    A 6@0 record 9/6, acknowledged
-    A 7@0 record 9/7, acknowledged
-    A 8@0 record 9/8, acknowledged
-    A 9@0 record 9/9, acknowledged
+    A 2@0 key=10 value=1, acknowledged
+    A 3@0 key=9 value=3, acknowledged
+    A 4@0 key=9 value=4, acknowledged
+    A 5@0 key=9 value=5, acknowledged
+    A 6@0 key=9 value=6, acknowledged
+    A 7@0 key=9 value=7, acknowledged
+    A 8@0 key=9 value=8, acknowledged
+    A 9@0 key=9 value=9, acknowledged

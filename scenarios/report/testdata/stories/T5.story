@@ -70,5 +70,5 @@ t-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 1.1s
   duplicates: 2 records stored both before and after a reset marker
-    B record 9/39 at offsets 38 and 41
-    B record 9/40 at offsets 39 and 42
+    B key=9 value=39 at offsets 38 and 41
+    B key=9 value=40 at offsets 39 and 42
