@@ -20,8 +20,8 @@ func dirtyCut(b *builder) {
 func TestCleanSwitchDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"lost by the stop", CleanSwitch,
-			[]string{"the failover to B/t-0 began with no lag at offset 3 but lost records: A/t-0 on a0 has offset 2 (leader epoch 0, record" +
-				" 7/3)"},
+			[]string{"the failover to B/t-0 began with no lag at offset 3 but lost records: A/t-0 on a0 has offset 2 (leader epoch 0, key=7" +
+				" value=3)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				dirtyCut(b)

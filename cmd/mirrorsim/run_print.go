@@ -3,10 +3,10 @@ package main
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
@@ -27,6 +27,9 @@ func (f *runFlags) head(out io.Writer, x *source) {
 	text := x.heading()
 	if x.design.Override != "" {
 		text += "The command line overrides the file: " + x.design.Override + "\n"
+	}
+	if !f.quiet && f.replayFrom == "" && len(f.what.design.sets) == 0 {
+		text += x.failureHint()
 	}
 	if description := strings.TrimSpace(x.scenario.Story); description != "" && !f.quiet {
 		lines := strings.Split(description, "\n")
@@ -76,8 +79,6 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	var next string
 	if r.Violated() {
 		next = "Reproduce: " + x.command + "\n"
-	} else if revision := x.failingRevision(); revision != "" && f.what.design.revision == "" && f.replayFrom == "" && !f.quiet {
-		next = "To see it fail: " + runner.Reproduce(x.name, &runner.Design{Revision: revision}, nil) + "\n"
 	}
 	if !f.quiet && !f.verbose && f.reportTo == "" {
 		next += "Add --report run.html for an interactive timeline, or --verbose for every event and property.\n"
@@ -87,14 +88,27 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	fmt.Fprint(out, preface, x.summary.Text(r), next)
 }
 
-// failingRevision returns the last unmodified revision under which the scenario says that it fails, or "".
-func (x *source) failingRevision() string {
-	for _, w := range slices.Backward(x.scenario.Wrong) {
-		if w.Revision != "" && len(w.Sets) == 0 {
-			return w.Revision
+// failureHint returns a line with the command under which the scenario says that it fails, or "". It prefers the last
+// unmodified revision. For a finding it also says that the fix is on, since the description is that of the flaw.
+func (x *source) failureHint() string {
+	var flaw *format.Wrong
+	for _, w := range x.scenario.Wrong {
+		if w.Revision != "" && (flaw == nil || len(w.Sets) == 0) {
+			flaw = &w
 		}
 	}
-	return ""
+	if flaw == nil || x.design.Override != "" {
+		return ""
+	}
+	flawed, err := x.design.Under(flaw)
+	if err != nil || flawed.Revision == x.design.Revision && len(flaw.Sets) == 0 {
+		return ""
+	}
+	hint := "To see it fail: " + runner.Reproduce(x.name, flawed, nil) + "\n"
+	if x.scenario.Finding != nil && x.design.Revision == findings.Hardened && len(x.design.Sets) == 0 {
+		return "The fix is on in this run.\n" + hint
+	}
+	return hint
 }
 
 // warnUnusedChoices warns about the choose lines that had no effect on the run.

@@ -124,7 +124,7 @@ func TestUnusedChooseLines(t *testing.T) {
 }
 
 func TestFindingSaysThatItsFixIsOn(t *testing.T) {
-	const notice = "The fix is on in hardened. To see the flaw: mirrorsim "
+	const notice = "The fix is on in this run.\nTo see it fail: mirrorsim "
 	for i, file := range findings.All() {
 		if testing.Short() && i%10 != 0 {
 			continue

@@ -25,7 +25,7 @@ until state B/o-0=STOPPED
 produce p A/o-0 2
 produce q B/o-0 3
 start o in back
-until hw A/o-0=8
+until hw A/o-0=8 within 10s
 expect discarded A/o-0=2
 `
 
@@ -34,7 +34,7 @@ const racySteps, racySeeds = 9, 20
 func TestUnmetExpectationKeepsItsSteps(t *testing.T) {
 	for name, text := range map[string]string{
 		"race":         racy,
-		"wrong wait":   strings.Replace(racy, "A/o-0=8", "A/o-0=9 within 5s", 1),
+		"wrong wait":   strings.Replace(racy, "A/o-0=8", "A/o-0=9", 1),
 		"wrong expect": strings.Replace(racy, "A/o-0=2", "A/o-0=3", 1),
 	} {
 		s := saved(t, failureOf(t, func(r *recorder) { RunText(r, text, Seeds(racySeeds)) }))
