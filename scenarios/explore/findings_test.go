@@ -102,7 +102,7 @@ var insides = []inside{
 		late: []way{
 			{lines: "add-remove, start-stop", without: "fault cut b1>b0", kept: "fault cut a1>a0", departures: 1, from: 2,
 				settings: "timer-lead=1s"},
-			{none: true, lines: "hardened set leader-cut=keep",
+			{none: true, lines: "hardened set leader-cut=keep set append-wait=none",
 				without: "fault cut b1>b0", kept: "fault cut a1>a0", departures: 1, from: 2, settings: "timer-lead=1s"},
 		},
 		outside: "b0 does not hear b1 for 15 s",
@@ -150,12 +150,14 @@ var insides = []inside{
 	{name: "partition-added-at-the-old-source"},
 	{name: "position-below-the-next-leaders-log",
 		crashes: []way{ // two that are 20 s apart are too many states
-			{lines: "start-stop, aligned, first set marker=epoch-and-offset set position-end=hw, hardened set epoch-source=cache",
+			{lines: "start-stop, aligned, first set marker=epoch-and-offset set position-end=hw set append-wait=none, " +
+				"hardened set epoch-source=cache set append-wait=none",
 				without: "fault crash b1 for 1m", kept: "fault crash b1 for 1s", crashes: 1, from: 9},
 		},
 		late: []way{
 			{lines: "start-stop, aligned", without: "fault cut b-log>b0, fault cut b1>a0"},
-			{none: true, lines: "first set marker=epoch-and-offset set position-end=hw, hardened set epoch-source=cache",
+			{none: true, lines: "first set marker=epoch-and-offset set position-end=hw set append-wait=none, " +
+				"hardened set epoch-source=cache set append-wait=none",
 				without: "fault cut b-log>b0, fault cut b1>a0", departures: 1, from: 5, settings: "timer-lead=1ms"},
 		},
 		outside: "b0 does not hear b-log for 15 s, nor a0 b1 for 30 s",
