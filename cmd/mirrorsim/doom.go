@@ -40,7 +40,7 @@ which shows the fault that made the failure inevitable. See docs/search.md.
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 
 Exit status: 0 measured, 2 bad input or no such failure, 3 internal error, 4 interrupted.`,
-		Example: "  mirrorsim doom --seed 8 --faults light --protocol start-stop\n" +
+		Example: "  mirrorsim doom --seed 3 --faults light --protocol aligned\n" +
 			"  mirrorsim doom F4 --protocol start-stop --set marker=none --property log-matching\n" +
 			"  mirrorsim doom small.scn --noise swarm --json",
 		Args: arguments(0, 1),

@@ -54,6 +54,11 @@ func TestExamples(t *testing.T) {
 	if err := os.CopyFS(logs, os.DirFS(filepath.Join(here, "../..", logs))); err != nil {
 		t.Fatal(err)
 	}
+	for name, side := range map[string]string{"east": "a", "west": "b"} { // saved tool output, for plan import
+		if err := os.CopyFS(name, os.DirFS(filepath.Join(logs, "tools", side))); err != nil {
+			t.Fatal(err)
+		}
+	}
 	// What an example takes that none leaves: a recording of a failing run.
 	if code, _, diag := command("run", "F4", "--protocol", "start-stop", "--set", "marker=none", "--record", "run.rec", "--quiet"); code != 1 {
 		t.Fatal(diag)
@@ -120,7 +125,7 @@ func example(t *testing.T, line string) {
 // refusedBeside tells whether a flag of cheap would be refused beside those of an example, or would make another thing of it.
 func refusedBeside(args []string, flag string) bool {
 	has := func(name string) bool { return slices.Contains(args, name) }
-	return has("--show") || has("--example") || flag == "--compare" && !has(flag) || flag == "--shrink-runs" && has("--no-shrink")
+	return has("import") || has("--show") || has("--example") || flag == "--compare" && !has(flag) || flag == "--shrink-runs" && has("--no-shrink")
 }
 
 // feed has standard input be a file.

@@ -38,7 +38,7 @@ SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed 
 
 Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no failure, 3 internal error,
 4 stopped early (the result still fails).`,
-		Example: "  mirrorsim shrink --seed 8 --faults light --protocol start-stop -o small.scn\n  mirrorsim shrink F4 --protocol start-stop --set marker=none\n  mirrorsim shrink run.rec",
+		Example: "  mirrorsim shrink --seed 3 --faults light --protocol aligned -o small.scn\n  mirrorsim shrink F4 --protocol start-stop --set marker=none\n  mirrorsim shrink run.rec",
 		Args:    arguments(0, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := f.what.take(c.Name(), args); err != nil {

@@ -15,7 +15,7 @@ import (
 func TestRandomRunsFindWhatTheWorldForgets(t *testing.T) {
 	testenv.Long(t)
 	dir := t.TempDir()
-	root, err := filepath.Abs("..")
+	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,11 +29,11 @@ func TestRandomRunsFindWhatTheWorldForgets(t *testing.T) {
 		t.Fatal(err)
 	}
 	program := filepath.Join(dir, "forgets")
-	if err := o.Go("test", "-c", "-overlay", list, "-o", program, "./scenarios"); err != nil {
+	if err := o.Go("test", "-c", "-overlay", list, "-o", program, "./scenarios/explore"); err != nil {
 		t.Fatal(err)
 	}
 	c := exec.Command(program, "-test.run", "^TestRandomRunsLieInWhatIsExplored$")
-	c.Dir = filepath.Join(root, "scenarios")
+	c.Dir = filepath.Join(root, "scenarios/explore")
 	if out, err := c.CombinedOutput(); err == nil || !strings.Contains(string(out), "is nowhere in what was explored") {
 		t.Errorf("%v: the defect is not found: %s", err, out)
 	}
