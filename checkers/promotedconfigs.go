@@ -35,7 +35,8 @@ func (*promotedConfigs) Properties() []ID { return []ID{PromotedConfigs} }
 
 // Kinds implements Checker.
 func (*promotedConfigs) Kinds() []event.Kind {
-	return []event.Kind{event.IntentChanged, event.StateCommitted, event.LinkSet, event.NodeSet, event.Caught, event.Crashed, event.Started}
+	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted,
+		event.LinkSet, event.NodeSet, event.Caught, event.Crashed, event.Started}
 }
 
 // Clone implements Checker.
@@ -61,7 +62,7 @@ func (c *promotedConfigs) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.staleTill = make([]id.Duration, l.Clusters)
 	}
 	switch {
-	case e.Kind == event.IntentChanged || e.Kind == event.StateCommitted:
+	case e.Kind == event.IntentChanged || e.Kind == event.StateStored || e.Kind == event.StateCommitted:
 		c.observeRun(l, e, here, r)
 	case e.Kind == event.Started && e.At == 0:
 	case e.Peer == id.None || l.Cluster(e.Peer) == here:
@@ -78,9 +79,13 @@ func (c *promotedConfigs) observeRun(l *Ledger, e *event.Event, dst id.Cluster, 
 	run, src := &c.runs[k], l.SourceCluster(dst, e.Mirror)
 	switch {
 	case src == ledger.NoCluster:
-	case e.Kind == event.StateCommitted:
-		if record.State(e.To) == record.Mirroring && run.index > 0 && !run.mirrored && l.Part(e.Partition).In[dst].Began > run.index {
+	case e.Kind != event.IntentChanged:
+		if record.State(e.To) != record.Mirroring || run.index == 0 || run.mirrored || l.Part(e.Partition).In[dst].Began <= run.index {
+			return
+		}
+		if e.Kind == event.StateCommitted {
 			run.mirrored = true
+		} else { // alignment is over, so a later fault at the source excuses nothing
 			run.stale = c.staleTill[src] > run.at || slices.ContainsFunc(c.outages, func(x outage) bool { return l.Cluster(x.from) == src })
 		}
 	case record.Desired(e.To) == record.WantStopped:
