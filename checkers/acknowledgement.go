@@ -100,7 +100,7 @@ func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e
 
 func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	r.Exercised(AckOffset)
-	if why := takenForOld(pt, id.Cluster(e.From), e); why != "" {
+	if why := takenForOld(l, pt, id.Cluster(e.From), e); why != "" {
 		v := ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+
 			" as a duplicate of a batch from before the reset marker, which the log has lost", why,
 			"the batch was mistaken for a duplicate", o.Called, e)
@@ -122,12 +122,16 @@ func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *ev
 
 // takenForOld tells whether cluster c may have taken the batch for one that stands below its last reset, and was acknowledged long ago,
 // because the broker that answered has lost the reset beyond the fault budget, and how; "" if not.
-func takenForOld(pt *ledger.Part, c id.Cluster, e *event.Event) string {
+func takenForOld(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) string {
 	cp := pt.In[c]
-	if cp.Reset == nil || e.Offset >= cp.Reset.Base {
+	s := l.Log(e.Peer, pt.ID)
+	if cp.Reset == nil || s == nil {
 		return ""
 	}
-	return cp.ResetGone(pt.Replicas[e.Peer])
+	if x := s.At(e.Offset); e.Offset >= cp.Reset.Base && (x == nil || x.Batch.LeaderEpoch >= cp.Reset.LeaderEpoch) {
+		return ""
+	}
+	return cp.ResetGone(s)
 }
 
 // acknowledged says who acknowledged a batch to whom.
@@ -155,7 +159,7 @@ func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *eve
 // where the batch was taken for an old one, which offset has told.
 func (*acknowledgement) order(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	cp := pt.In[e.From]
-	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored || takenForOld(pt, id.Cluster(e.From), e) != "" {
+	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored || takenForOld(l, pt, id.Cluster(e.From), e) != "" {
 		return
 	}
 	r.Exercised(LinearizableLog)

@@ -279,7 +279,7 @@ func (h *entryHistory) answer(l *Ledger, pt *ledger.Part, c id.Cluster, e *event
 	}
 	read := h.reads[i]
 	h.reads = slices.Delete(h.reads, i, i+1)
-	if cp := pt.In[c]; e.Cause != codes.OK || cp.Registered && cp.Leader != e.Node {
+	if cp := pt.In[c]; e.Cause != codes.OK || (cp.Registered || cp.Incarnation() > 0) && cp.Leader != e.Node {
 		return
 	}
 	if s := pt.Replicas[e.Node]; s != nil && s.Role == Leading && s.LeaderEpoch < h.highest {

@@ -164,8 +164,8 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	x := s.Ended[n-1]
 	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
 		marker: x.marker}
-	if origin := l.producedOn(pt, s.At(y.first)); origin != NoCluster && origin != c {
-		y.source = origin // in a chain, the transaction's coordinator is further upstream
+	if origin := l.producedOn(pt, s.At(y.first)); origin != NoCluster {
+		y.source = origin // the transaction's coordinator may be further up a chain, or on c itself
 	}
 	var source *Shadow
 	if y.source != NoCluster {

@@ -53,9 +53,9 @@ func (c *Controller) validateStart(req *wire.MirrorTopicsRequest, t id.Topic, to
 
 // discovered tells whether a topic is to be started without anybody's request, by what this controller knows: the lists, or
 // the topic's desired state, may have changed since the broker looked. A paused or stopped topic is configured, and is not
-// started (section 9 of the design).
+// started (section 9 of the design). Under discovery=skip-copies, neither is an existing topic of which the source has a copy.
 func (c *Controller) discovered(req *wire.MirrorTopicsRequest, source *wire.SourceTopic, topic *metadata.Topic) bool {
-	return (topic == nil || topic.Desired == record.WantNone) && source != nil &&
+	return source != nil && (topic == nil || topic.Desired == record.WantNone && !source.Mirrored) &&
 		metadata.Discovers(c.image.Mirror(req.Mirror), source.Name)
 }
 

@@ -162,6 +162,7 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 		if b.Base < r.Log.End() || !b.Intact() || !r.accepts(b, env) {
 			break
 		}
+		r.dropUnusedEpochs(b, env)
 		r.Log.NoteCopiedGap(b, res.CleanedEnd)
 		r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromLeader, env.Out)
 		if r.Log.End() <= b.Base {

@@ -151,11 +151,22 @@ func (r *Replica) append(b *record.Batch, origin event.Origin, env *Env) *record
 // rewrites them. The log may reject a batch: see plog.Log.AppendAsIs.
 func (r *Replica) AppendMirrored(b *record.Batch, env *Env) {
 	assert.That(r.Role == Leader && !env.DiskFull, "only a leader whose disk is not full appends mirrored batches")
-	if env.Config.DropsUnusedEpoch() && b.LeaderEpoch < r.Log.LatestEpoch() && b.LeaderEpoch == r.Log.LastBatchEpoch() {
-		r.Log.TruncateTo(r.Log.End(), r.Reg.LeaderEpoch, event.Diverged, env.Out) // removes only the epochs without records
-	}
+	r.dropUnusedEpochs(b, env)
 	r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromMirror, env.Out)
 	r.appended(env)
+}
+
+// dropUnusedEpochs implements unused-epoch=drop before b is appended to a mirrored log: it removes higher epochs that have no records.
+// An empty log is restarted, because recovery would find those epochs again in the deleted part of its active segment.
+func (r *Replica) dropUnusedEpochs(b *record.Batch, env *Env) {
+	switch l := r.Log; {
+	case !r.mirrored || !env.Config.DropsUnusedEpoch():
+	case b.LeaderEpoch >= l.LatestEpoch():
+	case l.Start() == l.End() && l.Start() > 0:
+		l.RestartAt(l.End(), r.Reg.LeaderEpoch, env.Out)
+	case b.LeaderEpoch == l.LastBatchEpoch():
+		l.TruncateTo(l.End(), r.Reg.LeaderEpoch, event.Diverged, env.Out)
+	}
 }
 
 func (r *Replica) appended(env *Env) {
