@@ -381,6 +381,7 @@ func copiedAndCut(b *builder, end int64, left int) {
 	b.stopMirror(clusterB)
 	b.truncate(a1, 0, event.Diverged)
 	b.append(a0, b.data(p1, 2, 7, 2), event.FromClient)
+	b.highWatermark(a0, b.end(a0))
 	b.compact(a0, left, 0)
 	b.follow(a0, a1)
 	b.elect(clusterA, a1, event.CleanElection)

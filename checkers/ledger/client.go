@@ -266,8 +266,9 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	l.Was.Op = *o
 	leader := l.LeaderLog(pt, id.Cluster(e.From))
 	b, era := o.StoredAt(e.Offset, leader)
-	if e.To == codes.OK && o.Acks == codes.AcksAll && b != nil && !cp.deleted(b, era, leader) && !leader.Cleaned(b) {
-		cp.Acked = append(cp.Acked, Ack{Batch: b, Client: e.Node, Index: e.Index, Era: era})
+	if e.To == codes.OK && o.Acks == codes.AcksAll && b != nil && !cp.deleted(b, era, leader) && !cp.deleted(b, era, l.Log(e.Peer, pt.ID)) &&
+		!leader.Cleaned(b) {
+		cp.Acked = append(cp.Acked, Ack{Batch: b, Client: e.Node, Index: e.Index, Era: era, Trimmed: l.WasTrimmed(pt, b)})
 		if era == cp.Era && !cp.Mirrored {
 			cp.ackedEnd = max(cp.ackedEnd, b.Last+1)
 			if i := len(cp.Acked) - 1; cp.Current(cp.Leader, leader) && cp.Lacks(&cp.Acked[i], leader) {
@@ -283,7 +284,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 // deleted tells whether an operator had b, which was appended in an era of the cluster, deleted before the client heard of it: with
 // its topic, or with the records of a cluster whose log start is its own. Nothing is promised of it.
 func (cp *ClusterPart) deleted(b *record.Batch, era int32, leader *Shadow) bool {
-	return era < cp.born || era == cp.Era && !cp.Mirrored && cp.Current(cp.Leader, leader) && b.Last < leader.Start
+	return era < cp.born || era == cp.Era && !cp.Mirrored && leader != nil && leader.Role == Leading && b.Last < leader.Start
 }
 
 // foldConsumerRead walks the serving log over what was read: it counts the records, and takes the digest that the read

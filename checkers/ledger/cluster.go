@@ -159,114 +159,6 @@ func (cp *ClusterPart) ResetGone(s *Shadow) string {
 	return cp.Excuse
 }
 
-// FoldMetadata takes in what the metadata log of a cluster says.
-func (l *Ledger) FoldMetadata(e *event.Event) {
-	c := l.Cluster(e.Node)
-	if c == NoCluster {
-		return
-	}
-	switch e.Kind {
-	case event.TopicCreated:
-		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
-		t.Partitions[c], t.MinISR[c], t.madeMinISR[c] = partitionCount{uint16(e.Sequence), e.At, e.Index, e.At}, e.To, e.To
-		t.states, t.Offsets, t.Internal = e.From&1 != 0, e.From&16 != 0, e.From&(1|8|16) != 0
-		t.unclean = t.unclean&^(1<<c) | uint64(e.From>>2&1)<<c
-	case event.TopicGrown:
-		x := &l.topicToChange(l.TopicIndex(e.Partition.Topic)).Partitions[c]
-		x.N, x.Since, x.Index = uint16(e.Sequence), e.At, e.Index
-		if e.Mirror == 0 {
-			x.Asked = e.At
-		}
-	case event.ConfigChanged:
-		l.foldConfig(e, c)
-	case event.AclChanged:
-		l.foldAcl(e, c)
-	case event.IntentChanged:
-		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
-		l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
-		t.Desired[c], t.Mirror[c], t.DesiredAt[c], t.DesiredBy[c] = record.Desired(e.To), e.Mirror, e.At, e.Index
-	case event.MirrorCreated:
-		l.Sources[c] = slices.Clone(l.Sources[c]) // clones share it
-		for len(l.Sources[c]) <= int(e.Mirror) {
-			l.Sources[c] = append(l.Sources[c], NoCluster)
-		}
-		l.Sources[c][e.Mirror] = id.Cluster(e.To)
-	case event.MirrorRemoved:
-		for _, pt := range l.Parts {
-			if cp := pt.In[c]; cp.position.Known && cp.position.Mirror == e.Mirror {
-				cp.ForgottenEnd = max(cp.ForgottenEnd, cp.position.Offset, cp.Stop.Boundary)
-			}
-		}
-		if int(e.Mirror) < len(l.Sources[c]) {
-			l.Sources[c] = slices.Clone(l.Sources[c])
-			l.Sources[c][e.Mirror] = NoCluster
-		}
-	case event.TopicRemoved:
-		l.foldTopicRemoved(e.Partition.Topic, c)
-	case event.BrokerChanged:
-		l.Calm = e.At
-	case event.ControllerElected:
-		l.Calm, l.control[c] = e.At, e.Peer
-	case event.PartitionChanged:
-		l.foldPartitionChanged(e, c)
-	}
-}
-
-// foldPartitionChanged takes in a new leader, leader epoch or ISR on cluster c.
-func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
-	l.Calm = e.At
-	pt := l.Part(e.Partition)
-	cp := pt.In[c]
-	l.Was.LeaderEpoch = cp.LeaderEpoch
-	if cause := event.ChangeCause(e.Cause); cp.Mirrored && !cp.followed && cause != event.IsrChange && cause != event.EpochBump {
-		cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
-	}
-	if e.LeaderEpoch != cp.LeaderEpoch {
-		cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
-	}
-	stood := l.StandingLog(pt, c)
-	cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
-	cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
-	l.recordHandover(pt, c, stood)
-	if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
-		cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", e.Index)
-	}
-	if event.ChangeCause(e.Cause) == event.UncleanElection {
-		cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)
-		if int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
-			l.recordDeparture(pt, c, pt.Replicas[e.Peer].End)
-		}
-	}
-	l.weighSides(pt)
-}
-
-// foldTopicRemoved takes in that topic t was deleted on cluster c. What its mirrors' coordinator has stored stays until
-// the mirror is deleted. A topic of that id may be created there again, and begins anew.
-func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
-	x := l.topicToChange(l.TopicIndex(t))
-	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
-	for _, pt := range l.Parts {
-		if pt.ID.Topic == t {
-			l.markDeleted(pt, c)
-			cp := newClusterPart()
-			old := pt.In[c]
-			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
-			cp.Era, cp.born = old.Era+1, old.Era+1
-			pt.In[c] = cp
-			for n, s := range pt.Replicas {
-				if s != nil && l.Nodes[n].Cluster == c {
-					s.deleted = s.Role == Leading
-				}
-			}
-			l.forgetResumed(pt.Slot, c)
-			if pt.Loss.Authority == c {
-				pt.Loss.Authority = NoCluster // the operator has deleted what was in charge
-			}
-			l.weighSides(pt)
-		}
-	}
-}
-
 // foldReplica takes in what happened to one replica's log.
 func (l *Ledger) foldReplica(e *event.Event) {
 	if e.Kind == event.IntentSeen {
@@ -507,6 +399,6 @@ func (cp *ClusterPart) startMirroring() {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex
 	}
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
-	cp.PreviousStop, cp.Stop = cp.Stop.Index, stop{}
+	cp.PreviousStop, cp.Stop = max(cp.PreviousStop, cp.Stop.Index), stop{}
 	cp.ackedEnd = 0
 }

@@ -15,7 +15,7 @@ func (s *Shadow) Compact(base int64, left *record.Batch) {
 		if s.shared {
 			s.Log, s.shared = slices.Clone(s.Log), false
 		}
-		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(s.Log[i].Cleaned, s.End)}
+		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(s.Log[i].Cleaned, s.HighWatermark)}
 		s.Version++
 		s.Cuts++ // an answer given before shows another log
 	}

@@ -344,7 +344,7 @@ func (l *Ledger) foldStateStored(pt *Part, cp *ClusterPart, c id.Cluster, e *eve
 	}
 	switch x.state {
 	case record.Preparing:
-		if !cp.Mirrored {
+		if !cp.Mirrored || !cp.Begun && !deposed && record.State(e.From) == record.Stopped { // an earlier PREPARING was never committed
 			cp.Began = e.Index
 			cp.startMirroring()
 			if source := l.SourceCluster(c, e.Mirror); source != NoCluster && pt.Loss.Authority == NoCluster {
@@ -394,7 +394,11 @@ func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
 		return false
 	}
 	i, found := l.find(e.Op)
-	return found && l.Parts[l.Index[i].Slot].In[c].Leader != e.Node
+	if !found {
+		return false
+	}
+	home := l.Parts[l.Index[i].Slot].In[c]
+	return home.Leader != e.Node && home.ISR != id.SetOf(e.Node) // the last ISR member has no successor, even while it is fenced
 }
 
 // foldStopStep follows the boundary: the log end after any truncation by the stop and before its first own batch.

@@ -75,7 +75,7 @@ type Entry struct {
 
 // Removal is what is known of the cleaner that removed something of an entry, this log's or that of one that it came from.
 type Removal struct {
-	Cleaned int64 // how far the log went then, the largest; 0: none has
+	Cleaned int64 // the high watermark then, the largest; 0: none has
 	Copied  bool  // it was another log's, and all that is missing was outdated or aborted there
 }
 

@@ -14,7 +14,8 @@ func (l *Ledger) foldStartMoved(pt *Part, s *Shadow, e *event.Event) {
 	cp := pt.In[l.Cluster(e.Node)]
 	gone := s.moveStart(e.Offset)
 	cp.keepTrimmed(gone)
-	pt.markTrimmed(gone, l.Cluster(e.Node) == pt.Loss.Authority || !cp.Mirrored && s.Role == Leading)
+	writable := !cp.Mirrored || s.writable || l.Topics[pt.Topic].Seen[e.Node] == record.WantNone // as far as this broker knows
+	pt.markTrimmed(gone, l.Cluster(e.Node) == pt.Loss.Authority || writable && s.Role == Leading)
 	l.forget(pt)
 	if !cp.Mirrored && cp.Current(e.Node, s) {
 		cp.prune(s.Start)

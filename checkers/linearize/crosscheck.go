@@ -164,6 +164,7 @@ func (c *CrossCheck) observeMetadata(e *event.Event) {
 		o.leader, o.leaderEpoch, o.isr = e.Peer, e.LeaderEpoch, id.Set(e.Digest)
 		if event.ChangeCause(e.Cause) == event.UncleanElection {
 			o.unclean = e.LeaderEpoch
+			o.outdate() // also if a power loss has interrupted the check already
 			c.breakOff(o)
 		}
 	case event.IntentChanged:

@@ -98,16 +98,20 @@ func (c *Coordinator) SweepAgain(r *replica.Replica, env *replica.Env) {
 	}
 }
 
-// outlived are the tombstones of the offsets whose topic is gone.
+// outlived are the tombstones of the offsets whose topic is gone. With recreated-topic=fenced the group's member has to
+// join again, so that it cannot commit its old position in a new topic of that id.
 func (s *shard) outlived(env *replica.Env) []record.GroupRecord {
 	var list []record.GroupRecord
 	for i := range s.groups {
-		g := &s.groups[i]
+		g, before := &s.groups[i], len(list)
 		for k := range g.offsets {
 			if o := &g.offsets[k]; o.newest.exists() && !o.newest.lives(env) {
 				list = append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: o.partition, Tombstone: true,
 					Generation: -1, Offset: -1, Epoch: -1})
 			}
+		}
+		if len(list) > before && g.member != 0 && env.Config.FencesRecreatedTopic() {
+			list = append(list, g.membership(g.generation+1, g.member)...)
 		}
 	}
 	return list
