@@ -268,7 +268,8 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	b, era := o.StoredAt(e.Offset, leader)
 	if e.To == codes.OK && o.Acks == codes.AcksAll && b != nil && !cp.deleted(b, era, leader) && !cp.deleted(b, era, l.Log(e.Peer, pt.ID)) &&
 		!leader.Cleaned(b) {
-		cp.Acked = append(cp.Acked, Ack{Batch: b, Client: e.Node, Index: e.Index, Era: era, Trimmed: l.WasTrimmed(pt, b)})
+		deleted := l.WasTrimmed(pt, b) // on another cluster, before this acknowledgement arrived
+		cp.Acked = append(cp.Acked, Ack{Batch: b, Client: e.Node, Index: e.Index, Era: era, Trimmed: deleted, Deleted: deleted})
 		if era == cp.Era && !cp.Mirrored {
 			cp.ackedEnd = max(cp.ackedEnd, b.Last+1)
 			if i := len(cp.Acked) - 1; cp.Current(cp.Leader, leader) && cp.Lacks(&cp.Acked[i], leader) {

@@ -390,6 +390,9 @@ func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
 // coordinator may learn only then, from a fetch that was under way for long, that what it has stored was committed: its
 // successor has loaded that, and what the successor has stored since comes after it.
 func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
+	if states := l.Nodes[e.Node].States; e.Kind == event.EntryRemoved && states != nil {
+		return l.Part(*states).In[c].Deposed(e.Node) // its successor removes the entry too, and may have begun the next one
+	}
 	if e.Kind != event.StateCommitted && e.Kind != event.PositionCommitted {
 		return false
 	}
