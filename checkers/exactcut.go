@@ -197,6 +197,9 @@ func (x *alignment) noteCut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.E
 		}
 	}
 	for i := range l.Cut {
+		if b := l.Cut[i].Batch; b.Last < e.Offset && l.WasTrimmed(pt, b) {
+			continue // the broker that deleted it may have copied it again since it answered
+		}
 		if b := l.Cut[i].Batch; b.IsData() && b.Last >= deleted && l.Topology.MirroredAt(o, b) != nil {
 			x.cut = append(x.cut, commonCut{b, e.Node, e.Offset, e.Index, byPosition})
 		}

@@ -25,6 +25,7 @@ type groupOffset struct {
 type boundedAt struct {
 	known bool
 	start int64
+	epoch int32 // that leader's
 }
 
 // ownCommit is a commit that a group's member or an admin has made on a cluster that has stopped mirroring the partition.
@@ -57,7 +58,7 @@ func (c *groupOffset) Clone() Checker {
 func (c *groupOffset) AppendState(dst []byte) []byte {
 	dst = c.places.appendState(dst)
 	for _, x := range c.bounded.rows {
-		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known))
+		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known), uint64(x.epoch))
 	}
 	for _, x := range c.own {
 		dst = ledger.Words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(x.at.Word()), uint64(x.offset))
@@ -76,7 +77,7 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 	case event.ReplicaReported:
 		if event.ReportCause(e.Cause) == event.ReportOffsetSync {
-			*c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)) = boundedAt{true, e.Offset}
+			*c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)) = boundedAt{true, e.Offset, e.LeaderEpoch}
 		}
 	case event.IntentChanged:
 		if record.Desired(e.To) == record.WantMirroring {
@@ -144,6 +145,9 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 	case e.Offset > high:
 		r.Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark "+ledger.Num(high),
 			"the high watermark is "+ledger.Num(high), commit, 0, e))
+		if cp := pt.In[c]; bounded.known && bounded.epoch < cp.ExcusedBelow {
+			r.Excused(GroupOffset, cp.Excuse)
+		}
 		return
 	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
 		return
@@ -212,7 +216,7 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	r.Violated(GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(e.Offset)+" in "+where+" and skipped "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
 		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(e.Offset), 0, e))
-	if cp := pt.In[c]; l.Was.Resumed.Appended < cp.ExcusedAt && l.Was.Resumed.First.LeaderEpoch < cp.ExcusedBelow {
-		r.Excused(GroupOffset, cp.Excuse) // it may have brought the records back after the group had read others at their offsets
+	if l.Was.Resumed.Unclean {
+		r.Excused(GroupOffset, "an unclean election or a power loss replaced records below the group's position")
 	}
 }

@@ -201,6 +201,9 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	right := where + ", so it should store " + spellPosition(&l.Topology, want)
 	r.Violated(PositionDurable, ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "the coordinator "+stores, 0, e))
 	why := l.StateExcuse(cl)
+	if source := l.SourceCluster(cl, m.Mirror); !cp.Aligned && source != ledger.NoCluster && pt.In[source].ExcusedAt > cp.Began {
+		why = pt.In[source].Excuse // the source may have lost the records that it had agreed to
+	}
 	if cp.ExcusedAt > cp.Stop.Index {
 		why = cp.Excuse // the log may have lost since what the position stands for
 	}

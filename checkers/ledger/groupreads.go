@@ -17,6 +17,8 @@ type GroupReads struct {
 	Seen  []seenRecord // the first of each batch; ordered by offset
 	until int64        // an admin has set the offset to this, above the log end of then: what has come below it is passed over on purpose
 	On    []GroupOn
+
+	unclean int64 // the highest position that an unclean election has invalidated
 }
 
 // seenRecord is a record that the group has read, or has given up by a reset.
@@ -39,10 +41,10 @@ type GroupOn struct {
 // resumed is what a read of a group that has resumed tells: how many records stand between the last one that it had read of
 // this history and its position, and which is the first.
 type resumed struct {
-	Judged   bool
-	Skipped  int64
-	First    *record.Batch
-	Appended uint64 // the event that appended First
+	Judged  bool
+	Skipped int64
+	First   *record.Batch
+	Unclean bool // First lies below a position that an unclean election has invalidated
 }
 
 // reads is what the group has read of the partition, made when there is nothing.
@@ -98,6 +100,16 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
 	if s != nil && offset > s.End {
 		g.until = max(g.until, offset)
 	}
+	l.giveUpDeleted(g, offset)
+	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
+		if b := s.Log[i].Batch; len(b.Records) > 0 {
+			g.Add(b)
+		}
+	}
+}
+
+// giveUpDeleted notes that the group skips the deleted records below offset.
+func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
 	for _, cp := range l.Parts[g.slot].In {
 		for _, x := range cp.Past[:cp.pastFrom(offset)] {
 			if x.trimmed && len(x.batch.Records) > 0 {
@@ -105,9 +117,16 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
 			}
 		}
 	}
-	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
-		if b := s.Log[i].Batch; len(b.Records) > 0 {
-			g.Add(b)
+}
+
+// strandGroups takes in an unclean election on cluster c whose new leader's log ends at end, for the groups that are beyond it.
+func (l *Ledger) strandGroups(pt *Part, c id.Cluster, end int64) {
+	for i := range l.Groups {
+		g := &l.Groups[i]
+		for _, r := range l.client(g.group).reads {
+			if g.slot == pt.Slot && r.slot == pt.Slot && r.cluster == c && r.next > end {
+				g.unclean = max(g.unclean, r.next)
+			}
 		}
 	}
 }
@@ -125,6 +144,8 @@ func (l *Ledger) foldGroupMoved(e *event.Event) {
 	case o.resets:
 		o.due = false
 		l.giveUp(g, o.Cluster, e.Offset)
+	case l.chainExcuse(l.Parts[g.slot], o.Cluster) != "": // a divergence, which a consumer cannot trace back more than one epoch
+		g.unclean = max(g.unclean, e.Offset)
 	}
 	o.fetched, o.resets = false, false
 }
@@ -176,7 +197,7 @@ func (g *GroupReads) passedOver(s *Shadow, position int64) resumed {
 			break
 		}
 		r.Skipped += int64(len(b.Records))
-		r.First, r.Appended = b, s.Log[i].Index
+		r.First, r.Unclean = b, b.Base < g.unclean
 	}
 	return r
 }
@@ -229,7 +250,8 @@ func (g *GroupReads) clone() GroupReads {
 }
 
 func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
-	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until))
+	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until),
+		uint64(g.unclean))
 	for _, x := range g.Seen {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}

@@ -77,6 +77,11 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
 	cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
 	l.recordHandover(pt, c, stood)
+	for n, x := range l.Nodes {
+		if x.Down && x.lostPower && n < id.MaxBrokers { // it may join the ISR just after its power loss
+			cp.dark = cp.dark.With(id.Node(n))
+		}
+	}
 	if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
 		cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", e.Index)
 	}
@@ -84,6 +89,7 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 		cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)
 		if int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
 			l.recordDeparture(pt, c, pt.Replicas[e.Peer].End)
+			l.strandGroups(pt, c, pt.Replicas[e.Peer].End)
 		}
 	}
 	l.weighSides(pt)

@@ -142,6 +142,8 @@ func (l *Ledger) foldStored(c id.Cluster, e *event.Event) bool {
 	case event.OffsetStored:
 		if record.CommitOrigin(e.Cause) == record.CommitAdmin {
 			l.giveUp(l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot), c, e.Offset)
+		} else if record.CommitOrigin(e.Cause) == record.CommitMirror && e.BatchEpoch < 0 { // raised to the log start
+			l.giveUpDeleted(l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot), e.Offset)
 		}
 	case event.GroupStored:
 	default:

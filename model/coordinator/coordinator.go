@@ -230,11 +230,18 @@ func fenced(e *entry, rec *record.MirrorState, leaderEpoch int32, env *replica.E
 		return wire.FencedLeaderEpoch
 	case byState:
 		return wire.FencedStateEpoch
-	case env.Config.OnRepeat() == protocol.RepeatNumbered && e.state.hasNewest && rec.Run < e.state.newest.Run &&
-		rec.LeaderEpoch == e.state.newest.LeaderEpoch:
-		return wire.FencedStateEpoch // a duplicate from an earlier run
+	case env.Config.OnRepeat() == protocol.RepeatNumbered && e.state.hasNewest && duplicate(rec, &e.state.newest):
+		return wire.FencedStateEpoch
 	}
 	return wire.OK
+}
+
+// duplicate reports whether rec is a late copy of a write that the same leader has since followed with newest: it is of an earlier
+// run, or it was sent before the transition that it would undo.
+func duplicate(rec, newest *record.MirrorState) bool {
+	undoes := rec.Kind == record.MirrorPartitionState && rec.State == newest.Previous && rec.State != newest.State &&
+		rec.StateEpoch < newest.StateEpoch-1
+	return rec.LeaderEpoch == newest.LeaderEpoch && (rec.Run < newest.Run || undoes)
 }
 
 // route finds the shard for (x, p) and whether it may answer somebody to whom this is the present life of mirror and topic.

@@ -113,13 +113,18 @@ func (m *Manager) recordPosition(p *partition, env *replica.Env) {
 	m.sendPosition(p, env)
 }
 
-// exactPosition returns the position for a stop that runs again under marker-rerun=keep-longest, position-end=hw and
-// stop-bump=own-era. The epochs tell the stop's own markers from mirrored ones, so the position is where the log ends without them.
-func (p *partition) exactPosition(env *replica.Env) (position, bool) {
+// correctsPosition reports whether a stop that runs again may replace the stored position by that of its own log. This needs
+// marker-rerun=keep-longest, position-end=hw, and stop-bump=own-era, whose epochs tell the stop's own markers from mirrored ones.
+func correctsPosition(env *replica.Env) bool {
 	epoch, offset := env.Config.MarkerParts()
-	_, corrects := env.Config.KeepsFirstPosition()
-	_, eras := env.Config.OwnsEpoch(p.first.epoch, uint8(env.Cluster))
-	if !p.hasFirst || !corrects || !epoch || !offset || !eras || !env.Config.PositionAwaitsHW() {
+	_, grows := env.Config.KeepsFirstPosition()
+	_, eras := env.Config.OwnsEpoch(0, uint8(env.Cluster))
+	return epoch && offset && grows && eras && env.Config.PositionAwaitsHW()
+}
+
+// exactPosition returns that position: where the log ends without the stop's own markers.
+func (p *partition) exactPosition(env *replica.Env) (position, bool) {
+	if !p.hasFirst || !correctsPosition(env) {
 		return noPosition, false
 	}
 	log := p.replica.Log
@@ -138,6 +143,9 @@ func (p *partition) exactPosition(env *replica.Env) (position, bool) {
 func (p *partition) outgrown(env *replica.Env) bool {
 	if exact, ok := p.exactPosition(env); ok {
 		return exact.offset != p.first.offset
+	}
+	if p.rerun && p.step <= 1 && env.Config.AwaitsPosition() && correctsPosition(env) {
+		return true // no position was committed, so no marker is appended yet, but the previous leader's write may still arrive
 	}
 	_, offset := env.Config.MarkerParts()
 	_, grows := env.Config.KeepsFirstPosition()

@@ -116,7 +116,7 @@ func (RepeatRequest) decision() Decision {
 		option("error", "With an error such as TOPIC_ALREADY_IN_CLUSTER_MIRROR. A repeated stop succeeds if stop-from is any."),
 		option("success", "With success. Nothing changes."),
 		option("numbered", "As error, but requests carry a sequence number. A retry of the latest one succeeds, and an older one gets "+
-			"INVALID_REQUEST. A refused request stays refused, and the coordinator refuses a write from an earlier run."),
+			"INVALID_REQUEST. A refused request stays refused, and the coordinator refuses an outdated duplicate write."),
 		option("invalid-state", "INVALID_CLUSTER_MIRROR_STATE for the whole request, if any topic's desired or actual state does not "+
 			"allow it."))
 }
