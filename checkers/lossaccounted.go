@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -143,7 +145,10 @@ func excuses(pt *ledger.Part, c id.Cluster, a *ledger.Ack) string {
 		return cp.Excuse
 	}
 	for o, cp := range pt.In {
-		if id.Cluster(o) != c && cp.ExcusedAt > a.Index && leadsToAuthority(&pt.Loss, id.Cluster(o)) {
+		failedBack := pt.In[c].Era > a.Era && slices.ContainsFunc(pt.Loss.Failovers, func(f ledger.Failover) bool {
+			return f.Source == c && f.Destination == id.Cluster(o)
+		})
+		if id.Cluster(o) != c && cp.ExcusedAt > a.Index && (failedBack || leadsToAuthority(&pt.Loss, id.Cluster(o))) {
 			return cp.Excuse
 		}
 	}

@@ -183,7 +183,11 @@ func (m *Manager) recorded(p *partition, res *wire.WriteMirrorStatesResponse, en
 
 // bump has the controller raise the leader epoch, to what D7 says.
 func (m *Manager) bump(p *partition, env *replica.Env) {
-	asked, needed := env.Config.BumpTarget(p.replica.LeaderEpoch(), p.replica.Log.LastBatchEpoch(), p.position.epoch, uint8(env.Cluster))
+	epoch := p.replica.LeaderEpoch()
+	if own, eras := env.Config.OwnsEpoch(p.asked, uint8(env.Cluster)); eras && !own {
+		epoch = max(epoch, p.asked) // a bump into the source's range may still be under way
+	}
+	asked, needed := env.Config.BumpTarget(epoch, p.replica.Log.LastBatchEpoch(), p.position.epoch, uint8(env.Cluster))
 	asked, needed = p.customBump(asked, needed, env)
 	if !needed {
 		m.stepDone(p, env)
