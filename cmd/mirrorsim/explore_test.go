@@ -136,7 +136,7 @@ func TestExploreRefusesBadInput(t *testing.T) {
 		"--max-states -1":                      {explored, "--max-states", "-1"},
 		"--from 11":                            {explored, "--from", "11"},
 		"--departures 20":                      {explored, "--departures", "20"},
-		"unknown revision":                          {explored, "--protocol", "last"},
+		"unknown revision":                     {explored, "--protocol", "last"},
 	} {
 		code, out, diag := command(append([]string{"explore"}, args...)...)
 		if code != exitBadInput || out != "" || !strings.Contains(diag, want) {
