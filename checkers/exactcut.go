@@ -244,7 +244,7 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		return
 	}
 	for _, g := range cut {
-		if l.Topology.MirroredAt(s, g.batch) != nil || l.Topology.MirroredAt(o, g.batch) == nil {
+		if l.Topology.MirroredAt(s, g.batch) != nil || l.Topology.MirroredAt(o, g.batch) == nil || o.Cleaned(g.batch) {
 			continue
 		}
 		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +

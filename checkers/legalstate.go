@@ -178,6 +178,11 @@ func (c *legalState) begin(l *Ledger, h *entryHistory) {
 	old := c.entry(l.Was.Entry)
 	h.committed, h.reads, old.reads = old.committed, old.reads, nil
 	h.removed, h.stored, h.forgot = true, []stateValue{{}}, false
+	if old.commits == 0 { // a second tombstone: the coordinator that stored these behind the first may be elected again
+		for _, v := range old.stored {
+			h.store(v)
+		}
+	}
 	h.show(stateValue{})
 }
 
@@ -214,6 +219,10 @@ func (h *entryHistory) commit(l *Ledger, pt *ledger.Part, c id.Cluster, v stateV
 	if h.removed { // it stands before the tombstone, which is not committed yet
 		h.committed = v
 		h.show(v)
+		return
+	}
+	if h.commits == 0 && len(h.stored) > 0 && !h.forgot && v.leaderEpoch < h.stored[0].leaderEpoch && !slices.Contains(h.stored, v) {
+		h.show(v) // likewise, but the next entry has begun already
 		return
 	}
 	if slices.Contains(h.recent[:], v) {

@@ -122,7 +122,7 @@ func (cp *ClusterPart) stored(b *record.Batch, inDeletedTopic bool) {
 	for i := range cp.Pending {
 		if o := &cp.Pending[i]; o.Crc == b.CRC {
 			k := o.appends % uint8(len(o.Stored))
-			o.Stored[k], o.storedIn[k], o.readOnly = b, era, o.readOnly&^(1<<k)|id.Bit(cp.committed)<<k
+			o.Stored[k], o.storedIn[k], o.readOnly = b, era, o.readOnly&^(1<<k)|id.Bit(cp.committed && !inDeletedTopic)<<k
 			o.appends++
 			return
 		}

@@ -268,6 +268,11 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		if l.leadsStanding(pt, e.Node) {
 			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
 		}
+	case event.FromMirror:
+		if cp.Mirrored && l.leadsStanding(pt, e.Node) {
+			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
+		}
+		return
 	case event.FromStop:
 		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
 			l.abortedByStop(pt, cp, l.Cluster(e.Node), s)
@@ -393,12 +398,15 @@ func (cp *ClusterPart) dropAcked(start int64, is func(*Ack) bool) {
 // startMirroring ends the era of local writing: the cluster is going to be aligned to another one.
 func (cp *ClusterPart) startMirroring() {
 	cp.Era++
+	if cp.Aligned || cp.PreviousStop == 0 { // a stop before alignment records no position
+		cp.PreviousStop = max(cp.PreviousStop, cp.Stop.Index)
+	}
 	cp.deposedCut = false
 	cp.Mirrored, cp.Aligned, cp.followed, cp.departed = true, false, false, -1
 	if cp.eraMax > cp.Ended {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex
 	}
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
-	cp.PreviousStop, cp.Stop = max(cp.PreviousStop, cp.Stop.Index), stop{}
+	cp.Stop = stop{}
 	cp.ackedEnd = 0
 }

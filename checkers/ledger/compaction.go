@@ -60,9 +60,14 @@ func (l *Ledger) foldCompacted(pt *Part, s *Shadow, e *event.Event) {
 		cp.compacted = append(cp.compacted, cp.Acked[i])
 		cp.Acked = slices.DeleteFunc(slices.Clone(cp.Acked), gone)
 	}
-	if x := s.At(e.Offset); x != nil && l.Cluster(e.Node) == pt.Loss.Authority {
+	if x := s.At(e.Offset); x != nil && (l.Cluster(e.Node) == pt.Loss.Authority || l.leftBehind(pt, l.Cluster(e.Node), x.Batch)) {
 		pt.markTrimmed([]Entry{*x}, true)
 	}
+}
+
+// leftBehind reports whether a failover has left b on cluster c alone.
+func (l *Ledger) leftBehind(pt *Part, c id.Cluster, b *record.Batch) bool {
+	return !pt.In[c].Aligned && pt.Loss.Departure(c).covers(b) && !l.heldInCharge(pt, c, b)
 }
 
 // adopt finds, before b is appended to s on node n, what compaction removed of b, and before it from the log end on, in the log

@@ -209,7 +209,7 @@ func (x *Losses) Gone() []*LossList {
 	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.Unexplained}
 }
 
-// TakenAgain takes in that the leader of cluster c appends b for a producer. What a failover had listed may be tried again
+// TakenAgain takes in that the leader of cluster c appends b, produced or mirrored. What a failover had listed may be tried again
 // in the log in charge, at the offset that it had: a leader may have crashed before its followers had it.
 func (x *Losses) TakenAgain(c id.Cluster, b *record.Batch) {
 	if c != x.Authority {
@@ -242,7 +242,7 @@ func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, e *event
 		loss.Failovers = slices.Clone(loss.Failovers)
 		loss.Failovers[i].Undone = true
 	}
-	l.setAuthority(pt, head, true)
+	l.setAuthority(pt, head, head == source)
 }
 
 // chainHead returns the cluster at which the chain of running mirrors into c begins: c if it follows none, NoCluster in a loop.

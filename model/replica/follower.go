@@ -127,6 +127,9 @@ func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
 // forgetting its epochs and open transactions, and no comparison of epochs would show that. Leaders of other topics never do.
 func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env) bool {
 	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
+	if cut == r.Log.Start() && !r.followsSource && r.Reg.ISR.Has(env.Self) {
+		above = false // it has only seen a deletion that the leader has not, and an ISR member must not end below the high watermark
+	}
 	below := res.LogStart > 0 && cut <= res.LogStart
 	realigned := res.Diverging && env.Config.AbsentReplicas() == protocol.AbsentRealigns // see realigns, which relies on the restart
 	enabled := r.mirrored && (env.Config.RestartsWithoutOverlap() || realigned)
