@@ -27,7 +27,7 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 		c.wrote(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
 	case l.Was.Config.Set && l.Was.Config.Number == e.Offset:
 		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", the value it already had", l.Was.Config.Index, r)
-	case !(x.Set && x.Number == e.Offset) && c.longSince(l, cl, src, x.Since):
+	case (!x.Set || x.Number != e.Offset) && c.longSince(l, cl, src, x.Since):
 		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", which is not the source's value", x.Index, r)
 	}
 }

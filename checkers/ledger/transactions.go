@@ -40,15 +40,15 @@ type txn struct {
 
 // foldTransaction follows the transactions of the log behind its newest batch b.
 func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, resetCloses bool) {
-	switch {
-	case b.Control == record.MirrorPidReset:
+	switch b.Control {
+	case record.MirrorPidReset:
 		for i := range s.Open {
 			s.Open[i].below = true
 		}
 		for resetCloses && len(s.Open) > 0 {
 			s.endTransaction(0, b.Base, dropped)
 		}
-	case b.Control == record.Data:
+	case record.Data:
 		for i := len(s.Open) - 1; i >= 0; i-- {
 			if x := &s.Open[i]; x.producer == b.ProducerID && !x.below {
 				x.epoch = int32(b.ProducerEpoch)

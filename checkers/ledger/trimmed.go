@@ -31,7 +31,7 @@ func (pt *Part) markTrimmed(gone []Entry, inCharge bool) {
 		return
 	}
 	for _, cp := range pt.In {
-		fits := func(a Ack) bool { return !(a.Trimmed && (a.Deleted || !inCharge)) && among(gone, a.Batch) }
+		fits := func(a Ack) bool { return (!a.Trimmed || inCharge && !a.Deleted) && among(gone, a.Batch) }
 		if i := slices.IndexFunc(cp.Acked, fits); i >= 0 {
 			cp.Acked = slices.Clone(cp.Acked) // clones share it
 			for ; i < len(cp.Acked); i++ {
