@@ -90,9 +90,13 @@ func (b *Broker) afterTransactions(env *replica.Env) {
 }
 
 // verified goes on with a batch whose transaction the coordinator has confirmed. The topic may have begun to follow a
-// source meanwhile.
+// source meanwhile, or have been deleted.
 func (b *Broker) verified(client id.Node, req *wire.ProduceRequest, env *replica.Env) {
 	r := b.find(req.Partition)
+	if r == nil {
+		b.produce(client, req, env) // refuses it
+		return
+	}
 	if r.IsLeader() && !b.mirror.Writable(r, env) {
 		env.Out.Send(client, &wire.ProduceResponse{Partition: req.Partition, Code: wire.ReadOnlyTopic, Base: -1, Correlation: req.Correlation})
 		return
