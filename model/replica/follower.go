@@ -62,6 +62,10 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		return
 	case res.Code == wire.OffsetOutOfRange:
 		r.outOfRange(res, env)
+		if env.Settings.LatencyInside == 0 && r.Log.End() == res.FetchOffset {
+			r.backOff(env) // Kafka refetches at once, but without latency that loop would stop the simulated clock
+			return
+		}
 	case res.Code != wire.OK:
 		r.backOff(env)
 		return
