@@ -15,7 +15,8 @@ ALL       ?=
 
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
-RELEASE       := ffa82ac
+RELEASES      := ffa82ac bfedb13
+RELEASE       := $(firstword $(RELEASES))
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
@@ -83,10 +84,13 @@ conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random 
 	go build -o bin/ ./cmd/mirrorconform
 	bin/mirrorconform -classpath "$$(cat bin/kafka.classpath)" -ops $(OPS) $(ARGS)
 
-compat: ## check that the Go API is compatible with the release
-	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go run ./cmd/mirrorcompat "$$old" .
+compat: ## check that the Go API is compatible with every release
+	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && for release in $(RELEASES); do \
+		echo "$$release"; mkdir "$$old/$$release" && git archive $$release | tar -x -C "$$old/$$release" && \
+		go run ./cmd/mirrorcompat "$$old/$$release" . || exit 1; \
+	done
 
-lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the release
+lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the first release
 	@unformatted=$$(gofmt -l .) && test -z "$$unformatted" || { echo "run gofmt -w on:"; echo "$$unformatted"; exit 1; }
 	go vet ./...
 	go run ./cmd/mirrorlint ./...
@@ -99,7 +103,7 @@ bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
 	GOMAXPROCS=1 go run ./cmd/mirrorbench search -runs $(COUNT) $(ARGS)
 
-bench-speed: build ## compare swarm runs per CPU-second with the release, on COUNT=2000 fresh seeds
+bench-speed: build ## compare swarm runs per CPU-second with the first release, on COUNT=2000 fresh seeds
 	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go build -C "$$old" -o "$(CURDIR)/bin/mirrorsim-$(RELEASE)" ./cmd/mirrorsim
 	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(RELEASE) bin/mirrorsim
 

@@ -59,7 +59,7 @@ func TestReleasedJSONKeysExist(t *testing.T) {
 	for name, value := range schemas {
 		keys = append(keys, jsonKeys(reflect.TypeOf(value), name+".")...)
 	}
-	for line := range strings.Lines(contentOf(t, "testdata/v1/json-keys.txt")) {
+	for line := range strings.Lines(contentOf(t, storedV1+"json-keys.txt") + contentOf(t, storedBfedb13+"json-keys.txt")) {
 		object, released, _ := strings.Cut(line, ": ")
 		for key := range strings.FieldsSeq(released) {
 			if path := object + "." + key; !slices.Contains(keys, path) && !slices.Contains(keys, strings.TrimSuffix(path, "?")) {

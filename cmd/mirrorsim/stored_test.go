@@ -2,24 +2,37 @@ package main
 
 import (
 	"encoding/json"
-	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"mirrorsim/scenarios/sweep"
 )
 
-// storedV1 holds files that the released binary wrote. Each must keep opening, whole.
-const storedV1 = "testdata/v1/"
+// These directories hold files that the released binaries wrote. Each must keep opening, whole.
+const (
+	storedV1      = "testdata/v1/"
+	storedBfedb13 = "testdata/bfedb13/"
+)
 
-func storedFile(t *testing.T, name string) []byte {
+// stored returns the paths of the named fixtures in every release.
+func stored(names ...string) (paths []string) {
+	for _, name := range names {
+		paths = append(paths, storedV1+name, storedBfedb13+name)
+	}
+	return paths
+}
+
+func storedJSON[T any](t *testing.T, path string) (report T) {
 	t.Helper()
-	data, err := os.ReadFile(storedV1 + name)
-	if err != nil {
+	if err := json.Unmarshal([]byte(contentOf(t, path)), &report); err != nil {
 		t.Fatal(err)
 	}
-	return data
+	return report
 }
 
 // commandJSON runs a command with --json and decodes its output. The command must accept its input.
@@ -33,12 +46,17 @@ func commandJSON[T any](t *testing.T, args ...string) (report T) {
 }
 
 func TestStoredScenarios(t *testing.T) {
-	for _, name := range []string{"failback.scn", "generated.scn"} {
-		_, printed, _ := command("run", storedV1+name, "--print")
-		if diff := cmp.Diff(string(storedFile(t, name)), printed); diff != "" {
+	const minimized = storedBfedb13 + "minimized.scn"
+	for _, name := range append(stored("failback.scn", "generated.scn"), minimized) {
+		_, printed, _ := command("run", name, "--print")
+		if diff := cmp.Diff(contentOf(t, name), printed); diff != "" {
 			t.Errorf("%s is not read whole (-file +printed):\n%s", name, diff)
 		}
-		if code, out, diag := command("run", storedV1+name); code != 0 {
+		want := 0
+		if name == minimized {
+			want = 1
+		}
+		if code, out, diag := command("run", name); code != want {
 			t.Errorf("%s: exit %d\n%s%s", name, code, out, diag)
 		}
 	}
@@ -54,8 +72,8 @@ func TestStoredRecordings(t *testing.T) {
 		}
 	}
 	namesEvent := regexp.MustCompile(`event \d+ `)
-	for _, name := range []string{"failback.rec", "aligned.rec"} {
-		got := commandJSON[report](t, "run", "--replay", storedV1+name).Replay
+	for _, name := range stored("failback.rec", "aligned.rec") {
+		got := commandJSON[report](t, "run", "--replay", name).Replay
 		if got.Removed != 0 || got.Same == namesEvent.MatchString(got.Differs) {
 			t.Errorf("%s: %+v", name, got)
 		}
@@ -66,16 +84,18 @@ func TestStoredHistories(t *testing.T) {
 	type report struct {
 		Verdict    string
 		Complete   bool
+		Events     int
+		Skipped    []any `json:"not_understood"`
 		Properties []struct{ ID, Verdict string }
 	}
-	for _, name := range []string{"holds", "violated", "resumed"} {
-		var want report
-		if err := json.Unmarshal(storedFile(t, name+".verdicts.json"), &want); err != nil {
-			t.Fatal(err)
+	for _, name := range append(stored("holds.jsonl", "violated.jsonl", "resumed.jsonl"), storedBfedb13+"swarm.jsonl.gz") {
+		base, _, _ := strings.Cut(name, ".")
+		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
+		if got.Verdict != want.Verdict || !got.Complete || got.Events != want.Events || len(got.Skipped) > 0 {
+			t.Errorf("%s: verdict %s, complete %v, %d events, skipped %v", name, got.Verdict, got.Complete, got.Events, got.Skipped)
 		}
-		got := commandJSON[report](t, "check", storedV1+name+".jsonl")
-		if got.Verdict != want.Verdict || !got.Complete {
-			t.Errorf("%s: verdict %s, complete %v", name, got.Verdict, got.Complete)
+		if strings.Contains(name, "swarm") {
+			continue // the release excused properties of this run too broadly
 		}
 		for _, p := range want.Properties {
 			if !slices.Contains(got.Properties, p) {
@@ -87,11 +107,50 @@ func TestStoredHistories(t *testing.T) {
 
 func TestStoredPlan(t *testing.T) {
 	type report struct {
-		Plan, Revision string
-		Runs, Unmade   int
+		Plan, Revision           string
+		Partitions, Runs, Unmade int
 	}
-	got := commandJSON[report](t, "plan", storedV1+"plan.yaml", "--count", "2", "--faults", "none")
-	if want := (report{Plan: "failover-and-back", Revision: "hardened", Runs: 2}); got != want {
-		t.Errorf("got %+v, want %+v", got, want)
+	example := report{Plan: "failover-and-back", Revision: "hardened", Partitions: 1, Runs: 2}
+	for name, want := range map[string]report{
+		storedV1 + "plan.yaml":          example,
+		storedBfedb13 + "plan.yaml":     example,
+		storedBfedb13 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+	} {
+		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
+			t.Errorf("%s: got %+v, want %+v", name, got, want)
+		}
+	}
+}
+
+// Old shards merge as they did in their release, whatever properties and generator this build has.
+func TestStoredShards(t *testing.T) {
+	for want, verdict := range []string{"holds", "violated"} {
+		base := storedBfedb13 + verdict
+		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
+		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
+		byName := cmpopts.SortSlices(func(a, b sweep.ReachCount) bool { return a.Name < b.Name })
+		if diff := cmp.Diff(released, got, cmpopts.IgnoreUnexported(got), byName); diff != "" {
+			t.Errorf("%s (-release +now):\n%s", verdict, diff)
+		}
+		if code, out, diag := command(append(args, "--verbose")...); code != want || !strings.Contains(out, released.Simulation) {
+			t.Errorf("%s: exit %d\n%s%s", verdict, code, out, diag)
+		}
+	}
+}
+
+// The stored runs are continued by the same simulation version, and reported as earlier results by any other.
+func TestStoredResumeFileIsReadWhole(t *testing.T) {
+	text, file := contentOf(t, storedBfedb13+"sweep.jsonl"), t.TempDir()+"/resume.jsonl"
+	var want sweep.SweepReport
+	if err := json.Unmarshal([]byte(strings.Split(text, "\n")[1]), &want); err != nil {
+		t.Fatal(err)
+	}
+	saveAs(t, file, text)
+	got := commandJSON[*sweep.SweepReport](t, "sweep", "--count=6", "--protocol=start-stop", "--no-shrink", "--resume", file)
+	if len(got.Earlier) > 0 {
+		got = got.Earlier[0]
+	}
+	if diff := cmp.Diff(&want, got, cmpopts.IgnoreUnexported(want), cmpopts.IgnoreFields(want, "WallSeconds")); diff != "" {
+		t.Errorf("(-file +read):\n%s", diff)
 	}
 }

@@ -1,0 +1,101 @@
+# Written by mirrorsim plan import. It could not learn:
+#   - consumer-groups-describe.stderr.txt, describe-producers-mixed-0.txt, dump-log-compacted-0.txt, dump-log-mixed-0.txt and 5 others: skipped, not the output of a known tool
+#   - mixed-0: leader epochs, which only leader-epoch-checkpoint files show
+#   - new-epoch-0: the failover offset: mirrored-end is where the mirror's first own epoch starts
+#   - audit, billing and live: auto.offset.reset, taken to be Kafka's default, latest
+#   - the age of the output and brokers that are down: add measured and down
+#   - records above the high watermark, which kafka-get-offsets does not show
+plan: imported
+protocol: aligned # the revision closest to real brokers
+unknown: # no answer is an all-clear until you settle and delete these
+  - "compacted-0, mixed-0, same-epoch-0 and trimmed-0: mirrored-end is only an upper bound; mirrorsim audit finds the offset in the logs"
+  - "live: the group has members on the source, but the plan starts it on the mirror"
+  - "producers and their rates: add producers, or producers: {} for none"
+clusters: {source: {}, mirror: {}}
+mirrors:
+  forward: {name: dr, from: source, to: mirror}
+  back: {name: dr, from: mirror, to: source}
+topics:
+  "compacted":
+    mirror: forward
+    configs:
+      source: {min.insync.replicas: "1", cleanup.policy: "compact"}
+      mirror: {min.insync.replicas: "1", cleanup.policy: "compact"}
+    partitions:
+      0:
+        source: {replicas: [1], log-start: 0, end: 128, epochs: {0: 0, 2: 38, 4: 68}}
+        mirror: {replicas: [1], log-start: 0, end: 68, epochs: {0: 0, 2: 38, 4: 68}}
+        state: STOPPED
+        mirrored-end: 68
+  "mixed":
+    mirror: forward
+    configs:
+      source: {min.insync.replicas: "1"}
+      mirror: {min.insync.replicas: "1"}
+    partitions:
+      0:
+        source: {replicas: [1], log-start: 0, end: 67, epochs: {0: 0, 2: 40, 4: 60}}
+        mirror: {replicas: [1], log-start: 0, end: 60}
+        state: STOPPED
+        mirrored-end: 60
+  "new-epoch":
+    mirror: forward
+    configs:
+      source: {min.insync.replicas: "1"}
+      mirror: {min.insync.replicas: "1"}
+    partitions:
+      0:
+        source: {replicas: [1], log-start: 0, end: 29, epochs: {0: 0, 2: 12, 4: 29}}
+        mirror: {replicas: [1], log-start: 0, end: 32, epochs: {0: 0, 2: 12, 4: 24}}
+        state: STOPPED
+        mirrored-end: 24
+  "same-epoch":
+    mirror: forward
+    configs:
+      source: {min.insync.replicas: "1"}
+      mirror: {min.insync.replicas: "1"}
+    partitions:
+      0:
+        source: {replicas: [1], log-start: 0, end: 26, epochs: {0: 0, 2: 10, 4: 20}}
+        mirror: {replicas: [1], log-start: 0, end: 26, epochs: {0: 0, 2: 10, 4: 20}}
+        state: STOPPED
+        mirrored-end: 26
+  "trimmed":
+    mirror: forward
+    configs:
+      source: {min.insync.replicas: "1"}
+      mirror: {min.insync.replicas: "1"}
+    partitions:
+      0:
+        source: {replicas: [1], log-start: 22, end: 40, epochs: {0: 22, 2: 30, 4: 40}}
+        mirror: {replicas: [1], log-start: 0, end: 40, epochs: {0: 0, 2: 30, 4: 40}}
+        state: STOPPED
+        mirrored-end: 40
+groups:
+  "audit":
+    active: false
+    reset: latest
+    offsets:
+      "trimmed":
+        0: {source: 5, mirror: 5}
+  "billing":
+    active: false
+    reset: latest
+    offsets:
+      "new-epoch":
+        0: {source: 27, mirror: 20}
+      "same-epoch":
+        0: {source: 23, mirror: 13}
+  "live":
+    active: false
+    reset: latest
+    offsets:
+      "mixed":
+        0: {source: 62, mirror: none}
+steps: # a failback
+  - start: {mirror: back}
+  - wait-for-state: {mirror: back, state: MIRRORING}
+  - wait-for-lag: {mirror: back}
+  - stop: {mirror: back}
+  - wait-for-state: {mirror: back, state: STOPPED}
+  - move-groups: {to: source}
