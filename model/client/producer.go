@@ -101,8 +101,11 @@ func (p *producer) produce(c *wire.ProduceCommand, out *node.Effects) {
 	}
 	for left := c.Count; left > 0; {
 		n := min(left, max(c.Batch, 1))
-		b := producerBatch{first: p.values + 1, count: n, acks: c.Acks, peer: id.None, group: group,
+		b := producerBatch{first: p.values + 1, count: n, acks: c.Acks, peer: id.None, group: group, tombstone: c.Tombstone,
 			idempotent: c.ProducerID >= 0 || p.idempotent && c.Acks == wire.AcksAll}
+		if c.Key != 0 {
+			b.key = c.Key + uint32(c.Count-left)
+		}
 		if p.transaction != nil {
 			b.acks, b.idempotent = wire.AcksAll, true
 		}
@@ -368,10 +371,10 @@ func (p *producer) AppendState(dst []byte) []byte {
 }
 
 func (b *producerBatch) appendState(dst []byte) []byte {
-	dst = word(dst, b.first)
+	dst = word(dst, uint64(b.key)<<32|b.first)
 	dst = word(dst, uint64(uint32(b.count))<<32|uint64(b.tries)<<24|uint64(b.code)<<16|uint64(b.peer)<<8|uint64(b.slot))
 	dst = word(dst, uint64(b.behind)<<40|uint64(b.group)<<32|uint64(uint8(b.acks))<<8|
-		flags(b.idempotent, b.sequenced, b.oldest, b.op != 0, b.inFlight(), b.batch != nil))
+		flags(b.idempotent, b.sequenced, b.oldest, b.op != 0, b.inFlight(), b.batch != nil, b.tombstone))
 	if b.sequenced {
 		dst = word(dst, uint64(b.batch.ProducerID))
 		dst = word(dst, uint64(uint16(b.batch.ProducerEpoch))<<32|uint64(uint32(b.batch.BaseSequence)))

@@ -13,7 +13,9 @@ import (
 // producerBatch is one batch that was not returned yet.
 type producerBatch struct {
 	batch       *record.Batch // nil before it is first sent
-	first       uint64        // Value of its first record
+	first       uint64        // the producer's count at its first record
+	key         uint32        // of its first record; 0: the producer's own key
+	tombstone   bool
 	count       int32
 	attempts    int32 // of the present operation
 	acks        int8
@@ -97,14 +99,24 @@ func (p *producer) drainAll(out *node.Effects) {
 	}
 }
 
-// recordsOf is the records of a batch: unique in the run by client and counter.
+// valuesPerProducer separates the values of producers that share keys. It exceeds the number of records in a scenario.
+const valuesPerProducer = 1_000_000_000
+
+// recordsOf returns the records of a batch. The producer's number, in the key or the value, makes them unique in the run.
 func (p *producer) recordsOf(b *producerBatch) []record.Record {
 	if b.batch != nil {
 		return b.batch.Records
 	}
 	records := make([]record.Record, b.count)
 	for i := range records {
-		records[i] = record.Record{Key: uint64(p.self) + 1, Value: b.first + uint64(i)}
+		r := record.Record{Key: uint64(p.self) + 1, Value: b.first + uint64(i)}
+		if b.key != 0 {
+			r = record.Record{Key: uint64(b.key) + uint64(i), Value: r.Key*valuesPerProducer + r.Value}
+		}
+		if b.tombstone {
+			r = r.AsTombstone()
+		}
+		records[i] = r
 	}
 	return records
 }

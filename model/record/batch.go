@@ -42,8 +42,18 @@ const NoProducer int64 = -1
 // NoSequence is the base sequence of a batch without one.
 const NoSequence int32 = -1
 
-// Record is one record. The pair is unique in a run: Key says which client wrote it, Value is its counter.
+// Record is one record. Key is its compaction key. The pair is unique in a run, for tombstones too.
 type Record struct{ Key, Value uint64 }
+
+// tombstoneBit marks the Value of a tombstone.
+const tombstoneBit = 1 << 63
+
+// Tombstone reports whether the record deletes its key. Its Value then only identifies it: the encoded record has a null
+// value, and carries Value in a header.
+func (r Record) Tombstone() bool { return r.Value&tombstoneBit != 0 }
+
+// AsTombstone returns a tombstone for r's key.
+func (r Record) AsTombstone() Record { return Record{r.Key, r.Value | tombstoneBit} }
 
 // Batch is one record batch, immutable once it is built.
 type Batch struct {

@@ -119,6 +119,9 @@ func (b *Batch) decodeCovered(src []byte) error {
 		if b.Deltas != nil {
 			b.Deltas = append(b.Deltas, int32(x.delta))
 		}
+		if x.value == nil && len(x.headers) > len(idHeader) {
+			x.value = x.headers[len(idHeader):] // a batch with other headers encodes differently, so it ends up in Raw
+		}
 		if len(x.key) == 8 && len(x.value) == 8 {
 			b.Records = append(b.Records, Record{binary.BigEndian.Uint64(x.key), binary.BigEndian.Uint64(x.value)})
 		}
@@ -181,6 +184,7 @@ type reader struct {
 type wireRecord struct {
 	delta      int64
 	key, value []byte
+	headers    []byte // encoded, with their count
 }
 
 func (r *reader) record() (x wireRecord, err error) {
@@ -194,12 +198,13 @@ func (r *reader) record() (x wireRecord, err error) {
 	delta, okDelta := body.varint()
 	key, okKey := body.bytes()
 	value, okValue := body.bytes()
+	headersAt := body.at
 	headers, okHeaders := body.varint()
 	if size < 1 || !okTime || !okDelta || !okKey || !okValue || !okHeaders || headers < 0 || !body.skip(headers) || body.at != end {
 		return x, flaw(FlawRecord, r.at)
 	}
 	r.at = end
-	return wireRecord{delta, key, value}, nil
+	return wireRecord{delta, key, value, r.src[headersAt:end]}, nil
 }
 
 // skip passes over headers: a key that is not null, and a value.

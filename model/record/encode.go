@@ -60,7 +60,11 @@ func (b *Batch) appendCovered(dst []byte) []byte {
 		var key, value [8]byte
 		binary.BigEndian.PutUint64(key[:], b.Records[i].Key)
 		binary.BigEndian.PutUint64(value[:], b.Records[i].Value)
-		dst = appendRecord(dst, b.delta(i), key[:], value[:])
+		if b.Records[i].Tombstone() {
+			dst = appendWithHeaders(dst, b.delta(i), key[:], nil, append([]byte(idHeader), value[:]...))
+		} else {
+			dst = appendRecord(dst, b.delta(i), key[:], value[:])
+		}
 	}
 	for i := range b.States {
 		dst = b.States[i].appendRecord(dst, b.delta(i))
@@ -93,14 +97,21 @@ func (b *Batch) appendControl(dst []byte) []byte {
 	return appendRecord(dst, 0, key[:], value[:n])
 }
 
-// appendRecord appends one record without headers: length, attributes, timestamp delta, offset delta, key, value.
-// A nil value is encoded as null.
+// idHeader begins the encoded headers of a tombstone: one header, named "id", with an 8-byte value.
+const idHeader = "\x02\x04id\x10"
+
+// appendRecord appends one record without headers. A nil value is encoded as null.
 func appendRecord(dst []byte, delta int32, key, value []byte) []byte {
+	return appendWithHeaders(dst, delta, key, value, []byte{0})
+}
+
+// appendWithHeaders appends one record. The headers are already encoded, with their count.
+func appendWithHeaders(dst []byte, delta int32, key, value, headers []byte) []byte {
 	valueSize := int64(len(value))
 	if value == nil {
 		valueSize = -1
 	}
-	size := 3 + varintSize(int64(delta)) + varintSize(int64(len(key))) + len(key) + varintSize(valueSize) + len(value)
+	size := 2 + len(headers) + varintSize(int64(delta)) + varintSize(int64(len(key))) + len(key) + varintSize(valueSize) + len(value)
 	dst = binary.AppendVarint(dst, int64(size))
 	dst = append(dst, 0)                         // attributes
 	dst = append(dst, 0)                         // timestamp delta
@@ -109,7 +120,7 @@ func appendRecord(dst []byte, delta int32, key, value []byte) []byte {
 	dst = append(dst, key...)
 	dst = binary.AppendVarint(dst, valueSize)
 	dst = append(dst, value...)
-	return binary.AppendVarint(dst, 0) // headers
+	return append(dst, headers...)
 }
 
 func varintSize(v int64) int {

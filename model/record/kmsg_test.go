@@ -89,3 +89,15 @@ func TestGroupRecordBytes(t *testing.T) {
 		})
 	}
 }
+
+func TestTombstoneHasNullValue(t *testing.T) {
+	tombstone := Record{Key: 3, Value: 7}.AsTombstone()
+	encoded := NewData(4, 1, 0, []Record{tombstone}).At(0, 0).AppendV2(nil)
+	var r kmsg.Record
+	if err := r.ReadFrom(encoded[headerSize:]); err != nil || r.Value != nil || len(r.Headers) != 1 || r.Headers[0].Key != "id" {
+		t.Errorf("kmsg reads %+v, %v", r, err)
+	}
+	if b, _, err := DecodeV2(encoded); err != nil || len(b.Records) != 1 || b.Records[0] != tombstone {
+		t.Errorf("decoded %+v, %v", b, err)
+	}
+}

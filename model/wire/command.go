@@ -9,7 +9,9 @@ type ProduceCommand struct {
 	Count      int32
 	Batch      int32 // records a batch, at least 1
 	Acks       int8
-	ProducerID int64 // -1: ask the cluster for one; otherwise use this one, epoch 0 (the id of another life)
+	ProducerID int64  // -1: ask the cluster for one; otherwise use this one, epoch 0 (the id of another life)
+	Key        uint32 // of the first record, counting up; 0: every record has the producer's own key
+	Tombstone  bool
 }
 
 // ConsumeCommand has a consumer read a partition from its log start on, for good.

@@ -209,7 +209,8 @@ func drawAct(t *rapid.T, s *Scenario) Act {
 	case 0:
 		p := &Produce{Client: rapid.SampledFrom([]string{"p", "tx"}).Draw(t, "client"), To: drawTP(t, s),
 			Count: rapid.IntRange(1, maxRecords).Draw(t, "count"), Acks: int8(rapid.IntRange(-1, 1).Draw(t, "acks")),
-			PID: -1, Batch: rapid.IntRange(1, 9).Draw(t, "batch")}
+			PID: -1, Batch: rapid.IntRange(1, 9).Draw(t, "batch"),
+			Key: rapid.IntRange(0, 9).Draw(t, "key"), Tombstone: rapid.Bool().Draw(t, "tombstone")}
 		if p.Client == "tx" {
 			p.Acks, p.PID = -1, rapid.Int64Range(-1, 1<<53).Draw(t, "pid")
 		}

@@ -9,6 +9,7 @@ import (
 //
 //	produce p A/orders-0 3
 //	produce p A/orders-0 4 acks=1 pid=7 batch=2
+//	produce p A/orders-0 2 key=1 tombstone
 //
 // It has completed when each of its batches was acknowledged or given up.
 type Produce struct {
@@ -18,6 +19,9 @@ type Produce struct {
 	Acks   int8  // 0, 1, or -1 for all, the default
 	PID    int64 // the producer id to use, with epoch 0 from sequence 0 on; -1, the default: the client's own
 	Batch  int   // records a batch, 1 by default
+
+	Key       int  // of the first record, counting up; 0, the default: every record has the client's own key
+	Tombstone bool // the records have null values
 }
 
 const maxRecords = 1_000_000
@@ -45,11 +49,15 @@ func parseProduce(l *line) Act {
 	a := &Produce{Client: l.client("produce", Producer, Transactional), To: l.tp(),
 		Count: l.count("a number of records", maxRecords), Acks: -1, PID: -1, Batch: 1}
 	for l.more() {
-		switch key, value := l.option("produce", "acks=0|1|all", "pid=N", "batch=N"); key {
+		switch key, value := l.option("produce", "acks=0|1|all", "pid=N", "batch=N", "key=N", "tombstone"); key {
 		case "acks":
 			a.Acks = l.acks(value)
 		case "pid":
 			a.PID = l.number("pid="+value, value, 0, 1<<53)
+		case "key":
+			a.Key = int(l.number("key="+value, value, 1, maxRecords))
+		case "tombstone":
+			a.Tombstone = true
 		case "batch":
 			a.Batch = int(l.number("batch="+value, value, 1, maxRecords))
 		}
@@ -92,10 +100,16 @@ func (a *Produce) AppendText(dst []byte) []byte {
 	if a.Batch != 1 {
 		dst = appendOption(dst, "batch", a.Batch)
 	}
+	if a.Key != 0 {
+		dst = appendOption(dst, "key", a.Key)
+	}
+	if a.Tombstone {
+		dst = append(dst, " tombstone"...)
+	}
 	return dst
 }
 
-// Simpler is fewer records, and one record a batch.
+// Simpler returns the step with fewer records, with one record per batch, and with default keys and values.
 func (a *Produce) Simpler() []Act {
 	var list []Act
 	for _, n := range halves(a.Count) {
@@ -106,6 +120,11 @@ func (a *Produce) Simpler() []Act {
 	if a.Batch > 1 {
 		b := *a
 		b.Batch = 1
+		list = append(list, &b)
+	}
+	if a.Key != 0 || a.Tombstone {
+		b := *a
+		b.Key, b.Tombstone = 0, false
 		list = append(list, &b)
 	}
 	return list

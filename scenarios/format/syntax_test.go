@@ -109,7 +109,7 @@ func TestMalformedSteps(t *testing.T) {
 		{"produce p A/t-0@a0 1", `"A/t-0@a0": expected a partition, not a replica; accepted: a partition without @`},
 		{"produce p A/t-0 0", `"0": invalid number; accepted: an integer from 1 to 1000000`},
 		{"produce p A/t-0 1 acks=2", `"acks=2": invalid acks value; accepted: acks=0, acks=1, acks=all`},
-		{"produce p A/t-0 1 now", `"now": unknown option for produce; accepted: acks=0|1|all, pid=N, batch=N`},
+		{"produce p A/t-0 1 now", `"now": unknown option for produce; accepted: acks=0|1|all, pid=N, batch=N, key=N, tombstone`},
 		{"produce q A/t-0 1 pid=3", `"pid=3": a plain producer has no producer id`},
 		{"consume r B/t-0 reset=first", `"reset=first": unknown reset policy; accepted: reset=earliest, reset=latest, reset=none`},
 		{"commit p", `"p": a producer client cannot commit; accepted: tx`},

@@ -81,7 +81,7 @@ var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest:
 func (r *Execution) produce(step int, a *format.Produce) done {
 	c, p := r.partition(a.To)
 	r.World.Inject(r.Node[a.Client], &wire.ProduceCommand{Cluster: c, Partition: p, Count: int32(a.Count),
-		Batch: int32(a.Batch), Acks: a.Acks, ProducerID: a.PID})
+		Batch: int32(a.Batch), Acks: a.Acks, ProducerID: a.PID, Key: uint32(a.Key), Tombstone: a.Tombstone})
 	return r.asked(step, r.Node[a.Client], (a.Count+a.Batch-1)/a.Batch)
 }
 
