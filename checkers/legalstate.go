@@ -33,6 +33,12 @@ import (
 // budget, as for durability.
 type legalState struct {
 	entries []*entryHistory // by entry number
+	deleted []replicaOf     // replicas of a deleted topic that their brokers still run
+}
+
+type replicaOf struct {
+	node      id.Node
+	partition id.Partition
 }
 
 // entryHistory is what may be read of one entry, and by whom it was written.
@@ -86,7 +92,7 @@ func (*legalState) Properties() []ID { return []ID{LegalState} }
 func (*legalState) Kinds() []event.Kind {
 	return []event.Kind{event.StateStored, event.StateCommitted, event.StateReadCalled, event.StateReadReturned,
 		event.StateWriteReturned, event.PositionStored, event.PositionCommitted, event.EntryRemoved, event.MirrorRemoved,
-		event.TopicRemoved, event.Crashed}
+		event.TopicRemoved, event.ReplicaRemoved, event.Crashed}
 }
 
 // Finish has nothing left to judge.
@@ -95,7 +101,11 @@ func (*legalState) Finish(*Ledger, *Reporter) {}
 // Observe judges e.
 func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
+	case event.ReplicaRemoved:
+		c.deleted = slices.DeleteFunc(c.deleted, func(x replicaOf) bool { return x == replicaOf{e.Node, e.Partition} })
+		return
 	case event.Crashed:
+		c.deleted = slices.DeleteFunc(c.deleted, func(x replicaOf) bool { return x.node == e.Node })
 		for _, h := range c.entries {
 			h.reads = slices.DeleteFunc(h.reads, func(p pendingRead) bool { return p.node == e.Node })
 		}
@@ -132,7 +142,9 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.PositionCommitted:
 		h.commitPosition(l, pt, cl, e, r)
 	case event.StateReadCalled:
-		h.call(e)
+		if !slices.Contains(c.deleted, replicaOf{e.Node, e.Partition}) { // otherwise it reads the deleted topic's entry
+			h.call(e)
+		}
 	case event.StateReadReturned:
 		h.answer(l, pt, cl, e, r)
 	case event.StateWriteReturned:
@@ -163,6 +175,13 @@ func (c *legalState) void(l *Ledger, e *event.Event) {
 		return
 	}
 	for _, pt := range l.Parts {
+		if e.Kind == event.TopicRemoved && pt.ID.Topic == e.Partition.Topic {
+			for n, s := range pt.Replicas {
+				if s != nil && (s.Role == Leading || s.Role == Following) && l.Cluster(id.Node(n)) == cl {
+					c.deleted = append(c.deleted, replicaOf{id.Node(n), pt.ID})
+				}
+			}
+		}
 		for _, x := range pt.In[cl].Mirrors {
 			if e.Kind == event.MirrorRemoved && x.Mirror == e.Mirror || e.Kind == event.TopicRemoved && pt.ID.Topic == e.Partition.Topic {
 				h := c.entry(x.Number)
@@ -346,7 +365,7 @@ func (h *entryHistory) answerWrite(l *Ledger, pt *ledger.Part, c id.Cluster, e *
 
 // Clone copies the entries.
 func (c *legalState) Clone() Checker {
-	d := &legalState{entries: make([]*entryHistory, len(c.entries))}
+	d := &legalState{entries: make([]*entryHistory, len(c.entries)), deleted: slices.Clone(c.deleted)}
 	for i, h := range c.entries {
 		u := *h
 		u.stored, u.positions, u.reads = slices.Clone(h.stored), slices.Clone(h.positions), slices.Clone(h.reads)
@@ -361,6 +380,9 @@ func (c *legalState) Clone() Checker {
 
 // AppendState appends what may still be read and what may no longer be written.
 func (c *legalState) AppendState(dst []byte) []byte {
+	for _, x := range c.deleted {
+		dst = ledger.Words(dst, uint64(x.node), uint64(x.partition.Word()))
+	}
 	for _, h := range c.entries {
 		dst = ledger.Words(dst, uint64(h.highest), uint64(len(h.stored)), uint64(len(h.positions)), uint64(len(h.reads)),
 			id.Bit64(h.removed)|id.Bit64(h.forgot)<<1|id.Bit64(h.void)<<2, uint64(len(h.written)))

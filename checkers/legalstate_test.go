@@ -139,3 +139,19 @@ func TestLegalStateKnowsTheLastCommits(t *testing.T) {
 		t.Errorf("%d states of five histories, of which two have the same four commits last", len(seen))
 	}
 }
+
+func TestReadsAreJudgedOnceTheDeletedReplicaIsRemoved(t *testing.T) {
+	for removed, want := range map[bool]Status{false: Holds, true: Violated} {
+		b := stopped()
+		b.removes(bLog)
+		b.register(clusterB, event.PartitionCreated, id.SetOf(b0, b1))
+		if removed {
+			b.on(event.ReplicaRemoved, b0, event.Event{})
+		}
+		b.version[clusterB] += 7 // a state epoch that the new topic never had
+		b.read(b0)
+		if v := verdictOf(t, judge(t, b.events), LegalState.String()); v.Status != want {
+			t.Errorf("replica removed %v: %v %v, want %v", removed, v.Status, v.Violations, want)
+		}
+	}
+}
