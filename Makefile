@@ -36,7 +36,7 @@ dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dis
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
 run: ## run one failover and failback, then 500 random scenarios with faults
-	go run ./cmd/mirrorsim run
+	go run ./cmd/mirrorsim run --strict
 	go run ./cmd/mirrorsim sweep --count 500 --faults light --protocol hardened
 
 sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned

@@ -20,7 +20,8 @@ type Catch struct {
 // catch is one that waits.
 type catch struct {
 	Catch
-	left uint32 // how many messages must still come; 0: every one is caught
+	left uint32       // how many messages must still come; 0: every one is caught
+	then func(*World) // see WhenCaught; may be nil
 }
 
 func (c *Catch) same(d *Catch) bool {
@@ -36,7 +37,10 @@ func (c *catch) print(h *lanes) {
 }
 
 // Catch has c wait. A message counts when it is sent on a link that is up to a node that is up.
-func (w *World) Catch(c Catch) { w.catches = append(w.catches, catch{c, c.Nth}) }
+func (w *World) Catch(c Catch) { w.catches = append(w.catches, catch{Catch: c, left: c.Nth}) }
+
+// WhenCaught calls then for each message caught by the Catch that was just added. then must not change the world.
+func (w *World) WhenCaught(then func(*World)) { w.catches[len(w.catches)-1].then = then }
 
 // Release ends one Catch that is the same as c; if none waits any more nothing changes.
 func (w *World) Release(c Catch) {
@@ -74,6 +78,9 @@ func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, twice id.
 			twice = c.By
 		}
 		w.report(from, event.Event{Kind: event.Caught, Peer: to, To: uint8(c.API), Cause: uint8(c.Effect), Offset: int64(c.By)})
+		if c.then != nil {
+			c.then(w)
+		}
 		if c.left == 1 {
 			w.catches = slices.Delete(w.catches, i, i+1)
 		} else {

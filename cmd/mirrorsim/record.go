@@ -38,7 +38,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if err := runner.Runnable(rec.Scenario, d.Config); err != nil {
 		return err
 	}
-	x := &source{scenario: rec.Scenario, name: f.replayFrom, design: d, options: runner.Options{Protocol: d.Config, CrossCheck: true},
+	x := &source{scenario: rec.Scenario, name: f.replayFrom, design: d, options: runner.Options{Protocol: d.Config, CrossCheck: true, Strict: f.strict},
 		text: src, command: "mirrorsim run --replay " + runnable(f.replayFrom)}
 	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
 		x.command += " " + d.Flags()
@@ -78,6 +78,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	} else {
 		f.printResult(out, x, played.Result, replayText(played), pictures)
 	}
+	x.warn(diag, played.Result)
 	if played.Differs == nil || f.verbose { // after a difference, most of the schedule is unused
 		x.warnUnusedChoices(diag, played.Result)
 	}

@@ -18,6 +18,7 @@ type runFlags struct {
 	what       runSource
 	quiet      bool
 	verbose    bool
+	strict     bool
 	print      bool
 	recordTo   string
 	replayFrom string
@@ -43,7 +44,7 @@ but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep.
 		Example: `  mirrorsim run
   mirrorsim run abort-that-failed --protocol aligned --report run.html
   mirrorsim run F4 --protocol start-stop --set marker=none
-  mirrorsim run mine.scn --seed 7 --verbose
+  mirrorsim run mine.scn --strict --seed 7 --verbose
   mirrorsim run --seed 7 --faults light
   mirrorsim run F4 --seed 7 --record f4.rec
   mirrorsim run --replay f4.rec`,
@@ -64,6 +65,7 @@ but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep.
 		},
 	}
 	f.what.add(c, faultsGenerated)
+	addStrict(c, &f.strict)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every event, property and lost record (with --quiet, no trace)")
 	c.Flags().BoolVar(&f.print, "print", false, "print the scenario instead of running it")
@@ -76,18 +78,24 @@ but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep.
 	return c
 }
 
+func addStrict(c *cobra.Command, strict *bool) {
+	c.Flags().BoolVar(strict, "strict", false, "exit 4 on a warning, such as a fault that never fired or a refused request")
+}
+
 // fit refuses what does nothing in a run that is only printed, or in one that repeats a recording.
 func (f *runFlags) fit(c *cobra.Command, args []string) error {
 	switch {
 	case f.print && f.what.generated:
 		return only(c, "print", "the scenario is not run", "seed", "faults", "json")
+	case f.strict && f.what.generated:
+		return together("strict", "generated faults and requests often have no effect", "with a SCENARIO")
 	case f.print:
 		return only(c, "print", "the scenario is not run", "json")
 	case f.replayFrom != "" && len(args) > 0:
 		return &format.InputError{Word: args[0], Message: args[0] + ": --replay takes the scenario from the recording", Want: []string{"no SCENARIO"}}
 	case f.replayFrom != "":
 		err := only(c, "replay", "the recording fixes the scenario and the schedule",
-			"protocol", "set", "history", "report", "pictures", "quiet", "verbose", "json")
+			"protocol", "set", "history", "report", "pictures", "quiet", "verbose", "strict", "json")
 		return cmp.Or(err, directory("pictures", f.pictureDir))
 	}
 	return directory("pictures", f.pictureDir)
@@ -116,6 +124,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	defer h.drop()
 	x.options.Stop = func() bool { return ctx.Err() != nil }
+	x.options.Strict = f.strict
 	f.head(out, x)
 	r, err := f.make(x)
 	switch {
@@ -141,6 +150,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	} else {
 		f.printResult(out, x, r, "", pictures)
 	}
+	x.warn(diag, r)
 	x.warnUnusedChoices(diag, r)
 	if code := r.ExitStatus(); code != 0 {
 		return status(code)

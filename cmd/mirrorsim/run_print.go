@@ -111,6 +111,15 @@ func (x *source) failureHint() string {
 	return hint
 }
 
+// warn prints the warnings of a run that did not fail. It leaves choose lines to warnUnusedChoices, which knows their line numbers.
+func (x *source) warn(diag io.Writer, r *runner.Result) {
+	for _, w := range r.Warnings {
+		if w.Kind != runner.ChoiceUnused && !r.Violated() {
+			fmt.Fprintln(diag, w.In(x.name))
+		}
+	}
+}
+
 // warnUnusedChoices warns about the choose lines that had no effect on the run.
 func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 	applied := map[choice.Deviation]bool{}

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/scenarios/report/webpage"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/sim/choice"
 )
 
 // writeReport writes the page of --report, if one is asked for, by repeating the finished run r.
@@ -15,8 +16,14 @@ func (f *runFlags) writeReport(x *source, r *runner.Result, diag io.Writer) erro
 		return nil
 	}
 	var page strings.Builder
-	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Stop: x.options.Stop}
-	again, err := webpage.Run(&page, runner.Baked(x.scenario, x.design, r), o, x.command)
+	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Strict: r.Strict, Stop: x.options.Stop}
+	s := runner.Baked(x.scenario, x.design, r)
+	if x.seed != nil || f.replayFrom != "" { // the warnings depend on whether the schedule is the file's own
+		o.Choices = choice.Replay(s.Schedule, new(int))
+	} else {
+		s.Schedule = x.scenario.Schedule
+	}
+	again, err := webpage.Run(&page, s, o, x.command)
 	switch {
 	case err != nil:
 		return err

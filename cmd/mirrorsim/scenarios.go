@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -158,6 +159,7 @@ func runManyCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.what.add(c, faultsNamed)
+	addStrict(c, &f.strict)
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every violation, property and lost record")
 	return c
 }
@@ -190,6 +192,17 @@ type verified struct {
 	Runs         int            `json:"runs"`          // that were done
 	Problems     []verifyFailed `json:"problems"`      // runs that did not come out as their file says
 	StoppedEarly bool           `json:"stopped_early"` // it was interrupted: the last scenario is not verified to its end
+
+	Strict       bool            `json:"strict"`        // warnings make the verdict unknown
+	Caveats      []verifyCaveats `json:"caveats"`       // one per scenario
+	NotExercised []string        `json:"not_exercised"` // by any scenario
+	Undecided    int             `json:"undecided"`     // runs in which a check did not finish
+}
+
+// verifyCaveats covers the runs of one scenario, except those under its wrong lines.
+type verifyCaveats struct {
+	Scenario string `json:"scenario"`
+	runner.Caveats
 }
 
 // verifyFailed is one run of a verification that did not come out as its file says.
@@ -203,13 +216,15 @@ type verifyFailed struct {
 func verifyCommand(asJSON *bool) *cobra.Command {
 	var design designFlags
 	var seeds int
+	var strict bool
 	c := &cobra.Command{
 		Use:   "verify [SCENARIO...]",
 		Short: "Check everything that a scenario file claims",
 		Long: "Verify scenarios, by default all built-in test cases. Properties and expectations must hold on the default\n" +
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n\n" +
-			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 interrupted.",
+			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
+		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20",
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := retainedCount("seeds", seeds); err != nil {
 				return err
@@ -220,17 +235,18 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				}
 			}
 			return interruptible(c, func(ctx context.Context, out, _ io.Writer) error {
-				return verify(ctx, out, args, &design, seeds, *asJSON)
+				return verify(ctx, out, args, &design, seeds, strict, *asJSON)
 			})
 		},
 	}
 	design.add(c, ofScenario)
+	addStrict(c, &strict)
 	c.Flags().IntVar(&seeds, "seeds", 0, "number of random schedules to run besides the default one")
 	return c
 }
 
-func verify(ctx context.Context, out io.Writer, names []string, design *designFlags, seeds int, asJSON bool) error {
-	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}}
+func verify(ctx context.Context, out io.Writer, names []string, design *designFlags, seeds int, strict, asJSON bool) error {
+	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: strict}
 	for _, name := range names {
 		if err := rep.verify(ctx, out, name, design, seeds, asJSON); err != nil {
 			return err
@@ -240,11 +256,20 @@ func verify(ctx context.Context, out io.Writer, names []string, design *designFl
 		}
 		rep.Scenarios++
 	}
+	warnings := 0
+	rep.NotExercised = append([]string{}, rep.Caveats[0].NotExercised...)
+	for _, c := range rep.Caveats {
+		warnings += len(c.Warnings)
+		rep.NotExercised = slices.DeleteFunc(rep.NotExercised, func(id string) bool { return !slices.Contains(c.NotExercised, id) })
+	}
+	if !asJSON && len(rep.NotExercised) > 0 {
+		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
+	}
 	code := 0
 	switch {
 	case len(rep.Problems) > 0:
 		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly:
+	case rep.StoppedEarly || rep.Undecided > 0 || strict && warnings > 0:
 		rep.Verdict, code = "unknown", exitUnknown
 	}
 	switch {
@@ -252,6 +277,8 @@ func verify(ctx context.Context, out io.Writer, names []string, design *designFl
 		printJSON(out, rep)
 	case rep.StoppedEarly:
 		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(len(names), "scenario", "scenarios"))
+	case code == exitUnknown:
+		fmt.Fprintf(out, "UNKNOWN: %s, %s\n", checkers.Several(warnings, "warning", "warnings"), checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
 	}
 	if code != 0 {
 		return status(code)
@@ -273,9 +300,15 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 	if err != nil {
 		return err
 	}
-	failed := 0
+	failed, caveats := 0, verifyCaveats{Scenario: name}
 	for _, x := range checks {
 		rep.Runs++
+		if x.Wrong == "" {
+			caveats.Add(x.Result, x.Seed)
+			if x.Result.Unknown() {
+				rep.Undecided++
+			}
+		}
 		if x.Problem == "" {
 			continue
 		}
@@ -285,8 +318,16 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 			fmt.Fprintf(out, "%s: %s\n  reproduce: %s\n", strings.TrimSpace(name+" "+x.Wrong), x.Problem, x.Command)
 		}
 	}
-	if !asJSON {
-		fmt.Fprintf(out, "%-18s %s, %d failed\n", name, checkers.Several(len(checks), "run", "runs"), failed)
+	rep.Caveats = append(rep.Caveats, caveats)
+	if asJSON {
+		return nil
+	}
+	for _, w := range caveats.Warnings {
+		fmt.Fprintln(out, w.In(name))
+	}
+	fmt.Fprintf(out, "%-18s %s, %d failed\n", name, checkers.Several(len(checks), "run", "runs"), failed)
+	for _, line := range (&runner.Caveats{Excused: caveats.Excused}).PropertyLines() {
+		fmt.Fprintln(out, " ", line)
 	}
 	return nil
 }

@@ -56,6 +56,27 @@ func (h Heading) String() string { return headings[h] }
 // Doc says what stands under the heading: records, where nothing else is said.
 func (h Heading) Doc() string { return headingDocs[h] }
 
+// Cluster says on which cluster the category is counted, and from when.
+func (h Heading) Cluster() string {
+	switch h {
+	case Lost, TakenAfter:
+		return "the old source, after a failover"
+	case Discarded:
+		return "the old source, after a failback"
+	case CutByStop, Duplicates:
+		return "the destination, after a failover"
+	case TurnedRound:
+		return "the destination, after a transaction and a failover"
+	case Trimmed, CopiedAgain, Followed:
+		return "the mirror, which at failback is the old source"
+	case Unexplained:
+		return "the mirror, or the old source after a failover"
+	case Hanging:
+		return "any cluster, after a transaction"
+	}
+	return "any cluster"
+}
+
 // Headings are all headings, in the order of the loss report.
 func Headings() (list []Heading) {
 	for h := range headings {

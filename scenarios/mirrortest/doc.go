@@ -1,7 +1,7 @@
 // Package mirrortest runs mirroring scenarios from go test.
 //
 //	func TestFailback(t *testing.T) {
-//		mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Seeds(100))
+//		mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(100))
 //	}
 //
 // A failure prints the violation, a minimized scenario and the commands that reproduce it. A seed selects the same run

@@ -28,12 +28,12 @@ func ExampleRun() {
 }
 
 func ExampleRunFile() {
-	fmt.Println(mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Seeds(5)).Verdict())
+	fmt.Println(mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(5)).Verdict())
 	// Output: holds
 }
 
 func ExampleRunNamed() {
-	fmt.Println(mirrortest.RunNamed(t, "F1").Verdict())
+	fmt.Println(mirrortest.RunNamed(t, "F1", mirrortest.Strict()).Verdict())
 	// Output: holds
 }
 

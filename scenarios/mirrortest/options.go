@@ -24,6 +24,7 @@ type config struct {
 	invariants []runner.Invariant
 	rules      *protocol.Rules
 	want       string
+	strict     bool
 	err        error // an invalid option
 }
 
@@ -64,6 +65,11 @@ func Rules(rules protocol.Rules) Option {
 	return func(c *config) { c.rules = &rules }
 }
 
+// Strict fails a test whose scenario has a [runner.Warning], such as a fault that never fires, or leaves a property undecided.
+// With [Seeds], a fault or expectation must be effective in at least one run, and no run may have an unexpected refusal.
+// It is for written scenarios: [Sweep] and [Fuzz] reject it.
+func Strict() Option { return func(c *config) { c.strict = true } }
+
 // WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does.
 func WantViolation(property string) Option {
 	return func(c *config) {
@@ -88,6 +94,9 @@ func configure(t TB, options []Option) *config {
 // design returns the protocol under which s runs. s is nil for generated scenarios.
 func (c *config) design(t TB, s *format.Scenario) *runner.Design {
 	t.Helper()
+	if s == nil && c.strict {
+		t.Fatalf("mirrortest: Strict is for written scenarios; generated faults and requests often have no effect")
+	}
 	d, err := runner.Choose(s, c.revision, c.sets)
 	must(t, err)
 	d.Config.Rules = c.rules

@@ -71,7 +71,7 @@ func Sweep(t TB, level faults.Level, options ...Option) {
 	c := configure(t, options)
 	c.count = cmp.Or(c.count, defaultSweepSeeds)
 	d := c.design(t, nil)
-	c.eachSeed(t, func(seed uint64) *trial {
+	c.eachSeed(t, "", &runner.Caveats{}, func(seed uint64) *trial {
 		x := c.trial(generate.Generate(seed, level), d)
 		x.options, x.command = x.options.WithLevel(seed, level), sweep.ReproduceSeed(d, seed, level)
 		return x
@@ -95,7 +95,7 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 	}
 	result, found := c.check(t, under(nil))
 	if !found {
-		c.eachSeed(t, func(seed uint64) *trial { return under(&seed) })
+		c.eachSeed(t, cmp.Or(name, s.Name), result.Caveats(), func(seed uint64) *trial { return under(&seed) })
 	}
 	return result
 }
@@ -110,25 +110,36 @@ type trial struct {
 
 func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
 	// porcupine's goroutines would make every input look like new coverage to the fuzzer.
-	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: !fuzzing()}
+	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: !fuzzing(), Strict: c.strict}
 	return &trial{scenario: s, design: d, options: o}
 }
 
-// eachSeed checks the trial of each seed until one fails or shows the wanted violation.
-func (c *config) eachSeed(t TB, trialOf func(seed uint64) *trial) {
+// eachSeed checks the trial of each seed until one fails or shows the wanted violation. If none does, it reports the caveats.
+func (c *config) eachSeed(t TB, name string, caveats *runner.Caveats, trialOf func(seed uint64) *trial) {
 	t.Helper()
 	for seed := c.first; seed < c.first+uint64(c.count); seed++ {
 		found := false
 		subtest(t, fmt.Sprint("seed=", seed), func(t TB) {
 			t.Helper()
-			_, found = c.check(t, trialOf(seed))
+			var result *runner.Result
+			result, found = c.check(t, trialOf(seed))
+			caveats.Add(result, &seed)
 		})
 		if found {
 			return
 		}
 	}
+	for _, line := range caveats.PropertyLines() {
+		t.Logf("%s", line)
+	}
+	for _, w := range caveats.Warnings {
+		t.Logf("%s", w.In(name))
+	}
 	if c.want != "" {
 		t.Fatalf("no run violated %s", c.want)
+	}
+	if n := len(caveats.Warnings); c.strict && n > 0 {
+		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
 	}
 }
 
@@ -165,6 +176,9 @@ func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 		if v.Status == checkers.Unknown {
 			t.Logf("%s could not be decided", v.Property)
 		}
+	}
+	if c.strict && c.want == "" && runner.AnyIs(result.Verdicts, checkers.Unknown) {
+		t.Fatalf("inconclusive: a property is undecided in strict mode")
 	}
 	return result, false
 }

@@ -234,3 +234,19 @@ func TestManualListsTestedCode(t *testing.T) {
 		}
 	}
 }
+
+func TestStrict(t *testing.T) {
+	const text = "scenario s\ncluster A brokers=2\nfault pause a1 for 1h\n"
+	lenient := &recorder{TB: t}
+	RunText(lenient, text, Seeds(2))
+	strict := failureOf(t, func(r *recorder) { RunText(r, text, Seeds(2), Strict()) })
+	for _, log := range []string{lenient.log.String(), strict} {
+		if strings.Count(log, "s:3: warning") != 1 || !strings.Contains(log, "Not exercised: ") {
+			t.Errorf("want one warning and the unexercised properties:\n%s", log)
+		}
+	}
+	RunText(t, text+"live\n", Seeds(2), Strict())
+	if log := failureOf(t, func(r *recorder) { Sweep(r, faults.Light, Strict()) }); !strings.Contains(log, "written scenarios") {
+		t.Error(log)
+	}
+}

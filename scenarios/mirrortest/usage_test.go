@@ -17,11 +17,11 @@ import (
 )
 
 func TestFailback(t *testing.T) {
-	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Seeds(20))
+	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(20))
 }
 
 func TestBuiltInFailback(t *testing.T) {
-	mirrortest.RunNamed(t, "F1", mirrortest.Seeds(20))
+	mirrortest.RunNamed(t, "F1", mirrortest.Strict(), mirrortest.Seeds(20))
 }
 
 func TestHardenedIsSafe(t *testing.T) {

@@ -20,6 +20,7 @@ type outcome struct {
 	fallback        *snapshot   // shown if no property is violated
 	failures        []runner.Failure
 	refused         []runner.Refusal
+	warnings        int
 	accepted        []string
 	notes           []string
 	pictures        []string
@@ -79,6 +80,11 @@ func (s *screen) write() {
 	} else if len(violated) == 0 {
 		for _, line := range lossLines(s.ledger) {
 			s.say(line)
+		}
+	}
+	if len(violated)+len(s.failures) == 0 {
+		for _, line := range s.caveats().PropertyLines() {
+			s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
 		}
 	}
 	s.say(s.verdictLine())
@@ -210,17 +216,23 @@ func (s *screen) writeTables() {
 	s.blank()
 }
 
+func (o *outcome) caveats() *runner.Caveats { return (&runner.Result{Verdicts: o.verdicts}).Caveats() }
+
 func (o *outcome) verdictLine() string {
 	count := map[checkers.Status]int{}
 	for _, v := range o.verdicts {
 		count[v.Status]++
 	}
+	count[checkers.NotExercised] = len(o.caveats().NotExercised)
 	parts := []string{checkers.Several(count[checkers.Holds], "property holds", "properties hold")}
 	for status, label := range [...]string{checkers.Violated: "violated", checkers.NotPromised: "outside the fault model",
 		checkers.NotExercised: "not exercised", checkers.Unknown: "undecided"} {
 		if n := count[checkers.Status(status)]; n > 0 && label != "" {
 			parts = append(parts, fmt.Sprint(n, " ", label))
 		}
+	}
+	if o.warnings > 0 {
+		parts = append(parts, checkers.Several(o.warnings, "warning", "warnings"))
 	}
 	verdict := o.verdict
 	if count[checkers.Violated] == 0 && len(o.failures) > 0 {

@@ -47,6 +47,12 @@ func (s *Summary) noticeUnmet(r *runner.Execution) {
 func (s *Summary) Text(r *runner.Result) string {
 	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, failures: r.Failures, refused: r.Refused,
 		accepted: r.Accepted, pictures: s.Pictures, totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
+	if !r.Violated() {
+		o.warnings = len(r.Warnings)
+	}
+	if r.Strict && o.warnings > 0 {
+		o.notes = append(o.notes, "UNKNOWN the run has warnings, so strict mode does not count it as a pass")
+	}
 	if r.Unpromised {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
 	}

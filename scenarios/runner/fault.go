@@ -14,11 +14,11 @@ import (
 
 // fault has a fault fall now, or arms it at a point. One that lasts is ended after its time, whatever the steps do.
 func (r *Execution) fault(plan faults.Planned) done {
+	then := r.tracked(plan.Fault)
 	if plan.When.Point == point.None {
-		r.fall(plan.Fault)
+		then(r.World)
 		return atOnce
 	}
-	then := func(w *sim.World) { runOf(w).fall(plan.Fault) }
 	switch on := plan.When.On; {
 	case on == faults.Target{}:
 		r.World.Arm(plan.When.Point, id.None, plan.When.Nth, then)
@@ -33,10 +33,10 @@ func (r *Execution) fault(plan faults.Planned) done {
 	return atOnce
 }
 
-func (r *Execution) fall(f faults.Fault) {
+// fall injects f now, and reports whether it had a target.
+func (r *Execution) fall(f faults.Fault) bool {
 	if f.Kind.OfAdmin() {
-		r.adminActs(f)
-		return
+		return r.adminActs(f)
 	}
 	at, tp := r.resolve(f), f.TP
 	if f.Kind == faults.Corrupt {
@@ -46,7 +46,7 @@ func (r *Execution) fall(f faults.Fault) {
 		_, at[0].Partition = r.partition(x)
 	}
 	if len(at) == 0 || f.Spare && !r.Ledger().Spared(at[0].Node) {
-		return
+		return false
 	}
 	r.fell(f.Kind, at...)
 	if err := f.Apply(r.World, at...); err != nil {
@@ -59,6 +59,7 @@ func (r *Execution) fall(f faults.Fault) {
 			}
 		})
 	}
+	return true
 }
 
 // fell notes that a fault falls upon nodes that are up. What shows in the history when it takes effect is counted then.
@@ -80,15 +81,16 @@ func (r *Execution) fell(k faults.Kind, at ...faults.Resolved) {
 	}
 }
 
-// adminActs has a cluster's admin, if it is up, send the request that the fault is. No step waits for the answer.
-func (r *Execution) adminActs(f faults.Fault) {
+// adminActs sends the fault's request from the cluster's admin, and reports whether it could. No step waits for the response.
+func (r *Execution) adminActs(f faults.Fault) bool {
 	c, request, results := r.adminFault(f)
 	if request == nil || r.World.Node(r.admin[c]) == nil {
-		return
+		return false
 	}
 	r.fell(f.Kind, faults.Resolved{Node: r.admin[c], Peer: id.None})
 	r.watchToChange().ask(nil, 0, r.admin[c], results) // a fault is no step that could be refused
 	r.World.Inject(r.admin[c], &wire.AdminCommand{Request: request})
+	return true
 }
 
 // adminFault is the request of a fault that an admin brings about, and how many results it has; nil where there is none to

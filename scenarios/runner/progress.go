@@ -26,6 +26,7 @@ type Execution struct {
 	turns   uint            // of waits, for Options.Stop
 	created map[topicOn]int // create-topics steps so far
 	Result  *Result
+	review  *review // nil: no warnings are collected
 
 	FaultsEnd bool // faults that have not fallen yet never do
 }
@@ -63,7 +64,7 @@ const stepLimit = 10 * id.Minute
 const settleLimit = 2 * id.Minute
 
 func newRun(w *wiring, o Options) *Execution {
-	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, Result: &Result{Names: &w.Names, Unpromised: o.Unpromised}}
+	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Strict: o.Strict}}
 }
 
 // runOf is the run that goes on in w.
@@ -75,7 +76,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := new(Execution)
 	*f = *r
 	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
-	f.Options.BeforeStep = nil
+	f.Options.BeforeStep, f.review = nil, nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.Due = slices.Clone(r.Due)

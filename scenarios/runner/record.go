@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/sim/choice"
 )
 
 // Recording is a run that can be repeated event by event, also by a later version of this program: docs/file-formats.md
@@ -66,12 +67,14 @@ type Replay struct {
 // The error is that of Run.
 func (r *Recording) Replay(o Options) (*Replay, error) {
 	t := &tracer{want: r.Hashes}
-	o.Choices = nil
+	unused := 0
+	o.Choices = choice.Replay(r.Scenario.Schedule, &unused) // stands for the recorded seed, so the choose lines get no warnings
 	o.Listen = both(t.compare, o.Listen)
 	result, err := Run(r.Scenario, o)
 	if err != nil {
 		return nil, err
 	}
+	result.Unused = unused
 	return &Replay{result, max(0, r.Made-len(r.Scenario.Schedule)), result.Unused, t.differs(result)}, nil
 }
 
@@ -192,13 +195,10 @@ func ParseRecording(file string, src []byte) (*Recording, error) {
 	if p.err != nil {
 		return nil, p.err
 	}
-	s, err := format.Parse(file, []byte(strings.Join(p.lines[top:events], "\n")))
-	if syntax, ok := err.(*format.SyntaxError); ok {
-		syntax.Line += top // the head stands above
-		for _, m := range syntax.More {
-			m.Line += top
-		}
-		return nil, syntax
+	p.lines[top-1] = "" // blank out the header, so that line numbers are those of the file
+	s, err := format.Parse(file, []byte(strings.Join(p.lines[:events], "\n")))
+	if err != nil {
+		return nil, err
 	}
 	r.Scenario = s
 	r.Hashes = p.hashes(events)

@@ -14,7 +14,7 @@ type Refusal struct {
 	Step int       // as expect error counts them, from 1: a repeat is one
 	Line int       // of the scenario
 	Text string    // the line
-	Code wire.Code // the first error of the step
+	Code wire.Code // the first unexpected error of the step
 }
 
 // refusals are those of the run so far, in the order of the file: of a step that is repeated, once.
@@ -22,8 +22,8 @@ func (r *Execution) refusals() []Refusal {
 	var list []Refusal
 	for _, c := range r.watch().clients {
 		for _, s := range c.steps {
-			if s.of != nil && s.code != wire.OK && !r.expectsError(s.step) {
-				list = append(list, Refusal{s.step, s.of.Line, string(s.of.Do.AppendText(nil)), s.code})
+			if code := r.unexpectedError(&s); code != wire.OK {
+				list = append(list, Refusal{s.step, s.of.Line, string(s.of.Do.AppendText(nil)), code})
 			}
 		}
 	}
@@ -31,11 +31,27 @@ func (r *Execution) refusals() []Refusal {
 	return slices.CompactFunc(list, func(a, b Refusal) bool { return a.Step == b.Step && a.Line == b.Line && a.Text == b.Text })
 }
 
-// expectsError tells whether an expectation of the scenario speaks of a step's result.
-func (r *Execution) expectsError(step int) bool {
+// unexpectedError returns the first error of a step that no expectation covers, or OK.
+func (r *Execution) unexpectedError(s *stepWork) wire.Code {
+	if s.of == nil || s.code == wire.OK || r.expectsError(s.step, "") {
+		return wire.OK
+	}
+	if len(format.TopicsIn(s.of.Do)) == 0 {
+		return s.code
+	}
+	for _, t := range s.topics {
+		if t.Code != wire.OK && !r.expectsError(s.step, r.bareName(t.Topic)) {
+			return t.Code
+		}
+	}
+	return wire.OK
+}
+
+// expectsError reports whether an expectation covers a step's result for one topic, or with "" for all.
+func (r *Execution) expectsError(step int, topic string) bool {
 	return slices.ContainsFunc(r.Scenario.Expect, func(e format.Expect) bool {
 		x, ok := e.Do.(format.ErrorIs)
-		return ok && x.Step == step
+		return ok && x.Step == step && x.Topic == topic
 	})
 }
 

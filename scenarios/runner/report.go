@@ -38,6 +38,10 @@ type Report struct {
 	StoppedEarly bool              `json:"stopped_early"`       // it was interrupted: nothing of it is judged
 	Pictures     []string          `json:"pictures,omitempty"`  // files: pages that show the violations of cross-check, in their order
 	Replay       *ReportReplay     `json:"replay,omitempty"`    // of a recording: how it compares
+
+	Strict       bool      `json:"strict"`        // warnings make the verdict unknown
+	Warnings     []Warning `json:"warnings"`      // statements that did not test what they seem to
+	NotExercised []string  `json:"not_exercised"` // includes the liveness properties of a run without a liveness phase
 }
 
 // ReportReplay says how a replay compares with its recording.
@@ -120,9 +124,9 @@ func (r *Result) Verdict() string {
 	return checkers.Holds.String()
 }
 
-// Unknown reports whether any property was left undecided.
+// Unknown reports whether any property was left undecided, or a strict run has warnings.
 func (r *Result) Unknown() bool {
-	return AnyIs(r.Verdicts, checkers.Unknown)
+	return AnyIs(r.Verdicts, checkers.Unknown) || r.Strict && len(r.Warnings) > 0
 }
 
 // AnyIs tells whether one of the verdicts is of that status.
@@ -150,7 +154,8 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		Properties: []ReportProperty{}, Violations: []ReportViolation{}, NotPromised: []ReportExcuse{},
 		Accepted: []string{}, Failures: []ReportFailure{}, Refused: []ReportRefusal{}, Assertion: r.Assertion,
 		Deliveries: r.Deliveries, Events: r.Events, Choices: r.Choices, Deviations: len(r.Deviations),
-		VirtualUs: int64(r.Virtual), Hash: fmt.Sprintf("%016x", r.Hash), Reproduce: Reproduce(name, d, seed), StoppedEarly: r.Stopped}
+		VirtualUs: int64(r.Virtual), Hash: fmt.Sprintf("%016x", r.Hash), Reproduce: Reproduce(name, d, seed), StoppedEarly: r.Stopped,
+		Strict: r.Strict, Warnings: []Warning{}, NotExercised: []string{}}
 	if rep.StoppedEarly {
 		return rep
 	}
@@ -159,10 +164,9 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		for _, x := range v.Violations {
 			rep.Violations = append(rep.Violations, ReportViolation{v.Property, x.Sentence, x.Events, r.problem(&v, &x).Group})
 		}
-		if v.Status == checkers.NotPromised {
-			rep.NotPromised = append(rep.NotPromised, ReportExcuse{v.Property, v.Why})
-		}
 	}
+	c := r.Caveats()
+	rep.Warnings, rep.NotPromised, rep.NotExercised = c.Warnings, c.Excused, c.NotExercised
 	rep.Accepted = append(rep.Accepted, r.Accepted...)
 	for _, f := range r.Failures {
 		rep.Failures = append(rep.Failures, ReportFailure{f.Line, f.Text, f.Got})

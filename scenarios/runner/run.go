@@ -39,6 +39,8 @@ type Options struct {
 	Stop func() bool
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
+	// Strict makes a run with warnings inconclusive, unless it fails. Without it, only a parsed scenario gets warnings.
+	Strict bool
 }
 
 // Result is what a run came to.
@@ -49,9 +51,11 @@ type Result struct {
 	Assertion  string    // of the model; "" if none fired
 	Hash       uint64
 	Deviations []choice.Deviation
-	Unused     int  // choose lines that did not apply
-	Stopped    bool // by Options.Stop: no verdict of the run counts
-	Unpromised bool // Options.Unpromised
+	Unused     int       // choose lines that did not apply
+	Stopped    bool      // by Options.Stop: no verdict of the run counts
+	Unpromised bool      // Options.Unpromised
+	Strict     bool      // Options.Strict
+	Warnings   []Warning // ordered by line; set by [Run] only
 
 	Deliveries, Events, Choices uint64
 	Virtual                     id.Duration
@@ -108,11 +112,13 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 	if err := r.Boot(); err != nil {
 		return nil, err
 	}
+	r.review = r.newReview()
 	r.steps()
 	if o.Story != nil {
 		o.Story.end(r)
 	}
 	r.Finish()
+	r.Result.Warnings = r.warnings()
 	return r.Result, nil
 }
 
@@ -195,12 +201,14 @@ func (r *Execution) Finish() {
 func (r *Execution) judge(list []*format.Expect) {
 	calm := len(r.World.Choices().Deviations()) == 0
 	for _, e := range list {
-		if e.Calm && !calm {
-			continue
+		skipped := e.Calm && !calm
+		if !skipped {
+			if err := e.Do.Check(view{r}); err != nil {
+				r.fail(e.Line, e.String(), err.Error())
+				continue
+			}
 		}
-		if err := e.Do.Check(view{r}); err != nil {
-			r.fail(e.Line, e.String(), err.Error())
-		}
+		r.reviewExpectation(e, skipped)
 	}
 }
 

@@ -22,7 +22,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), simulationVersion())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
-		Summary: r.counts() + ". " + r.violatedProperties(r.Failures)}
+		Summary: r.counts() + ". " + r.violatedProperties(r.Failures) + r.otherProperties()}
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}

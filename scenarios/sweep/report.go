@@ -60,8 +60,9 @@ type SweepProperty struct {
 	Verdict     string `json:"verdict"`      // holds, violated, not-promised, not-exercised or unknown
 	Occasions   uint64 `json:"occasions"`    // in all runs
 	Violations  uint64 `json:"violations"`   // in all runs
-	NotPromised int    `json:"not_promised"` // runs that were beyond its fault budget and violated it or had no occasion
+	NotPromised int    `json:"not_promised"` // runs in which a fault outside the fault model excused it
 
+	Exercised int     `json:"exercised,omitempty"` // runs with at least one check; absent if none, and in older reports
 	Seed      *uint64 `json:"seed,omitempty"`      // the lowest seed that violates it
 	Reproduce string  `json:"reproduce,omitempty"` // the command that runs that seed
 }
@@ -181,6 +182,9 @@ func (r *SweepReport) add(x *swept) {
 
 func (p *SweepProperty) add(v *checkers.Verdict) {
 	p.Occasions += v.Occasions
+	if v.Occasions > 0 {
+		p.Exercised++
+	}
 	switch v.Status {
 	case checkers.Violated:
 		p.Violations += v.Count

@@ -44,6 +44,7 @@ func sumBy[T any, K comparable](list, more []T, key func(T) K, sum func(a, b T) 
 
 func sumProperties(a, b SweepProperty) SweepProperty {
 	a.Occasions += b.Occasions
+	a.Exercised += b.Exercised
 	a.Violations += b.Violations
 	a.NotPromised += b.NotPromised
 	if b.Verdict == narrate.Status(checkers.Unknown) {

@@ -9,10 +9,14 @@ import (
 
 // writeTables writes the coverage tables of a verbose report.
 func (r *SweepReport) writeTables(b *strings.Builder) {
-	const property = "%-24v %-14v %12v %11v %25v\n"
-	fmt.Fprintf(b, property, "Property", "verdict", "checks", "violations", "runs outside fault model")
+	const property = "%-24v %-14v %12v %11v %15v %13v\n"
+	fmt.Fprintf(b, property, "Property", "verdict", "checks", "violations", "runs exercised", "runs excused")
 	for _, p := range r.Properties {
-		fmt.Fprintf(b, property, "  "+p.ID, p.Verdict, p.Occasions, p.Violations, p.NotPromised)
+		exercised := fmt.Sprint(p.Exercised)
+		if p.Exercised == 0 && p.Occasions > 0 {
+			exercised = "not recorded"
+		}
+		fmt.Fprintf(b, property, "  "+p.ID, p.Verdict, p.Occasions, p.Violations, exercised, p.NotPromised)
 	}
 	if len(r.Arms) > 0 {
 		const arm = "%-24v %9v %9v %14v %18v\n"

@@ -16,6 +16,7 @@ import (
 const (
 	failureLines = 28
 	shownReasons = 4
+	shownRarest  = 3
 )
 
 // Text returns the report for a terminal. Verbose adds every group of failures with its minimized scenario, and the coverage tables.
@@ -45,7 +46,7 @@ func (r *SweepReport) body(verbose bool) string {
 		r.writeTables(&b)
 	}
 	b.WriteString(r.violatedProperties(shown))
-	r.writeOtherProperties(&b)
+	b.WriteString(r.otherProperties())
 	if c := r.Canary; c != nil && c.Seed != nil {
 		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
 	}
@@ -208,22 +209,33 @@ func (r *SweepReport) protocolOf(seed uint64) runner.ReportProtocol {
 	return r.Protocols[seed%uint64(len(r.Protocols))]
 }
 
-func (r *SweepReport) writeOtherProperties(b *strings.Builder) {
+// otherProperties says how far the sweep supports the properties that it did not violate.
+func (r *SweepReport) otherProperties() string {
 	if r.Runs == 0 {
-		return
+		return ""
 	}
-	with := func(status checkers.Status) (ids []string) {
-		for _, p := range r.Properties {
-			if p.Verdict == narrate.Status(status) {
-				ids = append(ids, p.ID)
-			}
+	inRuns := func(id string, n int) string { return id + " (" + checkers.Several(n, "run", "runs") + ")" }
+	var holding, excused, rarest, unexercised, undecided []string
+	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return a.Exercised - b.Exercised }) {
+		switch status := p.status(); {
+		case status == checkers.Violated:
+			continue
+		case status == checkers.Unknown:
+			undecided = append(undecided, p.ID)
+		case status == checkers.NotExercised:
+			unexercised = append(unexercised, p.ID)
+		case p.NotPromised == 0:
+			holding = append(holding, p.ID)
 		}
-		return ids
+		if p.NotPromised > 0 {
+			excused = append(excused, inRuns(p.ID, p.NotPromised))
+		}
+		if p.Exercised > 0 && p.Exercised < r.Runs && len(rarest) < shownRarest {
+			rarest = append(rarest, inRuns(p.ID, p.Exercised))
+		}
 	}
-	fmt.Fprintf(b, "%d of %d properties hold.\n", len(with(checkers.Holds)), len(r.Properties))
-	b.WriteString(labelled("Not exercised: ", with(checkers.NotExercised)))
-	b.WriteString(labelled("Outside the fault model: ", with(checkers.NotPromised)))
-	b.WriteString(labelled("Inconclusive: ", with(checkers.Unknown)))
+	return fmt.Sprintf("%d of %d properties hold.\n", len(holding), len(r.Properties)) + labelled("Excused (outside the fault model): ", excused) +
+		labelled("Not exercised: ", unexercised) + labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided)
 }
 
 // labelled returns a list after a label, wrapped between items, or "" for an empty list.

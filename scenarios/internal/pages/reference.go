@@ -22,7 +22,7 @@ var referenceTables = []struct {
 	{"Settings", []string{"Setting", "Default", "Meaning"}, settingRows},
 	{"Fault kinds", []string{"Fault", "Effect"}, faultRows},
 	{"Failpoints", []string{"Failpoint", "Reached when"}, pointRows},
-	{"Loss categories", []string{"Category", "Counts"}, headingRows},
+	{"Loss categories", []string{"Category", "Counts", "Cluster to name"}, headingRows},
 	{"Failure reasons", []string{"After FAILED", "Reasons"}, reasonRows},
 	{"Choices", []string{"Label", "Value", "Subject"}, choiceRows},
 }
@@ -86,7 +86,7 @@ func reasonRows() [][]string {
 
 func headingRows() (rows [][]string) {
 	for _, h := range format.Headings() {
-		rows = append(rows, []string{code(h.String()), h.Doc()})
+		rows = append(rows, []string{code(h.String()), h.Doc(), h.Cluster()})
 	}
 	return rows
 }

@@ -42,6 +42,7 @@ type runPage struct {
 	Violations                           []violation
 	Unmet                                []runner.Failure
 	Verdicts                             []checkers.Verdict
+	Caveats                              *runner.Caveats // nil if the run failed
 	Losses, Scenario                     string
 	Trace                                []byte // gzipped JSON, which the template writes as base64
 }
@@ -56,6 +57,9 @@ func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*ru
 	page := runPage{
 		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command, Violations: t.pinViolations(result),
 		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: string(s.AppendText(nil)),
+	}
+	if !result.Violated() {
+		page.Caveats = result.Caveats()
 	}
 	if s.Title.Text != "" {
 		page.Title += ": " + s.Title.Text

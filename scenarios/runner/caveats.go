@@ -1,0 +1,66 @@
+package runner
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+)
+
+// Caveats lists what the runs of one scenario did not show, even if they passed. The zero value has no runs.
+type Caveats struct {
+	// Warnings has the requests that failed in any run, and the other statements that were ineffective in every run.
+	Warnings     []Warning      `json:"warnings"`
+	Excused      []ReportExcuse `json:"not_promised"`  // in any run, with the first reason
+	NotExercised []string       `json:"not_exercised"` // the properties that no run exercised
+}
+
+// Caveats returns the caveats of this run alone.
+func (r *Result) Caveats() *Caveats {
+	c := &Caveats{}
+	c.Add(r, nil)
+	return c
+}
+
+// Add includes one more run. seed is nil for the default schedule.
+func (c *Caveats) Add(r *Result, seed *uint64) {
+	first := c.Warnings == nil
+	if first {
+		c.Warnings, c.Excused = []Warning{}, []ReportExcuse{}
+		for _, p := range checkers.Properties() {
+			c.NotExercised = append(c.NotExercised, p.ID)
+		}
+	}
+	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool { return !w.conclusive() && !slices.ContainsFunc(r.Warnings, w.sameStatement) })
+	for _, w := range r.Warnings {
+		if first || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
+			w.Seed = seed
+			c.Warnings = append(c.Warnings, w)
+		}
+	}
+	for _, v := range r.Verdicts {
+		if v.Status != checkers.NotExercised {
+			c.NotExercised = slices.DeleteFunc(c.NotExercised, func(id string) bool { return id == v.Property })
+		}
+		if v.Status == checkers.NotPromised && !slices.ContainsFunc(c.Excused, func(x ReportExcuse) bool { return x.Property == v.Property }) {
+			c.Excused = append(c.Excused, ReportExcuse{v.Property, v.Why})
+		}
+	}
+}
+
+// PropertyLines returns a line for each reason to excuse properties, then one for the properties that were not exercised.
+func (c *Caveats) PropertyLines() (lines []string) {
+	excused := map[string][]string{}
+	for _, x := range c.Excused {
+		excused[x.Why] = append(excused[x.Why], x.Property)
+	}
+	for _, x := range c.Excused {
+		if ids := excused[x.Why]; ids[0] == x.Property {
+			lines = append(lines, "Excused "+strings.Join(ids, ", ")+" (outside the fault model): "+x.Why)
+		}
+	}
+	if len(c.NotExercised) > 0 {
+		lines = append(lines, "Not exercised: "+strings.Join(c.NotExercised, ", "))
+	}
+	return lines
+}

@@ -1,0 +1,92 @@
+package runner
+
+import (
+	"fmt"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim"
+)
+
+// faultUse follows one execution of a fault step.
+type faultUse struct {
+	step      *format.Step
+	triggered bool             // it is not waiting for a failpoint
+	catching  bool             // it began to wait for messages
+	hit       bool             // it took effect
+	ends      id.Duration      // when its effect is over; 0 if it is not timed
+	refusal   func() wire.Code // for a fault that is an election
+}
+
+// tracked returns a function that injects f, in this run or a fork, and records its effect for the review.
+func (r *Execution) tracked(f faults.Fault) func(*sim.World) {
+	use := &faultUse{step: r.doing}
+	if r.review != nil {
+		r.review.faults = append(r.review.faults, use)
+	}
+	return func(w *sim.World) {
+		r := runOf(w)
+		_, before, _ := w.Count()
+		applied := r.fall(f)
+		if r.review == nil {
+			return
+		}
+		if use.triggered = true; applied {
+			_, after, _ := w.Count()
+			use.applied(r, f, after > before)
+		}
+	}
+}
+
+func (u *faultUse) applied(r *Execution, f faults.Fault, reported bool) {
+	if f.For > 0 {
+		u.ends = r.World.Now() + f.For
+	}
+	switch {
+	case f.Kind.OfMessages() || f.Kind == faults.Stale:
+		u.catching = true
+		r.World.WhenCaught(func(w *sim.World) {
+			if w != r.World {
+				return
+			}
+			if u.hit = true; f.Amount > 0 {
+				u.ends = max(u.ends, w.Now()+id.Duration(f.Amount))
+			}
+		})
+	case f.Kind == faults.MoveCoordinator:
+		c, _, _ := r.adminFault(f)
+		admin := r.admin[c]
+		request := len(r.watch().clients[admin].steps) - 1
+		u.hit, u.refusal = true, func() wire.Code { return r.watch().clients[admin].steps[request].code }
+	case f.Kind == faults.Crash || f.Kind == faults.PowerLoss || f.Kind == faults.Corrupt:
+		u.hit = reported // the node may be down, or the offset missing
+	default:
+		u.hit = true
+	}
+}
+
+func (r *Execution) reviewFaults() {
+	now := r.World.Now()
+	healed := hasStep(r, func(*format.Live) bool { return true })
+	for _, u := range r.review.faults {
+		warn := func(kind WarningKind, problem, remedy string) {
+			r.review.warn(kind, u.step.Line, u.step.String(), problem, remedy)
+		}
+		switch {
+		case !u.triggered:
+			warn(FaultUnused, "never fired", "arm it before the step that reaches the failpoint, and check nth= and on=")
+		case !u.hit && u.catching:
+			warn(FaultUnused, "caught no message", "put it before the step that sends the message, and check the link, api= and nth=")
+		case !u.hit:
+			warn(FaultUnused, "had no effect: its target was missing, down or not spared", "wait for the target with `until`")
+		case u.refusal != nil && u.refusal() != wire.OK:
+			warn(FaultUnused, fmt.Sprint("was refused with ", u.refusal()), "give __mirror_state another in-sync replica")
+		case u.ends > 0 && u.ends >= now && !healed:
+			const recovery = 30 * id.Second
+			warn(FaultUnfinished, "outlasted the run, so the recovery was not tested",
+				fmt.Sprintf("end with `wait %ds` or `live`", (u.ends-now+recovery)/id.Second))
+		}
+	}
+}

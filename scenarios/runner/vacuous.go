@@ -1,0 +1,139 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// reviewExpectation warns if e, which is due now, is skipped on the file's own schedule or has nothing to check.
+func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
+	switch {
+	case r.review == nil:
+	case !skipped:
+		if vacuous, why, remedy := r.vacuous(e.Do); vacuous {
+			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: "+why, remedy)
+		}
+	case r.Options.Choices == nil:
+		r.review.warn(CannotFail, e.Line, e.String(), "is skipped, because the file has choose lines", "remove `on-schedule calm`")
+	}
+}
+
+// vacuous reports whether a met expectation would have been met whatever the brokers did.
+func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy string) {
+	switch e := e.(type) {
+	case format.ReportIs:
+		return r.vacuousLoss(e)
+	case format.OffsetIs:
+		return e.AtLeast && e.N == 0, "offsets are never negative", "raise the bound"
+	case format.EpochIs:
+		return e.Op == ">=" && e.N == 0 || e.N < 0, "leader epochs are never negative", "raise the bound"
+	case format.ReasonIs:
+		return r.neverMirror(e.TP)
+	case format.AttemptsAre:
+		return r.neverMirror(e.TP)
+	case format.PositionIs:
+		return r.neverMirror(e.TP)
+	case format.Aborted:
+		return r.noTransaction(e.TP)
+	case format.ReadsAre:
+		return !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client }), e.Client + " is not consuming", "put `consume` before it"
+	case format.GroupReadIs:
+		return !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client && a.From == e.TP }),
+			fmt.Sprintf("%s has not consumed %v", e.Client, e.TP), "name the partition that it reads, after `consume`"
+	case format.AclIs:
+		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
+			"no cluster has had this ACL", "put `acl add` before it"
+	case format.ConfigIs:
+		return e.Value == "" && !hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() }), "no step has set this config", "put `config` before it"
+	}
+	return false, "", ""
+}
+
+// hasStep reports whether a matching step of type A has begun.
+func hasStep[A format.Act](r *Execution, match func(A) bool) bool {
+	return slices.ContainsFunc(r.At.Steps[1:r.At.Next+1], func(d format.Due) bool {
+		a, ok := d.Step.Do.(A)
+		return ok && match(a)
+	})
+}
+
+func (r *Execution) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
+	c, p := r.partition(tp)
+	stopped := slices.ContainsFunc(r.Ledger().LossReport(p).Failovers, func(f checkers.Failover) bool { return f.Destination == c })
+	return !stopped && r.Ledger().State(c, p) == record.Unknown, fmt.Sprintf("%v has not been a mirror", tp), "name the destination, after the mirror has started"
+}
+
+func (r *Execution) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
+	written := hasStep(r, func(a *format.Produce) bool {
+		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional })
+	})
+	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"
+}
+
+// vacuousLoss reports whether e expects no loss on a cluster, or at a time, where its category does not count.
+func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy string) {
+	if e.N > 0 {
+		return false, "", ""
+	}
+	for _, cluster := range r.Scenario.Clusters {
+		other := e.TP
+		other.Cluster = cluster.Name
+		if n := (view{r}).Listed(e.Heading, other); n > 0 && !r.expectsLoss(e.Heading, other) {
+			return true, fmt.Sprintf("the count is %d on %s", n, cluster.Name), fmt.Sprintf("expect `%v` of %v", e.Heading, other)
+		}
+	}
+	c, p := r.partition(e.TP)
+	var demoted, promoted bool
+	for _, f := range r.Ledger().LossReport(p).Failovers {
+		demoted = demoted || f.Source == c || f.Undone && f.Destination == c
+		promoted = promoted || f.Destination == c
+	}
+	unmirrored, _, _ := r.neverMirror(e.TP)
+	plain, _, _ := r.noTransaction(e.TP)
+	switch e.Heading {
+	case format.Lost, format.TakenAfter:
+		vacuous = !demoted
+	case format.Discarded:
+		vacuous = !demoted || unmirrored
+	case format.CutByStop, format.Duplicates:
+		vacuous = !promoted
+	case format.TurnedRound:
+		vacuous = !promoted || plain
+	case format.Trimmed, format.CopiedAgain, format.Followed:
+		vacuous = unmirrored
+	case format.Unexplained:
+		vacuous = !demoted && unmirrored
+	case format.Hanging:
+		vacuous = plain
+	}
+	return vacuous, fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster()), "name that cluster, or move the line further down"
+}
+
+func (r *Execution) expectsLoss(h format.Heading, tp format.TP) bool {
+	return slices.ContainsFunc(r.Scenario.Expect, func(e format.Expect) bool {
+		x, ok := e.Do.(format.ReportIs)
+		return ok && x.Heading == h && x.TP == tp
+	})
+}
+
+// reviewHolds uses the final verdicts, because some properties are checked only at the end of a run.
+func (r *Execution) reviewHolds() {
+	for _, e := range r.Scenario.Expect {
+		holds, ok := e.Do.(format.Holds)
+		if !ok || e.Calm && len(r.Result.Deviations) > 0 {
+			continue
+		}
+		i := slices.IndexFunc(r.Result.Verdicts, func(v checkers.Verdict) bool { return v.Property == holds.Property })
+		switch {
+		case i < 0 || r.Result.Verdicts[i].Status == checkers.NotExercised:
+			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: the property was not exercised",
+				"add steps that exercise it (`live`, for a liveness property)")
+		case r.Result.Verdicts[i].Status == checkers.NotPromised:
+			r.review.warn(CannotFail, e.Line, e.String(), "was excused: "+r.Result.Verdicts[i].Why, "remove that fault or this line")
+		}
+	}
+}

@@ -1,0 +1,106 @@
+package runner
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/wire"
+)
+
+// WarningKind says why a statement did not test what it seems to.
+type WarningKind string
+
+// The kinds of warning.
+const (
+	FaultUnfinished WarningKind = "fault-unfinished" // the run ended before a timed fault did
+	FaultUnused     WarningKind = "fault-unused"     // a fault never took effect
+	ChoiceUnused    WarningKind = "choice-unused"    // a choose line never applied
+	CannotFail      WarningKind = "cannot-fail"      // an expectation had nothing to check
+	RequestFailed   WarningKind = "request-failed"   // a request got an unexpected error, or no response
+)
+
+// Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
+type Warning struct {
+	Kind    WarningKind `json:"kind"`
+	Line    int         `json:"line"` // 0 if unknown
+	Text    string      `json:"text"` // the statement
+	Problem string      `json:"problem"`
+	Remedy  string      `json:"remedy"`
+	Seed    *uint64     `json:"seed,omitempty"` // in [Caveats]: the first seed that shows it, unless the default schedule does
+}
+
+// In formats the warning for the scenario of that name, as "file:line: warning: ...".
+func (w Warning) In(file string) string {
+	if w.Line > 0 {
+		file += fmt.Sprint(":", w.Line)
+	}
+	if w.Seed != nil {
+		w.Problem += fmt.Sprint(" under seed ", *w.Seed)
+	}
+	return fmt.Sprintf("%s: warning: %q %s; %s", file, w.Text, w.Problem, w.Remedy)
+}
+
+func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Text == o.Text }
+
+// conclusive reports whether no other schedule can make up for w: a request failed, or the statement applies to one schedule only.
+func (w Warning) conclusive() bool {
+	return w.Kind == RequestFailed || w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
+}
+
+// review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.
+type review struct {
+	faults   []*faultUse
+	warnings []Warning
+}
+
+// newReview returns nil for a generated scenario, whose random faults and requests often have no effect. Its steps have no lines.
+func (r *Execution) newReview() *review {
+	if steps := r.Scenario.Steps; !r.Options.Strict && len(steps) > 0 && steps[0].Line == 0 {
+		return nil
+	}
+	return &review{}
+}
+
+func (v *review) warn(kind WarningKind, line int, text, problem, remedy string) {
+	w := Warning{Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy}
+	if !slices.ContainsFunc(v.warnings, w.sameStatement) {
+		v.warnings = append(v.warnings, w)
+	}
+}
+
+// warnings returns the warnings of the finished run, ordered by line.
+func (r *Execution) warnings() []Warning {
+	if r.review == nil || r.Result.Stopped {
+		return nil
+	}
+	r.reviewFaults()
+	r.reviewRequests()
+	r.reviewHolds()
+	r.reviewChoices()
+	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
+	return r.review.warnings
+}
+
+func (r *Execution) reviewRequests() {
+	for _, x := range r.Result.Refused {
+		wait := "wait for the state that it needs with `until`"
+		if x.Code == wire.ReadOnlyTopic {
+			wait = "put `until writable` before it"
+		}
+		r.review.warn(RequestFailed, x.Line, x.Text, fmt.Sprint("was refused with ", x.Code), wait+", or accept the result with `expect error`")
+	}
+}
+
+func (r *Execution) reviewChoices() {
+	if r.Result.Unused == 0 || r.Options.Choices != nil {
+		return
+	}
+	for _, d := range r.Scenario.Schedule {
+		if !slices.Contains(r.Result.Deviations, d) {
+			r.review.warn(ChoiceUnused, 0, fmt.Sprint("choose ", d), "never applied", "remove it, or minimize the failure again")
+			return // the later ones usually follow from the first
+		}
+	}
+}

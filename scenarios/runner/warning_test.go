@@ -1,0 +1,149 @@
+package runner
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+)
+
+const warningSetup = `scenario s
+cluster A brokers=2
+cluster B brokers=2
+topic t on A partitions=1 replicas=2
+topic u on A partitions=1 replicas=2
+client p producer on A
+client tx transactional on A
+client g group on A
+mirror m from A to B
+mirror back from B to A
+produce p A/t-0 3
+start t in m
+until hw B/t-0=3
+`
+
+// strictRun runs steps, separated by semicolons, after warningSetup. It also returns the line of the step marked with "!".
+func strictRun(t *testing.T, steps string) (r *Result, line int) {
+	t.Helper()
+	text := warningSetup + strings.NewReplacer("; ", "\n", "FAILOVER", "stop t in m\nuntil writable B/t-0",
+		"FAILBACK", "start t in back\nuntil quiet").Replace(steps) + "\n"
+	before, after, marked := strings.Cut(text, "!")
+	if marked {
+		line = strings.Count(before, "\n") + 1
+	}
+	s, err := format.Parse("s", []byte(before+after))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err = Run(s, Options{Strict: true}); err != nil {
+		t.Fatal(err)
+	}
+	return r, line
+}
+
+func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
+	const drop, late = "fault drop A>B api=FetchResponse", "fault late p>A by=5m api=ProduceRequest"
+	cases := map[WarningKind][][2]string{
+		FaultUnfinished: {
+			{"!fault crash a1 for 5m", "fault crash a1 for 5m; wait 6m"},
+			{"!fault delay A>B by=1ms for 1m; wait 1m", "fault delay A>B by=1ms for 1m; live"},
+			{"!fault cut A>B for 1m at-point stop.epoch-bumped; FAILOVER", "fault cut A>B at-point stop.epoch-bumped; FAILOVER"},
+			{"!fault twice A>B by=1m api=FetchResponse; wait 5s", "fault twice A>B by=1m api=FetchResponse; wait 2m"},
+		},
+		FaultUnused: {
+			{"FAILOVER; !fault crash a1 at-point stop.epoch-bumped; live", "fault crash a1 at-point stop.epoch-bumped; FAILOVER; live"},
+			{drop + "; !" + drop + " nth=99; wait 9s", drop + "; " + drop + " nth=2; wait 9s"},
+			{"!" + late + " for 1s; wait 9s", drop + " for 1s; wait 9s"},
+			{"fault crash a1; !fault crash a1", "fault crash a1; fault heal a1; fault crash a1"},
+			{"!fault crash leader B/u-0", "fault crash leader B/t-0"},
+			{"!fault corrupt A/t-0 offset=9", "fault corrupt A/t-0 offset=1"},
+			{"!fault repeat-request A", "fault repeat-request B"},
+			{"fault crash b1; wait 1m; !fault move-coordinator m B/t-0; wait 5m", "fault move-coordinator m B/t-0; wait 5m"},
+		},
+		ChoiceUnused: {{"choose net-delay 9999 #0=1", "choose net-delay 1 #0=1"}},
+		RequestFailed: {
+			{"!produce p B/t-0 1", "produce p B/t-0 1; expect error last=READ_ONLY_TOPIC"},
+			{"!pause t u in m; expect error last/t=NONE", "pause t u in m; expect error last/u=UNKNOWN_TOPIC_OR_PARTITION"},
+		},
+		CannotFail: {
+			{"!expect lost A/t-0=0; FAILOVER", "FAILOVER; expect lost A/t-0=0"},
+			{"FAILOVER; !expect discarded A/t-0=0", "FAILOVER; FAILBACK; expect discarded A/t-0=0"},
+			{"FAILOVER; FAILBACK; !expect discarded B/t-0=0", "FAILOVER; FAILBACK; expect copied-again A/t-0=0"},
+			{"!expect holds read-only", "expect holds durability"},
+			{"!expect holds lag-drains", "live; expect holds lag-drains"},
+			{"!expect hw B/t-0>=0", "expect hw B/t-0>=1"},
+			{"!expect epoch B/t-0>=0", "expect epoch B/t-0=0"},
+			{"!expect reason A/t-0=none", "expect reason B/t-0=none"},
+			{"!expect attempts A/t-0=0", "expect attempts B/t-0=0"},
+			{"!expect position A/t-0=-1", "expect position B/t-0=-1"},
+			{"!expect unexplained A/u-0=0", "expect unexplained B/t-0=0"},
+			{"!expect aborted B/t-0=0", "produce tx A/t-0 1; commit tx; expect aborted B/t-0=0"},
+			{"!expect hanging B/t-0=0", "produce tx A/t-0 1; commit tx; expect hanging B/t-0=0"},
+			{"!expect reads g=0", "consume g A/u-0; expect reads g=0"},
+			{"consume g A/t-0; !expect passed-over g B/t-0=0", "consume g A/t-0; wait 9s; expect passed-over g A/t-0=0"},
+			{"!expect no-acl topic:t al read on B", "acl add topic:t al read on A; expect no-acl topic:t al read on B"},
+			{"!expect config t on B retention.ms=", "config t on A retention.ms=1; expect config t on B retention.ms="},
+			{"!expect hw B/t-0=9 on-schedule calm; choose net-delay 1 #0=1", "expect hw B/t-0=3 on-schedule calm"},
+		},
+	}
+	for category, sides := range map[string]string{"lost": "BA", "after": "BA", "cut-by-stop": "AB", "duplicates": "AB",
+		"turned-round": "AB", "trimmed": "AB", "copied-again": "AB", "followed": "AB"} { // the wrong cluster, then the right one
+		const steps = "produce tx A/t-0 1; commit tx; until hw B/t-0=5; FAILOVER; !expect "
+		cases[CannotFail] = append(cases[CannotFail], [2]string{steps + category + " " + sides[:1] + "/t-0=0", steps + category + " " + sides[1:] + "/t-0=0"})
+	}
+	for kind, pairs := range cases {
+		for _, pair := range pairs {
+			r, line := strictRun(t, pair[0])
+			if w := r.Warnings; r.ExitStatus() != 4 || len(w) != 1 || w[0].Kind != kind || w[0].Line != line || w[0].Remedy == "" {
+				t.Errorf("%s: want %s at line %d; got %s %s %+v", pair[0], kind, line, r.Verdict(), r.Summary(), w)
+			}
+			if r, _ = strictRun(t, pair[1]); r.ExitStatus() != 0 {
+				t.Errorf("%s: %s %s %+v", pair[1], r.Verdict(), r.Summary(), r.Warnings)
+			}
+		}
+	}
+}
+
+func TestFailureWinsOverWarning(t *testing.T) {
+	if r, _ := strictRun(t, "produce p B/t-0 1; expect hw B/t-0=4"); r.ExitStatus() != 1 || len(r.Warnings) != 1 {
+		t.Errorf("%s, %+v", r.Verdict(), r.Warnings)
+	}
+}
+
+func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
+	warnings := 0
+	for seed := range uint64(5) {
+		var runs [2]*Result
+		for i, strict := range []bool{false, true} {
+			var err error
+			if runs[i], err = Run(generate.Generate(seed, faults.Swarm), Options{Strict: strict}.WithLevel(seed, faults.Swarm)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if warnings += len(runs[1].Warnings); len(runs[0].Warnings) > 0 || runs[0].Hash != runs[1].Hash {
+			t.Errorf("seed %d: the review changed the run, or was not asked for: %+v", seed, runs[0].Warnings)
+		}
+	}
+	if warnings == 0 {
+		t.Error("no strict run had a warning")
+	}
+}
+
+func TestCaveatsOfSeveralRuns(t *testing.T) {
+	c := (&Result{Warnings: []Warning{
+		{Kind: FaultUnused, Line: 1}, // fires under the seed
+		{Kind: FaultUnused, Line: 2},
+		{Kind: CannotFail, Line: 3, Text: "expect lost B/t-0=0 on-schedule calm"},
+	}}).Caveats()
+	c.Add(&Result{Warnings: []Warning{{Kind: FaultUnfinished, Line: 2}, {Kind: FaultUnused, Line: 4}, {Kind: RequestFailed, Line: 5}}}, new(uint64(7)))
+	var lines []int
+	for _, w := range c.Warnings {
+		lines = append(lines, w.Line)
+	}
+	if !slices.Equal(lines, []int{2, 3, 5}) || !strings.Contains(c.Warnings[2].In("s"), "under seed 7") {
+		t.Errorf("%+v", c.Warnings)
+	}
+}
