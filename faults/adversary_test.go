@@ -130,8 +130,8 @@ func TestPlansAreWellFormed(t *testing.T) {
 			note(seen, p)
 		}
 	}
-	drawn := slices.DeleteFunc(Kinds(), func(name string) bool { // who draws the workload draws what its zombies do
-		return name == FenceProducer.String() || name == RepeatRequest.String()
+	drawn := slices.DeleteFunc(Kinds(), func(name string) bool { // the workload generator draws these
+		return name == FenceProducer.String() || name == RepeatRequest.String() || name == Shutdown.String()
 	})
 	for _, want := range append(drawn, "role", "controller", "log", "node", "cluster",
 		"at a time", "state.stored", "stop.producers-reset", "alignment.log-aligned", "on a node",

@@ -46,6 +46,8 @@ func (f Fault) fall(w *sim.World, r Resolved) {
 	switch f.Kind {
 	case Crash:
 		w.Crash(r.Node, nil)
+	case Shutdown:
+		w.Inject(r.Node, &wire.ShutdownCommand{})
 	case PowerLoss:
 		w.Crash(r.Node, w.Keep(r.Node, lossOdds))
 	case Cut, Isolate:
@@ -94,6 +96,9 @@ func (f Fault) End(w *sim.World, at ...Resolved) error {
 
 func (f Fault) end(w *sim.World, r Resolved) {
 	switch f.Kind {
+	case Shutdown:
+		w.Crash(r.Node, nil)
+		w.Restart(r.Node)
 	case Crash, PowerLoss:
 		w.Restart(r.Node)
 	case Cut, Isolate:

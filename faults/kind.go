@@ -25,6 +25,7 @@ const (
 	Corrupt                     // a bit of a batch turns round on the disk of the partition's leader, under the batch's CRC
 	FenceProducer               // another instance of a transactional client's application initialises: the client goes on as a zombie
 	RepeatRequest               // the admin of a cluster sends an old mirror request again
+	Shutdown                    // a broker hands over its partitions, closes its logs and exits
 	kinds
 )
 
@@ -79,6 +80,7 @@ var kindRows = [kinds]kindRow{
 	Corrupt:         {name: "corrupt", falls: onBatch},
 	FenceProducer:   {name: "fence-producer", falls: onTransactional, lasts: atOnce},
 	RepeatRequest:   {name: "repeat-request", falls: onCluster, lasts: atOnce},
+	Shutdown:        {name: "shutdown", lasts: mustLast},
 }
 
 // kindDocs say what happens.
@@ -104,6 +106,7 @@ var kindDocs = [kinds]string{
 	FenceProducer: "calls InitProducerId with the client's transactional id, " +
 		"which makes the client a zombie",
 	RepeatRequest: "resends the last mirror request, or the nth last, with its original topic ids",
+	Shutdown:      "shuts a broker down cleanly and restarts it after `for`; if it is running then, it is killed first",
 }
 
 // Doc says what happens, for the page docs/scenario-language.md.

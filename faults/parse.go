@@ -170,7 +170,7 @@ func (r *reader) there(p *Planned) {
 		r.fail(There, "this target requires a failpoint", "at-point POINT")
 	case f.TP != "":
 		r.fail(f.TP, "the node at the failpoint may not host this partition; omit it to fail all its logs")
-	case !p.When.Point.OfBroker() && (f.Kind.OfDisk() || f.Kind == Stale):
+	case !p.When.Point.OfBroker() && (f.Kind.OfDisk() || f.Kind == Stale || f.Kind == Shutdown):
 		r.fail(p.When.Point.String(), f.Kind.String()+" targets a broker, but no broker reaches this failpoint", brokerPoints()...)
 	}
 }

@@ -15,6 +15,16 @@ func (w *World) Crash(n id.Node, keep func(f disk.File, synced, written int64) i
 	if !w.nodes[n].alive {
 		return
 	}
+	cause := event.ProcessCrash
+	if keep != nil {
+		cause = event.PowerLoss
+		w.own(n).disk.PowerLoss(keep)
+	}
+	w.halt(n, cause)
+}
+
+// halt ends the process of a running node.
+func (w *World) halt(n id.Node, cause event.CrashCause) {
 	m := &w.nodes[n]
 	m.node, m.alive, m.asked, m.foretold, m.print.known = nil, false, nil, nil, false
 	m.life++
@@ -22,11 +32,6 @@ func (w *World) Crash(n id.Node, keep func(f disk.File, synced, written int64) i
 	w.dropMessages(n)
 	m.paused, m.suspended, m.backlog = false, false, nil
 	w.await(n)
-	cause := event.ProcessCrash
-	if keep != nil {
-		cause = event.PowerLoss
-		w.own(n).disk.PowerLoss(keep)
-	}
 	w.report(n, event.Event{Kind: event.Crashed, Peer: id.None, Cause: uint8(cause)})
 }
 

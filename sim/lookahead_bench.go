@@ -241,7 +241,7 @@ func (b *bench) findOut(at *benched, in node.Input) (*foot, []wire.Body) {
 		var out node.Effects
 		_, ok := step(at.node, in, &out)
 		bodies = f.take(p, at.n, &out, bodies)
-		if f.failed = !ok; f.failed || out.Yield == point.None {
+		if f.failed = !ok || out.Exit; f.failed || out.Yield == point.None { // an exit is not predicted
 			break
 		}
 		f.points = true

@@ -111,7 +111,7 @@ func (w *World) fail(n id.Node, text string) {
 	w.report(n, event.Event{Kind: event.Asserted, Peer: id.None})
 }
 
-// apply makes the effects of a step of n happen: events, timers, sends, then the point that it yielded at. It tells
+// apply makes the effects of a step of n happen: events, timers, sends, then its exit or its failpoint. It tells
 // whether n is to be resumed.
 func (w *World) apply(n id.Node) bool {
 	out := &w.work().out
@@ -123,6 +123,10 @@ func (w *World) apply(n id.Node) bool {
 	}
 	for i := range out.Sends {
 		w.send(n, out.Sends[i].To, out.Sends[i].Body)
+	}
+	if out.Exit {
+		w.halt(n, event.CleanShutdown)
+		return false
 	}
 	return out.Yield != point.None && w.reach(n, out.Yield)
 }

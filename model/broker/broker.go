@@ -46,6 +46,7 @@ type Broker struct {
 	controller id.Node // the active controller as the metadata log told last
 	epoch      int32   // its controller epoch
 	started    bool    // the image shows this incarnation registered; before that nothing is led or followed
+	stopping   bool    // a controlled shutdown is in progress
 	lent       replica.Env
 
 	replicas    []*replica.Replica // ordered by partition
@@ -292,7 +293,7 @@ func (b *Broker) Clone(d *disk.Disk) node.Node {
 
 // AppendState appends the broker's memory. The sum of its image stands for the image.
 func (b *Broker) AppendState(dst []byte) []byte {
-	dst = append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.started))
+	dst = append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.started)|id.Bit(b.stopping)<<1)
 	dst = binary.LittleEndian.AppendUint64(dst, b.image.Sum)
 	for _, r := range b.replicas {
 		dst = r.AppendState(dst)
@@ -350,6 +351,10 @@ func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 		b.retain(m, env)
 	case *wire.CompactCommand:
 		b.compact(m, env)
+	case *wire.ShutdownCommand:
+		b.beginShutdown(env)
+	case *wire.BrokerHeartbeatResponse:
+		b.finishShutdown(m, env)
 	case *wire.ReportCommand:
 		b.report(env)
 	default:

@@ -100,7 +100,8 @@ func (c *Controller) without(n id.Node, live id.Set, leaves func(*record.Partiti
 }
 
 // brokerHeartbeat registers an incarnation, unfences a broker that has caught up with its registration, and keeps its
-// session. A new incarnation takes the old one out first, whatever its session says.
+// session. A new incarnation takes the old one out first, whatever its session says. A broker that wants to shut down is
+// fenced at once; Kafka first waits until the other brokers have seen the new leaders.
 func (c *Controller) brokerHeartbeat(q request, req *wire.BrokerHeartbeatRequest, out *node.Effects) {
 	res := &wire.BrokerHeartbeatResponse{Correlation: req.Correlation}
 	b := c.image.Broker(q.from)
@@ -112,6 +113,9 @@ func (c *Controller) brokerHeartbeat(q request, req *wire.BrokerHeartbeatRequest
 		records = append(records, c.register(q.from, req.Offline)...)
 	case req.Incarnation < b.Incarnation:
 		res.Code = wire.StaleBrokerEpoch
+	case req.WantShutDown:
+		res.Fenced, res.ShouldShutDown = true, true
+		records = c.fence(q.from)
 	case b.Fenced && req.MetadataOffset > b.RegisteredAt:
 		records = c.unfence(q.from, b.Incarnation)
 	default:

@@ -157,6 +157,7 @@ type CrashCause uint8
 const (
 	ProcessCrash CrashCause = iota
 	PowerLoss
+	CleanShutdown
 )
 
 // Hindrance is the Cause of NodeSet.

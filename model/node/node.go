@@ -45,6 +45,7 @@ type Effects struct {
 	Timers []TimerOp
 	Events []event.Event
 	Yield  point.Point
+	Exit   bool // the process ends after this step
 }
 
 // Send is a message to another node, or to the node itself (which arrives like any other, without delay or fault).
@@ -82,5 +83,6 @@ func (e *Effects) Emit(k event.Kind, p id.Partition) *event.Event {
 // Reset empties the effects for the next step and keeps the memory.
 func (e *Effects) Reset() {
 	clear(e.Sends)
+	e.Exit = false
 	e.Sends, e.Timers, e.Events, e.Yield = e.Sends[:0], e.Timers[:0], e.Events[:0], point.None
 }

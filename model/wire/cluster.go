@@ -43,15 +43,17 @@ type BrokerHeartbeatRequest struct {
 	Incarnation    uint32
 	MetadataOffset int64 // how far the broker has replayed
 	// Offline are the replicas whose log directory has failed (OfflineLogDirs of KIP-858).
-	Offline     []id.Partition
-	Correlation uint32
+	Offline      []id.Partition
+	Correlation  uint32
+	WantShutDown bool // asks for a controlled shutdown
 }
 
 // BrokerHeartbeatResponse tells the broker whether it is fenced.
 type BrokerHeartbeatResponse struct {
-	Code        Code // NotController, StaleBrokerEpoch
-	Fenced      bool
-	Correlation uint32
+	Code           Code // NotController, StaleBrokerEpoch
+	Fenced         bool
+	Correlation    uint32
+	ShouldShutDown bool // the broker leads nothing any more and may exit
 }
 
 // AllocateProducerIdsRequest asks the controller for a block of producer ids.

@@ -87,3 +87,9 @@ func (*RetentionCommand) API() API      { return RetentionCommandAPI }
 func (*CompactCommand) API() API        { return CompactCommandAPI }
 func (*ReportCommand) API() API         { return ReportCommandAPI }
 func (*MoveControllerCommand) API() API { return MoveControllerCommandAPI }
+
+// ShutdownCommand has a broker begin a controlled shutdown, as SIGTERM does.
+type ShutdownCommand struct{}
+
+// API implements Body.
+func (*ShutdownCommand) API() API { return ShutdownCommandAPI }

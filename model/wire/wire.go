@@ -65,6 +65,7 @@ const (
 	CompactCommandAPI
 	ReportCommandAPI
 	MoveControllerCommandAPI
+	ShutdownCommandAPI
 	apis
 )
 
@@ -74,7 +75,8 @@ var apiNames = [apis / 2]string{"Produce", "Fetch", "ListOffsets", "Metadata", "
 	"LeaveGroup", "OffsetCommit", "OffsetFetch", "ListGroups", "BoundOffset", "LowerOffsets", "LastMirroredPosition", "ReadMirrorStates", "WriteMirrorStates", "AlterPartition",
 	"BumpLeaderEpoch", "BrokerHeartbeat", "AllocateProducerIds", "ControllerHeartbeat", "AppendMetadata", "MetadataFetch",
 	"IncrementalAlterConfigs", "DescribeConfigs", "DescribeTopicPartitions", "CreateAcls", "DeleteAcls", "DescribeAcls", "CreateTopics",
-	"ProduceCommand", "ConsumeCommand", "MoveCommand", "TransactionCommand", "GroupCommand", "AdminCommand", "RetentionCommand", "CompactCommand", "ReportCommand", "MoveControllerCommand"}
+	"ProduceCommand", "ConsumeCommand", "MoveCommand", "TransactionCommand", "GroupCommand", "AdminCommand", "RetentionCommand", "CompactCommand", "ReportCommand", "MoveControllerCommand",
+	"ShutdownCommand"}
 
 // Answer tells whether it is a response.
 func (a API) Answer() bool { return a < ProduceCommandAPI && a%2 == 1 }

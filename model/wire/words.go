@@ -122,7 +122,7 @@ func (b *BumpLeaderEpochResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *BrokerHeartbeatRequest) Words(dst []uint64) []uint64 {
-	dst = append(dst, uint64(b.Incarnation), uint64(b.MetadataOffset))
+	dst = append(dst, uint64(b.Incarnation)|id.Bit64(b.WantShutDown)<<32, uint64(b.MetadataOffset))
 	for _, p := range b.Offline {
 		dst = append(dst, uint64(p.Word()))
 	}
@@ -131,7 +131,7 @@ func (b *BrokerHeartbeatRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *BrokerHeartbeatResponse) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Code), id.Bit64(b.Fenced))
+	return append(dst, uint64(b.Code), id.Bit64(b.Fenced)|id.Bit64(b.ShouldShutDown)<<1)
 }
 
 // Words of the message; see Body.
@@ -174,7 +174,7 @@ func (b *MetadataFetchResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *ProduceCommand) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Cluster)|uint64(id.Bit(b.Tombstone))<<8|uint64(b.Key)<<32, uint64(b.Partition.Word()),
+	return append(dst, uint64(b.Cluster)|id.Bit64(b.Tombstone)<<8|uint64(b.Key)<<32, uint64(b.Partition.Word()),
 		uint64(b.Count), uint64(b.Batch), uint64(b.Acks), uint64(b.ProducerID))
 }
 
@@ -236,3 +236,6 @@ func (b *MoveControllerCommand) Words(dst []uint64) []uint64 { return append(dst
 func (b *AdminCommand) Words(dst []uint64) []uint64 {
 	return b.Request.Words(append(dst, uint64(b.Request.API())))
 }
+
+// Words of the message; see Body.
+func (*ShutdownCommand) Words(dst []uint64) []uint64 { return dst }

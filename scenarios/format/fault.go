@@ -69,7 +69,7 @@ func (l *line) checkFault(f faults.Fault) {
 		if f.TP != "" {
 			l.checkOn(f.TP, tp.Cluster)
 		}
-	case f.Kind.OfDisk() && t.Role == "":
+	case f.Kind.OfDisk(), f.Kind == faults.Shutdown:
 		l.checkDisk(f)
 	case f.Kind == faults.Stale:
 		l.checkOneOf(t.Node, "not a broker or controller", l.p.s.replaying())

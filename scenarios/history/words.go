@@ -10,7 +10,7 @@ import (
 
 // The words of enumerated fields, by number. An empty word is no value.
 var (
-	crashWords  = wordsOf([]string{event.ProcessCrash: "process-crash", event.PowerLoss: "power-loss"})
+	crashWords  = wordsOf([]string{event.ProcessCrash: "process-crash", event.PowerLoss: "power-loss", event.CleanShutdown: "clean-shutdown"})
 	hinderWords = wordsOf([]string{event.Paused: "paused", event.SlowInputs: "slow-inputs", event.SlowAnswers: "slow-answers",
 		event.DiskFull: "disk-full", event.DiskBroken: "disk-broken"})
 	catchWords  = wordsOf([]string{event.Lost: "lost", event.Late: "late", event.Twice: "twice"})

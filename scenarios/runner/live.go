@@ -21,7 +21,7 @@ func (r *Execution) live(a *format.Live) {
 	r.World.SetNetwork(sim.Network{})
 	r.World.Disarm()
 	r.World.ReleaseAll()
-	r.restoreFiles()
+	r.finishFaults()
 	r.Due = nil
 	r.watchToChange().cover.over = true
 	core, limit := r.core(a), r.World.Now()+a.Limit()
@@ -44,10 +44,10 @@ func (r *Execution) live(a *format.Live) {
 	}
 }
 
-// restoreFiles has every bit turn back that was to do so later: what is not to be read for ever is whole in the second phase.
-func (r *Execution) restoreFiles() {
+// finishFaults ends the temporary faults that healing a node does not: corruptions and shutdowns.
+func (r *Execution) finishFaults() {
 	for _, t := range r.Due {
-		if t.Kind == faults.Corrupt {
+		if t.Kind == faults.Corrupt || t.Kind == faults.Shutdown {
 			t.do(r)
 		}
 	}

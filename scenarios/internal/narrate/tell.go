@@ -35,6 +35,9 @@ func (t *Teller) world(e *event.Event) string {
 		if event.CrashCause(e.Cause) == event.PowerLoss {
 			return "loses power"
 		}
+		if event.CrashCause(e.Cause) == event.CleanShutdown {
+			return "shuts down cleanly"
+		}
 		return "crashes"
 	case event.LinkSet:
 		switch {
