@@ -201,7 +201,7 @@ func TestArms(t *testing.T) {
 		if want := seeds / int(arms); dealt[a] < want*9/10 || dealt[a] > want*11/10 {
 			t.Errorf("%v is dealt to %d of %d seeds", a, dealt[a], seeds)
 		}
-		if len(faults[a]) < int(kinds)-3 { // all but heal, which ends a cut at a time, and the two that the workload draws
+		if len(faults[a]) < int(kinds)-4 { // all but heal, which ends a cut at a time, and the three that the workload draws
 			t.Errorf("%v has only %d kinds", a, len(faults[a]))
 		}
 		if all[a] < 3*dealt[a] {

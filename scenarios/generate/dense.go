@@ -29,7 +29,7 @@ const densePercent = 60
 // recovery is how long a cluster may need after a fault to notice a lost fetch and restore the ISR.
 const recovery = 12 * id.Second
 
-// dense builds a scenario in which everything happens to one partition: several failovers, with client activity and faults
+// dense builds a scenario in which almost everything happens to one partition: several failovers, with client activity and faults
 // packed around each operator request. Every step has a fixed time, so the operator does not wait for the previous request.
 type dense struct {
 	*generator
@@ -39,7 +39,7 @@ type dense struct {
 	stopped        bool              // the destination was asked to stop since then
 	leader         map[string]int    // by cluster: the replica last elected. Faults may have moved the leadership since
 	absent         []faults.Target   // crashed brokers that stay down until a later phase
-	healedAt       id.Duration       // when the faults added so far have ended
+	partition      int               // of t: the one that the faults aim at
 	shortRetention bool              // the source deletes its records before every operator request
 	menu           []ingredient
 }
@@ -49,6 +49,7 @@ func (g *generator) denseScenario() {
 	d := &dense{generator: g, from: "A", to: "B", source: map[string]string{}, leader: map[string]int{}}
 	d.world()
 	d.chooseIngredients()
+	d.chooseEpisodes()
 	d.shortRetention = d.chance(shortRetentionOf, 10)
 	// Nothing touches a destination before its first start: in Kafka, that start is what creates the topic.
 	d.then(request(format.StartTopics, "B"))
@@ -56,11 +57,17 @@ func (g *generator) denseScenario() {
 		d.then(request(format.StartTopics, d.spare))
 	}
 	d.then(d.smallWrite("A"))
+	for range d.ask(syncsOf, 4) {
+		d.then(d.change("A"))
+	}
 	d.consume()
 	d.setup = len(d.s.Steps)
 	d.now = 500 * id.Millisecond
 	for phase := range 3 + d.ask(roundsOf, 5) {
 		d.mix(d.ask(burstsOf, 4), d.anyGap)
+		if d.chance(episodeOf, 35) {
+			d.play(d.target(d.writable()))
+		}
 		if d.stopped {
 			d.restart(phase == 1)
 		} else {
@@ -73,10 +80,15 @@ func (g *generator) denseScenario() {
 	if d.chance(denseOf, 35) {
 		d.hit()
 	}
+	if d.x.discovers {
+		d.bystanders()
+		d.flush()
+	}
 }
 
-// world draws two or three small clusters that share one partition.
+// world draws two or three small clusters that share a topic of one or two partitions.
 func (d *dense) world() {
+	d.partition = pick(d, partitionsOf, 0, 0, 0, 0, 1)
 	d.x.unclean = d.chance(uncleanOf, 25)
 	d.s.Mirrors = []format.Mirror{{Name: "m", From: "A", To: "B"}, {Name: "m", From: "B", To: "A"}}
 	d.cluster("A")
@@ -89,14 +101,14 @@ func (d *dense) world() {
 	for _, m := range d.s.Mirrors {
 		d.source[m.To] = m.From
 	}
-	d.s.Clients = []format.Client{{Name: "p", On: "A"}, {Name: "q", On: "B"}, {Name: "r", Kind: format.Consumer, On: d.side()}}
-	d.x.transactions(d.generator)
-	d.addGroups()
-	for _, key := range []string{"state-partitions", "transaction-partitions"} {
-		d.set(key, "1")
+	d.filterMirrors()
+	d.addClients()
+	d.tune(1)
+	d.x.discovers = d.chance(discoversOf, 35)
+	if d.x.discovers || len(d.groups()) > 0 {
+		d.set("metadata-refresh", pick(d, syncsOf, "3s", "10s", "10s"))
 	}
 	if len(d.groups()) > 0 {
-		d.set("metadata-refresh", "3s")
 		d.set("group-commit", "2s")
 		for _, c := range d.s.Clusters {
 			d.s.Topics = append(d.s.Topics, format.Topic{Name: format.GroupTopic, On: c.Name, Partitions: 1, Replicas: c.Brokers,
@@ -112,7 +124,7 @@ func (d *dense) world() {
 // cluster adds a cluster with its copy of t. The first broker hosts the mirror coordinator and may or may not be a replica.
 func (d *dense) cluster(name string) {
 	c := format.Cluster{Name: name, Brokers: 2 + d.ask(brokersOf, 2), Controllers: pick(d, controllersOf, 1, 1, 2)}
-	t := format.Topic{Name: "t", On: name, Partitions: 1, Replicas: 2, Unclean: d.x.unclean, MirrorUnclean: d.x.unclean}
+	t := format.Topic{Name: "t", On: name, Partitions: d.partition + 1, Replicas: 2, Unclean: d.x.unclean, MirrorUnclean: d.x.unclean}
 	if name != "A" {
 		t.IDOf = "A"
 	}
@@ -139,6 +151,9 @@ func (d *dense) assign(c format.Cluster, replicas int) (brokers []string) {
 func (d *dense) failOver() {
 	d.operate(format.StopTopics)
 	d.stopped = true
+	if d.chance(variantOf, 15) {
+		d.moveProducer()
+	}
 	for _, group := range d.groups() {
 		if d.chance(groupMoveOf, 50) {
 			d.visit(group, d.to)
@@ -174,6 +189,9 @@ func (d *dense) restart(first bool) {
 		d.do(create)
 		d.now += id.Second
 	}
+	if d.chance(reloadOf, 12) { // the start looks up the last mirrored epoch there
+		d.reload(d.internal(d.from, format.StateTopic))
+	}
 	d.operate(format.StartTopics)
 	d.stopped = false
 	d.settle()
@@ -181,6 +199,9 @@ func (d *dense) restart(first bool) {
 
 // operate sends a request to the destination, with ingredients immediately before and after it.
 func (d *dense) operate(what format.Request) {
+	if d.chance(transactionsOf, 45) {
+		d.transaction()
+	}
 	d.moment()
 	d.mix(d.ask(burstsOf, 4), d.shortGap)
 	if d.shortRetention {
@@ -196,7 +217,7 @@ func (d *dense) operate(what format.Request) {
 	if d.chance(variantOf, 15) {
 		d.injectAt(d.failpoint(what), d.sideFault())
 	}
-	if d.chance(stateWriteOf, 6) {
+	if d.chance(stateWriteOf, 10) {
 		d.delayStateWrite()
 	}
 	d.do(request(what, d.to))
@@ -234,6 +255,9 @@ func (d *dense) settle() {
 	default:
 		d.now = max(d.now, d.healedAt+recovery) + 3*id.Second
 	}
+	if d.chance(describesOf, 30) {
+		d.do(describe(d.target(d.to)))
+	}
 	if d.chance(burstsOf, 75) {
 		d.do(d.smallWrite(d.writable()))
 		d.now += d.shortGap()
@@ -247,11 +271,6 @@ func (d *dense) settle() {
 	})
 }
 
-// shortGap is between nothing and a few round trips between clusters.
-func (d *dense) shortGap() id.Duration {
-	return id.Millisecond * pick[id.Duration](d, gapOf, 0, 1, 3, 10, 25, 45, 100, 250)
-}
-
 // anyGap is a short gap or up to a few seconds.
 func (d *dense) anyGap() id.Duration {
 	return d.shortGap() + id.Second*pick[id.Duration](d, gapOf, 0, 0, 0, 1, 1, 5)
@@ -263,7 +282,9 @@ func (d *dense) duration() id.Duration {
 }
 
 // pick returns one of the values, each equally likely.
-func pick[T any](d *dense, of work, values ...T) T { return values[d.ask(of, len(values))] }
+func pick[T any](g interface{ ask(work, int) int }, of work, values ...T) T {
+	return values[g.ask(of, len(values))]
+}
 
 // side is the source or, more often, the destination.
 func (d *dense) side() string { return pick(d, sideOf, d.to, d.to, d.from) }
@@ -282,28 +303,12 @@ func (d *dense) replica(cluster string, n int) string {
 	return assigned[(d.leader[cluster]+n)%len(assigned)]
 }
 
-// leaderOf targets whichever broker leads the partition when the fault begins.
-func (d *dense) leaderOf(cluster string) faults.Target {
-	return faults.Target{Role: "leader " + d.anyPartition(cluster).String()}
+// target is the partition that the scenario concentrates on.
+func (d *dense) target(cluster string) format.TP {
+	return format.TP{Cluster: cluster, Topic: "t", Partition: d.partition}
 }
 
 // smallWrite produces a few records to a cluster.
 func (d *dense) smallWrite(cluster string) *format.Produce {
-	count := 1 + d.ask(countOf, 4)
-	client := "q"
-	if cluster == "A" {
-		client = "p"
-	}
-	return &format.Produce{Client: client, To: d.anyPartition(cluster), Count: count, Batch: d.batch(count, 4), Acks: -1, PID: -1}
-}
-
-func (d *dense) do(act format.Act) { d.at(d.now, act) }
-
-// inject begins a fault at the current time.
-func (d *dense) inject(f faults.Fault) { d.injectAt(faults.When{}, f) }
-
-// injectAt arms a fault at the current time.
-func (d *dense) injectAt(when faults.When, f faults.Fault) {
-	d.do(&format.Fault{Plan: faults.Planned{When: when, Fault: f}})
-	d.healedAt = max(d.healedAt, d.now+f.For)
+	return d.writeAs(d.producer(cluster), d.target(cluster), 4)
 }

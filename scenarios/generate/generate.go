@@ -27,6 +27,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 		g.broadScenario()
 	}
 	g.live()
+	g.detachTransactions()
 	return g.s
 }
 
@@ -34,6 +35,8 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 func (g *generator) broadScenario() {
 	g.topology()
 	g.polling()
+	g.tune(1 + g.ask(settingOf, 2))
+	g.chooseEpisodes()
 	g.operator()
 	g.hit()
 }
@@ -98,6 +101,10 @@ const (
 	hastyOf
 	nthStateOf
 	pollingOf
+	keyOf
+	episodeOf
+	reloadOf
+	settingOf
 )
 
 // The bounds of the number of records of a run.
@@ -108,15 +115,19 @@ const (
 
 // generator is a scenario that is being made.
 type generator struct {
-	c       *choice.Source
-	level   faults.Level
-	s       *format.Scenario
-	now     id.Duration   // when the next window begins, at the earliest
-	timed   []timedAct    // of the present window
-	moments []id.Duration // when the operator asks for something
-	records int
-	setup   int // how many leading steps complete before any fault
-	grown   int // partitions that t has been given
+	c                  *choice.Source
+	level              faults.Level
+	s                  *format.Scenario
+	now                id.Duration   // when the next window begins, at the earliest
+	timed              []timedAct    // of the present window
+	moments            []id.Duration // when the operator asks for something
+	records            int
+	setup              int         // how many leading steps complete before any fault
+	grown              int         // partitions that t has been given
+	keys               int         // a write starts at a key up to this one; 0: each producer has its own key
+	internalPartitions int         // of each internal topic
+	episodes           []episode   // those that are enabled
+	healedAt           id.Duration // when the faults injected so far have ended
 	// How the story goes.
 	failback, second bool
 	lost             string // the cluster that is lost for good, "" if none is
@@ -155,14 +166,8 @@ func (g *generator) topology() {
 		g.s.Topics = append(g.s.Topics, t)
 	}
 	g.s.Mirrors = []format.Mirror{{Name: "m", From: "A", To: "B"}, {Name: "m", From: "B", To: "A"}}
-	g.s.Clients = []format.Client{{Name: "p", On: "A"}, {Name: "q", On: "B"}, {Name: "r", Kind: format.Consumer, On: "B"}}
-	for i := range g.ask(clientsOf, 4) {
-		g.s.Clients = append(g.s.Clients, []format.Client{
-			{Name: "x" + fmt.Sprint(i), On: "A", Plain: true},
-			{Name: "y" + fmt.Sprint(i), On: "B"},
-			{Name: "z" + fmt.Sprint(i), Kind: format.Consumer, On: "A"},
-		}[g.ask(clientKindOf, 3)])
-	}
+	g.filterMirrors()
+	g.addClients()
 	g.moreTopology()
 	g.cleanings.draw(g)
 }
@@ -180,28 +185,7 @@ func (g *generator) partitions(cluster string) (list []format.TP) {
 	return list
 }
 
-// producer is a producer that is at home on that cluster.
-func (g *generator) producer(cluster string) *format.Client {
-	var list []*format.Client
-	for i := range g.s.Clients {
-		if c := &g.s.Clients[i]; c.Kind == format.Producer && c.On == cluster {
-			list = append(list, c)
-		}
-	}
-	return list[g.ask(whichClient, len(list))]
-}
-
-// produce is some records of a client of that cluster, for a partition of it.
+// produce returns a write by a random producer to a random partition of the cluster.
 func (g *generator) produce(cluster string) *format.Produce {
-	c := g.producer(cluster)
-	a := &format.Produce{Client: c.Name, To: g.anyPartition(cluster), Count: 1 + g.ask(countOf, 12), Acks: -1, PID: -1}
-	if c.Plain && g.ask(acksOf, 2) == 1 {
-		a.Acks = 1
-	}
-	if g.full() {
-		a.Count = 1
-	}
-	a.Batch = g.batch(a.Count, 4)
-	g.records += a.Count
-	return a
+	return g.writeAs(g.producer(cluster), g.anyPartition(cluster), 12)
 }

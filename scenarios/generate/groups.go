@@ -1,45 +1,21 @@
 package generate
 
 import (
-	"fmt"
-
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
 
-// mostClients is how many clients a run has at most.
-const mostClients = 6
+// groups returns the clients that are members of groups.
+func (g *generator) groups() []string { return g.clients(format.Group, "") }
 
-// addGroups adds one or two groups, which begin on the source, to some runs, in the place of the clients that would be too
-// many. Beside transactional clients there is one, which may read in read_committed as the reader does whose place it takes.
-func (g *generator) addGroups() {
-	if !g.chance(groupsOf, 35) {
-		return
-	}
-	groups := 1 + g.ask(groupsOf, 2)
-	if g.x.committed {
-		groups = 1
-	}
-	g.s.Clients = g.s.Clients[:min(len(g.s.Clients), mostClients-groups)]
-	for n := range groups {
-		g.s.Clients = append(g.s.Clients, format.Client{Name: "g" + fmt.Sprint(n), Kind: format.Group, On: "A"})
-	}
-}
-
-// groups are the clients that are members of groups.
-func (g *generator) groups() (list []string) {
-	for i := range g.s.Clients {
-		if c := &g.s.Clients[i]; c.Kind == format.Group {
-			list = append(list, c.Name)
+// join passes to add the steps in which a group reads tp and most other partitions of the topic.
+func (g *generator) join(client string, tp format.TP, add func(format.Act)) {
+	committed, reset := g.x.committed && g.chance(groupsOf, 50), format.Reset(g.ask(resetOf, 2))
+	for _, from := range g.partitions(tp.Cluster) {
+		if from == tp || g.chance(groupsOf, 70) {
+			add(&format.Consume{Client: client, From: from, ReadCommitted: committed, Reset: reset})
 		}
 	}
-	return list
-}
-
-// join has a group read partitions of a cluster.
-func (g *generator) join(client, cluster string) *format.Consume {
-	return &format.Consume{Client: client, From: g.anyPartition(cluster), ReadCommitted: g.x.committed && g.chance(groupsOf, 50),
-		Reset: format.Reset(g.ask(resetOf, 2))}
 }
 
 // moveGroups has most groups follow a failover: they leave the old side, and go on at the new one. Some do not leave.
@@ -48,10 +24,10 @@ func (g *generator) moveGroups(from, to string) {
 		switch g.ask(groupMoveOf, 8) {
 		case 6:
 		case 7:
-			g.then(g.join(client, to))
+			g.join(client, g.anyPartition(to), g.then)
 		default:
 			g.then(&format.Leave{Client: client, On: g.elsewhere(from)})
-			g.then(g.join(client, to))
+			g.join(client, g.anyPartition(to), g.then)
 		}
 	}
 }
@@ -78,9 +54,10 @@ func (g *generator) groupWork(from, to string) {
 			g.at(at, &format.Commit{Client: client, On: g.elsewhere(on)})
 		case 2:
 			g.at(at, &format.Leave{Client: client, On: g.elsewhere(on)})
-			g.at(at+id.Second*id.Duration(1+g.ask(offsetOf, 20)), g.join(client, on))
+			at += id.Second * id.Duration(1+g.ask(offsetOf, 20))
+			fallthrough
 		case 3:
-			g.at(at, g.join(client, on))
+			g.join(client, g.anyPartition(on), func(a format.Act) { g.at(at, a) })
 		case 4:
 			g.at(at, &format.ResetOffset{Client: client, Partition: g.anyPartition(on), To: int64(g.ask(countOf, 12))})
 		}

@@ -17,7 +17,7 @@ func (d *dense) chooseIngredients() {
 	for _, x := range []ingredient{
 		(*dense).electionBurst, (*dense).absentReplica, (*dense).laggingFollower, (*dense).deposedLeader, (*dense).bounceLeader,
 		(*dense).partitionClusters, (*dense).delayRequest, (*dense).loseAdminResponse, (*dense).backToBackRequests,
-		(*dense).removeRecords, (*dense).moveCoordinator, (*dense).changeMetadata,
+		(*dense).removeRecords, (*dense).moveCoordinator, (*dense).changeMetadata, (*dense).strayRequest,
 	} {
 		if d.chance(ingredientOf, 30) {
 			d.menu = append(d.menu, x)
@@ -51,7 +51,7 @@ func (d *dense) writeEitherSide() { d.do(d.smallWrite(pick(d, sideOf, d.writable
 // elect moves a cluster's leadership to the next replica.
 func (d *dense) elect(cluster string, unclean bool) {
 	d.leader[cluster]++
-	d.do(&format.Elect{Partition: d.anyPartition(cluster), Unclean: unclean})
+	d.do(&format.Elect{Partition: d.target(cluster), Unclean: unclean})
 }
 
 // electionBurst drives one cluster's leader epoch up, with writes in some of the epochs.
@@ -89,12 +89,13 @@ func (d *dense) laggingFollower() {
 // deposedLeader elects a new leader while the old one receives no metadata and keeps acting as leader.
 func (d *dense) deposedLeader() {
 	cluster := d.side()
-	d.inject(faults.Fault{Kind: faults.Stale, Target: d.leaderOf(cluster), For: d.duration()})
+	d.inject(faults.Fault{Kind: faults.Stale, Target: leaderOf(d.target(cluster)), For: d.duration()})
 	d.elect(cluster, false)
 }
 
 func (d *dense) bounceLeader() {
-	d.inject(faults.Fault{Kind: pick(d, variantOf, faults.Crash, faults.Pause), Target: d.leaderOf(d.side()), For: d.duration()})
+	d.inject(faults.Fault{Kind: pick(d, variantOf, faults.Crash, faults.Pause, faults.Shutdown), Target: leaderOf(d.target(d.side())),
+		For: d.duration()})
 }
 
 // uncleanElection elects a follower that has missed a write.
@@ -146,12 +147,19 @@ func (d *dense) delay(api wire.API) {
 		API: api, Nth: pick[uint32](d, variantOf, 1, 1, 2, 3), Amount: int64(2 * d.duration())})
 }
 
-// delayStateWrite holds up one of the destination leader's next state writes until after an election.
+// delayStateWrite delivers one of the destination leader's next state writes late or again: after an election, and often after
+// the coordinator has reloaded.
 func (d *dense) delayStateWrite() {
-	d.inject(faults.Fault{Kind: faults.Late, Target: d.leaderOf(d.to), API: wire.WriteMirrorStates,
+	d.inject(faults.Fault{Kind: pick(d, stateWriteOf, faults.Late, faults.Twice), Target: leaderOf(d.target(d.to)), API: wire.WriteMirrorStates,
 		Nth: pick[uint32](d, stateWriteOf, 1, 2, 3), Amount: int64(3 * id.Second)})
 	d.leader[d.to]++
-	d.at(d.now+500*id.Millisecond, &format.Elect{Partition: d.anyPartition(d.to)})
+	d.at(d.now+500*id.Millisecond, &format.Elect{Partition: d.target(d.to)})
+	if d.chance(stateWriteOf, 60) {
+		state := d.internal(d.to, format.StateTopic)
+		for n := range id.Duration(d.clusterNamed(d.to).Brokers) { // all the way round, to the broker that the write is sent to
+			d.at(d.now+id.Second+n*roundTrips, &format.Elect{Partition: state})
+		}
+	}
 }
 
 // loseAdminResponse makes the admin client retry a request that has already taken effect.
@@ -160,12 +168,14 @@ func (d *dense) loseAdminResponse() {
 	d.inject(faults.Fault{Kind: faults.Drop, Target: faults.Target{Node: cluster.Admin()}, API: wire.MirrorTopics + 1, Nth: 1})
 }
 
+// reversals are the pairs of requests that leave a running mirror running.
+var reversals = [][2]format.Request{{format.StopTopics, format.StartTopics}, {format.PauseTopics, format.ResumeTopics}}
+
 // backToBackRequests sends a request and reverses it before it can complete.
 func (d *dense) backToBackRequests() {
 	pair := [2]format.Request{format.StartTopics, format.StopTopics}
 	if !d.stopped {
-		pair = pick(d, variantOf, [2]format.Request{format.StopTopics, format.StartTopics},
-			[2]format.Request{format.PauseTopics, format.ResumeTopics})
+		pair = pick(d, variantOf, reversals...)
 	}
 	d.do(request(pair[0], d.to))
 	d.now += d.shortGap()
@@ -175,7 +185,7 @@ func (d *dense) backToBackRequests() {
 // removeRecords applies DeleteRecords, retention or compaction to a cluster that takes writes.
 func (d *dense) removeRecords() {
 	cluster := pick(d, sideOf, d.writable(), d.from)
-	switch tp := d.anyPartition(cluster); d.ask(variantOf, 4) {
+	switch tp := d.target(cluster); d.ask(variantOf, 4) {
 	case 0, 1:
 		d.do(&format.DeleteRecords{Partition: tp, Before: -1})
 	case 2:
@@ -189,32 +199,48 @@ func (d *dense) removeRecords() {
 func (d *dense) expireRecords() {
 	d.transaction()
 	d.now += 500 * id.Millisecond
-	d.do(&format.DeleteRecords{Partition: d.anyPartition(d.from), Before: -1})
+	d.do(&format.DeleteRecords{Partition: d.target(d.from), Before: -1})
 	d.now += 2 * d.duration() // the new log start takes up to two long polls to reach the destination's followers
 }
 
 func (d *dense) moveCoordinator() {
 	cluster := d.side()
-	d.do(&format.Elect{Partition: d.anyPartition(cluster), Coordinator: format.MirrorRef{Cluster: cluster, Name: "m"}})
+	d.do(&format.Elect{Partition: d.target(cluster), Coordinator: format.MirrorRef{Cluster: cluster, Name: "m"}})
 }
 
 // changeMetadata changes a topic config or an ACL on the writable cluster.
 func (d *dense) changeMetadata() { d.do(d.change(d.writable())) }
 
-// transaction writes in a transaction, then commits it, aborts it or leaves it open.
-func (d *dense) transaction() {
-	write := d.smallWrite(d.writable())
-	if write.Client = d.transactional(write.To.Cluster); write.Client == "" {
-		return // this cluster has no transactional producer
+// transaction runs transactions on the writable cluster.
+func (d *dense) transaction() { d.interleaveTransactions(d.target(d.writable())) }
+
+// moveProducer points a producer at the destination while it has unacknowledged batches or an open transaction on the source.
+func (d *dense) moveProducer() {
+	if client := d.transactional(d.from); client != "" && d.chance(variantOf, 50) {
+		d.now += roundTrips
+		d.writeInTransaction(client, d.target(d.to))
+		d.do(&format.Commit{Client: client, On: d.to})
+		return
 	}
-	d.do(write)
-	d.now += d.shortGap()
-	switch d.ask(endOf, 4) {
-	case 0:
-		d.do(&format.Commit{Client: write.Client})
-	case 1:
-		d.do(&format.Abort{Client: write.Client})
+	write := d.smallWrite(d.from)
+	d.inject(faults.Fault{Kind: faults.Drop, Target: faults.Target{Node: write.Client}, API: wire.Produce + 1, For: roundTrips})
+	d.doAndWait(write)
+	d.do(&format.Move{Client: write.Client, From: write.To, To: d.target(d.to)})
+}
+
+// strayRequest sends a request that the destination must refuse or ignore in most states.
+func (d *dense) strayRequest() {
+	tp := d.target(d.to)
+	list := []format.Act{describe(tp), request(format.RecoverTopics, d.to), request(format.ResumeTopics, d.to),
+		&format.DeleteRecords{Partition: tp, Before: -1}, &format.Retention{Partition: tp, Before: farthestStart},
+		&format.Compact{Partition: tp}, d.change(d.to)}
+	if d.stopped {
+		list = append(list, request(format.PauseTopics, d.to), request(format.StopTopics, d.to))
+	} else {
+		list = append(list, request(format.StartTopics, d.to), &format.DeleteMirror{Mirror: format.MirrorRef{Cluster: d.to, Name: "m"}},
+			&format.CreatePartitions{Topics: []string{"t"}, On: d.to, Partitions: 3})
 	}
+	d.do(pick(d, variantOf, list...))
 }
 
 // moveGroup has a group join or leave either cluster, so some groups keep reading on the old source.
@@ -229,7 +255,7 @@ func (d *dense) moveGroup() {
 
 // visit has a group consume on a cluster and, half of the time, leave again.
 func (d *dense) visit(group, cluster string) {
-	d.do(d.join(group, cluster))
+	d.join(group, d.target(cluster), d.do)
 	if d.chance(groupMoveOf, 50) {
 		d.at(d.now+d.duration(), &format.Leave{Client: group, On: d.elsewhere(cluster)})
 	}
@@ -246,25 +272,23 @@ func (d *dense) failpoint(what format.Request) faults.When {
 
 // interruption stops the broker that has reached a failpoint.
 func (d *dense) interruption() faults.Fault {
-	kind := pick(d, variantOf, faults.Crash, faults.Crash, faults.Pause, faults.Cut)
+	kind := pick(d, variantOf, faults.Crash, faults.Crash, faults.Pause, faults.Cut, faults.Shutdown)
 	return faults.Fault{Kind: kind, Target: faults.Target{Role: faults.There}, For: d.duration()}
 }
 
 // sideFault hits something that the destination's leader depends on: its disk, a coordinator, the controller or a client.
 func (d *dense) sideFault() faults.Fault {
-	leader, cluster := d.leaderOf(d.to), faults.Target{Node: d.to}
+	leader, cluster := leaderOf(d.target(d.to)), faults.Target{Node: d.to}
 	list := []faults.Fault{
 		{Kind: faults.DiskFull, Target: leader, For: d.duration()},
 		{Kind: faults.DiskError, Target: leader, For: d.duration()},
 		{Kind: faults.DiskSlow, Target: leader, For: d.duration(), Amount: int64(id.Second)},
 		{Kind: faults.Corrupt, Target: leader, For: d.duration(), Amount: int64(d.ask(startOf, 4))},
-		{Kind: faults.MoveCoordinator, Target: faults.Target{Role: "coordinator " + d.to + "/m " + d.anyPartition(d.to).String()}},
+		{Kind: faults.MoveCoordinator, Target: faults.Target{Role: "coordinator " + d.to + "/m " + d.target(d.to).String()}},
 		{Kind: faults.RepeatRequest, Target: cluster, Nth: 1},
 	}
-	for _, c := range d.s.Clusters {
-		if c.Name == d.to && c.Controllers > 1 {
-			list = append(list, faults.Fault{Kind: faults.MoveController, Target: cluster})
-		}
+	if d.clusterNamed(d.to).Controllers > 1 {
+		list = append(list, faults.Fault{Kind: faults.MoveController, Target: cluster})
 	}
 	if client := d.transactional(d.to); client != "" {
 		list = append(list, faults.Fault{Kind: faults.FenceProducer, Target: faults.Target{Node: client}})

@@ -3,7 +3,6 @@ package generate
 import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
 )
 
@@ -46,12 +45,10 @@ func (g *generator) compaction(cluster string) format.Act {
 	a := &format.Compact{Partition: g.anyPartition(cluster)}
 	switch kind := g.ask(compactionOf, 6); {
 	case kind == 1 && (cluster == "A" || cluster == "B"):
-		partitions := int(setting.Default().StatePartitions)
-		a.Partition = format.TP{Cluster: cluster, Topic: format.StateTopic, Partition: g.ask(whichPartition, partitions)}
+		a.Partition = g.internal(cluster, format.StateTopic)
 	case kind == 2 && (cluster == "A" || cluster == "B") && len(g.groups()) > 0:
-		partitions := int(setting.Default().GroupPartitions)
-		a.Partition = format.TP{Cluster: cluster, Topic: format.GroupTopic, Partition: g.ask(whichPartition, partitions)}
-	case kind > 2:
+		a.Partition = g.internal(cluster, format.GroupTopic)
+	case kind > 4:
 		step := int64(2 + g.ask(compactionOf, 3))
 		for offset := int64(g.ask(compactionOf, int(step))); offset < 2*mostRecords; offset += step {
 			a.Keep = append(a.Keep, offset)

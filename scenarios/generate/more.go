@@ -35,8 +35,6 @@ const (
 
 // moreTopology draws the extras, and adds the clusters, topics, mirrors and clients that they need.
 func (g *generator) moreTopology() {
-	g.x.transactions(g)
-	g.addGroups()
 	if g.level == faults.None {
 		g.synchronisation()
 		return
@@ -71,61 +69,6 @@ func (g *generator) moreTopology() {
 	g.x.zombies.draw(g)
 }
 
-// transactions adds a transactional client on either side, and a reader in read_committed, in the place of what clients were
-// drawn beside the first three.
-func (x *extras) transactions(g *generator) {
-	if !g.chance(transactionsOf, 45) {
-		return
-	}
-	g.s.Clients = g.s.Clients[:3]
-	for _, on := range []string{"A", "B"} {
-		g.s.Clients = append(g.s.Clients, format.Client{Name: "t" + on, Kind: format.Transactional, On: on})
-	}
-	g.s.Clients = append(g.s.Clients, format.Client{Name: "rc", Kind: format.Consumer, On: "B"})
-	x.committed = true
-}
-
-// transactional is the transactional client of that cluster, "" if there is none.
-func (g *generator) transactional(cluster string) string {
-	for i := range g.s.Clients {
-		if c := &g.s.Clients[i]; c.Kind == format.Transactional && c.On == cluster {
-			return c.Name
-		}
-	}
-	return ""
-}
-
-// transact adds transactions of that cluster's client to the window: one after another, of some batches each, most of
-// them committed; the last may still be open when the window ends.
-func (g *generator) transact(cluster string) {
-	client := g.transactional(cluster)
-	if client == "" {
-		return
-	}
-	at := g.some()
-	for range 1 + g.ask(transactionsOf, 3) {
-		for range 1 + g.ask(transactionsOf, 3) {
-			a := &format.Produce{Client: client, To: g.anyPartition(cluster), Count: 1 + g.ask(countOf, 4), Acks: -1, PID: -1}
-			if g.full() {
-				return
-			}
-			a.Batch = g.batch(a.Count, 2)
-			g.records += a.Count
-			g.at(at, a)
-			at += id.Millisecond * id.Duration(g.ask(offsetOf, 40))
-		}
-		switch g.ask(endOf, 5) {
-		case 0, 1, 2:
-			g.at(at, &format.Commit{Client: client})
-		case 3:
-			g.at(at, &format.Abort{Client: client})
-		default:
-			return // open until the time-out, or the stop
-		}
-		at += id.Millisecond * id.Duration(g.ask(offsetOf, 2000))
-	}
-}
-
 // full tells whether the run has nearly as many records as it may have: the producers of the story write some yet.
 func (g *generator) full() bool { return g.records > mostRecords-120 }
 
@@ -141,7 +84,7 @@ func (g *generator) requests(to string) {
 	}
 	for range 2 {
 		if g.x.describes {
-			g.at(g.some(), &format.Describe{Partition: g.anyPartition(to), Mirror: format.MirrorRef{Cluster: to, Name: "m"}})
+			g.at(g.some(), describe(g.anyPartition(to)))
 		}
 	}
 }
@@ -154,15 +97,7 @@ func (g *generator) beside() {
 	if g.x.other {
 		g.at(g.some(), g.asked(format.StartTopics, "u", "B", otherMirror))
 		for range 1 + g.ask(burstsOf, 3) {
-			a := &format.Produce{Client: "p", To: format.TP{Cluster: "A", Topic: "u"}, Count: 1 + g.ask(countOf, 6), Acks: -1, PID: -1, Batch: 1}
-			if g.full() {
-				break
-			}
-			if g.topics.wide {
-				a.Batch = g.batch(a.Count, 1)
-			}
-			g.records += a.Count
-			g.at(g.some(), a)
+			g.at(g.some(), g.writeAs("p", format.TP{Cluster: "A", Topic: "u"}, 6))
 		}
 		switch g.ask(otherOf, 3) {
 		case 1:

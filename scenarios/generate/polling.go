@@ -1,6 +1,8 @@
 package generate
 
 import (
+	"strconv"
+
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
@@ -23,4 +25,23 @@ func (g *generator) polling() {
 // set adds a setting to the scenario.
 func (g *generator) set(key, value string) {
 	g.s.Settings = append(g.s.Settings, format.Set{Key: key, Token: value})
+}
+
+// tune sizes the internal topics, and lowers a few limits and timeouts so that a short run reaches them.
+func (g *generator) tune(internalPartitions int) {
+	g.internalPartitions = internalPartitions
+	for _, key := range []string{"state-partitions", "transaction-partitions", "group-partitions"} {
+		g.set(key, strconv.Itoa(internalPartitions))
+	}
+	if !g.level.Budget().Portfolio {
+		return
+	}
+	for _, x := range [][2]string{
+		{"fetch-max-batches", "2"}, {"producer-id-block", "2"}, {"checkpoint", "7s"}, {"transaction-timeout", "8s"},
+		{"request-timeout", "15s"}, {"delivery-timeout", "31s"},
+	} {
+		if g.chance(settingOf, 30) {
+			g.set(x[0], x[1])
+		}
+	}
 }

@@ -51,6 +51,11 @@ func request(what format.Request, to string) *format.Operate {
 	return &format.Operate{Request: what, Topics: []string{"t"}, Mirror: format.MirrorRef{Cluster: to, Name: "m"}}
 }
 
+// describe asks for the mirror state of a partition of t.
+func describe(tp format.TP) *format.Describe {
+	return &format.Describe{Partition: tp, Mirror: format.MirrorRef{Cluster: tp.Cluster, Name: "m"}}
+}
+
 // mirror has the cluster to mirror the other one for a while: first the acts of the window at their times, then a wait
 // until it does, then more records.
 func (g *generator) mirror(from, to string) {
@@ -70,6 +75,7 @@ func (g *generator) mirror(from, to string) {
 		g.trims(from)
 		g.changes(from, to, first)
 		g.cleanBoth(from, to)
+		g.playInWindow(from)
 		if first {
 			g.beside()
 		}
@@ -88,6 +94,7 @@ func (g *generator) mirror(from, to string) {
 // stop is a failover from one cluster to the other: in most runs in the midst of a burst, and not every client of the
 // old side has heard of it. The last stop may be the one in the midst of which the old side is lost.
 func (g *generator) stop(from, to string, last bool) {
+	g.interleaveTransactions(g.anyPartition(from))
 	g.moment()
 	if g.chance(burstsOf, 75) {
 		for range 1 + g.ask(burstsOf, 3) {
@@ -95,7 +102,6 @@ func (g *generator) stop(from, to string, last bool) {
 		}
 		g.now += id.Millisecond * id.Duration(g.ask(offsetOf, 8))
 	}
-	g.transact(from)
 	g.pauseAtStop(to)
 	g.at(g.now, request(format.StopTopics, to))
 	if last && g.lost != "" && g.hurry {
@@ -123,7 +129,7 @@ func (g *generator) stop(from, to string, last bool) {
 	g.trimStopped(to)
 	g.cleanStopped(to)
 	if last {
-		g.window(func() { g.bursts(to); g.transact(to) })
+		g.window(func() { g.bursts(to); g.transact(to); g.playInWindow(to) })
 	}
 }
 
@@ -154,9 +160,9 @@ func (g *generator) at(t id.Duration, do format.Act) {
 // begin adds an act that begins the window.
 func (g *generator) begin(do format.Act) { g.at(g.now, do) }
 
-// window lets 10 to 80 seconds pass, in which acts fall, and adds them to the steps by their times.
+// window lets 5 to 40 seconds pass, in which acts fall, and adds them to the steps by their times.
 func (g *generator) window(acts func()) {
-	g.now += 10 * id.Second * id.Duration(1+g.ask(windowOf, 8))
+	g.now += 5 * id.Second * id.Duration(1+g.ask(windowOf, 8))
 	acts()
 	g.flush()
 }
@@ -205,10 +211,26 @@ func (g *generator) elections() {
 func (g *generator) consume() {
 	for _, c := range g.s.Clients {
 		if c.Kind == format.Consumer {
-			g.then(&format.Consume{Client: c.Name, From: g.anyPartition(c.On), ReadCommitted: c.Name == "rc", Reset: format.Reset(g.ask(resetOf, 3))})
+			g.then(&format.Consume{Client: c.Name, From: g.anyPartition(c.On), ReadCommitted: c.Name == committedReader, Reset: format.Reset(g.ask(resetOf, 3))})
 		}
 	}
 	for _, client := range g.groups() {
-		g.then(g.join(client, "A"))
+		g.join(client, g.anyPartition("A"), g.then)
 	}
+}
+
+// shortGap is between nothing and a few round trips between clusters.
+func (g *generator) shortGap() id.Duration {
+	return id.Millisecond * pick[id.Duration](g, gapOf, 0, 1, 3, 10, 25, 45, 100, 250)
+}
+
+func (g *generator) do(act format.Act) { g.at(g.now, act) }
+
+// inject begins a fault at the current time.
+func (g *generator) inject(f faults.Fault) { g.injectAt(faults.When{}, f) }
+
+// injectAt arms a fault at the current time.
+func (g *generator) injectAt(when faults.When, f faults.Fault) {
+	g.do(&format.Fault{Plan: faults.Planned{When: when, Fault: f}})
+	g.healedAt = max(g.healedAt, g.now+f.For)
 }

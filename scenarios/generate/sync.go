@@ -14,7 +14,7 @@ const discovered = "v"
 // synchronisation draws whether a run has changes of metadata for mirror-wide work, which then has a shorter interval: configs and
 // ACLs, in some runs partitions, in some a topic that a pattern matches.
 func (g *generator) synchronisation() {
-	if !g.chance(syncsOf, 30) {
+	if !g.chance(syncsOf, 50) {
 		return
 	}
 	g.x.syncs, g.x.discovers, g.x.grows = true, g.chance(discoversOf, 40), g.chance(growsOf, 30)
@@ -53,11 +53,7 @@ func (g *generator) changes(from, to string, first bool) {
 	if g.x.discovers && first {
 		at := g.some()
 		g.at(at, &format.CreateTopics{Topics: []string{discovered}, On: "A"})
-		if !g.full() {
-			a := &format.Produce{Client: "p", To: format.TP{Cluster: "A", Topic: discovered}, Count: 1 + g.ask(countOf, 6), Acks: -1, PID: -1, Batch: 1}
-			g.records += a.Count
-			g.at(at+id.Second*id.Duration(g.ask(offsetOf, 8)), a)
-		}
+		g.at(at+id.Second*id.Duration(g.ask(offsetOf, 8)), g.writeAs("p", format.TP{Cluster: "A", Topic: discovered}, 6))
 		if g.chance(discoversOf, 30) {
 			g.at(g.now, g.asked(format.StopTopics, discovered, "B", "m"))
 		}
@@ -76,6 +72,7 @@ func (g *generator) lateChanges(from, to string) {
 func (g *generator) change(on string) format.Act {
 	if g.ask(changeOf, 3) == 2 {
 		a := record.Acl{Name: "t", Principal: [...]string{"alice", "bob"}[g.ask(changeOf, 2)], Operation: record.AclOperation(g.ask(changeOf, 2))}
+		a.Deny = g.chance(changeOf, 20)
 		switch g.ask(changeOf, 4) {
 		case 2:
 			a.Resource, a.Name = record.GroupResource, "g"
@@ -84,12 +81,15 @@ func (g *generator) change(on string) format.Act {
 		}
 		return &format.AlterAcl{Remove: g.ask(changeOf, 3) == 2, Acl: a, On: on}
 	}
-	k := [...]record.ConfigKey{record.RetentionMs, record.MaxMessageBytes, record.MinInsyncReplicas, record.TimestampType}[g.ask(changeOf, 4)]
+	k := pick(g, changeOf, record.RetentionMs, record.RetentionMs, record.MaxMessageBytes, record.MinInsyncReplicas, record.TimestampType,
+		record.CleanupPolicy)
 	value := ""
 	if g.ask(changeOf, 4) < 3 {
 		switch k {
 		case record.MinInsyncReplicas:
 			value = "1"
+		case record.CleanupPolicy:
+			value = pick(g, changeOf, "delete", "compact")
 		case record.TimestampType:
 			value = record.ConfigText(k, int64(g.ask(changeOf, 2)))
 		default:
@@ -97,4 +97,18 @@ func (g *generator) change(on string) format.Act {
 		}
 	}
 	return &format.Config{Topics: []string{"t"}, On: on, Key: k.String(), Value: value}
+}
+
+// filterMirrors has some mirrors of t leave out a group or a config.
+func (g *generator) filterMirrors() {
+	for i := range g.s.Mirrors {
+		switch m := &g.s.Mirrors[i]; g.ask(settingOf, 12) {
+		case 1:
+			m.Groups, m.NoGroups = []string{"g.*"}, []string{"g0"}
+		case 2:
+			m.Groups = []string{"g0"}
+		case 3:
+			m.ExcludeConfigs = []string{"retention.*"}
+		}
+	}
 }

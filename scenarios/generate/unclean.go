@@ -1,6 +1,8 @@
 package generate
 
 import (
+	"slices"
+
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -70,12 +72,12 @@ func (g *generator) missing(partition int, to string, at id.Duration) {
 
 // broker is the n-th broker of a cluster, going round; the first leader of partition n is.
 func (g *generator) broker(cluster string, n int) string {
-	for i := range g.s.Clusters {
-		if c := &g.s.Clusters[i]; c.Name == cluster {
-			return c.Node(n % c.Brokers)
-		}
-	}
-	panic("scenarios: no cluster " + cluster)
+	c := g.clusterNamed(cluster)
+	return c.Node(n % c.Brokers)
+}
+
+func (g *generator) clusterNamed(name string) *format.Cluster {
+	return &g.s.Clusters[slices.IndexFunc(g.s.Clusters, func(c format.Cluster) bool { return c.Name == name })]
 }
 
 // fault adds a fault of the story to the window.

@@ -81,9 +81,7 @@ func (z *zombies) recreate(g *generator) {
 		g.at(at, &format.CreateTopics{Topics: []string{"u"}, On: "A"})
 		for range 1 + g.ask(burstsOf, 3) {
 			at += id.Millisecond * id.Duration(g.ask(offsetOf, 2000))
-			a := &format.Produce{Client: "p", To: format.TP{Cluster: "A", Topic: "u"}, Count: 1 + g.ask(countOf, 6), Acks: -1, PID: -1, Batch: 1}
-			g.records += a.Count
-			g.at(at, a)
+			g.at(at, g.writeAs("p", format.TP{Cluster: "A", Topic: "u"}, 6))
 		}
 		g.at(at, g.asked(format.StartTopics, "u", "B", otherMirror))
 		return
@@ -116,10 +114,7 @@ func (z *zombies) replace(g *generator) {
 	mirror := format.MirrorRef{Cluster: left, Name: "m"}
 	g.then(&format.Fault{Plan: faults.Planned{Fault: faults.Fault{Kind: faults.Isolate, Target: faults.Target{Node: g.lost}}}})
 	for range g.ask(replacesOf, 3) {
-		a := &format.Produce{Client: "q", To: g.anyPartition("C"), Count: 1 + g.ask(countOf, 6), Acks: -1, PID: -1}
-		a.Batch = g.batch(a.Count, 4)
-		g.records += a.Count
-		g.then(a)
+		g.then(g.writeAs("q", g.anyPartition("C"), 6))
 	}
 	g.then(&format.DeleteMirror{Mirror: mirror})
 	g.then(&format.CreateMirror{Mirror: mirror, From: "C"})

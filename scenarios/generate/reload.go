@@ -1,0 +1,47 @@
+package generate
+
+import (
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// reload makes the leader of tp, or the coordinator that it hosts, rebuild its state from a log that may just have been compacted.
+func (g *generator) reload(tp format.TP) {
+	if g.chance(reloadOf, 40) {
+		g.do(&format.Compact{Partition: tp})
+	}
+	switch g.ask(reloadOf, 8) {
+	case 0, 1, 2:
+		g.do(&format.Elect{Partition: tp})
+	case 3: // with two replicas, back to the previous leader
+		g.doAndWait(&format.Elect{Partition: tp})
+		g.do(&format.Elect{Partition: tp})
+	case 4: // the previous leader does not learn of the election
+		g.inject(faults.Fault{Kind: faults.Stale, Target: leaderOf(tp), For: 3 * id.Second})
+		g.do(&format.Elect{Partition: tp})
+	case 5: // a rolling restart
+		g.restartBrokers(tp.Cluster, faults.Shutdown, 3*roundTrips)
+	default:
+		g.restartBrokers(tp.Cluster, pick(g, reloadOf, faults.Crash, faults.Crash, faults.Shutdown), 0)
+		g.now += roundTrips
+	}
+	g.now += g.shortGap()
+}
+
+// restartBrokers restarts all brokers of a cluster, one every interval.
+func (g *generator) restartBrokers(cluster string, how faults.Kind, interval id.Duration) {
+	first := g.ask(whichBroker, 6)
+	for n := range g.clusterNamed(cluster).Brokers {
+		g.inject(faults.Fault{Kind: how, Target: faults.Target{Node: g.broker(cluster, first+n)}, For: roundTrips})
+		g.now += interval
+	}
+}
+
+// internal returns a random partition of an internal topic.
+func (g *generator) internal(cluster, topic string) format.TP {
+	return format.TP{Cluster: cluster, Topic: topic, Partition: g.ask(whichPartition, g.internalPartitions)}
+}
+
+// leaderOf targets whichever broker leads tp when the fault begins.
+func leaderOf(tp format.TP) faults.Target { return faults.Target{Role: "leader " + tp.String()} }
