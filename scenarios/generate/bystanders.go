@@ -34,6 +34,9 @@ func (d *dense) bystanders() {
 			d.doAndWait(&format.Operate{Request: what, Topics: names[:2], Mirror: ref})
 		}
 	}
+	if d.chance(otherOf, 30) { // one is excluded, and the other belongs to another mirror
+		d.do(&format.Operate{Request: pick(d, otherOf, format.StartTopics, format.StopTopics), Topics: []string{"v2", "t"}, Mirror: ref})
+	}
 	victim := []string{pick(d, otherOf, names[:2]...)}
 	switch d.ask(otherOf, 12) {
 	case 0:
@@ -41,7 +44,8 @@ func (d *dense) bystanders() {
 	case 1:
 		d.do(&format.CreatePartitions{Topics: names, On: d.from, Partitions: 3})
 	case 2:
-		d.do(&format.DeleteTopics{Topics: victim, On: d.from})
+		d.doAndWait(&format.DeleteTopics{Topics: victim, On: d.from})
+		d.do(&format.CreateTopics{Topics: victim, On: d.from})
 	default: // it fails, and stays FAILED until it is recovered
 		d.doAndWait(&format.Config{Topics: victim, On: d.to, Key: record.RemoteStorageEnable.String(), Value: "true"})
 		d.do(&format.Config{Topics: victim, On: d.to, Key: record.RemoteStorageEnable.String()})

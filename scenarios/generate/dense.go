@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -63,9 +64,9 @@ func (g *generator) denseScenario() {
 	d.consume()
 	d.setup = len(d.s.Steps)
 	d.now = 500 * id.Millisecond
-	for phase := range 3 + d.ask(roundsOf, 5) {
+	for phase := range 3 + d.ask(roundsOf, 4) {
 		d.mix(d.ask(burstsOf, 4), d.anyGap)
-		if d.chance(episodeOf, 35) {
+		if d.chance(episodeOf, 40) {
 			d.play(d.target(d.writable()))
 		}
 		if d.stopped {
@@ -177,7 +178,7 @@ func (d *dense) restart(first bool) {
 		d.from, d.spare = d.spare, d.from
 		d.now += id.Second
 	}
-	if d.source[d.to] != d.from {
+	if d.source[d.to] != d.from || d.chance(deletesOf, 6) {
 		d.source[d.to] = d.from
 		mirror := format.MirrorRef{Cluster: d.to, Name: "m"}
 		d.do(&format.DeleteMirror{Mirror: mirror})
@@ -191,6 +192,10 @@ func (d *dense) restart(first bool) {
 	}
 	if d.chance(reloadOf, 12) { // the start looks up the last mirrored epoch there
 		d.reload(d.internal(d.from, format.StateTopic))
+	}
+	if client := d.transactional(d.to); client != "" && d.chance(transactionsOf, 10) { // verified only after the start
+		d.disturb(leaderOf(d.target(d.to)), wire.AddPartitionsToTxn+1)
+		d.writeInTransaction(client, d.target(d.to))
 	}
 	d.operate(format.StartTopics)
 	d.stopped = false

@@ -19,7 +19,8 @@ func (g *generator) chooseEpisodes() {
 	if !g.level.Budget().Portfolio {
 		return
 	}
-	all := []episode{(*generator).retryWrite, (*generator).compactAndReread, (*generator).failOverController, (*generator).reloadMirrorState}
+	all := []episode{(*generator).retryWrite, (*generator).compactAndReread, (*generator).failOverController, (*generator).reloadMirrorState,
+		(*generator).truncateAndLead, (*generator).shrinkISR}
 	if g.x.committed {
 		all = append(all, (*generator).interruptTransaction, (*generator).interruptTransactionEnd)
 	}
@@ -86,6 +87,62 @@ func (g *generator) retryWrite(tp format.TP) {
 	g.do(g.writeAs(client, tp, 3))
 }
 
+// holdReplication keeps the next appends of tp's leader from its followers for a moment.
+func (g *generator) holdReplication(tp format.TP) {
+	g.inject(faults.Fault{Kind: faults.Late, Target: leaderOf(tp), API: wire.Fetch + 1, Amount: int64(3 * roundTrips), For: 2 * roundTrips})
+}
+
+// useClients has each kind of client change something: the partition, a transaction and a group's offsets.
+func (g *generator) useClients(tp format.TP) {
+	g.do(g.writeAs(g.producer(tp.Cluster), tp, 4))
+	if client := g.transactional(tp.Cluster); client != "" {
+		if g.chance(endOf, 60) {
+			g.endTransaction(client)
+		}
+		g.writeInTransaction(client, tp)
+	}
+	for _, group := range g.groups() {
+		g.do(&format.Commit{Client: group, On: g.elsewhere(tp.Cluster)})
+	}
+	g.now += roundTrips
+}
+
+// truncateAndLead deposes a leader or coordinator that has unreplicated appends, and often elects it again after it has
+// truncated them.
+func (g *generator) truncateAndLead(tp format.TP) {
+	logs := []format.TP{tp, tp}
+	if g.transactional(tp.Cluster) != "" {
+		logs = append(logs, g.internal(tp.Cluster, format.TransactionTopic))
+	}
+	if len(g.groups()) > 0 {
+		logs = append(logs, g.internal(tp.Cluster, format.GroupTopic))
+	}
+	log := pick(g, episodeOf, logs...)
+	g.useClients(tp)
+	g.holdReplication(log)
+	g.useClients(tp)
+	g.do(&format.Elect{Partition: log})
+	g.reread(tp)
+	g.now += g.shortGap() + roundTrips*id.Duration(g.ask(episodeOf, 6))
+	g.do(&format.Elect{Partition: log})
+	g.useClients(tp)
+}
+
+// shrinkISR takes a broker down while appends wait for it, and again while it rejoins the ISR.
+func (g *generator) shrinkISR(tp format.TP) {
+	down := faults.Fault{Kind: faults.Shutdown, Target: faults.Target{Node: g.broker(tp.Cluster, g.ask(whichBroker, 6))}, For: roundTrips}
+	g.holdReplication(tp)
+	g.useClients(tp)
+	g.disturb(down.Target, wire.BrokerHeartbeat)
+	g.disturb(leaderOf(tp), wire.AlterPartition, wire.AlterPartition+1)
+	for range 2 {
+		g.inject(down)
+		g.useClients(tp)
+		g.now += roundTrips + g.shortGap()
+	}
+	g.do(&format.Elect{Partition: tp})
+}
+
 // compactAndReread compacts a mix of plain writes and committed, aborted and open transactions, and reads what is left.
 func (g *generator) compactAndReread(tp format.TP) {
 	for range 2 {
@@ -116,6 +173,9 @@ func (g *generator) interruptTransaction(tp format.TP) {
 		return
 	}
 	g.disturb(faults.Target{Node: client}, wire.Produce, wire.Produce, wire.AddPartitionsToTxn, wire.InitProducerId)
+	if g.chance(episodeOf, 40) {
+		g.disturb(leaderOf(tp), wire.AddPartitionsToTxn+1) // the verification of the first batch
+	}
 	g.writeInTransaction(client, tp)
 	g.now += roundTrips
 	if g.chance(episodeOf, 40) {

@@ -12,8 +12,8 @@ import (
 
 // How long the operator waits before going on regardless.
 const (
-	patience    = 2 * id.Minute  // for a state
-	lagPatience = 30 * id.Second // for the lag
+	patience    = 45 * id.Second // for a state; longer than any one fault
+	lagPatience = 15 * id.Second // for the lag
 )
 
 // operator is the story: B mirrors A and is stopped; then, in most runs, A mirrors B, and is stopped in its turn.

@@ -68,7 +68,7 @@ func (g *generator) lateChanges(from, to string) {
 }
 
 // change sets or deletes a config of t on that cluster, or adds or removes an ACL. Only values are drawn under which everything
-// that is promised stays promised: no unclean election, no more in-sync replicas than before, no tiered storage.
+// that is promised stays promised: no new unclean elections, no more in-sync replicas than before, no tiered storage.
 func (g *generator) change(on string) format.Act {
 	if g.ask(changeOf, 3) == 2 {
 		a := record.Acl{Name: "t", Principal: [...]string{"alice", "bob"}[g.ask(changeOf, 2)], Operation: record.AclOperation(g.ask(changeOf, 2))}
@@ -82,7 +82,7 @@ func (g *generator) change(on string) format.Act {
 		return &format.AlterAcl{Remove: g.ask(changeOf, 3) == 2, Acl: a, On: on}
 	}
 	k := pick(g, changeOf, record.RetentionMs, record.RetentionMs, record.MaxMessageBytes, record.MinInsyncReplicas, record.TimestampType,
-		record.CleanupPolicy)
+		record.CleanupPolicy, record.UncleanElection)
 	value := ""
 	if g.ask(changeOf, 4) < 3 {
 		switch k {
@@ -90,6 +90,8 @@ func (g *generator) change(on string) format.Act {
 			value = "1"
 		case record.CleanupPolicy:
 			value = pick(g, changeOf, "delete", "compact")
+		case record.UncleanElection:
+			value = strconv.FormatBool(g.x.unclean)
 		case record.TimestampType:
 			value = record.ConfigText(k, int64(g.ask(changeOf, 2)))
 		default:
