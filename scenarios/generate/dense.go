@@ -150,7 +150,13 @@ func (d *dense) assign(c format.Cluster, replicas int) (brokers []string) {
 
 // failOver stops the mirror. Groups may follow to the destination, and the old source may keep taking writes.
 func (d *dense) failOver() {
-	d.operate(format.StopTopics)
+	if d.chance(plannedOf, 15) { // a planned failover: the mirror catches up with an idle source first
+		d.now = max(d.now, d.healedAt+recovery) + 3*id.Second
+		d.moment()
+		d.doAndWait(request(format.StopTopics, d.to))
+	} else {
+		d.operate(format.StopTopics)
+	}
 	d.stopped = true
 	if d.chance(variantOf, 15) {
 		d.moveProducer()

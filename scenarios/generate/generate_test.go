@@ -150,7 +150,7 @@ func TestSizesOfGeneratedScenarios(t *testing.T) {
 	for seed := range uint64(seeds) {
 		s := broad(seed, faults.Swarm)
 		m := measure(s)
-		if m.brokers < 2 || m.brokers > 3 || m.partitions < 1 || m.partitions > 3 || m.clients < 3 || m.clients > 6 ||
+		if m.brokers < 2 || m.brokers > 3 || m.partitions < 1 || m.partitions > 3 || m.clients < 3 || m.clients > 16 ||
 			m.records < fewestRecords || m.records > mostRecords || m.stops != 1 {
 			t.Fatalf("seed %d has %+v in\n%s", seed, m, s.AppendText(nil))
 		}
@@ -165,7 +165,7 @@ func TestSizesOfGeneratedScenarios(t *testing.T) {
 	if failbacks < seeds*87/100 || failbacks > seeds*96/100 || seconds < failbacks*45/100 || seconds > failbacks*58/100 {
 		t.Errorf("%d failbacks and %d second failovers in %d runs", failbacks, seconds, seeds)
 	}
-	for _, want := range []string{"2 brokers", "3 brokers", "1 partitions", "2 partitions", "3 partitions", "3 clients", "6 clients"} {
+	for _, want := range []string{"2 brokers", "3 brokers", "1 partitions", "2 partitions", "3 partitions", "3 clients", "12 clients"} {
 		if !seen[want] {
 			t.Errorf("no seed has %s", want)
 		}
