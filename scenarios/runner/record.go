@@ -68,7 +68,9 @@ type Replay struct {
 func (r *Recording) Replay(o Options) (*Replay, error) {
 	t := &tracer{want: r.Hashes}
 	unused := 0
-	o.Choices = choice.Replay(r.Scenario.Schedule, &unused) // stands for the recorded seed, so the choose lines get no warnings
+	if r.Scenario != nil {
+		o.Choices = choice.Replay(r.Scenario.Schedule, &unused) // stands for the recorded seed, so the choose lines get no warnings
+	}
 	o.Listen = both(t.compare, o.Listen)
 	result, err := Run(r.Scenario, o)
 	if err != nil {
