@@ -87,3 +87,11 @@ func TestSweepCountsExercisedRuns(t *testing.T) {
 		}
 	}
 }
+
+func TestCatalogueVerifiesStrictly(t *testing.T) {
+	seeds := "100"
+	if testing.Short() {
+		seeds = "0"
+	}
+	wantOutput(t, "scenarios verify --strict --seeds "+seeds, 0)
+}

@@ -63,7 +63,7 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 		if r.Violated() {
 			c.Problem = r.Summary()
 			if calm = calm && i >= 0; calm && r.onlyExpected() {
-				c.Problem += "; it holds on the default schedule, so add on-schedule calm if it depends on timing"
+				c.Problem += "; it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"
 			}
 		}
 		list = append(list, c)

@@ -31,6 +31,7 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
 
 5. stop t in k
 6. until state C/t-0=STOPPED
+7. until writable C/t-0
             c-log   t is asked to stop mirroring and fail over (mirror k)
             c1      t-0 state MIRRORING -> STOPPING
             c0      t-0 stops fetching at offset 2
@@ -38,28 +39,28 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
             c-log   t-0 leader epoch bumped to 1
             c0      t-0 appends reset marker 2@1 while stopping
             c1      t-0 state STOPPING -> STOPPED
+            c0      t-0 is writable
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
   | C/t-0  0-1@0 2:reset@1  leader c0 in epoch 1
 
-7. produce p A/t-0 1
-            c0      t-0 is writable
+8. produce p A/t-0 1
             a0      t-0 appends 2@0 from a producer
             p       t-0 acknowledged at 2 by a0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
   | C/t-0  0-1@0 2:reset@1  leader c0 in epoch 1
 
-8. produce q C/t-0 4
+9. produce q C/t-0 4
             c0      t-0 appends 3-6@1 from a producer
             q       t-0 acknowledged at 3-6 by c0
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  empty  leader b0 in epoch 0
   | C/t-0  0-1@0 2:reset@1 3-6@1  leader c0 in epoch 1
 
-9. start t in m
-10. until state B/t-0=MIRRORING
-11. until leo B/t-0=3
+10. start t in m
+11. until state B/t-0=MIRRORING
+12. until leo B/t-0=3
             b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state UNKNOWN -> PREPARING
       0.5s  b0      t-0 looks up the LME at a1: none
@@ -74,7 +75,7 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
   |      b1: empty
   | C/t-0  0-1@0 2:reset@1 3-6@1  leader c0 in epoch 1
 
-12. fault isolate A
+13. fault isolate A
             a0      link to q … c-admin (11) goes down
             a1      link to q … c-admin (11) goes down
             b0      link to p … a-admin (6) goes down
@@ -93,8 +94,8 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
             b-admin link to p … a-admin (6) goes down
             c-admin link to p … a-admin (6) goes down
 
-13. stop t in m
-14. until state B/t-0=STOPPED
+14. stop t in m
+15. until state B/t-0=STOPPED
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
@@ -106,7 +107,7 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
   | C/t-0  0-1@0 2:reset@1 3-6@1  leader c0 in epoch 1
 
-15. delete m
+16. delete m
             b0      t-0 is writable
             b-log   t leaves mirror m
             b-log   mirror m is deleted
@@ -114,18 +115,18 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
             b1      t-0 LME in mirror m is deleted
             b1      t-0 state in mirror m is deleted
 
-16. create m from C
+17. create m from C
             b-log   mirror m from C is created or changed
 
-17. start t in m
-18. until state B/t-0=FAILED within 1m or-go-on
-19. until quiet within 1m or-go-on
+18. start t in m
+19. until state B/t-0=FAILED within 1m or-go-on
+20. until quiet within 1m or-go-on
       0.7s  b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state UNKNOWN -> PREPARING
             b0      t-0 looks up the LME at c1: none
             b1      t-0 state PREPARING -> FAILED: the source has no last mirrored position; no more retries
 
-20. live
+21. live
      60.7s  a0      link to q … c-admin (11) is restored
             a1      link to q … c-admin (11) is restored
             b0      link to p … a-admin (6) is restored

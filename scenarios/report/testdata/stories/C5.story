@@ -21,12 +21,13 @@ cannot add partitions to a mirrored topic.
             b1      orders-0 state PREPARING -> MIRRORING
 
 4. create-partitions orders on A partitions=2
+5. until leo A/orders-1=0
             a-log   orders is expanded to 2 partitions
   | A/orders-1  empty  leader a1 in epoch 0
 
-5. produce p A/orders-1 2
-6. until state B/orders-1=MIRRORING within 10s
-7. until leo B/orders-1=2
+6. produce p A/orders-1 2
+7. until state B/orders-1=MIRRORING within 10s
+8. until leo B/orders-1=2
             a1      orders-1 appends 0-1@0 from a producer
             p       orders-1 acknowledged at 0-1 by a1
             b0      orders-0 fetches from a0 at offset 0 (source leader epoch 0)
@@ -47,14 +48,14 @@ cannot add partitions to a mirrored topic.
   | B/orders-1  0-1@0  high watermark 0  leader b1 in epoch 0
   |      b0: empty
 
-8. create-partitions orders on B partitions=3
+9. create-partitions orders on B partitions=3
             b-admin orders request fails: MIRROR_TOPIC_NOT_STOPPED
   | A/orders-1  0-1@0  leader a1 in epoch 0
   | B/orders-1  0-1@0  leader b1 in epoch 0
 
-9. stop orders in m
-10. until state B/orders-0=STOPPED
-11. until state B/orders-1=STOPPED
+10. stop orders in m
+11. until state B/orders-0=STOPPED
+12. until state B/orders-1=STOPPED
       5.3s  b-log   orders is asked to stop mirroring and fail over (mirror m)
             b1      orders-0 state MIRRORING -> STOPPING
             b0      orders-1 state MIRRORING -> STOPPING
@@ -73,12 +74,12 @@ cannot add partitions to a mirrored topic.
   | A/orders-1  0-1@0  leader a1 in epoch 0
   | B/orders-1  0-1@0 2:reset@1  leader b1 in epoch 1
 
-12. create-partitions orders on A partitions=3
+13. create-partitions orders on A partitions=3
             b1      orders-1 is writable
             a-log   orders is expanded to 3 partitions
   | A/orders-2  empty  leader a0 in epoch 0
 
-13. after 20s produce p A/orders-2 1
+14. after 20s produce p A/orders-2 1
      25.3s  a0      orders-2 appends 0@0 from a producer
             p       orders-2 acknowledged at 0 by a0
   | A/orders-2  0@0  leader a0 in epoch 0

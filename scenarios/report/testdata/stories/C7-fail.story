@@ -40,17 +40,18 @@ loss report names the deletion.
 
 9. stop t in m
 10. until state B/t-0=STOPPED
+11. until writable B/t-0
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state FAILED -> STOPPING
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
+            b0      t-0 is writable
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-11. produce q B/t-0 1
-12. until quiet
-            b0      t-0 is writable
+12. produce q B/t-0 1
+13. until quiet
             b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

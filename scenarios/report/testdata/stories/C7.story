@@ -29,6 +29,7 @@ failover.
 
 6. delete-topics t on A
 7. until state B/t-0=STOPPED
+8. until writable B/t-0
             a-log   t is deleted
             a0      t-0 replica and its log are deleted
             a1      t-0 replica and its log are deleted
@@ -39,11 +40,11 @@ failover.
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
+            b0      t-0 is writable
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-8. produce q B/t-0 1
-9. until quiet
-            b0      t-0 is writable
+9. produce q B/t-0 1
+10. until quiet
             b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1

@@ -77,7 +77,8 @@ reason. The finding failover-with-dead-source shows the same refusal while A is 
 
 18. stop t in m
 19. until state B/t-0=STOPPED
-20. until isr B/t-0=2
+20. until writable B/t-0
+21. until isr B/t-0=2
             b-log   t is asked to stop mirroring and fail over (mirror m), recovery request 1
             b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
@@ -85,18 +86,18 @@ reason. The finding failover-with-dead-source shows the same refusal while A is 
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
+            b0      t-0 is writable
   | A/t-0  0-2@0  leader a1 in epoch 3
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-21. produce q B/t-0 1
-22. until leo B/t-0@b1=5
-            b0      t-0 is writable
+22. produce q B/t-0 1
+23. until leo B/t-0@b1=5
             b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | A/t-0  0-2@0  leader a1 in epoch 3
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
-23. live core=b0,b1 within 5m
+24. live core=b0,b1 within 5m
             a0      crashes
             a1      crashes
             a-log   crashes

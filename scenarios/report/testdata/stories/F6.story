@@ -50,22 +50,23 @@ Expected: A stop works in FAILED and needs nothing from the source. B keeps its 
 
 11. stop t in m
 12. until state B/t-0=STOPPED
+13. until writable B/t-0
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state FAILED -> STOPPING
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
+            b0      t-0 is writable
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-13. produce q B/t-0 1
-14. until isr B/t-0=2
-            b0      t-0 is writable
+14. produce q B/t-0 1
+15. until isr B/t-0=2
             b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
-15. live core=b0,b1 within 5m
+16. live core=b0,b1 within 5m
             a-log   crashes
             a-c0    crashes
 

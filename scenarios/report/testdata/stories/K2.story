@@ -49,6 +49,7 @@ Expected: The stop waits for the ISR and aborts the transaction.
 
 9. after 2s fault heal b1
 10. until state B/x-0=STOPPED
+11. until writable B/x-0
      11.1s  b1      restarts (incarnation 2)
             b-log   b1 is fenced
             b-log   b1 is unfenced
@@ -60,7 +61,7 @@ Expected: The stop waits for the ISR and aborts the transaction.
   | A/x-0  0@0  leader a0 in epoch 0
   | B/x-0  0@0 1:abort@1 2:reset@1  leader b0 in epoch 1
 
-11. produce q B/x-0 1
+12. produce q B/x-0 1
             b0      x-0 appends 3@1 from a producer
             q       x-0 acknowledged at 3 by b0
   | A/x-0  0@0  leader a0 in epoch 0

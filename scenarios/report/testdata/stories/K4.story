@@ -29,6 +29,7 @@ Expected: b1 truncates before it rejoins.
 
 5. stop w in A/m
 6. until state A/w-0=STOPPED
+7. until writable A/w-0
             a0      w-0 stops fetching at offset 1
             a-log   w is asked to stop mirroring and fail over (mirror m)
             a0      w-0 state MIRRORING -> STOPPING
@@ -40,13 +41,13 @@ Expected: b1 truncates before it rejoins.
   | A/w-0  0@0 1:reset@10  leader a0 in epoch 10
   | B/w-0  0@0  leader b0 in epoch 0
 
-7. produce q A/w-0 1
+8. produce q A/w-0 1
             a0      w-0 appends 2@10 from a producer
             q       w-0 acknowledged at 2 by a0
   | A/w-0  0@0 1:reset@10 2@10  leader a0 in epoch 10
   | B/w-0  0@0  leader b0 in epoch 0
 
-8. elect B/w-0
+9. elect B/w-0
             b-log   w-0 elects leader b1 in epoch 1
             b-log   w-0 elects leader b0 in epoch 2
             b0      w-0 reports divergence to b1: epoch 0 ends at offset 1
@@ -78,21 +79,21 @@ Expected: b1 truncates before it rejoins.
   | A/w-0  0@0 1:reset@10 2@10  leader a0 in epoch 10
   | B/w-0  0@0  leader b0 in epoch 10
 
-9. produce p B/w-0 1
+10. produce p B/w-0 1
             b0      w-0 appends 1@10 from a producer
             p       w-0 acknowledged at 1 by b0
   | A/w-0  0@0 1:reset@10 2@10  leader a0 in epoch 10
   | B/w-0  0@0 1@10  leader b0 in epoch 10
 
-10. fault crash b1
-11. until isr B/w-0=1
+11. fault crash b1
+12. until isr B/w-0=1
             b1      crashes
       9.0s  b-log   b1 is fenced
             b-log   __mirror_state-1 elects leader b0 in epoch 1
             b-log   w-0 ISR is [b0]
 
-12. start w in B/m
-13. until hw B/w-0=3
+13. start w in B/m
+14. until hw B/w-0=3
             b-log   w is asked to start mirroring (mirror m)
             b0      w-0 state UNKNOWN -> PREPARING
       9.1s  b0      w-0 looks up the LME at a0: epoch 0
@@ -108,8 +109,8 @@ Expected: b1 truncates before it rejoins.
   | B/w-0  0@0 1:reset@10 2@10  leader b0 in epoch 10
   |      b1: 0@0 1@10
 
-14. fault heal b1
-15. until isr B/w-0=2
+15. fault heal b1
+16. until isr B/w-0=2
             b1      restarts (incarnation 2)
             b-log   w-0 leader epoch bumped to 20
             b0      w-0 stops fetching at offset 3

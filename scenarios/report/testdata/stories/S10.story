@@ -38,18 +38,22 @@ precedes STOPPED.
 
 8. after 1s produce p A/t-0 1
 9. until state B/t-0=STOPPED
-10. until quiet
       1.4s  a0      t-0 appends 3@0 from a producer
             p       t-0 acknowledged at 3 by a0
      10.5s  b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
-            b0      t-0 is writable
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
+
+10. wait 30s
+11. until quiet
+            b0      t-0 is writable
+     30.4s  b-c0    link to b-log is restored
 
 t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  both clusters were writable for 30.0s
   after: 1 written to the old source after the failover and stored only there
     A 3@0 key=11 value=4, acknowledged

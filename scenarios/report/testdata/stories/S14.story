@@ -17,14 +17,14 @@ reason and the attempts.
 4. until state B/t-0=PREPARING
             b-log   t is asked to start mirroring (mirror m)
       0.2s  b1      t-0 state UNKNOWN -> PREPARING
-
-5. describe B/t-0 in m
-6. until state B/t-0=FAILED
             a0      link to b0 … b-log (4) goes down
             a1      link to b0 … b-log (4) goes down
             a-log   link to b0 … b-log (4) goes down
             a-c0    link to b0 … b-log (4) goes down
-            b-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
+
+5. after 1s describe B/t-0 in m
+6. until state B/t-0=FAILED
+      1.2s  b-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
      10.2s  b1      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
 
 7. describe B/t-0 in m

@@ -25,7 +25,7 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
 
-5. fault crash b2 for 5s at-point stop.fetcher-removed
+5. fault crash b2 at-point stop.fetcher-removed
 
 6. stop t in B/m
             b-log   t is asked to stop mirroring and fail over (mirror m)
@@ -39,17 +39,21 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
   | B/t-0  0-2@0  leader b0 in epoch 0
 
 8. produce p A/t-0 2
-9. until state B/t-0=STOPPED
-10. until quiet
       1.5s  a1      t-0 appends 3-4@1 from a producer
             p       t-0 acknowledged at 3-4 by a1
-      5.4s  b2      restarts (incarnation 2)
+  | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
+  | B/t-0  0-2@0  leader b0 in epoch 0
+
+9. after 4s fault heal b2
+10. until state B/t-0=STOPPED
+11. until quiet
+      5.5s  b2      restarts (incarnation 2)
             b-log   b2 is fenced
             b-log   __mirror_state-0 has no leader in epoch 1
             b-log   b2 is unfenced
             b-log   __mirror_state-0 elects leader b2 in epoch 2
             b0      t-0 cannot read its mirror state: COORDINATOR_LOAD_IN_PROGRESS
-      5.5s  b0      t-0 reads its mirror state: STOPPING
+      5.6s  b0      t-0 reads its mirror state: STOPPING
             b2      t-0 state STOPPING -> STOPPING
             b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
@@ -59,19 +63,19 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
   | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-11. produce q B/t-0 1
+12. produce q B/t-0 1
             b0      t-0 appends 4@1 from a producer
             q       t-0 acknowledged at 4 by b0
   | A/t-0  0-2@0 3-4@1  leader a1 in epoch 1
   | B/t-0  0-2@0 3:reset@1 4@1  leader b0 in epoch 1
 
-12. start t in A/m
-13. until state A/t-0=MIRRORING
-14. until lag A/t-0=0
-15. until quiet
+13. start t in A/m
+14. until state A/t-0=MIRRORING
+15. until lag A/t-0=0
+16. until quiet
             a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
-      5.6s  a1      t-0 looks up the LME at b1: epoch 0
+      5.7s  a1      t-0 looks up the LME at b1: epoch 0
             a1      t-0 truncates from offset 5 to 3 (alignment to the LME)
             a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
             a0      t-0 truncates from offset 5 to 3 (diverging epoch)
@@ -79,7 +83,7 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
             a1      t-0 stops fetching at offset 3
             a1      t-0 finishes alignment at offset 3
             a1      t-0 state PREPARING -> MIRRORING
-      5.7s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+      5.8s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
             a1      t-0 appends reset marker 3@1 from the source
             a1      t-0 appends 4@1 from the source
   | A/t-0  0-2@0 3:reset@1 4@1  leader a1 in epoch 1

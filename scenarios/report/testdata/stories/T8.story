@@ -64,6 +64,7 @@ from there on.
 
 13. stop t in m
 14. until state B/t-0=STOPPED
+15. until writable B/t-0
             b1      t-0 state EPOCH_FENCING -> MIRRORING
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state MIRRORING -> STOPPING
@@ -73,19 +74,19 @@ from there on.
             b0      t-0 appends abort marker 1@2 while stopping
             b0      t-0 appends reset marker 2@2 while stopping
             b1      t-0 state STOPPING -> STOPPED
+            b0      t-0 is writable
   | A/t-0  0@0  leader a1 in epoch 1
   | B/t-0  0@0 1:abort@2 2:reset@2  leader b0 in epoch 2
 
-15. produce q B/t-0 1
-            b0      t-0 is writable
+16. produce q B/t-0 1
             b0      t-0 appends 3@2 from a producer
             q       t-0 acknowledged at 3 by b0
   | A/t-0  0@0  leader a1 in epoch 1
   | B/t-0  0@0 1:abort@2 2:reset@2 3@2  leader b0 in epoch 2
 
-16. consume r B/t-0 read-committed
-17. until read r=1
-18. until quiet
+17. consume r B/t-0 read-committed
+18. until read r=1
+19. until quiet
             r       t-0 consumes 0-3
 
 t-0: B is the active cluster
