@@ -38,32 +38,32 @@ func TestSecondOpinionOfWholeHistories(t *testing.T) {
 	}
 }
 
+// A pending request keeps the window of a desired state open.
 func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
-	for _, c := range []struct {
-		name  string
-		ops   int
-		nodes int
-		want  CrossCounts
-	}{
-		{"as many operations as there may be", linearize.WindowOperations - 2, 1, CrossCounts{Windows: 1, Operations: linearize.WindowOperations}},
-		{"one operation more", linearize.WindowOperations - 1, 1, CrossCounts{NotChecked: 1}},
-		{"as many clients as there may be", 40, linearize.WindowClients - 2, CrossCounts{Windows: 1, Operations: 42}},
-		{"one client more", 40, linearize.WindowClients - 1, CrossCounts{NotChecked: 1}},
+	for requests, want := range map[int]CrossCounts{
+		linearize.WindowOperations - 1: {Windows: 1, Operations: linearize.WindowOperations},
+		linearize.WindowOperations:     {NotChecked: 1},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			b := booted()
-			open := b.data(p2, 1, -1, -1)
-			op := b.call(p2, clusterA, open, codes.AcksAll) // pending all the time: the window is not cut
-			for i := range c.ops {
-				b.plain(id.Node(20 + i%c.nodes))
-			}
-			open = b.append(a0, open, event.FromClient)
-			b.replicate(clusterA)
-			b.returned(p2, clusterA, op, open.Base, codes.OK)
-			if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != c.want {
-				t.Errorf("%v, %+v, want %+v", anomalies, counts, c.want)
-			}
-		})
+		b := booted()
+		b.request(linearize.ActionStart)
+		for range requests {
+			b.request(linearize.ActionStop).returned(codes.TopicNotInClusterMirror)
+		}
+		if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != want {
+			t.Errorf("%d requests: %v, %+v, want %+v", requests, anomalies, counts, want)
+		}
+	}
+}
+
+func TestNoWindowOfALogIsSkipped(t *testing.T) {
+	b := booted()
+	b.call(p2, clusterA, b.data(p2, 1, -1, -1), codes.AcksAll) // never returns
+	const appends = 2 * linearize.WindowOperations
+	for i := range appends {
+		b.plain(id.Node(20 + i%(2*linearize.WindowClients)))
+	}
+	if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts.NotChecked > 0 || counts.Operations != appends+counts.Windows {
+		t.Errorf("%v, %+v", anomalies, counts)
 	}
 }
 
@@ -134,27 +134,44 @@ func TestWhatIsLost(t *testing.T) {
 		name      string
 		events    []event.Event
 		anomalies int
-		want      uint64 // windows that are broken off
 	}{
-		{"clean election", lose(codes.AcksAll, elected(event.CleanElection)), 1, 0},
-		{"clean election, acks=1", lose(1, elected(event.CleanElection)), 0, 0},
-		{"unclean election", lose(codes.AcksAll, elected(event.UncleanElection)), 0, 1},
-		{"power loss of an ISR member", lose(codes.AcksAll, func(b *builder) {
-			b.on(event.Crashed, a0, event.Event{Cause: uint8(event.PowerLoss)})
+		{"clean election", lose(codes.AcksAll, elected(event.CleanElection)), 1},
+		{"clean election, acks=1", lose(1, elected(event.CleanElection)), 0},
+		{"unclean election", lose(codes.AcksAll, elected(event.UncleanElection)), 0},
+		{"power loss of another broker", lose(codes.AcksAll, func(b *builder) {
+			b.restartsWith(a0, event.PowerLoss, 1)
 			elected(event.CleanElection)(b)
-		}), 0, 1},
-		{"process crash", lose(codes.AcksAll, func(b *builder) {
-			b.on(event.Crashed, a0, event.Event{})
+		}), 1},
+		{"power loss of the next leader", lose(codes.AcksAll, func(b *builder) {
+			b.restartsWith(a0, event.PowerLoss, 1)
+			b.elect(clusterA, a0, event.CleanElection)
+		}), 0},
+		{"process crash of the next leader", lose(codes.AcksAll, func(b *builder) {
+			b.restartsWith(a0, event.ProcessCrash, 1)
+			b.elect(clusterA, a0, event.CleanElection)
+		}), 1},
+		{"after a harmless unclean election", lose(codes.AcksAll, func(b *builder) {
+			b.elect(clusterA, a0, event.UncleanElection)
 			elected(event.CleanElection)(b)
-		}), 1, 0},
+		}), 1},
+		{"after a harmless power loss", lose(codes.AcksAll, func(b *builder) {
+			b.restartsWith(a1, event.PowerLoss, 1)
+			elected(event.CleanElection)(b)
+		}), 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			anomalies, counts := crossed(c.events)
-			if len(anomalies) != c.anomalies || counts.NotChecked != c.want {
+			if anomalies, counts := crossed(c.events); len(anomalies) != c.anomalies || counts.NotChecked > 0 {
 				t.Errorf("%v, %+v", anomalies, counts)
 			}
 		})
 	}
+}
+
+// restartsWith crashes a broker, which recovers a log of single-record batches up to end.
+func (b *builder) restartsWith(n id.Node, cause event.CrashCause, end int64) {
+	b.on(event.Crashed, n, event.Event{Cause: uint8(cause)})
+	b.logs[n], b.hw[n] = b.logs[n][:end], min(b.hw[n], end)
+	b.on(event.Recovered, n, event.Event{End: end})
 }
 
 // request writes a request of B's admin, as the parts of its way in order: called, changed (the metadata log takes it), and
@@ -279,5 +296,32 @@ func TestCrossVerdict(t *testing.T) {
 	if v.Status != Violated || v.Count != 1 || v.Occasions != counts.Windows ||
 		!strings.Contains(v.Violations[0].Sentence, "A/t-0") {
 		t.Errorf("%+v, %+v", v, counts)
+	}
+}
+
+// A read is judged against the log that served it, even if that log changes before the response arrives.
+func TestReadsOfAMirroredLog(t *testing.T) {
+	for name, meanwhile := range map[string]func(*builder){
+		"nothing":    func(*builder) {},
+		"truncation": func(b *builder) { b.truncate(b0, 1, event.AlignedToLME) },
+		"compaction": func(b *builder) { b.on(event.Compacted, b0, event.Event{End: 1}) },
+		"deletion":   func(b *builder) { b.on(event.ReplicaRemoved, b0, event.Event{}) },
+		"unclean election": func(b *builder) {
+			b.truncate(b1, 1, event.Diverged)
+			b.elect(clusterB, b1, event.UncleanElection)
+		},
+	} {
+		for wrongBits := range 2 {
+			b := mirrored()
+			b.consume(r1, clusterB, 0)
+			read := b.events[len(b.events)-1]
+			b.events = b.events[:len(b.events)-1]
+			meanwhile(b)
+			read.Digest ^= uint64(wrongBits)
+			b.on(event.ConsumerRead, r1, read)
+			if anomalies, _ := crossed(b.events); len(anomalies) != wrongBits {
+				t.Errorf("%s, %d wrong bits: %v", name, wrongBits, anomalies)
+			}
+		}
 	}
 }

@@ -236,7 +236,7 @@ func (c *CrossCheck) intentRemoved(o *crossIntent, e *event.Event) {
 
 func (c *CrossCheck) cutIntent(o *crossIntent, at uint64) {
 	pending := slices.ContainsFunc(o.ops, func(r crossRequest) bool { return !r.lost })
-	if !pending && (o.window.large || len(o.window.ops) >= CutAfter) {
+	if !pending && o.window.full() {
 		c.closeIntent(o, at)
 	}
 }

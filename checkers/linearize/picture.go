@@ -2,6 +2,7 @@ package linearize
 
 import (
 	"bytes"
+	"cmp"
 	"html"
 	"io"
 	"slices"
@@ -47,42 +48,24 @@ func (p *Picture) head() string {
 `
 }
 
-// rows are the operations with a row each for their ClientId: those of one node side by side, and as many rows for a node as it
-// had operations under way at once, for boxes on one row must not overlap. names are the names of the rows.
+// rows sets each operation's ClientId to a row, and returns the rows' names. A node gets one row per concurrent operation.
 func (c *CrossCheck) rows(ops []porcupine.Operation) (drawn []porcupine.Operation, names []string) {
-	type lane struct{ node, n int }
-	var order []lane
-	busy := map[lane]int64{} // until when
-	of := make([]lane, len(ops))
-	sorted := make([]int, len(ops))
-	for i := range ops {
-		sorted[i] = i
-	}
-	slices.SortStableFunc(sorted, func(a, b int) int { return int(ops[a].Call - ops[b].Call) })
-	for _, i := range sorted {
-		l := lane{node: ops[i].ClientId}
-		for end, used := busy[l]; used && end >= ops[i].Call; end, used = busy[l] {
-			l.n++
-		}
-		if _, used := busy[l]; !used {
-			order = append(order, l)
-		}
-		busy[l], of[i] = ops[i].Return, l
-	}
-	slices.SortFunc(order, func(a, b lane) int { return (a.node-b.node)<<16 + a.n - b.n })
-	for _, l := range order {
-		name := "the log"
-		if id.Node(l.node) != id.None {
-			name = c.Topology.Names.Node(id.Node(l.node))
-		}
-		if l.n > 0 {
-			name += " (" + ledger.Num(int64(l.n+1)) + ")"
-		}
-		names = append(names, name)
-	}
 	drawn = slices.Clone(ops)
-	for i := range drawn {
-		drawn[i].ClientId = slices.Index(order, of[i])
+	slices.SortStableFunc(drawn, func(a, b porcupine.Operation) int { return cmp.Or(a.ClientId-b.ClientId, cmp.Compare(a.Call, b.Call)) })
+	busy := map[string]int64{} // until when
+	for i, op := range drawn {
+		node := "the log"
+		if id.Node(op.ClientId) != id.None {
+			node = c.Topology.Names.Node(id.Node(op.ClientId))
+		}
+		row := node
+		for n := int64(2); busy[row] > op.Call; n++ {
+			row = node + " (" + ledger.Num(n) + ")"
+		}
+		if busy[row] == 0 {
+			names = append(names, row)
+		}
+		busy[row], drawn[i].ClientId = op.Return+1, slices.Index(names, row)
 	}
 	return drawn, names
 }
@@ -98,9 +81,6 @@ func picture[S specified](c *CrossCheck, object string, init S, ops []porcupine.
 	p.model.DescribeOperationMetadata = func(x any) string { return x.(string) }
 	for i := range drawn {
 		drawn[i].Metadata = html.EscapeString(spoken(c.Topology.Names, drawn[i]))
-		if d, ok := drawn[i].Input.(interface{ doubt() string }); ok && d.doubt() != "" {
-			drawn[i].Metadata = html.EscapeString(spoken(c.Topology.Names, drawn[i]) + ": " + d.doubt())
-		}
 	}
 	_, p.info = porcupine.CheckOperationsVerbose(p.model, drawn, 0)
 	first := ops[0].Call
@@ -113,6 +93,6 @@ func picture[S specified](c *CrossCheck, object string, init S, ops []porcupine.
 			BackgroundColor: "#ffffff"})
 	}
 	p.info.AddAnnotations(rows)
-	p.sentence = complain(c.Topology.Names, object, ops, p.info)
+	p.sentence = complain(c.Topology.Names, object, drawn, p.info)
 	return p
 }

@@ -1,6 +1,7 @@
 package linearize
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
@@ -10,434 +11,277 @@ import (
 	"mirrorsim/model/record"
 )
 
-// crossEntry is one entry of __mirror_state: what is stored of a partition under a mirror.
+// crossEntry is one entry of __mirror_state: the state and last mirrored epoch of a partition under a mirror.
 type crossEntry struct {
-	cluster   id.Cluster
 	mirror    id.Mirror
-	partition id.Partition
-	home      id.Partition         // the partition of __mirror_state that holds it, once known
-	broken    bool                 // what was committed may be gone, and the coordinator's log has not been read again
-	life      int64                // the newest record.MirrorState.Life that was stored
-	retired   int64                // records of this life and of earlier ones are of a mirror or topic that was deleted; -1: none
-	value     entryState           // that is committed
-	place     ledger.PositionValue // that is committed, if placed
-	placed    bool
-	ops       []crossWrite
-	stored    []storedWrite
-	committed []committedWrite   // of which it is not said yet whose they are
-	window    window[entryState] // it begins with the value base
-	base      entryState
+	partition *partition
+	home      *partition  // of __mirror_state, once known
+	value     entryState  // committed
+	writes    []*writeAct // of this window, oldest first
+	reads     map[id.Node]pendingRead
+	confirmed uint64           // the last read that was judged: the entry then belonged to the present mirror and topic
+	orphans   map[version]bool // states that a coordinator on an old branch may serve
+	forked    uint64           // the event at which home was last forked
+	window    window[entryState]
+	base      entryState // the value when the window began
 }
 
-// entryState is an entry as the specification sees it.
-type entryState struct {
-	state   record.State
-	epoch   int32 // the state epoch
-	run     int32
-	highest int32 // the highest leader epoch of which a write took effect
-}
-
-func (s entryState) describe(names *id.Names) string {
-	text := s.state.Name(names) + "#" + ledger.Num(int64(s.epoch)) + ", run " + ledger.Num(int64(s.run))
-	if s.highest >= 0 {
-		text += ", written in leader epoch " + ledger.Num(int64(s.highest))
-	}
-	return text
-}
-
-// crossWrite is a read or a write that a partition's leader has called.
-type crossWrite struct {
-	op        uint32
-	node      id.Node
-	called    uint64
-	kind      event.Kind // of the call
-	act       writeAct
-	lost      bool // its caller does not wait for it any more
-	committed uint64
-}
-
-// storedWrite is a record that a coordinator has appended and that is not committed.
-type storedWrite struct {
-	op    uint32
-	batch *record.Batch
-	at    uint64
-}
-
-// committedWrite is a record that was committed.
-type committedWrite struct {
-	record  record.MirrorState
-	batch   *record.Batch
-	node    id.Node // the coordinator
-	at      uint64
-	highest int32 // the highest leader epoch before it
-	again   bool  // a position that is the same as the one before
-}
-
-// internalAppend is the newest append of a coordinator: StateStored and PositionStored follow it.
-type internalAppend struct {
-	partition id.Partition
-	batch     *record.Batch
-}
-
-// writeAct is a write of a state, which expects the state epoch before its own, or of a position.
-type writeAct struct {
-	who         string
-	position    bool
-	to          record.State
-	epoch       int32 // the state epoch that it got
-	run         int32
+type pendingRead struct {
+	op          uint32
 	leaderEpoch int32
+	called      uint64
 }
 
-func (a *writeAct) apply(s entryState) (entryState, bool) {
-	if a.leaderEpoch < s.highest {
-		return s, false
-	}
-	s.highest = a.leaderEpoch
-	if a.position {
-		return s, true
-	}
-	legal := a.epoch == s.epoch+1 && (s.state == a.to || ledger.LegalFrom[a.to]&(1<<s.state) != 0)
-	s.state, s.epoch, s.run = a.to, a.epoch, a.run
-	return s, legal
-}
-
-func (a *writeAct) describe(names *id.Names) string {
-	if a.position {
-		return "the write of the last mirrored epoch by " + a.who + " in leader epoch " + ledger.Num(int64(a.leaderEpoch))
-	}
-	return "the write of " + a.to.Name(names) + "#" + ledger.Num(int64(a.epoch)) + " by " + a.who + " in leader epoch " +
-		ledger.Num(int64(a.leaderEpoch))
-}
-
-// readAct is a read of the state, or what is committed at the end of a window.
-type readAct struct {
-	who        string
+// version is a state as a read returns it.
+type version struct {
 	state      record.State
 	epoch, run int32
 }
 
-func (a *readAct) apply(s entryState) (entryState, bool) {
-	return s, s.state == a.state && (a.state == record.Unknown || s.epoch == a.epoch && s.run == a.run)
+func versionOf(s *record.MirrorState) version { return version{s.State, s.StateEpoch, s.Run} }
+
+func (v version) describe(n *id.Names) string {
+	return v.state.Name(n) + "#" + ledger.Num(int64(v.epoch))
 }
 
-func (a *readAct) describe(names *id.Names) string {
-	return "the read of " + a.state.Name(names) + "#" + ledger.Num(int64(a.epoch)) + " by " + a.who
+// entryState is an entry as the specification sees it.
+type entryState struct {
+	version
+	position ledger.PositionValue
+	life     int64 // identifies the incarnations of mirror and topic
+	highest  int32 // the highest leader epoch of a write that took effect
+	writes   int
+}
+
+func (s entryState) describe(n *id.Names) string {
+	return s.version.describe(n) + ", run " + ledger.Num(int64(s.run)) + ", written in leader epoch " + ledger.Num(int64(s.highest))
+}
+
+// after returns the entry after a record, and whether the record may follow s.
+func (s entryState) after(r *record.MirrorState) (entryState, bool) {
+	if s.writes++; r.Tombstone || r.Life != s.life {
+		s = entryState{life: r.Life, writes: s.writes}
+	}
+	legal := r.LeaderEpoch >= s.highest
+	switch position := (ledger.PositionValue{Epoch: r.Epoch, Run: r.Run, Offset: r.Offset}); {
+	case r.Tombstone:
+		return s, true
+	case r.Kind == record.MirrorPartitionState:
+		legal = legal && r.StateEpoch == s.epoch+1 && (s.state == r.State || ledger.LegalFrom[r.State]&(1<<s.state) != 0)
+		s.version = versionOf(r)
+	case position == s.position: // a repeat changes nothing and fences nobody
+		return s, true
+	default:
+		s.position = position
+	}
+	s.highest = max(s.highest, r.LeaderEpoch)
+	return s, legal
+}
+
+// writeAct is a record that a coordinator appended. It returns when a node first reports it as committed or reads it. A commit
+// by a new coordinator that is still loading tells nobody, so the write stays concurrent with later reads.
+type writeAct struct {
+	defect
+	record           *record.MirrorState
+	batch            *record.Batch
+	node             id.Node // the writer
+	op               uint32
+	called, returned uint64
+	order            int // among the committed writes, from 1; 0 if it is not committed
+}
+
+func (a *writeAct) apply(s entryState) (entryState, bool) {
+	s, legal := s.after(a.record)
+	return s, legal && s.writes == a.order && a.defect == ""
+}
+
+func (a *writeAct) describe(n *id.Names) string {
+	what := versionOf(a.record).describe(n)
+	switch {
+	case a.record.Tombstone:
+		return "the tombstone by " + n.Node(a.node)
+	case a.record.Kind == record.LastMirroredEpochs:
+		what = "the last mirrored epoch"
+	}
+	return "the write of " + what + " by " + n.Node(a.node) + " in leader epoch " + ledger.Num(int64(a.record.LeaderEpoch))
+}
+
+// readAct is a read of the state by a partition's leader.
+type readAct struct {
+	node id.Node
+	got  version
+}
+
+func (a *readAct) apply(s entryState) (entryState, bool) { return s, s.version == a.got }
+
+func (a *readAct) describe(n *id.Names) string {
+	return "the read of " + a.got.describe(n) + " by " + n.Node(a.node)
 }
 
 func (c *CrossCheck) entry(cl id.Cluster, m id.Mirror, p id.Partition) *crossEntry {
 	for _, o := range c.entries {
-		if o.partition == p && o.cluster == cl && o.mirror == m {
+		if o.partition.id == p && o.partition.cluster == cl && o.mirror == m {
 			return o
 		}
 	}
-	none := entryState{highest: -1}
-	o := &crossEntry{cluster: cl, mirror: m, partition: p, retired: -1, value: none, base: none}
+	o := &crossEntry{mirror: m, partition: c.partition(cl, p), reads: map[id.Node]pendingRead{}, orphans: map[version]bool{}}
 	c.entries = append(c.entries, o)
 	return o
 }
 
-// retireEntries ends what is told of entries whose mirror or topic was deleted. Brokers that have not heard of it may still
-// read and write the old ones, and those that have read nothing, whether a tombstone is stored or not: which is which no
-// event says, so they are not judged until the coordinator's log is read anew.
-func (c *CrossCheck) retireEntries(cl id.Cluster, of func(*crossEntry) bool) {
-	for _, o := range c.entries {
-		if o.cluster == cl && of(o) {
-			o.broken, o.retired = true, o.life
-			o.value, o.placed = entryState{highest: -1}, false
-			o.window.drop(c, 0)
+// observeState follows the calls of partition leaders and the reports of coordinators.
+func (c *CrossCheck) observeState(cl id.Cluster, e *event.Event) {
+	if e.Kind == event.StateEntered || e.Kind == event.MirrorFetchStarted {
+		if r := c.partition(cl, e.Partition).replicas[e.Node]; r != nil {
+			r.mirroring = record.State(e.To) != record.Stopped
 		}
 	}
-}
-
-// observeState takes in what leaders called and heard, and what coordinators stored. Node is a broker of the
-// destination.
-func (c *CrossCheck) observeState(e *event.Event) {
-	cl := c.cluster(e.Node)
-	if cl == ledger.NoCluster {
+	if e.Kind > event.PositionStored {
 		return
 	}
+	o, v := c.entry(cl, e.Mirror, e.Partition), version{record.State(e.To), e.Sequence, int32(e.Offset)}
 	switch e.Kind {
-	case event.StateReadCalled, event.StateWriteCalled, event.PositionWriteCalled:
-		c.entry(cl, e.Mirror, e.Partition).call(c, e)
-	case event.StateReadReturned, event.StateWriteReturned, event.PositionWriteReturned:
-		o := c.entry(cl, e.Mirror, e.Partition)
-		o.answer(c, e)
-		c.cutEntry(o, e.Index)
 	case event.StateStored, event.PositionStored:
-		o, at := c.entry(cl, e.Mirror, e.Partition), c.last[e.Node]
-		if at.batch != nil {
-			o.home = at.partition
-			o.store(at.batch, e)
-			c.cutEntry(o, e.Index)
+		if w := o.newest(func(w *writeAct) bool { return w.op == 0 && w.node == e.Node && w.batch.Base == e.End }); w != nil {
+			w.node, w.op = e.Peer, e.Op
 		}
-		coordinator := c.Log(cl, o.home).leader
-		stale := record.State(e.To) == record.Stopped && coordinator != id.None && coordinator != e.Node
-		if e.Kind == event.StateStored && !stale {
-			c.mirror(c.Log(cl, e.Partition), record.State(e.To), e)
-		}
-	}
-}
-
-// call begins an operation. A leader has one under way for a partition; it does not wait for an older one any more.
-func (o *crossEntry) call(c *CrossCheck, e *event.Event) {
-	o.abandon(e.Node)
-	w := crossWrite{op: e.Op, node: e.Node, called: e.Index, kind: e.Kind}
-	w.act = writeAct{who: c.Topology.Names.Node(e.Node), position: e.Kind == event.PositionWriteCalled,
-		to: record.State(e.To), run: int32(e.Offset), leaderEpoch: e.LeaderEpoch}
-	if w.act.position {
-		w.act.run = int32(e.End)
-	}
-	o.ops = append(o.ops, w)
-}
-
-// abandon forgets the reads of a node, and marks its writes: they may still take effect.
-func (o *crossEntry) abandon(n id.Node) {
-	o.ops = slices.DeleteFunc(o.ops, func(w crossWrite) bool { return w.node == n && w.kind == event.StateReadCalled })
-	for i := len(o.ops) - 1; i >= 0; i-- {
-		switch w := &o.ops[i]; {
-		case w.node != n || w.lost:
-		case w.committed > 0:
-			o.tell(*w, w.committed)
-			o.ops = slices.Delete(o.ops, i, i+1)
-		default:
-			w.lost = true
-		}
-	}
-	if len(o.ops) > keptUnknown {
-		o.ops = o.ops[1:] // should it be committed still, it is told as a repeat
-	}
-}
-
-// abandonEntries follows an election: brokers that do not lead a partition wait for nothing any more.
-func (c *CrossCheck) abandonEntries(cl id.Cluster, p id.Partition, n id.Node, leads bool) {
-	for _, o := range c.entries {
-		if o.cluster != cl || o.partition != p {
-			continue
-		}
-		for i := len(o.ops) - 1; i >= 0; i-- {
-			if i < len(o.ops) && (o.ops[i].node != n) == leads {
-				o.abandon(o.ops[i].node)
-			}
+	case event.StateCommitted:
+		o.seen(v, e.Index)
+	case event.StateReadCalled:
+		o.reads[e.Node] = pendingRead{e.Op, e.LeaderEpoch, e.Index}
+	case event.StateReadReturned, event.StateWriteReturned, event.PositionWriteReturned:
+		if e.Cause == codes.OK { // a refused write may have been stored by an earlier attempt
+			c.stateReturned(o, v, e)
 		}
 	}
 }
 
-// answer takes an outcome. Only a success says anything: a write that was refused may have been stored by an attempt
-// before.
-func (o *crossEntry) answer(c *CrossCheck, e *event.Event) {
-	i := slices.IndexFunc(o.ops, func(w crossWrite) bool { return w.op == e.Op })
-	if i < 0 {
-		return
+func (o *crossEntry) newest(match func(*writeAct) bool) *writeAct {
+	for _, w := range slices.Backward(o.writes) {
+		if match(w) {
+			return w
+		}
 	}
-	w := o.ops[i]
+	return nil
+}
+
+// seen ends the committed write of v.
+func (o *crossEntry) seen(v version, at uint64) {
+	if w := o.newest(func(w *writeAct) bool { return w.order > 0 && versionOf(w.record) == v }); w != nil && v.epoch > 0 && !o.orphans[v] {
+		w.returned = cmp.Or(w.returned, at)
+	}
+}
+
+// stateReturned takes a successful read or write. A read counts only if its broker leads the partition and knows of every
+// deletion of the mirror or topic. Any other may ask a coordinator that is as stale as itself, and its writes are fenced.
+func (c *CrossCheck) stateReturned(o *crossEntry, v version, e *event.Event) {
+	p, read := o.partition, o.reads[e.Node]
+	r, deleted := p.replicas[e.Node], max(p.deleted, c.removed[mirrorOf{p.cluster, o.mirror}])
+	informed := p.leader == e.Node && r != nil && r.elected > deleted
 	switch {
-	case w.kind == event.StateReadCalled:
-		o.ops = slices.Delete(o.ops, i, i+1)
-		log := c.Log(o.cluster, o.partition)
-		deposed := log.leaderEpoch >= 0 && log.leader != e.Node || w.act.leaderEpoch < o.value.highest // its read is not judged (legalState)
-		if e.Cause == codes.OK && !o.broken && !deposed {
-			o.window.tell(w.node, &readAct{w.act.who, record.State(e.To), e.Sequence, int32(e.Offset)}, w.called, e.Index)
-		}
-	case e.Cause != codes.OK && w.committed > 0: // the coordinator's successor has committed it
-		o.ops = slices.Delete(o.ops, i, i+1)
-		o.tell(w, w.committed)
-	case e.Cause == codes.OK && w.kind == event.StateWriteCalled && w.committed > 0 && e.Sequence > w.act.epoch:
-		// The request was stored twice, and this answers the duplicate, which is told as a repeat.
-		o.ops = slices.Delete(o.ops, i, i+1)
-		o.tell(w, w.committed)
-		if !o.broken {
-			o.window.tell(w.node, &readAct{w.act.who, w.act.to, e.Sequence, w.act.run}, w.called, e.Index)
-		}
-	case e.Cause != codes.OK:
-		o.ops[i].lost = true
-	case o.holds(w.op) || w.committed > 0:
-		// One that was answered as a success and never stored changed nothing (D38=ignore).
-		o.ops = slices.Delete(o.ops, i, i+1)
-		if w.kind == event.StateWriteCalled {
-			w.act.epoch = e.Sequence
-		}
-		o.tell(w, e.Index)
+	case e.Kind != event.StateReadReturned:
+		o.acknowledged(e)
+	case !informed || read.op != e.Op || read.leaderEpoch < p.since || read.called < max(o.window.from, deleted):
+	case o.orphans[v] && r.elected < o.forked:
+	case v.state == record.Unknown && o.confirmed < deleted: // the entry may still hold a deleted incarnation's state
+	default:
+		o.window.tell(e.Node, &readAct{e.Node, v}, read.called, e.Index)
+		o.seen(v, e.Index)
+		o.confirmed = e.Index
+	}
+	pending := o.newest(func(w *writeAct) bool { return w.order == o.value.writes || w.batch.Base >= o.home.newest().log.end })
+	full := o.window.full() || e.Kind != event.StateReadReturned && len(o.writes) >= CutAfter
+	if full && (pending == nil || pending.order > 0 && pending.returned > 0) {
+		c.closeEntry(o, e.Index)
 	}
 }
 
-func (o *crossEntry) tell(w crossWrite, ret uint64) {
-	if !o.broken {
-		o.window.tell(w.node, &w.act, w.called, ret)
+// acknowledged ends a write. A duplicated request may be stored twice, and an ignored illegal transition is not stored at all.
+func (o *crossEntry) acknowledged(e *event.Event) {
+	answered := func(w *writeAct) bool {
+		return w.op == e.Op && (e.Kind == event.PositionWriteReturned || w.record.StateEpoch == e.Sequence)
+	}
+	committed := o.newest(func(w *writeAct) bool { return answered(w) && w.order > 0 })
+	if w := cmp.Or(committed, o.newest(answered)); w != nil {
+		w.returned = cmp.Or(w.returned, e.Index)
+	} else if w := o.newest(func(w *writeAct) bool { return w.op == e.Op }); w != nil {
+		w.returned, w.defect = e.Index, defect("it was acknowledged with state epoch "+ledger.Num(int64(e.Sequence)))
 	}
 }
 
-func (o *crossEntry) holds(op uint32) bool {
-	return slices.ContainsFunc(o.stored, func(s storedWrite) bool { return s.op == op })
+// appendStates begins the writes in a batch that the coordinator r has appended.
+func (c *CrossCheck) appendStates(home *partition, r *replica, e *event.Event) {
+	for i := range e.Batch.States {
+		s := &e.Batch.States[i]
+		o := c.entry(home.cluster, s.Mirror, s.Partition)
+		if o.home = home; r.leads.current() {
+			o.writes = append(o.writes, &writeAct{record: s, batch: e.Batch, node: e.Node, called: e.Index})
+		} else {
+			o.orphans[versionOf(s)], o.forked = true, e.Index
+		}
+	}
 }
 
-// commitStates takes what the high watermark of a partition of __mirror_state has passed.
-func (c *CrossCheck) commitStates(home *crossLog, b *record.Batch, e *event.Event) {
+func (c *CrossCheck) commitStates(home *partition, b *record.Batch, e *event.Event) {
 	for i := range b.States {
 		s := &b.States[i]
 		o := c.entry(home.cluster, s.Mirror, s.Partition)
-		o.home = home.partition
-		o.commit(s, b, e)
-		c.cutEntry(o, e.Index)
-	}
-}
-
-// commit makes a record the entry's. Whose it is may be said only after it: where the coordinator is its own ISR, the
-// high watermark rises at the append, and StateStored follows.
-func (o *crossEntry) commit(s *record.MirrorState, b *record.Batch, e *event.Event) {
-	o.tellRepeats()
-	if o.life = max(o.life, s.Life); s.Tombstone || s.Life <= o.retired {
-		return
-	}
-	x := committedWrite{record: *s, batch: b, node: e.Node, at: e.Index, highest: o.value.highest}
-	x.again = o.take(s)
-	i := slices.IndexFunc(o.stored, func(w storedWrite) bool { return w.batch.Same(b) })
-	if i < 0 {
-		o.committed = append(o.committed, x)
-		return
-	}
-	w := o.stored[i]
-	o.stored = slices.Delete(o.stored, i, i+1)
-	o.effect(w, &x)
-}
-
-// store takes note of whose record a coordinator has appended.
-func (o *crossEntry) store(b *record.Batch, e *event.Event) {
-	w := storedWrite{op: e.Op, batch: b, at: e.Index}
-	if len(b.States) > 0 {
-		o.life = max(o.life, b.States[0].Life)
-	}
-	for i := range o.committed {
-		if x := o.committed[i]; x.batch.Same(b) {
-			o.committed = slices.Delete(o.committed, i, i+1)
-			o.effect(w, &x)
-			return
+		w := o.newest(func(w *writeAct) bool { return w.batch.Same(b) && w.record.Kind == s.Kind })
+		if w == nil { // it was appended before the window began
+			w = &writeAct{record: s, batch: b, node: e.Node}
+			o.home, o.writes = home, append(o.writes, w)
 		}
-	}
-	o.stored = append(o.stored, w)
-}
-
-// effect gives a committed record to the operation that it is of. A position that is written again as it was changes
-// nothing, and fences nobody (D5). A write whose outcome its caller never learnt took effect after it was stored.
-func (o *crossEntry) effect(s storedWrite, x *committedWrite) {
-	i := slices.IndexFunc(o.ops, func(w crossWrite) bool { return w.op == s.op && w.committed == 0 })
-	if i < 0 {
-		o.tellRepeat(x)
-		return
-	}
-	w := &o.ops[i]
-	w.committed, w.act.epoch, w.act.leaderEpoch = x.at, x.record.StateEpoch, x.record.LeaderEpoch
-	if x.again {
-		w.act.leaderEpoch = x.highest
-	}
-	if w.lost {
-		w.called = min(s.at, x.at)
-		o.tell(*w, x.at)
-		o.ops = slices.Delete(o.ops, i, i+1)
+		o.value, _ = o.value.after(s)
+		w.order = o.value.writes
 	}
 }
 
-// tellRepeats tells of the committed records that are of no operation: an attempt that was sent again was stored again.
-func (o *crossEntry) tellRepeats() {
-	for i := range o.committed {
-		o.tellRepeat(&o.committed[i])
-	}
-	o.committed = o.committed[:0]
-}
-
-func (o *crossEntry) tellRepeat(x *committedWrite) {
-	if s := &x.record; !x.again && !o.told(s) {
-		o.tell(crossWrite{node: x.node, called: x.at, act: writeAct{"a retry", s.Kind == record.LastMirroredEpochs, s.State,
-			s.StateEpoch, s.Run, s.LeaderEpoch}}, x.at)
-	}
-}
-
-// told tells whether a write was acknowledged, and told, before it was committed.
-func (o *crossEntry) told(s *record.MirrorState) bool {
-	for i := range o.window.ops {
-		a, ok := o.window.ops[i].Input.(*writeAct)
-		if ok && a.position == (s.Kind == record.LastMirroredEpochs) && a.leaderEpoch == s.LeaderEpoch && a.run == s.Run &&
-			(a.position || a.to == s.State && a.epoch == s.StateEpoch) {
-			return true
-		}
-	}
-	return false
-}
-
-// take makes a record the entry's value. again tells that it is a position that stands there already.
-func (o *crossEntry) take(s *record.MirrorState) (again bool) {
-	if s.Tombstone || s.Life <= o.retired {
-		return false
-	}
-	v, place := &o.value, ledger.PositionValue{Epoch: s.Epoch, Run: s.Run, Offset: s.Offset}
-	switch {
-	case s.Kind == record.MirrorPartitionState:
-		v.state, v.epoch, v.run = s.State, s.StateEpoch, s.Run
-	case o.placed && place == o.place:
-		return true
-	default:
-		o.place, o.placed = place, true
-	}
-	v.highest = max(v.highest, s.LeaderEpoch)
-	return false
-}
-
-// cutEntry ends the window if nothing is pending: nobody waits, and all that was stored is committed.
-func (c *CrossCheck) cutEntry(o *crossEntry, at uint64) {
-	end := c.Log(o.cluster, o.home).end
-	// Below the end of what is committed another record stands in its place.
-	o.stored = slices.DeleteFunc(o.stored, func(s storedWrite) bool { return s.batch.Base < end })
-	if !o.window.large && len(o.window.ops) < CutAfter || len(o.stored)+len(o.committed) > 0 ||
-		slices.ContainsFunc(o.ops, func(w crossWrite) bool { return !w.lost }) {
-		return
-	}
-	c.closeEntry(o, at)
-}
-
-// closeEntry judges the window, and holds it against what is committed at its end.
+// closeEntry judges the window. A write that was neither committed nor acknowledged had no effect.
 func (c *CrossCheck) closeEntry(o *crossEntry, at uint64) {
-	o.tellRepeats()
-	for i := range o.ops {
-		if w := &o.ops[i]; !w.lost && w.committed > 0 {
-			o.tell(*w, w.committed)
+	for _, w := range o.writes {
+		if w.order == 0 {
+			w.defect = "it was acknowledged but not committed"
+		}
+		if w.order > 0 || w.returned > 0 {
+			o.window.tell(w.node, w, w.called, cmp.Or(w.returned, at))
 		}
 	}
-	if len(o.window.ops) > 0 {
-		o.window.claim(id.None, &readAct{"the __mirror_state log", o.value.state, o.value.epoch, o.value.run}, at)
-	}
-	o.window.close(c, "mirror "+c.Topology.Names.Mirror(o.mirror)+" of "+c.where(o.cluster, o.partition), o.base, at)
-	o.base = o.value
+	o.window.close(c, "mirror "+c.Topology.Names.Mirror(o.mirror)+" of "+c.where(o.partition.cluster, o.partition.id), o.base, at)
+	o.base, o.writes = o.value, nil
 }
 
-// breakOffEntries ends the telling of the entries that a partition of __mirror_state holds.
-func (c *CrossCheck) breakOffEntries(home *crossLog) {
+// reloadEntries follows a coordinator onto a new branch, where its entries continue from the records in its log.
+func (c *CrossCheck) reloadEntries(r *replica, at uint64) {
+	r.leads.loaded = r.end
 	for _, o := range c.entries {
-		if o.cluster == home.cluster && o.home == home.partition {
-			o.broken = true
-			o.window.drop(c, 0)
+		if o.home != r.leads.partition {
+			continue
 		}
-	}
-}
-
-// beginEntries reads a partition of __mirror_state anew, as its new leader does.
-func (c *CrossCheck) beginEntries(home *crossLog) {
-	for _, o := range c.entries {
-		if o.cluster == home.cluster && o.home == home.partition {
-			o.value, o.placed, o.stored = entryState{highest: -1}, false, nil
-			o.ops, o.committed = nil, nil
+		var loaded entryState
+		for _, b := range r.Chain {
+			for i := range b.States {
+				if s := &b.States[i]; s.Mirror == o.mirror && s.Partition == o.partition.id {
+					loaded, _ = loaded.after(s)
+				}
+			}
 		}
-	}
-	for _, b := range home.Chain {
-		for i := range b.States {
-			o := c.entry(home.cluster, b.States[i].Mirror, b.States[i].Partition)
-			o.home = home.partition
-			o.take(&b.States[i])
+		if o.forked = at; !r.leads.current() {
+			o.orphans[loaded.version] = true
+			continue
 		}
-	}
-	for _, o := range c.entries {
-		if o.cluster == home.cluster && o.home == home.partition {
-			o.broken, o.base = false, o.value
-			o.window = window[entryState]{from: home.begun + 1}
+		served := []version{o.base.version} // by the previous coordinator: the last write that returned, or a later one
+		for _, w := range o.writes {
+			if w.record.Kind == record.MirrorPartitionState {
+				if w.returned > 0 {
+					served = nil
+				}
+				served = append(served, versionOf(w.record))
+			}
 		}
+		for _, v := range served {
+			o.orphans[v] = o.orphans[v] || v != loaded.version
+		}
+		c.closeEntry(o, at)
+		o.value, o.base, o.confirmed = loaded, loaded, 0
 	}
 }

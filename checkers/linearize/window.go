@@ -17,6 +17,9 @@ const (
 	WindowClients    = 10
 )
 
+// CutAfter is the number of operations after which a window is closed at the next opportunity.
+const CutAfter = 32
+
 // specified is a state of an object as its sequential specification sees it, small and of constant size.
 type specified interface {
 	comparable
@@ -30,7 +33,12 @@ type act[S specified] interface {
 	describe(*id.Names) string
 }
 
-// window is the operations of one object between two moments at which nothing of it is pending.
+// defect says why an operation fits no order, whatever the state. It is empty for most operations.
+type defect string
+
+func (d defect) doubt() string { return string(d) }
+
+// window is the operations of one object between two moments at which its state is known.
 type window[S specified] struct {
 	from    uint64 // the index of the first event that belongs to it
 	ops     []porcupine.Operation
@@ -68,7 +76,7 @@ func (w *window[S]) width() int {
 // close judges a window that begins in state init and ends at the event end, and empties it.
 func (w *window[S]) close(c *CrossCheck, object string, init S, end uint64) {
 	ops, from, large := w.ops, w.from, w.large
-	*w = window[S]{from: end + 1}
+	*w = window[S]{from: end}
 	switch {
 	case large:
 		c.counts.NotChecked++
@@ -88,12 +96,9 @@ func (w *window[S]) close(c *CrossCheck, object string, init S, end uint64) {
 	}
 }
 
-// drop gives up a window whose operations can no longer be judged.
-func (w *window[S]) drop(c *CrossCheck, from uint64) {
-	if w.large || len(w.ops) > 0 {
-		c.counts.NotChecked++
-	}
-	*w = window[S]{from: from}
+// full reports whether the window should be closed at the next opportunity. It leaves room for a final claim.
+func (w *window[S]) full() bool {
+	return w.large || len(w.ops) >= CutAfter || w.width() >= WindowClients-1
 }
 
 func specification[S specified](init S) porcupine.Model {
@@ -130,5 +135,9 @@ func complain(names *id.Names, object string, ops []porcupine.Operation, info po
 }
 
 func spoken(names *id.Names, o porcupine.Operation) string {
-	return o.Input.(interface{ describe(*id.Names) string }).describe(names)
+	text := o.Input.(interface{ describe(*id.Names) string }).describe(names)
+	if d, ok := o.Input.(interface{ doubt() string }); ok && d.doubt() != "" {
+		text += ": " + d.doubt()
+	}
+	return text
 }

@@ -15,9 +15,6 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// linearizeEvery is the interval of the seeds that get the linearizability check, as in a sweep.
-const linearizeEvery = 16
-
 // detection is the outcome of the search for one planted option.
 type detection struct {
 	runs     uint64        // up to and including the first hit, or all runs if there is none
@@ -74,7 +71,7 @@ func detect(p plant, s seeds, all bool) (detection, error) {
 // violates any property without the option.
 func hit(p plant, seed uint64) (string, error) {
 	s, o := generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm)
-	o.CrossCheck = seed%linearizeEvery == 0
+	o.CrossCheck = true
 	with, err := violations(s, o, p.planted)
 	if len(p.unmasking) > 0 { // those options cause violations of their own, which any change of schedule can bring out
 		with = slices.DeleteFunc(with, func(property string) bool { return !slices.Contains(p.properties, property) })

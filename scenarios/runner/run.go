@@ -28,8 +28,7 @@ type Options struct {
 	Look func(*checkers.Ledger, *event.Event)
 	// BeforeStep, if not nil, is called as each step begins.
 	BeforeStep func(*checkers.Ledger, *format.Step)
-	// CrossCheck has porcupine look at the operations too; the run then has a verdict on cross-check. It costs about as
-	// much as the run itself.
+	// CrossCheck has porcupine look at the operations too; the run then has a verdict on cross-check.
 	CrossCheck bool
 	// Unpromised: the run's faults are beyond the budget, so that it does not hold, whatever it comes to.
 	Unpromised bool

@@ -105,7 +105,7 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 		}
 	}()
 	s, design := generate.Generate(seed, w.options.Level), w.options.designOf(seed)
-	o := runner.Options{Protocol: design.Config, CrossCheck: seed%crossedEvery == 0}.WithLevel(seed, w.options.Level)
+	o := runner.Options{Protocol: design.Config, CrossCheck: true}.WithLevel(seed, w.options.Level)
 	o.Invariants = w.options.Invariants
 	t := w.twice(ctx, seed)
 	r, differs, err := t.Run(s, o)
@@ -123,9 +123,6 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 	}
 	return x, nil
 }
-
-// crossedEvery: one seed in so many gets the second opinion of porcupine, and so does every one that fails.
-const crossedEvery = 16
 
 // twice says how a seed is run twice.
 func (w *sweep) twice(ctx context.Context, seed uint64) *runner.Twice {

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"context"
 	"slices"
 	"testing"
 
@@ -9,7 +8,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -67,28 +65,20 @@ func TestCrossCheckOfARun(t *testing.T) {
 	}
 }
 
-// A sweep cross-checks one seed in 16, and every seed that fails when it is run for the second time.
-func TestSweepCrossChecks(t *testing.T) {
-	testenv.Long(t)
-	d, err := runner.Choose(generate.Generate(0, faults.None), "start-stop", []string{"marker=none"})
+func TestSweepCrossChecksEverySeed(t *testing.T) {
+	d, err := runner.Choose(generate.Generate(0, faults.None), "hardened", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	failed := 0
-	_, err = Sweep(context.Background(), SweepOptions{Start: 0, Count: 20, Level: faults.Light, Designs: []*runner.Design{d},
-		Each: func(seed uint64, r *runner.Result) {
-			_, crossed := crossVerdict(r)
-			if want := seed%crossedEvery == 0 || r.Violated(); crossed != want {
-				t.Errorf("seed %d: cross-checked %v, want %v", seed, crossed, want)
-			}
-			if r.Violated() && seed%crossedEvery != 0 {
-				failed++
+	const seeds = 5
+	checked := 0
+	_, err = Sweep(t.Context(), SweepOptions{Count: seeds, Level: faults.Light, Designs: []*runner.Design{d},
+		Each: func(_ uint64, r *runner.Result) {
+			if v, _ := crossVerdict(r); v.Occasions > 0 {
+				checked++
 			}
 		}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if failed == 0 {
-		t.Error("no seed failed, so nothing was seen of those that do")
+	if err != nil || checked != seeds {
+		t.Errorf("%d of %d seeds were checked, error %v", checked, seeds, err)
 	}
 }

@@ -83,7 +83,7 @@ func generated(seed uint64) ([]runner.Check, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := runner.Options{Protocol: d.Config, CrossCheck: seed%16 == 0}.WithLevel(seed, level)
+	o := runner.Options{Protocol: d.Config, CrossCheck: true}.WithLevel(seed, level)
 	r, err := runner.Run(generate.Generate(seed, level), o)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,177 @@
+package linearize
+
+import (
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// clients holds the requests of a partition's producers and consumers.
+type clients struct {
+	produces    map[content]*produce
+	waiting     map[uint32]*produce    // with acks=all, by operation
+	invalid     map[batchID]defect     // appends that no produce explains
+	responses   map[id.Node][]response // by consumer, since its last read
+	expired     int64                  // the highest log start of any replica: Kafka may forget the producers below it
+	mirroredEnd int64                  // the highest log end that a mirror reached
+}
+
+func newClients() clients {
+	return clients{produces: map[content]*produce{}, waiting: map[uint32]*produce{}, invalid: map[batchID]defect{},
+		responses: map[id.Node][]response{}}
+}
+
+// content identifies a batch across retries.
+type content struct {
+	crc      uint32
+	sequence int32
+	producer int64
+}
+
+func contentOf(b *record.Batch) content { return content{b.CRC, b.BaseSequence, b.ProducerID} }
+
+// produce is a batch that a client has sent.
+type produce struct {
+	client   id.Node
+	called   uint64
+	waiting  int // operations
+	appended bool
+	offsets  []int64 // at which it was committed, on any branch
+}
+
+// response is a fetch response on its way to a consumer.
+type response struct {
+	broker id.Node
+	offset int64
+	at     uint64
+	served span // the broker's log
+	log    *crossLog
+}
+
+// keptResponses bounds the responses kept per consumer. A duplicated request has several, and any of them may arrive.
+const keptResponses = 16
+
+func (c *CrossCheck) observeClient(e *event.Event) {
+	switch cl := id.Cluster(e.From); e.Kind {
+	case event.ProduceCalled:
+		p, key := c.partition(cl, e.Partition), content{uint32(e.Digest), e.Sequence, e.ProducerID}
+		if p.produces[key] == nil {
+			p.produces[key] = &produce{client: e.Node, called: e.Index}
+		}
+		if x := p.produces[key]; e.To == codes.AcksAll {
+			p.waiting[e.Op] = x
+			x.waiting++
+		}
+	case event.ProduceReturned:
+		c.produceReturned(c.partition(cl, e.Partition), e)
+	case event.ConsumerRead:
+		c.consumerRead(c.partition(cl, e.Partition), e)
+	case event.AdminCalled, event.AdminReturned:
+		c.observeAdmin(e)
+	}
+}
+
+// expire forgets the completed produces that have no batch at or above a log start.
+func (p *partition) expire(start int64) {
+	if start > p.expired {
+		p.expired = start
+		maps.DeleteFunc(p.produces, func(_ content, x *produce) bool {
+			return x.waiting == 0 && len(x.offsets) > 0 && slices.Max(x.offsets) < start
+		})
+	}
+}
+
+// validate notes a client's batch that r must not append. It becomes a violation if it is committed.
+func (p *partition) validate(r *replica, b *record.Batch) {
+	same := func(old *record.Batch) bool {
+		return contentOf(old) == contentOf(b) && old.Base >= p.expired && !r.resetAfter(old.Base)
+	}
+	switch x := p.produces[contentOf(b)]; {
+	case b.Base != r.end:
+		p.invalid[idOf(b)] = "the log did not end there"
+	case !b.HasProducer() || x == nil && p.expired > 0:
+	case x == nil:
+		p.invalid[idOf(b)] = "no producer sent the batch"
+	case x.appended && slices.ContainsFunc(r.Chain, same):
+		p.invalid[idOf(b)] = "the log already has this idempotent batch"
+	default:
+		x.appended = true
+	}
+}
+
+func (s *span) resetAfter(offset int64) bool {
+	return slices.ContainsFunc(s.from(offset), func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
+}
+
+// produceReturned requires an acknowledgement with acks=all to belong to a committed append. Other outcomes promise nothing.
+func (c *CrossCheck) produceReturned(p *partition, e *event.Event) {
+	x := p.waiting[e.Op]
+	if x == nil {
+		return
+	}
+	delete(p.waiting, e.Op)
+	if x.waiting--; e.To != codes.OK || slices.Contains(x.offsets, e.Offset) {
+		return
+	}
+	if r := p.replicas[e.Peer]; c.faulted[p.cluster] && e.Offset < p.mirroredEnd && (r == nil || !r.resetAfter(e.Offset)) {
+		return // the fault removed the reset marker, so the leader took the batch for a duplicate of a mirrored one
+	}
+	a := &appendAct{defect: "it was acknowledged but not committed there", node: e.Node, base: e.Offset}
+	c.tellLog(p.newest().log, e.Node, a, x.called, e.Index)
+}
+
+func (p *partition) fetchAnswered(r *replica, e *event.Event) {
+	if event.Fetcher(e.From) == event.Consumer && e.To == codes.OK && e.Offset < r.end && r.leads != nil {
+		kept := p.responses[e.Peer]
+		p.responses[e.Peer] = append(kept[max(0, len(kept)+1-keptResponses):], response{r.node, e.Offset, e.Index, r.span, r.leads})
+	}
+}
+
+// consumerRead adds a read to the branch that served it.
+func (c *CrossCheck) consumerRead(p *partition, e *event.Event) {
+	a := &fetchAct{"the records returned differ from the committed records", e.Node, e.Offset, e.End}
+	var match response
+	for _, x := range p.responses[e.Node] {
+		if x.broker != e.Peer || x.offset != e.Offset {
+			continue
+		}
+		match = x
+		if e.End <= min(x.served.end, x.log.end) && p.delivered(&x.served, e) && p.divergence(&x.served, &x.log.span, e.Offset, e.End) == e.End {
+			a.defect = ""
+			break
+		}
+	}
+	p.responses[e.Node] = p.responses[e.Node][:0]
+	if match.log != nil {
+		c.tellLog(match.log, e.Node, a, match.at, e.Index)
+	}
+}
+
+// delivered reports whether a consumer may have got its batches from the log s. It is also true where s cannot tell: for
+// deleted records that a restart brought back, and for read_committed if a transaction's marker may be gone.
+func (p *partition) delivered(s *span, e *event.Event) bool {
+	digest, batches := uint64(0), s.from(e.Offset)
+	for i, b := range batches {
+		if b.Base >= e.End {
+			break
+		}
+		visible := e.To == 0 || b.IsData()
+		if e.To == 1 && visible && b.Transactional {
+			k := slices.IndexFunc(batches[i:], func(m *record.Batch) bool {
+				return m.Control == record.MirrorPidReset || !m.IsData() && m.ProducerID == b.ProducerID
+			})
+			if k < 0 || batches[i+k].Control == record.MirrorPidReset || len(p.cleaned) > 0 {
+				return true
+			}
+			visible = batches[i+k].Control == record.Commit
+		}
+		if visible {
+			digest = event.MixBatch(digest, b)
+		}
+	}
+	return digest == e.Digest || e.Offset < s.start
+}

@@ -1,0 +1,247 @@
+package linearize
+
+import (
+	"slices"
+	"sort"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// partition is a topic partition on one cluster.
+type partition struct {
+	cluster      id.Cluster
+	id           id.Partition
+	incarnations []*incarnation // oldest first
+	deleted      uint64         // the event that last deleted the topic
+	leader       id.Node        // according to the metadata log
+	since        int32          // the leader epoch since which it has led without interruption
+	replicas     map[id.Node]*replica
+	cleaned      map[batchID]bool // changed or removed by a cleaner; shared by all clusters, because mirrors copy the result
+	clients
+}
+
+// incarnation is a partition from the creation of its topic to the deletion.
+type incarnation struct {
+	created   uint64
+	elected   map[term]uint64  // the event that began each term
+	unclean   []int32          // leader epochs
+	log       *crossLog        // the current branch
+	leader    *replica         // the newest that has taken office
+	epoch     int32            // its leader epoch
+	truncated map[batchID]bool // removed on purpose by a leader, and not committed since
+}
+
+type term struct {
+	leader id.Node
+	epoch  int32
+}
+
+type batchID struct {
+	base  int64
+	epoch int32
+}
+
+func idOf(b *record.Batch) batchID { return batchID{b.Base, b.LeaderEpoch} }
+
+// span is the known part of a log. Elements of Chain are never overwritten, so a copy of a span is a snapshot.
+type span struct {
+	Chain      []*record.Batch // in offset order
+	start, end int64
+}
+
+// index returns the position of the first batch that ends at or after an offset.
+func (s *span) index(offset int64) int {
+	return sort.Search(len(s.Chain), func(i int) bool { return s.Chain[i].Last >= offset })
+}
+
+func (s *span) from(offset int64) []*record.Batch { return s.Chain[s.index(offset):] }
+
+func (s *span) add(b *record.Batch) { s.Chain, s.end = append(s.Chain, b), b.Last+1 }
+
+func (s *span) trim(start int64) { s.Chain, s.start = s.from(start), max(s.start, start) }
+
+func (s *span) truncate(end int64) {
+	s.Chain, s.start, s.end = slices.Clip(s.Chain[:s.index(end)]), min(s.start, end), end
+}
+
+// missing returns the batches of a between two offsets that b lacks, other than by retention or compaction.
+func (p *partition) missing(a, b *span, from, to int64) (list []*record.Batch) {
+	rest := b.from(from)
+	for _, x := range a.from(max(from, b.start)) {
+		if x.Base >= to {
+			break
+		}
+		for len(rest) > 0 && rest[0].Base < x.Base {
+			rest = rest[1:]
+		}
+		if (len(rest) == 0 || !rest[0].Same(x)) && !p.cleaned[idOf(x)] {
+			list = append(list, x)
+		}
+	}
+	return list
+}
+
+// divergence returns the offset of the first batch between from and to in which two logs differ, or else to.
+func (p *partition) divergence(a, b *span, from, to int64) int64 {
+	for _, x := range append(p.missing(a, b, from, to), p.missing(b, a, from, to)...) {
+		to = min(to, x.Base)
+	}
+	return to
+}
+
+// replica is one broker's copy of a partition.
+type replica struct {
+	span
+	node      id.Node
+	opened    uint64    // the event at which the broker created or recovered it
+	leads     *crossLog // the branch that it commits to; nil unless it acts as leader
+	elected   uint64    // the event that began its term: the broker has seen the metadata up to there
+	mirroring bool      // a mirror may truncate it
+	powerLost bool      // since it was last recovered
+	lostEnd   int64     // its end before a power loss shortened it; 0 once it has caught up
+}
+
+func (c *CrossCheck) partition(cl id.Cluster, name id.Partition) *partition {
+	var cleaned map[batchID]bool
+	for _, p := range c.partitions {
+		if p.id == name {
+			if cleaned = p.cleaned; p.cluster == cl {
+				return p
+			}
+		}
+	}
+	if cleaned == nil {
+		cleaned = map[batchID]bool{}
+	}
+	p := &partition{cluster: cl, id: name, leader: id.None, replicas: map[id.Node]*replica{}, cleaned: cleaned, clients: newClients()}
+	p.create(0)
+	c.partitions = append(c.partitions, p)
+	return p
+}
+
+func (p *partition) create(at uint64) {
+	in := &incarnation{created: at, elected: map[term]uint64{}, truncated: map[batchID]bool{}}
+	in.log = &crossLog{partition: p, in: in}
+	p.incarnations = append(p.incarnations, in)
+}
+
+func (p *partition) newest() *incarnation { return p.incarnations[len(p.incarnations)-1] }
+
+// changed follows the partition's registration in the metadata log.
+func (p *partition) changed(e *event.Event) {
+	if p.newest().created < p.deleted {
+		p.create(e.Index)
+	}
+	in := p.newest()
+	if t := (term{e.Peer, e.LeaderEpoch}); in.elected[t] == 0 {
+		in.elected[t] = e.Index
+	}
+	if p.leader != e.Peer {
+		p.leader, p.since = e.Peer, e.LeaderEpoch
+	}
+	if event.ChangeCause(e.Cause) == event.UncleanElection {
+		in.unclean = append(in.unclean, e.LeaderEpoch)
+	}
+}
+
+// incarnationOf returns the newest incarnation that has the term and is older than the replica.
+func (p *partition) incarnationOf(r *replica, t term) *incarnation {
+	for _, in := range slices.Backward(p.incarnations) {
+		if in.created <= r.opened && in.elected[t] > 0 {
+			return in
+		}
+	}
+	return p.newest()
+}
+
+func (c *CrossCheck) observeReplica(p *partition, e *event.Event) {
+	r := p.replicas[e.Node]
+	if r == nil {
+		r = &replica{node: e.Node, opened: e.Index}
+		p.replicas[e.Node] = r
+	}
+	switch e.Kind {
+	case event.Recovered:
+		if r.powerLost && e.End < r.end {
+			r.lostEnd = max(r.lostEnd, r.end)
+		}
+		r.leads, r.powerLost, r.opened = nil, false, e.Index
+		r.truncate(e.End)
+		p.startMoved(r, e.Offset)
+	case event.BecameLeader:
+		c.lead(p, r, e)
+	case event.BecameFollower, event.ReplicaFailed:
+		r.leads = nil
+	case event.ReplicaRemoved:
+		r.leads = nil
+		delete(p.replicas, e.Node)
+	case event.Appended:
+		c.appended(p, r, e)
+	case event.Truncated:
+		c.truncated(p, r, e)
+	case event.Compacted:
+		p.compacted(r, e)
+	case event.StartMoved:
+		p.startMoved(r, e.Offset)
+	case event.HighWatermark:
+		if r.leads != nil {
+			c.commit(r, e.Offset, e)
+		}
+	case event.FetchAnswered:
+		p.fetchAnswered(r, e)
+	}
+}
+
+func (c *CrossCheck) appended(p *partition, r *replica, e *event.Event) {
+	switch event.Origin(e.Cause) {
+	case event.FromClient:
+		p.validate(r, e.Batch)
+	case event.FromMirror:
+		p.mirroredEnd = max(p.mirroredEnd, e.End)
+	case event.FromInternal:
+		c.appendStates(p, r, e)
+	}
+	if e.Batch.Base < r.end {
+		r.truncate(e.Batch.Base)
+	}
+	if r.add(e.Batch); r.end >= r.lostEnd {
+		r.lostEnd = 0
+	}
+}
+
+// truncated follows a truncation. Only a mirror may make a leader remove committed batches.
+func (c *CrossCheck) truncated(p *partition, r *replica, e *event.Event) {
+	cause, keep := event.TruncateCause(e.Cause), e.Offset
+	if cause == event.RestartedAt {
+		keep = 0
+	}
+	if o := r.leads; o != nil && (r.mirroring || cause == event.AlignedToLME || cause == event.CutToLastStable) {
+		for _, b := range r.from(keep) {
+			o.in.truncated[idOf(b)] = true
+		}
+		c.fork(r, min(keep, o.end), e.Index)
+	}
+	if r.truncate(keep); cause == event.RestartedAt {
+		r.end = e.Offset
+		p.startMoved(r, e.Offset)
+	}
+}
+
+func (p *partition) compacted(r *replica, e *event.Event) {
+	if i := r.index(e.Offset); i < len(r.Chain) && r.Chain[i].Base == e.Offset {
+		p.cleaned[idOf(r.Chain[i])] = true
+		r.Chain = slices.Clone(r.Chain)
+		if r.Chain[i] = e.Batch; e.Batch == nil {
+			r.Chain = slices.Delete(r.Chain, i, i+1)
+		}
+	}
+}
+
+func (p *partition) startMoved(r *replica, start int64) {
+	if r.trim(start); r.leads != nil {
+		r.leads.trim(start)
+	}
+	p.expire(start)
+}
