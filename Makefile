@@ -20,7 +20,7 @@ RELEASE       := $(firstword $(RELEASES))
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz build install dist run sweep compare reach explore soak proof mutants test test-long conformance compat lint bench bench-search bench-speed long race
+.PHONY: help generate fuzz build install dist run sweep compare reach explore soak proof score mutants test test-long conformance compat lint bench bench-search bench-speed long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -57,6 +57,9 @@ explore: ## try every schedule of a failover and failback within DEPARTURES=0 pe
 proof: ## show that every property, or NAME=exact-cut, can fail, and compare the checkers with porcupine
 	go run ./cmd/mirrorproof $(NAME)
 	@test -n "$(NAME)" || go test ./checkers -run '^TestSecondOpinionAgrees$$' -v -histories 10000
+
+score: ## count the swarm runs that detect each bug in DIR; ARGS=-keep saves regression scenarios
+	go run ./cmd/mirrorproof -score $(or $(DIR),checkers/defects) $(ARGS)
 
 mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutants.jsonl
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)

@@ -3,6 +3,7 @@
 //	go run ./cmd/mirrorproof
 //	go run ./cmd/mirrorproof exact-cut durability
 //	go run ./cmd/mirrorproof -tell cut-keeps-log-start
+//	go run ./cmd/mirrorproof -score DIR -keep
 //
 // Three kinds of files say what is wrong. checkers/defects has small wrong changes of the code, checkers/options has scenarios
 // that an option of a decision spoils, and so have cases of the catalogue: their wrong lines. All defects are laid over the
@@ -12,4 +13,6 @@
 //
 // It prints a table, and its exit status is 1 when something is not caught. The same runs are the tests of this package, which
 // also check the table in docs/properties.md. Read proof.go first, then defect.go and overlay.go, prove.go.
+//
+// With -score it instead measures how many swarm runs detect each defect in a directory: see score.go.
 package main

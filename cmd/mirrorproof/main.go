@@ -1,26 +1,44 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"slices"
 	"strings"
+	"time"
 )
 
 func main() {
 	tell := flag.Bool("tell", false, "also print the output of each run that must fail")
+	var s scorer
+	batch := flag.String("score", "", "sweep each defect in `DIR` and print how many runs detect it")
+	flag.Uint64Var(&s.start, "seed-start", rand.Uint64N(1<<40), "with -score: the first seed; the default is random")
+	flag.Uint64Var(&s.count, "count", 2000, "with -score: seeds per defect")
+	flag.DurationVar(&s.timeout, "timeout", 20*time.Second, "with -score: a run that takes longer is a hang")
+	flag.BoolVar(&s.keep, "keep", false, "with -score: write a minimized scenario for each detected defect that has none")
 	flag.Usage = func() {
-		fmt.Fprintf(flag.CommandLine.Output(), "Usage: mirrorproof [-tell] [NAME]...\n\n"+
+		fmt.Fprintf(flag.CommandLine.Output(), "Usage: mirrorproof [-tell] [NAME]...\n       mirrorproof -score DIR [-keep]\n\n"+
 			"Shows that each property can fail, by injecting a bug or choosing an unsafe protocol option.\n"+
 			"NAME is a property or a defect in checkers/defects. The default is all of them.\n\n"+
 			"Exit status: 0 all caught, 1 one not caught, 2 bad input.\n\n")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	caught, err := prove(os.Stdout, flag.Args(), *tell)
+	var caught bool
+	var err error
+	switch {
+	case *batch == "":
+		caught, err = prove(os.Stdout, flag.Args(), *tell)
+	case flag.NArg() > 0 || s.count == 0 || s.timeout <= 0 || max(s.start, s.count) > 1<<52:
+		err = errors.New("-score takes no NAME, a positive -count and -timeout, and seeds up to 2^52")
+	default:
+		caught, err = s.score(os.Stdout, *batch)
+	}
 	switch {
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "mirrorproof:", err)

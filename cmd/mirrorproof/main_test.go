@@ -175,17 +175,17 @@ func TestProve(t *testing.T) {
 
 func TestParseDefect(t *testing.T) {
 	const good = "# Why.\nfile f.go\nscenario d\nviolates durability\n--- old\n\ta()\n--- new\n\tb()\n"
-	d, err := parseDefect("d", good)
+	d, err := parseDefect(defectsDir+"/d.defect", good)
 	if err != nil || d.scenario != "checkers/defects/d.scn" || d.old != "\ta()\n" || d.new != "\tb()\n" {
 		t.Fatalf("%v %+v", err, d)
 	}
 	for _, c := range []struct{ name, text, want string }{
 		{"no new text", strings.Replace(good, "--- new", "--- now", 1), "d.defect: missing --- old or --- new section"},
 		{"unknown word", strings.Replace(good, "file f.go", "files f.go", 1), `d.defect:2: unknown keyword "files"; want #, file, `},
-		{"no property", strings.Replace(good, "violates durability\n", "", 1), "file, scenario and violates lines are required"},
+		{"no property", strings.Replace(good, "violates durability\n", "", 1), "both or neither of scenario and violates"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if _, err := parseDefect("d", c.text); err == nil || !strings.Contains(err.Error(), c.want) {
+			if _, err := parseDefect(defectsDir+"/d.defect", c.text); err == nil || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("%v, want %s", err, c.want)
 			}
 		})

@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"mirrorsim/cmd/overlay"
 )
@@ -17,13 +19,19 @@ const (
 // planted is the overlay that has every defect, each behind its variable.
 type planted struct{ *overlay.Overlay }
 
-// selectable puts a defect into the overlay so that the command has it only when the variable names it.
-func (o planted) selectable(d *defect) error {
-	text := fmt.Sprintf("if defectOfThisRun == %q {\n%s} else {\n%s}\n", d.name, d.new, d.old)
-	if err := o.Replace(d.file, d.old, text); err != nil {
-		return fmt.Errorf("%s/%s.defect: %w", defectsDir, d.name, err)
+// plant puts the defects into the overlay, each active only when the variable names it. One defect's old text may contain
+// another's: the longer is wrapped first, and the new texts go in last, so that every old text still occurs once.
+func (o planted) plant(all []*defect) error {
+	condition := func(d *defect) string { return fmt.Sprintf("if defectOfThisRun == %q {\n", d.name) }
+	for _, d := range slices.SortedStableFunc(slices.Values(all), func(a, b *defect) int { return len(b.old) - len(a.old) }) {
+		if err := o.Replace(d.file, d.old, condition(d)+"} else {\n"+d.old+"}\n"); err != nil {
+			return fmt.Errorf("%s: %w", d.path, err)
+		}
+		o.variable(filepath.Dir(d.file), "defectOfThisRun", fmt.Sprintf("os.Getenv(%q)", defectVariable))
 	}
-	o.variable(filepath.Dir(d.file), "defectOfThisRun", fmt.Sprintf("os.Getenv(%q)", defectVariable))
+	for _, d := range all {
+		o.Files[d.file] = strings.Replace(o.Files[d.file], condition(d), condition(d)+d.new, 1)
+	}
 	return nil
 }
 
@@ -45,10 +53,8 @@ func buildWrong(root, dir string, all []*defect) (string, error) {
 	if err := o.assertionsOff(); err != nil {
 		return "", err
 	}
-	for _, d := range all {
-		if err := o.selectable(d); err != nil {
-			return "", err
-		}
+	if err := o.plant(all); err != nil {
+		return "", err
 	}
 	list, err := o.Write(dir)
 	if err != nil {

@@ -52,7 +52,9 @@ func proofs(root string, defects []*defect) ([]*proof, error) {
 		return nil, err
 	}
 	for _, d := range defects {
-		list = append(list, &proof{property: d.violates, scenario: d.scenario, defect: d})
+		if d.scenario != "" {
+			list = append(list, &proof{property: d.violates, scenario: d.scenario, defect: d})
+		}
 	}
 	rank := map[string]int{}
 	for i, p := range proven() {

@@ -61,13 +61,11 @@ func tableRow(x property, p *proof) string {
 
 // Defects quote the model's source. This catches a stale quote in the short suite, which skips the build.
 func TestDefectsApply(t *testing.T) {
-	o := planted{overlay.New(repoRoot)}
-	for _, p := range readProofs(t) {
-		if p.defect == nil {
-			continue
-		}
-		if err := o.selectable(p.defect); err != nil {
-			t.Error(err)
-		}
+	defects, err := readDefects(repoRoot)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := (planted{overlay.New(repoRoot)}).plant(defects); err != nil {
+		t.Error(err)
 	}
 }

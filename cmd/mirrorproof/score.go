@@ -1,0 +1,166 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+const (
+	blockSeeds   = 50 // seeds per sweep; those of a sweep that fails are then run one by one
+	keepAttempts = 8  // failing seeds that are tried as a defect's regression scenario
+)
+
+// Failures that are not the violation of a property.
+const (
+	hang     = "(hang)"
+	panicked = "(panic)"
+)
+
+// scorer measures how soon a swarm sweep of hardened detects each defect of a batch.
+type scorer struct {
+	*prover
+	start, count uint64
+	timeout      time.Duration // of one run
+	keep         bool
+}
+
+// score prints a row for each defect in dir and the total. It reports whether all were detected.
+func (s *scorer) score(out io.Writer, dir string) (bool, error) {
+	root, err := moduleRoot()
+	if err != nil {
+		return false, err
+	}
+	defects, err := readBatch(dir)
+	if err != nil {
+		return false, err
+	}
+	build, err := os.MkdirTemp("", "mirrorproof")
+	if err != nil {
+		return false, err
+	}
+	defer os.RemoveAll(build)
+	if s.prover, err = newProver(root, build, defects); err != nil {
+		return false, err
+	}
+	fmt.Fprintf(out, "%-44s %5s %16s  %s\n", "defect", "runs", "seed", "detected by")
+	detected, byModel := 0, 0
+	for _, d := range defects {
+		seed, by := s.search(d, s.start)
+		if by == "" {
+			fmt.Fprintf(out, "%-44s %5s %16s  NOT DETECTED\n", d.name, "-", "-")
+			continue
+		}
+		if detected++; by == hang || by == panicked || by == checkers.Assertion.String() {
+			byModel++
+		}
+		fmt.Fprintf(out, "%-44s %5d %16d  %s\n", d.name, seed-s.start+1, seed, by)
+		if s.keep && d.scenario == "" {
+			if err := s.keepFirst(d, seed, by); err != nil {
+				fmt.Fprintln(out, "    not kept:", err)
+			}
+		}
+	}
+	fmt.Fprintf(out, "%d of %d detected (%d%%) within %d seeds from %d; %d of them by an assertion, panic or hang\n",
+		detected, len(defects), 100*detected/len(defects), s.count, s.start, byModel)
+	return detected == len(defects), nil
+}
+
+// search returns the next seed that fails with the defect and passes without it, and what fails; "" if there is none.
+func (s *scorer) search(d *defect, from uint64) (seed uint64, by string) {
+	for end := s.start + s.count; from < end; from += blockSeeds {
+		n := min(blockSeeds, end-from)
+		_, status := s.simulate(d.name, s.timeout, "sweep", "--no-shrink", "--jobs=1", fmt.Sprint("--seed-start=", from), fmt.Sprint("--count=", n))
+		if status == 0 || status == 4 { // passed, or had too few seeds for its coverage
+			continue
+		}
+		for seed = from; seed < from+n; seed++ {
+			if by = s.failure(d.name, seed); by != "" && s.failure("", seed) == "" {
+				return seed, by
+			}
+		}
+	}
+	return 0, ""
+}
+
+// failure returns the first property that a seed violates, hang or panicked; "" if it does not fail.
+func (s *scorer) failure(defect string, seed uint64) string {
+	out, status := s.simulate(defect, s.timeout, "run", "--json", fmt.Sprint("--seed=", seed))
+	var r runner.Report
+	switch {
+	case status == 0 || status == 4:
+		return ""
+	case status < 0:
+		return hang
+	case status != 1 || json.Unmarshal(out, &r) != nil:
+		return panicked
+	case len(r.Violations) > 0:
+		return r.Violations[0].Property
+	}
+	return runner.Expectation
+}
+
+// simulate runs mirrorsim with assertions on, as users do. The exit status is -1 if it was killed.
+func (s *scorer) simulate(defect string, timeout time.Duration, args ...string) (stdout []byte, status int) {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	c := exec.CommandContext(ctx, s.binary, append(args, "--faults=swarm", "--protocol=hardened")...)
+	c.Env = append(os.Environ(), defectVariable+"="+defect, assertionsVariable+"=on")
+	stdout, _ = c.Output() // the status says what went wrong
+	return stdout, c.ProcessState.ExitCode()
+}
+
+// keepFirst keeps the first failing seed that makes a proof, starting with the given one.
+func (s *scorer) keepFirst(d *defect, seed uint64, by string) (err error) {
+	for attempt := 1; by != ""; attempt++ {
+		if err = s.keepSeed(*d, seed, by); err == nil || attempt == keepAttempts || by == hang {
+			break
+		}
+		seed, by = s.search(d, seed+1)
+	}
+	return err
+}
+
+// keepSeed minimizes a failing seed. If the proof holds, it writes the scenario beside the defect and names it in the defect's file.
+func (s *scorer) keepSeed(d defect, seed uint64, by string) error {
+	if !slices.ContainsFunc(proven(), func(p property) bool { return p.id == by }) {
+		return fmt.Errorf("%s is not a property", by)
+	}
+	text, status := s.simulate(d.name, 10*s.timeout, "shrink", "--runs=1000", "--property="+by, fmt.Sprint("--seed=", seed))
+	small, err := format.Parse(d.name, text)
+	if err != nil {
+		return fmt.Errorf("minimizing seed %d ended with status %d: %w", seed, status, err)
+	}
+	small.Name, small.Story = d.name, "A minimized swarm run that violates "+by+" with the defect of this name."
+	text = small.AppendText(nil)
+	trial := filepath.Join(filepath.Dir(s.binary), fmt.Sprint(d.name, "-", seed, ".scn"))
+	if err := os.WriteFile(trial, text, 0o644); err != nil {
+		return err
+	}
+	lines := "scenario " + d.name + "\nviolates " + by + "\n"
+	if d.assertions = by == checkers.Assertion.String(); d.assertions {
+		lines += "assertions on\n"
+	}
+	o, err := s.one(&proof{property: by, scenario: trial, defect: &d})
+	if err != nil {
+		return err
+	}
+	if o.failed != "" {
+		return fmt.Errorf("seed %d, minimized: %s", seed, o.failed)
+	}
+	if err := os.WriteFile(d.scenarioBeside(), text, 0o644); err != nil {
+		return err
+	}
+	return os.WriteFile(d.path, []byte(strings.Replace(d.text, "--- old\n", lines+"--- old\n", 1)), 0o644)
+}

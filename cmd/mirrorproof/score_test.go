@@ -1,0 +1,45 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+)
+
+// The four defects replace the same statement, so this also covers defects that overlap.
+func TestScore(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds mirrorsim with a batch of defects")
+	}
+	const old = "\tl.emitHighWatermark(leaderEpoch, out)\n\treturn true\n"
+	dir := t.TempDir()
+	for name, code := range map[string]string{"harmless": old, "hangs": "for {}\n", "panics": "panic(1)\n", "silent": "return true\n"} {
+		text := "# A test.\nfile model/plog/watermark.go\n--- old\n" + old + "--- new\n" + code
+		if err := os.WriteFile(filepath.Join(dir, name+".defect"), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var out strings.Builder
+	s := scorer{start: 5, count: 3, timeout: 5 * time.Second, keep: true}
+	if all, err := s.score(&out, dir); all || err != nil {
+		t.Fatalf("all detected: %v, error: %v\n%s", all, err, &out)
+	}
+	for _, want := range []string{`harmless .* NOT DETECTED`, `hangs +1 +5  \(hang\)`, `panics +1 +5  \(panic\)`, `silent +1 +5  [a-z]`,
+		`3 of 4 detected \(75%\) within 3 seeds from 5; 2 of them`} {
+		if !regexp.MustCompile(want).MatchString(out.String()) {
+			t.Errorf("no %q in\n%s", want, &out)
+		}
+	}
+	defects, err := readBatch(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range defects {
+		if _, err := os.Stat(d.scenario); (err == nil) != (d.name == "silent") {
+			t.Errorf("%s has the scenario %q: %v\n%s", d.name, d.scenario, err, &out)
+		}
+	}
+}
