@@ -1,9 +1,11 @@
 package checkers
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -100,23 +102,14 @@ func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e
 
 func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	r.Exercised(AckOffset)
-	if why := takenForOld(l, pt, id.Cluster(e.From), e); why != "" {
-		v := ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+
-			" as a duplicate of a batch from before the reset marker, which the log has lost", why,
-			"the batch was mistaken for a duplicate", o.Called, e)
-		for _, p := range []ID{AckOffset, LinearizableLog} {
-			r.Violated(p, v)
-			r.Excused(p, why)
-		}
-		return
-	}
+	fault := takenForOld(l, pt, id.Cluster(e.From), e)
 	if o.Floor > e.Offset {
-		r.Violated(AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
+		r.violatedUnless(fault, AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
 			ledger.Num(o.Floor)+" when the batch was first sent", "the log end offset was "+ledger.Num(o.Floor)+" when the batch was first sent",
 			l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e))
 	}
 	if b, _ := o.StoredAt(e.Offset, nil); b == nil {
-		c.nowhere(l, pt, o, e, r)
+		c.nowhere(l, pt, o, e, fault, r)
 	}
 }
 
@@ -140,7 +133,7 @@ func acknowledged(l *Ledger, pt *ledger.Part, e *event.Event) string {
 }
 
 // nowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
-func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
+func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, fault string, r *Reporter) {
 	stands := "no broker in the cluster appended it"
 	if b := o.Stored[0]; b != nil {
 		stands = "it was appended at " + ledger.Spell(b)
@@ -150,32 +143,27 @@ func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *eve
 	v := ledger.Complaint(acknowledged(l, pt, e)+" (producer "+ledger.Num(o.Producer)+", sequence "+ledger.Num(int64(o.Sequence))+") at offset "+
 		ledger.Num(e.Offset)+", but "+stands, stands,
 		l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)
-	r.Violated(AckOffset, v)
+	r.violatedUnless(fault, AckOffset, v)
 	v.Sentence = "inconsistent offset: " + v.Sentence
-	r.Violated(LinearizableLog, v)
+	r.violatedUnless(fault, LinearizableLog, v)
 }
 
-// order judges real time. It is left out when the era has changed meanwhile: an alignment may have lowered the log end. So it is
-// where the batch was taken for an old one, which offset has told.
+// order judges real time. It is left out when the era has changed meanwhile: an alignment may have lowered the log end.
 func (*acknowledgement) order(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
 	cp := pt.In[e.From]
-	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored || takenForOld(l, pt, id.Cluster(e.From), e) != "" {
+	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
 	r.Exercised(LinearizableLog)
 	if e.Offset >= o.Order {
 		return
 	}
-	r.Violated(LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
+	fault := cmp.Or(cp.History.Fault(o.Called, committed.Offsets(e.Offset, o.Order-1)), takenForOld(l, pt, id.Cluster(e.From), e))
+	r.violatedUnless(fault, LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
 		ledger.Num(e.Offset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
 		" was acknowledged before this one was sent",
 		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(e.Offset),
 		o.Called, e))
-	for i := range cp.Acked { // the appends beyond may have been taken away since
-		if a := &cp.Acked[i]; a.Batch.Last >= e.Offset && a.Batch.LeaderEpoch < cp.ExcusedBelow {
-			r.Excused(LinearizableLog, cp.Excuse)
-		}
-	}
 }
 
 func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
@@ -208,10 +196,7 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
-	r.Violated(FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
-	if why := cp.ResetGone(s); why != "" {
-		r.Excused(FreshProducer, why)
-	}
+	r.violatedUnless(cp.ResetGone(s), FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
 }
 
 // fencedProducer tells whether the transaction coordinator of cluster c has given the transactional id of the client another producer id,

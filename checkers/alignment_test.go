@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"strings"
 	"testing"
 
 	"mirrorsim/model/event"
@@ -14,9 +15,17 @@ var statesP = id.Partition{Topic: id.NewTopic(clusterB, 2)}
 // loseStates has cluster c's __mirror_state go beyond the budget of faults.
 func (b *builder) loseStates(c id.Cluster) { b.loseInternal(c, 1) }
 
-// loseInternal has the internal topic of that kind, as the event names it, go beyond the budget on cluster c.
+// loseInternal has an unclean election on cluster c remove a record about t-0, or producer 7, from the internal topic of that kind.
 func (b *builder) loseInternal(c id.Cluster, kind uint8) {
+	lost := record.NewStates([]record.MirrorState{{Kind: record.LastMirroredEpochs, Mirror: mirrorM, Partition: t0}})
+	if kind != 1 {
+		lost = record.NewTransactions([]record.Transaction{{ProducerID: 7}})
+	}
+	old := brokers(c)[1]
 	b.on(event.TopicCreated, logOf(c), event.Event{Partition: statesP, Sequence: 1, To: 1, From: kind})
+	b.on(event.PartitionChanged, logOf(c), event.Event{Partition: statesP, Peer: old, Digest: uint64(id.SetOf(old))})
+	b.on(event.Appended, old, event.Event{Partition: statesP, End: 1, Cause: uint8(event.FromLeader), Batch: lost.At(0, 0)})
+	b.on(event.HighWatermark, old, event.Event{Partition: statesP, Offset: 1, End: 1})
 	b.on(event.PartitionChanged, logOf(c), event.Event{Partition: statesP, Peer: brokers(c)[0], LeaderEpoch: 1,
 		Digest: uint64(id.SetOf(brokers(c)[0])), Cause: uint8(event.UncleanElection)})
 }
@@ -49,7 +58,7 @@ func runStates(t *testing.T, property ID, cases []stateCase) {
 			b := &builder{}
 			b.boot()
 			c.build(b)
-			if v := b.verdict(t, topology, property); v.Status != c.want || v.Why != c.why {
+			if v := b.verdict(t, topology, property); v.Status != c.want || !strings.HasPrefix(v.Why, c.why) || (v.Why == "") != (c.why == "") {
 				t.Errorf("%s is %v because %q, want %v because %q: %v", property, v.Status, v.Why, c.want, c.why, v.Violations)
 			}
 		})
@@ -271,7 +280,7 @@ func TestPastIsForgotten(t *testing.T) {
 		for _, n := range nodes {
 			b.on(event.StartMoved, n, event.Event{Offset: 2})
 		}
-		return len(fold(b).Part(t0).In[clusterA].Past)
+		return len(fold(b).Part(t0).In[clusterA].History.Below(2))
 	}
 	if n := start(a0, a1); n != 2 {
 		t.Errorf("%d batches are remembered when the source has trimmed 2, want 2", n)

@@ -1,8 +1,7 @@
 package checkers
 
 import (
-	"slices"
-
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -16,8 +15,8 @@ import (
 // What stood on both sides when STOPPING was stored must stand on the destination when STOPPED is, and must not be cut from the
 // old source when it is aligned to the new one, and the destination has no gap, copied from what a cleaner had left, for what it
 // has never had, and the source has not any more. What the old source takes later lies beyond and may be cut. The switch is given
-// up, and not judged, when the destination becomes a mirror again or its mirror is deleted, when the source's log is cut
-// otherwise, and when the run goes beyond the budget of faults on either side.
+// up, and not judged, when the destination becomes a mirror again or its mirror is deleted, and when the source's log is
+// cut otherwise.
 type cleanSwitch struct{ perCluster[cleanStop] }
 
 // cleanStop is a stop that began clean, by its destination.
@@ -27,13 +26,13 @@ type cleanStop struct {
 	source id.Cluster
 	mirror id.Mirror
 	end    int64 // of both logs when the stop began
-	beyond int32 // excusedBelow of both clusters then, added
 	index  uint64
 }
 
 // The phases of a clean stop.
 const (
 	notClean uint8 = iota
+	cleanRequested
 	cleanStopping
 	cleanStopped
 )
@@ -43,7 +42,7 @@ func (*cleanSwitch) Properties() []ID { return []ID{CleanSwitch} }
 
 // Kinds are the events that it looks at.
 func (*cleanSwitch) Kinds() []event.Kind {
-	return []event.Kind{event.StateStored, event.StateEntered, event.EntryRemoved, event.TopicRemoved, event.Truncated,
+	return []event.Kind{transition, event.StateStored, event.StateEntered, event.EntryRemoved, event.TopicRemoved, event.Truncated,
 		event.MirrorFetched}
 }
 
@@ -57,7 +56,7 @@ func (c *cleanSwitch) Clone() Checker { return &cleanSwitch{c.clone()} }
 func (c *cleanSwitch) AppendState(dst []byte) []byte {
 	for i := range c.rows {
 		x := &c.rows[i]
-		dst = ledger.Words(dst, uint64(x.phase)<<16|uint64(x.source)<<8|uint64(x.mirror), uint64(x.end), uint64(x.beyond))
+		dst = ledger.Words(dst, uint64(x.phase)<<16|uint64(x.source)<<8|uint64(x.mirror), uint64(x.end))
 	}
 	return dst
 }
@@ -74,7 +73,11 @@ func (c *cleanSwitch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			c.at(l, pt, cl).move(l, pt, cl, e, r)
 		}
 	case event.StateStored:
-		if e.From != e.To && l.Stored(pt.In[cl], e) {
+		if x := c.at(l, pt, cl); record.State(e.To) == record.Stopping && x.phase == notClean && !pt.In[cl].Stop.Active {
+			x.request(l, pt, cl, e)
+		}
+	case transition:
+		if e.From != e.To {
 			c.at(l, pt, cl).move(l, pt, cl, e, r)
 		}
 	case event.EntryRemoved:
@@ -96,10 +99,11 @@ func (x *cleanStop) move(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 		if x.stop == stop {
 			return
 		}
-		*x = cleanStop{stop: stop}
-		source := l.SourceCluster(c, e.Mirror)
-		if end, clean := cleanNow(l, pt, c, source); clean && record.State(e.From) == record.Mirroring {
-			*x = cleanStop{stop, cleanStopping, source, e.Mirror, end, beyond(pt, c, source), e.Index}
+		if x.phase != cleanRequested {
+			x.request(l, pt, c, e)
+		}
+		if x.stop = stop; x.phase == cleanRequested {
+			x.phase = cleanStopping
 		}
 	case record.Stopped:
 		if x.phase == cleanStopping && x.mirror == e.Mirror {
@@ -111,8 +115,12 @@ func (x *cleanStop) move(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 	}
 }
 
-func beyond(pt *ledger.Part, a, b id.Cluster) int32 {
-	return pt.In[a].ExcusedBelow + pt.In[b].ExcusedBelow
+// request notes whether the stop that e asks for finds the mirror caught up. Its STOPPING may not be committed yet.
+func (x *cleanStop) request(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) {
+	*x = cleanStop{source: l.SourceCluster(c, e.Mirror), mirror: e.Mirror, index: e.Index}
+	if end, clean := cleanNow(l, pt, c, x.source); clean && record.State(e.From) == record.Mirroring {
+		x.phase, x.end = cleanRequested, end
+	}
 }
 
 // cleanNow tells whether a stop of the mirror from source to cluster c would begin clean, and where both logs end.
@@ -137,61 +145,32 @@ func cleanNow(l *Ledger, pt *ledger.Part, c, source id.Cluster) (end int64, clea
 	return s.End, true
 }
 
-// lost judges that the destination has all that stood on both sides, now that it is STOPPED.
+// lost checks, now that the destination is STOPPED, that it has every batch that the source had committed when the stop began.
 func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	d, s := l.StandingLog(pt, c), l.StandingLog(pt, x.source)
-	if d == nil || s == nil || s.End < x.end || x.beyond != beyond(pt, c, x.source) {
+	if d == nil || s == nil {
 		x.phase = notClean
 		return
 	}
 	r.Exercised(CleanSwitch)
-	if over := l.RecordsPassedOver(pt, d, s); len(over) > 0 {
-		x.passedOver(l, pt, c, over, e, r)
-		return
+	report := func(b *record.Batch, fault, lacks string) {
+		facts := [2]string{standingReplica(l, pt, x.source) + " has " + ledger.Contents(b), standingReplica(l, pt, c) + lacks}
+		r.violatedUnless(fault, CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
+			" but lost records: "+facts[0]+", but "+facts[1], facts[0], facts[1], x.index, e))
 	}
-	from := max(d.Start, s.Start)
-	if d.End >= x.end && (from >= x.end || s.Equal(d, from, x.end, true)) {
-		x.leftOut(l, pt, c, e, r)
-		return
+	for _, b := range pt.In[x.source].History.Below(x.end) {
+		switch h := &pt.In[c].History; {
+		case !b.Held || b.Emptied || b.Committed == 0 || b.Committed > x.index || h.Holds(b.Batch):
+		case b.Last >= d.Start:
+			report(b.Batch, pt.Fault(x.index, committed.Is(b.Batch)), " does not")
+		case b.IsData() && !l.WasTrimmed(pt, b.Batch):
+			report(b.Batch, pt.Fault(0, committed.Is(b.Batch)), " starts at offset "+ledger.Num(d.Start)+" and never copied that batch")
+		}
 	}
-	words, facts, events := l.Difference(pt, nodeOf(l, pt, s), nodeOf(l, pt, d), from, x.end)
-	r.Violated(CleanSwitch, Violation{Sentence: "the failover to " + l.Where(pt, c) + " began with no lag at offset " + ledger.Num(x.end) +
-		" but lost records: " + words, Facts: facts, Events: events})
-}
-
-// leftOut reports a record that the destination has never had, because a cleaner had removed it from the log that it was copied
-// from on account of what the source has lost since.
-func (x *cleanStop) leftOut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
-	d, s := l.StandingLog(pt, c), l.StandingLog(pt, x.source)
-	b, offset, found := leftOut(l, d, s, x.end)
-	if !found {
-		return
+	if b, offset, found := leftOut(l, d, s, x.end); found {
+		report(b, pt.Fault(x.index, committed.Offsets(offset, x.end)), " has a gap at offset "+ledger.Num(offset)+
+			", where compaction removed it in favour of a record that the source no longer has")
 	}
-	gap := l.Replica(pt, nodeOf(l, pt, d)) + " has a gap at offset " + ledger.Num(offset) + ", where compaction removed " + ledger.Contents(b) +
-		" in favour of a record that the source no longer has"
-	has := l.Replica(pt, nodeOf(l, pt, s)) + " still has the removed batch"
-	r.Violated(CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
-		" but lost records: "+gap+
-		"; "+has, gap, has, x.index, e))
-}
-
-// passedOver reports records that the destination's log start hides, and that its log has never held. What that cluster has had as its
-// own, and lost beyond the budget of faults before it was aligned, is excused, as the alignment itself is: nobody could tell.
-func (x *cleanStop) passedOver(l *Ledger, pt *ledger.Part, c id.Cluster, over []*record.Batch, e *event.Event, r *Reporter) {
-	cp := pt.In[c]
-	i := l.LostHere(pt, c, over)
-	words, facts := l.BeginsAbove(pt, nodeOf(l, pt, l.StandingLog(pt, c)), nodeOf(l, pt, l.StandingLog(pt, x.source)), over[max(i, 0):])
-	r.Violated(CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
-		" but lost records: "+
-		words, facts[0], facts[1], x.index, e))
-	if i < 0 {
-		r.Excused(CleanSwitch, cp.Excuse+": the cluster lost the batch, and its log start offset hides the loss")
-	}
-}
-
-// nodeOf is the node of a replica's log.
-func nodeOf(l *Ledger, pt *ledger.Part, s *Shadow) id.Node {
-	return id.Node(slices.Index(pt.Replicas, s))
 }
 
 // sourceCut judges what the leader of an old source was cut of.
@@ -203,7 +182,7 @@ func (c *cleanSwitch) sourceCut(l *Ledger, pt *ledger.Part, source id.Cluster, e
 			continue
 		}
 		back := x.phase == cleanStopped && pt.In[source].Mirrored && l.AligningTo(pt.In[source], source) == id.Cluster(d)
-		if back && x.beyond == beyond(pt, id.Cluster(d), source) {
+		if back {
 			x.cutBack(l, pt, id.Cluster(d), e, r)
 		}
 		*x = cleanStop{}
@@ -228,10 +207,7 @@ func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.E
 		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) +
 			" and lost " + ledger.Contents(b)
 		clean := "the failover to " + l.Where(pt, d) + " began with no lag at offset " + ledger.Num(x.end)
-		r.Violated(CleanSwitch, ledger.Complaint(clean+", but during failback "+cut, clean, cut, x.index, e))
-		if why := l.StateExcuse(d); why != "" {
-			r.Excused(CleanSwitch, why)
-		}
+		r.violatedUnless(lmeFault(l, pt, d, b.Last), CleanSwitch, ledger.Complaint(clean+", but during failback "+cut, clean, cut, x.index, e))
 		return
 	}
 }

@@ -147,7 +147,7 @@ var cleanSwitchCases = []stateCase{
 		b.on(event.MirrorFetchStopped, b0, event.Event{Mirror: mirrorM, Offset: 3})
 		dirtyCut(b)
 	}},
-	{"the old source had an unclean election since", Holds, "", func(b *builder) {
+	{"the old source had a harmless unclean election since", Violated, "", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
 		b.elect(clusterA, a1, event.UncleanElection)
@@ -189,7 +189,7 @@ var cleanSwitchCases = []stateCase{
 	}},
 	{"what had outdated it was mirrored", Holds, "", func(b *builder) { leftOutHistory(b, 0, false) }},
 	{"the position was lost beyond the budget", NotPromised,
-		"unclean election of b0 in B/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of b0 removed offset 0 (leader epoch 0) of B/" + topology.Names.Partition(statesP), func(b *builder) {
 			three(b)
 			b.stopMirror(clusterB)
 			b.loseStates(clusterB)

@@ -193,8 +193,11 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 	}
 	b := &builder{}
 	b.boot()
+	index := uint64(0)
 	feed := func() {
 		for i := range b.events {
+			index++
+			b.events[i].Index = index
 			s.Observe(&b.events[i])
 		}
 		b.events = b.events[:0]
@@ -206,7 +209,7 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 			sequence++
 		}
 		b.consume(r1, clusterA, b.end(a0)-10)
-		for _, n := range brokers(clusterA) {
+		for _, n := range []id.Node{b.leader[clusterA], b.other(b.leader[clusterA])} {
 			low := b.end(n) - 20
 			if low <= b.starts[n] {
 				continue

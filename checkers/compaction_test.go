@@ -68,8 +68,8 @@ func TestCompactedLogsMatch(t *testing.T) {
 		},
 		"the source, of which another replica begins above": func(b *builder) {
 			five(b, true)
-			b.elect(clusterA, a1, event.CleanElection)
 			b.on(event.StartMoved, a0, event.Event{Offset: 8})
+			b.elect(clusterA, a1, event.CleanElection)
 			b.starts[a0], b.logs[a0] = 8, b.logs[a0][len(b.logs[a0])-1:]
 			b.start(clusterB, false, 0, event.AlignedToLME)
 			b.catchUp(clusterB)

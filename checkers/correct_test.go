@@ -97,7 +97,8 @@ var correctMirroring = []correctCase{
 		b.start(clusterB, false, 0, event.AlignedToLME)
 		b.catchUp(clusterB)
 		b.fetch(clusterB, true)
-		b.cut(clusterA, 0, event.Diverged)
+		b.produce(p1, clusterA, b.data(p1, 1, -1, -1))
+		b.highWatermark(a0, 1)
 		b.fetch(clusterB, true)
 	}},
 	{"a new coordinator commits anew what was committed", func(b *builder) {
@@ -120,6 +121,8 @@ var correctMirroring = []correctCase{
 		b.elect(clusterA, a0, event.EpochBump)
 	}},
 	{"an answer to a consumer arrives when the log that gave it has been cut", func(b *builder) {
+		b.start(clusterB, false, 0, event.AlignedToLME)
+		b.stopMirror(clusterB)
 		b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
 		b.replicate(clusterA)
 		b.consume(r1, clusterA, 0)
@@ -137,7 +140,9 @@ var correctMirroring = []correctCase{
 		b.replicate(clusterA)
 		b.start(clusterB, false, 0, event.AlignedToLME)
 		b.catchUp(clusterB)
-		b.cut(clusterA, 2, event.Diverged) // A is a mirror itself, of a third cluster
+		b.prepare(clusterA)
+		b.cut(clusterA, 2, event.Diverged)
+		b.append(a0, b.logs[b0][2], event.FromLeader)
 		b.append(a0, b.data(p1, 1, -1, -1), event.FromMirror)
 		b.replicate(clusterA)
 	}},
@@ -196,6 +201,8 @@ var correctMirroring = []correctCase{
 		b.report(event.ReportEnd, a0, a1, b0, b1)
 	}},
 	{"the leader of an aligned cluster dies before its follower has followed the cut", func(b *builder) {
+		b.start(clusterB, false, 0, event.AlignedToLME)
+		b.stopMirror(clusterB)
 		for i := range 3 {
 			b.produce(p1, clusterA, b.data(p1, 1, 7, int32(i)))
 		}
@@ -254,11 +261,11 @@ func TestBeyondTheBudgetNothingIsPromised(t *testing.T) {
 		name, why string
 		build     func(b *builder)
 	}{
-		{"unclean election", "unclean election of a1 caused the loss of offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
+		{"unclean election", "unclean election of a1 removed offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
 			b.truncate(a1, 2, event.Diverged)
 			b.elect(clusterA, a1, event.UncleanElection)
 		}},
-		{"power loss on the whole ISR", "power loss on every ISR member caused the loss of offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
+		{"power loss on the whole ISR", "power loss on every ISR member removed offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
 			for _, n := range []id.Node{a0, a1} {
 				b.emit(event.Event{Kind: event.Crashed, Node: n, Cause: uint8(event.PowerLoss)})
 				b.truncate(n, 2, event.Diverged)

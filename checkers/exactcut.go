@@ -1,9 +1,11 @@
 package checkers
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -35,7 +37,7 @@ type alignment struct {
 	own       bool        // the destination goes by a position of its own, whatever the source answers (D22)
 	cut       []commonCut // oldest first; none that such an answer excuses, or a gap that compaction has left
 	orphans   []orphan    // what a cleaner, here or where it was copied from, has removed for what was cut
-	forgotten bool        // it begins anew, although the one of this run has ended: what was stored since is lost
+	forgotten bool        // the alignment of this run had ended, and the coordinator has lost that
 }
 
 // commonCut is a batch that was cut although the source had it.
@@ -52,7 +54,7 @@ func (*exactCut) Properties() []ID { return []ID{ExactCut} }
 
 // Kinds are the events that it looks at.
 func (*exactCut) Kinds() []event.Kind {
-	return []event.Kind{event.StateStored, event.StateEntered, event.PositionRecalled, event.LookupReturned, event.Truncated, event.MirrorFetched}
+	return []event.Kind{transition, event.StateEntered, event.PositionRecalled, event.LookupReturned, event.Truncated, event.MirrorFetched}
 }
 
 // Finish has nothing left to judge.
@@ -93,8 +95,8 @@ func (c *exactCut) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	cp := pt.In[cl]
 	x := c.at(l, pt, cl)
 	switch e.Kind {
-	case event.StateStored:
-		if record.State(e.To) == record.Preparing && l.Stored(cp, e) {
+	case transition:
+		if record.State(e.To) == record.Preparing {
 			forgotten := x.forgotten || !x.active && cp.Began != e.Index && record.State(e.From) != record.Mirroring
 			x.begin(e)
 			x.forgotten = forgotten
@@ -148,10 +150,9 @@ func (x *alignment) lookedUp(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.
 		if m := &from.Mirrors[i]; !m.Position.Nothing() && l.SourceCluster(source, m.Mirror) == c {
 			has := "last mirrored epoch " + ledger.Num(int64(m.Position.Epoch)) + ", offset " + ledger.Num(m.Position.Offset)
 			why := l.Where(pt, source) + " stores " + has + " for mirror " + l.Topology.Names.Mirror(m.Mirror)
-			r.Violated(ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+
+			r.violatedUnless(lmeFault(l, pt, source, -1), ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+
 				" that there is no last mirrored epoch (-1), but "+
 				why, why, l.Name(e.Peer)+" returned -1", 0, e))
-			x.unpromised(l, source, r)
 			return
 		}
 	}
@@ -166,13 +167,6 @@ func hasPosition(cp *ledger.ClusterPart, l *Ledger, source, c id.Cluster) bool {
 		}
 	}
 	return false
-}
-
-// unpromised says so if the __mirror_state of cluster c may have lost something beyond the budget of faults.
-func (*alignment) unpromised(l *Ledger, c id.Cluster, r *Reporter) {
-	if why := l.StateExcuse(c); why != "" {
-		r.Excused(ExactCut, why)
-	}
 }
 
 // noteCut keeps what the leader has cut and the source has. What lies below the log start of a broker of the source, at which
@@ -209,7 +203,7 @@ func (x *alignment) noteCut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.E
 // end judges the alignment when the source has answered without divergence.
 func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	r.Exercised(ExactCut)
-	cut, orphans, forgotten, own := x.cut, x.orphans, x.forgotten, x.own
+	cut, orphans, forgotten := x.cut, x.orphans, x.forgotten
 	*x = alignment{}
 	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
 	if s == nil || o == nil {
@@ -223,11 +217,10 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 			return
 		}
 		if over := l.RecordsPassedOver(pt, s, o); len(over) > 0 {
+			over = over[max(0, l.LostHere(pt, c, over)):]
 			words, facts := l.BeginsAbove(pt, e.Node, e.Peer, over)
-			r.Violated(ExactCut, ledger.Complaint("the log start offset is too high after alignment: "+words, facts[0], facts[1], 0, e))
-			if l.LostHere(pt, c, over) < 0 {
-				r.Excused(ExactCut, pt.In[c].Excuse+": the cluster lost the batch, and its log start offset hides the loss")
-			}
+			r.violatedUnless(pt.In[c].History.Fault(0, committed.Is(over[0])), ExactCut,
+				ledger.Complaint("the log start offset is too high after alignment: "+words, facts[0], facts[1], 0, e))
 			return
 		}
 	}
@@ -250,19 +243,16 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
 			" during alignment and lost " + ledger.Contents(g.batch)
 		has := l.Replica(pt, e.Peer) + " still has that batch"
-		r.Violated(ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
-		if x.unpromised(l, l.Cluster(e.Peer), r); forgotten || g.byPosition && pt.In[c].PreviousStop > 0 {
-			x.unpromised(l, c, r) // what it goes by now is of the last stop, and the log has followed the source since
+		fault := ""
+		if g.byPosition {
+			fault = lmeFault(l, pt, l.Cluster(e.Peer), g.batch.Last)
 		}
-		if cp := pt.In[c]; g.byPosition && own && cp.ExcusedAt > cp.PreviousStop {
-			r.Excused(ExactCut, cp.Excuse+" has replaced the log that the last mirrored epoch describes")
+		if forgotten || g.byPosition && pt.In[c].PreviousStop > 0 {
+			fault = cmp.Or(fault, lmeFault(l, pt, c, g.batch.Last))
 		}
+		r.violatedUnless(fault, ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
 		if g.byPosition && g.batch.Base < max(pt.In[c].ForgottenEnd, pt.In[l.Cluster(e.Peer)].ForgottenEnd) {
 			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered the batch")
-		}
-		if from := pt.In[l.Cluster(e.Peer)]; g.byPosition && from.ExcusedAt > from.Stop.Index && from.Stop.Leaves(g.batch) &&
-			l.SourceCluster(l.Cluster(e.Peer), from.Stop.Mirror) == c {
-			r.Excused(ExactCut, from.Excuse+" restored the batch after the last mirrored epoch was stored")
 		}
 		return
 	}

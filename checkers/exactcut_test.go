@@ -159,7 +159,7 @@ var exactCutCases = []stateCase{
 		b.fetch(clusterB, false)
 	}},
 	{"an unclean election at the source has brought back what its position leaves out", NotPromised,
-		"unclean election of b1 restored the batch after the last mirrored epoch was stored", func(b *builder) {
+		"unclean election of b1 restored offset 2", func(b *builder) {
 			broughtBack(b, event.UncleanElection, true, 2)
 		}},
 	{"an election that is not unclean", Violated, "", func(b *builder) { broughtBack(b, event.CleanElection, true, 2) }},
@@ -174,9 +174,9 @@ var exactCutCases = []stateCase{
 		b.fetch(clusterA, false)
 	}},
 	{"a log start hides what was lost uncleanly", NotPromised,
-		"unclean election of a1: the cluster lost the batch, and its log start offset hides the loss",
+		"unclean election of a1 removed offset 3",
 		func(b *builder) { b.events = uncleanlyLost(func(*builder) {}).events }},
-	{"and at the next alignment too", NotPromised, "unclean election of a1: the cluster lost the batch, and its log start offset hides the loss",
+	{"and at the next alignment too", NotPromised, "unclean election of a1 removed offset 3",
 		func(b *builder) { *b = *twiceAligned(func(*builder) {}) }},
 	{"a log start hides what was never there", Violated, "", func(b *builder) {
 		*b = *twiceAligned(func(b *builder) {
@@ -260,7 +260,7 @@ var exactCutCases = []stateCase{
 		b.catchUp(clusterB)
 	}},
 	{"the coordinator of the source lost the position beyond the budget", NotPromised,
-		"unclean election of b0 in B/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of b0 removed offset 0 (leader epoch 0) of B/" + topology.Names.Partition(statesP), func(b *builder) {
 			three(b)
 			b.stopMirror(clusterB)
 			b.loseStates(clusterB)
@@ -274,13 +274,13 @@ var exactCutCases = []stateCase{
 		b.start(clusterA, false, 0, event.AlignedToLME)
 	}},
 	{"the coordinator lost MIRRORING beyond the budget, and the log begins anew", NotPromised,
-		"unclean election of a0 in A/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of a0 removed offset 0 (leader epoch 0) of A/" + topology.Names.Partition(statesP), func(b *builder) {
 			failedBack(b)
 			b.loseStates(clusterA)
 			beginAgain(b, record.Unknown)
 		}},
 	{"the coordinator lost what came after PREPARING", NotPromised,
-		"unclean election of a0 in A/" + topology.Names.Partition(statesP), func(b *builder) {
+		"unclean election of a0 removed offset 0 (leader epoch 0) of A/" + topology.Names.Partition(statesP), func(b *builder) {
 			failedBack(b)
 			b.loseStates(clusterA)
 			beginAgain(b, record.Preparing)

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -141,13 +142,14 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 	}
 	commit := "the mirror committed offset " + ledger.Num(e.Offset) + " (leader epoch " + ledger.Num(int64(e.BatchEpoch)) +
 		") for group " + l.Name(e.Peer) + " in " + l.Where(pt, c)
+	fault := ""
+	if cp := pt.In[c]; bounded.known && bounded.epoch < cp.LeaderEpoch { // an earlier leader bounded the offset by its own log
+		fault = cp.History.Fault(0, committed.Offsets(e.Offset-1, e.Offset-1))
+	}
 	switch {
 	case e.Offset > high:
-		r.Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark "+ledger.Num(high),
+		r.violatedUnless(fault, GroupOffset, ledger.Complaint(commit+", above the high watermark "+ledger.Num(high),
 			"the high watermark is "+ledger.Num(high), commit, 0, e))
-		if cp := pt.In[c]; bounded.known && bounded.epoch < cp.ExcusedBelow {
-			r.Excused(GroupOffset, cp.Excuse)
-		}
 		return
 	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
 		return
@@ -173,7 +175,7 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 			continue
 		}
 		if b.LeaderEpoch != e.BatchEpoch {
-			r.Violated(GroupOffset, ledger.Complaint(commit+", but the preceding batch is at "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
+			r.violatedUnless(fault, GroupOffset, ledger.Complaint(commit+", but the preceding batch is at "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
 				" has "+ledger.Contents(b), commit, s.Log[i].Index, e))
 		}
 		return
@@ -213,10 +215,8 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	}
 	pt := l.Part(e.Partition)
 	where := l.Where(pt, c)
-	r.Violated(GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(e.Offset)+" in "+where+" and skipped "+
+	fault := pt.Fault(0, committed.Offsets(l.Was.Resumed.First.Base, l.Was.Resumed.First.Last))
+	r.violatedUnless(fault, GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(e.Offset)+" in "+where+" and skipped "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
 		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(e.Offset), 0, e))
-	if l.Was.Resumed.Unclean {
-		r.Excused(GroupOffset, "an unclean election or a power loss replaced records below the group's position")
-	}
 }

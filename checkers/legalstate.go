@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -152,12 +153,9 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 }
 
-// violated reports v of an entry of cluster c, whose __mirror_state may have lost what was committed, beyond the budget of faults.
-func violated(l *Ledger, c id.Cluster, v Violation, r *Reporter) {
-	r.Violated(LegalState, v)
-	if why := l.StateExcuse(c); why != "" {
-		r.Excused(LegalState, why)
-	}
+// violated reports v, unless a fault outside the fault model has damaged the entry since its last commit.
+func (h *entryHistory) violated(l *Ledger, pt *ledger.Part, c id.Cluster, v Violation, r *Reporter) {
+	r.violatedUnless(l.InternalFault(c, h.highestBy, committed.MirrorEntry(pt.ID)), LegalState, v)
 }
 
 func (c *legalState) entry(number int) *entryHistory {
@@ -212,9 +210,9 @@ func judgeEdge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Repo
 		return
 	}
 	edge := before.Name(l.Topology.Names) + " → " + after.Name(l.Topology.Names)
-	violated(l, c, ledger.Complaint(l.Where(pt, c)+": coordinator "+l.Name(e.Node)+" stored the illegal transition "+edge+", requested by "+
+	r.Violated(LegalState, ledger.Complaint(l.Where(pt, c)+": coordinator "+l.Name(e.Node)+" stored the illegal transition "+edge+", requested by "+
 		l.Name(e.Peer)+" in leader epoch "+ledger.Num(int64(e.LeaderEpoch)),
-		"the stored state was "+before.Name(l.Topology.Names), "the coordinator stored "+after.Name(l.Topology.Names), 0, e), r)
+		"the stored state was "+before.Name(l.Topology.Names), "the coordinator stored "+after.Name(l.Topology.Names), 0, e))
 }
 
 func (h *entryHistory) store(v stateValue) {
@@ -280,7 +278,7 @@ func (h *entryHistory) took(l *Ledger, pt *ledger.Part, c id.Cluster, epoch int3
 		r.Exercised(LegalState)
 	}
 	if epoch < h.highest {
-		violated(l, c, ledger.Complaint(l.Where(pt, c)+": a stale write of "+what+" from leader epoch "+ledger.Num(int64(epoch))+
+		h.violated(l, pt, c, ledger.Complaint(l.Where(pt, c)+": a stale write of "+what+" from leader epoch "+ledger.Num(int64(epoch))+
 			" took effect at coordinator "+l.Name(e.Node)+" after a write from leader epoch "+ledger.Num(int64(h.highest)),
 			"a write from leader epoch "+ledger.Num(int64(h.highest))+" was committed", "a write from leader epoch "+ledger.Num(int64(epoch))+
 				" was committed later", h.highestBy, e), r)
@@ -328,7 +326,7 @@ func (h *entryHistory) answer(l *Ledger, pt *ledger.Part, c id.Cluster, e *event
 		could += " " + v.state.Name(l.Topology.Names) + "#" + ledger.Num(int64(v.epoch))
 	}
 	answer := got.Name(l.Topology.Names) + "#" + ledger.Num(int64(e.Sequence))
-	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" read the mirror state "+answer+
+	h.violated(l, pt, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" read the mirror state "+answer+
 		", but during the read the stored state was only ever"+could,
 		"the stored state was"+could, "the read returned "+answer, read.called, e), r)
 }
@@ -359,7 +357,7 @@ func (h *entryHistory) answerWrite(l *Ledger, pt *ledger.Part, c id.Cluster, e *
 		return
 	}
 	answer := told.state.Name(l.Topology.Names) + "#" + ledger.Num(int64(told.epoch))
-	violated(l, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" was told that its write was stored as "+answer+
+	h.violated(l, pt, c, ledger.Complaint(l.Where(pt, c)+": "+l.Name(e.Node)+" was told that its write was stored as "+answer+
 		", but the coordinator stored"+was, "the coordinator stored"+was, "the write returned "+answer, 0, e), r)
 }
 

@@ -24,10 +24,7 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
 			return
 		}
-		s.reporter.Violated(t.Property, Violation{Facts: p.Facts, Sentence: sentence, Site: t.Site()})
-		if p.Excuse != "" {
-			s.reporter.Excused(t.Property, p.Excuse)
-		}
+		s.reporter.violatedUnless(p.Excuse, t.Property, Violation{Facts: p.Facts, Sentence: sentence, Site: t.Site()})
 	})
 }
 

@@ -1,15 +1,15 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
 // noLoop: no record is mirrored back to the partition it came from while it is still mirrored from there. When a leader
 // appends a record from its mirror, the mirrors that run are followed up to where the record came from: a cluster that is a
-// mirror and whose replicas have all appended the record since its run began has it from its source. Where that leads back
+// mirror and has copied the record since its run began has it from its source. Where that leads back
 // to the appending cluster, the record goes round. A source that has held the record from before its run, or does not hold
 // it any more, ends the search. A failback copies an old source's records back to it, but the mirror from there is stopped
 // by then.
@@ -41,7 +41,7 @@ func (*noLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		if from == c {
 			break
 		}
-		if !hasMirrored(l, pt, from, e.Batch) {
+		if !hasMirrored(pt.In[from], e.Batch) {
 			return
 		}
 		if from = l.AligningTo(pt.In[from], from); from == ledger.NoCluster {
@@ -57,20 +57,7 @@ func (*noLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		l.Replica(pt, e.Node)+" appended "+b+" from its source", pt.In[first].Began, e))
 }
 
-// hasMirrored tells whether cluster c, in its present run, has mirrored the records of b: it holds them, and all its
-// replicas that do have appended them since the run began. A PREPARING that is merely stored mirrors nothing: it may never
-// be committed, and the partition reads STOPPED, and takes records of its own, as before.
-func hasMirrored(l *Ledger, pt *ledger.Part, c id.Cluster, b *record.Batch) bool {
-	cp, held := pt.In[c], false
-	for n, s := range pt.Replicas {
-		if s == nil || l.Cluster(id.Node(n)) != c {
-			continue
-		}
-		if x := s.At(b.Base); x != nil && ledger.SameRecords(x.Batch, b) {
-			if held = true; x.Index < cp.Began || x.Produced { // a deposed leader takes writes after the run has begun
-				return false
-			}
-		}
-	}
-	return held && cp.Mirrored && cp.Begun
+// hasMirrored reports whether a cluster holds the records of b, and has copied them from its source in its present run.
+func hasMirrored(cp *ledger.ClusterPart, b *record.Batch) bool {
+	return cp.Mirrored && cp.History.Has(b, func(x committed.Batch) bool { return x.Held && x.Mirrored > cp.Began })
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -11,8 +12,7 @@ import (
 
 // noOpenTransaction: once STOPPED is stored, no transaction that began below the reset is open on any ISR member, and the
 // leader's last stable offset passes the reset. It is judged when STOPPED is stored, whenever the registration changes until
-// the topic is started again, and at the end; it is an occasion where the log has held a transaction. What a coordinator stores that
-// is none any more counts when another one says it too: the leader that asked for it may be deposed as well. Where the protocol
+// the topic is started again, and at the end; it is an occasion where the log has held a transaction. Where the protocol
 // appends no reset, or stores STOPPED before it (D9, D27), the log end takes its place.
 //
 // The last stable offset has stableBound to pass, counted from the last thing that may have delayed the high watermark: a
@@ -37,7 +37,7 @@ func (*noOpenTransaction) Properties() []ID { return []ID{NoOpenTransaction} }
 
 // Kinds are the events that it looks at.
 func (*noOpenTransaction) Kinds() []event.Kind {
-	return []event.Kind{event.StateStored, event.PartitionChanged, event.TopicRemoved}
+	return []event.Kind{transition, event.PartitionChanged, event.TopicRemoved}
 }
 
 // Clone copies the stops.
@@ -77,10 +77,7 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.stable(l, pt, cl, x, r)
 		x.active = false
 	case record.Stopped:
-		if l.DeposedCoordinator(cl, e.Node) {
-			return
-		}
-		if s := l.LeaderLog(pt, cl); !x.active && s != nil && !pt.In[cl].Mirrored {
+		if s := l.StandingLog(pt, cl); e.From != e.To && !x.active && s != nil && !pt.In[cl].Mirrored {
 			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
@@ -116,21 +113,17 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 			if t.First >= x.limit {
 				continue
 			}
-			r.Violated(NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
+			r.violatedUnless(x.fault(cp, t.First), NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
 				ledger.Num(x.limit) + ", but on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is still open",
 				Facts:  [2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored while the transaction is open on " + l.Name(id.Node(n))},
 				Events: [2]uint64{t.Index, index}})
-			excuseOpen(cp, x, s, r)
 		}
 	}
 }
 
-// excuseOpen takes note that a marker which had ended a transaction may be gone from log s, beyond the budget of faults: since STOPPED
-// was stored, or since the reset was appended, where a leader that was deposed meanwhile has STOPPED stored.
-func excuseOpen(cp *ledger.ClusterPart, x *endedStop, s *Shadow, r *Reporter) {
-	if cp.ExcusedAt > x.index || cp.ResetGone(s) != "" {
-		r.Excused(NoOpenTransaction, cp.Excuse)
-	}
+// fault describes the damage since the stop to the log between offset and the reset marker, which holds the transactions' markers.
+func (x *endedStop) fault(cp *ledger.ClusterPart, offset int64) string {
+	return cp.History.Fault(cp.Stop.Index, committed.Offsets(offset, x.limit))
 }
 
 // stable judges that the last stable offset of the leader has passed the reset, if the time for that is over.
@@ -141,12 +134,11 @@ func (*noOpenTransaction) stable(l *Ledger, pt *ledger.Part, cl id.Cluster, x *e
 		return
 	}
 	if stable := s.LastStable(); stable < x.limit {
-		r.Violated(NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
+		r.violatedUnless(x.fault(cp, stable), NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
 			ledger.Num(stable) +
 			", " + (l.Now - x.at).String() + " after STOPPED was stored; it should have reached offset " + ledger.Num(x.limit),
 			Facts: [2]string{"STOPPED was stored with log end offset " + ledger.Num(x.limit),
 				"the last stable offset is " + ledger.Num(stable)}, Events: [2]uint64{x.index, 0}})
-		excuseOpen(cp, x, s, r)
 	}
 }
 

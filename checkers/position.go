@@ -1,9 +1,11 @@
 package checkers
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -58,7 +60,7 @@ func (*positionDurable) Properties() []ID { return []ID{PositionDurable} }
 
 // Kinds are the events that it looks at.
 func (*positionDurable) Kinds() []event.Kind {
-	return []event.Kind{event.Appended, event.StateStored, event.StateCommitted, event.StateReadReturned,
+	return []event.Kind{event.Appended, transition, event.StateCommitted, event.StateReadReturned,
 		event.PositionStored, event.PositionCommitted, event.EntryRemoved, event.CoordinatorLoaded,
 		event.TopicRemoved}
 }
@@ -113,8 +115,8 @@ func (c *positionDurable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		return
 	}
 	switch e.Kind {
-	case event.StateStored:
-		if record.State(e.To) == record.Stopping && e.From != e.To && l.Stored(cp, e) {
+	case transition:
+		if record.State(e.To) == record.Stopping && e.From != e.To {
 			x.sealed = false
 		}
 	case event.StateCommitted, event.StateReadReturned:
@@ -179,7 +181,7 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	if first := c.ownBatch(l, pt, cl).in(s); first != nil {
 		boundary = first.Base
 	}
-	where := "the failover offset is " + ledger.Num(boundary)
+	end, where := boundary, "the failover offset is "+ledger.Num(boundary)
 	if !cp.Aligned {
 		boundary = agreed(l, pt, cl, s, boundary)
 		where = "alignment did not finish and the logs are known to match up to offset " + ledger.Num(boundary)
@@ -191,7 +193,8 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 		want = ledger.MirrorPosition{Epoch: ledger.There(s.Log[:s.Position(boundary)])[i-1].Now.LeaderEpoch, Offset: boundary, Mirror: m.Mirror, Known: true, Run: m.Run}
 	}
 	has := m.Position
-	if !cp.Aligned && (!has.Known || has.Run != m.Run) || positionIs(&l.Topology, has, want, m.Run) {
+	if !cp.Aligned && (!has.Known || has.Run != m.Run) || positionIs(&l.Topology, has, want, m.Run) ||
+		(l.Topology.PositionEpoch || l.Topology.PositionOffset) && !has.Nothing() && has.Run == m.Run && endsMirrored(l, pt, cl, has, boundary, end) {
 		return
 	}
 	stores := "stores " + spellPosition(&l.Topology, has)
@@ -199,17 +202,34 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 		stores += " from the earlier mirroring run " + ledger.Num(int64(has.Run))
 	}
 	right := where + ", so it should store " + spellPosition(&l.Topology, want)
-	r.Violated(PositionDurable, ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "the coordinator "+stores, 0, e))
-	why := l.StateExcuse(cl)
-	if source := l.SourceCluster(cl, m.Mirror); !cp.Aligned && source != ledger.NoCluster && pt.In[source].ExcusedAt > cp.Began {
-		why = pt.In[source].Excuse // the source may have lost the records that it had agreed to
+	r.violatedUnless(lmeFault(l, pt, cl, end), PositionDurable,
+		ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "the coordinator "+stores, 0, e))
+}
+
+// lmeFault describes the fault outside the fault model, if any, that has invalidated the LME of cluster c since the stop that
+// recorded it: by damaging its __mirror_state entry, or the log at or below offset. An offset of -1 asks only about the entry.
+func lmeFault(l *Ledger, pt *ledger.Part, c id.Cluster, offset int64) string {
+	cp := pt.In[c]
+	since := cmp.Or(cp.PreviousStop, cp.Began)
+	if cp.Stop.Active && cp.Aligned {
+		since = cp.Stop.Index
 	}
-	if cp.ExcusedAt > cp.Stop.Index {
-		why = cp.Excuse // the log may have lost since what the position stands for
+	return cmp.Or(l.InternalFault(c, since, committed.MirrorEntry(pt.ID)), cp.History.Fault(since, committed.Offsets(0, offset)))
+}
+
+// endsMirrored reports whether p is the end of a batch between the offsets from and to that cluster c shares with its source.
+// The history knows
+// such a batch after a log has lost it. Once every log has deleted it, nothing contradicts p.
+func endsMirrored(l *Ledger, pt *ledger.Part, c id.Cluster, p ledger.MirrorPosition, from, to int64) bool {
+	below := pt.In[c].History.Below(to)
+	if len(below) == 0 {
+		return to > 0 && (!l.Topology.PositionOffset || p.Offset == to)
 	}
-	if why != "" {
-		r.Excused(PositionDurable, why)
-	}
+	return slices.ContainsFunc(below, func(b committed.Batch) bool {
+		end := ledger.MirrorPosition{Epoch: b.LeaderEpoch, Offset: b.Last + 1, Known: true}
+		return end.Offset >= from && (b.Held || b.Expired) && positionIs(&l.Topology, p, end, p.Run) &&
+			(pt.In[c].Aligned || shared(l, pt, c, b.Batch) || pt.Fault(pt.In[c].Began, committed.Is(b.Batch)) != "")
+	})
 }
 
 // agreed is up to where log s of cluster c, which was stopped before it was aligned, is that of its source.
@@ -252,11 +272,8 @@ func (x *storedPosition) changed(l *Ledger, pt *ledger.Part, c id.Cluster, now l
 		return
 	}
 	was, is := "the entry had "+spellPosition(&l.Topology, x.at)+" at STOPPED", "now it has "+spellPosition(&l.Topology, now)
-	r.Violated(PositionDurable, ledger.Complaint("the __mirror_state entry of "+l.Where(pt, c)+" changed after the failover: "+was+
+	r.violatedUnless(lmeFault(l, pt, c, -1), PositionDurable, ledger.Complaint("the __mirror_state entry of "+l.Where(pt, c)+" changed after the failover: "+was+
 		", and "+is+" at coordinator "+l.Name(e.Node), was, is, x.index, e))
-	if why := l.StateExcuse(c); why != "" {
-		r.Excused(PositionDurable, why)
-	}
 	x.at = now
 }
 

@@ -212,7 +212,7 @@ var positionCases = []stateCase{
 		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.LastMirroredEpochs)})
 		b.position(clusterB, 4)
 	}},
-	{"lost beyond the budget", NotPromised, "unclean election of b0 in B/" + topology.Names.Partition(statesP), func(b *builder) {
+	{"a fault before the stop cannot have lost it", Violated, "", func(b *builder) {
 		three(b)
 		b.loseStates(clusterB)
 		b.stopMirror(clusterB)

@@ -1,7 +1,10 @@
 package checkers
 
 import (
+	"cmp"
+
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -42,12 +45,11 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(ReadOnly)
 	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
 		where, aligning := l.Where(pt, id.Cluster(e.From)), record.Preparing.Name(l.Topology.Names)
-		r.Violated(ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
+		fault := cmp.Or(pt.In[e.From].History.Fault(o.Called, committed.Offsets(e.Offset, e.Offset)),
+			l.InternalFault(id.Cluster(e.From), pt.In[e.From].Began, committed.MirrorEntry(pt.ID)))
+		r.violatedUnless(fault, ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
 			" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
 			aligning+" was stored before the append", l.Name(e.Peer)+" acknowledged the batch", o.Called, e))
-		if pt.In[e.From].ExcusedBelow >= 0 {
-			r.Excused(ReadOnly, pt.In[e.From].Excuse)
-		}
 	}
 }
 

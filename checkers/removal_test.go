@@ -386,6 +386,5 @@ func TestUntoldOutcomeIsReported(t *testing.T) {
 	}
 	wantViolated(t, judge(t, b.events), LossAccounted.String(),
 		"A/t-0 stored offset 6 (leader epoch 0, key=7 value=5) in a transaction (producer 7, epoch 0) that p1 committed "+
-			"successfully, but the transaction is not committed in the final log of B/t-0 on b0, and the loss report does not list "+
-			"it")
+			"successfully, but the transaction is not committed in the final log of B/t-0 on b0, and no failover explains that")
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -45,7 +46,7 @@ func (*replicasAligned) Properties() []ID { return []ID{ReplicasAligned} }
 
 // Kinds are the events that it looks at.
 func (*replicasAligned) Kinds() []event.Kind {
-	return []event.Kind{event.StateStored, event.Truncated, event.Appended, event.HighWatermark, event.PartitionChanged,
+	return []event.Kind{transition, event.Truncated, event.Appended, event.HighWatermark, event.PartitionChanged,
 		event.BecameLeader, event.Recovered, event.StartMoved, event.MirrorFetched, event.TopicRemoved}
 }
 
@@ -86,8 +87,8 @@ func (c *replicasAligned) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	x := c.at(l, pt, cl)
 	switch e.Kind {
-	case event.StateStored:
-		if e.From == e.To || !l.Stored(cp, e) {
+	case transition:
+		if e.From == e.To {
 			return
 		}
 		switch record.State(e.To) {
@@ -168,11 +169,10 @@ func (x *removals) remove(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Eve
 // settle takes note that whoever had to follow has followed. What the leader and its source both hold then has come back rightly, be
 // it that the source had deleted it and has it again, and is another matter from here on.
 func (x *removals) settle(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter) {
-	leader, source := l.LeaderLog(pt, c), lastSource(l, pt, c)
-	if leader != nil && source != nil {
+	if leader := l.LeaderLog(pt, c); leader != nil {
 		n := len(x.gone)
 		x.gone = slices.DeleteFunc(x.gone, func(g removed) bool {
-			return leader.Holds(g.batch) && l.Topology.MirroredAt(source, g.batch) != nil
+			return leader.Holds(g.batch) && shared(l, pt, c, g.batch)
 		})
 		if len(x.gone) < n {
 			r.Exercised(ReplicasAligned)
@@ -251,7 +251,6 @@ func (x *removals) judge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 	for i > 0 && x.gone[i-1].batch.Last >= low {
 		i--
 	}
-	source := lastSource(l, pt, c)
 	for ; i < len(x.gone) && x.gone[i].batch.Base < leader.HighWatermark; i++ {
 		b := x.gone[i].batch
 		if b.Last >= leader.HighWatermark || b.Base < leader.Start || !x.gone[i].left && leader.Holds(b) {
@@ -259,24 +258,23 @@ func (x *removals) judge(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 		}
 		r.Exercised(ReplicasAligned)
 		for n, s := range pt.Replicas {
-			if s != nil && x.bound(l, pt, c, id.Node(n)) && s.Holds(b) && !s.Cleaned(b) && l.Topology.MirroredAt(source, b) == nil {
+			if s != nil && x.bound(l, pt, c, id.Node(n)) && s.Holds(b) && !s.Cleaned(b) && !shared(l, pt, c, b) {
 				x.complain(l, pt, c, id.Node(n), i, e, r)
 			}
 		}
 	}
 }
 
-// lastSource is the leader's log of the cluster that c was aligned to last, nil if there is none.
-func lastSource(l *Ledger, pt *ledger.Part, c id.Cluster) *Shadow {
+// shared reports whether the cluster that c mirrored last has b, or had it until retention or compaction removed it.
+func shared(l *Ledger, pt *ledger.Part, c id.Cluster, b *record.Batch) bool {
 	cp := pt.In[c]
 	source := l.AligningTo(cp, c)
 	if source == ledger.NoCluster && cp.Stop.Active {
 		source = l.SourceCluster(c, cp.Stop.Mirror)
 	}
-	if source == ledger.NoCluster {
-		return nil
-	}
-	return l.StandingLog(pt, source)
+	return source != ledger.NoCluster && pt.In[source].History.Has(b, func(x committed.Batch) bool {
+		return (x.Held || x.Fate == committed.Deleted || x.Fate == committed.Compacted) && l.Topology.Mirrors(x.Batch, b)
+	})
 }
 
 // bound tells whether replica n must not hold what was removed.
@@ -293,7 +291,7 @@ func (x *removals) complain(l *Ledger, pt *ledger.Part, c id.Cluster, n id.Node,
 	gone := "the leader truncated that batch to match the source"
 	r.Violated(ReplicasAligned, ledger.Complaint(holds+" below the high watermark "+ledger.Num(l.LeaderLog(pt, c).HighWatermark)+" of leader "+
 		l.Name(pt.In[c].Leader)+", although "+gone, gone, holds, g.index, e))
-	if x.unpromised {
-		r.Excused(ReplicasAligned, pt.In[c].Excuse)
+	if fault := pt.In[c].History.Fault(g.index, committed.Is(g.batch)); x.unpromised && fault != "" {
+		r.Excused(ReplicasAligned, fault)
 	}
 }

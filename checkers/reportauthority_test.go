@@ -183,11 +183,10 @@ func TestRecordMissingBelowTheBoundary(t *testing.T) {
 	skip(b)
 	b.stopMirror(clusterB)
 	wantViolated(t, judge(t, b.events), LossAccounted.String(), "A/t-0 acknowledged offset 3 (leader epoch 0, key=7 value=4) to p1",
-		"the loss report does not list it")
+		"no failover explains the loss")
 }
 
-// An unclean election on the cluster in charge may have taken what another one had acknowledged before it, but nothing
-// that was acknowledged later.
+// An unclean election that removes nothing excuses no loss, whenever the record was acknowledged.
 func TestLossBeyondTheBudgetOfAnotherCluster(t *testing.T) {
 	unclean := func(b *builder) { b.elect(clusterB, b1, event.UncleanElection) }
 	for _, c := range []struct {
@@ -195,7 +194,7 @@ func TestLossBeyondTheBudgetOfAnotherCluster(t *testing.T) {
 		want  Status
 		build func(b *builder)
 	}{
-		{"acknowledged before", NotPromised, func(b *builder) { skip(b); unclean(b) }},
+		{"acknowledged before", Violated, func(b *builder) { skip(b); unclean(b) }},
 		{"acknowledged after", Violated, func(b *builder) { unclean(b); skip(b) }},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -283,7 +282,7 @@ func TestUndoneFailoverIsJudged(t *testing.T) {
 	b.truncate(b1, 4, event.Diverged)
 	b.elect(clusterB, b1, event.CleanElection)
 	wantViolated(t, judge(t, b.events), LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1, key=8 value=5) to p2",
-		"the loss report does not list it")
+		"no failover explains the loss")
 }
 
 // A deposed leader, of the mirror or of its source, asks or answers without divergence; its successor does not. What the
@@ -368,6 +367,7 @@ func TestDeposedCoordinatorUndoesNothing(t *testing.T) {
 				Digest: uint64(id.SetOf(b0, b1)), Offset: int64(id.SetOf(b0, b1)), Cause: uint8(event.CleanElection)})
 			b.on(event.StateStored, b1, event.Event{Mirror: mirrorM, Peer: b1, From: uint8(record.Preparing),
 				To: uint8(record.Preparing), Offset: c.run})
+			b.on(event.StateCommitted, b1, event.Event{Mirror: mirrorM, Op: states.Word(), To: uint8(record.Preparing), Offset: c.run})
 			b.enter(clusterB, record.Preparing, c.run)
 			if r := fold(b).LossReport(t0); r.Authority != c.want {
 				t.Errorf("authority %v, want %v", r.Authority, c.want)

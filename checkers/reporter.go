@@ -52,6 +52,13 @@ func (r *Reporter) Violated(p ID, v Violation) {
 	r.unlocated = true
 }
 
+// violatedUnless reports a failure, which does not count if fault names the damage that caused it.
+func (r *Reporter) violatedUnless(fault string, p ID, v Violation) {
+	if r.Violated(p, v); fault != "" {
+		r.Excused(p, fault)
+	}
+}
+
 // Excused says of the violation that was reported last that the run went beyond the fault budget for it, and how: it is not
 // promised, while every other violation of the property counts. The first reason is kept.
 func (r *Reporter) Excused(p ID, why string) {

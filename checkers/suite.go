@@ -24,6 +24,9 @@ type Checker interface {
 	AppendState(dst []byte) []byte
 }
 
+// transition is the kind under which checkers see a StateStored event again when its state takes effect. No event has this kind.
+const transition event.Kind = 0
+
 // makers is every checker, in the order in which they see an event.
 var makers = []func() Checker{
 	func() Checker { return &assertion{} },
@@ -124,6 +127,13 @@ func (r *Reporter) wants(c Checker) bool {
 // Observe takes in the next event of the history and judges it.
 func (s *Suite) Observe(e *event.Event) {
 	s.ledger.Fold(e)
+	for k := range s.ledger.Transitions {
+		t := s.ledger.Transitions[k]
+		t.Kind = transition
+		for _, i := range s.byKind[transition] {
+			s.checkers[i].Observe(s.ledger, &t, &s.reporter)
+		}
+	}
 	for _, i := range s.byKind[e.Kind] {
 		s.checkers[i].Observe(s.ledger, e, &s.reporter)
 	}

@@ -61,8 +61,8 @@ func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 	}
 	b.stopMirror(clusterA)
 	s = judge(t, b.events)
-	wantViolated(t, s, CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 but lost records: A/t-0 on a0 starts at offset 5",
-		"never copied offset 4 (leader epoch 1,")
+	wantViolated(t, s, CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 but lost records: B/t-0 on b0 has offset 4",
+		"A/t-0 on a0 starts at offset 5 and never copied that batch")
 	wantViolated(t, s, LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1,",
 		"is missing from the final log of A/t-0 on a0: no failover or retention explains",
 		"that log starts at offset 5")
@@ -158,7 +158,7 @@ func uncleanlyLost(more func(*builder)) *builder {
 // What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost; what it has never had, it has.
 func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 	v := verdictOf(t, judge(t, uncleanlyLost(func(*builder) {}).events), CleanSwitch.String())
-	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1: the cluster lost the batch") {
+	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1 removed offset 3") {
 		t.Errorf("%v because %q: %v", v.Status, v.Why, v.Violations)
 	}
 	own := uncleanlyLost(func(b *builder) {
@@ -166,7 +166,7 @@ func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 		b.produce(p1, clusterA, b.data(p1, 1, 9, 2))
 	})
 	wantViolated(t, judge(t, own.events), CleanSwitch.String(),
-		"A/t-0 on a1 starts at offset 6 and never copied offset 5 (leader epoch 1, key=8 value=7); B/t-0 on b0 has that batch")
+		"A/t-0 on a1 starts at offset 6 and never copied that batch", "B/t-0 on b0 has offset 5")
 }
 
 // What a log start has passed is deleted, be it that it comes back in another leader epoch, with the same records at the same

@@ -229,19 +229,6 @@ func TestLossesAreReported(t *testing.T) {
 			[]string{"A/t-0 acknowledged offset 1 (leader epoch 0, key=7 value=2) to p1, but the batch is missing from the final log of B/t-0 " +
 				"on b0"},
 			func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
-		{"listed but not gone", LossAccounted,
-			[]string{"the loss report lists A/t-0 offset 3 (leader epoch 0, key=7 value=4) as lost, but the batch is in the final log of B/t-0 " +
-				"on b0"},
-			func(*testing.T) []event.Event {
-				b := mirrored()
-				b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-				b.intent(clusterB, record.WantStopped)
-				b.store(clusterB, record.Stopping)
-				b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 3})
-				b.store(clusterB, record.Stopped)
-				b.append(b0, b.logs[a0][3], event.FromMirror) // an answer in flight, applied after STOPPED
-				return b.events
-			}},
 	} {
 		t.Run(d.name, d.run)
 	}

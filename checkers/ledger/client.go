@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"slices"
-
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -39,8 +37,7 @@ type Ack struct {
 	Index  uint64 // of ProduceReturned
 	Era    int32  // of the cluster when it was appended
 	Gone   bool   // excused or reported already
-	// Trimmed: a log that held it, of whichever cluster, has lost it to its log start; deleted: one of the cluster in charge has, or
-	// its cleaner has removed it.
+	// Trimmed: the log start offset of some replica has passed it. Deleted: on a writable cluster.
 	Trimmed, Deleted bool
 }
 
@@ -258,34 +255,18 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	pt := l.Part(e.Partition)
 	cp := pt.In[e.From]
 	i := cp.find(e.Op)
-	l.Was.Closed, l.Missing = i >= 0, l.Missing[:0]
+	l.Was.Closed = i >= 0
 	if i < 0 {
 		return
 	}
 	o := &cp.Pending[i]
 	l.Was.Op = *o
-	leader := l.LeaderLog(pt, id.Cluster(e.From))
-	b, era := o.StoredAt(e.Offset, leader)
-	if e.To == codes.OK && o.Acks == codes.AcksAll && b != nil && !cp.deleted(b, era, leader) && !cp.deleted(b, era, l.Log(e.Peer, pt.ID)) &&
-		!leader.Cleaned(b) {
-		deleted := l.WasTrimmed(pt, b) // on another cluster, before this acknowledgement arrived
-		cp.Acked = append(cp.Acked, Ack{Batch: b, Client: e.Node, Index: e.Index, Era: era, Trimmed: deleted, Deleted: deleted})
-		if era == cp.Era && !cp.Mirrored {
-			cp.ackedEnd = max(cp.ackedEnd, b.Last+1)
-			if i := len(cp.Acked) - 1; cp.Current(cp.Leader, leader) && cp.Lacks(&cp.Acked[i], leader) {
-				l.miss(cp, i)
-			}
-		}
+	if b, era := o.StoredAt(e.Offset, l.Log(cp.holder.node, pt.ID)); e.To == codes.OK && o.Acks == codes.AcksAll && b != nil {
+		l.track(pt, id.Cluster(e.From), e).acknowledged(b, era)
 	}
 	copy(cp.Pending[i:], cp.Pending[i+1:])
 	cp.Pending[len(cp.Pending)-1] = Op{}
 	cp.Pending = cp.Pending[:len(cp.Pending)-1]
-}
-
-// deleted tells whether an operator had b, which was appended in an era of the cluster, deleted before the client heard of it: with
-// its topic, or with the records of a cluster whose log start is its own. Nothing is promised of it.
-func (cp *ClusterPart) deleted(b *record.Batch, era int32, leader *Shadow) bool {
-	return era < cp.born || era == cp.Era && !cp.Mirrored && leader != nil && leader.Role == Leading && b.Last < leader.Start
 }
 
 // foldConsumerRead walks the serving log over what was read: it counts the records, and takes the digest that the read
@@ -367,33 +348,8 @@ func (k *client) adminReturned(e *event.Event) {
 	}
 }
 
-// findMissing looks for the present era's acknowledged appends in the log of the present leader. What is missing is
-// named once. A cluster that is aligned to another one is left to the loss report.
-func (l *Ledger) findMissing(cp *ClusterPart, n id.Node, s *Shadow) {
-	l.Missing = l.Missing[:0]
-	if cp.Mirrored || !cp.Current(n, s) {
-		return
-	}
-	for i := range cp.Acked {
-		if cp.Lacks(&cp.Acked[i], s) {
-			l.miss(cp, i)
-		}
-	}
-}
-
 // Lacks tells whether a must stand in the leader's log s and does not. What lies below the log start was removed by
 // retention or DeleteRecords.
 func (cp *ClusterPart) Lacks(a *Ack, s *Shadow) bool {
 	return !a.Gone && a.Era == cp.Era && a.Batch.Last >= s.Start && !s.Holds(a.Batch)
-}
-
-// miss names the i-th acknowledgement as missing. Clones share the list, so it is copied before it is changed.
-func (l *Ledger) miss(cp *ClusterPart, i int) {
-	m := missing{Ack: cp.Acked[i]}
-	if m.Ack.Batch.LeaderEpoch < cp.ExcusedBelow {
-		m.Excused = cp.Excuse
-	}
-	cp.Acked = slices.Clone(cp.Acked)
-	cp.Acked[i].Gone = true
-	l.Missing = append(l.Missing, m)
 }

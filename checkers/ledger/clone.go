@@ -18,7 +18,7 @@ func (l *Ledger) Clone() *Ledger {
 	for i := range l.Groups {
 		c.Groups[i] = l.Groups[i].clone()
 	}
-	c.Cut, c.Missing = nil, nil
+	c.Cut, c.Missing, c.Transitions = nil, nil, nil
 	c.Report.Epochs, c.Report.Producers = slices.Clone(l.Report.Epochs), slices.Clone(l.Report.Producers)
 	c.Parts = make([]*Part, len(l.Parts))
 	parts := make([]Part, len(l.Parts))
@@ -106,8 +106,8 @@ func (pt *Part) clone(c *Part) {
 	for i, cp := range pt.In {
 		in[i] = *cp
 		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
-		in[i].Acked, in[i].commits = cp.Acked[:len(cp.Acked):len(cp.Acked)], cp.commits[:len(cp.commits):len(cp.commits)]
-		in[i].Past, in[i].compacted = slices.Clone(cp.Past), slices.Clip(cp.compacted)
+		in[i].Acked, in[i].commits = slices.Clone(cp.Acked), cp.commits[:len(cp.commits):len(cp.commits)]
+		in[i].History = cp.History.Clone()
 		c.In[i] = &in[i]
 	}
 	x := &c.Loss
@@ -120,7 +120,7 @@ func (pt *Part) clone(c *Part) {
 }
 
 func (x *Losses) lists() []*LossList {
-	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.orphans}
+	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.faulted, &x.owed, &x.orphans}
 }
 
 // AppendState appends what later answers and verdicts depend on, in the order of ids and without indexes and times, and so what
@@ -187,7 +187,7 @@ func (s *Shadow) appendState(dst []byte) []byte {
 	sum, content := s.sums(len(s.Log))
 	dst = Words(append(dst, 1), uint64(s.Start), uint64(s.End), uint64(s.HighWatermark), sum-s.below.sum,
 		content-s.below.content, uint64(uint32(s.LeaderEpoch))<<32|uint64(s.Leader)<<24|uint64(s.Role)<<16|
-			uint64(s.Known)<<8|id.Bit64(s.deleted)<<2|id.Bit64(s.Knows)<<1|id.Bit64(s.writable), uint64(s.LostEnd), uint64(s.shown))
+			uint64(s.Known)<<8|id.Bit64(s.deleted)<<2|id.Bit64(s.Knows)<<1|id.Bit64(s.writable), uint64(s.LostEnd))
 	for i := range s.Log {
 		if x := &s.Log[i]; x.Now == nil {
 			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Cleaned)<<1|id.Bit64(x.Copied))
@@ -206,7 +206,7 @@ func (s *Shadow) appendState(dst []byte) []byte {
 
 func (cp *ClusterPart) appendState(dst []byte) []byte {
 	dst = Words(dst, uint64(cp.Leader)<<32|uint64(uint32(cp.LeaderEpoch)), uint64(cp.partitionEpoch), uint64(cp.ISR),
-		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd)<<1|id.Bit64(cp.deposedCut),
+		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
 		uint64(cp.State)<<8|id.Bit64(cp.Begun)<<4|id.Bit64(cp.followed)<<3|id.Bit64(cp.committed)<<2|id.Bit64(cp.Aligned)<<1|id.Bit64(cp.Mirrored),
 		uint64(uint32(cp.position.Epoch)), uint64(cp.position.Offset), id.Bit64(cp.position.Known),
 		uint64(uint32(cp.recalled.Epoch)), uint64(cp.recalled.Offset), id.Bit64(cp.recalled.Known),
@@ -235,9 +235,12 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(m.Mirror)<<16|id.Bit64(m.ended)<<9|id.Bit64(m.positionEnded)<<8|uint64(m.state), uint64(m.Run))
 		dst = m.Position.Append(dst)
 	}
-	for _, p := range cp.Past {
-		dst = Words(dst, uint64(p.batch.Base), uint64(p.batch.CRC), uint64(p.before)<<1|id.Bit64(p.trimmed))
+	for i := range cp.proposed {
+		e := &cp.proposed[i]
+		dst = Words(dst, uint64(e.Sequence)<<24|uint64(e.Mirror)<<16|uint64(e.From)<<8|uint64(e.To), uint64(e.Offset), uint64(e.LeaderEpoch))
 	}
+	h := cp.holder
+	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
 	for _, d := range cp.decided {
 		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
 	}
@@ -258,7 +261,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		a := &cp.Acked[i]
 		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), id.Bit64(a.Gone)|id.Bit64(a.Trimmed)<<1|id.Bit64(a.Deleted)<<2)
 	}
-	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.Past)), uint64(len(cp.decided)), id.Bit64(cp.Reset != nil))
+	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)), id.Bit64(cp.Reset != nil))
 }
 
 // Append appends the position to a state fingerprint.
@@ -274,7 +277,7 @@ func (x *Losses) appendState(dst []byte) []byte {
 			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
 	}
 	for _, y := range x.turned {
-		dst = Words(dst, uint64(y.source)<<16|uint64(y.destination)<<8|id.Bit64(y.committed), uint64(y.first), uint64(y.marker))
+		dst = Words(dst, uint64(y.source)<<16|uint64(y.destination)<<8|id.Bit64(y.active)<<1|id.Bit64(y.committed), uint64(y.first), uint64(y.marker))
 	}
 	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))
 	for _, list := range x.lists() {

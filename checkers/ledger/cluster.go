@@ -2,9 +2,9 @@ package ledger
 
 import (
 	"math"
-	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -18,18 +18,21 @@ type ClusterPart struct {
 	ISR                         id.Set
 	replicas                    id.Set // never changed
 
-	// The fault budget. Batches of a leader epoch below excusedBelow may be gone: an unclean election, or a power loss
-	// on every ISR member at once, lies between.
-	ExcusedBelow int32
+	History committed.History
+	holder  holder
+
+	// The latest fault outside the fault model. It excuses only the damage that History records.
+	ExcusedBelow int32 // it deposed the leaders of lower epochs
 	Excuse       string
-	ExcusedAt    uint64 // index of the event that went beyond the budget last
+	ExcusedAt    uint64 // index of its event
 	dark         id.Set // ISR members whose tail a power loss may have taken and that have not caught up again
 
 	wasCorrupt   bool // corrupt has been above 0
 	corrupt      int  // batches on disks of which a bit is not as it was written
 	Mirrors      []MirrorEntry
-	State        record.State // committed last, over all mirrors
-	committed    bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
+	proposed     []event.Event // stored states that have not taken effect; never changed in place
+	State        record.State  // committed last, over all mirrors
+	committed    bool          // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
 	position     MirrorPosition
 	recalled     MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
 	ForgottenEnd int64          // the highest failover offset whose LME was deleted with its mirror
@@ -48,13 +51,12 @@ type ClusterPart struct {
 	// earlier one has used.
 	Era          int32
 	born         int32  // the first one of the topic: another of that id was deleted before
-	Mirrored     bool   // PREPARING of a run is stored, and STOPPED is not
-	Began        uint64 // index of the event that stored that PREPARING
+	Mirrored     bool   // PREPARING of a run has taken effect, and STOPPED has not
+	Began        uint64 // index of the event at which that PREPARING took effect
 	Begun        bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
 	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
 	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
 	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
-	deposedCut   bool   // a deposed leader has truncated its log in this run
 	departed     int64  // from where the source's leader has cut its log since this one's leader heard from it last; -1: it has not
 	EraFloor     int32
 	eraMax       int32
@@ -62,17 +64,18 @@ type ClusterPart struct {
 	Ended        int32
 	EndedBy      uint64
 	Stop         stop
-	PreviousStop uint64        // Stop.Index of the run before
+	PreviousStop uint64        // Stop.Index of the last earlier run that was aligned; if none was, Began of the first
 	stopStep     uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
 	Reset        *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
 
-	Pending   []Op // client operations that have not returned, oldest first
-	Acked     []Ack
-	compacted []Ack      // moved from Acked when a cleaner removed the batch; for the loss report only
-	decided   []decision // by its transaction coordinator, and still open in the log; copied before it is changed
-	commits   []commit   // of transactions with batches in acked; appended to or cut, never changed in place
-	ackedEnd  int64      // the end of the highest append that was acknowledged with acks=all in this era
-	Past      []pastBatch
+	Pending  []Op // client operations that have not returned, oldest first
+	Acked    []Ack
+	decided  []decision // by its transaction coordinator, and still open in the log; copied before it is changed
+	commits  []commit   // of transactions with batches in acked; appended to or cut, never changed in place
+	ackedEnd int64      // the end of the highest append that was acknowledged with acks=all in this era
+
+	// Deprecated: Past is empty. History has replaced it.
+	Past []committed.Batch
 }
 
 // stop is what the ledger knows of the last stop of a partition.
@@ -117,7 +120,7 @@ type probe struct {
 
 func newClusterPart() *ClusterPart {
 	return &ClusterPart{Leader: id.None, LeaderEpoch: -1, Leaving: -1, ExcusedBelow: -1, eraMax: -1, Ended: -1, departed: -1,
-		Heard: Heard{Node: id.None}, Probe: probe{Source: id.None}, position: unknownPosition}
+		Heard: Heard{Node: id.None}, Probe: probe{Source: id.None}, position: unknownPosition, holder: holder{node: id.None, epoch: -1}}
 }
 
 // Incarnation changes whenever the topic is deleted on this cluster.
@@ -136,27 +139,22 @@ func (cp *ClusterPart) darken(n id.Node, index uint64) {
 	}
 	cp.dark = cp.dark.With(n)
 	if cp.ISR&^cp.dark == 0 {
-		cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", index)
+		cp.blackout(index)
 	}
 }
 
-// beyondBudget excuses the loss of batches of leader epochs below epoch.
-func (cp *ClusterPart) beyondBudget(epoch int32, why string, index uint64) {
-	cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt = max(cp.ExcusedBelow, epoch), why, index
-	cp.ackedEnd = 0
-	for i := range cp.Pending {
-		cp.Pending[i].Order = 0
-	}
+// blackout records that every ISR member has lost power.
+func (cp *ClusterPart) blackout(index uint64) {
+	cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt, cp.holder.dark = cp.LeaderEpoch+1, "power loss on every ISR member", index, true
 }
 
-// ResetGone says how the run went beyond the fault budget so that the log of leader s has lost the reset of the cluster's last stop,
-// and ends or goes on with other batches where it stood; "" if it has not. Such a leader knows producers from below the reset.
+// ResetGone describes the fault outside the fault model that removed the reset marker of the cluster's last stop, if log s lacks
+// the marker, and otherwise returns "". Such a log still has the producer state from before the failover.
 func (cp *ClusterPart) ResetGone(s *Shadow) string {
-	b := cp.Reset
-	if b == nil || s == nil || b.LeaderEpoch >= cp.ExcusedBelow || b.Base < s.Start || s.Holds(b) {
+	if cp.Reset == nil || s == nil || s.Holds(cp.Reset) {
 		return ""
 	}
-	return cp.Excuse
+	return cp.History.Fault(cp.Stop.Index, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
 }
 
 // foldReplica takes in what happened to one replica's log.
@@ -179,6 +177,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	case event.HighWatermark:
 		l.Was.HW = s.HighWatermark
 		s.show(e.Offset)
+		l.track(pt, l.Cluster(e.Node), e).raised(s, l.Was.HW)
 	case event.EpochAdded:
 		x := Epoch{e.BatchEpoch, e.Offset}
 		if l.Was.Epoch = NoEpoch; s.Role == NoRole || s.resumesEpoch(x) {
@@ -193,14 +192,13 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	case event.Truncated:
 		l.foldTruncated(pt, s, e)
 	case event.StartMoved:
-		l.foldStartMoved(pt, s, e)
+		l.track(pt, l.Cluster(e.Node), e).expired(s, s.moveStart(e.Offset))
+		l.forget(pt)
 	case event.Compacted:
 		l.foldCompacted(pt, s, e)
 	case event.Recovered:
 		l.Was.End = s.End
-		shown := s.shown
 		l.Cut = s.recover(e.Offset, e.End)
-		pt.In[l.Cluster(e.Node)].keep(l.Cut, shown, s)
 		l.Was.lostTail = s.LostEnd > 0
 		s.forgetRole()
 		if !l.Was.lostTail {
@@ -208,12 +206,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 			cp.dark = cp.dark.Without(e.Node)
 		}
 	case event.BecameLeader:
-		cp := pt.In[l.Cluster(e.Node)]
-		s.Role, s.Leader, s.LeaderEpoch = Leading, e.Node, e.LeaderEpoch
-		s.show(e.End)
-		cp.lowerFloors(s.End)
-		l.findMissing(cp, e.Node, s)
-		l.weighSides(pt)
+		l.foldBecameLeader(pt, s, e)
 	case event.BecameFollower:
 		s.forgetRole()
 		s.Role, s.Leader, s.LeaderEpoch = Following, e.Peer, e.LeaderEpoch
@@ -226,6 +219,20 @@ func (l *Ledger) foldReplica(e *event.Event) {
 			s.reloadTransactions(l.Report.Producers, e)
 		}
 	}
+}
+
+func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
+	t := l.track(pt, l.Cluster(e.Node), e)
+	s.Role, s.Leader, s.LeaderEpoch = Leading, e.Node, e.LeaderEpoch
+	s.show(e.End)
+	t.cp.lowerFloors(s.End)
+	s.deleted = s.deleted || t.cp.born > 0 && e.LeaderEpoch > t.cp.LeaderEpoch
+	if h := &t.cp.holder; !s.deleted && e.LeaderEpoch >= h.epoch {
+		t.takeOver(e.Node)
+		t.raised(s, 0)
+		h.unclean, h.dark = false, false
+	}
+	l.weighSides(pt)
 }
 
 // foldGone takes in that a replica is there no more, for good or until its broker starts again.
@@ -247,12 +254,14 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	if b.Base < s.End {
 		s.truncate(b.Base) // no log is written like that; the checkers say so
 	}
+	before := len(s.Log)
 	origin, r := l.adopt(pt, e.Node, s, b, e.Index)
 	s.Append(b, e.Index, e.At, &l.Topology)
 	if origin != b {
 		s.Log = s.Log[:len(s.Log)-1]
 		s.Push(origin, b, r, e.Index, &l.Topology)
 	}
+	l.track(pt, l.Cluster(e.Node), e).appended(s, before)
 	if lost && s.LostEnd == 0 {
 		cp.dark = cp.dark.Without(e.Node)
 	}
@@ -265,14 +274,6 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	case event.FromClient:
 		cp.stored(b, s.deleted)
 		s.Log[len(s.Log)-1].Produced = true
-		if l.leadsStanding(pt, e.Node) {
-			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
-		}
-	case event.FromMirror:
-		if cp.Mirrored && l.leadsStanding(pt, e.Node) {
-			pt.Loss.TakenAgain(l.Cluster(e.Node), b)
-		}
-		return
 	case event.FromStop:
 		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
 			l.abortedByStop(pt, cp, l.Cluster(e.Node), s)
@@ -305,13 +306,13 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	cp := pt.In[l.Cluster(e.Node)]
 	l.Was.End = s.End
-	cause, shown := event.TruncateCause(e.Cause), s.shown
+	cause := event.TruncateCause(e.Cause)
 	if cause == event.RestartedAt {
 		l.Cut = s.restart(e.Offset)
 	} else {
 		l.Cut = s.truncate(e.Offset)
 	}
-	cp.keep(l.Cut, shown, s)
+	l.track(pt, l.Cluster(e.Node), e).truncated(s, l.Cut)
 	if l.thinned = len(l.Cut) > 0 && l.Cut[0].Now != l.Cut[0].Batch; l.thinned {
 		l.cleaned = l.Cut[0].Cleaned
 	}
@@ -324,12 +325,8 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		pt.Loss.align(cp.looked.alignment)
 		cp.looked.known = false
 	}
-	l.findMissing(cp, e.Node, s)
-	if s == l.StandingLog(pt, l.Cluster(e.Node)) { // a new leader that does not know yet may still follow the old one's truncation
-		l.recordCut(pt, l.Cluster(e.Node), cause, l.Cut)
+	if cp.holder.node == e.Node {
 		l.recordDeparture(pt, l.Cluster(e.Node), s.End)
-	} else if s.Role == Leading {
-		cp.deposedCut = true
 	}
 }
 
@@ -365,43 +362,14 @@ func (l *Ledger) foldFetchAnswered(pt *Part, s *Shadow, e *event.Event) {
 	}
 }
 
-// prune drops the acknowledgements of records that retention or DeleteRecords has removed from their leader's log:
-// nothing is promised of them any more. It is not called for a cluster that is aligned to another one, whose log start
-// is not its own.
-func (cp *ClusterPart) prune(start int64) {
-	cp.dropAcked(start, func(a *Ack) bool { return a.Batch.Last < start })
-}
-
-// dropAcked drops acknowledgements, of which it is known that they end below offset start, and the commits below it with them.
-// Clones share both lists.
-func (cp *ClusterPart) dropAcked(start int64, is func(*Ack) bool) {
-	if below := func(a Ack) bool { return a.Batch.Last < start }; slices.ContainsFunc(cp.compacted, below) {
-		cp.compacted = slices.DeleteFunc(slices.Clone(cp.compacted), below)
-	}
-	n := 0
-	for i := range cp.Acked {
-		n += int(id.Bit(!is(&cp.Acked[i])))
-	}
-	if n == len(cp.Acked) {
-		return
-	}
-	kept := make([]Ack, 0, 2*n)
-	for i := range cp.Acked {
-		if !is(&cp.Acked[i]) {
-			kept = append(kept, cp.Acked[i])
-		}
-	}
-	cp.Acked = kept
-	cp.commits = slices.DeleteFunc(slices.Clone(cp.commits), func(x commit) bool { return x.last < start })
-}
-
 // startMirroring ends the era of local writing: the cluster is going to be aligned to another one.
 func (cp *ClusterPart) startMirroring() {
 	cp.Era++
-	if cp.Aligned || cp.PreviousStop == 0 { // a stop before alignment records no position
+	if cp.Aligned {
 		cp.PreviousStop = max(cp.PreviousStop, cp.Stop.Index)
+	} else if cp.Stop.Active && cp.PreviousStop == 0 { // a stop before alignment records no LME
+		cp.PreviousStop = cp.Began
 	}
-	cp.deposedCut = false
 	cp.Mirrored, cp.Aligned, cp.followed, cp.departed = true, false, false, -1
 	if cp.eraMax > cp.Ended {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex

@@ -37,37 +37,25 @@ func (l *Ledger) ThinnedFor(o *Shadow) bool {
 	return l.thinned && (l.cleaned > l.Was.End || slices.ContainsFunc(l.Cut, lacks))
 }
 
-// emptied tells whether compaction has left nothing of the batch that holds b's records in the log; s may be nil.
-func (s *Shadow) emptied(b *record.Batch) bool {
-	return s != nil && s.Mirrors(b) && s.Cleaned(s.At(b.Base).Batch)
-}
-
-// foldCompacted takes in that a cleaner has removed records of a batch. Of an acknowledgement nothing is promised any more
-// when a cleaner has removed all of it: that replica may lead next.
+// foldCompacted records what a cleaner has left of a batch. The durability checker verifies each removed record.
 func (l *Ledger) foldCompacted(pt *Part, s *Shadow, e *event.Event) {
+	l.Cut = nil
+	if x := s.At(e.Offset); x != nil {
+		l.Cut = []Entry{*x}
+	}
 	s.Compact(e.Offset, e.Batch)
 	for _, o := range pt.Replicas {
 		if o != nil {
 			o.Thinned = true
 		}
 	}
-	if e.Sequence != 0 {
+	if e.Sequence != 0 || l.Cut == nil {
 		return
 	}
-	cp := pt.In[l.Cluster(e.Node)]
-	gone := func(a Ack) bool { return a.Batch.Base == e.Offset && s.Holds(a.Batch) }
-	if i := slices.IndexFunc(cp.Acked, gone); i >= 0 {
-		cp.compacted = append(cp.compacted, cp.Acked[i])
-		cp.Acked = slices.DeleteFunc(slices.Clone(cp.Acked), gone)
+	if x := pt.In[l.Cluster(e.Node)].History.Find(l.Cut[0].Batch); x != nil {
+		x.Emptied = true
 	}
-	if x := s.At(e.Offset); x != nil && (l.Cluster(e.Node) == pt.Loss.Authority || l.leftBehind(pt, l.Cluster(e.Node), x.Batch)) {
-		pt.markTrimmed([]Entry{*x}, true)
-	}
-}
-
-// leftBehind reports whether a failover has left b on cluster c alone.
-func (l *Ledger) leftBehind(pt *Part, c id.Cluster, b *record.Batch) bool {
-	return !pt.In[c].Aligned && pt.Loss.Departure(c).covers(b) && !l.heldInCharge(pt, c, b)
+	pt.Loss.Recopied.trim(l.Cut)
 }
 
 // adopt finds, before b is appended to s on node n, what compaction removed of b, and before it from the log end on, in the log

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -17,8 +18,6 @@ type GroupReads struct {
 	Seen  []seenRecord // the first of each batch; ordered by offset
 	until int64        // an admin has set the offset to this, above the log end of then: what has come below it is passed over on purpose
 	On    []GroupOn
-
-	unclean int64 // the highest position that an unclean election has invalidated
 }
 
 // seenRecord is a record that the group has read, or has given up by a reset.
@@ -44,7 +43,7 @@ type resumed struct {
 	Judged  bool
 	Skipped int64
 	First   *record.Batch
-	Unclean bool // First lies below a position that an unclean election has invalidated
+	Unclean bool // a fault outside the fault model removed or restored a batch at the offsets of First
 }
 
 // reads is what the group has read of the partition, made when there is nothing.
@@ -96,7 +95,7 @@ func (g *GroupReads) Forget(low int64) {
 // giveUp notes that the group passes over what stands below offset on cluster c on purpose: an admin has set its offset, or
 // its reset policy its position.
 func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
-	s := l.LeaderLog(l.Parts[g.slot], c)
+	s := l.StandingLog(l.Parts[g.slot], c)
 	if s != nil && offset > s.End {
 		g.until = max(g.until, offset)
 	}
@@ -111,21 +110,9 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
 // giveUpDeleted notes that the group skips the deleted records below offset.
 func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
 	for _, cp := range l.Parts[g.slot].In {
-		for _, x := range cp.Past[:cp.pastFrom(offset)] {
-			if x.trimmed && len(x.batch.Records) > 0 {
-				g.Add(x.batch) // deleted, but a replica that has not heard of that may be elected
-			}
-		}
-	}
-}
-
-// strandGroups takes in an unclean election on cluster c whose new leader's log ends at end, for the groups that are beyond it.
-func (l *Ledger) strandGroups(pt *Part, c id.Cluster, end int64) {
-	for i := range l.Groups {
-		g := &l.Groups[i]
-		for _, r := range l.client(g.group).reads {
-			if g.slot == pt.Slot && r.slot == pt.Slot && r.cluster == c && r.next > end {
-				g.unclean = max(g.unclean, r.next)
+		for _, x := range cp.History.Below(offset) {
+			if x.Expired && len(x.Records) > 0 {
+				g.Add(x.Batch) // deleted, but a replica that has not heard of that may be elected
 			}
 		}
 	}
@@ -144,8 +131,6 @@ func (l *Ledger) foldGroupMoved(e *event.Event) {
 	case o.resets:
 		o.due = false
 		l.giveUp(g, o.Cluster, e.Offset)
-	case l.chainExcuse(l.Parts[g.slot], o.Cluster) != "": // a divergence, which a consumer cannot trace back more than one epoch
-		g.unclean = max(g.unclean, e.Offset)
 	}
 	o.fetched, o.resets = false, false
 }
@@ -159,7 +144,7 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) 
 	g := l.ReadsOfGroup(e.Node, pt.Slot)
 	o := g.at(id.Cluster(e.From))
 	if o.due && known {
-		l.Was.Resumed = g.passedOver(s, e.Offset)
+		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
 		o.Skipped += l.Was.Resumed.Skipped
 	}
 	o.due = false
@@ -179,14 +164,14 @@ func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, e *event.Event) {
 	}
 	g := l.ReadsOfGroup(e.Peer, pt.Slot)
 	if o := g.at(c); o.due {
-		l.Was.Resumed = g.passedOver(s, e.Offset)
+		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
 		o.Skipped += l.Was.Resumed.Skipped
 		o.due = l.Was.Resumed.Skipped == 0 // the records below the position may still be replaced before the first read
 	}
 }
 
 // passedOver walks down from a position to the last record that the group has read, or to the log start.
-func (g *GroupReads) passedOver(s *Shadow, position int64) resumed {
+func (g *GroupReads) passedOver(pt *Part, s *Shadow, position int64) resumed {
 	r := resumed{Judged: true}
 	for i := len(s.Log) - 1; i >= 0; i-- {
 		b := s.Log[i].Batch
@@ -197,7 +182,7 @@ func (g *GroupReads) passedOver(s *Shadow, position int64) resumed {
 			break
 		}
 		r.Skipped += int64(len(b.Records))
-		r.First, r.Unclean = b, b.Base < g.unclean
+		r.First, r.Unclean = b, pt.Fault(0, committed.Offsets(b.Base, b.Last)) != ""
 	}
 	return r
 }
@@ -250,8 +235,7 @@ func (g *GroupReads) clone() GroupReads {
 }
 
 func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
-	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until),
-		uint64(g.unclean))
+	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until))
 	for _, x := range g.Seen {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}

@@ -73,11 +73,13 @@ type Ledger struct {
 		Op          Op             // ProduceReturned: the operation that it closes
 		Closed      bool
 	}
-	Cut     []Entry   // Truncated, Recovered: what the log lost
+	Cut     []Entry   // Truncated, Recovered: what the log lost. Compacted: the entry as it was before
 	thinned bool      // Truncated: the cut begins with a batch that compaction had removed something from
 	cleaned int64     // Truncated: and how far the cleaner knew
-	Missing []missing // BecameLeader, Truncated, ProduceReturned: acknowledged appends found missing
+	Missing []missing // committed batches that this event showed to be lost
 	Report  replicaReport
+
+	Transitions []event.Event // the StateStored events whose states took effect with this event
 }
 
 // replicaReport is what a replica says of itself: its events stand together in the history.
@@ -98,7 +100,7 @@ type ProducerEntry struct {
 	Last        int64 // the last offset of its newest batch
 }
 
-// missing is an acknowledged append that the leader's log does not have any more.
+// missing is a lost batch. If no client was told of it, Ack.Client is id.None and Ack.Index is the event that committed it.
 type missing struct {
 	Ack     Ack
 	Excused string // why its loss is beyond the fault budget; "" if it is not
@@ -178,7 +180,7 @@ func NewLedger(t Topology) *Ledger {
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
-	l.Now = e.At
+	l.Now, l.Missing, l.Transitions = e.At, l.Missing[:0], l.Transitions[:0]
 	switch k := e.Kind; {
 	case k >= event.ProducerIdReceived:
 		l.foldClient(e)

@@ -128,25 +128,11 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
-		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && t.read.next >= s.LastStable() {
-			p.Excuse = l.chainExcuse(t.Pt, t.Cluster) // the marker that is missing may have gone with what was lost
+		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && t.read.next >= s.LastStable() && len(s.Open) > 0 {
+			p.Excuse = l.TransactionFault(t.Pt, &s.Open[0])
 		}
 	}
 	return p, p.Why != ""
-}
-
-// chainExcuse says how the run left the fault model on cluster c, or on one that c mirrors the partition from; "" if it did not.
-func (l *Ledger) chainExcuse(pt *Part, c id.Cluster) string {
-	for range l.Clusters {
-		if c == NoCluster {
-			break
-		}
-		if why := pt.In[c].Excuse; why != "" {
-			return why
-		}
-		c = l.AligningTo(pt.In[c], c)
-	}
-	return ""
 }
 
 // awaitsReplica tells whether the partition waits for a replica that is down for good, as alignment and ULE_RECOVERY do

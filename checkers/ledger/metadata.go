@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"math/bits"
 	"slices"
 
 	"mirrorsim/model/event"
@@ -73,23 +74,23 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	if e.LeaderEpoch != cp.LeaderEpoch {
 		cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
 	}
-	stood := l.StandingLog(pt, c)
 	cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
 	cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
-	l.recordHandover(pt, c, stood)
 	for n, x := range l.Nodes {
 		if x.Down && x.lostPower && n < id.MaxBrokers { // it may join the ISR just after its power loss
 			cp.dark = cp.dark.With(id.Node(n))
 		}
 	}
 	if cp.dark &= cp.ISR; cp.dark != 0 && cp.dark == cp.ISR {
-		cp.beyondBudget(cp.LeaderEpoch+1, "power loss on every ISR member", e.Index)
+		cp.blackout(e.Index)
 	}
 	if event.ChangeCause(e.Cause) == event.UncleanElection {
-		cp.beyondBudget(e.LeaderEpoch, "unclean election of "+l.Topology.Names.Node(e.Peer), e.Index)
-		if int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
-			l.recordDeparture(pt, c, pt.Replicas[e.Peer].End)
-			l.strandGroups(pt, c, pt.Replicas[e.Peer].End)
+		cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt = max(cp.ExcusedBelow, e.LeaderEpoch), "unclean election of "+l.Name(e.Peer), e.Index
+		cp.holder.unclean = true
+		l.track(pt, c, e).takeOver(e.Peer)
+	} else if cp.holder.node == id.None {
+		if cp.holder.node = e.Peer; e.Peer == id.None && cp.ISR != 0 { // an initial state can have a log and no leader
+			cp.holder.node = id.Node(bits.TrailingZeros64(uint64(cp.ISR)))
 		}
 	}
 	l.weighSides(pt)
@@ -102,15 +103,15 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
-			l.markDeleted(pt, c)
 			cp := newClusterPart()
 			old := pt.In[c]
 			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
-			cp.Era, cp.born = old.Era+1, old.Era+1
+			cp.Era, cp.born, cp.History = old.Era+1, old.Era+1, old.History
+			cp.History.DeleteAll()
 			pt.In[c] = cp
 			for n, s := range pt.Replicas {
 				if s != nil && l.Nodes[n].Cluster == c {
-					s.deleted = s.Role == Leading
+					s.deleted = s.LeaderEpoch >= 0
 				}
 			}
 			l.forgetResumed(pt.Slot, c)

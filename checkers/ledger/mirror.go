@@ -13,7 +13,7 @@ import (
 type MirrorEntry struct {
 	Mirror id.Mirror
 	Number int          // its entry number, dense over the ledger
-	state  record.State // stored last
+	state  record.State // the last one that took effect
 	Run    int32
 
 	Position MirrorPosition // committed last
@@ -76,6 +76,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 	if l.ToldLate(c, e) {
 		return
 	}
+	l.foldVisibleState(pt, c, e)
 	switch e.Kind {
 	case event.StateReadReturned, event.StateWriteReturned:
 		if e.Kind == event.StateWriteReturned {
@@ -85,7 +86,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 			s.Known, s.Knows = record.State(e.To), true
 		}
 	case event.StateStored:
-		l.foldStateStored(pt, cp, c, e)
+		l.foldStateStored(cp, c, e)
 	case event.StateEntered:
 		l.foldEntered(pt, cp, c, e)
 	case event.StateCommitted:
@@ -208,7 +209,7 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
 		return
 	}
 	x := l.Entry(cp, e.Mirror)
-	l.Was.Entry = x.Number
+	l.Was.Entry, cp.proposed = x.Number, nil
 	*x = MirrorEntry{Mirror: e.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
 	l.entries++
 	if cp.Mirrored && l.AligningTo(cp, l.Cluster(e.Node)) == NoCluster { // a late PREPARING raced with the deletion
@@ -328,60 +329,6 @@ func (cp *ClusterPart) foldFetched(e *event.Event) {
 	}
 }
 
-func (l *Ledger) foldStateStored(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
-	x, deposed := l.Entry(cp, e.Mirror), l.DeposedCoordinator(c, e.Node)
-	if !deposed { // else its successor has stored what counts
-		cp.Failure = failureOf(e)
-		cp.retry.fold(e)
-	}
-	if run := int32(e.Offset); deposed && (run < x.Run || run == x.Run && x.state == record.Stopped) {
-		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
-	}
-	x.state, x.Run, x.ended = record.State(e.To), int32(e.Offset), false
-	if x.state != record.Mirroring || cp.Leaving == cp.LeaderEpoch {
-		cp.Probe.Applied = false // a divergence that was heard has led to something, or is going to lead to it anew
-	}
-	if x.state == record.Mirroring {
-		cp.Leaving = -1
-	}
-	switch x.state {
-	case record.Preparing:
-		if !cp.Mirrored || !cp.Begun && !deposed && record.State(e.From) == record.Stopped { // an earlier PREPARING was never committed
-			cp.Began = e.Index
-			cp.startMirroring()
-			if source := l.SourceCluster(c, e.Mirror); source != NoCluster && pt.Loss.Authority == NoCluster {
-				if own := l.StandingLog(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
-					source = c // a partition that the source lacks has records here only
-				}
-				l.setAuthority(pt, source, true) // the topic may have been deleted where it was in charge: what that had not mirrored is not lost
-			}
-		}
-	case record.Stopping:
-		l.beginStop(pt, cp, c, e)
-	case record.Stopped:
-		cp.Mirrored, cp.Begun, cp.Fenced = false, false, false
-		if cp.Stop.Active && record.State(e.From) != record.Stopped { // else a new leader only says it again
-			l.recordFailover(pt, cp, c)
-		}
-	}
-	l.weighSides(pt)
-}
-
-// beginStop begins a stop when STOPPING is stored, or entered where that comes first (D17). What stores or enters it again
-// goes on with the stop of the same run.
-func (l *Ledger) beginStop(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
-	if cp.Stop.Active && cp.Stop.Run == int32(e.Offset) {
-		return
-	}
-	cp.Stop = stop{Active: true, Mirror: e.Mirror, Run: int32(e.Offset), Index: e.Index, floor: e.LeaderEpoch, Boundary: -1,
-		sourceEnd: -1, sourceStood: -1, SourceEpoch: -1}
-	if source := l.SourceCluster(c, e.Mirror); source != NoCluster {
-		cp.Stop.SourceEpoch = pt.In[source].LeaderEpoch
-	}
-	cp.EraFloor = e.LeaderEpoch
-	cp.Aligned = cp.Aligned && record.State(e.From) != record.Unknown // an earlier mirror's alignment does not count
-}
-
 // DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
 func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
 	states := l.Nodes[n].States
@@ -427,19 +374,23 @@ func (l *Ledger) foldStopStep(pt *Part, cp *ClusterPart, c id.Cluster, e *event.
 	}
 }
 
-// StandingLog is the log in which the committed records of cluster c stand: the leader's, or else that of an ISR member, which is
-// going to lead. A leader that is back from a power loss with a shorter log is about to be replaced. It is nil if there is none.
+// StandingLog is the log of the newest leader of cluster c, even if that broker is down, or nil if there is none. If the broker
+// is back from a power loss with a shorter log, an intact ISR member stands in for it.
 func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
-	leader := l.LeaderLog(pt, c)
-	if leader != nil && (leader.Role != NoRole || leader.LostEnd == 0) {
-		return leader
+	cp := pt.In[c]
+	if int(cp.holder.node) >= len(pt.Replicas) {
+		return nil
+	}
+	log := pt.Replicas[cp.holder.node]
+	if log != nil && (log.Role == Leading || log.LostEnd == 0) {
+		return log
 	}
 	for n, s := range pt.Replicas {
-		if s != nil && n < id.MaxBrokers && pt.In[c].ISR.Has(id.Node(n)) && (leader == nil || s.LostEnd == 0) {
+		if s != nil && cp.ISR.Has(id.Node(n)) && s.LostEnd == 0 {
 			return s
 		}
 	}
-	return leader
+	return log
 }
 
 // leadsStanding reports whether broker n acts as the leader and its log is the standing one. It may not have heard yet that it

@@ -61,10 +61,9 @@ type LossReport struct {
 	Trimmed   []LostRecord // cut when a log was restarted or copied anew, and below the new source's log start
 	Recopied  []LostRecord // cut, and copied again from the new source, or the cluster in charge has it: no loss
 	Followed  []LostRecord // cut from a mirror's copy, because the source did not have them any more
-	// Unexplained is what is gone and no failover accounts for. An alignment cut it: it stood in the log of the cluster in
-	// charge, or below the boundary, and nobody has it now. Or the cluster in charge has never had it, since its log begins
-	// above, and no retention or DeleteRecords took it: the cluster that it took over from has it still. Section 13 of the
-	// design accepts no such loss. Orphans are listed here too.
+	// Faulted is what an unclean election or a power loss on the whole ISR removed. Both are outside the fault model.
+	Faulted []LostRecord
+	// Unexplained is the committed records that are gone without a justified fate, including orphans. They violate loss-accounted.
 	Unexplained []LostRecord
 
 	Turned     []TurnedTransaction // committed by their coordinator, and aborted at the destination by the stop
@@ -85,11 +84,11 @@ type GroupReport struct {
 }
 
 // LossReports are the reports of the partitions of ordinary topics that there is something to say of, in order: a stop
-// was completed, or the cluster in charge was aligned to another one without any, or a transaction hangs.
+// was completed, or the cluster in charge was aligned to another one without any, or records are lost, or a transaction hangs.
 func (l *Ledger) LossReports() []LossReport {
 	var all []LossReport
 	for _, x := range l.Index {
-		if pt := l.Parts[x.Slot]; (pt.Loss.Judged(pt) || l.hangs(pt)) && !l.Topics[pt.Topic].Internal {
+		if pt := l.Parts[x.Slot]; (pt.Loss.Judged(pt) || len(pt.Loss.faulted.All())+len(pt.Loss.trimmed.All()) > 0 || l.hangs(pt)) && !l.Topics[pt.Topic].Internal {
 			all = append(all, l.lossReport(pt))
 		}
 	}
@@ -118,6 +117,7 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Trimmed = l.records(pt, x.trimmed.All())
 	r.Recopied = l.records(pt, recopied)
 	r.Followed = l.records(pt, x.Followed.All())
+	r.Faulted = l.records(pt, x.faulted.All())
 	r.Unexplained = l.records(pt, slices.Concat(unexplained, x.Unexplained.All(), l.Orphans(pt)))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
 	r.Groups = l.groupReports(pt)
@@ -150,7 +150,7 @@ func (l *Ledger) After(pt *Part) []Loss {
 }
 
 // copiedAgain divides what was cut because the new source had it: most has been copied again since, or stands under the
-// heading that says how the new source lost it to a later failover. For the rest nothing accounts.
+// heading that says how the new source lost it to a later failover. The rest is unexplained if the active cluster truncated it.
 func (l *Ledger) copiedAgain(pt *Part, after []Loss) (recopied, unexplained []Loss) {
 	x := &pt.Loss
 	if x.Authority == NoCluster {
@@ -161,7 +161,7 @@ func (l *Ledger) copiedAgain(pt *Part, after []Loss) (recopied, unexplained []Lo
 		switch {
 		case final == nil || g.trimmed || final.Mirrors(g.Batch):
 			recopied = append(recopied, g)
-		case !x.Accounts(g.Batch) && !Named(after, g.Batch):
+		case listed(x.owed.All(), g.Cluster, g.Batch) && !x.Accounts(g.Batch) && !Named(after, g.Batch):
 			unexplained = append(unexplained, g)
 		}
 	}
@@ -183,6 +183,5 @@ func (l *Ledger) records(pt *Part, from []Loss) []LostRecord {
 
 // acknowledged tells whether a client heard that b stands at its offset.
 func (cp *ClusterPart) acknowledged(b *record.Batch) bool {
-	is := func(a Ack) bool { return SameRecords(a.Batch, b) }
-	return slices.ContainsFunc(cp.Acked, is) || slices.ContainsFunc(cp.compacted, is)
+	return slices.ContainsFunc(cp.Acked, func(a Ack) bool { return SameRecords(a.Batch, b) })
 }

@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -35,14 +36,16 @@ type Losses struct {
 	Recopied    LossList
 	Followed    LossList
 	Unexplained LossList
+	faulted     LossList
+	owed        LossList // what the active cluster has truncated and not copied again yet
 	orphans     LossList // see Orphans
 	turned      []turned // by stops, in order; copied before it is changed
 }
 
-// Judged tells whether something may have been lost that durability does not judge: a stop was completed, or the cluster
-// in charge was aligned to another one.
+// Judged reports whether there is a loss to account for: a stop was completed, the active cluster became a mirror, or records
+// are gone without explanation.
 func (x *Losses) Judged(pt *Part) bool {
-	return len(x.Failovers) > 0 || x.Authority != NoCluster && pt.In[x.Authority].Era > 0
+	return len(x.Failovers)+len(x.Unexplained.All()) > 0 || x.Authority != NoCluster && pt.In[x.Authority].Era > 0
 }
 
 // departure is the last failover that took the charge from a cluster. What this one's log holds from an offset on, or
@@ -122,29 +125,28 @@ func (x *Losses) sameStop(f *Failover) int {
 	return -1
 }
 
-// recordUnmirrored lists what the source has and the destination has not mirrored: beyond what they have in common it is lost, up to
-// where the source's log ended at the first step of the stop, be it that nobody led there and its log is that of a broker that is down.
-// Below that, where the destination's log begins above it, nothing accounts for its not being there once the logs were aligned;
-// before, they have nothing in common from there on, and neither have they where the source, itself a mirror, was cut meanwhile and has
-// begun another history there, of which the destination has not heard, nor where the source has taken it since the stop began: its log
-// had ended lower than the destination's.
+// recordUnmirrored accounts for the batches that the source had below offset stood and the destination lacks. From the offset at
+// which the logs part they were not mirrored yet. A batch that is missing below that offset is unexplained, provided that the source
+// has confirmed the destination's log since either of them last lost records.
 func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, stood int64) {
 	x, to := &pt.Loss, pt.In[f.Destination]
-	over := l.passedOver(pt, own, source)
-	unheard := func(b *record.Batch) bool {
-		return !to.Aligned || to.departed >= 0 && b.Base >= to.departed || f.SourceEnd >= 0 && b.Base >= f.SourceEnd
-	}
-	if i := slices.IndexFunc(over, unheard); i >= 0 {
-		f.Common = min(f.Common, over[i].Base)
-	}
-	for _, b := range over {
-		if b.Base < f.Common {
-			x.Unexplained.Add(f.Source, b)
+	for i := range source.Log {
+		b := source.Log[i].Now
+		if b == nil || to.History.Holds(b) || b.Last < own.Start && l.WasTrimmed(pt, b) {
+			continue
 		}
-	}
-	for i := source.Position(f.Common); i < len(source.Log) && source.Log[i].Batch.Base < stood; i++ {
-		if b := source.Log[i].Now; b != nil && !own.Mirrors(b) && (b.Last >= own.Start || slices.Contains(over, b)) {
-			x.Lost.Add(f.Source, b)
+		if !to.Aligned || to.departed >= 0 && b.Base >= to.departed || f.SourceEnd >= 0 && b.Base >= f.SourceEnd {
+			f.Common = min(f.Common, b.Base)
+		}
+		switch {
+		case b.Last >= f.Common:
+			if b.Base < stood {
+				x.Lost.Add(f.Source, b)
+			}
+		case to.History.Fault(0, committed.Offsets(b.Base, b.Last)) != "":
+			x.faulted.Add(f.Source, b)
+		case !pt.anywhere(b, func(y committed.Batch) bool { return y.Emptied }):
+			x.Unexplained.Add(f.Source, b)
 		}
 	}
 }
@@ -206,7 +208,7 @@ func (l *Ledger) setAuthority(pt *Part, c id.Cluster, tookOver bool) {
 
 // Gone are the lists of what no log that counts holds.
 func (x *Losses) Gone() []*LossList {
-	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.Unexplained}
+	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.Unexplained, &x.faulted, &x.owed}
 }
 
 // TakenAgain takes in that the leader of cluster c appends b, produced or mirrored. What a failover had listed may be tried again
@@ -235,10 +237,12 @@ func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, e *event
 	cp.Begun = true
 	loss := &pt.Loss
 	i, head := loss.between(c, source), l.chainHead(pt, source)
-	if loss.Authority != c || head == NoCluster || i < 0 {
+	own := l.StandingLog(pt, c)
+	relay := own == nil || own.End == 0 // a chain was started from its far end, so c was a source before it had anything
+	if loss.Authority != c || head == NoCluster || i < 0 && !relay {
 		return
 	}
-	if loss.Failovers[i].Destination == c {
+	if i >= 0 && loss.Failovers[i].Destination == c {
 		loss.Failovers = slices.Clone(loss.Failovers)
 		loss.Failovers[i].Undone = true
 	}
@@ -254,6 +258,11 @@ func (l *Ledger) chainHead(pt *Part, c id.Cluster) id.Cluster {
 		c = l.AligningTo(pt.In[c], c)
 	}
 	return NoCluster
+}
+
+// involves reports whether cluster c has taken part in a failover.
+func (x *Losses) involves(c id.Cluster) bool {
+	return slices.ContainsFunc(x.Failovers, func(f Failover) bool { return f.Source == c || f.Destination == c })
 }
 
 // between returns the index of the latest failover between two clusters, in either direction, or -1.
@@ -299,88 +308,24 @@ func (x *Losses) align(a Alignment) {
 	x.alignments = append(x.alignments, a)
 }
 
-// recordCut sorts what a leader cut from its own log under the headings of the report. A leader cuts its log only while
-// it is aligned to another cluster, or by a stop.
-func (l *Ledger) recordCut(pt *Part, c id.Cluster, cause event.TruncateCause, gone []Entry) {
+// list enters a batch that cluster c has lost under the heading of its fate.
+func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 	x := &pt.Loss
-	if cause == event.CutToLastStable {
-		for _, g := range gone {
-			x.CutByStop.Add(c, g.Batch)
-		}
+	list := [...]*LossList{committed.CutByStop: &x.CutByStop, committed.Recopied: &x.Recopied, committed.Trimmed: &x.trimmed,
+		committed.Discarded: &x.Discarded, committed.Followed: &x.Followed, committed.Faulted: &x.faulted,
+		committed.Unexplained: &x.Unexplained}[b.Fate]
+	if list == nil || b.Fate >= committed.Faulted && pt.activeHolds(c, b.Batch) {
 		return
 	}
-	source := l.AligningTo(pt.In[c], c)
-	if source == NoCluster {
-		return
-	}
-	other := l.StandingLog(pt, source)
-	for _, g := range gone {
-		switch {
-		case other != nil && other.Mirrors(g.Batch) || l.heldInCharge(pt, c, g.Batch):
-			x.Recopied.Add(c, g.Batch)
-			if (other == nil || !other.Mirrors(g.Batch)) && l.beyondFailover(pt, c, source, g.Batch) {
-				x.Discarded.Add(c, g.Batch)
-				x.Discarded.Drop(g.Batch.Same) // held: it is listed if the next cluster in charge does not take over from this one
-			}
-			if other.emptied(g.Batch) {
-				pt.markTrimmed([]Entry{g}, source == x.Authority)
-			}
-		case other != nil && g.Batch.Last < other.Start:
-			x.trimmed.Add(c, g.Batch)
-		case l.beyondFailover(pt, c, source, g.Batch):
-			x.Discarded.Add(c, g.Batch)
-		case pt.In[c].Aligned:
-			x.Followed.Add(c, g.Batch)
-		default:
-			x.Unexplained.Add(c, g.Batch)
-		}
+	if list.Add(c, b.Batch); b.Fate == committed.Recopied && c == x.Authority {
+		x.owed.Add(c, b.Batch)
 	}
 }
 
-// recordHandover takes in that another log than before may be the standing one of cluster c. A deposed leader may have aligned its
-// log meanwhile; that truncation takes effect when it is elected again.
-func (l *Ledger) recordHandover(pt *Part, c id.Cluster, before *Shadow) {
-	now, source := l.StandingLog(pt, c), l.AligningTo(pt.In[c], c)
-	if before == nil || now == nil || now == before {
-		return
-	}
-	if c == pt.Loss.Authority { // the new leader may have records that the old one had deleted, or never got
-		for _, list := range pt.Loss.Gone() {
-			list.Drop(now.Mirrors)
-		}
-	}
-	if !pt.In[c].deposedCut || source == NoCluster {
-		return
-	}
-	other := l.StandingLog(pt, source)
-	for _, x := range There(before.Log) {
-		if !now.Mirrors(x.Batch) && (other == nil || !other.Mirrors(x.Batch)) && l.beyondFailover(pt, c, source, x.Batch) {
-			l.recordCut(pt, c, event.AlignedToLME, []Entry{x})
-		}
-	}
-}
-
-// heldInCharge tells whether another cluster than c is in charge, and holds b: it may have taken over from c, which goes back to an
-// earlier source.
-func (l *Ledger) heldInCharge(pt *Part, c id.Cluster, b *record.Batch) bool {
-	if pt.Loss.Authority == NoCluster || pt.Loss.Authority == c {
-		return false
-	}
-	s := l.StandingLog(pt, pt.Loss.Authority)
-	return s != nil && s.Mirrors(b)
-}
-
-// beyondFailover tells whether a failover accounts for a batch that is cut from cluster c's log and that its source does
-// not have: c took it after the failover, or it stood at or beyond the boundary. A copy that c had mirrored is not
-// accounted for by its being cut: what its source did with the record is. The cluster in charge is cut in the order of
-// things only while the stop that is going to take the charge from it is on its way, and at or beyond that boundary.
-func (l *Ledger) beyondFailover(pt *Part, c, source id.Cluster, b *record.Batch) bool {
-	if c == pt.Loss.Authority {
-		to := pt.In[source]
-		st := &to.Stop
-		return to.Mirrored && st.Active && st.Boundary >= 0 && b.Base >= st.Boundary && l.SourceCluster(source, st.Mirror) == c
-	}
-	return !pt.In[c].Aligned && (pt.Loss.Departure(c).covers(b) || pt.Loss.departureTo(c, source).covers(b))
+// activeHolds reports whether a cluster other than c is the active one and has b.
+func (pt *Part) activeHolds(c id.Cluster, b *record.Batch) bool {
+	active := pt.Loss.Authority
+	return active != NoCluster && active != c && pt.In[active].History.Holds(b)
 }
 
 // AligningTo is the source of the mirror that cluster c runs for the partition, noCluster if it runs none.
@@ -409,18 +354,4 @@ func (s *Shadow) Mirrors(b *record.Batch) bool {
 
 // SameRecords tells whether two batches hold the same records at the same place, compaction apart. A record is unique in a
 // run, so the first and the number of them tell.
-func SameRecords(a, b *record.Batch) bool {
-	if a == b {
-		return true
-	}
-	if a.Compacted() || b.Compacted() {
-		return a.Covers(b) || b.Covers(a)
-	}
-	if a.Base != b.Base || a.Last != b.Last || a.Control != b.Control || len(a.Records) != len(b.Records) {
-		return false
-	}
-	if len(a.Records) == 0 {
-		return len(a.States)+len(a.Groups)+len(a.Transactions) == 0 || a.CRC == b.CRC
-	}
-	return a.Records[0] == b.Records[0]
-}
+func SameRecords(a, b *record.Batch) bool { return committed.SameRecords(a, b) }

@@ -116,7 +116,8 @@ func (r *LossReport) headings() []heading {
 		{"cut-by-stop", "removed when the failover truncated to the last stable offset", r.CutByStop},
 		{"discarded", "truncated during alignment and missing from the new source", r.Discarded},
 		{"trimmed", "truncated, and below the new source's log start offset", r.Trimmed},
-		{"unexplained", "truncated, compacted in favour of a truncated record, or below the log start offset, with no failover or retention to explain it", r.Unexplained},
+		{"outside the fault model", "removed by an unclean election or a power loss on the whole ISR", r.Faulted},
+		{"unexplained", "missing, with no failover, retention or compaction to explain it", r.Unexplained},
 		{"followed", "truncated from the destination to match the source", r.Followed},
 		{"copied again", "truncated, but still on the new source or the active cluster", r.Recopied},
 	}

@@ -47,6 +47,7 @@ type turned struct {
 	epoch               int32
 	first, marker       int64
 	committed           bool // at the source
+	active              bool // no failover had made another cluster active in place of the destination
 }
 
 // is tells whether x, of some log, is the transaction that y tells of. A log may have lost its first batches, but no two
@@ -163,8 +164,8 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	}
 	x := s.Ended[n-1]
 	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
-		marker: x.marker}
-	if origin := l.producedOn(pt, s.At(y.first)); origin != NoCluster {
+		marker: x.marker, active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
+	if origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer)))); origin != NoCluster {
 		y.source = origin // the transaction's coordinator may be further up a chain, or on c itself
 	}
 	var source *Shadow
@@ -176,10 +177,11 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 		y.source = c // its own, which the stop found before the log was cut for the mirror
 		y.committed = slices.Contains(cp.decided, decision{y.producer, y.epoch})
 	case source != nil:
-		y.committed = source.outcome(&y) == committed || slices.Contains(pt.In[y.source].decided, decision{y.producer, y.epoch})
+		y.committed = source.outcome(&y) == committedTxn || slices.Contains(pt.In[y.source].decided, decision{y.producer, y.epoch})
 	}
 	if y.source != NoCluster {
-		y.committed = y.committed || slices.ContainsFunc(l.Txns, func(x Coordinated) bool { return x.commits(&y) })
+		y.committed = y.committed || slices.ContainsFunc(l.Txns, func(x Coordinated) bool { return x.commits(&y) }) ||
+			slices.ContainsFunc(pt.In[y.source].commits, func(x commit) bool { return x.producer == y.producer && x.epoch == y.epoch && x.last >= y.first })
 	}
 	pt.Loss.turned = slices.DeleteFunc(slices.Clone(pt.Loss.turned), func(z turned) bool {
 		again := z.destination == c && z.is(&x)
@@ -189,11 +191,11 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	pt.Loss.turned = append(pt.Loss.turned, y)
 }
 
-// producedOn returns the cluster on which a client wrote the batch of x, or NoCluster if no log tells. x may be nil.
+// producedOn returns the cluster on which a client wrote the batch of x, or NoCluster if that is unknown. x may be nil.
 func (l *Ledger) producedOn(pt *Part, x *Entry) id.Cluster {
-	for n, s := range pt.Replicas {
-		if x != nil && s != nil && s.Mirrors(x.Batch) && s.At(x.Batch.Base).Produced {
-			return l.Nodes[n].Cluster
+	for c, cp := range pt.In {
+		if x != nil && cp.History.Has(x.Batch, produced) {
+			return id.Cluster(c)
 		}
 	}
 	return NoCluster
@@ -247,7 +249,7 @@ func (l *Ledger) turnedTransactions(pt *Part) []TurnedTransaction {
 }
 
 // AccountsOutcome tells whether the report says that b, which a client heard to be committed, is not so in the log final:
-// its transaction was turned round by a stop, or hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
+// its transaction was aborted by a failover, or hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
 func (l *Ledger) AccountsOutcome(pt *Part, final *Shadow, b *record.Batch) bool {
 	x := final.TransactionOf(b)
 	if x == nil {
@@ -258,7 +260,7 @@ func (l *Ledger) AccountsOutcome(pt *Part, final *Shadow, b *record.Batch) bool 
 			return y.commits(&turned{source: pt.Loss.Authority, producer: x.producer, epoch: x.epoch})
 		})
 	}
-	return slices.ContainsFunc(pt.Loss.turned, func(y turned) bool { return y.committed && y.is(x) })
+	return slices.ContainsFunc(pt.Loss.turned, func(y turned) bool { return y.is(x) && (!y.active || y.source != y.destination) })
 }
 
 // hanging tells whether no coordinator of cluster c is going to end the open transaction x.

@@ -52,7 +52,6 @@ type Shadow struct {
 	LostEnd     int64  // the log end before a power loss took the tail; 0 once the log is as long again
 	Version     uint64 // counts the changes of the log
 	Cuts        uint64 // counts the truncations and restarts
-	shown       int64  // how far what the log holds has been below its high watermark at some time
 	deleted     bool   // the topic is deleted, and this broker has not heard of it
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
 }
@@ -216,7 +215,7 @@ func (s *Shadow) truncate(end int64) []Entry {
 	n := s.Position(end)
 	gone := s.Log[n:]
 	s.Log = s.Log[:n:n]
-	s.End, s.Start, s.HighWatermark, s.shown = end, min(s.Start, end), min(s.HighWatermark, end), min(s.shown, end)
+	s.End, s.Start, s.HighWatermark = end, min(s.Start, end), min(s.HighWatermark, end)
 	k := len(s.epochs)
 	for k > 0 && s.epochs[k-1].Start >= end {
 		k--
@@ -249,14 +248,14 @@ func (s *Shadow) lastReset() int64 {
 // restart drops the whole log and starts it at offset start.
 func (s *Shadow) restart(start int64) []Entry {
 	gone := s.truncate(s.Start)
-	s.Start, s.End, s.HighWatermark, s.shown, s.settled = start, start, start, start, start
+	s.Start, s.End, s.HighWatermark, s.settled = start, start, start, start
 	s.Open, s.Ended = nil, nil
 	return gone
 }
 
 // show moves the high watermark.
 func (s *Shadow) show(to int64) {
-	s.HighWatermark, s.shown, s.settled = to, max(s.shown, to), max(s.settled, to)
+	s.HighWatermark, s.settled = to, max(s.settled, to)
 }
 
 // recover takes the log as it came back after a crash: a power loss may have taken its tail.
@@ -298,7 +297,7 @@ func (s *Shadow) moveStart(start int64) []Entry {
 }
 
 func (s *Shadow) forgetRole() {
-	s.Role, s.Leader, s.writable, s.Knows, s.deleted = NoRole, id.None, false, false, false
+	s.Role, s.Leader, s.writable, s.Knows = NoRole, id.None, false, false
 }
 
 // remove forgets all of a replica that was deleted with its topic.

@@ -15,7 +15,7 @@ type ending uint8
 // The endings. A transaction that a reset has dropped (D21) was neither committed nor aborted by anybody.
 const (
 	open ending = iota
-	committed
+	committedTxn
 	aborted
 	dropped
 )
@@ -60,7 +60,7 @@ func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, 
 	default:
 		how := aborted
 		if b.Control == record.Commit {
-			how = committed
+			how = committedTxn
 		}
 		if i := s.endedBy(b); i >= 0 {
 			s.endTransaction(i, b.Base, how)
@@ -187,7 +187,7 @@ func (s *Shadow) Hidden(b *record.Batch) bool {
 		return false
 	}
 	x := s.TransactionOf(b)
-	return x == nil || x.How != committed
+	return x == nil || x.How != committedTxn
 }
 
 // LastStable is the highest last stable offset that Kafka can report: the smallest of the high watermark and the first
@@ -198,7 +198,9 @@ func (s *Shadow) LastStable() int64 {
 		stable = min(stable, s.Open[i].First)
 	}
 	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker >= max(s.HighWatermark, s.settled); i-- {
-		stable = min(stable, s.Ended[i].First)
+		if s.Ended[i].How != dropped { // a reset has no outcome to replicate
+			stable = min(stable, s.Ended[i].First)
+		}
 	}
 	return max(stable, s.Start)
 }

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 )
@@ -42,7 +43,7 @@ func (l *Log) Compact(keep []int64, out *node.Effects) {
 				from = b.Base
 			}
 			to = max(to, l.abortMarker(b)+1)
-			l.emitCompacted(b, c, out)
+			l.emitCompacted(b, c, keep == nil, out)
 		}
 	}
 	if from >= 0 {
@@ -159,9 +160,9 @@ func (l *Log) abortMarker(b *record.Batch) int64 {
 }
 
 // emitCompacted reports what is left of a batch; left is nil where nothing is.
-func (l *Log) emitCompacted(b, left *record.Batch, out *node.Effects) {
+func (l *Log) emitCompacted(b, left *record.Batch, byKey bool, out *node.Effects) {
 	e := out.Emit(event.Compacted, l.files.ID)
-	e.Offset, e.End, e.Batch = b.Base, b.Last+1, left
+	e.Offset, e.End, e.Batch, e.Cause = b.Base, b.Last+1, left, id.Bit(byKey)
 	if left != nil {
 		e.Sequence = int32(left.Size())
 	}

@@ -20,6 +20,7 @@ func lossLines(l *checkers.Ledger) (lines []string) {
 		{"Discarded at failback", func(r checkers.LossReport) []checkers.LostRecord { return r.Discarded }},
 		{"Dropped below the source's log start", func(r checkers.LossReport) []checkers.LostRecord { return r.Trimmed }},
 		{"Truncated to follow the source", func(r checkers.LossReport) []checkers.LostRecord { return r.Followed }},
+		{"Removed by a fault outside the fault model", func(r checkers.LossReport) []checkers.LostRecord { return r.Faulted }},
 		{"Lost without explanation", func(r checkers.LossReport) []checkers.LostRecord { return r.Unexplained }},
 	} {
 		var total, acknowledged int

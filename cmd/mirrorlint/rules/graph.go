@@ -41,11 +41,12 @@ var graph = map[string][]string{
 	},
 	"faults": with(contract, "sim", "sim/choice"),
 
-	"checkers":                with(observed, "checkers/..."),
-	"checkers/internal/codes": {},
-	"checkers/property":       observed,
-	"checkers/ledger":         with(observed, "checkers/internal/codes", "checkers/property"),
-	"checkers/linearize":      with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
+	"checkers":                    with(observed, "checkers/..."),
+	"checkers/internal/codes":     {},
+	"checkers/internal/committed": observed,
+	"checkers/property":           observed,
+	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/codes", "checkers/property"),
+	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
 
 	"scenarios":                    scenario("..."),
 	"scenarios/apart":              scenario(),

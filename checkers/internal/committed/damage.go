@@ -1,0 +1,61 @@
+package committed
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// damage is a committed batch that a fault outside the fault model removed, or a removed batch that it brought back.
+type damage struct {
+	batch *record.Batch
+	index uint64
+	why   string
+}
+
+// Damage records that a fault outside the fault model removed or restored b at the event index.
+func (h *History) Damage(b *record.Batch, index uint64, why string) {
+	h.damage = append(h.damage, damage{b, index, why})
+}
+
+// Fault describes the latest damage to the evidence after the event since, or returns "". It is the only way in which a fault
+// excuses a violation, so a fault that changed nothing excuses nothing.
+func (h *History) Fault(since uint64, evidence Evidence) string {
+	for _, d := range slices.Backward(h.damage) {
+		if d.index > since && evidence(d.batch) {
+			return d.why
+		}
+	}
+	return ""
+}
+
+// Evidence selects the batches that a promise depends on.
+type Evidence func(*record.Batch) bool
+
+// Is selects the records of b.
+func Is(b *record.Batch) Evidence {
+	return func(x *record.Batch) bool { return SameRecords(x, b) }
+}
+
+// Offsets selects the batches that overlap the offsets from first to last.
+func Offsets(first, last int64) Evidence {
+	return func(x *record.Batch) bool { return x.Base <= last && first <= x.Last }
+}
+
+// MirrorEntry selects the __mirror_state records of a partition.
+func MirrorEntry(p id.Partition) Evidence {
+	return func(x *record.Batch) bool {
+		return slices.ContainsFunc(x.States, func(s record.MirrorState) bool { return s.Partition == p })
+	}
+}
+
+// Transaction selects the batches, markers and __transaction_state records of one transaction. The coordinator raises the
+// producer epoch by one to end it (KIP-890).
+func Transaction(producer int64, epoch int32) Evidence {
+	is := func(p int64, e int16) bool { return p == producer && (int32(e) == epoch || int32(e) == epoch+1) }
+	return func(x *record.Batch) bool {
+		return x.Transactional && is(x.ProducerID, x.ProducerEpoch) ||
+			slices.ContainsFunc(x.Transactions, func(t record.Transaction) bool { return is(t.ProducerID, t.ProducerEpoch) })
+	}
+}

@@ -1,0 +1,52 @@
+package ledger
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Fault describes a fault outside the fault model that damaged the evidence on any cluster after the event since, or returns "".
+func (pt *Part) Fault(since uint64, evidence committed.Evidence) (why string) {
+	for _, cp := range pt.In {
+		why = cmp.Or(why, cp.History.Fault(since, evidence))
+	}
+	return why
+}
+
+// InternalFault is like [Part.Fault] for the internal topics of cluster c.
+func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Evidence) (why string) {
+	for _, pt := range l.Parts {
+		if l.Topics[pt.Topic].Internal {
+			why = cmp.Or(why, pt.In[c].History.Fault(since, evidence))
+		}
+	}
+	return why
+}
+
+// TransactionFault is like [Part.Fault] for the batches, the marker and the coordinator's records of a transaction.
+func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
+	evidence := committed.Transaction(x.producer, x.epoch)
+	why := pt.Fault(0, func(b *record.Batch) bool { return b.Last >= x.First && evidence(b) })
+	for c, cp := range pt.In {
+		if at := cp.History.At(x.First); len(at) == 0 || slices.ContainsFunc(at, produced) {
+			why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))
+		}
+	}
+	return why
+}
+
+func produced(x committed.Batch) bool { return x.Produced }
+
+// StateExcuse describes a fault outside the fault model that damaged the __mirror_state topic of cluster c, or returns "".
+func (l *Ledger) StateExcuse(c id.Cluster) string {
+	return l.InternalFault(c, 0, func(b *record.Batch) bool { return len(b.States) > 0 })
+}
+
+// TransactionExcuse is like StateExcuse for __transaction_state.
+func (l *Ledger) TransactionExcuse(c id.Cluster) string {
+	return l.InternalFault(c, 0, func(b *record.Batch) bool { return len(b.Transactions) > 0 })
+}

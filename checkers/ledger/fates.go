@@ -1,0 +1,266 @@
+package ledger
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// holder is the replica whose log is the cluster's: that of the newest leader, even after it has crashed. The committed history
+// changes only when this log changes or another replica takes over.
+type holder struct {
+	node      id.Node
+	epoch     int32
+	confirmed int64 // no batch that it holds below this offset has a fate
+	unclean   bool  // there was an unclean election since a leader last took over
+	dark      bool  // the whole ISR has lost power since then
+}
+
+// tracker applies one event to the history of a partition on a cluster.
+type tracker struct {
+	*Ledger
+	pt *Part
+	cp *ClusterPart
+	c  id.Cluster
+	e  *event.Event
+}
+
+func (l *Ledger) track(pt *Part, c id.Cluster, e *event.Event) tracker {
+	return tracker{l, pt, pt.In[c], c, e}
+}
+
+// appended adds the entries of s from index from on: the new batch, and those that compaction had removed before it.
+func (t tracker) appended(s *Shadow, from int) {
+	for i := from; i < len(s.Log) && !s.deleted; i++ {
+		prevEnd := int64(-1)
+		if i > 0 {
+			prevEnd = s.Log[i-1].Batch.Last + 1
+		}
+		x := t.cp.History.Add(s.Log[i].Batch, prevEnd)
+		x.Produced = x.Produced || event.Origin(t.e.Cause) == event.FromClient
+		if event.Origin(t.e.Cause) == event.FromMirror {
+			x.Mirrored = t.e.Index
+		}
+		x.Emptied = x.Emptied || s.Log[i].Now == nil
+		if t.cp.holder.node == t.e.Node {
+			x.Held = true
+			t.pt.Loss.TakenAgain(t.c, x.Batch)
+		}
+	}
+}
+
+// raised commits the batches of s between offset from and its high watermark. A deposed leader can commit too.
+func (t tracker) raised(s *Shadow, from int64) {
+	h := &t.cp.holder
+	if s.deleted || s.HighWatermark <= from || s.Role != Leading && h.node != t.e.Node {
+		return
+	}
+	confirms := t.e.Kind == event.HighWatermark && s.Role == Leading && h.node == t.e.Node
+	if confirms {
+		from, h.confirmed = min(from, h.confirmed), s.HighWatermark
+	}
+	for i := s.Position(from); i < len(s.Log) && s.Log[i].Batch.Last < s.HighWatermark; i++ {
+		if x := t.cp.History.Find(s.Log[i].Batch); x != nil {
+			if confirms {
+				x.Fate = committed.None
+			}
+			t.commit(x, s.LeaderEpoch)
+		}
+	}
+}
+
+// commit marks x as committed by the leader of the given epoch. The holder may already lack it.
+func (t tracker) commit(x *committed.Batch, epoch int32) {
+	if x.Committed > 0 {
+		return
+	}
+	if x.Committed = max(t.e.Index, 1); !x.Held {
+		t.vanished(x, epoch < t.cp.ExcusedBelow)
+		return
+	}
+	for i := range x.States {
+		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
+			t.takeEffect(t.Part(r.Partition), t.c, r, t.e)
+		}
+	}
+}
+
+// acknowledged records that a client was told, with acks=all, that b is stored.
+func (t tracker) acknowledged(b *record.Batch, era int32) {
+	x := t.cp.History.Find(b)
+	if x == nil || era < t.cp.born {
+		return // deleted before the response arrived
+	}
+	t.commit(x, b.LeaderEpoch)
+	x.Acked = t.e.Index
+	t.cp.Acked = append(t.cp.Acked, Ack{Batch: b, Client: t.e.Node, Index: t.e.Index, Era: era, Trimmed: x.Expired, Deleted: x.Expired})
+	if !x.Held {
+		t.Missing = t.Missing[:0]
+		t.announce(x)
+	} else if era == t.cp.Era && !t.cp.Mirrored {
+		t.cp.ackedEnd = max(t.cp.ackedEnd, b.Last+1)
+	}
+}
+
+// takeOver makes broker n the holder, and accounts for every difference between its log and the history.
+func (t tracker) takeOver(n id.Node) {
+	h, s := &t.cp.holder, t.Log(n, t.pt.ID)
+	if s == nil || s.deleted {
+		s = NewShadow()
+	}
+	if old := t.Log(h.node, t.pt.ID); h.unclean && old != nil && old.Start > s.End {
+		t.damage(&record.Batch{Base: s.End, Last: old.Start - 1, LeaderEpoch: h.epoch}, " reused the deleted ")
+	}
+	h.node, h.epoch, h.confirmed = n, t.e.LeaderEpoch, 0
+	for i := range t.cp.History.Batches {
+		x := &t.cp.History.Batches[i]
+		y := s.At(x.Base)
+		switch has := y != nil && committed.Same(y.Batch, x.Batch); {
+		case has && !x.Held:
+			if x.Held = true; h.unclean {
+				t.damage(x.Batch, " restored ")
+			}
+			t.pt.Loss.TakenAgain(t.c, x.Batch)
+		case !has && x.Held:
+			t.vanished(x, h.unclean || h.dark && x.Base < s.LostEnd)
+		}
+	}
+}
+
+// vanished accounts for a batch that the holder lacks, although the holder did not remove it as the leader. faulted says whether
+// a fault outside the fault model is the reason.
+func (t tracker) vanished(x *committed.Batch, faulted bool) {
+	s := cmp.Or(t.Log(t.cp.holder.node, t.pt.ID), &Shadow{})
+	deleted := x.Last < s.Start && t.WasTrimmed(t.pt, x.Batch)
+	if x.Last < s.Start && t.cp.History.Fault(0, committed.Offsets(x.Base, x.Last)) != "" {
+		faulted = true // the log start offset belongs to the records that had these offsets before the fault
+	}
+	if faulted && !deleted && x.Committed > 0 {
+		t.damage(x.Batch, " removed ")
+	}
+	switch {
+	case deleted || x.Expired:
+		x.Fate = committed.Deleted
+	case x.Emptied:
+		x.Fate = committed.Compacted
+	case x.Committed == 0:
+	case faulted:
+		x.Fate = cmp.Or(x.Fate, committed.Faulted)
+	case x.Fate == committed.None:
+		x.Fate = committed.Unexplained
+	}
+	t.remove(x)
+}
+
+// damage records that the latest fault outside the fault model has changed the log at b.
+func (t tracker) damage(b *record.Batch, verb string) {
+	t.cp.History.Damage(b, t.e.Index, t.cp.Excuse+verb+Spell(b)+" of "+t.Where(t.pt, t.c))
+	t.cp.departed, t.cp.ackedEnd = 0, min(t.cp.ackedEnd, b.Base)
+	t.recordDeparture(t.pt, t.c, b.Base)
+}
+
+// truncated decides the fate of the batches that a leader has truncated. A follower's truncation counts if it is elected.
+func (t tracker) truncated(s *Shadow, gone []Entry) {
+	if s.Role != Leading || s.deleted {
+		return
+	}
+	for _, g := range gone {
+		x := t.cp.History.Find(g.Batch)
+		if x == nil {
+			continue
+		}
+		x.Fate = cmp.Or(t.truncationFate(x), x.Fate)
+		t.cp.holder.confirmed = min(t.cp.holder.confirmed, x.Base)
+		if t.cp.holder.node != t.e.Node {
+			continue
+		}
+		if g.Now == nil {
+			x.Fate = committed.Compacted
+		}
+		if x.Fate == committed.None && x.Committed > 0 {
+			x.Fate = committed.Unexplained
+		}
+		t.remove(x)
+	}
+}
+
+// truncationFate justifies a leader's truncation of x, or returns None. A mirror may give up whatever its source lacks, with two
+// exceptions: the log of the active cluster, and local writes that no failover has superseded. Whether the active cluster lacks a
+// batch legitimately was decided when it lost the batch, or at the failover.
+func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
+	loss, source := &t.pt.Loss, t.AligningTo(t.cp, t.c)
+	if source == NoCluster {
+		source = t.upstream(t.pt, t.c)
+	}
+	if source == NoCluster {
+		return committed.None
+	}
+	from, log := t.pt.In[source], t.StandingLog(t.pt, source)
+	promoting := from.Mirrored && from.Stop.Active && from.Stop.Boundary >= 0 && x.Base >= from.Stop.Boundary &&
+		t.SourceCluster(source, from.Stop.Mirror) == t.c
+	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
+	trimmed := log != nil && x.Last < log.Start
+	protected := !promoting && !x.Expired && (t.c == loss.Authority || local && !failedOver && !trimmed)
+	switch {
+	case event.TruncateCause(t.e.Cause) == event.CutToLastStable:
+		return committed.CutByStop
+	case from.History.Holds(x.Batch) || t.pt.activeHolds(t.c, x.Batch):
+		return committed.Recopied
+	case protected && x.IsData():
+		return committed.None
+	case trimmed:
+		return committed.Trimmed
+	case promoting || failedOver && !t.cp.Aligned && !from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Followed }):
+		return committed.Discarded
+	}
+	return committed.Followed
+}
+
+// expired records that the log start offset of s has passed some batches. The durability checker verifies that it was allowed to.
+func (t tracker) expired(s *Shadow, gone []Entry) {
+	for _, g := range gone {
+		if x := t.cp.History.Find(g.Batch); x != nil {
+			if x.Expired = true; t.cp.holder.node == t.e.Node && !s.deleted {
+				x.Fate = committed.Deleted
+				x.Held = false
+			}
+		}
+		for _, cp := range t.pt.In {
+			if x := cp.History.Find(g.Batch); x != nil && x.Acked > 0 {
+				a := cp.ackOf(x)
+				a.Trimmed, a.Deleted = true, a.Deleted || !t.cp.Mirrored
+			}
+		}
+	}
+	t.pt.Loss.Recopied.trim(gone)
+}
+
+// remove takes x out of the cluster's log and lists it in the loss report under its fate.
+func (t tracker) remove(x *committed.Batch) {
+	x.Held = false
+	t.pt.list(t.c, x)
+	t.announce(x)
+}
+
+// announce adds a batch that is gone to Missing if its loss breaks a promise.
+func (t tracker) announce(x *committed.Batch) {
+	a := t.cp.ackOf(x)
+	switch {
+	case x.Fate == committed.Unexplained:
+		a.Gone, t.Missing = true, append(t.Missing, missing{Ack: *a})
+	case x.Fate == committed.Faulted && x.Acked > 0:
+		a.Gone, t.Missing = true, append(t.Missing, missing{*a, t.cp.History.Fault(0, committed.Is(x.Batch))})
+	}
+}
+
+// ackOf returns the acknowledgement of x, or a stand-in for its commit.
+func (cp *ClusterPart) ackOf(x *committed.Batch) *Ack {
+	if i, found := slices.BinarySearchFunc(cp.Acked, x.Acked, func(a Ack, index uint64) int { return cmp.Compare(a.Index, index) }); found {
+		return &cp.Acked[i]
+	}
+	return &Ack{Batch: x.Batch, Client: id.None, Index: x.Committed}
+}
