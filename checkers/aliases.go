@@ -109,6 +109,10 @@ const (
 	FailoverAvailable    = property.FailoverAvailable
 	SafeDiscovery        = property.SafeDiscovery
 	PromotedConfigs      = property.PromotedConfigs
+	ClientRecords        = property.ClientRecords
+	ClientTransactions   = property.ClientTransactions
+	ClientMetadata       = property.ClientMetadata
+	MirrorComplete       = property.MirrorComplete
 	Holds                = property.Holds
 	Violated             = property.Violated
 	NotPromised          = property.NotPromised

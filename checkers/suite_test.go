@@ -12,7 +12,8 @@ func TestF1Holds(t *testing.T) {
 	for _, v := range s.Verdicts() {
 		switch v.Property {
 		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String(),
-			FailoverAvailable.String(), SafeDiscovery.String(), PromotedConfigs.String():
+			FailoverAvailable.String(), SafeDiscovery.String(), PromotedConfigs.String(),
+			ClientRecords.String(), ClientTransactions.String(), ClientMetadata.String(), MirrorComplete.String():
 			continue
 		}
 		if v.Status != Holds || v.Occasions == 0 {

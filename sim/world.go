@@ -81,6 +81,7 @@ type World struct {
 	askedOf       uint32 // the last turn, counted from 1, of which it was asked what befalls the nodes
 	reached       uint32 // how often a point was
 	deliver       func(at id.Duration, from, to id.Node, b wire.Body)
+	intercept     func(to id.Node, b wire.Body) bool
 
 	space      *Workspace // nil: none yet
 	busy       bool       // between the begin of a step and the end of its last resume

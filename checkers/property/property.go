@@ -46,6 +46,10 @@ const (
 	FailoverAvailable
 	SafeDiscovery
 	PromotedConfigs
+	ClientRecords
+	ClientTransactions
+	ClientMetadata
+	MirrorComplete
 	Count int = iota
 )
 
@@ -149,6 +153,14 @@ var Table = [Count]Property{
 		Doc: "an include pattern never turns a writable topic into a mirror of its own copy"},
 	PromotedConfigs: {ID: "promoted-configs", Beside: true,
 		Doc: "a promoted topic has the configs that its source had when mirroring started"},
+	ClientRecords: {ID: "client-records",
+		Doc: "consumers and every replica return the records that producers were acknowledged for, once, in order and at the same offsets"},
+	ClientTransactions: {ID: "client-transactions",
+		Doc: "read_committed reads agree with the outcomes that producers were told, fenced producers cannot commit, and producer ids are unique"},
+	ClientMetadata: {ID: "client-metadata",
+		Doc: "group offsets, topics, configs, ACLs and mirror descriptions follow from the accepted requests, and refusals have a reason"},
+	MirrorComplete: {ID: "mirror-complete",
+		Doc: "once quiet, a mirrored topic has its source's records, log start offsets, partitions, configs, ACLs and group offsets"},
 }
 
 // String is the property's id.

@@ -29,7 +29,7 @@ func run(args []string, out io.Writer) int {
 	}
 	broken := 0
 	for _, change := range apidiff.Changes(apis[0], apis[1]).Changes {
-		if !change.Compatible {
+		if !change.Compatible && !countGrew(change.Message) {
 			fmt.Fprintln(out, change.Message)
 			broken++
 		}

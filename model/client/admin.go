@@ -113,6 +113,7 @@ func (a *admin) command(request wire.Body, out *node.Effects) {
 	a.calls = append(a.calls, call{request: request, op: a.nextOp(), slot: a.freeSlot(), peer: id.None})
 	c := &a.calls[len(a.calls)-1]
 	a.emitEach(c, event.AdminCalled, actionOf(request), out)
+	emitArguments(request, a.cluster, c.op, out)
 	out.Arm(a.timer(deliveryTimer, c.slot), 2*a.settings.RequestTimeout, 0)
 	a.send(c, out)
 }
@@ -370,6 +371,9 @@ func (a *admin) emitEach(c *call, k event.Kind, to uint8, out *node.Effects) {
 func (a *admin) emit(c *call, k event.Kind, p id.Partition, m id.Mirror, to uint8, out *node.Effects) {
 	e := out.Emit(k, p)
 	e.Op, e.Mirror, e.From, e.To = c.op, m, uint8(a.cluster), to
+	if k == event.AdminCalled {
+		setOptions(e, c.request)
+	}
 }
 
 // Clone is a deep copy; requests are shared. A client keeps nothing on its disk.

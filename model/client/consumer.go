@@ -191,6 +191,7 @@ func (r *reader) read(f *wire.FetchResponse, out *node.Effects) bool {
 		}
 		if !hidden {
 			digest = event.MixBatch(digest, b)
+			out.Emit(event.BatchPolled, id.Partition{}).Batch = b
 		}
 		r.position, r.epoch = b.Last+1, b.LeaderEpoch
 	}
@@ -226,7 +227,7 @@ func (c *consumer) located(r *reader, l *wire.ListOffsetsResponse, out *node.Eff
 func (r *reader) moved(code wire.Code, out *node.Effects) {
 	e := out.Emit(event.ConsumerMoved, r.metadata.partition)
 	e.From, e.To, e.Offset, e.LeaderEpoch = uint8(r.metadata.cluster), uint8(code), r.position, r.epoch
-	e.Cause = uint8(flags(r.committed))
+	e.Cause, e.Sequence = uint8(flags(r.committed)), int32(flags(r.reset == wire.ResetLatest))
 }
 
 // retry asks for the leader again at once, and repeats the request after a back-off.

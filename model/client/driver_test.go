@@ -55,7 +55,9 @@ func (d *driver) step(in node.Input) {
 func (d *driver) collect() {
 	for i := range d.out.Events {
 		checkSchema(d.t, &d.out.Events[i])
-		d.lines = append(d.lines, line(&d.out.Events[i]))
+		if d.out.Events[i].Kind < event.RecordingStarted { // the outside view's tests cover the rest
+			d.lines = append(d.lines, line(&d.out.Events[i]))
+		}
 	}
 	for _, op := range d.out.Timers {
 		if op.After >= 0 && 5*op.Jitter > op.After {

@@ -64,6 +64,7 @@ func (g *groupConsumer) advance(m *member, out *node.Effects) {
 	}
 	m.asking = g.nextCorrelation()
 	out.Send(to, body)
+	emitArguments(body, m.cluster, 0, out)
 	out.Arm(m.timer(groupTimer), g.settings.RequestTimeout, 0)
 }
 

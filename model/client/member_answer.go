@@ -67,6 +67,7 @@ func (g *groupConsumer) succeeded(m *member, body wire.Body, out *node.Effects) 
 		g.ended(m, out)
 	case *wire.OffsetCommitResponse:
 		g.saved(m, b)
+		g.emitCommitted(g.reader(m.cluster, b.Partition), out)
 	case *wire.OffsetFetchResponse:
 		if r := g.reader(m.cluster, b.Partition); r.phase == resuming {
 			g.resume(r, b, out)

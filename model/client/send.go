@@ -209,6 +209,8 @@ func (p *producer) called(a *accumulator, b *producerBatch, out *node.Effects) {
 	e.Op, e.From, e.To = b.op, uint8(a.metadata.cluster), uint8(b.acks)
 	e.ProducerID, e.BatchEpoch, e.Sequence = b.batch.ProducerID, int32(b.batch.ProducerEpoch), b.batch.BaseSequence
 	e.End, e.Digest = int64(b.count), uint64(b.batch.CRC)
+	e = out.Emit(event.BatchSent, a.metadata.partition)
+	e.Op, e.Batch = b.op, b.batch.At(0, 0)
 }
 
 // returned reports what became of a batch: the base offset, -1 if it is not known.

@@ -97,7 +97,42 @@ const (
 	AdminReturned   // one per topic of the request
 	MirrorDescribed // the answer to DescribeMirrors, before its AdminReturned
 
+	// The contents of client and operator calls, for the outside view. Node is a client, or the admin of the cluster concerned.
+	RecordingStarted // the clusters are empty, and the history has all of the following kinds
+	BatchSent        // the records of the preceding ProduceCalled
+	BatchPolled      // one batch of the following ConsumerRead or LogRead
+	LogCleaned       // the operator asks for records to be removed; Cause is a Cleaning
+	MirrorIncludes   // a mirror's patterns select a topic or a group
+	MirrorValue      // a mirror's source. In this and the next four, Cause is a Stage
+	TopicValue       // a topic's partition count
+	ConfigValue
+	ACLValue
+	OffsetValue // a group's committed offset
+	ClusterRead // a round of the read-back begins on a cluster; all of its topics, configs and ACLs follow
+	LogRead     // the read-back has fetched a whole log from one broker
+
 	Kinds int = iota
+)
+
+// Stage says how a client or operator knows a value.
+type Stage uint8
+
+// The stages.
+const (
+	Declared     Stage = iota // the run starts with it
+	Requested                 // a request carries it
+	Acknowledged              // a group member's last commit of the partition succeeded
+	Described                 // the read-back returned it
+)
+
+// Cleaning is the Cause of LogCleaned.
+type Cleaning uint8
+
+// The ways to remove records.
+const (
+	DeleteBefore    Cleaning = iota // DeleteRecords or retention
+	CompactByKey                    // the log cleaner
+	CompactByOffset                 // a cleaner that is told which offsets to keep
 )
 
 // Origin says by whom a batch was appended: the Cause of Appended.

@@ -65,7 +65,7 @@ var deafTo = deaf(event.Appended, event.Truncated, event.HighWatermark, event.Ep
 	event.StateWriteReturned, event.StateCommitted, event.StateEntered, event.PositionWriteCalled, event.PositionWriteReturned,
 	event.PositionStored, event.PositionCommitted, event.PositionRecalled, event.LookupReturned, event.Aligned,
 	event.MirrorFetchStarted, event.MirrorFetched, event.MirrorFetchStopped, event.StopStepDone, event.WritableChanged,
-	event.ProduceCalled, event.ProduceSent, event.ProduceReturned, event.AdminCalled)
+	event.ProduceCalled, event.BatchSent, event.ProduceSent, event.ProduceReturned, event.AdminCalled)
 
 func deaf(kinds ...event.Kind) (set [event.Kinds]bool) {
 	for _, k := range kinds {

@@ -11,6 +11,7 @@ import (
 //
 //	live
 //	live core=a0,a1,b0 within 5m
+//	live read-back
 //
 // The brokers of the core are well again, and so are the links between all nodes that are up, the clients, the admins,
 // and the controllers and metadata logs of the clusters that have a broker in the core. Every other broker is down for
@@ -20,6 +21,8 @@ import (
 type Live struct {
 	Core   []string    // brokers; nil: all
 	Within id.Duration // 0: DefaultLive
+	// ReadBack ends the phase by reading every cluster's metadata, offsets and logs, electing each replica in turn.
+	ReadBack bool
 }
 
 // DefaultLive is how long the second phase may take that names no time: a session, the replica lag, a scan and the
@@ -44,6 +47,7 @@ func parseLive(l *line) Act {
 		a.Core = l.core("core="+word, strings.Split(word, ","))
 	}
 	a.Within = l.within("the timeout cannot be zero")
+	a.ReadBack = l.skip("read-back")
 	return a
 }
 
@@ -94,13 +98,19 @@ func (a *Live) AppendText(dst []byte) []byte {
 	if a.Within != 0 {
 		dst = append(dst, " within "+a.Within.String()...)
 	}
+	if a.ReadBack {
+		dst = append(dst, " read-back"...)
+	}
 	return dst
 }
 
-// Simpler is the same with every broker in the core.
-func (a *Live) Simpler() []Act {
-	if len(a.Core) == 0 {
-		return nil
+// Simpler returns the step with every broker in the core, and the step without the read-back.
+func (a *Live) Simpler() (list []Act) {
+	if len(a.Core) > 0 {
+		list = append(list, &Live{Within: a.Within, ReadBack: a.ReadBack})
 	}
-	return []Act{&Live{Within: a.Within}}
+	if a.ReadBack {
+		list = append(list, &Live{Core: a.Core, Within: a.Within})
+	}
+	return list
 }

@@ -51,7 +51,7 @@ func (g *generator) insert(step format.Step) {
 // live adds the second phase. In more than half of the runs with faults a node is down in it for good, or a whole cluster
 // that the operator has given up.
 func (g *generator) live() {
-	live := &format.Live{}
+	live := &format.Live{ReadBack: true}
 	if g.level != faults.None {
 		live.Core = g.core()
 	}

@@ -175,7 +175,7 @@ var (
 
 // rows is the table by kind. A test holds it against event.Schemas.
 var rows = merge(worldRows(), metadataRows(), replicaRows(), reportRows(), mirrorRows(), coordinatorRows(), clientRows(),
-	adminRows())
+	adminRows(), outsideRows())
 
 func merge(tables ...map[event.Kind]row) (all [event.Kinds]row) {
 	for _, t := range tables {

@@ -15,6 +15,7 @@ func TestRowsHaveTheSchema(t *testing.T) {
 	implied := map[event.Kind][]string{
 		event.Appended:      {"BatchEpoch", "Offset", "End", "ProducerID", "Sequence"},
 		event.Compacted:     {"Sequence"},
+		event.ConfigValue:   {"From"},
 		event.ConfigChanged: {"From"},
 	}
 	for k := event.Kind(1); int(k) < event.Kinds; k++ {

@@ -188,7 +188,7 @@ func clientRows() map[event.Kind]row {
 			need("read_committed", to, flag, ""), need("digest", digestSlot, digest, "")),
 		event.ConsumerMoved: rowOf(fromClient, ofPartition, onCluster, need("position", offsetSlot, someOffset, ""),
 			need("epoch", leaderEpoch, someEpoch, "of the previous record"), ofCode,
-			need("read_committed", cause, flag, "")),
+			need("read_committed", cause, flag, ""), may("resets_to_latest", sequence, flag, 0, "")),
 		event.TransactionCalled:   rowOf(fromClient, ofOp, onCluster, ofProducer, ofIdentity, ending),
 		event.TransactionReturned: rowOf(fromClient, ofOp, onCluster, ofProducer, ofIdentity, ofCode, ended),
 		event.ConsumerAssigned:    rowOf(fromClient, ofPartition, onCluster),
@@ -206,11 +206,43 @@ func adminRows() map[event.Kind]row {
 	index := may("index", indexSlot, entries, 0, "of the partition")
 	under := may("mirror", mirrorSlot, mirror, 0, "")
 	return map[event.Kind]row{
-		event.AdminCalled:   rowOf(fromAdmin, ofOp, onCluster, need("request", to, adminWords, ""), about, index, under),
+		event.AdminCalled: rowOf(fromAdmin, ofOp, onCluster, need("request", to, adminWords, ""), about, index, under,
+			may("unclean", cause, flag, 0, ""), may("client", peer, client, nobody, "the producer or group"), may("patterns", sequence, flag, 0, "")),
 		event.AdminReturned: rowOf(fromAdmin, ofOp, onCluster, about, index, under, ofCode),
 		event.MirrorDescribed: rowOf(fromAdmin, ofPartition, ofMirror, ofOp, need("desired", from, desiredWords, ""), ofState,
 			need("reason", cause, reasonWords, ""), need("attempts", sequence, attempts, ""),
 			need("lag", offsetSlot, number(-maxOffset, maxOffset), "0 if unknown"),
 			need("lag_known", end, flag, ""), lmeEpoch, need("offset", producer, someOffset, "last mirrored")),
+	}
+}
+
+func outsideRows() map[event.Kind]row {
+	callers := []Role{Client, Admin}
+	stage := need("stage", cause, wordsOf([]string{event.Declared: "declared", event.Requested: "requested",
+		event.Acknowledged: "acknowledged", event.Described: "described"}), "")
+	cleaning := need("cleaning", cause, wordsOf([]string{event.DeleteBefore: "delete", event.CompactByKey: "compact",
+		event.CompactByOffset: "compact-by-offset"}), "")
+	request := may("op", op, operation, 0, "")
+	records := need("batch", batchSlot, form{accepts: "a batch"}, "")
+	// A request may name a partition that does not exist.
+	about, index := need("topic", topicSlot, topic, ""), need("index", indexSlot, entries, "of the partition")
+	return map[event.Kind]row{
+		event.RecordingStarted: rowOf(fromAdmin, need("settle_us", offsetSlot, duration, "the longest delay without a fault"),
+			need("start_creates_topics", to, flag, "")),
+		event.BatchSent:      rowOf(fromClient, ofPartition, ofOp, records),
+		event.BatchPolled:    rowOf(callers, records),
+		event.LogCleaned:     rowOf(fromAdmin, request, about, index, cleaning, may("before", offsetSlot, someOffset, 0, "-1 for the high watermark")),
+		event.MirrorIncludes: rowOf(fromAdmin, ofMirror, may("topic", place, topic, 0, ""), may("group", peer, client, nobody, "")),
+		event.MirrorValue:    rowOf(fromAdmin, stage, request, ofMirror, need("source", to, cluster, "a cluster")),
+		event.TopicValue: rowOf(fromAdmin, stage, request, ofTopic, need("partitions", offsetSlot, entries, "count"),
+			may("unclean", to, flag, 0, "")),
+		event.ConfigValue: rowOf(fromAdmin, stage, request, ofTopic, need("config", to, configWords, ""),
+			may("value", offsetSlot, form{accepts: "a value of the config, as a string"}, 0, "a string; omitted if deleted")),
+		event.ACLValue: rowOf(fromAdmin, stage, request, need("acl", digestSlot, acl, ""), need("present", to, flag, "")),
+		event.OffsetValue: rowOf(callers, stage, request, about, index, onCluster, need("group", peer, client, ""),
+			need("offset", offsetSlot, someOffset, ""), need("epoch", batchEpoch, someEpoch, "")),
+		event.ClusterRead: rowOf(fromAdmin, need("round", sequence, count, "from 1")),
+		event.LogRead: rowOf(fromAdmin, ofPartition, need("broker", peer, broker, ""), need("read_committed", to, flag, ""),
+			need("earliest", offsetSlot, offset, ""), need("latest", end, offset, "")),
 	}
 }

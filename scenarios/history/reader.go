@@ -295,10 +295,14 @@ func (r *Reader) value(f *field, raw jsontext.Value) *refusal {
 	switch {
 	case f.slot == batchSlot:
 		b, bad := takeBatch(raw, r.names)
-		if bad == nil && e.Kind == event.Compacted {
+		switch {
+		case bad != nil:
+		case e.Kind == event.Compacted:
 			bad = setCompacted(e, b)
-		} else if bad == nil {
+		case e.Kind == event.Appended:
 			setAppended(e, b)
+		default:
+			e.Batch = b
 		}
 		return bad
 	case f.form.take == nil:

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
@@ -100,6 +101,7 @@ func (r *Execution) move(step int, a *format.Move) done {
 func (r *Execution) retain(a *format.Retention) done {
 	c, p := r.partition(a.Partition)
 	if leader, _ := r.Ledger().Leader(c, p); leader != id.None {
+		r.reportCleaning(c, p, event.DeleteBefore, a.Before)
 		r.World.Inject(leader, &wire.RetentionCommand{Partition: p, Before: a.Before})
 		r.until(never, r.World.Now())
 	}
@@ -109,6 +111,11 @@ func (r *Execution) retain(a *format.Retention) done {
 // compact has the cleaner of each broker of the cluster look at its replica.
 func (r *Execution) compact(a *format.Compact) done {
 	c, p := r.partition(a.Partition)
+	how := event.CompactByKey
+	if a.Keep != nil {
+		how = event.CompactByOffset
+	}
+	r.reportCleaning(c, p, how, 0)
 	for _, n := range r.brokersOf(c) {
 		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: a.Keep})
 	}

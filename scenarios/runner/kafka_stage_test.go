@@ -200,6 +200,10 @@ func (s *stage) losePower(name string, batches, epochs int64) {
 // elect moves the leadership by a request to the controller itself, so that it does not matter which broker is cut off.
 func (s *stage) elect(to string, unclean bool) {
 	s.Helper()
+	for _, e := range []event.Event{{Kind: event.AdminCalled, To: uint8(wire.ElectLeaders), Cause: id.Bit(unclean)}, {Kind: event.AdminReturned}} {
+		e.Peer, e.Partition, e.Op = id.None, s.tp, 1
+		s.World.Report(s.Node["x"], e) // the outside view must know of the request
+	}
 	res := ask[*wire.ElectLeadersResponse](s, "x", "a-c0", &wire.ElectLeadersRequest{Partition: s.tp, Unclean: unclean,
 		Target: s.Node[to], Client: id.None})
 	if res.Code != wire.OK {

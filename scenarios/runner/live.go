@@ -41,6 +41,9 @@ func (r *Execution) live(a *format.Live) {
 			r.Options.History.Live(r.World.Now(), core, a.Limit(), waits)
 		}
 		r.Result.Accepted = r.watch().suite.Accepted()
+		if a.ReadBack {
+			r.readBack(core)
+		}
 	}
 }
 

@@ -145,6 +145,9 @@ func (r *Execution) Boot() error {
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	clear(w.clients) // requests in the past belong to no step
 	r.World.SetHost(r)
+	if disks == nil && !r.Lean {
+		r.declare()
+	}
 	return nil
 }
 

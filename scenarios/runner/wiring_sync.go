@@ -5,7 +5,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
-	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
@@ -35,10 +34,10 @@ func (w *wiring) syncLists() (list []checkers.SyncLists) {
 		r := w.mirrorRecord(m)
 		x := checkers.SyncLists{Cluster: w.clusterOf(m.To), Mirror: r.Mirror}
 		for k := range record.ConfigKeys {
-			x.Excluded[k] = metadata.ConfigExcluded(r, record.ConfigKey(k))
+			x.Excluded[k] = excludesConfig(m, record.ConfigKey(k))
 		}
 		for _, a := range w.acls() {
-			if !metadata.AclIncluded(r, a) {
+			if !includesACL(m, a) {
 				continue
 			}
 			synced := checkers.SyncedAcl{Word: a.Word()}

@@ -1,0 +1,119 @@
+package outside
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Kinds are the events that Check reads.
+var Kinds = []event.Kind{
+	event.Started, event.Crashed, event.LinkSet, event.NodeSet, event.Caught, event.Corrupted,
+	event.ProducerIdReceived, event.ProduceCalled, event.BatchSent, event.ProduceReturned, event.TransactionCalled, event.TransactionReturned,
+	event.BatchPolled, event.ConsumerRead, event.ConsumerMoved, event.ConsumerAssigned, event.GroupJoined, event.GroupReturned, event.OffsetFetched,
+	event.AdminCalled, event.AdminReturned, event.MirrorDescribed, event.LogCleaned, event.MirrorIncludes,
+	event.MirrorValue, event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue,
+	event.RecordingStarted, event.ClusterRead, event.LogRead,
+}
+
+// Setup is what the operator knows before the run.
+type Setup struct {
+	Names            *id.Names
+	Cluster          []id.Cluster // by node
+	Mirrors          []Mirror
+	DropsEarlyPauses bool // an accepted pause may have no effect
+}
+
+// Mirror is a mirror's filters.
+type Mirror struct {
+	Cluster         id.Cluster // the destination
+	ID              id.Mirror
+	ExcludedConfigs [record.ConfigKeys]bool
+	ACLs            []ACL // the included ones
+}
+
+// ACL is a binding, and the topics that have had the name of its resource.
+type ACL struct {
+	Word   uint64
+	Topics []id.Topic
+}
+
+// Anomaly is an answer that no correct system gives.
+type Anomaly struct {
+	Property  property.ID
+	Violation property.Violation
+	Excuse    string // the fault outside the fault model that could have caused it, if any
+}
+
+// Result is the verdict on a history.
+type Result struct {
+	Checks    [property.Count]uint64
+	Anomalies []Anomaly
+}
+
+// Check judges events, the first of which is RecordingStarted.
+func Check(setup Setup, events []event.Event) Result {
+	if len(events) == 0 {
+		return Result{}
+	}
+	h := index(setup, events, true)
+	h.checkRecords()
+	h.checkConsumers()
+	h.checkTransactions()
+	h.checkRequests()
+	h.checkValues()
+	h.checkMirrors()
+	return h.result
+}
+
+// Converged reports whether the last round of the read-back passes the checks that waiting can fix.
+func Converged(setup Setup, events []event.Event) bool {
+	if len(events) == 0 {
+		return true
+	}
+	h := index(setup, events, false)
+	h.checkTransactions()
+	h.checkValues()
+	h.checkMirrors()
+	return !slices.ContainsFunc(h.result.Anomalies, func(a Anomaly) bool {
+		return a.Violation.Events[1] > events[h.lastRound-1].Index
+	})
+}
+
+// evidence is the two events that contradict each other.
+type evidence struct {
+	place
+	earlier, later int
+	excuse         string
+}
+
+func (h *history) report(p property.ID, anomaly string, x evidence, format string, args ...any) {
+	v := property.Violation{Sentence: anomaly + ": " + fmt.Sprintf(format, args...),
+		Site: property.Site{Check: anomaly, Cluster: x.cluster, Partition: x.partition}}
+	for i, at := range []int{min(x.earlier, x.later), max(x.earlier, x.later)} {
+		e := &h.events[at]
+		v.Facts[i], v.Events[i] = fmt.Sprintf("%v by %s at %v", e.Kind, h.Names.Node(e.Node), e.At), e.Index
+	}
+	h.result.Anomalies = append(h.result.Anomalies, Anomaly{p, v, x.excuse})
+}
+
+func (h *history) placeName(p place) string {
+	return h.Names.Cluster(p.cluster) + "/" + h.Names.Partition(p.partition)
+}
+
+func (h *history) clientName(at int) string { return h.Names.Node(h.events[at].Node) }
+
+func (h *history) readName(r *read) string {
+	return fmt.Sprintf("%s's read of %s from %s", h.clientName(r.at), h.placeName(r.place), h.Names.Node(h.events[r.at].Peer))
+}
+
+func recordName(r record.Record) string {
+	if r.Tombstone() {
+		return fmt.Sprintf("key=%d tombstone", r.Key)
+	}
+	return fmt.Sprintf("key=%d value=%d", r.Key, r.Value)
+}

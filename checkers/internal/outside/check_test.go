@@ -1,0 +1,239 @@
+package outside_test
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"mirrorsim/checkers/internal/outside"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// run is a correct history, for a test to falsify.
+type run struct {
+	outside.Setup
+	events []event.Event
+}
+
+// play runs abort-commits.scn, with extra steps before its last one.
+func play(t *testing.T, extra string) *run {
+	t.Helper()
+	text, err := os.ReadFile("../../defects/abort-commits.scn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := format.Parse("abort-commits.scn", []byte(strings.Replace(string(text), "after 30s live", extra+"\nafter 30s live", 1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &run{}
+	result, err := runner.Run(s, runner.Options{Listen: func(e *event.Event) {
+		if e.Kind == event.RecordingStarted || r.events != nil && slices.Contains(outside.Kinds, e.Kind) {
+			r.events = append(r.events, *e)
+		}
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	topology := result.Ledger.Topology
+	m := topology.Sync[0]
+	r.Setup = outside.Setup{Names: topology.Names, Cluster: topology.Cluster,
+		Mirrors: []outside.Mirror{{Cluster: m.Cluster, ID: m.Mirror, ExcludedConfigs: m.Excluded, ACLs: []outside.ACL{outside.ACL(m.Acls[0])}}}}
+	if found := outside.Check(r.Setup, r.events).Anomalies; len(found) > 0 || result.Violated() {
+		t.Fatalf("the correct run fails: %v %v", found, result.Failures)
+	}
+	return r
+}
+
+// find returns the events of a kind whose "node partition" starts with where.
+func (r *run) find(k event.Kind, where string) (found []*event.Event) {
+	for i := range r.events {
+		if e := &r.events[i]; e.Kind == k && strings.HasPrefix(r.Names.Node(e.Node)+" "+r.Names.Partition(e.Partition), where) {
+			found = append(found, e)
+		}
+	}
+	return found
+}
+
+func (r *run) last(k event.Kind, where string) *event.Event {
+	found := r.find(k, where)
+	return found[len(found)-1]
+}
+
+// The four reads of a log in the read-back.
+const (
+	leaderCommitted = iota
+	leader
+	followerCommitted
+	follower
+)
+
+func (r *run) log(where string, which int) *event.Event { return r.find(event.LogRead, where)[which] }
+
+// polled returns the BatchPolled events of a read, with copies of their batches.
+func (r *run) polled(read *event.Event) (found []*event.Event) {
+	for i := slices.Index(r.events, *read) - 1; r.events[i].Kind == event.BatchPolled; i-- {
+		b := *r.events[i].Batch
+		r.events[i].Batch = &b
+		found = slices.Insert(found, 0, &r.events[i])
+	}
+	return found
+}
+
+func (r *run) batch(where string, which, n int) *record.Batch {
+	return r.polled(r.log(where, which))[n].Batch
+}
+
+// accept turns the admin's refusal with that code into a success.
+func (r *run) accept(code wire.Code) {
+	for _, e := range r.find(event.AdminReturned, "") {
+		if wire.Code(e.To) == code {
+			e.To = uint8(wire.OK)
+		}
+	}
+}
+
+func drop(e *event.Event) { e.Kind = 0 }
+
+// t-0 holds three plain records, two committed ones with their marker, and an aborted one with its marker.
+const source, destination = "a-admin t-0", "b-admin t-0"
+
+func loseWrite(r *run) { drop(r.polled(r.log(source, leader))[1]) }
+
+// falsifications are named after the anomaly that they must cause, and a variant after a slash.
+var falsifications = map[string]func(r *run){
+	"lost-write":                          loseWrite,
+	"log-gap":                             loseWrite,
+	"unseen":                              func(r *run) { r.last(event.ProduceReturned, "p t-0").Offset = 50 },
+	"inconsistent-offsets":                func(r *run) { r.last(event.ProduceReturned, "p t-0").Offset++ },
+	"nonmonotonic-send":                   func(r *run) { r.last(event.ProduceReturned, "p t-0").Offset = 0 },
+	"duplicate":                           func(r *run) { r.batch(source, leader, 1).Records = r.find(event.BatchSent, "p")[0].Batch.Records },
+	"phantom-record":                      func(r *run) { r.batch(source, leader, 1).Records = []record.Record{{Key: 99}} },
+	"foreign-write":                       func(r *run) { r.batch("b-admin u", leader, 0).Records = r.last(event.BatchSent, "p u").Batch.Records },
+	"poll-skip/record":                    func(r *run) { drop(r.find(event.BatchPolled, "g")[1]) },
+	"poll-skip/position":                  func(r *run) { r.last(event.ConsumerRead, "g").Offset++ },
+	"poll-skip/reset":                     func(r *run) { r.last(event.ConsumerMoved, "g").Offset, r.last(event.ConsumerRead, "g").Offset = 2, 2 },
+	"nonmonotonic-poll/record":            func(r *run) { r.last(event.BatchPolled, "g").Batch = r.find(event.BatchPolled, "g")[0].Batch },
+	"nonmonotonic-poll/resume":            func(r *run) { r.last(event.OffsetFetched, "g").Offset = 2 },
+	"commit-ahead":                        func(r *run) { r.find(event.OffsetValue, "g")[0].Offset++ },
+	"overdeleted":                         func(r *run) { r.log("a-admin t-1", leader).Offset++ },
+	"replica-differs":                     func(r *run) { r.batch(destination, follower, 1).Records = nil },
+	"nonmonotonic-end/high watermark":     func(r *run) { r.log(destination, follower).End-- },
+	"nonmonotonic-end/last stable offset": func(r *run) { r.log(destination, followerCommitted).End = 3 },
+
+	"aborted-read/by the call":   func(r *run) { r.find(event.TransactionCalled, "tx")[0].To = 0 },
+	"aborted-read/by the marker": func(r *run) { r.batch(destination, follower, 5).Control = record.Abort },
+	"hidden-commit":              func(r *run) { drop(r.polled(r.log(destination, followerCommitted))[3]) },
+	"lost-commit":                func(r *run) { r.batch(source, leader, 5).Control = record.Abort },
+	"hanging-transaction":        func(r *run) { drop(r.polled(r.log(source, leader))[7]) },
+	"fractured-read":             func(r *run) { drop(r.find(event.TransactionReturned, "tx")[0]) },
+	"partial-commit":             func(r *run) { r.find(event.ProduceReturned, "tx")[0].To = uint8(wire.RequestTimedOut) },
+	"zombie-commit":              func(r *run) { r.last(event.TransactionReturned, "tx").To = uint8(wire.OK) },
+	"stuck-last-stable-offset":   func(r *run) { r.log(source, leaderCommitted).End = 3 },
+	"duplicate-producer-id": func(r *run) {
+		r.last(event.ProducerIdReceived, "tx").ProducerID = r.last(event.ProducerIdReceived, "p").ProducerID
+	},
+
+	"wrongly-accepted":                  func(r *run) { r.accept(wire.MirrorTopicNotStopped) },
+	"reset-of-active-group":             func(r *run) { r.accept(wire.UnknownMemberId) },
+	"groundless-refusal":                func(r *run) { r.last(event.ProduceReturned, "p").To = uint8(wire.ReadOnlyTopic) },
+	"undeleted-records":                 func(r *run) { r.last(event.LogCleaned, "a-admin").Offset++ },
+	"unexplained-offset":                func(r *run) { r.last(event.OffsetValue, "a-admin t-1").Offset = -1 },
+	"unexplained-offset/excluded group": func(r *run) { drop(r.last(event.MirrorIncludes, "b-admin")) },
+	"unexplained-partitions":            func(r *run) { r.last(event.TopicValue, "b-admin u").Offset++ },
+	"unexplained-acl":                   func(r *run) { drop(r.last(event.ACLValue, "a-admin")) },
+	"unexplained-config/excluded": func(r *run) {
+		e := r.last(event.ConfigValue, destination)
+		e.To, e.Offset = uint8(record.MinInsyncReplicas), 1
+	},
+	"unexplained-config/promoted": func(r *run) {
+		e := r.last(event.ConfigValue, destination)
+		e.Partition, e.Offset = r.log("b-admin u", leader).Partition, 7
+	},
+	"unexplained-desired-state": func(r *run) { r.last(event.MirrorDescribed, "b-admin u").From = uint8(record.WantMirroring) },
+	"wrong-state":               func(r *run) { r.find(event.MirrorDescribed, destination)[0].To = uint8(record.Paused) },
+	"wrong-lag":                 func(r *run) { r.find(event.MirrorDescribed, destination)[0].Offset = 1 },
+	"forgotten-state":           func(r *run) { r.last(event.MirrorDescribed, "b-admin u").BatchEpoch = -1 },
+
+	"unsynced-records":    func(r *run) { r.batch(destination, leader, 1).Records = nil },
+	"unsynced-range":      func(r *run) { r.log("b-admin t-1", leader).Offset = 0 },
+	"unsynced-offset":     func(r *run) { r.find(event.OffsetValue, "b-admin t-1")[0].Offset-- },
+	"unsynced-partitions": func(r *run) { r.last(event.TopicValue, destination).Offset-- },
+	"unsynced-config":     func(r *run) { drop(r.last(event.ConfigValue, destination)) },
+	"unsynced-acl":        func(r *run) { drop(r.last(event.ACLValue, "b-admin")) },
+}
+
+// anomaly returns the first anomaly of that name.
+func (r *run) anomaly(t *testing.T, name string) outside.Anomaly {
+	t.Helper()
+	found := outside.Check(r.Setup, r.events).Anomalies
+	i := slices.IndexFunc(found, func(a outside.Anomaly) bool { return a.Violation.Site.Check == name })
+	if i < 0 {
+		t.Fatalf("no %s among %v", name, found)
+	}
+	return found[i]
+}
+
+func TestAnomalies(t *testing.T) {
+	correct := play(t, "")
+	for name, falsify := range falsifications {
+		t.Run(name, func(t *testing.T) {
+			r := &run{correct.Setup, slices.Clone(correct.events)}
+			falsify(r)
+			name, _, _ := strings.Cut(name, "/")
+			if a := r.anomaly(t, name); a.Excuse != "" {
+				t.Errorf("excused: %s", a.Excuse)
+			}
+			if strings.HasPrefix(name, "unsynced") && outside.Converged(r.Setup, r.events) {
+				t.Error("the read-back would not be repeated")
+			}
+		})
+	}
+}
+
+func TestFaultExcusesOnlyWhatItCouldRemove(t *testing.T) {
+	for step, excused := range map[string]bool{
+		"elect A/t-0 unclean":          true,
+		"after 1m elect A/t-0 unclean": false,
+		"elect A/t-1 unclean":          false,
+		"elect A/t-0":                  false,
+		"fault power-loss a0 for 1s":   true,
+		"fault power-loss b0 for 1s":   false,
+		"fault crash a0 for 1s":        false,
+	} {
+		t.Run(step, func(t *testing.T) {
+			r := play(t, step)
+			loseWrite(r)
+			if a := r.anomaly(t, "lost-write"); (a.Excuse != "") != excused {
+				t.Errorf("excuse %q", a.Excuse)
+			}
+		})
+	}
+}
+
+func TestCompactionKeepsTheLastCommittedValue(t *testing.T) {
+	r := play(t, "compact A/t-0")
+	for _, e := range r.polled(r.log(source, leader)) {
+		if e.Batch.Base == 4 { // only an aborted record of its key follows
+			drop(e)
+		}
+	}
+	r.anomaly(t, "lost-write")
+}
+
+func TestReadBackVisitsEveryReplica(t *testing.T) {
+	var brokers id.Set
+	reads := play(t, "").find(event.LogRead, "")
+	for _, e := range reads {
+		brokers = brokers.With(e.Peer)
+	}
+	if want := 3 * 4 * 2; len(reads) != want || brokers.Len() != 4 { // partitions, brokers, isolation levels
+		t.Errorf("%d reads from %d brokers, want %d from 4", len(reads), brokers.Len(), want)
+	}
+}

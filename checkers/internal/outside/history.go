@@ -1,0 +1,146 @@
+package outside
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// history is the events, indexed by what they are about.
+type history struct {
+	Setup
+	timeline
+	result Result
+
+	requests     []*call // of operators, one for each topic
+	sends        []*send
+	sendsOf      map[record.Record][]*send
+	transactions []*transaction
+	cleanings    []cleaning
+	included     map[inclusion]bool
+	topics       []id.Topic
+	keys         []key // of writes, in order of appearance
+	writes       map[key][]write
+
+	reads     []*read
+	lastRound int             // where the last round of the read-back begins
+	leaders   map[place]*read // its first read_uncommitted read of each log
+	answers   []answer
+	final     map[key]answer // its first answer about each key
+}
+
+// place is a partition on one cluster.
+type place struct {
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+// call is an operation. One that never returned counts as timed out at the end of the history.
+type call struct {
+	place
+	called, returned int
+	code             wire.Code
+}
+
+// send is a batch that a producer has sent.
+type send struct {
+	*call
+	batch       *record.Batch
+	transaction *transaction // nil if the batch is not transactional
+}
+
+// inclusion is a topic or group that a mirror's patterns select.
+type inclusion struct {
+	cluster id.Cluster
+	mirror  id.Mirror
+	topic   id.Topic
+	group   id.Node
+}
+
+// operation identifies a call. A request has one result for each topic.
+type operation struct{ op, topic uint32 }
+
+// index builds the history. Unless complete is set, it omits polls and non-transactional sends, which are most of the work.
+func index(setup Setup, events []event.Event, complete bool) *history {
+	h := &history{Setup: setup, timeline: newTimeline(events), sendsOf: map[record.Record][]*send{}, included: map[inclusion]bool{},
+		writes: map[key][]write{}, leaders: map[place]*read{}, final: map[key]answer{}, lastRound: len(events)}
+	calls := h.pairCalls()
+	h.indexSends(calls, complete)
+	h.indexWrites(calls)
+	h.indexReads(complete)
+	h.indexAnswers()
+	h.findHazards()
+	return h
+}
+
+// placeOf returns the partition that e is about. A client names the cluster, and an admin belongs to one.
+func (h *history) placeOf(e *event.Event) place {
+	if e.Kind >= event.ProducerIdReceived && e.Kind <= event.OffsetFetched || e.Kind == event.OffsetValue {
+		return place{id.Cluster(e.From), e.Partition}
+	}
+	return place{h.Cluster[e.Node], e.Partition}
+}
+
+// pairCalls returns, by position, the call that an event begins or gives an argument of. It also finds the last round.
+func (h *history) pairCalls() []*call {
+	calls, open, round := make([]*call, len(h.events)), map[operation]*call{}, int32(0)
+	for at := range h.events {
+		e := &h.events[at]
+		op := operation{e.Op, uint32(e.Partition.Topic)}
+		switch e.Kind {
+		case event.ProduceCalled, event.TransactionCalled, event.AdminCalled:
+			calls[at] = &call{h.placeOf(e), at, h.end(), wire.RequestTimedOut}
+			open[op] = calls[at]
+		case event.ProduceReturned, event.TransactionReturned, event.AdminReturned:
+			if c := open[op]; c != nil {
+				c.returned, c.code = at, wire.Code(e.To)
+				delete(open, op)
+			}
+		case event.ClusterRead:
+			if e.Sequence != round {
+				round, h.lastRound = e.Sequence, at
+			}
+		default:
+			if e.Op != 0 {
+				calls[at] = open[op]
+			}
+		}
+		if t := e.Partition.Topic; t != 0 && !slices.Contains(h.topics, t) {
+			h.topics = append(h.topics, t)
+		}
+	}
+	return calls
+}
+
+// indexSends groups the batches by record and by transaction.
+func (h *history) indexSends(calls []*call, complete bool) {
+	open := map[id.Node]*transaction{}
+	current := func(producer id.Node) *transaction {
+		if open[producer] == nil {
+			open[producer] = &transaction{}
+			h.transactions = append(h.transactions, open[producer])
+		}
+		return open[producer]
+	}
+	for at, c := range calls {
+		switch e := &h.events[at]; {
+		case e.Kind == event.BatchSent && c != nil && (complete || e.Batch.Transactional):
+			s := &send{call: c, batch: e.Batch}
+			if e.Batch.Transactional {
+				s.transaction = current(e.Node)
+				s.transaction.sends = append(s.transaction.sends, s)
+			}
+			h.sends = append(h.sends, s)
+			for _, r := range e.Batch.Records {
+				h.sendsOf[r] = append(h.sendsOf[r], s)
+			}
+		case e.Kind == event.TransactionCalled && e.To == 1:
+			current(e.Node).commit = c
+		case e.Kind == event.TransactionReturned, e.Kind == event.Crashed:
+			delete(open, e.Node)
+		}
+	}
+}

@@ -1,0 +1,84 @@
+package outside
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// checkLog requires the start of a whole log, and any gap in it, to have been asked for.
+func (h *history) checkLog(r *read) {
+	cleaner := r.place
+	if h.mirrored(r.place, 0, r.at) {
+		cleaner.cluster = anyCluster
+	}
+	x, next := evidence{r.place, r.at, r.at, ""}, r.from
+	if r.from > 0 && !h.trimmed(cleaner, r.from-1, 0) {
+		h.report(property.ClientRecords, "overdeleted", x, "%s starts at offset %d, beyond what retention or DeleteRecords asked for", h.readName(r), r.from)
+	}
+	for _, b := range r.batches {
+		if b.Base <= next {
+			next = b.Last + 1
+		}
+	}
+	if next < r.to && !h.compacted(cleaner, r, entry{}, 0, false) {
+		h.report(property.ClientRecords, "log-gap", x, "%s lacks offset %d, although the log was never compacted", h.readName(r), next)
+	}
+	for _, c := range h.cleanings {
+		if c.place == r.place && c.before > r.from && r == h.leaders[r.place] && h.replicated(c.request) && h.owned(r.place, h.stale(c.called), r.at) {
+			h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, h.excuse(r.place, c.called, c.until, r.at)},
+				"DeleteRecords before offset %d succeeded, but %s starts at %d", c.before, h.readName(r), r.from)
+		}
+	}
+}
+
+// replicated reports whether DeleteRecords succeeded, and the followers had time to learn of it before any fault or election.
+func (h *history) replicated(c *call) bool {
+	if c == nil || c.code != wire.OK {
+		return false
+	}
+	from, to := h.events[c.called].At-h.staleness, h.events[c.returned].At+h.staleness
+	return !slices.ContainsFunc(h.outages, func(o outage) bool { return o.from <= to && o.to >= from }) &&
+		!slices.ContainsFunc(h.requests, func(o *call) bool {
+			e := &h.events[o.called]
+			return wire.API(e.To) == wire.ElectLeaders && o.place == c.place && e.At <= to && h.events[o.returned].At >= from
+		})
+}
+
+// checkReplica compares a newly elected replica with the previous leader, unless a mirror may still truncate the log.
+func (h *history) checkReplica(r, leader *read) {
+	if r == leader || h.anyMirror(r.cluster, func(m *Mirror) bool { return !h.steady(m, r.place) }) {
+		return
+	}
+	h.checkContains(property.ClientRecords, "replica-differs", r, leader, r.to, true)
+	h.checkContains(property.ClientRecords, "replica-differs", leader, r, leader.to, true)
+	for _, pair := range [][2]*read{{leader, r}, {leader.isolated, r.isolated}} {
+		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= leader.firstKnown()) {
+			h.report(property.ClientRecords, "nonmonotonic-end", evidence{r.place, before.at, now.at, ""},
+				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",
+				h.readName(before), before.to, h.readName(now), now.to, now.committed)
+			return
+		}
+	}
+}
+
+// stateFor is the state that a partition rests in under each desired state.
+var stateFor = map[record.Desired]record.State{record.WantMirroring: record.Mirroring, record.WantPaused: record.Paused,
+	record.WantStopped: record.Stopped}
+
+// description returns the read-back's first description of p in m, or nil.
+func (h *history) description(m *Mirror, p place) *event.Event {
+	if a, ok := h.final[key{p, event.MirrorDescribed, uint64(m.ID)}]; ok {
+		return &h.events[a.at]
+	}
+	return nil
+}
+
+// steady reports whether p is described as being in its desired state, or as not being in m.
+func (h *history) steady(m *Mirror, p place) bool {
+	e := h.description(m, p)
+	return e != nil && stateFor[record.Desired(e.From)] == record.State(e.To)
+}

@@ -1,0 +1,157 @@
+package outside
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// checkMirrors compares what the read-back found on each destination with what it found on the source.
+func (h *history) checkMirrors() {
+	for i := range h.Mirrors {
+		m := &h.Mirrors[i]
+		source, known := h.source(m)
+		for _, a := range h.answers {
+			switch k := a.key; {
+			case k.cluster != m.Cluster || a.from != h.lastRound:
+			case k.kind == event.MirrorDescribed && k.name == uint64(m.ID):
+				h.checkDescription(a)
+				if known && a == h.final[k] && h.mirroring(m, k.place) {
+					h.checkCopy(a, h.leaders[k.place], h.leaders[k.on(source).place])
+				}
+			case known && a == h.final[k] && h.includes(m, k):
+				if original, ok := h.final[k.on(source)]; ok && h.mustSync(m, a, original) {
+					h.checkSynced(m, a, original)
+				}
+			}
+		}
+	}
+}
+
+// source returns the source of m at the end, if the requests leave only one possibility.
+func (h *history) source(m *Mirror) (id.Cluster, bool) {
+	k := topicKey(m.Cluster, 0, event.MirrorValue, uint64(m.ID))
+	last := h.lastCertain(k, h.lastRound).value
+	return id.Cluster(last), last != unset && !h.may(k, h.lastRound, h.end(), func(v int64) bool { return v != last && v != unset })
+}
+
+// wants reports whether the read-back describes a topic with that desired state in m.
+func (h *history) wants(m *Mirror, t id.Topic, desired record.Desired) bool {
+	return h.final[desiredKey(m, t)].value == int64(desired)
+}
+
+func (h *history) mirroring(m *Mirror, p place) bool {
+	return h.wants(m, p.partition.Topic, record.WantMirroring) && h.steady(m, p)
+}
+
+// mustSync reports whether m is obliged to give the destination's register the source's value.
+func (h *history) mustSync(m *Mirror, copied, original answer) bool {
+	k, t := copied.key, copied.key.partition.Topic
+	switch k.kind {
+	case event.ACLValue:
+		syncs := func(m *Mirror) bool {
+			return h.includes(m, k) && slices.ContainsFunc(h.topics, func(t id.Topic) bool { return h.wants(m, t, record.WantMirroring) })
+		}
+		return syncs(m) && !h.anyMirror(m.Cluster, func(other *Mirror) bool {
+			source, known := h.source(other)
+			return (!known || source != original.key.cluster) && syncs(other) || slices.ContainsFunc(m.aclTopics(k), func(t id.Topic) bool {
+				return h.wants(other, t, record.WantPaused) || h.wants(other, t, record.WantStopped)
+			})
+		})
+	case event.OffsetValue:
+		// The offset is copied unchanged if the group is inactive here, and the log has the record that the group read last.
+		log := h.leaders[k.place]
+		if log == nil || original.value < log.from || original.value > log.to || !h.mirroring(m, k.place) || h.hasMember(k) {
+			return false
+		}
+		b, epoch := log.batchAt(original.value-1), h.events[original.at].BatchEpoch
+		return epoch < 0 || b != nil && b.LeaderEpoch == epoch
+	case event.TopicValue:
+		return copied.value <= original.value && original.value != unset && (h.wants(m, t, record.WantMirroring) || h.mustDiscover(m, copied))
+	}
+	return original.value != unset && h.wants(m, t, record.WantMirroring)
+}
+
+// mustDiscover reports whether m's patterns select a missing topic, and the operator has done nothing that could prevent its creation.
+func (h *history) mustDiscover(m *Mirror, topic answer) bool {
+	t := topic.key.partition.Topic
+	return topic.value == unset && h.included[inclusion{m.Cluster, m.ID, t, id.None}] && h.events[0].To == 1 && len(h.writes[desiredKey(m, t)]) == 1 &&
+		!slices.ContainsFunc(h.topics, func(other id.Topic) bool { return other != t && h.baseName(other) == h.baseName(t) })
+}
+
+// baseName is a topic's name without the suffix that tells recreated topics apart.
+func (h *history) baseName(t id.Topic) string {
+	name, _, _ := strings.Cut(h.Names.Topic(t), "#")
+	return name
+}
+
+// hasMember reports whether the group of k has subscribed on k's cluster and not left since.
+func (h *history) hasMember(k key) bool {
+	for at := h.end(); at > 0; at-- {
+		if e := &h.events[at]; uint64(e.Node) == k.name && id.Cluster(e.From) == k.cluster {
+			if left := e.Kind == event.GroupReturned && e.Cause == 1; left || e.Kind == event.ConsumerAssigned {
+				return !left
+			}
+		}
+	}
+	return false
+}
+
+func (h *history) checkSynced(m *Mirror, copied, original answer) {
+	h.result.Checks[property.MirrorComplete]++
+	if k := copied.key; copied.value != original.value {
+		x := evidence{k.place, original.at, copied.at, ""}
+		if k.kind != event.OffsetValue && h.loops(m, k, len(h.Mirrors)) {
+			x.excuse = "the operator left clusters mirroring each other, so they can swap a value forever"
+		}
+		h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], x, "%s is %s, but %s on its source %s",
+			h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
+	}
+}
+
+// loops reports whether the chain of mirrors that sync k, upstream from m, is longer than limit.
+func (h *history) loops(m *Mirror, k key, limit int) bool {
+	source, _ := h.source(m)
+	return limit == 0 || h.anyMirror(source, func(next *Mirror) bool {
+		return h.includes(next, k) && h.maySync(next, k, h.lastRound, h.end()) && h.loops(next, k, limit-1)
+	})
+}
+
+// checkCopy compares the log of a partition that is described as MIRRORING with its source's.
+func (h *history) checkCopy(description answer, copied, original *read) {
+	if copied == nil || original == nil {
+		return
+	}
+	h.result.Checks[property.MirrorComplete]++
+	h.checkContains(property.MirrorComplete, "unsynced-records", copied, original, copied.to, true)
+	h.checkContains(property.MirrorComplete, "unsynced-records", original, copied, original.to, false)
+	x := evidence{copied.place, original.at, copied.at, ""}
+	if e := &h.events[description.at]; copied.to != original.to || copied.from < original.from {
+		h.report(property.MirrorComplete, "unsynced-range", x, "%s has offsets %d up to %d, but its source %s has %d up to %d",
+			h.placeName(copied.place), copied.from, copied.to, h.placeName(original.place), original.from, original.to)
+	} else if e.End != 1 || e.Offset != 0 {
+		h.report(property.ClientMetadata, "wrong-lag", evidence{copied.place, description.at, copied.at, ""},
+			"%s has all of its source's records, but DescribeMirrors shows lag %d (known: %t)", h.placeName(copied.place), e.Offset, e.End == 1)
+	}
+}
+
+// checkDescription requires that a quiet partition does not rest in a state other than the desired one, and that a new
+// coordinator describes a STOPPED partition as the old one did.
+func (h *history) checkDescription(a answer) {
+	first := h.final[a.key]
+	e, before := &h.events[a.at], &h.events[first.at]
+	state, desired := record.State(e.To), record.Desired(e.From)
+	x := evidence{a.key.place, first.at, a.at, ""}
+	switch resting := state == record.Mirroring || state == record.Paused || state == record.Stopped; {
+	case a == first && resting && state != stateFor[desired]:
+		h.report(property.ClientMetadata, "wrong-state", x, "%s is described as %v, but its desired state is %v", h.placeName(x.place), state, desired)
+	case record.State(before.To) == record.Stopped && desired == record.WantStopped &&
+		(e.To != before.To || e.BatchEpoch != before.BatchEpoch || e.ProducerID != before.ProducerID):
+		h.report(property.ClientMetadata, "forgotten-state", x, "%s was STOPPED with last mirrored epoch %d and offset %d, but a new coordinator says %v with %d and %d",
+			h.placeName(x.place), before.BatchEpoch, before.ProducerID, state, e.BatchEpoch, e.ProducerID)
+	}
+}

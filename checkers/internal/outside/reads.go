@@ -1,0 +1,154 @@
+package outside
+
+import (
+	"slices"
+	"sort"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// read is a consumer's poll, or a whole log from the read-back. It covers the offsets from from up to to.
+type read struct {
+	place
+	at               int
+	from, to         int64
+	committed, whole bool
+	batches          []*record.Batch
+	entries          []entry
+	isolated         *read // of a whole read_uncommitted read: the read_committed one just before it
+}
+
+// entry is a record at an offset.
+type entry struct {
+	offset int64
+	record record.Record
+	batch  *record.Batch
+}
+
+// cleaning is a request to remove records. It may take effect up to position until.
+type cleaning struct {
+	place
+	how           event.Cleaning
+	before        int64
+	called, until int
+	request       *call // nil for retention and compaction
+}
+
+func (h *history) addCleaning(at int, c *call) {
+	e, until := &h.events[at], at
+	if c != nil {
+		until = c.returned
+	}
+	if c == nil || !h.refused(c) {
+		h.cleanings = append(h.cleanings, cleaning{h.placeOf(e), event.Cleaning(e.Cause), e.Offset, at, h.after(until, h.transit), c})
+	}
+}
+
+func (h *history) indexReads(complete bool) {
+	polled, previous := make([][]*record.Batch, len(h.Cluster)), map[id.Node]*read{}
+	for at := range h.events {
+		e := &h.events[at]
+		if !complete && at < h.lastRound {
+			continue
+		}
+		if e.Kind == event.BatchPolled {
+			polled[e.Node] = append(polled[e.Node], e.Batch)
+		}
+		if e.Kind != event.ConsumerRead && e.Kind != event.LogRead {
+			continue
+		}
+		r := &read{place: h.placeOf(e), at: at, from: e.Offset, to: e.End, committed: e.To == 1, whole: e.Kind == event.LogRead, batches: polled[e.Node]}
+		if polled[e.Node] = nil; r.whole && at < h.lastRound {
+			continue
+		}
+		r.unpack()
+		h.reads = append(h.reads, r)
+		if r.whole && !r.committed {
+			if r.isolated = previous[e.Node]; h.leaders[r.place] == nil {
+				h.leaders[r.place] = r
+			}
+		}
+		previous[e.Node] = r
+	}
+}
+
+// unpack lists the records. The first batch may begin below the fetch offset.
+func (r *read) unpack() {
+	size := 0
+	for _, b := range r.batches {
+		size += len(b.Records)
+	}
+	r.entries = make([]entry, 0, size)
+	for _, b := range r.batches {
+		for i, x := range b.Records {
+			if offset := b.OffsetOf(i); offset >= r.from {
+				r.entries = append(r.entries, entry{offset, x, b})
+			}
+		}
+	}
+}
+
+// between returns the entries at the offsets from from up to to.
+func (r *read) between(from, to int64) []entry {
+	rest := r.entries[sort.Search(len(r.entries), func(i int) bool { return r.entries[i].offset >= from }):]
+	return rest[:sort.Search(len(rest), func(i int) bool { return rest[i].offset >= to })]
+}
+
+// batchesFrom returns the batches that end at or after offset.
+func (r *read) batchesFrom(offset int64) []*record.Batch {
+	return r.batches[sort.Search(len(r.batches), func(i int) bool { return r.batches[i].Last >= offset }):]
+}
+
+// batchAt returns the batch that spans offset, or nil.
+func (r *read) batchAt(offset int64) *record.Batch {
+	if rest := r.batchesFrom(offset); len(rest) > 0 && rest[0].Base <= offset {
+		return rest[0]
+	}
+	return nil
+}
+
+// firstKnown returns the lowest last stable offset that the log itself can explain. A transaction whose records were all deleted
+// holds the last stable offset at the log start, on those replicas that once had them.
+func (r *read) firstKnown() int64 { return r.from + min(r.from, 1) }
+
+// undecided is the outcome of a transaction that has no marker yet.
+const undecided = record.Data
+
+// outcome returns the marker that ends x's transaction in a read_uncommitted read. Other records count as committed.
+func (r *read) outcome(x entry) record.Control {
+	if !x.batch.Transactional {
+		return record.Commit
+	}
+	for _, b := range r.batchesFrom(x.offset) {
+		if b.ProducerID == x.batch.ProducerID && !b.IsData() {
+			return b.Control
+		}
+	}
+	return undecided
+}
+
+// cleaned reports whether a cleaning of p that satisfies f can have happened after position since.
+func (h *history) cleaned(p place, since int, f func(cleaning) bool) bool {
+	return slices.ContainsFunc(h.cleanings, func(c cleaning) bool {
+		return c.partition == p.partition && (c.cluster == p.cluster || p.cluster == anyCluster) && c.until >= since && f(c)
+	})
+}
+
+// trimmed reports whether retention or DeleteRecords can have removed an offset after position since.
+func (h *history) trimmed(p place, offset int64, since int) bool {
+	return h.cleaned(p, since, func(c cleaning) bool { return c.how == event.DeleteBefore && (c.before < 0 || offset < c.before) })
+}
+
+// compacted reports whether the cleaner can have removed x from r after position since. A strict check needs the whole log, which
+// must show that x was aborted, or have a later committed record of its key.
+func (h *history) compacted(p place, r *read, x entry, since int, strict bool) bool {
+	return h.cleaned(p, since, func(c cleaning) bool {
+		if c.how == event.DeleteBefore || c.called > r.at {
+			return false
+		}
+		return !strict || c.how == event.CompactByOffset || r.outcome(x) == record.Abort ||
+			slices.ContainsFunc(r.between(x.offset+1, r.to), func(y entry) bool { return y.record.Key == x.record.Key && r.outcome(y) == record.Commit })
+	})
+}

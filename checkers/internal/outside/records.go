@@ -1,0 +1,187 @@
+package outside
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+)
+
+// ack is a record that was acknowledged with acks=all.
+type ack struct {
+	entry
+	send *send
+}
+
+func (h *history) acknowledged(s *send) bool {
+	return s.code == wire.OK && int8(h.events[s.called].To) == wire.AcksAll
+}
+
+// checkRecords compares every read with what producers sent and were told, and with the leader's final log.
+func (h *history) checkRecords() {
+	acks := h.checkSends()
+	for _, r := range h.reads {
+		h.result.Checks[property.ClientRecords]++
+		h.checkOrigins(r, acks[r.place])
+		if r.whole && r.committed {
+			continue // checkIsolation compares it with the read_uncommitted read
+		}
+		h.checkAcks(r, acks[r.place])
+		switch leader := h.leaders[r.place]; {
+		case r.whole:
+			h.checkLog(r)
+			h.checkReplica(r, leader)
+		case leader != nil && len(r.batches) > 0:
+			// Two logs that share a batch, with its leader epoch, share everything before it.
+			last := r.batches[len(r.batches)-1]
+			if b := leader.batchAt(last.Base); b != nil && b.Same(last) && last.IsData() {
+				h.checkContains(property.ClientRecords, "poll-skip", r, leader, last.Last, false)
+			}
+		}
+	}
+}
+
+// checkSends requires an idempotent producer's offsets to increase. It returns each log's acknowledged records, by offset.
+func (h *history) checkSends() map[place][]ack {
+	type stream struct {
+		place
+		producer id.Node
+	}
+	acks, previous := map[place][]ack{}, map[stream]*send{}
+	for _, s := range h.sends {
+		if !h.acknowledged(s) {
+			continue
+		}
+		h.result.Checks[property.ClientRecords]++
+		base, of := h.events[s.returned].Offset, stream{s.place, h.events[s.called].Node}
+		for i, r := range s.batch.Records {
+			acks[s.place] = append(acks[s.place], ack{entry{base + int64(i), r, s.batch}, s})
+		}
+		p := previous[of]
+		previous[of] = s
+		if p == nil || base >= h.events[p.returned].Offset+p.batch.Count() {
+			continue
+		}
+		sequenced := s.batch.HasProducer() && p.batch.ProducerID == s.batch.ProducerID && p.batch.ProducerEpoch == s.batch.ProducerEpoch &&
+			!h.trimmed(s.place, base, p.called) // which may delete the producer's state
+		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
+			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, h.excuse(s.place, p.called, last, last)},
+				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
+				h.placeName(s.place), h.clientName(s.called), h.events[p.returned].Offset, base)
+		}
+	}
+	for _, list := range acks {
+		slices.SortStableFunc(list, func(a, b ack) int { return cmp.Compare(a.offset, b.offset) })
+	}
+	return acks
+}
+
+// promoted returns a position after which nothing was to be mirrored into r. A stop takes any time, so only a write that the
+// partition acknowledges afterwards proves that it is complete.
+func (h *history) promoted(r *read, acks []ack) int {
+	at := r.at
+	if !h.mirrored(r.place, 0, r.at) {
+		return 0
+	}
+	for i := 0; i < len(acks) && r == h.leaders[r.place]; i++ {
+		if s := acks[i].send; s.returned < at && !h.mirrored(r.place, s.called, r.at) {
+			at = s.returned
+		}
+	}
+	return at
+}
+
+// checkOrigins requires each record of r to have been sent, to this cluster or to one that it mirrored, and to be stored once.
+func (h *history) checkOrigins(r *read, acks []ack) {
+	promoted := h.promoted(r, acks)
+	for i, x := range r.entries {
+		flag := func(anomaly string, earlier int, excuse, why string) {
+			h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, excuse}, "%s has %s at offset %d, %s",
+				h.readName(r), recordName(x.record), x.offset, why)
+		}
+		if i > 0 && x.offset <= r.entries[i-1].offset {
+			flag("nonmonotonic-poll", r.at, "", "which does not follow the previous record's offset")
+		}
+		sends := h.sendsOf[x.record]
+		if !slices.ContainsFunc(sends, func(s *send) bool { return s.partition == r.partition && s.called < r.at }) {
+			flag("phantom-record", r.at, "", "which no producer had sent to that partition")
+			continue
+		}
+		s := sends[0]
+		if len(sends) > 1 { // the application sent it again
+			continue
+		}
+		if s.cluster != r.cluster && s.called > promoted {
+			flag("foreign-write", s.called, "", "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
+		}
+		base := h.events[s.returned].Offset
+		if !h.acknowledged(s) || !s.batch.HasProducer() || x.batch.Base == base {
+			continue
+		}
+		// Deleting a producer's last batch may also delete the state that detects its retries.
+		if last := h.after(s.returned, h.transit); h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
+			flag("duplicate", s.returned, h.excuse(s.place, s.called, last, h.end()), "but its idempotent producer was acknowledged another offset")
+		}
+	}
+}
+
+// checkAcks requires r to have the acknowledged records that nothing was entitled to remove.
+func (h *history) checkAcks(r *read, acks []ack) {
+	if !r.whole {
+		acks = acks[sort.Search(len(acks), func(i int) bool { return acks[i].offset >= r.from }):]
+		acks = acks[:sort.Search(len(acks), func(i int) bool { return acks[i].offset >= r.to })]
+	}
+	for _, a := range acks {
+		s, found := a.send, r.between(a.offset, a.offset+1)
+		if len(found) > 0 && found[0].record == a.record || r.whole && s.returned > h.lastRound || r.committed && !s.committed() {
+			continue
+		}
+		anomaly, from, last := "lost-write", s.called, max(s.returned, r.at)
+		if !r.whole {
+			anomaly, from = "poll-skip", h.stale(min(s.called, r.at))
+		}
+		switch {
+		case !h.owned(r.place, from, last):
+			continue
+		case len(found) > 0:
+			anomaly = "inconsistent-offsets"
+		case a.offset >= r.to:
+			anomaly = "unseen"
+		case a.offset < r.from && h.trimmed(r.place, a.offset, s.called), h.compacted(r.place, r, a.entry, s.called, r.whole):
+			continue
+		}
+		excuse := h.excuse(r.place, s.called, s.returned, last)
+		if !r.whole || h.compacted(r.place, r, a.entry, s.called, false) { // the poll, or the record that superseded it, may be what was lost
+			excuse = h.excuse(r.place, from, last, last)
+		}
+		if r.committed {
+			excuse = cmp.Or(excuse, h.transactionExcuse(s, last))
+		}
+		h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, excuse}, "%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
+			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
+	}
+}
+
+// checkContains requires r to have the records that other has in r's range, below offset limit, unless they were compacted.
+func (h *history) checkContains(p property.ID, anomaly string, r, other *read, limit int64, strict bool) {
+	everywhere := place{anyCluster, r.partition}
+	for _, x := range other.between(r.from, limit) {
+		found := r.between(x.offset, x.offset+1)
+		if len(found) > 0 && found[0].record == x.record || r.committed && x.batch.Transactional {
+			continue
+		}
+		sent := 0
+		if sends := h.sendsOf[x.record]; sends != nil {
+			sent = sends[0].called
+		}
+		if len(found) > 0 || !h.compacted(everywhere, r, x, sent, strict) {
+			last := max(r.at, other.at)
+			h.report(p, anomaly, evidence{r.place, min(r.at, other.at), last, h.excuse(everywhere, sent, last, last)},
+				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
+			return
+		}
+	}
+}

@@ -1,0 +1,95 @@
+package outside
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// checkRequests requires each result to fit a state that the cluster can have been in during the call.
+func (h *history) checkRequests() {
+	for _, c := range h.requests {
+		to := h.events[c.called].To
+		if api := wire.API(to); to > uint8(wire.RecoverMirrorTopics) {
+			h.checkResult(c, api, api.String())
+		} else {
+			h.checkResult(c, wire.MirrorTopics, wire.MirrorAction(to).String())
+		}
+	}
+	for _, s := range h.sends {
+		if h.events[s.called].To != 0 { // acks=0 has no result
+			h.checkResult(s.call, wire.Produce, "Produce")
+		}
+	}
+}
+
+// byBroker reports whether a broker answers the request from its own metadata. The controller answers the others.
+func byBroker(api wire.API) bool {
+	return api == wire.Produce || api == wire.DeleteRecords || api == wire.DescribeMirrors || api == wire.OffsetCommit
+}
+
+func (h *history) checkResult(c *call, api wire.API, name string) {
+	h.result.Checks[property.ClientMetadata]++
+	from := c.called
+	if byBroker(api) {
+		from = h.stale(from)
+	}
+	switch x := (evidence{c.place, c.called, c.returned, ""}); {
+	case c.code == wire.OK && h.mustRefuse(c, api, from):
+		h.report(property.ClientMetadata, "wrongly-accepted", x, "%s accepted %s's %s although the topic was being mirrored",
+			h.Names.Cluster(c.cluster), h.clientName(c.called), name)
+	case c.code != wire.OK && !h.mayRefuse(c, api, from):
+		h.report(property.ClientMetadata, "groundless-refusal", x, "%s refused %s's %s with %v, which no earlier request explains",
+			h.Names.Cluster(c.cluster), h.clientName(c.called), name, c.code)
+	}
+}
+
+// mustRefuse reports whether c changes a topic that was mirrored throughout, or deletes the mirror of one.
+func (h *history) mustRefuse(c *call, api wire.API, from int) bool {
+	return h.anyMirror(c.cluster, func(m *Mirror) bool {
+		locked := func(t id.Topic) bool {
+			k := desiredKey(m, t)
+			last := h.lastCertain(k, from)
+			return readOnly(last.value) && !slices.ContainsFunc(h.writes[k], func(w write) bool {
+				return w.called != c.called && w.called <= c.returned && w.until >= last.called && !readOnly(w.value)
+			})
+		}
+		switch api {
+		case wire.Produce, wire.DeleteRecords, wire.DeleteTopics, wire.CreatePartitions:
+			return locked(c.partition.Topic)
+		case wire.DeleteMirror:
+			return m.ID == h.events[c.called].Mirror && slices.ContainsFunc(h.topics, locked)
+		}
+		return false
+	})
+}
+
+// mayRefuse reports whether the error of c can be true. It accepts errors about state that is not visible from outside.
+func (h *history) mayRefuse(c *call, api wire.API, from int) bool {
+	t, mirror := c.partition.Topic, uint64(h.events[c.called].Mirror)
+	may := func(t id.Topic, kind event.Kind, name uint64, accept func(int64) bool) bool {
+		return h.may(topicKey(c.cluster, t, kind, name), from, c.returned, accept)
+	}
+	switch c.code {
+	case wire.ReadOnlyTopic, wire.MirrorTopicNotStopped:
+		if byBroker(api) {
+			from = 0 // a stop can take any time
+		}
+		return h.mirrored(c.place, from, c.returned)
+	case wire.UnknownClusterMirror:
+		return byBroker(api) || may(0, event.MirrorValue, mirror, isUnset) // a restarted broker knows nothing at first
+	case wire.UnknownTopicOrPartition:
+		return byBroker(api) || h.internal(t) || may(t, event.TopicValue, 0, func(n int64) bool { return n <= int64(c.partition.Index) })
+	case wire.TopicNotInClusterMirror:
+		return may(t, event.MirrorDescribed, mirror, isUnset)
+	case wire.MirrorTopicBeingStopped:
+		return may(t, event.MirrorDescribed, mirror, is(record.WantStopped))
+	case wire.InvalidRequest:
+		return api != wire.CreateAcls && api != wire.DeleteAcls
+	}
+	return true
+}

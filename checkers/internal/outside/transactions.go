@@ -1,0 +1,151 @@
+package outside
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// transaction is the batches that a producer sent between two calls to commit or abort.
+type transaction struct {
+	sends   []*send
+	commit  *call          // nil unless the application asked to commit
+	outcome record.Control // as the read-back first showed it, at position seen
+	seen    int
+}
+
+// committed reports whether s is not transactional, or the cluster that took it has confirmed the commit.
+func (s *send) committed() bool {
+	t := s.transaction
+	return t == nil || t.commit != nil && t.commit.code == wire.OK && t.commit.cluster == s.cluster
+}
+
+// transactionExcuse names a hazard that could have removed the marker of s, or its coordinator's state.
+func (h *history) transactionExcuse(s *send, seen int) string {
+	return cmp.Or(h.excuse(s.place, s.called, seen, seen), h.coordinatorExcuse(s.cluster, transactionTopic, s.called, seen))
+}
+
+func (h *history) checkTransactions() {
+	h.checkProducerIDs()
+	for _, t := range h.transactions {
+		for _, s := range t.sends {
+			if s.committed() {
+				h.checkCommit(s, t.commit)
+			}
+		}
+	}
+	for _, r := range h.reads {
+		for _, x := range r.entries {
+			if x.batch.Transactional && len(h.sendsOf[x.record]) == 1 && h.sendsOf[x.record][0].transaction != nil {
+				h.checkOutcome(r, x, h.sendsOf[x.record][0])
+			}
+		}
+		if r.isolated != nil {
+			h.checkIsolation(r)
+		}
+	}
+}
+
+// checkProducerIDs requires a cluster to give each producer id to one client, with a higher epoch each time.
+func (h *history) checkProducerIDs() {
+	given := map[[2]int64]int{}
+	for at := range h.events {
+		e := &h.events[at]
+		if e.Kind != event.ProducerIdReceived {
+			continue
+		}
+		h.result.Checks[property.ClientTransactions]++
+		c, pid := id.Cluster(e.From), [2]int64{int64(e.From), e.ProducerID}
+		before, reused := given[pid]
+		given[pid] = at
+		if old := &h.events[before]; reused && (old.Node != e.Node || old.BatchEpoch >= e.BatchEpoch) {
+			x := evidence{place{cluster: c}, before, at, ""}
+			if old.Node == e.Node {
+				x.excuse = h.coordinatorExcuse(c, transactionTopic, before, at)
+			}
+			h.report(property.ClientTransactions, "duplicate-producer-id", x, "%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
+				h.Names.Cluster(c), e.ProducerID, h.clientName(before), old.BatchEpoch, h.clientName(at), e.BatchEpoch)
+		}
+	}
+}
+
+// checkCommit requires that a batch of a committed transaction succeeded, under an epoch that had not been fenced.
+func (h *history) checkCommit(s *send, commit *call) {
+	h.result.Checks[property.ClientTransactions]++
+	if s.code != wire.OK && !slices.ContainsFunc(s.batch.Records, func(r record.Record) bool { return len(h.sendsOf[r]) > 1 }) {
+		h.report(property.ClientTransactions, "partial-commit", evidence{s.place, s.returned, commit.returned, ""},
+			"%s committed a transaction although its batch for %s failed with %v", h.clientName(s.called), h.placeName(s.place), s.code)
+	}
+	producer := h.events[s.called].Node
+	for _, c := range h.requests {
+		e := &h.events[c.called]
+		if wire.API(e.To) != wire.InitProducerId || e.Peer != producer || c.cluster != s.cluster || c.code != wire.OK || c.returned > commit.called {
+			continue
+		}
+		initialized := func(e event.Event) bool { return e.Kind == event.ProducerIdReceived && e.Node == producer }
+		if !slices.ContainsFunc(h.events[c.called:commit.returned], initialized) {
+			h.report(property.ClientTransactions, "zombie-commit",
+				evidence{s.place, c.returned, commit.returned, h.coordinatorExcuse(s.cluster, transactionTopic, c.called, commit.returned)},
+				"%s committed a transaction on %s after it was fenced", h.clientName(s.called), h.placeName(s.place))
+		}
+	}
+}
+
+// checkOutcome compares the fate of a transactional record with what its producer asked for and was told. A failover may abort a
+// committed transaction, so only a log that stayed with its cluster must keep the commit.
+func (h *history) checkOutcome(r *read, x entry, s *send) {
+	h.result.Checks[property.ClientTransactions]++
+	t := s.transaction
+	flag := func(anomaly string, earlier int, why string) {
+		excuse := h.excuse(r.place, s.called, r.at, r.at)
+		for _, part := range t.sends {
+			excuse = cmp.Or(excuse, h.transactionExcuse(part, r.at))
+		}
+		h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, excuse}, "%s at offset %d in %s %s",
+			recordName(x.record), x.offset, h.readName(r), why)
+	}
+	if r.committed && (t.commit == nil || t.commit.called > r.at) {
+		flag("aborted-read", s.called, "is visible to read_committed, but its producer had not asked to commit (G1a)")
+	}
+	if r != h.leaders[s.place] || !h.owned(s.place, s.called, r.at) {
+		return
+	}
+	switch outcome := r.outcome(x); {
+	case s.committed() && t.commit.returned < h.lastRound && outcome != record.Commit:
+		flag("lost-commit", t.commit.returned, "is not committed, but its producer was told so")
+	case outcome == undecided:
+		flag("hanging-transaction", s.called, "belongs to a transaction that is still open after the transaction timeout")
+	case s.cluster != t.sends[0].cluster:
+	case t.outcome == undecided:
+		t.outcome, t.seen = outcome, r.at
+	case t.outcome != outcome:
+		flag("fractured-read", t.seen, "belongs to a transaction that is partly committed and partly aborted")
+	}
+}
+
+// checkIsolation derives from the markers of a whole log what its read_committed read must return.
+func (h *history) checkIsolation(r *read) {
+	isolated := r.isolated
+	h.result.Checks[property.ClientTransactions]++
+	x := evidence{r.place, isolated.at, r.at, ""}
+	for _, e := range r.between(isolated.from, isolated.to) {
+		switch committed, visible := r.outcome(e) == record.Commit, len(isolated.between(e.offset, e.offset+1)) > 0; {
+		case visible && !committed:
+			h.report(property.ClientTransactions, "aborted-read", x, "%s at offset %d has no COMMIT marker, but %s returns it with read_committed (G1a)",
+				recordName(e.record), e.offset, h.readName(r))
+		case committed && !visible:
+			h.report(property.ClientTransactions, "hidden-commit", x, "%s at offset %d is committed, but %s skips it with read_committed",
+				recordName(e.record), e.offset, h.readName(r))
+		}
+	}
+	b := r.batchAt(isolated.to)
+	if r == h.leaders[r.place] && b != nil && isolated.to < r.to && isolated.to >= r.firstKnown() && r.outcome(entry{offset: b.Base, batch: b}) != undecided {
+		h.report(property.ClientTransactions, "stuck-last-stable-offset", x, "%s ends at offset %d with read_committed, where no open transaction begins",
+			h.readName(r), isolated.to)
+	}
+}

@@ -1,0 +1,166 @@
+package outside
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// answer is a value that a client or operator was told at position at. It was current at some time since from.
+type answer struct {
+	key      key
+	value    int64
+	from, at int
+}
+
+func (h *history) indexAnswers() {
+	tell := func(a answer) {
+		h.answers = append(h.answers, a)
+		if _, told := h.final[a.key]; !told && a.from == h.lastRound {
+			h.final[a.key] = a
+		}
+	}
+	var listings []int
+	for at := range h.events {
+		e := &h.events[at]
+		switch k, value, ok := h.valueOf(e); {
+		case e.Kind == event.OffsetFetched, e.Kind == event.MirrorDescribed && e.Op != 0:
+			tell(answer{k, value, min(h.stale(at), h.lastRound-1), at})
+		case at < h.lastRound:
+		case e.Kind == event.ClusterRead:
+			listings = append(listings, at)
+		case e.Kind == event.MirrorDescribed, ok && event.Stage(e.Cause) == event.Described:
+			tell(answer{k, value, h.lastRound, at})
+		}
+	}
+	for _, at := range listings { // what a listing omits is unset
+		for _, k := range h.keys {
+			k = k.on(h.Cluster[h.events[at].Node])
+			listed := k.kind == event.ACLValue || k.kind == event.ConfigValue || k.kind == event.TopicValue && !h.internal(k.partition.Topic)
+			if _, told := h.final[k]; listed && !told {
+				tell(answer{k, unset, h.lastRound, at})
+			}
+		}
+	}
+}
+
+const (
+	groupTopic       = "__consumer_offsets"
+	transactionTopic = "__transaction_state"
+	stateTopic       = "__mirror_state"
+)
+
+func (h *history) internal(t id.Topic) bool {
+	return slices.Contains([]string{groupTopic, transactionTopic, stateTopic}, h.Names.Topic(t))
+}
+
+var valueNames = map[event.Kind]string{event.TopicValue: "partitions", event.ConfigValue: "config", event.ACLValue: "acl",
+	event.OffsetValue: "offset", event.MirrorDescribed: "desired-state"}
+
+// checkValues requires every answer to be a value that its own cluster was asked for, or one that a mirror was to copy.
+func (h *history) checkValues() {
+	for _, a := range h.answers {
+		h.result.Checks[property.ClientMetadata]++
+		k := a.key
+		if k.kind == event.MirrorDescribed {
+			k.partition.Index = 0
+		}
+		last := h.lastCertain(k, a.from)
+		if h.may(k, a.from, a.at, is(a.value)) || h.anyMirror(k.cluster, func(m *Mirror) bool { return h.mayCopy(m, a, last.called) }) {
+			continue
+		}
+		x := evidence{a.key.place, last.done, a.at, ""}
+		if k.kind == event.OffsetValue {
+			x.excuse = h.coordinatorExcuse(k.cluster, groupTopic, last.called, a.at)
+			if x.excuse != "" && a.value != unset && !h.may(k, 0, a.at, is(a.value)) && !h.mirrored(k.place, 0, a.at) {
+				x.excuse = "" // losing commits can only bring back an older one
+			}
+		}
+		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x, "%s is %s, but the accepted requests leave it %s and no mirror was to change it",
+			h.keyName(k), valueName(k, a.value), valueName(k, last.value))
+	}
+}
+
+// includes reports whether m's filters select k.
+func (h *history) includes(m *Mirror, k key) bool {
+	switch k.kind {
+	case event.ConfigValue:
+		return !m.ExcludedConfigs[k.name]
+	case event.ACLValue:
+		return slices.ContainsFunc(m.ACLs, func(a ACL) bool { return a.Word == k.name })
+	case event.OffsetValue:
+		return h.included[inclusion{m.Cluster, m.ID, 0, id.Node(k.name)}]
+	}
+	return k.kind == event.TopicValue
+}
+
+// aclTopics returns the topics that an included ACL binding is about.
+func (m *Mirror) aclTopics(k key) []id.Topic {
+	return m.ACLs[slices.IndexFunc(m.ACLs, func(a ACL) bool { return a.Word == k.name })].Topics
+}
+
+// maySync reports whether m can have been syncing k between from and to. It syncs an ACL while it mirrors any topic, unless the
+// ACL's own topic is paused or stopped.
+func (h *history) maySync(m *Mirror, k key, from, to int) bool {
+	running := func(t id.Topic) bool { return h.may(desiredKey(m, t), from, to, is(record.WantMirroring)) }
+	if k.kind != event.ACLValue {
+		return running(k.partition.Topic)
+	}
+	about := m.aclTopics(k)
+	return slices.ContainsFunc(h.topics, running) && (len(about) == 0 ||
+		slices.ContainsFunc(about, func(t id.Topic) bool { return running(t) || h.may(desiredKey(m, t), from, to, isUnset) }))
+}
+
+// mayCopy reports whether m can have written the answer's value after position since.
+func (h *history) mayCopy(m *Mirror, a answer, since int) bool {
+	k, included := a.key, h.includes(m, a.key)
+	if a.value == unset { // only the deletion of an ACL is mirrored
+		return k.kind == event.ACLValue && included && h.maySync(m, k, since, a.at)
+	}
+	for c := range id.Cluster(len(h.Names.Clusters)) {
+		for _, w := range h.writes[k.on(c)] {
+			from, fits := max(since, w.called), included && w.value == a.value
+			if k.kind == event.OffsetValue { // brokers clamp offsets to the log, and lower any group's after a truncation
+				from = h.stale(from)
+				fits = (included || c == k.cluster) && (a.value <= w.value || h.trimmed(place{anyCluster, k.partition}, a.value-1, 0))
+			}
+			if fits && w.called <= a.at && h.maySync(m, k, from, a.at) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (h *history) keyName(k key) string {
+	topic := h.Names.Cluster(k.cluster) + "/" + h.Names.Topic(k.partition.Topic)
+	switch k.kind {
+	case event.TopicValue:
+		return "the partition count of " + topic
+	case event.ConfigValue:
+		return record.ConfigKey(k.name).String() + " of " + topic
+	case event.ACLValue:
+		return fmt.Sprintf("ACL %q on %s", h.Names.Acl(k.name), h.Names.Cluster(k.cluster))
+	case event.OffsetValue:
+		return "the offset of group " + h.Names.Node(id.Node(k.name)) + " for " + h.placeName(k.place)
+	}
+	return "the desired state of " + topic + " in mirror " + h.Names.Mirror(id.Mirror(k.name))
+}
+
+func valueName(k key, value int64) string {
+	switch {
+	case value == unset:
+		return "absent"
+	case k.kind == event.ACLValue:
+		return "present"
+	case k.kind == event.ConfigValue:
+		return record.ConfigText(record.ConfigKey(k.name), value)
+	case k.kind == event.MirrorDescribed:
+		return record.Desired(value).String()
+	}
+	return fmt.Sprint(value)
+}

@@ -1,0 +1,69 @@
+package checkers
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"mirrorsim/checkers/internal/outside"
+	"mirrorsim/model/event"
+)
+
+// outsideView records the client and operator calls of a run, and has package outside judge them at the end. Of the ledger it
+// uses only the topology.
+type outsideView struct{ events []event.Event }
+
+func (*outsideView) Properties() []ID {
+	return []ID{ClientRecords, ClientTransactions, ClientMetadata, MirrorComplete}
+}
+
+func (*outsideView) Kinds() []event.Kind { return outside.Kinds }
+
+func (v *outsideView) Clone() Checker { return &outsideView{slices.Clip(v.events)} }
+
+func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *Reporter) {
+	if len(v.events) > 0 || e.Kind == event.RecordingStarted {
+		v.events = append(v.events, *e)
+	}
+}
+
+func (v *outsideView) Finish(l *Ledger, r *Reporter) {
+	result := outside.Check(setupOf(&l.Topology), v.events)
+	for _, p := range v.Properties() {
+		r.rows[p].occasions += result.Checks[p]
+	}
+	for _, a := range result.Anomalies {
+		if r.Violated(a.Property, a.Violation); a.Excuse != "" {
+			r.Excused(a.Property, a.Excuse)
+		}
+	}
+}
+
+func (v *outsideView) AppendState(dst []byte) []byte {
+	var hash uint64
+	for _, e := range v.events {
+		e.At = 0
+		hash = e.Mix(hash)
+	}
+	return binary.LittleEndian.AppendUint64(dst, hash)
+}
+
+func setupOf(t *Topology) outside.Setup {
+	setup := outside.Setup{Names: t.Names, Cluster: t.Cluster, DropsEarlyPauses: t.DropsEarlyPauses}
+	for _, s := range t.Sync {
+		m := outside.Mirror{Cluster: s.Cluster, ID: s.Mirror, ExcludedConfigs: s.Excluded}
+		for _, a := range s.Acls {
+			m.ACLs = append(m.ACLs, outside.ACL(a))
+		}
+		setup.Mirrors = append(setup.Mirrors, m)
+	}
+	return setup
+}
+
+// ReadBackAccepted reports whether the latest round of the read-back shows nothing left to wait for. Mirroring is asynchronous, so a driver
+// repeats the round until it is accepted or time runs out. Only the last round is judged.
+func (s *Suite) ReadBackAccepted() bool {
+	return !slices.ContainsFunc(s.checkers, func(c Checker) bool {
+		v, ok := c.(*outsideView)
+		return ok && !outside.Converged(setupOf(&s.ledger.Topology), v.events)
+	})
+}

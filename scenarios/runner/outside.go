@@ -1,0 +1,109 @@
+package runner
+
+import (
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/readback"
+)
+
+// settlingTime bounds how late a request or a metadata change can take effect without a fault. It allows for a few lost fetches.
+func (w *wiring) settlingTime() id.Duration {
+	s := &w.Settings
+	return max(10*id.Second, 3*s.FetchTimeout+id.Second) + 8*max(s.LatencyInside, s.LatencyBetween) + 4*s.TimerQuantum
+}
+
+// declare tells the outside view which topics and mirrors the operator has set up.
+func (r *Execution) declare() {
+	r.World.Report(r.admin[0], event.Event{Kind: event.RecordingStarted, Peer: id.None, Offset: int64(r.settlingTime()),
+		To: id.Bit(r.config.OnMissingTopic() != protocol.StartRefuses)})
+	for i := range r.Scenario.Topics {
+		if t := &r.Scenario.Topics[i]; !t.Absent && r.topic[topicOn{r.clusterOf(t.On), t.Name}] != 0 {
+			c := r.clusterOf(t.On)
+			r.World.Report(r.admin[c], event.Event{Kind: event.TopicValue, Peer: id.None,
+				Partition: id.Partition{Topic: r.topic[topicOn{c, t.Name}]}, Offset: int64(t.Partitions), To: id.Bit(t.Unclean)})
+		}
+	}
+	for i := range r.Scenario.Mirrors {
+		m := &r.Scenario.Mirrors[i]
+		admin, mirror := r.admin[r.clusterOf(m.To)], r.mirror[m.Name]
+		if !m.Absent {
+			r.World.Report(admin, event.Event{Kind: event.MirrorValue, Peer: id.None, Mirror: mirror, To: uint8(r.clusterOf(m.From))})
+		}
+		for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
+			if includesTopic(m, r.bareName(t)) {
+				r.World.Report(admin, event.Event{Kind: event.MirrorIncludes, Peer: id.None, Mirror: mirror, Partition: id.Partition{Topic: t}})
+			}
+		}
+		for _, g := range r.groups() {
+			if includesGroup(m, g.Name) {
+				r.World.Report(admin, event.Event{Kind: event.MirrorIncludes, Peer: g.Client, Mirror: mirror})
+			}
+		}
+	}
+}
+
+func (w *wiring) groups() (list []record.Group) {
+	for _, c := range w.Scenario.Clients {
+		if c.Kind == format.Group {
+			list = append(list, record.Group{Client: w.Node[c.Name], Name: c.Name})
+		}
+	}
+	return list
+}
+
+func (r *Execution) reportCleaning(c id.Cluster, p id.Partition, how event.Cleaning, before int64) {
+	r.World.Report(r.admin[c], event.Event{Kind: event.LogCleaned, Peer: id.None, Partition: p, Cause: uint8(how), Offset: before})
+}
+
+// readBack reads the surviving clusters until the outside view accepts what they return, or until every periodic sync has had
+// ample time. Then it reads from the other replicas. It does nothing after a liveness violation, because the run is not quiet.
+func (r *Execution) readBack(core id.Set) {
+	if r.Lean || r.pending(core) {
+		return
+	}
+	for deadline := r.World.Now() + format.DefaultLive; r.changing(core) && r.World.Now() < deadline && !r.ended(); {
+		r.until(never, r.World.Now()+2*id.Second)
+	}
+	var clusters []readback.Cluster
+	for c, admin := range r.admin {
+		if !r.holds(core, id.Cluster(c)) {
+			continue
+		}
+		clusters = append(clusters, readback.Cluster{ID: id.Cluster(c), Admin: admin,
+			Brokers:  slices.DeleteFunc(r.brokersOf(id.Cluster(c)), func(n id.Node) bool { return !core.Has(n) }),
+			Internal: []id.Topic{r.topic[topicOn{id.Cluster(c), format.StateTopic}], r.topic[topicOn{id.Cluster(c), format.GroupTopic}]}})
+	}
+	reader := readback.New(r.World, clusters, r.groups(), len(r.Names.Mirrors), r.settlingTime())
+	refresh := r.Settings.MetadataRefresh
+	deadline := r.World.Now() + r.settlingTime() + 5*refresh + r.Settings.GroupSession + r.Settings.TxnTimeout
+	for pause := 4 * id.Second; !r.ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
+		if reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
+			reader.ReadFollowers()
+			return
+		}
+		r.until(never, r.World.Now()+pause)
+	}
+}
+
+func (r *Execution) pending(core id.Set) bool {
+	return slices.ContainsFunc(r.Ledger().Pending(core), func(p checkers.Pending) bool { return !p.Accepted && p.Excuse == "" })
+}
+
+// changing reports whether a surviving cluster is still handling an operator's request or the loss of a broker.
+func (r *Execution) changing(core id.Set) bool {
+	for c, admin := range r.admin {
+		work := &r.watch().clients[admin]
+		deadInISR := func(p id.Partition) bool { return r.Ledger().ISR(id.Cluster(c), p)&^core != 0 }
+		if r.holds(core, id.Cluster(c)) && (work.returned < work.asked || slices.ContainsFunc(r.Ledger().Partitions(), deadInISR)) {
+			return true
+		}
+	}
+	return r.pending(core)
+}
