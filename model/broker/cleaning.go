@@ -24,7 +24,7 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 // by itself, up to its own last stable offset, so that logs of one history may differ in what is left of it. A mirrored topic
 // is compacted like any other: offsets stay, and what goes is what a newer record of the same history has outdated.
 func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
-	if r := b.find(c.Partition); r != nil {
+	if r := b.find(c.Partition); r != nil && !r.Failed {
 		r.Log.Compact(c.Keep, env.Out)
 	}
 }
