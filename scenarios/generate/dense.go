@@ -5,7 +5,6 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -199,12 +198,13 @@ func (d *dense) restart(first bool) {
 	if d.chance(reloadOf, 12) { // the start looks up the last mirrored epoch there
 		d.reload(d.internal(d.from, format.StateTopic))
 	}
-	if client := d.transactional(d.to); client != "" && d.chance(transactionsOf, 10) { // verified only after the start
-		d.disturb(leaderOf(d.target(d.to)), wire.AddPartitionsToTxn+1)
-		d.writeInTransaction(client, d.target(d.to))
-	}
 	d.operate(format.StartTopics)
 	d.stopped = false
+	if d.chance(reloadOf, 12) { // the log has just been truncated
+		d.now += roundTrips
+		d.reload(d.target(d.to))
+		d.reread(d.target(d.to))
+	}
 	d.settle()
 }
 
@@ -230,6 +230,9 @@ func (d *dense) operate(what format.Request) {
 	}
 	if d.chance(stateWriteOf, 10) {
 		d.delayStateWrite()
+	}
+	if what == format.StartTopics && d.chance(transactionsOf, 15) {
+		d.delayVerification()
 	}
 	d.do(request(what, d.to))
 	d.now += d.shortGap()

@@ -178,6 +178,9 @@ func (g *generator) interruptTransaction(tp format.TP) {
 	}
 	g.writeInTransaction(client, tp)
 	g.now += roundTrips
+	if g.chance(episodeOf, 50) {
+		g.interleaveTransactions(tp)
+	}
 	if g.chance(episodeOf, 40) {
 		g.inject(faults.Fault{Kind: faults.FenceProducer, Target: faults.Target{Node: client}})
 		g.now += g.shortGap()

@@ -214,6 +214,17 @@ func (d *dense) changeMetadata() { d.do(d.change(d.writable())) }
 // transaction runs transactions on the writable cluster.
 func (d *dense) transaction() { d.interleaveTransactions(d.target(d.writable())) }
 
+// delayVerification leaves the first batch of a transaction waiting at the destination's leader for the coordinator's response.
+func (d *dense) delayVerification() {
+	client, tp := d.transactional(d.to), d.target(d.to)
+	if client == "" {
+		return
+	}
+	d.endTransaction(client)
+	d.inject(faults.Fault{Kind: faults.Late, Target: leaderOf(tp), API: wire.AddPartitionsToTxn + 1, Nth: 1, Amount: int64(2 * roundTrips)})
+	d.doAndWait(d.writeAs(client, tp, 3))
+}
+
 // moveProducer points a producer at the destination while it has unacknowledged batches or an open transaction on the source.
 func (d *dense) moveProducer() {
 	if client := d.transactional(d.from); client != "" && d.chance(variantOf, 50) {

@@ -8,7 +8,11 @@ import (
 
 // reload makes the leader of tp, or the coordinator that it hosts, rebuild its state from a log that may just have been compacted.
 func (g *generator) reload(tp format.TP) {
-	if g.chance(reloadOf, 40) {
+	odds := 35
+	if format.Internal(tp.Topic) {
+		odds = 70
+	}
+	if g.chance(reloadOf, odds) {
 		g.do(&format.Compact{Partition: tp})
 	}
 	switch g.ask(reloadOf, 8) {

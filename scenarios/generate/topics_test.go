@@ -57,7 +57,7 @@ func TestGeneratedDeletions(t *testing.T) {
 		what   string
 		atMost int // in so many of 100 runs
 		least  int
-	}{{"a wide batch", 45, 30}, {"records deleted on A", 30, 15}, {"records deleted on B", 30, 15}, {"all records deleted", 30, 8},
+	}{{"a wide batch", 45, 30}, {"records deleted on A", 40, 15}, {"records deleted on B", 40, 15}, {"all records deleted", 30, 8},
 		{"topic deleted on A", 12, 3}, {"topic deleted on B", 12, 3}} {
 		if n := seen[x.what] * 100 / seeds; n < x.least || n > x.atMost {
 			t.Errorf("%s in %d %% of the runs, want %d to %d", x.what, n, x.least, x.atMost)
