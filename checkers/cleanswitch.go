@@ -201,7 +201,7 @@ func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.E
 		if b.Last < e.Offset && l.WasTrimmed(pt, b) {
 			continue // the log restarts at the log start of the source's previous leader
 		}
-		if b.Last < o.Start || l.Topology.MirroredAt(o, b) == nil { // or it was written after the old log was deleted
+		if b.Last < o.Start || o.Cleaned(b) || l.Topology.MirroredAt(o, b) == nil { // or it was written after the old log was deleted
 			continue
 		}
 		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) +

@@ -129,7 +129,7 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.StateStored:
 		judgeEdge(l, pt, cl, e, r)
 		if h.removed {
-			h.removed, h.committed, h.stored, h.forgot = false, stateValue{}, nil, false
+			h.removed, h.committed, h.stored, h.forgot = false, stateValue{}, h.stored[1:], false
 		}
 		h.store(stateValue{record.State(e.To), e.Sequence, int32(e.Offset), e.LeaderEpoch})
 		h.expect(answerOf{e.Op, record.State(e.To), e.Sequence})

@@ -2,13 +2,13 @@ package checkers
 
 import (
 	"cmp"
-	"fmt"
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 // lossAccounted checks that the active cluster lacks no committed record without a justified fate: the loss report lists nothing as
@@ -54,7 +54,7 @@ func (*lossAccounted) Finish(l *Ledger, r *Reporter) {
 }
 
 func unaccounted(l *Ledger, pt *ledger.Part, x LostRecord) Violation {
-	what := fmt.Sprintf("offset %d (leader epoch %d, key=%d value=%d)", x.Offset, x.Epoch, x.Key, x.Value)
+	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{{Key: x.Key, Value: x.Value}}})
 	v := Violation{Site: property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
 	for _, a := range pt.In[x.Cluster].Acked {

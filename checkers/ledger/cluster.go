@@ -228,7 +228,7 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	t.cp.lowerFloors(s.End)
 	s.deleted = s.deleted || t.cp.born > 0 && e.LeaderEpoch > t.cp.LeaderEpoch
 	if h := &t.cp.holder; !s.deleted && e.LeaderEpoch >= h.epoch {
-		t.takeOver(e.Node)
+		t.takeOver(e.Node, e.LeaderEpoch)
 		t.raised(s, 0)
 		h.unclean, h.dark = false, false
 	}
@@ -316,7 +316,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if l.thinned = len(l.Cut) > 0 && l.Cut[0].Now != l.Cut[0].Batch; l.thinned {
 		l.cleaned = l.Cut[0].Cleaned
 	}
-	pt.recordOrphans(l.Cluster(e.Node), s, l.Cut)
+	l.recordOrphans(pt, l.Cluster(e.Node), s, l.Cut)
 	l.Cut = There(l.Cut)
 	if s.Role == Leading {
 		cp.lowerFloors(s.End)

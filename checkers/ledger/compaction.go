@@ -30,6 +30,14 @@ func (s *Shadow) Cleaned(b *record.Batch) bool {
 	return x != nil && x.Batch.Same(b) && (x.Now == nil || x.Now.Size() == 0)
 }
 
+// nextFrom returns offset, or the end of the compaction gap that it lies in.
+func (s *Shadow) nextFrom(offset int64) int64 {
+	for i := s.Position(offset); offset >= s.Start && i < len(s.Log) && s.Log[i].Now == nil; i++ {
+		offset = s.Log[i].Batch.Last + 1
+	}
+	return offset
+}
+
 // ThinnedFor tells whether a cut, l.cut, began at a gap that compaction had left on account of what had to be cut: the source's
 // log o lacks something of what was, or the log had not got all yet that the cleaner knew of.
 func (l *Ledger) ThinnedFor(o *Shadow) bool {

@@ -107,15 +107,15 @@ func (t tracker) acknowledged(b *record.Batch, era int32) {
 }
 
 // takeOver makes broker n the holder, and accounts for every difference between its log and the history.
-func (t tracker) takeOver(n id.Node) {
+func (t tracker) takeOver(n id.Node, epoch int32) {
 	h, s := &t.cp.holder, t.Log(n, t.pt.ID)
 	if s == nil || s.deleted {
 		s = NewShadow()
 	}
-	if old := t.Log(h.node, t.pt.ID); h.unclean && old != nil && old.Start > s.End {
+	if old := t.Log(h.node, t.pt.ID); (h.unclean || h.dark) && old != nil && old.Start > s.End {
 		t.damage(&record.Batch{Base: s.End, Last: old.Start - 1, LeaderEpoch: h.epoch}, " reused the deleted ")
 	}
-	h.node, h.epoch, h.confirmed = n, t.e.LeaderEpoch, 0
+	h.node, h.epoch, h.confirmed = n, epoch, 0
 	for i := range t.cp.History.Batches {
 		x := &t.cp.History.Batches[i]
 		y := s.At(x.Base)
@@ -165,6 +165,9 @@ func (t tracker) damage(b *record.Batch, verb string) {
 
 // truncated decides the fate of the batches that a leader has truncated. A follower's truncation counts if it is elected.
 func (t tracker) truncated(s *Shadow, gone []Entry) {
+	if h := t.cp.holder; h.unclean && h.node == t.e.Node && s.Role != Leading {
+		t.takeOver(h.node, h.epoch) // it has not heard of its election yet
+	}
 	if s.Role != Leading || s.deleted {
 		return
 	}

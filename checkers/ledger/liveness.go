@@ -128,7 +128,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
-		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && t.read.next >= s.LastStable() && len(s.Open) > 0 {
+		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && s.nextFrom(t.read.next) >= s.LastStable() && len(s.Open) > 0 {
 			p.Excuse = l.TransactionFault(t.Pt, &s.Open[0])
 		}
 	}
@@ -175,7 +175,7 @@ func (l *Ledger) awaitsChain(t Task, core id.Set) bool {
 // there. A transaction that stays open for ever is no end for read_committed, but where only a stop could end it.
 func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
 	r, s := t.read, l.LeaderLog(t.Pt, t.Cluster)
-	if s == nil || r.next == s.HighWatermark {
+	if s == nil || r.next <= s.HighWatermark && s.nextFrom(r.next) >= s.HighWatermark {
 		return "", [2]string{}, false
 	}
 	facts := [2]string{"the high watermark is " + Num(s.HighWatermark), l.Name(t.client) + " is at offset " + Num(r.next)}
@@ -184,7 +184,7 @@ func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
 		why = "has consumer " + l.Name(t.client) + " without a fetch position"
 	}
 	accepted := false
-	if stable := s.LastStable(); r.committed && r.next >= stable {
+	if stable := s.LastStable(); r.committed && s.nextFrom(r.next) >= stable {
 		why += "; the last stable offset is stuck because " + Pinned(s, stable)
 		accepted = l.Endless(t, core)
 	}
@@ -215,6 +215,10 @@ func (l *Ledger) unhealed(cp *ClusterPart, core id.Set) (string, [2]string) {
 	if cp.Leader == id.None {
 		return "has no leader; its ISR is" + l.set(cp.ISR),
 			[2]string{"the live brokers are" + l.set(core), "the metadata log names no leader"}
+	}
+	if dead := cp.ISR &^ core; dead != 0 {
+		return "still has" + l.set(dead) + " in its ISR, which is" + l.set(cp.ISR),
+			[2]string{"the live brokers are" + l.set(core), "the ISR is" + l.set(cp.ISR)}
 	}
 	if out := cp.replicas & core &^ cp.ISR; out != 0 {
 		return "is missing" + l.set(out) + " from its ISR, which is" + l.set(cp.ISR),

@@ -87,7 +87,7 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	if event.ChangeCause(e.Cause) == event.UncleanElection {
 		cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt = max(cp.ExcusedBelow, e.LeaderEpoch), "unclean election of "+l.Name(e.Peer), e.Index
 		cp.holder.unclean = true
-		l.track(pt, c, e).takeOver(e.Peer)
+		l.track(pt, c, e).takeOver(e.Peer, e.LeaderEpoch)
 	} else if cp.holder.node == id.None {
 		if cp.holder.node = e.Peer; e.Peer == id.None && cp.ISR != 0 { // an initial state can have a log and no leader
 			cp.holder.node = id.Node(bits.TrailingZeros64(uint64(cp.ISR)))

@@ -10,8 +10,8 @@ import (
 // An orphan is a record that compaction removed because of a newer record, or an ABORT marker, which a mirror then truncated.
 // Its key is left with no value at all, although the record lies below the failover offset.
 
-// recordOrphans notes the records that the truncation of gone has orphaned in s, a log of cluster c.
-func (pt *Part) recordOrphans(c id.Cluster, s *Shadow, gone []Entry) {
+// recordOrphans notes the records that the truncation of gone has orphaned in s, a log of cluster c, and its source has.
+func (l *Ledger) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) {
 	if !s.Thinned || len(gone) == 0 {
 		return
 	}
@@ -22,10 +22,16 @@ func (pt *Part) recordOrphans(c id.Cluster, s *Shadow, gone []Entry) {
 		}
 		return
 	}
+	source := l.AligningTo(pt.In[c], c)
+	if source == NoCluster {
+		return
+	}
+	from := l.StandingLog(pt, source)
 	for i := range s.Log {
-		if x := &s.Log[i]; x.Now != x.Batch {
+		if x := &s.Log[i]; x.Now != x.Batch && from != nil && from.Mirrors(x.Batch) {
 			pt.Loss.orphans.Add(c, x.Batch.Compact(func(k int) bool {
-				return !x.HoldsAt(x.Batch.OffsetOf(k)) && x.OutdatedBy(gone, x.Batch.Records[k].Key)
+				offset := x.Batch.OffsetOf(k)
+				return !x.HoldsAt(offset) && from.At(x.Batch.Base).HoldsAt(offset) && x.OutdatedBy(gone, x.Batch.Records[k].Key)
 			}))
 		}
 	}

@@ -143,7 +143,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 			if b.Base < stood {
 				x.Lost.Add(f.Source, b)
 			}
-		case to.History.Fault(0, committed.Offsets(b.Base, b.Last)) != "":
+		case pt.Fault(0, committed.Offsets(b.Base, b.Last)) != "":
 			x.faulted.Add(f.Source, b)
 		case !pt.anywhere(b, func(y committed.Batch) bool { return y.Emptied }):
 			x.Unexplained.Add(f.Source, b)

@@ -37,6 +37,9 @@ func Contents(b *record.Batch) string {
 }
 
 func describeRecord(key, value uint64) string {
+	if (record.Record{Value: value}).Tombstone() {
+		return "key=" + strconv.FormatUint(key, 10) + " tombstone"
+	}
 	return "key=" + strconv.FormatUint(key, 10) + " value=" + strconv.FormatUint(value, 10)
 }
 

@@ -53,11 +53,12 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, r *record.MirrorState, now *
 	}
 	e, x := cp.proposed[i], l.Entry(cp, r.Mirror)
 	cp.proposed = cp.proposed[i+1:]
-	if e.Index = now.Index; x.state == r.State && x.Run == int32(e.Offset) && record.State(e.From) != record.Unknown {
-		e.From = e.To // two coordinators stored the same transition
-	}
-	if record.State(e.From) != x.state && l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID)) != "" {
+	e.Index = now.Index
+	switch from := record.State(e.From); {
+	case from != x.state && l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID)) != "":
 		cp.Aligned = false // the coordinator has lost states, and with them the result of the alignment
+	case from != record.Unknown:
+		e.From = uint8(x.state) // a deposed coordinator may have stored the same state after another one
 	}
 	x.state, x.Run = r.State, int32(e.Offset)
 	switch x.state {
