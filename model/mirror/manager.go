@@ -121,6 +121,7 @@ type Manager struct {
 	gathers    []*gather    // ordered by slot
 	syncs      []*groupSync // the last pass of each mirror, in the order in which they began
 	upstream   uint8        // which broker of another cluster was asked last
+	turns      []uint8      // by mirror: which source broker its last metadata sync asked
 	passes     []*pass      // ordered by mirror
 	newest     []int64      // by cluster: the offset of its metadata log that a pass has heard of
 	sequence   uint32       // of requests

@@ -36,6 +36,7 @@ func (m *Manager) Clone(find func(id.Partition) *replica.Replica) Manager {
 		c.passes[i] = &q
 	}
 	c.newest = append([]int64(nil), m.newest...)
+	c.turns = append([]uint8(nil), m.turns...)
 	return c
 }
 

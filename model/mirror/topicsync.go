@@ -40,8 +40,11 @@ func (m *Manager) syncTopics(x id.Mirror, env *replica.Env) {
 	if m.findPass(x) != nil || len(r.Bootstrap) == 0 || len(r.Include)+len(synchronised(x, env)) == 0 {
 		return
 	}
-	m.upstream++ // another broker each time: one of them may be down, or its metadata old
-	p := &pass{mirror: x, server: r.Bootstrap[int(m.upstream)%len(r.Bootstrap)]}
+	for len(m.turns) <= int(x) {
+		m.turns = append(m.turns, 0)
+	}
+	m.turns[x]++ // another broker each time: one of them may be down, or its metadata old
+	p := &pass{mirror: x, server: r.Bootstrap[int(m.turns[x])%len(r.Bootstrap)]}
 	i := 0
 	for i < len(m.passes) && m.passes[i].mirror < x {
 		i++
@@ -192,5 +195,5 @@ func (m *Manager) appendPasses(dst []byte) []byte {
 	for _, offset := range m.newest {
 		dst = binary.LittleEndian.AppendUint64(dst, uint64(offset))
 	}
-	return dst
+	return append(dst, m.turns...)
 }
