@@ -28,6 +28,7 @@ type history struct {
 	reads     []*read
 	lastRound int             // where the last round of the read-back begins
 	leaders   map[place]*read // its first read_uncommitted read of each log
+	promoted  map[place]int   // see findPromotions
 	answers   []answer
 	final     map[key]answer // its first answer about each key
 }
@@ -63,16 +64,17 @@ type inclusion struct {
 // operation identifies a call. A request has one result for each topic.
 type operation struct{ op, topic uint32 }
 
-// index builds the history. Unless complete is set, it omits polls and non-transactional sends, which are most of the work.
+// index builds the history. Unless complete is set, it omits polls and non-transactional records, which are most of the work.
 func index(setup Setup, events []event.Event, complete bool) *history {
 	h := &history{Setup: setup, timeline: newTimeline(events), sendsOf: map[record.Record][]*send{}, included: map[inclusion]bool{},
-		writes: map[key][]write{}, leaders: map[place]*read{}, final: map[key]answer{}, lastRound: len(events)}
+		writes: map[key][]write{}, leaders: map[place]*read{}, final: map[key]answer{}, promoted: map[place]int{}, lastRound: len(events)}
 	calls := h.pairCalls()
 	h.indexSends(calls, complete)
 	h.indexWrites(calls)
 	h.indexReads(complete)
 	h.indexAnswers()
 	h.findHazards()
+	h.findPromotions()
 	return h
 }
 
@@ -127,7 +129,7 @@ func (h *history) indexSends(calls []*call, complete bool) {
 	}
 	for at, c := range calls {
 		switch e := &h.events[at]; {
-		case e.Kind == event.BatchSent && c != nil && (complete || e.Batch.Transactional):
+		case e.Kind == event.BatchSent && c != nil:
 			s := &send{call: c, batch: e.Batch}
 			if e.Batch.Transactional {
 				s.transaction = current(e.Node)
@@ -135,7 +137,9 @@ func (h *history) indexSends(calls []*call, complete bool) {
 			}
 			h.sends = append(h.sends, s)
 			for _, r := range e.Batch.Records {
-				h.sendsOf[r] = append(h.sendsOf[r], s)
+				if complete || e.Batch.Transactional {
+					h.sendsOf[r] = append(h.sendsOf[r], s)
+				}
 			}
 		case e.Kind == event.TransactionCalled && e.To == 1:
 			current(e.Node).commit = c

@@ -89,9 +89,9 @@ func (h *history) baseName(t id.Topic) string {
 	return name
 }
 
-// hasMember reports whether the group of k has subscribed on k's cluster and not left since.
+// hasMember reports whether the group of k has subscribed on k's cluster and not left before the last round.
 func (h *history) hasMember(k key) bool {
-	for at := h.end(); at > 0; at-- {
+	for at := h.lastRound; at > 0; at-- {
 		if e := &h.events[at]; uint64(e.Node) == k.name && id.Cluster(e.From) == k.cluster {
 			if left := e.Kind == event.GroupReturned && e.Cause == 1; left || e.Kind == event.ConsumerAssigned {
 				return !left

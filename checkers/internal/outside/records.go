@@ -25,7 +25,7 @@ func (h *history) checkRecords() {
 	acks := h.checkSends()
 	for _, r := range h.reads {
 		h.result.Checks[property.ClientRecords]++
-		h.checkOrigins(r, acks[r.place])
+		h.checkOrigins(r)
 		if r.whole && r.committed {
 			continue // checkIsolation compares it with the read_uncommitted read
 		}
@@ -79,24 +79,14 @@ func (h *history) checkSends() map[place][]ack {
 	return acks
 }
 
-// promoted returns a position after which nothing was to be mirrored into r. A stop takes any time, so only a write that the
-// partition acknowledges afterwards proves that it is complete.
-func (h *history) promoted(r *read, acks []ack) int {
-	at := r.at
-	if !h.mirrored(r.place, 0, r.at) {
-		return 0
-	}
-	for i := 0; i < len(acks) && r == h.leaders[r.place]; i++ {
-		if s := acks[i].send; s.returned < at && !h.mirrored(r.place, s.called, r.at) {
-			at = s.returned
-		}
-	}
-	return at
-}
-
 // checkOrigins requires each record of r to have been sent, to this cluster or to one that it mirrored, and to be stored once.
-func (h *history) checkOrigins(r *read, acks []ack) {
-	promoted := h.promoted(r, acks)
+func (h *history) checkOrigins(r *read) {
+	promoted, proven := h.promoted[r.place]
+	if !h.mirrored(r.place, 0, r.at) {
+		promoted = 0
+	} else if !proven || !r.whole {
+		promoted = r.at
+	}
 	for i, x := range r.entries {
 		flag := func(anomaly string, earlier int, excuse, why string) {
 			h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, excuse}, "%s has %s at offset %d, %s",

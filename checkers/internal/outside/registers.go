@@ -195,25 +195,3 @@ func is[T record.Desired | int64](want T) func(int64) bool {
 }
 func isUnset(v int64) bool  { return v == unset }
 func readOnly(v int64) bool { return v == int64(record.WantMirroring) || v == int64(record.WantPaused) }
-
-// anyMirror reports whether f holds for a mirror whose destination is c.
-func (h *history) anyMirror(c id.Cluster, f func(*Mirror) bool) bool {
-	for i := range h.Mirrors {
-		if h.Mirrors[i].Cluster == c && f(&h.Mirrors[i]) {
-			return true
-		}
-	}
-	return false
-}
-
-// mirrored reports whether p can have been a mirror's destination at some time between from and to.
-func (h *history) mirrored(p place, from, to int) bool {
-	return h.anyMirror(p.cluster, func(m *Mirror) bool { return h.may(desiredKey(m, p.partition.Topic), from, to, readOnly) })
-}
-
-// owned reports whether p was neither mirrored nor deleted between from and to, so that nothing was entitled to truncate it.
-func (h *history) owned(p place, from, to int) bool {
-	return !h.mirrored(p, from, to) && !slices.ContainsFunc(h.requests, func(c *call) bool {
-		return c.called <= to && h.deletes(c, key{place: p}) && h.after(c.returned, h.staleness) >= from
-	})
-}
