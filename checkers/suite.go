@@ -39,6 +39,7 @@ var makers = []func() Checker{
 	func() Checker { return &exactCut{} },
 	func() Checker { return &replicasAligned{} },
 	func() Checker { return &durability{} },
+	func() Checker { return &elections{} },
 	func() Checker { return &acknowledgement{} },
 	func() Checker { return &cleanSwitch{} },
 	func() Checker { return &readOnly{} },

@@ -47,6 +47,14 @@ func (t *Topic) Config(c id.Cluster, k record.ConfigKey) topicConfig {
 	return t.configs[c][k]
 }
 
+// AllowsUnclean reports whether the topic has unclean.leader.election.enable on cluster c.
+func (t *Topic) AllowsUnclean(c id.Cluster) bool {
+	if x := t.Config(c, record.UncleanElection); x.Set {
+		return x.Number == 1
+	}
+	return t.electable>>c&1 != 0
+}
+
 // Config is the value of a dynamic config of a topic on a cluster, as record.ConfigValue has its number; false where it is
 // not set.
 func (l *Ledger) Config(c id.Cluster, t id.Topic, k record.ConfigKey) (int64, bool) {

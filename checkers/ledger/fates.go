@@ -41,6 +41,7 @@ func (t tracker) appended(s *Shadow, from int) {
 			prevEnd = s.Log[i-1].Batch.Last + 1
 		}
 		x := t.cp.History.Add(s.Log[i].Batch, prevEnd)
+		x.Replicas = x.Replicas.With(t.e.Node)
 		x.Produced = x.Produced || event.Origin(t.e.Cause) == event.FromClient
 		if event.Origin(t.e.Cause) == event.FromMirror {
 			x.Mirrored = t.e.Index

@@ -20,6 +20,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
 		t.Partitions[c], t.MinISR[c], t.madeMinISR[c] = partitionCount{uint16(e.Sequence), e.At, e.Index, e.At}, e.To, e.To
 		t.states, t.Offsets, t.Internal = e.From&1 != 0, e.From&16 != 0, e.From&(1|8|16) != 0
+		t.electable = t.electable&^(1<<c) | uint64(e.From>>1&1)<<c
 		t.unclean = t.unclean&^(1<<c) | uint64(e.From>>2&1)<<c
 	case event.TopicGrown:
 		x := &l.topicToChange(l.TopicIndex(e.Partition.Topic)).Partitions[c]

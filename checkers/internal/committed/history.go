@@ -33,6 +33,7 @@ type Batch struct {
 	Committed uint64 // the event that first showed it to be committed, or 0
 	Acked     uint64 // the event that acknowledged it with acks=all, or 0
 	Mirrored  uint64 // the latest event that appended it from a source, or 0
+	Replicas  id.Set // those that have ever appended it
 	Produced  bool   // a client wrote it to this cluster
 	Held      bool   // the newest leader has it
 	Expired   bool   // the log start offset of some replica has passed it
@@ -151,7 +152,7 @@ func (h *History) Clone() History { return History{slices.Clone(h.Batches), slic
 func (h *History) Digest() (sum uint64) {
 	for i := range h.Batches {
 		if x := &h.Batches[i]; x.Held || x.Committed > 0 || x.Fate != None {
-			sum += event.MixBatch(event.Mix(uint64(x.PrevEnd), uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
+			sum += event.MixBatch(event.Mix(uint64(x.PrevEnd), uint64(x.Replicas.Len())<<12|uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
 				id.Bit64(x.Committed > 0)<<5|id.Bit64(x.Acked > 0)<<4|
 				id.Bit64(x.Produced)<<3|id.Bit64(x.Held)<<2|id.Bit64(x.Expired)<<1|id.Bit64(x.Emptied)), x.Batch)
 		}
