@@ -62,6 +62,8 @@ func (u *faultUse) applied(r *Execution, f faults.Fault, reported bool) {
 		u.hit, u.refusal = true, func() wire.Code { return r.watch().clients[admin].steps[request].code }
 	case f.Kind == faults.Crash || f.Kind == faults.PowerLoss || f.Kind == faults.Corrupt:
 		u.hit = reported // the node may be down, or the offset missing
+	case f.Kind == faults.Shutdown:
+		u.hit = r.World.Node(r.resolve(f)[0].Node) != nil
 	default:
 		u.hit = true
 	}

@@ -79,13 +79,6 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 	if e.N > 0 {
 		return false, "", ""
 	}
-	for _, cluster := range r.Scenario.Clusters {
-		other := e.TP
-		other.Cluster = cluster.Name
-		if n := (view{r}).Listed(e.Heading, other); n > 0 && !r.expectsLoss(e.Heading, other) {
-			return true, fmt.Sprintf("the count is %d on %s", n, cluster.Name), fmt.Sprintf("expect `%v` of %v", e.Heading, other)
-		}
-	}
 	c, p := r.partition(e.TP)
 	var demoted, promoted bool
 	for _, f := range r.Ledger().LossReport(p).Failovers {
@@ -109,6 +102,16 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 		vacuous = !demoted && unmirrored
 	case format.Hanging:
 		vacuous = plain
+	}
+	if !vacuous && demoted && promoted {
+		return false, "", "" // the cluster has had both roles, so it cannot be the wrong one
+	}
+	for _, cluster := range r.Scenario.Clusters {
+		other := e.TP
+		other.Cluster = cluster.Name
+		if n := (view{r}).Listed(e.Heading, other); n > 0 && !r.expectsLoss(e.Heading, other) {
+			return true, fmt.Sprintf("the count is %d on %s", n, cluster.Name), fmt.Sprintf("expect `%v` of %v", e.Heading, other)
+		}
 	}
 	return vacuous, fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster()), "name that cluster, or move the line further down"
 }
