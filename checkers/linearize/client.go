@@ -48,8 +48,8 @@ type response struct {
 	broker id.Node
 	offset int64
 	at     uint64
-	served span // the broker's log
-	log    *crossLog
+	served crossLog // the broker's log
+	log    *branch
 }
 
 // keptResponses bounds the responses kept per consumer. A duplicated request has several, and any of them may arrive.
@@ -103,7 +103,7 @@ func (p *partition) validate(r *replica, b *record.Batch) {
 	}
 }
 
-func (s *span) resetAfter(offset int64) bool {
+func (s *crossLog) resetAfter(offset int64) bool {
 	return slices.ContainsFunc(s.from(offset), func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
 }
 
@@ -127,7 +127,7 @@ func (c *CrossCheck) produceReturned(p *partition, e *event.Event) {
 func (p *partition) fetchAnswered(r *replica, e *event.Event) {
 	if event.Fetcher(e.From) == event.Consumer && e.To == codes.OK && e.Offset < r.end && r.leads != nil {
 		kept := p.responses[e.Peer]
-		p.responses[e.Peer] = append(kept[max(0, len(kept)+1-keptResponses):], response{r.node, e.Offset, e.Index, r.span, r.leads})
+		p.responses[e.Peer] = append(kept[max(0, len(kept)+1-keptResponses):], response{r.node, e.Offset, e.Index, r.crossLog, r.leads})
 	}
 }
 
@@ -140,7 +140,7 @@ func (c *CrossCheck) consumerRead(p *partition, e *event.Event) {
 			continue
 		}
 		match = x
-		if e.End <= min(x.served.end, x.log.end) && p.delivered(&x.served, e) && p.divergence(&x.served, &x.log.span, e.Offset, e.End) == e.End {
+		if e.End <= min(x.served.end, x.log.end) && p.delivered(&x.served, e) && p.divergence(&x.served, &x.log.crossLog, e.Offset, e.End) == e.End {
 			a.defect = ""
 			break
 		}
@@ -153,7 +153,7 @@ func (c *CrossCheck) consumerRead(p *partition, e *event.Event) {
 
 // delivered reports whether a consumer may have got its batches from the log s. It is also true where s cannot tell: for
 // deleted records that a restart brought back, and for read_committed if a transaction's marker may be gone.
-func (p *partition) delivered(s *span, e *event.Event) bool {
+func (p *partition) delivered(s *crossLog, e *event.Event) bool {
 	digest, batches := uint64(0), s.from(e.Offset)
 	for i, b := range batches {
 		if b.Base >= e.End {

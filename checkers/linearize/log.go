@@ -9,11 +9,11 @@ import (
 	"mirrorsim/model/record"
 )
 
-// crossLog is one branch of a partition's committed log. A branch only grows, and successive leaders share it. When a mirror
+// branch is one version of a partition's committed log. A branch only grows, and successive leaders share it. When a mirror
 // or a fault outside the fault model removes batches, the leader continues on a new branch that keeps the rest. Deposed leaders
 // and responses in flight are still judged against the old one.
-type crossLog struct {
-	span
+type branch struct {
+	crossLog
 	partition *partition
 	in        *incarnation
 	epoch     int32 // the newest leader epoch when it was forked
@@ -69,10 +69,10 @@ func (a *leaderAct) describe(n *id.Names) string {
 
 // Log returns the committed log of a partition on a cluster.
 func (c *CrossCheck) Log(cl id.Cluster, p id.Partition) *crossLog {
-	return c.partition(cl, p).newest().log
+	return &c.partition(cl, p).newest().log.crossLog
 }
 
-func (o *crossLog) current() bool { return o != nil && o.in.log == o }
+func (o *branch) current() bool { return o != nil && o.in.log == o }
 
 // lead puts a new leader on a branch. After a clean election it may lack only the batches that its own power loss removed.
 func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
@@ -81,7 +81,7 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 	o := in.log
 	unclean := slices.ContainsFunc(in.unclean, func(u int32) bool { return in.epoch < u && u <= t.epoch })
 	faulted, deposed := unclean || r.lostEnd > 0, t.epoch < in.epoch
-	common := p.divergence(&o.span, &r.span, 0, min(o.end, r.end))
+	common := p.divergence(&o.crossLog, &r.crossLog, 0, min(o.end, r.end))
 	if !deposed && !unclean && common < o.end {
 		o.observeLeader(r, max(common, r.lostEnd), e.Index)
 	}
@@ -109,7 +109,7 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 func (c *CrossCheck) fork(r *replica, end int64, at uint64) {
 	o := r.leads
 	c.closeLog(o, at)
-	r.leads = &crossLog{span: o.span, partition: o.partition, in: o.in, epoch: o.in.epoch, base: end, window: window[logState]{from: at}}
+	r.leads = &branch{crossLog: o.crossLog, partition: o.partition, in: o.in, epoch: o.in.epoch, base: end, window: window[logState]{from: at}}
 	if r.leads.truncate(end); o.in.leader == r {
 		o.in.log = r.leads
 	}
@@ -139,22 +139,22 @@ func (c *CrossCheck) commit(r *replica, highWatermark int64, e *event.Event) {
 }
 
 // tellLog adds an operation. A window may end after any operation, because a read stays valid as its branch grows.
-func (c *CrossCheck) tellLog(o *crossLog, n id.Node, a act[logState], call, ret uint64) {
+func (c *CrossCheck) tellLog(o *branch, n id.Node, a act[logState], call, ret uint64) {
 	if o.window.tell(n, a, call, ret); o.window.full() || !o.current() {
 		c.closeLog(o, ret)
 	}
 }
 
 // observeLeader claims that r has the committed batches from an offset on, except those that a mirror has truncated.
-func (o *crossLog) observeLeader(r *replica, from int64, at uint64) {
-	a, lacks := &leaderAct{r.node, o.end}, o.partition.missing(&o.span, &r.span, from, o.end)
+func (o *branch) observeLeader(r *replica, from int64, at uint64) {
+	a, lacks := &leaderAct{r.node, o.end}, o.partition.missing(&o.crossLog, &r.crossLog, from, o.end)
 	if i := slices.IndexFunc(lacks, func(b *record.Batch) bool { return !o.in.truncated[idOf(b)] }); i >= 0 {
 		a.below = lacks[i].Base
 	}
 	o.window.claim(r.node, a, at)
 }
 
-func (c *CrossCheck) closeLog(o *crossLog, at uint64) {
+func (c *CrossCheck) closeLog(o *branch, at uint64) {
 	if r := o.in.leader; len(o.window.ops) > 0 && r != nil && r.leads == o {
 		o.observeLeader(r, min(o.base, r.end), at)
 	}

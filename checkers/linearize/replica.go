@@ -27,7 +27,7 @@ type incarnation struct {
 	created   uint64
 	elected   map[term]uint64  // the event that began each term
 	unclean   []int32          // leader epochs
-	log       *crossLog        // the current branch
+	log       *branch          // the current branch
 	leader    *replica         // the newest that has taken office
 	epoch     int32            // its leader epoch
 	truncated map[batchID]bool // removed on purpose by a leader, and not committed since
@@ -45,29 +45,29 @@ type batchID struct {
 
 func idOf(b *record.Batch) batchID { return batchID{b.Base, b.LeaderEpoch} }
 
-// span is the known part of a log. Elements of Chain are never overwritten, so a copy of a span is a snapshot.
-type span struct {
+// crossLog is the known part of a log. Elements of Chain are never overwritten, so a copy is a snapshot.
+type crossLog struct {
 	Chain      []*record.Batch // in offset order
 	start, end int64
 }
 
 // index returns the position of the first batch that ends at or after an offset.
-func (s *span) index(offset int64) int {
+func (s *crossLog) index(offset int64) int {
 	return sort.Search(len(s.Chain), func(i int) bool { return s.Chain[i].Last >= offset })
 }
 
-func (s *span) from(offset int64) []*record.Batch { return s.Chain[s.index(offset):] }
+func (s *crossLog) from(offset int64) []*record.Batch { return s.Chain[s.index(offset):] }
 
-func (s *span) add(b *record.Batch) { s.Chain, s.end = append(s.Chain, b), b.Last+1 }
+func (s *crossLog) add(b *record.Batch) { s.Chain, s.end = append(s.Chain, b), b.Last+1 }
 
-func (s *span) trim(start int64) { s.Chain, s.start = s.from(start), max(s.start, start) }
+func (s *crossLog) trim(start int64) { s.Chain, s.start = s.from(start), max(s.start, start) }
 
-func (s *span) truncate(end int64) {
+func (s *crossLog) truncate(end int64) {
 	s.Chain, s.start, s.end = slices.Clip(s.Chain[:s.index(end)]), min(s.start, end), end
 }
 
 // missing returns the batches of a between two offsets that b lacks, other than by retention or compaction.
-func (p *partition) missing(a, b *span, from, to int64) (list []*record.Batch) {
+func (p *partition) missing(a, b *crossLog, from, to int64) (list []*record.Batch) {
 	rest := b.from(from)
 	for _, x := range a.from(max(from, b.start)) {
 		if x.Base >= to {
@@ -84,7 +84,7 @@ func (p *partition) missing(a, b *span, from, to int64) (list []*record.Batch) {
 }
 
 // divergence returns the offset of the first batch between from and to in which two logs differ, or else to.
-func (p *partition) divergence(a, b *span, from, to int64) int64 {
+func (p *partition) divergence(a, b *crossLog, from, to int64) int64 {
 	for _, x := range append(p.missing(a, b, from, to), p.missing(b, a, from, to)...) {
 		to = min(to, x.Base)
 	}
@@ -93,14 +93,14 @@ func (p *partition) divergence(a, b *span, from, to int64) int64 {
 
 // replica is one broker's copy of a partition.
 type replica struct {
-	span
+	crossLog
 	node      id.Node
-	opened    uint64    // the event at which the broker created or recovered it
-	leads     *crossLog // the branch that it commits to; nil unless it acts as leader
-	elected   uint64    // the event that began its term: the broker has seen the metadata up to there
-	mirroring bool      // a mirror may truncate it
-	powerLost bool      // since it was last recovered
-	lostEnd   int64     // its end before a power loss shortened it; 0 once it has caught up
+	opened    uint64  // the event at which the broker created or recovered it
+	leads     *branch // the branch that it commits to; nil unless it acts as leader
+	elected   uint64  // the event that began its term: the broker has seen the metadata up to there
+	mirroring bool    // a mirror may truncate it
+	powerLost bool    // since it was last recovered
+	lostEnd   int64   // its end before a power loss shortened it; 0 once it has caught up
 }
 
 func (c *CrossCheck) partition(cl id.Cluster, name id.Partition) *partition {
@@ -123,7 +123,7 @@ func (c *CrossCheck) partition(cl id.Cluster, name id.Partition) *partition {
 
 func (p *partition) create(at uint64) {
 	in := &incarnation{created: at, elected: map[term]uint64{}, truncated: map[batchID]bool{}}
-	in.log = &crossLog{partition: p, in: in}
+	in.log = &branch{partition: p, in: in}
 	p.incarnations = append(p.incarnations, in)
 }
 

@@ -50,7 +50,7 @@ func (s *scorer) score(out io.Writer, dir string) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	defer os.RemoveAll(build)
+	defer func() { _ = os.RemoveAll(build) }()
 	if s.prover, err = newProver(root, build, defects); err != nil {
 		return false, err
 	}
