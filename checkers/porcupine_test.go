@@ -325,3 +325,15 @@ func TestReadsOfAMirroredLog(t *testing.T) {
 		}
 	}
 }
+
+// Without a reset marker, a producer that moves with a batch in flight is told the offset of the mirrored copy.
+func TestRetryOfAMirroredBatch(t *testing.T) {
+	for wrongBy := range 2 {
+		b := stopped()
+		x := b.logs[b0][0]
+		b.returned(p1, clusterB, b.call(p1, clusterB, x, codes.AcksAll), x.Base+int64(wrongBy), codes.OK)
+		if anomalies, _ := crossed(b.events); len(anomalies) != wrongBy {
+			t.Errorf("offset wrong by %d: %v", wrongBy, anomalies)
+		}
+	}
+}

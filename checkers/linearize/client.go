@@ -36,6 +36,7 @@ func contentOf(b *record.Batch) content { return content{b.CRC, b.BaseSequence, 
 
 // produce is a batch that a client has sent.
 type produce struct {
+	content  content
 	client   id.Node
 	called   uint64
 	waiting  int // operations
@@ -60,7 +61,7 @@ func (c *CrossCheck) observeClient(e *event.Event) {
 	case event.ProduceCalled:
 		p, key := c.partition(cl, e.Partition), content{uint32(e.Digest), e.Sequence, e.ProducerID}
 		if p.produces[key] == nil {
-			p.produces[key] = &produce{client: e.Node, called: e.Index}
+			p.produces[key] = &produce{content: key, client: e.Node, called: e.Index}
 		}
 		if x := p.produces[key]; e.To == codes.AcksAll {
 			p.waiting[e.Op] = x
@@ -116,6 +117,9 @@ func (c *CrossCheck) produceReturned(p *partition, e *event.Event) {
 	delete(p.waiting, e.Op)
 	if x.waiting--; e.To != codes.OK || slices.Contains(x.offsets, e.Offset) {
 		return
+	}
+	if at := p.newest().log.from(e.Offset); len(at) > 0 && at[0].Base == e.Offset && contentOf(at[0]) == x.content {
+		return // the retry of a batch that the producer first sent to the mirror's source
 	}
 	if r := p.replicas[e.Peer]; c.faulted[p.cluster] && e.Offset < p.mirroredEnd && (r == nil || !r.resetAfter(e.Offset)) {
 		return // the fault removed the reset marker, so the leader took the batch for a duplicate of a mirrored one
