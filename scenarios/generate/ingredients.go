@@ -1,6 +1,8 @@
 package generate
 
 import (
+	"strconv"
+
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
@@ -233,7 +235,14 @@ func (d *dense) moveProducer() {
 		d.do(&format.Commit{Client: client, On: d.to})
 		return
 	}
-	write := d.smallWrite(d.from)
+	n := len(d.s.Clients)
+	d.s.Clients = append(d.s.Clients, format.Client{Name: "moved" + strconv.Itoa(n), On: d.from})
+	write := d.writeAs(d.s.Clients[n].Name, d.target(d.from), 4)
+	// Kafka requires live producers to have distinct ids, and the KIP protects only new producers. Within the fault model, this
+	// one therefore has an id that the destination never allocates.
+	if d.level.Promised() {
+		write.PID = 1_000_000 + int64(n)
+	}
 	d.inject(faults.Fault{Kind: faults.Drop, Target: faults.Target{Node: write.Client}, API: wire.Produce + 1, For: roundTrips})
 	d.doAndWait(write)
 	d.do(&format.Move{Client: write.Client, From: write.To, To: d.target(d.to)})
