@@ -75,7 +75,7 @@ func (c *metadataSync) undone(l *Ledger, e *event.Event, what string, x ledger.A
 	}
 	names := l.Topology.Names
 	c.wrote(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
-	r.NotPromised(MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
+	r.Excused(MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
 		names.Cluster(cl)+" both include ACL "+names.Acl(e.Digest)+", and their sources disagree on it")
 }
 
