@@ -21,7 +21,7 @@ func (h *history) checkRequests() {
 		}
 	}
 	for _, s := range h.sends {
-		if h.events[s.called].To != 0 { // acks=0 has no result
+		if h.events[s.called].To != 0 && h.events[s.returned].Peer != id.None { // no broker answers with acks=0, or an unsent batch
 			h.checkResult(s.call, wire.Produce, "Produce")
 		}
 	}
