@@ -1,15 +1,17 @@
 package checkers
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
+	"mirrorsim/model/record"
 )
 
-// outsideView records the client and operator calls of a run, and has package outside judge them at the end. Of the ledger it
-// uses only the topology.
+// outsideView records the client and operator calls of a run, and has package outside judge them at the end. The ledger
+// supplies the topology, and can only take an excuse away.
 type outsideView struct{ events []event.Event }
 
 func (*outsideView) Properties() []ID {
@@ -32,10 +34,30 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 		r.rows[p].occasions += result.Checks[p]
 	}
 	for _, a := range result.Anomalies {
-		if r.Violated(a.Property, a.Violation); a.Excuse != "" {
-			r.Excused(a.Property, a.Excuse)
-		}
+		r.violatedUnless(cmp.Or(a.Limit, confirmHazard(l, a)), a.Property, a.Violation)
 	}
+}
+
+// confirmHazard returns the damage that explains an anomaly, or "". From outside, a harmless fault looks like a harmful one.
+func confirmHazard(l *Ledger, a outside.Anomaly) (why string) {
+	if a.Hazard == "" {
+		return ""
+	}
+	for _, pt := range l.Parts {
+		here := pt.ID == a.Violation.Site.Partition
+		why = cmp.Or(why, pt.Fault(0, func(b *record.Batch) bool {
+			switch {
+			case a.Offset >= 0:
+				return here && b.Base <= a.Offset && a.Offset <= b.Last
+			case a.Property == ClientMetadata:
+				return len(b.Groups) > 0
+			case a.Property == ClientTransactions:
+				return b.Transactional || len(b.Transactions) > 0
+			}
+			return here || len(b.Transactions) > 0 && a.Violation.Site.Check == "poll-skip"
+		}))
+	}
+	return why
 }
 
 func (v *outsideView) AppendState(dst []byte) []byte {

@@ -96,12 +96,10 @@ func (r *Execution) pending(core id.Set) bool {
 	return slices.ContainsFunc(r.Ledger().Pending(core), func(p checkers.Pending) bool { return !p.Accepted && p.Excuse == "" })
 }
 
-// changing reports whether a surviving cluster is still handling an operator's request or the loss of a broker.
+// changing reports whether a surviving cluster is still handling an operator's request.
 func (r *Execution) changing(core id.Set) bool {
 	for c, admin := range r.admin {
-		work := &r.watch().clients[admin]
-		deadInISR := func(p id.Partition) bool { return r.Ledger().ISR(id.Cluster(c), p)&^core != 0 }
-		if r.holds(core, id.Cluster(c)) && (work.returned < work.asked || slices.ContainsFunc(r.Ledger().Partitions(), deadInISR)) {
+		if work := &r.watch().clients[admin]; r.holds(core, id.Cluster(c)) && work.returned < work.asked {
 			return true
 		}
 	}

@@ -46,7 +46,9 @@ type ACL struct {
 type Anomaly struct {
 	Property  property.ID
 	Violation property.Violation
-	Excuse    string // the fault outside the fault model that could have caused it, if any
+	Hazard    string // a fault that explains it if the fault removed committed records
+	Offset    int64  // the offset that the fault must have removed; -1 if it could be any
+	Limit     string // another reason why nothing is promised
 }
 
 // Result is the verdict on a history.
@@ -88,17 +90,18 @@ func Converged(setup Setup, events []event.Event) bool {
 type evidence struct {
 	place
 	earlier, later int
-	excuse         string
+	hazard         string
 }
 
-func (h *history) report(p property.ID, anomaly string, x evidence, format string, args ...any) {
+func (h *history) report(p property.ID, anomaly string, x evidence, format string, args ...any) *Anomaly {
 	v := property.Violation{Sentence: anomaly + ": " + fmt.Sprintf(format, args...),
 		Site: property.Site{Check: anomaly, Cluster: x.cluster, Partition: x.partition}}
 	for i, at := range []int{min(x.earlier, x.later), max(x.earlier, x.later)} {
 		e := &h.events[at]
 		v.Facts[i], v.Events[i] = fmt.Sprintf("%v by %s at %v", e.Kind, h.Names.Node(e.Node), e.At), e.Index
 	}
-	h.result.Anomalies = append(h.result.Anomalies, Anomaly{p, v, x.excuse})
+	h.result.Anomalies = append(h.result.Anomalies, Anomaly{Property: p, Violation: v, Hazard: x.hazard, Offset: -1})
+	return &h.result.Anomalies[len(h.result.Anomalies)-1]
 }
 
 func (h *history) placeName(p place) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -18,7 +19,9 @@ import (
 // run is a correct history, for a test to falsify.
 type run struct {
 	outside.Setup
-	events []event.Event
+	events   []event.Event
+	all      []event.Event // the whole history
+	topology checkers.Topology
 }
 
 // play runs abort-commits.scn, with extra steps before its last one.
@@ -34,6 +37,7 @@ func play(t *testing.T, extra string) *run {
 	}
 	r := &run{}
 	result, err := runner.Run(s, runner.Options{Listen: func(e *event.Event) {
+		r.all = append(r.all, *e)
 		if e.Kind == event.RecordingStarted || r.events != nil && slices.Contains(outside.Kinds, e.Kind) {
 			r.events = append(r.events, *e)
 		}
@@ -42,10 +46,11 @@ func play(t *testing.T, extra string) *run {
 		t.Fatal(err)
 	}
 	topology := result.Ledger.Topology
+	r.topology = topology
 	m := topology.Sync[0]
 	r.Setup = outside.Setup{Names: topology.Names, Cluster: topology.Cluster,
 		Mirrors: []outside.Mirror{{Cluster: m.Cluster, ID: m.Mirror, ExcludedConfigs: m.Excluded, ACLs: []outside.ACL{outside.ACL(m.Acls[0])}}}}
-	if found := outside.Check(r.Setup, r.events).Anomalies; len(found) > 0 || result.Violated() {
+	if found := outside.Check(r.Setup, r.events).Anomalies; len(found) > 0 && extra == "" || result.Violated() {
 		t.Fatalf("the correct run fails: %v %v", found, result.Failures)
 	}
 	return r
@@ -74,7 +79,10 @@ const (
 	follower
 )
 
-func (r *run) log(where string, which int) *event.Event { return r.find(event.LogRead, where)[which] }
+func (r *run) log(where string, which int) *event.Event {
+	reads := r.find(event.LogRead, where)
+	return reads[len(reads)-4+which]
+}
 
 // polled returns the BatchPolled events of a read, with copies of their batches.
 func (r *run) polled(read *event.Event) (found []*event.Event) {
@@ -184,11 +192,11 @@ func TestAnomalies(t *testing.T) {
 	correct := play(t, "")
 	for name, falsify := range falsifications {
 		t.Run(name, func(t *testing.T) {
-			r := &run{correct.Setup, slices.Clone(correct.events)}
+			r := &run{Setup: correct.Setup, events: slices.Clone(correct.events)}
 			falsify(r)
 			name, _, _ := strings.Cut(name, "/")
-			if a := r.anomaly(t, name); a.Excuse != "" {
-				t.Errorf("excused: %s", a.Excuse)
+			if a := r.anomaly(t, name); a.Hazard != "" {
+				t.Errorf("excused: %s", a.Hazard)
 			}
 			if strings.HasPrefix(name, "unsynced") && outside.Converged(r.Setup, r.events) {
 				t.Error("the read-back would not be repeated")
@@ -210,8 +218,8 @@ func TestFaultExcusesOnlyWhatItCouldRemove(t *testing.T) {
 		t.Run(step, func(t *testing.T) {
 			r := play(t, step)
 			loseWrite(r)
-			if a := r.anomaly(t, "lost-write"); (a.Excuse != "") != excused {
-				t.Errorf("excuse %q", a.Excuse)
+			if a := r.anomaly(t, "lost-write"); (a.Hazard != "") != excused {
+				t.Errorf("excuse %q", a.Hazard)
 			}
 		})
 	}
@@ -235,5 +243,35 @@ func TestReadBackVisitsEveryReplica(t *testing.T) {
 	}
 	if want := 3 * 4 * 2; len(reads) != want || brokers.Len() != 4 { // partitions, brokers, isolation levels
 		t.Errorf("%d reads from %d brokers, want %d from 4", len(reads), brokers.Len(), want)
+	}
+}
+
+func TestSuiteExcusesOnlyRealDamage(t *testing.T) {
+	const harmful = "fault crash a1\nuntil isr A/t-0=1\nproduce p A/t-0 1\nfault crash a0\nfault heal a1\nafter 15s elect A/t-0 unclean"
+	for _, c := range []struct {
+		steps string
+		lose  bool
+		want  checkers.Status
+	}{
+		{"elect A/t-0 unclean", true, checkers.Violated},
+		{"fault power-loss a0 for 1s", true, checkers.Violated},
+		{harmful, true, checkers.Violated},
+		{harmful, false, checkers.NotPromised},
+	} {
+		r := play(t, c.steps)
+		if c.lose {
+			r.all[r.polled(r.log(source, leader))[1].Index].Batch = &record.Batch{Base: 1, Last: 1}
+		}
+		suite, err := checkers.NewSuite(r.topology, "client-records")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range r.all {
+			suite.Observe(&r.all[i])
+		}
+		suite.Finish()
+		if v := suite.Verdicts()[0]; v.Status != c.want {
+			t.Errorf("%q, losing an older record %t: %v, want %v", c.steps, c.lose, v.Status, c.want)
+		}
 	}
 }

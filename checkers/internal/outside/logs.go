@@ -29,8 +29,9 @@ func (h *history) checkLog(r *read) {
 	}
 	for _, c := range h.cleanings {
 		if c.place == r.place && c.before > r.from && r == h.leaders[r.place] && h.replicated(c.request) && h.owned(r.place, h.stale(c.called), r.at) {
-			h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, h.excuse(r.place, c.called, c.until, r.at)},
+			a := h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, ""},
 				"DeleteRecords before offset %d succeeded, but %s starts at %d", c.before, h.readName(r), r.from)
+			a.Limit = h.excuse(r.place, c.called, c.until, r.at) // a fault can lose the log start offset without losing a record
 		}
 	}
 }

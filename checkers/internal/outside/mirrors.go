@@ -104,12 +104,11 @@ func (h *history) hasMember(k key) bool {
 func (h *history) checkSynced(m *Mirror, copied, original answer) {
 	h.result.Checks[property.MirrorComplete]++
 	if k := copied.key; copied.value != original.value {
-		x := evidence{k.place, original.at, copied.at, ""}
+		a := h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], evidence{k.place, original.at, copied.at, ""},
+			"%s is %s, but %s on its source %s", h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
 		if k.kind != event.OffsetValue && h.loops(m, k, len(h.Mirrors)) {
-			x.excuse = "the operator left clusters mirroring each other, so they can swap a value forever"
+			a.Limit = "the operator left clusters mirroring each other, so they can swap a value forever"
 		}
-		h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], x, "%s is %s, but %s on its source %s",
-			h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
 	}
 }
 

@@ -143,15 +143,19 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		case a.offset < r.from && h.trimmed(r.place, a.offset, s.called), h.compacted(r.place, r, a.entry, s.called, r.whole):
 			continue
 		}
-		excuse := h.excuse(r.place, s.called, s.returned, last)
-		if !r.whole || h.compacted(r.place, r, a.entry, s.called, false) { // the poll, or the record that superseded it, may be what was lost
+		excuse, compactable := h.excuse(r.place, s.called, s.returned, last), h.compacted(r.place, r, a.entry, s.called, false)
+		if !r.whole || compactable { // the poll, or the record that superseded it, may be what was lost
 			excuse = h.excuse(r.place, from, last, last)
 		}
 		if r.committed {
 			excuse = cmp.Or(excuse, h.transactionExcuse(s, last))
 		}
-		h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, excuse}, "%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
+		loss := h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, excuse},
+			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
 			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
+		if !compactable && !r.committed {
+			loss.Offset = a.offset
+		}
 	}
 }
 

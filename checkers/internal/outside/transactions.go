@@ -66,7 +66,7 @@ func (h *history) checkProducerIDs() {
 		if old := &h.events[before]; reused && (old.Node != e.Node || old.BatchEpoch >= e.BatchEpoch) {
 			x := evidence{place{cluster: c}, before, at, ""}
 			if old.Node == e.Node {
-				x.excuse = h.coordinatorExcuse(c, transactionTopic, before, at)
+				x.hazard = h.coordinatorExcuse(c, transactionTopic, before, at)
 			}
 			h.report(property.ClientTransactions, "duplicate-producer-id", x, "%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
 				h.Names.Cluster(c), e.ProducerID, h.clientName(before), old.BatchEpoch, h.clientName(at), e.BatchEpoch)

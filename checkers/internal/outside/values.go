@@ -75,9 +75,9 @@ func (h *history) checkValues() {
 		}
 		x := evidence{a.key.place, last.done, a.at, ""}
 		if k.kind == event.OffsetValue {
-			x.excuse = h.coordinatorExcuse(k.cluster, groupTopic, last.called, a.at)
-			if x.excuse != "" && a.value != unset && !h.may(k, 0, a.at, is(a.value)) && !h.mirrored(k.place, 0, a.at) {
-				x.excuse = "" // losing commits can only bring back an older one
+			x.hazard = h.coordinatorExcuse(k.cluster, groupTopic, last.called, a.at)
+			if x.hazard != "" && a.value != unset && !h.may(k, 0, a.at, is(a.value)) && !h.mirrored(k.place, 0, a.at) {
+				x.hazard = "" // losing commits can only bring back an older one
 			}
 		}
 		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x, "%s is %s, but the accepted requests leave it %s and no mirror was to change it",
