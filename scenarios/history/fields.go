@@ -134,6 +134,7 @@ const nobody = int64(id.None)
 // The fields that many kinds have.
 var (
 	ofPartition = need("partition", place, partition, "")
+	toPartition = need("partition", place, clientPartition, "")
 	ofTopic     = need("topic", place, topic, "")
 	ofMirror    = need("mirror", mirrorSlot, mirror, "")
 	byMirror    = may("by_mirror", mirrorSlot, mirror, 0, "the mirror that synced it")

@@ -319,9 +319,13 @@ var partition = form{"a partition: the id of its topic, a hyphen and the index",
 		dst[len(dst)-1] = '-' // in the place of the closing quote
 		return append(strconv.AppendInt(dst, v&0xffff, 10), '"'), ok
 	},
-	takePartition}
+	func(raw jsontext.Value, n *names) (int64, *refusal) { return takePartition(raw, n, true) }}
 
-func takePartition(raw jsontext.Value, n *names) (int64, *refusal) {
+// clientPartition is a partition that a client names. It need not exist yet.
+var clientPartition = form{partition.accepts, partition.put,
+	func(raw jsontext.Value, n *names) (int64, *refusal) { return takePartition(raw, n, false) }}
+
+func takePartition(raw jsontext.Value, n *names, mustExist bool) (int64, *refusal) {
 	word, ok := n.text(raw)
 	cut := bytes.LastIndexByte(word, '-')
 	if !ok || cut < 0 {
@@ -333,6 +337,7 @@ func takePartition(raw jsontext.Value, n *names) (int64, *refusal) {
 	}
 	i, err := strconv.ParseUint(string(word[cut+1:]), 10, 16)
 	switch had := n.partitions[t]; {
+	case err == nil && !mustExist:
 	case had == 0:
 		return 0, refuse("the partition's topic has not been created", "a topic-created before it")
 	case err != nil || int64(i) >= had:

@@ -174,28 +174,28 @@ func clientRows() map[event.Kind]row {
 	ended.slot, left.slot = cause, cause
 	return map[event.Kind]row{
 		event.ProducerIdReceived: rowOf(fromClient, onCluster, ofProducer, ofIdentity),
-		event.ProduceCalled: rowOf(fromClient, ofPartition, ofOp, onCluster, ofProducer, ofIdentity, need("sequence",
+		event.ProduceCalled: rowOf(fromClient, toPartition, ofOp, onCluster, ofProducer, ofIdentity, need("sequence",
 			sequence, someEpoch, ""),
 			need("records", end, offset, "count"), need("crc", digestSlot, crc, ""),
 			need("acks", to, acks, "")),
-		event.ProduceSent: rowOf(fromClient, ofPartition, ofOp, onCluster, need("broker", peer, broker, ""), need("attempt",
+		event.ProduceSent: rowOf(fromClient, toPartition, ofOp, onCluster, need("broker", peer, broker, ""), need("attempt",
 			sequence, count, "from 0")),
-		event.ProduceReturned: rowOf(fromClient, ofPartition, ofOp, onCluster, server,
+		event.ProduceReturned: rowOf(fromClient, toPartition, ofOp, onCluster, server,
 			need("base_offset", offsetSlot, someOffset, ""),
 			ofCode),
 		event.ConsumerRead: rowOf(fromClient, ofPartition, onCluster, need("broker", peer, broker, ""),
 			need("from", offsetSlot, offset, "an offset"), need("to", end, offset, "exclusive"), inEpoch,
 			need("read_committed", to, flag, ""), need("digest", digestSlot, digest, "")),
-		event.ConsumerMoved: rowOf(fromClient, ofPartition, onCluster, need("position", offsetSlot, someOffset, ""),
+		event.ConsumerMoved: rowOf(fromClient, toPartition, onCluster, need("position", offsetSlot, someOffset, ""),
 			need("epoch", leaderEpoch, someEpoch, "of the previous record"), ofCode,
 			need("read_committed", cause, flag, ""), may("resets_to_latest", sequence, flag, 0, "")),
 		event.TransactionCalled:   rowOf(fromClient, ofOp, onCluster, ofProducer, ofIdentity, ending),
 		event.TransactionReturned: rowOf(fromClient, ofOp, onCluster, ofProducer, ofIdentity, ofCode, ended),
-		event.ConsumerAssigned:    rowOf(fromClient, ofPartition, onCluster),
+		event.ConsumerAssigned:    rowOf(fromClient, toPartition, onCluster),
 		event.GroupJoined:         rowOf(fromClient, onCluster, need("generation", sequence, count, "")),
 		event.GroupCalled:         rowOf(fromClient, ofOp, onCluster, leave),
 		event.GroupReturned:       rowOf(fromClient, ofOp, onCluster, ofCode, left),
-		event.OffsetFetched: rowOf(fromClient, ofPartition, onCluster,
+		event.OffsetFetched: rowOf(fromClient, toPartition, onCluster,
 			need("offset", offsetSlot, someOffset, ""),
 			need("epoch", batchEpoch, someEpoch, "")),
 	}
@@ -224,14 +224,12 @@ func outsideRows() map[event.Kind]row {
 		event.CompactByOffset: "compact-by-offset"}), "")
 	request := may("op", op, operation, 0, "")
 	records := need("batch", batchSlot, form{accepts: "a batch"}, "")
-	// A request may name a partition that does not exist.
-	about, index := need("topic", topicSlot, topic, ""), need("index", indexSlot, entries, "of the partition")
 	return map[event.Kind]row{
 		event.RecordingStarted: rowOf(fromAdmin, need("settle_us", offsetSlot, duration, "the longest delay without a fault"),
 			need("start_creates_topics", to, flag, "")),
-		event.BatchSent:      rowOf(fromClient, ofPartition, ofOp, records),
+		event.BatchSent:      rowOf(fromClient, toPartition, ofOp, records),
 		event.BatchPolled:    rowOf(callers, records),
-		event.LogCleaned:     rowOf(fromAdmin, request, about, index, cleaning, may("before", offsetSlot, someOffset, 0, "-1 for the high watermark")),
+		event.LogCleaned:     rowOf(fromAdmin, request, toPartition, cleaning, may("before", offsetSlot, someOffset, 0, "-1 for the high watermark")),
 		event.MirrorIncludes: rowOf(fromAdmin, ofMirror, may("topic", place, topic, 0, ""), may("group", peer, client, nobody, "")),
 		event.MirrorValue:    rowOf(fromAdmin, stage, request, ofMirror, need("source", to, cluster, "a cluster")),
 		event.TopicValue: rowOf(fromAdmin, stage, request, ofTopic, need("partitions", offsetSlot, entries, "count"),
@@ -239,7 +237,7 @@ func outsideRows() map[event.Kind]row {
 		event.ConfigValue: rowOf(fromAdmin, stage, request, ofTopic, need("config", to, configWords, ""),
 			may("value", offsetSlot, form{accepts: "a value of the config, as a string"}, 0, "a string; omitted if deleted")),
 		event.ACLValue: rowOf(fromAdmin, stage, request, need("acl", digestSlot, acl, ""), need("present", to, flag, "")),
-		event.OffsetValue: rowOf(callers, stage, request, about, index, onCluster, need("group", peer, client, ""),
+		event.OffsetValue: rowOf(callers, stage, request, toPartition, onCluster, need("group", peer, client, ""),
 			need("offset", offsetSlot, someOffset, ""), need("epoch", batchEpoch, someEpoch, "")),
 		event.ClusterRead: rowOf(fromAdmin, need("round", sequence, count, "from 1")),
 		event.LogRead: rowOf(fromAdmin, ofPartition, need("broker", peer, broker, ""), need("read_committed", to, flag, ""),
