@@ -20,6 +20,11 @@ func (h *history) acknowledged(s *send) bool {
 	return s.code == wire.OK && int8(h.events[s.called].To) == wire.AcksAll
 }
 
+// sameSession reports whether both batches went to one log under one producer id and epoch.
+func (s *send) sameSession(o *send) bool {
+	return s.place == o.place && s.batch.HasProducer() && s.batch.ProducerID == o.batch.ProducerID && s.batch.ProducerEpoch == o.batch.ProducerEpoch
+}
+
 // checkRecords compares every read with what producers sent and were told, and with the leader's final log.
 func (h *history) checkRecords() {
 	acks := h.checkSends()
@@ -65,8 +70,7 @@ func (h *history) checkSends() map[place][]ack {
 		if p == nil || base >= h.events[p.returned].Offset+p.batch.Count() {
 			continue
 		}
-		sequenced := s.batch.HasProducer() && p.batch.ProducerID == s.batch.ProducerID && p.batch.ProducerEpoch == s.batch.ProducerEpoch &&
-			!h.trimmed(s.place, base, p.called) // which may delete the producer's state
+		sequenced := p.sameSession(s) && !h.trimmed(s.place, base, p.called) // which may delete the producer's state
 		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
 			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, h.excuse(s.place, p.called, last, last)},
 				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
@@ -100,11 +104,11 @@ func (h *history) checkOrigins(r *read) {
 			flag("phantom-record", r.at, "", "which no producer had sent to that partition")
 			continue
 		}
-		s := sends[0]
-		if len(sends) > 1 { // the application sent it again
-			continue
+		s := sends[len(sends)-1]
+		if slices.ContainsFunc(sends, func(o *send) bool { return o != s && !o.sameSession(s) }) {
+			continue // Kafka cannot recognize it as a retry
 		}
-		if s.cluster != r.cluster && s.called > promoted {
+		if s.cluster != r.cluster && sends[0].called > promoted {
 			flag("foreign-write", s.called, "", "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
 		}
 		base := h.events[s.returned].Offset
