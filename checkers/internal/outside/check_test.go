@@ -24,14 +24,14 @@ type run struct {
 	topology checkers.Topology
 }
 
-// play runs abort-commits.scn, with extra steps before its last one.
+// play runs read-back.scn, with extra steps before its last one.
 func play(t *testing.T, extra string) *run {
 	t.Helper()
-	text, err := os.ReadFile("../../defects/abort-commits.scn")
+	text, err := os.ReadFile("../../defects/read-back.scn")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := format.Parse("abort-commits.scn", []byte(strings.Replace(string(text), "after 30s live", extra+"\nafter 30s live", 1)))
+	s, err := format.Parse("read-back.scn", []byte(strings.Replace(string(text), "after 30s live", extra+"\nafter 30s live", 1)))
 	if err != nil {
 		t.Fatal(err)
 	}
