@@ -9,35 +9,35 @@ import (
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
-	"mirrorsim/scenarios/sweep"
 )
 
-// TestFindingsCoverGeneratedRuns wants a finding for every property that a published revision violates in random runs.
+// TestFindingsCoverGeneratedRuns wants a finding for the first violation in each random run of a published revision. Later
+// violations are usually consequences: once replicas have diverged, almost any property can fail.
 func TestFindingsCoverGeneratedRuns(t *testing.T) {
 	testenv.Long(t)
-	o := sweep.CompareDesignsOptions{Kind: sweep.CompareProtocols, Count: 24, Level: faults.Swarm}
 	for _, revision := range []string{"add-remove", "start-stop", "aligned"} {
-		o.Columns = append(o.Columns, sweep.CompareDesign{Name: revision, Design: design(t, &format.Scenario{}, revision)})
-	}
-	r, err := sweep.CompareDesigns(t.Context(), o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range r.Columns {
-		violated := 0
-		for _, p := range c.Properties {
-			if p.Violated == 0 {
+		o := runner.Options{Protocol: design(t, &format.Scenario{}, revision).Config}
+		seen := map[string]bool{}
+		for seed := range uint64(24) {
+			r, err := runner.Run(generate.Generate(seed, faults.Swarm), o.WithLevel(seed, faults.Swarm))
+			if err != nil {
+				t.Fatal(err)
+			}
+			problems := r.Problems()
+			if len(problems) == 0 {
 				continue
 			}
-			violated++
-			if !slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return lists(parse(t, f.Source), c.Name, p.ID) }) {
-				t.Errorf("%s violates %s, which no finding shows: %s", c.Name, p.ID, p.Reproduce)
+			first := problems[0].Property
+			seen[first] = true
+			if !slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return lists(parse(t, f.Source), revision, first) }) {
+				t.Errorf("no finding shows %s: mirrorsim run --seed %d --faults swarm --protocol %s", first, seed, revision)
 			}
 		}
-		if violated < 3 {
-			t.Errorf("%s violates only %d properties, so these seeds show too little", c.Name, violated)
+		if len(seen) < 3 {
+			t.Errorf("%s violates only %d properties, so these seeds show too little", revision, len(seen))
 		}
 	}
 }
