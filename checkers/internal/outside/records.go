@@ -25,6 +25,13 @@ func (s *send) sameSession(o *send) bool {
 	return s.place == o.place && s.batch.HasProducer() && s.batch.ProducerID == o.batch.ProducerID && s.batch.ProducerEpoch == o.batch.ProducerEpoch
 }
 
+// collides reports whether o went to another cluster under the producer id, epoch and sequence of s.
+func (s *send) collides(o *send) bool {
+	a, b := s.batch, o.batch
+	return o.cluster != s.cluster && o.partition == s.partition && a.HasProducer() &&
+		a.ProducerID == b.ProducerID && a.ProducerEpoch == b.ProducerEpoch && a.BaseSequence == b.BaseSequence
+}
+
 // checkRecords compares every read with what producers sent and were told, and with the leader's final log.
 func (h *history) checkRecords() {
 	acks := h.checkSends()
@@ -147,8 +154,13 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		case a.offset < r.from && h.trimmed(r.place, a.offset, s.called), h.compacted(r.place, r, a.entry, s.called, r.whole):
 			continue
 		}
-		excuse, compactable := h.excuse(r.place, s.called, s.returned, last), h.compacted(r.place, r, a.entry, s.called, false)
-		if !r.whole || compactable { // the poll, or the record that superseded it, may be what was lost
+		// The record depends on others if it may have been superseded, or if only a reset marker tells it from a mirrored one.
+		dependent := h.compacted(r.place, r, a.entry, s.called, false)
+		if i := slices.IndexFunc(h.sends, s.collides); i >= 0 {
+			dependent, from = true, min(from, h.sends[i].called)
+		}
+		excuse := h.excuse(r.place, s.called, s.returned, last)
+		if !r.whole || dependent { // a poll may show records that were lost later
 			excuse = h.excuse(r.place, from, last, last)
 		}
 		if r.committed {
@@ -157,7 +169,7 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		loss := h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, excuse},
 			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
 			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
-		if !compactable && !r.committed {
+		if !dependent && !r.committed {
 			loss.Offset = a.offset
 		}
 	}
