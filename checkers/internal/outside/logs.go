@@ -37,8 +37,10 @@ func (h *history) checkLog(r *read) {
 }
 
 // replicated reports whether DeleteRecords succeeded, and the followers had time to learn of it before any fault or election.
+// Brokers checkpoint the log start offset only periodically, so no broker may have crashed since.
 func (h *history) replicated(c *call) bool {
-	if c == nil || c.code != wire.OK {
+	crash := func(e event.Event) bool { return e.Kind == event.Crashed && h.Cluster[e.Node] == c.cluster }
+	if c == nil || c.code != wire.OK || slices.ContainsFunc(h.events[c.called:], crash) {
 		return false
 	}
 	from, to := h.events[c.called].At-h.staleness, h.events[c.returned].At+h.staleness
