@@ -48,6 +48,9 @@ func (c *acknowledgement) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		if event.Origin(e.Cause) == event.FromClient && e.Batch.HasProducer() {
 			c.appended(l, pt, e, r)
 		}
+		if origin := event.Origin(e.Cause); e.Batch.HasProducer() && (origin == event.FromClient || origin == event.FromCoordinator) {
+			checkFenced(l, pt, e, r)
+		}
 		return
 	}
 	if !l.Was.Closed {
@@ -84,6 +87,23 @@ func (c *acknowledgement) appended(l *Ledger, pt *ledger.Part, e *event.Event, r
 		if record.AddSequence(x.LastSequence(), 1) == b.BaseSequence {
 			return // it goes on where this one ends, so it is new
 		}
+	}
+}
+
+// checkFenced requires that a leader appends nothing from an older producer or coordinator epoch than its log has since the last reset.
+func checkFenced(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	s, b := pt.Replicas[e.Node], e.Batch
+	for i := len(s.Log) - 2; i >= max(0, len(s.Log)-walked) && s.Log[i].Batch.Base >= max(s.Start, s.Reset); i-- {
+		x := s.Log[i].Now
+		if x == nil || x.ProducerID != b.ProducerID {
+			continue
+		}
+		if x.ProducerEpoch > b.ProducerEpoch || !x.IsData() && !b.IsData() && x.CoordinatorEpoch > b.CoordinatorEpoch {
+			did := l.Replica(pt, e.Node) + " appended " + ledger.Spell(b) + " for producer " + ledger.Num(b.ProducerID)
+			fenced := "a higher producer or coordinator epoch at " + ledger.Spell(x) + " had fenced it"
+			r.Violated(LinearizableLog, ledger.Complaint("fenced write: "+did+", but "+fenced, fenced, did, s.Log[i].Index, e))
+		}
+		return
 	}
 }
 

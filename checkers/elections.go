@@ -14,7 +14,8 @@ type elections struct {
 	plain
 	perCluster[electionRules]
 	incarnations [id.MaxBrokers]int32 // under which each broker was last unfenced
-	recorded     bool                 // the history says which elections the operator asked to be unclean
+	fenced       id.Set
+	recorded     bool // the history says which elections the operator asked to be unclean
 }
 
 type electionRules struct {
@@ -27,11 +28,11 @@ func (*elections) Properties() []ID { return []ID{Durability} }
 
 func (*elections) Kinds() []event.Kind {
 	return []event.Kind{event.RecordingStarted, event.AdminCalled, event.ConfigChanged, event.PartitionChanged, event.ProduceReturned,
-		event.BrokerChanged}
+		event.BrokerChanged, event.HighWatermark}
 }
 
 func (c *elections) Clone() Checker {
-	return &elections{perCluster: c.clone(), incarnations: c.incarnations, recorded: c.recorded}
+	return &elections{perCluster: c.clone(), incarnations: c.incarnations, fenced: c.fenced, recorded: c.recorded}
 }
 
 func (c *elections) AppendState(dst []byte) []byte {
@@ -43,7 +44,7 @@ func (c *elections) AppendState(dst []byte) []byte {
 			dst = append(dst, byte(n))
 		}
 	}
-	return dst
+	return ledger.Words(dst, uint64(c.fenced))
 }
 
 func (c *elections) Observe(l *Ledger, e *event.Event, r *Reporter) {
@@ -65,6 +66,8 @@ func (c *elections) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 	case event.PartitionChanged:
 		c.elected(l, l.Part(e.Partition), cl, e, r)
+	case event.HighWatermark:
+		c.learned(l, l.Part(e.Partition), cl, e, r)
 	case event.ProduceReturned:
 		c.acknowledged(l, l.Part(e.Partition), id.Cluster(e.From), e, r)
 	}
@@ -81,10 +84,46 @@ func (c *elections) elected(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.
 	x, cause := c.rules(l, pt, cl), event.ChangeCause(e.Cause)
 	outside := cause == event.UncleanElection || cause == event.CleanElection && !x.isr.Has(e.Peer)
 	allowed := cause == event.UncleanElection && (x.unclean || l.Topics[pt.Topic].AllowsUnclean(cl))
+	if cause == event.IsrChange && c.recorded {
+		c.joined(l, pt, pt.In[cl].ISR&^x.isr, e, r)
+	}
 	if x.isr = pt.In[cl].ISR; c.recorded && outside && !allowed {
 		did := l.Replica(pt, e.Peer) + " was elected without regard to the ISR"
 		const rule = "neither the topic's config nor a request allowed an unclean election"
 		r.Violated(Durability, ledger.Complaint(did+", but "+rule, rule, did, 0, e))
+	}
+}
+
+// joined requires new ISR members to be unfenced and caught up. A mirror's truncation or a power loss can overtake the request.
+func (c *elections) joined(l *Ledger, pt *ledger.Part, members id.Set, e *event.Event, r *Reporter) {
+	cp, leader := pt.In[l.Cluster(e.Node)], l.Log(e.Peer, pt.ID)
+	for i, s := range pt.Replicas {
+		why := ""
+		switch n := id.Node(i); {
+		case !members.Has(n) || s == nil || leader == nil:
+			continue
+		case c.fenced.Has(n):
+			why = "the broker is fenced"
+		case cp.Era == 0 && s.LostEnd == 0 && s.End < leader.HighWatermark:
+			why = "its log ends at offset " + ledger.Num(s.End) + ", below the high watermark " + ledger.Num(leader.HighWatermark)
+		default:
+			continue
+		}
+		did := l.Replica(pt, id.Node(i)) + " joined the ISR"
+		r.Violated(Durability, ledger.Complaint(did+", but "+why, why, did, 0, e))
+	}
+}
+
+// learned requires the high watermark that a follower fetches or recovers to cover committed batches only. It serves them if elected.
+func (c *elections) learned(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
+	s, cp := pt.Replicas[e.Node], pt.In[cl]
+	i := s.Position(e.Offset) - 1
+	if !c.recorded || s.Role == Leading || i < 0 || cp.Incarnation() > 0 || l.LeaderLog(pt, cl) == nil {
+		return
+	}
+	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied {
+		did, why := l.Replica(pt, e.Node)+" raised its high watermark to "+ledger.Num(e.Offset), "no leader has committed "+ledger.Spell(x.Batch)
+		r.Violated(Durability, ledger.Complaint(did+", but "+why, why, did, s.Log[i].Index, e))
 	}
 }
 
@@ -103,7 +142,10 @@ func (c *elections) acknowledged(l *Ledger, pt *ledger.Part, cl id.Cluster, e *e
 // brokerChanged requires a restarted broker, which may have lost records, to have left every ISR that has another member by the
 // time that it is first unfenced.
 func (c *elections) brokerChanged(l *Ledger, e *event.Event, r *Reporter) {
-	if fenced := e.To == 1; fenced || e.Peer >= id.MaxBrokers || c.incarnations[e.Peer] == e.Sequence {
+	if c.fenced = c.fenced.Without(e.Peer); e.To == 1 {
+		c.fenced = c.fenced.With(e.Peer)
+	}
+	if e.To == 1 || e.Peer >= id.MaxBrokers || c.incarnations[e.Peer] == e.Sequence {
 		return
 	}
 	restarted := c.incarnations[e.Peer] > 0

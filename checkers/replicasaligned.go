@@ -130,7 +130,7 @@ func (x *removals) observe(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Ev
 	case event.StartMoved:
 		x.prune(l, pt, c)
 	case event.MirrorFetched:
-		if x.elected && l.ProvesAligned(pt, c, e) {
+		if x.elected && !x.waits && l.ProvesAligned(pt, c, e) {
 			x.elected = false
 			x.settle(l, pt, c, r)
 			x.judgeAll(l, pt, c, e, r)

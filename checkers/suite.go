@@ -40,6 +40,7 @@ var makers = []func() Checker{
 	func() Checker { return &replicasAligned{} },
 	func() Checker { return &durability{} },
 	func() Checker { return &elections{} },
+	func() Checker { return &coordinators{} },
 	func() Checker { return &acknowledgement{} },
 	func() Checker { return &cleanSwitch{} },
 	func() Checker { return &readOnly{} },

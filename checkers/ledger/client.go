@@ -197,8 +197,10 @@ func (l *Ledger) foldClient(e *event.Event) {
 		l.client(e.Node).groupReturned(e)
 	case event.AdminCalled:
 		l.client(e.Node).adminCalled(e)
+		l.foldRecovery(e)
 	case event.AdminReturned:
 		l.client(e.Node).adminReturned(e)
+		l.foldRecovery(e)
 	}
 }
 

@@ -240,7 +240,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(e.Sequence)<<24|uint64(e.Mirror)<<16|uint64(e.From)<<8|uint64(e.To), uint64(e.Offset), uint64(e.LeaderEpoch))
 	}
 	h := cp.holder
-	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
+	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
 	for _, d := range cp.decided {
 		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
 	}

@@ -39,6 +39,9 @@ type ClusterPart struct {
 	looked       lookedUp       // the answer to the last position lookup
 	Failure      failure
 	retry        retry
+	recovering   recovery      // the latest request
+	recovered    uint64        // the event that called the latest successful one
+	moved        uint64        // the event at which the state last changed
 	Described    []Description // newest last
 	Heard        Heard
 	Probe        probe

@@ -57,7 +57,7 @@ func (t tracker) appended(s *Shadow, from int) {
 // raised commits the batches of s between offset from and its high watermark. A deposed leader can commit too.
 func (t tracker) raised(s *Shadow, from int64) {
 	h := &t.cp.holder
-	if s.deleted || s.HighWatermark <= from || s.Role != Leading && h.node != t.e.Node {
+	if s.deleted || s.HighWatermark <= from || s.Role != Leading && (h.node != t.e.Node || h.epoch >= 0) { // an initial state has no leader yet
 		return
 	}
 	confirms := t.e.Kind == event.HighWatermark && s.Role == Leading && h.node == t.e.Node
@@ -192,9 +192,9 @@ func (t tracker) truncated(s *Shadow, gone []Entry) {
 	}
 }
 
-// truncationFate justifies a leader's truncation of x, or returns None. A mirror may give up whatever its source lacks, with two
-// exceptions: the log of the active cluster, and local writes that no failover has superseded. Whether the active cluster lacks a
-// batch legitimately was decided when it lost the batch, or at the failover.
+// truncationFate justifies a leader's truncation of x, or returns None. A mirror may give up whatever its source lacks, unless it
+// is responsible for the batch: as the active cluster, as its writer before any failover, or as the heir of a deleted source.
+// Whether the active cluster lacks a batch legitimately was decided when it lost the batch, or at the failover.
 func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 	loss, source := &t.pt.Loss, t.AligningTo(t.cp, t.c)
 	if source == NoCluster {
@@ -208,7 +208,9 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 		t.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
 	trimmed := log != nil && x.Last < log.Start
-	protected := !promoting && !x.Expired && (t.c == loss.Authority || local && !failedOver && !trimmed)
+	lastCopy := t.cp.followed && x.Mirrored > t.cp.Began && // of a source topic that was deleted during this run
+		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted && !y.Expired })
+	protected := !promoting && !x.Expired && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
 	switch {
 	case event.TruncateCause(t.e.Cause) == event.CutToLastStable:
 		return committed.CutByStop

@@ -24,6 +24,8 @@ type Topology struct {
 	RefusesFailed           bool // D18, by what D48 reads: a stop is refused while a partition is FAILED
 	ChecksReverse           bool // D20=checked: a lookup waits until it is known that the chain of mirrors is no loop
 
+	PromptRetries int16 // up to this many failures in a row, FAILED is retried within about a minute; 0 if unknown
+
 	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms
 	Sync            []SyncLists // of each mirror
 }

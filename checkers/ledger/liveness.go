@@ -118,6 +118,9 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		if p.Why == "" {
 			p.Why, p.Facts = l.stuck(t)
 		}
+		if p.Why == "" {
+			p.Why, p.Facts = l.unretried(t, core)
+		}
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
 	case property.LagDrains:
 		p.Why, p.Facts = l.lagging(t)

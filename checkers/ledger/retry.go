@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -28,6 +29,46 @@ func (r *retry) fold(e *event.Event) {
 	case from != to:
 		*r = retry{}
 	}
+}
+
+// unretried says why a FAILED partition should have been tried again: the operator has asked for it, or the cause has passed.
+func (l *Ledger) unretried(t Task, core id.Set) (string, [2]string) {
+	cp, source := t.Cp, l.upstream(t.Pt, t.Cluster)
+	if cp.State != record.Failed || source == NoCluster || l.lost(source, core) {
+		return "", [2]string{}
+	}
+	from, reason, why := t.Pt.In[source], cp.Failure.reason, ""
+	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
+		reason == record.ReverseActive && !l.leadsBack(t.Pt, t.Cluster) || reason == record.CorruptBatch && from.corrupt == 0
+	switch {
+	case cp.recovered > cp.moved:
+		why = "RecoverMirrorTopics succeeded afterwards"
+	case passed && from.Registered && max(cp.Failure.Attempts, 1) <= l.Topology.PromptRetries:
+		why = "that is no longer true"
+	default:
+		return "", [2]string{}
+	}
+	failed := "FAILED because " + reason.String()
+	return "is still " + failed + ", although " + why, [2]string{"the partition is " + failed, why}
+}
+
+// foldRecovery notes when the operator last called RecoverMirrorTopics for a topic with success.
+func (l *Ledger) foldRecovery(e *event.Event) {
+	for _, pt := range l.Parts {
+		switch cp := pt.In[e.From]; {
+		case pt.ID.Topic != e.Partition.Topic:
+		case e.Kind == event.AdminCalled && e.To == codes.ActionRecover:
+			cp.recovering.op, cp.recovering.called = e.Op, e.Index
+		case e.Kind == event.AdminReturned && e.To == codes.OK && e.Op == cp.recovering.op:
+			cp.recovered = cp.recovering.called
+		}
+	}
+}
+
+// recovery is a RecoverMirrorTopics request.
+type recovery struct {
+	op     uint32
+	called uint64
 }
 
 // refused is why a partition of which a mirror wants records cannot have them: the reason of FAILED, or of the failure that is being tried

@@ -60,6 +60,9 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, r *record.MirrorState, now *
 	case from != record.Unknown:
 		e.From = uint8(x.state) // a deposed coordinator may have stored the same state after another one
 	}
+	if x.state != r.State {
+		cp.moved = e.Index
+	}
 	x.state, x.Run = r.State, int32(e.Offset)
 	switch x.state {
 	case record.Preparing:

@@ -221,6 +221,11 @@ func (c *CrossCheck) truncated(p *partition, r *replica, e *event.Event) {
 		for _, b := range r.from(keep) {
 			o.in.truncated[idOf(b)] = true
 		}
+		for _, other := range p.replicas { // a follower may still have batches that this leader had deleted
+			for _, b := range other.Chain[other.index(min(keep, r.start)):other.index(r.start)] {
+				o.in.truncated[idOf(b)] = true
+			}
+		}
 		c.fork(r, min(keep, o.end), e.Index)
 	}
 	if r.truncate(keep); cause == event.RestartedAt {

@@ -17,10 +17,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-const (
-	blockSeeds   = 50 // seeds per sweep; those of a sweep that fails are then run one by one
-	keepAttempts = 8  // failing seeds that are tried as a defect's regression scenario
-)
+const blockSeeds = 50 // seeds per sweep; those of a sweep that fails are then run one by one
 
 // Failures that are not the violation of a property.
 const (
@@ -57,7 +54,7 @@ func (s *scorer) score(out io.Writer, dir string) (bool, error) {
 	fmt.Fprintf(out, "%-44s %5s %16s  %s\n", "defect", "runs", "seed", "detected by")
 	detected, byModel := 0, 0
 	for _, d := range defects {
-		seed, by := s.search(d, s.start)
+		seed, by := s.detect(d)
 		if by == "" {
 			fmt.Fprintf(out, "%-44s %5s %16s  NOT DETECTED\n", d.name, "-", "-")
 			continue
@@ -66,11 +63,6 @@ func (s *scorer) score(out io.Writer, dir string) (bool, error) {
 			byModel++
 		}
 		fmt.Fprintf(out, "%-44s %5d %16d  %s\n", d.name, seed-s.start+1, seed, by)
-		if s.keep && d.scenario == "" {
-			if err := s.keepFirst(d, seed, by); err != nil {
-				fmt.Fprintln(out, "    not kept:", err)
-			}
-		}
 	}
 	fmt.Fprintf(out, "%d of %d detected (%d%%) within %d seeds from %d; %d of them by an assertion, panic or hang\n",
 		detected, len(defects), 100*detected/len(defects), s.count, s.start, byModel)
@@ -121,22 +113,24 @@ func (s *scorer) simulate(defect string, timeout time.Duration, args ...string) 
 	return stdout, c.ProcessState.ExitCode()
 }
 
-// keepFirst keeps the first failing seed that makes a proof, starting with the given one.
-func (s *scorer) keepFirst(d *defect, seed uint64, by string) (err error) {
-	for attempt := 1; by != ""; attempt++ {
-		if err = s.keepSeed(*d, seed, by); err == nil || attempt == keepAttempts || by == hang {
+// detect returns the first seed whose failure the defect causes. A defect also shifts the schedule, which can expose a flaw of the
+// protocol itself, so a violation counts only if its minimized scenario passes without the defect.
+func (s *scorer) detect(d *defect) (seed uint64, by string) {
+	for seed, by = s.search(d, s.start); by != ""; seed, by = s.search(d, seed+1) {
+		if !slices.ContainsFunc(proven(), func(p property) bool { return p.id == by }) {
 			break
 		}
-		seed, by = s.search(d, seed+1)
+		err := s.confirm(*d, seed, by)
+		if err == nil {
+			break
+		}
+		fmt.Fprintf(os.Stderr, "%s: not counted: %v\n", d.name, err)
 	}
-	return err
+	return seed, by
 }
 
-// keepSeed minimizes a failing seed. If the proof holds, it writes the scenario beside the defect and names it in the defect's file.
-func (s *scorer) keepSeed(d defect, seed uint64, by string) error {
-	if !slices.ContainsFunc(proven(), func(p property) bool { return p.id == by }) {
-		return fmt.Errorf("%s is not a property", by)
-	}
+// confirm minimizes a failing seed and proves the defect with it. With keep, it stores a new proof beside the defect.
+func (s *scorer) confirm(d defect, seed uint64, by string) error {
 	text, status := s.simulate(d.name, 10*s.timeout, "shrink", "--runs=1000", "--property="+by, fmt.Sprint("--seed=", seed))
 	small, err := format.Parse(d.name, text)
 	if err != nil {
@@ -158,6 +152,9 @@ func (s *scorer) keepSeed(d defect, seed uint64, by string) error {
 	}
 	if o.failed != "" {
 		return fmt.Errorf("seed %d, minimized: %s", seed, o.failed)
+	}
+	if !s.keep || d.scenario != "" {
+		return nil
 	}
 	if err := os.WriteFile(d.scenarioBeside(), text, 0o644); err != nil {
 		return err

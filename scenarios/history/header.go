@@ -70,6 +70,7 @@ type Design struct {
 	RefusesFailed           bool  `json:"refuses_failed,omitzero"`
 	ChecksReverse           bool  `json:"checks_reverse,omitzero"`
 	MetadataRefreshUs       int64 `json:"metadata_refresh_us,omitzero"`
+	PromptRetries           int16 `json:"prompt_retries,omitzero"`
 }
 
 // HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
@@ -88,7 +89,7 @@ func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
 	h.Design = &Design{PositionEpoch: t.PositionEpoch, PositionOffset: t.PositionOffset, RewritesEpochs: t.RewritesEpochs,
 		RewritesProducers: t.RewritesProducers, ResetClosesTransactions: t.ResetClosesTransactions,
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
-		MetadataRefreshUs: int64(t.MetadataRefresh)}
+		MetadataRefreshUs: int64(t.MetadataRefresh), PromptRetries: t.PromptRetries}
 	return h
 }
 
@@ -230,6 +231,6 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.RewritesEpochs, t.RewritesProducers = d.RewritesEpochs, d.RewritesProducers
 	t.ResetClosesTransactions, t.DropsEarlyPauses, t.StopsDeleted = d.ResetClosesTransactions, d.DropsEarlyPauses, d.StopsDeleted
 	t.RefusesFailed, t.ChecksReverse = d.RefusesFailed, d.ChecksReverse
-	t.MetadataRefresh = id.Duration(d.MetadataRefreshUs)
+	t.MetadataRefresh, t.PromptRetries = id.Duration(d.MetadataRefreshUs), d.PromptRetries
 	return t, b.names, nil
 }

@@ -324,7 +324,16 @@ func (w *wiring) topology() checkers.Topology {
 	return checkers.Topology{Cluster: w.Cluster, Names: &w.Names, RewritesEpochs: epoch != 1, RewritesProducers: producer != 0,
 		ResetClosesTransactions: w.config.ResetClearsTransactions(), PositionEpoch: byEpoch, PositionOffset: byOffset,
 		DropsEarlyPauses: w.config.OnEarlyPause() == protocol.EarlyPauseDropped, StopsDeleted: w.config.OnSourceDeleted() == protocol.DeletedStops,
-		RefusesFailed: w.config.ChecksActual() && !w.config.StopAccepted(false, false), ChecksReverse: w.config.ChecksReverse(), MetadataRefresh: w.Settings.MetadataRefresh, Sync: w.syncLists()}
+		RefusesFailed: w.config.ChecksActual() && !w.config.StopAccepted(false, false), ChecksReverse: w.config.ChecksReverse(), MetadataRefresh: w.Settings.MetadataRefresh, Sync: w.syncLists(),
+		PromptRetries: w.promptRetries()}
+}
+
+// promptRetries returns the number of consecutive failures after which FAILED is still retried within about a minute.
+func (w *wiring) promptRetries() (n int16) {
+	for delay := w.Settings.FailureRetry; delay <= 64*id.Second && int64(n) < w.Settings.FailureAttempts; delay *= 2 {
+		n++
+	}
+	return n
 }
 
 // partition is the partition that tp names, with its cluster.

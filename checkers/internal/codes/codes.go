@@ -16,7 +16,8 @@ const (
 	TopicNotInClusterMirror     = 25
 	InvalidClusterMirrorState   = 26
 
-	ActionStop = 1 // To of AdminCalled
+	ActionStop    = 1 // To of AdminCalled
+	ActionRecover = 4
 
 	APIDeleteMirror = 16 // To of AdminCalled, where it is no action
 

@@ -17,6 +17,9 @@ func TestCodesAreThoseOfTheWire(t *testing.T) {
 			t.Errorf("%v is %d, not %d", code, code, want)
 		}
 	}
+	if wire.RecoverMirrorTopics != ActionRecover {
+		t.Errorf("RecoverMirrorTopics is %d in an event, not %d", wire.RecoverMirrorTopics, ActionRecover)
+	}
 	if wire.StopMirrorTopics != ActionStop {
 		t.Errorf("StopMirrorTopics is %d in an event, not %d", wire.StopMirrorTopics, ActionStop)
 	}

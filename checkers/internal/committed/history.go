@@ -134,7 +134,10 @@ func (h *History) Follows(x Batch, offset int64) bool {
 func (h *History) DeleteAll() {
 	for i := range h.Batches {
 		x := &h.Batches[i]
-		x.Held, x.Fate, x.Acked, x.Produced = false, Deleted, 0, false
+		if x.Held {
+			x.Fate = Deleted
+		}
+		x.Held, x.Acked, x.Produced = false, 0, false
 	}
 }
 

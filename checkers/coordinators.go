@@ -1,0 +1,127 @@
+package checkers
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// coordinators checks each record that a transaction or group coordinator appends against the previous one in its own log. That
+// shows state which the coordinator has forgotten or failed to reload, before a client depends on it.
+type coordinators struct{ plain }
+
+func (*coordinators) Properties() []ID { return []ID{TransactionIsolation, GroupOffset} }
+
+func (*coordinators) Kinds() []event.Kind { return []event.Kind{event.Appended} }
+
+func (c *coordinators) Clone() Checker { return c }
+
+func (*coordinators) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	pt := l.Part(e.Partition)
+	s := pt.Replicas[e.Node]
+	if event.Origin(e.Cause) != event.FromInternal || s.Role != Leading {
+		return
+	}
+	report := func(p ID, fault, did, why string) {
+		did = "coordinator " + l.Name(e.Node) + " stored " + did
+		r.violatedUnless(fault, p, ledger.Complaint(did+", but "+why, why, did, 0, e))
+	}
+	for _, t := range e.Batch.Transactions {
+		before, found := previous(s, func(b *record.Batch) []record.Transaction { return b.Transactions },
+			func(x record.Transaction) bool { return x.Client == t.Client })
+		if found && !mayFollow(before, t) {
+			report(TransactionIsolation, "", describeTransaction(t), "the previous record is "+describeTransaction(before))
+		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
+			if why, fault := unmarked(l, l.Cluster(e.Node), before); why != "" {
+				report(TransactionIsolation, fault, describeTransaction(t), why)
+			}
+		}
+	}
+	for _, g := range e.Batch.Groups {
+		members, found := previous(s, func(b *record.Batch) []record.GroupRecord { return b.Groups },
+			func(x record.GroupRecord) bool { return x.Kind == record.GroupMetadata && x.Group == g.Group })
+		if found && !admits(members, g) {
+			report(GroupOffset, "", fmt.Sprintf("a record of generation %d for group %s", g.Generation, l.Name(g.Group.Client)),
+				fmt.Sprintf("the group is in generation %d with member id %d", members.Generation, members.Member))
+		}
+	}
+}
+
+// previous returns the newest matching record of s before its last batch.
+func previous[R any](s *Shadow, records func(*record.Batch) []R, match func(R) bool) (last R, found bool) {
+	for _, x := range slices.Backward(s.Log[:len(s.Log)-1]) {
+		if x.Now == nil {
+			continue
+		}
+		for _, r := range slices.Backward(records(x.Now)) {
+			if match(r) {
+				return r, true
+			}
+		}
+	}
+	return last, false
+}
+
+// mayFollow is the transaction state machine of KIP-98, with the epoch bump of KIP-890.
+func mayFollow(before, t record.Transaction) bool {
+	keeps := !slices.ContainsFunc(before.Partitions, func(p id.Partition) bool { return !slices.Contains(t.Partitions, p) })
+	bumps := t.ProducerID != before.ProducerID || t.ProducerEpoch > before.ProducerEpoch
+	ongoing := before.State == record.TransactionOngoing
+	switch {
+	case before.State == record.PrepareCommit:
+		return t.State == record.CompleteCommit
+	case before.State == record.PrepareAbort:
+		return t.State == record.CompleteAbort
+	case t.State == record.TransactionOngoing:
+		return keeps && t.ProducerEpoch == before.ProducerEpoch
+	case t.State == record.TransactionEmpty:
+		return bumps && !ongoing
+	}
+	return keeps && bumps && (t.State == record.PrepareAbort || t.State == record.PrepareCommit && ongoing)
+}
+
+func describeTransaction(t record.Transaction) string {
+	return fmt.Sprintf("%v for producer %d, epoch %d, with %s", t.State, t.ProducerID, t.ProducerEpoch, Several(len(t.Partitions), "partition", "partitions"))
+}
+
+// unmarked names a partition in which the prepared transaction t has committed records and no committed marker. A partition that
+// has been asked to mirror since takes no markers.
+func unmarked(l *Ledger, c id.Cluster, t record.Transaction) (why, fault string) {
+	for _, p := range t.Partitions {
+		pt := l.Seek(p)
+		if pt == nil {
+			continue
+		}
+		for _, b := range slices.Backward(pt.In[c].History.Batches) {
+			if !b.Held || b.Committed == 0 || !b.Transactional || b.ProducerID != t.ProducerID {
+				continue
+			}
+			topic := l.Topics[pt.Topic]
+			writable := topic.DesiredBy[c] < b.Committed && (topic.Desired[c] == record.WantNone || topic.Desired[c] == record.WantStopped)
+			if writable && b.Produced && b.ProducerEpoch == t.ProducerEpoch-1 {
+				return l.Where(pt, c) + " has no committed marker after " + ledger.Spell(b.Batch),
+					pt.Fault(0, committed.Transaction(t.ProducerID, int32(b.ProducerEpoch)))
+			}
+			break
+		}
+	}
+	return "", ""
+}
+
+// admits reports whether a group with that membership record may store g. Only its current member commits while it is active.
+func admits(members, g record.GroupRecord) bool {
+	switch {
+	case g.Kind == record.GroupMetadata:
+		return g.Generation > members.Generation || g.Generation == members.Generation && g.Member == 0
+	case g.Tombstone || g.Origin == record.CommitLower:
+		return true
+	case g.Origin == record.CommitMember:
+		return members.Member != 0 && g.Generation == members.Generation
+	}
+	return members.Member == 0
+}
