@@ -51,15 +51,20 @@ func (h *history) replicated(c *call) bool {
 		})
 }
 
-// checkReplica compares a newly elected replica with the previous leader, unless a mirror may still truncate the log.
+// checkReplica compares a newly elected replica with the previous leader, unless a mirror may still truncate the log or its source.
 func (h *history) checkReplica(r, leader *read) {
-	if r == leader || h.anyMirror(r.cluster, func(m *Mirror) bool { return !h.steady(m, r.place) }) {
+	unsteady := func(m Mirror) bool {
+		p := place{m.Cluster, r.partition}
+		upstream := h.mirrored(r.place, h.lastRound, r.at) && h.description(&m, p) != nil
+		return (p == r.place || upstream) && !h.steady(&m, p)
+	}
+	if r == leader || slices.ContainsFunc(h.Mirrors, unsteady) {
 		return
 	}
 	h.checkContains(property.ClientRecords, "replica-differs", r, leader, r.to, true)
 	h.checkContains(property.ClientRecords, "replica-differs", leader, r, leader.to, true)
 	for _, pair := range [][2]*read{{leader, r}, {leader.isolated, r.isolated}} {
-		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= leader.firstKnown()) {
+		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
 			h.report(property.ClientRecords, "nonmonotonic-end", evidence{r.place, before.at, now.at, ""},
 				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",
 				h.readName(before), before.to, h.readName(now), now.to, now.committed)
