@@ -36,9 +36,10 @@ type removals struct {
 }
 
 type removed struct {
-	batch *record.Batch
-	left  bool   // every ISR member has followed: it must not come back
-	index uint64 // of Truncated
+	batch  *record.Batch
+	left   bool   // every ISR member has followed: it must not come back
+	behind id.Set // ISR members that lacked it then: a fetch response with it may have been in flight
+	index  uint64 // of Truncated
 }
 
 // Properties are those that this checker judges.
@@ -68,7 +69,7 @@ func (c *replicasAligned) AppendState(dst []byte) []byte {
 		x := &c.rows[i]
 		dst = append(dst, id.Bit(x.open)|id.Bit(x.unpromised)<<1|id.Bit(x.elected)<<2|id.Bit(x.waits)<<3)
 		for _, g := range x.gone {
-			dst = ledger.Words(dst, uint64(g.batch.Base)<<1|id.Bit64(g.left), uint64(g.batch.CRC))
+			dst = ledger.Words(dst, uint64(g.batch.Base)<<1|id.Bit64(g.left), uint64(g.batch.CRC), uint64(g.behind))
 		}
 		dst = ledger.Words(dst, uint64(len(x.gone)))
 	}
@@ -122,6 +123,8 @@ func (x *removals) observe(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Ev
 	case event.Appended:
 		if event.Origin(e.Cause) != event.FromLeader && cp.Current(e.Node, pt.Replicas[e.Node]) {
 			x.takeBack(&l.Topology, e.Batch)
+		} else if i, found := x.find(&l.Topology, e.Batch); found && x.gone[i].behind.Has(e.Node) {
+			x.gone[i].left, x.gone[i].behind = false, x.gone[i].behind.Without(e.Node)
 		}
 	case event.HighWatermark:
 		if s := pt.Replicas[e.Node]; x.open && cp.Current(e.Node, s) && s.HighWatermark > l.Was.HW {
@@ -161,7 +164,13 @@ func (x *removals) remove(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Eve
 			continue
 		}
 		if at, found := x.find(&l.Topology, b); !found {
-			x.gone = slices.Insert(x.gone, at, removed{batch: b, index: e.Index})
+			behind := cp.ISR.Without(e.Node)
+			for n, s := range pt.Replicas {
+				if s != nil && s.Holds(b) {
+					behind = behind.Without(id.Node(n))
+				}
+			}
+			x.gone = slices.Insert(x.gone, at, removed{batch: b, behind: behind, index: e.Index})
 		}
 	}
 }

@@ -119,7 +119,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 	h.node, h.epoch, h.confirmed = n, epoch, 0
 	for i := range t.cp.History.Batches {
 		x := &t.cp.History.Batches[i]
-		y := s.At(x.Base)
+		y, faulted := s.At(x.Base), h.unclean || h.dark && x.Base < s.LostEnd
 		switch has := y != nil && committed.Same(y.Batch, x.Batch); {
 		case has && !x.Held:
 			if x.Held = true; h.unclean {
@@ -127,7 +127,9 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			}
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 		case !has && x.Held:
-			t.vanished(x, h.unclean || h.dark && x.Base < s.LostEnd)
+			t.vanished(x, faulted)
+		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted:
+			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state
 		}
 	}
 }

@@ -17,7 +17,7 @@ func TestHeaderHasTheWholeTopology(t *testing.T) {
 		switch f := v.Field(i); f.Kind() {
 		case reflect.Bool:
 			f.SetBool(true)
-		case reflect.Int64:
+		case reflect.Int64, reflect.Int16:
 			f.SetInt(7)
 		}
 		if v.Field(i).IsZero() {
