@@ -12,7 +12,7 @@ import (
 // Resolved is a target as nodes of the world. Peer is id.None when the target is a node and not a link: a fault of links
 // then falls on every link from and to Node. Of MoveController Node is the metadata log, and Peer the controller, id.None
 // for the next one. Partition is of DiskError the one whose log it is, the zero one for all, and of Corrupt the one whose
-// leader the target is.
+// leader the target is. For a message fault it is the partition of Fault.TP.
 type Resolved struct {
 	Node, Peer id.Node
 	Partition  id.Partition
@@ -144,6 +144,9 @@ func (f Fault) catch(w *sim.World, at []Resolved) sim.Catch {
 		c.Effect = event.Twice
 	}
 	for _, r := range at {
+		if r.Partition != (id.Partition{}) {
+			c.Partition = r.Partition
+		}
 		if r.Peer != id.None {
 			c.Links = append(c.Links, [2]id.Node{r.Node, r.Peer})
 			continue

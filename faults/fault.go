@@ -51,7 +51,7 @@ const MostRepeated = 16
 type Fault struct {
 	Kind   Kind
 	Target Target
-	TP     string      // of DiskError: the partition whose log it is; empty: of all
+	TP     string      // the partition whose log fails (DiskError) or whose fetch responses are caught; empty: all
 	For    id.Duration // after so long it is healed; 0: when a heal says so
 	Amount int64       // of kinds that take one: by how much something is later, in microseconds, at least 1; of Corrupt: an offset of the batch; otherwise 0
 	API    wire.API    // of kinds that wait for messages: of which

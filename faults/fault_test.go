@@ -101,6 +101,7 @@ func TestParseRefuses(t *testing.T) {
 		{"stale a0", `stale needs a duration; accepted: for TIME`},
 		{"slow a0", `slow needs a delay; accepted: by=TIME`},
 		{"late a0 api=FetchRequest", `late needs a delay; accepted: by=TIME`},
+		{"drop a0 A/t-0 api=FetchResponse", `"A/t-0": a partition applies only to the fetch responses of a leader or coordinator`},
 		{"drop a0", `drop needs a message type; accepted: api=MESSAGE`},
 		{"drop a0 api=Fetch", `"api=Fetch": unknown message; accepted: ` + strings.Join(messages(), ", ")},
 		{"drop a0 api=FetchRequest nth=2 for 3s", `"for": nth= and for cannot be combined; accepted: nth=N, for TIME`},

@@ -38,7 +38,7 @@ func Parse(words []string) (Planned, error) {
 	f := &p.Fault
 	f.Kind = r.kind()
 	f.Target = r.target(f.Kind)
-	if f.Kind == DiskError && r.next < len(r.words) && strings.Contains(r.words[r.next], "/") {
+	if (f.Kind == DiskError || f.Kind.OfMessages()) && r.next < len(r.words) && strings.Contains(r.words[r.next], "/") {
 		f.TP = r.word("a partition")
 	}
 	r.amount(f)
@@ -219,6 +219,8 @@ func (r *reader) message(f *Fault) {
 		r.fail("", f.Kind.String()+" needs a message type", "api=MESSAGE")
 	case !ok:
 		r.fail("api="+value, "unknown message", messages()...)
+	case f.TP != "" && (f.API != wire.Fetch+1 || f.Target.Role == ""):
+		r.fail(f.TP, "a partition applies only to the fetch responses of a leader or coordinator")
 	}
 	if value, ok := r.option("nth="); ok {
 		f.Nth = r.nth(value)

@@ -15,6 +15,8 @@ type Catch struct {
 	Nth    uint32 // falls upon the how-manieth of them from now on, counted from 1; 0: upon every one, until Release
 	Effect event.Catch
 	By     id.Duration // of Late and Twice: by how much later it, and what follows on its link, or its copy comes; above 0
+	// Partition, unless zero, restricts the catch to the fetch responses of that partition.
+	Partition id.Partition
 }
 
 // catch is one that waits.
@@ -25,12 +27,22 @@ type catch struct {
 }
 
 func (c *Catch) same(d *Catch) bool {
-	return c.API == d.API && c.Nth == d.Nth && c.Effect == d.Effect && c.By == d.By && slices.Equal(c.Links, d.Links)
+	return c.API == d.API && c.Nth == d.Nth && c.Effect == d.Effect && c.By == d.By && c.Partition == d.Partition &&
+		slices.Equal(c.Links, d.Links)
+}
+
+func (c *Catch) matches(b wire.Body) bool {
+	if c.Partition == (id.Partition{}) {
+		return c.API == b.API()
+	}
+	res, ok := b.(*wire.FetchResponse)
+	return ok && res.Partition == c.Partition
 }
 
 func (c *catch) print(h *lanes) {
 	h.word(uint64(c.API)<<40 | uint64(c.Effect)<<32 | uint64(c.left))
 	h.word(uint64(c.By))
+	h.word(uint64(c.Partition.Word()))
 	for _, l := range c.Links {
 		h.word(uint64(l[0])<<8 | uint64(l[1]))
 	}
@@ -60,7 +72,7 @@ func (w *World) ReleaseAll() { w.catches = nil }
 func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, twice id.Duration) {
 	for i := 0; i < len(w.catches); {
 		c := &w.catches[i]
-		if c.API != b.API() || !slices.Contains(c.Links, [2]id.Node{from, to}) {
+		if !c.matches(b) || !slices.Contains(c.Links, [2]id.Node{from, to}) {
 			i++
 			continue
 		}

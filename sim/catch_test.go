@@ -19,13 +19,13 @@ func TestCatch(t *testing.T) {
 		want  []arrival
 		left  int
 	}{
-		{"the second is lost", Catch{links, wire.ReportCommandAPI, 2, event.Lost, 0}, []arrival{{0, ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
-		{"every one is lost", Catch{links, wire.ReportCommandAPI, 0, event.Lost, 0}, nil, 1},
-		{"the first is late, and what follows with it", Catch{links, wire.ReportCommandAPI, 1, event.Late, 2 * ms},
+		{"the second is lost", Catch{links, wire.ReportCommandAPI, 2, event.Lost, 0, every}, []arrival{{0, ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
+		{"every one is lost", Catch{links, wire.ReportCommandAPI, 0, event.Lost, 0, every}, nil, 1},
+		{"the first is late, and what follows with it", Catch{links, wire.ReportCommandAPI, 1, event.Late, 2 * ms, every},
 			[]arrival{{0, 3 * ms}, {1, 3 * ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
-		{"the third comes twice", Catch{links, wire.ReportCommandAPI, 3, event.Twice, 5 * ms}, append(whole[:4:4], arrival{2, 8 * ms}), 0},
-		{"another link", Catch{links[:1], wire.ReportCommandAPI, 1, event.Lost, 0}, whole, 1},
-		{"another message", Catch{links, wire.Fetch, 1, event.Lost, 0}, whole, 1},
+		{"the third comes twice", Catch{links, wire.ReportCommandAPI, 3, event.Twice, 5 * ms, every}, append(whole[:4:4], arrival{2, 8 * ms}), 0},
+		{"another link", Catch{links[:1], wire.ReportCommandAPI, 1, event.Lost, 0, every}, whole, 1},
+		{"another message", Catch{links, wire.Fetch, 1, event.Lost, 0, every}, whole, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := wired(calm(), Network{}, nodes(relay, note)...)
@@ -53,7 +53,7 @@ func TestCatch(t *testing.T) {
 // Each of several counts for itself; what ends one leaves its like alone.
 func TestRelease(t *testing.T) {
 	w := wired(calm(), Network{}, nodes(relay, note)...)
-	lost, late := Catch{Links: [][2]id.Node{{0, 1}}, API: wire.ReportCommandAPI}, Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 2, event.Late, 9 * ms}
+	lost, late := Catch{Links: [][2]id.Node{{0, 1}}, API: wire.ReportCommandAPI}, Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 2, event.Late, 9 * ms, every}
 	for _, c := range []Catch{lost, lost, late} {
 		w.Catch(c)
 	}
@@ -75,5 +75,25 @@ func TestRelease(t *testing.T) {
 	finish(t, w)
 	if got := arrivals(w); len(got) != 2 {
 		t.Errorf("arrived: %v", got)
+	}
+}
+
+// every is the Partition of a Catch that is not restricted to one.
+var every id.Partition
+
+func TestCatchOfOnePartition(t *testing.T) {
+	c := Catch{API: wire.Fetch + 1, Partition: id.Partition{Topic: 1}}
+	if !c.matches(&wire.FetchResponse{Partition: c.Partition}) || c.matches(&wire.FetchResponse{Partition: id.Partition{Topic: 2}}) {
+		t.Error("want a match for topic 1 only")
+	}
+}
+
+func TestCopyOfADroppedMessageIsOvertaken(t *testing.T) {
+	w := wired(calm(), Network{}, nodes(relay, note)...)
+	for _, effect := range []event.Catch{event.Lost, event.Twice} {
+		w.Catch(Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 1, effect, 5 * ms, every})
+	}
+	if diff := cmp.Diff([]arrival{{1, 2 * ms}, {2, 3 * ms}, {3, 4 * ms}, {0, 6 * ms}}, sendFour(t, w)); diff != "" {
+		t.Error(diff)
 	}
 }

@@ -139,6 +139,9 @@ func (w *World) send(from, to id.Node, b wire.Body) {
 		return
 	}
 	lost, caughtLate, twice := w.catch(from, to, b)
+	if lost && twice > 0 { // only the copy arrives, and later messages overtake it
+		w.put(from, to, b, w.now+l.latency+l.delay+twice)
+	}
 	if k.Label = choice.NetDrop; lost || w.choices.Ask(k, 2, w.net.Drop) != 0 {
 		return
 	}

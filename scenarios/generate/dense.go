@@ -21,10 +21,15 @@ const (
 	lagOf
 	stateWriteOf
 	shortRetentionOf
+	drillOf
+	hindranceOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario.
-const densePercent = 60
+const densePercent = 72
+
+// syncPass is the shortest interval of the metadata and offset sync.
+const syncPass = 3 * id.Second
 
 // recovery is how long a cluster may need after a fault to notice a lost fetch and restore the ISR.
 const recovery = 12 * id.Second
@@ -41,28 +46,53 @@ type dense struct {
 	absent         []faults.Target   // crashed brokers that stay down until a later phase
 	partition      int               // of t: the one that the faults aim at
 	shortRetention bool              // the source deletes its records before every operator request
+	drilled        bool              // the scenario consists of drills
 	menu           []ingredient
 }
 
 // denseScenario fills in the topology and all steps before the liveness phase.
 func (g *generator) denseScenario() {
 	d := &dense{generator: g, from: "A", to: "B", source: map[string]string{}, leader: map[string]int{}}
+	d.drilled = d.chance(drillOf, 42)
 	d.world()
-	d.chooseIngredients()
-	d.chooseEpisodes()
-	d.shortRetention = d.chance(shortRetentionOf, 10)
 	// Nothing touches a destination before its first start: in Kafka, that start is what creates the topic.
 	d.then(request(format.StartTopics, "B"))
 	if d.spare != "" {
 		d.then(request(format.StartTopics, d.spare))
 	}
-	d.then(d.smallWrite("A"))
+	if !d.chance(startOf, 12) { // otherwise the log begins empty
+		d.then(d.smallWrite("A"))
+	}
 	for range d.ask(syncsOf, 4) {
 		d.then(d.change("A"))
 	}
 	d.consume()
 	d.setup = len(d.s.Steps)
 	d.now = 500 * id.Millisecond
+	if d.drilled {
+		d.drills()
+	} else {
+		d.phases()
+	}
+	d.now += id.Second
+	d.flush()
+	if d.drilled && d.chance(otherOf, 25) {
+		d.addCompanion()
+	}
+	if !d.drilled && d.chance(denseOf, 35) {
+		d.hit()
+	}
+	if d.x.discovers {
+		d.bystanders()
+		d.flush()
+	}
+}
+
+// phases alternates between stopping and starting the mirror, amid overlapping ingredients.
+func (d *dense) phases() {
+	d.chooseIngredients()
+	d.chooseEpisodes()
+	d.shortRetention = d.chance(shortRetentionOf, 10)
 	for phase := range 3 + d.ask(roundsOf, 4) {
 		d.mix(d.ask(burstsOf, 4), d.anyGap)
 		if d.chance(episodeOf, 40) {
@@ -75,15 +105,6 @@ func (g *generator) denseScenario() {
 		}
 	}
 	d.mix(d.ask(burstsOf, 3), d.anyGap)
-	d.now += id.Second
-	d.flush()
-	if d.chance(denseOf, 35) {
-		d.hit()
-	}
-	if d.x.discovers {
-		d.bystanders()
-		d.flush()
-	}
 }
 
 // world draws two or three small clusters that share a topic of one or two partitions.
@@ -96,7 +117,7 @@ func (d *dense) world() {
 	if d.chance(thirdOf, 25) {
 		d.spare = "C"
 		d.cluster(d.spare)
-		d.s.Mirrors = append(d.s.Mirrors, format.Mirror{Name: "m", From: pick(d, sideOf, "A", "A", "B"), To: d.spare})
+		d.s.Mirrors = append(d.s.Mirrors, format.Mirror{Name: "m", From: pick(d, sideOf, "A", "B"), To: d.spare})
 	}
 	for _, m := range d.s.Mirrors {
 		d.source[m.To] = m.From
@@ -104,8 +125,10 @@ func (d *dense) world() {
 	d.filterMirrors()
 	d.addClients()
 	d.tune(1)
-	d.x.discovers = d.chance(discoversOf, 35)
-	if d.x.discovers || len(d.groups()) > 0 {
+	d.x.discovers = !d.drilled && d.chance(discoversOf, 50)
+	if d.drilled {
+		d.set("metadata-refresh", syncPass.String())
+	} else if d.x.discovers || len(d.groups()) > 0 {
 		d.set("metadata-refresh", pick(d, syncsOf, "3s", "10s", "10s"))
 	}
 	if len(d.groups()) > 0 {

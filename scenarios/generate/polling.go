@@ -7,6 +7,9 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
+// heartbeat is the longest broker heartbeat interval. One lost heartbeat does not end the session.
+const heartbeat = 4 * id.Second
+
 // polling lengthens the poll intervals of most runs. With Kafka's defaults, nine deliveries in ten belong to an empty fetch
 // or a heartbeat. A held fetch still returns as soon as there is data, so replication is no slower.
 func (g *generator) polling() {
@@ -19,7 +22,7 @@ func (g *generator) polling() {
 	}
 	g.set("fetch-max-wait", wait.String())
 	g.set("long-poll-timeout", (wait + 2*id.Second).String())
-	g.set("broker-heartbeat", "4s") // one lost heartbeat does not end the session
+	g.set("broker-heartbeat", heartbeat.String())
 }
 
 // set adds a setting to the scenario.

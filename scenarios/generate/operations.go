@@ -1,0 +1,244 @@
+package generate
+
+import (
+	"strconv"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+)
+
+// Each operation in this file builds up some state, changes it in a drill, and then does work that depends on the outcome.
+
+func (d *dense) drillWrite() {
+	client, tp := d.producer(d.from), d.target(d.from)
+	write := func() { d.doAndWait(d.writeAs(client, tp, 7)) }
+	d.drill(needs{on(tp, wire.Produce, wire.Produce, wire.Fetch, wire.Metadata), on(d.target(d.to), wire.Fetch, wire.Metadata)}, write)
+	write()
+}
+
+func (d *dense) drillRead() {
+	tp := d.target(d.side())
+	d.drill(needs{on(tp, wire.ListOffsets, wire.Fetch, wire.DeleteRecords)}, func() {
+		d.useClients(d.target(d.from))
+		d.removeRecords()
+		d.reread(tp)
+	})
+	d.do(d.smallWrite(d.from))
+}
+
+// drillTransaction hinders the beginning or the end of a transaction, which may be a fence.
+func (d *dense) drillTransaction() {
+	client, tp, log := d.transactional(d.from), d.target(d.from), d.internal(d.from, format.TransactionTopic)
+	write, end := func() { d.writeInTransaction(client, tp); d.now += roundTrips }, func() { d.endTransaction(client) }
+	fence := func() { d.inject(faults.Fault{Kind: faults.FenceProducer, Target: faults.Target{Node: client}}) }
+	if d.chance(variantOf, 30) {
+		end()
+		d.drill(needs{on(tp, wire.Produce, wire.AddPartitionsToTxn), on(log, wire.AddPartitionsToTxn, wire.InitProducerId)}, write)
+		pick(d, endOf, end, end, fence)()
+	} else {
+		write()
+		d.drill(needs{on(tp, wire.WriteTxnMarkers), on(log, wire.EndTxn, wire.EndTxn, wire.InitProducerId)}, pick(d, endOf, end, end, fence))
+	}
+	write()
+	d.now += d.anyGap()
+	end()
+}
+
+// drillGroup has records arrive during an offset commit. The group then leaves, may be rewound, and resumes.
+func (d *dense) drillGroup() {
+	group, tp := pick(d, whichClient, d.groups()...), d.target(pick(d, sideOf, d.from, d.from, d.to))
+	log := d.internal(tp.Cluster, format.GroupTopic)
+	d.join(group, tp, d.doAndWait)
+	d.drill(needs{on(log, wire.OffsetCommit)}, func() {
+		d.doAndWait(d.smallWrite(d.from))
+		d.do(&format.Commit{Client: group, On: d.elsewhere(tp.Cluster)})
+		d.do(d.smallWrite(d.from))
+	})
+	d.doAndWait(&format.Leave{Client: group, On: d.elsewhere(tp.Cluster)})
+	if d.chance(resetOf, 40) {
+		d.now += syncPass
+		d.doAndWait(&format.ResetOffset{Client: group, Partition: tp, To: pick[int64](d, resetOf, 0, 0, 1, 5)})
+	}
+	if d.chance(groupMoveOf, 60) {
+		d.drill(needs{on(log, wire.JoinGroup, wire.OffsetFetch, wire.Heartbeat)}, func() { d.join(group, tp, d.do) })
+	}
+}
+
+func (d *dense) configure(cluster string, key record.ConfigKey, value string) {
+	d.doAndWait(&format.Config{Topics: []string{"t"}, On: cluster, Key: key.String(), Value: value})
+}
+
+// drillOutage takes two leaders down in turn, and brings the stale one back first. An override of a config that governs
+// the outage may have been set and deleted before.
+func (d *dense) drillOutage() {
+	tp := d.target(pick(d, sideOf, d.from, d.to))
+	if d.chance(changeOf, 50) {
+		key, value := record.UncleanElection, strconv.FormatBool(!d.x.unclean)
+		if d.chance(changeOf, 40) {
+			key, value = record.MinInsyncReplicas, pick(d, changeOf, "1", "2")
+		}
+		d.configure(tp.Cluster, key, value)
+		d.configure(tp.Cluster, key, "")
+	}
+	d.drill(needs{on(tp, wire.AlterPartition, wire.AlterPartition, wire.BrokerHeartbeat)}, func() {
+		for range 2 {
+			d.inject(faults.Fault{Kind: faults.Shutdown, Target: leaderOf(tp), For: roundTrips * pick[id.Duration](d, durationOf, 1, 4)})
+			d.doAndWait(d.smallWrite(d.from))
+			d.doAndWait(d.smallWrite(d.from))
+		}
+	})
+	d.do(d.smallWrite(d.from))
+}
+
+// stateNeeds is what a change of the mirror state in a cluster depends on.
+func (d *dense) stateNeeds(cluster string) needs {
+	return needs{on(d.target(cluster), wire.Fetch, wire.BumpLeaderEpoch, wire.WriteMirrorStates, wire.ReadMirrorStates),
+		on(d.internal(cluster, format.StateTopic), wire.WriteMirrorStates, wire.ReadMirrorStates)}
+}
+
+// truncationNeeds is what the destination depends on to truncate to its source's log.
+func (d *dense) truncationNeeds() needs {
+	all := append(d.stateNeeds(d.to), on(d.target(d.from), wire.Fetch, wire.Metadata, wire.LastMirroredPosition))
+	if len(d.groups()) > 0 {
+		offsets := on(d.internal(d.to, format.GroupTopic), wire.LowerOffsets, wire.LowerOffsets, wire.OffsetCommit)
+		all = append(all, offsets, offsets)
+	}
+	return all
+}
+
+// send sends a mirror request. Sometimes it or its response is hindered.
+func (d *dense) send(what format.Request, cluster string) {
+	if d.chance(repeatsOf, 20) {
+		d.hinderMessage(faults.Target{Node: d.clusterNamed(cluster).Admin()}, wire.MirrorTopics, 2*roundTrips)
+	}
+	d.do(request(what, cluster))
+}
+
+// drillFailure fails the mirror partition, and recovers it.
+func (d *dense) drillFailure() {
+	d.drill(d.stateNeeds(d.to), func() {
+		if d.chance(variantOf, 60) {
+			d.configure(d.to, record.RemoteStorageEnable, "true")
+			d.configure(d.to, record.RemoteStorageEnable, "")
+		} else {
+			d.inject(faults.Fault{Kind: faults.DiskFull, Target: leaderOf(d.target(d.to)), For: d.duration()})
+		}
+		d.doAndWait(d.smallWrite(d.from))
+	})
+	d.now = max(d.now, d.healedAt) + id.Second
+	d.send(format.RecoverTopics, d.to)
+}
+
+// drillSuspension changes a source while its mirror is paused or cut off.
+func (d *dense) drillSuspension() {
+	cluster, changes := d.to, []func(){d.feedSource, d.removeRecords, d.expireRecords, d.electionBurst, d.changeMetadata, d.grow}
+	if d.x.unclean {
+		changes = append(changes, d.uncleanElection, d.uncleanElection, d.uncleanElection)
+	}
+	if d.source[d.spare] == d.to {
+		cluster, changes = d.spare, []func(){d.copyAgain, pick(d, variantOf, changes...)}
+	}
+	link := faults.Target{Node: cluster, Peer: d.source[cluster]}
+	suspend, resume := func() { d.send(format.PauseTopics, cluster) }, func() { d.send(format.ResumeTopics, cluster) }
+	if d.chance(pausesOf, 30) {
+		suspend = func() { d.inject(faults.Fault{Kind: faults.Cut, Target: link}) }
+		resume = func() { d.inject(faults.Fault{Kind: faults.Heal, Target: link}) }
+	}
+	d.drill(d.stateNeeds(cluster), suspend)
+	d.doAndWait(d.smallWrite(d.from))
+	pick(d, variantOf, changes...)()
+	d.drill(d.stateNeeds(cluster), resume)
+}
+
+func (d *dense) grow() {
+	d.do(&format.CreatePartitions{Topics: []string{"t"}, On: d.from, Partitions: d.partition + 2})
+}
+
+// copyAgain deletes the destination's topic and has the mirror create it again under the same id.
+func (d *dense) copyAgain() {
+	d.do(request(format.StopTopics, d.to))
+	d.now += id.Second
+	d.doAndWait(&format.DeleteTopics{Topics: []string{"t"}, On: d.to})
+	d.removeRecords()
+	d.doAndWait(request(format.StartTopics, d.to))
+}
+
+// drillSync changes configs, ACLs and offsets over several sync passes, often while a broker has stale metadata.
+func (d *dense) drillSync() {
+	change := func() {
+		d.configure(d.from, record.RetentionMs, strconv.Itoa(int(d.now/id.Millisecond)))
+		d.changeMetadata()
+		d.changeMetadata()
+		d.do(d.smallWrite(d.from))
+		d.now += syncPass
+	}
+	change()
+	if d.chance(syncsOf, 60) {
+		broker := d.broker(pick(d, sideOf, d.from, d.from, d.to), d.ask(whichBroker, 6))
+		d.inject(faults.Fault{Kind: faults.Stale, Target: faults.Target{Node: broker}, For: 4 * syncPass})
+	}
+	d.drill(needs{d.syncNeed()}, change)
+	change()
+}
+
+func (d *dense) syncNeed() need {
+	return on(d.internal(d.to, format.StateTopic), wire.DescribeTopicPartitions, wire.DescribeConfigs, wire.DescribeAcls,
+		wire.IncrementalAlterConfigs, wire.CreateAcls, wire.OffsetFetch, wire.BoundOffset, wire.OffsetCommit)
+}
+
+// drillUncleanElection has the source lose records that were mirrored and consumed.
+func (d *dense) drillUncleanElection() {
+	tp := d.target(d.from)
+	d.inject(faults.Fault{Kind: faults.Shutdown, Target: leaderOf(tp), For: 3 * syncPass})
+	back := d.now + 3*syncPass
+	d.useClients(tp)
+	d.now = back - roundTrips
+	d.inject(faults.Fault{Kind: faults.Drop, Target: leaderOf(tp), TP: tp.String(), API: wire.Fetch + 1, For: 3 * roundTrips})
+	d.now += 3 * roundTrips
+	d.drill(d.truncationNeeds(), func() { d.elect(d.from, true); d.useClients(tp) })
+	d.do(d.smallWrite(d.from))
+}
+
+// drillStop fails over. Clients then use both clusters, so that the logs and the groups' offsets diverge.
+func (d *dense) drillStop() {
+	d.moment()
+	planned := d.chance(plannedOf, 40)
+	if planned {
+		d.now = max(d.now, d.healedAt+recovery)
+	} else {
+		d.transaction()
+	}
+	d.drill(append(d.stateNeeds(d.to), d.syncNeed()), func() {
+		d.changeMetadata()
+		if !planned {
+			d.feedSource()
+			d.do(d.smallWrite(d.from))
+		}
+		d.send(format.StopTopics, d.to)
+	})
+	d.stopped = true
+	d.settle()
+	d.useClients(d.target(d.from))
+	for _, group := range d.groups() {
+		if d.chance(groupMoveOf, 50) {
+			d.do(&format.Leave{Client: group, On: d.elsewhere(d.from)})
+		}
+		if d.chance(groupMoveOf, 50) {
+			d.visit(group, d.to)
+		}
+	}
+	d.changeMetadata()
+	d.useClients(d.target(d.to))
+}
+
+// drillStart fails back.
+func (d *dense) drillStart() {
+	d.moment()
+	d.from, d.to, d.stopped = d.to, d.from, false
+	lookup := on(d.internal(d.from, format.StateTopic), wire.ReadMirrorStates, wire.LastMirroredPosition)
+	d.drill(append(d.truncationNeeds(), lookup), func() { d.send(format.StartTopics, d.to) })
+	d.useClients(d.target(d.from))
+}
