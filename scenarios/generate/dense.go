@@ -124,7 +124,7 @@ func (d *dense) world() {
 	}
 	d.filterMirrors()
 	d.addClients()
-	d.tune(1)
+	d.tune(pick(d, settingOf, 1, 1, 1, 1, 1, 1, 1, 2))
 	d.x.discovers = !d.drilled && d.chance(discoversOf, 50)
 	if d.drilled {
 		d.set("metadata-refresh", syncPass.String())
@@ -134,7 +134,7 @@ func (d *dense) world() {
 	if len(d.groups()) > 0 {
 		d.set("group-commit", "2s")
 		for _, c := range d.s.Clusters {
-			d.s.Topics = append(d.s.Topics, format.Topic{Name: format.GroupTopic, On: c.Name, Partitions: 1, Replicas: c.Brokers,
+			d.s.Topics = append(d.s.Topics, format.Topic{Name: format.GroupTopic, On: c.Name, Partitions: d.internalPartitions, Replicas: c.Brokers,
 				Assign: d.assign(c, c.Brokers)})
 		}
 	}
@@ -207,16 +207,7 @@ func (d *dense) restart(first bool) {
 		d.now += id.Second
 	}
 	if d.source[d.to] != d.from || d.chance(deletesOf, 6) {
-		d.source[d.to] = d.from
-		mirror := format.MirrorRef{Cluster: d.to, Name: "m"}
-		d.do(&format.DeleteMirror{Mirror: mirror})
-		d.now += id.Second
-		create := &format.CreateMirror{Mirror: mirror}
-		if d.s.FindMirror(mirror).From != d.from {
-			create.From = d.from
-		}
-		d.do(create)
-		d.now += id.Second
+		d.replaceMirror(d.to, d.from)
 	}
 	if d.chance(reloadOf, 12) { // the start looks up the last mirrored epoch there
 		d.reload(d.internal(d.from, format.StateTopic))
@@ -229,6 +220,20 @@ func (d *dense) restart(first bool) {
 		d.reread(d.target(d.to))
 	}
 	d.settle()
+}
+
+// replaceMirror deletes a cluster's stopped mirror and creates it with the given source.
+func (d *dense) replaceMirror(cluster, source string) {
+	d.source[cluster] = source
+	mirror := format.MirrorRef{Cluster: cluster, Name: "m"}
+	d.do(&format.DeleteMirror{Mirror: mirror})
+	d.now += id.Second
+	create := &format.CreateMirror{Mirror: mirror}
+	if d.s.FindMirror(mirror).From != source {
+		create.From = source
+	}
+	d.do(create)
+	d.now += id.Second
 }
 
 // operate sends a request to the destination, with ingredients immediately before and after it.

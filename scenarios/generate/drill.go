@@ -21,6 +21,9 @@ func on(log format.TP, apis ...wire.API) need { return need{log, apis} }
 // A delayed message may still be in flight when drill returns, so it meets the caller's next steps.
 func (d *dense) drill(all needs, operation func()) {
 	n, length := pick(d, drillOf, all...), pick(d, drillOf, 2*roundTrips, 3*id.Second, 3*id.Second, 7*id.Second)
+	if d.chance(durationOf, 5) { // sessions, transactions and requests time out
+		length = pick(d, durationOf, 17*id.Second, 33*id.Second)
+	}
 	d.hinder(n, length)
 	if d.chance(drillOf, 25) {
 		d.hinder(pick(d, drillOf, all...), length)
@@ -40,6 +43,7 @@ func (d *dense) drill(all needs, operation func()) {
 // hinder impairs a dependency for the given time, counted from when it returns.
 func (d *dense) hinder(n need, length id.Duration) {
 	leader := leaderOf(n.log)
+	node := pick(d, hindranceOf, leader, faults.Target{Node: d.broker(n.log.Cluster, d.ask(whichBroker, 6))})
 	switch d.ask(hindranceOf, 12) {
 	case 0, 1, 2: // appends are not replicated
 		d.inject(faults.Fault{Kind: faults.Drop, Target: leader, TP: n.log.String(), API: wire.Fetch + 1, For: length})
@@ -50,13 +54,12 @@ func (d *dense) hinder(n need, length id.Duration) {
 				TP: n.log.String(), For: heartbeat + length + d.shortGap()})
 		}
 		d.now += heartbeat
-	case 5: // two brokers act as the leader
-		d.inject(faults.Fault{Kind: faults.Stale, Target: leader, For: 2 * length})
+	case 5: // a broker misses an election
+		d.inject(faults.Fault{Kind: faults.Stale, Target: node, For: length + syncPass})
 		d.do(&format.Elect{Partition: n.log})
 		d.now += d.shortGap()
 	case 6:
-		node := pick(d, hindranceOf, leader, faults.Target{Node: d.broker(n.log.Cluster, d.ask(whichBroker, 6))})
-		d.inject(faults.Fault{Kind: pick(d, hindranceOf, faults.Stale, faults.Stale, faults.Pause, faults.DiskFull), Target: node, For: 2 * length})
+		d.inject(faults.Fault{Kind: pick(d, hindranceOf, faults.Stale, faults.Pause, faults.DiskFull), Target: node, For: length})
 	default:
 		d.hinderMessage(leader, pick(d, hindranceOf, n.apis...), length)
 	}
@@ -79,12 +82,14 @@ func (d *dense) hinderMessage(node faults.Target, api wire.API, length id.Durati
 	}
 }
 
-// replaceLeader moves the leadership of a partition, or restarts its leader.
+// replaceLeader moves the leadership of a partition, or restarts its leader or a controller.
 func (d *dense) replaceLeader(tp format.TP) {
-	switch d.ask(reloadOf, 4) {
-	case 0:
+	switch d.ask(reloadOf, 9) {
+	case 4:
+		d.inject(faults.Fault{Kind: faults.Crash, Target: faults.Target{Node: d.clusterNamed(tp.Cluster).Controller(0)}, For: roundTrips / 4})
+	case 0, 1:
 		d.reload(tp)
-	case 1:
+	case 2, 3:
 		d.inject(faults.Fault{Kind: faults.Crash, Target: leaderOf(tp), For: roundTrips / 4})
 	default:
 		d.do(&format.Elect{Partition: tp})
@@ -95,7 +100,7 @@ func (d *dense) replaceLeader(tp format.TP) {
 // chooseDrills selects two of the operations, so that a run repeats each of them.
 func (d *dense) chooseDrills() {
 	all := []ingredient{(*dense).drillWrite, (*dense).drillRead, (*dense).drillOutage, (*dense).drillFailure, (*dense).drillSuspension,
-		(*dense).drillSync}
+		(*dense).drillSync, (*dense).drillDeletion}
 	if d.x.committed {
 		all = append(all, (*dense).drillTransaction, (*dense).drillTransaction)
 	}
@@ -106,7 +111,7 @@ func (d *dense) chooseDrills() {
 		all = append(all, (*dense).drillUncleanElection, (*dense).drillUncleanElection)
 	}
 	if d.spare != "" {
-		all = append(all, (*dense).drillSuspension, (*dense).drillSuspension)
+		all = append(all, (*dense).drillSuspension, (*dense).drillSuspension, (*dense).drillLoop)
 	}
 	d.menu = []ingredient{pick(d, drillOf, all...), pick(d, drillOf, all...)}
 }
@@ -137,6 +142,9 @@ func (d *dense) addCompanion() {
 		switch a := step.Do.(type) {
 		case *format.Operate:
 			a.Topics = both
+			if a.Request == format.StopTopics && d.chance(otherOf, 15) {
+				a.Patterns = []string{"w"}
+			}
 		case *format.Config:
 			a.Topics = both
 		}

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/sim/choice"
 )
@@ -122,12 +123,13 @@ type generator struct {
 	timed              []timedAct    // of the present window
 	moments            []id.Duration // when the operator asks for something
 	records            int
-	setup              int         // how many leading steps complete before any fault
-	grown              int         // partitions that t has been given
-	keys               int         // a write starts at a key up to this one; 0: each producer has its own key
-	internalPartitions int         // of each internal topic
-	episodes           []episode   // those that are enabled
-	healedAt           id.Duration // when the faults injected so far have ended
+	setup              int          // how many leading steps complete before any fault
+	grown              int          // partitions that t has been given
+	keys               int          // a write starts at a key up to this one; 0: each producer has its own key
+	internalPartitions int          // of each internal topic
+	episodes           []episode    // those that are enabled
+	acls               []record.Acl // those that were added to any cluster
+	healedAt           id.Duration  // when the faults injected so far have ended
 	// How the story goes.
 	failback, second bool
 	lost             string // the cluster that is lost for good, "" if none is

@@ -15,7 +15,10 @@ import (
 func (d *dense) drillWrite() {
 	client, tp := d.producer(d.from), d.target(d.from)
 	write := func() { d.doAndWait(d.writeAs(client, tp, 7)) }
-	d.drill(needs{on(tp, wire.Produce, wire.Produce, wire.Fetch, wire.Metadata), on(d.target(d.to), wire.Fetch, wire.Metadata)}, write)
+	d.drill(needs{on(tp, wire.Produce, wire.Produce, wire.Fetch, wire.Metadata), on(d.target(d.to), wire.Fetch, wire.Metadata)}, func() {
+		write()
+		pick(d, variantOf, write, d.removeRecords, d.feedSource)()
+	})
 	write()
 }
 
@@ -117,24 +120,28 @@ func (d *dense) send(what format.Request, cluster string) {
 	d.do(request(what, cluster))
 }
 
+// failMirror makes the mirror partition FAILED, for a reason that is retried or one that is not.
+func (d *dense) failMirror() {
+	if d.chance(variantOf, 60) {
+		d.configure(d.to, record.RemoteStorageEnable, "true")
+		d.configure(d.to, record.RemoteStorageEnable, "")
+	} else {
+		d.inject(faults.Fault{Kind: faults.DiskFull, Target: leaderOf(d.target(d.to)), For: d.duration()})
+	}
+	d.doAndWait(d.smallWrite(d.from))
+}
+
 // drillFailure fails the mirror partition, and recovers it.
 func (d *dense) drillFailure() {
-	d.drill(d.stateNeeds(d.to), func() {
-		if d.chance(variantOf, 60) {
-			d.configure(d.to, record.RemoteStorageEnable, "true")
-			d.configure(d.to, record.RemoteStorageEnable, "")
-		} else {
-			d.inject(faults.Fault{Kind: faults.DiskFull, Target: leaderOf(d.target(d.to)), For: d.duration()})
-		}
-		d.doAndWait(d.smallWrite(d.from))
-	})
+	d.drill(d.stateNeeds(d.to), d.failMirror)
+	d.strayRequest()
 	d.now = max(d.now, d.healedAt) + id.Second
 	d.send(format.RecoverTopics, d.to)
 }
 
 // drillSuspension changes a source while its mirror is paused or cut off.
 func (d *dense) drillSuspension() {
-	cluster, changes := d.to, []func(){d.feedSource, d.removeRecords, d.expireRecords, d.electionBurst, d.changeMetadata, d.grow}
+	cluster, changes := d.to, []func(){d.feedSource, d.removeRecords, d.expireRecords, d.electionBurst, d.changeMetadata, d.grow, d.strayRequest}
 	if d.x.unclean {
 		changes = append(changes, d.uncleanElection, d.uncleanElection, d.uncleanElection)
 	}
@@ -164,6 +171,30 @@ func (d *dense) copyAgain() {
 	d.doAndWait(&format.DeleteTopics{Topics: []string{"t"}, On: d.to})
 	d.removeRecords()
 	d.doAndWait(request(format.StartTopics, d.to))
+}
+
+// drillDeletion deletes the destination's topic or mirror, whose stored states and offsets must not outlive it.
+func (d *dense) drillDeletion() {
+	d.drill(d.truncationNeeds(), pick(d, deletesOf, d.copyAgain, func() { d.recreateMirror(d.to, d.from) }))
+	d.do(request(format.StartTopics, d.to))
+	d.useClients(d.target(d.from))
+}
+
+// recreateMirror stops and deletes a cluster's mirror, and creates it with the given source.
+func (d *dense) recreateMirror(cluster, source string) {
+	d.doAndWait(request(format.StopTopics, cluster))
+	d.now += id.Second
+	d.replaceMirror(cluster, source)
+}
+
+// drillLoop starts a mirror that would close a cycle through the spare cluster, and takes it back.
+func (d *dense) drillLoop() {
+	d.recreateMirror(d.from, d.spare)
+	lookup := func(cluster string) need {
+		return on(d.internal(cluster, format.StateTopic), wire.LastMirroredPosition)
+	}
+	d.drill(needs{lookup(d.spare), lookup(d.to)}, func() { d.doAndWait(request(format.StartTopics, d.from)) })
+	d.recreateMirror(d.from, d.to)
 }
 
 // drillSync changes configs, ACLs and offsets over several sync passes, often while a broker has stale metadata.
@@ -210,6 +241,7 @@ func (d *dense) drillStop() {
 		d.now = max(d.now, d.healedAt+recovery)
 	} else {
 		d.transaction()
+		pick(d, variantOf, d.feedSource, d.removeRecords, d.failMirror, func() { d.doAndWait(request(format.PauseTopics, d.to)) })()
 	}
 	d.drill(append(d.stateNeeds(d.to), d.syncNeed()), func() {
 		d.changeMetadata()
@@ -234,10 +266,16 @@ func (d *dense) drillStop() {
 	d.useClients(d.target(d.to))
 }
 
-// drillStart fails back.
+// drillStart fails back, or mirrors in the same direction again.
 func (d *dense) drillStart() {
 	d.moment()
-	d.from, d.to, d.stopped = d.to, d.from, false
+	if d.chance(trimsOf, 25) {
+		d.removeRecords()
+	}
+	d.stopped = false
+	if !d.chance(restartOf, 12) {
+		d.from, d.to = d.to, d.from
+	}
 	lookup := on(d.internal(d.from, format.StateTopic), wire.ReadMirrorStates, wire.LastMirroredPosition)
 	d.drill(append(d.truncationNeeds(), lookup), func() { d.send(format.StartTopics, d.to) })
 	d.useClients(d.target(d.from))

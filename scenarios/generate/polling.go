@@ -41,7 +41,7 @@ func (g *generator) tune(internalPartitions int) {
 	}
 	for _, x := range [][2]string{
 		{"fetch-max-batches", "2"}, {"producer-id-block", "2"}, {"checkpoint", "7s"}, {"transaction-timeout", "8s"},
-		{"request-timeout", "15s"}, {"delivery-timeout", "31s"},
+		{"request-timeout", "15s"}, {"delivery-timeout", "31s"}, {"group-session", "15s"},
 	} {
 		if g.chance(settingOf, 30) {
 			g.set(x[0], x[1])

@@ -71,6 +71,9 @@ func (g *generator) lateChanges(from, to string) {
 // that is promised stays promised: no new unclean elections, no more in-sync replicas than before, no tiered storage.
 func (g *generator) change(on string) format.Act {
 	if g.ask(changeOf, 3) == 2 {
+		if len(g.acls) > 0 && g.chance(changeOf, 45) {
+			return &format.AlterAcl{Remove: g.chance(changeOf, 80), Acl: pick(g, changeOf, g.acls...), On: on}
+		}
 		a := record.Acl{Name: "t", Principal: [...]string{"alice", "bob"}[g.ask(changeOf, 2)], Operation: record.AclOperation(g.ask(changeOf, 2))}
 		a.Deny = g.chance(changeOf, 20)
 		switch g.ask(changeOf, 4) {
@@ -79,7 +82,8 @@ func (g *generator) change(on string) format.Act {
 		case 3:
 			a.Resource, a.Name = record.MirrorResource, "m"
 		}
-		return &format.AlterAcl{Remove: g.ask(changeOf, 3) == 2, Acl: a, On: on}
+		g.acls = append(g.acls, a)
+		return &format.AlterAcl{Acl: a, On: on}
 	}
 	k := pick(g, changeOf, record.RetentionMs, record.RetentionMs, record.MaxMessageBytes, record.MinInsyncReplicas, record.TimestampType,
 		record.CleanupPolicy, record.UncleanElection)
