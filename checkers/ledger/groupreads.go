@@ -33,6 +33,7 @@ type GroupOn struct {
 	fetched bool  // it has a committed offset, and takes it as its position next
 	resets  bool  // it has none, or one that is out of range: its reset policy gives the next position
 	due     bool  // it has resumed from a committed offset, and read nothing since
+	judged  bool  // it has fetched from a committed offset, so Skipped was measured
 	Again   int64 // records that it has read there, and had read before
 	Skipped int64 // records that it has passed over by resuming there
 }
@@ -144,6 +145,7 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) 
 	g := l.ReadsOfGroup(e.Node, pt.Slot)
 	o := g.at(id.Cluster(e.From))
 	if o.due && known {
+		o.judged = true
 		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
 		o.Skipped += l.Was.Resumed.Skipped
 	}
@@ -164,6 +166,7 @@ func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, e *event.Event) {
 	}
 	g := l.ReadsOfGroup(e.Peer, pt.Slot)
 	if o := g.at(c); o.due {
+		o.judged = true
 		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
 		o.Skipped += l.Was.Resumed.Skipped
 		o.due = l.Was.Resumed.Skipped == 0 // the records below the position may still be replaced before the first read
@@ -202,17 +205,27 @@ func (l *Ledger) forgetResumed(slot int32, c id.Cluster) {
 // GroupReads are how many records of p a group has read again on cluster c, and how many it has passed over there by resuming
 // from a committed offset.
 func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again, skipped int64) {
+	o := l.groupOn(group, c, p)
+	return o.Again, o.Skipped
+}
+
+// GroupResumed reports whether a group has fetched p on cluster c from a committed offset.
+func (l *Ledger) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool {
+	return l.groupOn(group, c, p).judged
+}
+
+func (l *Ledger) groupOn(group id.Node, c id.Cluster, p id.Partition) GroupOn {
 	pt := l.Seek(p)
 	for i := range l.Groups {
 		if g := &l.Groups[i]; pt != nil && g.group == group && g.slot == pt.Slot {
 			for _, o := range g.On {
 				if o.Cluster == c {
-					return o.Again, o.Skipped
+					return o
 				}
 			}
 		}
 	}
-	return 0, 0
+	return GroupOn{}
 }
 
 // groupReports are those of a partition, in the order of the groups' first reads.
@@ -240,7 +253,8 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}
 	for _, o := range g.On {
-		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2), uint64(o.Again), uint64(o.Skipped))
+		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3),
+			uint64(o.Again), uint64(o.Skipped))
 	}
 	return dst
 }

@@ -18,7 +18,7 @@ import (
 const aHistory = "a history written by run --history FILE, or - for standard input"
 
 func checkCommand(asJSON *bool) *cobra.Command {
-	var verbose bool
+	var verbose, strict bool
 	c := &cobra.Command{
 		Use:   "check HISTORY",
 		Short: "Check the properties of a recorded event history",
@@ -33,16 +33,17 @@ exercises no property, or lacks the "end" line that the end-of-run checks need.
 		Args:    arguments(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return interruptible(c, func(ctx context.Context, out, _ io.Writer) error {
-				return check(ctx, args[0], c.InOrStdin(), out, *asJSON, verbose)
+				return check(ctx, args[0], c.InOrStdin(), out, *asJSON, verbose, strict)
 			})
 		},
 	}
 	c.Flags().BoolVarP(&verbose, "verbose", "v", false, "print every violation, property and lost record")
+	c.Flags().BoolVar(&strict, "strict", false, "exit 4 on a warning: skipped events, no records, or an excused property")
 	return c
 }
 
 // check judges the history in a file, or in, which is standard input.
-func check(ctx context.Context, name string, in io.Reader, out io.Writer, asJSON, verbose bool) error {
+func check(ctx context.Context, name string, in io.Reader, out io.Writer, asJSON, verbose, strict bool) error {
 	if name != "-" {
 		file, err := os.Open(name)
 		if err != nil {
@@ -61,6 +62,7 @@ func check(ctx context.Context, name string, in io.Reader, out io.Writer, asJSON
 	if err != nil {
 		return err
 	}
+	r.Strict = strict
 	if asJSON {
 		printJSON(out, r.Report(name))
 	} else {

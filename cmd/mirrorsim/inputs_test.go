@@ -143,12 +143,12 @@ func TestBlankLinesCountInCitedLines(t *testing.T) {
 
 func TestUnusedChoicesOfACompressedFile(t *testing.T) {
 	inInputs(t)
-	text := "scenario x\ncluster A brokers=1\n"
+	text := "scenario x\ncluster A brokers=1\nwait 1s\n"
 	for i := range 50 {
 		text += fmt.Sprintf("choose net-delay 9999 #%d=1\n", i)
 	}
 	saveAs(t, "x.gz", gzipped(t, text))
-	if out := wantExit(t, 0, "run x.gz", "x.gz:3: warning"); strings.Count(out, "warning:") != 11 || !strings.Contains(out, "50 choose lines") {
+	if out := wantExit(t, 0, "run x.gz", "x.gz:4: warning"); strings.Count(out, "warning:") != 11 || !strings.Contains(out, "50 choose lines") {
 		t.Errorf("want ten warnings and the total:\n%s", out)
 	}
 }

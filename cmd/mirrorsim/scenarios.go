@@ -256,6 +256,11 @@ func verify(ctx context.Context, out io.Writer, names []string, design *designFl
 		}
 		rep.Scenarios++
 	}
+	return rep.conclude(out, len(names), asJSON)
+}
+
+// conclude prints the verdict and returns its exit status. total is the number of scenarios requested.
+func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 	warnings := 0
 	rep.NotExercised = append([]string{}, rep.Caveats[0].NotExercised...)
 	for _, c := range rep.Caveats {
@@ -269,14 +274,14 @@ func verify(ctx context.Context, out io.Writer, names []string, design *designFl
 	switch {
 	case len(rep.Problems) > 0:
 		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly || rep.Undecided > 0 || strict && warnings > 0:
+	case rep.StoppedEarly || rep.Undecided > 0 || rep.Strict && warnings > 0:
 		rep.Verdict, code = "unknown", exitUnknown
 	}
 	switch {
 	case asJSON:
 		printJSON(out, rep)
 	case rep.StoppedEarly:
-		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(len(names), "scenario", "scenarios"))
+		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
 	case code == exitUnknown:
 		fmt.Fprintf(out, "UNKNOWN: %s, %s\n", checkers.Several(warnings, "warning", "warnings"), checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
 	}
@@ -300,6 +305,12 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 	if err != nil {
 		return err
 	}
+	rep.add(out, name, checks, asJSON)
+	return nil
+}
+
+// add counts and prints the runs of one scenario.
+func (rep *verified) add(out io.Writer, name string, checks []runner.Check, asJSON bool) {
 	failed, caveats := 0, verifyCaveats{Scenario: name}
 	for _, x := range checks {
 		rep.Runs++
@@ -320,7 +331,7 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 	}
 	rep.Caveats = append(rep.Caveats, caveats)
 	if asJSON {
-		return nil
+		return
 	}
 	for _, w := range caveats.Warnings {
 		fmt.Fprintln(out, w.In(name))
@@ -329,7 +340,6 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, des
 	for _, line := range (&runner.Caveats{Excused: caveats.Excused}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}
-	return nil
 }
 
 func fmtCommand(asJSON *bool) *cobra.Command {

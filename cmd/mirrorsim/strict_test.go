@@ -1,11 +1,15 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 )
@@ -54,7 +58,7 @@ func TestWarningsInPagesAndReplays(t *testing.T) {
 	line := slices.Index(strings.Split(contentOf(t, recording), "\n"), "stop t in m") + 1
 	wantOutput(t, "run --strict --replay "+recording, 4, fmt.Sprintf(":%d: warning", line))
 
-	wantOutput(t, "run F4 --seed 7"+outputs, 0)
+	wantOutput(t, "run F9-refused --seed 7"+outputs, 0)
 	wantOutput(t, "run --strict --replay "+recording, 0)
 	if strings.Contains(contentOf(t, page), "Warning:") {
 		t.Error("the page of a clean run has a warning")
@@ -94,4 +98,67 @@ func TestCatalogueVerifiesStrictly(t *testing.T) {
 		seeds = "0"
 	}
 	wantOutput(t, "scenarios verify --strict --seeds "+seeds, 0)
+}
+
+// scenarioWith writes a one-cluster scenario with these steps, and returns its path.
+func scenarioWith(t *testing.T, steps string) string {
+	t.Helper()
+	file := t.TempDir() + "/s.scn"
+	saveAs(t, file, "scenario s\ncluster B brokers=3\ntopic orders on B partitions=1 replicas=3\nclient p producer on B\n"+steps)
+	return file
+}
+
+func TestStrictRejectsARunThatChecksNothing(t *testing.T) {
+	const calm = "produce p B/orders-0 9\nwait 1m\nexpect hw B/orders-0=9 on-schedule calm\n"
+	for steps, warning := range map[string]string{"": "has no steps", calm: "has no expectation for a random schedule"} {
+		wantOutput(t, "run --seed 1 "+scenarioWith(t, steps), 0, warning)
+		wantOutput(t, "run --seed 1 --strict "+scenarioWith(t, steps), 4, warning)
+	}
+	wantOutput(t, "scenarios verify --seeds 2 --strict "+scenarioWith(t, calm), 0)
+	wantOutput(t, "run --seed 1 --strict "+scenarioWith(t, calm+"expect leo B/orders-0=9\n"), 0)
+}
+
+func TestCheckStrict(t *testing.T) {
+	history := func(scenario string) string {
+		file := t.TempDir() + "/h.jsonl"
+		wantOutput(t, "run "+scenario+" --history "+file, 0)
+		return file
+	}
+	clean, misspelled := history("F1"), t.TempDir()+"/h.jsonl"
+	wantOutput(t, "check --strict --json "+clean, 0, `"warnings":[]`)
+	saveAs(t, misspelled, strings.Replace(contentOf(t, clean), `"kind":"controller-elected"`, `"kind":"controller-chosen"`, 1))
+	for file, warning := range map[string]string{misspelled: "did not see 1 event", history("E3"): "excused a property",
+		history("config-sync-after-failover"): "no record is written"} {
+		wantOutput(t, "check "+file, 0, warning)
+		wantOutput(t, "check --strict "+file, 4, warning)
+		wantOutput(t, "check --strict --json "+file, 4, warning, `"verdict":"unknown"`)
+	}
+}
+
+// No built-in checker leaves a finished run undecided, so the test supplies the result.
+func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
+	for verdict, want := range map[checkers.Status]error{checkers.Holds: nil, checkers.Unknown: status(4)} {
+		var rep verified
+		rep.add(io.Discard, "s", []runner.Check{{Result: &runner.Result{Verdicts: []checkers.Verdict{{Status: verdict}}}}}, false)
+		if err := rep.conclude(io.Discard, 1, false); !errors.Is(err, want) {
+			t.Errorf("%v: got %v, want %v", verdict, err, want)
+		}
+	}
+}
+
+func TestDocumentedRollingRestartStopsOneBrokerAtATime(t *testing.T) {
+	_, recipe, _ := strings.Cut(contentOf(t, "../../docs/scenario-language.md"), "for each broker:\n\n```scn\n")
+	recipe, _, _ = strings.Cut(recipe, "```")
+	steps := "produce p B/orders-0 1\n"
+	for _, broker := range []string{"b0", "b1", "b2"} {
+		steps += strings.ReplaceAll(recipe, "b0", broker)
+	}
+	file, history := scenarioWith(t, steps), t.TempDir()+"/h.jsonl"
+	for seed := range 5 {
+		wantOutput(t, fmt.Sprint("run --strict ", file, " --history ", history, " --seed ", seed), 0)
+		events := regexp.MustCompile(`"(crashed|started)"`).FindAllString(contentOf(t, history), -1)
+		if !strings.HasSuffix(strings.Join(events, ""), strings.Repeat(`"crashed""started"`, 3)) {
+			t.Errorf("seed %d: %v", seed, events)
+		}
+	}
 }

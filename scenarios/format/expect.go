@@ -47,6 +47,7 @@ var expectations = []struct {
 	{"reads", parseReadsAre},
 	{"error", parseErrorIs},
 	{"holds", parseHolds},
+	{"excused", parseExcused},
 }
 
 func expectKeywords() (list []string) {

@@ -239,6 +239,7 @@ func TestMalformedExpectations(t *testing.T) {
 		{"expect reason B/t-0=deleted", `"B/t-0=deleted": unknown reason; accepted: none, source-unreachable, corrupt-batch, stale-source, storage-error, source-deleted, source-replaced, remote-storage, source-diverged, reverse-active, position-missing, partition-missing, append-rejected`},
 		{"expect leader B/t-0=a0", `"B/t-0=a0": cluster B has no such broker; accepted: b0, b1, b2, none`},
 		{"expect reads p=1", `"p=1": a producer client cannot read; accepted: r`},
+		{"expect excused durability,truth", `"truth": unknown property; accepted: ` + strings.Join(Properties(), ", ")},
 		{"expect holds truth", `"truth": unknown property; accepted: ` + strings.Join(Properties(), ", ")},
 		{"expect lost B/__mirror_state-2=0", `"B/__mirror_state-2=0": the topic has no such partition; accepted: 0 to 1`},
 	}

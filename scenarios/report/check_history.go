@@ -2,12 +2,15 @@ package report
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"slices"
 	"sort"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/runner"
 )
@@ -25,9 +28,11 @@ type CheckedHistory struct {
 	Events   uint64
 	Virtual  id.Duration
 	Crossed  checkers.CrossCounts
+	Strict   bool // set by the caller: warnings make the verdict unknown
 
 	Names     *id.Names
 	Ledger    *checkers.Ledger
+	hasData   bool
 	snapshots []*snapshot
 	resumes   []eventLine // the events that follow a blank line or another line without an event, in order
 }
@@ -88,6 +93,7 @@ func (c *historyCheck) take(l history.Line) {
 	switch {
 	case l.Event != nil:
 		c.suite.Observe(l.Event)
+		c.result.hasData = c.result.hasData || writesData(c.suite.Ledger(), l.Event)
 		if c.cross != nil {
 			c.cross.Observe(l.Event)
 		}
@@ -99,6 +105,15 @@ func (c *historyCheck) take(l history.Line) {
 	case l.End != nil:
 		c.assertion = l.End.Assertion
 	}
+}
+
+// writesData reports whether e appends or acknowledges records of a topic that is not internal.
+func writesData(l *checkers.Ledger, e *event.Event) bool {
+	if e.Kind == event.Appended && e.Batch.IsData() {
+		pt := l.Seek(e.Partition)
+		return pt != nil && !l.Topics[pt.Topic].Internal
+	}
+	return e.Kind == event.ProduceReturned && wire.Code(e.To) == wire.OK
 }
 
 // sceneRows is the most events in a Scene.
@@ -154,13 +169,32 @@ func (r *CheckedHistory) Table() []checkers.Verdict {
 	return list
 }
 
-// Verdict is what the history comes to. One in which no property had an occasion says nothing.
+// warnings returns the reasons why a pass would show less than it seems to.
+func (r *CheckedHistory) warnings() []string {
+	list := []string{}
+	var skipped uint64
+	for _, u := range r.Unknown {
+		skipped += u.Events
+	}
+	if skipped > 0 {
+		list = append(list, fmt.Sprintf("the checkers did not see %s of unknown kind", checkers.Several(skipped, "event", "events")))
+	}
+	if !r.hasData {
+		list = append(list, "no record is written in this history")
+	}
+	if runner.AnyIs(r.Verdicts, checkers.NotPromised) {
+		list = append(list, "a fault outside the fault model excused a property")
+	}
+	return list
+}
+
+// Verdict returns holds, violated or unknown. A history that is incomplete, exercises no property, or has warnings under Strict cannot hold.
 func (r *CheckedHistory) Verdict() string {
 	exercised := slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 })
 	switch {
 	case runner.AnyIs(r.Verdicts, checkers.Violated):
 		return checkers.Violated.String()
-	case runner.AnyIs(r.Verdicts, checkers.Unknown) || !r.Complete || !exercised:
+	case runner.AnyIs(r.Verdicts, checkers.Unknown) || !r.Complete || !exercised || r.Strict && len(r.warnings()) > 0:
 		return checkers.Unknown.String()
 	}
 	return checkers.Holds.String()

@@ -23,6 +23,9 @@ type HistoryReport struct {
 	Events       uint64                  `json:"events"`         // entries of the history
 	VirtualUs    int64                   `json:"virtual_us"`     // the time of the last one, in microseconds
 	StoppedEarly bool                    `json:"stopped_early"`  // it was interrupted: the file was not read to its end
+
+	Strict   bool     `json:"strict"`   // warnings make the verdict unknown
+	Warnings []string `json:"warnings"` // skipped events, no records, or an excused property
 }
 
 // HistoryViolation is one violation, with the indexes of the events that show it, and their lines in the file; 0 where a fact
@@ -46,7 +49,7 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 	rep := &HistoryReport{Schema: "mirrorsim.check/1", Version: runner.Version, File: file, About: r.About, Verdict: r.Verdict(),
 		Complete: r.Complete, SecondPhase: r.Lived, Properties: []runner.ReportProperty{}, Violations: []HistoryViolation{},
 		NotPromised: []runner.ReportExcuse{}, Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
-		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped}
+		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped, Strict: r.Strict, Warnings: r.warnings()}
 	for _, v := range r.Table() {
 		rep.Properties = append(rep.Properties, runner.ReportProperty{ID: v.Property, Verdict: narrate.Status(v.Status), Occasions: v.Occasions, Violations: v.Count})
 		for _, x := range v.Violations {

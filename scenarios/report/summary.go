@@ -78,6 +78,12 @@ func (s *Summary) HistoryText(r *CheckedHistory) string {
 	case !slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 }):
 		o.notes = append(o.notes, "UNKNOWN the history exercises no property")
 	}
+	if !runner.AnyIs(r.Verdicts, checkers.Violated) {
+		for _, w := range r.warnings() {
+			o.notes = append(o.notes, "WARNING "+w)
+			o.warnings++
+		}
+	}
 	for _, u := range r.Unknown {
 		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", checkers.Several(u.Events, "event", "events"), u.Kind))
 	}

@@ -99,6 +99,7 @@ func (r *Execution) move(step int, a *format.Move) done {
 
 // retain has retention look at the log of whoever leads now; where nobody does nothing happens.
 func (r *Execution) retain(a *format.Retention) done {
+	defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition), "it needs a writable leader and a whole committed batch below before=")
 	c, p := r.partition(a.Partition)
 	if leader, _ := r.Ledger().Leader(c, p); leader != id.None {
 		r.reportCleaning(c, p, event.DeleteBefore, a.Before)
@@ -110,6 +111,7 @@ func (r *Execution) retain(a *format.Retention) done {
 
 // compact has the cleaner of each broker of the cluster look at its replica.
 func (r *Execution) compact(a *format.Compact) done {
+	defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition), "the newest batch is never cleaned, so overwrite a key and then produce once more")
 	c, p := r.partition(a.Partition)
 	how := event.CompactByKey
 	if a.Keep != nil {

@@ -9,7 +9,7 @@ import (
 
 // Caveats lists what the runs of one scenario did not show, even if they passed. The zero value has no runs.
 type Caveats struct {
-	// Warnings has the requests that failed in any run, and the other statements that were ineffective in every run.
+	// Warnings has the failed requests and unexpected excuses of any run, and the other statements that were ineffective in every run.
 	Warnings     []Warning      `json:"warnings"`
 	Excused      []ReportExcuse `json:"not_promised"`  // in any run, with the first reason
 	NotExercised []string       `json:"not_exercised"` // the properties that no run exercised

@@ -177,6 +177,9 @@ func (r *Execution) GiveUp() {
 		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met))
 		r.At.Phase = Finished
 	default:
+		if _, until := step.Step.Do.(*format.Until); until && r.At.Phase == UnderWay && r.review != nil {
+			r.warnStep("timed out: "+r.waitsFor(r.At.wait.met), "allow more time, or use `wait` if that is intended")
+		}
 		r.completed()
 	}
 }

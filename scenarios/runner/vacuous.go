@@ -3,6 +3,7 @@ package runner
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/record"
@@ -19,6 +20,8 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 		}
 	case r.Options.Choices == nil:
 		r.review.warn(CannotFail, e.Line, e.String(), "is skipped, because the file has choose lines", "remove `on-schedule calm`")
+	default:
+		r.review.skipped = true
 	}
 }
 
@@ -42,6 +45,10 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 	case format.ReadsAre:
 		return !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client }), e.Client + " is not consuming", "put `consume` before it"
 	case format.GroupReadIs:
+		if c, p := r.partition(e.TP); e.PassedOver && !r.Ledger().GroupResumed(r.Node[e.Client], c, p) {
+			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
+				"put `until committed` before `consume`, or use `expect reads`"
+		}
 		return !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client && a.From == e.TP }),
 			fmt.Sprintf("%s has not consumed %v", e.Client, e.TP), "name the partition that it reads, after `consume`"
 	case format.AclIs:
@@ -74,10 +81,20 @@ func (r *Execution) noTransaction(tp format.TP) (vacuous bool, why, remedy strin
 	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"
 }
 
-// vacuousLoss reports whether e expects no loss on a cluster, or at a time, where its category does not count.
+// written reports whether the scenario has put records into the partition, on any cluster.
+func (r *Execution) written(tp format.TP) bool {
+	same := func(o format.TP) bool { return o.Topic == tp.Topic && o.Partition == tp.Partition }
+	return hasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
+		slices.ContainsFunc(r.Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 })
+}
+
+// vacuousLoss reports whether e expects no loss of an empty partition, or on a cluster or at a time where its category does not count.
 func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy string) {
 	if e.N > 0 {
 		return false, "", ""
+	}
+	if !r.written(e.TP) {
+		return true, "no record has been written to the partition", "put `produce` before it"
 	}
 	c, p := r.partition(e.TP)
 	var demoted, promoted bool
@@ -138,5 +155,54 @@ func (r *Execution) reviewHolds() {
 		case r.Result.Verdicts[i].Status == checkers.NotPromised:
 			r.review.warn(CannotFail, e.Line, e.String(), "was excused: "+r.Result.Verdicts[i].Why, "remove that fault or this line")
 		}
+	}
+}
+
+// reviewExcuses warns of excuses that the scenario does not expect. Which properties a fault breaks depends on the schedule,
+// so an expected excuse need not occur.
+func (r *Execution) reviewExcuses() {
+	excused := r.Result.Caveats().Excused
+	var expected, unexpected []string
+	for _, e := range r.Scenario.Expect {
+		want, ok := e.Do.(format.Excused)
+		if !ok || e.Calm && len(r.Result.Deviations) > 0 {
+			continue
+		}
+		expected = append(expected, want.Properties...)
+		if len(excused) == 0 && !r.faultRemovedData() {
+			r.review.warn(CannotFail, e.Line, e.String(), "is unused: no fault removed committed data", "check the timing of the fault, or remove the line")
+		}
+	}
+	for _, x := range excused {
+		if !slices.Contains(expected, x.Property) {
+			unexpected = append(unexpected, x.Property)
+		}
+	}
+	if list := strings.Join(unexpected, ","); list != "" {
+		r.review.warn(PropertyExcused, 0, list, "passed only because a fault outside the fault model excused it", "if that is intended, add `expect excused "+list+"`")
+	}
+}
+
+func (r *Execution) faultRemovedData() bool {
+	for _, pt := range r.Ledger().Parts {
+		if pt.Fault(0, func(*record.Batch) bool { return true }) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// reviewScenario warns if the run as a whole did or checked nothing.
+func (r *Execution) reviewScenario() {
+	s := r.Scenario
+	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool {
+		_, excuse := e.Do.(format.Excused)
+		return !e.Calm && !excuse
+	})
+	switch {
+	case len(s.Steps) == 0:
+		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
+	case r.review.skipped && !checks:
+		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
 	}
 }

@@ -19,13 +19,15 @@ const (
 	ChoiceUnused    WarningKind = "choice-unused"    // a choose line never applied
 	CannotFail      WarningKind = "cannot-fail"      // an expectation had nothing to check
 	RequestFailed   WarningKind = "request-failed"   // a request got an unexpected error, or no response
+	StepUnused      WarningKind = "step-unused"      // a wait timed out, or compaction or retention removed nothing
+	PropertyExcused WarningKind = "property-excused" // a property was excused, and no expectation says so
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
 type Warning struct {
 	Kind    WarningKind `json:"kind"`
 	Line    int         `json:"line"` // 0 if unknown
-	Text    string      `json:"text"` // the statement
+	Text    string      `json:"text"` // the statement, or the excused properties
 	Problem string      `json:"problem"`
 	Remedy  string      `json:"remedy"`
 	Seed    *uint64     `json:"seed,omitempty"` // in [Caveats]: the first seed that shows it, unless the default schedule does
@@ -44,15 +46,16 @@ func (w Warning) In(file string) string {
 
 func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Text == o.Text }
 
-// conclusive reports whether no other schedule can make up for w: a request failed, or the statement applies to one schedule only.
+// conclusive reports whether no other schedule can make up for w: something went wrong, or the statement applies to one schedule only.
 func (w Warning) conclusive() bool {
-	return w.Kind == RequestFailed || w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
+	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.
 type review struct {
 	faults   []*faultUse
 	warnings []Warning
+	skipped  bool // a seed skipped an expectation for the default schedule
 }
 
 // newReview returns nil for a generated scenario, whose random faults and requests often have no effect. Its steps have no lines.
@@ -78,6 +81,8 @@ func (r *Execution) warnings() []Warning {
 	r.reviewFaults()
 	r.reviewRequests()
 	r.reviewHolds()
+	r.reviewExcuses()
+	r.reviewScenario()
 	r.reviewChoices()
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.review.warnings

@@ -46,6 +46,9 @@ func strictRun(t *testing.T, steps string) (r *Result, line int) {
 
 func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 	const drop, late = "fault drop A>B api=FetchResponse", "fault late p>A by=5m api=ProduceRequest"
+	const read = "consume g A/t-0; until read g=3; leave g on A; "
+	const resume = "FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect passed-over g B/t-0=0"
+	const unclean = "fault crash a1; wait 40s; produce p A/u-0 1; fault crash a0; fault heal a1; wait 20s; elect A/u-0 unclean; wait 9s"
 	cases := map[WarningKind][][2]string{
 		FaultUnfinished: {
 			{"!fault crash a1 for 5m", "fault crash a1 for 5m; wait 6m"},
@@ -63,6 +66,15 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!fault corrupt A/t-0 offset=9", "fault corrupt A/t-0 offset=1"},
 			{"!fault repeat-request A", "fault repeat-request B"},
 			{"fault crash b1; wait 1m; !fault move-coordinator m B/t-0; wait 5m", "fault move-coordinator m B/t-0; wait 5m"},
+		},
+		StepUnused: {
+			{"!until writable B/t-0 within 5s or-go-on", "stop t in m; until writable B/t-0 within 5s or-go-on"},
+			{"produce p A/u-0 3 key=1; !compact A/u-0", "produce p A/u-0 3; compact A/u-0"},
+			{"!retention B/t-0 before=3", "retention A/t-0 before=3"},
+		},
+		PropertyExcused: {
+			{unclean, unclean + "; expect excused durability,linearizable-log"},
+			{unclean + "; expect excused durability", unclean + "; expect excused durability; expect excused linearizable-log"},
 		},
 		ChoiceUnused: {{"choose net-delay 9999 #0=1", "choose net-delay 1 #0=1"}},
 		RequestFailed: {
@@ -86,7 +98,10 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!expect aborted B/t-0=0", "produce tx A/t-0 1; commit tx; expect aborted B/t-0=0"},
 			{"!expect hanging B/t-0=0", "produce tx A/t-0 1; commit tx; expect hanging B/t-0=0"},
 			{"!expect reads g=0", "consume g A/u-0; expect reads g=0"},
-			{"consume g A/t-0; !expect passed-over g B/t-0=0", "consume g A/t-0; wait 9s; expect passed-over g A/t-0=0"},
+			{"consume g A/t-0; !expect passed-over g B/t-0=0", "consume g A/t-0; wait 9s; expect read-again g A/t-0=0"},
+			{read + resume, read + "until committed g B/t-0=3; " + resume},
+			{"start u in m; until quiet; !expect followed B/u-0=0", "produce p A/u-0 1; start u in m; until quiet; expect followed B/u-0=0"},
+			{"!expect excused durability", unclean + "; expect excused durability,linearizable-log"},
 			{"!expect no-acl topic:t al read on B", "acl add topic:t al read on A; expect no-acl topic:t al read on B"},
 			{"!expect config t on B retention.ms=", "config t on A retention.ms=1; expect config t on B retention.ms="},
 			{"!expect hw B/t-0=9 on-schedule calm; choose net-delay 1 #0=1", "expect hw B/t-0=3 on-schedule calm"},
@@ -141,12 +156,13 @@ func TestCaveatsOfSeveralRuns(t *testing.T) {
 		{Kind: FaultUnused, Line: 2},
 		{Kind: CannotFail, Line: 3, Text: "expect lost B/t-0=0 on-schedule calm"},
 	}}).Caveats()
-	c.Add(&Result{Warnings: []Warning{{Kind: FaultUnfinished, Line: 2}, {Kind: FaultUnused, Line: 4}, {Kind: RequestFailed, Line: 5}}}, new(uint64(7)))
+	c.Add(&Result{Warnings: []Warning{{Kind: FaultUnfinished, Line: 2}, {Kind: FaultUnused, Line: 4}, {Kind: RequestFailed, Line: 5},
+		{Kind: PropertyExcused}}}, new(uint64(7)))
 	var lines []int
 	for _, w := range c.Warnings {
 		lines = append(lines, w.Line)
 	}
-	if !slices.Equal(lines, []int{2, 3, 5}) || !strings.Contains(c.Warnings[2].In("s"), "under seed 7") {
+	if !slices.Equal(lines, []int{2, 3, 5, 0}) || !strings.Contains(c.Warnings[2].In("s"), "under seed 7") {
 		t.Errorf("%+v", c.Warnings)
 	}
 }
