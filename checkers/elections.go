@@ -121,7 +121,9 @@ func (c *elections) learned(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.
 	if !c.recorded || s.Role == Leading || i < 0 || cp.Incarnation() > 0 || l.LeaderLog(pt, cl) == nil {
 		return
 	}
-	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied {
+	leader := l.Log(s.Leader, pt.ID)
+	deleting := leader != nil && e.Offset <= leader.Start // logs are not compared below the leader's start
+	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied && !deleting {
 		did, why := l.Replica(pt, e.Node)+" raised its high watermark to "+ledger.Num(e.Offset), "no leader has committed "+ledger.Spell(x.Batch)
 		r.Violated(Durability, ledger.Complaint(did+", but "+why, why, did, s.Log[i].Index, e))
 	}

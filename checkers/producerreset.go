@@ -84,7 +84,8 @@ func (*producerReset) compare(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Ev
 		has := "no entry for that producer"
 		if k >= 0 {
 			p := l.Report.Producers[k]
-			if p.Epoch == int32(b.ProducerEpoch) && p.Sequence == b.LastSequence() {
+			corrupt := s.Log[i].Now.Size() == 0 && p.Sequence == s.Log[i].Now.Flipped().LastSequence() // a replay checks no CRC
+			if p.Epoch == int32(b.ProducerEpoch) && (p.Sequence == b.LastSequence() || corrupt) {
 				continue
 			}
 			has = "epoch " + ledger.Num(int64(p.Epoch)) + ", last sequence " + ledger.Num(int64(p.Sequence))

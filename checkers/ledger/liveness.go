@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"math"
 	"slices"
 
 	"mirrorsim/checkers/property"
@@ -73,11 +74,33 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 			if want == record.WantStopped || left {
 				ask(property.BecomesWritable)
 			}
+			if l.Topics[pt.Topic].Internal && l.unfinishedEnd(pt, c, core) != "" {
+				ask(property.ConsumerProgress)
+			}
 			l.readings(pt, c, func(n id.Node, r *readState) {
 				yield(Task{Property: property.ConsumerProgress, Pt: pt, Cp: cp, Cluster: c, client: n, read: r})
 			})
 		}
 	}
+}
+
+// unfinishedEnd describes a transaction that a partition of __transaction_state has prepared and not completed, although every
+// replica that it needs is up. Its producer is blocked, and so is any read_committed consumer that lacks a marker.
+func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) string {
+	down := func(p id.Partition) bool { return l.Replicas(c, p)&^core != 0 }
+	var seen [math.MaxUint8 + 1]bool
+	for _, b := range slices.Backward(pt.In[c].History.Batches) {
+		if len(b.Transactions) == 0 || down(pt.ID) {
+			break
+		}
+		t := b.Transactions[0]
+		prepared := t.State == record.PrepareCommit || t.State == record.PrepareAbort
+		if b.Held && !seen[t.Client] && prepared && !slices.ContainsFunc(t.Partitions, down) {
+			return "still has the transaction of " + l.Name(t.Client) + " in state " + t.State.String()
+		}
+		seen[t.Client] = seen[t.Client] || b.Held
+	}
+	return ""
 }
 
 // readings are the consumers of the partition on a cluster that go on reading. One that told the application of an error
@@ -130,6 +153,12 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	case property.BecomesWritable:
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
+		if t.read == nil {
+			p.Why = l.unfinishedEnd(t.Pt, t.Cluster, core)
+			p.Facts = [2]string{"a prepared transaction must complete", "the partition " + p.Why}
+			p.Excuse = l.TransactionExcuse(t.Cluster)
+			break
+		}
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
 		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && s.nextFrom(t.read.next) >= s.LastStable() && len(s.Open) > 0 {
 			p.Excuse = l.TransactionFault(t.Pt, &s.Open[0])

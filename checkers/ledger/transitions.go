@@ -98,7 +98,8 @@ func (l *Ledger) beginRun(pt *Part, c id.Cluster, e *event.Event) {
 // beginStop begins a stop when STOPPING takes effect, or entered where that comes first (D17). What stores or enters it again
 // goes on with the stop of the same run.
 func (l *Ledger) beginStop(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
-	if cp.Stop.Active && cp.Stop.Run == int32(e.Offset) {
+	recreated := record.State(e.From) == record.Unknown && !cp.Mirrored // a new mirror of the same name numbers its runs afresh
+	if cp.Stop.Active && cp.Stop.Run == int32(e.Offset) && !recreated {
 		return
 	}
 	cp.Stop = stop{Active: true, Mirror: e.Mirror, Run: int32(e.Offset), Index: e.Index, floor: e.LeaderEpoch, Boundary: -1,

@@ -54,9 +54,31 @@ func (h *history) checkConsumers() {
 		}
 		positions[who] = position{next, at}
 	}
+	h.checkCommits()
 	for _, c := range h.requests {
 		if wire.API(h.events[c.called].To) == wire.OffsetCommit && c.code == wire.OK {
 			h.checkGroupEmpty(c)
+		}
+	}
+}
+
+// checkCommits requires the offset that a member takes for committed to be the one that it sent.
+func (h *history) checkCommits() {
+	sent := map[reader]int{}
+	for at := range h.events {
+		e := &h.events[at]
+		if e.Kind == event.ConsumerAssigned { // it forgets its commits, and fetches the offset again
+			delete(sent, reader{h.placeOf(e), e.Node})
+		}
+		if e.Kind != event.OffsetValue || e.Peer != e.Node {
+			continue
+		}
+		who := reader{h.placeOf(e), e.Node}
+		if event.Stage(e.Cause) == event.Requested {
+			sent[who] = at
+		} else if asked, ok := sent[who]; ok && h.events[asked].Offset != e.Offset {
+			h.report(property.ClientMetadata, "unsent-commit", evidence{who.place, asked, at, ""},
+				"%s takes offset %d of %s for committed, but it sent %d", h.clientName(at), e.Offset, h.placeName(who.place), h.events[asked].Offset)
 		}
 	}
 }
