@@ -44,11 +44,15 @@ func strictRun(t *testing.T, steps string) (r *Result, line int) {
 	return r, line
 }
 
+// Steps for strictRun.
+const (
+	readOnA     = "consume g A/t-0; until read g=3; leave g on A; "
+	resumeOnB   = "FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect passed-over g B/t-0=0"
+	uncleanLoss = "fault crash a1; wait 40s; produce p A/u-0 1; fault crash a0; fault heal a1; wait 20s; elect A/u-0 unclean; wait 9s"
+)
+
 func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 	const drop, late = "fault drop A>B api=FetchResponse", "fault late p>A by=5m api=ProduceRequest"
-	const read = "consume g A/t-0; until read g=3; leave g on A; "
-	const resume = "FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect passed-over g B/t-0=0"
-	const unclean = "fault crash a1; wait 40s; produce p A/u-0 1; fault crash a0; fault heal a1; wait 20s; elect A/u-0 unclean; wait 9s"
 	cases := map[WarningKind][][2]string{
 		FaultUnfinished: {
 			{"!fault crash a1 for 5m", "fault crash a1 for 5m; wait 6m"},
@@ -73,8 +77,8 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!retention B/t-0 before=3", "retention A/t-0 before=3"},
 		},
 		PropertyExcused: {
-			{unclean, unclean + "; expect excused durability,linearizable-log"},
-			{unclean + "; expect excused durability", unclean + "; expect excused durability; expect excused linearizable-log"},
+			{uncleanLoss, uncleanLoss + "; expect excused durability,linearizable-log"},
+			{uncleanLoss + "; expect excused durability", uncleanLoss + "; expect excused durability; expect excused linearizable-log"},
 		},
 		ChoiceUnused: {{"choose net-delay 9999 #0=1", "choose net-delay 1 #0=1"}},
 		RequestFailed: {
@@ -99,9 +103,9 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!expect hanging B/t-0=0", "produce tx A/t-0 1; commit tx; expect hanging B/t-0=0"},
 			{"!expect reads g=0", "consume g A/u-0; expect reads g=0"},
 			{"consume g A/t-0; !expect passed-over g B/t-0=0", "consume g A/t-0; wait 9s; expect read-again g A/t-0=0"},
-			{read + resume, read + "until committed g B/t-0=3; " + resume},
+			{readOnA + resumeOnB, readOnA + "until committed g B/t-0=3; " + resumeOnB},
 			{"start u in m; until quiet; !expect followed B/u-0=0", "produce p A/u-0 1; start u in m; until quiet; expect followed B/u-0=0"},
-			{"!expect excused durability", unclean + "; expect excused durability,linearizable-log"},
+			{"!expect excused durability", uncleanLoss + "; expect excused durability,linearizable-log"},
 			{"!expect no-acl topic:t al read on B", "acl add topic:t al read on A; expect no-acl topic:t al read on B"},
 			{"!expect config t on B retention.ms=", "config t on A retention.ms=1; expect config t on B retention.ms="},
 			{"!expect hw B/t-0=9 on-schedule calm; choose net-delay 1 #0=1", "expect hw B/t-0=3 on-schedule calm"},
@@ -112,6 +116,12 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 		const steps = "produce tx A/t-0 1; commit tx; until hw B/t-0=5; FAILOVER; !expect "
 		cases[CannotFail] = append(cases[CannotFail], [2]string{steps + category + " " + sides[:1] + "/t-0=0", steps + category + " " + sides[1:] + "/t-0=0"})
 	}
+	wantWarnings(t, cases)
+}
+
+// wantWarnings checks that the first of each pair gives one warning of that kind, and the second none.
+func wantWarnings(t *testing.T, cases map[WarningKind][][2]string) {
+	t.Helper()
 	for kind, pairs := range cases {
 		for _, pair := range pairs {
 			r, line := strictRun(t, pair[0])
