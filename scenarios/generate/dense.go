@@ -25,7 +25,7 @@ const (
 	hindranceOf
 )
 
-// densePercent is the share of swarm seeds that get a dense scenario.
+// densePercent is the share of swarm seeds that get a dense scenario, including drills.
 const densePercent = 72
 
 // syncPass is the shortest interval of the metadata and offset sync.

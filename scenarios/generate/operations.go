@@ -131,12 +131,15 @@ func (d *dense) failMirror() {
 	d.doAndWait(d.smallWrite(d.from))
 }
 
-// drillFailure fails the mirror partition, and recovers it.
+// drillFailure fails the mirror partition, and recovers it, once or twice.
 func (d *dense) drillFailure() {
-	d.drill(d.stateNeeds(d.to), d.failMirror)
-	d.strayRequest()
-	d.now = max(d.now, d.healedAt) + id.Second
-	d.send(format.RecoverTopics, d.to)
+	for range 1 + d.ask(againOf, 2) {
+		d.drill(d.stateNeeds(d.to), d.failMirror)
+		d.strayRequest()
+		d.now = max(d.now, d.healedAt) + id.Second
+		d.send(format.RecoverTopics, d.to)
+		d.now += id.Second
+	}
 }
 
 // drillSuspension changes a source while its mirror is paused or cut off.
@@ -201,8 +204,9 @@ func (d *dense) drillLoop() {
 func (d *dense) drillSync() {
 	change := func() {
 		d.configure(d.from, record.RetentionMs, strconv.Itoa(int(d.now/id.Millisecond)))
-		d.changeMetadata()
-		d.changeMetadata()
+		for range 3 {
+			d.changeMetadata()
+		}
 		d.do(d.smallWrite(d.from))
 		d.now += syncPass
 	}
@@ -279,4 +283,10 @@ func (d *dense) drillStart() {
 	lookup := on(d.internal(d.from, format.StateTopic), wire.ReadMirrorStates, wire.LastMirroredPosition)
 	d.drill(append(d.truncationNeeds(), lookup), func() { d.send(format.StartTopics, d.to) })
 	d.useClients(d.target(d.from))
+	for _, group := range d.groups() { // it resumes after new records have taken the truncated offsets
+		if d.chance(groupMoveOf, 50) {
+			d.doAndWait(d.writeAs(d.producer(d.from), d.target(d.from), 12))
+			d.visit(group, d.to)
+		}
+	}
 }
