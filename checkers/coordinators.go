@@ -34,7 +34,7 @@ func (*coordinators) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	for _, t := range e.Batch.Transactions {
 		before, found := previous(s, func(b *record.Batch) []record.Transaction { return b.Transactions },
 			func(x record.Transaction) bool { return x.Client == t.Client })
-		if found && !mayFollow(before, t) {
+		if found && !committed.Opaque(t) && !mayFollow(before, t) {
 			report(TransactionIsolation, "", describeTransaction(t), "the previous record is "+describeTransaction(before))
 		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
 			if why, fault := unmarked(l, l.Cluster(e.Node), before); why != "" {

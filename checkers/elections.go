@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 // elections checks, for durability, the rules that keep a run inside the fault model. A loss is excused after an unclean election
@@ -97,6 +98,7 @@ func (c *elections) elected(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.
 // joined requires new ISR members to be unfenced and caught up. A mirror's truncation or a power loss can overtake the request.
 func (c *elections) joined(l *Ledger, pt *ledger.Part, members id.Set, e *event.Event, r *Reporter) {
 	cp, leader := pt.In[l.Cluster(e.Node)], l.Log(e.Peer, pt.ID)
+	unmirrored := cp.Era == 0 && l.Desired(l.Cluster(e.Node), pt.ID) == record.WantNone
 	for i, s := range pt.Replicas {
 		why := ""
 		switch n := id.Node(i); {
@@ -104,7 +106,7 @@ func (c *elections) joined(l *Ledger, pt *ledger.Part, members id.Set, e *event.
 			continue
 		case c.fenced.Has(n):
 			why = "the broker is fenced"
-		case cp.Era == 0 && s.LostEnd == 0 && s.End < leader.HighWatermark:
+		case unmirrored && s.LostEnd == 0 && s.End < leader.HighWatermark:
 			why = "its log ends at offset " + ledger.Num(s.End) + ", below the high watermark " + ledger.Num(leader.HighWatermark)
 		default:
 			continue

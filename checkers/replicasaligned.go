@@ -101,7 +101,7 @@ func (c *replicasAligned) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			x.open, x.waits = true, false
 			if from := record.State(e.From); from == record.Preparing || from == record.UleRecovery {
 				x.settle(l, pt, cl, r)
-				x.unpromised = false // whoever an unclean election has brought has followed
+				x.unpromised = x.unpromised && e.LeaderEpoch < cp.ExcusedBelow // unless it was elected since, it has followed
 			}
 			x.judgeAll(l, pt, cl, e, r)
 		}

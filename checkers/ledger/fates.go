@@ -210,8 +210,8 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 		t.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
 	trimmed := log != nil && x.Last < log.Start
-	lastCopy := t.cp.followed && x.Mirrored > t.cp.Began && // of a source topic that was deleted during this run
-		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted && !y.Expired })
+	lastCopy := t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
+		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted })
 	protected := !promoting && !x.Expired && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
 	switch {
 	case event.TruncateCause(t.e.Cause) == event.CutToLastStable:

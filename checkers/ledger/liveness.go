@@ -1,9 +1,11 @@
 package ledger
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -74,7 +76,7 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 			if want == record.WantStopped || left {
 				ask(property.BecomesWritable)
 			}
-			if l.Topics[pt.Topic].Internal && l.unfinishedEnd(pt, c, core) != "" {
+			if why, _ := l.unfinishedEnd(pt, c, core); why != "" {
 				ask(property.ConsumerProgress)
 			}
 			l.readings(pt, c, func(n id.Node, r *readState) {
@@ -86,7 +88,7 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 
 // unfinishedEnd describes a transaction that a partition of __transaction_state has prepared and not completed, although every
 // replica that it needs is up. Its producer is blocked, and so is any read_committed consumer that lacks a marker.
-func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) string {
+func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) (why, fault string) {
 	down := func(p id.Partition) bool { return l.Replicas(c, p)&^core != 0 }
 	var seen [math.MaxUint8 + 1]bool
 	for _, b := range slices.Backward(pt.In[c].History.Batches) {
@@ -96,11 +98,17 @@ func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) string {
 		t := b.Transactions[0]
 		prepared := t.State == record.PrepareCommit || t.State == record.PrepareAbort
 		if b.Held && !seen[t.Client] && prepared && !slices.ContainsFunc(t.Partitions, down) {
-			return "still has the transaction of " + l.Name(t.Client) + " in state " + t.State.String()
+			fault = l.InternalFault(c, 0, committed.Transaction(t.ProducerID, int32(t.ProducerEpoch)))
+			for _, p := range t.Partitions { // without the reset marker, a mirrored producer of the same id can fence the marker
+				if data := l.Seek(p); data != nil {
+					fault = cmp.Or(fault, data.Fault(0, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset }))
+				}
+			}
+			return "still has the transaction of " + l.Name(t.Client) + " in state " + t.State.String(), fault
 		}
 		seen[t.Client] = seen[t.Client] || b.Held
 	}
-	return ""
+	return "", ""
 }
 
 // readings are the consumers of the partition on a cluster that go on reading. One that told the application of an error
@@ -154,9 +162,8 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		if t.read == nil {
-			p.Why = l.unfinishedEnd(t.Pt, t.Cluster, core)
+			p.Why, p.Excuse = l.unfinishedEnd(t.Pt, t.Cluster, core)
 			p.Facts = [2]string{"a prepared transaction must complete", "the partition " + p.Why}
-			p.Excuse = l.TransactionExcuse(t.Cluster)
 			break
 		}
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)

@@ -56,6 +56,9 @@ func Transaction(producer int64, epoch int32) Evidence {
 	is := func(p int64, e int16) bool { return p == producer && (int32(e) == epoch || int32(e) == epoch+1) }
 	return func(x *record.Batch) bool {
 		return x.Transactional && is(x.ProducerID, x.ProducerEpoch) ||
-			slices.ContainsFunc(x.Transactions, func(t record.Transaction) bool { return is(t.ProducerID, t.ProducerEpoch) })
+			slices.ContainsFunc(x.Transactions, func(t record.Transaction) bool { return Opaque(t) || is(t.ProducerID, t.ProducerEpoch) })
 	}
 }
+
+// Opaque reports whether t comes from a history file, which only counts the records of __transaction_state.
+func Opaque(t record.Transaction) bool { return t.Client == 0 }
