@@ -72,12 +72,12 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.judge(l, pt, cl, x, e.Index, r)
 		return
 	}
-	switch record.State(e.To) {
-	case record.Preparing:
+	switch {
+	case pt.In[cl].Mirrored:
 		c.stable(l, pt, cl, x, r)
 		x.active = false
-	case record.Stopped:
-		if s := l.StandingLog(pt, cl); e.From != e.To && !x.active && s != nil && !pt.In[cl].Mirrored {
+	case record.State(e.To) == record.Stopped:
+		if s := l.StandingLog(pt, cl); e.From != e.To && !x.active && s != nil {
 			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset

@@ -49,7 +49,10 @@ func (l *Ledger) Orphans(pt *Part) []Loss {
 			continue
 		}
 		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
-			return final.lacksKey(g.Batch, k) && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
+			newer := func(b *record.Batch) bool { // a fault may have removed the value that superseded it
+				return b.Base > g.Batch.Base && slices.ContainsFunc(b.Records, func(r record.Record) bool { return r.Key == g.Batch.Records[k].Key })
+			}
+			return final.lacksKey(g.Batch, k) && pt.Fault(0, newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
 				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
 			})
 		}))

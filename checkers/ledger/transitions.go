@@ -57,6 +57,9 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, r *record.MirrorState, now *
 	switch from := record.State(e.From); {
 	case from != x.state && l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID)) != "":
 		cp.Aligned = false // the coordinator has lost states, and with them the result of the alignment
+		if followsSource(r.State) {
+			l.beginRun(pt, c, &e) // it may have lost the whole stop
+		}
 	case from != record.Unknown:
 		e.From = uint8(x.state) // a deposed coordinator may have stored the same state after another one
 	}

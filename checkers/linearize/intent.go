@@ -214,11 +214,13 @@ func (c *CrossCheck) command(o *crossIntent, e *event.Event) string {
 	return ""
 }
 
-// leaderMayStop reports whether the partition's leader may stop the topic by itself, because the source has deleted it (D24).
+// leaderMayStop reports whether the partition's leader may stop the topic by itself, because the source has deleted it or never had it.
 func (c *CrossCheck) leaderMayStop(o *crossIntent) bool {
-	return c.Topology.StopsDeleted && slices.ContainsFunc(c.deleted, func(d deletedTopic) bool {
-		return d.topic == o.topic && d.cluster != o.cluster
+	deleted := slices.ContainsFunc(c.deleted, func(d deletedTopic) bool { return d.topic == o.topic && d.cluster != o.cluster })
+	created := slices.ContainsFunc(c.partitions, func(p *partition) bool {
+		return p.id.Topic == o.topic && p.cluster != o.cluster && len(p.newest().elected) > 0
 	})
+	return c.Topology.StopsDeleted && (deleted || !created)
 }
 
 // overtaken reports whether a second "stopped" record can be that of a request which was credited with the first: the leader's

@@ -78,6 +78,11 @@ func Converged(setup Setup, events []event.Event) bool {
 		return true
 	}
 	h := index(setup, events, false)
+	if slices.ContainsFunc(events, func(e event.Event) bool {
+		return e.Kind == event.Caught && e.At+id.Duration(e.Offset)+h.transit > events[min(h.lastRound, h.end())].At
+	}) {
+		return false // a delayed request may still change something
+	}
 	h.checkTransactions()
 	h.checkValues()
 	h.checkMirrors()
