@@ -171,7 +171,7 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 	}
 	for i := len(s.Log) - 1; i >= 0; i-- {
 		b := s.Log[i].Batch
-		if b.Base >= e.Offset {
+		if b.Base >= e.Offset || s.Log[i].Now == nil && b.LeaderEpoch != e.BatchEpoch { // a copied gap has the epoch before it
 			continue
 		}
 		if b.LeaderEpoch != e.BatchEpoch {

@@ -227,7 +227,7 @@ func endsMirrored(l *Ledger, pt *ledger.Part, c id.Cluster, p ledger.MirrorPosit
 	}
 	return slices.ContainsFunc(below, func(b committed.Batch) bool {
 		end := ledger.MirrorPosition{Epoch: b.LeaderEpoch, Offset: b.Last + 1, Known: true}
-		return end.Offset >= from && (b.Held || b.Expired) && positionIs(&l.Topology, p, end, p.Run) &&
+		return end.Offset >= from && (b.Held || l.WasTrimmed(pt, b.Batch)) && positionIs(&l.Topology, p, end, p.Run) &&
 			(pt.In[c].Aligned || shared(l, pt, c, b.Batch) || pt.Fault(pt.In[c].Began, committed.Is(b.Batch)) != "")
 	})
 }

@@ -52,6 +52,7 @@ var makers = []func() Checker{
 	func() Checker { return &metadataSync{} },
 	func() Checker { return &clientEpoch{} },
 	func() Checker { return &groupOffset{} },
+	func() Checker { return &loweredOffsets{} },
 	func() Checker { return &producerReset{} },
 	func() Checker { return &noOpenTransaction{} },
 	func() Checker { return &transactionIsolation{} },

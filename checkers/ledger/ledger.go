@@ -24,6 +24,7 @@ type Topology struct {
 	RefusesFailed           bool // D18, by what D48 reads: a stop is refused while a partition is FAILED
 	ChecksReverse           bool // D20=checked: a lookup waits until it is known that the chain of mirrors is no loop
 
+	LowersOffsets bool  // offset-reclamp=all: a mirror that truncates has every group offset lowered before it appends
 	PromptRetries int16 // up to this many failures in a row, FAILED is retried within about a minute; 0 if unknown
 
 	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms

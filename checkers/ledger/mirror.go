@@ -107,7 +107,9 @@ func (l *Ledger) foldMirror(e *event.Event) {
 	case event.PositionRecalled:
 		cp.recalled = MirrorPosition{Epoch: e.BatchEpoch, Offset: e.Offset, Mirror: e.Mirror, Known: e.Cause == 1}
 	case event.LookupReturned:
-		l.foldLookup(cp, c, e)
+		if l.foldLookup(cp, c, e); cp.Begun && e.To == codes.OK { // the source may have been a mirror when the run began
+			l.follow(pt, c, l.SourceCluster(c, e.Mirror))
+		}
 	case event.MirrorFetchStarted, event.MirrorFetchStopped:
 		cp.Heard.Known, cp.Halted = false, e.Kind == event.MirrorFetchStopped
 	case event.StateWriteCalled:

@@ -235,6 +235,11 @@ func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, e *event
 		return
 	}
 	cp.Begun = true
+	l.follow(pt, c, source)
+}
+
+// follow makes the head of the chain the active cluster in place of c, which is about to align its log to source.
+func (l *Ledger) follow(pt *Part, c, source id.Cluster) {
 	loss := &pt.Loss
 	i, head := loss.between(c, source), l.chainHead(pt, source)
 	own := l.StandingLog(pt, c)

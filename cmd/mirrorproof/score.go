@@ -97,8 +97,11 @@ func (s *scorer) failure(defect string, seed uint64) string {
 		return hang
 	case status != 1 || json.Unmarshal(out, &r) != nil:
 		return panicked
-	case len(r.Violations) > 0:
-		return r.Violations[0].Property
+	}
+	for _, p := range r.Properties {
+		if p.Verdict == checkers.Violated.String() {
+			return p.ID
+		}
 	}
 	return runner.Expectation
 }

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/setting"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
@@ -37,6 +38,14 @@ func (d *dense) drillTransaction() {
 	client, tp, log := d.transactional(d.from), d.target(d.from), d.internal(d.from, format.TransactionTopic)
 	write, end := func() { d.writeInTransaction(client, tp); d.now += roundTrips }, func() { d.endTransaction(client) }
 	fence := func() { d.inject(faults.Fault{Kind: faults.FenceProducer, Target: faults.Target{Node: client}}) }
+	if d.chance(durationOf, 12) { // the producer abandons it, and the drill meets the coordinator's timeout
+		end()
+		d.now += id.Second
+		write()
+		d.now += setting.Default().TxnTimeout - heartbeat - 2*id.Second
+		d.drill(needs{on(log, wire.WriteTxnMarkers), on(tp, wire.WriteTxnMarkers)}, func() {})
+		return
+	}
 	if d.chance(variantOf, 30) {
 		end()
 		d.drill(needs{on(tp, wire.Produce, wire.AddPartitionsToTxn), on(log, wire.AddPartitionsToTxn, wire.InitProducerId)}, write)
@@ -75,7 +84,7 @@ func (d *dense) configure(cluster string, key record.ConfigKey, value string) {
 }
 
 // drillOutage takes two leaders down in turn, and brings the stale one back first. An override of a config that governs
-// the outage may have been set and deleted before.
+// the outage may have been deleted before, or be in effect across another change of the topic.
 func (d *dense) drillOutage() {
 	tp := d.target(pick(d, sideOf, d.from, d.to))
 	if d.chance(changeOf, 50) {
@@ -84,7 +93,12 @@ func (d *dense) drillOutage() {
 			key, value = record.MinInsyncReplicas, pick(d, changeOf, "1", "2")
 		}
 		d.configure(tp.Cluster, key, value)
-		d.configure(tp.Cluster, key, "")
+		if d.chance(changeOf, 50) {
+			d.configure(tp.Cluster, key, "")
+		} else {
+			pick(d, changeOf, d.grow, d.changeMetadata)()
+			defer d.configure(tp.Cluster, key, "")
+		}
 	}
 	d.drill(needs{on(tp, wire.AlterPartition, wire.AlterPartition, wire.BrokerHeartbeat)}, func() {
 		for range 2 {
@@ -134,7 +148,12 @@ func (d *dense) failMirror() {
 // drillFailure fails the mirror partition, and recovers it, once or twice.
 func (d *dense) drillFailure() {
 	for range 1 + d.ask(againOf, 2) {
-		d.drill(d.stateNeeds(d.to), d.failMirror)
+		d.drill(d.stateNeeds(d.to), func() {
+			if d.chance(reloadOf, 40) { // so that a write of the previous state is hindered too
+				d.replaceLeader(d.target(d.to))
+			}
+			d.failMirror()
+		})
 		d.strayRequest()
 		d.now = max(d.now, d.healedAt) + id.Second
 		d.send(format.RecoverTopics, d.to)
@@ -230,6 +249,9 @@ func (d *dense) drillUncleanElection() {
 	d.inject(faults.Fault{Kind: faults.Shutdown, Target: leaderOf(tp), For: 3 * syncPass})
 	back := d.now + 3*syncPass
 	d.useClients(tp)
+	if d.chance(compactionOf, 40) { // the lost records have superseded or outlived others
+		d.removeRecords()
+	}
 	d.now = back - roundTrips
 	d.inject(faults.Fault{Kind: faults.Drop, Target: leaderOf(tp), TP: tp.String(), API: wire.Fetch + 1, For: 3 * roundTrips})
 	d.now += 3 * roundTrips

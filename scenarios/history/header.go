@@ -70,6 +70,7 @@ type Design struct {
 	RefusesFailed           bool  `json:"refuses_failed,omitzero"`
 	ChecksReverse           bool  `json:"checks_reverse,omitzero"`
 	MetadataRefreshUs       int64 `json:"metadata_refresh_us,omitzero"`
+	LowersOffsets           bool  `json:"lowers_offsets,omitzero"`
 	PromptRetries           int16 `json:"prompt_retries,omitzero"`
 }
 
@@ -89,7 +90,7 @@ func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
 	h.Design = &Design{PositionEpoch: t.PositionEpoch, PositionOffset: t.PositionOffset, RewritesEpochs: t.RewritesEpochs,
 		RewritesProducers: t.RewritesProducers, ResetClosesTransactions: t.ResetClosesTransactions,
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
-		MetadataRefreshUs: int64(t.MetadataRefresh), PromptRetries: t.PromptRetries}
+		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries}
 	return h
 }
 
@@ -231,6 +232,6 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.RewritesEpochs, t.RewritesProducers = d.RewritesEpochs, d.RewritesProducers
 	t.ResetClosesTransactions, t.DropsEarlyPauses, t.StopsDeleted = d.ResetClosesTransactions, d.DropsEarlyPauses, d.StopsDeleted
 	t.RefusesFailed, t.ChecksReverse = d.RefusesFailed, d.ChecksReverse
-	t.MetadataRefresh, t.PromptRetries = id.Duration(d.MetadataRefreshUs), d.PromptRetries
+	t.MetadataRefresh, t.PromptRetries, t.LowersOffsets = id.Duration(d.MetadataRefreshUs), d.PromptRetries, d.LowersOffsets
 	return t, b.names, nil
 }

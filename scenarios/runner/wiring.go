@@ -321,11 +321,12 @@ func (w *wiring) topology() checkers.Topology {
 	epoch := w.config.MirroredEpoch(1, 0)
 	producer, _ := w.config.MirroredProducer(0)
 	byEpoch, byOffset := w.config.MarkerParts()
+	_, lowers := w.config.LowersOffsets()
 	return checkers.Topology{Cluster: w.Cluster, Names: &w.Names, RewritesEpochs: epoch != 1, RewritesProducers: producer != 0,
 		ResetClosesTransactions: w.config.ResetClearsTransactions(), PositionEpoch: byEpoch, PositionOffset: byOffset,
 		DropsEarlyPauses: w.config.OnEarlyPause() == protocol.EarlyPauseDropped, StopsDeleted: w.config.OnSourceDeleted() == protocol.DeletedStops,
 		RefusesFailed: w.config.ChecksActual() && !w.config.StopAccepted(false, false), ChecksReverse: w.config.ChecksReverse(), MetadataRefresh: w.Settings.MetadataRefresh, Sync: w.syncLists(),
-		PromptRetries: w.promptRetries()}
+		LowersOffsets: lowers, PromptRetries: w.promptRetries()}
 }
 
 // promptRetries returns the number of consecutive failures after which FAILED is still retried within about a minute.

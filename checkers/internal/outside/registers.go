@@ -125,8 +125,12 @@ func (h *history) deletes(c *call, k key) bool {
 }
 
 func (h *history) addRequest(k key, value int64, c *call) {
+	delay := h.transit
+	if k.kind == event.OffsetValue && value == unset { // a coordinator takes commits until it hears of the deletion
+		delay = h.staleness
+	}
 	if !h.refused(c) {
-		h.add(k, write{value, c.called, h.after(c.returned, h.transit), c.code == wire.OK, c.returned})
+		h.add(k, write{value, c.called, h.after(c.returned, delay), c.code == wire.OK, c.returned})
 	}
 }
 
