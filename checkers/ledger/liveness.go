@@ -167,17 +167,11 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 			break
 		}
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
-		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && t.read.committed && s.nextFrom(max(t.read.next, s.Start)) >= s.LastStable() && len(s.Open) > 0 {
+		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Open) > 0 && t.read.committed && s.nextFrom(max(t.read.next, s.Start)) >= s.Open[0].First {
 			p.Excuse = l.TransactionFault(t.Pt, &s.Open[0])
 		}
 	}
-	p.Accepted = p.Accepted || t.Property != property.IsrHeals && l.belowMinISR(t, core)
 	return p, p.Why != ""
-}
-
-// belowMinISR reports whether so many replicas are down for good that the partition can commit nothing.
-func (l *Ledger) belowMinISR(t Task, core id.Set) bool {
-	return (t.Cp.replicas & core).Len() < min(int(l.Topics[t.Pt.Topic].MinISR[t.Cluster]), t.Cp.replicas.Len())
 }
 
 // awaitsReplica tells whether the partition waits for a replica that is down for good, as alignment and ULE_RECOVERY do
@@ -229,7 +223,11 @@ func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
 		why = "has consumer " + l.Name(t.client) + " without a fetch position"
 	}
 	accepted := false
-	if stable := s.LastStable(); r.committed && r.next >= 0 && s.nextFrom(max(r.next, s.Start)) >= stable {
+	stable := s.LastStable()
+	if len(s.Open) > 0 { // a producer snapshot may remember its compacted batches
+		stable = min(stable, max(s.Open[0].First, s.Start))
+	}
+	if r.committed && r.next >= 0 && s.nextFrom(max(r.next, s.Start)) >= stable {
 		why += "; the last stable offset is stuck because " + Pinned(s, stable)
 		accepted = l.Endless(t, core)
 	}

@@ -195,7 +195,7 @@ func (s *Shadow) Hidden(b *record.Batch) bool {
 func (s *Shadow) LastStable() int64 {
 	stable := s.HighWatermark
 	for i := range s.Open {
-		stable = min(stable, s.Open[i].First)
+		stable = min(stable, s.firstUncompacted(&s.Open[i]))
 	}
 	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker >= max(s.HighWatermark, s.settled); i-- {
 		if s.Ended[i].How != dropped { // a reset has no outcome to replicate
@@ -203,6 +203,19 @@ func (s *Shadow) LastStable() int64 {
 		}
 	}
 	return max(stable, s.Start)
+}
+
+// firstUncompacted returns the offset at which a replay of the log finds x. A truncation can reopen a compacted transaction.
+func (s *Shadow) firstUncompacted(x *txn) int64 {
+	if x.First < s.Start || !s.Thinned {
+		return x.First
+	}
+	for _, y := range s.Log[s.Position(x.First):] {
+		if y.Now != nil && y.Now.ProducerID == x.producer {
+			return y.Now.Base
+		}
+	}
+	return s.End
 }
 
 // SpellTxn is a transaction in words.

@@ -27,7 +27,9 @@ func (r *Execution) live(a *format.Live) {
 	core, limit := r.core(a), r.World.Now()+a.Limit()
 	for {
 		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.
-		core = r.widen(core)
+		if core = r.widen(core); a.ReadBack {
+			core = r.withMinISR(core)
+		}
 		r.settleNodes(r.upForGood(core))
 		if len(r.Ledger().Pending(core)) == 0 || r.World.Now() >= limit || r.ended() {
 			break
@@ -85,6 +87,20 @@ func (r *Execution) widen(core id.Set) id.Set {
 					core = core.With(n)
 					break
 				}
+			}
+		}
+	}
+	return core
+}
+
+// withMinISR adds the replicas of each partition that could not commit without them. Its min.insync.replicas may yet be synced
+// from another cluster.
+func (r *Execution) withMinISR(core id.Set) id.Set {
+	l := r.Ledger()
+	for _, pt := range l.Parts {
+		for c := range id.Cluster(l.Clusters) {
+			if replicas := l.Replicas(c, pt.ID); r.holds(core, c) && (replicas&core).Len() < int(slices.Max(l.Topics[pt.Topic].MinISR)) {
+				core |= replicas
 			}
 		}
 	}

@@ -120,11 +120,12 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
 
 18. start t in m
 19. until state B/t-0=FAILED within 1m or-go-on
-20. until quiet within 1m or-go-on
       0.7s  b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state UNKNOWN -> PREPARING
             b0      t-0 looks up the LME at c1: none
             b1      t-0 state PREPARING -> FAILED: the source has no last mirrored position; no more retries
+
+20. wait 1m
 
 21. live
      60.7s  a0      link to q … c-admin (11) is restored

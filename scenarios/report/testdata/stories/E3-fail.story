@@ -93,6 +93,17 @@ t-0: B is the active cluster
     A 22@1 key=10 value=3, acknowledged
     A 23@1 key=10 value=4, acknowledged
     A 24@1 key=10 value=5, acknowledged
+  outside the fault model: 10 removed by an unclean election or a power loss on the whole ISR
+    A 20@0 key=9 value=21, acknowledged
+    A 21@0 key=9 value=22, acknowledged
+    A 22@0 key=9 value=23, acknowledged
+    A 23@0 key=9 value=24, acknowledged
+    A 24@0 key=9 value=25, acknowledged
+    A 25@0 key=9 value=26, acknowledged
+    A 26@0 key=9 value=27, acknowledged
+    A 27@0 key=9 value=28, acknowledged
+    A 28@0 key=9 value=29, acknowledged
+    A 29@0 key=9 value=30, acknowledged
   followed: 10 truncated from the destination to match the source
     B 20@0 key=9 value=21
     B 21@0 key=9 value=22

@@ -76,3 +76,27 @@ that kept fetching from 30 would never progress.
 
 15. live within 5m
 
+t-0: no failover completed, A was the original source
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  outside the fault model: 10 removed by an unclean election or a power loss on the whole ISR
+    A 20@0 key=9 value=21, acknowledged
+    A 21@0 key=9 value=22, acknowledged
+    A 22@0 key=9 value=23, acknowledged
+    A 23@0 key=9 value=24, acknowledged
+    A 24@0 key=9 value=25, acknowledged
+    A 25@0 key=9 value=26, acknowledged
+    A 26@0 key=9 value=27, acknowledged
+    A 27@0 key=9 value=28, acknowledged
+    A 28@0 key=9 value=29, acknowledged
+    A 29@0 key=9 value=30, acknowledged
+  followed: 10 truncated from the destination to match the source
+    B 20@0 key=9 value=21
+    B 21@0 key=9 value=22
+    B 22@0 key=9 value=23
+    B 23@0 key=9 value=24
+    B 24@0 key=9 value=25
+    B 25@0 key=9 value=26
+    B 26@0 key=9 value=27
+    B 27@0 key=9 value=28
+    B 28@0 key=9 value=29
+    B 29@0 key=9 value=30

@@ -66,7 +66,6 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 14. produce x A/t-0 2
 15. until leo B/t-0=3
 16. until lag B/t-0=0
-17. until quiet within 1s or-go-on
             a0      t-0 appends 1-2@2 from a producer
             x       t-0 acknowledged at 1-2 by a0
      32.4s  b0      t-0 fetches from a0 at offset 2 (source leader epoch 2)
@@ -84,9 +83,10 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2  leader b0 in epoch 2
 
+17. wait 1s
+
 18. stop t in B/m
 19. until state B/t-0=STOPPED
-20. until quiet within 1s or-go-on
      37.6s  b-log   t is asked to stop mirroring and fail over (mirror m)
      37.7s  b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
@@ -94,10 +94,12 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             b-log   t-0 leader epoch bumped to 3
             b0      t-0 appends reset marker 3@3 while stopping
             b1      t-0 state STOPPING -> STOPPED
-            b0      t-0 is writable
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2 3:reset@3  leader b0 in epoch 3
+
+20. wait 1s
+            b0      t-0 is writable
 
 21. produce q B/t-0 2
      38.7s  b0      t-0 appends 4-5@3 from a producer
@@ -190,7 +192,8 @@ t-0: B is the active cluster
     A 5@3 key=11 value=4, acknowledged
     A 6@3 key=11 value=5, acknowledged
     A 7@3 key=11 value=6, acknowledged
-  unexplained: 1 truncated, compacted in favour of a truncated record, or below the log start offset, with no failover or retention to explain it
+  outside the fault model: 1 removed by an unclean election or a power loss on the whole ISR
     A 1@1 key=9 value=2, acknowledged
-  followed: 1 truncated from the destination to match the source
+  followed: 2 truncated from the destination to match the source
     B 1@1 key=9 value=2
+    A 1@1 key=9 value=2, acknowledged

@@ -67,7 +67,6 @@ state.
 
 13. stop orders users logs in m
 14. until state B/orders-0=STOPPED
-15. until quiet within 30s or-go-on
             b-log   orders is asked to stop mirroring and fail over (mirror m)
             b1      orders-0 state MIRRORING -> STOPPING
             b-admin users request fails: MIRROR_TOPIC_ALREADY_PAUSED
@@ -77,9 +76,11 @@ state.
             b-log   orders-0 leader epoch bumped to 1
             b0      orders-0 appends reset marker 1@1 while stopping
             b1      orders-0 state STOPPING -> STOPPED
-            b0      orders-0 is writable
   | A/orders-0  0@0  leader a0 in epoch 0
   | B/orders-0  0@0 1:reset@1  leader b0 in epoch 1
+
+15. wait 30s
+            b0      orders-0 is writable
 
 orders-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0

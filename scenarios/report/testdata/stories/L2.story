@@ -46,3 +46,11 @@ Expected: The destination drops its log and leaves no hole. It copies from offse
   |      a1: 0-24@0
   | B/t-0  [20-24]@0  log start 20  leader b0 in epoch 0
 
+t-0: no failover completed, A was the original source
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  trimmed: 5 truncated, and below the new source's log start offset
+    B 0@0 key=10 value=1, acknowledged
+    B 1@0 key=10 value=2, acknowledged
+    B 2@0 key=10 value=3, acknowledged
+    B 3@0 key=10 value=4, acknowledged
+    B 4@0 key=10 value=5, acknowledged

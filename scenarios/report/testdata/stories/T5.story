@@ -40,7 +40,6 @@ idempotence does not span a failover.
 
 7. at 8s stop t in m
 8. until state B/t-0=STOPPED
-9. until quiet within 1s or-go-on
       8.0s  b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 40
@@ -48,9 +47,11 @@ idempotence does not span a failover.
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 40@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
-            b0      t-0 is writable
   | A/t-0  0-39@0  leader a0 in epoch 0
   | B/t-0  0-39@0 40:reset@1  leader b0 in epoch 1
+
+9. wait 1s
+            b0      t-0 is writable
 
 10. move p A/t-0 to B/t-0
       9.0s  p       t-0 produce fails: REQUEST_TIMED_OUT

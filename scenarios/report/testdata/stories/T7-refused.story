@@ -34,12 +34,13 @@ forever.
             b-log   __transaction_state-1 elects leader b2 in epoch 1
 
 7. stop t in m
-8. until state B/t-0=STOPPED within 1s or-go-on
-9. until state B/t-0=STOPPED
-10. until quiet
      39.1s  b-log   t is asked to stop mirroring and fail over (mirror m)
             b2      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 2
+
+8. wait 1s
+9. until state B/t-0=STOPPED
+10. until quiet
             b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
      40.4s  b1      restarts (incarnation 2)
