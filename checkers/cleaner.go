@@ -15,6 +15,9 @@ func checkCleaner(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	r.Exercised(Durability)
 	s, where := pt.Replicas[e.Node], l.Replica(pt, e.Node)
 	stable := s.LastStable()
+	if len(l.Cut) > 0 && l.Cut[0].Batch.Transactional && s.InOpenTransaction(l.Cut[0].Batch) {
+		stable = min(stable, max(l.Cut[0].Batch.Base, s.Start)) // LastStable no longer sees the batch that e removed
+	}
 	if e.End > stable {
 		r.Violated(Durability, ledger.Complaint(where+" was compacted up to offset "+ledger.Num(e.End)+
 			", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),

@@ -116,6 +116,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 	if old := t.Log(h.node, t.pt.ID); (h.unclean || h.dark) && old != nil && old.Start > s.End {
 		t.damage(&record.Batch{Base: s.End, Last: old.Start - 1, LeaderEpoch: h.epoch}, " reused the deleted ")
 	}
+	changed := h.node != n || h.dark
 	h.node, h.epoch, h.confirmed = n, epoch, 0
 	for i := range t.cp.History.Batches {
 		x := &t.cp.History.Batches[i]
@@ -128,7 +129,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 		case !has && x.Held:
 			t.vanished(x, faulted)
-		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted:
+		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted && changed:
 			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state
 		}
 	}

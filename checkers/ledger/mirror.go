@@ -61,10 +61,7 @@ func (l *Ledger) SourceCluster(c id.Cluster, m id.Mirror) id.Cluster {
 // foldMirror takes in what the mirror state machine and its coordinator did. Node is a broker of the destination.
 func (l *Ledger) foldMirror(e *event.Event) {
 	c := l.Cluster(e.Node)
-	if c == NoCluster {
-		return
-	}
-	if l.foldStored(c, e) {
+	if c == NoCluster || l.foldStored(c, e) {
 		return
 	}
 	pt := l.Part(e.Partition)

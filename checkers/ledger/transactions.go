@@ -205,6 +205,11 @@ func (s *Shadow) LastStable() int64 {
 	return max(stable, s.Start)
 }
 
+// InOpenTransaction reports whether the transactional batch b belongs to a transaction that has no marker yet.
+func (s *Shadow) InOpenTransaction(b *record.Batch) bool {
+	return slices.ContainsFunc(s.Open, func(x txn) bool { return x.producer == b.ProducerID && x.First <= b.Base })
+}
+
 // firstUncompacted returns the offset at which a replay of the log finds x. A truncation can reopen a compacted transaction.
 func (s *Shadow) firstUncompacted(x *txn) int64 {
 	if x.First < s.Start || !s.Thinned {

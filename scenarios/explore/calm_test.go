@@ -70,7 +70,7 @@ func sameCalmRun(t *testing.T, s *format.Scenario, revision string) int {
 		c.calmly()
 	}
 	c.Finish()
-	r, err := runner.Run(world, runner.Options{Protocol: d.Config})
+	r, err := runner.Run(world, runner.Options{Protocol: d.Config, Lean: true})
 	if err != nil {
 		t.Fatalf("%s under %s: %v", s.Name, revision, err)
 	}

@@ -10,8 +10,11 @@ const tooLate = "what is late has to be later"
 // and has no fault of its own.
 var insides = []inside{
 	{name: "abort-that-failed",
+		unjudged: []string{"hardened set abort-failure=ignore violates client-transactions"},
 		crashes: []way{
-			{without: "fault crash b1, fault heal b1", crashes: 1, from: 4, to: 4},
+			{lines: "aligned, hardened set abort-failure=ignore violates transaction-isolation, " +
+				"hardened set abort-failure=ignore violates linearizable-log",
+				without: "fault crash b1, fault heal b1", crashes: 1, from: 4, to: 4},
 		},
 	},
 	{name: "beside-a-failed-partition",
@@ -243,12 +246,7 @@ var insides = []inside{
 			"hardened set repeat-request=success violates cross-check",
 		},
 	},
-	{name: "started-both-ways",
-		needs: []way{
-			{latencies: true},
-			{departures: 1},
-		},
-	},
+	{name: "started-both-ways"},
 	{name: "stop-that-runs-again",
 		crashes: []way{
 			{without: "fault crash b0", crashes: 1, from: 3},

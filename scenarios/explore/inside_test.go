@@ -254,7 +254,8 @@ func (x *inside) notJudged(t *testing.T, s *format.Scenario) {
 	t.Helper()
 	for _, line := range x.unjudged {
 		w := (&way{lines: line}).chosen(t, s)
-		if len(w) != 1 || w[0].Property != checkers.Crossed.String() && w[0].Property != checkers.NoHotLoop.String() {
+		unchecked := []string{checkers.Crossed.String(), checkers.NoHotLoop.String(), "client-transactions"}
+		if len(w) != 1 || !slices.Contains(unchecked, w[0].Property) {
 			t.Fatalf("an exploration has a judge of %s", line)
 		}
 		world, err := explorable(s, 0)

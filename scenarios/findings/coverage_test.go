@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
@@ -32,7 +33,11 @@ func TestFindingsCoverGeneratedRuns(t *testing.T) {
 			}
 			first := problems[0].Property
 			seen[first] = true
-			if !slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return lists(parse(t, f.Source), revision, first) }) {
+			shows := func(f catalogue.File) bool {
+				s := parse(t, f.Source)
+				return slices.ContainsFunc(violatedWith(r, first), func(p string) bool { return lists(s, revision, p) })
+			}
+			if !slices.ContainsFunc(findings.All(), shows) {
 				t.Errorf("no finding shows %s: mirrorsim run --seed %d --faults swarm --protocol %s", first, seed, revision)
 			}
 		}
@@ -40,6 +45,25 @@ func TestFindingsCoverGeneratedRuns(t *testing.T) {
 			t.Errorf("%s violates only %d properties, so these seeds show too little", revision, len(seen))
 		}
 	}
+}
+
+// violatedWith returns the properties that were first violated by the same event as property.
+func violatedWith(r *runner.Result, property string) []string {
+	byEvent, at := map[uint64][]string{}, uint64(0)
+	for _, v := range r.Verdicts {
+		if v.Status != checkers.Violated {
+			continue
+		}
+		index := slices.Max(v.Violations[0].Events[:])
+		byEvent[index] = append(byEvent[index], v.Property)
+		if v.Property == property {
+			at = index
+		}
+	}
+	if at == 0 {
+		return []string{property}
+	}
+	return byEvent[at]
 }
 
 const masked = "It fixes a finding in a published revision. Under hardened, other choices also prevent that run."
@@ -65,7 +89,6 @@ var withoutFinding = map[string]string{
 	"D60": "It only decides which leaders repeat their action when the coordinator moves.",
 	"D61": "A failback would serve records that the new source never had; see decisions/D61-drop.scn.",
 	"D62": masked,
-	"D63": masked,
 	"D64": "It only decides how retries are counted.",
 	"D67": "An ISR member could be elected before it has truncated; see corpus/stop-before-the-isr-truncated.scn.",
 	"D68": "The epoch cache would lose an entry; see decisions/D68-drop.scn.",

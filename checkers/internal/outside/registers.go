@@ -168,11 +168,24 @@ func (h *history) indexDesired(m *Mirror, t id.Topic) {
 			}
 			w.certain = w.certain && (desiredAfter[e.To] != record.WantPaused || !h.DropsEarlyPauses)
 			h.add(k, w)
+			if wire.MirrorAction(e.To) == wire.StartMirrorTopics && !h.createdElsewhere(m.Cluster, t, c.called) {
+				h.add(k, write{value: int64(record.WantStopped), called: c.called, until: h.end()}) // as for a deleted source topic
+			}
 		}
 	}
 	if h.included[inclusion{m.Cluster, m.ID, t, id.None}] {
 		h.add(k, write{value: int64(record.WantMirroring), until: discoverableUntil})
 	}
+}
+
+// createdElsewhere reports whether a cluster other than c had certainly created t, or started to mirror it, by position at.
+func (h *history) createdElsewhere(c id.Cluster, t id.Topic, at int) bool {
+	return slices.ContainsFunc(h.keys, func(k key) bool {
+		return k.cluster != c && k == topicKey(k.cluster, t, event.TopicValue, 0) && h.lastCertain(k, at).value != unset
+	}) || slices.ContainsFunc(h.requests, func(o *call) bool {
+		started := wire.MirrorAction(h.events[o.called].To) == wire.StartMirrorTopics && o.code == wire.OK
+		return started && o.cluster != c && o.partition.Topic == t && o.returned <= at
+	})
 }
 
 // lastCertain returns the latest write to k that had certainly taken effect by position at.
