@@ -166,7 +166,7 @@ var replicasAlignedCases = []stateCase{
 	{"the log is started anew where the source has deleted what it had, and the next leader has it", NotExercised, "", func(b *builder) {
 		startedAnew(b, true)
 	}},
-	{"the log is started anew, and the source deletes the common batches later", Holds, "", func(b *builder) { startedAnew(b, false) }},
+	{"the log is fully truncated, and the source deletes the common batches later", Holds, "", func(b *builder) { startedAnew(b, false) }},
 	{"what was removed is mirrored again", Holds, "", func(b *builder) {
 		three(b)
 		b.fetch(clusterB, true)
