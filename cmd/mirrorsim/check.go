@@ -38,7 +38,7 @@ exercises no property, or lacks the "end" line that the end-of-run checks need.
 		},
 	}
 	c.Flags().BoolVarP(&verbose, "verbose", "v", false, "print every violation, property and lost record")
-	c.Flags().BoolVar(&strict, "strict", false, "exit 4 on a warning: skipped events, no records, or an excused property")
+	c.Flags().BoolVar(&strict, "strict", false, "exit 4 on a warning: skipped events or checks, no records, or an excused property")
 	return c
 }
 

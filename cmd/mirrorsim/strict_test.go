@@ -128,10 +128,33 @@ func TestCheckStrict(t *testing.T) {
 	wantOutput(t, "check --strict --json "+clean, 0, `"warnings":[]`)
 	saveAs(t, misspelled, strings.Replace(contentOf(t, clean), `"kind":"controller-elected"`, `"kind":"controller-chosen"`, 1))
 	for file, warning := range map[string]string{misspelled: "did not see 1 event", history("E3"): "excused a property",
-		history("config-sync-after-failover"): "no record is written"} {
+		history("config-sync-after-failover"): "no record is written",
+		storedBfedb13 + "swarm.jsonl.gz":      "coordinators' logs were not checked", storedV1 + "holds.jsonl": "no recording-started"} {
 		wantOutput(t, "check "+file, 0, warning)
 		wantOutput(t, "check --strict "+file, 4, warning)
 		wantOutput(t, "check --strict --json "+file, 4, warning, `"verdict":"unknown"`)
+	}
+}
+
+func TestCheckJudgesCoordinatorRecords(t *testing.T) {
+	file := t.TempDir() + "/h.jsonl"
+	steps := "client tx transactional on B\nclient g group on B\nproduce tx B/orders-0 1\ncommit tx\nconsume g B/orders-0\nwait 9s\n"
+	wantOutput(t, "run "+scenarioWith(t, steps)+" --history "+file, 0)
+	wantOutput(t, "check --strict "+file, 0)
+	text := contentOf(t, file)
+	for _, c := range []struct {
+		from, to string
+		exit     int
+		want     string
+	}{
+		{`"state":"CompleteCommit"}]`, `"state":"CompleteAbort"}]`, 1, "VIOLATED transaction-isolation"},
+		{`"generation":1,"partition"`, `"generation":7,"partition"`, 1, "VIOLATED group-offset"},
+		{`[{"client":"tx",`, `[{`, 2, "a record's client"},
+		{`[{"group":"g"`, `[{"group":"b0"`, 2, "a record's group"},
+		{`"groups":1`, `"groups":2`, 2, "record count"},
+	} {
+		saveAs(t, file, strings.ReplaceAll(text, c.from, c.to))
+		wantOutput(t, "check "+file, c.exit, c.want)
 	}
 }
 

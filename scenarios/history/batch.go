@@ -31,32 +31,24 @@ type batch struct {
 	States           []state     `json:"states,omitempty"`
 	Transactions     int         `json:"transactions,omitzero"`
 	Groups           int         `json:"groups,omitzero"`
-}
 
-// state is a record of __mirror_state, with what checkers read of it.
-type state struct {
-	Entry       jsontext.Value `json:"entry"`
-	Mirror      jsontext.Value `json:"mirror"`
-	Partition   jsontext.Value `json:"partition"`
-	Life        int64          `json:"life"`
-	Tombstone   bool           `json:"tombstone,omitzero"`
-	Run         int32          `json:"run,omitzero"`
-	LeaderEpoch int32          `json:"leader_epoch,omitzero"`
-	State       jsontext.Value `json:"state,omitempty"`
-	StateEpoch  int32          `json:"state_epoch,omitzero"`
-	Epoch       int32          `json:"epoch,omitzero"`
-	Offset      int64          `json:"offset,omitzero"`
+	TransactionRecords []transaction `json:"transaction_records,omitempty"`
+	GroupRecords       []group       `json:"group_records,omitempty"`
 }
 
 // mostCounted bounds the records of which a batch only says how many there are.
 const mostCounted = 4096
 
-// Of records of __transaction_state and __consumer_offsets a history only says how many a batch has: no checker reads them.
-// The batches share these.
+// These zero values stand in for the records of a batch that only counts them, as older histories do.
 var (
 	countedTransactions [mostCounted]record.Transaction
 	countedGroups       [mostCounted]record.GroupRecord
 )
+
+// CountsOnly reports whether b was read from a history that gives only the number of its transaction or group records.
+func CountsOnly(b *record.Batch) bool {
+	return len(b.Transactions) > 0 && &b.Transactions[0] == &countedTransactions[0] || len(b.Groups) > 0 && &b.Groups[0] == &countedGroups[0]
+}
 
 // putBatch appends a batch; false: it has bytes that no field tells of.
 func putBatch(dst []byte, n *names, b *record.Batch) ([]byte, bool) {
@@ -71,30 +63,13 @@ func putBatch(dst []byte, n *names, b *record.Batch) ([]byte, bool) {
 	for _, r := range b.Records {
 		x.Records = append(x.Records, [2]uint64{r.Key, r.Value})
 	}
-	ok := b.Raw == nil
-	for i := range b.States {
-		s, known := stateOf(&b.States[i], n)
-		x.States, ok = append(x.States, s), ok && known
+	c := recordCodec{names: n}
+	x.States = convertAll(b.States, c.putState)
+	if !CountsOnly(b) {
+		x.TransactionRecords, x.GroupRecords = convertAll(b.Transactions, c.putTransaction), convertAll(b.Groups, c.putGroup)
 	}
 	text, err := json.Marshal(&x)
-	return append(dst, text...), ok && err == nil
-}
-
-func stateOf(s *record.MirrorState, n *names) (x state, ok bool) {
-	x = state{Life: s.Life, Tombstone: s.Tombstone, Run: s.Run, LeaderEpoch: s.LeaderEpoch, StateEpoch: s.StateEpoch,
-		Epoch: s.Epoch, Offset: s.Offset}
-	ok = true
-	put := func(f form, v int64) []byte {
-		text, known := f.put(nil, n, v)
-		ok = ok && known
-		return text
-	}
-	x.Entry, x.Mirror = put(entryWords, int64(s.Kind)), put(mirror, int64(s.Mirror))
-	x.Partition = put(partition, int64(s.Partition.Word()))
-	if s.Kind == record.MirrorPartitionState && !s.Tombstone {
-		x.State = put(stateWords, int64(s.State))
-	}
-	return x, ok
+	return append(dst, text...), b.Raw == nil && c.bad == nil && err == nil
 }
 
 // takeBatch reads a batch.
@@ -146,7 +121,7 @@ func batchError(err error) *refusal {
 
 // batchFields are the fields of a batch.
 var batchFields = []string{"base_offset", "last_offset", "leader_epoch", "crc", "producer_id", "producer_epoch", "base_sequence",
-	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups"}
+	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups", "transaction_records", "group_records"}
 
 // placed refuses a batch that can stand at no offset. Only the sparse batches of initial logs are wider than Kafka's.
 func placed(b *record.Batch) *refusal {
@@ -167,44 +142,22 @@ func (x *batch) contents(b *record.Batch, n *names) *refusal {
 	for _, r := range x.Records {
 		b.Records = append(b.Records, record.Record{Key: r[0], Value: r[1]})
 	}
-	for i := range x.States {
-		s, bad := x.States[i].record(n)
-		if bad != nil {
-			return bad
-		}
-		b.States = append(b.States, s)
-	}
+	c := recordCodec{names: n}
+	b.States, b.Groups = convertAll(x.States, c.takeState), convertAll(x.GroupRecords, c.takeGroup)
+	b.Transactions = convertAll(x.TransactionRecords, c.takeTransaction)
 	if x.Transactions < 0 || x.Transactions > mostCounted || x.Groups < 0 || x.Groups > mostCounted {
 		return refuse("the batch's record count is out of range", fmt.Sprintf("transactions and groups from 0 to %d", mostCounted))
 	}
-	if x.Transactions > 0 {
+	if x.Transactions > 0 && b.Transactions == nil {
 		b.Transactions = countedTransactions[:x.Transactions]
 	}
-	if x.Groups > 0 {
+	if x.Groups > 0 && b.Groups == nil {
 		b.Groups = countedGroups[:x.Groups]
 	}
-	return nil
-}
-
-func (x *state) record(n *names) (s record.MirrorState, bad *refusal) {
-	s = record.MirrorState{Life: x.Life, Tombstone: x.Tombstone, Run: x.Run, LeaderEpoch: x.LeaderEpoch, StateEpoch: x.StateEpoch,
-		Epoch: x.Epoch, Offset: x.Offset}
-	take := func(what string, f form, raw jsontext.Value) int64 {
-		v, wrong := f.take(raw, n)
-		if wrong != nil && bad == nil {
-			bad = refuse("a record's "+what+": "+wrong.message, wrong.want...)
-		}
-		return v
+	if x.Transactions != len(b.Transactions) || x.Groups != len(b.Groups) {
+		return refuse("the batch's record count does not match its records", "transactions and groups equal to the lengths of their lists")
 	}
-	var e event.Event
-	s.Kind = record.MirrorStateKind(take("entry", entryWords, x.Entry))
-	mirrorSlot.set(&e, take("mirror", mirror, x.Mirror))
-	place.set(&e, take("partition", partition, x.Partition))
-	s.Mirror, s.Partition = e.Mirror, e.Partition
-	if s.Kind == record.MirrorPartitionState && !s.Tombstone {
-		s.State = record.State(take("state", stateWords, x.State))
-	}
-	return s, bad
+	return c.bad
 }
 
 // filled refuses a batch that does not hold as many records as it has offsets, or deltas.

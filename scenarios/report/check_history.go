@@ -30,11 +30,13 @@ type CheckedHistory struct {
 	Crossed  checkers.CrossCounts
 	Strict   bool // set by the caller: warnings make the verdict unknown
 
-	Names     *id.Names
-	Ledger    *checkers.Ledger
-	hasData   bool
-	snapshots []*snapshot
-	resumes   []eventLine // the events that follow a blank line or another line without an event, in order
+	Names      *id.Names
+	Ledger     *checkers.Ledger
+	hasData    bool
+	hasCalls   bool // it has recording-started, which the outside view needs
+	countsOnly bool // some batch lacks its transaction or group records
+	snapshots  []*snapshot
+	resumes    []eventLine // the events that follow a blank line or another line without an event, in order
 }
 
 type eventLine struct{ index, line uint64 }
@@ -94,6 +96,8 @@ func (c *historyCheck) take(l history.Line) {
 	case l.Event != nil:
 		c.suite.Observe(l.Event)
 		c.result.hasData = c.result.hasData || writesData(c.suite.Ledger(), l.Event)
+		c.result.hasCalls = c.result.hasCalls || l.Event.Kind == event.RecordingStarted
+		c.result.countsOnly = c.result.countsOnly || l.Event.Batch != nil && history.CountsOnly(l.Event.Batch)
 		if c.cross != nil {
 			c.cross.Observe(l.Event)
 		}
@@ -178,6 +182,12 @@ func (r *CheckedHistory) warnings() []string {
 	}
 	if skipped > 0 {
 		list = append(list, fmt.Sprintf("the checkers did not see %s of unknown kind", checkers.Several(skipped, "event", "events")))
+	}
+	if r.countsOnly {
+		list = append(list, "the history only counts its transaction and group records, so the coordinators' logs were not checked")
+	}
+	if !r.hasCalls {
+		list = append(list, "the history has no recording-started event, so the client-* properties and mirror-complete were not checked")
 	}
 	if !r.hasData {
 		list = append(list, "no record is written in this history")

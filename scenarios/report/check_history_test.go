@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -82,6 +84,12 @@ func sameEvents(t *testing.T, text []byte, events []event.Event) {
 		if got, want := line.Event, &events[n]; got.Index != want.Index || got.Undeclared() != "" || got.Mix(0) != want.Mix(0) {
 			t.Fatalf("event %d is %+v, and was %+v", n, got, want)
 		}
+		if got, want := line.Event.Batch, events[n].Batch; got != nil && len(want.Transactions)+len(want.Groups) > 0 {
+			unread := cmpopts.IgnoreFields(record.Transaction{}, "Next", "Previous")
+			if d := cmp.Diff(want.Transactions, got.Transactions, unread, cmpopts.EquateEmpty()) + cmp.Diff(want.Groups, got.Groups); d != "" {
+				t.Fatalf("the records of event %d (-written +read):\n%s", n, d)
+			}
+		}
 		n++
 	}
 }
@@ -108,9 +116,6 @@ func TestHistoryOfTheCorpus(t *testing.T) { checkRoundTrips(t, "../corpus/*.scn"
 // TestHistoryOfEveryOption covers the events that only an unusual option emits.
 func TestHistoryOfEveryOption(t *testing.T) { checkRoundTrips(t, "../decisions/*.scn") }
 
-// needCoordinatorRecords are the scenarios with a verdict that depends on the contents of __transaction_state records.
-var needCoordinatorRecords = []string{"marker-fenced-after-a-lost-reset.scn", "unclean-election-after-a-power-loss.scn"}
-
 func checkRoundTrips(t *testing.T, pattern string) {
 	testenv.Long(t)
 	files, err := filepath.Glob(pattern)
@@ -119,9 +124,6 @@ func checkRoundTrips(t *testing.T, pattern string) {
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
-			if slices.Contains(needCoordinatorRecords, filepath.Base(file)) {
-				t.Skip("a history stores only the number of coordinator records, so check reports the property as not exercised")
-			}
 			source, err := os.ReadFile(file)
 			if err != nil {
 				t.Fatal(err)

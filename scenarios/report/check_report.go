@@ -25,7 +25,7 @@ type HistoryReport struct {
 	StoppedEarly bool                    `json:"stopped_early"`  // it was interrupted: the file was not read to its end
 
 	Strict   bool     `json:"strict"`   // warnings make the verdict unknown
-	Warnings []string `json:"warnings"` // skipped events, no records, or an excused property
+	Warnings []string `json:"warnings"` // skipped events or checks, no records, or an excused property
 }
 
 // HistoryViolation is one violation, with the indexes of the events that show it, and their lines in the file; 0 where a fact
