@@ -280,7 +280,11 @@ func TestPastIsForgotten(t *testing.T) {
 		for _, n := range nodes {
 			b.on(event.StartMoved, n, event.Event{Offset: 2})
 		}
-		return len(fold(b).Part(t0).In[clusterA].History.Below(2))
+		cp := fold(b).Part(t0).In[clusterA]
+		if n := len(cp.History.Below(2)); n != len(cp.Past) {
+			t.Errorf("History has %d deleted batches, and Past %d", n, len(cp.Past))
+		}
+		return len(cp.Past)
 	}
 	if n := start(a0, a1); n != 2 {
 		t.Errorf("%d batches are remembered when the source has trimmed 2, want 2", n)

@@ -142,6 +142,9 @@ func TestNothingIsKeptBelowEveryLogStart(t *testing.T) {
 	if len(cp.Acked) > 0 || len(cp.Past) > 0 || len(l.Groups[0].Seen) > 1 {
 		t.Errorf("%d acknowledgements, %d past batches, %d batches read", len(cp.Acked), len(cp.Past), len(l.Groups[0].Seen))
 	}
+	if n := len(cp.History.Below(l.Log(b0, t0).Start)); n > 0 {
+		t.Errorf("the history keeps %d batches below the log start offset", n)
+	}
 	cut := &l.Part(t0).Loss.Discarded
 	if len(cut.Live) != 0 || len(cut.Settled) != 1 || len(l.LossReport(t0).Discarded) != 1 {
 		t.Errorf("what was cut is listed as %v and %v", cut.Settled, cut.Live)

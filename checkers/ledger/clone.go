@@ -107,7 +107,7 @@ func (pt *Part) clone(c *Part) {
 		in[i] = *cp
 		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
 		in[i].Acked, in[i].commits = slices.Clone(cp.Acked), cp.commits[:len(cp.commits):len(cp.commits)]
-		in[i].History = cp.History.Clone()
+		in[i].History, in[i].Past = cp.History.Clone(), slices.Clone(cp.Past)
 		c.In[i] = &in[i]
 	}
 	x := &c.Loss

@@ -77,7 +77,8 @@ type ClusterPart struct {
 	commits  []commit   // of transactions with batches in acked; appended to or cut, never changed in place
 	ackedEnd int64      // the end of the highest append that was acknowledged with acks=all in this era
 
-	// Deprecated: Past is empty. History has replaced it.
+	// Past lists the committed batches that some replica has truncated, lost or deleted, until they are below every log start offset.
+	// No checker reads it: History also gives their fates.
 	Past []committed.Batch
 }
 
@@ -202,6 +203,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	case event.Recovered:
 		l.Was.End = s.End
 		l.Cut = s.recover(e.Offset, e.End)
+		pt.In[l.Cluster(e.Node)].keepPast(l.Cut)
 		l.Was.lostTail = s.LostEnd > 0
 		s.forgetRole()
 		if !l.Was.lostTail {
@@ -316,6 +318,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		l.Cut = s.truncate(e.Offset)
 	}
 	l.track(pt, l.Cluster(e.Node), e).truncated(s, l.Cut)
+	pt.In[l.Cluster(e.Node)].keepPast(l.Cut)
 	if l.thinned = len(l.Cut) > 0 && l.Cut[0].Now != l.Cut[0].Batch; l.thinned {
 		l.cleaned = l.Cut[0].Cleaned
 	}

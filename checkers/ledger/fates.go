@@ -245,6 +245,7 @@ func (t tracker) expired(s *Shadow, gone []Entry) {
 			}
 		}
 	}
+	t.cp.keepPast(gone)
 	t.pt.Loss.Recopied.trim(gone)
 }
 

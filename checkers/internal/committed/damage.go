@@ -60,5 +60,5 @@ func Transaction(producer int64, epoch int32) Evidence {
 	}
 }
 
-// Opaque reports whether t comes from a history file, which only counts the records of __transaction_state.
+// Opaque reports whether t comes from a history file that only counts the records of __transaction_state.
 func Opaque(t record.Transaction) bool { return t.Client == 0 }
