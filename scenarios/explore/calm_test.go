@@ -70,7 +70,7 @@ func sameCalmRun(t *testing.T, s *format.Scenario, revision string) int {
 		c.calmly()
 	}
 	c.Finish()
-	r, err := runner.Run(world, runner.Options{Protocol: d.Config, Lean: true})
+	r, err := leanRun(world, d)
 	if err != nil {
 		t.Fatalf("%s under %s: %v", s.Name, revision, err)
 	}
@@ -173,4 +173,22 @@ until leo B/t-0=2 within 20s or-go-on
 				both.Transitions)
 		}
 	}
+}
+
+// leanRun runs s on the default schedule, without the parts that an exploration leaves out.
+func leanRun(s *format.Scenario, d *runner.Design) (*runner.Result, error) {
+	r, err := runner.Prepare(s, runner.Options{Protocol: d.Config})
+	if err != nil {
+		return nil, err
+	}
+	r.Lean = true
+	if err := r.Boot(); err != nil {
+		return nil, err
+	}
+	r.Begin()
+	for running := true; running; {
+		running = r.Turn()
+	}
+	r.Finish()
+	return r.Result, nil
 }

@@ -18,7 +18,7 @@ import (
 type Execution struct {
 	*wiring
 	Options Options
-	Lean    bool // it is explored: nobody asks what it covered
+	Lean    bool // leave out coverage, the outside view and its read-back, as an exploration does
 	World   *sim.World
 	At      progress
 	Due     []timed         // ends of faults, ordered by time

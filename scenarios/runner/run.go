@@ -40,9 +40,6 @@ type Options struct {
 	Invariants []Invariant
 	// Strict makes a run with warnings inconclusive, unless it fails. Without it, only a parsed scenario gets warnings.
 	Strict bool
-
-	// Lean makes Run leave out what an exploration leaves out: coverage, the outside view and its read-back.
-	Lean bool
 }
 
 // Result is what a run came to.
@@ -99,7 +96,6 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.Lean = o.Lean
 	if o.History != nil {
 		t := r.topology()
 		o.History.Begin(&t, r.roles)
