@@ -139,7 +139,7 @@ func (f Fault) catch(w *sim.World, at []Resolved) sim.Catch {
 	case Stale:
 		c.API = wire.MetadataFetch + 1
 	case Late:
-		c.Effect = event.Late
+		c.Effect, c.Overtaken = event.Late, f.Overtaken
 	case Twice:
 		c.Effect = event.Twice
 	}

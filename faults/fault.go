@@ -58,10 +58,12 @@ type Fault struct {
 	Nth    uint32      // of the same: the how-manieth of them from now on, from 1; 0 with For: all until then. Of RepeatRequest: the how-manieth last, 1 to MostRepeated
 	To     string      // of MoveController and MoveCoordinator: to whom; empty: to the next one
 	Spare  bool        // of Crash and PowerLoss: it falls only if every partition keeps a good ISR member without the node
+
+	Overtaken bool // of Late: the messages that follow are not delayed
 }
 
 // AppendText appends the fault as it stands in a scenario file: kind, target, partition, by= or offset=, api=, nth=, to=, for,
-// if-spared. The target of Corrupt is the partition alone, and that of MoveCoordinator the mirror and the partition.
+// if-spared, overtaken. The target of Corrupt is the partition alone, and that of MoveCoordinator the mirror and the partition.
 func (f Fault) AppendText(dst []byte) []byte {
 	dst = append(dst, f.Kind.String()+" "...)
 	mirror, tp, entry := f.Target.Coordinator()
@@ -96,6 +98,9 @@ func (f Fault) AppendText(dst []byte) []byte {
 	}
 	if f.Spare {
 		dst = append(dst, " if-spared"...)
+	}
+	if f.Overtaken {
+		dst = append(dst, " overtaken"...)
 	}
 	return dst
 }

@@ -97,7 +97,7 @@ var kindDocs = [kinds]string{
 	MoveController:  "makes another controller active",
 	MoveCoordinator: "elects another leader for a `__mirror_state` partition",
 	Drop:            "drops one request or response",
-	Late:            "delays one message, and those after it on the link",
+	Late:            "delays one message, and those after it on the link unless it is `overtaken`",
 	Twice:           "delivers one message again, `by=` later",
 	DiskSlow:        "delays a node's responses by `by=`",
 	DiskFull:        "fails a broker's appends with KAFKA_STORAGE_ERROR",
@@ -221,6 +221,9 @@ func (k Kind) options() []string {
 	}
 	if k.Downs() {
 		list = append(list, "if-spared")
+	}
+	if k == Late {
+		list = append(list, "overtaken")
 	}
 	return append(list, "at-point POINT [nth=N] [on=NODE]")
 }

@@ -29,7 +29,7 @@ func (e *Error) Error() string {
 
 // Parse reads words of the form
 //
-//	KIND TARGET [TP] [by=TIME | offset=N] [api=MESSAGE] [nth=N] [to=NODE] [for TIME] [if-spared] [at-point POINT [nth=N] [on=NODE]]
+//	KIND TARGET [TP] [by=TIME | offset=N] [api=MESSAGE] [nth=N] [to=NODE] [for TIME] [if-spared | overtaken] [at-point POINT [nth=N] [on=NODE]]
 //
 // of which each kind takes its own, and looks no name up. An error is an *Error.
 func Parse(words []string) (Planned, error) {
@@ -48,6 +48,9 @@ func Parse(words []string) (Planned, error) {
 	r.lasting(f)
 	if f.Spare = r.skip("if-spared"); f.Spare && !f.Kind.Downs() {
 		r.fail("if-spared", "this option applies only to crash and power-loss")
+	}
+	if f.Overtaken = r.skip("overtaken"); f.Overtaken && f.Kind != Late {
+		r.fail("overtaken", "this option applies only to late")
 	}
 	if r.skip("at-point") {
 		p.When = r.when()
@@ -169,7 +172,7 @@ func (r *reader) there(p *Planned) {
 	case p.When.Point == point.None:
 		r.fail(There, "this target requires a failpoint", "at-point POINT")
 	case f.TP != "":
-		r.fail(f.TP, "the node at the failpoint may not host this partition; omit it to fail all its logs")
+		r.fail(f.TP, "the node at the failpoint may not host this partition; omit it")
 	case !p.When.Point.OfBroker() && (f.Kind.OfDisk() || f.Kind == Stale || f.Kind == Shutdown):
 		r.fail(p.When.Point.String(), f.Kind.String()+" targets a broker, but no broker reaches this failpoint", brokerPoints()...)
 	}

@@ -17,6 +17,8 @@ type Catch struct {
 	By     id.Duration // of Late and Twice: by how much later it, and what follows on its link, or its copy comes; above 0
 	// Partition, unless zero, restricts the catch to the fetch responses of that partition.
 	Partition id.Partition
+	// Overtaken lets the messages that follow a Late one arrive before it.
+	Overtaken bool
 }
 
 // catch is one that waits.
@@ -28,7 +30,7 @@ type catch struct {
 
 func (c *Catch) same(d *Catch) bool {
 	return c.API == d.API && c.Nth == d.Nth && c.Effect == d.Effect && c.By == d.By && c.Partition == d.Partition &&
-		slices.Equal(c.Links, d.Links)
+		c.Overtaken == d.Overtaken && slices.Equal(c.Links, d.Links)
 }
 
 func (c *Catch) matches(b wire.Body) bool {
@@ -42,7 +44,7 @@ func (c *Catch) matches(b wire.Body) bool {
 func (c *catch) print(h *lanes) {
 	h.word(uint64(c.API)<<40 | uint64(c.Effect)<<32 | uint64(c.left))
 	h.word(uint64(c.By))
-	h.word(uint64(c.Partition.Word()))
+	h.word(id.Bit64(c.Overtaken)<<32 | uint64(c.Partition.Word()))
 	for _, l := range c.Links {
 		h.word(uint64(l[0])<<8 | uint64(l[1]))
 	}
@@ -67,9 +69,9 @@ func (w *World) Release(c Catch) {
 // ReleaseAll ends every Catch.
 func (w *World) ReleaseAll() { w.catches = nil }
 
-// catch says what those that wait do to a message: whether it is lost, by how much it is late, and by how much later than
-// that a copy comes, 0 being no copy.
-func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, twice id.Duration) {
+// catch applies the waiting catches to a message. late delays it and those that follow, overtaken delays it alone, and twice,
+// unless 0, is the further delay of a copy.
+func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, overtaken, twice id.Duration) {
 	for i := 0; i < len(w.catches); {
 		c := &w.catches[i]
 		if !c.matches(b) || !slices.Contains(c.Links, [2]id.Node{from, to}) {
@@ -85,7 +87,11 @@ func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, twice id.
 		case event.Lost:
 			lost = true
 		case event.Late:
-			late += c.By
+			if c.Overtaken {
+				overtaken += c.By
+			} else {
+				late += c.By
+			}
 		case event.Twice:
 			twice = c.By
 		}
@@ -99,5 +105,5 @@ func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, twice id.
 			i++
 		}
 	}
-	return lost, late, twice
+	return lost, late, overtaken, twice
 }

@@ -19,13 +19,15 @@ func TestCatch(t *testing.T) {
 		want  []arrival
 		left  int
 	}{
-		{"the second is lost", Catch{links, wire.ReportCommandAPI, 2, event.Lost, 0, every}, []arrival{{0, ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
-		{"every one is lost", Catch{links, wire.ReportCommandAPI, 0, event.Lost, 0, every}, nil, 1},
-		{"the first is late, and what follows with it", Catch{links, wire.ReportCommandAPI, 1, event.Late, 2 * ms, every},
+		{"the second is lost", Catch{links, wire.ReportCommandAPI, 2, event.Lost, 0, every, false}, []arrival{{0, ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
+		{"every one is lost", Catch{links, wire.ReportCommandAPI, 0, event.Lost, 0, every, false}, nil, 1},
+		{"the first is late, and what follows with it", Catch{links, wire.ReportCommandAPI, 1, event.Late, 2 * ms, every, false},
 			[]arrival{{0, 3 * ms}, {1, 3 * ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
-		{"the third comes twice", Catch{links, wire.ReportCommandAPI, 3, event.Twice, 5 * ms, every}, append(whole[:4:4], arrival{2, 8 * ms}), 0},
-		{"another link", Catch{links[:1], wire.ReportCommandAPI, 1, event.Lost, 0, every}, whole, 1},
-		{"another message", Catch{links, wire.Fetch, 1, event.Lost, 0, every}, whole, 1},
+		{"the first is overtaken", Catch{links, wire.ReportCommandAPI, 1, event.Late, 5 * ms, every, true},
+			[]arrival{{1, 2 * ms}, {2, 3 * ms}, {3, 4 * ms}, {0, 6 * ms}}, 0},
+		{"the third comes twice", Catch{links, wire.ReportCommandAPI, 3, event.Twice, 5 * ms, every, false}, append(whole[:4:4], arrival{2, 8 * ms}), 0},
+		{"another link", Catch{links[:1], wire.ReportCommandAPI, 1, event.Lost, 0, every, false}, whole, 1},
+		{"another message", Catch{links, wire.Fetch, 1, event.Lost, 0, every, false}, whole, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := wired(calm(), Network{}, nodes(relay, note)...)
@@ -53,7 +55,7 @@ func TestCatch(t *testing.T) {
 // Each of several counts for itself; what ends one leaves its like alone.
 func TestRelease(t *testing.T) {
 	w := wired(calm(), Network{}, nodes(relay, note)...)
-	lost, late := Catch{Links: [][2]id.Node{{0, 1}}, API: wire.ReportCommandAPI}, Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 2, event.Late, 9 * ms, every}
+	lost, late := Catch{Links: [][2]id.Node{{0, 1}}, API: wire.ReportCommandAPI}, Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 2, event.Late, 9 * ms, every, false}
 	for _, c := range []Catch{lost, lost, late} {
 		w.Catch(c)
 	}
@@ -88,12 +90,12 @@ func TestCatchOfOnePartition(t *testing.T) {
 	}
 }
 
-func TestCopyOfADroppedMessageIsOvertaken(t *testing.T) {
+func TestDroppedMessageHasNoCopy(t *testing.T) {
 	w := wired(calm(), Network{}, nodes(relay, note)...)
 	for _, effect := range []event.Catch{event.Lost, event.Twice} {
-		w.Catch(Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 1, effect, 5 * ms, every})
+		w.Catch(Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 1, effect, 5 * ms, every, false})
 	}
-	if diff := cmp.Diff([]arrival{{1, 2 * ms}, {2, 3 * ms}, {3, 4 * ms}, {0, 6 * ms}}, sendFour(t, w)); diff != "" {
+	if diff := cmp.Diff([]arrival{{1, 2 * ms}, {2, 3 * ms}, {3, 4 * ms}}, sendFour(t, w)); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -138,16 +138,13 @@ func (w *World) send(from, to id.Node, b wire.Body) {
 	if l.down || !w.nodes[to].alive {
 		return
 	}
-	lost, caughtLate, twice := w.catch(from, to, b)
-	if lost && twice > 0 { // only the copy arrives, and later messages overtake it
-		w.put(from, to, b, w.now+l.latency+l.delay+twice)
-	}
+	lost, caughtLate, overtaken, twice := w.catch(from, to, b)
 	if k.Label = choice.NetDrop; lost || w.choices.Ask(k, 2, w.net.Drop) != 0 {
 		return
 	}
 	at := w.now + l.latency + l.delay + w.answerDelay(from, b) + caughtLate + w.late(k, choice.NetDelay, w.net.Delay)
 	at = max(at, f.last)
-	if late := w.late(k, choice.NetReorder, w.net.Reorder); late > 0 {
+	if late := overtaken + w.late(k, choice.NetReorder, w.net.Reorder); late > 0 {
 		at += late
 	} else {
 		f.last = at

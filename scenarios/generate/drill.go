@@ -75,11 +75,10 @@ func (d *dense) hinderMessage(node faults.Target, api wire.API, length id.Durati
 	if f.Kind.Takes() {
 		f.Amount = int64(length + roundTrips*pick[id.Duration](d, hindranceOf, 0, 1, 3, 6, 12))
 	}
-	d.inject(f)
-	if f.Kind == faults.Twice && d.chance(hindranceOf, 40) { // without the original, the copy is a reordered message
-		f.Kind, f.Amount = faults.Drop, 0
-		d.inject(f)
+	if f.Kind == faults.Twice && d.chance(hindranceOf, 40) {
+		f.Kind, f.Overtaken = faults.Late, true
 	}
+	d.inject(f)
 }
 
 // replaceLeader moves the leadership of a partition, or restarts its leader or a controller.
