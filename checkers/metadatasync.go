@@ -35,7 +35,8 @@ func (*metadataSync) Properties() []ID { return []ID{MetadataSync} }
 
 // Kinds are the events that it looks at.
 func (*metadataSync) Kinds() []event.Kind {
-	return []event.Kind{event.LinkSet, event.ConfigChanged, event.AclChanged, event.TopicGrown, event.IntentChanged, event.MirrorSynced}
+	return []event.Kind{event.LinkSet, event.ConfigChanged, event.AclChanged, event.TopicGrown, event.IntentChanged, event.MirrorSynced,
+		event.StateStored}
 }
 
 // Clone copies what is known of the links.
@@ -54,6 +55,8 @@ func (c *metadataSync) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch {
 	case e.Kind == event.LinkSet:
 		c.linkSet(e)
+	case e.Kind == event.StateStored:
+		c.stateStored(l, e, r)
 	case e.Kind == event.MirrorSynced:
 		if x := syncLists(l, l.Cluster(e.Node), e.Mirror); x != nil {
 			c.due(l, x, r)

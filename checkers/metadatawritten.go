@@ -123,6 +123,17 @@ func (c *metadataSync) haltedAcl(l *Ledger, e *event.Event, x *ledger.Topic, wha
 	}
 }
 
+// stateStored checks that a deletion on the old source does not fail a promoted partition.
+func (c *metadataSync) stateStored(l *Ledger, e *event.Event, r *Reporter) {
+	if record.State(e.From) != record.Stopped || record.State(e.To) != record.Failed || record.Reason(e.Cause) != record.SourceDeleted {
+		return
+	}
+	r.Exercised(MetadataSync)
+	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
+	c.wrote(l, e, "made the promoted "+l.Where(pt, cl)+" FAILED and read-only, because the old source deleted the topic",
+		l.Topics[pt.Topic].DesiredBy[cl], r)
+}
+
 // discovered judges that a topic which mirror-wide work has started was in no mirror: paused and stopped ones are configured.
 func (c *metadataSync) discovered(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(MetadataSync)

@@ -22,8 +22,7 @@ func (c *Controller) deleteAcls(q request, req *wire.DeleteAclsRequest, out *nod
 }
 
 // validateAcls answers the records of what a request adds or removes; what is so already is not written. Mirror-wide work
-// changes what its mirror's list includes, while it mirrors something, but nothing of a topic that is paused or stopped
-// (section 9 of the design). D63 says whether the controller checks that.
+// changes only the bindings that Image.SyncsAcl selects. D63 says whether the controller checks that.
 func (c *Controller) validateAcls(acls []record.Acl, x id.Mirror, removed bool) ([]record.Metadata, wire.Code) {
 	if slices.ContainsFunc(acls, func(a record.Acl) bool { return !a.Valid() }) {
 		return nil, wire.InvalidRequest
@@ -31,7 +30,7 @@ func (c *Controller) validateAcls(acls []record.Acl, x id.Mirror, removed bool) 
 	rechecked := x != 0 && c.spec.Config.RechecksSync()
 	var records []record.Metadata
 	for i, a := range acls {
-		if c.image.HasAcl(a) != removed || slices.Contains(acls[:i], a) || rechecked && !c.image.SynchronisesAcl(x, a) {
+		if c.image.HasAcl(a) != removed || slices.Contains(acls[:i], a) || rechecked && !c.image.SyncsAcl(x, a, c.spec.Config.SyncsStopped()) {
 			continue
 		}
 		records = append(records, &record.AclRecord{Acl: a, Removed: removed, Mirror: x})

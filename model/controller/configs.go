@@ -22,7 +22,7 @@ func (c *Controller) alterConfigs(q request, req *wire.IncrementalAlterConfigsRe
 }
 
 // validateConfigs answers the records of what a request changes of a topic. Mirror-wide work changes only topics that its
-// mirror is to mirror: it halts for a paused topic, and ends with a stop. D63 says whether the controller checks that.
+// sync covers. D63 says whether the controller checks that.
 func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t id.Topic) ([]record.Metadata, wire.Code) {
 	topic := c.image.Topic(t)
 	switch {
@@ -30,7 +30,7 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		return nil, wire.UnknownTopicOrPartition
 	case topic.Internal != record.NotInternal:
 		return nil, wire.InvalidRequest
-	case req.Mirror != 0 && c.spec.Config.RechecksSync() && !synchronised(topic, req.Mirror):
+	case req.Mirror != 0 && c.spec.Config.RechecksSync() && !topic.SyncedBy(req.Mirror, c.spec.Config.SyncsStopped()):
 		return nil, wire.TopicNotInClusterMirror
 	}
 	var records []record.Metadata
@@ -62,11 +62,6 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		}
 	}
 	return records, wire.OK
-}
-
-// synchronised tells whether the mirror-wide work of x is for the topic: its desired state is mirroring, in that mirror.
-func synchronised(t *metadata.Topic, x id.Mirror) bool {
-	return t.Mirror == x && t.Desired == record.WantMirroring
 }
 
 // electUncleanly gives the partitions of a topic that have no leader one, now that unclean elections are allowed.

@@ -54,7 +54,7 @@ func (c *Controller) growable(req *wire.CreatePartitionsRequest, i int) (*metada
 	switch {
 	case req.Mirror == 0 || topic == nil || slices.Contains(req.Topics[:i], req.Topics[i]):
 		return c.alterable(req.Topics[:i], req.Topics[i])
-	case c.spec.Config.RechecksSync() && !synchronised(topic, req.Mirror):
+	case c.spec.Config.RechecksSync() && !topic.SyncedBy(req.Mirror, c.spec.Config.SyncsStopped()):
 		return nil, wire.TopicNotInClusterMirror
 	}
 	return topic, wire.OK

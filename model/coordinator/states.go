@@ -34,11 +34,12 @@ func Machine() []Row {
 }
 
 const (
-	ifFenced      = "D15 epoch-floor"
-	ifRecovers    = "D11 divergence"
-	ifFailed      = "D36 failure-state=failed"
-	ifStopsFailed = "D59 failed-stop=at-once"
-	ifActsFirst   = "D17 persist-order=act-first"
+	ifFenced       = "D15 epoch-floor"
+	ifRecovers     = "D11 divergence"
+	ifFailed       = "D36 failure-state=failed"
+	ifStopsFailed  = "D59 failed-stop=at-once"
+	ifSyncsStopped = "D69 stopped-sync=continue"
+	ifActsFirst    = "D17 persist-order=act-first"
 )
 
 // mirroringRows are the states up to MIRRORING, and those that it leaves for and returns from.
@@ -113,9 +114,15 @@ func stoppingRows() []Row {
 		}
 		failed.From = append(failed.From, e)
 	}
+	failed.From = append(failed.From, Edge{State: record.Stopped, When: "the old source has deleted the topic",
+		Mark: ifSyncsStopped, Unaware: true, only: (*protocol.Config).SyncsStopped})
 	return []Row{stopping,
 		{State: record.Stopped, Action: "make the topic writable", Then: "PREPARING when the topic is started",
 			Source: "add-remove text, Remove 5; start-stop text, Stop 6",
-			From:   []Edge{{State: record.Stopping, When: "the stop sequence is done"}}},
+			From: []Edge{
+				{State: record.Stopping, When: "the stop sequence is done"},
+				{State: record.Failed, When: "a partition that failed in STOPPED is recovered",
+					Mark: ifSyncsStopped, Unaware: true, only: (*protocol.Config).SyncsStopped},
+			}},
 		failed}
 }

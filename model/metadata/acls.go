@@ -57,6 +57,14 @@ func (m *Image) SynchronisesAcl(x id.Mirror, a record.Acl) bool {
 		slices.ContainsFunc(m.Topics, func(t Topic) bool { return t.Mirror == x && t.Desired == record.WantMirroring })
 }
 
+// SyncsAcl is SynchronisesAcl, unless the sync covers stopped topics. It then copies ACLs whatever the state of their topic.
+func (m *Image) SyncsAcl(x id.Mirror, a record.Acl, stopped bool) bool {
+	if r := m.Mirror(x); r != nil && stopped {
+		return AclIncluded(r, a)
+	}
+	return m.SynchronisesAcl(x, a)
+}
+
 // halted tells whether the binding is about a topic that is paused or stopped: its synchronisation halts, and resumes with the
 // topic (section 9 of the design).
 func (m *Image) halted(a record.Acl) bool {

@@ -28,6 +28,11 @@ func (t *Topic) FollowsSource() bool {
 	return t.Desired == record.WantMirroring || t.Desired == record.WantPaused
 }
 
+// SyncedBy reports whether the metadata sync of mirror x covers the topic. stopped says whether it covers stopped topics.
+func (t *Topic) SyncedBy(x id.Mirror, stopped bool) bool {
+	return t.Mirror == x && (t.Desired == record.WantMirroring || stopped && t.Desired == record.WantStopped)
+}
+
 // Mirror is what an image holds of a mirror: its newest record.
 type Mirror struct {
 	*record.MirrorRecord

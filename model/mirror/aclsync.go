@@ -17,12 +17,12 @@ func (m *Manager) AclsTold(res *wire.DescribeAclsResponse, env *replica.Env) {
 	there := make(map[record.Acl]bool, len(res.Acls))
 	for _, a := range res.Acls {
 		there[a] = true
-		if env.Image.SynchronisesAcl(p.mirror, a) && !env.Image.HasAcl(a) {
+		if env.Image.SyncsAcl(p.mirror, a, env.Config.SyncsStopped()) && !env.Image.HasAcl(a) {
 			create.Acls = append(create.Acls, a)
 		}
 	}
 	for _, a := range env.Image.Acls {
-		if env.Image.SynchronisesAcl(p.mirror, a) && !there[a] {
+		if env.Image.SyncsAcl(p.mirror, a, env.Config.SyncsStopped()) && !there[a] {
 			remove.Acls = append(remove.Acls, a)
 		}
 	}

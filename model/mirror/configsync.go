@@ -13,7 +13,7 @@ func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, env *repli
 	for _, c := range source {
 		t := env.Image.Topic(c.Topic)
 		k, known := record.ParseConfigKey(c.Key)
-		if t == nil || t.Mirror != r.Mirror || t.Desired != record.WantMirroring || !known || metadata.ConfigExcluded(r, k) {
+		if t == nil || !t.SyncedBy(r.Mirror, env.Config.SyncsStopped()) || !known || metadata.ConfigExcluded(r, k) {
 			continue
 		}
 		if value, _ := t.Config(k); value != c.Value {

@@ -40,7 +40,7 @@ func target(p *partition, env *replica.Env) record.State {
 			return record.Failed
 		}
 		actual = p.failedFrom()
-		if p.desired == record.WantStopped && actual != record.Stopping {
+		if p.desired == record.WantStopped && actual != record.Stopping && actual != record.Stopped {
 			return wanted(record.WantMirroring, actual, env) // the retry comes first, then the stop (D59)
 		}
 	}

@@ -33,8 +33,8 @@ const (
 	authorizing              // its ACLs
 )
 
-// syncTopics begins a pass, unless one is under way, or there is nothing to do: the mirror mirrors no topic now, as all are
-// paused or stopped, and is to discover none.
+// syncTopics begins a pass, unless one is under way, or there is nothing to do: the sync covers no topic and has no
+// pattern to discover one.
 func (m *Manager) syncTopics(x id.Mirror, env *replica.Env) {
 	r := env.Image.Mirror(x)
 	if m.findPass(x) != nil || len(r.Bootstrap) == 0 || len(r.Include)+len(synchronised(x, env)) == 0 {
@@ -55,11 +55,11 @@ func (m *Manager) syncTopics(x id.Mirror, env *replica.Env) {
 	env.Out.Send(p.server, &wire.DescribeTopicPartitionsRequest{Correlation: m.inquire(p, listing, env)})
 }
 
-// synchronised are the topics that x is to mirror now.
+// synchronised returns the topics that the sync of x covers.
 func synchronised(x id.Mirror, env *replica.Env) []id.Topic {
 	var list []id.Topic
 	for i := range env.Image.Topics {
-		if t := &env.Image.Topics[i]; t.Mirror == x && t.Desired == record.WantMirroring {
+		if t := &env.Image.Topics[i]; t.SyncedBy(x, env.Config.SyncsStopped()) {
 			list = append(list, t.Topic)
 		}
 	}
@@ -95,7 +95,8 @@ func (m *Manager) answered(correlation uint32, c id.Cluster, offset int64, env *
 			continue
 		}
 		r := env.Image.Mirror(p.mirror)
-		if r == nil || r.Source != c || !wide(p.mirror, env) || offset < m.heardOf(c) && env.Config.RechecksSync() {
+		inCharge := wide(p.mirror, env) || p.stage == listing && len(m.watched(p.mirror, env)) > 0
+		if r == nil || r.Source != c || !inCharge || offset < m.heardOf(c) && env.Config.RechecksSync() {
 			m.endPass(p.mirror, env)
 			return nil, nil
 		}
@@ -121,11 +122,16 @@ func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *rep
 	if p == nil {
 		return
 	}
+	m.failDeleted(p.mirror, res.Topics, env)
+	if !wide(p.mirror, env) {
+		m.endPass(p.mirror, env)
+		return
+	}
 	discovered := &wire.MirrorTopicsRequest{Action: wire.StartMirrorTopics, Mirror: p.mirror, Discovered: true}
 	for _, s := range res.Topics {
 		t := env.Image.Topic(s.Topic)
 		switch {
-		case t != nil && t.Mirror == p.mirror && t.Desired == record.WantMirroring:
+		case t != nil && t.SyncedBy(p.mirror, env.Config.SyncsStopped()):
 			if s.Partitions > t.Partitions {
 				m.ask(p, &wire.CreatePartitionsRequest{Topics: []id.Topic{s.Topic}, Partitions: s.Partitions, Mirror: p.mirror}, env)
 			}

@@ -14,12 +14,14 @@ func armSync(env *replica.Env) {
 	env.Out.Arm(node.Timer{Kind: TimerSync}, env.Settings.MetadataRefresh, 0)
 }
 
-// syncAll begins a pass for every mirror of which this broker does the mirror-wide work.
+// syncAll begins a pass for every mirror of which this broker does the mirror-wide work, or watches a promoted partition.
 func (m *Manager) syncAll(env *replica.Env) {
 	for i := range env.Image.Mirrors {
 		if x := env.Image.Mirrors[i].Mirror; wide(x, env) {
 			m.syncTopics(x, env)
 			m.syncGroups(x, env)
+		} else if len(m.watched(x, env)) > 0 {
+			m.syncTopics(x, env)
 		}
 	}
 	armSync(env)

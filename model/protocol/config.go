@@ -79,6 +79,7 @@ type Config struct {
 	ConfigSync       ConfigSync       // D66
 	AppendWait       AppendWait       // D67
 	UnusedEpoch      UnusedEpoch      // D68
+	StoppedSync      StoppedSync      // D69
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -57,6 +57,7 @@ var simpleAnswers = []answer{
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
 	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true),
 	yes("D67", (*protocol.Config).AppendsAfterISR, false, true),
+	yes("D69", (*protocol.Config).SyncsStopped, false, true),
 	yes("D68", (*protocol.Config).DropsUnusedEpoch, false, true),
 	yes("D57", (*protocol.Config).FailsOnFirstError, false, true),
 	yes("D58", (*protocol.Config).AlignmentNeedsMinISR, false, true),

@@ -317,4 +317,5 @@ var table = []row{
 	choose("D66", "periodic", "periodic", "periodic"),
 	choose("D67", "none*", "none*", "none*"),
 	choose("D68", "keep*", "keep*", "keep*"),
+	choose("D69", "skip*", "skip*", "continue†").in("MirrorSourceSyncer.syncSourceTopicState, syncTopicConfigs and syncAcls"),
 }

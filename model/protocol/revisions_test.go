@@ -80,6 +80,7 @@ D65 discovery          any*             any*             any*
 D66 config-sync        periodic         periodic         periodic
 D67 append-wait        none*            none*            none*
 D68 unused-epoch       keep*            keep*            keep*
+D69 stopped-sync       skip*            skip*            continue†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

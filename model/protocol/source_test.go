@@ -36,6 +36,7 @@ var readers = map[string]string{
 	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "SyncsConfigsFirst", "AppendWait": "AppendsAfterISR", "UnusedEpoch": "DropsUnusedEpoch",
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names", "LogAlignment": "SaysLogAlignment",
+	"StoppedSync":      "SyncsStopped",
 	"SourceError":      "FailsOnFirstError",
 	"AlignmentMinISR":  "AlignmentNeedsMinISR",
 	"FailedStop":       "StopsFailed",

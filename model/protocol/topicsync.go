@@ -37,3 +37,22 @@ func (ConfigSync) decision() Decision {
 
 // SyncsConfigsFirst is D66 (config-sync; section 9 of the design): true for before-mirroring.
 func (c *Config) SyncsConfigsFirst() bool { return c.ConfigSync == ConfigsFirst }
+
+// StoppedSync is D69: whether the metadata sync continues after a failover.
+type StoppedSync uint8
+
+// The options of D69.
+const (
+	StoppedSkipped StoppedSync = iota // skip
+	StoppedSynced                     // continue
+)
+
+func (StoppedSync) decision() Decision {
+	return decide("D69", "stopped-sync", "Does the metadata sync continue for a stopped topic?",
+		"docs/protocol.md, section 9",
+		option("skip", "No. A promoted topic is independent of its old source."),
+		option("continue", "Yes, until the mirror is deleted. Configs, partitions and ACLs are copied, and source-deleted=fail applies."))
+}
+
+// SyncsStopped reports whether the metadata sync covers stopped topics (D69).
+func (c *Config) SyncsStopped() bool { return c.StoppedSync == StoppedSynced }
