@@ -113,6 +113,7 @@ const (
 	ClientTransactions   = property.ClientTransactions
 	ClientMetadata       = property.ClientMetadata
 	MirrorComplete       = property.MirrorComplete
+	FollowerKeepsShared  = property.FollowerKeepsShared
 	Holds                = property.Holds
 	Violated             = property.Violated
 	NotPromised          = property.NotPromised

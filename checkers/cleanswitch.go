@@ -161,6 +161,8 @@ func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 	for _, b := range pt.In[x.source].History.Below(x.end) {
 		switch h := &pt.In[c].History; {
 		case !b.Held || b.Emptied || b.Committed == 0 || b.Committed > x.index || h.Holds(b.Batch):
+		case b.Expired && h.Has(b.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted }):
+			// The destination followed a deletion that the source's next leader never heard of.
 		case b.Last >= d.Start:
 			report(b.Batch, pt.Fault(x.index, committed.Is(b.Batch)), " does not")
 		case b.IsData() && !l.WasTrimmed(pt, b.Batch):

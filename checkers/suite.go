@@ -38,6 +38,7 @@ var makers = []func() Checker{
 	func() Checker { return &convergence{} },
 	func() Checker { return &exactCut{} },
 	func() Checker { return &replicasAligned{} },
+	func() Checker { return &followerKeepsShared{} },
 	func() Checker { return &durability{} },
 	func() Checker { return &elections{} },
 	func() Checker { return &coordinators{} },

@@ -310,7 +310,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 
 func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	cp := pt.In[l.Cluster(e.Node)]
-	l.Was.End = s.End
+	l.Was.End, l.startBefore = s.End, s.Start
 	cause := event.TruncateCause(e.Cause)
 	if cause == event.RestartedAt {
 		l.Cut = s.restart(e.Offset)

@@ -15,7 +15,11 @@ func (s *Shadow) Compact(base int64, left *record.Batch) {
 		if s.shared {
 			s.Log, s.shared = slices.Clone(s.Log), false
 		}
-		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(s.Log[i].Cleaned, s.HighWatermark)}
+		before := s.Log[i]
+		s.Log[i].Now, s.Log[i].Removal = left, Removal{Cleaned: max(before.Cleaned, s.HighWatermark)}
+		if before.Cleaned > 0 {
+			s.Log[i].earlier = &before
+		}
 		s.Version++
 		s.Cuts++ // an answer given before shows another log
 	}
@@ -44,6 +48,9 @@ func (l *Ledger) ThinnedFor(o *Shadow) bool {
 	lacks := func(g Entry) bool { return o == nil || l.Topology.MirroredAt(o, g.Batch) == nil }
 	return l.thinned && (l.cleaned > l.Was.End || slices.ContainsFunc(l.Cut, lacks))
 }
+
+// Refills reports whether the truncation e goes below the log start offset, or down to a compaction gap, to copy what is missing there.
+func (l *Ledger) Refills(e *event.Event) bool { return e.Offset < l.startBefore || l.thinned }
 
 // foldCompacted records what a cleaner has left of a batch. The durability checker verifies each removed record.
 func (l *Ledger) foldCompacted(pt *Part, s *Shadow, e *event.Event) {
@@ -129,7 +136,7 @@ func (s *Shadow) copied(i int, now *record.Batch) Removal {
 			return x.Removal
 		}
 	}
-	return Removal{x.Cleaned, true}
+	return Removal{x.Cleaned, true, x.earlier}
 }
 
 // Like is batch x with the leader epoch and the producer id that a mirror gave to b, which came with it (D8, D9).
@@ -165,12 +172,16 @@ func (x *Entry) HoldsAt(offset int64) bool {
 }
 
 // OutdatedBy tells whether the list of entries has a record of that key, or the marker that aborted the batch, and had it already when
-// the cleaner removed something of the batch.
+// the cleaner removed that key from the batch.
 func (x *Entry) OutdatedBy(list []Entry, key uint64) bool {
-	n, _ := slices.BinarySearchFunc(list, x.Cleaned, func(y Entry, end int64) int { return int(y.Batch.Base - end) })
+	hasKey, cleaned := func(r record.Record) bool { return r.Key == key }, x.Cleaned
+	for e := x.earlier; e != nil && (e.Now == nil || !slices.ContainsFunc(e.Now.Records, hasKey)); e = e.earlier {
+		cleaned = min(cleaned, e.Cleaned)
+	}
+	n, _ := slices.BinarySearchFunc(list, cleaned, func(y Entry, end int64) int { return int(y.Batch.Base - end) })
 	list = list[:n]
 	return AbortedIn(list, x.Batch) || slices.ContainsFunc(list, func(y Entry) bool {
-		return y.Batch.IsData() && slices.ContainsFunc(y.Batch.Records, func(r record.Record) bool { return r.Key == key })
+		return y.Batch.IsData() && slices.ContainsFunc(y.Batch.Records, hasKey)
 	})
 }
 

@@ -76,11 +76,12 @@ type Ledger struct {
 		Op          Op             // ProduceReturned: the operation that it closes
 		Closed      bool
 	}
-	Cut     []Entry   // Truncated, Recovered: what the log lost. Compacted: the entry as it was before
-	thinned bool      // Truncated: the cut begins with a batch that compaction had removed something from
-	cleaned int64     // Truncated: and how far the cleaner knew
-	Missing []missing // committed batches that this event showed to be lost
-	Report  replicaReport
+	Cut         []Entry   // Truncated, Recovered: what the log lost. Compacted: the entry as it was before
+	thinned     bool      // Truncated: the cut begins with a batch that compaction had removed something from
+	cleaned     int64     // Truncated: and how far the cleaner knew
+	startBefore int64     // Truncated: the log start offset before
+	Missing     []missing // committed batches that this event showed to be lost
+	Report      replicaReport
 
 	Transitions []event.Event // the StateStored events whose states took effect with this event
 }

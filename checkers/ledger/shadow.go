@@ -76,6 +76,8 @@ type Entry struct {
 type Removal struct {
 	Cleaned int64 // the high watermark then, the largest; 0: none has
 	Copied  bool  // it was another log's, and all that is missing was outdated or aborted there
+
+	earlier *Entry // as the previous pass left it; nil after the first
 }
 
 // NewShadow returns the shadow of an empty log.

@@ -50,6 +50,7 @@ const (
 	ClientTransactions
 	ClientMetadata
 	MirrorComplete
+	FollowerKeepsShared
 	Count int = iota
 )
 
@@ -159,6 +160,8 @@ var Table = [Count]Property{
 		Doc: "read_committed reads agree with the outcomes that producers were told, fenced producers cannot commit, and producer ids are unique"},
 	ClientMetadata: {ID: "client-metadata",
 		Doc: "group offsets, topics, configs, ACLs and mirror descriptions follow from the accepted requests, and refusals have a reason"},
+	FollowerKeepsShared: {ID: "follower-keeps-shared", Beside: true,
+		Doc: "a follower discards no records that it shares with its leader, except to copy older records that it lacks"},
 	MirrorComplete: {ID: "mirror-complete",
 		Doc: "once quiet, a mirrored topic has its source's records, log start offsets, partitions, configs, ACLs and group offsets"},
 }

@@ -1,6 +1,8 @@
 package controller
 
 import (
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
@@ -8,10 +10,14 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// alterPartition changes an ISR, as the leader asks. Only live replicas of the partition may be in it (KAFKA-9672).
+// alterPartition changes an ISR, as the leader asks. Only live replicas of the partition may be in it (KAFKA-9672), and a new
+// member must not have restarted since it caught up (KIP-903).
 func (c *Controller) alterPartition(q request, req *wire.AlterPartitionRequest, out *node.Effects) {
 	res := &wire.AlterPartitionResponse{Partition: req.Partition, Correlation: req.Correlation}
 	p := c.image.Partition(req.Partition)
+	restarted := func(n id.Node) bool {
+		return (req.ISR &^ p.ISR).Has(n) && req.JoiningEpoch != 0 && c.image.Broker(n).Incarnation != req.JoiningEpoch
+	}
 	var records []record.Metadata
 	switch {
 	case p == nil:
@@ -20,7 +26,8 @@ func (c *Controller) alterPartition(q request, req *wire.AlterPartitionRequest, 
 		res.Code = wire.FencedLeaderEpoch
 	case req.PartitionEpoch != p.PartitionEpoch:
 		res.Code = wire.InvalidUpdateVersion
-	case req.ISR&^(c.image.Live()&id.SetOf(p.Replicas...)&^p.Offline) != 0 || !req.ISR.Has(p.Leader):
+	case req.ISR&^(c.image.Live()&id.SetOf(p.Replicas...)&^p.Offline) != 0 || !req.ISR.Has(p.Leader),
+		slices.ContainsFunc(p.Replicas, restarted):
 		res.Code = wire.IneligibleReplica
 	default:
 		n := changed(p, event.IsrChange)

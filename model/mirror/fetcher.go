@@ -295,6 +295,9 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 		return false
 	}
 	log := p.replica.Log
+	if env.Config.DropsBelowSourceStart() {
+		log.MoveStart(res.LogStart, env.Out) // first, because a reset marker would expose transactions that the source has deleted
+	}
 	for _, b := range res.Batches {
 		if m.refuses(p, b, env) {
 			return false
@@ -302,7 +305,7 @@ func (m *Manager) mirrored(p *partition, res *wire.FetchResponse, env *replica.E
 		if p.replica.StartsInside(b) {
 			p.replica.RestartOwn(b.Base, env)
 		}
-		log.NoteCopiedGap(b, res.CleanedEnd)
+		p.replica.PrepareCopy(asMirrored(b, p.replica.LeaderEpoch(), env), res, env)
 		p.replica.AppendMirrored(asMirrored(b, p.replica.LeaderEpoch(), env), env)
 		if log.End() <= b.Base {
 			m.fail(p, record.AppendRejected, env)

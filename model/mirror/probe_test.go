@@ -111,29 +111,6 @@ func TestProbeAboveSource(t *testing.T) {
 	same(t, "asked after the back-off", again.FetchOffset, m.FetchOffset)
 }
 
-// TestRealignSecondRun: only the end of one alignment is stored, and a replica may have been away since before the one of
-// an earlier run: from the second run on a replica that was away is cut to nothing (D41=realign).
-func TestRealignSecondRun(t *testing.T) {
-	for run, want := range map[int32]int64{0: 3, 1: 0} { // the runs before this one
-		r := newRig(t, "absent-replica", "realign")
-		r.holds(5, plain(0, 0, 3)...)
-		r.register(inSync(b0))
-		r.follower = false // b1 is away
-		r.source, r.lookup = plain(0, 0, 6), found(0, -1)
-		r.stored = record.MirrorState{State: record.Stopped, Run: run}
-		if run == 0 {
-			r.stored = record.MirrorState{}
-		}
-		r.want(record.WantMirroring)
-		r.pump()
-		same(t, "state", r.stored.State, record.Mirroring)
-		r.message(b1, &wire.FetchRequest{Partition: tp, Replica: b1, CurrentLeaderEpoch: r.reg.LeaderEpoch, LastFetchedEpoch: 0,
-			FetchOffset: 4, Correlation: 1 << 30})
-		res, _ := take[*wire.FetchResponse](r)
-		same(t, "cut", []any{res.Diverging, res.DivergingOffset}, []any{true, want})
-	}
-}
-
 // TestCutWhileStopping: a divergence that is heard while STOPPING is on its way lowers the end of the alignment, and
 // STOPPING is sent again with it; nothing more is fetched.
 func TestCutWhileStopping(t *testing.T) {

@@ -47,9 +47,24 @@ func (l *Log) Compact(keep []int64, out *node.Effects) {
 		}
 	}
 	if from >= 0 {
-		l.noteCleaned(from, to)
+		l.noteCleaned(from, max(to, l.commitsEnd(from, n)))
 		l.swap(n, left)
 	}
+}
+
+// commitsEnd returns the end of the last COMMIT marker of a transaction that has records in the first n batches, from
+// offset from on. Those records supersede older ones only as long as the marker stays.
+func (l *Log) commitsEnd(from int64, n int) (end int64) {
+	open, first := map[int64]bool{}, l.find(from)
+	for i, b := range l.files.Batches[first:] {
+		if b.Control == record.Commit && open[b.ProducerID] {
+			end = b.Last + 1
+		}
+		if b.Transactional && (first+i < n || !b.IsData()) {
+			open[b.ProducerID] = b.IsData()
+		}
+	}
+	return end
 }
 
 // noteCleaned notes that a pass of the cleaner, which knew of what is below to, has removed something from offset from on.

@@ -58,6 +58,16 @@ func (l *Log) LastBatch() *record.Batch {
 	return nil
 }
 
+// LastDataBatch returns the newest batch that is not a control batch, or nil.
+func (l *Log) LastDataBatch() *record.Batch {
+	for _, b := range slices.Backward(l.files.Batches) {
+		if b.IsData() {
+			return b
+		}
+	}
+	return nil
+}
+
 // LastBatchEpoch is the leader epoch of the newest batch, -1 if the log holds none.
 func (l *Log) LastBatchEpoch() int32 {
 	if b := l.LastBatch(); b != nil {

@@ -76,7 +76,7 @@ type AbsentReplica uint8
 const (
 	AbsentFetchesOnly AbsentReplica = iota // it aligns by ordinary replication when it is back
 	AbsentWaitAll                          // alignment waits for every replica
-	AbsentRealigns                         // its leader has it cut to the end of the alignment before it gives it data
+	AbsentRealigns                         // its leader compares its newest batches before it sends data
 )
 
 func (AbsentReplica) decision() Decision {
@@ -84,12 +84,11 @@ func (AbsentReplica) decision() Decision {
 		"docs/protocol.md, section 6",
 		option("fetch-only", "By ordinary replication when it returns."),
 		option("wait-all", "Alignment waits for every replica."),
-		option("realign", "The lowest truncation offset is stored with the state, and the leader makes a returning replica truncate to "+
-			"it."))
+		option("realign", "Its fetches identify its newest batches by content, and it drops those that the leader lacks."))
 }
 
 // AbsentReplicas is D41 (absent-replica; section 6 of the design): what is done about replicas that were outside the ISR
-// while alignment truncated the leader: nothing but ordinary replication, waiting for them, or cutting them when they are
+// while alignment truncated the leader: nothing but ordinary replication, waiting for them, or comparing their batches when they are
 // back.
 func (c *Config) AbsentReplicas() AbsentReplica { return c.AbsentReplica }
 

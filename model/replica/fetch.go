@@ -4,6 +4,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
 )
 
@@ -108,6 +109,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 	}
 	l := r.Log
 	res.CleanedEnd, res.CreatedAt = l.CleanedEnd(), r.createdAt
+	res.InISR = req.Replica != id.None && (r.Reg.ISR | r.pending).Has(req.Replica)
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
 	if req.FetchOffset < l.Start() { // whether epochs diverge or not, as in Kafka's Partition.readRecords
@@ -121,7 +123,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 		res.Code = wire.OffsetOutOfRange
 		return res
 	}
-	if f := r.follower(req.Replica); f != nil && f.strayed && r.realigns(req, res, env) {
+	if r.realigns(req, res, env) {
 		return res
 	}
 	bound := l.End()
@@ -133,6 +135,9 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 		bound = l.HighWatermark()
 	}
 	res.Batches = l.Read(req.FetchOffset, bound, int(env.Settings.FetchMaxBatches))
+	if env.Config.OnDivergence() == protocol.DivergenceRecovers && (req.Mirror || r.mirrored) {
+		res.GapEpochs = l.GapEpochs(req.FetchOffset, res.Batches)
+	}
 	if n := len(res.Batches); n > 0 && req.ReadCommitted && !req.Mirror {
 		for _, t := range l.Aborted(req.FetchOffset, res.Batches[n-1].Last+1) {
 			res.Aborted = append(res.Aborted, wire.AbortedTransaction{ProducerID: t.ProducerID, First: t.First})

@@ -34,7 +34,8 @@ func (r *Replica) fetch(env *Env) {
 	r.fetches++
 	env.Out.Send(r.Reg.Leader, &wire.FetchRequest{Partition: r.ID(), Replica: env.Self,
 		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.lastEpoch(), FetchOffset: r.Log.End(),
-		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts, Correlation: r.fetches})
+		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts,
+		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), Correlation: r.fetches})
 	env.Out.Arm(t, env.Settings.FetchDeadline(env.Settings.FetchMaxWait), 0)
 }
 
@@ -84,7 +85,8 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 }
 
 // mustLeaveISR reports whether this follower has to put off the truncation that res asks for. To refill its compaction gaps
-// (cutOutsideCleaned) it would also drop committed records that the leader keeps, and an ISR member must not. The leader counts
+// (cutOutsideCleaned) it would also drop committed records that the leader keeps, and an ISR member must not. Nor may it
+// restart the empty log of a writable topic at a lower offset, because it would reuse offsets if elected. The leader counts
 // no fetch that diverges, so it removes the follower from the ISR after replica.lag.time.max.ms.
 func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 	cut := res.LogEnd
@@ -94,7 +96,9 @@ func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 		return false
 	}
 	from := max(r.cutOutsideCleaned(cut, env), res.LogStart)
-	return r.Reg.ISR.Has(env.Self) && from < cut && len(r.Log.Read(from, cut, 1)) > 0
+	refills := from < cut && len(r.Log.Read(from, cut, 1)) > 0
+	rewinds := res.Diverging && !r.followsSource && r.Log.Start() == r.Log.End()
+	return (res.InISR || r.Reg.ISR.Has(env.Self)) && (refills || rewinds)
 }
 
 func (r *Replica) backOff(env *Env) {
@@ -169,8 +173,7 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 		if b.Base < r.Log.End() || !b.Intact() || !r.accepts(b, env) {
 			break
 		}
-		r.dropUnusedEpochs(b, env)
-		r.Log.NoteCopiedGap(b, res.CleanedEnd)
+		r.PrepareCopy(b, res, env)
 		r.Log.AppendAsIs(b, r.Reg.LeaderEpoch, event.FromLeader, env.Out)
 		if r.Log.End() <= b.Base {
 			break // the log rejected it (INVALID_TXN_STATE)
@@ -184,6 +187,15 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 		r.Log.MoveStart(start, env.Out)
 	}
 	return len(res.Batches) == 0 || r.Log.End() > before
+}
+
+// PrepareCopy is called before batch b of res is appended. It records what res says about a compaction gap before or inside b.
+func (r *Replica) PrepareCopy(b *record.Batch, res *wire.FetchResponse, env *Env) {
+	r.dropUnusedEpochs(b, env)
+	r.Log.NoteCopiedGap(b, res.CleanedEnd)
+	if preserved := env.Config.MirroredEpoch(b.LeaderEpoch, -1) == b.LeaderEpoch; preserved {
+		r.Log.CopyGapEpochs(b, res.GapEpochs, env.Out)
+	}
 }
 
 // StartsInside tells whether an empty log starts inside b, because records were deleted up to there. Kafka then drops the log

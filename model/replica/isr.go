@@ -13,7 +13,7 @@ import (
 // or an error never comes here (KAFKA-13141).
 func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	moved := f.end != req.FetchOffset || f.cut != req.Cut || f.lastEpoch != req.LastFetchedEpoch
-	f.cut, f.lastEpoch, f.strayed = req.Cut, req.LastFetchedEpoch, false
+	f.cut, f.lastEpoch = req.Cut, req.LastFetchedEpoch
 	if req.Cut != r.cuts && env.Config.ForgetsFollowers() {
 		return // sent before the cut: it says nothing about the log after it
 	}
@@ -26,7 +26,9 @@ func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	if moved {
 		r.Progress = true
 	}
-	r.growISR(f, env)
+	if req.BrokerEpoch == 0 || req.BrokerEpoch == brokerEpoch(f.node, env) {
+		r.growISR(f, env)
+	}
 	r.raiseHighWatermark(env)
 }
 
@@ -43,6 +45,7 @@ func (r *Replica) growISR(f *follower, env *Env) {
 	} else if f.end < r.epochStart {
 		return
 	}
+	r.joiningEpoch = brokerEpoch(f.node, env)
 	r.alter(r.Reg.ISR.With(f.node), env)
 }
 
@@ -58,6 +61,7 @@ func (r *Replica) Lagging(n id.Node, env *Env) {
 		return
 	}
 	if r.Reg.ISR.Has(n) {
+		r.joiningEpoch = 0
 		r.alter(r.Reg.ISR.Without(n), env)
 		return
 	}
@@ -72,7 +76,7 @@ func (r *Replica) alter(isr id.Set, env *Env) {
 		return
 	}
 	env.Out.Send(env.Controller, &wire.AlterPartitionRequest{Partition: r.ID(), LeaderEpoch: r.Reg.LeaderEpoch,
-		PartitionEpoch: r.Reg.PartitionEpoch, ISR: isr, Correlation: r.alters})
+		PartitionEpoch: r.Reg.PartitionEpoch, ISR: isr, JoiningEpoch: r.joiningEpoch, Correlation: r.alters})
 }
 
 // AlterAgain is the time-out of an ISR change: the outcome is unknown, so the same change is asked for again. A change

@@ -28,12 +28,12 @@ func (r *Replica) becomeLeader(env *Env) {
 	e := env.Out.Emit(event.BecameLeader, r.ID())
 	e.LeaderEpoch, e.Offset, e.End = r.Reg.LeaderEpoch, r.Log.End(), r.Log.HighWatermark()
 	if !again {
-		r.alters, r.cuts, r.aligned = max(r.alters, firstCorrelation(env)), 0, notKnown
+		r.alters, r.cuts = max(r.alters, firstCorrelation(env)), 0
 		r.followers = r.followers[:0]
 		for _, n := range r.Reg.Replicas {
 			if n != env.Self {
 				r.followers = append(r.followers, follower{node: n, end: unknownEnd, lastEpoch: -1,
-					leaderEnd: math.MaxInt64, sentHW: -1, strayed: !r.Reg.ISR.Has(n)})
+					leaderEnd: math.MaxInt64, sentHW: -1})
 			}
 		}
 	}
@@ -242,12 +242,9 @@ func (r *Replica) cutOwn(env *Env) {
 	r.cuts++
 	r.epochStart = min(r.epochStart, r.Log.End())
 	r.truncateWaiters(env)
-	r.aligned = min(r.aligned, r.Log.End())
-	for i := range r.followers {
-		f := &r.followers[i]
-		f.strayed = f.strayed || !(r.Reg.ISR | r.pending).Has(f.node)
-		if env.Config.ForgetsFollowers() {
-			f.end = unknownEnd
+	if env.Config.ForgetsFollowers() {
+		for i := range r.followers {
+			r.followers[i].end = unknownEnd
 		}
 	}
 	r.answerParked(env)

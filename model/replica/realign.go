@@ -1,54 +1,69 @@
 package replica
 
 import (
+	"math"
+	"slices"
+
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
 
-// SetAligned tells the leader of a mirrored partition up to which offset no alignment has ever cut the log;
-// record.NoPosition where there was none. fresh is that there has just been one: the replicas outside the ISR have not
-// followed it.
-func (r *Replica) SetAligned(offset int64, fresh bool, env *Env) {
-	r.aligned = offset
-	if offset == record.NoPosition {
-		r.aligned = notAligned
+// SetAligned has no effect.
+//
+// Deprecated: absent-replica=realign compares batches, so the leader needs no alignment offset.
+func (r *Replica) SetAligned(int64, bool, *Env) {}
+
+// tail returns what this follower's fetch says about the end of its log.
+func (r *Replica) tail(env *Env) wire.LogTail {
+	if env.Config.AbsentReplicas() != protocol.AbsentRealigns {
+		return wire.LogTail{}
 	}
-	for i := range r.followers {
-		if f := &r.followers[i]; fresh {
-			f.strayed = !(r.Reg.ISR | r.pending).Has(f.node)
-		}
-	}
-	r.answerParked(env)
+	return wire.LogTail{LastData: r.Log.LastDataBatch(), Last: r.Log.LastBatch()}
 }
 
-// realigns answers a follower that was outside the ISR, perhaps while alignment cut this log: above the end of the
-// alignment it may hold records that no longer exist, under epochs that have been given to others since, so no comparison
-// of epochs can tell. It is answered as diverging there, until it fetches from there or below (D41=realign). Before the
-// leader has read whether the log was aligned, the follower asks again.
+// realigns implements absent-replica=realign, and reports whether it has put a divergence into res.
+//
+// A follower outside the ISR may have missed an alignment. Leader epochs cannot show that if both clusters have written in the
+// same epoch, so the leader compares the follower's newest batches with its own. The follower drops those that differ and asks
+// again. It never drops a batch that the leader has.
+//
+// An empty log has no epoch to compare, so it is checked inside the ISR too: its broker may have restarted it as the leader.
 func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
-	switch {
-	case !r.mirrored || env.Config.AbsentReplicas() != protocol.AbsentRealigns:
-		return false
-	case r.aligned == notKnown:
-		res.Code = wire.CoordinatorLoadInProgress
-		return true
-	case r.aligned == notAligned:
+	suspect := r.follower(req.Replica) != nil && (!res.InISR || req.LastFetchedEpoch < 0)
+	if !suspect || !r.mirrored || env.Config.AbsentReplicas() != protocol.AbsentRealigns {
 		return false
 	}
-	start := r.Log.Start()
-	if start > 0 && r.aligned <= start && req.LastFetchedEpoch >= 0 && req.FetchOffset >= start {
-		// All that it may keep lies below this log's start, where nobody can tell whether it is the same: it starts anew there.
-		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, req.LastFetchedEpoch, start
-		return true
+	end, differs := r.sharedEnd(req)
+	if differs {
+		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, req.LastFetchedEpoch, end
 	}
-	cut := max(r.aligned, start) // a log cut below the start would be out of range, start there, and be cut again
-	if b := r.Log.Read(cut, r.Log.End(), 1); len(b) > 0 {
-		cut = min(cut, b[0].Base) // in the new history that may be inside a batch, which would overlap the follower's end
+	return differs
+}
+
+// sharedEnd returns the highest offset up to which the follower's log can match this one, and whether it has to be truncated there.
+func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
+	start, last := r.Log.Start(), req.Tail.Last
+	if last == nil || last.Last < start {
+		// Nothing can be compared. The follower restarts at this log's start, which also clears its producer state.
+		return start, last != nil || req.FetchOffset > start
 	}
-	if req.FetchOffset <= max(cut, r.Log.Start()) {
-		return false // it holds nothing above; a batch that reaches below the log start is sent whole to one that starts there
+	for _, b := range []*record.Batch{req.Tail.LastData, last} {
+		if b != nil && b.Last >= start && !r.holds(b) {
+			return max(b.Base, start), true
+		}
 	}
-	res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, req.LastFetchedEpoch, cut
-	return true
+	// The follower's log ends in a compaction gap. This log must not have records there.
+	if next := r.Log.Read(last.Last+1, math.MaxInt64, 1); len(next) > 0 && next[0].Base < req.FetchOffset {
+		return last.Last + 1, true
+	}
+	return req.FetchOffset, false
+}
+
+// holds reports whether this log has b. Either copy may have been compacted.
+func (r *Replica) holds(b *record.Batch) bool {
+	return slices.ContainsFunc(r.Log.Read(b.Base, math.MaxInt64, 1), func(own *record.Batch) bool {
+		return own.Same(b) || own.LeaderEpoch == b.LeaderEpoch && own.ProducerID == b.ProducerID &&
+			(own.Compacted() && b.Covers(own) || b.Compacted() && own.Covers(b))
+	})
 }

@@ -86,14 +86,14 @@ type Replica struct {
 	createdAt     int64 // where the metadata log created the topic
 
 	// Of a leader.
-	epochStart int64  // log end offset at the election, lowered to a cut (D34)
-	aligned    int64  // no alignment cut below it; notAligned if there was none, notKnown before the state is read
-	cuts       uint32 // how often this leader has truncated its own log since it was elected
-	followers  []follower
-	pending    id.Set // the ISR asked of the controller; 0 if none is under way
-	alters     uint32 // correlation of that request
-	waiters    []Waiter
-	parked     []parked
+	epochStart   int64  // log end offset at the election, lowered to a cut (D34)
+	cuts         uint32 // how often this leader has truncated its own log since it was elected
+	followers    []follower
+	pending      id.Set // the ISR asked of the controller; 0 if none is under way
+	alters       uint32 // correlation of that request
+	joiningEpoch uint32 // the broker epoch of the member that it adds
+	waiters      []Waiter
+	parked       []parked
 
 	// Of a follower.
 	fetches   uint32 // correlation of the fetch under way
@@ -110,16 +110,9 @@ type follower struct {
 	leaderEnd int64  // this leader's log end when that fetch came
 	sentHW    int64  // the high watermark that it was told last
 	recent    bool   // caught up within replica.lag.time.max.ms
-	strayed   bool   // was outside the ISR, perhaps while alignment cut the leader, and has not been heard since
 }
 
 const unknownEnd = -1
-
-// What aligned is besides an offset.
-const (
-	notAligned int64 = -1
-	notKnown   int64 = -2
-)
 
 type parked struct {
 	from id.Node
@@ -192,9 +185,12 @@ func (r *Replica) SetRegistration(reg *record.PartitionRecord, env *Env) bool {
 
 // firstCorrelation is below all correlations of this start of the broker and above those of the starts before it: what
 // was sent before a crash, and its answer, must not be taken for what is sent after it.
-func firstCorrelation(env *Env) uint32 {
-	if me := env.Image.Broker(env.Self); me != nil {
-		return me.Incarnation << 20
+func firstCorrelation(env *Env) uint32 { return brokerEpoch(env.Self, env) << 20 }
+
+// brokerEpoch returns the incarnation under which broker n is registered, or 0.
+func brokerEpoch(n id.Node, env *Env) uint32 {
+	if b := env.Image.Broker(n); b != nil {
+		return b.Incarnation
 	}
 	return 0
 }

@@ -36,7 +36,14 @@ type FetchRequest struct {
 	Mirror             bool        // a mirror fetcher's; the source treats it as a consumer's
 	CreatedAt          int64       // of a follower: where its metadata log created the topic; 0: not said. The id may come again
 	Cut                uint32      // the newest cut of the leader's own log that the follower has heard of (FetchResponse.Cut)
+	BrokerEpoch        uint32      // of a follower (KIP-903); 0: not checked
+	Tail               LogTail     // of a follower, with absent-replica=realign
 	Correlation        uint32
+}
+
+// LogTail identifies the end of a follower's log by content. Markers alone do not, because two clusters can write equal ones.
+type LogTail struct {
+	LastData, Last *record.Batch // nil if the log has none
 }
 
 // FetchResponse answers data, or a divergence, or an error. Batches is a view of the leader's log, never written to.
@@ -46,6 +53,7 @@ type FetchResponse struct {
 	LeaderEpoch     int32 // of the answering leader
 	FetchOffset     int64 // echoed: what the batches continue
 	Mirrored        bool  // follower-restart=no-overlap: the topic is in a mirror, which the follower may not know yet
+	InISR           bool  // the leader counts the follower as an ISR member, which the follower may not know yet
 	Diverging       bool
 	DivergingEpoch  int32 // the leader's answer to endOffsetFor(last fetched epoch)
 	DivergingOffset int64
@@ -57,8 +65,15 @@ type FetchResponse struct {
 	LogEnd          int64
 	Cut             uint32 // how often this leader has truncated its own log since it was elected
 	Batches         []*record.Batch
+	GapEpochs       []EpochStart         // divergence=truncate-or-recover: the leader epochs of the compaction gaps before Batches
 	Aborted         []AbortedTransaction // in what is read, for a reader in read_committed
 	Correlation     uint32
+}
+
+// EpochStart is the first offset of a leader epoch. An unmodified broker reveals it through OffsetsForLeaderEpoch.
+type EpochStart struct {
+	Epoch int32
+	Start int64
 }
 
 // AbortedTransaction tells a reader in read_committed to skip a producer's transactional batches from First on, up to its

@@ -11,6 +11,7 @@ type AlterPartitionRequest struct {
 	LeaderEpoch    int32
 	PartitionEpoch int32
 	ISR            id.Set
+	JoiningEpoch   uint32 // the broker epoch in which the new ISR member caught up (KIP-903); 0: not checked
 	Correlation    uint32
 }
 

@@ -19,12 +19,16 @@ func (b *ProduceResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *FetchRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.Replica), uint64(b.CurrentLeaderEpoch), uint64(b.LastFetchedEpoch), uint64(b.FetchOffset), uint64(b.MaxWait), id.Bit64(b.ReadCommitted), id.Bit64(b.Mirror), uint64(b.CreatedAt), uint64(b.Cut))
+	dst = batchWords(batchWords(dst, b.Tail.LastData), b.Tail.Last)
+	return append(dst, uint64(b.Partition.Word()), uint64(b.Replica), uint64(b.CurrentLeaderEpoch), uint64(b.LastFetchedEpoch), uint64(b.FetchOffset), uint64(b.MaxWait), id.Bit64(b.ReadCommitted), id.Bit64(b.Mirror), uint64(b.CreatedAt), uint64(b.Cut), uint64(b.BrokerEpoch))
 }
 
 // Words of the message; see Body.
 func (b *FetchResponse) Words(dst []uint64) []uint64 {
-	dst = append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.LeaderEpoch), uint64(b.FetchOffset), id.Bit64(b.Diverging)|id.Bit64(b.Mirrored)<<1, uint64(b.DivergingEpoch), uint64(b.DivergingOffset), uint64(b.HighWatermark), uint64(b.LastStable), uint64(b.LogStart), uint64(b.LogEnd), uint64(b.CleanedEnd), uint64(b.CreatedAt), uint64(b.Cut))
+	dst = append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.LeaderEpoch), uint64(b.FetchOffset), id.Bit64(b.Diverging)|id.Bit64(b.Mirrored)<<1|id.Bit64(b.InISR)<<2, uint64(b.DivergingEpoch), uint64(b.DivergingOffset), uint64(b.HighWatermark), uint64(b.LastStable), uint64(b.LogStart), uint64(b.LogEnd), uint64(b.CleanedEnd), uint64(b.CreatedAt), uint64(b.Cut))
+	for _, x := range b.GapEpochs {
+		dst = append(dst, uint64(x.Epoch), uint64(x.Start))
+	}
 	for _, x := range b.Batches {
 		dst = batchWords(dst, x)
 	}
@@ -102,7 +106,7 @@ func (b *WriteMirrorStatesResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *AlterPartitionRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.LeaderEpoch), uint64(b.PartitionEpoch), uint64(b.ISR))
+	return append(dst, uint64(b.Partition.Word()), uint64(b.LeaderEpoch), uint64(b.PartitionEpoch), uint64(b.ISR), uint64(b.JoiningEpoch))
 }
 
 // Words of the message; see Body.
@@ -189,6 +193,9 @@ func (b *MoveCommand) Words(dst []uint64) []uint64 {
 }
 
 func batchWords(dst []uint64, b *record.Batch) []uint64 {
+	if b == nil {
+		return append(dst, 0)
+	}
 	return append(dst, uint64(b.Base), uint64(b.Last), uint64(b.LeaderEpoch), uint64(b.CRC))
 }
 

@@ -59,6 +59,10 @@ func set(t *testing.T, v reflect.Value) {
 		*x = (*x).At(5, 1)
 	case *[]*record.Batch:
 		*x = []*record.Batch{record.NewReset()}
+	case *LogTail:
+		x.Last = record.NewReset()
+	case *[]EpochStart:
+		*x = []EpochStart{{Epoch: 1}}
 	case *[]id.Partition:
 		*x = []id.Partition{{Topic: 3}}
 	case *[]id.Topic:

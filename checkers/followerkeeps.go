@@ -1,0 +1,71 @@
+package checkers
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// followerKeepsShared checks that a follower truncates no record that its leader had when it asked for the truncation. Until the
+// follower has copied it again, such a record has one replica fewer.
+//
+// Logs only grow at the end, so a follower that lacks older records has to drop newer ones to get them. That is allowed: below
+// its log start offset, or in a gap that compaction left in favour of a record that is now truncated.
+//
+// The state is the event of the last response, by partition, that asked each broker to truncate.
+type followerKeepsShared struct {
+	plain
+	asked map[replicaID]uint64
+}
+
+type replicaID struct {
+	partition id.Partition
+	broker    id.Node
+}
+
+func (*followerKeepsShared) Properties() []ID { return []ID{FollowerKeepsShared} }
+
+func (*followerKeepsShared) Kinds() []event.Kind {
+	return []event.Kind{event.FetchAnswered, event.Truncated}
+}
+
+func (c *followerKeepsShared) Clone() Checker {
+	return &followerKeepsShared{asked: maps.Clone(c.asked)}
+}
+
+func (c *followerKeepsShared) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	if e.Kind == event.Truncated {
+		c.truncated(l, e, r)
+	} else if diverging := e.Cause == 1; event.Fetcher(e.From) == event.Follower && (diverging || e.To == codes.OffsetOutOfRange) {
+		if c.asked == nil {
+			c.asked = map[replicaID]uint64{}
+		}
+		c.asked[replicaID{e.Partition, e.Peer}] = e.Index
+	}
+}
+
+func (c *followerKeepsShared) truncated(l *Ledger, e *event.Event, r *Reporter) {
+	pt, who := l.Part(e.Partition), replicaID{e.Partition, e.Node}
+	follower, asked := pt.Replicas[e.Node], cmp.Or(c.asked[who], e.Index)
+	delete(c.asked, who)
+	leader := l.Log(follower.Leader, pt.ID)
+	if follower.Role != Following || leader == nil || len(l.Cut) == 0 {
+		return
+	}
+	r.Exercised(FollowerKeepsShared)
+	i := slices.IndexFunc(l.Cut, func(x ledger.Entry) bool { return x.Batch.Last >= leader.Start })
+	if i < 0 || l.Refills(e) {
+		return
+	}
+	b := l.Cut[i].Batch
+	if x := leader.At(b.Base); b.IsData() && leader.Holds(b) && x.Now != nil && x.Index < asked {
+		lost := "follower " + l.Replica(pt, e.Node) + " truncated to offset " + ledger.Num(e.Offset) + " and discarded " + ledger.Contents(b)
+		held := "its leader " + l.Name(follower.Leader) + " has the same batch"
+		r.Violated(FollowerKeepsShared, ledger.Complaint(lost+", but "+held, held, lost, x.Index, e))
+	}
+}
