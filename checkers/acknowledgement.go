@@ -207,7 +207,7 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		if refuser := l.Log(e.Peer, pt.ID); refuser != nil && hasProducer(refuser, o.Producer, o.Fresh) {
 			return // a deposed leader may have taken a later batch first
 		}
-		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cl, o) {
+		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cp, cl, o) {
 			return
 		}
 		what = l.Name(e.Peer) + " rejected its batch with " + codes.Name(e.To)
@@ -219,11 +219,18 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	r.violatedUnless(cp.ResetGone(s), FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
 }
 
-// fencedProducer tells whether the transaction coordinator of cluster c has given the transactional id of the client another producer id,
-// or a higher epoch, than the batch has.
-func fencedProducer(l *Ledger, c id.Cluster, o *ledger.Op) bool {
+// fencedProducer reports whether a transaction coordinator of cluster c, not the log, can have refused the batch's epoch. Either
+// it has fenced the producer, or the log never had a higher epoch and a deposed coordinator verified the transaction.
+func fencedProducer(l *Ledger, cp *ledger.ClusterPart, c id.Cluster, o *ledger.Op) bool {
+	inLog := slices.ContainsFunc(cp.History.Batches, func(b committed.Batch) bool {
+		return b.ProducerID == o.Producer && int32(b.ProducerEpoch) > o.Epoch
+	})
+	moved := slices.ContainsFunc(l.Parts, func(pt *ledger.Part) bool {
+		h := pt.In[c].History.Batches
+		return len(h) > 0 && len(h[0].Transactions) > 0 && pt.In[c].LeaderEpoch > 0
+	})
 	return slices.ContainsFunc(l.Txns, func(x ledger.Coordinated) bool {
-		return x.Cluster == c && x.Client == o.Client && (x.Producer != o.Producer || x.Epoch > o.Epoch)
+		return x.Cluster == c && x.Client == o.Client && (x.Producer != o.Producer || x.Epoch > o.Epoch || moved && !inLog)
 	})
 }
 

@@ -88,8 +88,6 @@ could bring back the 10 records that A lost.
             b0      t-0 reports divergence to b1: epoch 0 ends at offset 20
             b-log   b1 is unfenced
             b1      t-0 truncates from offset 30 to 20 (diverging epoch)
-            b0      t-0 reports divergence to b1: epoch 0 ends at offset 0
-            b1      t-0 truncates from offset 20 to 0 (diverging epoch)
             b0      t-0 state ULE_RECOVERY -> MIRRORING
             b-log   t-0 ISR is [b0 b1]
     131.2s  b0      t-0 fetches from a1 at offset 20 (source leader epoch 1)
