@@ -119,6 +119,12 @@ func (h *history) pairCalls() []*call {
 
 // indexSends groups the batches by record and by transaction.
 func (h *history) indexSends(calls []*call, complete bool) {
+	commits := map[id.Node]bool{} // a batch that expires unsent has no producer fields, so its client tells whether it is transactional
+	for at := range h.events {
+		if e := &h.events[at]; e.Kind == event.TransactionCalled {
+			commits[e.Node] = true
+		}
+	}
 	open := map[id.Node]*transaction{}
 	current := func(producer id.Node) *transaction {
 		if open[producer] == nil {
@@ -131,13 +137,13 @@ func (h *history) indexSends(calls []*call, complete bool) {
 		switch e := &h.events[at]; {
 		case e.Kind == event.BatchSent && c != nil:
 			s := &send{call: c, batch: e.Batch}
-			if e.Batch.Transactional {
+			if e.Batch.Transactional || commits[e.Node] {
 				s.transaction = current(e.Node)
 				s.transaction.sends = append(s.transaction.sends, s)
 			}
 			h.sends = append(h.sends, s)
 			for _, r := range e.Batch.Records {
-				if complete || e.Batch.Transactional {
+				if complete || s.transaction != nil {
 					h.sendsOf[r] = append(h.sendsOf[r], s)
 				}
 			}

@@ -189,8 +189,11 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 		}
 		if len(found) > 0 || !h.compacted(everywhere, r, x, sent, strict) {
 			last := max(r.at, other.at)
-			h.report(p, anomaly, evidence{r.place, min(r.at, other.at), last, h.excuse(everywhere, sent, last, last)},
+			a := h.report(p, anomaly, evidence{r.place, min(r.at, other.at), last, h.excuse(everywhere, sent, last, last)},
 				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
+			if p == property.MirrorComplete { // a mirror can fetch the record, whatever else a fault has removed
+				a.Offset = x.offset
+			}
 			return
 		}
 	}
