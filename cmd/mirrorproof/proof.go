@@ -56,7 +56,7 @@ func proofs(root string, defects []*defect) ([]*proof, error) {
 			list = append(list, &proof{property: d.violates, scenario: d.scenario, defect: d})
 		}
 	}
-	rank := map[string]int{}
+	rank := map[string]int{runner.Expectation: len(proven())}
 	for i, p := range proven() {
 		rank[p.id] = i
 	}

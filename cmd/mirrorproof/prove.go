@@ -69,6 +69,10 @@ func (v *prover) one(p *proof) (outcome, error) {
 	if err != nil {
 		return o, err
 	}
+	if p.property == runner.Expectation && len(wrong.Failures) > 0 { // a defect that violates no property
+		o.sentence = reported(wrong)
+		return o, nil
+	}
 	for _, x := range wrong.Violations {
 		if x.Property == p.property {
 			o.sentence = x.Sentence
