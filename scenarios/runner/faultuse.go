@@ -17,6 +17,8 @@ type faultUse struct {
 	catching  bool             // it began to wait for messages
 	hit       bool             // it took effect
 	ends      id.Duration      // when its effect is over; 0 if it is not timed
+	arrives   id.Duration      // when the last message that it delayed or copied is due, which `live` does not wait for
+	hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
 	refusal   func() wire.Code // for a fault that is an election
 }
 
@@ -52,7 +54,7 @@ func (u *faultUse) applied(r *Execution, f faults.Fault, reported bool) {
 				return
 			}
 			if u.hit = true; f.Amount > 0 {
-				u.ends = max(u.ends, w.Now()+id.Duration(f.Amount))
+				u.arrives = w.Now() + id.Duration(f.Amount)
 			}
 		})
 	case f.Kind == faults.MoveCoordinator:
@@ -62,7 +64,13 @@ func (u *faultUse) applied(r *Execution, f faults.Fault, reported bool) {
 		u.hit, u.refusal = true, func() wire.Code { return r.watch().clients[admin].steps[request].code }
 	case f.Kind == faults.Crash || f.Kind == faults.PowerLoss || f.Kind == faults.Corrupt:
 		u.hit = reported // the node may be down, or the offset missing
-	case f.Kind == faults.Shutdown:
+	case f.Kind == faults.DiskError && f.TP != "":
+		tp, _ := format.ParseTP(f.TP)
+		_, p := r.partition(tp)
+		broker := r.resolve(f)[0].Node
+		u.hit = r.Ledger().Log(broker, p) != nil
+		u.hosted = func() bool { return r.Ledger().Log(broker, p) != nil }
+	case f.Kind == faults.Shutdown || f.Kind == faults.Pause:
 		u.hit = r.World.Node(r.resolve(f)[0].Node) != nil
 	default:
 		u.hit = true
@@ -70,6 +78,7 @@ func (u *faultUse) applied(r *Execution, f faults.Fault, reported bool) {
 }
 
 func (r *Execution) reviewFaults() {
+	const recovery = 30 * id.Second
 	now := r.World.Now()
 	healed := hasStep(r, func(*format.Live) bool { return true })
 	for _, u := range r.review.faults {
@@ -81,12 +90,13 @@ func (r *Execution) reviewFaults() {
 			warn(FaultUnused, "never fired", "arm it before the step that reaches the failpoint, and check nth= and on=")
 		case !u.hit && u.catching:
 			warn(FaultUnused, "caught no message", "put it before the step that sends the message, and check the link, api= and nth=")
-		case !u.hit:
+		case !u.hit && (u.hosted == nil || !u.hosted()):
 			warn(FaultUnused, "had no effect: its target was missing, down or not spared", "wait for the target with `until`")
 		case u.refusal != nil && u.refusal() != wire.OK:
 			warn(FaultUnused, fmt.Sprint("was refused with ", u.refusal()), "give __mirror_state another in-sync replica")
+		case u.arrives > 0 && u.arrives >= now:
+			warn(FaultUnfinished, "delayed a message beyond the end of the run", fmt.Sprintf("add `wait %ds`", (u.arrives-now+recovery)/id.Second))
 		case u.ends > 0 && u.ends >= now && !healed:
-			const recovery = 30 * id.Second
 			warn(FaultUnfinished, "outlasted the run, so the recovery was not tested",
 				fmt.Sprintf("end with `wait %ds` or `live`", (u.ends-now+recovery)/id.Second))
 		}

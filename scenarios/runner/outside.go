@@ -68,6 +68,9 @@ func (r *Execution) readBack(core id.Set) {
 	if r.Lean || r.pending(core) {
 		return
 	}
+	if in := &r.Scenario.Initial; len(in.Logs)+len(in.Offsets) > 0 {
+		r.warnStep("is not judged in a scenario with an initial state", "remove `read-back`, or build the state with steps")
+	}
 	for deadline := r.World.Now() + format.DefaultLive; r.changing(core) && r.World.Now() < deadline && !r.ended(); {
 		r.until(never, r.World.Now()+2*id.Second)
 	}
@@ -84,8 +87,10 @@ func (r *Execution) readBack(core id.Set) {
 	refresh := r.Settings.MetadataRefresh
 	deadline := r.World.Now() + r.settlingTime() + 5*refresh + r.Settings.GroupSession + r.Settings.TxnTimeout
 	for pause := 4 * id.Second; !r.ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
-		if reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
-			reader.ReadFollowers()
+		if complete := reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
+			if !reader.ReadFollowers() || !complete {
+				r.warnStep("could not read every log and coordinator", "end corruptions with `for`, and keep their brokers in the core")
+			}
 			return
 		}
 		r.until(never, r.World.Now()+pause)

@@ -19,7 +19,7 @@ const (
 	ChoiceUnused    WarningKind = "choice-unused"    // a choose line never applied
 	CannotFail      WarningKind = "cannot-fail"      // an expectation had nothing to check
 	RequestFailed   WarningKind = "request-failed"   // a request got an unexpected error, or no response
-	StepUnused      WarningKind = "step-unused"      // a wait timed out, or compaction or retention removed nothing
+	StepUnused      WarningKind = "step-unused"      // a wait timed out, a cleaning removed nothing, or a read-back was incomplete
 	PropertyExcused WarningKind = "property-excused" // a property was excused, and no expectation says so
 )
 
@@ -95,6 +95,13 @@ func (r *Execution) reviewRequests() {
 			wait = "put `until writable` before it"
 		}
 		r.review.warn(RequestFailed, x.Line, x.Text, fmt.Sprint("was refused with ", x.Code), wait+", or accept the result with `expect error`")
+	}
+	for _, c := range r.watch().clients {
+		for _, s := range c.steps {
+			if s.of != nil && !s.done(&c) {
+				r.review.warn(RequestFailed, s.of.Line, string(s.of.Do.AppendText(nil)), "got no response", "send it while its client is up, and wait for it")
+			}
+		}
 	}
 }
 

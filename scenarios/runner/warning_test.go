@@ -59,6 +59,7 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!fault delay A>B by=1ms for 1m; wait 1m", "fault delay A>B by=1ms for 1m; live"},
 			{"!fault cut A>B for 1m at-point stop.epoch-bumped; FAILOVER", "fault cut A>B at-point stop.epoch-bumped; FAILOVER"},
 			{"!fault twice A>B by=1m api=FetchResponse; wait 5s", "fault twice A>B by=1m api=FetchResponse; wait 2m"},
+			{"!fault twice A>B by=1m api=FetchResponse; wait 5s; live", "fault twice A>B by=1m api=FetchResponse; wait 2m; live"},
 		},
 		FaultUnused: {
 			{"FAILOVER; !fault crash a1 at-point stop.epoch-bumped; live", "fault crash a1 at-point stop.epoch-bumped; FAILOVER; live"},
@@ -67,6 +68,8 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"fault crash a1; !fault crash a1", "fault crash a1; fault heal a1; fault crash a1"},
 			{"!fault crash leader B/u-0", "fault crash leader B/t-0"},
 			{"fault crash a1; !fault shutdown a1 for 20s; wait 1m", "fault shutdown leader A/t-0 for 20s; wait 1m"},
+			{"fault crash a1; !fault pause a1", "fault pause leader A/t-0"},
+			{"!fault disk-error b0 B/u-0", "fault disk-error b0 B/t-0"},
 			{"!fault corrupt A/t-0 offset=9", "fault corrupt A/t-0 offset=1"},
 			{"!fault repeat-request A", "fault repeat-request B"},
 			{"fault crash b1; wait 1m; !fault move-coordinator m B/t-0; wait 5m", "fault move-coordinator m B/t-0; wait 5m"},
@@ -74,6 +77,8 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 		StepUnused: {
 			{"!until writable B/t-0 within 5s or-go-on", "stop t in m; until writable B/t-0 within 5s or-go-on"},
 			{"produce p A/u-0 3 key=1; !compact A/u-0", "produce p A/u-0 3; compact A/u-0"},
+			{"fault corrupt A/t-0 offset=1; !live read-back", "fault corrupt A/t-0 offset=1 for 1h; live read-back"},
+			{"initial log A/u-0 start=0 leader-epoch=0 batches=0-9@0; !live read-back", "live read-back"},
 			{"!retention B/t-0 before=3", "retention A/t-0 before=3"},
 		},
 		PropertyExcused: {
@@ -82,9 +87,16 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 		},
 		ChoiceUnused: {{"choose net-delay 9999 #0=1", "choose net-delay 1 #0=1"}},
 		RequestFailed: {
+			{"fault crash b-admin; !stop t in m; at 9s produce p A/t-0 1", "stop t in m; at 9s produce p A/t-0 1"},
 			{"!produce p B/t-0 1", "produce p B/t-0 1; expect error last=READ_ONLY_TOPIC"},
 			{"!pause t u in m; expect error last/t=NONE", "pause t u in m; expect error last/u=UNKNOWN_TOPIC_OR_PARTITION"},
 		},
+	}
+	wantWarnings(t, cases)
+}
+
+func TestVacuousExpectations(t *testing.T) {
+	cases := map[WarningKind][][2]string{
 		CannotFail: {
 			{"!expect lost A/t-0=0; FAILOVER", "FAILOVER; expect lost A/t-0=0"},
 			{"FAILOVER; !expect discarded A/t-0=0", "FAILOVER; FAILBACK; expect discarded A/t-0=0"},

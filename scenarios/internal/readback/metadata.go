@@ -9,10 +9,10 @@ import (
 
 const described = uint8(event.Described)
 
-// readMetadata reports the cluster's topics, configs and ACLs.
-func (r *Reader) readMetadata() {
+// readMetadata reports the cluster's topics, configs and ACLs. It returns whether they were available.
+func (r *Reader) readMetadata() bool {
 	r.cluster.partitions = nil
-	r.retry(func(broker id.Node) bool {
+	return r.retry(func(broker id.Node) bool {
 		topics, ok := call[*wire.DescribeTopicPartitionsResponse](r, broker, &wire.DescribeTopicPartitionsRequest{Correlation: r.correlation})
 		if !ok {
 			return false

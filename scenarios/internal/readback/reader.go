@@ -54,21 +54,27 @@ func New(w *sim.World, clusters []Cluster, groups []record.Group, mirrors int, t
 }
 
 // ReadLeaders reads all metadata, group offsets and logs from their current leaders. Each call starts a new round.
-func (r *Reader) ReadLeaders() {
+// It reports whether everything was available.
+func (r *Reader) ReadLeaders() bool {
 	r.round++
+	complete := true
 	for i := range r.clusters {
 		r.cluster = &r.clusters[i]
-		r.readMetadata()
+		complete = r.readMetadata() && complete
 		r.cluster.partitions = slices.DeleteFunc(r.cluster.partitions, func(p id.Partition) bool {
 			described := r.readCoordinators(p)
-			return !r.retry(func(broker id.Node) bool { return r.readLog(p, broker) }) || !described
+			read := r.retry(func(broker id.Node) bool { return r.readLog(p, broker) }) && described
+			complete = complete && read
+			return !read
 		})
 	}
+	return complete
 }
 
 // ReadFollowers completes the last round. It moves the coordinators and reads their reloaded state. Then it elects every other
-// in-sync replica and reads its log.
-func (r *Reader) ReadFollowers() {
+// in-sync replica and reads its log. It reports whether all of those reads succeeded.
+func (r *Reader) ReadFollowers() bool {
+	complete := true
 	for i := range r.clusters {
 		r.cluster = &r.clusters[i]
 		for _, t := range r.cluster.Internal {
@@ -77,15 +83,16 @@ func (r *Reader) ReadFollowers() {
 			}
 		}
 		for _, p := range r.cluster.partitions {
-			r.readCoordinators(p)
+			complete = r.readCoordinators(p) && complete
 			first := r.locate(p).Leader
 			for _, follower := range r.cluster.Brokers {
 				if follower != first && r.elect(p, follower) {
-					r.retry(func(broker id.Node) bool { return broker == follower && r.readLog(p, broker) })
+					complete = r.retry(func(broker id.Node) bool { return broker == follower && r.readLog(p, broker) }) && complete
 				}
 			}
 		}
 	}
+	return complete
 }
 
 // call returns the response to a request that carries r.correlation, or false after a timeout.
