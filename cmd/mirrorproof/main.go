@@ -32,6 +32,8 @@ func main() {
 	var caught bool
 	var err error
 	switch {
+	case *batch == "" && s.keep:
+		err = errors.New("-keep needs -score")
 	case *batch == "":
 		caught, err = prove(os.Stdout, flag.Args(), *tell)
 	case flag.NArg() > 0 || s.count == 0 || s.timeout <= 0 || max(s.start, s.count) > 1<<52:

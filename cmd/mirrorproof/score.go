@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -120,7 +119,7 @@ func (s *scorer) simulate(defect string, timeout time.Duration, args ...string) 
 // protocol itself, so a violation counts only if its minimized scenario passes without the defect.
 func (s *scorer) detect(d *defect) (seed uint64, by string) {
 	for seed, by = s.search(d, s.start); by != ""; seed, by = s.search(d, seed+1) {
-		if !slices.ContainsFunc(proven(), func(p property) bool { return p.id == by }) {
+		if by == hang || by == panicked {
 			break
 		}
 		err := s.confirm(*d, seed, by)

@@ -72,6 +72,7 @@ func TestManualCommands(t *testing.T) {
 	if out, err := exec.Command("go", "build", "-o", bin, ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+	t.Setenv("TMPDIR", t.TempDir()) // for the pictures of linearizability violations
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	scenarioDir, err := filepath.Abs("../../scenarios")
 	if err != nil {

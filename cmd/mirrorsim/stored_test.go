@@ -94,11 +94,8 @@ func TestStoredHistories(t *testing.T) {
 		if got.Verdict != want.Verdict || !got.Complete || got.Events != want.Events || len(got.Skipped) > 0 {
 			t.Errorf("%s: verdict %s, complete %v, %d events, skipped %v", name, got.Verdict, got.Complete, got.Events, got.Skipped)
 		}
-		if strings.Contains(name, "swarm") {
-			continue // the release excused properties of this run too broadly
-		}
 		for _, p := range want.Properties {
-			if !slices.Contains(got.Properties, p) {
+			if !slices.Contains(got.Properties, p) && p.Verdict != "not-promised" { // the releases excused too much
 				t.Errorf("%s: the release reports %v; got %v", name, p, got.Properties)
 			}
 		}

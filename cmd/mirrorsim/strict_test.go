@@ -86,7 +86,7 @@ func TestSweepCountsExercisedRuns(t *testing.T) {
 		}
 	}
 	for _, p := range commandJSON[sweep.SweepReport](t, "sweep", "--faults=light", "--count=4", "--no-shrink").Properties {
-		if p.Exercised != want[p.ID] && p.ID != "cross-check" {
+		if p.Exercised != want[p.ID] {
 			t.Errorf("%s was exercised in %d runs, want %d", p.ID, p.Exercised, want[p.ID])
 		}
 	}

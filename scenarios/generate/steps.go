@@ -60,7 +60,7 @@ func describe(tp format.TP) *format.Describe {
 // until it does, then more records.
 func (g *generator) mirror(from, to string) {
 	g.moment()
-	g.begin(request(format.StartTopics, to))
+	g.do(request(format.StartTopics, to))
 	first := len(g.moments) == 1
 	g.window(func() {
 		g.bursts(from)
@@ -157,8 +157,8 @@ func (g *generator) at(t id.Duration, do format.Act) {
 	g.timed = append(g.timed, timedAct{t, do})
 }
 
-// begin adds an act that begins the window.
-func (g *generator) begin(do format.Act) { g.at(g.now, do) }
+// do adds an action at the current time.
+func (g *generator) do(act format.Act) { g.at(g.now, act) }
 
 // window lets 5 to 40 seconds pass, in which acts fall, and adds them to the steps by their times.
 func (g *generator) window(acts func()) {
@@ -223,8 +223,6 @@ func (g *generator) consume() {
 func (g *generator) shortGap() id.Duration {
 	return id.Millisecond * pick[id.Duration](g, gapOf, 0, 1, 3, 10, 25, 45, 100, 250)
 }
-
-func (g *generator) do(act format.Act) { g.at(g.now, act) }
 
 // inject begins a fault at the current time.
 func (g *generator) inject(f faults.Fault) { g.injectAt(faults.When{}, f) }

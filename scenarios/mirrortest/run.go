@@ -109,7 +109,6 @@ type trial struct {
 }
 
 func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
-	// porcupine's goroutines would make every input look like new coverage to the fuzzer.
 	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: true, Strict: c.strict}
 	return &trial{scenario: s, design: d, options: o}
 }
