@@ -91,6 +91,10 @@ func TestStoredHistories(t *testing.T) {
 	for _, name := range append(stored("holds.jsonl", "violated.jsonl", "resumed.jsonl"), storedBfedb13+"swarm.jsonl.gz") {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
+		if strings.Contains(name, "swarm") { // a follower discards shared records, which the release did not check
+			want.Verdict = "violated"
+			want.Properties = append(want.Properties, struct{ ID, Verdict string }{"follower-keeps-shared", "violated"})
+		}
 		if got.Verdict != want.Verdict || !got.Complete || got.Events != want.Events || len(got.Skipped) > 0 {
 			t.Errorf("%s: verdict %s, complete %v, %d events, skipped %v", name, got.Verdict, got.Complete, got.Events, got.Skipped)
 		}

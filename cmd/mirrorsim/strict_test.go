@@ -110,7 +110,8 @@ func scenarioWith(t *testing.T, steps string) string {
 
 func TestStrictRejectsARunThatChecksNothing(t *testing.T) {
 	const calm = "produce p B/orders-0 9\nwait 1m\nexpect hw B/orders-0=9 on-schedule calm\n"
-	for steps, warning := range map[string]string{"": "has no steps", calm: "has no expectation for a random schedule"} {
+	for steps, warning := range map[string]string{"": "has no steps", calm: "has no expectation for a random schedule",
+		"initial log B/orders-0 start=0 leader-epoch=0 batches=0-9@0\nlive read-back\n": "is not judged"} {
 		wantOutput(t, "run --seed 1 "+scenarioWith(t, steps), 0, warning)
 		wantOutput(t, "run --seed 1 --strict "+scenarioWith(t, steps), 4, warning)
 	}
@@ -129,7 +130,7 @@ func TestCheckStrict(t *testing.T) {
 	saveAs(t, misspelled, strings.Replace(contentOf(t, clean), `"kind":"controller-elected"`, `"kind":"controller-chosen"`, 1))
 	for file, warning := range map[string]string{misspelled: "did not see 1 event", history("E3"): "excused a property",
 		history("config-sync-after-failover"): "no record is written",
-		storedBfedb13 + "swarm.jsonl.gz":      "coordinators' logs were not checked", storedV1 + "holds.jsonl": "no recording-started"} {
+		storedV1 + "holds.jsonl":              "no recording-started"} {
 		wantOutput(t, "check "+file, 0, warning)
 		wantOutput(t, "check --strict "+file, 4, warning)
 		wantOutput(t, "check --strict --json "+file, 4, warning, `"verdict":"unknown"`)
@@ -142,6 +143,13 @@ func TestCheckJudgesCoordinatorRecords(t *testing.T) {
 	wantOutput(t, "run "+scenarioWith(t, steps)+" --history "+file, 0)
 	wantOutput(t, "check --strict "+file, 0)
 	text := contentOf(t, file)
+	const countsOnly = "coordinators' logs were not checked"
+	wantOutput(t, "check --json "+storedBfedb13+"swarm.jsonl.gz", 1, countsOnly)
+	for _, topic := range []string{"transaction", "group"} {
+		saveAs(t, file, regexp.MustCompile(`,"`+topic+`_records":\[.*?\}\]`).ReplaceAllString(text, ""))
+		wantOutput(t, "check "+file, 0, countsOnly)
+		wantOutput(t, "check --strict "+file, 4, countsOnly)
+	}
 	for _, c := range []struct {
 		from, to string
 		exit     int

@@ -78,7 +78,6 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!until writable B/t-0 within 5s or-go-on", "stop t in m; until writable B/t-0 within 5s or-go-on"},
 			{"produce p A/u-0 3 key=1; !compact A/u-0", "produce p A/u-0 3; compact A/u-0"},
 			{"fault corrupt A/t-0 offset=1; !live read-back", "fault corrupt A/t-0 offset=1 for 1h; live read-back"},
-			{"initial log A/u-0 start=0 leader-epoch=0 batches=0-9@0; !live read-back", "live read-back"},
 			{"!retention B/t-0 before=3", "retention A/t-0 before=3"},
 		},
 		PropertyExcused: {
