@@ -21,6 +21,7 @@ type Topology struct {
 	PositionOffset          bool // D1: it has an offset; with neither, nothing is stored
 	DropsEarlyPauses        bool // D25=drop: a pause may be answered as a success and never done
 	StopsDeleted            bool // D24=stop: the deletion of the source's topic stops it
+	HandsOverStopped        bool // D47: any mirror may start a stopped topic
 	RefusesFailed           bool // D18, by what D48 reads: a stop is refused while a partition is FAILED
 	ChecksReverse           bool // D20=checked: a lookup waits until it is known that the chain of mirrors is no loop
 

@@ -63,6 +63,8 @@ type requestAct struct {
 	resume  bool
 	code    uint8
 	name    string
+	// handover: any mirror may start a stopped topic.
+	handover bool
 }
 
 // apply is section 2 of the design. A success may be the repeat of one (D47); a stop is refused, and not accepted, where
@@ -74,7 +76,7 @@ func (a *requestAct) apply(s intentState) (intentState, bool) {
 	switch a.code {
 	case codes.OK:
 		if starts {
-			return next, s.desired == record.WantNone || mine && s.desired != record.WantPaused
+			return next, s.desired == record.WantNone || mine && s.desired != record.WantPaused || a.handover && s.desired == record.WantStopped
 		}
 		return next, mine && (a.desired == record.WantStopped || s.desired != record.WantStopped)
 	case codes.TopicAlreadyInClusterMirror:
@@ -159,8 +161,8 @@ func (c *CrossCheck) observeAdmin(e *event.Event) {
 }
 
 func (c *CrossCheck) tellRequest(o *crossIntent, r *crossRequest, code uint8, ret uint64) {
-	o.window.tell(r.admin, &requestAct{asksFor[r.action], r.mirror, r.action == actionResume, code, c.Topology.Names.Node(r.admin)},
-		r.called, ret)
+	o.window.tell(r.admin, &requestAct{asksFor[r.action], r.mirror, r.action == actionResume, code, c.Topology.Names.Node(r.admin),
+		c.Topology.HandsOverStopped}, r.called, ret)
 }
 
 // intentChanged takes a change that the metadata log took. It is the effect of one request, the oldest that asks for it

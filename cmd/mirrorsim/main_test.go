@@ -264,7 +264,7 @@ func TestProtocolsStates(t *testing.T) {
 		t.Errorf("a diagram as JSON: exit status %d\n%s", code, out)
 	}
 	_, out, _ := command("protocols", "--states", "--mermaid")
-	if n := strings.Count(out, " --> "); n != 29 { // 28 of the table, and STOPPING from UNKNOWN
+	if n := strings.Count(out, " --> "); n != 31 { // 28 of the table, STOPPING from UNKNOWN, and two of stopped-sync=continue
 		t.Errorf("the diagram has %d edges", n)
 	}
 }

@@ -91,7 +91,9 @@ func (b *Broker) deleteRecords(from id.Node, req *wire.DeleteRecordsRequest, env
 	case req.Offset < -1 || req.Offset > r.Log.HighWatermark():
 		res.Code = wire.OffsetOutOfRange
 	default:
-		res.LogStart = r.DeleteRecords(req.Offset, env)
+		r.DeleteRecords(req.Offset, env)
+		r.AnswerDeletion(from, req.Correlation, env)
+		return
 	}
 	env.Out.Send(from, res)
 }

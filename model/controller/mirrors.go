@@ -36,6 +36,11 @@ func (c *Controller) deleteMirror(q request, req *wire.DeleteMirrorRequest, out 
 		c.commit(q, nil, res, out)
 		return
 	}
+	if c.blocksDeletion(req) {
+		res.Code = wire.InvalidClusterMirrorState
+		c.commit(q, nil, res, out)
+		return
+	}
 	var records []record.Metadata
 	for i := range c.image.Topics {
 		t := &c.image.Topics[i]

@@ -12,7 +12,8 @@ import (
 )
 
 // validateStart: a topic of no mirror starts, and a stopped one starts again in its own mirror; one that is stopped in
-// another mirror still belongs to that. A repeat is D47, a topic that this cluster lacks D37. What the source could not be
+// another mirror still belongs to that, except under repeat-request=invalid-state.
+// A repeat is D47, a topic that this cluster lacks D37. What the source could not be
 // asked is not checked (seed 000, Add, 3; section 2 of the design).
 func (c *Controller) validateStart(req *wire.MirrorTopicsRequest, t id.Topic, topic *metadata.Topic) ([]record.Metadata, wire.Code) {
 	source := sourceOf(req.Sources, t)
@@ -29,7 +30,7 @@ func (c *Controller) validateStart(req *wire.MirrorTopicsRequest, t id.Topic, to
 	switch topic.Desired {
 	case record.WantNone:
 	case record.WantStopped:
-		if !mine {
+		if !mine && c.spec.Config.OnRepeat() != protocol.RepeatInvalidState {
 			return nil, wire.TopicAlreadyInClusterMirror
 		}
 	case record.WantPaused:

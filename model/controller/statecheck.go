@@ -42,3 +42,10 @@ func (c *Controller) stateAllows(req *wire.MirrorTopicsRequest, t *metadata.Topi
 	}
 	return t.Desired == record.WantPaused && (!c.spec.Config.ChecksActual() || every(req.Actual, t, is(record.Paused)))
 }
+
+// blocksDeletion is the same check for DeleteMirror (MirrorMetadataManager.validateDeleteMirrorStates).
+func (c *Controller) blocksDeletion(req *wire.DeleteMirrorRequest) bool {
+	return c.spec.Config.OnRepeat() == protocol.RepeatInvalidState && slices.ContainsFunc(c.image.Topics, func(t metadata.Topic) bool {
+		return t.Mirror == req.Mirror && t.Desired != record.WantNone && (t.FollowsSource() || !every(req.Actual, &t, is(record.Stopped)))
+	})
+}

@@ -45,11 +45,11 @@ func TestFencing(t *testing.T) {
 		{"none", "as-state", codes{ok, ok, ok, ok, ok, ok}, codes{ok, ok, ok, ok, ok, ok}},
 		{"leader-epoch-equal", "as-state", codes{fenced, fenced, ok, unknown, ok, ok}, codes{fenced, fenced, ok, unknown, ok, ok}},
 		{"leader-epoch", "as-state", codes{fenced, ok, ok, ok, ok, ok}, codes{fenced, ok, ok, ok, ok, ok}},
-		{"leader-and-state-epoch", "as-state", codes{fenced, ok, ok, ok, stateFenced, stateFenced}, codes{fenced, ok, ok, ok, ok, ok}},
+		{"leader-and-state-epoch", "as-state", codes{fenced, ok, ok, ok, stateFenced, ok}, codes{fenced, ok, ok, ok, ok, ok}},
 		{"none", "none", codes{ok, ok, ok, ok, ok, ok}, codes{ok, ok, ok, ok, ok, ok}},
 		{"leader-epoch-equal", "none", codes{fenced, fenced, ok, unknown, ok, ok}, codes{ok, ok, ok, ok, ok, ok}},
 		{"leader-epoch", "none", codes{fenced, ok, ok, ok, ok, ok}, codes{ok, ok, ok, ok, ok, ok}},
-		{"leader-and-state-epoch", "none", codes{fenced, ok, ok, ok, stateFenced, stateFenced}, codes{ok, ok, ok, ok, ok, ok}},
+		{"leader-and-state-epoch", "none", codes{fenced, ok, ok, ok, stateFenced, ok}, codes{ok, ok, ok, ok, ok, ok}},
 	} {
 		t.Run(row.fence+"/position-fence="+row.position, func(t *testing.T) {
 			for i, w := range [6][2]int32{{2, 6}, {3, 6}, {4, 6}, {5, 6}, {4, 5}, {4, 7}} {

@@ -80,6 +80,7 @@ type Config struct {
 	AppendWait       AppendWait       // D67
 	UnusedEpoch      UnusedEpoch      // D68
 	StoppedSync      StoppedSync      // D69
+	DeletionAck      DeletionAck      // D70
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -17,7 +17,7 @@ func (CoordinatorFence) decision() Decision {
 		option("none", "It does not."),
 		option("leader-epoch-equal", "The writer's leader epoch must equal the one in the coordinator's metadata."),
 		option("leader-epoch", "The writer's leader epoch must be at least the highest one stored."),
-		option("leader-and-state-epoch", "As leader-epoch, and the writer's state epoch must equal the stored one."))
+		option("leader-and-state-epoch", "As leader-epoch, and the writer's state epoch must be at least the stored one."))
 }
 
 // WriteFenced is D16 (coordinator-fence; section 8 of the design): whether a write is refused with
@@ -27,7 +27,7 @@ func (CoordinatorFence) decision() Decision {
 // is stored.
 //
 // none refuses nothing; leader-epoch-equal a leader epoch other than the known; leader-epoch one below the highest;
-// leader-and-state-epoch that, and a state epoch other than the stored one.
+// leader-and-state-epoch that, and a state epoch below the stored one.
 func (c *Config) WriteFenced(writerLeader, highestLeader, knownLeader, writerState, storedState int32) (
 	byLeaderEpoch, byStateEpoch bool) {
 	switch c.CoordinatorFence {
@@ -36,7 +36,7 @@ func (c *Config) WriteFenced(writerLeader, highestLeader, knownLeader, writerSta
 	case FenceLeaderEpoch:
 		return writerLeader < highestLeader, false
 	case FenceLeaderAndStateEpoch:
-		return writerLeader < highestLeader, writerState != storedState
+		return writerLeader < highestLeader, writerState < storedState
 	}
 	return false, false
 }

@@ -40,3 +40,22 @@ func (RecreatedTopic) decision() Decision {
 
 // FencesRecreatedTopic is D56 (recreated-topic; section 4 of the design): true for fenced.
 func (c *Config) FencesRecreatedTopic() bool { return c.RecreatedTopic == RecreatedFenced }
+
+// DeletionAck is D70: when the leader answers DeleteRecords.
+type DeletionAck uint8
+
+// The options of D70.
+const (
+	DeletionAckLeader   DeletionAck = iota // leader
+	DeletionAckReplicas                    // live-replicas
+)
+
+func (DeletionAck) decision() Decision {
+	return decide("D70", "deletion-ack", "When does the leader answer DeleteRecords?",
+		"Kafka's DelayedDeleteRecords; docs/protocol.md, section 4",
+		option("leader", "At once. The next step then races with the followers, as if the operator had not waited for the response."),
+		option("live-replicas", "When every live replica has moved its log start offset, as in Kafka."))
+}
+
+// DeletionAwaitsReplicas reports whether DeleteRecords waits for the low watermark (D70).
+func (c *Config) DeletionAwaitsReplicas() bool { return c.DeletionAck == DeletionAckReplicas }

@@ -57,6 +57,7 @@ var simpleAnswers = []answer{
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
 	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true),
 	yes("D67", (*protocol.Config).AppendsAfterISR, false, true),
+	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
 	yes("D69", (*protocol.Config).SyncsStopped, false, true),
 	yes("D68", (*protocol.Config).DropsUnusedEpoch, false, true),
 	yes("D57", (*protocol.Config).FailsOnFirstError, false, true),
@@ -253,6 +254,9 @@ func TestMethods(t *testing.T) {
 
 func TestAStaleWriterIsFencedByBothEpochs(t *testing.T) {
 	c := with(t, "start-stop", "D16", "leader-and-state-epoch")
+	if _, state := c.WriteFenced(4, 4, 4, 8, 7); state {
+		t.Error("a newer state epoch is fenced")
+	}
 	if leader, state := c.WriteFenced(3, 4, 4, 6, 7); !leader || !state {
 		t.Errorf("an older leader epoch with an older state epoch: by leader epoch %v, by state epoch %v", leader, state)
 	}

@@ -118,7 +118,7 @@ func (RepeatRequest) decision() Decision {
 		option("numbered", "As error, but requests carry a sequence number. A retry of the latest one succeeds, and an older one gets "+
 			"INVALID_REQUEST. A refused request stays refused, and the coordinator refuses an outdated duplicate write."),
 		option("invalid-state", "INVALID_CLUSTER_MIRROR_STATE for the whole request, if any topic's desired or actual state does not "+
-			"allow it."))
+			"allow it. DeleteMirror is checked likewise, and any mirror may start a stopped topic."))
 }
 
 // OnRepeat is D47 (repeat-request; seed 000, Add, 3; seed 004, Pause, 2 and Resume, 2; section 2 of the design): what becomes of a

@@ -37,6 +37,7 @@ var readers = map[string]string{
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names", "LogAlignment": "SaysLogAlignment",
 	"StoppedSync":      "SyncsStopped",
+	"DeletionAck":      "DeletionAwaitsReplicas",
 	"SourceError":      "FailsOnFirstError",
 	"AlignmentMinISR":  "AlignmentNeedsMinISR",
 	"FailedStop":       "StopsFailed",

@@ -32,7 +32,7 @@ func (r *Replica) fetch(env *Env) {
 		return
 	}
 	r.fetches++
-	env.Out.Send(r.Reg.Leader, &wire.FetchRequest{Partition: r.ID(), Replica: env.Self,
+	env.Out.Send(r.Reg.Leader, &wire.FetchRequest{Partition: r.ID(), Replica: env.Self, LogStart: r.Log.Start(),
 		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.lastEpoch(), FetchOffset: r.Log.End(),
 		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts,
 		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), Correlation: r.fetches})

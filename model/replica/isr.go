@@ -22,7 +22,8 @@ func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 		f.recent = true
 		env.Out.Arm(r.lagTimer(f.node), env.Settings.ReplicaLag, 0)
 	}
-	f.leaderEnd = r.Log.End()
+	f.leaderEnd, f.start = r.Log.End(), req.LogStart
+	r.completeDeletions(env)
 	if moved {
 		r.Progress = true
 	}

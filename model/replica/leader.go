@@ -54,6 +54,7 @@ func (r *Replica) stepDown(env *Env) {
 	}
 	r.followers = r.followers[:0]
 	r.failWaiters(wire.NotLeaderOrFollower, func(Waiter) bool { return true })
+	r.completeDeletions(env)
 	r.pending = 0
 	env.Out.Cancel(node.Timer{Kind: TimerAlter, Partition: r.ID()})
 	r.answerParked(env)

@@ -94,6 +94,7 @@ type Replica struct {
 	joiningEpoch uint32 // the broker epoch of the member that it adds
 	waiters      []Waiter
 	parked       []parked
+	deletions    []deletion
 
 	// Of a follower.
 	fetches   uint32 // correlation of the fetch under way
@@ -103,6 +104,7 @@ type Replica struct {
 // follower is what a leader knows of one other replica.
 type follower struct {
 	node      id.Node
+	start     int64 // log start offset as last fetched
 	end       int64 // log end offset as last fetched; unknownEnd before the first fetch
 	lastEpoch int32 // last fetched epoch of that fetch
 	cut       uint32
@@ -170,6 +172,7 @@ func (r *Replica) SetRegistration(reg *record.PartitionRecord, env *Env) bool {
 	if old != nil && old.LeaderEpoch == reg.LeaderEpoch {
 		r.Progress = true
 		r.complete()
+		r.completeDeletions(env)
 		r.watchLaggards(env)
 		r.raiseHighWatermark(env)
 		return false
@@ -244,6 +247,7 @@ func (r *Replica) Clone(files *disk.Partition) *Replica {
 	c.followers = append([]follower(nil), r.followers...)
 	c.waiters = append([]Waiter(nil), r.waiters...)
 	c.parked = append([]parked(nil), r.parked...)
+	c.deletions = append([]deletion(nil), r.deletions...)
 	return &c
 }
 

@@ -22,6 +22,7 @@ func (r *Replica) AppendState(dst []byte) []byte {
 	for i := range r.followers {
 		f := &r.followers[i]
 		word(uint64(f.node) | id.Bit64(f.recent)<<8 | uint64(f.cut)<<16)
+		word(uint64(f.start))
 		word(uint64(f.end))
 		word(uint64(uint32(f.lastEpoch)))
 		word(uint64(f.leaderEnd))
@@ -30,6 +31,9 @@ func (r *Replica) AppendState(dst []byte) []byte {
 	for _, w := range r.waiters {
 		word(uint64(w.Kind)<<8 | uint64(w.To))
 		word(uint64(w.End))
+	}
+	for _, d := range r.deletions {
+		word(uint64(d.logStart)<<8 | uint64(d.from))
 	}
 	for _, p := range r.parked {
 		word(uint64(p.from))

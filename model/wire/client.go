@@ -31,6 +31,7 @@ type FetchRequest struct {
 	CurrentLeaderEpoch int32   // -1: not known, not checked
 	LastFetchedEpoch   int32   // -1: the fetcher's log is empty
 	FetchOffset        int64
+	LogStart           int64       // of a follower
 	MaxWait            id.Duration // how long the leader may hold the request when there is nothing to read
 	ReadCommitted      bool        // bounded by the last stable offset
 	Mirror             bool        // a mirror fetcher's; the source treats it as a consumer's

@@ -92,6 +92,7 @@ var withoutFinding = map[string]string{
 	"D64": "It only decides how retries are counted.",
 	"D67": "An ISR member could be elected before it has truncated; see corpus/stop-before-the-isr-truncated.scn.",
 	"D68": "The epoch cache would lose an entry; see decisions/D68-drop.scn.",
+	"D70": "Answering early only lets more steps race with the followers.",
 }
 
 // TestHardenedIsMinimal reverts each of hardened's choices to aligned's. A finding must then fail, unless withoutFinding says why not.
