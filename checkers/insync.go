@@ -24,7 +24,7 @@ func keepsCommitted(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	r.Exercised(LogMatching)
 	for i := range l.Cut {
 		b := l.Cut[i].Batch
-		if b.Last >= leader.HighWatermark || !leader.Holds(b) || leader.At(b.Base).Now == nil {
+		if l.Cut[i].Now == nil || b.Last >= leader.HighWatermark || !leader.Holds(b) || leader.At(b.Base).Now == nil {
 			continue
 		}
 		lost := "ISR member " + l.Replica(pt, e.Node) + " lost " + ledger.Contents(b)

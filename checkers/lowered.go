@@ -9,13 +9,17 @@ import (
 	"mirrorsim/model/record"
 )
 
-// loweredOffsets checks, for group-offset, that no offset committed before a mirror's truncation is still above the log end when
-// the mirror appends again. Its group would skip the new records. It applies to protocols that promise to lower offsets.
-//
-// The state is the event of each partition's last truncation, or 0 once that is checked.
+// loweredOffsets checks, for group-offset, that no offset committed before a mirror's truncation still points into the truncated
+// range when the mirror puts other records there. Its group would skip them. It applies to protocols that promise to lower offsets.
 type loweredOffsets struct {
 	plain
-	perCluster[uint64]
+	perCluster[uncheckedCut]
+}
+
+// uncheckedCut stands for a partition's truncations since it last took new records. It is zero if there were none.
+type uncheckedCut struct {
+	index uint64 // the latest event
+	end   int64  // the highest log end offset before any of them
 }
 
 func (*loweredOffsets) Properties() []ID { return []ID{GroupOffset} }
@@ -26,8 +30,8 @@ func (c *loweredOffsets) Clone() Checker { return &loweredOffsets{perCluster: c.
 
 func (c *loweredOffsets) AppendState(dst []byte) []byte {
 	for i, cut := range c.rows {
-		if cut > 0 {
-			dst = ledger.Words(dst, uint64(i))
+		if cut.index > 0 {
+			dst = ledger.Words(dst, uint64(i), uint64(cut.end))
 		}
 	}
 	return dst
@@ -40,19 +44,22 @@ func (c *loweredOffsets) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	switch cut := c.at(l, pt, cl); {
 	case e.Kind == event.Truncated && e.Offset < e.End:
-		*cut = e.Index
-	case e.Kind == event.Appended && *cut > 0:
+		*cut = uncheckedCut{e.Index, max(cut.end, e.End)}
+	case e.Kind == event.Appended && cut.index > 0 && e.Batch.IsData() && !l.WasTrimmed(pt, e.Batch):
+		if pt.In[cl].History.Has(e.Batch, func(x committed.Batch) bool { return x.Committed > 0 }) {
+			return // the same records again
+		}
 		for _, offsets := range l.Parts {
 			if l.Topics[offsets.Topic].Offsets && event.Origin(e.Cause) == event.FromMirror {
 				checkLowered(l, &offsets.In[cl].History, *cut, e, r)
 			}
 		}
-		*cut = 0
+		*cut = uncheckedCut{}
 	}
 }
 
 // checkLowered looks at the newest offset of each group in one partition of __consumer_offsets.
-func checkLowered(l *Ledger, h *committed.History, cut uint64, e *event.Event, r *Reporter) {
+func checkLowered(l *Ledger, h *committed.History, cut uncheckedCut, e *event.Event, r *Reporter) {
 	var seen []record.Group
 	ofPartition := func(g record.GroupRecord) bool { return g.Partition == e.Partition }
 	for _, b := range slices.Backward(h.Batches) {
@@ -60,11 +67,11 @@ func checkLowered(l *Ledger, h *committed.History, cut uint64, e *event.Event, r
 			if !b.Held || b.Committed == 0 || !ofPartition(g) || slices.Contains(seen, g.Group) {
 				continue
 			}
-			if seen = append(seen, g.Group); b.Committed < cut && g.Offset > e.Batch.Last {
+			if seen = append(seen, g.Group); b.Committed < cut.index && e.Batch.Last < g.Offset && g.Offset <= cut.end {
 				did := l.Replica(l.Part(e.Partition), e.Node) + " mirrored " + ledger.Spell(e.Batch) + " after a truncation"
 				stale := "group " + l.Name(g.Group.Client) + " still has offset " + ledger.Num(g.Offset) + " from before it"
 				fault := h.Fault(b.Committed, func(x *record.Batch) bool { return slices.ContainsFunc(x.Groups, ofPartition) })
-				r.violatedUnless(fault, GroupOffset, ledger.Complaint(did+", but "+stale, stale, did, cut, e))
+				r.violatedUnless(fault, GroupOffset, ledger.Complaint(did+", but "+stale, stale, did, cut.index, e))
 			}
 		}
 	}

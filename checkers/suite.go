@@ -66,6 +66,7 @@ var makers = []func() Checker{
 	func() Checker { return &safeDiscovery{} },
 	func() Checker { return &promotedConfigs{} },
 	func() Checker { return &outsideView{} },
+	func() Checker { return &describedLag{} },
 }
 
 // Suite is the ledger and the checkers: all that watches a run. It has the methods of sim.Monitor but for Clone, which

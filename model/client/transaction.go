@@ -86,6 +86,8 @@ func (p *producer) cross(c id.Cluster, out *node.Effects) {
 	t.cluster, t.coordinator = c, id.None
 	if !t.open {
 		p.as = noIdentity
+	} else if p.as.id == record.NoProducer && p.incomplete() {
+		t.fail(wire.InvalidTxnState, false) // its queued batches must not go to the old cluster under an id of the new one
 	}
 }
 

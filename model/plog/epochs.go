@@ -18,6 +18,14 @@ func (l *Log) LatestEpoch() int32 {
 	return -1
 }
 
+// DeletedEpoch returns the epoch of the newest deleted batch that is still in a segment, where recovery reads it, or -1.
+func (l *Log) DeletedEpoch() int32 {
+	if n := len(l.files.Hidden); n > 0 {
+		return l.files.Hidden[n-1].LeaderEpoch
+	}
+	return -1
+}
+
 // EpochAt is the epoch of the cache entry that covers offset, -1 if none does.
 func (l *Log) EpochAt(offset int64) int32 {
 	entries := l.files.Epochs

@@ -162,7 +162,7 @@ func (r *Replica) AppendMirrored(b *record.Batch, env *Env) {
 func (r *Replica) dropUnusedEpochs(b *record.Batch, env *Env) {
 	switch l := r.Log; {
 	case !r.mirrored || !env.Config.DropsUnusedEpoch():
-	case b.LeaderEpoch >= l.LatestEpoch():
+	case b.LeaderEpoch >= max(l.LatestEpoch(), l.DeletedEpoch()):
 	case l.Start() == l.End() && l.Start() > 0:
 		l.RestartAt(l.End(), r.Reg.LeaderEpoch, env.Out)
 	case b.LeaderEpoch == l.LastBatchEpoch():

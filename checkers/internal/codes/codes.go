@@ -19,7 +19,8 @@ const (
 	ActionStop    = 1 // To of AdminCalled
 	ActionRecover = 4
 
-	APIDeleteMirror = 16 // To of AdminCalled, where it is no action
+	APIDeleteMirror    = 16 // To of AdminCalled, where it is no action
+	APIDescribeMirrors = 18
 
 	AcksNone = 0
 	AcksAll  = 255 // -1 in eight bits

@@ -23,6 +23,9 @@ func TestCodesAreThoseOfTheWire(t *testing.T) {
 	if wire.StopMirrorTopics != ActionStop {
 		t.Errorf("StopMirrorTopics is %d in an event, not %d", wire.StopMirrorTopics, ActionStop)
 	}
+	if wire.DescribeMirrors != APIDescribeMirrors {
+		t.Errorf("DescribeMirrors is %d in an event, not %d", wire.DescribeMirrors, APIDescribeMirrors)
+	}
 	if wire.DeleteMirror != APIDeleteMirror {
 		t.Errorf("DeleteMirror is %d in an event, not %d", wire.DeleteMirror, APIDeleteMirror)
 	}

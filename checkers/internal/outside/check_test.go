@@ -164,10 +164,11 @@ var falsifications = map[string]func(r *run){
 		e := r.last(event.ConfigValue, destination)
 		e.Partition, e.Offset = r.log("b-admin u", leader).Partition, 7
 	},
-	"unexplained-desired-state": func(r *run) { r.last(event.MirrorDescribed, "b-admin u").From = uint8(record.WantMirroring) },
-	"wrong-state":               func(r *run) { r.find(event.MirrorDescribed, destination)[0].To = uint8(record.Paused) },
-	"wrong-lag":                 func(r *run) { r.find(event.MirrorDescribed, destination)[0].Offset = 1 },
-	"forgotten-state":           func(r *run) { r.last(event.MirrorDescribed, "b-admin u").BatchEpoch = -1 },
+	"unexplained-desired-state":                  func(r *run) { r.find(event.MirrorDescribed, "b-admin u")[0].From = uint8(record.WantMirroring) },
+	"unexplained-desired-state/unrequested stop": func(r *run) { r.last(event.MirrorDescribed, destination).From = uint8(record.WantStopped) },
+	"wrong-state":     func(r *run) { r.find(event.MirrorDescribed, destination)[0].To = uint8(record.Paused) },
+	"wrong-lag":       func(r *run) { r.find(event.MirrorDescribed, destination)[0].Offset = 1 },
+	"forgotten-state": func(r *run) { r.last(event.MirrorDescribed, "b-admin u").BatchEpoch = -1 },
 
 	"unsynced-records":    func(r *run) { r.batch(destination, leader, 1).Records = nil },
 	"unsynced-range":      func(r *run) { r.log("b-admin t-1", leader).Offset = 0 },

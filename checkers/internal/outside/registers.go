@@ -178,13 +178,13 @@ func (h *history) indexDesired(m *Mirror, t id.Topic) {
 	}
 }
 
-// createdElsewhere reports whether a cluster other than c had certainly created t, or started to mirror it, by position at.
+// createdElsewhere reports whether a cluster other than c had certainly created t, or accepted a mirror request for it, by position at.
 func (h *history) createdElsewhere(c id.Cluster, t id.Topic, at int) bool {
 	return slices.ContainsFunc(h.keys, func(k key) bool {
 		return k.cluster != c && k == topicKey(k.cluster, t, event.TopicValue, 0) && h.lastCertain(k, at).value != unset
 	}) || slices.ContainsFunc(h.requests, func(o *call) bool {
-		started := wire.MirrorAction(h.events[o.called].To) == wire.StartMirrorTopics && o.code == wire.OK
-		return started && o.cluster != c && o.partition.Topic == t && o.returned <= at
+		accepted := int(h.events[o.called].To) < len(desiredAfter) && o.code == wire.OK
+		return accepted && o.cluster != c && o.partition.Topic == t && o.returned <= at
 	})
 }
 

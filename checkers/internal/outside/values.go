@@ -68,6 +68,9 @@ func (h *history) checkValues() {
 		k := a.key
 		if k.kind == event.MirrorDescribed {
 			k.partition.Index = 0
+			if a != h.final[a.key] { // only the first answer is repeated until its broker has caught up
+				a.from = min(a.from, h.stale(a.at))
+			}
 		}
 		last := h.lastCertain(k, a.from)
 		if h.may(k, a.from, a.at, is(a.value)) || h.anyMirror(k.cluster, func(m *Mirror) bool { return h.mayCopy(m, a, last.called) }) {

@@ -1,0 +1,82 @@
+package checkers
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// describedLag checks, for client-metadata, the lag in a DescribeMirrors response. At some time during the call, it must have been
+// the difference between the source's high watermark, as a broker last heard it, and that broker's own.
+//
+// Like the outside view, it runs only on histories that start with RecordingStarted.
+type describedLag struct {
+	plain
+	heard map[replicaID]int64
+	calls []describeCall
+}
+
+type describeCall struct {
+	op        uint32
+	cluster   id.Cluster
+	partition id.Partition
+	lags      []int64
+}
+
+func (*describedLag) Properties() []ID { return []ID{ClientMetadata} }
+
+func (*describedLag) Kinds() []event.Kind {
+	return []event.Kind{event.RecordingStarted, event.MirrorFetched, event.HighWatermark, event.AdminCalled, event.MirrorDescribed,
+		event.AdminReturned}
+}
+
+func (c *describedLag) Clone() Checker {
+	return &describedLag{heard: maps.Clone(c.heard), calls: slices.Clone(c.calls)}
+}
+
+func (c *describedLag) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	ofEvent := func(x describeCall) bool { return x.op == e.Op }
+	switch {
+	case e.Kind == event.RecordingStarted:
+		c.heard = map[replicaID]int64{}
+	case c.heard == nil:
+	case e.Kind == event.MirrorFetched && (e.To == codes.OK || e.To == codes.OffsetOutOfRange):
+		c.heard[replicaID{e.Partition, e.Node}] = e.End
+	case e.Kind == event.AdminCalled && e.To == codes.APIDescribeMirrors:
+		c.calls = append(c.calls, describeCall{op: e.Op, cluster: id.Cluster(e.From), partition: e.Partition})
+	case e.Kind == event.AdminReturned:
+		c.calls = slices.DeleteFunc(c.calls, ofEvent)
+	case e.Kind == event.MirrorDescribed && e.End == 1:
+		if i := slices.IndexFunc(c.calls, ofEvent); i >= 0 {
+			c.calls[i].check(l, e, r)
+		}
+	}
+	for i := range c.calls {
+		c.calls[i].sample(l, c.heard)
+	}
+}
+
+// sample adds the present lag of each broker that acts as the leader.
+func (x *describeCall) sample(l *Ledger, heard map[replicaID]int64) {
+	for i := range l.Nodes {
+		source, ok := heard[replicaID{x.partition, id.Node(i)}]
+		s := l.Log(id.Node(i), x.partition)
+		if ok && s != nil && s.Role == Leading && l.Nodes[i].Cluster == x.cluster && !slices.Contains(x.lags, source-s.HighWatermark) {
+			x.lags = append(slices.Clip(x.lags), source-s.HighWatermark)
+		}
+	}
+}
+
+func (x *describeCall) check(l *Ledger, e *event.Event, r *Reporter) {
+	r.Exercised(ClientMetadata)
+	if !slices.ContainsFunc(x.lags, func(lag int64) bool { return e.Offset == lag || e.Offset == max(lag, 0) }) {
+		shown := "DescribeMirrors shows lag " + ledger.Num(e.Offset) + " for " + l.Where(l.Part(x.partition), x.cluster)
+		was := fmt.Sprint("the leader's lags during the call were ", x.lags)
+		r.Violated(ClientMetadata, ledger.Complaint("wrong-lag: "+shown+", but "+was, was, shown, 0, e))
+	}
+}
