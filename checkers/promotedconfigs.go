@@ -20,7 +20,7 @@ type promotedConfigs struct {
 }
 
 // configPropagation is the time that a healthy cluster gets to tell its brokers of a config. It covers one lost metadata fetch.
-const configPropagation = 3 * id.Second
+func configPropagation(t *Topology) id.Duration { return max(t.MetadataRetry, 2*id.Second) + id.Second }
 
 // mirrorRun is the period from the start of a mirror topic to its stop.
 type mirrorRun struct {
@@ -118,7 +118,7 @@ func (run *mirrorRun) check(l *Ledger, e *event.Event, src, dst id.Cluster, r *R
 		effect := names.Topic(t.ID) + " was promoted on " + names.Cluster(dst) + " without " + config
 		r.Violated(PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
 			names.Cluster(src)+" has "+config, effect, want.Index, e))
-		if run.stale || run.at-want.Since < configPropagation {
+		if run.stale || run.at-want.Since < configPropagation(&l.Topology) {
 			r.Excused(PromotedConfigs, "the brokers of "+names.Cluster(src)+" may not have known of "+config+" when mirroring started")
 		}
 	}

@@ -31,7 +31,10 @@ func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Ev
 // covers a lost reset marker, without which a mirrored producer of the same id can fence the transaction's marker.
 func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 	evidence := committed.Transaction(x.producer, x.epoch)
-	why := pt.Fault(0, func(b *record.Batch) bool { return b.Last >= x.First && evidence(b) })
+	why := pt.Fault(0, func(b *record.Batch) bool {
+		// Its own marker, which has the next epoch, can lie below x.First if the log has lost its first batches.
+		return evidence(b) && (b.Last >= x.First || !b.IsData() && int32(b.ProducerEpoch) > x.epoch)
+	})
 	for c, cp := range pt.In {
 		if at := cp.History.At(x.First); len(at) == 0 || slices.ContainsFunc(at, produced) {
 			why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))

@@ -29,6 +29,7 @@ type Topology struct {
 	PromptRetries int16 // up to this many failures in a row, FAILED is retried within about a minute; 0 if unknown
 
 	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms
+	MetadataRetry   id.Duration // after which a broker repeats an unanswered metadata fetch; 0 if unknown
 	Sync            []SyncLists // of each mirror
 }
 

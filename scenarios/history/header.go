@@ -73,6 +73,7 @@ type Design struct {
 	MetadataRefreshUs       int64 `json:"metadata_refresh_us,omitzero"`
 	LowersOffsets           bool  `json:"lowers_offsets,omitzero"`
 	PromptRetries           int16 `json:"prompt_retries,omitzero"`
+	MetadataRetryUs         int64 `json:"metadata_retry_us,omitzero"`
 }
 
 // HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
@@ -92,7 +93,8 @@ func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
 		RewritesProducers: t.RewritesProducers, ResetClosesTransactions: t.ResetClosesTransactions,
 		HandsOverStopped: t.HandsOverStopped,
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
-		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries}
+		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries,
+		MetadataRetryUs: int64(t.MetadataRetry)}
 	return h
 }
 
@@ -235,5 +237,6 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.ResetClosesTransactions, t.DropsEarlyPauses, t.StopsDeleted = d.ResetClosesTransactions, d.DropsEarlyPauses, d.StopsDeleted
 	t.RefusesFailed, t.ChecksReverse, t.HandsOverStopped = d.RefusesFailed, d.ChecksReverse, d.HandsOverStopped
 	t.MetadataRefresh, t.PromptRetries, t.LowersOffsets = id.Duration(d.MetadataRefreshUs), d.PromptRetries, d.LowersOffsets
+	t.MetadataRetry = id.Duration(d.MetadataRetryUs)
 	return t, b.names, nil
 }

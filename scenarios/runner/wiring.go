@@ -326,7 +326,7 @@ func (w *wiring) topology() checkers.Topology {
 		ResetClosesTransactions: w.config.ResetClearsTransactions(), PositionEpoch: byEpoch, PositionOffset: byOffset,
 		DropsEarlyPauses: w.config.OnEarlyPause() == protocol.EarlyPauseDropped, StopsDeleted: w.config.OnSourceDeleted() == protocol.DeletedStops,
 		RefusesFailed: w.config.ChecksActual() && !w.config.StopAccepted(false, false), ChecksReverse: w.config.ChecksReverse(), MetadataRefresh: w.Settings.MetadataRefresh, Sync: w.syncLists(),
-		LowersOffsets: lowers, PromptRetries: w.promptRetries(), HandsOverStopped: w.config.OnRepeat() == protocol.RepeatInvalidState}
+		LowersOffsets: lowers, PromptRetries: w.promptRetries(), MetadataRetry: w.Settings.BrokerHeartbeat, HandsOverStopped: w.config.OnRepeat() == protocol.RepeatInvalidState}
 }
 
 // promptRetries returns the number of consecutive failures after which FAILED is still retried within about a minute.
