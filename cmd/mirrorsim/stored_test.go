@@ -78,6 +78,9 @@ func TestStoredRecordings(t *testing.T) {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
+	// The model behaves as it did in this run, and only reports more about it.
+	wantOutput(t, "run --json --replay "+storedBfedb13+"failback.rec", 0, `"same":true`)
+	wantOutput(t, "run --json --set marker=none --replay "+storedBfedb13+"failback.rec", 1, `"same":false`)
 }
 
 func TestStoredHistories(t *testing.T) {

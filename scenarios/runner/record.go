@@ -66,17 +66,20 @@ type Replay struct {
 // Replay runs the recording. o.Protocol is the configuration of the recording's design; o.Choices and o.Net are not used.
 // The error is that of Run.
 func (r *Recording) Replay(o Options) (*Replay, error) {
-	t := &tracer{want: r.Hashes}
+	t, old := &tracer{want: r.Hashes}, &tracer{want: r.Hashes}
 	unused := 0
 	if r.Scenario != nil {
 		o.Choices = choice.Replay(r.Scenario.Schedule, &unused) // stands for the recorded seed, so the choose lines get no warnings
 	}
-	o.Listen = both(t.compare, o.Listen)
+	o.Listen = both(both(t.compare, old.compareWithoutOutsideView), o.Listen)
 	result, err := Run(r.Scenario, o)
 	if err != nil {
 		return nil, err
 	}
 	result.Unused = unused
+	if old.matched > t.matched {
+		t = old
+	}
 	return &Replay{result, max(0, r.Made-len(r.Scenario.Schedule)), result.Unused, t.differs(result)}, nil
 }
 
@@ -107,11 +110,11 @@ func (d *Difference) String() string {
 // tracer folds a history into its running hash and keeps 32 bits of it after every event, or compares them with those of
 // an earlier run.
 type tracer struct {
-	hash   uint64
-	hashes []uint32 // kept
-	want   []uint32 // compared with
-	seen   int
-	first  *event.Event // that was not as wanted
+	hash    uint64
+	hashes  []uint32     // kept
+	want    []uint32     // compared with
+	matched int          // events before the first difference
+	first   *event.Event // that was not as wanted
 }
 
 func (t *tracer) keep(e *event.Event) {
@@ -121,11 +124,30 @@ func (t *tracer) keep(e *event.Event) {
 
 func (t *tracer) compare(e *event.Event) {
 	t.hash = e.Mix(t.hash)
-	if t.first == nil && (t.seen >= len(t.want) || t.want[t.seen] != uint32(t.hash>>32)) {
-		c := *e
-		t.first = &c
+	switch {
+	case t.first != nil:
+	case t.matched < len(t.want) && t.want[t.matched] == uint32(t.hash>>32):
+		t.matched++
+	default:
+		t.first = new(*e)
 	}
-	t.seen++
+}
+
+// compareWithoutOutsideView is compare for a recording of release bfedb13, which lacks the events and fields that only describe calls.
+func (t *tracer) compareWithoutOutsideView(e *event.Event) {
+	if e.Kind >= event.RecordingStarted && e.Kind <= event.LogRead {
+		return
+	}
+	old := *e
+	switch e.Kind {
+	case event.AdminCalled:
+		old.Cause, old.Sequence, old.Peer = 0, 0, id.None
+	case event.ConsumerMoved:
+		old.Sequence = 0
+	case event.Compacted:
+		old.Cause = 0
+	}
+	t.compare(&old)
 }
 
 // differs is the first difference, once the run is over.
@@ -134,9 +156,9 @@ func (t *tracer) differs(r *Result) *Difference {
 	case t.first != nil:
 		e := t.first
 		return &Difference{Index: e.Index, Kind: e.Kind, At: e.At, Node: r.Names.Node(e.Node),
-			Ended: e.Index >= uint64(len(t.want))}
-	case t.seen < len(t.want):
-		return &Difference{Index: uint64(t.seen), At: r.Virtual}
+			Ended: t.matched == len(t.want)}
+	case t.matched < len(t.want):
+		return &Difference{Index: uint64(t.matched), At: r.Virtual}
 	}
 	return nil
 }
