@@ -113,7 +113,7 @@ func TestCompareStops(t *testing.T) {
 	const block = 4
 	runs := 0
 	r, err := CompareDesigns(ctx, CompareDesignsOptions{Count: 1 << 20, Jobs: 1, block: block, Level: faults.None,
-		Columns: revisionsToCompare(t, "hardened", "first", "aligned"), Each: func(bool) {
+		Columns: revisionsToCompare(t, "hardened", "first", "hardened"), Each: func(bool) {
 			if runs++; runs == 2*block+2 {
 				cancel()
 			}
