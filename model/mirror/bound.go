@@ -87,6 +87,6 @@ func (m *Manager) settled(x id.Partition, env *replica.Env) bool {
 	if env.Config.OffsetsAfterStop() != protocol.SyncFenced {
 		return true
 	}
-	p := m.find(x)
-	return p != nil && p.known && p.entered && p.state == record.Mirroring && !p.leaving() && !p.lowers(env)
+	l, ok := m.leader(x, env)
+	return ok && l.entered && l.state == record.Mirroring && !l.leaving() && !l.mustLowerOffsets()
 }

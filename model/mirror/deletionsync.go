@@ -21,7 +21,7 @@ func (m *Manager) watched(x id.Mirror, env *replica.Env) (list []*partition) {
 		return nil
 	}
 	for _, p := range m.partitions {
-		if p.mirror == x && p.writable && p.phase == idle {
+		if p.mirror == x && p.writable && p.activity == nil {
 			list = append(list, p)
 		}
 	}
@@ -33,11 +33,12 @@ func (m *Manager) failDeleted(x id.Mirror, source []wire.SourceTopic, env *repli
 	for _, p := range m.watched(x, env) {
 		name := env.Image.Topic(p.id.Topic).Name
 		if slices.ContainsFunc(source, func(s wire.SourceTopic) bool { return s.Name == name }) {
-			p.unknown = 0
-		} else if p.unknown++; p.unknown >= deletionSyncs {
-			p.reason, p.failures, p.recovery = record.SourceDeleted, 1, recoveries(p, env)
-			m.setWritable(p, false, env)
-			m.store(p, record.Failed, env)
+			p.source.noTopic = 0
+		} else if p.source.noTopic++; p.source.noTopic >= deletionSyncs {
+			l := leader{p, env, m}
+			l.failure.reason, l.failure.count, l.failure.recovery = record.SourceDeleted, 1, env.Image.Topic(p.id.Topic).Recovery
+			l.setWritable(false)
+			l.transitionTo(record.Failed)
 		}
 	}
 }

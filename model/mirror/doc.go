@@ -1,12 +1,12 @@
-// Package mirror is the mirror metadata manager of a broker: the state machine of each mirrored partition that the broker
-// leads, alignment with the source, the mirror fetcher, and the stop sequence. Changes of leadership and of the desired
-// state, answers of coordinators, source brokers and the controller, and the progress of replicas enter; requests, log
-// actions and points leave. Read manager.go first, then rules.go, read.go, store.go, next.go, align.go, fetcher.go, stop.go,
-// fence.go and fail.go; state.go clones and encodes it all. lower.go is what a leader that has cut its log asks of the
-// group coordinators.
+// Package mirror is a broker's part in cluster mirroring. Its [Manager] runs a state machine for each mirrored partition that the
+// broker leads:
 //
-// What a broker does for others is in gather.go: lookup.go answers position lookups, check.go reads for the controller what
-// its validations need, describe.go describes a partition. wide.go begins the work that one broker does for a whole mirror:
-// topicsync.go and aclsync.go are the pass over its topics, configs and ACLs, groupsync.go that over its groups, for which
-// bound.go bounds the offsets at the partition's leader.
+//	read the stored state -> nextState -> store that state -> run its activity -> nextState -> ...
+//
+// Start with partition.go, which has this loop. The activities are in align.go (PREPARING), mirroring.go (MIRRORING), fence.go
+// (EPOCH_FENCING), truncate.go (ULE_RECOVERY), stop.go (STOPPING) and fail.go (FAILED). The pure functions in rules.go and lme.go
+// choose the next state, the last mirrored epoch (LME) and the truncation offset. Comments name protocol options as the CLI does,
+// such as stop-bump.
+//
+// The Manager also serves LME lookups and admin requests that need the stored states (gather.go), and schedules the metadata sync.
 package mirror

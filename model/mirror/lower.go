@@ -2,7 +2,6 @@ package mirror
 
 import (
 	"slices"
-	"strconv"
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -10,102 +9,74 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// lowering is what D31 asks of a leader that has cut its log: the group coordinators lower the offsets that stand above the
-// log end, before anything else is appended there. It has no bound: a group whose offset is not lowered before appends reach it
-// would pass over them. A leader that took over has it asked once too, for the one before may have cut and not come so far. One
-// that has itself begun the first run of the mirror here, and has cut nothing since, asks nobody.
-type lowering struct {
-	first       bool   // this leader has begun the mirror's first run here: no other has cut the log for it
-	cut         bool   // this leader has cut the log since offsets were lowered last
-	due         bool   // not done since the last cut
-	acked       []bool // by partition of __consumer_offsets; nil while nothing is asked
+// offsetLowering has the group coordinators lower committed offsets to the log end after a truncation (offset-reclamp). Nothing is
+// appended until all have responded, however long that takes: a group whose offset stayed higher would skip the new records.
+type offsetLowering struct {
+	due         bool   // an offset may be above the log end
+	truncated   bool   // because this leader truncated, and not only because an earlier one may have
+	firstRun    bool   // this leader started the mirror's first run
+	acked       []bool // by partition of __consumer_offsets; nil unless a request is in progress
 	correlation uint32
 }
 
-// cutFrom notes a cut of the log, which ended at end before it, if that has taken anything.
-func (p *partition) cutFrom(end int64) {
-	if p.replica.Log.End() < end {
-		p.lowering.cut, p.lowering.due = true, true
-	}
+func (l leader) mustLowerOffsets() bool {
+	enabled, _ := l.Config.LowersOffsets()
+	return enabled && l.offsets.due && l.Image.GroupTopic != nil
 }
 
-// aligns notes the end of an alignment, which is where a run begins to mirror. What an earlier leader has cut, or an earlier
-// mirror, is not known.
-func (p *partition) aligns() {
-	p.lowering.due = p.lowering.cut || !p.lowering.first || p.ownFound
+func (l leader) lowerOffsets() {
+	l.offsets.acked, l.offsets.correlation = make([]bool, l.Image.GroupTopic.Partitions), l.manager.nextCorrelation()
+	l.sendLowerOffsets()
 }
 
-// lowers tells whether p is to have offsets lowered before it goes on.
-func (p *partition) lowers(env *replica.Env) bool {
-	synced, _ := env.Config.LowersOffsets()
-	return synced && p.lowering.due && env.Image.GroupTopic != nil
-}
-
-// lower asks the leader of every partition of __consumer_offsets.
-func (m *Manager) lower(p *partition, env *replica.Env) {
-	m.sequence++
-	p.lowering.acked, p.lowering.correlation = make([]bool, env.Image.GroupTopic.Partitions), m.sequence
-	m.sendLower(p, env)
-}
-
-// sendLower asks those that have not answered. Offsets above the log end are lowered to it.
-func (m *Manager) sendLower(p *partition, env *replica.Env) {
-	_, all := env.Config.LowersOffsets()
-	log := p.replica.Log
-	for i, acked := range p.lowering.acked {
-		at := id.Partition{Topic: env.Image.GroupTopic.Topic, Index: uint16(i)}
-		if reg := env.Image.Partition(at); !acked && reg != nil && reg.Leader != id.None {
-			env.Out.Send(reg.Leader, &wire.LowerOffsetsRequest{Groups: at, Mirror: p.mirror, Partition: p.id, Offset: log.End(),
-				Epoch: epochBefore(p.replica, log.End()), All: all, Correlation: p.lowering.correlation})
+// sendLowerOffsets asks each group coordinator that has not yet succeeded.
+func (l leader) sendLowerOffsets() {
+	_, all := l.Config.LowersOffsets()
+	end := l.replica.Log.End()
+	for i, acked := range l.offsets.acked {
+		if groups, coordinator := l.groupCoordinator(i); !acked {
+			l.send(coordinator, &wire.LowerOffsetsRequest{Groups: groups, Mirror: l.mirror, Partition: l.id, Offset: end,
+				Epoch: epochBefore(l.replica, end), All: all, Correlation: l.offsets.correlation})
 		}
 	}
-	if p.phase == loweringStop {
-		env.Out.Arm(retryTimer(p), env.Settings.RetryBackoffMax, 0)
+	if l.stopAwaiting(awaitGroupOffsets) != nil {
+		l.wait.expect(l, l.Settings.RetryBackoffMax)
 	} else {
-		env.Out.Arm(fetchTimer(p), env.Settings.RetryBackoffMax, 0)
+		l.fetcher.wait.expect(l, l.Settings.RetryBackoffMax)
 	}
 }
 
-// epochBefore is the leader epoch of the record before offset in the log, -1 where none is.
+// groupCoordinator returns partition i of __consumer_offsets and its leader, or id.None.
+func (l leader) groupCoordinator(i int) (id.Partition, id.Node) {
+	groups := id.Partition{Topic: l.Image.GroupTopic.Topic, Index: uint16(i)}
+	if reg := l.Image.Partition(groups); reg != nil {
+		return groups, reg.Leader
+	}
+	return groups, id.None
+}
+
+// Lowered handles a group coordinator's response. After the last one, the stop or the fetcher continues.
+func (m *Manager) Lowered(res *wire.LowerOffsetsResponse, env *replica.Env) {
+	l, ok := m.leader(res.Partition, env)
+	if !ok || l.offsets.acked == nil || l.offsets.correlation != res.Correlation || res.Code != wire.OK {
+		return
+	}
+	l.offsets.acked[res.Groups.Index] = true
+	if slices.Contains(l.offsets.acked, false) {
+		return
+	}
+	l.offsets = offsetLowering{firstRun: l.offsets.firstRun}
+	if s := l.stopAwaiting(awaitGroupOffsets); s != nil {
+		s.requestDone(l)
+	} else if l.fetcher.running {
+		l.findSource()
+	}
+}
+
+// epochBefore returns the leader epoch of the record before offset, or -1 if the log has none.
 func epochBefore(r *replica.Replica, offset int64) int32 {
 	if offset <= r.Log.Start() || offset > r.Log.End() {
 		return record.NoPosition
 	}
 	return r.Log.EpochAt(offset - 1)
-}
-
-// loweringWait names the first partition of __consumer_offsets that has not answered, in words.
-func loweringWait(p *partition, env *replica.Env) string {
-	i := slices.Index(p.lowering.acked, false)
-	if i < 0 {
-		return ""
-	}
-	leader := "without a leader"
-	if reg := env.Image.Partition(id.Partition{Topic: env.Image.GroupTopic.Topic, Index: uint16(i)}); reg != nil && reg.Leader != id.None {
-		leader = "led by node " + strconv.Itoa(int(reg.Leader))
-	}
-	return "__consumer_offsets-" + strconv.Itoa(i) + ", " + leader + ", " + waits[loweringStop]
-}
-
-// Lowered takes a group coordinator's answer. One that could not is asked again. Once all have, the fetcher begins, or the
-// stop goes on.
-func (m *Manager) Lowered(res *wire.LowerOffsetsResponse, env *replica.Env) {
-	p := m.find(res.Partition)
-	if p == nil || p.lowering.acked == nil || p.lowering.correlation != res.Correlation || res.Code != wire.OK {
-		return
-	}
-	p.lowering.acked[res.Groups.Index] = true
-	for _, acked := range p.lowering.acked {
-		if !acked {
-			return
-		}
-	}
-	p.lowering.cut, p.lowering.due, p.lowering.acked = false, false, nil
-	switch {
-	case p.phase == loweringStop:
-		m.settle(p, env)
-		m.stepDone(p, env)
-	case p.fetcher.on:
-		m.findSource(p, env)
-	}
 }

@@ -2,26 +2,25 @@ package mirror
 
 import (
 	"encoding/binary"
-	"fmt"
+	"slices"
 
 	"mirrorsim/model/id"
-	"mirrorsim/model/protocol"
-	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 )
 
-// Clone is a deep copy; find answers the clone's replica of a partition.
+// Clone returns a deep copy. find returns the copy's replica of a partition.
 func (m *Manager) Clone(find func(id.Partition) *replica.Replica) Manager {
 	c := *m
 	c.partitions = make([]*partition, len(m.partitions))
 	for i, p := range m.partitions {
-		q := *p
-		q.replica = find(p.id)
-		q.lowering.acked = append([]bool(nil), p.lowering.acked...)
-		q.behind = append([]record.MirrorState(nil), p.behind...)
-		c.partitions[i] = &q
+		q := copyOf(p)
+		q.replica, q.offsets.acked, q.store.queue = find(p.id), slices.Clone(p.offsets.acked), slices.Clone(p.store.queue)
+		if p.activity != nil {
+			q.activity = p.activity.clone()
+		}
+		c.partitions[i] = q
 	}
-	c.points = append([]reached(nil), m.points...)
+	c.yielded = slices.Clone(m.yielded)
 	c.gathers = make([]*gather, len(m.gathers))
 	for i, g := range m.gathers {
 		c.gathers[i] = g.clone()
@@ -40,44 +39,27 @@ func (m *Manager) Clone(find func(id.Partition) *replica.Replica) Manager {
 	return c
 }
 
-// AppendState appends the state of the machines, correlations apart.
+func copyOf[T any](x *T) *T {
+	c := *x
+	return &c
+}
+
+func (r *stateRead) clone() activity       { return copyOf(r) }
+func (t *transition) clone() activity      { return copyOf(t) }
+func (a *alignment) clone() activity       { return copyOf(a) }
+func (f *fencing) clone() activity         { return copyOf(f) }
+func (r *uncleanRecovery) clone() activity { return copyOf(r) }
+func (s *stop) clone() activity            { return copyOf(s) }
+func (r retryInPlace) clone() activity     { return r }
+
+// AppendState appends everything that the manager's future depends on, except correlation ids.
 func (m *Manager) AppendState(dst []byte) []byte {
-	word := func(v uint64) { dst = binary.LittleEndian.AppendUint64(dst, v) }
 	for _, p := range m.partitions {
-		word(uint64(p.id.Word())<<8 | uint64(p.phase))
-		dst = append(dst, byte(p.mirror), byte(p.desired), byte(p.then), byte(p.state), byte(p.target), p.attempts,
-			byte(p.step), flags(p.afresh, p.known, p.entered, p.writable, p.early, p.fetcher.on, p.fetcher.heard))
-		word(uint64(uint32(p.stateEpoch))<<32 | uint64(uint32(p.run)))
-		word(uint64(uint32(p.position.epoch))<<32 | uint64(uint32(p.asked)))
-		word(uint64(p.position.offset))
-		word(uint64(uint32(p.own.epoch)))
-		word(uint64(p.own.offset))
-		word(uint64(uint32(p.first.epoch)))
-		word(uint64(p.first.offset))
-		word(uint64(p.end))
-		word(uint64(p.aligned))
-		word(uint64(p.fetcher.leader) | uint64(uint32(p.fetcher.epoch))<<8 | uint64(p.fetcher.attempts)<<40 | uint64(p.fetcher.server)<<48)
-		word(uint64(p.fetcher.sourceHW))
-		dst = append(dst, byte(p.previous), byte(p.reason), p.silence, p.unknown, p.lacking, byte(len(p.behind)),
-			flags(p.retried, p.asserted, p.agreed, p.fetcher.stale, p.fetcher.waiting, p.behindCorrelation != 0, p.rerun, p.unsent),
-			flags(p.ownFound, p.hasFirst, p.followed))
-		word(uint64(uint32(p.recovery))<<32 | uint64(uint16(p.failures)))
-		word(uint64(uint32(p.raised)))
-		word(uint64(p.cut))
-		dst = append(dst, flags(p.lowering.due, p.lowering.cut, p.lowering.first), byte(len(p.lowering.acked)))
-		for _, acked := range p.lowering.acked {
-			dst = append(dst, flags(acked))
-		}
-		word(uint64(p.cutStart))
-		word(uint64(p.sourceCreatedAt))
-		word(uint64(p.sourceEpoch))
-		for i := range p.behind {
-			dst = appendBehind(dst, &p.behind[i])
-		}
+		dst = p.appendState(dst)
 	}
-	for _, r := range m.points {
-		if p := m.find(r.partition); p != nil && p.waitsAt(r.point) {
-			word(uint64(r.partition.Word())<<8 | uint64(r.point))
+	for _, x := range m.yielded {
+		if p := m.find(x); p != nil && p.wait.on == onFailpoint {
+			dst = appendInts(dst, int64(x.Word()), int64(p.wait.failpoint))
 		}
 	}
 	for _, s := range m.syncs {
@@ -86,104 +68,67 @@ func (m *Manager) AppendState(dst []byte) []byte {
 	return m.appendPasses(m.appendGathers(dst))
 }
 
-// appendBehind appends what is to be stored later. The leader epoch and the state epoch are those of the sending.
-func appendBehind(dst []byte, r *record.MirrorState) []byte {
-	dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed))
-	dst = binary.LittleEndian.AppendUint16(dst, uint16(r.Attempts))
-	dst = binary.LittleEndian.AppendUint32(dst, uint32(r.Run))
-	dst = binary.LittleEndian.AppendUint32(dst, uint32(r.Recovery))
-	dst = binary.LittleEndian.AppendUint64(dst, uint64(r.SourceCreatedAt))
-	return binary.LittleEndian.AppendUint64(dst, uint64(r.Aligned))
+func (p *partition) appendState(dst []byte) []byte {
+	run, f, o := &p.run, &p.fetcher, &p.offsets
+	dst = append(dst, byte(p.mirror), byte(p.desired), byte(p.state), byte(p.failure.from), byte(p.failure.reason), byte(f.source),
+		byte(p.wait.on), p.wait.attempts, byte(f.wait.on), f.wait.attempts, byte(p.store.wait.on), p.store.wait.attempts,
+		p.source.turn, p.source.timeouts, p.source.noTopic, p.source.noPartition,
+		flags(p.known, p.entered, p.writable, p.store.fenced, p.failure.retryDue, run.verified, run.aligned, run.hasLME),
+		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.truncation.pending != nil, p.activity != nil))
+	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.epoch),
+		run.lme.offset, p.truncation.lowest, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
+		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, int64(len(o.acked)), int64(len(p.store.queue)))
+	for _, acked := range o.acked {
+		dst = append(dst, flags(acked))
+	}
+	for _, r := range p.store.queue {
+		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed))
+		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned)
+	}
+	if d := p.truncation.pending; d != nil {
+		dst = appendInts(dst, d.offset, d.sourceStart)
+	}
+	if p.activity != nil {
+		dst = p.activity.appendState(dst)
+	}
+	return dst
+}
+
+// Each activity starts with a letter of its own.
+
+func (r *stateRead) appendState(dst []byte) []byte       { return append(dst, 'r', flags(r.invalidate)) }
+func (f *fencing) appendState(dst []byte) []byte         { return append(dst, 'f', flags(f.hasTarget)) }
+func (r *uncleanRecovery) appendState(dst []byte) []byte { return append(dst, 'u', flags(r.truncated)) }
+func (retryInPlace) appendState(dst []byte) []byte       { return append(dst, 'i') }
+
+func (t *transition) appendState(dst []byte) []byte {
+	dst = append(dst, 't', byte(t.to), flags(t.stored, t.resume != nil))
+	if t.resume != nil {
+		dst = t.resume.appendState(dst)
+	}
+	return dst
+}
+
+func (a *alignment) appendState(dst []byte) []byte {
+	dst = append(dst, 'a', byte(a.step), flags(a.hasLocal))
+	return appendInts(dst, int64(a.local.epoch), a.local.offset, int64(a.lme.epoch), a.lme.offset, int64(a.sourceEpoch))
+}
+
+func (s *stop) appendState(dst []byte) []byte {
+	return appendInts(append(dst, 's', byte(s.pending), flags(s.rerun)), int64(s.index), int64(s.lme.epoch), s.lme.offset, s.end)
+}
+
+func appendInts(dst []byte, values ...int64) []byte {
+	for _, v := range values {
+		dst = binary.AppendVarint(dst, v)
+	}
+	return dst
 }
 
 func flags(bits ...bool) byte {
 	var f byte
 	for i, b := range bits {
-		if b {
-			f |= 1 << i
-		}
+		f |= id.Bit(b) << i
 	}
 	return f
-}
-
-// waits are the phases in words.
-var waits = [...]string{
-	idle:         "",
-	reading:      "the coordinator has not returned the mirror state",
-	storing:      "the coordinator has not acknowledged the write of state %s",
-	atPoint:      "held at a failpoint",
-	lookingUp:    "the source has not returned the last mirrored epoch",
-	probing:      "no fetch has confirmed that the log matches the source",
-	following:    "replica %s has not truncated yet",
-	draining:     "the high watermark has not reached the log end",
-	recording:    "the coordinator has not acknowledged the last mirrored epoch",
-	bumping:      "the leader epoch bump has not reached this broker's metadata",
-	cutting:      "replica %s has not truncated to the last stable offset",
-	appending:    "the ISR has not replicated the ABORT markers or the reset marker",
-	pausing:      "backing off before a retry",
-	refreshing:   "the source has not returned its leader epoch",
-	loweringStop: "has not lowered the group offsets above the log end",
-	recalling:    "the local coordinators have not returned the last mirrored epoch",
-}
-
-// Waits says what each unfinished partition waits for.
-func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield func(string) bool) bool {
-	names := &id.Names{LogAlignment: env.Config.SaysLogAlignment()}
-	for _, p := range m.partitions {
-		what := waits[p.phase]
-		switch p.phase {
-		case idle:
-			switch {
-			case len(p.behind) > 0:
-				what = fmt.Sprintf(waits[storing], p.behind[0].State.Name(names))
-			case p.fetcher.on && p.lowering.acked != nil:
-				what = loweringWait(p, env)
-			case p.fetcher.on && p.fetcher.leader == id.None:
-				what = "the source's leader is not known"
-			case p.known && p.state == record.Failed && p.triedAgain(env):
-				what = p.reason.String() + "; will retry"
-			case p.known && p.state == record.Failed:
-				what = p.reason.String() + "; " + recoveryAdvice(p.reason, env)
-			case p.known && p.state == record.Unknown && p.desired == record.WantStopped:
-				what = "mirroring never started, and unknown-stop=illegal leaves the partition read-only"
-			}
-		case pausing:
-			if p.then == goEnter {
-				what = p.reason.String() + "; will retry" // in place (D36)
-			}
-		case loweringStop:
-			what = loweringWait(p, env)
-		case storing:
-			what = fmt.Sprintf(what, p.target.Name(names))
-		case following:
-			wait, _ := followWait(p, env)
-			what = fmt.Sprintf(what, fmt.Sprint("node ", p.replica.Laggard(wait, env)))
-			if p.lacksMinISR(env) {
-				what = "the ISR is smaller than min.insync.replicas"
-			}
-		case cutting:
-			what = fmt.Sprintf(what, fmt.Sprint("node ", p.replica.Laggard(protocol.WaitISR, env)))
-		}
-		if what != "" && !yield(fmt.Sprintf("%s in %s: %s", name(p.id), p.state.Name(names), what)) {
-			return false
-		}
-	}
-	return true
-}
-
-// State is what this broker knows of the actual state of a partition that it drives.
-func (m *Manager) State(x id.Partition) (record.State, bool) {
-	if p := m.find(x); p != nil && p.known {
-		return p.state, true
-	}
-	return record.Unknown, false
-}
-
-// recoveryAdvice says how to leave a permanent FAILED state. It never suggests a stop that the protocol would refuse.
-func recoveryAdvice(reason record.Reason, env *replica.Env) string {
-	needsStop := reason == record.SourceDeleted || reason == record.SourceReplaced || reason == record.PositionMissing
-	if needsStop && env.Config.ChecksActual() && !env.Config.StopAccepted(false, false) {
-		return "a stop would need stop-from=any"
-	}
-	return "to recover: " + reason.WayOut()
 }

@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"strings"
 	"testing"
 
 	"mirrorsim/model/id"
@@ -16,31 +17,57 @@ import (
 func TestStateTellsFieldsApart(t *testing.T) {
 	found := apart.Found(t, 15)
 	state := func(m *Manager) []byte { return m.AppendState(nil) }
-	found(apart.Collisions(func() *Manager {
-		p := &partition{behind: make([]record.MirrorState, 1), lowering: lowering{acked: make([]bool, 1)}}
-		return &Manager{partitions: []*partition{p}}
-	}, state, ".sequence", ".points", ".partitions.correlation", ".partitions.fetcher.correlation", ".partitions.behindCorrelation",
-		".partitions.lowering.correlation", ".partitions.behind.Kind", ".partitions.behind.Mirror", ".partitions.behind.Partition",
-		".partitions.behind.Tombstone", ".partitions.behind.Life", ".partitions.behind.Epoch", ".partitions.behind.Offset",
-		".partitions.behind.Previous", ".partitions.behind.LeaderEpoch", ".partitions.behind.StateEpoch"))
+	omitted := []string{".offsets.correlation"}
+	for _, w := range []string{".wait", ".fetcher.wait", ".store.wait"} {
+		omitted = append(omitted, w+".timer", w+".correlation", w+".failpoint")
+	}
+	for _, field := range strings.Fields("Kind Mirror Partition Tombstone Life Epoch Offset Previous LeaderEpoch StateEpoch") {
+		omitted = append(omitted, ".store.queue."+field)
+	}
+	found(apart.Collisions(func() *partition {
+		return &partition{store: stateStore{queue: make([]record.MirrorState, 1)}, offsets: offsetLowering{acked: make([]bool, 1)},
+			truncation: truncation{pending: &divergence{}}}
+	}, func(p *partition) []byte { return p.appendState(nil) }, omitted...))
 	found(apart.Collisions(func() *Manager {
 		g := &gather{request: &wire.LastMirroredPositionRequest{}, reads: make([]read, 1), asks: make([]ask, 1)}
 		return &Manager{gathers: []*gather{g}, passes: []*pass{{}}, newest: make([]int64, 1)}
-	}, state, ".sequence", ".points", ".gathers.reads.correlation", ".gathers.asks.correlation", ".gathers.asks.answer.Topic",
+	}, state, ".sequence", ".yielded", ".gathers.reads.correlation", ".gathers.asks.correlation", ".gathers.asks.answer.Topic",
 		".gathers.chain.asked", ".gathers.chain.loops", ".passes.correlation"))
 	found(apart.Collisions(func() *Manager {
 		return &Manager{syncs: []*groupSync{{listing: make([]listed, 1), offsets: make([]groupOffset, 1)}}}
-	}, state, ".sequence", ".points", ".syncs.listing.correlation", ".syncs.offsets.correlation"))
-	states := map[string]bool{}
-	for _, at := range []reached{{}, {id.Partition{Topic: 1}, point.StateStored}, {id.Partition{Topic: 1}, point.LogAligned},
-		{id.Partition{Topic: 2}, point.StateStored}} {
-		m := &Manager{partitions: []*partition{{id: id.Partition{Topic: 1}, phase: atPoint}, {id: id.Partition{Topic: 2}, phase: atPoint}}}
-		if at.point != point.None {
-			m.points = []reached{at}
+	}, state, ".sequence", ".yielded", ".syncs.listing.correlation", ".syncs.offsets.correlation"))
+}
+
+func TestStateTellsActivitiesApart(t *testing.T) {
+	found := apart.Found(t, 1)
+	found(apart.Collisions(func() *stateRead { return &stateRead{} }, stateWith))
+	found(apart.Collisions(func() *transition { return &transition{resume: &stop{}} }, stateWith))
+	found(apart.Collisions(func() *alignment { return &alignment{} }, stateWith))
+	found(apart.Collisions(func() *fencing { return &fencing{} }, stateWith))
+	found(apart.Collisions(func() *uncleanRecovery { return &uncleanRecovery{} }, stateWith))
+	found(apart.Collisions(func() *stop { return &stop{} }, stateWith))
+	seen := map[string]activity{}
+	for _, a := range []activity{nil, &stateRead{}, &transition{}, &alignment{}, &fencing{}, &uncleanRecovery{}, &stop{}, retryInPlace{}} {
+		if other, ok := seen[string(stateWith(a))]; ok {
+			t.Errorf("%T and %T have the same state", a, other)
 		}
-		states[string(state(m))] = true
+		seen[string(stateWith(a))] = a
+	}
+}
+
+func stateWith[A activity](a A) []byte { return (&partition{activity: a}).appendState(nil) }
+
+func TestStateTellsFailpointsApart(t *testing.T) {
+	x, y := id.Partition{Topic: 1}, id.Partition{Topic: 2}
+	states := map[string]bool{}
+	for _, at := range []point.Point{point.StateStored, point.LogAligned} {
+		for _, order := range [][]id.Partition{{x, y}, {y, x}} {
+			w := wait{on: onFailpoint, failpoint: at}
+			m := &Manager{partitions: []*partition{{id: x, wait: w}, {id: y, wait: w}}, yielded: order}
+			states[string(m.AppendState(nil))] = true
+		}
 	}
 	if len(states) != 4 {
-		t.Errorf("at four places there are %d states", len(states))
+		t.Errorf("got %d states for two failpoints in two orders, want 4", len(states))
 	}
 }

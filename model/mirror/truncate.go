@@ -1,0 +1,120 @@
+package mirror
+
+import (
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/record"
+	"mirrorsim/model/replica"
+	"mirrorsim/model/wire"
+)
+
+// truncation is what a leader remembers about truncating its own log.
+type truncation struct {
+	lowest  int64       // the lowest offset truncated to in any run, for replicas that were offline; record.NoPosition if none
+	pending *divergence // found in MIRRORING, for ULE_RECOVERY to truncate
+}
+
+// divergence is the first offset at which the log differs from the source's, and the source's log start offset at that time.
+type divergence struct{ offset, sourceStart int64 }
+
+func (t *truncation) note(offset int64) {
+	if t.lowest == record.NoPosition || offset != record.NoPosition && offset < t.lowest {
+		t.lowest = offset
+	}
+}
+
+// truncate truncates the leader's log. Committed group offsets may then point past its end.
+func (l leader) truncate(offset int64, cause event.TruncateCause) {
+	end := l.replica.Log.End()
+	l.replica.TruncateOwn(offset, cause, l.Env)
+	if l.replica.Log.End() < end {
+		l.offsets.truncated, l.offsets.due = true, true
+	}
+}
+
+func (l leader) truncateDivergence(d divergence) {
+	l.truncate(d.offset, event.Diverged)
+	l.truncation.note(l.replica.Log.End())
+	l.dropIfBelow(d.sourceStart)
+}
+
+// dropIfBelow discards a log that lies wholly below the source's log start offset (below-source-start=drop). The source reports a
+// deleted epoch as ending at that offset, so truncating there can leave records that the source never had.
+func (l leader) dropIfBelow(sourceStart int64) {
+	if log := l.replica.Log; l.Config.DropsBelowSourceStart() && log.End() <= sourceStart && log.Start() < sourceStart {
+		l.replica.RestartOwn(sourceStart, l.Env)
+	}
+}
+
+// endsBelow reports whether the log has to restart at the source's log start offset. Under below-source-start=drop that includes a
+// log which ends exactly there: an empty source may have no epoch to compare with, and would return OFFSET_OUT_OF_RANGE forever.
+func (l leader) endsBelow(sourceStart int64) bool {
+	log := l.replica.Log
+	return log.End() < sourceStart || log.End() == sourceStart && log.Start() < log.End() && l.Config.DropsBelowSourceStart()
+}
+
+// verifiesLog reports whether alignment-wait includes the source.
+func (l leader) verifiesLog() bool {
+	_, source := l.Config.AlignmentWaits(l.supportsUnclean())
+	return source
+}
+
+// verifyLog fetches and truncates, appending nothing, until a source leader in minEpoch or later reports no divergence. It then
+// resumes the activity.
+func (l leader) verifyLog(minEpoch int32) {
+	if !l.verifiesLog() {
+		l.resume()
+		return
+	}
+	l.wait.on = onVerification
+	l.startFetcher()
+	l.fetcher.epoch = minEpoch
+}
+
+// verify handles a fetch response for verifyLog.
+func (l leader) verify(res *wire.FetchResponse) nextFetch {
+	log, outOfRange := l.replica.Log, res.Code == wire.OffsetOutOfRange
+	switch {
+	case outOfRange && l.endsBelow(res.LogStart):
+		l.replica.RestartOwn(res.LogStart, l.Env)
+	case outOfRange && res.LogEnd < log.End():
+		l.truncate(res.LogEnd, event.Diverged)
+	case res.Code != wire.OK:
+		return fetchLater
+	case res.Diverging:
+		l.truncate(replica.CutPoint(log, res.DivergingEpoch, res.DivergingOffset), event.Diverged)
+		l.dropIfBelow(res.LogStart)
+	default:
+		l.stopFetcher()
+		l.resume()
+		return fetchNoMore
+	}
+	if l.state == record.UleRecovery {
+		l.truncation.note(log.End())
+	}
+	return fetchNow
+}
+
+// uncleanRecovery is the activity of ULE_RECOVERY, which follows an unclean leader election on the source. It truncates the records
+// that the source lost and waits for every replica, even an offline one, so that no local election can bring them back.
+type uncleanRecovery struct{ truncated bool }
+
+func (r *uncleanRecovery) run(l leader) {
+	if !r.truncated {
+		r.truncated = true
+		l.stopFetcher()
+		d := l.truncation.pending
+		if d == nil { // a new leader has to find the divergence again
+			l.verifyLog(record.NoPosition)
+			return
+		}
+		l.truncation.pending = nil
+		if l.Config.OnDivergence() != protocol.DivergenceFails { // under which the fetcher has truncated already
+			l.truncateDivergence(*d)
+		}
+	}
+	if l.replicated(l.replica.Laggard(protocol.WaitAll, l.Env) == id.None) {
+		l.transitionTo(record.Mirroring)
+	}
+}
