@@ -19,6 +19,7 @@ var cheap = map[string]struct {
 	"run":     {nil, []int{0, 1}},
 	"check":   {nil, []int{0}},
 	"audit":   {nil, []int{1}},
+	"brokers": {nil, []int{2}}, // there is no Kafka here
 	"sweep":   {[]string{"--count", "2", "--shrink-runs", "9"}, []int{0, 1, 4}},
 	"compare": {[]string{"--count", "1"}, []int{0, 1, 4}},
 	"plan":    {[]string{"--count", "2"}, []int{0, 1, 4}},

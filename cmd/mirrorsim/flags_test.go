@@ -53,6 +53,9 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"audit", "source", "no-such", "a Kafka log directory"},
 	{"audit", "mirror", "no-such", "a Kafka log directory"},
 	{"audit", "lme", "-2", "EPOCH[:OFFSET]"},
+	{"brokers", "kafka-home", "no-such", "a directory that exists"},
+	{"brokers", "keep", "testdata", "a new or empty directory"},
+	{"brokers", "seeds", "1001", "a whole number from 0 to 1000"},
 	{"doom", "noise", "swrm", "did you mean swarm?"},
 	{"explore", "departures", "-1", "a whole number from 0 to 14"},
 	{"explore", "crashes", "256", "a whole number from 0 to 255"},
@@ -84,6 +87,8 @@ func besides(t *testing.T, command, flag string) []string {
 		return map[bool][]string{true: {file, "--show"}, false: {file}}[flag == "seed" || flag == "partition"]
 	case command == "plan import":
 		return []string{"--source", "../../scenarios/testdata/kafka/tools/a"}
+	case command == "brokers":
+		return []string{"--kafka-home", ".", "--seeds", "1"}
 	case command == "audit":
 		return []string{"--source", "../../scenarios/testdata/kafka/a", "--mirror", "../../scenarios/testdata/kafka/b"}
 	case command == "scenarios show":

@@ -99,7 +99,7 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 		}
 	}
 	group("Everyday commands", runCommand, sweepCommand, shrinkCommand, scenariosCommand, protocolsCommand)
-	group("Real clusters", planCommand, auditCommand, checkCommand)
+	group("Real clusters", planCommand, auditCommand, brokersCommand, checkCommand)
 	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand, guideCommand)
 	root.SetFlagErrorFunc(flagError)
 	refuseUnknown(root)

@@ -14,8 +14,8 @@ import (
 
 // The flags that name a file or directory, in any command.
 var (
-	inputFlags  = []string{"replay", "source", "mirror"}
-	outputFlags = []string{"resume", "record", "history", "report", "out", "pictures"}
+	inputFlags  = []string{"replay", "source", "mirror", "kafka-home"}
+	outputFlags = []string{"resume", "record", "history", "report", "out", "pictures", "keep"}
 )
 
 // distinctOutputs refuses a command line on which an output is the same file as an input or another output.

@@ -70,6 +70,11 @@ var graph = map[string][]string{
 	"scenarios/internal/pages":     scenario("catalogue", "findings", "format", "report", "runner", "sweep"),
 	"scenarios/plan":               scenario("format", "runner", "internal/kafkatool"),
 
+	"scenarios/brokers":                  scenario("format", "runner", "internal/brokers/..."),
+	"scenarios/internal/brokers/cluster": {},
+	"scenarios/internal/brokers/outcome": scenario("format", "runner"),
+	"scenarios/internal/brokers/drive":   scenario("audit", "format", "internal/brokers/...", "internal/kafkalog", "internal/readback"),
+
 	"cmd/mirrorsim/...":  {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":    {"checkers", "faults", "model/protocol", "scenarios/..."},

@@ -58,11 +58,10 @@ func replayLastMirrored(stored map[MirrorKey]LastMirrored, r *Record) bool {
 	if binary.BigEndian.Uint16(r.Key) != uint16(record.LastMirroredEpochs) {
 		return true
 	}
-	idAt := 4 + int(binary.BigEndian.Uint16(r.Key[2:]))
-	if len(r.Key) != idAt+16+4 {
+	key, ok := parseMirrorKey(r.Key)
+	if !ok {
 		return false
 	}
-	key := MirrorKey{string(r.Key[4:idAt]), base64.RawURLEncoding.EncodeToString(r.Key[idAt : idAt+16]), int32At(r.Key, idAt+16)}
 	const epochOnly, withOffset = 2 + 4 + 1, 2 + 4 + 8 + 1
 	switch v := r.Value; {
 	case v == nil:
@@ -75,4 +74,12 @@ func replayLastMirrored(stored map[MirrorKey]LastMirrored, r *Record) bool {
 		stored[key] = LastMirrored{int32At(v, 2), int64At(v, 6), r.Timestamp}
 	}
 	return true
+}
+
+func parseMirrorKey(key []byte) (MirrorKey, bool) {
+	idAt := len(key) - 16 - 4
+	if idAt < 4 || idAt != 4+int(binary.BigEndian.Uint16(key[2:])) {
+		return MirrorKey{}, false
+	}
+	return MirrorKey{string(key[4:idAt]), base64.RawURLEncoding.EncodeToString(key[idAt : idAt+16]), int32At(key, idAt+16)}, true
 }

@@ -60,15 +60,15 @@ func (r *Reader) fetchAll(log *contents, p id.Partition, broker id.Node, committ
 		}
 		next = batches[len(batches)-1].Last + 1
 		if committed {
-			batches = withoutAborted(batches, res.Aborted)
+			batches = WithoutAborted(batches, res.Aborted)
 		}
 		log.batches = append(log.batches, batches...)
 	}
 	return true
 }
 
-// withoutAborted returns the batches that a read_committed consumer hands to its application.
-func withoutAborted(batches []*record.Batch, aborted []wire.AbortedTransaction) (visible []*record.Batch) {
+// WithoutAborted returns the batches that a read_committed consumer hands to its application.
+func WithoutAborted(batches []*record.Batch, aborted []wire.AbortedTransaction) (visible []*record.Batch) {
 	aborted = slices.Clone(aborted)
 	for _, b := range batches {
 		covers := func(t wire.AbortedTransaction) bool {

@@ -1,0 +1,90 @@
+package brokers
+
+import (
+	"mirrorsim/scenarios/internal/brokers/drive"
+	"mirrorsim/scenarios/internal/brokers/outcome"
+)
+
+// Report is the result of Run, schema mirrorsim.brokers/1.
+type Report struct {
+	Schema string   `json:"schema"`
+	Kafka  string   `json:"kafka"` // version and commit
+	Exit   int      `json:"exit"`  // 1 if brokers are faulty or the model differs, else 4 if a run is inconclusive, else 0
+	Runs   []Result `json:"runs"`
+}
+
+// Result is one run of one scenario.
+type Result struct {
+	Scenario   string   `json:"scenario"`
+	Brokers    string   `json:"brokers"`              // passed, faulty or inconclusive
+	Model      string   `json:"model"`                // agrees, listed (known differences only), differs or inconclusive
+	Faults     []string `json:"faults,omitempty"`     // found by the outside view or the audit
+	Reproduced []string `json:"reproduced,omitempty"` // properties that the model violates in a run that looks the same
+	Listed     []string `json:"listed,omitempty"`     // the known differences that the run hit
+	Doubts     []string `json:"doubts,omitempty"`     // what could not be judged
+	Clusters   string   `json:"clusters"`             // the brokers' directory under Options.Keep
+	Prefix     string   `json:"prefix"`               // of the run's topics, mirrors and groups there
+	Steps      []Step   `json:"steps"`
+}
+
+// Step is the facts at the quiet point after an action, such as "B/t-0 state": "STOPPED".
+type Step struct {
+	Do        string            `json:"do"`
+	Brokers   map[string]string `json:"brokers"`
+	Model     map[string]string `json:"model"`
+	Differing []string          `json:"differing,omitempty"` // set for the first step that differs
+}
+
+const (
+	passed, faulty          = "passed", "faulty"
+	agrees, listed, differs = "agrees", "listed", "differs"
+	inconclusive            = "inconclusive"
+)
+
+func newResult(r *drive.Run, clusters string) Result {
+	c := r.Compare(r.Actual)
+	res := Result{Scenario: r.Scenario.Name, Brokers: passed, Model: modelVerdict(c), Reproduced: c.Reproduced, Listed: c.Listed,
+		Doubts: c.Doubts, Clusters: clusters, Prefix: r.Prefix, Steps: make([]Step, len(r.Actual))}
+	for i, facts := range r.Actual {
+		res.Steps[i] = Step{Do: string(r.Steps[i].Do.AppendText(nil)), Brokers: facts, Model: c.Predicted[i]}
+		if i == c.Agreed {
+			res.Steps[i].Differing = facts.Differing(c.Predicted[i])
+		}
+	}
+	for _, f := range r.Faults {
+		res.Faults = append(res.Faults, f.Message)
+	}
+	if r.Err != nil {
+		res.Doubts = append(res.Doubts, r.Err.Error())
+	}
+	if len(res.Faults)+len(res.Reproduced) > 0 {
+		res.Brokers = faulty
+	} else if len(res.Doubts) > 0 {
+		res.Brokers = inconclusive
+	}
+	return res
+}
+
+func modelVerdict(c outcome.Comparison) string {
+	switch {
+	case c.Differs:
+		return differs
+	case len(c.Listed) > 0:
+		return listed
+	case c.Agreed < len(c.Predicted):
+		return inconclusive
+	}
+	return agrees
+}
+
+func newReport(kafka string, results []Result) *Report {
+	report := &Report{Schema: "mirrorsim.brokers/1", Kafka: kafka, Runs: results}
+	for _, r := range results {
+		if r.Brokers == faulty || r.Model == differs {
+			report.Exit = 1
+		} else if report.Exit == 0 && (r.Brokers == inconclusive || r.Model == inconclusive) {
+			report.Exit = 4
+		}
+	}
+	return report
+}

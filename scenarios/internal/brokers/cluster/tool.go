@@ -1,0 +1,72 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+)
+
+// Refusal is an error that the mirror tool got from Kafka.
+type Refusal struct {
+	Exception string // the class in org.apache.kafka.common.errors, without the suffix "Exception"
+}
+
+// Error returns the class name.
+func (r *Refusal) Error() string { return r.Exception + "Exception" }
+
+var (
+	apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
+	toolSlots    = make(chan struct{}, runtime.NumCPU()+1) // more JVMs at once would starve the brokers
+)
+
+// Mirrors runs the mirror tool against this cluster and returns its standard output. The error may be a *Refusal.
+func (c *Cluster) Mirrors(ctx context.Context, args ...string) (out []byte, err error) {
+	// The first call saves its loaded classes, which shortens the start of all others.
+	first := false
+	c.archive.Do(func() {
+		first = true
+		out, err = c.runTool(ctx, "-XX:ArchiveClassesAtExit=tool.jsa", args)
+	})
+	if first {
+		return out, err
+	}
+	return c.runTool(ctx, "-XX:SharedArchiveFile=tool.jsa", args)
+}
+
+func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]byte, error) {
+	toolSlots <- struct{}{}
+	defer func() { <-toolSlots }()
+	ctx, cancel := context.WithTimeout(ctx, startLimit)
+	defer cancel()
+	cmd := c.kafka.script(ctx, c.dir, []string{flag, "-Xlog:disable"}, MirrorTool,
+		append([]string{"--bootstrap-server", strings.Join(c.Addresses(), ",")}, args...))
+	var diagnostics bytes.Buffer
+	cmd.Stderr = &diagnostics
+	out, err := cmd.Output()
+	if err == nil {
+		return out, nil
+	}
+	if match := apiException.FindSubmatch(diagnostics.Bytes()); match != nil {
+		return nil, &Refusal{string(match[1])}
+	}
+	if strings.Contains(diagnostics.String(), "not found or has no configuration") { // the tool's own check before a start
+		return nil, &Refusal{"UnknownClusterMirror"}
+	}
+	return nil, fmt.Errorf("%s: %w: %s", MirrorTool, err, cause(diagnostics.Bytes()))
+}
+
+// CreateMirror creates a mirror of source on this cluster, with additional mirror properties.
+func (c *Cluster) CreateMirror(ctx context.Context, name string, source *Cluster, config map[string]string) error {
+	file := name + ".properties"
+	text := "bootstrap.servers=" + source.Bootstrap(c.Name) + "\n" + properties(config)
+	if err := os.WriteFile(filepath.Join(c.dir, file), []byte(text), 0o644); err != nil {
+		return err
+	}
+	_, err := c.Mirrors(ctx, "--create", "--mirror", name, "--mirror-config", file)
+	return err
+}

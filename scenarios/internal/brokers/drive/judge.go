@@ -1,0 +1,160 @@
+package drive
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/audit"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/brokers/outcome"
+)
+
+// Fault is something that correct brokers do not do.
+type Fault struct{ Kind, Message string }
+
+// judge reads everything back, and has the outside view and the audit check it. Neither uses the model's prediction.
+func (r *Run) judge(ctx context.Context) error {
+	h := r.history
+	for _, c := range r.Scenario.Clusters {
+		h.add(h.admin(c.Name), event.Event{Kind: event.ClusterRead, Sequence: 1})
+	}
+	for _, tp := range r.Partitions {
+		if err := r.readBack(ctx, tp); err != nil {
+			r.Faults = nil
+			return fmt.Errorf("reading back %v: %w", tp, err)
+		}
+	}
+	r.closeConsumers()
+	suite, err := checkers.NewSuite(r.Topology, checkers.ClientRecords.String(), checkers.ClientTransactions.String(),
+		checkers.ClientMetadata.String(), checkers.MirrorComplete.String())
+	if err != nil {
+		return err
+	}
+	for _, e := range h.events {
+		suite.Observe(&e)
+	}
+	suite.Finish()
+	for _, verdict := range suite.Verdicts() {
+		if verdict.Status == checkers.NotPromised {
+			err = fmt.Errorf("%s was not judged: %s", verdict.Property, verdict.Why)
+			continue
+		}
+		for _, v := range verdict.Violations {
+			r.Faults = append(r.Faults, Fault{v.Site.Check, v.Sentence})
+		}
+	}
+	if len(r.Faults) > 0 && r.unclean() {
+		r.Faults, err = nil, fmt.Errorf("an unclean election may explain this: %s", r.Faults[0].Message)
+	}
+	return err
+}
+
+func (r *Run) unclean() bool {
+	return slices.ContainsFunc(r.Scenario.Topics, func(t format.Topic) bool { return t.Unclean }) ||
+		slices.Contains(r.ConfigKeys(), record.UncleanElection) || outcome.Has(r.Steps, func(a *format.Elect) bool { return a.Unclean })
+}
+
+func (r *Run) readBack(ctx context.Context, tp format.TP) error {
+	partitions, err := r.sites[tp.Cluster].partitions(ctx, r.name(tp.Topic))
+	if absent(err) || err == nil && tp.Partition >= len(partitions) {
+		return nil
+	}
+	s, lookErr := r.look(ctx, tp)
+	if err != nil || lookErr != nil || s == nil {
+		return cmp.Or(err, lookErr, fmt.Errorf("%v has no leader", tp))
+	}
+	h := r.history
+	add := func(e event.Event) {
+		e.Partition = h.partition(tp)
+		h.add(h.admin(tp.Cluster), e)
+	}
+	if tp.Partition == 0 {
+		add(event.Event{Kind: event.TopicValue, Cause: described, Offset: int64(len(partitions))})
+		for _, key := range slices.Sorted(maps.Keys(s.Configs)) {
+			add(configEvent(key, s.Configs[key], described))
+		}
+	}
+	for group, o := range s.committed {
+		add(event.Event{Kind: event.OffsetValue, Cause: described, From: h.cluster(tp.Cluster), Peer: h.node(group), Offset: o.At, BatchEpoch: o.LeaderEpoch})
+	}
+	for i, end := range []int64{s.Log.LastStable, s.Log.HighWatermark} {
+		batches, err := s.where.fetchAll(ctx, s.Log.Start, end, i == 0)
+		if err != nil {
+			return err
+		}
+		for _, b := range batches {
+			add(event.Event{Kind: event.BatchPolled, Batch: b})
+		}
+		add(event.Event{Kind: event.LogRead, Peer: h.broker(tp.Cluster, s.where.Leader), To: id.Bit(i == 0), Offset: s.Log.Start, End: end})
+	}
+	for _, broker := range s.where.ISR {
+		if broker != s.where.Leader {
+			err = cmp.Or(err, r.audit(ctx, tp.String()+" and its follower", s.where.dir(s.where.Leader), s.where.dir(broker), true))
+		}
+	}
+	return cmp.Or(err, r.readMirror(ctx, tp, s, add))
+}
+
+// readMirror reports how the tool describes a copy, and audits the copy against its source. The tool does not show the desired
+// state, so that is taken from the last accepted request.
+func (r *Run) readMirror(ctx context.Context, tp format.TP, s *snapshot, add func(event.Event)) error {
+	if s.State == record.Unknown {
+		return nil
+	}
+	list, err := s.where.site.finalStates()
+	want, asked := r.desired[on{tp.Topic, tp.Cluster}]
+	i := slices.IndexFunc(list, func(d description) bool {
+		return d.Topic == s.where.topic && d.Partition == s.where.Partition && (!asked || d.Mirror == r.name(want.mirror))
+	})
+	if i < 0 {
+		return cmp.Or(err, fmt.Errorf("it is %v, but the mirror tool does not list it", s.State))
+	}
+	d := list[i]
+	if !asked {
+		want = desire{d.Mirror[len(r.Prefix):], record.WantMirroring}
+	}
+	state := d.state()
+	if r.Actual[len(r.Actual)-1][tp.String()+" state"] == record.Failed.String() { // the tool may have caught a retry
+		state = record.Failed
+	} else if state != s.State {
+		return fmt.Errorf("%v is stored, but the mirror tool shows %s", s.State, d.State)
+	}
+	add(event.Event{Kind: event.MirrorDescribed, Mirror: r.history.mirror(want.mirror), From: uint8(want.state), To: uint8(state),
+		Offset: d.Lag, End: int64(id.Bit(d.Lag >= 0))})
+	source, err := r.locate(ctx, format.TP{Cluster: r.sources[on{want.mirror, tp.Cluster}], Topic: tp.Topic, Partition: tp.Partition})
+	if absent(err) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	return r.audit(ctx, tp.String()+" and its source", source.dir(source.Leader), s.where.dir(s.where.Leader), state == record.Mirroring)
+}
+
+// audit reports the defects of two logs. They must agree only while the second follows the first.
+func (r *Run) audit(ctx context.Context, what, first, second string, follows bool) error {
+	report, err := audit.Run(ctx, first, second, audit.Options{})
+	if err != nil {
+		return err
+	}
+	add := func(kind, message string) {
+		r.Faults = append(r.Faults, Fault{kind, fmt.Sprintf("%s: audit of %s: %s", kind, what, message)})
+	}
+	for _, p := range report.Partitions {
+		if follows && p.Status == audit.Diverged {
+			add(string(p.Status), fmt.Sprintf("at offset %d, %s", *p.FirstDifferingOffset, p.Difference))
+		}
+		for _, x := range p.Problems {
+			if follows || x.Kind != audit.TransactionOutcome && x.Kind != audit.MissingKey {
+				add(string(x.Kind), x.Message)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package drive
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/brokers/cluster"
+)
+
+// exceptionCodes has the exceptions whose names do not spell their error codes.
+var exceptionCodes = map[string]string{"InvalidMirrorState": "INVALID_CLUSTER_MIRROR_STATE", "Timeout": "REQUEST_TIMED_OUT",
+	"TopicExists": "TOPIC_ALREADY_EXISTS", "InvalidConfiguration": "INVALID_CONFIG", "UnknownServer": "UNKNOWN_SERVER_ERROR"}
+
+var innerCapital = regexp.MustCompile(`\B[A-Z]`)
+
+// resultOf returns the name of Kafka's error code in err. Any other error is a failure of the driver, and is returned.
+func resultOf(err error) (string, error) {
+	if e, ok := errors.AsType[*kerr.Error](err); ok {
+		return e.Message, nil
+	}
+	if e, ok := errors.AsType[*cluster.Refusal](err); ok {
+		return cmp.Or(exceptionCodes[e.Exception], strings.ToUpper(innerCapital.ReplaceAllString(e.Exception, "_$0"))), nil
+	}
+	return "", err
+}
+
+// codeOf returns the model's code for err. One that the model lacks counts as a timeout, which leaves the effect open.
+func codeOf(err error) uint8 {
+	name, _ := resultOf(err)
+	if code, ok := wire.ParseCode(name); ok || err == nil {
+		return uint8(code)
+	}
+	return uint8(wire.RequestTimedOut)
+}
+
+// errReadOnly has the July prototype's number. Later builds are recognized by their message.
+var errReadOnly = &kerr.Error{Message: "READ_ONLY_TOPIC", Code: 134}
+
+func errorOf(code int16, message *string) error {
+	if code == errReadOnly.Code || code != 0 && message != nil && strings.Contains(*message, "read-only") {
+		return errReadOnly
+	}
+	return kerr.ErrorForCode(code)
+}
+
+const deliveryTimeout = 20 * time.Second
+
+// retry repeats a request after retriable errors until it times out, as a client does.
+func retry(ctx context.Context, request func() error) error {
+	for deadline := time.Now().Add(deliveryTimeout); time.Now().Before(deadline); {
+		if err := request(); !kerr.IsRetriable(err) && !errors.Is(err, kerr.ConcurrentTransactions) {
+			return err
+		}
+		if err := cluster.Sleep(ctx, pollInterval/2); err != nil {
+			return err
+		}
+	}
+	return kerr.RequestTimedOut
+}

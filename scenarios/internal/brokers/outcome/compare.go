@@ -1,0 +1,140 @@
+package outcome
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// Model is what a protocol predicts for a script. It is safe for concurrent use.
+type Model struct {
+	*Script
+	*Prediction
+	design   *runner.Design
+	july     []runner.Set // those of julyOptions that apply
+	withJuly *Prediction
+	written  *runner.Result // of the scenario with its own timing
+}
+
+// NewModel simulates the script of s. It fails if brokers cannot run s.
+func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
+	x, err := NewScript(s)
+	if err != nil {
+		return nil, err
+	}
+	m := &Model{Script: x, design: design}
+	m.july = slices.DeleteFunc(slices.Clone(julyOptions), func(o runner.Set) bool {
+		return design.Revision != Revision || slices.ContainsFunc(design.Sets, func(s runner.Set) bool { return s.Name == o.Name })
+	})
+	if m.written, err = runner.Run(x.Scenario, runner.Options{Protocol: design.Config}); err != nil {
+		return nil, err
+	}
+	if m.Prediction, err = m.predictWith(nil); err != nil {
+		return nil, err
+	}
+	for i, step := range x.Steps {
+		if a, ok := step.Do.(*format.Elect); ok && a.Unclean && (i == 0 || m.Trace[i-1][a.Partition.String()+" log"] != "") {
+			return nil, fmt.Errorf("scenario %s cannot run on brokers:\n  line %d: an unclean election needs a partition without a leader", s.Name, step.Line)
+		}
+	}
+	m.withJuly, err = m.predictWith(m.july)
+	return m, err
+}
+
+func (m *Model) predictWith(options []runner.Set) (*Prediction, error) {
+	d := runner.Design{Config: m.design.Config}
+	for _, o := range options {
+		if err := d.Set(o.Name, o.Token); err != nil {
+			return nil, err
+		}
+	}
+	return m.Predict(d.Config)
+}
+
+// agreed returns the number of steps before the first difference.
+func (p *Prediction) agreed(actual Trace) (n int) {
+	for n < len(actual) && len(actual[n].Differing(p.Trace[n])) == 0 {
+		n++
+	}
+	return n
+}
+
+// Expects reports whether a run so far is as predicted, with or without the July options.
+func (m *Model) Expects(actual Trace) bool {
+	return m.agreed(actual) == len(actual) || m.withJuly.agreed(actual) == len(actual)
+}
+
+// Comparison is a real run held against the model. It ends at the first step that differs, since later steps depend on that one.
+type Comparison struct {
+	Predicted  Trace
+	Agreed     int      // steps
+	Differs    bool     // the next step differs, and no listed difference explains it
+	Listed     []string // the known differences that the run hit
+	Reproduced []string // the properties that the model violates in a run that looks the same
+	Doubts     []string // why an agreement is not a pass
+}
+
+// Compare holds a run, which may be incomplete, against the model.
+func (m *Model) Compare(actual Trace) (c Comparison) {
+	p, options := m.closest(actual)
+	c.Predicted, c.Agreed = p.Trace, p.agreed(actual)
+	for _, o := range options {
+		c.Listed = append(c.Listed, "July prototype: "+o.Name+"="+o.Token)
+	}
+	if c.Agreed < len(actual) {
+		name := m.explain(actual[:c.Agreed+1], p.Trace[c.Agreed])
+		if c.Differs = name == ""; !c.Differs {
+			c.Listed, c.Doubts = append(c.Listed, name), []string{"the steps after a listed difference were not compared"}
+		}
+	}
+	if c.Agreed < len(m.Steps) {
+		return c
+	}
+	for _, property := range p.Violated {
+		if m.fixLooksTheSame(property, options, actual) {
+			c.Doubts = append(c.Doubts, "the model violates "+property+", but a run with the fix looks the same from outside")
+		} else {
+			c.Reproduced = append(c.Reproduced, property)
+		}
+	}
+	if missed := slices.DeleteFunc(m.written.ViolatedProperties(), func(v string) bool { return slices.Contains(p.Violated, v) }); len(missed) > 0 {
+		c.Doubts = append(c.Doubts, "the model violates "+strings.Join(missed, ", ")+" only with the scenario's own timing and options")
+	}
+	for _, f := range m.written.Failures {
+		c.Doubts = append(c.Doubts, "the model does not meet `"+f.Text+"`")
+	}
+	return c
+}
+
+// closest returns the prediction that agrees longest, and the July options that it needs.
+func (m *Model) closest(actual Trace) (*Prediction, []runner.Set) {
+	best, options := m.withJuly, m.july
+	if m.agreed(actual) >= best.agreed(actual) {
+		return m.Prediction, nil
+	}
+	for i := range slices.Backward(m.july) {
+		fewer := slices.Delete(slices.Clone(options), i, i+1)
+		if p, err := m.predictWith(fewer); err == nil && p.agreed(actual) >= best.agreed(actual) {
+			best, options = p, fewer
+		}
+	}
+	return best, options
+}
+
+// fixLooksTheSame reports whether the run also agrees with the fix that the scenario names for a property.
+func (m *Model) fixLooksTheSame(property string, options []runner.Set, actual Trace) bool {
+	return slices.ContainsFunc(m.Scenario.Wrong, func(w format.Wrong) bool {
+		if w.Revision != m.design.Revision || w.Property != property || w.Mend == nil {
+			return false
+		}
+		fix := slices.Clone(options)
+		for _, set := range w.Mend {
+			fix = append(fix, runner.Set{Name: set.Key, Token: set.Token})
+		}
+		p, err := m.predictWith(fix)
+		return err == nil && p.agreed(actual) == len(actual)
+	})
+}

@@ -1,0 +1,149 @@
+package outcome
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// Trace has the facts after each step of a script.
+type Trace []Facts
+
+// Prediction is a simulated run of a script.
+type Prediction struct {
+	Initial  Facts // before the first step
+	Trace    Trace
+	Violated []string // properties
+	Topology checkers.Topology
+	Declared []event.Event // the topics and mirrors that the run starts with, for the outside view
+}
+
+// probe is a condition that looks at the run and is met at once.
+type probe func(format.View)
+
+// AppendText implements format.Condition.
+func (probe) AppendText(dst []byte) []byte { return append(dst, "quiet"...) }
+
+// Met implements format.Condition.
+func (p probe) Met(v format.View) (string, bool) {
+	p(v)
+	return "", true
+}
+
+// quietAfter is longer than a broker session, replica.lag.time.max.ms and the back-off in FAILED.
+const quietAfter = 50 * id.Second
+
+// Predict runs the script on the model.
+func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
+	p, paced := &Prediction{Trace: make(Trace, len(x.Steps))}, *x.Scenario
+	paced.Steps, paced.Expect, paced.Settings = nil, nil, x.settings
+	add := func(a format.Act) { paced.Steps = append(paced.Steps, format.Step{Do: a}) }
+	var ledger *checkers.Ledger
+	add(&format.Wait{For: quietAfter})
+	add(&format.Until{Cond: probe(func(v format.View) { p.Initial = x.observe(v, ledger, 1) })})
+	for i, step := range x.Steps {
+		add(step.Do)
+		number := len(paced.Steps)
+		add(&format.Wait{For: quietAfter})
+		// A partition that keeps failing passes through other states on each retry. Its quiet point is FAILED.
+		for _, tp := range x.Partitions {
+			add(&format.Until{Cond: notRetrying{tp}, Within: quietAfter, OrGoOn: true})
+		}
+		add(&format.Until{Cond: probe(func(v format.View) { p.Trace[i] = x.observe(v, ledger, number) })})
+	}
+	if last := x.Scenario.Steps[len(x.Scenario.Steps)-1].Do; last.Keyword() == "live" {
+		add(last)
+	}
+	result, err := runner.Run(&paced, runner.Options{Protocol: config,
+		BeforeStep: func(l *checkers.Ledger, _ *format.Step) { ledger = l },
+		Listen: func(e *event.Event) {
+			if ledger == nil && slices.Contains([]event.Kind{event.RecordingStarted, event.TopicValue, event.MirrorValue, event.MirrorIncludes}, e.Kind) {
+				p.Declared = append(p.Declared, *e)
+			}
+		}})
+	if err != nil {
+		return nil, err
+	}
+	if len(result.Failures) > 0 {
+		return nil, fmt.Errorf("scenario %s: the model does not complete %q: %s", paced.Name, result.Failures[0].Text, result.Failures[0].Got)
+	}
+	p.Violated, p.Topology = result.ViolatedProperties(), result.Ledger.Topology
+	return p, nil
+}
+
+// notRetrying is the condition that a partition is not in the middle of a retry from FAILED.
+type notRetrying struct{ format.TP }
+
+// Met implements format.Condition.
+func (c notRetrying) Met(v format.View) (string, bool) {
+	_, attempts := v.Failure(c.TP)
+	return "", attempts <= 0 || v.State(c.TP) == record.Failed
+}
+
+func (x *Script) observe(v format.View, l *checkers.Ledger, step int) Facts {
+	f := Facts{}
+	if code, ok := v.Code(step); ok && code != wire.OK {
+		f[Result] = code.String()
+	}
+	for _, c := range x.Scenario.Clients {
+		f.AddReads(c.Name, v.Read(c.Name))
+	}
+	for _, tp := range x.Partitions {
+		log, ok := v.Log(tp)
+		if !ok {
+			continue
+		}
+		p := &Partition{Log: log, State: v.State(tp), LME: -1, Groups: map[string]int64{}, Configs: map[record.ConfigKey]string{}}
+		if epoch, _, ok := v.Position(tp); ok {
+			p.LME = epoch
+		}
+		cluster, partition := Locate(l.Topology.Names, tp)
+		isr := l.ISR(cluster, partition)
+		p.ISR = isr.Len()
+		for i := range x.Cluster(tp.Cluster).Brokers {
+			n := id.Node(slices.Index(l.Topology.Names.Nodes, x.Cluster(tp.Cluster).Node(i)))
+			if replica := l.Log(n, partition); isr.Has(n) && replica != nil {
+				p.Replicas = append(p.Replicas, replica.Batches())
+			}
+		}
+		for _, c := range x.Scenario.Clients {
+			if offset, _, ok := v.Committed(c.Name, tp); ok {
+				p.Groups[c.Name] = offset
+			}
+		}
+		for _, key := range x.ConfigKeys() {
+			p.Configs[key], _ = v.Config(tp.Cluster, tp.Topic, key)
+		}
+		f.AddPartition(tp, p)
+	}
+	return f
+}
+
+// ConfigKeys returns the topic configs that the script changes.
+func (x *Script) ConfigKeys() (keys []record.ConfigKey) {
+	for key := range record.ConfigKey(record.ConfigKeys) {
+		if Has(x.Steps, func(a *format.Config) bool { return a.Key == key.String() }) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// Locate returns the model's ids of tp. In a script, only internal topics share a name.
+func Locate(names *id.Names, tp format.TP) (id.Cluster, id.Partition) {
+	p := id.Partition{Index: uint16(tp.Partition)}
+	for topic, name := range names.Topics {
+		if name == tp.Topic {
+			p.Topic = max(p.Topic, topic)
+		}
+	}
+	return id.Cluster(slices.Index(names.Clusters, tp.Cluster)), p
+}

@@ -1,0 +1,143 @@
+package outcome
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/setting"
+	"mirrorsim/scenarios/format"
+)
+
+// Script is a scenario reduced to steps that run one at a time. It ends by healing its faults and aborting its open transactions.
+type Script struct {
+	Scenario   *format.Scenario
+	Steps      []format.Step
+	Settings   setting.Settings
+	Partitions []format.TP // all that can exist
+
+	settings []format.Set
+	cleanup  []format.Act
+}
+
+// pacing are the default settings of a script. Steps take much longer than in the scenario, so nothing may expire between them.
+var pacing = []format.Set{{Key: "transaction-timeout", Token: "2h"}, {Key: "failure-attempts", Token: "1000"}, {Key: "failure-retry-max", Token: "16s"}}
+
+// allowedSettings are passed on to brokers, or make no difference at a quiet point.
+var allowedSettings = []string{"failure-retry", "failure-retry-max", "failure-attempts", "state-partitions", "group-partitions",
+	"transaction-partitions", "metadata-refresh", "latency-inside", "latency-between", "group-commit", "checkpoint"}
+
+// NewScript returns the script of s, or an error that lists the lines without a real equivalent.
+func NewScript(s *format.Scenario) (*Script, error) {
+	x := &Script{Scenario: s, settings: slices.Concat(pacing, s.Settings, []format.Set{{Key: "metadata-refresh", Token: "2s"}})}
+	var problems []string
+	refuse := func(line int, why string) {
+		if text := fmt.Sprintf("\n  line %d: %s", line, why); why != "" && !slices.Contains(problems, text) {
+			problems = append(problems, text)
+		}
+	}
+	x.listPartitions()
+	x.checkDeclarations(refuse)
+	for _, due := range s.Unroll()[1:] {
+		refuse(due.Step.Line, x.unsupported(due.Step))
+		x.add(due.Step)
+	}
+	if len(s.Schedule) > 0 || len(s.Initial.AppendText(nil)) > 0 || len(x.Steps) == 0 {
+		problems = append(problems, "\n  it needs at least one action, and no choose or initial lines")
+	}
+	if problems != nil {
+		return nil, fmt.Errorf("scenario %s cannot run on brokers:%s", s.Name, strings.Join(problems, ""))
+	}
+	for _, a := range append(x.cleanup, &format.Wait{For: 5 * id.Second}) {
+		x.Steps = append(x.Steps, format.Step{Do: a})
+	}
+	var err error
+	x.Settings, err = (&format.Scenario{Settings: x.settings}).Constants()
+	return x, err
+}
+
+func (x *Script) listPartitions() {
+	for _, t := range x.Scenario.Topics {
+		for _, due := range x.Scenario.Unroll()[1:] {
+			if a, ok := due.Step.Do.(*format.CreatePartitions); ok && slices.Contains(a.Topics, t.Name) {
+				t.Partitions = max(t.Partitions, a.Partitions)
+			}
+		}
+		for _, c := range x.Scenario.Clusters {
+			for i := 0; i < t.Partitions && !format.Internal(t.Name); i++ {
+				x.Partitions = append(x.Partitions, format.TP{Cluster: c.Name, Topic: t.Name, Partition: i})
+			}
+		}
+	}
+}
+
+// add appends a step, and keeps track of what the end of the script has to undo.
+func (x *Script) add(step *format.Step) {
+	if step.When.Kind == format.After {
+		x.Steps = append(x.Steps, format.Step{Pos: step.Pos, Do: &format.Wait{For: step.When.Time}})
+	}
+	var undo format.Act
+	pending := false
+	switch a := step.Do.(type) {
+	case *format.Until, *format.Describe, *format.Live:
+		return // quiet points replace them
+	case *format.Fault:
+		undo = &format.Fault{Plan: faults.Planned{Fault: faults.Fault{Kind: faults.Heal, Target: a.Plan.Fault.Target}}}
+		pending = a.Plan.Fault.Kind != faults.Heal
+	case *format.Produce:
+		undo, pending = x.abort(a.Client, a.To.Cluster), x.Client(a.Client).Kind == format.Transactional
+	case *format.Commit:
+		undo = x.abort(a.Client, a.On)
+	case *format.Abort:
+		undo = x.abort(a.Client, a.On)
+	}
+	x.Steps = append(x.Steps, format.Step{Pos: step.Pos, Do: step.Do})
+	x.cleanup = slices.DeleteFunc(x.cleanup, func(a format.Act) bool { return undo != nil && text(a) == text(undo) })
+	if _, heal := undo.(*format.Fault); pending && heal {
+		x.cleanup = slices.Insert(x.cleanup, 0, undo)
+	} else if pending {
+		x.cleanup = append(x.cleanup, undo)
+	}
+}
+
+func (x *Script) abort(client, on string) format.Act {
+	return &format.Abort{Client: client, On: cmp.Or(on, x.Client(client).On)}
+}
+
+func text(a format.Act) string { return string(a.AppendText(nil)) }
+
+// Client returns the declaration of a client.
+func (x *Script) Client(name string) *format.Client {
+	return &x.Scenario.Clients[slices.IndexFunc(x.Scenario.Clients, func(c format.Client) bool { return c.Name == name })]
+}
+
+// Cluster returns the declaration of a cluster, or nil.
+func (x *Script) Cluster(name string) *format.Cluster {
+	if i := slices.IndexFunc(x.Scenario.Clusters, func(c format.Cluster) bool { return c.Name == name }); i >= 0 {
+		return &x.Scenario.Clusters[i]
+	}
+	return nil
+}
+
+// Broker returns the cluster and id of a broker. The cluster is "" if there is no such broker.
+func (x *Script) Broker(name string) (cluster string, broker int) {
+	for _, c := range x.Scenario.Clusters {
+		for i := range c.Brokers {
+			if c.Node(i) == name {
+				return c.Name, i
+			}
+		}
+	}
+	return "", 0
+}
+
+// Has reports whether one of the steps is an A that satisfies f.
+func Has[A format.Act](steps []format.Step, f func(A) bool) bool {
+	return slices.ContainsFunc(steps, func(s format.Step) bool {
+		a, ok := s.Do.(A)
+		return ok && f(a)
+	})
+}

@@ -1,0 +1,78 @@
+package outcome
+
+import (
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
+)
+
+func when(condition bool, why string) string {
+	if condition {
+		return why
+	}
+	return ""
+}
+
+func (x *Script) checkDeclarations(refuse func(line int, why string)) {
+	seen := map[string]bool{}
+	for _, t := range x.Scenario.Topics {
+		refuse(t.Line, when(seen[t.Name] && !format.Internal(t.Name), "declare "+t.Name+" on one cluster, without id-of, and let a start create the copy"))
+		refuse(t.Line, when(t.RemoteStorage, "remote-storage is not supported"))
+		seen[t.Name] = true
+	}
+	for _, set := range x.Scenario.Settings {
+		refuse(set.Line, when(!slices.Contains(allowedSettings, set.Key), "setting "+set.Key+" is not supported"))
+	}
+}
+
+// unsupported returns why a step cannot follow the steps so far, or "".
+func (x *Script) unsupported(step *format.Step) string {
+	if step.When.Kind == format.At {
+		return `steps cannot overlap: remove "at"`
+	}
+	switch a := step.Do.(type) {
+	case *format.Until, *format.Wait, *format.Describe, *format.Commit, *format.Abort, *format.Leave, *format.CreateMirror, *format.DeleteMirror,
+		*format.DeleteTopics, *format.CreatePartitions, *format.DeleteRecords, *format.ResetOffset, *format.ResetOffsetWithEpoch, *format.Config:
+		return ""
+	case *format.Produce:
+		return when(a.Acks >= 0 || a.PID >= 0, "acks=0, acks=1 and pid= are not supported")
+	case *format.Consume:
+		return when(Has(x.Steps, func(b *format.Consume) bool {
+			return a.Client == b.Client && a.From.Cluster == b.From.Cluster && (a.ReadCommitted != b.ReadCommitted || a.Reset != b.Reset)
+		}), "a consumer cannot change its isolation level or reset policy")
+	case *format.Operate:
+		return when(a.Request == format.RecoverTopics || a.Patterns != nil, "recover and pattern= are not supported")
+	case *format.CreateTopics:
+		return when(slices.ContainsFunc(a.Topics, func(name string) bool {
+			t := x.Scenario.TopicOf(a.On, name)
+			return !t.Absent || t.On != a.On || Has(x.Steps, func(b *format.CreateTopics) bool { return slices.Contains(b.Topics, name) })
+		}), "only an absent topic can be created, and only once")
+	case *format.Elect:
+		return when(a.Coordinator.Name != "", "Kafka picks other coordinators than the model: elect a partition of __mirror_state")
+	case *format.Compact:
+		return when(a.Keep != nil || len(x.Partitions) > len(x.Scenario.Clusters), "compact needs a scenario with one partition, and no keep=")
+	case *format.Retention:
+		return "retention cannot stop at an offset: use delete-records"
+	case *format.Live:
+		return when(a.Core != nil, "core= is not supported")
+	case *format.Fault:
+		return x.unsupportedFault(a.Plan)
+	}
+	return step.Do.Keyword() + " is not supported"
+}
+
+func (x *Script) unsupportedFault(p faults.Planned) string {
+	f := p.Fault
+	cluster, _ := x.Broker(f.Target.Node)
+	onBroker := cluster != "" && f.Target.Peer == "" && !f.Spare
+	onLink := x.Cluster(f.Target.Node) != nil && x.Cluster(f.Target.Peer) != nil && f.Target.Node != f.Target.Peer
+	switch {
+	case p.When != faults.When{}:
+		return "brokers have no failpoints"
+	case onBroker && slices.Contains([]faults.Kind{faults.Crash, faults.Shutdown, faults.Pause, faults.Heal}, f.Kind),
+		onLink && (f.Kind == faults.Cut || f.Kind == faults.Heal):
+		return when(f.For != 0, `steps take longer on brokers: replace "for" with a "fault heal" step`)
+	}
+	return "the supported faults are crash, shutdown and pause of a named broker, and cut between two clusters"
+}
