@@ -68,7 +68,7 @@ func SameRecords(a, b *record.Batch) bool {
 
 // Same reports whether a and b are one batch, ignoring compaction.
 func Same(a, b *record.Batch) bool {
-	return a.LeaderEpoch == b.LeaderEpoch && a.ProducerID == b.ProducerID && SameRecords(a, b)
+	return a.LeaderEpoch == b.LeaderEpoch && a.ProducerID == b.ProducerID && a.ProducerEpoch == b.ProducerEpoch && SameRecords(a, b)
 }
 
 // Below returns the batches that start below offset.
