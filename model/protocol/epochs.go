@@ -96,6 +96,7 @@ const (
 	FloorRefusing                        // independent; followers refuse higher batch epochs
 	FloorFenced                          // at or above every mirrored epoch, by EPOCH_FENCING
 	FloorExact                           // likewise, raised no further than need be
+	FloorFencedPlusOne                   // as FloorFenced, but each bump goes one higher
 )
 
 func (EpochFloor) decision() Decision {
@@ -106,7 +107,8 @@ func (EpochFloor) decision() Decision {
 		option("unconstrained-refusing", "No, but followers skip batches above their leader epoch."),
 		option("fenced", "Yes. A higher batch waits for EPOCH_FENCING. One within 3 triggers a bump to the source's epoch + 10. An "+
 			"empty fetch counts as epoch -1."),
-		option("fenced-exactly", "Yes, but the epoch is raised only when it is too low, and only to the source's epoch."))
+		option("fenced-exactly", "Yes, but the epoch is raised only when it is too low, and only to the source's epoch."),
+		option("fenced-plus-one", "As fenced, but to the source's epoch + 11, as in the July 2026 prototype."))
 }
 
 // Floor is D15 (epoch-floor; section 5 of the design): how the destination's leader epoch stands to the epochs of
@@ -120,7 +122,7 @@ func (f EpochFloor) FollowerAccepts(batchEpoch, leaderEpoch int32) bool {
 	return f == FloorUnconstrained || batchEpoch <= leaderEpoch
 }
 
-// LeaderAccepts tells whether the destination leader appends a batch that its mirror fetcher brought: under fenced and fenced-exactly
+// LeaderAccepts tells whether the destination leader appends a batch that its mirror fetcher brought: under the fenced options
 // only one that is not above the leader epoch.
 func (f EpochFloor) LeaderAccepts(batchEpoch, leaderEpoch int32) bool {
 	return f < FloorFenced || batchEpoch <= leaderEpoch
@@ -140,8 +142,14 @@ func (f EpochFloor) Bump(sourceEpoch, sourceLeaderEpoch, leaderEpoch int32) (min
 	if f == FloorExact {
 		return sourceLeaderEpoch, leaderEpoch < sourceEpoch
 	}
-	return sourceLeaderEpoch + floorRoom, f == FloorFenced && leaderEpoch-sourceEpoch < floorMargin
+	if minimum = sourceLeaderEpoch + floorRoom; f == FloorFencedPlusOne {
+		minimum++
+	}
+	return minimum, f.KeepsAhead() && leaderEpoch-sourceEpoch < floorMargin
 }
+
+// KeepsAhead reports whether the leader epoch is bumped before the source's epochs reach it.
+func (f EpochFloor) KeepsAhead() bool { return f == FloorFenced || f == FloorFencedPlusOne }
 
 // BumpDone is D28: when a bump counts as done.
 type BumpDone uint8

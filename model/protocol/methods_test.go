@@ -124,7 +124,8 @@ var fullAnswers = []answer{
 		minimum, near := f.Bump(5, 7, 7)
 		_, far := f.Bump(5, 7, 8)
 		return fmt.Sprint(follower, " ", leader, " ", minimum, near, far)
-	}, []string{"true true true true true 17 false false", "true true false true true 17 false false", "true true false true false 17 true false", "true true false true false 7 false false"}},
+	}, []string{"true true true true true 17 false false", "true true false true true 17 false false", "true true false true false 17 true false", "true true false true false 7 false false",
+		"true true false true false 18 true false"}},
 	{"D16", fences, []string{
 		"ok ok ok ok ok",
 		"leader ok leader ok ok",
