@@ -92,7 +92,7 @@ func TestFailuresFitOneScreen(t *testing.T) {
 func TestLogsAreThoseOfTheViolation(t *testing.T) {
 	for _, flags := range []string{"", "--quiet"} {
 		_, out, _ := command(strings.Fields("run cut-into-a-gap --protocol aligned " + flags)...)
-		wantInOrder(t, out, "VIOLATED exact-cut", "compaction removes batch 3", "truncates from offset 7 to 5", "Logs at", "A/t-0 a0  0-2@0   ")
+		wantInOrder(t, out, "VIOLATED exact-cut", "compaction removes batch 3", "truncates from offset 8 to 5", "Logs at", "A/t-0 a0  0-2@0   ")
 	}
 }
 

@@ -14,8 +14,33 @@ var insides = []inside{
 		crashes: []way{
 			{lines: "aligned, hardened set abort-failure=ignore violates transaction-isolation, " +
 				"hardened set abort-failure=ignore violates linearizable-log",
-				without: "fault crash b1, fault heal b1", crashes: 1, from: 4, to: 4},
+				without: "fault crash b1, fault heal b1", crashes: 1, from: 5, to: 5},
 		},
+	},
+	{name: "acknowledged-after-truncation",
+		unjudged: []string{
+			"add-remove set start-topic=create violates cross-check",
+			"start-stop violates cross-check",
+			"aligned violates cross-check",
+			"hardened set leader-cut=keep violates cross-check",
+		},
+	},
+	{name: "acknowledged-without-an-lme",
+		unjudged: []string{
+			"add-remove set start-topic=create violates cross-check",
+			"start-stop violates cross-check",
+			"aligned violates cross-check",
+		},
+		late: []way{
+			{lines: "add-remove set start-topic=create violates loss-accounted, start-stop violates loss-accounted, " +
+				"aligned violates loss-accounted",
+				without: "fault cut a1>a0"},
+			{lines: "add-remove set start-topic=create violates durability, add-remove set start-topic=create violates linearizable-log, " +
+				"start-stop violates durability, start-stop violates linearizable-log, " +
+				"aligned violates durability, aligned violates linearizable-log",
+				without: "fault cut a1>a0", none: true, departures: 1, from: 4, to: 4, settings: "timer-lead=1ms"},
+		},
+		outside: "a0 does not hear a1 for 3 s",
 	},
 	{name: "beside-a-failed-partition",
 		needs: []way{
@@ -33,20 +58,22 @@ var insides = []inside{
 	},
 	{name: "chain-across-a-failback",
 		late: []way{
-			{none: true, without: "fault cut B>C", departures: 1, from: 5, settings: "timer-lead=1s"},
+			{without: "fault cut B>C", departures: 1, from: 10, to: 11, settings: "timer-lead=1s"},
 		},
-		outside: "C is disconnected from B for 8 s",
 	},
 	{name: "chain-that-hears-nothing",
-		needs: []way{
-			{latencies: true},
-		},
 		late: []way{
-			{none: true, without: "fault isolate", departures: 1, from: 3, settings: "timer-lead=1ms", slow: true},
+			{without: "fault cut B>C", departures: 1, from: 5, to: 5},
 		},
-		outside: "C is cut off for 28 s",
 	},
-	{name: "cleaned-before-the-failback"},
+	{name: "cleaned-before-the-failback",
+		unjudged: []string{
+			"add-remove set start-topic=create violates mirror-complete",
+			"start-stop violates mirror-complete",
+			"aligned violates mirror-complete",
+			"hardened set divergence=truncate violates mirror-complete",
+		},
+	},
 	{name: "commit-behind-the-stop",
 		needs: []way{
 			{lines: "add-remove", latencies: true},
@@ -56,15 +83,7 @@ var insides = []inside{
 		},
 		outside: tooLate,
 	},
-	{name: "config-sync-after-failover",
-		needs: []way{
-			{latencies: true},
-		},
-		late: []way{
-			{none: true, without: "fault late", departures: 1, from: 3, to: 3},
-		},
-		outside: "the config write is 5 s late",
-	},
+	{name: "config-sync-after-failover"},
 	{name: "consumer-ahead-of-the-epoch",
 		needs: []way{
 			{latencies: true},
@@ -73,10 +92,35 @@ var insides = []inside{
 	{name: "consumer-that-waits"},
 	{name: "cut-into-a-gap"},
 	{name: "cut-to-the-last-stable-offset"},
+	{name: "diverged-replica-is-elected",
+		unjudged: []string{
+			"add-remove set start-topic=create violates durability",
+			"add-remove set start-topic=create violates loss-accounted",
+			"start-stop violates durability",
+			"start-stop violates loss-accounted",
+			"add-remove set start-topic=create violates cross-check",
+			"add-remove set start-topic=create violates client-records",
+			"start-stop violates cross-check",
+			"start-stop violates client-records",
+		},
+		crashes: []way{
+			{without: "fault crash a0, until isr A/t-0=1", crashes: 1, from: 6, to: 6},
+		},
+	},
 	{name: "election-in-stopping",
 		crashes: []way{
-			{without: "fault crash b0", crashes: 1, from: 5},
+			{without: "fault crash b2, until isr", crashes: 1, from: 5, to: 5},
 		},
+	},
+	{name: "epoch-cache-wiped-by-a-stop",
+		needs: []way{
+			{lines: "add-remove violates follower-keeps-shared, start-stop violates follower-keeps-shared",
+				latencies: true},
+		},
+		late: []way{
+			{none: true, without: "fault disk-error b0, fault disk-error b1"},
+		},
+		outside: "both replicas are offline",
 	},
 	{name: "epoch-of-the-leader"},
 	{name: "epoch-reused-after-a-restart"},
@@ -90,10 +134,9 @@ var insides = []inside{
 	{name: "first-mirror-over-own-records"},
 	{name: "group-offset-below-the-log-start"},
 	{name: "group-offset-without-records",
-		late: []way{
-			{none: true, without: "fault cut b0>b1", departures: 1, to: 3, slow: true},
+		crashes: []way{
+			{without: "fault crash b1", crashes: 1, from: 4, to: 4, slow: true},
 		},
-		outside: "b1 does not hear b0 for 1 m",
 	},
 	{name: "group-that-reads-on-at-the-source"},
 	{name: "grown-and-stopped"},
@@ -109,6 +152,15 @@ var insides = []inside{
 				without: "fault cut b1>b0", kept: "fault cut a1>a0", departures: 1, from: 2, settings: "timer-lead=1s"},
 		},
 		outside: "b0 does not hear b1 for 15 s",
+	},
+	{name: "late-config-sync",
+		needs: []way{
+			{latencies: true},
+		},
+		late: []way{
+			{none: true, without: "fault late", departures: 1, from: 3, to: 3},
+		},
+		outside: "the config write is 5 s late",
 	},
 	{name: "late-write-of-a-deposed-leader",
 		unjudged: []string{"start-stop violates cross-check"},
@@ -135,6 +187,15 @@ var insides = []inside{
 		outside: "b2 does not hear b1 for 6 s",
 	},
 	{name: "mirroring-below-a-log-start"},
+	{name: "offset-epoch-above-the-leaders",
+		late: []way{
+			{lines: "add-remove set start-topic=create violates client-epoch, start-stop violates client-epoch",
+				without: "fault drop"},
+			{lines: "add-remove set start-topic=create violates group-offset, start-stop violates group-offset, " +
+				"aligned violates client-epoch, aligned violates group-offset",
+				without: "fault drop", departures: 1, from: 5, to: 6},
+		},
+	},
 	{name: "offset-of-records-of-one-replica",
 		late: []way{
 			{lines: "start-stop", without: "fault cut b0>b1, fault cut b0 for", departures: 1, from: 2},
@@ -209,10 +270,12 @@ var insides = []inside{
 	{name: "position-under-another-name"},
 	{name: "promoted-without-configs"},
 	{name: "replica-that-missed-the-alignment",
-		// Exploration merges the repeated states of a loop, so it cannot count them.
-		unjudged: []string{"add-remove violates no-hot-loop", "start-stop violates no-hot-loop"},
+		unjudged: []string{
+			"add-remove set start-topic=create violates no-hot-loop",
+			"start-stop violates no-hot-loop",
+		},
 		crashes: []way{
-			{lines: "aligned", without: "fault crash a1, until isr A/t-0=1", crashes: 1, from: 8, to: 8},
+			{without: "fault crash a0, until isr A/t-0=1", crashes: 1, from: 10, to: 10},
 		},
 	},
 	{name: "replica-that-was-away",
@@ -228,14 +291,31 @@ var insides = []inside{
 		},
 		outside: "a0 does not hear a1, for good",
 	},
+	{name: "retention-after-failover",
+		unjudged: []string{
+			"aligned violates client-metadata",
+			"hardened set stopped-sync=continue violates client-metadata",
+		},
+	},
 	{name: "ring-of-three"},
+	{name: "source-deleted-after-failover",
+		unjudged: []string{
+			"aligned violates cross-check",
+		},
+	},
 	{name: "source-that-begins-below",
 		needs: []way{
-			{latencies: true},
+			{lines: "aligned violates clean-switch, hardened set divergence=truncate violates exact-cut",
+				latencies: true},
 		},
 		late: []way{
-			{without: "fault cut C>B", departures: 1, from: 7},
+			{lines: "add-remove set start-topic=create, start-stop, aligned, " +
+				"hardened set divergence=truncate violates loss-accounted, hardened set divergence=truncate violates clean-switch",
+				without: "fault cut B>C", departures: 1, from: 8, to: 8},
+			{lines: "hardened set divergence=truncate violates exact-cut",
+				none: true, without: "fault cut B>C", departures: 1, from: 8, to: 8},
 		},
+		outside: "C is disconnected from B during the failback",
 	},
 	{name: "start-that-undoes-a-stop",
 		unjudged: []string{
@@ -249,7 +329,8 @@ var insides = []inside{
 	{name: "started-both-ways"},
 	{name: "stop-that-runs-again",
 		crashes: []way{
-			{without: "fault crash b0", crashes: 1, from: 3},
+			{lines: "start-stop, aligned", without: "fault crash b0", kept: "fault crash b1", crashes: 1, from: 7, to: 8},
+			{lines: "add-remove set start-topic=create", without: "fault crash b0", kept: "fault crash b1", crashes: 1, from: 7, to: 8},
 		},
 	},
 	{name: "stopped-before-it-began",

@@ -30,7 +30,7 @@ type inside struct {
 
 // way is an exploration, and which lines it finds.
 type way struct {
-	lines               string // with commas between; "aligned" stands for all of that design, and without any it is all
+	lines               string // with commas between; "aligned" stands for all of that design, and without any it is all that are judged
 	without             string // how the steps begin, behind their time, that are taken out, with commas between; each is one step
 	kept                string // likewise those that could be taken out too, and are not
 	latencies           bool   // messages take as long as in a run that is not explored
@@ -105,7 +105,7 @@ func (w *way) chosen(t *testing.T, s *format.Scenario) (list []*format.Wrong) {
 	used, entries := map[string]bool{}, listed(w.lines)
 	for i := range s.Wrong {
 		line := lineOf(&s.Wrong[i])
-		here := len(entries) == 0
+		here := len(entries) == 0 && !slices.Contains(insideOf(t, s.Name).unjudged, line)
 		for _, x := range entries {
 			if x == line || x == underOf(line) {
 				used[x], here = true, true
@@ -235,7 +235,7 @@ func (x *inside) notCalm(t *testing.T, s *format.Scenario) map[string]bool {
 func (x *inside) calm(t *testing.T, s *format.Scenario) {
 	t.Helper()
 	hidden := x.notCalm(t, s)
-	properties, one := byDesign((&way{}).chosen(t, s))
+	properties, one := byDesign(slices.Concat((&way{}).chosen(t, s), (&way{lines: strings.Join(x.unjudged, ", ")}).chosen(t, s)))
 	for i, design := range slices.Sorted(maps.Keys(properties)) {
 		if i > 0 && slices.Contains(slowStories, s.Name) && !*longRuns {
 			continue
@@ -255,7 +255,8 @@ func (x *inside) notJudged(t *testing.T, s *format.Scenario) {
 	for _, line := range x.unjudged {
 		w := (&way{lines: line}).chosen(t, s)
 		unchecked := []string{checkers.Crossed.String(), checkers.NoHotLoop.String(), "client-transactions"}
-		if len(w) != 1 || !slices.Contains(unchecked, w[0].Property) {
+		readsBack := strings.HasSuffix(s.Steps[len(s.Steps)-1].String(), "read-back") // which is not explored
+		if len(w) != 1 || !slices.Contains(unchecked, w[0].Property) && !readsBack {
 			t.Fatalf("an exploration has a judge of %s", line)
 		}
 		world, err := explorable(s, 0)

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
@@ -15,55 +14,30 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// TestFindingsCoverGeneratedRuns wants a finding for the first violation in each random run of a published revision. Later
-// violations are usually consequences: once replicas have diverged, almost any property can fail.
+// TestFindingsCoverGeneratedRuns wants a finding for every property that a published revision violates in random runs.
 func TestFindingsCoverGeneratedRuns(t *testing.T) {
 	testenv.Long(t)
 	for _, revision := range []string{"add-remove", "start-stop", "aligned"} {
 		o := runner.Options{Protocol: design(t, &format.Scenario{}, revision).Config}
-		seen := map[string]bool{}
+		seeds := map[string]uint64{} // by violated property
 		for seed := range uint64(24) {
 			r, err := runner.Run(generate.Generate(seed, faults.Swarm), o.WithLevel(seed, faults.Swarm))
 			if err != nil {
 				t.Fatal(err)
 			}
-			problems := r.Problems()
-			if len(problems) == 0 {
-				continue
-			}
-			first := problems[0].Property
-			seen[first] = true
-			shows := func(f catalogue.File) bool {
-				s := parse(t, f.Source)
-				return slices.ContainsFunc(violatedWith(r, first), func(p string) bool { return lists(s, revision, p) })
-			}
-			if !slices.ContainsFunc(findings.All(), shows) {
-				t.Errorf("no finding shows %s: mirrorsim run --seed %d --faults swarm --protocol %s", first, seed, revision)
+			for _, property := range r.ViolatedProperties() {
+				seeds[property] = seed
 			}
 		}
-		if len(seen) < 3 {
-			t.Errorf("%s violates only %d properties, so these seeds show too little", revision, len(seen))
+		for property, seed := range seeds {
+			if !slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return lists(parse(t, f.Source), revision, property) }) {
+				t.Errorf("no finding shows %s: mirrorsim run --seed %d --faults swarm --protocol %s", property, seed, revision)
+			}
+		}
+		if len(seeds) < 3 {
+			t.Errorf("%s violates only %d properties, so these seeds show too little", revision, len(seeds))
 		}
 	}
-}
-
-// violatedWith returns the properties that were first violated by the same event as property.
-func violatedWith(r *runner.Result, property string) []string {
-	byEvent, at := map[uint64][]string{}, uint64(0)
-	for _, v := range r.Verdicts {
-		if v.Status != checkers.Violated {
-			continue
-		}
-		index := slices.Max(v.Violations[0].Events[:])
-		byEvent[index] = append(byEvent[index], v.Property)
-		if v.Property == property {
-			at = index
-		}
-	}
-	if at == 0 {
-		return []string{property}
-	}
-	return byEvent[at]
 }
 
 const masked = "It fixes a finding in a published revision. Under hardened, other choices also prevent that run."
@@ -80,7 +54,6 @@ var withoutFinding = map[string]string{
 	"D38": "Ignoring an illegal transition only makes a new leader repeat a stop that is already stored.",
 	"D41": masked,
 	"D51": "It only selects the topics that a pattern stops.",
-	"D52": masked,
 	"D55": "A follower would keep a transaction open whose records are deleted; see decisions/D55-no-overlap.scn.",
 	"D56": "A follower of a deleted topic would count as in sync; see decisions/D56-fenced.scn.",
 	"D57": "Tolerating a short outage only avoids a round through FAILED.",

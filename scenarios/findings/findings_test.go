@@ -89,7 +89,11 @@ func TestFilesListEveryViolation(t *testing.T) {
 	testenv.Long(t)
 	eachFinding(t, func(t *testing.T, s *format.Scenario) {
 		for _, revision := range []string{"add-remove", "start-stop", "aligned", "first"} {
-			for _, property := range run(t, s, revision).ViolatedProperties() {
+			var sets []string
+			if revision == "add-remove" && !slices.ContainsFunc(s.Topics, func(x format.Topic) bool { return x.IDOf != "" }) {
+				sets = []string{"start-topic=create"}
+			}
+			for _, property := range run(t, s, revision, sets...).ViolatedProperties() {
 				if !lists(s, revision, property) {
 					t.Errorf("%s violates %s, and no line says so", revision, property)
 				}
@@ -98,10 +102,11 @@ func TestFilesListEveryViolation(t *testing.T) {
 	})
 }
 
-// lists reports whether s says that the unmodified revision violates the property.
+// lists reports whether s says that the unmodified revision violates the property. Only start-topic may be set, because
+// add-remove cannot create a copy.
 func lists(s *format.Scenario, revision, property string) bool {
 	return slices.ContainsFunc(s.Wrong, func(w format.Wrong) bool {
-		return w.Revision == revision && len(w.Sets) == 0 && w.Property == property
+		return w.Revision == revision && w.Property == property && (len(w.Sets) == 0 || len(w.Sets) == 1 && w.Sets[0].Key == "start-topic")
 	})
 }
 
@@ -120,12 +125,12 @@ func TestEveryOptionOfAFixIsNeeded(t *testing.T) {
 	})
 }
 
-// TestEveryStepIsNeeded exempts waits, which also serve the reader.
+// TestEveryStepIsNeeded exempts waits, which also serve the reader, and steps whose comment says what they show on brokers.
 func TestEveryStepIsNeeded(t *testing.T) {
 	testenv.Long(t)
 	eachFinding(t, func(t *testing.T, s *format.Scenario) {
 		for i, step := range s.Steps {
-			if k := step.Do.Keyword(); k == "until" || k == "wait" {
+			if k := step.Do.Keyword(); k == "until" || k == "wait" || step.Note != "" {
 				continue
 			}
 			less := *s

@@ -19,18 +19,18 @@ func parse(t *testing.T, source []byte) *format.Scenario {
 	return s
 }
 
-func design(t *testing.T, s *format.Scenario, revision string) *runner.Design {
+func design(t *testing.T, s *format.Scenario, revision string, sets ...string) *runner.Design {
 	t.Helper()
-	d, err := runner.Choose(s, revision, nil)
+	d, err := runner.Choose(s, revision, sets)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return d
 }
 
-func run(t *testing.T, s *format.Scenario, revision string) *runner.Result {
+func run(t *testing.T, s *format.Scenario, revision string, sets ...string) *runner.Result {
 	t.Helper()
-	r, err := runner.Run(s, runner.Options{Protocol: design(t, s, revision).Config, CrossCheck: true})
+	r, err := runner.Run(s, runner.Options{Protocol: design(t, s, revision, sets...).Config, CrossCheck: true})
 	if err != nil {
 		t.Fatal(err)
 	}
