@@ -216,7 +216,8 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
-	r.violatedUnless(cp.ResetGone(s), FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
+	fault := cmp.Or(cp.ResetGone(s), cp.ResetGone(l.Log(e.Peer, pt.ID))) // a deposed leader may have answered
+	r.violatedUnless(fault, FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
 }
 
 // fencedProducer reports whether a transaction coordinator of cluster c, not the log, can have refused the batch's epoch. Either

@@ -58,7 +58,8 @@ func (c *followerKeepsShared) truncated(l *Ledger, e *event.Event, r *Reporter) 
 		return
 	}
 	r.Exercised(FollowerKeepsShared)
-	i := slices.IndexFunc(l.Cut, func(x ledger.Entry) bool { return x.Batch.Last >= leader.Start })
+	start := max(leader.Start, e.Offset) // a log restarts at the start that its leader had when it responded
+	i := slices.IndexFunc(l.Cut, func(x ledger.Entry) bool { return x.Batch.Last >= start })
 	if i < 0 || l.Refills(e) {
 		return
 	}

@@ -43,6 +43,8 @@ func (c *loweredOffsets) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		return
 	}
 	switch cut := c.at(l, pt, cl); {
+	case e.Kind == event.Truncated && event.TruncateCause(e.Cause) == event.RestartedAt && len(l.Cut) == 0:
+		// An empty log steps back to the base of the batch that it starts in.
 	case e.Kind == event.Truncated && e.Offset < e.End:
 		*cut = uncheckedCut{e.Index, max(cut.end, e.End)}
 	case e.Kind == event.Appended && cut.index > 0 && e.Batch.IsData() && !l.WasTrimmed(pt, e.Batch):
@@ -67,7 +69,7 @@ func checkLowered(l *Ledger, h *committed.History, cut uncheckedCut, e *event.Ev
 			if !b.Held || b.Committed == 0 || !ofPartition(g) || slices.Contains(seen, g.Group) {
 				continue
 			}
-			if seen = append(seen, g.Group); b.Committed < cut.index && e.Batch.Last < g.Offset && g.Offset <= cut.end {
+			if seen = append(seen, g.Group); b.Committed < cut.index && e.Batch.Base < g.Offset && g.Offset <= cut.end {
 				did := l.Replica(l.Part(e.Partition), e.Node) + " mirrored " + ledger.Spell(e.Batch) + " after a truncation"
 				stale := "group " + l.Name(g.Group.Client) + " still has offset " + ledger.Num(g.Offset) + " from before it"
 				fault := h.Fault(b.Committed, func(x *record.Batch) bool { return slices.ContainsFunc(x.Groups, ofPartition) })

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
@@ -45,6 +46,9 @@ func confirmHazard(l *Ledger, a outside.Anomaly) (why string) {
 	}
 	for _, pt := range l.Parts {
 		here := pt.ID == a.Violation.Site.Partition
+		if here && a.Key != nil {
+			why = pt.In[a.Violation.Site.Cluster].History.Fault(0, committed.Supersedes(*a.Key, a.Offset))
+		}
 		why = cmp.Or(why, pt.Fault(0, func(b *record.Batch) bool {
 			switch {
 			case a.Offset >= 0:

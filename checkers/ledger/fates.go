@@ -85,7 +85,11 @@ func (t tracker) commit(x *committed.Batch, epoch int32) {
 	}
 	for i := range x.States {
 		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
-			t.takeEffect(t.Part(r.Partition), t.c, r, t.e)
+			data := t.Part(r.Partition)
+			t.takeEffect(data, t.c, r, t.e)
+			if cp := data.In[t.c]; r.State == record.Stopped && !cp.Mirrored {
+				cp.committed = false // even if only a deposed coordinator reports the commit
+			}
 		}
 	}
 }

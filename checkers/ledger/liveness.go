@@ -142,6 +142,10 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	switch t.Property {
 	case property.IsrHeals:
 		p.Why, p.Facts = l.unhealed(t.Cp, core)
+		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil {
+			// The log ends in a compaction gap, which a follower cannot cross until a batch follows it.
+			p.Excuse = t.Cp.History.Fault(0, committed.Offsets(s.End, s.End))
+		}
 	case property.ReachesDesired:
 		if p.Why, p.Facts = l.unreached(t, l.Topics[t.Pt.Topic].Desired[t.Cluster]); p.Why == "" {
 			p.Why, p.Facts = l.groundless(t)

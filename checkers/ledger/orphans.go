@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -49,9 +50,7 @@ func (l *Ledger) Orphans(pt *Part) []Loss {
 			continue
 		}
 		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
-			newer := func(b *record.Batch) bool { // a fault may have removed the value that superseded it
-				return b.Base > g.Batch.Base && slices.ContainsFunc(b.Records, func(r record.Record) bool { return r.Key == g.Batch.Records[k].Key })
-			}
+			newer := committed.Supersedes(g.Batch.Records[k].Key, g.Batch.Base) // a fault may have removed the newer value
 			return final.lacksKey(g.Batch, k) && pt.Fault(0, newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
 				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
 			})

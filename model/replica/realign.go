@@ -44,7 +44,7 @@ func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env 
 // sharedEnd returns the highest offset up to which the follower's log can match this one, and whether it has to be truncated there.
 func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
 	start, last := r.Log.Start(), req.Tail.Last
-	if last == nil || last.Last < start {
+	if req.LastFetchedEpoch < 0 || last != nil && last.Last < start {
 		// Nothing can be compared. The follower restarts at this log's start, which also clears its producer state.
 		return start, last != nil || req.FetchOffset > start
 	}
@@ -53,11 +53,12 @@ func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
 			return max(b.Base, start), true
 		}
 	}
-	// The follower's log ends in a compaction gap. This log must not have records there.
-	if next := r.Log.Read(last.Last+1, math.MaxInt64, 1); len(next) > 0 && next[0].Base < req.FetchOffset {
-		return last.Last + 1, true
+	if end = start; last != nil {
+		end = last.Last + 1
 	}
-	return req.FetchOffset, false
+	// If the follower's log ends in a compaction gap, this log must have no records there.
+	next := r.Log.Read(end, math.MaxInt64, 1)
+	return end, end < req.FetchOffset && len(next) > 0 && next[0].Base < req.FetchOffset
 }
 
 // holds reports whether this log has b. Either copy may have been compacted.

@@ -43,6 +43,13 @@ func Offsets(first, last int64) Evidence {
 	return func(x *record.Batch) bool { return x.Base <= last && first <= x.Last }
 }
 
+// Supersedes selects the batches above offset that have a record with the key.
+func Supersedes(key uint64, offset int64) Evidence {
+	return func(x *record.Batch) bool {
+		return x.Base > offset && slices.ContainsFunc(x.Records, func(r record.Record) bool { return r.Key == key })
+	}
+}
+
 // MirrorEntry selects the __mirror_state records of a partition.
 func MirrorEntry(p id.Partition) Evidence {
 	return func(x *record.Batch) bool {

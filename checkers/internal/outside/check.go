@@ -46,9 +46,10 @@ type ACL struct {
 type Anomaly struct {
 	Property  property.ID
 	Violation property.Violation
-	Hazard    string // a fault that explains it if the fault removed committed records
-	Offset    int64  // the offset that the fault must have removed; -1 if it could be any
-	Limit     string // another reason why nothing is promised
+	Hazard    string  // a fault that explains it if the fault removed committed records
+	Offset    int64   // the offset that the fault must have removed; -1 if it could be any
+	Key       *uint64 // or the key of a later record that the fault removed on this cluster, after compaction relied on it
+	Limit     string  // another reason why nothing is promised
 }
 
 // Result is the verdict on a history.

@@ -193,6 +193,9 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
 			if p == property.MirrorComplete { // a mirror can fetch the record, whatever else a fault has removed
 				a.Offset = x.offset
+				if len(found) == 0 && h.compacted(r.place, r, x, sent, false) {
+					a.Key = new(x.record.Key)
+				}
 			}
 			return
 		}
