@@ -127,7 +127,7 @@ func (l leader) scheduleEpochCheck() {
 // the group offsets have been written.
 func (m *Manager) checkEpochsAfterSync(env *replica.Env) {
 	for _, p := range m.partitions {
-		if p.state == record.Mirroring && env.Config.Floor() == protocol.FloorFenced {
+		if p.state == record.Mirroring && env.Config.Floor().KeepsAhead() {
 			env.Out.Arm(p.timer(TimerEpoch), env.Settings.FetchTimeout, 0)
 		}
 	}
@@ -142,7 +142,7 @@ func (l leader) checkSourceEpoch() {
 	l.scheduleEpochCheck()
 	switch {
 	case l.activity != nil || l.fetcher.source == id.None:
-	case l.Config.Floor() == protocol.FloorFenced:
+	case l.Config.Floor().KeepsAhead():
 		l.keepAhead(l.fetcher.epoch)
 	default:
 		l.admitEpoch(l.fetcher.epoch)

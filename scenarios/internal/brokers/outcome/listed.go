@@ -16,6 +16,7 @@ var julyOptions = []runner.Set{
 	{Name: "marker", Token: "epoch"},
 	{Name: "divergence", Token: "truncate"},
 	{Name: "isr-join", Token: "epoch-start"},
+	{Name: "epoch-floor", Token: "fenced-plus-one"},
 	{Name: "coordinator-fence", Token: "none"},
 }
 
