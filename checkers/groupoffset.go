@@ -17,15 +17,17 @@ import (
 // passes over is meant. What a group's member, or an admin, commits after STOPPED is replaced by no mirror until the topic is
 // started again. A coordinator takes an offset for committed only when its record is below the high watermark.
 type groupOffset struct {
-	places  groupPlaces
-	bounded perCluster[boundedAt]
-	own     []ownCommit // since STOPPED; in the order in which they came
+	places    groupPlaces
+	bounded   perCluster[boundedAt]
+	own       []ownCommit   // since STOPPED; in the order in which they came
+	overtaken []event.Event // see deferOvertaken
 }
 
 // boundedAt is the leader's log start when it last bounded an offset for the mirror. The start may move on before that is stored.
 type boundedAt struct {
 	known bool
 	start int64
+	high  int64 // its high watermark
 	epoch int32 // that leader's
 }
 
@@ -44,22 +46,25 @@ func (*groupOffset) Properties() []ID { return []ID{GroupOffset} }
 // Kinds are the events that it looks at.
 func (*groupOffset) Kinds() []event.Kind {
 	return []event.Kind{event.OffsetStored, event.OffsetCommitted, event.ConsumerRead, event.FetchAnswered, event.IntentChanged,
-		event.ReplicaReported}
+		event.ReplicaReported, event.Appended}
 }
 
-// Finish has nothing left to judge.
-func (*groupOffset) Finish(*Ledger, *Reporter) {}
+// Finish reports the overtaken commits that were never lowered.
+func (c *groupOffset) Finish(l *Ledger, r *Reporter) { c.reportOvertaken(l, nil, r) }
 
 // Clone is a copy of which neither side sees the other's changes.
 func (c *groupOffset) Clone() Checker {
-	return &groupOffset{places: slices.Clone(c.places), bounded: c.bounded.clone(), own: slices.Clone(c.own)}
+	return &groupOffset{places: slices.Clone(c.places), bounded: c.bounded.clone(), own: slices.Clone(c.own), overtaken: slices.Clone(c.overtaken)}
 }
 
 // AppendState appends the commits since STOPPED, and where groups are placed.
 func (c *groupOffset) AppendState(dst []byte) []byte {
 	dst = c.places.appendState(dst)
 	for _, x := range c.bounded.rows {
-		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known), uint64(x.epoch))
+		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known), uint64(x.epoch), uint64(x.high))
+	}
+	for _, e := range c.overtaken {
+		dst = ledger.Words(dst, uint64(e.Node)<<40|uint64(e.Peer)<<32|uint64(e.Partition.Word()), uint64(e.Offset))
 	}
 	for _, x := range c.own {
 		dst = ledger.Words(dst, uint64(x.cluster)<<40|uint64(x.group)<<32|uint64(x.at.Word()), uint64(x.offset))
@@ -70,6 +75,8 @@ func (c *groupOffset) AppendState(dst []byte) []byte {
 // Observe judges e.
 func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
+	case event.Appended:
+		c.reportOvertaken(l, e, r)
 	case event.ConsumerRead:
 		judgeResumed(l, e, e.Node, id.Cluster(e.From), r)
 	case event.FetchAnswered:
@@ -78,7 +85,8 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 	case event.ReplicaReported:
 		if event.ReportCause(e.Cause) == event.ReportOffsetSync {
-			*c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)) = boundedAt{true, e.Offset, e.LeaderEpoch}
+			pt := l.Part(e.Partition)
+			*c.bounded.at(l, pt, l.Cluster(e.Node)) = boundedAt{true, e.Offset, pt.Replicas[e.Node].HighWatermark, e.LeaderEpoch}
 		}
 	case event.IntentChanged:
 		if record.Desired(e.To) == record.WantMirroring {
@@ -89,19 +97,53 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.places.judgeCommitted(l, e, r)
 	case event.OffsetStored:
 		c.places.note(l, e)
+		c.overtaken = slices.DeleteFunc(c.overtaken, func(x event.Event) bool {
+			return samePartition(l, &x, e) && x.Peer == e.Peer && e.Offset <= x.End
+		})
 		if e.To == 1 {
 			return // a tombstone: the topic is gone
 		}
 		switch origin := record.CommitOrigin(e.Cause); origin {
 		case record.CommitMirror, record.CommitLower:
 			c.judgeReplaced(l, e, r)
-			if origin == record.CommitMirror {
+			if origin == record.CommitMirror && !c.deferOvertaken(l, e) {
 				judgeBounds(l, e, *c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)), r)
 			}
 		default:
 			c.note(l, e)
 		}
 	}
+}
+
+// deferOvertaken postpones the verdict on a mirror's commit that the current leader bounded correctly just before it truncated. Like
+// a commit stored before the truncation, it is legal if it is lowered to the log end, kept in End, before anything is appended.
+func (c *groupOffset) deferOvertaken(l *Ledger, e *event.Event) bool {
+	cluster, pt := l.Cluster(e.Node), l.Part(e.Partition)
+	s, bounded := l.LeaderLog(pt, cluster), c.bounded.at(l, pt, cluster)
+	if !l.Topology.LowersOffsets || s == nil || bounded.epoch != pt.In[cluster].LeaderEpoch || e.Offset <= s.End || e.Offset > bounded.high {
+		return false
+	}
+	commit := *e
+	commit.End = s.End
+	c.overtaken = append(c.overtaken, commit)
+	return true
+}
+
+// reportOvertaken reports the deferred commits of the partition that was appended to, or all of them if appended is nil.
+func (c *groupOffset) reportOvertaken(l *Ledger, appended *event.Event, r *Reporter) {
+	for i := len(c.overtaken) - 1; i >= 0; i-- {
+		if e := &c.overtaken[i]; appended == nil || samePartition(l, e, appended) && appended.Batch.Last >= e.End {
+			commit := "the mirror committed offset " + ledger.Num(e.Offset) + " for group " + l.Name(e.Peer) + " in " +
+				l.Where(l.Part(e.Partition), l.Cluster(e.Node))
+			truncated := "the log was truncated to offset " + ledger.Num(e.End)
+			r.Violated(GroupOffset, ledger.Complaint(commit+" after "+truncated+", and did not lower it", truncated, commit, 0, e))
+			c.overtaken = slices.Delete(c.overtaken, i, i+1)
+		}
+	}
+}
+
+func samePartition(l *Ledger, a, b *event.Event) bool {
+	return a.Partition == b.Partition && l.Cluster(a.Node) == l.Cluster(b.Node)
 }
 
 // note keeps a commit of the group's own, or an admin's, that is made after STOPPED.

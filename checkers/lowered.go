@@ -63,7 +63,7 @@ func (c *loweredOffsets) Observe(l *Ledger, e *event.Event, r *Reporter) {
 // checkLowered looks at the newest offset of each group in one partition of __consumer_offsets.
 func checkLowered(l *Ledger, h *committed.History, cut uncheckedCut, e *event.Event, r *Reporter) {
 	var seen []record.Group
-	ofPartition := func(g record.GroupRecord) bool { return g.Partition == e.Partition }
+	ofPartition := func(g record.GroupRecord) bool { return g.Kind == record.OffsetCommit && g.Partition == e.Partition }
 	for _, b := range slices.Backward(h.Batches) {
 		for _, g := range b.Groups {
 			if !b.Held || b.Committed == 0 || !ofPartition(g) || slices.Contains(seen, g.Group) {

@@ -81,10 +81,27 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
+			} else if neverMirrored(pt.In[cl], s) {
+				x.limit = s.LastStable()
 			}
 			c.judge(l, pt, cl, x, e.Index, r)
 		}
 	}
+}
+
+// neverMirrored reports whether a stop may leave the open transactions of s to the local coordinators: mirroring never began, the stop
+// appended nothing, and each transaction was produced on this cluster and has not lost a committed marker.
+func neverMirrored(cp *ledger.ClusterPart, s *Shadow) bool {
+	for _, t := range s.Open {
+		all := cp.History.Batches
+		i := slices.IndexFunc(all, func(b committed.Batch) bool { return b.Base == t.First && b.Produced && (b.Held || b.Expired) })
+		if i < 0 || slices.ContainsFunc(all[i:], func(b committed.Batch) bool {
+			return !b.IsData() && b.Committed > all[i].Committed && b.ProducerID == all[i].ProducerID && !b.Held && b.Fate != committed.Faulted
+		}) {
+			return false
+		}
+	}
+	return len(s.Open) > 0 && !cp.Stop.Fixed && !cp.Aligned
 }
 
 func (c *noOpenTransaction) stop(l *Ledger, pt *ledger.Part, cl id.Cluster) *endedStop {

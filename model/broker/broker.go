@@ -368,7 +368,7 @@ func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 func (b *Broker) receiveMirror(from id.Node, body wire.Body, env *replica.Env) {
 	switch m := body.(type) {
 	case *wire.ReadMirrorStatesRequest:
-		b.coordinator.Read(from, m, env)
+		b.readState(from, m, env)
 	case *wire.WriteMirrorStatesRequest:
 		b.writeState(from, m, env)
 	case *wire.ReadMirrorStatesResponse:

@@ -94,3 +94,14 @@ func (b *Broker) writeState(from id.Node, req *wire.WriteMirrorStatesRequest, en
 	b.coordinator.Write(from, req, r, known, env)
 	b.after(r, env)
 }
+
+func (b *Broker) readState(from id.Node, req *wire.ReadMirrorStatesRequest, env *replica.Env) {
+	at, ok := b.image.CoordinatorOf(req.Mirror, req.Partition)
+	if !ok || !req.Barrier {
+		b.coordinator.Read(from, req, env)
+		return
+	}
+	r := b.find(at)
+	b.coordinator.ReadAfterBarrier(from, req, r, env)
+	b.after(r, env)
+}

@@ -105,20 +105,13 @@ func (b *Broker) verified(client id.Node, req *wire.ProduceRequest, env *replica
 	b.after(r, env)
 }
 
-// writeMarker appends a coordinator's marker. A topic that follows a source takes none: its log is the source's, and what
-// is open in it the stop will end. In the old source, which follows nobody after a failover, markers are written on. While
-// it is not known, or not yet so, that a stopped topic is writable, the coordinator tries again.
+// writeMarker appends a transaction coordinator's marker, if the partition's mirror state allows it.
 func (b *Broker) writeMarker(from id.Node, req *wire.WriteTxnMarkersRequest, env *replica.Env) {
 	r := b.find(req.Partition)
 	t := b.image.Topic(req.Partition.Topic)
-	code := wire.OK
-	switch {
-	case r == nil || t == nil || !r.IsLeader():
-		code = wire.NotLeaderOrFollower
-	case t.FollowsSource():
-		code = wire.ReadOnlyTopic
-	case !b.mirror.Writable(r, env):
-		code = wire.NotLeaderOrFollower
+	code := wire.NotLeaderOrFollower
+	if r != nil && t != nil && r.IsLeader() {
+		code = b.mirror.MarkerError(r, env)
 	}
 	if code != wire.OK {
 		env.Out.Send(from, &wire.WriteTxnMarkersResponse{Partition: req.Partition, Code: code, Correlation: req.Correlation})

@@ -121,12 +121,16 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 	n := 0
 	for n < len(s.pending) && s.pending[n].end <= r.Log.HighWatermark() {
 		w := s.pending[n]
+		n++
+		if w.read != nil {
+			c.Read(w.to, w.read, env)
+			continue
+		}
 		s.commit(w.record)
 		if s.Loaded && !w.record.Tombstone {
 			committed(w.record, s.Partition, env)
 		}
 		answer(w, wire.OK, env)
-		n++
 	}
 	s.pending = append(s.pending[:0], s.pending[n:]...)
 	if s.FinishLoad(r) {
@@ -220,7 +224,7 @@ func fenced(e *entry, rec *record.MirrorState, leaderEpoch int32, env *replica.E
 		return wire.OK
 	}
 	stateEpoch := e.state.newest.StateEpoch
-	if position {
+	if position && env.Config.WriteFence() != protocol.FenceCompareAndSet {
 		stateEpoch = rec.StateEpoch // only states raise the state epoch; a position does not compete for it
 	}
 	switch byLeader, byState := env.Config.WriteFenced(rec.LeaderEpoch, e.highest, leaderEpoch, rec.StateEpoch, stateEpoch); {
@@ -257,6 +261,10 @@ func (c *Coordinator) route(x id.Mirror, p id.Partition, life int64, env *replic
 
 func answer(w write, code wire.Code, env *replica.Env) {
 	if w.to == id.None {
+		return
+	}
+	if r := w.read; r != nil {
+		env.Out.Send(w.to, &wire.ReadMirrorStatesResponse{Mirror: r.Mirror, Partition: r.Partition, Code: code, Correlation: r.Correlation})
 		return
 	}
 	env.Out.Send(w.to, &wire.WriteMirrorStatesResponse{Mirror: w.record.Mirror, Partition: w.record.Partition,
@@ -305,6 +313,9 @@ func (c *Coordinator) AppendState(dst []byte) []byte {
 		for _, w := range s.pending {
 			dst = binary.LittleEndian.AppendUint64(dst, uint64(w.end))
 			dst = append(dst, byte(w.to))
+			if w.read != nil {
+				dst = binary.LittleEndian.AppendUint32(append(dst, byte(w.read.Mirror)), w.read.Partition.Word())
+			}
 		}
 	}
 	return dst

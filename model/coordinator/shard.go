@@ -4,6 +4,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // shard is one partition of __mirror_state that this broker leads.
@@ -45,7 +46,8 @@ func (v *value) read(life int64, committed bool) (record.MirrorState, bool) {
 type write struct {
 	end         int64 // offset after the record
 	record      record.MirrorState
-	to          id.Node // id.None: answered already, or read in loading
+	read        *wire.ReadMirrorStatesRequest // in place of record, for a barrier
+	to          id.Node                       // id.None: answered already, or read in loading
 	correlation uint32
 }
 

@@ -28,6 +28,8 @@ func (c *Coordinator) Commit(from id.Node, req *wire.OffsetCommitRequest, r *rep
 		code = wire.UnknownTopicOrPartition
 	case req.Origin == record.CommitMirror && t.Desired == record.WantStopped && env.Config.OffsetsAfterStop() == protocol.SyncFenced:
 		code = wire.TopicNotInClusterMirror // from a broker that has not heard of the stop
+	case req.Origin == record.CommitMirror && s.compareFence(req.Partition, t.CreatedAt, req.Token) < 0:
+		code = wire.FencedLeaderEpoch
 	case foreign && g.member != 0:
 		code = wire.UnknownMemberId
 	case !foreign:

@@ -20,13 +20,19 @@ func (c *Coordinator) Lower(from id.Node, req *wire.LowerOffsetsRequest, r *repl
 		to.answer(code, env)
 		return
 	}
-	if fencedByStop(req, env) {
+	order := s.compareFence(req.Partition, req.CreatedAt, req.Token)
+	if order < 0 || !env.Config.FencesOffsets() && fencedByStop(req, env) {
 		to.answer(wire.TopicNotInClusterMirror, env)
 		return
 	}
 	var list []record.GroupRecord
-	for i := range s.groups {
-		list = s.groups[i].lowered(list, req, env)
+	if order > 0 { // a duplicate must not lower offsets that were committed since
+		for i := range s.groups {
+			list = s.groups[i].lowered(list, req, env)
+		}
+		if env.Config.FencesOffsets() {
+			list = append(list, record.GroupRecord{Kind: record.OffsetFence, Partition: req.Partition, Offset: req.Token, CreatedAt: req.CreatedAt})
+		}
 	}
 	switch {
 	case len(list) > 0:

@@ -13,9 +13,10 @@ import (
 // shard is one partition of __consumer_offsets that this broker leads.
 type shard struct {
 	lifecycle.Shard
-	stale   bool    // a topic was deleted: tombstones may be missing
-	groups  []group // ordered by client
-	pending []write // appended, and not below the high watermark yet, in their order
+	stale   bool                 // a topic was deleted: tombstones may be missing
+	groups  []group              // ordered by client
+	pending []write              // appended, and not below the high watermark yet, in their order
+	fences  []record.GroupRecord // the last OffsetFence of each partition
 }
 
 // group is what the coordinator knows of one group. Membership is what was appended last: a request is judged by it, as
@@ -103,12 +104,17 @@ func (s *shard) clone() *shard {
 		c.groups[i].offsets = append([]offset(nil), s.groups[i].offsets...)
 		c.groups[i].reads.partitions = append([]readOf(nil), s.groups[i].reads.partitions...)
 	}
+	c.fences = append([]record.GroupRecord(nil), s.fences...)
 	c.pending = append([]write(nil), s.pending...)
 	return &c
 }
 
 // take applies an appended record, of which version is the offset after it.
 func (s *shard) take(r record.GroupRecord, version int64) {
+	if r.Kind == record.OffsetFence {
+		s.setFence(r)
+		return
+	}
 	g := s.find(r.Group)
 	if r.Kind == record.GroupMetadata {
 		g.generation, g.member = r.Generation, r.Member
@@ -210,6 +216,9 @@ func (s *shard) store(records []record.GroupRecord, to reply, r *replica.Replica
 	for i, x := range records {
 		version := b.Base + int64(i) + 1
 		s.take(x, version)
+		if x.Kind == record.OffsetFence {
+			continue
+		}
 		if x.Kind == record.OffsetCommit {
 			e := env.Out.Emit(event.OffsetStored, x.Partition)
 			emit(e, x, version)

@@ -26,11 +26,12 @@ type alignmentStep uint8
 
 // The steps, in order.
 const (
-	lookUpLocalLME   alignmentStep = iota // how far did this cluster mirror the source? It matters when a stopped mirror restarts
-	lookUpSourceLME                       // how far did the source mirror this cluster? It matters in a failback
-	truncateToLME                         // truncate to the later of the two
-	verifyWithSource                      // truncate any divergence inside the last common epoch
-	awaitFollowers                        // they learn of the truncation by fetching
+	lookUpLocalLME     alignmentStep = iota // how far did this cluster mirror the source? It matters when a stopped mirror restarts
+	lookUpSourceLME                         // how far did the source mirror this cluster? It matters in a failback
+	announceTruncation                      // store that the log may no longer be intact, for the next leader
+	truncateToLME                           // truncate to the later of the two
+	verifyWithSource                        // truncate any divergence inside the last common epoch
+	awaitFollowers                          // they learn of the truncation by fetching
 	startMirroring
 )
 
@@ -57,8 +58,13 @@ func (a *alignment) run(l leader) {
 	case lookUpSourceLME:
 		l.send(l.nextSourceBroker(),
 			&wire.LastMirroredPositionRequest{Asker: l.Cluster, Mirror: l.mirror, Partition: l.id, Correlation: l.request()})
+	case announceTruncation:
+		a.step = truncateToLME
+		l.startTransition(&transition{to: record.Preparing, resume: a})
 	case truncateToLME:
-		a.truncate(l, truncationOffset(l.Config, l.replica.Log, a.lme))
+		if !a.cancelled(l) {
+			a.truncate(l, truncationOffset(l.Config, l.replica.Log, a.lme))
+		}
 	case verifyWithSource:
 		a.step = awaitFollowers
 		l.verifyLog(a.sourceEpoch) // an earlier leader of the source may lack records below the LME
@@ -67,11 +73,16 @@ func (a *alignment) run(l leader) {
 			a.complete(l)
 		}
 	case startMirroring:
-		l.setActivity(nil)
-		if l.reconcile(); l.activity == nil { // no stop was requested meanwhile
+		if !a.cancelled(l) {
 			l.transitionTo(record.Mirroring)
 		}
 	}
+}
+
+// cancelled acts on a stop request that had to wait for the previous step, and reports whether there was one.
+func (a *alignment) cancelled(l leader) bool {
+	l.reconcile()
+	return l.activity != a
 }
 
 // LookedUp handles the response to an LME lookup.
@@ -140,6 +151,9 @@ func (a *alignment) timedOut(l leader) {
 func (a *alignment) lookupDone(l leader) {
 	l.wait.done(l)
 	a.step = truncateToLME
+	if l.run.intact {
+		a.step = announceTruncation
+	}
 	l.yield(point.LookupAnswered)
 }
 
@@ -164,7 +178,7 @@ func (*alignment) lacksMinISR(l leader) bool {
 }
 
 func (a *alignment) complete(l leader) {
-	l.run.verified, l.run.aligned = true, true
+	l.run.verified, l.run.aligned, l.run.intact = true, true, false
 	// Unless this is the first run here, an earlier leader may have truncated without lowering the group offsets.
 	l.offsets.due = l.offsets.truncated || !l.offsets.firstRun || a.hasLocal
 	l.truncation.note(l.replica.Log.End())

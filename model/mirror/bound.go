@@ -28,6 +28,9 @@ func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.R
 		res.Code = wire.TopicNotInClusterMirror
 	default:
 		r.Report(event.ReportOffsetSync, env)
+		if env.Config.FencesOffsets() {
+			res.Token = m.fencingToken(r)
+		}
 		log := r.Log
 		most := env.Config.OffsetAtMost(req.Offset, log.End(), log.HighWatermark(), epochEnd(r, req.Offset, req.Epoch))
 		if most < 0 {
@@ -84,9 +87,12 @@ func syncOvertaken(t *metadata.Topic, x id.Mirror, env *replica.Env) bool {
 // settled tells whether the partition's leader vouches for its log: with offset-after-stop=fenced it must be MIRRORING, with
 // no cut of which the group coordinators do not know yet (D32).
 func (m *Manager) settled(x id.Partition, env *replica.Env) bool {
-	if env.Config.OffsetsAfterStop() != protocol.SyncFenced {
+	if env.Config.OffsetsAfterStop() != protocol.SyncFenced && !env.Config.FencesOffsets() {
 		return true
 	}
 	l, ok := m.leader(x, env)
+	if ok && env.Config.FencesOffsets() && l.replica.AwaitsTruncation(env) {
+		return false // restarting the log raises the high watermark before the ISR has followed
+	}
 	return ok && l.entered && l.state == record.Mirroring && !l.leaving() && !l.mustLowerOffsets()
 }

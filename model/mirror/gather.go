@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
@@ -51,6 +52,8 @@ func (m *Manager) begin(g *gather, env *replica.Env) {
 
 // sendReads asks every coordinator that has not answered yet.
 func (m *Manager) sendReads(g *gather, env *replica.Env) {
+	_, lookup := g.request.(*wire.LastMirroredPositionRequest)
+	barrier := lookup && env.Config.ReadRule() == protocol.ReadAfterBarrier // a log is truncated on the strength of the response
 	for i := range g.reads {
 		r := &g.reads[i]
 		if r.answer != nil {
@@ -60,7 +63,7 @@ func (m *Manager) sendReads(g *gather, env *replica.Env) {
 		r.correlation = m.sequence
 		if to := coordinatorOf(r.mirror, r.partition, env); to != id.None {
 			env.Out.Send(to, &wire.ReadMirrorStatesRequest{Mirror: r.mirror, Partition: r.partition,
-				Life: env.Image.Life(r.mirror, r.partition.Topic), Correlation: m.sequence})
+				Life: env.Image.Life(r.mirror, r.partition.Topic), Barrier: barrier, Correlation: m.sequence})
 		}
 	}
 }

@@ -37,6 +37,7 @@ type groupOffset struct {
 	epoch       int32
 	expected    int64 // the version that it is to replace here
 	createdAt   int64 // where the metadata log here created the topic when the pass began
+	token       int64 // the fencing token of the leader that bounded it
 }
 
 // syncStage is what an offset waits for.
@@ -168,7 +169,7 @@ func (m *Manager) askOffset(s *groupSync, i int, stage syncStage, env *replica.E
 			o.createdAt = 0
 		}
 		body = &wire.OffsetCommitRequest{Group: o.group, Generation: -1, Partition: o.partition, Offset: o.offset, Epoch: o.epoch,
-			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Correlation: m.sequence}
+			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Token: o.token, Correlation: m.sequence}
 	}
 	if to == id.None {
 		s.drop(i)
@@ -195,7 +196,7 @@ func (m *Manager) Bounded(res *wire.BoundOffsetResponse, env *replica.Env) {
 		s.drop(i)
 		return
 	}
-	s.offsets[i].offset, s.offsets[i].epoch = res.Offset, res.Epoch
+	s.offsets[i].offset, s.offsets[i].epoch, s.offsets[i].token = res.Offset, res.Epoch, res.Token
 	m.askOffset(s, i, committing, env)
 }
 
@@ -222,7 +223,7 @@ func (s *groupSync) appendState(dst []byte) []byte {
 		o := &s.offsets[i]
 		dst = append(dst, byte(o.group.Client), byte(o.stage))
 		for _, w := range [...]uint64{uint64(o.partition.Word())<<32 | uint64(uint32(o.epoch)), uint64(o.offset), uint64(o.expected),
-			uint64(o.createdAt)} {
+			uint64(o.createdAt), uint64(o.token)} {
 			dst = binary.LittleEndian.AppendUint64(dst, w)
 		}
 	}

@@ -119,6 +119,9 @@ func (r stopRules) endOfMirrored() position {
 		if own, _ := r.config.OwnsEpoch(b.LeaderEpoch, uint8(r.cluster)); !own || b.LeaderEpoch <= r.run.lme.epoch {
 			return position{b.LeaderEpoch, b.Last + 1}
 		}
+		if b.Base == r.run.lme.offset {
+			return r.run.lme // the markers start there, even if the cleaner has since removed the aborted batches before them
+		}
 	}
 	return noPosition
 }

@@ -17,6 +17,7 @@ type offsetLowering struct {
 	firstRun    bool   // this leader started the mirror's first run
 	acked       []bool // by partition of __consumer_offsets; nil unless a request is in progress
 	correlation uint32
+	token       int64 // the fencing token of the request
 }
 
 func (l leader) mustLowerOffsets() bool {
@@ -26,7 +27,17 @@ func (l leader) mustLowerOffsets() bool {
 
 func (l leader) lowerOffsets() {
 	l.offsets.acked, l.offsets.correlation = make([]bool, l.Image.GroupTopic.Partitions), l.manager.nextCorrelation()
+	if l.Config.FencesOffsets() {
+		l.manager.fences++
+		l.offsets.token = l.manager.fencingToken(l.replica)
+	}
 	l.sendLowerOffsets()
+}
+
+// fencingToken orders offset syncs against lowerings (offset-reclamp=all-and-fence). A synced offset carries the token from when the
+// leader bounded it. Every truncation, new leader and stop stores a higher one at each group coordinator, which then rejects it.
+func (m *Manager) fencingToken(r *replica.Replica) int64 {
+	return int64(r.LeaderEpoch())<<32 | int64(m.fences)
 }
 
 // sendLowerOffsets asks each group coordinator that has not yet succeeded.
@@ -36,7 +47,8 @@ func (l leader) sendLowerOffsets() {
 	for i, acked := range l.offsets.acked {
 		if groups, coordinator := l.groupCoordinator(i); !acked {
 			l.send(coordinator, &wire.LowerOffsetsRequest{Groups: groups, Mirror: l.mirror, Partition: l.id, Offset: end,
-				Epoch: epochBefore(l.replica, end), All: all, Correlation: l.offsets.correlation})
+				Epoch: epochBefore(l.replica, end), All: all && l.offsets.due, Correlation: l.offsets.correlation,
+				Token: l.offsets.token, CreatedAt: l.Image.Topic(l.id.Topic).CreatedAt})
 		}
 	}
 	if l.stopAwaiting(awaitGroupOffsets) != nil {
@@ -67,7 +79,7 @@ func (m *Manager) Lowered(res *wire.LowerOffsetsResponse, env *replica.Env) {
 	}
 	l.offsets = offsetLowering{firstRun: l.offsets.firstRun}
 	if s := l.stopAwaiting(awaitGroupOffsets); s != nil {
-		s.requestDone(l)
+		s.offsetsLowered(l)
 	} else if l.fetcher.running {
 		l.findSource()
 	}

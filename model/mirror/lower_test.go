@@ -47,7 +47,7 @@ func TestLowersBeforeFetching(t *testing.T) {
 	r := grouped(t, "offset-reclamp", "all")
 	first, to := take[*wire.LowerOffsetsRequest](r)
 	same(t, "asked", []any{to, *first}, []any{b1, wire.LowerOffsetsRequest{Groups: groupTP, Mirror: mirrorM, Partition: tp, Epoch: -1,
-		All: true, Correlation: first.Correlation}})
+		All: true, CreatedAt: 6, Correlation: first.Correlation}})
 	second, to := take[*wire.LowerOffsetsRequest](r)
 	same(t, "the other", to, b2)
 	r.lowered(first, b1, wire.OK)

@@ -34,6 +34,7 @@ type Manager struct {
 	passes     []*pass        // ordered by mirror
 	newest     []int64        // by cluster: the offset of its metadata log that a pass has heard of
 	sequence   uint32         // the last correlation id
+	fences     uint32         // how often this broker has raised a fencing token
 }
 
 // Start arms the periodic timers. first must exceed every correlation id that the broker used before it restarted.

@@ -38,7 +38,7 @@ func (l leader) appendFetched(res *wire.FetchResponse) nextFetch {
 			return fetchLater
 		}
 		if l.replica.StartsInside(b) {
-			l.replica.RestartOwn(b.Base, l.Env)
+			l.restartLog(b.Base)
 		}
 		b = asMirrored(l.Config, b, l.epoch())
 		l.replica.PrepareCopy(b, res, l.Env)
@@ -134,6 +134,6 @@ func (l leader) restartAt(sourceStart int64) nextFetch {
 	if log := l.replica.Log; recovers && log.Start() < log.End() {
 		return l.diverged(divergence{log.End(), sourceStart})
 	}
-	l.replica.RestartOwn(sourceStart, l.Env)
+	l.restartLog(sourceStart)
 	return fetchNow
 }

@@ -39,6 +39,7 @@ type partition struct {
 // mirrorRun describes one period of mirroring, from PREPARING to STOPPED.
 type mirrorRun struct {
 	number          int32
+	intact          bool     // the log is as local clients left it; see intact.go
 	verified        bool     // the source found no divergence in this leader's log, or alignment ended without asking it
 	aligned         bool     // the followers have truncated too, so verified holds for any later leader
 	sourceCreatedAt int64    // the incarnation of the source topic; 0 before the first fetch response

@@ -3,6 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -56,25 +57,28 @@ func (m *Manager) Read(res *wire.ReadMirrorStatesResponse, env *replica.Env) {
 }
 
 // load replaces the cached state with the coordinator's.
-func (p *partition) load(res *wire.ReadMirrorStatesResponse) {
-	s, cached, lowest := &res.State, p.run, p.truncation.lowest
-	p.state, p.known = s.State, true
-	p.store.epoch, p.store.fenced = s.StateEpoch, s.LeaderEpoch == p.epoch()
-	p.failure = failure{from: s.Previous, reason: s.Reason, count: max(s.Attempts, 0), recovery: s.Recovery}
-	p.run = mirrorRun{number: s.Run, verified: s.Agreed, aligned: s.Agreed, lme: noPosition}
-	p.run.sourceCreatedAt = s.SourceCreatedAt
+func (l leader) load(res *wire.ReadMirrorStatesResponse) {
+	s, cached, lowest := &res.State, l.run, l.truncation.lowest
+	l.state, l.known = s.State, true
+	ownWrite := s.LeaderEpoch == l.epoch()
+	// Under compare-and-set, storing the state again also fences this leader's own writes that are still in flight.
+	l.store.epoch, l.store.fenced = s.StateEpoch, ownWrite && l.Config.WriteFence() != protocol.FenceCompareAndSet
+	l.failure = failure{from: s.Previous, reason: s.Reason, count: max(s.Attempts, 0), recovery: s.Recovery}
+	l.run = mirrorRun{number: s.Run, verified: s.Agreed, aligned: s.Agreed, lme: noPosition}
+	l.run.sourceCreatedAt = s.SourceCreatedAt
+	l.run.intact = s.LogIntact || cached.intact && ownWrite
 	if res.HasPosition && res.Position.Run == s.Run {
-		p.run.lme, p.run.hasLME = position{res.Position.Epoch, res.Position.Offset}, true
+		l.run.lme, l.run.hasLME = position{res.Position.Epoch, res.Position.Offset}, true
 	}
 	if s.State == record.Unknown {
-		p.truncation.lowest = record.NoPosition
+		l.truncation.lowest = record.NoPosition
 		return
 	}
-	p.truncation.lowest = s.Aligned
+	l.truncation.lowest = s.Aligned
 	if cached.number >= s.Run { // what this leader did to its own log holds, even if the write that said so was lost
-		p.run.aligned = p.run.aligned || cached.aligned
-		p.run.verified = p.run.aligned || cached.verified
-		p.truncation.note(lowest)
+		l.run.aligned = l.run.aligned || cached.aligned
+		l.run.verified = l.run.aligned || cached.verified
+		l.truncation.note(lowest)
 	}
 }
 

@@ -57,6 +57,7 @@ func (m *Manager) AppendState(dst []byte) []byte {
 	for _, p := range m.partitions {
 		dst = p.appendState(dst)
 	}
+	dst = appendInts(dst, int64(m.fences))
 	for _, x := range m.yielded {
 		if p := m.find(x); p != nil && p.wait.on == onFailpoint {
 			dst = appendInts(dst, int64(x.Word()), int64(p.wait.failpoint))
@@ -74,15 +75,16 @@ func (p *partition) appendState(dst []byte) []byte {
 		byte(p.wait.on), p.wait.attempts, byte(f.wait.on), f.wait.attempts, byte(p.store.wait.on), p.store.wait.attempts,
 		p.source.turn, p.source.timeouts, p.source.noTopic, p.source.noPartition,
 		flags(p.known, p.entered, p.writable, p.store.fenced, p.failure.retryDue, run.verified, run.aligned, run.hasLME),
-		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.truncation.pending != nil, p.activity != nil))
+		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.truncation.pending != nil, p.activity != nil),
+		flags(run.intact))
 	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.epoch),
 		run.lme.offset, p.truncation.lowest, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
-		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, int64(len(o.acked)), int64(len(p.store.queue)))
+		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, o.token, int64(len(o.acked)), int64(len(p.store.queue)))
 	for _, acked := range o.acked {
 		dst = append(dst, flags(acked))
 	}
 	for _, r := range p.store.queue {
-		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed))
+		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed, r.LogIntact))
 		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned)
 	}
 	if d := p.truncation.pending; d != nil {
@@ -115,7 +117,7 @@ func (a *alignment) appendState(dst []byte) []byte {
 }
 
 func (s *stop) appendState(dst []byte) []byte {
-	return appendInts(append(dst, 's', byte(s.pending), flags(s.rerun)), int64(s.index), int64(s.lme.epoch), s.lme.offset, s.end)
+	return appendInts(append(dst, 's', byte(s.pending), flags(s.rerun, s.fenced)), int64(s.index), int64(s.lme.epoch), s.lme.offset, s.end)
 }
 
 func appendInts(dst []byte, values ...int64) []byte {

@@ -20,6 +20,7 @@ import (
 //  5. Append MIRROR_PID_RESET, because local producers may get the same ids as mirrored ones.
 //
 // It then stores STOPPED, which makes the partition writable. A start request waits until then.
+// The hardened revision also fences the group offsets before step 4 (lower.go), and may skip steps 4 and 5 (intact.go).
 //
 // No progress is stored but the LME. A new leader repeats every step on its own log, which may already hold markers from steps 4
 // and 5. stopRules.overwritesLME decides which LME then counts.
@@ -27,6 +28,7 @@ type stop struct {
 	index   int // of the current step in stop-order
 	pending stopWait
 	rerun   bool     // the stored state was already STOPPING
+	fenced  bool     // the group coordinators reject this run's offset syncs
 	lme     position // recorded, or being recorded
 	end     int64    // the log end offset after the step's append
 }
@@ -81,6 +83,13 @@ func (s *stop) startStep(l leader) {
 		s.recordLME(l)
 	case step == protocol.StepBump:
 		s.bumpEpoch(l)
+	case l.Config.FencesOffsets() && l.Image.GroupTopic != nil && !s.fenced:
+		s.pending = awaitGroupOffsets
+		l.lowerOffsets()
+	case l.keepsTransactions():
+		if s.logCommitted(l) { // or the next leader could see other transactions open
+			s.stepDone(l)
+		}
 	case step == protocol.StepTransactions:
 		s.endTransactions(l)
 	case step == protocol.StepReset:
@@ -123,7 +132,7 @@ func (s *stop) finish(l leader) {
 // stoppedEarly reports whether an unfinished stop is storing STOPPED or has stored it (stopped-when=before-reset).
 func (p *partition) stoppedEarly() bool {
 	if t, ok := p.activity.(*transition); ok {
-		return t.resume != nil
+		return t.resume != nil && t.to == record.Stopped
 	}
 	_, stopping := p.activity.(*stop)
 	return stopping && p.state == record.Stopped
@@ -261,6 +270,17 @@ func (s *stop) finishTruncation(l leader) {
 		s.pending = awaitGroupOffsets
 		l.lowerOffsets()
 	default:
+		s.stepDone(l)
+	}
+}
+
+// offsetsLowered starts the step that waited for the fence, or ends the truncation to the LSO.
+func (s *stop) offsetsLowered(l leader) {
+	l.wait.done(l)
+	if l.Config.FencesOffsets() && !s.fenced {
+		s.fenced = true
+		s.startStep(l)
+	} else {
 		s.stepDone(l)
 	}
 }

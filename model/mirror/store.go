@@ -13,7 +13,7 @@ import (
 // stateStore is the leader's side of the partition's entry in __mirror_state.
 type stateStore struct {
 	epoch  int32                // the state epoch last read or written, for the coordinator's compare-and-set
-	fenced bool                 // the state that was read had this leader epoch, so earlier leaders are fenced already
+	fenced bool                 // storing the state that was read again would fence no further write
 	queue  []record.MirrorState // states entered but not yet stored, under persist-order=act-first
 	wait   wait                 // for the write of queue[0]
 }
@@ -22,16 +22,19 @@ type stateStore struct {
 type transition struct {
 	to     record.State
 	stored bool
-	resume *stop // continues in place of the new state's activity; see stoppedEarly
+	resume activity // if set, it continues afterwards and the state is not entered
 }
 
 func (l leader) transitionTo(to record.State) { l.startTransition(&transition{to: to}) }
 
 func (l leader) startTransition(t *transition) {
-	if t.to == record.Preparing {
+	if l.state == record.Unknown || l.state == record.Stopped {
+		l.run.intact = l.Config.KeepsLocalTransactions()
+	}
+	if t.to == record.Preparing && t.resume == nil {
 		l.offsets.firstRun = l.offsets.firstRun || l.run.number == 0
 		sameLog := l.state == record.Preparing || l.state == record.Failed
-		l.run = mirrorRun{number: l.run.number + 1, verified: l.run.verified && sameLog, lme: noPosition}
+		l.run = mirrorRun{number: l.run.number + 1, intact: l.run.intact, verified: l.run.verified && sameLog, lme: noPosition}
 	}
 	if resetsFailures(l.Config, l.state, t.to) {
 		l.failure.reset()
@@ -42,7 +45,7 @@ func (l leader) startTransition(t *transition) {
 		return
 	}
 	l.wait.done(l)
-	l.store.queue = append(l.store.queue, l.stateRecord(t.to))
+	l.store.queue = append(l.store.queue, t.record(l))
 	if len(l.store.queue) == 1 {
 		l.writeQueued()
 	}
@@ -53,7 +56,7 @@ func (t *transition) run(l leader) {
 	if t.stored {
 		t.apply(l)
 	} else {
-		l.writeState(l.stateRecord(t.to), l.request())
+		l.writeState(t.record(l), l.request())
 	}
 }
 
@@ -109,10 +112,12 @@ func (l leader) newRecord() record.MirrorState {
 	}
 }
 
-func (l leader) stateRecord(state record.State) record.MirrorState {
+func (t *transition) record(l leader) record.MirrorState {
 	r := l.newRecord()
-	r.Kind, r.State, r.Attempts, r.Recovery = record.MirrorPartitionState, state, l.failure.count, l.failure.recovery
-	if state == record.Failed {
+	r.Kind, r.State, r.Attempts, r.Recovery = record.MirrorPartitionState, t.to, l.failure.count, l.failure.recovery
+	_, truncatesNext := t.resume.(*alignment)
+	r.LogIntact = l.run.intact && !truncatesNext
+	if t.to == record.Failed {
 		r.Reason = l.failure.reason
 		if !r.Reason.Retryable() {
 			r.Attempts = record.NotRetryable

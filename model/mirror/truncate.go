@@ -29,8 +29,14 @@ func (l leader) truncate(offset int64, cause event.TruncateCause) {
 	end := l.replica.Log.End()
 	l.replica.TruncateOwn(offset, cause, l.Env)
 	if l.replica.Log.End() < end {
-		l.offsets.truncated, l.offsets.due = true, true
+		l.offsets.truncated, l.offsets.due, l.run.intact = true, true, false
 	}
+}
+
+// restartLog discards the leader's log and starts it at offset.
+func (l leader) restartLog(offset int64) {
+	l.replica.RestartOwn(offset, l.Env)
+	l.run.intact = false
 }
 
 func (l leader) truncateDivergence(d divergence) {
@@ -43,7 +49,7 @@ func (l leader) truncateDivergence(d divergence) {
 // deleted epoch as ending at that offset, so truncating there can leave records that the source never had.
 func (l leader) dropIfBelow(sourceStart int64) {
 	if log := l.replica.Log; l.Config.DropsBelowSourceStart() && log.End() <= sourceStart && log.Start() < sourceStart {
-		l.replica.RestartOwn(sourceStart, l.Env)
+		l.restartLog(sourceStart)
 	}
 }
 
@@ -77,7 +83,7 @@ func (l leader) verify(res *wire.FetchResponse) nextFetch {
 	log, outOfRange := l.replica.Log, res.Code == wire.OffsetOutOfRange
 	switch {
 	case outOfRange && l.endsBelow(res.LogStart):
-		l.replica.RestartOwn(res.LogStart, l.Env)
+		l.restartLog(res.LogStart)
 	case outOfRange && res.LogEnd < log.End():
 		l.truncate(res.LogEnd, event.Diverged)
 	case res.Code != wire.OK:

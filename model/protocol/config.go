@@ -81,6 +81,7 @@ type Config struct {
 	UnusedEpoch      UnusedEpoch      // D68
 	StoppedSync      StoppedSync      // D69
 	DeletionAck      DeletionAck      // D70
+	CancelledStart   CancelledStart   // D71
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -9,6 +9,7 @@ const (
 	FenceLeaderEpochEqual                            // its leader epoch is the one that the coordinator knows
 	FenceLeaderEpoch                                 // its leader epoch is not below the highest seen
 	FenceLeaderAndStateEpoch                         // that, and it has read the stored state
+	FenceCompareAndSet                               // its state epoch equals the stored one, for an LME too
 )
 
 func (CoordinatorFence) decision() Decision {
@@ -17,7 +18,9 @@ func (CoordinatorFence) decision() Decision {
 		option("none", "It does not."),
 		option("leader-epoch-equal", "The writer's leader epoch must equal the one in the coordinator's metadata."),
 		option("leader-epoch", "The writer's leader epoch must be at least the highest one stored."),
-		option("leader-and-state-epoch", "As leader-epoch, and the writer's state epoch must be at least the stored one."))
+		option("leader-and-state-epoch", "As leader-epoch, and the writer's state epoch must be at least the stored one."),
+		option("compare-and-set", "As leader-epoch, and the state epochs must be equal, for an LME too. A leader stores the state "+
+			"again after every read."))
 }
 
 // WriteFenced is D16 (coordinator-fence; section 8 of the design): whether a write is refused with
@@ -27,19 +30,24 @@ func (CoordinatorFence) decision() Decision {
 // is stored.
 //
 // none refuses nothing; leader-epoch-equal a leader epoch other than the known; leader-epoch one below the highest;
-// leader-and-state-epoch that, and a state epoch below the stored one.
+// leader-and-state-epoch that, and a state epoch below the stored one; compare-and-set any other state epoch.
 func (c *Config) WriteFenced(writerLeader, highestLeader, knownLeader, writerState, storedState int32) (
 	byLeaderEpoch, byStateEpoch bool) {
-	switch c.CoordinatorFence {
+	switch c.WriteFence() {
 	case FenceLeaderEpochEqual:
 		return writerLeader != knownLeader, false
 	case FenceLeaderEpoch:
 		return writerLeader < highestLeader, false
 	case FenceLeaderAndStateEpoch:
 		return writerLeader < highestLeader, writerState < storedState
+	case FenceCompareAndSet:
+		return writerLeader < highestLeader, writerState != storedState
 	}
 	return false, false
 }
+
+// WriteFence returns how the coordinator fences stale writers (D16).
+func (c *Config) WriteFence() CoordinatorFence { return c.CoordinatorFence }
 
 // PositionFence is D39: whether a write of the last mirrored position is fenced.
 type PositionFence uint8
@@ -126,20 +134,25 @@ type CoordinatorRead uint8
 
 // The options of D54.
 const (
-	ReadCommitted CoordinatorRead = iota // those below the high watermark
-	ReadLocal                            // all that it has appended
+	ReadCommitted    CoordinatorRead = iota // those below the high watermark
+	ReadLocal                               // all that it has appended
+	ReadAfterBarrier                        // as ReadCommitted, and an LME lookup first commits a barrier
 )
 
 func (CoordinatorRead) decision() Decision {
 	return decide("D54", "coordinator-read", "Which records does the coordinator serve reads from?",
 		"docs/protocol.md, section 8",
 		option("committed", "Those below the high watermark of __mirror_state."),
-		option("local", "All that it has appended."))
+		option("local", "All that it has appended."),
+		option("barrier", "As committed. For an LME lookup it first commits an empty batch, to prove that it is still the coordinator."))
 }
 
 // ReadsCommitted is D54 (coordinator-read; section 8 of the design): true when a read is answered from what is below
-// the high watermark (committed), false when the coordinator's own uncommitted records count too (local).
-func (c *Config) ReadsCommitted() bool { return c.CoordinatorRead == ReadCommitted }
+// the high watermark (committed, barrier), false when the coordinator's own uncommitted records count too (local).
+func (c *Config) ReadsCommitted() bool { return c.ReadRule() != ReadLocal }
+
+// ReadRule returns how the coordinator serves reads (D54).
+func (c *Config) ReadRule() CoordinatorRead { return c.CoordinatorRead }
 
 // CoordinatorMove is D60: which leaders repeat their state's action when the coordinator moves?
 type CoordinatorMove uint8

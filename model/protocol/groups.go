@@ -55,6 +55,7 @@ const (
 	ReclampNone   OffsetReclamp = iota // they stay
 	ReclampSynced                      // the synchronised ones are lowered
 	ReclampAll                         // those that clients committed here too
+	ReclampFenced                      // as ReclampAll, at every stop too, and earlier syncs are fenced
 )
 
 func (OffsetReclamp) decision() Decision {
@@ -62,14 +63,22 @@ func (OffsetReclamp) decision() Decision {
 		"docs/protocol.md, section 9",
 		option("no", "They are kept."),
 		option("synced", "Those written by the mirror are lowered to it."),
-		option("all", "All are lowered to it, including those committed by local consumers."))
+		option("all", "All are lowered to it, including those committed by local consumers."),
+		option("all-and-fence", "As all, and at every stop too. Each group coordinator stores a token that fences earlier syncs, so a "+
+			"failover waits for all of them."))
 }
 
 // LowersOffsets is D31 (offset-reclamp; section 9 of the design): whether the group offsets above a cut of the log are lowered
 // to it, before anything is appended there: the synchronised ones, and all others too.
 func (c *Config) LowersOffsets() (synced, all bool) {
-	return c.OffsetReclamp != ReclampNone, c.OffsetReclamp == ReclampAll
+	return c.Reclamp() != ReclampNone, c.Reclamp() >= ReclampAll
 }
+
+// Reclamp returns what happens to group offsets above a truncation point (D31).
+func (c *Config) Reclamp() OffsetReclamp { return c.OffsetReclamp }
+
+// FencesOffsets reports whether group coordinators store a fencing token for each mirrored partition (D31).
+func (c *Config) FencesOffsets() bool { return c.Reclamp() == ReclampFenced }
 
 // OffsetAfterStop is D32: the sync of group offsets after the stop.
 type OffsetAfterStop uint8

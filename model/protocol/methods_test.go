@@ -51,13 +51,17 @@ var simpleAnswers = []answer{
 	yes("D52", (*protocol.Config).ForgetsFollowers, true, false),
 	yes("D17", (*protocol.Config).PersistsFirst, true, false),
 	yes("D36", (*protocol.Config).FailureIsState, true, false),
-	yes("D54", (*protocol.Config).ReadsCommitted, true, false),
+	{"D54", func(c *protocol.Config) string {
+		return fmt.Sprint(c.ReadsCommitted(), c.ReadRule() == protocol.ReadAfterBarrier)
+	},
+		[]string{"true false", "false false", "true true"}},
 	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true),
 	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
 	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true),
 	yes("D67", (*protocol.Config).AppendsAfterISR, false, true),
 	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
+	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
 	yes("D69", (*protocol.Config).SyncsStopped, false, true),
 	yes("D68", (*protocol.Config).DropsUnusedEpoch, false, true),
 	yes("D57", (*protocol.Config).FailsOnFirstError, false, true),
@@ -127,10 +131,11 @@ var fullAnswers = []answer{
 	}, []string{"true true true true true 17 false false", "true true false true true 17 false false", "true true false true false 17 true false", "true true false true false 7 false false",
 		"true true false true false 18 true false"}},
 	{"D16", fences, []string{
-		"ok ok ok ok ok",
-		"leader ok leader ok ok",
-		"leader ok ok ok ok",
-		"leader ok ok state ok",
+		"ok ok ok ok ok ok",
+		"leader ok leader ok ok ok",
+		"leader ok ok ok ok ok",
+		"leader ok ok state ok ok",
+		"leader ok ok state ok state",
 	}},
 	{"D18", func(c *protocol.Config) string {
 		return fmt.Sprint(c.StopAccepted(true, false), c.StopAccepted(false, true), c.StopAccepted(false, false))
@@ -148,8 +153,8 @@ var fullAnswers = []answer{
 	}, []string{"5 8 10 8 8", "5 8 9 8 8", "5 7 7 7 7", "5 7 7 3 -1", "5 8 9 8 8"}},
 	{"D31", func(c *protocol.Config) string {
 		synced, all := c.LowersOffsets()
-		return fmt.Sprint(synced, all)
-	}, []string{"false false", "true false", "true true"}},
+		return fmt.Sprint(synced, all, c.FencesOffsets())
+	}, []string{"false false false", "true false false", "true true false", "true true true"}},
 	{"D32", func(c *protocol.Config) string {
 		return is(c.OffsetsAfterStop(), protocol.SyncStops, protocol.SyncContinues, protocol.SyncFenced)
 	}, []string{"0", "1", "2"}},
@@ -214,7 +219,7 @@ func producers(c *protocol.Config, ids ...int64) (s string) {
 // fences asks about five writers: of an older leader epoch, of the highest, of a newer one, of the highest with a state
 // epoch that is not the stored one, and of the first leader epoch that the coordinator hears of.
 func fences(c *protocol.Config) (s string) {
-	inputs := [][5]int32{{3, 4, 4, 7, 7}, {4, 4, 4, 7, 7}, {5, 4, 4, 7, 7}, {4, 4, 4, 6, 7}, {0, -1, 0, 0, 0}}
+	inputs := [][5]int32{{3, 4, 4, 7, 7}, {4, 4, 4, 7, 7}, {5, 4, 4, 7, 7}, {4, 4, 4, 6, 7}, {0, -1, 0, 0, 0}, {4, 4, 4, 8, 7}}
 	for i, in := range inputs {
 		leader, state := c.WriteFenced(in[0], in[1], in[2], in[3], in[4])
 		if i > 0 {

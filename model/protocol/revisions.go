@@ -182,6 +182,12 @@ func hardened() Preset {
 				"promoted cluster."},
 			{"D40", "hw", Changed, "With leo, a stop that runs again on a leader with a shorter log keeps an offset that this leader " +
 				"never mirrored."},
+			{"D71", "keep-transactions", Changed, "With abort-transactions, a start that is refused or taken back aborts committed " +
+				"transactions, or leaves them open."},
+			{"D16", "compare-and-set", Changed, "With leader-epoch, a leader's delayed or duplicated write can overwrite its own later one."},
+			{"D54", "barrier", Changed, "With committed, a deposed coordinator can return an old LME or miss an active reverse mirror."},
+			{"D31", "all-and-fence", Changed, "With all, an early stop or a sync in flight can leave a group offset above the log end, " +
+				"and the group skips new records."},
 		},
 	}
 }
@@ -319,4 +325,5 @@ var table = []row{
 	choose("D68", "keep*", "keep*", "keep†").in("Partition.makeLeader and LeaderEpochFileCache.assign, July 2026"),
 	choose("D69", "skip*", "skip*", "continue†").in("MirrorSourceSyncer.syncSourceTopicState, syncTopicConfigs and syncAcls"),
 	choose("D70", "leader*", "leader*", "live-replicas†").in("Partition.lowWatermarkIfLeader"),
+	choose("D71", "abort-transactions*", "abort-transactions*", "abort-transactions*"),
 }

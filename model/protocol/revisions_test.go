@@ -82,6 +82,7 @@ D67 append-wait        none*            none*            none†
 D68 unused-epoch       keep*            keep*            keep†
 D69 stopped-sync       skip*            skip*            continue†
 D70 deletion-ack       leader*          leader*          live-replicas†
+D71 cancelled-start    abort-transactions* abort-transactions* abort-transactions*
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

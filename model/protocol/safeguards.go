@@ -58,3 +58,22 @@ func (SyncRecheck) decision() Decision {
 // RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has
 // overtaken (D63).
 func (c *Config) RechecksSync() bool { return c.SyncRecheck == SyncRechecked }
+
+// CancelledStart is D71: what happens to local transactions when a start is refused or stopped before it has changed the log?
+type CancelledStart uint8
+
+// The options of D71.
+const (
+	CancelAbortsTransactions CancelledStart = iota // abort-transactions
+	CancelKeepsTransactions                        // keep-transactions
+)
+
+func (CancelledStart) decision() Decision {
+	return decide("D71", "cancelled-start", "What happens to local transactions if a start ends before it has changed the log?",
+		"docs/protocol.md, section 7",
+		option("abort-transactions", "Their markers are dropped from the start request on, and the stop treats them as mirrored."),
+		option("keep-transactions", "Their markers are retried or written, and the stop leaves them open."))
+}
+
+// KeepsLocalTransactions reports whether local transactions survive a start that has not changed the log (D71).
+func (c *Config) KeepsLocalTransactions() bool { return c.CancelledStart == CancelKeepsTransactions }

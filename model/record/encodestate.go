@@ -50,7 +50,7 @@ func (s *MirrorState) appendValue(dst []byte) []byte {
 		dst = append(dst, byte(s.Previous)-1)
 		own = binary.BigEndian.AppendUint32(own, uint32(s.Recovery))
 		own = binary.BigEndian.AppendUint64(own, uint64(s.Aligned))
-		own = append(own, id.Bit(s.Agreed))
+		own = append(own, id.Bit(s.Agreed)|id.Bit(s.LogIntact)<<1)
 		if s.SourceCreatedAt != 0 {
 			own = binary.BigEndian.AppendUint64(own, uint64(s.SourceCreatedAt))
 		}

@@ -23,6 +23,8 @@ type GroupKind uint8
 const (
 	OffsetCommit  GroupKind = 1
 	GroupMetadata GroupKind = 2
+	// OffsetFence is not in Kafka. It has no group, and its Offset is the fencing token of Partition (offset-reclamp=all-and-fence).
+	OffsetFence GroupKind = 3
 )
 
 // CommitOrigin says by whom an offset was committed.
@@ -62,13 +64,13 @@ func (g *GroupRecord) appendRecord(dst []byte, delta int32) []byte {
 	key := append(keyBuf[:0], byte(g.Kind), byte(g.Group.Client))
 	key = append(key, g.Group.Name...)
 	value := buf[:0]
-	if g.Kind == OffsetCommit {
+	if g.Kind != GroupMetadata {
 		key = binary.BigEndian.AppendUint32(key, g.Partition.Word())
 	}
 	switch {
 	case g.Tombstone:
 		value = nil
-	case g.Kind == OffsetCommit:
+	case g.Kind != GroupMetadata:
 		value = binary.BigEndian.AppendUint64(value, uint64(g.Offset))
 		value = binary.BigEndian.AppendUint32(value, uint32(g.Epoch))
 		value = binary.BigEndian.AppendUint32(value, uint32(g.Generation))

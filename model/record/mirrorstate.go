@@ -122,4 +122,5 @@ type MirrorState struct {
 	Aligned         int64  // the lowest offset that an alignment of any run, or a divergence since, cut to; NoPosition before
 	SourceCreatedAt int64  // recreated-topic=fenced: the metadata offset at which the source created the topic; 0 if unknown
 	Agreed          bool   // the source has agreed to the log of this run, or alignment did not wait for that (D12), and the replicas have followed
+	LogIntact       bool   // cancelled-start=keep-transactions: the mirror has not changed the log since it was last writable
 }

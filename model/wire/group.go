@@ -68,6 +68,7 @@ type OffsetCommitRequest struct {
 	Expected    int64     // the OffsetFetchResponse.Version that the commit is to replace, else it is refused (D32); AnyVersion: any
 	CreatedAt   int64     // of a mirror's: where its metadata log created the topic when it began; 0: not said. The id may come again
 	Correlation uint32
+	Token       int64 // of a mirror's: BoundOffsetResponse.Token
 }
 
 // OffsetCommitResponse answers once the commit is below the high watermark; InvalidUpdateVersion where Expected did not hold.
@@ -124,6 +125,7 @@ type BoundOffsetResponse struct {
 	Offset      int64
 	Epoch       int32
 	Correlation uint32
+	Token       int64 // offset-reclamp=all-and-fence: the leader's fencing token
 }
 
 // LowerOffsetsRequest has a group coordinator lower the offsets of a partition that stand above Offset, where its leader has
@@ -136,6 +138,8 @@ type LowerOffsetsRequest struct {
 	Epoch       int32 // leader epoch of the record before it; -1 if there is none
 	All         bool  // those of members and admins too
 	Correlation uint32
+	Token       int64 // offset-reclamp=all-and-fence: requests with a lower token are rejected from now on
+	CreatedAt   int64 // the metadata offset at which the topic was created
 }
 
 // LowerOffsetsResponse answers once the lower offsets are below the high watermark.

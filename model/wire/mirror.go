@@ -46,6 +46,7 @@ type ReadMirrorStatesRequest struct {
 	Partition   id.Partition
 	Life        int64
 	Correlation uint32
+	Barrier     bool // coordinator-read=barrier: the coordinator must first prove that it has not been deposed
 }
 
 // ReadMirrorStatesResponse is the stored state and position. State is Unknown when none is stored.

@@ -79,7 +79,7 @@ func (b *LastMirroredPositionResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *ReadMirrorStatesRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Life))
+	return append(dst, uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Life), id.Bit64(b.Barrier))
 }
 
 // Words of the message; see Body.
@@ -202,7 +202,8 @@ func batchWords(dst []uint64, b *record.Batch) []uint64 {
 func stateWords(dst []uint64, s *record.MirrorState) []uint64 {
 	return append(dst, uint64(s.Kind), uint64(s.Mirror), uint64(s.Partition.Word()), id.Bit64(s.Tombstone), uint64(s.Run), uint64(s.Life),
 		uint64(s.Epoch), uint64(s.Offset), uint64(s.State), uint64(s.Previous), uint64(s.Reason),
-		uint64(s.Attempts), uint64(s.Recovery), uint64(s.LeaderEpoch), uint64(s.StateEpoch), uint64(s.Aligned), id.Bit64(s.Agreed),
+		uint64(s.Attempts), uint64(s.Recovery), uint64(s.LeaderEpoch), uint64(s.StateEpoch), uint64(s.Aligned),
+		id.Bit64(s.Agreed)|id.Bit64(s.LogIntact)<<1,
 		uint64(s.SourceCreatedAt))
 }
 

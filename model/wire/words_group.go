@@ -35,7 +35,7 @@ func (b *LeaveGroupResponse) Words(dst []uint64) []uint64 {
 // Words of the message; see Body.
 func (b *OffsetCommitRequest) Words(dst []uint64) []uint64 {
 	return append(b.Group.Words(dst), uint64(b.Member), uint64(b.Generation), uint64(b.Partition.Word()), uint64(b.Offset),
-		uint64(b.Epoch), uint64(b.Origin), uint64(b.Mirror), uint64(b.Expected), uint64(b.CreatedAt))
+		uint64(b.Epoch), uint64(b.Origin), uint64(b.Mirror), uint64(b.Expected), uint64(b.CreatedAt), uint64(b.Token))
 }
 
 // Words of the message; see Body.
@@ -71,12 +71,13 @@ func (b *BoundOffsetRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *BoundOffsetResponse) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Offset), uint64(b.Epoch))
+	return append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Offset), uint64(b.Epoch), uint64(b.Token))
 }
 
 // Words of the message; see Body.
 func (b *LowerOffsetsRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Groups.Word()), uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Offset), uint64(b.Epoch), id.Bit64(b.All))
+	return append(dst, uint64(b.Groups.Word()), uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Offset), uint64(b.Epoch), id.Bit64(b.All),
+		uint64(b.Token), uint64(b.CreatedAt))
 }
 
 // Words of the message; see Body.

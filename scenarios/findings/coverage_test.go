@@ -46,7 +46,7 @@ const masked = "It fixes a finding in a published revision. Under hardened, othe
 var withoutFinding = map[string]string{
 	"D14": "With distinct epoch ranges the fetch protocol converges either way, and keeping the log saves a copy.",
 	"D15": "Both keep the leader epoch at or above the batch epochs; fenced-exactly uses up fewer epochs.",
-	"D16": "Fencing by state epoch as well is only stricter.",
+	"D16": "A leader's own late write would go unnoticed; see corpus/write-after-a-late-start.scn.",
 	"D20": masked,
 	"D24": "Failing and stopping are both valid responses to a deleted source topic.",
 	"D31": masked,
@@ -54,6 +54,7 @@ var withoutFinding = map[string]string{
 	"D38": "Ignoring an illegal transition only makes a new leader repeat a stop that is already stored.",
 	"D41": masked,
 	"D51": "It only selects the topics that a pattern stops.",
+	"D54": "A deposed coordinator would answer an LME lookup; see corpus/stale-lookup.scn.",
 	"D55": "A follower would keep a transaction open whose records are deleted; see decisions/D55-no-overlap.scn.",
 	"D56": "A follower of a deleted topic would count as in sync; see decisions/D56-fenced.scn.",
 	"D57": "Tolerating a short outage only avoids a round through FAILED.",
@@ -66,6 +67,7 @@ var withoutFinding = map[string]string{
 	"D67": "An ISR member could be elected before it has truncated; see corpus/stop-before-the-isr-truncated.scn.",
 	"D68": "The epoch cache would lose an entry; see decisions/D68-drop.scn.",
 	"D70": "Answering early only lets more steps race with the followers.",
+	"D71": "A refused start would abort a committed transaction; see corpus/refused-start-undoes-commit.scn.",
 }
 
 // TestHardenedIsMinimal reverts each of hardened's choices to aligned's. A finding must then fail, unless withoutFinding says why not.

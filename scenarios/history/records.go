@@ -34,7 +34,8 @@ type transaction struct {
 
 // group is a record of __consumer_offsets: an offset commit if it has a partition, and otherwise the group's membership.
 type group struct {
-	Group      jsontext.Value `json:"group"`
+	Group      jsontext.Value `json:"group,omitempty"`
+	Fence      jsontext.Value `json:"fence,omitempty"` // in place of Group: the partition whose fencing token Offset is
 	Generation int32          `json:"generation"`
 	Member     uint32         `json:"member,omitzero"`
 	Partition  jsontext.Value `json:"partition,omitempty"`
@@ -93,6 +94,9 @@ func (c *recordCodec) takeTransaction(x *transaction) record.Transaction {
 }
 
 func (c *recordCodec) putGroup(g *record.GroupRecord) group {
+	if g.Kind == record.OffsetFence {
+		return group{Fence: c.put(clientPartition, int64(g.Partition.Word())), Offset: g.Offset, Life: g.CreatedAt}
+	}
 	x := group{Group: c.put(client, int64(g.Group.Client)), Generation: g.Generation, Member: g.Member, Tombstone: g.Tombstone,
 		Offset: g.Offset, Epoch: g.Epoch, Life: g.CreatedAt}
 	if g.Kind == record.OffsetCommit {
@@ -105,6 +109,9 @@ func (c *recordCodec) putGroup(g *record.GroupRecord) group {
 }
 
 func (c *recordCodec) takeGroup(x *group) record.GroupRecord {
+	if x.Fence != nil {
+		return record.GroupRecord{Kind: record.OffsetFence, Partition: c.takePartition(clientPartition, x.Fence), Offset: x.Offset, CreatedAt: x.Life}
+	}
 	member := id.Node(c.take("group", client, x.Group))
 	g := record.GroupRecord{Kind: record.GroupMetadata, Group: record.Group{Client: member, Name: c.names.of.Node(member)},
 		Generation: x.Generation, Member: x.Member, Tombstone: x.Tombstone, Offset: x.Offset, Epoch: x.Epoch, CreatedAt: x.Life}
