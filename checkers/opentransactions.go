@@ -82,7 +82,7 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
 			} else if neverMirrored(pt.In[cl], s) {
-				x.limit = s.LastStable()
+				x.limit = min(s.LastStable(), s.Open[0].First) // which may be below the log start
 			}
 			c.judge(l, pt, cl, x, e.Index, r)
 		}

@@ -43,6 +43,9 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		return
 	}
 	r.Exercised(ReadOnly)
+	if cp := pt.In[e.From]; cp.State == record.Stopped && !cp.Aligned && !cp.Stop.Fixed {
+		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
+	}
 	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
 		where, aligning := l.Where(pt, id.Cluster(e.From)), record.Preparing.Name(l.Topology.Names)
 		fault := cmp.Or(pt.In[e.From].History.Fault(o.Called, committed.Offsets(e.Offset, e.Offset)),

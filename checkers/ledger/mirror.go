@@ -89,7 +89,9 @@ func (l *Ledger) foldMirror(e *event.Event) {
 	case event.StateCommitted:
 		if !l.Entry(cp, e.Mirror).ended {
 			cp.commit(record.State(e.To))
-			cp.Leaving = -1
+			if record.State(e.To) != record.Mirroring { // which cleared it when it was stored, perhaps before the leader asked
+				cp.Leaving = -1
+			}
 		}
 	case event.PositionStored:
 		l.Entry(cp, e.Mirror).positionEnded = false

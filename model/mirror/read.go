@@ -23,8 +23,9 @@ func (r *stateRead) run(l leader) {
 	l.dropQueued()
 	n := l.request()
 	l.emitCall(event.StateReadCalled, n).LeaderEpoch = l.epoch()
-	l.send(l.coordinator(),
-		&wire.ReadMirrorStatesRequest{Mirror: l.mirror, Partition: l.id, Life: l.Image.Life(l.mirror, l.id.Topic), Correlation: n})
+	// A barrier waits for the uncommitted write that caused the rejection. Until then the next write would be rejected too.
+	l.send(l.coordinator(), &wire.ReadMirrorStatesRequest{Mirror: l.mirror, Partition: l.id, Life: l.Image.Life(l.mirror, l.id.Topic),
+		Barrier: r.invalidate && l.Config.ReadRule() == protocol.ReadAfterBarrier, Correlation: n})
 }
 
 // Read handles the coordinator's response to a read.

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/point"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -158,6 +159,9 @@ func (l leader) stateWritten(state record.State, res *wire.WriteMirrorStatesResp
 func (l leader) writeFailed(code wire.Code) {
 	if rejected(code) {
 		l.setActivity(&stateRead{invalidate: true})
+		if l.Config.WriteFence() == protocol.FenceCompareAndSet {
+			l.stopFetcher() // or it could keep replacing the read with transitions that are rejected too
+		}
 	}
 	l.wait.backOff(l)
 }

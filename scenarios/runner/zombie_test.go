@@ -204,10 +204,11 @@ func TestRepeatIsAnOperation(t *testing.T) {
 }
 
 // An old start that is repeated behind a failover begins to mirror the new source from the old one, which mirrors it: it is refused, and
-// FAILED. A transaction that was open then is open on both sides until a stop: a limit, and no violation.
+// FAILED. With abort-transactions, a transaction that was open then stays open on both sides until a stop: a limit, and no violation.
 func TestOldStartBehindAFailover(t *testing.T) {
 	const lines = `scenario old-start
 protocol hardened
+set cancelled-start=abort-transactions
 cluster A brokers=1
 cluster B brokers=1
 topic t on A partitions=1 replicas=1
@@ -241,6 +242,11 @@ until leo A/t-0=2
 	if text := strings.Join(r.Accepted, "\n"); r.Summary() != "" || !strings.Contains(text,
 		"consumer-progress: 5m after the last fault, B/t-0 has consumer g0 stuck at offset 1") {
 		t.Errorf("%s, accepted are %q", r.Summary(), text)
+	}
+	kept := strings.Replace(lines, "abort-transactions", "keep-transactions", 1)
+	r = play(t, kept+"fault repeat-request B nth=2\nuntil reason B/t-0=reverse-active within 1m\nlive\n", nil)
+	if len(r.Accepted) > 0 || r.Summary() != "" {
+		t.Errorf("with keep-transactions: %v %s", r.Accepted, r.Summary())
 	}
 	if r := play(t, lines+"live\n", nil); len(r.Accepted) > 0 || r.Summary() != "" {
 		t.Errorf("without the old start: %v %s", r.Accepted, r.Summary())
