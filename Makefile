@@ -72,7 +72,7 @@ export RAPID_SEED
 test: ## run the quick tests
 	go test -short ./...
 
-test-long: ## run every test, including the slow suites (the browser test needs Chromium)
+test-long: ## run every test, including the slow suites (some need Chromium, or Java 17 and Maven)
 	go test -timeout 60m ./...
 
 generate: ## rewrite the generated pages, golden files and the simulation version

@@ -168,7 +168,7 @@ func (c *Cluster) awaitMembers(ctx context.Context) (err error) {
 
 // lists also checks the cluster id, in case another process has taken the port.
 func (c *Cluster) lists(ctx context.Context, address string) error {
-	client, err := newClient([]string{address})
+	client, err := newClient([]string{address}, kgo.RequestRetries(0))
 	if err != nil {
 		return err
 	}

@@ -97,7 +97,8 @@ func (r *Run) runStep(ctx context.Context, a format.Act) error {
 		f.Set(outcome.Result, result)
 		return append(r.Actual, f)
 	}
-	differed := !r.Expects(r.Actual)
+	// After a difference nothing is worth waiting for, except that the last quiet point is judged.
+	differed := !r.Expects(r.Actual) && len(r.Actual)+1 < len(r.Steps)
 	expected := func(f outcome.Facts) bool { return differed || r.Expects(with(f)) }
 	facts, err := r.settle(ctx, expected)
 	if err != nil {

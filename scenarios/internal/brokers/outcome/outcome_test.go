@@ -1,0 +1,105 @@
+package outcome
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func modelOf(lines string, sets ...string) (*Model, error) {
+	s := must(format.Parse("x.scn", []byte(strings.Replace(generatedTopology, "%d", "x", 1)+strings.ReplaceAll(lines, "; ", "\n"))))
+	return NewModel(s, must(runner.Choose(s, "", sets)))
+}
+
+func TestEpochsAreComparedByOrder(t *testing.T) {
+	facts := func(a, b string) Facts {
+		return Facts{"A/t-0 log": "0:k1@0 1:k1@" + a, "B/t-0 log": "0:k1@0 1:reset@" + b}
+	}
+	for epochs, same := range map[[2]string]bool{{"2", "11"}: true, {"9", "10"}: true, {"11", "11"}: false, {"12", "11"}: false, {"0", "11"}: false} {
+		if got := facts("1", "2").Differing(facts(epochs[0], epochs[1])); (len(got) == 0) != same {
+			t.Errorf("epochs %v against 1 and 2: differences in %v", epochs, got)
+		}
+	}
+}
+
+func TestScriptEndsItsFaultsAndTransactions(t *testing.T) {
+	m := must(modelOf("produce txA A/t-0 1; fault cut A>B; after 1s fault crash a1; until isr A/t-0=1; fault heal A>B; live"))
+	var got []string
+	for _, step := range m.Steps {
+		got = append(got, text(step.Do))
+	}
+	want := "produce txA A/t-0 1; fault cut A>B; wait 1s; fault crash a1; fault heal A>B; fault heal a1; abort txA on A; wait 5s"
+	if diff := cmp.Diff(strings.Split(want, "; "), got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestUnsupportedLinesAreNamed(t *testing.T) {
+	for _, line := range []string{"topic t on B partitions=1 replicas=1 id-of=A", "setting replica-lag=5s", "at 1s start t in toB",
+		"recover t in toB", "fault crash a0 for 1s", "fault crash a0 at-point state.stored", "fault cut a0>a1", "fault crash a-c0",
+		"compact A/t-0 keep=0", "retention A/t-0 before=1", "elect A/t-0 unclean", "create-topics t on A", "acl add topic:t alice read on A"} {
+		if _, err := modelOf(line + "; wait 1s"); err == nil || !strings.Contains(err.Error(), "line 13: ") {
+			t.Errorf("%s: got %v", line, err)
+		}
+	}
+}
+
+func TestGeneratedSequencesCanRun(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := range uint64(200) {
+		for _, step := range must(NewScript(must(Generate(seed)))).Steps {
+			seen[step.Do.Keyword()] = true
+		}
+	}
+	for keyword := range strings.FieldsSeq("start stop pause resume delete commit abort elect consume config delete-records create-partitions delete-topics") {
+		if !seen[keyword] {
+			t.Errorf("no sequence has %s", keyword)
+		}
+	}
+}
+
+func TestReproductionNeedsAVisibleFix(t *testing.T) {
+	const steps = "produce pA A/t-0 1; start t in toB; after 5s stop t in toB; produce pA A/t-0 2; after 5s start t in toA"
+	broken := must(modelOf(steps, "marker=none"))
+	if c := broken.Compare(broken.Trace); len(c.Reproduced) == 0 || c.Differs {
+		t.Fatalf("got %+v", c)
+	}
+	property := broken.Violated[0]
+	broken.Scenario.Wrong = []format.Wrong{{Revision: Revision, Property: property, Mend: []format.Set{{Key: "coordinator-fence", Token: "none"}}}}
+	if c := broken.Compare(broken.Trace); slices.Contains(c.Reproduced, property) || len(c.Doubts) == 0 {
+		t.Errorf("with a fix that changes nothing: got %+v", c)
+	}
+}
+
+func TestARaceIsNotAPass(t *testing.T) {
+	m := must(modelOf("start t in toB; stop t in toB; expect error last=NONE"))
+	if c := m.Compare(m.Trace); len(c.Doubts) == 0 {
+		t.Errorf("got %+v", c)
+	}
+}
+
+func TestEvidenceRoundTrip(t *testing.T) {
+	m := must(modelOf("start t in toB; produce pB B/t-0 1; produce pB B/t-0 1; delete-topics t on A"))
+	var e Evidence
+	e.Add(m.Script, m.Trace, nil, true)
+	e.Add(m.Script, m.Trace, nil, true)
+	runs := must(ParseEvidence(must(e.Marshal()))).Runs
+	if diff := cmp.Diff(m.Trace, must(runs[0].Trace(m.Script))); diff != "" || len(runs) != 1 || runs[0].Count != 2 {
+		t.Errorf("runs %+v\n%s", runs, diff)
+	}
+	if _, err := runs[0].Trace(must(modelOf("start t in toB")).Script); err == nil {
+		t.Error("the evidence fits another scenario")
+	}
+}
