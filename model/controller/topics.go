@@ -35,7 +35,7 @@ func (c *Controller) createPartitions(q request, req *wire.CreatePartitionsReque
 		switch {
 		case code != wire.OK:
 		case req.Partitions <= topic.Partitions:
-			code = wire.InvalidRequest
+			code = wire.InvalidPartitions
 		case c.image.Live() == 0:
 			code = wire.LeaderNotAvailable
 		default:

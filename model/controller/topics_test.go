@@ -85,7 +85,7 @@ func TestCreatePartitions(t *testing.T) {
 		})
 		grown := slices.IndexFunc(r.events, func(e event.Event) bool { return e.Kind == event.TopicGrown })
 		equal(t, "event", []int32{int32(r.events[grown].Partition.Topic), r.events[grown].Sequence}, []int32{int32(stopped), 4})
-		equal(t, "not more", grow(r, 4, stopped), []wire.TopicResult{{Topic: stopped, Code: wire.InvalidRequest}})
+		equal(t, "not more", grow(r, 4, stopped), []wire.TopicResult{{Topic: stopped, Code: wire.InvalidPartitions}})
 		equal(t, "one more", grow(r, 5, stopped), []wire.TopicResult{{Topic: stopped}})
 	})
 	t.Run("mirror-wide work", func(t *testing.T) {

@@ -159,7 +159,9 @@ func (l leader) stopRules() stopRules {
 func (s *stop) recordLME(l leader) {
 	byEpoch, byOffset := l.Config.MarkerParts()
 	keepsFirst, _ := l.Config.KeepsFirstPosition()
-	empty := l.replica.Log.LastBatch() == nil
+	// The epoch cache keeps its last entry when every record is deleted, and epoch-source=cache records that.
+	log := l.replica.Log
+	empty := log.LastBatch() == nil && (log.End() == 0 || l.Config.RecordedEpoch(-1, -1, log.LatestEpoch(), -1) < 0)
 	s.lme = noPosition
 	switch {
 	case !byEpoch && !byOffset, empty && !keepsFirst:

@@ -54,6 +54,7 @@ var codeDocs = [codes]string{
 	InvalidConfig:                "the model does not know that topic config, or the config does not take the value",
 	OffsetNotAvailable:           "ListOffsets latest: the new leader's high watermark has not reached the start of its epoch",
 	PolicyViolation:              "DeleteRecords: the topic's cleanup.policy does not include delete",
+	InvalidPartitions:            "CreatePartitions: the topic already has at least that many partitions",
 }
 
 // Doc says in a sentence when the code is answered; see docs/scenario-language.md.
