@@ -84,7 +84,7 @@ func TestVerdicts(t *testing.T) {
 	}{
 		{"as recorded", func(*drive.Run) {}, passed, agrees, 0},
 		{"fault", func(r *drive.Run) { r.Faults = []drive.Fault{{Message: "lost-write"}} }, faulty, agrees, 1},
-		{"other offset", func(r *drive.Run) { r.Actual[5]["B/t-0 group g"] = "2" }, passed, differs, 1},
+		{"other offset", func(r *drive.Run) { r.Actual[5]["B/t-0 group g"] = "2" }, inconclusive, differs, 1},
 		{"not judged", func(r *drive.Run) { r.Err = errors.New("no leader") }, inconclusive, agrees, 4},
 		{"broke off", func(r *drive.Run) { r.Actual, r.Err = r.Actual[:3], errors.New("no quiet point") }, inconclusive, inconclusive, 4},
 	} {

@@ -22,6 +22,7 @@ type Result struct {
 	Reproduced []string `json:"reproduced,omitempty"` // properties that the model violates in a run that looks the same
 	Listed     []string `json:"listed,omitempty"`     // the known differences that the run hit
 	Doubts     []string `json:"doubts,omitempty"`     // what could not be judged
+	Warnings   []string `json:"warnings,omitempty"`   // as mirrorsim run gives them
 	Clusters   string   `json:"clusters"`             // the brokers' directory under Options.Keep
 	Prefix     string   `json:"prefix"`               // of the run's topics, mirrors and groups there
 	Steps      []Step   `json:"steps"`
@@ -44,7 +45,7 @@ const (
 func newResult(r *drive.Run, clusters string) Result {
 	c := r.Compare(r.Actual)
 	res := Result{Scenario: r.Scenario.Name, Brokers: passed, Model: modelVerdict(c), Reproduced: c.Reproduced, Listed: c.Listed,
-		Doubts: c.Doubts, Clusters: clusters, Prefix: r.Prefix, Steps: make([]Step, len(r.Actual))}
+		Doubts: c.Doubts, Warnings: c.Warnings, Clusters: clusters, Prefix: r.Prefix, Steps: make([]Step, len(r.Actual))}
 	for i, facts := range r.Actual {
 		res.Steps[i] = Step{Do: string(r.Steps[i].Do.AppendText(nil)), Brokers: facts, Model: c.Predicted[i]}
 		if i == c.Agreed {

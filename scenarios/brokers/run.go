@@ -82,7 +82,10 @@ func (o *Options) plan(scenarios []*format.Scenario) (runs []*drive.Run, refused
 			return nil, err
 		}
 		model, err := outcome.NewModel(s, design)
-		refused = errors.Join(refused, err)
+		if refused = errors.Join(refused, err); err != nil {
+			continue
+		}
+		model.Generated = i >= len(scenarios)-len(o.Seeds)
 		for range max(o.Runs, 1) {
 			runs = append(runs, &drive.Run{Model: model})
 		}

@@ -29,6 +29,7 @@ func (r *Report) Text(verbose bool) string {
 		list("reproduced", run.Reproduced)
 		list("listed", run.Listed)
 		list("not judged", run.Doubts)
+		list("warning", run.Warnings)
 		if verbose || run.Model == differs {
 			printSteps(&out, run.Steps)
 		}

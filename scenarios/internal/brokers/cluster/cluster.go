@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -39,6 +40,7 @@ type Cluster struct {
 	nodes           []*node
 	proxies         map[string][]*toxiproxy.Proxy // by peer and broker
 	archive         sync.Once
+	tools           chan struct{} // limits concurrent tool runs, which would starve the brokers
 }
 
 type node struct {
@@ -55,7 +57,8 @@ const startLimit = 5 * time.Minute
 // Start formats a cluster in dir and waits for its brokers. They are killed by Close, or when ctx is done.
 func Start(ctx context.Context, k *Kafka, dir string, spec Spec) (*Cluster, error) {
 	// A cluster id is 16 bytes in base64, so its last character has only two bits.
-	c := &Cluster{Spec: spec, kafka: k, dir: dir, id: rand.Text()[:21] + "A", proxies: map[string][]*toxiproxy.Proxy{}}
+	c := &Cluster{Spec: spec, kafka: k, dir: dir, id: rand.Text()[:21] + "A", proxies: map[string][]*toxiproxy.Proxy{},
+		tools: make(chan struct{}, runtime.NumCPU()+1)}
 	for i := range spec.Brokers {
 		c.nodes = append(c.nodes, &node{id: i, dir: filepath.Join(dir, fmt.Sprint("broker-", i))})
 	}

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 )
 
@@ -19,10 +18,7 @@ type Refusal struct {
 // Error returns the class name.
 func (r *Refusal) Error() string { return r.Exception + "Exception" }
 
-var (
-	apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
-	toolSlots    = make(chan struct{}, runtime.NumCPU()+1) // more JVMs at once would starve the brokers
-)
+var apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
 
 // Mirrors runs the mirror tool against this cluster and returns its standard output. The error may be a *Refusal.
 func (c *Cluster) Mirrors(ctx context.Context, args ...string) (out []byte, err error) {
@@ -39,8 +35,8 @@ func (c *Cluster) Mirrors(ctx context.Context, args ...string) (out []byte, err 
 }
 
 func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]byte, error) {
-	toolSlots <- struct{}{}
-	defer func() { <-toolSlots }()
+	c.tools <- struct{}{}
+	defer func() { <-c.tools }()
 	ctx, cancel := context.WithTimeout(ctx, startLimit)
 	defer cancel()
 	cmd := c.kafka.script(ctx, c.dir, []string{flag, "-Xlog:disable"}, MirrorTool,

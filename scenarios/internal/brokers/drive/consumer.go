@@ -2,6 +2,7 @@ package drive
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -36,6 +37,9 @@ func (r *Run) consume(ctx context.Context, a *format.Consume) (err error) {
 			opts = append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 		}
 		if r.Scenario.IsGroup(a.Client) {
+			if err := r.commitAtEnd(ctx, a); err != nil {
+				return err
+			}
 			opts = append(opts, kgo.ConsumerGroup(r.name(a.Client)), kgo.GreedyAutoCommit(), kgo.AutoCommitInterval(pollInterval))
 		}
 		if c.client, err = r.sites[who.cluster].NewClient(opts...); err != nil {
@@ -51,17 +55,44 @@ func (r *Run) consume(ctx context.Context, a *format.Consume) (err error) {
 	return nil
 }
 
+// commitAtEnd commits for a new member that is reset to the log end. The Java consumer commits its position, but kgo only what
+// it has polled.
+func (r *Run) commitAtEnd(ctx context.Context, a *format.Consume) error {
+	s, err := r.look(ctx, a.From)
+	if s == nil || err != nil {
+		return err
+	}
+	o, end := s.committed[a.Client], s.Log.HighWatermark
+	if a.ReadCommitted {
+		end = s.Log.LastStable
+	}
+	reset := o.At < s.Log.Start || o.At > s.Log.HighWatermark && o.LeaderEpoch < 0
+	if reset && (a.Reset == format.Latest || a.Reset == format.Earliest && s.Log.Start == end) {
+		return r.do(ctx, &format.ResetOffset{Client: a.Client, Partition: a.From, To: end})
+	}
+	return nil
+}
+
 // poll counts records, and tells the outside view which offsets a group may commit. A fetch error shows as a lower count.
 func (r *Run) poll(ctx context.Context, c *consumer, who on) {
 	h := r.history
+	passed := func(x *kgo.Record) {
+		tp := format.TP{Topic: strings.TrimPrefix(x.Topic, r.Prefix), Partition: int(x.Partition)}
+		h.add(h.admin(who.cluster), event.Event{Kind: event.OffsetValue, Cause: requested, From: h.cluster(who.cluster),
+			Peer: h.node(who.name), Partition: h.partition(tp), Offset: x.Offset + 1})
+	}
 	for fetches := (kgo.Fetches{}); !fetches.IsClientClosed() && ctx.Err() == nil; fetches = c.client.PollFetches(ctx) {
+		fetches.EachError(func(topic string, index int32, err error) {
+			if loss, ok := errors.AsType[*kgo.ErrDataLoss](err); ok && fetches.NumRecords() == 0 { // see commitAtEnd
+				last := &kgo.Record{Topic: topic, Partition: index, Offset: loss.ResetTo - 1, LeaderEpoch: loss.ResetToEpoch}
+				passed(last)
+				_ = c.client.CommitRecords(ctx, last) // a failure shows as another offset
+			}
+		})
 		fetches.EachRecord(func(x *kgo.Record) {
-			if !x.Attrs.IsControl() {
+			if passed(x); !x.Attrs.IsControl() {
 				c.reads.Add(1)
 			}
-			tp := format.TP{Topic: strings.TrimPrefix(x.Topic, r.Prefix), Partition: int(x.Partition)}
-			h.add(h.admin(who.cluster), event.Event{Kind: event.OffsetValue, Cause: requested, From: h.cluster(who.cluster),
-				Peer: h.node(who.name), Partition: h.partition(tp), Offset: x.Offset + 1})
 		})
 	}
 }

@@ -1,10 +1,11 @@
 package outcome
 
 import (
+	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -13,10 +14,11 @@ import (
 type Model struct {
 	*Script
 	*Prediction
+	Generated bool // the scenario has no timing or expectations of its own
+
 	design   *runner.Design
 	july     []runner.Set // those of julyOptions that apply
 	withJuly *Prediction
-	written  *runner.Result // of the scenario with its own timing
 }
 
 // NewModel simulates the script of s. It fails if brokers cannot run s.
@@ -29,9 +31,6 @@ func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
 	m.july = slices.DeleteFunc(slices.Clone(julyOptions), func(o runner.Set) bool {
 		return design.Revision != Revision || slices.ContainsFunc(design.Sets, func(s runner.Set) bool { return s.Name == o.Name })
 	})
-	if m.written, err = runner.Run(x.Scenario, runner.Options{Protocol: design.Config}); err != nil {
-		return nil, err
-	}
 	if m.Prediction, err = m.predictWith(nil); err != nil {
 		return nil, err
 	}
@@ -44,14 +43,20 @@ func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
 	return m, err
 }
 
-func (m *Model) predictWith(options []runner.Set) (*Prediction, error) {
+func (m *Model) configWith(options []runner.Set) (_ protocol.Config, err error) {
 	d := runner.Design{Config: m.design.Config}
 	for _, o := range options {
-		if err := d.Set(o.Name, o.Token); err != nil {
-			return nil, err
-		}
+		err = errors.Join(err, d.Set(o.Name, o.Token))
 	}
-	return m.Predict(d.Config)
+	return d.Config, err
+}
+
+func (m *Model) predictWith(options []runner.Set) (*Prediction, error) {
+	config, err := m.configWith(options)
+	if err != nil {
+		return nil, err
+	}
+	return m.Predict(config)
 }
 
 // agreed returns the number of steps before the first difference.
@@ -75,6 +80,7 @@ type Comparison struct {
 	Listed     []string // the known differences that the run hit
 	Reproduced []string // the properties that the model violates in a run that looks the same
 	Doubts     []string // why an agreement is not a pass
+	Warnings   []string // of the simulated scenario, such as a request that was refused
 }
 
 // Compare holds a run, which may be incomplete, against the model.
@@ -87,8 +93,9 @@ func (m *Model) Compare(actual Trace) (c Comparison) {
 	if c.Agreed < len(actual) {
 		name := m.explain(actual[:c.Agreed+1], p.Trace[c.Agreed])
 		if c.Differs = name == ""; !c.Differs {
-			c.Listed, c.Doubts = append(c.Listed, name), []string{"the steps after a listed difference were not compared"}
+			c.Listed = append(c.Listed, name)
 		}
+		c.Doubts = []string{"after the difference, only the outside view and the audit apply"}
 	}
 	if c.Agreed < len(m.Steps) {
 		return c
@@ -100,13 +107,34 @@ func (m *Model) Compare(actual Trace) (c Comparison) {
 			c.Reproduced = append(c.Reproduced, property)
 		}
 	}
-	if missed := slices.DeleteFunc(m.written.ViolatedProperties(), func(v string) bool { return slices.Contains(p.Violated, v) }); len(missed) > 0 {
-		c.Doubts = append(c.Doubts, "the model violates "+strings.Join(missed, ", ")+" only with the scenario's own timing and options")
+	if !m.Generated {
+		m.checkAsWritten(&c, nil, p.Violated)
+		m.checkAsWritten(&c, options, p.Violated)
 	}
-	for _, f := range m.written.Failures {
+	c.Doubts = slices.Compact(slices.Sorted(slices.Values(c.Doubts)))
+	return c
+}
+
+// checkAsWritten simulates the scenario with its own timing, waits and expectations, and reports what the script does not show.
+func (m *Model) checkAsWritten(c *Comparison, options []runner.Set, shown []string) {
+	config, configErr := m.configWith(options)
+	written, err := runner.Run(m.Scenario, runner.Options{Protocol: config, CrossCheck: true})
+	if err = errors.Join(configErr, err); err != nil {
+		c.Doubts = append(c.Doubts, err.Error())
+		return
+	}
+	for _, property := range written.ViolatedProperties() {
+		if !slices.Contains(shown, property) {
+			c.Doubts = append(c.Doubts, "the model violates "+property+" only with the scenario's own timing and options")
+		}
+	}
+	for _, f := range written.Failures {
 		c.Doubts = append(c.Doubts, "the model does not meet `"+f.Text+"`")
 	}
-	return c
+	c.Warnings = nil
+	for _, w := range written.Warnings {
+		c.Warnings = append(c.Warnings, fmt.Sprintf("line %d: %s: %s", w.Line, w.Text, w.Problem))
+	}
 }
 
 // closest returns the prediction that agrees longest, and the July options that it needs.

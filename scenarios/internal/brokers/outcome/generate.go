@@ -54,7 +54,11 @@ func Generate(seed uint64) (*format.Scenario, error) {
 			o.source, o.mirror = o.mirror, o.source
 		}
 	}
-	return format.Parse(fmt.Sprint("seed-", seed), []byte(o.text.String()))
+	text := o.text.String()
+	if strings.Count(text, "toA") == 1 { // an unused mirror still costs a JVM
+		text = strings.Replace(text, "mirror toA from B to A\n", "", 1)
+	}
+	return format.Parse(fmt.Sprint("seed-", seed), []byte(text))
 }
 
 func (o *operator) step(line string, args ...any) { fmt.Fprintf(&o.text, line+"\n", args...) }

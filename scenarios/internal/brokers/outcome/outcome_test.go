@@ -71,8 +71,8 @@ func TestGeneratedSequencesCanRun(t *testing.T) {
 }
 
 func TestReproductionNeedsAVisibleFix(t *testing.T) {
-	const steps = "produce pA A/t-0 1; start t in toB; after 5s stop t in toB; produce pA A/t-0 2; after 5s start t in toA"
-	broken := must(modelOf(steps, "marker=none"))
+	const steps = "start t in toB; after 5s stop t in toB; after 5s config t on A retention.ms=1000"
+	broken := must(modelOf(steps))
 	if c := broken.Compare(broken.Trace); len(c.Reproduced) == 0 || c.Differs {
 		t.Fatalf("got %+v", c)
 	}

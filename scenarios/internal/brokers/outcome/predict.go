@@ -38,8 +38,14 @@ func (p probe) Met(v format.View) (string, bool) {
 	return "", true
 }
 
-// quietAfter is longer than a broker session, replica.lag.time.max.ms and the back-off in FAILED.
-const quietAfter = 50 * id.Second
+// quietAfter returns how long the model runs after an action: longer than the back-off in FAILED, and after a fault longer than
+// replica.lag.time.max.ms. It is a whole number of sync intervals.
+func quietAfter(a format.Act) id.Duration {
+	if _, fault := a.(*format.Fault); fault {
+		return 50 * id.Second
+	}
+	return 22 * id.Second
+}
 
 // Predict runs the script on the model.
 func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
@@ -47,22 +53,22 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	paced.Steps, paced.Expect, paced.Settings = nil, nil, x.settings
 	add := func(a format.Act) { paced.Steps = append(paced.Steps, format.Step{Do: a}) }
 	var ledger *checkers.Ledger
-	add(&format.Wait{For: quietAfter})
+	add(&format.Wait{For: 10300 * id.Millisecond}) // between two syncs
 	add(&format.Until{Cond: probe(func(v format.View) { p.Initial = x.observe(v, ledger, 1) })})
 	for i, step := range x.Steps {
 		add(step.Do)
 		number := len(paced.Steps)
-		add(&format.Wait{For: quietAfter})
+		add(&format.Wait{For: quietAfter(step.Do)})
 		// A partition that keeps failing passes through other states on each retry. Its quiet point is FAILED.
 		for _, tp := range x.Partitions {
-			add(&format.Until{Cond: notRetrying{tp}, Within: quietAfter, OrGoOn: true})
+			add(&format.Until{Cond: notRetrying{tp}, Within: quietAfter(step.Do), OrGoOn: true})
 		}
 		add(&format.Until{Cond: probe(func(v format.View) { p.Trace[i] = x.observe(v, ledger, number) })})
 	}
 	if last := x.Scenario.Steps[len(x.Scenario.Steps)-1].Do; last.Keyword() == "live" {
 		add(last)
 	}
-	result, err := runner.Run(&paced, runner.Options{Protocol: config,
+	result, err := runner.Run(&paced, runner.Options{Protocol: config, CrossCheck: true,
 		BeforeStep: func(l *checkers.Ledger, _ *format.Step) { ledger = l },
 		Listen: func(e *event.Event) {
 			if ledger == nil && slices.Contains([]event.Kind{event.RecordingStarted, event.TopicValue, event.MirrorValue, event.MirrorIncludes}, e.Kind) {

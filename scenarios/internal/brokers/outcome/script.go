@@ -26,13 +26,16 @@ type Script struct {
 // pacing are the default settings of a script. Steps take much longer than in the scenario, so nothing may expire between them.
 var pacing = []format.Set{{Key: "transaction-timeout", Token: "2h"}, {Key: "failure-attempts", Token: "1000"}, {Key: "failure-retry-max", Token: "16s"}}
 
+// syncing overrides the scenario. Metadata syncs are frequent, and so short that no step of the model falls into one.
+var syncing = []format.Set{{Key: "metadata-refresh", Token: "2s"}, {Key: "latency-between", Token: "100us"}, {Key: "latency-inside", Token: "100us"}}
+
 // allowedSettings are passed on to brokers, or make no difference at a quiet point.
 var allowedSettings = []string{"failure-retry", "failure-retry-max", "failure-attempts", "state-partitions", "group-partitions",
 	"transaction-partitions", "metadata-refresh", "latency-inside", "latency-between", "group-commit", "checkpoint"}
 
 // NewScript returns the script of s, or an error that lists the lines without a real equivalent.
 func NewScript(s *format.Scenario) (*Script, error) {
-	x := &Script{Scenario: s, settings: slices.Concat(pacing, s.Settings, []format.Set{{Key: "metadata-refresh", Token: "2s"}})}
+	x := &Script{Scenario: s, settings: slices.Concat(pacing, s.Settings, syncing)}
 	var problems []string
 	refuse := func(line int, why string) {
 		if text := fmt.Sprintf("\n  line %d: %s", line, why); why != "" && !slices.Contains(problems, text) {
