@@ -125,7 +125,7 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 		l.wait.backOff(l)
 	case res.Code == wire.OK && !found && l.Config.MissingRowFails(holdsRecords(l.replica.Log)):
 		l.fail(record.PositionMissing)
-	case l.manager.awaitsConfigs(r, res.Configs, l.Env):
+	case l.manager.syncer.AwaitsConfigs(r, res.Configs, l.manager.syncEnv(l.Env)):
 		l.wait.backOff(l)
 	default:
 		if res.Code == wire.OK && found {

@@ -3,7 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/model/metadata"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -24,7 +24,7 @@ func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.R
 	switch t := env.Image.Topic(req.Partition.Topic); {
 	case r == nil || !r.IsLeader() && !ownReplica || t == nil:
 		res.Code = wire.NotLeaderOrFollower
-	case syncOvertaken(t, req.Mirror, env) || !m.settled(r.ID(), env):
+	case metasync.Overtaken(t, req.Mirror, env.Config) || !m.settled(r.ID(), env):
 		res.Code = wire.TopicNotInClusterMirror
 	default:
 		r.Report(event.ReportOffsetSync, env)
@@ -69,19 +69,6 @@ func epochEnd(r *replica.Replica, offset int64, epoch int32) int64 {
 		return -1
 	}
 	return end
-}
-
-// syncsOffsets tells whether group offsets of a topic of that desired state are written (section 9 of the design and D32).
-// Nothing is for a topic that is paused.
-func syncsOffsets(desired record.Desired, env *replica.Env) bool {
-	return desired == record.WantMirroring ||
-		desired == record.WantStopped && env.Config.OffsetsAfterStop() == protocol.SyncContinues
-}
-
-// syncOvertaken reports whether an offset sync in progress notices that mirror x no longer syncs the topic (D63).
-func syncOvertaken(t *metadata.Topic, x id.Mirror, env *replica.Env) bool {
-	rechecks := env.Config.RechecksSync() || env.Config.OffsetsAfterStop() == protocol.SyncFenced
-	return rechecks && (t.Mirror != x || !syncsOffsets(t.Desired, env))
 }
 
 // settled tells whether the partition's leader vouches for its log: with offset-after-stop=fenced it must be MIRRORING, with

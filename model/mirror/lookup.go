@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -166,7 +167,7 @@ func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code,
 	if res.Code != wire.OK || req.Trace > 0 {
 		return res
 	}
-	res.Configs = lookupConfigs(req.Partition.Topic, env)
+	res.Configs = metasync.LookupConfigs(req.Partition.Topic, env)
 	if reg := env.Image.Partition(req.Partition); reg != nil {
 		res.LeaderEpoch = reg.LeaderEpoch
 	}

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -28,20 +29,17 @@ type Manager struct {
 	partitions []*partition   // ordered by id
 	yielded    []id.Partition // in the order in which they reached a failpoint
 	gathers    []*gather      // ordered by slot
-	syncs      []*groupSync   // the last pass of each mirror, in the order in which they began
-	upstream   uint8          // which broker of another cluster was asked last
-	turns      []uint8        // by mirror: which source broker its last metadata sync asked
-	passes     []*pass        // ordered by mirror
-	newest     []int64        // by cluster: the offset of its metadata log that a pass has heard of
-	sequence   uint32         // the last correlation id
-	fences     uint32         // how often this broker has raised a fencing token
+	syncer     metasync.Syncer
+	upstream   uint8  // which broker of another cluster was asked last
+	sequence   uint32 // the last correlation id
+	fences     uint32 // how often this broker has raised a fencing token
 }
 
 // Start arms the periodic timers. first must exceed every correlation id that the broker used before it restarted.
 func (m *Manager) Start(first uint32, env *replica.Env) {
 	m.sequence = first
 	env.Out.Arm(node.Timer{Kind: TimerScan}, env.Settings.PeriodicScan, 0)
-	armSync(env)
+	env.Out.Arm(node.Timer{Kind: TimerSync}, env.Settings.MetadataRefresh, 0)
 }
 
 // Led reports that this broker leads r in a new leader epoch, after an election or an epoch bump.
@@ -157,9 +155,11 @@ func (m *Manager) Fired(t node.Timer, env *replica.Env) {
 		}
 		env.Out.Arm(t, env.Settings.PeriodicScan, 0)
 	case TimerSync:
-		m.syncAll(env)
+		m.syncer.Run(m.syncEnv(env))
+		env.Out.Arm(t, env.Settings.MetadataRefresh, 0)
+		m.checkEpochsAfterSync(env)
 	case TimerPass:
-		m.endPass(id.Mirror(t.Partition.Index), env)
+		m.syncer.EndPass(id.Mirror(t.Partition.Index), m.syncEnv(env))
 	case TimerGather:
 		m.gatherAgain(t.Partition.Index, env)
 	default:

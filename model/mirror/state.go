@@ -25,17 +25,7 @@ func (m *Manager) Clone(find func(id.Partition) *replica.Replica) Manager {
 	for i, g := range m.gathers {
 		c.gathers[i] = g.clone()
 	}
-	c.syncs = make([]*groupSync, len(m.syncs))
-	for i, s := range m.syncs {
-		c.syncs[i] = s.clone()
-	}
-	c.passes = make([]*pass, len(m.passes))
-	for i, p := range m.passes {
-		q := *p
-		c.passes[i] = &q
-	}
-	c.newest = append([]int64(nil), m.newest...)
-	c.turns = append([]uint8(nil), m.turns...)
+	c.syncer = m.syncer.Clone()
 	return c
 }
 
@@ -63,10 +53,7 @@ func (m *Manager) AppendState(dst []byte) []byte {
 			dst = appendInts(dst, int64(x.Word()), int64(p.wait.failpoint))
 		}
 	}
-	for _, s := range m.syncs {
-		dst = s.appendState(dst)
-	}
-	return m.appendPasses(m.appendGathers(dst))
+	return m.syncer.AppendState(m.appendGathers(dst))
 }
 
 func (p *partition) appendState(dst []byte) []byte {

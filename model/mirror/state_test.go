@@ -30,12 +30,9 @@ func TestStateTellsFieldsApart(t *testing.T) {
 	}, func(p *partition) []byte { return p.appendState(nil) }, omitted...))
 	found(apart.Collisions(func() *Manager {
 		g := &gather{request: &wire.LastMirroredPositionRequest{}, reads: make([]read, 1), asks: make([]ask, 1)}
-		return &Manager{gathers: []*gather{g}, passes: []*pass{{}}, newest: make([]int64, 1)}
+		return &Manager{gathers: []*gather{g}}
 	}, state, ".sequence", ".yielded", ".gathers.reads.correlation", ".gathers.asks.correlation", ".gathers.asks.answer.Topic",
-		".gathers.chain.asked", ".gathers.chain.loops", ".passes.correlation"))
-	found(apart.Collisions(func() *Manager {
-		return &Manager{syncs: []*groupSync{{listing: make([]listed, 1), offsets: make([]groupOffset, 1)}}}
-	}, state, ".sequence", ".yielded", ".syncs.listing.correlation", ".syncs.offsets.correlation"))
+		".gathers.chain.asked", ".gathers.chain.loops"))
 }
 
 func TestStateTellsActivitiesApart(t *testing.T) {

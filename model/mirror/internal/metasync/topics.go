@@ -1,4 +1,4 @@
-package mirror
+package metasync
 
 import (
 	"encoding/binary"
@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
-	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
@@ -35,7 +34,7 @@ const (
 
 // syncTopics begins a pass, unless one is under way, or there is nothing to do: the sync covers no topic and has no
 // pattern to discover one.
-func (m *Manager) syncTopics(x id.Mirror, env *replica.Env) {
+func (m *Syncer) syncTopics(x id.Mirror, env Env) {
 	r := env.Image.Mirror(x)
 	if m.findPass(x) != nil || len(r.Bootstrap) == 0 || len(r.Include)+len(synchronised(x, env)) == 0 {
 		return
@@ -56,7 +55,7 @@ func (m *Manager) syncTopics(x id.Mirror, env *replica.Env) {
 }
 
 // synchronised returns the topics that the sync of x covers.
-func synchronised(x id.Mirror, env *replica.Env) []id.Topic {
+func synchronised(x id.Mirror, env Env) []id.Topic {
 	var list []id.Topic
 	for i := range env.Image.Topics {
 		if t := &env.Image.Topics[i]; t.SyncedBy(x, env.Config.SyncsStopped()) {
@@ -67,18 +66,18 @@ func synchronised(x id.Mirror, env *replica.Env) []id.Topic {
 }
 
 // inquire begins a stage, numbers its question and arms its time-out.
-func (m *Manager) inquire(p *pass, s stage, env *replica.Env) uint32 {
-	m.sequence++
-	p.stage, p.correlation = s, m.sequence
-	env.Out.Arm(passTimer(p), env.Settings.FetchTimeout, 0)
+func (m *Syncer) inquire(p *pass, s stage, env Env) uint32 {
+	correlation := env.NextCorrelation()
+	p.stage, p.correlation = s, correlation
+	env.Out.Arm(passTimer(p, env), env.Settings.FetchTimeout, 0)
 	return p.correlation
 }
 
-func passTimer(p *pass) node.Timer {
-	return node.Timer{Kind: TimerPass, Partition: id.Partition{Index: uint16(p.mirror)}}
+func passTimer(p *pass, env Env) node.Timer {
+	return node.Timer{Kind: env.Timer, Partition: id.Partition{Index: uint16(p.mirror)}}
 }
 
-func (m *Manager) findPass(x id.Mirror) *pass {
+func (m *Syncer) findPass(x id.Mirror) *pass {
 	for _, p := range m.passes {
 		if p.mirror == x {
 			return p
@@ -89,15 +88,15 @@ func (m *Manager) findPass(x id.Mirror) *pass {
 
 // answered is the pass that an answer of a source is for, and its mirror; nil when it is late, or ends the pass: this broker
 // does the mirror's work no more, the answer is of another cluster, or older than one that was heard of that cluster (D63).
-func (m *Manager) answered(correlation uint32, c id.Cluster, offset int64, env *replica.Env) (*pass, *record.MirrorRecord) {
+func (m *Syncer) answered(correlation uint32, c id.Cluster, offset int64, env Env) (*pass, *record.MirrorRecord) {
 	for _, p := range m.passes {
 		if p.correlation != correlation {
 			continue
 		}
 		r := env.Image.Mirror(p.mirror)
-		inCharge := wide(p.mirror, env) || p.stage == listing && len(m.watched(p.mirror, env)) > 0
+		inCharge := responsible(p.mirror, env) || p.stage == listing && env.Watches(p.mirror, env.Env)
 		if r == nil || r.Source != c || !inCharge || offset < m.heardOf(c) && env.Config.RechecksSync() {
-			m.endPass(p.mirror, env)
+			m.EndPass(p.mirror, env)
 			return nil, nil
 		}
 		m.newest[c] = offset
@@ -108,7 +107,7 @@ func (m *Manager) answered(correlation uint32, c id.Cluster, offset int64, env *
 
 // heardOf is the newest offset of the metadata log of cluster c that an answer was as of. A broker whose metadata are old
 // would turn back what another one has told.
-func (m *Manager) heardOf(c id.Cluster) int64 {
+func (m *Syncer) heardOf(c id.Cluster) int64 {
 	for len(m.newest) <= int(c) {
 		m.newest = append(m.newest, 0)
 	}
@@ -117,14 +116,14 @@ func (m *Manager) heardOf(c id.Cluster) int64 {
 
 // TopicsTold takes the source's list of topics: it grows those that are mirrored, starts those that are discovered, and asks
 // for the configs.
-func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *replica.Env) {
+func (m *Syncer) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env Env) {
 	p, r := m.answered(res.Correlation, res.Cluster, res.Offset, env)
 	if p == nil {
 		return
 	}
-	m.failDeleted(p.mirror, res.Topics, env)
-	if !wide(p.mirror, env) {
-		m.endPass(p.mirror, env)
+	env.SourceListed(p.mirror, res.Topics, env.Env)
+	if !responsible(p.mirror, env) {
+		m.EndPass(p.mirror, env)
 		return
 	}
 	discovered := &wire.MirrorTopicsRequest{Action: wire.StartMirrorTopics, Mirror: p.mirror, Discovered: true}
@@ -153,7 +152,7 @@ func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *rep
 
 // ConfigsTold takes the source's dynamic configs of the topics that are mirrored: those that are not excluded and have another
 // value here are set. What is deleted there stays here.
-func (m *Manager) ConfigsTold(res *wire.DescribeConfigsResponse, env *replica.Env) {
+func (m *Syncer) ConfigsTold(res *wire.DescribeConfigsResponse, env Env) {
 	p, r := m.answered(res.Correlation, res.Cluster, res.Offset, env)
 	if p == nil {
 		return
@@ -167,26 +166,26 @@ func (m *Manager) ConfigsTold(res *wire.DescribeConfigsResponse, env *replica.En
 
 // ask has the controller change something here. Its answer is not waited for: the metadata show what came of it, and the
 // next pass finds what is still different.
-func (m *Manager) ask(p *pass, request wire.Body, env *replica.Env) {
+func (m *Syncer) ask(p *pass, request wire.Body, env Env) {
 	if env.Controller != id.None {
 		p.changes++
-		m.sequence++
-		env.Out.Send(env.Controller, wire.ForClient(wire.Numbered(request, m.sequence), env.Self))
+		correlation := env.NextCorrelation()
+		env.Out.Send(env.Controller, wire.ForClient(wire.Numbered(request, correlation), env.Self))
 	}
 }
 
 // passDone ends a pass that has heard all it asked for.
-func (m *Manager) passDone(p *pass, env *replica.Env) {
+func (m *Syncer) passDone(p *pass, env Env) {
 	e := env.Out.Emit(event.MirrorSynced, id.Partition{})
 	e.Mirror, e.Peer, e.Sequence = p.mirror, p.server, p.changes
-	m.endPass(p.mirror, env)
+	m.EndPass(p.mirror, env)
 }
 
-// endPass forgets a pass, done or not.
-func (m *Manager) endPass(x id.Mirror, env *replica.Env) {
+// EndPass forgets a pass, done or not.
+func (m *Syncer) EndPass(x id.Mirror, env Env) {
 	for i, p := range m.passes {
 		if p.mirror == x {
-			env.Out.Cancel(passTimer(p))
+			env.Out.Cancel(passTimer(p, env))
 			m.passes = append(m.passes[:i:i], m.passes[i+1:]...)
 			return
 		}
@@ -194,7 +193,7 @@ func (m *Manager) endPass(x id.Mirror, env *replica.Env) {
 }
 
 // appendPasses appends the passes under way, correlations apart.
-func (m *Manager) appendPasses(dst []byte) []byte {
+func (m *Syncer) appendPasses(dst []byte) []byte {
 	for _, p := range m.passes {
 		dst = append(dst, byte(p.mirror), byte(p.stage), byte(p.server), byte(p.changes))
 	}

@@ -1,4 +1,4 @@
-package mirror
+package metasync
 
 import (
 	"mirrorsim/model/id"
@@ -9,7 +9,7 @@ import (
 )
 
 // configChanges returns the source configs that mirror r has yet to apply on this cluster.
-func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, env *replica.Env) (changes []wire.TopicConfig) {
+func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, env Env) (changes []wire.TopicConfig) {
 	for _, c := range source {
 		t := env.Image.Topic(c.Topic)
 		k, known := record.ParseConfigKey(c.Key)
@@ -23,8 +23,8 @@ func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, env *repli
 	return changes
 }
 
-// lookupConfigs returns the topic configs that accompany an LME lookup response under config-sync=before-mirroring, or nil.
-func lookupConfigs(topic id.Topic, env *replica.Env) *wire.DescribeConfigsResponse {
+// LookupConfigs returns the topic configs that accompany an LME lookup response under config-sync=before-mirroring, or nil.
+func LookupConfigs(topic id.Topic, env *replica.Env) *wire.DescribeConfigsResponse {
 	t := env.Image.Topic(topic)
 	if !env.Config.SyncsConfigsFirst() || t == nil || len(t.Configs) == 0 {
 		return nil
@@ -36,9 +36,9 @@ func lookupConfigs(topic id.Topic, env *replica.Env) *wire.DescribeConfigsRespon
 	return res
 }
 
-// awaitsConfigs asks the controller to apply the source configs that differ here, and reports whether there were any.
+// AwaitsConfigs asks the controller to apply the source configs that differ here, and reports whether there were any.
 // The caller then repeats the lookup, so a lost request is resent.
-func (m *Manager) awaitsConfigs(r *record.MirrorRecord, source *wire.DescribeConfigsResponse, env *replica.Env) bool {
+func (m *Syncer) AwaitsConfigs(r *record.MirrorRecord, source *wire.DescribeConfigsResponse, env Env) bool {
 	if r == nil || source == nil {
 		return false
 	}
@@ -46,9 +46,9 @@ func (m *Manager) awaitsConfigs(r *record.MirrorRecord, source *wire.DescribeCon
 	// A source broker with stale metadata must not undo what a more recent one has reported.
 	if len(changes) > 0 && env.Controller != id.None && source.Offset >= m.heardOf(source.Cluster) {
 		m.newest[source.Cluster] = source.Offset
-		m.sequence++
+		correlation := env.NextCorrelation()
 		env.Out.Send(env.Controller,
-			&wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self, Correlation: m.sequence})
+			&wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self, Correlation: correlation})
 	}
 	return len(changes) > 0
 }

@@ -1,4 +1,4 @@
-package mirror
+package metasync
 
 import (
 	"encoding/binary"
@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
-	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
@@ -51,7 +50,7 @@ const (
 )
 
 // syncGroups begins a pass for x, in the place of the last one.
-func (m *Manager) syncGroups(x id.Mirror, env *replica.Env) {
+func (m *Syncer) syncGroups(x id.Mirror, env Env) {
 	m.syncs = slices.DeleteFunc(m.syncs, func(s *groupSync) bool { return s.mirror == x })
 	r := env.Image.Mirror(x)
 	if env.Image.GroupTopic == nil || len(m.syncedPartitions(x, env)) == 0 {
@@ -59,18 +58,18 @@ func (m *Manager) syncGroups(x id.Mirror, env *replica.Env) {
 	}
 	s := &groupSync{mirror: x}
 	for _, b := range r.Bootstrap {
-		m.sequence++
-		s.listing = append(s.listing, listed{b, m.sequence})
-		env.Out.Send(b, &wire.ListGroupsRequest{Correlation: m.sequence})
+		correlation := env.NextCorrelation()
+		s.listing = append(s.listing, listed{b, correlation})
+		env.Out.Send(b, &wire.ListGroupsRequest{Correlation: correlation})
 	}
 	m.syncs = append(m.syncs, s)
 }
 
 // syncedPartitions are those of the topics of mirror x whose desired state has their offsets synchronised.
-func (m *Manager) syncedPartitions(x id.Mirror, env *replica.Env) (list []id.Partition) {
+func (m *Syncer) syncedPartitions(x id.Mirror, env Env) (list []id.Partition) {
 	for i := range env.Image.Topics {
 		t := &env.Image.Topics[i]
-		for n := uint16(0); n < t.Partitions && t.Mirror == x && syncsOffsets(t.Desired, env); n++ {
+		for n := uint16(0); n < t.Partitions && t.Mirror == x && syncsOffsets(t.Desired, env.Config); n++ {
 			list = append(list, id.Partition{Topic: t.Topic, Index: n})
 		}
 	}
@@ -79,7 +78,7 @@ func (m *Manager) syncedPartitions(x id.Mirror, env *replica.Env) (list []id.Par
 
 // Listed takes the groups that a source broker coordinates, and asks it for the offsets of those that are included. A group
 // that two brokers name is the first one's: the other's knowledge may be old, or this one's is, until the next pass.
-func (m *Manager) Listed(from id.Node, res *wire.ListGroupsResponse, env *replica.Env) {
+func (m *Syncer) Listed(from id.Node, res *wire.ListGroupsResponse, env Env) {
 	for _, s := range m.syncs {
 		i := slices.IndexFunc(s.listing, func(l listed) bool { return l.broker == from && l.correlation == res.Correlation })
 		if i < 0 || res.Correlation == 0 {
@@ -92,10 +91,10 @@ func (m *Manager) Listed(from id.Node, res *wire.ListGroupsResponse, env *replic
 				continue
 			}
 			for _, p := range m.syncedPartitions(s.mirror, env) {
-				m.sequence++
-				s.offsets = append(s.offsets, groupOffset{group: g, partition: p, correlation: m.sequence, expected: wire.AnyVersion,
+				correlation := env.NextCorrelation()
+				s.offsets = append(s.offsets, groupOffset{group: g, partition: p, correlation: correlation, expected: wire.AnyVersion,
 					createdAt: env.Image.Topic(p.Topic).CreatedAt})
-				env.Out.Send(from, &wire.OffsetFetchRequest{Group: g, Partition: p, Correlation: m.sequence})
+				env.Out.Send(from, &wire.OffsetFetchRequest{Group: g, Partition: p, Correlation: correlation})
 			}
 		}
 	}
@@ -106,7 +105,7 @@ func (s *groupSync) has(g record.Group) bool {
 }
 
 // syncing finds the pass and the offset that wait, at that stage, for the answer with that correlation.
-func (m *Manager) syncing(stage syncStage, correlation uint32) (*groupSync, int) {
+func (m *Syncer) syncing(stage syncStage, correlation uint32) (*groupSync, int) {
 	for _, s := range m.syncs {
 		for i := range s.offsets {
 			if o := &s.offsets[i]; o.correlation == correlation && o.stage == stage {
@@ -120,7 +119,7 @@ func (m *Manager) syncing(stage syncStage, correlation uint32) (*groupSync, int)
 func (s *groupSync) drop(i int) { s.offsets = slices.Delete(s.offsets, i, i+1) }
 
 // OffsetFetched takes what a group has committed: at the source, or here. Where nothing is, there is nothing to write.
-func (m *Manager) OffsetFetched(res *wire.OffsetFetchResponse, env *replica.Env) {
+func (m *Syncer) OffsetFetched(res *wire.OffsetFetchResponse, env Env) {
 	if s, i := m.syncing(committedThere, res.Correlation); s != nil {
 		if res.Code != wire.OK || res.Offset < 0 {
 			s.drop(i)
@@ -147,14 +146,14 @@ func (m *Manager) OffsetFetched(res *wire.OffsetFetchResponse, env *replica.Env)
 
 // askOffset sends the request of the next stage of an offset; where nobody is there to be asked the offset is left to the next
 // pass.
-func (m *Manager) askOffset(s *groupSync, i int, stage syncStage, env *replica.Env) {
-	m.sequence++
+func (m *Syncer) askOffset(s *groupSync, i int, stage syncStage, env Env) {
+	correlation := env.NextCorrelation()
 	o := &s.offsets[i]
-	o.stage, o.correlation = stage, m.sequence
+	o.stage, o.correlation = stage, correlation
 	to, body := env.Image.GroupCoordinator(o.group), wire.Body(nil)
 	switch stage {
 	case committedHere:
-		body = &wire.OffsetFetchRequest{Group: o.group, Partition: o.partition, Correlation: m.sequence}
+		body = &wire.OffsetFetchRequest{Group: o.group, Partition: o.partition, Correlation: correlation}
 	case bounding:
 		to = id.None
 		if reg := env.Image.Partition(o.partition); reg != nil {
@@ -163,13 +162,13 @@ func (m *Manager) askOffset(s *groupSync, i int, stage syncStage, env *replica.E
 				to = env.Self
 			}
 		}
-		body = &wire.BoundOffsetRequest{Mirror: s.mirror, Partition: o.partition, Offset: o.offset, Epoch: o.epoch, Correlation: m.sequence}
+		body = &wire.BoundOffsetRequest{Mirror: s.mirror, Partition: o.partition, Offset: o.offset, Epoch: o.epoch, Correlation: correlation}
 	case committing:
 		if !env.Config.FencesRecreatedTopic() {
 			o.createdAt = 0
 		}
 		body = &wire.OffsetCommitRequest{Group: o.group, Generation: -1, Partition: o.partition, Offset: o.offset, Epoch: o.epoch,
-			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Token: o.token, Correlation: m.sequence}
+			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Token: o.token, Correlation: correlation}
 	}
 	if to == id.None {
 		s.drop(i)
@@ -179,20 +178,20 @@ func (m *Manager) askOffset(s *groupSync, i int, stage syncStage, env *replica.E
 }
 
 // boundsLocally reports whether this broker clamps offsets by its own replica (D19). A fenced sync needs the leader (D32).
-func boundsLocally(reg *record.PartitionRecord, env *replica.Env) bool {
+func boundsLocally(reg *record.PartitionRecord, env Env) bool {
 	return env.Config.Clamp() == protocol.ClampLocal && env.Config.OffsetsAfterStop() != protocol.SyncFenced &&
 		slices.Contains(reg.Replicas, env.Self)
 }
 
 // Bounded takes the offset as it may be committed here, and commits it, unless it notices that the topic is no longer
 // synchronised (D63). Above the log's end, where nothing bounds it, there is no epoch but the source's.
-func (m *Manager) Bounded(res *wire.BoundOffsetResponse, env *replica.Env) {
+func (m *Syncer) Bounded(res *wire.BoundOffsetResponse, env Env) {
 	s, i := m.syncing(bounding, res.Correlation)
 	if s == nil {
 		return
 	}
 	t := env.Image.Topic(res.Partition.Topic)
-	if res.Code != wire.OK || t == nil || syncOvertaken(t, s.mirror, env) {
+	if res.Code != wire.OK || t == nil || Overtaken(t, s.mirror, env.Config) {
 		s.drop(i)
 		return
 	}
@@ -201,7 +200,7 @@ func (m *Manager) Bounded(res *wire.BoundOffsetResponse, env *replica.Env) {
 }
 
 // OffsetCommitted takes the answer to a commit, which ends its way: what was refused comes again with the next pass.
-func (m *Manager) OffsetCommitted(res *wire.OffsetCommitResponse) {
+func (m *Syncer) OffsetCommitted(res *wire.OffsetCommitResponse) {
 	if s, i := m.syncing(committing, res.Correlation); s != nil {
 		s.drop(i)
 	}
@@ -217,7 +216,7 @@ func (s *groupSync) clone() *groupSync {
 func (s *groupSync) appendState(dst []byte) []byte {
 	dst = append(dst, byte(s.mirror), byte(len(s.offsets)))
 	for _, l := range s.listing {
-		dst = append(dst, byte(l.broker), flags(l.correlation != 0))
+		dst = append(dst, byte(l.broker), id.Bit(l.correlation != 0))
 	}
 	for i := range s.offsets {
 		o := &s.offsets[i]

@@ -1,14 +1,13 @@
-package mirror
+package metasync
 
 import (
 	"mirrorsim/model/record"
-	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
 // AclsTold takes the source's ACL bindings: those that the mirror's list includes are made equal to them, what is added there is
 // added here, and what is removed there removed (section 9 of the design).
-func (m *Manager) AclsTold(res *wire.DescribeAclsResponse, env *replica.Env) {
+func (m *Syncer) AclsTold(res *wire.DescribeAclsResponse, env Env) {
 	p, _ := m.answered(res.Correlation, res.Cluster, res.Offset, env)
 	if p == nil {
 		return
