@@ -181,8 +181,7 @@ func (a *alignment) complete(l leader) {
 	l.run.verified, l.run.aligned, l.run.intact = true, true, false
 	// Unless this is the first run here, an earlier leader may have truncated without lowering the group offsets.
 	l.offsets.due = l.offsets.truncated || !l.offsets.firstRun || a.hasLocal
-	l.truncation.note(l.replica.Log.End())
-	l.replica.SetAligned(l.truncation.lowest, true, l.Env)
+	l.store.alignedEnd = l.replica.Log.End()
 	e := l.emit(event.Aligned)
 	e.LeaderEpoch, e.Offset = l.epoch(), l.replica.Log.End()
 	a.step = startMirroring

@@ -77,9 +77,6 @@ func (m *Manager) Bumped(res *wire.BumpLeaderEpochResponse, env *replica.Env) {
 
 // epochChanged handles a new leader epoch under the same leader. The activity continues and the fetcher restarts.
 func (l leader) epochChanged() {
-	if l.known {
-		l.replica.SetAligned(l.truncation.lowest, false, l.Env) // the replica forgets it if it skipped an epoch
-	}
 	l.bumps.background = 0
 	if l.fetcher.running {
 		l.stopFetcher()

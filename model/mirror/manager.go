@@ -58,10 +58,9 @@ func (m *Manager) add(r *replica.Replica, t *metadata.Topic, env *replica.Env) {
 	}
 	p := &partition{
 		id: r.ID(), replica: r, mirror: t.Mirror, desired: t.Desired,
-		wait:       wait{timer: TimerRetry},
-		store:      stateStore{wait: wait{timer: TimerBehind}},
-		truncation: truncation{lowest: record.NoPosition},
-		offsets:    offsetLowering{due: true}, // the previous leader may have truncated and then crashed
+		wait:    wait{timer: TimerRetry},
+		store:   stateStore{wait: wait{timer: TimerBehind}},
+		offsets: offsetLowering{due: true}, // the previous leader may have truncated and then crashed
 	}
 	i := 0
 	for i < len(m.partitions) && m.partitions[i].id.Less(p.id) {

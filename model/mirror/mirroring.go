@@ -101,30 +101,16 @@ func (l leader) diverged(d divergence) nextFetch {
 	switch {
 	case option >= protocol.DivergenceFails && l.supportsUnclean():
 		if !l.leaving() {
-			l.truncation.pending = &d
+			l.divergence = &d
 			l.transitionTo(record.UleRecovery)
 		}
 	case option == protocol.DivergenceFails:
 		l.fail(record.SourceDiverged)
 	case option == protocol.DivergenceTruncates, option == protocol.DivergenceRecovers:
-		l.truncateInPlace(d)
+		l.truncateDivergence(d)
 		return fetchNow
 	}
 	return fetchLater
-}
-
-// truncateInPlace truncates as a follower does. Under absent-replica=realign a later leader needs the offset, so it is stored before
-// anything is appended.
-func (l leader) truncateInPlace(d divergence) {
-	before := l.truncation.lowest
-	l.truncateDivergence(d)
-	switch {
-	case l.truncation.lowest == before || l.Config.AbsentReplicas() != protocol.AbsentRealigns:
-	case l.storing():
-		l.resume() // the write in flight has the old offset
-	default:
-		l.transitionTo(record.Mirroring)
-	}
 }
 
 // restartAt discards the log, because the source has deleted the records that would follow it. The discarded records may have

@@ -28,7 +28,7 @@ type partition struct {
 	// These parts outlive an activity.
 	store      stateStore
 	run        mirrorRun
-	truncation truncation
+	divergence *divergence // found in MIRRORING, for ULE_RECOVERY to truncate
 	offsets    offsetLowering
 	bumps      epochBumps
 	failure    failure

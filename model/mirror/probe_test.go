@@ -111,8 +111,7 @@ func TestProbeAboveSource(t *testing.T) {
 	same(t, "asked after the back-off", again.FetchOffset, m.FetchOffset)
 }
 
-// TestCutWhileStopping: a divergence that is heard while STOPPING is on its way lowers the end of the alignment, and
-// STOPPING is sent again with it; nothing more is fetched.
+// TestCutWhileStopping: a divergence that is heard while STOPPING is on its way truncates the log, and nothing more is fetched.
 func TestCutWhileStopping(t *testing.T) {
 	r := aligned(t, plain(0, 0, 5), found(0, -1), "absent-replica", "realign")
 	same(t, "aligned at", r.stored.Aligned, int64(5))
@@ -121,9 +120,7 @@ func TestCutWhileStopping(t *testing.T) {
 	r.want(record.WantStopped)
 	first, _ := take[*wire.WriteMirrorStatesRequest](r)
 	r.answer(fetch, wire.FetchResponse{Diverging: true, DivergingEpoch: 0, DivergingOffset: 3})
-	again, _ := take[*wire.WriteMirrorStatesRequest](r)
-	same(t, "stored", []any{first.Record.State, first.Record.Aligned, again.Record.State, again.Record.Aligned},
-		[]any{record.Stopping, int64(5), record.Stopping, int64(3)})
+	same(t, "state and log end", []any{first.Record.State, r.end()}, []any{record.Stopping, int64(3)})
 	none[*wire.FetchRequest](r, "STOPPING is on its way")
 }
 

@@ -47,7 +47,6 @@ func (m *Manager) Read(res *wire.ReadMirrorStatesResponse, env *replica.Env) {
 	l.wait.done(l)
 	l.setActivity(nil)
 	l.load(res)
-	l.replica.SetAligned(l.truncation.lowest, false, env)
 	if l.state != record.Stopped {
 		l.setWritable(false)
 	}
@@ -59,7 +58,7 @@ func (m *Manager) Read(res *wire.ReadMirrorStatesResponse, env *replica.Env) {
 
 // load replaces the cached state with the coordinator's.
 func (l leader) load(res *wire.ReadMirrorStatesResponse) {
-	s, cached, lowest := &res.State, l.run, l.truncation.lowest
+	s, cached := &res.State, l.run
 	l.state, l.known = s.State, true
 	ownWrite := s.LeaderEpoch == l.epoch()
 	// Under compare-and-set, storing the state again also fences this leader's own writes that are still in flight.
@@ -71,15 +70,11 @@ func (l leader) load(res *wire.ReadMirrorStatesResponse) {
 	if res.HasPosition && res.Position.Run == s.Run {
 		l.run.lme, l.run.hasLME = position{res.Position.Epoch, res.Position.Offset}, true
 	}
-	if s.State == record.Unknown {
-		l.truncation.lowest = record.NoPosition
-		return
-	}
-	l.truncation.lowest = s.Aligned
-	if cached.number >= s.Run { // what this leader did to its own log holds, even if the write that said so was lost
+	if l.store.alignedEnd = s.Aligned; s.State == record.Unknown {
+		l.store.alignedEnd = record.NoPosition
+	} else if cached.number >= s.Run { // what this leader did to its own log holds, even if the write that said so was lost
 		l.run.aligned = l.run.aligned || cached.aligned
 		l.run.verified = l.run.aligned || cached.verified
-		l.truncation.note(lowest)
 	}
 }
 

@@ -62,10 +62,10 @@ func (p *partition) appendState(dst []byte) []byte {
 		byte(p.wait.on), p.wait.attempts, byte(f.wait.on), f.wait.attempts, byte(p.store.wait.on), p.store.wait.attempts,
 		p.source.turn, p.source.timeouts, p.source.noTopic, p.source.noPartition,
 		flags(p.known, p.entered, p.writable, p.store.fenced, p.failure.retryDue, run.verified, run.aligned, run.hasLME),
-		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.truncation.pending != nil, p.activity != nil),
+		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.divergence != nil, p.activity != nil),
 		flags(run.intact))
 	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.epoch),
-		run.lme.offset, p.truncation.lowest, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
+		run.lme.offset, p.store.alignedEnd, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
 		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, o.token, int64(len(o.acked)), int64(len(p.store.queue)))
 	for _, acked := range o.acked {
 		dst = append(dst, flags(acked))
@@ -74,7 +74,7 @@ func (p *partition) appendState(dst []byte) []byte {
 		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed, r.LogIntact))
 		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned)
 	}
-	if d := p.truncation.pending; d != nil {
+	if d := p.divergence; d != nil {
 		dst = appendInts(dst, d.offset, d.sourceStart)
 	}
 	if p.activity != nil {

@@ -26,7 +26,7 @@ func TestStateTellsFieldsApart(t *testing.T) {
 	}
 	found(apart.Collisions(func() *partition {
 		return &partition{store: stateStore{queue: make([]record.MirrorState, 1)}, offsets: offsetLowering{acked: make([]bool, 1)},
-			truncation: truncation{pending: &divergence{}}}
+			divergence: &divergence{}}
 	}, func(p *partition) []byte { return p.appendState(nil) }, omitted...))
 	found(apart.Collisions(func() *Manager {
 		g := &gather{request: &wire.LastMirroredPositionRequest{}, reads: make([]read, 1), asks: make([]ask, 1)}

@@ -259,7 +259,6 @@ func (s *stop) truncateToLSO(l leader) {
 	}
 	if log := l.replica.Log; log.LastStable() < log.End() {
 		l.truncate(log.LastStable(), event.CutToLastStable)
-		l.truncation.note(log.End())
 	}
 	s.pending = awaitTruncation
 	s.finishTruncation(l)

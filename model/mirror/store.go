@@ -17,6 +17,8 @@ type stateStore struct {
 	fenced bool                 // storing the state that was read again would fence no further write
 	queue  []record.MirrorState // states entered but not yet stored, under persist-order=act-first
 	wait   wait                 // for the write of queue[0]
+
+	alignedEnd int64 // no rule reads it, but recorded histories hash it with the stored state
 }
 
 // transition is the activity that stores a state and then enters it. The fetcher keeps running meanwhile.
@@ -109,7 +111,7 @@ func (p *partition) leaving() bool {
 func (l leader) newRecord() record.MirrorState {
 	return record.MirrorState{
 		Mirror: l.mirror, Partition: l.id, Life: l.Image.Life(l.mirror, l.id.Topic), LeaderEpoch: l.epoch(), StateEpoch: l.store.epoch,
-		Run: l.run.number, Agreed: l.run.aligned, SourceCreatedAt: l.run.sourceCreatedAt, Aligned: l.truncation.lowest,
+		Run: l.run.number, Agreed: l.run.aligned, SourceCreatedAt: l.run.sourceCreatedAt, Aligned: l.store.alignedEnd,
 	}
 }
 

@@ -9,20 +9,8 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// truncation is what a leader remembers about truncating its own log.
-type truncation struct {
-	lowest  int64       // the lowest offset truncated to in any run, for replicas that were offline; record.NoPosition if none
-	pending *divergence // found in MIRRORING, for ULE_RECOVERY to truncate
-}
-
 // divergence is the first offset at which the log differs from the source's, and the source's log start offset at that time.
 type divergence struct{ offset, sourceStart int64 }
-
-func (t *truncation) note(offset int64) {
-	if t.lowest == record.NoPosition || offset != record.NoPosition && offset < t.lowest {
-		t.lowest = offset
-	}
-}
 
 // truncate truncates the leader's log. Committed group offsets may then point past its end.
 func (l leader) truncate(offset int64, cause event.TruncateCause) {
@@ -41,7 +29,6 @@ func (l leader) restartLog(offset int64) {
 
 func (l leader) truncateDivergence(d divergence) {
 	l.truncate(d.offset, event.Diverged)
-	l.truncation.note(l.replica.Log.End())
 	l.dropIfBelow(d.sourceStart)
 }
 
@@ -96,9 +83,6 @@ func (l leader) verify(res *wire.FetchResponse) nextFetch {
 		l.resume()
 		return fetchNoMore
 	}
-	if l.state == record.UleRecovery {
-		l.truncation.note(log.End())
-	}
 	return fetchNow
 }
 
@@ -110,12 +94,12 @@ func (r *uncleanRecovery) run(l leader) {
 	if !r.truncated {
 		r.truncated = true
 		l.stopFetcher()
-		d := l.truncation.pending
+		d := l.divergence
 		if d == nil { // a new leader has to find the divergence again
 			l.verifyLog(record.NoPosition)
 			return
 		}
-		l.truncation.pending = nil
+		l.divergence = nil
 		if l.Config.OnDivergence() != protocol.DivergenceFails { // under which the fetcher has truncated already
 			l.truncateDivergence(*d)
 		}

@@ -143,7 +143,6 @@ func TestNewLeaderAsksTheSource(t *testing.T) {
 		r.holds(5, plain(0, 0, 5)...)
 		r.boot()
 		r.follower, r.stored = false, stored(record.UleRecovery)
-		r.stored.Aligned = 5
 		r.source, r.srcEpoch = join(plain(0, 0, 3), plain(3, 1, 1)), 1
 		r.mute[wire.Fetch] = true
 		r.want(record.WantMirroring)
@@ -169,7 +168,7 @@ func TestNewLeaderAsksTheSource(t *testing.T) {
 			same(t, "in the end", []any{r.stored.State, r.strip()[:11]}, []any{record.Stopping, "0@0 1@0 2@0"})
 			continue
 		}
-		same(t, "in the end", []any{r.writes, r.stored.Aligned, r.strip()}, []any{[]string{"ULE_RECOVERY", "MIRRORING"}, int64(3), "0@0 1@0 2@0 3@1"})
+		same(t, "in the end", []any{r.writes, r.strip()}, []any{[]string{"ULE_RECOVERY", "MIRRORING"}, "0@0 1@0 2@0 3@1"})
 	}
 }
 

@@ -119,7 +119,7 @@ type MirrorState struct {
 	Recovery        int32  // the newest RecoverMirrorTopics of the topic that the writer had seen
 	LeaderEpoch     int32  // of the writer
 	StateEpoch      int32  // raised by every accepted write of a state
-	Aligned         int64  // the lowest offset that an alignment of any run, or a divergence since, cut to; NoPosition before
+	Aligned         int64  // the log end offset after the last alignment, or NoPosition; no rule reads it
 	SourceCreatedAt int64  // recreated-topic=fenced: the metadata offset at which the source created the topic; 0 if unknown
 	Agreed          bool   // the source has agreed to the log of this run, or alignment did not wait for that (D12), and the replicas have followed
 	LogIntact       bool   // cancelled-start=keep-transactions: the mirror has not changed the log since it was last writable
