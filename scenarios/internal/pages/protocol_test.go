@@ -117,3 +117,27 @@ func TestSectionCitationsResolve(t *testing.T) {
 		t.Errorf("found %d citations, error %v", cited, err)
 	}
 }
+
+// A link to Go source names a function in that file, as name or receiver.name. Every section with rules has such links.
+func TestProtocolLinksNameFunctions(t *testing.T) {
+	link := regexp.MustCompile(`\[([^]]+)\]\(([^)]+\.go)\)`)
+	for number, section := range strings.Split(protocolPage(t), "\n## ") {
+		links := link.FindAllStringSubmatch(section, -1)
+		if len(links) == 0 && number >= 2 && number <= 11 {
+			t.Errorf("section %d links to no function", number)
+		}
+		for _, l := range links {
+			source, err := os.ReadFile(filepath.Join(filepath.Dir(protocolPath), l[2]))
+			if err != nil {
+				t.Fatal(err)
+			}
+			receiver, name := `(\([^)]+\) )?`, strings.Trim(l[1], "`")
+			if typ, method, ok := strings.Cut(name, "."); ok {
+				receiver, name = `\((\w+ )?\*?`+regexp.QuoteMeta(typ)+`\) `, method
+			}
+			if !regexp.MustCompile(`\nfunc ` + receiver + regexp.QuoteMeta(name) + `\(`).Match(source) {
+				t.Errorf("%s declares no function %s", l[2], l[1])
+			}
+		}
+	}
+}
