@@ -89,9 +89,6 @@ func (l *Ledger) foldMirror(e *event.Event) {
 	case event.StateCommitted:
 		if !l.Entry(cp, e.Mirror).ended {
 			cp.commit(record.State(e.To))
-			if record.State(e.To) != record.Mirroring { // which cleared it when it was stored, perhaps before the leader asked
-				cp.Leaving = -1
-			}
 		}
 	case event.PositionStored:
 		l.Entry(cp, e.Mirror).positionEnded = false
@@ -226,6 +223,9 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
 
 // commit takes a state as committed.
 func (cp *ClusterPart) commit(state record.State) {
+	if state != record.Mirroring { // which cleared Leaving when it was stored, perhaps before the leader asked
+		cp.Leaving = -1
+	}
 	cp.State, cp.stopStep = state, 0
 	switch state {
 	case record.Preparing:

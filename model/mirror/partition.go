@@ -52,8 +52,8 @@ type mirrorRun struct {
 type activity interface {
 	// run performs the current step. It is called again after a timeout, a back-off or a failpoint.
 	run(l leader)
-	// waitsFor describes the current step for a liveness report.
-	waitsFor(l leader) string
+	// Waits describes the current step for a liveness report.
+	Waits(l leader) string
 	clone() activity
 	appendState(dst []byte) []byte
 }

@@ -14,7 +14,7 @@ import (
 func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield func(string) bool) bool {
 	for _, p := range m.partitions {
 		l := leader{p, env, m}
-		if what := l.waitsFor(); what != "" && !yield(fmt.Sprintf("%s in %s: %s", name(p.id), l.stateName(p.state), what)) {
+		if what := l.Waits(); what != "" && !yield(fmt.Sprintf("%s in %s: %s", name(p.id), l.stateName(p.state), what)) {
 			return false
 		}
 	}
@@ -25,7 +25,7 @@ func (l leader) stateName(s record.State) string {
 	return s.Name(&id.Names{LogAlignment: l.Config.SaysLogAlignment()})
 }
 
-func (l leader) waitsFor() string {
+func (l leader) Waits() string {
 	switch {
 	case l.wait.on == onFailpoint && !l.storing():
 		return "held at a failpoint"
@@ -34,11 +34,11 @@ func (l leader) waitsFor() string {
 	case l.wait.on == onVerification:
 		return "no fetch has confirmed that the log matches the source"
 	case l.activity != nil:
-		return l.activity.waitsFor(l)
+		return l.activity.Waits(l)
 	case len(l.store.queue) > 0:
-		return (&transition{to: l.store.queue[0].State}).waitsFor(l)
+		return (&transition{to: l.store.queue[0].State}).Waits(l)
 	case l.fetcher.running && l.offsets.acked != nil:
-		return l.offsets.waitsFor(l)
+		return l.offsets.Waits(l)
 	case l.fetcher.running && l.fetcher.source == id.None:
 		return "the source's leader is not known"
 	case l.state == record.Failed:
@@ -67,15 +67,15 @@ const (
 	truncationPending = "replica node %d has not truncated yet"
 )
 
-func (*stateRead) waitsFor(leader) string { return "the coordinator has not returned the mirror state" }
+func (*stateRead) Waits(leader) string { return "the coordinator has not returned the mirror state" }
 
-func (retryInPlace) waitsFor(l leader) string { return l.failure.reason.String() + "; will retry" }
+func (retryInPlace) Waits(l leader) string { return l.failure.reason.String() + "; will retry" }
 
-func (t *transition) waitsFor(l leader) string {
+func (t *transition) Waits(l leader) string {
 	return "the coordinator has not acknowledged the write of state " + l.stateName(t.to)
 }
 
-func (a *alignment) waitsFor(l leader) string {
+func (a *alignment) Waits(l leader) string {
 	switch {
 	case a.step == lookUpLocalLME:
 		return "the local coordinators have not returned the last mirrored epoch"
@@ -87,18 +87,18 @@ func (a *alignment) waitsFor(l leader) string {
 	return fmt.Sprintf(truncationPending, a.laggard(l))
 }
 
-func (*uncleanRecovery) waitsFor(l leader) string {
+func (*uncleanRecovery) Waits(l leader) string {
 	return fmt.Sprintf(truncationPending, l.replica.Laggard(protocol.WaitAll, l.Env))
 }
 
-func (f *fencing) waitsFor(leader) string {
+func (f *fencing) Waits(leader) string {
 	if f.hasTarget {
 		return bumpPending
 	}
 	return "the source has not returned its leader epoch"
 }
 
-func (s *stop) waitsFor(l leader) string {
+func (s *stop) Waits(l leader) string {
 	switch s.pending {
 	case awaitHighWatermark:
 		return "the high watermark has not reached the log end"
@@ -109,12 +109,12 @@ func (s *stop) waitsFor(l leader) string {
 	case awaitTruncation:
 		return fmt.Sprintf("replica node %d has not truncated to the last stable offset", l.replica.Laggard(protocol.WaitISR, l.Env))
 	case awaitGroupOffsets:
-		return l.offsets.waitsFor(l)
+		return l.offsets.Waits(l)
 	}
 	return "the ISR has not replicated the ABORT markers or the reset marker"
 }
 
-func (o *offsetLowering) waitsFor(l leader) string {
+func (o *offsetLowering) Waits(l leader) string {
 	i := slices.Index(o.acked, false)
 	if i < 0 {
 		return ""
