@@ -188,9 +188,21 @@ func hardened() Preset {
 			{"D54", "barrier", Changed, "With committed, a deposed coordinator can return an old LME or miss an active reverse mirror."},
 			{"D31", "all-and-fence", Changed, "With all, an early stop or a sync in flight can leave a group offset above the log end, " +
 				"and the group skips new records."},
+			{"D15", "fenced", Changed, asAligned},
+			{"D34", "last-epoch", Changed, asAligned},
+			{"D38", "ignore", Changed, asAligned},
+			{"D51", "mirroring-or-paused", Changed, asAligned},
+			{"D57", "first-error", Changed, asAligned},
+			{"D58", "wait", Changed, asAligned},
+			{"D60", "local-leader", Changed, asAligned},
+			{"D64", "consecutive", Changed, asAligned},
+			{"D70", "live-replicas", Changed, asAligned},
 		},
 	}
 }
+
+// asAligned is the reason where hardened prefers the prototype's choice to that of first.
+const asAligned = "As in aligned, because no known scenario needs a change."
 
 // column is which revision of the table.
 type column int
