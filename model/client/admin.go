@@ -146,7 +146,10 @@ func (a *admin) send(c *call, out *node.Effects) {
 	if c.number == 0 {
 		c.number = c.correlation
 	}
-	if m, ok := body.(*wire.MirrorTopicsRequest); ok {
+	switch m := body.(type) {
+	case *wire.MirrorTopicsRequest:
+		m.Number = c.number
+	case *wire.DeleteMirrorRequest:
 		m.Number = c.number
 	}
 	out.Send(c.peer, body)

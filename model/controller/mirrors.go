@@ -1,8 +1,11 @@
 package controller
 
 import (
+	"cmp"
+
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
@@ -27,19 +30,32 @@ func (c *Controller) createMirror(q request, req *wire.CreateMirrorRequest, out 
 	c.commit(q, nil, res, out)
 }
 
-// deleteMirror deletes a mirror of which every topic is stopped, and every partition STOPPED by what the broker that took
-// the request has read. Its topics become plain (section 2 of the design, DeleteMirror).
+// deleteMirror handles DeleteMirror. Under repeat-request=numbered every other attempt of the request is refused from then on, so
+// that a delayed one cannot delete a mirror which the admin was told still exists, or has created again.
 func (c *Controller) deleteMirror(q request, req *wire.DeleteMirrorRequest, out *node.Effects) {
 	res := &wire.DeleteMirrorResponse{Client: req.Client, Correlation: req.Correlation}
-	if c.image.Mirror(req.Mirror) == nil {
-		res.Code = wire.UnknownClusterMirror
+	if r := c.image.Refusal(0, req.Client, req.Number); r != nil {
+		res.Code = wire.Code(r.Code)
 		c.commit(q, nil, res, out)
 		return
 	}
+	var records []record.Metadata
+	records, res.Code = c.validateDeletion(req)
+	if c.spec.Config.OnRepeat() == protocol.RepeatNumbered && req.Number != 0 {
+		code := cmp.Or(res.Code, wire.UnknownClusterMirror)
+		records = append(records, &record.RefusalRecord{Admin: req.Client, Number: req.Number, Code: uint8(code)})
+	}
+	c.commit(q, records, res, out)
+}
+
+// validateDeletion returns the records that delete a mirror and make its topics ordinary. Every topic must be stopped, and every
+// partition STOPPED according to the broker that forwarded the request.
+func (c *Controller) validateDeletion(req *wire.DeleteMirrorRequest) ([]record.Metadata, wire.Code) {
+	if c.image.Mirror(req.Mirror) == nil {
+		return nil, wire.UnknownClusterMirror
+	}
 	if c.blocksDeletion(req) {
-		res.Code = wire.InvalidClusterMirrorState
-		c.commit(q, nil, res, out)
-		return
+		return nil, wire.InvalidClusterMirrorState
 	}
 	var records []record.Metadata
 	for i := range c.image.Topics {
@@ -48,11 +64,9 @@ func (c *Controller) deleteMirror(q request, req *wire.DeleteMirrorRequest, out 
 			continue
 		}
 		if t.Desired != record.WantStopped || !every(req.Actual, t, is(record.Stopped)) {
-			res.Code = wire.ClusterMirrorNotEmpty
-			c.commit(q, nil, res, out)
-			return
+			return nil, wire.ClusterMirrorNotEmpty
 		}
 		records = append(records, intent(t, record.WantNone))
 	}
-	c.commit(q, append(records, &record.RemoveMirrorRecord{Mirror: req.Mirror}), res, out)
+	return append(records, &record.RemoveMirrorRecord{Mirror: req.Mirror}), wire.OK
 }

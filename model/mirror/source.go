@@ -7,14 +7,15 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// sourceHealth counts consecutive bad results from the source's brokers, which are asked in turn. One broker may be down or have
+// sourceHealth tracks consecutive bad results from the source's brokers, which are asked in turn. One broker may be down or have
 // stale metadata, so a single result proves nothing.
 type sourceHealth struct {
-	turn                           uint8
-	timeouts, noTopic, noPartition uint8
+	turn, timeouts       uint8
+	noTopic, noPartition id.Set // the brokers that lack it
+	missedSyncs          uint8  // metadata syncs that did not list the topic
 }
 
-// responded resets each count that a response does not continue.
+// responded resets each result that a response does not continue.
 func (s *sourceHealth) responded(mayLackTopic, mayLackPartition bool) {
 	s.timeouts = 0
 	if !mayLackTopic {
@@ -48,13 +49,16 @@ func (l leader) failIfUnreachable() (failed bool) {
 	return failed
 }
 
-// unanimous adds a broker to count and reports whether every source broker has now been counted.
-func (l leader) unanimous(count *uint8) bool {
-	*count++
-	if r := l.Image.Mirror(l.mirror); r == nil || int(*count) < len(r.Bootstrap) {
+// unanimous adds the broker that was asked last to brokers, and reports whether that now has all of the source's.
+func (l leader) unanimous(brokers *id.Set) bool {
+	r := l.Image.Mirror(l.mirror)
+	if r == nil || len(r.Bootstrap) == 0 {
 		return false
 	}
-	*count = 0
+	if *brokers = brokers.With(r.Bootstrap[int(l.source.turn)%len(r.Bootstrap)]); brokers.Len() < len(r.Bootstrap) {
+		return false
+	}
+	*brokers = 0
 	return true
 }
 

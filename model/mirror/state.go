@@ -60,13 +60,14 @@ func (p *partition) appendState(dst []byte) []byte {
 	run, f, o := &p.run, &p.fetcher, &p.offsets
 	dst = append(dst, byte(p.mirror), byte(p.desired), byte(p.state), byte(p.failure.from), byte(p.failure.reason), byte(f.source),
 		byte(p.wait.on), p.wait.attempts, byte(f.wait.on), f.wait.attempts, byte(p.store.wait.on), p.store.wait.attempts,
-		p.source.turn, p.source.timeouts, p.source.noTopic, p.source.noPartition,
+		p.source.turn, p.source.timeouts, p.source.missedSyncs,
 		flags(p.known, p.entered, p.writable, p.store.fenced, p.failure.retryDue, run.verified, run.aligned, run.hasLME),
 		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.divergence != nil, p.activity != nil),
 		flags(run.intact))
 	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.epoch),
 		run.lme.offset, p.store.alignedEnd, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
-		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, o.token, int64(len(o.acked)), int64(len(p.store.queue)))
+		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, o.token, int64(len(o.acked)), int64(len(p.store.queue)),
+		int64(p.source.noTopic), int64(p.source.noPartition))
 	for _, acked := range o.acked {
 		dst = append(dst, flags(acked))
 	}

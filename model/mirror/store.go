@@ -79,7 +79,7 @@ func (t *transition) apply(l leader) {
 	l.setActivity(nil)
 	l.state, l.failure.retryDue = t.to, false
 	if t.to != from {
-		l.source.timeouts, l.source.noTopic = 0, 0
+		l.source.timeouts, l.source.noTopic, l.source.missedSyncs = 0, 0, 0
 		if t.to == record.Failed {
 			l.failure.from = from
 		}

@@ -45,8 +45,8 @@ func (m syncHost) SourceListed(x id.Mirror, source []wire.SourceTopic, env *repl
 	for _, p := range m.watched(x, env) {
 		name := env.Image.Topic(p.id.Topic).Name
 		if slices.ContainsFunc(source, func(s wire.SourceTopic) bool { return s.Name == name }) {
-			p.source.noTopic = 0
-		} else if p.source.noTopic++; p.source.noTopic >= deletionSyncs {
+			p.source.missedSyncs = 0
+		} else if p.source.missedSyncs++; p.source.missedSyncs >= deletionSyncs {
 			l := leader{p, env, m.Manager}
 			l.failure.reason, l.failure.count, l.failure.recovery = record.SourceDeleted, 1, env.Image.Topic(p.id.Topic).Recovery
 			l.setWritable(false)

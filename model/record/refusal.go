@@ -5,7 +5,7 @@ import "mirrorsim/model/id"
 // RefusalRecord says that the controller has refused a mirror request for a topic, so that a duplicate of the request is refused
 // too. Only repeat-request=numbered writes it; it is not in the KIP.
 type RefusalRecord struct {
-	Topic  id.Topic
+	Topic  id.Topic // 0 for DeleteMirror
 	Admin  id.Node
 	Number uint32
 	Code   uint8 // a wire.Code

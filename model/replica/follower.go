@@ -132,7 +132,7 @@ func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
 
 // startsWithLeader implements follower-restart=no-overlap. If this log, truncated to cut, would have no offset in common with the
 // leader's, it restarts the log at the leader's log start and returns true. A mirror's leader may have restarted its own log,
-// forgetting its epochs and open transactions, and no comparison of epochs would show that. Leaders of other topics never do.
+// forgetting its epochs and open transactions, and no comparison of epochs would show that. For other topics, see realigns.
 func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env) bool {
 	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
 	if cut == r.Log.Start() && !r.followsSource && r.Reg.ISR.Has(env.Self) {
@@ -140,7 +140,7 @@ func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env)
 	}
 	below := res.LogStart > 0 && cut <= res.LogStart
 	realigned := res.Diverging && env.Config.AbsentReplicas() == protocol.AbsentRealigns // see realigns, which relies on the restart
-	enabled := r.mirrored && (env.Config.RestartsWithoutOverlap() || realigned)
+	enabled := r.mirrored && env.Config.RestartsWithoutOverlap() || realigned && (r.mirrored || below && !res.InISR)
 	if !enabled || !above && !below {
 		return false
 	}

@@ -29,9 +29,13 @@ func (r *Replica) tail(env *Env) wire.LogTail {
 // again. It never drops a batch that the leader has.
 //
 // An empty log has no epoch to compare, so it is checked inside the ISR too: its broker may have restarted it as the leader.
+//
+// Epochs are enough for a topic that was never mirrored, unless the leader has deleted all of the follower's offsets. The follower
+// would then keep the producer state of batches that were never committed, and as leader acknowledge their retries as duplicates.
 func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
-	suspect := r.follower(req.Replica) != nil && (!res.InISR || req.LastFetchedEpoch < 0)
-	if !suspect || !r.mirrored || env.Config.AbsentReplicas() != protocol.AbsentRealigns {
+	deleted := req.Tail.Last != nil && req.Tail.Last.Last < r.Log.Start()
+	suspect := !res.InISR && (r.mirrored || deleted) || r.mirrored && req.LastFetchedEpoch < 0
+	if !suspect || r.follower(req.Replica) == nil || env.Config.AbsentReplicas() != protocol.AbsentRealigns {
 		return false
 	}
 	end, differs := r.sharedEnd(req)

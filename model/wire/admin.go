@@ -91,6 +91,7 @@ type DeleteMirrorRequest struct {
 	Mirror      id.Mirror
 	Actual      []ActualState
 	Client      id.Node // who asked first; None until a broker forwards it
+	Number      uint32  // as in MirrorTopicsRequest
 	Correlation uint32
 }
 
