@@ -48,7 +48,7 @@ type ClusterPart struct {
 	Halted       bool  // the mirror fetcher was removed, and not started again
 	refused      bool  // the state write that was called last was answered with an error
 	Ignored      uint8 // divergences heard since then
-	Leaving      int32 // the leader epoch in which another state was asked to be stored that is not committed yet; -1: in none
+	Leaving      int32 // the leader epoch in which the leader asked to store another state that it has not entered yet, or -1
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.

@@ -34,6 +34,8 @@ type GroupOn struct {
 	resets  bool  // it has none, or one that is out of range: its reset policy gives the next position
 	due     bool  // it has resumed from a committed offset, and read nothing since
 	judged  bool  // it has fetched from a committed offset, so Skipped was measured
+	fenced  bool  // its offset was lowered, and its member has neither fetched the new one nor committed since
+	lowered int64 // that new offset
 	Again   int64 // records that it has read there, and had read before
 	Skipped int64 // records that it has passed over by resuming there
 }
@@ -119,6 +121,23 @@ func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
 	}
 }
 
+// foldOffsetStored takes in an offset that a group coordinator of cluster c has appended.
+func (l *Ledger) foldOffsetStored(c id.Cluster, e *event.Event) {
+	g := l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot)
+	switch record.CommitOrigin(e.Cause) {
+	case record.CommitAdmin:
+		l.giveUp(g, c, e.Offset)
+	case record.CommitMirror:
+		if e.BatchEpoch < 0 { // raised to the log start
+			l.giveUpDeleted(g, e.Offset)
+		}
+	case record.CommitLower:
+		g.at(c).fenced, g.at(c).lowered = true, e.Offset
+	case record.CommitMember:
+		g.at(c).fenced = false
+	}
+}
+
 // foldGroupMoved takes a position that is not where the last read ended.
 func (l *Ledger) foldGroupMoved(e *event.Event) {
 	if e.To != codes.OK || !l.client(e.Node).group {
@@ -144,16 +163,27 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) 
 	}
 	g := l.ReadsOfGroup(e.Node, pt.Slot)
 	o := g.at(id.Cluster(e.From))
+	if o.due && o.fenced {
+		return // the coordinator refuses its commits, so the group resumes again below this read
+	}
 	if o.due && known {
 		o.judged = true
 		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
 		o.Skipped += l.Was.Resumed.Skipped
 	}
 	o.due = false
-	for i := s.Position(e.Offset); i < len(s.Log) && s.Log[i].Batch.Base < e.End; i++ {
-		if b := s.Log[i].Batch; len(b.Records) > 0 && g.Add(b) {
+	add := func(b *record.Batch) {
+		if len(b.Records) > 0 && g.Add(b) {
 			o.Again += int64(len(b.Records))
 		}
+	}
+	for _, x := range pt.In[e.From].History.Below(min(s.Start, e.End)) { // deleted while the response was in flight
+		if x.Expired && e.Offset <= x.Last && x.Last < s.Start && x.Replicas.Has(e.Peer) {
+			add(x.Batch)
+		}
+	}
+	for i := s.Position(e.Offset); i < len(s.Log) && s.Log[i].Batch.Base < e.End; i++ {
+		add(s.Log[i].Batch)
 	}
 }
 
@@ -165,7 +195,7 @@ func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, e *event.Event) {
 		return
 	}
 	g := l.ReadsOfGroup(e.Peer, pt.Slot)
-	if o := g.at(c); o.due {
+	if o := g.at(c); o.due && !o.fenced {
 		o.judged = true
 		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
 		o.Skipped += l.Was.Resumed.Skipped
@@ -253,8 +283,8 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}
 	for _, o := range g.On {
-		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3),
-			uint64(o.Again), uint64(o.Skipped))
+		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3|id.Bit(o.fenced)<<4),
+			uint64(o.Again), uint64(o.Skipped), uint64(o.lowered))
 	}
 	return dst
 }

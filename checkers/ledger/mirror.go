@@ -139,11 +139,7 @@ func (l *Ledger) foldStored(c id.Cluster, e *event.Event) bool {
 	case event.OffsetCommitted:
 		l.foldOffsetCommitted(c, e)
 	case event.OffsetStored:
-		if record.CommitOrigin(e.Cause) == record.CommitAdmin {
-			l.giveUp(l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot), c, e.Offset)
-		} else if record.CommitOrigin(e.Cause) == record.CommitMirror && e.BatchEpoch < 0 { // raised to the log start
-			l.giveUpDeleted(l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot), e.Offset)
-		}
+		l.foldOffsetStored(c, e)
 	case event.GroupStored:
 	default:
 		return false
@@ -184,6 +180,7 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 	if !current {
 		return
 	}
+	cp.Probe.Applied, cp.Leaving = false, -1 // the leader starts afresh, so it has not ignored an earlier divergence
 	switch record.State(e.To) {
 	case record.Preparing:
 		cp.Fenced = true
@@ -223,9 +220,6 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
 
 // commit takes a state as committed.
 func (cp *ClusterPart) commit(state record.State) {
-	if state != record.Mirroring { // which cleared Leaving when it was stored, perhaps before the leader asked
-		cp.Leaving = -1
-	}
 	cp.State, cp.stopStep = state, 0
 	switch state {
 	case record.Preparing:

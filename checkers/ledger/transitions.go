@@ -24,13 +24,6 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
 	}
 	x.ended = false
-	mirroring := record.State(e.To) == record.Mirroring
-	if !mirroring || cp.Leaving == cp.LeaderEpoch {
-		cp.Probe.Applied = false // the leader has reacted to the last divergence
-	}
-	if mirroring {
-		cp.Leaving = -1
-	}
 	cp.proposed = append(slices.Clip(cp.proposed[max(0, len(cp.proposed)-maxProposed):]), *e)
 }
 
