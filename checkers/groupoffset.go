@@ -97,6 +97,7 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.places.judgeCommitted(l, e, r)
 	case event.OffsetStored:
 		c.places.note(l, e)
+		judgeResumed(l, e, e.Peer, l.Cluster(e.Node), r)
 		c.overtaken = slices.DeleteFunc(c.overtaken, func(x event.Event) bool {
 			return samePartition(l, &x, e) && x.Peer == e.Peer && e.Offset <= x.End
 		})
@@ -161,7 +162,8 @@ func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
 	cluster := l.Cluster(e.Node)
 	for _, x := range c.own {
 		if x.cluster == cluster && x.group == e.Peer && x.at == e.Partition {
-			r.Violated(GroupOffset, ledger.Complaint("the mirror committed offset "+ledger.Num(e.Offset)+" for group "+l.Name(e.Peer)+" in "+
+			lostStop := l.InternalFault(cluster, x.index, committed.MirrorEntry(e.Partition))
+			r.violatedUnless(lostStop, GroupOffset, ledger.Complaint("the mirror committed offset "+ledger.Num(e.Offset)+" for group "+l.Name(e.Peer)+" in "+
 				l.Where(l.Part(e.Partition), cluster)+", overwriting offset "+ledger.Num(x.offset)+", which was committed there after STOPPED",
 				"offset "+ledger.Num(x.offset)+" was committed after STOPPED", "the mirror committed offset "+ledger.Num(e.Offset), x.index, e))
 		}
@@ -246,7 +248,7 @@ func committedAtSource(l *Ledger, e *event.Event, c id.Cluster, pt *ledger.Part)
 	return l.Committed(e.Peer, source, pt.Slot)
 }
 
-// judgeResumed judges the first read, or an empty fetch before it, of a group that has resumed from a committed offset.
+// judgeResumed reports the records that a group has skipped by resuming from a committed offset, if e has revealed any.
 func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Reporter) {
 	if !l.Was.Resumed.Judged {
 		return
@@ -258,7 +260,7 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	pt := l.Part(e.Partition)
 	where := l.Where(pt, c)
 	fault := pt.Fault(0, committed.Offsets(l.Was.Resumed.First.Base, l.Was.Resumed.First.Last))
-	r.violatedUnless(fault, GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(e.Offset)+" in "+where+" and skipped "+
+	r.violatedUnless(fault, GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At)+" in "+where+" and skipped "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
-		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(e.Offset), 0, e))
+		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At), 0, e))
 }

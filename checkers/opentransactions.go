@@ -90,13 +90,18 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // neverMirrored reports whether a stop may leave the open transactions of s to the local coordinators: mirroring never began, the stop
-// appended nothing, and each transaction was produced on this cluster and has not lost a committed marker.
+// appended nothing, and no transaction was mirrored or has lost a committed marker. The history has forgotten a batch that every
+// log has deleted, but the previous stop was judged on the mirrored ones.
 func neverMirrored(cp *ledger.ClusterPart, s *Shadow) bool {
 	for _, t := range s.Open {
-		all := cp.History.Batches
-		i := slices.IndexFunc(all, func(b committed.Batch) bool { return b.Base == t.First && b.Produced && (b.Held || b.Expired) })
-		if i < 0 || slices.ContainsFunc(all[i:], func(b committed.Batch) bool {
-			return !b.IsData() && b.Committed > all[i].Committed && b.ProducerID == all[i].ProducerID && !b.Held && b.Fate != committed.Faulted
+		first, began := cp.History.At(t.First), uint64(0)
+		if i := slices.IndexFunc(first, func(b committed.Batch) bool { return b.Produced && (b.Held || b.Expired) }); i >= 0 {
+			began = first[i].Committed
+		} else if len(first) > 0 {
+			return false
+		}
+		if slices.ContainsFunc(cp.History.Batches, func(b committed.Batch) bool {
+			return !b.IsData() && b.Base > t.First && b.Committed > began && b.ProducerID == t.Producer() && !b.Held && b.Fate != committed.Faulted
 		}) {
 			return false
 		}

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -79,7 +80,8 @@ func (*topicIdentity) elsewhere(l *Ledger, pt *ledger.Part, from id.Cluster, e *
 			continue
 		}
 		client := event.Origin(e.Cause) == event.FromClient
-		if client && !called(x.In[from], e.Batch) || !client && !someHolds(l, x, from, id.None, e.Batch) {
+		nonEmpty := func(b committed.Batch) bool { return b.Size() > 0 && e.Batch.Size() > 0 } // an emptied batch matches any
+		if client && !called(x.In[from], e.Batch) || !client && !x.In[from].History.Has(e.Batch, nonEmpty) {
 			continue
 		}
 		where := l.Where(x, from)

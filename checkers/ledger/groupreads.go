@@ -34,16 +34,19 @@ type GroupOn struct {
 	resets  bool  // it has none, or one that is out of range: its reset policy gives the next position
 	due     bool  // it has resumed from a committed offset, and read nothing since
 	judged  bool  // it has fetched from a committed offset, so Skipped was measured
-	fenced  bool  // its offset was lowered, and its member has neither fetched the new one nor committed since
-	lowered int64 // that new offset
 	Again   int64 // records that it has read there, and had read before
 	Skipped int64 // records that it has passed over by resuming there
+
+	// A member whose offset is lowered has to rejoin and resume from there. What it skips meanwhile counts only if it commits.
+	lowered     bool
+	uncommitted resumed
 }
 
 // resumed is what a read of a group that has resumed tells: how many records stand between the last one that it had read of
 // this history and its position, and which is the first.
 type resumed struct {
 	Judged  bool
+	At      int64 // the position
 	Skipped int64
 	First   *record.Batch
 	Unclean bool // a fault outside the fault model removed or restored a batch at the offsets of First
@@ -124,7 +127,8 @@ func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
 // foldOffsetStored takes in an offset that a group coordinator of cluster c has appended.
 func (l *Ledger) foldOffsetStored(c id.Cluster, e *event.Event) {
 	g := l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot)
-	switch record.CommitOrigin(e.Cause) {
+	l.Was.Resumed = resumed{}
+	switch o := g.at(c); record.CommitOrigin(e.Cause) {
 	case record.CommitAdmin:
 		l.giveUp(g, c, e.Offset)
 	case record.CommitMirror:
@@ -132,9 +136,18 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, e *event.Event) {
 			l.giveUpDeleted(g, e.Offset)
 		}
 	case record.CommitLower:
-		g.at(c).fenced, g.at(c).lowered = true, e.Offset
+		o.lowered = true
 	case record.CommitMember:
-		g.at(c).fenced = false
+		o.lowered = false
+		l.resume(o, o.uncommitted)
+	}
+}
+
+// resume counts what a group has skipped, unless that has to wait for its member's commit.
+func (l *Ledger) resume(o *GroupOn, r resumed) {
+	if o.uncommitted = r; !o.lowered {
+		l.Was.Resumed, o.uncommitted = r, resumed{}
+		o.judged, o.Skipped = o.judged || r.Judged, o.Skipped+r.Skipped
 	}
 }
 
@@ -163,13 +176,8 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) 
 	}
 	g := l.ReadsOfGroup(e.Node, pt.Slot)
 	o := g.at(id.Cluster(e.From))
-	if o.due && o.fenced {
-		return // the coordinator refuses its commits, so the group resumes again below this read
-	}
 	if o.due && known {
-		o.judged = true
-		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
-		o.Skipped += l.Was.Resumed.Skipped
+		l.resume(o, g.passedOver(pt, s, e.Offset))
 	}
 	o.due = false
 	add := func(b *record.Batch) {
@@ -195,17 +203,16 @@ func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, e *event.Event) {
 		return
 	}
 	g := l.ReadsOfGroup(e.Peer, pt.Slot)
-	if o := g.at(c); o.due && !o.fenced {
-		o.judged = true
-		l.Was.Resumed = g.passedOver(pt, s, e.Offset)
-		o.Skipped += l.Was.Resumed.Skipped
-		o.due = l.Was.Resumed.Skipped == 0 // the records below the position may still be replaced before the first read
+	if o := g.at(c); o.due {
+		r := g.passedOver(pt, s, e.Offset)
+		l.resume(o, r)
+		o.due = r.Skipped == 0 // the records below the position may still be replaced before the first read
 	}
 }
 
 // passedOver walks down from a position to the last record that the group has read, or to the log start.
 func (g *GroupReads) passedOver(pt *Part, s *Shadow, position int64) resumed {
-	r := resumed{Judged: true}
+	r := resumed{Judged: true, At: position}
 	for i := len(s.Log) - 1; i >= 0; i-- {
 		b := s.Log[i].Batch
 		if b.Last >= position || b.Base < g.until || len(b.Records) == 0 {
@@ -283,8 +290,8 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}
 	for _, o := range g.On {
-		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3|id.Bit(o.fenced)<<4),
-			uint64(o.Again), uint64(o.Skipped), uint64(o.lowered))
+		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3|id.Bit(o.lowered)<<4),
+			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped))
 	}
 	return dst
 }

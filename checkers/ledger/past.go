@@ -41,14 +41,8 @@ func (l *Ledger) forget(pt *Part) {
 			g.Forget(low)
 		}
 	}
-	needed := low
-	for _, s := range pt.Replicas {
-		if s != nil && len(s.Open) > 0 {
-			needed = min(needed, s.Open[0].First) // the origin of an open transaction still matters
-		}
-	}
 	for _, cp := range pt.In {
-		cp.History.Forget(needed)
+		cp.History.Forget(low)
 		cp.Past = slices.DeleteFunc(cp.Past, func(x committed.Batch) bool { return x.Last < low })
 		cp.Acked = slices.DeleteFunc(cp.Acked, func(a Ack) bool { return a.Trimmed && a.Batch.Last < low })
 		cp.commits = slices.DeleteFunc(slices.Clone(cp.commits), func(x commit) bool { return x.last < low })

@@ -38,6 +38,9 @@ type txn struct {
 	How      ending
 }
 
+// Producer returns the producer id.
+func (x txn) Producer() int64 { return x.producer }
+
 // foldTransaction follows the transactions of the log behind its newest batch b.
 func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, resetCloses bool) {
 	switch b.Control {

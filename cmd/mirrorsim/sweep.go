@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -65,6 +67,9 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 				return together("no-shrink", "cannot be combined with --shrink-runs", "--no-shrink", "--shrink-runs N")
 			}
 			f.countGiven = c.Flags().Changed("count")
+			if os.Getenv("GOGC") == "" { // the live heap is so small that the default collects once per run
+				defer debug.SetGCPercent(debug.SetGCPercent(400))
+			}
 			return interruptible(c, f.run)
 		},
 	}

@@ -63,6 +63,9 @@ func (h *history) checkReplica(r, leader *read) {
 	}
 	h.checkContains(property.ClientRecords, "replica-differs", r, leader, r.to, true)
 	h.checkContains(property.ClientRecords, "replica-differs", leader, r, leader.to, true)
+	if leader.from == leader.to && h.mirrored(r.place, h.lastRound, r.at) {
+		return // the log was restarted at the source's log start offset, which followers learn later
+	}
 	for _, pair := range [][2]*read{{leader, r}, {leader.isolated, r.isolated}} {
 		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
 			h.report(property.ClientRecords, "nonmonotonic-end", evidence{r.place, before.at, now.at, ""},
