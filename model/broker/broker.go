@@ -35,6 +35,9 @@ type Spec struct {
 	Config   *protocol.Config
 	Settings *setting.Settings
 	Names    *id.Names // for Waits only
+
+	Number     uint8 // see [replica.Env]
+	Unmodified bool  // the broker has none of the APIs and response fields that mirroring adds to Kafka
 }
 
 // Broker is one broker.
@@ -83,7 +86,7 @@ func Boot(spec *Spec) node.Boot {
 
 // env is what a step lends to the parts.
 func (b *Broker) env(out *node.Effects) *replica.Env {
-	b.lent = replica.Env{Self: b.self, Cluster: b.spec.Cluster, Config: b.spec.Config, Settings: b.spec.Settings,
+	b.lent = replica.Env{Self: b.self, Cluster: b.spec.Cluster, Number: b.spec.Number, Config: b.spec.Config, Settings: b.spec.Settings,
 		Image: &b.image, Controller: b.controller, DiskFull: b.disk.Full, Out: out}
 	return &b.lent
 }
@@ -99,6 +102,9 @@ func (b *Broker) Step(in node.Input, out *node.Effects) {
 		b.receive(in.From, in.Body, env)
 	default:
 		b.fired(in.Timer, env)
+	}
+	if b.spec.Unmodified {
+		withoutMirroring(out.Sends)
 	}
 	out.Yield = b.point()
 }

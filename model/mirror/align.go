@@ -110,6 +110,10 @@ func (a *alignment) localResponded(l leader, res *wire.LastMirroredPositionRespo
 
 // sourceResponded decides whether it is safe to truncate. Each retry asks another source broker.
 func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirroredPositionResponse) {
+	if res.Code == wire.UnsupportedVersion { // a source without mirroring has no LME
+		res = &wire.LastMirroredPositionResponse{Cluster: res.Cluster, LeaderEpoch: res.LeaderEpoch,
+			Epoch: record.NoPosition, Offset: record.NoPosition}
+	}
 	e := l.emit(event.LookupReturned)
 	e.Peer, e.To, e.BatchEpoch, e.Offset, e.Cause = from, uint8(res.Code), res.Epoch, res.Offset, id.Bit(res.Found)
 	found, noTopic := res.Found || a.hasLocal, res.Code == wire.UnknownTopicOrPartition

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"mirrorsim/model/id"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -70,7 +69,7 @@ func holdsRecords(log *plog.Log) bool {
 // stopRules holds the inputs from which a stop computes its LME and its new leader epoch.
 type stopRules struct {
 	config      *protocol.Config
-	cluster     id.Cluster
+	epochRange  uint8 // which of the 16 ranges of stop-bump=own-era is this cluster's
 	log         *plog.Log
 	leaderEpoch int32
 	run         mirrorRun
@@ -109,14 +108,14 @@ func (r stopRules) recordedEpoch(mirrored int32) int32 {
 func (r stopRules) recomputesLME() bool {
 	byEpoch, byOffset := r.config.MarkerParts()
 	_, longest := r.config.KeepsFirstPosition()
-	_, ownEpochs := r.config.OwnsEpoch(0, uint8(r.cluster))
+	_, ownEpochs := r.config.OwnsEpoch(0, r.epochRange)
 	return byEpoch && byOffset && longest && ownEpochs && r.config.PositionAwaitsHW()
 }
 
 // endOfMirrored returns the end of the log without the markers of an earlier attempt at this stop.
 func (r stopRules) endOfMirrored() position {
 	for _, b := range slices.Backward(r.log.Read(r.log.Start(), r.log.End(), math.MaxInt32)) {
-		if own, _ := r.config.OwnsEpoch(b.LeaderEpoch, uint8(r.cluster)); !own || b.LeaderEpoch <= r.run.lme.epoch {
+		if own, _ := r.config.OwnsEpoch(b.LeaderEpoch, r.epochRange); !own || b.LeaderEpoch <= r.run.lme.epoch {
 			return position{b.LeaderEpoch, b.Last + 1}
 		}
 		if b.Base == r.run.lme.offset {
@@ -146,10 +145,10 @@ func (r stopRules) overwritesLME(earlyRerun bool) bool {
 // bumpTarget returns the leader epoch that the stop asks for (stop-bump). requested is the target of this leader's last bump.
 func (r stopRules) bumpTarget(lme, requested int32) (target int32, needed bool) {
 	epoch := r.leaderEpoch
-	if own, ownEpochs := r.config.OwnsEpoch(requested, uint8(r.cluster)); ownEpochs && !own {
+	if own, ownEpochs := r.config.OwnsEpoch(requested, r.epochRange); ownEpochs && !own {
 		epoch = max(epoch, requested) // a bump into the source's range may still be in flight
 	}
-	target, needed = r.config.BumpTarget(epoch, r.log.LastBatchEpoch(), lme, uint8(r.cluster))
+	target, needed = r.config.BumpTarget(epoch, r.log.LastBatchEpoch(), lme, r.epochRange)
 	if custom := r.config.Rules; custom != nil && custom.BumpEpoch != nil {
 		target = custom.BumpEpoch(r.input(target))
 		needed = target > r.leaderEpoch

@@ -130,7 +130,8 @@ func (m *Manager) Traced(res *wire.LastMirroredPositionResponse, env *replica.En
 			continue
 		}
 		switch {
-		case res.Code == wire.OK, res.Code == wire.UnknownTopicOrPartition, res.Lacks: // a cluster without the partition ends the chain
+		case res.Code == wire.OK, res.Code == wire.UnknownTopicOrPartition, res.Lacks, res.Code == wire.UnsupportedVersion:
+			// A cluster without the partition, or without mirroring, ends the chain.
 			m.finish(g, wire.OK, env)
 		case res.Code == wire.InvalidClusterMirrorState:
 			g.chain.loops = true

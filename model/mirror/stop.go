@@ -153,7 +153,11 @@ func (s *stop) logCommitted(l leader) bool {
 }
 
 func (l leader) stopRules() stopRules {
-	return stopRules{l.Config, l.Cluster, l.replica.Log, l.epoch(), l.run}
+	epochRange := uint8(l.Cluster)
+	if l.Number != 0 {
+		epochRange = l.Number - 1
+	}
+	return stopRules{l.Config, epochRange, l.replica.Log, l.epoch(), l.run}
 }
 
 func (s *stop) recordLME(l leader) {

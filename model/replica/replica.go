@@ -17,6 +17,7 @@ import (
 type Env struct {
 	Self       id.Node
 	Cluster    id.Cluster
+	Number     uint8 // the cluster's configured number for stop-bump=own-era, 1 to 16; 0 means Cluster + 1
 	Config     *protocol.Config
 	Settings   *setting.Settings
 	Image      *metadata.Image

@@ -12,7 +12,8 @@ import (
 // Cluster is one Kafka cluster:
 //
 //	cluster A brokers=2
-//	cluster B brokers=3 controllers=3
+//	cluster B brokers=3 controllers=3 number=7
+//	cluster C brokers=3 unmodified
 //
 // Its brokers are called a0, a1, … after it, its controllers a-c0, …, its metadata log a-log and its admin a-admin.
 // If the name has a digit or a dash, the brokers are dc1-b0, dc1-b1, …, so that no two clusters share a node name.
@@ -21,6 +22,8 @@ type Cluster struct {
 	Name        string // letters, digits and dashes
 	Brokers     int    // 1 to 16
 	Controllers int    // 1 to 3
+	Number      int    // selects the leader epochs of stop-bump=own-era, 1 to 16; 0: the cluster's position in the file
+	Unmodified  bool   // it runs Kafka without mirroring, so it can only be a source
 }
 
 // Bounds of a topology. A topic id has 4 bits for the cluster, and a node index has 8.
@@ -59,11 +62,15 @@ func parseCluster(l *line) {
 		}
 	}
 	for l.more() {
-		switch key, value := l.option("cluster", "brokers=N", "controllers=N"); key {
+		switch key, value := l.option("cluster", "brokers=N", "controllers=N", "number=N", "unmodified"); key {
 		case "brokers":
 			c.Brokers = int(l.number("brokers="+value, value, 1, maxBrokers))
 		case "controllers":
 			c.Controllers = int(l.number("controllers="+value, value, 1, maxControllers))
+		case "number":
+			c.Number = int(l.number("number="+value, value, 1, maxClusters))
+		case "unmodified":
+			c.Unmodified = true
 		}
 	}
 	if l.err == nil && c.Brokers == 0 {
@@ -104,6 +111,12 @@ func (c *Cluster) appendText(dst []byte) []byte {
 	dst = appendOption(dst, "brokers", c.Brokers)
 	if c.Controllers != 1 {
 		dst = appendOption(dst, "controllers", c.Controllers)
+	}
+	if c.Number != 0 {
+		dst = appendOption(dst, "number", c.Number)
+	}
+	if c.Unmodified {
+		dst = append(dst, " unmodified"...)
 	}
 	return dst
 }

@@ -15,7 +15,7 @@ func TestFiveMistakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	refused(t, string(text), strings.Join([]string{
-		`x.scn:6: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N`,
+		`x.scn:6: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified`,
 		`x.scn:12: "A/order-0": cluster A has no topic order; accepted: orders`,
 		`x.scn:14: "B/orders-0=MIRORING": unknown state; accepted: ` + strings.Join(stateNames(), ", "),
 		`x.scn:16: "5": not a duration; accepted: an integer with unit us, ms, s, m or h, such as 500ms`,

@@ -48,7 +48,10 @@ func parseMirror(l *line) {
 	l.keyword("from")
 	m.From = l.cluster().Name
 	l.keyword("to")
-	m.To = l.cluster().Name
+	to := l.cluster()
+	if m.To = to.Name; to.Unmodified {
+		l.fail(m.To, "an unmodified cluster cannot be a mirror's destination")
+	}
 	if l.err == nil && m.From == m.To {
 		l.fail(m.To, "a mirror's source and destination must differ", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
 	}

@@ -41,7 +41,7 @@ func TestMalformedFiles(t *testing.T) {
 		{"cluster name", "scenario a\ncluster A_1 brokers=2", `x.scn:2: "A_1": invalid cluster name; accepted: 1 to 63 letters, digits and inner dashes, such as A or us-east-1`},
 		{"cluster twice", "scenario a\ncluster A brokers=2\ncluster a brokers=2", `x.scn:3: "a": duplicate cluster name (case is ignored)`},
 		{"cluster without brokers", "scenario a\ncluster A", `x.scn:2: the number of brokers is missing; accepted: brokers=N`},
-		{"option of cluster", "scenario a\ncluster A brokrs=2", `x.scn:2: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N`},
+		{"option of cluster", "scenario a\ncluster A brokrs=2", `x.scn:2: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified`},
 		{"option twice", "scenario a\ncluster A brokers=2 brokers=2", `x.scn:2: "brokers=2": this option is given twice`},
 		{"option without value", "scenario a\ncluster A brokers", `x.scn:2: "brokers": malformed option; accepted: brokers=N`},
 		{"number of brokers", "scenario a\ncluster A brokers=17", `x.scn:2: "brokers=17": invalid number; accepted: an integer from 1 to 16`},

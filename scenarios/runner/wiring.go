@@ -205,17 +205,32 @@ func (w *wiring) brokersOf(c id.Cluster) []id.Node {
 	return list
 }
 
+// configOf returns the protocol that c runs. An unmodified cluster gets aligned, which treats ordinary topics as Kafka does.
+func (w *wiring) configOf(c *format.Cluster) *protocol.Config {
+	if !c.Unmodified {
+		return &w.config
+	}
+	kafka, err := protocol.Revision("aligned")
+	if err != nil {
+		panic(err)
+	}
+	kafka.SourceLacks = protocol.LacksKeepsLog // as a Metadata response reveals a missing partition
+	return &kafka
+}
+
 // bootNodes makes what boots each node, in the order of nameNodes.
 func (w *wiring) bootNodes() {
 	log := func(c id.Cluster) id.Node { return w.Node[w.Scenario.Clusters[c].Log()] }
 	for n := range w.Brokers {
+		c := &w.Scenario.Clusters[w.Cluster[n]]
 		w.boots = append(w.boots, broker.Boot(&broker.Spec{Cluster: w.Cluster[n], Log: log(w.Cluster[n]),
-			Config: &w.config, Settings: &w.Settings, Names: &w.Names}))
+			Config: w.configOf(c), Settings: &w.Settings, Names: &w.Names, Number: uint8(c.Number), Unmodified: c.Unmodified}))
 	}
 	for c := range w.Scenario.Clusters {
 		w.boots = append(w.boots, controller.BootLog(w.firstRecords(id.Cluster(c)), &w.Settings))
+		config := w.configOf(&w.Scenario.Clusters[c])
 		for range w.Scenario.Clusters[c].Controllers {
-			w.boots = append(w.boots, controller.Boot(&controller.Spec{Log: log(id.Cluster(c)), Config: &w.config, Settings: &w.Settings}))
+			w.boots = append(w.boots, controller.Boot(&controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings}))
 		}
 	}
 	var clusters []client.Cluster

@@ -1,0 +1,27 @@
+package broker
+
+import (
+	"mirrorsim/model/node"
+	"mirrorsim/model/wire"
+)
+
+// withoutMirroring reduces the responses of one step to what a Kafka broker without mirroring would send.
+func withoutMirroring(sends []node.Send) {
+	for _, s := range sends {
+		switch res := s.Body.(type) {
+		case *wire.LastMirroredPositionResponse:
+			// Only what ApiVersions and Metadata reveal is left: the cluster id, the leader epoch, and a missing topic or partition.
+			if res.Configs = nil; res.Code == wire.OK {
+				res.Code = wire.UnsupportedVersion
+			}
+		case *wire.FetchResponse:
+			res.CreatedAt, res.CleanedEnd, res.GapEpochs, res.InISR = 0, 0, nil, false
+		case *wire.DescribeTopicPartitionsResponse:
+			res.Offset = 0
+		case *wire.DescribeConfigsResponse:
+			res.Offset = 0
+		case *wire.DescribeAclsResponse:
+			res.Offset = 0
+		}
+	}
+}
