@@ -20,7 +20,7 @@ RELEASE       := $(firstword $(RELEASES))
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz build install dist run sweep compare reach explore soak proof score mutants test test-long conformance compat lint bench bench-search bench-speed long race
+.PHONY: help generate fuzz build install dist run sweep compare reach explore soak proposal proof score mutants test test-long conformance compat lint bench bench-search bench-speed long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -50,6 +50,9 @@ reach: ## show which parts of the protocol COUNT=2000 swarm seeds cover in the p
 
 soak: ## run 20,000 swarm seeds under hardened from SEED=0; resumes from soak.jsonl
 	go run ./cmd/mirrorsim sweep --count 20000 --seed-start $(SEED) --faults swarm --protocol hardened --resume soak.jsonl $(ARGS)
+
+proposal: ## regenerate the figures of docs/proposal.md
+	GOGC=800 go run ./cmd/mirrorbench proposal -seed-start $(SEED) -runs 300 $(ARGS) docs/proposal.md
 
 explore: ## try every schedule of a failover and failback within DEPARTURES=0 perturbations and CRASHES=1
 	go run ./cmd/mirrorsim explore scenarios/explore/stop-and-failback.scn --from 5 --departures $(DEPARTURES) --crashes $(CRASHES) $(ARGS)

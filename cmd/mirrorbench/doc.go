@@ -2,10 +2,11 @@
 //
 //	mirrorbench search [-runs N] [-seed-start SEED] [-only REGEXP] [-all] [-dir DIR]
 //	mirrorbench speed [-runs N] [-seed-start SEED] OLD NEW
+//	mirrorbench proposal [-runs N] [-seed-start SEED] PAGE
 //
 // search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to
 // the first violation. speed compares the swarm runs per CPU-second of two mirrorsim binaries. The method and the results
-// are in docs/performance.md.
+// are in docs/performance.md. proposal rewrites the figures of docs/proposal.md.
 //
 // The exit status is 0 after a measurement and 2 after an error.
 package main

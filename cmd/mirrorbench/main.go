@@ -16,7 +16,7 @@ const reference = "hardened"
 // maxSeed is the largest seed that mirrorsim accepts.
 const maxSeed = 1<<53 - 1
 
-var errUsage = errors.New("usage: mirrorbench search [flags], or mirrorbench speed [flags] OLD NEW")
+var errUsage = errors.New("usage: mirrorbench search [flags], mirrorbench proposal [flags] PAGE, or mirrorbench speed [flags] OLD NEW")
 
 // seeds is a range of consecutive seeds.
 type seeds struct{ start, count uint64 }
@@ -51,6 +51,12 @@ func run(args []string, out io.Writer) error {
 			return err
 		}
 		return search(out, plants, s, *all)
+	case "proposal":
+		s, err := parse(flags, args[1:], 1)
+		if err != nil {
+			return err
+		}
+		return proposal(flags.Arg(0), s)
 	case "speed":
 		s, err := parse(flags, args[1:], 2)
 		if err != nil {

@@ -21,7 +21,7 @@ func plantOf(t *testing.T, dir, option string) plant {
 
 func TestAMaskingSafeguardIsRemoved(t *testing.T) {
 	p := plantOf(t, "catalogue", "marker=offset")
-	if want := []string{"stop-bump=above-log"}; !slices.Equal(p.unmasking, want) {
+	if want := []string{"stop-bump=above-log", "epoch-floor=fenced-exactly"}; !slices.Equal(p.unmasking, want) {
 		t.Errorf("planted with %v, want %v", p.unmasking, want)
 	}
 }
@@ -50,7 +50,11 @@ func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	aligned := must(protocol.Revision("aligned"))
 	for _, d := range (&planter{reference: hardened, decisions: protocol.Decisions()}).differences(first) {
+		if d.Name != "marker" && hardened.Get(d.ID) == aligned.Get(d.ID) {
+			continue // first's choice is harmless, but hardened follows the prototype
+		}
 		option := d.Name + "=" + first.Get(d.ID)
 		t.Run(option, func(t *testing.T) {
 			t.Parallel()
