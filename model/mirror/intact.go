@@ -28,8 +28,13 @@ func (m *Manager) MarkerError(r *replica.Replica, env *replica.Env) wire.Code {
 	case p == nil || !p.entered || p.state == record.Stopping || p.state == record.Stopped:
 	case !p.run.intact: // the transaction gets the source's outcome, or the next stop aborts it
 		return wire.ReadOnlyTopic
-	case p.state == record.Failed: // this can last, and the transactional id is blocked until the marker is written
+	case p.state == record.Failed, p.retriesLookup(): // these can last, and the transactional id is blocked until the marker is written
 		return wire.OK
 	}
 	return wire.NotLeaderOrFollower
+}
+
+func (p *partition) retriesLookup() bool {
+	a, ok := p.activity.(*alignment)
+	return ok && a.step <= lookUpSourceLME && p.wait.attempts > 0
 }

@@ -135,7 +135,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 		bound = l.HighWatermark()
 	}
 	res.Batches = l.Read(req.FetchOffset, bound, int(env.Settings.FetchMaxBatches))
-	if env.Config.OnDivergence() == protocol.DivergenceRecovers && (req.Mirror || r.mirrored) {
+	if env.Config.OnDivergence() == protocol.DivergenceRecovers && (req.Mirror || req.Replica != id.None) {
 		res.GapEpochs = l.GapEpochs(req.FetchOffset, res.Batches)
 	}
 	if n := len(res.Batches); n > 0 && req.ReadCommitted && !req.Mirror {
