@@ -81,18 +81,20 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
-			} else if neverMirrored(pt.In[cl], s) {
-				x.limit = min(s.LastStable(), s.Open[0].First) // which may be below the log start
+			} else if cancelled(pt.In[cl]) && len(s.Open) > 0 && allLocal(pt.In[cl], s) {
+				x.limit = 0 // their coordinators end them
 			}
 			c.judge(l, pt, cl, x, e.Index, r)
 		}
 	}
 }
 
-// neverMirrored reports whether a stop may leave the open transactions of s to the local coordinators: mirroring never began, the stop
-// appended nothing, and no transaction was mirrored or has lost a committed marker. The history has forgotten a batch that every
-// log has deleted, but the previous stop was judged on the mirrored ones.
-func neverMirrored(cp *ledger.ClusterPart, s *Shadow) bool {
+// cancelled reports whether the last stop came before mirroring began, and appended nothing.
+func cancelled(cp *ledger.ClusterPart) bool { return !cp.Stop.Fixed && !cp.Aligned }
+
+// allLocal reports whether no open transaction of s was mirrored or has lost a committed marker. The history has forgotten a batch
+// that every log has deleted, but the previous stop was judged on the mirrored ones.
+func allLocal(cp *ledger.ClusterPart, s *Shadow) bool {
 	for _, t := range s.Open {
 		first, began := cp.History.At(t.First), uint64(0)
 		if i := slices.IndexFunc(first, func(b committed.Batch) bool { return b.Produced && (b.Held || b.Expired) }); i >= 0 {
@@ -106,7 +108,7 @@ func neverMirrored(cp *ledger.ClusterPart, s *Shadow) bool {
 			return false
 		}
 	}
-	return len(s.Open) > 0 && !cp.Stop.Fixed && !cp.Aligned
+	return true
 }
 
 func (c *noOpenTransaction) stop(l *Ledger, pt *ledger.Part, cl id.Cluster) *endedStop {
@@ -144,7 +146,11 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 }
 
 // fault describes the damage since the stop to the log between offset and the reset marker, which holds the transactions' markers.
+// A cancelled start relies on the markers of the stop before it.
 func (x *endedStop) fault(cp *ledger.ClusterPart, offset int64) string {
+	if cancelled(cp) {
+		return cp.History.Fault(cp.PreviousStop, func(b *record.Batch) bool { return !b.IsData() && b.Base > offset })
+	}
 	return cp.History.Fault(cp.Stop.Index, committed.Offsets(offset, x.limit))
 }
 
