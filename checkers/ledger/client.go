@@ -144,13 +144,17 @@ func (o *Op) TookReadOnly(base int64) bool {
 // may have appended it there, in epochs of their own, when the later one had not heard of it: then it is the one that stands in the
 // log of the present leader s, or else the newest.
 func (o *Op) StoredAt(base int64, s *Shadow) (found *record.Batch, era int32) {
+	return o.storedAt(base, func(b *record.Batch) bool { return s != nil && s.Holds(b) })
+}
+
+func (o *Op) storedAt(base int64, preferred func(*record.Batch) bool) (found *record.Batch, era int32) {
 	for i := range o.Stored {
 		k := (int(o.appends) + i) % len(o.Stored)
 		b := o.Stored[k]
 		if b == nil || b.Base != base {
 			continue
 		}
-		if found, era = b, o.storedIn[k]; s != nil && s.Holds(b) {
+		if found, era = b, o.storedIn[k]; preferred(b) {
 			break
 		}
 	}
@@ -263,7 +267,11 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	o := &cp.Pending[i]
 	l.Was.Op = *o
-	if b, era := o.StoredAt(e.Offset, l.Log(cp.holder.node, pt.ID)); e.To == codes.OK && o.Acks == codes.AcksAll && b != nil {
+	kept := func(b *record.Batch) bool {
+		x := cp.History.Find(b)
+		return x != nil && (x.Held || x.Expired && x.Committed > 0)
+	}
+	if b, era := o.storedAt(e.Offset, kept); e.To == codes.OK && o.Acks == codes.AcksAll && b != nil {
 		l.track(pt, id.Cluster(e.From), e).acknowledged(b, era)
 	}
 	copy(cp.Pending[i:], cp.Pending[i+1:])
