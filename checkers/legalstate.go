@@ -180,14 +180,28 @@ func (c *legalState) void(l *Ledger, e *event.Event) {
 				}
 			}
 		}
+	}
+	for _, number := range deletedEntries(l, e) {
+		h := c.entry(number)
+		h.void = true
+		h.show(stateValue{})
+	}
+}
+
+// deletedEntries returns the numbers of the __mirror_state entries whose mirror or topic e deletes.
+func deletedEntries(l *Ledger, e *event.Event) (numbers []int) {
+	cl := l.Cluster(e.Node)
+	if cl == ledger.NoCluster || e.Kind != event.MirrorRemoved && e.Kind != event.TopicRemoved {
+		return nil
+	}
+	for _, pt := range l.Parts {
 		for _, x := range pt.In[cl].Mirrors {
 			if e.Kind == event.MirrorRemoved && x.Mirror == e.Mirror || e.Kind == event.TopicRemoved && pt.ID.Topic == e.Partition.Topic {
-				h := c.entry(x.Number)
-				h.void = true
-				h.show(stateValue{})
+				numbers = append(numbers, x.Number)
 			}
 		}
 	}
+	return numbers
 }
 
 // begin makes h, a new entry, what follows the one that a tombstone has just ended.

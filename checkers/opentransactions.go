@@ -28,7 +28,9 @@ type endedStop struct {
 	active   bool
 	exercise bool  // the log has held a transaction
 	limit    int64 // of the reset, or the log end
+	passive  bool  // it cancelled a start before mirroring began, and appended nothing
 	at       id.Duration
+	began    uint64 // the event at which the stop began
 	index    uint64 // of STOPPED
 }
 
@@ -47,7 +49,7 @@ func (c *noOpenTransaction) Clone() Checker { return &noOpenTransaction{slices.C
 func (c *noOpenTransaction) AppendState(dst []byte) []byte {
 	for i := range c.stops {
 		x := &c.stops[i]
-		dst = ledger.Words(append(dst, id.Bit(x.active)|id.Bit(x.exercise)<<1), uint64(x.limit))
+		dst = ledger.Words(append(dst, id.Bit(x.active)|id.Bit(x.exercise)<<1|id.Bit(x.passive)<<2), uint64(x.limit))
 	}
 	return dst
 }
@@ -78,19 +80,17 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		x.active = false
 	case record.State(e.To) == record.Stopped:
 		if s := l.StandingLog(pt, cl); e.From != e.To && !x.active && s != nil {
-			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0}
+			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0,
+				began: pt.In[cl].Stop.Index, passive: !pt.In[cl].Stop.Fixed && !pt.In[cl].Aligned}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
-			} else if cancelled(pt.In[cl]) && len(s.Open) > 0 && allLocal(pt.In[cl], s) {
+			} else if x.passive && len(s.Open) > 0 && allLocal(pt.In[cl], s) {
 				x.limit = 0 // their coordinators end them
 			}
 			c.judge(l, pt, cl, x, e.Index, r)
 		}
 	}
 }
-
-// cancelled reports whether the last stop came before mirroring began, and appended nothing.
-func cancelled(cp *ledger.ClusterPart) bool { return !cp.Stop.Fixed && !cp.Aligned }
 
 // allLocal reports whether no open transaction of s was mirrored or has lost a committed marker. The history has forgotten a batch
 // that every log has deleted, but the previous stop was judged on the mirrored ones.
@@ -148,10 +148,10 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 // fault describes the damage since the stop to the log between offset and the reset marker, which holds the transactions' markers.
 // A cancelled start relies on the markers of the stop before it.
 func (x *endedStop) fault(cp *ledger.ClusterPart, offset int64) string {
-	if cancelled(cp) {
+	if x.passive {
 		return cp.History.Fault(cp.PreviousStop, func(b *record.Batch) bool { return !b.IsData() && b.Base > offset })
 	}
-	return cp.History.Fault(cp.Stop.Index, committed.Offsets(offset, x.limit))
+	return cp.History.Fault(x.began, committed.Offsets(offset, x.limit))
 }
 
 // stable judges that the last stable offset of the leader has passed the reset, if the time for that is over.

@@ -62,7 +62,7 @@ func (*positionDurable) Properties() []ID { return []ID{PositionDurable} }
 func (*positionDurable) Kinds() []event.Kind {
 	return []event.Kind{event.Appended, transition, event.StateCommitted, event.StateReadReturned,
 		event.PositionStored, event.PositionCommitted, event.EntryRemoved, event.CoordinatorLoaded,
-		event.TopicRemoved}
+		event.TopicRemoved, event.MirrorRemoved}
 }
 
 // Finish has nothing left to judge.
@@ -91,7 +91,10 @@ func (c *positionDurable) AppendState(dst []byte) []byte {
 
 // Observe judges e.
 func (c *positionDurable) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	if e.Kind == event.Appended && event.Origin(e.Cause) != event.FromStop {
+	for _, number := range deletedEntries(l, e) {
+		c.entry(number).sealed = false // a coordinator may load the tombstone before any has reported it
+	}
+	if e.Kind == event.MirrorRemoved || e.Kind == event.Appended && event.Origin(e.Cause) != event.FromStop {
 		return
 	}
 	pt, cl, ok := c.own.place(l, e)

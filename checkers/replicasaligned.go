@@ -133,7 +133,10 @@ func (x *removals) observe(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Ev
 	case event.StartMoved:
 		x.prune(l, pt, c)
 	case event.MirrorFetched:
-		if x.elected && !x.waits && l.ProvesAligned(pt, c, e) {
+		if !x.elected || !l.ProvesAligned(pt, c, e) {
+			break
+		}
+		if x.dropShared(l, pt, c, r); !x.waits {
 			x.elected = false
 			x.settle(l, pt, c, r)
 			x.judgeAll(l, pt, c, e, r)
@@ -175,9 +178,9 @@ func (x *removals) remove(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Eve
 	}
 }
 
-// settle takes note that whoever had to follow has followed. What the leader and its source both hold then has come back rightly, be
-// it that the source had deleted it and has it again, and is another matter from here on.
-func (x *removals) settle(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter) {
+// dropShared forgets the removed batches that both the leader and its source have. They have come back rightly, even if the source
+// loses them again later.
+func (x *removals) dropShared(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter) {
 	if leader := l.LeaderLog(pt, c); leader != nil {
 		n := len(x.gone)
 		x.gone = slices.DeleteFunc(x.gone, func(g removed) bool {
@@ -187,6 +190,11 @@ func (x *removals) settle(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter)
 			r.Exercised(ReplicasAligned)
 		}
 	}
+}
+
+// settle notes that every replica that had to follow the truncation has done so.
+func (x *removals) settle(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter) {
+	x.dropShared(l, pt, c, r)
 	for i := range x.gone {
 		x.gone[i].left = true
 	}

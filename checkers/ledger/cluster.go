@@ -70,6 +70,7 @@ type ClusterPart struct {
 	PreviousStop uint64        // Stop.Index of the last earlier run that was aligned; if none was, Began of the first
 	stopStep     uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
 	Reset        *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
+	resetIndex   uint64        // of the event that appended it
 
 	Pending  []Op // client operations that have not returned, oldest first
 	Acked    []Ack
@@ -158,7 +159,7 @@ func (cp *ClusterPart) ResetGone(s *Shadow) string {
 	if cp.Reset == nil || s == nil || s.Holds(cp.Reset) {
 		return ""
 	}
-	return cp.History.Fault(cp.Stop.Index, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
+	return cp.History.Fault(cp.resetIndex, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
 }
 
 // foldReplica takes in what happened to one replica's log.
@@ -297,7 +298,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		cp.eraMax, cp.eraIndex = b.LeaderEpoch, e.Index
 	}
 	if b.Control == record.MirrorPidReset {
-		cp.Reset = b
+		cp.Reset, cp.resetIndex = b, e.Index
 	}
 	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
 		l.Was.FirstOwn = true
