@@ -78,9 +78,12 @@ func (m *Manager) Bumped(res *wire.BumpLeaderEpochResponse, env *replica.Env) {
 // epochChanged handles a new leader epoch under the same leader. The activity continues and the fetcher restarts.
 func (l leader) epochChanged() {
 	l.bumps.background = 0
-	if l.fetcher.running {
+	if sourceEpoch := l.fetcher.epoch; l.fetcher.running {
 		l.stopFetcher()
 		l.startFetcher()
+		if l.wait.on == onVerification {
+			l.fetcher.epoch = sourceEpoch // an earlier leader of the source must not verify the log
+		}
 	}
 	if b, ok := l.activity.(bumper); ok && b.bumping() && l.wait.on == onResponse && l.bumpVisible() {
 		b.bumped(l)

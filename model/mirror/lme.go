@@ -27,7 +27,8 @@ func later(x, y position) position {
 }
 
 // AlignmentOffset returns the offset to which alignment truncates log: the end of the last mirrored epoch in log, or the last
-// mirrored offset if that is lower. If nothing was mirrored it returns 0.
+// mirrored offset if that is lower. It returns 0 if nothing was mirrored, and under lookup-above=cut-all if the LME is above every
+// epoch in log.
 func AlignmentOffset(log *plog.Log, config *protocol.Config, epoch int32, offset int64) int64 {
 	byEpoch, byOffset := config.MarkerParts()
 	at := log.End()
@@ -75,7 +76,15 @@ type stopRules struct {
 	run         mirrorRun
 }
 
-// lme returns the position to record for a log that is not empty.
+// hasNoEpoch reports whether there is no epoch to record. The epoch cache keeps its last entry when every record is deleted, and
+// epoch-source=cache records that.
+func (r stopRules) hasNoEpoch() bool {
+	const none = record.NoPosition
+	return r.log.LastBatch() == nil && (r.log.End() == 0 || r.config.RecordedEpoch(none, none, r.log.LatestEpoch(), none) < 0)
+}
+
+// lme returns the position to record for a log that is not empty. The epoch is that of the newest batch other than an ABORT or reset
+// marker, because those could be an earlier attempt's own. A lower epoch is safe: the failback only copies more again.
 func (r stopRules) lme() position {
 	if r.run.hasLME && r.recomputesLME() {
 		lme := r.endOfMirrored()
@@ -133,12 +142,12 @@ func (r stopRules) overwritesLME(earlyRerun bool) bool {
 	switch {
 	case !keeps:
 		return true
-	case !r.run.hasLME: // so there are no markers yet, but the previous leader's write may still arrive
+	case !r.run.hasLME: // so this log has no markers yet, and its LME beats a write of the previous leader that is still in flight
 		return earlyRerun && r.config.AwaitsPosition() && r.recomputesLME()
-	case r.recomputesLME():
+	case r.recomputesLME(): // this leader's log decides, whether it is longer or shorter
 		return r.endOfMirrored().offset != r.run.lme.offset
 	}
-	_, byOffset := r.config.MarkerParts()
+	_, byOffset := r.config.MarkerParts() // otherwise only evidence that more was mirrored counts
 	return holdsRecords(r.log) && (r.run.lme == noPosition || longest && byOffset && r.log.MirroredEnd() > r.run.lme.offset)
 }
 

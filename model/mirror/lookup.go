@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"cmp"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/protocol"
@@ -157,8 +159,8 @@ func (g *gather) refusesReverse(req *wire.LastMirroredPositionRequest, env *repl
 	return r != nil && (r.Source == req.Asker || req.Trace == 1) || g.chain.loops
 }
 
-// position is the answer to a lookup over what was read: the greatest epoch, or the one of the latest run (D22). Of
-// equal ones the greater offset counts.
+// position builds the response to a lookup. If several mirrors have an LME, lookup-over takes the highest or the most recent.
+// Each mirror numbers its runs separately, so the leader epoch of the stop tells which is more recent.
 func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code, env *replica.Env) *wire.LastMirroredPositionResponse {
 	res := &wire.LastMirroredPositionResponse{Cluster: env.Cluster, Partition: req.Partition, Code: code, Epoch: record.NoPosition,
 		Offset: record.NoPosition, Correlation: req.Correlation}
@@ -181,8 +183,8 @@ func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code,
 		}
 		x := a.Position
 		newer := x.Epoch > best.Epoch || x.Epoch == best.Epoch && x.Offset > best.Offset
-		if latest && x.Run != best.Run {
-			newer = x.Run > best.Run
+		if order := cmp.Or(cmp.Compare(x.LeaderEpoch, best.LeaderEpoch), cmp.Compare(x.Run, best.Run)); latest && order != 0 {
+			newer = order > 0
 		}
 		if !res.Found || newer {
 			best, res.Found = x, true

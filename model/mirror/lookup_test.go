@@ -85,6 +85,21 @@ func TestLookupOver(t *testing.T) {
 	}
 }
 
+// Each mirror numbers its own runs, so an old mirror's high run number must not beat a later stop of another mirror.
+func TestLatestLMEAcrossMirrors(t *testing.T) {
+	r := newRig(t, "lookup-over", "latest-run")
+	r.meta(&record.MirrorRecord{Mirror: mirrorN, Name: "n", Source: clusterA, Bootstrap: []id.Node{a0}})
+	stored := map[id.Mirror]record.MirrorState{mirrorM: {Epoch: 6, Run: 5, LeaderEpoch: 7}, mirrorN: {Epoch: 4, Run: 1, LeaderEpoch: 9}}
+	r.sent = nil
+	r.message(a1, &wire.LastMirroredPositionRequest{Asker: clusterA, Mirror: mirrorM, Partition: tp, Correlation: 77})
+	for range r.reads() {
+		m, _ := take[*wire.ReadMirrorStatesRequest](r)
+		r.message(b2, &wire.ReadMirrorStatesResponse{Mirror: m.Mirror, Partition: tp, HasPosition: true, Position: stored[m.Mirror], Correlation: m.Correlation})
+	}
+	res, _ := take[*wire.LastMirroredPositionResponse](r)
+	same(t, "LME", res.Epoch, int32(4))
+}
+
 // TestLookupWhileLoading: one of the coordinators is loading. The asker is told at once, and decides by D13.
 func TestLookupWhileLoading(t *testing.T) {
 	r := newRig(t, "lookup-over", "max")

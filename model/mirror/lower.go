@@ -11,6 +11,7 @@ import (
 
 // offsetLowering has the group coordinators lower committed offsets to the log end after a truncation (offset-reclamp). Nothing is
 // appended until all have responded, however long that takes: a group whose offset stayed higher would skip the new records.
+// A stop that interrupts the alignment waits for this only under offset-reclamp=all-and-fence.
 type offsetLowering struct {
 	due         bool   // an offset may be above the log end
 	truncated   bool   // because this leader truncated, and not only because an earlier one may have

@@ -24,7 +24,8 @@ func (l leader) followSource(res *wire.FetchResponse) nextFetch {
 	return fetchLater
 }
 
-// appendFetched appends the batches, then follows the source's log start offset up to the local high watermark.
+// appendFetched appends the batches and follows the source's log start offset: up to the local high watermark, or at once under
+// below-source-start=drop.
 func (l leader) appendFetched(res *wire.FetchResponse) nextFetch {
 	if len(res.Batches) > 0 && l.replica.AwaitsTruncation(l.Env) {
 		return fetchLater

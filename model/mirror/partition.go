@@ -36,7 +36,7 @@ type partition struct {
 	fetcher    fetcher
 }
 
-// mirrorRun describes one period of mirroring, from PREPARING to STOPPED.
+// mirrorRun describes one period of mirroring, from the latest entry into PREPARING to STOPPED.
 type mirrorRun struct {
 	number          int32
 	intact          bool     // the log is as local clients left it; see intact.go
@@ -65,8 +65,8 @@ type leader struct {
 	manager *Manager
 }
 
-// reconcile moves the partition towards the desired state. It interrupts the current state's activity, but not a request for the
-// state itself, after which it runs anyway.
+// reconcile moves the partition towards the desired state, interrupting the current activity if necessary. It does nothing while
+// the state is being read or written, and is called again when that ends.
 func (l leader) reconcile() {
 	if _, reading := l.activity.(*stateRead); reading || !l.known || l.storing() || l.wait.on == onFailpoint {
 		return

@@ -217,3 +217,18 @@ func TestNothingIsLeftAboveTheSourcesStart(t *testing.T) {
 		}
 	}
 }
+
+// A local epoch bump restarts the fetcher. It must still refuse a source leader older than the one that the lookup named.
+func TestVerificationKeepsTheSourceEpochAcrossABump(t *testing.T) {
+	r := newRig(t, "alignment-wait", "source-then-isr-or-all")
+	r.lookup = found(0, -1)
+	r.lookup.LeaderEpoch = 5
+	r.mute[wire.Metadata] = true
+	r.want(record.WantMirroring)
+	r.pump()
+	r.sent = nil
+	r.register(func(p *record.PartitionRecord) { p.LeaderEpoch++ })
+	m, to := take[*wire.MetadataRequest](r)
+	r.message(to, &wire.MetadataResponse{Cluster: clusterA, Partition: tp, Leader: a0, LeaderEpoch: 4, Correlation: m.Correlation})
+	none[*wire.FetchRequest](r, "that leader may lack records below the LME")
+}

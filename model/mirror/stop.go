@@ -153,8 +153,8 @@ func (s *stop) logCommitted(l leader) bool {
 }
 
 func (l leader) stopRules() stopRules {
-	epochRange := uint8(l.Cluster)
-	if l.Number != 0 {
+	epochRange := uint8(l.Cluster) // for stop-bump=own-era; clusters that share a topic must use different ones
+	if l.Number != 0 {             // the configured cluster number
 		epochRange = l.Number - 1
 	}
 	return stopRules{l.Config, epochRange, l.replica.Log, l.epoch(), l.run}
@@ -163,14 +163,12 @@ func (l leader) stopRules() stopRules {
 func (s *stop) recordLME(l leader) {
 	byEpoch, byOffset := l.Config.MarkerParts()
 	keepsFirst, _ := l.Config.KeepsFirstPosition()
-	// The epoch cache keeps its last entry when every record is deleted, and epoch-source=cache records that.
-	log := l.replica.Log
-	empty := log.LastBatch() == nil && (log.End() == 0 || l.Config.RecordedEpoch(-1, -1, log.LatestEpoch(), -1) < 0)
+	empty := l.stopRules().hasNoEpoch()
 	s.lme = noPosition
 	switch {
 	case !byEpoch && !byOffset, empty && !keepsFirst:
 		s.stepDone(l)
-	case l.verifiesLog() && !l.run.verified: // the log may hold records that the source lacks, so the previous run's LME stands
+	case l.verifiesLog() && !l.run.verified: // the log may hold records that the source lacks, so the stored LME stands
 		s.stepDone(l)
 	case empty: // record that nothing was mirrored, or a rerun would record the epoch of its own markers
 		s.writeLME(l)
@@ -187,7 +185,8 @@ func (s *stop) writeLME(l leader) {
 	r.Kind, r.Epoch, r.Offset = record.LastMirroredEpochs, s.lme.epoch, s.lme.offset
 	e := l.emitCall(event.PositionWriteCalled, n)
 	e.LeaderEpoch, e.BatchEpoch, e.Offset, e.End = r.LeaderEpoch, r.Epoch, r.Offset, int64(r.Run)
-	overwrite := l.stopRules().overwritesLME(s.rerun && s.index <= 1)
+	earlyRerun := s.rerun && s.index <= 1 // first, or second after the fetcher's removal
+	overwrite := l.stopRules().overwritesLME(earlyRerun)
 	l.send(l.coordinator(), &wire.WriteMirrorStatesRequest{Record: r, KeepFirst: !overwrite, Correlation: n})
 	if l.coordinator() != l.Self && !l.Config.AwaitsPosition() { // marker-write=fire-and-forget
 		s.requestDone(l)
@@ -291,7 +290,7 @@ func (s *stop) offsetsLowered(l leader) {
 }
 
 // resetProducers appends MIRROR_PID_RESET. If the log ends in one, only a rerun may reuse it (reset-rerun): on the first attempt it
-// was mirrored from the source.
+// was certainly mirrored from the source.
 func (s *stop) resetProducers(l leader) {
 	switch _, resets := l.Config.MirroredProducer(record.NoProducer); {
 	case !l.Config.StoppedAfterReset() && !l.stoppedEarly():
@@ -326,6 +325,6 @@ func (m *Manager) AppendDone(x id.Partition, c replica.Completion, env *replica.
 	case c.Code == wire.OK:
 		s.requestDone(l)
 	default:
-		s.replicate(l) // the broker lost and regained the leadership, and the batches are still in its log
+		s.replicate(l) // the wait failed, but this broker still leads
 	}
 }

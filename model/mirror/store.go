@@ -18,7 +18,7 @@ type stateStore struct {
 	queue  []record.MirrorState // states entered but not yet stored, under persist-order=act-first
 	wait   wait                 // for the write of queue[0]
 
-	alignedEnd int64 // no rule reads it, but recorded histories hash it with the stored state
+	alignedEnd int64 // no rule reads it; it is stored so that files from earlier releases replay with the same hash
 }
 
 // transition is the activity that stores a state and then enters it. The fetcher keeps running meanwhile.
