@@ -89,7 +89,9 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 		common = min(common, e.End)
 	}
 	r.leads, r.elected, r.lostEnd = nil, in.elected[t], 0
-	forks := faulted || common < o.end || deposed && (t.epoch < o.epoch || e.End > o.end)
+	in.faulted = in.faulted || faulted
+	overcleaned := in.faulted && len(p.cleaned) > 0 // its cleaner may have relied on records that the fault removed
+	forks := faulted || overcleaned || common < o.end || deposed && (t.epoch < o.epoch || e.End > o.end)
 	if forks {
 		c.closeLog(o, e.Index)
 	}

@@ -27,6 +27,7 @@ type incarnation struct {
 	created   uint64
 	elected   map[term]uint64  // the event that began each term
 	unclean   []int32          // leader epochs
+	faulted   bool             // a leader was elected uncleanly, or after losing records with the power
 	log       *branch          // the current branch
 	leader    *replica         // the newest that has taken office
 	epoch     int32            // its leader epoch
