@@ -58,7 +58,11 @@ func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 		option := d.Name + "=" + first.Get(d.ID)
 		t.Run(option, func(t *testing.T) {
 			t.Parallel()
-			if found, err := detect(plantOf(t, ".", option), seeds{0, 2000}, false); err != nil || found.hits == 0 {
+			p := plantOf(t, ".", option)
+			if d.Name == "stop-bump" { // the jumps of epoch-floor=fenced make equal epochs too rare for 2,000 seeds
+				p.planted.EpochFloor, p.control.EpochFloor = first.EpochFloor, first.EpochFloor
+			}
+			if found, err := detect(p, seeds{0, 2000}, false); err != nil || found.hits == 0 {
 				t.Errorf("got %+v, %v; want a hit", found, err)
 			}
 		})
