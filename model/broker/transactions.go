@@ -113,6 +113,9 @@ func (b *Broker) writeMarker(from id.Node, req *wire.WriteTxnMarkersRequest, env
 	if r != nil && t != nil && r.IsLeader() {
 		code = b.mirror.MarkerError(r, env)
 	}
+	if code == wire.ReadOnlyTopic && b.image.Offset < req.Metadata {
+		code = wire.NotLeaderOrFollower // the topic may have been promoted since
+	}
 	if code != wire.OK {
 		env.Out.Send(from, &wire.WriteTxnMarkersResponse{Partition: req.Partition, Code: code, Correlation: req.Correlation})
 		return

@@ -162,6 +162,7 @@ func (a *alignment) lookupDone(l leader) {
 }
 
 func (a *alignment) truncate(l leader, offset int64) {
+	l.run.intact = false // even if nothing is removed, because the log now counts as a copy
 	l.truncate(offset, event.AlignedToLME)
 	l.replica.Report(event.ReportAligned, l.Env)
 	a.step = verifyWithSource
@@ -182,7 +183,7 @@ func (*alignment) lacksMinISR(l leader) bool {
 }
 
 func (a *alignment) complete(l leader) {
-	l.run.verified, l.run.aligned, l.run.intact = true, true, false
+	l.run.verified, l.run.aligned = true, true
 	// Unless this is the first run here, an earlier leader may have truncated without lowering the group offsets.
 	l.offsets.due = l.offsets.truncated || !l.offsets.firstRun || a.hasLocal
 	l.store.alignedEnd = l.replica.Log.End()

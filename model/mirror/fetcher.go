@@ -149,7 +149,7 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 	if res.Code == wire.OK || res.Code == wire.OffsetOutOfRange {
 		l.fetcher.hasHW, l.fetcher.sourceHW = true, res.HighWatermark
 		if l.state == record.Preparing {
-			l.run.verified, l.run.intact = matches, l.run.intact && !matches
+			l.run.verified = matches
 		}
 	}
 	switch {

@@ -6,10 +6,9 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// A start can be refused or cancelled before it has changed the log or matched it with the source's. The open transactions then
-// still belong to this cluster's coordinators, which may already have reported them as committed. Under
-// cancelled-start=keep-transactions the stored state says whether the log is intact in this sense, and while it is, those
-// transactions end as their coordinators decide.
+// A start can be refused or cancelled before it has truncated to the LME. The open transactions then still belong to this cluster's
+// coordinators, which may already have reported them as committed. Under cancelled-start=keep-transactions the stored state says
+// whether the log is intact in this sense, and while it is, those transactions end as their coordinators decide.
 
 // keepsTransactions reports whether a stop must append neither ABORT markers nor MIRROR_PID_RESET, which would also end them.
 func (l leader) keepsTransactions() bool {

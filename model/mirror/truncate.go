@@ -17,15 +17,12 @@ func (l leader) truncate(offset int64, cause event.TruncateCause) {
 	end := l.replica.Log.End()
 	l.replica.TruncateOwn(offset, cause, l.Env)
 	if l.replica.Log.End() < end {
-		l.offsets.truncated, l.offsets.due, l.run.intact = true, true, false
+		l.offsets.truncated, l.offsets.due = true, true
 	}
 }
 
 // restartLog discards the leader's log and starts it at offset.
-func (l leader) restartLog(offset int64) {
-	l.replica.RestartOwn(offset, l.Env)
-	l.run.intact = false
-}
+func (l leader) restartLog(offset int64) { l.replica.RestartOwn(offset, l.Env) }
 
 func (l leader) truncateDivergence(d divergence) {
 	l.truncate(d.offset, event.Diverged)

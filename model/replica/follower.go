@@ -140,7 +140,7 @@ func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env)
 	}
 	below := res.LogStart > 0 && cut <= res.LogStart
 	realigned := res.Diverging && env.Config.AbsentReplicas() == protocol.AbsentRealigns // see realigns, which relies on the restart
-	enabled := r.mirrored && env.Config.RestartsWithoutOverlap() || realigned && (r.mirrored || below && !res.InISR)
+	enabled := r.mirrored && env.Config.RestartsWithoutOverlap() || realigned && (r.mirrored || !res.InISR)
 	if !enabled || !above && !below {
 		return false
 	}

@@ -30,11 +30,10 @@ func (r *Replica) tail(env *Env) wire.LogTail {
 //
 // An empty log has no epoch to compare, so it is checked inside the ISR too: its broker may have restarted it as the leader.
 //
-// Epochs are enough for a topic that was never mirrored, unless the leader has deleted all of the follower's offsets. The follower
-// would then keep the producer state of batches that were never committed, and as leader acknowledge their retries as duplicates.
+// Every topic needs this. A deleted mirror leaves no trace in the metadata, and once the leader has deleted all of a follower's
+// offsets, epochs cannot show that the follower has the producer state of uncommitted batches.
 func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
-	deleted := req.Tail.Last != nil && req.Tail.Last.Last < r.Log.Start()
-	suspect := !res.InISR && (r.mirrored || deleted) || r.mirrored && req.LastFetchedEpoch < 0
+	suspect := !res.InISR || r.mirrored && req.LastFetchedEpoch < 0
 	if !suspect || r.follower(req.Replica) == nil || env.Config.AbsentReplicas() != protocol.AbsentRealigns {
 		return false
 	}

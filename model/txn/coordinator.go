@@ -138,6 +138,7 @@ func (c *Coordinator) AddPartitions(from id.Node, req *wire.AddPartitionsToTxnRe
 		return
 	}
 	t := e.stored
+	e.seen = max(e.seen, req.Metadata)
 	at, added := position(t.Partitions, req.Partition)
 	switch {
 	case !req.VerifyOnly && e.end != 0:
@@ -197,10 +198,11 @@ func (c *Coordinator) AppendState(dst []byte) []byte {
 		dst = s.AppendState(dst)
 		for i := range s.entries {
 			e := &s.entries[i]
-			if e.end == 0 && len(e.markers) == 0 && !e.dropped && e.last < 0 {
+			if e.end == 0 && len(e.markers) == 0 && !e.dropped && e.last < 0 && e.seen == 0 {
 				continue
 			}
 			dst = append(dst, byte(e.client), byte(e.reply.to), id.Bit(e.dropped), byte(e.last), byte(e.last>>8), byte(len(e.markers)))
+			dst = binary.AppendVarint(dst, e.seen)
 			dst = binary.LittleEndian.AppendUint64(dst, uint64(e.end))
 			for _, m := range e.markers {
 				dst = binary.LittleEndian.AppendUint32(dst, m.partition.Word())

@@ -130,7 +130,7 @@ func (c *Coordinator) sendMarkers(s *shard, e *entry, r *replica.Replica, env *r
 		if p.Leader != id.None {
 			env.Out.Send(p.Leader, &wire.WriteTxnMarkersRequest{Partition: m.partition, ProducerID: e.stored.ProducerID,
 				ProducerEpoch: e.stored.ProducerEpoch, CoordinatorEpoch: r.LeaderEpoch(),
-				Commit: e.stored.State == record.PrepareCommit, Correlation: m.correlation})
+				Commit: e.stored.State == record.PrepareCommit, Metadata: max(e.seen, metadataOffset(env)), Correlation: m.correlation})
 		}
 	}
 	e.markers = kept

@@ -30,6 +30,7 @@ type entry struct {
 	markers []marker // of a prepared end, without answer yet
 	dropped bool     // the markers are not sent any more: another coordinator has come
 	last    int16    // producer epoch before the newest InitProducerId that named one; -1: none
+	seen    int64    // the highest metadata offset of a leader that has verified a batch
 }
 
 // reply is an answer that is owed; To is id.None when nobody waits.

@@ -57,7 +57,7 @@ func (v *Verifier) Hold(from id.Node, req *wire.ProduceRequest, r *replica.Repli
 		return true
 	}
 	env.Out.Send(coordinator, &wire.AddPartitionsToTxnRequest{Client: from, ProducerID: b.ProducerID,
-		ProducerEpoch: b.ProducerEpoch, Partition: r.ID(), VerifyOnly: true, Correlation: v.sequence})
+		ProducerEpoch: b.ProducerEpoch, Partition: r.ID(), VerifyOnly: true, Metadata: metadataOffset(env), Correlation: v.sequence})
 	env.Out.Arm(timer(r.ID(), from), env.Settings.RetryBackoffMax, 0)
 	return true
 }
@@ -150,4 +150,13 @@ func (v *Verifier) AppendState(dst []byte) []byte {
 		}
 	}
 	return dst
+}
+
+// metadataOffset returns how much of the metadata log this broker has applied, or 0 if markers do not carry that. A coordinator drops
+// a marker on READ_ONLY_TOPIC, so that error must not come from a deposed leader that has not seen the failover.
+func metadataOffset(env *replica.Env) int64 {
+	if !env.Config.KeepsLocalTransactions() {
+		return 0
+	}
+	return env.Image.Offset
 }

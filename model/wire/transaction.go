@@ -27,6 +27,7 @@ type AddPartitionsToTxnRequest struct {
 	ProducerEpoch int16
 	Partition     id.Partition
 	VerifyOnly    bool
+	Metadata      int64 // the verifying leader's metadata offset, under cancelled-start=keep-transactions
 	Correlation   uint32
 }
 
@@ -61,6 +62,7 @@ type WriteTxnMarkersRequest struct {
 	ProducerEpoch    int16
 	CoordinatorEpoch int32
 	Commit           bool
+	Metadata         int64 // a leader whose metadata offset is lower must not answer READ_ONLY_TOPIC
 	Correlation      uint32
 }
 
@@ -91,7 +93,7 @@ func (b *FindCoordinatorResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *AddPartitionsToTxnRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Client), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.Partition.Word()), id.Bit64(b.VerifyOnly))
+	return append(dst, uint64(b.Client), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.Partition.Word()), uint64(b.Metadata)<<1|id.Bit64(b.VerifyOnly))
 }
 
 // Words of the message; see Body.
@@ -111,7 +113,7 @@ func (b *EndTxnResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *WriteTxnMarkersRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.CoordinatorEpoch), id.Bit64(b.Commit))
+	return append(dst, uint64(b.Partition.Word()), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.CoordinatorEpoch), uint64(b.Metadata)<<1|id.Bit64(b.Commit))
 }
 
 // Words of the message; see Body.
