@@ -174,7 +174,7 @@ func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
 func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 	c, pt := l.Cluster(e.Node), l.Part(e.Partition)
 	s := l.LeaderLog(pt, c)
-	if s == nil {
+	if s == nil || pt.Replicas[e.Node].Outlived() { // that coordinator stores it for the deleted topic
 		return
 	}
 	r.Exercised(GroupOffset)

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
@@ -81,7 +82,7 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case record.State(e.To) == record.Stopped:
 		if s := l.StandingLog(pt, cl); e.From != e.To && !x.active && s != nil {
 			*x = endedStop{active: true, limit: s.End, at: e.At, index: e.Index, exercise: len(s.Open)+len(s.Ended) > 0,
-				began: pt.In[cl].Stop.Index, passive: !pt.In[cl].Stop.Fixed && !pt.In[cl].Aligned}
+				began: pt.In[cl].Stop.Index, passive: pt.In[cl].Cancelled()}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
 			} else if x.passive && len(s.Open) > 0 && allLocal(pt.In[cl], s) {
@@ -137,7 +138,7 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 			if t.First >= x.limit {
 				continue
 			}
-			r.violatedUnless(x.fault(cp, t.First), NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
+			r.violatedUnless(x.fault(l, pt, cl, t.First), NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
 				ledger.Num(x.limit) + ", but on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is still open",
 				Facts:  [2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored while the transaction is open on " + l.Name(id.Node(n))},
 				Events: [2]uint64{t.Index, index}})
@@ -146,10 +147,12 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 }
 
 // fault describes the damage since the stop to the log between offset and the reset marker, which holds the transactions' markers.
-// A cancelled start relies on the markers of the stop before it.
-func (x *endedStop) fault(cp *ledger.ClusterPart, offset int64) string {
+// A cancelled start relies on the markers of the stop before it, and on the stored state to say that nothing was mirrored since.
+func (x *endedStop) fault(l *Ledger, pt *ledger.Part, c id.Cluster, offset int64) string {
+	cp := pt.In[c]
 	if x.passive {
-		return cp.History.Fault(cp.PreviousStop, func(b *record.Batch) bool { return !b.IsData() && b.Base > offset })
+		marker := func(b *record.Batch) bool { return !b.IsData() && b.Base > offset }
+		return cmp.Or(cp.History.Fault(cp.PreviousStop, marker), l.InternalFault(c, cp.PreviousStop, committed.MirrorEntry(pt.ID)))
 	}
 	return cp.History.Fault(x.began, committed.Offsets(offset, x.limit))
 }
@@ -162,7 +165,7 @@ func (*noOpenTransaction) stable(l *Ledger, pt *ledger.Part, cl id.Cluster, x *e
 		return
 	}
 	if stable := s.LastStable(); stable < x.limit {
-		r.violatedUnless(x.fault(cp, stable), NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
+		r.violatedUnless(x.fault(l, pt, cl, stable), NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
 			ledger.Num(stable) +
 			", " + (l.Now - x.at).String() + " after STOPPED was stored; it should have reached offset " + ledger.Num(x.limit),
 			Facts: [2]string{"STOPPED was stored with log end offset " + ledger.Num(x.limit),

@@ -43,7 +43,7 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		return
 	}
 	r.Exercised(ReadOnly)
-	if cp := pt.In[e.From]; cp.State == record.Stopped && !cp.Aligned && !cp.Stop.Fixed {
+	if cp := pt.In[e.From]; cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
 	}
 	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {

@@ -28,7 +28,8 @@ func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Ev
 }
 
 // TransactionFault is like [Part.Fault] for the batches, the marker and the coordinator's records of a transaction. It also
-// covers a lost reset marker, without which a mirrored producer of the same id can fence the transaction's marker.
+// covers a lost reset marker, without which a mirrored producer of the same id can fence the transaction's marker, and a lost
+// mirror state, without which a stop takes a mirrored transaction for a local one.
 func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 	evidence := committed.Transaction(x.producer, x.epoch)
 	why := pt.Fault(0, func(b *record.Batch) bool {
@@ -38,6 +39,8 @@ func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 	for c, cp := range pt.In {
 		if at := cp.History.At(x.First); len(at) == 0 || slices.ContainsFunc(at, produced) {
 			why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))
+		} else if cp.Stop.Active && cp.Cancelled() {
+			why = cmp.Or(why, l.InternalFault(id.Cluster(c), cp.PreviousStop, committed.MirrorEntry(pt.ID)))
 		}
 		if slices.ContainsFunc(cp.History.Below(x.First), func(b committed.Batch) bool { return b.Mirrored > 0 && b.ProducerID == x.producer }) {
 			why = cmp.Or(why, cp.ResetGone(l.StandingLog(pt, id.Cluster(c))))

@@ -83,6 +83,9 @@ type Removal struct {
 // NewShadow returns the shadow of an empty log.
 func NewShadow() *Shadow { return &Shadow{LeaderEpoch: -1, Leader: id.None, Reset: -1} }
 
+// Outlived reports whether the topic has been deleted and the broker has not heard of it.
+func (s *Shadow) Outlived() bool { return s != nil && s.deleted }
+
 // Batches is the log from the log start, oldest first.
 func (s *Shadow) Batches() []*record.Batch {
 	all := make([]*record.Batch, 0, len(s.Log))
