@@ -149,9 +149,7 @@ func (r *Run) endTransaction(ctx context.Context, s *site, who on, commit bool) 
 			return kerr.ErrorForCode(res.ErrorCode)
 		})
 	}
-	if p.open = false; err != nil || p.failed != nil {
-		delete(r.producers, who) // the next transaction gets a new epoch
-	}
+	delete(r.producers, who) // the next transaction gets a new epoch, as in the model's transaction protocol
 	if commit {
 		err = cmp.Or(p.failed, err)
 	}
