@@ -2,25 +2,27 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/twmb/franz-go/pkg/kerr"
 )
 
-// Refusal is an error that the mirror tool got from Kafka.
-type Refusal struct {
-	Exception string // the class in org.apache.kafka.common.errors, without the suffix "Exception"
-}
+var (
+	apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
+	innerCapital = regexp.MustCompile(`\B[A-Z]`)
+)
 
-// Error returns the class name.
-func (r *Refusal) Error() string { return r.Exception + "Exception" }
+// exceptionCodes has the exceptions whose names do not spell their error codes.
+var exceptionCodes = map[string]string{"InvalidMirrorState": "INVALID_CLUSTER_MIRROR_STATE", "Timeout": "REQUEST_TIMED_OUT",
+	"TopicExists": "TOPIC_ALREADY_EXISTS", "InvalidConfiguration": "INVALID_CONFIG", "UnknownServer": "UNKNOWN_SERVER_ERROR"}
 
-var apiException = regexp.MustCompile(`org\.apache\.kafka\.common\.errors\.(\w+)Exception`)
-
-// Mirrors runs the mirror tool against this cluster and returns its standard output. The error may be a *Refusal.
+// Mirrors runs the mirror tool against this cluster and returns its standard output. An error from Kafka is a *kerr.Error.
 func (c *Cluster) Mirrors(ctx context.Context, args ...string) (out []byte, err error) {
 	// The first call saves its loaded classes, which shortens the start of all others.
 	first := false
@@ -47,11 +49,11 @@ func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]by
 	if err == nil {
 		return out, nil
 	}
-	if match := apiException.FindSubmatch(diagnostics.Bytes()); match != nil {
-		return nil, &Refusal{string(match[1])}
+	if match := apiException.FindStringSubmatch(diagnostics.String()); match != nil {
+		return nil, &kerr.Error{Message: cmp.Or(exceptionCodes[match[1]], strings.ToUpper(innerCapital.ReplaceAllString(match[1], "_$0")))}
 	}
 	if strings.Contains(diagnostics.String(), "not found or has no configuration") { // the tool's own check before a start
-		return nil, &Refusal{"UnknownClusterMirror"}
+		return nil, &kerr.Error{Message: "UNKNOWN_CLUSTER_MIRROR"}
 	}
 	return nil, fmt.Errorf("%s: %w: %s", MirrorTool, err, cause(diagnostics.Bytes()))
 }

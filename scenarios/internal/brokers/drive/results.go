@@ -1,10 +1,8 @@
 package drive
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"regexp"
 	"strings"
 	"time"
 
@@ -14,19 +12,10 @@ import (
 	"mirrorsim/scenarios/internal/brokers/cluster"
 )
 
-// exceptionCodes has the exceptions whose names do not spell their error codes.
-var exceptionCodes = map[string]string{"InvalidMirrorState": "INVALID_CLUSTER_MIRROR_STATE", "Timeout": "REQUEST_TIMED_OUT",
-	"TopicExists": "TOPIC_ALREADY_EXISTS", "InvalidConfiguration": "INVALID_CONFIG", "UnknownServer": "UNKNOWN_SERVER_ERROR"}
-
-var innerCapital = regexp.MustCompile(`\B[A-Z]`)
-
 // resultOf returns the name of Kafka's error code in err. Any other error is a failure of the driver, and is returned.
 func resultOf(err error) (string, error) {
 	if e, ok := errors.AsType[*kerr.Error](err); ok {
 		return e.Message, nil
-	}
-	if e, ok := errors.AsType[*cluster.Refusal](err); ok {
-		return cmp.Or(exceptionCodes[e.Exception], strings.ToUpper(innerCapital.ReplaceAllString(e.Exception, "_$0"))), nil
 	}
 	return "", err
 }

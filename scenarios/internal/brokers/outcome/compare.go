@@ -19,6 +19,7 @@ type Model struct {
 	design   *runner.Design
 	july     []runner.Set // those of julyOptions that apply
 	withJuly *Prediction
+	upstream *Model // Revision without options, if design is something else
 }
 
 // NewModel simulates the script of s. It fails if brokers cannot run s.
@@ -39,7 +40,12 @@ func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
 			return nil, fmt.Errorf("scenario %s cannot run on brokers:\n  line %d: an unclean election needs a partition without a leader", s.Name, step.Line)
 		}
 	}
-	m.withJuly, err = m.predictWith(m.july)
+	if m.withJuly, err = m.predictWith(m.july); err != nil || design.Revision == Revision && len(design.Sets) == 0 {
+		return m, err
+	}
+	if design, err = runner.Choose(&format.Scenario{}, Revision, nil); err == nil {
+		m.upstream, err = NewModel(s, design)
+	}
 	return m, err
 }
 
@@ -107,12 +113,27 @@ func (m *Model) Compare(actual Trace) (c Comparison) {
 			c.Reproduced = append(c.Reproduced, property)
 		}
 	}
+	c.Doubts = append(c.Doubts, m.unprovenFixes(actual, p.Violated)...)
 	if !m.Generated {
 		m.checkAsWritten(&c, nil, p.Violated)
 		m.checkAsWritten(&c, options, p.Violated)
 	}
 	c.Doubts = slices.Compact(slices.Sorted(slices.Values(c.Doubts)))
 	return c
+}
+
+// unprovenFixes names the violations that the design avoids, if unfixed brokers would have run the same way.
+func (m *Model) unprovenFixes(actual Trace, violated []string) (doubts []string) {
+	if m.upstream == nil {
+		return nil
+	}
+	p, _ := m.upstream.closest(actual)
+	for _, property := range p.Violated {
+		if p.agreed(actual) == len(actual) && !slices.Contains(violated, property) {
+			doubts = append(doubts, "the run also matches "+Revision+" without options, which violates "+property)
+		}
+	}
+	return doubts
 }
 
 // checkAsWritten simulates the scenario with its own timing, waits and expectations, and reports what the script does not show.

@@ -24,7 +24,7 @@ var julyOptions = []runner.Set{
 
 // difference is the first step at which a run differs from the model.
 type difference struct {
-	*Script
+	*Script                   // up to that step
 	act                       format.Act
 	before, actual, predicted Facts
 }
@@ -88,8 +88,9 @@ func (d difference) mirroredBothWays(states ...string) bool {
 
 // explain names the listed difference at the last step of a trace, or returns "".
 func (m *Model) explain(actual Trace, predicted Facts) string {
-	step := len(actual) - 1
-	d := difference{m.Script, m.Steps[step].Do, actual[max(step-1, 0)], actual[step], predicted}
+	step, soFar := len(actual)-1, *m.Script
+	soFar.Steps = m.Steps[:step+1]
+	d := difference{&soFar, m.Steps[step].Do, actual[max(step-1, 0)], actual[step], predicted}
 	for _, l := range listed {
 		if l.matches(d) {
 			return l.name

@@ -83,6 +83,18 @@ func TestReproductionNeedsAVisibleFix(t *testing.T) {
 	}
 }
 
+// A second stop reuses the epoch of the first. The fix changes the epoch, but not its order.
+func TestAnInvisibleFixIsNotAPass(t *testing.T) {
+	fixed := must(modelOf("start t in toB; after 5s stop t in toB; after 5s start t in toB; after 5s stop t in toB", "stop-bump=own-era"))
+	if c := fixed.Compare(fixed.upstream.Trace); c.Differs || len(c.Doubts) != 1 || !strings.Contains(c.Doubts[0], "era-boundary") {
+		t.Errorf("got %+v", c)
+	}
+	fixed = must(modelOf("start t in toB; after 5s stop t in toB; after 5s config t on A retention.ms=1000", "stopped-sync=skip"))
+	if c := fixed.Compare(fixed.Trace); c.Differs || len(c.Doubts) > 0 {
+		t.Errorf("with a visible fix: got %+v", c)
+	}
+}
+
 func TestARaceIsNotAPass(t *testing.T) {
 	m := must(modelOf("start t in toB; stop t in toB; expect error last=NONE"))
 	if c := m.Compare(m.Trace); len(c.Doubts) == 0 {
