@@ -157,7 +157,11 @@ func (r stopRules) bumpTarget(lme, requested int32) (target int32, needed bool) 
 	if own, ownEpochs := r.config.OwnsEpoch(requested, r.epochRange); ownEpochs && !own {
 		epoch = max(epoch, requested) // a bump into the source's range may still be in flight
 	}
-	target, needed = r.config.BumpTarget(epoch, r.log.LastBatchEpoch(), lme, r.epochRange)
+	last := r.log.LastBatchEpoch()
+	if r.config.StopBump == protocol.BumpIfNotAbove { // upstream reads the cache, which has a new leader's own epoch
+		last = max(last, r.log.LatestEpoch())
+	}
+	target, needed = r.config.BumpTarget(epoch, last, lme, r.epochRange)
 	if custom := r.config.Rules; custom != nil && custom.BumpEpoch != nil {
 		target = custom.BumpEpoch(r.input(target))
 		needed = target > r.leaderEpoch

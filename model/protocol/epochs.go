@@ -8,7 +8,7 @@ const (
 	BumpPlusOne       StopBump = iota // leader epoch + 1
 	BumpAboveLog                      // the greater of leader epoch and newest batch's epoch, + 1
 	BumpAbovePosition                 // the greatest of these two and the recorded epoch, + 1
-	BumpIfNotAbove                    // as BumpAboveLog, but none where the leader epoch is above the batch's
+	BumpIfNotAbove                    // as BumpAboveLog, but none where the leader epoch is above the cache's
 	BumpToOwnEra                      // the first epoch of the next era, of which each cluster has its own part
 )
 
@@ -26,7 +26,7 @@ func (StopBump) decision() Decision {
 		option("plus-one", "Leader epoch + 1."),
 		option("above-log", "max(leader epoch, epoch of the last batch) + 1."),
 		option("above-position", "max(leader epoch, epoch of the last batch, LME) + 1."),
-		option("if-not-above", "As above-log, but no bump if the leader epoch is already above that of the last batch."),
+		option("if-not-above", "As above-log, but no bump if the leader epoch is already above the latest one in the epoch cache."),
 		option("own-era", "The start of a range reserved for this cluster: n * 2^20 + cluster * 2^16, where each run of a stop raises "+
 			"n, up to 2,047. No two promoted clusters write in the same epoch."))
 }
