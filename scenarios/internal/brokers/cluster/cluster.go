@@ -132,6 +132,13 @@ func (n *node) running() bool {
 	}
 }
 
+func (n *node) kill() {
+	if n.running() {
+		_ = n.cmd.Cancel() // fails only if the node has just exited
+		<-n.exited
+	}
+}
+
 func (n *node) log() []byte {
 	text, _ := os.ReadFile(filepath.Join(n.dir, "server.log")) // it only adds detail to messages
 	return text
@@ -239,10 +246,7 @@ func (c *Cluster) closeClient() {
 func (c *Cluster) Close() {
 	c.closeClient()
 	for _, n := range c.nodes {
-		if n.running() {
-			_ = n.cmd.Cancel() // fails only if the node has just exited
-			<-n.exited
-		}
+		n.kill()
 	}
 	for _, proxies := range c.proxies {
 		for _, p := range proxies {

@@ -3,36 +3,18 @@ package cluster
 import (
 	"context"
 	"errors"
-	"os"
 	"strings"
-	"syscall"
 
 	"github.com/Shopify/toxiproxy/v2"
 	"github.com/rs/zerolog"
 )
 
 // Crash kills a broker and waits until the others have seen it fenced.
-func (c *Cluster) Crash(ctx context.Context, broker int) error { return c.stop(ctx, broker, os.Kill) }
-
-// Shutdown is Crash with a controlled shutdown.
-func (c *Cluster) Shutdown(ctx context.Context, broker int) error {
-	return c.stop(ctx, broker, syscall.SIGTERM)
-}
-
-func (c *Cluster) stop(ctx context.Context, broker int, signal os.Signal) error {
+func (c *Cluster) Crash(ctx context.Context, broker int) error {
 	n := c.nodes[broker]
-	if err := n.cmd.Process.Signal(signal); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, startLimit)
-	defer cancel()
-	select {
-	case <-n.exited:
-		n.down, n.paused = true, false
-		return c.awaitMembers(ctx)
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	n.kill()
+	n.down, n.paused = true, false
+	return c.awaitMembers(ctx)
 }
 
 // Pause freezes a broker and waits until the others have seen it fenced.

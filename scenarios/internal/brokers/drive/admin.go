@@ -71,18 +71,20 @@ func (r *Run) alterConfig(ctx context.Context, s *site, tp format.TP, a *format.
 func (r *Run) deleteRecords(ctx context.Context, a *format.DeleteRecords) error {
 	done := r.history.request(a.Partition, event.Event{To: uint8(wire.DeleteRecords)},
 		event.Event{Kind: event.LogCleaned, Cause: uint8(event.DeleteBefore), Offset: a.Before})
-	p, err := r.locate(ctx, a.Partition)
-	if err != nil {
-		return done(err)
-	}
-	req := kmsg.NewPtrDeleteRecordsRequest()
-	req.Topics = []kmsg.DeleteRecordsRequestTopic{{Topic: p.topic,
-		Partitions: []kmsg.DeleteRecordsRequestTopicPartition{{Partition: p.Partition, Offset: a.Before}}}}
-	res, err := req.RequestWith(ctx, p.leader())
-	if err != nil {
-		return done(err)
-	}
-	return done(errorOf(res.Topics[0].Partitions[0].ErrorCode, nil))
+	return done(retry(ctx, func() error {
+		p, err := r.locate(ctx, a.Partition)
+		if err != nil {
+			return err
+		}
+		req := kmsg.NewPtrDeleteRecordsRequest()
+		req.Topics = []kmsg.DeleteRecordsRequestTopic{{Topic: p.topic,
+			Partitions: []kmsg.DeleteRecordsRequestTopicPartition{{Partition: p.Partition, Offset: a.Before}}}}
+		res, err := req.RequestWith(ctx, p.leader())
+		if err != nil {
+			return err
+		}
+		return errorOf(res.Topics[0].Partitions[0].ErrorCode, nil)
+	}))
 }
 
 func (r *Run) resetOffset(ctx context.Context, s *site, a *format.ResetOffsetWithEpoch) error {

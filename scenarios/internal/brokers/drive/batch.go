@@ -96,6 +96,9 @@ func (r *Run) needOf(c format.Cluster) need {
 			}
 		}
 	}
+	if !n.spec.SeparateController { // no broker is to fail, so a busy machine must not get one fenced
+		n.spec.Config["broker.session.timeout.ms"] = "120000"
+	}
 	return n
 }
 

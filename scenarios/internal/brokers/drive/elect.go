@@ -3,6 +3,7 @@ package drive
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kadm"
@@ -45,7 +46,10 @@ func (p *partition) lead(ctx context.Context, replicas []int32, how kadm.ElectLe
 		return err
 	}
 	elected, err := p.site.admin().ElectLeaders(ctx, how, kadm.TopicsSet{p.topic: {p.Partition: {}}})
-	return cmp.Or(err, elected[p.topic][p.Partition].Err)
+	if err = cmp.Or(err, elected[p.topic][p.Partition].Err); errors.Is(err, kerr.ElectionNotNeeded) { // kgo repeated the request
+		return nil
+	}
+	return err
 }
 
 // place gives the partitions that Kafka has just placed the model's round-robin leaders. That costs a leader epoch, so it is done

@@ -119,8 +119,8 @@ func (r *Run) runStep(ctx context.Context, a format.Act) error {
 
 const (
 	pollInterval = time.Second
-	patience     = 45 * time.Second // outlasts a request timeout and the back-off in FAILED
-	settleLimit  = 3 * time.Minute
+	patience     = 2 * time.Minute // on a busy machine, one round of metadata syncs can take 30 s
+	settleLimit  = 5 * time.Minute
 )
 
 func duration(d id.Duration) time.Duration { return time.Duration(d) * time.Microsecond }

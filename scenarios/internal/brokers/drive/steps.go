@@ -99,5 +99,8 @@ func (r *Run) fault(ctx context.Context, f faults.Fault) error {
 		return s.Heal(ctx, broker)
 	}
 	h.add(h.node(t.Node), event.Event{Kind: event.Crashed})
-	return map[faults.Kind]func(context.Context, int) error{faults.Crash: s.Crash, faults.Shutdown: s.Shutdown, faults.Pause: s.Pause}[f.Kind](ctx, broker)
+	if f.Kind == faults.Pause {
+		return s.Pause(ctx, broker)
+	}
+	return s.Crash(ctx, broker)
 }

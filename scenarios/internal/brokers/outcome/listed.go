@@ -1,7 +1,9 @@
 package outcome
 
 import (
+	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,6 +27,7 @@ var julyOptions = []runner.Set{
 // difference is the first step at which a run differs from the model.
 type difference struct {
 	*Script                   // up to that step
+	trace                     Trace
 	act                       format.Act
 	before, actual, predicted Facts
 }
@@ -55,6 +58,33 @@ var listed = []struct {
 				strings.HasPrefix(d.actual[tp+" offsets"], "start="+d.predicted[tp+" "+fact]+" ")
 		})
 	}},
+	{"July prototype: a transaction that ends on a read-only partition never completes, and blocks its transactional id", func(d difference) bool {
+		a, ok := d.act.(*format.Produce)
+		return ok && d.actual[Result] == "REQUEST_TIMED_OUT" && d.endedReadOnly(a)
+	}},
+	{"July prototype: a leader that restarts during STOPPING can write two reset markers", func(d difference) bool {
+		return d.act.Keyword() == "fault" && d.each(func(tp, fact string) bool {
+			return d.before[tp+" state"] == "STOPPING" && (fact == "log" || fact == "offsets") && twoResets.MatchString(d.actual[tp+" log"])
+		})
+	}},
+	{"July prototype: a transaction that a failback leaves open below the log start offset holds the LSO there", func(d difference) bool {
+		return d.each(func(tp, fact string) bool {
+			var start, lso, hw int
+			_, err := fmt.Sscanf(d.actual[tp+" offsets"], "start=%d lso=%d hw=%d", &start, &lso, &hw)
+			return err == nil && fact == "offsets" && d.actual[tp+" state"] == "MIRRORING" && 0 < start && start == lso &&
+				strings.HasSuffix(d.predicted[tp+" offsets"], fmt.Sprint(" hw=", hw))
+		})
+	}},
+	{"mirror tool: a start succeeds and starts nothing if the source lacks the topic", func(d difference) bool {
+		a, ok := d.act.(*format.Operate)
+		return ok && a.Request == format.StartTopics && maps.Equal(d.actual, d.before.Lasting()) &&
+			d.before[d.Scenario.FindMirror(a.Mirror).From+"/"+a.Topics[0]+"-0 log"] == ""
+	}},
+	{"race: a new copy stays in UNKNOWN if its leader asks a coordinator that does not know the topic yet", func(d difference) bool {
+		return d.act.Keyword() == "start" && d.each(func(tp, _ string) bool {
+			return d.before[tp+" log"] == "" && d.actual[tp+" log"] == "empty" && d.actual[tp+" state"] == "" && d.actual[tp+" isr"] != "1"
+		})
+	}},
 	{"race: after a failback both clusters sync configs, and the first sync wins", func(d difference) bool {
 		return d.mirroredBothWays("MIRRORING", "STOPPED", "FAILED") && d.each(func(topic, fact string) bool {
 			_, config := record.ParseConfigKey(fact)
@@ -64,6 +94,20 @@ var listed = []struct {
 	{"race: mirrors that run in both directions keep bumping epochs, and a retry can skip the loop check", func(d difference) bool {
 		return d.mirroredBothWays("MIRRORING", "FAILED", "PAUSED")
 	}},
+}
+
+var twoResets = regexp.MustCompile(`\d+-\d+:reset@\d+$`)
+
+// endedReadOnly reports whether the producer has ended a transaction while the partition was a copy.
+func (d difference) endedReadOnly(a *format.Produce) bool {
+	for i, step := range d.Steps {
+		ends := Has([]format.Step{step}, func(b *format.Commit) bool { return b.Client == a.Client }) ||
+			Has([]format.Step{step}, func(b *format.Abort) bool { return b.Client == a.Client })
+		if state := d.trace[i][a.To.String()+" state"]; ends && state != "" && state != "STOPPED" {
+			return true
+		}
+	}
+	return false
 }
 
 // each reports whether f holds for every fact that differs.
@@ -90,7 +134,7 @@ func (d difference) mirroredBothWays(states ...string) bool {
 func (m *Model) explain(actual Trace, predicted Facts) string {
 	step, soFar := len(actual)-1, *m.Script
 	soFar.Steps = m.Steps[:step+1]
-	d := difference{&soFar, m.Steps[step].Do, actual[max(step-1, 0)], actual[step], predicted}
+	d := difference{&soFar, actual, m.Steps[step].Do, actual[max(step-1, 0)], actual[step], predicted}
 	for _, l := range listed {
 		if l.matches(d) {
 			return l.name

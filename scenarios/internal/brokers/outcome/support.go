@@ -70,9 +70,9 @@ func (x *Script) unsupportedFault(p faults.Planned) string {
 	switch {
 	case p.When != faults.When{}:
 		return "brokers have no failpoints"
-	case onBroker && slices.Contains([]faults.Kind{faults.Crash, faults.Shutdown, faults.Pause, faults.Heal}, f.Kind),
+	case onBroker && slices.Contains([]faults.Kind{faults.Crash, faults.Pause, faults.Heal}, f.Kind),
 		onLink && (f.Kind == faults.Cut || f.Kind == faults.Heal):
 		return when(f.For != 0, `steps take longer on brokers: replace "for" with a "fault heal" step`)
 	}
-	return "the supported faults are crash, shutdown and pause of a named broker, and cut between two clusters"
+	return "the supported faults are crash and pause of a named broker, and cut between two clusters"
 }
