@@ -139,10 +139,10 @@ func takenForOld(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) strin
 	cp := pt.In[c]
 	s := l.Log(e.Peer, pt.ID)
 	if cp.Reset == nil || s == nil {
-		return ""
+		return cp.ResetSkipped()
 	}
 	if x := s.At(e.Offset); e.Offset >= cp.Reset.Base && (x == nil || x.Batch.LeaderEpoch >= cp.Reset.LeaderEpoch) {
-		return ""
+		return cp.ResetSkipped()
 	}
 	return cp.ResetGone(s)
 }

@@ -49,6 +49,9 @@ func confirmHazard(l *Ledger, a outside.Anomaly) (why string) {
 		if here && a.Key != nil {
 			why = pt.In[a.Violation.Site.Cluster].History.Fault(0, committed.Supersedes(*a.Key, a.Offset))
 		}
+		if here && a.Property != MirrorComplete {
+			why = cmp.Or(why, pt.In[a.Violation.Site.Cluster].ResetSkipped())
+		}
 		why = cmp.Or(why, pt.Fault(0, func(b *record.Batch) bool {
 			switch {
 			case a.Offset >= 0:

@@ -71,6 +71,7 @@ type ClusterPart struct {
 	stopStep     uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
 	Reset        *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
 	resetIndex   uint64        // of the event that appended it
+	lostState    string        // the fault that has rolled the stored state back since then, if any
 
 	Pending  []Op // client operations that have not returned, oldest first
 	Acked    []Ack
@@ -157,11 +158,20 @@ func (cp *ClusterPart) blackout(index uint64) {
 	cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt, cp.holder.dark = cp.LeaderEpoch+1, "power loss on every ISR member", index, true
 }
 
-// ResetGone describes the fault outside the fault model that removed the reset marker of the cluster's last stop, if log s lacks
-// the marker, and otherwise returns "". Such a log still has the producer state from before the failover.
+// ResetSkipped describes the fault outside the fault model that rolled back the stored state, if the last stop then took the mirror
+// for a cancelled start and appended no markers. Otherwise it returns "".
+func (cp *ClusterPart) ResetSkipped() string {
+	if !cp.Stop.Active || !cp.Cancelled() {
+		return ""
+	}
+	return cp.lostState
+}
+
+// ResetGone describes the fault outside the fault model because of which log s lacks the reset marker of the cluster's last stop,
+// or returns "". Such a log still has the producer state from before the failover.
 func (cp *ClusterPart) ResetGone(s *Shadow) string {
 	if cp.Reset == nil || s == nil || s.Holds(cp.Reset) {
-		return ""
+		return cp.ResetSkipped()
 	}
 	return cp.History.Fault(cp.resetIndex, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
 }
@@ -303,7 +313,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		cp.eraMax, cp.eraIndex = b.LeaderEpoch, e.Index
 	}
 	if b.Control == record.MirrorPidReset {
-		cp.Reset, cp.resetIndex = b, e.Index
+		cp.Reset, cp.resetIndex, cp.lostState = b, e.Index, ""
 	}
 	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
 		l.Was.FirstOwn = true

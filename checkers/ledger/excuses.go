@@ -39,8 +39,8 @@ func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 	for c, cp := range pt.In {
 		if at := cp.History.At(x.First); len(at) == 0 || slices.ContainsFunc(at, produced) {
 			why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))
-		} else if cp.Stop.Active && cp.Cancelled() {
-			why = cmp.Or(why, l.InternalFault(id.Cluster(c), cp.PreviousStop, committed.MirrorEntry(pt.ID)))
+		} else {
+			why = cmp.Or(why, cp.ResetSkipped())
 		}
 		if slices.ContainsFunc(cp.History.Below(x.First), func(b committed.Batch) bool { return b.Mirrored > 0 && b.ProducerID == x.producer }) {
 			why = cmp.Or(why, cp.ResetGone(l.StandingLog(pt, id.Cluster(c))))

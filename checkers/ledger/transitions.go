@@ -47,9 +47,9 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, r *record.MirrorState, now *
 	e, x := cp.proposed[i], l.Entry(cp, r.Mirror)
 	cp.proposed = cp.proposed[i+1:]
 	e.Index = now.Index
-	switch from := record.State(e.From); {
-	case from != x.state && l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID)) != "":
-		cp.Aligned = false // the coordinator has lost states, and with them the result of the alignment
+	switch from, fault := record.State(e.From), l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID)); {
+	case from != x.state && fault != "":
+		cp.Aligned, cp.lostState = false, fault // the coordinator has lost states, and with them the result of the alignment
 		if followsSource(r.State) {
 			l.beginRun(pt, c, &e) // it may have lost the whole stop
 		}
