@@ -20,6 +20,7 @@ type loweredOffsets struct {
 type uncheckedCut struct {
 	index uint64 // the latest event
 	end   int64  // the highest log end offset before any of them
+	start int64  // the log start offset, while the log has stepped back below it
 }
 
 func (*loweredOffsets) Properties() []ID { return []ID{GroupOffset} }
@@ -31,7 +32,7 @@ func (c *loweredOffsets) Clone() Checker { return &loweredOffsets{perCluster: c.
 func (c *loweredOffsets) AppendState(dst []byte) []byte {
 	for i, cut := range c.rows {
 		if cut.index > 0 {
-			dst = ledger.Words(dst, uint64(i), uint64(cut.end))
+			dst = ledger.Words(dst, uint64(i), uint64(cut.end), uint64(cut.start))
 		}
 	}
 	return dst
@@ -44,9 +45,9 @@ func (c *loweredOffsets) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	switch cut := c.at(l, pt, cl); {
 	case e.Kind == event.Truncated && event.TruncateCause(e.Cause) == event.RestartedAt && len(l.Cut) == 0:
-		// An empty log steps back to the base of the batch that it starts in.
+		cut.start = max(e.Offset, e.End) // an empty log steps back to the base of the batch that it starts in
 	case e.Kind == event.Truncated && e.Offset < e.End:
-		*cut = uncheckedCut{e.Index, max(cut.end, e.End)}
+		*cut = uncheckedCut{index: e.Index, end: max(cut.end, e.End)}
 	case e.Kind == event.Appended && cut.index > 0 && e.Batch.IsData() && !l.WasTrimmed(pt, e.Batch):
 		if pt.In[cl].History.Has(e.Batch, func(x committed.Batch) bool { return x.Committed > 0 }) {
 			return // the same records again
@@ -69,7 +70,7 @@ func checkLowered(l *Ledger, h *committed.History, cut uncheckedCut, e *event.Ev
 			if !b.Held || b.Committed == 0 || !ofPartition(g) || slices.Contains(seen, g.Group) {
 				continue
 			}
-			if seen = append(seen, g.Group); b.Committed < cut.index && e.Batch.Base < g.Offset && g.Offset <= cut.end {
+			if seen = append(seen, g.Group); b.Committed < cut.index && max(e.Batch.Base, cut.start) < g.Offset && g.Offset <= cut.end {
 				did := l.Replica(l.Part(e.Partition), e.Node) + " mirrored " + ledger.Spell(e.Batch) + " after a truncation"
 				stale := "group " + l.Name(g.Group.Client) + " still has offset " + ledger.Num(g.Offset) + " from before it"
 				fault := h.Fault(b.Committed, func(x *record.Batch) bool { return slices.ContainsFunc(x.Groups, ofPartition) })

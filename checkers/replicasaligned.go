@@ -138,7 +138,10 @@ func (x *removals) observe(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Ev
 		}
 		if x.dropShared(l, pt, c, r); !x.waits {
 			x.elected = false
-			x.settle(l, pt, c, r)
+			for i := range x.gone { // followers may still be truncating, but the leader is done
+				x.gone[i].left = x.gone[i].left || pt.Replicas[e.Node].Holds(x.gone[i].batch)
+			}
+			x.follow(pt, c, 0)
 			x.judgeAll(l, pt, c, e, r)
 		}
 	case event.PartitionChanged:

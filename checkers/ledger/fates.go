@@ -215,7 +215,7 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 		t.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
 	trimmed := log != nil && x.Last < log.Start
-	lastCopy := t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
+	lastCopy := source == loss.Authority && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
 		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted })
 	protected := !promoting && !x.Expired && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
 	switch {
