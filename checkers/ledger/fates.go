@@ -215,7 +215,8 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 		t.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
 	trimmed := log != nil && x.Last < log.Start
-	lastCopy := source == loss.Authority && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
+	demoted := source != loss.Authority && slices.ContainsFunc(loss.Failovers, func(f Failover) bool { return f.Source == source && !f.Undone })
+	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
 		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted })
 	protected := !promoting && !x.Expired && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
 	switch {
