@@ -53,7 +53,7 @@ func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
 	}
 	for _, b := range []*record.Batch{req.Tail.LastData, last} {
 		if b != nil && b.Last >= start && !r.holds(b) {
-			return max(b.Base, start), true
+			return r.endBelow(b.Base), true
 		}
 	}
 	if end = start; last != nil {
@@ -62,6 +62,15 @@ func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
 	// If the follower's log ends in a compaction gap, this log must have no records there.
 	next := r.Log.Read(end, math.MaxInt64, 1)
 	return end, end < req.FetchOffset && len(next) > 0 && next[0].Base < req.FetchOffset
+}
+
+// endBelow returns where this log's batches below offset end. It lets a follower drop a whole compaction gap in one round trip.
+func (r *Replica) endBelow(offset int64) int64 {
+	start := r.Log.Start()
+	if below := r.Log.Read(start, max(offset, start), math.MaxInt32); len(below) > 0 {
+		return min(below[len(below)-1].Last+1, offset)
+	}
+	return start
 }
 
 // holds reports whether this log has b. Either copy may have been compacted.
