@@ -57,7 +57,7 @@ func confirmHazard(l *Ledger, a outside.Anomaly) (why string) {
 			case a.Offset >= 0:
 				return here && b.Base <= a.Offset && a.Offset <= b.Last
 			case a.Property == ClientMetadata:
-				return len(b.Groups) > 0
+				return len(b.Groups) > 0 || committed.MirrorEntry(a.Violation.Site.Partition)(b) // a repeated stop lowers offsets
 			case a.Property == ClientTransactions:
 				return b.Transactional || len(b.Transactions) > 0
 			}

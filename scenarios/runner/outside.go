@@ -63,7 +63,8 @@ func (r *Execution) reportCleaning(c id.Cluster, p id.Partition, how event.Clean
 }
 
 // readBack reads the surviving clusters until the outside view accepts what they return, or until every periodic sync has had
-// ample time. Then it reads from the other replicas. It does nothing after a liveness violation, because the run is not quiet.
+// ample time since the last client operation. Then it reads from the other replicas. It does nothing after a liveness violation,
+// because the run is not quiet.
 func (r *Execution) readBack(core id.Set) {
 	if r.Lean || r.pending(core) {
 		return
@@ -85,8 +86,11 @@ func (r *Execution) readBack(core id.Set) {
 	}
 	reader := readback.New(r.World, clusters, r.groups(), len(r.Names.Mirrors), r.settlingTime())
 	refresh := r.Settings.MetadataRefresh
-	deadline := r.World.Now() + r.settlingTime() + 5*refresh + r.Settings.GroupSession + r.Settings.TxnTimeout
+	deadline, operations := id.Duration(0), -1
 	for pause := 4 * id.Second; !r.ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
+		if n := r.operationsReturned(); n != operations { // a producer that was blocked may have begun a transaction
+			operations, deadline = n, r.World.Now()+r.settlingTime()+5*refresh+r.Settings.GroupSession+r.Settings.TxnTimeout
+		}
 		if complete := reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
 			if !reader.ReadFollowers() || !complete {
 				r.warnStep("could not read every log and coordinator", "end corruptions with `for`, and keep their brokers in the core")
@@ -95,6 +99,13 @@ func (r *Execution) readBack(core id.Set) {
 		}
 		r.until(never, r.World.Now()+pause)
 	}
+}
+
+func (r *Execution) operationsReturned() (n int) {
+	for _, c := range r.watch().clients {
+		n += c.returned
+	}
+	return n
 }
 
 func (r *Execution) pending(core id.Set) bool {
