@@ -59,7 +59,7 @@ func confirmHazard(l *Ledger, a outside.Anomaly) (why string) {
 			case a.Property == ClientMetadata:
 				return len(b.Groups) > 0 || committed.MirrorEntry(a.Violation.Site.Partition)(b) // a repeated stop lowers offsets
 			case a.Property == ClientTransactions:
-				return b.Transactional || len(b.Transactions) > 0
+				return b.Transactional || len(b.Transactions) > 0 || here && b.Control == record.MirrorPidReset
 			}
 			return here || len(b.Transactions) > 0 && a.Violation.Site.Check == "poll-skip"
 		}))

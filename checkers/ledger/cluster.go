@@ -94,14 +94,19 @@ type stop struct {
 	began       id.Set // the brokers that have appended a batch of their own since
 	Boundary    int64  // the log end before the first own batch
 	Fixed       bool   // the first own batch is there
-	marked      bool   // the stop itself has appended a batch
 	sourceEnd   int64  // the log end of the source's leader at the first step; -1 if it has not come yet, or nobody led
 	sourceStood int64  // that of the source's log then, whoever led; -1 if it has not come yet, or there was none
 	SourceEpoch int32  // the source's leader epoch when it began; -1 if the source is not known
 }
 
-// Cancelled reports whether the last stop ended a run before its log was aligned, and appended no marker.
-func (cp *ClusterPart) Cancelled() bool { return !cp.Stop.marked && !cp.Aligned }
+// Cancelled reports whether the last stop ended a run before its log was aligned, and committed no reset marker.
+func (cp *ClusterPart) Cancelled() bool {
+	if cp.Aligned || cp.resetIndex <= cp.Stop.Index {
+		return !cp.Aligned
+	}
+	reset := cp.History.Find(cp.Reset)
+	return reset != nil && reset.Committed == 0
+}
 
 // Leaves tells whether b lies at or beyond the boundary of the stop, which is known.
 func (s *stop) Leaves(b *record.Batch) bool { return s.Fixed && b.Base >= s.Boundary }
@@ -295,7 +300,6 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		cp.stored(b, s.deleted)
 		s.Log[len(s.Log)-1].Produced = true
 	case event.FromStop:
-		cp.Stop.marked = cp.Stop.marked || e.LeaderEpoch >= cp.EraFloor
 		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
 			l.abortedByStop(pt, cp, l.Cluster(e.Node), s)
 		}
