@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -31,22 +32,32 @@ func replay(t *testing.T, path string, sets ...string) (runs []*drive.Run) {
 	t.Helper()
 	scenario := strings.NewReplacer("evidence/", "", ".yaml", ".scn").Replace(filepath.ToSlash(path))
 	model := must((&Options{Sets: sets}).plan(load(scenario)))[0].Model
-	for _, run := range must(outcome.ParseEvidence(must(os.ReadFile(path)))).Runs {
+	evidence := must(outcome.ParseEvidence(must(os.ReadFile(path))))
+	for _, run := range evidence.Runs {
 		trace, err := run.Trace(model.Script)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for range run.Count {
-			runs = append(runs, &drive.Run{Model: model, Actual: trace})
+		r := &drive.Run{Model: model, Kafka: evidence.Kafka, Actual: trace}
+		for _, kind := range run.Faults {
+			r.Faults = append(r.Faults, drive.Fault{Kind: kind, Message: kind})
 		}
+		if run.Unjudged {
+			r.Err = errors.New("the run was not judged")
+		}
+		runs = append(runs, slices.Repeat([]*drive.Run{r}, run.Count)...)
 	}
 	return runs
 }
 
 func reportOn(runs ...*drive.Run) *Report {
 	var results []Result
-	for _, r := range runs {
-		results = append(results, newResult(r, ""))
+	for i, r := range runs {
+		if i > 0 && r == runs[i-1] { // replay repeats identical runs
+			results = append(results, results[i-1])
+		} else {
+			results = append(results, newResult(r, ""))
+		}
 	}
 	return newReport("recorded", results)
 }
@@ -65,6 +76,33 @@ func TestModelAgreesWithEvidence(t *testing.T) {
 				t.Error(report.Text(false))
 			}
 		})
+	}
+}
+
+// A finding is marked as reproduced exactly if two recorded runs in three show a violation that it names.
+func TestFindingStatusComesFromEvidence(t *testing.T) {
+	for _, s := range load(must(filepath.Glob("../findings/*.scn"))...) {
+		var runs []*drive.Run
+		for _, path := range must(filepath.Glob("../findings/evidence/" + s.Name + ".yaml")) {
+			runs = replay(t, path)
+		}
+		shown, commit := 0, s.Finding.Version[strings.Index(s.Finding.Version, "@")+1:]
+		for i, r := range reportOn(runs...).Runs {
+			if strings.HasSuffix(runs[i].Kafka, commit) && slices.ContainsFunc(s.Wrong, func(w format.Wrong) bool {
+				return w.Revision == outcome.Revision && slices.Contains(r.Reproduced, w.Property)
+			}) {
+				shown++
+			}
+		}
+		if (s.Finding.Upstream == "reproduced") != (len(runs) >= 3 && 3*shown >= 2*len(runs)) {
+			t.Errorf("%s has upstream=%s, but %d of %d recorded runs reproduce it", s.Name, s.Finding.Upstream, shown, len(runs))
+		}
+	}
+}
+
+func TestCorrectFailbackPassesEveryRun(t *testing.T) {
+	if report := reportOn(replay(t, "testdata/failback.yaml")...); report.Exit != 0 || len(report.Runs) < 3 {
+		t.Error(report.Text(false))
 	}
 }
 

@@ -57,7 +57,7 @@ func TestFilesAreComplete(t *testing.T) {
 			if s.Fix.Text == "" || s.Cost.Text == "" {
 				t.Error("a root cause needs a fix and its cost")
 			}
-			if s.Finding.Upstream != "simulation" && s.Evidence.Text == "" {
+			if s.Finding.Upstream != "simulation" && s.Finding.Upstream != "reproduced" && s.Evidence.Text == "" { // see evidence/
 				t.Error("a claim about upstream needs evidence")
 			}
 		}

@@ -2,7 +2,7 @@ schema: mirrorsim.evidence/1
 scenario: failback
 kafka: 4.2.0-SNAPSHOT c941059667
 runs:
-  - count: 1
+  - count: 3
     steps:
       - do: produce p A/t-0 3
         A/t-0 isr: "2"

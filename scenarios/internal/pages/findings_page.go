@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	_ "embed"
 	"fmt"
 	"slices"
@@ -16,7 +15,7 @@ import (
 var findingsTemplate string
 
 // harms are the values of a finding's harm, worst first.
-var harms = []string{"failover", "divergence", "loss", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}
+var harms = []string{"failover", "loss", "divergence", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}
 
 // labels are the page's words for a finding's harm, basis and upstream status.
 var labels = map[string]string{
@@ -39,16 +38,16 @@ type rootCause struct {
 // Reproduced reports whether the flaw was seen on real brokers.
 func (c *rootCause) Reproduced() bool { return c.Finding.Upstream == "reproduced" }
 
-// rank orders reproduced flaws first, then by harm.
-func (c *rootCause) rank() int {
-	rank := slices.Index(harms, c.Finding.Harm)
+// rank orders reproduced flaws first, then by harm. Among equals, it prefers fewer clusters, a flaw in the design, and fewer steps.
+func (c *rootCause) rank() []int {
+	harm := slices.Index(harms, c.Finding.Harm)
 	if !c.Reproduced() {
-		rank += len(harms)
+		harm += len(harms)
 	}
-	return rank
+	return []int{harm, len(c.Clusters), slices.Index([]string{"design", "prototype", "interpretation", "fixed"}, c.Finding.Class), len(c.Unroll())}
 }
 
-// FindingsPage returns FINDINGS.md. It runs nothing: the tests of package findings verify what the files claim.
+// FindingsPage returns FINDINGS.md. It runs nothing: the tests of packages findings and brokers verify what the files claim.
 func FindingsPage() (string, error) {
 	causes, err := rootCauses()
 	if err != nil {
@@ -88,7 +87,7 @@ func rootCauses() ([]*rootCause, error) {
 		_, explanation, _ := strings.Cut(s.Story, "Finding: ")
 		causes = append(causes, &rootCause{s, explanation, latestViolation(s), byCause[s.Name]})
 	}
-	slices.SortStableFunc(causes, func(a, b *rootCause) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(causes, func(a, b *rootCause) int { return slices.Compare(a.rank(), b.rank()) })
 	return causes, nil
 }
 

@@ -1,0 +1,29 @@
+schema: mirrorsim.evidence/1
+scenario: failover-with-dead-source
+kafka: 4.2.0-SNAPSHOT c941059667
+runs:
+  - count: 3
+    steps:
+      - do: produce p A/t-0 1
+        A/t-0 isr: "1"
+        A/t-0 log: 0:k7@0
+        A/t-0 offsets: start=0 lso=1 hw=1
+      - do: start t in m
+        B/t-0 isr: "1"
+        B/t-0 log: 0:k7@0
+        B/t-0 offsets: start=0 lso=1 hw=1
+        B/t-0 state: MIRRORING
+      - do: wait 5s
+      - do: fault crash a0
+        A/t-0 isr: ""
+        A/t-0 log: ""
+        A/t-0 offsets: ""
+        B/t-0 state: FAILED
+      - do: stop t in m
+        result: INVALID_CLUSTER_MIRROR_STATE
+      - do: fault heal a0
+        A/t-0 isr: "1"
+        A/t-0 log: 0:k7@0
+        A/t-0 offsets: start=0 lso=1 hw=1
+        B/t-0 state: MIRRORING
+      - do: wait 5s

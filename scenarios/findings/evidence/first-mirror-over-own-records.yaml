@@ -1,0 +1,42 @@
+schema: mirrorsim.evidence/1
+scenario: first-mirror-over-own-records
+kafka: 4.2.0-SNAPSHOT c941059667
+runs:
+  - count: 3
+    steps:
+      - do: start t in C/m
+        A/t-0 isr: "1"
+        A/t-0 log: empty
+        A/t-0 offsets: start=0 lso=0 hw=0
+        C/t-0 isr: "1"
+        C/t-0 log: empty
+        C/t-0 offsets: start=0 lso=0 hw=0
+        C/t-0 state: MIRRORING
+      - do: wait 1s
+      - do: stop t in C/m
+        C/t-0 log: 0:reset@11
+        C/t-0 offsets: start=0 lso=1 hw=1
+        C/t-0 state: STOPPED
+      - do: produce p A/t-0 1
+        A/t-0 log: 0:k10@0
+        A/t-0 offsets: start=0 lso=1 hw=1
+      - do: start t in B/m
+        B/t-0 isr: "1"
+        B/t-0 log: 0:k10@0
+        B/t-0 offsets: start=0 lso=1 hw=1
+        B/t-0 state: MIRRORING
+      - do: wait 1s
+      - do: stop t in B/m
+        B/t-0 lme: '@0'
+        B/t-0 log: 0:k10@0 1:reset@11
+        B/t-0 offsets: start=0 lso=2 hw=2
+        B/t-0 state: STOPPED
+      - do: delete B/m
+        B/t-0 lme: ""
+        B/t-0 state: ""
+      - do: start t in n
+        B/t-0 log: 0:reset@11
+        B/t-0 offsets: start=0 lso=1 hw=1
+        B/t-0 state: MIRRORING
+      - do: wait 2s
+      - do: wait 5s

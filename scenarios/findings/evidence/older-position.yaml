@@ -1,0 +1,41 @@
+schema: mirrorsim.evidence/1
+scenario: older-position
+kafka: 4.2.0-SNAPSHOT c941059667
+runs:
+  - count: 3
+    steps:
+      - do: produce p A/t-0 10
+        A/t-0 isr: "1"
+        A/t-0 log: 0-9:k7@0
+        A/t-0 offsets: start=0 lso=10 hw=10
+      - do: start t in B/m
+        B/t-0 isr: "1"
+        B/t-0 log: 0-9:k7@0
+        B/t-0 offsets: start=0 lso=10 hw=10
+        B/t-0 state: MIRRORING
+      - do: stop t in B/m
+        B/t-0 lme: '@0'
+        B/t-0 log: 0-9:k7@0 10:reset@11
+        B/t-0 offsets: start=0 lso=11 hw=11
+        B/t-0 state: STOPPED
+      - do: start t in A/m
+        A/t-0 log: 0-9:k7@0 10:reset@11
+        A/t-0 offsets: start=0 lso=11 hw=11
+        A/t-0 state: MIRRORING
+      - do: produce q B/t-0 3
+        A/t-0 log: 0-9:k7@0 10:reset@11 11-13:k8@11
+        A/t-0 offsets: start=0 lso=14 hw=14
+        B/t-0 log: 0-9:k7@0 10:reset@11 11-13:k8@11
+        B/t-0 offsets: start=0 lso=14 hw=14
+      - do: stop t in A/m
+        A/t-0 lme: '@11'
+        A/t-0 log: 0-9:k7@0 10:reset@11 11-13:k8@11 14:reset@22
+        A/t-0 offsets: start=0 lso=15 hw=15
+        A/t-0 state: STOPPED
+      - do: compact B/t-0
+        B/t-0 log: 9:k7@0 10:reset@11 12-13:k8@11
+      - do: start t in A/m
+        A/t-0 log: 0-9:k7@0 10:reset@11 12-13:k8@11
+        A/t-0 offsets: start=0 lso=14 hw=14
+        A/t-0 state: MIRRORING
+      - do: wait 5s

@@ -1,0 +1,18 @@
+schema: mirrorsim.evidence/1
+scenario: two-way-patterns
+kafka: 4.2.0-SNAPSHOT c941059667
+runs:
+  - count: 3
+    steps:
+      - do: wait 12s
+        A/t-0 isr: "1"
+        A/t-0 log: empty
+        A/t-0 offsets: start=0 lso=0 hw=0
+        A/t-0 state: FAILED
+        B/t-0 isr: "1"
+        B/t-0 log: empty
+        B/t-0 offsets: start=0 lso=0 hw=0
+        B/t-0 state: MIRRORING
+      - do: produce p A/t-0 1
+        result: READ_ONLY_TOPIC
+      - do: wait 5s
