@@ -189,7 +189,6 @@ func hardened() Preset {
 			{"D31", "all-and-fence", Changed, "With all, an early stop or a sync in flight can leave a group offset above the log end, " +
 				"and the group skips new records."},
 			{"D15", "fenced", Changed, asAligned},
-			{"D34", "last-epoch", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},
 			{"D51", "mirroring-or-paused", Changed, asAligned},
 			{"D57", "first-error", Changed, asAligned},
