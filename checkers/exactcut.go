@@ -54,7 +54,8 @@ func (*exactCut) Properties() []ID { return []ID{ExactCut} }
 
 // Kinds are the events that it looks at.
 func (*exactCut) Kinds() []event.Kind {
-	return []event.Kind{transition, event.StateEntered, event.PositionRecalled, event.LookupReturned, event.Truncated, event.MirrorFetched}
+	return []event.Kind{transition, event.StateEntered, event.PositionRecalled, event.LookupReturned, event.Truncated, event.MirrorFetched,
+		event.TopicRemoved}
 }
 
 // Finish has nothing left to judge.
@@ -87,11 +88,10 @@ func (c *exactCut) AppendState(dst []byte) []byte {
 
 // Observe judges e.
 func (c *exactCut) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	cl := l.Cluster(e.Node)
-	if cl == ledger.NoCluster {
+	pt, cl, ok := c.place(l, e)
+	if !ok {
 		return
 	}
-	pt := l.Part(e.Partition)
 	cp := pt.In[cl]
 	x := c.at(l, pt, cl)
 	switch e.Kind {

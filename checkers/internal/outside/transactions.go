@@ -102,7 +102,11 @@ func (h *history) checkOutcome(r *read, x entry, s *send) {
 	h.result.Checks[property.ClientTransactions]++
 	t := s.transaction
 	flag := func(anomaly string, earlier int, why string) {
-		excuse := h.excuse(r.place, s.called, r.at, r.at)
+		from := s.called
+		if r.whole && r.outcome(x) == undecided && h.mirrored(r.place, 0, from) {
+			from = 0 // if the reset marker was lost, a mirrored producer of the same id can fence the transaction's marker
+		}
+		excuse := h.excuse(r.place, from, r.at, r.at)
 		for _, part := range t.sends {
 			excuse = cmp.Or(excuse, h.transactionExcuse(part, r.at))
 		}
