@@ -69,6 +69,9 @@ func (t tracker) raised(s *Shadow, from int64) {
 			if confirms {
 				x.Fate = committed.None
 			}
+			if confirms && h.unclean && s.LeaderEpoch < t.cp.ExcusedBelow && x.Committed == 0 && x.Replicas.Len() == 1 {
+				t.damage(x.Batch, " let a deposed leader commit ") // it has heard neither that it was deposed nor that it leads again
+			}
 			t.commit(x, s.LeaderEpoch)
 		}
 	}
@@ -194,6 +197,9 @@ func (t tracker) truncated(s *Shadow, gone []Entry) {
 		}
 		if x.Fate == committed.None && x.Committed > 0 {
 			x.Fate = committed.Unexplained
+			if t.cp.History.Fault(x.Committed-1, committed.Is(x.Batch)) != "" {
+				x.Fate = committed.Faulted
+			}
 		}
 		t.remove(x)
 	}
