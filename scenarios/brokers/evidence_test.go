@@ -113,6 +113,14 @@ func TestWrongOptionIsAModelDifference(t *testing.T) {
 	}
 }
 
+// The model never answers the last commit of seed 2071.
+func TestUnpredictedSeedDoesNotStopTheOthers(t *testing.T) {
+	o := Options{Seeds: []uint64{2071, 2}}
+	if runs := must(o.plan(nil)); len(runs) != 1 || newReport("", o.unpredicted).Exit != 4 {
+		t.Errorf("%d runs, and not run: %+v", len(runs), o.unpredicted)
+	}
+}
+
 func TestVerdicts(t *testing.T) {
 	for _, test := range []struct {
 		name           string

@@ -30,6 +30,8 @@ type Options struct {
 	Keep      string   // a new or empty directory for the evidence and the brokers' files; default: nothing is kept
 	// Progress, if not nil, is called at the start and after each step.
 	Progress func(done, total int)
+
+	unpredicted []Result // generated sequences that the model does not complete
 }
 
 // Run runs the scenarios. An error means that the input was refused, Kafka did not start or ctx was canceled.
@@ -82,13 +84,20 @@ func (o *Options) plan(scenarios []*format.Scenario) (runs []*drive.Run, refused
 			return nil, err
 		}
 		model, err := outcome.NewModel(s, design)
-		if refused = errors.Join(refused, err); err != nil {
+		generated := i >= len(scenarios)-len(o.Seeds)
+		if err != nil && generated { // not the user's mistake, so the others still run
+			o.unpredicted = append(o.unpredicted, Result{Scenario: s.Name, Brokers: inconclusive, Model: inconclusive, Doubts: []string{err.Error()}})
+			continue
+		} else if refused = errors.Join(refused, err); err != nil {
 			continue
 		}
-		model.Generated = i >= len(scenarios)-len(o.Seeds)
+		model.Generated = generated
 		for range max(o.Runs, 1) {
 			runs = append(runs, &drive.Run{Model: model})
 		}
+	}
+	if len(runs) == 0 && refused == nil {
+		return nil, errors.New(o.unpredicted[0].Doubts[0])
 	}
 	return runs, refused
 }
@@ -141,7 +150,7 @@ func (o *Options) run(ctx context.Context, kafka *cluster.Kafka, dir string, run
 	if err := jobs.Wait(); err != nil {
 		return nil, err
 	}
-	return newReport(runs[0].Kafka, results), nil
+	return newReport(runs[0].Kafka, append(results, o.unpredicted...)), nil
 }
 
 // save adds a run to its scenario's evidence file.

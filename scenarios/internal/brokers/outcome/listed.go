@@ -53,7 +53,8 @@ var listed = []struct {
 	}},
 	{"July prototype: a group offset is not raised to the start of a log without epochs", func(d difference) bool {
 		return d.each(func(tp, fact string) bool {
-			return strings.HasPrefix(fact, "group ") && d.actual[tp+" log"] == "empty" && d.actual[tp+" "+fact] == d.before[tp+" "+fact] &&
+			return strings.HasPrefix(fact, "group ") && d.actual[tp+" log"] == "empty" &&
+				(d.actual[tp+" "+fact] == d.before[tp+" "+fact] || d.actual[tp+" "+fact] == "0") &&
 				d.actual[tp+" state"] == "MIRRORING" && d.predicted[tp+" "+fact] != "0" && d.act.Keyword() != "consume" &&
 				strings.HasPrefix(d.actual[tp+" offsets"], "start="+d.predicted[tp+" "+fact]+" ")
 		})
@@ -73,6 +74,18 @@ var listed = []struct {
 			_, err := fmt.Sscanf(d.actual[tp+" offsets"], "start=%d lso=%d hw=%d", &start, &lso, &hw)
 			return err == nil && fact == "offsets" && d.actual[tp+" state"] == "MIRRORING" && 0 < start && start == lso &&
 				strings.HasSuffix(d.predicted[tp+" offsets"], fmt.Sprint(" hw=", hw))
+		})
+	}},
+	{"July prototype: a request to a deleted mirror is INVALID_CLUSTER_MIRROR_STATE", func(d difference) bool {
+		return d.actual[Result] == "INVALID_CLUSTER_MIRROR_STATE" && d.predicted[Result] == "UNKNOWN_CLUSTER_MIRROR"
+	}},
+	{"July prototype: the loop check fails a partition that was added on the promoted source, where it is UNKNOWN", func(d difference) bool {
+		return d.each(func(tp, fact string) bool {
+			return fact == "state" && d.actual[tp+" state"] == "FAILED" && slices.ContainsFunc(d.Partitions, func(source format.TP) bool {
+				_, name, _ := strings.Cut(tp, "/")
+				return source.String() == source.Cluster+"/"+name && d.actual[source.String()+" log"] != "" &&
+					d.actual[source.String()+" state"] == "" && d.actual[source.Cluster+"/"+source.Topic+"-0 state"] == "STOPPED"
+			})
 		})
 	}},
 	{"mirror tool: a start succeeds and starts nothing if the source lacks the topic", func(d difference) bool {
