@@ -92,8 +92,10 @@ func (r *Execution) move(step int, a *format.Move) done {
 	from, p := r.partition(a.From)
 	client := r.Node[a.Client]
 	before := r.watch().clients[client].returned
+	r.watchToChange().clients[client].moving = true
 	r.World.Inject(client, &wire.MoveCommand{From: from, To: r.clusterOf(a.To.Cluster), Partition: p})
 	r.until(never, r.World.Now())
+	r.watchToChange().clients[client].moving = false
 	return r.asked(step, client, r.watch().clients[client].returned-before)
 }
 

@@ -37,6 +37,8 @@ type watch struct {
 // clientWork is what the steps have asked of one client, and what has returned.
 type clientWork struct {
 	asked, returned int
+	begun           int  // operations of a producer or group member
+	moving          bool // a move step is about to ask for the batches that it has the producer resend
 	steps           []stepWork
 	mirrored        []oldRequest // the last mirror requests of an admin's steps, newest last, at most faults.MostRepeated
 }
@@ -141,6 +143,8 @@ func (w *watch) Observe(e *event.Event) {
 		w.clients[e.Node].called(e.Op)
 	case event.AdminReturned:
 		w.clients[e.Node].adminReturned(e)
+	case event.ProduceCalled, event.TransactionCalled, event.GroupCalled:
+		w.clients[e.Node].operationCalled()
 	case event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
 		w.clients[e.Node].operationReturned(wire.Code(e.To))
 	}
@@ -172,6 +176,16 @@ func (c *clientWork) adminReturned(e *event.Event) {
 			s.waits--
 			return
 		}
+	}
+}
+
+// operationCalled counts an operation. A producer that renumbers a failed batch sends it as an operation that no step asked for. Its
+// first result is then taken back, or every later result would be credited to the wrong step.
+func (c *clientWork) operationCalled() {
+	if c.begun < c.asked || c.moving {
+		c.begun++
+	} else if c.returned > 0 {
+		c.returned--
 	}
 }
 
