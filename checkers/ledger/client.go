@@ -194,7 +194,7 @@ func (l *Ledger) foldClient(e *event.Event) {
 		l.client(e.Node).group = true
 	case event.OffsetFetched:
 		o := l.ReadsOfGroup(e.Node, l.Part(e.Partition).Slot).at(id.Cluster(e.From))
-		o.fetched, o.resets, o.lowered, o.uncommitted = e.Offset >= 0, e.Offset < 0, false, resumed{}
+		o.fetched, o.resets, o.uncommitted = e.Offset >= 0, e.Offset < 0, resumed{}
 	case event.GroupCalled:
 		l.client(e.Node).Called++
 	case event.GroupReturned:

@@ -301,7 +301,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		s.Log[len(s.Log)-1].Produced = true
 	case event.FromStop:
 		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
-			l.abortedByStop(pt, cp, l.Cluster(e.Node), s)
+			l.abortedByStop(pt, cp, l.Cluster(e.Node), s, b.Base)
 		}
 	case event.FromCoordinator:
 		if b.Control == record.Commit {

@@ -133,6 +133,9 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			if x.Held = true; h.unclean {
 				t.damage(x.Batch, " restored ")
 			}
+			if x.Control == record.Abort && x.Mirrored == 0 && t.cp.Mirrored && x.LeaderEpoch >= t.cp.EraFloor {
+				t.abortedByStop(t.pt, t.cp, t.c, s, x.Base) // appended while this broker was deposed
+			}
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 		case !has && x.Held:
 			t.vanished(x, faulted)

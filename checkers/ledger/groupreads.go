@@ -37,8 +37,9 @@ type GroupOn struct {
 	Again   int64 // records that it has read there, and had read before
 	Skipped int64 // records that it has passed over by resuming there
 
-	// A member whose offset is lowered has to rejoin and resume from there. What it skips meanwhile counts only if it commits.
-	lowered     bool
+	// A member whose offset is lowered has to rejoin and resume from there. What it skips above that counts only if it commits.
+	lowered     bool // the newest stored offset is loweredTo
+	loweredTo   int64
 	uncommitted resumed
 }
 
@@ -128,24 +129,23 @@ func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
 func (l *Ledger) foldOffsetStored(c id.Cluster, e *event.Event) {
 	g := l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot)
 	l.Was.Resumed = resumed{}
-	switch o := g.at(c); record.CommitOrigin(e.Cause) {
+	o, origin := g.at(c), record.CommitOrigin(e.Cause)
+	o.lowered, o.loweredTo = origin == record.CommitLower, e.Offset
+	switch origin {
 	case record.CommitAdmin:
 		l.giveUp(g, c, e.Offset)
 	case record.CommitMirror:
 		if e.BatchEpoch < 0 { // raised to the log start
 			l.giveUpDeleted(g, e.Offset)
 		}
-	case record.CommitLower:
-		o.lowered = true
 	case record.CommitMember:
-		o.lowered = false
 		l.resume(o, o.uncommitted)
 	}
 }
 
 // resume counts what a group has skipped, unless that has to wait for its member's commit.
 func (l *Ledger) resume(o *GroupOn, r resumed) {
-	if o.uncommitted = r; !o.lowered {
+	if o.uncommitted = r; !o.lowered || r.At <= o.loweredTo {
 		l.Was.Resumed, o.uncommitted = r, resumed{}
 		o.judged, o.Skipped = o.judged || r.Judged, o.Skipped+r.Skipped
 	}
@@ -291,7 +291,7 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	}
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3|id.Bit(o.lowered)<<4),
-			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped))
+			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo))
 	}
 	return dst
 }

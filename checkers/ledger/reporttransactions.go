@@ -155,14 +155,13 @@ func (cp *ClusterPart) Told(b *record.Batch) bool {
 	})
 }
 
-// abortedByStop takes note of the transaction that the newest batch of log s, an ABORT marker of the stop on cluster c, has
-// ended.
-func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shadow) {
-	n := len(s.Ended)
-	if n == 0 || s.Ended[n-1].marker != s.Newest().Base {
+// abortedByStop notes the transaction that a stop on cluster c has ended with the ABORT marker at that offset of log s.
+func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shadow, marker int64) {
+	i := slices.IndexFunc(s.Ended, func(x txn) bool { return x.marker == marker })
+	if i < 0 {
 		return
 	}
-	x := s.Ended[n-1]
+	x := s.Ended[i]
 	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
 		marker: x.marker, active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
 	if origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer)))); origin != NoCluster {
