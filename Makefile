@@ -17,6 +17,7 @@ DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 RELEASES      := ffa82ac bfedb13
 RELEASE       := $(firstword $(RELEASES))
+LATEST        := $(lastword $(RELEASES))
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
@@ -114,9 +115,9 @@ bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
 	GOMAXPROCS=1 go run ./cmd/mirrorbench search -runs $(COUNT) $(ARGS)
 
-bench-speed: build ## compare swarm runs per CPU-second with the first release, on COUNT=2000 fresh seeds
-	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(RELEASE) | tar -x -C "$$old" && go build -C "$$old" -o "$(CURDIR)/bin/mirrorsim-$(RELEASE)" ./cmd/mirrorsim
-	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(RELEASE) bin/mirrorsim
+bench-speed: build ## compare swarm runs per CPU-second with the latest release, on COUNT=2000 fresh seeds
+	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LATEST) | tar -x -C "$$old" && go build -C "$$old" -o "$(CURDIR)/bin/mirrorsim-$(LATEST)" ./cmd/mirrorsim
+	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(LATEST) bin/mirrorsim
 
 long: ## explore every finding at full depth, and benchmark a run of ten million events
 	go test ./scenarios/explore ./scenarios/runner -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
