@@ -93,31 +93,45 @@ func TestHarmlessElectionsHideNoFinding(t *testing.T) {
 	}
 	rapid.Check(t, func(rt *rapid.T) {
 		r, events := runSource(rt, readSource(t, rapid.SampledFrom(files).Draw(rt, "finding")), "aligned")
-		want := violatedLosses(r.Verdicts)
-		if len(want) == 0 {
+		if len(violatedLosses(r.Verdicts)) == 0 {
 			rt.Skip("nothing is lost")
 		}
-		suite, err := checkers.NewSuite(r.Ledger.Topology, want...)
-		if err != nil {
-			rt.Fatal(err)
-		}
-		at, index := rapid.SliceOfN(rapid.IntRange(0, len(events)-1), 1, 8).Draw(rt, "positions"), uint64(0)
-		for i := range events {
-			next := events[i : i+1 : i+1]
-			if slices.Contains(at, i) {
-				next = append(reelections(suite.Ledger(), events[i]), events[i])
-			}
-			for _, e := range next {
-				index++
-				e.Index = index
-				suite.Observe(&e)
-			}
-		}
-		suite.Finish()
-		if diff := cmp.Diff(want, violatedLosses(suite.Verdicts())); diff != "" {
-			rt.Fatal(diff)
-		}
+		wantSameLosses(rt, r, events, rapid.SliceOfN(rapid.IntRange(0, len(events)-1), 1, 8).Draw(rt, "positions")...)
 	})
+}
+
+// The leader truncates a write and acknowledges it later. An election in between did not remove that write.
+func TestElectionDoesNotExcuseAnEarlierTruncation(t *testing.T) {
+	r, events := runSource(t, readSource(t, "findings/acknowledged-without-an-lme.scn"), "aligned")
+	for i := range events {
+		wantSameLosses(t, r, events, i)
+	}
+}
+
+// wantSameLosses replays the events of r with harmless elections before the given positions, and expects the losses of r.
+func wantSameLosses(t rapid.TB, r *runner.Result, events []event.Event, at ...int) {
+	t.Helper()
+	want := violatedLosses(r.Verdicts)
+	suite, err := checkers.NewSuite(r.Ledger.Topology, want...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var index uint64
+	for i := range events {
+		next := events[i : i+1 : i+1]
+		if slices.Contains(at, i) {
+			next = append(reelections(suite.Ledger(), events[i]), events[i])
+		}
+		for _, e := range next {
+			index++
+			e.Index = index
+			suite.Observe(&e)
+		}
+	}
+	suite.Finish()
+	if diff := cmp.Diff(want, violatedLosses(suite.Verdicts())); diff != "" {
+		t.Fatalf("elections before events %v: %s", at, diff)
+	}
 }
 
 // reelections returns the events of an unclean election of every current leader, internal topics included.

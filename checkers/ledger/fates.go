@@ -48,7 +48,7 @@ func (t tracker) appended(s *Shadow, from int) {
 		}
 		x.Emptied = x.Emptied || s.Log[i].Now == nil
 		if t.cp.holder.node == t.e.Node {
-			x.Held = true
+			x.Held, x.Withdrawn = true, false
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 		}
 	}
@@ -83,7 +83,7 @@ func (t tracker) commit(x *committed.Batch, epoch int32) {
 		return
 	}
 	if x.Committed = max(t.e.Index, 1); !x.Held {
-		t.vanished(x, epoch < t.cp.ExcusedBelow)
+		t.vanished(x, epoch < t.cp.ExcusedBelow && !x.Withdrawn)
 		return
 	}
 	for i := range x.States {
@@ -130,7 +130,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 		y, faulted := s.At(x.Base), h.unclean || h.dark && x.Base < s.LostEnd
 		switch has := y != nil && committed.Same(y.Batch, x.Batch); {
 		case has && !x.Held:
-			if x.Held = true; h.unclean {
+			if x.Held, x.Withdrawn = true, false; h.unclean {
 				t.damage(x.Batch, " restored ")
 			}
 			if x.Control == record.Abort && x.Mirrored == 0 && t.cp.Mirrored && x.LeaderEpoch >= t.cp.EraFloor {
@@ -195,6 +195,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry) {
 		if t.cp.holder.node != t.e.Node {
 			continue
 		}
+		x.Withdrawn = x.Produced && x.Committed == 0 && x.LeaderEpoch >= t.cp.ExcusedBelow
 		if g.Now == nil {
 			x.Fate = committed.Compacted
 		}

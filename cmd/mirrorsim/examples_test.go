@@ -112,7 +112,8 @@ func example(t *testing.T, line string) {
 			run = func(args ...string) (int, string, string) { return underway(0, args...) }
 		}
 		code, out, diag := run(args...)
-		if !slices.Contains(ends, code) || len(out) == 0 && !slices.Contains(args, "-o") {
+		silent := slices.Contains(args, "-o") || strings.Contains(diag, "--kafka-home kafka: no such directory")
+		if !slices.Contains(ends, code) || len(out) == 0 && !silent {
 			t.Errorf("exit status %d, printed %d bytes: %s", code, len(out), diag)
 		}
 		if file = strings.TrimSpace(file); file != "" {

@@ -140,18 +140,20 @@ var insides = []inside{
 	},
 	{name: "group-that-reads-on-at-the-source"},
 	{name: "grown-and-stopped"},
+	{name: "empty-replica-joins-the-isr",
+		unjudged: []string{"aligned violates cross-check", "hardened set isr-join=last-epoch violates cross-check"},
+		crashes:  []way{{kept: "fault crash b0"}},
+		late:     []way{{none: true, without: "fault drop", kept: "fault shutdown"}},
+		outside:  "b2 gets no fetch response for 3 s",
+	},
 	{name: "high-watermark-over-a-cut",
 		needs: []way{
 			{latencies: true},
 			{departures: 1, from: 2, to: 3, settings: "timer-lead=1s"},
 		},
 		late: []way{
-			{lines: "add-remove, start-stop", without: "fault cut b1>b0", kept: "fault cut a1>a0", departures: 1, from: 2,
-				settings: "timer-lead=1s"},
-			{none: true, lines: "hardened set leader-cut=keep set append-wait=none",
-				without: "fault cut b1>b0", kept: "fault cut a1>a0", departures: 1, from: 2, settings: "timer-lead=1s"},
+			{without: "fault cut b1>b0", kept: "fault cut a1>a0", departures: 1, from: 2, settings: "timer-lead=1s"},
 		},
-		outside: "b0 does not hear b1 for 15 s",
 	},
 	{name: "late-config-sync",
 		needs: []way{
@@ -305,7 +307,8 @@ var insides = []inside{
 	},
 	{name: "source-that-begins-below",
 		needs: []way{
-			{lines: "aligned violates clean-switch, hardened set divergence=truncate violates exact-cut",
+			{lines: "aligned violates clean-switch, hardened set divergence=truncate violates exact-cut, " +
+				"hardened set divergence=truncate violates clean-switch",
 				latencies: true},
 		},
 		late: []way{

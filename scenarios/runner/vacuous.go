@@ -96,6 +96,9 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 	if !r.written(e.TP) {
 		return true, "no record has been written to the partition", "put `produce` before it"
 	}
+	if r.truncationPending(e) {
+		return true, "the mirror has not aligned its log yet", "put `until state` or `until quiet` before it, or expect the state that it is stuck in"
+	}
 	c, p := r.partition(e.TP)
 	var demoted, promoted bool
 	for _, f := range r.Ledger().LossReport(p).Failovers {
@@ -131,6 +134,19 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 		}
 	}
 	return vacuous, fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster()), "name that cluster, or move the line further down"
+}
+
+// truncationPending reports whether e counts records truncated by log alignment while the partition is still trying to align,
+// in a state that the scenario does not expect.
+func (r *Execution) truncationPending(e format.ReportIs) bool {
+	state := r.Ledger().State(r.partition(e.TP))
+	return slices.Contains([]format.Heading{format.Discarded, format.Trimmed, format.CopiedAgain}, e.Heading) &&
+		(state == record.Preparing || state == record.Failed) &&
+		!slices.ContainsFunc(r.Scenario.Expect, func(x format.Expect) bool {
+			now, _ := x.Do.(format.Now)
+			is, ok := now.Condition.(format.StateIs)
+			return ok && is.TP == e.TP
+		})
 }
 
 func (r *Execution) expectsLoss(h format.Heading, tp format.TP) bool {
@@ -179,7 +195,8 @@ func (r *Execution) reviewExcuses() {
 		}
 	}
 	if list := strings.Join(unexpected, ","); list != "" {
-		r.review.warn(PropertyExcused, 0, list, "passed only because a fault outside the fault model excused it", "if that is intended, add `expect excused "+list+"`")
+		r.review.warn(PropertyExcused, 0, list, "passed only because it was excused",
+			"remove the cause on the `Excused` line or, if it is intended, add `expect excused "+list+"`")
 	}
 }
 

@@ -46,9 +46,10 @@ func strictRun(t *testing.T, steps string) (r *Result, line int) {
 
 // Steps for strictRun.
 const (
-	readOnA     = "consume g A/t-0; until read g=3; leave g on A; "
-	resumeOnB   = "FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect passed-over g B/t-0=0"
-	uncleanLoss = "fault crash a1; wait 40s; produce p A/u-0 1; fault crash a0; fault heal a1; wait 20s; elect A/u-0 unclean; wait 9s"
+	readOnA       = "consume g A/t-0; until read g=3; leave g on A; "
+	resumeOnB     = "FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect passed-over g B/t-0=0"
+	stuckFailback = "FAILOVER; produce p A/t-0 1; fault cut A>B; start t in back; wait 5s; "
+	uncleanLoss   = "fault crash a1; wait 40s; produce p A/u-0 1; fault crash a0; fault heal a1; wait 20s; elect A/u-0 unclean; wait 9s"
 )
 
 func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
@@ -102,6 +103,7 @@ func TestVacuousExpectations(t *testing.T) {
 			{"FAILOVER; FAILBACK; !expect discarded B/t-0=0", "FAILOVER; FAILBACK; expect copied-again A/t-0=0"},
 			{"FAILOVER; produce p A/t-0 1; FAILBACK; !expect discarded B/t-0=0",
 				"FAILOVER; produce p A/t-0 1; FAILBACK; stop t in back; until writable A/t-0; start t in m; until quiet; expect discarded B/t-0=0"},
+			{stuckFailback + "!expect discarded A/t-0=0", stuckFailback + "until state A/t-0=FAILED; expect state A/t-0=FAILED; expect discarded A/t-0=0"},
 			{"!expect holds read-only", "expect holds durability"},
 			{"!expect holds lag-drains", "live; expect holds lag-drains"},
 			{"!expect hw B/t-0>=0", "expect hw B/t-0>=1"},

@@ -36,6 +36,7 @@ type Batch struct {
 	Replicas  id.Set // those that have ever appended it
 	Produced  bool   // a client wrote it to this cluster
 	Held      bool   // the newest leader has it
+	Withdrawn bool   // the newest leader truncated it before it was committed, and no fault had deposed its writer
 	Expired   bool   // the log start offset of some replica has passed it
 	Emptied   bool   // the cleaner of some replica has removed all its records
 
@@ -154,9 +155,9 @@ func (h *History) Clone() History { return History{slices.Clone(h.Batches), slic
 // Digest hashes what later verdicts depend on, without event indexes.
 func (h *History) Digest() (sum uint64) {
 	for i := range h.Batches {
-		if x := &h.Batches[i]; x.Held || x.Committed > 0 || x.Fate != None {
+		if x := &h.Batches[i]; x.Held || x.Withdrawn || x.Committed > 0 || x.Fate != None {
 			sum += event.MixBatch(event.Mix(uint64(x.PrevEnd), uint64(x.Replicas.Len())<<12|uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
-				id.Bit64(x.Committed > 0)<<5|id.Bit64(x.Acked > 0)<<4|
+				id.Bit64(x.Withdrawn)<<20|id.Bit64(x.Committed > 0)<<5|id.Bit64(x.Acked > 0)<<4|
 				id.Bit64(x.Produced)<<3|id.Bit64(x.Held)<<2|id.Bit64(x.Expired)<<1|id.Bit64(x.Emptied)), x.Batch)
 		}
 	}
