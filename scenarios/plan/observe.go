@@ -195,7 +195,8 @@ func (o *observer) unmet(s *Step) string {
 }
 
 // deliver notes when the mirror synchronises or lowers committed offsets. A leader also lowers them when it starts; at the boot
-// that is ignored, since the real leader did not restart.
+// that is ignored, since the real leader did not restart. So is a request that only fences earlier syncs: it leaves alone an offset
+// that a plan gives above the log end, because no sync of that design can have stored one.
 func (o *observer) deliver(_ id.Duration, from, to id.Node, body wire.Body) {
 	switch m := body.(type) {
 	case *wire.BoundOffsetRequest:
@@ -205,7 +206,7 @@ func (o *observer) deliver(_ id.Duration, from, to id.Node, body wire.Body) {
 			o.groupEvent(groupEvent{kind: offsetsSynced, cluster: c, mirror: o.syncing[c]})
 		}
 	case *wire.LowerOffsetsRequest:
-		if c := o.clusterOf(from); o.changed[c] {
+		if c := o.clusterOf(from); o.changed[c] && (m.All || m.Token == 0) {
 			o.groupEvent(groupEvent{kind: offsetsLowered, cluster: c})
 		}
 	}

@@ -310,7 +310,7 @@ func kafka13141(t *testing.T) {
 	s := newStage(t, staging{epoch: 1, scripted: []string{"a1"}})
 	s.play("produce p A/t-0 10 acks=1")
 	s.fetch("a1", "a0", 0, -1)
-	s.fetch("a1", "a0", 5, 1)
+	batches := s.fetch("a1", "a0", 5, 1).Batches
 	s.play("expect hw A/t-0=5")
 	s.elect("a1", false)
 	s.lead("a0", false)
@@ -323,7 +323,8 @@ func kafka13141(t *testing.T) {
 	s.pass(id.Second)
 	s.equal("F is in the ISR", s.inSync("a1"), false)
 	s.equal("the leader's answers", s.refusals("a0", "a1"), []string{"14@1 diverges: (1, 10)", "14@1 diverges: (1, 10)"})
-	s.fetch("a1", "a0", 10, 1)
+	last := batches[len(batches)-1]
+	s.fetch("a1", "a0", 10, 1, func(r *wire.FetchRequest) { r.Tail = wire.LogTail{LastData: last, Last: last} })
 	s.play("until isr A/t-0=2")
 }
 

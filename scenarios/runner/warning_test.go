@@ -103,7 +103,7 @@ func TestVacuousExpectations(t *testing.T) {
 			{"FAILOVER; FAILBACK; !expect discarded B/t-0=0", "FAILOVER; FAILBACK; expect copied-again A/t-0=0"},
 			{"FAILOVER; produce p A/t-0 1; FAILBACK; !expect discarded B/t-0=0",
 				"FAILOVER; produce p A/t-0 1; FAILBACK; stop t in back; until writable A/t-0; start t in m; until quiet; expect discarded B/t-0=0"},
-			{stuckFailback + "!expect discarded A/t-0=0", stuckFailback + "until state A/t-0=FAILED; expect state A/t-0=FAILED; expect discarded A/t-0=0"},
+			{stuckFailback + "!expect discarded A/t-0=0", stuckFailback + "expect state A/t-0=PREPARING; expect discarded A/t-0=0"},
 			{"!expect holds read-only", "expect holds durability"},
 			{"!expect holds lag-drains", "live; expect holds lag-drains"},
 			{"!expect hw B/t-0>=0", "expect hw B/t-0>=1"},
