@@ -48,7 +48,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, r *record.MirrorState, now *
 	cp.proposed = cp.proposed[i+1:]
 	e.Index = now.Index
 	switch from, fault := record.State(e.From), l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID)); {
-	case from != x.state && fault != "":
+	case (from != x.state || from == record.Unknown && cp.Aligned) && fault != "":
 		cp.Aligned, cp.lostState = false, fault // the coordinator has lost states, and with them the result of the alignment
 		if followsSource(r.State) {
 			l.beginRun(pt, c, &e) // it may have lost the whole stop

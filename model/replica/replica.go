@@ -147,6 +147,7 @@ func (r *Replica) SetTopic(t *metadata.Topic, env *Env) {
 	r.minISR, r.createdAt = int(t.MinISR), t.CreatedAt
 	r.followsSource, r.mirrored = t.FollowsSource(), t.Desired != record.WantNone
 	if altered && r.Role == Leader {
+		r.Progress = true // log alignment may be waiting for min.insync.replicas
 		r.raiseHighWatermark(env)
 	}
 }
