@@ -98,9 +98,13 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 func allLocal(cp *ledger.ClusterPart, s *Shadow) bool {
 	for _, t := range s.Open {
 		first, began := cp.History.At(t.First), uint64(0)
-		if i := slices.IndexFunc(first, func(b committed.Batch) bool { return b.Produced && (b.Held || b.Expired) }); i >= 0 {
-			began = first[i].Committed
-		} else if len(first) > 0 {
+		local := len(first) == 0
+		for _, b := range first { // after a restart of the log, a deleted batch can have the same offset
+			if b.Produced && (b.Held || b.Expired) {
+				local, began = true, max(began, b.Committed)
+			}
+		}
+		if !local {
 			return false
 		}
 		if slices.ContainsFunc(cp.History.Batches, func(b committed.Batch) bool {
