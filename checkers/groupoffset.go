@@ -107,13 +107,27 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		switch origin := record.CommitOrigin(e.Cause); origin {
 		case record.CommitMirror, record.CommitLower:
 			c.judgeReplaced(l, e, r)
-			if origin == record.CommitMirror && !c.deferOvertaken(l, e) {
+			if origin == record.CommitMirror && !storedByDeposed(l, e) && !c.deferOvertaken(l, e) {
 				judgeBounds(l, e, *c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)), r)
 			}
 		default:
 			c.note(l, e)
 		}
 	}
+}
+
+// storedByDeposed reports whether the coordinator that stored the offset of e is outside the ISR of its partition. Such a write
+// cannot be committed.
+func storedByDeposed(l *Ledger, e *event.Event) bool {
+	return slices.ContainsFunc(l.Parts, func(pt *ledger.Part) bool {
+		s, cp := pt.Replicas[e.Node], pt.In[l.Cluster(e.Node)]
+		if s == nil || s.Role != Leading || len(s.Log) == 0 || cp.ISR.Has(e.Node) {
+			return false
+		}
+		return slices.ContainsFunc(s.Log[len(s.Log)-1].Batch.Groups, func(x record.GroupRecord) bool {
+			return x.Group.Client == e.Peer && x.Partition == e.Partition && x.Offset == e.Offset
+		})
+	})
 }
 
 // deferOvertaken postpones the verdict on a mirror's commit that the current leader bounded correctly just before it truncated. Like

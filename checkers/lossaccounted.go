@@ -85,8 +85,11 @@ func checkOutcomes(l *Ledger, pt *ledger.Part, r *Reporter) {
 			}
 			if b := final.At(a.Batch.Base).Batch; !final.Cleaned(b) && final.Hidden(b) && !l.AccountsOutcome(pt, final, b) {
 				evidence := committed.Transaction(a.Batch.ProducerID, int32(a.Batch.ProducerEpoch))
-				r.violatedUnless(cmp.Or(pt.Fault(a.Index, evidence), l.InternalFault(id.Cluster(c), 0, evidence)), LossAccounted,
-					turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
+				fault := cmp.Or(pt.Fault(a.Index, evidence), l.InternalFault(id.Cluster(c), 0, evidence))
+				if id.Cluster(c) != pt.Loss.Authority { // a mirrored transaction stays open if the stop appended no markers
+					fault = cmp.Or(fault, pt.In[pt.Loss.Authority].ResetSkipped())
+				}
+				r.violatedUnless(fault, LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
 			}
 		}
 	}

@@ -108,7 +108,10 @@ func allLocal(cp *ledger.ClusterPart, s *Shadow) bool {
 			return false
 		}
 		if slices.ContainsFunc(cp.History.Batches, func(b committed.Batch) bool {
-			return !b.IsData() && b.Base > t.First && b.Committed > began && b.ProducerID == t.Producer() && !b.Held && b.Fate != committed.Faulted
+			// The coordinator's marker has the next producer epoch. Only a stop's ABORT marker can have the same one.
+			earlier := int32(b.ProducerEpoch) <= t.Epoch() && (b.Expired || b.Control == record.Commit)
+			return !b.IsData() && !earlier && b.Base > t.First && b.Committed > began && b.ProducerID == t.Producer() &&
+				!b.Held && b.Fate != committed.Faulted
 		}) {
 			return false
 		}

@@ -41,6 +41,9 @@ type txn struct {
 // Producer returns the producer id.
 func (x txn) Producer() int64 { return x.producer }
 
+// Epoch returns the producer epoch.
+func (x txn) Epoch() int32 { return x.epoch }
+
 // foldTransaction follows the transactions of the log behind its newest batch b.
 func (s *Shadow) foldTransaction(b *record.Batch, index uint64, at id.Duration, resetCloses bool) {
 	switch b.Control {
