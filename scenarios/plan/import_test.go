@@ -29,9 +29,9 @@ func TestImportFailback(t *testing.T) {
 	r := imported(t, sampleOptions("stopped"))
 	golden(t, "testdata/imported.yaml", []byte(r.Plan))
 	report := answered(t, parsed(t, "imported.yaml", r.Plan), faultFree)
-	page, err := os.ReadFile("../../docs/plans.md")
+	page, err := os.ReadFile("../../docs/plan-import.md")
 	if want := report.Answers[Discarded].Sentence; err != nil || !strings.Contains(strings.Join(strings.Fields(string(page)), " "), want) {
-		t.Errorf("docs/plans.md does not show %q (%v)", want, err)
+		t.Errorf("docs/plan-import.md does not show %q (%v)", want, err)
 	}
 	x := find(t, report, counted{question: "Q2", subject: "new-epoch-0", what: "discarded"})
 	if x.Answer != Certain || x.Most != 5 || x.Cut.Least != 24 {
