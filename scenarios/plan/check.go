@@ -9,13 +9,13 @@ import (
 
 // up are the brokers of the list that are not down.
 func (c *Cluster) up(brokers []int64) []int64 {
-	return slices.DeleteFunc(slices.Clone(brokers), func(b int64) bool { return slices.Contains(c.Down, b) })
+	return slices.DeleteFunc(slices.Clone(brokers), func(b int64) bool { return c.dead || slices.Contains(c.Down, b) })
 }
 
 // checkSide refuses numbers of one side that contradict each other.
 func (p *parser) checkSide(f map[string]*yaml.Node, c int, s *Side, what string) {
 	cluster := &p.plan.Clusters[c]
-	if f["end"] == nil || f["log-start"] == nil {
+	if f["end"] == nil || f["log-start"] == nil || s.unknown {
 		return
 	}
 	if s.Start > s.End {
@@ -24,6 +24,9 @@ func (p *parser) checkSide(f map[string]*yaml.Node, c int, s *Side, what string)
 	if h := s.HighWatermark; h != nil && (*h > s.End || *h < s.Start) {
 		p.fail(f["high-watermark"], f["high-watermark"].Value, "the high watermark of "+what+" is not within its log",
 			fmt.Sprintf("%d to %d", s.Start, s.End))
+	}
+	if o := s.lastStable; o != nil && *o > s.End {
+		p.fail(f["last-stable-offset"], fmt.Sprint(*o), "the last stable offset of "+what+" is above its end", upTo(s.End))
 	}
 	for _, b := range s.ISR {
 		if f["isr"] != nil && f["replicas"] != nil && !slices.Contains(s.Replicas, b) {
@@ -68,7 +71,13 @@ func (p *parser) checkPartition(f map[string]*yaml.Node, t *Topic, x *Partition)
 	from, to := p.plan.Clusters[m.From].Name, p.plan.Clusters[m.To].Name
 	source, copied := &x.Sides[m.From], &x.Sides[m.To]
 	what := fmt.Sprintf("%s-%d", t.Name, x.Index)
-	if x.State == "STOPPED" {
+	switch {
+	case source.absent && copied.absent:
+		p.fail(f["state"], "", "partition "+what+" is on neither cluster", valueOf("partition "+what, from))
+		return
+	case source.absent || source.unknown || copied.absent || copied.unknown:
+		return
+	case x.State == "STOPPED":
 		p.checkStopped(f, x, copied, to, what)
 		return
 	}

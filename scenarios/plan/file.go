@@ -46,6 +46,8 @@ type Cluster struct {
 	Controllers int
 	Down        []int64 // brokers that are down
 	Reachable   bool    // the other cluster's brokers reach its brokers
+
+	dead bool // every broker is down, whatever its id
 }
 
 // Mirror is a mirror resource on the cluster To, an index into Clusters as From is.
@@ -54,6 +56,9 @@ type Mirror struct {
 	Resource         string // of the mirror resource: that of the other direction may have the same
 	From, To         int
 	Groups, NoGroups []string // which groups are synchronised; nil: all, none
+
+	throughput *interval // records a second over all its partitions; nil: not known
+	nextSync   *interval // seconds from the first step to the next offset sync; nil: not known
 }
 
 // Topic is a topic that both clusters have.
@@ -63,8 +68,9 @@ type Topic struct {
 	Configs    [2]Configs
 	Partitions []Partition
 
-	compacted bool    // cleanup.policy includes compact on either cluster
-	tiered    [2]bool // remote.storage.enable
+	compacted     bool    // cleanup.policy includes compact on either cluster
+	transactional bool    // its logs hold transaction markers
+	tiered        [2]bool // remote.storage.enable
 }
 
 // Configs are the topic configs that matter here.
@@ -84,8 +90,9 @@ type Partition struct {
 	MirroredEnd *int64 // STOPPED: where the destination's own records begin
 	LastEpoch   *int64 // STOPPED: the last mirrored epoch that is recorded
 
-	line   int
-	reason record.Reason // of FAILED; NoReason if it is not given or the model does not know it
+	line            int
+	failoverUnknown bool          // STOPPED: MirroredEnd is only an upper bound
+	reason          record.Reason // of FAILED; NoReason if it is not given or the model does not know it
 }
 
 // Side is a partition on one cluster.
@@ -97,6 +104,10 @@ type Side struct {
 	HighWatermark *int64
 	Epochs        []EpochStart // ascending; nil: not known
 	Age           *id.Duration
+
+	absent     bool   // the cluster does not have the partition
+	unknown    bool   // its offsets could not be read
+	lastStable *int64 // the first offset of the oldest open transaction, or the high watermark
 }
 
 // EpochStart is an entry of a leader-epoch cache.
@@ -108,6 +119,9 @@ type Group struct {
 	Active  bool   // a member reads on the cluster that has the topic's writers, until the group moves
 	Reset   string // auto.offset.reset: earliest, latest; empty: not said
 	Offsets []GroupOffset
+
+	cluster *int // where it last read; nil: where the topic is writable
+	rate    rate // how fast it can read
 }
 
 // GroupOffset is what a group has committed of a partition on each cluster; -1: nothing.
@@ -115,6 +129,8 @@ type GroupOffset struct {
 	Topic     int
 	Partition int // into the topic's Partitions
 	At        [2]int64
+
+	facts [2]commitFacts
 }
 
 // Producer is an application that writes.
@@ -122,10 +138,12 @@ type Producer struct {
 	Name          string
 	Cluster       int
 	Topics        []int
-	Rate          int64 // records a second over all its partitions
+	Rate          int64 // the most records a second over all its partitions, rounded up
 	Acks          string
 	Idempotent    bool
 	Transactional bool
+
+	rate rate
 }
 
 // Step is one thing that the operator intends. Which fields count depends on Act.
@@ -232,7 +250,7 @@ func (p *Plan) age(s *Side) id.Duration {
 // dark tells whether every broker that the file names of a cluster is down.
 func (p *Plan) dark(c int) bool {
 	brokers := p.brokers(c)
-	return len(brokers) > 0 && len(p.Clusters[c].up(brokers)) == 0
+	return p.Clusters[c].dead || len(brokers) > 0 && len(p.Clusters[c].up(brokers)) == 0
 }
 
 // brokers are the brokers of a cluster that the file names, ascending.

@@ -159,7 +159,9 @@ func (p *parser) clusters(n *yaml.Node) {
 			c.Controllers = int(p.number(v, "the number of controllers", 1, 99))
 			c.Controllers = min(c.Controllers, 3) // more standbys change nothing
 		}
-		if v := f["down"]; v != nil {
+		if v := f["down"]; v != nil && v.Value == "all" {
+			c.dead = true
+		} else if v != nil {
 			c.Down = p.ids(v, "down")
 		}
 		if v := f["reachable"]; v != nil {
@@ -188,7 +190,8 @@ func (p *parser) ids(n *yaml.Node, what string) (list []int64) {
 func (p *parser) mirrors(n *yaml.Node) {
 	names := p.plan.clusterNames()
 	for _, x := range p.pairs(n, "mirrors") {
-		f := p.fields(x.value, "a mirror", []string{"name", "from", "to", "groups", "exclude-groups"}, []string{"from", "to"})
+		f := p.fields(x.value, "a mirror", []string{"name", "from", "to", "groups", "exclude-groups", "throughput", "next-sync"},
+			[]string{"from", "to"})
 		if f["from"] == nil || f["to"] == nil {
 			p.refuse("mirror", x.name)
 			continue
@@ -210,12 +213,7 @@ func (p *parser) mirrors(n *yaml.Node) {
 			p.fail(f["to"], wordOf(f["to"]), "a mirror leads to the other cluster", names[1-m.To])
 			m.To = 1 - m.From
 		}
-		if v := f["groups"]; v != nil {
-			m.Groups = p.patterns(v, "groups")
-		}
-		if v := f["exclude-groups"]; v != nil {
-			m.NoGroups = p.patterns(v, "exclude-groups")
-		}
+		p.mirrorOptions(f, &m)
 		if !kafkaName.MatchString(m.Resource) || reserved.MatchString(m.Resource) {
 			p.fail(x.key, m.Resource, "not a name for a mirror", legal+", and no end in .paused, .stopped or .removed")
 		}
@@ -229,6 +227,21 @@ func (p *parser) mirrors(n *yaml.Node) {
 	}
 	if n.Kind == yaml.MappingNode && len(n.Content) == 0 {
 		p.fail(n, "", "there is no mirror", "NAME: {from: CLUSTER, to: CLUSTER}")
+	}
+}
+
+func (p *parser) mirrorOptions(f map[string]*yaml.Node, m *Mirror) {
+	if v := f["groups"]; v != nil {
+		m.Groups = p.patterns(v, "groups")
+	}
+	if v := f["exclude-groups"]; v != nil {
+		m.NoGroups = p.patterns(v, "exclude-groups")
+	}
+	if v := f["throughput"]; v != nil {
+		m.throughput = new(p.interval(v, "the throughput", p.perSecond))
+	}
+	if v := f["next-sync"]; v != nil {
+		m.nextSync = new(p.interval(v, "the time to the next sync", func(n *yaml.Node, what string) float64 { return seconds(p.duration(n, what)) }))
 	}
 }
 

@@ -14,7 +14,13 @@ func (p *parser) groups(n *yaml.Node) {
 	p.plan.GroupsSaid = true
 	for _, x := range p.pairs(n, "groups") {
 		g := Group{Name: x.name}
-		f := p.fields(x.value, "a group", []string{"active", "reset", "offsets"}, []string{"offsets"})
+		f := p.fields(x.value, "a group", []string{"active", "reset", "cluster", "rate", "offsets"}, []string{"offsets"})
+		if v := f["cluster"]; v != nil {
+			g.cluster = new(max(p.index(v, "cluster", p.text(v, "a cluster"), p.clusterNames), 0))
+		}
+		if v := f["rate"]; v != nil {
+			g.rate = p.rate(v)
+		}
 		if v := f["active"]; v != nil {
 			g.Active = p.truth(v, "active")
 		}
@@ -23,7 +29,8 @@ func (p *parser) groups(n *yaml.Node) {
 		}
 		if v := f["offsets"]; v != nil {
 			before := len(p.errs)
-			if p.offsets(v, &g); len(g.Offsets) == 0 && len(p.errs) == before && (before == 0 || len(v.Content) == 0) {
+			p.eachPartition(v, "the offsets of group "+g.Name, func(ref partitionRef, y pair) { p.groupOffset(y, &g, ref) })
+			if len(g.Offsets) == 0 && len(p.errs) == before && (before == 0 || len(v.Content) == 0) {
 				p.fail(v, "", "group "+x.name+" has no offsets", "TOPIC: {PARTITION: {CLUSTER: OFFSET, CLUSTER: OFFSET}}")
 			}
 		}
@@ -32,44 +39,25 @@ func (p *parser) groups(n *yaml.Node) {
 	}
 }
 
-func (p *parser) offsets(n *yaml.Node, g *Group) {
-	for _, x := range p.pairs(n, "the offsets of group "+g.Name) {
-		ti := p.index(x.key, "topic", x.name, p.topicNames)
-		if ti < 0 {
-			continue
-		}
-		names := p.partitionNames[ti]
-		for _, y := range p.pairs(x.value, "the offsets of group "+g.Name+" of topic "+x.name) {
-			if len(names.names) == 0 {
-				continue // which is said of the topic
-			}
-			if pi := p.index(y.key, "partition of topic "+x.name, y.name, names); pi >= 0 {
-				p.groupOffset(y, g, ti, pi)
-			}
-		}
-	}
-}
-
-func (p *parser) groupOffset(x pair, g *Group, ti, pi int) {
+func (p *parser) groupOffset(x pair, g *Group, ref partitionRef) {
 	names := p.plan.clusterNames()
-	o := GroupOffset{Topic: ti, Partition: pi}
+	o := GroupOffset{Topic: ref.topic, Partition: ref.partition}
 	f := p.fields(x.value, "group "+g.Name, names, names)
+	none := 0
 	for c, name := range names {
 		n := f[name]
-		o.At[c] = -1
 		if n == nil {
 			continue
 		}
-		if isNone(n) {
-			if g.Reset == "" {
-				p.fail(n, n.Value, "group "+g.Name+" has no committed offset on "+name+", and nothing says where it begins to read there",
-					"reset: earliest", "reset: latest")
-			}
+		if o.At[c], o.facts[c] = p.commit(n); o.At[c] >= 0 || o.facts[c].unknown {
 			continue
 		}
-		o.At[c] = p.number(n, "a committed offset", 0, largest)
+		if none++; g.Reset == "" {
+			p.fail(n, n.Value, "group "+g.Name+" has no committed offset on "+name+", and nothing says where it begins to read there",
+				"reset: earliest", "reset: latest")
+		}
 	}
-	if o.At[0] < 0 && o.At[1] < 0 {
+	if none == len(names) {
 		p.fail(x.key, x.name, "group "+g.Name+" has a committed offset of this partition on neither cluster",
 			"an offset on one of them")
 	}
@@ -90,7 +78,8 @@ func (p *parser) producers(n *yaml.Node) {
 			w.Topics = p.indexes(v, "topic", p.topicNames)
 		}
 		if v := f["rate"]; v != nil {
-			w.Rate = p.number(v, "the rate in records a second", 1, 1_000_000_000)
+			w.rate = p.rate(v)
+			w.Rate = w.rate.ceiling()
 		}
 		if v := f["acks"]; v != nil && v.Value != "-1" {
 			w.Acks = p.oneOf(v, "a number of acknowledgements", "all", "1", "0")

@@ -17,12 +17,15 @@ func (p *parser) topics(n *yaml.Node) {
 		if !kafkaName.MatchString(x.name) || strings.HasPrefix(x.name, "__") {
 			p.fail(x.key, x.name, "not a name for a topic", legal+"; internal topics are not mirrored")
 		}
-		f := p.fields(x.value, "a topic", []string{"mirror", "configs", "partitions"}, []string{"mirror", "partitions"})
+		f := p.fields(x.value, "a topic", []string{"mirror", "configs", "transactional", "partitions"}, []string{"mirror", "partitions"})
 		if v := f["mirror"]; v != nil {
 			if t.Mirror = p.index(v, "mirror", p.text(v, "a mirror"), p.mirrorNames); t.Mirror < 0 {
 				p.refuse("topic", x.name)
 				continue
 			}
+		}
+		if v := f["transactional"]; v != nil {
+			t.transactional = p.truth(v, "transactional")
 		}
 		if v := f["configs"]; v != nil {
 			p.configs(v, &t)
@@ -85,16 +88,17 @@ func (p *parser) partitions(n *yaml.Node, t *Topic) {
 			continue
 		}
 		part := Partition{Index: i, line: x.key.Line}
-		f := p.fields(x.value, "partition "+t.Name+"-"+x.name, keys, append(slices.Clone(names), "state"))
 		before := len(p.errs)
+		f := p.fields(x.value, "partition "+t.Name+"-"+x.name, keys, []string{"state"})
 		for c, name := range names {
-			if v := f[name]; v != nil {
-				p.side(v, c, &part.Sides[c], t.Name+"-"+x.name+" on "+name)
-			}
+			p.side(f[name], c, &part.Sides[c], t.Name+"-"+x.name+" on "+name)
 		}
 		p.mirrorState(f, &part)
-		if f[names[0]] != nil && f[names[1]] != nil && len(p.errs) == before {
+		if len(p.errs) == before {
 			p.checkPartition(f, t, &part)
+		}
+		if a, b := &part.Sides[0], &part.Sides[1]; a.absent || a.unknown || b.absent || b.unknown || part.failoverUnknown {
+			p.plan.unknown = append(p.plan.unknown, "the offsets of "+t.Name+"-"+x.name)
 		}
 		t.Partitions = append(t.Partitions, part)
 	}
@@ -115,7 +119,12 @@ func (p *parser) mirrorState(f map[string]*yaml.Node, part *Partition) {
 			p.fail(v, wordOf(v), "only a FAILED partition has a reason", "state: FAILED")
 		}
 	}
-	part.Lag, part.MirroredEnd = p.offset(f["lag"], "a lag"), p.offset(f["mirrored-end"], "an offset")
+	part.Lag = p.offset(f["lag"], "a lag")
+	if v := f["mirrored-end"]; v != nil && isUnknown(v) {
+		part.failoverUnknown, part.MirroredEnd = true, new(min(part.Sides[0].End, part.Sides[1].End))
+	} else {
+		part.MirroredEnd = p.offset(v, "an offset")
+	}
 	if v := f["last-mirrored-epoch"]; v != nil {
 		e := p.number(v, "a leader epoch", -1, maxEpoch)
 		if part.LastEpoch = &e; part.State != "STOPPED" {
@@ -128,9 +137,17 @@ func (p *parser) mirrorState(f map[string]*yaml.Node, part *Partition) {
 	}
 }
 
-var sideKeys = []string{"replicas", "isr", "leader", "leader-epoch", "log-start", "end", "high-watermark", "epochs", "age"}
+var sideKeys = []string{"replicas", "isr", "leader", "leader-epoch", "log-start", "end", "high-watermark", "last-stable-offset",
+	"epochs", "age"}
 
 func (p *parser) side(n *yaml.Node, c int, s *Side, what string) {
+	if n == nil || isNone(n) || isUnknown(n) {
+		*s = Side{Replicas: []int64{0}, ISR: []int64{0}, unknown: n != nil && isUnknown(n), absent: n == nil || isNone(n)}
+		if p.plan.Clusters[c].dead {
+			s.Leader = -1
+		}
+		return
+	}
 	f := p.fields(n, what, sideKeys, []string{"replicas", "log-start", "end"})
 	if v := f["replicas"]; v != nil {
 		s.Replicas = p.ids(v, "replicas")
@@ -156,13 +173,7 @@ func (p *parser) side(n *yaml.Node, c int, s *Side, what string) {
 		e := p.number(v, "a leader epoch", 0, maxEpoch)
 		s.LeaderEpoch = &e
 	}
-	if v := f["log-start"]; v != nil {
-		s.Start = p.number(v, "an offset", 0, largest)
-	}
-	if v := f["end"]; v != nil {
-		s.End = p.number(v, "an offset", 0, largest)
-	}
-	s.HighWatermark = p.offset(f["high-watermark"], "an offset")
+	p.sideOffsets(f, s)
 	if v := f["age"]; v != nil {
 		d := p.duration(v, "the age of these numbers")
 		s.Age = &d
@@ -171,6 +182,18 @@ func (p *parser) side(n *yaml.Node, c int, s *Side, what string) {
 		p.epochs(v, s, what)
 	}
 	p.checkSide(f, c, s, what)
+}
+
+func (p *parser) sideOffsets(f map[string]*yaml.Node, s *Side) {
+	start, end := f["log-start"], f["end"]
+	if start == nil || end == nil {
+		return
+	}
+	if s.unknown = isUnknown(start) || isUnknown(end); s.unknown {
+		return
+	}
+	s.Start, s.End = p.number(start, "an offset", 0, largest), p.number(end, "an offset", 0, largest)
+	s.HighWatermark, s.lastStable = p.offset(f["high-watermark"], "an offset"), p.offset(f["last-stable-offset"], "an offset")
 }
 
 // maxEpoch leaves room for the elections and bumps of a run.

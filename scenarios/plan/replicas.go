@@ -27,7 +27,7 @@ type replicaSet struct {
 func (s *study) replicasOf(given *Side, c int, t *Topic) replicaSet {
 	r := replicaSet{brokers: slices.Clone(given.Replicas), leaderless: given.Leader < 0}
 	role := func(b int64) brokerRole {
-		down, member := slices.Contains(s.Clusters[c].Down, b), slices.Contains(given.ISR, b)
+		down, member := len(s.Clusters[c].up([]int64{b})) == 0, slices.Contains(given.ISR, b)
 		switch {
 		case member && !down:
 			return inSync
