@@ -89,7 +89,7 @@ var kindDocs = [kinds]string{
 	PowerLoss:       "kills the machine; the schedule decides which unsynced writes survive (default: all)",
 	Cut:             "drops all messages on a link",
 	Delay:           "adds `by=` to a link's latency",
-	Heal:            "restarts a node, or clears the faults of a node, link or isolated cluster",
+	Heal:            "restarts a node or crashed cluster, and clears its faults or a link's",
 	Pause:           "freezes a node, as a GC pause does; its inputs queue up",
 	Slow:            "delays a node's messages and timers by `by=`",
 	Isolate:         "partitions a cluster and its clients from everything else",

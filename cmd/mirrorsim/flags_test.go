@@ -22,6 +22,7 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"", "set", "markr=none", "did you mean marker?"},
 	{"", "set", "marker=epok", "epoch-and-offset"},
 	{"", "faults", "ligt", "did you mean light?"},
+	{"", "inject", "ligt", "did you mean light?"},
 	{"", "seed", "-1", "a whole number from 0 to 9007199254740991"},
 	{"", "seed", "9007199254740992", "a whole number from 0 to 9007199254740991"},
 	{"", "seed-start", "x", "a whole number from 0 to 9007199254740991"},

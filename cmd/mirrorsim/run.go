@@ -38,7 +38,8 @@ that led to it and the command that reproduces it.
 
 SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1, a failover and failback.
 Messages arrive in order and on time unless --seed picks a random, repeatable schedule. With --seed and --faults
-but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep.
+but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep. --inject adds the seed's crashes,
+network partitions and other faults to a SCENARIO.
 
 ` + exitStatusHelp,
 		Example: `  mirrorsim run
@@ -46,6 +47,7 @@ but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep.
   mirrorsim run F4 --protocol start-stop --set marker=none
   mirrorsim run mine.scn --strict --seed 7 --verbose
   mirrorsim run --seed 7 --faults light
+  mirrorsim run F4 --seed 7 --inject light
   mirrorsim run F4 --seed 7 --record f4.rec
   mirrorsim run --replay f4.rec`,
 		Args: arguments(0, 1),
@@ -89,6 +91,8 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 		return only(c, "print", "the scenario is not run", "seed", "faults", "json")
 	case f.strict && f.what.generated:
 		return together("strict", "generated faults and requests often have no effect", "with a SCENARIO")
+	case f.print && f.what.inject != "":
+		return only(c, "print", "the scenario is not run", "seed", "inject", "json")
 	case f.print:
 		return only(c, "print", "the scenario is not run", "json")
 	case f.replayFrom != "" && len(args) > 0:

@@ -61,6 +61,8 @@ func (x *source) schedule() string {
 	switch n := len(x.scenario.Schedule); {
 	case x.made:
 		return fmt.Sprintf("seed %d, faults %v", *x.seed, x.level)
+	case x.injected:
+		return fmt.Sprintf("seed %d, injected faults %v", *x.seed, x.level)
 	case x.level != generate.NoFaults:
 		return fmt.Sprintf("seed %d, delays and losses as under faults %v", *x.seed, x.level)
 	case x.seed != nil:

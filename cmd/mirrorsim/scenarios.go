@@ -22,6 +22,7 @@ func scenariosCommand(asJSON *bool) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "scenarios",
 		Short: "List, show, run, verify and format scenarios",
+		Long:  "List, show, run, verify and format scenarios.\n\n" + languageHelp(),
 		RunE:  commandMissing,
 	}
 	c.AddCommand(listCommand(asJSON), showCommand(asJSON), runManyCommand(asJSON), verifyCommand(asJSON), fmtCommand(asJSON))
@@ -213,10 +214,15 @@ type verifyFailed struct {
 	Reproduce string `json:"reproduce"`       // the command
 }
 
+type verifyFlags struct {
+	design designFlags
+	seeds  int
+	inject string
+	strict bool
+}
+
 func verifyCommand(asJSON *bool) *cobra.Command {
-	var design designFlags
-	var seeds int
-	var strict bool
+	var f verifyFlags
 	c := &cobra.Command{
 		Use:   "verify [SCENARIO...]",
 		Short: "Check everything that a scenario file claims",
@@ -224,9 +230,9 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
-		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20",
+		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light --protocol hardened",
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := retainedCount("seeds", seeds); err != nil {
+			if err := retainedCount("seeds", f.seeds); err != nil {
 				return err
 			}
 			if len(args) == 0 {
@@ -235,20 +241,21 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				}
 			}
 			return interruptible(c, func(ctx context.Context, out, _ io.Writer) error {
-				return verify(ctx, out, args, &design, seeds, strict, *asJSON)
+				return verify(ctx, out, args, &f, *asJSON)
 			})
 		},
 	}
-	design.add(c, ofScenario)
-	addStrict(c, &strict)
-	c.Flags().IntVar(&seeds, "seeds", 0, "number of random schedules to run besides the default one")
+	f.design.add(c, ofScenario)
+	addStrict(c, &f.strict)
+	addInject(c, &f.inject, "--seeds")
+	c.Flags().IntVar(&f.seeds, "seeds", 0, "number of random schedules to run besides the default one")
 	return c
 }
 
-func verify(ctx context.Context, out io.Writer, names []string, design *designFlags, seeds int, strict, asJSON bool) error {
-	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: strict}
+func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, asJSON bool) error {
+	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: f.strict}
 	for _, name := range names {
-		if err := rep.verify(ctx, out, name, design, seeds, asJSON); err != nil {
+		if err := rep.verify(ctx, out, name, f, asJSON); err != nil {
 			return err
 		}
 		if rep.StoppedEarly = ctx.Err() != nil; rep.StoppedEarly {
@@ -292,16 +299,21 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 }
 
 // verify verifies one scenario, as far as the context lets it.
-func (rep *verified) verify(ctx context.Context, out io.Writer, name string, design *designFlags, seeds int, asJSON bool) error {
+func (rep *verified) verify(ctx context.Context, out io.Writer, name string, f *verifyFlags, asJSON bool) error {
 	s, err := load(name)
 	if err != nil {
 		return err
 	}
-	d, err := runner.Choose(s, design.revision, design.sets)
+	d, err := runner.Choose(s, f.design.revision, f.design.sets)
 	if err != nil {
 		return err
 	}
-	checks, err := runner.Verify(ctx, name, s, d, seeds)
+	var checks []runner.Check
+	if f.inject == "" {
+		checks, err = runner.Verify(ctx, name, s, d, f.seeds)
+	} else {
+		checks, err = verifyInjected(ctx, name, s, d, f)
+	}
 	if err != nil {
 		return err
 	}

@@ -23,12 +23,13 @@ type runSource struct {
 	generated bool   // the generated scenario of the seed instead
 	seed      string // empty: the calm schedule
 	level     string
+	inject    string // the level of the faults to add to the scenario; empty: none
 }
 
 // What a fault level means to a command that runs a scenario of its own, and to one that runs generated scenarios too.
 const (
 	faultsNamed     = "\n(adds no faults to a scenario; it only sets the rate of message delay and loss)"
-	faultsGenerated = "\n(with a SCENARIO, it only sets the rate of message delay and loss)"
+	faultsGenerated = "\n(with a SCENARIO, it only sets the rate of message delay and loss; see --inject)"
 )
 
 // add adds the flags; faults is what the fault level means to the command.
@@ -36,6 +37,7 @@ func (f *runSource) add(c *cobra.Command, faults string) {
 	f.design.add(c, ofScenario)
 	c.Flags().StringVar(&f.seed, "seed", "", "random `SEED`, 0 to 2^53-1 (default: messages arrive in order and on time)")
 	addFaults(c, &f.level, faults)
+	addInject(c, &f.inject, "--seed")
 }
 
 // source is a run that can be made.
@@ -47,6 +49,7 @@ type source struct {
 	seed     *uint64 // nil: the calm schedule
 	level    generate.Level
 	made     bool   // the scenario is generated, with the faults of the level
+	injected bool   // faults of the level were added to a written scenario
 	command  string // that repeats it
 	text     []byte // of the scenario's file; nil if it is generated
 	summary  report.Summary
@@ -92,6 +95,10 @@ func (f *runSource) load() (*source, error) {
 	if x.level, err = parseLevel("faults", f.level); err != nil {
 		return nil, err
 	}
+	injected, err := parseInject(f.inject)
+	if err != nil {
+		return nil, err
+	}
 	if f.seed != "" {
 		n, err := parseSeed("seed", f.seed)
 		if err != nil {
@@ -100,6 +107,10 @@ func (f *runSource) load() (*source, error) {
 		x.seed = &n
 	}
 	switch {
+	case f.inject != "" && (f.generated || x.level != generate.NoFaults):
+		return nil, together("inject", "adds faults to a written scenario, at its own level", "with a SCENARIO and without --faults")
+	case f.inject != "" && x.seed == nil:
+		return nil, together("inject", "random faults need a seed", "with --seed N")
 	case f.generated && x.seed == nil:
 		return nil, wrongValue("faults", f.level, "generating a scenario needs a seed", "with --seed N", "with a SCENARIO")
 	case f.generated:
@@ -127,6 +138,8 @@ func (f *runSource) load() (*source, error) {
 	case f.generated:
 		x.options = x.options.WithLevel(*x.seed, x.level)
 		x.command = sweep.ReproduceSeed(x.design, *x.seed, x.level)
+	case f.inject != "":
+		return x, x.inject(injected)
 	case x.level != generate.NoFaults:
 		x.options = x.options.WithLevel(*x.seed, x.level)
 		x.command += " --faults " + x.level.String()

@@ -225,7 +225,7 @@ func drawAct(t *rapid.T, s *Scenario) Act {
 		on := rapid.SampledFrom([]string{"", "B"}).Draw(t, "on")
 		return rapid.SampledFrom([]Act{&Abort{"tx", on}, &Leave{"g", on}, &ResetOffset{"g", drawTP(t, s), rapid.Int64Range(0, 99).Draw(t, "to")}}).Draw(t, "end")
 	case 4:
-		return &Fault{drawFault(t, s)}
+		return &Fault{drawFault(t, s), id.Duration(rapid.IntRange(0, 2).Draw(t, "in"))}
 	case 5:
 		tp := rapid.SampledFrom([]TP{drawTP(t, s), {"A", TransactionTopic, 1, ""}}).Draw(t, "partition")
 		e := &Elect{Partition: tp, Unclean: rapid.Bool().Draw(t, "unclean")}

@@ -11,6 +11,7 @@ var expectations = []struct {
 	parse   func(l *line) Expectation
 }{
 	{"log", parseLogIs},
+	{"same-log", parseSameLog},
 	{"leo", parseOffsetIs},
 	{"hw", parseOffsetIs},
 	{"lso", parseOffsetIs},
@@ -41,6 +42,7 @@ var expectations = []struct {
 	{"duplicates", parseReportIs},
 	{"turned-round", parseReportIs},
 	{"hanging", parseReportIs},
+	{"outside-the-fault-model", parseReportIs},
 	{"read-again", parseGroupReadIs},
 	{"passed-over", parseGroupReadIs},
 	{"aborted", parseAborted},
@@ -63,6 +65,7 @@ func expectKeywords() (list []string) {
 //	expect epoch B/orders-0=1 on-schedule calm
 func parseExpect(l *line) {
 	e := Expect{After: len(l.p.s.Steps)}
+	l.acceptReportWords()
 	e.Do = expectations[l.oneOf("unknown expectation", expectKeywords()...)].parse(l)
 	if l.skip("on-schedule") {
 		l.keyword("calm")

@@ -2,7 +2,7 @@ package format
 
 import "fmt"
 
-// ReportIs is that so many records, of the last two headings transactions, stand under a heading of the loss report:
+// ReportIs is that so many records, or transactions for TurnedRound and Hanging, stand under a heading of the loss report:
 //
 //	expect lost A/orders-0=2
 //	expect discarded A/orders-0=2
@@ -31,10 +31,11 @@ const (
 	Duplicates                 // twice in the log, on both sides of a producer reset
 	TurnedRound                // transactions that this cluster's stop has aborted and the source has committed
 	Hanging                    // transactions that are open in the log, and that no coordinator is going to end
+	Faulted                    // removed by a fault outside the fault model
 )
 
 var headings = []string{"lost", "after", "cut-by-stop", "discarded", "trimmed", "copied-again", "followed", "unexplained",
-	"duplicates", "turned-round", "hanging"}
+	"duplicates", "turned-round", "hanging", "outside-the-fault-model"}
 
 var headingDocs = [...]string{
 	Lost:        "records not yet mirrored at failover",
@@ -48,6 +49,7 @@ var headingDocs = [...]string{
 	Duplicates:  "records written both before and after a producer reset",
 	TurnedRound: "transactions aborted at failover but committed on the source",
 	Hanging:     "open transactions that no coordinator will end",
+	Faulted:     "records removed by an unclean election or a power loss on the whole ISR",
 }
 
 // String is the heading's word.
@@ -73,6 +75,8 @@ func (h Heading) Cluster() string {
 		return "the mirror, or the old source after a failover"
 	case Hanging:
 		return "any cluster, after a transaction"
+	case Faulted:
+		return "the cluster with that fault"
 	}
 	return "any cluster"
 }
@@ -101,7 +105,7 @@ func (e ReportIs) Check(v View) error {
 	n := v.Listed(e.Heading, e.TP)
 	if n != e.N {
 		what := "records"
-		if e.Heading >= TurnedRound {
+		if e.Heading == TurnedRound || e.Heading == Hanging {
 			what = "transactions"
 		}
 		return fmt.Errorf("the loss report has %d %s of %v as %v", n, what, e.TP, e.Heading)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 )
 
@@ -26,12 +27,26 @@ import (
 //	fault corrupt A/orders-0 offset=4 for 10s
 //	fault fence-producer tx on B
 //	fault repeat-request B nth=2
+//	fault crash A
+//	fault in 20ms crash b1 for 5s
 //
-// At an end of a link a cluster stands for all of its brokers, its controllers and its metadata log. It has completed
-// when the fault has fallen or, with at-point, when it is armed.
-type Fault struct{ Plan faults.Planned }
+// In a crash, a power loss or a link, a cluster stands for its brokers, controllers and metadata log. The step completes
+// when the fault is injected, armed (at-point) or scheduled (in).
+type Fault struct {
+	Plan faults.Planned
+	// In, if positive, makes this a background fault: it is injected or armed that much later, while the next steps run.
+	// It counts as a schedule perturbation, and its end does not restart a node that another fault step keeps down.
+	In id.Duration
+}
+
+// IsBackgroundFault reports whether s is a [Fault] with a positive In.
+func (s Step) IsBackgroundFault() bool {
+	a, ok := s.Do.(*Fault)
+	return ok && a.In > 0
+}
 
 func parseFault(l *line) Act {
+	in := l.positiveAfter("in", "the delay cannot be zero")
 	plan, err := faults.Parse(l.words[l.next:])
 	var wrong *faults.Error
 	if errors.As(err, &wrong) {
@@ -44,7 +59,7 @@ func parseFault(l *line) Act {
 	} else if on.Node != "" {
 		l.checkOneOf(on.Node, "unknown node", l.p.s.Nodes())
 	}
-	return &Fault{plan}
+	return &Fault{plan, in}
 }
 
 // checkFault looks the names up, and refuses a target upon which this kind cannot fall.
@@ -73,7 +88,9 @@ func (l *line) checkFault(f faults.Fault) {
 		l.checkDisk(f)
 	case f.Kind == faults.Stale:
 		l.checkOneOf(t.Node, "not a broker or controller", l.p.s.replaying())
-	case f.Kind == faults.Heal && t.Peer == "":
+	case f.Kind.Downs() && f.Spare:
+		l.checkOneOf(t.Node, "if-spared needs a node", l.p.s.Nodes())
+	case (f.Kind == faults.Heal || f.Kind.Downs()) && t.Peer == "":
 		l.checkOneOf(t.Node, "unknown node or cluster", append(l.p.s.Nodes(), l.p.s.clusters()...))
 	case t.Peer == "":
 		l.checkOneOf(t.Node, "unknown node", l.p.s.Nodes())
@@ -199,12 +216,21 @@ func (s *Scenario) Ends(name string) []string {
 func (a *Fault) Keyword() string { return "fault" }
 
 // AppendText appends the line.
-func (a *Fault) AppendText(dst []byte) []byte { return a.Plan.AppendText(append(dst, "fault "...)) }
+func (a *Fault) AppendText(dst []byte) []byte {
+	dst = append(dst, "fault "...)
+	if a.In != 0 {
+		dst = append(dst, "in "+a.In.String()+" "...)
+	}
+	return a.Plan.AppendText(dst)
+}
 
-// Simpler is a process crash for a power loss, no point at all or the first time at its point and by any node, the first
-// message, the last request, and a move to the next one.
+// Simpler returns the step with one thing reduced: no delay, no failpoint, the first occurrence, any node, the default
+// successor, or a crash in place of a power loss.
 func (a *Fault) Simpler() []Act {
 	var list []Act
+	if a.In > 0 {
+		list = append(list, &Fault{Plan: a.Plan})
+	}
 	if a.Plan.When.Point != point.None && a.Plan.Fault.Target.Role != faults.There {
 		b := *a
 		b.Plan.When = faults.When{}

@@ -46,7 +46,7 @@ func parseLive(l *line) Act {
 		l.next++
 		a.Core = l.core("core="+word, strings.Split(word, ","))
 	}
-	a.Within = l.within("the timeout cannot be zero")
+	a.Within = l.positiveAfter("within", "the timeout cannot be zero")
 	a.ReadBack = l.skip("read-back")
 	return a
 }
@@ -65,9 +65,9 @@ func (l *line) core(word string, names []string) []string {
 	return names
 }
 
-// within reads within TIME, 0 if it does not stand there.
-func (l *line) within(why string) id.Duration {
-	if !l.skip("within") {
+// positiveAfter reads the keyword and a positive duration. It returns 0 if the keyword is not next.
+func (l *line) positiveAfter(keyword, why string) id.Duration {
+	if !l.skip(keyword) {
 		return 0
 	}
 	w := l.word("a time")

@@ -1,6 +1,7 @@
 package format
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 )
@@ -12,6 +13,8 @@ import (
 //	produce p A/orders-0 2 key=1 tombstone
 //
 // It has completed when each of its batches was acknowledged or given up.
+//
+// Zero is a valid Acks and PID. [Build] takes it for the default only if both are zero, or if Batch is.
 type Produce struct {
 	Client string
 	To     TP
@@ -41,6 +44,15 @@ func (l *line) countProduced(a *Produce, times int64) {
 		l.fail("produce", "the scenario produces too many records, counting repeats",
 			fmt.Sprintf("at most %d records in %d batches", maxTotalRecords, maxTotalBatches))
 	}
+}
+
+// withDefaults returns a step that was built in Go with its omitted fields set.
+func (a *Produce) withDefaults() *Produce {
+	b := *a
+	if b.Batch == 0 || b.Acks == 0 && b.PID == 0 {
+		b.Acks, b.PID, b.Batch = cmp.Or(b.Acks, -1), cmp.Or(b.PID, -1), cmp.Or(b.Batch, 1)
+	}
+	return &b
 }
 
 var ackWords = []string{"all", "0", "1"}

@@ -5,8 +5,8 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-// Scenario is one parsed file. Everything is as written: names are strings, and what was left out is the zero value that
-// stands for the default. Two scenarios are the same when they differ in line numbers only.
+// Scenario is a parsed file, or its equivalent in Go values; see [Build]. Names are strings, as in the file.
+// Two scenarios are the same when they differ in line numbers only.
 type Scenario struct {
 	Name  string // of the scenario statement
 	Story string // the comment lines above it, without their number signs

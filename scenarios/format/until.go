@@ -58,6 +58,7 @@ var conditions = []struct {
 	{"hw", becomes(parseOffsetIs)},
 	{"lso", becomes(parseOffsetIs)},
 	{"start", becomes(parseOffsetIs)},
+	{"same-log", becomes(parseSameLog)},
 	{"leader", becomes(parseLeaderIs)},
 	{"epoch", becomes(parseEpochIs)},
 	{"position", becomes(parsePositionIs)},
@@ -97,8 +98,9 @@ func conditionKeywords() (list []string) {
 }
 
 func parseUntil(l *line) {
+	l.acceptReportWords()
 	a := &Until{Cond: conditions[l.oneOf("unknown condition", conditionKeywords()...)].parse(l)}
-	a.Within = l.within("the timeout cannot be zero")
+	a.Within = l.positiveAfter("within", "the timeout cannot be zero")
 	a.OrGoOn = l.skip("or-go-on")
 	l.addStep(When{}, a)
 }

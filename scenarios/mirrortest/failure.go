@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,20 +34,29 @@ type failure struct {
 func (f *failure) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n\nReproduce:\n  %s\n", f.problem.Property, f.problem.Sentence, goTestCommand(f.test))
-	if f.command != "" {
+	needsGo := f.needsGo()
+	if f.command != "" && !needsGo {
 		fmt.Fprintf(&b, "  %s\n", f.command)
 	}
 	s, heading := f.minimize()
 	if path, err := save(s); err != nil {
 		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", err)
+	} else if needsGo {
+		fmt.Fprintf(&b, "The scenario below is saved as %s. Pass it to RunFile with this test's rules and invariants.\n", path)
 	} else {
 		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
 	}
-	if len(f.options.Invariants) > 0 || f.design.Config.Rules != nil {
-		b.WriteString("The mirrorsim command runs without this test's Go invariants and rules.\n")
-	}
 	fmt.Fprintf(&b, "\n%s:\n\n%s", heading, s)
 	return b.String()
+}
+
+// needsGo reports whether the failure depends on Go code that the mirrorsim command cannot load.
+func (f *failure) needsGo() bool {
+	if parsed, _ := runner.Reread(f.scenario); parsed == nil {
+		return true // it has a custom condition or expectation
+	}
+	return f.design.Config.Rules != nil ||
+		slices.ContainsFunc(f.options.Invariants, func(x runner.Invariant) bool { return x.Name == f.problem.Property })
 }
 
 // minimize returns a self-contained scenario that fails in the same way, and a heading for it.

@@ -1,9 +1,12 @@
 package mirrortest
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -65,4 +68,16 @@ func TestUntilWritable(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { RunText(t, never, WantViolation(runner.Expectation)) })
 	}
+}
+
+func TestInjectedFailureKeepsItsFaultAndSteps(t *testing.T) {
+	text := strings.Replace(racy, "state B/o-0=STOPPED", "writable B/o-0", 1)
+	text = strings.Replace(text, " within 10s", "", 1) + "expect leader B/o-0=b0\n"
+	RunText(t, text, Seeds(3))
+	s := saved(t, failureOf(t, func(r *recorder) { RunText(r, text, Inject(faults.Light)) }))
+	own := slices.DeleteFunc(slices.Clone(s.Steps), format.Step.IsBackgroundFault)
+	if len(own) < racySteps || len(s.Steps) != len(own)+1 {
+		t.Errorf("want the scenario's steps and one fault:\n%s", s)
+	}
+	Run(t, s, WantViolation(runner.Expectation))
 }

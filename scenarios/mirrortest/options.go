@@ -25,6 +25,7 @@ type config struct {
 	rules      *protocol.Rules
 	want       string
 	strict     bool
+	inject     faults.Level
 	err        error // an invalid option
 }
 
@@ -50,6 +51,16 @@ func SeedRange(first uint64, count int) Option {
 	}
 }
 
+// Inject adds the crashes, network partitions and other faults of each seed to a written scenario, as --inject does.
+// The default is 100 seeds. Package inject has the details.
+func Inject(level faults.Level) Option {
+	return func(c *config) {
+		if c.inject = level; level == faults.None || checkLevel(level) != nil {
+			c.err = fmt.Errorf("cannot inject faults of level %v; use faults.Light, Swarm or Beyond", level)
+		}
+	}
+}
+
 // Invariant adds a property that is checked after every event. All runs share check, so it must not keep state.
 func Invariant(name string, check runner.EventCheck) Option {
 	return Invariants(runner.Invariant{Name: name, Check: check})
@@ -61,6 +72,7 @@ func Invariants(list ...runner.Invariant) Option {
 }
 
 // Rules replaces the revision's rules for the last mirrored epoch, the truncation offset and the epoch bump.
+// The revision's other safeguards may hide a wrong rule; [CheckRules] turns them off.
 func Rules(rules protocol.Rules) Option {
 	return func(c *config) { c.rules = &rules }
 }
@@ -96,6 +108,9 @@ func (c *config) design(t TB, s *format.Scenario) *runner.Design {
 	t.Helper()
 	if s == nil && c.strict {
 		t.Fatalf("mirrortest: Strict is for written scenarios; generated faults and requests often have no effect")
+	}
+	if s == nil && c.inject != faults.None {
+		t.Fatalf("mirrortest: Inject is for written scenarios; generated ones have their own faults")
 	}
 	d, err := runner.Choose(s, c.revision, c.sets)
 	must(t, err)

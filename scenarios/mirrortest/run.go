@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/inject"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 )
@@ -27,9 +28,12 @@ type TB interface {
 }
 
 // Run runs s on its default schedule and returns that result. With [Seeds] it then runs s under each seed, as subtests
-// if t is a *testing.T. It stops the test at the first violated property or unmet expectation.
+// if t is a *testing.T. It stops the test at the first violated property or unmet expectation. s may be made of
+// Go values: it goes through [format.Build].
 func Run(t TB, s *format.Scenario, options ...Option) *runner.Result {
 	t.Helper()
+	s, err := format.Build(s)
+	must(t, err)
 	return run(t, s, "", options)
 }
 
@@ -71,7 +75,7 @@ func Sweep(t TB, level faults.Level, options ...Option) {
 	c := configure(t, options)
 	c.count = cmp.Or(c.count, defaultSweepSeeds)
 	d := c.design(t, nil)
-	c.eachSeed(t, "", &runner.Caveats{}, func(seed uint64) *trial {
+	c.eachSeed(t, "", &runner.Caveats{}, func(_ TB, seed uint64) *trial {
 		x := c.trial(generate.Generate(seed, level), d)
 		x.options, x.command = x.options.WithLevel(seed, level), sweep.ReproduceSeed(d, seed, level)
 		return x
@@ -83,19 +87,29 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 	t.Helper()
 	c := configure(t, options)
 	d := c.design(t, s)
-	under := func(seed *uint64) *trial {
+	if c.inject != faults.None {
+		c.count = cmp.Or(c.count, defaultSweepSeeds)
+	}
+	under := func(t TB, seed *uint64) *trial {
+		t.Helper()
 		x := c.trial(s, d)
-		if seed != nil {
+		command := runner.Reproduce(name, d, seed)
+		if seed != nil && c.inject != faults.None {
+			faulty, err := inject.Faults(s, *seed, c.inject)
+			must(t, err)
+			x.scenario, x.options = faulty, x.options.WithLevel(*seed, c.inject)
+			command += " --inject " + c.inject.String()
+		} else if seed != nil {
 			x.options = x.options.WithSeed(*seed)
 		}
 		if name != "" {
-			x.command = runner.Reproduce(name, d, seed)
+			x.command = command
 		}
 		return x
 	}
-	result, found := c.check(t, under(nil))
+	result, found := c.check(t, under(t, nil))
 	if !found {
-		c.eachSeed(t, cmp.Or(name, s.Name), result.Caveats(), func(seed uint64) *trial { return under(&seed) })
+		c.eachSeed(t, cmp.Or(name, s.Name), result.Caveats(), func(t TB, seed uint64) *trial { return under(t, &seed) })
 	}
 	return result
 }
@@ -114,14 +128,14 @@ func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
 }
 
 // eachSeed checks the trial of each seed until one fails or shows the wanted violation. If none does, it reports the caveats.
-func (c *config) eachSeed(t TB, name string, caveats *runner.Caveats, trialOf func(seed uint64) *trial) {
+func (c *config) eachSeed(t TB, name string, caveats *runner.Caveats, trialOf func(t TB, seed uint64) *trial) {
 	t.Helper()
 	for seed := c.first; seed < c.first+uint64(c.count); seed++ {
 		found := false
 		subtest(t, fmt.Sprint("seed=", seed), func(t TB) {
 			t.Helper()
 			var result *runner.Result
-			result, found = c.check(t, trialOf(seed))
+			result, found = c.check(t, trialOf(t, seed))
 			caveats.Add(result, &seed)
 		})
 		if found {

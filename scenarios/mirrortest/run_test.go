@@ -58,7 +58,7 @@ func failureOf(t *testing.T, test func(*recorder)) string {
 // saved returns the minimized scenario that a failure report names.
 func saved(t *testing.T, report string) *format.Scenario {
 	t.Helper()
-	match := regexp.MustCompile(`mirrorsim run '?(.*mirrortest-\d+\.scn)`).FindStringSubmatch(report)
+	match := regexp.MustCompile(`(?:mirrorsim run|saved as) '?(.*mirrortest-\d+\.scn)`).FindStringSubmatch(report)
 	if match == nil {
 		t.Fatalf("no saved scenario in:\n%s", report)
 	}
@@ -114,9 +114,10 @@ func TestStatefulInvariantIsMinimized(t *testing.T) {
 			return nil
 		}
 	}})
-	s := saved(t, failureOf(t, func(r *recorder) { RunFile(r, failback, oneWrite) }))
-	if len(s.Steps) != 1 {
-		t.Errorf("want one step:\n%s", s)
+	report := failureOf(t, func(r *recorder) { RunFile(r, failback, oneWrite) })
+	s := saved(t, report)
+	if len(s.Steps) != 1 || strings.Contains(report, "mirrorsim run") {
+		t.Errorf("want one step, and no command that lacks the invariant:\n%s", report)
 	}
 	Run(t, s, oneWrite, WantViolation("one-write"))
 }
@@ -162,6 +163,10 @@ func TestBadInput(t *testing.T) {
 		"F99":                        func(r *recorder) { RunNamed(r, "F99") },
 		"hardend":                    func(r *recorder) { Sweep(r, faults.None, Protocol("hardend")) },
 		"unknown fault level":        func(r *recorder) { Sweep(r, 99) },
+		"faults of level none":       func(r *recorder) { RunFile(r, failback, Inject(faults.None)) },
+		"Inject is for written":      func(r *recorder) { Sweep(r, faults.Light, Inject(faults.Light)) },
+		"at least one rule":          func(r *recorder) { CheckRules(r, protocol.Rules{}) },
+		"does not support Seeds":     func(r *recorder) { CheckRules(r, neverTruncate, Seeds(2)) },
 		"0 seeds":                    func(r *recorder) { Sweep(r, faults.None, Seeds(0)) },
 		"2 seeds":                    func(r *recorder) { Sweep(r, faults.None, SeedRange(maxSeed, 2)) },
 		"has no check":               func(r *recorder) { RunFile(r, failback, Invariant("x", nil)) },

@@ -13,11 +13,26 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/mirrortest"
 )
 
 func TestFailback(t *testing.T) {
 	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(20))
+}
+
+func TestFailbackUnderFaults(t *testing.T) {
+	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Inject(faults.Light), mirrortest.Seeds(20))
+}
+
+func TestGoValues(t *testing.T) {
+	tp := format.TP{Cluster: "A", Topic: "t"}
+	mirrortest.Run(t, &format.Scenario{
+		Clusters: []format.Cluster{{Name: "A", Brokers: 2}},
+		Topics:   []format.Topic{{Name: "t", On: "A", Partitions: 1, Replicas: 2}},
+		Clients:  []format.Client{{Name: "p", On: "A"}},
+		Steps:    []format.Step{{Do: &format.Produce{Client: "p", To: tp, Count: 3}}},
+	})
 }
 
 func TestBuiltInFailback(t *testing.T) {
@@ -48,9 +63,7 @@ func TestLeaderIsInISR(t *testing.T) {
 }
 
 func TestOffByOneIsCaught(t *testing.T) {
-	rules := protocol.Rules{
-		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default - 1 },
-	}
-	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Rules(rules),
-		mirrortest.WantViolation("exact-cut"))
+	mirrortest.CheckRules(t, protocol.Rules{
+		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default + 1 },
+	}, mirrortest.WantViolation("log-matching"))
 }

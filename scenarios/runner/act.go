@@ -56,7 +56,7 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Abort:
 		return r.endTransaction(step, a.Client, a.On, false)
 	case *format.Fault:
-		return r.fault(a.Plan)
+		return r.faultStep(a)
 	case *format.Until:
 		return done{met: func(r *Execution) (string, bool) { return a.Cond.Met(view{r}) }, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}
 	case *format.Wait:

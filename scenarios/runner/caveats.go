@@ -13,6 +13,8 @@ type Caveats struct {
 	Warnings     []Warning      `json:"warnings"`
 	Excused      []ReportExcuse `json:"not_promised"`  // in any run, with the first reason
 	NotExercised []string       `json:"not_exercised"` // the properties that no run exercised
+
+	seeded bool // a run with a seed was added
 }
 
 // Caveats returns the caveats of this run alone.
@@ -33,11 +35,12 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 	}
 	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool { return !w.conclusive() && !slices.ContainsFunc(r.Warnings, w.sameStatement) })
 	for _, w := range r.Warnings {
-		if first || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
+		if first || w.Text == injectedFaults && !c.seeded || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
 			w.Seed = seed
 			c.Warnings = append(c.Warnings, w)
 		}
 	}
+	c.seeded = c.seeded || seed != nil
 	for _, v := range r.Verdicts {
 		if v.Status != checkers.NotExercised {
 			c.NotExercised = slices.DeleteFunc(c.NotExercised, func(id string) bool { return id == v.Property })

@@ -3,6 +3,7 @@ package runner
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
@@ -33,9 +34,6 @@ func (d *Design) Resolve(s *format.Scenario) (*Design, error) {
 
 // resolve validates the options and fills in the defaults that depend on the scenario.
 func (o Options) resolve(s *format.Scenario) (Options, error) {
-	if s == nil {
-		return o, errNoScenario
-	}
 	d, err := (&Design{Config: o.Protocol}).Resolve(s)
 	if err != nil {
 		return o, err
@@ -47,6 +45,26 @@ func (o Options) resolve(s *format.Scenario) (Options, error) {
 		}
 	}
 	return o, validateInvariants(o.Invariants)
+}
+
+// validated passes a scenario that was built or extended in Go through [format.Build]. Parsed and generated ones are valid already.
+func validated(s *format.Scenario) (*format.Scenario, error) {
+	if s == nil {
+		return nil, errNoScenario
+	}
+	handMade := slices.ContainsFunc(s.Clusters, func(c format.Cluster) bool { return c.Line == 0 }) ||
+		slices.ContainsFunc(s.Steps, func(step format.Step) bool { return step.Line == 0 }) ||
+		slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return e.Line == 0 })
+	if !handMade || generated(s) {
+		return s, nil
+	}
+	return format.Build(s)
+}
+
+// generated reports whether s comes straight from package generate.
+func generated(s *format.Scenario) bool {
+	_, _, seeded := origin(s)
+	return (seeded || s.Name == "generated") && len(s.Clusters) > 0 && s.Clusters[0].Line == 0
 }
 
 // origin returns the seed and fault level of a generated scenario. They are read from its name, which survives printing

@@ -12,29 +12,25 @@ import (
 	"mirrorsim/sim"
 )
 
-// fault has a fault fall now, or arms it at a point. One that lasts is ended after its time, whatever the steps do.
-func (r *Execution) fault(plan faults.Planned) done {
-	then := r.tracked(plan.Fault)
-	if plan.When.Point == point.None {
+// arm calls then when the failpoint is reached, or at once if there is none.
+func (r *Execution) arm(when faults.When, then func(*sim.World)) {
+	switch on := when.On; {
+	case when.Point == point.None:
 		then(r.World)
-		return atOnce
-	}
-	switch on := plan.When.On; {
 	case on == faults.Target{}:
-		r.World.Arm(plan.When.Point, id.None, plan.When.Nth, then)
+		r.World.Arm(when.Point, id.None, when.Nth, then)
 	case on.Role == "":
-		r.World.Arm(plan.When.Point, r.Node[on.Node], plan.When.Nth, then)
+		r.World.Arm(when.Point, r.Node[on.Node], when.Nth, then)
 	default: // who has the role is asked when the point is reached
-		r.World.ArmOn(plan.When.Point, func(w *sim.World, n id.Node) bool {
+		r.World.ArmOn(when.Point, func(w *sim.World, n id.Node) bool {
 			at := runOf(w).resolveRole(on)
 			return len(at) > 0 && at[0].Node == n
-		}, plan.When.Nth, then)
+		}, when.Nth, then)
 	}
-	return atOnce
 }
 
-// fall injects f now, and reports whether it had a target.
-func (r *Execution) fall(f faults.Fault) bool {
+// fall injects f now, and reports whether it had a target. A timed fault ends whatever the steps do.
+func (r *Execution) fall(f faults.Fault, background bool) bool {
 	if f.Kind.OfAdmin() {
 		return r.adminActs(f)
 	}
@@ -49,12 +45,15 @@ func (r *Execution) fall(f faults.Fault) bool {
 		return false
 	}
 	r.fell(f.Kind, at...)
+	if !background {
+		r.beginOutage(f, at)
+	}
 	if err := f.Apply(r.World, at...); err != nil {
 		panic("scenarios: the format let a fault pass that cannot be: " + err.Error())
 	}
 	if f.For > 0 {
 		r.after(f.For, f.Kind, func(r *Execution) {
-			if err := f.End(r.World, at...); err != nil {
+			if err := f.End(r.World, r.endOutage(f, at, background)...); err != nil {
 				panic("scenarios: a fault fell that cannot end: " + err.Error())
 			}
 		})
@@ -122,7 +121,9 @@ func (r *Execution) resolve(f faults.Fault) []faults.Resolved {
 		return []faults.Resolved{{Node: r.watch().reach.node, Peer: id.None}}
 	case t.Role != "":
 		return r.resolveRole(t)
-	case f.Kind.OfCluster(), t.Peer == "" && r.isCluster(t.Node):
+	case r.wholeCluster(f):
+		return r.resolveCluster(f)
+	case f.Kind.OfCluster():
 		return r.border(r.clusterOf(t.Node))
 	case t.Peer == "":
 		return []faults.Resolved{{Node: r.Node[t.Node], Peer: id.None}}

@@ -21,10 +21,11 @@ type Execution struct {
 	Lean    bool // leave out coverage, the outside view and its read-back, as an exploration does
 	World   *sim.World
 	At      progress
-	Due     []timed         // ends of faults, ordered by time
+	Due     []timed         // ends of faults and starts of background faults, ordered by time
 	doing   *format.Step    // nil before the first one
 	turns   uint            // of waits, for Options.Stop
 	created map[topicOn]int // create-topics steps so far
+	outages [id.None]outage // by node
 	Result  *Result
 	review  *review // nil: no warnings are collected
 

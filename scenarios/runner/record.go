@@ -44,6 +44,9 @@ func Record(s *format.Scenario, d *Design, o Options) (*Result, *Recording, erro
 // Baked is s with all that a run of it was given from outside: its design and the choices that were not calm. It runs to
 // the same history by itself.
 func Baked(s *format.Scenario, d *Design, r *Result) *format.Scenario {
+	if valid, err := validated(s); err == nil { // it was run with its defaults filled in
+		s = valid
+	}
 	b := *s
 	if d != nil {
 		b.Revision, b.Sets = d.Revision, nil

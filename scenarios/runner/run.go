@@ -38,7 +38,7 @@ type Options struct {
 	Stop func() bool
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
-	// Strict makes a run with warnings inconclusive, unless it fails. Without it, only a parsed scenario gets warnings.
+	// Strict makes a run with warnings inconclusive, unless it fails. Without it, a generated scenario gets no warnings.
 	Strict bool
 }
 
@@ -201,9 +201,8 @@ func (r *Execution) Finish() {
 
 // judge judges expectations at the present moment.
 func (r *Execution) judge(list []*format.Expect) {
-	calm := len(r.World.Choices().Deviations()) == 0
 	for _, e := range list {
-		skipped := e.Calm && !calm
+		skipped := e.Calm && r.perturbed()
 		if !skipped {
 			if err := e.Do.Check(view{r}); err != nil {
 				r.fail(e.Line, e.String(), err.Error())

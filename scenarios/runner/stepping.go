@@ -12,8 +12,11 @@ import (
 // Prepare builds the topology of s without starting it. To run it, call Boot and Begin, then Turn until it returns false,
 // then Finish.
 func Prepare(s *format.Scenario, o Options) (*Execution, error) {
-	o, err := o.resolve(s)
+	s, err := validated(s)
 	if err != nil {
+		return nil, err
+	}
+	if o, err = o.resolve(s); err != nil {
 		return nil, err
 	}
 	w, err := wireUp(s, o.Protocol)

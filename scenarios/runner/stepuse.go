@@ -4,7 +4,7 @@ import "mirrorsim/scenarios/format"
 
 // warnStep warns that the current step had no effect.
 func (r *Execution) warnStep(problem, remedy string) {
-	if r.review != nil {
+	if r.review != nil && !r.injected(r.doing) {
 		r.review.warn(StepUnused, r.doing.Line, r.doing.String(), problem, remedy)
 	}
 }

@@ -19,7 +19,7 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: "+why, remedy)
 		}
 	case r.Options.Choices == nil:
-		r.review.warn(CannotFail, e.Line, e.String(), "is skipped, because the file has choose lines", "remove `on-schedule calm`")
+		r.review.warn(CannotFail, e.Line, e.String(), "is skipped, because the file has choose lines or background faults", "remove `on-schedule calm`")
 	default:
 		r.review.skipped = true
 	}
@@ -122,6 +122,8 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 		vacuous = !demoted && unmirrored
 	case format.Hanging:
 		vacuous = plain
+	case format.Faulted:
+		vacuous = !r.faultRemovedData()
 	}
 	if !vacuous && demoted && promoted {
 		return false, "", "" // the cluster has had both roles, so it cannot be the wrong one
@@ -160,7 +162,7 @@ func (r *Execution) expectsLoss(h format.Heading, tp format.TP) bool {
 func (r *Execution) reviewHolds() {
 	for _, e := range r.Scenario.Expect {
 		holds, ok := e.Do.(format.Holds)
-		if !ok || e.Calm && len(r.Result.Deviations) > 0 {
+		if !ok || e.Calm && r.perturbed() {
 			continue
 		}
 		i := slices.IndexFunc(r.Result.Verdicts, func(v checkers.Verdict) bool { return v.Property == holds.Property })
@@ -181,7 +183,7 @@ func (r *Execution) reviewExcuses() {
 	var expected, unexpected []string
 	for _, e := range r.Scenario.Expect {
 		want, ok := e.Do.(format.Excused)
-		if !ok || e.Calm && len(r.Result.Deviations) > 0 {
+		if !ok || e.Calm && r.perturbed() {
 			continue
 		}
 		expected = append(expected, want.Properties...)

@@ -117,7 +117,7 @@ func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	r := v.Ledger().LossReport(p)
 	lists := [...][]checkers.LostRecord{format.Lost: r.Lost, format.TakenAfter: r.After, format.CutByStop: r.CutByStop,
 		format.Discarded: r.Discarded, format.Trimmed: r.Trimmed, format.CopiedAgain: r.Recopied, format.Followed: r.Followed,
-		format.Unexplained: r.Unexplained}
+		format.Unexplained: r.Unexplained, format.Faulted: r.Faulted}
 	switch h {
 	case format.Duplicates:
 		return count(r.Duplicates, func(x *checkers.DuplicateRecord) bool { return x.Cluster == c })

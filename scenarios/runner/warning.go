@@ -58,9 +58,9 @@ type review struct {
 	skipped  bool // a seed skipped an expectation for the default schedule
 }
 
-// newReview returns nil for a generated scenario, whose random faults and requests often have no effect. Its steps have no lines.
+// newReview returns nil for a generated scenario, whose random faults and requests often have no effect.
 func (r *Execution) newReview() *review {
-	if steps := r.Scenario.Steps; !r.Options.Strict && len(steps) > 0 && steps[0].Line == 0 {
+	if !r.Options.Strict && generated(r.Scenario) {
 		return nil
 	}
 	return &review{}

@@ -45,12 +45,16 @@ func (k *shrinker) values() {
 	}
 }
 
-// steps drops steps, faults among them. The expectation that is kept stays behind what is left of the steps before it.
-func (k *shrinker) steps() {
+// steps drops removable steps. The expectation that is kept stays behind what is left of the steps before it.
+func (k *shrinker) steps(removable func(format.Step) bool) {
 	from := k.best
-	all := make([]int, len(from.Steps))
-	for i := range all {
-		all[i] = i
+	var all, fixed []int
+	for i, step := range from.Steps {
+		if removable(step) {
+			all = append(all, i)
+		} else {
+			fixed = append(fixed, i)
+		}
 	}
 	whole := true
 	sim.Shrink(all, func(keep []int) bool {
@@ -58,7 +62,7 @@ func (k *shrinker) steps() {
 			whole = false
 			return true
 		}
-		c := withSteps(from, keep)
+		c := withSteps(from, slices.Sorted(slices.Values(slices.Concat(keep, fixed))))
 		if c == nil {
 			return false
 		}

@@ -27,7 +27,7 @@ type ShrinkOptions struct {
 	Property, Group string
 	Progress        func(ShrinkProgress)
 	Invariants      []runner.Invariant // checked in addition to the built-in properties
-	ScheduleOnly    bool               // keep the steps and the topology
+	ScheduleOnly    bool               // keep the topology, and all steps but background faults
 }
 
 // ShrinkProgress is how far a shrinker is.
@@ -68,7 +68,7 @@ func (e *UnrepeatableError) Error() string {
 // topology and fewer settings in turn, until none of it gets it any smaller. What is left fails by the same property in
 // the same group. When the context is done, the answer is the best so far. The error is a *NoFailureError, an
 // *UnrepeatableError, the context's before there was anything to answer, or that of Run.
-// An expectation that fails only under a perturbed schedule keeps all its steps.
+// An expectation that fails only under a perturbed schedule or background faults keeps all other steps.
 func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, error) {
 	var err error
 	if o.Design, err = o.Design.Resolve(s); err != nil {
@@ -110,8 +110,9 @@ type shrinker struct {
 // minimize reduces the schedule and, where that keeps the cause, the rest of the scenario.
 func (k *shrinker) minimize() {
 	if k.options.ScheduleOnly || k.property == runner.Expectation {
-		// If the schedule causes an unmet expectation, removing steps would only make it fail for another reason.
-		if k.deviations(); k.options.ScheduleOnly || len(k.best.Schedule) > 0 {
+		// If perturbations cause an unmet expectation, removing other steps would only make it fail for another reason.
+		k.perturbations()
+		if k.options.ScheduleOnly || len(k.best.Schedule) > 0 || slices.ContainsFunc(k.best.Steps, format.Step.IsBackgroundFault) {
 			return
 		}
 	}
@@ -127,12 +128,22 @@ func (k *shrinker) minimize() {
 	}
 }
 
+// perturbations drops choose lines and background faults.
+func (k *shrinker) perturbations() {
+	for again := true; again && !k.over(); {
+		k.deviations()
+		before := k.taken
+		k.steps(format.Step.IsBackgroundFault)
+		again = k.taken > before
+	}
+}
+
 // passes repeats all passes until none makes progress.
 func (k *shrinker) passes() {
 	for again := true; again && !k.over(); {
 		before := k.taken
 		k.deviations()
-		k.steps()
+		k.steps(func(format.Step) bool { return true })
 		k.acts()
 		k.topology()
 		k.values()

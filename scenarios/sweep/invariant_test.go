@@ -18,7 +18,7 @@ func TestSweepMinimizesAndResumesInvariants(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.Violated != 2 || r.Failures[0].Property != "never" || r.Failures[0].Shrunk == "" {
+		if r.Violated != 2 || r.Failures[0].Property != "never" || r.Failures[0].Shrunk == "" || r.Failures[0].Reproduce != "" {
 			t.Errorf("%d runs violated, failures %+v", r.Violated, r.Failures)
 		}
 		for _, p := range r.Properties {

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -84,7 +85,7 @@ type SweepFailure struct {
 	Arms       map[string]int `json:"arms,omitempty"`        // of the runs, those of each strategy
 	Examples   []uint64       `json:"examples"`              // seeds, at most 4
 	Sentence   string         `json:"sentence"`              // of the first example, as are the fields below
-	Reproduce  string         `json:"reproduce"`             // the command
+	Reproduce  string         `json:"reproduce"`             // the command; empty if the failure needs Go rules or invariants
 	Shrunk     string         `json:"shrunk,omitempty"`      // a scenario file that fails by itself
 	ShrunkTo   *shrink.Size   `json:"shrunk_to,omitempty"`   // the size of the shrunk scenario
 	ShrunkRuns int            `json:"shrunk_runs,omitempty"` // that shrinking took
@@ -200,6 +201,9 @@ func (r *SweepReport) group(x *swept) {
 	p := &x.problems[0]
 	f := &SweepFailure{Property: p.Property, Group: p.Group, Trail: append([]string{}, p.Trail...), Runs: 1, Examples: []uint64{x.seed},
 		Sentence: p.Sentence, Reproduce: ReproduceSeed(x.design, x.seed, r.level)}
+	if x.design.Config.Rules != nil || !slices.Contains(append(format.Properties(), runner.Expectation, runner.Determinism), p.Property) {
+		f.Reproduce = "" // the command cannot load Go rules or invariants
+	}
 	if len(r.Arms) > 0 {
 		f.Arms = map[string]int{x.arm.String(): 1}
 	}

@@ -142,7 +142,7 @@ func (f *SweepFailure) text(verbose bool) string {
 		}
 	}
 	narrate.WriteFolded(&b, "  Example:   ", f.Sentence)
-	fmt.Fprintf(&b, "  Reproduce: %s\n", f.Reproduce)
+	fmt.Fprintf(&b, "  Reproduce: %s\n", cmp.Or(f.Reproduce, fmt.Sprint("in Go, with seed ", f.Examples[0])))
 	if verbose {
 		fmt.Fprintf(&b, "  Seeds: %s\n", strings.Trim(fmt.Sprint(f.Examples), "[]"))
 		var arms []string

@@ -98,9 +98,6 @@ func TestReferenceIsComplete(t *testing.T) {
 					t.Errorf("%s: %s has no text under %q", table.title, word, table.head[i])
 				}
 			}
-			if table.title == "Settings" {
-				continue // some of them differ by their names alone
-			}
 			if other, ok := seen[doc]; ok {
 				t.Errorf("%s: %s and %s have one text", table.title, other, word)
 			}

@@ -7,10 +7,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
-	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
-	"mirrorsim/sim/choice"
 )
 
 // referenceTables are the tables of the reference, in order.
@@ -19,12 +16,10 @@ var referenceTables = []struct {
 	head  []string
 	rows  func() [][]string
 }{
-	{"Settings", []string{"Setting", "Default", "Meaning"}, settingRows},
 	{"Fault kinds", []string{"Fault", "Effect"}, faultRows},
 	{"Failpoints", []string{"Failpoint", "Reached when"}, pointRows},
 	{"Loss categories", []string{"Category", "Counts", "Cluster to name"}, headingRows},
 	{"Failure reasons", []string{"After FAILED", "Reasons"}, reasonRows},
-	{"Choices", []string{"Label", "Value", "Subject"}, choiceRows},
 }
 
 // Reference returns the generated part of docs/scenario-language.md. The error is always nil.
@@ -43,21 +38,6 @@ func Reference() (string, error) {
 
 // code is a word as the pages set words of scenario files.
 func code(word string) string { return "`" + word + "`" }
-
-func settingRows() (rows [][]string) {
-	s := setting.Default()
-	s.FailureAttempts = runner.ScenarioAttempts
-	for _, x := range s.Table() {
-		value := ""
-		if x.Duration != nil {
-			value = x.Duration.String()
-		} else {
-			value = fmt.Sprint(*x.Number)
-		}
-		rows = append(rows, []string{code(x.Key), value, x.Doc})
-	}
-	return rows
-}
 
 func faultRows() (rows [][]string) {
 	for i, word := range faults.Kinds() {
@@ -87,14 +67,6 @@ func reasonRows() [][]string {
 func headingRows() (rows [][]string) {
 	for _, h := range format.Headings() {
 		rows = append(rows, []string{code(h.String()), h.Doc(), h.Cluster()})
-	}
-	return rows
-}
-
-func choiceRows() (rows [][]string) {
-	for l := range choice.Labels {
-		asks, subject := choice.Label(l).Doc()
-		rows = append(rows, []string{code(choice.Label(l).String()), asks, subject})
 	}
 	return rows
 }
