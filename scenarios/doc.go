@@ -6,6 +6,7 @@
 //	catalogue  embedded test cases
 //	findings   embedded scenarios in which a protocol revision fails
 //	generate   seed -> scenario
+//	inject     scenario and seed -> scenario with faults
 //	runner     scenario -> result; record and replay
 //	report     result -> text
 //	shrink     failing scenario -> minimal scenario; point of no return

@@ -100,4 +100,13 @@ func TestInBrowser(t *testing.T) {
 	b.open(page)
 	b.expect("[data-broker=a0] > text", "gap: no records")
 	b.expect("[data-broker=b0] .gap", "^$")
+
+	// A group resumes above records that replaced those it had read.
+	s = builtIn(t, skippingGroup)
+	page, _ = render(t, s, options(t, s, "aligned"))
+	b.open(page)
+	b.expect(`[data-consumer="A/g"] text`, "group g .* 1 skipped read read read, then truncated skipped committed 5@11")
+	b.expect("#timeline text", "group g.*■.*↷")
+	b.expect("#events .skip", "skipped 1 record")
+	b.expect("#events .read", "consumes 0-4 .*consumes 5")
 }

@@ -23,9 +23,10 @@ type partition struct {
 
 // side is a partition on one cluster.
 type side struct {
-	Cluster  string               `json:"cluster"`
-	Changes  changes[sideStatus]  `json:"changes,omitempty"`
-	Replicas map[id.Node]*replica `json:"replicas"`
+	Cluster   string                `json:"cluster"`
+	Changes   changes[sideStatus]   `json:"changes,omitempty"`
+	Replicas  map[id.Node]*replica  `json:"replicas"`
+	Consumers map[id.Node]*consumer `json:"consumers"`
 }
 
 type sideStatus struct {
@@ -136,7 +137,7 @@ func (t *trace) addPartition(which id.Partition, index uint64) {
 		p.Name += " (another topic ID)"
 	}
 	for _, c := range t.Clusters {
-		p.Sides = append(p.Sides, side{Cluster: c.Name, Replicas: map[id.Node]*replica{}})
+		p.Sides = append(p.Sides, side{Cluster: c.Name, Replicas: map[id.Node]*replica{}, Consumers: map[id.Node]*consumer{}})
 	}
 	t.numbers[which] = len(t.Partitions)
 	t.Partitions = append(t.Partitions, p)
@@ -146,6 +147,7 @@ func (t *trace) addPartition(which id.Partition, index uint64) {
 func (t *trace) updatePartition(p *partition, e *event.Event) {
 	for c := range p.Sides {
 		t.updateSide(p, id.Cluster(c), e)
+		t.updateConsumers(p, id.Cluster(c), e)
 	}
 	for n := range id.Node(t.run.Brokers) {
 		t.updateReplica(p, n, e)

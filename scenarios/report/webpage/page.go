@@ -19,7 +19,7 @@ var assets embed.FS
 
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"style":  inline[template.CSS]("style.css"),
-	"script": inline[template.JS]("draw.js", "timeline.js", "logs.js", "main.js"),
+	"script": inline[template.JS]("draw.js", "timeline.js", "logs.js", "consumers.js", "main.js"),
 }).ParseFS(assets, "assets/pages.html"))
 
 // inline returns a template function that concatenates assets.
@@ -56,7 +56,7 @@ func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*ru
 	}
 	page := runPage{
 		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command, Violations: t.pinViolations(result),
-		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: string(s.AppendText(nil)),
+		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
 	}
 	if !result.Violated() {
 		page.Caveats = result.Caveats()

@@ -10,7 +10,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/testenv"
@@ -31,7 +31,7 @@ func failback(t *testing.T) *format.Scenario { return builtIn(t, "F4") }
 
 func builtIn(t *testing.T, name string) *format.Scenario {
 	t.Helper()
-	file, err := catalogue.Find(name)
+	file, err := findings.Find(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,5 +133,25 @@ start t in m
 	t.Logf("%d events, %d bytes", result.Events, len(page))
 	if result.Events < 100_000 || len(page) > 5_000_000 {
 		t.Error("want at least 100,000 events in at most 5 MB")
+	}
+}
+
+const skippingGroup = "group-that-reads-on-at-the-source"
+
+func TestTraceHasSkippedRecords(t *testing.T) {
+	s := builtIn(t, skippingGroup)
+	for revision, want := range map[string][]offsetRange{"aligned": {{From: 4, To: 5}}, "hardened": nil} {
+		trace, _, err := collect(s, options(t, s, revision))
+		if err != nil {
+			t.Fatal(err)
+		}
+		g := trace.Partitions[0].Sides[0].Consumers[trace.run.Node["g"]]
+		var got []offsetRange
+		for _, skip := range g.Skips {
+			got = append(got, skip.Value)
+		}
+		if diff := cmp.Diff(want, got); diff != "" || len(g.Reads) == 0 || g.Changes.last().Committed < 0 {
+			t.Errorf("%s: %+v\n%s", revision, g, diff)
+		}
 	}
 }

@@ -1,6 +1,8 @@
 package webpage
 
 import (
+	"strings"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -37,7 +39,7 @@ type entry struct {
 	Seconds   float64 `json:"seconds"`
 	Kind      kind    `json:"kind"`
 	Node      string  `json:"node"`
-	Lane      string  `json:"lane,omitempty"` // the broker whose lane has the symbol
+	Lane      string  `json:"lane,omitempty"` // the broker or consumer whose lane has the symbol
 	Verb      string  `json:"verb,omitempty"` // the symbol's caption
 	Text      string  `json:"text"`
 	Partition int     `json:"partition"` // index into Partitions, or none
@@ -52,6 +54,10 @@ type kind string
 const (
 	kindDetail     kind = "detail"
 	kindAppend     kind = "append"
+	kindCommit     kind = "commit"
+	kindRead       kind = "read"
+	kindSeek       kind = "seek"
+	kindSkip       kind = "skip"
 	kindElection   kind = "election"
 	kindFault      kind = "fault"
 	kindLME        kind = "lme"
@@ -129,6 +135,9 @@ func (t *trace) event(e *event.Event) {
 		x.Lane = t.run.Names.Node(e.Peer)
 	case kindAppend, kindTruncation:
 		x.Offset = e.Offset
+	case kindRead, kindSeek:
+		x.Lane, x.Offset = t.consumerLane(id.Cluster(e.From), node), e.Offset
+		x.Text = strings.TrimSuffix(text, " (NONE)") // no error
 	}
 	t.Events = append(t.Events, x)
 }
@@ -153,6 +162,10 @@ func kindOf(e *event.Event) kind {
 		return when(event.ChangeCause(e.Cause) == event.IsrChange || e.Peer == id.None, kindState, kindElection)
 	case event.Appended:
 		return kindAppend
+	case event.ConsumerRead:
+		return kindRead
+	case event.ConsumerMoved:
+		return kindSeek
 	case event.Truncated:
 		return when(e.Offset != e.End, kindTruncation, kindDetail)
 	case event.PositionStored, event.LookupReturned:

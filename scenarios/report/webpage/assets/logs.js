@@ -34,6 +34,7 @@ function drawLogs(partition, index, first, count) {
       drawMarkers(row, batches, log, status, scale);
       y += 45 + drawTruncation(row, asOf(replica.truncations, index), scale);
     }
+    for (const consumer of Object.values(side.consumers)) y += drawConsumer(svg, y, side, consumer, index, scale);
   }
   label(svg, STRIP_LEFT - 8, 12, "offset", "right muted");
   const differing = [...contents.keys()].filter(offset => contents.get(offset).size > 1);

@@ -2,7 +2,14 @@
 
 const packed = Uint8Array.from(atob(JSON.parse(byId("trace").textContent)), c => c.charCodeAt(0));
 const trace = await new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"))).json();
-const isKey = event => !["append", "detail"].includes(event.kind);
+const isKey = event => event.firstRead || !["append", "read", "detail"].includes(event.kind);
+
+// Of a consumer's reads, only the first from each new position is a key event.
+const moved = new Set();
+for (const event of trace.events) {
+  if (event.kind === "seek") moved.add(`${event.lane} ${event.partition}`);
+  if (event.kind === "read") event.firstRead = moved.delete(`${event.lane} ${event.partition}`);
+}
 
 let partition; // the selected one
 let events; // those of the partition or of no partition, and every violation

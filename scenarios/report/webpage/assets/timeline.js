@@ -1,7 +1,8 @@
-// The timeline: a lane for the operator and, for each cluster, one for its mirror state and one per broker.
+// The timeline: a lane for the operator and, for each cluster, one for its mirror state and one per broker and consumer.
 
 const LANE_LEFT = 130, LANE_HEIGHT = 20;
-const SYMBOLS = {request: "▼", fault: "✖", recovery: "○", election: "★", truncation: "✂", lme: "◆", append: "ı"};
+const SYMBOLS = {request: "▼", fault: "✖", recovery: "○", election: "★", truncation: "✂", lme: "◆", append: "ı",
+  read: "ı", seek: "▷", commit: "■", skip: "↷"};
 const STATE_COLOURS = {MIRRORING: "#cfe6ff", STOPPED: "#d3f0d5", FAILED: "#ffd0cb", PAUSED: "#e4e4e4"};
 
 // drawTimeline draws the events around the cursor. A click calls seek with a position in events.
@@ -25,9 +26,11 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
   const lanes = new Map();
   for (const cluster of trace.clusters) {
     lanes.set(cluster.name, lane(cluster.name + " mirror state", "bold"));
-    drawStates(svg, partition.sides.find(side => side.cluster === cluster.name)?.changes, shown, x, y);
+    const side = partition.sides.find(side => side.cluster === cluster.name);
+    drawStates(svg, side?.changes, shown, x, y);
     y += 10;
     for (const broker of cluster.brokers) lanes.set(broker, lane("broker " + broker));
+    for (const consumer of Object.values(side?.consumers ?? {})) lanes.set(`${cluster.name}/${consumer.name}`, lane(consumerTitle(consumer)));
   }
   const otherLane = lane("Other nodes", "bold");
 

@@ -1,0 +1,95 @@
+package webpage
+
+import (
+	"fmt"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// consumer is a consumer or a group on one cluster's copy of a partition.
+type consumer struct {
+	Name    string                  `json:"name"`
+	Group   bool                    `json:"group"`
+	Changes changes[consumerStatus] `json:"changes"`
+	Reads   changes[offsetRange]    `json:"reads,omitempty"`
+	Skips   changes[offsetRange]    `json:"skips,omitempty"`
+}
+
+type consumerStatus struct {
+	Position       int64 `json:"position"`       // or none
+	Committed      int64 `json:"committed"`      // or none
+	CommittedEpoch int32 `json:"committedEpoch"` // or none
+	ReadAgain      int64 `json:"readAgain"`      // records
+	Skipped        int64 `json:"skipped"`        // records
+}
+
+// offsetRange is the offsets from From up to, but not including, To.
+type offsetRange struct {
+	From   int64  `json:"from"`
+	To     int64  `json:"to"`
+	Broker string `json:"broker,omitempty"` // that served a read
+}
+
+var idleConsumer = consumerStatus{Position: none, Committed: none, CommittedEpoch: none}
+
+// updateConsumers records what e changed for the consumers of p on cluster c.
+func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
+	for _, client := range t.run.Scenario.Clients {
+		if client.Kind != format.Consumer && client.Kind != format.Group {
+			continue
+		}
+		n, before := t.run.Node[client.Name], idleConsumer
+		x := p.Sides[c].Consumers[n]
+		if x != nil {
+			before = x.Changes.last()
+		}
+		now := before
+		now.Committed, now.CommittedEpoch, _ = t.run.Ledger().CommittedOffset(n, c, p.id)
+		now.ReadAgain, now.Skipped = t.run.Ledger().GroupReads(n, c, p.id)
+		own := e.Node == n && id.Cluster(e.From) == c
+		read := own && e.Kind == event.ConsumerRead
+		if read {
+			now.Position = e.End
+		} else if own && e.Kind == event.ConsumerMoved {
+			now.Position = e.Offset
+		}
+		if x == nil && now == idleConsumer {
+			continue
+		} else if x == nil {
+			x = &consumer{Name: client.Name, Group: client.Kind == format.Group}
+			p.Sides[c].Consumers[n] = x
+		}
+		x.Changes.set(e.Index, now)
+		if read {
+			x.Reads = append(x.Reads, change[offsetRange]{e.Index, offsetRange{e.Offset, e.End, t.run.Names.Node(e.Peer)}})
+		}
+		t.noteGroup(p, c, x, before, e)
+	}
+}
+
+// noteGroup adds an entry if e changed the group's committed offset or showed that it skipped records.
+func (t *trace) noteGroup(p *partition, c id.Cluster, x *consumer, before consumerStatus, e *event.Event) {
+	add := func(k kind, offset int64, text string) {
+		t.Events = append(t.Events, entry{Index: e.Index, Seconds: seconds(e.At), Kind: k, Node: p.Sides[c].Cluster,
+			Lane: t.consumerLane(c, x.Name), Text: text, Partition: t.numbers[p.id], Offset: offset})
+	}
+	now := x.Changes.last()
+	if e.Kind == event.OffsetCommitted && (now.Committed != before.Committed || now.CommittedEpoch != before.CommittedEpoch) {
+		stored := *e
+		stored.Kind = event.OffsetStored // whose sentence says who committed
+		add(kindCommit, now.Committed, t.teller.Sentence(&stored)+" (committed)")
+	}
+	if resumed := t.run.Ledger().Was.Resumed; now.Skipped > before.Skipped && resumed.First != nil {
+		x.Skips = append(x.Skips, change[offsetRange]{e.Index, offsetRange{From: resumed.First.Base, To: resumed.At}})
+		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s group %s resumed at offset %d and skipped %s, from offset %d on", p.Name, x.Name,
+			resumed.At, checkers.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
+	}
+}
+
+// consumerLane names the timeline's lane for a consumer on a cluster.
+func (t *trace) consumerLane(c id.Cluster, name string) string {
+	return t.Clusters[c].Name + "/" + name
+}
