@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"runtime/debug"
 	"strconv"
 	"strings"
 
@@ -16,8 +18,7 @@ import (
 )
 
 type auditFlags struct {
-	source, mirror string
-	lmes           []string
+	sources, mirrors, lmes []string
 }
 
 func auditCommand(asJSON *bool) *cobra.Command {
@@ -25,30 +26,38 @@ func auditCommand(asJSON *bool) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "audit --source DIR --mirror DIR",
 		Short: "Compare real Kafka log directories and predict a failback",
-		Long: "audit compares two Kafka log directories, or two partition directories, without changing them. For each partition\n" +
-			"it reports the first differing offset, the records only on each side, and defects: corrupt batches, transactions\n" +
-			"with different outcomes or left open across a reset, epoch regressions and missing keys. Lag, retention and\n" +
-			"compaction are not divergence.\n\n" +
-			"If the last mirrored epoch (LME) is known from --lme, __mirror_state or a reset marker, it also shows what a\n" +
-			"failback would discard. See docs/audit.md.\n\n" +
-			"Exit status: 0 consistent, 1 diverged or defective, 2 bad input, 3 internal error, 4 interrupted.",
+		Long: `audit compares the log files of a source cluster and its mirror, without changing them. Each DIR is a partition
+directory, a broker's log directory, or a directory above those. Repeat the flags to name several brokers.
+
+For each partition it compares the newest replica of each side, and every other replica with the newest of its side. It
+reports where they diverge, and defects such as corrupt batches, lost segments, missing keys and transactions with
+different outcomes. Lag, retention and compaction are not divergence. The summary says how much was compared.
+
+If the last mirrored epoch (LME) is known from --lme, __mirror_state or a reset marker, it also shows what a
+failback would discard. See docs/audit.md.
+
+Exit status: 0 consistent, 1 diverged or defective, 2 bad input, 3 internal error,
+4 inconclusive (nothing was compared, a directory or its checkpoint was unreadable, or interrupted).`,
 		Example: "  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b\n" +
 			"  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b --lme new-epoch-0=2 --json",
 		Args: arguments(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
+			if os.Getenv("GOMEMLIMIT") == "" { // by default the heap grows to twice the live data
+				defer debug.SetMemoryLimit(debug.SetMemoryLimit(72 << 20))
+			}
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error {
 				return f.run(ctx, out, diag, *asJSON)
 			})
 		},
 	}
-	c.Flags().StringVar(&f.source, "source", "", "the source's log or partition directory, `DIR`")
-	c.Flags().StringVar(&f.mirror, "mirror", "", "the mirror's log or partition directory, `DIR`")
+	c.Flags().StringArrayVar(&f.sources, "source", nil, "a `DIR` with logs of the source cluster; may be repeated")
+	c.Flags().StringArrayVar(&f.mirrors, "mirror", nil, "a `DIR` with logs of the mirror cluster; may be repeated")
 	c.Flags().StringArrayVar(&f.lmes, "lme", nil, "last mirrored epoch, `[PARTITION=]EPOCH[:OFFSET]`; may be repeated")
 	return c
 }
 
 func (f *auditFlags) run(ctx context.Context, out, diag io.Writer, asJSON bool) error {
-	if f.source == "" || f.mirror == "" {
+	if len(f.sources) == 0 || len(f.mirrors) == 0 {
 		return errors.New("audit needs both --source DIR and --mirror DIR")
 	}
 	lmes, err := parseLMEs(f.lmes)
@@ -57,7 +66,7 @@ func (f *auditFlags) run(ctx context.Context, out, diag io.Writer, asJSON bool) 
 	}
 	bar := newBar(diag, 1, "auditing")
 	progressbar.OptionSetItsString("partitions")(bar)
-	report, err := audit.Run(ctx, f.source, f.mirror, audit.Options{LME: lmes, Progress: func(done, total int) {
+	report, err := audit.RunClusters(ctx, f.sources, f.mirrors, audit.Options{LME: lmes, Progress: func(done, total int) {
 		bar.ChangeMax(total)
 		_ = bar.Set(done) // a bar that cannot be drawn does not affect the audit
 	}})
@@ -73,8 +82,8 @@ func (f *auditFlags) run(ctx context.Context, out, diag io.Writer, asJSON bool) 
 	default:
 		fmt.Fprint(out, report)
 	}
-	if !report.Consistent {
-		return status(1)
+	if code := report.ExitStatus(); code != 0 {
+		return status(code)
 	}
 	return nil
 }

@@ -18,7 +18,14 @@ func TestAudit(t *testing.T) {
 		{"--source a/trimmed-0 --mirror b/trimmed-0", 0, "source: log start 22, end 40, 18 records"},
 		{"--source a --mirror b --lme 4", 1, "6 divergent records would survive"},
 		{"--source a --mirror b --lme 4 --lme same-epoch-0=4:20", 1, "truncates to offset 20 and discards 6 records"},
-		{"--source a --mirror a", 0, "the same directory"},
+		{"--source a --mirror a", 4, "the same directory"},
+		{"--source a --mirror a --json", 4, `"consistent":false`},
+		{"--source @/source/broker-1 --source @/source/broker-2 --mirror @/mirror/broker-1 --mirror @/mirror/broker-2", 1,
+			"orders-1: diverged at offset 5"},
+		{"--source @/source/broker-1 --mirror @/mirror/broker-1", 0, "Compared 1 of 3 partitions"},
+		{"--source @/source --source @/source/broker-1 --mirror @/mirror/broker-1 --json", 0,
+			`"compared":{"partitions":2,"records":16,"other_replicas":0}`},
+		{"--source a --source tools --mirror b", 2, "source tools: found no partition directories"},
 		{"--source a", 2, "--mirror"},
 		{"--source a --mirror c", 2, "mirror c: no such file"},
 		{"--source a --mirror expected.json", 2, "not a directory"},
@@ -28,7 +35,7 @@ func TestAudit(t *testing.T) {
 		{"--source a --mirror b --lme 4 --lme 5", 2, "an earlier --lme"},
 		{"--source a --mirror b --lme typo-0=4", 2, "typo-0"},
 	} {
-		code, out, diag := command(strings.Fields("audit " + c.args)...)
+		code, out, diag := command(strings.Fields("audit " + strings.ReplaceAll(c.args, "@", "../../audit/testdata/brokers"))...)
 		if code != c.code || !strings.Contains(out+diag, c.want) {
 			t.Errorf("audit %s: want exit %d and %q, got exit %d:\n%s%s", c.args, c.code, c.want, code, out, diag)
 		}

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"mirrorsim/scenarios/internal/kafkalog"
 )
 
-// Options are the optional inputs of Run.
+// Options are the optional inputs of Run and RunClusters.
 type Options struct {
 	// LME gives last mirrored epochs by partition name, such as "orders-0". The key "" applies to all other partitions.
 	// An entry overrides the logs and predicts a failback that truncates the source.
@@ -16,15 +18,21 @@ type Options struct {
 	Progress func(done, total int)
 }
 
-// Run audits source against mirror. Each is a broker's log directory or one partition directory. Corrupt segments are
-// part of the report. An error means that the input could not be read, had nothing to compare, or that ctx was canceled.
+// Run is RunClusters for one directory on each side.
 func Run(ctx context.Context, source, mirror string, opts Options) (*Report, error) {
-	r := &Report{Schema: "mirrorsim.audit/1", Consistent: true}
-	s, err := openInput(Source, source, r)
+	return RunClusters(ctx, []string{source}, []string{mirror}, opts)
+}
+
+// RunClusters audits a source cluster against its mirror. Each path is a partition directory, a broker's log directory,
+// or a directory above those. Files that are corrupt or unreadable are part of the report. An error means that a path or
+// an option is wrong, or that ctx was canceled.
+func RunClusters(ctx context.Context, sources, mirrors []string, opts Options) (*Report, error) {
+	r := &Report{Schema: "mirrorsim.audit/1", Partitions: []Partition{}}
+	s, err := openInput(Source, sources, r)
 	if err != nil {
 		return nil, err
 	}
-	m, err := openInput(Mirror, mirror, r)
+	m, err := openInput(Mirror, mirrors, r)
 	if err != nil {
 		return nil, err
 	}
@@ -32,26 +40,26 @@ func Run(ctx context.Context, source, mirror string, opts Options) (*Report, err
 	if err != nil {
 		return nil, err
 	}
-	if s.resolved == m.resolved {
-		r.Warnings = append(r.Warnings, "source and mirror are the same directory: only defects within one log can be found")
-	}
 	for _, name := range slices.Sorted(maps.Keys(opts.LME)) {
-		if name != "" && (s.dirs[name] == "" || m.dirs[name] == "") {
+		if name != "" && (s.replicas[name] == nil || m.replicas[name] == nil) {
 			return nil, fmt.Errorf("an LME is given for %q, which is not a partition on both sides", name)
 		}
 	}
+	buffers := new([2]kafkalog.Records)
 	for i, name := range names {
-		p := Partition{Partition: name}
-		if err := auditPartition(ctx, &p, s, m, opts.lmeOf(name)); err != nil {
+		a := partitionAudit{ctx: ctx, result: &Partition{Partition: name}, buffers: buffers}
+		if err := a.run(s, m, opts.lmeOf(name)); err != nil {
 			return nil, err
 		}
-		p.Status = p.status()
-		r.Consistent = r.Consistent && p.Status != Diverged && p.Status != Defective
-		r.Partitions = append(r.Partitions, p)
+		r.add(a.result)
 		if opts.Progress != nil {
 			opts.Progress(i+1, len(names))
 		}
 	}
+	if r.Compared.Partitions == 0 {
+		r.Inconclusive = append(r.Inconclusive, "nothing was compared between the source and the mirror")
+	}
+	r.Consistent = r.ExitStatus() == 0
 	return r, nil
 }
 
@@ -62,31 +70,4 @@ func (o Options) lmeOf(name string) *LME {
 		}
 	}
 	return nil
-}
-
-func auditPartition(ctx context.Context, p *Partition, source, mirror *input, given *LME) error {
-	ctx, fail := context.WithCancelCause(ctx)
-	defer fail(nil)
-	shared := sharedTransactions{}
-	var logs []*scan
-	for _, in := range []*input{source, mirror} {
-		if in.dirs[p.Partition] == "" {
-			continue
-		}
-		s, err := newScan(ctx, fail, in, p, shared)
-		if err != nil {
-			return err
-		}
-		defer s.reader.Close()
-		logs = append(logs, s)
-	}
-	if len(logs) == 1 {
-		logs[0].finish()
-		return context.Cause(ctx)
-	}
-	c := comparison{result: p, source: logs[0], mirror: logs[1], shared: shared}
-	c.run()
-	c.predictFailback(given)
-	c.checkKeys(maxPendingKeys)
-	return context.Cause(ctx)
 }

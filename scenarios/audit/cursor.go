@@ -18,7 +18,7 @@ type cursor struct {
 
 // newCursor returns a cursor at the first record at or above from. The caller closes its reader.
 func newCursor(s *scan, from int64) *cursor {
-	c := &cursor{Records: &s.records, log: s, reader: kafkalog.NewReader(s.files.Segments, s.indexAt(from).position)}
+	c := &cursor{Records: s.records, log: s, reader: kafkalog.NewReader(s.files.Segments, s.indexAt(from).position)}
 	for c.advance(); c.Offset < from; {
 		c.advance()
 	}

@@ -14,16 +14,15 @@ import (
 )
 
 // predictFailback runs the truncation rules of the aligned revision on the two logs, if an LME is known.
-func (c *comparison) predictFailback(given *LME) {
+func (c *comparison) predictFailback(given *LME) error {
 	promoted, f := c.findLME(given)
 	if f == nil {
-		return
+		return nil
 	}
 	old := c.other(promoted)
 	config, err := protocol.Revision("aligned")
 	if err != nil {
-		old.fail(err)
-		return
+		return err
 	}
 	offset := int64(record.NoPosition)
 	if f.LME.Offset != nil && f.LME.Epoch >= 0 {
@@ -32,14 +31,15 @@ func (c *comparison) predictFailback(given *LME) {
 		config.Marker = protocol.MarkerEpoch
 	}
 	log := old.modelLog(&config)
-	f.Truncates, f.AlignedTo = old.side, mirror.AlignmentOffset(log, &config, f.LME.Epoch, offset)
+	f.Truncates, f.AlignedTo = old.Side, mirror.AlignmentOffset(log, &config, f.LME.Epoch, offset)
 	f.TruncateTo, f.Stalls = fetchUntilAgreed(log, promoted.modelLog(&config), f.AlignedTo)
 	kept := old.batchStart(f.TruncateTo) // truncation removes whole batches
 	f.Discarded = old.recordsFrom(kept)
 	if f.Survives = c.diverged() && kept > c.common.to; f.Survives {
 		f.Surviving = old.recordsFrom(c.common.to) - f.Discarded
 	}
-	c.result.Failback = f
+	c.failback = f
+	return nil
 }
 
 // fetchUntilAgreed truncates log from end until the leader accepts its last fetched epoch.
@@ -75,7 +75,7 @@ func (c *comparison) findLME(given *LME) (promoted *scan, _ *Failback) {
 	}
 	_, index, named := kafkalog.SplitName(c.result.Partition)
 	for _, s := range candidates {
-		stored, ok := s.stored[partitionID{s.files.TopicID, index}]
+		stored, ok := s.replica.in.stored[partitionID{s.files.TopicID, index}]
 		if named && ok && (s == promoted || c.matchedEnd > 0 && stored.Epoch >= c.matchedEpoch) {
 			f := &Failback{LME: LME{Epoch: stored.Epoch}, LMEFrom: mirrorStateTopic}
 			if stored.Offset >= 0 {
@@ -122,6 +122,14 @@ func (s *scan) epochCache() []disk.Epoch {
 		}
 	}
 	return cache
+}
+
+// lastEpoch returns the last entry of the leader epoch cache, or epoch -1.
+func (s *scan) lastEpoch() disk.Epoch {
+	if cache := s.epochCache(); len(cache) > 0 {
+		return cache[len(cache)-1]
+	}
+	return disk.Epoch{Epoch: -1}
 }
 
 // assignEpoch appends e and keeps the cache strictly increasing, as Kafka's LeaderEpochFileCache does.

@@ -35,7 +35,7 @@ func (s *scan) reread(r *kafkalog.Reader) *kafkalog.Batch {
 			return b
 		}
 		if _, corrupt := errors.AsType[*kafkalog.CorruptError](err); !corrupt {
-			s.fail(err)
+			s.report(err, s.End)
 		}
 	}
 	return nil
@@ -51,9 +51,9 @@ func (s *scan) batchesFrom(e indexEntry) iter.Seq[*kafkalog.Batch] {
 	}
 }
 
-// recordsFrom counts the data records at or above both offset and the log start.
+// recordsFrom counts the data records at or above both offset and the local log start.
 func (s *scan) recordsFrom(offset int64) int64 {
-	switch offset = max(offset, s.Start); {
+	switch offset = max(offset, s.LocalStart); {
 	case offset >= s.End:
 		return 0
 	case offset == 0:

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -21,16 +22,12 @@ var internalTopics = []string{
 	"__transaction_state",
 }
 
-// input is one of the two directories given to Run.
+// input is the directories of one side.
 type input struct {
 	side     Side
-	path     string
-	resolved string            // path, absolute and without symbolic links
-	single   string            // the partition's name if path is a partition directory
-	dirs     map[string]string // partition directories by name
-	starts   map[string]int64  // checkpointed log start offsets by name
+	replicas map[string][]kafkalog.Replica // by partition name
+	selects  bool                          // every path is a partition directory
 	stored   map[partitionID]kafkalog.LastMirrored
-	records  kafkalog.Records // shared by all partitions for its buffers
 }
 
 type partitionID struct {
@@ -38,95 +35,87 @@ type partitionID struct {
 	index   int32
 }
 
-func openInput(side Side, path string, r *Report) (*input, error) {
-	listing, err := kafkalog.List(path)
-	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
-		err = pathErr.Err
+func openInput(side Side, paths []string, r *Report) (*input, error) {
+	in := &input{side, map[string][]kafkalog.Replica{}, len(paths) > 0, map[partitionID]kafkalog.LastMirrored{}}
+	var cluster kafkalog.Cluster
+	for _, path := range paths {
+		single, err := cluster.Add(path)
+		if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+			err = pathErr.Err
+		}
+		if err != nil {
+			return nil, &format.InputError{Word: path, Message: fmt.Sprintf("%s %s: %v", side, path, err),
+				Want: []string{"a partition directory, a Kafka log directory, or a directory above those"}}
+		}
+		in.selects = in.selects && single
 	}
-	if err != nil {
-		return nil, notLogs(side, path, err.Error())
+	for _, err := range cluster.Errors {
+		r.Inconclusive = append(r.Inconclusive, err.Error())
 	}
-	in := &input{side: side, path: path, dirs: map[string]string{}}
-	if in.resolved, err = filepath.Abs(path); err != nil {
-		return nil, err
-	}
-	if in.resolved, err = filepath.EvalSymlinks(in.resolved); err != nil {
-		return nil, err
-	}
-	logDir := path
-	switch {
-	case listing.HasSegments:
-		logDir, in.single = filepath.Split(in.resolved)
-		in.dirs[in.single] = path
-		listing, _ = kafkalog.List(logDir) // only to find __mirror_state, which is optional
-	case len(listing.Partitions) == 0:
-		return nil, notLogs(side, path, "found no partition directories (such as orders-0) and no .log segments")
-	default:
-		in.addPartitions(listing, r)
-	}
-	if err := in.readStored(logDir, listing.Partitions); err != nil {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("the %s's %s is ignored: %v", side, mirrorStateTopic, err))
-	}
-	in.starts, err = kafkalog.LogStarts(logDir)
-	return in, err
-}
-
-func notLogs(side Side, path, cause string) error {
-	return &format.InputError{Word: path, Message: fmt.Sprintf("%s %s: %s", side, path, cause),
-		Want: []string{"a Kafka log directory or partition directory"}}
-}
-
-func (in *input) addPartitions(listing kafkalog.Listing, r *Report) {
-	for _, name := range slices.Concat(listing.Partitions, listing.Inactive) {
-		dir := filepath.Join(in.path, name)
-		if topic, _, ok := kafkalog.SplitName(name); ok && !slices.Contains(internalTopics, topic) {
-			in.dirs[name] = dir
+	r.Skipped = append(r.Skipped, cluster.Inactive...)
+	logDirs := map[string]bool{}
+	for _, replica := range cluster.Replicas {
+		logDirs[filepath.Dir(replica.Resolved)] = true
+		if topic, _, _ := kafkalog.SplitName(replica.Name); in.selects || !slices.Contains(internalTopics, topic) {
+			in.replicas[replica.Name] = append(in.replicas[replica.Name], replica)
 		} else {
-			r.Skipped = append(r.Skipped, dir)
+			r.Skipped = append(r.Skipped, replica.Dir)
 		}
 	}
+	for _, dir := range slices.Sorted(maps.Keys(logDirs)) {
+		if err := in.readStored(dir); err != nil {
+			r.Warnings = append(r.Warnings, fmt.Sprintf("part of the %s's %s is ignored: %v", side, mirrorStateTopic, err))
+		}
+	}
+	return in, nil
 }
 
-// readStored loads the LMEs in __mirror_state. If several mirrors stored one for a partition, the newest wins.
-func (in *input) readStored(logDir string, names []string) error {
-	stored := map[partitionID]kafkalog.LastMirrored{}
-	for _, name := range names {
-		if topic, _, _ := kafkalog.SplitName(name); topic != mirrorStateTopic {
+// readStored loads the LMEs in a log directory's __mirror_state. If a partition has several, the newest wins.
+func (in *input) readStored(logDir string) (first error) {
+	entries, _ := os.ReadDir(logDir) // the parent of a partition directory need not be readable
+	for _, e := range entries {
+		if topic, _, _ := kafkalog.SplitName(e.Name()); topic != mirrorStateTopic {
 			continue
 		}
-		found, err := kafkalog.ReadLastMirrored(filepath.Join(logDir, name))
-		if err != nil {
-			return err
-		}
+		found, err := kafkalog.ReadLastMirrored(filepath.Join(logDir, e.Name()))
+		first = cmp.Or(first, err)
 		for key, v := range found {
 			id := partitionID{key.TopicID, key.Partition}
-			if old, ok := stored[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
-				stored[id] = v
+			if old, ok := in.stored[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
+				in.stored[id] = v
 			}
 		}
 	}
-	in.stored = stored
-	return nil
+	return first
 }
 
-// match returns the names of the partitions to audit. Two partition directories are compared whatever their names, under
-// the source's. One partition directory selects its namesake in a log directory.
+// match returns the names of the partitions to audit. Partition directories select their namesakes on the other side.
+// If both sides are partition directories and one has a single name, all are replicas of one partition whatever their names.
 func match(source, mirror *input) ([]string, error) {
-	if source.single != "" && mirror.single != "" {
-		mirror.dirs = map[string]string{source.single: mirror.path}
+	s, m := slices.Sorted(maps.Keys(source.replicas)), slices.Sorted(maps.Keys(mirror.replicas))
+	common := slices.ContainsFunc(s, func(name string) bool { return mirror.replicas[name] != nil })
+	names := slices.Concat(s, m)
+	switch {
+	case !common && source.selects && mirror.selects && min(len(s), len(m)) == 1:
+		source.merge(s[0])
+		mirror.merge(s[0])
+		return s[:1], nil
+	case !common && (source.selects || mirror.selects):
+		return nil, errors.New("the source and the mirror have no partition in common, apart from internal topics")
+	case source.selects && !mirror.selects:
+		names = s
+	case mirror.selects && !source.selects:
+		names = m
 	}
-	names := slices.Collect(maps.Keys(source.dirs))
-	if !slices.ContainsFunc(names, func(name string) bool { return mirror.dirs[name] != "" }) {
-		return nil, fmt.Errorf("%s and %s have no partition in common, apart from internal topics", source.path, mirror.path)
-	}
-	if name := cmp.Or(source.single, mirror.single); name != "" {
-		return []string{name}, nil
-	}
-	names = slices.AppendSeq(names, maps.Keys(mirror.dirs))
 	slices.SortFunc(names, func(a, b string) int {
 		aTopic, aIndex, _ := kafkalog.SplitName(a)
 		bTopic, bIndex, _ := kafkalog.SplitName(b)
 		return cmp.Or(cmp.Compare(aTopic, bTopic), cmp.Compare(aIndex, bIndex), cmp.Compare(a, b))
 	})
 	return slices.Compact(names), nil
+}
+
+// merge files all replicas under one name.
+func (in *input) merge(name string) {
+	in.replicas = map[string][]kafkalog.Replica{name: slices.Concat(slices.Collect(maps.Values(in.replicas))...)}
 }

@@ -67,7 +67,7 @@ func TestPrototypeRuns(t *testing.T) {
 			&Failback{LMEFrom: "reset marker", Truncates: Mirror, AlignedTo: 6, TruncateTo: 4, Discarded: 2}},
 		{"failover/B-t-0", "failback/A-t-0", "consistent",
 			&Failback{LME: LME{Epoch: 11}, LMEFrom: "reset marker", Truncates: Source, AlignedTo: 7, TruncateTo: 7}},
-		{"no-abort/B-x-0", "no-abort/B-x-0", "defective, open-across-reset source@0, open-across-reset mirror@0", nil},
+		{"no-abort/B-x-0", "no-abort/B-x-0", "defective, open-across-reset source@0, open-across-reset mirror@0, warning", nil},
 		{"gap/B-c-0", "gap/A-c-0", "defective, missing-key mirror@3, missing-key mirror@4", nil},
 		{"absent-replica/a0-w-0", "absent-replica/b0-w-0", "consistent", nil},
 		{"absent-replica/a0-w-0", "absent-replica/b1-w-0", "diverged 1 1/2",
@@ -77,6 +77,15 @@ func TestPrototypeRuns(t *testing.T) {
 		if d := cmp.Diff(c.failback, p.Failback); summary(p) != c.want || d != "" {
 			t.Errorf("%s and %s: got %q, want %q\n%s", c.source, c.mirror, summary(p), c.want, d)
 		}
+	}
+}
+
+func TestPrototypeReplicaThatMissedTheAlignment(t *testing.T) {
+	const dir = mirrored + "absent-replica/"
+	r, err := RunClusters(t.Context(), []string{dir + "a0-w-0"}, []string{dir + "b0-w-0", dir + "b1-w-0"}, Options{})
+	check(t, err)
+	if got, want := verdict(r), "exit 1, 1 of 1; a0-w-0 defective, replica-divergence mirror@1"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

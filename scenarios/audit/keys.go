@@ -15,6 +15,8 @@ type keyHash uint64
 
 var keySeed = maphash.MakeSeed()
 
+func hashKey(key []byte) keyHash { return keyHash(maphash.Bytes(keySeed, key)) }
+
 // shard is the keys whose hash has the given low bits.
 type shard struct{ mask, bits keyHash }
 
@@ -23,6 +25,8 @@ func (s shard) has(h keyHash) bool { return h&s.mask == s.bits }
 // absence is the newest record of a key that one log lacks.
 type absence struct {
 	offset    int64
+	tombstone bool
+	hasValue  bool // the log has the value that this tombstone deletes
 	discarded bool // the log has a newer record of the key, but a failback discards it
 	refetched bool // a failback copies a newer record of the key from the other log
 }
@@ -35,10 +39,12 @@ type keySide struct {
 	pending    map[keyHash]absence
 	missing    int
 	examples   []int64 // offsets of missing records, including the lowest maxListed
+	undeleted  bool    // the log keeps a value and lacks its tombstone
+	cleaner    cleanerCheck
 }
 
 // keyCheck decides whether compaction explains the gaps in two logs. The cleaner removes a record only if it is aborted,
-// is an expired tombstone, or has a newer record with the same key in the same log.
+// has a newer record with the same key in the same log, or is an expired tombstone whose value is gone.
 type keyCheck struct {
 	*comparison
 	sides [2]keySide
@@ -53,9 +59,9 @@ func (c *comparison) checkKeys(limit int) {
 		return
 	}
 	k := keyCheck{comparison: c, limit: limit, later: []shard{{}}}
-	for i, side := range []Side{Source, Mirror} {
-		k.sides[i] = keySide{other: &k.sides[1-i], truncateTo: noOffset, pending: map[keyHash]absence{}}
-		if f := c.result.Failback; f != nil && f.Truncates == side {
+	for i, s := range []*scan{c.source, c.mirror} {
+		k.sides[i] = keySide{other: &k.sides[1-i], truncateTo: noOffset, pending: map[keyHash]absence{}, cleaner: c.newCleanerCheck(s)}
+		if f := c.failback; f != nil && f.Truncates == s.Side {
 			k.sides[i].truncateTo = f.TruncateTo
 		}
 	}
@@ -63,8 +69,10 @@ func (c *comparison) checkKeys(limit int) {
 		k.shard, k.later = k.later[0], k.later[1:]
 		k.pass()
 	}
-	k.report(&k.sides[0])
-	k.report(&k.sides[1])
+	for i := range k.sides {
+		k.report(&k.sides[i])
+		k.sides[i].cleaner.report()
+	}
 }
 
 func (k *keyCheck) pass() {
@@ -110,27 +118,30 @@ func (k *keyCheck) visit(s *keySide, alone bool) {
 	absent := alone && !other.unreadable(s.Offset)
 	if firstPass := k.shard.bits == 0; absent && firstPass {
 		s.log.InOtherGaps++
-		if s.Key == nil && s.committed && !other.log.cleaned { // the cleaner drops every record without a key
+		if s.Key == nil && s.committed && other.log.thinnedTo == 0 { // the cleaner drops every record without a key
 			other.miss(s.Offset)
+		}
+		if s.committed && s.Value != nil {
+			other.cleaner.absent(s.Offset)
 		}
 	}
 	if !s.committed || s.Key == nil {
 		return
 	}
-	h := keyHash(maphash.Bytes(keySeed, s.Key))
+	h := hashKey(s.Key)
 	if !k.shard.has(h) {
 		return
 	}
-	own, otherHasOlder := s.pending[h]
-	if otherHasOlder && s.Offset >= s.truncateTo && own.offset < s.truncateTo {
+	own, lacksOlder := s.pending[h]
+	if lacksOlder && !own.tombstone && s.Offset >= s.truncateTo && own.offset < s.truncateTo {
 		own.discarded = true
 		s.pending[h] = own
-	} else if otherHasOlder {
+	} else if lacksOlder {
 		delete(s.pending, h)
 	}
 	switch {
-	case absent && (s.Value != nil || otherHasOlder): // a tombstone expires only after the value that it deletes
-		other.pending[h] = absence{offset: s.Offset}
+	case absent:
+		other.pending[h] = absence{offset: s.Offset, tombstone: s.Value == nil}
 	case alone:
 		delete(other.pending, h)
 	case s.Offset >= other.truncateTo:
@@ -141,13 +152,39 @@ func (k *keyCheck) visit(s *keySide, alone bool) {
 	}
 }
 
+// findUndeleted marks the absent tombstones whose value the log still has. The cleaner removes the value first.
+func (k *keyCheck) findUndeleted(s *keySide) {
+	var end int64
+	for _, a := range s.pending {
+		if a.tombstone {
+			end = max(end, a.offset)
+		}
+	}
+	if end == 0 {
+		return
+	}
+	at := newCursor(s.log, s.log.LocalStart)
+	defer at.reader.Close()
+	for ; at.Offset < end; at.advance() {
+		h := hashKey(at.Key)
+		if a := s.pending[h]; a.tombstone && at.committed && at.Key != nil {
+			a.hasValue = at.Value != nil
+			s.pending[h] = a
+		}
+	}
+}
+
 // collect counts the absences that nothing in the log explained.
 func (k *keyCheck) collect(s *keySide) {
+	k.findUndeleted(s)
 	for _, a := range s.pending {
-		if !a.discarded {
+		switch {
+		case a.tombstone && !a.hasValue: // it expired
+		case !a.discarded:
 			s.miss(a.offset)
-		} else if !a.refetched {
-			k.result.Failback.LostKeys++
+			s.undeleted = s.undeleted || a.tombstone
+		case !a.refetched:
+			k.failback.LostKeys++
 		}
 	}
 	clear(s.pending)
@@ -171,22 +208,26 @@ func (k *keyCheck) report(s *keySide) {
 	switch {
 	case s.missing == 0:
 		return
-	case lacks.lastGapEnd > k.common.to:
+	case lacks.lastGapEnd > k.common.to && !s.undeleted:
 		k.result.warn("the %s lacks %s that the %s has, the first at offset %d; expired tombstones at or after offset %d may explain this",
-			lacks.side, plural(s.missing, "key"), has.side, s.examples[0], k.common.to)
+			lacks.name, plural(s.missing, "key"), has.name, s.examples[0], k.common.to)
 		return
 	}
 	for _, offset := range s.examples {
 		at := newCursor(has, offset)
 		at.reader.Close()
-		p := Problem{Kind: MissingKey, Side: lacks.side, Offset: offset}
+		p := Problem{Kind: MissingKey, Offset: offset}
 		if at.Key == nil {
-			k.result.add(p, "the record at offset %d, which has no key, is missing on the %s", offset, lacks.side)
+			lacks.add(p, "the record at offset %d, which has no key, is missing on the %s", offset, lacks.name)
 			continue
 		}
 		quoted := strconv.Quote(string(at.Key[:min(len(at.Key), 64)]))
 		p.Key = quoted[1 : len(quoted)-1]
-		k.result.add(p, "key %s at offset %d is missing on the %s, which has no newer record for it", quoted, offset, lacks.side)
+		if at.Value == nil {
+			lacks.add(p, "the tombstone of key %s at offset %d is missing on the %s, which still has the deleted value", quoted, offset, lacks.name)
+		} else {
+			lacks.add(p, "key %s at offset %d is missing on the %s, which has no newer record for it", quoted, offset, lacks.name)
+		}
 	}
 	k.result.ProblemCounts[MissingKey] += s.missing - len(s.examples)
 }

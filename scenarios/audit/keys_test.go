@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"mirrorsim/scenarios/internal/kafkalog"
 )
 
 // cleaned renders a prefix of a log of two-record batches after a random amount of compaction.
@@ -34,7 +36,7 @@ func TestLagAndCompactionAreConsistent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		records := rapid.SliceOfN(rapid.StringMatching(`[a-d](=[0-9])?`), 8, 30).Draw(rt, "records")
 		source, mirror := cleaned(rt, records), cleaned(rt, records)
-		if r := run(t, writeLog(t, source), writeLog(t, mirror)); !r.Consistent {
+		if r := run(t, writeLog(t, source), writeLog(t, mirror)); r.ExitStatus() == 1 {
 			rt.Fatalf("source %s\nmirror %s\n%v", source, mirror, r)
 		}
 	})
@@ -47,16 +49,15 @@ func TestKeyLimitDoesNotChangeTheResult(t *testing.T) {
 	}
 	dirs := map[Side]string{Source: writeLog(t, strings.Join(batches, " ")), Mirror: writeLog(t, strings.Join(batches[400:], " "))}
 	audit := func(limit int) *Partition {
-		c := comparison{result: &Partition{Partition: "t-0"}}
-		open := func(side Side) *scan {
-			in, err := openInput(side, dirs[side], &Report{})
+		a := partitionAudit{ctx: t.Context(), result: &Partition{Partition: "t-0"}, buffers: new([2]kafkalog.Records)}
+		open := func(side Side) *replicaDir {
+			in, err := openInput(side, []string{dirs[side]}, &Report{})
 			check(t, err)
-			s, err := newScan(t.Context(), func(err error) { t.Fatal(err) }, in, c.result, nil)
-			check(t, err)
-			return s
+			a.replicas = append(a.replicas, a.open(in)...)
+			return a.replicas[len(a.replicas)-1]
 		}
-		c.source, c.mirror = open(Source), open(Mirror)
-		c.run()
+		c := a.compare(open(Source), open(Mirror), "source", "mirror")
+		c.result.Source = c.source.Log
 		c.checkKeys(limit)
 		return c.result
 	}

@@ -1,14 +1,39 @@
 package audit
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // Report is the result of an audit, schema mirrorsim.audit/1.
 type Report struct {
-	Schema     string      `json:"schema"`            // mirrorsim.audit/1
-	Consistent bool        `json:"consistent"`        // no partition is diverged or defective
-	Partitions []Partition `json:"partitions"`        // ordered by topic and index
-	Skipped    []string    `json:"skipped,omitempty"` // internal topics and directories that the broker does not serve
-	Warnings   []string    `json:"warnings,omitempty"`
+	Schema       string      `json:"schema"`     // mirrorsim.audit/1
+	Consistent   bool        `json:"consistent"` // no partition is diverged or defective, and Inconclusive is empty
+	Compared     Compared    `json:"compared"`
+	Inconclusive []string    `json:"inconclusive,omitempty"` // why the audit cannot pass even if it found nothing
+	Partitions   []Partition `json:"partitions"`             // ordered by topic and index
+	Skipped      []string    `json:"skipped,omitempty"`      // internal topics and directories that the broker does not serve
+	Warnings     []string    `json:"warnings,omitempty"`
+
+	listed int // problems in Partitions
+}
+
+// Compared is how much an audit compared.
+type Compared struct {
+	Partitions    int   `json:"partitions"`     // between the source and the mirror
+	Records       int64 `json:"records"`        // found equal in those partitions
+	OtherReplicas int   `json:"other_replicas"` // checked against the newest replica of their own side
+}
+
+// ExitStatus returns 1 if a partition is diverged or defective, 4 if the audit is inconclusive, and otherwise 0.
+func (r *Report) ExitStatus() int {
+	switch {
+	case slices.ContainsFunc(r.Partitions, func(p Partition) bool { return p.Status == Diverged || p.Status == Defective }):
+		return 1
+	case len(r.Inconclusive) > 0:
+		return 4
+	}
+	return 0
 }
 
 // Status summarizes a partition.
@@ -18,13 +43,13 @@ type Status string
 const (
 	Diverged   Status = "diverged"    // the logs hold different data at one offset
 	Defective  Status = "defective"   // there is at least one Problem
-	SourceOnly Status = "source-only" // the mirror's directory has no such partition
-	MirrorOnly Status = "mirror-only" // the source's directory has no such partition
-	NoOverlap  Status = "no-overlap"  // the logs have no offset in common, so nothing was compared
+	SourceOnly Status = "source-only" // the mirror's directories have no such partition
+	MirrorOnly Status = "mirror-only" // the source's directories have no such partition
+	NoOverlap  Status = "no-overlap"  // the logs have no batch in common or are one directory, so nothing was compared
 	Consistent Status = "consistent"  // equal, apart from lag, retention and compaction
 )
 
-// Side names one of the two directories.
+// Side names one of the two clusters.
 type Side string
 
 // The sides.
@@ -37,24 +62,30 @@ const (
 type Partition struct {
 	Partition            string              `json:"partition"` // such as "orders-0"
 	Status               Status              `json:"status"`
-	FirstDifferingOffset *int64              `json:"first_differing_offset"` // nil unless Diverged
-	Difference           string              `json:"difference,omitempty"`   // what differs at that offset
-	OnlyOnSource         int64               `json:"only_on_source"`         // the source's records from that offset on
-	OnlyOnMirror         int64               `json:"only_on_mirror"`         // the mirror's records from that offset on
-	Source               *Log                `json:"source"`                 // nil if absent
-	Mirror               *Log                `json:"mirror"`                 // nil if absent
-	Problems             []Problem           `json:"problems,omitempty"`     // at most 100 of each kind
+	FirstDifferingOffset *int64              `json:"first_differing_offset"`   // nil unless Diverged
+	Difference           string              `json:"difference,omitempty"`     // what differs at that offset
+	OnlyOnSource         int64               `json:"only_on_source"`           // the source's records from that offset on
+	OnlyOnMirror         int64               `json:"only_on_mirror"`           // the mirror's records from that offset on
+	Source               *Log                `json:"source"`                   // its newest replica; nil if absent
+	Mirror               *Log                `json:"mirror"`                   // its newest replica; nil if absent
+	OtherReplicas        []*Log              `json:"other_replicas,omitempty"` // each compared with the newest of its side
+	Compared             bool                `json:"compared"`                 // batches of Source and Mirror were compared
+	ComparedRecords      int64               `json:"compared_records"`         // found equal
+	Problems             []Problem           `json:"problems,omitempty"`       // at most 100 of each kind, or 1 once the report has 10,000
 	ProblemCounts        map[ProblemKind]int `json:"problem_counts,omitempty"`
 	Failback             *Failback           `json:"failback,omitempty"` // nil if no LME is known
 	Warnings             []string            `json:"warnings,omitempty"` // limits of this result
 }
 
-// Log describes one side of a partition.
+// Log describes one replica.
 type Log struct {
+	Side            Side   `json:"side"`
 	Dir             string `json:"dir"`
 	Start           int64  `json:"log_start"`
+	LocalStart      int64  `json:"local_log_start"` // offsets below it are in remote storage and were not read
 	End             int64  `json:"log_end"`
-	Records         int64  `json:"records"`                   // from the log start on
+	HighWatermark   *int64 `json:"high_watermark,omitempty"`  // as checkpointed
+	Records         int64  `json:"records"`                   // from LocalStart on
 	Ahead           int64  `json:"records_ahead"`             // lag: beyond the other log's end; 0 if diverged
 	BelowOtherStart int64  `json:"records_below_other_start"` // retention: deleted from the other log
 	InOtherGaps     int64  `json:"records_in_other_gaps"`     // compaction or loss: at offsets that the other log skips
@@ -71,12 +102,17 @@ const (
 	OpenAcrossReset    ProblemKind = "open-across-reset"   // a transaction without a marker before a MIRROR_PID_RESET
 	EpochRegression    ProblemKind = "epoch-regression"    // a batch with a lower leader epoch than its predecessor
 	MissingKey         ProblemKind = "missing-key"         // a gap in one log that compaction does not explain
+	UncleanedGap       ProblemKind = "uncleaned-gap"       // a gap in one log where no cleaner has run, such as a lost segment
+	LostTail           ProblemKind = "lost-tail"           // a log ends below an offset in its own checkpoint files
+	ReplicaDivergence  ProblemKind = "replica-divergence"  // two replicas of one side hold different data at one offset
+	BadFile            ProblemKind = "bad-file"            // a file is unreadable, a checkpoint is malformed, or there is no segment
 )
 
 // Problem is one defect.
 type Problem struct {
 	Kind       ProblemKind `json:"kind"`
 	Side       Side        `json:"side,omitempty"` // empty if it concerns both
+	Dir        string      `json:"dir,omitempty"`  // the replica; empty if it concerns two
 	Offset     int64       `json:"offset"`
 	Message    string      `json:"message"`
 	File       string      `json:"file,omitempty"`        // for Corrupt
@@ -105,7 +141,29 @@ type LME struct {
 	Offset *int64 `json:"offset,omitempty"` // the end of the mirrored records, exclusive
 }
 
-const maxListed = 100
+// Limits of the problems that are listed, which bound the report's memory. All problems are counted.
+const (
+	maxListed         = 100    // of one kind in one partition
+	maxListedInReport = 10_000 // after that, the first of each kind in each partition
+)
+
+func (r *Report) add(p *Partition) {
+	if r.listed += len(p.Problems); r.listed > maxListedInReport {
+		var first []Problem
+		for _, x := range p.Problems {
+			if !slices.ContainsFunc(first, func(y Problem) bool { return x.Kind == y.Kind }) {
+				first = append(first, x)
+			}
+		}
+		p.Problems = first
+	}
+	if p.Compared {
+		r.Compared.Partitions++
+	}
+	r.Compared.Records += p.ComparedRecords
+	r.Compared.OtherReplicas += len(p.OtherReplicas)
+	r.Partitions = append(r.Partitions, *p)
+}
 
 // add counts a problem, and lists it unless there are already maxListed of its kind.
 func (p *Partition) add(problem Problem, format string, args ...any) {
@@ -119,7 +177,9 @@ func (p *Partition) add(problem Problem, format string, args ...any) {
 }
 
 func (p *Partition) warn(format string, args ...any) {
-	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
+	if w := fmt.Sprintf(format, args...); !slices.Contains(p.Warnings, w) {
+		p.Warnings = append(p.Warnings, w)
+	}
 }
 
 func (p *Partition) status() Status {
@@ -132,7 +192,7 @@ func (p *Partition) status() Status {
 		return SourceOnly
 	case s == nil:
 		return MirrorOnly
-	case s.End != m.End && max(s.Start, m.Start) >= min(s.End, m.End):
+	case !p.Compared && (s.End != m.End || s.Records+m.Records > 0):
 		return NoOverlap
 	}
 	return Consistent

@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -13,22 +12,24 @@ import (
 )
 
 // scan reads one log from start to end, reports the defects that need no second log, and keeps the summary that later
-// steps use. An I/O error cancels ctx, which ends every pass over the partition.
+// steps use.
 type scan struct {
 	*Log
-	*input
-	ctx    context.Context
-	fail   context.CancelCauseFunc
-	result *Partition
-	files  *kafkalog.Partition
-	reader *kafkalog.Reader
-	head   *kafkalog.Batch // the next batch to consume; nil at the end
+	replica *replicaDir
+	name    string // in messages
+	ctx     context.Context
+	result  *Partition
+	pair    *comparison // nil if the log is scanned alone
+	files   *kafkalog.Partition
+	reader  *kafkalog.Reader
+	records *kafkalog.Records
+	head    *kafkalog.Batch // the next batch to consume; nil at the end
 
 	index      []indexEntry
 	unindexed  int   // bytes since the last index entry
 	counted    int64 // data records consumed, including those below the log start
 	lastGapEnd int64 // no record is absent from this offset on
-	cleaned    bool  // some batch has lost records, which only the cleaner causes
+	thinnedTo  int64 // end of the last batch that has lost records, which only the cleaner causes
 	unreadable spans // offsets lost to corruption
 
 	epoch         int32        // of the last batch
@@ -38,7 +39,6 @@ type scan struct {
 
 	open        map[int64]int64 // first offset of each open transaction, by producer id
 	uncommitted map[int64]spans // aborted and unfinished transactions, by producer id
-	shared      sharedTransactions
 }
 
 // resetMarker is a MIRROR_PID_RESET and the LME that its place in the log implies.
@@ -47,29 +47,37 @@ type resetMarker struct {
 	epoch, lme int32
 }
 
-func newScan(ctx context.Context, fail context.CancelCauseFunc, in *input, p *Partition, shared sharedTransactions) (*scan, error) {
-	files, err := kafkalog.Open(in.dirs[p.Partition])
-	if err != nil {
-		return nil, err
-	}
+func (a *partitionAudit) newScan(r *replicaDir, name string, records *kafkalog.Records, pair *comparison) *scan {
 	s := &scan{
-		Log: &Log{Dir: files.Dir}, input: in, ctx: ctx, fail: fail, result: p, files: files,
-		reader: kafkalog.NewReader(files.Segments, kafkalog.Position{}), index: []indexEntry{{}},
-		epoch: -1, mirroredEpoch: -1, open: map[int64]int64{}, uncommitted: map[int64]spans{}, shared: shared,
+		Log:     &Log{Side: r.in.side, Dir: r.Dir, Start: r.LogStart, LocalStart: r.localStart()},
+		replica: r, name: name, ctx: a.ctx, result: a.result, files: r.files, records: records,
+		reader: kafkalog.NewReader(r.files.Segments, kafkalog.Position{}), index: []indexEntry{{}},
+		epoch: -1, mirroredEpoch: -1, open: map[int64]int64{}, uncommitted: map[int64]spans{}, pair: pair,
 	}
-	if in.side == Source {
-		p.Source = s.Log
-	} else {
-		p.Mirror = s.Log
+	if len(r.files.Segments) > 0 {
+		s.End = r.files.Segments[0].Base
 	}
-	if len(files.Segments) == 0 {
-		p.warn("%s has no segment files", files.Dir)
-	} else {
-		s.End = files.Segments[0].Base
+	if r.LogStart == kafkalog.Unknown {
+		s.Start = s.LocalStart
 	}
-	s.Start = max(s.End, in.starts[cmp.Or(in.single, p.Partition)])
+	if r.HighWatermark != kafkalog.Unknown {
+		s.HighWatermark = new(r.HighWatermark)
+	}
 	s.load(nil)
-	return s, nil
+	return s
+}
+
+// add reports a problem of this replica.
+func (s *scan) add(p Problem, format string, args ...any) {
+	p.Side, p.Dir = s.Side, s.Dir
+	s.result.add(p, format, args...)
+}
+
+// addOnce is add for a defect that every scan of the replica finds again.
+func (s *scan) addOnce(p Problem, format string, args ...any) {
+	if !s.replica.scanned {
+		s.add(p, format, args...)
+	}
 }
 
 // load makes the next readable batch the head.
@@ -79,7 +87,9 @@ func (s *scan) load(twin *kafkalog.Batch) {
 		return
 	}
 	for err != nil && !errors.Is(err, io.EOF) && s.ctx.Err() == nil {
-		s.report(err, s.End)
+		if !s.replica.scanned {
+			s.report(err, s.End)
+		}
 		s.forgetTransactions() // their markers may be in the unreadable part
 		s.head, err = s.reader.Next()
 		if s.head != nil {
@@ -90,19 +100,16 @@ func (s *scan) load(twin *kafkalog.Batch) {
 	}
 }
 
-// report records corruption as a problem, once. Any other error ends the audit.
+// report records a read error as a problem, unless it is listed already.
 func (s *scan) report(err error, offset int64) {
-	if err == nil {
+	if err == nil || slices.ContainsFunc(s.result.Problems, func(p Problem) bool { return p.Message == err.Error() }) {
 		return
 	}
-	e, ok := errors.AsType[*kafkalog.CorruptError](err)
-	if !ok {
-		s.fail(err)
-		return
+	p := Problem{Kind: BadFile, Offset: offset}
+	if e, ok := errors.AsType[*kafkalog.CorruptError](err); ok {
+		p.Kind, p.File, p.Position = Corrupt, e.File, &e.Position
 	}
-	if !slices.ContainsFunc(s.result.Problems, func(p Problem) bool { return p.File == e.File && *p.Position == e.Position }) {
-		s.result.add(Problem{Kind: Corrupt, Side: s.side, Offset: offset, File: e.File, Position: &e.Position}, "%v", e)
-	}
+	s.add(p, "%v", err)
 }
 
 // advance consumes the head. twin, if not nil, is the other log's batch that the new head probably equals.
@@ -116,7 +123,7 @@ func (s *scan) advance(twin *kafkalog.Batch) {
 		}
 	}
 	if b.Count <= b.Last-b.Base {
-		s.lastGapEnd, s.cleaned = b.Last+1, true
+		s.lastGapEnd, s.thinnedTo = b.Last+1, b.Last+1
 	} else if b.Base > s.End {
 		s.lastGapEnd = b.Base
 	}
@@ -133,7 +140,7 @@ func (s *scan) advance(twin *kafkalog.Batch) {
 	case record.Commit:
 		s.mirroredEpoch = s.epoch
 	}
-	if b.Transactional && b.Last >= s.Start {
+	if b.Transactional && b.Last >= s.LocalStart {
 		s.trackTransaction(b)
 	}
 	s.End = b.Last + 1
@@ -141,9 +148,9 @@ func (s *scan) advance(twin *kafkalog.Batch) {
 }
 
 func (s *scan) changeEpoch(b *kafkalog.Batch) {
-	if b.LeaderEpoch < s.epoch && b.Base > s.Start {
-		s.result.add(Problem{Kind: EpochRegression, Side: s.side, Offset: b.Base},
-			"the %s's leader epoch drops from %d to %d at offset %d", s.side, s.epoch, b.LeaderEpoch, b.Base)
+	if b.LeaderEpoch < s.epoch && b.Base > s.LocalStart {
+		s.addOnce(Problem{Kind: EpochRegression, Offset: b.Base},
+			"the %s's leader epoch drops from %d to %d at offset %d", s.name, s.epoch, b.LeaderEpoch, b.Base)
 	}
 	s.mirroredEpoch, s.epoch = s.epoch, b.LeaderEpoch
 	s.epochs = assignEpoch(s.epochs, disk.Epoch{Epoch: b.LeaderEpoch, Start: b.Base})
@@ -154,12 +161,39 @@ func (s *scan) finish() {
 	for s.head != nil {
 		s.advance(nil)
 	}
+	s.reader.Close()
 	// An empty active segment still fixes the log end.
 	if n := len(s.files.Segments); n > 0 && s.files.Segments[n-1].Base > s.End {
 		s.End = s.files.Segments[n-1].Base
 		s.lastGapEnd = s.End
 	}
-	s.End = max(s.End, s.Start)
+	s.End = max(s.End, s.LocalStart)
 	s.abandonTransactions()
-	s.Records = s.recordsFrom(s.Start)
+	s.Records = s.recordsFrom(s.LocalStart)
+	if !s.replica.scanned {
+		s.checkBounds()
+	}
+	s.replica.scanned = true
+}
+
+// checkBounds compares the first and last offset on disk with the checkpoint files.
+func (s *scan) checkBounds() {
+	reached, what := s.replica.HighWatermark, "high watermark"
+	if s.replica.RecoveryPoint > reached {
+		reached, what = s.replica.RecoveryPoint, "recovery point"
+	}
+	epochs := s.files.Epochs
+	if n := len(epochs); n > 0 && epochs[n-1].Start > reached {
+		reached, what = epochs[n-1].Start, "leader epoch start"
+	}
+	if s.End < reached {
+		s.add(Problem{Kind: LostTail, Offset: s.End}, "the %s ends at offset %d, below its checkpointed %s of %d", s.name, s.End, what, reached)
+	}
+	if s.Start < s.LocalStart {
+		s.result.warn("the %s's offsets %d-%d were not read: they are in remote storage, or were deleted after the last checkpoint",
+			s.name, s.Start, s.LocalStart-1)
+	} else if s.replica.LogStart == kafkalog.Unknown && len(epochs) > 0 && epochs[0].Start < s.Start {
+		s.result.warn("the %s's leader epochs begin at offset %d and its segments at %d: earlier segments are in remote storage or lost",
+			s.name, epochs[0].Start, s.Start)
+	}
 }

@@ -1,7 +1,10 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 )
 
@@ -35,7 +38,15 @@ func (r *Report) String() string {
 			summary = append(summary, fmt.Sprint(count, " ", status))
 		}
 	}
-	head := fmt.Sprintf("%s: %s\n", plural(len(r.Partitions), "partition"), strings.Join(summary, ", "))
+	head := fmt.Sprintf("%s: %s\n", plural(len(r.Partitions), "partition"), cmp.Or(strings.Join(summary, ", "), "none"))
+	head += fmt.Sprintf("Compared %d of %s between the source and the mirror: %s.\n",
+		r.Compared.Partitions, plural(len(r.Partitions), "partition"), plural(r.Compared.Records, "equal record"))
+	if n := r.Compared.OtherReplicas; n > 0 {
+		head += fmt.Sprintf("Compared %s with the newest on the same side.\n", plural(n, "other replica"))
+	}
+	for _, why := range r.Inconclusive {
+		head += "Inconclusive: " + why + "\n"
+	}
 	if len(r.Skipped) > 0 {
 		head += fmt.Sprintf("Skipped %s (internal topics, or deleted, future or stray).\n", plural(len(r.Skipped), "replica"))
 	}
@@ -52,14 +63,20 @@ func (p *Partition) write(b *strings.Builder) {
 			*p.FirstDifferingOffset, plural(p.OnlyOnSource, "record"), p.OnlyOnMirror, p.Difference)
 	}
 	b.WriteByte('\n')
-	p.Source.write(b, Source, Mirror)
-	p.Mirror.write(b, Mirror, Source)
+	p.Source.write(b, "source", "mirror")
+	p.Mirror.write(b, "mirror", "source")
+	for _, l := range p.OtherReplicas {
+		l.write(b, "other "+string(l.Side)+" replica", "newest")
+	}
 	seen := map[ProblemKind]int{}
 	for _, x := range p.Problems {
 		if seen[x.Kind]++; seen[x.Kind] <= shownProblems {
 			fmt.Fprintf(b, "  %s: %s\n", x.Kind, x.Message)
-		} else if seen[x.Kind] == shownProblems+1 {
-			fmt.Fprintf(b, "  %s: ... and %d more\n", x.Kind, p.ProblemCounts[x.Kind]-shownProblems)
+		}
+	}
+	for _, kind := range slices.Sorted(maps.Keys(seen)) {
+		if more := p.ProblemCounts[kind] - min(seen[kind], shownProblems); more > 0 {
+			fmt.Fprintf(b, "  %s: ... and %d more\n", kind, more)
 		}
 	}
 	if p.Failback != nil {
@@ -72,11 +89,11 @@ func (p *Partition) write(b *strings.Builder) {
 	}
 }
 
-func (l *Log) write(b *strings.Builder, side, other Side) {
+func (l *Log) write(b *strings.Builder, name, other string) {
 	if l == nil {
 		return
 	}
-	fmt.Fprintf(b, "  %s: log start %d, end %d, %s", side, l.Start, l.End, plural(l.Records, "record"))
+	fmt.Fprintf(b, "  %s: log start %d, end %d, %s", name, l.Start, l.End, plural(l.Records, "record"))
 	if l.BelowOtherStart > 0 {
 		fmt.Fprintf(b, "; %d below the %s's log start", l.BelowOtherStart, other)
 	}
@@ -86,7 +103,7 @@ func (l *Log) write(b *strings.Builder, side, other Side) {
 	if l.Ahead > 0 {
 		fmt.Fprintf(b, "; %d ahead of the %s", l.Ahead, other)
 	}
-	b.WriteByte('\n')
+	fmt.Fprintf(b, " (%s)\n", l.Dir)
 }
 
 func (f *Failback) write(b *strings.Builder, diverged bool) {

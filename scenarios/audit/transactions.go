@@ -50,9 +50,13 @@ func (s *scan) endTransaction(producer int64, o outcome) {
 		s.uncommitted[producer] = append(s.uncommitted[producer], span{s.open[producer], o.offset})
 	}
 	delete(s.open, producer)
-	t, ok := s.shared[producer]
+	c := s.pair
+	if c == nil {
+		return
+	}
+	t, ok := c.shared[producer]
 	own := &t.source
-	if s.side == Mirror {
+	if s == c.mirror {
 		own = &t.mirror
 	}
 	if !ok || own.ended() {
@@ -61,12 +65,12 @@ func (s *scan) endTransaction(producer int64, o outcome) {
 	*own = o
 	switch {
 	case o.marker == record.OtherControl: // an emptied marker does not say how the transaction ended
-		delete(s.shared, producer)
+		delete(c.shared, producer)
 	case t.source.ended() && t.mirror.ended():
-		s.result.compareOutcomes(producer, t)
-		delete(s.shared, producer)
+		c.compareOutcomes(producer, t)
+		delete(c.shared, producer)
 	default:
-		s.shared[producer] = t
+		c.shared[producer] = t
 	}
 }
 
@@ -74,9 +78,9 @@ func (s *scan) endTransaction(producer int64, o outcome) {
 func (s *scan) reportOpenAt(reset int64) {
 	byOffset := func(a, b int64) int { return cmp.Compare(s.open[a], s.open[b]) }
 	for _, producer := range slices.SortedFunc(maps.Keys(s.open), byOffset) {
-		s.result.add(Problem{Kind: OpenAcrossReset, Side: s.side, Offset: s.open[producer], ProducerID: new(producer)},
+		s.addOnce(Problem{Kind: OpenAcrossReset, Offset: s.open[producer], ProducerID: new(producer)},
 			"the transaction of producer %d from offset %d is still open at the %s's reset marker at offset %d, "+
-				"which blocks read_committed consumers", producer, s.open[producer], s.side, reset)
+				"which blocks read_committed consumers", producer, s.open[producer], s.name, reset)
 		s.endTransaction(producer, outcome{record.MirrorPidReset, reset})
 	}
 }
@@ -91,8 +95,10 @@ func (s *scan) abandonTransactions() {
 
 // forgetTransactions also excludes the open transactions from the comparison of outcomes.
 func (s *scan) forgetTransactions() {
-	for producer := range s.open {
-		delete(s.shared, producer)
+	if s.pair != nil {
+		for producer := range s.open {
+			delete(s.pair.shared, producer)
+		}
 	}
 	s.abandonTransactions()
 }
@@ -104,7 +110,7 @@ func (c *comparison) shareTransaction(b *kafkalog.Batch) {
 		return
 	}
 	if ok { // one log lacks the marker of the producer's previous transaction
-		c.result.compareOutcomes(b.ProducerID, t)
+		c.compareOutcomes(b.ProducerID, t)
 	}
 	c.shared[b.ProducerID] = sharedTransaction{first: b.Base}
 }
@@ -113,15 +119,15 @@ func (c *comparison) shareTransaction(b *kafkalog.Batch) {
 func (c *comparison) compareUnfinished() {
 	for _, producer := range slices.Sorted(maps.Keys(c.shared)) {
 		if t := c.shared[producer]; c.diverged() || max(t.source.offset, t.mirror.offset) < c.common.to {
-			c.result.compareOutcomes(producer, t)
+			c.compareOutcomes(producer, t)
 		}
 	}
 }
 
-func (p *Partition) compareOutcomes(producer int64, t sharedTransaction) {
+func (c *comparison) compareOutcomes(producer int64, t sharedTransaction) {
 	if t.source.marker != t.mirror.marker && t.source.String() != t.mirror.String() {
-		p.add(Problem{Kind: TransactionOutcome, Offset: t.first, ProducerID: new(producer)},
-			"the transaction of producer %d from offset %d is %v on the source and %v on the mirror",
-			producer, t.first, t.source, t.mirror)
+		c.result.add(Problem{Kind: TransactionOutcome, Offset: t.first, ProducerID: new(producer)},
+			"the transaction of producer %d from offset %d is %v on the %s and %v on the %s",
+			producer, t.first, t.source, c.source.name, t.mirror, c.mirror.name)
 	}
 }

@@ -2,14 +2,52 @@ package kafkalog
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 
 	"mirrorsim/model/disk"
 )
+
+// Unknown is the value of an offset that no checkpoint file has.
+const Unknown = -1
+
+// Checkpoints are the offsets that a log directory records for one replica. A running broker writes them periodically.
+type Checkpoints struct {
+	LogStart      int64 // recorded only if it is above the first segment's base offset, or the topic is tiered
+	HighWatermark int64
+	RecoveryPoint int64 // the log was flushed up to here
+	Cleaned       int64 // the cleaner has compacted the log up to here; 0 if its file exists and has no entry
+}
+
+// readCheckpoints reads a log directory's checkpoint files, and returns a lookup by partition name.
+func readCheckpoints(dir string) (_ func(name string) Checkpoints, errs []error) {
+	read := func(file string, unlisted int64) func(string) int64 {
+		offsets, err := optional(ReadOffsets(filepath.Join(dir, file)))
+		if err != nil {
+			errs = append(errs, err)
+		}
+		if offsets == nil {
+			unlisted = Unknown
+		}
+		return func(name string) int64 {
+			if offset, ok := offsets[name]; ok {
+				return offset
+			}
+			return unlisted
+		}
+	}
+	start, watermark := read("log-start-offset-checkpoint", Unknown), read("replication-offset-checkpoint", Unknown)
+	flushed, cleaned := read("recovery-point-offset-checkpoint", Unknown), read("cleaner-offset-checkpoint", 0)
+	return func(name string) Checkpoints {
+		return Checkpoints{start(name), watermark(name), flushed(name), cleaned(name)}
+	}, errs
+}
 
 // ReadEpochs reads a leader-epoch-checkpoint file. The entries are in the file's order.
 func ReadEpochs(path string) ([]disk.Epoch, error) {
@@ -80,7 +118,7 @@ func readCheckpoint(path, form string, entry func(fields []string) bool) error {
 	return nil
 }
 
-// readTopicID returns the topic id in a partition.metadata file, or "" if it has none.
+// readTopicID returns the topic id in a partition.metadata file, or "" if the file is empty.
 func readTopicID(path string) (string, error) {
 	f, err := openRegular(path)
 	if err != nil {
@@ -88,8 +126,19 @@ func readTopicID(path string) (string, error) {
 	}
 	defer closeInput(f)
 	text, err := io.ReadAll(io.LimitReader(f, 128))
-	_, id, _ := strings.Cut(string(text), "topic_id:")
+	_, id, ok := strings.Cut(string(text), "topic_id:")
+	if !ok && len(text) > 0 {
+		return "", fmt.Errorf("%s: expected a topic_id line, found %.40q", path, text)
+	}
 	return strings.TrimSpace(id), err
+}
+
+// optional drops the error of a file that does not exist.
+func optional[T any](v T, err error) (T, error) {
+	if errors.Is(err, fs.ErrNotExist) {
+		return v, nil
+	}
+	return v, err
 }
 
 // openRegular refuses pipes and devices, which could block forever.

@@ -2,6 +2,7 @@ package kafkalog
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -25,39 +26,122 @@ func SplitName(name string) (topic string, index int32, ok bool) {
 	return m[1], int32(n), err == nil
 }
 
-// Listing is the content of a directory, which may be a broker's log directory or a partition directory.
-type Listing struct {
-	Partitions  []string // names of the partition directories
-	Inactive    []string // names of the -delete, -future and -stray directories, which a broker does not serve
-	HasSegments bool     // the directory is itself a partition directory
+// Replica is a partition directory.
+type Replica struct {
+	Name     string // such as "orders-0"
+	Dir      string
+	Resolved string // Dir, absolute and without symbolic links
+	Checkpoints
 }
 
-// List classifies the entries of dir. It follows symbolic links.
-func List(dir string) (Listing, error) {
-	entries, err := os.ReadDir(dir)
-	var l Listing
-	for _, e := range entries {
-		name := e.Name()
-		if _, ok := segmentBase(strings.TrimSuffix(name, swapSuffix)); ok {
-			l.HasSegments = true
-		} else if inactiveName.MatchString(name) {
-			l.Inactive = append(l.Inactive, name)
-		} else if _, _, ok := SplitName(name); ok && (e.IsDir() || e.Type() == fs.ModeSymlink) {
-			l.Partitions = append(l.Partitions, name)
+// Cluster collects the replicas under any number of directories. The zero value is empty.
+type Cluster struct {
+	Replicas []Replica
+	Inactive []string // partition directories that no broker serves, such as -delete, -future and -stray ones
+	Errors   []error  // directories and checkpoint files that could not be read
+
+	visited map[string]bool // by resolved path: whether the directory has logs
+}
+
+// Add finds the replicas in dir, which is a partition directory, a log directory, or any directory above those. It
+// follows symbolic links and reads no directory twice. single is true for a partition directory.
+func (c *Cluster) Add(dir string) (single bool, err error) {
+	l, err := list(dir)
+	switch {
+	case err != nil:
+		return false, err
+	case c.visited == nil:
+		c.visited = map[string]bool{}
+	}
+	if l.isPartition {
+		logDir, name := filepath.Split(l.resolved)
+		c.addReplicas(logDir, []Replica{{Name: name, Dir: dir, Resolved: l.resolved}})
+	} else if !c.walk(dir, l) {
+		return false, errors.New("found no partition directories (such as orders-0) with .log segments")
+	}
+	return l.isPartition, nil
+}
+
+// walk adds the replicas below dir and reports whether there is any log directory.
+func (c *Cluster) walk(dir string, l listing) (found bool) {
+	if found, ok := c.visited[l.resolved]; ok {
+		return found
+	}
+	c.visited[l.resolved] = false
+	var replicas, empty []Replica
+	for _, name := range l.dirs {
+		path := filepath.Join(dir, name)
+		child, err := list(path)
+		_, _, named := SplitName(name)
+		switch r := (Replica{Name: name, Dir: path, Resolved: child.resolved}); {
+		case inactiveName.MatchString(name) || child.isPartition && !named:
+			c.Inactive = append(c.Inactive, path)
+		case child.isPartition:
+			replicas = append(replicas, r)
+		case name == "lost+found" || name[0] == '.': // file system internals, such as .snapshot
+		case named && len(child.dirs) == 0 && !child.isLogDir:
+			empty = append(empty, r)
+		case err != nil:
+			c.Errors = append(c.Errors, err)
+		default:
+			found = c.walk(path, child) || found
 		}
 	}
-	return l, err
-}
-
-// LogStarts returns the checkpointed log start offsets of a log directory by partition name. The file is optional.
-func LogStarts(dir string) (map[string]int64, error) {
-	return optional(ReadOffsets(filepath.Join(dir, "log-start-offset-checkpoint")))
-}
-
-// optional drops the error of a file that does not exist.
-func optional[T any](v T, err error) (T, error) {
-	if errors.Is(err, fs.ErrNotExist) {
-		return v, nil
+	// Brokers' directories are often named like partitions, so only its place tells what an empty broker-1 is.
+	if l.isLogDir || len(replicas) > 0 {
+		found = true
+		c.addReplicas(dir, append(replicas, empty...))
+	} else {
+		for _, r := range empty {
+			c.Errors = append(c.Errors, fmt.Errorf("%s is empty or unreadable", r.Dir))
+		}
 	}
-	return v, err
+	c.visited[l.resolved] = found
+	return found
+}
+
+func (c *Cluster) addReplicas(logDir string, replicas []Replica) {
+	checkpoints, errs := readCheckpoints(logDir)
+	c.Errors = append(c.Errors, errs...)
+	for _, r := range replicas {
+		if !c.visited[r.Resolved] {
+			c.visited[r.Resolved] = true
+			r.Checkpoints = checkpoints(r.Name)
+			c.Replicas = append(c.Replicas, r)
+		}
+	}
+}
+
+// listing is what the entries of a directory say about it.
+type listing struct {
+	resolved    string
+	dirs        []string // subdirectories and broken links
+	isPartition bool
+	isLogDir    bool
+}
+
+func list(dir string) (listing, error) {
+	l := listing{resolved: dir}
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return l, err
+	}
+	for _, e := range entries {
+		name := e.Name()
+		_, isSegment := segmentBase(strings.TrimSuffix(name, swapSuffix))
+		switch {
+		case isSegment || name == epochsFile || name == metadataFile:
+			l.isPartition = true
+		case name == "meta.properties" || strings.HasSuffix(name, "-offset-checkpoint"):
+			l.isLogDir = true
+		case e.IsDir() || e.Type() == fs.ModeSymlink:
+			if info, err := os.Stat(filepath.Join(dir, name)); err != nil || info.IsDir() {
+				l.dirs = append(l.dirs, name)
+			}
+		}
+	}
+	if dir, err = filepath.Abs(dir); err == nil {
+		l.resolved, err = filepath.EvalSymlinks(dir)
+	}
+	return l, err
 }

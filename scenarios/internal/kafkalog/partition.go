@@ -2,6 +2,7 @@ package kafkalog
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -12,7 +13,11 @@ import (
 	"mirrorsim/model/record"
 )
 
-const swapSuffix = ".swap"
+const (
+	swapSuffix   = ".swap"
+	epochsFile   = "leader-epoch-checkpoint"
+	metadataFile = "partition.metadata"
+)
 
 // Segment is one log segment file.
 type Segment struct {
@@ -29,20 +34,26 @@ type Partition struct {
 	Segments []Segment    // by base offset
 }
 
-// Open lists the segments in a partition directory and reads its metadata files. It keeps no file open.
+// Open lists the segments in a partition directory and reads its metadata files. It keeps no file open. The error has one
+// line per bad file, and the partition has everything else.
 func Open(dir string) (*Partition, error) {
-	p := &Partition{Dir: dir}
-	var err error
-	if p.Segments, err = listSegments(dir); err != nil {
-		return nil, err
+	segments, segmentsErr := listSegments(dir)
+	topicID, idErr := optional(readTopicID(filepath.Join(dir, metadataFile)))
+	epochs, epochsErr := optional(ReadEpochs(filepath.Join(dir, epochsFile)))
+	return &Partition{dir, topicID, epochs, segments}, errors.Join(segmentsErr, idErr, epochsErr)
+}
+
+// Tail returns the latest leader epoch, or -1, and the end of the last batch. It reads only the last segment that has a
+// batch, up to any corruption.
+func (p *Partition) Tail() (epoch int32, end int64) {
+	epoch = -1
+	for i := len(p.Segments); i > 0 && end == 0; i-- {
+		_ = each(p.Segments[i-1:i], func(b *Batch) error { epoch, end = b.LeaderEpoch, b.Last+1; return nil })
 	}
-	if p.TopicID, err = optional(readTopicID(filepath.Join(dir, "partition.metadata"))); err != nil {
-		return nil, err
+	if n := len(p.Epochs); n > 0 {
+		epoch = max(epoch, p.Epochs[n-1].Epoch)
 	}
-	if p.Epochs, err = optional(ReadEpochs(filepath.Join(dir, "leader-epoch-checkpoint"))); err != nil {
-		return nil, err
-	}
-	return p, nil
+	return epoch, end
 }
 
 // ReadAll returns every batch in a partition directory as a batch of the model. It fails at the first corrupt batch.
@@ -101,6 +112,7 @@ func listSegments(dir string) ([]Segment, error) {
 	}
 	var segments []Segment
 	var next int64
+	var errs []error
 	for _, e := range entries {
 		name, swap := strings.CutSuffix(e.Name(), swapSuffix)
 		base, ok := segmentBase(name)
@@ -109,8 +121,12 @@ func listSegments(dir string) ([]Segment, error) {
 		}
 		path := filepath.Join(dir, e.Name())
 		info, err := os.Stat(path)
+		if err == nil && !info.Mode().IsRegular() {
+			err = fmt.Errorf("%s: not a regular file", path)
+		}
 		if err != nil {
-			return nil, err
+			errs = append(errs, err)
+			continue
 		}
 		s := Segment{path, base, info.Size()}
 		segments, next = append(segments, s), base+1
@@ -119,5 +135,5 @@ func listSegments(dir string) ([]Segment, error) {
 			_ = each([]Segment{s}, func(b *Batch) error { next = b.Last + 1; return nil })
 		}
 	}
-	return segments, nil
+	return segments, errors.Join(errs...)
 }

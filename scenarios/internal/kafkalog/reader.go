@@ -47,8 +47,8 @@ func (r *Reader) Close() {
 	}
 }
 
-// Next returns the next batch, which is valid until the following call, or io.EOF. After a *CorruptError reading can
-// continue: with the next batch if the corrupt one has a plausible length, otherwise with the next segment.
+// Next returns the next batch, which is valid until the following call, or io.EOF. After any other error reading can
+// continue: with the next batch if a corrupt one has a plausible length, otherwise with the next segment.
 func (r *Reader) Next() (*Batch, error) { return r.NextLike(nil) }
 
 // NextLike is Next, but does not compute the CRC of a batch that equals twin, the current batch of another Reader.

@@ -3,6 +3,7 @@ package drive
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -151,7 +152,11 @@ func (r *Run) audit(ctx context.Context, what, first, second string, follows boo
 			add(string(p.Status), fmt.Sprintf("at offset %d, %s", *p.FirstDifferingOffset, p.Difference))
 		}
 		for _, x := range p.Problems {
-			if follows || x.Kind != audit.TransactionOutcome && x.Kind != audit.MissingKey {
+			switch {
+			case x.Kind == audit.BadFile: // a running broker may delete a segment at any time
+				return errors.New(x.Message)
+			case x.Kind == audit.LostTail || x.Kind == audit.UncleanedGap: // its checkpoint files lag behind its logs
+			case follows || x.Kind != audit.TransactionOutcome && x.Kind != audit.MissingKey:
 				add(string(x.Kind), x.Message)
 			}
 		}

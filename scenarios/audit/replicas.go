@@ -1,0 +1,120 @@
+package audit
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/internal/kafkalog"
+)
+
+// replicaDir is an opened partition directory.
+type replicaDir struct {
+	kafkalog.Replica
+	in        *input
+	files     *kafkalog.Partition
+	lastEpoch int32 // lastEpoch and lastEnd rank the replicas of a side that has several
+	lastEnd   int64
+	scanned   bool // its own defects have been reported
+}
+
+// partitionAudit compares the newest replica of each side with each other, and every other replica with its side's newest.
+type partitionAudit struct {
+	ctx      context.Context
+	result   *Partition
+	replicas []*replicaDir        // of both sides
+	buffers  *[2]kafkalog.Records // reused for every pair of logs
+}
+
+func (a *partitionAudit) run(source, mirror *input, given *LME) error {
+	p := a.result
+	sources, mirrors := a.open(source), a.open(mirror)
+	a.replicas = slices.Concat(sources, mirrors)
+	switch {
+	case mirrors == nil:
+		p.Source = a.scanAlone(sources[0])
+	case sources == nil:
+		p.Mirror = a.scanAlone(mirrors[0])
+	default:
+		if err := a.compareSides(sources[0], mirrors[0], given); err != nil {
+			return err
+		}
+	}
+	for _, side := range [][]*replicaDir{sources, mirrors} {
+		for i := 1; i < len(side); i++ {
+			a.compareReplicas(side[0], side[i])
+		}
+	}
+	p.Status = p.status()
+	return a.ctx.Err()
+}
+
+// open returns a side's replicas, newest first: by leader epoch, then by log end.
+func (a *partitionAudit) open(in *input) (replicas []*replicaDir) {
+	found := in.replicas[a.result.Partition]
+	delete(in.replicas, a.result.Partition) // to free memory
+	for _, f := range found {
+		files, err := kafkalog.Open(f.Dir)
+		bad := Problem{Kind: BadFile, Side: in.side, Dir: f.Dir}
+		if err != nil {
+			for line := range strings.SplitSeq(err.Error(), "\n") {
+				a.result.add(bad, "%s", line)
+			}
+		} else if len(files.Segments) == 0 {
+			a.result.add(bad, "%s has no segment files; even an empty partition has one", f.Dir)
+		}
+		r := &replicaDir{Replica: f, in: in, files: files}
+		if len(found) > 1 && a.ctx.Err() == nil {
+			r.lastEpoch, r.lastEnd = files.Tail()
+		}
+		replicas = append(replicas, r)
+	}
+	slices.SortFunc(replicas, func(x, y *replicaDir) int {
+		return cmp.Or(cmp.Compare(y.lastEpoch, x.lastEpoch), cmp.Compare(y.lastEnd, x.lastEnd),
+			cmp.Compare(x.localStart(), y.localStart()), cmp.Compare(x.Dir, y.Dir))
+	})
+	return replicas
+}
+
+// localStart returns the first offset that is both in the log and on this disk.
+func (r *replicaDir) localStart() int64 {
+	if len(r.files.Segments) == 0 {
+		return max(r.LogStart, 0)
+	}
+	return max(r.LogStart, r.files.Segments[0].Base)
+}
+
+func (a *partitionAudit) scanAlone(r *replicaDir) *Log {
+	s := a.newScan(r, string(r.in.side), &a.buffers[0], nil)
+	s.finish()
+	return s.Log
+}
+
+func (a *partitionAudit) compareSides(source, mirror *replicaDir, given *LME) error {
+	p, c := a.result, a.compare(source, mirror, string(Source), string(Mirror))
+	p.Source, p.Mirror = c.source.Log, c.mirror.Log
+	if c.diverged() {
+		p.FirstDifferingOffset, p.Difference = new(c.common.to), c.difference
+		p.OnlyOnSource, p.OnlyOnMirror = c.source.recordsFrom(c.common.to), c.mirror.recordsFrom(c.common.to)
+	}
+	if source.Resolved == mirror.Resolved {
+		p.warn("the source and the mirror are the same directory")
+	} else {
+		p.Compared, p.ComparedRecords = c.matchedEnd > 0 || c.diverged(), c.matchedRecords
+	}
+	err := c.predictFailback(given)
+	p.Failback = c.failback
+	c.checkKeys(maxPendingKeys)
+	return err
+}
+
+func (a *partitionAudit) compareReplicas(newest, other *replicaDir) {
+	c := a.compare(newest, other, "replica "+newest.Dir, "replica "+other.Dir)
+	a.result.OtherReplicas = append(a.result.OtherReplicas, c.mirror.Log)
+	if c.diverged() {
+		c.mirror.add(Problem{Kind: ReplicaDivergence, Offset: c.common.to},
+			"the %s's replicas diverged at offset %d: %s", other.in.side, c.common.to, c.difference)
+	}
+	c.checkKeys(maxPendingKeys)
+}
