@@ -39,8 +39,28 @@ func internal(err error) bool {
 	return errors.As(err, &panicked) || errors.As(err, &unrepeated)
 }
 
-// execute runs one command line and answers its exit status. When the context is done, it is as at Ctrl-C.
-func execute(ctx context.Context, args []string, out, diag io.Writer) (code int) {
+// execute runs one command line and returns its exit status. Canceling the context acts like Ctrl-C.
+func execute(ctx context.Context, args []string, out, diag io.Writer) int {
+	if word := redirectedInto(args, out, diag); word != "" {
+		for _, w := range []io.Writer{diag, out} {
+			if redirectedInto(args, w) == "" { // even the refusal would damage the file
+				fmt.Fprintf(w, "mirrorsim: the command's redirected output would overwrite %s; use a different path\n", word)
+				break
+			}
+		}
+		return exitBadInput
+	}
+	checked := &checkedWriter{w: out}
+	code := dispatch(ctx, args, checked, diag)
+	if checked.err != nil && code != exitInternal {
+		fmt.Fprintf(diag, "mirrorsim: cannot write to standard output: %v\n", reason(checked.err))
+		return exitBadInput
+	}
+	return code
+}
+
+// dispatch runs the command and turns its error or panic into an exit status.
+func dispatch(ctx context.Context, args []string, out, diag io.Writer) (code int) {
 	defer func() {
 		if p := recover(); p != nil {
 			fmt.Fprintf(diag, "mirrorsim: internal error: %v\nThis is a bug in mirrorsim, not in the protocol under test.\n", p)
@@ -53,6 +73,7 @@ func execute(ctx context.Context, args []string, out, diag io.Writer) (code int)
 	root.SetArgs(args)
 	root.SetOut(out)
 	root.SetErr(diag)
+	refuseUnknown(root) // after SetOut: it creates the completion command, which keeps the writer it finds
 	err := root.ExecuteContext(ctx)
 	var told status
 	switch {
@@ -102,7 +123,6 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 	group("Real clusters", planCommand, auditCommand, brokersCommand, checkCommand)
 	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand, guideCommand)
 	root.SetFlagErrorFunc(flagError)
-	refuseUnknown(root)
 	return root
 }
 

@@ -36,9 +36,6 @@ func distinctOutputs(c *cobra.Command, args []string) error {
 			if i := slices.IndexFunc(used, func(u use) bool { return sameFile(path, u.path) }); i >= 0 {
 				return wrongValue(name, path, "would overwrite "+used[i].role, "a different path")
 			}
-			if writesTo(c.OutOrStdout(), path) || writesTo(c.ErrOrStderr(), path) {
-				return wrongValue(name, path, "would overwrite the command's redirected output", "a different path")
-			}
 		}
 		used = append(used, use{path, "the --" + name + " file " + path})
 	}
@@ -49,6 +46,40 @@ func distinctOutputs(c *cobra.Command, args []string) error {
 func isStream(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
+}
+
+// redirectedInto returns the file on the command line that one of the streams writes to, or "". It reads the raw arguments,
+// so that it also protects the files of a command line that does not parse.
+func redirectedInto(args []string, streams ...io.Writer) string {
+	pathFlags := slices.Concat(inputFlags, outputFlags, []string{"o"})
+	isPathFlag := func(word string) bool {
+		return strings.HasPrefix(word, "-") && slices.Contains(pathFlags, strings.TrimLeft(word, "-"))
+	}
+	for i, arg := range args {
+		path, named := arg, isFile(arg) || i > 0 && isPathFlag(args[i-1])
+		if flag, value, ok := strings.Cut(arg, "="); ok && isPathFlag(flag) {
+			path, named = value, true
+		} else if value, ok := strings.CutPrefix(arg, "-o"); ok {
+			path, named = value, true
+		}
+		if named && !isStream(path) && slices.ContainsFunc(streams, func(w io.Writer) bool { return writesTo(w, path) }) {
+			return path
+		}
+	}
+	return ""
+}
+
+// checkedWriter keeps the first write error for execute to report. Commands see no error, so none has to handle one.
+type checkedWriter struct {
+	w   io.Writer
+	err error
+}
+
+func (c *checkedWriter) Write(p []byte) (int, error) {
+	if c.err == nil {
+		_, c.err = c.w.Write(p)
+	}
+	return len(p), nil
 }
 
 func writesTo(w io.Writer, path string) bool {

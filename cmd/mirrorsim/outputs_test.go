@@ -62,6 +62,63 @@ func TestOutputsNeverShareAFile(t *testing.T) {
 	noError(t, stdout.Close())
 }
 
+func TestRedirectionNeverDamagesANamedFile(t *testing.T) {
+	inInputs(t)
+	const sweep = "sweep --count 2 --protocol hardened --json "
+	wantExit(t, 0, sweep+"--resume F", "")
+	for line, file := range map[string]string{
+		sweep + "--resume F": "F", sweep + "--resume=F": "F", sweep + "--typo --resume F": "F", "shrink F1 -oF": "F",
+		"run overwritten.scn": "overwritten.scn",
+	} {
+		before := contentOf(t, file)
+		f, err := os.OpenFile(file, os.O_APPEND|os.O_WRONLY, 0)
+		noError(t, err)
+		var told strings.Builder
+		for _, streams := range [][2]io.Writer{{f, &told}, {&told, f}, {f, f}} {
+			if code := execute(t.Context(), strings.Fields(line), streams[0], streams[1]); code != exitBadInput {
+				t.Errorf("%s >> %s: exit %d", line, file, code)
+			}
+		}
+		noError(t, f.Close())
+		if contentOf(t, file) != before || strings.Count(told.String(), "would overwrite "+file) != 2 {
+			t.Errorf("%s >> %s: the file changed, or the error is wrong: %s", line, file, &told)
+		}
+	}
+	other, err := os.Create("sweep") // a word of the command line, but not a file that it names
+	noError(t, err)
+	if code := execute(t.Context(), strings.Fields(sweep+"--resume F"), other, other); code != 0 {
+		t.Errorf("exit %d: %s", code, contentOf(t, "sweep"))
+	}
+	noError(t, other.Close())
+}
+
+type fullDisk struct{}
+
+func (fullDisk) Write([]byte) (int, error) { return 0, syscall.ENOSPC }
+
+func TestFailedWriteToStandardOutput(t *testing.T) {
+	logs, err := filepath.Abs("../../scenarios/testdata/kafka")
+	noError(t, err)
+	inInputs(t)
+	noError(t, os.Symlink(logs, "logs"))
+	const sweep = "sweep --count 1 --protocol hardened --shard 0/1"
+	_, shard, _ := command(strings.Fields(sweep + " --json")...)
+	saveAs(t, "shard.json", shard)
+	for _, line := range []string{
+		"audit --source logs/a/trimmed-0 --mirror logs/b", "audit --source logs/a --mirror logs/b", sweep, "merge shard.json",
+		"plan --example", "plan import --source logs/tools/a --mirror logs/tools/b", "run F1", "protocols", "scenarios list",
+		"--help", "--version", "completion bash",
+	} {
+		for _, args := range []string{line, line + " --json"} {
+			var diag strings.Builder
+			code := execute(t.Context(), strings.Fields(args), fullDisk{}, &diag)
+			if code != exitBadInput || !strings.Contains(diag.String(), "standard output: no space left on device") {
+				t.Errorf("%s: exit %d: %s", args, code, &diag)
+			}
+		}
+	}
+}
+
 func TestEveryPathFlagIsChecked(t *testing.T) {
 	for commands := []*cobra.Command{rootCommand(new(bool))}; len(commands) > 0; commands = commands[1:] {
 		commands = append(commands, commands[0].Commands()...)
