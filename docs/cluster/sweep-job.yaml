@@ -13,6 +13,8 @@ spec:
   backoffLimit: 32
   podFailurePolicy:
     rules:
+      - action: Ignore # an eviction or preemption does not count against backoffLimit
+        onPodConditions: [{type: DisruptionTarget, status: "True"}]
       - action: FailJob # bad input and internal errors would only repeat
         onExitCodes: {operator: In, values: [2, 3]}
   template:
@@ -29,11 +31,14 @@ spec:
             - -c
             - |
               shard=shard-$JOB_COMPLETION_INDEX
+              trap 'kill $!' TERM INT # the sweep saves its progress and exits
               ./mirrorsim sweep --count 100000 --faults swarm --protocol hardened --jobs 1 \
-                --shard "$JOB_COMPLETION_INDEX/$SHARDS" --resume "$shard.jsonl" --json >"$shard.json"
-              status=$?
+                --shard "$JOB_COMPLETION_INDEX/$SHARDS" --resume "$shard.jsonl" --json >"$shard.json" &
+              while wait $!; status=$?; kill -0 $! 2>/dev/null; do :; done # a trap interrupts wait
               # 1 (violated) and 4 (inconclusive) are results, which mirrorsim merge reports.
-              case $status in 0 | 1 | 4) exit 0 ;; *) exit "$status" ;; esac
+              case $status in 0 | 1 | 4) ;; *) cat "$shard.json" >&2; exit "$status" ;; esac
+              # An unfinished shard fails the pod, so that another resumes it.
+              grep -o '"stopped_early":[a-z]*' "$shard.json" | head -n 1 | grep -q false
           resources:
             requests: {cpu: "1", memory: 512Mi}
             limits: {memory: 512Mi}

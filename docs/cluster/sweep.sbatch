@@ -17,13 +17,12 @@
 
 set -u
 shard=shard-$SLURM_ARRAY_TASK_ID
+trap 'kill $!' TERM INT # the sweep saves its progress and exits
 mirrorsim sweep "$@" --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --jobs "$SLURM_CPUS_PER_TASK" \
-	--resume "$shard.jsonl" --json >"$shard.json"
-status=$?
+	--resume "$shard.jsonl" --json >"$shard.json" &
+while wait $!; status=$?; kill -0 $! 2>/dev/null; do :; done # a trap interrupts wait
 
 # Statuses 1 (violated) and 4 (inconclusive) are results, which mirrorsim merge reports. They do not fail the task.
-case $status in
-0 | 1 | 4) exit 0 ;;
-2) cat "$shard.json" >&2 ;;
-esac
-exit "$status"
+case $status in 0 | 1 | 4) ;; *) cat "$shard.json" >&2; exit "$status" ;; esac
+# An unfinished shard does.
+grep -o '"stopped_early":[a-z]*' "$shard.json" | head -n 1 | grep -q false
