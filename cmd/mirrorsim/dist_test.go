@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -13,7 +14,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// The binary in an archive of `make dist` needs nothing from the source tree.
+// The binary in an archive of `make dist` runs anywhere, and the archive has every file that its links and help examples name.
 func TestDist(t *testing.T) {
 	if testing.Short() || runtime.GOOS == "windows" {
 		t.Skip("builds an archive with make and tar")
@@ -42,4 +43,26 @@ func TestDist(t *testing.T) {
 	run(empty, 0, `"verdict":"holds"`, binary, "run", "F1", "--json")
 	run(empty, 1, "no-open-transaction", binary, "run", "abort-that-failed", "--protocol", "aligned")
 	run(empty, 0, `"verdict":"holds"`, binary, "sweep", "--count", "100", "--faults", "light", "--protocol", "hardened", "--json")
+
+	root := filepath.Join(dist, name)
+	run(root, 1, "2 diverged", binary, "audit", "--source", "scenarios/testdata/kafka/a", "--mirror", "scenarios/testdata/kafka/b")
+	exists := func(where, path string) {
+		if _, err := os.Stat(path); err != nil {
+			t.Errorf("%s: %v", where, err)
+		}
+	}
+	for _, c := range leaves(rootCommand(new(bool))) {
+		for _, path := range regexp.MustCompile(`\b(scenarios|docs)/[\w/.-]*\w`).FindAllString(c.Long+" "+c.Example, -1) {
+			exists(c.CommandPath(), filepath.Join(root, path))
+		}
+	}
+	for _, pattern := range []string{"*.md", "docs/*.md"} {
+		pages, err := filepath.Glob(filepath.Join(root, pattern))
+		noError(t, err)
+		for _, page := range pages {
+			for _, link := range regexp.MustCompile(`]\(([^):#]+)[)#]`).FindAllStringSubmatch(contentOf(t, page), -1) {
+				exists(page, filepath.Join(filepath.Dir(page), link[1]))
+			}
+		}
+	}
 }
