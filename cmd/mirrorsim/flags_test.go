@@ -68,6 +68,12 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"plan", "partition", "orders-7", "orders-0"},
 	{"plan import", "source", "no-such", "saved tool output"},
 	{"plan import", "mirror", "no-such", "saved tool output"},
+	{"plan import", "source-bootstrap", "east", "HOST:PORT"},
+	{"plan import", "mirror-bootstrap", ":9092", "HOST:PORT"},
+	{"plan import", "source-config", "client.properties", "--source-bootstrap HOST:PORT"},
+	{"plan import", "mirror-config", "client.properties", "--mirror-bootstrap HOST:PORT"},
+	{"plan import", "sample", "10", "such as 90s"},
+	{"plan import", "sample", "-1s", "such as 90s"},
 	{"plan import", "state", "STOPED", "did you mean STOPPED?"},
 	{"protocols", "explain", "markr", "did you mean marker?"},
 }

@@ -14,7 +14,7 @@ import (
 
 // The flags that name a file or directory, in any command.
 var (
-	inputFlags  = []string{"replay", "source", "mirror", "kafka-home"}
+	inputFlags  = []string{"replay", "source", "mirror", "source-config", "mirror-config", "kafka-home"}
 	outputFlags = []string{"resume", "record", "history", "report", "out", "pictures", "keep"}
 )
 

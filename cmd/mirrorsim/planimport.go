@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -11,22 +12,29 @@ import (
 
 func planImportCommand(asJSON *bool) *cobra.Command {
 	var o plan.ImportOptions
+	var sample string
 	c := &cobra.Command{
-		Use:   "import --source DIR --mirror DIR",
-		Short: "Write a plan from the saved output of Kafka's tools",
+		Use:   "import (--source-bootstrap HOST:PORT | --source DIR) (--mirror-bootstrap HOST:PORT | --mirror DIR)",
+		Short: "Write a plan from running clusters, or from the saved output of Kafka's tools",
 		Long: "import prints a plan for two clusters, and lists the facts that it could not learn on standard error.\n" +
-			"Save this output for each cluster, the mirror first:\n\n" +
-			"  kafka-topics.sh --describe                        > topics.txt\n" +
-			"  kafka-get-offsets.sh --time earliest              > earliest.txt\n" +
-			"  kafka-get-offsets.sh --time latest                > latest.txt\n" +
-			"  kafka-consumer-groups.sh --describe --all-groups  > groups.txt   (optional)\n\n" +
+			"With a bootstrap server it reads a cluster twice, to measure rates, and changes nothing on it.\n" +
+			"Otherwise save this output for the cluster, the mirror first:\n\n" +
+			"  kafka-topics.sh --describe                                  > topics.txt\n" +
+			"  kafka-get-offsets.sh --time earliest                        > earliest.txt\n" +
+			"  kafka-get-offsets.sh --time latest                          > latest.txt\n" +
+			"  kafka-consumer-groups.sh --describe --all-groups --verbose  > groups.txt   (optional)\n\n" +
+			"In both cases, pass the output of kafka-cluster-mirrors.sh --describe to --mirror, or give --state.\n" +
 			"Files are recognised by content; those with offsets need \"earliest\" or \"latest\" in their names.\n" +
-			"A directory may also hold TOPIC-N/leader-epoch-checkpoint files, as a broker's log directory does.\n\n" +
-			"Exit status: 0 a plan was written; 2 bad input; 3 internal error.",
+			"A directory may also hold TOPIC-N/leader-epoch-checkpoint files, as a broker's log directory does.\n" +
+			"docs/plan-import.md lists the supported security settings and the ACLs.\n\n" +
+			"Exit status: 0 a plan was written; 2 bad input, or the mirror does not answer; 3 internal error.",
 		Example: "  mirrorsim plan import --source east --mirror west --state MIRRORING > mine.yaml",
 		Args:    arguments(0, 0),
-		RunE: func(c *cobra.Command, _ []string) error {
-			r, err := plan.Import(o)
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if o.Sample, err = time.ParseDuration(sample); err != nil || o.Sample < 0 {
+				return wrongValue("sample", sample, "not a duration", "a time such as 90s, or 0s")
+			}
+			r, err := plan.ImportContext(c.Context(), o)
 			if err != nil {
 				return err
 			}
@@ -44,6 +52,11 @@ func planImportCommand(asJSON *bool) *cobra.Command {
 	}
 	c.Flags().StringArrayVar(&o.Source, "source", nil, "`PATH` of a directory or file from the source cluster; may be repeated")
 	c.Flags().StringArrayVar(&o.Mirror, "mirror", nil, "`PATH` of a directory or file from the destination cluster; may be repeated")
-	c.Flags().StringVar(&o.State, "state", "", "`STATE` of the mirror: MIRRORING, PAUSED, or STOPPED to plan a failback")
+	c.Flags().StringVar(&o.State, "state", "", "`STATE` of partitions without a saved one: MIRRORING, PAUSED, FAILED, or STOPPED to plan a failback")
+	c.Flags().StringVar(&o.SourceBootstrap, "source-bootstrap", "", "`HOST:PORT` of brokers of the source cluster, with commas between them")
+	c.Flags().StringVar(&o.MirrorBootstrap, "mirror-bootstrap", "", "`HOST:PORT` of brokers of the destination cluster, with commas between them")
+	c.Flags().StringVar(&o.SourceConfig, "source-config", "", "client properties `FILE` with the source's TLS and SASL settings")
+	c.Flags().StringVar(&o.MirrorConfig, "mirror-config", "", "client properties `FILE` with the destination's TLS and SASL settings")
+	c.Flags().StringVar(&sample, "sample", "15s", "`TIME` between two readings of a running cluster; 0s reads once and gives no rates")
 	return c
 }

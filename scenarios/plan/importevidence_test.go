@@ -33,7 +33,7 @@ func TestImportUsesAllEvidence(t *testing.T) {
 		{"groups.txt", row + "800 900 100 -", result{4, NotAnswered, nil, "kafka-consumer-groups disagree"}},
 		{"groups.txt", row + "1400 - - -", result{4, NotAnswered, nil, "committed beyond the log end"}},
 		{"t-0/leader-epoch-checkpoint", "0\n2\n0 0\n1 1200\n", result{1, Certain, counts{"lost": 200}, "checkpoint disagree"}},
-		{"groups.txt", "", result{4, NotAnswered, nil, "unknown: producers"}},
+		{"groups.txt", "", result{4, NotAnswered, nil, "is empty: it has no groups, or the tool failed"}},
 	} {
 		r := imported(t, ImportOptions{Source: saved(t, c.file, c.text), Mirror: saved(t, "groups.txt", "\n"), State: "MIRRORING"})
 		p := parsed(t, "imported.yaml", r.Plan)
@@ -41,6 +41,10 @@ func TestImportUsesAllEvidence(t *testing.T) {
 			t.Errorf("wrong revision or groups:\n%s", r.Plan)
 		}
 		p.Ask = []Question{Lost}
+		if !strings.Contains(strings.Join(r.Missing, "\n"), c.want.text) {
+			t.Errorf("%q is not among %q", c.want.text, r.Missing)
+		}
+		c.want.text = ""
 		c.want.check(t, p)
 	}
 }

@@ -67,9 +67,12 @@ var graph = map[string][]string{
 	"scenarios/audit":              scenario("format", "internal/kafkalog"),
 	"scenarios/mirrortest":         scenario("catalogue", "findings", "format", "generate", "inject", "runner", "shrink", "sweep"),
 	"scenarios/internal/...":       scenario(),
-	"scenarios/internal/kafkatool": scenario("format", "internal/kafkalog"),
+	"scenarios/internal/kafkatool": scenario("format", "internal/kafkalog", "internal/kafkastate"),
 	"scenarios/internal/pages":     scenario("catalogue", "findings", "format", "report", "runner", "sweep"),
-	"scenarios/plan":               scenario("format", "runner", "internal/kafkatool"),
+	"scenarios/plan":               scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate"),
+
+	"scenarios/internal/kafkaadmin": scenario("format", "internal/kafkastate"),
+	"scenarios/internal/planwriter": scenario("format", "internal/kafkastate"),
 
 	"scenarios/brokers":                  scenario("format", "runner", "internal/brokers/..."),
 	"scenarios/internal/brokers/cluster": {},

@@ -3,59 +3,23 @@ package kafkatool
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"mirrorsim/model/disk"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafkastate"
 )
 
-// Cluster is what the tools printed about one cluster. A nil map means that no such output was found.
-type Cluster struct {
-	Topics           map[string]*Topic
-	Earliest, Latest map[Partition]int64
-	Groups           map[string]*Group
-	GroupEnds        map[Partition][]int64 // the LOG-END-OFFSET of each row of kafka-consumer-groups
-	Epochs           map[Partition][]disk.Epoch
-	Skipped          []string // files in the given directories that hold none of this
-}
-
-// Partition names a partition.
-type Partition struct {
-	Topic string
-	Index int
-}
-
-// String returns the name that Kafka prints, such as orders-0.
-func (p Partition) String() string { return fmt.Sprintf("%s-%d", p.Topic, p.Index) }
-
-// Topic is a topic as kafka-topics describes it.
-type Topic struct {
-	ID         string
-	Count      int // PartitionCount
-	Configs    map[string]string
-	Partitions map[int]Assignment
-}
-
-// Assignment is the replicas of a partition.
-type Assignment struct {
-	Leader        int64 // -1: none
-	Replicas, ISR []int64
-}
-
-// Group is a consumer group.
-type Group struct {
-	Active  bool // it has a member
-	Offsets map[Partition]int64
-}
+// reader fills a snapshot.
+type reader struct{ *kafkastate.Cluster }
 
 const (
 	checkpointName = "leader-epoch-checkpoint"
@@ -63,11 +27,13 @@ const (
 	maxLine        = 1 << 20
 )
 
+var errUnknownFile = errors.New("not the output of a known tool")
+
 // Read reads files and directories. A directory may hold tool output, partition directories, or both. Files are recognised by
 // content, except that the name of kafka-get-offsets output must contain "earliest" or "latest", and that of empty
 // kafka-consumer-groups output "group".
-func Read(paths []string) (*Cluster, error) {
-	c := &Cluster{Epochs: map[Partition][]disk.Epoch{}}
+func Read(paths []string) (*kafkastate.Cluster, error) {
+	c := &reader{&kafkastate.Cluster{}}
 	for _, path := range paths {
 		info, err := os.Stat(path)
 		switch {
@@ -75,19 +41,19 @@ func Read(paths []string) (*Cluster, error) {
 		case info.IsDir():
 			err = c.readDirectory(path)
 		default:
-			if err = c.readFile(path); slices.Contains(c.Skipped, path) {
-				err = &format.SyntaxError{File: path, Line: 1, Message: "not the output of a known tool",
-					Want: []string{"kafka-topics --describe", "kafka-get-offsets", "kafka-consumer-groups --describe"}}
+			if err = c.readFile(path); err == errUnknownFile {
+				err = &format.SyntaxError{File: path, Line: 1, Message: err.Error(),
+					Want: []string{"kafka-topics --describe", "kafka-get-offsets", "kafka-consumer-groups --describe", "kafka-cluster-mirrors --describe"}}
 			}
 		}
 		if err != nil {
 			return nil, err
 		}
 	}
-	return c, nil
+	return c.Cluster, nil
 }
 
-func (c *Cluster) readDirectory(dir string) error {
+func (c *reader) readDirectory(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return err
@@ -98,7 +64,9 @@ func (c *Cluster) readDirectory(dir string) error {
 			path = filepath.Join(path, checkpointName)
 		}
 		if isFile(path) {
-			if err := c.readFile(path); err != nil {
+			if err := c.readFile(path); err == errUnknownFile {
+				c.Notes = append(c.Notes, kafkastate.Remark{Subject: e.Name(), Text: "skipped, " + err.Error()})
+			} else if err != nil {
 				return err
 			}
 		}
@@ -112,7 +80,7 @@ func isFile(path string) bool {
 }
 
 // readCheckpoint keeps the most recent history where several replicas of a partition are given.
-func (c *Cluster) readCheckpoint(path string) error {
+func (c *reader) readCheckpoint(path string) error {
 	topic, index, ok := kafkalog.SplitName(filepath.Base(filepath.Dir(path)))
 	if !ok {
 		return fmt.Errorf("%s: a checkpoint must be in a directory named after its partition, such as orders-0", path)
@@ -126,7 +94,8 @@ func (c *Cluster) readCheckpoint(path string) error {
 			return &format.SyntaxError{File: path, Line: i + 3, Message: "epochs and offsets must ascend"}
 		}
 	}
-	p := Partition{topic, int(index)}
+	allocate(&c.Epochs)
+	p := kafkastate.Partition{Topic: topic, Index: int(index)}
 	if old := c.Epochs[p]; old == nil || old[len(old)-1].Epoch < epochs[len(epochs)-1].Epoch {
 		c.Epochs[p] = epochs
 	}
@@ -134,7 +103,7 @@ func (c *Cluster) readCheckpoint(path string) error {
 }
 
 // readFile reads UTF-8, or UTF-16 with a byte order mark as PowerShell writes it.
-func (c *Cluster) readFile(path string) error {
+func (c *reader) readFile(path string) error {
 	if filepath.Base(path) == checkpointName {
 		return c.readCheckpoint(path)
 	}
@@ -148,10 +117,12 @@ func (c *Cluster) readFile(path string) error {
 	if err != nil && err != io.EOF {
 		return fmt.Errorf("%s: %w", path, err)
 	}
+	if mirrorJSON.Match(head) {
+		return c.parseMirrorJSON(path, text)
+	}
 	parse := c.parserFor(strings.ToLower(filepath.Base(path)), []byte(plain(string(head))))
 	if parse == nil {
-		c.Skipped = append(c.Skipped, path)
-		return nil
+		return errUnknownFile
 	}
 	if bytes.Contains(head, []byte("\r")) && !bytes.Contains(head, []byte("\n")) {
 		return &format.SyntaxError{File: path, Line: 1, Message: "lines end in CR alone", Want: []string{"LF", "CRLF"}}
@@ -159,10 +130,9 @@ func (c *Cluster) readFile(path string) error {
 	lines, number := bufio.NewScanner(text), 1
 	lines.Buffer(nil, maxLine)
 	for ; lines.Scan(); number++ {
-		if line := strings.TrimSpace(plain(lines.Text())); !chatter.MatchString(line) {
-			if err := parse(line); err != nil {
-				return &format.SyntaxError{File: path, Line: number, Word: fmt.Sprintf("%.60s", line), Message: err.Error()}
-			}
+		line := strings.TrimSpace(plain(lines.Text()))
+		if err := c.readLine(parse, fmt.Sprint(path, ":", number), line); err != nil {
+			return &format.SyntaxError{File: path, Line: number, Word: fmt.Sprintf("%.60s", line), Message: err.Error()}
 		}
 	}
 	if err := lines.Err(); err != nil {

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"mirrorsim/scenarios/internal/kafkastate"
 )
 
 var (
@@ -17,9 +19,6 @@ var (
 	groupHead  = regexp.MustCompile(`(?m)^\s*GROUP\s+TOPIC\s+PARTITION\s.*CURRENT-OFFSET`)
 	topicField = regexp.MustCompile(`(?:^|\s)((?:Adding |Removing )?[A-Z][A-Za-z]*):`)
 	topicName  = regexp.MustCompile(`^[\w.-]{1,249}$`)
-
-	// chatter is what a saved terminal session holds besides the output: prompts, comments, log lines and harmless warnings.
-	chatter = regexp.MustCompile(`^($|[#$] |#$|\[\d{4}-|SLF4J|log4j|Picked up |Warning: |WARN|Consumer group '|Skip getting offsets)`)
 )
 
 var (
@@ -31,17 +30,22 @@ var (
 func plain(text string) string { return blanks.Replace(colour.ReplaceAllString(text, "")) }
 
 // parserFor returns the parser for the lines of a file, given its lower-case name and its first bytes, or nil.
-func (c *Cluster) parserFor(name string, head []byte) func(line string) error {
+func (c *reader) parserFor(name string, head []byte) func(line string) error {
+	// A tool that has nothing to print, or fails, leaves a file that only its name identifies.
+	rowless := !strings.Contains(name, "stderr") && (len(bytes.TrimSpace(head)) == 0 || failure.Match(head))
 	switch {
 	case bytes.IndexByte(head, 0) >= 0:
 	case topicLine.Match(head):
 		allocate(&c.Topics)
 		return c.parseTopic
-	case groupHead.Match(head), strings.Contains(name, "group") && !strings.Contains(name, "stderr") && len(bytes.TrimSpace(head)) == 0:
+	case mirrorHead.Match(head):
+		allocate(&c.States)
+		return (&mirrorTable{cluster: c}).parse
+	case groupHead.Match(head), rowless && strings.Contains(name, "group"):
 		allocate(&c.Groups)
 		return (&groupTable{cluster: c}).parse
-	case offsetLine.Match(head):
-		return func(line string) error { return c.parseOffset(name, line) }
+	case offsetLine.Match(head), rowless && strings.Contains(name, "earliest") != strings.Contains(name, "latest"):
+		return c.offsetParser(name)
 	}
 	return nil
 }
@@ -68,39 +72,38 @@ const (
 	offsetBits = 53
 )
 
-func partitionOffset(topic, index, offset string) (Partition, int64, error) {
+func partitionOffset(topic, index, offset string) (kafkastate.Partition, int64, error) {
 	i, indexErr := number("the partition", index, indexBits)
 	n, err := number("the offset", offset, offsetBits)
-	return Partition{topic, int(i)}, n, cmp.Or(indexErr, err)
+	return kafkastate.Partition{Topic: topic, Index: int(i)}, n, cmp.Or(indexErr, err)
 }
 
-// put adds an offset. Two different ones for a partition mean that output from two clusters or times is mixed.
-func put(offsets map[Partition]int64, topic, index, offset string) error {
-	p, n, err := partitionOffset(topic, index, offset)
-	if err != nil {
-		return err
-	}
-	if old, ok := offsets[p]; ok && old != n {
-		return fmt.Errorf("an earlier line or file gives offset %d", old)
-	}
-	offsets[p] = n
-	return nil
-}
+// conflict is the error for two offsets of a partition, which mean that output from two clusters or times is mixed.
+func conflict(old int64) error { return fmt.Errorf("an earlier line or file gives offset %d", old) }
 
-func (c *Cluster) parseOffset(file, line string) error {
-	m, offsets := offsetLine.FindStringSubmatch(line), &c.Latest
-	switch earliest := strings.Contains(file, "earliest"); {
-	case earliest == strings.Contains(file, "latest"):
-		return errors.New(`the name of a kafka-get-offsets file must contain either "earliest" or "latest"`)
-	case m == nil:
-		return errors.New("expected TOPIC:PARTITION:OFFSET")
-	case m[3] == "" || m[3] == "-1": // the broker did not know
-		return nil
-	case earliest:
+func (c *reader) offsetParser(file string) func(string) error {
+	offsets, earliest := &c.Latest, strings.Contains(file, "earliest")
+	if earliest {
 		offsets = &c.Earliest
 	}
 	allocate(offsets)
-	return put(*offsets, m[1], m[2], m[3])
+	return func(line string) error {
+		m := offsetLine.FindStringSubmatch(line)
+		switch {
+		case m == nil:
+			return notRow("TOPIC:PARTITION:OFFSET")
+		case earliest == strings.Contains(file, "latest"):
+			return errors.New(`the name of a kafka-get-offsets file must contain either "earliest" or "latest"`)
+		case m[3] == "" || m[3] == "-1": // the broker did not know
+			return nil
+		}
+		p, n, err := partitionOffset(m[1], m[2], m[3])
+		if old, ok := (*offsets)[p]; ok && old != n && err == nil {
+			return conflict(old)
+		}
+		(*offsets)[p] = n
+		return err
+	}
 }
 
 // fields splits a line of kafka-topics at its labels, so that tabs may have become spaces.
@@ -112,39 +115,41 @@ func fields(line string) map[string]string {
 	return found
 }
 
-func (c *Cluster) parseTopic(line string) error {
+func (c *reader) parseTopic(line string) error {
 	f := fields(line)
 	_, header := f["PartitionCount"]
 	if _, complete := f["Isr"]; !topicName.MatchString(f["Topic"]) || !header && !complete {
-		return errors.New("expected a line of kafka-topics --describe")
+		return notRow("a line of kafka-topics --describe")
 	}
 	t := c.Topics[f["Topic"]]
 	if t == nil {
-		t = &Topic{Configs: map[string]string{}, Partitions: map[int]Assignment{}}
+		t = &kafkastate.Topic{Configs: map[string]string{}, Partitions: map[int]kafkastate.Assignment{}}
 		c.Topics[f["Topic"]] = t
 	}
 	if header {
-		return t.parseHeader(f)
+		return parseHeader(t, f)
 	}
 	index, indexErr := number("Partition", f["Partition"], indexBits)
 	replicas, replicasErr := brokers("Replicas", f["Replicas"])
 	isr, err := brokers("Isr", f["Isr"])
-	a := Assignment{-1, replicas, isr}
+	offline, offlineErr := brokers("Offline", f["Offline"])
+	a := kafkastate.Assignment{Leader: -1, Replicas: replicas, ISR: isr}
 	if f["Leader"] != "none" && f["Leader"] != "-1" && err == nil {
 		a.Leader, err = number("Leader", f["Leader"], brokerBits)
 	}
-	if err := cmp.Or(indexErr, replicasErr, err); err != nil {
+	if err := cmp.Or(indexErr, replicasErr, offlineErr, err); err != nil {
 		return err
 	}
 	if len(replicas) == 0 || a.Leader >= 0 && !slices.Contains(isr, a.Leader) ||
 		slices.ContainsFunc(isr, func(b int64) bool { return !slices.Contains(replicas, b) }) {
 		return errors.New("the leader must be in the ISR, and the ISR among the replicas")
 	}
+	c.Offline = append(c.Offline, offline...)
 	t.Partitions[int(index)], t.Count = a, max(t.Count, int(index)+1)
 	return nil
 }
 
-func (t *Topic) parseHeader(f map[string]string) error {
+func parseHeader(t *kafkastate.Topic, f map[string]string) error {
 	n, err := number("PartitionCount", f["PartitionCount"], indexBits)
 	t.ID, t.Count = f["TopicId"], max(t.Count, int(n))
 	last := ""
@@ -171,16 +176,28 @@ func brokers(what, text string) (ids []int64, err error) {
 
 // groupTable parses kafka-consumer-groups --describe. Each group has its own header, whose columns depend on version and flags.
 type groupTable struct {
-	cluster *Cluster
+	cluster *reader
 	columns []string
+	last    string // the group of the previous row
 }
 
-var countCell = regexp.MustCompile(`^(-|-?\d+)$`)
+var (
+	countCell   = regexp.MustCompile(`^(-|-?\d+)$`)
+	groupStatus = regexp.MustCompile(`^(?:Warning: )?Consumer group '(.*)' (has no active members|is rebalancing)`)
+)
+
+const groupRow = "a row of kafka-consumer-groups --describe below its header"
 
 func (t *groupTable) parse(line string) error {
 	cells := strings.Fields(line)
 	if groupHead.MatchString(line) {
-		t.columns = cells
+		t.columns, t.last = cells, ""
+		return nil
+	}
+	if m := groupStatus.FindStringSubmatch(line); m != nil {
+		if m[2] == "is rebalancing" { // its rows show no members
+			t.cluster.Group(m[1]).Active = true
+		}
 		return nil
 	}
 	// A group id may contain spaces. It ends where the numeric columns, PARTITION to LAG, line up.
@@ -189,14 +206,15 @@ func (t *groupTable) parse(line string) error {
 		cells = append([]string{cells[0] + " " + cells[1]}, cells[2:]...)
 	}
 	offset := slices.Index(t.columns, "CURRENT-OFFSET")
-	if offset < 0 || lag < offset || len(cells) <= lag+1 {
-		return errors.New("expected a row of kafka-consumer-groups --describe below its header")
+	// If cells were joined and columns are missing, the cause is a damaged number.
+	if offset < 0 || lag < offset || len(cells) <= lag+1 || strings.Contains(cells[0], " ") && len(cells) < len(t.columns) {
+		if t.columns != nil && len(strings.Fields(line)) <= 2 && (t.last == "" || strings.HasPrefix(line, t.last)) && !logLine.MatchString(line) {
+			return errors.New("expected " + groupRow) // a row that was cut short
+		}
+		return notRow(groupRow)
 	}
-	g := t.cluster.Groups[cells[0]]
-	if g == nil {
-		g = &Group{Offsets: map[Partition]int64{}}
-		t.cluster.Groups[cells[0]] = g
-	}
+	t.last = cells[0]
+	g := t.cluster.Group(cells[0])
 	g.Active = g.Active || cells[lag+1] != "-" // CONSUMER-ID
 	if end := slices.Index(t.columns[:lag], "LOG-END-OFFSET"); end >= 0 && !strings.HasPrefix(cells[end], "-") {
 		p, n, err := partitionOffset(cells[1], cells[2], cells[end])
@@ -209,5 +227,27 @@ func (t *groupTable) parse(line string) error {
 	if cells[offset] == "-" {
 		return nil
 	}
-	return put(g.Offsets, cells[1], cells[2], cells[offset])
+	return t.commit(g, cells, offset)
+}
+
+// commit adds the offset of a row. Its leader epoch is printed by --verbose, since Kafka 4.0.
+func (t *groupTable) commit(g *kafkastate.Group, cells []string, column int) error {
+	p, offset, err := partitionOffset(cells[1], cells[2], cells[column])
+	if err != nil {
+		return err
+	}
+	commit, seen := g.Offsets[p]
+	if seen && commit.Offset != offset {
+		return conflict(commit.Offset)
+	}
+	if i := slices.Index(t.columns[:column], "LEADER-EPOCH"); i >= 0 {
+		epoch := int64(-1)
+		if !strings.HasPrefix(cells[i], "-") {
+			epoch, err = number("the leader epoch", cells[i], brokerBits)
+		}
+		commit.Epoch = new(int32(epoch))
+	}
+	commit.Offset = offset
+	g.Offsets[p] = commit
+	return err
 }

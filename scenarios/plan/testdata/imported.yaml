@@ -1,20 +1,24 @@
 # Written by mirrorsim plan import. It could not learn:
-#   - consumer-groups-describe.stderr.txt, describe-producers-mixed-0.txt, dump-log-compacted-0.txt, dump-log-mixed-0.txt and 5 others: skipped, not the output of a known tool
-#   - mixed-0: leader epochs, which only leader-epoch-checkpoint files show
-#   - new-epoch-0: the failover offset: mirrored-end is where the mirror's first own epoch starts
-#   - audit, billing and live: auto.offset.reset, taken to be Kafka's default, latest
-#   - the age of the output and brokers that are down: add measured and down
+#   - consumer-groups-describe.stderr.txt, describe-producers-mixed-0.txt, dump-log-compacted-0.txt, dump-log-mixed-0.txt, dump-log-new-epoch-0.txt and 11 more: skipped, not the output of a known tool
 #   - records above the high watermark, which kafka-get-offsets does not show
+#   - brokers that are down, unless kafka-topics prints Offline: add down
+#   - compacted-0, mixed-0, same-epoch-0, trimmed-0: the failover offset, mirrored-end; mirrorsim audit finds it in the logs
+#   - mixed-0: leader epochs: add leader-epoch-checkpoint files, or read the running clusters
+#   - new-epoch-0: the failover offset: mirrored-end is where the mirror's first own epoch starts
+#   - audit, billing, live: auto.offset.reset, taken to be Kafka's default, latest
+#   - which groups the mirror syncs, taken to be all: add groups and exclude-groups
+#   - the time from these readings to the first step: add measured
 plan: imported
 protocol: aligned # the revision closest to real brokers
 unknown: # no answer is an all-clear until you settle and delete these
-  - "compacted-0, mixed-0, same-epoch-0 and trimmed-0: mirrored-end is only an upper bound; mirrorsim audit finds the offset in the logs"
-  - "live: the group has members on the source, but the plan starts it on the mirror"
+  - "transactions, which saved output does not show: check transactional, and add last-stable-offset"
+  - "audit, billing: the group has no members and is taken to be stopped, but a consumer that assigns its own partitions is never a member"
+  - "billing: the group may never have moved to the mirror: check its cluster"
   - "producers and their rates: add producers, or producers: {} for none"
 clusters: {source: {}, mirror: {}}
 mirrors:
-  forward: {name: dr, from: source, to: mirror}
-  back: {name: dr, from: mirror, to: source}
+  forward: {name: "dr", from: source, to: mirror}
+  back: {name: "dr", from: mirror, to: source}
 topics:
   "compacted":
     mirror: forward
@@ -26,7 +30,7 @@ topics:
         source: {replicas: [1], log-start: 0, end: 128, epochs: {0: 0, 2: 38, 4: 68}}
         mirror: {replicas: [1], log-start: 0, end: 68, epochs: {0: 0, 2: 38, 4: 68}}
         state: STOPPED
-        mirrored-end: 68
+        mirrored-end: unknown
   "mixed":
     mirror: forward
     configs:
@@ -37,7 +41,7 @@ topics:
         source: {replicas: [1], log-start: 0, end: 67, epochs: {0: 0, 2: 40, 4: 60}}
         mirror: {replicas: [1], log-start: 0, end: 60}
         state: STOPPED
-        mirrored-end: 60
+        mirrored-end: unknown
   "new-epoch":
     mirror: forward
     configs:
@@ -59,7 +63,7 @@ topics:
         source: {replicas: [1], log-start: 0, end: 26, epochs: {0: 0, 2: 10, 4: 20}}
         mirror: {replicas: [1], log-start: 0, end: 26, epochs: {0: 0, 2: 10, 4: 20}}
         state: STOPPED
-        mirrored-end: 26
+        mirrored-end: unknown
   "trimmed":
     mirror: forward
     configs:
@@ -70,15 +74,17 @@ topics:
         source: {replicas: [1], log-start: 22, end: 40, epochs: {0: 22, 2: 30, 4: 40}}
         mirror: {replicas: [1], log-start: 0, end: 40, epochs: {0: 0, 2: 30, 4: 40}}
         state: STOPPED
-        mirrored-end: 40
+        mirrored-end: unknown
 groups:
   "audit":
+    cluster: mirror
     active: false
     reset: latest
     offsets:
       "trimmed":
         0: {source: 5, mirror: 5}
   "billing":
+    cluster: mirror
     active: false
     reset: latest
     offsets:
@@ -87,7 +93,8 @@ groups:
       "same-epoch":
         0: {source: 23, mirror: 13}
   "live":
-    active: false
+    cluster: source
+    active: true
     reset: latest
     offsets:
       "mixed":

@@ -27,6 +27,7 @@ type Spec struct {
 	Brokers            int
 	SeparateController bool              // needed for broker faults; otherwise the last broker is also the controller
 	Links              []string          // peers that connect through proxies, for SetLink
+	Secure             bool              // adds a SASL_SSL listener named SECURE, which Config must configure
 	Config             map[string]string // additional broker properties
 }
 
@@ -46,6 +47,7 @@ type Cluster struct {
 type node struct {
 	id           int
 	dir, address string
+	secure       string // the address of the SECURE listener
 	cmd          *exec.Cmd
 	exited       chan struct{}
 	down, paused bool // by a fault
@@ -79,7 +81,7 @@ func (c *Cluster) start(ctx context.Context) error {
 		return err
 	}
 	for _, n := range slices.Backward(c.nodes) {
-		if err := errors.Join(reserve(&n.address), c.configure(n)); err != nil {
+		if err := errors.Join(reserve(&n.address, &n.secure), c.configure(n)); err != nil {
 			return err
 		}
 		if err := c.format(ctx, n); err != nil {
@@ -220,6 +222,9 @@ func (c *Cluster) Addresses() (list []string) {
 	}
 	return list
 }
+
+// SecureAddress returns a broker's SECURE listener.
+func (c *Cluster) SecureAddress(broker int) string { return c.nodes[broker].secure }
 
 // LogDir returns a broker's log directory.
 func (c *Cluster) LogDir(broker int) string { return filepath.Join(c.nodes[broker].dir, "data") }

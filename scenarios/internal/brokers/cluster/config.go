@@ -37,6 +37,10 @@ func (c *Cluster) configure(n *node) error {
 	if n.id < c.Brokers {
 		roles = append(roles, "broker")
 		listen("PLAINTEXT", n.address, n.address)
+		if c.Secure {
+			listen("SECURE", n.secure, n.secure)
+			protocols += ",SECURE:SASL_SSL"
+		}
 		for i, peer := range c.Links {
 			proxy := c.proxies[peer][n.id]
 			listen(fmt.Sprint("LINK", i), proxy.Upstream, proxy.Listen)

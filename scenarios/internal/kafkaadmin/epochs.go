@@ -1,0 +1,123 @@
+package kafkaadmin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+
+	"mirrorsim/model/disk"
+	"mirrorsim/scenarios/internal/kafkastate"
+)
+
+// maxEpochRounds bounds the requests to a broker. Each round reads one epoch of every partition.
+const maxEpochRounds = 1000
+
+// epochWalk rebuilds a leader epoch cache from OffsetForLeaderEpoch. Asked for an epoch, a broker returns the highest epoch that is
+// not above it and the start of the next one, or the log end. Above its newest epoch it returns -1.
+//
+// The walk first searches for the newest epoch. That is normally the leader epoch, but a mirror has only its source's epochs.
+// It then descends, one entry a request.
+type epochWalk struct {
+	ask      int64
+	logStart int64
+	found    int64 // the highest epoch that was answered, or -1
+	missing  int64 // the lowest epoch that was not
+	logEnd   int64
+	current  int32        // the epoch whose start is the next answer
+	history  []disk.Epoch // newest first
+	done     bool
+	err      error
+}
+
+func (w *epochWalk) answer(epoch int32, end int64) {
+	if w.missing-w.found > 1 {
+		w.search(epoch, end)
+	} else {
+		w.descend(epoch, end)
+	}
+	if w.done || w.missing-w.found > 1 {
+		return
+	}
+	if w.ask = int64(w.current) - 1; w.current == 0 { // no lower epoch can be asked for
+		w.history = append(w.history, disk.Epoch{Start: w.logStart})
+	}
+	w.done = w.ask < 0
+}
+
+func (w *epochWalk) search(epoch int32, end int64) {
+	first := w.found < 0 && w.missing == math.MaxInt32
+	if end < 0 {
+		w.missing = w.ask
+	} else {
+		w.found, w.current, w.logEnd = w.ask, epoch, end
+	}
+	if w.ask = (w.found + w.missing) / 2; first && end >= 0 {
+		w.ask = w.found + 1
+	}
+	w.done = w.missing == 0 // the cache is empty
+}
+
+func (w *epochWalk) descend(epoch int32, end int64) {
+	switch n := len(w.history); {
+	case end < 0 || epoch >= w.current || end > w.logEnd || n > 0 && end > w.history[n-1].Start:
+		w.done, w.err = true, errors.New("the log was truncated meanwhile")
+	case n > 0 && end == w.history[n-1].Start: // below its oldest entry, a broker repeats that entry's start
+		w.done = true
+	default:
+		w.history = append(w.history, disk.Epoch{Epoch: w.current, Start: end})
+		w.current, w.done = epoch, end <= w.logStart
+	}
+}
+
+// readEpochs reads the leader epoch histories and the log end offsets.
+func (r *reading) readEpochs(ctx context.Context) {
+	walks := map[kafkastate.Partition]*epochWalk{}
+	r.led.Each(func(topic string, i int32) {
+		p := kafkastate.Partition{Topic: topic, Index: int(i)}
+		walks[p] = &epochWalk{logStart: r.Earliest[p], found: -1, missing: math.MaxInt32}
+		if epoch := r.Topics[topic].Partitions[p.Index].LeaderEpoch; epoch != nil {
+			walks[p].ask = int64(*epoch)
+		}
+	})
+	for round := 0; round < maxEpochRounds && r.epochRound(ctx, walks); round++ {
+	}
+	r.Epochs, r.LogEnds = map[kafkastate.Partition][]disk.Epoch{}, map[kafkastate.Partition]int64{}
+	r.each("leader epochs and log end offsets", errors.New("the history is too long"), func(p kafkastate.Partition, _ int32) (bool, error) {
+		w := walks[p]
+		if w.done && w.err == nil && w.history != nil {
+			slices.Reverse(w.history)
+			r.Epochs[p], r.LogEnds[p] = w.history, w.logEnd
+		}
+		return w.done, w.err
+	})
+}
+
+// epochRound advances every unfinished walk, and reports whether there was one.
+func (r *reading) epochRound(ctx context.Context, walks map[kafkastate.Partition]*epochWalk) bool {
+	var request kadm.OffsetForLeaderEpochRequest
+	for p, w := range walks {
+		if !w.done {
+			request.Add(p.Topic, int32(p.Index), int32(w.ask))
+		}
+	}
+	if request == nil {
+		return false
+	}
+	answers, err := r.admin.OffsetForLeaderEpoch(ctx, request)
+	for p, w := range walks {
+		switch a, answered := answers[p.Topic][int32(p.Index)]; {
+		case w.done:
+		case !answered:
+			w.done, w.err = true, cmp.Or(err, errNoReply)
+		case a.Err != nil:
+			w.done, w.err = true, a.Err
+		default:
+			w.answer(a.LeaderEpoch, a.EndOffset)
+		}
+	}
+	return true
+}

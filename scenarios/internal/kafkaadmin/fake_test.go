@@ -1,0 +1,183 @@
+package kafkaadmin
+
+import (
+	"encoding/binary"
+	"fmt"
+	"io"
+	"net"
+	"sync"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kbin"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"mirrorsim/model/disk"
+)
+
+// fakeBroker is a one-broker cluster with the topics t0, t1, ... and the groups g0, g1, ... Every partition has the same log.
+type fakeBroker struct {
+	topics, partitions, groups int
+	tamper                     func(kmsg.Response) // may be nil
+
+	address  *net.TCPAddr
+	mu       sync.Mutex
+	requests map[kmsg.Key]int
+}
+
+var fakeEpochs = []disk.Epoch{{Epoch: 2, Start: 10}, {Epoch: 5, Start: 40}, {Epoch: 6, Start: 90}}
+
+const fakeStart, fakeStable, fakeHighWatermark, fakeEnd, fakeCommit = 10, 80, 100, 103, 50
+
+// endOffsetFor follows LeaderEpochFileCache.endOffsetFor.
+func endOffsetFor(cache []disk.Epoch, logEnd int64, requested int32) (int32, int64) {
+	floor := requested
+	for i, e := range cache {
+		switch {
+		case e.Epoch > requested:
+			return floor, e.Start
+		case e.Epoch == requested && i == len(cache)-1:
+			return requested, logEnd
+		}
+		floor = e.Epoch
+	}
+	return -1, -1
+}
+
+// start returns a client of the broker. Its first bootstrap server is dead.
+func (b *fakeBroker) start(t *testing.T) *Client {
+	listener := must(net.Listen("tcp", "127.0.0.1:0"))
+	b.address, b.requests = listener.Addr().(*net.TCPAddr), map[kmsg.Key]int{}
+	var running sync.WaitGroup
+	running.Go(func() {
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			running.Go(func() { b.serve(t, conn) })
+		}
+	})
+	client := must(NewClient([]string{closedPort(), b.address.String()}, ""))
+	t.Cleanup(func() {
+		client.Close()
+		_ = listener.Close()
+		running.Wait()
+	})
+	return client
+}
+
+func (b *fakeBroker) serve(t *testing.T, conn net.Conn) {
+	defer func() { _ = conn.Close() }()
+	for size := int32(0); binary.Read(conn, binary.BigEndian, &size) == nil; {
+		in := kbin.Reader{Src: must(io.ReadAll(io.LimitReader(conn, int64(size))))}
+		request := kmsg.RequestForKey(in.Int16())
+		request.SetVersion(in.Int16())
+		out := kbin.AppendInt32(nil, in.Int32())
+		if in.NullableString(); request.IsFlexible() {
+			kmsg.SkipTags(&in)
+			if request.Key() != kmsg.ApiVersions.Int16() {
+				out = append(out, 0)
+			}
+		}
+		must(0, request.ReadFrom(in.Src))
+		response := request.ResponseKind()
+		b.mu.Lock()
+		b.requests[kmsg.Key(request.Key())]++
+		if !b.describe(request, response) && !b.list(request, response) {
+			t.Errorf("%T is not a request that only reads", request)
+		}
+		if b.tamper != nil {
+			b.tamper(response)
+		}
+		b.mu.Unlock()
+		out = response.AppendTo(out)
+		_, _ = conn.Write(append(kbin.AppendInt32(nil, int32(len(out))), out...)) // the next read fails too
+	}
+}
+
+func each[In, Out any](list []In, f func(In) Out) (out []Out) {
+	for _, x := range list {
+		out = append(out, f(x))
+	}
+	return out
+}
+
+func upTo[Out any](n int, f func(int32) Out) (out []Out) {
+	for i := range int32(n) {
+		out = append(out, f(i))
+	}
+	return out
+}
+
+func (b *fakeBroker) describe(request kmsg.Request, response kmsg.Response) bool {
+	switch r := response.(type) {
+	case *kmsg.ApiVersionsResponse:
+		r.ApiKeys = upTo(int(kmsg.DescribeProducers)+1, func(key int32) kmsg.ApiVersionsResponseApiKey {
+			return kmsg.ApiVersionsResponseApiKey{ApiKey: int16(key), MaxVersion: kmsg.RequestForKey(int16(key)).MaxVersion()}
+		})
+	case *kmsg.MetadataResponse:
+		r.Brokers = []kmsg.MetadataResponseBroker{{Host: "127.0.0.1", Port: int32(b.address.Port)}}
+		r.Topics = upTo(b.topics, func(i int32) kmsg.MetadataResponseTopic {
+			return kmsg.MetadataResponseTopic{Topic: new(fmt.Sprint("t", i)), Partitions: upTo(b.partitions, func(i int32) kmsg.MetadataResponseTopicPartition {
+				return kmsg.MetadataResponseTopicPartition{Partition: i, LeaderEpoch: 6, Replicas: []int32{0, 1}, ISR: []int32{0}}
+			})}
+		})
+		return !request.(*kmsg.MetadataRequest).AllowAutoTopicCreation
+	case *kmsg.DescribeLogDirsResponse:
+		r.Dirs = []kmsg.DescribeLogDirsResponseDir{{Topics: upTo(b.topics, func(i int32) kmsg.DescribeLogDirsResponseDirTopic {
+			return kmsg.DescribeLogDirsResponseDirTopic{Topic: fmt.Sprint("t", i), Partitions: []kmsg.DescribeLogDirsResponseDirTopicPartition{{}}}
+		})}}
+	case *kmsg.DescribeConfigsResponse:
+		r.Resources = each(request.(*kmsg.DescribeConfigsRequest).Resources, func(x kmsg.DescribeConfigsRequestResource) kmsg.DescribeConfigsResponseResource {
+			return kmsg.DescribeConfigsResponseResource{ResourceName: x.ResourceName,
+				Configs: []kmsg.DescribeConfigsResponseResourceConfig{{Name: "min.insync.replicas", Value: new("2")}}}
+		})
+	case *kmsg.DescribeProducersResponse:
+		r.Topics = each(request.(*kmsg.DescribeProducersRequest).Topics, func(x kmsg.DescribeProducersRequestTopic) kmsg.DescribeProducersResponseTopic {
+			return kmsg.DescribeProducersResponseTopic{Topic: x.Topic, Partitions: each(x.Partitions, func(i int32) kmsg.DescribeProducersResponseTopicPartition {
+				return kmsg.DescribeProducersResponseTopicPartition{Partition: i,
+					ActiveProducers: []kmsg.DescribeProducersResponseTopicPartitionActiveProducer{{CoordinatorEpoch: -1, CurrentTxnStartOffset: fakeStable}}}
+			})}
+		})
+	case *kmsg.FindCoordinatorResponse:
+		r.Coordinators = each(request.(*kmsg.FindCoordinatorRequest).CoordinatorKeys, func(key string) kmsg.FindCoordinatorResponseCoordinator {
+			return kmsg.FindCoordinatorResponseCoordinator{Key: key, Host: "127.0.0.1", Port: int32(b.address.Port)}
+		})
+		return b.groups > 0 // it would create __consumer_offsets
+	default:
+		return false
+	}
+	return true
+}
+
+func (b *fakeBroker) list(request kmsg.Request, response kmsg.Response) bool {
+	switch r := response.(type) {
+	case *kmsg.ListGroupsResponse:
+		r.Groups = upTo(b.groups, func(i int32) kmsg.ListGroupsResponseGroup {
+			return kmsg.ListGroupsResponseGroup{Group: fmt.Sprint("g", i), ProtocolType: "consumer", GroupState: "Stable"}
+		})
+	case *kmsg.OffsetFetchResponse:
+		r.Groups = each(request.(*kmsg.OffsetFetchRequest).Groups, func(x kmsg.OffsetFetchRequestGroup) kmsg.OffsetFetchResponseGroup {
+			return kmsg.OffsetFetchResponseGroup{Group: x.Group, Topics: []kmsg.OffsetFetchResponseGroupTopic{{Topic: "t0",
+				Partitions: []kmsg.OffsetFetchResponseGroupTopicPartition{{Offset: fakeCommit, LeaderEpoch: 5}}}}}
+		})
+	case *kmsg.ListOffsetsResponse:
+		q := request.(*kmsg.ListOffsetsRequest)
+		r.Topics = each(q.Topics, func(x kmsg.ListOffsetsRequestTopic) kmsg.ListOffsetsResponseTopic {
+			return kmsg.ListOffsetsResponseTopic{Topic: x.Topic, Partitions: each(x.Partitions, func(p kmsg.ListOffsetsRequestTopicPartition) kmsg.ListOffsetsResponseTopicPartition {
+				offset := []int64{fakeHighWatermark, fakeStable}[q.IsolationLevel]
+				if p.Timestamp == -2 {
+					offset = fakeStart
+				}
+				return kmsg.ListOffsetsResponseTopicPartition{Partition: p.Partition, Offset: offset}
+			})}
+		})
+	case *kmsg.OffsetForLeaderEpochResponse:
+		r.Topics = each(request.(*kmsg.OffsetForLeaderEpochRequest).Topics, func(x kmsg.OffsetForLeaderEpochRequestTopic) kmsg.OffsetForLeaderEpochResponseTopic {
+			return kmsg.OffsetForLeaderEpochResponseTopic{Topic: x.Topic,
+				Partitions: each(x.Partitions, func(p kmsg.OffsetForLeaderEpochRequestTopicPartition) kmsg.OffsetForLeaderEpochResponseTopicPartition {
+					epoch, end := endOffsetFor(fakeEpochs, fakeEnd, p.LeaderEpoch)
+					return kmsg.OffsetForLeaderEpochResponseTopicPartition{Partition: p.Partition, LeaderEpoch: epoch, EndOffset: end}
+				})}
+		})
+	default:
+		return false
+	}
+	return true
+}

@@ -1,0 +1,120 @@
+package kafkaadmin
+
+import (
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"math/big"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl"
+)
+
+// Certificate returns a self-signed certificate for an IP address, and its key, in PEM.
+func Certificate(ip string) (certificate, key string) {
+	private := must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))
+	c := &x509.Certificate{SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(24 * time.Hour), IPAddresses: []net.IP{net.ParseIP(ip)}}
+	c.Subject.CommonName = "test"
+	encode := func(kind string, der []byte) string {
+		return string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}))
+	}
+	return encode("CERTIFICATE", must(x509.CreateCertificate(rand.Reader, c, c, private.Public(), private))),
+		encode("PRIVATE KEY", must(x509.MarshalPKCS8PrivateKey(private)))
+}
+
+// WriteFile returns the path of a new file.
+func WriteFile(t *testing.T, name, text string) string {
+	path := filepath.Join(t.TempDir(), name)
+	must(0, os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
+func continued(text string) string {
+	return strings.ReplaceAll(strings.TrimSpace(text), "\n", " \\\n  ") + "\n"
+}
+
+const login = `sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="ops" password="hunter2";` + "\n"
+
+func TestRefusedProperties(t *testing.T) {
+	certificate, _ := Certificate("127.0.0.1")
+	const withSASL, withTLS = "security.protocol=SASL_SSL\n", "security.protocol=SSL\n"
+	for _, c := range []struct{ text, want string }{
+		{withSASL + login + "sasl.mechanism=OAUTHBEARER\n", ":3: sasl.mechanism OAUTHBEARER is not supported"},
+		{withSASL + login + "sasl.mechanism = AWS_MSK_IAM\n", "AWS_MSK_IAM is not supported"},
+		{withSASL + login, "defaults to GSSAPI, which is not supported"},
+		{withSASL + "sasl.mechanism=PLAIN \\\n" + login, ":2: sasl.mechanism has text after PLAIN"},
+		{withSASL + "sasl.mechanism=PLAIN\nsasl.jaas.config=M required password=hunter2;", ":3: sasl.jaas.config needs a username"},
+		{"security.protocol=TLS", ":1: security.protocol TLS is not supported"},
+		{withTLS + "ssl.truststore.location=trust.jks\nssl.truststore.password=hunter2", "ssl.truststore.type defaults to JKS"},
+		{withTLS + "ssl.keystore.type=PKCS12\nssl.keystore.location=key.p12", ":2: ssl.keystore.type PKCS12 is not supported"},
+		{withTLS + "ssl.truststore.type=PEM\nssl.truststore.location=none\\\nssl.key.password=hunter2", ":3: ssl.truststore.location cannot be read"},
+		{withTLS + "ssl.truststore.type=PEM\nssl.truststore.certificates=hunter2", "has no PEM certificate"},
+		{withTLS + "ssl.keystore.type=PEM\nssl.keystore.key=hunter2\nssl.keystore.certificate.chain=" + continued(certificate), "its private key"},
+		{"config.providers=file\n", "config.providers is not supported"},
+		{"password=hunter2\\uZZ", "malformed escape"},
+	} {
+		_, err := securityOptions(WriteFile(t, "client.properties", c.text))
+		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(strings.ToLower(err.Error()), "hunter2") {
+			t.Errorf("got %v, want %q", err, c.want)
+		}
+	}
+}
+
+func TestPasswordsAreReadAsJavaDoes(t *testing.T) {
+	for written, want := range map[string]string{`"a b;c=d"`: "a b;c=d", `'${x}'`: "${x}", `plain`: "plain", `"q\\"\\\\"`: `q"\`, `"\u00e9"`: "é",
+		`"x username='y'"`: "x username='y'"} {
+		text := "security.protocol: sasl_plaintext\r\nsasl.mechanism PLAIN\r\nsasl.jaas.config=M required \\\r\n  username=ops \\\n  password=" + written + ";"
+		client := must(kgo.NewClient(append(must(securityOptions(WriteFile(t, "p", text))), kgo.SeedBrokers(closedPort()))...))
+		_, sent, err := client.OptValue(kgo.SASL).([]sasl.Mechanism)[0].Authenticate(t.Context(), "")
+		if client.Close(); err != nil || string(sent) != "\x00ops\x00"+want {
+			t.Errorf("%s: sent %q (%v)", written, sent, err)
+		}
+	}
+}
+
+func closedPort() string {
+	listener := must(net.Listen("tcp", "127.0.0.1:0"))
+	must(0, listener.Close())
+	return listener.Addr().String()
+}
+
+// The server closes each connection after the handshake, so a trusted one is a broker that does not answer.
+func TestCertificatesAreVerified(t *testing.T) {
+	certificate, key := Certificate("127.0.0.2")
+	stranger, _ := Certificate("127.0.0.1")
+	listener := must(tls.Listen("tcp", "127.0.0.1:0", &tls.Config{Certificates: []tls.Certificate{must(tls.X509KeyPair([]byte(certificate), []byte(key)))}}))
+	t.Cleanup(func() { _ = listener.Close() })
+	go func() {
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			_, _ = conn.(*tls.Conn).Handshake(), conn.Close()
+		}
+	}()
+	const trust, anyHost = "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.certificates=", "ssl.endpoint.identification.algorithm="
+	for name, c := range map[string]struct {
+		text    string
+		trusted bool
+	}{
+		"another host":             {trust + continued(certificate), false},
+		"any host":                 {trust + continued(certificate) + anyHost, true},
+		"any host, another issuer": {trust + continued(stranger) + anyHost, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			client := must(NewClient([]string{listener.Addr().String()}, WriteFile(t, "p", c.text)))
+			defer client.Close()
+			if _, err := client.Sample(t.Context()); errors.Is(err, ErrNoAnswer) != c.trusted || strings.Contains(err.Error(), "x509") == c.trusted {
+				t.Error(err)
+			}
+		})
+	}
+}

@@ -1,0 +1,100 @@
+package kafkastate
+
+import (
+	"fmt"
+	"time"
+
+	"mirrorsim/model/disk"
+)
+
+// Cluster is what is known about one cluster. A nil map means that nothing of its kind was read.
+type Cluster struct {
+	ID            string
+	Topics        map[string]*Topic
+	TopicsPartial bool    // topics may be missing from Topics
+	Offline       []int64 // brokers with an offline replica, in any order and perhaps repeated
+
+	Earliest, Latest map[Partition]int64 // Latest is the high watermark
+	LastStable       map[Partition]int64
+	LogEnds          map[Partition]int64 // the leader's log end offset
+	Epochs           map[Partition][]disk.Epoch
+	Transactional    map[Partition]bool // whether the log has a transactional producer
+
+	Groups        map[string]*Group
+	GroupsPartial bool                  // groups or their offsets may be missing from Groups
+	GroupEnds     map[Partition][]int64 // the LOG-END-OFFSET of each row of kafka-consumer-groups
+
+	States map[Partition]MirrorState // of the mirrors that write to this cluster
+
+	Time    time.Time // when Latest was read from a running cluster
+	Earlier *Cluster  // an earlier sample of Latest and Groups, or nil
+
+	Gaps  []Remark // errors that may hide a fact
+	Notes []Remark // harmless input that was skipped
+}
+
+// Remark is a text about a file, a topic, a group or, if Subject is empty, the cluster.
+type Remark struct{ Subject, Text string }
+
+// Partition names a partition.
+type Partition struct {
+	Topic string
+	Index int
+}
+
+// String returns the name that Kafka prints, such as orders-0.
+func (p Partition) String() string { return fmt.Sprintf("%s-%d", p.Topic, p.Index) }
+
+// Topic is a topic's metadata.
+type Topic struct {
+	ID         string // as Kafka prints it
+	Count      int    // of partitions
+	Configs    map[string]string
+	Partitions map[int]Assignment
+}
+
+// Assignment is the replicas of a partition.
+type Assignment struct {
+	Leader        int64 // -1: none
+	LeaderEpoch   *int32
+	Replicas, ISR []int64
+}
+
+// Group is a consumer group.
+type Group struct {
+	Active  bool // it has a member
+	Partial bool // offsets may be missing
+	Offsets map[Partition]Commit
+}
+
+// Commit is a committed offset.
+type Commit struct {
+	Offset int64
+	Epoch  *int32 // -1: it was committed without a leader epoch
+}
+
+// MirrorState is a partition as kafka-cluster-mirrors describes it.
+type MirrorState struct {
+	Mirror, State string
+	Error         string // of a FAILED partition
+}
+
+// Group returns the group of that name, which it adds if necessary. Groups must not be nil.
+func (c *Cluster) Group(name string) *Group {
+	if c.Groups[name] == nil {
+		c.Groups[name] = &Group{Offsets: map[Partition]Commit{}}
+	}
+	return c.Groups[name]
+}
+
+// Gap records an error that may hide a fact.
+func (c *Cluster) Gap(subject, text string) { c.Gaps = append(c.Gaps, Remark{subject, text}) }
+
+// Internal reports whether Kafka itself owns a topic. Other names may start with two underscores too.
+func Internal(topic string) bool {
+	switch topic {
+	case "__consumer_offsets", "__transaction_state", "__share_group_state", "__mirror_state", "__remote_log_metadata", "__cluster_metadata":
+		return true
+	}
+	return false
+}

@@ -1,0 +1,134 @@
+package planwriter
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"mirrorsim/scenarios/internal/kafkastate"
+)
+
+// group is a consumer group on both clusters.
+type group struct {
+	name       string
+	on         [2]*kafkastate.Group
+	active     [2]bool
+	partitions []*partition // of the plan, for which either cluster has an offset
+}
+
+// writeGroups writes the groups that have offsets in the plan's topics, and reports whether there are any.
+func (w *writer) writeGroups() (some bool) {
+	for c, x := range w.clusters {
+		if x.Groups == nil {
+			w.unknown.add("", "consumer groups on the "+clusterNames[c]+": add the output of kafka-consumer-groups --describe")
+		} else if len(x.Groups) == 0 && x.Time.IsZero() {
+			w.unknown.add("", "the kafka-consumer-groups output of the "+clusterNames[c]+" is empty: it has no groups, or the tool failed")
+		}
+	}
+	home := w.clusters[w.topics[0].home()]
+	complete := home.Groups != nil && !home.GroupsPartial
+	for _, name := range sortedKeys(w.Source.Groups, w.Mirror.Groups) {
+		complete = complete && (home.Groups[name] == nil || !home.Groups[name].Partial)
+		if g := w.group(name); g.partitions != nil {
+			w.printf("%s", when(!some, "groups:\n"))
+			w.writeGroup(g)
+			some = true
+		}
+	}
+	w.printf("%s", when(!some && complete, "groups: {}\n"))
+	return some
+}
+
+func (w *writer) group(name string) *group {
+	g := &group{name: name}
+	for c, x := range w.clusters {
+		g.on[c] = cmp.Or(x.Groups[name], &kafkastate.Group{Partial: x.Groups == nil || x.GroupsPartial})
+		g.active[c] = g.on[c].Active
+	}
+	committed := map[*topic]int{}
+	for _, p := range sortedPartitions(g.on[source].Offsets, g.on[mirror].Offsets) {
+		if t := w.byName[p.Topic]; t != nil && p.Index < len(t.partitions) {
+			g.partitions = append(g.partitions, &t.partitions[p.Index])
+			committed[t]++
+			// A consumer that assigns its own partitions commits without being a member. On a running mirror, syncs do that too.
+			for c := range w.clusters {
+				g.active[c] = g.active[c] || (c == source || t.stopped) && w.committedSince(c, name, p) > 0
+			}
+		}
+	}
+	gaps := len(g.on[source].Offsets)+len(g.on[mirror].Offsets) == 0
+	for t, n := range committed {
+		gaps = gaps || n < len(t.partitions)
+	}
+	if gaps && (g.active[source] || g.active[mirror]) {
+		w.unknown.add(name, "the group is active and may read partitions for which it has no committed offset; the plan leaves those out")
+	}
+	return g
+}
+
+// cluster returns where a group last read, and notes if that is a guess.
+func (w *writer) cluster(g *group) int {
+	var has [2]bool
+	differ, readMirror, t := false, false, w.byName[g.partitions[0].Topic]
+	for _, p := range g.partitions {
+		a, onSource := g.on[source].Offsets[p.Partition]
+		b, onMirror := g.on[mirror].Offsets[p.Partition]
+		has = [2]bool{has[source] || onSource, has[mirror] || onMirror}
+		differ = differ || a.Offset != b.Offset
+		readMirror = readMirror || b.Offset > a.Offset || p.failover >= 0 && b.Offset > p.failover
+		if w.byName[p.Topic].stopped != t.stopped {
+			w.unknown.add(g.name, "the group reads topics that have failed over and others that have not: check its cluster")
+		}
+	}
+	if g.active[source] && g.active[mirror] {
+		w.unknown.add(g.name, "the group is active on both clusters, but the plan has it on one")
+		return t.home()
+	}
+	for c := range w.clusters {
+		if g.active[c] || !g.active[1-c] && has[c] && !has[1-c] && !g.on[1-c].Partial {
+			return c
+		}
+	}
+	if t.stopped && differ && !readMirror {
+		w.unknown.add(g.name, "the group may never have moved to the mirror: check its cluster")
+	}
+	return t.home()
+}
+
+func (w *writer) writeGroup(g *group) {
+	c := w.cluster(g)
+	active := g.active[c] || g.on[c].Partial
+	if !active {
+		w.unknown.add(g.name, "the group has no members and is taken to be stopped, but a consumer that assigns its own partitions is never a member")
+	}
+	w.printf("  %q:\n    cluster: %s\n    active: %t\n    reset: latest\n%s    offsets:\n", g.name, clusterNames[c],
+		active, w.groupRate(g, c))
+	w.assumed.add(g.name, "auto.offset.reset, taken to be Kafka's default, latest")
+	w.assumed.add("", "which groups the mirror syncs, taken to be all: add groups and exclude-groups")
+	for i, p := range g.partitions {
+		if i == 0 || p.Topic != g.partitions[i-1].Topic {
+			w.printf("      %q:\n", p.Topic)
+		}
+		if s := &p.sides[c]; s.measured && g.on[c].Offsets[p.Partition].Offset > s.end {
+			w.unknown.add(p.String(), "a group has committed beyond the log end on the "+clusterNames[c]+": the log has grown, or was truncated")
+		}
+		onMirror := commitText(g.on[mirror], p.Partition)
+		if onMirror == "none" && p.State != "STOPPED" {
+			w.unknown.add(g.name, "the mirror lacks offsets of the group and may not sync it: check groups and exclude-groups")
+		}
+		w.printf("        %d: {source: %s, mirror: %s}\n", p.Index, commitText(g.on[source], p.Partition), onMirror)
+	}
+}
+
+func commitText(g *kafkastate.Group, p kafkastate.Partition) string {
+	switch commit, ok := g.Offsets[p]; {
+	case !ok && g.Partial:
+		return "unknown"
+	case !ok:
+		return "none"
+	case commit.Epoch == nil:
+		return fmt.Sprint(commit.Offset)
+	default:
+		return fmt.Sprintf("{offset: %d, epoch: %s}", commit.Offset, strings.Replace(fmt.Sprint(*commit.Epoch), "-1", "none", 1))
+	}
+}

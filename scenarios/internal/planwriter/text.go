@@ -1,0 +1,70 @@
+package planwriter
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// remarks collects the subjects of each remark, so that it is printed once.
+type remarks struct {
+	order    []string
+	subjects map[string][]string
+}
+
+func (r *remarks) add(subject, remark string) {
+	if r.subjects == nil {
+		r.subjects = map[string][]string{}
+	}
+	list := r.subjects[remark]
+	if list == nil {
+		r.order = append(r.order, remark)
+	}
+	if list == nil || list[len(list)-1] != subject {
+		r.subjects[remark] = append(list, subject)
+	}
+}
+
+// lines returns "subjects: remark" for each remark, as printable text that fits a plan's limit for one value.
+func (r *remarks) lines() (lines []string) {
+	for _, remark := range r.order {
+		subjects := summary(r.subjects[remark])
+		lines = append(lines, strings.Map(func(r rune) rune {
+			if !unicode.IsPrint(r) {
+				return ' '
+			}
+			return r
+		}, fmt.Sprintf("%s%s%.400s", subjects, when(subjects != "", ": "), remark)))
+	}
+	return lines
+}
+
+// summary lists names until the list is long, and then counts the rest.
+func summary(names []string) (text string) {
+	for i, name := range names {
+		if len(text) > 120 {
+			return fmt.Sprintf("%s and %d more", text, len(names)-i)
+		}
+		text += fmt.Sprintf("%s%.250s", when(i > 0, ", "), name)
+	}
+	return text
+}
+
+func when(condition bool, text string) string {
+	if condition {
+		return text
+	}
+	return ""
+}
+
+func numbers(list []int64) string { return strings.ReplaceAll(fmt.Sprint(list), " ", ", ") }
+
+// quoted returns a YAML list of names that have no spaces.
+func quoted(names []string) string { return strings.ReplaceAll(fmt.Sprintf("%q", names), " ", ", ") }
+
+// sortedKeys returns the keys of two maps, each once.
+func sortedKeys[V any](a, b map[string]V) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))))
+}

@@ -1,0 +1,187 @@
+package planwriter
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/kafkastate"
+)
+
+// topic is a topic of the plan.
+type topic struct {
+	name, mirror  string
+	partitions    []partition
+	stopped       bool // every partition has failed over
+	transactional bool
+}
+
+type partition struct {
+	kafkastate.Partition
+	kafkastate.MirrorState
+	sides    [2]side
+	failover int64 // where the mirror's own records begin, or -1
+}
+
+// home returns the cluster on which the topic is writable.
+func (t *topic) home() int {
+	if t.stopped {
+		return mirror
+	}
+	return source
+}
+
+// selectTopics chooses the topics that both clusters have, and lists the others.
+func (w *writer) selectTopics() error {
+	var only [2][]string
+	for _, name := range sortedKeys(w.Source.Topics, w.Mirror.Topics) {
+		switch a, b := w.Source.Topics[name], w.Mirror.Topics[name]; {
+		case kafkastate.Internal(name):
+		case strings.HasPrefix(name, "__"):
+			w.unknown.add(name, "left out, since a plan cannot have a topic whose name starts with __")
+		case b == nil:
+			only[source] = append(only[source], name)
+			w.unknown.add(name, "left out, since the mirror does not have it: a failover leaves all of it behind")
+		case a == nil && w.mirrorOf(name) == "" && (w.sourceListed() || w.State == "" && w.Mirror.States != nil):
+			only[mirror] = append(only[mirror], name)
+		default:
+			if a != nil && a.ID != b.ID && a.ID != "" && b.ID != "" {
+				w.unknown.add(name, "the topic ids differ, so one is not a mirror of the other")
+			}
+			w.addTopic(name, max(b.Count, cmp.Or(a, b).Count))
+		}
+	}
+	for _, p := range sortedPartitions(w.Source.Latest, nil) {
+		if w.Source.Topics[p.Topic] == nil && !kafkastate.Internal(p.Topic) {
+			w.unknown.add(p.Topic, "on the source, kafka-topics does not list it")
+		}
+	}
+	renamed := ""
+	for _, name := range only[mirror] {
+		w.assumed.add(name, "left out, since only the mirror has it")
+		if _, original, ok := strings.Cut(name, "."); ok && slices.Contains(only[source], original) {
+			renamed = "; KIP-1279 keeps topic names, so a copy with a prefix, as MirrorMaker 2 makes it, is not a mirror"
+			w.unknown.add(name, "left out"+renamed)
+		}
+	}
+	if w.topics == nil {
+		return &format.InputError{Message: fmt.Sprintf("no topic is on both clusters: the source has %s, and the mirror has %s%s%s",
+			cmp.Or(summary(only[source]), "none"), cmp.Or(summary(only[mirror]), "none"), renamed,
+			when(w.Source.Gaps != nil || w.Mirror.Gaps != nil, "; "+strings.Join(w.unknown.lines(), "; "))),
+			Want: []string{"a source cluster and its mirror"}}
+	}
+	slices.Sort(w.mirrors)
+	w.mirrors = slices.Compact(w.mirrors)
+	return nil
+}
+
+// sourceListed reports whether all the source's topics are known.
+func (w *writer) sourceListed() bool { return w.Source.Topics != nil && !w.Source.TopicsPartial }
+
+// mirrorOf returns the mirror in which the mirror states list a topic, or "".
+func (w *writer) mirrorOf(name string) string {
+	for i := range w.Mirror.Topics[name].Count {
+		if s, ok := w.Mirror.States[kafkastate.Partition{Topic: name, Index: i}]; ok {
+			return s.Mirror
+		}
+	}
+	return ""
+}
+
+func (w *writer) addTopic(name string, count int) {
+	t := &topic{name: name, mirror: cmp.Or(w.mirrorOf(name), "dr"), stopped: true}
+	if w.sourceListed() && w.Source.Topics[name] == nil {
+		w.unknown.add(name, "the topic is in a mirror, but the source does not list it: it was deleted, or has another source")
+	}
+	for i := range count {
+		p := partition{Partition: kafkastate.Partition{Topic: name, Index: i}}
+		p.sides = [2]side{w.side(source, p.Partition), w.side(mirror, p.Partition)}
+		p.MirrorState = w.state(&p)
+		p.failover = w.failoverOffset(&p)
+		t.stopped = t.stopped && p.State == "STOPPED"
+		t.transactional = w.transactional(p.Partition) || t.transactional
+		t.partitions = append(t.partitions, p)
+	}
+	if count > 0 {
+		w.topics, w.byName[name], w.mirrors = append(w.topics, t), t, append(w.mirrors, t.mirror)
+	}
+}
+
+func (w *writer) state(p *partition) kafkastate.MirrorState {
+	if s, ok := w.Source.States[p.Partition]; ok && s.State != "STOPPED" {
+		w.unknown.add(p.String(), "the source is itself a mirror of it, but the plan takes the source to be writable")
+	}
+	s, listed := w.Mirror.States[p.Partition]
+	s.State = strings.Replace(s.State, "LOG_TRUNCATION", "LOG_ALIGNMENT", 1) // its name in July 2026
+	switch {
+	case listed && !slices.Contains(w.States, s.State):
+		w.unknown.add(p.String(), "the mirror state "+s.State+" is not simulated")
+		s.State = "UNKNOWN"
+	case listed:
+	case p.sides[mirror].absent:
+		s.State = "UNKNOWN"
+	case w.State != "":
+		s.State = w.State
+	default:
+		w.unknown.add(when(w.Mirror.States != nil, p.String()),
+			"the mirror state is assumed to be MIRRORING; the output of kafka-cluster-mirrors --describe, or --state, gives it")
+		s.State = "MIRRORING"
+	}
+	if s.State == "FAILED" && w.Source.Time.IsZero() && !w.SourceDown {
+		w.unknown.add(p.String(), "FAILED; if the source is down, add down: all, and the age of its output")
+	}
+	return s
+}
+
+// transactional reports whether a partition may hold transaction markers.
+func (w *writer) transactional(p kafkastate.Partition) (may bool) {
+	for _, x := range w.clusters {
+		seen, known := x.Transactional[p]
+		used := x.Topics["__transaction_state"] != nil // Kafka creates it for the first transactional producer
+		may = may || seen || !known && used
+		if x.Time.IsZero() && x.Topics != nil && (used || x.Topics["__consumer_offsets"] == nil) {
+			w.unknown.add("", "transactions, which saved output does not show: check transactional, and add last-stable-offset")
+		}
+	}
+	return may
+}
+
+// unreachable matches the errors of a mirror that has lost its connection to the source.
+var unreachable = regexp.MustCompile(`Fetch IO error|requires source metadata refresh`)
+
+func (w *writer) writeTopic(t *topic) {
+	w.printf("  %q:\n    mirror: %s\n%s    configs:\n", t.name, w.key("forward", t.mirror), when(t.transactional, "    transactional: true\n"))
+	for c, x := range w.clusters {
+		var entries []string
+		for _, key := range w.Configs {
+			if value, ok := cmp.Or(x.Topics[t.name], &kafkastate.Topic{}).Configs[key]; ok {
+				entries = append(entries, fmt.Sprintf("%s: %q", key, value))
+			}
+		}
+		w.printf("      %s: {%s}\n", clusterNames[c], strings.Join(entries, ", "))
+	}
+	w.printf("    partitions:\n")
+	for _, p := range t.partitions {
+		w.printf("      %d:\n        source: %s\n        mirror: %s\n        state: %s\n", p.Index,
+			p.sides[source].text(t.transactional), p.sides[mirror].text(t.transactional), p.State)
+		switch {
+		case p.State == "FAILED" && unreachable.MatchString(p.Error):
+			w.printf("        reason: source-unreachable\n")
+		case p.State == "STOPPED" && p.failover >= 0:
+			w.printf("        mirrored-end: %d\n", p.failover)
+		case p.State == "STOPPED":
+			w.printf("        mirrored-end: unknown\n")
+		}
+	}
+}
+
+// sortedPartitions returns the keys of two maps, each once.
+func sortedPartitions[V any](a, b map[kafkastate.Partition]V) []kafkastate.Partition {
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
+	slices.SortFunc(keys, func(p, q kafkastate.Partition) int { return cmp.Or(cmp.Compare(p.Topic, q.Topic), p.Index-q.Index) })
+	return slices.Compact(keys)
+}

@@ -1,0 +1,167 @@
+package planwriter
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/kafkastate"
+)
+
+// Input is what an import has read.
+type Input struct {
+	Source, Mirror *kafkastate.Cluster
+	SourceDown     bool     // Source is then from before the outage, or empty
+	State          string   // of the partitions that have none in Mirror.States; empty if not known
+	Configs        []string // the topic configs that a plan uses
+	States         []string // the mirror states that a plan accepts
+}
+
+// The clusters, as indexes.
+const (
+	source = iota
+	mirror
+)
+
+var clusterNames = [2]string{"source", "mirror"}
+
+type writer struct {
+	Input
+	clusters [2]*kafkastate.Cluster
+	down     [2][]int64
+	topics   []*topic
+	byName   map[string]*topic
+	mirrors  []string // the names of the mirror resources
+	body     strings.Builder
+	unknown  remarks // facts without which no answer is an all-clear
+	assumed  remarks // facts that have a harmless default, or that the report asks for
+}
+
+// Write returns the plan in YAML, and the facts that the input does not show.
+func Write(in Input) (text string, missing []string, err error) {
+	w := &writer{Input: in, clusters: [2]*kafkastate.Cluster{in.Source, in.Mirror}, byName: map[string]*topic{}}
+	if in.Source.ID != "" && in.Source.ID == in.Mirror.ID {
+		return "", nil, &format.InputError{Message: "both bootstrap servers belong to cluster " + in.Source.ID, Want: []string{"two clusters"}}
+	}
+	for c := range w.clusters {
+		w.inspectCluster(c)
+	}
+	if err := w.selectTopics(); err != nil {
+		return "", nil, err
+	}
+	w.writeClusters()
+	w.printf("topics:\n")
+	for _, t := range w.topics {
+		w.writeTopic(t)
+	}
+	groups := w.writeGroups()
+	w.writeSteps(groups, w.writeProducers())
+	w.assumed.add("", "the time from these readings to the first step: add measured")
+	return w.head() + w.body.String(), slices.Concat(w.unknown.lines(), w.assumed.lines()), nil
+}
+
+func (w *writer) printf(form string, args ...any) { fmt.Fprintf(&w.body, form, args...) }
+
+// head opens the file with what could not be learned.
+func (w *writer) head() string {
+	var b strings.Builder
+	b.WriteString("# Written by mirrorsim plan import. It could not learn:\n")
+	for _, l := range w.assumed.lines() {
+		fmt.Fprintf(&b, "#   - %s\n", l)
+	}
+	b.WriteString("plan: imported\nprotocol: aligned # the revision closest to real brokers\n")
+	b.WriteString("unknown: # no answer is an all-clear until you settle and delete these\n")
+	for _, l := range w.unknown.lines() {
+		fmt.Fprintf(&b, "  - %q\n", l)
+	}
+	return b.String()
+}
+
+func (w *writer) inspectCluster(c int) {
+	x, on := w.clusters[c], "on the "+clusterNames[c]+", "
+	for _, r := range x.Gaps {
+		w.unknown.add(r.Subject, on+r.Text)
+	}
+	for _, r := range x.Notes {
+		w.assumed.add(r.Subject, r.Text)
+	}
+	if x.Time.IsZero() && x.Topics != nil {
+		w.assumed.add("", "records above the high watermark, which kafka-get-offsets does not show")
+		w.assumed.add("", "brokers that are down, unless kafka-topics prints Offline: add down")
+		if c == source && w.SourceDown {
+			w.unknown.add("", "what the source accepted after its output was saved: add the age of that output")
+		}
+	}
+	offline := map[int64]bool{}
+	for _, b := range x.Offline {
+		offline[b] = true
+	}
+	for _, name := range slices.Sorted(maps.Keys(x.Topics)) {
+		for _, a := range x.Topics[name].Partitions {
+			for _, b := range a.ISR {
+				if a.Leader >= 0 { // the broker runs, and has only lost a disk
+					delete(offline, b)
+				}
+			}
+			if kafkastate.Internal(name) && (a.Leader < 0 || len(a.ISR) < min(2, len(a.Replicas))) {
+				w.unknown.add(name, on+"this internal topic lacks a leader or in-sync replicas, but the plan takes it to be healthy")
+				x.GroupsPartial = x.GroupsPartial || name == "__consumer_offsets" && a.Leader < 0
+			}
+		}
+	}
+	w.down[c] = slices.Sorted(maps.Keys(offline))
+}
+
+func (w *writer) writeClusters() {
+	down := [2]string{}
+	for c, ids := range w.down {
+		down[c] = when(len(ids) > 0, "down: "+numbers(ids))
+	}
+	if w.SourceDown {
+		down[source] = "down: all"
+	}
+	w.printf("clusters: {source: {%s}, mirror: {%s}}\nmirrors:\n", down[source], down[mirror])
+	for _, m := range w.mirrors {
+		w.printf("  %s: {name: %q, from: source, to: mirror%s}\n", w.key("forward", m), m, w.throughput(m))
+		w.printf("  %s: {name: %q, from: mirror, to: source}\n", w.key("back", m), m)
+	}
+}
+
+// key returns the file's name for one direction of a mirror resource.
+func (w *writer) key(direction, resource string) string {
+	return direction + when(len(w.mirrors) > 1, "-"+resource)
+}
+
+// writeSteps writes a failback if every topic has failed over, and otherwise a failover of the others.
+func (w *writer) writeSteps(groups bool, producers []string) {
+	failback := !slices.ContainsFunc(w.topics, func(t *topic) bool { return !t.stopped })
+	direction, target := "forward", "mirror"
+	step := func(act, arguments string) {
+		for _, m := range w.mirrors {
+			var topics []string
+			for _, t := range w.topics {
+				if t.mirror == m && t.stopped == failback {
+					topics = append(topics, t.name)
+				}
+			}
+			if topics != nil {
+				w.printf("  - %s: {mirror: %s%s%s}\n", act, w.key(direction, m), when(len(topics) < len(w.topics), ", topics: "+quoted(topics)), arguments)
+			}
+		}
+	}
+	if failback {
+		direction, target = "back", "source"
+		w.printf("steps: # a failback\n%s", when(w.SourceDown, "  - restore: source\n"))
+		step("start", "")
+		step("wait-for-state", ", state: MIRRORING")
+		w.printf("%s", when(producers != nil, "  - stop-producers: "+quoted(producers)+"\n"))
+		step("wait-for-lag", "")
+	} else {
+		w.printf("ask: [Q1, Q3, Q4, Q5]\nsteps: # an immediate failover\n")
+	}
+	step("stop", "")
+	step("wait-for-state", ", state: STOPPED")
+	w.printf("%s%s", when(producers != nil, "  - move-producers: {to: "+target+"}\n"), when(groups, "  - move-groups: {to: "+target+"}\n"))
+}
