@@ -160,6 +160,11 @@ func parseHeader(t *kafkastate.Topic, f map[string]string) error {
 			t.Configs[last] += "," + entry
 		}
 	}
+	if value, set := t.Configs["min.insync.replicas"]; set {
+		if n, _ := strconv.ParseInt(value, 10, 32); n < 1 { // 0 after a syntax error
+			return fmt.Errorf("min.insync.replicas must be at least 1, not %.20q", value)
+		}
+	}
 	return err
 }
 
@@ -168,6 +173,9 @@ func brokers(what, text string) (ids []int64, err error) {
 		n, err := number("a broker in "+what, word, brokerBits)
 		if err != nil {
 			return nil, err
+		}
+		if slices.Contains(ids, n) {
+			return nil, fmt.Errorf("%s names broker %d twice", what, n)
 		}
 		ids = append(ids, n)
 	}

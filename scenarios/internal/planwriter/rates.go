@@ -61,10 +61,15 @@ func (w *writer) throughput(resource string) string {
 	caughtUp := false
 	for _, t := range w.topics {
 		for _, p := range t.partitions {
-			if n, _ := growth(w.Mirror, p.Partition); n > 0 && t.mirror == resource && p.State == "MIRRORING" {
-				copied += n
-				caughtUp = caughtUp || !backlogged(w.Source, p.Partition, w.Mirror.Latest[p.Partition])
+			n, known := growth(w.Mirror, p.Partition)
+			if !known || t.mirror != resource || p.State != "MIRRORING" {
+				continue
 			}
+			behind := backlogged(w.Source, p.Partition, w.Mirror.Latest[p.Partition])
+			if n == 0 && behind {
+				w.unknown.add(p.String(), "MIRRORING and behind, yet nothing was copied during the sample: it may be stuck, or its state is out of date")
+			}
+			copied, caughtUp = copied+n, caughtUp || n > 0 && !behind
 		}
 	}
 	if copied == 0 {

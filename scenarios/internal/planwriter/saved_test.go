@@ -5,8 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
 
 	"mirrorsim/scenarios/plan"
 )
@@ -273,6 +276,32 @@ func TestDeadSource(t *testing.T) {
 func fails(o plan.ImportOptions) bool {
 	_, err := plan.Import(o)
 	return err != nil
+}
+
+// Damage is reported in the input. The import never writes a plan that plan refuses.
+func TestDamagedOutput(t *testing.T) {
+	rapid.Check(t, func(r *rapid.T) {
+		o := saved(t, rapid.SampledFrom([]string{"lagging", "failed-over", "dead-source", "leaderless-source"}).Draw(r, "input"), "")
+		files, _ := filepath.Glob(filepath.Dir(o.Source[0]) + "/*/*.txt")
+		for range rapid.IntRange(1, 3).Draw(r, "edits") {
+			file := files[rapid.IntRange(0, len(files)-1).Draw(r, "file")]
+			text, _ := os.ReadFile(file)
+			words := regexp.MustCompile(`.*\n`)
+			if rapid.Bool().Draw(r, "a number, not a line") {
+				words = regexp.MustCompile(`\b\d+\b`)
+			}
+			if found := words.FindAllIndex(text, -1); found != nil {
+				at := rapid.SampledFrom(found).Draw(r, "place")
+				text = slices.Concat(text[:at[0]], []byte(rapid.SampledFrom([]string{"", "0", "3", "500", "-1", "0,0"}).Draw(r, "text")), text[at[1]:])
+			}
+			if err := os.WriteFile(file, text, 0o644); err != nil {
+				r.Fatal(err)
+			}
+		}
+		if _, err := plan.Import(o); err != nil && strings.Contains(err.Error(), "the imported plan") {
+			r.Fatal(err)
+		}
+	})
 }
 
 func TestTransactionsInSavedOutput(t *testing.T) {
