@@ -1,8 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"io"
+	"runtime"
 	"strings"
 
 	"github.com/go-json-experiment/json"
@@ -23,6 +25,7 @@ type planFlags struct {
 	ask         []string
 	partition   string
 	budget      uint64
+	advisory    bool
 	show        bool
 	example     bool
 	json        *bool
@@ -41,10 +44,10 @@ func planCommand(asJSON *bool) *cobra.Command {
 			"  Q1  What is lost at the failover?\n  Q2  What does the failback discard?\n" +
 			"  Q3  Does a consumer group skip records or read them again?\n  Q4  Does a producer still write to the old side?\n" +
 			"  Q5  Does every step and partition finish?\n\n" +
-			"Each answer is certain (in every run), possible (in some), never (in none) or not answered (with the reason).\n" +
+			"The report opens with GO, NO-GO or UNKNOWN for the steps as written. What the file does not say is treated as a range.\n" +
+			"Risks that need an injected fault follow, and change the exit status only if --faults is given.\n" +
 			"Start from plan import or plan --example. docs/plans.md describes the file.\n\n" +
-			"Exit status: 0 every question is answered and nothing was found; 1 something was found; 2 bad input;\n" +
-			"3 internal error; 4 a question is not fully answered.",
+			"Exit status: 0 GO; 1 NO-GO; 2 bad input; 3 internal error; 4 UNKNOWN.",
 		Example: "  mirrorsim plan --example > mine.yaml\n  mirrorsim plan mine.yaml\n  mirrorsim plan mine.yaml --ask Q1,Q3 --json\n" +
 			"  mirrorsim plan mine.yaml --count 1000 --faults swarm\n  mirrorsim plan mine.yaml --show > mine.scn && mirrorsim run mine.scn",
 		Args: func(c *cobra.Command, args []string) error {
@@ -67,6 +70,7 @@ func planCommand(asJSON *bool) *cobra.Command {
 			if !c.Flags().Changed("count") {
 				f.budget = plan.DefaultBudget
 			}
+			f.advisory = !c.Flags().Changed("faults")
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error { return f.run(ctx, args[0], out, diag) })
 		},
 	}
@@ -111,7 +115,7 @@ func (f *planFlags) parse() (o plan.Options, err error) {
 	if f.partition != "" && !f.show {
 		return o, together("partition", "of a scenario that is shown", "--show --partition TOPIC-N")
 	}
-	o.Count, o.Jobs, o.Budget = f.count, f.jobs, f.budget
+	o.Count, o.Jobs, o.Budget, o.AdvisoryRisks = f.count, f.jobs, f.budget, f.advisory
 	return o, nil
 }
 
@@ -125,6 +129,7 @@ func (f *planFlags) load(file string) (*plan.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	runtime.GC() // or the collector would let the heap grow to twice the size of the YAML tree, which is garbage now
 	if err := p.Override(f.design.revision, f.design.sets); err != nil {
 		return nil, err
 	}
@@ -147,16 +152,23 @@ func (f *planFlags) run(ctx context.Context, file string, out, diag io.Writer) e
 		return f.print(p, o, out)
 	}
 	bar := newBar(diag, o.Count, "plan")
+	var early error // of printing the verdict
+	o.Verdict = func(r *plan.PlanReport) {
+		if bar.Exit(); !*f.json {
+			_, early = out.Write(r.AppendVerdict(nil))
+		}
+		bar = newBar(diag, o.Count, "faults")
+	}
 	o.Progress = func(fraction float64) { _ = bar.Set(int(fraction * float64(o.Count))) }
 	r, err := p.Run(ctx, o)
 	bar.Exit()
-	if err != nil {
+	if err = cmp.Or(err, early); err != nil {
 		return err
 	}
 	if *f.json {
 		err = streamJSON(out, r)
 	} else {
-		_, err = out.Write(r.AppendText(nil))
+		_, err = out.Write(r.AppendRisks(nil))
 	}
 	if err != nil {
 		return err

@@ -39,7 +39,7 @@ func TestPlanExitStatus(t *testing.T) {
 		code int
 		want []string
 	}{
-		{"nothing", []string{"--ask", "Q1,Q5"}, 0, []string{"Q1  What will be lost", "NEVER.", "Q5  Is it finished?", "YES.", "exit status 0"}},
+		{"nothing", []string{"--ask", "Q1,Q5"}, 0, []string{"GO for the steps as written. Asked: only Q1 and Q5.", "NEVER.", "Q5  Is it finished?", "YES.", "exit status 0"}},
 		{"a group reads again", []string{"--ask", "Q3"}, 1, []string{"90 records read again", "mirrorsim run", "exit status 1"}},
 		{"all", nil, 1, []string{"Q1  ", "Q2  ", "Q3  ", "Q4  ", "Q5  ", "Assumptions:"}},
 	} {
@@ -57,8 +57,11 @@ func TestPlanExitStatus(t *testing.T) {
 	}
 	back := strings.Index(plan.Example, "  - start:")
 	oneWay := planFile(t, plan.Example[:back])
-	if code, out, _ := command("plan", oneWay, "--count", "4", "--ask", "Q2"); code != exitUnknown || !strings.Contains(out, "NOT ANSWERED") ||
-		!strings.Contains(out, "no step starts a mirror that leads back") {
+	if code, out, _ := command("plan", oneWay, "--count", "4", "--ask", "Q2"); code != 0 || !strings.Contains(out, "DOES NOT APPLY") {
+		t.Errorf("exit status %d: %s", code, out)
+	}
+	unknown := planFile(t, "unknown: [the state]\n"+plan.Example)
+	if code, out, _ := command("plan", unknown, "--count", "4", "--ask", "Q1"); code != exitUnknown || !strings.HasPrefix(out, "UNKNOWN") {
 		t.Errorf("exit status %d: %s", code, out)
 	}
 }

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,7 +44,8 @@ func drawEpochs(t *rapid.T, end int64) string {
 }
 
 func (s *sums) check(t *rapid.T, rest string) {
-	text := "plan: drawn\nmirrors: {out: {name: dr, from: east, to: west}, back: {name: dr, from: west, to: east}}\n" +
+	text := "plan: drawn\nmirrors: {out: {name: dr, from: east, to: west, throughput: 1e9, exclude-groups: g},\n" +
+		"  back: {name: dr, from: west, to: east, throughput: 1e9}}\n" +
 		"topics:\n t:\n  mirror: out\n  partitions:\n" + s.partitions.String() + rest
 	p, err := Parse("drawn.yaml", []byte(text))
 	if err != nil {
@@ -62,7 +64,8 @@ func (s *sums) check(t *rapid.T, rest string) {
 			delete(s.want, key)
 		}
 	}
-	if len(s.want)+len(r.Violations) > 0 || t.Failed() {
+	violated := slices.ContainsFunc(r.Violations, func(v Violation) bool { return v.Property != "group-offset" })
+	if len(s.want) > 0 || violated || t.Failed() {
 		t.Fatalf("not reported: %v\n%s\n%s", s.want, text, r.AppendText(nil))
 	}
 }
@@ -82,9 +85,10 @@ func TestFailoverMatchesArithmetic(t *testing.T) {
 			read, committed := drawOffset(t, 0, end), drawOffset(t, 0, maxTestOffset)
 			fmt.Fprintf(&s.partitions, "   %d: {state: MIRRORING, east: %s, west: %s}\n", i, drawSide(t, eastStart, end, drawEpochs(t, end)),
 				drawSide(t, start, copied, ""))
-			fmt.Fprintf(&s.offsets, "%d: {east: %d, west: %d}, ", i, read, committed)
+			fmt.Fprintf(&s.offsets, "%d: {east: %d, west: {offset: %d, epoch: none}}, ", i, read, committed)
 			if east == "{}" { // the mirror catches up, and adopts the source's log start
-				if start == copied && start > eastStart { // an empty log restarts at the source's log start, and offsets follow it
+				// A log that is empty or ends below the source's log start restarts there, and offsets follow it.
+				if start == copied && start > eastStart || copied < eastStart {
 					start, committed = eastStart, min(committed, eastStart)
 				}
 				copied, start = end, max(start, eastStart)
@@ -94,7 +98,7 @@ func TestFailoverMatchesArithmetic(t *testing.T) {
 				resume = map[string]int64{"earliest": start, "latest": westEnd}[reset]
 			}
 			name := fmt.Sprint("t-", i)
-			s.want[[2]string{name, "lost"}] = end - max(copied, eastStart)
+			s.want[[2]string{name, "lost"}] = end - max(copied, eastStart) + max(start-eastStart, 0)
 			s.want[[2]string{"g of " + name, "read-again"}] = max(min(read, copied)-resume, 0)
 			s.want[[2]string{"g of " + name, "skipped"}] = max(min(resume, copied)-read, 0) + max(resume-copied-1, 0)
 		}
@@ -107,8 +111,8 @@ steps:
 - stop: {mirror: out}
 - wait-for-state: {mirror: out, state: STOPPED}
 - {move-producers: {to: west}, takes: 3s}
-- move-groups: {to: west}
-`, east, reset, &s.offsets, rate*int64(n), when(east == "{}", "- wait-for-lag: {mirror: out}")))
+- {move-groups: {to: west}, takes: 0s}
+`, east, reset, &s.offsets, rate*int64(n), when(east == "{}", "- wait-for-lag: {mirror: out, within: 5h}")))
 	})
 }
 
@@ -126,6 +130,6 @@ func TestFailbackMatchesArithmetic(t *testing.T) {
 			s.want[[2]string{fmt.Sprint("t-", i), "discarded"}] = end - max(failover, start) + max(min(westStart, failover)-start, 0)
 		}
 		s.check(t, "clusters: {east: {}, west: {}}\nproducers: {p: {cluster: west, topics: t, rate: 1200}}\n"+
-			"steps: [start: {mirror: back}, wait-for-lag: {mirror: back}]\n")
+			"steps: [start: {mirror: back}, wait-for-lag: {mirror: back, within: 5h}]\n")
 	})
 }

@@ -5,8 +5,8 @@
 //	report, err := p.Run(ctx, plan.Options{Count: 200, Level: faults.Light})
 //
 // Each partition becomes a scenario whose brokers boot from the described state. Equivalent partitions form a class, which is
-// simulated once per seed. A run's outcome names pieces of the log, and each partition of the class measures them with its own
-// offsets. Consumer groups are replayed against the outcome. [Import] writes a plan from the output of Kafka's tools.
+// simulated once per seed. The runs without faults yield traces, from which internal/forecast counts records as ranges. The runs
+// with faults only add risks. [Import] writes a plan for real clusters.
 //
 // docs/plans.md describes the file and the method.
 package plan

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -24,6 +23,8 @@ func (s *simulation) doubts() map[*part]string {
 			doubts[p] = fmt.Sprintf("step %d is refused for %s, and a request applies to a whole topic", s.refusedStep(other)+1, other.title())
 		case (p.state == record.Unknown || p.state == record.Preparing) && dest.end > dest.start:
 			doubts[p] = "it is " + p.State + ", and the file cannot say where the alignment will truncate its log"
+		case p.Sides[p.from].absent && p.state != record.Stopped:
+			doubts[p] = "its source " + s.Clusters[p.from].Name + " does not have it"
 		case s.mayLeadUncleanly(p, 0) || s.mayLeadUncleanly(p, 1):
 			doubts[p] = "unclean.leader.election.enable lets a replica outside the ISR lead, and the file cannot say how much that one lacks"
 		}
@@ -31,10 +32,10 @@ func (s *simulation) doubts() map[*part]string {
 	return doubts
 }
 
-// refusedStep returns the first step that is refused for p in most runs, or -1. A fault can make the odd run differ.
+// refusedStep returns the first step that is refused for p in some run, or -1.
 func (s *simulation) refusedStep(p *part) int {
-	for _, b := range p.results.problems.bins {
-		if b.value.refused && 2*b.runs > s.seeds {
+	for _, b := range p.class.results.problems.bins {
+		if b.value.refused {
 			return b.value.step
 		}
 	}
@@ -47,71 +48,50 @@ func (s *study) mayLeadUncleanly(p *part, c int) bool {
 	return p.load.topic.Configs[c].Unclean && (slices.Contains(roles, lagging) || restored && slices.Contains(roles, offline))
 }
 
-// stalled reports whether writes to p on cluster c since the measurement have gone unmirrored. A running mirror has kept up.
-func (s *study) stalled(p *part, c int) bool {
-	return p.state != record.Mirroring || !s.connected() || p.sides[c].leaderless || p.sides[p.to].leaderless
-}
-
-// unseen returns the most that producers can have written to p on cluster c after it was measured and before it became
-// unavailable. That is not known if the file does not list the producers.
-func (s *study) unseen(p *part, c int) (n int64, known bool) {
-	if s.age(&p.Sides[c]) > 0 && !s.ProducersSaid {
-		return 0, p.sides[c].accepts("all")
-	}
-	for i, w := range p.load.writers {
-		if w.cluster == c && s.stalled(p, c) && !p.sides[c].accepts(w.acks) {
-			size, _ := s.burstSize(p, burst{i, sinceMeasured})
-			n += size
+// unknownOffsets says why no record of p can be counted, or returns "".
+func (s *study) unknownOffsets(p *part) string {
+	for c := range p.Sides {
+		if p.Sides[c].unknown {
+			return "its offsets on " + s.Clusters[c].Name + " are unknown; give log-start and end"
 		}
 	}
-	return n, true
+	return when(p.failoverUnknown, "its failover offset is unknown; mirrorsim audit finds mirrored-end")
 }
 
-func (s *study) measuredBeforeOutage(p *part, c int) string {
-	return fmt.Sprintf("%s was measured %s and has brokers down now", s.Clusters[c].Name, ago(int64(s.age(&p.Sides[c]))))
-}
-
-// unseenWrites returns the doubt about records that the file cannot show, or "".
-func (s *study) unseenWrites(p *part, c int) string {
-	switch n, known := s.unseen(p, c); {
-	case !known:
-		return s.measuredBeforeOutage(p, c) + "; the file does not list the producers that may have written in between"
-	case n > 0:
-		return s.measuredBeforeOutage(p, c) + "; up to " + records(n) + " may have been written in between"
-	}
-	return ""
-}
-
-// unseenReads returns the doubt about how far an active group read before its cluster went down, or "".
-func (s *study) unseenReads(p *part, g *Group) string {
-	if c := p.home(); g.Active && p.sides[c].leaderless && s.age(&p.Sides[c]) > 0 {
-		return s.measuredBeforeOutage(p, c) + "; the group may have read further in between"
-	}
-	return ""
-}
-
-// safeDrainRate is the catch-up rate, in records a second per partition, that is taken for granted.
-const safeDrainRate = 1000
-
-// undrained returns the doubt about a large lag that the runs copied in full without a wait for it, or "". The simulated mirror
-// has no bandwidth limit. counted is the most that a run lost.
-func (s *study) undrained(p *part, counted int64) string {
-	var elapsed id.Duration
-	for k := range s.Steps {
-		step := &s.Steps[k]
-		ours := p.load.applies[k] && step.Mirror == p.load.topic.Mirror
-		switch {
-		case ours && step.Act == actWaitForLag:
-			return ""
-		case ours && (step.Act == actResume || step.Act == actRecover):
-			elapsed = 0
-		case ours && step.Act == actStop:
-			if p.lag() <= max(counted, smallLag, safeDrainRate*int64(elapsed/id.Second)) {
-				return ""
-			}
-			return "no step waits for its lag before the stop, and the file cannot say how fast the mirror catches up"
+// unknownProgress says why the simulation of p may finish where the real partition does not, or returns "".
+func (s *study) unknownProgress(p *part) string {
+	for c := range p.Sides {
+		switch side, name := &p.Sides[c], s.Clusters[c].Name; {
+		case side.absent:
+			return "it does not exist on " + name + " yet; measure again once the mirror has created it"
+		case side.unknown && p.original.Sides[c].Replicas == nil && !s.down[c] && (c == p.to || s.connected()):
+			return "its replicas on " + name + " are unknown; give them, or down: all"
+		case side.unknown && s.requests(p, actWaitForLag, 1-c):
+			return "a step waits for its lag, which is unknown"
 		}
-		elapsed += step.duration()
 	}
 	return ""
+}
+
+// unlistedWrites says that producers which the file does not list may write to p on cluster c, or returns "".
+func (s *study) unlistedWrites(p *part, c int) string {
+	return when(!s.ProducersSaid && (!p.sides[c].leaderless || s.age(&p.Sides[c]) > 0), unlistedProducers)
+}
+
+const unlistedProducers = "the file does not list the producers; add producers: {NAME: ...}, or producers: {} for none"
+
+// unknownCluster says that a step moves a group to where it is assumed to be already, or returns "".
+func (s *study) unknownCluster(p *part, o groupOnPart, moves []bool) string {
+	first := slices.Index(moves, true) - 1
+	if p.MirroredEnd == nil || s.Groups[o.group].cluster != nil || first < 0 || s.Steps[first].To != p.to || min(o.At[0], o.At[1]) < 0 {
+		return ""
+	}
+	return "the group may have moved to " + s.Clusters[p.to].Name + " already, or not; add cluster: CLUSTER to it"
+}
+
+// unforeseen says that the simulation removed records where the forecast counts none, or returns "".
+func (s *study) unforeseen(p *part, q Question, counted bool) string {
+	removed := slices.ContainsFunc(p.class.results.removed.bins, func(b bin[Question]) bool { return b.value == q })
+	idle := slices.Contains(p.input.Rates, interval{}) // its simulated producer writes all the same
+	return when(removed && !counted && !idle, "a simulated run removes records that the rates do not account for")
 }

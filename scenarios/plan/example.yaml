@@ -8,7 +8,7 @@ clusters:
   west: {}
 
 mirrors:
-  to-west: {name: dr, from: east, to: west}
+  to-west: {name: dr, from: east, to: west}    # if known: throughput: 5000, next-sync: 20s
   to-east: {name: dr, from: west, to: east}    # the same name, which some revisions require
 
 topics:

@@ -8,10 +8,10 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
-// interval is a quantity that is known only to lie between two bounds.
-type interval struct{ least, most float64 }
+type interval = forecast.Interval
 
 // rate is a number of records a second: one total over all partitions, or one figure for each.
 type rate struct {
@@ -22,10 +22,10 @@ type rate struct {
 // ceiling returns the highest total, rounded up.
 func (r rate) ceiling() (sum int64) {
 	if r.total != nil {
-		return int64(math.Ceil(r.total.most))
+		return int64(math.Ceil(r.total.Most))
 	}
 	for _, x := range r.byPartition {
-		sum += int64(math.Ceil(x.most))
+		sum += int64(math.Ceil(x.Most))
 	}
 	return sum
 }
@@ -51,14 +51,14 @@ func isUnknown(n *yaml.Node) bool { return strings.EqualFold(n.Value, "unknown")
 func (r *reader) interval(n *yaml.Node, what string, read func(*yaml.Node, string) float64) interval {
 	if n.Kind != yaml.SequenceNode {
 		v := read(n, what)
-		return interval{v, v}
+		return interval{Least: v, Most: v}
 	}
 	if len(n.Content) != 2 {
 		r.fail(n, wordOf(n), what+" is one value or a range of two", "[LEAST, MOST]")
 		return interval{}
 	}
-	x := interval{read(n.Content[0], what), read(n.Content[1], what)}
-	if x.least > x.most {
+	x := interval{Least: read(n.Content[0], what), Most: read(n.Content[1], what)}
+	if x.Least > x.Most {
 		r.fail(n, wordOf(n), "the range of "+what+" descends", "[LEAST, MOST]")
 	}
 	return x

@@ -4,111 +4,111 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/model/metadata"
-	"mirrorsim/model/record"
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
-// groups answers Q3.
-func (a *answerer) groups() {
-	if !a.GroupsSaid {
-		a.open("", "the file does not list the consumer groups; add groups: {NAME: ...}, or groups: {} for none")
-		return
-	}
-	rules, offsets := make([]groupRules, len(a.Groups)), 0
-	for g, moves := range a.namedBy(len(a.Groups), actMoveGroups) {
-		rules[g] = groupRules{Group: &a.Groups[g], moves: moves}
+// groupAnswerer answers Q3. The simulation has no groups, so it also judges the two properties that concern them.
+type groupAnswerer struct {
+	*answerer
+	rules      []forecast.GroupRules
+	stalls     remarks
+	violations []Violation
+}
+
+func newGroupAnswerer(a *answerer) *groupAnswerer {
+	offsets := 0
+	for g := range a.Groups {
 		offsets += len(a.Groups[g].Offsets)
-		for _, m := range a.Mirrors {
-			filter := &record.MirrorRecord{Groups: m.Groups, NoGroups: m.NoGroups}
-			rules[g].included = append(rules[g].included, metadata.IncludesGroup(filter, a.Groups[g].Name))
-		}
 	}
 	a.result.Items = slices.Grow(a.result.Items, 2*offsets)
-	for _, p := range a.parts {
-		if len(p.groups) > 0 {
-			a.groupsOf(p, rules)
+	return &groupAnswerer{answerer: a, rules: a.groupRules()}
+}
+
+func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
+	for k, o := range p.groups {
+		g, x := &a.Groups[o.group], &f.Groups[k]
+		subject := g.Name + " of " + p.title()
+		if f.Fenced[x.End] {
+			a.open(g.Name, "no step moves the group away from "+a.Clusters[x.End].Name+"; add - move-groups: {to: CLUSTER}")
 		}
-	}
-}
-
-// moveTally counts a group's move to one cluster over runs.
-type moveTally struct {
-	skipped, again           tally
-	worstSkipped, worstAgain move
-}
-
-func (a *answerer) groupsOf(p *part, rules []groupRules) {
-	tallies := make([][2]moveTally, len(p.groups))
-	for _, b := range p.results.groups.bins {
-		events := a.placeEvents(p, &b.value)
-		for k, g := range p.groups {
-			for c, m := range a.replay(p, &rules[g.group], g.at, events) {
-				if !m.done || b.value.offline[c] {
-					continue
-				}
-				t := &tallies[k][c]
-				m.skipped.about = m.skipped.about || m.deleted > 0 && p.load.sparse()
-				if t.skipped.take(b.sample, m.skipped) {
-					t.worstSkipped = m
-				}
-				if t.again.take(b.sample, m.again) {
-					t.worstAgain = m
-				}
+		if why := a.unknownCluster(p, o, a.rules[o.group].Moves); why != "" {
+			a.open(g.Name, why)
+		}
+		for c := range letters {
+			a.addStall(subject, p, g, c, &x.Stalled[c])
+		}
+		if x.BadEpoch {
+			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
+		}
+		if x.BadOffset && a.unknownOffsets(p) == "" {
+			a.violate(checkers.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
+		}
+		if x.Skipped[0].Of+x.Skipped[1].Of == 0 || !a.countable(p) {
+			continue
+		}
+		if o.facts[0].unknown || o.facts[1].unknown {
+			a.open(subject, "a committed offset is unknown")
+			continue
+		}
+		for c := range letters {
+			if x.Skipped[c].Of > 0 {
+				a.addMove("skipped", subject, p, g, c, &x.Skipped[c])
+				a.addMove("read-again", subject, p, g, c, &x.Again[c])
 			}
 		}
 	}
-	for k, g := range p.groups {
-		group := &rules[g.group]
-		destinations := a.destinations(group, p.home())
-		if len(destinations) == 0 {
-			a.open(group.Name, "no step moves the group away from "+a.Clusters[p.home()].Name+"; add - move-groups: {to: CLUSTER}")
-		}
-		for _, c := range destinations {
-			t := &tallies[k][c]
-			a.addMove("skipped", p, group.Group, c, &t.skipped, t.worstSkipped)
-			a.addMove("read-again", p, group.Group, c, &t.again, t.worstAgain)
-		}
+}
+
+func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
+	i, m := a.item(what, p, c, &t.Tally, p.load.stored(t.Interval), p.load.sparse()), &t.Worst
+	i.Group, i.Subject = g.Name, subject
+	i.Before, i.Resume, i.BeforePast = new(roundUp(m.Before)), new(roundUp(m.Resume)), m.Before > float64(p.sides[1-c].end)
+	i.Why = explain(m, i.Cluster)
+	a.add(p, i, &t.Tally, when(g.Active, a.unlistedWrites(p, 1-c)))
+}
+
+var stallReasons = map[forecast.Stall]string{forecast.NoLeader: "the partition has no leader",
+	forecast.EpochAbove: "it has seen a leader epoch above the partition's, and so ignores its metadata"}
+
+func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
+	if t.Runs == 0 {
+		return
+	}
+	i := a.unfinished(p, c, &t.Tally, "the consumer "+when(t.Least == 0, "can stall")+when(t.Least > 0, "stalls")+" on "+a.Clusters[c].Name+": "+stallReasons[t.Stall()])
+	i.What, i.Group, i.Subject, i.Sentence = "stalled", g.Name, subject, i.Why
+	a.result.Items = append(a.result.Items, i)
+	if a.stalls.add(subject, i.Why); t.Stall() == forecast.EpochAbove {
+		a.violate(checkers.ClientEpoch, subject+": "+i.Why)
 	}
 }
 
-// destinations returns the clusters that the steps move a group to, given where it starts.
-func (s *study) destinations(g *groupRules, at int) (list []int) {
-	for k := range s.Steps {
-		if to := s.Steps[k].To; g.moves[k] && to != at && !slices.Contains(list, to) {
-			at, list = to, append(list, to)
-		}
+// violate records the first violation of a property.
+func (a *groupAnswerer) violate(property checkers.ID, sentence string) {
+	if !slices.ContainsFunc(a.violations, func(v Violation) bool { return v.Property == property.String() }) {
+		a.violations = append(a.violations, Violation{Property: property.String(), Runs: a.seeds, Sentence: sentence, Seed: a.options.Start,
+			Command: a.planCommand() + " --ask Q3 --faults none"})
 	}
-	return list
 }
 
-func (a *answerer) addMove(what string, p *part, g *Group, c int, t *tally, m move) {
-	i := a.item(what, p, c, t)
-	i.Group, i.Subject = g.Name, g.Name+" of "+i.Subject
-	i.Before, i.Resume, i.BeforePast = new(m.before), new(m.resume), m.before > p.sides[1-c].end
-	i.Why = m.explain(a.Clusters[1-c].Name, i.Cluster)
-	a.add(p, i, a.unreached(t, "the group found no usable leader on "+i.Cluster), a.unseenReads(p, g))
-}
-
-// explain says how a group's position on the new cluster relates to that on the old one.
-func (m *move) explain(from, to string) (why string) {
+// explain says how a group's position on a cluster relates to where it had read.
+func explain(m *forecast.Move, cluster string) (why string) {
 	switch {
-	case m.how == noOffset:
-		why = "the group has no committed offset on " + to + ", so auto.offset.reset applies"
-	case m.how == outOfRange:
-		why = "the committed offset on " + to + " is out of range, so auto.offset.reset applies"
-	case m.how == atDivergence:
-		why = "the consumer detects that the log on " + to + " has diverged, and resumes there"
-	case m.resume < m.before:
-		why = "the committed offset on " + to + " is behind that on " + from
-	case m.resume > m.before:
-		why = "the committed offset on " + to + " is ahead of that on " + from
-	case m.skipped.records > 0:
-		why = "the offsets are equal, but " + to + " has records of its own below them"
+	case m.How == forecast.NoOffset:
+		why = "the group has no committed offset on " + cluster + ", so auto.offset.reset applies"
+	case m.How == forecast.OutOfRange:
+		why = "the committed offset on " + cluster + " is out of range, so auto.offset.reset applies"
+	case m.How == forecast.AtDivergence:
+		why = "the consumer detects that the log on " + cluster + " has diverged, and resumes there"
+	case m.Resume < m.Before:
+		why = "the committed offset on " + cluster + " is behind the group's position"
+	case m.Resume > m.Before:
+		why = "the committed offset on " + cluster + " is ahead of the group's position"
 	default:
-		why = "the offsets are equal"
+		why = "the group resumes at the same offset"
 	}
-	if m.deleted > 0 {
-		why += fmt.Sprintf("; %s that the group has not read lie below the log start", records(m.deleted))
+	if m.Deleted > 0 {
+		why += fmt.Sprintf("; %s that the group has not read lie below the log start", records(roundUp(m.Deleted)))
 	}
 	return why
 }

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -9,26 +10,11 @@ import (
 
 var faultFree = Options{Count: 4}
 
-// totals sums the least and the most of all items of one kind.
-func totals(r *PlanReport, what string) (least, most int64) {
-	for _, a := range r.Answers {
-		for _, i := range a.Items {
-			if i.What == what && i.Answer == Certain {
-				least += i.Least
-			}
-			if i.What == what {
-				most += i.Most
-			}
-		}
-	}
-	return least, most
-}
-
 // result is what a plan must come to in every fault-free run.
 type result struct {
 	exit    int
 	answers string // to the questions asked, in order
-	records map[string]int64
+	records counts
 	text    string // part of the report
 }
 
@@ -40,10 +26,16 @@ func (want result) check(t *testing.T, p *Plan) {
 	if r.Exit != want.exit || answers != want.answers {
 		t.Errorf("exit %d with %q, want %d with %q", r.Exit, answers, want.exit, want.answers)
 	}
-	for what := range verbs {
-		if least, most := totals(r, what); least != want.records[what] || most != least {
-			t.Errorf("%s: %d to %d, want %d", what, least, most, want.records[what])
+	got := counts{}
+	for _, a := range r.Answers {
+		for _, x := range a.Totals {
+			if got[x.What] = x.Most; x.Least < x.Most {
+				got[x.What+" at best"] = x.Least
+			}
 		}
+	}
+	if !maps.Equal(got, want.records) {
+		t.Errorf("counted %v, want %v", got, want.records)
 	}
 	if !strings.Contains(strings.Join(strings.Fields(text), " "), want.text) {
 		t.Errorf("the report lacks %q", want.text)
@@ -53,23 +45,25 @@ func (want result) check(t *testing.T, p *Plan) {
 	}
 }
 
+// counts are the totals by kind. The key "KIND at best" holds the low end of a range.
 type counts = map[string]int64
 
 func TestReportedInputs(t *testing.T) {
-	example := result{1, "never never certain never never", counts{"read-again": 90}, ""}
+	example := result{1, "never never possible never never", counts{"read-again": 90, "read-again at best": 0}, ""}
 	noted := example
 	noted.text = "ignored: retention.ms"
 	for name, want := range map[string]result{
-		"form-plan-false-loss":               {0, "never never", nil, "12 partitions"},
-		"form-plan-101-partitions":           {0, "never never", nil, "101 partitions"},
-		"form-plan-boolean":                  example,
-		"form-plan-epoch-order":              example,
-		"form-plan-high-watermark":           example,
-		"form-plan-other-config":             noted,
-		"report-many-partitions":             {1, "certain", counts{"lost": 1200}, "1,200 records lost"},
-		"report-offset-ahead-slow-producer":  {1, "certain", counts{"read-again": 50_000}, "out of range"},
-		"report-retention-passed-the-mirror": {1, "never certain", counts{"skipped": 400_000}, "WARNING orders-0: gap of 400,000 records"},
-		"report-topic-configs":               {0, "never never", nil, "retention.ms and max.message.bytes"},
+		"form-plan-false-loss":              {0, "never never", nil, "12 partitions"},
+		"form-plan-101-partitions":          {0, "never never", nil, "101 partitions"},
+		"form-plan-boolean":                 example,
+		"form-plan-epoch-order":             example,
+		"form-plan-high-watermark":          example,
+		"form-plan-other-config":            noted,
+		"report-many-partitions":            {1, "certain", counts{"lost": 1200}, "1,200 records lost"},
+		"report-offset-ahead-slow-producer": {1, "certain", counts{"read-again": 50_000}, "out of range"},
+		"report-retention-passed-the-mirror": {1, "not-answered certain", counts{"skipped": 400_000, "lost": 528_000, "lost at best": 0},
+			"WARNING orders-0: gap of 400,000 records"},
+		"report-topic-configs": {0, "never never", nil, "retention.ms and max.message.bytes"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := load(t, name)
@@ -126,24 +120,25 @@ func TestRealClusterStates(t *testing.T) {
 		changes []string
 		want    result
 	}{
-		"high watermark":          {[]string{"end: 1030", "end: 1030, high-watermark: 1020"}, loses(30, "(20 acknowledged)")},
-		"high watermark, down":    {[]string{"end: 1030", "end: 1030, high-watermark: 1020", "east: {}", "east: {down: [1, 2]}"}, loses(30, "(20 ack")},
+		"high watermark":          {[]string{"end: 1030", "end: 1030, high-watermark: 1020"}, loses(30, "")},
+		"high watermark, down":    {[]string{"end: 1030", "end: 1030, high-watermark: 1020", "east: {}", "east: {down: [1, 2]}"}, loses(30, "At most 20 had been")},
 		"one replica, 300 epochs": {[]string{"[1, 2]", "[1], epochs: {" + strings.Join(epochs, ", ") + "}"}, loses(30, "")},
 		"leader epoch below batches": {[]string{"[1, 2]", "[1, 2], epochs: {40: 0}", "[11, 12]", "[11, 12], leader-epoch: 2, epochs: {40: 0}",
 			"plan: lagged", "plan: lagged\nprotocol: start-stop"}, loses(30, "")},
 		"groups above the leader epoch": {[]string{"[1, 2]", "[1, 2], epochs: {40: 0}", "[11, 12]", "[11, 12], leader-epoch: 2", "steps:",
-			"protocol: start-stop\ngroups: {g: {offsets: {t: {0: {east: 900, west: 900}}}}}\nsteps:\n- move-groups: {to: west}"}, loses(30, "stall consumers")},
-		"destination trimmed further": {[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000"}, loses(30, "")},
+			"protocol: start-stop\ngroups: {g: {offsets: {t: {0: {east: 900, west: 900}}}}}\nsteps:\n- move-groups: {to: west}"}, loses(30, "the consumer stalls on west")},
+		"destination trimmed further": {[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000"}, loses(830, "plus 800 mirrored earlier")},
 		"diverged": {[]string{"[1, 2]", "[1, 2], epochs: {1: 0, 3: 990}", "[11, 12]", "[11, 12], epochs: {1: 0}"},
 			loses(40, "the logs have diverged")},
 		"mirror ahead":           {[]string{"end: 1030", "end: 990"}, result{0, "never never", nil, "the logs have diverged"}},
 		"min ISR above replicas": {[]string{"configs: {}", "configs: {west: {min.insync.replicas: 3}}"}, loses(30, "")},
-		"compacted":              {[]string{"configs: {}", "configs: {east: {cleanup.policy: delete,compact}}"}, loses(30, "about 30 records")},
-		"five controllers":       {[]string{"east: {}", "east: {controllers: 5, reachable: Yes}"}, loses(30, "")},
-		"pausing":                {[]string{"PAUSED", "PAUSING"}, loses(30, "")},
-		"stopping":               {[]string{"PAUSED", "STOPPING", "- stop: {mirror: out}\n", ""}, loses(30, "")},
-		"epoch fencing":          {[]string{"PAUSED", "EPOCH_FENCING", "steps:", drain}, safe},
-		"failed and recovered":   {[]string{"PAUSED", "FAILED", "steps:", drain, "steps:", "steps:\n- recover: {mirror: out}"}, safe},
+		"compacted": {[]string{"configs: {}", "configs: {east: {cleanup.policy: delete,compact}}"},
+			result{1, "certain never", counts{"lost": 30, "lost at best": 1}, "about 30 records"}},
+		"five controllers":     {[]string{"east: {}", "east: {controllers: 5, reachable: Yes}"}, loses(30, "")},
+		"pausing":              {[]string{"PAUSED", "PAUSING"}, loses(30, "")},
+		"stopping":             {[]string{"PAUSED", "STOPPING", "- stop: {mirror: out}\n", ""}, loses(30, "")},
+		"epoch fencing":        {[]string{"PAUSED", "EPOCH_FENCING", "steps:", drain}, safe},
+		"failed and recovered": {[]string{"PAUSED", "FAILED", "steps:", drain, "steps:", "steps:\n- recover: {mirror: out}"}, safe},
 		"failed": {[]string{"PAUSED", "FAILED\n        reason: corrupt-batch", "steps:", drain},
 			result{1, "certain certain", counts{"lost": 30}, "timed out after 30s: the lag is not known to be 0, and the partition is FAILED (mine.yaml:17"}},
 		"under min ISR": {[]string{"configs: {}", "configs: {west: {min.insync.replicas: 2}}", "[11, 12]", "[11, 12], isr: [12]"},
@@ -162,7 +157,6 @@ func TestMissingFactsAreNoAllClear(t *testing.T) {
 		"outside the ISR lead":           {"configs: {}", "configs: {east: {unclean.leader.election.enable: true}}", "[1, 2]", "[1, 2], isr: [1]"},
 		"t-1: it is LOG_ALIGNMENT":       {"producers:", second("LOG_ALIGNMENT")},
 		"t-0: step 1 is refused for t-1": {"producers:", second("FAILED"), "steps:", "protocol: aligned\nsteps:"},
-		"how fast the mirror catches up": {"end: 1000", "end: 90000000", "PAUSED", "MIRRORING", "steps:", "steps:\n- wait: 10s"},
 	} {
 		t.Run(text, func(t *testing.T) {
 			p := changed(t, append([]string{"end: 1030", "end: 1000", "[Q1, Q5]", "Q1"}, changes...)...)

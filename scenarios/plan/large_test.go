@@ -89,7 +89,7 @@ func BenchmarkLargePlan(b *testing.B) {
 // Sharing a simulation must not change an answer: each partition gets the counts that it gets in a class of its own.
 func TestClassesGiveTheSameAnswers(t *testing.T) {
 	testenv.Long(t)
-	p, o := parsed(t, "large.yaml", largePlan(120, true)), Options{Count: 5, Jobs: 2, Level: faults.Light}
+	p, o := parsed(t, "large.yaml", largePlan(120, true)), Options{Count: 5, Jobs: 2}
 	shared := answered(t, p, o)
 	d, err := p.design(nil)
 	if err != nil {
@@ -98,7 +98,7 @@ func TestClassesGiveTheSameAnswers(t *testing.T) {
 	s := &simulation{study: newStudy(p, &d.Config), options: o}
 	for _, x := range s.parts {
 		c := &class{parts: []*part{x}, script: s.newScript(x)}
-		s.classes, x.results = append(s.classes, c), &c.results
+		s.classes, x.class = append(s.classes, c), c
 	}
 	if err := s.run(t.Context()); err != nil {
 		t.Fatal(err)
@@ -106,7 +106,7 @@ func TestClassesGiveTheSameAnswers(t *testing.T) {
 	if shared.Simulated > shared.Partitions/2 {
 		t.Errorf("%d classes for %d partitions", shared.Simulated, shared.Partitions)
 	}
-	if diff := cmp.Diff(s.report(d).Answers, shared.Answers); diff != "" {
+	if diff := cmp.Diff(s.report(d, o).Answers, shared.Answers); diff != "" {
 		t.Errorf("%.4000s", diff)
 	}
 }
@@ -133,7 +133,7 @@ func TestManyPartitionsAndGroups(t *testing.T) {
 func TestBudget(t *testing.T) {
 	done := 0.0
 	r := answered(t, load(t, "failback"), Options{Count: 2_000_000_000, Budget: 1, Progress: func(f float64) { done = f }})
-	if r.Runs != minSeeds || r.StoppedEarly || done != 1 || !strings.Contains(r.Notes[0], "allowed 8 of 2000000000 schedules") {
+	if r.Runs != minSeeds || r.StoppedEarly || done != 1 || !strings.Contains(string(r.AppendText(nil)), "allowed 8 of 2000000000 schedules") {
 		t.Errorf("%d runs, stopped early %v, progress %v, notes %q", r.Runs, r.StoppedEarly, done, r.Notes)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
 // warnings lists what needs attention whichever questions are asked.
@@ -19,33 +20,33 @@ func (s *simulation) warnings() []string {
 		}
 	}
 	for _, p := range s.parts {
-		for _, b := range p.results.problems.bins {
+		for _, b := range p.class.results.problems.bins {
 			r.add(p.title(), fmt.Sprintf("step %d (%s)%s: %s", b.value.step+1, s.Steps[b.value.step].Act,
 				when(b.runs < s.seeds, ", in some runs"), s.translate(p, b.value.why)))
 		}
 		if p.state == record.Failed {
 			r.add(p.title(), "FAILED at the start; a recover step is assumed to find the cause fixed")
+		} else if x := s.initialState(p); x.State == record.Failed {
+			r.add(p.title(), fmt.Sprintf("becomes FAILED on %s (%v) before the first step", s.Clusters[p.to].Name, x.Reason))
 		}
-		for _, b := range p.results.failures.bins {
+		for _, b := range p.class.results.failures.bins {
 			if f := b.value; f != (failure{p.to, s.initialState(p).Reason}) {
 				r.add(p.title(), fmt.Sprintf("becomes FAILED on %s (%v)%s, at least for a time", s.Clusters[f.cluster].Name, f.reason,
 					when(b.runs < s.seeds, " in some runs")))
 			}
 		}
-		if len(p.groups) > 0 && slices.ContainsFunc(p.results.groups.bins, func(b bin[groupHistory]) bool { return b.value.epochAhead() }) {
-			r.add(p.title(), "groups move to a log whose batch epochs are above its leader epoch, which can stall consumers")
-		}
-		if p.diverged() {
+		if p.diverged() && s.unknownOffsets(p) == "" {
 			r.add(p.title(), "the destination holds mirrored records that the source does not have: the logs have diverged")
 		}
 	}
 	for _, p := range s.parts {
+		if p.state != record.Stopped && p.state != record.Stopping && !s.requests(p, actStop, p.to) &&
+			slices.ContainsFunc(s.Steps, func(x Step) bool { return x.Act == actStop }) {
+			r.add(p.title(), "no step stops its mirror, so it stays read-only on "+s.Clusters[p.to].Name)
+		}
 		if p.gap() > 0 {
 			r.add(p.title(), p.gapWarning())
 		}
-	}
-	if !s.ProducersSaid {
-		r.add("", "the file does not list the producers, so writes since the measurement are not counted")
 	}
 	return append([]string{}, r.lines()...)
 }
@@ -66,26 +67,21 @@ func (s *simulation) notes() []string {
 			r.add(subject, text)
 		}
 	}
-	note(s.done() && s.seeds < s.options.Count, "", fmt.Sprintf("The work budget allowed %d of %d schedules. --count runs as many "+
-		"as it says.", s.seeds, s.options.Count))
-	note(len(s.parts) > 1, "", "Partitions are simulated separately. Totals add up the worst run of each.")
-	note(len(s.Producers) > 0, "", fmt.Sprintf("Producers write at exactly their rates, evenly over their partitions, for the time "+
-		"that each step takes (%v by default).", defaultTakes))
-	note(slices.ContainsFunc(s.Producers, func(x Producer) bool { return x.Transactional }), "",
-		"No transaction is open at the start. A stop aborts any that is, and its records are lost too.")
-	note(len(s.Groups) > 0, "", "An active group reads to the high watermark; any other stays at its committed offset until it is "+
-		"moved. The next offset sync is a full refresh interval away.")
+	note(len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
+	note(len(s.Producers) > 0, "", fmt.Sprintf("Producers write at their rates, a total evenly over its partitions. A step takes %v unless "+
+		"it says otherwise or has to wait.", defaultTakes))
+	note(slices.ContainsFunc(s.Mirrors, func(m Mirror) bool { return m.throughput == nil }), "", fmt.Sprintf("A mirror without throughput "+
+		"copies at least %d records a second, plus the writes to partitions whose lag is under %d s.", forecast.MinThroughput, forecast.KeepUpSeconds))
+	note(slices.ContainsFunc(s.Groups, func(g Group) bool { return g.rate.total == nil && g.rate.byPartition == nil }), "",
+		fmt.Sprintf("A group without a rate keeps up if its lag is under %d s of writes, and otherwise reads at any speed.", forecast.KeepUpSeconds))
 	note(slices.ContainsFunc(s.Groups, func(g Group) bool { return g.Reset == "" }), "", "auto.offset.reset is earliest unless given.")
 	note(slices.ContainsFunc(s.Steps, func(x Step) bool { return max(x.For, x.Within) > longestWait }), "",
 		fmt.Sprintf("A wait is simulated for at most %v. Writes are counted for its whole length.", longestWait))
 	note(len(s.ignored) > 0, "", "These topic configs are not simulated and were ignored: "+list(few(s.ignored))+".")
 	outage := fmt.Sprintf("An unavailable source has been so for about %v before the first step.", outageTime)
 	for _, p := range s.parts {
-		aged, name := s.age(&p.Sides[p.from]) > 0, p.title()
-		note(aged && !s.stalled(p, p.from), "", "Running mirrors have kept up since the measurement, so their lag is that of the file.")
-		note(aged && s.stalled(p, p.from) && len(p.load.writers) > 0, "", "Where no mirror runs, writes since the measurement are counted.")
+		name := p.title()
 		note(s.failing(p), "", outage)
-		note(p.lag() > smallLag, "", "Bandwidth is not simulated: a mirror that can run catches up within any wait-for-lag.")
 		note(p.Sides[p.from].Epochs == nil || p.MirroredEnd != nil && p.Sides[p.to].Epochs == nil, name,
 			"without an epoch history, each cluster's own records are taken to have one leader epoch.")
 		note(len(p.sides[0].with(lagging))+len(p.sides[1].with(lagging)) > 0, name, "replicas outside the ISR stay out, although their brokers are up.")

@@ -2,70 +2,47 @@ package plan
 
 import (
 	"fmt"
-	"math/bits"
+	"math"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
-// observer watches one run and builds its outcome from snapshots of the two logs.
+// stuckAfter is how long a MIRRORING partition may stay behind before it counts as not copying.
+const stuckAfter = 5 * id.Second
+
+// observer watches one run and builds its trace. It looks at both clusters once a simulated second, and at the end of each step.
 type observer struct {
 	*script
 	lines     map[int]line
-	nodes     []string
-	ledger    *ledger.Ledger // nil until the first event after the boot
+	ledger    *ledger.Ledger // nil until the first line runs
 	partition id.Partition
 	outcome   outcome
 
-	pieces  map[batchID]piece
-	written []writtenBatch
-	acked   map[[2]int64]bool // by cluster and base offset
+	current                forecast.Observation
+	now, began, nextSample id.Duration
+	awaiting               *id.Duration // since when the step has been waiting for its condition
+	caughtUp               [2]id.Duration
 
-	changed  [2]bool // since the boot, the leader has changed or restarted, or the log was truncated
-	crashed  id.Set
-	fenced   [2]bool      // the other cluster has taken over from this one
-	stopping [2]*snapshot // the source's log when a stop on this cluster began
-	aligning [2]*alignment
-	syncing  [2]int // the mirror whose offset sync is under way
+	common     int64 // below this offset both simulated logs hold the same records
+	topEpoch   int32 // of any batch
+	mirrors    [2]int
+	reachable  bool
+	restored   [2]bool
+	starting   [2]bool // a start was requested, and the alignment has not begun
+	inStopping [2]bool
 }
 
-// batchID identifies a batch on any replica, even if a mirror has rewritten its epoch or producer id.
-type batchID struct {
-	base    int64
-	control record.Control
-	first   record.Record
-}
-
-func idOf(b *record.Batch) batchID {
-	x := batchID{base: b.Base, control: b.Control}
-	if len(b.Records) > 0 {
-		x.first = b.Records[0]
-	}
-	return x
-}
-
-type writtenBatch struct {
-	piece
-	producerID int64
-}
-
-// alignment is a cluster on its way to becoming a mirror.
-type alignment struct {
-	before    snapshot
-	truncated int64 // the lowest offset that its leader truncated to, or -1
-	restarted bool
-	aligned   bool
-}
-
-func (s *script) observer(nodes []string, lines map[int]line) *observer {
-	o := &observer{script: s, lines: lines, nodes: nodes, pieces: map[batchID]piece{}, acked: map[[2]int64]bool{}}
-	o.fenced[s.part.from] = s.part.state == record.Stopped
-	o.outcome.stray.fenced = o.fenced[s.part.from]
+func (s *script) observer(lines map[int]line) *observer {
+	o := &observer{script: s, lines: lines, common: s.part.common, reachable: s.connected()}
+	o.mirrors[s.part.to] = s.part.load.topic.Mirror
 	return o
 }
 
@@ -77,48 +54,30 @@ func (o *observer) clusterOf(n id.Node) int {
 	return 1
 }
 
-// listen names each batch when it first appears, those of the initial logs included.
+// listen also hears the events that stand for the initial state.
 func (o *observer) listen(e *event.Event) {
-	if e.Kind == event.IntentChanged {
-		o.partition = e.Partition
-	}
-	if e.Kind != event.Appended || e.Partition != o.partition {
-		return
-	}
-	key, c := idOf(e.Batch), o.clusterOf(e.Node)
-	if _, known := o.pieces[key]; known {
-		return
-	}
-	x := piece{cluster: c, base: key.base}
 	switch {
-	case !e.Batch.IsData():
-		x.kind = control
-	case event.Origin(e.Cause) == event.FromClient:
-		i := slices.IndexFunc(o.clients, func(k *client) bool { return k.name == o.nodes[key.first.Key-1] })
-		x.kind, x.burst = produced, o.clients[i].bursts[key.first.Value]
-		o.written = append(o.written, writtenBatch{x, e.Batch.ProducerID})
-		if o.fenced[c] {
-			o.outcome.stray.add(x)
-		}
-	default:
-		x.mark = o.part.rank(key.base)
-		if x.base = o.part.marks[x.mark]; x.base < o.part.common {
-			x.cluster = bothClusters
-		}
+	case e.Kind == event.IntentChanged:
+		o.partition = e.Partition
+	case e.Kind == event.Appended && e.Partition == o.partition:
+		o.topEpoch = max(o.topEpoch, e.Batch.LeaderEpoch)
 	}
-	o.pieces[key] = x
 }
 
-// look follows stops and alignments.
+func (o *observer) deliver(at id.Duration, _, _ id.Node, _ wire.Body) {
+	if o.now = at; at >= o.nextSample && o.ledger != nil {
+		o.sample()
+	}
+}
+
+// look follows stops, alignments and truncations.
 func (o *observer) look(l *ledger.Ledger, e *event.Event) {
 	o.ledger = l
-	for c, source := range o.stopping {
-		if source != nil && l.State(id.Cluster(c), o.partition) == record.Stopped {
-			o.endStop(c)
+	for c, stopping := range o.inStopping {
+		if stopping && l.State(id.Cluster(c), o.partition) == record.Stopped {
+			o.inStopping[c] = false
+			o.emit(forecast.Event{Kind: forecast.Stopped, Cluster: c})
 		}
-	}
-	if e.Kind == event.Crashed {
-		o.crashed = o.crashed.With(e.Node)
 	}
 	if e.Partition != o.partition {
 		return
@@ -130,55 +89,126 @@ func (o *observer) look(l *ledger.Ledger, e *event.Event) {
 		if f := (failure{c, record.Reason(e.Cause)}); record.State(e.To) == record.Failed && !slices.Contains(o.outcome.failures, f) {
 			o.outcome.failures = append(o.outcome.failures, f)
 		}
-	case event.ProduceReturned:
-		if wire.Code(e.To) == wire.OK {
-			o.acked[[2]int64{int64(e.From), e.Offset}] = true
+	case event.Appended:
+		if event.Origin(e.Cause) == event.FromMirror && e.Offset <= o.common {
+			o.common = e.End
 		}
-	case event.BecameLeader:
-		o.changed[c] = o.changed[c] || o.nodes[e.Node] != brokerName(c, 0) || o.crashed.Has(e.Node)
 	case event.Truncated:
-		o.changed[c] = true
-		if leader, _ := l.Leader(id.Cluster(c), o.partition); leader == e.Node && o.aligning[c] != nil {
-			o.aligning[c].truncate(e)
+		if leader, _ := l.Leader(id.Cluster(c), o.partition); leader == e.Node {
+			o.truncated(c, e)
 		}
 	case event.Aligned:
-		if a := o.aligning[c]; a != nil {
-			a.aligned = true
+		if e.Offset <= o.common { // a slower mirror would have left a tail here
+			o.emit(forecast.Event{Kind: forecast.Truncated, Cluster: c, Mark: forecast.AtCommon})
 		}
-	}
-}
-
-func (a *alignment) truncate(e *event.Event) {
-	a.restarted = a.restarted || event.TruncateCause(e.Cause) == event.RestartedAt || e.Offset == 0 && e.End > 0
-	if e.Offset < e.End && (a.truncated < 0 || e.Offset < a.truncated) {
-		a.truncated = e.Offset
 	}
 }
 
 func (o *observer) entered(c int, state record.State) {
 	switch {
-	case state == record.Preparing && o.aligning[c] == nil:
-		o.followMoves()
-		o.aligning[c], o.fenced[1-c] = &alignment{before: o.snapshot(c), truncated: -1}, false
-	case state == record.Stopping && o.stopping[c] == nil && o.ledger.State(id.Cluster(c), o.partition) != record.Stopped:
-		o.endAlignment(c)
-		source := o.snapshot(1 - c)
-		o.stopping[c], o.fenced[c], o.fenced[1-c], o.outcome.stray.fenced = &source, false, true, true
+	case state == record.Preparing && o.starting[c]:
+		o.starting[c] = false
+		o.emit(forecast.Event{Kind: forecast.Aligning, Cluster: c})
+	case state == record.Stopping && !o.inStopping[c] && o.ledger.State(id.Cluster(c), o.partition) != record.Stopped:
+		o.inStopping[c] = true
+		o.emit(forecast.Event{Kind: forecast.StopBegan, Cluster: c})
 	}
+}
+
+func (o *observer) truncated(c int, e *event.Event) {
+	cause := event.TruncateCause(e.Cause)
+	x := forecast.Event{Kind: forecast.Truncated, Cluster: c, Mark: o.part.rank(e.Offset), Restart: cause == event.RestartedAt}
+	if e.Offset == o.common && !x.Restart {
+		x.Mark = forecast.AtCommon
+	}
+	// The forecast counts a truncation to the last stable offset as aborted transactions.
+	if cause != event.CutToLastStable && (x.Restart || e.Offset < e.End && e.Offset <= max(o.common, o.part.sides[c].end)) {
+		o.emit(x)
+	}
+	if o.common = min(o.common, e.Offset); x.Restart {
+		o.common = e.Offset
+	}
+}
+
+func (o *observer) emit(e forecast.Event) {
+	if events := o.current.Events; len(events) == 0 || events[len(events)-1] != e {
+		o.current.Events = append(events, e)
+		o.changed()
+	}
+}
+
+func (o *observer) changed() { o.current.Settled = max(math.Ceil(seconds(o.now-o.began)), 1) }
+
+func (o *observer) sample() {
+	sides := [2]forecast.Side{o.side(0), o.side(1)}
+	if o.nextSample = o.now + id.Second; sides != o.current.Sides {
+		o.current.Sides = sides
+		o.changed()
+	}
+}
+
+// side describes the partition on cluster c.
+func (o *observer) side(c int) forecast.Side {
+	l, cluster, given := o.ledger, id.Cluster(c), &o.part.sides[c]
+	leader, epoch := l.Leader(cluster, o.partition)
+	source, _ := l.Leader(1-cluster, o.partition)
+	desired := l.Desired(cluster, o.partition)
+	x := forecast.Side{Up: leader != id.None, Mirror: o.mirrors[c], Start: o.part.rank(given.start),
+		ReadOnly:   desired != record.WantNone && (desired != record.WantStopped || !l.Writable(cluster, o.partition)),
+		EpochRaise: int64(epoch) - given.leaderEpoch, EpochBehind: o.topEpoch > epoch}
+	running := x.Up && o.reachable && source != id.None && desired == record.WantMirroring &&
+		l.State(cluster, o.partition) == record.Mirroring
+	if !running || o.common >= l.Log(source, o.partition).HighWatermark {
+		o.caughtUp[c] = o.now
+	}
+	if !x.Up {
+		return x
+	}
+	log := l.Log(leader, o.partition)
+	x.InSync, x.Start = l.ISR(cluster, o.partition).Len() >= given.minISR, o.part.rank(log.Start)
+	x.EpochAhead = log.Newest() != nil && log.Newest().LeaderEpoch > epoch
+	x.Copying = running && o.now-o.caughtUp[c] < stuckAfter
+	x.Syncing = o.reachable && (!o.down[1-c] || o.restored[1-c]) && o.syncsOffsets(desired, x.Copying)
+	return x
 }
 
 // step acts on the cue of a scenario line.
 func (o *observer) step(l *ledger.Ledger, s *format.Step) {
 	o.ledger = l
 	switch x := o.lines[s.Line]; x.cue {
-	case moveGroupCue:
-		o.groupEvent(groupEvent{kind: groupsMove, step: x.step, cluster: o.Steps[x.step].To})
-	case waitEndedCue:
-		if why := o.unmet(&o.Steps[x.step]); why != "" {
-			o.outcome.problems = append(o.outcome.problems, stepProblem{step: x.step,
-				why: fmt.Sprintf("the wait timed out after %v: %s", o.Steps[x.step].Within, why)})
+	case awaitCue:
+		o.awaiting = new(o.now)
+	case stepCue:
+		o.endStep()
+		if k := len(o.outcome.trace) - 1; k < len(o.Steps) {
+			o.beginStep(&o.Steps[k], o.part.load.applies[k])
 		}
 	}
+}
+
+func (o *observer) beginStep(s *Step, applies bool) {
+	switch to := o.Mirrors[s.Mirror].To; {
+	case s.Act == actRestore:
+		o.reachable, o.restored[s.To] = true, true
+	case s.Act == actStart && applies:
+		o.starting[to], o.mirrors[to] = true, s.Mirror
+	}
+}
+
+func (o *observer) endStep() {
+	o.sample()
+	x := &o.outcome
+	if k := len(x.trace) - 1; o.awaiting != nil {
+		if why := o.unmet(&o.Steps[k]); why != "" {
+			o.current.TimedOut = true
+			x.problems = append(x.problems, stepProblem{step: k, why: fmt.Sprintf("the wait timed out after %v: %s", o.Steps[k].Within, why)})
+		} else if o.now > *o.awaiting {
+			took := seconds(o.durations[k] + o.now - *o.awaiting)
+			o.current.Seconds = interval{Least: math.Floor(took), Most: math.Ceil(took)}
+		}
+	}
+	x.trace = append(x.trace, o.current)
+	o.current, o.began, o.awaiting = forecast.Observation{Sides: o.current.Sides}, o.now, nil
 }
 
 // unmet says why the condition of a wait does not hold, or returns "".
@@ -194,92 +224,13 @@ func (o *observer) unmet(s *Step) string {
 	return ""
 }
 
-// deliver notes when the mirror synchronises or lowers committed offsets. A leader also lowers them when it starts; at the boot
-// that is ignored, since the real leader did not restart. So is a request that only fences earlier syncs: it leaves alone an offset
-// that a plan gives above the log end, because no sync of that design can have stored one.
-func (o *observer) deliver(_ id.Duration, from, to id.Node, body wire.Body) {
-	switch m := body.(type) {
-	case *wire.BoundOffsetRequest:
-		o.syncing[o.clusterOf(to)] = o.mirrorIndex(m.Mirror, o.clusterOf(to))
-	case *wire.BoundOffsetResponse:
-		if c := o.clusterOf(from); m.Code == wire.OK {
-			o.groupEvent(groupEvent{kind: offsetsSynced, cluster: c, mirror: o.syncing[c]})
-		}
-	case *wire.LowerOffsetsRequest:
-		if c := o.clusterOf(from); o.changed[c] && (m.All || m.Token == 0) {
-			o.groupEvent(groupEvent{kind: offsetsLowered, cluster: c})
-		}
+// syncsOffsets reports whether the revision can sync group offsets to a partition in that desired state.
+func (s *study) syncsOffsets(desired record.Desired, copying bool) bool {
+	switch s.config.OffsetsAfterStop() {
+	case protocol.SyncFenced:
+		return copying
+	case protocol.SyncContinues:
+		return desired == record.WantMirroring || desired == record.WantStopped
 	}
-}
-
-// mirrorIndex finds a mirror of cluster c. The simulation numbers distinct mirror names from 1.
-func (o *observer) mirrorIndex(m id.Mirror, c int) int {
-	var names []string
-	for _, x := range o.Mirrors {
-		if !slices.Contains(names, x.Resource) {
-			names = append(names, x.Resource)
-		}
-	}
-	return slices.IndexFunc(o.Mirrors, func(x Mirror) bool { return x.To == c && x.Resource == names[m-1] })
-}
-
-func (o *observer) groupEvent(e groupEvent) {
-	e.logs = [2]snapshot{o.snapshot(0), o.snapshot(1)}
-	if e.kind == groupsMove {
-		e.later = e.logs[e.cluster]
-	}
-	events := &o.outcome.groups.events
-	if n := len(*events); n == 0 || fmt.Sprint((*events)[n-1]) != fmt.Sprint(e) {
-		*events = append(*events, e)
-	}
-}
-
-// followMoves adds to each move the records that have been mirrored since. A group that has already read them reads them again.
-func (o *observer) followMoves() {
-	for i := range o.outcome.groups.events {
-		e := &o.outcome.groups.events[i]
-		if e.kind != groupsMove {
-			continue
-		}
-		now := o.snapshot(e.cluster).pieces
-		n := len(e.later.pieces)
-		if n > len(now) || !slices.Equal(now[:n], e.later.pieces) {
-			continue
-		}
-		for n < len(now) && slices.Contains(e.logs[1-e.cluster].pieces, now[n]) {
-			n++
-		}
-		e.later.pieces = now[:n]
-	}
-}
-
-// standingLog returns the leader's log or, without a leader, that of the first in-sync replica.
-func (o *observer) standingLog(c int) *ledger.Shadow {
-	n, _ := o.ledger.Leader(id.Cluster(c), o.partition)
-	if n == id.None {
-		n = id.Node(bits.TrailingZeros64(uint64(o.ledger.ISR(id.Cluster(c), o.partition))))
-	}
-	return o.ledger.Log(n, o.partition)
-}
-
-// snapshot describes the log of cluster c. A log that does not consist of whole, adjacent pieces makes the outcome an estimate.
-func (o *observer) snapshot(c int) snapshot {
-	log, marks := o.standingLog(c), o.part.marks
-	s := snapshot{start: o.part.rank(log.Start), epoch: record.NoPosition}
-	_, s.leaderEpoch = o.ledger.Leader(id.Cluster(c), o.partition)
-	next := marks[s.start]
-	for _, b := range log.Batches() {
-		x := o.pieces[idOf(b)]
-		if n := len(s.pieces); n == 0 || s.pieces[n-1] != x {
-			o.outcome.estimate = o.outcome.estimate || b.Base != next
-			if s.pieces, next = append(s.pieces, x), b.Last+1; x.kind == initialData {
-				next = marks[x.mark+1]
-			}
-		}
-		if b.Last < log.HighWatermark {
-			s.committed, s.epoch = len(s.pieces), b.LeaderEpoch
-		}
-	}
-	o.outcome.estimate = o.outcome.estimate || log.End != next
-	return s
+	return desired == record.WantMirroring
 }

@@ -9,61 +9,25 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/plan/internal/forecast"
 	"mirrorsim/scenarios/runner"
 )
 
 // outcome is the result of one run, in terms that hold for every partition of the class.
 type outcome struct {
-	loss       loss
-	discards   [2]discard
-	groups     groupHistory
-	stray      strayWrites
+	trace      forecast.Trace
 	endings    [2]ending
 	problems   []stepProblem
 	violations []Violation
 	failures   []failure
-	estimate   bool
-	work       uint64 // inputs that the simulated nodes handled
+	removed    [2]bool // by question: the run lost records, and it discarded some
+	work       uint64  // inputs that the simulated nodes handled
 }
 
 // failure is where and why the partition became FAILED at some time.
 type failure struct {
 	cluster int
 	reason  record.Reason
-}
-
-// loss is what failovers left behind.
-type loss struct {
-	stopped [2]bool // a stop completed on this cluster
-	pieces  []piece
-	aborted []piece // of those: mirrored, but aborted by the stop although the source committed them
-	unacked []piece
-}
-
-// discard is what a failback removed from one cluster.
-type discard struct {
-	reached     bool
-	pieces      []piece
-	trimmed     []piece // of those: below the new source's log start
-	aborted     []piece // of those: still in the log, but their COMMIT is gone
-	unexplained []piece // of those: no failover accounts for them
-	unacked     []piece
-	recopied    []piece
-	truncated   bool
-	kept        snapshot // ends at the truncation point
-	restarted   bool
-}
-
-// strayWrites is what producers wrote to a cluster after the other one took over.
-type strayWrites struct {
-	fenced bool // some cluster took over
-	pieces []piece
-}
-
-// add counts a burst once, however often it is retried.
-func (w *strayWrites) add(x piece) {
-	x.base = 0
-	w.pieces = union(w.pieces, []piece{x})
 }
 
 // ending is the final state of the partition on one cluster. It is zero where the cluster has no mirror of it.
@@ -79,58 +43,22 @@ type stepProblem struct {
 	refused bool
 }
 
-// endStop counts what the source had when the stop began and the destination lacks now. Records that the destination once had
-// and its own retention removed are not lost by the failover.
-func (o *observer) endStop(c int) {
-	dest := o.snapshot(c)
-	lost := slices.DeleteFunc(missingFrom(o.stopping[c].pieces, dest), func(x piece) bool {
-		return x.cluster == bothClusters && x.mark < dest.start
-	})
-	o.outcome.loss.stopped[c], o.outcome.loss.pieces, o.stopping[c] = true, union(o.outcome.loss.pieces, lost), nil
-}
-
-// endAlignment counts what cluster c had before it became a mirror and neither cluster has now.
-func (o *observer) endAlignment(c int) {
-	a, d := o.aligning[c], &o.outcome.discards[c]
-	if a == nil {
-		return
-	}
-	o.aligning[c] = nil
-	source := o.snapshot(1 - c)
-	gone := missingFrom(a.before.pieces, o.snapshot(c), source)
-	d.reached, d.pieces, d.restarted = d.reached || a.aligned || len(gone) > 0, union(d.pieces, gone), d.restarted || a.restarted
-	for _, x := range gone {
-		if x.cluster == bothClusters && x.mark < source.start {
-			d.trimmed = append(d.trimmed, x)
-		}
-	}
-	if a.truncated < 0 {
-		return
-	}
-	n := 0
-	for n < len(a.before.pieces) && a.before.pieces[n].base < a.truncated {
-		n++
-	}
-	d.truncated, d.kept = true, snapshot{start: min(a.before.start, o.part.rank(a.truncated)), pieces: a.before.pieces[:n]}
-	d.recopied = union(d.recopied, missingFrom(a.before.pieces[n:], snapshot{pieces: gone}))
-}
-
 // finish completes the outcome at the end of the run.
 func (o *observer) finish(r *runner.Result) *outcome {
 	o.ledger = r.Ledger
 	x := &o.outcome
 	x.work = r.Deliveries
-	o.followMoves()
+	for len(x.trace) < len(o.Steps)+2 { // more than once if a step did not complete
+		o.endStep()
+	}
 	for c := range letters {
-		o.endAlignment(c)
 		x.endings[c] = o.ending(c, r.Waits)
-		leader, _ := o.ledger.Leader(id.Cluster(c), o.partition)
-		x.groups.offline[c] = leader == id.None
 	}
-	for n := len(x.groups.events); n > 0 && x.groups.events[n-1].kind != groupsMove; n-- {
-		x.groups.events = x.groups.events[:n-1]
-	}
-	o.addLossReport(o.ledger.LossReport(o.partition))
+	loss := o.ledger.LossReport(o.partition)
+	x.removed[Lost] = len(loss.Turned) > 0 || slices.ContainsFunc(loss.Lost, func(r ledger.LostRecord) bool {
+		return o.part.state != record.Stopped || int(r.Cluster) != o.part.from // not by a failover before the first step
+	})
+	x.removed[Discarded] = len(loss.Discarded)+len(loss.Trimmed) > 0
 	for _, refusal := range r.Refused {
 		if l := o.lines[refusal.Line]; l.cue == requestCue {
 			x.problems = append(x.problems, stepProblem{l.step, "the request was refused with " + refusal.Code.String(), true})
@@ -140,48 +68,12 @@ func (o *observer) finish(r *runner.Result) *outcome {
 		x.problems = append(x.problems, stepProblem{step: o.lines[f.Line].step, why: "the step did not complete, and no later step ran: " + f.Got})
 	}
 	for _, v := range r.Verdicts {
-		// The only offset that group-offset sees is the probe's. Q3 answers for the real groups.
-		if v.Status == checkers.Violated && v.Property != checkers.GroupOffset.String() {
+		if v.Status == checkers.Violated {
 			x.violations = append(x.violations, Violation{Property: v.Property, Sentence: v.Violations[0].Sentence})
 		}
 	}
 	result := *x // so that the run's ledger can be freed
 	return &result
-}
-
-// addLossReport adds what snapshots cannot show: the fate of transactions, and which records were acknowledged.
-func (o *observer) addLossReport(r ledger.LossReport) {
-	x := &o.outcome
-	for _, t := range r.Turned {
-		var pieces []piece
-		for _, w := range o.written {
-			if w.cluster == int(t.Source) && w.producerID == t.ProducerID && w.base >= t.First && w.base < t.Abort {
-				pieces = append(pieces, w.piece)
-			}
-		}
-		x.loss.aborted = union(x.loss.aborted, pieces)
-		if d := &x.discards[t.Source]; d.reached && t.AtSource != "committed" {
-			d.aborted = union(d.aborted, pieces)
-		}
-	}
-	x.loss.pieces = union(x.loss.pieces, x.loss.aborted)
-	x.loss.unacked = o.unacknowledged(x.loss.pieces)
-	for c := range x.discards {
-		d := &x.discards[c]
-		d.pieces = union(d.pieces, d.aborted)
-		d.unacked = o.unacknowledged(d.pieces)
-		for _, p := range d.pieces {
-			if slices.ContainsFunc(r.Unexplained, func(l ledger.LostRecord) bool { return int(l.Cluster) == c && l.Offset == p.base }) {
-				d.unexplained = append(d.unexplained, p)
-			}
-		}
-	}
-}
-
-func (o *observer) unacknowledged(pieces []piece) []piece {
-	return slices.DeleteFunc(slices.Clone(pieces), func(x piece) bool {
-		return x.kind != produced || o.acked[[2]int64{int64(x.cluster), x.base}]
-	})
 }
 
 // ending describes the final state on cluster c. waits are the lines of runner.Result.Waits.

@@ -170,19 +170,22 @@ func (p *parser) clusters(n *yaml.Node) {
 	}
 }
 
+const maxBroker = 1<<31 - 1
+
 // ids are broker ids, each once; there may be none.
 func (p *parser) ids(n *yaml.Node, what string) (list []int64) {
 	if n.Kind != yaml.SequenceNode {
 		p.fail(n, wordOf(n), what+" is a list of broker ids", "[1, 2]")
 		return nil
 	}
+	seen := map[int64]bool{}
 	for _, x := range n.Content {
-		b := p.number(x, "a broker id", 0, 1<<31-1)
-		if slices.Contains(list, b) {
+		b := p.number(x, "a broker id", 0, maxBroker)
+		if seen[b] {
 			p.fail(x, wordOf(x), what+" names this broker twice")
 			continue
 		}
-		list = append(list, b)
+		seen[b], list = true, append(list, b)
 	}
 	return list
 }

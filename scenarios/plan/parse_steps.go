@@ -117,9 +117,15 @@ const (
 	defaultWithin = 10 * id.Minute
 )
 
+const maxSteps = 1000
+
 func (p *parser) steps(n *yaml.Node) {
 	if n.Kind != yaml.SequenceNode || len(n.Content) == 0 {
 		p.fail(n, wordOf(n), "the steps are a list", "- stop: {mirror: MIRROR}")
+		return
+	}
+	if len(n.Content) > maxSteps {
+		p.fail(n.Content[maxSteps], "", "the plan has too many steps", "at most "+count(maxSteps))
 		return
 	}
 	w := &intent{parser: p, in: map[int][]int{}, at: map[int]int{}, dark: [2]bool{p.plan.dark(0), p.plan.dark(1)}}

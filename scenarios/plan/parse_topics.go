@@ -97,9 +97,6 @@ func (p *parser) partitions(n *yaml.Node, t *Topic) {
 		if len(p.errs) == before {
 			p.checkPartition(f, t, &part)
 		}
-		if a, b := &part.Sides[0], &part.Sides[1]; a.absent || a.unknown || b.absent || b.unknown || part.failoverUnknown {
-			p.plan.unknown = append(p.plan.unknown, "the offsets of "+t.Name+"-"+x.name)
-		}
 		t.Partitions = append(t.Partitions, part)
 	}
 	if n.Kind == yaml.MappingNode && len(n.Content) == 0 {
@@ -142,10 +139,7 @@ var sideKeys = []string{"replicas", "isr", "leader", "leader-epoch", "log-start"
 
 func (p *parser) side(n *yaml.Node, c int, s *Side, what string) {
 	if n == nil || isNone(n) || isUnknown(n) {
-		*s = Side{Replicas: []int64{0}, ISR: []int64{0}, unknown: n != nil && isUnknown(n), absent: n == nil || isNone(n)}
-		if p.plan.Clusters[c].dead {
-			s.Leader = -1
-		}
+		s.Leader, s.unknown, s.absent = -1, n != nil && isUnknown(n), n == nil || isNone(n)
 		return
 	}
 	f := p.fields(n, what, sideKeys, []string{"replicas", "log-start", "end"})

@@ -30,6 +30,11 @@ const largest = 1 << 53
 
 // root is the top mapping of the file; nil, with an error noted, where there is none.
 func (r *reader) root(src []byte) *yaml.Node {
+	if line := lineBeyondLimit(src); line > 0 {
+		r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: line, Message: "the plan is too large",
+			Want: []string{"at most " + count(maxNodes) + " keys and values; split the topics over several plans"}})
+		return nil
+	}
 	var doc yaml.Node
 	if err := yaml.Unmarshal(src, &doc); err != nil {
 		r.notYAML(src, err)
@@ -40,6 +45,37 @@ func (r *reader) root(src []byte) *yaml.Node {
 		return nil
 	}
 	return doc.Content[0]
+}
+
+// maxNodes bounds the memory of the YAML parser, which needs about 200 bytes for each key, value and list entry.
+const maxNodes = 6_000_000
+
+// lineBeyondLimit returns the line at which the file may exceed maxNodes, or 0. Every node needs one of a few punctuation marks.
+func lineBeyondLimit(src []byte) int {
+	nodes, line, keyed := 0, 1, false
+	for i, b := range src {
+		switch b {
+		case '\n':
+			line++
+		case ':', '?':
+			nodes, keyed = nodes+2, true
+		case ',': // in a mapping, an entry without a colon still makes two nodes
+			if !keyed {
+				nodes += 2
+			}
+			keyed = false
+		case '[', '{':
+			nodes, keyed = nodes+1, false
+		case '-':
+			if i+1 < len(src) && src[i+1] <= ' ' {
+				nodes++
+			}
+		}
+		if nodes > maxNodes {
+			return line
+		}
+	}
+	return 0
 }
 
 func (r *reader) notYAML(src []byte, err error) {
@@ -59,6 +95,7 @@ func (r *reader) notYAML(src []byte, err error) {
 const (
 	maxWord     = 80   // bytes of a word in a message
 	maxScalar   = 2000 // bytes of a name or value
+	maxNoted    = 1000 // errors that are kept
 	maxAccepted = 16   // alternatives in a message
 )
 
@@ -72,6 +109,10 @@ func clip(word string) string {
 
 // fail notes an error at a node; word is what is wrong, as the file has it.
 func (r *reader) fail(n *yaml.Node, word, message string, want ...string) {
+	if len(r.errs) >= maxNoted {
+		r.errs = append(r.errs, r.errs[0]) // callers compare the length, and onceEach drops the repeat
+		return
+	}
 	if len(want) > maxAccepted {
 		want = append(want[:maxAccepted:maxAccepted], "...")
 	}
@@ -103,7 +144,7 @@ func onceEach(errs []*format.SyntaxError) (list []*format.SyntaxError) {
 	again := map[*format.SyntaxError][]string{}
 	for _, e := range errs {
 		same := func(o *format.SyntaxError) bool {
-			return e.Word != "" && o.Word == e.Word && o.Message == e.Message && slices.Equal(o.Want, e.Want)
+			return e == o || e.Word != "" && o.Word == e.Word && o.Message == e.Message && slices.Equal(o.Want, e.Want)
 		}
 		if i := slices.IndexFunc(list, same); i < 0 {
 			if len(list) < mostErrors {

@@ -6,12 +6,14 @@ type PlanReport struct {
 	Version      string            `json:"version"`              // of the program
 	Plan         string            `json:"plan"`                 // its name
 	File         string            `json:"file"`                 // that it stands in
+	Verdict      string            `json:"verdict"`              // go, no-go or unknown, for the steps as written
 	Revision     string            `json:"revision"`             // of the design
 	Set          map[string]string `json:"set"`                  // decisions over the revision, by name: the token of the option
 	Faults       string            `json:"faults"`               // the level of faults
 	SeedStart    uint64            `json:"seed_start"`           // the first seed
 	Count        int               `json:"count"`                // of schedules, as asked for
-	Runs         int               `json:"runs"`                 // schedules that were run for every partition
+	Runs         int               `json:"runs"`                 // schedules that were run for every partition at that level
+	AsWritten    int               `json:"as_written"`           // schedules without faults, on which the verdict and the answers rest
 	StoppedEarly bool              `json:"stopped_early"`        // it was interrupted
 	Unmade       int               `json:"unmade"`               // always 0: every run boots from the file's state
 	UnmadeWhy    string            `json:"unmade_why,omitempty"` // always empty
@@ -21,27 +23,46 @@ type PlanReport struct {
 	Warnings     []string          `json:"warnings"`             // FAILED partitions, gaps and other conditions that need attention
 	Notes        []string          `json:"notes"`                // what was taken to be so, and what differs from the file, in words
 	Answers      []Answer          `json:"answers"`              // to the questions that were asked, in order
-	Violations   []Violation       `json:"violations"`           // properties of the design that fell
+	Findings     []string          `json:"findings"`             // refused writes and stalled consumers, whichever questions were asked
+	Violations   []Violation       `json:"violations"`           // properties that were violated
+	Risks        []Risk            `json:"risks"`                // other harm that needs an injected fault
 	Exit         int               `json:"exit"`                 // the exit status
 }
 
+// The verdicts.
+const (
+	Go      = "go"      // every question is answered, and nothing was found
+	NoGo    = "no-go"   // something is certain or possible, or a property is violated
+	Unknown = "unknown" // nothing was found, but a question is open
+)
+
 // The words of answers.
 const (
-	Certain     = "certain"      // in every run
-	Possible    = "possible"     // in some
-	Never       = "never"        // in none of those that were made
-	NotAnswered = "not-answered" // nothing was found, but some or all of the question is open
+	Certain       = "certain"        // in every run, over the whole range of every unknown
+	Possible      = "possible"       // in some runs, or in part of a range
+	Never         = "never"          // in no run, over the whole range of every unknown
+	NotAnswered   = "not-answered"   // nothing was found, but some or all of the question is open
+	NotApplicable = "not-applicable" // no step does what the question is about
 )
 
 // Answer is the answer to one question: the worst of its items. Of Q5 an item is what is not finished.
 type Answer struct {
-	Question   string       `json:"question"`        // Q1 to Q5
-	Text       string       `json:"text"`            // the question in words
-	Answer     string       `json:"answer"`          // certain, possible, never or not-answered
-	Sentence   string       `json:"sentence"`        // the answer in words
-	Bound      *float64     `json:"bound,omitempty"` // of never: with 95 % confidence it happens in at most this share of schedules
-	Items      []Item       `json:"items"`           // what was counted, worst first
-	Unanswered []Unanswered `json:"unanswered"`      // what part of it is not answered
+	Question   string       `json:"question"`         // Q1 to Q5
+	Text       string       `json:"text"`             // the question in words
+	Answer     string       `json:"answer"`           // certain, possible, never, not-answered or not-applicable
+	Sentence   string       `json:"sentence"`         // the answer in words
+	Bound      *float64     `json:"bound,omitempty"`  // of never: with 95 % confidence it happens in at most this share of schedules
+	Totals     []Total      `json:"totals,omitempty"` // over all items
+	Items      []Item       `json:"items"`            // what was counted, worst first
+	Unanswered []Unanswered `json:"unanswered"`       // what part of it is not answered
+}
+
+// Total is the range of one kind of count over all partitions. It is rounded after adding up, unlike the items.
+type Total struct {
+	What  string `json:"what"`  // as in Item
+	Least int64  `json:"least"` // records
+	Most  int64  `json:"most"`  // likewise
+	About bool   `json:"about"` // the count is an estimate
 }
 
 // Item is what was counted of one thing. Offsets and records are the operator's.
@@ -53,15 +74,16 @@ type Item struct {
 	Group     string `json:"group,omitempty"`     // of Q3
 	Producer  string `json:"producer,omitempty"`  // of Q4
 	Step      int    `json:"step,omitempty"`      // of Q5, from 1: a step that was refused, timed out or did not complete
-	What      string `json:"what"`                // lost, discarded, skipped, read-again, written, unfinished
+	What      string `json:"what"`                // lost, discarded, skipped, read-again, written, unfinished, refused, stalled
 
-	Answer string `json:"answer"`          // certain, possible or never
-	Runs   int    `json:"runs"`            // in how many there was something to count
-	Of     int    `json:"of"`              // how many got so far
-	Least  int64  `json:"least"`           // records, of the runs in which there were any
-	Most   int64  `json:"most"`            // likewise
-	About  bool   `json:"about"`           // the count is an estimate
-	Worst  *Worst `json:"worst,omitempty"` // the run with the most
+	Answer  string   `json:"answer"`            // certain, possible, never, or not-answered if only an unknown throughput allows it
+	Runs    int      `json:"runs"`              // in how many there was something to count
+	Of      int      `json:"of"`                // how many got so far
+	Least   int64    `json:"least"`             // records: the low end of the range
+	Most    int64    `json:"most"`              // the high end
+	About   bool     `json:"about"`             // the count is an estimate
+	Worst   *Worst   `json:"worst,omitempty"`   // the run with the most
+	Depends []string `json:"depends,omitempty"` // the facts that would narrow the range
 
 	SourceEnd   *int64     `json:"source_end,omitempty"`   // of Q1: the log end of the source by the file
 	MirroredEnd *int64     `json:"mirrored_end,omitempty"` // to where it is mirrored
@@ -85,7 +107,7 @@ type Worst struct {
 	Records      int64   `json:"records"`           // how many
 	Acknowledged int64   `json:"acknowledged"`      // of these, of Q1 and Q2
 	Offsets      []Range `json:"offsets,omitempty"` // of those that the file knows; others were written during the steps
-	Command      string  `json:"command"`           // that repeats it
+	Command      string  `json:"command"`           // that repeats its simulation
 }
 
 // Range is offsets, both ends included.
@@ -123,24 +145,33 @@ type Violation struct {
 	Sentence string `json:"sentence"` // what contradicts it, by the names of the file
 	Seed     uint64 `json:"seed"`     // of the first
 	Command  string `json:"command"`  // that repeats it
+
+	NeedsFault bool `json:"needs_fault,omitempty"` // it was seen only with injected faults
 }
 
-// exit is the exit status: 1 something is certain or possible, or a property fell; 4 something is not answered; else 0.
-func (r *PlanReport) exit() int {
-	code := 0
+// Risk is harm that was seen only with injected faults.
+type Risk struct {
+	Question string `json:"question"` // that it bears on
+	Runs     int    `json:"runs"`     // in how many
+	Sentence string `json:"sentence"` // what happens
+	Seed     uint64 `json:"seed"`     // of the first
+	Command  string `json:"command"`  // that repeats it
+}
+
+// judge sets the verdict and the exit status for the steps as written.
+func (r *PlanReport) judge() {
+	found, open := len(r.Findings)+len(r.Violations) > 0, r.StoppedEarly
 	for i := range r.Answers {
-		switch a := &r.Answers[i]; {
-		case a.Answer == Certain || a.Answer == Possible:
-			return 1
-		case a.Answer == NotAnswered || len(a.Unanswered) > 0:
-			code = 4
-		}
+		found, open = found || r.Answers[i].found(), open || len(r.Answers[i].Unanswered) > 0
 	}
 	switch {
-	case len(r.Violations) > 0:
-		return 1
-	case r.StoppedEarly:
-		return 4
+	case found:
+		r.Verdict, r.Exit = NoGo, 1
+	case open:
+		r.Verdict, r.Exit = Unknown, 4
+	default:
+		r.Verdict, r.Exit = Go, 0
 	}
-	return code
 }
+
+func (a *Answer) found() bool { return a.Answer == Certain || a.Answer == Possible }

@@ -3,14 +3,14 @@ package plan
 import (
 	"fmt"
 	"slices"
+
+	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
 // results collects the outcomes of a class. Most runs end alike, so its size does not grow with the number of seeds.
 type results struct {
-	losses     histogram[loss]
-	discards   [2]histogram[discard]
-	groups     histogram[groupHistory]
-	strays     histogram[strayWrites]
+	traces     []forecast.Sample
+	removed    histogram[Question]
 	endings    [2]histogram[ending]
 	problems   histogram[stepProblem]
 	violations []Violation // the first of each property, with the number of runs
@@ -30,13 +30,12 @@ type bin[T any] struct {
 
 // sample stands for the runs that had the same result.
 type sample struct {
-	runs     int
-	seed     uint64 // the first
-	estimate bool
+	runs int
+	seed uint64 // the first
 }
 
 func (h *histogram[T]) add(value T, s sample) {
-	key := fmt.Sprint(value, s.estimate)
+	key := fmt.Sprint(value)
 	if i, ok := h.index[key]; ok {
 		h.bins[i].runs++
 		return
@@ -49,19 +48,25 @@ func (h *histogram[T]) add(value T, s sample) {
 }
 
 func (r *results) add(x *outcome, seed uint64) {
-	s := sample{1, seed, x.estimate}
-	r.losses.add(x.loss, s)
-	r.groups.add(x.groups, s)
-	r.strays.add(x.stray, s)
+	s := sample{1, seed}
+	if i := slices.IndexFunc(r.traces, func(o forecast.Sample) bool { return o.Trace.Merge(x.trace) }); i >= 0 {
+		r.traces[i].Runs++
+	} else {
+		r.traces = append(r.traces, forecast.Sample{Trace: x.trace, Runs: 1, Seed: seed})
+	}
+	for q, removed := range x.removed {
+		if removed {
+			r.removed.add(Question(q), s)
+		}
+	}
 	for c := range letters {
-		r.discards[c].add(x.discards[c], s)
 		r.endings[c].add(x.endings[c], s)
 	}
 	for _, p := range x.problems {
 		r.problems.add(p, s)
 	}
 	for _, f := range x.failures {
-		r.failures.add(f, sample{runs: 1, seed: seed})
+		r.failures.add(f, s)
 	}
 	for _, v := range x.violations {
 		i := slices.IndexFunc(r.violations, func(o Violation) bool { return o.Property == v.Property })

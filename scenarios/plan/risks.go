@@ -1,6 +1,82 @@
 package plan
 
-import "mirrorsim/checkers"
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+)
+
+// addRisks completes the report on the steps as written with what only the runs with faults showed.
+func (s *simulation) addRisks(r *PlanReport) {
+	r.Runs, r.StoppedEarly = s.seeds, r.StoppedEarly || !s.done()
+	asWritten := len(r.Violations)
+	for _, v := range s.violations(func(c *class) *results { return &c.faulted }) {
+		if !slices.ContainsFunc(r.Violations[:asWritten], func(o Violation) bool { return o.Property == v.Property }) {
+			v.NeedsFault = true
+			r.Violations = append(r.Violations, v)
+		}
+	}
+	index := map[harmKind]int{}
+	for _, c := range s.classes {
+		known := s.harms(c, &c.results)
+		for _, h := range s.harms(c, &c.faulted) {
+			asked := slices.IndexFunc(r.Answers, func(a Answer) bool { return a.Question == h.question.String() })
+			if asked < 0 || h.question != Finished && r.Answers[asked].found() ||
+				slices.ContainsFunc(known, func(o harm) bool { return o.harmKind == h.harmKind }) {
+				continue
+			}
+			risk := Risk{h.question.String(), h.runs, h.sentence, h.seed, s.command(c.parts[0], h.seed)}
+			if i, seen := index[h.harmKind]; !seen {
+				index[h.harmKind], r.Risks = len(r.Risks), append(r.Risks, risk)
+			} else if risk.Runs > r.Risks[i].Runs {
+				r.Risks[i] = risk
+			}
+		}
+	}
+	switch {
+	case len(r.Risks)+len(r.Violations) > asWritten && !s.options.AdvisoryRisks:
+		r.Exit = 1
+	case r.StoppedEarly && r.Exit == 0:
+		r.Exit = 4
+	}
+}
+
+// harm is something that went wrong in some runs of a class.
+type harm struct {
+	harmKind
+	sample
+	sentence string
+}
+
+type harmKind struct {
+	question Question
+	step     int // from 1; 0 if it is not a step's
+}
+
+// harms lists each kind once, with the sentence and the seed of its first run.
+func (s *simulation) harms(c *class, r *results) (all []harm) {
+	p := c.parts[0]
+	add := func(kind harmKind, x sample, sentence string) {
+		if i := slices.IndexFunc(all, func(h harm) bool { return h.harmKind == kind }); i >= 0 {
+			all[i].runs = min(all[i].runs+x.runs, s.seeds)
+			return
+		}
+		all = append(all, harm{kind, x, p.title() + ": " + s.translate(p, sentence)})
+	}
+	for _, b := range r.removed.bins {
+		add(harmKind{question: b.value}, b.sample, "records are "+[...]string{Lost: "lost", Discarded: "discarded"}[b.value])
+	}
+	for _, b := range r.problems.bins {
+		add(harmKind{Finished, b.value.step + 1}, b.sample, fmt.Sprintf("step %d (%s): %s", b.value.step+1, s.Steps[b.value.step].Act, b.value.why))
+	}
+	for _, b := range slices.Concat(r.endings[0].bins, r.endings[1].bins) {
+		if b.value.pending != "" {
+			add(harmKind{question: Finished}, b.sample, b.value.pending)
+		}
+	}
+	return all
+}
 
 // risks says what a violation means for an operator, and names a section of FINDINGS.md with a known cause.
 var risks = map[string]struct{ consequence, finding string }{

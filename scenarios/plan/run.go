@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,18 +26,25 @@ type Options struct {
 	Each  func() // if not nil, called once per seed, by one goroutine at a time
 
 	// Budget, unless 0, ends a large plan before Count seeds, once the simulated nodes have handled this many inputs. Every
-	// partition gets the same seeds, and at least 8 or Count of them.
+	// partition gets the same seeds, and at least 8 or Count of them. The steps as written get a twentieth of it.
 	Budget uint64
 	// Progress, if not nil, is told what fraction of the work is done, by one goroutine at a time.
 	Progress func(fraction float64)
+	// Verdict, if not nil, gets the report on the steps as written before any fault is injected. Run then adds the risks to it.
+	Verdict func(*PlanReport)
+	// AdvisoryRisks keeps the risks of injected faults from changing the exit status.
+	AdvisoryRisks bool
 }
 
 // DefaultBudget is the Budget of the plan command without --count.
 const DefaultBudget = 40_000_000
 
 const (
-	minSeeds   = 8  // run whatever the budget says
-	runsPerJob = 16 // between two collections of results
+	minSeeds       = 8    // run whatever the budget says
+	asWrittenSeeds = 32   // at most, if schedules with faults follow
+	asWrittenShare = 20   // the budget over that for the steps as written
+	bootWork       = 2000 // inputs that take as long as setting up a run, which dominates the short ones without faults
+	runsPerJob     = 16   // between two collections of results
 )
 
 // Override has what a command line says take the place of what the file says: the revision, unless it is empty, and decisions
@@ -89,8 +97,9 @@ func (p *Plan) PartitionScenario(partition string, v Schedule) (string, error) {
 	return text, nil
 }
 
-// Run simulates the plan and answers its questions. If ctx ends, it reports on the seeds that are complete. The error is a
-// *runner.PanicError, or says that the plan cannot be run.
+// Run answers the plan's questions for the steps as written. Unless the level is faults.None, it then looks for the risks that
+// faults add. If ctx ends, it reports on the seeds that are complete. The error is a *runner.PanicError, or says that the plan
+// cannot be run.
 func (p *Plan) Run(ctx context.Context, o Options) (*PlanReport, error) {
 	d, err := p.design(nil)
 	if err != nil {
@@ -99,22 +108,44 @@ func (p *Plan) Run(ctx context.Context, o Options) (*PlanReport, error) {
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
-	s := &simulation{study: newStudy(p, &d.Config), options: o}
-	s.classes = s.classify()
+	study := newStudy(p, &d.Config)
+	s := &simulation{study: study, options: o.asWritten(), classes: study.classify(), overhead: bootWork}
 	if err := s.run(ctx); err != nil {
 		return nil, err
 	}
-	return s.report(d), nil
+	r := s.report(d, o)
+	if o.Verdict != nil {
+		o.Verdict(r)
+	}
+	if o.Level == faults.None {
+		return r, nil
+	}
+	faulted := &simulation{study: study, options: o, classes: s.classes}
+	if err := faulted.run(ctx); err != nil {
+		return nil, err
+	}
+	faulted.addRisks(r)
+	return r, nil
 }
 
-// simulation runs every class on every seed.
+// asWritten returns the options for the schedules without faults.
+func (o Options) asWritten() Options {
+	if o.Level != faults.None {
+		o = Options{Start: o.Start, Count: min(o.Count, asWrittenSeeds), Jobs: o.Jobs, Budget: cmp.Or(o.Budget, DefaultBudget)}
+	}
+	o.Budget = (o.Budget + asWrittenShare - 1) / asWrittenShare
+	return o
+}
+
+// simulation runs every class on every seed, at one level of faults.
 type simulation struct {
 	*study
-	options Options
-	classes []*class
-	seeds   int        // complete so far
-	pending []*outcome // of the seed under way, by class
-	work    uint64     // of the complete seeds
+	options  Options
+	classes  []*class
+	seeds    int        // complete so far
+	pending  []*outcome // of the seed under way, by class
+	work     uint64     // of the complete seeds
+	overhead uint64     // added to the work of each run
 }
 
 func (s *simulation) done() bool {
@@ -150,8 +181,12 @@ func (s *simulation) run(ctx context.Context) error {
 func (s *simulation) collect(x *outcome) {
 	if s.pending = append(s.pending, x); len(s.pending) == len(s.classes) {
 		for i, c := range s.classes {
-			c.results.add(s.pending[i], s.options.Start+uint64(s.seeds))
-			s.work += s.pending[i].work
+			results := &c.results
+			if s.options.Level != faults.None {
+				results, s.pending[i].trace = &c.faulted, nil
+			}
+			results.add(s.pending[i], s.options.Start+uint64(s.seeds))
+			s.work += s.pending[i].work + s.overhead
 		}
 		s.seeds, s.pending = s.seeds+1, s.pending[:0]
 		if s.options.Each != nil {
@@ -184,7 +219,7 @@ func (s *simulation) runOnce(ctx context.Context, x *script, seed uint64) (_ *ou
 		return nil, &format.SyntaxError{File: s.File, Line: x.part.line, Word: x.part.title(),
 			Message: "this partition cannot be simulated: " + bad.Message, Want: bad.Want}
 	}
-	o := x.observer(scenario.Nodes(), lines)
+	o := x.observer(lines)
 	options := runner.Options{Protocol: *s.config, Listen: o.listen, Look: o.look, Deliver: o.deliver, BeforeStep: o.step,
 		Stop: func() bool { return ctx.Err() != nil }}
 	if s.options.Level == faults.None {
@@ -199,10 +234,14 @@ func (s *simulation) runOnce(ctx context.Context, x *script, seed uint64) (_ *ou
 	return o.finish(r), nil
 }
 
+// planCommand returns the start of a shell command that reads the same plan.
+func (s *study) planCommand() string {
+	return "mirrorsim plan " + runner.Quoted(when(strings.HasPrefix(s.File, "-"), "./")+s.File) + when(s.overridden != "", " "+s.overridden)
+}
+
 // command returns the shell command that repeats the run of a partition on a seed.
 func (s *simulation) command(p *part, seed uint64) string {
 	level := " --faults " + s.options.Level.String()
-	return fmt.Sprintf("mirrorsim plan %s%s --show%s --seed %d%s > %[4]d.scn && mirrorsim run %[4]d.scn --seed %[4]d%[6]s",
-		runner.Quoted(when(strings.HasPrefix(s.File, "-"), "./")+s.File), when(s.overridden != "", " "+s.overridden),
+	return fmt.Sprintf("%s --show%s --seed %d%s > %[3]d.scn && mirrorsim run %[3]d.scn --seed %[3]d%[5]s", s.planCommand(),
 		when(len(s.parts) > 1, " --partition "+p.title()), seed, level, when(s.options.Level != faults.None, level))
 }

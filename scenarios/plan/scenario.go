@@ -23,10 +23,6 @@ type script struct {
 // letters are the scenario's names for the two clusters.
 var letters = [2]string{"A", "B"}
 
-// probeGroup is the only consumer group of a scenario. It has no member. Its offset shows when the mirror synchronises or lowers
-// the offsets of groups.
-const probeGroup = "offset-probe"
-
 // maxTopicPrefix leaves room for the partition number in a topic name.
 const maxTopicPrefix = 230
 
@@ -68,7 +64,7 @@ func (s *script) writeHeader(b *strings.Builder) {
 		}
 		fmt.Fprintf(b, "# Cluster %s is %s: %s.\n", letters[c], s.Clusters[c].Name, strings.Join(names, ", "))
 	}
-	fmt.Fprintf(b, "# A wide initial batch stores one record and a produce step at most %d. The plan's report counts their true sizes.\n", maxBurst)
+	b.WriteString("# This scenario shows what the protocol does. The plan's report adds rates, throughput and groups to it.\n")
 	fmt.Fprintf(b, "scenario %s\nprotocol %s\n", s.Name, s.revision())
 	for _, x := range s.Sets {
 		fmt.Fprintf(b, "set %s=%s\n", x.Key, x.Value)
@@ -85,7 +81,7 @@ func (s *script) writeHeader(b *strings.Builder) {
 }
 
 func (s *script) writeTopology(b *strings.Builder) {
-	internal := map[string]bool{format.StateTopic: true, format.GroupTopic: len(s.Groups) > 0}
+	internal := map[string]bool{format.StateTopic: true}
 	for c := range letters {
 		fmt.Fprintf(b, "cluster %s brokers=%d controllers=%d\n", letters[c], len(s.part.sides[c].roles), s.Clusters[c].Controllers)
 	}
@@ -96,16 +92,13 @@ func (s *script) writeTopology(b *strings.Builder) {
 		}
 		fmt.Fprintf(b, "client %s %s on %s%s\n", x.name, kind, letters[x.cluster], when(!w.idempotent, " plain"))
 	}
-	if len(s.Groups) > 0 {
-		fmt.Fprintf(b, "client %s group on A\n", probeGroup)
-	}
 	for c := range letters {
 		side, t := &s.part.sides[c], s.part.load.topic
 		fmt.Fprintf(b, "topic %s on %s partitions=1 replicas=%d min-isr=%d%s\n", s.topic, letters[c], len(side.brokers), side.minISR,
 			when(c == 1, " id-of=A")+when(t.Configs[c].Unclean, " unclean")+when(t.Configs[c].MirrorUnclean, " mirror-unclean")+
 				when(t.tiered[c], " remote-storage"))
 		hosts := s.coordinators(c)
-		for _, name := range []string{format.StateTopic, format.GroupTopic, format.TransactionTopic} {
+		for _, name := range []string{format.StateTopic, format.TransactionTopic} {
 			if internal[name] {
 				fmt.Fprintf(b, "topic %s on %s partitions=1 replicas=%d assign=%s\n", name, letters[c], len(hosts), strings.Join(hosts, ","))
 			}
@@ -137,9 +130,6 @@ func (s *script) initial() *format.Initial {
 			}
 		}
 		in.Logs = append(in.Logs, log)
-		if len(s.Groups) > 0 {
-			in.Offsets = append(in.Offsets, format.InitialOffset{Group: probeGroup, TP: s.tp(c), Offset: max(p.sides[0].start, p.sides[1].start)})
-		}
 	}
 	state := s.initialState(p)
 	state.TP, state.Mirror = s.tp(p.to), s.mirror(p.load.topic.Mirror)

@@ -34,12 +34,12 @@ func (s *script) text(v Schedule) (string, map[int]line) {
 			b.WriteString(l.text + "\n")
 		}
 	}
-	add(0, s.opening, s.headStart(v))
+	add(0, s.opening)
 	before, after := s.faults(v)
 	for k, x := range s.steps {
-		first, second, comment := x.act, x.writes, linef("# After the last step.")
+		first, second, comment := x.act, x.writes, cueLine(stepCue, "After the last step.")
 		if k < len(s.Steps) {
-			comment = linef("# Step %d: %s.", k+1, s.Steps[k].Act)
+			comment = cueLine(stepCue, fmt.Sprintf("Step %d: %s.", k+1, s.Steps[k].Act))
 			if operates(s.Steps[k].Act) && writesFirst(v) {
 				first, second = second, first
 			}
@@ -47,23 +47,6 @@ func (s *script) text(v Schedule) (string, map[int]line) {
 		add(min(k, len(s.Steps)-1), []line{comment}, before[k], first, second, after[k], x.waits)
 	}
 	return b.String(), lines
-}
-
-// smallLag is the largest lag that a mirror may copy before the first step.
-const smallLag = 50
-
-var headStarts = [...]id.Duration{0, 0, 100 * id.Millisecond, 2500 * id.Millisecond}
-
-// headStart lets a mirror with a small lag, or a divergence to discover, run before the first step in some schedules.
-func (s *script) headStart(v Schedule) []line {
-	if v.Seed == nil || s.failing(s.part) || s.part.lag() > smallLag && !s.part.diverged() {
-		return nil
-	}
-	c := choice.NewSource(choice.Seeded(*v.Seed))
-	if d := headStarts[c.Int(choice.Workload, 0, uint32(len(headStarts)), 1<<16-1-1<<14)]; d > 0 {
-		return []line{linef("wait %v", d)}
-	}
-	return nil
 }
 
 // writesFirst is true in half of the schedules. Producers then write just before a mirror request, which finds their records

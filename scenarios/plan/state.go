@@ -8,18 +8,22 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
 // part is a partition of the plan, with defaults filled in for what the file leaves out. It is the state that the simulated
 // brokers boot from.
 type part struct {
 	*Partition
+	ref      partitionRef
 	load     *workload
 	from, to int // the mirror's source and destination
 	state    record.State
 	sides    [2]partSide
 	groups   []groupOnPart
-	results  *results // those of its class
+	class    *class
+	original *Partition // as in the file; Partition has stand-ins for sides that are absent or unknown
+	input    forecast.Partition
 
 	mirrored  int64 // the end of what the destination copied
 	common    int64 // below this offset both logs hold the same records
@@ -40,15 +44,60 @@ type partSide struct {
 	replicaSet
 }
 
-// groupOnPart is a group's committed offsets for a part, by cluster.
+// groupOnPart is a group's committed offsets for a part.
 type groupOnPart struct {
 	group int
-	at    [2]int64
+	*GroupOffset
 }
 
-func (s *study) newPart(x *Partition, load *workload) *part {
+// standIn returns the partition with something to simulate in place of each side that is absent or unknown: a copy of the other
+// side, or an empty log for a mirror that has yet to be created.
+func (s *study) standIn(given *Partition, to int) *Partition {
+	if !given.Sides[0].missing() && !given.Sides[1].missing() && !given.failoverUnknown {
+		return given
+	}
+	x := *given
+	for c := range x.Sides {
+		side, other := &x.Sides[c], &given.Sides[1-c]
+		if !side.missing() {
+			continue
+		}
+		if side.Replicas == nil {
+			side.Replicas = []int64{valueOr(firstOf(s.Clusters[c].Down), 0)}
+			if !s.down[c] {
+				side.Replicas[0] = maxBroker
+			}
+			side.ISR, side.Leader = side.Replicas, valueOr(firstOf(s.Clusters[c].up(side.Replicas)), -1)
+		}
+		side.Start, side.End, side.Epochs, side.LeaderEpoch = other.Start, other.End, nil, nil
+		if side.absent && (c == to || x.State == "STOPPED") {
+			side.End = side.Start
+		}
+	}
+	switch end := min(x.Sides[0].End, x.Sides[1].End); {
+	case x.State == "STOPPED":
+		x.MirroredEnd = new(min(valueOr(x.MirroredEnd, end), end))
+	case x.Sides[to].absent && x.State == "UNKNOWN":
+		x.State, x.MirroredEnd = "MIRRORING", nil // it has no state yet, and so does not hold up a request for its topic
+	default:
+		x.MirroredEnd = nil
+	}
+	return &x
+}
+
+func (s *Side) missing() bool { return s.absent || s.unknown }
+
+func firstOf(list []int64) *int64 {
+	if len(list) == 0 {
+		return nil
+	}
+	return &list[0]
+}
+
+func (s *study) newPart(given *Partition, load *workload) *part {
 	m := &s.Mirrors[load.topic.Mirror]
-	p := &part{Partition: x, load: load, from: m.From, to: m.To, state: stateOf(x.State), lastEpoch: record.NoPosition}
+	x := s.standIn(given, m.To)
+	p := &part{Partition: x, original: given, load: load, from: m.From, to: m.To, state: stateOf(x.State), lastEpoch: record.NoPosition}
 	for c := range p.sides {
 		given := &x.Sides[c]
 		p.sides[c] = partSide{start: given.Start, end: given.End, committed: given.End, replicaSet: s.replicasOf(given, c, load.topic)}
@@ -208,13 +257,13 @@ func (p *part) batches(c int) (list []format.InitialBatch) {
 	return list
 }
 
-// initialState returns the stored mirror state. A FAILED partition retries by itself only if its source is still unreachable;
-// otherwise it would already have recovered.
+// initialState returns the stored mirror state. A running mirror whose source is unavailable has failed before the first step.
+// A FAILED partition retries by itself only if its source is still unavailable; otherwise it would already have recovered.
 func (s *study) initialState(p *part) format.InitialState {
 	x := format.InitialState{State: p.state, Epoch: int32(p.lastEpoch), Failover: valueOr(p.MirroredEnd, 0)}
-	if p.state == record.Failed {
-		x.Reason = cmp.Or(p.reason, record.SourceUnreachable)
-		x.Exhausted = !p.Unreachable || s.sourceAvailable(p)
+	if p.state == record.Failed || p.state == record.Mirroring && s.failing(p) {
+		x.State, x.Reason = record.Failed, cmp.Or(p.reason, record.SourceUnreachable)
+		x.Exhausted = x.Reason != record.SourceUnreachable || s.sourceAvailable(p)
 	}
 	return x
 }
@@ -229,14 +278,6 @@ func (s *study) failing(p *part) bool {
 
 // diverged reports whether the destination holds mirrored records that the source does not have.
 func (p *part) diverged() bool { return p.common < p.mirrored }
-
-// lag is the number of offsets that the mirror has yet to copy.
-func (p *part) lag() int64 {
-	if p.MirroredEnd != nil {
-		return 0
-	}
-	return max(p.sides[p.from].end-max(p.mirrored, p.sides[p.from].start), 0)
-}
 
 // gap is the number of offsets that the source deleted before they were mirrored.
 func (p *part) gap() int64 {

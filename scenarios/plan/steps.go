@@ -11,12 +11,10 @@ import (
 const (
 	bootTime    = 800 * id.Millisecond // for brokers to load their logs and coordinators
 	outageTime  = 30 * id.Second       // how long an unavailable source has been so before the first step
-	lagPoll     = 2 * id.Second        // before the lag is first read, so that the mirror has heard of the latest writes
-	groupJoin   = 2 * id.Second        // the simulated time of move-groups
-	midStep     = 500 * id.Millisecond // before the writes of a step, so that an earlier request has taken effect
+	lagPoll     = id.Second            // before the lag is first read, so that the mirror has heard of the latest writes
+	catchUpTime = 10 * id.Second       // for a running mirror to copy its lag before the first step
 	settleTime  = 5 * id.Minute        // after the last step
 	longestWait = 30 * id.Minute       // a longer wait is simulated for this long
-	maxBurst    = 20                   // records stored in the batch of a burst
 )
 
 // line is a line of a scenario, and what the observer does when the run reaches it.
@@ -29,10 +27,10 @@ type line struct {
 type cue uint8
 
 const (
-	_            cue = iota
-	requestCue       // the line is the step's admin request
-	moveGroupCue     // groups move now
-	waitEndedCue     // the step's wait has been met or has timed out
+	_          cue = iota
+	requestCue     // the line is the step's admin request
+	stepCue        // the next step begins
+	awaitCue       // the step has taken its time, and goes on waiting for its condition
 )
 
 func linef(form string, args ...any) line { return line{text: fmt.Sprintf(form, args...)} }
@@ -48,24 +46,22 @@ type client struct {
 	name    string
 	writer  int
 	cluster int
-	open    bool             // it has an open transaction
-	sent    uint64           // records so far
-	bursts  map[uint64]burst // by the value of the batch's first record
+	open    bool // it has an open transaction
 }
 
 // stepWriter follows clients and clusters through the steps.
 type stepWriter struct {
 	*script
-	active   []*client
-	restored [2]bool
-	wanted   [2]record.State // by cluster: the state that the last request asks for
+	active []*client
+	outage bool            // the mirror keeps failing, since no step has restored its source
+	wanted [2]record.State // by cluster: the state that the last request asks for
 }
 
 var requestedStates = map[string]record.State{actStart: record.Mirroring, actResume: record.Mirroring, actStop: record.Stopped,
 	actPause: record.Paused}
 
 func (s *script) writeSteps() {
-	w := &stepWriter{script: s}
+	w := &stepWriter{script: s, outage: s.failing(s.part)}
 	for i, x := range s.part.load.writers {
 		w.startClient(i, x.cluster)
 	}
@@ -77,7 +73,7 @@ func (s *script) writeSteps() {
 }
 
 func (w *stepWriter) startClient(writer, cluster int) {
-	x := &client{name: fmt.Sprint("producer-", len(w.clients)+1), writer: writer, cluster: cluster, bursts: map[uint64]burst{}}
+	x := &client{name: fmt.Sprint("producer-", len(w.clients)+1), writer: writer, cluster: cluster}
 	w.clients, w.active = append(w.clients, x), append(w.active, x)
 }
 
@@ -85,8 +81,8 @@ func link(verb string) []line {
 	return []line{linef("fault %s A>B", verb), linef("fault %s B>A", verb)}
 }
 
-// boot takes down what the file says is down. A running mirror is held back while the brokers start, so that the first step finds
-// the lag of the file. One whose source is unavailable has time to fail, so that no request arrives before the first fetch error.
+// boot takes down what the file says is down. A running mirror catches up, since the forecast accounts for its lag. One whose source
+// is unavailable has time to fail, and to back off.
 func (w *stepWriter) boot() (lines []line) {
 	p := w.part
 	for c := range letters {
@@ -94,81 +90,64 @@ func (w *stepWriter) boot() (lines []line) {
 			lines = append(lines, linef("fault crash %s", name))
 		}
 	}
-	fetching := slices.Contains([]record.State{record.Mirroring, record.EpochFencing, record.UleRecovery}, p.state)
-	hold := fetching && p.sides[p.from].end > p.common
-	if hold || !w.connected() {
+	if !w.connected() {
 		lines = append(lines, link("cut")...)
 	}
 	lines = append(lines, linef("wait %v", bootTime))
-	if w.failing(p) {
-		lines = append(lines, linef("wait %v", outageTime), linef("until state %v=FAILED within %v or-go-on", w.tp(p.to), outageTime))
-	}
-	for _, x := range w.active {
-		if w.stalled(p, x.cluster) {
-			lines = append(lines, w.produce(x, sinceMeasured)...)
-		}
-	}
-	if hold && w.connected() {
-		lines = append(lines, link("heal")...)
+	switch {
+	case w.failing(p):
+		lines = append(lines, linef("wait %v", outageTime))
+	case p.state == record.Mirroring && w.sourceAvailable(p):
+		lines = append(lines, linef("until lag %v=0 within %v or-go-on", w.tp(p.to), catchUpTime))
 	}
 	return lines
 }
 
 func (w *stepWriter) step(k int) (x scriptStep) {
-	s := &w.Steps[k]
-	switch s.Act {
-	case actStopProducers, actMoveProducers:
+	s, takes, until := &w.Steps[k], min(w.durations[k], longestWait), ""
+	switch to := w.Mirrors[s.Mirror].To; {
+	case s.Act == actStopProducers, s.Act == actMoveProducers:
 		x.act = w.changeProducers(k)
-	case actMoveGroups:
-		x.act, x.waits = []line{cueLine(moveGroupCue, "groups move")}, []line{linef("wait %v", groupJoin)}
-	case actRestore:
-		x.act = w.restore(s.To)
-	case actWait:
-		half := []line{linef("wait %v", min(s.For, longestWait)/2)}
-		x.act, x.waits = half, half
+	case s.Act == actRestore:
+		x.act, w.outage = w.restore(s.To), false
+	case s.Act == actWait && takes == 0:
+		return x
+	case !w.part.load.applies[k]:
+	case s.Act == actWaitForLag:
+		until = fmt.Sprintf("lag %v=0", w.tp(to))
+	case s.Act == actWaitForState:
+		until = fmt.Sprintf("state %v=%v", w.tp(to), s.State)
 	default:
-		if w.part.load.applies[k] {
-			x = w.mirrorStep(s)
+		if w.outage && to == w.part.to { // so that the request does not slip through during a retry
+			x.act = []line{linef("until state %v=FAILED within %v or-go-on", w.tp(to), outageTime)}
 		}
+		x.act = append(x.act, line{text: fmt.Sprintf("%s %s in %v", s.Act, w.topic, w.mirror(s.Mirror)), cue: requestCue})
+		w.wanted[to] = requestedStates[s.Act]
 	}
 	for _, c := range w.active {
-		x.writes = slices.Concat(x.writes, c.commit(), w.produce(c, k))
-		if s.Act == actWait { // or the transaction would time out
+		if w.durations[k] > 0 {
+			x.writes = slices.Concat(x.writes, c.commit(), w.produce(c))
+		}
+		if takes > id.Second { // or the transaction might time out
 			x.writes = append(x.writes, c.commit()...)
 		}
 	}
-	if len(x.writes) > 0 && !operates(s.Act) && s.Act != actWait {
-		x.writes = slices.Insert(x.writes, 0, linef("wait %v", min(s.Takes/2, midStep)))
+	x.waits = []line{linef("wait %v", takes)}
+	if until != "" {
+		x.waits = append(x.waits, line{cue: awaitCue,
+			text: fmt.Sprintf("until %s within %v or-go-on", until, max(min(s.Within, longestWait)-takes, id.Millisecond))})
 	}
 	return x
 }
 
-func (w *stepWriter) mirrorStep(s *Step) (x scriptStep) {
-	to, within := w.Mirrors[s.Mirror].To, min(max(s.Within, id.Millisecond), longestWait)
-	ended := cueLine(waitEndedCue, "the wait is over")
-	switch s.Act {
-	case actWaitForLag:
-		x.waits = []line{linef("wait %v", lagPoll), linef("until lag %v=0 within %v or-go-on", w.tp(to), within), ended}
-	case actWaitForState:
-		x.waits = []line{linef("until state %v=%v within %v or-go-on", w.tp(to), s.State, within), ended}
-	default:
-		x.act = []line{{text: fmt.Sprintf("%s %s in %v", s.Act, w.topic, w.mirror(s.Mirror)), cue: requestCue}}
-		w.wanted[to] = requestedStates[s.Act]
-	}
-	return x
-}
-
-func (w *stepWriter) produce(x *client, step int) []line {
-	b, of := burst{x.writer, step}, &w.part.load.writers[x.writer]
-	n, _ := w.burstSize(w.part, b)
-	if n == 0 || !w.restored[x.cluster] && !w.part.sides[x.cluster].accepts(of.acks) {
+// produce writes one record, unless the file says that the partition takes none: the client's retries would hold up the steps.
+func (w *stepWriter) produce(x *client) []line {
+	of := &w.part.load.writers[x.writer]
+	if !w.part.sides[x.cluster].accepts(of.acks) {
 		return nil
 	}
-	n = min(n, maxBurst)
-	x.bursts[x.sent+1] = b
-	x.sent += uint64(n)
 	x.open = of.transactional
-	return []line{linef("produce %s %v %d acks=%s batch=%d", x.name, w.tp(x.cluster), n, of.acks, n)}
+	return []line{linef("produce %s %v 1 acks=%s", x.name, w.tp(x.cluster), of.acks)}
 }
 
 func (x *client) commit() []line {
@@ -197,7 +176,6 @@ func (w *stepWriter) changeProducers(k int) (lines []line) {
 }
 
 func (w *stepWriter) restore(c int) (lines []line) {
-	w.restored[c] = true
 	for _, name := range w.brokersWith(c, lastInSync, offline) {
 		lines = append(lines, linef("fault heal %s", name))
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 )
 
@@ -11,29 +12,44 @@ import (
 type study struct {
 	*Plan
 	config *protocol.Config
-	down   [2]bool // every broker of the cluster is down
-	fanOut []int   // by producer: the number of partitions that share its rate
+	down   [2]bool   // every broker of the cluster is down
+	fanOut []float64 // by producer: the number of partitions that share its rate
 	parts  []*part
+
+	// durations are the least lengths of the steps. The first of several consecutive waits has the length of all.
+	durations []id.Duration
 }
 
 func newStudy(p *Plan, config *protocol.Config) *study {
-	s := &study{Plan: p, config: config, down: [2]bool{p.dark(0), p.dark(1)}, fanOut: make([]int, len(p.Producers))}
+	s := &study{Plan: p, config: config, down: [2]bool{p.dark(0), p.dark(1)}, durations: make([]id.Duration, len(p.Steps))}
+	for k, step := range slices.Backward(p.Steps) {
+		switch s.durations[k] = step.Takes; {
+		case step.Act == actWaitForLag:
+			s.durations[k] = max(step.Takes, lagPoll)
+		case step.Act == actWait && k+1 < len(p.Steps) && p.Steps[k+1].Act == actWait:
+			s.durations[k], s.durations[k+1] = step.For+s.durations[k+1], 0
+		case step.Act == actWait:
+			s.durations[k] = step.For
+		}
+	}
+	s.fanOut = make([]float64, len(p.Producers))
 	for i := range p.Producers {
 		for _, t := range p.Producers[i].Topics {
-			s.fanOut[i] += len(p.Topics[t].Partitions)
+			s.fanOut[i] += float64(len(p.Topics[t].Partitions))
 		}
 	}
 	loads, first := p.workloads(), make([]int, len(p.Topics))
 	for t := range p.Topics {
 		first[t] = len(s.parts)
 		for k := range p.Topics[t].Partitions {
-			s.parts = append(s.parts, s.newPart(&p.Topics[t].Partitions[k], &loads[t]))
+			x := s.newPart(&p.Topics[t].Partitions[k], &loads[t])
+			x.ref, s.parts = partitionRef{t, k}, append(s.parts, x)
 		}
 	}
 	for g := range p.Groups {
-		for _, o := range p.Groups[g].Offsets {
+		for i, o := range p.Groups[g].Offsets {
 			x := s.parts[first[o.Topic]+o.Partition]
-			x.groups = append(x.groups, groupOnPart{g, o.At})
+			x.groups = append(x.groups, groupOnPart{g, &p.Groups[g].Offsets[i]})
 		}
 	}
 	return s
@@ -56,7 +72,8 @@ func (s *study) requests(p *part, act string, c int) bool {
 type class struct {
 	parts   []*part
 	script  *script
-	results results
+	results results // of the steps as written
+	faulted results // with injected faults
 }
 
 func (s *study) classify() (list []*class) {
@@ -68,7 +85,7 @@ func (s *study) classify() (list []*class) {
 			c = &class{script: s.newScript(p)}
 			byKey[key], list = c, append(list, c)
 		}
-		c.parts, p.results = append(c.parts, p), &c.results
+		c.parts, p.class = append(c.parts, p), c
 	}
 	return list
 }
@@ -77,7 +94,7 @@ func (s *study) classify() (list []*class) {
 // holds their order and not their values.
 func (s *study) classKey(p *part) string {
 	state := s.initialState(p)
-	key := fmt.Appendln([]byte(p.load.key), state.State, state.Reason, state.Exhausted, p.reset, p.lag() > smallLag,
+	key := fmt.Appendln([]byte(p.load.key), state.State, state.Reason, state.Exhausted, p.reset, p.state,
 		p.rank(p.mirrored), p.rank(p.common), p.lastEpoch < 0)
 	epochs := []int64{p.sides[0].leaderEpoch, p.sides[1].leaderEpoch}
 	if p.lastEpoch >= 0 {

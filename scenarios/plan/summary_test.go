@@ -45,11 +45,9 @@ func TestDeclaredStateViolatesNothing(t *testing.T) {
 }
 
 func TestSummary(t *testing.T) {
-	const wait = "steps:\n- wait-for-lag: {mirror: out, within: 10s}"
 	aligned := []string{"ask:", "protocol: aligned\nask:"}
 	dead := []string{"east: {}", "east: {down: [1, 2]}"}
 	running := []string{"PAUSED", "MIRRORING"}
-	huge := []string{"end: 1030", "end: 5000001000", "steps:", wait}
 	compacted := []string{"configs: {}", "configs: {east: {cleanup.policy: compact}}"}
 	failback := []string{"end: 1000", "end: 9001000", "PAUSED", "STOPPED\n        mirrored-end: 1000", "[Q1, Q5]", "Q2",
 		"stop: {mirror: out}", "start: {mirror: back}", "state: {mirror: out, state: STOPPED", "lag: {mirror: back", "30s", "29s"}
@@ -62,11 +60,6 @@ func TestSummary(t *testing.T) {
 	}{
 		{"use --protocol aligned", true, nil},
 		{"no broker runs", false, [][]string{aligned}},
-		{"at least 500,000,000 records a second, or step 1 times out", true, [][]string{running, huge}},
-		{"at least 300,000 records a second, or step 2", true, [][]string{failback}},
-		{"at least 36,003 records a second", true, [][]string{{"steps:", wait, "steps:", "measured: 1h\nsteps:\n- resume: {mirror: out}",
-			"producers: {}", "producers: {p: {cluster: east, topics: [t], rate: 110}}"}}},
-		{"records a second", false, [][]string{huge}},
 		{"can lose keys", true, [][]string{failback, compacted, aligned}},
 		{"can lose keys", false, [][]string{failback, compacted}},
 		{"can lose keys", false, [][]string{compacted, aligned}},

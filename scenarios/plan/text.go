@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -17,16 +18,17 @@ const (
 	maxLines = 8
 )
 
-// AppendText appends the report as text: the summary, then the details of each question, worst first.
-func (r *PlanReport) AppendText(dst []byte) []byte {
+// AppendText appends the whole report as text.
+func (r *PlanReport) AppendText(dst []byte) []byte { return r.AppendRisks(r.AppendVerdict(dst)) }
+
+// AppendVerdict appends the first part of the text, on the steps as written: the verdict, the answers, then their details.
+func (r *PlanReport) AppendVerdict(dst []byte) []byte {
 	b := bytes.NewBuffer(dst)
-	fmt.Fprintf(b, "plan %s: %s, %s from seed %d, faults %s, %s\n", r.Plan, several(r.Partitions, "partition"), several(r.Runs, "run"),
-		r.SeedStart, r.Faults, r.design())
+	b.WriteString(narrate.Folded("", r.headline()))
+	fmt.Fprintf(b, "plan %s: %s, %s without faults from seed %d, %s\n", r.Plan, several(r.Partitions, "partition"),
+		several(r.AsWritten, "run"), r.SeedStart, r.design())
 	if r.Revision == "hardened" {
 		b.WriteString("These answers assume mirrorsim's own fixes, which no broker runs. For real brokers, use --protocol aligned.\n")
-	}
-	if r.StoppedEarly {
-		fmt.Fprintf(b, "It was stopped early: %s of %d were done.\n", several(r.Runs, "run"), r.Count)
 	}
 	b.WriteString("\n")
 	for i := range r.Answers {
@@ -37,12 +39,9 @@ func (r *PlanReport) AppendText(dst []byte) []byte {
 		}
 		fmt.Fprintf(b, "%s  %s\n%s", a.Question, a.Text, narrate.Folded("    ", word+". "+a.Sentence))
 	}
+	printLines(b, "FINDING ", r.Findings)
+	r.printViolations(b, false)
 	printLines(b, "WARNING ", r.Warnings)
-	for _, v := range r.Violations {
-		b.WriteString("\n" + narrate.Folded("", fmt.Sprintf("VIOLATED %s in %s: %s", v.Property, several(v.Runs, "run"), v.Sentence)))
-		b.WriteString(narrate.Folded("    ", riskOf(v.Property)))
-		fmt.Fprintf(b, "    %s\n", strings.ReplaceAll(v.Command, " && ", "\n    "))
-	}
 	for i := range r.Answers {
 		r.Answers[i].printDetails(b)
 	}
@@ -52,12 +51,63 @@ func (r *PlanReport) AppendText(dst []byte) []byte {
 	for _, n := range r.Notes {
 		b.WriteString(narrate.Folded("  * ", n))
 	}
-	fmt.Fprintf(b, "\nexit status %d: %s\n", r.Exit, exitWords[r.Exit])
 	return b.Bytes()
 }
 
-var exitWords = map[int]string{0: "every question is answered and nothing was found",
-	1: "records are affected, something is unfinished, or a property is violated", 4: "a question is not fully answered"}
+// headline gives the verdict and the questions that decide it.
+func (r *PlanReport) headline() string {
+	var asked, found, open []string
+	for i := range r.Answers {
+		a := &r.Answers[i]
+		if asked = append(asked, a.Question); a.found() {
+			found = append(found, a.Question)
+		} else if len(a.Unanswered) > 0 {
+			open = append(open, a.Question)
+		}
+	}
+	if len(r.Findings) > 0 {
+		found = append(found, "FINDING")
+	}
+	if slices.ContainsFunc(r.Violations, func(v Violation) bool { return !v.NeedsFault }) {
+		found = append(found, "VIOLATED")
+	}
+	return strings.ToUpper(r.Verdict) + " for the steps as written." + when(found != nil, " See "+list(found)+".") +
+		when(open != nil, " Open: "+list(open)+".") + when(len(asked) < int(questions), " Asked: only "+list(asked)+".")
+}
+
+// AppendRisks appends the rest of the text: what injected faults add, and the exit status.
+func (r *PlanReport) AppendRisks(dst []byte) []byte {
+	b := bytes.NewBuffer(dst)
+	if r.Faults != faults.None.String() {
+		none := r.Runs > 0 && len(r.Risks) == 0 && !slices.ContainsFunc(r.Violations, func(v Violation) bool { return v.NeedsFault })
+		fmt.Fprintf(b, "\nRisks that need an injected fault (%s, faults %s)%s\n", several(r.Runs, "run"), r.Faults, when(none, ": none found"))
+		for _, x := range r.Risks {
+			printRun(b, fmt.Sprintf("RISK for %s in %s: %s", x.Question, several(x.Runs, "run"), x.Sentence), "", x.Command)
+		}
+		r.printViolations(b, true)
+	}
+	if r.StoppedEarly {
+		fmt.Fprintf(b, "\nIt was stopped early: %s of %d were done.\n", several(r.Runs, "run"), r.Count)
+	} else if r.Runs < r.Count {
+		fmt.Fprintf(b, "\nThe work budget allowed %d of %d schedules. --count runs as many as it says.\n", r.Runs, r.Count)
+	}
+	fmt.Fprintf(b, "\nexit status %d: %s as written%s\n", r.Exit, strings.ToUpper(r.Verdict),
+		when(r.Exit == 1 && r.Verdict != NoGo, ", but injected faults cause harm"))
+	return b.Bytes()
+}
+
+func (r *PlanReport) printViolations(b *bytes.Buffer, needsFault bool) {
+	for _, v := range r.Violations {
+		if v.NeedsFault == needsFault {
+			printRun(b, fmt.Sprintf("VIOLATED %s in %s: %s", v.Property, several(v.Runs, "run"), v.Sentence), riskOf(v.Property), v.Command)
+		}
+	}
+}
+
+func printRun(b *bytes.Buffer, title, detail, command string) {
+	fmt.Fprintf(b, "\n%s%s    %s\n", narrate.Folded("", title), when(detail != "", narrate.Folded("    ", detail)),
+		strings.ReplaceAll(command, " && ", "\n    "))
+}
 
 func (r *PlanReport) design() string {
 	text := "--protocol " + r.Revision
@@ -69,7 +119,8 @@ func (r *PlanReport) design() string {
 	return text + strings.Join(sets, "")
 }
 
-var answerWords = map[string]string{Certain: "CERTAIN", Possible: "POSSIBLE", Never: "NEVER", NotAnswered: "NOT ANSWERED"}
+var answerWords = map[string]string{Certain: "CERTAIN", Possible: "POSSIBLE", Never: "NEVER", NotAnswered: "NOT ANSWERED",
+	NotApplicable: "DOES NOT APPLY"}
 
 // finishedWords are the words of Q5, of which an item is what is not finished.
 var finishedWords = map[string]string{Certain: "NO", Possible: "NOT ALWAYS", Never: "YES", NotAnswered: "NOT ANSWERED"}
@@ -119,9 +170,7 @@ func (a *Answer) printDetails(b *bytes.Buffer) {
 	printLines(b, "    ", causes.lines())
 	if len(a.Items) > 0 && a.Items[0].Worst != nil {
 		i := &a.Items[0]
-		acknowledged := when(i.What == "lost" || i.What == "discarded", " ("+count(i.Worst.Acknowledged)+" acknowledged)")
-		fmt.Fprintf(b, "\n    Repeat the worst run of %s%s:\n      %s\n", i.Subject, acknowledged,
-			strings.ReplaceAll(i.Worst.Command, " && ", "\n      "))
+		fmt.Fprintf(b, "\n    Trace the protocol for %s:\n      %s\n", i.Subject, strings.ReplaceAll(i.Worst.Command, " && ", "\n      "))
 	}
 	printLines(b, "    not answered: ", open.lines())
 }
@@ -152,6 +201,8 @@ func (i *Item) row() []string {
 		return []string{i.partition(), i.Cluster, at, i.amount(), runs, i.which()}
 	case "skipped", "read-again":
 		return []string{i.Group, i.partition(), i.Cluster, cell(i.Before), cell(i.Resume), i.amount() + " " + verbs[i.What], runs}
+	case "stalled":
+		return []string{i.Group, i.partition(), i.Cluster, "-", "-", "stalled", runs}
 	case "written":
 		return []string{i.Producer, i.partition(), i.Cluster, i.amount(), runs}
 	}
@@ -176,21 +227,12 @@ func ago(us int64) string {
 	return id.Duration(us).String() + " ago"
 }
 
-// which are the offsets of the worst run, and how many records beside them were written during the steps.
+// which returns the offsets of the worst case.
 func (i *Item) which() string {
-	if i.Worst == nil {
+	if i.Worst == nil || len(i.Worst.Offsets) == 0 {
 		return "-"
 	}
-	var parts []string
-	known := int64(0)
-	for _, r := range i.Worst.Offsets {
-		known += r.Last - r.First + 1
-		parts = append(parts, count(r.First)+" to "+count(r.Last))
-	}
-	if rest := i.Worst.Records - known; rest > 0 {
-		parts = append(parts, count(rest)+" written since")
-	}
-	return list(few(parts))
+	return count(i.Worst.Offsets[0].First) + " to " + count(i.Worst.Offsets[0].Last)
 }
 
 func (i *Item) partition() string {

@@ -2,10 +2,7 @@ package plan
 
 import (
 	"fmt"
-	"math/bits"
 	"slices"
-
-	"mirrorsim/model/id"
 )
 
 // workload is what the steps and producers of a plan do to each partition of one topic.
@@ -78,45 +75,9 @@ func (p *Plan) namedBy(n int, acts ...string) [][]bool {
 	return named
 }
 
-// burst is what one writer sends to a partition during one step, as a single batch.
-type burst struct {
-	writer int
-	step   int // sinceMeasured for the time before the first step
-}
+// sparse reports whether some offsets hold no record, because of compaction or transaction markers.
+func (w *workload) sparse() bool { return w.topic.compacted || w.transactional() }
 
-const sinceMeasured = -1
-
-// duration is how long producers write during the step.
-func (s *Step) duration() id.Duration {
-	if s.Act == actWait {
-		return s.For
-	}
-	return s.Takes
-}
-
-func (s *study) burstTime(p *part, b burst) id.Duration {
-	if b.step == sinceMeasured {
-		return s.age(&p.Sides[p.load.writers[b.writer].cluster])
-	}
-	return s.Steps[b.step].duration()
-}
-
-// burstSize returns the number of records in a burst, and whether it needed no rounding.
-func (s *study) burstSize(p *part, b burst) (n int64, exact bool) {
-	exact = true
-	for _, i := range p.load.writers[b.writer].producers {
-		share, whole := s.share(i, s.burstTime(p, b))
-		n, exact = n+share, exact && whole
-	}
-	return n, exact
-}
-
-// share returns how many records a producer writes to each of its partitions in a time, at least one.
-func (s *study) share(producer int, d id.Duration) (n int64, exact bool) {
-	if d == 0 {
-		return 0, true
-	}
-	hi, lo := bits.Mul64(uint64(s.Producers[producer].Rate), uint64(d))
-	quotient, rest := bits.Div64(hi, lo, uint64(id.Second)*uint64(s.fanOut[producer]))
-	return max(int64(quotient), 1), rest == 0
+func (w *workload) transactional() bool {
+	return w.topic.transactional || slices.ContainsFunc(w.writers, func(x writer) bool { return x.transactional })
 }

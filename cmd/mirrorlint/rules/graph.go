@@ -69,10 +69,12 @@ var graph = map[string][]string{
 	"scenarios/internal/...":       scenario(),
 	"scenarios/internal/kafkatool": scenario("format", "internal/kafkalog", "internal/kafkastate"),
 	"scenarios/internal/pages":     scenario("catalogue", "findings", "format", "report", "runner", "sweep"),
-	"scenarios/plan":               scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate"),
+	"scenarios/plan": scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate",
+		"plan/internal/..."),
 
-	"scenarios/internal/kafkaadmin": scenario("format", "internal/kafkastate"),
-	"scenarios/internal/planwriter": scenario("format", "internal/kafkastate"),
+	"scenarios/internal/kafkaadmin":    scenario("format", "internal/kafkastate"),
+	"scenarios/internal/planwriter":    scenario("format", "internal/kafkastate"),
+	"scenarios/plan/internal/forecast": {"model/protocol", "model/record"},
 
 	"scenarios/brokers":                  scenario("format", "runner", "internal/brokers/..."),
 	"scenarios/internal/brokers/cluster": {},

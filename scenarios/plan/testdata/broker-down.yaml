@@ -21,6 +21,7 @@ topics:
         west: {replicas: [11, 13], log-start: 0, end: 40}
         state: MIRRORING
         lag: 0
+producers: {}
 ask: [Q1, Q5]
 steps:
 - stop: {mirror: to-west}

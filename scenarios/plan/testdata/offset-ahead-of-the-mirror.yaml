@@ -12,7 +12,7 @@ topics:
         west: {replicas: [11, 12], log-start: 0, end: 100}
         state: MIRRORING
 groups:
-  billing: {offsets: {orders: {0: {east: 110, west: 110}}}}
+  billing: {offsets: {orders: {0: {east: 110, west: {offset: 110, epoch: none}}}}}
 producers:
   checkout: {cluster: east, topics: [orders], rate: 20}
 ask: [Q1, Q3, Q4, Q5]

@@ -16,7 +16,7 @@ topics:
         state: MIRRORING
         lag: 5000
 groups:
-  billing: {reset: earliest, offsets: {orders: {0: {east: 55000, west: 55000}}}}
+  billing: {reset: earliest, offsets: {orders: {0: {east: 55000, west: {offset: 55000, epoch: none}}}}}
 producers:
   checkout: {cluster: east, topics: [orders], rate: 10}
 ask: [Q3]

@@ -10,7 +10,7 @@ topics:
     partitions:
       0:
         east: {replicas: [1, 2], leader: none, log-start: 1000000000, end: 3000000000}
-        west: {replicas: [11, 12], log-start: 1000000000, end: 2999000000}
+        west: {replicas: [11, 12], log-start: 1000000000, end: 2999000000, age: 0s}
         state: MIRRORING
         lag: 1000000
       1:

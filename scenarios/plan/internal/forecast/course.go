@@ -1,0 +1,276 @@
+package forecast
+
+import (
+	"math"
+
+	"mirrorsim/model/record"
+)
+
+// inFlight is how many seconds a record can take to reach a mirror that keeps up.
+const inFlight = 1
+
+// Removal is what a failover leaves behind on a cluster, or what a failback discards from it.
+type Removal struct {
+	Records     float64  // those that the other cluster never had, and Expired
+	Expired     float64  // mirrored, but below the other cluster's log start offset
+	Aborted     float64  // on top of Records, the most that are in transactions which a stop aborts
+	Unbounded   bool     // such transactions may exist, and nothing bounds their size
+	Uncommitted float64  // of Records: above the high watermark
+	Offsets     Interval // of the tail, without its end
+	Unexplained bool     // a failback that no failover preceded
+
+	done bool
+}
+
+// truncation is where a failback truncates a log.
+type truncation struct {
+	done, restart bool
+	offset        float64
+	recopied      float64
+}
+
+// course follows one partition through the phases of one world.
+type course struct {
+	*Partition
+	logs
+	plan  *Plan
+	world world
+
+	rate     [2]float64 // of the writes in the last period
+	lastRate [2]float64 // of the last writes
+	idle     [2]float64 // seconds since then
+	open     [2]bool    // the mirror of this log may end inside a transaction
+	copied   bool       // since the measurement
+	slowed   bool       // in the last period, throughput left the mirror behind
+
+	fenced, aligning [2]bool
+	shared           [2]Interval // the offsets that both logs had when the alignment began
+	aborted          [2]Removal  // by old source: what the last stop can have aborted
+	lost, discarded  [2]Removal
+	truncated        [2]truncation
+}
+
+func (p *Plan) newCourse(x *Partition, w world) course {
+	c := course{Partition: x, plan: p, world: w, fenced: x.Class.Fenced,
+		logs: logs{start: x.Start, high: x.High, end: x.End, common: x.Common}}
+	if x.Reset >= 0 {
+		c.resets = []reset{{1 - x.Source, x.Reset}}
+	}
+	source := x.Source
+	c.open[source] = x.Transactional && x.End[source] > x.Common || c.hanging(source) || c.hanging(1-source) ||
+		c.transactionRate(source, 0) > 0
+	if x.Stopped && c.open[source] && x.End[source] > x.Common {
+		c.aborted[source] = c.abort(source)
+	}
+	return c
+}
+
+// hanging reports whether a transaction was open on a cluster at the measurement.
+func (c *course) hanging(cluster int) bool {
+	return c.LastStable[cluster] != nil && *c.LastStable[cluster] < c.High[cluster]
+}
+
+// transactionRate returns the rate of the transactional producers that are on a cluster in a step.
+func (c *course) transactionRate(cluster, step int) (sum float64) {
+	for i := range c.Class.Writers {
+		if w := &c.Class.Writers[i]; w.Transactional && w.Cluster[step] == cluster {
+			sum += c.Rates[i].Most
+		}
+	}
+	return sum
+}
+
+func (c *course) follow(phases []phase, limits []float64) {
+	for i := range phases {
+		c.advance(&phases[i], limits)
+	}
+}
+
+func (c *course) advance(x *phase, limits []float64) {
+	switch x.kind {
+	case flowing:
+		written := c.write(x)
+		c.slowed = false
+		for to := range x.sides {
+			if x.sides[to].Copying && c.canCopy(to) {
+				c.copy(x, to, limits[x.sides[to].Mirror], written[1-to])
+			}
+		}
+	case switching:
+		for i, e := range x.events {
+			c.apply(e)
+			c.fenced = fence(c.fenced, x.events[i:i+1])
+		}
+		for cluster := range x.sides {
+			c.startAt(cluster, float64(c.Marks[x.sides[cluster].Start]))
+			c.trim(cluster)
+		}
+	}
+}
+
+// seconds returns the length of a period on a cluster. The two sides may have been measured at different times.
+func (p *Plan) seconds(x *phase, age float64) float64 {
+	if x.step == 0 && x.seconds > 0 {
+		return x.seconds * (age / p.Steps[0].Seconds)
+	}
+	return x.seconds
+}
+
+func (c *course) write(x *phase) (written [2]float64) {
+	c.rate = [2]float64{}
+	for i := range c.Class.Writers {
+		w := &c.Class.Writers[i]
+		if cluster, ok := x.accepts(w); ok {
+			c.rate[cluster] += c.Rates[i].at(c.world.high(WriteRate))
+			c.open[cluster] = c.open[cluster] || w.Transactional && x.seconds > 0
+		}
+	}
+	for cluster, rate := range c.rate {
+		written[cluster] = rate * c.plan.seconds(x, c.Age[cluster])
+		c.end[cluster] += written[cluster]
+		if c.idle[cluster] += x.seconds; written[cluster] > 0 {
+			c.lastRate[cluster], c.idle[cluster] = rate, 0
+		}
+		if x.sides[cluster].InSync {
+			c.high[cluster] = c.end[cluster]
+		}
+	}
+	return written
+}
+
+// canCopy is false while the destination has a tail of its own or a gap before it. A missing partition may never be created.
+func (c *course) canCopy(to int) bool {
+	return c.end[to] <= c.common && c.common >= c.start[1-to] && (!c.Absent[to] || c.world.high(Timing))
+}
+
+// fetchable returns the offset up to which a mirror of unlimited throughput would have copied to a cluster.
+func (c *course) fetchable(to int) float64 {
+	from := 1 - to
+	if c.world.high(Timing) {
+		return c.high[from]
+	}
+	return c.high[from] - c.lastRate[from]*max(inFlight-c.idle[from], 0)
+}
+
+func (c *course) backlog(to int) float64 { return max(c.fetchable(to)-c.common, 0) }
+
+func (c *course) copy(x *phase, to int, limit, written float64) {
+	const roundingError = 1e-3
+	most := limit
+	if !math.IsInf(limit, 1) {
+		most *= c.plan.seconds(x, c.Age[to])
+	}
+	switch {
+	case c.Absent[to] && x.seconds == 0:
+		return
+	case x.step == 0 && !c.world.high(Timing):
+		most = min(most, written) // nothing shows that the lag has shrunk since it was measured
+	}
+	backlog := c.backlog(to)
+	if c.slowed = backlog > most+roundingError; c.slowed {
+		c.common += most
+	} else {
+		c.common = max(c.common, c.fetchable(to))
+	}
+	if c.end[to], c.copied = c.common, c.copied || min(most, backlog) > 0; x.sides[to].InSync {
+		c.high[to] = c.common
+	}
+	if from := 1 - to; x.seconds > 0 && c.common == c.end[from] && c.transactionRate(from, x.step) == 0 {
+		c.open[from] = c.open[from] && c.hanging(from) && c.transactionRate(from, 0) == 0 // a producer that stops ends its transaction
+	}
+}
+
+func (c *course) apply(e Event) {
+	here, there := e.Cluster, 1-e.Cluster
+	switch e.Kind {
+	case StopBegan:
+		c.aborted[there] = Removal{}
+		if c.open[there] {
+			c.aborted[there] = c.abort(there)
+		}
+		l := &c.lost[there]
+		expired := c.records(there, c.start[there], min(c.start[here], c.common))
+		l.Records, l.Expired, l.done = l.Records+expired, l.Expired+expired, false
+		c.removeTail(l, there, c.common)
+		l.add(c.aborted[there])
+		c.aligning[here] = false
+	case Stopped:
+		c.lost[there].done = true
+		if _, resets := c.plan.Protocol.MirroredProducer(record.NoProducer); resets {
+			c.resets = append(c.resets[:len(c.resets):len(c.resets)], reset{here, c.end[here]})
+			c.end[here]++
+			c.high[here] = c.end[here]
+		}
+	case Aligning:
+		d := &c.discarded[here]
+		d.add(c.aborted[here])
+		d.Unexplained = d.Unexplained || !c.fenced[here] && !c.fenced[there]
+		c.aligning[here], c.aborted[here] = true, Removal{}
+		c.shared[here] = Interval{c.start[here], c.common}
+	case Truncated:
+		c.cut(e)
+	}
+}
+
+func (r *Removal) add(aborted Removal) {
+	r.Aborted, r.Unbounded = r.Aborted+aborted.Aborted, r.Unbounded || aborted.Unbounded
+}
+
+// abort bounds the records of a source that are in open transactions on its mirror.
+func (c *course) abort(source int) Removal {
+	if stable := c.LastStable[1-source]; stable != nil && !c.copied && !c.Stopped {
+		return Removal{Aborted: c.records(1-source, *stable, c.common)}
+	}
+	first, rate := c.common, 0.0
+	for i := range c.Class.Writers {
+		if c.Class.Writers[i].Transactional {
+			rate += c.Rates[i].Most
+		}
+	}
+	if stable := c.LastStable[1-source]; stable != nil && !c.Stopped {
+		first = *stable // every transaction before it has ended on the mirror
+	} else if rate == 0 {
+		return Removal{Unbounded: true}
+	}
+	if rate > 0 {
+		first = c.common - rate*c.plan.TransactionTimeout
+	}
+	return Removal{Aborted: c.records(source, max(first, c.start[source]), c.common)}
+}
+
+// removeTail adds the records that only a cluster has, from an offset on.
+func (c *course) removeTail(r *Removal, cluster int, from float64) {
+	n := c.tail(cluster, from)
+	if n > 0 {
+		r.Offsets = Interval{max(from, c.common, c.start[cluster]), max(r.Offsets.Most, c.end[cluster])}
+	}
+	r.Records, r.Uncommitted = r.Records+n, r.Uncommitted+c.tail(cluster, max(from, c.high[cluster]))
+}
+
+func (c *course) cut(e Event) {
+	here, to := e.Cluster, c.common
+	if e.Mark != AtCommon {
+		to = float64(c.Marks[e.Mark])
+	}
+	reported := to
+	if e.Restart {
+		to = 0
+	}
+	if t := &c.truncated[here]; c.aligning[here] {
+		c.discarded[here].done = true
+		c.removeTail(&c.discarded[here], here, to)
+		if reported < c.end[here] {
+			t.done, t.offset, t.restart = true, reported, t.restart || e.Restart || to == 0
+		}
+		t.recopied += c.records(here, max(to, c.start[here], c.start[1-here]), c.common)
+	}
+	c.truncate(here, to)
+}
+
+// trim counts the shared records that a failback drops because the new source no longer has them.
+func (c *course) trim(cluster int) {
+	if s, d := &c.shared[cluster], &c.discarded[cluster]; c.aligning[cluster] && c.start[cluster] > s.Least {
+		n := c.records(cluster, s.Least, min(c.start[cluster], s.Most))
+		d.Records, d.Expired, s.Least = d.Records+n, d.Expired+n, c.start[cluster]
+	}
+}

@@ -1,0 +1,314 @@
+package forecast
+
+import "slices"
+
+// Forecast holds the timelines of a plan. Its methods may be called concurrently.
+type Forecast struct {
+	plan  *Plan
+	paces [][paceWorlds]*pace // by sample index
+	free  world               // facts that make no difference
+}
+
+// New finds the pace of the steps in every world.
+func New(p *Plan) *Forecast {
+	f := &Forecast{plan: p}
+	for _, class := range p.Classes {
+		for i := len(f.paces); i < len(class.Samples); i++ {
+			f.paces = append(f.paces, [paceWorlds]*pace{})
+			for w := range world(paceWorlds) {
+				f.paces[i][w] = p.pace(i, w)
+			}
+		}
+	}
+	drift := f.drift()
+	for _, class := range p.Classes {
+		class.timelines = make([][timelineWorlds]timeline, len(class.Samples))
+		for i, s := range class.Samples {
+			for w := range world(timelineWorlds) {
+				class.timelines[i][w] = p.timeline(class, s.Trace, f.paces[i][w%paceWorlds], drift, w)
+			}
+		}
+	}
+	if f.writesAreKnown() {
+		f.free = f.free.with(WriteRate)
+	}
+	return f
+}
+
+// writesAreKnown reports whether WriteRate makes no difference: every rate is exact, and so is when writes are accepted.
+func (f *Forecast) writesAreKnown() bool {
+	inexact := func(x Interval) bool { return x.Least != x.Most }
+	for _, class := range f.plan.Classes {
+		if slices.ContainsFunc(class.Partitions, func(p *Partition) bool { return slices.ContainsFunc(p.Rates, inexact) }) {
+			return false
+		}
+		for _, t := range class.timelines {
+			for w := range world(timelineWorlds) {
+				if !slices.EqualFunc(t[w], t[w.with(WriteRate)], class.sameWrites) {
+					return false
+				}
+			}
+		}
+	}
+	return true
+}
+
+func (c *Class) sameWrites(a, b phase) bool {
+	for i := range a.sides {
+		written := slices.ContainsFunc(c.Writers, func(w Writer) bool { return w.Cluster[a.step] == i })
+		if x, y := a.sides[i], b.sides[i]; x.Up != y.Up || x.InSync != y.InSync || written && (x != y || a.refuses[i] != b.refuses[i]) {
+			return false
+		}
+	}
+	return true
+}
+
+// drift returns, by step, how far apart its earliest and its latest end are.
+func (f *Forecast) drift() []float64 {
+	drift := make([]float64, len(f.plan.Steps))
+	sum := 0.0
+	for k := range drift {
+		var lengths []float64
+		for _, worlds := range f.paces {
+			for _, x := range worlds {
+				lengths = append(lengths, x.seconds[k])
+			}
+		}
+		sum += slices.Max(lengths) - slices.Min(lengths)
+		drift[k] = sum
+	}
+	return drift
+}
+
+// each visits every timeline of a class.
+func (f *Forecast) each(class *Class, visit func(at point, t timeline, pace *pace)) {
+	for i := range class.Samples {
+		for w := range world(timelineWorlds) {
+			if pace := f.paces[i][w%paceWorlds]; w&f.free == 0 {
+				visit(point{sample: &class.Samples[i], world: w, free: f.free, assumed: pace.assumed}, class.timelines[i][w], pace)
+			}
+		}
+	}
+}
+
+// Timeout counts 1 where a mirror is too slow for the wait of a step. All evaluations count as one sample of that many runs.
+func (f *Forecast) Timeout(step, runs int, seed uint64) (t Tally) {
+	sample := &Sample{Runs: runs, Seed: seed}
+	for _, worlds := range f.paces {
+		for w, x := range worlds {
+			n := count(x.timedOut[step])
+			t.take(point{sample: sample, world: world(w), assumed: x.assumed}, n, n)
+		}
+	}
+	return t
+}
+
+func count(happens bool) float64 {
+	if happens {
+		return 1
+	}
+	return 0
+}
+
+// Writes is how long a writer writes where it should not, in seconds.
+type Writes struct {
+	Stray   [2]Tally // by cluster: after the other one took over
+	Refused [2]Tally // by cluster: it is read-only, or the writer was moved there and it is unavailable
+	Fenced  bool     // in some run, one cluster takes over from the other
+	Step    [2]int   // the first step in which writes are refused there
+}
+
+// Writes follows a writer of a class.
+func (f *Forecast) Writes(class *Class, writer int) (r Writes) {
+	w := &class.Writers[writer]
+	f.each(class, func(at point, t timeline, _ *pace) {
+		var stray, refused [2]float64
+		var first [2]int
+		fenced, moved := class.Fenced, false
+		for i := range t {
+			x := &t[i]
+			fenced = fence(fenced, x.events)
+			r.Fenced = r.Fenced || fenced != [2]bool{}
+			c, ok := x.accepts(w)
+			if moved = moved || c != w.Cluster[0]; c == Nowhere || x.seconds == 0 {
+				continue
+			}
+			if ok && fenced[c] {
+				stray[c] += x.seconds
+			}
+			if x.refuses[c] || moved && !ok && !x.sides[c].ReadOnly {
+				if refused[c] == 0 {
+					first[c] = x.step
+				}
+				refused[c] += x.seconds
+			}
+		}
+		for c := range stray {
+			if r.Stray[c].take(at, stray[c], stray[c]); r.Refused[c].take(at, refused[c], refused[c]) {
+				r.Step[c] = first[c]
+			}
+		}
+	})
+	return r
+}
+
+// fence returns, for each cluster, whether the other one has taken over from it after the events.
+func fence(fenced [2]bool, events []Event) [2]bool {
+	for _, e := range events {
+		switch e.Kind {
+		case StopBegan:
+			fenced[e.Cluster], fenced[1-e.Cluster] = false, true
+		case Aligning:
+			fenced = [2]bool{}
+		}
+	}
+	return fenced
+}
+
+// Prediction is what happens to one partition, by cluster.
+type Prediction struct {
+	Lost, Discarded [2]Loss
+	Truncated       [2]Truncation
+	Fenced          [2]bool // at the end of some run, the other cluster has taken over from this one
+	Groups          []GroupPrediction
+}
+
+// Loss is the range of a Removal, with its worst case.
+type Loss struct {
+	Tally
+	Worst     Removal
+	Unbounded bool // in any case
+}
+
+func (l *Loss) add(at point, r Removal) {
+	if !r.done && r.Records == 0 {
+		return
+	}
+	if l.Unbounded = l.Unbounded || r.Unbounded; l.take(at, r.Records, r.Records+r.Aborted) {
+		l.Worst = r
+	}
+}
+
+// Truncation is the range of the offset to which a failback truncates a log.
+type Truncation struct {
+	Tally
+	Restarts Tally   // 1 where the whole log is copied again
+	Recopied float64 // the most records that are
+}
+
+// GroupPrediction is what happens to one group, by the cluster on which it resumes.
+type GroupPrediction struct {
+	Skipped, Again, Stalled [2]MoveTally
+	End                     int  // its cluster after the last step
+	BadOffset               bool // a sync can store an offset outside the log, or a committed offset skips records
+	BadEpoch                bool // a sync can store an offset whose epoch is above the leader epoch
+}
+
+// MoveTally is the range of a count of a Move, with its worst case.
+type MoveTally struct {
+	Tally
+	Worst Move
+}
+
+// Stall returns why the group makes no progress in the worst case.
+func (t *MoveTally) Stall() Stall { return t.Worst.stall }
+
+func (t *MoveTally) add(at point, m *Move, least, most float64) {
+	if t.take(at, least, most) {
+		t.Worst = *m
+	}
+}
+
+// Predict follows a partition and its groups through every timeline. It reuses the memory of r.
+func (f *Forecast) Predict(p *Partition, r *Prediction) {
+	*r = Prediction{Groups: append(r.Groups[:0], make([]GroupPrediction, len(p.Groups))...)}
+	var frames []frame
+	f.each(p.Class, func(at point, t timeline, pace *pace) {
+		c := f.plan.newCourse(p, at.world)
+		frames = f.film(&c, t, pace, frames[:0])
+		for i := range 2 {
+			r.Fenced[i] = r.Fenced[i] || c.fenced[i]
+			if c.lost[i].done {
+				r.Lost[i].add(at, c.lost[i])
+			}
+			r.Discarded[i].add(at, c.discarded[i])
+			if x, cut := c.truncated[i], &r.Truncated[i]; x.done {
+				cut.take(at, x.offset, x.offset)
+				cut.Restarts.take(at, count(x.restart), count(x.restart))
+				cut.Recopied = max(cut.Recopied, x.recopied)
+			}
+		}
+		for i := range p.Groups {
+			f.predictGroup(p, &p.Groups[i], at, frames, &r.Groups[i])
+		}
+	})
+}
+
+// film advances a course through a timeline and appends a frame for each phase.
+func (f *Forecast) film(c *course, t timeline, pace *pace, frames []frame) []frame {
+	for i := range t {
+		x, parted := &t[i], c.common
+		c.advance(x, pace.limits[x.step])
+		throughput := f.plan.Mirrors[x.sides[x.cluster].Mirror].Throughput
+		if x.kind != flowing || x.seconds > 0 || i == len(t)-1 {
+			frames = append(frames, frame{phase: x, logs: c.logs, parted: parted, slowed: c.slowed && (throughput == nil || throughput.Least < throughput.Most)})
+		}
+	}
+	reach := c.common
+	for to, side := range t[len(t)-1].sides {
+		if side.Copying && c.canCopy(to) {
+			reach = c.end[1-to]
+		}
+	}
+	for i := len(frames) - 1; i >= 0; i-- {
+		x := &frames[i]
+		if x.reach = reach; slices.ContainsFunc(x.events, func(e Event) bool { return e.Kind == Truncated }) {
+			reach = x.parted
+		}
+	}
+	return frames
+}
+
+// predictGroup replays a group that is slow, one that is fast, and one that is slow until its last commit and then fast.
+func (f *Forecast) predictGroup(p *Partition, g *Group, at point, frames []frame, result *GroupPrediction) {
+	rate := p.rates(g)
+	speeds := [][2]float64{{rate.Least, rate.Least}, {rate.Most, rate.Most}, {rate.Least, rate.Most}}
+	for i, speed := range speeds {
+		at := at
+		if i > 0 {
+			at.world = at.world.with(ReadRate)
+		}
+		first := reader{Group: g, plan: f.plan, part: p, steady: speed[0], final: speed[1], leavesEarly: i == 0,
+			lingers: !at.world.high(NextSync)}
+		r := first
+		r.replay(frames)
+		idle := !g.Active && r.resumptions <= 1 // so its speed is of no account
+		if idle {
+			at.free = at.free.with(ReadRate)
+		}
+		if r.moves[0].dependsOnEpoch || r.moves[1].dependsOnEpoch {
+			result.add(at, &r)
+			r, at.world = first, at.world.with(CommitEpoch)
+			r.epochs = true
+			r.replay(frames)
+		} else {
+			at.free = at.free.with(CommitEpoch)
+		}
+		if result.add(at, &r); idle {
+			return
+		}
+	}
+}
+
+func (g *GroupPrediction) add(at point, r *reader) {
+	g.End, g.BadOffset = r.at, g.BadOffset || !at.assumed && (r.badOffset || r.moves[0].skipsByCommit || r.moves[1].skipsByCommit)
+	g.BadEpoch = g.BadEpoch || r.badEpoch
+	for c := range r.moves {
+		m := &r.moves[c]
+		if m.done {
+			g.Skipped[c].add(at, m, m.skipped, m.skipped)
+			g.Again[c].add(at, m, m.again.Least, m.again.Most)
+		}
+		g.Stalled[c].add(at, m, count(m.stall != NoStall), count(m.stall != NoStall))
+	}
+}

@@ -1,0 +1,175 @@
+package forecast
+
+import (
+	"math"
+	"slices"
+)
+
+// phase is a period of constant conditions, or an instant at which something happens.
+type phase struct {
+	kind    phaseKind
+	step    int
+	time    float64 // of its start, in seconds since the operator's first step
+	seconds float64
+	sides   [2]Side
+	refuses [2]bool // writes may be refused as read-only
+	events  []Event
+	cluster int // sync: where offsets are written
+}
+
+type phaseKind uint8
+
+const (
+	flowing    phaseKind = iota
+	switching            // the step's events happen, and groups move
+	committing           // consumers commit their positions
+	syncing
+)
+
+// timeline is the course of a plan for one class in one world.
+type timeline []phase
+
+// mix returns the conditions of a period that may be as good as best or as bad as worst.
+func (w world) mix(best, worst Side) Side {
+	x := worst
+	if w.high(Timing) {
+		x.Copying = best.Copying
+	}
+	if w.high(WriteRate) {
+		x.Up, x.InSync, x.ReadOnly = best.Up, best.InSync, best.ReadOnly
+	}
+	if x.Syncing = worst.Copying; w.high(NextSync) {
+		x.Syncing = best.Syncing
+	}
+	return x
+}
+
+// phases divides step k. Whatever ends in a step does so at once. Whatever begins does so at some time until the step has settled.
+func (p *Plan) phases(class *Class, trace Trace, k int, seconds float64, w world) [3]phase {
+	now := &trace[k]
+	settled := min(now.Settled, seconds)
+	if k == 0 || p.Steps[k].MovesGroups {
+		settled = seconds
+	}
+	change := phase{step: k, seconds: settled}
+	rest := phase{step: k, seconds: seconds - settled}
+	for c, after := range now.Sides {
+		best, worst := class.Measured[c], after
+		if k > 0 {
+			before := trace[k-1].Sides[c]
+			best, worst.Up, worst.InSync = after, before.Up && after.Up, before.InSync && after.InSync
+			worst.Copying, worst.ReadOnly = before.Copying && after.Copying, before.ReadOnly || after.ReadOnly
+		}
+		change.sides[c], change.refuses[c] = w.mix(best, worst), worst.ReadOnly && (w.high(WriteRate) || best.ReadOnly)
+		rest.sides[c], rest.refuses[c] = w.mix(after, after), after.ReadOnly
+	}
+	instant := phase{kind: switching, step: k, sides: now.Sides, events: now.Events}
+	if w.high(Timing) {
+		return [3]phase{instant, change, rest}
+	}
+	return [3]phase{change, instant, rest}
+}
+
+// timeline lays out all steps at a pace, with the offset syncs that matter. drift is how uncertain the end of each step is.
+func (p *Plan) timeline(class *Class, trace Trace, pace *pace, drift []float64, w world) (t timeline) {
+	clock := -pace.seconds[0]
+	for k := range p.Steps {
+		for _, x := range p.phases(class, trace, k, pace.seconds[k], w) {
+			x.time, clock = clock, clock+x.seconds
+			t = append(t, x)
+		}
+	}
+	var marks []phase
+	for c := range 2 {
+		marks = append(marks, p.syncs(t, c, drift, w.high(NextSync))...)
+	}
+	for _, mark := range marks {
+		t = t.insert(mark)
+	}
+	return t
+}
+
+// syncs returns the last sync to cluster c before each moment at which groups move or syncing ends, and the commit that it copies.
+// It leaves out one that precedes an earlier move, for which it would not be the extreme case.
+func (p *Plan) syncs(t timeline, c int, drift []float64, recent bool) (marks []phase) {
+	var last *phase // of the current period of syncing
+	since, moved := 0.0, math.Inf(-1)
+	cut := func() {
+		if last == nil {
+			return
+		}
+		at := p.lastSync(p.Mirrors[last.sides[c].Mirror].NextSync, last.time+last.seconds, drift[last.step], recent)
+		commit := at
+		if !recent {
+			commit -= p.CommitInterval
+		}
+		if at > since && commit > moved {
+			marks = append(marks, phase{kind: committing, time: commit}, phase{kind: syncing, time: at, cluster: c})
+		}
+	}
+	for i := range t {
+		switch x := &t[i]; {
+		case x.kind == switching && p.Steps[x.step].MovesGroups:
+			cut()
+			moved = x.time
+		case x.seconds == 0:
+		case !x.sides[c].Syncing:
+			cut()
+			last = nil
+		case last == nil:
+			last, since = x, x.time
+		default:
+			last = x
+		}
+	}
+	cut()
+	return marks
+}
+
+// lastSync returns the earliest or the most recent time at which the last sync before a moment can have happened.
+func (p *Plan) lastSync(next *Interval, before, drift float64, recent bool) float64 {
+	period := p.SyncInterval
+	first := Interval{0, period}
+	if next != nil {
+		first = Interval{next.Least - drift, next.Most + drift}
+	}
+	n := math.Floor((before - first.Least) / period)
+	if n < 0 { // none is due yet, so the last one precedes the first step
+		n = min(n, -math.Ceil(first.Least/period))
+	}
+	earliest, latest := first.Least+n*period, first.Most+n*period
+	switch {
+	case recent:
+		return min(latest, before)
+	case latest < before:
+		return earliest
+	}
+	return before - period
+}
+
+// insert adds an instant after all others of its time, and splits the period that contains it. It drops one before the timeline.
+func (t timeline) insert(mark phase) timeline {
+	i := slices.IndexFunc(t, func(x phase) bool { return x.time < mark.time && mark.time <= x.time+x.seconds })
+	if i < 0 {
+		return t
+	}
+	mark.step, mark.sides = t[i].step, t[i].sides
+	if tail := t[i]; mark.time < tail.time+tail.seconds {
+		tail.time, tail.seconds = mark.time, tail.time+tail.seconds-mark.time
+		t[i].seconds = mark.time - t[i].time
+		return slices.Insert(t, i+1, mark, tail)
+	}
+	for i++; i < len(t) && t[i].kind >= committing; i++ {
+	}
+	return slices.Insert(t, i, mark)
+}
+
+// accepts reports whether the partition takes the writer's records during the phase, and on which cluster it writes.
+func (x *phase) accepts(w *Writer) (cluster int, ok bool) {
+	c := w.Cluster[x.step]
+	if c == Nowhere {
+		return c, false
+	}
+	side := &x.sides[c]
+	return c, side.Up && !side.ReadOnly && (side.InSync || !w.NeedsISR)
+}

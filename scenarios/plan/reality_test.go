@@ -1,0 +1,305 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"pgregory.net/rapid"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// syncSeconds is the drill's metadata-refresh, short enough for several syncs in a run.
+const syncSeconds = 20
+
+// timedScript is a scenario whose lines all start at fixed times.
+type timedScript struct{ lines []timedLine }
+
+type timedLine struct {
+	ms   int
+	text string
+}
+
+func (s *timedScript) at(ms int, form string, args ...any) {
+	s.lines = append(s.lines, timedLine{ms, fmt.Sprintf(form, args...)})
+}
+
+// each adds a line for every partition. The first verb of the form takes the partition on that cluster.
+func (s *timedScript) each(d *drill, ms int, cluster, form string) {
+	for i := range d.partitions {
+		s.at(ms, form, fmt.Sprintf("%s/t-%d", cluster, i))
+	}
+}
+
+var drillLetters = map[string]string{"east": "A", "west": "B", "out": "B", "back": "A"}
+
+// downBrokers are those of cluster A. Partition N is on broker N, and the internal topics are on broker 2.
+func (d *drill) downBrokers() []int {
+	return map[string][]int{"down": {0, 1, 2}, "partly down": {1}}[d.trouble]
+}
+
+// prelude mirrors some records, lets the group read, and has the trouble begin 35 s before the first step.
+func (d *drill) prelude(s *timedScript) {
+	s.at(1000, "start t in B/dr")
+	s.each(d, 2000, "A", "produce pA %s 5")
+	s.each(d, 3000, "A", "consume g %s")
+	trouble := (d.firstStep - 35) * 1000
+	if !d.active {
+		s.at(12_000, "leave g on A")
+	}
+	for second := 4; second < d.firstStep && d.writing; second++ {
+		d.produce(s, second, "A", second*1000 >= trouble)
+	}
+	for _, b := range d.downBrokers() {
+		s.at(trouble, "fault crash a%d", b)
+	}
+	switch d.trouble {
+	case "paused":
+		s.at(trouble, "pause t in B/dr")
+	case "unreachable":
+		s.at(trouble, "fault cut A>B")
+		s.at(trouble, "fault cut B>A")
+	}
+}
+
+// produce leaves out the partitions that are down: a plan does not count what a client buffers for them.
+func (d *drill) produce(s *timedScript, second int, cluster string, outage bool) {
+	for i := range d.partitions {
+		if cluster == "B" || !outage || !slices.Contains(d.downBrokers(), i) {
+			s.at(second*1000+500, "produce p%s %[1]s/t-%d 1", cluster, i)
+		}
+	}
+}
+
+func (d *drill) script() string {
+	s := &timedScript{}
+	d.prelude(s)
+	now, producer, group, reading, outage := d.firstStep, when(d.writing, "A"), "A", d.active, true
+	for _, step := range append(slices.Clone(d.steps), drillStep{seconds: 1}) {
+		ms, cluster := now*1000, drillLetters[step.target]
+		switch step.act {
+		case "stop-producers", "move-producers":
+			producer = cluster
+		case "move-groups":
+			if cluster != group && reading {
+				s.at(ms, "leave g on %s", group)
+			}
+			if cluster != group || !reading {
+				s.each(d, ms+200, cluster, "consume g %s reset="+d.reset)
+			}
+			group, reading = cluster, true
+		case "restore":
+			outage = false
+			for _, b := range d.downBrokers() {
+				s.at(ms, "fault heal a%d", b)
+			}
+			s.at(ms, "fault heal A>B")
+			s.at(ms, "fault heal B>A")
+		case "start", "stop", "resume":
+			s.at(ms, "%s t in %s/dr", step.act, cluster)
+		}
+		for ; now < ms/1000+step.seconds; now++ {
+			if producer != "" {
+				d.produce(s, now, producer, outage)
+			}
+		}
+	}
+	slices.SortStableFunc(s.lines, func(a, b timedLine) int { return cmp.Compare(a.ms, b.ms) })
+	text := fmt.Sprintf("scenario drill\nprotocol %s\nsetting metadata-refresh=%ds\nsetting failure-attempts=20\ncluster A brokers=3\n"+
+		"cluster B brokers=2\ntopic t on A partitions=%d replicas=1\ntopic t on B partitions=%[3]d replicas=1 id-of=A\n"+
+		"topic __mirror_state on A partitions=1 replicas=1 assign=a2\ntopic __consumer_offsets on A partitions=1 replicas=1 assign=a2\n"+
+		"client pA producer on A\nclient pB producer on B\nclient g group on A\nmirror dr from A to B\nmirror dr from B to A\n",
+		d.revision, syncSeconds, d.partitions)
+	for _, l := range s.lines {
+		text += fmt.Sprintf("at %dms %s\n", l.ms, l.text)
+	}
+	return text + fmt.Sprintf("at %ds describe B/t-0 in B/dr\n", now+2)
+}
+
+// reality is what happens in the full simulation of a drill, counted record by record.
+type reality struct {
+	*drill
+	measured   string // the plan without its steps
+	counts     map[string]int64
+	failedStep bool
+	moves      int
+	violated   []string
+
+	ledger   *ledger.Ledger
+	topic    id.Topic
+	commits  map[[2]int]*event.Event // by cluster and partition
+	fenced   map[[2]int]bool
+	read     map[record.Record]bool
+	position map[int]*event.Event // by partition: the group's last read
+	step     int                  // the next one to begin
+	stepEnds int
+}
+
+func (d *drill) simulate(t *rapid.T, seed uint64) *reality {
+	text := d.script()
+	s, err := format.Parse("drill.scn", []byte(text))
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	design, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	real := &reality{drill: d, counts: map[string]int64{}, commits: map[[2]int]*event.Event{}, fenced: map[[2]int]bool{},
+		read: map[record.Record]bool{}, position: map[int]*event.Event{}, stepEnds: d.firstStep}
+	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Look: real.look, Deliver: real.deliver}.WithSeed(seed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	real.ledger, real.violated = r.Ledger, r.ViolatedProperties()
+	for _, x := range r.Refused {
+		real.failedStep = real.failedStep || strings.Contains(x.Text, " t in ")
+	}
+	for i := range d.partitions {
+		real.countAtEnd(i)
+	}
+	return real
+}
+
+func (real *reality) partition(i int) id.Partition {
+	return id.Partition{Topic: real.topic, Index: uint16(i)}
+}
+
+func (real *reality) log(cluster, i int) *ledger.Shadow {
+	return real.ledger.StandingLog(real.ledger.Part(real.partition(i)), id.Cluster(cluster))
+}
+
+// deliver measures the clusters just before the first step, and checks each wait at its end.
+func (real *reality) deliver(at id.Duration, _, _ id.Node, _ wire.Body) {
+	if at < id.Duration(real.stepEnds)*id.Second || real.step > len(real.steps) {
+		return
+	}
+	if real.step == 0 {
+		real.measure()
+	} else if s := real.steps[real.step-1]; s.act == "move-groups" {
+		real.moves++
+	} else if s.state != "" {
+		for i := range real.partitions {
+			real.failedStep = real.failedStep || real.ledger.State(1, real.partition(i)) != record.Stopped
+		}
+	}
+	if real.step < len(real.steps) {
+		real.stepEnds += real.steps[real.step].seconds
+	}
+	real.step++
+}
+
+func (real *reality) look(l *ledger.Ledger, e *event.Event) {
+	if real.ledger = l; e.Kind == event.IntentChanged {
+		real.topic = e.Partition.Topic
+	}
+	if e.Kind == event.BatchPolled {
+		for _, r := range e.Batch.Records {
+			if real.read[r] && e.Batch.IsData() && real.step > 0 {
+				real.counts["read-again"]++
+			}
+			real.read[r] = true
+		}
+	}
+	if e.Partition.Topic != real.topic {
+		return
+	}
+	i, kept := int(e.Partition.Index), *e
+	switch e.Kind {
+	case event.OffsetCommitted:
+		real.commits[[2]int{int(l.Cluster(e.Node)), i}] = &kept
+	case event.ConsumerMoved:
+		kept.End = e.Offset
+		fallthrough
+	case event.ConsumerRead:
+		real.position[i] = &kept
+	case event.ProduceReturned:
+		if wire.Code(e.To) == wire.ReadOnlyTopic {
+			real.counts["refused"]++
+		}
+	case event.Appended:
+		if event.Origin(e.Cause) == event.FromClient && real.fenced[[2]int{int(l.Cluster(e.Node)), i}] {
+			real.counts["written"] += int64(len(e.Batch.Records))
+		}
+	case event.StateEntered:
+		real.entered(int(l.Cluster(e.Node)), i, record.State(e.To))
+	}
+}
+
+func (real *reality) entered(cluster, i int, state record.State) {
+	switch here, there := [2]int{cluster, i}, [2]int{1 - cluster, i}; {
+	case state == record.Preparing:
+		real.fenced[there] = false
+	case state == record.Stopping && !real.fenced[there]:
+		real.fenced[here], real.fenced[there] = false, true
+		mirrored := dataOf(real.log(cluster, i), 1<<62)
+		for _, r := range dataOf(real.log(1-cluster, i), 1<<62) {
+			if !slices.Contains(mirrored, r) {
+				real.counts["lost"]++
+			}
+		}
+	}
+}
+
+func dataOf(log *ledger.Shadow, below int64) (records []record.Record) {
+	for _, b := range log.Batches() {
+		if b.IsData() && b.Last < below {
+			records = append(records, b.Records...)
+		}
+	}
+	return records
+}
+
+func (real *reality) countAtEnd(i int) {
+	loss := real.ledger.LossReport(real.partition(i))
+	real.counts["discarded"] += int64(len(loss.Discarded) + len(loss.Trimmed))
+	if e := real.position[i]; e != nil && (real.active || real.moves > 0) {
+		for _, r := range dataOf(real.log(int(e.From), i), e.End) {
+			if !real.read[r] {
+				real.counts["skipped"]++
+			}
+		}
+	}
+}
+
+// measure writes what Kafka's tools would show.
+func (real *reality) measure() {
+	var partitions, offsets string
+	for i := range real.partitions {
+		var sides, commits [2]string
+		for c := range sides {
+			log, epochs := real.log(c, i), ""
+			for _, e := range log.Epochs() {
+				epochs += fmt.Sprintf("%d: %d, ", e.Epoch, e.Start)
+			}
+			_, epoch := real.ledger.Leader(id.Cluster(c), real.partition(i))
+			sides[c] = fmt.Sprintf("{replicas: [%d], log-start: 0, end: %d, leader-epoch: %d, epochs: {%s}}", i, log.End, epoch, epochs)
+			if commits[c] = "none"; real.commits[[2]int{c, i}] != nil {
+				e := real.commits[[2]int{c, i}]
+				commits[c] = fmt.Sprintf("{offset: %d%s}", e.Offset, when(real.facts, fmt.Sprint(", epoch: ", e.BatchEpoch)))
+			}
+		}
+		state := real.ledger.State(1, real.partition(i)).String()
+		if state == "PREPARING" { // between two retries
+			state = "FAILED"
+		}
+		partitions += fmt.Sprintf("      %d: {east: %s, west: %s, state: %s}\n", i, sides[0], sides[1], state)
+		offsets += fmt.Sprintf("%d: {east: %s, west: %s}, ", i, commits[0], commits[1])
+	}
+	next := syncSeconds - real.firstStep%syncSeconds // timers run late, never early
+	real.measured = fmt.Sprintf("plan: drill\nprotocol: %s\nsettings: {metadata-refresh: %ds, failure-attempts: 20}\n"+
+		"clusters: {east: {%s}, west: {}}\nmirrors:\n  out: {name: dr, from: east, to: west%s}\n  back: {name: dr, from: west, to: east}\n"+
+		"topics:\n  t:\n    mirror: out\n    partitions:\n%sgroups: {g: {active: %t, reset: %s, offsets: {t: {%s}}}}\nproducers: {%s}\n",
+		real.revision, syncSeconds,
+		map[string]string{"down": "down: all", "partly down": "down: [1]", "unreachable": "reachable: false"}[real.trouble],
+		when(real.facts && next <= 12, fmt.Sprintf(", next-sync: [%ds, %ds]", next, next+8)), partitions, real.active, real.reset, offsets,
+		when(real.writing, fmt.Sprintf("app: {cluster: east, topics: t, rate: %d}", real.partitions)))
+}
