@@ -18,7 +18,7 @@ var (
 	failure = regexp.MustCompile(`(?m)^\s*(?i:error)\b|\b(ERROR|FATAL)\b|\w(Exception|Error)\b|exit code [1-9]|^Killed|^Terminated`)
 	// rowLike matches a part of a row of any of the tools: a label, TOPIC:PARTITION, or numeric columns.
 	rowLike    = regexp.MustCompile(`^Topic:|\b(Partition|PartitionCount|Leader|Replicas|Isr):|^[\w.-]*:(\d|[^\s:/]*:\d)|\S\s+(-|\d+)\s+(-|\d+)(\s|$)|^\S+\s+[\w.-]+\s+\d+$`)
-	namedGroup = regexp.MustCompile(`[Gg]roup '(.+)'`)
+	namedGroup = regexp.MustCompile(`^Error: Consumer group '(.+)' does not exist`)
 )
 
 // readLine parses a line of a saved terminal session. Whether it is a row is decided first, since a topic or a group may be named

@@ -60,6 +60,9 @@ func TestRates(t *testing.T) {
 				t.Fatal(err)
 			}
 			contains(t, text, c.want...)
+			if name == "idle" && settled(t, text).Verdict != plan.Go {
+				t.Errorf("no GO for:\n%s", text)
+			}
 		})
 	}
 }

@@ -107,23 +107,23 @@ type figure struct {
 	group       string
 }
 
-// predicted returns the range of a figure, and whether it is only an estimate.
-func predicted(r *plan.PlanReport, f figure) (least, most int64, about bool) {
+// predicted returns the range of a figure.
+func predicted(r *plan.PlanReport, f figure) (least, most int64) {
 	for _, a := range r.Answers {
 		for _, i := range a.Items {
 			if i.Partition != nil && (figure{i.What, i.Topic, *i.Partition, i.Group}) == f {
-				if most, about = most+i.Most, about || i.About; i.Answer == plan.Certain {
+				if most += i.Most; i.Answer == plan.Certain {
 					least += i.Least
 				}
 			}
 		}
 	}
-	return least, most, about
+	return least, most
 }
 
 func atMost(t *testing.T, r *plan.PlanReport, f figure, want int64) {
 	t.Helper()
-	if _, most, _ := predicted(r, f); most != want {
+	if _, most := predicted(r, f); most != want {
 		t.Errorf("%v: at most %d, want %d\n%s", f, most, want, r.AppendText(nil))
 	}
 }
@@ -200,7 +200,8 @@ func TestPrefixedTopic(t *testing.T) {
 func TestLeaderlessSource(t *testing.T) {
 	text := imported(t, saved(t, "leaderless-source", "MIRRORING"))
 	contains(t, text, "source: {down: [1, 2]}", "source: {replicas: [1, 2], isr: [2], log-start: unknown, end: unknown}")
-	if r := settled(t, text); answer(r, "Q1").Answer == plan.Never {
+	if r := settled(t, text); answer(r, "Q1").Answer == plan.Never || answer(r, "Q5").Answer != plan.Certain ||
+		!strings.Contains(string(r.AppendText(nil)), "refused") {
 		t.Errorf("%s", r.AppendText(nil))
 	}
 	// Broker 2 leads, so it has only lost the disk of its other replica.

@@ -58,7 +58,7 @@ func Write(in Input) (text string, missing []string, err error) {
 	}
 	groups := w.writeGroups()
 	w.writeSteps(groups, w.writeProducers())
-	w.assumed.add("", "the time from these readings to the first step: add measured")
+	w.unknown.add("", "the time from these readings to the first request, and the length of each step: add measured and takes")
 	return w.head() + w.body.String(), slices.Concat(w.unknown.lines(), w.assumed.lines()), nil
 }
 
@@ -72,7 +72,7 @@ func (w *writer) head() string {
 		fmt.Fprintf(&b, "#   - %s\n", l)
 	}
 	b.WriteString("plan: imported\nprotocol: aligned # the revision closest to real brokers\n")
-	b.WriteString("unknown: # no answer is an all-clear until you settle and delete these\n")
+	b.WriteString("unknown: # there is no GO until you settle and delete these\n")
 	for _, l := range w.unknown.lines() {
 		fmt.Fprintf(&b, "  - %q\n", l)
 	}

@@ -7,14 +7,14 @@
 #   - new-epoch-0: the failover offset: mirrored-end is where the mirror's first own epoch starts
 #   - audit, billing, live: auto.offset.reset, taken to be Kafka's default, latest
 #   - which groups the mirror syncs, taken to be all: add groups and exclude-groups
-#   - the time from these readings to the first step: add measured
 plan: imported
 protocol: aligned # the revision closest to real brokers
-unknown: # no answer is an all-clear until you settle and delete these
+unknown: # there is no GO until you settle and delete these
   - "transactions, which saved output does not show: check transactional, and add last-stable-offset"
   - "audit, billing: the group has no members and is taken to be stopped, but a consumer that assigns its own partitions is never a member"
   - "billing: the group may never have moved to the mirror: check its cluster"
   - "producers and their rates: add producers, or producers: {} for none"
+  - "the time from these readings to the first request, and the length of each step: add measured and takes"
 clusters: {source: {}, mirror: {}}
 mirrors:
   forward: {name: "dr", from: source, to: mirror}
