@@ -153,11 +153,16 @@ func (f *planFlags) run(ctx context.Context, file string, out, diag io.Writer) e
 	}
 	bar := newBar(diag, o.Count, "plan")
 	var early error // of printing the verdict
-	o.Verdict = func(r *plan.PlanReport) {
-		if bar.Exit(); !*f.json {
+	if !*f.json {
+		o.Verdict = func(r *plan.PlanReport) {
+			_ = bar.Exit()
 			_, early = out.Write(r.AppendVerdict(nil))
+			for i := range r.Answers {
+				r.Answers[i].Items = nil // the rest of the text needs none, and a large plan has 100 MB of them
+			}
+			runtime.GC()
+			bar = newBar(diag, o.Count, "faults")
 		}
-		bar = newBar(diag, o.Count, "faults")
 	}
 	o.Progress = func(fraction float64) { _ = bar.Set(int(fraction * float64(o.Count))) }
 	r, err := p.Run(ctx, o)

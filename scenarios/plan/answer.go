@@ -87,6 +87,11 @@ type answerer struct {
 	said    map[Unanswered]bool
 	result  Answer
 	applies bool
+	last    struct {
+		part    *part
+		seed    uint64
+		command string
+	}
 
 	sums           map[string]*sum // by what is counted
 	depends        factSet
@@ -112,14 +117,17 @@ const unknownThroughput = "the file does not say how fast the mirror copies; add
 
 // add adds an item. If there is a doubt about it, it stays only as a lower bound, never as a zero.
 func (a *answerer) add(p *part, i Item, t *forecast.Tally, doubts ...string) {
-	doubt := cmp.Or(a.doubts[p], cmp.Or(doubts...))
 	if t != nil && t.Most > 0 && t.Firm == 0 {
-		i.Answer, doubt = NotAnswered, cmp.Or(doubt, unknownThroughput)
+		i.Answer, doubts = NotAnswered, append(doubts, unknownThroughput)
 	}
-	if doubt != "" {
-		a.open(i.Subject, doubt)
+	doubted := false
+	for _, doubt := range append(doubts, a.doubts[p]) {
+		if doubt != "" {
+			a.open(i.Subject, doubt)
+			doubted = true
+		}
 	}
-	if doubt == "" || i.Runs > 0 {
+	if !doubted || i.Runs > 0 {
 		a.result.Items = append(a.result.Items, i)
 	}
 }
@@ -149,11 +157,19 @@ func (a *answerer) item(what string, p *part, c int, t *forecast.Tally, n interv
 	}
 	facts := factsOf(t)
 	i.Depends, a.depends = facts.names(), a.depends|facts
-	i.Worst = &Worst{Seed: t.Seed, Records: i.Most, Command: a.command(p, t.Seed)}
+	i.Worst = &Worst{Seed: t.Seed, Records: i.Most, Command: a.commandOf(p, t.Seed)}
 	i.Sentence = fmt.Sprintf("%s record%s %s in %d of %s", i.amount(), when(i.Most != 1, "s"), verbs[what], t.Runs, several(t.Of, "run"))
 	total := cmp.Or(a.sums[what], &sum{})
 	total.Least, total.Most, total.about, a.sums[what] = total.Least+n.Least, total.Most+n.Most, total.about || i.About, total
 	return i
+}
+
+// commandOf is command, with one string for consecutive items of the same run.
+func (a *answerer) commandOf(p *part, seed uint64) string {
+	if a.last.part != p || a.last.seed != seed {
+		a.last.part, a.last.seed, a.last.command = p, seed, a.command(p, seed)
+	}
+	return a.last.command
 }
 
 // tolerance absorbs floating-point error when a count is rounded.

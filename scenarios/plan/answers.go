@@ -77,6 +77,9 @@ func includes(n float64, what string) string {
 func (a *answerer) removal(what string, p *part, c int, loss *forecast.Loss) Item {
 	i := a.item(what, p, c, &loss.Tally, p.load.stored(loss.Interval), p.load.sparse())
 	a.expired, a.unacknowledged = a.expired+loss.Worst.Expired, a.unacknowledged+loss.Worst.Uncommitted
+	if i.OrMore = loss.Unbounded; i.OrMore {
+		i.Sentence += ", plus aborted transactions of unknown size"
+	}
 	if i.Worst != nil {
 		i.Worst.Acknowledged = i.Most - int64(loss.Worst.Uncommitted)
 		if first, end := roundDown(loss.Worst.Offsets.Least), min(roundUp(loss.Worst.Offsets.Most), p.sides[c].end); first < end {

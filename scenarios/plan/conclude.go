@@ -26,7 +26,7 @@ func (a *answerer) conclude(q Question) Answer {
 	case has(NotAnswered):
 		x.Answer, x.Sentence = NotAnswered, a.found(q, "some runs if the mirror is slow")
 	case len(x.Unanswered) > 0:
-		x.Answer, x.Sentence = NotAnswered, "Nothing was found, but "+when(x.Unanswered[0].Subject != "", "for "+x.Unanswered[0].Subject+", ")+x.Unanswered[0].Why+"."
+		x.Answer, x.Sentence = NotAnswered, "Open"+when(x.Unanswered[0].Subject != "", " for ")+x.Unanswered[0].Subject+": "+x.Unanswered[0].Why+"."
 	case !a.applies && nobody == "":
 		x.Answer, x.Sentence = NotApplicable, inapplicable[q]
 	default:
@@ -121,6 +121,9 @@ func (a *answerer) found(q Question, runs string) string {
 	}
 	for _, t := range x.Totals {
 		totals = append(totals, a.total(t))
+	}
+	if slices.ContainsFunc(x.Items, func(i Item) bool { return i.OrMore }) {
+		totals = append(totals, "aborted transactions of unknown size")
 	}
 	return fmt.Sprintf("At worst %s: %s.%s%s", list(totals), list(few(subjects)), a.acknowledgedOf(x.Totals[0].Most), partial)
 }

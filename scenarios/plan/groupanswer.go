@@ -32,6 +32,9 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		if f.Fenced[x.End] {
 			a.open(g.Name, "no step moves the group away from "+a.Clusters[x.End].Name+"; add - move-groups: {to: CLUSTER}")
 		}
+		if x.Evicted {
+			a.open(subject, "the truncation puts its member out of the group, which then rereads what it read until it noticed")
+		}
 		if why := a.unknownCluster(p, o, a.rules[o.group].Moves); why != "" {
 			a.open(g.Name, why)
 		}
@@ -78,6 +81,7 @@ func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *fo
 	i := a.unfinished(p, c, &t.Tally, "the consumer "+when(t.Least == 0, "can stall")+when(t.Least > 0, "stalls")+" on "+a.Clusters[c].Name+": "+stallReasons[t.Stall()])
 	i.What, i.Group, i.Subject, i.Sentence = "stalled", g.Name, subject, i.Why
 	a.result.Items = append(a.result.Items, i)
+	a.open(subject, "its position after a stall is not known")
 	if a.stalls.add(subject, i.Why); t.Stall() == forecast.EpochAbove {
 		a.violate(checkers.ClientEpoch, subject+": "+i.Why)
 	}

@@ -48,7 +48,8 @@ func TestRealFailover(t *testing.T) {
 	checkFigures(t, answered(t, edited(t, "operator/failover", "to: west}}", "to: west, throughput: 0}}"), faultFree), true, figures)
 
 	r := answered(t, edited(t, "operator/failover", ", last-stable-offset: 17", ""), faultFree)
-	if open := r.Answers[Lost].Unanswered; len(open) != 2 || !strings.Contains(open[1].Why, "last-stable-offset") {
+	if open := r.Answers[Lost].Unanswered; len(open) != 2 || !strings.Contains(open[1].Why, "last-stable-offset") ||
+		!find(t, r, counted{question: "Q1", subject: "payments-1", what: "lost"}).OrMore {
 		t.Errorf("transactions of unknown size leave open: %v", open)
 	}
 }

@@ -139,7 +139,9 @@ type reality struct {
 	fenced   map[[2]int]bool
 	read     map[record.Record]bool
 	position map[int]*event.Event // by partition: the group's last read
-	step     int                  // the next one to begin
+	polled   []record.Record      // since the last ConsumerRead
+	readsOn  uint8
+	step     int // the next one to begin
 	stepEnds int
 }
 
@@ -201,13 +203,8 @@ func (real *reality) look(l *ledger.Ledger, e *event.Event) {
 	if real.ledger = l; e.Kind == event.IntentChanged {
 		real.topic = e.Partition.Topic
 	}
-	if e.Kind == event.BatchPolled {
-		for _, r := range e.Batch.Records {
-			if real.read[r] && e.Batch.IsData() && real.step > 0 {
-				real.counts["read-again"]++
-			}
-			real.read[r] = true
-		}
+	if e.Kind == event.BatchPolled && e.Batch.IsData() {
+		real.polled = append(real.polled, e.Batch.Records...)
 	}
 	if e.Partition.Topic != real.topic {
 		return
@@ -216,11 +213,13 @@ func (real *reality) look(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.OffsetCommitted:
 		real.commits[[2]int{int(l.Cluster(e.Node)), i}] = &kept
+	case event.ConsumerAssigned:
+		real.readsOn = e.From
 	case event.ConsumerMoved:
 		kept.End = e.Offset
-		fallthrough
+		real.consumed(&kept)
 	case event.ConsumerRead:
-		real.position[i] = &kept
+		real.consumed(&kept)
 	case event.ProduceReturned:
 		if wire.Code(e.To) == wire.ReadOnlyTopic {
 			real.counts["refused"]++
@@ -231,6 +230,21 @@ func (real *reality) look(l *ledger.Ledger, e *event.Event) {
 		}
 	case event.StateEntered:
 		real.entered(int(l.Cluster(e.Node)), i, record.State(e.To))
+	}
+}
+
+// consumed ignores what the simulated member still reads on a cluster that it is trying to leave. An operator would kill it.
+func (real *reality) consumed(e *event.Event) {
+	polled := real.polled
+	if real.polled = nil; e.From != real.readsOn {
+		return
+	}
+	real.position[int(e.Partition.Index)] = e
+	for _, r := range polled {
+		if real.read[r] && real.step > 0 {
+			real.counts["read-again"]++
+		}
+		real.read[r] = true
 	}
 }
 

@@ -82,6 +82,7 @@ type Item struct {
 	Least   int64    `json:"least"`             // records: the low end of the range
 	Most    int64    `json:"most"`              // the high end
 	About   bool     `json:"about"`             // the count is an estimate
+	OrMore  bool     `json:"or_more,omitempty"` // aborted transactions of unknown size come on top
 	Worst   *Worst   `json:"worst,omitempty"`   // the run with the most
 	Depends []string `json:"depends,omitempty"` // the facts that would narrow the range
 

@@ -9,6 +9,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 
 	"golang.org/x/sync/errgroup"
 
@@ -113,19 +114,19 @@ func (p *Plan) Run(ctx context.Context, o Options) (*PlanReport, error) {
 	if err := s.run(ctx); err != nil {
 		return nil, err
 	}
-	r := s.report(d, o)
+	// A large report would double the memory of the runs with faults, so it waits for them unless it is wanted sooner.
+	report := sync.OnceValue(func() *PlanReport { return s.report(d, o) })
 	if o.Verdict != nil {
-		o.Verdict(r)
+		o.Verdict(report())
 	}
-	if o.Level == faults.None {
-		return r, nil
+	if o.Level != faults.None {
+		faulted := &simulation{study: study, options: o, classes: s.classes}
+		if err := faulted.run(ctx); err != nil {
+			return nil, err
+		}
+		faulted.addRisks(report())
 	}
-	faulted := &simulation{study: study, options: o, classes: s.classes}
-	if err := faulted.run(ctx); err != nil {
-		return nil, err
-	}
-	faulted.addRisks(r)
-	return r, nil
+	return report(), nil
 }
 
 // asWritten returns the options for the schedules without faults.

@@ -63,11 +63,11 @@ func (s *study) standIn(given *Partition, to int) *Partition {
 			continue
 		}
 		if side.Replicas == nil {
-			side.Replicas = []int64{valueOr(firstOf(s.Clusters[c].Down), 0)}
-			if !s.down[c] {
-				side.Replicas[0] = maxBroker
+			side.Replicas, side.Leader = []int64{maxBroker}, maxBroker
+			if s.down[c] {
+				side.Replicas, side.Leader = append(slices.Clone(s.Clusters[c].Down), 0)[:1], -1
 			}
-			side.ISR, side.Leader = side.Replicas, valueOr(firstOf(s.Clusters[c].up(side.Replicas)), -1)
+			side.ISR = side.Replicas
 		}
 		side.Start, side.End, side.Epochs, side.LeaderEpoch = other.Start, other.End, nil, nil
 		if side.absent && (c == to || x.State == "STOPPED") {
@@ -86,13 +86,6 @@ func (s *study) standIn(given *Partition, to int) *Partition {
 }
 
 func (s *Side) missing() bool { return s.absent || s.unknown }
-
-func firstOf(list []int64) *int64 {
-	if len(list) == 0 {
-		return nil
-	}
-	return &list[0]
-}
 
 func (s *study) newPart(given *Partition, load *workload) *part {
 	m := &s.Mirrors[load.topic.Mirror]

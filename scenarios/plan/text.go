@@ -246,7 +246,7 @@ func (i *Item) amount() string {
 	if i.Runs == 0 {
 		return "0"
 	}
-	return spread(i.Least, i.Most, i.About)
+	return spread(i.Least, i.Most, i.About) + when(i.OrMore, " or more")
 }
 
 // columns prints rows with their columns one below the other.

@@ -143,8 +143,8 @@ func (real *reality) check(t *rapid.T, r *PlanReport) {
 		if i := slices.IndexFunc(a.Totals, func(x Total) bool { return x.What == what }); i >= 0 {
 			want = a.Totals[i]
 		}
-		// A consumer that stalls or loses its log reads nothing again, and one that moves twice can read what it first skipped.
-		if q == Groups && (len(r.Findings)+len(r.Violations) > 0 || real.moves > 1) {
+		// The plan assumes the worst of a faulty revision. A group that moves twice can read what it first skipped.
+		if len(r.Violations) > 0 || q == Groups && real.moves > 1 {
 			want.Least = 0
 		}
 		if n := real.counts[what]; len(a.Unanswered) == 0 && (n < want.Least || n > want.Most) {

@@ -59,6 +59,8 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 			[]string{"state: UNKNOWN", "west: {replicas: [11], log-start: 0, end: 250}\n        state: MIRRORING"}, result{1, Certain, counts{"lost": 250}, ""}},
 		{"unknown source", "short-retention", []string{"east: {replicas: [1, 2, 3], log-start: 0, end: 9000000}", "east: unknown"},
 			[]string{"log-start: 0", "log-start: 6000000"}, result{4, NotAnswered, nil, "its offsets on east are unknown"}},
+		{"unknown commit", "lagging-group", []string{noOffset, "west: unknown"}, []string{noOffset, "west: 4000000", group, ""},
+			result{4, "never not-answered never never", nil, "a committed offset is unknown"}},
 		{"unlisted producers", "short-retention", []string{"log-start: 0", "log-start: 6000000", "producers: {}", ""},
 			[]string{"log-start: 0", "log-start: 6000000"}, result{4, NotAnswered, nil, "does not list the producers"}},
 	} {

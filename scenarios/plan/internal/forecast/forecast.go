@@ -202,6 +202,7 @@ type GroupPrediction struct {
 	End                     int  // its cluster after the last step
 	BadOffset               bool // a sync can store an offset outside the log, or a committed offset skips records
 	BadEpoch                bool // a sync can store an offset whose epoch is above the leader epoch
+	Evicted                 bool // a truncation can put its member out of the group, and what it then reads again is not counted
 }
 
 // MoveTally is the range of a count of a Move, with its worst case.
@@ -302,7 +303,7 @@ func (f *Forecast) predictGroup(p *Partition, g *Group, at point, frames []frame
 
 func (g *GroupPrediction) add(at point, r *reader) {
 	g.End, g.BadOffset = r.at, g.BadOffset || !at.assumed && (r.badOffset || r.moves[0].skipsByCommit || r.moves[1].skipsByCommit)
-	g.BadEpoch = g.BadEpoch || r.badEpoch
+	g.BadEpoch, g.Evicted = g.BadEpoch || r.badEpoch, g.Evicted || r.evicted
 	for c := range r.moves {
 		m := &r.moves[c]
 		if m.done {

@@ -78,6 +78,7 @@ type reader struct {
 
 	moves       [2]Move
 	resumptions int
+	evicted     bool // lowering its offset put its member out of the group
 	badOffset   bool // a sync stored an offset outside the log
 	badEpoch    bool // or one whose epoch may be above the leader epoch
 }
@@ -178,7 +179,7 @@ func (r *reader) sync(f *frame) {
 		}
 		x.Commit = Commit{f.high[c], c, math.Inf(1), Yes, -1}
 	}
-	if config.OffsetAtLeast(0, 1) > 0 && x.Offset < f.start[c] {
+	if x.Offset < f.start[c] && config.OffsetAtLeast(int64(x.Offset), int64(f.start[c])) > int64(x.Offset) {
 		x.Commit = Commit{f.start[c], c, math.Inf(1), No, -1}
 	}
 	x.synced, x.slowed = true, f.slowed
@@ -214,15 +215,15 @@ func (r *reader) switched(f *frame) {
 // truncated cuts what the group knows of cluster c back to what both logs had.
 func (r *reader) truncated(f *frame, c int) {
 	affected := r.at == c && (r.latest > min(f.parted, f.end[c]) || r.position < f.start[c])
+	lowersSynced, lowersAll := r.plan.Protocol.LowersOffsets()
 	if affected && r.reading {
-		r.position = r.latest
+		r.position, r.evicted = r.latest, r.evicted || lowersAll
 		r.commit()
 	}
 	if r.at == c {
 		r.seen[c] = max(r.seen[c], r.position)
 	}
 	r.seen[1-c], r.seen[c] = max(r.seen[1-c], min(r.seen[c], f.parted)), 0
-	lowersSynced, lowersAll := r.plan.Protocol.LowersOffsets()
 	for i := range r.commits {
 		x := &r.commits[i]
 		if x.History == c {
@@ -246,8 +247,8 @@ func (r *reader) resume(f *frame, c int) {
 	m.done, m.Before, r.resumptions = true, r.position, r.resumptions+1
 	diverged := r.locate(f, c, m)
 	side := &f.sides[c]
-	if given := r.part.LeaderEpoch[c]; given != nil && x.Epoch > *given+side.EpochRaise || diverged && side.EpochBehind ||
-		side.EpochAhead {
+	above := r.part.LeaderEpoch[c] != nil && x.Epoch > *r.part.LeaderEpoch[c]+side.EpochRaise
+	if above || side.EpochAhead || diverged && side.EpochBehind {
 		m.stall = EpochAbove
 	}
 	later := f.logs
