@@ -25,6 +25,9 @@ func (s *simulation) doubts() map[*part]string {
 			doubts[p] = "it is " + p.State + ", and the file cannot say where the alignment will truncate its log"
 		case p.Sides[p.from].absent && p.state != record.Stopped:
 			doubts[p] = "its source " + s.Clusters[p.from].Name + " does not have it"
+		case s.reliesOnRetry(p):
+			doubts[p] = "after the restore, its next retry may be up to " + s.settings.FailureRetryMax.String() +
+				" away; add a recover step, or a wait-for-lag within at least that"
 		case s.mayLeadUncleanly(p, 0) || s.mayLeadUncleanly(p, 1):
 			doubts[p] = "unclean.leader.election.enable lets a replica outside the ISR lead, and the file cannot say how much that one lacks"
 		}
@@ -40,6 +43,25 @@ func (s *simulation) refusedStep(p *part) int {
 		}
 	}
 	return -1
+}
+
+// reliesOnRetry reports whether the steps restore the source of a failing mirror and go on without making sure that it runs again.
+// Its back-off depends on how long the outage has lasted, which the file does not say.
+func (s *study) reliesOnRetry(p *part) bool {
+	restored := false
+	for k, step := range s.Steps {
+		ours := p.load.applies[k] && step.Mirror == p.load.topic.Mirror
+		awaits := step.Act == actWaitForLag || step.Act == actWaitForState && step.State == record.Mirroring
+		switch {
+		case step.Act == actRestore:
+			restored = true
+		case ours && step.Act == actStop:
+			return restored && s.failing(p)
+		case ours && restored && (step.Act == actRecover || awaits && step.Within >= s.settings.FailureRetryMax):
+			return false
+		}
+	}
+	return restored && s.failing(p)
 }
 
 func (s *study) mayLeadUncleanly(p *part, c int) bool {

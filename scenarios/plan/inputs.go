@@ -7,7 +7,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
-	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
@@ -17,10 +16,7 @@ const afterLastStep = id.Second
 // forecastInput joins the file's quantities with the traces of the simulated runs. The forecast's step k is the file's step k,
 // counted from 1.
 func (s *simulation) forecastInput() *forecast.Plan {
-	settings := setting.Default()
-	for _, x := range s.Settings {
-		_ = settings.Set(x.Key, x.Value) // Parse has checked it
-	}
+	settings := &s.settings
 	in := &forecast.Plan{Protocol: s.config, SyncInterval: seconds(settings.MetadataRefresh), CommitInterval: seconds(settings.GroupCommit),
 		TransactionTimeout: seconds(settings.TxnTimeout), SessionTimeout: seconds(settings.GroupSession), Steps: []forecast.Step{{}}}
 	for k, x := range s.Steps {

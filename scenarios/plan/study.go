@@ -6,15 +6,17 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
+	"mirrorsim/model/setting"
 )
 
 // study is a plan prepared for simulation. Runs share it and do not change it.
 type study struct {
 	*Plan
-	config *protocol.Config
-	down   [2]bool   // every broker of the cluster is down
-	fanOut []float64 // by producer: the number of partitions that share its rate
-	parts  []*part
+	config   *protocol.Config
+	settings setting.Settings
+	down     [2]bool   // every broker of the cluster is down
+	fanOut   []float64 // by producer: the number of partitions that share its rate
+	parts    []*part
 
 	// durations are the least lengths of the steps. The first of several consecutive waits has the length of all.
 	durations []id.Duration
@@ -22,6 +24,10 @@ type study struct {
 
 func newStudy(p *Plan, config *protocol.Config) *study {
 	s := &study{Plan: p, config: config, down: [2]bool{p.dark(0), p.dark(1)}, durations: make([]id.Duration, len(p.Steps))}
+	s.settings = setting.Default()
+	for _, x := range p.Settings {
+		_ = s.settings.Set(x.Key, x.Value) // a run reports an invalid one
+	}
 	for k, step := range slices.Backward(p.Steps) {
 		switch s.durations[k] = step.Takes; {
 		case step.Act == actWaitForLag:

@@ -55,6 +55,8 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 			result{1, "possible possible", counts{"lost": 300_000_000, "lost at best": 0}, "depends on the mirror's throughput"}},
 		{"partial outage", "partial-outage", nil, []string{"down: [1, 2]", "down: [1]", "leader: none, ", ""},
 			result{1, Certain, nil, "step 1 (stop): the request was refused"}},
+		{"retry after a restore", "partial-outage", []string{"steps:", "steps:\n- restore: east\n- wait: 2m"},
+			[]string{"steps:", "steps:\n- restore: east\n- wait-for-lag: {mirror: dr}"}, result{4, NotAnswered, nil, "next retry may be up to 5m away"}},
 		{"partition not on the mirror", "partition-not-on-the-mirror", nil,
 			[]string{"state: UNKNOWN", "west: {replicas: [11], log-start: 0, end: 250}\n        state: MIRRORING"}, result{1, Certain, counts{"lost": 250}, ""}},
 		{"unknown source", "short-retention", []string{"east: {replicas: [1, 2, 3], log-start: 0, end: 9000000}", "east: unknown"},
