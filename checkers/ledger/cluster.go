@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"math"
+	"slices"
 
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
@@ -331,6 +332,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	cp := pt.In[l.Cluster(e.Node)]
 	l.Was.End, l.startBefore = s.End, s.Start
+	l.endedInGap = len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil
 	cause := event.TruncateCause(e.Cause)
 	if cause == event.RestartedAt {
 		l.Cut = s.restart(e.Offset)
@@ -339,8 +341,9 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	}
 	l.track(pt, l.Cluster(e.Node), e).truncated(s, l.Cut)
 	pt.In[l.Cluster(e.Node)].keepPast(l.Cut)
-	if l.thinned = len(l.Cut) > 0 && l.Cut[0].Now != l.Cut[0].Batch; l.thinned {
-		l.cleaned = l.Cut[0].Cleaned
+	first := slices.IndexFunc(l.Cut, func(x Entry) bool { return x.Batch.Last >= e.Offset }) // a restart also drops what is below
+	if l.thinned = first >= 0 && l.Cut[first].Now != l.Cut[first].Batch; l.thinned {
+		l.cleaned = l.Cut[first].Cleaned
 	}
 	l.recordOrphans(pt, l.Cluster(e.Node), s, l.Cut)
 	l.Cut = There(l.Cut)

@@ -43,10 +43,11 @@ func (s *Shadow) nextFrom(offset int64) int64 {
 }
 
 // ThinnedFor tells whether a cut, l.cut, began at a gap that compaction had left on account of what had to be cut: the source's
-// log o lacks something of what was, or the log had not got all yet that the cleaner knew of.
+// log o lacks something of what was, the log had not got all yet that the cleaner knew of, or it ended in a gap, which followers
+// cannot copy.
 func (l *Ledger) ThinnedFor(o *Shadow) bool {
 	lacks := func(g Entry) bool { return o == nil || l.Topology.MirroredAt(o, g.Batch) == nil }
-	return l.thinned && (l.cleaned > l.Was.End || slices.ContainsFunc(l.Cut, lacks))
+	return l.thinned && (l.cleaned > l.Was.End || l.endedInGap || slices.ContainsFunc(l.Cut, lacks))
 }
 
 // Refills reports whether the truncation e goes below the log start offset, or down to a compaction gap, to copy what is missing there.

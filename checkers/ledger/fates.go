@@ -179,8 +179,8 @@ func (t tracker) damage(b *record.Batch, verb string) {
 
 // truncated decides the fate of the batches that a leader has truncated. A follower's truncation counts if it is elected.
 func (t tracker) truncated(s *Shadow, gone []Entry) {
-	if h := t.cp.holder; h.unclean && h.node == t.e.Node && s.Role != Leading {
-		t.takeOver(h.node, h.epoch) // it has not heard of its election yet
+	if h := t.cp.holder; h.unclean && h.node == t.e.Node && (s.Role != Leading || s.LeaderEpoch < h.epoch) {
+		t.takeOver(h.node, h.epoch) // it has not heard of its election yet, so the election brings this truncation with it
 	}
 	if s.Role != Leading || s.deleted {
 		return

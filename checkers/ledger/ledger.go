@@ -81,6 +81,7 @@ type Ledger struct {
 	Cut         []Entry   // Truncated, Recovered: what the log lost. Compacted: the entry as it was before
 	thinned     bool      // Truncated: the cut begins with a batch that compaction had removed something from
 	cleaned     int64     // Truncated: and how far the cleaner knew
+	endedInGap  bool      // Truncated: compaction had removed the last batch of the log
 	startBefore int64     // Truncated: the log start offset before
 	Missing     []missing // committed batches that this event showed to be lost
 	Report      replicaReport

@@ -28,6 +28,8 @@ type Spec struct {
 	Log      id.Node // the metadata log of its cluster
 	Config   *protocol.Config
 	Settings *setting.Settings
+
+	FirstProducerID int64 // the lowest producer id that the cluster allocates
 }
 
 // Controller is one controller of a cluster. Only while it is active and has replayed to the end does it answer; until
@@ -304,7 +306,7 @@ func (c *Controller) handle(q request, out *node.Effects) {
 	case *wire.DeleteAclsRequest:
 		c.deleteAcls(q, b, out)
 	case *wire.AllocateProducerIdsRequest:
-		start, count := c.image.NextProducerID, c.spec.Settings.ProducerIdBlock
+		start, count := max(c.image.NextProducerID, c.spec.FirstProducerID), c.spec.Settings.ProducerIdBlock
 		c.commit(q, []record.Metadata{&record.ProducerIdsRecord{Next: start + count}},
 			&wire.AllocateProducerIdsResponse{Start: start, Count: int32(count), Correlation: b.Correlation}, out)
 	}

@@ -77,11 +77,14 @@ func (l *Log) noteCleaned(from, to int64) {
 
 // CutOutsideCleaned returns where to truncate instead of at offset. If the cleaner has looked beyond offset, that is the first gap
 // below it, because the record or ABORT marker that caused the gap may be truncated.
-func (l *Log) CutOutsideCleaned(offset int64) int64 {
+func (l *Log) CutOutsideCleaned(offset int64) int64 { return l.FirstGapToRefill(0, offset) }
+
+// FirstGapToRefill is CutOutsideCleaned for the gaps at or above from.
+func (l *Log) FirstGapToRefill(from, offset int64) int64 {
 	if offset >= l.files.CleanedTo || offset >= l.files.End {
 		return offset
 	}
-	gap := max(l.files.CleanedFrom, l.files.Start)
+	gap := max(l.files.CleanedFrom, l.files.Start, from)
 	for _, b := range l.files.Batches[l.find(gap):] {
 		if b.Base > gap || b.Compacted() {
 			break

@@ -70,6 +70,7 @@ const (
 	IDsKeptAndReset ProducerIDs = iota // kept, and the stop appends MIRROR_PID_RESET
 	IDsKept                            // kept, and the stop appends no reset
 	IDsNegative                        // mapped below -1, where there is no producer state; no reset
+	IDsOwnRange                        // as IDsKeptAndReset, and each cluster allocates from its own range
 )
 
 func (ProducerIDs) decision() Decision {
@@ -77,16 +78,30 @@ func (ProducerIDs) decision() Decision {
 		"add-remove text, Remove 4.5; start-stop text, Stop 5.5; docs/protocol.md, section 7",
 		option("keep-and-reset", "They are kept, and the stop appends MIRROR_PID_RESET."),
 		option("keep", "They are kept, with no reset marker."),
-		option("map-negative", "An id >= 0 becomes -(id+2). Such batches have no producer state, so there is no reset marker."))
+		option("map-negative", "An id >= 0 becomes -(id+2). Such batches have no producer state, so there is no reset marker."),
+		option("own-range", "As keep-and-reset, and each cluster allocates ids from its own range, chosen by its cluster number."))
+}
+
+// ProducerIDRule returns the option of D9.
+func (c *Config) ProducerIDRule() ProducerIDs { return c.ProducerIDs }
+
+// FirstProducerID returns the lowest producer id that the cluster with the given number, from 1, allocates (D9). The reset marker
+// protects only new producers. One that keeps its id across a failover needs an id that the destination gives to nobody else.
+func (c *Config) FirstProducerID(cluster int) int64 {
+	const idsPerCluster = 1_000_000_000_000
+	if c.ProducerIDRule() != IDsOwnRange {
+		return 0
+	}
+	return int64(cluster-1) * idsPerCluster
 }
 
 // MirroredProducer is D9 (producer-ids; seed 000, Remove, 4.5; seed 004, Stop, 5.5; section 7 of the design): the
 // producer id under which a batch of producer id is appended at the destination, and whether the stop appends
-// MIRROR_PID_RESET. keep-and-reset: id and true. keep: id and false. map-negative: -(id+2) for an id of at least 0, a
+// MIRROR_PID_RESET. keep-and-reset and own-range: id and true. keep: id and false. map-negative: -(id+2) for an id of at least 0, a
 // negative one stays, and false, as such batches have no producer state.
 func (c *Config) MirroredProducer(id int64) (mapped int64, reset bool) {
-	switch c.ProducerIDs {
-	case IDsKeptAndReset:
+	switch c.ProducerIDRule() {
+	case IDsKeptAndReset, IDsOwnRange:
 		return id, true
 	case IDsNegative:
 		if id >= 0 {

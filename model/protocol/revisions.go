@@ -176,6 +176,8 @@ func hardened() Preset {
 				"failback truncates records that both sides have."},
 			{"D7", "own-era", Changed, "With above-log, two clusters can write different records in the same leader epoch, which " +
 				"hides the divergence."},
+			{"D9", "own-range", Changed, "With keep-and-reset, a producer that keeps its id across a failover can collide with a new " +
+				"one, whose batch is then acknowledged as a duplicate."},
 			{"D37", "create-above", Changed, "With create, a topic that is deleted and mirrored again restarts at epoch 0 under its " +
 				"old id. Clients that saw a higher epoch wait forever."},
 			{"D47", "numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +

@@ -18,7 +18,7 @@ var readers = map[string]string{
 	"Marker": "MarkerParts", "EpochSource": "RecordedEpoch", "StopOrder": "StopStep",
 	"StopTransactions": "OpenTransactionsAtStop", "MarkerRerun": "KeepsFirstPosition", "MarkerWrite": "AwaitsPosition",
 	"OffsetClamp": "Clamp", "OffsetReclamp": "Reclamp", "OffsetAfterStop": "OffsetsAfterStop", "OffsetFloor": "OffsetAtLeast",
-	"StopBump": "BumpTarget", "BatchEpoch": "MirroredEpoch", "ProducerIDs": "MirroredProducer",
+	"StopBump": "BumpTarget", "BatchEpoch": "MirroredEpoch", "ProducerIDs": "ProducerIDRule",
 	"FetchBound": "FetchesCommittedOnly", "Divergence": "OnDivergence", "AlignmentWait": "AlignmentWaits", "AbsentReplica": "AbsentReplicas",
 	"LookupFailure": "RetriesLookup", "LookupAbove": "AboveKeepsAll", "EpochFloor": "Floor", "FailureState": "FailureIsState",
 	"PersistOrder": "PersistsFirst", "SourceDeleted": "OnSourceDeleted",

@@ -86,8 +86,8 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 
 // mustLeaveISR reports whether this follower has to put off the truncation that res asks for. To refill its compaction gaps
 // (cutOutsideCleaned) it would also drop committed records that the leader keeps, and an ISR member must not. Nor may it
-// restart the empty log of a writable topic at a lower offset, because it would reuse offsets if elected. The leader counts
-// no fetch that diverges, so it removes the follower from the ISR after replica.lag.time.max.ms.
+// restart an empty log below the leader's records, or on a writable topic, because it would reuse offsets if elected. The leader
+// counts no fetch that diverges, so it removes the follower from the ISR after replica.lag.time.max.ms.
 func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 	cut := res.LogEnd
 	if res.Diverging {
@@ -95,9 +95,9 @@ func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 	} else if res.Code != wire.OffsetOutOfRange {
 		return false
 	}
-	from := max(r.cutOutsideCleaned(cut, env), res.LogStart)
+	from := r.cutOutsideCleaned(cut, res.LogStart, env)
 	refills := from < cut && len(r.Log.Read(from, cut, 1)) > 0
-	rewinds := res.Diverging && !r.followsSource && r.Log.Start() == r.Log.End()
+	rewinds := res.Diverging && r.Log.Start() == r.Log.End() && (!r.followsSource || res.LogStart < res.LogEnd)
 	return (res.InISR || r.Reg.ISR.Has(env.Self)) && (refills || rewinds)
 }
 
@@ -112,7 +112,7 @@ func (r *Replica) backOff(env *Env) {
 func (r *Replica) outOfRange(res *wire.FetchResponse, env *Env) {
 	switch {
 	case r.Log.End() > res.LogEnd:
-		if cut := r.cutOutsideCleaned(res.LogEnd, env); !r.startsWithLeader(cut, res, env) {
+		if cut := r.cutOutsideCleaned(res.LogEnd, res.LogStart, env); !r.startsWithLeader(cut, res, env) {
 			r.truncate(cut, event.BeyondLeader, env)
 		}
 	case r.Log.End() < res.LogStart:
@@ -124,7 +124,7 @@ func (r *Replica) outOfRange(res *wire.FetchResponse, env *Env) {
 
 // diverged cuts this log where it left the leader's history.
 func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
-	cut := r.cutOutsideCleaned(CutPoint(r.Log, res.DivergingEpoch, res.DivergingOffset), env)
+	cut := r.cutOutsideCleaned(CutPoint(r.Log, res.DivergingEpoch, res.DivergingOffset), res.LogStart, env)
 	if !r.startsWithLeader(cut, res, env) {
 		r.truncate(cut, event.Diverged, env)
 	}

@@ -181,14 +181,14 @@ func (r *Replica) TruncateOwn(offset int64, cause event.TruncateCause, env *Env)
 	assert.That(r.Role == Leader, "only a leader calls TruncateOwn")
 	before := r.Log.End()
 	if cause != event.CutToLastStable {
-		offset = r.cutOutsideCleaned(offset, env)
+		offset = r.cutOutsideCleaned(offset, 0, env)
 	}
 	r.Log.TruncateTo(offset, r.Reg.LeaderEpoch, cause, env.Out)
 	if r.Log.End() == before {
 		return
 	}
 	if cause != event.CutToLastStable && env.Config.OnDivergence() == protocol.DivergenceRecovers && r.solidEnd() < r.Log.End() {
-		r.Log.TruncateTo(r.solidEnd(), r.Reg.LeaderEpoch, cause, env.Out)
+		r.Log.TruncateTo(r.cutOutsideCleaned(r.solidEnd(), 0, env), r.Reg.LeaderEpoch, cause, env.Out)
 	}
 	r.cutOwn(env)
 }
@@ -204,13 +204,13 @@ func (r *Replica) solidEnd() int64 {
 	return r.Log.Start()
 }
 
-// cutOutsideCleaned is where a log is cut that is to be cut at offset, for what its cleaner has removed on account of what lies
-// above. It is not in the design, and goes with D11=truncate-or-recover.
-func (r *Replica) cutOutsideCleaned(offset int64, env *Env) int64 {
+// cutOutsideCleaned returns where to truncate instead of at offset, so that records which were compacted in favour of truncated
+// ones are copied again (divergence=truncate-or-recover). Gaps below from, the leader's log start offset, cannot be refilled.
+func (r *Replica) cutOutsideCleaned(offset, from int64, env *Env) int64 {
 	if !r.mirrored || env.Config.OnDivergence() != protocol.DivergenceRecovers {
 		return offset
 	}
-	return r.Log.CutOutsideCleaned(offset)
+	return r.Log.FirstGapToRefill(from, offset)
 }
 
 // RestartOwn drops the leader's whole log and starts it at offset.

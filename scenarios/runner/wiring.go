@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -229,8 +230,10 @@ func (w *wiring) bootNodes() {
 	for c := range w.Scenario.Clusters {
 		w.boots = append(w.boots, controller.BootLog(w.firstRecords(id.Cluster(c)), &w.Settings))
 		config := w.configOf(&w.Scenario.Clusters[c])
+		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings,
+			FirstProducerID: config.FirstProducerID(cmp.Or(w.Scenario.Clusters[c].Number, c+1))}
 		for range w.Scenario.Clusters[c].Controllers {
-			w.boots = append(w.boots, controller.Boot(&controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings}))
+			w.boots = append(w.boots, controller.Boot(spec))
 		}
 	}
 	var clusters []client.Cluster
