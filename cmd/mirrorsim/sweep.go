@@ -68,7 +68,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 			}
 			f.countGiven = c.Flags().Changed("count")
 			if os.Getenv("GOGC") == "" { // the live heap is so small that the default collects once per run
-				defer debug.SetGCPercent(debug.SetGCPercent(400))
+				defer debug.SetGCPercent(debug.SetGCPercent(1000))
 			}
 			return interruptible(c, f.run)
 		},

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -16,7 +17,8 @@ import (
 const liveStep = 250 * id.Millisecond
 
 // live is the second phase of a run: it heals the core, makes every other fault permanent, lets nothing go wrong any
-// more, and judges what is still pending when its time is over.
+// more, and judges what is still pending when its time is over. A run with a hot loop has already failed, and would spend
+// the whole phase in that loop, so it ends unjudged.
 func (r *Execution) live(a *format.Live) {
 	r.World.SetNetwork(sim.Network{})
 	r.World.Disarm()
@@ -26,6 +28,9 @@ func (r *Execution) live(a *format.Live) {
 	r.watchToChange().cover.over = true
 	core, limit := r.core(a), r.World.Now()+a.Limit()
 	for {
+		if r.Suite().Count(checkers.NoHotLoop) > 0 {
+			return
+		}
 		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.
 		if core = r.widen(core); a.ReadBack {
 			core = r.withMinISR(core)
@@ -34,7 +39,7 @@ func (r *Execution) live(a *format.Live) {
 		if len(r.Ledger().Pending(core)) == 0 || r.World.Now() >= limit || r.ended() {
 			break
 		}
-		r.until(never, min(r.World.Now()+liveStep, limit))
+		r.awaitEvent(limit)
 	}
 	if !r.ended() {
 		waits := r.waits()
@@ -46,6 +51,14 @@ func (r *Execution) live(a *format.Live) {
 		if a.ReadBack {
 			r.readBack(core)
 		}
+	}
+}
+
+// awaitEvent lets time pass in units of liveStep until the history has grown, because only an event changes what is pending.
+func (r *Execution) awaitEvent(limit id.Duration) {
+	_, before, _ := r.World.Count()
+	for events := before; events == before && r.World.Now() < limit && !r.ended(); _, events, _ = r.World.Count() {
+		r.until(never, min(r.World.Now()+liveStep, limit))
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
@@ -107,8 +108,7 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 	s, design := generate.Generate(seed, w.options.Level), w.options.designOf(seed)
 	o := runner.Options{Protocol: design.Config, CrossCheck: true}.WithLevel(seed, w.options.Level)
 	o.Invariants = w.options.Invariants
-	t := w.twice(ctx, seed)
-	r, differs, err := t.Run(s, o)
+	r, differs, err := w.run(ctx, seed, s, o)
 	if err != nil {
 		return nil, fmt.Errorf("seed %d: %w", seed, err)
 	}
@@ -116,7 +116,7 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 		return nil, nil
 	}
 	x = &swept{seed: seed, design: design, arm: generate.ArmOf(seed), acts: operations(s), result: r, problems: r.Problems(),
-		compared: t.Always || r.Violated()}
+		compared: comparedAnyway(seed)}
 	if differs != nil {
 		p := runner.Problem{Property: runner.Determinism, Sentence: differs.String(), Group: runner.GroupOf(runner.Determinism, "", nil)}
 		x.problems = []runner.Problem{p} // no other failure of such a run means anything
@@ -124,13 +124,18 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 	return x, nil
 }
 
-// twice says how a seed is run twice.
-func (w *sweep) twice(ctx context.Context, seed uint64) *runner.Twice {
-	t := &runner.Twice{Ctx: ctx, Always: comparedAnyway(seed)}
+// run runs a seed, and repeats it if it is in the sample. The minimizer repeats the failures that it works on.
+func (w *sweep) run(ctx context.Context, seed uint64, s *format.Scenario, o runner.Options) (*runner.Result, *runner.Difference, error) {
+	if !comparedAnyway(seed) {
+		o.Stop = func() bool { return ctx.Err() != nil }
+		r, err := runner.Run(s, o)
+		return r, nil, err
+	}
+	t := &runner.Twice{Ctx: ctx, Always: true}
 	if w.options.choices != nil {
 		t.Choices = func(second bool, c choice.Chooser) choice.Chooser { return w.options.choices(seed, second, c) }
 	}
-	return t
+	return t.Run(s, o)
 }
 
 // comparedAnyway tells whether a seed is one of the 5 % that are run twice whether they fail or not. It depends on the

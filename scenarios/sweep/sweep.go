@@ -43,7 +43,7 @@ type SweepOptions struct {
 	choices func(seed uint64, second bool, c choice.Chooser) choice.Chooser
 }
 
-// Sweep runs the generated scenario of every seed. Some seeds, chosen by their own hash, and every failing one are run
+// Sweep runs the generated scenario of every seed. Some seeds, chosen by their own hash, are run
 // twice and compared before anything else is made of them. When the context is done it stops within a moment and reports
 // what was done. The error says that something cannot be run, or is a *PanicError.
 func Sweep(ctx context.Context, o SweepOptions) (*SweepReport, error) {
