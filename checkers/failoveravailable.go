@@ -78,8 +78,8 @@ func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r
 		}
 		r.Exercised(FailoverAvailable)
 		t, state := l.Topics[pt.Topic], pt.In[dst].State
-		// A repeated stop gets the same error code, and is harmless.
-		repeated := t.Desired[dst] == record.WantStopped || t.DesiredBy[dst] > stop.index
+		// A repeated stop, or one for a topic that is not mirrored, gets the same error code and is harmless.
+		repeated := t.Desired[dst] == record.WantStopped || t.Desired[dst] == record.WantNone || t.DesiredBy[dst] > stop.index
 		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
 			continue
 		}

@@ -166,7 +166,9 @@ func (c *groupOffset) note(l *Ledger, e *event.Event) {
 	cluster := l.Cluster(e.Node)
 	c.own = slices.DeleteFunc(c.own, func(x ownCommit) bool { return x.cluster == cluster && x.group == e.Peer && x.at == e.Partition })
 	pt := l.Part(e.Partition)
-	if l.Topics[pt.Topic].Desired[cluster] == record.WantStopped && pt.In[cluster].State == record.Stopped {
+	cp := pt.In[cluster]
+	stopped := cp.State == record.Stopped && (cp.Stop.Active || cp.Incarnation() == 0) // a deleted topic's state outlives it
+	if l.Topics[pt.Topic].Desired[cluster] == record.WantStopped && stopped {
 		c.own = append(c.own, ownCommit{cluster, e.Peer, e.Partition, e.Index, e.Offset})
 	}
 }

@@ -252,7 +252,7 @@ func (h *entryHistory) commit(l *Ledger, pt *ledger.Part, c id.Cluster, v stateV
 		h.show(v)
 		return
 	}
-	if h.commits == 0 && len(h.stored) > 0 && !h.forgot && v.leaderEpoch < h.stored[0].leaderEpoch && !slices.Contains(h.stored, v) {
+	if h.commits == 0 && len(h.stored) > 0 && !h.forgot && !slices.Contains(h.stored, v) {
 		h.show(v) // likewise, but the next entry has begun already
 		return
 	}

@@ -144,18 +144,20 @@ func (o *Op) TookReadOnly(base int64) bool {
 // may have appended it there, in epochs of their own, when the later one had not heard of it: then it is the one that stands in the
 // log of the present leader s, or else the newest.
 func (o *Op) StoredAt(base int64, s *Shadow) (found *record.Batch, era int32) {
-	return o.storedAt(base, func(b *record.Batch) bool { return s != nil && s.Holds(b) })
+	return o.storedAt(base, func(b *record.Batch) uint8 { return id.Bit(s != nil && s.Holds(b)) })
 }
 
-func (o *Op) storedAt(base int64, preferred func(*record.Batch) bool) (found *record.Batch, era int32) {
+// storedAt returns the copy at base with the highest rank: the oldest one of those, or the newest if all rank 0.
+func (o *Op) storedAt(base int64, rank func(*record.Batch) uint8) (found *record.Batch, era int32) {
+	var best uint8
 	for i := range o.Stored {
 		k := (int(o.appends) + i) % len(o.Stored)
 		b := o.Stored[k]
 		if b == nil || b.Base != base {
 			continue
 		}
-		if found, era = b, o.storedIn[k]; preferred(b) {
-			break
+		if r := rank(b); r > best || best == 0 {
+			found, era, best = b, o.storedIn[k], r
 		}
 	}
 	return found, era
@@ -267,11 +269,16 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	o := &cp.Pending[i]
 	l.Was.Op = *o
-	kept := func(b *record.Batch) bool {
+	// A retry can leave copies of a batch at one offset on two leaders. The acknowledgement is for a committed copy, even one that
+	// an unclean election has just removed, and preferably for one that is still there.
+	rank := func(b *record.Batch) uint8 {
 		x := cp.History.Find(b)
-		return x != nil && (x.Held || x.Expired && x.Committed > 0)
+		if x == nil {
+			return 0
+		}
+		return id.Bit(x.Committed > 0)<<1 | id.Bit(x.Held || x.Expired && x.Committed > 0)
 	}
-	if b, era := o.storedAt(e.Offset, kept); e.To == codes.OK && o.Acks == codes.AcksAll && b != nil {
+	if b, era := o.storedAt(e.Offset, rank); e.To == codes.OK && o.Acks == codes.AcksAll && b != nil {
 		l.track(pt, id.Cluster(e.From), e).acknowledged(b, era)
 	}
 	copy(cp.Pending[i:], cp.Pending[i+1:])

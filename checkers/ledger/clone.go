@@ -216,7 +216,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		uint64(cp.Ended), uint64(cp.ackedEnd), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
 		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
 			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
-		uint64(cp.Probe.Offset), uint64(cp.departed), id.Bit64(cp.lostState != "")<<27|id.Bit64(cp.refused)<<26|uint64(cp.Ignored)<<18|id.Bit64(cp.Leaving == cp.LeaderEpoch)<<17|id.Bit64(cp.Halted)<<16|id.Bit64(cp.Fenced)<<8|uint64(cp.Failure.reason), uint64(len(cp.commits)),
+		uint64(cp.Probe.Offset), uint64(cp.departed), id.Bit64(cp.Failure.guards)<<28|id.Bit64(cp.lostState != "")<<27|id.Bit64(cp.refused)<<26|uint64(cp.Ignored)<<18|id.Bit64(cp.Leaving == cp.LeaderEpoch)<<17|id.Bit64(cp.Halted)<<16|id.Bit64(cp.Fenced)<<8|uint64(cp.Failure.reason), uint64(len(cp.commits)),
 		uint64(uint16(cp.Failure.Attempts)), uint64(cp.Era-cp.born), uint64(cp.retry.reason)<<2|id.Bit64(cp.retry.underWay)<<1|id.Bit64(cp.retry.longest > 0))
 	if st := &cp.Stop; st.Active {
 		dst = Words(dst, uint64(st.Mirror)<<2|id.Bit64(cp.resetIndex > st.Index)<<1|id.Bit64(st.Fixed), uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))

@@ -379,7 +379,10 @@ func (l *Ledger) foldFetchAnswered(pt *Part, s *Shadow, e *event.Event) {
 		l.Was.Resumed = resumed{}
 		if int(e.Peer) < len(l.Clients) {
 			r := l.client(e.Peer).read(pt.Slot, l.Cluster(e.Node))
-			r.server, r.offset, r.cuts = e.Node, e.Offset, s.Cuts
+			if repeated := r.server == e.Node && r.offset == e.Offset && r.offset < r.high; !repeated {
+				r.cuts = s.Cuts // after a duplicate fetch, either response may be the one that the consumer reads
+			}
+			r.server, r.offset = e.Node, e.Offset
 			r.high, r.stable = s.HighWatermark, s.LastStable()
 			if e.To == codes.OffsetOutOfRange && l.client(e.Peer).group {
 				l.ReadsOfGroup(e.Peer, pt.Slot).at(l.Cluster(e.Node)).resets = true

@@ -13,6 +13,7 @@ import (
 type failure struct {
 	reason   record.Reason
 	Attempts int16
+	guards   bool // when it first failed for this reason, the leader had records that mirroring could overwrite
 }
 
 // Description is what DescribeMirrors answered of a partition.
@@ -28,7 +29,9 @@ type Description struct {
 	Offset   int64
 }
 
-func failureOf(e *event.Event) failure { return failure{record.Reason(e.Cause), int16(e.Digest)} }
+func failureOf(e *event.Event) failure {
+	return failure{reason: record.Reason(e.Cause), Attempts: int16(e.Digest)}
+}
 
 // foldDescribed keeps the last answer of each mirror, newest last. The list is replaced, never changed in place: clones share
 // it.

@@ -305,19 +305,21 @@ func (l *Ledger) unreached(t Task, desired record.Desired) (string, [2]string) {
 }
 
 // groundless tells of a partition that is FAILED for good because its source has no last mirrored position: that is to save its
-// records, and where it has none nothing needs to be saved, and no request would bring it on (D49).
+// records, and where it had none nothing needs to be saved, and no request would bring it on (D49).
 func (l *Ledger) groundless(t Task) (string, [2]string) {
 	s := l.StandingLog(t.Pt, t.Cluster)
-	if t.Cp.State != record.Failed || t.Cp.Failure.reason != record.PositionMissing || s == nil {
+	if t.Cp.State != record.Failed || t.Cp.Failure.reason != record.PositionMissing || s == nil || s.hasRecords() || t.Cp.Failure.guards {
 		return "", [2]string{}
-	}
-	for i := range s.Log {
-		if b := s.Log[i].Batch; b.Control != record.MirrorPidReset && b.Control != record.Abort {
-			return "", [2]string{}
-		}
 	}
 	return "is FAILED because " + t.Cp.Failure.reason.String() + ", although its log has no records that mirroring could overwrite",
 		[2]string{"the partition is permanently FAILED: " + t.Cp.Failure.reason.String(), "its log has only markers written by earlier stops"}
+}
+
+// hasRecords reports whether the log holds more than the markers of stops; s may be nil.
+func (s *Shadow) hasRecords() bool {
+	return s != nil && slices.ContainsFunc(s.Log, func(x Entry) bool {
+		return x.Batch.Control != record.MirrorPidReset && x.Batch.Control != record.Abort
+	})
 }
 
 // stuck tells of a partition that is FAILED for good and has no sure way out: it is not tried again, a recovery brings it back to a

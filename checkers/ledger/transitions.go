@@ -17,7 +17,9 @@ const maxProposed = 32
 func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) {
 	x, deposed := l.Entry(cp, e.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
-		cp.Failure = failureOf(e)
+		f := failureOf(e)
+		f.guards = f.reason == record.PositionMissing && (cp.Failure.guards || l.Log(e.Peer, e.Partition).hasRecords())
+		cp.Failure = f
 		cp.retry.fold(e)
 	}
 	if run := int32(e.Offset); deposed && (run < x.Run || run == x.Run && x.state == record.Stopped) {

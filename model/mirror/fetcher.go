@@ -166,8 +166,7 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 func (l leader) withHiddenDivergence(res *wire.FetchResponse) *wire.FetchResponse {
 	log := l.replica.Log
 	hidden := res.Code == wire.OK && !res.Diverging && log.Start() == log.End() && res.LogStart < log.Start()
-	mayTruncate := l.state == record.Mirroring || l.wait.on == onVerification
-	if !hidden || !mayTruncate || l.Config.OnDivergence() != protocol.DivergenceRecovers {
+	if !hidden || l.Config.OnDivergence() != protocol.DivergenceRecovers {
 		return res
 	}
 	diverging := *res

@@ -100,7 +100,7 @@ var fullAnswers = []answer{
 	{"D8", func(c *protocol.Config) string { return fmt.Sprint(c.MirroredEpoch(7, 2), c.MirroredEpoch(2, 7)) },
 		[]string{"7 2", "2 7"}},
 	{"D9", func(c *protocol.Config) string { return producers(c, 5, 0, -1, -2) },
-		[]string{"5 0 -1 -2 reset", "5 0 -1 -2", "-7 -2 -1 -2"}},
+		[]string{"5 0 -1 -2 reset", "5 0 -1 -2", "-7 -2 -1 -2", "5 0 -1 -2 reset"}},
 	{"D11", func(c *protocol.Config) string {
 		return is(c.OnDivergence(), protocol.DivergenceTruncates, protocol.DivergenceIgnored, protocol.DivergenceFails, protocol.DivergenceRecovers)
 	}, []string{"0", "1", "2", "3"}},

@@ -86,7 +86,7 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 
 // mustLeaveISR reports whether this follower has to put off the truncation that res asks for. To refill its compaction gaps
 // (cutOutsideCleaned) it would also drop committed records that the leader keeps, and an ISR member must not. Nor may it
-// restart an empty log below the leader's records, or on a writable topic, because it would reuse offsets if elected. The leader
+// restart its log below the leader's records, or an empty one on a writable topic, because it would reuse offsets if elected. The leader
 // counts no fetch that diverges, so it removes the follower from the ISR after replica.lag.time.max.ms.
 func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 	cut := res.LogEnd
@@ -97,7 +97,11 @@ func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 	}
 	from := r.cutOutsideCleaned(cut, res.LogStart, env)
 	refills := from < cut && len(r.Log.Read(from, cut, 1)) > 0
-	rewinds := res.Diverging && r.Log.Start() == r.Log.End() && (!r.followsSource || res.LogStart < res.LogEnd)
+	rewinds := res.Diverging && r.Log.Start() == r.Log.End()
+	if r.followsSource { // it has to follow a leader that has restarted its own log, but loses nothing while that is empty
+		restarts := rewinds || cut <= r.Log.Start() && r.Log.Start() > res.LogStart && env.Config.RestartsWithoutOverlap()
+		rewinds = restarts && res.LogStart < res.LogEnd
+	}
 	return (res.InISR || r.Reg.ISR.Has(env.Self)) && (refills || rewinds)
 }
 

@@ -73,10 +73,11 @@ func (r *Replica) endBelow(offset int64) int64 {
 	return start
 }
 
-// holds reports whether this log has b. Either copy may have been compacted.
+// holds reports whether this log has b. Either copy may have been compacted. A corrupt batch of this log is no reason to drop the
+// follower's, which may be the only good copy.
 func (r *Replica) holds(b *record.Batch) bool {
 	return slices.ContainsFunc(r.Log.Read(b.Base, math.MaxInt64, 1), func(own *record.Batch) bool {
-		return own.Same(b) || own.LeaderEpoch == b.LeaderEpoch && own.ProducerID == b.ProducerID &&
+		return !own.Intact() || own.Same(b) || own.LeaderEpoch == b.LeaderEpoch && own.ProducerID == b.ProducerID &&
 			(own.Compacted() && b.Covers(own) || b.Compacted() && own.Covers(b))
 	})
 }

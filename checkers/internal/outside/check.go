@@ -26,6 +26,7 @@ type Setup struct {
 	Cluster          []id.Cluster // by node
 	Mirrors          []Mirror
 	DropsEarlyPauses bool // an accepted pause may have no effect
+	HandsOverStopped bool // any mirror may start a stopped topic
 }
 
 // Mirror is a mirror's filters.

@@ -111,6 +111,8 @@ func (h *history) indexWrites(calls []*call) {
 		for _, k := range h.keys {
 			if h.deletes(c, k) {
 				h.addRequest(k, unset, c)
+			} else if h.mayMove(c, k) {
+				h.add(k, write{value: unset, called: c.called, until: h.after(c.returned, h.transit)})
 			}
 		}
 	}
@@ -122,6 +124,13 @@ func (h *history) deletes(c *call, k key) bool {
 	ofMirror := (k.kind == event.MirrorValue || k.kind == event.MirrorDescribed) && k.name == uint64(e.Mirror)
 	return c.cluster == k.cluster && (wire.API(e.To) == wire.DeleteMirror && ofMirror ||
 		wire.API(e.To) == wire.DeleteTopics && k.partition.Topic == c.partition.Topic)
+}
+
+// mayMove reports whether c starts the topic of desired state k in another mirror, which some revisions allow once it is stopped.
+func (h *history) mayMove(c *call, k key) bool {
+	e := &h.events[c.called]
+	return h.HandsOverStopped && wire.MirrorAction(e.To) == wire.StartMirrorTopics && c.cluster == k.cluster &&
+		k.kind == event.MirrorDescribed && k.name != uint64(e.Mirror) && k.partition.Topic == c.partition.Topic
 }
 
 func (h *history) addRequest(k key, value int64, c *call) {
