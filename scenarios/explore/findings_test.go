@@ -42,6 +42,7 @@ var insides = []inside{
 		},
 		outside: "a0 does not hear a1 for 3 s",
 	},
+	{name: "acl-that-changes-sides", unexplored: "it takes the periodic sync and a read-back"},
 	{name: "beside-a-failed-partition",
 		needs: []way{
 			{lines: "hardened set fetch-above=out-of-range", latencies: true},
@@ -132,6 +133,7 @@ var insides = []inside{
 		},
 	},
 	{name: "first-mirror-over-own-records"},
+	{name: "follower-of-an-empty-leader", unexplored: "a follower backs off where there is no latency"},
 	{name: "group-offset-below-the-log-start"},
 	{name: "group-offset-without-records",
 		crashes: []way{
@@ -205,7 +207,9 @@ var insides = []inside{
 				without: "fault cut b0 for", kept: "fault cut b0>b1", departures: 1, from: 6, to: 6},
 		},
 	},
+	{name: "moved-producer-id", unexplored: "the batch must still be in flight after the stop"},
 	{name: "older-position"},
+	{name: "stop-before-the-logs-are-compared"},
 	{name: "one-epoch-two-histories"},
 	{name: "own-epoch-recorded",
 		crashes: []way{
@@ -271,6 +275,12 @@ var insides = []inside{
 	},
 	{name: "position-under-another-name"},
 	{name: "promoted-without-configs"},
+	{name: "record-around-a-ring", unexplored: "it pauses a broker"},
+	{name: "recovery-that-is-not-stored",
+		crashes: []way{{kept: "fault crash a1, fault crash b1"}},
+		late:    []way{{none: true, without: "fault cut a1>a0"}},
+		outside: "a0 does not hear a1",
+	},
 	{name: "replica-that-missed-the-alignment",
 		unjudged: []string{
 			"add-remove set start-topic=create violates no-hot-loop",

@@ -26,6 +26,8 @@ type inside struct {
 	crashes  []way    // with all crashes of the story taken out but those that are kept
 	late     []way    // with all that makes its messages late, or loses them, taken out but what is kept
 	outside  string   // why lines are not found without what makes messages late
+
+	unexplored string // why the explored world, with its own timers and no latency, does not show it at all
 }
 
 // way is an exploration, and which lines it finds.
@@ -62,6 +64,10 @@ func TestExploreFindings(t *testing.T) {
 				t.Fatal(err)
 			}
 			x := insideOf(t, f.Name)
+			if x.unexplored != "" {
+				wantUnexplored(t, s)
+				return
+			}
 			x.calm(t, s)
 			x.notJudged(t, s)
 			for _, list := range [][]way{x.needs, x.crashes, x.late} {
@@ -246,6 +252,19 @@ func (x *inside) calm(t *testing.T, s *format.Scenario) {
 				t.Errorf("%s: shown without a departure and a crash: %v", line, found[p])
 			}
 		}
+	}
+}
+
+// wantUnexplored wants the scenario to be refused, or its first wrong line not to hold in the explored world.
+func wantUnexplored(t *testing.T, s *format.Scenario) {
+	t.Helper()
+	world, err := explorable(s, 0)
+	if err != nil {
+		return
+	}
+	r, err := runner.Run(world, runner.Options{Protocol: designUnder(t, s, &s.Wrong[0]).Config})
+	if err != nil || slices.Contains(r.ViolatedProperties(), s.Wrong[0].Property) {
+		t.Errorf("the explored world shows %s (error: %v)", &s.Wrong[0], err)
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 type ExploreReport struct {
 	Schema      string                `json:"schema"`               // mirrorsim.explore/1
 	Version     string                `json:"version"`              // of the program
+	Simulation  string                `json:"simulation"`           // the simulation version
 	Scenario    string                `json:"scenario"`             // its name
 	Protocol    runner.ReportProtocol `json:"protocol"`             // the design
 	Departures  int                   `json:"departures"`           // of one run from the calm schedule, at most
@@ -68,6 +69,7 @@ const (
 func newExploreReport(x *exploration) *ExploreReport {
 	o := &x.options
 	return &ExploreReport{Schema: "mirrorsim.explore/1", Version: runner.Version, Scenario: x.scenario.Name, Protocol: o.Design.Report(),
+		Simulation: runner.SimulationVersion(),
 		Departures: o.Departures, Crashes: o.Crashes, Controllers: o.Controllers, From: o.From, To: o.To, Complete: true,
 		Jobs: o.Jobs, Violations: []ExploreViolation{}, Reproduce: o.Command}
 }
