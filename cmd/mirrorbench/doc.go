@@ -1,7 +1,7 @@
 // Command mirrorbench measures how quickly generated runs find bugs.
 //
 //	mirrorbench search [-runs N] [-seed-start SEED] [-only REGEXP] [-all] [-dir DIR]
-//	mirrorbench speed [-runs N] [-seed-start SEED] OLD NEW
+//	mirrorbench speed [-protocol REVISION] [-runs N] [-seed-start SEED] OLD NEW
 //	mirrorbench proposal [-runs N] [-seed-start SEED] PAGE
 //
 // search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to

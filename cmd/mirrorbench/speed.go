@@ -14,18 +14,18 @@ import (
 const seedsPerTurn = 250
 
 // speed sweeps the same seeds with two mirrorsim binaries and prints their runs per CPU-second.
-func speed(out io.Writer, binaries [2]string, s seeds) error {
+func speed(out io.Writer, binaries [2]string, revision string, s seeds) error {
 	var used [2]time.Duration
 	for done := uint64(0); done < s.count; done += seedsPerTurn {
 		for i, binary := range binaries {
-			cpu, err := timeSweep(binary, seeds{s.start + done, min(seedsPerTurn, s.count-done)})
+			cpu, err := timeSweep(binary, revision, seeds{s.start + done, min(seedsPerTurn, s.count-done)})
 			if err != nil {
 				return err
 			}
 			used[i] += cpu
 		}
 	}
-	fmt.Fprintf(out, "%d swarm runs of %s from seed %d\n", s.count, reference, s.start)
+	fmt.Fprintf(out, "%d swarm runs of %s from seed %d\n", s.count, revision, s.start)
 	for i, binary := range binaries {
 		fmt.Fprintf(out, "%8.1f runs per CPU-second  %s\n", float64(s.count)/used[i].Seconds(), binary)
 	}
@@ -34,8 +34,8 @@ func speed(out io.Writer, binaries [2]string, s seeds) error {
 }
 
 // timeSweep returns the CPU time of one sweep. Its verdict does not matter, but it must complete every run.
-func timeSweep(binary string, s seeds) (time.Duration, error) {
-	cmd := exec.Command(binary, "sweep", "--json", "--no-shrink", "--jobs=1", "--faults=swarm", "--protocol="+reference,
+func timeSweep(binary, revision string, s seeds) (time.Duration, error) {
+	cmd := exec.Command(binary, "sweep", "--json", "--no-shrink", "--jobs=1", "--faults=swarm", "--protocol="+revision,
 		fmt.Sprint("--seed-start=", s.start), fmt.Sprint("--count=", s.count))
 	cmd.Env = append(cmd.Environ(), "GOMAXPROCS=1")
 	var stderr strings.Builder

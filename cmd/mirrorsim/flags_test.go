@@ -33,6 +33,8 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"", "group", "nope", "4 hex digits"},
 	{"", "runs", "0", "a whole number from 1"},
 	{"shrink", "out", "no/such/x.scn", "a directory that exists"},
+	{"explain", "out", "no/such/x.scn", "a directory that exists"},
+	{"", "simulation", "0.1.0", "as mirrorsim --version prints it"},
 	{"shrink", "out", ".", "a file"},
 	{"explore", "out", "no/such/x.scn", "a directory that exists"},
 	{"guide", "out", "no-such", "a directory that exists"},
@@ -102,7 +104,7 @@ func besides(t *testing.T, command, flag string) []string {
 		return []string{"F1", "--story"}
 	}
 	return map[string][]string{"run": {"F1"}, "scenarios run": {"F1"}, "scenarios verify": {"F1"}, "explore": {"F1"}, "doom": {"F1"},
-		"shrink": {"F1"}, "check": {"-"}, "merge": {"x.json"}, "scenarios fmt": {"x.scn"}}[command]
+		"shrink": {"F1"}, "explain": {"F1"}, "check": {"-"}, "merge": {"x.json"}, "scenarios fmt": {"x.scn"}}[command]
 }
 
 // leaves are all commands that do something, by their names.

@@ -27,7 +27,7 @@ var schemas = map[string]any{
 	"error": errorReport{}, "explore": explore.ExploreReport{}, "guidance": guide.Guidance{}, "guide": guide.GuideReport{},
 	"import": plan.ImportReport{}, "plan": plan.PlanReport{}, "protocols": protocolsReport{}, "run": runner.Report{},
 	"scenarios": listing{}, "shrink": shrunkReport{}, "states": report.StateMachine{}, "sweep": sweep.SweepReport{},
-	"verify": verified{}, "brokers": brokers.Report{},
+	"verify": verified{}, "explain": explainReport{}, "brokers": brokers.Report{},
 }
 
 // jsonKeys returns the keys of a type as dotted paths. An optional key ends in a question mark.

@@ -70,7 +70,7 @@ network partitions and other faults to a SCENARIO.
 	addStrict(c, &f.strict)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every event, property and lost record (with --quiet, no trace)")
-	c.Flags().BoolVar(&f.print, "print", false, "print the scenario instead of running it")
+	c.Flags().BoolVar(&f.print, "print", false, "print the scenario; with --seed and --protocol, a file that repeats that run")
 	c.Flags().StringVar(&f.historyTo, "history", "", "write every event to `FILE` as JSON lines, for mirrorsim check")
 	c.Flags().StringVar(&f.reportTo, "report", "", "write an interactive HTML page of the run to `FILE`")
 	c.Flags().StringVar(&f.recordTo, "record", "", "write the scenario and its exact schedule to `FILE`, for --replay")
@@ -87,12 +87,10 @@ func addStrict(c *cobra.Command, strict *bool) {
 // fit refuses what does nothing in a run that is only printed, or in one that repeats a recording.
 func (f *runFlags) fit(c *cobra.Command, args []string) error {
 	switch {
-	case f.print && f.what.generated:
-		return only(c, "print", "the scenario is not run", "seed", "faults", "json")
+	case f.print && f.what.seed != "" && (f.what.generated || f.what.inject != "" || f.what.design.revision != ""):
+		return only(c, "print", "only the scenario is printed", "seed", "faults", "inject", "simulation", "protocol", "set", "json")
 	case f.strict && f.what.generated:
 		return together("strict", "generated faults and requests often have no effect", "with a SCENARIO")
-	case f.print && f.what.inject != "":
-		return only(c, "print", "the scenario is not run", "seed", "inject", "json")
 	case f.print:
 		return only(c, "print", "the scenario is not run", "json")
 	case f.replayFrom != "" && len(args) > 0:
@@ -111,13 +109,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	if f.print {
-		text := string(x.scenario.AppendText(nil))
-		if *f.json {
-			printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{{Name: x.scenario.Name, Story: x.scenario.Story, Text: text}}})
-			return nil
-		}
-		_, err := io.WriteString(out, text)
-		return err
+		return f.printScenario(out, diag, x)
 	}
 	if err := creatable("record", f.recordTo); err != nil {
 		return err
@@ -159,7 +151,32 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if code := r.ExitStatus(); code != 0 {
 		return status(code)
 	}
+	if f.what.foreign() {
+		fmt.Fprintln(diag, "mirrorsim: inconclusive: this pass says nothing about the run that was reported")
+		return status(exitUnknown)
+	}
 	return nil
+}
+
+// printScenario implements --print. A seed's schedule depends on the protocol, so it is printed only if one is given.
+func (f *runFlags) printScenario(out, diag io.Writer, x *source) error {
+	s := x.scenario
+	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
+		r, err := runner.Run(s, x.options)
+		if err != nil {
+			return err
+		}
+		s = runner.Baked(s, x.design, r)
+	} else if x.seed != nil && !*f.json {
+		fmt.Fprintln(diag, "mirrorsim: this file lacks the seed's delays and losses; add --protocol for one that repeats the run")
+	}
+	text := string(s.AppendText(nil))
+	if *f.json {
+		printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{{Name: s.Name, Story: s.Story, Text: text}}})
+		return nil
+	}
+	_, err := io.WriteString(out, text)
+	return err
 }
 
 // stopped tells of a run that was interrupted: it is not judged, and no file of it is whole.

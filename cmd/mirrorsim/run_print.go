@@ -81,6 +81,11 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	var next string
 	if r.Violated() {
 		next = "Reproduce: " + x.command + "\n"
+	} else if !f.quiet && r.ExitStatus() == 0 {
+		next = runner.ReliesOnFixes(x.design.Revision)
+		if x.made && f.what.reported == "" {
+			next += "This is simulation version " + runner.SimulationVersion() + ". In another one, the seed is a different run.\n"
+		}
 	}
 	if !f.quiet && !f.verbose && f.reportTo == "" {
 		next += "Add --report run.html for an interactive timeline, or --verbose for every event and property.\n"

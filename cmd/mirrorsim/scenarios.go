@@ -230,7 +230,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
-		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light --protocol hardened",
+		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light",
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := retainedCount("seeds", f.seeds); err != nil {
 				return err

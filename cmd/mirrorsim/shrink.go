@@ -85,6 +85,8 @@ type shrunkReport struct {
 	Scenario     string      `json:"scenario"`       // what is left, as text; empty where it was interrupted before anything was
 
 	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
+
+	Simulation string `json:"simulation"` // the simulation version
 }
 
 func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
@@ -109,7 +111,8 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return status(1)
 	case errors.Is(err, context.Canceled):
 		if *f.json {
-			printJSON(out, shrunkReport{Schema: "mirrorsim.shrink/1", Property: f.property, Group: f.group, StoppedEarly: true})
+			printJSON(out, shrunkReport{Schema: "mirrorsim.shrink/1", Property: f.property, Group: f.group, StoppedEarly: true,
+				Simulation: runner.SimulationVersion()})
 		}
 		fmt.Fprintln(diag, "mirrorsim: stopped before the failure was confirmed; nothing was written")
 		return status(exitUnknown)
@@ -152,7 +155,7 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	switch {
 	case *f.json:
 		printJSON(out, shrunkReport{"mirrorsim.shrink/1", x.Problem.Property, x.Problem.Group, x.Problem.Sentence, x.Runs,
-			x.Before, x.After, x.StoppedEarly, f.out, text, doom})
+			x.Before, x.After, x.StoppedEarly, f.out, text, doom, runner.SimulationVersion()})
 	case f.out == "":
 		fmt.Fprint(out, text)
 	default:

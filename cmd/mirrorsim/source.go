@@ -3,6 +3,8 @@ package main
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,6 +26,7 @@ type runSource struct {
 	seed      string // empty: the calm schedule
 	level     string
 	inject    string // the level of the faults to add to the scenario; empty: none
+	reported  string // the simulation version that the seed comes from; empty: not given
 }
 
 // What a fault level means to a command that runs a scenario of its own, and to one that runs generated scenarios too.
@@ -38,6 +41,20 @@ func (f *runSource) add(c *cobra.Command, faults string) {
 	c.Flags().StringVar(&f.seed, "seed", "", "random `SEED`, 0 to 2^53-1 (default: messages arrive in order and on time)")
 	addFaults(c, &f.level, faults)
 	addInject(c, &f.inject, "--seed")
+	c.Flags().StringVar(&f.reported, "simulation", "", "the simulation `VERSION` that the seed comes from; a different one is reported")
+	c.PreRun = func(c *cobra.Command, _ []string) {
+		if f.foreign() {
+			fmt.Fprintf(c.ErrOrStderr(), "mirrorsim: warning: the seed comes from simulation version %s, but this build has %s, "+
+				"so it may be a different run. Use that version to shrink it to a file.\n", f.reported, runner.SimulationVersion())
+		}
+	}
+}
+
+var simulationVersion = regexp.MustCompile(`^[0-9a-f]+-[0-9a-f]+$`)
+
+// foreign reports whether the seed comes from another simulation version.
+func (f *runSource) foreign() bool {
+	return simulationVersion.MatchString(f.reported) && f.reported != runner.SimulationVersion()
 }
 
 // source is a run that can be made.
@@ -109,6 +126,10 @@ func (f *runSource) load() (*source, error) {
 	switch {
 	case f.inject != "" && (f.generated || x.level != generate.NoFaults):
 		return nil, together("inject", "adds faults to a written scenario, at its own level", "with a SCENARIO and without --faults")
+	case f.reported != "" && !simulationVersion.MatchString(f.reported):
+		return nil, wrongValue("simulation", f.reported, "not a simulation version", "a version as mirrorsim --version prints it")
+	case f.reported != "" && x.seed == nil:
+		return nil, together("simulation", "says where a seed comes from", "with --seed N")
 	case f.inject != "" && x.seed == nil:
 		return nil, together("inject", "random faults need a seed", "with --seed N")
 	case f.generated && x.seed == nil:

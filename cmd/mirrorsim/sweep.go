@@ -21,6 +21,7 @@ import (
 
 // sweepFlags are the flags of sweep.
 type sweepFlags struct {
+	allowKnown  bool
 	design      designFlags
 	start       string
 	count, jobs int
@@ -44,7 +45,7 @@ func sweepCommand(asJSON *bool) *cobra.Command {
 		Use:   "sweep",
 		Short: "Run many generated scenarios, then group and minimize the failures",
 		Long: `Run one generated scenario per seed: clusters, clients, failovers, failbacks and faults. Failures are grouped by
-cause, and one example of each group is minimized. Ctrl-C prints the results so far.
+their first violation, and one example of each group is minimized. Ctrl-C prints the results so far.
 
 Fault levels:
   none     occasional message delays only
@@ -59,6 +60,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 4 inconclusive (interrupted, too little coverage, canary missed, or outside the fault model).`,
 		Example: `  mirrorsim sweep --faults light --protocol hardened
   mirrorsim sweep --faults swarm --protocol aligned --report failures
+  mirrorsim sweep --faults light --protocol aligned --allow-known
   mirrorsim sweep --faults swarm --protocol hardened --seed-start random --duration 10m --resume soak.jsonl
   mirrorsim sweep --faults swarm --count 20000 --shard 0/2 --json > shard-0.json`,
 		Args: arguments(0, 0),
@@ -67,9 +69,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 				return together("no-shrink", "cannot be combined with --shrink-runs", "--no-shrink", "--shrink-runs N")
 			}
 			f.countGiven = c.Flags().Changed("count")
-			if os.Getenv("GOGC") == "" { // the live heap is so small that the default collects once per run
-				defer debug.SetGCPercent(debug.SetGCPercent(1000))
-			}
+			defer collectRarely()()
 			return interruptible(c, f.run)
 		},
 	}
@@ -85,6 +85,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 	c.Flags().StringVar(&f.resume, "resume", "", "save progress in `FILE`, and continue from it if it exists")
 	c.Flags().BoolVar(&f.doom, "doom", false, "find the point of no return of each minimized failure, like mirrorsim doom")
 	addFaultsEnd(c, &f.faultsEnd, "with --doom: ")
+	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, "count published findings by name, and fail only for other causes")
 	c.Flags().Bool("no-shrink", false, "do not minimize failures")
 	c.PreRun = func(c *cobra.Command, _ []string) {
 		if off, _ := c.Flags().GetBool("no-shrink"); off {
@@ -92,6 +93,16 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 		}
 	}
 	return c
+}
+
+// collectRarely tunes the garbage collector for many short runs, whose live heap is so small that the default collects once per
+// run. It returns a function that undoes that.
+func collectRarely() (restore func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	before := debug.SetGCPercent(1000)
+	return func() { debug.SetGCPercent(before) }
 }
 
 // parse reads the flags.
@@ -109,7 +120,7 @@ func (f *sweepFlags) parse() (o sweep.SweepOptions, err error) {
 	if f.faultsEnd && !f.doom {
 		return o, endWithoutDoom()
 	}
-	o.Jobs, o.Shrink, o.Doom, o.FaultsEnd = f.jobs, f.shrink, f.doom, f.faultsEnd
+	o.Jobs, o.Shrink, o.Doom, o.FaultsEnd, o.AllowKnown = f.jobs, f.shrink, f.doom, f.faultsEnd, f.allowKnown
 	o.Designs, err = designsOf("protocol", f.design.revision, f.design.sets)
 	return o, err
 }
@@ -195,7 +206,7 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	failed := 0
 	o.Each = func(_ uint64, r *runner.Result) {
-		if r.Violated() {
+		if r.Violated() && !o.AllowKnown {
 			failed++
 			bar.Describe(fmt.Sprintf("sweep, %d failed", failed))
 		}

@@ -8,7 +8,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// version is the text of --version: the release, the commit if the build recorded it, and the platform.
+// version is the text of --version: the release, the simulation version, the commit if the build recorded it, and the platform.
 func version() string {
 	commit := ""
 	if info, ok := debug.ReadBuildInfo(); ok {
@@ -21,5 +21,6 @@ func version() string {
 			}
 		}
 	}
-	return fmt.Sprintf("%s (%s%s %s/%s)", runner.Version, commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	return fmt.Sprintf("%s (simulation %s, %s%s %s/%s)", runner.Version, runner.SimulationVersion(), commit,
+		runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }

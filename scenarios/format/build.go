@@ -45,6 +45,7 @@ func Build(s *Scenario) (built *Scenario, err error) {
 func (s *Scenario) draft() (*Scenario, error) {
 	d := *s
 	d.Name, d.Clusters, d.Steps, d.Expect = cmp.Or(s.Name, "unnamed"), slices.Clone(s.Clusters), draftSteps(s.Steps), slices.Clone(s.Expect)
+	d.Sets, d.Settings = lastOfEach(s.Sets), lastOfEach(s.Settings)
 	for i := range d.Clusters {
 		d.Clusters[i].Controllers = cmp.Or(d.Clusters[i].Controllers, 1)
 	}
@@ -59,6 +60,16 @@ func (s *Scenario) draft() (*Scenario, error) {
 		}
 	}
 	return &d, nil
+}
+
+// lastOfEach drops the entries that a later one overrides. A file may not repeat a key, but a program may append to a parsed scenario.
+func lastOfEach(sets []Set) (last []Set) {
+	for i, s := range sets {
+		if !slices.ContainsFunc(sets[i+1:], func(later Set) bool { return later.Key == s.Key }) {
+			last = append(last, s)
+		}
+	}
+	return last
 }
 
 func draftSteps(steps []Step) []Step {

@@ -16,6 +16,11 @@ type Finding struct {
 	Cause    string // the scenario that describes the root cause; empty if this one does
 }
 
+// HarmRank orders the values of [Finding].Harm, with 0 for the worst.
+func HarmRank(harm string) int {
+	return slices.Index([]string{"failover", "loss", "divergence", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}, harm)
+}
+
 // Text is the free text of a title, evidence, fix or cost statement.
 type Text struct {
 	Pos

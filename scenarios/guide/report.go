@@ -13,6 +13,7 @@ import (
 type GuideReport struct {
 	Schema       string                `json:"schema"`        // mirrorsim.guide/1
 	Version      string                `json:"version"`       // of this program
+	Simulation   string                `json:"simulation"`    // the simulation version
 	Protocol     runner.ReportProtocol `json:"protocol"`      // the design
 	Faults       string                `json:"faults"`        // the level of faults
 	Blind        bool                  `json:"blind"`         // every run was of a new seed
@@ -46,7 +47,8 @@ type GuideFailure struct {
 
 func newGuideReport(o *GuideOptions) *GuideReport {
 	return &GuideReport{Schema: "mirrorsim.guide/1", Version: runner.Version, Protocol: o.Design.Report(), Faults: o.Level.String(),
-		Blind: o.Blind, SeedStart: o.Start, Count: o.Count, Failures: []*GuideFailure{}}
+		Simulation: runner.SimulationVersion(),
+		Blind:      o.Blind, SeedStart: o.Start, Count: o.Count, Failures: []*GuideFailure{}}
 }
 
 // add takes in a run.

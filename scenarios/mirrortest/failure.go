@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -28,6 +29,7 @@ type failure struct {
 	result  *runner.Result
 	problem runner.Problem
 	test    string
+	isNew   bool // AllowKnown has found it to be no known finding
 }
 
 // String minimizes the scenario, saves it and returns the report.
@@ -67,11 +69,15 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
-	small, err := shrink.Shrink(ctx, f.scenario, shrink.ShrinkOptions{
+	options := shrink.ShrinkOptions{
 		Design: f.design, Choices: f.options.Choices, Net: f.options.Net, Invariants: f.options.Invariants,
 		Property: f.problem.Property, Group: f.problem.Group,
 		ScheduleOnly: f.problem.Property == runner.Expectation, // an expectation means nothing without its steps
-	})
+	}
+	if f.isNew {
+		options.Keep = explain.StillNew(ctx, f.design, f.options.Invariants)
+	}
+	small, err := shrink.Shrink(ctx, f.scenario, options)
 	switch {
 	case err != nil:
 		return runner.Baked(f.scenario, f.design, f.result), fmt.Sprintf("Scenario (not minimized: %v)", err)

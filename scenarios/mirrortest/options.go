@@ -25,6 +25,7 @@ type config struct {
 	rules      *protocol.Rules
 	want       string
 	strict     bool
+	known      map[string]int // with AllowKnown, the runs of each finding; otherwise nil
 	inject     faults.Level
 	err        error // an invalid option
 }
@@ -81,6 +82,10 @@ func Rules(rules protocol.Rules) Option {
 // With [Seeds], a fault or expectation must be effective in at least one run, and no run may have an unexpected refusal.
 // It is for written scenarios: [Sweep] and [Fuzz] reject it.
 func Strict() Option { return func(c *config) { c.strict = true } }
+
+// AllowKnown passes a run that fails only by published findings, and logs their names, as --allow-known does. A failure that needs
+// the test's own options or rules is never known, and neither is a violated custom invariant. See [explain.Classify].
+func AllowKnown() Option { return func(c *config) { c.known = map[string]int{} } }
 
 // WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does.
 func WantViolation(property string) Option {

@@ -2,13 +2,18 @@ package mirrortest
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -142,6 +147,9 @@ func (c *config) eachSeed(t TB, name string, caveats *runner.Caveats, trialOf fu
 			return
 		}
 	}
+	for _, name := range slices.Sorted(maps.Keys(c.known)) {
+		t.Logf("%s: %s", name, checkers.Several(c.known[name], "run", "runs"))
+	}
 	for _, line := range caveats.PropertyLines() {
 		t.Logf("%s", line)
 	}
@@ -172,10 +180,14 @@ func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 	t.Helper()
 	result, err := runner.Run(x.scenario, x.options)
 	must(t, err)
-	for _, p := range result.Problems() {
+	problems, failed := result.Problems(), result
+	if c.known != nil && len(problems) > 0 {
+		problems, failed = c.newProblems(t, x, result)
+	}
+	for _, p := range problems {
 		switch c.want {
 		case "":
-			t.Logf("%v", &failure{trial: x, result: result, problem: p, test: t.Name()})
+			t.Logf("%v", &failure{trial: x, result: failed, problem: p, test: t.Name(), isNew: c.known != nil})
 			if p.Property == runner.Expectation {
 				t.Fatalf("an expectation was not met or a step did not finish")
 			}
@@ -194,4 +206,24 @@ func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 		t.Fatalf("inconclusive: a property is undecided in strict mode")
 	}
 	return result, false
+}
+
+// newProblems logs the known findings of a failed run. It returns the first new failure, if any, with the run that shows it, and
+// makes x that run.
+func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
+	t.Helper()
+	v, err := explain.Classify(context.Background(), x.scenario, x.design, x.options, result)
+	must(t, err)
+	for _, f := range v.Findings {
+		t.Logf("known finding %s: %s", f.Name, f.Title)
+		c.known[f.Name]++
+	}
+	if v.New == nil {
+		return nil, result
+	}
+	t.Logf("this failure is new: %s", v.Why)
+	if x.design = v.Design; x.command != "" && len(v.Fixes) > 0 {
+		x.command += " --set " + strings.Join(v.Fixes, " --set ")
+	}
+	return []runner.Problem{*v.New}, v.Result
 }

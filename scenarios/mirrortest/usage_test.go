@@ -50,6 +50,10 @@ func FuzzHardened(f *testing.F) {
 	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"))
 }
 
+func TestPrototypeHasNoNewFailure(t *testing.T) {
+	mirrortest.Sweep(t, faults.Light, mirrortest.Seeds(10), mirrortest.Protocol("aligned"), mirrortest.AllowKnown())
+}
+
 func TestLeaderIsInISR(t *testing.T) {
 	check := func(l *checkers.Ledger, e *event.Event) error {
 		isr := l.ISR(l.Topology.Cluster[e.Node], e.Partition)

@@ -11,6 +11,14 @@ import (
 // DefaultRevision is the revision of a run whose scenario and command name none.
 const DefaultRevision = "first"
 
+// ReliesOnFixes returns the line that qualifies a pass under one of our own revisions, or "" for a published one.
+func ReliesOnFixes(revision string) string {
+	if revision != DefaultRevision && revision != "hardened" {
+		return ""
+	}
+	return "No broker runs " + revision + ": this pass may rely on our fixes. The prototype is --protocol aligned.\n"
+}
+
 // Design is a protocol configuration and how it was chosen: a revision, then single decisions.
 type Design struct {
 	Config   protocol.Config

@@ -17,8 +17,8 @@ import (
 const liveStep = 250 * id.Millisecond
 
 // live is the second phase of a run: it heals the core, makes every other fault permanent, lets nothing go wrong any
-// more, and judges what is still pending when its time is over. A run with a hot loop has already failed, and would spend
-// the whole phase in that loop, so it ends unjudged.
+// more, and judges what is still pending when its time is over. A generated run with a hot loop has already failed, and
+// would spend the whole phase in that loop, so it ends unjudged.
 func (r *Execution) live(a *format.Live) {
 	r.World.SetNetwork(sim.Network{})
 	r.World.Disarm()
@@ -27,8 +27,9 @@ func (r *Execution) live(a *format.Live) {
 	r.Due = nil
 	r.watchToChange().cover.over = true
 	core, limit := r.core(a), r.World.Now()+a.Limit()
+	_, _, seeded := origin(r.Scenario)
 	for {
-		if r.Suite().Count(checkers.NoHotLoop) > 0 {
+		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
 			return
 		}
 		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.

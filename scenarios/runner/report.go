@@ -16,6 +16,7 @@ const Version = "v0.1.0"
 type Report struct {
 	Schema       string            `json:"schema"`              // mirrorsim.run/1
 	Version      string            `json:"version"`             // of the program
+	Simulation   string            `json:"simulation"`          // the simulation version
 	Scenario     string            `json:"scenario"`            // its name
 	Seed         *uint64           `json:"seed"`                // null: the calm schedule
 	Protocol     ReportProtocol    `json:"protocol"`            // the design of the run
@@ -150,7 +151,7 @@ func (r *Result) ExitStatus() int {
 // Report is the run as it is printed in JSON. name is how the command named the scenario; seed is nil on the calm schedule.
 func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	rep := &Report{Schema: "mirrorsim.run/1", Version: Version, Scenario: name, Seed: seed, Faults: "none", Verdict: r.Verdict(),
-		Protocol:   d.Report(),
+		Protocol: d.Report(), Simulation: SimulationVersion(),
 		Properties: []ReportProperty{}, Violations: []ReportViolation{}, NotPromised: []ReportExcuse{},
 		Accepted: []string{}, Failures: []ReportFailure{}, Refused: []ReportRefusal{}, Assertion: r.Assertion,
 		Deliveries: r.Deliveries, Events: r.Events, Choices: r.Choices, Deviations: len(r.Deviations),
@@ -177,14 +178,14 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	return rep
 }
 
-// Reproduce is the command that repeats a run.
+// Reproduce is the command that repeats a run. With a seed, it names the simulation version.
 func Reproduce(name string, d *Design, seed *uint64) string {
 	if strings.HasPrefix(name, "-") {
 		name = "./" + name // otherwise it would be read as a flag
 	}
 	text := "mirrorsim run " + Quoted(name)
-	if seed != nil {
-		text += fmt.Sprint(" --seed ", *seed)
+	if seed == nil {
+		return strings.TrimSpace(text + " " + d.Flags())
 	}
-	return strings.TrimSpace(text + " " + d.Flags())
+	return strings.TrimSpace(fmt.Sprint(text, " --seed ", *seed, " ", d.Flags())) + " --simulation " + SimulationVersion()
 }

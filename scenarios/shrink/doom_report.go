@@ -17,6 +17,7 @@ import (
 type DoomReport struct {
 	Schema        string                `json:"schema"`              // mirrorsim.doom/1
 	Version       string                `json:"version"`             // of this program
+	Simulation    string                `json:"simulation"`          // the simulation version
 	Scenario      string                `json:"scenario"`            // whose run it is
 	Protocol      runner.ReportProtocol `json:"protocol"`            // the design
 	Property      string                `json:"property"`            // that is violated
@@ -67,7 +68,8 @@ type DoomMoment struct {
 // UnmeasuredDoom is the report of a run that was interrupted before its failure was known; command repeats the run.
 func UnmeasuredDoom(name string, o DoomOptions, command string) *DoomReport {
 	r := &DoomReport{Schema: "mirrorsim.doom/1", Version: runner.Version, Scenario: name, Protocol: o.Design.Report(), Property: o.Property,
-		Group: o.Group, GroupOnly: o.Group != "", Noise: noiseOf(o.noise()), FaultsEnd: o.FaultsEnd, Each: o.Runs,
+		Simulation: runner.SimulationVersion(),
+		Group:      o.Group, GroupOnly: o.Group != "", Noise: noiseOf(o.noise()), FaultsEnd: o.FaultsEnd, Each: o.Runs,
 		Measured: []*DoomMoment{}, Fall: []*DoomMoment{}, StoppedEarly: true, Reproduce: command}
 	r.Conclusion = r.conclude()
 	return r
@@ -77,7 +79,8 @@ func UnmeasuredDoom(name string, o DoomOptions, command string) *DoomReport {
 func (d *dooming) report() *DoomReport {
 	last := len(d.list) - 1
 	r := &DoomReport{Schema: "mirrorsim.doom/1", Version: runner.Version, Scenario: d.name, Protocol: d.options.Design.Report(),
-		Property: d.problem.Property, Group: d.problem.Group, GroupOnly: d.options.Group != "", Sentence: d.problem.Sentence,
+		Simulation: runner.SimulationVersion(),
+		Property:   d.problem.Property, Group: d.problem.Group, GroupOnly: d.options.Group != "", Sentence: d.problem.Sentence,
 		Noise: noiseOf(d.noise), FaultsEnd: d.options.FaultsEnd, Each: d.options.Runs, Turns: d.list[last].turn, Moments: last,
 		Continuations: d.runs, Measured: []*DoomMoment{}, Failure: d.tell(last), Fall: []*DoomMoment{}, StoppedEarly: d.ctx.Err() != nil}
 	told := map[int]*DoomMoment{}

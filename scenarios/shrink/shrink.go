@@ -28,6 +28,9 @@ type ShrinkOptions struct {
 	Progress        func(ShrinkProgress)
 	Invariants      []runner.Invariant // checked in addition to the built-in properties
 	ScheduleOnly    bool               // keep the topology, and all steps but background faults
+
+	// Keep, if not nil, rejects a smaller scenario that fails in the same group for another reason. It gets the scenario's run.
+	Keep func(*format.Scenario, *runner.Result) bool
 }
 
 // ShrinkProgress is how far a shrinker is.
@@ -211,7 +214,8 @@ func (k *shrinker) try(c *format.Scenario) bool {
 	failed := false
 	if err == nil && !r.Stopped {
 		var problem runner.Problem
-		if problem, failed = r.Find(k.property, k.group); failed {
+		problem, failed = r.Find(k.property, k.group)
+		if failed = failed && (k.options.Keep == nil || k.options.Keep(parsed, r)); failed {
 			parsed.Schedule = r.Deviations // without those that did not apply
 			k.best, k.last = parsed, problem
 			k.taken++

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
@@ -55,6 +56,8 @@ type swept struct {
 	result   *runner.Result
 	problems []runner.Problem
 	compared bool // it was run twice
+
+	known *explain.Verdict // of a failed run, with AllowKnown
 }
 
 // designOf is the design that a seed is dealt.
@@ -120,25 +123,29 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 	if differs != nil {
 		p := runner.Problem{Property: runner.Determinism, Sentence: differs.String(), Group: runner.GroupOf(runner.Determinism, "", nil)}
 		x.problems = []runner.Problem{p} // no other failure of such a run means anything
+	} else if w.options.AllowKnown && len(x.problems) > 0 {
+		if err = x.classify(ctx, s, o); ctx.Err() != nil {
+			return nil, nil
+		}
 	}
-	return x, nil
+	return x, err
 }
 
 // run runs a seed, and repeats it if it is in the sample. The minimizer repeats the failures that it works on.
 func (w *sweep) run(ctx context.Context, seed uint64, s *format.Scenario, o runner.Options) (*runner.Result, *runner.Difference, error) {
+	t := &runner.Twice{Ctx: ctx, Always: true}
+	if w.options.choices != nil {
+		t.Choices = func(second bool, c choice.Chooser) choice.Chooser { return w.options.choices(seed, second, c) }
+	}
 	if !comparedAnyway(seed) {
 		o.Stop = func() bool { return ctx.Err() != nil }
 		r, err := runner.Run(s, o)
 		return r, nil, err
 	}
-	t := &runner.Twice{Ctx: ctx, Always: true}
-	if w.options.choices != nil {
-		t.Choices = func(second bool, c choice.Chooser) choice.Chooser { return w.options.choices(seed, second, c) }
-	}
 	return t.Run(s, o)
 }
 
-// comparedAnyway tells whether a seed is one of the 5 % that are run twice whether they fail or not. It depends on the
+// comparedAnyway tells whether a seed is one of the 5 % that are run twice. It depends on the
 // seed alone, so it is the same ones in every sweep.
 func comparedAnyway(seed uint64) bool {
 	const percent = 5

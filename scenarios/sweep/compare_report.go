@@ -16,6 +16,7 @@ import (
 type DesignComparison struct {
 	Schema       string           `json:"schema"`        // mirrorsim.compare/1
 	Version      string           `json:"version"`       // of this program
+	Simulation   string           `json:"simulation"`    // the simulation version
 	Kind         string           `json:"kind"`          // what the columns are: protocols, decision or stop-orders
 	Faults       string           `json:"faults"`        // the level
 	SeedStart    uint64           `json:"seed_start"`    // the first seed
@@ -71,7 +72,8 @@ type CompareTime struct {
 
 func newDesignComparison(o *CompareDesignsOptions) *DesignComparison {
 	r := &DesignComparison{Schema: "mirrorsim.compare/1", Version: runner.Version, Kind: o.Kind, Faults: o.Level.String(), SeedStart: o.Start,
-		Count: o.Count}
+		Simulation: runner.SimulationVersion(),
+		Count:      o.Count}
 	for i := range o.Columns {
 		x := &o.Columns[i]
 		c := &CompareColumn{Name: x.Name, Base: x.Base, Protocol: x.Design.Report(), LeaderEpoch: -1, design: x.Design,
@@ -167,7 +169,7 @@ func (r *DesignComparison) finish() {
 			x := &c.Properties[i]
 			x.Verdict = narrate.Status(x.status())
 			if x.Seed != nil {
-				x.Reproduce = ReproduceSeed(c.design, *x.Seed, c.level)
+				x.Reproduce = (&SweepReport{level: c.level}).reproduce(c.design, *x.Seed, "")
 			}
 		}
 		c.Stops.finish()

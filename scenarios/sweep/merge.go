@@ -113,6 +113,7 @@ func (r *SweepReport) settings() []string {
 		fmt.Sprint("--count ", r.Count),
 		fmt.Sprint("--shrink-runs ", r.ShrinkRuns),
 		fmt.Sprintf("--doom=%t --faults-end=%t", r.Doom, r.FaultsEnd),
+		fmt.Sprint("--allow-known=", r.AllowKnown),
 		"the properties " + strings.Join(properties, ", "),
 	}
 }

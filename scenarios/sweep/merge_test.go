@@ -31,6 +31,7 @@ func TestMergedEqualsOneProcess(t *testing.T) {
 	for name, o := range map[string]SweepOptions{
 		"small":               {Start: 7, Count: 7, Level: faults.Swarm, Designs: two, Shrink: 3},
 		"minimized":           {Start: 1 << 40, Count: 41, Level: faults.Swarm, Designs: two, Shrink: 20},
+		"known findings":      {Count: 12, Level: faults.Light, Designs: two, Shrink: 3, AllowKnown: true},
 		"beyond":              {Count: 10, Level: faults.Beyond},
 		"canary and coverage": {Start: 3, Count: standardRuns, Level: faults.Swarm, Designs: two},
 	} {

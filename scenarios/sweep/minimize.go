@@ -5,10 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"slices"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
 
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -21,6 +24,18 @@ const minimizedGroups = 32
 // notMinimized discards any minimized scenario and records the reason.
 func (f *SweepFailure) notMinimized(reason string) {
 	f.Shrunk, f.ShrunkTo, f.ShrunkRuns, f.ShrunkPartly, f.Doom, f.NotShrunk = "", nil, 0, false, nil, reason
+}
+
+// under returns the design that shows f in a sweep of d.
+func (f *SweepFailure) under(d *runner.Design) (*runner.Design, error) {
+	fixed := &runner.Design{Config: d.Config, Revision: d.Revision, Sets: slices.Clone(d.Sets)}
+	for _, fix := range f.Fixes {
+		name, token, _ := strings.Cut(fix, "=")
+		if err := fixed.Set(name, token); err != nil {
+			return nil, err
+		}
+	}
+	return fixed, nil
 }
 
 // minimizable returns the groups that are to be minimized, and marks the others.
@@ -66,9 +81,17 @@ func (o *SweepOptions) minimizeOne(ctx context.Context, f *SweepFailure) (err er
 		}
 	}()
 	seed := f.Examples[0]
+	design, err := f.under(o.designOf(seed))
+	if err != nil {
+		return err
+	}
 	run := runner.Options{}.WithLevel(seed, o.Level)
-	x, err := shrink.Shrink(ctx, generate.Generate(seed, o.Level), shrink.ShrinkOptions{Design: o.designOf(seed), Choices: run.Choices,
-		Net: run.Net, Runs: o.Shrink, Found: f.Reproduce, Property: f.Property, Group: f.Group, Invariants: o.Invariants})
+	options := shrink.ShrinkOptions{Design: design, Choices: run.Choices, Net: run.Net, Runs: o.Shrink, Found: f.Reproduce,
+		Property: f.Property, Group: f.Group, Invariants: o.Invariants}
+	if f.New != "" {
+		options.Keep = explain.StillNew(ctx, design, o.Invariants)
+	}
+	x, err := shrink.Shrink(ctx, generate.Generate(seed, o.Level), options)
 	var none *shrink.NoFailureError
 	var unrepeatable *shrink.UnrepeatableError
 	switch {
@@ -84,7 +107,7 @@ func (o *SweepOptions) minimizeOne(ctx context.Context, f *SweepFailure) (err er
 	f.Shrunk, f.ShrunkTo, f.ShrunkRuns, f.ShrunkPartly = string(x.Scenario.AppendText(nil)), &x.After, x.Runs, x.StoppedEarly
 	f.NotShrunk, f.Doom = "", nil
 	if o.Doom && ctx.Err() == nil {
-		f.Doom, err = x.Doom(ctx, o.designOf(seed), o.FaultsEnd, nil)
+		f.Doom, err = x.Doom(ctx, design, o.FaultsEnd, nil)
 	}
 	if errors.As(err, &none) || ctx.Err() != nil {
 		return nil

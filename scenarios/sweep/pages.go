@@ -15,16 +15,25 @@ import (
 var unsafeInName = regexp.MustCompile(`[^a-zA-Z0-9-]`)
 
 // Pages calls write with each file of an HTML report: a page and the minimized scenario for each group of failures, then index.html.
+// The index leads with the findings, for which a sweep without AllowKnown classifies its first 200 seeds.
 // It repeats the example runs, so r must come from this simulation version. The page of a group that was not minimized shows the
 // whole run.
 func (r *SweepReport) Pages(write func(name, content string) error) error {
-	if r.Simulation != simulationVersion() {
-		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), simulationVersion())
+	if r.Simulation != runner.SimulationVersion() {
+		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), runner.SimulationVersion())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
 		Summary: r.counts() + ". " + r.violatedProperties(r.Failures) + r.otherProperties()}
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
+	}
+	classified, err := r.classified()
+	if err != nil {
+		return err
+	}
+	index.Classified = classified.counts()
+	for _, f := range classified.Findings {
+		index.Findings = append(index.Findings, webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain})
 	}
 	for _, f := range r.largestFirst() {
 		name := fmt.Sprintf("%.60s-seed-%d", unsafeInName.ReplaceAllString(f.Property, "_"), f.Examples[0])
@@ -39,7 +48,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 			return err
 		}
 		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Runs: f.Runs,
-			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization()})
+			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization(), New: f.New})
 	}
 	var b strings.Builder
 	if err := index.Write(&b); err != nil {
@@ -51,6 +60,9 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error) {
 	seed := f.Examples[0]
 	design, err := r.designOf(seed)
+	if err == nil {
+		design, err = f.under(design)
+	}
 	if err != nil {
 		return "", err
 	}
@@ -61,6 +73,9 @@ func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error)
 		s, o, command = generate.Generate(seed, r.level), o.WithLevel(seed, r.level), f.Reproduce
 	} else if s, err = format.Parse(scenarioFile, []byte(f.Shrunk)); err != nil {
 		return "", err
+	}
+	if f.Reproduce == "" {
+		command = fmt.Sprint("in Go, with seed ", seed)
 	}
 	var b strings.Builder
 	_, err = webpage.Run(&b, s, o, command)

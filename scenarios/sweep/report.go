@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -47,6 +46,9 @@ type SweepReport struct {
 	ShrinkRuns      int            `json:"shrink_runs,omitempty"`      // the minimizer's run budget per group
 	Doom            bool           `json:"doom,omitempty"`             // --doom was given
 	FaultsEnd       bool           `json:"faults_end,omitempty"`       // --faults-end was given
+	AllowKnown      bool           `json:"allow_known,omitempty"`      // --allow-known was given: violated and failures cover only new failures
+	Known           int            `json:"known,omitempty"`            // with it: runs that failed only by published findings
+	Findings        []SweepFinding `json:"findings,omitempty"`         // with it: those findings, by harm and then by frequency
 	Earlier         []*SweepReport `json:"earlier,omitempty"`          // results of other simulation versions in the resume file, not counted in this report
 
 	designs    []*runner.Design
@@ -92,6 +94,9 @@ type SweepFailure struct {
 
 	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
 
+	New   string   `json:"new,omitempty"`   // with --allow-known: why the first example is not a known finding
+	Fixes []string `json:"fixes,omitempty"` // with it: the options that remove the known failures which hide this one
+
 	ShrunkPartly bool   `json:"shrunk_partly,omitempty"` // the minimizer was interrupted or used up its runs
 	NotShrunk    string `json:"not_shrunk,omitempty"`    // why there is no minimized scenario
 }
@@ -119,7 +124,7 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 	r := &SweepReport{Schema: reportSchema, Version: runner.Version, Faults: o.Level.String(), SeedStart: o.Start,
 		Count: o.Count, Short: []string{}, Arms: []*SweepArm{}, Failures: []*SweepFailure{}, designs: o.Designs, level: o.Level,
 		reached: newReached(), invariants: o.Invariants, Shard: o.Shard, DurationSeconds: o.Duration.Seconds(),
-		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd}
+		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd, AllowKnown: o.AllowKnown}
 	for _, d := range o.Designs {
 		r.Protocols = append(r.Protocols, d.Report())
 	}
@@ -147,8 +152,10 @@ func (r *SweepReport) add(x *swept) {
 	switch {
 	case len(x.problems) > 0:
 		r.Violated++
-	case x.result.Unknown():
+	case x.result.Unknown(), x.known != nil && x.known.Result.Unknown():
 		r.Unknown++
+	case x.known != nil:
+		r.Known++
 	case x.result.Unpromised:
 		r.NotPromised++
 	default:
@@ -164,7 +171,7 @@ func (r *SweepReport) add(x *swept) {
 		p := &r.Properties[slices.IndexFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property })]
 		p.add(v)
 		if v.Status == checkers.Violated && p.Seed == nil {
-			p.Seed, p.Reproduce = new(x.seed), ReproduceSeed(x.design, x.seed, r.level)
+			p.Seed, p.Reproduce = new(x.seed), r.reproduce(x.design, x.seed, v.Property)
 		}
 	}
 	for i := range situations {
@@ -178,6 +185,9 @@ func (r *SweepReport) add(x *swept) {
 	}
 	if len(x.problems) > 0 {
 		r.group(x)
+	}
+	if x.known != nil {
+		r.countFindings(x)
 	}
 }
 
@@ -200,14 +210,22 @@ func (p *SweepProperty) add(v *checkers.Verdict) {
 func (r *SweepReport) group(x *swept) {
 	p := &x.problems[0]
 	f := &SweepFailure{Property: p.Property, Group: p.Group, Trail: append([]string{}, p.Trail...), Runs: 1, Examples: []uint64{x.seed},
-		Sentence: p.Sentence, Reproduce: ReproduceSeed(x.design, x.seed, r.level)}
-	if x.design.Config.Rules != nil || !slices.Contains(append(format.Properties(), runner.Expectation, runner.Determinism), p.Property) {
-		f.Reproduce = "" // the command cannot load Go rules or invariants
+		Sentence: p.Sentence, Reproduce: r.reproduce(x.design, x.seed, p.Property)}
+	if x.known != nil {
+		f.New, f.Fixes, f.Reproduce = x.known.Why, x.known.Fixes, r.reproduce(x.known.Design, x.seed, p.Property)
 	}
 	if len(r.Arms) > 0 {
 		f.Arms = map[string]int{x.arm.String(): 1}
 	}
 	r.Failures = sumBy(r.Failures, []*SweepFailure{f}, r.causeOf, sumFailures)
+}
+
+// reproduce returns the command that shows a seed's violation of a property, or "" if that takes Go rules or invariants.
+func (r *SweepReport) reproduce(d *runner.Design, seed uint64, property string) string {
+	if d.Config.Rules != nil || slices.ContainsFunc(r.invariants, func(x runner.Invariant) bool { return x.Name == property }) {
+		return ""
+	}
+	return ReproduceSeed(d, seed, r.level)
 }
 
 // finish judges the sweep as a whole.
@@ -305,7 +323,7 @@ func (r *SweepReport) ExitStatus() int {
 	return 0
 }
 
-// ReproduceSeed is the command that repeats the run of a seed of a sweep.
+// ReproduceSeed is the command that repeats the run of a seed of a sweep. It names the simulation version.
 func ReproduceSeed(d *runner.Design, seed uint64, level faults.Level) string {
-	return fmt.Sprintf("mirrorsim run --seed %d --faults %v %s", seed, level, d.Flags())
+	return fmt.Sprintf("mirrorsim run --seed %d --faults %v %s --simulation %s", seed, level, d.Flags(), runner.SimulationVersion())
 }

@@ -24,19 +24,20 @@ const (
 
 // soakHead is the first line of a section of a resume file, schema mirrorsim.soak/2. The next line is the sweep's report so far.
 type soakHead struct {
-	Schema     string                  `json:"schema"`               // mirrorsim.soak/2
-	Version    string                  `json:"version"`              // of the program
-	Simulation string                  `json:"simulation"`           // the simulation version
-	Faults     string                  `json:"faults"`               // the fault level
-	SeedStart  uint64                  `json:"seed_start"`           // the first seed
-	Protocols  []runner.ReportProtocol `json:"protocols"`            // assigned to the seeds in turn
-	Shard      Shard                   `json:"shard,omitzero"`       // absent without --shard
-	Invariants []string                `json:"invariants,omitempty"` // names of user-defined properties
+	Schema     string                  `json:"schema"`                // mirrorsim.soak/2
+	Version    string                  `json:"version"`               // of the program
+	Simulation string                  `json:"simulation"`            // the simulation version
+	Faults     string                  `json:"faults"`                // the fault level
+	SeedStart  uint64                  `json:"seed_start"`            // the first seed
+	Protocols  []runner.ReportProtocol `json:"protocols"`             // assigned to the seeds in turn
+	Shard      Shard                   `json:"shard,omitzero"`        // absent without --shard
+	Invariants []string                `json:"invariants,omitempty"`  // names of user-defined properties
+	AllowKnown bool                    `json:"allow_known,omitempty"` // --allow-known was given
 }
 
 func newSoakHead(o *SweepOptions, r *SweepReport) soakHead {
-	h := soakHead{Schema: resumeSchema, Version: r.Version, Simulation: simulationVersion(), Faults: r.Faults, SeedStart: r.SeedStart,
-		Protocols: r.Protocols, Shard: r.Shard}
+	h := soakHead{Schema: resumeSchema, Version: r.Version, Simulation: runner.SimulationVersion(), Faults: r.Faults, SeedStart: r.SeedStart,
+		Protocols: r.Protocols, Shard: r.Shard, AllowKnown: r.AllowKnown}
 	for _, x := range o.Invariants {
 		h.Invariants = append(h.Invariants, x.Name)
 	}
@@ -50,6 +51,7 @@ func (h *soakHead) settings() []string {
 		"--faults " + h.Faults,
 		fmt.Sprint("--seed-start ", h.SeedStart),
 		fmt.Sprint("--shard ", h.Shard),
+		fmt.Sprint("--allow-known=", h.AllowKnown),
 		fmt.Sprint("the invariants ", h.Invariants),
 	}
 }
@@ -155,8 +157,9 @@ func (s *section) addReport(line []byte) error {
 	if s.report != nil {
 		next += uint64(s.report.Runs)
 	}
-	if r.SeedStart != next || r.Shard != h.Shard || r.Faults != h.Faults || protocolsText(r.Protocols) != protocolsText(h.Protocols) ||
-		h.Simulation == simulationVersion() && r.Simulation != h.Simulation {
+	if r.SeedStart != next || r.Shard != h.Shard || r.Faults != h.Faults || r.AllowKnown != h.AllowKnown ||
+		protocolsText(r.Protocols) != protocolsText(h.Protocols) ||
+		h.Simulation == runner.SimulationVersion() && r.Simulation != h.Simulation {
 		return errors.New("the report does not continue the sweep that the header describes")
 	}
 	if r.Simulation = h.Simulation; s.report == nil {

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
 )
 
 var update = flag.Bool("update", false, "rewrite sources.sum")
@@ -40,10 +41,10 @@ func TestSourceDigest(t *testing.T) {
 	}
 	digest := fmt.Sprintf("%x", h.Sum(nil)[:4])
 	if *update {
-		if err := os.WriteFile("sources.sum", []byte(digest+"\n"), 0o644); err != nil {
+		if err := os.WriteFile("../runner/sources.sum", []byte(digest+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
-	} else if digest != strings.TrimSpace(sourceDigest) {
-		t.Error("the simulation's code changed, so its version must change: run go generate ./scenarios/sweep")
+	} else if !strings.HasPrefix(runner.SimulationVersion(), digest+"-") {
+		t.Error("the simulation's code changed, so its version must change: run go generate ./scenarios/runner")
 	}
 }

@@ -40,8 +40,8 @@ func (r *SweepReport) consistent() bool {
 		grouped += f.Runs
 	}
 	return len(r.Protocols) > 0 && len(r.Properties) > 0 && r.Shard.valid() && !slices.Contains(r.Arms, nil) &&
-		min(r.Count, r.Holds, r.Violated, r.Unknown, r.NotPromised) >= 0 &&
-		r.Runs == r.Holds+r.Violated+r.Unknown+r.NotPromised && grouped == r.Violated &&
+		min(r.Count, r.Holds, r.Violated, r.Unknown, r.NotPromised, r.Known) >= 0 && (r.AllowKnown || r.Known == 0) &&
+		r.Runs == r.Holds+r.Violated+r.Unknown+r.NotPromised+r.Known && grouped == r.Violated &&
 		(r.Count == 0 || r.Runs <= r.Shard.share(r.Count))
 }
 

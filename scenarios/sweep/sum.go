@@ -16,6 +16,8 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Violated += o.Violated
 	r.Unknown += o.Unknown
 	r.NotPromised += o.NotPromised
+	r.Known += o.Known
+	r.addFindings(o.Findings...)
 	r.Compared += o.Compared
 	r.Deliveries += o.Deliveries
 	r.Events += o.Events

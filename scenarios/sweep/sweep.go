@@ -23,6 +23,8 @@ type SweepOptions struct {
 	FaultsEnd bool
 	// Invariants are checked in every run, in addition to the built-in properties.
 	Invariants []runner.Invariant
+	// AllowKnown counts the published findings by name, and fails only for other causes. See [explain.Classify].
+	AllowKnown bool
 
 	// RandomStart replaces Start with a random seed, or with the first seed of the resume file.
 	RandomStart bool
@@ -65,7 +67,7 @@ const (
 
 // complete runs the seeds that r does not cover yet, then the canary and the minimizer. It calls save whenever r has advanced.
 func (o *SweepOptions) complete(ctx context.Context, r *SweepReport, save func() error) (err error) {
-	r.Simulation = simulationVersion()
+	r.Simulation = runner.SimulationVersion()
 	if r.Reach == nil {
 		r.finish(true)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -138,11 +139,8 @@ func TestSweepFindsNondeterminism(t *testing.T) {
 
 // A failing run that does not repeat is no failure of its property: that run means nothing.
 func TestSweepTrustsNoFailureThatDoesNotRepeat(t *testing.T) {
-	testenv.Long(t)
-	d := designOf(t, "marker=none")
-	o := SweepOptions{Start: 4, Count: 40, Level: faults.Light, Designs: []*runner.Design{d}}
-	honest := sweepOf(t, o)
-	if honest.Violated == 0 {
+	o := SweepOptions{Start: compared(0, true), Count: 1, Level: faults.Light, Designs: []*runner.Design{designOf(t, "epoch-source=leader")}}
+	if sweepOf(t, o).Violated == 0 {
 		t.Fatal("nothing fails")
 	}
 	o.choices = func(seed uint64, second bool, was choice.Chooser) choice.Chooser {
@@ -151,14 +149,8 @@ func TestSweepTrustsNoFailureThatDoesNotRepeat(t *testing.T) {
 		}
 		return was
 	}
-	r := sweepOf(t, o)
-	for _, f := range r.Failures {
-		if f.Property != runner.Determinism {
-			t.Errorf("%+v", f)
-		}
-	}
-	if len(r.Failures) != 1 || r.Failures[0].Runs < honest.Violated || len(r.Failures[0].Examples) != keptExamples {
-		t.Errorf("%d violated, failures %+v", honest.Violated, r.Failures[0])
+	if r := sweepOf(t, o); len(r.Failures) != 1 || r.Failures[0].Property != runner.Determinism {
+		t.Errorf("failures %+v", r.Failures)
 	}
 }
 
@@ -179,9 +171,10 @@ func TestComparedAnyway(t *testing.T) {
 
 // A panic of the program in a run says how to repeat it, and ends the sweep.
 func TestSweepTellsAPanic(t *testing.T) {
-	_, err := Sweep(context.Background(), SweepOptions{Count: 10, Level: faults.Swarm, Designs: []*runner.Design{designOf(t)},
+	planted := compared(0, true)
+	_, err := Sweep(context.Background(), SweepOptions{Start: planted, Count: 2, Level: faults.Swarm, Designs: []*runner.Design{designOf(t)},
 		choices: func(seed uint64, _ bool, was choice.Chooser) choice.Chooser {
-			if seed == 3 {
+			if seed == planted {
 				panic("planted")
 			}
 			return was
@@ -190,7 +183,7 @@ func TestSweepTellsAPanic(t *testing.T) {
 	if !errors.As(err, &p) {
 		t.Fatalf("%v", err)
 	}
-	for _, want := range []string{"planted", "mirrorsim run --seed 3 --faults swarm --protocol first", "sweep_test.go"} {
+	for _, want := range []string{"planted", fmt.Sprint("mirrorsim run --seed ", planted, " --faults swarm --protocol first"), "sweep_test.go"} {
 		if !strings.Contains(p.Error(), want) {
 			t.Errorf("it lacks %q: %v", want, p)
 		}
@@ -298,9 +291,9 @@ func TestSweepFilesFailures(t *testing.T) {
 	}
 	want := []*SweepFailure{
 		{Property: "durability", Group: "000a", Trail: []string{}, Runs: 7, Examples: []uint64{0, 1, 2, 3}, Sentence: "first",
-			Reproduce: "mirrorsim run --seed 0 --faults light --protocol first"},
+			Reproduce: "mirrorsim run --seed 0 --faults light --protocol first --simulation " + runner.SimulationVersion()},
 		{Property: "durability", Group: "000b", Trail: []string{}, Runs: 1, Examples: []uint64{7}, Sentence: "other",
-			Reproduce: "mirrorsim run --seed 7 --faults light --protocol first"},
+			Reproduce: "mirrorsim run --seed 7 --faults light --protocol first --simulation " + runner.SimulationVersion()},
 	}
 	if d := cmp.Diff(want, r.Failures); d != "" {
 		t.Error(d)

@@ -30,10 +30,18 @@ func (r *SweepReport) Text(verbose bool) string {
 		}
 		b.WriteString(indent(text) + "\n")
 	}
-	if r.Simulation != simulationVersion() {
+	if r.Simulation != runner.SimulationVersion() {
 		fmt.Fprintf(&b, "These results are from %s. Their seeds may run differently in this build.\n", r.origin())
 	}
 	return b.String() + r.body(verbose)
+}
+
+// origin names the version that produced the report.
+func (r *SweepReport) origin() string {
+	if r.Simulation == "" {
+		return "an older version of mirrorsim (" + r.Version + ")"
+	}
+	return "simulation version " + r.Simulation
 }
 
 func (r *SweepReport) body(verbose bool) string {
@@ -46,6 +54,7 @@ func (r *SweepReport) body(verbose bool) string {
 		r.writeTables(&b)
 	}
 	b.WriteString(r.violatedProperties(shown))
+	b.WriteString(r.findingsText(verbose))
 	b.WriteString(r.otherProperties())
 	if c := r.Canary; c != nil && c.Seed != nil {
 		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
@@ -58,6 +67,12 @@ func (r *SweepReport) body(verbose bool) string {
 	}
 	if !verbose && len(r.Failures) > 0 {
 		b.WriteString("Add --verbose for every group and its minimized scenario, or --report DIR for HTML pages.\n")
+	}
+	if !r.AllowKnown && len(r.Failures) > 0 {
+		b.WriteString("Use mirrorsim explain to name a seed's findings, or --allow-known to report only new failures.\n")
+	}
+	if r.ExitStatus() == 0 && len(r.Protocols) == 1 {
+		b.WriteString(runner.ReliesOnFixes(r.Protocol.Revision))
 	}
 	return b.String() + "\n" + r.summary() + "\n"
 }
@@ -82,6 +97,10 @@ func (r *SweepReport) summary() string { return r.Verdict + ": " + r.counts() }
 
 func (r *SweepReport) counts() string {
 	text := fmt.Sprintf("%s, %d passed, %d failed", checkers.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
+	if r.AllowKnown {
+		text = fmt.Sprintf("%s, %d passed, %d with only known findings, %d with new failures", checkers.Several(r.Runs, "run", "runs"),
+			r.Holds, r.Known, r.Violated)
+	}
 	if len(r.Failures) > 0 {
 		text += " in " + checkers.Several(len(r.Failures), "group", "groups")
 	}
@@ -135,6 +154,9 @@ func (f *SweepFailure) text(verbose bool) string {
 	if f.Property == runner.Expectation {
 		label = "UNMET EXPECTATION"
 	}
+	if f.New != "" {
+		label = "NEW: " + label
+	}
 	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, checkers.Several(f.Runs, "run", "runs"), f.Group, f.minimization())
 	for _, p := range checkers.Properties() {
 		if p.ID == f.Property {
@@ -142,6 +164,9 @@ func (f *SweepFailure) text(verbose bool) string {
 		}
 	}
 	narrate.WriteFolded(&b, "  Example:   ", f.Sentence)
+	if f.New != "" {
+		narrate.WriteFolded(&b, "  Why new:   ", f.New)
+	}
 	fmt.Fprintf(&b, "  Reproduce: %s\n", cmp.Or(f.Reproduce, fmt.Sprint("in Go, with seed ", f.Examples[0])))
 	if verbose {
 		fmt.Fprintf(&b, "  Seeds: %s\n", strings.Trim(fmt.Sprint(f.Examples), "[]"))
@@ -171,7 +196,8 @@ func (f *SweepFailure) minimization() string {
 	return text
 }
 
-// violatedProperties lists, each with an example seed, the violated properties that none of the shown groups stands for.
+// violatedProperties lists, each with an example seed, the violated properties that none of the shown groups stands for. With
+// AllowKnown it lists only those of new failures.
 func (r *SweepReport) violatedProperties(shown []*SweepFailure) string {
 	var ids, list []string
 	for _, f := range shown {
@@ -186,7 +212,9 @@ func (r *SweepReport) violatedProperties(shown []*SweepFailure) string {
 		add(f.Property, r.example(f.Examples[0]))
 	}
 	for _, p := range r.Properties {
-		if p.Seed != nil {
+		if r.AllowKnown {
+			break
+		} else if p.Seed != nil {
 			add(p.ID, r.example(*p.Seed))
 		} else if p.Violations > 0 { // older reports have no seed
 			add(p.ID, "")

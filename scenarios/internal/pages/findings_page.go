@@ -14,9 +14,6 @@ import (
 //go:embed findings.tmpl
 var findingsTemplate string
 
-// harms are the values of a finding's harm, worst first.
-var harms = []string{"failover", "loss", "divergence", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}
-
 // labels are the page's words for a finding's harm, basis and upstream status.
 var labels = map[string]string{
 	"unavailable": "unavailable", "divergence": "logs diverge", "loss": "data loss", "consumers": "consumers affected",
@@ -40,9 +37,9 @@ func (c *rootCause) Reproduced() bool { return c.Finding.Upstream == "reproduced
 
 // rank orders reproduced flaws first, then by harm. Among equals, it prefers fewer clusters, a flaw in the design, and fewer steps.
 func (c *rootCause) rank() []int {
-	harm := slices.Index(harms, c.Finding.Harm)
+	harm := format.HarmRank(c.Finding.Harm)
 	if !c.Reproduced() {
-		harm += len(harms)
+		harm += format.HarmRank("bookkeeping") + 1
 	}
 	return []int{harm, len(c.Clusters), slices.Index([]string{"design", "prototype", "interpretation", "fixed"}, c.Finding.Class), len(c.Unroll())}
 }

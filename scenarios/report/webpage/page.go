@@ -18,8 +18,9 @@ import (
 var assets embed.FS
 
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
-	"style":  inline[template.CSS]("style.css"),
-	"script": inline[template.JS]("draw.js", "timeline.js", "logs.js", "consumers.js", "main.js"),
+	"simulation": runner.SimulationVersion,
+	"style":      inline[template.CSS]("style.css"),
+	"script":     inline[template.JS]("draw.js", "timeline.js", "logs.js", "consumers.js", "main.js"),
 }).ParseFS(assets, "assets/pages.html"))
 
 // inline returns a template function that concatenates assets.
@@ -80,6 +81,16 @@ func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*ru
 type Index struct {
 	Title, Verdict, Summary string
 	Failures                []Failure
+
+	Findings   []Finding
+	Classified string // describes the runs that Findings counts
+}
+
+// Finding is a published finding in an [Index].
+type Finding struct {
+	Name, Title, Harm string
+	Runs              int
+	Command           string // explains an example
 }
 
 // Failure is one group of failed runs in an [Index].
@@ -90,6 +101,7 @@ type Failure struct {
 	Sentence string // the example's violation
 	Command  string // reproduces the example
 	Note     string // such as whether the example is minimized
+	New      string // why the example is not a known finding; empty if the sweep did not ask
 }
 
 // Write writes the index as HTML.

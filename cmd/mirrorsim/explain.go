@@ -1,0 +1,104 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+// explainFlags are the flags of explain.
+type explainFlags struct {
+	what                 runSource
+	property, group, out string
+	runs                 int
+	verbose              bool
+	json                 *bool
+}
+
+func explainCommand(asJSON *bool) *cobra.Command {
+	f := &explainFlags{json: asJSON}
+	c := &cobra.Command{
+		Use:   "explain [SCENARIO]",
+		Short: "Name the findings behind a failing run, and their fixes",
+		Long: `Minimize a failure, find the smallest set of fixes that removes it, and name the findings or say that the cause is
+unknown. Then do the same for any failure that remains with those fixes. See docs/sweeps.md.
+
+SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
+
+Exit status: 0 every failure is a known finding, 1 a failure is new, 2 bad input or no failure, 3 internal error,
+4 interrupted.`,
+		Example: "  mirrorsim explain --seed 3 --faults light --protocol aligned\n  mirrorsim explain cut-into-a-gap --protocol aligned --json",
+		Args:    arguments(0, 1),
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := f.what.take(c.Name(), args); err != nil {
+				return err
+			}
+			defer collectRarely()()
+			return interruptible(c, f.run)
+		},
+	}
+	f.what.add(c, faultsGenerated)
+	addFailure(c, &f.property, &f.group, "select a failure group")
+	c.Flags().StringVarP(&f.out, "out", "o", "", "write the minimized scenario of the first new failure, or else of the first one, to `FILE`")
+	c.Flags().IntVar(&f.runs, "runs", sweepShrinkRuns, "maximum runs spent minimizing each failure")
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print the minimized scenarios of known failures too")
+	return c
+}
+
+// explainReport is an explanation as JSON, schema mirrorsim.explain/1.
+type explainReport struct {
+	Schema     string `json:"schema"`     // mirrorsim.explain/1
+	Simulation string `json:"simulation"` // the simulation version
+	Reproduce  string `json:"reproduce"`  // the command that repeats the run
+	*explain.Explanation
+}
+
+func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
+	properties := append([]string{runner.Expectation}, format.Properties()...)
+	if err := cmp.Or(fromLeast("runs", f.runs, 1), known("property", f.property, properties), isGroup(f.group), creatable("out", f.out)); err != nil {
+		return err
+	}
+	run, err := f.what.load()
+	if err != nil {
+		return err
+	}
+	bar := newBar(diag, -1, "explain")
+	x, err := explain.Explain(ctx, run.scenario, shrink.ShrinkOptions{Design: run.design, Choices: run.options.Choices, Net: run.options.Net,
+		Runs: f.runs, Found: run.command, Property: f.property, Group: f.group, Progress: func(shrink.ShrinkProgress) { _ = bar.Add(1) }})
+	_ = bar.Exit()
+	switch {
+	case errors.Is(err, context.Canceled):
+		fmt.Fprintln(diag, "mirrorsim: stopped before the failure was explained")
+		return status(exitUnknown)
+	case errors.As(err, new(*shrink.UnrepeatableError)):
+		fmt.Fprintf(diag, "mirrorsim: %v\n", err)
+		return status(1)
+	case err != nil:
+		return noFailure(err, "a run that fails")
+	}
+	if *f.json {
+		printJSON(out, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x})
+	} else {
+		fmt.Fprintf(out, "%sReproduce: %s\n", x.Text(f.verbose), run.command)
+	}
+	if f.out != "" {
+		first := max(slices.IndexFunc(x.Failures, func(f *explain.Failure) bool { return f.New != "" }), 0)
+		if err := replace(f.out, x.Failures[first].Scenario); err != nil {
+			return err
+		}
+	}
+	if !x.Known {
+		return status(1)
+	}
+	return nil
+}

@@ -1,0 +1,178 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+// Verdict divides the failures of a run into known findings and the first new failure.
+type Verdict struct {
+	// Findings are the root causes of the known failures, in the order of the run.
+	Findings []Finding
+	// New is the first failure that no finding accounts for, or nil.
+	New *runner.Problem
+	// Why says why New is not known.
+	Why string
+	// Design is the protocol that shows New: the caller's with Fixes, which remove the known failures that could hide it.
+	Design *runner.Design
+	Fixes  []string // as NAME=TOKEN
+	// Result is the run under Design. Without a new failure, it is the run in which the known ones are fixed.
+	Result *runner.Result
+}
+
+// Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
+// for the scenario's own protocol.
+//
+// A failure is known if a finding of the protocol violates the same property, and the fix of that finding removes it. If
+// only other findings violate the property, [Explain] must confirm the fix. The run is
+// repeated with more and more fixes until it passes, so a known failure cannot hide a later one. A failure is new if it needs the
+// caller's rules or options other than published fixes, or if this build violates the property in the findings' scenarios more
+// often than the published revision.
+func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
+	c, err := newInquiry(s, d, o)
+	if err != nil {
+		return nil, err
+	}
+	c.results[c.design.Config] = r
+	v := c.classify(ctx)
+	v.Fixes = difference(v.Design.Config, c.design.Config).strings()
+	return v, c.err
+}
+
+// StillNew returns a [shrink.ShrinkOptions].Keep that stops a new failure under d from being minimized into a known one.
+func StillNew(ctx context.Context, d *runner.Design, invariants []runner.Invariant) func(*format.Scenario, *runner.Result) bool {
+	return func(s *format.Scenario, r *runner.Result) bool {
+		v, err := Classify(ctx, s, d, runner.Options{Invariants: invariants}, r)
+		return err == nil && v.New != nil
+	}
+}
+
+// confirmRuns bounds the minimizer where Classify needs a confirmed fix.
+const confirmRuns = 600
+
+// inquiry is a failed run under investigation.
+type inquiry struct {
+	*trial
+	design   *runner.Design
+	revision string
+	own      fix             // the user's options that are not published fixes
+	baseline protocol.Config // the design without those and without custom rules
+}
+
+func newInquiry(s *format.Scenario, d *runner.Design, o runner.Options) (*inquiry, error) {
+	d, err := d.Resolve(s)
+	if err != nil {
+		return nil, err
+	}
+	name := cmp.Or(d.Revision, runner.DefaultRevision)
+	revision, err := protocol.Revision(name)
+	if err != nil {
+		return nil, err
+	}
+	changes := difference(d.Config, revision)
+	own := changes.without(published)
+	return &inquiry{newTrial(s, o), d, name, own, changes.without(own.decides).on(revision)}, nil
+}
+
+func (c *inquiry) classify(ctx context.Context) *Verdict {
+	v := &Verdict{Design: c.design}
+	for {
+		v.Result = c.run(ctx, v.Design.Config)
+		problems := c.problems(ctx, v.Design)
+		if len(problems) == 0 {
+			break
+		}
+		if v.New, v.Why = c.foreign(ctx, v.Design, problems); v.New != nil {
+			return v
+		}
+		p, config := problems[0], v.Design.Config
+		suspects := flawsOf(config, p.Property)
+		f := cure(config, suspects, c.own, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
+		causes := blame(config, f, suspects)
+		switch {
+		case len(f) == 0:
+			v.New, v.Why = &p, unexplained(nil)
+			return v
+		case len(causes) == 0 && c.shows(ctx, c.design.Config, p): // a partly fixed protocol has unpublished symptoms of its own
+			o := shrink.ShrinkOptions{Design: v.Design, Choices: c.options.Choices, Net: c.options.Net, Invariants: c.options.Invariants,
+				Property: p.Property, Group: p.Group, Runs: confirmRuns}
+			x, err := c.explain(ctx, o, c.own)
+			if c.err = cmp.Or(c.err, err); err != nil {
+				return v
+			} else if x.New != "" {
+				v.New, v.Why = &p, x.New
+				return v
+			}
+			f, causes = x.cure, x.causes
+		}
+		for _, s := range causes {
+			v.Findings = appendNew(v.Findings, describe(rootOf(s)))
+		}
+		v.Design = fixed(v.Design, f)
+	}
+	// An option can hide a failure by shifting its timing. The run with all fixes is a second chance to see it.
+	if all := fixed(c.design, difference(hardened(), c.design.Config).without(c.own.decides)); len(v.Findings) > 0 {
+		if problems := c.violations(ctx, all); len(problems) > 0 {
+			v.New, v.Why, v.Design, v.Result = &problems[0], unexplained(nil), all, c.run(ctx, all.Config)
+		}
+	}
+	return v
+}
+
+// problems returns the failures of the run under d. An expectation counts only if the user's protocol misses it too, since it may
+// describe what a fix changes.
+func (c *inquiry) problems(ctx context.Context, d *runner.Design) []runner.Problem {
+	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool {
+		return p.Property == runner.Expectation && !c.shows(ctx, c.design.Config, p)
+	})
+}
+
+func (c *inquiry) violations(ctx context.Context, d *runner.Design) []runner.Problem {
+	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool { return p.Property == runner.Expectation })
+}
+
+// foreign returns the first of problems that cannot be a known finding or follow from one, and the reason.
+func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runner.Problem) (*runner.Problem, string) {
+	for _, p := range problems {
+		if why := c.introduced(ctx, d, p); why != "" {
+			return &p, why
+		}
+		if p.Property != runner.Expectation && len(flawsOf(c.baseline, p.Property)) == 0 {
+			return &p, "no finding of this protocol violates " + p.Property
+		}
+	}
+	return nil, ""
+}
+
+// introduced returns "" if the published revision can fail by p as the run under d does. Otherwise it names the cause: the user's
+// changes to the protocol, or a change to the code.
+func (c *inquiry) introduced(ctx context.Context, d *runner.Design, p runner.Problem) string {
+	if c.shows(ctx, difference(d.Config, c.design.Config).without(c.own.decides).on(c.baseline), p) {
+		return drifted(c.revision, p.Property)
+	}
+	changes := c.own.strings()
+	if c.design.Config.Rules != c.baseline.Rules {
+		changes = append(changes, "the custom rules")
+	}
+	return "the run does not fail this way without " + strings.Join(changes, " and ")
+}
+
+// unexplained says why a failure with the given cure, which may be nil, is new.
+func unexplained(cure fix) string {
+	if len(cure) == 0 {
+		return "no published fix removes it"
+	}
+	return "it goes away with " + strings.Join(cure.strings(), " and ") + ", but that is not confirmed as a finding's fix"
+}
+
+// fixed returns a copy of d with f applied.
+func fixed(d *runner.Design, f fix) *runner.Design {
+	return &runner.Design{Config: f.on(d.Config), Revision: d.Revision, Sets: fix(d.Sets).without(f.decides).with(f)}
+}

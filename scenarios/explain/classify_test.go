@@ -1,0 +1,105 @@
+package explain
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+)
+
+// blockedFailover has a known failure, the refused stop, that keeps aligned from ever reaching the failback.
+const blockedFailover = `scenario mine
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+topic t on B partitions=1 replicas=1 id-of=A
+client p producer on A
+mirror m from A to B
+mirror m from B to A
+produce p A/t-0 3
+start t in B/m
+until lag B/t-0=0
+fault crash a0
+after 20s stop t in B/m
+fault heal a0
+after 10s produce p A/t-0 1
+after 20s start t in A/m
+wait 5s
+`
+
+func TestClassify(t *testing.T) {
+	offByOne := design("aligned")
+	offByOne.Config.Rules = &protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return max(in.Default-1, 0) }}
+	neverAligned := runner.Invariant{Name: "never-aligned", Check: func(l *checkers.Ledger, e *event.Event) error {
+		if e.Kind == event.Aligned && l.Name(e.Node) == "a0" {
+			return errors.New("a0 has aligned its log")
+		}
+		return nil
+	}}
+	for name, c := range map[string]struct {
+		design     *runner.Design
+		invariants []runner.Invariant
+		why        string // "" if every failure is known
+	}{
+		"published revision":      {design: design("aligned")},
+		"with a published fix":    {design: design("aligned", "marker-write=await")},
+		"hidden harmful option":   {design: design("aligned", "marker=none", "divergence=ignore"), why: "without marker=none"},
+		"hidden wrong rule":       {design: offByOne, why: "without the custom rules"},
+		"hidden custom invariant": {design: design("aligned"), invariants: []runner.Invariant{neverAligned}, why: "violates never-aligned"},
+		"finding that a set adds": {design: design("hardened", "stop-from=mirroring-or-paused"), why: "without stop-from=mirroring-or-paused"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := must(format.Parse("mine", []byte(blockedFailover)))
+			o := runner.Options{Protocol: c.design.Config, Invariants: c.invariants}
+			r := must(runner.Run(s, o))
+			if got := r.ViolatedProperties(); !slices.Equal(got, []string{"failover-available"}) {
+				t.Fatalf("the run violates %v, want only the known failure", got)
+			}
+			v := must(Classify(t.Context(), s, c.design, o, r))
+			if (v.New == nil) != (c.why == "") || !strings.Contains(v.Why, c.why) {
+				t.Errorf("new failure %v because %q, want %q", v.New, v.Why, c.why)
+			}
+			if v.New != nil {
+				o.Protocol = v.Design.Config
+				if _, found := must(runner.Run(s, o)).Find(v.New.Property, v.New.Group); !found {
+					t.Errorf("%s does not show %s", v.Design.Flags(), v.New.Property)
+				}
+			} else if len(v.Findings) != 1 || v.Findings[0].Name != "failover-with-dead-source" {
+				t.Errorf("findings: %v", v.Findings)
+			}
+		})
+	}
+}
+
+func TestAnUnmetExpectationIsNotAFinding(t *testing.T) {
+	s := must(format.Parse("mine", []byte(blockedFailover+"expect state B/t-0=PAUSED\n")))
+	d := design("aligned")
+	o := runner.Options{Protocol: d.Config}
+	if v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o)))); v.New == nil || v.New.Property != runner.Expectation {
+		t.Errorf("got %+v, want the expectation as a new failure", v)
+	}
+}
+
+func TestPublishedRevisionsHaveNotDrifted(t *testing.T) {
+	testenv.Long(t)
+	for revision, drift := range drifts() {
+		if got := drift(); len(got) > 0 {
+			t.Errorf("%s: %v", revision, got)
+		}
+	}
+}
+
+// epoch-source=leader stands for a defect in the code of epoch-source=cache: the same fix removes both.
+func TestADefectThatLooksLikeAFindingIsDrift(t *testing.T) {
+	testenv.Long(t)
+	if got := unlisted("aligned", design("aligned", "epoch-source=leader").Config); got["position-durable"] == "" {
+		t.Errorf("got %v, want position-durable", got)
+	}
+}

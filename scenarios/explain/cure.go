@@ -1,0 +1,96 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// trial repeats one scenario and schedule under different protocols.
+type trial struct {
+	scenario *format.Scenario
+	options  runner.Options
+	results  map[protocol.Config]*runner.Result
+	err      error // the first error; every later run is then empty
+}
+
+// newTrial takes the schedule and the invariants from o, and none of its listeners.
+func newTrial(s *format.Scenario, o runner.Options) *trial {
+	return &trial{scenario: s, results: map[protocol.Config]*runner.Result{},
+		options: runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants, Strict: o.Strict, CrossCheck: true}}
+}
+
+func (t *trial) run(ctx context.Context, c protocol.Config) *runner.Result {
+	if t.results[c] == nil && t.err == nil {
+		o := t.options
+		o.Protocol, o.Stop = c, func() bool { return ctx.Err() != nil }
+		t.results[c], t.err = runner.Run(t.scenario, o)
+		t.err = cmp.Or(t.err, ctx.Err())
+	}
+	if t.err != nil {
+		return &runner.Result{}
+	}
+	return t.results[c]
+}
+
+// shows reports whether the run under c fails in the group of p.
+func (t *trial) shows(ctx context.Context, c protocol.Config, p runner.Problem) bool {
+	_, found := t.run(ctx, c).Find(p.Property, p.Group)
+	return found
+}
+
+// cure returns a fix that works: that of one suspect, or else a minimal part of theirs together or of all options of hardened.
+// It never changes a decision of keep, and returns nil if nothing works.
+func cure(c protocol.Config, suspects []*flaw, keep fix, works func(fix) bool) fix {
+	needless := func(s runner.Set) bool { return keep.decides(s) || c.Get(s.Name) == s.Token }
+	var together fix
+	for _, suspect := range suspects {
+		f := suspect.fix.without(needless)
+		if together = together.with(f); len(f) > 0 && works(f) {
+			return f
+		}
+	}
+	for _, f := range []fix{together, together.with(difference(hardened(), c).without(needless)), difference(hardened(), c).without(needless)} {
+		if len(f) > 0 && works(f) {
+			return reduce(f, works)
+		}
+	}
+	return nil
+}
+
+// reduce drops ever shorter stretches of f, last ones first, as long as it still works.
+func reduce(f fix, works func(fix) bool) fix {
+	for n := (len(f) + 1) / 2; n > 0; n /= 2 {
+		for end := len(f); end > 0; end -= n {
+			if rest := slices.Concat(f[:max(end-n, 0)], f[end:]); len(rest) > 0 && works(rest) {
+				f = rest
+			}
+		}
+	}
+	return f
+}
+
+// blame returns the findings that account for a cure of c: for each of its options, the first suspect that it completes the fix of.
+func blame(c protocol.Config, cure fix, suspects []*flaw) (list []*format.Scenario) {
+	var covered fix
+	for _, f := range suspects {
+		if cured := cure.on(c); f.fix.on(cured) == cured && slices.ContainsFunc(cure.without(covered.decides), f.fix.decides) {
+			covered = covered.with(f.fix)
+			list = appendNew(list, f.finding)
+		}
+	}
+	return list
+}
+
+func appendNew[T comparable](list []T, more ...T) []T {
+	for _, x := range more {
+		if !slices.Contains(list, x) {
+			list = append(list, x)
+		}
+	}
+	return list
+}

@@ -1,0 +1,131 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+// Explanation says why a run fails.
+type Explanation struct {
+	Known    bool       `json:"known"`    // every failure is a published finding
+	Findings []string   `json:"findings"` // the names of all findings below, and of their root causes
+	Fixes    []string   `json:"fixes"`    // all fixes below, as NAME=TOKEN
+	Failures []*Failure `json:"failures"` // in the order of the run; each is what remains after the fixes of those before it
+}
+
+// Failure is one cause of a failed run.
+type Failure struct {
+	Property  string    `json:"property"`           // that is violated
+	Sentence  string    `json:"sentence"`           // the violation in the minimized scenario
+	Findings  []Finding `json:"findings"`           // empty if the cause is unknown
+	Unlisted  bool      `json:"unlisted,omitempty"` // the findings have this fix, but their scenarios violate other properties
+	Fixes     []string  `json:"fixes"`              // the options that remove it, as NAME=TOKEN; empty if none do
+	New       string    `json:"new,omitempty"`      // why it is not a known failure of the revision
+	Schedules int       `json:"schedules"`          // on which the minimized scenario fails without the fixes and passes with them
+	Undone    []string  `json:"undone,omitempty"`   // work that the scenario no longer does with the fixes, which may only hide the failure
+	Steps     int       `json:"steps"`              // of the minimized scenario
+	Scenario  string    `json:"scenario"`           // the minimized scenario, which fails without any flags
+
+	cure   fix
+	causes []*format.Scenario
+}
+
+// Explain minimizes the first failure of a run, finds a smallest set of fixes that removes it, and names the findings. It repeats
+// that with the fixes applied until the run passes or a failure has no fix. With o.Property or o.Group it explains only that failure.
+// The errors are those of [shrink.Shrink].
+func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*Explanation, error) {
+	c, err := newInquiry(s, o.Design, runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants})
+	if err != nil {
+		return nil, err
+	}
+	x := &Explanation{Known: true, Findings: []string{}}
+	single := o.Property != "" || o.Group != ""
+	for o.Design = c.design; ; {
+		f, err := c.explain(ctx, o, nil)
+		if err = cmp.Or(err, c.err, ctx.Err()); err != nil {
+			return nil, err
+		}
+		x.add(f)
+		o.Design = fixed(o.Design, f.cure)
+		x.Fixes = difference(o.Design.Config, c.design.Config).strings()
+		rest := c.problems(ctx, o.Design)
+		if single || len(f.cure) == 0 || len(rest) == 0 || len(x.Failures) == maxFailures {
+			x.Known = x.Known && (single || len(rest) == 0)
+			return x, c.err
+		}
+		o.Property, o.Group = rest[0].Property, rest[0].Group
+	}
+}
+
+// maxFailures ends the search if fixes keep undoing each other.
+const maxFailures = 32
+
+func (x *Explanation) add(f *Failure) {
+	x.Failures, x.Known = append(x.Failures, f), x.Known && f.New == ""
+	for _, finding := range f.Findings {
+		x.Findings = appendNew(x.Findings, finding.Name, cmp.Or(finding.Cause, finding.Name))
+	}
+}
+
+// explain explains the failure that o selects, without changing the decisions of keep.
+func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix) (*Failure, error) {
+	config := o.Design.Config
+	guess := c.guess(ctx, &o, keep)
+	small, err := shrink.Shrink(ctx, c.scenario, o)
+	if err != nil {
+		return nil, err
+	}
+	p := small.Problem
+	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
+	f := &Failure{Property: p.Property, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
+		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
+	f.cure, f.causes = k.settle(ctx, guess, flawsOf(config, p.Property, c.scenario, small.Scenario), keep)
+	if f.Fixes = f.cure.strings(); len(f.cure) > 0 {
+		f.Schedules, f.Undone = k.cured(ctx, f.cure.on(config)), k.undone(ctx, f.cure.on(config))
+	}
+	if len(f.causes) == 0 && f.Schedules > 1 && len(flawsOf(c.baseline, p.Property)) > 0 {
+		// A flaw has more symptoms than its scenarios show.
+		f.causes = blame(config, f.cure, flawsOf(config, anyProperty, small.Scenario))
+		f.Unlisted = len(f.causes) > 0
+	}
+	for _, s := range f.causes {
+		f.Findings = append(f.Findings, describe(s))
+	}
+	if len(f.causes) == 0 {
+		f.New = cmp.Or(f.New, unexplained(f.cure))
+	}
+	return f, k.schedules[0].err
+}
+
+// guess returns a cure for the selected failure of the whole run, or nil. Many causes share a group, so it also has o keep the
+// cause while minimizing: the cure must still work, and a failure that no fix removes must stay one.
+func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
+	config := o.Design.Config
+	p, found := selected(c.run(ctx, config), o.Property, o.Group)
+	if !found {
+		return nil
+	}
+	f := cure(config, flawsOf(config, p.Property, c.scenario), keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
+	test := f
+	if len(f) == 0 {
+		test = difference(hardened(), config).without(keep.decides)
+	}
+	o.Keep = func(s *format.Scenario, _ *runner.Result) bool {
+		return newTrial(s, runner.Options{Invariants: o.Invariants}).shows(ctx, test.on(config), p) == (len(f) == 0)
+	}
+	return f
+}
+
+// selected returns the first failure of r with the given property and group, either of which may be empty.
+func selected(r *runner.Result, property, group string) (runner.Problem, bool) {
+	for _, p := range r.Problems() {
+		if p, found := r.Find(p.Property, cmp.Or(group, p.Group)); found && p.Property == cmp.Or(property, p.Property) {
+			return p, true
+		}
+	}
+	return runner.Problem{}, false
+}

@@ -1,0 +1,98 @@
+package explain
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+// anonymous returns a finding's scenario without its name, descriptions and wrong lines.
+func anonymous(name string) *format.Scenario {
+	s := must(must(findings.Find(name)).Scenario())
+	s.Name, s.Story, s.Finding, s.Wrong = "mine", "", nil, nil
+	s.Title, s.Evidence, s.Fix, s.Cost = format.Text{}, format.Text{}, format.Text{}, format.Text{}
+	return must(format.Parse("mine", s.AppendText(nil)))
+}
+
+func design(revision string, sets ...string) *runner.Design {
+	return must(runner.Choose(nil, revision, sets))
+}
+
+func explained(t *testing.T, s *format.Scenario, d *runner.Design) *Explanation {
+	t.Helper()
+	x, err := Explain(t.Context(), s, shrink.ShrinkOptions{Design: d})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return x
+}
+
+func TestExplainNamesTheFindingAndItsFix(t *testing.T) {
+	x := explained(t, anonymous("cut-into-a-gap"), design("aligned"))
+	if d := cmp.Diff([][]string{{"cut-into-a-gap"}, {"divergence=truncate-or-recover"}}, [][]string{x.Findings, x.Fixes}); d != "" || !x.Known {
+		t.Errorf("known: %t (-want +got):\n%s", x.Known, d)
+	}
+	if f := x.Failures[0]; f.Schedules < 2 || !must(runner.Run(must(format.Parse("small", []byte(f.Scenario))), runner.Options{})).Violated() {
+		t.Errorf("want a failing scenario and several schedules, got %d of:\n%s", f.Schedules, f.Scenario)
+	}
+}
+
+func TestExplainNamesEveryFinding(t *testing.T) {
+	testenv.Long(t)
+	for _, file := range findings.All() {
+		t.Run(file.Name, func(t *testing.T) {
+			t.Parallel()
+			lines := must(file.Scenario()).Wrong
+			w := lines[max(slices.IndexFunc(lines, func(w format.Wrong) bool { return w.Revision == "aligned" }), 0)]
+			if x := explained(t, anonymous(file.Name), must(design("hardened").Under(&w))); !slices.Contains(x.Findings, file.Name) ||
+				len(w.Sets) == 0 && slices.ContainsFunc(x.Failures, func(f *Failure) bool { return f.New != "" && f.Property != runner.Expectation }) {
+				t.Errorf("under %s:\n%s", &w, x.Text(true))
+			}
+		})
+	}
+}
+
+func TestExplainSaysThatACauseIsUnknown(t *testing.T) {
+	limit := must(format.Parse("limit", must(os.ReadFile("../corpus/limits/first-mirror-over-deleted-records.scn"))))
+	x := explained(t, limit, design("aligned"))
+	if text := x.Text(false); x.Known || len(x.Failures[len(x.Failures)-1].Fixes) > 0 || !strings.Contains(text, "The cause is unknown") {
+		t.Errorf("a failure without a fix was explained:\n%s", x.Text(false))
+	}
+}
+
+func TestExplainNamesAFindingThatTheUserBroughtBackButCallsItNew(t *testing.T) {
+	x := explained(t, anonymous("two-way-patterns"), design("hardened", "discovery=any"))
+	if x.Known || !slices.Equal(x.Findings, []string{"two-way-patterns"}) {
+		t.Error(x.Text(false))
+	}
+}
+
+func TestExplainRefusesARunThatPasses(t *testing.T) {
+	if _, err := Explain(t.Context(), anonymous("F1"), shrink.ShrinkOptions{}); !errors.As(err, new(*shrink.NoFailureError)) {
+		t.Errorf("got %v, want a NoFailureError", err)
+	}
+}
+
+// Under stop-from=mirroring the stop is refused, so nothing is left to go wrong.
+func TestAnOptionThatKeepsTheScenarioFromItsWorkIsNoFix(t *testing.T) {
+	s, d := anonymous("stop-before-the-logs-are-compared"), design("start-stop")
+	p := must(runner.Run(s, runner.Options{Protocol: d.Config})).Problems()[0]
+	k := newConfirmation(t.Context(), s, d.Config, p, nil)
+	hiding := design("start-stop", "stop-from=mirroring").Config
+	if k.schedules[0].shows(t.Context(), hiding, p) || k.removedBy(t.Context(), hiding) {
+		t.Error("want stop-from=mirroring to hide the failure, and not to be confirmed")
+	}
+	if !k.removedBy(t.Context(), design("start-stop", "alignment-wait=source-then-isr-or-all").Config) {
+		t.Error("the real fix was not confirmed")
+	}
+}

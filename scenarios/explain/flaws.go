@@ -1,0 +1,154 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// fix is a list of options that are applied together.
+type fix []runner.Set
+
+// on returns c with the fix applied.
+func (f fix) on(c protocol.Config) protocol.Config {
+	for _, s := range f {
+		if err := c.Set(s.Name, s.Token); err != nil {
+			panic(err) // fixes come from parsed scenarios and from revisions
+		}
+	}
+	return c
+}
+
+// without returns the options of f that drop does not select.
+func (f fix) without(drop func(runner.Set) bool) fix { return slices.DeleteFunc(slices.Clone(f), drop) }
+
+// with returns f followed by the options of g whose decisions f leaves open.
+func (f fix) with(g fix) fix { return append(slices.Clone(f), g.without(f.decides)...) }
+
+func (f fix) decides(s runner.Set) bool {
+	return slices.ContainsFunc(f, func(t runner.Set) bool { return t.Name == s.Name })
+}
+
+func (f fix) strings() []string {
+	list := []string{}
+	for _, s := range f {
+		list = append(list, s.Name+"="+s.Token)
+	}
+	return list
+}
+
+// difference returns the options of c that base does not have.
+func difference(c, base protocol.Config) (f fix) {
+	for _, d := range protocol.Decisions() {
+		if token := c.Get(d.Name); token != base.Get(d.Name) {
+			f = append(f, runner.Set{Name: d.Name, Token: token})
+		}
+	}
+	return f
+}
+
+// flaw is one wrong line of a finding: with these options the property can be violated, and the fix prevents that.
+type flaw struct {
+	finding  *format.Scenario
+	features []string // of the finding's scenario
+	property string
+	needs    fix // the flawed options
+	fix      fix
+}
+
+// appliesTo reports whether c has the flaw, or what a part of its fix leaves of it.
+func (f *flaw) appliesTo(c protocol.Config) bool {
+	return f.fix.on(c) != c && !slices.ContainsFunc(f.needs, func(s runner.Set) bool {
+		return c.Get(s.Name) != s.Token && !slices.Contains(f.fix, runner.Set{Name: s.Name, Token: c.Get(s.Name)})
+	})
+}
+
+var hardened = sync.OnceValue(func() protocol.Config { return must(protocol.Revision(findings.Hardened)) })
+
+// flaws returns the wrong lines of all findings. A scenario may run into other flaws on the way to its own, so the lines with
+// another fix than its first line come last.
+var flaws = sync.OnceValue(func() []*flaw {
+	var list, incidental []*flaw
+	for _, file := range findings.All() {
+		s := must(format.Parse(file.Path, file.Source))
+		var first *flaw
+		for _, w := range s.Wrong {
+			flawed := must(w.Config(hardened()))
+			f := &flaw{finding: s, features: features(s), property: w.Property, fix: difference(hardened(), flawed)}
+			if len(w.Mend) > 0 {
+				f.fix = difference(must((&format.Wrong{Sets: w.Mend}).Config(flawed)), flawed)
+			}
+			f.needs = difference(flawed, f.fix.on(flawed))
+			if first = cmp.Or(first, f); slices.Equal(f.fix, first.fix) {
+				list = append(list, f)
+			} else {
+				incidental = append(incidental, f)
+			}
+		}
+	}
+	return append(list, incidental...)
+})
+
+// must is for the embedded findings, which tests have verified.
+func must[T any](x T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return x
+}
+
+// published reports whether s is an option of hardened or part of a finding's fix.
+func published(s runner.Set) bool {
+	return new(hardened()).Get(s.Name) == s.Token || slices.ContainsFunc(flaws(), func(f *flaw) bool { return slices.Contains(f.fix, s) })
+}
+
+const anyProperty = ""
+
+// flawsOf returns the flaws by which c can violate a property. One whose scenario has the same steps as one of like comes first.
+// The others are ordered by the size of their fixes, and then by resemblance.
+func flawsOf(c protocol.Config, property string, like ...*format.Scenario) []*flaw {
+	list := slices.DeleteFunc(slices.Clone(flaws()), func(f *flaw) bool {
+		return property != anyProperty && f.property != property || !f.appliesTo(c)
+	})
+	score := map[*flaw]float64{}
+	for _, s := range like {
+		own := features(s)
+		for _, f := range list {
+			score[f] = max(score[f], resemblance(own, f.features))
+		}
+	}
+	slices.SortStableFunc(list, func(a, b *flaw) int {
+		return cmp.Or(int(score[b])-int(score[a]), len(a.fix)-len(b.fix), cmp.Compare(score[b], score[a]))
+	})
+	return list
+}
+
+// features describes what a scenario does without its names and numbers: its kinds of step, sorted, with repetitions.
+func features(s *format.Scenario) (list []string) {
+	for _, step := range s.Steps {
+		kind := step.Do.Keyword()
+		if _, fault := step.Do.(*format.Fault); fault {
+			kind += " " + strings.Fields(string(step.Do.AppendText(nil)))[1]
+		}
+		list = append(list, kind)
+	}
+	slices.Sort(list)
+	return list
+}
+
+// resemblance is the Jaccard index of two sorted multisets: 1 if they are equal, 0 if they share nothing.
+func resemblance(a, b []string) float64 {
+	shared, rest := 0, b
+	for _, x := range a {
+		if i, found := slices.BinarySearch(rest, x); found {
+			shared, rest = shared+1, rest[i+1:]
+		}
+	}
+	return float64(shared) / float64(max(len(a)+len(b)-shared, 1))
+}

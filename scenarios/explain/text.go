@@ -1,0 +1,57 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/narrate"
+)
+
+// Text returns the explanation for a terminal. Verbose adds the minimized scenario of every failure, not only of new ones.
+func (x *Explanation) Text(verbose bool) string {
+	var b strings.Builder
+	for _, f := range x.Failures {
+		f.write(&b, verbose || f.New != "")
+	}
+	if len(x.Fixes) > 0 {
+		fmt.Fprintf(&b, "Fixes: --set %s\n", strings.Join(x.Fixes, " --set "))
+	}
+	if x.Known {
+		narrate.WriteFolded(&b, "known: ", strings.Join(x.Findings, ", ")+" (see FINDINGS.md)")
+	} else {
+		b.WriteString("new: the run has a failure that is not a known finding of this revision\n")
+	}
+	return b.String()
+}
+
+func (f *Failure) write(b *strings.Builder, scenario bool) {
+	narrate.WriteFolded(b, "VIOLATED "+f.Property+": ", f.Sentence)
+	for _, finding := range f.Findings {
+		text := finding.Name + ": " + finding.Title
+		if finding.Cause != "" {
+			text += " (a variant of " + finding.Cause + ")"
+		}
+		narrate.WriteFolded(b, "  Finding: ", text)
+	}
+	if f.Unlisted {
+		narrate.WriteFolded(b, "  Note:    ", "only the fix links this failure to the finding, whose scenario does not violate "+f.Property)
+	}
+	if len(f.Findings) == 0 {
+		b.WriteString("  The cause is unknown.\n")
+	}
+	if len(f.Fixes) > 0 {
+		narrate.WriteFolded(b, "  Fix:     ", fmt.Sprintf("%s, confirmed on %s of a scenario minimized to %s", strings.Join(f.Fixes, " and "),
+			checkers.Several(f.Schedules, "schedule", "schedules"), checkers.Several(f.Steps, "step", "steps")))
+	}
+	if len(f.Undone) > 0 {
+		narrate.WriteFolded(b, "  Caution: ", "the fix may only hide the failure, because it also affects "+strings.Join(f.Undone, ", "))
+	}
+	if f.New != "" {
+		narrate.WriteFolded(b, "  New:     ", f.New)
+	}
+	if scenario {
+		b.WriteString("\n    " + strings.ReplaceAll(strings.ReplaceAll(strings.TrimSpace(f.Scenario), "\n", "\n    "), "\n    \n", "\n\n") + "\n")
+	}
+	b.WriteString("\n")
+}

@@ -1,0 +1,32 @@
+package mirrortest
+
+import (
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/internal/testenv"
+)
+
+func TestAllowKnownPassesAndNamesAFinding(t *testing.T) {
+	r := &recorder{TB: t}
+	if !RunNamed(r, "two-way-patterns", Protocol("aligned"), AllowKnown()).Violated() || !strings.Contains(r.log.String(), "two-way-patterns: 1 run") {
+		t.Errorf("log:\n%s", &r.log)
+	}
+}
+
+func TestAllowKnownFailsOnTheTestsOwnOption(t *testing.T) {
+	report := failureOf(t, func(r *recorder) { RunFile(r, failback, Protocol("aligned", "epoch-source=leader"), AllowKnown()) })
+	if !strings.Contains(report, "is new: the run does not fail this way without epoch-source=leader") || saved(t, report) == nil {
+		t.Error(report)
+	}
+}
+
+func TestAllowKnownWithRapid(t *testing.T) {
+	testenv.Long(t)
+	rapid.Check(t, func(t *rapid.T) {
+		Run(t, Scenarios(faults.Light).Draw(t, "scenario"), Protocol("aligned"), AllowKnown())
+	})
+}

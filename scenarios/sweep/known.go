@@ -1,0 +1,89 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
+)
+
+// SweepFinding counts the runs in which a published finding occurred.
+type SweepFinding struct {
+	explain.Finding
+	Runs    int    `json:"runs"`    // a run can have several findings
+	Seed    uint64 `json:"seed"`    // the lowest one
+	Explain string `json:"explain"` // the command that explains that seed; empty with Go rules
+}
+
+// classify keeps only the new failure, if there is one, among the problems of x.
+func (x *swept) classify(ctx context.Context, s *format.Scenario, o runner.Options) (err error) {
+	if x.known, err = explain.Classify(ctx, s, x.design, o, x.result); err != nil {
+		return err
+	}
+	if x.problems = nil; x.known.New != nil {
+		x.problems = []runner.Problem{*x.known.New}
+	}
+	return nil
+}
+
+func (r *SweepReport) countFindings(x *swept) {
+	for _, f := range x.known.Findings {
+		command := strings.Replace(r.reproduce(x.design, x.seed, ""), " run ", " explain ", 1)
+		r.addFindings(SweepFinding{f, 1, x.seed, command})
+	}
+}
+
+// addFindings keeps the findings ordered by harm, and then by frequency.
+func (r *SweepReport) addFindings(more ...SweepFinding) {
+	r.Findings = sumBy(r.Findings, more, func(f SweepFinding) string { return f.Name }, func(a, b SweepFinding) SweepFinding {
+		if b.Seed < a.Seed {
+			a, b = b, a
+		}
+		a.Runs += b.Runs
+		return a
+	})
+	slices.SortFunc(r.Findings, func(a, b SweepFinding) int {
+		return cmp.Or(format.HarmRank(a.Harm)-format.HarmRank(b.Harm), b.Runs-a.Runs, cmp.Compare(a.Name, b.Name))
+	})
+}
+
+// findingsText lists the known findings with their numbers of runs.
+func (r *SweepReport) findingsText(verbose bool) string {
+	var list []string
+	var b strings.Builder
+	for _, f := range r.Findings {
+		list = append(list, fmt.Sprintf("%s (%d)", f.Name, f.Runs))
+		narrate.WriteFolded(&b, "KNOWN ", fmt.Sprintf("%s in %s: %s", f.Name, checkers.Several(f.Runs, "run", "runs"), f.Title))
+		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
+	}
+	if verbose {
+		return b.String()
+	}
+	return labelled("Known findings, worst first: ", list)
+}
+
+// indexedSeeds bounds the seeds that a report without findings classifies for its index page.
+const indexedSeeds = 200
+
+// classified returns a report with findings: r itself, or else a sweep of its first seeds.
+func (r *SweepReport) classified() (*SweepReport, error) {
+	if r.AllowKnown || r.Violated == 0 {
+		return r, nil
+	}
+	o := SweepOptions{Start: r.SeedStart, Count: min(r.Runs, indexedSeeds), Level: r.level, AllowKnown: true, Invariants: r.invariants}
+	for i := range r.Protocols {
+		d, err := r.designOf(uint64(i))
+		if err != nil {
+			return nil, err
+		}
+		o.Designs = append(o.Designs, d)
+	}
+	return Sweep(context.Background(), o)
+}
