@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/node"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -114,6 +115,7 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 	}{
 		{"diverging below it", record.WantMirroring, diverging(4), 2, 2},
 		{"diverging at it", record.WantMirroring, diverging(5), 2, 2},
+		{"diverging at it inside the ISR", record.WantMirroring, diverging(5), 5, 8},
 		{"diverging above it", record.WantMirroring, wire.FetchResponse{Diverging: true, DivergingEpoch: 2, DivergingOffset: 6, LogStart: 2}, 5, 6},
 		{"the leader is shorter", record.WantStopped, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 2, LogEnd: 4}, 2, 2},
 		{"it agrees", record.WantMirroring, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 5, 8},
@@ -127,7 +129,11 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 			if !strings.Contains(test.name, "is empty") {
 				f.hold(t, "5-7@2")
 			}
-			f.register(a, 2, a, b)
+			isr := []id.Node{a, b}
+			if test.name == "diverging below it" || test.name == "diverging at it" { // an ISR member would have to leave first
+				isr = isr[:1]
+			}
+			f.register(a, 2, isr...)
 			f.answer(f.request(), test.res)
 			equal(t, "log start and end", [2]int64{f.Log.Start(), f.Log.End()}, [2]int64{test.start, test.end})
 		})

@@ -87,6 +87,7 @@ func (h *history) checkCommits() {
 // afterwards without having joined since the call.
 func (h *history) checkGroupEmpty(reset *call) {
 	group := h.events[reset.called].Peer
+	sentLater := map[key]bool{}
 	for at := reset.called; at < len(h.events); at++ {
 		e := &h.events[at]
 		if e.Node != group || h.placeOf(e).cluster != reset.cluster {
@@ -95,7 +96,9 @@ func (h *history) checkGroupEmpty(reset *call) {
 		if e.Kind == event.GroupJoined {
 			return
 		}
-		if k, _, _ := h.valueOf(e); e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Acknowledged && h.lastCertain(k, at).called > reset.returned {
+		if k, _, _ := h.valueOf(e); e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Requested {
+			sentLater[k] = at > reset.returned
+		} else if e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Acknowledged && sentLater[k] {
 			h.report(property.ClientMetadata, "reset-of-active-group", evidence{reset.place, reset.returned, at, h.coordinatorExcuse(reset.cluster, groupTopic, 0, at)},
 				"the offset of group %s for %s was reset while the group had a member", h.Names.Node(group), h.placeName(reset.place))
 			return
