@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
-	"mirrorsim/model/node"
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
