@@ -33,19 +33,18 @@ an option that must violate a property. The flaws found in KIP-1279 are in [FIND
     mirrorsim scenarios show F1    # print its file, with the full description
     mirrorsim scenarios verify     # check every case
 
-A stop is a failover: it makes the destination writable. LME is the last mirrored epoch, and the reset marker is the
-MIRROR_PID_RESET control batch.
+The [glossary](docs/glossary.md) explains the terms.
 
 <!-- Generated from scenarios/catalogue: go test ./scenarios/internal/pages -run Pages -update -->
 `
 
-// Page returns SCENARIOS.md: the title, claim and command of every case. It fails if a file cannot be parsed.
+// Page returns SCENARIOS.md: the name, title and claim of every case. It fails if a file cannot be parsed.
 func Page() (string, error) {
 	var b strings.Builder
 	b.WriteString(pageHead)
 	for i := range families {
 		f := &families[i]
-		title := "\n## " + f.title + "\n\n| Case | What it proves | Command |\n|---|---|---|\n"
+		title := "\n## " + f.title + "\n\n| Name | Case | Expected |\n|---|---|---|\n"
 		for _, file := range f.files() {
 			s, err := file.Scenario()
 			if err != nil {
@@ -83,5 +82,5 @@ func number(name string) int {
 func writeCase(b *strings.Builder, s *format.Scenario) {
 	_, expected, _ := strings.Cut(strings.ReplaceAll(s.Story, "\n", " ")+" ", "Expected: ")
 	claim, _, _ := strings.Cut(expected, ". ")
-	fmt.Fprintf(b, "| %s | %s | `mirrorsim run %s` |\n", s.Title.Text, claim, s.Name)
+	fmt.Fprintf(b, "| %s | %s | %s |\n", s.Name, s.Title.Text, claim)
 }

@@ -56,7 +56,7 @@ func TestPageHasEveryCase(t *testing.T) {
 		t.Error(`a case lacks its title or its "Expected: " sentence`)
 	}
 	for _, f := range catalogue.All() {
-		if n := strings.Count(page, "`mirrorsim run "+f.Name+"`"); n != 1 {
+		if n := strings.Count(page, "\n| "+f.Name+" |"); n != 1 {
 			t.Errorf("the page has %s %d times", f.Name, n)
 		}
 	}
