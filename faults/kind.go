@@ -109,7 +109,7 @@ var kindDocs = [kinds]string{
 	Shutdown:      "shuts a broker down cleanly and restarts it after `for`; if it is running then, it is killed first",
 }
 
-// Doc says what happens, for the page docs/scenario-language.md.
+// Doc says what happens, for "mirrorsim help language".
 func (k Kind) Doc() string {
 	if k < kinds {
 		return kindDocs[k]

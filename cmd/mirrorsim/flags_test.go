@@ -111,7 +111,7 @@ func besides(t *testing.T, command, flag string) []string {
 func leaves(c *cobra.Command) (list []*cobra.Command) {
 	for _, sub := range c.Commands() {
 		switch {
-		case sub.Name() == "help" || sub.Name() == "completion":
+		case sub.Name() == "help" || sub.Name() == "completion" || sub.IsAdditionalHelpTopicCommand():
 		case sub.Name() == "plan":
 			list = append(append(list, sub), leaves(sub)...)
 		case sub.HasSubCommands():

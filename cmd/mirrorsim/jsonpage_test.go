@@ -73,12 +73,9 @@ func TestReleasedJSONKeysExist(t *testing.T) {
 func TestPagesJSON(t *testing.T) {
 	const path = "../../docs/file-formats.md"
 	const begin, end = "<!-- generated: go test ./cmd/mirrorsim -run Pages -update -->\n", "\n<!-- end of generated -->"
-	want := "\n| Name | Go type | Keys |\n|---|---|---|\n"
+	want := "\n| Name | Go type |\n|---|---|\n"
 	for _, name := range slices.Sorted(maps.Keys(schemas)) {
-		keys := slices.DeleteFunc(jsonKeys(reflect.TypeOf(schemas[name]), ""), func(k string) bool {
-			return k == "schema" || strings.Contains(k, ".")
-		})
-		want += fmt.Sprintf("| %s | `%T` | %s |\n", name, schemas[name], strings.Join(keys, ", "))
+		want += fmt.Sprintf("| %s | `%T` |\n", name, schemas[name])
 	}
 	head, rest, _ := strings.Cut(contentOf(t, path), begin)
 	got, tail, ok := strings.Cut(rest, end)

@@ -122,6 +122,7 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 	group("Everyday commands", runCommand, sweepCommand, explainCommand, shrinkCommand, scenariosCommand, protocolsCommand)
 	group("Real clusters", planCommand, auditCommand, brokersCommand, checkCommand)
 	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand, guideCommand)
+	root.AddCommand(helpTopics()...)
 	root.SetFlagErrorFunc(flagError)
 	return root
 }

@@ -42,7 +42,7 @@ func TestManualNamesRealFlags(t *testing.T) {
 		page = fencedBlock.ReplaceAllStringFunc(page, func(block string) string { return strings.ReplaceAll(block, "\n", "\n ") })
 		for _, m := range mentionedCommand.FindAllStringSubmatch(page, -1) {
 			found++
-			words := strings.Fields(m[1])
+			words := strings.Fields(strings.TrimPrefix(m[1], "help "))
 			c, _, err := rootCommand(new(bool)).Find(words)
 			if err != nil || !c.HasParent() {
 				t.Errorf("%s: no such command: mirrorsim %s", name, m[1])

@@ -57,7 +57,7 @@ var codeDocs = [codes]string{
 	InvalidPartitions:            "CreatePartitions: the topic already has at least that many partitions",
 }
 
-// Doc says in a sentence when the code is answered; see docs/scenario-language.md.
+// Doc says in a sentence when the code is returned.
 func (c Code) Doc() string {
 	if c < codes {
 		return codeDocs[c]

@@ -7,7 +7,7 @@ import (
 	"mirrorsim/model/event"
 )
 
-// Tables returns the Markdown table of event kinds and their fields that docs/file-formats.md shows.
+// Tables returns the Markdown table of event kinds and their fields that "mirrorsim help events" prints.
 func Tables() string {
 	var b strings.Builder
 	b.WriteString("| Kind | From | Fields |\n|---|---|---|\n")

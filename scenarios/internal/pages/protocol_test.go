@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -9,9 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
-	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/report"
 )
 
@@ -24,48 +20,6 @@ func protocolPage(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return string(text)
-}
-
-func decisionTable() string {
-	var b strings.Builder
-	revisions := protocol.Revisions()
-	b.WriteString("\n| Decision |")
-	for _, r := range revisions {
-		fmt.Fprintf(&b, " `%s` |", r.Name)
-	}
-	b.WriteString("\n|" + strings.Repeat("---|", len(revisions)+1))
-	for _, d := range protocol.Decisions() {
-		fmt.Fprintf(&b, "\n| %s `%s` |", d.ID, d.Name)
-		for _, r := range revisions {
-			for _, c := range r.Changes {
-				switch {
-				case c.Decision != d.ID:
-				case c.Mark == protocol.Unasked:
-					b.WriteString(" –")
-				default:
-					b.WriteString(" " + strings.ReplaceAll(c.Token, ",", ", ") + strings.Trim(c.Mark.String(), "+"))
-				}
-			}
-			b.WriteString(" |")
-		}
-	}
-	return b.String() + "\n\n"
-}
-
-func TestPagesDecisionTable(t *testing.T) {
-	const begin, end = "<!-- generated: decisions -->\n", "<!-- end of generated -->\n"
-	head, rest, _ := strings.Cut(protocolPage(t), begin)
-	got, tail, found := strings.Cut(rest, end)
-	if !found {
-		t.Fatalf("%s has no generated block", protocolPath)
-	}
-	if *update {
-		if err := os.WriteFile(protocolPath, []byte(head+begin+decisionTable()+end+tail), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	} else if d := cmp.Diff(decisionTable(), got); d != "" {
-		t.Errorf("run go test ./scenarios/internal/pages -run PagesDecisionTable -update (-code +page):\n%s", d)
-	}
 }
 
 func TestProtocolDiagramHasOnlyLegalTransitions(t *testing.T) {

@@ -22,7 +22,7 @@ var referenceTables = []struct {
 	{"Failure reasons", []string{"After FAILED", "Reasons"}, reasonRows},
 }
 
-// Reference returns the generated part of docs/scenario-language.md. The error is always nil.
+// Reference returns the Markdown tables that "mirrorsim help language" prints. The error is always nil.
 func Reference() (string, error) {
 	var b strings.Builder
 	for _, t := range referenceTables {

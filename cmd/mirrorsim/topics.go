@@ -1,0 +1,42 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/history"
+)
+
+// helpTopics returns the reference tables that "mirrorsim help TOPIC" prints.
+func helpTopics() []*cobra.Command {
+	language, _ := scenarios.Reference() // the error is always nil
+	return []*cobra.Command{{
+		Use:   "events",
+		Short: "The event kinds of a history file, and their fields",
+		Long: "The event kinds of a history file; see docs/file-formats.md. A field is explained where it first appears,\n" +
+			"and ? marks an optional one.\n\n" + plainTables(history.Tables()),
+	}, {
+		Use:   "language",
+		Short: "Fault kinds, failpoints, loss categories, failure reasons and topic configs",
+		Long:  "Names for scenario files; see docs/scenario-language.md.\n\n" + plainTables(language),
+	}}
+}
+
+// plainTables formats Markdown headings and tables for a terminal. It aligns only the first column, as the others can be long.
+func plainTables(markdown string) string {
+	var b strings.Builder
+	for line := range strings.Lines(strings.ReplaceAll(markdown, "`", "")) {
+		switch {
+		case strings.HasPrefix(line, "|---"):
+		case strings.HasPrefix(line, "| "):
+			name, rest, _ := strings.Cut(strings.Trim(line, "| \n"), " | ")
+			fmt.Fprintf(&b, "  %-27s %s\n", name, rest)
+		default:
+			b.WriteString(strings.TrimPrefix(line, "### "))
+		}
+	}
+	return b.String()
+}
