@@ -5,8 +5,12 @@
 //	mirrorbench proposal [-runs N] [-seed-start SEED] PAGE
 //
 // search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to
-// the first violation. speed compares the swarm runs per CPU-second of two mirrorsim binaries. The method and the results
-// are in docs/performance.md. proposal rewrites the figures of docs/proposal.md.
+// the first violation. speed compares the swarm runs per CPU-second of two mirrorsim binaries. The results are in
+// docs/performance.md. proposal rewrites the figures of docs/proposal.md.
+//
+// An option is harmful if a scenario file that names it violates a property with it, but not with hardened's choice. search
+// plants it in hardened. If other safeguards mask it in that scenario, they are switched off and listed. A violation counts
+// only if the same seed passes without the option.
 //
 // The exit status is 0 after a measurement and 2 after an error.
 package main

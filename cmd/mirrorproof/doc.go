@@ -14,5 +14,9 @@
 // It prints a table, and its exit status is 1 when something is not caught. The same runs are the tests of this package, which
 // also check the table in docs/properties.md. Read proof.go first, then defect.go and overlay.go, prove.go.
 //
-// With -score it instead measures how many swarm runs detect each defect in a directory: see score.go.
+// With -score it instead measures how many swarm runs detect each defect in a directory, without a prepared scenario. Each
+// .defect file needs only "file", "--- old" and "--- new". A bug is detected by the first of 2,000 hardened swarm seeds that
+// fails with it and passes without it, also when minimized. Assertions, panics and hangs count, and are shown as such. -keep
+// adds a minimized scenario to each detected bug, which make proof then runs if the directory is under checkers/defects. Bugs
+// marked "violates expectation" violate no property, so a sweep cannot detect them.
 package main

@@ -8,8 +8,8 @@ import (
 	"mirrorsim/sim"
 )
 
-// order says which moves of a state may as well be made behind the calm one, in the state that it leads to. docs/search.md has the
-// argument.
+// order says which moves of a state may as well be made behind the calm one, in the state that it leads to. The package comment
+// has the argument.
 type order struct {
 	*sim.Lookahead
 	on      bool // something may be left out here

@@ -4,4 +4,19 @@
 // one partition; most swarm seeds get one. The generator never sees the protocol under test.
 //
 //	s := generate.Generate(42, faults.Swarm)
+//
+// # Workload
+//
+// A run has up to three transactional producers and several other producers on each of its two main clusters. They usually
+// share a few keys and write some tombstones. Consumers use both isolation levels, and up to two groups read several
+// partitions each.
+//
+// A swarm run also builds up state, makes the brokers reload or truncate it, and then depends on it. A reload is an
+// election, a rolling restart or a restart of all brokers, often after compaction. What follows depends on the state:
+//
+//   - A partition's log: retried batches, late markers, reads from the log start offset.
+//   - __transaction_state: writes, commits and aborts, also by fenced producers.
+//   - __consumer_offsets: joins, offset fetches, resets and late commits.
+//   - __mirror_state: lookups, describe requests and late state writes.
+//   - The controller's metadata: config and ACL changes, elections and repeated mirror requests.
 package generate

@@ -8,5 +8,9 @@
 // simulated once per seed. The runs without faults yield traces, from which internal/forecast counts records as ranges. The runs
 // with faults only add risks. [Import] writes a plan for real clusters.
 //
-// docs/plans.md describes the file and the method.
+// A class has the same state, replica health, steps, and order of offsets and epochs. Its trace shows when it is writable,
+// copied and truncated. Groups follow the revision's offset rules and the consumer's reset rules, which also decide
+// client-epoch and group-offset. A property test compares random plans with a full simulation that has real clients.
+//
+// docs/plans.md describes the file.
 package plan

@@ -4,4 +4,14 @@
 //	if why := cp.History.Fault(0, committed.Is(b)); why != "" {
 //		// An unclean election or a power loss on the whole ISR removed or restored b.
 //	}
+//
+// A batch gets its fate when the cluster's leader no longer has it. Each fate needs a justification, whether or not the
+// batch was acknowledged:
+//
+//   - Deleted: a writable leader moved its log start offset that far, or the topic was deleted.
+//   - Compacted: each removed record is aborted, or a later committed record has its key. "compact keep=" is taken as given.
+//   - Truncated by a mirror: the source has the batch, a failover has made another cluster active, or the batch was only a
+//     copy.
+//   - Truncated by a stop: the revision truncates to the last stable offset.
+//   - Removed by a fault: the fault is outside the fault model.
 package committed
