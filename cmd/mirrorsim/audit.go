@@ -37,7 +37,8 @@ If the last mirrored epoch (LME) is known from --lme, __mirror_state or a reset 
 failback would discard. See docs/audit.md.
 
 Exit status: 0 consistent, 1 diverged or defective, 2 bad input, 3 internal error,
-4 inconclusive (nothing was compared, a directory or its checkpoint was unreadable, or interrupted).`,
+4 inconclusive (nothing or only part of a mirrored topic was compared, both sides are one cluster, a directory or its
+checkpoint was unreadable, or interrupted). A topic that is on one side only is taken not to be mirrored.`,
 		Example: "  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b\n" +
 			"  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b --lme new-epoch-0=2 --json",
 		Args: arguments(0, 0),

@@ -45,22 +45,45 @@ func RunClusters(ctx context.Context, sources, mirrors []string, opts Options) (
 			return nil, fmt.Errorf("an LME is given for %q, which is not a partition on both sides", name)
 		}
 	}
-	buffers := new([2]kafkalog.Records)
+	buffers, unread := new([2]kafkalog.Records), map[string]bool{}
 	for i, name := range names {
 		a := partitionAudit{ctx: ctx, result: &Partition{Partition: name}, buffers: buffers}
 		if err := a.run(s, m, opts.lmeOf(name)); err != nil {
 			return nil, err
 		}
 		r.add(a.result)
+		unread[name] = a.unread
 		if opts.Progress != nil {
 			opts.Progress(i+1, len(names))
 		}
 	}
 	if r.Compared.Partitions == 0 {
 		r.Inconclusive = append(r.Inconclusive, "nothing was compared between the source and the mirror")
+	} else if missed := r.uncompared(unread); len(missed) > 0 {
+		r.Inconclusive = append(r.Inconclusive, fmt.Sprintf("%s of mirrored topics could not be compared in full, such as %s",
+			plural(len(missed), "partition"), missed[0]))
+	}
+	if s.clusterID != "" && s.clusterID == m.clusterID {
+		r.Inconclusive = append(r.Inconclusive, "the source and the mirror have the same cluster.id in meta.properties")
 	}
 	r.Consistent = r.ExitStatus() == 0
 	return r, nil
+}
+
+// uncompared lists the partitions that have no overlap, are partly unread, or are on one side although their topic is on both.
+func (r *Report) uncompared(unread map[string]bool) (names []string) {
+	onSource, onMirror := map[string]bool{}, map[string]bool{}
+	for _, p := range r.Partitions {
+		topic, _, _ := kafkalog.SplitName(p.Partition)
+		onSource[topic], onMirror[topic] = onSource[topic] || p.Source != nil, onMirror[topic] || p.Mirror != nil
+	}
+	for _, p := range r.Partitions {
+		topic, _, _ := kafkalog.SplitName(p.Partition)
+		if onSource[topic] && onMirror[topic] && (p.Source == nil || p.Mirror == nil || p.Status == NoOverlap || unread[p.Partition]) {
+			names = append(names, p.Partition)
+		}
+	}
+	return names
 }
 
 func (o Options) lmeOf(name string) *LME {

@@ -189,13 +189,26 @@ func TestDirectoriesAndBadFiles(t *testing.T) {
 	})
 }
 
+func TestPartialComparisons(t *testing.T) {
+	const meta = "/meta.properties"
+	runCases(t, edits{"source/t-0": twoRecords, "mirror/t-0": twoRecords}, []clusterCase{
+		{"a partition on the source only", "exit 4, 1 of 2; t-1 source-only", edits{"source/t-1": twoRecords}},
+		{"a partition on the mirror only", "exit 4, 1 of 2; t-1 mirror-only", edits{"mirror/t-1": twoRecords}},
+		{"a topic that is not mirrored", "exit 0, 1 of 2; u-0 source-only", edits{"source/u-0": twoRecords}},
+		{"an empty mirror", "exit 4, 1 of 2; u-0 no-overlap", edits{"source/u-0": twoRecords, "mirror/u-0": "log |0"}},
+		{"empty on both sides", "exit 0, 1 of 2", edits{"source/u-0": "log |0", "mirror/u-0": "log |0"}},
+		{"one cluster", "exit 4, 1 of 1", edits{"source" + meta: "cluster.id=a\n", "mirror" + meta: "cluster.id=a\n"}},
+		{"two clusters", pass, edits{"source" + meta: "cluster.id=a\n", "mirror" + meta: "cluster.id=b\n"}},
+	})
+}
+
 func TestEpochCheckpoints(t *testing.T) {
 	runCases(t, edits{"source/t-0": "log 0@3:a=1 1@3:b=1"}, []clusterCase{
 		{"inside a gap", "exit 1, 1 of 1; t-0 diverged 1 1/1", edits{"mirror/t-0": "log 0@3:a=1 2@4:b=2", "mirror/t-0" + epochFile: "entries 3 0,4 1"}},
 		{"after a gap", pass, edits{"mirror/t-0": "log 0@3:a=1 2@4:b=2", "mirror/t-0" + epochFile: "entries 3 0,4 2"}},
 		{"at the mirror's end", "exit 1, 1 of 1; t-0 diverged 1 1/0", edits{"mirror/t-0": "log 0@3:a=1", "mirror/t-0" + epochFile: "entries 3 0,4 1"}},
 		{"an idle leader", pass, edits{"mirror/t-0": "log 0@3:a=1", "source/t-0" + epochFile: "entries 3 0,4 2"}},
-		{"first segment gone", pass + "; t-0 consistent, warning", edits{"mirror/t-0": "log |1 1@3:b=1", "mirror/t-0" + epochFile: "entries 3 0"}},
+		{"first segment gone", "exit 4, 1 of 1; t-0 consistent, warning", edits{"mirror/t-0": "log |1 1@3:b=1", "mirror/t-0" + epochFile: "entries 3 0"}},
 		{"retention", pass, edits{"mirror/t-0": "log 0@3:a=1 1@3:b=1", "mirror" + startFile: "entries t 0 1"}},
 	})
 }

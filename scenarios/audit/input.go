@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"mirrorsim/scenarios/format"
@@ -28,7 +29,11 @@ type input struct {
 	replicas map[string][]kafkalog.Replica // by partition name
 	selects  bool                          // every path is a partition directory
 	stored   map[partitionID]kafkalog.LastMirrored
+
+	clusterID string // from meta.properties; empty if there is none
 }
+
+var clusterIDLine = regexp.MustCompile(`(?m)^cluster\.id=(\S+)`)
 
 type partitionID struct {
 	topicID string
@@ -36,7 +41,7 @@ type partitionID struct {
 }
 
 func openInput(side Side, paths []string, r *Report) (*input, error) {
-	in := &input{side, map[string][]kafkalog.Replica{}, len(paths) > 0, map[partitionID]kafkalog.LastMirrored{}}
+	in := &input{side, map[string][]kafkalog.Replica{}, len(paths) > 0, map[partitionID]kafkalog.LastMirrored{}, ""}
 	var cluster kafkalog.Cluster
 	for _, path := range paths {
 		single, err := cluster.Add(path)
@@ -63,6 +68,10 @@ func openInput(side Side, paths []string, r *Report) (*input, error) {
 		}
 	}
 	for _, dir := range slices.Sorted(maps.Keys(logDirs)) {
+		meta, _ := os.ReadFile(filepath.Join(dir, "meta.properties")) // copies of a log directory often lack it
+		if m := clusterIDLine.FindSubmatch(meta); m != nil {
+			in.clusterID = string(m[1])
+		}
 		if err := in.readStored(dir); err != nil {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("part of the %s's %s is ignored: %v", side, mirrorStateTopic, err))
 		}

@@ -25,6 +25,7 @@ type partitionAudit struct {
 	result   *Partition
 	replicas []*replicaDir        // of both sides
 	buffers  *[2]kafkalog.Records // reused for every pair of logs
+	unread   bool                 // one side has records where the other's segments are in remote storage or lost
 }
 
 func (a *partitionAudit) run(source, mirror *input, given *LME) error {
@@ -94,6 +95,8 @@ func (a *partitionAudit) scanAlone(r *replicaDir) *Log {
 func (a *partitionAudit) compareSides(source, mirror *replicaDir, given *LME) error {
 	p, c := a.result, a.compare(source, mirror, string(Source), string(Mirror))
 	p.Source, p.Mirror = c.source.Log, c.mirror.Log
+	a.unread = c.source.lacksHead() && p.Mirror.LocalStart < p.Source.LocalStart ||
+		c.mirror.lacksHead() && p.Source.LocalStart < p.Mirror.LocalStart
 	if c.diverged() {
 		p.FirstDifferingOffset, p.Difference = new(c.common.to), c.difference
 		p.OnlyOnSource, p.OnlyOnMirror = c.source.recordsFrom(c.common.to), c.mirror.recordsFrom(c.common.to)

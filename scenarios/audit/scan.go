@@ -192,8 +192,13 @@ func (s *scan) checkBounds() {
 	if s.Start < s.LocalStart {
 		s.result.warn("the %s's offsets %d-%d were not read: they are in remote storage, or were deleted after the last checkpoint",
 			s.name, s.Start, s.LocalStart-1)
-	} else if s.replica.LogStart == kafkalog.Unknown && len(epochs) > 0 && epochs[0].Start < s.Start {
+	} else if s.lacksHead() {
 		s.result.warn("the %s's leader epochs begin at offset %d and its segments at %d: earlier segments are in remote storage or lost",
 			s.name, epochs[0].Start, s.Start)
 	}
+}
+
+// lacksHead reports whether the leader epochs begin below the first segment, and no checkpoint gives the log start.
+func (s *scan) lacksHead() bool {
+	return s.replica.LogStart == kafkalog.Unknown && len(s.files.Epochs) > 0 && s.files.Epochs[0].Start < s.Start
 }
