@@ -129,6 +129,12 @@ func (c *reader) readFile(path string) error {
 	}
 	lines, number := bufio.NewScanner(text), 1
 	lines.Buffer(nil, maxLine)
+	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
+		if atEOF && !bytes.ContainsAny(data, "\r\n") && offsetLine.Match(data) { // a row with fewer digits is still a valid row
+			c.Gap(fmt.Sprint(path, ":", number), "the file ends without a newline, so its last offset may be cut short")
+		}
+		return bufio.ScanLines(data, atEOF)
+	})
 	for ; lines.Scan(); number++ {
 		line := strings.TrimSpace(plain(lines.Text()))
 		if err := c.readLine(parse, fmt.Sprint(path, ":", number), line); err != nil {

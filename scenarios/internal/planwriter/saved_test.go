@@ -310,3 +310,10 @@ func TestTransactionsInSavedOutput(t *testing.T) {
 	without := edit{"*/[elt]*", "__transaction_state", "__share_group_state"}
 	contains(t, imported(t, saved(t, "dead-source", "", without)), "!transaction")
 }
+
+func TestOutputThatHidesLag(t *testing.T) {
+	const cut, same = "may be cut short", "from one cluster"
+	contains(t, imported(t, saved(t, "lagging", "")), "!"+cut, "!"+same)
+	contains(t, imported(t, saved(t, "lagging", "", edit{"east/latest.txt", "profiles:1:20\n", "profiles:1:20"})), cut)
+	contains(t, imported(t, saved(t, "lagging", "", edit{"west/topics.txt", "XDPUJIA_TkOmT-MibQhM8w", "RHQGI7ZVTy-a2FSEMVJrOA"})), same)
+}

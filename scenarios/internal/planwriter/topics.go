@@ -41,6 +41,9 @@ func (w *writer) selectTopics() error {
 	for _, name := range sortedKeys(w.Source.Topics, w.Mirror.Topics) {
 		switch a, b := w.Source.Topics[name], w.Mirror.Topics[name]; {
 		case kafkastate.Internal(name):
+			if a != nil && b != nil && a.ID != "" && a.ID == b.ID {
+				w.unknown.add(name, "this internal topic has the same id on both sides, so both outputs are from one cluster")
+			}
 		case strings.HasPrefix(name, "__"):
 			w.unknown.add(name, "left out, since a plan cannot have a topic whose name starts with __")
 		case b == nil:
