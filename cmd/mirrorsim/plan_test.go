@@ -57,7 +57,7 @@ func TestPlanExitStatus(t *testing.T) {
 	}
 	back := strings.Index(plan.Example, "  - start:")
 	oneWay := planFile(t, plan.Example[:back])
-	if code, out, _ := command("plan", oneWay, "--count", "4", "--ask", "Q2"); code != 0 || !strings.Contains(out, "DOES NOT APPLY") {
+	if code, out, _ := command("plan", oneWay, "--count", "4", "--ask", "Q2"); code != exitUnknown || !strings.Contains(out, "no failback") {
 		t.Errorf("exit status %d: %s", code, out)
 	}
 	unknown := planFile(t, "unknown: [the state]\n"+plan.Example)

@@ -55,6 +55,12 @@ func (a *answerer) openWhole(q Question) {
 	if q == Groups && !a.GroupsSaid {
 		a.open("", "the file does not list the consumer groups; add groups: {NAME: ...}, or groups: {} for none")
 	}
+	if q == Lost && !slices.ContainsFunc(a.parts, a.switches) {
+		a.open("", "no step stops or starts a mirror, so no failover was checked; add one, or leave Q1 out of ask")
+	}
+	if q == Discarded && !a.applies && !slices.Contains(a.Ask, Lost) {
+		a.open("", "no step starts a mirror, so no failback was checked; add one, or leave Q2 out of ask")
+	}
 	if n := len(a.unknown); n > 0 && (a.applies || q == Groups) {
 		a.open("", "the file lists as unknown: "+a.unknown[0]+when(n > 1, " (and "+several(n-1, "other fact")+")"))
 	}

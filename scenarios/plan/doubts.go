@@ -30,9 +30,16 @@ func (s *simulation) doubts() map[*part]string {
 				" away; add a recover step, or a wait-for-lag within at least that"
 		case s.mayLeadUncleanly(p, 0) || s.mayLeadUncleanly(p, 1):
 			doubts[p] = "unclean.leader.election.enable lets a replica outside the ISR lead, and the file cannot say how much that one lacks"
+		case p.Index >= len(p.load.topic.Partitions):
+			doubts[p] = "the file leaves out a lower partition of its topic, and a request applies to a whole topic"
 		}
 	}
 	return doubts
+}
+
+// switches reports whether p is failed over or back, by a step or before the first.
+func (s *study) switches(p *part) bool {
+	return p.state == record.Stopped || p.state == record.Stopping || s.requests(p, actStop, p.to) || s.requests(p, actStart, p.to)
 }
 
 // refusedStep returns the first step that is refused for p in some run, or -1.

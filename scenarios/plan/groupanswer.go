@@ -20,9 +20,23 @@ func newGroupAnswerer(a *answerer) *groupAnswerer {
 	offsets := 0
 	for g := range a.Groups {
 		offsets += len(a.Groups[g].Offsets)
+		a.openUnlisted(&a.Groups[g])
 	}
 	a.result.Items = slices.Grow(a.result.Items, 2*offsets)
 	return &groupAnswerer{answerer: a, rules: a.groupRules()}
+}
+
+// openUnlisted leaves an active group open if the file gives its offsets for only some partitions of a topic.
+func (a *answerer) openUnlisted(g *Group) {
+	listed := map[int]int{}
+	for _, o := range g.Offsets {
+		listed[o.Topic]++
+	}
+	for _, o := range g.Offsets {
+		if t := &a.Topics[o.Topic]; g.Active && listed[o.Topic] < len(t.Partitions) {
+			a.open(g.Name, "it has offsets for only some partitions of "+t.Name+"; add the others, with none where it has not committed")
+		}
+	}
 }
 
 func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
@@ -31,6 +45,13 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		subject := g.Name + " of " + p.title()
 		if f.Fenced[x.End] {
 			a.open(g.Name, "no step moves the group away from "+a.Clusters[x.End].Name+"; add - move-groups: {to: CLUSTER}")
+		}
+		if slices.ContainsFunc(p.class.results.endings[x.End].bins, func(b bin[ending]) bool { return b.value.state == "PAUSED" }) {
+			a.open(subject, "the group ends on "+a.Clusters[x.End].Name+", where the mirror is PAUSED and it gets no new records")
+		}
+		if p.MirroredEnd == nil && o.At[p.from] > p.sides[p.from].end && !p.Sides[p.from].missing() &&
+			(len(p.load.writers) == 0 || a.age(&p.Sides[p.from]) == 0) {
+			a.open(subject, "its offset on "+a.Clusters[p.from].Name+" is above the log end, so that end may be out of date")
 		}
 		if x.Evicted {
 			a.open(subject, "the truncation puts its member out of the group, which then rereads what it read until it noticed")
@@ -44,13 +65,14 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		if x.BadEpoch {
 			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
 		}
-		if x.BadOffset && a.unknownOffsets(p) == "" {
+		unknown := o.facts[0].unknown || o.facts[1].unknown
+		if x.BadOffset && !unknown && a.unknownOffsets(p) == "" {
 			a.violate(checkers.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
 		}
 		if x.Skipped[0].Of+x.Skipped[1].Of == 0 || !a.countable(p) {
 			continue
 		}
-		if o.facts[0].unknown || o.facts[1].unknown {
+		if unknown {
 			a.open(subject, "a committed offset is unknown")
 			continue
 		}

@@ -159,7 +159,8 @@ func (p *part) fillEpochs(config *protocol.Config) {
 		if p.mirrored > 0 {
 			p.lastEpoch = valueOr(p.LastEpoch, newest(copied))
 		}
-		if givenDest.Epochs == nil {
+		unwritten := dest.end == p.mirrored && givenDest.LeaderEpoch == nil && len(copied) == len(dest.epochs)
+		if givenDest.Epochs == nil || unwritten { // the history does not show the epoch of the failover
 			last := int32(newest(copied))
 			bumped, _ := config.BumpTarget(last, last, last, uint8(p.to))
 			own := EpochStart{valueOr(givenDest.LeaderEpoch, int64(bumped)), p.mirrored}

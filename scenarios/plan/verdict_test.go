@@ -149,3 +149,49 @@ func TestSizeLimits(t *testing.T) {
 		}
 	}
 }
+
+// Each plan leaves out a step or a fact, and must be UNKNOWN. Its twin has it, and must get a GO.
+func TestIncompletePlansAndTheirTwins(t *testing.T) {
+	const (
+		stop   = "  - stop: {mirror: out}\n  - wait-for-state: {mirror: out, state: STOPPED}\n"
+		move   = "  - move-producers: {to: west}\n"
+		commit = "{0: {east: 1000, west: 1000}"
+		side   = "{replicas: [1, 2, 3], log-start: 0, end: 1000}"
+	)
+	ask := func(questions string) []string { return []string{"clusters:", "ask: " + questions + "\nclusters:"} }
+	partition := func(n string, more ...string) []string {
+		return append(more, "MIRRORING}", "MIRRORING}\n      "+n+": {east: "+side+", west: "+side+", state: MIRRORING}")
+	}
+	idle := []string{"active: true", "active: false"}
+	for want, c := range map[string]struct{ changes, twin []string }{
+		"no failover was checked":       {[]string{stop, "", move, ""}, append(ask("Q5"), stop, "", move, "")},
+		"no failback was checked":       {ask("Q2"), ask("[Q1, Q2]")},
+		"leaves out a lower partition":  {partition("2", idle...), partition("1", idle...)},
+		"only some partitions":          {partition("1"), partition("1", commit, commit+", 1: {east: 1000, west: 1000}")},
+		"is above the log end":          {append(idle, "east: 1000,", "east: 5000,"), idle},
+		"a committed offset is unknown": {append(idle, "east: 1000,", "east: unknown,"), idle},
+		"the mirror is PAUSED": {append(ask("Q3"), stop, "  - pause: {mirror: out}\n", move, ""),
+			append(ask("Q3"), stop, "  - pause: {mirror: out}\n  - resume: {mirror: out}\n", move, "")},
+	} {
+		t.Run(want, func(t *testing.T) {
+			r := answered(t, edited(t, "inputs/safe-switchover", c.changes...), faultFree)
+			if text := string(r.AppendText(nil)); r.Exit != 4 || !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
+				t.Errorf("exit %d:\n%s", r.Exit, text)
+			}
+			if r = answered(t, edited(t, "inputs/safe-switchover", c.twin...), faultFree); r.Exit != 0 {
+				t.Errorf("the twin gets exit %d:\n%s", r.Exit, r.AppendText(nil))
+			}
+		})
+	}
+}
+
+// A history without a record since the failover does not show the new leader epoch. Only a given epoch can be too low.
+func TestEpochOfAnUnwrittenFailover(t *testing.T) {
+	for epoch, exit := range map[string]int{"": 0, ", leader-epoch: 3": 1} {
+		r := answered(t, changed(t, "PAUSED", "STOPPED\n        mirrored-end: 1000", "[11, 12]", "[11, 12], epochs: {3: 0}"+epoch,
+			"producers: {}", "protocol: aligned\nproducers: {app: {cluster: west, topics: t, rate: 10}}", "stop: {mirror: out}", "wait: 1m"), faultFree)
+		if r.Exit != exit {
+			t.Errorf("with %q:\n%s", epoch, r.AppendText(nil))
+		}
+	}
+}
