@@ -30,11 +30,10 @@ type Verdict struct {
 // Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
 // for the scenario's own protocol.
 //
-// A failure is known if a finding of the protocol violates the same property, and the fix of that finding removes it. If
-// only other findings violate the property, [Explain] must confirm the fix. The run is
-// repeated with more and more fixes until it passes, so a known failure cannot hide a later one. A failure is new if it needs the
-// caller's rules or options other than published fixes, or if this build violates the property in the findings' scenarios more
-// often than the published revision.
+// A failure is known if a finding of the protocol violates the same property, and the fix of that finding removes it. Another
+// finding's fix counts if [Explain] confirms it. The run is repeated with more and more fixes until it passes, so a known failure
+// cannot hide a later one. A failure is new if it needs the caller's rules or options other than published fixes, or if this build
+// violates the property in a finding's scenario where the published revision does not.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	c, err := newInquiry(s, d, o)
 	if err != nil {
@@ -77,13 +76,13 @@ func newInquiry(s *format.Scenario, d *runner.Design, o runner.Options) (*inquir
 		return nil, err
 	}
 	changes := difference(d.Config, revision)
-	own := changes.without(published)
+	own := changes.without(func(s runner.Set) bool { return published(s, revision) })
 	return &inquiry{newTrial(s, o), d, name, own, changes.without(own.decides).on(revision)}, nil
 }
 
 func (c *inquiry) classify(ctx context.Context) *Verdict {
 	v := &Verdict{Design: c.design}
-	for {
+	for round := 0; ; round++ {
 		v.Result = c.run(ctx, v.Design.Config)
 		problems := c.problems(ctx, v.Design)
 		if len(problems) == 0 {
@@ -97,7 +96,7 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 		f := cure(config, suspects, c.own, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
 		causes := blame(config, f, suspects)
 		switch {
-		case len(f) == 0:
+		case len(f) == 0, round == maxFailures:
 			v.New, v.Why = &p, unexplained(nil)
 			return v
 		case len(causes) == 0 && c.shows(ctx, c.design.Config, p): // a partly fixed protocol has unpublished symptoms of its own

@@ -78,6 +78,14 @@ func TestClassify(t *testing.T) {
 	}
 }
 
+func TestAWeakerFixThanTheRevisionsOwnIsTheUsersChange(t *testing.T) {
+	for revision, own := range map[string]int{"aligned": 0, "hardened": 1} {
+		if c := must(newInquiry(anonymous("F1"), design(revision, "offset-reclamp=all"), runner.Options{})); len(c.own) != own {
+			t.Errorf("%s: the user's own options are %v", revision, c.own)
+		}
+	}
+}
+
 func TestAnUnmetExpectationIsNotAFinding(t *testing.T) {
 	s := must(format.Parse("mine", []byte(blockedFailover+"expect state B/t-0=PAUSED\n")))
 	d := design("aligned")

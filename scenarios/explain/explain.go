@@ -54,11 +54,24 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		x.Fixes = difference(o.Design.Config, c.design.Config).strings()
 		rest := c.problems(ctx, o.Design)
 		if single || len(f.cure) == 0 || len(rest) == 0 || len(x.Failures) == maxFailures {
-			x.Known = x.Known && (single || len(rest) == 0)
-			return x, c.err
+			break
 		}
 		o.Property, o.Group = rest[0].Property, rest[0].Group
 	}
+	if single || !x.Known {
+		return x, c.err
+	}
+	// A fix for an early failure may also have removed a later one that is no known finding.
+	if v := c.classify(ctx); v.New != nil {
+		o.Design, o.Property, o.Group = v.Design, v.New.Property, v.New.Group
+		f, err := c.explain(ctx, o, nil)
+		if err != nil {
+			return nil, err
+		}
+		f.New = v.Why
+		x.add(f)
+	}
+	return x, c.err
 }
 
 // maxFailures ends the search if fixes keep undoing each other.

@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
@@ -73,6 +75,20 @@ func TestExplainSaysThatACauseIsUnknown(t *testing.T) {
 func TestExplainNamesAFindingThatTheUserBroughtBackButCallsItNew(t *testing.T) {
 	x := explained(t, anonymous("two-way-patterns"), design("hardened", "discovery=any"))
 	if x.Known || !slices.Equal(x.Findings, []string{"two-way-patterns"}) {
+		t.Error(x.Text(false))
+	}
+}
+
+func TestExplainReportsANewFailureThatAnEarlierFixRemoves(t *testing.T) {
+	stopped := runner.Invariant{Name: "never-stopped", AtEnd: func(l *checkers.Ledger) error {
+		if slices.ContainsFunc(l.Parts, func(p *ledger.Part) bool { return p.In[1].Mirrored }) {
+			return errors.New("B is still a mirror")
+		}
+		return nil
+	}}
+	s := must(format.Parse("mine", []byte(blockedFailover)))
+	x := must(Explain(t.Context(), s, shrink.ShrinkOptions{Design: design("aligned"), Invariants: []runner.Invariant{stopped}}))
+	if last := x.Failures[len(x.Failures)-1]; x.Known || last.Property != stopped.Name || x.Findings[0] != "failover-with-dead-source" {
 		t.Error(x.Text(false))
 	}
 }

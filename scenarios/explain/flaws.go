@@ -103,9 +103,10 @@ func must[T any](x T, err error) T {
 	return x
 }
 
-// published reports whether s is an option of hardened or part of a finding's fix.
-func published(s runner.Set) bool {
-	return new(hardened()).Get(s.Name) == s.Token || slices.ContainsFunc(flaws(), func(f *flaw) bool { return slices.Contains(f.fix, s) })
+// published reports whether s is an option of hardened, or fixes a flaw of the revision.
+func published(s runner.Set, revision protocol.Config) bool {
+	return new(hardened()).Get(s.Name) == s.Token ||
+		slices.ContainsFunc(flaws(), func(f *flaw) bool { return slices.Contains(f.fix, s) && f.appliesTo(revision) })
 }
 
 const anyProperty = ""
