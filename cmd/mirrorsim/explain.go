@@ -35,8 +35,8 @@ unknown. Then do the same for any failure that remains with those fixes. See doc
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 
-Exit status: 0 every failure is a known finding, 1 a failure is new, 2 bad input or no failure, 3 internal error,
-4 interrupted.`,
+Exit status: 0 every failure (or the selected one) is a known finding, 1 a failure is new, 2 bad input or no failure,
+3 internal error, 4 interrupted.`,
 		Example: "  mirrorsim explain --seed 3 --faults light --protocol aligned\n  mirrorsim explain cut-into-a-gap --protocol aligned --json",
 		Args:    arguments(0, 1),
 		RunE: func(c *cobra.Command, args []string) error {

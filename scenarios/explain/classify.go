@@ -32,7 +32,7 @@ type Verdict struct {
 //
 // A failure is known if a finding of the protocol violates the same property, and the fix of that finding removes it. Another
 // finding's fix counts if [Explain] confirms it. The run is repeated with more and more fixes until it passes, so a known failure
-// cannot hide a later one. A failure is new if it needs the caller's rules or options other than published fixes, or if this build
+// cannot hide a later one. A failure is new if it needs the caller's rules or options, or if this build
 // violates the property in a finding's scenario where the published revision does not.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	c, err := newInquiry(s, d, o)
@@ -92,6 +92,10 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 			return v
 		}
 		p, config := problems[0], v.Design.Config
+		if why := c.needsUsersFixes(ctx, v.Design, p); why != "" {
+			v.New, v.Why = &p, why
+			return v
+		}
 		suspects := flawsOf(config, p.Property)
 		f := cure(config, suspects, c.own, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
 		causes := blame(config, f, suspects)
@@ -100,9 +104,7 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 			v.New, v.Why = &p, unexplained(nil)
 			return v
 		case len(causes) == 0 && c.shows(ctx, c.design.Config, p): // a partly fixed protocol has unpublished symptoms of its own
-			o := shrink.ShrinkOptions{Design: v.Design, Choices: c.options.Choices, Net: c.options.Net, Invariants: c.options.Invariants,
-				Property: p.Property, Group: p.Group, Runs: confirmRuns}
-			x, err := c.explain(ctx, o, c.own)
+			x, err := c.explain(ctx, c.minimizing(v.Design, p), c.own)
 			if c.err = cmp.Or(c.err, err); err != nil {
 				return v
 			} else if x.New != "" {
@@ -125,11 +127,12 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 	return v
 }
 
-// problems returns the failures of the run under d. An expectation counts only if the user's protocol misses it too, since it may
-// describe what a fix changes.
+// problems returns the failures of the run under d. An expectation that the user's protocol meets does not count, since it may
+// describe what a fix changes. All count if a step ended the user's run early.
 func (c *inquiry) problems(ctx context.Context, d *runner.Design) []runner.Problem {
+	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, func(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") })
 	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool {
-		return p.Property == runner.Expectation && !c.shows(ctx, c.design.Config, p)
+		return p.Property == runner.Expectation && !cutShort && !c.shows(ctx, c.design.Config, p)
 	})
 }
 
@@ -137,30 +140,9 @@ func (c *inquiry) violations(ctx context.Context, d *runner.Design) []runner.Pro
 	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool { return p.Property == runner.Expectation })
 }
 
-// foreign returns the first of problems that cannot be a known finding or follow from one, and the reason.
-func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runner.Problem) (*runner.Problem, string) {
-	for _, p := range problems {
-		if why := c.introduced(ctx, d, p); why != "" {
-			return &p, why
-		}
-		if p.Property != runner.Expectation && len(flawsOf(c.baseline, p.Property)) == 0 {
-			return &p, "no finding of this protocol violates " + p.Property
-		}
-	}
-	return nil, ""
-}
-
-// introduced returns "" if the published revision can fail by p as the run under d does. Otherwise it names the cause: the user's
-// changes to the protocol, or a change to the code.
-func (c *inquiry) introduced(ctx context.Context, d *runner.Design, p runner.Problem) string {
-	if c.shows(ctx, difference(d.Config, c.design.Config).without(c.own.decides).on(c.baseline), p) {
-		return drifted(c.revision, p.Property)
-	}
-	changes := c.own.strings()
-	if c.design.Config.Rules != c.baseline.Rules {
-		changes = append(changes, "the custom rules")
-	}
-	return "the run does not fail this way without " + strings.Join(changes, " and ")
+func (c *inquiry) minimizing(d *runner.Design, p runner.Problem) shrink.ShrinkOptions {
+	return shrink.ShrinkOptions{Design: d, Choices: c.options.Choices, Net: c.options.Net, Invariants: c.options.Invariants,
+		Property: p.Property, Group: p.Group, Runs: confirmRuns}
 }
 
 // unexplained says why a failure with the given cure, which may be nil, is new.

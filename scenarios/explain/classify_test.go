@@ -86,6 +86,25 @@ func TestAWeakerFixThanTheRevisionsOwnIsTheUsersChange(t *testing.T) {
 	}
 }
 
+func TestAFailureThatNeedsTheUsersFixIsNew(t *testing.T) {
+	s, d := anonymous("failed-over-own-records"), design("aligned", "lookup-missing=fail-over-records")
+	o := runner.Options{Protocol: d.Config}
+	if v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o)))); !strings.Contains(v.Why, "without lookup-missing=fail-over-records") {
+		t.Errorf("got %+v", v)
+	}
+}
+
+func TestAnExpectationBehindABlockedStepCounts(t *testing.T) {
+	blocked := strings.Replace(blockedFailover, "fault heal a0", "until writable B/t-0\nfault heal a0", 1)
+	for expectation, isNew := range map[string]bool{"expect state B/t-0=PAUSED\n": true, "expect state B/t-0=STOPPED\n": false} {
+		s, d := must(format.Parse("mine", []byte(blocked+expectation))), design("aligned")
+		o := runner.Options{Protocol: d.Config}
+		if v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o)))); (v.New != nil) != isNew {
+			t.Errorf("%s: got %+v", expectation, v)
+		}
+	}
+}
+
 func TestAnUnmetExpectationIsNotAFinding(t *testing.T) {
 	s := must(format.Parse("mine", []byte(blockedFailover+"expect state B/t-0=PAUSED\n")))
 	d := design("aligned")

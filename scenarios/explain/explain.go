@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -11,10 +12,11 @@ import (
 
 // Explanation says why a run fails.
 type Explanation struct {
-	Known    bool       `json:"known"`    // every failure is a published finding
-	Findings []string   `json:"findings"` // the names of all findings below, and of their root causes
-	Fixes    []string   `json:"fixes"`    // all fixes below, as NAME=TOKEN
-	Failures []*Failure `json:"failures"` // in the order of the run; each is what remains after the fixes of those before it
+	Known    bool       `json:"known"`             // every failure is a published finding
+	Partial  bool       `json:"partial,omitempty"` // only the selected failure was examined
+	Findings []string   `json:"findings"`          // the names of all findings below, and of their root causes
+	Fixes    []string   `json:"fixes"`             // all fixes below, as NAME=TOKEN
+	Failures []*Failure `json:"failures"`          // in the order of the run; each is what remains after the fixes of those before it
 }
 
 // Failure is one cause of a failed run.
@@ -58,7 +60,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		}
 		o.Property, o.Group = rest[0].Property, rest[0].Group
 	}
-	if single || !x.Known {
+	if x.Partial = single; single || !x.Known {
 		return x, c.err
 	}
 	// A fix for an early failure may also have removed a later one that is no known finding.
@@ -96,7 +98,14 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
 	f := &Failure{Property: p.Property, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
-	f.cure, f.causes = k.settle(ctx, guess, flawsOf(config, p.Property, c.scenario, small.Scenario), keep)
+	suspects := flawsOf(config, p.Property, c.scenario, small.Scenario)
+	// Several fixes may work. Prefer the one that the minimized scenario suggests, so that explaining it gives the same answer.
+	if i := slices.IndexFunc(suspects, func(s *flaw) bool {
+		return !slices.ContainsFunc(s.fix, keep.decides) && k.removedBy(ctx, s.fix.on(config)) && !c.shows(ctx, s.fix.on(config), p)
+	}); i >= 0 && len(guess) > 0 && !slices.Equal(features(c.scenario), suspects[0].features) {
+		guess = difference(suspects[i].fix.on(config), config)
+	}
+	f.cure, f.causes = k.settle(ctx, guess, suspects, keep)
 	if f.Fixes = f.cure.strings(); len(f.cure) > 0 {
 		f.Schedules, f.Undone = k.cured(ctx, f.cure.on(config)), k.undone(ctx, f.cure.on(config))
 	}

@@ -17,6 +17,9 @@ func (x *Explanation) Text(verbose bool) string {
 	if len(x.Fixes) > 0 {
 		fmt.Fprintf(&b, "Fixes: --set %s\n", strings.Join(x.Fixes, " --set "))
 	}
+	if x.Partial {
+		b.WriteString("Only the selected failure was examined. The run may have others, which may be new.\n")
+	}
 	if x.Known {
 		narrate.WriteFolded(&b, "known: ", strings.Join(x.Findings, ", ")+" (see FINDINGS.md)")
 	} else {

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mirrorsim/model/protocol"
@@ -57,13 +58,14 @@ func Choose(s *format.Scenario, revision string, sets []string) (*Design, error)
 			return nil, err
 		}
 	}
+	file := Design{Sets: slices.Clone(d.Sets)}
 	for _, x := range sets {
 		key, token, ok := strings.Cut(x, "=")
 		if !ok {
 			return nil, &format.InputError{Word: x, Message: "--set " + x + ": not of the form NAME=TOKEN",
 				Want: []string{"NAME=TOKEN such as marker=epoch", "ID=TOKEN such as D1=epoch"}}
 		}
-		before := d.tokenOf(key)
+		before := file.tokenOf(key)
 		if err := d.Set(key, token); err != nil {
 			return nil, format.Unknown("--set "+x+": ", err)
 		}

@@ -196,8 +196,7 @@ func (f *SweepFailure) minimization() string {
 	return text
 }
 
-// violatedProperties lists, each with an example seed, the violated properties that none of the shown groups stands for. With
-// AllowKnown it lists only those of new failures.
+// violatedProperties lists, each with an example seed, the violated properties that none of the shown groups stands for.
 func (r *SweepReport) violatedProperties(shown []*SweepFailure) string {
 	var ids, list []string
 	for _, f := range shown {
@@ -212,13 +211,14 @@ func (r *SweepReport) violatedProperties(shown []*SweepFailure) string {
 		add(f.Property, r.example(f.Examples[0]))
 	}
 	for _, p := range r.Properties {
-		if r.AllowKnown {
-			break
-		} else if p.Seed != nil {
+		if p.Seed != nil {
 			add(p.ID, r.example(*p.Seed))
 		} else if p.Violations > 0 { // older reports have no seed
 			add(p.ID, "")
 		}
+	}
+	if r.AllowKnown && len(r.Failures) == 0 {
+		return labelled("Violated by known findings: ", list)
 	}
 	if len(shown) > 0 {
 		return labelled("Also violated: ", list)

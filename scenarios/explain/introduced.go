@@ -1,0 +1,57 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+// foreign returns the first of problems that cannot be a known finding or follow from one, and the reason.
+func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runner.Problem) (*runner.Problem, string) {
+	for _, p := range problems {
+		if why := c.introduced(ctx, d, p); why != "" {
+			return &p, why
+		}
+		if p.Property != runner.Expectation && len(flawsOf(c.baseline, p.Property)) == 0 {
+			return &p, "no finding of this protocol violates " + p.Property
+		}
+	}
+	return nil, ""
+}
+
+// introduced returns "" if the published revision can fail by p as the run under d does. Otherwise it names the cause: the user's
+// changes to the protocol, or a change to the code.
+func (c *inquiry) introduced(ctx context.Context, d *runner.Design, p runner.Problem) string {
+	if c.shows(ctx, difference(d.Config, c.design.Config).without(c.own.decides).on(c.baseline), p) {
+		return drifted(c.revision, p.Property)
+	}
+	changes := c.own.strings()
+	if c.design.Config.Rules != c.baseline.Rules {
+		changes = append(changes, "the custom rules")
+	}
+	return "the run does not fail this way without " + strings.Join(changes, " and ")
+}
+
+// needsUsersFixes names the published fixes that the user has set if the run under d fails by p only with them, and otherwise
+// returns "". A fix often just lets a run get further, so the minimized scenario decides.
+func (c *inquiry) needsUsersFixes(ctx context.Context, d *runner.Design, p runner.Problem) string {
+	revision := must(protocol.Revision(c.revision))
+	users, without := difference(c.baseline, revision), difference(d.Config, c.design.Config).on(revision)
+	if len(users) == 0 || c.shows(ctx, without, p) {
+		return ""
+	}
+	small, err := shrink.Shrink(ctx, c.scenario, c.minimizing(d, p))
+	if c.err = cmp.Or(c.err, err); err != nil {
+		return ""
+	}
+	k := newConfirmation(ctx, small.Scenario, d.Config, p, c.options.Invariants)
+	if slices.ContainsFunc(k.schedules, func(t *trial) bool { return t.shows(ctx, without, p) }) {
+		return ""
+	}
+	return "the run does not fail this way without " + strings.Join(users.strings(), " and ")
+}
