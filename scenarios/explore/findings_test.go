@@ -209,7 +209,7 @@ var insides = []inside{
 	},
 	{name: "moved-producer-id", unexplored: "the batch must still be in flight after the stop"},
 	{name: "older-position"},
-	{name: "stop-before-the-logs-are-compared"},
+	{name: "stop-before-the-logs-are-compared", needs: []way{{latencies: true}}},
 	{name: "one-epoch-two-histories"},
 	{name: "own-epoch-recorded",
 		crashes: []way{

@@ -20,7 +20,7 @@ func TestCanary(t *testing.T) {
 	if c == nil || c.Seed == nil {
 		t.Fatalf("%+v", c)
 	}
-	if c.Change != "producer-ids=keep" || c.Sentence == "" || !strings.HasSuffix(c.Reproduce, "--protocol hardened --set producer-ids=keep") {
+	if c.Change != "producer-ids=keep" || c.Sentence == "" || !strings.Contains(c.Reproduce, "--protocol hardened --set producer-ids=keep ") {
 		t.Errorf("%+v", c)
 	}
 	if c.Tried != int(*c.Seed)+1 {

@@ -110,7 +110,7 @@ func TestSweepDealsDesigns(t *testing.T) {
 	seen := map[string]bool{}
 	for _, f := range r.Failures {
 		for _, seed := range f.Examples {
-			if !strings.HasSuffix(f.Reproduce, flags[seed%2]) {
+			if !strings.Contains(f.Reproduce, flags[seed%2]+" --simulation ") {
 				t.Errorf("seed %d: %s", seed, f.Reproduce)
 			}
 		}
