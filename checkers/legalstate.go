@@ -209,7 +209,7 @@ func (c *legalState) begin(l *Ledger, h *entryHistory) {
 	old := c.entry(l.Was.Entry)
 	h.committed, h.reads, old.reads = old.committed, old.reads, nil
 	h.removed, h.stored, h.forgot = true, []stateValue{{}}, false
-	if old.commits == 0 { // a second tombstone: the coordinator that stored these behind the first may be elected again
+	if !old.void && old.commits == 0 { // a second tombstone: the coordinator that stored these behind the first may be elected again
 		for _, v := range old.stored {
 			h.store(v)
 		}

@@ -14,7 +14,8 @@ import (
 // noOpenTransaction: once STOPPED is stored, no transaction that began below the reset is open on any ISR member, and the
 // leader's last stable offset passes the reset. It is judged when STOPPED is stored, whenever the registration changes until
 // the topic is started again, and at the end; it is an occasion where the log has held a transaction. Where the protocol
-// appends no reset, or stores STOPPED before it (D9, D27), the log end takes its place.
+// appends no reset, or stores STOPPED before it (D9, D27), the log end takes its place. A cancelled start may leave a local
+// transaction open, but only for as long as its coordinator has not finished it.
 //
 // The last stable offset has stableBound to pass, counted from the last thing that may have delayed the high watermark: a
 // node, a link or a registration that changed. An ISR below min.insync.replicas commits nothing.
@@ -85,38 +86,10 @@ func (c *noOpenTransaction) Observe(l *Ledger, e *event.Event, r *Reporter) {
 				began: pt.In[cl].Stop.Index, passive: pt.In[cl].Cancelled()}
 			if s.Reset >= pt.In[cl].Stop.Boundary && s.Reset >= 0 {
 				x.limit = s.Reset
-			} else if x.passive && len(s.Open) > 0 && allLocal(pt.In[cl], s) {
-				x.limit = 0 // their coordinators end them
 			}
 			c.judge(l, pt, cl, x, e.Index, r)
 		}
 	}
-}
-
-// allLocal reports whether no open transaction of s was mirrored or has lost a committed marker. The history has forgotten a batch
-// that every log has deleted, but the previous stop was judged on the mirrored ones.
-func allLocal(cp *ledger.ClusterPart, s *Shadow) bool {
-	for _, t := range s.Open {
-		first, began := cp.History.At(t.First), uint64(0)
-		local := len(first) == 0
-		for _, b := range first { // after a restart of the log, a deleted batch can have the same offset
-			if b.Produced && (b.Held || b.Expired) {
-				local, began = true, max(began, b.Committed)
-			}
-		}
-		if !local {
-			return false
-		}
-		if slices.ContainsFunc(cp.History.Batches, func(b committed.Batch) bool {
-			// The coordinator's marker has the next producer epoch. Only a stop's ABORT marker can have the same one.
-			earlier := int32(b.ProducerEpoch) <= t.Epoch() && (b.Expired || b.Control == record.Commit)
-			return !b.IsData() && !earlier && b.Base > t.First && b.Committed > began && b.ProducerID == t.Producer() &&
-				!b.Held && b.Fate != committed.Faulted
-		}) {
-			return false
-		}
-	}
-	return true
 }
 
 func (c *noOpenTransaction) stop(l *Ledger, pt *ledger.Part, cl id.Cluster) *endedStop {
@@ -142,10 +115,14 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 		}
 		for i := range s.Open {
 			t := &s.Open[i]
-			if t.First >= x.limit {
+			if t.First >= x.limit || x.passive && l.AwaitsCoordinator(pt, cl, t) {
 				continue
 			}
-			r.violatedUnless(x.fault(cp, t.First), NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
+			fault := x.fault(cp, t.First)
+			if x.passive {
+				fault = cmp.Or(fault, l.TransactionFault(pt, t))
+			}
+			r.violatedUnless(fault, NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
 				ledger.Num(x.limit) + ", but on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is still open",
 				Facts:  [2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored while the transaction is open on " + l.Name(id.Node(n))},
 				Events: [2]uint64{t.Index, index}})
@@ -169,6 +146,9 @@ func (*noOpenTransaction) stable(l *Ledger, pt *ledger.Part, cl id.Cluster, x *e
 	since := max(x.at, l.Calm)
 	if !x.active || !cp.Current(cp.Leader, s) || l.Now-since <= stableBound || cp.ISR.Len() < int(l.Topics[pt.Topic].MinISR[cl]) {
 		return
+	}
+	if x.passive && len(s.Open) > 0 && s.Open[0].First < x.limit {
+		return // judged by its transaction
 	}
 	if stable := s.LastStable(); stable < x.limit {
 		r.violatedUnless(x.fault(cp, stable), NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +

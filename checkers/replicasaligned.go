@@ -203,11 +203,11 @@ func (x *removals) settle(l *Ledger, pt *ledger.Part, c id.Cluster, r *Reporter)
 	}
 }
 
-// follow takes note of what no ISR member holds any more, from offset on.
+// follow marks the removed batches from offset on that neither an ISR member nor the newest leader holds.
 func (x *removals) follow(pt *ledger.Part, c id.Cluster, offset int64) {
 	for i := x.from(offset); i < len(x.gone); i++ {
 		g := &x.gone[i]
-		held := false
+		held := pt.In[c].History.Holds(g.batch)
 		for n, s := range pt.Replicas {
 			held = held || s != nil && pt.In[c].ISR.Has(id.Node(n)) && s.Holds(g.batch)
 		}

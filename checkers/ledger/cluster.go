@@ -100,9 +100,10 @@ type stop struct {
 	SourceEpoch int32  // the source's leader epoch when it began; -1 if the source is not known
 }
 
-// Cancelled reports whether the last stop ended a run before its log was aligned, and committed no reset marker.
+// Cancelled reports whether the last run ended before its log was aligned, and committed no reset marker. It can end without a
+// stop, when its states are lost and an earlier STOPPED is in force again.
 func (cp *ClusterPart) Cancelled() bool {
-	if cp.Aligned || cp.resetIndex <= cp.Stop.Index {
+	if cp.Aligned || cp.resetIndex <= max(cp.Stop.Index, cp.Began) {
 		return !cp.Aligned
 	}
 	reset := cp.History.Find(cp.Reset)
@@ -167,7 +168,7 @@ func (cp *ClusterPart) blackout(index uint64) {
 // ResetSkipped describes the fault outside the fault model that rolled back the stored state, if the last stop then took the mirror
 // for a cancelled start and appended no markers. Otherwise it returns "".
 func (cp *ClusterPart) ResetSkipped() string {
-	if !cp.Stop.Active || !cp.Cancelled() {
+	if cp.Mirrored && !cp.Stop.Active || !cp.Cancelled() {
 		return ""
 	}
 	return cp.lostState

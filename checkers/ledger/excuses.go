@@ -37,9 +37,12 @@ func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 		return evidence(b) && (b.Last >= x.First || !b.IsData() && int32(b.ProducerEpoch) > x.epoch)
 	})
 	for c, cp := range pt.In {
-		if at := cp.History.At(x.First); len(at) == 0 || slices.ContainsFunc(at, produced) {
+		at := cp.History.At(x.First) // empty once every log has deleted the batch
+		local := slices.ContainsFunc(at, produced)
+		if local || len(at) == 0 {
 			why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))
-		} else {
+		}
+		if !local {
 			why = cmp.Or(why, cp.ResetSkipped())
 		}
 		if slices.ContainsFunc(cp.History.Below(x.First), func(b committed.Batch) bool { return b.Mirrored > 0 && b.ProducerID == x.producer }) {

@@ -86,6 +86,11 @@ func (t tracker) commit(x *committed.Batch, epoch int32) {
 		t.vanished(x, epoch < t.cp.ExcusedBelow && !x.Withdrawn)
 		return
 	}
+	t.applyStates(x)
+}
+
+// applyStates lets the mirror states in the committed batch x take effect.
+func (t tracker) applyStates(x *committed.Batch) {
 	for i := range x.States {
 		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
 			data := t.Part(r.Partition)

@@ -103,7 +103,7 @@ func (g *GroupReads) Forget(low int64) {
 // its reset policy its position.
 func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
 	s := l.StandingLog(l.Parts[g.slot], c)
-	if s != nil && offset > s.End {
+	if s == nil || s.deleted || offset > s.End { // a stale broker can answer from a deleted topic
 		g.until = max(g.until, offset)
 	}
 	l.giveUpDeleted(g, offset)

@@ -78,7 +78,11 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
 	cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
 	for n, x := range l.Nodes {
-		if x.Down && x.lostPower && n < id.MaxBrokers { // it may join the ISR just after its power loss
+		// A delayed ISR expansion can add a broker after its power loss, until it has registered again.
+		if !x.lostPower || n >= id.MaxBrokers {
+			continue
+		}
+		if s := l.Log(id.Node(n), pt.ID); x.Down || s != nil && s.LostEnd > 0 && s.Role == NoRole {
 			cp.dark = cp.dark.With(id.Node(n))
 		}
 	}

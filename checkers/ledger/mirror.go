@@ -206,6 +206,7 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
 	x := l.Entry(cp, e.Mirror)
 	l.Was.Entry, cp.proposed = x.Number, nil
 	*x = MirrorEntry{Mirror: e.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
+	x.Position.Run = -1 // its own tombstone may never come, and the next entry numbers its runs afresh
 	l.entries++
 	if cp.Mirrored && l.AligningTo(cp, l.Cluster(e.Node)) == NoCluster { // a late PREPARING raced with the deletion
 		cp.Mirrored, cp.Begun, cp.Fenced, cp.EraFloor = false, false, false, cp.LeaderEpoch
@@ -260,8 +261,10 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 	}
 }
 
-// Deposed tells whether another broker leads the partition by the metadata log.
-func (cp *ClusterPart) Deposed(n id.Node) bool { return cp.Leader != id.None && cp.Leader != n }
+// Deposed reports whether the metadata log names another leader, or none and an ISR without n.
+func (cp *ClusterPart) Deposed(n id.Node) bool {
+	return cp.Leader != n && (cp.Leader != id.None || cp.ISR != 0 && !cp.ISR.Has(n))
+}
 
 // foldConsent takes in what the source says of the log of the mirror's leader: that they agree, be it for now. Until the replicas have
 // followed nothing is appended, and a source that has changed meanwhile may take it back.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -269,6 +270,13 @@ func (l *Ledger) hanging(c id.Cluster, x *txn) bool {
 		return y.Cluster == c && y.Producer == x.producer && (prepared && y.Epoch >= x.epoch ||
 			y.state == record.TransactionOngoing && y.Epoch == x.epoch)
 	})
+}
+
+// AwaitsCoordinator reports whether a client of cluster c began the open transaction x, and its coordinator has yet to end it.
+func (l *Ledger) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
+	first := pt.In[c].History.At(x.First) // empty once every log has deleted the batch
+	local := len(first) == 0 || slices.ContainsFunc(first, func(b committed.Batch) bool { return b.Produced && b.ProducerID == x.producer })
+	return local && !x.below && !l.hanging(c, x)
 }
 
 func (l *Ledger) hangingTransactions(pt *Part) []HangingTransaction {

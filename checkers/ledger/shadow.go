@@ -276,6 +276,10 @@ func (s *Shadow) recover(start, end int64) []Entry {
 
 // moveStart drops what lies wholly below the new log start, and answers it. The answer is good until the next event.
 func (s *Shadow) moveStart(start int64) []Entry {
+	for i := range s.Open {
+		x := &s.Open[i]
+		x.thinned = s.firstUncompacted(x) > x.First && s.firstUncompacted(x) >= start
+	}
 	s.Start = start
 	n, log := 0, s.Log
 	for n < len(s.Log) && s.Log[n].Batch.Last < start {

@@ -34,6 +34,7 @@ type txn struct {
 	at       id.Duration // when that was appended here
 	Index    uint64      // and the event
 	below    bool        // a reset stands above first, so that a new batch of that id is of another transaction
+	thinned  bool        // its first batch was compacted away before the log start offset passed it
 	marker   int64       // the offset of the batch that ended it; -1 while it is open
 	How      ending
 }
@@ -146,7 +147,7 @@ func (s *Shadow) reloadTransactions(reported []ProducerEntry, e *event.Event) {
 			continue
 		}
 		if i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == p.Producer && !x.below }); i >= 0 {
-			s.Open[i].First = p.Transaction
+			s.Open[i].First, s.Open[i].thinned = p.Transaction, false
 		} else {
 			s.Open = append(s.Open, txn{producer: p.Producer, epoch: p.Epoch, First: p.Transaction, at: e.At, Index: e.Index, marker: -1})
 		}
@@ -205,7 +206,7 @@ func (s *Shadow) LastStable() int64 {
 	}
 	for i := len(s.Ended) - 1; i >= 0 && s.Ended[i].marker >= max(s.HighWatermark, s.settled); i-- {
 		if s.Ended[i].How != dropped { // a reset has no outcome to replicate
-			stable = min(stable, s.Ended[i].First)
+			stable = min(stable, s.firstUncompacted(&s.Ended[i]))
 		}
 	}
 	return max(stable, s.Start)
@@ -218,7 +219,7 @@ func (s *Shadow) InOpenTransaction(b *record.Batch) bool {
 
 // firstUncompacted returns the offset at which a replay of the log finds x. A truncation can reopen a compacted transaction.
 func (s *Shadow) firstUncompacted(x *txn) int64 {
-	if x.First < s.Start || !s.Thinned {
+	if x.First < s.Start && !x.thinned || !s.Thinned {
 		return x.First
 	}
 	for _, y := range s.Log[s.Position(x.First):] {

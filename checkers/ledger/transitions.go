@@ -27,6 +27,14 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 	}
 	x.ended = false
 	cp.proposed = append(slices.Clip(cp.proposed[max(0, len(cp.proposed)-maxProposed):]), *e)
+	if home := l.Nodes[e.Node].States; home != nil && !deposed { // the only ISR member commits a batch before it reports the state
+		pt := l.Part(*home)
+		if s := pt.Replicas[e.Node]; s != nil && s.Newest() != nil && s.HighWatermark == s.End {
+			if stored := pt.In[c].History.Find(s.Newest()); stored != nil && stored.Held {
+				l.track(pt, c, e).applyStates(stored)
+			}
+		}
+	}
 }
 
 // foldVisibleState lets a stored state take effect if e shows that it is committed, or that a leader acts on it.

@@ -68,7 +68,11 @@ func (h *history) checkReplica(r, leader *read) {
 	}
 	for _, pair := range [][2]*read{{leader, r}, {leader.isolated, r.isolated}} {
 		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
-			h.report(property.ClientRecords, "nonmonotonic-end", evidence{r.place, before.at, now.at, ""},
+			x := evidence{r.place, before.at, now.at, ""}
+			if now.committed && leader.batchAt(now.to) == nil { // compacted as aborted, and then the marker was lost
+				x.hazard = h.excuse(r.place, 0, r.at, r.at)
+			}
+			h.report(property.ClientRecords, "nonmonotonic-end", x,
 				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",
 				h.readName(before), before.to, h.readName(now), now.to, now.committed)
 			return

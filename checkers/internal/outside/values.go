@@ -131,12 +131,24 @@ func (h *history) mayCopy(m *Mirror, a answer, since int) bool {
 				from = h.stale(from)
 				fits = (included || c == k.cluster) && (a.value <= w.value || h.trimmed(place{anyCluster, k.partition}, a.value-1, 0))
 			}
-			if fits && w.called <= a.at && h.maySync(m, k, from, a.at) {
+			if fits && w.called <= a.at && (h.maySync(m, k, from, a.at) || c == k.cluster && h.mayFence(m, a, w)) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// mayFence reports whether an unfinished stop can have lowered the group offset w to the answer, which is then the offset of the
+// stop's first marker.
+func (h *history) mayFence(m *Mirror, a answer, w write) bool {
+	log := h.leaders[a.key.place]
+	if at, promoted := h.promoted[a.key.place]; a.key.kind != event.OffsetValue || log == nil || promoted && at < w.called {
+		return false
+	}
+	marker := log.batchAt(a.value)
+	return a.value < w.value && marker != nil && (marker.Control == record.Abort || marker.Control == record.MirrorPidReset) &&
+		h.may(desiredKey(m, a.key.partition.Topic), w.called, a.at, is(record.WantStopped))
 }
 
 func (h *history) keyName(k key) string {
