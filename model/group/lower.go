@@ -63,8 +63,12 @@ func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest
 	if !newest.lives(env) || x.Offset <= req.Offset || !req.All && x.Origin != record.CommitMirror {
 		return list
 	}
+	epoch := req.Epoch
+	if x.Epoch >= 0 { // an older epoch means that the group read a log that diverged earlier, and lets its consumer find out where
+		epoch = min(epoch, x.Epoch)
+	}
 	return append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: req.Partition, Generation: -1,
-		Offset: req.Offset, Epoch: req.Epoch, Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: x.CreatedAt})
+		Offset: req.Offset, Epoch: epoch, Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: x.CreatedAt})
 }
 
 // Removed tells the coordinator that a topic is gone from its broker's image. find answers the replica of a partition of

@@ -133,6 +133,9 @@ func (m *Manager) gatherAgain(slot uint16, env *replica.Env) {
 		if g.slot != slot {
 			continue
 		}
+		if g.chain.asked != 0 {
+			m.upstream++ // only now, because a question that goes round a loop has to reach a live broker each time
+		}
 		if g.attempts++; g.once() || g.attempts > gatherTries {
 			m.finish(g, wire.RequestTimedOut, env)
 			return

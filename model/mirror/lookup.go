@@ -115,7 +115,6 @@ func (m *Manager) asksUpstream(g *gather, env *replica.Env) bool {
 		return false
 	}
 	m.sequence++
-	m.upstream++ // another broker each time: one of them may be down
 	g.chain.asked = m.sequence
 	env.Out.Send(r.Bootstrap[int(m.upstream)%len(r.Bootstrap)], &wire.LastMirroredPositionRequest{Asker: req.Asker,
 		Mirror: r.Mirror, Partition: req.Partition, Trace: uint8(trace), Correlation: m.sequence})

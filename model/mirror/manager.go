@@ -30,7 +30,7 @@ type Manager struct {
 	yielded    []id.Partition // in the order in which they reached a failpoint
 	gathers    []*gather      // ordered by slot
 	syncer     metasync.Syncer
-	upstream   uint8  // which broker of another cluster was asked last
+	upstream   uint8  // which broker of a source to ask about a chain
 	sequence   uint32 // the last correlation id
 	fences     uint32 // how often this broker has raised a fencing token
 }

@@ -18,6 +18,12 @@ type Rules interface {
 	ResetClearsTransactions() bool
 }
 
+// abortRules is an optional part of Rules.
+type abortRules interface {
+	// ResetAbortsTransactions reports whether the transactions that MIRROR_PID_RESET ends count as aborted.
+	ResetAbortsTransactions() bool
+}
+
 // Log is one replica's log. It owns neither clock nor role: callers pass the leader epoch in which the replica acts,
 // for the events alone. An append costs the same however long the log is.
 type Log struct {

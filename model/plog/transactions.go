@@ -84,6 +84,9 @@ func (l *Log) Aborted(from, to int64) []AbortedTransaction {
 
 // apply folds the newest batch into what the log derives, and reports a reset with the entries that are really left.
 func (l *Log) apply(b *record.Batch, out *node.Effects) {
+	if b.Control == record.MirrorPidReset {
+		l.abortOpen(b.Base)
+	}
 	if t, ok := l.state.apply(b, l.rules); ok {
 		l.unreplicated = append(l.unreplicated, t)
 		if b.Control == record.Abort {
@@ -94,6 +97,31 @@ func (l *Log) apply(b *record.Batch, out *node.Effects) {
 		e := out.Emit(event.ProducersReset, l.files.ID)
 		e.Offset, e.Sequence = b.Base, int32(len(l.state.producers))
 	}
+}
+
+// abortOpen adds the open transactions to the aborted-transaction index, for a reset marker under reset-scope=producers-and-abort.
+// The stop has aborted those that its leader knew of. This replica can have another one, which compaction had removed there.
+func (l *Log) abortOpen(marker int64) {
+	if rules, ok := l.rules.(abortRules); ok && rules.ResetAbortsTransactions() {
+		for _, t := range l.state.open {
+			l.files.Aborted = append(l.files.Aborted, disk.Aborted{ProducerID: t.ProducerID, First: t.Start, Last: marker})
+		}
+	}
+}
+
+// StableEnd returns where a read_committed fetch at offset from has to end: at the last stable offset, or after a reset marker that
+// has aborted a transaction. Within one response, a consumer skips the producer's batches until it sees an ABORT marker.
+func (l *Log) StableEnd(from int64) int64 {
+	end := l.LastStable()
+	for _, t := range slices.Backward(l.files.Aborted) {
+		if t.Last < from {
+			break
+		}
+		if i := l.find(t.Last); i < len(l.files.Batches) && l.files.Batches[i].Control == record.MirrorPidReset {
+			end = min(end, t.Last+1)
+		}
+	}
+	return end
 }
 
 // begin opens a transaction with the producer's batch, or notes that its open one goes on. One that is open from below

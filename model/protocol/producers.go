@@ -118,18 +118,25 @@ type ResetScope uint8
 const (
 	ResetProducers                ResetScope = iota // the producer entries
 	ResetProducersAndTransactions                   // the open transactions too
+	ResetAndAbort                                   // likewise, and they count as aborted
 )
 
 func (ResetScope) decision() Decision {
 	return decide("D21", "reset-scope", "What does MIRROR_PID_RESET clear?",
 		"add-remove text, Remove 4.5; start-stop text, Stop 5.5; docs/protocol.md, section 7",
 		option("producers", "Producer state only. An open transaction still holds back the last stable offset."),
-		option("producers-and-transactions", "Producer state and open transactions."))
+		option("producers-and-transactions", "Producer state and open transactions, whose records then count as committed."),
+		option("producers-and-abort", "Producer state and open transactions, which count as aborted."))
 }
 
-// ResetClearsTransactions is D21 (reset-scope; seed 000, Remove, 4.5; seed 004, Stop, 5.5; section 7 of the design):
-// true when a reset clears open transactions too (producers-and-transactions), false when it leaves them (producers).
-func (c *Config) ResetClearsTransactions() bool { return c.ResetScope == ResetProducersAndTransactions }
+// ResetRule returns the reset-scope option.
+func (c *Config) ResetRule() ResetScope { return c.ResetScope }
+
+// ResetClearsTransactions reports whether MIRROR_PID_RESET ends the open transactions (reset-scope).
+func (c *Config) ResetClearsTransactions() bool { return c.ResetRule() != ResetProducers }
+
+// ResetAbortsTransactions reports whether the transactions that MIRROR_PID_RESET ends count as aborted (reset-scope).
+func (c *Config) ResetAbortsTransactions() bool { return c.ResetRule() == ResetAndAbort }
 
 // ResetRerun is D53: whether a stop whose steps run again appends a second reset.
 type ResetRerun uint8

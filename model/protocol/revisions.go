@@ -180,6 +180,8 @@ func hardened() Preset {
 				"one, whose batch is then acknowledged as a duplicate."},
 			{"D37", "create-above", Changed, "With create, a topic that is deleted and mirrored again restarts at epoch 0 under its " +
 				"old id. Clients that saw a higher epoch wait forever."},
+			{"D21", "producers-and-abort", Changed, "With producers-and-transactions, a replica that has an aborted batch but not its " +
+				"marker shows the batch to read_committed consumers."},
 			{"D47", "numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +
 				"promoted cluster."},
 			{"D40", "hw", Changed, "With leo, a stop that runs again on a leader with a shorter log keeps an offset that this leader " +
@@ -196,6 +198,7 @@ func hardened() Preset {
 			{"D57", "first-error", Changed, asAligned},
 			{"D58", "wait", Changed, asAligned},
 			{"D60", "local-leader", Changed, asAligned},
+			{"D61", "keep", Changed, asAligned},
 			{"D64", "consecutive", Changed, asAligned},
 			{"D70", "live-replicas", Changed, asAligned},
 		},

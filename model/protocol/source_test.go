@@ -23,7 +23,7 @@ var readers = map[string]string{
 	"LookupFailure": "RetriesLookup", "LookupAbove": "AboveKeepsAll", "EpochFloor": "Floor", "FailureState": "FailureIsState",
 	"PersistOrder": "PersistsFirst", "SourceDeleted": "OnSourceDeleted",
 	"CoordinatorFence": "WriteFence", "StopFrom": "StopAccepted",
-	"ReverseCheck": "LoopCheck", "ResetScope": "ResetClearsTransactions", "LookupMirrors": "LookupOver",
+	"ReverseCheck": "LoopCheck", "ResetScope": "ResetRule", "LookupMirrors": "LookupOver",
 	"AbortFailure": "RetriesAbort", "UnknownState": "UnknownIsWritable", "StoppedWhen": "StoppedAfterReset",
 	"BumpDone": "BumpAwaitsMetadata", "CoordinatorAck": "AcksAfterCommit", "Followed": "FollowedMeans",
 	"FetchAbove": "AnswersNewestAbove", "ISRJoin": "JoinsByLastEpoch", "FirstBatch": "UnknownProducer",

@@ -130,7 +130,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 	switch {
 	case req.Replica != id.None:
 	case req.ReadCommitted:
-		bound = l.LastStable()
+		bound = l.StableEnd(req.FetchOffset)
 	default:
 		bound = l.HighWatermark()
 	}

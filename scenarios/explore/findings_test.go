@@ -10,10 +10,10 @@ const tooLate = "what is late has to be later"
 // and has no fault of its own.
 var insides = []inside{
 	{name: "abort-that-failed",
-		unjudged: []string{"hardened set abort-failure=ignore violates client-transactions"},
+		unjudged: []string{"hardened set abort-failure=ignore set reset-scope=producers-and-transactions violates client-transactions"},
 		crashes: []way{
-			{lines: "aligned, hardened set abort-failure=ignore violates transaction-isolation, " +
-				"hardened set abort-failure=ignore violates linearizable-log",
+			{lines: "aligned, hardened set abort-failure=ignore set reset-scope=producers-and-transactions violates transaction-isolation, " +
+				"hardened set abort-failure=ignore set reset-scope=producers-and-transactions violates linearizable-log",
 				without: "fault crash b1, fault heal b1", crashes: 1, from: 5, to: 5},
 		},
 	},
