@@ -140,7 +140,7 @@ func unmodifiedSource(s seeds) (string, error) {
 	}
 	text := fmt.Sprintf("With an unmodified source, `hardened` fails %d of %d seeds", failed, runs)
 	for _, property := range slices.Sorted(maps.Keys(byProperty)) {
-		text += fmt.Sprintf("; %s %d", property, byProperty[property])
+		text += fmt.Sprintf(", %d by `%s`", byProperty[property], property)
 	}
 	return text + ".", nil
 }

@@ -84,7 +84,7 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 		fmt.Fprintf(diag, "mirrorsim: %v\n", err)
 		return status(1)
 	case err != nil:
-		return noFailure(err, "a run that fails")
+		return noFailure(err, "a run that fails (for a seed from a sweep, pass the same --faults, --protocol and --set)")
 	}
 	if *f.json {
 		printJSON(out, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x})

@@ -198,7 +198,6 @@ func hardened() Preset {
 			{"D57", "first-error", Changed, asAligned},
 			{"D58", "wait", Changed, asAligned},
 			{"D60", "local-leader", Changed, asAligned},
-			{"D61", "keep", Changed, asAligned},
 			{"D64", "consecutive", Changed, asAligned},
 			{"D70", "live-replicas", Changed, asAligned},
 		},

@@ -99,10 +99,15 @@ func (r *Replica) mustLeaveISR(res *wire.FetchResponse, env *Env) bool {
 	refills := from < cut && len(r.Log.Read(from, cut, 1)) > 0
 	rewinds := res.Diverging && r.Log.Start() == r.Log.End()
 	if r.followsSource { // it has to follow a leader that has restarted its own log, but loses nothing while that is empty
-		restarts := rewinds || cut <= r.Log.Start() && r.Log.Start() > res.LogStart && env.Config.RestartsWithoutOverlap()
+		restarts := rewinds || r.startsAbove(cut, res) && env.Config.RestartsWithoutOverlap()
 		rewinds = restarts && res.LogStart < res.LogEnd
 	}
 	return (res.InISR || r.Reg.ISR.Has(env.Self)) && (refills || rewinds)
+}
+
+// startsAbove reports whether a truncation to cut would leave this log empty, and starting above the leader's.
+func (r *Replica) startsAbove(cut int64, res *wire.FetchResponse) bool {
+	return cut <= r.Log.Start() && r.Log.Start() > res.LogStart
 }
 
 func (r *Replica) backOff(env *Env) {
@@ -138,7 +143,7 @@ func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
 // leader's, it restarts the log at the leader's log start and returns true. A mirror's leader may have restarted its own log,
 // forgetting its epochs and open transactions, and no comparison of epochs would show that. For other topics, see realigns.
 func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env) bool {
-	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
+	above := r.startsAbove(cut, res)
 	if cut == r.Log.Start() && !r.followsSource && r.Reg.ISR.Has(env.Self) {
 		above = false // it has only seen a deletion that the leader has not, and an ISR member must not end below the high watermark
 	}
