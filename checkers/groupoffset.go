@@ -14,7 +14,7 @@ import (
 // log start, and its epoch is that of the record before it in the destination's log; one without an epoch was raised to the log
 // start, or the source's had none. A group that resumes from a committed offset passes over no record between the last one
 // that it has read of that history, on whichever cluster, and its position; what an admin or the group's own reset policy
-// passes over is meant. What a group's member, or an admin, commits after STOPPED is replaced by no mirror until the topic is
+// passes over is meant, and a reset to a deposed leader's log end is excused. What a group's member, or an admin, commits after STOPPED is replaced by no mirror until the topic is
 // started again. A coordinator takes an offset for committed only when its record is below the high watermark.
 type groupOffset struct {
 	places    groupPlaces
@@ -276,6 +276,9 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	pt := l.Part(e.Partition)
 	where := l.Where(pt, c)
 	fault := pt.Fault(0, committed.Offsets(l.Was.Resumed.First.Base, l.Was.Resumed.First.Last))
+	if fault == "" && l.Was.Resumed.Stale {
+		fault = "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate"
+	}
 	r.violatedUnless(fault, GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At)+" in "+where+" and skipped "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
 		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At), 0, e))

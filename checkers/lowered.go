@@ -70,7 +70,9 @@ func checkLowered(l *Ledger, h *committed.History, cut uncheckedCut, e *event.Ev
 			if !b.Held || b.Committed == 0 || !ofPartition(g) || slices.Contains(seen, g.Group) {
 				continue
 			}
-			if seen = append(seen, g.Group); b.Committed < cut.index && max(e.Batch.Base, cut.start) < g.Offset && g.Offset <= cut.end {
+			seen = append(seen, g.Group)
+			old := b.Committed < cut.index || g.Origin == record.CommitLower
+			if old && max(e.Batch.Base, cut.start) < g.Offset && g.Offset <= cut.end {
 				did := l.Replica(l.Part(e.Partition), e.Node) + " mirrored " + ledger.Spell(e.Batch) + " after a truncation"
 				stale := "group " + l.Name(g.Group.Client) + " still has offset " + ledger.Num(g.Offset) + " from before it"
 				fault := h.Fault(b.Committed, func(x *record.Batch) bool { return slices.ContainsFunc(x.Groups, ofPartition) })

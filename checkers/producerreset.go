@@ -46,6 +46,18 @@ func (c *producerReset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.below(l, pt, s, e, r)
 	}
 	c.compare(l, pt, s, e, r)
+	c.phantoms(l, pt, s, e, r)
+}
+
+// phantoms looks for transactions that the replica reports as open, although they begin in its log and are not open there.
+func (*producerReset) phantoms(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {
+	for _, p := range l.Report.Producers {
+		if p.Transaction >= s.Start && !s.InOpenTransaction(&record.Batch{ProducerID: p.Producer, Base: p.Transaction}) {
+			has := "an open transaction of producer " + ledger.Num(p.Producer) + " starting at offset " + ledger.Num(p.Transaction)
+			r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" has "+has+" in its producer state, but not in its log",
+				"the log has no such open transaction", "the producer state has "+has, 0, e))
+		}
+	}
 }
 
 // below looks for entries and, where the reset closes them, open transactions from below the reset.

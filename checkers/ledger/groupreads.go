@@ -17,6 +17,7 @@ type GroupReads struct {
 	slot  int32
 	Seen  []seenRecord // the first of each batch; ordered by offset
 	until int64        // an admin has set the offset to this, above the log end of then: what has come below it is passed over on purpose
+	stale int64        // likewise for a position that its reset policy took from a deposed leader, which is not on purpose
 	On    []GroupOn
 }
 
@@ -50,6 +51,7 @@ type resumed struct {
 	At      int64 // the position
 	Skipped int64
 	First   *record.Batch
+	Stale   bool // they all lie below a position from a deposed leader
 	Unclean bool // a fault outside the fault model removed or restored a batch at the offsets of First
 }
 
@@ -99,19 +101,17 @@ func (g *GroupReads) Forget(low int64) {
 	g.Seen = slices.DeleteFunc(g.Seen, func(x seenRecord) bool { return x.last < low })
 }
 
-// giveUp notes that the group passes over what stands below offset on cluster c on purpose: an admin has set its offset, or
-// its reset policy its position.
-func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) {
+// giveUp notes that the group skips the records below offset on cluster c on purpose: an admin has set its offset, or its reset
+// policy its position. It reports whether the offset lies beyond the log, and so covers records that do not exist yet.
+func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool) {
 	s := l.StandingLog(l.Parts[g.slot], c)
-	if s == nil || s.deleted || offset > s.End { // a stale broker can answer from a deleted topic
-		g.until = max(g.until, offset)
-	}
 	l.giveUpDeleted(g, offset)
 	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
 		if b := s.Log[i].Batch; len(b.Records) > 0 {
 			g.Add(b)
 		}
 	}
+	return s == nil || s.deleted || offset > s.End
 }
 
 // giveUpDeleted notes that the group skips the deleted records below offset.
@@ -133,7 +133,9 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, e *event.Event) {
 	o.lowered, o.loweredTo = origin == record.CommitLower, e.Offset
 	switch origin {
 	case record.CommitAdmin:
-		l.giveUp(g, c, e.Offset)
+		if l.giveUp(g, c, e.Offset) {
+			g.until = max(g.until, e.Offset)
+		}
 	case record.CommitMirror:
 		if e.BatchEpoch < 0 { // raised to the log start
 			l.giveUpDeleted(g, e.Offset)
@@ -163,7 +165,9 @@ func (l *Ledger) foldGroupMoved(e *event.Event) {
 		o.due = true
 	case o.resets:
 		o.due = false
-		l.giveUp(g, o.Cluster, e.Offset)
+		if l.giveUp(g, o.Cluster, e.Offset) {
+			g.stale = max(g.stale, e.Offset)
+		}
 	}
 	o.fetched, o.resets = false, false
 }
@@ -221,6 +225,7 @@ func (g *GroupReads) passedOver(pt *Part, s *Shadow, position int64) resumed {
 		if _, found := g.find(b); found {
 			break
 		}
+		r.Stale = b.Base < g.stale && (r.Stale || r.Skipped == 0)
 		r.Skipped += int64(len(b.Records))
 		r.First, r.Unclean = b, pt.Fault(0, committed.Offsets(b.Base, b.Last)) != ""
 	}
@@ -285,7 +290,8 @@ func (g *GroupReads) clone() GroupReads {
 }
 
 func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
-	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until))
+	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until),
+		uint64(g.stale))
 	for _, x := range g.Seen {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}

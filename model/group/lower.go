@@ -52,15 +52,17 @@ func fencedByStop(req *wire.LowerOffsetsRequest, env *replica.Env) bool {
 		t != nil && t.Desired == record.WantStopped
 }
 
-// lowered appends what lowers the group's offset of the request's partition. A member that does not read it yet may be about to
-// be told the offset that stands above the cut.
+// lowered appends the records that lower the group's offset for the request's partition. After a truncation its member has to
+// rejoin in any case, because its position may be too high. A stop without a truncation disturbs only a group that it lowers.
 func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest, env *replica.Env) []record.GroupRecord {
 	newest := &g.of(req.Partition).newest
 	x := newest.record
-	if req.All && g.member != 0 && (newest.lives(env) || g.reads.may(req.Partition)) {
+	fences := env.Config.FencesOffsets()
+	lowers := newest.lives(env) && x.Offset > req.Offset && (req.All || fences || x.Origin == record.CommitMirror)
+	if g.member != 0 && (fences && lowers || req.All && (newest.lives(env) || g.reads.may(req.Partition))) {
 		list = append(list, g.membership(g.generation+1, g.member)...)
 	}
-	if !newest.lives(env) || x.Offset <= req.Offset || !req.All && x.Origin != record.CommitMirror {
+	if !lowers {
 		return list
 	}
 	epoch := req.Epoch

@@ -140,15 +140,15 @@ func (h *history) mayCopy(m *Mirror, a answer, since int) bool {
 }
 
 // mayFence reports whether an unfinished stop can have lowered the group offset w to the answer, which is then the offset of the
-// stop's first marker.
+// stop's first marker, unless that is deleted.
 func (h *history) mayFence(m *Mirror, a answer, w write) bool {
 	log := h.leaders[a.key.place]
 	if at, promoted := h.promoted[a.key.place]; a.key.kind != event.OffsetValue || log == nil || promoted && at < w.called {
 		return false
 	}
 	marker := log.batchAt(a.value)
-	return a.value < w.value && marker != nil && (marker.Control == record.Abort || marker.Control == record.MirrorPidReset) &&
-		h.may(desiredKey(m, a.key.partition.Topic), w.called, a.at, is(record.WantStopped))
+	atStop := a.value < log.from || marker != nil && (marker.Control == record.Abort || marker.Control == record.MirrorPidReset)
+	return a.value < w.value && atStop && h.may(desiredKey(m, a.key.partition.Topic), w.called, a.at, is(record.WantStopped))
 }
 
 func (h *history) keyName(k key) string {

@@ -337,7 +337,7 @@ func committer(o record.CommitOrigin) string {
 	case record.CommitAdmin:
 		return "an admin"
 	}
-	return "the leader, after a truncation"
+	return "the leader, at a truncation or stop"
 }
 
 // doing says of a state what its action waits for, where the state's name does not.
