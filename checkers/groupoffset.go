@@ -27,6 +27,7 @@ type groupOffset struct {
 type boundedAt struct {
 	known bool
 	start int64
+	past  int64 // the different start before that, for a commit that is delayed across a whole sync
 	high  int64 // its high watermark
 	epoch int32 // that leader's
 }
@@ -61,7 +62,7 @@ func (c *groupOffset) Clone() Checker {
 func (c *groupOffset) AppendState(dst []byte) []byte {
 	dst = c.places.appendState(dst)
 	for _, x := range c.bounded.rows {
-		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known), uint64(x.epoch), uint64(x.high))
+		dst = ledger.Words(dst, uint64(x.start)<<1|id.Bit64(x.known), uint64(x.epoch), uint64(x.high), uint64(x.past))
 	}
 	for _, e := range c.overtaken {
 		dst = ledger.Words(dst, uint64(e.Node)<<40|uint64(e.Peer)<<32|uint64(e.Partition.Word()), uint64(e.Offset))
@@ -86,7 +87,11 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.ReplicaReported:
 		if event.ReportCause(e.Cause) == event.ReportOffsetSync {
 			pt := l.Part(e.Partition)
-			*c.bounded.at(l, pt, l.Cluster(e.Node)) = boundedAt{true, e.Offset, pt.Replicas[e.Node].HighWatermark, e.LeaderEpoch}
+			x := c.bounded.at(l, pt, l.Cluster(e.Node))
+			if x.start != e.Offset {
+				x.past = x.start
+			}
+			*x = boundedAt{true, e.Offset, x.past, pt.Replicas[e.Node].HighWatermark, e.LeaderEpoch}
 		}
 	case event.IntentChanged:
 		if record.Desired(e.To) == record.WantMirroring {
@@ -213,8 +218,8 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 		return
 	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
 		return
-	case bounded.known && e.Offset == bounded.start && e.BatchEpoch < 0 && raised(l, e, c, pt):
-		return // raised to the log start of an earlier leader
+	case bounded.known && (e.Offset == bounded.start || e.Offset == bounded.past) && e.BatchEpoch < 0 && raised(l, e, c, pt):
+		return // raised to an earlier log start
 	case e.Offset < s.Start:
 		r.Violated(GroupOffset, ledger.Complaint(commit+", below the log start offset "+ledger.Num(s.Start), "the log start offset is "+
 			ledger.Num(s.Start), commit, 0, e))

@@ -14,9 +14,9 @@ import (
 // with keep nil, the newest of each key, and none of an aborted transaction. Offsets do not change, so that gaps are left.
 //
 // As in Kafka the newest batch is never touched (the active segment is not cleaned), what is not decided is not (the cleaner
-// ends at the last stable offset), and the batch that holds the last sequence of a producer stays without records. Control
-// batches stay, and so do tombstones: Kafka removes markers without records, and tombstones, delete.retention.ms later,
-// which is 24 hours.
+// ends at the last stable offset), and the batch that holds the last sequence of a producer stays without records. With keep
+// nil, so does the last batch of the pass (Cleaner.cleanInto). Control batches stay, and so do tombstones: Kafka removes markers
+// without records, and tombstones, delete.retention.ms later, which is 24 hours.
 func (l *Log) Compact(keep []int64, out *node.Effects) {
 	n := l.cleanable()
 	if n == 0 {
@@ -31,9 +31,10 @@ func (l *Log) Compact(keep []int64, out *node.Effects) {
 	if keep != nil {
 		to = max(to, min(l.HighWatermark(), l.files.End)) // who says what stays knows of the newest batch too, if it is committed
 	}
-	for _, b := range l.files.Batches[:n] {
+	for k, b := range l.files.Batches[:n] {
 		c := b.Compact(func(i int) bool { return kept(b, i, b.OffsetOf(i)) })
-		if c.IsData() && c.Raw == nil && c.Size() == 0 && !l.endsProducer(c) {
+		endsPass := keep == nil && k == n-1
+		if c.IsData() && c.Raw == nil && c.Size() == 0 && !l.endsProducer(c) && !endsPass {
 			c = nil
 		} else {
 			left = append(left, c)
