@@ -233,7 +233,10 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 			" during alignment and kept a gap at offset " + ledger.Num(g.offset) +
 			", where compaction had removed " + ledger.Contents(g.batch) + " in favour of a record that is now truncated"
 		has := l.Replica(pt, e.Peer) + " still has that batch"
-		r.Violated(ExactCut, ledger.Complaint(what+"; the source "+has, what, has, g.index, e))
+		marker := func(b *record.Batch) bool {
+			return b.Control == record.Abort && b.ProducerID == g.batch.ProducerID && b.Base > g.offset
+		}
+		r.violatedUnless(pt.In[c].History.Fault(0, marker), ExactCut, ledger.Complaint(what+"; the source "+has, what, has, g.index, e))
 		return
 	}
 	for _, g := range cut {

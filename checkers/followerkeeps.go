@@ -16,6 +16,7 @@ import (
 //
 // Logs only grow at the end, so a follower that lacks older records has to drop newer ones to get them. That is allowed: below
 // its log start offset, or in a gap that compaction left in favour of a record that is now truncated.
+// It may also replace a corrupt batch.
 //
 // The state is the event of the last response, by partition, that asked each broker to truncate.
 type followerKeepsShared struct {
@@ -60,7 +61,7 @@ func (c *followerKeepsShared) truncated(l *Ledger, e *event.Event, r *Reporter) 
 	r.Exercised(FollowerKeepsShared)
 	start := max(leader.Start, e.Offset) // a log restarts at the start that its leader had when it responded
 	i := slices.IndexFunc(l.Cut, func(x ledger.Entry) bool { return x.Batch.Last >= start })
-	if i < 0 || l.Refills(e) {
+	if i < 0 || l.Refills(e) || follower.Corrupt {
 		return
 	}
 	b := l.Cut[i].Batch

@@ -182,7 +182,9 @@ func (c *groupOffset) note(l *Ledger, e *event.Event) {
 func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
 	cluster := l.Cluster(e.Node)
 	for _, x := range c.own {
-		if x.cluster == cluster && x.group == e.Peer && x.at == e.Partition {
+		// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other.
+		restarted := record.CommitOrigin(e.Cause) == record.CommitLower && l.Part(e.Partition).In[cluster].Began > x.index
+		if x.cluster == cluster && x.group == e.Peer && x.at == e.Partition && !restarted {
 			lostStop := l.InternalFault(cluster, x.index, committed.MirrorEntry(e.Partition))
 			r.violatedUnless(lostStop, GroupOffset, ledger.Complaint("the mirror committed offset "+ledger.Num(e.Offset)+" for group "+l.Name(e.Peer)+" in "+
 				l.Where(l.Part(e.Partition), cluster)+", overwriting offset "+ledger.Num(x.offset)+", which was committed there after STOPPED",

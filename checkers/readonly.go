@@ -46,6 +46,9 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if cp := pt.In[e.From]; cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
 	}
+	if l.Topics[pt.Topic].Desired[e.From] == record.WantNone && !pt.In[e.From].Begun {
+		return // the mirror was deleted while a late PREPARING was being stored, and no leader has acted on that
+	}
 	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
 		where, aligning := l.Where(pt, id.Cluster(e.From)), record.Preparing.Name(l.Topology.Names)
 		fault := cmp.Or(pt.In[e.From].History.Fault(o.Called, committed.Offsets(e.Offset, e.Offset)),

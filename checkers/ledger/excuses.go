@@ -28,8 +28,8 @@ func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Ev
 }
 
 // TransactionFault is like [Part.Fault] for the batches, the marker and the coordinator's records of a transaction. It also
-// covers a lost reset marker, without which a mirrored producer of the same id can fence the transaction's marker, and a lost
-// mirror state, without which a stop takes a mirrored transaction for a local one.
+// covers a lost reset marker, which may end a mirrored transaction and keeps a mirrored producer of the same id from fencing a
+// local one, and a lost mirror state, without which a stop takes a mirrored transaction for a local one.
 func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 	evidence := committed.Transaction(x.producer, x.epoch)
 	why := pt.Fault(0, func(b *record.Batch) bool {
@@ -45,7 +45,8 @@ func (l *Ledger) TransactionFault(pt *Part, x *txn) string {
 		if !local {
 			why = cmp.Or(why, cp.ResetSkipped())
 		}
-		if slices.ContainsFunc(cp.History.Below(x.First), func(b committed.Batch) bool { return b.Mirrored > 0 && b.ProducerID == x.producer }) {
+		sameID := func(b committed.Batch) bool { return b.Mirrored > 0 && b.ProducerID == x.producer }
+		if !local && l.Topology.ResetClosesTransactions || slices.ContainsFunc(cp.History.Below(x.First), sameID) {
 			why = cmp.Or(why, cp.ResetGone(l.StandingLog(pt, id.Cluster(c))))
 		}
 	}

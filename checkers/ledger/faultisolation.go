@@ -14,6 +14,9 @@ import (
 // foldCorrupted counts the batches of a cluster's partition of which a bit is not as it was written.
 func (l *Ledger) foldCorrupted(e *event.Event) {
 	cp := l.Part(e.Partition).In[l.Cluster(e.Node)]
+	if s := l.Log(e.Node, e.Partition); s != nil {
+		s.Corrupt = e.To == 1
+	}
 	if e.To == 1 {
 		cp.corrupt++
 		cp.wasCorrupt = true

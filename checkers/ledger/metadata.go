@@ -120,6 +120,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 				}
 			}
 			l.forgetResumed(pt.Slot, c)
+			l.recordDeparture(pt, c, 0)
 			if pt.Loss.Authority == c {
 				pt.Loss.Authority = NoCluster // the operator has deleted what was in charge
 			}

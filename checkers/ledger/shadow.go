@@ -53,6 +53,7 @@ type Shadow struct {
 	Version     uint64 // counts the changes of the log
 	Cuts        uint64 // counts the truncations and restarts
 	deleted     bool   // the topic is deleted, and this broker has not heard of it
+	Corrupt     bool   // a batch is corrupt on this replica's disk
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
 }
 

@@ -164,6 +164,9 @@ func (h *history) checkAcks(r *read, acks []ack) {
 			excuse = h.excuse(r.place, from, last, last)
 		}
 		if r.committed {
+			if s.transaction != nil { // the commit may have been confirmed after the read
+				last = max(last, s.transaction.commit.returned)
+			}
 			excuse = cmp.Or(excuse, h.transactionExcuse(s, last))
 		}
 		loss := h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, excuse},
