@@ -16,7 +16,7 @@ type GroupReads struct {
 	group id.Node
 	slot  int32
 	Seen  []seenRecord // the first of each batch; ordered by offset
-	until int64        // an admin has set the offset to this, above the log end of then: what has come below it is passed over on purpose
+	until int64        // an admin has set the offset to this, above the high watermark of then: what has come below it is passed over on purpose
 	stale int64        // likewise for a position that its reset policy took from a deposed leader, which is not on purpose
 	On    []GroupOn
 }
@@ -102,7 +102,7 @@ func (g *GroupReads) Forget(low int64) {
 }
 
 // giveUp notes that the group skips the records below offset on cluster c on purpose: an admin has set its offset, or its reset
-// policy its position. It reports whether the offset lies beyond the log, and so covers records that do not exist yet.
+// policy its position. It reports whether the offset lies beyond the committed log, where other records may yet appear.
 func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool) {
 	s := l.StandingLog(l.Parts[g.slot], c)
 	l.giveUpDeleted(g, offset)
@@ -111,7 +111,7 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool)
 			g.Add(b)
 		}
 	}
-	return s == nil || s.deleted || offset > s.End
+	return s == nil || s.deleted || offset > s.HighWatermark
 }
 
 // giveUpDeleted notes that the group skips the deleted records below offset.

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
 
@@ -190,7 +191,7 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 		if sends := h.sendsOf[x.record]; sends != nil {
 			sent = sends[0].called
 		}
-		if len(found) > 0 || !h.compacted(everywhere, r, x, sent, strict) {
+		if len(found) > 0 || !h.compacted(everywhere, r, x, sent, strict && (p == property.MirrorComplete || !h.supersededElsewhere(r, x))) {
 			last := max(r.at, other.at)
 			a := h.report(p, anomaly, evidence{r.place, min(r.at, other.at), last, h.excuse(everywhere, sent, last, last)},
 				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
@@ -203,4 +204,14 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 			return
 		}
 	}
+}
+
+// supersededElsewhere reports whether r's log can have copied a gap at x from a cluster that got another record of its key and was
+// compacted. A failover may come before the mirror has copied that record.
+func (h *history) supersededElsewhere(r *read, x entry) bool {
+	supersedes := func(y record.Record) bool { return y.Key == x.record.Key && y != x.record }
+	return h.mirrored(r.place, 0, r.at) && slices.ContainsFunc(h.sends, func(s *send) bool {
+		return s.cluster != r.cluster && s.partition == r.partition && slices.ContainsFunc(s.batch.Records, supersedes) &&
+			h.compacted(s.place, r, x, s.called, false)
+	})
 }

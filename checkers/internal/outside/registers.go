@@ -151,6 +151,9 @@ func (h *history) refused(c *call) bool {
 		return false
 	}
 	from, to := h.stale(c.called), h.after(c.returned, h.staleness)
+	if api := wire.API(h.events[c.called].To); api == wire.DeleteRecords && c.code == wire.MirrorTopicNotStopped && !h.mustRefuse(c, api, from) {
+		return false // a new leader refuses the retry until it has loaded STOPPED
+	}
 	return !slices.ContainsFunc(h.requests, func(o *call) bool {
 		return o != c && o.cluster == c.cluster && o.returned >= from && o.called <= to
 	})
