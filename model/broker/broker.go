@@ -333,6 +333,9 @@ func (b *Broker) Waits(yield func(string) bool) {
 func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 	switch m := body.(type) {
 	case *wire.FetchRequest:
+		if b.spec.Unmodified {
+			m = withoutMirrorTail(m)
+		}
 		b.fetch(from, m, env)
 	case *wire.FetchResponse:
 		b.fetched(from, m, env)

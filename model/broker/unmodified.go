@@ -5,6 +5,16 @@ import (
 	"mirrorsim/model/wire"
 )
 
+// withoutMirrorTail returns a fetch as a Kafka broker without mirroring would read it.
+func withoutMirrorTail(req *wire.FetchRequest) *wire.FetchRequest {
+	if !req.Mirror {
+		return req
+	}
+	plain := *req
+	plain.Tail = wire.LogTail{}
+	return &plain
+}
+
 // withoutMirroring reduces the responses of one step to what a Kafka broker without mirroring would send.
 func withoutMirroring(sends []node.Send) {
 	for _, s := range sends {

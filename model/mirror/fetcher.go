@@ -105,6 +105,9 @@ func (l leader) fetch() {
 	if log.Start() < log.End() {
 		req.LastFetchedEpoch = log.LastBatchEpoch() // the epoch cache may end in a local epoch without records
 	}
+	if l.Config.ComparesMirrorTail() {
+		req.Tail = wire.LogTail{LastData: log.LastDataBatch(), Last: log.LastBatch()}
+	}
 	if l.wait.on != onVerification {
 		req.MaxWait = l.Settings.FetchMaxWait
 	}

@@ -123,7 +123,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 		res.Code = wire.OffsetOutOfRange
 		return res
 	}
-	if r.realigns(req, res, env) {
+	if r.realigns(req, res, env) || r.collides(req, res) {
 		return res
 	}
 	bound := l.End()

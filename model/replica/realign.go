@@ -44,6 +44,24 @@ func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env 
 	return differs
 }
 
+// collides reports whether one of a mirror's last batches overlaps a different one in this log, and then puts a divergence into res.
+// Leader epochs cannot show that if two clusters have written in the same epoch. A gap proves nothing, because the mirror may keep
+// a batch that compaction has removed here.
+func (r *Replica) collides(req *wire.FetchRequest, res *wire.FetchResponse) bool {
+	for _, b := range [...]*record.Batch{req.Tail.LastData, req.Tail.Last} {
+		if !req.Mirror || b == nil {
+			continue
+		}
+		own := r.Log.Read(b.Base, math.MaxInt64, 1)
+		if len(own) == 0 || own[0] == b || own[0].Base > b.Last || own[0].Compacted() && b.Compacted() || r.holds(b) || !b.Intact() {
+			continue
+		}
+		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, req.LastFetchedEpoch, b.Base
+		return true
+	}
+	return false
+}
+
 // sharedEnd returns the highest offset up to which the follower's log can match this one, and whether it has to be truncated there.
 func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
 	start, last := r.Log.Start(), req.Tail.Last

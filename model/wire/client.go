@@ -38,7 +38,7 @@ type FetchRequest struct {
 	CreatedAt          int64       // of a follower: where its metadata log created the topic; 0: not said. The id may come again
 	Cut                uint32      // the newest cut of the leader's own log that the follower has heard of (FetchResponse.Cut)
 	BrokerEpoch        uint32      // of a follower (KIP-903); 0: not checked
-	Tail               LogTail     // of a follower, with absent-replica=realign
+	Tail               LogTail     // of a follower, with absent-replica=realign; of a mirror, with stop-bump=own-era
 	Correlation        uint32
 }
 
