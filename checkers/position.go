@@ -176,6 +176,9 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 	if s == nil || !cp.Stop.Active || cp.Stop.Mirror != m.Mirror || cp.Stop.Run != m.Run {
 		return
 	}
+	if !cp.Aligned && l.Topics[pt.Topic].Desired[cl] == record.WantNone && l.SourceCluster(cl, m.Mirror) == ledger.NoCluster {
+		return // a late read of a deleted mirror, whose source is no longer known
+	}
 	if own := c.ownBatch(l, pt, cl); own.in(s) == nil && slices.ContainsFunc(own.first, func(b *record.Batch) bool { return b.Last < s.Start }) {
 		return // the partition is writable already, and the records at the boundary are deleted
 	}

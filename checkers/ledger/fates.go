@@ -216,6 +216,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry) {
 
 // truncationFate justifies a leader's truncation of x, or returns None. A mirror may give up whatever its source lacks, unless it
 // is responsible for the batch: as the active cluster, as its writer before any failover, or as the heir of a deleted source.
+// It is not responsible for a batch that it has copied in this run and that a fault has removed from the source.
 // Whether the active cluster lacks a batch legitimately was decided when it lost the batch, or at the failover.
 func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 	loss, source := &t.pt.Loss, t.AligningTo(t.cp, t.c)
@@ -233,7 +234,8 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 	demoted := source != loss.Authority && slices.ContainsFunc(loss.Failovers, func(f Failover) bool { return f.Source == source && !f.Undone })
 	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
 		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted })
-	protected := !promoting && !x.Expired && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
+	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Faulted })
+	protected := !promoting && !x.Expired && !sourceLost && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
 	switch {
 	case event.TruncateCause(t.e.Cause) == event.CutToLastStable:
 		return committed.CutByStop

@@ -134,7 +134,7 @@ func (m *Manager) gatherAgain(slot uint16, env *replica.Env) {
 			continue
 		}
 		if g.chain.asked != 0 {
-			m.upstream++ // only now, because a question that goes round a loop has to reach a live broker each time
+			m.upstream = g.chain.broker + 1 // only now, because a question that goes round a loop has to reach a live broker each time
 		}
 		if g.attempts++; g.once() || g.attempts > gatherTries {
 			m.finish(g, wire.RequestTimedOut, env)
@@ -186,7 +186,7 @@ func (m *Manager) appendGathers(dst []byte) []byte {
 	dst = append(dst, m.upstream)
 	for _, g := range m.gathers {
 		words := []uint64{uint64(g.from) | uint64(g.attempts)<<8 | uint64(g.slot)<<16 | uint64(g.request.API())<<32, uint64(len(g.reads)),
-			uint64(g.chain.mirror) | uint64(flags(g.chain.stopping, g.chain.asked != 0))<<8, uint64(len(g.asks))}
+			uint64(g.chain.mirror) | uint64(flags(g.chain.stopping, g.chain.asked != 0))<<8 | uint64(g.chain.broker)<<16, uint64(len(g.asks))}
 		words = g.request.Words(words)
 		for i := range g.reads {
 			r := &g.reads[i]

@@ -17,6 +17,7 @@ type chain struct {
 	mirror   id.Mirror // 0: the topic is mirrored from nowhere, or D20 does not ask
 	stopping bool      // it is desired to be stopped
 	asked    uint32    // correlation of the question to the source of that mirror; 0: it has not been asked
+	broker   uint8     // Manager.upstream then, so that questions which time out together move it on only once
 	loops    bool      // that source has answered that the topic comes from the asker
 }
 
@@ -115,7 +116,7 @@ func (m *Manager) asksUpstream(g *gather, env *replica.Env) bool {
 		return false
 	}
 	m.sequence++
-	g.chain.asked = m.sequence
+	g.chain.asked, g.chain.broker = m.sequence, m.upstream
 	env.Out.Send(r.Bootstrap[int(m.upstream)%len(r.Bootstrap)], &wire.LastMirroredPositionRequest{Asker: req.Asker,
 		Mirror: r.Mirror, Partition: req.Partition, Trace: uint8(trace), Correlation: m.sequence})
 	// Who asked waits a little longer than who is asked, along the whole chain, so that the answer is not given up first.

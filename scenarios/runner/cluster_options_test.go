@@ -103,12 +103,12 @@ func TestUnmodifiedClusterIsNoDestination(t *testing.T) {
 }
 
 func TestOwnEraNeedsDistinctClusterNumbers(t *testing.T) {
-	text, err := os.ReadFile("../findings/own-position-of-a-gone-log.scn")
+	text, err := os.ReadFile("../corpus/limits/equal-numbers-and-compaction.scn")
 	if err != nil {
 		t.Fatal(err)
 	}
-	equal := regexp.MustCompile(`(?m)^cluster .*`).ReplaceAllString(string(text), "$0 number=5")
-	if runClusters(t, string(text), Options{}).Violated() {
+	equal := string(text)
+	if runClusters(t, regexp.MustCompile(` number=\d+`).ReplaceAllString(equal, ""), Options{}).Violated() {
 		t.Error("distinct numbers violate a property")
 	}
 	if got := runClusters(t, equal, Options{}).ViolatedProperties(); !slices.Contains(got, "log-matching") {
