@@ -14,8 +14,9 @@ import (
 // log start, and its epoch is that of the record before it in the destination's log; one without an epoch was raised to the log
 // start, or the source's had none. A group that resumes from a committed offset passes over no record between the last one
 // that it has read of that history, on whichever cluster, and its position; what an admin or the group's own reset policy
-// passes over is meant, and a reset to a deposed leader's log end is excused. What a group's member, or an admin, commits after STOPPED is replaced by no mirror until the topic is
-// started again. A coordinator takes an offset for committed only when its record is below the high watermark.
+// passes over is meant, and a reset to a deposed leader's log end is excused. What a group's member, or an admin, commits after
+// STOPPED is replaced by no mirror until the topic is started again. A coordinator takes an offset for committed only when its
+// record is below the high watermark.
 type groupOffset struct {
 	places    groupPlaces
 	bounded   perCluster[boundedAt]

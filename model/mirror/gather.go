@@ -52,8 +52,10 @@ func (m *Manager) begin(g *gather, env *replica.Env) {
 
 // sendReads asks every coordinator that has not answered yet.
 func (m *Manager) sendReads(g *gather, env *replica.Env) {
+	// A lookup leads to a truncation. So can a PREPARING that is not committed yet, if the deletion of its mirror overlooks it.
 	_, lookup := g.request.(*wire.LastMirroredPositionRequest)
-	barrier := lookup && env.Config.ReadRule() == protocol.ReadAfterBarrier // a log is truncated on the strength of the response
+	_, deletion := g.request.(*wire.DeleteMirrorRequest)
+	barrier := (lookup || deletion) && env.Config.ReadRule() == protocol.ReadAfterBarrier
 	for i := range g.reads {
 		r := &g.reads[i]
 		if r.answer != nil {

@@ -144,8 +144,8 @@ func (CoordinatorRead) decision() Decision {
 		"docs/protocol.md, section 8",
 		option("committed", "Those below the high watermark of __mirror_state."),
 		option("local", "All that it has appended."),
-		option("barrier", "As committed. For an LME lookup, or after a rejected write, it first commits an empty batch, which a "+
-			"deposed coordinator cannot do."))
+		option("barrier", "As committed. For an LME lookup or the deletion of a mirror, or after a rejected write, it first "+
+			"commits an empty batch, which a deposed coordinator cannot do."))
 }
 
 // ReadsCommitted is D54 (coordinator-read; section 8 of the design): true when a read is answered from what is below
