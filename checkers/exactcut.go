@@ -246,7 +246,7 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
 			" during alignment and lost " + ledger.Contents(g.batch)
 		has := l.Replica(pt, e.Peer) + " still has that batch"
-		fault := ""
+		fault := pt.In[l.Cluster(e.Peer)].History.Fault(pt.In[c].Began, committed.Is(g.batch)) // the source lacked it for a while
 		if g.byPosition {
 			fault = lmeFault(l, pt, l.Cluster(e.Peer), g.batch.Last)
 		}

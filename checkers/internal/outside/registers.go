@@ -135,7 +135,8 @@ func (h *history) mayMove(c *call, k key) bool {
 
 func (h *history) addRequest(k key, value int64, c *call) {
 	delay := h.transit
-	if k.kind == event.OffsetValue && value == unset { // a coordinator takes commits until it hears of the deletion
+	// A coordinator takes commits until it hears of a deletion, and a broker keeps working on a request that has timed out.
+	if k.kind == event.OffsetValue && value == unset || c.code == wire.RequestTimedOut {
 		delay = h.staleness
 	}
 	if !h.refused(c) {
