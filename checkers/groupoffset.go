@@ -112,8 +112,11 @@ func (c *groupOffset) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 		switch origin := record.CommitOrigin(e.Cause); origin {
 		case record.CommitMirror, record.CommitLower:
+			if storedByDeposed(l, e) {
+				return
+			}
 			c.judgeReplaced(l, e, r)
-			if origin == record.CommitMirror && !storedByDeposed(l, e) && !c.deferOvertaken(l, e) {
+			if origin == record.CommitMirror && !c.deferOvertaken(l, e) {
 				judgeBounds(l, e, *c.bounded.at(l, l.Part(e.Partition), l.Cluster(e.Node)), r)
 			}
 		default:

@@ -127,6 +127,10 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 		}
 		return
 	}
+	if res.CreatedAt != 0 && res.CreatedAt < l.run.sourceCreatedAt { // a stale broker, which still leads the deleted topic
+		l.backOffFetcher()
+		return
+	}
 	switch next := l.handleFetch(l.withHiddenDivergence(res)); {
 	case next == fetchNoMore, l.fetcher.source != from: // the fetcher was stopped or restarted
 	case l.storing(): // the next state decides
