@@ -15,7 +15,7 @@ ALL       ?=
 
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
-RELEASES      := ffa82ac bfedb13
+RELEASES      := ffa82ac bfedb13 8dd45c1
 RELEASE       := $(firstword $(RELEASES))
 LATEST        := $(lastword $(RELEASES))
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
@@ -96,10 +96,10 @@ conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random 
 	go build -o bin/ ./cmd/mirrorconform
 	bin/mirrorconform -classpath "$$(cat bin/kafka.classpath)" -ops $(OPS) $(ARGS)
 
-compat: ## check that the Go API is compatible with every release
+compat: ## check that the Go API is compatible with every release, and that cmd/mirrorcompat/next.txt lists its new names
 	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && for release in $(RELEASES); do \
 		echo "$$release"; mkdir "$$old/$$release" && git archive $$release | tar -x -C "$$old/$$release" && \
-		go run ./cmd/mirrorcompat "$$old/$$release" . || exit 1; \
+		go run ./cmd/mirrorcompat "$$old/$$release" . $$(test $$release != $(LATEST) || echo cmd/mirrorcompat/next.txt) || exit 1; \
 	done
 
 lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the first release

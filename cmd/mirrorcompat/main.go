@@ -10,17 +10,19 @@ import (
 
 	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/packages"
+
+	"mirrorsim/cmd/mirrorcompat/internal/names"
 )
 
 func main() { os.Exit(run(os.Args[1:], os.Stdout)) }
 
 func run(args []string, out io.Writer) int {
-	if len(args) != 2 {
-		fmt.Fprintln(out, "usage: mirrorcompat OLD-DIR NEW-DIR")
+	if len(args) != 2 && len(args) != 3 {
+		fmt.Fprintln(out, "usage: mirrorcompat OLD-DIR NEW-DIR [LIST]")
 		return 2
 	}
 	var apis [2]*types.Package
-	for i, dir := range args {
+	for i, dir := range args[:2] {
 		var err error
 		if apis[i], err = loadAPI(dir); err != nil {
 			fmt.Fprintf(out, "mirrorcompat: %s: %v\n", dir, err)
@@ -35,7 +37,27 @@ func run(args []string, out io.Writer) int {
 		}
 	}
 	fmt.Fprintf(out, "%d released names, %d incompatible changes\n", apis[0].Scope().Len(), broken)
+	if len(args) == 3 {
+		return max(min(broken, 1), checkList(apis[0], apis[1], args[2], out))
+	}
 	return min(broken, 1)
+}
+
+// checkList checks that the file at path lists exactly the names added since the release, and returns the exit status.
+func checkList(released, current *types.Package, path string, out io.Writer) int {
+	list, err := os.ReadFile(path)
+	if err != nil {
+		fmt.Fprintln(out, "mirrorcompat:", err)
+		return 2
+	}
+	unlisted, stale := names.Compare(released, current, string(list))
+	if len(unlisted) > 0 {
+		fmt.Fprintf(out, "New exported names. Unexport them, or add these lines to %s:\n%s\n", path, strings.Join(unlisted, "\n"))
+	}
+	if len(stale) > 0 {
+		fmt.Fprintf(out, "Nonexistent, released or repeated names. Remove these lines from %s:\n%s\n", path, strings.Join(stale, "\n"))
+	}
+	return min(len(unlisted)+len(stale), 1)
 }
 
 // loadAPI merges the module in dir into one package, in which p.X is named "X(p)". To apidiff, a move between two of the module's

@@ -48,3 +48,53 @@ func TestChanges(t *testing.T) {
 		})
 	}
 }
+
+func TestNewNamesMustBeListed(t *testing.T) {
+	const (
+		releasedA = "type T struct{ X int }; type I interface{ M(); sealed() }; type hidden struct{ next *hidden }; func F() *hidden { return nil }"
+		currentA  = `import "m/internal/c"
+			type T struct{ X, Y, z int; base; Nested [1]struct{ N int } }; func (*T) M() {}; func (T) m() {}
+			type base struct{ Promoted int }
+			type I interface{ M(); N(); sealed() }
+			type hidden struct{ next *hidden; Next *hidden }; func F() *hidden { return nil }
+			type Alias = c.C; const C, d = 1, 2; var V T`
+		added = `m/a.Alias
+m/a.Alias.Field
+m/a.C
+m/a.F.Next
+m/a.I.N
+m/a.T.M
+m/a.T.Nested
+m/a.T.Nested.N
+m/a.T.Promoted
+m/a.T.Y
+m/a.V
+m/b.G
+m/b.G.Value
+`
+	)
+	released, current := module(t, releasedA, ""), module(t, currentA, "type G[E any] struct{ Value E }")
+	if err := os.CopyFS(current, fstest.MapFS{
+		"internal/c/c.go": {Data: []byte("package c; type C struct{ Field int }; func Internal() {}")},
+		"cmd/main.go":     {Data: []byte("package main; func main() {}; func Command() {}")},
+		"empty":           {},
+		"complete":        {Data: []byte("# comment\n\n" + added)},
+		"stale":           {Data: []byte(added + "m/a.Missing\nm/a.T.X\nm/a.V\n")},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		list, suffix string
+		exit         int
+	}{
+		{"empty", "add these lines to " + current + "/empty:\n" + added, 1},
+		{"complete", "0 incompatible changes\n", 0},
+		{"stale", "Remove these lines from " + current + "/stale:\nm/a.Missing\nm/a.T.X\nm/a.V\n", 1},
+		{"absent", "", 2},
+	} {
+		var out strings.Builder
+		if exit := run([]string{released, current, current + "/" + c.list}, &out); exit != c.exit || !strings.HasSuffix(out.String(), c.suffix) {
+			t.Errorf("%s: exit %d, want %d and %q:\n%s", c.list, exit, c.exit, c.suffix, &out)
+		}
+	}
+}

@@ -60,7 +60,11 @@ func TestReleasedJSONKeysExist(t *testing.T) {
 	for name, value := range schemas {
 		keys = append(keys, jsonKeys(reflect.TypeOf(value), name+".")...)
 	}
-	for line := range strings.Lines(contentOf(t, storedV1+"json-keys.txt") + contentOf(t, storedBfedb13+"json-keys.txt")) {
+	var fixtures string
+	for _, path := range stored("json-keys.txt") {
+		fixtures += contentOf(t, path)
+	}
+	for line := range strings.Lines(fixtures) {
 		object, released, _ := strings.Cut(line, ": ")
 		for key := range strings.FieldsSeq(released) {
 			if path := object + "." + key; !slices.Contains(keys, path) && !slices.Contains(keys, strings.TrimSuffix(path, "?")) {

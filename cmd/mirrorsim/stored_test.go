@@ -17,12 +17,13 @@ import (
 const (
 	storedV1      = "testdata/v1/"
 	storedBfedb13 = "testdata/bfedb13/"
+	stored8dd45c1 = "testdata/8dd45c1/"
 )
 
 // stored returns the paths of the named fixtures in every release.
 func stored(names ...string) (paths []string) {
 	for _, name := range names {
-		paths = append(paths, storedV1+name, storedBfedb13+name)
+		paths = append(paths, storedV1+name, storedBfedb13+name, stored8dd45c1+name)
 	}
 	return paths
 }
@@ -46,14 +47,14 @@ func commandJSON[T any](t *testing.T, args ...string) (report T) {
 }
 
 func TestStoredScenarios(t *testing.T) {
-	const minimized = storedBfedb13 + "minimized.scn"
-	for _, name := range append(stored("failback.scn", "generated.scn"), minimized) {
+	minimized := []string{storedBfedb13 + "minimized.scn", stored8dd45c1 + "minimized.scn"}
+	for _, name := range append(stored("failback.scn", "generated.scn"), minimized...) {
 		_, printed, _ := command("run", name, "--print")
 		if diff := cmp.Diff(contentOf(t, name), printed); diff != "" {
 			t.Errorf("%s is not read whole (-file +printed):\n%s", name, diff)
 		}
 		want := 0
-		if name == minimized {
+		if slices.Contains(minimized, name) {
 			want = 1
 		}
 		if code, out, diag := command("run", name); code != want {
@@ -80,6 +81,7 @@ func TestStoredRecordings(t *testing.T) {
 	}
 	// The model behaves as it did in this run, and only reports more about it.
 	wantOutput(t, "run --json --replay "+storedBfedb13+"failback.rec", 0, `"same":true`)
+	wantOutput(t, "run --json --replay "+stored8dd45c1+"failback.rec", 0, `"same":true`)
 	wantOutput(t, "run --json --set marker=none --replay "+storedBfedb13+"failback.rec", 1, `"same":false`)
 }
 
@@ -91,10 +93,14 @@ func TestStoredHistories(t *testing.T) {
 		Skipped    []any `json:"not_understood"`
 		Properties []struct{ ID, Verdict string }
 	}
-	for _, name := range append(stored("holds.jsonl", "violated.jsonl", "resumed.jsonl"), storedBfedb13+"swarm.jsonl.gz") {
+	for _, name := range []string{
+		storedV1 + "holds.jsonl", storedV1 + "violated.jsonl", storedV1 + "resumed.jsonl",
+		storedBfedb13 + "holds.jsonl", storedBfedb13 + "violated.jsonl", storedBfedb13 + "resumed.jsonl", storedBfedb13 + "swarm.jsonl.gz",
+		stored8dd45c1 + "holds.jsonl.gz", stored8dd45c1 + "violated.jsonl.gz", stored8dd45c1 + "swarm.jsonl.gz",
+	} {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
-		if strings.Contains(name, "swarm") { // a follower discards shared records, which the release did not check
+		if name == storedBfedb13+"swarm.jsonl.gz" { // a follower discards shared records, which the release did not check
 			want.Verdict = "violated"
 			want.Properties = append(want.Properties, struct{ ID, Verdict string }{"follower-keeps-shared", "violated"})
 		}
@@ -119,6 +125,8 @@ func TestStoredPlan(t *testing.T) {
 		storedV1 + "plan.yaml":          example,
 		storedBfedb13 + "plan.yaml":     example,
 		storedBfedb13 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		stored8dd45c1 + "plan.yaml":     example,
+		stored8dd45c1 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 	} {
 		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
 			t.Errorf("%s: got %+v, want %+v", name, got, want)
@@ -128,23 +136,30 @@ func TestStoredPlan(t *testing.T) {
 
 // Old shards merge as they did in their release, whatever properties and generator this build has.
 func TestStoredShards(t *testing.T) {
-	for want, verdict := range []string{"holds", "violated"} {
-		base := storedBfedb13 + verdict
+	for base, want := range map[string]int{
+		storedBfedb13 + "holds": 0, storedBfedb13 + "violated": 1, stored8dd45c1 + "holds": 0, stored8dd45c1 + "violated": 1,
+	} {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
 		byName := cmpopts.SortSlices(func(a, b sweep.ReachCount) bool { return a.Name < b.Name })
 		if diff := cmp.Diff(released, got, cmpopts.IgnoreUnexported(got), byName); diff != "" {
-			t.Errorf("%s (-release +now):\n%s", verdict, diff)
+			t.Errorf("%s (-release +now):\n%s", base, diff)
 		}
 		if code, out, diag := command(append(args, "--verbose")...); code != want || !strings.Contains(out, released.Simulation) {
-			t.Errorf("%s: exit %d\n%s%s", verdict, code, out, diag)
+			t.Errorf("%s: exit %d\n%s%s", base, code, out, diag)
 		}
 	}
 }
 
 // The stored runs are continued by the same simulation version, and reported as earlier results by any other.
 func TestStoredResumeFileIsReadWhole(t *testing.T) {
-	text, file := contentOf(t, storedBfedb13+"sweep.jsonl"), t.TempDir()+"/resume.jsonl"
+	for _, release := range []string{storedBfedb13, stored8dd45c1} {
+		t.Run(release, func(t *testing.T) { testResumeFile(t, release+"sweep.jsonl") })
+	}
+}
+
+func testResumeFile(t *testing.T, path string) {
+	text, file := contentOf(t, path), t.TempDir()+"/resume.jsonl"
 	var want sweep.SweepReport
 	if err := json.Unmarshal([]byte(strings.Split(text, "\n")[1]), &want); err != nil {
 		t.Fatal(err)

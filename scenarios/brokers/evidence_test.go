@@ -141,3 +141,16 @@ func TestVerdicts(t *testing.T) {
 		}
 	}
 }
+
+// Version 1 of the evidence format, as release 8dd45c1 wrote it, is read without loss and still replays.
+func TestReleasedEvidenceOpensWhole(t *testing.T) {
+	const path = "../../cmd/mirrorsim/testdata/8dd45c1/evidence.yaml"
+	released := must(os.ReadFile(path))
+	_, want, _ := strings.Cut(string(released), "\n") // the schema version may grow
+	if _, got, _ := strings.Cut(string(must(must(outcome.ParseEvidence(released)).Marshal())), "\n"); got != want {
+		t.Errorf("%s is read as:\n%s", path, got)
+	}
+	if report := reportOn(replay(t, path)...); report.Exit != 0 || len(report.Runs) != 1 {
+		t.Error(report.Text(true))
+	}
+}

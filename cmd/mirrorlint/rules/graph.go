@@ -82,12 +82,12 @@ var graph = map[string][]string{
 	"scenarios/internal/brokers/outcome": scenario("format", "runner"),
 	"scenarios/internal/brokers/drive":   scenario("audit", "format", "internal/brokers/...", "internal/kafkalog", "internal/readback"),
 
-	"cmd/mirrorsim/...":  {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
-	"cmd/mirrorproof":    {"checkers", "cmd/overlay", "scenarios/..."},
-	"cmd/mirrorbench":    {"checkers", "faults", "model/protocol", "scenarios/..."},
-	"cmd/overlay":        {},
-	"cmd/mirrorcompat":   {},
-	"cmd/mirrorlint/...": {"cmd/mirrorlint/..."},
+	"cmd/mirrorsim/...":    {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorproof":      {"checkers", "cmd/overlay", "scenarios/..."},
+	"cmd/mirrorbench":      {"checkers", "faults", "model/protocol", "scenarios/..."},
+	"cmd/overlay":          {},
+	"cmd/mirrorcompat/...": {"cmd/mirrorcompat/..."},
+	"cmd/mirrorlint/...":   {"cmd/mirrorlint/..."},
 	"cmd/mirrorconform": {
 		"model/disk", "model/event", "model/id", "model/node", "model/plog", "model/record", "model/wire",
 	},
