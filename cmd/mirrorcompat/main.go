@@ -74,8 +74,11 @@ func loadAPI(dir string) (*types.Package, error) {
 		}
 		importable := p.Name != "main" && !slices.Contains(strings.Split(p.PkgPath, "/"), "internal")
 		for _, name := range p.Types.Scope().Names() {
-			obj := move(p.Types.Scope().Lookup(name), api, name+"("+p.PkgPath+")")
-			if importable && obj.Exported() {
+			merged := name + "(" + p.PkgPath + ")"
+			if !importable { // apidiff follows an unexported type where the API exposes it, but looks an exported one up by name
+				merged = "_" + merged
+			}
+			if obj := move(p.Types.Scope().Lookup(name), api, merged); obj.Exported() {
 				api.Scope().Insert(obj)
 			}
 		}

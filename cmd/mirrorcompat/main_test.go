@@ -98,3 +98,20 @@ m/b.G.Value
 		}
 	}
 }
+
+func TestExposedInternalType(t *testing.T) {
+	exposing := func(fields string) string {
+		dir := module(t, `import "m/internal/c"; var V c.C`, "")
+		if err := os.CopyFS(dir, fstest.MapFS{"internal/c/c.go": {Data: []byte("package c; type C struct{" + fields + "}")}}); err != nil {
+			t.Fatal(err)
+		}
+		return dir
+	}
+	released := exposing("X int")
+	for fields, want := range map[string]string{"X int": " 0 incompatible", "": ".X: removed"} {
+		var out strings.Builder
+		if run([]string{released, exposing(fields)}, &out); !strings.Contains(out.String(), want) {
+			t.Errorf("struct{%s}: want %q:\n%s", fields, want, &out)
+		}
+	}
+}
