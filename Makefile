@@ -60,7 +60,7 @@ explore: ## try every schedule of a failover and failback within DEPARTURES=0 pe
 
 proof: ## show that every property, or NAME=exact-cut, can fail, and compare the checkers with porcupine
 	go run ./cmd/mirrorproof $(NAME)
-	@test -n "$(NAME)" || go test ./checkers -run '^TestSecondOpinionAgrees$$' -v -histories 10000
+	@test -n "$(NAME)" || go test ./checkers -short=false -run '^TestSecondOpinionAgrees$$' -v -histories 10000
 
 score: ## count the swarm runs that detect each bug in DIR; ARGS=-keep saves regression scenarios
 	go run ./cmd/mirrorproof -score $(or $(DIR),checkers/defects) $(ARGS)
@@ -68,27 +68,23 @@ score: ## count the swarm runs that detect each bug in DIR; ARGS=-keep saves reg
 mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutants.jsonl
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
-# Every revision has known flaws that a random scenario hits now and then (docs/properties.md), so these targets fix rapid's seed.
-# RAPID_SEED=0 draws a fresh one, as a plain go test does.
-RAPID_SEED ?= 1
-export RAPID_SEED
-
-test: ## run the quick tests
-	go test -short ./...
+# In this repository go test defaults to -short and a fixed rapid seed (cmd/testdefaults). RAPID_SEED=0 draws a fresh seed.
+test: ## run the quick tests, as a plain go test ./... does
+	go test ./...
 
 test-long: ## run every test, including the slow suites (some need Chromium, or Java 17 and Maven)
-	go test -timeout 60m ./...
+	go test -short=false -timeout 60m ./...
 
 generate: ## rewrite the generated pages, golden files and the simulation version
 	go generate ./...
-	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -update \
+	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -short=false -update \
 		-run 'Page|Stories|SameInputSameHash|UnderEveryRevision|ReportLayout|RewrittenCode'
 
 fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 	@targets=$$(grep -rEo --include='*_test.go' --exclude-dir=testdata '^func $(or $(NAME),Fuzz[A-Za-z0-9_]*)\(' . | sed 's|/[^/]*:func | |; s|($$||'); \
 	test -n "$$targets" || { echo "no fuzz target is called $(NAME)"; exit 2; }; \
 	echo "$$targets" | while read -r dir name; do \
-		echo "$$dir $$name"; go test "$$dir" -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x || exit 1; \
+		echo "$$dir $$name"; go test "$$dir" -short=false -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x || exit 1; \
 	done
 
 conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random operations (needs JDK 17 and Maven)
@@ -110,7 +106,7 @@ lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code w
 	$(GOLANGCI_LINT) run --new-from-rev=$(RELEASE)
 
 bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
-	go test -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
+	go test -short=false -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
 
 bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
 	GOMAXPROCS=1 go run ./cmd/mirrorbench search -runs $(COUNT) $(ARGS)
@@ -120,7 +116,7 @@ bench-speed: build ## compare swarm runs per CPU-second with the latest release,
 	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(LATEST) bin/mirrorsim
 
 long: ## explore every finding at full depth, and benchmark a run of ten million events
-	go test ./scenarios/explore ./scenarios/runner -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
+	go test ./scenarios/explore ./scenarios/runner -short=false -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
 
 race: ## run the quick tests under the race detector (needs a C compiler)
-	go test -race -short ./...
+	go test -race ./...

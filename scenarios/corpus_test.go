@@ -6,17 +6,19 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
 // The corpus is what sweeps and reviews have found, each shrunk to a small scenario: it holds under the default design, and
 // under each of its wrong lines the property falls that it was found by.
 func TestCorpus(t *testing.T) {
-	testenv.Long(t)
 	files, err := filepath.Glob("corpus/*.scn")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
+	}
+	seeds := 5
+	if testing.Short() {
+		seeds = 2
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
@@ -35,7 +37,7 @@ func TestCorpus(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			checks, err := runner.Verify(t.Context(), file, s, d, 5)
+			checks, err := runner.Verify(t.Context(), file, s, d, seeds)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -50,7 +50,6 @@ const goldenHashes = "testdata/hashes.golden"
 // compared by every build, so it holds with the race detector and on other machines as well. A change of behaviour
 // changes it; go test ./scenarios -run SameInput -update rewrites it.
 func TestSameInputSameHash(t *testing.T) {
-	testenv.Long(t)
 	first := hashes(t)
 	if *update {
 		if err := os.WriteFile(goldenHashes, []byte(first), 0o644); err != nil {
@@ -63,6 +62,9 @@ func TestSameInputSameHash(t *testing.T) {
 	}
 	if d := cmp.Diff(string(golden), first); d != "" {
 		t.Errorf("not the hashes of %s (rewrite it with -update if behaviour was meant to change):\n%s", goldenHashes, d)
+	}
+	if testing.Short() {
+		return
 	}
 	for _, n := range []int{1, 2} {
 		before := runtime.GOMAXPROCS(n)
@@ -80,7 +82,7 @@ func TestFreshProcessSameHash(t *testing.T) {
 		fmt.Print("\n" + hashes(t))
 		return
 	}
-	cmd := exec.Command(os.Args[0], "-test.run=^TestFreshProcessSameHash$", "-test.v")
+	cmd := exec.Command(os.Args[0], "-test.run=^TestFreshProcessSameHash$", "-test.v", "-test.short=false")
 	cmd.Env = append(os.Environ(), "MIRRORSIM_PRINT_HASHES=1")
 	out, err := cmd.CombinedOutput()
 	if err != nil {

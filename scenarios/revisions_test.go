@@ -41,7 +41,7 @@ func TestCatalogueUnderEveryRevision(t *testing.T) {
 	was := strings.Split(string(want), "\n")
 	for i, line := range strings.Split(got, "\n") {
 		if i >= len(was) || line != was[i] {
-			t.Fatalf("%s:%d (-update writes it anew)\n got %s\nwant %s", revisionsGolden, i+1, line, append(was, "")[min(i, len(was))])
+			t.Fatalf("%s:%d (-short=false -update writes it anew)\n got %s\nwant %s", revisionsGolden, i+1, line, append(was, "")[min(i, len(was))])
 		}
 	}
 }

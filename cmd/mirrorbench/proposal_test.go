@@ -67,6 +67,9 @@ func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
 // TestEverySafeguardIsNeeded wants, for each difference from aligned, a scenario that passes under hardened and violates a
 // property without that one option. It tries the files that mention the option.
 func TestEverySafeguardIsNeeded(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow test; run with -short=false")
+	}
 	aligned, hardened := must(protocol.Revision("aligned")), must(protocol.Revision(reference))
 	var sources [][]byte
 	for _, dir := range []string{"findings", "corpus"} {

@@ -110,7 +110,8 @@ func tested(root string) ([]string, error) {
 
 // otherTests are the tests of package scenarios that say nothing about the model: those of the tools around a run, and those that
 // compare a run with what it was before, by its hash or its text, where every change is a difference and none a judgement.
-const otherTests = "Sweep|Soak|Shrink|Hash|Pages|Stor|Tell|Walkthrough|Canary|Outline|Recording|Idle|Sizes|Reference"
+// The suite already runs the corpus.
+const otherTests = "TestCorpus$|Sweep|Soak|Shrink|Hash|Pages|Stor|Tell|Walkthrough|Canary|Outline|Recording|Idle|Sizes|Reference"
 
 // command runs a part: in the module's root, or where the tests of a package are.
 func (l *laboratory) command(ctx context.Context, p *part) *exec.Cmd {

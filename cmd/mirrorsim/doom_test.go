@@ -43,6 +43,7 @@ func TestDoom(t *testing.T) {
 
 // What explore found is told of the node that it befell, not of the one that handles something right after it.
 func TestDoomOfExplored(t *testing.T) {
+	sweeps(t)
 	file := filepath.Join(t.TempDir(), "crash.scn")
 	code, _, diag := command("explore", explored, "--from", "5", "--to", "6", "--departures", "0", "--crashes", "1", "--protocol", "start-stop", "-o", file)
 	if code != 1 {

@@ -11,6 +11,7 @@ import (
 )
 
 func TestExplain(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	code, out, diag := command("explain", "two-way-patterns", "--protocol", "aligned", "--json", "-o", "small.scn")
 	var got struct{ Findings, Fixes []string }

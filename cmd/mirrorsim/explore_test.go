@@ -43,6 +43,7 @@ func TestExplore(t *testing.T) {
 
 // The file has the shortest violation of a property, even if an expectation fails sooner: doom and sweeps judge that one.
 func TestExploreWritesAProperty(t *testing.T) {
+	sweeps(t)
 	file := filepath.Join(t.TempDir(), "found.scn")
 	args := []string{"explore", "F1", "--departures", "1", "--protocol", "start-stop", "--set", "marker=none", "-o", file}
 	_, out, diag := command(append(args, "--json")...)

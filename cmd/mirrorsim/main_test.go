@@ -24,7 +24,7 @@ func command(args ...string) (code int, out, diag string) {
 func sweeps(t *testing.T) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("package scenarios has tests of its goroutines")
+		t.Skip("slow test; run with -short=false")
 	}
 }
 

@@ -61,6 +61,7 @@ func TestStoredResumeFiles(t *testing.T) {
 }
 
 func TestSweepReportDirectory(t *testing.T) {
+	sweeps(t)
 	for _, flag := range []string{"--shrink-runs=8", "--no-shrink"} {
 		t.Chdir(t.TempDir())
 		r := commandJSON[sweep.SweepReport](t, "sweep", "--count=4", "--faults=swarm", "--protocol=start-stop", "--set=marker=none", flag, "--report=pages")

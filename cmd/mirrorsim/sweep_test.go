@@ -172,6 +172,7 @@ func TestSweepInterrupted(t *testing.T) {
 	if os.Getenv("MIRRORSIM_SWEEP_FOR_EVER") != "" {
 		os.Exit(execute(context.Background(), []string{"sweep", "--count", "100000000", "--faults", "light", "--no-shrink", "--json"}, os.Stdout, os.Stderr))
 	}
+	sweeps(t)
 	cmd := exec.Command(os.Args[0], "-test.run=^TestSweepInterrupted$")
 	cmd.Env = append(os.Environ(), "MIRRORSIM_SWEEP_FOR_EVER=1")
 	var out bytes.Buffer

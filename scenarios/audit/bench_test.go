@@ -14,7 +14,7 @@ import (
 	"testing"
 )
 
-// BenchmarkAudit audits two logs of 1 GiB (64 MiB with -short). It reports the CPU time relative to reading the same files
+// BenchmarkAudit audits two logs of 64 MiB (1 GiB with -short=false). It reports the CPU time relative to reading the same files
 // through CRC-32C, and the peak memory of the process so far.
 func BenchmarkAudit(b *testing.B) {
 	for _, c := range []struct {

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/brokers/drive"
 	"mirrorsim/scenarios/internal/brokers/outcome"
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 func must[T any](value T, err error) T {
@@ -81,6 +82,7 @@ func TestModelAgreesWithEvidence(t *testing.T) {
 
 // A finding is marked as reproduced exactly if two recorded runs in three show a violation that it names.
 func TestFindingStatusComesFromEvidence(t *testing.T) {
+	testenv.Long(t)
 	for _, s := range load(must(filepath.Glob("../findings/*.scn"))...) {
 		var runs []*drive.Run
 		for _, path := range must(filepath.Glob("../findings/evidence/" + s.Name + ".yaml")) {

@@ -65,6 +65,7 @@ func TestExplainNamesEveryFinding(t *testing.T) {
 }
 
 func TestExplainSaysThatACauseIsUnknown(t *testing.T) {
+	testenv.Long(t)
 	limit := must(format.Parse("limit", must(os.ReadFile("../corpus/limits/equal-numbers-and-compaction.scn"))))
 	x := explained(t, limit, design("aligned"))
 	if text := x.Text(false); x.Known || len(x.Failures[len(x.Failures)-1].Fixes) > 0 || !strings.Contains(text, "The cause is unknown") {

@@ -32,7 +32,7 @@ func TestRandomRunsFindWhatTheWorldForgets(t *testing.T) {
 	if err := o.Go("test", "-c", "-overlay", list, "-o", program, "./scenarios/explore"); err != nil {
 		t.Fatal(err)
 	}
-	c := exec.Command(program, "-test.run", "^TestRandomRunsLieInWhatIsExplored$")
+	c := exec.Command(program, "-test.short=false", "-test.run", "^TestRandomRunsLieInWhatIsExplored$")
 	c.Dir = filepath.Join(root, "scenarios/explore")
 	if out, err := c.CombinedOutput(); err == nil || !strings.Contains(string(out), "is nowhere in what was explored") {
 		t.Errorf("%v: the defect is not found: %s", err, out)

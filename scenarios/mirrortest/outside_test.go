@@ -1,6 +1,7 @@
 package mirrortest
 
 import (
+	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -21,6 +22,7 @@ func TestOutsideModule(t *testing.T) {
 	t.Setenv("GOFLAGS", "-mod=mod -modcacherw -trimpath")
 	t.Setenv("GOSUMDB", "off")
 	t.Setenv("GOWORK", "off")
+	t.Setenv("RAPID_SEED", flag.Lookup("rapid.seed").Value.String()) // another module draws fresh seeds by default
 
 	t.Run("directory", func(t *testing.T) { testReplacement(t, root) })
 	t.Run("git", func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 var neverTruncate = protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Log.End() }}
 
 func TestCheckRulesFindsAMaskedMistake(t *testing.T) {
+	testenv.Long(t)
 	RunFile(t, failback, Rules(neverTruncate))
 	report := failureOf(t, func(r *recorder) { CheckRules(r, neverTruncate) })
 	if strings.Contains(report, "mirrorsim run") || !strings.Contains(report, "go test") {

@@ -138,7 +138,7 @@ func TestPagesNeededEvents(t *testing.T) {
 	testenv.Long(t)
 	const (
 		path  = "../../docs/file-formats.md"
-		begin = "<!-- generated: go test ./scenarios/report -run Pages -update -->\n"
+		begin = "<!-- generated: go test ./scenarios/report -short=false -run Pages -update -->\n"
 		end   = "<!-- end of generated -->\n"
 	)
 	needed := neededKinds(t, historiesOfTheCatalogue(t))

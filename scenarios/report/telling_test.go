@@ -57,7 +57,7 @@ func golden(t *testing.T, path, got string) {
 		t.Fatal(err)
 	}
 	if d := cmp.Diff(string(want), got); d != "" {
-		t.Errorf("not what %s says; go test ./scenarios/report -run Stories -update writes it anew (-written +told):\n%s", path, d)
+		t.Errorf("not what %s says; go test ./scenarios/report -short=false -run Stories -update writes it anew (-written +told):\n%s", path, d)
 	}
 }
 

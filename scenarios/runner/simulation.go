@@ -13,7 +13,7 @@ import (
 
 // sourceDigest is a hash of the code that decides a seed's result. TestSourceDigest of package sweep fails while it is out of date.
 //
-//go:generate go test ../sweep -run TestSourceDigest -update
+//go:generate go test ../sweep -short=false -run TestSourceDigest -update
 //go:embed sources.sum
 var sourceDigest string
 

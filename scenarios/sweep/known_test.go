@@ -34,6 +34,7 @@ func TestKnownFindingsAreCountedAndPass(t *testing.T) {
 }
 
 func TestAHarmfulOptionIsNewAlthoughAFixCuresIt(t *testing.T) {
+	testenv.Long(t)
 	o := alignedSweep(2, runner.Set{Name: "epoch-source", Token: "leader"})
 	r := sweepOf(t, o)
 	if r.ExitStatus() != 1 || !strings.Contains(r.Failures[0].New, "epoch-source=leader") || !strings.Contains(r.Text(false), "NEW: VIOLATED") {

@@ -73,6 +73,7 @@ var graph = map[string][]string{
 	"scenarios/plan": scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate",
 		"plan/internal/..."),
 
+	"scenarios/internal/testenv":       {"cmd/testdefaults"},
 	"scenarios/internal/kafkaadmin":    scenario("format", "internal/kafkastate"),
 	"scenarios/internal/planwriter":    scenario("format", "internal/kafkastate"),
 	"scenarios/plan/internal/forecast": {"model/protocol", "model/record"},
@@ -85,6 +86,7 @@ var graph = map[string][]string{
 	"cmd/mirrorsim/...":    {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorproof":      {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":      {"checkers", "faults", "model/protocol", "scenarios/..."},
+	"cmd/testdefaults":     {},
 	"cmd/overlay":          {},
 	"cmd/mirrorcompat/...": {"cmd/mirrorcompat/..."},
 	"cmd/mirrorlint/...":   {"cmd/mirrorlint/..."},

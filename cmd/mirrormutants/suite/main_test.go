@@ -88,6 +88,9 @@ func TestJudge(t *testing.T) {
 
 // The program as the mutants run it: it stops at a case that takes too long, and tells so.
 func TestTimeOut(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the suite")
+	}
 	binary := filepath.Join(t.TempDir(), "suite")
 	if out, err := exec.Command("go", "build", "-o", binary, ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -1,11 +1,15 @@
 package testenv
 
-import "testing"
+import (
+	"testing"
 
-// Long skips a slow test under -short.
+	_ "mirrorsim/cmd/testdefaults" // makes -short the default
+)
+
+// Long skips a slow test unless -short=false is given.
 func Long(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("slow test; run without -short")
+		t.Skip("slow test; run with -short=false")
 	}
 }

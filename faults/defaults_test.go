@@ -1,0 +1,3 @@
+package faults
+
+import _ "mirrorsim/cmd/testdefaults"

@@ -1,0 +1,3 @@
+package controller_test
+
+import _ "mirrorsim/cmd/testdefaults"

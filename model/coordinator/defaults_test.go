@@ -1,0 +1,3 @@
+package coordinator_test
+
+import _ "mirrorsim/cmd/testdefaults"

@@ -1,0 +1,3 @@
+package metadata_test
+
+import _ "mirrorsim/cmd/testdefaults"

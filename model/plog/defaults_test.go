@@ -1,0 +1,3 @@
+package plog_test
+
+import _ "mirrorsim/cmd/testdefaults"

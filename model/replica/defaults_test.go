@@ -1,0 +1,3 @@
+package replica_test
+
+import _ "mirrorsim/cmd/testdefaults"

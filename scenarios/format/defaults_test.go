@@ -1,0 +1,3 @@
+package format
+
+import _ "mirrorsim/cmd/testdefaults"

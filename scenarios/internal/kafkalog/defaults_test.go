@@ -1,0 +1,3 @@
+package kafkalog
+
+import _ "mirrorsim/cmd/testdefaults"

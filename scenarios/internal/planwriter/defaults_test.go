@@ -1,0 +1,3 @@
+package planwriter_test
+
+import _ "mirrorsim/cmd/testdefaults"

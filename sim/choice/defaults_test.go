@@ -1,0 +1,3 @@
+package choice
+
+import _ "mirrorsim/cmd/testdefaults"

@@ -1,0 +1,3 @@
+package sim
+
+import _ "mirrorsim/cmd/testdefaults"
