@@ -3,6 +3,7 @@
 //
 // A reader who wants to learn the protocol reads the packages in this order:
 //
+//   - kip1279: the rules of the protocol as plain functions, which the other packages call;
 //   - id, record, wire: the words, the batches and the messages;
 //   - setting, assert: the constants of Kafka that a run may set, and what must be true under all of them;
 //   - protocol: every decision point of the design, and the revisions as sets of choices;

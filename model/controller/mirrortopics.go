@@ -68,26 +68,12 @@ func (c *Controller) validate(req *wire.MirrorTopicsRequest, t id.Topic) ([]reco
 		return nil, wire.UnknownClusterMirror
 	case req.Action == wire.StartMirrorTopics:
 		return c.validateStart(req, t, topic)
-	case topic == nil:
-		return nil, wire.UnknownTopicOrPartition
-	case topic.Mirror != req.Mirror || topic.Desired == record.WantNone:
-		return nil, wire.TopicNotInClusterMirror
-	}
-	desired, code := record.WantNone, wire.UnsupportedVersion
-	switch req.Action {
-	case wire.StopMirrorTopics:
-		desired, code = c.validateStop(req, topic)
-	case wire.PauseMirrorTopics:
-		desired, code = c.validatePause(req, topic)
-	case wire.ResumeMirrorTopics:
-		desired, code = c.validateResume(topic)
-	case wire.RecoverMirrorTopics:
+	case req.Action == wire.RecoverMirrorTopics:
 		return validateRecover(req, topic)
 	}
-	if desired == record.WantNone && code == wire.OK && c.numbers(req) {
-		desired = topic.Desired // nothing changes, but an older request must not change it any more
-	}
-	if desired == record.WantNone {
+	desired, code := c.checkState(req, topic)
+	// A numbered request is recorded even if nothing changes, so that an older one cannot change the state any more.
+	if code != wire.OK || desired == topic.Desired && !c.numbers(req) {
 		return nil, code
 	}
 	return []record.Metadata{intent(topic, desired)}, code
@@ -98,85 +84,20 @@ func intent(t *metadata.Topic, desired record.Desired) *record.MirrorTopicRecord
 	return &record.MirrorTopicRecord{Topic: t.Topic, Mirror: t.Mirror, Desired: desired, Recovery: t.Recovery}
 }
 
-// validateStop: the topic is in a state that D18 accepts, by the reading of D48; a repeated stop succeeds only if D18
-// accepts any state or D47 any repeat. Where the source has deleted the topic (D24) its state is not asked for.
-func (c *Controller) validateStop(req *wire.MirrorTopicsRequest, t *metadata.Topic) (record.Desired, wire.Code) {
-	if t.Desired == record.WantStopped {
-		if req.Deleted || c.spec.Config.StopAccepted(false, false) {
-			return record.WantNone, wire.OK
-		}
-		return record.WantNone, c.repeated(wire.InvalidClusterMirrorState)
-	}
-	mirroring, paused := t.Desired == record.WantMirroring, t.Desired == record.WantPaused
-	accepted := c.spec.Config.StopAccepted(mirroring, paused)
-	if c.spec.Config.ChecksActual() {
-		paused = every(req.Actual, t, is(record.Paused))
-		accepted = c.spec.Config.StopAccepted(false, false) || every(req.Actual, t, func(s record.State) bool {
-			return c.spec.Config.StopAccepted(s == record.Mirroring, s == record.Paused)
-		})
-	}
-	switch {
-	case req.Deleted, accepted:
-		return record.WantStopped, wire.OK
-	case paused:
-		return record.WantNone, wire.MirrorTopicAlreadyPaused
-	}
-	return record.WantNone, wire.InvalidClusterMirrorState
-}
-
-// validatePause: the topic is MIRRORING, by the reading of D48 (seed 004, Pause, 2). What becomes of one of which a
-// partition is on its way there is D25; a repeat is D47.
-func (c *Controller) validatePause(req *wire.MirrorTopicsRequest, t *metadata.Topic) (record.Desired, wire.Code) {
-	switch t.Desired {
-	case record.WantPaused:
-		return record.WantNone, c.repeated(wire.MirrorTopicAlreadyPaused)
-	case record.WantStopped:
-		return record.WantNone, wire.MirrorTopicBeingStopped
-	}
-	switch {
-	case !c.spec.Config.ChecksActual() || every(req.Actual, t, is(record.Mirroring)):
-		return record.WantPaused, wire.OK
-	case !every(req.Actual, t, onItsWay):
-		return record.WantNone, wire.InvalidClusterMirrorState
-	}
-	switch c.spec.Config.OnEarlyPause() {
-	case protocol.EarlyPauseDropped:
-		return record.WantNone, wire.OK
-	case protocol.EarlyPauseLater:
-		return record.WantPaused, wire.OK
-	}
-	return record.WantNone, wire.InvalidClusterMirrorState
-}
-
-// validateResume: the topic has the paused suffix (seed 004, Resume, 2), which is its desired state under either option of
-// D48. A repeat is D47.
-func (c *Controller) validateResume(t *metadata.Topic) (record.Desired, wire.Code) {
-	switch t.Desired {
-	case record.WantPaused:
-		return record.WantMirroring, wire.OK
-	case record.WantMirroring:
-		return record.WantNone, c.repeated(wire.MirrorTopicNotPaused)
-	}
-	return record.WantNone, wire.MirrorTopicNotPaused
-}
-
 // validateRecover: a partition of the topic is FAILED. The desired state stays; what changes is the number of recoveries.
 func validateRecover(req *wire.MirrorTopicsRequest, t *metadata.Topic) ([]record.Metadata, wire.Code) {
 	failed := func(a wire.ActualState) bool { return a.Partition.Topic == t.Topic && a.State == record.Failed }
-	if !slices.ContainsFunc(req.Actual, failed) {
+	switch {
+	case t == nil:
+		return nil, wire.UnknownTopicOrPartition
+	case t.Mirror != req.Mirror || t.Desired == record.WantNone:
+		return nil, wire.TopicNotInClusterMirror
+	case !slices.ContainsFunc(req.Actual, failed):
 		return nil, wire.InvalidClusterMirrorState
 	}
 	r := intent(t, t.Desired)
 	r.Recovery++
 	return []record.Metadata{r}, wire.OK
-}
-
-// repeated is the result of a request for what is so already (D47).
-func (c *Controller) repeated(code wire.Code) wire.Code {
-	if c.spec.Config.OnRepeat() != protocol.RepeatSuccess {
-		return code
-	}
-	return wire.OK
 }
 
 // taken is D47 (numbered): the result of a request that this controller, or one before it, has taken of its admin already, or of which it
@@ -225,12 +146,3 @@ func every(actual []wire.ActualState, t *metadata.Topic, kind func(record.State)
 }
 
 func is(s record.State) func(record.State) bool { return func(x record.State) bool { return x == s } }
-
-// onItsWay are MIRRORING and the states from which a partition gets there by itself (D25).
-func onItsWay(s record.State) bool {
-	switch s {
-	case record.Unknown, record.Preparing, record.EpochFencing, record.UleRecovery, record.Mirroring:
-		return true
-	}
-	return false
-}

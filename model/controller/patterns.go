@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -59,13 +60,7 @@ func (c *Controller) stopByPattern(
 // excluding is the mirror after a stop by patterns: the entries of include that equal one leave it, and each joins exclude.
 // It is m itself where that changes nothing.
 func excluding(m *record.MirrorRecord, patterns []string) *record.MirrorRecord {
-	include := slices.DeleteFunc(slices.Clone(m.Include), func(entry string) bool { return slices.Contains(patterns, entry) })
-	exclude := slices.Clone(metadata.ExcludeOf(m))
-	for _, p := range patterns {
-		if !slices.Contains(exclude, p) {
-			exclude = append(exclude, p)
-		}
-	}
+	include, exclude := kip1279.ExcludePatterns(m.Include, metadata.ExcludeOf(m), patterns)
 	if len(include) == len(m.Include) && len(exclude) == len(metadata.ExcludeOf(m)) {
 		return m
 	}

@@ -23,26 +23,13 @@ func (c *Controller) validateStart(req *wire.MirrorTopicsRequest, t id.Topic, to
 	if req.Discovered && !c.discovered(req, source, topic) {
 		return nil, wire.InvalidRequest
 	}
-	if topic == nil {
+	switch _, code := c.checkState(req, topic); {
+	case code != wire.OK:
+		return nil, code
+	case topic == nil:
 		return c.validateCreate(req, source)
-	}
-	mine := topic.Mirror == req.Mirror
-	switch topic.Desired {
-	case record.WantNone:
-	case record.WantStopped:
-		if !mine && c.spec.Config.OnRepeat() != protocol.RepeatInvalidState {
-			return nil, wire.TopicAlreadyInClusterMirror
-		}
-	case record.WantPaused:
-		if mine {
-			return nil, wire.MirrorTopicNotStopped
-		}
-		return nil, wire.TopicAlreadyInClusterMirror
-	default:
-		if mine {
-			return nil, c.repeated(wire.TopicAlreadyInClusterMirror)
-		}
-		return nil, wire.TopicAlreadyInClusterMirror
+	case topic.Desired == record.WantMirroring: // repeat-request=success
+		return nil, wire.OK
 	}
 	if topic.Internal != record.NotInternal || metadata.Excluded(c.image.Mirror(req.Mirror), topic.Name) {
 		return nil, wire.InvalidRequest
@@ -83,12 +70,10 @@ func (c *Controller) checkIdentity(source *wire.SourceTopic, topic *metadata.Top
 	return wire.OK
 }
 
-// validateCreate is D37: a topic that this cluster lacks is refused, or created as the source has it. Where the source has
+// validateCreate is D37: a topic that this cluster lacks is created as the source has it. Where the source has
 // not answered its number of partitions is not known: the admin asks again.
 func (c *Controller) validateCreate(req *wire.MirrorTopicsRequest, source *wire.SourceTopic) ([]record.Metadata, wire.Code) {
 	switch {
-	case c.spec.Config.OnMissingTopic() == protocol.StartRefuses:
-		return nil, wire.UnknownTopicOrPartition
 	case source == nil:
 		return nil, wire.RequestTimedOut
 	case source.Partitions == 0:

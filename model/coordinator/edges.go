@@ -1,26 +1,10 @@
 package coordinator
 
 import (
+	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
-
-// edges are the edges of Machine that are legal under every option, as sets of states from which a state may be stored.
-var edges = legalAlways(Machine())
-
-// conditional are those that a decision makes legal.
-var conditional = legalSometimes(Machine())
-
-func legalAlways(rows []Row) (sets [record.States]uint16) {
-	for _, r := range rows {
-		for _, e := range r.From {
-			if e.only == nil {
-				sets[r.State] |= 1 << e.State
-			}
-		}
-	}
-	return sets
-}
 
 // taken tells whether leaders that know of a partition's state take it over the edge under c, once it is in that state. A legal edge to which a decision leads
 // is not taken under its other options.
@@ -41,7 +25,7 @@ func (e *Edge) taken(c *protocol.Config) bool {
 	case e.Mark == ifFailed:
 		return c.FailureIsState()
 	}
-	return e.only == nil || e.only(c)
+	return true
 }
 
 // Taken are the edges, from and to, over which leaders that know of a partition's state take it under c, from UNKNOWN on: those of
@@ -52,7 +36,7 @@ func Taken(c *protocol.Config) (edges [record.States][record.States]bool) {
 		more = false
 		for _, row := range Machine() {
 			for _, e := range row.From {
-				if reached[e.State] && e.taken(c) && !edges[e.State][row.State] {
+				if reached[e.State] && e.taken(c) && Legal(e.State, row.State, c) && !edges[e.State][row.State] {
 					edges[e.State][row.State], reached[row.State], more = true, true, true
 				}
 			}
@@ -61,33 +45,8 @@ func Taken(c *protocol.Config) (edges [record.States][record.States]bool) {
 	return edges
 }
 
-// guarded is an edge with the decision that makes it legal.
-type guarded struct {
-	from, to record.State
-	only     func(*protocol.Config) bool
-}
-
-func legalSometimes(rows []Row) (list []guarded) {
-	for _, r := range rows {
-		for _, e := range r.From {
-			if e.only != nil {
-				list = append(list, guarded{e.State, r.State, e.only})
-			}
-		}
-	}
-	return list
-}
-
 // Legal tells whether the state to may be stored over the state from (section 3 of the design). A self-edge is always
 // legal; it runs the state's action again.
 func Legal(from, to record.State, c *protocol.Config) bool {
-	if from == to && to != record.Unknown || edges[to]&(1<<from) != 0 {
-		return true
-	}
-	for _, g := range conditional {
-		if g.from == from && g.to == to {
-			return g.only(c)
-		}
-	}
-	return false
+	return c.Machine().Legal(plain.State(from), plain.State(to))
 }

@@ -171,3 +171,16 @@ func TestTaken(t *testing.T) {
 		}
 	}
 }
+
+// The table that people read has exactly the transitions that some option makes legal.
+func TestMachineListsTheLegalTransitions(t *testing.T) {
+	permissive := protocol.Config{UnknownStop: protocol.UnknownStopStops, StoppedSync: protocol.StoppedSynced}
+	for _, row := range coordinator.Machine() {
+		for from := range record.State(record.States) {
+			listed := slices.ContainsFunc(row.From, func(e coordinator.Edge) bool { return e.State == from })
+			if legal := coordinator.Legal(from, row.State, &permissive); from != row.State && listed != legal {
+				t.Errorf("%s to %s: listed %t, legal %t", from, row.State, listed, legal)
+			}
+		}
+	}
+}

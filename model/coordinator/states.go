@@ -1,7 +1,6 @@
 package coordinator
 
 import (
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
 
@@ -23,12 +22,10 @@ type Edge struct {
 	// Unaware: only a leader that does not know of the state takes a partition over it, or one that loses its source in a moment to
 	// which next to no run comes; no sweep is asked for it.
 	Unaware bool
-
-	only func(*protocol.Config) bool // nil: legal under every option
 }
 
-// Machine is the state machine of a mirrored partition, the one table that Legal, the pages and mirrorsim protocols
-// --states share. The caller owns the answer.
+// Machine is the state machine of a mirrored partition, as the pages and mirrorsim protocols --states describe it. Legal
+// decides; a test compares the two. The caller owns the answer.
 func Machine() []Row {
 	return append(mirroringRows(), stoppingRows()...)
 }
@@ -88,7 +85,7 @@ func stoppingRows() []Row {
 	const stop = "a stop was accepted"
 	stopping := Row{State: record.Stopping, Action: "run the steps of stop-order; a new leader starts again from the first",
 		Then: "STOPPED", Source: "add-remove text, Remove 3 and 4; start-stop text, Stop 4 and 5",
-		From: []Edge{{State: record.Unknown, When: stop, Mark: "D46 unknown-stop=stopping", only: (*protocol.Config).StopsUnknown}}}
+		From: []Edge{{State: record.Unknown, When: stop, Mark: "D46 unknown-stop=stopping"}}}
 	failed := Row{State: record.Failed,
 		Action: "store the error, the attempt count and the previous state; retry a transient error after 1 s, doubling to 300 s " +
 			"with 20% jitter, up to failure-attempts times",
@@ -115,14 +112,14 @@ func stoppingRows() []Row {
 		failed.From = append(failed.From, e)
 	}
 	failed.From = append(failed.From, Edge{State: record.Stopped, When: "the old source has deleted the topic",
-		Mark: ifSyncsStopped, Unaware: true, only: (*protocol.Config).SyncsStopped})
+		Mark: ifSyncsStopped, Unaware: true})
 	return []Row{stopping,
 		{State: record.Stopped, Action: "make the topic writable", Then: "PREPARING when the topic is started",
 			Source: "add-remove text, Remove 5; start-stop text, Stop 6",
 			From: []Edge{
 				{State: record.Stopping, When: "the stop sequence is done"},
 				{State: record.Failed, When: "a partition that failed in STOPPED is recovered",
-					Mark: ifSyncsStopped, Unaware: true, only: (*protocol.Config).SyncsStopped},
+					Mark: ifSyncsStopped, Unaware: true},
 			}},
 		failed}
 }

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 )
 
@@ -32,10 +33,7 @@ func (f File) String() string {
 }
 
 // Epoch is one entry of a leader-epoch checkpoint: the epoch and the offset of its first record.
-type Epoch struct {
-	Epoch int32
-	Start int64
-}
+type Epoch = kip1279.EpochEntry
 
 // Snapshot is a producer snapshot file: what the log knew of producers at Offset, all that ended below it counted. Kafka
 // writes one whenever a segment rolls, and syncs it. It is never changed.

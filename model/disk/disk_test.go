@@ -16,7 +16,7 @@ func filled() *Disk {
 		p.Batches = append(p.Batches, record.NewData(1, 0, int32(i), []record.Record{{Key: 1, Value: uint64(i)}}).At(i, 0))
 	}
 	p.End = 4
-	p.Epochs = []Epoch{{0, 0}, {1, 3}}
+	p.Epochs = []Epoch{{Epoch: 0, Start: 0}, {Epoch: 1, Start: 3}}
 	return d
 }
 

@@ -7,19 +7,15 @@ import (
 	"unicode/utf8"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 )
 
 // Coordinator is the partition of __mirror_state that stores the state of p under the mirror of that name, one of n:
 // String.hashCode of "name:topicId:partition", made positive, modulo n (section 8 of the design; seed 000, "Add", 10).
 func Coordinator(name string, p id.Partition, n uint16) uint16 {
-	var buf [64]byte
-	key := append(buf[:0], name...)
-	key = append(key, ':')
-	key = AppendTopicID(key, TopicUUID(p.Topic))
-	key = append(key, ':')
-	key = strconv.AppendUint(key, uint64(p.Index), 10)
-	return place(key, n)
+	var buf [22]byte
+	return uint16(kip1279.StatePartition(name, string(AppendTopicID(buf[:0], TopicUUID(p.Topic))), int32(p.Index), int32(n)))
 }
 
 // place is Kafka's Utils.abs(key.hashCode()) % n. Java hashes UTF-16 code units, and Utils.abs maps the smallest int to 0.

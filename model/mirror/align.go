@@ -3,6 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/point"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -16,10 +17,10 @@ import (
 // it had already followed the old leader's truncation. A stop request ends the alignment at any step.
 type alignment struct {
 	step        alignmentStep
-	local       position // the LME that this cluster recorded
+	local       kip1279.LME // the LME that this cluster recorded
 	hasLocal    bool
-	lme         position // the LME to truncate to
-	sourceEpoch int32    // the source's leader epoch at the lookup
+	lme         kip1279.LME // the LME to truncate to
+	sourceEpoch int32       // the source's leader epoch at the lookup
 }
 
 type alignmentStep uint8
@@ -36,7 +37,7 @@ const (
 )
 
 func (l leader) startAlignment() {
-	a := &alignment{step: lookUpSourceLME, local: noPosition, lme: noPosition}
+	a := &alignment{step: lookUpSourceLME, local: kip1279.NoLME(), lme: kip1279.NoLME()}
 	if byEpoch, byOffset := l.Config.MarkerParts(); !byEpoch && !byOffset && !l.Config.ChecksReverse() {
 		l.setActivity(a)
 		a.truncate(l, l.replica.Log.End()) // there is nothing to look up
@@ -104,7 +105,7 @@ func (a *alignment) localResponded(l leader, res *wire.LastMirroredPositionRespo
 	e := l.emit(event.PositionRecalled)
 	e.BatchEpoch, e.Offset, e.Cause = res.Epoch, res.Offset, id.Bit(res.Found)
 	l.wait.done(l)
-	a.step, a.local, a.hasLocal = lookUpSourceLME, position{res.Epoch, res.Offset}, res.Found
+	a.step, a.local, a.hasLocal = lookUpSourceLME, kip1279.LME{Epoch: res.Epoch, Offset: res.Offset}, res.Found
 	a.run(l)
 }
 
@@ -133,7 +134,7 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 		l.wait.backOff(l)
 	default:
 		if res.Code == wire.OK && found {
-			a.lme = later(position{res.Epoch, res.Offset}, a.local)
+			a.lme = later(kip1279.LME{Epoch: res.Epoch, Offset: res.Offset}, a.local)
 		}
 		a.lookupDone(l)
 	}

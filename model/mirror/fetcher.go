@@ -3,7 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/model/protocol"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -131,7 +131,7 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 		l.backOffFetcher()
 		return
 	}
-	switch next := l.handleFetch(l.withHiddenDivergence(res)); {
+	switch next := l.handleFetch(res); {
 	case next == fetchNoMore, l.fetcher.source != from: // the fetcher was stopped or restarted
 	case l.storing(): // the next state decides
 	case next == fetchLater:
@@ -145,13 +145,14 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 }
 
 func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
-	verifying, matches := l.wait.on == onVerification, res.Code == wire.OK && !res.Diverging
+	action := l.fetchAction(res)
+	verifying, matches := l.wait.on == onVerification, action.Kind == kip1279.Append
 	if verifying && matches {
 		l.dropIfBelow(res.LogStart)
 	}
 	e := l.emit(event.MirrorFetched)
 	e.Peer, e.Offset, e.End, e.To = l.fetcher.source, res.FetchOffset, res.HighWatermark, uint8(res.Code)
-	e.LeaderEpoch, e.BatchEpoch, e.Cause = l.epoch(), l.fetcher.epoch, id.Bit(res.Diverging)
+	e.LeaderEpoch, e.BatchEpoch, e.Cause = l.epoch(), l.fetcher.epoch, id.Bit(res.Code == wire.OK && !matches)
 	l.source.timeouts = 0
 	if res.Code == wire.OK || res.Code == wire.OffsetOutOfRange {
 		l.fetcher.hasHW, l.fetcher.sourceHW = true, res.HighWatermark
@@ -161,24 +162,23 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 	}
 	switch {
 	case verifying:
-		return l.verify(res)
+		return l.verify(action, res)
 	case l.state == record.Preparing, l.state == record.UleRecovery: // the verification was interrupted
 		return fetchNoMore
 	}
-	return l.followSource(res)
+	return l.followSource(action, res)
 }
 
-// withHiddenDivergence marks res as diverging if the local log is empty and starts above the source's. A fetch from an empty log
-// carries no epoch, so the source cannot notice, and its earlier records would be skipped (divergence=truncate-or-recover).
-func (l leader) withHiddenDivergence(res *wire.FetchResponse) *wire.FetchResponse {
-	log := l.replica.Log
-	hidden := res.Code == wire.OK && !res.Diverging && log.Start() == log.End() && res.LogStart < log.Start()
-	if !hidden || l.Config.OnDivergence() != protocol.DivergenceRecovers {
-		return res
+// fetchAction returns what the rules make of a response. They do not cover errors about leadership, which are retried.
+func (l leader) fetchAction(res *wire.FetchResponse) kip1279.Action {
+	answer := kip1279.FetchResponse{OutOfRange: res.Code == wire.OffsetOutOfRange, LogStart: res.LogStart, LogEnd: res.LogEnd}
+	switch {
+	case res.Code != wire.OK && !answer.OutOfRange:
+		return kip1279.Action{Kind: kip1279.Retry}
+	case res.Diverging:
+		answer.Diverging = &kip1279.EpochEnd{Epoch: res.DivergingEpoch, End: res.DivergingOffset}
 	}
-	diverging := *res
-	diverging.Diverging, diverging.DivergingEpoch, diverging.DivergingOffset = true, record.NoPosition, res.LogStart
-	return &diverging
+	return l.Config.FetchRules().OnFetch(l.replica.Log.View(), answer, l.supportsUnclean())
 }
 
 // Lag returns the source's high watermark minus the local one. It is unknown until the source responds in this leader epoch.

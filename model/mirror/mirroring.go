@@ -1,25 +1,25 @@
 package mirror
 
 import (
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
-	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
 // followSource applies a fetch response to the log. It is all that MIRRORING does.
-func (l leader) followSource(res *wire.FetchResponse) nextFetch {
-	log, outOfRange := l.replica.Log, res.Code == wire.OffsetOutOfRange
+func (l leader) followSource(action kip1279.Action, res *wire.FetchResponse) nextFetch {
 	switch {
-	case res.Code == wire.OK && !res.Diverging:
+	case action.Kind == kip1279.Append:
 		return l.appendFetched(res)
 	case l.state != record.Mirroring: // a stop that removes the fetcher late must not lose its markers
-	case res.Code == wire.OK:
-		return l.diverged(divergence{replica.CutPoint(log, res.DivergingEpoch, res.DivergingOffset), res.LogStart})
-	case outOfRange && l.endsBelow(res.LogStart):
-		return l.restartAt(res.LogStart)
-	case outOfRange && res.LogEnd < log.End():
-		return l.diverged(divergence{res.LogEnd, res.LogStart})
+	case action.Kind == kip1279.Truncate:
+		return l.diverged(divergence{action.Offset, res.LogStart}, action.Next)
+	case action.Kind == kip1279.Restart && action.Next == kip1279.ULERecovery: // whose truncation then discards the log
+		return l.diverged(divergence{l.replica.Log.End(), res.LogStart}, action.Next)
+	case action.Kind == kip1279.Restart:
+		l.restartLog(action.Offset)
+		return fetchNow
 	}
 	return fetchLater
 }
@@ -92,35 +92,24 @@ func asMirrored(c *protocol.Config, b *record.Batch, leaderEpoch int32) *record.
 	return b.At(b.Base, epoch)
 }
 
-// diverged handles local records that the source does not have, as the divergence option says.
-func (l leader) diverged(d divergence) nextFetch {
-	option := l.Config.OnDivergence()
-	if option == protocol.DivergenceFails {
+// diverged truncates local records that the source does not have, and moves the partition to the next state.
+func (l leader) diverged(d divergence, next kip1279.State) nextFetch {
+	switch l.Config.OnDivergence() {
+	case protocol.DivergenceIgnored:
+		return fetchLater
+	case protocol.DivergenceFails:
 		l.truncateDivergence(d) // the prototype's fetcher truncates before it reports the divergence
 		l.stopFetcher()
 	}
 	switch {
-	case option >= protocol.DivergenceFails && l.supportsUnclean():
-		if !l.leaving() {
-			l.divergence = &d
-			l.transitionTo(record.UleRecovery)
-		}
-	case option == protocol.DivergenceFails:
-		l.fail(record.SourceDiverged)
-	case option == protocol.DivergenceTruncates, option == protocol.DivergenceRecovers:
+	case next == kip1279.Mirroring:
 		l.truncateDivergence(d)
 		return fetchNow
+	case next == kip1279.Failed:
+		l.fail(record.SourceDiverged)
+	case !l.leaving():
+		l.divergence = &d
+		l.transitionTo(record.UleRecovery)
 	}
 	return fetchLater
-}
-
-// restartAt discards the log, because the source has deleted the records that would follow it. The discarded records may have
-// diverged unnoticed, so they go through ULE_RECOVERY where the topic and the options allow it.
-func (l leader) restartAt(sourceStart int64) nextFetch {
-	recovers := l.supportsUnclean() && l.Config.OnDivergence() == protocol.DivergenceRecovers && l.Config.DropsBelowSourceStart()
-	if log := l.replica.Log; recovers && log.Start() < log.End() {
-		return l.diverged(divergence{log.End(), sourceStart})
-	}
-	l.restartLog(sourceStart)
-	return fetchNow
 }

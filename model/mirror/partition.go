@@ -3,6 +3,8 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/plain"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -39,12 +41,12 @@ type partition struct {
 // mirrorRun describes one period of mirroring, from the latest entry into PREPARING to STOPPED.
 type mirrorRun struct {
 	number          int32
-	intact          bool     // the log is as local clients left it; see intact.go
-	verified        bool     // the source found no divergence in this leader's log, or alignment ended without asking it
-	aligned         bool     // the followers have truncated too, so verified holds for any later leader
-	sourceCreatedAt int64    // the incarnation of the source topic; 0 before the first fetch response
-	hasLME          bool     // a stop of this run has recorded lme
-	lme             position // noPosition unless hasLME
+	intact          bool        // the log is as local clients left it; see intact.go
+	verified        bool        // the source found no divergence in this leader's log, or alignment ended without asking it
+	aligned         bool        // the followers have truncated too, so verified holds for any later leader
+	sourceCreatedAt int64       // the incarnation of the source topic; 0 before the first fetch response
+	hasLME          bool        // a stop of this run has recorded lme
+	lme             kip1279.LME // NoLME unless hasLME
 }
 
 // activity is a sequence of steps and the data that they need. A partition runs one at a time. Starting another drops it, along
@@ -113,7 +115,7 @@ func (l leader) enter(from record.State) {
 	case record.Stopping:
 		l.start(&stop{rerun: from == record.Stopping, lme: l.run.lme})
 	case record.Stopped:
-		l.setWritable(l.desired == record.WantStopped)
+		l.setWritable(kip1279.Writable(plain.Desired(l.desired), kip1279.Stopped))
 	}
 }
 

@@ -3,6 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -64,11 +65,11 @@ func (l leader) load(res *wire.ReadMirrorStatesResponse) {
 	// Under compare-and-set, storing the state again also fences this leader's own writes that are still in flight.
 	l.store.epoch, l.store.fenced = s.StateEpoch, ownWrite && l.Config.WriteFence() != protocol.FenceCompareAndSet
 	l.failure = failure{from: s.Previous, reason: s.Reason, count: max(s.Attempts, 0), recovery: s.Recovery}
-	l.run = mirrorRun{number: s.Run, verified: s.Agreed, aligned: s.Agreed, lme: noPosition}
+	l.run = mirrorRun{number: s.Run, verified: s.Agreed, aligned: s.Agreed, lme: kip1279.NoLME()}
 	l.run.sourceCreatedAt = s.SourceCreatedAt
 	l.run.intact = s.LogIntact || cached.intact && ownWrite
 	if res.HasPosition && res.Position.Run == s.Run {
-		l.run.lme, l.run.hasLME = position{res.Position.Epoch, res.Position.Offset}, true
+		l.run.lme, l.run.hasLME = kip1279.LME{Epoch: res.Position.Epoch, Offset: res.Position.Offset}, true
 	}
 	if l.store.alignedEnd = s.Aligned; s.State == record.Unknown {
 		l.store.alignedEnd = record.NoPosition

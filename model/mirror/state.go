@@ -64,8 +64,8 @@ func (p *partition) appendState(dst []byte) []byte {
 		flags(p.known, p.entered, p.writable, p.store.fenced, p.failure.retryDue, run.verified, run.aligned, run.hasLME),
 		flags(f.running, f.stale, f.hasHW, o.due, o.truncated, o.firstRun, p.divergence != nil, p.activity != nil),
 		flags(run.intact))
-	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.epoch),
-		run.lme.offset, p.store.alignedEnd, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
+	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.Epoch),
+		run.lme.Offset, p.store.alignedEnd, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
 		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, o.token, int64(len(o.acked)), int64(len(p.store.queue)),
 		int64(p.source.noTopic), int64(p.source.noPartition))
 	for _, acked := range o.acked {
@@ -101,11 +101,11 @@ func (t *transition) appendState(dst []byte) []byte {
 
 func (a *alignment) appendState(dst []byte) []byte {
 	dst = append(dst, 'a', byte(a.step), flags(a.hasLocal))
-	return appendInts(dst, int64(a.local.epoch), a.local.offset, int64(a.lme.epoch), a.lme.offset, int64(a.sourceEpoch))
+	return appendInts(dst, int64(a.local.Epoch), a.local.Offset, int64(a.lme.Epoch), a.lme.Offset, int64(a.sourceEpoch))
 }
 
 func (s *stop) appendState(dst []byte) []byte {
-	return appendInts(append(dst, 's', byte(s.pending), flags(s.rerun, s.fenced)), int64(s.index), int64(s.lme.epoch), s.lme.offset, s.end)
+	return appendInts(append(dst, 's', byte(s.pending), flags(s.rerun, s.fenced)), int64(s.index), int64(s.lme.Epoch), s.lme.Offset, s.end)
 }
 
 func appendInts(dst []byte, values ...int64) []byte {

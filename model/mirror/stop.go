@@ -3,6 +3,8 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/plain"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/point"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -10,27 +12,18 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// stop is the activity of STOPPING: the failover. It runs these steps, each to completion, in the order that stop-order gives.
-// Every revision but add-remove uses this one:
+// stop is the activity of STOPPING: the failover. It runs the steps of kip1279.StopRules, each to completion, and then stores
+// STOPPED, which makes the partition writable. A start request waits until then. The hardened revision also fences the group offsets
+// before it ends the transactions (lower.go), and may skip the markers (intact.go).
 //
-//  1. Remove the fetcher, so that the log stops growing.
-//  2. Record the LME at the coordinator, for a later failback to truncate to.
-//  3. Bump the leader epoch, so that local records get a higher epoch than mirrored ones.
-//  4. Abort the open transactions, whose markers will never arrive from the source.
-//  5. Append MIRROR_PID_RESET, because local producers may get the same ids as mirrored ones.
-//
-// It then stores STOPPED, which makes the partition writable. A start request waits until then.
-// The hardened revision also fences the group offsets before step 4 (lower.go), and may skip steps 4 and 5 (intact.go).
-//
-// No progress is stored but the LME. A new leader repeats every step on its own log, which may already hold markers from steps 4
-// and 5. stopRules.overwritesLME decides which LME then counts.
+// No progress is stored but the LME. A new leader repeats every step on its own log, which may already hold markers.
 type stop struct {
 	index   int // of the current step in stop-order
 	pending stopWait
-	rerun   bool     // the stored state was already STOPPING
-	fenced  bool     // the group coordinators reject this run's offset syncs
-	lme     position // recorded, or being recorded
-	end     int64    // the log end offset after the step's append
+	rerun   bool        // the stored state was already STOPPING
+	fenced  bool        // the group coordinators reject this run's offset syncs
+	lme     kip1279.LME // recorded, or being recorded
+	end     int64       // the log end offset after the step's append
 }
 
 // stopWait is the part of the current step that is in progress.
@@ -71,17 +64,20 @@ func (s *stop) run(l leader) {
 
 func (s *stop) startStep(l leader) {
 	s.pending = stepNotStarted
-	switch step, ok := l.Config.StopStep(s.index); {
-	case !ok:
+	steps := l.Config.StopRules().Steps
+	if s.index == len(steps) || steps[s.index] == "" {
 		s.finish(l)
-	case step == protocol.StepFetchers:
+		return
+	}
+	switch step := steps[s.index]; {
+	case step == kip1279.RemoveFetchers:
 		l.stopFetcher()
 		s.stepDone(l)
 	case l.replica.AwaitsTruncation(l.Env): // the ISR has yet to follow an interrupted alignment (append-wait)
 		l.wait.backOff(l)
-	case step == protocol.StepRecord:
+	case step == kip1279.RecordLME:
 		s.recordLME(l)
-	case step == protocol.StepBump:
+	case step == kip1279.BumpEpoch:
 		s.bumpEpoch(l)
 	case l.Config.FencesOffsets() && l.Image.GroupTopic != nil && !s.fenced:
 		s.pending = awaitGroupOffsets
@@ -90,10 +86,14 @@ func (s *stop) startStep(l leader) {
 		if s.logCommitted(l) { // or the next leader could see other transactions open
 			s.stepDone(l)
 		}
-	case step == protocol.StepTransactions:
-		s.endTransactions(l)
-	case step == protocol.StepReset:
+	case step == kip1279.AbortTransactions:
+		s.abortTransactions(l)
+	case step == kip1279.TruncateToLSO:
+		s.truncateToLSO(l)
+	case step == kip1279.ResetProducers:
 		s.resetProducers(l)
+	default: // open-transactions=leave
+		s.stepDone(l)
 	}
 }
 
@@ -152,29 +152,21 @@ func (s *stop) logCommitted(l leader) bool {
 	return l.replicated(l.replica.Log.HighWatermark() == l.replica.Log.End())
 }
 
-func (l leader) stopRules() stopRules {
-	epochRange := uint8(l.Cluster) // for stop-bump=own-era; clusters that share a topic must use different ones
-	if l.Number != 0 {             // the configured cluster number
-		epochRange = l.Number - 1
-	}
-	return stopRules{l.Config, epochRange, l.replica.Log, l.epoch(), l.run}
-}
-
 func (s *stop) recordLME(l leader) {
 	byEpoch, byOffset := l.Config.MarkerParts()
-	keepsFirst, _ := l.Config.KeepsFirstPosition()
-	empty := l.stopRules().hasNoEpoch()
-	s.lme = noPosition
+	state := l.stopState()
+	lme, write := l.Config.StopRules().LME(state)
+	s.lme = kip1279.NoLME()
 	switch {
-	case !byEpoch && !byOffset, empty && !keepsFirst:
+	case !byEpoch && !byOffset, !write:
 		s.stepDone(l)
 	case l.verifiesLog() && !l.run.verified: // the log may hold records that the source lacks, so the stored LME stands
 		s.stepDone(l)
-	case empty: // record that nothing was mirrored, or a rerun would record the epoch of its own markers
+	case len(state.Batches) == 0 && lme == kip1279.NoLME():
 		s.writeLME(l)
 	case byOffset && l.Config.PositionAwaitsHW() && !s.logCommitted(l): // the next leader may lack an uncommitted tail
 	default:
-		s.lme = l.stopRules().lme()
+		s.lme = l.customLME(lme)
 		s.writeLME(l)
 	}
 }
@@ -182,11 +174,12 @@ func (s *stop) recordLME(l leader) {
 func (s *stop) writeLME(l leader) {
 	s.pending = awaitLMEWrite
 	r, n := l.newRecord(), l.request()
-	r.Kind, r.Epoch, r.Offset = record.LastMirroredEpochs, s.lme.epoch, s.lme.offset
+	r.Kind, r.Epoch, r.Offset = record.LastMirroredEpochs, s.lme.Epoch, s.lme.Offset
 	e := l.emitCall(event.PositionWriteCalled, n)
 	e.LeaderEpoch, e.BatchEpoch, e.Offset, e.End = r.LeaderEpoch, r.Epoch, r.Offset, int64(r.Run)
-	earlyRerun := s.rerun && s.index <= 1 // first, or second after the fetcher's removal
-	overwrite := l.stopRules().overwritesLME(earlyRerun)
+	state := l.stopState()
+	state.Repeated = s.rerun && s.index <= 1 && l.Config.AwaitsPosition() // so no marker can have preceded the LME
+	overwrite := l.Config.StopRules().ReplacesLME(state)
 	l.send(l.coordinator(), &wire.WriteMirrorStatesRequest{Record: r, KeepFirst: !overwrite, Correlation: n})
 	if l.coordinator() != l.Self && !l.Config.AwaitsPosition() { // marker-write=fire-and-forget
 		s.requestDone(l)
@@ -199,13 +192,13 @@ func (s *stop) lmeWritten(l leader, res *wire.WriteMirrorStatesResponse) {
 		l.writeFailed(res.Code)
 		return
 	}
-	s.lme = position{res.Stored.Epoch, res.Stored.Offset} // the coordinator may have kept an earlier one
+	s.lme = kip1279.LME{Epoch: res.Stored.Epoch, Offset: res.Stored.Offset} // the coordinator may have kept an earlier one
 	l.run.lme, l.run.hasLME = s.lme, true
 	s.requestDone(l)
 }
 
 func (s *stop) bumpEpoch(l leader) {
-	target, needed := l.stopRules().bumpTarget(s.lme.epoch, l.bumps.awaited)
+	target, needed := l.bumpTarget(s.lme)
 	if !needed {
 		s.stepDone(l)
 		return
@@ -217,31 +210,18 @@ func (s *stop) bumpEpoch(l leader) {
 func (s *stop) bumping() bool   { return s.pending == awaitBump }
 func (s *stop) bumped(l leader) { s.requestDone(l) }
 
-func (s *stop) endTransactions(l leader) {
-	switch l.Config.OpenTransactionsAtStop() {
-	case protocol.AbortOpen:
-		s.abortTransactions(l)
-	case protocol.TruncateToLSO:
-		s.truncateToLSO(l)
-	default:
-		s.stepDone(l)
-	}
-}
-
 // abortTransactions appends an ABORT marker for each open transaction. A rerun also waits for the previous attempt's markers.
 func (s *stop) abortTransactions(l leader) {
 	log := l.replica.Log
-	switch open := log.OpenTransactions(); {
-	case len(open) == 0 && (!s.rerun || log.HighWatermark() == log.End()):
+	switch {
+	case len(log.OpenTransactions()) == 0 && (!s.rerun || log.HighWatermark() == log.End()):
 		s.stepDone(l)
 	case l.replica.Refusal(l.Env) != wire.OK: // the ISR is too small or the disk is full
 		if !s.skipFailedAbort(l) {
 			l.wait.backOff(l)
 		}
 	default:
-		for _, t := range open {
-			l.replica.AppendOwn(record.NewMarker(record.Abort, t.ProducerID, t.ProducerEpoch, t.CoordinatorEpoch), event.FromStop, l.Env)
-		}
+		l.appendMarkers(kip1279.AbortTransactions)
 		s.replicate(l)
 	}
 }
@@ -301,9 +281,15 @@ func (s *stop) resetProducers(l leader) {
 		l.wait.backOff(l)
 	default:
 		if last := l.replica.Log.LastBatch(); !s.rerun || l.Config.ResetsAgain(last != nil && last.Control == record.MirrorPidReset) {
-			l.replica.AppendOwn(record.NewReset(), event.FromStop, l.Env)
+			l.appendMarkers(kip1279.ResetProducers)
 		}
 		s.replicate(l)
+	}
+}
+
+func (l leader) appendMarkers(step kip1279.Step) {
+	for _, m := range kip1279.Markers(step, l.replica.Log.End(), l.epoch(), l.replica.Log.OpenTransactions()) {
+		l.replica.AppendOwn(plain.Marker(m), event.FromStop, l.Env)
 	}
 }
 

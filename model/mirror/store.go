@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/point"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -37,7 +38,7 @@ func (l leader) startTransition(t *transition) {
 	if t.to == record.Preparing && t.resume == nil {
 		l.offsets.firstRun = l.offsets.firstRun || l.run.number == 0
 		sameLog := l.state == record.Preparing || l.state == record.Failed
-		l.run = mirrorRun{number: l.run.number + 1, intact: l.run.intact, verified: l.run.verified && sameLog, lme: noPosition}
+		l.run = mirrorRun{number: l.run.number + 1, intact: l.run.intact, verified: l.run.verified && sameLog, lme: kip1279.NoLME()}
 	}
 	if resetsFailures(l.Config, l.state, t.to) {
 		l.failure.reset()

@@ -3,9 +3,9 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
-	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
@@ -29,19 +29,11 @@ func (l leader) truncateDivergence(d divergence) {
 	l.dropIfBelow(d.sourceStart)
 }
 
-// dropIfBelow discards a log that lies wholly below the source's log start offset (below-source-start=drop). The source reports a
-// deleted epoch as ending at that offset, so truncating there can leave records that the source never had.
+// dropIfBelow discards a log that lies wholly below the source's log start offset (below-source-start=drop).
 func (l leader) dropIfBelow(sourceStart int64) {
-	if log := l.replica.Log; l.Config.DropsBelowSourceStart() && log.End() <= sourceStart && log.Start() < sourceStart {
+	if l.Config.FetchRules().Discards(l.replica.Log.View(), sourceStart) {
 		l.restartLog(sourceStart)
 	}
-}
-
-// endsBelow reports whether the log has to restart at the source's log start offset. Under below-source-start=drop that includes a
-// log which ends exactly there: an empty source may have no epoch to compare with, and would return OFFSET_OUT_OF_RANGE forever.
-func (l leader) endsBelow(sourceStart int64) bool {
-	log := l.replica.Log
-	return log.End() < sourceStart || log.End() == sourceStart && log.Start() < log.End() && l.Config.DropsBelowSourceStart()
 }
 
 // verifiesLog reports whether alignment-wait includes the source.
@@ -63,19 +55,17 @@ func (l leader) verifyLog(minEpoch int32) {
 }
 
 // verify handles a fetch response for verifyLog.
-func (l leader) verify(res *wire.FetchResponse) nextFetch {
-	log, outOfRange := l.replica.Log, res.Code == wire.OffsetOutOfRange
-	switch {
-	case outOfRange && l.endsBelow(res.LogStart):
-		l.restartLog(res.LogStart)
-	case outOfRange && res.LogEnd < log.End():
-		l.truncate(res.LogEnd, event.Diverged)
-	case res.Code != wire.OK:
+func (l leader) verify(action kip1279.Action, res *wire.FetchResponse) nextFetch {
+	switch action.Kind {
+	case kip1279.Restart:
+		l.restartLog(action.Offset)
+	case kip1279.Truncate:
+		if l.truncate(action.Offset, event.Diverged); res.Code == wire.OK {
+			l.dropIfBelow(res.LogStart)
+		}
+	case kip1279.Retry:
 		return fetchLater
-	case res.Diverging:
-		l.truncate(replica.CutPoint(log, res.DivergingEpoch, res.DivergingOffset), event.Diverged)
-		l.dropIfBelow(res.LogStart)
-	default:
+	case kip1279.Append:
 		l.stopFetcher()
 		l.resume()
 		return fetchNoMore

@@ -117,8 +117,8 @@ func (l *Log) swap(n int, cleaned []*record.Batch) {
 
 // endsProducer tells whether the batch holds the last sequence that is known of its producer.
 func (l *Log) endsProducer(b *record.Batch) bool {
-	i, known := l.state.find(b.ProducerID)
-	return known && b.HasProducer() && l.state.producers[i].lastOffset() == b.Last
+	p := l.state.Find(b.ProducerID)
+	return p != nil && lastBatchOf(p).Last == b.Last
 }
 
 // recordKey is the key by which a record is compacted: that of its record, or the key of its __mirror_state,

@@ -11,12 +11,7 @@ import (
 
 // LatestEpoch is the newest epoch of the leader-epoch cache, -1 if the cache is empty. It is above LastBatchEpoch where
 // a new leader has not written yet.
-func (l *Log) LatestEpoch() int32 {
-	if n := len(l.files.Epochs); n > 0 {
-		return l.files.Epochs[n-1].Epoch
-	}
-	return -1
-}
+func (l *Log) LatestEpoch() int32 { return l.View().LatestEpoch() }
 
 // DeletedEpoch returns the epoch of the newest deleted batch that is still in a segment, where recovery reads it, or -1.
 func (l *Log) DeletedEpoch() int32 {
@@ -43,19 +38,8 @@ func (l *Log) EpochAt(offset int64) int32 {
 // newest epoch ends at the log end. An epoch below the first entry is answered as itself, ending where the first entry
 // starts.
 func (l *Log) EndOffsetFor(epoch int32) (e int32, end int64, ok bool) {
-	entries := l.files.Epochs
-	if epoch < 0 || epoch > l.LatestEpoch() {
-		return -1, -1, false
-	}
-	if epoch == l.LatestEpoch() {
-		return epoch, l.files.End, true
-	}
-	for i := len(entries) - 2; i >= 0; i-- {
-		if entries[i].Epoch <= epoch {
-			return entries[i].Epoch, entries[i+1].Start, true
-		}
-	}
-	return epoch, entries[0].Start, true
+	found, ok := l.View().EndOffsetFor(epoch)
+	return found.Epoch, found.End, ok
 }
 
 // AssignEpoch adds a leader's epoch to the cache at the log end, before the leader writes (KAFKA-7415). A negative epoch

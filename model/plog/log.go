@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 )
@@ -55,6 +56,11 @@ func (l *Log) Start() int64 { return l.files.Start }
 
 // End is the log end offset (LEO): the offset that the next batch gets.
 func (l *Log) End() int64 { return l.files.End }
+
+// View returns the log as the reference rules see it. It shares the epoch cache, which the caller must not change.
+func (l *Log) View() kip1279.Log {
+	return kip1279.Log{Start: l.files.Start, End: l.files.End, Epochs: l.files.Epochs}
+}
 
 // LastBatch is the newest batch, nil if the log holds none.
 func (l *Log) LastBatch() *record.Batch {
@@ -123,7 +129,7 @@ func (l *Log) AppendLeader(b *record.Batch, epoch int32, origin event.Origin, ou
 // has an open transaction, even on a follower (INVALID_TXN_STATE). End then stays at or below b.Base, and only the
 // leader-epoch cache is updated.
 func (l *Log) AppendAsIs(b *record.Batch, leaderEpoch int32, origin event.Origin, out *node.Effects) {
-	if l.state.interruptsTransaction(b) {
+	if b.IsData() && !b.Transactional && l.state.Current(b.ProducerID) != nil {
 		l.assignEpoch(b.LeaderEpoch, b.Base, out)
 		return
 	}

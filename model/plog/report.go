@@ -12,17 +12,17 @@ import (
 func (l *Log) Report(cause event.ReportCause, leaderEpoch int32, out *node.Effects) {
 	e := out.Emit(event.ReplicaReported, l.files.ID)
 	e.LeaderEpoch, e.Offset, e.End, e.ProducerID = leaderEpoch, l.files.Start, l.files.End, l.hw
-	e.Sequence, e.Op, e.Cause = int32(len(l.files.Epochs)), uint32(len(l.state.producers)), uint8(cause)
+	e.Sequence, e.Op, e.Cause = int32(len(l.files.Epochs)), uint32(len(l.state.Producers)), uint8(cause)
 	e.Digest = l.digest()
 	for _, entry := range l.files.Epochs {
 		e := out.Emit(event.EpochReported, l.files.ID)
 		e.BatchEpoch, e.Offset = entry.Epoch, entry.Start
 	}
-	for i := range l.state.producers {
-		p := &l.state.producers[i]
+	for i := range l.state.Producers {
+		p := &l.state.Producers[i]
 		e := out.Emit(event.ProducerReported, l.files.ID)
-		e.ProducerID, e.BatchEpoch, e.Sequence = p.id, int32(p.epoch), p.lastSequence()
-		e.Offset, e.End = l.state.openStart(p.id), p.lastOffset()
+		e.ProducerID, e.BatchEpoch, e.Sequence = p.ID, int32(p.Epoch), lastBatchOf(p).LastSequence
+		e.Offset, e.End = l.state.openStart(p.ID), lastBatchOf(p).Last
 	}
 }
 
@@ -36,7 +36,7 @@ func (l *Log) reportReload(leaderEpoch int32, out *node.Effects) {
 
 // openStart is where the producer's open transaction starts, -1 if it has none above the newest reset.
 func (s *producerState) openStart(id int64) int64 {
-	if t := s.openOf(id); t != nil {
+	if t := s.Current(id); t != nil {
 		return t.Start
 	}
 	return -1
@@ -65,15 +65,15 @@ func (l *Log) AppendState(dst []byte) []byte {
 
 // AppendState appends what is known of producers.
 func (s *producerState) AppendState(dst []byte) []byte {
-	dst = word(word(word(dst, s.resetAt), int64(len(s.producers))), int64(len(s.open)))
-	for i := range s.producers {
-		p := &s.producers[i]
-		dst = word(word(dst, p.id), int64(p.coordinatorEpoch)<<32|int64(uint16(p.epoch))<<8|int64(p.count))
-		for _, a := range p.batches[:p.count] {
-			dst = word(word(word(dst, int64(a.firstSequence)<<32|int64(a.lastSequence)), a.base), a.last)
+	dst = word(word(word(dst, s.ResetEnd), int64(len(s.Producers))), int64(len(s.Open)))
+	for i := range s.Producers {
+		p := &s.Producers[i]
+		dst = word(word(dst, p.ID), int64(p.CoordinatorEpoch)<<32|int64(uint16(p.Epoch))<<8|int64(p.Count))
+		for _, a := range p.Recent[:p.Count] {
+			dst = word(word(word(dst, int64(a.FirstSequence)<<32|int64(a.LastSequence)), a.Base), a.Last)
 		}
 	}
-	for _, t := range s.open {
+	for _, t := range s.Open {
 		dst = word(word(word(dst, t.ProducerID), int64(t.CoordinatorEpoch)<<16|int64(uint16(t.ProducerEpoch))), t.Start)
 	}
 	return dst

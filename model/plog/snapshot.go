@@ -19,9 +19,9 @@ func (l *Log) takeSnapshot(offset int64, state *producerState) {
 		return
 	}
 	saved := state.clone()
-	for k := range saved.producers {
-		if p := &saved.producers[k]; p.count > 1 {
-			p.batches[0], p.count = p.batches[p.count-1], 1
+	for k := range saved.Producers {
+		if p := &saved.Producers[k]; p.Count > 1 {
+			p.Recent[0], p.Count = lastBatchOf(p), 1
 		}
 	}
 	l.files.Snapshots = slices.Insert(slices.Clip(snapshots), i, disk.Snapshot{Offset: offset, State: &saved})
@@ -34,7 +34,7 @@ func (l *Log) loadSnapshot(limit int64) (producerState, int64) {
 			return s.State.(*producerState).clone(), s.Offset
 		}
 	}
-	return emptyState(), 0
+	return producerState{}, 0
 }
 
 func (l *Log) deleteSnapshots(stale func(offset int64) bool) {
@@ -61,9 +61,7 @@ func (l *Log) rebuild() {
 	loaded, from := l.loadSnapshot(f.End)
 	l.state, l.unreplicated = loaded.clone(), nil
 	for _, b := range f.Batches[l.find(from):] {
-		if t, ended := l.state.apply(b, l.rules); ended {
-			l.unreplicated = append(l.unreplicated, t)
-		}
+		l.applyToProducers(b)
 	}
 	l.state.keepLoadedBatches(&loaded)
 	l.takeSnapshot(f.End, &l.state)
@@ -72,16 +70,15 @@ func (l *Log) rebuild() {
 // keepLoadedBatches restores the snapshot's batch of each producer whose epoch changed and changed back during a replay.
 // Kafka merges a whole replay into the loaded entry at once, so it does not see the epochs in between.
 func (s *producerState) keepLoadedBatches(loaded *producerState) {
-	if s.resetAt != loaded.resetAt {
+	if s.ResetEnd != loaded.ResetEnd {
 		return
 	}
-	for _, old := range loaded.producers {
-		i, _ := s.find(old.id)
-		p := &s.producers[i]
-		if old.count > 0 && p.epoch == old.epoch && p.count < remembered && !slices.Contains(p.batches[:p.count], old.batches[0]) {
-			copy(p.batches[1:], p.batches[:p.count])
-			p.batches[0] = old.batches[0]
-			p.count++
+	for _, old := range loaded.Producers {
+		p := s.Find(old.ID)
+		if old.Count > 0 && p.Epoch == old.Epoch && int(p.Count) < len(p.Recent) && !slices.Contains(p.Recent[:p.Count], old.Recent[0]) {
+			copy(p.Recent[1:], p.Recent[:p.Count])
+			p.Recent[0] = old.Recent[0]
+			p.Count++
 		}
 	}
 }

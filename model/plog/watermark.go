@@ -18,10 +18,7 @@ func (l *Log) HighWatermark() int64 { return l.hw }
 func (l *Log) LastStable() int64 { return min(l.hw, l.firstUnstable) }
 
 func (l *Log) updateFirstUnstable() {
-	first := int64(math.MaxInt64)
-	for i := range l.state.open {
-		first = min(first, l.state.open[i].Start)
-	}
+	first := l.state.LastStable(math.MaxInt64)
 	for i := range l.unreplicated {
 		first = min(first, l.unreplicated[i].start)
 	}

@@ -7,5 +7,6 @@
 //
 // Read config.go first, then order.go, and then the file of the theme at hand: position.go (what a stop records),
 // lookup.go (what a failback makes of it), alignment.go, epochs.go, replication.go, producers.go, coordinator.go,
-// states.go, requests.go and groups.go. The named revisions are in revisions.go.
+// states.go, requests.go and groups.go. The named revisions are in revisions.go, and reference.go maps the options to
+// the functions of package kip1279.
 package protocol

@@ -1,5 +1,7 @@
 package protocol
 
+import "mirrorsim/model/kip1279"
+
 // StopBump is D7: the new leader epoch at the stop.
 type StopBump uint8
 
@@ -10,14 +12,6 @@ const (
 	BumpAbovePosition                 // the greatest of these two and the recorded epoch, + 1
 	BumpIfNotAbove                    // as BumpAboveLog, but none where the leader epoch is above the cache's
 	BumpToOwnEra                      // the first epoch of the next era, of which each cluster has its own part
-)
-
-// The parts of a leader epoch under own-era, from the low bits up: the elections of one era (65,536), the cluster that
-// the era belongs to (16), and the era (2,048 failovers of one topic).
-const (
-	electionBits = 16
-	clusterBits  = 4
-	lastEra      = 1<<(31-clusterBits-electionBits) - 1
 )
 
 func (StopBump) decision() Decision {
@@ -42,10 +36,8 @@ func (c *Config) ComparesMirrorTail() bool {
 // OwnsEpoch reports whether a leader epoch lies in one of the ranges that stop-bump=own-era reserves for the cluster. Under the
 // other options known is false.
 func (c *Config) OwnsEpoch(epoch int32, cluster uint8) (owns, known bool) {
-	const eraShift = clusterBits + electionBits
-	first, _ := c.BumpTarget(0, 0, 0, cluster)
-	known = first>>eraShift > 0
-	return known && epoch>>eraShift > 0 && epoch>>electionBits&(1<<clusterBits-1) == int32(cluster), known
+	known = c.bumpOption() == BumpToOwnEra
+	return known && kip1279.OwnsEpoch(cluster, epoch), known
 }
 
 // BumpTarget is D7 (stop-bump; seed 000, Remove, 4.2; seed 004, Stop, 5.3; section 5 of the design): the leader epoch
@@ -53,21 +45,8 @@ func (c *Config) OwnsEpoch(epoch int32, cluster uint8) (owns, known bool) {
 // each -1 where there is none; cluster, below 16, is the one that stops. The second result is false when no bump is needed;
 // only if-not-above ever says so.
 func (c *Config) BumpTarget(leaderEpoch, lastBatchEpoch, recorded int32, cluster uint8) (int32, bool) {
-	switch c.StopBump {
-	case BumpToOwnEra:
-		if era := max(leaderEpoch, lastBatchEpoch) >> (clusterBits + electionBits); era < lastEra {
-			return (era+1)<<(clusterBits+electionBits) | int32(cluster)<<electionBits, true
-		}
-	case BumpPlusOne:
-		return leaderEpoch + 1, true
-	case BumpAbovePosition:
-		return max(leaderEpoch, lastBatchEpoch, recorded) + 1, true
-	case BumpIfNotAbove:
-		if leaderEpoch > lastBatchEpoch {
-			return leaderEpoch, false
-		}
-	}
-	return max(leaderEpoch, lastBatchEpoch) + 1, true
+	return c.StopRules().Bump(kip1279.Stop{Batches: []kip1279.Batch{{LeaderEpoch: lastBatchEpoch}}, LeaderEpoch: leaderEpoch,
+		Cluster: cluster, Stored: &kip1279.LME{Epoch: recorded}})
 }
 
 // BatchEpoch is D8: the leader epoch of a mirrored batch.
@@ -133,15 +112,12 @@ func (f EpochFloor) FollowerAccepts(batchEpoch, leaderEpoch int32) bool {
 // LeaderAccepts tells whether the destination leader appends a batch that its mirror fetcher brought: under the fenced options
 // only one that is not above the leader epoch.
 func (f EpochFloor) LeaderAccepts(batchEpoch, leaderEpoch int32) bool {
-	return f < FloorFenced || batchEpoch <= leaderEpoch
+	return f.rules().AdmitsEpoch(batchEpoch, leaderEpoch)
 }
 
-// Of section 5 of the design: how near the source's epochs may come before a bump is scheduled, and how far above them
-// the bump goes.
-const (
-	floorMargin = 3
-	floorRoom   = 10
-)
+func (f EpochFloor) rules() kip1279.FetchRules {
+	return kip1279.FetchRules{FencesEpochs: f >= FloorFenced}
+}
 
 // Bump tells whether the destination's leader epoch is to be raised over the source's epoch, a batch's or its leader's,
 // and to which minimum: under fenced, where the leader epoch is less than 3 above it, to the source's leader epoch + 10;
@@ -150,10 +126,10 @@ func (f EpochFloor) Bump(sourceEpoch, sourceLeaderEpoch, leaderEpoch int32) (min
 	if f == FloorExact {
 		return sourceLeaderEpoch, leaderEpoch < sourceEpoch
 	}
-	if minimum = sourceLeaderEpoch + floorRoom; f == FloorFencedPlusOne {
+	if minimum, needed = f.rules().BumpAhead(sourceEpoch, sourceLeaderEpoch, leaderEpoch); f == FloorFencedPlusOne {
 		minimum++
 	}
-	return minimum, f.KeepsAhead() && leaderEpoch-sourceEpoch < floorMargin
+	return minimum, needed
 }
 
 // KeepsAhead reports whether the leader epoch is bumped before the source's epochs reach it.

@@ -1,6 +1,6 @@
 package protocol
 
-import "strings"
+import "mirrorsim/model/kip1279"
 
 // Naming is what a revision calls things: the requests of section 2 of the design, and the suffixes by which the topic
 // config mirror.name marks the desired state. It decides nothing, so it is no decision point; a revision sets it.
@@ -26,15 +26,11 @@ func (c *Config) Names() Naming { return c.Naming }
 // SaysLogAlignment reports whether the revision calls the PREPARING state LOG_ALIGNMENT.
 func (c *Config) SaysLogAlignment() bool { return c.LogAlignment }
 
-// pausedSuffix is the same in both seeds (seed 004, Pause, 2).
-const pausedSuffix = ".paused"
-
-// stoppedSuffix is ".removed" (seed 000, Remove, 2) or ".stopped" (seed 004, Stop, 3).
-func (n Naming) stoppedSuffix() string {
+func (n Naming) rules() kip1279.MirrorName {
 	if n == OlderNames {
-		return ".removed"
+		return kip1279.AddRemove().MirrorName
 	}
-	return ".stopped"
+	return kip1279.StartStop().MirrorName
 }
 
 // Request is the name in this revision of the request that the newer one calls name, such as "StopMirrorTopics".
@@ -52,21 +48,13 @@ func (n Naming) Request(name string) string {
 func (n Naming) TakesPatterns() bool { return n == NewerNames }
 
 // ReservedSuffixes are the ends that no mirror's name may have, as mirror.name puts them behind it.
-func (n Naming) ReservedSuffixes() []string { return []string{pausedSuffix, n.stoppedSuffix()} }
+func (n Naming) ReservedSuffixes() []string {
+	return []string{n.rules().Format("", kip1279.WantPaused), n.rules().StoppedSuffix}
+}
 
 // LegalMirrorName tells whether a mirror may have this name: 1 to 249 letters, digits, ".", "_" and "-", not "." or "..",
 // and not one that ends in a reserved suffix (section 2 of the design).
-func (n Naming) LegalMirrorName(name string) bool {
-	if name == "" || len(name) > 249 || name == "." || name == ".." {
-		return false
-	}
-	for _, suffix := range n.ReservedSuffixes() {
-		if strings.HasSuffix(name, suffix) {
-			return false
-		}
-	}
-	return !strings.ContainsFunc(name, func(r rune) bool { return !NameRune(r) })
-}
+func (n Naming) LegalMirrorName(name string) bool { return n.rules().Valid(name) }
 
 // NameRune tells whether names of topics and mirrors may hold r.
 func NameRune(r rune) bool {
@@ -80,9 +68,9 @@ func NameRune(r rune) bool {
 func (n Naming) MirrorNameConfig(mirror string, paused, stopped bool) string {
 	switch {
 	case stopped:
-		return mirror + n.stoppedSuffix()
+		return n.rules().Format(mirror, kip1279.WantStopped)
 	case paused:
-		return mirror + pausedSuffix
+		return n.rules().Format(mirror, kip1279.WantPaused)
 	}
 	return mirror
 }

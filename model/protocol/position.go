@@ -1,5 +1,7 @@
 package protocol
 
+import "mirrorsim/model/kip1279"
+
 // Marker is D1: what a stop leaves in __mirror_state for a later failback.
 type Marker uint8
 
@@ -53,15 +55,8 @@ func (EpochSource) decision() Decision {
 // stop records. mirrored is of the newest batch that a stop does not append, log of the newest batch, cache of the newest
 // leader-epoch entry, leader the partition's leader epoch. Each is -1 where there is none.
 func (c *Config) RecordedEpoch(mirrored, log, cache, leader int32) int32 {
-	switch c.EpochSource {
-	case EpochFromMirrored:
-		return mirrored
-	case EpochFromLog:
-		return log
-	case EpochFromCache:
-		return cache
-	}
-	return leader
+	return c.lmeEpoch(false)(kip1279.Stop{Log: kip1279.Log{Epochs: []kip1279.EpochEntry{{Epoch: cache}}}, LeaderEpoch: leader,
+		Batches: []kip1279.Batch{{Type: kip1279.Data, LeaderEpoch: mirrored}, {Type: kip1279.PIDReset, LeaderEpoch: log}}})
 }
 
 // MarkerRerun is D5: what happens to the position when the stop's steps run again.

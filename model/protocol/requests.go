@@ -1,5 +1,7 @@
 package protocol
 
+import "mirrorsim/model/kip1279"
+
 // StopFrom is D18: from which states a stop is accepted.
 type StopFrom uint8
 
@@ -21,13 +23,8 @@ func (StopFrom) decision() Decision {
 // StopAccepted is D18 (stop-from; seed 000, Remove, 2; section 2 of the design): whether a stop is accepted of a topic
 // that is mirroring, or paused, by what D48 reads of it; neither is set in the states between.
 func (c *Config) StopAccepted(mirroring, paused bool) bool {
-	switch c.StopFrom {
-	case StopFromMirroring:
-		return mirroring
-	case StopFromMirroringOrPaused:
-		return mirroring || paused
-	}
-	return true
+	canStop := c.RequestRules().CanStop
+	return mirroring && canStop(kip1279.Mirroring) || paused && canStop(kip1279.Paused) || canStop(kip1279.Unknown)
 }
 
 // ReverseCheck is D20: starting a mirror while the reverse one is not STOPPED.

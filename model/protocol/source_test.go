@@ -15,14 +15,14 @@ import (
 
 // readers says which one method reads a field.
 var readers = map[string]string{
-	"Marker": "MarkerParts", "EpochSource": "RecordedEpoch", "StopOrder": "StopStep",
+	"Marker": "MarkerParts", "EpochSource": "lmeEpoch", "StopOrder": "StopStep",
 	"StopTransactions": "OpenTransactionsAtStop", "MarkerRerun": "KeepsFirstPosition", "MarkerWrite": "AwaitsPosition",
 	"OffsetClamp": "Clamp", "OffsetReclamp": "Reclamp", "OffsetAfterStop": "OffsetsAfterStop", "OffsetFloor": "OffsetAtLeast",
-	"StopBump": "BumpTarget", "BatchEpoch": "MirroredEpoch", "ProducerIDs": "ProducerIDRule",
+	"StopBump": "bumpOption", "BatchEpoch": "MirroredEpoch", "ProducerIDs": "ProducerIDRule",
 	"FetchBound": "FetchesCommittedOnly", "Divergence": "OnDivergence", "AlignmentWait": "AlignmentWaits", "AbsentReplica": "AbsentReplicas",
 	"LookupFailure": "RetriesLookup", "LookupAbove": "AboveKeepsAll", "EpochFloor": "Floor", "FailureState": "FailureIsState",
 	"PersistOrder": "PersistsFirst", "SourceDeleted": "OnSourceDeleted",
-	"CoordinatorFence": "WriteFence", "StopFrom": "StopAccepted",
+	"CoordinatorFence": "WriteFence", "StopFrom": "RequestRules",
 	"ReverseCheck": "LoopCheck", "ResetScope": "ResetRule", "LookupMirrors": "LookupOver",
 	"AbortFailure": "RetriesAbort", "UnknownState": "UnknownIsWritable", "StoppedWhen": "StoppedAfterReset",
 	"BumpDone": "BumpAwaitsMetadata", "CoordinatorAck": "AcksAfterCommit", "Followed": "FollowedMeans",

@@ -3,6 +3,7 @@ package replica
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/node"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
@@ -112,18 +113,7 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 	res.InISR = req.Replica != id.None && (r.Reg.ISR | r.pending).Has(req.Replica)
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
-	if req.FetchOffset < l.Start() { // whether epochs diverge or not, as in Kafka's Partition.readRecords
-		res.Code = wire.OffsetOutOfRange
-		return res
-	}
-	if r.diverges(req, res, env) {
-		return res
-	}
-	if req.FetchOffset > l.End() {
-		res.Code = wire.OffsetOutOfRange
-		return res
-	}
-	if r.realigns(req, res, env) || r.collides(req, res) {
+	if r.rejectsPosition(req, res, env) || r.realigns(req, res, env) || r.collides(req, res) {
 		return res
 	}
 	bound := l.End()
@@ -146,26 +136,22 @@ func (r *Replica) read(req *wire.FetchRequest, env *Env) *wire.FetchResponse {
 	return res
 }
 
-// diverges checks the fetcher's last epoch against this log: its answer to endOffsetFor is a divergence when that names
-// a lower epoch, or an end below the fetch offset. An epoch above every entry is OFFSET_OUT_OF_RANGE, or by D33 the
-// newest epoch and the log end. A fetch from an empty log carries no epoch and is checked for its offset only.
-func (r *Replica) diverges(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
-	if req.LastFetchedEpoch < 0 {
+// rejectsPosition checks the fetch offset and the last fetched epoch against this log. It reports whether it has put
+// OFFSET_OUT_OF_RANGE or a divergence into res.
+func (r *Replica) rejectsPosition(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
+	answer := kip1279.AnswerLikeKafka // for a consumer, which would otherwise seek to the end of a deposed leader (KAFKA-9840)
+	if req.Replica != id.None || req.Mirror {
+		answer = env.Config.FetchRules().Answer
+	}
+	switch a := answer(r.Log.View(), kip1279.FetchRequest{Offset: req.FetchOffset, LastFetchedEpoch: req.LastFetchedEpoch}); {
+	case a.OutOfRange:
+		res.Code = wire.OffsetOutOfRange
+	case a.Diverging != nil:
+		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, a.Diverging.Epoch, a.Diverging.End
+	default:
 		return false
 	}
-	epoch, end, ok := r.Log.EndOffsetFor(req.LastFetchedEpoch)
-	if !ok {
-		consumer := req.Replica == id.None && !req.Mirror // it would seek to where a leader that is deposed ends (KAFKA-9840)
-		if consumer || !env.Config.AnswersNewestAbove() || r.Log.LatestEpoch() < 0 {
-			res.Code = wire.OffsetOutOfRange
-			return true
-		}
-		epoch, end = r.Log.LatestEpoch(), r.Log.End()
-	}
-	if epoch < req.LastFetchedEpoch || end < req.FetchOffset {
-		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, epoch, end
-	}
-	return res.Diverging
+	return true
 }
 
 // answer sends the answer and writes down what it said.

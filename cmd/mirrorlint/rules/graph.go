@@ -7,7 +7,7 @@ import (
 
 // contract are the packages that everything about a node may import.
 var contract = []string{
-	"model/assert", "model/disk", "model/event", "model/id", "model/node", "model/point", "model/record",
+	"model/assert", "model/disk", "model/event", "model/id", "model/kip1279", "model/node", "model/point", "model/record",
 	"model/setting", "model/wire",
 }
 
@@ -16,7 +16,7 @@ var observed = []string{"model/event", "model/id", "model/protocol", "model/reco
 
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
-	"model/plog", "model/metadata", "model/controller", "model/replica", "model/internal/lifecycle",
+	"model/internal/plain", "model/plog", "model/metadata", "model/controller", "model/replica", "model/internal/lifecycle",
 	"model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync", "model/mirror", "model/broker",
 }
 
@@ -27,11 +27,12 @@ var graph = map[string][]string{
 	"model/id":       {},
 	"model/assert":   {},
 	"model/point":    {},
-	"model/protocol": {},
+	"model/kip1279":  {},
+	"model/protocol": {"model/kip1279"},
 	"model/setting":  {"model/id"},
 	"model/record":   {"model/assert", "model/id"},
 	"model/wire":     {"model/id", "model/record"},
-	"model/disk":     {"model/assert", "model/id", "model/record"},
+	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
 	"model/event":    {"model/id", "model/record"},
 	"model/node":     {"model/disk", "model/event", "model/id", "model/point", "model/wire"},
 	"model/client":   with(contract, "model/protocol"),
@@ -83,13 +84,14 @@ var graph = map[string][]string{
 	"scenarios/internal/brokers/outcome": scenario("format", "runner"),
 	"scenarios/internal/brokers/drive":   scenario("audit", "format", "internal/brokers/...", "internal/kafkalog", "internal/readback"),
 
-	"cmd/mirrorsim/...":    {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
-	"cmd/mirrorproof":      {"checkers", "cmd/overlay", "scenarios/..."},
-	"cmd/mirrorbench":      {"checkers", "faults", "model/protocol", "scenarios/..."},
-	"cmd/testdefaults":     {},
-	"cmd/overlay":          {},
-	"cmd/mirrorcompat/...": {"cmd/mirrorcompat/..."},
-	"cmd/mirrorlint/...":   {"cmd/mirrorlint/..."},
+	"cmd/mirrorsim/...":              {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
+	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
+	"cmd/mirrorbench":                {"checkers", "faults", "model/protocol", "scenarios/..."},
+	"cmd/testdefaults":               {},
+	"cmd/overlay":                    {},
+	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
+	"cmd/mirrorlint/...":             {"cmd/mirrorlint/..."},
 	"cmd/mirrorconform": {
 		"model/disk", "model/event", "model/id", "model/node", "model/plog", "model/record", "model/wire",
 	},
