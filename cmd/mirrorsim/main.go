@@ -119,7 +119,7 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 			root.AddCommand(c)
 		}
 	}
-	group("Everyday commands", runCommand, sweepCommand, explainCommand, shrinkCommand, scenariosCommand, protocolsCommand)
+	group("Everyday commands", runCommand, sweepCommand, explainCommand, shrinkCommand, scenariosCommand, protocolsCommand, vectorsCommand)
 	group("Real clusters", planCommand, auditCommand, brokersCommand, checkCommand)
 	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand, guideCommand)
 	root.AddCommand(helpTopics()...)
