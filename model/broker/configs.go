@@ -4,14 +4,16 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/plain"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
-// describeConfigs answers the dynamic configs that this broker's image holds; it may be old. The desired mirror state,
-// which the seeds keep as the config mirror.name, is none of them (section 2 of the design).
+// describeConfigs returns the dynamic configs in this broker's image, which may be stale. They include mirror.name if the revision
+// has it.
 func (b *Broker) describeConfigs(from id.Node, req *wire.DescribeConfigsRequest, env *replica.Env) {
 	res := &wire.DescribeConfigsResponse{Cluster: b.spec.Cluster, Offset: b.image.Offset, Correlation: req.Correlation}
 	for _, topic := range req.Topics {
@@ -21,6 +23,11 @@ func (b *Broker) describeConfigs(from id.Node, req *wire.DescribeConfigsRequest,
 		}
 		for _, c := range t.Configs {
 			res.Configs = append(res.Configs, wire.TopicConfig{Topic: topic, Key: c.Key.String(), Value: c.Value})
+		}
+		if m := b.image.Mirror(t.Mirror); m != nil {
+			if value := env.Config.MirrorNameRules().Format(m.Name, plain.Desired(t.Desired)); value != "" {
+				res.Configs = append(res.Configs, wire.TopicConfig{Topic: topic, Key: kip1279.MirrorNameConfig, Value: value})
+			}
 		}
 	}
 	env.Out.Send(from, res)

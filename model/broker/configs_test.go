@@ -13,7 +13,7 @@ func config(k record.ConfigKey, value string) record.Metadata {
 	return &record.TopicConfigRecord{Topic: tp.Topic, Key: k, Value: value}
 }
 
-// TestDescribeConfigs: any broker answers what its own image holds, without the desired mirror state.
+// TestDescribeConfigs: any broker answers what its own image holds.
 func TestDescribeConfigs(t *testing.T) {
 	r := running(t)
 	r.meta(config(record.RetentionMs, "5"), config(record.CleanupPolicy, "compact"), want(record.WantMirroring))
@@ -21,7 +21,30 @@ func TestDescribeConfigs(t *testing.T) {
 	res, to := take[*wire.DescribeConfigsResponse](r)
 	same(t, "to", to, client)
 	same(t, "answer", *res, wire.DescribeConfigsResponse{Offset: r.length, Correlation: 7, Configs: []wire.TopicConfig{
-		{Topic: tp.Topic, Key: "cleanup.policy", Value: "compact"}, {Topic: tp.Topic, Key: "retention.ms", Value: "5"}}})
+		{Topic: tp.Topic, Key: "cleanup.policy", Value: "compact"}, {Topic: tp.Topic, Key: "retention.ms", Value: "5"},
+		{Topic: tp.Topic, Key: "mirror.name", Value: "m"}}})
+}
+
+func TestDescribeMirrorName(t *testing.T) {
+	for revision, values := range map[string][4]string{ // by desired state
+		"add-remove": {"", "m", "m.paused", "m.removed"},
+		"start-stop": {"", "m", "m.paused", "m.stopped"},
+		"aligned":    {},
+		"first":      {"", "m", "m.paused", "m.stopped"},
+		"hardened":   {"", "m", "m.paused", "m.stopped"},
+	} {
+		r := running(t, "revision", revision)
+		for _, desired := range []record.Desired{record.WantMirroring, record.WantPaused, record.WantStopped, record.WantNone} {
+			r.meta(want(desired))
+			r.message(client, &wire.DescribeConfigsRequest{Topics: []id.Topic{tp.Topic}})
+			var configs []wire.TopicConfig
+			if values[desired] != "" {
+				configs = []wire.TopicConfig{{Topic: tp.Topic, Key: "mirror.name", Value: values[desired]}}
+			}
+			res, _ := take[*wire.DescribeConfigsResponse](r)
+			same(t, revision+" "+desired.String(), res.Configs, configs)
+		}
+	}
 }
 
 // TestMinInsyncReplicasByConfig: the leader holds the high watermark by the value that is set now.

@@ -5,10 +5,11 @@ import (
 	"strings"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 )
 
 // ConfigKey is a dynamic topic config, in the order of Kafka's names. The model knows those that mirroring or a log is
-// concerned with; mirror.name is not among them, for users can neither set nor see it (section 2 of the design).
+// concerned with.
 type ConfigKey uint8
 
 // The dynamic topic configs.
@@ -27,6 +28,10 @@ const (
 	UncleanElection
 	ConfigKeys int = iota
 )
+
+// MirrorName is the config mirror.name. It is derived from the topic's desired state, so it is not one of the ConfigKeys that are
+// stored, set and synced, and ParseConfigKey does not know it.
+const MirrorName ConfigKey = 255
 
 // configKind is what values a config takes: one of the words, or a number from least on where there are none.
 type configKind struct {
@@ -64,6 +69,9 @@ func DefaultConfigExclude() []string {
 func (k ConfigKey) String() string {
 	if int(k) < ConfigKeys {
 		return configKinds[k].name
+	}
+	if k == MirrorName {
+		return kip1279.MirrorNameConfig
 	}
 	return "?"
 }

@@ -57,6 +57,7 @@ func (a *Config) Simpler() []Act {
 //
 //	expect config orders on B retention.ms=1000
 //	expect config orders on B min.insync.replicas=
+//	expect config orders on B mirror.name=m.paused
 type ConfigIs struct {
 	Topic, On string
 	Key       record.ConfigKey
@@ -74,8 +75,10 @@ func parseConfigIs(l *line) Expectation {
 		l.fail(topics[1], "expected exactly one topic")
 	}
 	var known bool
-	if e.Key, known = record.ParseConfigKey(key); !known {
-		l.fail(key, "unknown config", record.ConfigNames()...)
+	if key == record.MirrorName.String() {
+		e.Key = record.MirrorName
+	} else if e.Key, known = record.ParseConfigKey(key); !known {
+		l.fail(key, "unknown config", append(record.ConfigNames(), record.MirrorName.String())...)
 	} else if v, ok := record.ParseConfig(e.Key, value); ok {
 		e.Value = v.Text
 	} else if value != "" {

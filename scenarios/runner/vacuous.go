@@ -55,6 +55,10 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
+		if e.Key == record.MirrorName {
+			started := hasStep(r, func(*format.Operate) bool { return true }) || hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() })
+			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"
+		}
 		return e.Value == "" && !hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() }), "no step has set this config", "put `config` before it"
 	}
 	return false, "", ""

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -151,6 +152,12 @@ func (v view) TopicCode(step int, topic string) (wire.Code, bool) {
 
 // Config is the value of a dynamic config by the metadata log.
 func (v view) Config(cluster, topic string, k record.ConfigKey) (string, bool) {
+	if k == record.MirrorName {
+		l, c := v.Ledger(), v.clusterOf(cluster)
+		t := l.Topics[l.TopicIndex(v.topicOn(cluster, topic))]
+		value := v.config.MirrorNameRules().Format(v.Names.Mirror(t.Mirror[c]), kip1279.Desired(t.Desired[c].String()))
+		return value, value != ""
+	}
 	n, set := v.Ledger().Config(v.clusterOf(cluster), v.topicOn(cluster, topic), k)
 	if !set {
 		return "", false

@@ -30,7 +30,7 @@ var graph = map[string][]string{
 	"model/kip1279":  {},
 	"model/protocol": {"model/kip1279"},
 	"model/setting":  {"model/id"},
-	"model/record":   {"model/assert", "model/id"},
+	"model/record":   {"model/assert", "model/id", "model/kip1279"},
 	"model/wire":     {"model/id", "model/record"},
 	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
 	"model/event":    {"model/id", "model/record"},

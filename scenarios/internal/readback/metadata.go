@@ -34,7 +34,10 @@ func (r *Reader) readMetadata() bool {
 			}
 		}
 		for _, c := range configs.Configs {
-			k, _ := record.ParseConfigKey(c.Key)
+			k, stored := record.ParseConfigKey(c.Key)
+			if !stored { // mirror.name; describe reports the desired state
+				continue
+			}
 			v, _ := record.ParseConfig(k, c.Value)
 			r.report(event.Event{Kind: event.ConfigValue, Peer: id.None, Cause: described, Partition: id.Partition{Topic: c.Topic},
 				To: uint8(k), From: 1, Offset: v.Number})
