@@ -33,7 +33,7 @@ func parseCommittedIs(l *line) Expectation {
 	offset, epoch, exact := strings.Cut(value, "@")
 	e.Offset, e.Exact = l.number(word, offset, 0, math.MaxInt64), exact
 	if exact {
-		e.Epoch = int32(l.number(word, epoch, -1, math.MaxInt32))
+		e.Epoch = int32(l.epoch(word, epoch, -1, math.MaxInt32))
 	}
 	return e
 }
@@ -45,7 +45,7 @@ func (e CommittedIs) AppendText(dst []byte) []byte {
 	case e.Offset < 0:
 		return append(dst, noOffset...)
 	case e.Exact:
-		return fmt.Appendf(dst, "%d@%d", e.Offset, e.Epoch)
+		return fmt.Appendf(dst, "%d@%s", e.Offset, epochText(int64(e.Epoch)))
 	}
 	return fmt.Appendf(dst, "%d", e.Offset)
 }
@@ -53,11 +53,12 @@ func (e CommittedIs) AppendText(dst []byte) []byte {
 // Check compares the offset and the epoch.
 func (e CommittedIs) Check(v View) error {
 	offset, epoch, ok := v.Committed(e.Client, e.TP)
+	m := matchEpochs(v, e.TP)
 	switch {
-	case !ok && e.Offset < 0, ok && offset == e.Offset && (!e.Exact || epoch == e.Epoch):
-		return nil
+	case !ok && e.Offset < 0, ok && offset == e.Offset && (!e.Exact || m.equal(int64(e.Epoch), int64(epoch))):
+		return m.bind()
 	case !ok:
 		return fmt.Errorf("%s has no committed offset for %v", e.Client, e.TP)
 	}
-	return fmt.Errorf("%s has committed %d@%d for %v", e.Client, offset, epoch, e.TP)
+	return fmt.Errorf("%s has committed %d@%d for %v%s", e.Client, offset, epoch, e.TP, m.note)
 }

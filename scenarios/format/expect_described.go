@@ -53,7 +53,7 @@ func parseDescribedIs(l *line) Expectation {
 		case "lag":
 			e.Lag = l.lag(word, value)
 		case "position":
-			e.Position = strconv.FormatInt(l.number(word, value, record.NoPosition, 1<<53), 10)
+			e.Position = epochText(l.epoch(word, value, record.NoPosition, 1<<53))
 		}
 	}
 	if l.err == nil && len(l.seen) == 0 {
@@ -143,10 +143,14 @@ func (e DescribedIs) Check(v View) error {
 	if !ok {
 		return fmt.Errorf("no describe request for %v has completed", e.TP)
 	}
+	m := matchEpochs(v, e.TP)
+	if name, ok := parseEpochName(e.Position); ok && m.equal(name, int64(d.Epoch)) {
+		e.Position = ""
+	}
 	for _, x := range e.options(&d) {
 		if x.want != "" && x.want != x.got {
-			return fmt.Errorf("%v was described with %s=%s", e.TP, x.key, x.got)
+			return fmt.Errorf("%v was described with %s=%s%s", e.TP, x.key, x.got, m.note)
 		}
 	}
-	return nil
+	return m.bind()
 }

@@ -12,7 +12,7 @@ import (
 type EpochIs struct {
 	TP TP
 	Op string // = != < <= > >=
-	N  int32
+	N  int32  // -1-N for the name eN
 }
 
 // Two characters before one: the first that is found counts.
@@ -27,7 +27,7 @@ func parseEpochIs(l *line) Expectation {
 			continue
 		}
 		e.Op, e.TP = op, l.plainTP(w, key)
-		e.N = int32(l.number(w, value, 0, 1<<31-1))
+		e.N = int32(l.epoch(w, value, 0, 1<<31-1))
 		return e
 	}
 	l.fail(w, "not a comparison", "TP=N", "TP!=N", "TP<N", "TP<=N", "TP>N", "TP>=N")
@@ -36,7 +36,7 @@ func parseEpochIs(l *line) Expectation {
 
 // AppendText appends the expectation.
 func (e EpochIs) AppendText(dst []byte) []byte {
-	return fmt.Appendf(dst, "epoch %v%s%d", e.TP, e.Op, e.N)
+	return fmt.Appendf(dst, "epoch %v%s%s", e.TP, e.Op, epochText(int64(e.N)))
 }
 
 // Check compares the leader epoch.
@@ -45,23 +45,29 @@ func (e EpochIs) Check(v View) error {
 	if !ok {
 		return fmt.Errorf("%v does not exist", e.TP)
 	}
+	m, got, want := matchEpochs(v, e.TP), int64(n), int64(e.N)
+	if isEpochName(want) && e.Op != "=" {
+		if want, ok = m.bound[want]; !ok {
+			return fmt.Errorf("no earlier line has bound %s for %v", epochText(int64(e.N)), e.TP)
+		}
+	}
 	var holds bool
 	switch e.Op {
 	case "=":
-		holds = n == e.N
+		holds = m.equal(want, got)
 	case "!=":
-		holds = n != e.N
+		holds = got != want
 	case "<":
-		holds = n < e.N
+		holds = got < want
 	case "<=":
-		holds = n <= e.N
+		holds = got <= want
 	case ">":
-		holds = n > e.N
+		holds = got > want
 	case ">=":
-		holds = n >= e.N
+		holds = got >= want
 	}
 	if !holds {
-		return fmt.Errorf("the leader epoch of %v is %d", e.TP, n)
+		return fmt.Errorf("the leader epoch of %v is %d%s", e.TP, n, m.note)
 	}
-	return nil
+	return m.bind()
 }

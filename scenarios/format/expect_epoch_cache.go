@@ -41,7 +41,7 @@ func parseEpochCacheIs(l *line) Expectation {
 			break
 		}
 		e.Entries = append(e.Entries, disk.Epoch{
-			Epoch: int32(l.number(entry, epoch, 0, math.MaxInt32)),
+			Epoch: int32(l.epoch(entry, epoch, 0, math.MaxInt32)),
 			Start: l.number(entry, start, 0, math.MaxInt64),
 		})
 	}
@@ -63,16 +63,20 @@ func (e EpochCacheIs) Check(v View) error {
 	if !ok {
 		return errors.New("this view does not show epoch caches")
 	}
-	if got := caches.EpochCache(log.Node, e.TP); !slices.Equal(got, e.Entries) {
-		return fmt.Errorf("the epoch cache of %v on %s is %s", e.TP, log.Node, cmp.Or(epochCacheText(got), "empty"))
+	m := matchEpochs(v, e.TP)
+	same := func(want, got disk.Epoch) bool {
+		return want.Start == got.Start && m.equal(int64(want.Epoch), int64(got.Epoch))
 	}
-	return nil
+	if got := caches.EpochCache(log.Node, e.TP); !slices.EqualFunc(e.Entries, got, same) {
+		return fmt.Errorf("the epoch cache of %v on %s is %s%s", e.TP, log.Node, cmp.Or(epochCacheText(got), "empty"), m.note)
+	}
+	return m.bind()
 }
 
 func epochCacheText(entries []disk.Epoch) string {
 	var list []string
 	for _, e := range entries {
-		list = append(list, fmt.Sprintf("%d:%d", e.Epoch, e.Start))
+		list = append(list, fmt.Sprintf("%s:%d", epochText(int64(e.Epoch)), e.Start))
 	}
 	return strings.Join(list, ",")
 }

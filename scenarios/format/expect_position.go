@@ -17,12 +17,12 @@ type PositionIs struct {
 
 func parsePositionIs(l *line) Expectation {
 	tp, word, value := l.partitionIs("TP=N")
-	return PositionIs{tp, l.number(word, value, record.NoPosition, 1<<53)}
+	return PositionIs{tp, l.epoch(word, value, record.NoPosition, 1<<53)}
 }
 
 // AppendText appends the expectation.
 func (e PositionIs) AppendText(dst []byte) []byte {
-	return fmt.Appendf(dst, "position %v=%d", e.TP, e.N)
+	return fmt.Appendf(dst, "position %v=%s", e.TP, epochText(e.N))
 }
 
 // Check compares the position.
@@ -34,11 +34,12 @@ func (e PositionIs) Check(v View) error {
 	} else if ok {
 		n = offset
 	}
-	if n == e.N {
-		return nil
+	m := matchEpochs(v, e.TP)
+	if n == e.N || ok && isEpochName(e.N) && m.equal(e.N, int64(epoch)) {
+		return m.bind()
 	}
 	if !ok {
 		return fmt.Errorf("no last mirrored epoch or offset of %v is stored", e.TP)
 	}
-	return fmt.Errorf("%v has last mirrored epoch %d and offset %d", e.TP, epoch, offset)
+	return fmt.Errorf("%v has last mirrored epoch %d and offset %d%s", e.TP, epoch, offset, m.note)
 }

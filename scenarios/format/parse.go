@@ -64,6 +64,7 @@ type parser struct {
 	line     int
 	s        *Scenario
 	notes    []string // comment lines that wait for their statement
+	scope    string   // of the current line
 	named    bool     // the scenario statement was seen
 	open     []*Step  // the repeats that are not ended yet, outermost first
 	steps    int      // steps of the run so far, repeats counted out
@@ -115,7 +116,10 @@ func (p *parser) parseLine(text string) bool {
 		return true
 	}
 	before, named := *p.s, p.named
-	err := p.parseWords(words)
+	var err *SyntaxError
+	if p.scope, words, err = p.cutScope(words); err == nil {
+		err = p.parseWords(words)
+	}
 	if err == nil {
 		return true
 	}
@@ -200,7 +204,7 @@ func keywords() []string {
 
 // pos takes the comment lines that were waiting.
 func (p *parser) pos() Pos {
-	pos := Pos{p.line, strings.Join(p.notes, "\n")}
+	pos := Pos{p.line, strings.Join(p.notes, "\n"), p.scope}
 	p.notes = p.notes[:0]
 	return pos
 }

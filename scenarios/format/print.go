@@ -26,7 +26,7 @@ func (s *Scenario) AppendText(dst []byte) []byte {
 type printer interface{ appendText(dst []byte) []byte }
 
 func appendStatement(dst []byte, at Pos, p printer) []byte {
-	dst = appendNote(dst, at.Note, "")
+	dst = at.appendScope(appendNote(dst, at.Note, ""))
 	return append(p.appendText(dst), '\n')
 }
 

@@ -119,6 +119,9 @@ func (s *Scenario) Unroll() []Due {
 }
 
 func appendDue(list []Due, number int, step *Step) []Due {
+	if _, ok := step.Do.(skipped); ok {
+		return list
+	}
 	r, ok := step.Do.(*Repeat)
 	if !ok {
 		return append(list, Due{Number: number, Step: step})

@@ -16,8 +16,8 @@ import (
 type Run struct {
 	First, Last int64
 	Control     record.Control
-	Epoch       int32
-	Whole       bool // one batch, from First to Last
+	Epoch       int32 // -1-N for the name eN
+	Whole       bool  // one batch, from First to Last
 }
 
 var controls = []record.Control{record.Abort, record.Commit, record.MirrorPidReset}
@@ -30,7 +30,7 @@ func (l *line) parseRuns(first string) []Run {
 	runs := []Run{l.parseRun(first)}
 	for l.more() && l.peek() != "on-schedule" {
 		r := l.parseRun(l.word("an offset range"))
-		if last := runs[len(runs)-1]; l.err == nil && (r.First <= last.Last || r.Epoch < last.Epoch) {
+		if last := runs[len(runs)-1]; l.err == nil && (r.First <= last.Last || leastEpoch(int64(r.Epoch)) < leastEpoch(int64(last.Epoch))) {
 			l.fail(string(appendRun(nil, r)), "offsets must increase and epochs must not decrease")
 		}
 		runs = append(runs, r)
@@ -49,7 +49,7 @@ func (l *line) parseRun(word string) Run {
 		l.fail(word, "invalid offset range", form, "["+form[:10]+"]@EPOCH", "OFFSET:reset|abort|commit@EPOCH", "empty")
 		return r
 	}
-	r.Epoch = int32(l.number(word, epoch, 0, 1<<31-1))
+	r.Epoch = int32(l.epoch(word, epoch, 0, 1<<31-1))
 	text, control, ok := strings.Cut(text, ":")
 	if ok {
 		r.Control = l.control(word, control)
@@ -91,8 +91,7 @@ func appendRun(dst []byte, r Run) []byte {
 	if r.Control != record.Data {
 		dst = append(dst, ":"+r.Control.String()...)
 	}
-	dst = append(dst, '@')
-	return strconv.AppendInt(dst, int64(r.Epoch), 10)
+	return append(dst, "@"+epochText(int64(r.Epoch))...)
 }
 
 // AppendRuns appends runs as a scenario file has them; none as "empty".
@@ -131,14 +130,14 @@ func continues(a, b Run) bool {
 }
 
 // matches tells whether the log is exactly those runs. A batch within a run that is not Whole may have any length.
-func matches(runs []Run, batches []*record.Batch) bool {
+func (m *epochMatcher) matches(runs []Run, batches []*record.Batch) bool {
 	i, next := 0, int64(-1) // the run that the next offset belongs to, and that offset; -1: the run's first
 	for _, b := range batches {
 		if i < len(runs) && runs[i].Whole && (b.Base != runs[i].First || b.Last != runs[i].Last) {
 			return false
 		}
 		for o := b.Base; o <= b.Last; o++ {
-			if i == len(runs) || b.Control != runs[i].Control || b.LeaderEpoch != runs[i].Epoch ||
+			if i == len(runs) || b.Control != runs[i].Control || !m.equal(int64(runs[i].Epoch), int64(b.LeaderEpoch)) ||
 				next < 0 && o != runs[i].First || next >= 0 && o != next {
 				return false
 			}
@@ -178,10 +177,11 @@ func (e LogIs) Check(v View) error {
 	if !ok {
 		return unknownLog(e.TP)
 	}
-	if !matches(e.Runs, log.Batches) {
-		return fmt.Errorf("the log of %v on %s is %s", e.TP, log.Node, Strip(log.Batches))
+	m := matchEpochs(v, e.TP)
+	if !m.matches(e.Runs, log.Batches) {
+		return fmt.Errorf("the log of %v on %s is %s%s", e.TP, log.Node, Strip(log.Batches), m.note)
 	}
-	return nil
+	return m.bind()
 }
 
 func unknownLog(tp TP) error {

@@ -38,6 +38,8 @@ type Scenario struct {
 type Pos struct {
 	Line int // from 1; 0 for a statement that was not parsed
 	Note string
+	// Scope limits a topic, step, expectation or wrong line to some protocols, as in "under aligned"; see [Scenario.Under].
+	Scope string
 }
 
 // Set is one decision with its option, or one setting with its value, as text.

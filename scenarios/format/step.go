@@ -106,6 +106,9 @@ func (l *line) addStep(when When, do Act) {
 			l.fail(l.words[0], "live must be the last step", "expect", "choose", "wrong")
 		}
 	}
+	if _, live := do.(*Live); l.p.scope != "" && (live || len(l.p.open) > 0) {
+		l.fail(l.words[0], "live and the steps of a repeat cannot have a scope")
+	}
 	step := Step{l.p.pos(), when, do}
 	times := 1
 	for _, r := range l.p.open {
@@ -127,7 +130,7 @@ func (l *line) addStep(when When, do Act) {
 
 func (s *Step) appendText(dst []byte, indent string) []byte {
 	dst = appendNote(dst, s.Note, indent)
-	dst = append(dst, indent...)
+	dst = s.appendScope(append(dst, indent...))
 	if r, ok := s.Do.(*Repeat); ok {
 		return r.appendText(dst, indent)
 	}
@@ -144,9 +147,9 @@ func (w When) appendText(dst []byte) []byte {
 	return dst
 }
 
-// String is the step as it stands in the file, without its comment.
+// String is the step as it stands in the file, without its comment and scope.
 func (s *Step) String() string {
 	bare := *s
-	bare.Note = ""
+	bare.Pos = Pos{}
 	return strings.TrimSpace(string(bare.appendText(nil, "")))
 }

@@ -304,7 +304,7 @@ func TestRunsOfMatchTheirLog(t *testing.T) {
 	for n := range len(v.batches) + 1 {
 		runs := RunsOf(v.batches[:n])
 		for m := range len(v.batches) + 1 {
-			if matches(runs, v.batches[:m]) != (n == m) {
+			if new(epochMatcher).matches(runs, v.batches[:m]) != (n == m) {
 				t.Errorf("%s matches the first %d batches: %v", AppendRuns(nil, runs), m, n != m)
 			}
 		}

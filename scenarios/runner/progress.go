@@ -29,6 +29,9 @@ type Execution struct {
 	Result  *Result
 	review  *review // nil: no warnings are collected
 
+	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
+	scopedOut  bool                          // some expectations do not apply to this protocol
+
 	FaultsEnd bool // faults that have not fallen yet never do
 }
 
@@ -65,7 +68,8 @@ const stepLimit = 10 * id.Minute
 const settleLimit = 2 * id.Minute
 
 func newRun(w *wiring, o Options) *Execution {
-	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Strict: o.Strict}}
+	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, epochNames: map[format.TP]map[int64]int64{},
+		Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Strict: o.Strict}}
 }
 
 // runOf is the run that goes on in w.
@@ -81,7 +85,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.Due = slices.Clone(r.Due)
-	f.created = maps.Clone(r.created)
+	f.created, f.epochNames = maps.Clone(r.created), maps.Clone(r.epochNames)
 	f.Result = new(Result)
 	*f.Result = *r.Result
 	f.Result.Failures = slices.Clone(r.Result.Failures)

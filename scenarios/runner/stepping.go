@@ -19,11 +19,16 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 	if o, err = o.resolve(s); err != nil {
 		return nil, err
 	}
+	expected := len(s.Expect)
+	if s, err = s.Under(o.Protocol); err != nil {
+		return nil, err
+	}
 	w, err := wireUp(s, o.Protocol)
 	if err != nil {
 		return nil, err
 	}
 	r := newRun(w, o)
+	r.scopedOut = len(s.Expect) < expected
 	if o.Story != nil {
 		o.Story.listen(r)
 	}

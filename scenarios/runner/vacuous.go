@@ -33,7 +33,7 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 	case format.OffsetIs:
 		return e.AtLeast && e.N == 0, "offsets are never negative", "raise the bound"
 	case format.EpochIs:
-		return e.Op == ">=" && e.N == 0 || e.N < 0, "leader epochs are never negative", "raise the bound"
+		return e.Op == ">=" && e.N == 0, "leader epochs are never negative", "raise the bound"
 	case format.ReasonIs:
 		return r.neverMirror(e.TP)
 	case format.AttemptsAre:
@@ -218,13 +218,16 @@ func (r *Execution) faultRemovedData() bool {
 // reviewScenario warns if the run as a whole did or checked nothing.
 func (r *Execution) reviewScenario() {
 	s := r.Scenario
-	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool {
+	checksSomething := func(e format.Expect) bool {
 		_, excuse := e.Do.(format.Excused)
-		return !e.Calm && !excuse
-	})
+		return !excuse
+	}
+	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return !e.Calm && checksSomething(e) })
 	switch {
-	case len(s.Steps) == 0:
+	case len(r.At.Steps) == 1:
 		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
+	case r.scopedOut && !slices.ContainsFunc(s.Expect, checksSomething):
+		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
 	case r.review.skipped && !checks:
 		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
 	}

@@ -68,8 +68,14 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 		}
 		list = append(list, c)
 	}
-	for i := range s.Wrong {
-		c, err := VerifyWrong(name, s, d, &s.Wrong[i])
+	own, err := s.Under(d.Config)
+	if err != nil {
+		return list, err
+	}
+	claims := *s // its steps stay scoped, since a wrong line changes the protocol
+	claims.Wrong = own.Wrong
+	for i := range claims.Wrong {
+		c, err := VerifyWrong(name, &claims, d, &claims.Wrong[i])
 		if err != nil || ctx.Err() != nil {
 			return list, err
 		}

@@ -73,7 +73,7 @@ func TestVerifyWrong(t *testing.T) {
 		want   string // in the problem of one wrong line at least; "" for none
 	}{
 		{"all named", func(s string) string { return s }, ""},
-		{"one not named", func(s string) string { return strings.Replace(s, line+more+"\n", "", 1) },
+		{"one not named", func(s string) string { return strings.Replace(s, line+more, line+"exact-cut", 1) },
 			"convergence is violated too, but no `wrong` line with these options lists it: A/t-0 on a1 is MIRRORING with lag 0"},
 		{"named for other choices", func(s string) string {
 			return strings.Replace(s, line+more, "wrong set marker=offset set lookup-over=same-name violates "+more, 1)

@@ -42,6 +42,9 @@ func (v view) EpochCache(broker string, tp format.TP) []disk.Epoch {
 	return nil
 }
 
+// EpochNames lets waits and expectations bind names such as e1 for the rest of the run.
+func (v view) EpochNames() map[format.TP]map[int64]int64 { return v.epochNames }
+
 // Writable implements format.WritableView.
 func (v view) Writable(tp format.TP) bool {
 	c, p := v.partition(tp)

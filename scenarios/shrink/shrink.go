@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"hash/fnv"
+	"regexp"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -183,14 +184,18 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	return size, nil
 }
 
-// onlyExpect drops every expectation but the one that is kept as the failure.
+var epochName = regexp.MustCompile(`[@=<>,]e[0-9]`)
+
+// onlyExpect drops every expectation but the one that is kept as the failure, and those that may bind its epoch names.
 func (k *shrinker) onlyExpect(r *runner.Result) {
 	all := k.best.Expect
 	k.best.Expect = nil
 	for _, f := range r.Failures {
 		at := slices.IndexFunc(all, func(e format.Expect) bool { return e.Line == f.Line && e.String() == f.Text })
 		if k.property == runner.Expectation && at >= 0 && runner.Unmet(f).Group == k.group {
-			k.best.Expect = all[at : at+1]
+			k.best.Expect = append(slices.DeleteFunc(slices.Clone(all[:at]), func(e format.Expect) bool {
+				return !epochName.MatchString(f.Text) || !epochName.MatchString(e.String())
+			}), all[at])
 			return
 		}
 	}

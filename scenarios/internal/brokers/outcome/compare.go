@@ -24,6 +24,10 @@ type Model struct {
 
 // NewModel simulates the script of s. It fails if brokers cannot run s.
 func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
+	s, err := s.Under(design.Config)
+	if err != nil {
+		return nil, err
+	}
 	x, err := NewScript(s)
 	if err != nil {
 		return nil, err
