@@ -36,8 +36,8 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## run one failover and failback, then 500 random scenarios with faults
-	go run ./cmd/mirrorsim run --strict
+run: ## run a failover and failback under the KIP's text, then 500 random scenarios with faults
+	go run ./cmd/mirrorsim run --strict --protocol start-stop
 	go run ./cmd/mirrorsim sweep --count 500 --faults light --protocol hardened
 
 sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned

@@ -157,10 +157,14 @@ func TestCatalogueUnderWrongChoices(t *testing.T) {
 func stepsBefore(source, until string) string {
 	var kept []string
 	for _, line := range strings.Split(source, "\n") {
-		if until != "" && strings.HasPrefix(line, until) {
+		statement := line
+		if strings.HasPrefix(line, "under ") || strings.HasPrefix(line, "unless ") {
+			_, statement, _ = strings.Cut(line, ": ")
+		}
+		if until != "" && strings.HasPrefix(statement, until) {
 			break
 		}
-		if !strings.HasPrefix(line, "expect ") && !strings.HasPrefix(line, "wrong ") {
+		if !strings.HasPrefix(statement, "expect ") && !strings.HasPrefix(statement, "wrong ") {
 			kept = append(kept, line)
 		}
 	}

@@ -1,78 +1,63 @@
 package scenarios
 
 import (
-	"fmt"
-	"os"
-	"strings"
+	"regexp"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
-const revisionsGolden = "testdata/revisions.golden"
-
-// The catalogue's files expect what holds under the design that they name. What each says under every other revision is written
-// down: a row of cases.md holds for all revisions unless it begins with the decisions that it needs, so that each line here is a
-// revision that wants such a decision, an expectation that names the numbers of one revision's epochs, or a property that falls.
-// With -update the test writes the golden.
-func TestCatalogueUnderEveryRevision(t *testing.T) {
+// SCENARIOS.md pins each case's outcome under each revision. This test adds the wrong lines, which only verify runs.
+func TestWrongLinesHoldInAllRevisions(t *testing.T) {
 	testenv.Long(t)
-	var lines strings.Builder
 	for _, f := range catalogue.All() {
-		for _, p := range protocol.Revisions() {
-			fmt.Fprintf(&lines, "%-13s %-10s %s\n", f.Name, p.Name, underRevision(t, &f, p.Name))
-		}
-	}
-	got := lines.String()
-	if *update {
-		if err := os.WriteFile(revisionsGolden, []byte(got), 0o644); err != nil {
+		s, err := f.Scenario()
+		if err != nil {
 			t.Fatal(err)
 		}
-		return
-	}
-	want, err := os.ReadFile(revisionsGolden)
-	if err != nil {
-		t.Fatal(err)
-	}
-	was := strings.Split(string(want), "\n")
-	for i, line := range strings.Split(got, "\n") {
-		if i >= len(was) || line != was[i] {
-			t.Fatalf("%s:%d (-short=false -update writes it anew)\n got %s\nwant %s", revisionsGolden, i+1, line, append(was, "")[min(i, len(was))])
+		for _, revision := range protocol.Revisions() {
+			checks, err := runner.Verify(t.Context(), f.Name, s, &runner.Design{Revision: revision.Name}, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, c := range checks[1:] {
+				if c.Problem != "" {
+					t.Errorf("%s: %s", c.Command, c.Problem)
+				}
+			}
 		}
 	}
 }
 
-// underRevision runs a file calmly under a revision and the file's own choices, and says in a few words what came of it.
-func underRevision(t *testing.T, f *catalogue.File, revision string) string {
-	t.Helper()
-	s, err := f.Scenario()
-	if err != nil {
-		t.Fatal(err)
-	}
-	d, err := runner.Choose(s, revision, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var words []string
-	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
-			words = append(words, v.Property)
+// An epoch name allows any higher epoch, so this test holds first to the exact numbers.
+func TestEpochNamesAreTheNumbersOfFirst(t *testing.T) {
+	name, named := regexp.MustCompile(`([@=])e(\d)`), 0
+	for _, f := range catalogue.All() {
+		if !name.Match(f.Source) {
+			continue
+		}
+		named++
+		s, err := format.Parse(f.Path, name.ReplaceAll(f.Source, []byte("$1$2")))
+		if err != nil {
+			t.Fatal(err)
+		}
+		d, err := runner.Choose(s, "first", nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := runner.Run(s, runner.Options{Protocol: d.Config})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Violated() {
+			t.Errorf("%s: %s", f.Name, r.Summary())
 		}
 	}
-	if len(r.Failures) > 0 {
-		f := r.Failures[0]
-		words = append(words, fmt.Sprintf("line %d: %s: %s", f.Line, f.Text, f.Got))
+	if named == 0 {
+		t.Error("no case names an epoch")
 	}
-	if len(words) == 0 {
-		return "holds"
-	}
-	return strings.Join(words, ", ")
 }

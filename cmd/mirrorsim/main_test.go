@@ -180,8 +180,8 @@ func TestReproduce(t *testing.T) {
 }
 
 func TestOverrideIsSaid(t *testing.T) {
-	_, out, _ := command("run", "F7", "--set", "reverse-check=unchecked", "--quiet")
-	wantInOrder(t, out, "overrides", "the file says checked")
+	_, out, _ := command("run", "T5", "--set", "unknown-producer=reject", "--quiet")
+	wantInOrder(t, out, "overrides", "the file says accept")
 }
 
 func TestShowAndFmtRoundTrip(t *testing.T) {

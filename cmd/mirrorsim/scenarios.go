@@ -12,6 +12,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
@@ -212,6 +213,8 @@ type verifyFailed struct {
 	Wrong     string `json:"wrong,omitempty"` // the wrong line under which it ran
 	Problem   string `json:"problem"`         // a sentence
 	Reproduce string `json:"reproduce"`       // the command
+
+	Findings []explain.Finding `json:"findings,omitempty"` // whose fixes remove the violations on the default schedule
 }
 
 type verifyFlags struct {
@@ -228,9 +231,11 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 		Short: "Check everything that a scenario file claims",
 		Long: "Verify scenarios, by default all built-in test cases. Properties and expectations must hold on the default\n" +
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
-			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n\n" +
+			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n" +
+			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
-		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light",
+		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light\n" +
+			"  mirrorsim scenarios verify --protocol hardened",
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := retainedCount("seeds", f.seeds); err != nil {
 				return err
@@ -289,6 +294,9 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		printJSON(out, rep)
 	case rep.StoppedEarly:
 		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
+	case code == 1:
+		known := slices.DeleteFunc(slices.Clone(rep.Problems), func(p verifyFailed) bool { return p.Findings == nil })
+		fmt.Fprintf(out, "FAILED: %d of %s; findings account for %d\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"), len(known))
 	case code == exitUnknown:
 		fmt.Fprintf(out, "UNKNOWN: %s, %s\n", checkers.Several(warnings, "warning", "warnings"), checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
 	}
@@ -317,12 +325,18 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, f *
 	if err != nil {
 		return err
 	}
-	rep.add(out, name, checks, asJSON)
+	var exposed []explain.Finding
+	if len(checks) > 0 && checks[0].Seed == nil && checks[0].Problem != "" {
+		if exposed, err = explain.Exposed(ctx, s, d.Config); err != nil && ctx.Err() == nil {
+			return err
+		}
+	}
+	rep.add(out, name, checks, exposed, asJSON)
 	return nil
 }
 
-// add counts and prints the runs of one scenario.
-func (rep *verified) add(out io.Writer, name string, checks []runner.Check, asJSON bool) {
+// add counts and prints the runs of one scenario. exposed are the findings behind the failure of the first run.
+func (rep *verified) add(out io.Writer, name string, checks []runner.Check, exposed []explain.Finding, asJSON bool) {
 	failed, caveats := 0, verifyCaveats{Scenario: name}
 	for _, x := range checks {
 		rep.Runs++
@@ -336,10 +350,14 @@ func (rep *verified) add(out io.Writer, name string, checks []runner.Check, asJS
 			continue
 		}
 		failed++
-		rep.Problems = append(rep.Problems, verifyFailed{name, x.Wrong, x.Problem, x.Command})
+		rep.Problems = append(rep.Problems, verifyFailed{name, x.Wrong, x.Problem, x.Command, exposed})
 		if !asJSON {
 			fmt.Fprintf(out, "%s: %s\n  reproduce: %s\n", strings.TrimSpace(name+" "+x.Wrong), x.Problem, x.Command)
+			for _, f := range exposed {
+				fmt.Fprintf(out, "  finding: %s (%s)\n", f.Title, f.Name)
+			}
 		}
+		exposed = nil
 	}
 	rep.Caveats = append(rep.Caveats, caveats)
 	if asJSON {

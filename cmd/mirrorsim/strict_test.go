@@ -170,7 +170,7 @@ func TestCheckJudgesCoordinatorRecords(t *testing.T) {
 func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 	for verdict, want := range map[checkers.Status]error{checkers.Holds: nil, checkers.Unknown: status(4)} {
 		var rep verified
-		rep.add(io.Discard, "s", []runner.Check{{Result: &runner.Result{Verdicts: []checkers.Verdict{{Status: verdict}}}}}, false)
+		rep.add(io.Discard, "s", []runner.Check{{Result: &runner.Result{Verdicts: []checkers.Verdict{{Status: verdict}}}}}, nil, false)
 		if err := rep.conclude(io.Discard, 1, false); !errors.Is(err, want) {
 			t.Errorf("%v: got %v, want %v", verdict, err, want)
 		}

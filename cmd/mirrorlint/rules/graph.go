@@ -70,7 +70,7 @@ var graph = map[string][]string{
 	"scenarios/mirrortest":         scenario("explain", "catalogue", "findings", "format", "generate", "inject", "runner", "shrink", "sweep"),
 	"scenarios/internal/...":       scenario(),
 	"scenarios/internal/kafkatool": scenario("format", "internal/kafkalog", "internal/kafkastate"),
-	"scenarios/internal/pages":     scenario("catalogue", "findings", "format", "report", "runner", "sweep"),
+	"scenarios/internal/pages":     scenario("catalogue", "explain", "findings", "format", "report", "runner", "sweep"),
 	"scenarios/plan": scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate",
 		"plan/internal/..."),
 

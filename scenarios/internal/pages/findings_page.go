@@ -56,7 +56,7 @@ func FindingsPage() (string, error) {
 		"class": func(class string) []*rootCause {
 			return slices.DeleteFunc(slices.Clone(causes), func(c *rootCause) bool { return c.Finding.Class != class })
 		},
-		"anchor": func(title string) string { return strings.ToLower(strings.ReplaceAll(title, " ", "-")) },
+		"anchor": anchor,
 	}).Parse(findingsTemplate)
 	if err != nil {
 		return "", err

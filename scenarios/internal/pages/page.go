@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 )
@@ -26,25 +27,33 @@ var families = []family{
 
 const pageHead = `# Scenarios
 
-The built-in test cases. Each passes under the default protocol with the options that its file sets, and many also name
-an option that must violate a property. The flaws found in KIP-1279 are in [FINDINGS.md](FINDINGS.md).
+The built-in test cases are a conformance suite for the five [revisions](docs/protocol.md#12-decisions-and-revisions). Under each,
+a case either passes with --strict, or violates a property and links to the finding whose fix removes the violation. A pass means
+that the revision does what its own rules say: where that differs from *Expected*, the file has
+[scoped lines](docs/scenario-language.md#scopes). † marks a run in which the file sets an option that the revision does not have.
 
-    mirrorsim run F1               # run a case
-    mirrorsim scenarios show F1    # print its file, with the full description
-    mirrorsim scenarios verify     # check every case
+    mirrorsim run F1                               # run a case
+    mirrorsim scenarios show F1                    # print its file, with the full description
+    mirrorsim scenarios verify                     # check every case, and the options that it says must violate a property
+    mirrorsim scenarios verify --protocol aligned  # exit 1; names the finding behind each failure
 
 The [glossary](docs/glossary.md) explains the terms.
 
 <!-- Generated from scenarios/catalogue: go test ./scenarios/internal/pages -run Pages -update -->
 `
 
-// Page returns SCENARIOS.md: the name, title and claim of every case. It fails if a file cannot be parsed.
+// Page returns SCENARIOS.md: the name, title and claim of every case, and its outcome under every revision.
+// It fails unless each run passes or exposes a finding.
 func Page() (string, error) {
 	var b strings.Builder
 	b.WriteString(pageHead)
+	columns := []string{"Name", "Case", "Expected"}
+	for _, revision := range protocol.Revisions() {
+		columns = append(columns, revision.Name)
+	}
 	for i := range families {
 		f := &families[i]
-		title := "\n## " + f.title + "\n\n| Name | Case | Expected |\n|---|---|---|\n"
+		title := "\n## " + f.title + "\n\n| " + strings.Join(columns, " | ") + " |\n|" + strings.Repeat("---|", len(columns)) + "\n"
 		for _, file := range f.files() {
 			s, err := file.Scenario()
 			if err != nil {
@@ -52,7 +61,9 @@ func Page() (string, error) {
 			}
 			b.WriteString(title)
 			title = ""
-			writeCase(&b, s)
+			if err := writeCase(&b, s); err != nil {
+				return "", err
+			}
 		}
 	}
 	return b.String(), nil
@@ -79,8 +90,16 @@ func number(name string) int {
 }
 
 // writeCase writes a table row. The claim is the first sentence after "Expected:" in the description.
-func writeCase(b *strings.Builder, s *format.Scenario) {
+func writeCase(b *strings.Builder, s *format.Scenario) error {
 	_, expected, _ := strings.Cut(strings.ReplaceAll(s.Story, "\n", " ")+" ", "Expected: ")
 	claim, _, _ := strings.Cut(expected, ". ")
-	fmt.Fprintf(b, "| %s | %s | %s |\n", s.Name, s.Title.Text, claim)
+	fmt.Fprintf(b, "| %s | %s | %s |", s.Name, s.Title.Text, claim)
+	for _, revision := range protocol.Revisions() {
+		cell, err := conformance(s, revision.Name)
+		if err != nil {
+			return err
+		}
+		b.WriteString(" " + cell + " |")
+	}
+	return b.WriteByte('\n')
 }

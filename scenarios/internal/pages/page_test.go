@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -16,13 +17,16 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the generated pages")
 
+// scenariosPage runs every case under every revision, so the tests share it.
+var scenariosPage = sync.OnceValues(Page)
+
 // TestPages: the generated pages are what the catalogue and the runs give. With -update it rewrites them.
 func TestPages(t *testing.T) {
 	for _, page := range []struct {
 		path string
 		make func() (string, error)
 	}{
-		{"../../../SCENARIOS.md", Page},
+		{"../../../SCENARIOS.md", scenariosPage},
 		{"../../../FINDINGS.md", FindingsPage},
 	} {
 		t.Run(filepath.Base(page.path), func(t *testing.T) {
@@ -48,7 +52,7 @@ func TestPages(t *testing.T) {
 
 // TestPageHasEveryCase: a case whose name begins with a letter of no family would be left out.
 func TestPageHasEveryCase(t *testing.T) {
-	page, err := Page()
+	page, err := scenariosPage()
 	if err != nil {
 		t.Fatal(err)
 	}

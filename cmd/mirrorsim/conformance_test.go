@@ -1,0 +1,21 @@
+package main
+
+import "testing"
+
+func TestVerifyUnderARevision(t *testing.T) {
+	wantOutput(t, "scenarios verify F1 K3 --protocol hardened --strict", 0)
+	wantOutput(t, "scenarios verify F1 K3 --protocol aligned", 1,
+		"finding: Failback of a compacted topic loses keys (cut-into-a-gap)", "FAILED: 1 of 3 runs; findings account for 1")
+	wantOutput(t, "scenarios verify K3 --protocol aligned --json", 1, `"findings":[{"name":"cut-into-a-gap"`)
+	wantOutput(t, "scenarios verify T4 --set producer-ids=keep", 1, "findings account for 0")
+}
+
+func TestUnknownRevisionInAScope(t *testing.T) {
+	file := t.TempDir() + "/x.scn"
+	saveAs(t, file, "scenario x\nunder algned: wait 1s\n")
+	code, _, diag := command("run", file)
+	if code != 2 {
+		t.Errorf("exit status %d, want 2", code)
+	}
+	wantInOrder(t, diag, "x.scn:2:", "unknown revision", "aligned")
+}

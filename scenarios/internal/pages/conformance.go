@@ -1,0 +1,59 @@
+package pages
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// conformance runs a case under a revision and returns its table cell: a pass, or links to the findings that it exposes.
+// Any other outcome is an error.
+func conformance(s *format.Scenario, revision string) (string, error) {
+	d, err := runner.Choose(s, revision, nil)
+	if err != nil {
+		return "", err
+	}
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true, Strict: true})
+	if err != nil {
+		return "", err
+	}
+	cell := "pass"
+	switch {
+	case len(r.ViolatedProperties()) > 0:
+		cell, err = findingLinks(s, d, r)
+	case r.Violated():
+		err = fmt.Errorf("it fails on expectations alone: %s", r.Summary())
+	case r.Unknown():
+		err = fmt.Errorf("its pass is inconclusive: %v", r.Warnings)
+	}
+	if err != nil {
+		return "", fmt.Errorf("%s under %s: %w", s.Name, revision, err)
+	}
+	unchanged, err := protocol.Revision(revision)
+	if d.Config != unchanged {
+		cell += "†"
+	}
+	return cell, err
+}
+
+func findingLinks(s *format.Scenario, d *runner.Design, r *runner.Result) (string, error) {
+	exposed, err := explain.Exposed(context.Background(), s, d.Config)
+	if err == nil && len(exposed) == 0 {
+		err = fmt.Errorf("no finding accounts for %s", r.Summary())
+	}
+	var links []string
+	for _, f := range exposed {
+		links = append(links, "[finding](FINDINGS.md#"+anchor(f.Title)+")")
+	}
+	return strings.Join(links, ", "), err
+}
+
+// anchor returns the fragment that GitHub gives a heading.
+func anchor(title string) string {
+	return strings.ToLower(strings.NewReplacer(" ", "-", `"`, "").Replace(title))
+}
