@@ -43,7 +43,7 @@ exclude.
   | B/orders-jp-0  empty  leader b0 in epoch 0
 
 6. stop in m pattern=orders-e.*
-7. until state B/orders-eu-0=STOPPED
+8. until state B/orders-eu-0=STOPPED
             b-log   mirror m from A is created or changed
             b-log   orders-eu is asked to stop mirroring and fail over (mirror m)
             b1      orders-eu-0 state MIRRORING -> STOPPING
@@ -55,9 +55,9 @@ exclude.
   | A/orders-eu-0  0-1@0  leader a0 in epoch 0
   | B/orders-eu-0  0-1@0 2:reset@1  leader b0 in epoch 1
 
-8. stop in m pattern=orders-.*
-9. until state B/orders-jp-0=STOPPED
-10. until quiet
+9. stop in m pattern=orders-.*
+11. until state B/orders-jp-0=STOPPED
+12. until quiet
             b0      orders-eu-0 is writable
             b-log   mirror m from A is created or changed
             b-log   orders-jp is asked to stop mirroring and fail over (mirror m)
@@ -71,13 +71,13 @@ exclude.
   | A/orders-jp-0  empty  leader a0 in epoch 0
   | B/orders-jp-0  0:reset@1  leader b0 in epoch 1
 
-11. after 20s produce q B/orders-eu-0 1
+13. after 20s produce q B/orders-eu-0 1
      25.3s  b0      orders-eu-0 appends 3@1 from a producer
             q       orders-eu-0 acknowledged at 3 by b0
   | A/orders-eu-0  0-1@0  leader a0 in epoch 0
   | B/orders-eu-0  0-1@0 2:reset@1 3@1  leader b0 in epoch 1
 
-12. produce q B/orders-jp-0 1
+14. produce q B/orders-jp-0 1
             b0      orders-jp-0 appends 1@1 from a producer
             q       orders-jp-0 acknowledged at 1 by b0
   | A/orders-jp-0  empty  leader a0 in epoch 0

@@ -1,4 +1,4 @@
-C7-fail: --protocol first --set source-deleted=fail --set stop-from=any
+C7-fail: --protocol first --set source-deleted=fail --set stop-from=any --set failed-stop=at-once
 
 Like C7, with source-deleted=fail.
 Expected: The copy is FAILED and read-only until the operator stops it. It keeps its records and is not retried. The

@@ -1,4 +1,4 @@
-C7-recreated: --protocol first --set source-deleted=fail --set stop-from=any --set start-topic=create --set repeat-request=error
+C7-recreated: --protocol first --set source-deleted=fail --set stop-from=any --set failed-stop=at-once --set start-topic=create --set repeat-request=error
 
 B mirrors t from A. A deletes t, then gets another topic named t by mirroring C.
 Expected: The two topics are never mixed. B keeps its log and fails because its source topic was deleted. A new

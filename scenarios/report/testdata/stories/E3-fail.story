@@ -72,8 +72,8 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
     332.4s  b-admin t-0 described: desired mirroring, FAILED (the source's history differs from what was mirrored), attempts -1, lag unknown, last mirrored epoch -1
 
 15. stop t in m
-16. until state B/t-0=STOPPED
-17. until quiet
+20. until state B/t-0=STOPPED
+21. until quiet
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state FAILED -> STOPPING
             b1      t-0 stores the last mirrored epoch (LME): epoch 0

@@ -64,8 +64,8 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a1      crashes
 
 14. produce x A/t-0 2
-15. until leo B/t-0=3
-16. until lag B/t-0=0
+17. until leo B/t-0=3
+18. until lag B/t-0=0
             a0      t-0 appends 1-2@2 from a producer
             x       t-0 acknowledged at 1-2 by a0
      32.4s  b0      t-0 fetches from a0 at offset 2 (source leader epoch 2)
@@ -83,10 +83,10 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2  leader b0 in epoch 2
 
-17. wait 1s
+19. wait 1s
 
-18. stop t in B/m
-19. until state B/t-0=STOPPED
+20. stop t in B/m
+21. until state B/t-0=STOPPED
      37.6s  b-log   t is asked to stop mirroring and fail over (mirror m)
      37.7s  b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
@@ -98,21 +98,21 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2 3:reset@3  leader b0 in epoch 3
 
-20. wait 1s
+22. wait 1s
             b0      t-0 is writable
 
-21. produce q B/t-0 2
+23. produce q B/t-0 2
      38.7s  b0      t-0 appends 4-5@3 from a producer
             q       t-0 acknowledged at 4-5 by b0
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
-22. fault heal a1
+24. fault heal a1
             a0      link to a1 is restored
             a1      restarts (incarnation 2)
 
-23. fault cut a0>a1
+25. fault cut a0>a1
             a0      link to a1 goes down
             a-log   a1 is fenced
             a-log   __mirror_state-0 has no leader in epoch 1
@@ -120,16 +120,16 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a-log   a1 is unfenced
             a-log   __mirror_state-0 elects leader a1 in epoch 2
 
-24. after 1s elect A/t-0 to=a1 unclean
+26. after 1s elect A/t-0 to=a1 unclean
      39.7s  a-log   t-0 elects leader a1 in epoch 3 (unclean election)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
-25. fault crash a0
+27. fault crash a0
             a0      crashes
 
-26. produce y A/t-0 6
+28. produce y A/t-0 6
      47.0s  a-log   a0 is fenced
      99.9s  a1      t-0 appends 2-7@3 from a producer
             y       t-0 acknowledged at 2-7 by a1
@@ -137,8 +137,8 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
-27. start t in A/m
-28. until state A/t-0=PREPARING
+29. start t in A/m
+30. until state A/t-0=PREPARING
             a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
     100.0s  a1      t-0 looks up the LME at b1: epoch 2
@@ -147,17 +147,17 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
-29. after 5s describe A/t-0 in A/m
+31. after 5s describe A/t-0 in A/m
     135.0s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
 
-30. fault heal a0
+32. fault heal a0
             a0      link to a1 is restored
             a0      restarts (incarnation 2)
 
-31. fault heal a0>a1
-32. until state A/t-0=MIRRORING
-33. until lag A/t-0=0
-34. until quiet
+33. fault heal a0>a1
+34. until state A/t-0=MIRRORING
+35. until lag A/t-0=0
+36. until quiet
             a-log   a0 is fenced
             a1      t-0 reports divergence to a0: epoch 1 ends at offset 2
             a-log   a0 is unfenced

@@ -1,4 +1,4 @@
-F6: --protocol first --set stop-from=any
+F6: --protocol first
 
 All of A goes down after B has mirrored 3 records. The partition fails and runs out of retries. The operator stops
 the topic.

@@ -1,4 +1,4 @@
-F7: --protocol first --set reverse-check=checked
+F7: --protocol first
 
 B mirrors 3 records. By mistake, the operator starts the reverse mirror on A without stopping B's.
 Expected: The reverse mirror fails and truncates nothing. It can be recovered once B is stopped. Without the check A

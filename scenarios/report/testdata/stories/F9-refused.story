@@ -66,7 +66,7 @@ state.
   | B/logs-0  0-2@0  leader b0 in epoch 0
 
 13. stop orders users logs in m
-14. until state B/orders-0=STOPPED
+15. until state B/orders-0=STOPPED
             b-log   orders is asked to stop mirroring and fail over (mirror m)
             b1      orders-0 state MIRRORING -> STOPPING
             b-admin users request fails: MIRROR_TOPIC_ALREADY_PAUSED
@@ -79,7 +79,7 @@ state.
   | A/orders-0  0@0  leader a0 in epoch 0
   | B/orders-0  0@0 1:reset@1  leader b0 in epoch 1
 
-15. wait 30s
+16. wait 30s
             b0      orders-0 is writable
 
 orders-0: B is the active cluster

@@ -1,4 +1,4 @@
-F9: --protocol first --set stop-from=any --set source-deleted=fail
+F9: --protocol first --set stop-from=any --set failed-stop=at-once --set source-deleted=fail
 
 One request stops three topics: orders is MIRRORING, users is PAUSED, and logs is FAILED because its source was
 deleted.

@@ -59,7 +59,7 @@ Expected: B aborts the transaction. A discards its late writes and ends with B's
 
 10. start t in A/m
 11. until hw A/t-0=7
-12. until state A/t-0=MIRRORING
+13. until state A/t-0=MIRRORING
             a-log   t is asked to start mirroring (mirror m)
             a0      t-0 state UNKNOWN -> LOG_ALIGNMENT
       0.4s  a0      t-0 looks up the LME at b0: epoch 0 offset 4
@@ -78,8 +78,8 @@ Expected: B aborts the transaction. A discards its late writes and ends with B's
   | A/t-0  0-3@0 4:abort@10 5:reset@10 6@10  leader a0 in epoch 20
   | B/t-0  0-3@0 4:abort@10 5:reset@10 6@10  leader b0 in epoch 10
 
-13. stop t in A/m
-14. until state A/t-0=STOPPED
+14. stop t in A/m
+15. until state A/t-0=STOPPED
             a-log   t is asked to stop mirroring and fail over (mirror m)
             a0      t-0 state MIRRORING -> STOPPING
             a0      t-0 stops fetching at offset 7
@@ -90,7 +90,7 @@ Expected: B aborts the transaction. A discards its late writes and ends with B's
   | A/t-0  0-3@0 4:abort@10 5:reset@10 6@10 7:reset@20  leader a0 in epoch 20
   | B/t-0  0-3@0 4:abort@10 5:reset@10 6@10  leader b0 in epoch 10
 
-15. produce r A/t-0 1
+16. produce r A/t-0 1
             a0      t-0 appends 8@20 from a producer
             r       t-0 acknowledged at 8 by a0
   | A/t-0  0-3@0 4:abort@10 5:reset@10 6@10 7:reset@20 8@20  leader a0 in epoch 20

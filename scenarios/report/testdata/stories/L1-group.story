@@ -77,13 +77,13 @@ might skip the remaining records.
   | A/t-0  [100-109]@0  log start 100  leader a0 in epoch 0
   | B/t-0  [100-109]@0  log start 100  leader b0 in epoch 0
 
-17. consume g B/t-0
-18. until read g=40
+18. consume g B/t-0
+19. until read g=40
     120.2s  g       joins its group on B, generation 1
             g       t-0 committed offset is 100@-1
     120.3s  g       t-0 consumes 100-109
 
-19. leave g on B
+20. leave g on B
             b1      t-0 offset of group g is set to 110@0 by its consumer
 
 t-0: no failover completed, A was the original source

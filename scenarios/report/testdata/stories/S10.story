@@ -29,15 +29,15 @@ precedes STOPPED.
 
 6. fault cut b-c0>b-log for 30s at-point stop.position-recorded
 
-7. stop t in m
+8. stop t in m
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-c0    link to b-log goes down
 
-8. after 1s produce p A/t-0 1
-9. until state B/t-0=STOPPED
+9. after 1s produce p A/t-0 1
+10. until state B/t-0=STOPPED
       1.4s  a0      t-0 appends 3@0 from a producer
             p       t-0 acknowledged at 3 by a0
      10.5s  b-log   t-0 leader epoch bumped to 1
@@ -46,8 +46,8 @@ precedes STOPPED.
   | A/t-0  0-3@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
 
-10. wait 30s
-11. until quiet
+11. wait 30s
+12. until quiet
             b0      t-0 is writable
      30.4s  b-c0    link to b-log is restored
 

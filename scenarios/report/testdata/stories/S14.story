@@ -87,7 +87,7 @@ reason and the attempts.
             b-admin t-0 described: desired paused, PAUSED, lag unknown, last mirrored epoch -1
 
 21. stop t in m
-22. until state B/t-0=STOPPED
+25. until state B/t-0=STOPPED
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state PAUSED -> STOPPING
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
@@ -98,7 +98,7 @@ reason and the attempts.
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@2  leader b1 in epoch 2
 
-23. describe B/t-0 in m
+26. describe B/t-0 in m
             b-admin t-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
 
 t-0: B is the active cluster

@@ -39,9 +39,9 @@ the transaction.
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
 
-8. stop t in m
-9. until state B/t-0=STOPPED
-10. until quiet
+9. stop t in m
+10. until state B/t-0=STOPPED
+11. until quiet
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 2

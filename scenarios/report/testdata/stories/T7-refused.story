@@ -1,4 +1,4 @@
-T7-refused: --protocol first --set abort-failure=retry
+T7-refused: --protocol first
 
 B has mirrored an open transaction and is stopped while its ISR is below min.insync.replicas.
 Expected: The stop retries the marker before it goes on. Without the marker, read_committed consumers would block

@@ -29,8 +29,8 @@ Expected: The stop waits for the marker and does not append it twice. The reset 
 
 6. fault cut b1>b0 for 45s at-point stop.epoch-bumped
 
-7. stop t in m
-8. until leo B/t-0=3
+8. stop t in m
+9. until leo B/t-0=3
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b2      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 2
@@ -42,9 +42,9 @@ Expected: The stop waits for the marker and does not append it twice. The reset 
   | B/t-0  0-1@0 2:abort@1  high watermark 2  leader b0 in epoch 1
   |      b1: 0-1@0
 
-9. after 35s describe B/t-0 in m
-10. until state B/t-0=STOPPED
-11. until quiet
+11. after 35s describe B/t-0 in m
+12. until state B/t-0=STOPPED
+13. until quiet
      35.4s  b-admin t-0 described: desired stopped, STOPPING, lag unknown, last mirrored epoch 0
      45.4s  b1      link to b0 is restored
      46.4s  b0      t-0 appends reset marker 3@1 while stopping

@@ -46,7 +46,7 @@ from there on.
 9. start t in m
 10. until state B/t-0=MIRRORING
 11. until lag B/t-0=0
-12. until epoch B/t-0=1
+12. until epoch B/t-0=e1
      32.2s  b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state UNKNOWN -> PREPARING
             b0      t-0 looks up the LME at a1: none
