@@ -22,7 +22,7 @@ func conformance(s *format.Scenario, revision string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cell := "pass"
+	cell := "ok"
 	switch {
 	case len(r.ViolatedProperties()) > 0:
 		cell, err = findingLinks(s, d, r)
@@ -48,7 +48,7 @@ func findingLinks(s *format.Scenario, d *runner.Design, r *runner.Result) (strin
 	}
 	var links []string
 	for _, f := range exposed {
-		links = append(links, "[finding](FINDINGS.md#"+anchor(f.Title)+")")
+		links = append(links, "[fails](FINDINGS.md#"+anchor(f.Title)+")")
 	}
 	return strings.Join(links, ", "), err
 }

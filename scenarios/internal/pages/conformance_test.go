@@ -10,8 +10,8 @@ import (
 
 func TestConformanceCells(t *testing.T) {
 	for _, c := range []struct{ file, from, to, revision, want string }{
-		{"F1", "", "", "start-stop", "pass"},
-		{"T5-reject", "", "", "aligned", "pass†"},
+		{"F1", "", "", "start-stop", "ok"},
+		{"T5-reject", "", "", "aligned", "ok†"},
 		{"K3", "", "", "aligned", "#failback-of-a-compacted-topic-loses-keys)"},
 		{"K4", "", "", "aligned", "#a-replica-that-misses-the-failback-keeps-divergent-records)"},
 		{"T1", "", "", "add-remove", "#failover-truncates-acknowledged-records-to-the-last-stable-offset)"},
@@ -32,7 +32,7 @@ func TestConformanceCells(t *testing.T) {
 		if err != nil {
 			got = err.Error()
 		}
-		if !strings.Contains(got, c.want) || c.want == "pass" && got != "pass" {
+		if !strings.Contains(got, c.want) || c.want == "ok" && got != "ok" {
 			t.Errorf("%s under %s: got %q, want %q", c.file, c.revision, got, c.want)
 		}
 	}

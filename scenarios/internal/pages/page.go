@@ -28,9 +28,9 @@ var families = []family{
 const pageHead = `# Scenarios
 
 The built-in test cases are a conformance suite for the five [revisions](docs/protocol.md#12-decisions-and-revisions). Under each,
-a case either passes with --strict, or violates a property and links to the finding whose fix removes the violation. A pass means
-that the revision does what its own rules say: where that differs from *Expected*, the file has
-[scoped lines](docs/scenario-language.md#scopes). † marks a run in which the file sets an option that the revision does not have.
+a case either passes with --strict (ok), or violates a property and links to the finding whose fix removes the violation.
+Where a revision's own outcome differs from *Expected*, the file has [scoped lines](docs/scenario-language.md#scopes).
+† means that the file overrides an option of that revision.
 
     mirrorsim run F1                               # run a case
     mirrorsim scenarios show F1                    # print its file, with the full description
@@ -93,13 +93,13 @@ func number(name string) int {
 func writeCase(b *strings.Builder, s *format.Scenario) error {
 	_, expected, _ := strings.Cut(strings.ReplaceAll(s.Story, "\n", " ")+" ", "Expected: ")
 	claim, _, _ := strings.Cut(expected, ". ")
-	fmt.Fprintf(b, "| %s | %s | %s |", s.Name, s.Title.Text, claim)
+	fmt.Fprintf(b, "| %s |%s|%s|", s.Name, s.Title.Text, claim)
 	for _, revision := range protocol.Revisions() {
 		cell, err := conformance(s, revision.Name)
 		if err != nil {
 			return err
 		}
-		b.WriteString(" " + cell + " |")
+		b.WriteString(cell + "|")
 	}
 	return b.WriteByte('\n')
 }

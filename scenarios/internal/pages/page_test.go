@@ -56,7 +56,7 @@ func TestPageHasEveryCase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if strings.Contains(page, "|  |") {
+	if strings.Contains(page, "||") {
 		t.Error(`a case lacks its title or its "Expected: " sentence`)
 	}
 	for _, f := range catalogue.All() {
