@@ -41,7 +41,7 @@ func (n MirrorName) Format(mirror string, desired Desired) string {
 	return mirror
 }
 
-// Parse is the inverse of Format.
+// Parse returns the mirror and the desired state in a value of mirror.name. It removes at most one suffix, and ignores InConfig.
 func (n MirrorName) Parse(value string) (mirror string, desired Desired) {
 	if value == "" {
 		return "", NotMirrored

@@ -6,7 +6,7 @@ import "slices"
 type OpenTransaction struct {
 	ProducerID       int64 `json:"producerId"`
 	ProducerEpoch    int16 `json:"producerEpoch"`
-	CoordinatorEpoch int32 `json:"coordinatorEpoch"` // of the producer's entry when the transaction began
+	CoordinatorEpoch int32 `json:"coordinatorEpoch"` // of the producer's entry when the transaction began, or 0 after a reset
 	Start            int64 `json:"firstOffset"`
 }
 

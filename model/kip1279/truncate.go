@@ -11,7 +11,8 @@ func TruncateAfterEpoch(log Log, lme LME) int64 {
 	return endOfEpoch(log, lme.Epoch)
 }
 
-// TruncateToEpochAndOffset also truncates to the LME's offset, if that is lower. An offset of None wipes the log, whatever the epoch.
+// TruncateToEpochAndOffset truncates to the end of the LME's epoch, or to its offset if that is lower. An epoch of None leaves only
+// the offset as the limit. An offset of None wipes the log, whatever the epoch.
 func TruncateToEpochAndOffset(log Log, lme LME) int64 {
 	return min(endOfEpoch(log, lme.Epoch), max(lme.Offset, 0))
 }

@@ -61,7 +61,7 @@ type stateKey struct {
 // controlRules are the rules of the controller, the coordinator and the state machine.
 func controlRules() []anyRule {
 	names := each([]string{"", "m", "Dr_1-a.b", ".", "..", "...", "a b", "a/b", "é", "m.paused", "m.stopped", "m.removed", "m.paused.x",
-		"m.stopped.paused", "m.removed.stopped", "m.PAUSED", "mpaused", strings.Repeat("m", 249), strings.Repeat("m", 250)},
+		"m.stopped.paused", "m.paused.x.paused", "m\n", "m.removed.stopped", "m.PAUSED", "mpaused", strings.Repeat("m", 249), strings.Repeat("m", 250)},
 		func(t *text, name string) { t.Value = name })
 	members := vary([]membership{{Mirror: "m"}, {Mirror: "dr.east"}}, desires, func(m *membership, d kip.Desired) { m.Desired = d })
 	patternStops := vary([]patternStop{{}, {lists: lists{[]string{"b", "a.*", "ab"}, []string{"c"}}}}, sequences([]string{"a.*", "b", "c"}, 2),

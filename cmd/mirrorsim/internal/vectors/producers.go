@@ -60,10 +60,13 @@ func appendAll(h *history, batches []kip.Batch) {
 func producerRules() []anyRule {
 	transactions := []kip.Batch{data(7, 0, 0, true), data(7, 1, 0, true), marker(kip.Abort, 7, 0), marker(kip.Commit, 7, 1),
 		kip.Markers(kip.ResetProducers, 0, 0, nil)[0]}
-	alphabet := append(slices.Clone(transactions), data(7, 0, 2, false), data(0, 0, 0, true), data(kip.None, kip.None, kip.None, false))
+	alphabet := append(slices.Clone(transactions), data(7, 0, 2, false), data(0, 0, 0, true), data(8, 0, 0, true), data(kip.None, kip.None, kip.None, false))
 	long := slices.DeleteFunc(sequences(append(transactions, marker(kip.Commit, 7, 2)), 4), func(s []kip.Batch) bool {
 		return len(s) < 4 || s[0].Type != kip.Data
 	})
+	reused := []kip.Batch{data(7, 0, 0, true), transactions[4], data(7, 0, 0, true)}
+	reused[0].Last = 0 // so that the first transaction starts just below the reset
+	long = append(long, reused)
 	return []anyRule{
 		define("apply-batches", each(append(sequences(alphabet, 3), long...), appendAll), func(r kip.Revision, h history) replayed {
 			_, result := h.replay(r.Reset)
@@ -85,7 +88,7 @@ func produces(histories [][]kip.Batch) []produce {
 	all = vary(all, []int32{0, 2, 4}, func(p *produce, sequence int32) { p.Batch = data(7, 0, sequence, false) })
 	all = vary(all, []int16{0, 1}, func(p *produce, epoch int16) { p.Batch.ProducerEpoch = epoch })
 	all = vary(all, booleans, func(p *produce, transactional bool) { p.Batch.Transactional = transactional })
-	for _, first := range []int32{0, math.MaxInt32 - 11, math.MaxInt32 - 10} {
+	for _, first := range []int32{0, 1<<30 - 6, math.MaxInt32 - 11, math.MaxInt32 - 10} {
 		sequence := func(n int32) int32 { return (first + n) & math.MaxInt32 }
 		var run produce
 		appendAll(&run.history, each([]int32{0, 2, 4, 6, 8, 10}, func(b *kip.Batch, n int32) { *b = data(7, 0, sequence(n), false) }))

@@ -6,9 +6,10 @@ import (
 	kip "mirrorsim/model/kip1279"
 )
 
-// Leader epochs in the ranges of BumpToOwnRange. The stopping cluster is 1.
+// Leader epochs in the ranges of BumpToOwnRange. The stopping cluster is 9.
 const (
-	ownEpoch     = 1<<20 | 1<<16
+	unownedEpoch = 9 << 16 // generation 0 has no owner
+	ownEpoch     = 1<<20 | 9<<16
 	foreignEpoch = 2 << 20
 )
 
@@ -39,7 +40,7 @@ func stopRules() []anyRule {
 // stopOf returns a log with a batch of two records in each given epoch, or a reset marker in the cluster's own.
 // A gap of the given size precedes each batch and the log end. The cache may end in an epoch without records.
 func stopOf(epochs []int32, gap int64, unusedEpoch bool) kip.Stop {
-	s := kip.Stop{Cluster: 1, Log: kip.Log{Start: gap, End: gap}}
+	s := kip.Stop{Cluster: 9, Log: kip.Log{Start: gap, End: gap}}
 	for _, epoch := range epochs {
 		b := kip.Batch{Type: kip.Data, Base: s.Log.End, Last: s.Log.End + 1, LeaderEpoch: epoch,
 			ProducerID: kip.None, ProducerEpoch: kip.None, BaseSequence: kip.None}
@@ -57,18 +58,18 @@ func stopOf(epochs []int32, gap int64, unusedEpoch bool) kip.Stop {
 	return s
 }
 
-// stops returns logs of up to three batches, each with no stored LME, an empty one, and one at each boundary of a batch.
+// stops returns logs of up to three batches, each with no stored LME, an empty one, one beyond the log, and one at each boundary of a batch.
 func stops() (all []kip.Stop) {
-	for _, epochs := range sequences([]int32{0, 2, ownEpoch, foreignEpoch}, 3) {
+	for _, epochs := range sequences([]int32{0, unownedEpoch, ownEpoch, foreignEpoch}, 3) {
 		if !slices.IsSorted(epochs) {
 			continue
 		}
 		uncached := stopOf(epochs, 0, false)
 		uncached.Log.Epochs = nil
 		for _, s := range []kip.Stop{stopOf(epochs, 0, false), stopOf(epochs, 0, true), stopOf(epochs, 1, false), stopOf(epochs, 1, true), uncached} {
-			stored := []*kip.LME{nil, new(kip.NoLME())}
+			stored := []*kip.LME{nil, new(kip.NoLME()), {Epoch: 0, Offset: s.Log.End + 1}, {Epoch: foreignEpoch, Offset: s.Log.End + 1}}
 			for _, b := range s.Batches {
-				stored = append(stored, &kip.LME{Epoch: b.LeaderEpoch, Offset: b.Last + 1}, &kip.LME{Epoch: 2, Offset: b.Base})
+				stored = append(stored, &kip.LME{Epoch: b.LeaderEpoch, Offset: b.Last + 1}, &kip.LME{Epoch: 0, Offset: b.Base})
 			}
 			all = append(all, vary([]kip.Stop{s}, stored, func(s *kip.Stop, lme *kip.LME) { s.Stored = lme })...)
 		}

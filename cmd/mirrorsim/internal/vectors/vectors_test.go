@@ -14,7 +14,7 @@ import (
 
 // A port depends on these bytes. Change the hash only for a deliberate change of a rule or of the inputs.
 func TestVectorsArePinned(t *testing.T) {
-	const want = "18740 lines, SHA-256 8ecb1613e01491529c2209ed1e533816e647c43f48b593ded4bd9bfc262181d4"
+	const want = "20274 lines, SHA-256 0086ba2726895fdf82524a098fb33167ddd53e4cc87527e9fde1252309f8d840"
 	var out bytes.Buffer
 	if err := Write(&out); err != nil {
 		t.Fatal(err)
