@@ -78,7 +78,7 @@ test-long: ## run every test, including the slow suites (some need Chromium, or 
 generate: ## rewrite the generated pages, golden files and the simulation version
 	go generate ./...
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -short=false -update \
-		-run 'Page|Stories|SameInputSameHash|UnderEveryRevision|ReportLayout|RewrittenCode'
+		-run 'Page|Stories|SameInputSameHash|ReportLayout|RewrittenCode'
 
 fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 	@targets=$$(grep -rEo --include='*_test.go' --exclude-dir=testdata '^func $(or $(NAME),Fuzz[A-Za-z0-9_]*)\(' . | sed 's|/[^/]*:func | |; s|($$||'); \
