@@ -296,7 +296,7 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
 	case code == 1:
 		known := slices.DeleteFunc(slices.Clone(rep.Problems), func(p verifyFailed) bool { return p.Findings == nil })
-		fmt.Fprintf(out, "FAILED: %d of %s; findings account for %d\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"), len(known))
+		fmt.Fprintf(out, "FAILED: %d of %s; %d of them show a known flaw of the protocol (FINDINGS.md)\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"), len(known))
 	case code == exitUnknown:
 		fmt.Fprintf(out, "UNKNOWN: %s, %s\n", checkers.Several(warnings, "warning", "warnings"), checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
 	}
@@ -367,7 +367,7 @@ func (rep *verified) add(out io.Writer, name string, checks []runner.Check, expo
 		fmt.Fprintln(out, w.In(name))
 	}
 	fmt.Fprintf(out, "%-18s %s, %d failed\n", name, checkers.Several(len(checks), "run", "runs"), failed)
-	for _, line := range (&runner.Caveats{Excused: caveats.Excused}).PropertyLines() {
+	for _, line := range (&runner.Caveats{Excused: caveats.Excused, OutOfScope: caveats.OutOfScope}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}
 }

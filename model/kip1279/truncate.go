@@ -3,7 +3,7 @@ package kip1279
 // These rules return an offset from 0 to the log end offset. Truncating below the log start offset empties the log.
 // An LME cannot show where the logs diverge inside its own epoch. The first fetch finds that; see FetchRules.OnFetch.
 
-// TruncateAfterEpoch keeps the epochs up to the LME, and ignores its offset. With no LME it keeps nothing.
+// TruncateAfterEpoch keeps the epochs up to the LME, and ignores its offset. With no LME it returns 0, wherever the log starts.
 func TruncateAfterEpoch(log Log, lme LME) int64 {
 	if lme.Epoch == None {
 		return 0

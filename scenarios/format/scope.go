@@ -33,6 +33,9 @@ func (p *parser) cutScope(words []string) (scope string, rest []string, err *Syn
 			l.revision()
 		}
 	}
+	if words[0] == "unless" && coversEveryProtocol(l.words) {
+		l.fail(words[0], "no protocol is in this scope", "fewer revisions or options")
+	}
 	scopable := slices.Contains([]string{"topic", "at", "after", "until", "wait", "expect", "wrong"}, rest[0]) || isAct(rest[0])
 	if !scopable && slices.Contains(keywords(), rest[0]) {
 		l.fail(rest[0], "this statement cannot have a scope", "a step", "expect", "wrong", "topic")
@@ -53,17 +56,7 @@ type skipped struct{ Act }
 // Under returns the scenario as it runs under a protocol: topics, expectations and wrong lines that are out of scope are left
 // out, and [Scenario.Unroll] skips such steps. The error says that the scenario needs a topic that is left out.
 func (s *Scenario) Under(c protocol.Config) (*Scenario, error) {
-	revision := sync.OnceValue(func() string { return nearestRevision(&c) })
-	matches := func(word string) bool {
-		if key, token, option := strings.Cut(word, "="); option {
-			return c.Get(key) == token
-		}
-		return word == revision()
-	}
-	excluded := func(p Pos) bool {
-		words := strings.Fields(p.Scope)
-		return len(words) > 0 && slices.ContainsFunc(words[1:], matches) == (words[0] == "unless")
-	}
+	excluded := outOfScope(c)
 	u := *s
 	u.Topics = slices.DeleteFunc(slices.Clone(s.Topics), func(t Topic) bool { return excluded(t.Pos) })
 	u.Expect = slices.DeleteFunc(slices.Clone(s.Expect), func(e Expect) bool { return excluded(e.Pos) })
@@ -83,6 +76,54 @@ func (s *Scenario) Under(c protocol.Config) (*Scenario, error) {
 		u.Topics[i].Scope = ""
 	}
 	return &u, nil
+}
+
+// SkippedChecks returns the lines of the expectations, waits and wrong lines that are out of scope under a protocol, in order.
+func (s *Scenario) SkippedChecks(c protocol.Config) (lines []int) {
+	excluded := outOfScope(c)
+	note := func(p Pos, check bool) {
+		if check && excluded(p) {
+			lines = append(lines, p.Line)
+		}
+	}
+	for _, step := range s.Steps {
+		_, waits := step.Do.(*Until)
+		note(step.Pos, waits)
+	}
+	for _, e := range s.Expect {
+		note(e.Pos, true)
+	}
+	for _, w := range s.Wrong {
+		note(w.Pos, true)
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+// outOfScope returns a function that reports whether a statement does not apply under c.
+func outOfScope(c protocol.Config) func(Pos) bool {
+	revision := sync.OnceValue(func() string { return nearestRevision(&c) })
+	matches := func(word string) bool {
+		if key, token, option := strings.Cut(word, "="); option {
+			return c.Get(key) == token
+		}
+		return word == revision()
+	}
+	return func(p Pos) bool {
+		words := strings.Fields(p.Scope)
+		return len(words) > 0 && slices.ContainsFunc(words[1:], matches) == (words[0] == "unless")
+	}
+}
+
+// coversEveryProtocol reports whether the words of a scope list every revision, or every option of a decision.
+func coversEveryProtocol(words []string) bool {
+	lacks := func(prefixes ...string) func(string) bool {
+		return func(name string) bool {
+			return !slices.ContainsFunc(prefixes, func(prefix string) bool { return slices.Contains(words, prefix+name) })
+		}
+	}
+	return !slices.ContainsFunc(protocol.Revisions(), func(p protocol.Preset) bool { return lacks("")(p.Name) }) ||
+		slices.ContainsFunc(protocol.Decisions(), func(d protocol.Decision) bool { return !slices.ContainsFunc(d.Tokens(), lacks(d.Name+"=", d.ID+"=")) })
 }
 
 // nearestRevision names the revision that c derives from: of those with its terminology, the one with the fewest other options.

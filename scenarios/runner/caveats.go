@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -11,8 +12,9 @@ import (
 type Caveats struct {
 	// Warnings has the failed requests and unexpected excuses of any run, and the other statements that were ineffective in every run.
 	Warnings     []Warning      `json:"warnings"`
-	Excused      []ReportExcuse `json:"not_promised"`  // in any run, with the first reason
-	NotExercised []string       `json:"not_exercised"` // the properties that no run exercised
+	Excused      []ReportExcuse `json:"not_promised"`           // in any run, with the first reason
+	NotExercised []string       `json:"not_exercised"`          // the properties that no run exercised
+	OutOfScope   []int          `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
 	seeded bool // a run with a seed was added
 }
@@ -28,7 +30,7 @@ func (r *Result) Caveats() *Caveats {
 func (c *Caveats) Add(r *Result, seed *uint64) {
 	first := c.Warnings == nil
 	if first {
-		c.Warnings, c.Excused = []Warning{}, []ReportExcuse{}
+		c.Warnings, c.Excused, c.OutOfScope = []Warning{}, []ReportExcuse{}, r.outOfScope
 		for _, p := range checkers.Properties() {
 			c.NotExercised = append(c.NotExercised, p.ID)
 		}
@@ -51,7 +53,8 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 	}
 }
 
-// PropertyLines returns a line for each reason to excuse properties, then one for the properties that were not exercised.
+// PropertyLines returns a line for each reason to excuse properties, then one each for the checks that were out of scope and the
+// properties that were not exercised.
 func (c *Caveats) PropertyLines() (lines []string) {
 	excused := map[string][]string{}
 	for _, x := range c.Excused {
@@ -61,6 +64,9 @@ func (c *Caveats) PropertyLines() (lines []string) {
 		if ids := excused[x.Why]; ids[0] == x.Property {
 			lines = append(lines, "Excused "+strings.Join(ids, ", ")+" (outside the fault model): "+x.Why)
 		}
+	}
+	if len(c.OutOfScope) > 0 {
+		lines = append(lines, "Lines not checked under this protocol: "+strings.ReplaceAll(strings.Trim(fmt.Sprint(c.OutOfScope), "[]"), " ", ", "))
 	}
 	if len(c.NotExercised) > 0 {
 		lines = append(lines, "Not exercised: "+strings.Join(c.NotExercised, ", "))

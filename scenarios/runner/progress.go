@@ -30,7 +30,6 @@ type Execution struct {
 	review  *review // nil: no warnings are collected
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
-	scopedOut  bool                          // some expectations do not apply to this protocol
 
 	FaultsEnd bool // faults that have not fallen yet never do
 }

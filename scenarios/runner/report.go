@@ -40,9 +40,10 @@ type Report struct {
 	Pictures     []string          `json:"pictures,omitempty"`  // files: pages that show the violations of cross-check, in their order
 	Replay       *ReportReplay     `json:"replay,omitempty"`    // of a recording: how it compares
 
-	Strict       bool      `json:"strict"`        // warnings make the verdict unknown
-	Warnings     []Warning `json:"warnings"`      // statements that did not test what they seem to
-	NotExercised []string  `json:"not_exercised"` // includes the liveness properties of a run without a liveness phase
+	Strict       bool      `json:"strict"`                 // warnings make the verdict unknown
+	Warnings     []Warning `json:"warnings"`               // statements that did not test what they seem to
+	NotExercised []string  `json:"not_exercised"`          // includes the liveness properties of a run without a liveness phase
+	OutOfScope   []int     `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 }
 
 // ReportReplay says how a replay compares with its recording.
@@ -167,7 +168,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		}
 	}
 	c := r.Caveats()
-	rep.Warnings, rep.NotPromised, rep.NotExercised = c.Warnings, c.Excused, c.NotExercised
+	rep.Warnings, rep.NotPromised, rep.NotExercised, rep.OutOfScope = c.Warnings, c.Excused, c.NotExercised, c.OutOfScope
 	rep.Accepted = append(rep.Accepted, r.Accepted...)
 	for _, f := range r.Failures {
 		rep.Failures = append(rep.Failures, ReportFailure{f.Line, f.Text, f.Got})

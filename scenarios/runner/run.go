@@ -70,6 +70,8 @@ type Result struct {
 	Ledger  *checkers.Ledger
 	points  []pointReached // in order, for the groups of failures
 	cluster []id.Cluster   // by node
+
+	outOfScope []int // the lines of the checks that do not apply to this protocol
 }
 
 // Failure is an expectation that was not met, or a step that did not complete.

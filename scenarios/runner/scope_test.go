@@ -120,6 +120,16 @@ func TestScopesSelectLines(t *testing.T) {
 	}
 }
 
+func TestSkippedChecksAreReported(t *testing.T) {
+	r := runPromoted(t, "under aligned: until leo A/t-0=99\nunder aligned: wait 1s\nunder aligned: expect leo A/t-0=99\nexpect leo A/t-0=3", "first")
+	if lines := r.Caveats().PropertyLines(); !slices.Contains(lines, "Lines not checked under this protocol: 16, 18") {
+		t.Errorf("got %q", lines)
+	}
+	if r := runPromoted(t, "under aligned: until leo A/t-0=99", "first"); len(r.Warnings) != 1 || r.Warnings[0].Kind != CannotFail {
+		t.Errorf("a run whose only check is out of scope has the warnings %v", r.Warnings)
+	}
+}
+
 func TestSkippedStepLeavesTheRunUnchanged(t *testing.T) {
 	if runPromoted(t, "under aligned: wait 5s\nelect B/t-0", "first").Hash != runPromoted(t, "elect B/t-0", "first").Hash {
 		t.Error("the hashes differ")
@@ -138,20 +148,22 @@ func TestNeededTopicOutOfScopeIsRefused(t *testing.T) {
 
 func TestBadScopesAndEpochNames(t *testing.T) {
 	for lines, want := range map[string]string{
-		"under algned: wait 1s":                 `x:16: "algned": unknown revision`,
-		"unless stop-bump=never: wait 1s":       `x:16: "stop-bump=never": unknown option`,
-		"under: wait 1s":                        "x:16:",
-		"under : wait 1s":                       "incomplete statement",
-		"under aligned wait 1s":                 "incomplete scope",
-		"under aligned:":                        "incomplete scope",
-		"under aligned: under first: wait 1s":   "x:16:",
-		"under aligned: repeat 2\nwait 1s\nend": "cannot have a scope",
-		"repeat 2\nunder aligned: wait 1s\nend": "cannot have a scope",
-		"under aligned: live":                   "cannot have a scope",
-		"expect epoch B/t-0=e0":                 "invalid epoch name",
-		"expect epoch B/t-0=e2147483648":        "invalid epoch name",
-		"expect log B/t-0=0@e2 1@e1":            "epochs must not decrease",
-		"expect log B/t-0=0@7 1@e1":             "epochs must not decrease",
+		"under algned: wait 1s":                                        `x:16: "algned": unknown revision`,
+		"unless stop-bump=never: wait 1s":                              `x:16: "stop-bump=never": unknown option`,
+		"under: wait 1s":                                               "x:16:",
+		"under : wait 1s":                                              "incomplete statement",
+		"under aligned wait 1s":                                        "incomplete scope",
+		"under aligned:":                                               "incomplete scope",
+		"under aligned: under first: wait 1s":                          "x:16:",
+		"under aligned: repeat 2\nwait 1s\nend":                        "cannot have a scope",
+		"repeat 2\nunder aligned: wait 1s\nend":                        "cannot have a scope",
+		"unless add-remove start-stop aligned first hardened: wait 1s": "no protocol is in this scope",
+		"unless D23=retry abort-failure=ignore: wait 1s":               "no protocol is in this scope",
+		"under aligned: live":                                          "cannot have a scope",
+		"expect epoch B/t-0=e0":                                        "invalid epoch name",
+		"expect epoch B/t-0=e2147483648":                               "invalid epoch name",
+		"expect log B/t-0=0@e2 1@e1":                                   "epochs must not decrease",
+		"expect log B/t-0=0@7 1@e1":                                    "epochs must not decrease",
 	} {
 		if _, err := format.Parse("x", []byte(promoted+lines)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", lines, err, want)

@@ -19,7 +19,7 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 	if o, err = o.resolve(s); err != nil {
 		return nil, err
 	}
-	expected := len(s.Expect)
+	skipped := s.SkippedChecks(o.Protocol)
 	if s, err = s.Under(o.Protocol); err != nil {
 		return nil, err
 	}
@@ -28,7 +28,7 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 		return nil, err
 	}
 	r := newRun(w, o)
-	r.scopedOut = len(s.Expect) < expected
+	r.Result.outOfScope = skipped
 	if o.Story != nil {
 		o.Story.listen(r)
 	}

@@ -226,7 +226,7 @@ func (r *Execution) reviewScenario() {
 	switch {
 	case len(r.At.Steps) == 1:
 		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
-	case r.scopedOut && !slices.ContainsFunc(s.Expect, checksSomething):
+	case len(r.Result.outOfScope) > 0 && !slices.ContainsFunc(s.Expect, checksSomething):
 		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
 	case r.review.skipped && !checks:
 		r.review.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")

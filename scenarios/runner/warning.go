@@ -90,10 +90,8 @@ func (r *Execution) warnings() []Warning {
 
 func (r *Execution) reviewRequests() {
 	for _, x := range r.Result.Refused {
-		wait := "wait for the state that it needs with `until`"
-		if x.Code == wire.ReadOnlyTopic {
-			wait = "put `until writable` before it"
-		}
+		wait := cmp.Or(map[wire.Code]string{wire.ReadOnlyTopic: "put `until writable` before it", wire.InvalidConfig: "use a config that clients may set",
+			wire.UnknownTopicOrPartition: "declare or create the topic on that cluster first"}[x.Code], "wait for the state that it needs with `until`")
 		r.review.warn(RequestFailed, x.Line, x.Text, fmt.Sprint("was refused with ", x.Code), wait+", or accept the result with `expect error`")
 	}
 	for _, c := range r.watch().clients {
