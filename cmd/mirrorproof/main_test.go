@@ -127,6 +127,7 @@ func TestNotCaught(t *testing.T) {
 			"not violated; instead: everything holds"},
 		{"a scenario that falls anyway", proof{property: "log-matching", scenario: "scenarios/decisions/D12-none.scn",
 			sets: []string{"marker=none"}}, "the baseline run is violated: log-matching violated; replicas-aligned violated"},
+		{"an excused violation", proof{property: "durability", scenario: "E3", defect: aborted}, "not violated; instead: durability not-promised"},
 		{"a run that is repeatable", proof{property: "determinism", scenario: "F1", defect: aborted}, "20 runs had the same hash, "},
 	} {
 		t.Run(c.name, func(t *testing.T) {

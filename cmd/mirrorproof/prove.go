@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 
@@ -73,8 +74,9 @@ func (v *prover) one(p *proof) (outcome, error) {
 		o.sentence = reported(wrong)
 		return o, nil
 	}
-	for _, x := range wrong.Violations {
-		if x.Property == p.property {
+	counts := func(x runner.ReportProperty) bool { return x.ID == p.property && x.Verdict == "violated" }
+	for _, x := range wrong.Violations { // which include the excused ones
+		if x.Property == p.property && slices.ContainsFunc(wrong.Properties, counts) {
 			o.sentence = x.Sentence
 			return o, nil
 		}
