@@ -1,7 +1,6 @@
 package checkers
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
@@ -17,9 +16,7 @@ import (
 // ack-offset: the acknowledged base offset is not below the log end at the first send, that batch was appended there,
 // and an idempotent batch stands there only, counting from the last reset. "The log end" is the lowest end that a
 // broker believing to lead has had since: after an election a batch may rightly stand below the old leader's uncommitted
-// tail, and a deposed leader may answer acks=1. A leader whose log has lost the reset of the last stop, by an unclean election or a
-// power loss on the whole ISR, knows producers of the other cluster, and takes a batch for one that has its id and sequence there: as
-// what is gone is beyond the budget, so is that answer, where it names an offset below the reset.
+// tail, and a deposed leader may answer acks=1.
 //
 // fresh-producer: a producer id that starts at sequence 0 after a reset is accepted, and its batch stands above the
 // reset. It is not fresh when another batch of that id is in the log since the reset: that one may have come first. Nor may one be
@@ -121,30 +118,16 @@ func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e
 }
 
 func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
-	r.Exercised(AckOffset)
-	fault := takenForOld(l, pt, id.Cluster(e.From), e)
+	check := r.derived(l, pt)
+	check.Exercised(AckOffset)
 	if o.Floor > e.Offset {
-		r.violatedUnless(fault, AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
+		check.Violated(AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
 			ledger.Num(o.Floor)+" when the batch was first sent", "the log end offset was "+ledger.Num(o.Floor)+" when the batch was first sent",
 			l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e))
 	}
 	if b, _ := o.StoredAt(e.Offset, nil); b == nil {
-		c.nowhere(l, pt, o, e, fault, r)
+		c.nowhere(l, pt, o, e, check)
 	}
-}
-
-// takenForOld tells whether cluster c may have taken the batch for one that stands below its last reset, and was acknowledged long ago,
-// because the broker that answered has lost the reset beyond the fault budget, and how; "" if not.
-func takenForOld(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) string {
-	cp := pt.In[c]
-	s := l.Log(e.Peer, pt.ID)
-	if cp.Reset == nil || s == nil {
-		return cp.ResetSkipped()
-	}
-	if x := s.At(e.Offset); e.Offset >= cp.Reset.Base && (x == nil || x.Batch.LeaderEpoch >= cp.Reset.LeaderEpoch) {
-		return cp.ResetSkipped()
-	}
-	return cp.ResetGone(s)
 }
 
 // acknowledged says who acknowledged a batch to whom.
@@ -153,7 +136,7 @@ func acknowledged(l *Ledger, pt *ledger.Part, e *event.Event) string {
 }
 
 // nowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
-func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, fault string, r *Reporter) {
+func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, check check) {
 	stands := "no broker in the cluster appended it"
 	if b := o.Stored[0]; b != nil {
 		stands = "it was appended at " + ledger.Spell(b)
@@ -163,9 +146,9 @@ func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *eve
 	v := ledger.Complaint(acknowledged(l, pt, e)+" (producer "+ledger.Num(o.Producer)+", sequence "+ledger.Num(int64(o.Sequence))+") at offset "+
 		ledger.Num(e.Offset)+", but "+stands, stands,
 		l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)
-	r.violatedUnless(fault, AckOffset, v)
+	check.Violated(AckOffset, v)
 	v.Sentence = "inconsistent offset: " + v.Sentence
-	r.violatedUnless(fault, LinearizableLog, v)
+	check.Violated(LinearizableLog, v)
 }
 
 // order judges real time. It is left out when the era has changed meanwhile: an alignment may have lowered the log end.
@@ -174,12 +157,12 @@ func (*acknowledgement) order(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
-	r.Exercised(LinearizableLog)
+	check := r.derived(l, pt)
+	check.Exercised(LinearizableLog)
 	if e.Offset >= o.Order {
 		return
 	}
-	fault := cmp.Or(cp.History.Fault(o.Called, committed.Offsets(e.Offset, o.Order-1)), takenForOld(l, pt, id.Cluster(e.From), e))
-	r.violatedUnless(fault, LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
+	check.Violated(LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
 		ledger.Num(e.Offset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
 		" was acknowledged before this one was sent",
 		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(e.Offset),
@@ -198,7 +181,7 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		if o.Acks == codes.AcksNone {
 			return
 		}
-		r.Exercised(FreshProducer)
+		r.derived(l, pt).Exercised(FreshProducer)
 		if b, _ := o.StoredAt(e.Offset, nil); b != nil && e.Offset > o.Fresh {
 			return
 		}
@@ -216,8 +199,7 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
-	fault := cmp.Or(cp.ResetGone(s), cp.ResetGone(l.Log(e.Peer, pt.ID))) // a deposed leader may have answered
-	r.violatedUnless(fault, FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
+	r.derived(l, pt).Violated(FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
 }
 
 // fencedProducer reports whether a transaction coordinator of cluster c, not the log, can have refused the batch's epoch. Either

@@ -153,9 +153,9 @@ func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 		return
 	}
 	r.Exercised(CleanSwitch)
-	report := func(b *record.Batch, fault, lacks string) {
+	report := func(b *record.Batch, lacks string) {
 		facts := [2]string{standingReplica(l, pt, x.source) + " has " + ledger.Contents(b), standingReplica(l, pt, c) + lacks}
-		r.violatedUnless(fault, CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
+		r.derived(l, pt).Violated(CleanSwitch, ledger.Complaint("the failover to "+l.Where(pt, c)+" began with no lag at offset "+ledger.Num(x.end)+
 			" but lost records: "+facts[0]+", but "+facts[1], facts[0], facts[1], x.index, e))
 	}
 	for _, b := range pt.In[x.source].History.Below(x.end) {
@@ -164,13 +164,13 @@ func (x *cleanStop) lost(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Even
 		case b.Expired && h.Has(b.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted }):
 			// The destination followed a deletion that the source's next leader never heard of.
 		case b.Last >= d.Start:
-			report(b.Batch, pt.Fault(x.index, committed.Is(b.Batch)), " does not")
+			report(b.Batch, " does not")
 		case b.IsData() && !l.WasTrimmed(pt, b.Batch):
-			report(b.Batch, pt.Fault(0, committed.Is(b.Batch)), " starts at offset "+ledger.Num(d.Start)+" and never copied that batch")
+			report(b.Batch, " starts at offset "+ledger.Num(d.Start)+" and never copied that batch")
 		}
 	}
 	if b, offset, found := leftOut(l, d, s, x.end); found {
-		report(b, pt.Fault(x.index, committed.Offsets(offset, x.end)), " has a gap at offset "+ledger.Num(offset)+
+		report(b, " has a gap at offset "+ledger.Num(offset)+
 			", where compaction removed it in favour of a record that the source no longer has")
 	}
 }
@@ -209,7 +209,7 @@ func (x *cleanStop) cutBack(l *Ledger, pt *ledger.Part, d id.Cluster, e *event.E
 		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) +
 			" and lost " + ledger.Contents(b)
 		clean := "the failover to " + l.Where(pt, d) + " began with no lag at offset " + ledger.Num(x.end)
-		r.violatedUnless(lmeFault(l, pt, d, b.Last), CleanSwitch, ledger.Complaint(clean+", but during failback "+cut, clean, cut, x.index, e))
+		r.derived(l, pt).Violated(CleanSwitch, ledger.Complaint(clean+", but during failback "+cut, clean, cut, x.index, e))
 		return
 	}
 }

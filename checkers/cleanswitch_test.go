@@ -176,7 +176,7 @@ var cleanSwitchCases = []stateCase{
 		b.compact(a1, 0, 1)
 		cutTooDeep(b)
 	}},
-	{"a record was never mirrored, for what the source has lost since had outdated it", Violated, "", func(b *builder) {
+	{"a record was never mirrored, for what the source has lost since had outdated it", NotPromised, "unclean election of a1", func(b *builder) {
 		leftOutHistory(b, 0, true)
 	}},
 	{"it was mirrored after all", Holds, "", func(b *builder) { leftOutHistory(b, 1, true) }},

@@ -27,18 +27,18 @@ func (*coordinators) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if event.Origin(e.Cause) != event.FromInternal || s.Role != Leading {
 		return
 	}
-	report := func(p ID, fault, did, why string) {
+	complaint := func(did, why string) Violation {
 		did = "coordinator " + l.Name(e.Node) + " stored " + did
-		r.violatedUnless(fault, p, ledger.Complaint(did+", but "+why, why, did, 0, e))
+		return ledger.Complaint(did+", but "+why, why, did, 0, e)
 	}
 	for _, t := range e.Batch.Transactions {
 		before, found := previous(s, func(b *record.Batch) []record.Transaction { return b.Transactions },
 			func(x record.Transaction) bool { return x.Client == t.Client })
 		if found && !committed.Opaque(t) && !mayFollow(before, t) {
-			report(TransactionIsolation, "", describeTransaction(t), "the previous record is "+describeTransaction(before))
+			r.Violated(TransactionIsolation, complaint(describeTransaction(t), "the previous record is "+describeTransaction(before)))
 		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
-			if why, fault := unmarked(l, l.Cluster(e.Node), before); why != "" {
-				report(TransactionIsolation, fault, describeTransaction(t), why)
+			if data, why := unmarked(l, l.Cluster(e.Node), before); data != nil {
+				r.derived(l, data).Violated(TransactionIsolation, complaint(describeTransaction(t), why))
 			}
 		}
 	}
@@ -46,8 +46,8 @@ func (*coordinators) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		members, found := previous(s, func(b *record.Batch) []record.GroupRecord { return b.Groups },
 			func(x record.GroupRecord) bool { return x.Kind == record.GroupMetadata && x.Group == g.Group })
 		if found && !admits(members, g) {
-			report(GroupOffset, "", fmt.Sprintf("a record of generation %d for group %s", g.Generation, l.Name(g.Group.Client)),
-				fmt.Sprintf("the group is in generation %d with member id %d", members.Generation, members.Member))
+			r.Violated(GroupOffset, complaint(fmt.Sprintf("a record of generation %d for group %s", g.Generation, l.Name(g.Group.Client)),
+				fmt.Sprintf("the group is in generation %d with member id %d", members.Generation, members.Member)))
 		}
 	}
 }
@@ -91,7 +91,7 @@ func describeTransaction(t record.Transaction) string {
 
 // unmarked names a partition in which the prepared transaction t has committed records and no committed marker. A partition that
 // has been asked to mirror since takes no markers.
-func unmarked(l *Ledger, c id.Cluster, t record.Transaction) (why, fault string) {
+func unmarked(l *Ledger, c id.Cluster, t record.Transaction) (_ *ledger.Part, why string) {
 	for _, p := range t.Partitions {
 		pt := l.Seek(p)
 		if pt == nil {
@@ -104,13 +104,12 @@ func unmarked(l *Ledger, c id.Cluster, t record.Transaction) (why, fault string)
 			topic := l.Topics[pt.Topic]
 			writable := topic.DesiredBy[c] < b.Committed && (topic.Desired[c] == record.WantNone || topic.Desired[c] == record.WantStopped)
 			if writable && b.Produced && b.ProducerEpoch == t.ProducerEpoch-1 {
-				return l.Where(pt, c) + " has no committed marker after " + ledger.Spell(b.Batch),
-					pt.Fault(0, committed.Transaction(t.ProducerID, int32(b.ProducerEpoch)))
+				return pt, l.Where(pt, c) + " has no committed marker after " + ledger.Spell(b.Batch)
 			}
 			break
 		}
 	}
-	return "", ""
+	return nil, ""
 }
 
 // admits reports whether a group with that membership record may store g. Only its current member commits while it is active.

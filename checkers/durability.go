@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -56,21 +57,22 @@ func (c *durability) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		}
 	}
 	for _, m := range l.Missing {
-		reportLost(l, standingReplica(l, pt, cl), m.Ack, m.Excused, e.Index, r)
+		reportLost(l, pt, standingReplica(l, pt, cl), m.Ack, e.Index, r)
 	}
 }
 
-func reportLost(l *Ledger, replica string, a ledger.Ack, fault string, index uint64, r *Reporter) {
+func reportLost(l *Ledger, pt *ledger.Part, replica string, a ledger.Ack, index uint64, r *Reporter) {
+	check := r.perRecord(l, pt, committed.Is(a.Batch))
 	text := ledger.Spell(a.Batch) + ", which was committed"
 	if a.Client != id.None {
 		text = ledger.Spell(a.Batch) + ", which was acknowledged to " + l.Name(a.Client) + " with acks=all"
 	}
 	leader := "leader " + replica
-	v := Violation{Sentence: leader + " is missing the batch at " + text, Events: [2]uint64{a.Index, index},
+	v := Violation{Sentence: leader + " is missing the batch at " + text, Events: [2]uint64{a.Index, index}, Harm: property.DataLost,
 		Facts: [2]string{"the log had " + text, leader + " does not have the batch"}}
-	r.violatedUnless(fault, Durability, v)
+	check.Violated(Durability, v)
 	if v.Sentence = "lost write: " + v.Sentence; a.Client != id.None {
-		r.violatedUnless(fault, LinearizableLog, v)
+		check.Violated(LinearizableLog, v)
 	}
 }
 
@@ -110,7 +112,7 @@ func (*durability) Finish(l *Ledger, r *Reporter) {
 				r.Exercised(LinearizableLog)
 				if x := cp.History.Find(a.Batch); cp.Lacks(&a, s) && x != nil && x.Held && x.Fate == committed.None && !x.Emptied &&
 					!x.Expired && !s.Mirrors(a.Batch) {
-					reportLost(l, l.Replica(pt, cp.Leader), a, "", 0, r)
+					reportLost(l, pt, l.Replica(pt, cp.Leader), a, 0, r)
 				}
 			}
 		}

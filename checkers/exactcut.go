@@ -1,11 +1,9 @@
 package checkers
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -150,7 +148,7 @@ func (x *alignment) lookedUp(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.
 		if m := &from.Mirrors[i]; !m.Position.Nothing() && l.SourceCluster(source, m.Mirror) == c {
 			has := "last mirrored epoch " + ledger.Num(int64(m.Position.Epoch)) + ", offset " + ledger.Num(m.Position.Offset)
 			why := l.Where(pt, source) + " stores " + has + " for mirror " + l.Topology.Names.Mirror(m.Mirror)
-			r.violatedUnless(lmeFault(l, pt, source, -1), ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+
+			r.derived(l, pt).Violated(ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+
 				" that there is no last mirrored epoch (-1), but "+
 				why, why, l.Name(e.Peer)+" returned -1", 0, e))
 			return
@@ -203,7 +201,7 @@ func (x *alignment) noteCut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.E
 // end judges the alignment when the source has answered without divergence.
 func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
 	r.Exercised(ExactCut)
-	cut, orphans, forgotten := x.cut, x.orphans, x.forgotten
+	cut, orphans := x.cut, x.orphans
 	*x = alignment{}
 	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
 	if s == nil || o == nil {
@@ -217,9 +215,8 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 			return
 		}
 		if over := l.RecordsPassedOver(pt, s, o); len(over) > 0 {
-			over = over[max(0, l.LostHere(pt, c, over)):]
 			words, facts := l.BeginsAbove(pt, e.Node, e.Peer, over)
-			r.violatedUnless(pt.In[c].History.Fault(0, committed.Is(over[0])), ExactCut,
+			r.derived(l, pt).Violated(ExactCut,
 				ledger.Complaint("the log start offset is too high after alignment: "+words, facts[0], facts[1], 0, e))
 			return
 		}
@@ -233,10 +230,7 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 			" during alignment and kept a gap at offset " + ledger.Num(g.offset) +
 			", where compaction had removed " + ledger.Contents(g.batch) + " in favour of a record that is now truncated"
 		has := l.Replica(pt, e.Peer) + " still has that batch"
-		marker := func(b *record.Batch) bool {
-			return b.Control == record.Abort && b.ProducerID == g.batch.ProducerID && b.Base > g.offset
-		}
-		r.violatedUnless(pt.In[c].History.Fault(0, marker), ExactCut, ledger.Complaint(what+"; the source "+has, what, has, g.index, e))
+		r.derived(l, pt).Violated(ExactCut, ledger.Complaint(what+"; the source "+has, what, has, g.index, e))
 		return
 	}
 	for _, g := range cut {
@@ -246,14 +240,7 @@ func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event
 		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
 			" during alignment and lost " + ledger.Contents(g.batch)
 		has := l.Replica(pt, e.Peer) + " still has that batch"
-		fault := pt.In[l.Cluster(e.Peer)].History.Fault(pt.In[c].Began, committed.Is(g.batch)) // the source lacked it for a while
-		if g.byPosition {
-			fault = lmeFault(l, pt, l.Cluster(e.Peer), g.batch.Last)
-		}
-		if forgotten || g.byPosition && pt.In[c].PreviousStop > 0 {
-			fault = cmp.Or(fault, lmeFault(l, pt, c, g.batch.Last))
-		}
-		r.violatedUnless(fault, ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
+		r.derived(l, pt).Violated(ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
 		if g.byPosition && g.batch.Base < max(pt.In[c].ForgottenEnd, pt.In[l.Cluster(e.Peer)].ForgottenEnd) {
 			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered the batch")
 		}

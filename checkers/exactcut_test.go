@@ -164,10 +164,10 @@ var exactCutCases = []stateCase{
 		}},
 	{"an election that is not unclean", Violated, "", func(b *builder) { broughtBack(b, event.CleanElection, true, 2) }},
 	{"an unclean election before the stop", Violated, "", func(b *builder) { broughtBack(b, event.UncleanElection, false, 2) }},
-	{"an unclean election, and a cut to below the position", Violated, "", func(b *builder) {
+	{"an unclean election, and a cut to below the position", NotPromised, "unclean election of b1", func(b *builder) {
 		broughtBack(b, event.UncleanElection, true, 1)
 	}},
-	{"an unclean election, and a cut where the source's answer diverges", Violated, "", func(b *builder) {
+	{"an unclean election, and a cut where the source's answer diverges", NotPromised, "unclean election of b1", func(b *builder) {
 		broughtBack(b, event.UncleanElection, true, 3)
 		b.prepare(clusterA)
 		b.cut(clusterA, 2, event.Diverged)
@@ -178,7 +178,7 @@ var exactCutCases = []stateCase{
 		func(b *builder) { b.events = uncleanlyLost(func(*builder) {}).events }},
 	{"and at the next alignment too", NotPromised, "unclean election of a1 removed offset 3",
 		func(b *builder) { *b = *twiceAligned(func(*builder) {}) }},
-	{"a log start hides what was never there", Violated, "", func(b *builder) {
+	{"a log start hides what was never there", NotPromised, "unclean election of a1", func(b *builder) {
 		*b = *twiceAligned(func(b *builder) {
 			b.produce(p2, clusterB, b.data(p2, 1, 8, 0))
 			b.produce(p1, clusterA, b.data(p1, 1, 9, 2))
@@ -266,7 +266,7 @@ var exactCutCases = []stateCase{
 			b.loseStates(clusterB)
 			b.start(clusterA, false, 0, event.AlignedToLME)
 		}},
-	{"what the source lost beyond the budget is not in __mirror_state", Violated, "", func(b *builder) {
+	{"what the source lost beyond the budget is not in __mirror_state", NotPromised, "unclean election of b0", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
 		b.loseInternal(clusterB, 8)
@@ -289,12 +289,12 @@ var exactCutCases = []stateCase{
 		failedBack(b)
 		beginAgain(b, record.Unknown)
 	}},
-	{"the log begins anew, and the coordinator knew that it followed", Violated, "", func(b *builder) {
+	{"the log begins anew, and the coordinator knew that it followed", NotPromised, "unclean election of a0", func(b *builder) {
 		failedBack(b)
 		b.loseStates(clusterA)
 		beginAgain(b, record.Mirroring)
 	}},
-	{"the coordinator lost something before the log began", Violated, "", func(b *builder) {
+	{"the coordinator lost something before the log began", NotPromised, "unclean election of a0", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
 		b.loseStates(clusterA)

@@ -3,7 +3,6 @@ package checkers
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -189,8 +188,7 @@ func (c *groupOffset) judgeReplaced(l *Ledger, e *event.Event, r *Reporter) {
 		// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other.
 		restarted := record.CommitOrigin(e.Cause) == record.CommitLower && l.Part(e.Partition).In[cluster].Began > x.index
 		if x.cluster == cluster && x.group == e.Peer && x.at == e.Partition && !restarted {
-			lostStop := l.InternalFault(cluster, x.index, committed.MirrorEntry(e.Partition))
-			r.violatedUnless(lostStop, GroupOffset, ledger.Complaint("the mirror committed offset "+ledger.Num(e.Offset)+" for group "+l.Name(e.Peer)+" in "+
+			r.derived(l, l.Part(e.Partition)).Violated(GroupOffset, ledger.Complaint("the mirror committed offset "+ledger.Num(e.Offset)+" for group "+l.Name(e.Peer)+" in "+
 				l.Where(l.Part(e.Partition), cluster)+", overwriting offset "+ledger.Num(x.offset)+", which was committed there after STOPPED",
 				"offset "+ledger.Num(x.offset)+" was committed after STOPPED", "the mirror committed offset "+ledger.Num(e.Offset), x.index, e))
 		}
@@ -213,13 +211,9 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 	}
 	commit := "the mirror committed offset " + ledger.Num(e.Offset) + " (leader epoch " + ledger.Num(int64(e.BatchEpoch)) +
 		") for group " + l.Name(e.Peer) + " in " + l.Where(pt, c)
-	fault := ""
-	if cp := pt.In[c]; bounded.known && bounded.epoch < cp.LeaderEpoch { // an earlier leader bounded the offset by its own log
-		fault = cp.History.Fault(0, committed.Offsets(e.Offset-1, e.Offset-1))
-	}
 	switch {
 	case e.Offset > high:
-		r.violatedUnless(fault, GroupOffset, ledger.Complaint(commit+", above the high watermark "+ledger.Num(high),
+		r.derived(l, pt).Violated(GroupOffset, ledger.Complaint(commit+", above the high watermark "+ledger.Num(high),
 			"the high watermark is "+ledger.Num(high), commit, 0, e))
 		return
 	case e.Offset < s.Start && bounded.known && e.Offset >= bounded.start:
@@ -246,7 +240,7 @@ func judgeBounds(l *Ledger, e *event.Event, bounded boundedAt, r *Reporter) {
 			continue
 		}
 		if b.LeaderEpoch != e.BatchEpoch {
-			r.violatedUnless(fault, GroupOffset, ledger.Complaint(commit+", but the preceding batch is at "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
+			r.derived(l, pt).Violated(GroupOffset, ledger.Complaint(commit+", but the preceding batch is at "+ledger.Contents(b), l.Replica(pt, pt.In[c].Leader)+
 				" has "+ledger.Contents(b), commit, s.Log[i].Index, e))
 		}
 		return
@@ -286,11 +280,11 @@ func judgeResumed(l *Ledger, e *event.Event, group id.Node, c id.Cluster, r *Rep
 	}
 	pt := l.Part(e.Partition)
 	where := l.Where(pt, c)
-	fault := pt.Fault(0, committed.Offsets(l.Was.Resumed.First.Base, l.Was.Resumed.First.Last))
-	if fault == "" && l.Was.Resumed.Stale {
-		fault = "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate"
+	check := r.derived(l, pt)
+	if l.Was.Resumed.Stale {
+		check.excuse = "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate"
 	}
-	r.violatedUnless(fault, GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At)+" in "+where+" and skipped "+
+	check.Violated(GroupOffset, ledger.Complaint("group "+l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At)+" in "+where+" and skipped "+
 		Several(l.Was.Resumed.Skipped, "record", "records")+" that it never read, starting with "+ledger.Contents(l.Was.Resumed.First),
 		where+" has "+ledger.Contents(l.Was.Resumed.First), l.Name(group)+" resumed at offset "+ledger.Num(l.Was.Resumed.At), 0, e))
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -155,7 +154,7 @@ func (c *legalState) Observe(l *Ledger, e *event.Event, r *Reporter) {
 
 // violated reports v, unless a fault outside the fault model has damaged the entry since its last commit.
 func (h *entryHistory) violated(l *Ledger, pt *ledger.Part, c id.Cluster, v Violation, r *Reporter) {
-	r.violatedUnless(l.InternalFault(c, h.highestBy, committed.MirrorEntry(pt.ID)), LegalState, v)
+	r.derived(l).Violated(LegalState, v)
 }
 
 func (c *legalState) entry(number int) *entryHistory {

@@ -1,8 +1,6 @@
 package checkers
 
 import (
-	"cmp"
-
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -40,11 +38,11 @@ func (*lossAccounted) Finish(l *Ledger, r *Reporter) {
 		}
 		report := l.LossReport(pt.ID)
 		for _, lost := range report.Unexplained {
-			r.Violated(LossAccounted, unaccounted(l, pt, lost))
+			r.perRecord(l, pt, committed.Record(lost.Key, lost.Value)).Violated(LossAccounted, unaccounted(l, pt, lost))
 		}
 		for _, lost := range report.Faulted {
 			if lost.Acknowledged {
-				r.violatedUnless(pt.Fault(0, committed.Offsets(lost.Offset, lost.Offset)), LossAccounted, unaccounted(l, pt, lost))
+				r.perRecord(l, pt, committed.Offsets(lost.Offset, lost.Offset)).Violated(LossAccounted, unaccounted(l, pt, lost))
 			}
 		}
 		if pt.Loss.Authority != ledger.NoCluster {
@@ -76,20 +74,15 @@ func unaccounted(l *Ledger, pt *ledger.Part, x LostRecord) Violation {
 
 // checkOutcomes compares the commits that clients were told of with the log of the active cluster.
 func checkOutcomes(l *Ledger, pt *ledger.Part, r *Reporter) {
-	final := l.StandingLog(pt, pt.Loss.Authority)
+	final, check := l.StandingLog(pt, pt.Loss.Authority), r.derived(l, pt)
 	for c, cp := range pt.In {
 		for _, a := range cp.Acked {
-			r.Exercised(LossAccounted)
+			check.Exercised(LossAccounted)
 			if final == nil || !cp.Told(a.Batch) || !final.Mirrors(a.Batch) {
 				continue
 			}
 			if b := final.At(a.Batch.Base).Batch; !final.Cleaned(b) && final.Hidden(b) && !l.AccountsOutcome(pt, final, b) {
-				evidence := committed.Transaction(a.Batch.ProducerID, int32(a.Batch.ProducerEpoch))
-				fault := cmp.Or(pt.Fault(a.Index, evidence), l.InternalFault(id.Cluster(c), 0, evidence))
-				if id.Cluster(c) != pt.Loss.Authority { // a mirrored transaction stays open if the stop appended no markers
-					fault = cmp.Or(fault, pt.In[pt.Loss.Authority].ResetSkipped())
-				}
-				r.violatedUnless(fault, LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
+				check.Violated(LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
 			}
 		}
 	}

@@ -1,7 +1,6 @@
 package checkers
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
@@ -76,9 +75,7 @@ func checkLowered(l *Ledger, h *committed.History, cut uncheckedCut, e *event.Ev
 			if old && max(e.Batch.Base, cut.start) < g.Offset && g.Offset <= cut.end {
 				did := l.Replica(l.Part(e.Partition), e.Node) + " mirrored " + ledger.Spell(e.Batch) + " after a truncation"
 				stale := "group " + l.Name(g.Group.Client) + " still has offset " + ledger.Num(g.Offset) + " from before it"
-				fault := h.Fault(b.Committed, func(x *record.Batch) bool { return slices.ContainsFunc(x.Groups, ofPartition) })
-				fault = cmp.Or(fault, l.InternalFault(l.Cluster(e.Node), cut.index, committed.MirrorEntry(e.Partition))) // it records the truncation
-				r.violatedUnless(fault, GroupOffset, ledger.Complaint(did+", but "+stale, stale, did, cut.index, e))
+				r.derived(l, l.Part(e.Partition)).Violated(GroupOffset, ledger.Complaint(did+", but "+stale, stale, did, cut.index, e))
 			}
 		}
 	}

@@ -1,10 +1,8 @@
 package checkers
 
 import (
-	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -118,26 +116,12 @@ func (*noOpenTransaction) judge(l *Ledger, pt *ledger.Part, cl id.Cluster, x *en
 			if t.First >= x.limit || x.passive && l.AwaitsCoordinator(pt, cl, t) {
 				continue
 			}
-			fault := x.fault(cp, t.First)
-			if x.passive {
-				fault = cmp.Or(fault, l.TransactionFault(pt, t))
-			}
-			r.violatedUnless(fault, NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
+			r.derived(l, pt).Violated(NoOpenTransaction, Violation{Sentence: l.Where(pt, cl) + " is STOPPED at offset " +
 				ledger.Num(x.limit) + ", but on ISR member " + l.Name(id.Node(n)) + " " + ledger.SpellTxn(t) + " is still open",
 				Facts:  [2]string{ledger.SpellTxn(t) + " began", "STOPPED is stored while the transaction is open on " + l.Name(id.Node(n))},
 				Events: [2]uint64{t.Index, index}})
 		}
 	}
-}
-
-// fault describes the damage since the stop to the log between offset and the reset marker, which holds the transactions' markers.
-// A cancelled start relies on the markers of the stop before it, and on the stored state to say that nothing was mirrored since.
-func (x *endedStop) fault(cp *ledger.ClusterPart, offset int64) string {
-	if x.passive {
-		marker := func(b *record.Batch) bool { return !b.IsData() && b.Base > offset }
-		return cmp.Or(cp.History.Fault(cp.PreviousStop, marker), cp.ResetSkipped())
-	}
-	return cp.History.Fault(x.began, committed.Offsets(offset, x.limit))
 }
 
 // stable judges that the last stable offset of the leader has passed the reset, if the time for that is over.
@@ -151,7 +135,7 @@ func (*noOpenTransaction) stable(l *Ledger, pt *ledger.Part, cl id.Cluster, x *e
 		return // judged by its transaction
 	}
 	if stable := s.LastStable(); stable < x.limit {
-		r.violatedUnless(x.fault(cp, stable), NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
+		r.derived(l, pt).Violated(NoOpenTransaction, Violation{Sentence: "the last stable offset of " + l.Replica(pt, cp.Leader) + " is still " +
 			ledger.Num(stable) +
 			", " + (l.Now - x.at).String() + " after STOPPED was stored; it should have reached offset " + ledger.Num(x.limit),
 			Facts: [2]string{"STOPPED was stored with log end offset " + ledger.Num(x.limit),

@@ -1,18 +1,16 @@
 package checkers
 
 import (
-	"cmp"
 	"encoding/binary"
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
-	"mirrorsim/model/record"
 )
 
 // outsideView records the client and operator calls of a run, and has package outside judge them at the end. The ledger
-// supplies the topology, and can only take an excuse away.
+// supplies only the topology.
 type outsideView struct{ events []event.Event }
 
 func (*outsideView) Properties() []ID {
@@ -38,36 +36,22 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 		r.rows[p].occasions += result.Checks[p]
 	}
 	for _, a := range result.Anomalies {
-		r.violatedUnless(cmp.Or(a.Limit, confirmHazard(l, a)), a.Property, a.Violation)
+		classOf(l, a, r).Violated(a.Property, a.Violation)
 	}
 }
 
-// confirmHazard returns the damage that explains an anomaly, or "". From outside, a harmless fault looks like a harmful one.
-func confirmHazard(l *Ledger, a outside.Anomaly) (why string) {
-	if a.Hazard == "" {
-		return ""
+// classOf starts the check that found an anomaly.
+func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check {
+	switch pt := l.Seek(a.Violation.Site.Partition); {
+	case a.Class == outside.Structural:
+		return check{reporter: r, excuse: a.Limit}
+	case a.Class == outside.PerRecord && pt != nil:
+		return r.perRecord(l, pt, committed.Offsets(a.Offset, a.Offset))
+	case a.Property == ClientTransactions || pt == nil: // a transaction spans partitions
+		return r.derived(l, l.Parts...)
+	default:
+		return r.derived(l, pt)
 	}
-	for _, pt := range l.Parts {
-		here := pt.ID == a.Violation.Site.Partition
-		if here && a.Key != nil {
-			why = pt.In[a.Violation.Site.Cluster].History.Fault(0, committed.Supersedes(*a.Key, a.Offset))
-		}
-		if here && a.Property != MirrorComplete {
-			why = cmp.Or(why, pt.In[a.Violation.Site.Cluster].ResetSkipped())
-		}
-		why = cmp.Or(why, pt.Fault(0, func(b *record.Batch) bool {
-			switch {
-			case a.Offset >= 0:
-				return here && b.Base <= a.Offset && a.Offset <= b.Last
-			case a.Property == ClientMetadata:
-				return len(b.Groups) > 0 || committed.MirrorEntry(a.Violation.Site.Partition)(b) // a repeated stop lowers offsets
-			case a.Property == ClientTransactions:
-				return b.Transactional || len(b.Transactions) > 0 || here && b.Control == record.MirrorPidReset
-			}
-			return here || len(b.Transactions) > 0 && a.Violation.Site.Check == "poll-skip"
-		}))
-	}
-	return why
 }
 
 func (v *outsideView) AppendState(dst []byte) []byte {

@@ -1,7 +1,6 @@
 package checkers
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/codes"
@@ -208,19 +207,8 @@ func (c *positionDurable) seal(l *Ledger, pt *ledger.Part, cl id.Cluster, m *led
 		stores += " from the earlier mirroring run " + ledger.Num(int64(has.Run))
 	}
 	right := where + ", so it should store " + spellPosition(&l.Topology, want)
-	r.violatedUnless(lmeFault(l, pt, cl, end), PositionDurable,
+	r.derived(l, pt).Violated(PositionDurable,
 		ledger.Complaint(l.Where(pt, cl)+" is STOPPED and "+stores+", but "+right, right, "the coordinator "+stores, 0, e))
-}
-
-// lmeFault describes the fault outside the fault model, if any, that has invalidated the LME of cluster c since the stop that
-// recorded it: by damaging its __mirror_state entry, or the log at or below offset. An offset of -1 asks only about the entry.
-func lmeFault(l *Ledger, pt *ledger.Part, c id.Cluster, offset int64) string {
-	cp := pt.In[c]
-	since := cmp.Or(cp.PreviousStop, cp.Began)
-	if cp.Stop.Active && cp.Aligned {
-		since = cp.Stop.Index
-	}
-	return cmp.Or(l.InternalFault(c, since, committed.MirrorEntry(pt.ID)), cp.History.Fault(since, committed.Offsets(0, offset)))
 }
 
 // endsMirrored reports whether p is the end of a batch between the offsets from and to that cluster c shares with its source.
@@ -234,7 +222,7 @@ func endsMirrored(l *Ledger, pt *ledger.Part, c id.Cluster, p ledger.MirrorPosit
 	return slices.ContainsFunc(below, func(b committed.Batch) bool {
 		end := ledger.MirrorPosition{Epoch: b.LeaderEpoch, Offset: b.Last + 1, Known: true}
 		return end.Offset >= from && (b.Held || l.WasTrimmed(pt, b.Batch)) && positionIs(&l.Topology, p, end, p.Run) &&
-			(pt.In[c].Aligned || shared(l, pt, c, b.Batch) || pt.Fault(pt.In[c].Began, committed.Is(b.Batch)) != "")
+			(pt.In[c].Aligned || shared(l, pt, c, b.Batch))
 	})
 }
 
@@ -278,7 +266,7 @@ func (x *storedPosition) changed(l *Ledger, pt *ledger.Part, c id.Cluster, now l
 		return
 	}
 	was, is := "the entry had "+spellPosition(&l.Topology, x.at)+" at STOPPED", "now it has "+spellPosition(&l.Topology, now)
-	r.violatedUnless(lmeFault(l, pt, c, -1), PositionDurable, ledger.Complaint("the __mirror_state entry of "+l.Where(pt, c)+" changed after the failover: "+was+
+	r.derived(l, pt).Violated(PositionDurable, ledger.Complaint("the __mirror_state entry of "+l.Where(pt, c)+" changed after the failover: "+was+
 		", and "+is+" at coordinator "+l.Name(e.Node), was, is, x.index, e))
 	x.at = now
 }

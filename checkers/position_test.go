@@ -212,7 +212,7 @@ var positionCases = []stateCase{
 		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.LastMirroredEpochs)})
 		b.position(clusterB, 4)
 	}},
-	{"a fault before the stop cannot have lost it", Violated, "", func(b *builder) {
+	{"any damage to an internal topic excuses it", NotPromised, "unclean election of b0", func(b *builder) {
 		three(b)
 		b.loseStates(clusterB)
 		b.stopMirror(clusterB)

@@ -1,10 +1,7 @@
 package checkers
 
 import (
-	"cmp"
-
 	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -42,7 +39,7 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if !l.Was.Closed || e.To != codes.OK || l.Was.Op.Acks != codes.AcksAll || pt.In[e.From].Ended < 0 && !pt.In[e.From].Mirrored {
 		return
 	}
-	r.Exercised(ReadOnly)
+	r.derived(l, pt).Exercised(ReadOnly)
 	if cp := pt.In[e.From]; cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
 	}
@@ -51,9 +48,7 @@ func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
 		where, aligning := l.Where(pt, id.Cluster(e.From)), record.Preparing.Name(l.Topology.Names)
-		fault := cmp.Or(pt.In[e.From].History.Fault(o.Called, committed.Offsets(e.Offset, e.Offset)),
-			l.InternalFault(id.Cluster(e.From), pt.In[e.From].Began, committed.MirrorEntry(pt.ID)))
-		r.violatedUnless(fault, ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
+		r.derived(l, pt).Violated(ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
 			" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
 			aligning+" was stored before the append", l.Name(e.Peer)+" acknowledged the batch", o.Called, e))
 	}

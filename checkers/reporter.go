@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"cmp"
+
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 )
@@ -15,6 +17,7 @@ type Reporter struct {
 
 type row struct {
 	occasions, violated, excused uint64 // violated: without an excuse
+	blind                        uint64 // occasions on which damage would have excused a derived check
 	kept                         []Violation
 	excuses                      []Violation // kept ones that were excused
 	why                          string      // the first excuse
@@ -48,14 +51,15 @@ func (r *Reporter) Violated(p ID, v Violation) {
 			return
 		}
 	}
+	v.Harm = cmp.Or(v.Harm, p.Harm())
 	x.kept, x.last = append(x.kept, v), keptToo
 	r.unlocated = true
 }
 
-// violatedUnless reports a failure, which does not count if fault names the damage that caused it.
-func (r *Reporter) violatedUnless(fault string, p ID, v Violation) {
-	if r.Violated(p, v); fault != "" {
-		r.Excused(p, fault)
+// violatedUnless reports a failure, which does not count if there is an excuse: damage (class.go), or a documented limit.
+func (r *Reporter) violatedUnless(excuse string, p ID, v Violation) {
+	if r.Violated(p, v); excuse != "" {
+		r.Excused(p, excuse)
 	}
 }
 
@@ -105,7 +109,7 @@ func (r *Reporter) clone() Reporter {
 func (r *Reporter) verdict(p ID, finished bool) Verdict {
 	x := &r.rows[p]
 	v := Verdict{Property: p.String(), Occasions: max(x.occasions, x.violated+x.excused), Count: x.violated, Violations: x.kept,
-		Why: x.why}
+		Why: x.why, Blind: x.blind}
 	switch {
 	case x.violated > 0 && !x.all:
 		v.Status = Violated

@@ -81,8 +81,7 @@ func (x *keptByStop) judge(l *Ledger, pt *ledger.Part, e *event.Event, r *Report
 			continue
 		}
 		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) + " during failover"
-		lostStop := l.InternalFault(l.Cluster(e.Node), pt.In[l.Cluster(e.Node)].Stop.Index, committed.MirrorEntry(pt.ID))
-		r.violatedUnless(lostStop, StopKeepsMirrored, ledger.Complaint(cut+" and lost "+ledger.Contents(b)+"; the batch was below the high watermark "+
+		r.perRecord(l, pt, committed.Is(b)).Violated(StopKeepsMirrored, ledger.Complaint(cut+" and lost "+ledger.Contents(b)+"; the batch was below the high watermark "+
 			ledger.Num(x.below)+
 			" and not part of an open transaction",
 			"the high watermark was "+ledger.Num(x.below)+" after the first step of the stop", cut, x.index, e))

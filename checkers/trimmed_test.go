@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -155,7 +156,8 @@ func uncleanlyLost(more func(*builder)) *builder {
 	return b
 }
 
-// What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost; what it has never had, it has.
+// What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost. The check is derived, so
+// a record that the cluster never had is found too, but excused.
 func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 	v := verdictOf(t, judge(t, uncleanlyLost(func(*builder) {}).events), CleanSwitch.String())
 	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1 removed offset 3") {
@@ -165,8 +167,10 @@ func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 		b.produce(p2, clusterB, b.data(p2, 1, 8, 0))
 		b.produce(p1, clusterA, b.data(p1, 1, 9, 2))
 	})
-	wantViolated(t, judge(t, own.events), CleanSwitch.String(),
-		"A/t-0 on a1 starts at offset 6 and never copied that batch", "B/t-0 on b0 has offset 5")
+	if v := verdictOf(t, judge(t, own.events), CleanSwitch.String()); v.Status != NotPromised ||
+		!slices.ContainsFunc(v.Violations, func(x Violation) bool { return strings.Contains(x.Sentence, "B/t-0 on b0 has offset 5") }) {
+		t.Errorf("%v: %v", v.Status, v.Violations)
+	}
 }
 
 // What a log start has passed is deleted, be it that it comes back in another leader epoch, with the same records at the same

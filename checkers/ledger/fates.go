@@ -177,7 +177,10 @@ func (t tracker) vanished(x *committed.Batch, faulted bool) {
 
 // damage records that the latest fault outside the fault model has changed the log at b.
 func (t tracker) damage(b *record.Batch, verb string) {
-	t.cp.History.Damage(b, t.e.Index, t.cp.Excuse+verb+Spell(b)+" of "+t.Where(t.pt, t.c))
+	why := t.cp.Excuse + verb + Spell(b) + " of " + t.Where(t.pt, t.c)
+	if t.cp.History.Damage(b, t.e.Index, why); t.Topics[t.pt.Topic].Internal {
+		t.internalDamage = cmp.Or(t.internalDamage, why)
+	}
 	t.cp.departed, t.cp.ackedEnd = 0, min(t.cp.ackedEnd, b.Base)
 	t.recordDeparture(t.pt, t.c, b.Base)
 }

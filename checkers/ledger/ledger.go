@@ -86,6 +86,8 @@ type Ledger struct {
 	Missing     []missing // committed batches that this event showed to be lost
 	Report      replicaReport
 
+	internalDamage string // the first damage to an internal topic
+
 	Transitions []event.Event // the StateStored events whose states took effect with this event
 }
 

@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -76,7 +75,7 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 			if want == record.WantStopped || left {
 				ask(property.BecomesWritable)
 			}
-			if why, _ := l.unfinishedEnd(pt, c, core); why != "" {
+			if l.unfinishedEnd(pt, c, core) != "" {
 				ask(property.ConsumerProgress)
 			}
 			l.readings(pt, c, func(n id.Node, r *readState) {
@@ -88,7 +87,7 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 
 // unfinishedEnd describes a transaction that a partition of __transaction_state has prepared and not completed, although every
 // replica that it needs is up. Its producer is blocked, and so is any read_committed consumer that lacks a marker.
-func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) (why, fault string) {
+func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) string {
 	down := func(p id.Partition) bool { return l.Replicas(c, p)&^core != 0 }
 	var seen [math.MaxUint8 + 1]bool
 	for _, b := range slices.Backward(pt.In[c].History.Batches) {
@@ -98,17 +97,11 @@ func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) (why, fault 
 		t := b.Transactions[0]
 		prepared := t.State == record.PrepareCommit || t.State == record.PrepareAbort
 		if b.Held && !seen[t.Client] && prepared && !slices.ContainsFunc(t.Partitions, down) {
-			fault = l.InternalFault(c, 0, committed.Transaction(t.ProducerID, int32(t.ProducerEpoch)))
-			for _, p := range t.Partitions { // without the reset marker, a mirrored producer of the same id can fence the marker
-				if data := l.Seek(p); data != nil {
-					fault = cmp.Or(fault, data.Fault(0, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset }))
-				}
-			}
-			return "still has the transaction of " + l.Name(t.Client) + " in state " + t.State.String(), fault
+			return "still has the transaction of " + l.Name(t.Client) + " in state " + t.State.String()
 		}
 		seen[t.Client] = seen[t.Client] || b.Held
 	}
-	return "", ""
+	return ""
 }
 
 // readings are the consumers of the partition on a cluster that go on reading. One that told the application of an error
@@ -144,7 +137,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts = l.unhealed(t.Cp, core)
 		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil {
 			// The log ends in a compaction gap, which a follower cannot cross until a batch follows it.
-			p.Excuse = t.Cp.History.Fault(0, committed.Offsets(s.End, s.End))
+			p.Excuse = l.Damage(committed.Offsets(s.End, s.End), t.Pt)
 		}
 	case property.ReachesDesired:
 		if p.Why, p.Facts = l.unreached(t, l.Topics[t.Pt.Topic].Desired[t.Cluster]); p.Why == "" {
@@ -157,6 +150,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 			p.Why, p.Facts = l.unretried(t, core)
 		}
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
+		p.Excuse = l.Damage(committed.Any) // derived from the stored states
 	case property.LagDrains:
 		p.Why, p.Facts = l.lagging(t)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
@@ -166,13 +160,13 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		if t.read == nil {
-			p.Why, p.Excuse = l.unfinishedEnd(t.Pt, t.Cluster, core)
+			p.Why, p.Excuse = l.unfinishedEnd(t.Pt, t.Cluster, core), l.Damage(committed.Any, l.Parts...)
 			p.Facts = [2]string{"a prepared transaction must complete", "the partition " + p.Why}
 			break
 		}
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
-		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Open) > 0 && t.read.committed && s.nextFrom(max(t.read.next, s.Start)) >= s.Open[0].First {
-			p.Excuse = l.TransactionFault(t.Pt, &s.Open[0])
+		if t.read.committed { // derived, like everything about transactions
+			p.Excuse = l.Damage(committed.Any, t.Pt)
 		}
 	}
 	return p, p.Why != ""

@@ -25,6 +25,7 @@ type Violation struct {
 	Facts    [2]string // the earlier fact and the later one
 	Events   [2]uint64 // the indexes of their events; 0 and 0 when a fact is that something is missing
 	Site     Site      // zero if unknown
+	Harm     Harm
 }
 
 // Site says where a violation was detected, independently of its wording. Failures are grouped by property and Check.
@@ -39,6 +40,7 @@ type Verdict struct {
 	Property   string
 	Status     Status
 	Occasions  uint64      // how often it could have failed
+	Blind      uint64      // how many of those were derived checks on a damaged partition, whose failure would be excused
 	Count      uint64      // of violations
 	Violations []Violation // the first 16 that say something different
 	Why        string      // NotPromised: how the run went beyond the budget

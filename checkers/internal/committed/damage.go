@@ -33,9 +33,17 @@ func (h *History) Fault(since uint64, evidence Evidence) string {
 // Evidence selects the batches that a promise depends on.
 type Evidence func(*record.Batch) bool
 
+// Any selects every batch.
+func Any(*record.Batch) bool { return true }
+
 // Is selects the records of b.
 func Is(b *record.Batch) Evidence {
 	return func(x *record.Batch) bool { return SameRecords(x, b) }
+}
+
+// Record selects the batches that hold a record. Records are unique within a run.
+func Record(key, value uint64) Evidence {
+	return func(x *record.Batch) bool { return slices.Contains(x.Records, record.Record{Key: key, Value: value}) }
 }
 
 // Offsets selects the batches that overlap the offsets from first to last.
@@ -54,16 +62,6 @@ func Supersedes(key uint64, offset int64) Evidence {
 func MirrorEntry(p id.Partition) Evidence {
 	return func(x *record.Batch) bool {
 		return slices.ContainsFunc(x.States, func(s record.MirrorState) bool { return s.Partition == p })
-	}
-}
-
-// Transaction selects the batches, markers and __transaction_state records of one transaction. The coordinator raises the
-// producer epoch by one to end it (KIP-890).
-func Transaction(producer int64, epoch int32) Evidence {
-	is := func(p int64, e int16) bool { return p == producer && (int32(e) == epoch || int32(e) == epoch+1) }
-	return func(x *record.Batch) bool {
-		return x.Transactional && is(x.ProducerID, x.ProducerEpoch) ||
-			slices.ContainsFunc(x.Transactions, func(t record.Transaction) bool { return Opaque(t) || is(t.ProducerID, t.ProducerEpoch) })
 	}
 }
 

@@ -1,8 +1,8 @@
 // Package committed holds the history of one partition on one cluster: every batch, whether it was committed, and its fate once
 // it is gone. Package ledger fills it in. Checkers ask it instead of inferring the past from a leader's log.
 //
-//	if why := cp.History.Fault(0, committed.Is(b)); why != "" {
-//		// An unclean election or a power loss on the whole ISR removed or restored b.
+//	if x := cp.History.Find(b); x != nil && x.Committed > 0 && !x.Held {
+//		// x.Fate says why the cluster has lost b.
 //	}
 //
 // A batch gets its fate when the cluster's leader no longer has it. Each fate needs a justification, whether or not the

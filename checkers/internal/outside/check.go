@@ -47,11 +47,26 @@ type ACL struct {
 type Anomaly struct {
 	Property  property.ID
 	Violation property.Violation
-	Hazard    string  // a fault that explains it if the fault removed committed records
-	Offset    int64   // the offset that the fault must have removed; -1 if it could be any
-	Key       *uint64 // or the key of a later record that the fault removed on this cluster, after compaction relied on it
-	Limit     string  // another reason why nothing is promised
+	Class     Class
+	Offset    int64  // of the record, for PerRecord
+	Limit     string // the documented limit of the protocol that covers it, if any
 }
+
+// Class is the class of the check that found an anomaly. See class.go in package checkers.
+type Class uint8
+
+// The classes.
+const (
+	Structural Class = iota
+	PerRecord
+	Derived
+)
+
+// harms lists the anomalies whose harm is not that of their property.
+var harms = map[string]property.Harm{"lost-write": property.DataLost, "unseen": property.DataLost, "overdeleted": property.DataLost,
+	"log-gap": property.DataLost, "lost-commit": property.DataLost, "inconsistent-offsets": property.LogsDiverged,
+	"replica-differs": property.LogsDiverged, "foreign-write": property.LogsDiverged, "unsynced-records": property.LogsDiverged,
+	"unexplained-offset": property.ConsumersAffected, "unsynced-offset": property.ConsumersAffected, "groundless-refusal": property.Unavailable}
 
 // Result is the verdict on a history.
 type Result struct {
@@ -97,17 +112,17 @@ func Converged(setup Setup, events []event.Event) bool {
 type evidence struct {
 	place
 	earlier, later int
-	hazard         string
+	class          Class
 }
 
 func (h *history) report(p property.ID, anomaly string, x evidence, format string, args ...any) *Anomaly {
-	v := property.Violation{Sentence: anomaly + ": " + fmt.Sprintf(format, args...),
+	v := property.Violation{Sentence: anomaly + ": " + fmt.Sprintf(format, args...), Harm: harms[anomaly],
 		Site: property.Site{Check: anomaly, Cluster: x.cluster, Partition: x.partition}}
 	for i, at := range []int{min(x.earlier, x.later), max(x.earlier, x.later)} {
 		e := &h.events[at]
 		v.Facts[i], v.Events[i] = fmt.Sprintf("%v by %s at %v", e.Kind, h.Names.Node(e.Node), e.At), e.Index
 	}
-	h.result.Anomalies = append(h.result.Anomalies, Anomaly{Property: p, Violation: v, Hazard: x.hazard, Offset: -1})
+	h.result.Anomalies = append(h.result.Anomalies, Anomaly{Property: p, Violation: v, Class: x.class})
 	return &h.result.Anomalies[len(h.result.Anomalies)-1]
 }
 

@@ -196,31 +196,11 @@ func TestAnomalies(t *testing.T) {
 			r := &run{Setup: correct.Setup, events: slices.Clone(correct.events)}
 			falsify(r)
 			name, _, _ := strings.Cut(name, "/")
-			if a := r.anomaly(t, name); a.Hazard != "" {
-				t.Errorf("excused: %s", a.Hazard)
+			if a := r.anomaly(t, name); a.Limit != "" {
+				t.Errorf("excused: %s", a.Limit)
 			}
 			if strings.HasPrefix(name, "unsynced") && outside.Converged(r.Setup, r.events) {
 				t.Error("the read-back would not be repeated")
-			}
-		})
-	}
-}
-
-func TestFaultExcusesOnlyWhatItCouldRemove(t *testing.T) {
-	for step, excused := range map[string]bool{
-		"elect A/t-0 unclean":          true,
-		"after 1m elect A/t-0 unclean": false,
-		"elect A/t-1 unclean":          false,
-		"elect A/t-0":                  false,
-		"fault power-loss a0 for 1s":   true,
-		"fault power-loss b0 for 1s":   false,
-		"fault crash a0 for 1s":        false,
-	} {
-		t.Run(step, func(t *testing.T) {
-			r := play(t, step)
-			loseWrite(r)
-			if a := r.anomaly(t, "lost-write"); (a.Hazard != "") != excused {
-				t.Errorf("excuse %q", a.Hazard)
 			}
 		})
 	}

@@ -46,7 +46,7 @@ func (h *history) checkConsumers() {
 			anomaly = "nonmonotonic-poll"
 		}
 		if anomaly != "" {
-			h.report(property.ClientRecords, anomaly, evidence{who.place, was.at, at, ""}, "%s was at offset %d of %s, and went on with offset %d",
+			h.report(property.ClientRecords, anomaly, evidence{who.place, was.at, at, Structural}, "%s was at offset %d of %s, and went on with offset %d",
 				h.clientName(at), was.offset, h.placeName(who.place), e.Offset)
 		}
 		if e.Kind == event.ConsumerRead {
@@ -77,7 +77,7 @@ func (h *history) checkCommits() {
 		if event.Stage(e.Cause) == event.Requested {
 			sent[who] = at
 		} else if asked, ok := sent[who]; ok && h.events[asked].Offset != e.Offset {
-			h.report(property.ClientMetadata, "unsent-commit", evidence{who.place, asked, at, ""},
+			h.report(property.ClientMetadata, "unsent-commit", evidence{who.place, asked, at, Structural},
 				"%s takes offset %d of %s for committed, but it sent %d", h.clientName(at), e.Offset, h.placeName(who.place), h.events[asked].Offset)
 		}
 	}
@@ -99,7 +99,7 @@ func (h *history) checkGroupEmpty(reset *call) {
 		if k, _, _ := h.valueOf(e); e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Requested {
 			sentLater[k] = at > reset.returned
 		} else if e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Acknowledged && sentLater[k] {
-			h.report(property.ClientMetadata, "reset-of-active-group", evidence{reset.place, reset.returned, at, h.coordinatorExcuse(reset.cluster, groupTopic, 0, at)},
+			h.report(property.ClientMetadata, "reset-of-active-group", evidence{reset.place, reset.returned, at, Derived},
 				"the offset of group %s for %s was reset while the group had a member", h.Names.Node(group), h.placeName(reset.place))
 			return
 		}

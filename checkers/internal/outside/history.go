@@ -73,7 +73,6 @@ func index(setup Setup, events []event.Event, complete bool) *history {
 	h.indexWrites(calls)
 	h.indexReads(complete)
 	h.indexAnswers()
-	h.findHazards()
 	h.findPromotions()
 	return h
 }

@@ -15,7 +15,7 @@ func (h *history) checkLog(r *read) {
 	if h.mirrored(r.place, 0, r.at) {
 		cleaner.cluster = anyCluster
 	}
-	x, next := evidence{r.place, r.at, r.at, ""}, r.from
+	x, next := evidence{r.place, r.at, r.at, Structural}, r.from
 	if r.from > 0 && !h.trimmed(cleaner, r.from-1, 0) {
 		h.report(property.ClientRecords, "overdeleted", x, "%s starts at offset %d, beyond what retention or DeleteRecords asked for", h.readName(r), r.from)
 	}
@@ -29,9 +29,8 @@ func (h *history) checkLog(r *read) {
 	}
 	for _, c := range h.cleanings {
 		if c.place == r.place && c.before > r.from && r == h.leaders[r.place] && h.replicated(c.request) && h.owned(r.place, h.stale(c.called), r.at) {
-			a := h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, ""},
+			h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, Structural},
 				"DeleteRecords before offset %d succeeded, but %s starts at %d", c.before, h.readName(r), r.from)
-			a.Limit = h.excuse(r.place, c.called, c.until, r.at) // a fault can lose the log start offset without losing a record
 		}
 	}
 }
@@ -68,9 +67,9 @@ func (h *history) checkReplica(r, leader *read) {
 	}
 	for _, pair := range [][2]*read{{leader, r}, {leader.isolated, r.isolated}} {
 		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
-			x := evidence{r.place, before.at, now.at, ""}
-			if now.committed && leader.batchAt(now.to) == nil { // compacted as aborted, and then the marker was lost
-				x.hazard = h.excuse(r.place, 0, r.at, r.at)
+			x := evidence{r.place, before.at, now.at, Structural}
+			if now.committed {
+				x.class = Derived
 			}
 			h.report(property.ClientRecords, "nonmonotonic-end", x,
 				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",

@@ -104,7 +104,7 @@ func (h *history) hasMember(k key) bool {
 func (h *history) checkSynced(m *Mirror, copied, original answer) {
 	h.result.Checks[property.MirrorComplete]++
 	if k := copied.key; copied.value != original.value {
-		a := h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], evidence{k.place, original.at, copied.at, ""},
+		a := h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], evidence{k.place, original.at, copied.at, Structural},
 			"%s is %s, but %s on its source %s", h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
 		if k.kind != event.OffsetValue && h.loops(m, k, len(h.Mirrors)) {
 			a.Limit = "the operator left clusters mirroring each other, so they can swap a value forever"
@@ -128,12 +128,12 @@ func (h *history) checkCopy(description answer, copied, original *read) {
 	h.result.Checks[property.MirrorComplete]++
 	h.checkContains(property.MirrorComplete, "unsynced-records", copied, original, copied.to, true)
 	h.checkContains(property.MirrorComplete, "unsynced-records", original, copied, original.to, false)
-	x := evidence{copied.place, original.at, copied.at, ""}
+	x := evidence{copied.place, original.at, copied.at, Structural}
 	if e := &h.events[description.at]; copied.to != original.to || copied.from < original.from {
 		h.report(property.MirrorComplete, "unsynced-range", x, "%s has offsets %d up to %d, but its source %s has %d up to %d",
 			h.placeName(copied.place), copied.from, copied.to, h.placeName(original.place), original.from, original.to)
 	} else if e.End != 1 || e.Offset != 0 {
-		h.report(property.ClientMetadata, "wrong-lag", evidence{copied.place, description.at, copied.at, ""},
+		h.report(property.ClientMetadata, "wrong-lag", evidence{copied.place, description.at, copied.at, Structural},
 			"%s has all of its source's records, but DescribeMirrors shows lag %d (known: %t)", h.placeName(copied.place), e.Offset, e.End == 1)
 	}
 }
@@ -144,7 +144,7 @@ func (h *history) checkDescription(a answer) {
 	first := h.final[a.key]
 	e, before := &h.events[a.at], &h.events[first.at]
 	state, desired := record.State(e.To), record.Desired(e.From)
-	x := evidence{a.key.place, first.at, a.at, ""}
+	x := evidence{a.key.place, first.at, a.at, Structural}
 	switch resting := state == record.Mirroring || state == record.Paused || state == record.Stopped; {
 	case a == first && resting && state != stateFor[desired]:
 		h.report(property.ClientMetadata, "wrong-state", x, "%s is described as %v, but its desired state is %v", h.placeName(x.place), state, desired)

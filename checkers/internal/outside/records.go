@@ -80,7 +80,7 @@ func (h *history) checkSends() map[place][]ack {
 		}
 		sequenced := p.sameSession(s) && !h.trimmed(s.place, base, p.called) // which may delete the producer's state
 		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
-			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, h.excuse(s.place, p.called, last, last)},
+			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, Derived},
 				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
 				h.placeName(s.place), h.clientName(s.called), h.events[p.returned].Offset, base)
 		}
@@ -100,16 +100,16 @@ func (h *history) checkOrigins(r *read) {
 		promoted = r.at
 	}
 	for i, x := range r.entries {
-		flag := func(anomaly string, earlier int, excuse, why string) {
-			h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, excuse}, "%s has %s at offset %d, %s",
+		flag := func(anomaly string, earlier int, class Class, why string) {
+			h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, class}, "%s has %s at offset %d, %s",
 				h.readName(r), recordName(x.record), x.offset, why)
 		}
 		if i > 0 && x.offset <= r.entries[i-1].offset {
-			flag("nonmonotonic-poll", r.at, "", "which does not follow the previous record's offset")
+			flag("nonmonotonic-poll", r.at, Structural, "which does not follow the previous record's offset")
 		}
 		sends := h.sendsOf[x.record]
 		if !slices.ContainsFunc(sends, func(s *send) bool { return s.partition == r.partition && s.called < r.at }) {
-			flag("phantom-record", r.at, "", "which no producer had sent to that partition")
+			flag("phantom-record", r.at, Structural, "which no producer had sent to that partition")
 			continue
 		}
 		s := sends[len(sends)-1]
@@ -117,7 +117,7 @@ func (h *history) checkOrigins(r *read) {
 			continue // Kafka cannot recognize it as a retry
 		}
 		if s.cluster != r.cluster && sends[0].called > promoted {
-			flag("foreign-write", s.called, "", "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
+			flag("foreign-write", s.called, Structural, "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
 		}
 		base := h.events[s.returned].Offset
 		if !h.acknowledged(s) || !s.batch.HasProducer() || x.batch.Base == base {
@@ -125,7 +125,7 @@ func (h *history) checkOrigins(r *read) {
 		}
 		// Deleting a producer's last batch may also delete the state that detects its retries.
 		if last := h.after(s.returned, h.transit); h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
-			flag("duplicate", s.returned, h.excuse(s.place, s.called, last, h.end()), "but its idempotent producer was acknowledged another offset")
+			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset")
 		}
 	}
 }
@@ -155,27 +155,14 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		case a.offset < r.from && h.trimmed(r.place, a.offset, s.called), h.compacted(r.place, r, a.entry, s.called, r.whole):
 			continue
 		}
-		// The record depends on others if it may have been superseded, or if only a reset marker tells it from a mirrored one.
-		dependent := h.compacted(r.place, r, a.entry, s.called, false)
-		if i := slices.IndexFunc(h.sends, s.collides); i >= 0 {
-			dependent, from = true, min(from, h.sends[i].called)
+		// A record depends on others if it may have been superseded or aborted, or if only a reset marker tells it from a mirrored one.
+		class := PerRecord
+		if r.committed || h.compacted(r.place, r, a.entry, s.called, false) || slices.ContainsFunc(h.sends, s.collides) {
+			class = Derived
 		}
-		excuse := h.excuse(r.place, s.called, s.returned, last)
-		if !r.whole || dependent { // a poll may show records that were lost later
-			excuse = h.excuse(r.place, from, last, last)
-		}
-		if r.committed {
-			if s.transaction != nil { // the commit may have been confirmed after the read
-				last = max(last, s.transaction.commit.returned)
-			}
-			excuse = cmp.Or(excuse, h.transactionExcuse(s, last))
-		}
-		loss := h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, excuse},
+		h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, class},
 			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
-			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
-		if !dependent && !r.committed {
-			loss.Offset = a.offset
-		}
+			recordName(a.record), a.offset, h.readName(r), r.from, r.to).Offset = a.offset
 	}
 }
 
@@ -192,15 +179,12 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 			sent = sends[0].called
 		}
 		if len(found) > 0 || !h.compacted(everywhere, r, x, sent, strict && (p == property.MirrorComplete || !h.supersededElsewhere(r, x))) {
-			last := max(r.at, other.at)
-			a := h.report(p, anomaly, evidence{r.place, min(r.at, other.at), last, h.excuse(everywhere, sent, last, last)},
-				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
-			if p == property.MirrorComplete { // a mirror can fetch the record, whatever else a fault has removed
-				a.Offset = x.offset
-				if len(found) == 0 && h.compacted(r.place, r, x, sent, false) {
-					a.Key = new(x.record.Key)
-				}
+			class := Derived
+			if p == property.MirrorComplete && (len(found) > 0 || !h.compacted(r.place, r, x, sent, false)) {
+				class = PerRecord // a mirror can fetch the record, whatever became of others
 			}
+			h.report(p, anomaly, evidence{r.place, min(r.at, other.at), max(r.at, other.at), class},
+				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r)).Offset = x.offset
 			return
 		}
 	}

@@ -38,7 +38,7 @@ func (h *history) checkResult(c *call, api wire.API, name string) {
 	if byBroker(api) {
 		from = h.stale(from)
 	}
-	switch x := (evidence{c.place, c.called, c.returned, ""}); {
+	switch x := (evidence{c.place, c.called, c.returned, Structural}); {
 	case c.code == wire.OK && h.mustRefuse(c, api, from):
 		h.report(property.ClientMetadata, "wrongly-accepted", x, "%s accepted %s's %s although the topic was being mirrored",
 			h.Names.Cluster(c.cluster), h.clientName(c.called), name)

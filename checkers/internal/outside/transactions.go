@@ -1,7 +1,6 @@
 package outside
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/property"
@@ -23,11 +22,6 @@ type transaction struct {
 func (s *send) committed() bool {
 	t := s.transaction
 	return t == nil || t.commit != nil && t.commit.code == wire.OK && t.commit.cluster == s.cluster
-}
-
-// transactionExcuse names a hazard that could have removed the marker of s, or its coordinator's state.
-func (h *history) transactionExcuse(s *send, seen int) string {
-	return cmp.Or(h.excuse(s.place, s.called, seen, seen), h.coordinatorExcuse(s.cluster, transactionTopic, s.called, seen))
 }
 
 func (h *history) checkTransactions() {
@@ -64,9 +58,9 @@ func (h *history) checkProducerIDs() {
 		before, reused := given[pid]
 		given[pid] = at
 		if old := &h.events[before]; reused && (old.Node != e.Node || old.BatchEpoch >= e.BatchEpoch) {
-			x := evidence{place{cluster: c}, before, at, ""}
+			x := evidence{place{cluster: c}, before, at, Structural}
 			if old.Node == e.Node {
-				x.hazard = h.coordinatorExcuse(c, transactionTopic, before, at)
+				x.class = Derived
 			}
 			h.report(property.ClientTransactions, "duplicate-producer-id", x, "%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
 				h.Names.Cluster(c), e.ProducerID, h.clientName(before), old.BatchEpoch, h.clientName(at), e.BatchEpoch)
@@ -78,7 +72,7 @@ func (h *history) checkProducerIDs() {
 func (h *history) checkCommit(s *send, commit *call) {
 	h.result.Checks[property.ClientTransactions]++
 	if s.code != wire.OK && !slices.ContainsFunc(s.batch.Records, func(r record.Record) bool { return len(h.sendsOf[r]) > 1 }) {
-		h.report(property.ClientTransactions, "partial-commit", evidence{s.place, s.returned, commit.returned, ""},
+		h.report(property.ClientTransactions, "partial-commit", evidence{s.place, s.returned, commit.returned, Structural},
 			"%s committed a transaction although its batch for %s failed with %v", h.clientName(s.called), h.placeName(s.place), s.code)
 	}
 	producer := h.events[s.called].Node
@@ -90,7 +84,7 @@ func (h *history) checkCommit(s *send, commit *call) {
 		initialized := func(e event.Event) bool { return e.Kind == event.ProducerIdReceived && e.Node == producer }
 		if !slices.ContainsFunc(h.events[c.called:commit.returned], initialized) {
 			h.report(property.ClientTransactions, "zombie-commit",
-				evidence{s.place, c.returned, commit.returned, h.coordinatorExcuse(s.cluster, transactionTopic, c.called, commit.returned)},
+				evidence{s.place, c.returned, commit.returned, Derived},
 				"%s committed a transaction on %s after it was fenced", h.clientName(s.called), h.placeName(s.place))
 		}
 	}
@@ -102,15 +96,7 @@ func (h *history) checkOutcome(r *read, x entry, s *send) {
 	h.result.Checks[property.ClientTransactions]++
 	t := s.transaction
 	flag := func(anomaly string, earlier int, why string) {
-		from := s.called
-		if r.whole && r.outcome(x) == undecided && h.mirrored(r.place, 0, from) {
-			from = 0 // if the reset marker was lost, a mirrored producer of the same id can fence the transaction's marker
-		}
-		excuse := h.excuse(r.place, from, r.at, r.at)
-		for _, part := range t.sends {
-			excuse = cmp.Or(excuse, h.transactionExcuse(part, r.at))
-		}
-		h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, excuse}, "%s at offset %d in %s %s",
+		h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
 			recordName(x.record), x.offset, h.readName(r), why)
 	}
 	if r.committed && (t.commit == nil || t.commit.called > r.at) {
@@ -136,7 +122,7 @@ func (h *history) checkOutcome(r *read, x entry, s *send) {
 func (h *history) checkIsolation(r *read) {
 	isolated := r.isolated
 	h.result.Checks[property.ClientTransactions]++
-	x := evidence{r.place, isolated.at, r.at, ""}
+	x := evidence{r.place, isolated.at, r.at, Structural}
 	for _, e := range r.between(isolated.from, isolated.to) {
 		switch committed, visible := r.outcome(e) == record.Commit, len(isolated.between(e.offset, e.offset+1)) > 0; {
 		case visible && !committed:

@@ -76,12 +76,9 @@ func (h *history) checkValues() {
 		if h.may(k, a.from, a.at, is(a.value)) || h.anyMirror(k.cluster, func(m *Mirror) bool { return h.mayCopy(m, a, last.called) }) {
 			continue
 		}
-		x := evidence{a.key.place, last.done, a.at, ""}
+		x := evidence{a.key.place, last.done, a.at, Structural}
 		if k.kind == event.OffsetValue {
-			x.hazard = h.coordinatorExcuse(k.cluster, groupTopic, last.called, a.at)
-			if x.hazard != "" && a.value != unset && !h.may(k, 0, a.at, is(a.value)) && !h.mirrored(k.place, 0, a.at) {
-				x.hazard = "" // losing commits can only bring back an older one
-			}
+			x.class = Derived
 		}
 		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x, "%s is %s, but the accepted requests leave it %s and no mirror was to change it",
 			h.keyName(k), valueName(k, a.value), valueName(k, last.value))

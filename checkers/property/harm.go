@@ -1,0 +1,36 @@
+package property
+
+// Harm is what a violation does to the clusters' users. A higher value is worse.
+type Harm uint8
+
+// The harms. The zero value means that none was stated.
+const (
+	Hazard            Harm = iota + 1 // a rule is broken, but no user is affected yet
+	NeedlessRecopy                    // records are removed and have to be copied again
+	ConsumersAffected                 // consumers block, skip or repeat records, or see wrong ones
+	Unavailable                       // a partition cannot be written, mirrored or failed over
+	LogsDiverged                      // two logs have different records at one offset
+	DataLost                          // a committed record is gone
+)
+
+var harmNames = [...]string{"unknown", "only a hazard", "needless recopy", "consumers affected", "unavailable", "logs diverged", "data lost"}
+
+// String returns the harm in words.
+func (h Harm) String() string { return harmNames[h] }
+
+// Harm returns the harm of a violation of p, unless the violation states another.
+func (p ID) Harm() Harm {
+	switch p {
+	case Durability, LossAccounted, CleanSwitch, StopKeepsMirrored, AckOffset, FreshProducer:
+		return DataLost
+	case LogMatching, MirrorPrefix, Convergence, ExactCut, ReplicasAligned, TopicIdentity, ReadOnly:
+		return LogsDiverged
+	case IntentObeyed, ReachesDesired, LagDrains, BecomesWritable, IsrHeals, FaultIsolation, FailoverAvailable, SafeDiscovery:
+		return Unavailable
+	case ClientEpoch, GroupOffset, NoOpenTransaction, TransactionIsolation, LinearizableLog, ConsumerProgress, ClientRecords, ClientTransactions:
+		return ConsumersAffected
+	case FollowerKeepsShared:
+		return NeedlessRecopy
+	}
+	return Hazard
+}
