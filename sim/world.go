@@ -216,6 +216,9 @@ func (w *World) Waits(yield func(n id.Node, what string) bool) {
 // observe puts an event into the history.
 func (w *World) observe(n id.Node, e *event.Event) {
 	e.Index, e.At, e.Node = w.events, w.now, n
+	if e.Kind == event.Appended && e.Batch != nil && event.Origin(e.Cause).Creates() { // nothing shares the new batch yet
+		e.Batch.Origin.Event, e.Batch.Origin.Node = e.Index, n
+	}
 	w.events++
 	w.hash = e.Mix(w.hash)
 	if w.monitor == nil {

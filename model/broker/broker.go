@@ -106,7 +106,24 @@ func (b *Broker) Step(in node.Input, out *node.Effects) {
 	if b.spec.Unmodified {
 		withoutMirroring(out.Sends)
 	}
+	b.stampLives(out.Events)
 	out.Yield = b.point()
+}
+
+// stampLives sets the incarnation in the events that do not state one.
+func (b *Broker) stampLives(events []event.Event) {
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Life != 0 || e.Partition.Topic == 0:
+		case e.Mirror != 0 && e.Kind >= event.StateReadCalled && e.Kind <= event.WritableChanged:
+			e.Life = b.image.Life(e.Mirror, e.Partition.Topic)
+		default:
+			e.Life = -1
+			if t := b.image.Topic(e.Partition.Topic); t != nil {
+				e.Life = t.CreatedAt
+			}
+		}
+	}
 }
 
 // point is the point that the broker is at: of several parts that are at one, the first part's.

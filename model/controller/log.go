@@ -46,8 +46,8 @@ func BootLog(first []record.Metadata, settings *setting.Settings) node.Boot {
 	return func(self id.Node, d *disk.Disk, out *node.Effects) node.Node {
 		if len(d.Metadata) == 0 {
 			d.Metadata = first[:len(first):len(first)]
-			for _, r := range first {
-				emit(r, out)
+			for i, r := range first {
+				emit(r, int64(i), out)
 			}
 		}
 		return &Log{self: self, settings: settings, disk: d, active: id.None}
@@ -119,8 +119,8 @@ func (l *Log) append(from id.Node, req *wire.AppendMetadataRequest, out *node.Ef
 		res.Code = wire.NotController
 	case req.Base == l.end():
 		l.disk.Metadata = append(l.disk.Metadata, req.Records...)
-		for _, r := range req.Records {
-			emit(r, out)
+		for i, r := range req.Records {
+			emit(r, req.Base+int64(i), out)
 		}
 		if bumps(req.Records) {
 			res.End = l.end()
@@ -211,11 +211,11 @@ func (l *Log) Waits(yield func(string) bool) {
 }
 
 // emit writes a record of the metadata log into the history.
-func emit(r record.Metadata, out *node.Effects) {
+func emit(r record.Metadata, offset int64, out *node.Effects) {
 	switch r := r.(type) {
 	case *record.TopicRecord:
 		e := out.Emit(event.TopicCreated, id.Partition{Topic: r.Topic})
-		e.Sequence, e.To = int32(r.Partitions), r.MinISR
+		e.Sequence, e.To, e.Life = int32(r.Partitions), r.MinISR, offset
 		for i, set := range []bool{r.Internal == record.MirrorStateTopic, r.Unclean, r.MirrorUnclean, r.Internal == record.TransactionStateTopic,
 			r.Internal == record.ConsumerOffsetsTopic} {
 			if set {
@@ -228,7 +228,7 @@ func emit(r record.Metadata, out *node.Effects) {
 		e.Digest, e.Offset = uint64(r.ISR), int64(id.SetOf(r.Replicas...))
 	case *record.MirrorRecord:
 		e := out.Emit(event.MirrorCreated, id.Partition{})
-		e.Mirror, e.To = r.Mirror, uint8(r.Source)
+		e.Mirror, e.To, e.Life = r.Mirror, uint8(r.Source), offset
 	case *record.TopicPartitionsRecord:
 		e := out.Emit(event.TopicGrown, id.Partition{Topic: r.Topic})
 		e.Sequence, e.Mirror = int32(r.Partitions), r.Mirror

@@ -279,6 +279,7 @@ func stored(w write, before record.State, offset int64, env *replica.Env) {
 		kind = event.PositionStored
 	}
 	e := env.Out.Emit(kind, r.Partition)
+	e.Life = r.Life
 	e.Mirror, e.Peer, e.Op, e.LeaderEpoch, e.End = r.Mirror, w.to, event.OpOf(uint8(w.to), w.correlation), r.LeaderEpoch, offset
 	if kind == event.StateStored {
 		e.From, e.To, e.Sequence, e.Offset = uint8(before), uint8(r.State), r.StateEpoch, int64(r.Run)
@@ -293,12 +294,12 @@ func committed(r record.MirrorState, in id.Partition, env *replica.Env) {
 	if r.Kind == record.LastMirroredEpochs {
 		e := env.Out.Emit(event.PositionCommitted, r.Partition)
 		e.Mirror, e.BatchEpoch, e.Offset, e.Sequence, e.LeaderEpoch = r.Mirror, r.Epoch, r.Offset, r.Run, r.LeaderEpoch
-		e.Op = in.Word()
+		e.Op, e.Life = in.Word(), r.Life
 		return
 	}
 	e := env.Out.Emit(event.StateCommitted, r.Partition)
 	e.Mirror, e.To, e.LeaderEpoch, e.Sequence, e.Offset = r.Mirror, uint8(r.State), r.LeaderEpoch, r.StateEpoch, int64(r.Run)
-	e.Op = in.Word()
+	e.Op, e.Life = in.Word(), r.Life
 }
 
 // Clone is a deep copy.

@@ -22,6 +22,11 @@ type Event struct {
 	Op                      uint32        // the events of one client operation share it
 	Digest                  uint64        // of bytes, producer entries, a set of replicas: as the kind says
 	Batch                   *record.Batch // Appended, Compacted
+
+	// Life identifies the incarnation of the topic, as Node knows it: the metadata offset that created it. For an event about a mirror
+	// it is that of the topic or the mirror, whichever is later. It is -1 if Node knows no such topic, and 0 if it is not stated.
+	// It is not hashed.
+	Life int64
 }
 
 // Mix folds every field of the event into a running hash: a fixed mix of 64-bit words, equal on every machine and Go

@@ -148,6 +148,9 @@ const (
 	FromCoordinator               // by a leader, for the transaction coordinator: a COMMIT or ABORT marker
 )
 
+// Creates reports whether an append of this origin creates a batch instead of copying one.
+func (o Origin) Creates() bool { return o != FromMirror && o != FromLeader }
+
 // TruncateCause is the Cause of Truncated.
 type TruncateCause uint8
 

@@ -3,6 +3,8 @@ package record
 import (
 	"bytes"
 	"encoding/binary"
+
+	"mirrorsim/model/id"
 )
 
 // Control is what a batch is for. Data is an ordinary batch; the others are control batches, which take one offset each
@@ -76,6 +78,15 @@ type Batch struct {
 	// Raw is what the CRC covers of a decoded batch that this package would encode in another way; nil otherwise. Where it
 	// is set it is the batch's bytes, whatever the fields say, and Records is empty.
 	Raw []byte
+	// Origin is set when the batch is first appended, and kept by replication, mirroring and compaction. It is only for the
+	// checkers, and is neither encoded nor hashed.
+	Origin Origin
+}
+
+// Origin is the event of the history that first appended a batch, and its broker. The zero value is unknown.
+type Origin struct {
+	Event uint64
+	Node  id.Node
 }
 
 // Count is the number of offsets that the batch takes.

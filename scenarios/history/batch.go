@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -34,6 +35,13 @@ type batch struct {
 
 	TransactionRecords []transaction `json:"transaction_records,omitempty"`
 	GroupRecords       []group       `json:"group_records,omitempty"`
+	Origin             *origin       `json:"origin,omitzero"`
+}
+
+// origin is a record.Origin.
+type origin struct {
+	Event uint64         `json:"event"`
+	Node  jsontext.Value `json:"node"`
 }
 
 // mostCounted bounds the records of which a batch only says how many there are.
@@ -65,6 +73,9 @@ func putBatch(dst []byte, n *names, b *record.Batch) ([]byte, bool) {
 	}
 	c := recordCodec{names: n}
 	x.States = convertAll(b.States, c.putState)
+	if b.Origin.Event != 0 {
+		x.Origin = &origin{b.Origin.Event, c.put(broker, int64(b.Origin.Node))}
+	}
 	if !CountsOnly(b) {
 		x.TransactionRecords, x.GroupRecords = convertAll(b.Transactions, c.putTransaction), convertAll(b.Groups, c.putGroup)
 	}
@@ -121,7 +132,7 @@ func batchError(err error) *refusal {
 
 // batchFields are the fields of a batch.
 var batchFields = []string{"base_offset", "last_offset", "leader_epoch", "crc", "producer_id", "producer_epoch", "base_sequence",
-	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups", "transaction_records", "group_records"}
+	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups", "transaction_records", "group_records", "origin"}
 
 // placed refuses a batch that can stand at no offset. Only the sparse batches of initial logs are wider than Kafka's.
 func placed(b *record.Batch) *refusal {
@@ -145,6 +156,9 @@ func (x *batch) contents(b *record.Batch, n *names) *refusal {
 	c := recordCodec{names: n}
 	b.States, b.Groups = convertAll(x.States, c.takeState), convertAll(x.GroupRecords, c.takeGroup)
 	b.Transactions = convertAll(x.TransactionRecords, c.takeTransaction)
+	if x.Origin != nil {
+		b.Origin = record.Origin{Event: x.Origin.Event, Node: id.Node(c.take("origin", broker, x.Origin.Node))}
+	}
 	if x.Transactions < 0 || x.Transactions > mostCounted || x.Groups < 0 || x.Groups > mostCounted {
 		return refuse("the batch's record count is out of range", fmt.Sprintf("transactions and groups from 0 to %d", mostCounted))
 	}

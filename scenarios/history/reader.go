@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-json-experiment/json"
+
 	"github.com/go-json-experiment/json/jsontext"
 
 	"mirrorsim/checkers"
@@ -278,6 +280,9 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 		case f.slot != batchSlot:
 			f.slot.set(e, f.none)
 		}
+	}
+	if raw := r.line.take("life"); raw != nil && (json.Unmarshal(raw, &e.Life) != nil || e.Life < -1) {
+		return fieldError(kind, "life", raw, refuse("not an incarnation", "a metadata offset, or -1"))
 	}
 	if name, ok := r.line.left(); ok {
 		return &format.SyntaxError{Word: name, Message: kind + " has no such field", Want: row.names()}

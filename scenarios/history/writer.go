@@ -66,6 +66,9 @@ func (w *Writer) Event(e *event.Event) {
 			}
 		}
 	}
+	if e.Life != 0 {
+		w.buf = strconv.AppendInt(append(w.buf, `,"life":`...), e.Life, 10)
+	}
 	w.buf = append(w.buf, '}')
 	w.flushLine()
 }
