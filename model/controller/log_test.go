@@ -112,9 +112,9 @@ func TestLogEvents(t *testing.T) {
 		&record.MirrorTopicRecord{Topic: topic, Mirror: 2, Desired: record.WantPaused},
 		&record.BrokerRecord{Broker: c, Incarnation: 4, Fenced: true}))
 	want := []event.Event{
-		{Kind: event.TopicCreated, Partition: tp, Peer: id.None, Sequence: 1, To: 1, From: 2},
+		{Kind: event.TopicCreated, Partition: tp, Peer: id.None, Sequence: 1, To: 1, From: 2, Life: 3},
 		{Kind: event.PartitionChanged, Partition: tp, Peer: b, Digest: 0b110, Offset: 0b111},
-		{Kind: event.MirrorCreated, Peer: id.None, Mirror: 2, To: 1},
+		{Kind: event.MirrorCreated, Peer: id.None, Mirror: 2, To: 1, Life: 5},
 		{Kind: event.IntentChanged, Partition: tp, Peer: id.None, Mirror: 2, To: uint8(record.WantPaused)},
 		{Kind: event.BrokerChanged, Peer: c, Sequence: 4, To: 1},
 	}

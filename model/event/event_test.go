@@ -62,7 +62,7 @@ func TestEveryFactOfABatchIsHashed(t *testing.T) {
 	}
 	apart.Found(t, 50)(apart.Collisions(func() *Event { return &Event{} }, func(e *Event) []byte {
 		return binary.LittleEndian.AppendUint64(nil, e.Mix(1))
-	}, ".Index"))
+	}, ".Index", ".Life"))
 }
 
 // What went before is in the hash, and the index, which only counts, is not.
