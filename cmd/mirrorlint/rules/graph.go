@@ -44,6 +44,7 @@ var graph = map[string][]string{
 
 	"checkers":                    with(observed, "checkers/..."),
 	"checkers/internal/codes":     {},
+	"checkers/internal/fact":      with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/outside":   {"checkers/property", "model/event", "model/id", "model/record", "model/wire"},
 	"checkers/property":           observed,

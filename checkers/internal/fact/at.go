@@ -1,0 +1,86 @@
+package fact
+
+import (
+	"math"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// At is a partition on one cluster, in the current incarnation of its topic. It is valid until the next event.
+type At struct {
+	*ledger.ClusterPart
+	Ledger  *ledger.Ledger
+	Part    *ledger.Part
+	Cluster id.Cluster
+}
+
+// On returns the same partition on another cluster.
+func (a At) On(c id.Cluster) At { return At{a.Part.In[c], a.Ledger, a.Part, c} }
+
+// String returns a name such as B/t-0.
+func (a At) String() string { return a.Ledger.Where(a.Part, a.Cluster) }
+
+// Replica returns a name such as "B/t-0 on b1".
+func (a At) Replica(n id.Node) string { return a.Ledger.Replica(a.Part, n) }
+
+// Log returns the log of the cluster's newest leader, even if that broker is down, or nil.
+func (a At) Log() *ledger.Shadow { return a.Ledger.StandingLog(a.Part, a.Cluster) }
+
+// LowestStart returns the lowest log start offset among the cluster's replicas.
+func (a At) LowestStart() int64 {
+	start := int64(math.MaxInt64)
+	for n, log := range a.Part.Replicas {
+		if log != nil && a.Ledger.Cluster(id.Node(n)) == a.Cluster {
+			start = min(start, log.Start)
+		}
+	}
+	return start
+}
+
+// Source returns the cluster that the partition mirrors, or mirrored until its last stop.
+func (a At) Source() (At, bool) {
+	c := a.Ledger.AligningTo(a.ClusterPart, a.Cluster)
+	if c == ledger.NoCluster && a.Stop.Active {
+		c = a.Ledger.SourceCluster(a.Cluster, a.Stop.Mirror)
+	}
+	if c == ledger.NoCluster {
+		return At{}, false
+	}
+	return a.On(c), true
+}
+
+// SourceHas reports whether the source has b, or had it until retention or compaction removed it.
+func (a At) SourceHas(b *record.Batch) bool {
+	source, ok := a.Source()
+	return ok && source.History.Has(b, func(x committed.Batch) bool {
+		return (x.Held || x.Fate == committed.Deleted || x.Fate == committed.Compacted) && a.Ledger.Topology.Mirrors(x.Batch, b)
+	})
+}
+
+// Aligning reports whether the partition has become a mirror and may still truncate any of its records.
+func (a At) Aligning() bool { return a.Mirrored && !a.Aligned && !a.Stop.Active }
+
+// SinceStop reports whether this cluster has created b since its last stop began, as opposed to mirroring it.
+func (a At) SinceStop(b *record.Batch) bool {
+	return a.Stop.Active && b.Origin.Event > a.Stop.Index && a.Ledger.Cluster(b.Origin.Node) == a.Cluster
+}
+
+// Head is what every fact has.
+type Head struct {
+	At
+	Node  id.Node // that reported it
+	Leads bool    // Node is the leader in the metadata log, and knows it
+	Index uint64  // of the event; 0 at the end of the run
+}
+
+// About implements Fact.
+func (h *Head) About() *Head { return h }
+
+// Violation returns the violation "claim, but contradiction", which this fact and the earlier event since show.
+func (h *Head) Violation(since uint64, claim, contradiction string) property.Violation {
+	return property.Violation{Sentence: claim + ", but " + contradiction, Facts: [2]string{claim, contradiction}, Events: [2]uint64{since, h.Index}}
+}

@@ -1,0 +1,110 @@
+package fact
+
+import (
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// The simulator stamps events with their incarnation and batches with their origin. Older history files, and those of other
+// programs, have no stamps. This file is the only place that infers them.
+
+// Stamp returns e, or a copy whose batch has an origin. Call it before the ledger folds e in.
+func Stamp(l *ledger.Ledger, e *event.Event) *event.Event {
+	if e.Kind != event.Appended || e.Batch.Origin.Event != 0 || l.Cluster(e.Node) == ledger.NoCluster {
+		return e
+	}
+	stamped, b := *e, *e.Batch
+	stamped.Batch, b.Origin = &b, record.Origin{Event: e.Index, Node: e.Node}
+	if cause := event.Origin(e.Cause); !cause.Creates() {
+		b.Origin = record.Origin{}
+		for c, cp := range l.Part(e.Partition).In {
+			if local := id.Cluster(c) == l.Cluster(e.Node); local == (cause == event.FromLeader) {
+				cp.History.Has(e.Batch, func(x committed.Batch) bool {
+					if x.LeaderEpoch == b.LeaderEpoch && x.Origin.Event > b.Origin.Event {
+						b.Origin = x.Origin
+					}
+					return false
+				})
+			}
+		}
+	}
+	return &stamped
+}
+
+// resource is a topic or a mirror on one cluster.
+type resource struct {
+	cluster id.Cluster
+	topic   id.Topic
+	mirror  id.Mirror
+}
+
+// deleted is the life of a deleted resource.
+const deleted = -1
+
+// foldLives follows the creation and deletion of topics and mirrors in the metadata logs.
+func (r *Reader) foldLives(l *ledger.Ledger, c id.Cluster, e *event.Event) {
+	key := resource{cluster: c, mirror: e.Mirror}
+	if e.Kind == event.TopicCreated || e.Kind == event.TopicRemoved {
+		key = resource{cluster: c, topic: e.Partition.Topic}
+	}
+	if r.shared {
+		r.lives, r.shared = maps.Clone(r.lives), false
+	}
+	switch {
+	case e.Kind == event.TopicRemoved || e.Kind == event.MirrorRemoved:
+		r.lives[key] = deleted
+		for _, pt := range l.Parts {
+			for _, m := range pt.In[c].Mirrors {
+				if m.Mirror == key.mirror || pt.ID.Topic == key.topic {
+					r.orphaned = append(slices.Clip(r.orphaned), m.Number)
+				}
+			}
+		}
+	case r.lives[key] > 0: // the mirror's patterns have changed
+	case e.Life != 0:
+		r.lives[key] = e.Life
+	default:
+		r.lives[key] = int64(e.Index) + 1
+	}
+}
+
+// entry returns the current entry of a partition in mirror m. Its life is deleted if the topic or the mirror is.
+func (r *Reader) entry(a At, m id.Mirror) Entry {
+	topic, mirror := r.lives[resource{cluster: a.Cluster, topic: a.Part.ID.Topic}], r.lives[resource{cluster: a.Cluster, mirror: m}]
+	if min(topic, mirror) == deleted {
+		return Entry{m, deleted}
+	}
+	return Entry{m, max(topic, mirror)}
+}
+
+// outdated reports whether a replica's event is about a deleted topic.
+func (r *Reader) outdated(a At, e *event.Event) bool {
+	if a.Incarnation() == 0 {
+		return false
+	}
+	if e.Life == 0 {
+		return a.Part.Replicas[e.Node].Outlived()
+	}
+	return e.Life == deleted || e.Life != r.lives[resource{cluster: a.Cluster, topic: a.Part.ID.Topic}]
+}
+
+// outdatedEntry reports whether an event about a mirror is about a deleted entry. Without a stamp it is until the tombstone is
+// stored, and while the broker has a replica of the deleted topic.
+func (r *Reader) outdatedEntry(a At, entry Entry, e *event.Event) bool {
+	if e.Life != 0 || entry.Life == deleted {
+		return e.Life != entry.Life || entry.Life == deleted
+	}
+	return r.outdated(a, e) || slices.Contains(r.orphaned, a.Ledger.Entry(a.ClusterPart, e.Mirror).Number)
+}
+
+// OutdatedState reports whether e commits a state of a deleted topic or mirror. No checker should see it.
+func (r *Reader) OutdatedState(l *ledger.Ledger, e *event.Event) bool {
+	c := l.Cluster(e.Node)
+	return e.Kind == event.StateCommitted && e.Life != 0 && c != ledger.NoCluster && e.Life != r.entry(head(l, l.Part(e.Partition), c, e).At, e.Mirror).Life
+}
