@@ -144,22 +144,6 @@ func (h *history) addRequest(k key, value int64, c *call) {
 	}
 }
 
-// refused reports whether c certainly had no effect. Many errors can answer the retry of an attempt that succeeded. And a
-// duplicate of a refused request can succeed if another request has changed the state meanwhile.
-func (h *history) refused(c *call) bool {
-	if !slices.Contains([]wire.Code{wire.MirrorTopicNotStopped, wire.MirrorTopicBeingStopped, wire.TopicNotInClusterMirror,
-		wire.InconsistentTopicId, wire.InvalidConfig, wire.PolicyViolation}, c.code) {
-		return false
-	}
-	from, to := h.stale(c.called), h.after(c.returned, h.staleness)
-	if api := wire.API(h.events[c.called].To); api == wire.DeleteRecords && c.code == wire.MirrorTopicNotStopped && !h.mustRefuse(c, api, from) {
-		return false // a new leader refuses the retry until it has loaded STOPPED
-	}
-	return !slices.ContainsFunc(h.requests, func(o *call) bool {
-		return o != c && o.cluster == c.cluster && o.returned >= from && o.called <= to
-	})
-}
-
 var desiredAfter = [...]record.Desired{wire.StartMirrorTopics: record.WantMirroring, wire.StopMirrorTopics: record.WantStopped,
 	wire.PauseMirrorTopics: record.WantPaused, wire.ResumeMirrorTopics: record.WantMirroring}
 

@@ -13,12 +13,8 @@ import (
 // checkRequests requires each result to fit a state that the cluster can have been in during the call.
 func (h *history) checkRequests() {
 	for _, c := range h.requests {
-		to := h.events[c.called].To
-		if api := wire.API(to); to > uint8(wire.RecoverMirrorTopics) {
-			h.checkResult(c, api, api.String())
-		} else {
-			h.checkResult(c, wire.MirrorTopics, wire.MirrorAction(to).String())
-		}
+		api, name := h.apiOf(c)
+		h.checkResult(c, api, name)
 	}
 	for _, s := range h.sends {
 		if h.events[s.called].To != 0 && h.events[s.returned].Peer != id.None { // no broker answers with acks=0, or an unsent batch
@@ -26,6 +22,29 @@ func (h *history) checkRequests() {
 		}
 	}
 }
+
+// apiOf returns the API of an admin request, and the name of the request.
+func (h *history) apiOf(c *call) (wire.API, string) {
+	to := h.events[c.called].To
+	if to <= uint8(wire.RecoverMirrorTopics) {
+		return wire.MirrorTopics, wire.MirrorAction(to).String()
+	}
+	return wire.API(to), wire.API(to).String()
+}
+
+// refused reports whether admin request c certainly had no effect:
+//   - Its error is one that the retry of a successful attempt does not get.
+//   - The controller has answered it, or every broker had to refuse it. Otherwise another broker may have served an earlier attempt.
+//   - No other request was near it, so a delayed duplicate cannot have met another state.
+func (h *history) refused(c *call) bool {
+	api, _ := h.apiOf(c)
+	from, to := h.stale(c.called), h.after(c.returned, h.staleness)
+	return slices.Contains(finalErrors, c.code) && (!byBroker(api) || h.mustRefuse(c, api, from)) &&
+		!slices.ContainsFunc(h.requests, func(o *call) bool { return o != c && o.cluster == c.cluster && o.returned >= from && o.called <= to })
+}
+
+var finalErrors = []wire.Code{wire.MirrorTopicNotStopped, wire.MirrorTopicBeingStopped, wire.TopicNotInClusterMirror,
+	wire.InconsistentTopicId, wire.InvalidConfig, wire.PolicyViolation}
 
 // byBroker reports whether a broker answers the request from its own metadata. The controller answers the others.
 func byBroker(api wire.API) bool {
