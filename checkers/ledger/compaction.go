@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -107,7 +108,7 @@ func (l *Ledger) adoptFrom(pt *Part, n, m id.Node, s *Shadow, b *record.Batch, t
 	}
 	o := pt.Replicas[m]
 	i := o.Position(b.Base)
-	if i == len(o.Log) || !o.Log[i].Batch.Covers(b) {
+	if i == len(o.Log) || !committed.SameRecords(o.Log[i].Batch, b) || !o.Log[i].Batch.Covers(b) {
 		return nil, Removal{}
 	}
 	k := i

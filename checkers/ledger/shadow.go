@@ -366,10 +366,28 @@ func (s *Shadow) Holds(b *record.Batch) bool {
 func (s *Shadow) Equal(o *Shadow, from, to int64, mirrored bool) bool {
 	sum, content := s.between(s.first(from, o), s.Position(to))
 	sum2, content2 := o.between(o.first(from, s), o.Position(to))
+	if content != content2 || sum != sum2 && !mirrored {
+		extra, extraContent := s.cleanedAlone(o, from, to)
+		extra2, extraContent2 := o.cleanedAlone(s, from, to)
+		sum, content, sum2, content2 = sum-extra, content-extraContent, sum2-extra2, content2-extraContent2
+	}
 	if mirrored {
 		return content == content2
 	}
 	return sum == sum2
+}
+
+// cleanedAlone returns the sums over the batches that compaction has removed from s, where o has a hole too. A truncation inside
+// a batch leaves such a hole.
+func (s *Shadow) cleanedAlone(o *Shadow, from, to int64) (sum, content uint64) {
+	for i, end := s.first(from, o), s.Position(to); i < end; i++ {
+		b := s.Log[i].Batch
+		if k := o.Position(b.Base); s.Log[i].Now == nil && (k == len(o.Log) || o.Log[k].Batch.Base > b.Last) {
+			one, oneContent := s.between(i, i+1)
+			sum, content = sum+one, content+oneContent
+		}
+	}
+	return sum, content
 }
 
 // first is the index of the first entry that is compared with o from offset from on. A batch that begins below that, as a log

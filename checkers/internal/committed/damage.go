@@ -46,6 +46,11 @@ func Record(key, value uint64) Evidence {
 	return func(x *record.Batch) bool { return slices.Contains(x.Records, record.Record{Key: key, Value: value}) }
 }
 
+// Producer selects the batches and markers of a producer.
+func Producer(producerID int64) Evidence {
+	return func(x *record.Batch) bool { return x.ProducerID == producerID }
+}
+
 // Offsets selects the batches that overlap the offsets from first to last.
 func Offsets(first, last int64) Evidence {
 	return func(x *record.Batch) bool { return x.Base <= last && first <= x.Last }

@@ -57,8 +57,8 @@ func SameRecords(a, b *record.Batch) bool {
 	switch {
 	case a == b:
 		return true
-	case a.Compacted() || b.Compacted():
-		return a.Covers(b) || b.Covers(a)
+	case a.Compacted() || b.Compacted(): // an empty batch looks like what is left of any other
+		return (a.Covers(b) || b.Covers(a)) && (a.Origin == b.Origin || a.Origin.Event == 0 || b.Origin.Event == 0)
 	case a.Base != b.Base || a.Last != b.Last || a.Control != b.Control || len(a.Records) != len(b.Records):
 		return false
 	case len(a.Records) == 0:
