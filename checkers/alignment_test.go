@@ -88,16 +88,16 @@ func unseen(b *builder) {
 }
 
 var mirrorPrefixDefects = []defect{
-	{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, key=99 value=99) below its high watermark 3",
+	{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, key=99 value=99)",
 		"but that batch was never committed at offset 1 of the source A/t-0"},
 		func(*testing.T) []event.Event { return rewritten(1, otherRecord, b0, b1) }},
-	{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, key=7 value=3) below its high watermark 3",
+	{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, key=7 value=3)",
 		"but that batch was never committed at offset 2 of the source A/t-0"},
 		func(*testing.T) []event.Event {
 			return rewritten(2, func(b *record.Batch) { b.LeaderEpoch = 1 }, b0, b1)
 		}},
 	{"something is missing", MirrorPrefix,
-		[]string{"B/t-0 on b0 has a gap at offsets 3 to 3, below its high watermark 5, but the source A/t-0 had records there"},
+		[]string{"B/t-0 on b0 has a gap at offsets 3 to 3, but the source A/t-0 had records there"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
@@ -106,7 +106,7 @@ var mirrorPrefixDefects = []defect{
 			b.replicate(clusterB)
 			return b.events
 		}},
-	{"the first is missing", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0, below its high watermark 2"},
+	{"the first is missing", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0"},
 		func(*testing.T) []event.Event {
 			b := &builder{}
 			b.boot()
@@ -119,7 +119,7 @@ var mirrorPrefixDefects = []defect{
 			return b.events
 		}},
 	{"it was never below the source's high watermark", MirrorPrefix,
-		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4", "below its high watermark 4"},
+		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			x := b.append(a0, b.data(p1, 1, 7, 3), event.FromClient)
@@ -128,7 +128,7 @@ var mirrorPrefixDefects = []defect{
 			return b.events
 		}},
 	{"it was never below it, and the source has cut it since", MirrorPrefix,
-		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4"},
+		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.append(b0, b.append(a0, b.data(p1, 1, 7, 3), event.FromClient), event.FromMirror)
@@ -137,7 +137,7 @@ var mirrorPrefixDefects = []defect{
 			b.highWatermark(b0, 4)
 			return b.events
 		}},
-	{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4"},
+	{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.append(b0, b.data(p1, 1, -1, -1), event.FromMirror)
@@ -147,7 +147,7 @@ var mirrorPrefixDefects = []defect{
 			return b.events
 		}},
 	{"in the second run, from its log start on", MirrorPrefix,
-		[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, key=7 value=4) below its high watermark 4",
+		[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, key=7 value=4)",
 			"but that batch was never committed at offset 3 of the source B/t-0"},
 		func(*testing.T) []event.Event {
 			b := stopped()
@@ -195,7 +195,7 @@ var mirrorPrefixCases = []stateCase{
 		}
 		b.highWatermark(b0, 4)
 	}},
-	{"while a divergence is being cut", Holds, "", func(b *builder) {
+	{"while a divergence is being cut", Violated, "", func(b *builder) {
 		three(b)
 		b.fetch(clusterB, true)
 		foreign(b)
@@ -237,7 +237,7 @@ var mirrorPrefixCases = []stateCase{
 		b.append(a1, b.data(p1, 1, -1, -1), event.FromMirror)
 		b.highWatermark(a1, 4)
 	}},
-	{"after the stop has begun", Holds, "", func(b *builder) {
+	{"after the stop has begun", Violated, "", func(b *builder) {
 		three(b)
 		b.store(clusterB, record.Stopping)
 		foreign(b)

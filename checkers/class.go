@@ -8,7 +8,7 @@ import (
 // An unclean election, or a power loss on a whole ISR, can remove committed batches. Kafka promises nothing about such damage.
 // Checkers never look for it. They only state the class of each check, and the Reporter applies one rule:
 //
-//   - A structural check compares logs as they are, and is never excused. It calls the Reporter directly.
+//   - A structural check compares logs as they are, and is never excused. It may call the Reporter directly.
 //   - A per-record check is excused if its batch is damaged.
 //   - A derived check infers from the past what must be so now. It is excused once one of its partitions is damaged.
 //
@@ -20,6 +20,11 @@ type check struct {
 	derived  bool
 	excuse   string
 }
+
+func (r *Reporter) structural() check { return check{reporter: r} }
+
+// limit starts a check whose failure is a documented limit of the protocol, such as the consequence of an operator's request.
+func (r *Reporter) limit(why string) check { return check{reporter: r, excuse: why} }
 
 // perRecord starts a check that concerns only the batches of pt that evidence selects.
 func (r *Reporter) perRecord(l *Ledger, pt *ledger.Part, evidence committed.Evidence) check {

@@ -20,7 +20,7 @@ func dirtyCut(b *builder) {
 func TestCleanSwitchDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"lost by the stop", CleanSwitch,
-			[]string{"the failover to B/t-0 began with no lag at offset 3 but lost records: A/t-0 on a0 has offset 2 (leader epoch 0, key=7" +
+			[]string{"the failover to B/t-0 began with no lag at offset 3 and A/t-0 on a0 has offset 2 (leader epoch 0, key=7" +
 				" value=3)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
@@ -29,7 +29,7 @@ func TestCleanSwitchDefectsAreReported(t *testing.T) {
 			}},
 		{"cut at the failback", CleanSwitch,
 			[]string{"the failover to B/t-0 began with no lag at offset 3, but during failback broker a0 truncated A/t-0 to offset 1 and " +
-				"lost offset 1 (leader epoch 0, key=7 value=2)"},
+				"removed offset 1 (leader epoch 0, key=7 value=2)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.produce(p1, clusterA, b.data(p1, 1, 7, 3)) // which may be cut
@@ -131,7 +131,7 @@ var cleanSwitchCases = []stateCase{
 	{"the mirror is deleted before the failback", Holds, "", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
-		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.LastMirroredEpochs)})
+		b.deleteMirror(clusterB)
 		cutTooDeep(b)
 	}},
 	{"the destination's topic is deleted before the failback", Holds, "", func(b *builder) {

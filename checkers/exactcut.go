@@ -1,249 +1,177 @@
 package checkers
 
 import (
+	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// exactCut: from the entry into PREPARING to the first fetch answered without divergence, the destination leader's log
-// shrinks to the longest common prefix with the source. What the leaders cut is compared with the source's log when they
-// cut it, and again when the fetch has been answered: a data batch that the source had and has is common, because no
-// record is written twice. Control batches say nothing, since the resets of two clusters at one offset are equal bytes.
-//
-// That nothing which differs has stayed is judged when the answer is applied, provided that the source's log has not been
-// cut since it gave it. Then the destination's log must not begin above records that the source has either, unless a log start
-// has passed them in a log that held them: they would never be copied. Control batches there are of nothing that the log holds,
-// so that one which begins just above them is right. A cut may begin where compaction had left a gap, and what is common above that is
-// copied again; where it keeps a gap that the cleaner had made for what was cut, the source must not have what is missing there.
-//
-// Excused is only an answer -1 from a cluster that holds no position of this partition from a mirror whose source was the asker, and
-// what the leader that was told so cuts by it. Any other -1 violates, unless what is stored reads as -1 itself; a lookup that fails
-// excuses nothing. Where DeleteMirror has left only an older position, copying again is outside the fault model.
-type exactCut struct{ perCluster[alignment] }
-
-// alignment is one entry into PREPARING and what has been cut since.
-type alignment struct {
-	active    bool
-	run       int32       // stored or entered last
-	excused   bool        // the source answered -1 last, and rightly: everything is copied anew
-	asker     id.Node     // the broker that it answered so
-	own       bool        // the destination goes by a position of its own, whatever the source answers (D22)
-	cut       []commonCut // oldest first; none that such an answer excuses, or a gap that compaction has left
-	orphans   []orphan    // what a cleaner, here or where it was copied from, has removed for what was cut
-	forgotten bool        // the alignment of this run had ended, and the coordinator has lost that
+// exactCut checks that a mirror's leader truncates exactly what differs from its source:
+//   - Once the source accepts its next fetch, the two logs match, and the mirror has skipped none of the source's records.
+//   - It removes no record that the source has, unless neither cluster has a last mirrored epoch (LME) to go by.
+//   - A lookup finds the LME if the source has stored one.
+type exactCut struct {
+	unconfirmed bool      // alignment has begun or the leader has truncated, and the source has not accepted a fetch since
+	localLME    bool      // the leader has found an LME on its own cluster
+	mayWipe     id.Set    // the leader, if it was rightly told that there is no LME
+	rejectedAt  uint64    // the event of the source's first rejection since the last truncation or accepted fetch, or 0
+	removed     []removal // since the last accepted fetch
 }
 
-// commonCut is a batch that was cut although the source had it.
-type commonCut struct {
-	batch      *record.Batch
-	node       id.Node
-	to         int64
-	index      uint64
-	byPosition bool // to the last mirrored position, and not where the source's answer diverges
+// removal is a batch that a truncation has taken from the mirror while the source had it.
+type removal struct {
+	batch  *record.Batch
+	gap    int64 // if not -1, only this offset: compaction had removed it in favour of a record that is now truncated
+	by     *fact.Truncated
+	forLME bool
 }
 
-// Properties are those that this checker judges.
-func (*exactCut) Properties() []ID { return []ID{ExactCut} }
-
-// Kinds are the events that it looks at.
-func (*exactCut) Kinds() []event.Kind {
-	return []event.Kind{transition, event.StateEntered, event.PositionRecalled, event.LookupReturned, event.Truncated, event.MirrorFetched,
-		event.TopicRemoved}
-}
-
-// Finish has nothing left to judge.
-func (*exactCut) Finish(*Ledger, *Reporter) {}
-
-// Clone copies the alignments under way.
-func (c *exactCut) Clone() Checker {
-	d := &exactCut{c.clone()}
-	for i := range d.rows {
-		d.rows[i].cut, d.rows[i].orphans = slices.Clone(d.rows[i].cut), slices.Clone(d.rows[i].orphans)
-	}
-	return d
-}
-
-// AppendState appends the alignments under way.
-func (c *exactCut) AppendState(dst []byte) []byte {
-	for i := range c.rows {
-		x := &c.rows[i]
-		dst = ledger.Words(dst, uint64(x.run)<<4|uint64(id.Bit(x.active)|id.Bit(x.excused)<<1|id.Bit(x.own)<<2|id.Bit(x.forgotten)<<3), uint64(x.asker))
-		for _, g := range x.cut {
-			dst = ledger.Words(dst, uint64(g.batch.Base), uint64(g.batch.CRC), id.Bit64(g.byPosition))
+func (x *exactCut) observe(f fact.Fact, r *Reporter) {
+	switch f := f.(type) {
+	case *fact.StateChanged:
+		if f.Value.State == record.Stopped { // the cluster is promoted without them
+			x.reportRemoved(&f.Head, property.DataLost, r)
 		}
-		for _, g := range x.orphans {
-			dst = ledger.Words(dst, uint64(g.offset), uint64(g.batch.CRC))
+		x.unconfirmed = x.unconfirmed || f.Value.State == record.Preparing
+	case *fact.LookedUp:
+		x.checkLookup(f, r)
+	case *fact.Rejected:
+		if x.rejectedAt == 0 {
+			x.rejectedAt = f.Index
 		}
-		dst = ledger.Words(dst, uint64(len(x.cut)), uint64(len(x.orphans)))
+	case *fact.Truncated:
+		if f.Leads && f.Mirrored && f.Cause != event.CutToLastStable {
+			x.noteRemoved(f)
+		}
+	case *fact.Accepted:
+		if x.rejectedAt = 0; x.unconfirmed {
+			x.unconfirmed = false
+			checkMatch(f, r)
+			x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
+		}
+	case *fact.Finished:
+		x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
 	}
-	return dst
 }
 
-// Observe judges e.
-func (c *exactCut) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	pt, cl, ok := c.place(l, e)
-	if !ok {
+func (x *exactCut) checkLookup(f *fact.LookedUp, r *Reporter) {
+	l := f.Ledger
+	if x.mayWipe = 0; f.Local {
+		x.localLME = f.Found
+	}
+	if f.Local || f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
-	cp := pt.In[cl]
-	x := c.at(l, pt, cl)
-	switch e.Kind {
-	case transition:
-		if record.State(e.To) == record.Preparing {
-			forgotten := x.forgotten || !x.active && cp.Began != e.Index && record.State(e.From) != record.Mirroring
-			x.begin(e)
-			x.forgotten = forgotten
-		}
-		return
-	case event.StateEntered:
-		if record.State(e.To) == record.Preparing && cp.Current(e.Node, pt.Replicas[e.Node]) {
-			x.begin(e)
-		}
-		return
-	}
-	if !x.active || cp.Leader != e.Node {
-		return
-	}
-	switch e.Kind {
-	case event.PositionRecalled:
-		x.own = e.Cause == 1
-	case event.LookupReturned:
-		x.lookedUp(l, pt, cl, e, r)
-	case event.Truncated:
-		x.noteCut(l, pt, cl, e)
-	case event.MirrorFetched:
-		if l.ProvesAligned(pt, cl, e) {
-			x.end(l, pt, cl, e, r)
-		}
+	check, source := r.derived(l), f.On(l.Cluster(f.Broker))
+	check.Exercised(ExactCut)
+	i := slices.IndexFunc(source.Mirrors, func(m ledger.MirrorEntry) bool {
+		return m.Position.Known && l.SourceCluster(source.Cluster, m.Mirror) == f.Cluster
+	})
+	switch {
+	case f.Found:
+	case i < 0 && !x.localLME:
+		x.mayWipe = id.SetOf(f.Node)
+	case i >= 0 && !source.Mirrors[i].Position.Nothing():
+		m := source.Mirrors[i]
+		v := f.Violation(0, fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", f.Replica(f.Node), l.Name(f.Broker)),
+			fmt.Sprintf("%s stores %s for mirror %s", source, describeLME(l, m.Position), l.Topology.Names.Mirror(m.Mirror)))
+		v.Harm = property.NeedlessRecopy
+		check.Violated(ExactCut, v)
 	}
 }
 
-// begin takes note that PREPARING is stored or entered, of which either may come first (D17). When it is stored again the
-// alignment goes on, in a run with another number.
-func (x *alignment) begin(e *event.Event) {
-	if again := e.From == e.To || x.run == int32(e.Offset); !x.active || !again {
-		*x = alignment{active: true}
-	}
-	x.run = int32(e.Offset)
-}
-
-// lookedUp judges an answer -1.
-func (x *alignment) lookedUp(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
-	source := l.SourceCluster(c, e.Mirror)
-	x.excused = false
-	if e.To != codes.OK || source == ledger.NoCluster || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
+func (x *exactCut) noteRemoved(f *fact.Truncated) {
+	forLME, since := f.Cause == event.AlignedToLME, x.rejectedAt
+	x.unconfirmed, x.rejectedAt = true, 0
+	if forLME && x.mayWipe.Has(f.Node) {
 		return
 	}
-	r.Exercised(ExactCut)
-	if e.Cause == 1 {
-		return
+	if forLME || since == 0 {
+		since = f.Index
 	}
-	from := pt.In[source]
-	for i := range from.Mirrors {
-		if m := &from.Mirrors[i]; !m.Position.Nothing() && l.SourceCluster(source, m.Mirror) == c {
-			has := "last mirrored epoch " + ledger.Num(int64(m.Position.Epoch)) + ", offset " + ledger.Num(m.Position.Offset)
-			why := l.Where(pt, source) + " stores " + has + " for mirror " + l.Topology.Names.Mirror(m.Mirror)
-			r.derived(l, pt).Violated(ExactCut, ledger.Complaint(l.Replica(pt, e.Node)+" was told by "+l.Name(e.Peer)+
-				" that there is no last mirrored epoch (-1), but "+
-				why, why, l.Name(e.Peer)+" returned -1", 0, e))
-			return
-		}
+	for _, b := range sharedRemovals(f, since) {
+		x.removed = append(x.removed, removal{b, -1, f, forLME})
 	}
-	x.excused, x.asker = !x.own && !hasPosition(from, l, source, c), e.Node
-}
-
-// hasPosition tells whether the cluster source has stored a position from a mirror of cluster c, be it that nothing is there.
-func hasPosition(cp *ledger.ClusterPart, l *Ledger, source, c id.Cluster) bool {
-	for i := range cp.Mirrors {
-		if m := &cp.Mirrors[i]; m.Position.Known && l.SourceCluster(source, m.Mirror) == c {
-			return true
-		}
-	}
-	return false
-}
-
-// noteCut keeps what the leader has cut and the source has. What lies below the log start of a broker of the source, at which
-// the log is started anew, is not the source's: it was deleted there, be it that another leader is elected before it hears of
-// that, and has it still.
-func (x *alignment) noteCut(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) {
-	source, byPosition := l.AligningTo(pt.In[c], c), event.TruncateCause(e.Cause) == event.AlignedToLME
-	if source == ledger.NoCluster || !pt.In[c].Current(e.Node, pt.Replicas[e.Node]) || byPosition && x.excused && x.asker == e.Node {
-		return
-	}
-	for _, g := range orphans(l, pt.Replicas[e.Node]) {
-		g.node, g.to, g.index = e.Node, e.Offset, e.Index
-		x.orphans = append(x.orphans, g)
-	}
-	o, deleted := l.StandingLog(pt, source), int64(0)
-	if l.ThinnedFor(o) {
-		return
-	}
-	for n, s := range pt.Replicas {
-		if s != nil && event.TruncateCause(e.Cause) == event.RestartedAt && s.Start == e.Offset && l.Cluster(id.Node(n)) == source {
-			deleted = e.Offset
-		}
-	}
-	for i := range l.Cut {
-		if b := l.Cut[i].Batch; b.Last < e.Offset && l.WasTrimmed(pt, b) {
-			continue // the broker that deleted it may have copied it again since it answered
-		}
-		if b := l.Cut[i].Batch; b.IsData() && b.Last >= deleted && l.Topology.MirroredAt(o, b) != nil {
-			x.cut = append(x.cut, commonCut{b, e.Node, e.Offset, e.Index, byPosition})
-		}
+	for _, o := range orphans(f.Ledger, f.Part.Replicas[f.Node]) {
+		x.removed = append(x.removed, removal{o.batch, o.offset, f, false})
 	}
 }
 
-// end judges the alignment when the source has answered without divergence.
-func (x *alignment) end(l *Ledger, pt *ledger.Part, c id.Cluster, e *event.Event, r *Reporter) {
-	r.Exercised(ExactCut)
-	cut, orphans := x.cut, x.orphans
-	*x = alignment{}
-	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
-	if s == nil || o == nil {
-		return
+// sharedRemovals returns the truncated data batches that the source has had since before the given event. A mirror may go further
+// back to fill a compaction gap, and a restart above a batch is left to checkMatch.
+func sharedRemovals(f *fact.Truncated, since uint64) (shared []*record.Batch) {
+	source, ok := f.Source()
+	if !ok || source.Aligning() || f.Ledger.ThinnedFor(source.Log()) {
+		return nil
 	}
-	if p := &pt.In[c].Probe; p.Source == e.Peer && p.Offset == e.Offset && p.Cuts == o.Cuts && s.End == e.Offset {
-		if from := max(s.Start, o.Start); from < e.Offset && !o.Equal(s, from, e.Offset, true) {
-			words, facts, events := l.Difference(pt, e.Peer, e.Node, from, e.Offset)
-			r.Violated(ExactCut, Violation{Sentence: "after alignment, " + l.Replica(pt, e.Node) + " still has records that its source " +
-				l.Replica(pt, e.Peer) + " does not have: " + words, Facts: facts, Events: events})
-			return
-		}
-		if over := l.RecordsPassedOver(pt, s, o); len(over) > 0 {
-			words, facts := l.BeginsAbove(pt, e.Node, e.Peer, over)
-			r.derived(l, pt).Violated(ExactCut,
-				ledger.Complaint("the log start offset is too high after alignment: "+words, facts[0], facts[1], 0, e))
-			return
+	for _, x := range f.Removed {
+		if b := x.Batch; b.IsData() && b.Last >= f.To && f.Ledger.Topology.MirroredAt(source.Log(), b) != nil && source.Log().At(b.Base).Index < since {
+			shared = append(shared, b)
 		}
 	}
-	for _, g := range orphans {
-		x, y := s.At(g.batch.Base), o.At(g.batch.Base)
-		if x == nil || x.HoldsAt(g.offset) || y == nil || !y.HoldsAt(g.offset) || !l.Topology.Mirrors(x.Batch, y.Batch) {
+	return shared
+}
+
+// reportRemoved reports the first removed record that the mirror still lacks and the source still has.
+func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *Reporter) {
+	l, removed := f.Ledger, x.removed
+	x.removed = nil
+	source, ok := f.Source()
+	for _, g := range removed {
+		offset, what, found := g.batch.Base, "removed "+ledger.Contents(g.batch), harm
+		if g.gap >= 0 { // no fetch goes back for it
+			offset, found = g.gap, property.DataLost
+			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated", g.gap, ledger.Contents(g.batch))
+		}
+		if !ok || !hasRecord(l, source.Log(), g, offset) || hasRecord(l, f.Log(), g, offset) || g.gap >= 0 && l.Topology.MirroredAt(f.Log(), g.batch) == nil {
 			continue
 		}
-		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
-			" during alignment and kept a gap at offset " + ledger.Num(g.offset) +
-			", where compaction had removed " + ledger.Contents(g.batch) + " in favour of a record that is now truncated"
-		has := l.Replica(pt, e.Peer) + " still has that batch"
-		r.derived(l, pt).Violated(ExactCut, ledger.Complaint(what+"; the source "+has, what, has, g.index, e))
+		v := f.Violation(g.by.Index, fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what),
+			fmt.Sprintf("the source %s still has that batch", source))
+		if v.Harm = found; harm == property.DataLost {
+			v.Sentence += fmt.Sprintf("; the failover to %s lost it", f)
+		}
+		check := r.derived(l, f.Part)
+		if g.forLME && g.batch.Base < max(f.ForgottenEnd, source.ForgottenEnd) {
+			check = r.limit("the operator deleted the mirror whose last mirrored epoch covered the batch")
+		}
+		check.Violated(ExactCut, v)
 		return
 	}
-	for _, g := range cut {
-		if l.Topology.MirroredAt(s, g.batch) != nil || l.Topology.MirroredAt(o, g.batch) == nil || o.Cleaned(g.batch) {
-			continue
-		}
-		what := "broker " + l.Name(g.node) + " truncated " + l.Where(pt, l.Cluster(g.node)) + " to offset " + ledger.Num(g.to) +
-			" during alignment and lost " + ledger.Contents(g.batch)
-		has := l.Replica(pt, e.Peer) + " still has that batch"
-		r.derived(l, pt).Violated(ExactCut, ledger.Complaint(what+", although the source "+has, what, has, g.index, e))
-		if g.byPosition && g.batch.Base < max(pt.In[c].ForgottenEnd, pt.In[l.Cluster(e.Peer)].ForgottenEnd) {
-			r.Excused(ExactCut, "the operator deleted the mirror whose last mirrored epoch covered the batch")
-		}
+}
+
+// hasRecord reports whether the log has the removed batch, or its record in the gap.
+func hasRecord(l *Ledger, log *Shadow, g removal, offset int64) bool {
+	return l.Topology.MirroredAt(log, g.batch) != nil && !log.Cleaned(g.batch) && (g.gap < 0 || log.At(g.batch.Base).HoldsAt(offset))
+}
+
+// checkMatch compares the logs, unless one of them has changed since the source answered.
+func checkMatch(f *fact.Accepted, r *Reporter) {
+	l, own, source := f.Ledger, f.Part.Replicas[f.Node], f.Part.Replicas[f.Broker]
+	r.derived(l, f.Part).Exercised(ExactCut)
+	if p := f.Probe; own == nil || source == nil || p.Source != f.Broker || p.Offset != f.Offset || p.Cuts != source.Cuts || own.End != f.Offset {
 		return
 	}
+	if from := max(own.Start, source.Start); from < f.Offset && !source.Equal(own, from, f.Offset, true) {
+		words, facts, events := l.Difference(f.Part, f.Broker, f.Node, from, f.Offset)
+		r.Violated(ExactCut, Violation{Facts: facts, Events: events,
+			Sentence: fmt.Sprintf("after alignment, %s still has records that its source %s does not have: %s", f.Replica(f.Node), f.Replica(f.Broker), words)})
+	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
+		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
+		r.derived(l, f.Part).Violated(ExactCut, Violation{Sentence: "the log start offset is too high after alignment: " + words,
+			Facts: facts, Events: [2]uint64{0, f.Index}, Harm: property.DataLost})
+	}
+}
+
+func (x *exactCut) appendState(dst []byte) []byte {
+	for _, g := range x.removed {
+		dst = appendInts(dst, g.batch.Base, int64(g.batch.CRC), g.gap, bits(g.forLME))
+	}
+	return appendInts(dst, int64(len(x.removed))<<3|bits(x.unconfirmed, x.localLME, x.rejectedAt > 0), int64(x.mayWipe))
 }

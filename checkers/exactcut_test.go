@@ -13,8 +13,7 @@ import (
 func TestExactCutDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a common batch is cut", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, key=7 value=3), although the " +
-				"source B/t-0 on b0 still has that batch"},
+			[]string{"broker a0 truncated A/t-0 to offset 2 and removed offset 2 (leader epoch 0, key=7 value=3), but the source B/t-0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, true, 2, event.AlignedToLME)
@@ -22,8 +21,8 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"a leader that died cut a common batch", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 2 during alignment and lost offset 2 (leader epoch 0, key=7 value=3)", "A/t-0",
-				"although the source B/t-0 on b0 still has that batch"},
+			[]string{"broker a0 truncated A/t-0 to offset 2 and removed offset 2 (leader epoch 0, key=7 value=3)", "A/t-0",
+				"but the source B/t-0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)
@@ -43,15 +42,14 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"-1 where a position is stored", ExactCut,
-			[]string{"A/t-0 on a0 was told by b0 that there is no last mirrored epoch (-1), but B/t-0 stores last mirrored epoch 0, offset 3" +
-				" for mirror m"},
+			[]string{"A/t-0 on a0 was told by b0 that there is no last mirrored epoch (-1), but B/t-0 stores last mirrored epoch 0 for mirror m"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, false, 0, event.AlignedToLME)
 				return b.events
 			}},
 		{"a lookup that fails excuses nothing", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 0 during alignment and lost offset 0 (leader epoch 0, key=7 value=1)"},
+			[]string{"broker a0 truncated A/t-0 to offset 0 and removed offset 0 (leader epoch 0, key=7 value=1)"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)
@@ -254,7 +252,7 @@ var exactCutCases = []stateCase{
 		b.store(clusterA, record.Preparing)
 		b.fetch(clusterA, false)
 	}},
-	{"a fetch in MIRRORING does not end an alignment that has ended", Holds, "", func(b *builder) {
+	{"a truncation in MIRRORING removes a common batch", Violated, "", func(b *builder) {
 		three(b)
 		b.cut(clusterB, 2, event.Diverged)
 		b.catchUp(clusterB)

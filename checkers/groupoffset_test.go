@@ -36,17 +36,17 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"above the high watermark", GroupOffset,
-			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, above the high watermark 3"}, mirrorCommits(4, 0)},
+			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, but that is above the high watermark 3"}, mirrorCommits(4, 0)},
 		{"another epoch", GroupOffset,
 			[]string{"the mirror committed offset 2 (leader epoch 1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
 				"epoch 0, key=7 value=2)"}, mirrorCommits(2, 1)},
 		{"no epoch", GroupOffset, []string{"the mirror committed offset 2 (leader epoch -1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
 			"epoch 0, key=7 value=2)"}, mirrorCommits(2, -1)},
 		{"lowered to the log start", GroupOffset,
-			[]string{"the mirror committed offset 0 (leader epoch -1) for group r1 in B/t-0, at the log start offset, although the group " +
+			[]string{"the mirror committed offset 0 (leader epoch -1) for group r1 in B/t-0, but that is the log start offset, and the group " +
 				"committed no lower offset at the source"}, mirrorCommits(0, -1)},
 		{"below the log start", GroupOffset,
-			[]string{"the mirror committed offset 1 (leader epoch 0) for group r1 in B/t-0, below the log start offset 2"},
+			[]string{"the mirror committed offset 1 (leader epoch 0) for group r1 in B/t-0, but that is below the log start offset 2"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.on(event.StartMoved, b0, event.Event{Offset: 2})
@@ -54,7 +54,7 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"passes over records", GroupOffset,
-			[]string{"group r1 resumed at offset 2 in B/t-0 and skipped 1 record that it never read, starting with offset 1 (leader epoch 0," +
+			[]string{"group r1 resumed at offset 2 in B/t-0, but it skipped 1 record that it never read, starting with offset 1 (leader epoch 0," +
 				" key=7 value=2)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
@@ -68,10 +68,10 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"replaces a member's", GroupOffset,
-			[]string{"the mirror committed offset 3 for group r1 in B/t-0, overwriting offset 4, which was committed there after STOPPED"},
+			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, overwriting it"},
 			replaces(record.CommitMember, record.CommitMirror)},
 		{"replaces an admin's", GroupOffset,
-			[]string{"the mirror committed offset 3 for group r1 in B/t-0, overwriting offset 4, which was committed there after STOPPED"},
+			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, overwriting it"},
 			replaces(record.CommitAdmin, record.CommitLower)},
 		{"epoch above the cluster's", ClientEpoch,
 			[]string{"group r1 has committed leader epoch 1 for offset 2 of B/t-0, but the partition's leader epoch is only 0"},
@@ -191,7 +191,7 @@ func TestGroupReads(t *testing.T) {
 // offsetsLog has b0 append a record of __consumer_offsets-i on B, and b0 and b1 hold it up to the high watermark to.
 func (b *builder) offsetsLog(i uint16, base, to int64) {
 	p := id.Partition{Topic: topicOffsets, Index: i}
-	x := record.NewGroups([]record.GroupRecord{{Kind: record.OffsetCommit, Group: record.Group{Client: r1, Name: "g"}}}).At(base, 0)
+	x := record.NewGroups([]record.GroupRecord{{Kind: record.OffsetCommit, Group: record.Group{Client: []id.Node{p1, r1}[i], Name: "g"}}}).At(base, 0)
 	b.on(event.Appended, b0, event.Event{Partition: p, Offset: base, End: base + 1, ProducerID: -1, Sequence: -1, Cause: uint8(event.FromInternal), Batch: x})
 	if to > 0 {
 		b.on(event.HighWatermark, b0, event.Event{Partition: p, Offset: to, End: base + 1})
@@ -230,8 +230,8 @@ func TestCommittedBelowTheHighWatermark(t *testing.T) {
 			b.offsetsLog(0, 2, 3)
 			say(committed, 2)
 		}},
-		{"of a group that is not known", "", func(b *builder, say func(event.Kind, int64)) {
-			b.offsetsLog(1, 0, 0)
+		{"of a group that has no record", "", func(b *builder, say func(event.Kind, int64)) {
+			b.offsetsLog(0, 0, 0)
 			say(committed, 1)
 		}},
 	} {

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -119,31 +118,12 @@ func TestAnswerOfAWrite(t *testing.T) {
 	}
 }
 
-// What was committed last decides whether a commit counts as a new one: it is in the state, in the order of the commits.
-func TestLegalStateKnowsTheLastCommits(t *testing.T) {
-	history := func(commits ...int32) *entryHistory {
-		h := &entryHistory{}
-		for _, epoch := range commits {
-			h.recent[h.commits%len(h.recent)] = stateValue{epoch: epoch}
-			h.commits++
-		}
-		return h
-	}
-	placed := history(1, 2, 3, 4)
-	placed.place = ledger.PositionValue{Offset: 7}
-	seen := map[string]int{}
-	for _, h := range []*entryHistory{history(), history(1, 2, 3, 4), history(2, 1, 3, 4), placed, history(9, 1, 2, 3, 4)} {
-		seen[string((&legalState{entries: []*entryHistory{h}}).AppendState(nil))]++
-	}
-	if len(seen) != 4 || seen[string((&legalState{entries: []*entryHistory{history(8, 1, 2, 3, 4)}}).AppendState(nil))] != 2 {
-		t.Errorf("%d states of five histories, of which two have the same four commits last", len(seen))
-	}
-}
-
 func TestReadsAreJudgedOnceTheDeletedReplicaIsRemoved(t *testing.T) {
 	for removed, want := range map[bool]Status{false: Holds, true: Violated} {
 		b := stopped()
 		b.removes(bLog)
+		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.MirrorPartitionState)})
+		b.on(event.TopicCreated, bLog, event.Event{Sequence: 1, To: 1})
 		b.register(clusterB, event.PartitionCreated, id.SetOf(b0, b1))
 		if removed {
 			b.on(event.ReplicaRemoved, b0, event.Event{})

@@ -74,15 +74,15 @@ func unaccounted(l *Ledger, pt *ledger.Part, x LostRecord) Violation {
 
 // checkOutcomes compares the commits that clients were told of with the log of the active cluster.
 func checkOutcomes(l *Ledger, pt *ledger.Part, r *Reporter) {
-	final, check := l.StandingLog(pt, pt.Loss.Authority), r.derived(l, pt)
+	final := l.StandingLog(pt, pt.Loss.Authority)
 	for c, cp := range pt.In {
 		for _, a := range cp.Acked {
-			check.Exercised(LossAccounted)
+			r.Exercised(LossAccounted)
 			if final == nil || !cp.Told(a.Batch) || !final.Mirrors(a.Batch) {
 				continue
 			}
 			if b := final.At(a.Batch.Base).Batch; !final.Cleaned(b) && final.Hidden(b) && !l.AccountsOutcome(pt, final, b) {
-				check.Violated(LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
+				r.perRecord(l, pt, committed.Producer(a.Batch.ProducerID)).Violated(LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
 			}
 		}
 	}

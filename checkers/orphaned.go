@@ -8,7 +8,7 @@ import (
 // orphan is a record that a cleaner had removed on account of what an alignment has cut, from this log or from the one that it
 // was copied from: of its key nothing newer stands there any more, or the marker that aborted it does not.
 type orphan struct {
-	commonCut
+	batch  *record.Batch
 	offset int64
 }
 
@@ -19,7 +19,7 @@ func orphans(l *Ledger, s *Shadow) (list []orphan) {
 	}
 	unfounded(s, func(x *ledger.Entry, at int64, key uint64) {
 		if x.OutdatedBy(l.Cut, key) {
-			list = append(list, orphan{commonCut{batch: x.Batch}, at})
+			list = append(list, orphan{x.Batch, at})
 		}
 	})
 	return list

@@ -44,7 +44,7 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check {
 	switch pt := l.Seek(a.Violation.Site.Partition); {
 	case a.Class == outside.Structural:
-		return check{reporter: r, excuse: a.Limit}
+		return r.limit(a.Limit)
 	case a.Class == outside.PerRecord && pt != nil:
 		return r.perRecord(l, pt, committed.Offsets(a.Offset, a.Offset))
 	case a.Property == ClientTransactions || pt == nil: // a transaction spans partitions

@@ -109,14 +109,14 @@ var positionDefects = []defect{
 			return b.events
 		}},
 	{"changed after STOPPED", PositionDurable,
-		[]string{"the __mirror_state entry of B/t-0 changed after the failover: the entry had last mirrored epoch 0 at STOPPED",
-			"and now it has last mirrored epoch 4 at coordinator b1"},
+		[]string{"the __mirror_state entry of B/t-0 had last mirrored epoch 0 at STOPPED",
+			"but now it has last mirrored epoch 4 at coordinator b1"},
 		func(*testing.T) []event.Event {
 			b := stopped()
 			b.position(clusterB, 4)
 			return b.events
 		}},
-	{"lost by a new coordinator", PositionDurable, []string{"changed after the failover", "and now it has nothing at coordinator b0"},
+	{"lost by a new coordinator", PositionDurable, []string{"but now it has nothing at coordinator b0"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
 			b.home(b1, 0)
@@ -209,7 +209,7 @@ var positionCases = []stateCase{
 	{"the mirror is deleted", Holds, "", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
-		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.LastMirroredEpochs)})
+		b.deleteMirror(clusterB)
 		b.position(clusterB, 4)
 	}},
 	{"any damage to an internal topic excuses it", NotPromised, "unclean election of b0", func(b *builder) {

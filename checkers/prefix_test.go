@@ -41,7 +41,7 @@ func TestMirrorPrefixComparesBytes(t *testing.T) {
 	same := func(b *record.Batch) *record.Batch { return b }
 	verdict := func(events []event.Event) Verdict { return verdictOf(t, judge(t, events), "mirror-prefix") }
 	well := verdict(mirroredLong(records, 0, same))
-	if want := uint64(1 + len(sampled)); well.Status == Violated || well.Occasions != want {
+	if want := uint64(records); well.Status == Violated || well.Occasions != want {
 		t.Errorf("%v with %d occasions, want %d", well.Status, well.Occasions, want)
 	}
 	if v := verdict(mirroredLong(records, sampled[0], (*record.Batch).Flipped)); v.Status != Violated {

@@ -116,10 +116,11 @@ func (run *mirrorRun) check(l *Ledger, e *event.Event, src, dst id.Cluster, r *R
 		}
 		config := k.String() + "=" + record.ConfigText(k, want.Number)
 		effect := names.Topic(t.ID) + " was promoted on " + names.Cluster(dst) + " without " + config
-		r.Violated(PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
-			names.Cluster(src)+" has "+config, effect, want.Index, e))
+		check := r.structural()
 		if run.stale || run.at-want.Since < configPropagation(&l.Topology) {
-			r.Excused(PromotedConfigs, "the brokers of "+names.Cluster(src)+" may not have known of "+config+" when mirroring started")
+			check = r.limit("the brokers of " + names.Cluster(src) + " may not have known of " + config + " when mirroring started")
 		}
+		check.Violated(PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
+			names.Cluster(src)+" has "+config, effect, want.Index, e))
 	}
 }

@@ -106,7 +106,7 @@ func TestReadsAfterADeletion(t *testing.T) {
 	}{
 		{"what was committed before the tombstone", Holds, func(b *builder) { readOf(b, record.Stopped, 4) }},
 		{"nothing", Holds, func(b *builder) { readOf(b, record.Unknown, 0) }},
-		{"what was replaced before it", Violated, func(b *builder) { readOf(b, record.Mirroring, 2) }},
+		{"anything, since the mirror is gone", Holds, func(b *builder) { readOf(b, record.Mirroring, 2) }},
 		{"what was committed before, when a new mirror has stored a state", Violated, func(b *builder) {
 			b.createMirror(clusterB)
 			b.store(clusterB, record.Preparing)

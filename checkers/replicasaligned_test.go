@@ -112,6 +112,7 @@ var replicasAlignedCases = []stateCase{
 		b.append(a1, gone, event.FromLeader)
 		b.elect(clusterA, a1, event.CleanElection)
 		b.highWatermark(a1, 4)
+		b.fetch(clusterA, false)
 	}},
 	{"what was removed was mirrored again, and the source has lost it since", NotExercised, "", func(b *builder) {
 		three(b)
@@ -204,7 +205,7 @@ func TestReplicasAlignedSentence(t *testing.T) {
 	b.register(clusterA, event.IsrChange, id.SetOf(a0, a1))
 	wantViolated(t, judge(t, b.events), ReplicasAligned.String(),
 		"ISR member A/t-0 on a1 still has offset 3 (leader epoch 0, key=7 value=5) below the high watermark 5 of leader a0",
-		"although the leader truncated that batch to match the source")
+		"but the leader truncated that batch to match the source")
 }
 
 // What was removed is forgotten when it is below every log start of the cluster.
@@ -219,13 +220,16 @@ func TestRemovalsAreForgotten(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	removed := func() []truncatedBatch {
+		return s.mirrors.rows.at(s.ledger, s.ledger.Part(t0), clusterA).replicas.removed
+	}
 	for i := range b.events {
 		s.Observe(&b.events[i])
-		if c := s.checkers[0].(*replicasAligned); i == len(b.events)-2 && len(c.at(s.ledger, s.ledger.Part(t0), clusterA).gone) != 1 {
+		if i == len(b.events)-2 && len(removed()) != 1 {
 			t.Error("what was removed is forgotten while a log start is below it")
 		}
 	}
-	if c := s.checkers[0].(*replicasAligned); len(c.at(s.ledger, s.ledger.Part(t0), clusterA).gone) != 0 {
+	if len(removed()) != 0 {
 		t.Error("what was removed is kept though every log start is above it")
 	}
 }

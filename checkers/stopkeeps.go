@@ -1,107 +1,56 @@
 package checkers
 
 import (
+	"fmt"
+	"slices"
+
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/event"
-	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// stopKeepsMirrored: no batch that is below the destination's high watermark when the first step of a stop is done is
-// removed by that stop, unless it belongs to a transaction that is open there. A transaction whose marker has not come
-// below that high watermark is open (section 4 of the design, the last stable offset).
-type stopKeepsMirrored struct{ perCluster[keptByStop] }
-
-// keptByStop is what the present stop of a partition must keep.
-type keptByStop struct {
-	stop  ledger.StopKey
-	begun bool  // a step is done
-	below int64 // the high watermark then
-	index uint64
+// stopKeepsMirrored checks that a stop truncates no batch that was below the high watermark after its first step, except those of
+// transactions that were open at that high watermark.
+type stopKeepsMirrored struct {
+	stop          ledger.StopKey
+	highWatermark int64
+	index         uint64 // of the first step; 0 before the first stop
 }
 
-// Properties are those that this checker judges.
-func (*stopKeepsMirrored) Properties() []ID { return []ID{StopKeepsMirrored} }
-
-// Kinds are the events that it looks at.
-func (*stopKeepsMirrored) Kinds() []event.Kind {
-	return []event.Kind{event.StopStepDone, event.Truncated}
-}
-
-// Finish has nothing left to judge.
-func (*stopKeepsMirrored) Finish(*Ledger, *Reporter) {}
-
-// Clone copies what the stops must keep.
-func (c *stopKeepsMirrored) Clone() Checker { return &stopKeepsMirrored{c.clone()} }
-
-// AppendState appends what the stops must keep.
-func (c *stopKeepsMirrored) AppendState(dst []byte) []byte {
-	for i := range c.rows {
-		dst = ledger.Words(dst, uint64(c.rows[i].below), id.Bit64(c.rows[i].begun))
-	}
-	return dst
-}
-
-// Observe judges e.
-func (c *stopKeepsMirrored) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	cl := l.Cluster(e.Node)
-	if cl == ledger.NoCluster {
-		return
-	}
-	pt := l.Part(e.Partition)
-	cp := pt.In[cl]
-	if !cp.Stop.Active {
-		return
-	}
-	x := c.at(l, pt, cl)
-	if x.stop != cp.StopKey() {
-		*x = keptByStop{stop: cp.StopKey()}
-	}
-	switch s := pt.Replicas[e.Node]; {
-	case !cp.Current(e.Node, s):
-	case e.Kind == event.StopStepDone && !x.begun:
-		x.begun, x.below, x.index = true, s.HighWatermark, e.Index
-		if s.HighWatermark > s.Start {
-			r.Exercised(StopKeepsMirrored)
+func (x *stopKeepsMirrored) observe(f fact.Fact, r *Reporter) {
+	switch f := f.(type) {
+	case *fact.StepDone:
+		if log := f.Part.Replicas[f.Node]; f.Stop.Active && (x.index == 0 || x.stop != f.StopKey()) {
+			if *x = (stopKeepsMirrored{f.StopKey(), log.HighWatermark, f.Index}); log.HighWatermark > log.Start {
+				r.Exercised(StopKeepsMirrored)
+			}
 		}
-	case e.Kind == event.Truncated && x.begun:
-		x.judge(l, pt, e, r)
+	case *fact.Truncated:
+		if f.Leads && f.Stop.Active && x.stop == f.StopKey() {
+			x.check(f, r)
+		}
 	}
 }
 
-// judge looks at what the leader has cut.
-func (x *keptByStop) judge(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
-	for i := range l.Cut {
-		b := l.Cut[i].Batch
-		if b.Last >= x.below {
+func (x *stopKeepsMirrored) check(f *fact.Truncated, r *Reporter) {
+	l := f.Ledger
+	below := slices.DeleteFunc(slices.Clone(f.Removed), func(e ledger.Entry) bool { return e.Batch.Last >= x.highWatermark })
+	for i, e := range below {
+		b := e.Batch
+		ends := func(m ledger.Entry) bool {
+			return m.Batch.Control == record.MirrorPidReset && l.Topology.ResetClosesTransactions ||
+				m.Batch.Transactional && !m.Batch.IsData() && m.Batch.ProducerID == b.ProducerID
+		}
+		if open := b.Transactional && b.IsData() && !slices.ContainsFunc(below[i+1:], ends); !open {
+			r.perRecord(l, f.Part, committed.Is(b)).Violated(StopKeepsMirrored, f.Violation(x.index,
+				fmt.Sprintf("broker %s truncated %s to offset %d during failover and lost %s", l.Name(f.Node), f, f.To, ledger.Contents(b)),
+				fmt.Sprintf("the batch was below the high watermark %d and not part of an open transaction", x.highWatermark)))
 			return
 		}
-		if b.Transactional && b.IsData() && !x.ended(l, i) {
-			continue
-		}
-		cut := "broker " + l.Name(e.Node) + " truncated " + l.Where(pt, l.Cluster(e.Node)) + " to offset " + ledger.Num(e.Offset) + " during failover"
-		r.perRecord(l, pt, committed.Is(b)).Violated(StopKeepsMirrored, ledger.Complaint(cut+" and lost "+ledger.Contents(b)+"; the batch was below the high watermark "+
-			ledger.Num(x.below)+
-			" and not part of an open transaction",
-			"the high watermark was "+ledger.Num(x.below)+" after the first step of the stop", cut, x.index, e))
-		return
 	}
 }
 
-// ended tells whether the transaction of the i-th batch that was cut had ended below the high watermark: behind it stands
-// a marker of its producer, or a reset where that closes transactions.
-func (x *keptByStop) ended(l *Ledger, i int) bool {
-	producer := l.Cut[i].Batch.ProducerID
-	for _, g := range l.Cut[i+1:] {
-		b := g.Batch
-		if b.Last >= x.below {
-			return false
-		}
-		if b.Control == record.MirrorPidReset && l.Topology.ResetClosesTransactions ||
-			b.Transactional && !b.IsData() && b.ProducerID == producer {
-			return true
-		}
-	}
-	return false
+func (x *stopKeepsMirrored) appendState(dst []byte) []byte {
+	return appendInts(dst, x.highWatermark<<1|bits(x.index > 0))
 }

@@ -10,8 +10,7 @@ import (
 func TestStopKeepsMirroredDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a plain batch", StopKeepsMirrored,
-			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, key=7 value=3); the batch was " +
-				"below the high watermark 3 and not part of an open transaction"},
+			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, key=7 value=3), but the batch was below the high watermark 3 and not part of an open transaction"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				dirtyCut(b)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 )
@@ -24,9 +25,6 @@ type Checker interface {
 	AppendState(dst []byte) []byte
 }
 
-// transition is the kind under which checkers see a StateStored event again when its state takes effect. No event has this kind.
-const transition event.Kind = 0
-
 // makers is every checker, in the order in which they see an event.
 var makers = []func() Checker{
 	func() Checker { return &assertion{} },
@@ -34,31 +32,23 @@ var makers = []func() Checker{
 	func() Checker { return &leaderEpoch{} },
 	func() Checker { return &eraBoundary{} },
 	func() Checker { return &logMatching{} },
-	func() Checker { return &mirrorPrefix{} },
 	func() Checker { return &convergence{} },
-	func() Checker { return &exactCut{} },
-	func() Checker { return &replicasAligned{} },
 	func() Checker { return &followerKeepsShared{} },
 	func() Checker { return &durability{} },
 	func() Checker { return &elections{} },
 	func() Checker { return &coordinators{} },
 	func() Checker { return &acknowledgement{} },
-	func() Checker { return &cleanSwitch{} },
 	func() Checker { return &readOnly{} },
-	func() Checker { return &stopKeepsMirrored{} },
 	func() Checker { return &intentObeyed{} },
 	func() Checker { return &oneWritableSide{} },
 	func() Checker { return &noLoop{} },
 	func() Checker { return &topicIdentity{} },
 	func() Checker { return &metadataSync{} },
 	func() Checker { return &clientEpoch{} },
-	func() Checker { return &groupOffset{} },
+	func() Checker { return &committedOffsets{} },
 	func() Checker { return &loweredOffsets{} },
 	func() Checker { return &producerReset{} },
-	func() Checker { return &noOpenTransaction{} },
 	func() Checker { return &transactionIsolation{} },
-	func() Checker { return &legalState{} },
-	func() Checker { return &positionDurable{} },
 	func() Checker { return &noHotLoop{} },
 	func() Checker { return &reads{} },
 	func() Checker { return &lossAccounted{} },
@@ -75,6 +65,7 @@ type Suite struct {
 	ledger   *Ledger
 	checkers []Checker
 	byKind   *[event.Kinds][]uint8 // which checkers an event goes to; never changed, shared by clones
+	mirrors  mirrorChecks
 	reporter Reporter
 	finished bool
 	lived    bool // the second phase was judged
@@ -84,7 +75,7 @@ type Suite struct {
 // NewSuite watches the properties of the given ids, all of them when none is given. An id that does not exist is an
 // error that lists those that do.
 func NewSuite(t Topology, ids ...string) (*Suite, error) {
-	s := &Suite{ledger: NewLedger(t), byKind: new([event.Kinds][]uint8)}
+	s := &Suite{ledger: NewLedger(t), byKind: new([event.Kinds][]uint8), mirrors: mirrorChecks{reader: fact.NewReader()}}
 	if err := s.reporter.choose(ids); err != nil {
 		return nil, err
 	}
@@ -132,16 +123,13 @@ func (r *Reporter) wants(c Checker) bool {
 
 // Observe takes in the next event of the history and judges it.
 func (s *Suite) Observe(e *event.Event) {
+	e = fact.Stamp(s.ledger, e)
 	s.ledger.Fold(e)
-	for k := range s.ledger.Transitions {
-		t := s.ledger.Transitions[k]
-		t.Kind = transition
-		for _, i := range s.byKind[transition] {
-			s.checkers[i].Observe(s.ledger, &t, &s.reporter)
+	s.mirrors.observe(s.ledger, e, &s.reporter)
+	if !s.mirrors.reader.OutdatedState(s.ledger, e) {
+		for _, i := range s.byKind[e.Kind] {
+			s.checkers[i].Observe(s.ledger, e, &s.reporter)
 		}
-	}
-	for _, i := range s.byKind[e.Kind] {
-		s.checkers[i].Observe(s.ledger, e, &s.reporter)
 	}
 	if s.reporter.unlocated {
 		s.reporter.locate(s.ledger, e)
@@ -150,6 +138,7 @@ func (s *Suite) Observe(e *event.Event) {
 
 // Finish judges what can only be judged at the end of the run. Call it once, after the last event.
 func (s *Suite) Finish() {
+	s.mirrors.finish(s.ledger, &s.reporter)
 	for _, c := range s.checkers {
 		c.Finish(s.ledger, &s.reporter)
 	}
@@ -192,7 +181,7 @@ func (s *Suite) Ledger() *Ledger { return s.ledger }
 
 // Clone is a copy of which neither side sees the other's events.
 func (s *Suite) Clone() *Suite {
-	c := &Suite{ledger: s.ledger.Clone(), byKind: s.byKind, reporter: s.reporter.clone(), finished: s.finished,
+	c := &Suite{ledger: s.ledger.Clone(), byKind: s.byKind, mirrors: s.mirrors.clone(), reporter: s.reporter.clone(), finished: s.finished,
 		lived: s.lived, accepted: slices.Clip(s.accepted)}
 	c.checkers = make([]Checker, len(s.checkers))
 	for i, x := range s.checkers {
@@ -202,11 +191,14 @@ func (s *Suite) Clone() *Suite {
 }
 
 // Share says that clones will be taken, by several goroutines at a time.
-func (s *Suite) Share() { s.ledger.Share() }
+func (s *Suite) Share() {
+	s.ledger.Share()
+	s.mirrors.reader.Share()
+}
 
 // AppendState appends all that a later verdict depends on, without indexes and times.
 func (s *Suite) AppendState(dst []byte) []byte {
-	dst = s.ledger.AppendState(dst)
+	dst = s.mirrors.appendState(s.ledger.AppendState(dst))
 	for _, x := range s.checkers {
 		dst = x.AppendState(dst)
 	}

@@ -235,7 +235,7 @@ func TestOpenTransactionDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"the last stable offset does not pass", NoOpenTransaction, []string{
-			"the last stable offset of B/t-0 on b0 is still 5, 200s after STOPPED was stored; it should have reached offset 8"},
+			"the last stable offset of B/t-0 on b0 is still 5, 199999ms after STOPPED was stored, but it should have reached offset 8"},
 			func(*testing.T) []event.Event {
 				b := mirroredTransactions()
 				b.stopWith(clusterB, b.abortByStop(clusterB, 7))

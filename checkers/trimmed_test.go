@@ -62,7 +62,7 @@ func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 	}
 	b.stopMirror(clusterA)
 	s = judge(t, b.events)
-	wantViolated(t, s, CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 but lost records: B/t-0 on b0 has offset 4",
+	wantViolated(t, s, CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 and B/t-0 on b0 has offset 4",
 		"A/t-0 on a0 starts at offset 5 and never copied that batch")
 	wantViolated(t, s, LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1,",
 		"is missing from the final log of A/t-0 on a0: no failover or retention explains",

@@ -352,7 +352,7 @@ func TestStateDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"illegal edge", LegalState,
-			[]string{"B/t-0: coordinator b1 stored the illegal transition MIRRORING → PREPARING, requested by b0 in leader epoch 0"},
+			[]string{"B/t-0: coordinator b1 stored MIRRORING → PREPARING for leader epoch 0, but that is an illegal transition"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.store(clusterB, record.Preparing)
@@ -366,15 +366,14 @@ func TestStateDefectsAreReported(t *testing.T) {
 				return b.events
 			}},
 		{"state of an older leader", LegalState,
-			[]string{"B/t-0: a stale write of MIRRORING from leader epoch 0 took effect at coordinator b1 after a write from leader epoch 1"},
+			[]string{"a write from leader epoch 1 was committed, but a stale write of MIRRORING from leader epoch 0 took effect after it"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				commit(b, event.StateStored, 0)
 				return b.events
 			}},
 		{"position of an older leader", LegalState,
-			[]string{"a stale write of last mirrored epoch 4 from leader epoch 0 took effect at coordinator b1 after a write from leader " +
-				"epoch 1"},
+			[]string{"a stale write of last mirrored epoch 4 from leader epoch 0 took effect after it"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				commit(b, event.PositionStored, 0)
