@@ -133,6 +133,7 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 	case l.manager.syncer.AwaitsConfigs(r, res.Configs, l.manager.syncEnv(l.Env)):
 		l.wait.backOff(l)
 	default:
+		l.noteSourceEpoch(res.LeaderEpoch)
 		if res.Code == wire.OK && found {
 			a.lme = later(kip1279.LME{Epoch: res.Epoch, Offset: res.Offset}, a.local)
 		}

@@ -83,17 +83,33 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 		l.fail(record.SourceReplaced)
 	case noTopic && l.failIfTopicMissing():
 	case unknown && !noTopic && !l.Config.ReportsMissingPartition() && l.failIfPartitionMissing():
-	case res.Code != wire.OK, res.LeaderEpoch < l.fetcher.epoch: // no leader, or stale metadata
+	case res.Code != wire.OK, res.LeaderEpoch < max(l.fetcher.epoch, l.run.sourceEpoch): // no leader, or stale metadata
 		l.backOffFetcher()
 	case l.state == record.EpochFencing:
 		if f, ok := l.activity.(*fencing); ok {
 			f.sourceFound(l, res.LeaderEpoch)
 		}
+	case l.state == record.Mirroring && l.Config.StoresSourceEpoch() && res.LeaderEpoch > l.run.sourceEpoch:
+		if l.activity != nil { // another state is on its way
+			l.backOffFetcher()
+			return
+		}
+		l.noteSourceEpoch(res.LeaderEpoch)
+		l.fetcher.wait.done(l)
+		l.transitionTo(record.Mirroring) // which starts the fetcher again
 	default:
+		l.noteSourceEpoch(res.LeaderEpoch)
 		l.fetcher.source, l.fetcher.epoch = res.Leader, res.LeaderEpoch
 		e := l.emit(event.MirrorFetchStarted)
 		e.Peer, e.Offset, e.LeaderEpoch, e.BatchEpoch = res.Leader, l.replica.Log.End(), l.epoch(), res.LeaderEpoch
 		l.fetch()
+	}
+}
+
+// noteSourceEpoch raises the lowest source epoch that the run may fetch from. The next state write stores it.
+func (l leader) noteSourceEpoch(epoch int32) {
+	if l.Config.StoresSourceEpoch() {
+		l.run.sourceEpoch = max(l.run.sourceEpoch, epoch)
 	}
 }
 

@@ -193,5 +193,8 @@ func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code,
 	if res.Found {
 		res.Epoch, res.Offset = best.Epoch, best.Offset
 	}
+	if env.Config.StoresSourceEpoch() { // this broker's metadata may be older than the stop
+		res.LeaderEpoch = max(res.LeaderEpoch, best.LeaderEpoch)
+	}
 	return res
 }

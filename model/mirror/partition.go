@@ -45,6 +45,7 @@ type mirrorRun struct {
 	verified        bool        // the source found no divergence in this leader's log, or alignment ended without asking it
 	aligned         bool        // the followers have truncated too, so verified holds for any later leader
 	sourceCreatedAt int64       // the incarnation of the source topic; 0 before the first fetch response
+	sourceEpoch     int32       // source-epoch=stored: the source's highest leader epoch so far. An older leader may lack mirrored records
 	hasLME          bool        // a stop of this run has recorded lme
 	lme             kip1279.LME // NoLME unless hasLME
 }

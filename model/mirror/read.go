@@ -66,7 +66,7 @@ func (l leader) load(res *wire.ReadMirrorStatesResponse) {
 	l.store.epoch, l.store.fenced = s.StateEpoch, ownWrite && l.Config.WriteFence() != protocol.FenceCompareAndSet
 	l.failure = failure{from: s.Previous, reason: s.Reason, count: max(s.Attempts, 0), recovery: s.Recovery}
 	l.run = mirrorRun{number: s.Run, verified: s.Agreed, aligned: s.Agreed, lme: kip1279.NoLME()}
-	l.run.sourceCreatedAt = s.SourceCreatedAt
+	l.run.sourceCreatedAt, l.run.sourceEpoch = s.SourceCreatedAt, s.SourceEpoch
 	l.run.intact = s.LogIntact || cached.intact && ownWrite
 	if res.HasPosition && res.Position.Run == s.Run {
 		l.run.lme, l.run.hasLME = kip1279.LME{Epoch: res.Position.Epoch, Offset: res.Position.Offset}, true

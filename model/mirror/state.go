@@ -67,13 +67,13 @@ func (p *partition) appendState(dst []byte) []byte {
 	dst = appendInts(dst, int64(p.id.Word()), int64(p.store.epoch), int64(run.number), run.sourceCreatedAt, int64(run.lme.Epoch),
 		run.lme.Offset, p.store.alignedEnd, int64(p.bumps.awaited), int64(p.bumps.background), int64(p.failure.count),
 		int64(p.failure.recovery), int64(f.epoch), f.sourceHW, o.token, int64(len(o.acked)), int64(len(p.store.queue)),
-		int64(p.source.noTopic), int64(p.source.noPartition))
+		int64(p.source.noTopic), int64(p.source.noPartition), int64(run.sourceEpoch))
 	for _, acked := range o.acked {
 		dst = append(dst, flags(acked))
 	}
 	for _, r := range p.store.queue {
 		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed, r.LogIntact))
-		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned)
+		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned, int64(r.SourceEpoch))
 	}
 	if d := p.divergence; d != nil {
 		dst = appendInts(dst, d.offset, d.sourceStart)

@@ -38,7 +38,11 @@ func (l leader) startTransition(t *transition) {
 	if t.to == record.Preparing && t.resume == nil {
 		l.offsets.firstRun = l.offsets.firstRun || l.run.number == 0
 		sameLog := l.state == record.Preparing || l.state == record.Failed
-		l.run = mirrorRun{number: l.run.number + 1, intact: l.run.intact, verified: l.run.verified && sameLog, lme: kip1279.NoLME()}
+		previous := l.run
+		l.run = mirrorRun{number: previous.number + 1, intact: previous.intact, lme: kip1279.NoLME()}
+		if sameLog {
+			l.run.verified, l.run.sourceEpoch = previous.verified, previous.sourceEpoch
+		}
 	}
 	if resetsFailures(l.Config, l.state, t.to) {
 		l.failure.reset()
@@ -113,6 +117,7 @@ func (l leader) newRecord() record.MirrorState {
 	return record.MirrorState{
 		Mirror: l.mirror, Partition: l.id, Life: l.Image.Life(l.mirror, l.id.Topic), LeaderEpoch: l.epoch(), StateEpoch: l.store.epoch,
 		Run: l.run.number, Agreed: l.run.aligned, SourceCreatedAt: l.run.sourceCreatedAt, Aligned: l.store.alignedEnd,
+		SourceEpoch: l.run.sourceEpoch,
 	}
 }
 

@@ -82,6 +82,7 @@ type Config struct {
 	StoppedSync      StoppedSync      // D69
 	DeletionAck      DeletionAck      // D70
 	CancelledStart   CancelledStart   // D71
+	SourceEpoch      SourceEpoch      // D72
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

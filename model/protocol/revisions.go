@@ -192,6 +192,8 @@ func hardened() Preset {
 			{"D54", "barrier", Changed, "With committed, a deposed coordinator can return an old LME or miss an active reverse mirror."},
 			{"D31", "all-and-fence", Changed, "With all, an early stop or a sync in flight can leave a group offset above the log end, " +
 				"and the group skips new records."},
+			{"D72", "stored", Changed, "With per-fetcher, a mirror can follow a deposed source leader with a shorter log, and truncate " +
+				"records that both clusters had committed."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},
 			{"D51", "mirroring-or-paused", Changed, asAligned},
@@ -341,4 +343,5 @@ var table = []row{
 	choose("D69", "skip*", "skip*", "continue†").in("MirrorSourceSyncer.syncSourceTopicState, syncTopicConfigs and syncAcls"),
 	choose("D70", "leader*", "leader*", "live-replicas†").in("Partition.lowWatermarkIfLeader"),
 	choose("D71", "abort-transactions*", "abort-transactions*", "abort-transactions*"),
+	choose("D72", "per-fetcher*", "per-fetcher*", "per-fetcher†").in("MirrorMetadataManager.updateSourceLeader, July 2026"),
 }

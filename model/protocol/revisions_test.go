@@ -83,6 +83,7 @@ D68 unused-epoch       keep*            keep*            keep†
 D69 stopped-sync       skip*            skip*            continue†
 D70 deletion-ack       leader*          leader*          live-replicas†
 D71 cancelled-start    abort-transactions* abort-transactions* abort-transactions*
+D72 source-epoch       per-fetcher*     per-fetcher*     per-fetcher†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

@@ -77,3 +77,22 @@ func (CancelledStart) decision() Decision {
 
 // KeepsLocalTransactions reports whether local transactions survive a start that has not changed the log (D71).
 func (c *Config) KeepsLocalTransactions() bool { return c.CancelledStart == CancelKeepsTransactions }
+
+// SourceEpoch is D72: may a mirror fetch from a source leader that is older than one it has already seen?
+type SourceEpoch uint8
+
+// The options of D72.
+const (
+	SourceEpochPerFetcher SourceEpoch = iota // per-fetcher
+	SourceEpochStored                        // stored
+)
+
+func (SourceEpoch) decision() Decision {
+	return decide("D72", "source-epoch", "How long does a mirror remember the source's highest leader epoch?",
+		"docs/protocol.md, section 6",
+		option("per-fetcher", "Until its fetcher restarts. Stale metadata can then lead it to a deposed leader."),
+		option("stored", "For the whole run. It stores that epoch with its state before it mirrors under it, and ignores older leaders."))
+}
+
+// StoresSourceEpoch reports whether a mirror keeps the source's highest leader epoch in __mirror_state (D72).
+func (c *Config) StoresSourceEpoch() bool { return c.SourceEpoch == SourceEpochStored }

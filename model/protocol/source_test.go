@@ -39,6 +39,7 @@ var readers = map[string]string{
 	"StoppedSync":      "SyncsStopped",
 	"DeletionAck":      "DeletionAwaitsReplicas",
 	"CancelledStart":   "KeepsLocalTransactions",
+	"SourceEpoch":      "StoresSourceEpoch",
 	"SourceError":      "FailsOnFirstError",
 	"AlignmentMinISR":  "AlignmentNeedsMinISR",
 	"FailedStop":       "StopsFailed",

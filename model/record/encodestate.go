@@ -54,6 +54,9 @@ func (s *MirrorState) appendValue(dst []byte) []byte {
 		if s.SourceCreatedAt != 0 {
 			own = binary.BigEndian.AppendUint64(own, uint64(s.SourceCreatedAt))
 		}
+		if s.SourceEpoch != 0 {
+			own = binary.BigEndian.AppendUint32(own, uint32(s.SourceEpoch))
+		}
 	}
 	dst = append(dst, 1, modelTag, byte(len(own)))
 	return append(dst, own...)

@@ -203,7 +203,7 @@ func stateWords(dst []uint64, s *record.MirrorState) []uint64 {
 	return append(dst, uint64(s.Kind), uint64(s.Mirror), uint64(s.Partition.Word()), id.Bit64(s.Tombstone), uint64(s.Run), uint64(s.Life),
 		uint64(s.Epoch), uint64(s.Offset), uint64(s.State), uint64(s.Previous), uint64(s.Reason),
 		uint64(s.Attempts), uint64(s.Recovery), uint64(s.LeaderEpoch), uint64(s.StateEpoch), uint64(s.Aligned),
-		id.Bit64(s.Agreed)|id.Bit64(s.LogIntact)<<1,
+		id.Bit64(s.Agreed)|id.Bit64(s.LogIntact)<<1|uint64(s.SourceEpoch)<<2,
 		uint64(s.SourceCreatedAt))
 }
 
