@@ -10,12 +10,13 @@ import (
 	"mirrorsim/model/record"
 )
 
-// failoverAvailable checks that a stop is not refused because of the state of a partition whose source is unreachable.
+// failoverAvailable checks that a stop is not refused because of the state of a partition whose source did not answer.
 // Such a partition is MIRRORING only for a moment at each retry, so the operator cannot wait the refusal out.
 type failoverAvailable struct {
 	plain
-	outages outages
-	stops   []pendingStop
+	// silent has a bit for each cluster that a mirror has timed out on, until a fault there ends and the operator can recover.
+	silent uint64
+	stops  []pendingStop
 }
 
 // pendingStop is one topic of an unanswered stop request.
@@ -31,12 +32,12 @@ func (*failoverAvailable) Properties() []ID { return []ID{FailoverAvailable} }
 
 // Kinds implements Checker.
 func (*failoverAvailable) Kinds() []event.Kind {
-	return []event.Kind{event.LinkSet, event.NodeSet, event.AdminCalled, event.AdminReturned}
+	return []event.Kind{event.StateStored, event.Started, event.LinkSet, event.NodeSet, event.AdminCalled, event.AdminReturned}
 }
 
 // Clone implements Checker.
 func (c *failoverAvailable) Clone() Checker {
-	return &failoverAvailable{outages: c.outages, stops: slices.Clone(c.stops)}
+	return &failoverAvailable{silent: c.silent, stops: slices.Clone(c.stops)}
 }
 
 // AppendState implements Checker.
@@ -44,7 +45,7 @@ func (c *failoverAvailable) AppendState(dst []byte) []byte {
 	for _, s := range c.stops {
 		dst = ledger.Words(dst, uint64(s.admin)<<32|uint64(s.topic))
 	}
-	return c.outages.appendState(dst)
+	return ledger.Words(dst, c.silent)
 }
 
 // Observe implements Checker.
@@ -60,8 +61,14 @@ func (c *failoverAvailable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			c.check(l, c.stops[i], e, r)
 			c.stops = slices.Delete(c.stops, i, i+1)
 		}
+	case event.StateStored:
+		if record.Reason(e.Cause) == record.SourceUnreachable && e.From != e.To { // a new leader stores FAILED again
+			c.silent |= 1 << l.SourceCluster(l.Cluster(e.Node), e.Mirror)
+		}
 	default:
-		c.outages = c.outages.observe(e)
+		if _, active := outageOf(e); !active {
+			c.silent &^= 1<<l.Cluster(e.Node) | 1<<l.Cluster(e.Peer)
+		}
 	}
 }
 
@@ -69,30 +76,21 @@ func (c *failoverAvailable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r *Reporter) {
 	dst := id.Cluster(e.From)
 	src := l.SourceCluster(dst, e.Mirror)
-	if src == ledger.NoCluster {
-		return
-	}
 	for _, pt := range l.Parts {
-		if pt.ID.Topic != stop.topic || !c.unreachable(l, pt.In[src], pt.In[dst]) {
+		if pt.ID.Topic != stop.topic || c.silent&(1<<src) == 0 {
 			continue
 		}
 		r.Exercised(FailoverAvailable)
 		t, state := l.Topics[pt.Topic], pt.In[dst].State
 		// A repeated stop, or one for a topic that is not mirrored, gets the same error code and is harmless.
 		repeated := t.Desired[dst] == record.WantStopped || t.Desired[dst] == record.WantNone || t.DesiredBy[dst] > stop.index
-		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
+		reason, attempts := l.Failure(dst, pt.ID)
+		timedOut := reason == record.SourceUnreachable || state == record.Preparing && attempts > 0 // a retry stores no reason
+		if e.To != codes.InvalidClusterMirrorState || repeated || !timedOut {
 			continue
 		}
 		cause := l.Where(pt, dst) + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
 		const effect = "the failover was refused with INVALID_CLUSTER_MIRROR_STATE"
 		r.Violated(FailoverAvailable, ledger.Complaint(cause+", and "+effect, cause, effect, stop.index, e))
 	}
-}
-
-// unreachable reports whether the source partition has no leader, or its leader is down, paused or behind a faulty link.
-func (c *failoverAvailable) unreachable(l *Ledger, src, dst *ledger.ClusterPart) bool {
-	a, b := src.Leader, dst.Leader
-	return src.Registered && (a == id.None || l.Nodes[a].Down || slices.ContainsFunc(c.outages, func(x outage) bool {
-		return x == outage{from: a, to: b} || x == outage{from: b, to: a} || x == outage{a, a, uint8(event.Paused)}
-	}))
 }

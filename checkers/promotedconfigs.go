@@ -14,7 +14,7 @@ import (
 // model if the source's brokers may not have known of it yet.
 type promotedConfigs struct {
 	plain
-	outages   outages       // within one cluster
+	outages   []outage      // within one cluster; copied before it is changed
 	staleTill []id.Duration // by cluster: until when a past fault may leave its brokers with stale metadata
 	runs      []mirrorRun   // by topic and cluster
 }
@@ -49,7 +49,11 @@ func (c *promotedConfigs) AppendState(dst []byte) []byte {
 	for _, x := range c.runs {
 		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2)
 	}
-	return c.outages.appendState(dst)
+	var sum uint64 // in any order
+	for _, x := range c.outages {
+		sum += event.Mix(uint64(x.from)<<32|uint64(x.to), uint64(x.hindrance))
+	}
+	return ledger.Words(dst, sum)
 }
 
 // Observe implements Checker.
@@ -66,7 +70,11 @@ func (c *promotedConfigs) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.observeRun(l, e, here, r)
 	case e.Kind == event.Started && e.At == 0:
 	case e.Peer == id.None || l.Cluster(e.Peer) == here:
-		c.outages = c.outages.observe(e)
+		if x, active := outageOf(e); e.Kind == event.LinkSet || e.Kind == event.NodeSet {
+			if c.outages = slices.DeleteFunc(slices.Clone(c.outages), func(o outage) bool { return o == x }); active {
+				c.outages = append(c.outages, x)
+			}
+		}
 		c.staleTill[here] = max(c.staleTill[here], e.At+id.Duration(e.Offset)+ledger.SyncSettles)
 	}
 }
@@ -123,4 +131,18 @@ func (run *mirrorRun) check(l *Ledger, e *event.Event, src, dst id.Cluster, r *R
 		check.Violated(PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
 			names.Cluster(src)+" has "+config, effect, want.Index, e))
 	}
+}
+
+// outage is a fault in progress on the link from one node to another, or on a node if both are the same.
+type outage struct {
+	from, to  id.Node
+	hindrance uint8 // an event.Hindrance; 0 for a link
+}
+
+// outageOf returns the outage that e begins or ends. A delayed link counts as one, and a node that starts has none.
+func outageOf(e *event.Event) (x outage, active bool) {
+	if e.Kind == event.LinkSet {
+		return outage{from: e.Node, to: e.Peer}, e.To == 0 || e.Offset > 0
+	}
+	return outage{e.Node, e.Node, e.Cause}, e.Kind == event.NodeSet && e.To == 1
 }
