@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -12,7 +14,7 @@ import (
 // lossAccounted checks that the active cluster lacks no committed record without a justified fate: the loss report lists nothing as
 // unexplained. A record can also be in the log and lost to a read_committed consumer, so a transaction that a client committed must
 // be committed in the active cluster's log, unless the report lists it as aborted by a failover or as hanging.
-type lossAccounted struct{}
+type lossAccounted struct{ plain }
 
 // Properties are those that this checker judges.
 func (*lossAccounted) Properties() []ID { return []ID{LossAccounted} }
@@ -25,9 +27,6 @@ func (*lossAccounted) Observe(*Ledger, *event.Event, *Reporter) {}
 
 // Clone is the checker itself, which keeps nothing.
 func (c *lossAccounted) Clone() Checker { return c }
-
-// AppendState has nothing to add to the ledger's.
-func (*lossAccounted) AppendState(dst []byte) []byte { return dst }
 
 // Finish judges every partition that was failed over or has lost records.
 func (*lossAccounted) Finish(l *Ledger, r *Reporter) {
@@ -55,9 +54,11 @@ func unaccounted(l *Ledger, pt *ledger.Part, x LostRecord) Violation {
 	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{{Key: x.Key, Value: x.Value}}})
 	v := Violation{Site: property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
-	for _, a := range pt.In[x.Cluster].Acked {
-		if a.Batch.Base <= x.Offset && x.Offset <= a.Batch.Last && a.Batch.LeaderEpoch == x.Epoch {
-			v.Facts[0], v.Events[0] = l.Where(pt, x.Cluster)+" acknowledged "+what+" to "+l.Name(a.Client), a.Index
+	for c, cp := range pt.In {
+		for _, a := range cp.Acked {
+			if a.Batch.Base <= x.Offset && x.Offset <= a.Batch.Last && slices.Contains(a.Batch.Records, record.Record{Key: x.Key, Value: x.Value}) {
+				v.Facts[0], v.Events[0] = l.Where(pt, id.Cluster(c))+" acknowledged "+what+" to "+l.Name(a.Client), a.Index
+			}
 		}
 	}
 	active, why := pt.Loss.Authority, "no failover explains the loss"

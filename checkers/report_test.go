@@ -93,7 +93,7 @@ var alignmentReports = []reportCase{
   lost: 1 not yet mirrored when the failover began
     A 2@0 key=7 value=3, acknowledged
   cut-by-stop: 1 removed when the failover truncated to the last stable offset
-    B 2@0 key=7 value=3
+    B 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
 		b.store(clusterB, record.Stopping)

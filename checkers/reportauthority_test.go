@@ -47,8 +47,8 @@ var authorityReports = []reportCase{
   failover B -> A by mirror m: mirrored up to offset 1, source log end 4, LME -1
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   lost: 2 not yet mirrored when the failover began
-    B 1@0 key=7 value=2
-    B 2@0 key=7 value=3
+    B 1@0 key=7 value=2, acknowledged
+    B 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
 		b.prepare(clusterA)

@@ -65,6 +65,7 @@ type LossReport struct {
 	Faulted []LostRecord
 	// Unexplained is the committed records that are gone without a justified fate, including orphans. They violate loss-accounted.
 	Unexplained []LostRecord
+	Undeleted   []LostRecord // kept by a copy, because the tombstone that deleted the key expired before it was mirrored
 
 	Turned     []TurnedTransaction // committed by their coordinator, and aborted at the destination by the stop
 	Hanging    []HangingTransaction
@@ -88,7 +89,8 @@ type GroupReport struct {
 func (l *Ledger) LossReports() []LossReport {
 	var all []LossReport
 	for _, x := range l.Index {
-		if pt := l.Parts[x.Slot]; (pt.Loss.Judged(pt) || len(pt.Loss.faulted.All())+len(pt.Loss.trimmed.All()) > 0 || l.hangs(pt)) && !l.Topics[pt.Topic].Internal {
+		if pt := l.Parts[x.Slot]; (pt.Loss.Judged(pt) || len(pt.Loss.faulted.All())+len(pt.Loss.trimmed.All())+len(l.undeleted(pt)) > 0 ||
+			l.hangs(pt)) && !l.Topics[pt.Topic].Internal {
 			all = append(all, l.lossReport(pt))
 		}
 	}
@@ -120,7 +122,7 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Faulted = l.records(pt, x.faulted.All())
 	r.Unexplained = l.records(pt, slices.Concat(unexplained, x.Unexplained.All(), l.Orphans(pt)))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
-	r.Groups = l.groupReports(pt)
+	r.Groups, r.Undeleted = l.groupReports(pt), l.records(pt, l.undeleted(pt))
 	r.BothWritable = pt.sides.duration(l.Now)
 	return r
 }
@@ -172,7 +174,7 @@ func (l *Ledger) copiedAgain(pt *Part, after []Loss) (recopied, unexplained []Lo
 func (l *Ledger) records(pt *Part, from []Loss) []LostRecord {
 	var all []LostRecord
 	for _, x := range from {
-		acknowledged := pt.In[x.Cluster].acknowledged(x.Batch)
+		acknowledged := pt.acknowledged(x.Batch)
 		for n, r := range x.Batch.Records {
 			all = append(all, LostRecord{x.Cluster, x.Batch.OffsetOf(n), x.Batch.LeaderEpoch, r.Key, r.Value,
 				acknowledged})
@@ -181,7 +183,9 @@ func (l *Ledger) records(pt *Part, from []Loss) []LostRecord {
 	return all
 }
 
-// acknowledged tells whether a client heard that b stands at its offset.
-func (cp *ClusterPart) acknowledged(b *record.Batch) bool {
-	return slices.ContainsFunc(cp.Acked, func(a Ack) bool { return SameRecords(a.Batch, b) })
+// acknowledged tells whether a client heard from any cluster that b stands at its offset.
+func (pt *Part) acknowledged(b *record.Batch) bool {
+	return slices.ContainsFunc(pt.In, func(cp *ClusterPart) bool {
+		return slices.ContainsFunc(cp.Acked, func(a Ack) bool { return SameRecords(a.Batch, b) })
+	})
 }

@@ -120,6 +120,7 @@ func (r *LossReport) headings() []heading {
 		{"unexplained", "missing, with no failover, retention or compaction to explain it", r.Unexplained},
 		{"followed", "truncated from the destination to match the source", r.Followed},
 		{"copied again", "truncated, but still on the new source or the active cluster", r.Recopied},
+		{"undeleted", "kept by the copy, because the source's tombstone expired before it was mirrored", r.Undeleted},
 	}
 }
 

@@ -192,6 +192,9 @@ func (r *CheckedHistory) warnings() []string {
 	if !r.hasData {
 		list = append(list, "no record is written in this history")
 	}
+	if slices.ContainsFunc(r.Ledger.LossReports(), func(x checkers.LossReport) bool { return len(x.Undeleted) > 0 }) {
+		list = append(list, "a deleted key survives on a copy, because its tombstone expired before it was mirrored")
+	}
 	if runner.AnyIs(r.Verdicts, checkers.NotPromised) {
 		list = append(list, "a fault outside the fault model excused a property")
 	}

@@ -14,13 +14,14 @@ type WarningKind string
 
 // The kinds of warning.
 const (
-	FaultUnfinished WarningKind = "fault-unfinished" // the run ended before a timed fault did
-	FaultUnused     WarningKind = "fault-unused"     // a fault never took effect
-	ChoiceUnused    WarningKind = "choice-unused"    // a choose line never applied
-	CannotFail      WarningKind = "cannot-fail"      // an expectation had nothing to check
-	RequestFailed   WarningKind = "request-failed"   // a request got an unexpected error, or no response
-	StepUnused      WarningKind = "step-unused"      // a wait timed out, a cleaning removed nothing, or a read-back was incomplete
-	PropertyExcused WarningKind = "property-excused" // a property was excused, and no expectation says so
+	FaultUnfinished  WarningKind = "fault-unfinished"  // the run ended before a timed fault did
+	FaultUnused      WarningKind = "fault-unused"      // a fault never took effect
+	ChoiceUnused     WarningKind = "choice-unused"     // a choose line never applied
+	CannotFail       WarningKind = "cannot-fail"       // an expectation had nothing to check
+	RequestFailed    WarningKind = "request-failed"    // a request got an unexpected error, or no response
+	StepUnused       WarningKind = "step-unused"       // a wait timed out, a cleaning removed nothing, or a read-back was incomplete
+	PropertyExcused  WarningKind = "property-excused"  // a property was excused, and no expectation says so
+	TombstoneExpired WarningKind = "tombstone-expired" // a copy keeps a deleted key, because its tombstone expired before it was mirrored
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -48,7 +49,8 @@ func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Te
 
 // conclusive reports whether no other schedule can make up for w: something went wrong, or the statement applies to one schedule only.
 func (w Warning) conclusive() bool {
-	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
+	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired ||
+		w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.
@@ -84,6 +86,14 @@ func (r *Execution) warnings() []Warning {
 	r.reviewExcuses()
 	r.reviewScenario()
 	r.reviewChoices()
+	for _, report := range r.Ledger().LossReports() {
+		for _, x := range report.Undeleted {
+			names := r.Ledger().Topology.Names
+			r.review.warn(TombstoneExpired, 0, fmt.Sprintf("%s/%s key=%d", names.Cluster(x.Cluster), names.Partition(report.Partition), x.Key),
+				"survives on the copy, because its tombstone expired on the source before it was mirrored",
+				"keep delete.retention.ms above the longest pause or lag")
+		}
+	}
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.review.warnings
 }
