@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -109,6 +110,7 @@ func (*acknowledgement) duplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e
 	text := l.Replica(pt, e.Node) + " stored the same batch twice: producer " + ledger.Num(b.ProducerID) + ", sequence " +
 		ledger.Num(int64(b.BaseSequence)) + ", at offset " + ledger.Num(x.Batch.Base) + " and again at " + ledger.Num(b.Base)
 	v := ledger.Complaint(text, "the first copy is at "+ledger.Spell(x.Batch), "the second copy is at "+ledger.Spell(b), x.Index, e)
+	v.Harm = property.ConsumersAffected
 	r.Violated(AckOffset, v)
 	if pt.Replicas[e.Node].Reset >= 0 {
 		r.Violated(FreshProducer, v)
@@ -121,9 +123,9 @@ func (c *acknowledgement) offset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *ev
 	check := r.derived(l, pt)
 	check.Exercised(AckOffset)
 	if o.Floor > e.Offset {
-		check.Violated(AckOffset, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
+		check.Violated(AckOffset, withHarm(hazard, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
 			ledger.Num(o.Floor)+" when the batch was first sent", "the log end offset was "+ledger.Num(o.Floor)+" when the batch was first sent",
-			l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e))
+			l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)))
 	}
 	if b, _ := o.StoredAt(e.Offset, nil); b == nil {
 		c.nowhere(l, pt, o, e, check)
@@ -137,18 +139,18 @@ func acknowledged(l *Ledger, pt *ledger.Part, e *event.Event) string {
 
 // nowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
 func (*acknowledgement) nowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, check check) {
-	stands := "no broker in the cluster appended it"
+	stands, harm := "no broker in the cluster appended it", property.DataLost
 	if b := o.Stored[0]; b != nil {
-		stands = "it was appended at " + ledger.Spell(b)
+		stands, harm = "it was appended at "+ledger.Spell(b), property.ConsumersAffected
 	} else if s := l.LeaderLog(pt, id.Cluster(e.From)); s != nil && s.At(e.Offset) != nil {
 		stands += "; the log has a different batch at " + ledger.Contents(s.At(e.Offset).Batch)
 	}
 	v := ledger.Complaint(acknowledged(l, pt, e)+" (producer "+ledger.Num(o.Producer)+", sequence "+ledger.Num(int64(o.Sequence))+") at offset "+
 		ledger.Num(e.Offset)+", but "+stands, stands,
 		l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)
-	check.Violated(AckOffset, v)
+	check.Violated(AckOffset, withHarm(harm, v))
 	v.Sentence = "inconsistent offset: " + v.Sentence
-	check.Violated(LinearizableLog, v)
+	check.Violated(LinearizableLog, withHarm(harm, v))
 }
 
 // order judges real time. It is left out when the era has changed meanwhile: an alignment may have lowered the log end.
@@ -175,7 +177,7 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 	if o.Fresh < 0 || s == nil || s.Reset != o.Fresh || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
-	what := ""
+	what, harm := "", property.DataLost
 	switch e.To {
 	case codes.OK:
 		if o.Acks == codes.AcksNone {
@@ -193,13 +195,13 @@ func (*acknowledgement) fresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event
 		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cp, cl, o) {
 			return
 		}
-		what = l.Name(e.Peer) + " rejected its batch with " + codes.Name(e.To)
+		what, harm = l.Name(e.Peer)+" rejected its batch with "+codes.Name(e.To), property.Unavailable
 	default:
 		return
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
-	r.derived(l, pt).Violated(FreshProducer, ledger.Complaint(start+", but "+what, start, what, o.Called, e))
+	r.derived(l, pt).Violated(FreshProducer, withHarm(harm, ledger.Complaint(start+", but "+what, start, what, o.Called, e)))
 }
 
 // fencedProducer reports whether a transaction coordinator of cluster c, not the log, can have refused the batch's epoch. Either

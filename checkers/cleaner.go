@@ -19,9 +19,9 @@ func checkCleaner(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 		stable = min(stable, max(l.Cut[0].Batch.Base, s.Start)) // LastStable no longer sees the batch that e removed
 	}
 	if e.End > stable {
-		r.Violated(Durability, ledger.Complaint(where+" was compacted up to offset "+ledger.Num(e.End)+
+		r.Violated(Durability, withHarm(hazard, ledger.Complaint(where+" was compacted up to offset "+ledger.Num(e.End)+
 			", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),
-			"compaction removed records up to offset "+ledger.Num(e.End), 0, e))
+			"compaction removed records up to offset "+ledger.Num(e.End), 0, e)))
 		return
 	}
 	if byKey := e.Cause == 1; !byKey || len(l.Cut) == 0 || l.Cut[0].Now == nil {

@@ -35,7 +35,7 @@ func (*coordinators) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		before, found := previous(s, func(b *record.Batch) []record.Transaction { return b.Transactions },
 			func(x record.Transaction) bool { return x.Client == t.Client })
 		if found && !committed.Opaque(t) && !mayFollow(before, t) {
-			r.Violated(TransactionIsolation, complaint(describeTransaction(t), "the previous record is "+describeTransaction(before)))
+			r.Violated(TransactionIsolation, withHarm(hazard, complaint(describeTransaction(t), "the previous record is "+describeTransaction(before))))
 		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
 			if data, why := unmarked(l, l.Cluster(e.Node), before); data != nil {
 				r.derived(l, data).Violated(TransactionIsolation, complaint(describeTransaction(t), why))

@@ -91,7 +91,7 @@ func (c *elections) elected(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.
 	if x.isr = pt.In[cl].ISR; c.recorded && outside && !allowed {
 		did := l.Replica(pt, e.Peer) + " was elected without regard to the ISR"
 		const rule = "neither the topic's config nor a request allowed an unclean election"
-		r.Violated(Durability, ledger.Complaint(did+", but "+rule, rule, did, 0, e))
+		r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+rule, rule, did, 0, e)))
 	}
 }
 
@@ -112,7 +112,7 @@ func (c *elections) joined(l *Ledger, pt *ledger.Part, members id.Set, e *event.
 			continue
 		}
 		did := l.Replica(pt, id.Node(i)) + " joined the ISR"
-		r.Violated(Durability, ledger.Complaint(did+", but "+why, why, did, 0, e))
+		r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+why, why, did, 0, e)))
 	}
 }
 
@@ -127,7 +127,7 @@ func (c *elections) learned(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.
 	deleting := leader != nil && e.Offset <= leader.Start // logs are not compared below the leader's start
 	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied && !deleting {
 		did, why := l.Replica(pt, e.Node)+" raised its high watermark to "+ledger.Num(e.Offset), "no leader has committed "+ledger.Spell(x.Batch)
-		r.Violated(Durability, ledger.Complaint(did+", but "+why, why, did, s.Log[i].Index, e))
+		r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+why, why, did, s.Log[i].Index, e)))
 	}
 }
 
@@ -138,7 +138,7 @@ func (c *elections) acknowledged(l *Ledger, pt *ledger.Part, cl id.Cluster, e *e
 		if c.recorded && b.Acked == e.Index && b.Replicas.Len() < need && !b.Expired {
 			did := acknowledged(l, pt, e) + " at offset " + ledger.Num(e.Offset) + " with acks=all"
 			has := "only " + Several(b.Replicas.Len(), "replica", "replicas") + " had it and min.insync.replicas is " + ledger.Num(int64(need))
-			r.Violated(Durability, ledger.Complaint(did+", but "+has, has, did, 0, e))
+			r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+has, has, did, 0, e)))
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (c *elections) brokerChanged(l *Ledger, e *event.Event, r *Reporter) {
 		isr, s := pt.In[l.Cluster(e.Peer)].ISR, pt.Replicas[e.Peer]
 		if restarted && s != nil && s.LostEnd > 0 && isr.Has(e.Peer) && isr.Len() > 1 {
 			lost, kept := l.Replica(pt, e.Peer)+" restarted with a shorter log", "the controller kept it in the ISR"
-			r.Violated(Durability, ledger.Complaint(lost+", but "+kept, lost, kept, 0, e))
+			r.Violated(Durability, withHarm(hazard, ledger.Complaint(lost+", but "+kept, lost, kept, 0, e)))
 		}
 	}
 }

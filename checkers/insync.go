@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 )
 
@@ -27,9 +28,9 @@ func keepsCommitted(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 		if l.Cut[i].Now == nil || b.Last >= leader.HighWatermark || !leader.Holds(b) || leader.At(b.Base).Now == nil {
 			continue
 		}
-		lost := "ISR member " + l.Replica(pt, e.Node) + " lost " + ledger.Contents(b)
+		lost := "ISR member " + l.Replica(pt, e.Node) + " discarded " + ledger.Contents(b)
 		held := "leader " + l.Name(cp.Leader) + " has that batch below its high watermark " + ledger.Num(leader.HighWatermark)
-		r.Violated(LogMatching, ledger.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e))
+		r.Violated(LogMatching, withHarm(property.NeedlessRecopy, ledger.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e)))
 		return
 	}
 }

@@ -119,9 +119,9 @@ func (c *logMatching) inSync(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event
 				" below the high watermark " + ledger.Num(s.HighWatermark) + ": " + words, Facts: facts, Events: events})
 		}
 		if raised && o.End < s.HighWatermark && o.LostEnd < s.HighWatermark {
-			r.Violated(LogMatching, ledger.Complaint("leader "+l.Replica(pt, n)+" raised its high watermark to "+
+			r.Violated(LogMatching, withHarm(hazard, ledger.Complaint("leader "+l.Replica(pt, n)+" raised its high watermark to "+
 				ledger.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at offset "+ledger.Num(o.End),
-				l.Name(id.Node(m))+"'s log ends at offset "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e))
+				l.Name(id.Node(m))+"'s log ends at offset "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e)))
 		}
 	}
 }
@@ -140,6 +140,6 @@ func (*logMatching) itself(l *Ledger, pt *ledger.Part, e *event.Event, r *Report
 	if s.Start == e.Offset && s.End == e.End && marks {
 		says += " with different batches"
 	}
-	r.Violated(LogMatching, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+", but its events add up to "+told,
-		"the replica's events add up to "+told, "the replica reports "+says, 0, e))
+	r.Violated(LogMatching, withHarm(hazard, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+", but its events add up to "+told,
+		"the replica's events add up to "+told, "the replica reports "+says, 0, e)))
 }

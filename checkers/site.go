@@ -17,3 +17,11 @@ func (r *Reporter) locate(l *Ledger, e *event.Event) {
 		}
 	}
 }
+
+const hazard = property.Hazard
+
+// withHarm returns v with a harm other than its property's default.
+func withHarm(h property.Harm, v Violation) Violation {
+	v.Harm = h
+	return v
+}

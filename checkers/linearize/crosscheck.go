@@ -32,6 +32,7 @@ type Anomaly struct {
 	Object   string // B/t-0; mirror m of B/t-0; topic t on B
 	Sentence string
 	Events   [2]uint64 // the indexes of the events at which the window begins and ends
+	log      bool      // the object is a log, which consumers read
 }
 
 // CrossCounts say how much was cross-checked.
@@ -106,7 +107,11 @@ func (c *CrossCheck) Verdict(end uint64) (property.Verdict, CrossCounts) {
 	anomalies, counts := c.Finish(end)
 	v := property.Verdict{Property: property.Crossed.String(), Occasions: counts.Windows, Count: uint64(len(anomalies))}
 	for _, a := range anomalies[:min(len(anomalies), property.KeptViolations)] {
-		v.Violations = append(v.Violations, property.Violation{Sentence: a.Sentence, Events: a.Events,
+		harm := property.Hazard
+		if a.log {
+			harm = property.ConsumersAffected
+		}
+		v.Violations = append(v.Violations, property.Violation{Sentence: a.Sentence, Events: a.Events, Harm: harm,
 			Facts: [2]string{"the operations on " + a.Object + " completed", "no sequential order explains their results"}})
 	}
 	switch {

@@ -90,7 +90,8 @@ func (w *window[S]) close(c *CrossCheck, object string, init S, end uint64) {
 		return
 	}
 	p := picture(c, object, init, ops)
-	c.anomaly = append(c.anomaly, Anomaly{Object: object, Sentence: p.sentence, Events: [2]uint64{from, end}})
+	_, log := any(init).(logState)
+	c.anomaly = append(c.anomaly, Anomaly{Object: object, Sentence: p.sentence, Events: [2]uint64{from, end}, log: log})
 	if len(c.pictures) < property.KeptViolations {
 		c.pictures = append(c.pictures, p)
 	}

@@ -1,5 +1,7 @@
 package property
 
+import "slices"
+
 // Harm is what a violation does to the clusters' users. A higher value is worse.
 type Harm uint8
 
@@ -13,10 +15,20 @@ const (
 	DataLost                          // a committed record is gone
 )
 
-var harmNames = [...]string{"unknown", "only a hazard", "needless recopy", "consumers affected", "unavailable", "logs diverged", "data lost"}
+var harmNames = [...]string{"harm unknown", "only a hazard so far", "needless recopy", "consumers affected", "unavailable", "logs diverged", "data lost"}
+var harmTokens = []string{"unknown", "only-a-hazard", "needless-recopy", "consumers-affected", "unavailable", "logs-diverged", "data-lost"}
 
 // String returns the harm in words.
 func (h Harm) String() string { return harmNames[h] }
+
+// MarshalText returns the harm as JSON spells it, such as data-lost.
+func (h Harm) MarshalText() ([]byte, error) { return []byte(harmTokens[h]), nil }
+
+// UnmarshalText reverses MarshalText. Any other word is an unknown harm.
+func (h *Harm) UnmarshalText(text []byte) error {
+	*h = Harm(max(0, slices.Index(harmTokens, string(text))))
+	return nil
+}
 
 // Harm returns the harm of a violation of p, unless the violation states another.
 func (p ID) Harm() Harm {
@@ -25,7 +37,7 @@ func (p ID) Harm() Harm {
 		return DataLost
 	case LogMatching, MirrorPrefix, Convergence, ExactCut, ReplicasAligned, TopicIdentity, ReadOnly:
 		return LogsDiverged
-	case IntentObeyed, ReachesDesired, LagDrains, BecomesWritable, IsrHeals, FaultIsolation, FailoverAvailable, SafeDiscovery:
+	case ReachesDesired, LagDrains, BecomesWritable, IsrHeals, FaultIsolation, FailoverAvailable, SafeDiscovery:
 		return Unavailable
 	case ClientEpoch, GroupOffset, NoOpenTransaction, TransactionIsolation, LinearizableLog, ConsumerProgress, ClientRecords, ClientTransactions:
 		return ConsumersAffected

@@ -163,7 +163,7 @@ func TestProve(t *testing.T) {
 	if err != nil || !caught {
 		t.Fatalf("%v %v\n%s", caught, err, &out)
 	}
-	for _, want := range []string{"VIOLATED transaction-isolation: ", "transaction-isolation  ok ", "1 of 1 expected violations caught"} {
+	for _, want := range []string{"VIOLATED transaction-isolation (consumers affected): ", "transaction-isolation  ok ", "1 of 1 expected violations caught"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}

@@ -85,8 +85,8 @@ func TestCheck(t *testing.T) {
 func TestCheckPrints(t *testing.T) {
 	file, _ := takeHistory(t, "F4", "--protocol", "start-stop", "--set", "marker=none")
 	_, out, _ := command("check", file)
-	for _, want := range []string{"mirrorsim run F4 --protocol start-stop --set marker=none", "VIOLATED log-matching: ", "  Line ", "Key events for t-0",
-		"Logs at ", "0-2@0 3:reset@1 4@1", "VIOLATED convergence: ", "\nviolated: "} {
+	for _, want := range []string{"mirrorsim run F4 --protocol start-stop --set marker=none", "VIOLATED log-matching (logs diverged): ", "  Line ", "Key events for t-0",
+		"Logs at ", "0-2@0 3:reset@1 4@1", "VIOLATED convergence (logs diverged): ", "\nviolated: logs diverged; "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it lacks %q:\n%s", want, out)
 		}

@@ -31,7 +31,7 @@ func TestDoom(t *testing.T) {
 	code, text, diag := command(args...)
 	words := strings.Join(strings.Fields(text), " ")
 	for _, want := range append(r.Conclusion, r.Sentence, "0+0 (last safe) b1 t-0 completes stop step", "10+10 #################### (first doomed) b1 crashes",
-		"skips the remaining faults", "position-durable: B/t-0 is STOPPED") {
+		"skips the remaining faults", "position-durable (only a hazard so far): B/t-0 is STOPPED") {
 		if code != 0 || diag != "" || !strings.Contains(words, strings.Join(strings.Fields(want), " ")) {
 			t.Errorf("exit status %d, it lacks %q:\n%s%s", code, want, text, diag)
 		}

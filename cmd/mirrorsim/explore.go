@@ -197,7 +197,7 @@ func unwritten(file string) string {
 func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) {
 	fmt.Fprintf(out, "explore %s: %s, steps %d to %d, up to %s\n\n", r.Scenario, f.o.Design.Flags(), r.From, r.To, bounds(r.Departures, r.Crashes))
 	for i, v := range r.Violations {
-		label := "VIOLATED " + v.Property
+		label := fmt.Sprintf("VIOLATED %s (%v)", v.Property, v.Harm)
 		if v.Property == runner.Expectation {
 			label = "UNMET EXPECTATION"
 		}

@@ -120,7 +120,8 @@ func (f *guideFlags) write(r *guide.GuideReport) error {
 func printGuide(out io.Writer, r *guide.GuideReport, d *runner.Design) {
 	fmt.Fprintf(out, "guide: %s, faults %s, from seed %d\n\n", d.Flags(), r.Faults, r.SeedStart)
 	for _, x := range r.Failures {
-		fmt.Fprintf(out, "VIOLATED %s in %s, group %s, first in run %d:\n  %s\n", x.Property, checkers.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
+		fmt.Fprintf(out, "VIOLATED %s (%v) in %s, group %s, first in run %d:\n  %s\n", x.Property, x.Harm,
+			checkers.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
 		fmt.Fprintf(out, "  started from seed %d\n", x.Seed)
 		for _, b := range x.Branches {
 			fmt.Fprintf(out, "  branched at turn %d with schedule seed %d, in state %s\n", b.Turn, b.Seed, b.State)

@@ -217,7 +217,7 @@ func TestShowStory(t *testing.T) {
 		t.Errorf("exit status %d:\n%s", code, out)
 	}
 	code, other, _ := command("scenarios", "show", "F4", "--story", "--set", "marker=none", "--set", "lookup-missing=minus-one")
-	if code != 0 || !strings.Contains(other, "VIOLATED convergence: ") {
+	if code != 0 || !strings.Contains(other, "VIOLATED convergence (logs diverged): ") {
 		t.Errorf("exit status %d:\n%s", code, other)
 	}
 	_, asJSON, _ := command("scenarios", "show", "F4", "--story", "--json")

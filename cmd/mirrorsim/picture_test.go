@@ -26,7 +26,7 @@ func TestPictures(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			code, out, diag := command(c.args...)
-			wantInOrder(t, out, "VIOLATED cross-check: ", "\n  Diagram: ")
+			wantInOrder(t, out, "VIOLATED cross-check (consumers affected): ", "\n  Diagram: ")
 			_, rest, _ := strings.Cut(out, "  Diagram: ")
 			file, _, _ := strings.Cut(rest, "\n")
 			if code != 1 || !strings.HasPrefix(file, c.dir) || filepath.Base(file) != "T4-B-t-0.html" {

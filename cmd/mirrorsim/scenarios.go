@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -215,6 +216,7 @@ type verifyFailed struct {
 	Reproduce string `json:"reproduce"`       // the command
 
 	Findings []explain.Finding `json:"findings,omitempty"` // whose fixes remove the violations on the default schedule
+	Harm     property.Harm     `json:"harm,omitempty"`     // the worst of the run's violations
 }
 
 type verifyFlags struct {
@@ -350,7 +352,8 @@ func (rep *verified) add(out io.Writer, name string, checks []runner.Check, expo
 			continue
 		}
 		failed++
-		rep.Problems = append(rep.Problems, verifyFailed{name, x.Wrong, x.Problem, x.Command, exposed})
+		rep.Problems = append(rep.Problems, verifyFailed{name, x.Wrong, x.Problem, x.Command, exposed,
+			runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm})
 		if !asJSON {
 			fmt.Fprintf(out, "%s: %s\n  reproduce: %s\n", strings.TrimSpace(name+" "+x.Wrong), x.Problem, x.Command)
 			for _, f := range exposed {

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -73,16 +74,17 @@ func (f *shrinkFlags) parse() error {
 
 // shrunkReport is a shrinking as JSON, schema mirrorsim.shrink/1.
 type shrunkReport struct {
-	Schema       string      `json:"schema"`         // mirrorsim.shrink/1
-	Property     string      `json:"property"`       // that is violated
-	Group        string      `json:"group"`          // of the failure
-	Sentence     string      `json:"sentence"`       // what contradicts the property
-	Runs         int         `json:"runs"`           // that it took
-	Before       shrink.Size `json:"before"`         // the size of the scenario as it came
-	After        shrink.Size `json:"after"`          // the size of what is left
-	StoppedEarly bool        `json:"stopped_early"`  // interrupted, or out of runs
-	File         string      `json:"file,omitempty"` // into which it was written
-	Scenario     string      `json:"scenario"`       // what is left, as text; empty where it was interrupted before anything was
+	Schema       string        `json:"schema"`         // mirrorsim.shrink/1
+	Property     string        `json:"property"`       // that is violated
+	Group        string        `json:"group"`          // of the failure
+	Sentence     string        `json:"sentence"`       // what contradicts the property
+	Harm         property.Harm `json:"harm"`           // what it does to users
+	Runs         int           `json:"runs"`           // that it took
+	Before       shrink.Size   `json:"before"`         // the size of the scenario as it came
+	After        shrink.Size   `json:"after"`          // the size of what is left
+	StoppedEarly bool          `json:"stopped_early"`  // interrupted, or out of runs
+	File         string        `json:"file,omitempty"` // into which it was written
+	Scenario     string        `json:"scenario"`       // what is left, as text; empty where it was interrupted before anything was
 
 	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
 
@@ -154,13 +156,13 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	}
 	switch {
 	case *f.json:
-		printJSON(out, shrunkReport{"mirrorsim.shrink/1", x.Problem.Property, x.Problem.Group, x.Problem.Sentence, x.Runs,
+		printJSON(out, shrunkReport{"mirrorsim.shrink/1", x.Problem.Property, x.Problem.Group, x.Problem.Sentence, x.Problem.Harm, x.Runs,
 			x.Before, x.After, x.StoppedEarly, f.out, text, doom, runner.SimulationVersion()})
 	case f.out == "":
 		fmt.Fprint(out, text)
 	default:
-		fmt.Fprintf(out, "%s: %s\nShrunk in %s from %v to %v.\nReproduce: mirrorsim run %s\n", x.Problem.Property,
-			x.Problem.Sentence, checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runnable(f.out))
+		fmt.Fprintf(out, "%v\nShrunk in %s from %v to %v.\nReproduce: mirrorsim run %s\n", x.Problem,
+			checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runnable(f.out))
 	}
 	if doom != nil && !*f.json {
 		fmt.Fprintln(out, "\nPoint of no return:")

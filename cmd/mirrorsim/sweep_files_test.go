@@ -40,9 +40,9 @@ func TestStoredResumeFiles(t *testing.T) {
 	nextBlock := strings.Replace(strings.SplitAfter(v1, "\n")[1], `"seed_start":0`, `"seed_start":6`, 1)
 	fresh := commandJSON[sweep.SweepReport](t, strings.Fields(line)...)
 	for _, c := range []struct{ text, label, result string }{
-		{v1, "an older version of mirrorsim (v0.1.0)", "violated: 6 runs, 2 passed, 4 failed"},
-		{v1 + nextBlock, "an older version of mirrorsim (v0.1.0)", "violated: 12 runs, 4 passed, 8 failed"},
-		{sweepFile(t, "testdata/v2/sweep.jsonl"), "simulation version 1c950cdd-4746d71c", "violated: 6 runs, 3 passed, 3 failed"},
+		{v1, "an older version of mirrorsim (v0.1.0)", "violated: harm unknown; 6 runs, 2 passed, 4 failed"},
+		{v1 + nextBlock, "an older version of mirrorsim (v0.1.0)", "violated: harm unknown; 12 runs, 4 passed, 8 failed"},
+		{sweepFile(t, "testdata/v2/sweep.jsonl"), "simulation version 1c950cdd-4746d71c", "violated: harm unknown; 6 runs, 3 passed, 3 failed"},
 	} {
 		file := filepath.Join(t.TempDir(), "resume.jsonl")
 		writeSweepFile(t, file, c.text)

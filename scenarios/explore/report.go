@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -47,15 +48,16 @@ type ExploreReport struct {
 // ExploreViolation is the shortest run that violates a property: one with the fewest departures and crashes, and of those with few
 // moves.
 type ExploreViolation struct {
-	Property   string   `json:"property"`   // that is violated
-	Sentence   string   `json:"sentence"`   // what contradicts it, with numbers
-	Group      string   `json:"group"`      // failures of one group are likely to have one reason
-	Trail      []string `json:"trail"`      // the last points of the protocol before it
-	Departures int      `json:"departures"` // of this run
-	Crashes    int      `json:"crashes"`    // of this run
-	Moves      int      `json:"moves"`      // that led to it: things that happened, crashes and starts
-	Scenario   string   `json:"scenario"`   // a file that mirrorsim run repeats it from
-	Acts       []string `json:"acts"`       // the last before it
+	Property   string        `json:"property"`   // that is violated
+	Sentence   string        `json:"sentence"`   // what contradicts it, with numbers
+	Harm       property.Harm `json:"harm"`       // what it does to users
+	Group      string        `json:"group"`      // failures of one group are likely to have one reason
+	Trail      []string      `json:"trail"`      // the last points of the protocol before it
+	Departures int           `json:"departures"` // of this run
+	Crashes    int           `json:"crashes"`    // of this run
+	Moves      int           `json:"moves"`      // that led to it: things that happened, crashes and starts
+	Scenario   string        `json:"scenario"`   // a file that mirrorsim run repeats it from
+	Acts       []string      `json:"acts"`       // the last before it
 
 	Result *runner.Result `json:"-"` // of the file's run
 }
@@ -139,7 +141,7 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 	for _, p := range r.Problems() {
 		if p.Property == f.property {
 			c.Story = x.story(&p, f)
-			return &ExploreViolation{Property: p.Property, Sentence: p.Sentence, Group: p.Group, Trail: p.Trail, Departures: f.departures,
+			return &ExploreViolation{Property: p.Property, Sentence: p.Sentence, Harm: p.Harm, Group: p.Group, Trail: p.Trail, Departures: f.departures,
 				Crashes: f.crashes, Moves: f.depth, Scenario: string(c.AppendText(nil)), Acts: tail.Rows(), Result: r}, nil
 		}
 	}

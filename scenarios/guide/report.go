@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -33,16 +34,17 @@ type GuideReport struct {
 
 // GuideFailure is a group of failures; all but Runs is of the first of its runs.
 type GuideFailure struct {
-	Property   string   `json:"property"`       // that is violated
-	Group      string   `json:"group"`          // failures of one group are likely to have one reason
-	Sentence   string   `json:"sentence"`       // what contradicts the property
-	Runs       int      `json:"runs"`           // that belong to it
-	Run        int      `json:"run"`            // its number
-	Deliveries uint64   `json:"deliveries"`     // of the search, up to its end
-	Seed       uint64   `json:"seed"`           // of its scenario, and of its choices up to the first branch
-	Branches   []Branch `json:"branches"`       // empty: it is the run of the seed
-	Scenario   string   `json:"scenario"`       // a file that fails by itself
-	File       string   `json:"file,omitempty"` // into which the scenario was written
+	Property   string        `json:"property"`       // that is violated
+	Group      string        `json:"group"`          // failures of one group are likely to have one reason
+	Sentence   string        `json:"sentence"`       // what contradicts the property
+	Harm       property.Harm `json:"harm"`           // what it does to users
+	Runs       int           `json:"runs"`           // that belong to it
+	Run        int           `json:"run"`            // its number
+	Deliveries uint64        `json:"deliveries"`     // of the search, up to its end
+	Seed       uint64        `json:"seed"`           // of its scenario, and of its choices up to the first branch
+	Branches   []Branch      `json:"branches"`       // empty: it is the run of the seed
+	Scenario   string        `json:"scenario"`       // a file that fails by itself
+	File       string        `json:"file,omitempty"` // into which the scenario was written
 }
 
 func newGuideReport(o *GuideOptions) *GuideReport {
@@ -69,14 +71,14 @@ func (r *GuideReport) add(g *guide, x *GuidedRun) {
 	p := x.Problems[0]
 	if x.Differs {
 		p = runner.Problem{Property: runner.Determinism, Group: runner.GroupOf(runner.Determinism, "", nil),
-			Sentence: "the saved scenario does not reproduce the run"}
+			Harm: property.Hazard, Sentence: "the saved scenario does not reproduce the run"}
 	}
 	i := slices.IndexFunc(r.Failures, func(f *GuideFailure) bool { return f.Property == p.Property && f.Group == p.Group })
 	if i < 0 {
 		i = len(r.Failures)
 		file := x.File(g.options.Design)
-		file.Story = p.Property + ": " + p.Sentence + "."
-		r.Failures = append(r.Failures, &GuideFailure{Property: p.Property, Group: p.Group, Sentence: p.Sentence, Run: x.Number,
+		file.Story = p.String() + "."
+		r.Failures = append(r.Failures, &GuideFailure{Property: p.Property, Group: p.Group, Sentence: p.Sentence, Harm: p.Harm, Run: x.Number,
 			Deliveries: x.Total, Seed: x.Seed, Branches: append([]Branch{}, x.Branches...), Scenario: string(file.AppendText(nil))})
 	}
 	r.Failures[i].Runs++

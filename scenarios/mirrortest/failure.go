@@ -35,7 +35,7 @@ type failure struct {
 // String minimizes the scenario, saves it and returns the report.
 func (f *failure) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n\nReproduce:\n  %s\n", f.problem.Property, f.problem.Sentence, goTestCommand(f.test))
+	fmt.Fprintf(&b, "%v\n\nReproduce:\n  %s\n", f.problem, goTestCommand(f.test))
 	needsGo := f.needsGo()
 	if f.command != "" && !needsGo {
 		fmt.Fprintf(&b, "  %s\n", f.command)

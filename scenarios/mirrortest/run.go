@@ -193,7 +193,7 @@ func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 			}
 			t.Fatalf("%s is violated", p.Property)
 		case p.Property:
-			t.Logf("%s is violated, as expected: %s", p.Property, p.Sentence)
+			t.Logf("%s is violated, as expected (%v): %s", p.Property, p.Harm, p.Sentence)
 			return result, true
 		}
 	}

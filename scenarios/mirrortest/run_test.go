@@ -79,7 +79,7 @@ func TestFailureReproduces(t *testing.T) {
 			t.Errorf("missing %q in:\n%s", want, report)
 		}
 	}
-	property, _, _ := strings.Cut(report, ":")
+	property, _, _ := strings.Cut(report, " (logs diverged): ")
 	Run(t, saved(t, report), WantViolation(property))
 }
 

@@ -113,7 +113,7 @@ func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *fo
 func (a *groupAnswerer) violate(property checkers.ID, sentence string) {
 	if !slices.ContainsFunc(a.violations, func(v Violation) bool { return v.Property == property.String() }) {
 		a.violations = append(a.violations, Violation{Property: property.String(), Runs: a.seeds, Sentence: sentence, Seed: a.options.Start,
-			Command: a.planCommand() + " --ask Q3 --faults none"})
+			Harm: property.Harm(), Command: a.planCommand() + " --ask Q3 --faults none"})
 	}
 }
 

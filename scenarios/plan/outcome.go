@@ -69,7 +69,7 @@ func (o *observer) finish(r *runner.Result) *outcome {
 	}
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated {
-			x.violations = append(x.violations, Violation{Property: v.Property, Sentence: v.Violations[0].Sentence})
+			x.violations = append(x.violations, Violation{Property: v.Property, Sentence: v.Violations[0].Sentence, Harm: v.Violations[0].Harm})
 		}
 	}
 	result := *x // so that the run's ledger can be freed

@@ -1,5 +1,7 @@
 package plan
 
+import "mirrorsim/checkers/property"
+
 // PlanReport is what a plan comes to, as JSON, schema mirrorsim.plan/1. Fields may be added within a version, none removed.
 type PlanReport struct {
 	Schema       string            `json:"schema"`               // mirrorsim.plan/1
@@ -141,11 +143,12 @@ type Unanswered struct {
 
 // Violation is a property of the design that fell in some runs.
 type Violation struct {
-	Property string `json:"property"` // by its name
-	Runs     int    `json:"runs"`     // in how many
-	Sentence string `json:"sentence"` // what contradicts it, by the names of the file
-	Seed     uint64 `json:"seed"`     // of the first
-	Command  string `json:"command"`  // that repeats it
+	Property string        `json:"property"` // by its name
+	Runs     int           `json:"runs"`     // in how many
+	Sentence string        `json:"sentence"` // what contradicts it, by the names of the file
+	Harm     property.Harm `json:"harm"`     // what it does to users
+	Seed     uint64        `json:"seed"`     // of the first
+	Command  string        `json:"command"`  // that repeats it
 
 	NeedsFault bool `json:"needs_fault,omitempty"` // it was seen only with injected faults
 }

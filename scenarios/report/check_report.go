@@ -2,6 +2,7 @@ package report
 
 import (
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -31,11 +32,12 @@ type HistoryReport struct {
 // HistoryViolation is one violation, with the indexes of the events that show it, and their lines in the file; 0 where a fact
 // is that something is missing.
 type HistoryViolation struct {
-	Property string    `json:"property"` // that is violated
-	Sentence string    `json:"sentence"` // what contradicts it, with numbers
-	Facts    [2]string `json:"facts"`    // the two facts that contradict each other
-	Events   [2]uint64 `json:"events"`   // their indexes; 0 where a fact is that something is missing
-	Lines    [2]uint64 `json:"lines"`    // their lines in the file
+	Property string        `json:"property"` // that is violated
+	Sentence string        `json:"sentence"` // what contradicts it, with numbers
+	Facts    [2]string     `json:"facts"`    // the two facts that contradict each other
+	Events   [2]uint64     `json:"events"`   // their indexes; 0 where a fact is that something is missing
+	Lines    [2]uint64     `json:"lines"`    // their lines in the file
+	Harm     property.Harm `json:"harm"`     // what it does to users
 }
 
 // HistoryUnknown is a kind of events that was not understood.
@@ -66,7 +68,7 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 }
 
 func (r *CheckedHistory) violation(property string, x *checkers.Violation) HistoryViolation {
-	v := HistoryViolation{Property: property, Sentence: x.Sentence, Facts: x.Facts, Events: x.Events}
+	v := HistoryViolation{Property: property, Sentence: x.Sentence, Facts: x.Facts, Events: x.Events, Harm: x.Harm}
 	if x.Events != [2]uint64{} {
 		v.Lines = [2]uint64{r.Line(x.Events[0]), r.Line(x.Events[1])}
 	}

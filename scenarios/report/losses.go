@@ -7,8 +7,8 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// lossLines totals the loss reports of all partitions, one line for each way of losing data.
-func lossLines(l *checkers.Ledger) (lines []string) {
+// lossLines totals the loss reports of all partitions, one line for each way of losing data. It gives no all-clear after a violation.
+func lossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	reports := l.LossReports()
 	for _, kind := range []struct {
 		label   string
@@ -22,6 +22,7 @@ func lossLines(l *checkers.Ledger) (lines []string) {
 		{"Truncated to follow the source", func(r checkers.LossReport) []checkers.LostRecord { return r.Followed }},
 		{"Removed by a fault outside the fault model", func(r checkers.LossReport) []checkers.LostRecord { return r.Faulted }},
 		{"Lost without explanation", func(r checkers.LossReport) []checkers.LostRecord { return r.Unexplained }},
+		{"Kept because the tombstone expired before it was mirrored", func(r checkers.LossReport) []checkers.LostRecord { return r.Undeleted }},
 	} {
 		var total, acknowledged int
 		var where string
@@ -50,7 +51,7 @@ func lossLines(l *checkers.Ledger) (lines []string) {
 		lines = append(lines, fmt.Sprintf("Committed transactions aborted by a failover: %d. Hanging transactions: %d. Duplicate records: %d.",
 			aborted, hanging, duplicates))
 	}
-	if len(reports) > 0 && len(lines) == 0 {
+	if len(reports) > 0 && len(lines) == 0 && !violated {
 		return []string{"No record was lost to a failover or failback."}
 	}
 	return lines

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -77,8 +78,8 @@ func (s *screen) write() {
 	list(s, s.notes, "notes", func(note string) string { return note })
 	if s.verbose {
 		s.writeTables()
-	} else if len(violated) == 0 {
-		for _, line := range lossLines(s.ledger) {
+	} else {
+		for _, line := range lossLines(s.ledger, len(violated) > 0) {
 			s.say(line)
 		}
 	}
@@ -128,19 +129,21 @@ func (o *outcome) snapshotIndex(v checkers.Verdict) int {
 	return slices.IndexFunc(o.violations, func(s *snapshot) bool { return s.property == v.Property })
 }
 
-// violated returns the violated properties in order of detection.
+// violated returns the violated properties, the worst harm first and then in order of detection.
 func (o *outcome) violated() []checkers.Verdict {
 	all := slices.DeleteFunc(slices.Clone(o.verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
-	slices.SortStableFunc(all, func(a, b checkers.Verdict) int { return o.snapshotIndex(a) - o.snapshotIndex(b) })
+	slices.SortStableFunc(all, func(a, b checkers.Verdict) int {
+		return cmp.Or(cmp.Compare(runner.Worst(b).Harm, runner.Worst(a).Harm), o.snapshotIndex(a)-o.snapshotIndex(b))
+	})
 	return all
 }
 
-// writeViolations explains the first violation in full. Later ones are often its consequences.
+// writeViolations explains the worst violation in full.
 func (s *screen) writeViolations(violated []checkers.Verdict) {
 	var others []string
 	for i, v := range violated {
 		if i > s.items && v.Property != checkers.Crossed.String() { // which has a picture to point at
-			others = append(others, v.Property)
+			others = append(others, fmt.Sprintf("%s (%v)", v.Property, runner.Worst(v).Harm))
 			continue
 		}
 		s.writeViolation(v, i == 0 || s.verbose)
@@ -154,9 +157,9 @@ func (s *screen) writeViolations(violated []checkers.Verdict) {
 }
 
 func (s *screen) writeViolation(v checkers.Verdict, explain bool) {
-	for i, x := range v.Violations {
-		s.say("VIOLATED " + v.Property + ": " + x.Sentence)
-		if v.Property == checkers.Crossed.String() && i < len(s.pictures) {
+	for _, x := range slices.SortedStableFunc(slices.Values(v.Violations), func(a, b checkers.Violation) int { return cmp.Compare(b.Harm, a.Harm) }) {
+		s.say(fmt.Sprintf("VIOLATED %s (%v): %s", v.Property, x.Harm, x.Sentence))
+		if i := slices.Index(v.Violations, x); v.Property == checkers.Crossed.String() && i < len(s.pictures) {
 			s.lines = append(s.lines, "  Diagram: "+s.pictures[i])
 		}
 		for k, fact := range x.Facts {
@@ -235,7 +238,9 @@ func (o *outcome) verdictLine() string {
 		parts = append(parts, checkers.Several(o.warnings, "warning", "warnings"))
 	}
 	verdict := o.verdict
-	if count[checkers.Violated] == 0 && len(o.failures) > 0 {
+	if count[checkers.Violated] > 0 {
+		parts[0] = fmt.Sprintf("%v; %s", runner.Worst(o.verdicts...).Harm, parts[0])
+	} else if len(o.failures) > 0 {
 		verdict = "not as expected"
 	}
 	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)

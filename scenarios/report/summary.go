@@ -5,13 +5,14 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
 
-// Summary describes one run on about one screen: the first violation with the logs and events behind it, or the key events of
+// Summary describes one run on about one screen: the worst violation with the logs and events behind it, or the key events of
 // a run that passed. Set runner.Options.Story to [Summary.Narrator] before the run and call [Summary.Text] after it.
 type Summary struct {
 	Quiet    bool     // omit the events and logs of a run that passed
@@ -52,6 +53,9 @@ func (s *Summary) Text(r *runner.Result) string {
 	}
 	if r.Strict && o.warnings > 0 {
 		o.notes = append(o.notes, "UNKNOWN the run has warnings, so strict mode does not count it as a pass")
+	}
+	if runner.Worst(r.Verdicts...).Harm == property.Hazard {
+		o.notes = append(o.notes, "NOTE a run stops after its first violation, so worse harm could have followed")
 	}
 	if r.Unpromised {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")

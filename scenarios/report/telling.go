@@ -27,7 +27,7 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 	fmt.Fprintf(&b, "%s: %s\n\n%s\n%s\n", name, d.Flags(), s.Story, o.String())
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated {
-			fmt.Fprintf(&b, "VIOLATED %s: %s\n", v.Property, v.Violations[0].Sentence)
+			fmt.Fprintf(&b, "VIOLATED %v\n", runner.Worst(v))
 		}
 	}
 	for _, x := range r.Failures {

@@ -93,7 +93,7 @@ func TestStoryShowsAChange(t *testing.T) {
 			t.Errorf("%q stands in the one: %v, in the other: %v", want, strings.Contains(as, want), strings.Contains(wrong, want))
 		}
 	}
-	for _, want := range []string{"VIOLATED log-matching: ", "UNMET EXPECTATION line "} {
+	for _, want := range []string{"VIOLATED log-matching (logs diverged): ", "UNMET EXPECTATION line "} {
 		if strings.Contains(as, want) || !strings.Contains(wrong, want) {
 			t.Errorf("%q stands in the one: %v, in the other: %v", want, strings.Contains(as, want), strings.Contains(wrong, want))
 		}

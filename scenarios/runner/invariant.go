@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -21,6 +22,7 @@ type Invariant struct {
 	Check    EventCheck                   // called for every event; concurrent runs share it, so it keeps no state
 	NewCheck func() EventCheck            // called once per run, for a check that keeps state
 	AtEnd    func(*checkers.Ledger) error // called after the last event
+	Harm     property.Harm                // of a violation; unknown if not set
 }
 
 func validateInvariants(list []Invariant) error {
@@ -86,5 +88,5 @@ func (x *invariantRun) finish(l *checkers.Ledger) checkers.Verdict {
 
 func (x *invariantRun) violate(sentence string, index uint64) {
 	x.verdict.Status, x.verdict.Count = checkers.Violated, 1
-	x.verdict.Violations = []checkers.Violation{{Sentence: sentence, Events: [2]uint64{index, index}}}
+	x.verdict.Violations = []checkers.Violation{{Sentence: sentence, Events: [2]uint64{index, index}, Harm: x.Harm}}
 }

@@ -17,12 +17,33 @@ import (
 // Problem is one thing that a run failed by, with the group that it belongs to: failures of one group are likely to have
 // one reason.
 type Problem struct {
-	Property string   // its id, or Expectation, or Determinism
-	Sentence string   // what contradicts what, for people
-	Group    string   // 4 hex digits: a hash of the property and the check that failed
-	Trail    []string // the last points of the protocol before it, with nodes named by role
+	Property string        // its id, or Expectation, or Determinism
+	Sentence string        // what contradicts what, for people
+	Group    string        // 4 hex digits: a hash of the property and the check that failed
+	Harm     property.Harm // unknown for an expectation
+	Trail    []string      // the last points of the protocol before it, with nodes named by role
 
 	at uint64 // the index of the later event that shows it
+}
+
+// String returns the property, the harm and the sentence.
+func (p Problem) String() string {
+	if p.Property == Expectation {
+		return p.Property + ": " + p.Sentence
+	}
+	return fmt.Sprintf("%s (%v): %s", p.Property, p.Harm, p.Sentence)
+}
+
+// Worst returns the violation with the worst harm among the violated verdicts, or the zero Problem. It has no group or trail.
+func Worst(verdicts ...checkers.Verdict) (worst Problem) {
+	for _, v := range verdicts {
+		for _, x := range v.Violations {
+			if v.Status == checkers.Violated && (worst.Property == "" || x.Harm > worst.Harm) {
+				worst = Problem{Property: v.Property, Sentence: x.Sentence, Harm: x.Harm}
+			}
+		}
+	}
+	return worst
 }
 
 // Problems that are not those of a property of package checkers.
@@ -79,7 +100,7 @@ func (r *Result) Problems() []Problem {
 
 // problem assigns a violation to its group, which depends on neither names nor the wording of the violation.
 func (r *Result) problem(v *checkers.Verdict, x *checkers.Violation) Problem {
-	p := Problem{Property: v.Property, Sentence: x.Sentence, at: max(x.Events[0], x.Events[1])}
+	p := Problem{Property: v.Property, Sentence: x.Sentence, Harm: x.Harm, at: max(x.Events[0], x.Events[1])}
 	if p.at == 0 {
 		p.at = r.Events // something is missing: that is known at the end
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
@@ -70,10 +71,11 @@ type ReportProperty struct {
 
 // ReportViolation is one violation with the indexes of the events that show it.
 type ReportViolation struct {
-	Property string    `json:"property"` // that is violated
-	Sentence string    `json:"sentence"` // what contradicts it, with numbers
-	Events   [2]uint64 `json:"events"`   // indexes of those that show it; 0 where a fact is that something is missing
-	Group    string    `json:"group"`    // failures of one group are likely to have one reason
+	Property string        `json:"property"` // that is violated
+	Sentence string        `json:"sentence"` // what contradicts it, with numbers
+	Events   [2]uint64     `json:"events"`   // indexes of those that show it; 0 where a fact is that something is missing
+	Group    string        `json:"group"`    // failures of one group are likely to have one reason
+	Harm     property.Harm `json:"harm"`     // what it does to users
 }
 
 // ReportExcuse is a property that the run was beyond the budget of.
@@ -164,7 +166,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	for _, v := range r.Verdicts {
 		rep.Properties = append(rep.Properties, ReportProperty{v.Property, narrate.Status(v.Status), v.Occasions, v.Count})
 		for _, x := range v.Violations {
-			rep.Violations = append(rep.Violations, ReportViolation{v.Property, x.Sentence, x.Events, r.problem(&v, &x).Group})
+			rep.Violations = append(rep.Violations, ReportViolation{v.Property, x.Sentence, x.Events, r.problem(&v, &x).Group, x.Harm})
 		}
 	}
 	c := r.Caveats()

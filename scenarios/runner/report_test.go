@@ -46,7 +46,7 @@ func asserting(t *testing.T, text string) *Result {
 func TestAssertionIsTold(t *testing.T) {
 	r := asserting(t, mirroring+"fault crash b1 for 1s\nuntil lag B/t-0=77 within 5s\n")
 	const says = "the log of b1 is readable"
-	if s := r.Summary(); s != "assertion: a model assertion failed on b1: "+says {
+	if s := r.Summary(); s != "assertion (only a hazard so far): a model assertion failed on b1: "+says {
 		t.Errorf("the summary is %q", s)
 	}
 	if len(r.Failures) != 1 || r.Failures[0].Got != "a failed model assertion ended the run: "+says {

@@ -187,7 +187,7 @@ func violatedToo(r *Result, named []string) string {
 	}
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated && !live[v.Property] && !slices.Contains(named, v.Property) {
-			return fmt.Sprintf("%s is violated too, but no `wrong` line with these options lists it: %s", v.Property, v.Violations[0].Sentence)
+			return fmt.Sprintf("%s is violated too, but no `wrong` line with these options lists it: %s (%v)", v.Property, Worst(v).Sentence, Worst(v).Harm)
 		}
 	}
 	return ""
@@ -199,12 +199,10 @@ func (r *Result) onlyExpected() bool {
 	return !violated && len(r.Failures) > 0 && strings.HasPrefix(r.Failures[0].Text, "expect ")
 }
 
-// Summary is what failed first, in one sentence: an assertion, a property, or an expectation.
+// Summary is one sentence: the worst violation, or else the first unmet expectation.
 func (r *Result) Summary() string {
-	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
-			return v.Property + ": " + v.Violations[0].Sentence
-		}
+	if worst := Worst(r.Verdicts...); worst.Property != "" {
+		return worst.String()
 	}
 	for _, f := range r.Failures {
 		return AtLine(f.Line) + f.Text + ": " + f.Got

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
@@ -24,6 +25,7 @@ type DoomReport struct {
 	Group         string                `json:"group"`               // of the failure
 	GroupOnly     bool                  `json:"group_only"`          // only failures of the group count
 	Sentence      string                `json:"sentence"`            // what contradicts the property
+	Harm          property.Harm         `json:"harm"`                // what it does to users
 	Noise         DoomNoise             `json:"noise"`               // the network of the continuations
 	FaultsEnd     bool                  `json:"faults_end"`          // continuations go without the faults that have not fallen yet
 	Each          int                   `json:"each"`                // continuations that measure a moment once
@@ -79,8 +81,8 @@ func UnmeasuredDoom(name string, o DoomOptions, command string) *DoomReport {
 func (d *dooming) report() *DoomReport {
 	last := len(d.list) - 1
 	r := &DoomReport{Schema: "mirrorsim.doom/1", Version: runner.Version, Scenario: d.name, Protocol: d.options.Design.Report(),
-		Simulation: runner.SimulationVersion(),
-		Property:   d.problem.Property, Group: d.problem.Group, GroupOnly: d.options.Group != "", Sentence: d.problem.Sentence,
+		Simulation: runner.SimulationVersion(), Harm: d.problem.Harm,
+		Property: d.problem.Property, Group: d.problem.Group, GroupOnly: d.options.Group != "", Sentence: d.problem.Sentence,
 		Noise: noiseOf(d.noise), FaultsEnd: d.options.FaultsEnd, Each: d.options.Runs, Turns: d.list[last].turn, Moments: last,
 		Continuations: d.runs, Measured: []*DoomMoment{}, Failure: d.tell(last), Fall: []*DoomMoment{}, StoppedEarly: d.ctx.Err() != nil}
 	told := map[int]*DoomMoment{}
@@ -225,7 +227,7 @@ const barWidth = 20
 
 // WriteText writes the report for people: a strip of the moments that were measured, then what was found.
 func (r *DoomReport) WriteText(w io.Writer) {
-	fmt.Fprintf(w, "%s\n%s\n", narrate.Folded("", r.Property+": "+r.Sentence), narrate.Folded("", r.keeps()))
+	fmt.Fprintf(w, "%s\n%s\n", narrate.Folded("", runner.Problem{Property: r.Property, Harm: r.Harm, Sentence: r.Sentence}.String()), narrate.Folded("", r.keeps()))
 	fmt.Fprintf(w, "  %7s  %9s  %-7s  %-*s  %s\n", "turn", "time", "fail", barWidth, fmt.Sprintf("of %d", r.Each),
 		"last event")
 	for _, m := range r.Measured {

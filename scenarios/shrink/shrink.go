@@ -251,7 +251,7 @@ func sizeOf(s *format.Scenario) Size { return Size{len(s.Unroll()) - 1, len(s.Sc
 
 // story is what stands at the head of the shrunk file.
 func (x *Shrunk) story(found string) string {
-	text := fmt.Sprintf("%s: %s.\n", x.Problem.Property, x.Problem.Sentence)
+	text := fmt.Sprintf("%v.\n", x.Problem)
 	if found != "" {
 		text += "Found by: " + found + "\n"
 	}

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
@@ -121,7 +122,8 @@ func (w *sweep) seed(ctx context.Context, seed uint64) (x *swept, err error) {
 	x = &swept{seed: seed, design: design, arm: generate.ArmOf(seed), acts: operations(s), result: r, problems: r.Problems(),
 		compared: comparedAnyway(seed)}
 	if differs != nil {
-		p := runner.Problem{Property: runner.Determinism, Sentence: differs.String(), Group: runner.GroupOf(runner.Determinism, "", nil)}
+		p := runner.Problem{Property: runner.Determinism, Sentence: differs.String(), Harm: property.Hazard,
+			Group: runner.GroupOf(runner.Determinism, "", nil)}
 		x.problems = []runner.Problem{p} // no other failure of such a run means anything
 	} else if w.options.AllowKnown && len(x.problems) > 0 {
 		if err = x.classify(ctx, s, o); ctx.Err() != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
@@ -14,12 +15,13 @@ import (
 // SweepCanary is a mistake that a sweep makes on purpose, to show that it would have found one: ordinary seeds of the sweep are
 // run again with one option changed, until one violates a property that it does not violate otherwise.
 type SweepCanary struct {
-	Change    string  `json:"change"`              // NAME=TOKEN
-	Seed      *uint64 `json:"seed,omitempty"`      // where it was found; none if it was not
-	Property  string  `json:"property,omitempty"`  // that it violates there
-	Sentence  string  `json:"sentence,omitempty"`  // what contradicts the property
-	Reproduce string  `json:"reproduce,omitempty"` // the command
-	Tried     int     `json:"tried"`               // seeds
+	Change    string        `json:"change"`              // NAME=TOKEN
+	Seed      *uint64       `json:"seed,omitempty"`      // where it was found; none if it was not
+	Property  string        `json:"property,omitempty"`  // that it violates there
+	Sentence  string        `json:"sentence,omitempty"`  // what contradicts the property
+	Harm      property.Harm `json:"harm,omitempty"`      // what it does to users
+	Reproduce string        `json:"reproduce,omitempty"` // the command
+	Tried     int           `json:"tried"`               // seeds
 }
 
 // canaries are the changes, the first that is one of a design being taken. Each violates a property in one run of seven or more.
@@ -83,7 +85,7 @@ func (c *SweepCanary) found(seed uint64, property string, r *runner.Result, comm
 	c.Seed, c.Property, c.Reproduce = &seed, property, command
 	for i := range r.Verdicts {
 		if v := &r.Verdicts[i]; v.Property == property {
-			c.Sentence = v.Violations[0].Sentence
+			c.Sentence, c.Harm = v.Violations[0].Sentence, v.Violations[0].Harm
 		}
 	}
 }

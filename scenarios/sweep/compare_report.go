@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
@@ -50,16 +51,17 @@ type CompareColumn struct {
 
 // CompareCell is one property in the runs of one design: in how many it came to what, and the smallest seed that violates it.
 type CompareCell struct {
-	ID           string  `json:"id"`                  // of a property, or expectation, or determinism
-	Verdict      string  `json:"verdict"`             // violated if it is in one run, else unknown, else holds if it does in one
-	Holds        int     `json:"holds"`               // runs in which it holds
-	Violated     int     `json:"violated"`            // runs that violate it
-	NotPromised  int     `json:"not_promised"`        // runs with faults beyond what it is promised for
-	Unknown      int     `json:"unknown"`             // runs that its check did not come to an end with
-	NotExercised int     `json:"not_exercised"`       // runs in which it had no occasion to fail
-	Seed         *uint64 `json:"seed,omitempty"`      // the smallest one that violates it
-	Sentence     string  `json:"sentence,omitempty"`  // what contradicts it there
-	Reproduce    string  `json:"reproduce,omitempty"` // the command that repeats that run
+	ID           string        `json:"id"`                  // of a property, or expectation, or determinism
+	Verdict      string        `json:"verdict"`             // violated if it is in one run, else unknown, else holds if it does in one
+	Holds        int           `json:"holds"`               // runs in which it holds
+	Violated     int           `json:"violated"`            // runs that violate it
+	NotPromised  int           `json:"not_promised"`        // runs with faults beyond what it is promised for
+	Unknown      int           `json:"unknown"`             // runs that its check did not come to an end with
+	NotExercised int           `json:"not_exercised"`       // runs in which it had no occasion to fail
+	Seed         *uint64       `json:"seed,omitempty"`      // the smallest one that violates it
+	Sentence     string        `json:"sentence,omitempty"`  // what contradicts it there
+	Harm         property.Harm `json:"harm,omitempty"`      // of that violation
+	Reproduce    string        `json:"reproduce,omitempty"` // the command that repeats that run
 }
 
 // CompareTime is how long something took in virtual time where it was finished.
@@ -93,12 +95,12 @@ func (c *CompareColumn) add(seed uint64, x *runner.Result) {
 		v := &x.Verdicts[i]
 		c.cell(v.Property).add(v.Status)
 		if v.Status == checkers.Violated {
-			c.violated(v.Property, seed, v.Violations[0].Sentence)
+			c.violated(seed, runner.Worst(*v))
 		}
 	}
 	if len(x.Failures) > 0 {
 		c.cell(runner.Expectation).Violated++
-		c.violated(runner.Expectation, seed, runner.Unmet(x.Failures[0]).Sentence)
+		c.violated(seed, runner.Unmet(x.Failures[0]))
 	}
 	c.Stops.all = append(c.Stops.all, x.Cost.Stops...)
 	c.Failbacks.all = append(c.Failbacks.all, x.Cost.Failbacks...)
@@ -127,9 +129,9 @@ func (x *CompareCell) add(s checkers.Status) {
 }
 
 // violated keeps the first seed, which is the smallest, as the runs come in the order of the seeds.
-func (c *CompareColumn) violated(property string, seed uint64, sentence string) {
-	if x := c.cell(property); x.Seed == nil {
-		x.Seed, x.Sentence = &seed, sentence
+func (c *CompareColumn) violated(seed uint64, p runner.Problem) {
+	if x := c.cell(p.Property); x.Seed == nil {
+		x.Seed, x.Sentence, x.Harm = &seed, p.Sentence, p.Harm
 	}
 }
 
@@ -144,7 +146,7 @@ func (c *CompareColumn) sum(r *SweepReport) {
 	for _, f := range r.Failures {
 		if f.Property == runner.Determinism {
 			c.cell(runner.Determinism).Violated += f.Runs
-			c.violated(runner.Determinism, f.Examples[0], f.Sentence)
+			c.violated(f.Examples[0], runner.Problem{Property: f.Property, Sentence: f.Sentence, Harm: f.Harm})
 		}
 	}
 }

@@ -251,7 +251,7 @@ func TestCompareForms(t *testing.T) {
 		}
 	}
 	for _, want := range []string{"options of one decision, seeds 3 to 22, faults none, base --protocol first",
-		"x violates durability in 2 runs, first with seed 12:\n  record 5 is lost\n",
+		"x violates durability in 2 runs, first with seed 12 (harm unknown):\n  record 5 is lost\n",
 		"  mirrorsim run --seed 12 --faults none --protocol first --simulation " + runner.SimulationVersion() + "\n"} {
 		if !strings.Contains(r.Text(), want) {
 			t.Errorf("it lacks %q:\n%s", want, r.Text())

@@ -23,7 +23,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), runner.SimulationVersion())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
-		Summary: r.counts() + ". " + r.violatedProperties(r.Failures) + r.otherProperties()}
+		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties()}
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}
@@ -35,7 +35,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 	for _, f := range classified.Findings {
 		index.Findings = append(index.Findings, webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain})
 	}
-	for _, f := range r.largestFirst() {
+	for _, f := range r.worstFirst() {
 		name := fmt.Sprintf("%.60s-seed-%d", unsafeInName.ReplaceAllString(f.Property, "_"), f.Examples[0])
 		page, err := r.page(f, name+".scn")
 		if err == nil {
@@ -47,7 +47,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		if err != nil {
 			return err
 		}
-		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Runs: f.Runs,
+		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
 			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization(), New: f.New})
 	}
 	var b strings.Builder

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
@@ -49,6 +50,7 @@ type SweepReport struct {
 	AllowKnown      bool           `json:"allow_known,omitempty"`      // --allow-known was given: violated and failures cover only new failures
 	Known           int            `json:"known,omitempty"`            // with it: runs that failed only by published findings
 	Findings        []SweepFinding `json:"findings,omitempty"`         // with it: those findings, by harm and then by frequency
+	BlindPercent    *float64       `json:"blind_percent,omitempty"`    // the properties' blind checks, of all checks; absent in older reports
 	Earlier         []*SweepReport `json:"earlier,omitempty"`          // results of other simulation versions in the resume file, not counted in this report
 
 	designs    []*runner.Design
@@ -66,6 +68,7 @@ type SweepProperty struct {
 	NotPromised int    `json:"not_promised"` // runs in which a fault outside the fault model excused it
 
 	Exercised int     `json:"exercised,omitempty"` // runs with at least one check; absent if none, and in older reports
+	Blind     uint64  `json:"blind,omitempty"`     // checks that were given up, because they were derived checks on a damaged partition
 	Seed      *uint64 `json:"seed,omitempty"`      // the lowest seed that violates it
 	Reproduce string  `json:"reproduce,omitempty"` // the command that runs that seed
 }
@@ -93,6 +96,9 @@ type SweepFailure struct {
 	ShrunkRuns int            `json:"shrunk_runs,omitempty"` // that shrinking took
 
 	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
+
+	Harm  property.Harm `json:"harm"`            // the worst in each of its runs; unknown in older reports
+	Worse string        `json:"worse,omitempty"` // the example's violation with that harm, if the first one did less
 
 	New   string   `json:"new,omitempty"`   // with --allow-known: why the first example is not a known finding
 	Fixes []string `json:"fixes,omitempty"` // with it: the options that remove the known failures which hide this one
@@ -124,7 +130,7 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 	r := &SweepReport{Schema: reportSchema, Version: runner.Version, Faults: o.Level.String(), SeedStart: o.Start,
 		Count: o.Count, Short: []string{}, Arms: []*SweepArm{}, Failures: []*SweepFailure{}, designs: o.Designs, level: o.Level,
 		reached: newReached(), invariants: o.Invariants, Shard: o.Shard, DurationSeconds: o.Duration.Seconds(),
-		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd, AllowKnown: o.AllowKnown}
+		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd, AllowKnown: o.AllowKnown, BlindPercent: new(0.0)}
 	for _, d := range o.Designs {
 		r.Protocols = append(r.Protocols, d.Report())
 	}
@@ -193,6 +199,7 @@ func (r *SweepReport) add(x *swept) {
 
 func (p *SweepProperty) add(v *checkers.Verdict) {
 	p.Occasions += v.Occasions
+	p.Blind += v.Blind
 	if v.Occasions > 0 {
 		p.Exercised++
 	}
@@ -210,7 +217,10 @@ func (p *SweepProperty) add(v *checkers.Verdict) {
 func (r *SweepReport) group(x *swept) {
 	p := &x.problems[0]
 	f := &SweepFailure{Property: p.Property, Group: p.Group, Trail: append([]string{}, p.Trail...), Runs: 1, Examples: []uint64{x.seed},
-		Sentence: p.Sentence, Reproduce: r.reproduce(x.design, x.seed, p.Property)}
+		Sentence: p.Sentence, Harm: p.Harm, Reproduce: r.reproduce(x.design, x.seed, p.Property)}
+	if worst := runner.Worst(x.result.Verdicts...); worst.Harm > p.Harm && x.known == nil && p.Property != runner.Determinism {
+		f.Harm, f.Worse = worst.Harm, worst.String()
+	}
 	if x.known != nil {
 		f.New, f.Fixes, f.Reproduce = x.known.Why, x.known.Fixes, r.reproduce(x.known.Design, x.seed, p.Property)
 	}
@@ -247,12 +257,17 @@ func (r *SweepReport) conclude(stopped bool) {
 	} else if r.Runs == 0 {
 		r.Short = append(r.Short, "no seed was run")
 	}
+	var all SweepProperty
 	for i := range r.Properties {
 		p := &r.Properties[i]
+		all = sumProperties(all, *p)
 		p.Verdict = narrate.Status(p.status())
 		if p.status() == checkers.Holds && p.NotPromised > 0 && !r.level.Promised() {
 			p.Verdict = narrate.Status(checkers.NotPromised)
 		}
+	}
+	if r.BlindPercent != nil {
+		r.BlindPercent = new(all.blindPercent())
 	}
 	for i := range r.Coverage {
 		r.Coverage[i].Percent = float64(r.Coverage[i].Runs) * 100 / float64(max(r.Runs, 1))
@@ -286,6 +301,10 @@ func (r *SweepReport) coverageGaps() (gaps []string) {
 		}
 	}
 	return gaps
+}
+
+func (p *SweepProperty) blindPercent() float64 {
+	return float64(p.Blind) * 100 / float64(max(p.Occasions, 1))
 }
 
 func (p *SweepProperty) status() checkers.Status {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
@@ -46,6 +47,7 @@ func sumBy[T any, K comparable](list, more []T, key func(T) K, sum func(a, b T) 
 
 func sumProperties(a, b SweepProperty) SweepProperty {
 	a.Occasions += b.Occasions
+	a.Blind += b.Blind
 	a.Exercised += b.Exercised
 	a.Violations += b.Violations
 	a.NotPromised += b.NotPromised
@@ -61,11 +63,12 @@ func sumProperties(a, b SweepProperty) SweepProperty {
 // cause identifies a group of failures within a sweep.
 type cause struct {
 	property, group string
+	harm            property.Harm
 	design          uint64 // index into Protocols
 }
 
 func (r *SweepReport) causeOf(f *SweepFailure) cause {
-	return cause{f.Property, f.Group, f.Examples[0] % uint64(len(r.Protocols))}
+	return cause{f.Property, f.Group, f.Harm, f.Examples[0] % uint64(len(r.Protocols))}
 }
 
 // sumFailures joins two parts of a group. The part with the lowest seed supplies the example.

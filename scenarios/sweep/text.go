@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -53,7 +54,7 @@ func (r *SweepReport) body(verbose bool) string {
 		reasons = r.Short
 		r.writeTables(&b)
 	}
-	b.WriteString(r.violatedProperties(shown))
+	b.WriteString(r.harms() + r.violatedProperties(shown))
 	b.WriteString(r.findingsText(verbose))
 	b.WriteString(r.otherProperties())
 	if c := r.Canary; c != nil && c.Seed != nil {
@@ -93,7 +94,12 @@ func (r *SweepReport) title() string {
 	return text
 }
 
-func (r *SweepReport) summary() string { return r.Verdict + ": " + r.counts() }
+func (r *SweepReport) summary() string {
+	if len(r.Failures) > 0 {
+		return fmt.Sprintf("%s: %v; %s", r.Verdict, r.worstFirst()[0].Harm, r.counts())
+	}
+	return r.Verdict + ": " + r.counts()
+}
 
 func (r *SweepReport) counts() string {
 	text := fmt.Sprintf("%s, %d passed, %d failed", checkers.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
@@ -113,13 +119,41 @@ func (r *SweepReport) counts() string {
 	return fmt.Sprintf("%s (%.1f s)", text, r.WallSeconds)
 }
 
-func (r *SweepReport) largestFirst() []*SweepFailure {
-	return slices.SortedStableFunc(slices.Values(r.Failures), func(a, b *SweepFailure) int { return cmp.Compare(b.Runs, a.Runs) })
+func (r *SweepReport) worstFirst() []*SweepFailure {
+	return slices.SortedStableFunc(slices.Values(r.Failures), func(a, b *SweepFailure) int {
+		return cmp.Or(cmp.Compare(b.Harm, a.Harm), cmp.Compare(b.Runs, a.Runs))
+	})
+}
+
+// harms counts the failed runs by their worst harm.
+func (r *SweepReport) harms() string {
+	runs, list := map[property.Harm]int{}, []string{}
+	for _, f := range r.Failures {
+		runs[f.Harm] += f.Runs
+	}
+	for _, harm := range slices.Backward(slices.Sorted(maps.Keys(runs))) {
+		list = append(list, fmt.Sprintf("%v (%d)", harm, runs[harm]))
+	}
+	return labelled("Worst harm when each run stopped: ", list)
+}
+
+// blindChecks gives the share of checks that damage cost, overall and for the properties that lost most.
+func (r *SweepReport) blindChecks() string {
+	list := []string{"not recorded"}
+	if r.BlindPercent != nil {
+		list[0] = fmt.Sprintf("%.2f%% of all", *r.BlindPercent)
+	}
+	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return cmp.Compare(b.blindPercent(), a.blindPercent()) }) {
+		if p.Blind > 0 && len(list) <= shownRarest {
+			list = append(list, fmt.Sprintf("%.1f%% of %s", p.blindPercent(), p.ID))
+		}
+	}
+	return labelled("Checks given up on damaged partitions: ", list)
 }
 
 // writeFailures writes as many groups as fit, and returns them.
 func (r *SweepReport) writeFailures(b *strings.Builder, verbose bool) []*SweepFailure {
-	list, lines := r.largestFirst(), 0
+	list, lines := r.worstFirst(), 0
 	for i, f := range list {
 		text := f.text(verbose)
 		if full := text + "\n" + indent(f.Shrunk); f.Shrunk != "" && (verbose || strings.Count(full, "\n") < failureLines/len(list)) {
@@ -150,9 +184,11 @@ func hiddenGroups(list []*SweepFailure) string {
 
 func (f *SweepFailure) text(verbose bool) string {
 	var b strings.Builder
-	label := "VIOLATED " + f.Property
+	label := fmt.Sprintf("VIOLATED %s (%v)", f.Property, f.Harm)
 	if f.Property == runner.Expectation {
 		label = "UNMET EXPECTATION"
+	} else if f.Worse != "" {
+		label = fmt.Sprintf("VIOLATED %s (then %v)", f.Property, f.Harm)
 	}
 	if f.New != "" {
 		label = "NEW: " + label
@@ -164,6 +200,9 @@ func (f *SweepFailure) text(verbose bool) string {
 		}
 	}
 	narrate.WriteFolded(&b, "  Example:   ", f.Sentence)
+	if f.Worse != "" {
+		narrate.WriteFolded(&b, "  Worse:     ", f.Worse)
+	}
 	if f.New != "" {
 		narrate.WriteFolded(&b, "  Why new:   ", f.New)
 	}
@@ -263,7 +302,7 @@ func (r *SweepReport) otherProperties() string {
 		}
 	}
 	return fmt.Sprintf("%d of %d properties hold.\n", len(holding), len(r.Properties)) + labelled("Excused (outside the fault model): ", excused) +
-		labelled("Not exercised: ", unexercised) + labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided)
+		labelled("Not exercised: ", unexercised) + labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
 }
 
 // labelled returns a list after a label, wrapped between items, or "" for an empty list.

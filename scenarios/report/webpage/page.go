@@ -97,6 +97,7 @@ type Finding struct {
 type Failure struct {
 	Page     string // relative URL of the page that [Run] wrote for the example
 	Property string
+	Harm     string // the worst of each run
 	Runs     int
 	Sentence string // the example's violation
 	Command  string // reproduces the example

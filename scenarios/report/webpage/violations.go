@@ -10,10 +10,11 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// violation is the first violation of one property.
+// violation is the worst violation of one property.
 type violation struct {
-	Property, Promise, Sentence string
-	Event                       int // its entry in trace.Events
+	runner.Problem
+	Promise string
+	Event   int // its entry in trace.Events
 
 	index uint64 // of the event that showed it
 }
@@ -26,7 +27,7 @@ func (t *trace) noticeViolations(index uint64) {
 	}
 }
 
-// pinViolations inserts an entry for each violated property where the violation happened, and returns them in that order.
+// pinViolations inserts an entry for each violated property where the violation happened, and returns them, the worst first.
 func (t *trace) pinViolations(r *runner.Result) []violation {
 	promises := map[string]string{}
 	for _, p := range checkers.Properties() {
@@ -36,9 +37,8 @@ func (t *trace) pinViolations(r *runner.Result) []violation {
 	last := uint64(len(t.times) - 1)
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated {
-			first := v.Violations[0]
 			index := cmp.Or(t.noticed[v.Property], last) // some properties are checked at the end
-			list = append(list, violation{Property: v.Property, Promise: promises[v.Property], Sentence: first.Sentence, index: index})
+			list = append(list, violation{Problem: runner.Worst(v), Promise: promises[v.Property], index: index})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b violation) int { return cmp.Compare(a.index, b.index) })
@@ -47,8 +47,10 @@ func (t *trace) pinViolations(r *runner.Result) []violation {
 		at := seconds(t.times[v.index])
 		v.Event = sort.Search(len(t.Events), func(k int) bool { return t.Events[k].Index > v.index || t.Events[k].Seconds > at })
 		t.Events = slices.Insert(t.Events, v.Event, entry{Index: v.index, Seconds: at, Kind: kindViolation,
-			Node: "⚑", Verb: v.Property, Text: v.Property + " is violated: " + v.Sentence, Partition: t.namedIn(v.Sentence), Offset: none})
+			Node: "⚑", Verb: v.Property, Text: v.Property + " is violated (" + v.Harm.String() + "): " + v.Sentence,
+			Partition: t.namedIn(v.Sentence), Offset: none})
 	}
+	slices.SortStableFunc(list, func(a, b violation) int { return cmp.Compare(b.Harm, a.Harm) })
 	return list
 }
 
