@@ -10,7 +10,7 @@ import (
 	"mirrorsim/model/record"
 )
 
-// failoverAvailable checks that a stop is not refused because of the state of a partition whose source did not answer.
+// failoverAvailable checks that a stop is not refused because of the state of a partition whose source is down or did not answer.
 // Such a partition is MIRRORING only for a moment at each retry, so the operator cannot wait the refusal out.
 type failoverAvailable struct {
 	plain
@@ -77,7 +77,12 @@ func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r
 	dst := id.Cluster(e.From)
 	src := l.SourceCluster(dst, e.Mirror)
 	for _, pt := range l.Parts {
-		if pt.ID.Topic != stop.topic || c.silent&(1<<src) == 0 {
+		if pt.ID.Topic != stop.topic || src == ledger.NoCluster {
+			continue
+		}
+		leader := pt.In[src].Leader
+		down := pt.In[src].Registered && (leader == id.None || l.Nodes[leader].Down)
+		if !down && c.silent&(1<<src) == 0 {
 			continue
 		}
 		r.Exercised(FailoverAvailable)
@@ -86,7 +91,7 @@ func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r
 		repeated := t.Desired[dst] == record.WantStopped || t.Desired[dst] == record.WantNone || t.DesiredBy[dst] > stop.index
 		reason, attempts := l.Failure(dst, pt.ID)
 		timedOut := reason == record.SourceUnreachable || state == record.Preparing && attempts > 0 // a retry stores no reason
-		if e.To != codes.InvalidClusterMirrorState || repeated || !timedOut {
+		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused || !down && !timedOut {
 			continue
 		}
 		cause := l.Where(pt, dst) + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
