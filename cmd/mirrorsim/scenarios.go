@@ -329,7 +329,7 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, f *
 	}
 	var exposed []explain.Finding
 	if len(checks) > 0 && checks[0].Seed == nil && checks[0].Problem != "" {
-		if exposed, err = explain.Exposed(ctx, s, d.Config); err != nil && ctx.Err() == nil {
+		if exposed, err = explain.Exposed(ctx, s, d); err != nil && ctx.Err() == nil {
 			return err
 		}
 	}

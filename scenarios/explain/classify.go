@@ -30,10 +30,12 @@ type Verdict struct {
 // Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
 // for the scenario's own protocol.
 //
-// A failure is known if a finding of the protocol violates the same property, and the fix of that finding removes it. Another
-// finding's fix counts if [Explain] confirms it. The run is repeated with more and more fixes until it passes, so a known failure
-// cannot hide a later one. A failure is new if it needs the caller's rules or options, or if this build
-// violates the property in a finding's scenario where the published revision does not.
+// A violation is known if a finding causes it: the finding's fix removes it, and not by chance. The fix is trusted if the finding's
+// own scenario has the same symptom. Any other symptom is minimized and confirmed as [Explain] does it. The run is repeated with
+// more and more fixes until it passes, and every violation that disappears on the way needs such a cause.
+//
+// A failure is always new if it needs the caller's rules or options, if it violates a custom invariant, or if this build violates
+// the property in a finding's scenario where the published revision does not.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	c, err := newInquiry(s, d, o)
 	if err != nil {
@@ -43,6 +45,20 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	v := c.classify(ctx)
 	v.Fixes = difference(v.Design.Config, c.design.Config).strings()
 	return v, c.err
+}
+
+// Exposed returns the findings that cause the violations of a conformance case under d, or nil if a violation has another cause.
+// It is [Classify] on the default schedule, except that the options of d count as part of the published revision.
+func Exposed(ctx context.Context, s *format.Scenario, d *runner.Design) ([]Finding, error) {
+	c, err := newInquiry(s, d, runner.Options{})
+	if err != nil {
+		return nil, err
+	}
+	c.own, c.baseline, c.published = nil, c.design.Config, c.design.Config
+	if v := c.classify(ctx); v.New == nil || v.New.Property == runner.Expectation {
+		return v.Findings, c.err
+	}
+	return nil, c.err
 }
 
 // StillNew returns a [shrink.ShrinkOptions].Keep that stops a new failure under d from being minimized into a known one.
@@ -59,10 +75,11 @@ const confirmRuns = 600
 // inquiry is a failed run under investigation.
 type inquiry struct {
 	*trial
-	design   *runner.Design
-	revision string
-	own      fix             // the user's options that are not published fixes
-	baseline protocol.Config // the design without those and without custom rules
+	design    *runner.Design
+	revision  string
+	published protocol.Config // the revision's options
+	own       fix             // the user's options that are not published fixes
+	baseline  protocol.Config // the design without those and without custom rules
 }
 
 func newInquiry(s *format.Scenario, d *runner.Design, o runner.Options) (*inquiry, error) {
@@ -77,7 +94,7 @@ func newInquiry(s *format.Scenario, d *runner.Design, o runner.Options) (*inquir
 	}
 	changes := difference(d.Config, revision)
 	own := changes.without(func(s runner.Set) bool { return published(s, revision) })
-	return &inquiry{newTrial(s, o), d, name, own, changes.without(own.decides).on(revision)}, nil
+	return &inquiry{newTrial(s, o), d, name, revision, own, changes.without(own.decides).on(revision)}, nil
 }
 
 func (c *inquiry) classify(ctx context.Context) *Verdict {
@@ -91,40 +108,70 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 		if v.New, v.Why = c.foreign(ctx, v.Design, problems); v.New != nil {
 			return v
 		}
-		p, config := problems[0], v.Design.Config
-		if why := c.needsUsersFixes(ctx, v.Design, p); why != "" {
-			v.New, v.Why = &p, why
-			return v
-		}
-		suspects := flawsOf(config, p.Property)
-		f := cure(config, suspects, c.own, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
-		causes := blame(config, f, suspects)
-		switch {
-		case len(f) == 0, round == maxFailures:
-			v.New, v.Why = &p, unexplained(nil)
-			return v
-		case len(causes) == 0 && c.shows(ctx, c.design.Config, p): // a partly fixed protocol has unpublished symptoms of its own
-			x, err := c.explain(ctx, c.minimizing(v.Design, p), c.own)
-			if c.err = cmp.Or(c.err, err); err != nil {
-				return v
-			} else if x.New != "" {
-				v.New, v.Why = &p, x.New
+		var first *Failure
+		for _, p := range problems {
+			// A later violation needs its cause now only if the first one's fix would hide it.
+			if first != nil && (p.Property == runner.Expectation || c.sideEffect(ctx, p) || c.shows(ctx, first.cure.on(v.Design.Config), p)) {
+				continue
+			}
+			f := c.attribute(ctx, v.Design, p, first)
+			if f.New != "" || round == maxFailures {
+				v.New, v.Why = &p, cmp.Or(f.New, unexplained(nil))
 				return v
 			}
-			f, causes = x.cure, x.causes
+			for _, s := range f.causes {
+				v.Findings = appendNew(v.Findings, describe(rootOf(s)))
+			}
+			first = cmp.Or(first, f)
 		}
-		for _, s := range causes {
-			v.Findings = appendNew(v.Findings, describe(rootOf(s)))
-		}
-		v.Design = fixed(v.Design, f)
+		v.Design = fixed(v.Design, first.cure)
 	}
 	// An option can hide a failure by shifting its timing. The run with all fixes is a second chance to see it.
-	if all := fixed(c.design, difference(hardened(), c.design.Config).without(c.own.decides)); len(v.Findings) > 0 {
+	if all := fixed(c.design, allFixes(c.design.Config, c.own)); len(v.Findings) > 0 {
 		if problems := c.violations(ctx, all); len(problems) > 0 {
 			v.New, v.Why, v.Design, v.Result = &problems[0], unexplained(nil), all, c.run(ctx, all.Config)
 		}
 	}
 	return v
+}
+
+// attribute finds the cause of failure p of the run under d. earlier, if not nil, is an earlier failure whose fix also removes p.
+func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Problem, earlier *Failure) *Failure {
+	suspects := c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario)
+	if earlier != nil && len(blame(d.Config, earlier.cure, suspects)) > 0 {
+		return earlier
+	}
+	if why := c.needsUsersFixes(ctx, d, p); why != "" {
+		return &Failure{New: why}
+	}
+	removes := func(f fix) bool { return !c.shows(ctx, f.on(d.Config), p) }
+	f := &Failure{cure: cure(d.Config, suspects, c.own, removes)}
+	// Where several fixes work, the right one also lets the scenario meet its expectations.
+	meets := func(f fix) bool { return removes(f) && len(c.run(ctx, f.on(d.Config)).Failures) == 0 }
+	if len(f.cure) > 0 && !meets(f.cure) {
+		if i := slices.IndexFunc(suspects, func(s *flaw) bool { return !slices.ContainsFunc(s.fix, c.own.decides) && meets(s.fix) }); i >= 0 {
+			f.cure = suspects[i].fix
+		}
+	}
+	f.causes = blame(d.Config, f.cure, suspects)
+	switch {
+	case len(f.cure) == 0:
+		return &Failure{New: unexplained(nil)}
+	case len(f.causes) > 0, c.sideEffect(ctx, p):
+		return f
+	case p.Property == runner.Expectation:
+		return &Failure{New: unexplained(f.cure)}
+	}
+	f, err := c.explain(ctx, c.minimizing(d, p), c.own)
+	if c.err = cmp.Or(c.err, err); err != nil {
+		return &Failure{New: err.Error()}
+	}
+	return f
+}
+
+// sideEffect reports whether p can be put down to a partly fixed protocol: the user's run lacks it, and the revision can fail so.
+func (c *inquiry) sideEffect(ctx context.Context, p runner.Problem) bool {
+	return !c.shows(ctx, c.design.Config, p) && (p.Property == runner.Expectation || canViolate(c.baseline, p.Property))
 }
 
 // problems returns the failures of the run under d. An expectation that the user's protocol meets does not count, since it may

@@ -2,6 +2,7 @@ package explain
 
 import (
 	"errors"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -9,9 +10,11 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
 )
 
 // blockedFailover has a known failure, the refused stop, that keeps aligned from ever reaching the failback.
@@ -75,6 +78,64 @@ func TestClassify(t *testing.T) {
 				t.Errorf("findings: %v", v.Findings)
 			}
 		})
+	}
+}
+
+func classified(t *testing.T, s *format.Scenario, d *runner.Design) *Verdict {
+	t.Helper()
+	o := runner.Options{Protocol: d.Config, CrossCheck: true}
+	return must(Classify(t.Context(), s, d, o, must(runner.Run(s, o))))
+}
+
+func names(list []Finding) (names []string) {
+	for _, f := range list {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+func laterSymptom() *format.Scenario {
+	return must(format.Parse("symptom", must(os.ReadFile("testdata/known-cause-new-symptom.scn"))))
+}
+
+func TestALaterSymptomOfAFindingIsKnown(t *testing.T) {
+	const want = "replica-that-missed-the-alignment"
+	s, d := laterSymptom(), design("aligned")
+	if v := classified(t, s, d); v.New != nil || !slices.Contains(names(v.Findings), want) {
+		t.Errorf("findings %v, new failure %v: %s", names(v.Findings), v.New, v.Why)
+	}
+	x := must(Explain(t.Context(), s, shrink.ShrinkOptions{Design: d, Property: "epoch-order"}))
+	if !x.Known || !slices.Contains(x.Findings, want) || !slices.Equal(x.Fixes, []string{"absent-replica=realign"}) {
+		t.Error(x.Text(false))
+	}
+}
+
+// Exposed takes custom rules for a part of the revision, so a rule can stand for a defect in the code.
+func TestADefectBehindAFindingIsNotExposedAsOne(t *testing.T) {
+	s, d := must(format.Parse("mine", []byte(blockedFailover))), design("aligned")
+	if got := names(must(Exposed(t.Context(), s, d))); !slices.Equal(got, []string{"failover-with-dead-source"}) {
+		t.Errorf("without the defect: %v", got)
+	}
+	d.Config.Rules = &protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return max(in.Default-1, 0) }}
+	if got := must(Exposed(t.Context(), s, d)); got != nil {
+		t.Errorf("with the defect: %v", names(got))
+	}
+}
+
+// The fixes of several findings remove the violation in each of these cases.
+func TestClassifyNamesTheFindingOfACatalogueCase(t *testing.T) {
+	for _, c := range []struct{ name, revision, want string }{
+		{"T1", "add-remove", "cut-to-the-last-stable-offset"},
+		{"T2", "add-remove", "cut-to-the-last-stable-offset"},
+		{"F7", "add-remove", "started-both-ways"},
+		{"F7", "start-stop", "started-both-ways"},
+		{"K2", "aligned", "abort-that-failed"},
+		{"K4", "aligned", "replica-that-missed-the-alignment"},
+	} {
+		s := must(must(catalogue.Find(c.name)).Scenario())
+		if v := classified(t, s, must(runner.Choose(s, c.revision, nil))); v.New != nil || !slices.Equal(names(v.Findings), []string{c.want}) {
+			t.Errorf("%s under %s: findings %v, want %s; %s", c.name, c.revision, names(v.Findings), c.want, v.Why)
+		}
 	}
 }
 

@@ -49,12 +49,30 @@ func (k *confirmation) settle(ctx context.Context, guess fix, suspects []*flaw, 
 	if len(causes) > 0 {
 		return reduce(f, func(f fix) bool { return works(f) && !k.schedules[0].run(ctx, f.on(k.config)).Violated() }), causes
 	}
-	for _, s := range difference(hardened(), k.config).without(keep.decides) {
+	for _, s := range allFixes(k.config, keep) {
 		if len(f) > 1 && works(fix{s}) {
 			f = fix{s}
 		}
 	}
 	return f, nil
+}
+
+// upstream looks for a finding of which the failure is a later symptom: minimizing has left a violation of the finding before it,
+// and the finding's fix removes both. It returns that fix and the finding, or else fallback and nil.
+func (c *inquiry) upstream(ctx context.Context, k *confirmation, fallback, keep fix) (fix, []*format.Scenario) {
+	own := k.schedules[0]
+	r := own.run(ctx, k.config)
+	for _, p := range r.Problems() {
+		if p.Property == k.problem.Property {
+			break
+		}
+		suspects := c.suspects(k.config, p.Property, r, own.scenario)
+		f := cure(k.config, suspects, keep, func(f fix) bool { return !own.shows(ctx, f.on(k.config), p) && k.removedBy(ctx, f.on(k.config)) })
+		if causes := blame(k.config, f, suspects); len(causes) > 0 {
+			return f, causes
+		}
+	}
+	return fallback, nil
 }
 
 // removedBy reports whether the failure is gone under c, and the scenario still does its work.

@@ -54,7 +54,7 @@ func cure(c protocol.Config, suspects []*flaw, keep fix, works func(fix) bool) f
 			return f
 		}
 	}
-	for _, f := range []fix{together, together.with(difference(hardened(), c).without(needless)), difference(hardened(), c).without(needless)} {
+	for _, f := range []fix{together, together.with(allFixes(c, keep)), allFixes(c, keep)} {
 		if len(f) > 0 && works(f) {
 			return reduce(f, works)
 		}

@@ -98,7 +98,8 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
 	f := &Failure{Property: p.Property, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
-	suspects := flawsOf(config, p.Property, c.scenario, small.Scenario)
+	r := k.schedules[0].run(ctx, config)
+	suspects := c.suspects(config, p.Property, r, c.scenario, small.Scenario)
 	// Several fixes may work. Prefer the one that the minimized scenario suggests, so that explaining it gives the same answer.
 	if i := slices.IndexFunc(suspects, func(s *flaw) bool {
 		return !slices.ContainsFunc(s.fix, keep.decides) && k.removedBy(ctx, s.fix.on(config)) && !c.shows(ctx, s.fix.on(config), p)
@@ -106,13 +107,18 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 		guess = difference(suspects[i].fix.on(config), config)
 	}
 	f.cure, f.causes = k.settle(ctx, guess, suspects, keep)
+	if len(f.causes) == 0 && len(k.schedules) > 1 && slices.Contains(format.Properties(), p.Property) {
+		if f.cure, f.causes = c.upstream(ctx, k, f.cure, keep); len(f.causes) == 0 && canViolate(c.baseline, p.Property) {
+			// The symptom stands alone, but the revision is known to have it.
+			f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
+		}
+		f.Unlisted = len(f.causes) > 0
+	}
 	if f.Fixes = f.cure.strings(); len(f.cure) > 0 {
 		f.Schedules, f.Undone = k.cured(ctx, f.cure.on(config)), k.undone(ctx, f.cure.on(config))
 	}
-	if len(f.causes) == 0 && f.Schedules > 1 && len(flawsOf(c.baseline, p.Property)) > 0 {
-		// A flaw has more symptoms than its scenarios show.
-		f.causes = blame(config, f.cure, flawsOf(config, anyProperty, small.Scenario))
-		f.Unlisted = len(f.causes) > 0
+	if slices.ContainsFunc(k.schedules, func(t *trial) bool { return t.shows(ctx, allFixes(config, keep).on(config), p) }) {
+		f.New = cmp.Or(f.New, "it also occurs with every published fix")
 	}
 	for _, s := range f.causes {
 		f.Findings = append(f.Findings, describe(s))
@@ -124,20 +130,25 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 }
 
 // guess returns a cure for the selected failure of the whole run, or nil. Many causes share a group, so it also has o keep the
-// cause while minimizing: the cure must still work, and a failure that no fix removes must stay one.
+// cause while minimizing: the cure must still work. But once a smaller scenario fails even with every fix, that failure is kept
+// instead, because the cure may only have avoided the trigger of another bug.
 func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
 	config := o.Design.Config
-	p, found := selected(c.run(ctx, config), o.Property, o.Group)
+	r := c.run(ctx, config)
+	p, found := selected(r, o.Property, o.Group)
 	if !found {
 		return nil
 	}
-	f := cure(config, flawsOf(config, p.Property, c.scenario), keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
-	test := f
-	if len(f) == 0 {
-		test = difference(hardened(), config).without(keep.decides)
-	}
+	f := cure(config, c.suspects(config, p.Property, r, c.scenario), keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
+	incurable, allFixed := len(f) == 0, allFixes(config, keep).on(config)
 	o.Keep = func(s *format.Scenario, _ *runner.Result) bool {
-		return newTrial(s, runner.Options{Invariants: o.Invariants}).shows(ctx, test.on(config), p) == (len(f) == 0)
+		t := newTrial(s, runner.Options{Invariants: o.Invariants})
+		if !incurable && !t.shows(ctx, f.on(config), p) {
+			return true
+		}
+		remains := t.shows(ctx, allFixed, p)
+		incurable = incurable || remains
+		return remains
 	}
 	return f
 }

@@ -53,12 +53,17 @@ func difference(c, base protocol.Config) (f fix) {
 	return f
 }
 
+// allFixes returns the options that take c to hardened, except for the decisions of keep.
+func allFixes(c protocol.Config, keep fix) fix {
+	return difference(hardened(), c).without(keep.decides)
+}
+
 // flaw is one wrong line of a finding: with these options the property can be violated, and the fix prevents that.
 type flaw struct {
 	finding  *format.Scenario
 	features []string // of the finding's scenario
 	property string
-	needs    fix // the flawed options
+	needs    fix      // the flawed options
 	fix      fix
 }
 
@@ -111,21 +116,37 @@ func published(s runner.Set, revision protocol.Config) bool {
 
 const anyProperty = ""
 
-// flawsOf returns the flaws by which c can violate a property. One whose scenario has the same steps as one of like comes first.
-// The others are ordered by the size of their fixes, and then by resemblance.
-func flawsOf(c protocol.Config, property string, like ...*format.Scenario) []*flaw {
+// canViolate reports whether a finding's scenario violates the property by a flaw that c has.
+func canViolate(c protocol.Config, property string) bool {
+	return slices.ContainsFunc(flaws(), func(f *flaw) bool { return f.property == property && f.appliesTo(c) })
+}
+
+// symptoms returns the properties that the finding's scenario violates under a revision, sorted.
+func (f *flaw) symptoms(revision string) (list []string) {
+	for _, w := range f.finding.Wrong {
+		if w.Revision == revision {
+			list = appendNew(list, w.Property)
+		}
+	}
+	slices.Sort(list)
+	return list
+}
+
+// suspects returns the flaws by which config can violate a property, the likeliest cause of run r first. One whose scenario has the
+// same steps as one of like leads. The others are ordered by similar symptoms, then by smaller fixes, then by similar steps.
+func (c *inquiry) suspects(config protocol.Config, property string, r *runner.Result, like ...*format.Scenario) []*flaw {
 	list := slices.DeleteFunc(slices.Clone(flaws()), func(f *flaw) bool {
-		return property != anyProperty && f.property != property || !f.appliesTo(c)
+		return property != anyProperty && f.property != property || !f.appliesTo(config)
 	})
-	score := map[*flaw]float64{}
+	steps, symptoms, violated := map[*flaw]float64{}, map[*flaw]float64{}, slices.Sorted(slices.Values(r.ViolatedProperties()))
 	for _, s := range like {
 		own := features(s)
 		for _, f := range list {
-			score[f] = max(score[f], resemblance(own, f.features))
+			steps[f], symptoms[f] = max(steps[f], resemblance(own, f.features)), resemblance(violated, f.symptoms(c.revision))
 		}
 	}
 	slices.SortStableFunc(list, func(a, b *flaw) int {
-		return cmp.Or(int(score[b])-int(score[a]), len(a.fix)-len(b.fix), cmp.Compare(score[b], score[a]))
+		return cmp.Or(int(steps[b])-int(steps[a]), cmp.Compare(symptoms[b], symptoms[a]), len(a.fix)-len(b.fix), cmp.Compare(steps[b], steps[a]))
 	})
 	return list
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -17,8 +17,8 @@ func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runn
 		if why := c.introduced(ctx, d, p); why != "" {
 			return &p, why
 		}
-		if p.Property != runner.Expectation && len(flawsOf(c.baseline, p.Property)) == 0 {
-			return &p, "no finding of this protocol violates " + p.Property
+		if p.Property != runner.Expectation && !slices.Contains(format.Properties(), p.Property) {
+			return &p, "no finding violates " + p.Property + ", which is not a built-in property"
 		}
 	}
 	return nil, ""
@@ -40,8 +40,7 @@ func (c *inquiry) introduced(ctx context.Context, d *runner.Design, p runner.Pro
 // needsUsersFixes names the published fixes that the user has set if the run under d fails by p only with them, and otherwise
 // returns "". A fix often just lets a run get further, so the minimized scenario decides.
 func (c *inquiry) needsUsersFixes(ctx context.Context, d *runner.Design, p runner.Problem) string {
-	revision := must(protocol.Revision(c.revision))
-	users, without := difference(c.baseline, revision), difference(d.Config, c.design.Config).on(revision)
+	users, without := difference(c.baseline, c.published), difference(d.Config, c.design.Config).on(c.published)
 	if len(users) == 0 || c.shows(ctx, without, p) {
 		return ""
 	}

@@ -38,7 +38,7 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 		narrate.WriteFolded(b, "  Finding: ", text)
 	}
 	if f.Unlisted {
-		narrate.WriteFolded(b, "  Note:    ", "only the fix links this failure to the finding, whose scenario does not violate "+f.Property)
+		narrate.WriteFolded(b, "  Note:    ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
 	}
 	if len(f.Findings) == 0 {
 		b.WriteString("  The cause is unknown.\n")

@@ -42,7 +42,7 @@ func conformance(s *format.Scenario, revision string) (string, error) {
 }
 
 func findingLinks(s *format.Scenario, d *runner.Design, r *runner.Result) (string, error) {
-	exposed, err := explain.Exposed(context.Background(), s, d.Config)
+	exposed, err := explain.Exposed(context.Background(), s, d)
 	if err == nil && len(exposed) == 0 {
 		err = fmt.Errorf("no finding accounts for %s", r.Summary())
 	}
