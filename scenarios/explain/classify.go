@@ -30,9 +30,9 @@ type Verdict struct {
 // Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
 // for the scenario's own protocol.
 //
-// A violation is known if a finding causes it: the finding's fix removes it, and not by chance. The fix is trusted if the finding's
-// own scenario has the same symptom. Any other symptom is minimized and confirmed as [Explain] does it. The run is repeated with
-// more and more fixes until it passes, and every violation that disappears on the way needs such a cause.
+// A violation is known if a finding's fix removes it, and not by chance. The fix is trusted if the finding's own scenario has the
+// same symptom. Any other symptom is minimized and confirmed as [Explain] does it. The run is repeated with more and more fixes
+// until it passes, and once with all of them, so a known failure cannot hide a later one.
 //
 // A failure is always new if it needs the caller's rules or options, if it violates a custom invariant, or if this build violates
 // the property in a finding's scenario where the published revision does not.
@@ -110,11 +110,11 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 		}
 		var first *Failure
 		for _, p := range problems {
-			// A later violation needs its cause now only if the first one's fix would hide it.
-			if first != nil && (p.Property == runner.Expectation || c.sideEffect(ctx, p) || c.shows(ctx, first.cure.on(v.Design.Config), p)) {
+			// The first failure's fix may hide a later one. An unfamiliar symptom must not disappear without a cause of its own.
+			if first != nil && (c.familiar(p) || c.shows(ctx, first.cure.on(v.Design.Config), p)) {
 				continue
 			}
-			f := c.attribute(ctx, v.Design, p, first)
+			f := c.attribute(ctx, v.Design, p)
 			if f.New != "" || round == maxFailures {
 				v.New, v.Why = &p, cmp.Or(f.New, unexplained(nil))
 				return v
@@ -135,15 +135,12 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 	return v
 }
 
-// attribute finds the cause of failure p of the run under d. earlier, if not nil, is an earlier failure whose fix also removes p.
-func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Problem, earlier *Failure) *Failure {
-	suspects := c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario)
-	if earlier != nil && len(blame(d.Config, earlier.cure, suspects)) > 0 {
-		return earlier
-	}
+// attribute finds the cause of failure p of the run under d.
+func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
 	if why := c.needsUsersFixes(ctx, d, p); why != "" {
 		return &Failure{New: why}
 	}
+	suspects := c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario)
 	removes := func(f fix) bool { return !c.shows(ctx, f.on(d.Config), p) }
 	f := &Failure{cure: cure(d.Config, suspects, c.own, removes)}
 	// Where several fixes work, the right one also lets the scenario meet its expectations.
@@ -157,7 +154,7 @@ func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Prob
 	switch {
 	case len(f.cure) == 0:
 		return &Failure{New: unexplained(nil)}
-	case len(f.causes) > 0, c.sideEffect(ctx, p):
+	case len(f.causes) > 0, c.familiar(p) && !c.shows(ctx, c.design.Config, p): // a partly fixed protocol has symptoms of its own
 		return f
 	case p.Property == runner.Expectation:
 		return &Failure{New: unexplained(f.cure)}
@@ -169,9 +166,10 @@ func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Prob
 	return f
 }
 
-// sideEffect reports whether p can be put down to a partly fixed protocol: the user's run lacks it, and the revision can fail so.
-func (c *inquiry) sideEffect(ctx context.Context, p runner.Problem) bool {
-	return !c.shows(ctx, c.design.Config, p) && (p.Property == runner.Expectation || canViolate(c.baseline, p.Property))
+// familiar reports whether p is an unmet expectation, or violates a property that a finding of the revision violates.
+func (c *inquiry) familiar(p runner.Problem) bool {
+	return p.Property == runner.Expectation ||
+		slices.ContainsFunc(flaws(), func(f *flaw) bool { return f.property == p.Property && f.appliesTo(c.baseline) })
 }
 
 // problems returns the failures of the run under d. An expectation that the user's protocol meets does not count, since it may

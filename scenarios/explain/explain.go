@@ -108,7 +108,7 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	}
 	f.cure, f.causes = k.settle(ctx, guess, suspects, keep)
 	if len(f.causes) == 0 && len(k.schedules) > 1 && slices.Contains(format.Properties(), p.Property) {
-		if f.cure, f.causes = c.upstream(ctx, k, f.cure, keep); len(f.causes) == 0 && canViolate(c.baseline, p.Property) {
+		if f.cure, f.causes = c.upstream(ctx, k, f.cure, keep); len(f.causes) == 0 && c.familiar(p) {
 			// The symptom stands alone, but the revision is known to have it.
 			f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
 		}

@@ -116,11 +116,6 @@ func published(s runner.Set, revision protocol.Config) bool {
 
 const anyProperty = ""
 
-// canViolate reports whether a finding's scenario violates the property by a flaw that c has.
-func canViolate(c protocol.Config, property string) bool {
-	return slices.ContainsFunc(flaws(), func(f *flaw) bool { return f.property == property && f.appliesTo(c) })
-}
-
 // symptoms returns the properties that the finding's scenario violates under a revision, sorted.
 func (f *flaw) symptoms(revision string) (list []string) {
 	for _, w := range f.finding.Wrong {
