@@ -63,7 +63,7 @@ type flaw struct {
 	finding  *format.Scenario
 	features []string // of the finding's scenario
 	property string
-	needs    fix      // the flawed options
+	needs    fix // the flawed options
 	fix      fix
 }
 
