@@ -5,8 +5,9 @@
 //	suite.Finish()
 //	verdicts := suite.Verdicts()
 //
-// The [Suite] folds each event into a [Ledger], then passes both to every [Checker]. Each checker has its own file, such as
-// exactcut.go. Checking is incremental, and memory is bounded by the records that retention has not yet deleted.
+// The [Suite] folds each event into a [Ledger], then passes both to every [Checker]. The checkers of mirrored partitions, such
+// as exactcut.go, get typed facts instead (mirrorchecks.go). Only class.go excuses violations.
+// Checking is incremental, and memory is bounded by the records that retention has not yet deleted.
 //
 //	property   the list of properties and the verdict types
 //	ledger     facts folded from the history, and the loss report

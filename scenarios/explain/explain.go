@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -21,16 +22,17 @@ type Explanation struct {
 
 // Failure is one cause of a failed run.
 type Failure struct {
-	Property  string    `json:"property"`           // that is violated
-	Sentence  string    `json:"sentence"`           // the violation in the minimized scenario
-	Findings  []Finding `json:"findings"`           // empty if the cause is unknown
-	Unlisted  bool      `json:"unlisted,omitempty"` // the findings have this fix, but their scenarios violate other properties
-	Fixes     []string  `json:"fixes"`              // the options that remove it, as NAME=TOKEN; empty if none do
-	New       string    `json:"new,omitempty"`      // why it is not a known failure of the revision
-	Schedules int       `json:"schedules"`          // on which the minimized scenario fails without the fixes and passes with them
-	Undone    []string  `json:"undone,omitempty"`   // work that the scenario no longer does with the fixes, which may only hide the failure
-	Steps     int       `json:"steps"`              // of the minimized scenario
-	Scenario  string    `json:"scenario"`           // the minimized scenario, which fails without any flags
+	Property  string        `json:"property"`           // that is violated
+	Harm      property.Harm `json:"harm"`               // what it does to users
+	Sentence  string        `json:"sentence"`           // the violation in the minimized scenario
+	Findings  []Finding     `json:"findings"`           // empty if the cause is unknown
+	Unlisted  bool          `json:"unlisted,omitempty"` // the findings have this fix, but their scenarios violate other properties
+	Fixes     []string      `json:"fixes"`              // the options that remove it, as NAME=TOKEN; empty if none do
+	New       string        `json:"new,omitempty"`      // why it is not a known failure of the revision
+	Schedules int           `json:"schedules"`          // on which the minimized scenario fails without the fixes and passes with them
+	Undone    []string      `json:"undone,omitempty"`   // work that the scenario no longer does with the fixes, which may only hide the failure
+	Steps     int           `json:"steps"`              // of the minimized scenario
+	Scenario  string        `json:"scenario"`           // the minimized scenario, which fails without any flags
 
 	cure   fix
 	causes []*format.Scenario
@@ -96,7 +98,7 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	}
 	p := small.Problem
 	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
-	f := &Failure{Property: p.Property, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
+	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
 	r := k.schedules[0].run(ctx, config)
 	suspects := c.suspects(config, p.Property, r, c.scenario, small.Scenario)

@@ -29,7 +29,7 @@ func (x *Explanation) Text(verbose bool) string {
 }
 
 func (f *Failure) write(b *strings.Builder, scenario bool) {
-	narrate.WriteFolded(b, "VIOLATED "+f.Property+": ", f.Sentence)
+	narrate.WriteFolded(b, "VIOLATED "+f.Property+" ("+f.Harm.String()+"): ", f.Sentence)
 	for _, finding := range f.Findings {
 		text := finding.Name + ": " + finding.Title
 		if finding.Cause != "" {
