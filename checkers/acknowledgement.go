@@ -26,18 +26,10 @@ import (
 // linearizable-log: no acknowledged append has an offset below one that was acknowledged before it was called, and no
 // idempotent batch stands twice. A retry that crosses a reset does, as the design accepts (section 13): the walk ends
 // at the reset.
-type acknowledgement struct{ plain }
+type acknowledgement struct{}
 
-// Properties are those that this checker judges.
-func (*acknowledgement) Properties() []ID { return []ID{AckOffset, FreshProducer, LinearizableLog} }
-
-// Kinds are the events that it looks at.
-func (*acknowledgement) Kinds() []event.Kind {
-	return []event.Kind{event.Appended, event.ProduceReturned}
-}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *acknowledgement) Clone() Checker { return c }
+var acknowledgementChecker = stateless{properties: []ID{AckOffset, FreshProducer, LinearizableLog}, observe: new(acknowledgement).Observe,
+	kinds: []event.Kind{event.Appended, event.ProduceReturned}}
 
 // Observe judges e.
 func (c *acknowledgement) Observe(l *Ledger, e *event.Event, r *Reporter) {

@@ -6,25 +6,14 @@ import (
 	"mirrorsim/model/id"
 )
 
-// clientEpoch: the epoch that a consumer takes from a cluster's records, or from the answer that moves its position, and that
+// clientEpochChecker: the epoch that a consumer takes from a cluster's records, or from the answer that moves its position, and that
 // of a committed offset when it is stored, is at or below the leader epoch in this cluster's metadata log at that time. A consumer that holds a higher one refuses every
 // metadata that the cluster can give it, and waits for ever (KIP-320). It is an occasion only where the log may hold epochs
 // that are not the cluster's own: on one that is, or has been, a mirror.
-type clientEpoch struct{ plain }
+var clientEpochChecker = stateless{properties: []ID{ClientEpoch}, observe: checkClientEpoch,
+	kinds: []event.Kind{event.ConsumerRead, event.ConsumerMoved, event.OffsetStored}}
 
-// Properties are those that this checker judges.
-func (*clientEpoch) Properties() []ID { return []ID{ClientEpoch} }
-
-// Kinds are the events that it looks at.
-func (*clientEpoch) Kinds() []event.Kind {
-	return []event.Kind{event.ConsumerRead, event.ConsumerMoved, event.OffsetStored}
-}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *clientEpoch) Clone() Checker { return c }
-
-// Observe judges e.
-func (*clientEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
+func checkClientEpoch(l *Ledger, e *event.Event, r *Reporter) {
 	pt, c := l.Part(e.Partition), id.Cluster(e.From)
 	epoch, did := e.LeaderEpoch, l.Name(e.Node)+" received leader epoch "+ledger.Num(int64(e.LeaderEpoch))
 	if e.Kind == event.OffsetStored {

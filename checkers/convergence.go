@@ -15,19 +15,8 @@ import (
 // floored, reads 0.
 type convergence struct{}
 
-// Properties are those that this checker judges.
-func (*convergence) Properties() []ID { return []ID{Convergence} }
-
-// Kinds are the events that it looks at.
-func (*convergence) Kinds() []event.Kind {
-	return []event.Kind{event.MirrorFetched, event.HighWatermark, event.FetchAnswered}
-}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *convergence) Clone() Checker { return c }
-
-// AppendState has nothing to add to the ledger's.
-func (*convergence) AppendState(dst []byte) []byte { return dst }
+var convergenceChecker = stateless{properties: []ID{Convergence}, observe: new(convergence).Observe, finish: new(convergence).Finish,
+	kinds: []event.Kind{event.MirrorFetched, event.HighWatermark, event.FetchAnswered}}
 
 // Observe judges e.
 func (c *convergence) Observe(l *Ledger, e *event.Event, r *Reporter) {

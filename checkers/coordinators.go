@@ -11,17 +11,12 @@ import (
 	"mirrorsim/model/record"
 )
 
-// coordinators checks each record that a transaction or group coordinator appends against the previous one in its own log. That
+// coordinatorsChecker checks each record that a transaction or group coordinator appends against the previous one in its own log. That
 // shows state which the coordinator has forgotten or failed to reload, before a client depends on it.
-type coordinators struct{ plain }
+var coordinatorsChecker = stateless{properties: []ID{TransactionIsolation, GroupOffset}, observe: checkCoordinators,
+	kinds: []event.Kind{event.Appended}}
 
-func (*coordinators) Properties() []ID { return []ID{TransactionIsolation, GroupOffset} }
-
-func (*coordinators) Kinds() []event.Kind { return []event.Kind{event.Appended} }
-
-func (c *coordinators) Clone() Checker { return c }
-
-func (*coordinators) Observe(l *Ledger, e *event.Event, r *Reporter) {
+func checkCoordinators(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	s := pt.Replicas[e.Node]
 	if event.Origin(e.Cause) != event.FromInternal || s.Role != Leading {

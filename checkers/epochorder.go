@@ -9,19 +9,10 @@ import (
 // epochOrder: batch epochs never decrease with the offset, and the leader-epoch cache is strictly increasing in both
 // columns and names the epoch of every batch. Entries without a batch are legal: a new leader that has written nothing
 // has one. The cache is judged twice: as it grows, and as the replica reports it, which is the real structure.
-type epochOrder struct{ plain }
+type epochOrder struct{}
 
-// Properties are those that this checker judges.
-func (*epochOrder) Properties() []ID { return []ID{EpochOrder} }
-
-// Kinds are the events that it looks at.
-func (*epochOrder) Kinds() []event.Kind {
-	return []event.Kind{event.Appended, event.EpochAdded, event.ReplicaReported, event.EpochReported,
-		event.ProducerReported}
-}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *epochOrder) Clone() Checker { return c }
+var epochOrderChecker = stateless{properties: []ID{EpochOrder}, observe: new(epochOrder).Observe,
+	kinds: []event.Kind{event.Appended, event.EpochAdded, event.ReplicaReported, event.EpochReported, event.ProducerReported}}
 
 // Observe judges e.
 func (c *epochOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {

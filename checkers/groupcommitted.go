@@ -7,17 +7,12 @@ import (
 	"mirrorsim/model/event"
 )
 
-// committedOffsets checks, for group-offset, that a coordinator treats an offset as committed only once its record is below the high
+// committedOffsetsChecker checks, for group-offset, that a coordinator treats an offset as committed only once its record is below the high
 // watermark of __consumer_offsets.
-type committedOffsets struct{ plain }
+var committedOffsetsChecker = stateless{properties: []ID{GroupOffset}, observe: checkCommittedOffsets,
+	kinds: []event.Kind{event.OffsetCommitted}}
 
-func (*committedOffsets) Properties() []ID { return []ID{GroupOffset} }
-
-func (*committedOffsets) Kinds() []event.Kind { return []event.Kind{event.OffsetCommitted} }
-
-func (c *committedOffsets) Clone() Checker { return c }
-
-func (*committedOffsets) Observe(l *Ledger, e *event.Event, r *Reporter) {
+func checkCommittedOffsets(l *Ledger, e *event.Event, r *Reporter) {
 	var uncommitted *ledger.Part
 	for _, pt := range l.Parts {
 		log := pt.Replicas[e.Node]

@@ -10,16 +10,10 @@ import (
 // transactionIsolation: judged by the log of the serving replica when it answered, a read_committed consumer never receives
 // a record of an open or aborted transaction, and receives every record of a committed one whose marker it can see. What a
 // reset has dropped (D21) was not committed. A read is judged only if the serving log has not been cut since it answered.
-type transactionIsolation struct{ plain }
+type transactionIsolation struct{}
 
-// Properties are those that this checker judges.
-func (*transactionIsolation) Properties() []ID { return []ID{TransactionIsolation} }
-
-// Kinds are the events that it looks at.
-func (*transactionIsolation) Kinds() []event.Kind { return []event.Kind{event.ConsumerRead} }
-
-// Clone is the checker itself, which keeps nothing.
-func (c *transactionIsolation) Clone() Checker { return c }
+var transactionIsolationChecker = stateless{properties: []ID{TransactionIsolation}, observe: new(transactionIsolation).Observe,
+	kinds: []event.Kind{event.ConsumerRead}}
 
 // Observe judges e.
 func (c *transactionIsolation) Observe(l *Ledger, e *event.Event, r *Reporter) {

@@ -110,23 +110,13 @@ func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, e *event.Event, r *Re
 	x.n++
 }
 
-// eraBoundary: the first batch that a broker appends locally after a stop, marker and reset included, has an epoch above
+// eraBoundaryChecker: the first batch that a broker appends locally after a stop, marker and reset included, has an epoch above
 // every batch below it; and the era that begins with it uses no epoch of an earlier era of the same cluster. Appends of
 // leaders that were deposed before the stop began belong to an earlier era and are not judged. A stop that is begun
 // again by a new leader is the same stop: each broker's first own batch is judged, since its log is its own.
-type eraBoundary struct{ plain }
+var eraBoundaryChecker = stateless{properties: []ID{EraBoundary}, observe: checkEraBoundary, kinds: []event.Kind{event.Appended}}
 
-// Properties are those that this checker judges.
-func (*eraBoundary) Properties() []ID { return []ID{EraBoundary} }
-
-// Kinds are the events that it looks at.
-func (*eraBoundary) Kinds() []event.Kind { return []event.Kind{event.Appended} }
-
-// Clone is the checker itself, which keeps nothing.
-func (c *eraBoundary) Clone() Checker { return c }
-
-// Observe judges e.
-func (*eraBoundary) Observe(l *Ledger, e *event.Event, r *Reporter) {
+func checkEraBoundary(l *Ledger, e *event.Event, r *Reporter) {
 	if !l.Was.FirstOwn || event.Origin(e.Cause) != event.FromStop && event.Origin(e.Cause) != event.FromClient {
 		return
 	}

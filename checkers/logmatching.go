@@ -16,19 +16,10 @@ import (
 //     a short log counts only at the moment when the leader raises its high watermark over it, or when the member
 //     itself drops committed records (keepsCommitted);
 //   - a leader that the metadata log does not name any more is not compared with the ISR.
-type logMatching struct{ plain }
+type logMatching struct{}
 
-// Properties are those that this checker judges.
-func (*logMatching) Properties() []ID { return []ID{LogMatching} }
-
-// Kinds are the events that it looks at.
-func (*logMatching) Kinds() []event.Kind {
-	return []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged,
-		event.ReplicaReported, event.Recovered, event.Truncated}
-}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *logMatching) Clone() Checker { return c }
+var logMatchingChecker = stateless{properties: []ID{LogMatching}, observe: new(logMatching).Observe,
+	kinds: []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged, event.ReplicaReported, event.Recovered, event.Truncated}}
 
 // Observe judges e.
 func (c *logMatching) Observe(l *Ledger, e *event.Event, r *Reporter) {

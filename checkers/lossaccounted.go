@@ -6,30 +6,17 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// lossAccounted checks that the active cluster lacks no committed record without a justified fate: the loss report lists nothing as
+// lossAccountedChecker checks that the active cluster lacks no committed record without a justified fate: the loss report lists nothing as
 // unexplained. A record can also be in the log and lost to a read_committed consumer, so a transaction that a client committed must
 // be committed in the active cluster's log, unless the report lists it as aborted by a failover or as hanging.
-type lossAccounted struct{ plain }
+var lossAccountedChecker = stateless{properties: []ID{LossAccounted}, finish: checkLossAccounted}
 
-// Properties are those that this checker judges.
-func (*lossAccounted) Properties() []ID { return []ID{LossAccounted} }
-
-// Kinds are none: the accounts are made up at the end.
-func (*lossAccounted) Kinds() []event.Kind { return nil }
-
-// Observe is never called.
-func (*lossAccounted) Observe(*Ledger, *event.Event, *Reporter) {}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *lossAccounted) Clone() Checker { return c }
-
-// Finish judges every partition that was failed over or has lost records.
-func (*lossAccounted) Finish(l *Ledger, r *Reporter) {
+// checkLossAccounted judges every partition that was failed over or has lost records.
+func checkLossAccounted(l *Ledger, r *Reporter) {
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
 		if !pt.Loss.Judged(pt) || l.Topics[pt.Topic].Internal {

@@ -25,6 +25,7 @@ type partitionChecks struct {
 	cleanSwitch  cleanSwitch
 	stopKeeps    stopKeepsMirrored
 	groupOffset  groupOffset
+	lowered      loweredOffsets
 	transactions noOpenTransaction
 	states       legalState
 	lme          positionDurable
@@ -49,6 +50,7 @@ func (c *mirrorChecks) deliver(f fact.Fact, r *Reporter) {
 	row.cleanSwitch.observe(f, r)
 	row.stopKeeps.observe(f, r)
 	row.groupOffset.observe(f, r)
+	row.lowered.observe(f, r)
 	row.transactions.observe(f, r)
 	row.states.observe(f, r)
 	row.lme.observe(f, r)
@@ -87,6 +89,7 @@ func (c *mirrorChecks) appendState(dst []byte) []byte {
 		dst = x.replicas.appendState(x.exactCut.appendState(x.prefix.appendState(dst)))
 		dst = x.groupOffset.appendState(x.stopKeeps.appendState(x.cleanSwitch.appendState(dst)))
 		dst = x.lme.appendState(x.states.appendState(x.transactions.appendState(dst)))
+		dst = appendInts(dst, bits(x.lowered.index > 0), x.lowered.end, x.lowered.start)
 	}
 	return dst
 }

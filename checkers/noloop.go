@@ -7,25 +7,15 @@ import (
 	"mirrorsim/model/record"
 )
 
-// noLoop: no record is mirrored back to the partition it came from while it is still mirrored from there. When a leader
+// noLoopChecker: no record is mirrored back to the partition it came from while it is still mirrored from there. When a leader
 // appends a record from its mirror, the mirrors that run are followed up to where the record came from: a cluster that is a
 // mirror and has copied the record since its run began has it from its source. Where that leads back
 // to the appending cluster, the record goes round. A source that has held the record from before its run, or does not hold
 // it any more, ends the search. A failback copies an old source's records back to it, but the mirror from there is stopped
 // by then.
-type noLoop struct{ plain }
+var noLoopChecker = stateless{properties: []ID{NoLoop}, observe: checkNoLoop, kinds: []event.Kind{event.Appended}}
 
-// Properties are those that this checker judges.
-func (*noLoop) Properties() []ID { return []ID{NoLoop} }
-
-// Kinds are the events that it looks at.
-func (*noLoop) Kinds() []event.Kind { return []event.Kind{event.Appended} }
-
-// Clone is the checker itself, which keeps nothing.
-func (c *noLoop) Clone() Checker { return c }
-
-// Observe judges e.
-func (*noLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
+func checkNoLoop(l *Ledger, e *event.Event, r *Reporter) {
 	if event.Origin(e.Cause) != event.FromMirror || !e.Batch.IsData() {
 		return
 	}

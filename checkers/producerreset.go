@@ -11,18 +11,10 @@ import (
 // producerReset: a replica whose log end is above a reset holds no producer entry from below it; and what it holds of a
 // producer that has a batch above the last reset and at or above the log start is what its log says, so that two
 // replicas at one log end agree. Entries of producers whose batches retention has removed are legal and not compared.
-type producerReset struct{ plain }
+type producerReset struct{}
 
-// Properties are those that this checker judges.
-func (*producerReset) Properties() []ID { return []ID{ProducerReset} }
-
-// Kinds are the events that it looks at.
-func (*producerReset) Kinds() []event.Kind {
-	return []event.Kind{event.ProducersReset, event.ReplicaReported, event.EpochReported, event.ProducerReported}
-}
-
-// Clone is the checker itself, which keeps nothing.
-func (c *producerReset) Clone() Checker { return c }
+var producerResetChecker = stateless{properties: []ID{ProducerReset}, observe: new(producerReset).Observe,
+	kinds: []event.Kind{event.ProducersReset, event.ReplicaReported, event.EpochReported, event.ProducerReported}}
 
 // Observe judges e.
 func (c *producerReset) Observe(l *Ledger, e *event.Event, r *Reporter) {

@@ -8,24 +8,15 @@ import (
 	"mirrorsim/model/record"
 )
 
-// readOnly: no broker appends a client batch to a topic that by its own replayed metadata is mirrored, unless it has read
+// readOnlyChecker: no broker appends a client batch to a topic that by its own replayed metadata is mirrored, unless it has read
 // STOPPED and nothing newer; and once PREPARING of a run is committed, no batch appended after it is acknowledged with
 // acks=all until STOPPED. A deposed leader that knows neither may still append, and acknowledge acks=1, as any Kafka
 // leader may: it is judged by what it has itself replayed and read. It cannot commit, except after an unclean election,
 // which is beyond the budget.
-type readOnly struct{ plain }
+var readOnlyChecker = stateless{properties: []ID{ReadOnly}, observe: checkReadOnly,
+	kinds: []event.Kind{event.Appended, event.ProduceReturned}}
 
-// Properties are those that this checker judges.
-func (*readOnly) Properties() []ID { return []ID{ReadOnly} }
-
-// Kinds are the events that it looks at.
-func (*readOnly) Kinds() []event.Kind { return []event.Kind{event.Appended, event.ProduceReturned} }
-
-// Clone is the checker itself, which keeps nothing.
-func (c *readOnly) Clone() Checker { return c }
-
-// Observe judges e.
-func (*readOnly) Observe(l *Ledger, e *event.Event, r *Reporter) {
+func checkReadOnly(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
 		if event.Origin(e.Cause) == event.FromClient {

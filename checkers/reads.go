@@ -11,16 +11,9 @@ import (
 // step back, unless it says that it was moved. Judged is the log of the broker that answered, and only when it has not
 // been cut since it answered: a reader may be told something that an unclean election or an alignment takes back before
 // the answer arrives. Compaction may leave gaps between batches, which are no skip.
-type reads struct{ plain }
+type reads struct{}
 
-// Properties are those that this checker judges.
-func (*reads) Properties() []ID { return []ID{LinearizableLog} }
-
-// Kinds are the events that it looks at.
-func (*reads) Kinds() []event.Kind { return []event.Kind{event.ConsumerRead} }
-
-// Clone is the checker itself, which keeps nothing.
-func (c *reads) Clone() Checker { return c }
+var readsChecker = stateless{properties: []ID{LinearizableLog}, observe: new(reads).Observe, kinds: []event.Kind{event.ConsumerRead}}
 
 // Observe judges e.
 func (c *reads) Observe(l *Ledger, e *event.Event, r *Reporter) {

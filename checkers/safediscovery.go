@@ -7,21 +7,12 @@ import (
 	"mirrorsim/model/record"
 )
 
-// safeDiscovery checks that an include pattern never closes a cycle of mirrors over an existing topic. Every cluster in
+// safeDiscoveryChecker checks that an include pattern never closes a cycle of mirrors over an existing topic. Every cluster in
 // such a cycle is read-only, although no operator asked for a change.
-type safeDiscovery struct{ plain }
+var safeDiscoveryChecker = stateless{properties: []ID{SafeDiscovery}, observe: checkSafeDiscovery, kinds: []event.Kind{event.IntentChanged}}
 
-// Properties implements Checker.
-func (*safeDiscovery) Properties() []ID { return []ID{SafeDiscovery} }
-
-// Kinds implements Checker.
-func (*safeDiscovery) Kinds() []event.Kind { return []event.Kind{event.IntentChanged} }
-
-// Clone implements Checker. The checker has no state.
-func (c *safeDiscovery) Clone() Checker { return c }
-
-// Observe follows the mirrors upstream from a cluster that has just discovered a topic.
-func (*safeDiscovery) Observe(l *Ledger, e *event.Event, r *Reporter) {
+// checkSafeDiscovery follows the mirrors upstream from a cluster that has just discovered a topic.
+func checkSafeDiscovery(l *Ledger, e *event.Event, r *Reporter) {
 	here := l.Cluster(e.Node)
 	if discovered := e.Cause == 1; !discovered || here == ledger.NoCluster {
 		return

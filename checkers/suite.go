@@ -10,50 +10,34 @@ import (
 	"mirrorsim/model/event"
 )
 
-// Checker judges one family of properties by the facts that it reads.
-type Checker interface {
-	Properties() []ID
-	// Kinds are the kinds of events that Observe is called with.
-	Kinds() []event.Kind
-	// Observe judges e, which l has folded in already.
-	Observe(l *Ledger, e *event.Event, r *Reporter)
-	// Finish judges what can only be judged at the end. It changes nothing.
-	Finish(l *Ledger, r *Reporter)
-	// Clone is a copy of which neither side sees the other's changes.
-	Clone() Checker
-	// AppendState appends what a later verdict depends on, without indexes and times.
-	AppendState(dst []byte) []byte
-}
-
 // makers is every checker, in the order in which they see an event.
 var makers = []func() Checker{
-	func() Checker { return &assertion{} },
-	func() Checker { return &epochOrder{} },
+	assertionChecker.Clone,
+	epochOrderChecker.Clone,
 	func() Checker { return &leaderEpoch{} },
-	func() Checker { return &eraBoundary{} },
-	func() Checker { return &logMatching{} },
-	func() Checker { return &convergence{} },
+	eraBoundaryChecker.Clone,
+	logMatchingChecker.Clone,
+	convergenceChecker.Clone,
 	func() Checker { return &followerKeepsShared{} },
 	func() Checker { return &durability{} },
 	func() Checker { return &elections{} },
-	func() Checker { return &coordinators{} },
-	func() Checker { return &acknowledgement{} },
-	func() Checker { return &readOnly{} },
+	coordinatorsChecker.Clone,
+	acknowledgementChecker.Clone,
+	readOnlyChecker.Clone,
 	func() Checker { return &intentObeyed{} },
 	func() Checker { return &oneWritableSide{} },
-	func() Checker { return &noLoop{} },
-	func() Checker { return &topicIdentity{} },
+	noLoopChecker.Clone,
+	topicIdentityChecker.Clone,
 	func() Checker { return &metadataSync{} },
-	func() Checker { return &clientEpoch{} },
-	func() Checker { return &committedOffsets{} },
-	func() Checker { return &loweredOffsets{} },
-	func() Checker { return &producerReset{} },
-	func() Checker { return &transactionIsolation{} },
+	clientEpochChecker.Clone,
+	committedOffsetsChecker.Clone,
+	producerResetChecker.Clone,
+	transactionIsolationChecker.Clone,
 	func() Checker { return &noHotLoop{} },
-	func() Checker { return &reads{} },
-	func() Checker { return &lossAccounted{} },
+	readsChecker.Clone,
+	lossAccountedChecker.Clone,
 	func() Checker { return &failoverAvailable{} },
-	func() Checker { return &safeDiscovery{} },
+	safeDiscoveryChecker.Clone,
 	func() Checker { return &promotedConfigs{} },
 	func() Checker { return &outsideView{} },
 	func() Checker { return &describedLag{} },

@@ -12,16 +12,9 @@ import (
 // operation on that topic id; one from a mirror must stand, or have stood, in the source's log of that id, and a follower's
 // in its leader's. Where the batch is not found there it is looked for under the other topic ids of that cluster: it may
 // have been cut since it was sent, so only one that is found elsewhere is a violation.
-type topicIdentity struct{ plain }
+type topicIdentity struct{}
 
-// Properties are those that this checker judges.
-func (*topicIdentity) Properties() []ID { return []ID{TopicIdentity} }
-
-// Kinds are the events that it looks at.
-func (*topicIdentity) Kinds() []event.Kind { return []event.Kind{event.Appended} }
-
-// Clone is the checker itself, which keeps nothing.
-func (c *topicIdentity) Clone() Checker { return c }
+var topicIdentityChecker = stateless{properties: []ID{TopicIdentity}, observe: new(topicIdentity).Observe, kinds: []event.Kind{event.Appended}}
 
 // Observe judges e.
 func (c *topicIdentity) Observe(l *Ledger, e *event.Event, r *Reporter) {

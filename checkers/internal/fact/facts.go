@@ -73,9 +73,9 @@ type Appended struct {
 // Truncated is a truncation of a replica's log, or its restart at To.
 type Truncated struct {
 	Head
-	To      int64
-	Cause   event.TruncateCause
-	Removed []ledger.Entry
+	From, To int64 // the log end offset before and after
+	Cause    event.TruncateCause
+	Removed  []ledger.Entry
 }
 
 // Rejected says that a broker of the source has sent the mirror a divergence or OFFSET_OUT_OF_RANGE. Node is that broker.

@@ -115,7 +115,7 @@ func (r *Reader) readReplica(h Head, e *event.Event, deliver func(Fact)) {
 		r.appended = Appended{h, e.Batch, event.Origin(e.Cause) == event.FromMirror, event.Origin(e.Cause) == event.FromLeader}
 		deliver(&r.appended)
 	case e.Kind == event.Truncated:
-		deliver(&Truncated{h, e.Offset, event.TruncateCause(e.Cause), h.Ledger.Cut})
+		deliver(&Truncated{h, e.End, e.Offset, event.TruncateCause(e.Cause), h.Ledger.Cut})
 	case e.Kind == event.HighWatermark:
 		if r.committed = (Committed{h, h.Ledger.Was.HW}); h.Leads && e.Offset > h.Ledger.Was.HW {
 			deliver(&r.committed)
