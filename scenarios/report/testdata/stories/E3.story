@@ -90,13 +90,13 @@ t-0: no failover completed, A was the original source
     A 28@0 key=9 value=29, acknowledged
     A 29@0 key=9 value=30, acknowledged
   followed: 10 truncated from the destination to match the source
-    B 20@0 key=9 value=21
-    B 21@0 key=9 value=22
-    B 22@0 key=9 value=23
-    B 23@0 key=9 value=24
-    B 24@0 key=9 value=25
-    B 25@0 key=9 value=26
-    B 26@0 key=9 value=27
-    B 27@0 key=9 value=28
-    B 28@0 key=9 value=29
-    B 29@0 key=9 value=30
+    B 20@0 key=9 value=21, acknowledged
+    B 21@0 key=9 value=22, acknowledged
+    B 22@0 key=9 value=23, acknowledged
+    B 23@0 key=9 value=24, acknowledged
+    B 24@0 key=9 value=25, acknowledged
+    B 25@0 key=9 value=26, acknowledged
+    B 26@0 key=9 value=27, acknowledged
+    B 27@0 key=9 value=28, acknowledged
+    B 28@0 key=9 value=29, acknowledged
+    B 29@0 key=9 value=30, acknowledged

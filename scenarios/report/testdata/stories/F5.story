@@ -195,5 +195,5 @@ t-0: B is the active cluster
   outside the fault model: 1 removed by an unclean election or a power loss on the whole ISR
     A 1@1 key=9 value=2, acknowledged
   followed: 2 truncated from the destination to match the source
-    B 1@1 key=9 value=2
+    B 1@1 key=9 value=2, acknowledged
     A 1@1 key=9 value=2, acknowledged
