@@ -10,13 +10,12 @@ import (
 	"mirrorsim/model/record"
 )
 
-// failoverAvailable checks that a stop is not refused because of the state of a partition whose source is down or did not answer.
+// failoverAvailable checks that a stop is not refused because of the state of a partition whose source is unreachable.
 // Such a partition is MIRRORING only for a moment at each retry, so the operator cannot wait the refusal out.
 type failoverAvailable struct {
 	plain
-	// silent has a bit for each cluster that a mirror has timed out on, until a fault there ends and the operator can recover.
-	silent uint64
-	stops  []pendingStop
+	outages outages
+	stops   []pendingStop
 }
 
 // pendingStop is one topic of an unanswered stop request.
@@ -27,28 +26,23 @@ type pendingStop struct {
 	index uint64
 }
 
-// Properties implements Checker.
 func (*failoverAvailable) Properties() []ID { return []ID{FailoverAvailable} }
 
-// Kinds implements Checker.
 func (*failoverAvailable) Kinds() []event.Kind {
-	return []event.Kind{event.StateStored, event.Started, event.LinkSet, event.NodeSet, event.AdminCalled, event.AdminReturned}
+	return []event.Kind{event.LinkSet, event.NodeSet, event.AdminCalled, event.AdminReturned}
 }
 
-// Clone implements Checker.
 func (c *failoverAvailable) Clone() Checker {
-	return &failoverAvailable{silent: c.silent, stops: slices.Clone(c.stops)}
+	return &failoverAvailable{outages: c.outages, stops: slices.Clone(c.stops)}
 }
 
-// AppendState implements Checker.
 func (c *failoverAvailable) AppendState(dst []byte) []byte {
 	for _, s := range c.stops {
 		dst = ledger.Words(dst, uint64(s.admin)<<32|uint64(s.topic))
 	}
-	return ledger.Words(dst, c.silent)
+	return c.outages.appendState(dst)
 }
 
-// Observe implements Checker.
 func (c *failoverAvailable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
 	case event.AdminCalled:
@@ -61,14 +55,8 @@ func (c *failoverAvailable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			c.check(l, c.stops[i], e, r)
 			c.stops = slices.Delete(c.stops, i, i+1)
 		}
-	case event.StateStored:
-		if record.Reason(e.Cause) == record.SourceUnreachable && e.From != e.To { // a new leader stores FAILED again
-			c.silent |= 1 << l.SourceCluster(l.Cluster(e.Node), e.Mirror)
-		}
 	default:
-		if _, active := outageOf(e); !active {
-			c.silent &^= 1<<l.Cluster(e.Node) | 1<<l.Cluster(e.Peer)
-		}
+		c.outages = c.outages.after(e)
 	}
 }
 
@@ -77,25 +65,60 @@ func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r
 	dst := id.Cluster(e.From)
 	src := l.SourceCluster(dst, e.Mirror)
 	for _, pt := range l.Parts {
-		if pt.ID.Topic != stop.topic || src == ledger.NoCluster {
-			continue
-		}
-		leader := pt.In[src].Leader
-		down := pt.In[src].Registered && (leader == id.None || l.Nodes[leader].Down)
-		if !down && c.silent&(1<<src) == 0 {
+		if pt.ID.Topic != stop.topic || src == ledger.NoCluster || !c.unreachable(l, pt, src, dst) {
 			continue
 		}
 		r.Exercised(FailoverAvailable)
 		t, state := l.Topics[pt.Topic], pt.In[dst].State
 		// A repeated stop, or one for a topic that is not mirrored, gets the same error code and is harmless.
 		repeated := t.Desired[dst] == record.WantStopped || t.Desired[dst] == record.WantNone || t.DesiredBy[dst] > stop.index
-		reason, attempts := l.Failure(dst, pt.ID)
-		timedOut := reason == record.SourceUnreachable || state == record.Preparing && attempts > 0 // a retry stores no reason
-		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused || !down && !timedOut {
+		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
 			continue
 		}
 		cause := l.Where(pt, dst) + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
 		const effect = "the failover was refused with INVALID_CLUSTER_MIRROR_STATE"
 		r.Violated(FailoverAvailable, ledger.Complaint(cause+", and "+effect, cause, effect, stop.index, e))
 	}
+}
+
+// unreachable reports whether the source's leader is down or cut off. A delay or a pause counts only once it has caused a timeout.
+func (c *failoverAvailable) unreachable(l *Ledger, pt *ledger.Part, src, dst id.Cluster) bool {
+	a, b := pt.In[src].Leader, pt.In[dst].Leader
+	reason, attempts := l.Failure(dst, pt.ID)
+	timedOut := reason == record.SourceUnreachable || pt.In[dst].State == record.Preparing && attempts > 0 // a retry stores no reason
+	return pt.In[src].Registered && (a == id.None || l.Nodes[a].Down || slices.ContainsFunc(c.outages, func(x outage) bool {
+		return (x.cut || timedOut) && (x.from == a && (x.to == b || x.to == a) || x.from == b && x.to == a)
+	}))
+}
+
+// outage is a fault in progress on the link from one node to another, or on a node if both are the same.
+type outage struct {
+	from, to  id.Node
+	hindrance uint8 // an event.Hindrance; 0 for a link
+	cut       bool  // the link is down, and not only slow
+}
+
+// outages is a set. Updates copy it, so clones of a checker can share one.
+type outages []outage
+
+func (o outages) after(e *event.Event) outages {
+	x, active := outage{e.Node, e.Node, e.Cause, false}, e.To == 1
+	if e.Kind == event.LinkSet {
+		x, active = outage{e.Node, e.Peer, 0, e.To == 0}, e.To == 0 || e.Offset > 0
+	} else if e.Kind != event.NodeSet {
+		return o
+	}
+	o = slices.DeleteFunc(slices.Clone(o), func(y outage) bool { return y.from == x.from && y.to == x.to && y.hindrance == x.hindrance })
+	if active {
+		return append(o, x)
+	}
+	return o
+}
+
+func (o outages) appendState(dst []byte) []byte {
+	var sum uint64 // in any order
+	for _, x := range o {
+		sum += event.Mix(uint64(x.from)<<32|uint64(x.to), uint64(x.hindrance)<<1|id.Bit64(x.cut))
+	}
+	return ledger.Words(dst, sum)
 }

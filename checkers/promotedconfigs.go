@@ -14,7 +14,7 @@ import (
 // model if the source's brokers may not have known of it yet.
 type promotedConfigs struct {
 	plain
-	outages   []outage      // within one cluster; copied before it is changed
+	outages   outages       // within one cluster
 	staleTill []id.Duration // by cluster: until when a past fault may leave its brokers with stale metadata
 	runs      []mirrorRun   // by topic and cluster
 }
@@ -30,33 +30,24 @@ type mirrorRun struct {
 	stale    bool   // the source's metadata may have been stale during that alignment
 }
 
-// Properties implements Checker.
 func (*promotedConfigs) Properties() []ID { return []ID{PromotedConfigs} }
 
-// Kinds implements Checker.
 func (*promotedConfigs) Kinds() []event.Kind {
 	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted,
 		event.LinkSet, event.NodeSet, event.Caught, event.Crashed, event.Started}
 }
 
-// Clone implements Checker.
 func (c *promotedConfigs) Clone() Checker {
 	return &promotedConfigs{outages: c.outages, staleTill: slices.Clone(c.staleTill), runs: slices.Clone(c.runs)}
 }
 
-// AppendState implements Checker.
 func (c *promotedConfigs) AppendState(dst []byte) []byte {
 	for _, x := range c.runs {
 		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2)
 	}
-	var sum uint64 // in any order
-	for _, x := range c.outages {
-		sum += event.Mix(uint64(x.from)<<32|uint64(x.to), uint64(x.hindrance))
-	}
-	return ledger.Words(dst, sum)
+	return c.outages.appendState(dst)
 }
 
-// Observe implements Checker.
 func (c *promotedConfigs) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	here := l.Cluster(e.Node)
 	if here == ledger.NoCluster {
@@ -70,11 +61,7 @@ func (c *promotedConfigs) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.observeRun(l, e, here, r)
 	case e.Kind == event.Started && e.At == 0:
 	case e.Peer == id.None || l.Cluster(e.Peer) == here:
-		if x, active := outageOf(e); e.Kind == event.LinkSet || e.Kind == event.NodeSet {
-			if c.outages = slices.DeleteFunc(slices.Clone(c.outages), func(o outage) bool { return o == x }); active {
-				c.outages = append(c.outages, x)
-			}
-		}
+		c.outages = c.outages.after(e)
 		c.staleTill[here] = max(c.staleTill[here], e.At+id.Duration(e.Offset)+ledger.SyncSettles)
 	}
 }
@@ -131,18 +118,4 @@ func (run *mirrorRun) check(l *Ledger, e *event.Event, src, dst id.Cluster, r *R
 		check.Violated(PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
 			names.Cluster(src)+" has "+config, effect, want.Index, e))
 	}
-}
-
-// outage is a fault in progress on the link from one node to another, or on a node if both are the same.
-type outage struct {
-	from, to  id.Node
-	hindrance uint8 // an event.Hindrance; 0 for a link
-}
-
-// outageOf returns the outage that e begins or ends. A delayed link counts as one, and a node that starts has none.
-func outageOf(e *event.Event) (x outage, active bool) {
-	if e.Kind == event.LinkSet {
-		return outage{from: e.Node, to: e.Peer}, e.To == 0 || e.Offset > 0
-	}
-	return outage{e.Node, e.Node, e.Cause}, e.Kind == event.NodeSet && e.To == 1
 }
