@@ -55,7 +55,7 @@ func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 		if d.Name != "marker" && hardened.Get(d.ID) == aligned.Get(d.ID) {
 			continue // first's choice is harmless, but hardened follows the prototype
 		}
-		if slices.Contains([]string{"cancelled-start", "coordinator-read", "offset-reclamp", "producer-ids", "reset-scope"}, d.Name) {
+		if slices.Contains([]string{"cancelled-start", "coordinator-read", "offset-reclamp", "producer-ids", "reset-scope", "source-epoch"}, d.Name) {
 			continue // their races are too rare for 2,000 seeds (docs/performance.md); TestEverySafeguardIsNeeded covers them
 		}
 		option := d.Name + "=" + first.Get(d.ID)

@@ -106,7 +106,7 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 	}
 }
 
-// noteSourceEpoch raises the lowest source epoch that the run may fetch from. The next state write stores it.
+// noteSourceEpoch raises the lowest source epoch that the mirror may fetch from. The next state write stores it.
 func (l leader) noteSourceEpoch(epoch int32) {
 	if l.Config.StoresSourceEpoch() {
 		l.run.sourceEpoch = max(l.run.sourceEpoch, epoch)

@@ -38,11 +38,8 @@ func (l leader) startTransition(t *transition) {
 	if t.to == record.Preparing && t.resume == nil {
 		l.offsets.firstRun = l.offsets.firstRun || l.run.number == 0
 		sameLog := l.state == record.Preparing || l.state == record.Failed
-		previous := l.run
-		l.run = mirrorRun{number: previous.number + 1, intact: previous.intact, lme: kip1279.NoLME()}
-		if sameLog {
-			l.run.verified, l.run.sourceEpoch = previous.verified, previous.sourceEpoch
-		}
+		l.run = mirrorRun{number: l.run.number + 1, intact: l.run.intact, verified: l.run.verified && sameLog, lme: kip1279.NoLME(),
+			sourceEpoch: l.run.sourceEpoch}
 	}
 	if resetsFailures(l.Config, l.state, t.to) {
 		l.failure.reset()

@@ -121,7 +121,7 @@ type MirrorState struct {
 	StateEpoch      int32  // raised by every accepted write of a state
 	Aligned         int64  // the log end offset after the last alignment, or NoPosition; no rule reads it
 	SourceCreatedAt int64  // recreated-topic=fenced: the metadata offset at which the source created the topic; 0 if unknown
-	SourceEpoch     int32  // source-epoch=stored: the lowest leader epoch of the source that this run may fetch from
+	SourceEpoch     int32  // source-epoch=stored: the lowest leader epoch of the source that the mirror may fetch from
 	Agreed          bool   // the source has agreed to the log of this run, or alignment did not wait for that (D12), and the replicas have followed
 	LogIntact       bool   // cancelled-start=keep-transactions: the mirror has not changed the log since it was last writable
 }

@@ -208,6 +208,7 @@ var insides = []inside{
 		},
 	},
 	{name: "moved-producer-id", unexplored: "the batch must still be in flight after the stop"},
+	{name: "deposed-source-after-alignment", unexplored: "a broker must keep stale metadata for minutes"},
 	{name: "older-position"},
 	{name: "stop-before-the-logs-are-compared", needs: []way{{latencies: true}}},
 	{name: "one-epoch-two-histories"},
