@@ -44,7 +44,7 @@ func (l *Ledger) forget(pt *Part) {
 	for _, cp := range pt.In {
 		cp.History.Forget(low)
 		cp.Past = slices.DeleteFunc(cp.Past, func(x committed.Batch) bool { return x.Last < low })
-		cp.Acked = slices.DeleteFunc(cp.Acked, func(a Ack) bool { return a.Trimmed && a.Batch.Last < low })
+		cp.Acked = slices.DeleteFunc(cp.Acked, func(a Ack) bool { return a.Trimmed && a.Batch.Last < low && !pt.Loss.Accounts(a.Batch) })
 		cp.commits = slices.DeleteFunc(slices.Clone(cp.commits), func(x commit) bool { return x.last < low })
 	}
 }

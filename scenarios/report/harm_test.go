@@ -72,8 +72,19 @@ func TestWorstHarmLeads(t *testing.T) {
 }
 
 func TestRecordsStayAcknowledgedOnACopy(t *testing.T) {
-	_, text, _ := summarize(t, "testdata/harm/deposed-source-after-alignment.scn")
-	wantAll(t, text, "3 records (3 acknowledged)")
+	_, text, asJSON := summarize(t, "../findings/deposed-source-after-alignment.scn", "\nprotocol hardened\n", "\nprotocol first\n")
+	wantAll(t, text, "Truncated from a mirror and not copied again: 3 records (3 acknowledged)")
+	wantAll(t, asJSON, `"verdict":"violated","harm":"data-lost"`)
+	if strings.Contains(text, "Not mirrored") {
+		t.Errorf("the records were mirrored:\n%s", text)
+	}
+	_, text, _ = summarize(t, "testdata/harm/retained.scn")
+	wantAll(t, text, "Dropped below the source's log start: 3 records (3 acknowledged)")
+}
+
+func TestWipedCopyIsNoAllClear(t *testing.T) {
+	_, text, _ := summarize(t, "testdata/harm/wiped-copy.scn")
+	wantAll(t, text, "Truncated from a mirror and not copied again: 5 records (5 acknowledged)")
 }
 
 func TestExpiredTombstone(t *testing.T) {

@@ -2,8 +2,10 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 )
 
@@ -14,7 +16,8 @@ func lossLines(l *checkers.Ledger, violated bool) (lines []string) {
 		label   string
 		records func(checkers.LossReport) []checkers.LostRecord
 	}{
-		{"Not mirrored before the failover", func(r checkers.LossReport) []checkers.LostRecord { return r.Lost }},
+		{"Not mirrored before the failover", func(r checkers.LossReport) []checkers.LostRecord { return notMirrored(l, r) }},
+		{"Truncated from a mirror and not copied again", func(r checkers.LossReport) []checkers.LostRecord { return notCopiedAgain(l, r) }},
 		{"Written to the old source after the failover", func(r checkers.LossReport) []checkers.LostRecord { return r.After }},
 		{"Truncated to the last stable offset", func(r checkers.LossReport) []checkers.LostRecord { return r.CutByStop }},
 		{"Discarded at failback", func(r checkers.LossReport) []checkers.LostRecord { return r.Discarded }},
@@ -55,4 +58,31 @@ func lossLines(l *checkers.Ledger, violated bool) (lines []string) {
 		return []string{"No record was lost to a failover or failback."}
 	}
 	return lines
+}
+
+// notCopiedAgain returns the records that a mirror has truncated although its source had them, and still lacks.
+func notCopiedAgain(l *checkers.Ledger, r checkers.LossReport) (all []checkers.LostRecord) {
+	pt := l.Part(r.Partition)
+	for _, x := range pt.Loss.Recopied.Live {
+		log := l.StandingLog(pt, x.Cluster)
+		if log == nil || log.Mirrors(x.Batch) || x.Batch.Last < log.Start {
+			continue
+		}
+		acknowledged := slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool {
+			return slices.ContainsFunc(cp.Acked, func(a ledger.Ack) bool { return ledger.SameRecords(a.Batch, x.Batch) })
+		})
+		for n, y := range x.Batch.Records {
+			all = append(all, checkers.LostRecord{Cluster: x.Cluster, Offset: x.Batch.OffsetOf(n), Epoch: x.Batch.LeaderEpoch, Key: y.Key,
+				Value: y.Value, Acknowledged: acknowledged})
+		}
+	}
+	return all
+}
+
+// notMirrored returns the records that a failover lost, except those that the destination once had.
+func notMirrored(l *checkers.Ledger, r checkers.LossReport) []checkers.LostRecord {
+	had := notCopiedAgain(l, r)
+	return slices.DeleteFunc(slices.Clone(r.Lost), func(x checkers.LostRecord) bool {
+		return slices.ContainsFunc(had, func(y checkers.LostRecord) bool { return x.Key == y.Key && x.Value == y.Value })
+	})
 }

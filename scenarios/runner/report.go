@@ -23,6 +23,7 @@ type Report struct {
 	Protocol     ReportProtocol    `json:"protocol"`            // the design of the run
 	Faults       string            `json:"faults"`              // the level of faults
 	Verdict      string            `json:"verdict"`             // holds, violated, unknown or not-promised
+	Harm         property.Harm     `json:"harm,omitempty"`      // the worst of the violations
 	Properties   []ReportProperty  `json:"properties"`          // the verdict on each
 	Violations   []ReportViolation `json:"violations"`          // in their order, of all properties
 	NotPromised  []ReportExcuse    `json:"not_promised"`        // properties of which the run was beyond the budget
@@ -159,7 +160,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		Accepted: []string{}, Failures: []ReportFailure{}, Refused: []ReportRefusal{}, Assertion: r.Assertion,
 		Deliveries: r.Deliveries, Events: r.Events, Choices: r.Choices, Deviations: len(r.Deviations),
 		VirtualUs: int64(r.Virtual), Hash: fmt.Sprintf("%016x", r.Hash), Reproduce: Reproduce(name, d, seed), StoppedEarly: r.Stopped,
-		Strict: r.Strict, Warnings: []Warning{}, NotExercised: []string{}}
+		Harm: Worst(r.Verdicts...).Harm, Strict: r.Strict, Warnings: []Warning{}, NotExercised: []string{}}
 	if rep.StoppedEarly {
 		return rep
 	}
