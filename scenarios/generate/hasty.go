@@ -11,15 +11,15 @@ import (
 // late: they find themselves stopped in whatever state it has come to. In other windows the source is cut off while the states are
 // stored one after another, so that one of them is left by a failure. Light faults promise more than that.
 func (g *generator) hasty(from, to string) {
-	odds := 15
+	odds := 13
 	if len(g.moments) > 1 {
-		odds = 45 // the source's epochs are above this cluster's now: there is more to be stopped in
+		odds = 39 // the source's epochs are above this cluster's now: there is more to be stopped in
 	}
 	if !g.level.Budget().Portfolio || !g.chance(hastyOf, odds) {
 		return
 	}
 	begin := g.moments[len(g.moments)-1]
-	if g.ask(hastyOf, 3) > 0 {
+	if g.ask(hastyOf, 5) > 1 {
 		states := g.s.Topics[0].Partitions * (1 + g.ask(hastyOf, 3))
 		f := faults.Fault{Kind: faults.Cut, Target: faults.Target{Node: from, Peer: to}, For: id.Second * id.Duration(5+g.ask(offsetOf, 30))}
 		nth := uint32(states + 1 + g.ask(nthStateOf, g.s.Topics[0].Partitions))
