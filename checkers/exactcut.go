@@ -129,7 +129,8 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *Reporter) 
 			offset, found = g.gap, property.DataLost
 			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated", g.gap, ledger.Contents(g.batch))
 		}
-		if !ok || !hasRecord(l, source.Log(), g, offset) || hasRecord(l, f.Log(), g, offset) || g.gap >= 0 && l.Topology.MirroredAt(f.Log(), g.batch) == nil {
+		gapTruncated := g.gap >= 0 && l.Topology.MirroredAt(f.Log(), g.batch) == nil // so the next fetch fills it
+		if !ok || !hasRecord(l, source.Log(), g, offset) || hasRecord(l, f.Log(), g, offset) || gapTruncated {
 			continue
 		}
 		v := f.Violation(g.by.Index, fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what),

@@ -79,7 +79,8 @@ func (x *positionDurable) seal(f *fact.StateFact, r *Reporter) {
 		where = fmt.Sprintf("alignment did not finish and the logs are known to match up to offset %d", matched)
 	}
 	want, current := expectedLME(l, log, matched), stored.Known && stored.Run == stop.Run
-	if !f.Aligned && !current || (current || stored.Nothing()) && sameLME(l, stored, want) || current && endsMirroredBatch(f.At, stored, matched, failover) {
+	keptEarlier, exact := !f.Aligned && !current, (current || stored.Nothing()) && sameLME(l, stored, want)
+	if keptEarlier || exact || current && endsMirroredBatch(f.At, stored, matched, failover) { // which covers a deleted last batch too
 		return
 	}
 	stores := describeLME(l, stored)

@@ -154,7 +154,7 @@ func (x *replicasAligned) check(f *fact.Head, from int64, r *Reporter) {
 			if f.ISR.Has(n) {
 				who = "ISR member"
 			}
-			if g.everywhere {
+			if g.everywhere || !leader.Holds(b) { // only a batch that is back on the leader can be damage
 				check = r.structural()
 			}
 			check.Violated(ReplicasAligned, f.Violation(g.index, fmt.Sprintf("%s %s still has %s below the high watermark %d of leader %s",

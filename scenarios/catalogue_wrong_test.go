@@ -115,7 +115,7 @@ until state B/t-0=STOPPED
 	{"T8", "the older revision: the record is cut", "add-remove", nil, "until epoch", `
 stop t in m
 until state B/t-0=STOPPED
-until quiet
+wait 1s
 expect log B/t-0@b0=0:reset@1
 expect log B/t-0@b1=0:reset@1
 expect lso B/t-0=1

@@ -80,7 +80,7 @@ func TestPropertyBoundaries(t *testing.T) {
 		{"source crashed", mirror + start + "fault crash a0\n" + stop, failover, checkers.Violated},
 		{"source isolated", mirror + start + "fault isolate A\n" + stop, failover, checkers.Violated},
 		{"source healthy", mirror + start + stop, failover, checkers.NotExercised},
-		{"repeated stop", mirror + start + stop + "fault crash a0\n" + stop, failover, checkers.NotExercised},
+		{"repeated stop", mirror + start + stop + "fault crash a0\n" + stop, failover, checkers.Holds},
 		{"slow source", mirror + "start t in m\nfault delay a0 by=1ms for 7s\nstop t in m\n", failover, checkers.NotExercised},
 		{"one-way pattern", pattern + later, discovery, checkers.Holds},
 		{"simultaneous discovery", pattern + back + later, discovery, checkers.Violated},

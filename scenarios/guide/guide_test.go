@@ -94,8 +94,12 @@ func TestBlindGuideIsASweep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Deliveries != s.Deliveries || r.Violated != s.Violated || r.Seeds != 12 || r.Extended != 0 || len(r.Failures) != len(s.Failures) {
-		t.Errorf("%+v\na sweep has %d deliveries, %d violated, %d groups", r, s.Deliveries, s.Violated, len(s.Failures))
+	groups := map[string]bool{} // a sweep also splits a group by harm
+	for _, f := range s.Failures {
+		groups[f.Group] = true
+	}
+	if r.Deliveries != s.Deliveries || r.Violated != s.Violated || r.Seeds != 12 || r.Extended != 0 || len(r.Failures) != len(groups) {
+		t.Errorf("%+v\na sweep has %d deliveries, %d violated, %d groups", r, s.Deliveries, s.Violated, len(groups))
 	}
 }
 

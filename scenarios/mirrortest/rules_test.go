@@ -17,7 +17,7 @@ func TestCheckRulesFindsAMaskedMistake(t *testing.T) {
 	if strings.Contains(report, "mirrorsim run") || !strings.Contains(report, "go test") {
 		t.Errorf("want only the go test command:\n%s", report)
 	}
-	property, _, _ := strings.Cut(report, ":")
+	property, _, _ := strings.Cut(report, " (")
 	Run(t, saved(t, report), Rules(neverTruncate), WantViolation(property))
 }
 
