@@ -89,53 +89,53 @@ might skip the remaining records.
 t-0: no failover completed, A was the original source
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   trimmed: 50 truncated, and below the new source's log start offset
-    B 0@0 key=9 value=1
-    B 1@0 key=9 value=2
-    B 2@0 key=9 value=3
-    B 3@0 key=9 value=4
-    B 4@0 key=9 value=5
-    B 5@0 key=9 value=6
-    B 6@0 key=9 value=7
-    B 7@0 key=9 value=8
-    B 8@0 key=9 value=9
-    B 9@0 key=9 value=10
-    B 10@0 key=9 value=11
-    B 11@0 key=9 value=12
-    B 12@0 key=9 value=13
-    B 13@0 key=9 value=14
-    B 14@0 key=9 value=15
-    B 15@0 key=9 value=16
-    B 16@0 key=9 value=17
-    B 17@0 key=9 value=18
-    B 18@0 key=9 value=19
-    B 19@0 key=9 value=20
-    B 20@0 key=9 value=21
-    B 21@0 key=9 value=22
-    B 22@0 key=9 value=23
-    B 23@0 key=9 value=24
-    B 24@0 key=9 value=25
-    B 25@0 key=9 value=26
-    B 26@0 key=9 value=27
-    B 27@0 key=9 value=28
-    B 28@0 key=9 value=29
-    B 29@0 key=9 value=30
-    B 30@0 key=9 value=31
-    B 31@0 key=9 value=32
-    B 32@0 key=9 value=33
-    B 33@0 key=9 value=34
-    B 34@0 key=9 value=35
-    B 35@0 key=9 value=36
-    B 36@0 key=9 value=37
-    B 37@0 key=9 value=38
-    B 38@0 key=9 value=39
-    B 39@0 key=9 value=40
-    B 40@0 key=9 value=41
-    B 41@0 key=9 value=42
-    B 42@0 key=9 value=43
-    B 43@0 key=9 value=44
-    B 44@0 key=9 value=45
-    B 45@0 key=9 value=46
-    B 46@0 key=9 value=47
-    B 47@0 key=9 value=48
-    B 48@0 key=9 value=49
-    B 49@0 key=9 value=50
+    B 0@0 key=9 value=1, acknowledged
+    B 1@0 key=9 value=2, acknowledged
+    B 2@0 key=9 value=3, acknowledged
+    B 3@0 key=9 value=4, acknowledged
+    B 4@0 key=9 value=5, acknowledged
+    B 5@0 key=9 value=6, acknowledged
+    B 6@0 key=9 value=7, acknowledged
+    B 7@0 key=9 value=8, acknowledged
+    B 8@0 key=9 value=9, acknowledged
+    B 9@0 key=9 value=10, acknowledged
+    B 10@0 key=9 value=11, acknowledged
+    B 11@0 key=9 value=12, acknowledged
+    B 12@0 key=9 value=13, acknowledged
+    B 13@0 key=9 value=14, acknowledged
+    B 14@0 key=9 value=15, acknowledged
+    B 15@0 key=9 value=16, acknowledged
+    B 16@0 key=9 value=17, acknowledged
+    B 17@0 key=9 value=18, acknowledged
+    B 18@0 key=9 value=19, acknowledged
+    B 19@0 key=9 value=20, acknowledged
+    B 20@0 key=9 value=21, acknowledged
+    B 21@0 key=9 value=22, acknowledged
+    B 22@0 key=9 value=23, acknowledged
+    B 23@0 key=9 value=24, acknowledged
+    B 24@0 key=9 value=25, acknowledged
+    B 25@0 key=9 value=26, acknowledged
+    B 26@0 key=9 value=27, acknowledged
+    B 27@0 key=9 value=28, acknowledged
+    B 28@0 key=9 value=29, acknowledged
+    B 29@0 key=9 value=30, acknowledged
+    B 30@0 key=9 value=31, acknowledged
+    B 31@0 key=9 value=32, acknowledged
+    B 32@0 key=9 value=33, acknowledged
+    B 33@0 key=9 value=34, acknowledged
+    B 34@0 key=9 value=35, acknowledged
+    B 35@0 key=9 value=36, acknowledged
+    B 36@0 key=9 value=37, acknowledged
+    B 37@0 key=9 value=38, acknowledged
+    B 38@0 key=9 value=39, acknowledged
+    B 39@0 key=9 value=40, acknowledged
+    B 40@0 key=9 value=41, acknowledged
+    B 41@0 key=9 value=42, acknowledged
+    B 42@0 key=9 value=43, acknowledged
+    B 43@0 key=9 value=44, acknowledged
+    B 44@0 key=9 value=45, acknowledged
+    B 45@0 key=9 value=46, acknowledged
+    B 46@0 key=9 value=47, acknowledged
+    B 47@0 key=9 value=48, acknowledged
+    B 48@0 key=9 value=49, acknowledged
+    B 49@0 key=9 value=50, acknowledged
