@@ -31,20 +31,22 @@ type StateFact struct {
 	Request uint32
 }
 
-// The facts about mirror states.
 type (
 	// StateRequested is a leader's write, before it reaches the coordinator. From is what that leader last knew.
 	StateRequested StateFact
-	// StateStored is the coordinator's append, and StateCommitted its commit.
-	StateStored    StateFact
+	// StateStored is the coordinator's append.
+	StateStored StateFact
+	// StateCommitted is its commit.
 	StateCommitted StateFact
 	// StateChanged says that a stored state has taken effect: it is committed, or a leader acts on it.
 	StateChanged StateFact
 	// StateEntered says that the current leader starts the action of a state.
 	StateEntered StateFact
-	// ReadCalled and ReadReturned are a leader's read, and WriteReturned the response to its write. Errors yield no fact.
-	ReadCalled    StateFact
-	ReadReturned  StateFact
+	// ReadCalled is a leader's read.
+	ReadCalled StateFact
+	// ReadReturned is its successful response.
+	ReadReturned StateFact
+	// WriteReturned is the successful response to a leader's write.
 	WriteReturned StateFact
 )
 

@@ -27,7 +27,7 @@ func NewReader() Reader { return Reader{lives: map[resource]int64{}} }
 
 // Share prepares r for being cloned by several goroutines at once.
 func (r *Reader) Share() {
-	if !r.shared {
+	if !r.shared { // so that concurrent calls only read
 		r.shared = true
 	}
 }

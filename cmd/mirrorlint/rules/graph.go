@@ -85,7 +85,7 @@ var graph = map[string][]string{
 	"scenarios/internal/brokers/outcome": scenario("format", "runner"),
 	"scenarios/internal/brokers/drive":   scenario("audit", "format", "internal/brokers/...", "internal/kafkalog", "internal/readback"),
 
-	"cmd/mirrorsim/...":              {"checkers", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorsim/...":              {"checkers", "checkers/property", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":                {"checkers", "faults", "model/protocol", "scenarios/..."},
