@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"fmt"
-	"slices"
 
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
@@ -68,19 +67,14 @@ func (x *exactCut) checkLookup(f *fact.LookedUp, r *Reporter) {
 	if f.Local || f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
-	check, source := r.derived(l), f.On(l.Cluster(f.Broker))
-	check.Exercised(ExactCut)
-	i := slices.IndexFunc(source.Mirrors, func(m ledger.MirrorEntry) bool {
-		return m.Position.Known && l.SourceCluster(source.Cluster, m.Mirror) == f.Cluster
-	})
-	switch {
+	check := r.derived(l)
+	switch check.Exercised(ExactCut); {
 	case f.Found:
-	case i < 0 && !x.localLME:
+	case !f.Stored.Known && !x.localLME:
 		x.mayWipe = id.SetOf(f.Node)
-	case i >= 0 && !source.Mirrors[i].Position.Nothing():
-		m := source.Mirrors[i]
+	case !f.Stored.Nothing():
 		v := f.Violation(0, fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", f.Replica(f.Node), l.Name(f.Broker)),
-			fmt.Sprintf("%s stores %s for mirror %s", source, describeLME(l, m.Position), l.Topology.Names.Mirror(m.Mirror)))
+			fmt.Sprintf("%s stores %s for mirror %s", f.On(l.Cluster(f.Broker)), describeLME(l, f.Stored), l.Topology.Names.Mirror(f.Stored.Mirror)))
 		v.Harm = property.NeedlessRecopy
 		check.Violated(ExactCut, v)
 	}

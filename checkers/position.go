@@ -73,9 +73,7 @@ func (x *positionDurable) seal(f *fact.StateFact, r *Reporter) {
 	}
 	matched, where := failover, fmt.Sprintf("the failover offset is %d", failover)
 	if !f.Aligned {
-		if source, ok := f.Source(); ok && source.Log() != nil {
-			matched = l.Common(log, source.Log(), failover, false)
-		}
+		matched = f.KnownCommon(failover)
 		where = fmt.Sprintf("alignment did not finish and the logs are known to match up to offset %d", matched)
 	}
 	want, current := expectedLME(l, log, matched), stored.Known && stored.Run == stop.Run

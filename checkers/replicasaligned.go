@@ -63,8 +63,7 @@ func (x *replicasAligned) observe(f fact.Fact, r *Reporter) {
 	case *fact.Committed:
 		x.check(h, f.From, r)
 	case *fact.ReplicasChanged:
-		start := h.LowestStart()
-		x.removed = slices.DeleteFunc(x.removed, func(g truncatedBatch) bool { return g.batch.Last < start })
+		x.removed = slices.DeleteFunc(x.removed, func(g truncatedBatch) bool { return h.History.Find(g.batch) == nil }) // deleted everywhere
 		x.check(h, 0, r)
 		x.noteFollowed(h.At)
 	}

@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"slices"
 	"testing"
 
 	"mirrorsim/model/event"
@@ -208,12 +209,12 @@ func TestReplicasAlignedSentence(t *testing.T) {
 		"but the leader truncated that batch to match the source")
 }
 
-// What was removed is forgotten when it is below every log start of the cluster.
+// What was removed is forgotten when it is below every log start.
 func TestRemovalsAreForgotten(t *testing.T) {
 	b := &builder{}
 	b.boot()
 	absent(b)
-	for _, n := range brokers(clusterA) {
+	for _, n := range slices.Concat(brokers(clusterB), brokers(clusterA)) {
 		b.on(event.StartMoved, n, event.Event{Offset: 4})
 	}
 	s, err := NewSuite(topology, ReplicasAligned.String())

@@ -61,7 +61,7 @@ type ClusterPart struct {
 	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
 	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
 	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
-	departed     int64  // from where the source's leader has cut its log since this one's leader heard from it last; -1: it has not
+	departed     int64  // from where the source's leader has cut its log since it last confirmed this one's; -1: it has not
 	EraFloor     int32
 	eraMax       int32
 	eraIndex     uint64 // of the event that raised eraMax

@@ -279,7 +279,7 @@ func (l *Ledger) foldConsent(pt *Part, c id.Cluster, e *event.Event) {
 	default:
 		return
 	}
-	if l.betweenLeaders(pt, c, e) && (e.To != codes.OK || !cp.Probe.outdated(e.Peer, pt.Replicas[e.Peer])) {
+	if l.ProvesAligned(pt, c, e) && !cp.Probe.outdated(e.Peer, pt.Replicas[e.Peer]) {
 		cp.departed = -1
 	}
 }

@@ -165,7 +165,8 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	x := s.Ended[i]
 	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
 		marker: x.marker, active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
-	if origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer)))); origin != NoCluster {
+	origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer))))
+	if origin != NoCluster {
 		y.source = origin // the transaction's coordinator may be further up a chain, or on c itself
 	}
 	var source *Shadow
@@ -173,7 +174,7 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 		source = l.StandingLog(pt, y.source)
 	}
 	switch first := s.At(y.first); {
-	case !cp.Aligned && first != nil && (source == nil || !source.Mirrors(first.Batch)):
+	case origin == NoCluster && !cp.Aligned && first != nil && (source == nil || !source.Mirrors(first.Batch)):
 		y.source = c // its own, which the stop found before the log was cut for the mirror
 		y.committed = slices.Contains(cp.decided, decision{y.producer, y.epoch})
 	case source != nil:

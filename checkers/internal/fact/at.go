@@ -1,8 +1,6 @@
 package fact
 
 import (
-	"math"
-
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -30,17 +28,6 @@ func (a At) Replica(n id.Node) string { return a.Ledger.Replica(a.Part, n) }
 // Log returns the log of the cluster's newest leader, even if that broker is down, or nil.
 func (a At) Log() *ledger.Shadow { return a.Ledger.StandingLog(a.Part, a.Cluster) }
 
-// LowestStart returns the lowest log start offset among the cluster's replicas.
-func (a At) LowestStart() int64 {
-	start := int64(math.MaxInt64)
-	for n, log := range a.Part.Replicas {
-		if log != nil && a.Ledger.Cluster(id.Node(n)) == a.Cluster {
-			start = min(start, log.Start)
-		}
-	}
-	return start
-}
-
 // Source returns the cluster that the partition mirrors, or mirrored until its last stop.
 func (a At) Source() (At, bool) {
 	c := a.Ledger.AligningTo(a.ClusterPart, a.Cluster)
@@ -59,6 +46,14 @@ func (a At) SourceHas(b *record.Batch) bool {
 	return ok && source.History.Has(b, func(x committed.Batch) bool {
 		return (x.Held || x.Fate == committed.Deleted || x.Fate == committed.Compacted) && a.Ledger.Topology.Mirrors(x.Batch, b)
 	})
+}
+
+// KnownCommon returns the offset, at most end, up to which the log is seen to match the source's. Deleted batches show nothing.
+func (a At) KnownCommon(end int64) int64 {
+	if source, ok := a.Source(); ok && source.Log() != nil && a.Log().Start < end {
+		return a.Ledger.Common(a.Log(), source.Log(), end, false)
+	}
+	return 0
 }
 
 // Aligning reports whether the partition has become a mirror and may still truncate any of its records.

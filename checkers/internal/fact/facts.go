@@ -63,6 +63,7 @@ type LookedUp struct {
 	Head
 	Broker               id.Node
 	Local, Failed, Found bool
+	Stored               ledger.MirrorPosition // by a current mirror of this cluster on Broker's
 }
 
 // Appended is an append to a replica's log. FromSource says that the batch was mirrored.

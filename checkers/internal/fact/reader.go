@@ -154,7 +154,15 @@ func (r *Reader) readMirror(h Head, e *event.Event, deliver func(Fact)) {
 	case k == event.PositionCommitted:
 		deliver(&LMECommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, e.LeaderEpoch})
 	case (k == event.PositionRecalled || k == event.LookupReturned) && h.Leader == e.Node:
-		deliver(&LookedUp{h, e.Peer, k == event.PositionRecalled, e.To != codes.OK, e.Cause == 1})
+		f := &LookedUp{Head: h, Broker: e.Peer, Local: k == event.PositionRecalled, Failed: e.To != codes.OK}
+		f.Found = e.Cause == 1 && (!f.Local || e.BatchEpoch >= 0 || e.Offset > 0) // a stop that had mirrored nothing gives nothing to go by
+		for i := 0; !f.Local && !f.Failed && i < len(h.On(l.Cluster(e.Peer)).Mirrors); i++ {
+			source := h.On(l.Cluster(e.Peer))
+			if m := source.Mirrors[i]; !f.Stored.Known && l.SourceCluster(source.Cluster, m.Mirror) == h.Cluster && !slices.Contains(r.orphaned, m.Number) {
+				f.Stored = m.Position
+			}
+		}
+		deliver(f)
 	case k == event.StopStepDone && h.Leads:
 		deliver(&StepDone{h})
 	}
