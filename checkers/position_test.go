@@ -286,3 +286,15 @@ func TestResetOfALeaderThatIsElectedAgain(t *testing.T) {
 		})
 	}
 }
+
+// A mirror that is deleted after its entry gets no further tombstone. Its successor is checked all the same.
+func TestEntryAfterTwoDeletionsIsChecked(t *testing.T) {
+	b := stopped()
+	b.deleteMirror(clusterB)
+	b.on(event.MirrorRemoved, bLog, event.Event{Mirror: mirrorM})
+	b.createMirror(clusterB)
+	b.start(clusterB, false, 0, event.AlignedToLME)
+	b.stopMirror(clusterB)
+	b.position(clusterB, 4)
+	wantViolated(t, judge(t, b.events), PositionDurable.String(), "now it has last mirrored epoch 4")
+}

@@ -97,10 +97,14 @@ func (r *Reader) outdated(a At, e *event.Event) bool {
 // outdatedEntry reports whether an event about a mirror is about a deleted entry. Without a stamp it is until the tombstone is
 // stored, and while the broker has a replica of the deleted topic.
 func (r *Reader) outdatedEntry(a At, entry Entry, e *event.Event) bool {
+	number := a.Ledger.Entry(a.ClusterPart, e.Mirror).Number
+	if e.Kind == event.StateStored && record.State(e.From) == record.Unknown && entry.Life != deleted { // an empty entry gets no tombstone
+		r.orphaned = slices.DeleteFunc(slices.Clone(r.orphaned), func(n int) bool { return n == number })
+	}
 	if e.Life != 0 || entry.Life == deleted {
 		return e.Life != entry.Life || entry.Life == deleted
 	}
-	return r.outdated(a, e) || slices.Contains(r.orphaned, a.Ledger.Entry(a.ClusterPart, e.Mirror).Number)
+	return r.outdated(a, e) || slices.Contains(r.orphaned, number)
 }
 
 // OutdatedState reports whether e commits a state of a deleted topic or mirror. No checker should see it.
