@@ -133,7 +133,7 @@ func (p *preload) store(c id.Cluster, r record.MirrorState, writer id.Node) {
 		returned.Kind = event.PositionWriteReturned
 	} else {
 		state, run := uint8(r.State), int64(r.Run)
-		called.Kind, called.To, called.Sequence, called.Offset = event.StateWriteCalled, state, r.StateEpoch-1, run
+		called.Kind, called.To, called.Offset = event.StateWriteCalled, state, run
 		stored.Kind, stored.To, stored.Sequence, stored.Offset = event.StateStored, state, r.StateEpoch, run
 		stored.From, stored.Cause, stored.Digest = uint8(r.Previous), uint8(r.Reason), uint64(r.Attempts)
 		committed.Kind, committed.To, committed.Sequence, committed.Offset = event.StateCommitted, state, r.StateEpoch, run
