@@ -1,7 +1,9 @@
 package main
 
 import (
+	"compress/gzip"
 	"encoding/json"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,22 +12,37 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 )
 
 // These directories hold files that the released binaries wrote. Each must keep opening, whole.
 const (
-	storedV1      = "testdata/v1/"
-	storedBfedb13 = "testdata/bfedb13/"
-	stored8dd45c1 = "testdata/8dd45c1/"
+	storedV1       = "testdata/v1/"
+	storedBfedb13  = "testdata/bfedb13/"
+	stored8dd45c1  = "testdata/8dd45c1/"
+	storedFbba4b36 = "testdata/fbba4b36/"
 )
 
 // stored returns the paths of the named fixtures in every release.
 func stored(names ...string) (paths []string) {
 	for _, name := range names {
-		paths = append(paths, storedV1+name, storedBfedb13+name, stored8dd45c1+name)
+		paths = append(paths, storedV1+name, storedBfedb13+name, stored8dd45c1+name, storedFbba4b36+name)
 	}
 	return paths
+}
+
+// storedText returns the content of a fixture, decompressed if its name ends in .gz.
+func storedText(t *testing.T, path string) string {
+	t.Helper()
+	if !strings.HasSuffix(path, ".gz") {
+		return contentOf(t, path)
+	}
+	z, err := gzip.NewReader(strings.NewReader(contentOf(t, path)))
+	noError(t, err)
+	text, err := io.ReadAll(z)
+	noError(t, err)
+	return string(text)
 }
 
 func storedJSON[T any](t *testing.T, path string) (report T) {
@@ -47,7 +64,7 @@ func commandJSON[T any](t *testing.T, args ...string) (report T) {
 }
 
 func TestStoredScenarios(t *testing.T) {
-	minimized := []string{storedBfedb13 + "minimized.scn", stored8dd45c1 + "minimized.scn"}
+	minimized := []string{storedBfedb13 + "minimized.scn", stored8dd45c1 + "minimized.scn", storedFbba4b36 + "minimized.scn"}
 	for _, name := range append(stored("failback.scn", "generated.scn"), minimized...) {
 		_, printed, _ := command("run", name, "--print")
 		if diff := cmp.Diff(contentOf(t, name), printed); diff != "" {
@@ -63,7 +80,7 @@ func TestStoredScenarios(t *testing.T) {
 	}
 }
 
-// A recording still runs to its end. If the model behaves differently, the replay names the first event that differs.
+// A recording is read whole and still runs to its end. If the model behaves differently, the replay names the first event that differs.
 func TestStoredRecordings(t *testing.T) {
 	type report struct {
 		Replay struct {
@@ -73,7 +90,12 @@ func TestStoredRecordings(t *testing.T) {
 		}
 	}
 	namesEvent := regexp.MustCompile(`event \d+ `)
-	for _, name := range stored("failback.rec", "aligned.rec") {
+	for _, name := range append(stored("failback.rec", "aligned.rec"), storedFbba4b36+"swarm.rec.gz") {
+		recording, err := runner.ParseRecording(name, []byte(contentOf(t, name)))
+		noError(t, err)
+		if diff := cmp.Diff(storedText(t, name), string(recording.AppendText(nil))); diff != "" {
+			t.Errorf("%s is not read whole (-file +read):\n%s", name, diff)
+		}
 		got := commandJSON[report](t, "run", "--replay", name).Replay
 		if got.Removed != 0 || got.Same == namesEvent.MatchString(got.Differs) {
 			t.Errorf("%s: %+v", name, got)
@@ -86,23 +108,32 @@ func TestStoredRecordings(t *testing.T) {
 }
 
 func TestStoredHistories(t *testing.T) {
+	type property struct{ ID, Verdict string }
 	type report struct {
 		Verdict    string
 		Complete   bool
 		Events     int
 		Skipped    []any `json:"not_understood"`
-		Properties []struct{ ID, Verdict string }
+		Properties []property
 	}
 	for _, name := range []string{
 		storedV1 + "holds.jsonl", storedV1 + "violated.jsonl", storedV1 + "resumed.jsonl",
 		storedBfedb13 + "holds.jsonl", storedBfedb13 + "violated.jsonl", storedBfedb13 + "resumed.jsonl", storedBfedb13 + "swarm.jsonl.gz",
 		stored8dd45c1 + "holds.jsonl.gz", stored8dd45c1 + "violated.jsonl.gz", stored8dd45c1 + "swarm.jsonl.gz",
+		storedFbba4b36 + "holds.jsonl.gz", storedFbba4b36 + "violated.jsonl.gz", storedFbba4b36 + "swarm.jsonl.gz",
 	} {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
 		if name == storedBfedb13+"swarm.jsonl.gz" { // a follower discards shared records, which the release did not check
 			want.Verdict = "violated"
-			want.Properties = append(want.Properties, struct{ ID, Verdict string }{"follower-keeps-shared", "violated"})
+			want.Properties = append(want.Properties, property{"follower-keeps-shared", "violated"})
+		}
+		if name == storedFbba4b36+"swarm.jsonl.gz" { // this run may violate a property that the release did not have
+			for _, p := range got.Properties {
+				if p.Verdict == "violated" && !slices.ContainsFunc(want.Properties, func(old property) bool { return old.ID == p.ID }) {
+					want.Verdict = "violated"
+				}
+			}
 		}
 		if got.Verdict != want.Verdict || !got.Complete || got.Events != want.Events || len(got.Skipped) > 0 {
 			t.Errorf("%s: verdict %s, complete %v, %d events, skipped %v", name, got.Verdict, got.Complete, got.Events, got.Skipped)
@@ -122,11 +153,13 @@ func TestStoredPlan(t *testing.T) {
 	}
 	example := report{Plan: "failover-and-back", Revision: "hardened", Partitions: 1, Runs: 2}
 	for name, want := range map[string]report{
-		storedV1 + "plan.yaml":          example,
-		storedBfedb13 + "plan.yaml":     example,
-		storedBfedb13 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
-		stored8dd45c1 + "plan.yaml":     example,
-		stored8dd45c1 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		storedV1 + "plan.yaml":           example,
+		storedBfedb13 + "plan.yaml":      example,
+		storedBfedb13 + "imported.yaml":  {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		stored8dd45c1 + "plan.yaml":      example,
+		stored8dd45c1 + "imported.yaml":  {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		storedFbba4b36 + "plan.yaml":     example,
+		storedFbba4b36 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 	} {
 		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
 			t.Errorf("%s: got %+v, want %+v", name, got, want)
@@ -138,6 +171,7 @@ func TestStoredPlan(t *testing.T) {
 func TestStoredShards(t *testing.T) {
 	for base, want := range map[string]int{
 		storedBfedb13 + "holds": 0, storedBfedb13 + "violated": 1, stored8dd45c1 + "holds": 0, stored8dd45c1 + "violated": 1,
+		storedFbba4b36 + "holds": 0, storedFbba4b36 + "violated": 1,
 	} {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
@@ -153,7 +187,7 @@ func TestStoredShards(t *testing.T) {
 
 // The stored runs are continued by the same simulation version, and reported as earlier results by any other.
 func TestStoredResumeFileIsReadWhole(t *testing.T) {
-	for _, release := range []string{storedBfedb13, stored8dd45c1} {
+	for _, release := range []string{storedBfedb13, stored8dd45c1, storedFbba4b36} {
 		t.Run(release, func(t *testing.T) { testResumeFile(t, release+"sweep.jsonl") })
 	}
 }
