@@ -26,32 +26,32 @@ func TestVectorsArePinned(t *testing.T) {
 
 type testedRule interface {
 	ruleName() string
-	verify(t *testing.T, line string)
+	recompute(line string) ([]byte, error)
 }
 
 func (r rule[In, Out]) ruleName() string { return r.name }
 
-// verify checks that the line has exactly the keys of a computed vector, and the same results.
-func (r rule[In, Out]) verify(t *testing.T, line string) {
+// recompute parses a vector and prints it with the results of package kip1279.
+func (r rule[In, Out]) recompute(line string) ([]byte, error) {
 	var v vector[In, Out]
 	if err := json.Unmarshal([]byte(line), &v, json.RejectUnknownMembers(true)); err != nil {
-		t.Fatal(err)
+		return nil, err
 	}
 	v.Want = r.results(v.Input)
-	computed, err := json.Marshal(v)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if d := cmp.Diff(line, string(computed)); d != "" {
-		t.Errorf("(-named.jsonl +package kip1279):\n%s", d)
-	}
+	return json.Marshal(v)
 }
 
-func TestNamedVectors(t *testing.T) {
+func rulesByName() map[string]testedRule {
 	byName := map[string]testedRule{}
 	for _, r := range rules() {
 		byName[r.(testedRule).ruleName()] = r.(testedRule)
 	}
+	return byName
+}
+
+// Each line has exactly the keys of a computed vector, and the same results.
+func TestNamedVectors(t *testing.T) {
+	byName := rulesByName()
 	for line := range strings.Lines(named) {
 		var head struct {
 			Rule string `json:"rule"`
@@ -60,7 +60,15 @@ func TestNamedVectors(t *testing.T) {
 		if err := json.Unmarshal([]byte(line), &head); err != nil || byName[head.Rule] == nil {
 			t.Fatalf("no rule for %s: %v", line, err)
 		}
-		t.Run(head.Name, func(t *testing.T) { byName[head.Rule].verify(t, strings.TrimSpace(line)) })
+		t.Run(head.Name, func(t *testing.T) {
+			computed, err := byName[head.Rule].recompute(line)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if d := cmp.Diff(strings.TrimSpace(line), string(computed)); d != "" {
+				t.Errorf("(-named.jsonl +package kip1279):\n%s", d)
+			}
+		})
 	}
 }
 
