@@ -114,6 +114,8 @@ const (
 	ClientMetadata       = property.ClientMetadata
 	MirrorComplete       = property.MirrorComplete
 	FollowerKeepsShared  = property.FollowerKeepsShared
+	PromotionKeeps       = property.PromotionKeeps
+	ElectableComplete    = property.ElectableComplete
 	Holds                = property.Holds
 	Violated             = property.Violated
 	NotPromised          = property.NotPromised

@@ -41,6 +41,8 @@ var makers = []func() Checker{
 	func() Checker { return &promotedConfigs{} },
 	func() Checker { return &outsideView{} },
 	func() Checker { return &describedLag{} },
+	func() Checker { return &promotionKeeps{} },
+	func() Checker { return &electableComplete{} },
 }
 
 // Suite is the ledger and the checkers: all that watches a run. It has the methods of sim.Monitor but for Clone, which

@@ -157,6 +157,13 @@ func (cp *ClusterPart) Electable() id.Set {
 	return cmp.Or(cp.ISR|cp.eligible, cp.lastKnown) & cp.replicas
 }
 
+// Candidates returns the ISR and the eligible leader replicas. Unlike the last known leader, they must have every committed batch.
+func (cp *ClusterPart) Candidates() id.Set { return (cp.ISR | cp.eligible) & cp.replicas }
+
+// DamagePending reports whether no leader has taken over since the latest fault outside the fault model, so that History may not
+// list all of its damage yet.
+func (cp *ClusterPart) DamagePending() bool { return cp.holder.unclean || cp.holder.dark }
+
 // darken records that some brokers may have lost writes. If no electable replica is intact, durability is no longer promised.
 func (cp *ClusterPart) darken(brokers id.Set, index uint64) {
 	cp.dark = (cp.dark | brokers) & (cp.ISR | cp.eligible | cp.lastKnown)

@@ -36,6 +36,14 @@ func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Ev
 	return why
 }
 
+// InternalDamage is like [Ledger.InternalFault] for all clusters and the whole run.
+func (l *Ledger) InternalDamage(evidence committed.Evidence) (why string) {
+	for c := range l.Clusters {
+		why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))
+	}
+	return why
+}
+
 // TransactionFault returns the damage to pt, on which the outcome of its transactions depends.
 //
 // Deprecated: use [Ledger.Damage].

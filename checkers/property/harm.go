@@ -33,7 +33,7 @@ func (h *Harm) UnmarshalText(text []byte) error {
 // Harm returns the harm of a violation of p, unless the violation states another.
 func (p ID) Harm() Harm {
 	switch p {
-	case Durability, LossAccounted, CleanSwitch, StopKeepsMirrored, AckOffset, FreshProducer:
+	case PromotionKeeps, Durability, LossAccounted, CleanSwitch, StopKeepsMirrored, AckOffset, FreshProducer:
 		return DataLost
 	case LogMatching, MirrorPrefix, Convergence, ExactCut, ReplicasAligned, TopicIdentity, ReadOnly:
 		return LogsDiverged

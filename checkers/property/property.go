@@ -51,6 +51,8 @@ const (
 	ClientMetadata
 	MirrorComplete
 	FollowerKeepsShared
+	PromotionKeeps
+	ElectableComplete
 	Count int = iota
 )
 
@@ -162,6 +164,11 @@ var Table = [Count]Property{
 		Doc: "group offsets, topics, configs, ACLs and mirror descriptions follow from the accepted requests, and refusals have a reason"},
 	FollowerKeepsShared: {ID: "follower-keeps-shared", Beside: true,
 		Doc: "a follower discards no records that it shares with its leader, except to copy older records that it lacks"},
+	PromotionKeeps: {ID: "promotion-keeps",
+		Doc: "a cluster that becomes writable serves every record that it has committed, unless a failover left it behind, " +
+			"it was deleted, or a newer value replaced it"},
+	ElectableComplete: {ID: "electable-complete",
+		Doc: "every ISR member and eligible leader replica has every committed record"},
 	MirrorComplete: {ID: "mirror-complete",
 		Doc: "once quiet, a mirrored topic has its source's records, log start offsets, partitions, configs, ACLs and group offsets"},
 }

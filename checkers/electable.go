@@ -1,0 +1,116 @@
+package checkers
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// electableComplete checks that every ISR member and eligible leader replica has the newest committed batch, in internal topics too.
+// Log matching gives the older ones. Otherwise a clean election could lose a committed record, whether or not one follows.
+//
+// The controller learns that a broker may have lost writes only when it registers again. Such a broker is therefore exempt until its
+// next incarnation is unfenced.
+type electableComplete struct {
+	plain
+	unfenced [id.MaxBrokers]int32 // the incarnation under which each broker was last unfenced
+	exempt   id.Set
+}
+
+func (*electableComplete) Properties() []ID { return []ID{ElectableComplete} }
+
+func (*electableComplete) Kinds() []event.Kind {
+	return []event.Kind{event.Crashed, event.BrokerChanged, event.PartitionChanged, event.HighWatermark, event.Truncated}
+}
+
+func (c *electableComplete) Clone() Checker { return new(*c) }
+
+func (c *electableComplete) AppendState(dst []byte) []byte {
+	for n, incarnation := range c.unfenced {
+		if incarnation > 0 {
+			dst = append(dst, byte(n), byte(incarnation))
+		}
+	}
+	return ledger.Words(dst, uint64(c.exempt))
+}
+
+func (c *electableComplete) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	switch e.Kind {
+	case event.Crashed:
+		if e.Node < id.MaxBrokers && event.CrashCause(e.Cause).LosesWrites() {
+			c.exempt = c.exempt.With(e.Node)
+		}
+	case event.BrokerChanged:
+		c.brokerChanged(l, e, r)
+	case event.HighWatermark:
+		if pt := l.Part(e.Partition); pt.Replicas[e.Node].Role == Leading {
+			c.check(l, pt, e, r)
+		}
+	default:
+		c.check(l, l.Part(e.Partition), e, r)
+	}
+}
+
+func (c *electableComplete) brokerChanged(l *Ledger, e *event.Event, r *Reporter) {
+	broker, incarnation, fenced := e.Peer, e.Sequence, e.To == 1
+	if fenced || broker >= id.MaxBrokers || c.unfenced[broker] == incarnation {
+		return
+	}
+	c.unfenced[broker] = incarnation
+	if !l.Nodes[broker].Down { // otherwise this incarnation has ended too, and may have lost writes
+		c.exempt = c.exempt.Without(broker)
+	}
+	for _, pt := range l.Parts {
+		c.check(l, pt, e, r)
+	}
+}
+
+func (c *electableComplete) check(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	cluster := l.Cluster(e.Node)
+	if cluster == ledger.NoCluster {
+		return
+	}
+	cp := pt.In[cluster]
+	newest := newestCommitted(cp)
+	if newest == nil {
+		return
+	}
+	r.Exercised(ElectableComplete)
+	members := cp.Candidates() &^ c.exempt
+	for n := range id.Node(min(len(pt.Replicas), id.MaxBrokers)) {
+		s := pt.Replicas[n]
+		if !members.Has(n) || s.Outlived() || s != nil && s.Mirrors(newest.Batch) {
+			continue
+		}
+		role := "eligible leader replica "
+		if cp.ISR.Has(n) {
+			role = "ISR member "
+		}
+		lacks := role + l.Replica(pt, n) + " lacks " + ledger.Contents(newest.Batch)
+		const rule = "that batch is committed, so a clean election could lose it"
+		classOfCommitted(l, pt, cp, newest, r).Violated(ElectableComplete, ledger.Complaint(lacks+", but "+rule, rule, lacks, newest.Committed, e))
+	}
+}
+
+// newestCommitted returns the newest committed batch that the cluster has to keep, or nil.
+func newestCommitted(cp *ledger.ClusterPart) *committed.Batch {
+	for i := range slices.Backward(cp.History.Batches) {
+		x := &cp.History.Batches[i]
+		if x.Committed > 0 && x.Held && x.Fate == committed.None && !x.Expired && !x.Emptied {
+			return x
+		}
+	}
+	return nil
+}
+
+// classOfCommitted starts a per-record check of x. The ledger learns what a fault has damaged only when the next leader takes over.
+// Until then, the fault excuses every batch that was committed before it, or by a leader that it has deposed.
+func classOfCommitted(l *Ledger, pt *ledger.Part, cp *ledger.ClusterPart, x *committed.Batch, r *Reporter) check {
+	if cp.DamagePending() && (x.Committed < cp.ExcusedAt || x.LeaderEpoch < cp.ExcusedBelow) {
+		return r.limit(cp.Excuse)
+	}
+	return r.perRecord(l, pt, committed.Is(x.Batch))
+}

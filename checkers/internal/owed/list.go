@@ -1,0 +1,96 @@
+package owed
+
+import (
+	"slices"
+	"sort"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Status says whether a cluster still owes a record.
+type Status uint8
+
+const (
+	// Owed records must be readable whenever the cluster becomes writable.
+	Owed Status = iota
+	// Released records were left behind by a failover, or their loss has been reported. They are owed again if they are committed again.
+	Released
+	// Deleted records were removed on purpose. They stay so, although an election can bring them back for a while.
+	Deleted
+)
+
+// Record is a record that a cluster has committed.
+type Record struct {
+	record.Record
+	Offset    int64
+	Batch     *record.Batch // that holds it
+	Committed uint64        // the event that committed it
+	Status    Status
+	Dropped   *Drop // nil unless a leader has dropped it while it was owed
+}
+
+// Drop is the removal of owed records from a leader's log. It is never changed.
+type Drop struct {
+	Index  uint64 // of the event
+	Leader id.Node
+	Source id.Cluster // that the leader was mirroring
+	Excuse string     // the damage that can have caused it, or ""
+}
+
+// List holds the records of one partition on one cluster, by offset. Records of diverged logs can share an offset.
+type List struct{ records []Record }
+
+// All returns every record. The caller may change their status.
+func (l *List) All() []Record { return l.records }
+
+// Between returns the records at or above offset from and below offset to. The caller may change their status.
+func (l *List) Between(from, to int64) []Record {
+	return l.records[l.search(from):l.search(max(from, to))]
+}
+
+// search returns the index of the first record at or above offset. Most records are added at the end.
+func (l *List) search(offset int64) int {
+	n := len(l.records)
+	if n == 0 || l.records[n-1].Offset < offset {
+		return n
+	}
+	return sort.Search(n, func(i int) bool { return l.records[i].Offset >= offset })
+}
+
+// Find returns the entry of r at offset, or nil. It is valid until the next call of Add or Forget.
+func (l *List) Find(offset int64, r record.Record) *Record {
+	for i := l.search(offset); i < len(l.records) && l.records[i].Offset == offset; i++ {
+		if l.records[i].Record == r {
+			return &l.records[i]
+		}
+	}
+	return nil
+}
+
+// Add inserts x, which the list must not have.
+func (l *List) Add(x Record) { l.records = slices.Insert(l.records, l.search(x.Offset+1), x) }
+
+// Forget drops the oldest records below offset, up to the first that is owed.
+func (l *List) Forget(offset int64) {
+	for len(l.records) > 0 && l.records[0].Offset < offset && l.records[0].Status != Owed {
+		l.records = l.records[1:]
+	}
+}
+
+// Clone returns an independent copy.
+func (l *List) Clone() List { return List{slices.Clone(l.records)} }
+
+// Digest hashes what later verdicts depend on, without event indexes.
+func (l *List) Digest() (sum uint64) {
+	for i := range l.records {
+		x := &l.records[i]
+		state := uint64(x.Status)
+		if d := x.Dropped; d != nil {
+			state |= 1<<2 | id.Bit64(d.Excuse != "")<<3 | uint64(d.Source)<<4
+		}
+		sum += event.Mix(event.Mix(event.Mix(uint64(x.Offset), x.Key), x.Value), state)
+	}
+	return sum
+}

@@ -1,0 +1,245 @@
+package checkers
+
+import (
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/owed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// promotionKeeps checks that a cluster that becomes writable serves every record that it has ever committed. A record is committed
+// once the high watermark has passed it and, in a transaction, its COMMIT marker. The exceptions are a closed list:
+//
+//  1. A failover left it behind: the cluster dropped it as a mirror, and its source did not owe it under this same rule.
+//  2. It was deleted on purpose, here or on that source.
+//  3. It was compacted, and the cluster has a newer committed record of its key.
+//  4. It was damaged by a fault outside the fault model.
+//
+// This file keeps the list of owed records, which applies the first two. promotioncheck.go applies the others at each promotion.
+type promotionKeeps struct {
+	plain
+	perCluster[owed.List]
+}
+
+func (*promotionKeeps) Properties() []ID { return []ID{PromotionKeeps} }
+
+func (*promotionKeeps) Kinds() []event.Kind {
+	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
+		event.WritableChanged}
+}
+
+func (c *promotionKeeps) Clone() Checker {
+	d := &promotionKeeps{perCluster: c.clone()}
+	for i := range d.rows {
+		d.rows[i] = d.rows[i].Clone()
+	}
+	return d
+}
+
+func (c *promotionKeeps) AppendState(dst []byte) []byte {
+	for i := range c.rows {
+		if digest := c.rows[i].Digest(); digest != 0 {
+			dst = ledger.Words(dst, uint64(i), digest)
+		}
+	}
+	return dst
+}
+
+// replicaEvent is an event about one replica, with what the ledger knows of that replica afterwards.
+type replicaEvent struct {
+	*event.Event
+	ledger  *Ledger
+	part    *ledger.Part
+	cluster id.Cluster
+	log     *Shadow
+}
+
+// current reports whether the replica is the leader that the metadata log names.
+func (e replicaEvent) current() bool { return e.part.In[e.cluster].Current(e.Node, e.log) }
+
+func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
+	if raw.Kind == event.TopicRemoved {
+		c.topicDeleted(l, raw.Partition.Topic, l.Cluster(raw.Node))
+		return
+	}
+	pt := l.Part(raw.Partition)
+	e := replicaEvent{raw, l, pt, l.Cluster(raw.Node), pt.Replicas[raw.Node]}
+	if l.Topics[pt.Topic].Internal || e.log == nil || e.log.Outlived() {
+		return
+	}
+	switch {
+	case e.Kind == event.Compacted:
+		c.compacted(e)
+	case e.log.Role != Leading:
+	case e.Kind == event.HighWatermark:
+		c.commit(e, l.Was.HW)
+	case e.Kind == event.Truncated:
+		c.truncated(e)
+	case e.Kind == event.StartMoved:
+		c.startMoved(e)
+	case e.Kind == event.BecameLeader:
+		c.elected(e, r)
+	case e.Kind == event.WritableChanged && e.To == 1 && e.current():
+		c.checkPromotion(e, r)
+	}
+}
+
+func (c *promotionKeeps) list(e replicaEvent) *owed.List { return c.at(e.ledger, e.part, e.cluster) }
+
+// elected adds the records of a log that the run starts with. It also checks the leaders of a topic whose mirror was deleted, which
+// are writable without saying so.
+func (c *promotionKeeps) elected(e replicaEvent, r *Reporter) {
+	if len(c.list(e).All()) == 0 {
+		c.commit(e, 0)
+	}
+	inMirror := e.ledger.Topics[e.part.Topic].Desired[e.cluster] != record.WantNone
+	if e.part.In[e.cluster].Stop.Active && !inMirror && e.current() {
+		c.checkPromotion(e, r)
+	}
+}
+
+// commit adds the records that the leader has committed by raising its high watermark from the given offset.
+func (c *promotionKeeps) commit(e replicaEvent, from int64) {
+	entries := e.log.Log
+	for i := e.log.Position(from); i < len(entries) && entries[i].Batch.Last < e.log.HighWatermark; i++ {
+		switch b := entries[i].Batch; {
+		case b.Control == record.Commit:
+			c.commitTransaction(e, entries[:i], b.ProducerID)
+		case !b.Transactional:
+			c.add(e, &entries[i])
+		}
+	}
+}
+
+// commitTransaction adds the producer's batches since its previous marker. before is the log below the COMMIT marker.
+func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry, producer int64) {
+	for i := len(before) - 1; i >= 0; i-- {
+		switch b := before[i].Batch; {
+		case b.ProducerID != producer || !b.Transactional:
+		case !b.IsData() && before[i].Now != nil:
+			return
+		case !e.log.Hidden(b):
+			c.add(e, &before[i])
+		}
+	}
+}
+
+// add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time.
+func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry) {
+	if entry.Now == nil {
+		return
+	}
+	list := c.list(e)
+	for i, r := range entry.Now.Records {
+		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index}
+		switch known := list.Find(fresh.Offset, r); {
+		case fresh.Offset < e.log.Start:
+		case known == nil:
+			list.Add(fresh)
+		case known.Status != owed.Deleted && e.current():
+			*known = fresh
+		}
+	}
+}
+
+// truncated accounts for every owed record that the leader cannot serve after its truncation. That includes a record whose COMMIT
+// marker was truncated, and one that was compacted in favour of a truncated record.
+func (c *promotionKeeps) truncated(e replicaEvent) {
+	cause := event.TruncateCause(e.Cause)
+	if e.Offset == e.End && cause != event.RestartedAt {
+		return
+	}
+	drop := dropBy(e)
+	if cause == event.AlignedToLME || cause == event.CutToLastStable { // only these depend on what __mirror_state says
+		drop.Excuse = e.ledger.InternalDamage(committed.MirrorEntry(e.part.ID))
+	}
+	records := c.list(e).All()
+	for i := range records {
+		if x := &records[i]; x.Status == owed.Owed && !serves(e.log, x) {
+			c.dropped(e, x, drop)
+		}
+	}
+}
+
+// startMoved accounts for the records that the leader's log start offset has passed. A writable leader deletes them on purpose.
+func (c *promotionKeeps) startMoved(e replicaEvent) {
+	list := c.list(e)
+	records := list.Between(e.End, e.Offset)
+	inMirror := e.ledger.Topics[e.part.Topic].Seen[e.Node] != record.WantNone
+	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
+	drop := dropBy(e)
+	for i := range records {
+		if !readOnly {
+			records[i].Status = owed.Deleted
+		} else if records[i].Status == owed.Owed {
+			c.dropped(e, &records[i], drop)
+		}
+	}
+	list.Forget(lowestStart(e))
+}
+
+// lowestStart returns the lowest log start offset in the cluster. No election can bring back a record below it.
+func lowestStart(e replicaEvent) int64 {
+	lowest := e.log.Start
+	for n, s := range e.part.Replicas {
+		if s != nil && len(s.Log) > 0 && e.ledger.Cluster(id.Node(n)) == e.cluster {
+			lowest = min(lowest, s.Start)
+		}
+	}
+	return lowest
+}
+
+// dropBy describes e as a removal of records.
+func dropBy(e replicaEvent) *owed.Drop {
+	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
+	if topic := e.ledger.Topics[e.part.Topic]; source == ledger.NoCluster && topic.Desired[e.cluster] != record.WantNone {
+		source = e.ledger.SourceCluster(e.cluster, topic.Mirror[e.cluster])
+	}
+	return &owed.Drop{Index: e.Index, Leader: e.Node, Source: source}
+}
+
+// dropped gives x the status that it has on the source. If that is Owed, or there is no source, the cluster has to get x back.
+func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop) {
+	if x.Dropped == nil {
+		x.Dropped = drop
+	}
+	if drop.Source == ledger.NoCluster {
+		return
+	}
+	x.Status = owed.Released
+	if theirs := c.at(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record); theirs != nil {
+		x.Status = theirs.Status
+	}
+}
+
+// compacted treats "compact keep=" as a deletion, because it may remove the newest record of a key.
+func (c *promotionKeeps) compacted(e replicaEvent) {
+	if byKey := e.Cause == 1; byKey {
+		return
+	}
+	records := c.list(e).Between(e.Offset, e.End)
+	for i := range records {
+		if x := &records[i]; e.log.Mirrors(x.Batch) && !e.log.At(x.Batch.Base).HoldsAt(x.Offset) {
+			x.Status = owed.Deleted
+		}
+	}
+}
+
+func (c *promotionKeeps) topicDeleted(l *Ledger, topic id.Topic, cluster id.Cluster) {
+	for _, pt := range l.Parts {
+		if pt.ID.Topic == topic && cluster != ledger.NoCluster {
+			*c.at(l, pt, cluster) = owed.List{}
+		}
+	}
+}
+
+// serves reports whether a read_committed consumer of the log gets x.
+func serves(log *Shadow, x *owed.Record) bool {
+	if x.Offset < log.Start || !log.Mirrors(x.Batch) {
+		return false
+	}
+	entry := log.At(x.Batch.Base)
+	return entry.HoldsAt(x.Offset) && !log.Hidden(entry.Batch)
+}
