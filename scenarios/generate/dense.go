@@ -98,10 +98,13 @@ func (d *dense) phases() {
 		if d.chance(episodeOf, 40) {
 			d.play(d.target(d.writable()))
 		}
-		if d.stopped {
-			d.restart(phase == 1)
-		} else {
+		switch {
+		case !d.stopped:
 			d.failOver()
+		case d.chance(hastyOf, hastyFailbackPercent):
+			d.hastyFailback()
+		default:
+			d.restart(phase == 1)
 		}
 	}
 	d.mix(d.ask(burstsOf, 3), d.anyGap)

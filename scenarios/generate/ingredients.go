@@ -20,7 +20,7 @@ func (d *dense) chooseIngredients() {
 		(*dense).electionBurst, (*dense).absentReplica, (*dense).laggingFollower, (*dense).deposedLeader, (*dense).bounceLeader,
 		(*dense).partitionClusters, (*dense).delayRequest, (*dense).loseAdminResponse, (*dense).backToBackRequests,
 		(*dense).removeRecords, (*dense).moveCoordinator, (*dense).changeMetadata, (*dense).strayRequest, (*dense).movePartition,
-		(*dense).replaceDisk,
+		(*dense).replaceDisk, (*dense).strikeFollowerTwice,
 	} {
 		if d.chance(ingredientOf, 30) {
 			d.menu = append(d.menu, x)
