@@ -17,7 +17,8 @@ import (
 //     itself drops committed records (keepsCommitted);
 //   - a leader that the metadata log does not name any more is not compared with the ISR.
 var logMatchingChecker = stateless{properties: []ID{LogMatching}, observe: checkLogMatching,
-	kinds: []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged, event.ReplicaReported, event.Recovered, event.Truncated}}
+	kinds: []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged, event.ReplicaReported, event.Recovered, event.Truncated,
+		event.Refilled}}
 
 func checkLogMatching(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
@@ -38,6 +39,8 @@ func checkLogMatching(l *Ledger, e *event.Event, r *Reporter) {
 		keepsCommitted(l, pt, e, r)
 	case event.Truncated:
 		keepsCommitted(l, pt, e, r)
+	case event.Refilled:
+		checkRefill(l, pt, e, r)
 	}
 }
 

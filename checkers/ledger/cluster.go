@@ -230,6 +230,8 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.forget(pt)
 	case event.Compacted:
 		l.foldCompacted(pt, s, e)
+	case event.Refilled:
+		l.foldRefilled(pt, s, e)
 	case event.Recovered:
 		l.Was.End = s.End
 		l.Cut = s.recover(e.Offset, e.End)

@@ -79,7 +79,7 @@ type Ledger struct {
 		Op          Op             // ProduceReturned: the operation that it closes
 		Closed      bool
 	}
-	Cut         []Entry   // Truncated, Recovered: what the log lost. Compacted: the entry as it was before
+	Cut         []Entry   // Truncated, Recovered: what the log lost. Compacted, Refilled: the entries as they were before
 	thinned     bool      // Truncated: the cut begins with a batch that compaction had removed something from
 	cleaned     int64     // Truncated: and how far the cleaner knew
 	endedInGap  bool      // Truncated: compaction had removed the last batch of the log
@@ -194,6 +194,8 @@ func NewLedger(t Topology) *Ledger {
 func (l *Ledger) Fold(e *event.Event) {
 	l.Now, l.Missing, l.Transitions = e.At, l.Missing[:0], l.Transitions[:0]
 	switch k := e.Kind; {
+	case k == event.Refilled:
+		l.foldReplica(e)
 	case k >= event.ProducerIdReceived:
 		l.foldClient(e)
 	case k >= event.StateReadCalled:

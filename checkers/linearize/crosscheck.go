@@ -66,6 +66,8 @@ func NewCrossCheck(t ledger.Topology) *CrossCheck {
 // Observe takes in the next event of the history.
 func (c *CrossCheck) Observe(e *event.Event) {
 	switch k, cl := e.Kind, c.cluster(e.Node); {
+	case k == event.Refilled:
+		c.observeReplica(c.partition(cl, e.Partition), e)
 	case k >= event.ProducerIdReceived:
 		c.observeClient(e)
 	case cl == ledger.NoCluster:

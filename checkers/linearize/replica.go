@@ -182,6 +182,8 @@ func (c *CrossCheck) observeReplica(p *partition, e *event.Event) {
 		c.truncated(p, r, e)
 	case event.Compacted:
 		p.compacted(r, e)
+	case event.Refilled:
+		r.refilled(e.Batch)
 	case event.StartMoved:
 		p.startMoved(r, e.Offset)
 	case event.HighWatermark:
@@ -242,6 +244,12 @@ func (p *partition) compacted(r *replica, e *event.Event) {
 			r.Chain = slices.Delete(r.Chain, i, i+1)
 		}
 	}
+}
+
+// refilled puts b into a compaction gap, or in place of what was left of it.
+func (r *replica) refilled(b *record.Batch) {
+	from, to := r.index(b.Base), r.index(b.Last+1)
+	r.Chain = slices.Concat(r.Chain[:from], []*record.Batch{b}, r.Chain[to:])
 }
 
 func (p *partition) startMoved(r *replica, start int64) {

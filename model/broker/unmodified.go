@@ -21,6 +21,7 @@ func withoutMirroring(sends []node.Send) {
 		switch res := s.Body.(type) {
 		case *wire.LastMirroredPositionResponse:
 			// Only what ApiVersions and Metadata reveal is left: the cluster id, the leader epoch, and a missing topic or partition.
+			res.ClusterNumber = 0
 			if res.Configs = nil; res.Code == wire.OK {
 				res.Code = wire.UnsupportedVersion
 			}

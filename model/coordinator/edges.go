@@ -18,8 +18,7 @@ func (e *Edge) taken(c *protocol.Config) bool {
 		_, fences := c.Floor().Bump(1, 1, 0)
 		return fences
 	case e.Mark == ifRecovers:
-		d := c.OnDivergence()
-		return d == protocol.DivergenceFails || d == protocol.DivergenceRecovers
+		return c.OnDivergence() == protocol.DivergenceFails || c.RecopiesHiddenRecords()
 	case e.Mark == ifStopsFailed:
 		return c.StopsFailed()
 	case e.Mark == ifFailed:

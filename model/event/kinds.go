@@ -111,6 +111,9 @@ const (
 	ClusterRead // a round of the read-back begins on a cluster; all of its topics, configs and ACLs follow
 	LogRead     // the read-back has fetched a whole log from one broker
 
+	// One replica's log, like the kinds from Recovered on.
+	Refilled // records that compaction had removed were fetched again, and are back in their batch
+
 	Kinds int = iota
 )
 

@@ -75,6 +75,7 @@ var schemas = [Kinds]Schema{
 	Truncated:        {"truncated", []string{"Partition", "LeaderEpoch", "Offset:log end after", "End:log end before", "Cause:truncate cause"}},
 	StartMoved:       {"start-moved", []string{"Partition", "Offset:log start after", "End:log start before"}},
 	Compacted:        {"compacted", []string{"Partition", "Offset:base", "End:behind the last offset", "Sequence:records left", "Batch:what is left", "Cause:1 by key"}},
+	Refilled:         {"refilled", []string{"Partition", "Offset:base", "End:behind the last offset", "Batch:as it is now"}},
 	HighWatermark:    {"high-watermark", []string{"Partition", "LeaderEpoch", "Offset:high watermark", "End:log end"}},
 	EpochAdded:       {"epoch-added", []string{"Partition", "BatchEpoch:epoch", "Offset:start", "Sequence:entries after"}},
 	ProducersReset:   {"producers-reset", []string{"Partition", "Offset:of the reset", "Sequence:entries left"}},

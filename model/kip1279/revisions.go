@@ -8,8 +8,11 @@ type Revision struct {
 	Stop       StopRules
 	// Truncate returns the offset to which the leader truncates in PREPARING, given the LME that the source has recorded.
 	Truncate func(Log, LME) int64
-	Fetch    FetchRules
-	Reset    ResetScope
+	// OnlyAtDivergence says that the leader skips Truncate if its log has a batch and either cluster has an LME. It then truncates only
+	// where a fetch reports a divergence, which is safe only if no two clusters write in one leader epoch (BumpToOwnRange).
+	OnlyAtDivergence bool
+	Fetch            FetchRules
+	Reset            ResetScope
 }
 
 // AddRemove is the early text of KIP-1279, with AddTopicsToMirror and RemoveTopicsFromMirror.
@@ -102,7 +105,8 @@ func Hardened() Revision {
 			ReplacesLME:     ReplaceIfOffsetDiffers,
 			Bump:            BumpToOwnRange,
 		},
-		Truncate: TruncateToEpochAndOffset,
+		Truncate:         TruncateToEpochAndOffset,
+		OnlyAtDivergence: true,
 		Fetch: FetchRules{
 			Answer:       AnswerWithLatestEpoch,
 			Diverged:     ReportedOrHiddenDivergence,

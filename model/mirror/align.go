@@ -20,6 +20,7 @@ type alignment struct {
 	local       kip1279.LME // the LME that this cluster recorded
 	hasLocal    bool
 	lme         kip1279.LME // the LME to truncate to
+	hasLME      bool        // one of the two clusters has recorded it
 	sourceEpoch int32       // the source's leader epoch at the lookup
 }
 
@@ -30,13 +31,14 @@ const (
 	lookUpLocalLME     alignmentStep = iota // how far did this cluster mirror the source? It matters when a stopped mirror restarts
 	lookUpSourceLME                         // how far did the source mirror this cluster? It matters in a failback
 	announceTruncation                      // store that the log may no longer be intact, for the next leader
-	truncateToLME                           // truncate to the later of the two
-	verifyWithSource                        // truncate any divergence inside the last common epoch
+	truncateToLME                           // truncate to the later of the two, unless alignment-truncation leaves it to the next step
+	verifyWithSource                        // truncate any divergence that a fetch reports
 	awaitFollowers                          // they learn of the truncation by fetching
 	startMirroring
 )
 
 func (l leader) startAlignment() {
+	l.side.Drop()
 	a := &alignment{step: lookUpSourceLME, local: kip1279.NoLME(), lme: kip1279.NoLME()}
 	if byEpoch, byOffset := l.Config.MarkerParts(); !byEpoch && !byOffset && !l.Config.ChecksReverse() {
 		l.setActivity(a)
@@ -63,8 +65,11 @@ func (a *alignment) run(l leader) {
 		a.step = truncateToLME
 		l.startTransition(&transition{to: record.Preparing, resume: a})
 	case truncateToLME:
-		if !a.cancelled(l) {
-			a.truncate(l, truncationOffset(l.Config, l.replica.Log, a.lme))
+		if a.cancelled(l) {
+			return
+		}
+		if offset := a.truncationOffset(l); !l.refillsBeforeTruncating(offset, a.sourceEpoch) {
+			a.truncate(l, offset)
 		}
 	case verifyWithSource:
 		a.step = awaitFollowers
@@ -78,6 +83,17 @@ func (a *alignment) run(l leader) {
 			l.transitionTo(record.Mirroring)
 		}
 	}
+}
+
+// truncationOffset returns where to truncate before the first fetch. That fetch can find the divergence by itself if the two logs share a
+// history, which an LME shows, and if this one has a batch to compare. An empty log may still have the epochs and producer state of
+// deleted batches that the source never had.
+func (a *alignment) truncationOffset(l leader) int64 {
+	log := l.replica.Log
+	if l.Config.TruncatesOnlyAtDivergence() && a.hasLME && log.LastBatch() != nil {
+		return log.End()
+	}
+	return truncationOffset(l.Config, log, a.lme)
 }
 
 // cancelled acts on a stop request that had to wait for the previous step, and reports whether there was one.
@@ -125,6 +141,8 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 		l.fail(record.SourceReplaced)
 	case res.Code == wire.InvalidClusterMirrorState: // the source is still mirroring this cluster
 		l.fail(record.ReverseActive)
+	case l.Config.TruncatesOnlyAtDivergence() && res.ClusterNumber == clusterNumber(l.Env):
+		l.fail(record.EqualNumbers)
 	case noTopic && l.failIfTopicMissing(), res.Lacks && l.failIfPartitionMissing():
 	case noTopic, res.Lacks, res.Code != wire.OK && l.Config.RetriesLookup():
 		l.wait.backOff(l)
@@ -135,6 +153,7 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 	default:
 		l.noteSourceEpoch(res.LeaderEpoch)
 		if res.Code == wire.OK && found {
+			a.hasLME = true
 			a.lme = later(kip1279.LME{Epoch: res.Epoch, Offset: res.Offset}, a.local)
 		}
 		a.lookupDone(l)

@@ -81,7 +81,7 @@ func (l leader) epochChanged() {
 	if sourceEpoch := l.fetcher.epoch; l.fetcher.running {
 		l.stopFetcher()
 		l.startFetcher()
-		if l.wait.on == onVerification {
+		if l.wait.on == onVerification || l.wait.on == onRefill {
 			l.fetcher.epoch = sourceEpoch // an earlier leader of the source must not verify the log
 		}
 	}

@@ -132,6 +132,7 @@ func (l leader) fetch() {
 	if l.wait.on != onVerification {
 		req.MaxWait = l.Settings.FetchMaxWait
 	}
+	l.side.Redirect(req)
 	req.Correlation = l.fetcher.wait.request(l, l.Settings.FetchDeadline(req.MaxWait))
 	l.send(l.fetcher.source, req)
 }
@@ -139,7 +140,7 @@ func (l leader) fetch() {
 // Fetched handles the source leader's fetch response.
 func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.Env) {
 	l, ok := m.leader(res.Partition, env)
-	if !ok || !l.fetcher.wait.awaits(res.Correlation) || l.fetcher.source != from || res.FetchOffset != l.replica.Log.End() {
+	if !ok || !l.fetcher.wait.awaits(res.Correlation) || l.fetcher.source != from || res.FetchOffset != l.side.FetchOffset(l.replica.Log) {
 		m.strayResponse(from, res.Partition, res.Correlation, res.Code, res, env)
 		return
 	}
@@ -167,6 +168,9 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 }
 
 func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
+	if l.side.Filling() {
+		return l.fillSideLog(res)
+	}
 	action := l.fetchAction(res)
 	verifying, matches := l.wait.on == onVerification, action.Kind == kip1279.Append
 	if verifying && matches {
@@ -183,6 +187,8 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 		}
 	}
 	switch {
+	case l.refillsBefore(action, res):
+		return fetchNow
 	case verifying:
 		return l.verify(action, res)
 	case l.state == record.Preparing, l.state == record.UleRecovery: // the verification was interrupted

@@ -1,12 +1,14 @@
 package mirror
 
 import (
+	"cmp"
 	"math"
 
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/protocol"
+	"mirrorsim/model/replica"
 )
 
 func later(x, y kip1279.LME) kip1279.LME {
@@ -38,13 +40,13 @@ func holdsRecords(log *plog.Log) bool {
 	return log.LastMirroredEpoch() >= 0
 }
 
+// clusterNumber returns the number, from 1, that selects the cluster's range of leader epochs.
+func clusterNumber(env *replica.Env) uint8 { return cmp.Or(env.Number, uint8(env.Cluster)+1) }
+
 // stopState returns the input of the stop's rules.
 func (l leader) stopState() kip1279.Stop {
 	log := l.replica.Log
-	s := kip1279.Stop{Log: log.View(), LeaderEpoch: l.epoch(), RequestedEpoch: l.bumps.awaited, Cluster: uint8(l.Cluster)}
-	if l.Number != 0 { // the configured cluster number
-		s.Cluster = l.Number - 1
-	}
+	s := kip1279.Stop{Log: log.View(), LeaderEpoch: l.epoch(), RequestedEpoch: l.bumps.awaited, Cluster: clusterNumber(l.Env) - 1}
 	if l.run.hasLME {
 		s.Stored = new(l.run.lme)
 	}

@@ -170,6 +170,7 @@ func (g *gather) position(req *wire.LastMirroredPositionRequest, code wire.Code,
 	if res.Code != wire.OK || req.Trace > 0 {
 		return res
 	}
+	res.ClusterNumber = clusterNumber(env)
 	res.Configs = metasync.LookupConfigs(req.Partition.Topic, env)
 	if reg := env.Image.Partition(req.Partition); reg != nil {
 		res.LeaderEpoch = reg.LeaderEpoch

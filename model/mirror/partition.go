@@ -4,6 +4,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/plain"
+	"mirrorsim/model/internal/refill"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
@@ -31,6 +32,7 @@ type partition struct {
 	store      stateStore
 	run        mirrorRun
 	divergence *divergence // found in MIRRORING, for ULE_RECOVERY to truncate
+	side       refill.SideLog
 	offsets    offsetLowering
 	bumps      epochBumps
 	failure    failure
@@ -116,6 +118,7 @@ func (l leader) enter(from record.State) {
 		l.stopFetcher()
 		l.scheduleRetry()
 	case record.Stopping:
+		l.side.Drop()
 		l.start(&stop{rerun: from == record.Stopping, lme: l.run.lme})
 	case record.Stopped:
 		l.setWritable(kip1279.Writable(plain.Desired(l.desired), kip1279.Stopped))

@@ -31,7 +31,8 @@ func (l leader) checkIdle() {
 		return
 	}
 	volatile := []string{"partition.entered", "partition.writable", "partition.wait", "partition.divergence", "partition.offsets",
-		"partition.bumps", "partition.source", "partition.fetcher", "stateStore.fenced", "stateStore.wait", "mirrorRun.verified"}
+		"partition.bumps", "partition.source", "partition.fetcher", "stateStore.fenced", "stateStore.wait", "mirrorRun.verified",
+		"partition.side"}
 	unless := func(kept bool, field string) {
 		if !kept {
 			volatile = append(volatile, field)

@@ -64,6 +64,7 @@ func (l leader) recoveryAdvice() string {
 
 const (
 	bumpPending       = "the leader epoch bump has not reached this broker's metadata"
+	refillPending     = "the source has not returned the records of the compaction gaps"
 	truncationPending = "replica node %d has not truncated yet"
 )
 
@@ -81,6 +82,8 @@ func (a *alignment) Waits(l leader) string {
 		return "the local coordinators have not returned the last mirrored epoch"
 	case a.step == lookUpSourceLME:
 		return "the source has not returned the last mirrored epoch"
+	case l.side.Filling():
+		return refillPending
 	case a.lacksMinISR(l):
 		return "the ISR is smaller than min.insync.replicas"
 	}
@@ -88,6 +91,9 @@ func (a *alignment) Waits(l leader) string {
 }
 
 func (*uncleanRecovery) Waits(l leader) string {
+	if l.side.Filling() {
+		return refillPending
+	}
 	return fmt.Sprintf(truncationPending, l.replica.Laggard(protocol.WaitAll, l.Env))
 }
 

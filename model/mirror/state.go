@@ -73,6 +73,7 @@ func (p *partition) appendState(dst []byte) []byte {
 		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed, r.LogIntact))
 		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned, int64(r.SourceEpoch))
 	}
+	dst = p.side.AppendState(dst)
 	if d := p.divergence; d != nil {
 		dst = appendInts(dst, d.offset, d.sourceStart)
 	}
@@ -98,7 +99,7 @@ func (t *transition) appendState(dst []byte) []byte {
 }
 
 func (a *alignment) appendState(dst []byte) []byte {
-	dst = append(dst, 'a', byte(a.step), flags(a.hasLocal))
+	dst = append(dst, 'a', byte(a.step), flags(a.hasLocal, a.hasLME))
 	return appendInts(dst, int64(a.local.Epoch), a.local.Offset, int64(a.lme.Epoch), a.lme.Offset, int64(a.sourceEpoch))
 }
 

@@ -15,6 +15,7 @@ type divergence struct{ offset, sourceStart int64 }
 // truncate truncates the leader's log. Committed group offsets may then point past its end.
 func (l leader) truncate(offset int64, cause event.TruncateCause) {
 	end := l.replica.Log.End()
+	l.mergeSideLog()
 	l.replica.TruncateOwn(offset, cause, l.Env)
 	if l.replica.Log.End() < end {
 		l.offsets.truncated, l.offsets.due = true, true
@@ -86,9 +87,12 @@ type uncleanRecovery struct{ truncated bool }
 
 func (r *uncleanRecovery) run(l leader) {
 	if !r.truncated {
-		r.truncated = true
 		l.stopFetcher()
 		d := l.divergence
+		if d != nil && l.refillsBeforeTruncating(d.offset, record.NoPosition) { // the cleaner has run since the fetcher found the divergence
+			return
+		}
+		r.truncated = true
 		if d == nil { // a new leader has to find the divergence again
 			l.verifyLog(record.NoPosition)
 			return

@@ -27,6 +27,7 @@ const (
 	onReplication          // a change of the ISR, the high watermark or a follower's log end offset
 	onVerification         // the fetcher, to find that the log matches the source's
 	onFailpoint            // the simulator, which may inject a fault here
+	onRefill               // the fetcher, to fill the side log
 )
 
 // request starts the timeout of a new request and returns its correlation id. Responses to earlier requests are then ignored.

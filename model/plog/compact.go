@@ -17,14 +17,20 @@ import (
 // ends at the last stable offset), and the batch that holds the last sequence of a producer stays without records. With keep
 // nil, so does the last batch of the pass (Cleaner.cleanInto). Control batches stay, and so do tombstones: Kafka removes markers
 // without records, and tombstones, delete.retention.ms later, which is 24 hours.
-func (l *Log) Compact(keep []int64, out *node.Effects) {
+func (l *Log) Compact(keep []int64, out *node.Effects) { l.compact(keep, false, out) }
+
+// CompactBetweenResets compacts by key, but no record supersedes one on the other side of a MIRROR_PID_RESET
+// (failover-compaction=between).
+func (l *Log) CompactBetweenResets(out *node.Effects) { l.compact(nil, true, out) }
+
+func (l *Log) compact(keep []int64, betweenResets bool, out *node.Effects) {
 	n := l.cleanable()
 	if n == 0 {
 		return
 	}
 	kept := func(_ *record.Batch, _ int, offset int64) bool { return slices.Contains(keep, offset) }
 	if keep == nil {
-		kept = l.newestOfKeys(n)
+		kept = l.newestOfKeys(n, betweenResets)
 	}
 	left := make([]*record.Batch, 0, len(l.files.Batches))
 	from, to := int64(-1), l.files.Batches[n-1].Last+1 // not the next batch's: between them may be a gap, and the high watermark
@@ -85,14 +91,7 @@ func (l *Log) FirstGapToRefill(from, offset int64) int64 {
 	if offset >= l.files.CleanedTo || offset >= l.files.End {
 		return offset
 	}
-	gap := max(l.files.CleanedFrom, l.files.Start, from)
-	for _, b := range l.files.Batches[l.find(gap):] {
-		if b.Base > gap || b.Compacted() {
-			break
-		}
-		gap = b.Last + 1
-	}
-	return min(offset, gap)
+	return min(offset, l.FirstGap(from))
 }
 
 // cleanable is how many batches the cleaner may look at. It ends at one that it cannot read: Kafka's marks the partition as
@@ -146,18 +145,25 @@ func keyOf(b *record.Batch, i int) recordKey {
 	return recordKey{a: b.Records[i].Key}
 }
 
-// newestOfKeys tells of a record whether it is the newest of its key among the first n batches, aborted ones left out.
-func (l *Log) newestOfKeys(n int) func(b *record.Batch, i int, offset int64) bool {
-	newest := map[recordKey]int64{}
+// newestOfKeys returns a test for whether a record is the newest of its key among the first n batches, leaving out aborted ones. With
+// betweenResets, each reset marker starts afresh.
+func (l *Log) newestOfKeys(n int, betweenResets bool) func(b *record.Batch, i int, offset int64) bool {
+	newest, superseded := map[recordKey]int64{}, map[int64]bool{}
 	for _, b := range l.files.Batches[:n] {
+		if betweenResets && b.Control == record.MirrorPidReset {
+			clear(newest)
+		}
 		if l.aborted(b) || b.Raw != nil {
 			continue
 		}
 		for i := range b.Size() {
+			if older, ok := newest[keyOf(b, i)]; ok {
+				superseded[older] = true
+			}
 			newest[keyOf(b, i)] = b.OffsetOf(i)
 		}
 	}
-	return func(b *record.Batch, i int, offset int64) bool { return !l.aborted(b) && newest[keyOf(b, i)] == offset }
+	return func(b *record.Batch, _ int, offset int64) bool { return !l.aborted(b) && !superseded[offset] }
 }
 
 // aborted tells whether the batch is of a transaction that was aborted. The cleaner knows of a marker wherever it is, also in

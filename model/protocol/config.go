@@ -82,6 +82,9 @@ type Config struct {
 	ELRUpkeep        ELRUpkeep        // D74
 	DeposedFetcher   DeposedFetcher   // D75
 
+	AlignmentTruncation AlignmentTruncation // D76
+	FailoverCompaction  FailoverCompaction  // D77
+
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT
 

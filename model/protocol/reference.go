@@ -10,7 +10,7 @@ func (c *Config) Reference() kip1279.Revision {
 		reset = kip1279.ExpireProducersAndAbort
 	}
 	return kip1279.Revision{MirrorName: c.MirrorNameRules(), Requests: c.RequestRules(), Machine: c.Machine(), Stop: c.StopRules(),
-		Truncate: c.truncation(), Fetch: c.FetchRules(), Reset: reset}
+		Truncate: c.truncation(), OnlyAtDivergence: c.TruncatesOnlyAtDivergence(), Fetch: c.FetchRules(), Reset: reset}
 }
 
 // MirrorNameRules returns Reference().MirrorName. The prototype, which renamed PREPARING, also replaced mirror.name by a metadata record.
@@ -54,7 +54,7 @@ func (c *Config) FetchRules() kip1279.FetchRules {
 	switch c.OnDivergence() {
 	case DivergenceFails:
 		r.OnDivergence = kip1279.RecoverOrFail
-	case DivergenceRecovers:
+	case DivergenceRecovers, DivergenceRefills:
 		r.Diverged, r.OnDivergence, r.OnDiscard = kip1279.ReportedOrHiddenDivergence, kip1279.RecoverOrKeepMirroring, kip1279.RecoverOrKeepMirroring
 	}
 	return r

@@ -29,6 +29,7 @@ const (
 	DivergenceIgnored                     // fetch again at the same offset
 	DivergenceFails                       // truncate, then FAILED, or ULE_RECOVERY with unclean support
 	DivergenceRecovers                    // truncate, or ULE_RECOVERY with unclean support; what may be missing below is copied again
+	DivergenceRefills                     // as DivergenceRecovers, but compaction gaps are refilled in place before the truncation
 )
 
 func (Divergence) decision() Decision {
@@ -39,12 +40,22 @@ func (Divergence) decision() Decision {
 		option("fail-or-recover", "The leader truncates and is FAILED with no retry. With mirror.unclean.leader.election.enable it "+
 			"enters ULE_RECOVERY instead."),
 		option("truncate-or-recover", "The leader truncates, through ULE_RECOVERY with mirror.unclean.leader.election.enable. It also "+
-			"copies again any range that compaction, a gap or an empty log could hide."))
+			"copies again any range that compaction, a gap or an empty log could hide."),
+		option("refill-first", "As truncate-or-recover, but no shared record is truncated. Before any truncation, the leader and each "+
+			"follower fetch the range with their compaction gaps into a side log, and restore the missing records."))
 }
 
 // OnDivergence is D11 (divergence; seed 000, Add, 8; sections 6 and 10 of the design): what the destination leader does
 // when a fetch in MIRRORING is answered with a divergence.
 func (c *Config) OnDivergence() Divergence { return c.Divergence }
+
+// RecopiesHiddenRecords reports whether a mirror copies again what compaction or an empty log could hide from a fetch (D11).
+func (c *Config) RecopiesHiddenRecords() bool {
+	return c.OnDivergence() == DivergenceRecovers || c.RefillsGaps()
+}
+
+// RefillsGaps reports whether a replica refills its compaction gaps before it truncates, instead of truncating down to them (D11).
+func (c *Config) RefillsGaps() bool { return c.OnDivergence() == DivergenceRefills }
 
 // FetchAbove is D33: what a leader answers to a last fetched epoch above all entries of its leader-epoch cache.
 type FetchAbove uint8

@@ -196,6 +196,12 @@ func hardened() Preset {
 				"and the group skips new records."},
 			{"D72", "stored", Changed, "With per-fetcher, a mirror can follow a deposed source leader with a shorter log, and truncate " +
 				"records that both clusters had committed."},
+			{"D76", "divergence", Changed, "With lme, an LME that is older than the divergence truncates records that both clusters " +
+				"have, and a failover before they are copied again loses them."},
+			{"D11", "refill-first", Changed, "With truncate-or-recover, a failback truncates shared records to refill a compaction gap, " +
+				"and a failover before they are copied again loses them."},
+			{"D77", "between", Changed, "With across, both clusters can compact a key in favour of their own newer value. A failback " +
+				"truncates one of these, and a failover before the other is copied leaves the key without a value."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},
@@ -350,4 +356,6 @@ var table = []row{
 	choose("D73", "included*", "included*", "replace-all†").in("MirrorSourceSyncer.syncAcls and detectAclChanges"),
 	choose("D74", "kafka*", "kafka*", "kafka†").in("PartitionChangeBuilder and ReplicationControlManager.removeTopicElrs, Kafka 4.4.0"),
 	choose("D75", "none*", "none*", "none*"),
+	choose("D76", "lme", "lme", "lme†").in("ReplicaManager.maybeTruncateForLeaderEpoch, July 2026"),
+	choose("D77", "across*", "across*", "across*"),
 }

@@ -23,19 +23,8 @@ func (b *Batch) Compact(keep func(i int) bool) *Batch {
 	c := *b
 	c.Records, c.States, c.Transactions, c.Groups, c.Deltas = nil, nil, nil, nil, []int32{}
 	for i := range b.Size() {
-		if !keep(i) {
-			continue
-		}
-		c.Deltas = append(c.Deltas, b.delta(i))
-		switch {
-		case b.States != nil:
-			c.States = append(c.States, b.States[i])
-		case b.Transactions != nil:
-			c.Transactions = append(c.Transactions, b.Transactions[i])
-		case b.Groups != nil:
-			c.Groups = append(c.Groups, b.Groups[i])
-		default:
-			c.Records = append(c.Records, b.Records[i])
+		if keep(i) {
+			c.take(b, i)
 		}
 	}
 	if len(c.Deltas) == b.Size() {

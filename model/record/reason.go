@@ -18,6 +18,7 @@ const (
 	PositionMissing          // the source has no last mirrored position (D49)
 	PartitionMissing         // the source's topic has fewer partitions than the one here
 	AppendRejected           // a non-transactional batch has the producer id of a transaction that is open here
+	EqualNumbers             // the source has this cluster's number, so both may write in one leader epoch (D76)
 	NumReasons        int    = iota
 )
 
@@ -31,12 +32,12 @@ var reasonTexts = [NumReasons]string{"", "no broker of the source answers", "a b
 	"the source is another cluster", "tiered storage is on for the topic",
 	"the source's history differs from what was mirrored", "the reverse mirror is active",
 	"the source has no last mirrored position", "the source has no such partition",
-	"a batch conflicts with an open transaction (INVALID_TXN_STATE)"}
+	"a batch conflicts with an open transaction (INVALID_TXN_STATE)", "the source has the same cluster number"}
 
 // reasonTokens are the reasons as scenario files write them.
 var reasonTokens = [NumReasons]string{"none", "source-unreachable", "corrupt-batch", "stale-source", "storage-error",
 	"source-deleted", "source-replaced", "remote-storage", "source-diverged", "reverse-active", "position-missing",
-	"partition-missing", "append-rejected"}
+	"partition-missing", "append-rejected", "equal-numbers"}
 
 // Token is the reason in one word; "none" for none.
 func (r Reason) Token() string {
@@ -75,6 +76,8 @@ func (r Reason) WayOut() string {
 		return "stop mirroring, which makes the topic writable"
 	case RemoteStorage:
 		return "disable tiered storage, then call RecoverMirrorTopics"
+	case EqualNumbers:
+		return "give the clusters distinct numbers, then call RecoverMirrorTopics"
 	case SourceDiverged:
 		return "call RecoverMirrorTopics, which resumes from the truncated log"
 	}
@@ -85,7 +88,7 @@ func (r Reason) WayOut() string {
 // design, and D11 and D49 of section 12).
 func (r Reason) Retryable() bool {
 	switch r {
-	case SourceDeleted, SourceReplaced, RemoteStorage, SourceDiverged, PositionMissing:
+	case SourceDeleted, SourceReplaced, RemoteStorage, SourceDiverged, PositionMissing, EqualNumbers:
 		return false
 	}
 	return true

@@ -5,7 +5,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/node"
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
 )
 
@@ -22,7 +21,7 @@ func (r *Replica) Fetch(from id.Node, req *wire.FetchRequest, env *Env) {
 	}
 	r.unpark(from, env)
 	res := r.read(req, new(wire.FetchResponse), env)
-	if f := r.follower(req.Replica); f != nil && res.Code == wire.OK && !res.Diverging {
+	if f := r.follower(req.Replica); f != nil && res.Code == wire.OK && !res.Diverging && !req.Refill {
 		r.heard(f, req, env)
 		res.HighWatermark = r.Log.HighWatermark() // the fetch itself may have raised it
 	}
@@ -114,7 +113,7 @@ func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env
 	res.Eligible = req.Replica != id.None && r.Reg.Eligible.Has(req.Replica)
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
-	if r.rejectsPosition(req, res, env) || r.realigns(req, res, env) || r.collides(req, res) {
+	if r.rejectsPosition(req, res, env) || !req.Refill && r.realigns(req, res, env) || r.collides(req, res) {
 		return res
 	}
 	bound := l.End()
@@ -126,7 +125,7 @@ func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env
 		bound = l.HighWatermark()
 	}
 	res.Batches = l.Read(req.FetchOffset, bound, int(env.Settings.FetchMaxBatches))
-	if env.Config.OnDivergence() == protocol.DivergenceRecovers && (req.Mirror || req.Replica != id.None) {
+	if env.Config.RecopiesHiddenRecords() && (req.Mirror || req.Replica != id.None) {
 		res.GapEpochs = l.GapEpochs(req.FetchOffset, res.Batches)
 	}
 	if n := len(res.Batches); n > 0 && req.ReadCommitted && !req.Mirror {

@@ -20,6 +20,7 @@ func (r *Replica) becomeFollower(env *Env) {
 	e.LeaderEpoch, e.Peer = r.Reg.LeaderEpoch, r.Reg.Leader
 	r.fetches = max(r.fetches+1, firstCorrelation(env)) // an answer under way is of another leader epoch
 	r.heardCuts = 0
+	r.side.Drop()
 	r.fetch(env)
 }
 
@@ -32,10 +33,12 @@ func (r *Replica) fetch(env *Env) {
 		return
 	}
 	r.fetches++
-	env.Out.Send(r.Reg.Leader, &wire.FetchRequest{Partition: r.ID(), Replica: env.Self, LogStart: r.Log.Start(),
+	req := &wire.FetchRequest{Partition: r.ID(), Replica: env.Self, LogStart: r.Log.Start(),
 		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.lastEpoch(), FetchOffset: r.Log.End(),
 		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts,
-		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), Correlation: r.fetches})
+		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), Correlation: r.fetches}
+	r.side.Redirect(req)
+	env.Out.Send(r.Reg.Leader, req)
 	env.Out.Arm(t, env.Settings.FetchDeadline(env.Settings.FetchMaxWait), 0)
 }
 
@@ -53,11 +56,17 @@ func (r *Replica) FetchAgain(env *Env) { r.fetch(env) }
 // Fetched applies the leader's answer. One that is not the answer to the fetch under way is ignored, and so is one that
 // comes when this broker has become the leader meanwhile (KAFKA-13207).
 func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
-	if r.Role != Follower || from != r.Reg.Leader || res.Correlation != r.fetches || res.FetchOffset != r.Log.End() {
+	if r.Role != Follower || from != r.Reg.Leader || res.Correlation != r.fetches || res.FetchOffset != r.side.FetchOffset(r.Log) {
 		return
 	}
 	r.mirrored = r.mirrored || res.Mirrored
 	switch {
+	case r.side.Filling():
+		if !r.fillSideLog(res, env) {
+			r.backOff(env)
+			return
+		}
+	case r.refillsBefore(res, env):
 	case r.mustWithdraw(res, env):
 		if res.Eligible && env.Controller != id.None {
 			env.Out.Send(env.Controller, &wire.AlterPartitionRequest{Partition: r.ID(), LeaderEpoch: r.Reg.LeaderEpoch, Withdraws: true})
@@ -207,6 +216,9 @@ func (r *Replica) PrepareCopy(b *record.Batch, res *wire.FetchResponse, env *Env
 	r.Log.NoteCopiedGap(b, res.CleanedEnd)
 	if preserved := env.Config.MirroredEpoch(b.LeaderEpoch, -1) == b.LeaderEpoch; preserved {
 		r.Log.CopyGapEpochs(b, res.GapEpochs, env.Out)
+	}
+	if len(res.GapEpochs) > 0 && env.Config.RefillsGaps() {
+		r.Log.FlushEpochs()
 	}
 }
 

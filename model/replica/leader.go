@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/refill"
 	"mirrorsim/model/node"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/protocol"
@@ -20,6 +21,7 @@ import (
 func (r *Replica) becomeLeader(env *Env) {
 	again := r.Role == Leader
 	r.Role = Leader
+	r.side = refill.SideLog{}
 	env.Out.Cancel(node.Timer{Kind: TimerFetch, Partition: r.ID()})
 	r.epochStart = r.Log.End()
 	if !r.followsSource {
@@ -192,7 +194,7 @@ func (r *Replica) TruncateOwn(offset int64, cause event.TruncateCause, env *Env)
 	if r.Log.End() == before {
 		return
 	}
-	if cause != event.CutToLastStable && env.Config.OnDivergence() == protocol.DivergenceRecovers && r.solidEnd() < r.Log.End() {
+	if cause != event.CutToLastStable && env.Config.RecopiesHiddenRecords() && r.solidEnd() < r.Log.End() {
 		r.Log.TruncateTo(r.cutOutsideCleaned(r.solidEnd(), 0, env), r.Reg.LeaderEpoch, cause, env.Out)
 	}
 	r.cutOwn(env)
@@ -222,6 +224,9 @@ func (r *Replica) cutOutsideCleaned(offset, from int64, env *Env) int64 {
 func (r *Replica) RestartOwn(offset int64, env *Env) {
 	assert.That(r.Role == Leader, "only a leader calls RestartOwn")
 	r.Log.RestartAt(offset, r.Reg.LeaderEpoch, env.Out)
+	if env.Config.ForgetsFollowers() { // the high watermark may now be above their batches, which are gone
+		r.failWaiters(wire.NotLeaderOrFollower, func(Waiter) bool { return true })
+	}
 	r.cutOwn(env)
 }
 
@@ -242,6 +247,15 @@ func (r *Replica) DeleteRecords(offset int64, env *Env) int64 {
 func (r *Replica) Retain(before int64, env *Env) {
 	assert.That(r.Role == Leader, "only a leader calls Retain")
 	r.Log.MoveStart(r.Log.Deletable(before), env.Out)
+}
+
+// Compact runs this replica's cleaner, as a leader or a follower. keep lists the offsets that stay, or is nil to compact by key.
+func (r *Replica) Compact(keep []int64, env *Env) {
+	if keep == nil && r.mirrored && env.Config.KeepsFailoverValues() {
+		r.Log.CompactBetweenResets(env.Out)
+	} else {
+		r.Log.Compact(keep, env.Out)
+	}
 }
 
 func (r *Replica) cutOwn(env *Env) {

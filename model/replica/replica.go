@@ -4,6 +4,7 @@ import (
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/refill"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
 	"mirrorsim/model/plog"
@@ -102,6 +103,7 @@ type Replica struct {
 	// Of a follower.
 	fetches   uint32 // correlation of the fetch under way
 	heardCuts uint32 // the newest FetchResponse.Cut of the present leader epoch
+	side      refill.SideLog
 }
 
 // follower is what a leader knows of one other replica.

@@ -10,7 +10,7 @@ import (
 // AppendState appends the replica's memory in a canonical form, correlations apart.
 func (r *Replica) AppendState(dst []byte) []byte {
 	word := func(v uint64) { dst = binary.LittleEndian.AppendUint64(dst, v) }
-	dst = r.Log.AppendState(dst)
+	dst = r.side.AppendState(r.Log.AppendState(dst))
 	word(uint64(r.Role)<<8 | id.Bit64(r.Failed)<<2 | id.Bit64(r.followsSource)<<1 | id.Bit64(r.mirrored))
 	if r.Reg != nil {
 		word(uint64(r.Reg.LeaderEpoch)<<32 | uint64(uint32(r.Reg.PartitionEpoch)))

@@ -36,6 +36,8 @@ type LastMirroredPositionResponse struct {
 	Correlation uint32
 	LeaderEpoch int32                    // of the partition, as the answering broker knows it
 	Configs     *DescribeConfigsResponse // the topic's dynamic configs; only with config-sync=before-mirroring
+
+	ClusterNumber uint8 // alignment-truncation=divergence: the answering cluster's number, 1 to 16; 0 if it has none
 }
 
 // ReadMirrorStatesRequest reads what the coordinator stores of one partition in the present life of mirror and topic

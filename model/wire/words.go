@@ -20,7 +20,7 @@ func (b *ProduceResponse) Words(dst []uint64) []uint64 {
 // Words of the message; see Body.
 func (b *FetchRequest) Words(dst []uint64) []uint64 {
 	dst = batchWords(batchWords(dst, b.Tail.LastData), b.Tail.Last)
-	return append(dst, uint64(b.Partition.Word()), uint64(b.Replica), uint64(b.CurrentLeaderEpoch), uint64(b.LastFetchedEpoch), uint64(b.FetchOffset), uint64(b.LogStart), uint64(b.MaxWait), id.Bit64(b.ReadCommitted), id.Bit64(b.Mirror), uint64(b.CreatedAt), uint64(b.Cut), uint64(b.BrokerEpoch))
+	return append(dst, uint64(b.Partition.Word()), uint64(b.Replica), uint64(b.CurrentLeaderEpoch), uint64(b.LastFetchedEpoch), uint64(b.FetchOffset), uint64(b.LogStart), uint64(b.MaxWait), id.Bit64(b.ReadCommitted), id.Bit64(b.Mirror)|id.Bit64(b.Refill)<<1, uint64(b.CreatedAt), uint64(b.Cut), uint64(b.BrokerEpoch))
 }
 
 // Words of the message; see Body.
@@ -70,7 +70,7 @@ func (b *LastMirroredPositionRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *LastMirroredPositionResponse) Words(dst []uint64) []uint64 {
-	dst = append(dst, uint64(b.LeaderEpoch))
+	dst = append(dst, uint64(b.LeaderEpoch), uint64(b.ClusterNumber))
 	if b.Configs != nil {
 		dst = b.Configs.Words(dst)
 	}

@@ -211,6 +211,8 @@ func setBatch(e *event.Event, b *record.Batch) *refusal {
 	case event.Appended:
 		e.BatchEpoch, e.Offset, e.End = b.LeaderEpoch, b.Base, b.Last+1
 		e.ProducerID, e.Sequence = b.ProducerID, b.BaseSequence
+	case event.Refilled:
+		e.Offset, e.End = b.Base, b.Last+1
 	case event.Compacted:
 		if b.Base != e.Offset || b.Last+1 != e.End {
 			return refuse(fmt.Sprintf("the batch's offsets %d to %d do not match the event", b.Base, b.Last),

@@ -64,6 +64,7 @@ func replicaRows() map[event.Kind]row {
 			need("end", end, offset, "exclusive"),
 			may("batch", batchSlot, form{accepts: "a batch"}, 0, "the remainder"),
 			may("by_key", cause, flag, 0, "has each removal verified")),
+		event.Refilled: rowOf(fromBroker, ofPartition, need("batch", batchSlot, form{accepts: "a batch"}, "with the restored records")),
 		event.HighWatermark: rowOf(fromBroker, ofPartition, ofEpoch, need("high_watermark", offsetSlot, offset, ""),
 			need("log_end", end, offset, "")),
 		event.EpochAdded: rowOf(fromBroker, ofPartition, need("epoch", batchEpoch, epoch, ""),

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
@@ -14,7 +13,7 @@ func (s *simulation) warnings() []string {
 	var r remarks
 	for _, p := range s.parts {
 		failback := s.requests(p, actStart, 0) || s.requests(p, actStart, 1)
-		if failback && p.load.topic.compacted && s.config.OnDivergence() != protocol.DivergenceRecovers {
+		if failback && p.load.topic.compacted && !s.config.RecopiesHiddenRecords() {
 			r.add(p.load.topic.Name, "under this revision, failback of a compacted topic can lose keys: it truncates late writes and "+
 				"does not refetch the values that they replaced. Q2 does not count these. Check the logs with mirrorsim audit (docs/audit.md)")
 		}

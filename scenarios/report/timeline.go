@@ -76,7 +76,8 @@ func importanceOf(l *checkers.Ledger, e *event.Event) importance {
 	switch e.Kind {
 	case event.IntentChanged, event.PositionStored, event.TopicRemoved, event.TopicGrown, event.MirrorRemoved, event.Crashed, event.Asserted:
 		return major
-	case event.Started, event.LinkSet, event.NodeSet, event.Corrupted, event.ReplicaFailed, event.TopicCreated, event.Compacted:
+	case event.Started, event.LinkSet, event.NodeSet, event.Corrupted, event.ReplicaFailed, event.TopicCreated, event.Compacted,
+		event.Refilled:
 		return normal
 	case event.Appended:
 		return when(event.Origin(e.Cause) == event.FromLeader, omitted, normal)

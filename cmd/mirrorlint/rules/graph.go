@@ -16,7 +16,7 @@ var observed = []string{"model/event", "model/id", "model/protocol", "model/reco
 
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
-	"model/internal/reload", "model/internal/plain", "model/plog", "model/metadata", "model/controller", "model/replica",
+	"model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata", "model/controller", "model/replica",
 	"model/internal/lifecycle", "model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync", "model/mirror",
 	"model/broker",
 }

@@ -260,6 +260,8 @@ func (t *Teller) log(e *event.Event) string {
 			return fmt.Sprintf("%s compaction empties batch %s, keeping its producer state", p, Span(e.Offset, e.End-1))
 		}
 		return fmt.Sprintf("%s compaction keeps %d of the records in batch %s", p, e.Sequence, Span(e.Offset, e.End-1))
+	case event.Refilled:
+		return fmt.Sprintf("%s refills a compaction gap: batch %s has %d of its records", p, Span(e.Offset, e.End-1), e.Batch.Size())
 	case event.ReplicaRemoved:
 		return p + " replica and its log are deleted" + [...]string{"", " after a reassignment"}[e.Cause&1]
 	case event.ProducersReset:

@@ -189,7 +189,8 @@ func (t *trace) updateReplica(p *partition, n id.Node, e *event.Event) {
 	case e.Node != n:
 	case e.Kind == event.Appended:
 		p.addBatch(r, s.Cluster, e.Batch, e)
-	case slices.Contains([]event.Kind{event.Truncated, event.Recovered, event.StartMoved, event.Compacted, event.ReplicaRemoved}, e.Kind):
+	case slices.Contains([]event.Kind{event.Truncated, event.Recovered, event.StartMoved, event.Compacted, event.ReplicaRemoved}, e.Kind),
+		e.Kind == event.Refilled:
 		p.replaceBatches(r, s.Cluster, log.Batches(), e)
 		if e.Kind == event.Truncated && e.Offset < e.End {
 			r.Truncations.set(e.Index, truncation{From: e.End, To: e.Offset, Seconds: seconds(e.At)})
@@ -211,7 +212,7 @@ func (p *partition) replaceBatches(r *replica, cluster string, batches []*record
 	}
 	for _, gone := range before {
 		gone.Removed = e.Index
-		if e.Kind == event.Compacted && e.Batch != nil && gone.Base == e.Batch.Base {
+		if (e.Kind == event.Compacted || e.Kind == event.Refilled) && e.Batch != nil && gone.Base == e.Batch.Base {
 			p.contents[batchKey{gone.Base, gone.Epoch, e.Batch.CRC}] = gone.content
 		}
 	}

@@ -207,7 +207,7 @@ func kindOf(e *event.Event) kind {
 		return kindLME
 	case event.AdminReturned:
 		return when(e.To != 0, kindState, kindDetail)
-	case event.StateEntered, event.Compacted:
+	case event.StateEntered, event.Compacted, event.Refilled:
 		return kindState
 	}
 	return kindDetail

@@ -1,0 +1,78 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+)
+
+// foldRefilled records that a replica has restored records in a compaction gap. Cut is set to the entries that were at those offsets.
+func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
+	b := e.Batch
+	from := s.Position(b.Base)
+	to := from
+	for to < len(s.Log) && s.Log[to].Batch.Base <= b.Last {
+		to++
+	}
+	l.Cut = slices.Clone(s.Log[from:to])
+	entry := Entry{Batch: uncompacted(pt, b), Index: e.Index}
+	if len(l.Cut) == 1 && committed.Same(l.Cut[0].Batch, b) && l.Cut[0].Batch.Covers(b) {
+		entry = l.Cut[0]
+	}
+	if entry.Now = b; !b.Compacted() {
+		entry.Now, entry.Removal = entry.Batch, Removal{}
+	}
+	rest := append([]Entry{entry}, s.Log[to:]...)
+	s.Log = s.Log[:from:from]
+	for _, x := range rest { // Push recomputes the sums
+		s.Push(x.Batch, x.Now, x.Removal, x.Index, &l.Topology)
+		s.Log[len(s.Log)-1].Produced = x.Produced
+	}
+	s.Version++
+	s.Cuts++ // an answer given before shows another log
+	if b.Transactional {
+		l.refoldTransactions(s, from, e)
+	}
+	l.track(pt, l.Cluster(e.Node), e).restored(s, from)
+}
+
+// uncompacted returns b as it was before compaction, if some replica's events tell. Otherwise it returns b.
+func uncompacted(pt *Part, b *record.Batch) *record.Batch {
+	for _, s := range pt.Replicas {
+		if s == nil {
+			continue
+		}
+		if x := s.At(b.Base); x != nil && committed.Same(x.Batch, b) && x.Batch.Covers(b) {
+			return x.Batch
+		}
+	}
+	return b
+}
+
+// refoldTransactions follows the transactions of s again from the entry at index from on.
+func (l *Ledger) refoldTransactions(s *Shadow, from int, e *event.Event) {
+	reset := s.Reset
+	s.Reset = (&Shadow{Log: s.Log[:from]}).lastReset()
+	s.cutTransactions(s.Log[from].Batch.Base)
+	for _, x := range s.Log[from:] {
+		if b := x.Now; b != nil && (b.Transactional || b.Control == record.MirrorPidReset) {
+			s.foldTransaction(b, x.Index, e.At, l.Topology.ResetClosesTransactions)
+		}
+	}
+	s.Reset = reset
+}
+
+// restored adds the entry of s at index i to the history. The cluster may have copied the gap without ever having had the batch.
+func (t tracker) restored(s *Shadow, i int) {
+	if s.deleted || t.cp.History.Find(s.Log[i].Batch) != nil {
+		return
+	}
+	x := t.cp.History.Add(s.Log[i].Batch, s.Log[i].Batch.Base)
+	x.Replicas, x.Held, x.Mirrored = x.Replicas.With(t.e.Node), t.cp.holder.node == t.e.Node, t.e.Index
+	x.Emptied = true // the other replicas may still have the gap
+	if x.Last < s.HighWatermark {
+		x.Committed = t.e.Index
+	}
+}

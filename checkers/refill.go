@@ -1,0 +1,27 @@
+package checkers
+
+import (
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+)
+
+// checkRefill verifies, for log-matching, that a replica refills a compaction gap only with the batch that it once had there, and
+// keeps the records that were left of it. The log that it reads may have diverged inside the gap.
+func checkRefill(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	r.Exercised(LogMatching)
+	for _, was := range l.Cut {
+		var problem string
+		switch {
+		case !committed.Same(was.Batch, e.Batch):
+			problem = "its log had " + ledger.Contents(was.Batch) + " there"
+		case was.Now != nil && !e.Batch.Covers(was.Now):
+			problem = "that drops records of " + ledger.Contents(was.Now)
+		default:
+			continue
+		}
+		did := l.Replica(pt, e.Node) + " refilled a compaction gap with " + ledger.Contents(e.Batch)
+		r.Violated(LogMatching, ledger.Complaint(did+", but "+problem, problem, did, was.Index, e))
+		return
+	}
+}

@@ -1,0 +1,14 @@
+// Package refill fetches the records of a log's compaction gaps again before the log is truncated (divergence=refill-first).
+//
+// A cleaner may have removed a record in favour of one that is about to be truncated, which would leave its key without a value.
+// The fetcher therefore puts the truncation off, reads the range with the gaps into a [SideLog], and then repeats its fetch. When that
+// reports the divergence again, it merges the side log into its log and truncates, in one step:
+//
+//	if side.Defers(log, offset, res) { return } // the next fetches fill the side log
+//	side.MergeInto(log, out)
+//	log.TruncateTo(offset, ...)
+//
+// Until then the log is unchanged, so a failover or an election can drop the side log at any time. No record below the divergence is
+// ever removed, so followers and downstream mirrors see nothing but that truncation. A mirror's leader refills from the source, and
+// each follower from its leader.
+package refill

@@ -1,0 +1,132 @@
+package refill
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/node"
+	"mirrorsim/model/plog"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// SideLog holds what a fetcher has read again of the offsets that it already has. The zero value is empty. A copy is independent.
+type SideLog struct {
+	from, to int64 // the range to read, which is empty unless a truncation was deferred
+	next     int64 // the range has been read up to here
+	batches  []*record.Batch
+	read     version // of the log that batches come from
+
+	// followed is the version of the last response that the fetcher acted on. A gap that was copied from it may rely on a record
+	// that has not been copied yet, and that a later version may lack.
+	followed version
+}
+
+// version identifies a leader's log up to appends and compaction. The zero value is no log's.
+type version struct {
+	known       bool
+	leaderEpoch int32
+	truncations uint32
+}
+
+func versionOf(res *wire.FetchResponse) version { return version{true, res.LeaderEpoch, res.Cut} }
+
+// Filling reports whether the next fetch is for the side log.
+func (s *SideLog) Filling() bool { return s.next < s.to }
+
+// FetchOffset returns the offset of the next fetch.
+func (s *SideLog) FetchOffset(log *plog.Log) int64 {
+	if s.Filling() {
+		return s.next
+	}
+	return log.End()
+}
+
+// Redirect turns a fetch from the log end into one for the side log, while that is being filled. Such a fetch needs no divergence
+// check, because plog.Log.Refill takes only the batches that belong to the local log's history.
+func (s *SideLog) Redirect(req *wire.FetchRequest) {
+	if s.Filling() {
+		req.FetchOffset, req.LastFetchedEpoch, req.Tail = s.next, -1, wire.LogTail{}
+		req.Refill, req.ReadCommitted, req.MaxWait = true, false, 0
+	}
+}
+
+// Defers reports whether gaps have to be refilled before the fetcher acts on res, and if so starts filling. res answers a fetch from
+// the log end, and keep is the offset to which it makes the log truncate, or the log end offset.
+func (s *SideLog) Defers(log *plog.Log, keep int64, res *wire.FetchResponse) bool {
+	if s.read != versionOf(res) {
+		s.Drop()
+	}
+	mayLackCause := s.followed != versionOf(res) && log.CleanedEnd() >= log.End()
+	if s.DefersTruncation(log, keep, res.LogStart) || mayLackCause && s.start(log.FirstGap(res.LogStart), keep) {
+		return true
+	}
+	s.followed = versionOf(res)
+	log.ShareGaps(res.CleanedEnd)
+	return false
+}
+
+// DefersTruncation is like Defers, for a truncation that no response has just asked for. Gaps below sourceStart cannot be refilled.
+func (s *SideLog) DefersTruncation(log *plog.Log, offset, sourceStart int64) bool {
+	return s.start(log.FirstGapToRefill(sourceStart, offset), offset)
+}
+
+// start begins to read a range, and reports whether it has to: the range may be empty, or have been read already.
+func (s *SideLog) start(from, to int64) bool {
+	if from >= to || !s.Filling() && s.from <= from && to <= s.to {
+		return false
+	}
+	*s = SideLog{from: from, next: from, to: to, followed: s.followed}
+	return true
+}
+
+// Drop discards what has been read.
+func (s *SideLog) Drop() { *s = SideLog{followed: s.followed} }
+
+// Add takes the response to a redirected fetch, whose code is OK or OFFSET_OUT_OF_RANGE and whose batches are intact. visibleEnd is the
+// offset up to which the leader lets this fetcher read. Add reports false if the fetcher has to wait for that offset to rise.
+func (s *SideLog) Add(res *wire.FetchResponse, visibleEnd int64) bool {
+	if s.read.known && s.read != versionOf(res) { // the leader may have refilled its own log in the range that was read
+		s.batches, s.next, s.read = nil, s.from, version{}
+		return true
+	}
+	s.read = versionOf(res)
+	switch {
+	case s.next < res.LogStart:
+		s.next = res.LogStart
+	case len(res.Batches) > 0:
+		s.next = res.Batches[len(res.Batches)-1].Last + 1
+		inRange := slices.DeleteFunc(slices.Clone(res.Batches), func(b *record.Batch) bool { return b.Last >= s.to })
+		s.batches = append(slices.Clip(s.batches), inRange...)
+	case visibleEnd < min(s.to, res.LogEnd):
+		return false
+	default: // the leader has nothing more in the range
+		s.next = s.to
+	}
+	return true
+}
+
+// MergeInto restores what log lacks of a completely read range, and empties the side log. It reports whether log has changed.
+func (s *SideLog) MergeInto(log *plog.Log, out *node.Effects) bool {
+	changed := !s.Filling() && len(s.batches) > 0 && log.Refill(s.batches, out)
+	s.Drop()
+	return changed
+}
+
+// AppendState appends the side log in a canonical form.
+func (s *SideLog) AppendState(dst []byte) []byte {
+	var digest uint64
+	for _, b := range s.batches {
+		digest = event.MixBatch(digest, b)
+	}
+	for _, v := range [...]int64{s.from, s.to, s.next, int64(digest)} {
+		dst = binary.AppendVarint(dst, v)
+	}
+	for _, v := range [...]version{s.read, s.followed} {
+		dst = binary.AppendVarint(append(dst, id.Bit(v.known)), int64(v.leaderEpoch))
+		dst = binary.AppendUvarint(dst, uint64(v.truncations))
+	}
+	return dst
+}
