@@ -81,8 +81,8 @@ func (c *electableComplete) check(l *Ledger, pt *ledger.Part, e *event.Event, r 
 	r.Exercised(ElectableComplete)
 	members := cp.Candidates() &^ c.exempt
 	for n := range id.Node(min(len(pt.Replicas), id.MaxBrokers)) {
-		s := pt.Replicas[n]
-		if !members.Has(n) || s.Outlived() || s != nil && s.Mirrors(newest.Batch) {
+		s := pt.Replicas[n] // nil if the history omits the broker
+		if !members.Has(n) || s == nil || s.Outlived() || s.Mirrors(newest.Batch) {
 			continue
 		}
 		role := "eligible leader replica "
@@ -91,7 +91,15 @@ func (c *electableComplete) check(l *Ledger, pt *ledger.Part, e *event.Event, r 
 		}
 		lacks := role + l.Replica(pt, n) + " lacks " + ledger.Contents(newest.Batch)
 		const rule = "that batch is committed, so a clean election could lose it"
-		classOfCommitted(l, pt, cp, newest, r).Violated(ElectableComplete, ledger.Complaint(lacks+", but "+rule, rule, lacks, newest.Committed, e))
+		evidence := committed.Is(newest.Batch)
+		if newest.Last < s.Start { // it has deleted other records at these offsets, which only damage can have reused
+			evidence = committed.Offsets(newest.Base, newest.Last)
+		}
+		check := r.perRecord(l, pt, evidence)
+		if damagePending(cp, newest) {
+			check = r.limit(cp.Excuse)
+		}
+		check.Violated(ElectableComplete, ledger.Complaint(lacks+", but "+rule, rule, lacks, newest.Committed, e))
 	}
 }
 
@@ -106,11 +114,8 @@ func newestCommitted(cp *ledger.ClusterPart) *committed.Batch {
 	return nil
 }
 
-// classOfCommitted starts a per-record check of x. The ledger learns what a fault has damaged only when the next leader takes over.
-// Until then, the fault excuses every batch that was committed before it, or by a leader that it has deposed.
-func classOfCommitted(l *Ledger, pt *ledger.Part, cp *ledger.ClusterPart, x *committed.Batch, r *Reporter) check {
-	if cp.DamagePending() && (x.Committed < cp.ExcusedAt || x.LeaderEpoch < cp.ExcusedBelow) {
-		return r.limit(cp.Excuse)
-	}
-	return r.perRecord(l, pt, committed.Is(x.Batch))
+// damagePending reports whether x may be damage that the ledger has not recorded yet, because no leader has taken over since the fault.
+// That is any batch that was committed before the fault, or by a leader that the fault has deposed.
+func damagePending(cp *ledger.ClusterPart, x *committed.Batch) bool {
+	return cp.DamagePending() && (x.Committed < cp.ExcusedAt || x.LeaderEpoch < cp.ExcusedBelow)
 }

@@ -18,7 +18,10 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 	}
 	var lost, damaged []owed.Record
 	var excuse string
-	newest := newestOfKeys{log: e.log, records: records}
+	var newest map[uint64]int64
+	if e.log.Thinned {
+		newest = newestOfKeys(e.log)
+	}
 	for i := range records {
 		switch x := &records[i]; {
 		case x.Status == owed.Deleted:
@@ -27,7 +30,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 		case x.Status == owed.Released:
 		case c.deletedOnSource(e, x):
 			x.Status = owed.Deleted
-		case wasCompacted(e, x) && newest.supersedes(x):
+		case wasCompacted(e, x) && newest[x.Key] > x.Offset:
 			x.Dropped = nil
 		default:
 			x.Status = owed.Released
@@ -60,39 +63,20 @@ func wasCompacted(e replicaEvent, x *owed.Record) bool {
 	if e.log.Mirrors(x.Batch) {
 		return !e.log.At(x.Batch.Base).HoldsAt(x.Offset)
 	}
-	for _, cp := range e.part.In {
-		if x.Offset < e.log.End && cp.History.Has(x.Batch, func(b committed.Batch) bool { return b.Emptied }) {
-			return true
-		}
-	}
-	return false
+	return e.part.In[e.cluster].History.Has(x.Batch, func(b committed.Batch) bool { return b.Emptied })
 }
 
-// newestOfKeys finds the newest committed record of each key. It reads the log only if it is asked.
-type newestOfKeys struct {
-	log     *Shadow
-	records []owed.Record
-	offsets map[uint64]int64
-}
-
-// supersedes reports whether x's key has a newer record that the log serves, or that was deleted from it on purpose.
-func (n *newestOfKeys) supersedes(x *owed.Record) bool {
-	if n.offsets == nil {
-		n.offsets = map[uint64]int64{}
-		for _, entry := range n.log.Log {
-			if entry.Now != nil && !n.log.Hidden(entry.Batch) {
-				for i, r := range entry.Now.Records {
-					n.offsets[r.Key] = entry.Now.OffsetOf(i)
-				}
-			}
-		}
-		for _, y := range n.records {
-			if y.Status == owed.Deleted && n.log.Mirrors(y.Batch) {
-				n.offsets[y.Key] = max(n.offsets[y.Key], y.Offset)
+// newestOfKeys returns the offset of the newest record of each key that a read_committed consumer of the log gets.
+func newestOfKeys(log *Shadow) map[uint64]int64 {
+	newest := map[uint64]int64{}
+	for _, entry := range log.Log {
+		if entry.Now != nil && !log.Hidden(entry.Batch) {
+			for i, r := range entry.Now.Records {
+				newest[r.Key] = entry.Now.OffsetOf(i)
 			}
 		}
 	}
-	return n.offsets[x.Key] > x.Offset
+	return newest
 }
 
 // damageTo describes the damage that can explain the loss of x, or returns "". That is damage to x itself, to its COMMIT marker, to
@@ -109,6 +93,15 @@ func damageTo(e replicaEvent, x *owed.Record) string {
 	return why
 }
 
+// compactedOnSource reports whether the cluster could not have refilled x from its source.
+func compactedOnSource(e replicaEvent, x *owed.Record) bool {
+	if x.Dropped == nil || x.Dropped.Source == ledger.NoCluster {
+		return false
+	}
+	source := e.ledger.StandingLog(e.part, x.Dropped.Source)
+	return source != nil && source.Mirrors(x.Batch) && !source.At(x.Batch.Base).HoldsAt(x.Offset)
+}
+
 func lostAtPromotion(e replicaEvent, lost []owed.Record) Violation {
 	l, first := e.ledger, &lost[0]
 	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
@@ -117,6 +110,8 @@ func lostAtPromotion(e replicaEvent, lost []owed.Record) Violation {
 		ledger.Several(len(lost), "record", "records"))
 	how, since := "is missing from its log", first.Committed
 	switch {
+	case wasCompacted(e, first) && compactedOnSource(e, first):
+		how = "was compacted on both clusters, each in favour of its own newer record, and the source's was not copied in time"
 	case wasCompacted(e, first):
 		how = "was compacted, and no newer record of its key is left"
 	case e.log.Mirrors(first.Batch) && first.Offset >= e.log.Start:

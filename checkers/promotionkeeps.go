@@ -209,20 +209,32 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 		return
 	}
 	x.Status = owed.Released
-	if theirs := c.at(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record); theirs != nil {
+	theirs := c.at(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record)
+	if theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch) { // and not a retry of the batch that got the same offset there
 		x.Status = theirs.Status
 	}
 }
 
-// compacted treats "compact keep=" as a deletion, because it may remove the newest record of a key.
+// compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the
+// key on purpose. Any other record that it removes is compacted as usual.
 func (c *promotionKeeps) compacted(e replicaEvent) {
-	if byKey := e.Cause == 1; byKey {
+	if byKey := e.Cause == 1; byKey || len(e.ledger.Cut) == 0 {
 		return
 	}
-	records := c.list(e).Between(e.Offset, e.End)
-	for i := range records {
-		if x := &records[i]; e.log.Mirrors(x.Batch) && !e.log.At(x.Batch.Base).HoldsAt(x.Offset) {
-			x.Status = owed.Deleted
+	before, newest := e.ledger.Cut[0], newestOfKeys(e.log)
+	if before.Now == nil || e.log.Hidden(before.Batch) {
+		return
+	}
+	for i, r := range before.Now.Records {
+		offset := before.Now.OffsetOf(i)
+		if latest, stays := newest[r.Key]; stays && latest >= offset {
+			continue
+		}
+		older := c.list(e).Between(0, offset+1)
+		for k := range older {
+			if older[k].Key == r.Key && !serves(e.log, &older[k]) {
+				older[k].Status = owed.Deleted
+			}
 		}
 	}
 }

@@ -16,7 +16,7 @@ type reportCase struct {
 // reportsFall is what rightly falls in the histories of some reports.
 var reportsFall = map[string][]ID{
 	"copied anew, with the new source's log start above": {ExactCut, CleanSwitch},
-	"stopped when it was cut, and nothing copied yet":    {ExactCut, CleanSwitch},
+	"stopped when it was cut, and nothing copied yet":    {ExactCut, CleanSwitch, PromotionKeeps},
 	"cut by the stop": {CleanSwitch, StopKeepsMirrored, PositionDurable},
 }
 

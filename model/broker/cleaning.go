@@ -25,6 +25,6 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 // is compacted like any other: offsets stay, and what goes is what a newer record of the same history has outdated.
 func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
 	if r := b.find(c.Partition); r != nil && !r.Failed {
-		r.Compact(c.Keep, env)
+		r.Log.Compact(c.Keep, env.Out)
 	}
 }

@@ -68,7 +68,7 @@ func (a *alignment) run(l leader) {
 		if a.cancelled(l) {
 			return
 		}
-		if offset := a.truncationOffset(l); !l.refillsBeforeTruncating(offset, a.sourceEpoch) {
+		if offset := truncationOffset(l.Config, l.replica.Log, a.lme, a.hasLME); !l.refillsBeforeTruncating(offset, a.sourceEpoch) {
 			a.truncate(l, offset)
 		}
 	case verifyWithSource:
@@ -83,17 +83,6 @@ func (a *alignment) run(l leader) {
 			l.transitionTo(record.Mirroring)
 		}
 	}
-}
-
-// truncationOffset returns where to truncate before the first fetch. That fetch can find the divergence by itself if the two logs share a
-// history, which an LME shows, and if this one has a batch to compare. An empty log may still have the epochs and producer state of
-// deleted batches that the source never had.
-func (a *alignment) truncationOffset(l leader) int64 {
-	log := l.replica.Log
-	if l.Config.TruncatesOnlyAtDivergence() && a.hasLME && log.LastBatch() != nil {
-		return log.End()
-	}
-	return truncationOffset(l.Config, log, a.lme)
 }
 
 // cancelled acts on a stop request that had to wait for the previous step, and reports whether there was one.

@@ -25,9 +25,15 @@ func AlignmentOffset(log *plog.Log, config *protocol.Config, epoch int32, offset
 	return config.Reference().Truncate(log.View(), kip1279.LME{Epoch: epoch, Offset: offset})
 }
 
-// truncationOffset is AlignmentOffset, unless a custom rule overrides it.
-func truncationOffset(c *protocol.Config, log *plog.Log, lme kip1279.LME) int64 {
+// truncationOffset returns where to truncate before the first fetch, unless a custom rule overrides it.
+//
+// Under alignment-truncation=divergence that fetch finds the divergence by itself, given an LME, which shows that the two logs share a
+// history, and a batch to compare. An empty log may still have the epochs and producer state of deleted batches that the source never had.
+func truncationOffset(c *protocol.Config, log *plog.Log, lme kip1279.LME, hasLME bool) int64 {
 	offset := AlignmentOffset(log, c, lme.Epoch, lme.Offset)
+	if c.Reference().OnlyAtDivergence && hasLME && log.LastBatch() != nil {
+		offset = log.End()
+	}
 	if c.Rules != nil && c.Rules.TruncationOffset != nil {
 		in := protocol.TruncationInput{Log: log, LastMirroredEpoch: lme.Epoch, LastMirroredOffset: lme.Offset, Default: offset}
 		return min(max(c.Rules.TruncationOffset(in), 0), log.End())

@@ -80,7 +80,7 @@ func TestLookupOver(t *testing.T) {
 			res, to := take[*wire.LastMirroredPositionResponse](r)
 			same(t, "to", to, a1)
 			same(t, "answer", *res, wire.LastMirroredPositionResponse{Cluster: clusterB, Partition: tp, Found: c.found, Epoch: c.want.epoch,
-				Offset: c.want.offset, Correlation: 77})
+				Offset: c.want.offset, Correlation: 77, ClusterNumber: uint8(clusterB) + 1})
 		})
 	}
 }

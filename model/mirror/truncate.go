@@ -17,8 +17,12 @@ func (l leader) truncate(offset int64, cause event.TruncateCause) {
 	end := l.replica.Log.End()
 	l.mergeSideLog()
 	l.replica.TruncateOwn(offset, cause, l.Env)
-	if l.replica.Log.End() < end {
-		l.offsets.truncated, l.offsets.due = true, true
+	if l.replica.Log.End() == end {
+		return
+	}
+	l.offsets.truncated, l.offsets.due = true, true
+	if log := l.replica.Log; l.Config.TruncatesOnlyAtDivergence() && log.LastBatch() == nil && log.Start() > 0 {
+		l.restartLog(log.Start()) // the deleted batches may have diverged too, and recovery would read them again
 	}
 }
 

@@ -17,20 +17,14 @@ import (
 // ends at the last stable offset), and the batch that holds the last sequence of a producer stays without records. With keep
 // nil, so does the last batch of the pass (Cleaner.cleanInto). Control batches stay, and so do tombstones: Kafka removes markers
 // without records, and tombstones, delete.retention.ms later, which is 24 hours.
-func (l *Log) Compact(keep []int64, out *node.Effects) { l.compact(keep, false, out) }
-
-// CompactBetweenResets compacts by key, but no record supersedes one on the other side of a MIRROR_PID_RESET
-// (failover-compaction=between).
-func (l *Log) CompactBetweenResets(out *node.Effects) { l.compact(nil, true, out) }
-
-func (l *Log) compact(keep []int64, betweenResets bool, out *node.Effects) {
+func (l *Log) Compact(keep []int64, out *node.Effects) {
 	n := l.cleanable()
 	if n == 0 {
 		return
 	}
 	kept := func(_ *record.Batch, _ int, offset int64) bool { return slices.Contains(keep, offset) }
 	if keep == nil {
-		kept = l.newestOfKeys(n, betweenResets)
+		kept = l.newestOfKeys(n)
 	}
 	left := make([]*record.Batch, 0, len(l.files.Batches))
 	from, to := int64(-1), l.files.Batches[n-1].Last+1 // not the next batch's: between them may be a gap, and the high watermark
@@ -145,9 +139,11 @@ func keyOf(b *record.Batch, i int) recordKey {
 	return recordKey{a: b.Records[i].Key}
 }
 
-// newestOfKeys returns a test for whether a record is the newest of its key among the first n batches, leaving out aborted ones. With
-// betweenResets, each reset marker starts afresh.
-func (l *Log) newestOfKeys(n int, betweenResets bool) func(b *record.Batch, i int, offset int64) bool {
+// newestOfKeys returns a test for whether a record is the newest of its key among the first n batches, leaving out aborted ones. Under
+// failover-compaction=between, no record supersedes one on the other side of a reset marker.
+func (l *Log) newestOfKeys(n int) func(b *record.Batch, i int, offset int64) bool {
+	rules, ok := l.rules.(cleanerRules)
+	betweenResets := ok && rules.KeepsFailoverValues()
 	newest, superseded := map[recordKey]int64{}, map[int64]bool{}
 	for _, b := range l.files.Batches[:n] {
 		if betweenResets && b.Control == record.MirrorPidReset {

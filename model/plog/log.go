@@ -25,6 +25,12 @@ type abortRules interface {
 	ResetAbortsTransactions() bool
 }
 
+// cleanerRules is an optional part of Rules.
+type cleanerRules interface {
+	// KeepsFailoverValues reports whether compaction by key keeps the value that each key had at each MIRROR_PID_RESET.
+	KeepsFailoverValues() bool
+}
+
 // Log is one replica's log. It owns neither clock nor role: callers pass the leader epoch in which the replica acts,
 // for the events alone. An append costs the same however long the log is.
 type Log struct {

@@ -64,6 +64,12 @@ var simpleAnswers = []answer{
 	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
 	yes("D74", (*protocol.Config).KeepsELRSafe, false, true),
+	yes("D77", (*protocol.Config).KeepsFailoverValues, false, true),
+	yes("D76", func(c *protocol.Config) bool {
+		safe := *c
+		safe.StopBump, safe.AlignmentWait = protocol.BumpToOwnEra, protocol.AlignmentSource
+		return safe.TruncatesOnlyAtDivergence()
+	}, false, true),
 	yes("D75", (*protocol.Config).StartsDeposedFetcher, false, true),
 	yes("D73", (*protocol.Config).ReplacesACLs, false, true),
 	yes("D72", (*protocol.Config).StoresSourceEpoch, false, true),
@@ -107,8 +113,9 @@ var fullAnswers = []answer{
 	{"D9", func(c *protocol.Config) string { return producers(c, 5, 0, -1, -2) },
 		[]string{"5 0 -1 -2 reset", "5 0 -1 -2", "-7 -2 -1 -2", "5 0 -1 -2 reset"}},
 	{"D11", func(c *protocol.Config) string {
-		return is(c.OnDivergence(), protocol.DivergenceTruncates, protocol.DivergenceIgnored, protocol.DivergenceFails, protocol.DivergenceRecovers)
-	}, []string{"0", "1", "2", "3"}},
+		return is(c.OnDivergence(), protocol.DivergenceTruncates, protocol.DivergenceIgnored, protocol.DivergenceFails, protocol.DivergenceRecovers,
+			protocol.DivergenceRefills)
+	}, []string{"0", "1", "2", "3", "4"}},
 	{"D12", func(c *protocol.Config) string {
 		waits := []protocol.Wait{protocol.WaitNone, protocol.WaitISR, protocol.WaitAll}
 		plain, source := c.AlignmentWaits(false)

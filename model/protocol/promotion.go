@@ -18,10 +18,10 @@ func (AlignmentTruncation) decision() Decision {
 }
 
 // TruncatesOnlyAtDivergence reports whether alignment skips the truncation to the LME (D76). A fetch finds every divergence only if no two
-// clusters write in one leader epoch, and only if alignment waits for that fetch. Custom rules are there to test the LME, so they keep it.
+// clusters write in one leader epoch, and only if alignment waits for that fetch.
 func (c *Config) TruncatesOnlyAtDivergence() bool {
 	_, asksSource := c.AlignmentWaits(false)
-	return c.AlignmentTruncation == TruncatesAtDivergence && c.bumpOption() == BumpToOwnEra && asksSource && c.Rules == nil
+	return c.AlignmentTruncation == TruncatesAtDivergence && c.bumpOption() == BumpToOwnEra && asksSource
 }
 
 // FailoverCompaction is D77: may the cleaner remove a record in favour of one that was written after a failover?
@@ -37,9 +37,9 @@ func (FailoverCompaction) decision() Decision {
 	return decide("D77", "failover-compaction", "May the cleaner remove a record in favour of one that was written after a failover?",
 		"docs/protocol.md, section 4",
 		option("across", "Yes. The cleaner knows nothing of mirroring."),
-		option("between", "Not until the mirror is deleted. The log keeps the value that each key had at each reset marker, so that "+
-			"a cluster that fails back can refill its gaps."))
+		option("between", "Not at once. The value that a key had at a reset marker stays as long as a tombstone does, so that a "+
+			"cluster that fails back can refill its gaps from it."))
 }
 
-// KeepsFailoverValues reports whether the cleaner of a topic in a mirror treats each reset marker as a barrier (D77).
+// KeepsFailoverValues reports whether compaction by key keeps the value that each key had at each reset marker (D77).
 func (c *Config) KeepsFailoverValues() bool { return c.FailoverCompaction == CompactsBetweenFailovers }

@@ -87,6 +87,8 @@ D72 source-epoch       per-fetcher*     per-fetcher*     per-fetcher†
 D73 acl-sync           included*        included*        replace-all†
 D74 elr-upkeep         kafka*           kafka*           kafka†
 D75 deposed-fetcher    none*            none*            none*
+D76 alignment-truncation lme            lme              lme†
+D77 failover-compaction across*         across*          across*
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

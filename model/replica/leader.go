@@ -249,15 +249,6 @@ func (r *Replica) Retain(before int64, env *Env) {
 	r.Log.MoveStart(r.Log.Deletable(before), env.Out)
 }
 
-// Compact runs this replica's cleaner, as a leader or a follower. keep lists the offsets that stay, or is nil to compact by key.
-func (r *Replica) Compact(keep []int64, env *Env) {
-	if keep == nil && r.mirrored && env.Config.KeepsFailoverValues() {
-		r.Log.CompactBetweenResets(env.Out)
-	} else {
-		r.Log.Compact(keep, env.Out)
-	}
-}
-
 func (r *Replica) cutOwn(env *Env) {
 	r.cuts++
 	r.epochStart = min(r.epochStart, r.Log.End())

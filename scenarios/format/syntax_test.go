@@ -236,7 +236,7 @@ func TestMalformedExpectations(t *testing.T) {
 		{"expect described B/t-0 desired=on", `"desired=on": unknown desired state; accepted: none, mirroring, paused, stopped`},
 		{"expect described B/t-0 lag=0 lag=1", `"lag=1": this option is given twice`},
 		{"expect described B/t-0 lag=none", `"lag=none": invalid number; accepted: an integer from -9007199254740992 to 9007199254740992`},
-		{"expect reason B/t-0=deleted", `"B/t-0=deleted": unknown reason; accepted: none, source-unreachable, corrupt-batch, stale-source, storage-error, source-deleted, source-replaced, remote-storage, source-diverged, reverse-active, position-missing, partition-missing, append-rejected`},
+		{"expect reason B/t-0=deleted", `"B/t-0=deleted": unknown reason; accepted: none, source-unreachable, corrupt-batch, stale-source, storage-error, source-deleted, source-replaced, remote-storage, source-diverged, reverse-active, position-missing, partition-missing, append-rejected, equal-numbers`},
 		{"expect leader B/t-0=a0", `"B/t-0=a0": cluster B has no such broker; accepted: b0, b1, b2, none`},
 		{"expect reads p=1", `"p=1": a producer client cannot read; accepted: r`},
 		{"expect excused durability,truth", `"truth": unknown property; accepted: ` + strings.Join(Properties(), ", ")},

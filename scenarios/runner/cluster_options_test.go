@@ -103,7 +103,7 @@ func TestUnmodifiedClusterIsNoDestination(t *testing.T) {
 }
 
 func TestOwnEraNeedsDistinctClusterNumbers(t *testing.T) {
-	text, err := os.ReadFile("../corpus/limits/equal-numbers-and-compaction.scn")
+	text, err := os.ReadFile("../corpus/equal-numbers-and-compaction.scn")
 	if err != nil {
 		t.Fatal(err)
 	}

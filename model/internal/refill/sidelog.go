@@ -2,6 +2,7 @@ package refill
 
 import (
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"mirrorsim/model/event"
@@ -70,7 +71,16 @@ func (s *SideLog) Defers(log *plog.Log, keep int64, res *wire.FetchResponse) boo
 
 // DefersTruncation is like Defers, for a truncation that no response has just asked for. Gaps below sourceStart cannot be refilled.
 func (s *SideLog) DefersTruncation(log *plog.Log, offset, sourceStart int64) bool {
-	return s.start(log.FirstGapToRefill(sourceStart, offset), offset)
+	cutsCause := offset < log.End() && endBelow(log, offset) < log.CleanedEnd()
+	return cutsCause && s.start(log.FirstGap(sourceStart), offset)
+}
+
+// endBelow returns where the batches below offset end. A mirror that truncates into a gap goes back to there.
+func endBelow(log *plog.Log, offset int64) int64 {
+	if kept := log.Read(log.Start(), offset, math.MaxInt32); len(kept) > 0 {
+		return kept[len(kept)-1].Last + 1
+	}
+	return log.Start()
 }
 
 // start begins to read a range, and reports whether it has to: the range may be empty, or have been read already.
