@@ -70,7 +70,8 @@ func (c *metadataSync) aclWritten(l *Ledger, e *event.Event, r *Reporter) {
 func (c *metadataSync) undone(l *Ledger, e *event.Event, what string, x ledger.ACLBinding, r *Reporter) {
 	was, cl := l.Was.ACL, l.Cluster(e.Node)
 	other, with, z := contended(l, cl, e.Mirror, e.Digest)
-	if !with || was.Mirror != other || x.Index > was.Index || z.Index > was.Index || z.There == (e.To == 1) {
+	disagree := with && z.There != x.There
+	if !disagree || was.Mirror != other || x.Index > was.Index || z.Index > was.Index || z.There == (e.To == 1) {
 		return
 	}
 	names := l.Topology.Names

@@ -29,6 +29,8 @@ var makers = []func() Checker{
 	noLoopChecker.Clone,
 	topicIdentityChecker.Clone,
 	func() Checker { return &metadataSync{} },
+	func() Checker { return &syncOrder{} },
+	func() Checker { return &offsetSyncOrder{} },
 	clientEpochChecker.Clone,
 	committedOffsetsChecker.Clone,
 	producerResetChecker.Clone,

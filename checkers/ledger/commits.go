@@ -19,6 +19,32 @@ type GroupCommit struct {
 	origin  record.CommitOrigin
 	Bare    []int64 // every offset that was committed without an epoch; appended to, never changed in place
 	Lowest  int64   // of all that it has ever committed there
+
+	Last *PastCommit
+}
+
+// PastCommit is one commit in a group's history, or its tombstone. It is never changed, so clones share it.
+type PastCommit struct {
+	Offset   int64
+	Epoch    int32
+	Version  int64  // the end of its record in __consumer_offsets
+	Index    uint64 // of the first event that reported it
+	Previous *PastCommit
+	sum      uint64 // of the history up to here, for fingerprints
+}
+
+// remember adds e to the history, unless a coordinator has reported that commit before.
+func (x *GroupCommit) remember(e *event.Event) {
+	for past := x.Last; past != nil && past.Version >= e.End; past = past.Previous {
+		if past.Version == e.End && past.Offset == e.Offset {
+			return
+		}
+	}
+	sum := event.Mix(event.Mix(uint64(e.End), uint64(e.Offset)), uint64(e.BatchEpoch))
+	if x.Last != nil {
+		sum = event.Mix(x.Last.sum, sum)
+	}
+	x.Last = &PastCommit{Offset: e.Offset, Epoch: e.BatchEpoch, Version: e.End, Index: e.Index, Previous: x.Last, sum: sum}
 }
 
 // foldOffsetCommitted takes in a committed offset, or its tombstone.
@@ -30,6 +56,7 @@ func (l *Ledger) foldOffsetCommitted(c id.Cluster, e *event.Event) {
 		x = &l.commits[len(l.commits)-1]
 	}
 	x.offset, x.epoch, x.origin = e.Offset, e.BatchEpoch, record.CommitOrigin(e.Cause)
+	x.remember(e)
 	if e.Offset >= 0 {
 		x.Lowest = min(x.Lowest, e.Offset)
 	}
@@ -64,5 +91,5 @@ func (x *GroupCommit) appendState(l *Ledger, dst []byte) []byte {
 		dst = Words(dst, uint64(offset))
 	}
 	return Words(dst, uint64(len(x.Bare)), uint64(x.cluster)<<48|uint64(x.group)<<40|uint64(x.origin)<<32|uint64(l.Parts[x.slot].ID.Word()),
-		uint64(x.offset), uint64(uint32(x.epoch)), uint64(x.Lowest))
+		uint64(x.offset), uint64(uint32(x.epoch)), uint64(x.Lowest), x.Last.sum)
 }

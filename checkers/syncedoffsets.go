@@ -1,0 +1,119 @@
+package checkers
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// offsetSyncOrder checks, for metadata-sync, that a group's synced offset only moves forward through its commits on the source.
+// The offset itself may decrease: the group can rewind, and the destination clamps offsets to its log.
+type offsetSyncOrder struct {
+	plain
+	offsets []syncedOffset
+}
+
+// syncedOffset is one group's offset of one partition on a destination.
+type syncedOffset struct {
+	cluster, source id.Cluster
+	partition       id.Partition
+	group           id.Node
+	life            int64 // of the topic
+	version         int64 // of the last commit here
+	applied         int64 // the source commit that was synced last has at least this version
+	lowestClamp     int64 // the lowest high watermark that a leader has told the sync since the last commit here
+}
+
+func (*offsetSyncOrder) Properties() []ID { return []ID{MetadataSync} }
+
+func (*offsetSyncOrder) Kinds() []event.Kind {
+	return []event.Kind{event.OffsetCommitted, event.ReplicaReported}
+}
+
+func (c *offsetSyncOrder) Clone() Checker { return &offsetSyncOrder{offsets: slices.Clone(c.offsets)} }
+
+func (c *offsetSyncOrder) AppendState(dst []byte) []byte {
+	for _, x := range c.offsets {
+		dst = appendInts(dst, int64(x.cluster), int64(x.source), int64(x.partition.Word()), int64(x.group))
+		dst = appendInts(dst, x.life, x.version, x.applied, x.lowestClamp)
+	}
+	return dst
+}
+
+func (c *offsetSyncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	here := l.Cluster(e.Node)
+	if e.Kind == event.OffsetCommitted {
+		c.committed(l, e, here, r)
+		return
+	}
+	for i := range c.offsets {
+		if x := &c.offsets[i]; event.ReportCause(e.Cause) == event.ReportOffsetSync && x.cluster == here && x.partition == e.Partition {
+			x.lowestClamp = min(x.lowestClamp, e.ProducerID)
+		}
+	}
+}
+
+func (c *offsetSyncOrder) committed(l *Ledger, e *event.Event, here id.Cluster, r *Reporter) {
+	source := l.SourceCluster(here, e.Mirror)
+	if record.CommitOrigin(e.Cause) != record.CommitMirror || source == ledger.NoCluster {
+		return
+	}
+	i := slices.IndexFunc(c.offsets, func(x syncedOffset) bool { return x.cluster == here && x.partition == e.Partition && x.group == e.Peer })
+	if i < 0 {
+		i, c.offsets = len(c.offsets), append(c.offsets, syncedOffset{cluster: here, partition: e.Partition, group: e.Peer})
+	}
+	x := &c.offsets[i]
+	if e.End <= x.version { // each coordinator reports the commits that it loads
+		return
+	}
+	if x.source != source || x.life != e.Life {
+		x.source, x.life, x.applied, x.lowestClamp = source, e.Life, 0, 0
+	}
+	x.synced(l, e, r)
+	x.version, x.lowestClamp = e.End, math.MaxInt64
+}
+
+// synced finds the oldest source commit that the synced offset e may be a copy of, and that is not older than the last one.
+func (x *syncedOffset) synced(l *Ledger, e *event.Event, r *Reporter) {
+	pt := l.Part(e.Partition)
+	original, log := l.Committed(x.group, x.source, pt.Slot), l.StandingLog(pt, x.cluster)
+	if original == nil || log == nil {
+		return
+	}
+	oldest, replacedBy := int64(math.MaxInt64), uint64(0)
+	var next *ledger.PastCommit
+	for past := original.Last; past != nil; next, past = past, past.Previous {
+		switch {
+		case past.Version >= x.applied && x.mayBecome(past, e.Offset, log):
+			oldest = min(oldest, past.Version)
+		case past.Offset == e.Offset && next != nil:
+			replacedBy = max(replacedBy, next.Index)
+		}
+	}
+	switch {
+	case oldest != math.MaxInt64:
+		x.applied = oldest
+	case replacedBy != 0:
+		what := fmt.Sprintf("committed offset %d for group %s in %s", e.Offset, l.Name(x.group), l.Where(pt, x.cluster))
+		reportOutdated(l, e, what, x.source, replacedBy, r.derived(l, pt))
+	}
+}
+
+// mayBecome reports whether clamping the source's commit to the destination's log can give offset.
+func (x *syncedOffset) mayBecome(commit *ledger.PastCommit, offset int64, log *Shadow) bool {
+	switch {
+	case commit.Offset == offset:
+		return true
+	case commit.Offset < offset:
+		return commit.Offset >= 0 && offset <= log.Start
+	case offset >= x.lowestClamp:
+		return true
+	}
+	i := log.Position(offset) // the commit's leader epoch may end here
+	return commit.Epoch >= 0 && (i == len(log.Log) || log.Log[i].Batch.LeaderEpoch > commit.Epoch)
+}

@@ -1,0 +1,119 @@
+package checkers
+
+import (
+	"math"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// syncOrder checks, for metadata-sync, that the configs and ACLs of a destination only move forward through its source's history.
+//
+// Each synced value dates the metadata that the sync has read: it is at least as recent as the change that set the value.
+// No later sync from that source may write a value that the source had replaced by then.
+type syncOrder struct {
+	plain
+	changes []metadataChange // of all clusters, oldest first; shared by clones
+	applied []int            // by destination and source: how many of changes the syncs have certainly seen
+}
+
+// metadataChange sets or removes one config or ACL binding.
+type metadataChange struct {
+	cluster id.Cluster
+	key     metadataKey
+	value   int64 // absent if it is removed
+	index   uint64
+}
+
+// metadataKey is a config of a topic, or an ACL binding if topic is 0.
+type metadataKey struct {
+	topic id.Topic
+	name  uint64
+}
+
+const absent = math.MinInt64
+
+func (*syncOrder) Properties() []ID { return []ID{MetadataSync} }
+
+func (*syncOrder) Kinds() []event.Kind {
+	return []event.Kind{event.ConfigChanged, event.AclChanged}
+}
+
+func (c *syncOrder) Clone() Checker {
+	return &syncOrder{changes: slices.Clip(c.changes), applied: slices.Clone(c.applied)}
+}
+
+func (c *syncOrder) AppendState(dst []byte) []byte {
+	for _, x := range c.changes {
+		dst = appendInts(dst, int64(x.cluster), int64(x.key.topic), int64(x.key.name), x.value)
+	}
+	for _, n := range c.applied {
+		dst = appendInts(dst, int64(n))
+	}
+	return dst
+}
+
+func (c *syncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	change := metadataChange{cluster: l.Cluster(e.Node), key: metadataKey{name: e.Digest}, value: absent, index: e.Index}
+	switch {
+	case e.Kind == event.ConfigChanged:
+		change.key = metadataKey{e.Partition.Topic, uint64(e.To)}
+		if e.From == 1 {
+			change.value = e.Offset
+		}
+	case e.To == 1:
+		change.value = 1
+	}
+	if source := l.SourceCluster(change.cluster, e.Mirror); e.Mirror != 0 && source != ledger.NoCluster {
+		c.synced(l, e, change, source, r)
+	}
+	c.changes = append(c.changes, change)
+}
+
+// synced judges a change that a sync has copied from source.
+func (c *syncOrder) synced(l *Ledger, e *event.Event, copied metadataChange, source id.Cluster, r *Reporter) {
+	if c.applied == nil {
+		c.applied = make([]int, l.Clusters*l.Clusters)
+	}
+	applied := &c.applied[int(copied.cluster)*l.Clusters+int(source)]
+	value, replacedBy := int64(absent), uint64(0)
+	for i, x := range c.changes {
+		if x.cluster != source || x.key != copied.key {
+			continue
+		}
+		if i >= *applied && value == copied.value {
+			return
+		}
+		if value == copied.value {
+			replacedBy = x.index
+		}
+		if value = x.value; i >= *applied && value == copied.value {
+			*applied = i + 1
+			return
+		}
+	}
+	if value != copied.value && replacedBy != 0 { // metadataSync reports a value that the source never had
+		reportOutdated(l, e, describeChange(l, e), source, replacedBy, r.structural())
+	}
+}
+
+func describeChange(l *Ledger, e *event.Event) string {
+	names := l.Topology.Names
+	if e.Kind == event.AclChanged {
+		return [...]string{"removed", "added"}[e.To&1] + " ACL " + names.Acl(e.Digest)
+	}
+	k := record.ConfigKey(e.To)
+	return "set config " + k.String() + " of topic " + names.Topic(e.Partition.Topic) + " to " + record.ConfigText(k, e.Offset)
+}
+
+// reportOutdated reports the write e of a sync. index is the event in which the source replaced the value.
+func reportOutdated(l *Ledger, e *event.Event, what string, source id.Cluster, index uint64, c check) {
+	names := l.Topology.Names
+	wrote := "mirror " + names.Mirror(e.Mirror) + " " + what
+	sentence := "on cluster " + names.Cluster(l.Cluster(e.Node)) + ", the metadata sync of " + wrote +
+		", although it had already applied newer metadata of " + names.Cluster(source)
+	c.Violated(MetadataSync, ledger.Complaint(sentence, "the source replaced that value", wrote, index, e))
+}
