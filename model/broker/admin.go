@@ -34,8 +34,8 @@ func (b *Broker) receiveAdmin(from id.Node, body wire.Body, env *replica.Env) {
 	case *wire.DescribeTopicPartitionsResponse:
 		b.mirror.TopicsTold(m, env)
 	case *wire.DescribeAclsRequest:
-		env.Out.Send(from, &wire.DescribeAclsResponse{Cluster: b.spec.Cluster, Offset: b.image.Offset, Acls: b.image.Acls,
-			Correlation: m.Correlation})
+		env.Out.Send(from, &wire.DescribeAclsResponse{Cluster: b.spec.Cluster, Offset: env.Image.SyncOffset(env.Config.VersionsSync()),
+			Acls: b.image.Acls, Correlation: m.Correlation})
 	case *wire.DescribeAclsResponse:
 		b.mirror.AclsTold(m, env)
 	case *wire.MirrorTopicsResponse, *wire.CreateMirrorResponse, *wire.DeleteMirrorResponse, *wire.DeleteTopicsResponse,

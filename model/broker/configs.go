@@ -15,7 +15,8 @@ import (
 // describeConfigs returns the dynamic configs in this broker's image, which may be stale. They include mirror.name if the revision
 // has it.
 func (b *Broker) describeConfigs(from id.Node, req *wire.DescribeConfigsRequest, env *replica.Env) {
-	res := &wire.DescribeConfigsResponse{Cluster: b.spec.Cluster, Offset: b.image.Offset, Correlation: req.Correlation}
+	offset := b.image.SyncOffset(env.Config.VersionsSync())
+	res := &wire.DescribeConfigsResponse{Cluster: b.spec.Cluster, Offset: offset, Correlation: req.Correlation}
 	for _, topic := range req.Topics {
 		t := b.image.Topic(topic)
 		if t == nil {
@@ -35,7 +36,8 @@ func (b *Broker) describeConfigs(from id.Node, req *wire.DescribeConfigsRequest,
 
 // describeTopics answers the topics that this broker's image holds, internal ones apart; it may be old.
 func (b *Broker) describeTopics(from id.Node, req *wire.DescribeTopicPartitionsRequest, env *replica.Env) {
-	res := &wire.DescribeTopicPartitionsResponse{Cluster: b.spec.Cluster, Offset: b.image.Offset, Correlation: req.Correlation}
+	offset := b.image.SyncOffset(env.Config.VersionsSync())
+	res := &wire.DescribeTopicPartitionsResponse{Cluster: b.spec.Cluster, Offset: offset, Correlation: req.Correlation}
 	for i := range b.image.Topics {
 		if t := &b.image.Topics[i]; t.Internal == record.NotInternal {
 			discovers := func(m metadata.Mirror) bool { return metadata.Discovers(m.MirrorRecord, t.Name) }

@@ -32,6 +32,8 @@ func withoutMirroring(sends []node.Send) {
 			res.Offset = 0
 		case *wire.DescribeAclsResponse:
 			res.Offset = 0
+		case *wire.OffsetFetchResponse:
+			res.Version, res.CoordinatorEpoch = 0, 0
 		}
 	}
 }

@@ -214,6 +214,7 @@ func (c *Controller) enqueue(q request, out *node.Effects) {
 // commit appends records and keeps the answer until the log has them. Without records the answer is sent at once.
 func (c *Controller) commit(q request, records []record.Metadata, answer wire.Body, out *node.Effects) {
 	assert.That(c.under == nil, "a controller has at most one append in flight")
+	records = c.withSyncRecord(records, q.body)
 	if len(records) == 0 {
 		if answer != nil {
 			out.Send(q.from, answer)
@@ -276,6 +277,10 @@ func (c *Controller) next(out *node.Effects) {
 
 // handle decides one request. Decisions go by the image, which holds every record that was appended.
 func (c *Controller) handle(q request, out *node.Effects) {
+	if c.outdatedSync(q.body) {
+		out.Send(q.from, wire.Refuse(q.body, wire.InvalidUpdateVersion))
+		return
+	}
 	switch b := q.body.(type) {
 	case nil:
 		c.commit(q, c.fence(q.from), nil, out)

@@ -1,6 +1,8 @@
 package group
 
 import (
+	"cmp"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -38,6 +40,8 @@ func (c *Coordinator) Commit(from id.Node, req *wire.OffsetCommitRequest, r *rep
 		}
 	case req.Expected != wire.AnyVersion && req.Expected != newest.version:
 		code = wire.InvalidUpdateVersion
+	case req.Origin == record.CommitMirror && req.Synced.Before(newest.synced(env)):
+		code = wire.InvalidUpdateVersion
 	case req.Origin == record.CommitMirror && newest.lives(env) && newest.record.Offset == req.Offset && newest.record.Epoch == req.Epoch:
 		to.answer(wire.OK, env)
 		return
@@ -51,7 +55,7 @@ func (c *Coordinator) Commit(from id.Node, req *wire.OffsetCommitRequest, r *rep
 	}
 	s.store([]record.GroupRecord{{Kind: record.OffsetCommit, Group: req.Group, Partition: req.Partition, Generation: req.Generation,
 		Offset: req.Offset, Epoch: req.Epoch, Origin: req.Origin, Mirror: req.Mirror,
-		CreatedAt: t.CreatedAt}}, to, r, env)
+		CreatedAt: t.CreatedAt, Synced: cmp.Or(req.Synced, newest.synced(env))}}, to, r, env)
 }
 
 // Fetch answers what a group has committed of a partition, below the high watermark. Its member reads the partition from there on.
@@ -62,7 +66,7 @@ func (c *Coordinator) Fetch(from id.Node, req *wire.OffsetFetchRequest, env *rep
 		g := s.find(req.Group)
 		g.reading(req.Member, req.Partition, env)
 		stored := &g.of(req.Partition).stored
-		res.Version = stored.version
+		res.Version, res.CoordinatorEpoch = stored.version, env.Image.Partition(s.Partition).LeaderEpoch
 		if stored.lives(env) {
 			res.Offset, res.Epoch = stored.record.Offset, stored.record.Epoch
 		}

@@ -70,7 +70,7 @@ func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest
 		epoch = min(epoch, x.Epoch)
 	}
 	return append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: req.Partition, Generation: -1,
-		Offset: req.Offset, Epoch: epoch, Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: x.CreatedAt})
+		Offset: req.Offset, Epoch: epoch, Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: x.CreatedAt, Synced: x.Synced})
 }
 
 // Removed tells the coordinator that a topic is gone from its broker's image. find answers the replica of a partition of

@@ -53,6 +53,14 @@ func (c *committed) lives(env *replica.Env) bool {
 	return c.exists() && t != nil && t.CreatedAt == c.record.CreatedAt
 }
 
+// synced returns the source commit that a mirror copied last. A re-created topic starts over.
+func (c *committed) synced(env *replica.Env) record.SourceVersion {
+	if !c.lives(env) {
+		return record.SourceVersion{}
+	}
+	return c.record.Synced
+}
+
 // write is one appended batch.
 type write struct {
 	end     int64 // offset after it

@@ -63,6 +63,9 @@ type Image struct {
 	NextProducerID int64
 	Deleted        []Deleted               // in the order of the last deletion of each id; shared, never changed
 	Refusals       []*record.RefusalRecord // oldest first
+
+	changedAt int64                  // the end of the last record that changed a topic, a mirror, a config or an ACL
+	synced    []record.SourceVersion // one for each source cluster; shared, never changed
 }
 
 // Apply replays the record at Offset.
@@ -107,6 +110,8 @@ func (m *Image) Apply(r record.Metadata) {
 		t.take(r)
 	case *record.RefusalRecord:
 		m.applyRefusal(r)
+	case *record.SyncRecord:
+		m.applySync(r)
 	case *record.AclRecord:
 		m.applyAcl(r)
 	case *record.BrokerRecord:
@@ -116,6 +121,9 @@ func (m *Image) Apply(r record.Metadata) {
 		m.NextProducerID = r.Next
 	}
 	m.Offset++
+	if visibleToSync(r) {
+		m.changedAt = m.Offset
+	}
 	var words []uint64
 	if p, ok := r.(*record.PartitionRecord); ok { // most records; without the interface, the buffer stays on the stack
 		words = p.Words(make([]uint64, 0, 32))

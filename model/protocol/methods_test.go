@@ -75,7 +75,8 @@ var simpleAnswers = []answer{
 	yes("D60", (*protocol.Config).RerunsRemoteLeaders, true, false),
 	yes("D61", (*protocol.Config).DropsBelowSourceStart, true, false),
 	yes("D62", (*protocol.Config).ReportsMissingPartition, true, false),
-	yes("D63", (*protocol.Config).RechecksSync, true, false),
+	yes("D63", (*protocol.Config).RechecksSync, true, false, true),
+	yes("D63", (*protocol.Config).VersionsSync, false, false, true),
 	yes("D64", (*protocol.Config).CountsAlignmentFailures, false, true),
 }
 

@@ -46,18 +46,26 @@ type SyncRecheck uint8
 const (
 	SyncRechecked SyncRecheck = iota // recheck
 	SyncUnchecked                    // none
+	SyncVersioned                    // versioned
 )
 
 func (SyncRecheck) decision() Decision {
 	return decide("D63", "sync-recheck", "Does a metadata sync check that its inputs are still current before it writes?",
 		"docs/protocol.md, section 9",
 		option("recheck", "Yes. It ignores outdated source metadata, and each write is checked against the topic's desired state."),
-		option("none", "No. Config, ACL and offset writes are ordinary admin requests and can land after a pause or stop."))
+		option("none", "No. Config, ACL and offset writes are ordinary admin requests and can land after a pause or stop."),
+		option("versioned", "As recheck, and each write carries the version of the source's state. The controller and the group "+
+			"coordinators store it, and refuse an older one."))
 }
 
 // RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has
 // overtaken (D63).
-func (c *Config) RechecksSync() bool { return c.SyncRecheck == SyncRechecked }
+func (c *Config) RechecksSync() bool { return c.syncOption() != SyncUnchecked }
+
+// VersionsSync reports whether the destination stores the version of the source's state that it has applied (D63).
+func (c *Config) VersionsSync() bool { return c.syncOption() == SyncVersioned }
+
+func (c *Config) syncOption() SyncRecheck { return c.SyncRecheck }
 
 // CancelledStart is D71: what happens to local transactions when a start is refused or stopped before it has changed the log?
 type CancelledStart uint8

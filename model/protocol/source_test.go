@@ -49,7 +49,7 @@ var readers = map[string]string{
 	"CoordinatorMove":  "RerunsRemoteLeaders",
 	"BelowSourceStart": "DropsBelowSourceStart",
 	"SourceLacks":      "ReportsMissingPartition",
-	"SyncRecheck":      "RechecksSync",
+	"SyncRecheck":      "syncOption",
 	"RetryLimit":       "CountsAlignmentFailures",
 }
 

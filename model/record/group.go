@@ -56,6 +56,8 @@ type GroupRecord struct {
 	// CreatedAt, of an OffsetCommit, is where the metadata log created the topic: one that is made again under its id, as a mirror
 	// makes it, has other offsets. Kafka's is never given out twice.
 	CreatedAt int64
+	// Synced, of an OffsetCommit, is the source commit that a mirror copied last. Local commits carry it forward.
+	Synced SourceVersion
 }
 
 // appendRecord appends a __consumer_offsets record: fixed-width fields, big endian, but for the group's id.
@@ -76,6 +78,11 @@ func (g *GroupRecord) appendRecord(dst []byte, delta int32) []byte {
 		value = binary.BigEndian.AppendUint32(value, uint32(g.Generation))
 		value = append(value, byte(g.Origin), byte(g.Mirror))
 		value = binary.BigEndian.AppendUint64(value, uint64(g.CreatedAt))
+		if g.Synced != (SourceVersion{}) {
+			value = append(value, byte(g.Synced.Cluster))
+			value = binary.BigEndian.AppendUint32(value, uint32(g.Synced.Epoch))
+			value = binary.BigEndian.AppendUint64(value, uint64(g.Synced.Offset))
+		}
 	default:
 		value = binary.BigEndian.AppendUint32(value, uint32(g.Generation))
 		value = binary.BigEndian.AppendUint32(value, g.Member)

@@ -11,6 +11,8 @@ type CreateAclsRequest struct {
 	Mirror      id.Mirror // 0, or whose mirror-wide work asks: bindings that it is not to synchronise now are passed over
 	Client      id.Node   // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // CreateAclsResponse is InvalidRequest where a binding names no resource or principal. One that is there already succeeds.
@@ -26,6 +28,8 @@ type DeleteAclsRequest struct {
 	Mirror      id.Mirror // as CreateAclsRequest's
 	Client      id.Node   // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // DeleteAclsResponse is as CreateAclsResponse. A binding that is not there is removed.
@@ -41,7 +45,7 @@ type DescribeAclsRequest struct{ Correlation uint32 }
 // DescribeAclsResponse is what the broker's image holds at Offset; it may be old.
 type DescribeAclsResponse struct {
 	Cluster     id.Cluster
-	Offset      int64 // of the metadata log: how far the broker has replayed it
+	Offset      int64 // how far the broker has replayed the metadata log; with sync-recheck=versioned, its last relevant change
 	Acls        []record.Acl
 	Correlation uint32
 }
@@ -56,7 +60,7 @@ func (*DescribeAclsResponse) API() API { return DescribeAcls + 1 }
 
 // Words of the message; see Body.
 func (b *CreateAclsRequest) Words(dst []uint64) []uint64 {
-	return record.AclWords(append(dst, uint64(b.Mirror), uint64(b.Client)), b.Acls)
+	return record.AclWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client)), b.Acls)
 }
 
 // Words of the message; see Body.
@@ -66,7 +70,7 @@ func (b *CreateAclsResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *DeleteAclsRequest) Words(dst []uint64) []uint64 {
-	return record.AclWords(append(dst, uint64(b.Mirror), uint64(b.Client)), b.Acls)
+	return record.AclWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client)), b.Acls)
 }
 
 // Words of the message; see Body.

@@ -40,6 +40,8 @@ type MirrorTopicsRequest struct {
 	Number      uint32        // of the admin's request, growing, the same in every attempt (D47); 0: a broker asks
 	Client      id.Node       // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // ActualState is one partition's actual state as a broker read it from its coordinator.
@@ -126,6 +128,8 @@ type CreatePartitionsRequest struct {
 	Mirror      id.Mirror // 0, or whose mirror-wide work asks: then only topics that it is to mirror are grown
 	Client      id.Node   // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // CreatePartitionsResponse has one result per topic, in the order of the request. Code is for the request as a whole.

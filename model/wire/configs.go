@@ -21,6 +21,8 @@ type IncrementalAlterConfigsRequest struct {
 	Mirror      id.Mirror // 0, or whose mirror-wide work asks: then only topics that it is to mirror are changed
 	Client      id.Node   // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // IncrementalAlterConfigsResponse has one result per topic, in the order in which the request names them first. Code is for
@@ -41,7 +43,7 @@ type DescribeConfigsRequest struct {
 // DescribeConfigsResponse is what the broker's image holds at Offset; it may be old. A topic that it lacks has none.
 type DescribeConfigsResponse struct {
 	Cluster     id.Cluster
-	Offset      int64 // of the metadata log: how far the broker has replayed it
+	Offset      int64 // how far the broker has replayed the metadata log; with sync-recheck=versioned, its last relevant change
 	Configs     []TopicConfig
 	Correlation uint32
 }
@@ -65,7 +67,7 @@ func (b *IncrementalAlterConfigsRequest) Topics() []id.Topic {
 
 // Words of the message; see Body.
 func (b *IncrementalAlterConfigsRequest) Words(dst []uint64) []uint64 {
-	return configWords(append(dst, uint64(b.Mirror), uint64(b.Client)), b.Changes)
+	return configWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client)), b.Changes)
 }
 
 // Words of the message; see Body.

@@ -69,6 +69,8 @@ type OffsetCommitRequest struct {
 	CreatedAt   int64     // of a mirror's: where its metadata log created the topic when it began; 0: not said. The id may come again
 	Correlation uint32
 	Token       int64 // of a mirror's: BoundOffsetResponse.Token
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // OffsetCommitResponse answers once the commit is below the high watermark; InvalidUpdateVersion where Expected did not hold.
@@ -97,6 +99,8 @@ type OffsetFetchResponse struct {
 	Epoch       int32
 	Version     int64 // grows with every commit of this group and partition; 0: nothing is committed
 	Correlation uint32
+
+	CoordinatorEpoch int32 // with Version, it orders the responses of different coordinators
 }
 
 // ListGroupsRequest asks a broker which groups it coordinates.

@@ -11,7 +11,7 @@ type DescribeTopicPartitionsRequest struct{ Correlation uint32 }
 // DescribeTopicPartitionsResponse lists the topics that the broker's image holds at Offset, internal ones apart; it may be old.
 type DescribeTopicPartitionsResponse struct {
 	Cluster     id.Cluster
-	Offset      int64 // of the metadata log: how far the broker has replayed it
+	Offset      int64 // how far the broker has replayed the metadata log; with sync-recheck=versioned, its last relevant change
 	Topics      []SourceTopic
 	Correlation uint32
 }

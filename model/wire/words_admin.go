@@ -9,7 +9,7 @@ import (
 func (b *MirrorTopicsRequest) Words(dst []uint64) []uint64 {
 	dst = topicWords(append(dst, uint64(b.Action), uint64(b.Mirror), uint64(b.Number)<<8|uint64(b.Client), id.Bit64(b.Deleted), id.Bit64(b.Discovered)), b.Topics)
 	dst = actualWords(record.TextWords(dst, b.Patterns), b.Actual)
-	return sourceWords(dst, b.Sources)
+	return sourceWords(b.Synced.Words(dst), b.Sources)
 }
 
 // Words of the message; see Body.
@@ -49,7 +49,7 @@ func (b *DeleteTopicsResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *CreatePartitionsRequest) Words(dst []uint64) []uint64 {
-	return topicWords(append(dst, uint64(b.Client), uint64(b.Partitions), uint64(b.Mirror)), b.Topics)
+	return topicWords(append(b.Synced.Words(dst), uint64(b.Client), uint64(b.Partitions), uint64(b.Mirror)), b.Topics)
 }
 
 // Words of the message; see Body.

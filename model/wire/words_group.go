@@ -34,7 +34,7 @@ func (b *LeaveGroupResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *OffsetCommitRequest) Words(dst []uint64) []uint64 {
-	return append(b.Group.Words(dst), uint64(b.Member), uint64(b.Generation), uint64(b.Partition.Word()), uint64(b.Offset),
+	return append(b.Group.Words(b.Synced.Words(dst)), uint64(b.Member), uint64(b.Generation), uint64(b.Partition.Word()), uint64(b.Offset),
 		uint64(b.Epoch), uint64(b.Origin), uint64(b.Mirror), uint64(b.Expected), uint64(b.CreatedAt), uint64(b.Token))
 }
 
@@ -50,7 +50,8 @@ func (b *OffsetFetchRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *OffsetFetchResponse) Words(dst []uint64) []uint64 {
-	return append(b.Group.Words(dst), uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Offset), uint64(b.Epoch), uint64(b.Version))
+	return append(b.Group.Words(dst), uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Offset), uint64(b.Epoch), uint64(b.Version),
+		uint64(b.CoordinatorEpoch))
 }
 
 // Words of the message; see Body.

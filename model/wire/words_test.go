@@ -94,6 +94,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = &record.MirrorRecord{Mirror: 2}
 	case *record.MirrorState:
 		x.Run++
+	case *record.SourceVersion:
+		x.Offset++
 	case *record.Group:
 		x.Name += "g"
 	case *[]record.Group:

@@ -44,6 +44,14 @@ type group struct {
 	Offset     int64          `json:"offset,omitzero"`
 	Epoch      int32          `json:"epoch,omitzero"`
 	Life       int64          `json:"life,omitzero"`
+	Synced     *sourceVersion `json:"synced,omitempty"`
+}
+
+// sourceVersion is a record.SourceVersion.
+type sourceVersion struct {
+	Cluster jsontext.Value `json:"cluster"`
+	Epoch   int32          `json:"epoch"`
+	Offset  int64          `json:"offset"`
 }
 
 // recordCodec converts the named values in the records of internal topics. It keeps the first error.
@@ -102,6 +110,9 @@ func (c *recordCodec) putGroup(g *record.GroupRecord) group {
 	if g.Mirror != 0 {
 		x.Mirror = c.put(mirror, int64(g.Mirror))
 	}
+	if v := g.Synced; v != (record.SourceVersion{}) {
+		x.Synced = &sourceVersion{Cluster: c.put(cluster, int64(v.Cluster)), Epoch: v.Epoch, Offset: v.Offset}
+	}
 	return x
 }
 
@@ -118,6 +129,9 @@ func (c *recordCodec) takeGroup(x *group) record.GroupRecord {
 	}
 	if x.Mirror != nil {
 		g.Mirror = id.Mirror(c.take("mirror", mirror, x.Mirror))
+	}
+	if v := x.Synced; v != nil {
+		g.Synced = record.SourceVersion{Cluster: id.Cluster(c.take("cluster", cluster, v.Cluster)), Epoch: v.Epoch, Offset: v.Offset}
 	}
 	return g
 }

@@ -22,7 +22,8 @@ var (
 		Action Trace Replica MetadataOffset Name FetchResponse.FetchOffset MetadataFetchResponse.Base MetadataFetchResponse.Controller
 		MetadataFetchResponse.ControllerEpoch MetadataResponse.Brokers MetadataResponse.Cluster DescribeConfigsResponse.Offset
 		DescribeAclsResponse.Offset DescribeTopicPartitionsResponse.Offset BrokerHeartbeatRequest.Incarnation
-		HeartbeatRequest.Group HeartbeatRequest.Member HeartbeatRequest.Generation HeartbeatResponse.Group`)
+		HeartbeatRequest.Group HeartbeatRequest.Member HeartbeatRequest.Generation HeartbeatResponse.Group
+		OffsetFetchResponse.CoordinatorEpoch SourceVersion.Epoch`)
 	optionalFields = strings.Fields(`SourceEpoch JoiningEpoch PartitionEpoch`)
 )
 

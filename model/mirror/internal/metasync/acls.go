@@ -13,7 +13,8 @@ func (m *Syncer) AclsTold(res *wire.DescribeAclsResponse, env Env) {
 	if p == nil {
 		return
 	}
-	create, remove := &wire.CreateAclsRequest{Mirror: p.mirror}, &wire.DeleteAclsRequest{Mirror: p.mirror}
+	create := &wire.CreateAclsRequest{Mirror: p.mirror, Synced: p.version}
+	remove := &wire.DeleteAclsRequest{Mirror: p.mirror, Synced: p.version}
 	there := make(map[record.Acl]bool, len(res.Acls))
 	for _, a := range res.Acls {
 		there[a] = metadata.AclIncluded(r, a)

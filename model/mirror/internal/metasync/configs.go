@@ -29,7 +29,7 @@ func LookupConfigs(topic id.Topic, env *replica.Env) *wire.DescribeConfigsRespon
 	if !env.Config.SyncsConfigsFirst() || t == nil || len(t.Configs) == 0 {
 		return nil
 	}
-	res := &wire.DescribeConfigsResponse{Cluster: env.Cluster, Offset: env.Image.Offset}
+	res := &wire.DescribeConfigsResponse{Cluster: env.Cluster, Offset: env.Image.SyncOffset(env.Config.VersionsSync())}
 	for _, c := range t.Configs {
 		res.Configs = append(res.Configs, wire.TopicConfig{Topic: topic, Key: c.Key.String(), Value: c.Value})
 	}
@@ -44,11 +44,11 @@ func (m *Syncer) AwaitsConfigs(r *record.MirrorRecord, source *wire.DescribeConf
 	}
 	changes := configChanges(r, source.Configs, env)
 	// A source broker with stale metadata must not undo what a more recent one has reported.
-	if len(changes) > 0 && env.Controller != id.None && source.Offset >= m.heardOf(source.Cluster) {
+	if len(changes) > 0 && env.Controller != id.None && source.Offset >= m.heardOf(source.Cluster, env) {
 		m.newest[source.Cluster] = source.Offset
 		correlation := env.NextCorrelation()
-		env.Out.Send(env.Controller,
-			&wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self, Correlation: correlation})
+		env.Out.Send(env.Controller, &wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self,
+			Correlation: correlation, Synced: sourceVersion(source.Cluster, source.Offset, env)})
 	}
 	return len(changes) > 0
 }

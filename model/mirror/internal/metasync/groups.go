@@ -16,6 +16,7 @@ import (
 // foreign commit, which the coordinator of an active group refuses. What gets no answer is left to the next pass.
 type groupSync struct {
 	mirror  id.Mirror
+	source  id.Cluster
 	listing []listed
 	offsets []groupOffset
 }
@@ -37,6 +38,7 @@ type groupOffset struct {
 	expected    int64 // the version that it is to replace here
 	createdAt   int64 // where the metadata log here created the topic when the pass began
 	token       int64 // the fencing token of the leader that bounded it
+	version     record.SourceVersion
 }
 
 // syncStage is what an offset waits for.
@@ -56,7 +58,7 @@ func (m *Syncer) syncGroups(x id.Mirror, env Env) {
 	if env.Image.GroupTopic == nil || len(m.syncedPartitions(x, env)) == 0 {
 		return
 	}
-	s := &groupSync{mirror: x}
+	s := &groupSync{mirror: x, source: r.Source}
 	for _, b := range r.Bootstrap {
 		correlation := env.NextCorrelation()
 		s.listing = append(s.listing, listed{b, correlation})
@@ -127,6 +129,9 @@ func (m *Syncer) OffsetFetched(res *wire.OffsetFetchResponse, env Env) {
 		}
 		o := &s.offsets[i]
 		o.offset, o.epoch = res.Offset, res.Epoch
+		if env.Config.VersionsSync() {
+			o.version = record.SourceVersion{Cluster: s.source, Epoch: res.CoordinatorEpoch, Offset: res.Version}
+		}
 		if env.Config.OffsetsAfterStop() == protocol.SyncFenced {
 			m.askOffset(s, i, committedHere, env)
 			return
@@ -168,7 +173,8 @@ func (m *Syncer) askOffset(s *groupSync, i int, stage syncStage, env Env) {
 			o.createdAt = 0
 		}
 		body = &wire.OffsetCommitRequest{Group: o.group, Generation: -1, Partition: o.partition, Offset: o.offset, Epoch: o.epoch,
-			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Token: o.token, Correlation: correlation}
+			Origin: record.CommitMirror, Mirror: s.mirror, Expected: o.expected, CreatedAt: o.createdAt, Token: o.token, Correlation: correlation,
+			Synced: o.version}
 	}
 	if to == id.None {
 		s.drop(i)
@@ -214,7 +220,7 @@ func (s *groupSync) clone() *groupSync {
 
 // appendState appends what the pass waits for, without correlations.
 func (s *groupSync) appendState(dst []byte) []byte {
-	dst = append(dst, byte(s.mirror), byte(len(s.offsets)))
+	dst = append(dst, byte(s.mirror), byte(s.source), byte(len(s.offsets)))
 	for _, l := range s.listing {
 		dst = append(dst, byte(l.broker), id.Bit(l.correlation != 0))
 	}
@@ -222,7 +228,7 @@ func (s *groupSync) appendState(dst []byte) []byte {
 		o := &s.offsets[i]
 		dst = append(dst, byte(o.group.Client), byte(o.stage))
 		for _, w := range [...]uint64{uint64(o.partition.Word())<<32 | uint64(uint32(o.epoch)), uint64(o.offset), uint64(o.expected),
-			uint64(o.createdAt), uint64(o.token)} {
+			uint64(o.createdAt), uint64(o.token), uint64(o.version.Epoch), uint64(o.version.Offset)} {
 			dst = binary.LittleEndian.AppendUint64(dst, w)
 		}
 	}

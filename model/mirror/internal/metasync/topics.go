@@ -22,6 +22,8 @@ type pass struct {
 	server      id.Node // who is asked
 	correlation uint32
 	changes     int32 // requests to the controller so far
+
+	version record.SourceVersion // of the last response
 }
 
 // stage is what a pass waits for.
@@ -94,11 +96,12 @@ func (m *Syncer) answered(correlation uint32, c id.Cluster, offset int64, env En
 		}
 		r := env.Image.Mirror(p.mirror)
 		inCharge := responsible(p.mirror, env) || p.stage == listing && env.Watches(p.mirror, env.Env)
-		if r == nil || r.Source != c || !inCharge || offset < m.heardOf(c) && env.Config.RechecksSync() {
+		if r == nil || r.Source != c || !inCharge || offset < m.heardOf(c, env) && env.Config.RechecksSync() {
 			m.EndPass(p.mirror, env)
 			return nil, nil
 		}
 		m.newest[c] = offset
+		p.version = sourceVersion(c, offset, env)
 		return p, r
 	}
 	return nil, nil
@@ -106,11 +109,19 @@ func (m *Syncer) answered(correlation uint32, c id.Cluster, offset int64, env En
 
 // heardOf is the newest offset of the metadata log of cluster c that an answer was as of. A broker whose metadata are old
 // would turn back what another one has told.
-func (m *Syncer) heardOf(c id.Cluster) int64 {
+func (m *Syncer) heardOf(c id.Cluster, env Env) int64 {
 	for len(m.newest) <= int(c) {
 		m.newest = append(m.newest, 0)
 	}
-	return m.newest[c]
+	return max(m.newest[c], env.Image.Synced(c).Offset)
+}
+
+// sourceVersion returns the version that a write carries if it copies the metadata of cluster c at offset.
+func sourceVersion(c id.Cluster, offset int64, env Env) record.SourceVersion {
+	if !env.Config.VersionsSync() {
+		return record.SourceVersion{}
+	}
+	return record.SourceVersion{Cluster: c, Offset: offset}
 }
 
 // TopicsTold takes the source's list of topics: it grows those that are mirrored, starts those that are discovered, and asks
@@ -125,13 +136,14 @@ func (m *Syncer) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env Env) 
 		m.EndPass(p.mirror, env)
 		return
 	}
-	discovered := &wire.MirrorTopicsRequest{Action: wire.StartMirrorTopics, Mirror: p.mirror, Discovered: true}
+	discovered := &wire.MirrorTopicsRequest{Action: wire.StartMirrorTopics, Mirror: p.mirror, Discovered: true, Synced: p.version}
 	for _, s := range res.Topics {
 		t := env.Image.Topic(s.Topic)
 		switch {
 		case t != nil && t.SyncedBy(p.mirror, env.Config.SyncsStopped()):
 			if s.Partitions > t.Partitions {
-				m.ask(p, &wire.CreatePartitionsRequest{Topics: []id.Topic{s.Topic}, Partitions: s.Partitions, Mirror: p.mirror}, env)
+				m.ask(p, &wire.CreatePartitionsRequest{Topics: []id.Topic{s.Topic}, Partitions: s.Partitions, Mirror: p.mirror,
+					Synced: p.version}, env)
 			}
 		case t != nil && s.Mirrored: // the source's topic may be a copy of this one (D65)
 		case (t == nil || t.Desired == record.WantNone) && metadata.Discovers(r, s.Name):
@@ -156,7 +168,7 @@ func (m *Syncer) ConfigsTold(res *wire.DescribeConfigsResponse, env Env) {
 	if p == nil {
 		return
 	}
-	req := &wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Changes: configChanges(r, res.Configs, env)}
+	req := &wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Changes: configChanges(r, res.Configs, env), Synced: p.version}
 	if len(req.Changes) > 0 {
 		m.ask(p, req, env)
 	}
@@ -175,6 +187,11 @@ func (m *Syncer) ask(p *pass, request wire.Body, env Env) {
 
 // passDone ends a pass that has heard all it asked for.
 func (m *Syncer) passDone(p *pass, env Env) {
+	if p.changes == 0 && env.Image.Synced(p.version.Cluster).Before(p.version) && env.Controller != id.None {
+		// Nothing differs, but an older version may. An empty request makes the controller store this one.
+		env.Out.Send(env.Controller,
+			&wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Synced: p.version, Client: env.Self, Correlation: env.NextCorrelation()})
+	}
 	e := env.Out.Emit(event.MirrorSynced, id.Partition{})
 	e.Mirror, e.Peer, e.Sequence = p.mirror, p.server, p.changes
 	m.EndPass(p.mirror, env)
@@ -195,6 +212,7 @@ func (m *Syncer) EndPass(x id.Mirror, env Env) {
 func (m *Syncer) appendPasses(dst []byte) []byte {
 	for _, p := range m.passes {
 		dst = append(dst, byte(p.mirror), byte(p.stage), byte(p.server), byte(p.changes))
+		dst = binary.AppendVarint(dst, p.version.Offset)
 	}
 	for _, offset := range m.newest {
 		dst = binary.LittleEndian.AppendUint64(dst, uint64(offset))
