@@ -16,12 +16,18 @@ import (
 //   - They replace no commit that a group or an admin has made since STOPPED.
 //   - A group that resumes from a committed offset skips no record that it has not read on some cluster.
 type groupOffset struct {
-	// What the leader last told the offset sync. The log may change before the commit is stored.
-	bounded                    bool
-	start, earlierStart, limit int64
-	leaderEpoch                int32
+	// What the leaders have told the offset sync. The log may change before the commit is stored.
+	starts      []reportedStart // oldest first
+	limit       int64           // the last high watermark
+	leaderEpoch int32
 
 	commits []groupCommit
+}
+
+// reportedStart is a log start offset by which a leader has clamped synced offsets.
+type reportedStart struct {
+	offset int64
+	index  uint64 // of the last time
 }
 
 // groupCommit is a commit made since STOPPED, or a mirror's commit that a truncation has overtaken.
@@ -35,10 +41,9 @@ type groupCommit struct {
 func (x *groupOffset) observe(f fact.Fact, r *Reporter) {
 	switch f := f.(type) {
 	case *fact.OffsetBounded:
-		if x.start != f.Start {
-			x.earlierStart = x.start
-		}
-		x.bounded, x.start, x.limit, x.leaderEpoch = true, f.Start, f.HighWatermark, f.LeaderEpoch
+		x.starts = slices.DeleteFunc(x.starts, func(s reportedStart) bool { return s.offset == f.Start })
+		x.starts = append(x.starts, reportedStart{f.Start, f.Index})
+		x.limit, x.leaderEpoch = f.HighWatermark, f.LeaderEpoch
 	case *fact.Started:
 		x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool { return c.lowerTo < 0 })
 	case *fact.OffsetStored:
@@ -101,7 +106,7 @@ func (x *groupOffset) misplaced(f *fact.OffsetStored, log *Shadow) string {
 	switch {
 	case f.Offset > high:
 		return fmt.Sprintf("that is above the high watermark %d", high)
-	case x.bounded && (x.start <= f.Offset && f.Offset < log.Start || raised && (f.Offset == x.start || f.Offset == x.earlierStart)):
+	case x.wasInLog(f, log, raised):
 		return "" // the log start offset has moved since
 	case f.Offset < log.Start:
 		return fmt.Sprintf("that is below the log start offset %d", log.Start)
@@ -118,6 +123,23 @@ func (x *groupOffset) misplaced(f *fact.OffsetStored, log *Shadow) string {
 		}
 	}
 	return ""
+}
+
+// wasInLog reports whether a commit fits the log start offset that it was clamped by, although the log now starts elsewhere.
+// It was clamped after the source's commit, and after the commit that it replaces here unless no leader was asked since.
+func (x *groupOffset) wasInLog(f *fact.OffsetStored, log *Shadow, raised bool) bool {
+	original := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot)
+	replaced := f.Ledger.Committed(f.Group, f.Cluster, f.Part.Slot)
+	for i, start := range slices.Backward(x.starts) {
+		if i < len(x.starts)-1 && replaced != nil && start.index < replaced.Last.Index {
+			break
+		}
+		known := original == nil || original.Reached(f.Offset, start.index)
+		if raised && f.Offset == start.offset || known && start.offset <= f.Offset && f.Offset < log.Start {
+			return true
+		}
+	}
+	return false
 }
 
 // reportOvertaken reports the overtaken commits that were not lowered before the log reached offset last.
@@ -148,5 +170,8 @@ func (x *groupOffset) appendState(dst []byte) []byte {
 	for _, c := range x.commits {
 		dst = appendInts(dst, int64(c.group), c.offset, c.lowerTo)
 	}
-	return appendInts(dst, int64(len(x.commits))<<1|bits(x.bounded), x.start, x.earlierStart, x.limit, int64(x.leaderEpoch))
+	for _, start := range x.starts {
+		dst = appendInts(dst, start.offset)
+	}
+	return appendInts(dst, int64(len(x.commits)), int64(len(x.starts)), x.limit, int64(x.leaderEpoch))
 }

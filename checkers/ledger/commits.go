@@ -33,6 +33,16 @@ type PastCommit struct {
 	sum      uint64 // of the history up to here, for fingerprints
 }
 
+// Reached reports whether the group had committed offset, or a higher one, before the event at index.
+func (x *GroupCommit) Reached(offset int64, index uint64) bool {
+	for past := x.Last; past != nil; past = past.Previous {
+		if past.Index < index && past.Offset >= offset {
+			return true
+		}
+	}
+	return false
+}
+
 // remember adds e to the history, unless a coordinator has reported that commit before.
 func (x *GroupCommit) remember(e *event.Event) {
 	for past := x.Last; past != nil && past.Version >= e.End; past = past.Previous {
