@@ -150,6 +150,8 @@ func (a *admin) send(c *call, out *node.Effects) {
 	switch m := body.(type) {
 	case *wire.MirrorTopicsRequest:
 		m.Number = c.number
+	case *wire.CreateMirrorRequest:
+		m.Number = c.number
 	case *wire.DeleteMirrorRequest:
 		m.Number = c.number
 	}

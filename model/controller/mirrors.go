@@ -5,43 +5,57 @@ import (
 
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
 
-// createMirror creates the resource MIRROR/<name>, if the name is legal in this revision and unused (section 2 of the
-// design, CreateMirror).
+// createMirror handles CreateMirror. Under repeat-request=all-numbered every other attempt of the request is refused from then on,
+// so that a delayed one cannot create a mirror which the admin has deleted since.
 func (c *Controller) createMirror(q request, req *wire.CreateMirrorRequest, out *node.Effects) {
 	res := &wire.CreateMirrorResponse{Client: req.Client, Correlation: req.Correlation}
-	switch {
-	case !c.spec.Config.Names().LegalMirrorName(req.Mirror.Name):
-		res.Code = wire.InvalidClusterMirrorName
-	case c.image.Mirror(req.Mirror.Mirror) != nil:
-		res.Code = wire.ClusterMirrorAlreadyExists
-	case !metadata.ValidEntries(req.Mirror.Include) || !metadata.ValidEntries(req.Mirror.Exclude),
-		!metadata.ValidEntries(req.Mirror.Groups) || !metadata.ValidEntries(req.Mirror.NoGroups),
-		!metadata.ValidEntries(req.Mirror.ExcludeConfigs) || !metadata.ValidAclEntries(req.Mirror.Acls):
-		res.Code = wire.InvalidRequest
-	default:
-		c.commit(q, []record.Metadata{req.Mirror}, res, out)
+	if code, repeated := c.earlierResult(req.Client, req.Number); repeated {
+		res.Code = code
+		c.commit(q, nil, res, out)
 		return
 	}
-	c.commit(q, nil, res, out)
+	var records []record.Metadata
+	if res.Code = c.validateMirror(req.Mirror); res.Code == wire.OK {
+		records = append(records, req.Mirror)
+	}
+	if c.numbersAll(req.Number) {
+		code := cmp.Or(res.Code, wire.ClusterMirrorAlreadyExists)
+		records = append(records, &record.RefusalRecord{Admin: req.Client, Number: req.Number, Code: uint8(code)})
+	}
+	c.commit(q, records, res, out)
+}
+
+// validateMirror requires a new mirror to have valid patterns, and a name that is unused and legal in this revision.
+func (c *Controller) validateMirror(m *record.MirrorRecord) wire.Code {
+	switch {
+	case !c.spec.Config.Names().LegalMirrorName(m.Name):
+		return wire.InvalidClusterMirrorName
+	case c.image.Mirror(m.Mirror) != nil:
+		return wire.ClusterMirrorAlreadyExists
+	case !metadata.ValidEntries(m.Include) || !metadata.ValidEntries(m.Exclude),
+		!metadata.ValidEntries(m.Groups) || !metadata.ValidEntries(m.NoGroups),
+		!metadata.ValidEntries(m.ExcludeConfigs) || !metadata.ValidAclEntries(m.Acls):
+		return wire.InvalidRequest
+	}
+	return wire.OK
 }
 
 // deleteMirror handles DeleteMirror. Under repeat-request=numbered every other attempt of the request is refused from then on, so
 // that a delayed one cannot delete a mirror which the admin was told still exists, or has created again.
 func (c *Controller) deleteMirror(q request, req *wire.DeleteMirrorRequest, out *node.Effects) {
 	res := &wire.DeleteMirrorResponse{Client: req.Client, Correlation: req.Correlation}
-	if r := c.image.Refusal(0, req.Client, req.Number); r != nil {
-		res.Code = wire.Code(r.Code)
+	if code, repeated := c.earlierResult(req.Client, req.Number); repeated {
+		res.Code = code
 		c.commit(q, nil, res, out)
 		return
 	}
 	var records []record.Metadata
 	records, res.Code = c.validateDeletion(req)
-	if c.spec.Config.OnRepeat() == protocol.RepeatNumbered && req.Number != 0 {
+	if c.spec.Config.NumbersRequests() && req.Number != 0 {
 		code := cmp.Or(res.Code, wire.UnknownClusterMirror)
 		records = append(records, &record.RefusalRecord{Admin: req.Client, Number: req.Number, Code: uint8(code)})
 	}

@@ -6,7 +6,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
@@ -16,8 +15,9 @@ import (
 // that the patterns of a stop stopped. A topic that the request names twice has its result from the first time.
 func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out *node.Effects) {
 	res := &wire.MirrorTopicsResponse{Client: req.Client, Correlation: req.Correlation}
-	if res.Code = c.refusesPatterns(req); res.Code != wire.OK {
-		c.commit(q, nil, res, out)
+	records, code, repeated := c.validatePatternsOnce(req)
+	if res.Code = code; code != wire.OK {
+		c.commit(q, records, res, out)
 		return
 	}
 	if c.inWrongState(req) {
@@ -27,7 +27,6 @@ func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out 
 		c.commit(q, nil, res, out)
 		return
 	}
-	var records []record.Metadata
 	for i, t := range req.Topics {
 		list, code := []record.Metadata(nil), wire.InvalidRequest
 		if !slices.Contains(req.Topics[:i], t) {
@@ -36,7 +35,7 @@ func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out 
 		res.Results = append(res.Results, wire.TopicResult{Topic: t, Code: code})
 		records = append(records, list...)
 	}
-	if m := c.image.Mirror(req.Mirror); m != nil && len(req.Patterns) > 0 {
+	if m := c.image.Mirror(req.Mirror); m != nil && len(req.Patterns) > 0 && !repeated {
 		list, results := c.stopByPattern(m, req, res.Results)
 		records, res.Results = append(records, list...), append(res.Results, results...)
 	}
@@ -52,6 +51,9 @@ func (c *Controller) validateOnce(req *wire.MirrorTopicsRequest, t id.Topic) ([]
 	}
 	if code, old := c.taken(req, t); old {
 		return nil, code
+	}
+	if c.forgotten(req.Client, req.Number) {
+		return nil, wire.InvalidRequest
 	}
 	records, code := c.validate(req, t)
 	if c.numbers(req) && code != wire.OK && (!code.Retriable() || code == wire.UnknownTopicOrPartition) {
@@ -115,7 +117,7 @@ func (c *Controller) taken(req *wire.MirrorTopicsRequest, t id.Topic) (wire.Code
 
 // numbers tells whether the number of a request is kept (D47): a leader's own request has none.
 func (c *Controller) numbers(req *wire.MirrorTopicsRequest) bool {
-	return c.spec.Config.OnRepeat() == protocol.RepeatNumbered && req.Number != 0
+	return c.spec.Config.NumbersRequests() && req.Number != 0
 }
 
 // number has the records of desired states say which request has asked for them (D47).

@@ -235,7 +235,7 @@ func fenced(e *entry, rec *record.MirrorState, leaderEpoch int32, env *replica.E
 		return wire.FencedLeaderEpoch
 	case byState:
 		return wire.FencedStateEpoch
-	case env.Config.OnRepeat() == protocol.RepeatNumbered && e.state.hasNewest && duplicate(rec, &e.state.newest):
+	case env.Config.NumbersRequests() && e.state.hasNewest && duplicate(rec, &e.state.newest):
 		return wire.FencedStateEpoch
 	}
 	return wire.OK

@@ -66,6 +66,7 @@ type Image struct {
 
 	changedAt int64                  // the end of the last record that changed a topic, a mirror, a config or an ACL
 	synced    []record.SourceVersion // one for each source cluster; shared, never changed
+	forgotten []Taken                // one for each admin; shared, never changed
 }
 
 // Apply replays the record at Offset.

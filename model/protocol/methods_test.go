@@ -92,8 +92,10 @@ var fullAnswers = []answer{
 		return is(c.OpenTransactionsAtStop(), protocol.TruncateToLSO, protocol.AbortOpen, protocol.LeaveOpen)
 	}, []string{"0", "1", "2"}},
 	{"D47", func(c *protocol.Config) string {
-		return is(c.OnRepeat(), protocol.RepeatError, protocol.RepeatSuccess, protocol.RepeatNumbered, protocol.RepeatInvalidState)
-	}, []string{"0", "1", "2", "3"}},
+		return is(c.OnRepeat(), protocol.RepeatError, protocol.RepeatSuccess, protocol.RepeatNumbered, protocol.RepeatInvalidState,
+			protocol.RepeatAllNumbered)
+	}, []string{"0", "1", "2", "3", "4"}},
+	yes("D47", (*protocol.Config).NumbersRequests, false, false, true, false, true),
 	{"D7", func(c *protocol.Config) string {
 		return bumps(c, [][3]int32{{5, 3, 9}, {3, 5, 9}, {3, 5, 4}, {5, 5, 2}, {0, -1, -1}, {0x730005, 3, 9}, {3, 0x7ff30005, 9}})
 	}, []string{

@@ -105,6 +105,7 @@ const (
 	RepeatSuccess                           // success
 	RepeatNumbered                          // an error, unless it is known by its number to be the same request
 	RepeatInvalidState                      // INVALID_CLUSTER_MIRROR_STATE for the whole request
+	RepeatAllNumbered                       // as RepeatNumbered, also for the parts of a request that name no topic
 )
 
 func (RepeatRequest) decision() Decision {
@@ -115,12 +116,19 @@ func (RepeatRequest) decision() Decision {
 		option("numbered", "As error, but requests carry a sequence number. A retry of the latest one succeeds, and an older one gets "+
 			"INVALID_REQUEST. A refused request stays refused, and the coordinator refuses an outdated duplicate write."),
 		option("invalid-state", "INVALID_CLUSTER_MIRROR_STATE for the whole request, if any topic's desired or actual state does not "+
-			"allow it. DeleteMirror is checked likewise, and any mirror may start a stopped topic."))
+			"allow it. DeleteMirror is checked likewise, and any mirror may start a stopped topic."),
+		option("all-numbered", "As numbered, and the patterns of a stop and CreateMirror take effect at most once too. A request so old "+
+			"that its result may be forgotten gets INVALID_REQUEST."))
 }
 
 // OnRepeat is D47 (repeat-request; seed 000, Add, 3; seed 004, Pause, 2 and Resume, 2; section 2 of the design): what becomes of a
 // request for what is so already, and whether the controller knows one that it has taken before.
 func (c *Config) OnRepeat() RepeatRequest { return c.RepeatRequest }
+
+// NumbersRequests reports whether the controller recognizes a duplicate request by its number (D47).
+func (c *Config) NumbersRequests() bool {
+	return c.OnRepeat() == RepeatNumbered || c.OnRepeat() == RepeatAllNumbered
+}
 
 // StateCheck is D48: which state a validation reads.
 type StateCheck uint8

@@ -184,8 +184,8 @@ func hardened() Preset {
 				"old id. Clients that saw a higher epoch wait forever."},
 			{"D21", "producers-and-abort", Changed, "With producers-and-transactions, a replica that has an aborted batch but not its " +
 				"marker shows the batch to read_committed consumers."},
-			{"D47", "numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +
-				"promoted cluster."},
+			{"D47", "all-numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +
+				"promoted cluster. With numbered, a duplicate of a stop by pattern or of CreateMirror can take effect later."},
 			{"D40", "hw", Changed, "With leo, a stop that runs again on a leader with a shorter log keeps an offset that this leader " +
 				"never mirrored."},
 			{"D71", "keep-transactions", Changed, "With abort-transactions, a start that is refused or taken back aborts committed " +

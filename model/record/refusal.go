@@ -3,12 +3,12 @@ package record
 import "mirrorsim/model/id"
 
 // RefusalRecord says that the controller has refused a mirror request for a topic, so that a duplicate of the request is refused
-// too. Only repeat-request=numbered writes it; it is not in the KIP.
+// too. Only repeat-request=numbered and all-numbered write it; it is not in the KIP.
 type RefusalRecord struct {
-	Topic  id.Topic // 0 for DeleteMirror
+	Topic  id.Topic // 0 for CreateMirror, DeleteMirror and the patterns of a stop
 	Admin  id.Node
 	Number uint32
-	Code   uint8 // a wire.Code
+	Code   uint8 // a wire.Code; OK if the patterns of a stop were applied
 }
 
 // Words of the record; see Metadata.

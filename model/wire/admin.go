@@ -78,6 +78,7 @@ type CreateMirrorRequest struct {
 	Mirror      *record.MirrorRecord
 	Client      id.Node // who asked first; None until a broker forwards it
 	Correlation uint32
+	Number      uint32 // as in MirrorTopicsRequest
 }
 
 // CreateMirrorResponse answers InvalidClusterMirrorName or ClusterMirrorAlreadyExists where it is refused.

@@ -19,7 +19,7 @@ func (b *MirrorTopicsResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *CreateMirrorRequest) Words(dst []uint64) []uint64 {
-	return b.Mirror.Words(append(dst, uint64(b.Client)))
+	return b.Mirror.Words(append(dst, uint64(b.Number)<<8|uint64(b.Client)))
 }
 
 // Words of the message; see Body.
