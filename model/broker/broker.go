@@ -63,6 +63,7 @@ type Broker struct {
 	fetches  uint32 // correlation of the metadata fetch under way
 	retired  uint32 // the highest correlation of a replica that was moved away
 	ids      producerIds
+	held     []heldRequest // oldest first
 }
 
 // Boot boots a broker from what its disk kept. It leads and follows nothing until its image shows the registration of
@@ -314,6 +315,7 @@ func (b *Broker) Clone(d *disk.Disk) node.Node {
 	c.transaction = b.transaction.Clone()
 	c.verifier = b.verifier.Clone()
 	c.group = b.group.Clone()
+	c.held = append([]heldRequest(nil), b.held...)
 	c.ids.waiting = append([]waitingClient(nil), b.ids.waiting...)
 	return &c
 }
@@ -330,7 +332,7 @@ func (b *Broker) AppendState(dst []byte) []byte {
 	dst = b.transaction.AppendState(dst)
 	dst = b.verifier.AppendState(dst)
 	dst = b.group.AppendState(dst)
-	return b.ids.appendState(dst)
+	return b.ids.appendState(b.appendHeld(dst))
 }
 
 // Waits says in words what each unfinished partition of this broker waits for.
@@ -365,7 +367,9 @@ func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 	case *wire.ListOffsetsRequest:
 		b.listOffsets(from, m, env)
 	case *wire.MetadataRequest:
-		b.answerMetadata(from, m, env)
+		if !m.Confirm || !b.holdIfMissing(from, m, m.Partition, env) {
+			b.answerMetadata(from, m, env)
+		}
 	case *wire.InitProducerIdRequest:
 		b.initProducerId(from, m, env)
 	case *wire.MetadataFetchResponse:
@@ -408,7 +412,9 @@ func (b *Broker) receiveMirror(from id.Node, body wire.Body, env *replica.Env) {
 		b.mirror.Wrote(m, env)
 		b.after(b.find(m.Partition), env)
 	case *wire.LastMirroredPositionRequest:
-		b.mirror.LookUp(from, m, env)
+		if m.Own || !env.Config.ConfirmsMissing() || !b.holdIfMissing(from, m, m.Partition, env) {
+			b.mirror.LookUp(from, m, env)
+		}
 	case *wire.LastMirroredPositionResponse:
 		if !b.mirror.Traced(m, env) {
 			b.mirror.LookedUp(from, m, env)

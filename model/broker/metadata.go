@@ -14,7 +14,12 @@ import (
 func (b *Broker) fetchMetadata(out *node.Effects) {
 	b.sequence++
 	b.fetches = b.sequence
-	out.Send(b.spec.Log, &wire.MetadataFetchRequest{Offset: b.image.Offset, ControllerEpoch: b.epoch, Correlation: b.sequence})
+	req := &wire.MetadataFetchRequest{Offset: b.image.Offset, ControllerEpoch: b.epoch, Correlation: b.sequence}
+	for i := range b.held {
+		b.held[i].fetched = true
+		req.ControllerEpoch = -1 // the log answers at once if it has a newer epoch, instead of waiting for a record
+	}
+	out.Send(b.spec.Log, req)
 	out.Arm(node.Timer{Kind: timerMetadata}, b.spec.Settings.BrokerHeartbeat, 0)
 }
 
@@ -42,6 +47,7 @@ func (b *Broker) replay(res *wire.MetadataFetchResponse, env *replica.Env) {
 	} else {
 		b.start(env)
 	}
+	b.answerHeld(env)
 	b.fetchMetadata(env.Out)
 }
 

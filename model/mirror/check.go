@@ -101,7 +101,8 @@ func (m *Manager) sendAsk(g *gather, a *ask, env *replica.Env) {
 	}
 	m.sequence++
 	a.correlation = m.sequence
-	env.Out.Send(x.Bootstrap[a.tried], &wire.MetadataRequest{Partition: id.Partition{Topic: a.topic}, Correlation: m.sequence})
+	env.Out.Send(x.Bootstrap[a.tried], &wire.MetadataRequest{Partition: id.Partition{Topic: a.topic}, Correlation: m.sequence,
+		Confirm: env.Config.ConfirmsMissing()})
 	a.tried++
 }
 

@@ -55,7 +55,8 @@ func (l leader) stopFetcher() {
 
 func (l leader) findSource() {
 	l.fetcher.source = id.None
-	l.send(l.nextSourceBroker(), &wire.MetadataRequest{Partition: l.id, Correlation: l.fetcher.wait.request(l, l.Settings.FetchTimeout)})
+	l.send(l.nextSourceBroker(), &wire.MetadataRequest{Partition: l.id, Confirm: l.Config.ConfirmsMissing(),
+		Correlation: l.fetcher.wait.request(l, l.Settings.FetchTimeout)})
 }
 
 func (l leader) backOffFetcher() {

@@ -196,6 +196,7 @@ func hardened() Preset {
 				"and the group skips new records."},
 			{"D72", "stored", Changed, "With per-fetcher, a mirror can follow a deposed source leader with a shorter log, and truncate " +
 				"records that both clusters had committed."},
+			{"D62", "confirm", Changed, "With keep-log, a mirror takes a new topic for deleted and stops, if no source broker has heard of it yet."},
 			{"D63", "versioned", Changed, "With recheck, a restart, a coordinator move or a delayed write lets the sync restore a revoked " +
 				"ACL, an old config or an old group offset."},
 			{"D15", "fenced", Changed, asAligned},

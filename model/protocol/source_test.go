@@ -48,7 +48,7 @@ var readers = map[string]string{
 	"FailedStop":       "StopsFailed",
 	"CoordinatorMove":  "RerunsRemoteLeaders",
 	"BelowSourceStart": "DropsBelowSourceStart",
-	"SourceLacks":      "ReportsMissingPartition",
+	"SourceLacks":      "lacksOption",
 	"SyncRecheck":      "syncOption",
 	"RetryLimit":       "CountsAlignmentFailures",
 }

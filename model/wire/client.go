@@ -107,6 +107,7 @@ type ListOffsetsResponse struct {
 type MetadataRequest struct {
 	Partition   id.Partition
 	Correlation uint32
+	Confirm     bool // of a mirror: the broker must catch up before it reports a missing partition (source-lacks=confirm)
 }
 
 // MetadataResponse is what the broker's image holds; it may be old.

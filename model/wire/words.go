@@ -50,7 +50,7 @@ func (b *ListOffsetsResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *MetadataRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()))
+	return append(dst, uint64(b.Partition.Word()), id.Bit64(b.Confirm))
 }
 
 // Words of the message; see Body.
