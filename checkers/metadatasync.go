@@ -24,6 +24,13 @@ import (
 // it is the operator who has asked for both.
 type metadataSync struct {
 	outages outages // of links: down or late
+	// The paused topics of which a partition has left PREPARING since the pause. Alignment may copy their configs.
+	alignedPaused []clusterTopic
+}
+
+type clusterTopic struct {
+	cluster id.Cluster
+	topic   id.Topic
 }
 
 // Properties are those that this checker judges.
@@ -35,14 +42,22 @@ func (*metadataSync) Kinds() []event.Kind {
 		event.StateStored}
 }
 
-// Clone copies what is known of the links.
-func (c *metadataSync) Clone() Checker { return &metadataSync{slices.Clone(c.outages)} }
+// Clone returns a deep copy.
+func (c *metadataSync) Clone() Checker {
+	return &metadataSync{slices.Clone(c.outages), slices.Clone(c.alignedPaused)}
+}
 
-// AppendState appends the links.
-func (c *metadataSync) AppendState(dst []byte) []byte { return c.outages.appendState(dst) }
+// AppendState appends the links and the paused topics.
+func (c *metadataSync) AppendState(dst []byte) []byte {
+	for _, x := range c.alignedPaused {
+		dst = appendInts(dst, int64(x.cluster), int64(x.topic))
+	}
+	return c.outages.appendState(dst)
+}
 
 // Observe judges e.
 func (c *metadataSync) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	c.trackAlignment(l, e)
 	switch {
 	case e.Kind == event.LinkSet:
 		c.outages = c.outages.after(e)

@@ -15,7 +15,9 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 	cl, k := l.Cluster(e.Node), record.ConfigKey(e.To)
 	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
 	what := "set config " + k.String()
-	c.halted(l, e, e.Partition.Topic, what, r)
+	if !c.alignsPaused(l, e) {
+		c.halted(l, e, e.Partition.Topic, what, r)
+	}
 	if src == ledger.NoCluster || lists == nil {
 		return
 	}
@@ -30,6 +32,29 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 	case (!x.Set || x.Number != e.Offset) && c.longSince(l, cl, src, x.Since):
 		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", which is not the source's value", x.Index, r)
 	}
+}
+
+// trackAlignment maintains alignedPaused.
+func (c *metadataSync) trackAlignment(l *Ledger, e *event.Event) {
+	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
+	switch {
+	case e.Kind == event.IntentChanged && record.Desired(e.To) != l.Was.Desired:
+		c.alignedPaused = slices.DeleteFunc(c.alignedPaused, func(y clusterTopic) bool { return y == x })
+	case e.Kind != event.StateStored || record.State(e.From) != record.Preparing || slices.Contains(c.alignedPaused, x):
+	case l.Desired(x.cluster, e.Partition) == record.WantPaused:
+		c.alignedPaused = append(c.alignedPaused, x)
+	}
+}
+
+// alignsPaused reports whether e sets a config of a topic whose pause has not taken effect before its alignment.
+// A pause lets the alignment finish, and copying the configs is one of its steps.
+func (c *metadataSync) alignsPaused(l *Ledger, e *event.Event) bool {
+	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
+	if t := l.Topics[l.TopicIndex(x.topic)]; t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
+		return false
+	}
+	preparing := func(pt *ledger.Part) bool { return pt.ID.Topic == x.topic && pt.In[x.cluster].State == record.Preparing }
+	return slices.Contains(c.alignedPaused, x) || slices.ContainsFunc(l.Parts, preparing)
 }
 
 // aclWritten judges an ACL binding that mirror-wide work has added or removed.

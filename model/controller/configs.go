@@ -30,7 +30,7 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		return nil, wire.UnknownTopicOrPartition
 	case topic.Internal != record.NotInternal:
 		return nil, wire.InvalidRequest
-	case req.Mirror != 0 && c.spec.Config.RechecksSync() && !topic.SyncedBy(req.Mirror, c.spec.Config.SyncsStopped()):
+	case req.Mirror != 0 && c.spec.Config.RechecksSync() && !c.syncsConfigs(req, topic):
 		return nil, wire.TopicNotInClusterMirror
 	}
 	var records []record.Metadata
@@ -62,6 +62,14 @@ func (c *Controller) validateConfigs(req *wire.IncrementalAlterConfigsRequest, t
 		minISRChanged = minISRChanged || k == record.MinInsyncReplicas
 	}
 	return append(records, c.reconfigured(topic, unclean, minISRChanged)...), wire.OK
+}
+
+// syncsConfigs reports whether the request's mirror may change the configs of t now.
+func (c *Controller) syncsConfigs(req *wire.IncrementalAlterConfigsRequest, t *metadata.Topic) bool {
+	if t.Mirror == req.Mirror && t.Desired == record.WantPaused && req.Seen == c.image.Version() {
+		return true
+	}
+	return t.SyncedBy(req.Mirror, c.spec.Config.SyncsStopped())
 }
 
 // reconfigured returns the registrations that follow a config change. Allowing unclean elections may give a partition a leader.

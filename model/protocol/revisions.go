@@ -199,6 +199,8 @@ func hardened() Preset {
 			{"D62", "confirm", Changed, "With keep-log, a mirror takes a new topic for deleted and stops, if no source broker has heard of it yet."},
 			{"D63", "versioned", Changed, "With recheck, a restart, a coordinator move or a delayed write lets the sync restore a revoked " +
 				"ACL, an old config or an old group offset."},
+			{"D66", "even-if-paused", Changed, "With before-mirroring, a topic that is paused before its alignment is promoted without " +
+				"the source's configs."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},

@@ -33,7 +33,7 @@ var readers = map[string]string{
 	"LSOMoment": "CutAwaitsDrain", "LeaderCut": "ForgetsFollowers", "ResetRerun": "ResetsAgain",
 	"CoordinatorRead": "ReadRule",
 	"FollowerRestart": "RestartsWithoutOverlap", "RecreatedTopic": "FencesRecreatedTopic",
-	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "SyncsConfigsFirst", "AppendWait": "AppendsAfterISR", "UnusedEpoch": "OnUnusedEpoch",
+	"Discovery": "DiscoverySkipsCopies", "ConfigSync": "configOption", "AppendWait": "AppendsAfterISR", "UnusedEpoch": "OnUnusedEpoch",
 	"EarlyPause": "OnEarlyPause", "StartTopic": "OnMissingTopic",
 	"PatternStop": "PatternStopsPaused", "LagSign": "LagShown", "Naming": "Names", "LogAlignment": "SaysLogAlignment",
 	"StoppedSync":      "SyncsStopped",

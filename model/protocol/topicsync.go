@@ -24,19 +24,26 @@ type ConfigSync uint8
 
 // The options of D66.
 const (
-	ConfigsPeriodic ConfigSync = iota // in the periodic sync only
-	ConfigsFirst                      // also during log alignment, before any record is mirrored
+	ConfigsPeriodic     ConfigSync = iota // in the periodic sync only
+	ConfigsFirst                          // also during log alignment, before any record is mirrored
+	ConfigsEvenIfPaused                   // as ConfigsFirst, even if the topic was paused before its alignment
 )
 
 func (ConfigSync) decision() Decision {
 	return decide("D66", "config-sync", "When are topic configs copied from the source?",
 		"add-remove text, Add 11; docs/protocol.md, section 9",
 		option("periodic", "Once per metadata refresh interval."),
-		option("before-mirroring", "Also with the LME lookup. Alignment waits for them."))
+		option("before-mirroring", "Also with the LME lookup. Alignment waits for them."),
+		option("even-if-paused", "As before-mirroring, even if a pause was accepted before the alignment ended."))
 }
 
-// SyncsConfigsFirst is D66 (config-sync; section 9 of the design): true for before-mirroring.
-func (c *Config) SyncsConfigsFirst() bool { return c.ConfigSync == ConfigsFirst }
+// SyncsConfigsFirst is D66 (config-sync; section 9 of the design): true unless it is periodic.
+func (c *Config) SyncsConfigsFirst() bool { return c.configOption() != ConfigsPeriodic }
+
+// AlignsPausedConfigs reports whether log alignment copies the configs of a paused topic too (D66).
+func (c *Config) AlignsPausedConfigs() bool { return c.configOption() == ConfigsEvenIfPaused }
+
+func (c *Config) configOption() ConfigSync { return c.ConfigSync }
 
 // StoppedSync is D69: whether the metadata sync continues after a failover.
 type StoppedSync uint8

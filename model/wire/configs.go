@@ -23,6 +23,9 @@ type IncrementalAlterConfigsRequest struct {
 	Correlation uint32
 
 	Synced record.SourceVersion // of a metadata sync: what it has read
+	// Seen is set by the alignment of a paused topic (config-sync=even-if-paused). It is the version of the sender's metadata, which
+	// must still be current, so that a delayed request or a duplicate overwrites no later change.
+	Seen int64
 }
 
 // IncrementalAlterConfigsResponse has one result per topic, in the order in which the request names them first. Code is for
@@ -67,7 +70,7 @@ func (b *IncrementalAlterConfigsRequest) Topics() []id.Topic {
 
 // Words of the message; see Body.
 func (b *IncrementalAlterConfigsRequest) Words(dst []uint64) []uint64 {
-	return configWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client)), b.Changes)
+	return configWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client), uint64(b.Seen)), b.Changes)
 }
 
 // Words of the message; see Body.

@@ -108,11 +108,18 @@ func (m *Mirror) aclTopics(k key) []id.Topic {
 func (h *history) maySync(m *Mirror, k key, from, to int) bool {
 	running := func(t id.Topic) bool { return h.may(desiredKey(m, t), from, to, is(record.WantMirroring)) }
 	if k.kind != event.ACLValue {
-		return running(k.partition.Topic)
+		return running(k.partition.Topic) || k.kind == event.ConfigValue && h.mayAlignPaused(m, k.partition.Topic, from, to)
 	}
 	about := m.aclTopics(k)
 	return slices.ContainsFunc(h.topics, running) && (len(about) == 0 ||
 		slices.ContainsFunc(about, func(t id.Topic) bool { return running(t) || h.may(desiredKey(m, t), from, to, isUnset) }))
+}
+
+// mayAlignPaused reports whether m can have aligned t, which copies its configs, while it was paused between from and to.
+// A pause needs the state MIRRORING. So it precedes an alignment only after a stop, when that state is of the earlier run.
+func (h *history) mayAlignPaused(m *Mirror, t id.Topic, from, to int) bool {
+	k := desiredKey(m, t)
+	return h.may(k, from, to, is(record.WantPaused)) && h.may(k, 0, to, is(record.WantStopped))
 }
 
 // mayCopy reports whether m can have written the answer's value after position since.

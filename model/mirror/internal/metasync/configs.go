@@ -8,12 +8,15 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// configChanges returns the source configs that mirror r has yet to apply on this cluster.
-func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, env Env) (changes []wire.TopicConfig) {
+// configChanges returns the source configs that mirror r has yet to apply on this cluster. paused says whether to cover paused topics.
+func configChanges(r *record.MirrorRecord, source []wire.TopicConfig, paused bool, env Env) (changes []wire.TopicConfig) {
+	covers := func(t *metadata.Topic) bool {
+		return t.SyncedBy(r.Mirror, env.Config.SyncsStopped()) || paused && t.Mirror == r.Mirror && t.Desired == record.WantPaused
+	}
 	for _, c := range source {
 		t := env.Image.Topic(c.Topic)
 		k, known := record.ParseConfigKey(c.Key)
-		if t == nil || !t.SyncedBy(r.Mirror, env.Config.SyncsStopped()) || !known || metadata.ConfigExcluded(r, k) {
+		if t == nil || !covers(t) || !known || metadata.ConfigExcluded(r, k) {
 			continue
 		}
 		if value, _ := t.Config(k); value != c.Value {
@@ -42,13 +45,16 @@ func (m *Syncer) AwaitsConfigs(r *record.MirrorRecord, source *wire.DescribeConf
 	if r == nil || source == nil {
 		return false
 	}
-	changes := configChanges(r, source.Configs, env)
+	changes := configChanges(r, source.Configs, env.Config.AlignsPausedConfigs(), env)
 	// A source broker with stale metadata must not undo what a more recent one has reported.
 	if len(changes) > 0 && env.Controller != id.None && source.Offset >= m.heardOf(source.Cluster, env) {
 		m.newest[source.Cluster] = source.Offset
-		correlation := env.NextCorrelation()
-		env.Out.Send(env.Controller, &wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self,
-			Correlation: correlation, Synced: sourceVersion(source.Cluster, source.Offset, env)})
+		req := &wire.IncrementalAlterConfigsRequest{Mirror: r.Mirror, Changes: changes, Client: env.Self,
+			Correlation: env.NextCorrelation(), Synced: sourceVersion(source.Cluster, source.Offset, env)}
+		if env.Image.Topic(changes[0].Topic).Desired == record.WantPaused { // a lookup concerns one topic
+			req.Seen = env.Image.Version()
+		}
+		env.Out.Send(env.Controller, req)
 	}
 	return len(changes) > 0
 }

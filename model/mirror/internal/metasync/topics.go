@@ -168,7 +168,7 @@ func (m *Syncer) ConfigsTold(res *wire.DescribeConfigsResponse, env Env) {
 	if p == nil {
 		return
 	}
-	req := &wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Changes: configChanges(r, res.Configs, env), Synced: p.version}
+	req := &wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Changes: configChanges(r, res.Configs, false, env), Synced: p.version}
 	if len(req.Changes) > 0 {
 		m.ask(p, req, env)
 	}
