@@ -24,7 +24,7 @@ type syncOrder struct {
 type metadataChange struct {
 	cluster id.Cluster
 	key     metadataKey
-	value   int64 // absent if it is removed
+	value   int64 // unsetValue if it is removed
 	index   uint64
 }
 
@@ -34,7 +34,7 @@ type metadataKey struct {
 	name  uint64
 }
 
-const absent = math.MinInt64
+const unsetValue = math.MinInt64
 
 func (*syncOrder) Properties() []ID { return []ID{MetadataSync} }
 
@@ -57,7 +57,7 @@ func (c *syncOrder) AppendState(dst []byte) []byte {
 }
 
 func (c *syncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	change := metadataChange{cluster: l.Cluster(e.Node), key: metadataKey{name: e.Digest}, value: absent, index: e.Index}
+	change := metadataChange{cluster: l.Cluster(e.Node), key: metadataKey{name: e.Digest}, value: unsetValue, index: e.Index}
 	switch {
 	case e.Kind == event.ConfigChanged:
 		change.key = metadataKey{e.Partition.Topic, uint64(e.To)}
@@ -79,7 +79,7 @@ func (c *syncOrder) synced(l *Ledger, e *event.Event, copied metadataChange, sou
 		c.applied = make([]int, l.Clusters*l.Clusters)
 	}
 	applied := &c.applied[int(copied.cluster)*l.Clusters+int(source)]
-	value, replacedBy := int64(absent), uint64(0)
+	value, replacedBy := int64(unsetValue), uint64(0)
 	for i, x := range c.changes {
 		if x.cluster != source || x.key != copied.key {
 			continue

@@ -308,7 +308,7 @@ func TestCloneIsIndependent(t *testing.T) {
 		for _, r := range list {
 			again.Apply(r)
 		}
-		if diff := cmp.Diff(again, m); diff != "" {
+		if diff := cmp.Diff(again, m, cmp.AllowUnexported(metadata.Image{})); diff != "" {
 			t.Fatalf("the original is not what its records say (-replayed +original):\n%s", diff)
 		}
 	})

@@ -228,9 +228,10 @@ func (s *groupSync) appendState(dst []byte) []byte {
 		o := &s.offsets[i]
 		dst = append(dst, byte(o.group.Client), byte(o.stage))
 		for _, w := range [...]uint64{uint64(o.partition.Word())<<32 | uint64(uint32(o.epoch)), uint64(o.offset), uint64(o.expected),
-			uint64(o.createdAt), uint64(o.token), uint64(o.version.Epoch), uint64(o.version.Offset)} {
+			uint64(o.createdAt), uint64(o.token)} {
 			dst = binary.LittleEndian.AppendUint64(dst, w)
 		}
+		dst = appendVersion(dst, o.version)
 	}
 	return dst
 }

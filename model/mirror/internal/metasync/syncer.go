@@ -1,6 +1,7 @@
 package metasync
 
 import (
+	"encoding/binary"
 	"slices"
 
 	"mirrorsim/model/id"
@@ -86,4 +87,8 @@ func (m *Syncer) AppendState(dst []byte) []byte {
 		dst = s.appendState(dst)
 	}
 	return m.appendPasses(dst)
+}
+
+func appendVersion(dst []byte, v record.SourceVersion) []byte {
+	return binary.AppendVarint(binary.AppendVarint(append(dst, byte(v.Cluster)), int64(v.Epoch)), v.Offset)
 }

@@ -212,7 +212,7 @@ func (m *Syncer) EndPass(x id.Mirror, env Env) {
 func (m *Syncer) appendPasses(dst []byte) []byte {
 	for _, p := range m.passes {
 		dst = append(dst, byte(p.mirror), byte(p.stage), byte(p.server), byte(p.changes))
-		dst = binary.AppendVarint(dst, p.version.Offset)
+		dst = appendVersion(dst, p.version)
 	}
 	for _, offset := range m.newest {
 		dst = binary.LittleEndian.AppendUint64(dst, uint64(offset))
