@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
@@ -17,17 +18,16 @@ import (
 //   - A group that resumes from a committed offset skips no record that it has not read on some cluster.
 type groupOffset struct {
 	// What the leaders have told the offset sync. The log may change before the commit is stored.
-	starts      []reportedStart // oldest first
-	limit       int64           // the last high watermark
+	clamps      []clamp // oldest first
 	leaderEpoch int32
 
 	commits []groupCommit
 }
 
-// reportedStart is a log start offset by which a leader has clamped synced offsets.
-type reportedStart struct {
-	offset int64
-	index  uint64 // of the last time
+// clamp is a range to which a leader has clamped synced offsets.
+type clamp struct {
+	start, highWatermark int64
+	index                uint64 // of the last time
 }
 
 // groupCommit is a commit made since STOPPED, or a mirror's commit that a truncation has overtaken.
@@ -41,9 +41,10 @@ type groupCommit struct {
 func (x *groupOffset) observe(f fact.Fact, r *Reporter) {
 	switch f := f.(type) {
 	case *fact.OffsetBounded:
-		x.starts = slices.DeleteFunc(x.starts, func(s reportedStart) bool { return s.offset == f.Start })
-		x.starts = append(x.starts, reportedStart{f.Start, f.Index})
-		x.limit, x.leaderEpoch = f.HighWatermark, f.LeaderEpoch
+		if last := x.lastClamp(); last.start == f.Start && last.highWatermark == f.HighWatermark {
+			x.clamps = x.clamps[:len(x.clamps)-1]
+		}
+		x.clamps, x.leaderEpoch = append(x.clamps, clamp{f.Start, f.HighWatermark, f.Index}), f.LeaderEpoch
 	case *fact.Started:
 		x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool { return c.lowerTo < 0 })
 	case *fact.OffsetStored:
@@ -76,7 +77,7 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *Reporter) {
 	}
 	switch log := l.LeaderLog(f.Part, f.Cluster); {
 	case f.By != record.CommitMirror || log == nil:
-	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.limit:
+	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
 	default:
 		check := r.derived(l, f.Part)
@@ -125,17 +126,33 @@ func (x *groupOffset) misplaced(f *fact.OffsetStored, log *Shadow) string {
 	return ""
 }
 
-// wasInLog reports whether a commit fits the log start offset that it was clamped by, although the log now starts elsewhere.
-// It was clamped after the source's commit, and after the commit that it replaces here unless no leader was asked since.
+// lastClamp returns the latest clamp, or one that contains no offset.
+func (x *groupOffset) lastClamp() clamp {
+	if len(x.clamps) == 0 {
+		return clamp{start: math.MaxInt64}
+	}
+	return x.clamps[len(x.clamps)-1]
+}
+
+// wasInLog reports whether a commit fits its own clamp, although the log now starts elsewhere.
+// A delayed commit may have an earlier clamp than the last. It must then be as good as one that arrived on time:
+// it copies an offset that the source still had when the commit that it replaces was made here.
 func (x *groupOffset) wasInLog(f *fact.OffsetStored, log *Shadow, raised bool) bool {
-	original := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot)
-	replaced := f.Ledger.Committed(f.Group, f.Cluster, f.Part.Slot)
-	for i, start := range slices.Backward(x.starts) {
-		if i < len(x.starts)-1 && replaced != nil && start.index < replaced.Last.Index {
+	if last := x.lastClamp(); last.start <= f.Offset && f.Offset < log.Start || raised && f.Offset == last.start {
+		return true
+	}
+	original, since := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot), uint64(0)
+	if replaced := f.Ledger.Committed(f.Group, f.Cluster, f.Part.Slot); replaced != nil {
+		since = replaced.Last.Index
+	}
+	if original == nil || f.Offset >= log.Start && !raised {
+		return false
+	}
+	for _, c := range slices.Backward(x.clamps) {
+		if c.index < since {
 			break
 		}
-		known := original == nil || original.Reached(f.Offset, start.index)
-		if raised && f.Offset == start.offset || known && start.offset <= f.Offset && f.Offset < log.Start {
+		if original.Had(since, c.index, func(offset int64) bool { return max(c.start, min(offset, c.highWatermark)) == f.Offset }) {
 			return true
 		}
 	}
@@ -170,8 +187,8 @@ func (x *groupOffset) appendState(dst []byte) []byte {
 	for _, c := range x.commits {
 		dst = appendInts(dst, int64(c.group), c.offset, c.lowerTo)
 	}
-	for _, start := range x.starts {
-		dst = appendInts(dst, start.offset)
+	for _, c := range x.clamps {
+		dst = appendInts(dst, c.start, c.highWatermark)
 	}
-	return appendInts(dst, int64(len(x.commits)), int64(len(x.starts)), x.limit, int64(x.leaderEpoch))
+	return appendInts(dst, int64(len(x.commits)), int64(len(x.clamps)), int64(x.leaderEpoch))
 }

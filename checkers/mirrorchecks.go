@@ -74,7 +74,7 @@ func (c *mirrorChecks) clone() mirrorChecks {
 		x := &d.rows.rows[i]
 		x.exactCut.removed, x.replicas.removed = slices.Clone(x.exactCut.removed), slices.Clone(x.replicas.removed)
 		x.groupOffset.commits, x.lme.sealed = slices.Clone(x.groupOffset.commits), slices.Clone(x.lme.sealed)
-		x.groupOffset.starts = slices.Clone(x.groupOffset.starts)
+		x.groupOffset.clamps = slices.Clone(x.groupOffset.clamps)
 		x.states.entries = slices.Clone(x.states.entries)
 		for k := range x.states.entries {
 			h := &x.states.entries[k]

@@ -48,7 +48,7 @@ func (c *offsetSyncOrder) AppendState(dst []byte) []byte {
 func (c *offsetSyncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	here := l.Cluster(e.Node)
 	if e.Kind == event.OffsetCommitted {
-		c.committed(l, e, here, r)
+		c.observeCommit(l, e, here, r)
 		return
 	}
 	for i := range c.offsets {
@@ -58,7 +58,7 @@ func (c *offsetSyncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 }
 
-func (c *offsetSyncOrder) committed(l *Ledger, e *event.Event, here id.Cluster, r *Reporter) {
+func (c *offsetSyncOrder) observeCommit(l *Ledger, e *event.Event, here id.Cluster, r *Reporter) {
 	source := l.SourceCluster(here, e.Mirror)
 	if record.CommitOrigin(e.Cause) != record.CommitMirror || source == ledger.NoCluster {
 		return
@@ -85,6 +85,8 @@ func (x *syncedOffset) synced(l *Ledger, e *event.Event, r *Reporter) {
 	if original == nil || log == nil {
 		return
 	}
+	check := r.derived(l, pt)
+	check.Exercised(MetadataSync)
 	oldest, replacedBy := int64(math.MaxInt64), uint64(0)
 	var next *ledger.PastCommit
 	for past := original.Last; past != nil; next, past = past, past.Previous {
@@ -100,7 +102,7 @@ func (x *syncedOffset) synced(l *Ledger, e *event.Event, r *Reporter) {
 		x.applied = oldest
 	case replacedBy != 0:
 		what := fmt.Sprintf("committed offset %d for group %s in %s", e.Offset, l.Name(x.group), l.Where(pt, x.cluster))
-		reportOutdated(l, e, what, x.source, replacedBy, r.derived(l, pt))
+		reportOutdated(l, e, what, x.source, replacedBy, check)
 	}
 }
 

@@ -75,6 +75,7 @@ func (c *syncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
 
 // synced judges a change that a sync has copied from source.
 func (c *syncOrder) synced(l *Ledger, e *event.Event, copied metadataChange, source id.Cluster, r *Reporter) {
+	r.Exercised(MetadataSync)
 	if c.applied == nil {
 		c.applied = make([]int, l.Clusters*l.Clusters)
 	}

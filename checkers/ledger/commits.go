@@ -33,11 +33,14 @@ type PastCommit struct {
 	sum      uint64 // of the history up to here, for fingerprints
 }
 
-// Reached reports whether the group had committed offset, or a higher one, before the event at index.
-func (x *GroupCommit) Reached(offset int64, index uint64) bool {
+// Had reports whether the group's offset was one that accept accepts, at some time between the events from and to.
+func (x *GroupCommit) Had(from, to uint64, accept func(offset int64) bool) bool {
 	for past := x.Last; past != nil; past = past.Previous {
-		if past.Index < index && past.Offset >= offset {
+		if past.Index < to && past.Offset >= 0 && accept(past.Offset) {
 			return true
+		}
+		if past.Index < from {
+			break
 		}
 	}
 	return false

@@ -66,7 +66,8 @@ func (c *Coordinator) Fetch(from id.Node, req *wire.OffsetFetchRequest, env *rep
 		g := s.find(req.Group)
 		g.reading(req.Member, req.Partition, env)
 		stored := &g.of(req.Partition).stored
-		res.Version, res.CoordinatorEpoch = stored.version, env.Image.Partition(s.Partition).LeaderEpoch
+		res.Version = stored.version
+		res.CoordinatorEpoch = env.Image.Partition(s.Partition).LeaderEpoch
 		if stored.lives(env) {
 			res.Offset, res.Epoch = stored.record.Offset, stored.record.Epoch
 		}
