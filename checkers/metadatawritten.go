@@ -53,7 +53,9 @@ func (c *metadataSync) alignsPaused(l *Ledger, e *event.Event) bool {
 	if t := l.Topics[l.TopicIndex(x.topic)]; t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
 		return false
 	}
-	preparing := func(pt *ledger.Part) bool { return pt.ID.Topic == x.topic && pt.In[x.cluster].State == record.Preparing }
+	preparing := func(pt *ledger.Part) bool {
+		return pt.ID.Topic == x.topic && pt.In[x.cluster].State == record.Preparing
+	}
 	return slices.Contains(c.alignedPaused, x) || slices.ContainsFunc(l.Parts, preparing)
 }
 
