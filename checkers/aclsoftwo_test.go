@@ -52,6 +52,12 @@ func TestAclsOfTwoMirrors(t *testing.T) {
 			b.acl(id.Node(cLog), aclOfGroup, 0, 0)
 			b.acl(bLog, aclOfGroup, 0, mirrorN)
 		}},
+		{"their sources agree, and one undoes the other's write from stale metadata", "", Holds, func(b *syncing) {
+			b.acl(aLog, aclOfGroup, 1, 0)
+			b.acl(id.Node(cLog), aclOfGroup, 1, 0)
+			b.acl(bLog, aclOfGroup, 1, mirrorM)
+			b.acl(bLog, aclOfGroup, 0, mirrorN)
+		}},
 		{"the other mirrors nothing any more", "", Holds, func(b *syncing) {
 			b.acl(aLog, aclOfGroup, 1, 0)
 			b.acl(bLog, aclOfGroup, 1, mirrorM)

@@ -145,6 +145,27 @@ var syncCases = []struct {
 		b.sets(aLog, record.RetentionMs, 6, 0)
 		b.sets(bLog, record.RetentionMs, 5, mirrorM)
 	}, ""},
+	{"a value is set that is older than one that was synced", func(b *syncing) {
+		b.sets(aLog, record.RetentionMs, 5, 0)
+		b.sets(aLog, record.RetentionMs, 6, 0)
+		b.sets(bLog, record.RetentionMs, 6, mirrorM)
+		b.sets(bLog, record.RetentionMs, 5, mirrorM)
+	}, "set config retention.ms of topic t to 5, although it had already applied newer metadata of A"},
+	{"the source returns to an earlier value", func(b *syncing) {
+		for _, value := range []int64{5, 6, 5} {
+			b.sets(aLog, record.RetentionMs, value, 0)
+		}
+		for _, value := range []int64{5, 6, 5} {
+			b.sets(bLog, record.RetentionMs, value, mirrorM)
+		}
+	}, ""},
+	{"an ACL is added that was revoked before a config that was synced", func(b *syncing) {
+		b.acl(aLog, aclOfT, 1, 0)
+		b.acl(aLog, aclOfT, 0, 0)
+		b.sets(aLog, record.RetentionMs, 5, 0)
+		b.sets(bLog, record.RetentionMs, 5, mirrorM)
+		b.acl(bLog, aclOfT, 1, mirrorM)
+	}, "added ACL topic:t alice read, although it had already applied newer metadata of A"},
 	{"a value is set that the source has not", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.wait(1)

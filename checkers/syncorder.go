@@ -67,10 +67,17 @@ func (c *syncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case e.To == 1:
 		change.value = 1
 	}
-	if source := l.SourceCluster(change.cluster, e.Mirror); e.Mirror != 0 && source != ledger.NoCluster {
+	if source := l.SourceCluster(change.cluster, e.Mirror); source != ledger.NoCluster && copiesSource(l, e) {
 		c.synced(l, e, change, source, r)
 	}
 	c.changes = append(c.changes, change)
+}
+
+// copiesSource reports whether a sync wrote e to match its source. It does not read an ACL that its mirror does not include.
+func copiesSource(l *Ledger, e *event.Event) bool {
+	lists := syncLists(l, l.Cluster(e.Node), e.Mirror)
+	includes := func(a SyncedAcl) bool { return a.Word == e.Digest }
+	return lists != nil && (e.Kind == event.ConfigChanged || slices.ContainsFunc(lists.Acls, includes))
 }
 
 // synced judges a change that a sync has copied from source.
