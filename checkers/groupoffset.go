@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
@@ -16,12 +17,17 @@ import (
 //   - They replace no commit that a group or an admin has made since STOPPED.
 //   - A group that resumes from a committed offset skips no record that it has not read on some cluster.
 type groupOffset struct {
-	// What the leader last told the offset sync. The log may change before the commit is stored.
-	bounded                    bool
-	start, earlierStart, limit int64
-	leaderEpoch                int32
+	// What the leaders have told the offset sync. The log may change before the commit is stored.
+	clamps      []clamp // oldest first
+	leaderEpoch int32
 
 	commits []groupCommit
+}
+
+// clamp is a range to which a leader has clamped synced offsets.
+type clamp struct {
+	start, highWatermark int64
+	index                uint64 // of the last time
 }
 
 // groupCommit is a commit made since STOPPED, or a mirror's commit that a truncation has overtaken.
@@ -35,10 +41,10 @@ type groupCommit struct {
 func (x *groupOffset) observe(f fact.Fact, r *Reporter) {
 	switch f := f.(type) {
 	case *fact.OffsetBounded:
-		if x.start != f.Start {
-			x.earlierStart = x.start
+		if last := x.lastClamp(); last.start == f.Start && last.highWatermark == f.HighWatermark {
+			x.clamps = x.clamps[:len(x.clamps)-1]
 		}
-		x.bounded, x.start, x.limit, x.leaderEpoch = true, f.Start, f.HighWatermark, f.LeaderEpoch
+		x.clamps, x.leaderEpoch = append(x.clamps, clamp{f.Start, f.HighWatermark, f.Index}), f.LeaderEpoch
 	case *fact.Started:
 		x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool { return c.lowerTo < 0 })
 	case *fact.OffsetStored:
@@ -71,7 +77,7 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *Reporter) {
 	}
 	switch log := l.LeaderLog(f.Part, f.Cluster); {
 	case f.By != record.CommitMirror || log == nil:
-	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.limit:
+	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
 	default:
 		check := r.derived(l, f.Part)
@@ -101,7 +107,7 @@ func (x *groupOffset) misplaced(f *fact.OffsetStored, log *Shadow) string {
 	switch {
 	case f.Offset > high:
 		return fmt.Sprintf("that is above the high watermark %d", high)
-	case x.bounded && (x.start <= f.Offset && f.Offset < log.Start || raised && (f.Offset == x.start || f.Offset == x.earlierStart)):
+	case x.wasInLog(f, log, raised):
 		return "" // the log start offset has moved since
 	case f.Offset < log.Start:
 		return fmt.Sprintf("that is below the log start offset %d", log.Start)
@@ -118,6 +124,39 @@ func (x *groupOffset) misplaced(f *fact.OffsetStored, log *Shadow) string {
 		}
 	}
 	return ""
+}
+
+// lastClamp returns the latest clamp, or one that contains no offset.
+func (x *groupOffset) lastClamp() clamp {
+	if len(x.clamps) == 0 {
+		return clamp{start: math.MaxInt64}
+	}
+	return x.clamps[len(x.clamps)-1]
+}
+
+// wasInLog reports whether a commit fits its own clamp, although the log now starts elsewhere.
+// A delayed commit may have an earlier clamp than the last. It must then be as good as one that arrived on time:
+// it copies an offset that the source still had when the commit that it replaces was made here.
+func (x *groupOffset) wasInLog(f *fact.OffsetStored, log *Shadow, raised bool) bool {
+	if last := x.lastClamp(); last.start <= f.Offset && f.Offset < log.Start || raised && f.Offset == last.start {
+		return true
+	}
+	original, since := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot), uint64(0)
+	if replaced := f.Ledger.Committed(f.Group, f.Cluster, f.Part.Slot); replaced != nil {
+		since = replaced.Last.Index
+	}
+	if original == nil || f.Offset >= log.Start && !raised {
+		return false
+	}
+	for _, c := range slices.Backward(x.clamps) {
+		if c.index < since {
+			break
+		}
+		if original.Had(since, c.index, func(offset int64) bool { return max(c.start, min(offset, c.highWatermark)) == f.Offset }) {
+			return true
+		}
+	}
+	return false
 }
 
 // reportOvertaken reports the overtaken commits that were not lowered before the log reached offset last.
@@ -148,5 +187,8 @@ func (x *groupOffset) appendState(dst []byte) []byte {
 	for _, c := range x.commits {
 		dst = appendInts(dst, int64(c.group), c.offset, c.lowerTo)
 	}
-	return appendInts(dst, int64(len(x.commits))<<1|bits(x.bounded), x.start, x.earlierStart, x.limit, int64(x.leaderEpoch))
+	for _, c := range x.clamps {
+		dst = appendInts(dst, c.start, c.highWatermark)
+	}
+	return appendInts(dst, int64(len(x.commits)), int64(len(x.clamps)), int64(x.leaderEpoch))
 }

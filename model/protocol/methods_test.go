@@ -59,7 +59,8 @@ var simpleAnswers = []answer{
 	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true),
 	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
-	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true),
+	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true, true),
+	yes("D66", (*protocol.Config).AlignsPausedConfigs, false, false, true),
 	yes("D67", (*protocol.Config).AppendsAfterISR, false, true),
 	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
@@ -80,8 +81,10 @@ var simpleAnswers = []answer{
 	yes("D59", (*protocol.Config).StopsFailed, true, false),
 	yes("D60", (*protocol.Config).RerunsRemoteLeaders, true, false),
 	yes("D61", (*protocol.Config).DropsBelowSourceStart, true, false),
-	yes("D62", (*protocol.Config).ReportsMissingPartition, true, false),
-	yes("D63", (*protocol.Config).RechecksSync, true, false),
+	yes("D62", (*protocol.Config).ReportsMissingPartition, true, false, true),
+	yes("D62", (*protocol.Config).ConfirmsMissing, false, false, true),
+	yes("D63", (*protocol.Config).RechecksSync, true, false, true),
+	yes("D63", (*protocol.Config).VersionsSync, false, false, true),
 	yes("D64", (*protocol.Config).CountsAlignmentFailures, false, true),
 }
 
@@ -97,8 +100,10 @@ var fullAnswers = []answer{
 		return is(c.OpenTransactionsAtStop(), protocol.TruncateToLSO, protocol.AbortOpen, protocol.LeaveOpen)
 	}, []string{"0", "1", "2"}},
 	{"D47", func(c *protocol.Config) string {
-		return is(c.OnRepeat(), protocol.RepeatError, protocol.RepeatSuccess, protocol.RepeatNumbered, protocol.RepeatInvalidState)
-	}, []string{"0", "1", "2", "3"}},
+		return is(c.OnRepeat(), protocol.RepeatError, protocol.RepeatSuccess, protocol.RepeatNumbered, protocol.RepeatInvalidState,
+			protocol.RepeatAllNumbered)
+	}, []string{"0", "1", "2", "3", "4"}},
+	yes("D47", (*protocol.Config).NumbersRequests, false, false, true, false, true),
 	{"D7", func(c *protocol.Config) string {
 		return bumps(c, [][3]int32{{5, 3, 9}, {3, 5, 9}, {3, 5, 4}, {5, 5, 2}, {0, -1, -1}, {0x730005, 3, 9}, {3, 0x7ff30005, 9}})
 	}, []string{

@@ -184,8 +184,8 @@ func hardened() Preset {
 				"old id. Clients that saw a higher epoch wait forever."},
 			{"D21", "producers-and-abort", Changed, "With producers-and-transactions, a replica that has an aborted batch but not its " +
 				"marker shows the batch to read_committed consumers."},
-			{"D47", "numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +
-				"promoted cluster."},
+			{"D47", "all-numbered", Changed, "With error, a retried start can undo a stop that was accepted in between, and truncate the " +
+				"promoted cluster. With numbered, a duplicate of a stop by pattern or of CreateMirror can take effect later."},
 			{"D40", "hw", Changed, "With leo, a stop that runs again on a leader with a shorter log keeps an offset that this leader " +
 				"never mirrored."},
 			{"D71", "keep-transactions", Changed, "With abort-transactions, a start that is refused or taken back aborts committed " +
@@ -202,6 +202,11 @@ func hardened() Preset {
 				"and a failover before they are copied again loses them."},
 			{"D77", "between", Changed, "With across, both clusters can compact a key in favour of their own newer value. A failback " +
 				"truncates one of these, and a failover before the other is copied leaves the key without a value."},
+			{"D62", "confirm", Changed, "With keep-log, a mirror takes a new topic for deleted and stops, if no source broker has heard of it yet."},
+			{"D63", "versioned", Changed, "With recheck, a restart, a coordinator move or a delayed write lets the sync restore a revoked " +
+				"ACL, an old config or an old group offset."},
+			{"D66", "even-if-paused", Changed, "With before-mirroring, a topic that is paused before its alignment is promoted without " +
+				"the source's configs."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},

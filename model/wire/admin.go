@@ -40,6 +40,8 @@ type MirrorTopicsRequest struct {
 	Number      uint32        // of the admin's request, growing, the same in every attempt (D47); 0: a broker asks
 	Client      id.Node       // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // ActualState is one partition's actual state as a broker read it from its coordinator.
@@ -76,6 +78,7 @@ type CreateMirrorRequest struct {
 	Mirror      *record.MirrorRecord
 	Client      id.Node // who asked first; None until a broker forwards it
 	Correlation uint32
+	Number      uint32 // as in MirrorTopicsRequest
 }
 
 // CreateMirrorResponse answers InvalidClusterMirrorName or ClusterMirrorAlreadyExists where it is refused.
@@ -126,6 +129,8 @@ type CreatePartitionsRequest struct {
 	Mirror      id.Mirror // 0, or whose mirror-wide work asks: then only topics that it is to mirror are grown
 	Client      id.Node   // who asked first; None until a broker forwards it
 	Correlation uint32
+
+	Synced record.SourceVersion // of a metadata sync: what it has read
 }
 
 // CreatePartitionsResponse has one result per topic, in the order of the request. Code is for the request as a whole.
