@@ -105,7 +105,8 @@ var Table = [Count]Property{
 	TopicIdentity: {ID: "topic-identity",
 		Doc: "a log never mixes records of different topic ids"},
 	MetadataSync: {ID: "metadata-sync",
-		Doc: "partition counts, configs and ACLs sync in bounded time, once, and not while paused or stopped"},
+		Doc: "partition counts, configs and ACLs sync in bounded time, once, and not while paused or stopped; " +
+			"no sync restores an older config, ACL or group offset"},
 	ClientEpoch: {ID: "client-epoch",
 		Doc: "the epoch of a consumer's position or committed offset never exceeds the partition's leader epoch"},
 	GroupOffset: {ID: "group-offset",

@@ -19,8 +19,8 @@ func (r *Replica) becomeFollower(env *Env) {
 	e := env.Out.Emit(event.BecameFollower, r.ID())
 	e.LeaderEpoch, e.Peer = r.Reg.LeaderEpoch, r.Reg.Leader
 	r.fetches = max(r.fetches+1, firstCorrelation(env)) // an answer under way is of another leader epoch
-	r.heardCuts = 0
 	r.side.Drop()
+	r.heardCuts = 0
 	r.fetch(env)
 }
 

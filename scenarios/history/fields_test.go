@@ -15,6 +15,7 @@ func TestRowsHaveTheSchema(t *testing.T) {
 	implied := map[event.Kind][]string{
 		event.Appended:      {"BatchEpoch", "Offset", "End", "ProducerID", "Sequence"},
 		event.Compacted:     {"Sequence"},
+		event.Refilled:      {"Offset", "End"},
 		event.ConfigValue:   {"From"},
 		event.ConfigChanged: {"From"},
 	}
