@@ -20,9 +20,7 @@ type SideLog struct {
 	batches  []*record.Batch
 	read     version // of the log that batches come from
 
-	// followed is the version of the last response that the fetcher acted on. A gap that was copied from it may rely on a record
-	// that has not been copied yet, and that a later version may lack.
-	followed version
+	followed version // of the last response that the fetcher acted on
 }
 
 // version identifies a leader's log up to appends and compaction. The zero value is no log's.
@@ -60,13 +58,18 @@ func (s *SideLog) Defers(log *plog.Log, keep int64, res *wire.FetchResponse) boo
 	if s.read != versionOf(res) {
 		s.Drop()
 	}
-	mayLackCause := s.followed != versionOf(res) && log.CleanedEnd() >= log.End()
-	if s.DefersTruncation(log, keep, res.LogStart) || mayLackCause && s.start(log.FirstGap(res.LogStart), keep) {
+	if s.DefersTruncation(log, keep, res.LogStart) || s.distrustsGaps(log, res) && s.start(log.FirstGap(res.LogStart), keep) {
 		return true
 	}
 	s.followed = versionOf(res)
 	log.ShareGaps(res.CleanedEnd)
 	return false
+}
+
+// distrustsGaps reports whether a gap of log may rely on a record that log has not copied yet, and that the leader has truncated since.
+// No fetch would diverge then. A restart lowers CleanedEnd to the log end offset, so that counts too.
+func (s *SideLog) distrustsGaps(log *plog.Log, res *wire.FetchResponse) bool {
+	return log.CleanedEnd() >= log.End() && s.followed != versionOf(res)
 }
 
 // DefersTruncation is like Defers, for a truncation that no response has just asked for. Gaps below sourceStart cannot be refilled.
