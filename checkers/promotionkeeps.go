@@ -107,8 +107,10 @@ func (c *promotionKeeps) commit(e replicaEvent, from int64) {
 		switch b := entries[i].Batch; {
 		case b.Control == record.Commit:
 			c.commitTransaction(e, entries[:i], b.ProducerID)
-		case !b.Transactional:
-			c.add(e, &entries[i])
+		case b.Transactional:
+			c.add(e, &entries[i], owed.Released) // not owed before its marker, but it can be deleted before that
+		default:
+			c.add(e, &entries[i], owed.Owed)
 		}
 	}
 }
@@ -121,24 +123,24 @@ func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry
 		case !b.IsData() && before[i].Now != nil:
 			return
 		case !e.log.Hidden(b):
-			c.add(e, &before[i])
+			c.add(e, &before[i], owed.Owed)
 		}
 	}
 }
 
 // add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time.
-func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry) {
+func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status) {
 	if entry.Now == nil {
 		return
 	}
 	list := c.list(e)
 	for i, r := range entry.Now.Records {
-		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index}
+		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index, Status: status}
 		switch known := list.Find(fresh.Offset, r); {
 		case fresh.Offset < e.log.Start:
 		case known == nil:
 			list.Add(fresh)
-		case known.Status != owed.Deleted && e.current():
+		case status == owed.Owed && known.Status != owed.Deleted && e.current():
 			*known = fresh
 		}
 	}

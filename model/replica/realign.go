@@ -37,7 +37,7 @@ func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env 
 	if !suspect || r.follower(req.Replica) == nil || env.Config.AbsentReplicas() != protocol.AbsentRealigns {
 		return false
 	}
-	end, differs := r.sharedEnd(req)
+	end, differs := r.sharedEnd(req, env)
 	if differs {
 		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, req.LastFetchedEpoch, end
 	}
@@ -63,14 +63,14 @@ func (r *Replica) collides(req *wire.FetchRequest, res *wire.FetchResponse) bool
 }
 
 // sharedEnd returns the highest offset up to which the follower's log can match this one, and whether it has to be truncated there.
-func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
+func (r *Replica) sharedEnd(req *wire.FetchRequest, env *Env) (end int64, differs bool) {
 	start, last := r.Log.Start(), req.Tail.Last
 	if req.LastFetchedEpoch < 0 || last != nil && last.Last < start {
 		// Nothing can be compared. The follower restarts at this log's start, which also clears its producer state.
 		return start, last != nil || req.FetchOffset > start
 	}
 	for _, b := range []*record.Batch{req.Tail.LastData, last} {
-		if b != nil && b.Last >= start && !r.holds(b) {
+		if b != nil && b.Last >= start && !r.holds(b) && !r.hasCompacted(b, env) {
 			return r.endBelow(b.Base), true
 		}
 	}
@@ -80,6 +80,14 @@ func (r *Replica) sharedEnd(req *wire.FetchRequest) (end int64, differs bool) {
 	// If the follower's log ends in a compaction gap, this log must have no records there.
 	next := r.Log.Read(end, math.MaxInt64, 1)
 	return end, end < req.FetchOffset && len(next) > 0 && next[0].Base < req.FetchOffset
+}
+
+// hasCompacted reports whether this log had b, and its cleaner has removed records of it. The follower would otherwise drop b and every
+// committed batch after it. Only the leader epoch can show that, so it needs the distinct epochs of alignment-truncation=divergence.
+func (r *Replica) hasCompacted(b *record.Batch, env *Env) bool {
+	log := r.Log
+	inGap := log.FirstGap(b.Base) <= b.Last && b.Last < log.End()
+	return inGap && log.EpochAt(b.Last) == b.LeaderEpoch && env.Config.TruncatesOnlyAtDivergence()
 }
 
 // endBelow returns where this log's batches below offset end. It lets a follower drop a whole compaction gap in one round trip.

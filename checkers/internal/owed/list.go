@@ -15,7 +15,8 @@ type Status uint8
 const (
 	// Owed records must be readable whenever the cluster becomes writable.
 	Owed Status = iota
-	// Released records were left behind by a failover, or their loss has been reported. They are owed again if they are committed again.
+	// Released records are not owed until they are committed, or committed again. They have no COMMIT marker, a failover has left them
+	// behind, or their loss has been reported.
 	Released
 	// Deleted records were removed on purpose. They stay so, although an election can bring them back for a while.
 	Deleted
