@@ -21,11 +21,13 @@ const hotLoopBound = 200
 // states and positions, what the state machine begins and ends, a consumer that moves on that cluster, committed offsets but an
 // admin's. Counted so by group and cluster are its joins and what its coordinator stores of its member, and by mirror and cluster
 // the passes of mirror-wide work. What a record costs is not counted, as there may be any number of them. Each second in which
-// there is such an event is an occasion.
+// there is such an event is an occasion. The work that requests explain comes on top of the bound.
 type noHotLoop struct {
 	plain
 	perCluster[busySecond]
 	beside []besidePartitions // ordered by cluster, mirror and group
+
+	requests requestedWork
 }
 
 // besidePartitions is the newest second of a mirror or a group on a cluster.
@@ -42,6 +44,8 @@ type busySecond struct {
 	count     int
 	elections int
 	first     uint64 // the index of the first of them
+	reported  bool
+	fetched   int64 // the highest offset of a successful mirror fetch
 }
 
 // attempts are the kinds that are counted, FetchAnswered only where it gives nothing.
@@ -56,27 +60,31 @@ var attempts = []event.Kind{event.PartitionChanged, event.BecameLeader, event.Be
 func (*noHotLoop) Properties() []ID { return []ID{NoHotLoop} }
 
 // Kinds are the events that it looks at.
-func (*noHotLoop) Kinds() []event.Kind { return slices.Clone(attempts) }
+func (*noHotLoop) Kinds() []event.Kind { return slices.Concat(attempts, requestKinds) }
 
 // Clone copies the counts.
 func (c *noHotLoop) Clone() Checker {
-	return &noHotLoop{perCluster: c.clone(), beside: slices.Clone(c.beside)}
+	return &noHotLoop{perCluster: c.clone(), beside: slices.Clone(c.beside), requests: slices.Clone(c.requests)}
 }
 
 // AppendState appends the counts.
 func (c *noHotLoop) AppendState(dst []byte) []byte {
 	for i := range c.rows {
-		dst = ledger.Words(dst, uint64(c.rows[i].count), uint64(c.rows[i].elections))
+		x := &c.rows[i]
+		dst = ledger.Words(dst, uint64(x.count)<<1|id.Bit64(x.reported), uint64(x.elections), uint64(x.fetched))
 	}
 	for i := range c.beside {
 		x := &c.beside[i]
-		dst = ledger.Words(dst, uint64(x.cluster)<<32|uint64(x.mirror)<<16|uint64(x.group), uint64(x.count))
+		dst = ledger.Words(dst, uint64(x.cluster)<<32|uint64(x.mirror)<<16|uint64(x.group), uint64(x.count)<<1|id.Bit64(x.reported))
 	}
-	return dst
+	return c.requests.appendState(dst)
 }
 
 // Observe counts e. A second that has too many is reported once.
 func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
+	if c.requests.observe(l, e) {
+		return
+	}
 	cl := triesOn(l, e)
 	if cl == ledger.NoCluster {
 		return
@@ -86,13 +94,21 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		*x = busySecond{second: second, first: e.Index}
 		r.Exercised(NoHotLoop)
 	}
+	if e.Kind == event.MirrorFetched && e.To == codes.OK && e.Cause == 0 && e.Offset > x.fetched {
+		x.fetched = e.Offset
+		return // the previous fetch brought records
+	}
 	if cause := event.ChangeCause(e.Cause); e.Kind == event.PartitionChanged && x.count < hotLoopBound &&
 		(cause == event.CleanElection || cause == event.UncleanElection) {
 		x.count = x.elections // the work that each election causes is not a repetition; the elections themselves still add up
 		x.elections++
 	}
-	if x.count++; x.count == hotLoopBound+1 {
-		more := "more than " + ledger.Num(hotLoopBound) + " events during second " + ledger.Num(int64(x.second)-1)
+	if x.count++; x.count <= hotLoopBound || x.reported {
+		return
+	}
+	if bound := hotLoopBound + c.requests.allowance(cl, e.Partition, e.At); x.count > bound {
+		x.reported = true
+		more := "more than " + ledger.Num(int64(bound)) + " events during second " + ledger.Num(int64(x.second)-1)
 		r.Violated(NoHotLoop, ledger.Complaint(looping(l, cl, e)+" is in a busy loop: "+more+" of the run; the last was '"+
 			e.Kind.String()+"' on "+l.Name(e.Node),
 			"the first event of that second", more, x.first, e))

@@ -3,6 +3,7 @@ package checkers
 import (
 	"testing"
 
+	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -95,6 +96,56 @@ func TestHotLoopIsToldWhereItIs(t *testing.T) {
 			t.Errorf("%v and %v: %v", c.event.Kind, c.other.Kind, v.Violations)
 		case c.words != "" && (v.Count != 1 || v.Violations[0].Sentence != c.words):
 			t.Errorf("%v and %v: %v, want %q", c.event.Kind, c.other.Kind, v.Violations, c.words)
+		}
+	}
+}
+
+// A request explains a bounded number of events, on the partitions that it concerns, until shortly after its response.
+func TestRequestsDoNotHideALoop(t *testing.T) {
+	const requests, start = 5, 100 * id.Second
+	const explained = hotLoopBound + requests*eventsPerRequest
+	for _, c := range []struct {
+		name   string
+		api    uint8
+		index  uint16 // of the partition that the requests name
+		after  id.Duration
+		events int
+		want   uint64
+	}{
+		{"requested work", codes.APIElectLeaders, 0, 0, explained, 0},
+		{"more than requested", codes.APIElectLeaders, 0, 0, explained + 1, 1},
+		{"after the requests", codes.APIElectLeaders, 0, id.Second, hotLoopBound + 1, 1},
+		{"elections of another partition", codes.APIElectLeaders, 1, 0, hotLoopBound + 1, 1},
+		{"stops of the topic", codes.ActionStop, 1, 0, explained, 0},
+		{"descriptions", codes.APIDescribeMirrors, 0, 0, hotLoopBound + 1, 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			b := booted()
+			b.on(event.BecameFollower, a1, event.Event{}).Partition.Index = c.index
+			for op := range uint32(requests) {
+				for _, e := range []event.Event{{Kind: event.AdminCalled, To: c.api}, {Kind: event.AdminReturned}} {
+					x := b.on(e.Kind, p1, e)
+					x.At, x.Op, x.From, x.Partition.Index = start, op+1, uint8(clusterA), c.index
+				}
+			}
+			for range c.events {
+				b.on(event.Truncated, a1, event.Event{}).At = start + c.after
+			}
+			if v := verdictOf(t, judge(t, b.events), NoHotLoop.String()); v.Count != c.want {
+				t.Errorf("%d violations, want %d: %v", v.Count, c.want, v.Violations)
+			}
+		})
+	}
+}
+
+func TestFetchesThatAdvanceAreNoLoop(t *testing.T) {
+	for step, want := range map[int64]uint64{0: 1, 1: 0} {
+		b := booted()
+		for i := range int64(2 * hotLoopBound) {
+			b.on(event.MirrorFetched, b0, event.Event{Peer: a0, Mirror: mirrorM, Offset: 1 + i*step}).At = 100 * id.Second
+		}
+		if v := verdictOf(t, judge(t, b.events), NoHotLoop.String()); v.Count != want {
+			t.Errorf("step %d: %d violations, want %d", step, v.Count, want)
 		}
 	}
 }

@@ -22,6 +22,9 @@ const (
 	APIDeleteMirror    = 16 // To of AdminCalled, where it is no action
 	APIDescribeMirrors = 18
 
+	APIElectLeaders                = 10
+	APIAlterPartitionReassignments = 106
+
 	AcksNone = 0
 	AcksAll  = 255 // -1 in eight bits
 )

@@ -29,6 +29,12 @@ func TestCodesAreThoseOfTheWire(t *testing.T) {
 	if wire.DeleteMirror != APIDeleteMirror {
 		t.Errorf("DeleteMirror is %d in an event, not %d", wire.DeleteMirror, APIDeleteMirror)
 	}
+	if wire.ElectLeaders != APIElectLeaders {
+		t.Errorf("ElectLeaders is %d in an event, not %d", wire.ElectLeaders, APIElectLeaders)
+	}
+	if wire.AlterPartitionReassignments != APIAlterPartitionReassignments {
+		t.Errorf("AlterPartitionReassignments is %d in an event, not %d", wire.AlterPartitionReassignments, APIAlterPartitionReassignments)
+	}
 	if all := wire.AcksAll; uint8(all) != AcksAll {
 		t.Errorf("acks=all is %d in an event, not %d", uint8(all), AcksAll)
 	}
