@@ -236,6 +236,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	}
 	h := cp.holder
 	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
+	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored))
 	for _, d := range cp.decided {
 		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
 	}

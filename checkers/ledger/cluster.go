@@ -44,6 +44,7 @@ type ClusterPart struct {
 	looked       lookedUp       // the answer to the last position lookup
 	Failure      failure
 	retry        retry
+	unmirrored   id.Set // the leaders that had records when their last lookup found no LME
 	recovering   recovery      // the latest request
 	recovered    uint64        // the event that called the latest successful one
 	moved        uint64        // the event at which the state last changed
@@ -267,6 +268,9 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 // foldGone takes in that a replica is there no more, for good or until its broker starts again.
 func (l *Ledger) foldGone(pt *Part, s *Shadow, e *event.Event) {
 	if s.forgetRole(); e.Kind == event.ReplicaRemoved {
+		if h := &pt.In[l.Cluster(e.Node)].holder; h.node == e.Node && !s.deleted {
+			h.removedStart = max(h.removedStart, s.Start)
+		}
 		s.remove()
 	}
 	if reassigned := e.Cause == 1; e.Kind == event.ReplicaRemoved && !reassigned {

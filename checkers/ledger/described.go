@@ -13,7 +13,7 @@ import (
 type failure struct {
 	reason   record.Reason
 	Attempts int16
-	guards   bool // when it first failed for this reason, the leader had records that mirroring could overwrite
+	guards   bool // the leader that found no LME had records that mirroring could overwrite
 }
 
 // Description is what DescribeMirrors answered of a partition.
@@ -29,8 +29,10 @@ type Description struct {
 	Offset   int64
 }
 
-func failureOf(e *event.Event) failure {
-	return failure{reason: record.Reason(e.Cause), Attempts: int16(e.Digest)}
+// fold applies a StateStored event.
+func (f *failure) fold(e *event.Event) {
+	f.reason, f.Attempts = record.Reason(e.Cause), int16(e.Digest)
+	f.guards = f.guards && f.reason == record.PositionMissing
 }
 
 // foldDescribed keeps the last answer of each mirror, newest last. The list is replaced, never changed in place: clones share

@@ -18,6 +18,8 @@ type holder struct {
 	confirmed int64 // no batch that it holds below this offset has a fate
 	unclean   bool  // there was an unclean election since a leader last took over
 	dark      bool  // the whole ISR has lost power since then
+
+	removedStart int64 // the log start offset of its log, if a reassignment has removed that since it took over
 }
 
 // tracker applies one event to the history of a partition on a cluster.
@@ -126,10 +128,10 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 		s = NewShadow()
 	}
 	if old := t.Log(h.node, t.pt.ID); (h.unclean || h.dark) && old != nil {
-		t.reused(s, max(old.Start, min(old.lostStart, old.LostEnd)))
+		t.reused(s, max(old.Start, min(old.lostStart, old.LostEnd), h.removedStart))
 	}
 	changed := h.node != n || h.dark
-	h.node, h.epoch, h.confirmed = n, epoch, 0
+	h.node, h.epoch, h.confirmed, h.removedStart = n, epoch, 0, 0
 	for i := range t.cp.History.Batches {
 		x := &t.cp.History.Batches[i]
 		y, faulted := s.At(x.Base), h.unclean || h.dark && x.Base < s.LostEnd

@@ -160,6 +160,9 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, e *event.Event) {
 	if cp.looked.known = e.To == codes.OK; !cp.looked.known {
 		return
 	}
+	if cp.unmirrored = cp.unmirrored.Without(e.Node); e.Cause != 1 && l.Log(e.Node, e.Partition).hasRecords() {
+		cp.unmirrored = cp.unmirrored.With(e.Node)
+	}
 	a := Alignment{Cluster: c, Source: l.SourceCluster(c, e.Mirror), Mirror: e.Mirror, Run: l.Entry(cp, e.Mirror).Run,
 		Found: e.Cause == 1, Epoch: e.BatchEpoch, Offset: e.Offset}
 	if own := cp.recalled; own.Known && own.Mirror == e.Mirror {

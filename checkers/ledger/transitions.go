@@ -17,10 +17,11 @@ const maxProposed = 32
 func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) {
 	x, deposed := l.Entry(cp, e.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
-		f := failureOf(e)
-		f.guards = f.reason == record.PositionMissing && (cp.Failure.guards || l.Log(e.Peer, e.Partition).hasRecords())
-		cp.Failure = f
+		cp.Failure.fold(e)
 		cp.retry.fold(e)
+	}
+	if record.Reason(e.Cause) == record.PositionMissing && cp.unmirrored.Has(e.Peer) {
+		cp.Failure.guards = true // a deposed coordinator's write can be committed too, and the next leader only repeats it
 	}
 	if run := int32(e.Offset); deposed && (run < x.Run || run == x.Run && x.state == record.Stopped) {
 		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
