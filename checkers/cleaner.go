@@ -11,6 +11,7 @@ import (
 
 // checkCleaner verifies, for durability, what a cleaner has removed from one batch. The batch must be below the last stable offset,
 // and each removed record must be aborted or superseded. A scenario that lists the offsets to keep is held only to the first rule.
+// It may also expire a transaction marker, once no batch of the transaction is left.
 func checkCleaner(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	r.Exercised(Durability)
 	s, where := pt.Replicas[e.Node], l.Replica(pt, e.Node)
@@ -24,10 +25,15 @@ func checkCleaner(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 			"compaction removed records up to offset "+ledger.Num(e.End), 0, e)))
 		return
 	}
-	if byKey := e.Cause == 1; !byKey || len(l.Cut) == 0 || l.Cut[0].Now == nil {
-		return
+	var why string
+	switch byKey := e.Cause == 1; {
+	case len(l.Cut) == 0 || l.Cut[0].Now == nil:
+	case byKey:
+		why = wronglyCleaned(s, l.Cut[0].Now, e.Batch, stable)
+	case !l.Cut[0].Now.IsData():
+		why = wronglyExpired(s, l.Cut[0].Now)
 	}
-	if why := wronglyCleaned(s, l.Cut[0].Now, e.Batch, stable); why != "" {
+	if why != "" {
 		did := "the cleaner of " + where + " compacted " + ledger.Contents(l.Cut[0].Now)
 		r.Violated(Durability, ledger.Complaint(did+", but "+why, why, did, l.Cut[0].Index, e))
 	}
@@ -49,6 +55,17 @@ func wronglyCleaned(s *Shadow, b, left *record.Batch, stable int64) string {
 		if !kept && offset >= s.Start && !superseded(s, keyOf(b, i), offset, stable) {
 			return "offset " + ledger.Num(offset) + " held the newest committed value of its key"
 		}
+	}
+	return ""
+}
+
+// wronglyExpired says why a control batch may not be removed. It returns "" if it may.
+func wronglyExpired(s *Shadow, marker *record.Batch) string {
+	if marker.Control != record.Commit && marker.Control != record.Abort {
+		return "only transaction markers expire"
+	}
+	if left := s.BatchesEndedBy(marker); len(left) > 0 {
+		return "its transaction still has " + ledger.Spell(left[0])
 	}
 	return ""
 }

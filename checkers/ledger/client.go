@@ -210,6 +210,9 @@ func (l *Ledger) foldClient(e *event.Event) {
 	case event.AdminReturned:
 		l.client(e.Node).adminReturned(e)
 		l.foldRecovery(e)
+		l.foldDeletionReturned(e)
+	case event.LogCleaned:
+		l.foldDeletionCalled(e)
 	}
 }
 

@@ -113,7 +113,8 @@ func (pt *Part) clone(c *Part) {
 }
 
 func (x *Losses) lists() []*LossList {
-	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.faulted, &x.owed, &x.orphans}
+	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.faulted, &x.owed, &x.orphans,
+		&x.returned}
 }
 
 // AppendState appends what later answers and verdicts depend on, in the order of ids and without indexes and times, and so what
@@ -236,7 +237,10 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	}
 	h := cp.holder
 	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
-	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored))
+	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart))
+	for _, d := range cp.deleting {
+		dst = Words(dst, uint64(d.before), uint64(d.reached))
+	}
 	for _, d := range cp.decided {
 		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
 	}

@@ -26,6 +26,9 @@ type ClusterPart struct {
 	History committed.History
 	holder  holder
 
+	deleting     []deletion // never changed in place
+	highestStart int64      // the highest log start offset that a leader has had
+
 	// The latest fault outside the fault model. It excuses only the damage that History records.
 	ExcusedBelow int32 // it deposed the leaders of lower epochs
 	Excuse       string
@@ -44,7 +47,7 @@ type ClusterPart struct {
 	looked       lookedUp       // the answer to the last position lookup
 	Failure      failure
 	retry        retry
-	unmirrored   id.Set // the leaders that had records when their last lookup found no LME
+	unmirrored   id.Set        // the leaders that had records when their last lookup found no LME
 	recovering   recovery      // the latest request
 	recovered    uint64        // the event that called the latest successful one
 	moved        uint64        // the event at which the state last changed
@@ -206,6 +209,9 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.Was.HW = s.HighWatermark
 		s.show(e.Offset)
 		l.track(pt, l.Cluster(e.Node), e).raised(s, l.Was.HW)
+		if l.leadsStanding(pt, e.Node) {
+			pt.noteReturned(l.Cluster(e.Node), s, l.Was.HW)
+		}
 	case event.EpochAdded:
 		x := Epoch{e.BatchEpoch, e.Offset}
 		if l.Was.Epoch = NoEpoch; s.Role == NoRole || s.resumesEpoch(x) {
@@ -221,6 +227,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldTruncated(pt, s, e)
 	case event.StartMoved:
 		l.track(pt, l.Cluster(e.Node), e).expired(s, s.moveStart(e.Offset))
+		pt.In[l.Cluster(e.Node)].noteLogStart(s)
 		l.forget(pt)
 	case event.Compacted:
 		l.foldCompacted(pt, s, e)
@@ -259,6 +266,8 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	if h := &t.cp.holder; !s.deleted && e.LeaderEpoch >= h.epoch {
 		t.takeOver(e.Node, e.LeaderEpoch)
 		t.raised(s, 0)
+		t.cp.noteLogStart(s)
+		pt.noteReturned(t.c, s, 0)
 		h.unclean, h.dark = false, false
 		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
 	}

@@ -66,6 +66,10 @@ type LossReport struct {
 	// Unexplained is the committed records that are gone without a justified fate, including orphans. They violate loss-accounted.
 	Unexplained []LostRecord
 	Undeleted   []LostRecord // kept by a copy, because the tombstone that deleted the key expired before it was mirrored
+	Returned    []LostRecord // served again at some time after a successful DeleteRecords
+	// Unaborted and Uncommitted are the records whose ABORT or COMMIT marker expired before a replica copied it. On that replica their
+	// transaction is open, or has the opposite outcome.
+	Unaborted, Uncommitted []LostRecord
 
 	Turned     []TurnedTransaction // committed by their coordinator, and aborted at the destination by the stop
 	Hanging    []HangingTransaction
@@ -89,12 +93,17 @@ type GroupReport struct {
 func (l *Ledger) LossReports() []LossReport {
 	var all []LossReport
 	for _, x := range l.Index {
-		if pt := l.Parts[x.Slot]; (pt.Loss.Judged(pt) || len(pt.Loss.faulted.All())+len(pt.Loss.trimmed.All())+len(l.undeleted(pt)) > 0 ||
-			l.hangs(pt)) && !l.Topics[pt.Topic].Internal {
+		if pt := l.Parts[x.Slot]; !l.Topics[pt.Topic].Internal && l.worthReporting(pt) {
 			all = append(all, l.lossReport(pt))
 		}
 	}
 	return all
+}
+
+func (l *Ledger) worthReporting(pt *Part) bool {
+	x := &pt.Loss
+	return x.Judged(pt) || l.hangs(pt) || len(x.faulted.All())+len(x.trimmed.All())+len(x.returned.All())+len(l.undeleted(pt)) > 0 ||
+		len(l.unmarked(pt, record.Abort))+len(l.unmarked(pt, record.Commit)) > 0
 }
 
 // LossReport is the report of partition p.
@@ -123,6 +132,8 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Unexplained = l.records(pt, slices.Concat(unexplained, x.Unexplained.All(), l.Orphans(pt)))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
 	r.Groups, r.Undeleted = l.groupReports(pt), l.records(pt, l.undeleted(pt))
+	r.Returned = distinct(l.records(pt, x.returned.All()))
+	r.Unaborted, r.Uncommitted = l.unmarked(pt, record.Abort), l.unmarked(pt, record.Commit)
 	r.BothWritable = pt.sides.duration(l.Now)
 	return r
 }

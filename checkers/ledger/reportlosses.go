@@ -39,6 +39,7 @@ type Losses struct {
 	faulted     LossList
 	owed        LossList // what the active cluster has truncated and not copied again yet
 	orphans     LossList // see Orphans
+	returned    LossList // deleted by a successful DeleteRecords, and served again
 	turned      []turned // by stops, in order; copied before it is changed
 }
 

@@ -121,6 +121,9 @@ func (r *LossReport) headings() []heading {
 		{"followed", "truncated from the destination to match the source", r.Followed},
 		{"copied again", "truncated, but still on the new source or the active cluster", r.Recopied},
 		{"undeleted", "kept by the copy, because the source's tombstone expired before it was mirrored", r.Undeleted},
+		{"returned", "served again after DeleteRecords had succeeded", r.Returned},
+		{"unaborted", "aborted, but open or committed on a replica that missed the expired ABORT marker", r.Unaborted},
+		{"uncommitted", "committed, but open or aborted on a replica that missed the expired COMMIT marker", r.Uncommitted},
 	}
 }
 

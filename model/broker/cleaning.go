@@ -26,5 +26,8 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
 	if r := b.find(c.Partition); r != nil && !r.Failed {
 		r.Log.Compact(c.Keep, env.Out)
+		if c.ExpireMarkers {
+			r.Log.ExpireMarkers(c.Keep, env.Out)
+		}
 	}
 }

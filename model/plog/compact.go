@@ -16,7 +16,7 @@ import (
 // As in Kafka the newest batch is never touched (the active segment is not cleaned), what is not decided is not (the cleaner
 // ends at the last stable offset), and the batch that holds the last sequence of a producer stays without records. With keep
 // nil, so does the last batch of the pass (Cleaner.cleanInto). Control batches stay, and so do tombstones: Kafka removes markers
-// without records, and tombstones, delete.retention.ms later, which is 24 hours.
+// without records, and tombstones, delete.retention.ms later, which is 24 hours. See [Log.ExpireMarkers].
 func (l *Log) Compact(keep []int64, out *node.Effects) {
 	n := l.cleanable()
 	if n == 0 {

@@ -67,6 +67,8 @@ type RetentionCommand struct {
 type CompactCommand struct {
 	Partition id.Partition
 	Keep      []int64 // the offsets of the records that stay; nil: the newest of each key
+
+	ExpireMarkers bool // Keep applies to transaction markers too
 }
 
 // MoveControllerCommand has a metadata log give the active role to another controller, as when the present one resigns.

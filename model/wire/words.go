@@ -227,7 +227,7 @@ func (b *RetentionCommand) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *CompactCommand) Words(dst []uint64) []uint64 {
-	dst = append(dst, uint64(b.Partition.Word()), id.Bit64(b.Keep != nil), uint64(len(b.Keep)))
+	dst = append(dst, uint64(b.Partition.Word()), id.Bit64(b.Keep != nil)|id.Bit64(b.ExpireMarkers)<<1, uint64(len(b.Keep)))
 	for _, offset := range b.Keep {
 		dst = append(dst, uint64(offset))
 	}

@@ -203,7 +203,9 @@ func drawStep(t *rapid.T, s *Scenario, depth int) Step {
 func drawAct(t *rapid.T, s *Scenario) Act {
 	switch rapid.IntRange(0, 14).Draw(t, "act") {
 	case 14:
-		return &Compact{drawTP(t, s), rapid.SampledFrom([][]int64{nil, {0}, {3, 7, 1 << 53}}).Draw(t, "keep")}
+		a := &Compact{Partition: drawTP(t, s), Keep: rapid.SampledFrom([][]int64{nil, {0}, {3, 7, 1 << 53}}).Draw(t, "keep")}
+		a.KeepMarkers = a.Keep != nil && rapid.Bool().Draw(t, "markers")
+		return a
 	case 13:
 		return &Retention{drawTP(t, s), rapid.Int64Range(1, 1<<53).Draw(t, "before")}
 	case 0:

@@ -44,19 +44,33 @@ func (a *Retention) Simpler() []Act { return nil }
 //
 //	compact A/orders-0
 //	compact A/orders-0 keep=0,3,7
+//	compact A/orders-0 keep=markers,0,3,7
 //
-// It has completed at once.
+// A COMMIT or ABORT marker that is not named expires once no batch of its transaction is left, as after delete.retention.ms.
+// The word markers names all of them. It has completed at once.
 type Compact struct {
 	Partition TP
 	Keep      []int64 // ascending; nil: by key
+
+	KeepMarkers bool // no transaction marker expires, even if Keep omits it
 }
+
+// allMarkers stands for the offsets of all markers in keep=.
+const allMarkers = "markers"
 
 func parseCompact(l *line) Act {
 	a := &Compact{Partition: l.tp()}
 	if l.more() {
 		key, value := l.option("compact", "keep=OFFSET,OFFSET")
 		for _, text := range l.list(key+"="+value, value) {
-			a.Keep = append(a.Keep, l.number(key+"="+value, text, 0, 1<<53))
+			if text == allMarkers {
+				a.KeepMarkers = true
+			} else {
+				a.Keep = append(a.Keep, l.number(key+"="+value, text, 0, 1<<53))
+			}
+		}
+		if l.err == nil && a.Keep == nil {
+			l.fail(key+"="+value, "the list has no offset", "keep=markers,OFFSET")
 		}
 		if l.err == nil && !slices.IsSorted(a.Keep) {
 			l.fail(key+"="+value, "offsets must be in ascending order")
@@ -71,7 +85,11 @@ func (a *Compact) Keyword() string { return "compact" }
 // AppendText appends the line.
 func (a *Compact) AppendText(dst []byte) []byte {
 	dst = append(dst, "compact "+a.Partition.String()...)
-	return appendList(dst, "keep", mapped(a.Keep, func(offset int64) string { return strconv.FormatInt(offset, 10) }))
+	keep := mapped(a.Keep, func(offset int64) string { return strconv.FormatInt(offset, 10) })
+	if a.KeepMarkers && len(keep) > 0 {
+		keep = slices.Insert(keep, 0, allMarkers)
+	}
+	return appendList(dst, "keep", keep)
 }
 
 // Simpler is by key.

@@ -202,6 +202,7 @@ func TestMalformedRequests(t *testing.T) {
 		{"create-partitions t on B partitions=0", `"partitions=0": invalid number; accepted: an integer from 1 to 1000`},
 		{"delete-records A/t-0 upto=3", `"upto=3": unknown option for delete-records; accepted: before=N`},
 		{"compact A/t-0 keep=3,1", `"keep=3,1": offsets must be in ascending order`},
+		{"compact A/t-0 keep=markers", `"keep=markers": the list has no offset; accepted: keep=markers,OFFSET`},
 		{"compact A/t-0 keep=a", `"keep=a": invalid number; accepted: an integer from 0 to 9007199254740992`},
 		{"retention A/t-0", `incomplete statement; accepted: an option`},
 		{"retention A/t-0 before=0", `"before=0": invalid number; accepted: an integer from 1 to 9007199254740992`},

@@ -45,6 +45,7 @@ func (g *generator) compaction(cluster string) format.Act {
 	case kind == 2 && (cluster == "A" || cluster == "B") && len(g.groups()) > 0:
 		a.Partition = g.internal(cluster, format.GroupTopic)
 	case kind > 4:
+		a.KeepMarkers = true // no replica of a generated run is delete.retention.ms behind
 		step := int64(2 + g.ask(compactionOf, 3))
 		for offset := int64(g.ask(compactionOf, int(step))); offset < 2*mostRecords; offset += step {
 			a.Keep = append(a.Keep, offset)

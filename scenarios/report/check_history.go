@@ -178,8 +178,15 @@ func (r *CheckedHistory) warnings() []string {
 	if !r.hasData {
 		list = append(list, "no record is written in this history")
 	}
-	if slices.ContainsFunc(r.Ledger.LossReports(), func(x checkers.LossReport) bool { return len(x.Undeleted) > 0 }) {
+	losses := r.Ledger.LossReports()
+	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Undeleted) > 0 }) {
 		list = append(list, "a deleted key survives on a copy, because its tombstone expired before it was mirrored")
+	}
+	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Returned) > 0 }) {
+		list = append(list, "records were served again after DeleteRecords had succeeded")
+	}
+	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Unaborted)+len(x.Uncommitted) > 0 }) {
+		list = append(list, "a transaction has another outcome on a replica, because its marker expired before it was copied")
 	}
 	if runner.AnyIs(r.Verdicts, checkers.NotPromised) {
 		list = append(list, "a fault outside the fault model excused a property")

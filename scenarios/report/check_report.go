@@ -27,6 +27,8 @@ type HistoryReport struct {
 
 	Strict   bool     `json:"strict"`   // warnings make the verdict unknown
 	Warnings []string `json:"warnings"` // skipped events or checks, no records, or an excused property
+
+	LossReport []runner.ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }
 
 // HistoryViolation is one violation, with the indexes of the events that show it, and their lines in the file; 0 where a fact
@@ -51,7 +53,8 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 	rep := &HistoryReport{Schema: "mirrorsim.check/1", Version: runner.Version, File: file, About: r.About, Verdict: r.Verdict(),
 		Complete: r.Complete, SecondPhase: r.Lived, Properties: []runner.ReportProperty{}, Violations: []HistoryViolation{},
 		NotPromised: []runner.ReportExcuse{}, Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
-		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped, Strict: r.Strict, Warnings: r.warnings()}
+		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped, Strict: r.Strict, Warnings: r.warnings(),
+		LossReport: runner.ReportRecords(r.Ledger)}
 	for _, v := range r.Table() {
 		rep.Properties = append(rep.Properties, runner.ReportProperty{ID: v.Property, Verdict: narrate.Status(v.Status), Occasions: v.Occasions, Violations: v.Count})
 		for _, x := range v.Violations {

@@ -118,3 +118,72 @@ func TestExpiredTombstone(t *testing.T) {
 		})
 	}
 }
+
+func TestDeletedRecordsThatReturn(t *testing.T) {
+	const (
+		failback = "testdata/harm/deleted-records-return.scn"
+		election = "testdata/harm/election-undoes-a-deletion.scn"
+		deletion = "delete-records A/t-0\n"
+		stop     = "stop t in m\n"
+	)
+	for name, c := range map[string]struct {
+		file  string
+		edits []string
+		want  string // "" if nothing returns
+	}{
+		"failback":            {failback, nil, "6 records (6 acknowledged) in A/t-0 0-5@0"},
+		"some deleted":        {failback, []string{deletion, "delete-records A/t-0 before=2\nproduce p A/t-0 1\n" + deletion}, "6 records"},
+		"deleted again":       {failback, []string{"live read-back", "delete-records B/t-0\nuntil start A/t-0=7"}, "6 records"},
+		"deletion mirrored":   {failback, []string{stop, "resume t in m\nuntil start B/t-0=6\n" + stop}, ""},
+		"no failback":         {failback, []string{"start t in back\nuntil hw A/t-0=7\n", ""}, ""},
+		"retention":           {failback, []string{deletion, "retention A/t-0 before=6\n"}, ""},
+		"election":            {election, nil, "3 records (3 acknowledged) in A/t-0 0-2@0"},
+		"deletion replicated": {election, []string{"fault cut a0>a1 for 2s\n", "", "elect A", "wait 1s\nelect A"}, ""},
+		"deletion timed out":  {election, []string{"set deletion-ack=leader\n", "", "for 2s", "for 70s"}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, text, asJSON := summarize(t, c.file, c.edits...)
+			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.DeletionUndone })
+			listed := strings.Contains(text, "Served again after DeleteRecords succeeded: "+c.want)
+			inJSON := strings.Contains(asJSON, `{"category":"returned","cluster":"A","partition":"t-0","offset":1,`)
+			if want := c.want != ""; r.Violated() || warned != want || listed != want || inJSON != want {
+				t.Errorf("warnings %v: %s\n%s", r.Warnings, text, asJSON)
+			}
+		})
+	}
+}
+
+func TestExpiredMarker(t *testing.T) {
+	const (
+		keep     = "keep=3,4"
+		consume  = "consume r B/accounts-0 read-committed\n"
+		aborted  = "No longer aborted, because the ABORT marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
+		committed = "No longer committed, because the COMMIT marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
+	)
+	for name, c := range map[string]struct {
+		edits           []string
+		listed, warning string
+		violated        bool
+	}{
+		"aborted records are read": {nil, aborted, "was aborted", true},
+		"hardened":                 {[]string{"protocol aligned", "protocol hardened"}, aborted, "was aborted", true},
+		"no consumer":              {[]string{consume, ""}, aborted, "was aborted", false},
+		"commit marker":            {[]string{"abort tx", "commit tx", "commit tx", "abort tx"}, committed, "was committed", false},
+		"same outcome":             {[]string{"abort tx", "commit tx"}, "", "", false},
+		"marker mirrored":          {[]string{"pause accounts", "abort tx\nuntil hw B/accounts-0=3\npause accounts", "abort tx\n", ""}, "", "", false},
+		"marker listed":            {[]string{keep, "keep=2,3,4"}, "", "", false},
+		"all markers":              {[]string{keep, "keep=markers,3"}, "", "", false},
+		"a record is left":         {[]string{keep, "keep=1,3,4"}, "", "cannot remove offset 2, because a marker stays", false},
+		"newest batch":             {[]string{keep, "keep=2,3"}, "", "cannot remove offset 4, because the newest batch", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, text, _ := summarize(t, "testdata/harm/expired-abort-marker.scn", c.edits...)
+			warned := len(r.Warnings) == 1 && strings.HasPrefix(r.Warnings[0].Problem, c.warning)
+			listed := strings.Contains(text, "marker expired: ")
+			if r.Violated() != c.violated || warned != (c.warning != "") || listed != (c.listed != "") {
+				t.Errorf("warnings %v: %s", r.Warnings, text)
+			}
+			wantAll(t, text, c.listed)
+		})
+	}
+}

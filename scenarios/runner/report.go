@@ -46,6 +46,8 @@ type Report struct {
 	Warnings     []Warning `json:"warnings"`               // statements that did not test what they seem to
 	NotExercised []string  `json:"not_exercised"`          // includes the liveness properties of a run without a liveness phase
 	OutOfScope   []int     `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
+
+	LossReport []ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }
 
 // ReportReplay says how a replay compares with its recording.
@@ -161,6 +163,9 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	c := r.Caveats()
 	rep.Warnings, rep.NotPromised, rep.NotExercised, rep.OutOfScope = c.Warnings, c.Excused, c.NotExercised, c.OutOfScope
 	rep.Accepted = append(rep.Accepted, r.Accepted...)
+	if r.Ledger != nil {
+		rep.LossReport = ReportRecords(r.Ledger)
+	}
 	for _, f := range r.Failures {
 		rep.Failures = append(rep.Failures, ReportFailure{f.Line, f.Text, f.Got})
 	}

@@ -1,6 +1,13 @@
 package runner
 
-import "mirrorsim/scenarios/format"
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
 
 // warnStep warns that the current step had no effect.
 func (r *Execution) warnStep(problem, remedy string) {
@@ -26,6 +33,8 @@ func (r *Execution) cleaned(tp format.TP) (sum cleaning) {
 		for _, e := range log.Log {
 			if sum.compacted += int64(e.Batch.Size()); e.Now != nil {
 				sum.compacted -= int64(e.Now.Size())
+			} else if !e.Batch.IsData() {
+				sum.compacted++
 			}
 		}
 	}
@@ -36,4 +45,50 @@ func (r *Execution) reviewCleaning(tp format.TP, before cleaning, remedy string)
 	if r.cleaned(tp) == before {
 		r.warnStep("removed nothing", remedy)
 	}
+}
+
+// reviewKept warns of the first offset that keep= omits and that the leader's cleaner could not remove.
+func (r *Execution) reviewKept(a *format.Compact) {
+	if r.review == nil || a.Keep == nil {
+		return
+	}
+	c, p := r.partition(a.Partition)
+	leader, _ := r.Ledger().Leader(c, p)
+	log := r.Ledger().Log(leader, p)
+	if log == nil {
+		return
+	}
+	for _, b := range log.Batches() {
+		if offset, found := firstOmitted(a, b, log.Start); found {
+			r.warnStep(fmt.Sprintf("cannot remove offset %d, because %s", offset, whyKept(log, b)), "add it to keep=")
+			return
+		}
+	}
+}
+
+// firstOmitted returns the first offset of b, from start on, that a does not ask to keep.
+func firstOmitted(a *format.Compact, b *record.Batch, start int64) (offset int64, found bool) {
+	if !b.IsData() {
+		return b.Base, !a.KeepMarkers && !slices.Contains(a.Keep, b.Base)
+	}
+	for i := range b.Size() {
+		if offset = b.OffsetOf(i); offset >= start && !slices.Contains(a.Keep, offset) {
+			return offset, true
+		}
+	}
+	return 0, false
+}
+
+func whyKept(log *checkers.Shadow, b *record.Batch) string {
+	switch {
+	case b == log.Newest():
+		return "the newest batch is never cleaned"
+	case b.Control == record.MirrorPidReset:
+		return "a reset marker never expires"
+	case b.Last >= log.LastStable():
+		return "cleaning ends at the last stable offset"
+	case !b.IsData() && len(log.BatchesEndedBy(b)) > 0:
+		return "a marker stays as long as a batch of its transaction does"
+	}
+	return "the leader's cleaner did not get that far"
 }

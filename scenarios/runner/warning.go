@@ -23,6 +23,8 @@ const (
 	StepUnused       WarningKind = "step-unused"       // a wait timed out, a cleaning removed nothing, or a read-back was incomplete
 	PropertyExcused  WarningKind = "property-excused"  // a property was excused, and no expectation says so
 	TombstoneExpired WarningKind = "tombstone-expired" // a copy keeps a deleted key, because its tombstone expired before it was mirrored
+	MarkerExpired    WarningKind = "marker-expired"    // a transaction has another outcome on a replica that missed its expired marker
+	DeletionUndone   WarningKind = "deletion-undone"   // records were served again after DeleteRecords had succeeded
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -50,8 +52,8 @@ func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Te
 
 // conclusive reports whether no other schedule can make up for w: something went wrong, or the statement applies to one schedule only.
 func (w Warning) conclusive() bool {
-	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired ||
-		w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
+	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
+		w.Kind == DeletionUndone || w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.
@@ -79,14 +81,7 @@ func (r *Execution) warnings() []Warning {
 	r.reviewExcuses()
 	r.reviewScenario()
 	r.reviewChoices()
-	for _, report := range r.Ledger().LossReports() {
-		for _, x := range report.Undeleted {
-			names := r.Ledger().Topology.Names
-			r.review.warn(TombstoneExpired, 0, fmt.Sprintf("%s/%s key=%d", names.Cluster(x.Cluster), names.Partition(report.Partition), x.Key),
-				"survives on the copy, because its tombstone expired on the source before it was mirrored",
-				"keep delete.retention.ms above the longest pause or lag")
-		}
-	}
+	r.reviewLosses()
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.review.warnings
 }

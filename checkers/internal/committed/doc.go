@@ -10,6 +10,7 @@
 //
 //   - Deleted: a writable leader moved its log start offset that far, or the topic was deleted.
 //   - Compacted: each removed record is aborted, or a later committed record has its key. "compact keep=" is taken as given.
+//     It may also expire a marker whose transaction has no batch left.
 //   - Truncated by a mirror: the source has the batch, a failover has made another cluster active, or the batch was only a
 //     copy.
 //   - Truncated by a stop: the revision truncates to the last stable offset.

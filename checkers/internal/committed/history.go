@@ -40,6 +40,8 @@ type Batch struct {
 	Expired   bool   // the log start offset of some replica has passed it
 	Emptied   bool   // the cleaner of some replica has removed all its records
 
+	DeletedBelow int64 // a successful DeleteRecords has deleted its records below this offset
+
 	// Fate is decided when any leader removes the batch. A truncation reaches the ISR gradually, so the next leader may hold the
 	// batch again. The fate is cleared only when a high watermark rises above the batch.
 	Fate Fate
@@ -162,7 +164,7 @@ func (h *History) Clone() History { return History{slices.Clone(h.Batches), slic
 func (h *History) Digest() (sum uint64) {
 	for i := range h.Batches {
 		if x := &h.Batches[i]; x.Held || x.Withdrawn || x.Committed > 0 || x.Fate != None {
-			sum += event.MixBatch(event.Mix(uint64(x.PrevEnd), uint64(x.Replicas.Len())<<12|uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
+			sum += event.MixBatch(event.Mix(uint64(x.PrevEnd+x.DeletedBelow<<32), uint64(x.Replicas.Len())<<12|uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
 				id.Bit64(x.Withdrawn)<<20|id.Bit64(x.Committed > 0)<<5|id.Bit64(x.Acked > 0)<<4|
 				id.Bit64(x.Produced)<<3|id.Bit64(x.Held)<<2|id.Bit64(x.Expired)<<1|id.Bit64(x.Emptied)), x.Batch)
 		}

@@ -1,0 +1,115 @@
+package ledger
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// A log start offset is not replicated like a record. A failback to a copy that missed a DeleteRecords, or the election of a replica
+// that missed it, serves the deleted records again. The loss report lists them if the request had succeeded.
+
+// deletion is a DeleteRecords request without a response.
+type deletion struct {
+	op      uint32
+	before  int64 // negative: the high watermark
+	reached int64 // the highest log start offset that a leader has had since the call
+}
+
+// foldDeletionCalled notes the request of a LogCleaned event. Retention and compaction have no request, and promise nothing.
+func (l *Ledger) foldDeletionCalled(e *event.Event) {
+	pt, c := l.Seek(e.Partition), l.Cluster(e.Node)
+	if e.Op == 0 || event.Cleaning(e.Cause) != event.DeleteBefore || pt == nil {
+		return
+	}
+	d := deletion{op: e.Op, before: e.Offset}
+	if s := l.StandingLog(pt, c); s != nil {
+		d.reached = s.Start
+	}
+	pt.In[c].deleting = append(slices.Clip(pt.In[c].deleting), d)
+}
+
+// foldDeletionReturned marks the records that a successful DeleteRecords has deleted. Other records may take their offsets later.
+func (l *Ledger) foldDeletionReturned(e *event.Event) {
+	pt, c := l.Seek(e.Partition), id.Cluster(e.From)
+	if pt == nil {
+		return
+	}
+	cp := pt.In[c]
+	i := slices.IndexFunc(cp.deleting, func(d deletion) bool { return d.op == e.Op })
+	if i < 0 {
+		return
+	}
+	d := cp.deleting[i]
+	cp.deleting = slices.Concat(cp.deleting[:i], cp.deleting[i+1:])
+	if e.To != codes.OK {
+		return
+	}
+	if d.before < 0 {
+		d.before = d.reached
+	}
+	below := cp.History.Below(d.before)
+	for k := range below {
+		if x := &below[k]; x.Expired || x.Held {
+			x.DeletedBelow = max(x.DeletedBelow, d.before)
+		}
+	}
+	if s := l.StandingLog(pt, c); s != nil && s.Role == Leading { // a deposed leader may have responded
+		pt.noteReturned(c, s, 0)
+	}
+}
+
+// noteLogStart is called when the log start offset of s has moved.
+func (cp *ClusterPart) noteLogStart(s *Shadow) {
+	if s.Role != Leading {
+		return
+	}
+	cp.highestStart, cp.deleting = max(cp.highestStart, s.Start), slices.Clone(cp.deleting)
+	for i := range cp.deleting {
+		cp.deleting[i].reached = max(cp.deleting[i].reached, s.Start)
+	}
+}
+
+// noteReturned lists the deleted records that the leader's log s serves at or above offset from. Only those that cluster c had dropped
+// count: a mirror that has yet to learn of a deletion brings nothing back.
+func (pt *Part) noteReturned(c id.Cluster, s *Shadow, from int64) {
+	from, to := max(from, s.Start), min(s.HighWatermark, pt.In[c].highestStart)
+	if from >= to {
+		return
+	}
+	for _, x := range s.Log[s.Position(from):] {
+		if x.Batch.Base >= to {
+			break
+		}
+		if b := x.Now; b != nil {
+			end := min(to, pt.deletedBelow(b))
+			pt.Loss.returned.Add(c, b.Compact(func(k int) bool { return from <= b.OffsetOf(k) && b.OffsetOf(k) < end }))
+		}
+	}
+}
+
+// deletedBelow returns the offset below which a successful DeleteRecords on any cluster has deleted the records of b.
+func (pt *Part) deletedBelow(b *record.Batch) (offset int64) {
+	for _, cp := range pt.In {
+		for _, x := range cp.History.At(b.Base) {
+			if committed.SameRecords(x.Batch, b) {
+				offset = max(offset, x.DeletedBelow)
+			}
+		}
+	}
+	return offset
+}
+
+// distinct orders records by cluster and offset, and drops repeats. Several replicas, or several elections, can show one record.
+func distinct(records []LostRecord) []LostRecord {
+	order := func(a, b LostRecord) int {
+		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Offset, b.Offset), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
+	}
+	slices.SortStableFunc(records, order)
+	return slices.CompactFunc(records, func(a, b LostRecord) bool { return order(a, b) == 0 })
+}

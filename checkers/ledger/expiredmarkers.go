@@ -1,0 +1,46 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// unmarked returns the records that a replica holds without the marker that ended their transaction, and with another outcome.
+// A cleaner removed that marker before the replica copied it, so the transaction stayed open until the producer's next marker.
+// The replica's shadow lists such a marker, but does not hold it.
+func (l *Ledger) unmarked(pt *Part, marker record.Control) []LostRecord {
+	var all LossList
+	outcome := committedTxn
+	if marker == record.Abort {
+		outcome = aborted
+	}
+	for n, s := range pt.Replicas {
+		for i := 0; s != nil && s.Thinned && i < len(s.Log); i++ {
+			if x := &s.Log[i]; x.Now != nil || x.Batch.Control != marker {
+				continue
+			}
+			for _, b := range s.BatchesEndedBy(s.Log[i].Batch) {
+				if t := s.TransactionOf(b); t == nil || t.How != outcome {
+					all.Add(l.Cluster(id.Node(n)), b)
+				}
+			}
+		}
+	}
+	return distinct(l.records(pt, all.Live))
+}
+
+// BatchesEndedBy returns the batches of the transaction that marker ended, as far as compaction has left them.
+func (s *Shadow) BatchesEndedBy(marker *record.Batch) (batches []*record.Batch) {
+	for _, x := range slices.Backward(s.Log[:s.Position(marker.Base)]) {
+		switch b := x.Batch; {
+		case b.ProducerID != marker.ProducerID || !b.Transactional:
+		case !b.IsData():
+			return batches
+		case x.Now != nil:
+			batches = append(batches, x.Now)
+		}
+	}
+	return batches
+}

@@ -1,0 +1,87 @@
+package runner
+
+import (
+	"fmt"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
+)
+
+// ReportRecord is a record that the loss report lists.
+type ReportRecord struct {
+	Category     string `json:"category"` // such as lost, discarded or returned
+	Cluster      string `json:"cluster"`
+	Partition    string `json:"partition"`
+	Offset       int64  `json:"offset"`
+	LeaderEpoch  int32  `json:"leader_epoch"`
+	Key          uint64 `json:"key"`
+	Value        uint64 `json:"value"`
+	Acknowledged bool   `json:"acknowledged"`
+}
+
+// reviewLosses warns of the categories of the loss report that surprise an application, although they need not violate a property.
+func (r *Execution) reviewLosses() {
+	const retainLonger = "keep delete.retention.ms above the longest pause or lag"
+	names := r.Ledger().Topology.Names
+	for _, report := range r.Ledger().LossReports() {
+		where := func(x checkers.LostRecord) string {
+			return names.Cluster(x.Cluster) + "/" + names.Partition(report.Partition)
+		}
+		warnRanges := func(kind WarningKind, records []checkers.LostRecord, problem, remedy string) {
+			for len(records) > 0 {
+				n := consecutive(records)
+				r.review.warn(kind, 0, where(records[0])+" "+offsetRange(records[0].Offset, records[n-1].Offset), problem, remedy)
+				records = records[n:]
+			}
+		}
+		for _, x := range report.Undeleted {
+			r.review.warn(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
+				"survives on the copy, because its tombstone expired on the source before it was mirrored", retainLonger)
+		}
+		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded",
+			"wait until every replica and mirror has the new log start offset, or repeat the request after a failback or an election")
+		warnRanges(MarkerExpired, report.Unaborted,
+			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainLonger)
+		warnRanges(MarkerExpired, report.Uncommitted,
+			"was committed, but is aborted or open on a replica that missed the expired COMMIT marker", retainLonger)
+	}
+}
+
+// consecutive returns how many of the leading records are on one cluster at consecutive offsets.
+func consecutive(records []checkers.LostRecord) int {
+	n := 1
+	for n < len(records) && records[n].Cluster == records[0].Cluster && records[n].Offset == records[n-1].Offset+1 {
+		n++
+	}
+	return n
+}
+
+func offsetRange(first, last int64) string {
+	if first == last {
+		return fmt.Sprint("offset ", first)
+	}
+	return fmt.Sprintf("offsets %d-%d", first, last)
+}
+
+// ReportRecords returns the records of all loss reports, by partition and category.
+func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
+	names := l.Topology.Names
+	for _, r := range l.LossReports() {
+		for _, category := range []struct {
+			name    string
+			records []checkers.LostRecord
+		}{
+			{format.Lost.String(), r.Lost}, {format.TakenAfter.String(), r.After}, {format.CutByStop.String(), r.CutByStop},
+			{format.Discarded.String(), r.Discarded}, {format.Trimmed.String(), r.Trimmed}, {format.Faulted.String(), r.Faulted},
+			{format.Unexplained.String(), r.Unexplained}, {format.Followed.String(), r.Followed},
+			{format.CopiedAgain.String(), r.Recopied},
+			{"undeleted", r.Undeleted}, {"returned", r.Returned}, {"unaborted", r.Unaborted}, {"uncommitted", r.Uncommitted},
+		} {
+			for _, x := range category.records {
+				all = append(all, ReportRecord{category.name, names.Cluster(x.Cluster), names.Partition(r.Partition),
+					x.Offset, x.Epoch, x.Key, x.Value, x.Acknowledged})
+			}
+		}
+	}
+	return all
+}
