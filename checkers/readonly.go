@@ -12,15 +12,18 @@ import (
 // STOPPED and nothing newer; and once PREPARING of a run is committed, no batch appended after it is acknowledged with
 // acks=all until STOPPED. A deposed leader that knows neither may still append, and acknowledge acks=1, as any Kafka
 // leader may: it is judged by what it has itself replayed and read. It cannot commit, except after an unclean election,
-// which is beyond the budget.
+// which is beyond the budget. Nor does a copy take the markers of its own cluster's transaction coordinator.
 var readOnlyChecker = stateless{properties: []ID{ReadOnly}, observe: checkReadOnly,
 	kinds: []event.Kind{event.Appended, event.ProduceReturned}}
 
 func checkReadOnly(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
-		if event.Origin(e.Cause) == event.FromClient {
+		switch event.Origin(e.Cause) {
+		case event.FromClient:
 			judgeAppend(l, pt, e, r)
+		case event.FromCoordinator:
+			judgeLocalMarker(l, pt, e, r)
 		}
 		return
 	}
@@ -62,4 +65,19 @@ func judgeAppend(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	r.Violated(ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" accepted a client write at "+ledger.Spell(e.Batch)+
 		", although the broker knows that the topic is mirrored (desired state: "+seen.String()+") and "+knows,
 		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+ledger.Spell(e.Batch), 0, e))
+}
+
+// judgeLocalMarker judges a marker from the cluster's own transaction coordinator. A start that has not truncated yet may take it.
+// From then until STOPPED it would occupy an offset of the source, and could end one of the source's transactions.
+func judgeLocalMarker(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+	cp := pt.In[l.Cluster(e.Node)]
+	if !cp.Mirrored || !cp.Current(e.Node, pt.Replicas[e.Node]) {
+		return
+	}
+	check := r.derived(l, pt)
+	if check.Exercised(ReadOnly); cp.Copy {
+		copied := "the log is a copy of its source, in state " + cp.State.Name(l.Topology.Names)
+		took := l.Replica(pt, e.Node) + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(e.Batch)
+		check.Violated(ReadOnly, ledger.Complaint(took+", although "+copied, copied, took, cp.Began, e))
+	}
 }

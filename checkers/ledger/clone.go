@@ -237,7 +237,8 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	}
 	h := cp.holder
 	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
-	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart))
+	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
+		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|id.Bit64(cp.Copy))
 	for _, d := range cp.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))
 	}

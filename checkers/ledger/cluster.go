@@ -67,6 +67,7 @@ type ClusterPart struct {
 	Began        uint64 // index of the event at which that PREPARING took effect
 	Begun        bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
 	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
+	Copy         bool   // a current leader has truncated to the LME since then, so the source decides the transactions in the log
 	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
 	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
 	departed     int64  // from where the source's leader has cut its log since it last confirmed this one's; -1: it has not
@@ -366,6 +367,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if s.Role == Leading {
 		cp.lowerFloors(s.End)
 	}
+	cp.Copy = cp.Copy || cause == event.AlignedToLME && cp.Current(e.Node, s)
 	if cause == event.AlignedToLME && cp.looked.known {
 		pt.Loss.align(cp.looked.alignment)
 		cp.looked.known = false
@@ -423,6 +425,6 @@ func (cp *ClusterPart) startMirroring() {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex
 	}
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
-	cp.Stop = stop{}
+	cp.Stop, cp.Copy = stop{}, false
 	cp.ackedEnd = 0
 }

@@ -8,14 +8,6 @@ import (
 	"mirrorsim/model/record"
 )
 
-// failure is why the state that was stored last cannot go on, and how often that was so in a row. A FAILED that has no reason
-// is no end (liveness.go).
-type failure struct {
-	reason   record.Reason
-	Attempts int16
-	guards   bool // the leader that found no LME had records that mirroring could overwrite
-}
-
 // Description is what DescribeMirrors answered of a partition.
 type Description struct {
 	Mirror   id.Mirror
@@ -27,12 +19,6 @@ type Description struct {
 	LagKnown bool
 	Epoch    int32 // the last mirrored position; record.NoPosition if there is none
 	Offset   int64
-}
-
-// fold applies a StateStored event.
-func (f *failure) fold(e *event.Event) {
-	f.reason, f.Attempts = record.Reason(e.Cause), int16(e.Digest)
-	f.guards = f.guards && f.reason == record.PositionMissing
 }
 
 // foldDescribed keeps the last answer of each mirror, newest last. The list is replaced, never changed in place: clones share

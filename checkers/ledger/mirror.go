@@ -75,6 +75,10 @@ func (l *Ledger) foldMirror(e *event.Event) {
 		return
 	}
 	l.foldVisibleState(pt, c, e)
+	if cp.Current(e.Node, pt.Replicas[e.Node]) {
+		cp.Failure.foldProgress(e)
+		cp.Copy = cp.Copy || e.Kind == event.Aligned
+	}
 	switch e.Kind {
 	case event.StateReadReturned, event.StateWriteReturned:
 		if e.Kind == event.StateWriteReturned {

@@ -43,7 +43,7 @@ func (l *Ledger) unretried(t Task, core id.Set) (string, [2]string) {
 	switch {
 	case cp.recovered > cp.moved:
 		why = "RecoverMirrorTopics succeeded afterwards"
-	case passed && from.Registered && max(cp.Failure.Attempts, 1) <= l.Topology.PromptRetries:
+	case passed && from.Registered && cp.Failure.inARow() <= l.Topology.PromptRetries:
 		why = "that is no longer true"
 	default:
 		return "", [2]string{}

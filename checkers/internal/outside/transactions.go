@@ -41,6 +41,7 @@ func (h *history) checkTransactions() {
 		}
 		if r.isolated != nil {
 			h.checkIsolation(r)
+			h.checkLastStable(r)
 		}
 	}
 }
@@ -133,9 +134,39 @@ func (h *history) checkIsolation(r *read) {
 				recordName(e.record), e.offset, h.readName(r))
 		}
 	}
-	b := r.batchAt(isolated.to)
-	if r == h.leaders[r.place] && b != nil && isolated.to < r.to && isolated.to >= r.firstKnown() && r.outcome(entry{offset: b.Base, batch: b}) != undecided {
-		h.report(property.ClientTransactions, "stuck-last-stable-offset", x, "%s ends at offset %d with read_committed, where no open transaction begins",
-			h.readName(r), isolated.to)
+}
+
+// checkLastStable requires a reason for a last stable offset below the high watermark. The read-back outlasts the transaction timeout,
+// so a writable log has none. A copy that has caught up has only its source's. Any other copy can keep an open transaction.
+func (h *history) checkLastStable(r *read) {
+	stable, leader := r.isolated.to, h.leaders[r.place]
+	if stable >= r.to || r != leader && leader.isolated != nil && stable >= leader.isolated.to {
+		return // a transaction can begin after the leader was read, so other replicas must only get as far
 	}
+	flag := func(class Class, why string) {
+		h.report(property.ClientTransactions, "stuck-last-stable-offset", evidence{r.place, r.isolated.at, r.at, class},
+			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why)
+	}
+	b, original := r.batchAt(stable), h.caughtUpWith(r)
+	switch {
+	case b != nil && stable >= r.firstKnown() && r.outcome(entry{offset: b.Base, batch: b}) != undecided:
+		flag(Structural, "where no open transaction begins")
+	case !h.mirrored(r.place, h.lastRound, r.at):
+		flag(Derived, "although the partition is writable and every transaction has timed out")
+	case original != nil && original.isolated.to == original.to:
+		flag(Derived, "although its source "+h.placeName(original.place)+" has no open transaction")
+	}
+}
+
+// caughtUpWith returns the log of the source that r's partition is mirroring, if both end at the same offset.
+func (h *history) caughtUpWith(r *read) *read {
+	for i := range h.Mirrors {
+		m := &h.Mirrors[i]
+		if source, known := h.source(m); known && m.Cluster == r.cluster && h.mirroring(m, r.place) {
+			if original := h.leaders[place{source, r.partition}]; original != nil && original.isolated != nil && original.to == r.to {
+				return original
+			}
+		}
+	}
+	return nil
 }

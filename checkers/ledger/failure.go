@@ -1,0 +1,61 @@
+package ledger
+
+import (
+	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+)
+
+// failure is why the state that was stored last cannot go on, and how often that was so in a row. A FAILED that has no reason
+// is no end (liveness.go).
+type failure struct {
+	reason   record.Reason
+	Attempts int16
+	guards   bool // the leader that found no LME had records that mirroring could overwrite
+
+	past   int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
+	steady steadiness
+}
+
+// steadiness says how well a leader has mirrored since it last read or wrote its state.
+type steadiness uint8
+
+const (
+	unsteady steadiness = iota
+	entered             // it has entered MIRRORING
+	caughtUp            // and then fetched at the source's high watermark
+)
+
+// fold applies a StateStored event.
+func (f *failure) fold(e *event.Event) {
+	attempts := int16(e.Digest)
+	if attempts < f.Attempts {
+		f.past = 0
+	}
+	f.reason, f.Attempts = record.Reason(e.Cause), attempts
+	f.guards = f.guards && f.reason == record.PositionMissing
+}
+
+// foldProgress applies an event of the current leader. The first fetch that catches up must reset the stored count. A second one
+// without a state read or write in between shows that the leader had nothing else to do.
+func (f *failure) foldProgress(e *event.Event) {
+	switch e.Kind {
+	case event.StateEntered:
+		if f.steady = unsteady; record.State(e.To) == record.Mirroring {
+			f.steady = entered
+		}
+	case event.StateReadCalled, event.StateWriteCalled, event.MirrorFetchStopped:
+		f.steady = unsteady
+	case event.MirrorFetched:
+		if e.To != codes.OK || e.Cause == 1 || e.Offset < e.End || f.steady == unsteady {
+			return
+		}
+		if f.steady == caughtUp {
+			f.past = max(f.Attempts, 0)
+		}
+		f.steady = caughtUp
+	}
+}
+
+// inARow returns the number of consecutive failures of a FAILED partition. It does not trust the model to reset its count.
+func (f *failure) inARow() int16 { return max(f.Attempts-f.past, 1) }
