@@ -144,6 +144,10 @@ var falsifications = map[string]func(r *run){
 	"partial-commit":             func(r *run) { r.find(event.ProduceReturned, "tx")[0].To = uint8(wire.RequestTimedOut) },
 	"zombie-commit":              func(r *run) { r.last(event.TransactionReturned, "tx").To = uint8(wire.OK) },
 	"stuck-last-stable-offset":   func(r *run) { r.log(source, leaderCommitted).End = 3 },
+	"stuck-last-stable-offset/open on a copy": func(r *run) {
+		drop(r.polled(r.log(destination, leader))[7])
+		r.log(destination, leaderCommitted).End = 6
+	},
 	"duplicate-producer-id": func(r *run) {
 		r.last(event.ProducerIdReceived, "tx").ProducerID = r.last(event.ProducerIdReceived, "p").ProducerID
 	},

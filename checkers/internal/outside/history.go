@@ -149,6 +149,9 @@ func (h *history) indexSends(calls []*call, complete bool) {
 		case e.Kind == event.TransactionCalled && e.To == 1:
 			current(e.Node).commit = c
 		case e.Kind == event.TransactionReturned, e.Kind == event.Crashed:
+			if t := open[e.Node]; t != nil {
+				t.ended = e.Kind == event.TransactionReturned && wire.Code(e.To) == wire.OK && at < h.lastRound
+			}
 			delete(open, e.Node)
 		}
 	}

@@ -16,6 +16,7 @@ type transaction struct {
 	commit  *call          // nil unless the application asked to commit
 	outcome record.Control // as the read-back first showed it, at position seen
 	seen    int
+	ended   bool // its producer was told the outcome before the last round
 }
 
 // committed reports whether s is not transactional, or the cluster that took it has confirmed the commit.
@@ -136,12 +137,14 @@ func (h *history) checkIsolation(r *read) {
 	}
 }
 
-// checkLastStable requires a reason for a last stable offset below the high watermark. The read-back outlasts the transaction timeout,
-// so a writable log has none. A copy that has caught up has only its source's. Any other copy can keep an open transaction.
+// checkLastStable requires a reason for a last stable offset below the high watermark. A writable log has none, and a copy that has
+// caught up has only its source's. Any other copy can keep an open transaction.
+//
+// A leader is read again until the transaction timeout has passed. The other replicas are read once, possibly before that.
 func (h *history) checkLastStable(r *read) {
-	stable, leader := r.isolated.to, h.leaders[r.place]
-	if stable >= r.to || r != leader && leader.isolated != nil && stable >= leader.isolated.to {
-		return // a transaction can begin after the leader was read, so other replicas must only get as far
+	stable := r.isolated.to
+	if stable >= r.to || r != h.leaders[r.place] && h.awaitsTimeout(r.partition) {
+		return
 	}
 	flag := func(class Class, why string) {
 		h.report(property.ClientTransactions, "stuck-last-stable-offset", evidence{r.place, r.isolated.at, r.at, class},
@@ -156,6 +159,11 @@ func (h *history) checkLastStable(r *read) {
 	case original != nil && original.isolated.to == original.to:
 		flag(Derived, "although its source "+h.placeName(original.place)+" has no open transaction")
 	}
+}
+
+// awaitsTimeout reports whether a producer has left a transaction on p unfinished. A leader that has deleted its records does not show it.
+func (h *history) awaitsTimeout(p id.Partition) bool {
+	return slices.ContainsFunc(h.sends, func(s *send) bool { return s.partition == p && s.transaction != nil && !s.transaction.ended })
 }
 
 // caughtUpWith returns the log of the source that r's partition is mirroring, if both end at the same offset.
