@@ -210,8 +210,8 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.Was.HW = s.HighWatermark
 		s.show(e.Offset)
 		l.track(pt, l.Cluster(e.Node), e).raised(s, l.Was.HW)
-		if l.leadsStanding(pt, e.Node) {
-			pt.noteReturned(l.Cluster(e.Node), s, l.Was.HW)
+		if c := l.Cluster(e.Node); s.Start < pt.In[c].highestStart && l.leadsStanding(pt, e.Node) {
+			pt.noteReturned(c, s, l.Was.HW)
 		}
 	case event.EpochAdded:
 		x := Epoch{e.BatchEpoch, e.Offset}

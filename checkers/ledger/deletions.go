@@ -108,7 +108,8 @@ func (pt *Part) deletedBelow(b *record.Batch) (offset int64) {
 // distinct orders records by cluster and offset, and drops repeats. Several replicas, or several elections, can show one record.
 func distinct(records []LostRecord) []LostRecord {
 	order := func(a, b LostRecord) int {
-		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Offset, b.Offset), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
+		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Offset, b.Offset),
+			cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
 	}
 	slices.SortStableFunc(records, order)
 	return slices.CompactFunc(records, func(a, b LostRecord) bool { return order(a, b) == 0 })

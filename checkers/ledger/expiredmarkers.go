@@ -18,10 +18,11 @@ func (l *Ledger) unmarked(pt *Part, marker record.Control) []LostRecord {
 	}
 	for n, s := range pt.Replicas {
 		for i := 0; s != nil && s.Thinned && i < len(s.Log); i++ {
-			if x := &s.Log[i]; x.Now != nil || x.Batch.Control != marker {
+			x := &s.Log[i]
+			if x.Now != nil || x.Batch.Control != marker {
 				continue
 			}
-			for _, b := range s.BatchesEndedBy(s.Log[i].Batch) {
+			for _, b := range s.BatchesEndedBy(x.Batch) {
 				if t := s.TransactionOf(b); t == nil || t.How != outcome {
 					all.Add(l.Cluster(id.Node(n)), b)
 				}

@@ -75,10 +75,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 		return
 	}
 	l.foldVisibleState(pt, c, e)
-	if cp.Current(e.Node, pt.Replicas[e.Node]) {
-		cp.Failure.foldProgress(e)
-		cp.Copy = cp.Copy || e.Kind == event.Aligned
-	}
+	cp.foldLeader(pt.Replicas[e.Node], e)
 	switch e.Kind {
 	case event.StateReadReturned, event.StateWriteReturned:
 		if e.Kind == event.StateWriteReturned {
@@ -130,6 +127,14 @@ func (l *Ledger) foldMirror(e *event.Event) {
 			s.writable = e.To == 1
 		}
 		l.weighSides(pt)
+	}
+}
+
+// foldLeader applies e if it comes from the current leader, whose log is s.
+func (cp *ClusterPart) foldLeader(s *Shadow, e *event.Event) {
+	if cp.Current(e.Node, s) {
+		cp.Failure.foldProgress(e)
+		cp.Copy = cp.Copy || e.Kind == event.Aligned // an initial state has no truncation
 	}
 }
 

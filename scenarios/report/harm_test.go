@@ -155,10 +155,11 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 
 func TestExpiredMarker(t *testing.T) {
 	const (
-		keep     = "keep=3,4"
-		consume  = "consume r B/accounts-0 read-committed\n"
-		aborted  = "No longer aborted, because the ABORT marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
-		committed = "No longer committed, because the COMMIT marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
+		keep      = "keep=3,4"
+		early     = "abort tx\nuntil hw B/accounts-0=3\n"
+		consume   = "consume r B/accounts-0 read-committed\n"
+		aborted   = "No longer aborted, because the marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
+		committed = "No longer committed, because the marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
 	)
 	for name, c := range map[string]struct {
 		edits           []string
@@ -170,7 +171,7 @@ func TestExpiredMarker(t *testing.T) {
 		"no consumer":              {[]string{consume, ""}, aborted, "was aborted", false},
 		"commit marker":            {[]string{"abort tx", "commit tx", "commit tx", "abort tx"}, committed, "was committed", false},
 		"same outcome":             {[]string{"abort tx", "commit tx"}, "", "", false},
-		"marker mirrored":          {[]string{"pause accounts", "abort tx\nuntil hw B/accounts-0=3\npause accounts", "abort tx\n", ""}, "", "", false},
+		"marker mirrored":          {[]string{"pause accounts", early + "pause accounts", "abort tx\n", ""}, "", "", false},
 		"marker listed":            {[]string{keep, "keep=2,3,4"}, "", "", false},
 		"all markers":              {[]string{keep, "keep=markers,3"}, "", "", false},
 		"a record is left":         {[]string{keep, "keep=1,3,4"}, "", "cannot remove offset 2, because a marker stays", false},

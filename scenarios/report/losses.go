@@ -28,8 +28,8 @@ func lossLines(l *checkers.Ledger, violated bool) (lines []string) {
 		{"Lost without explanation", func(r checkers.LossReport) []checkers.LostRecord { return r.Unexplained }},
 		{"Kept because the tombstone expired before it was mirrored", func(r checkers.LossReport) []checkers.LostRecord { return r.Undeleted }},
 		{"Served again after DeleteRecords succeeded", func(r checkers.LossReport) []checkers.LostRecord { return r.Returned }},
-		{"No longer aborted, because the ABORT marker expired", func(r checkers.LossReport) []checkers.LostRecord { return r.Unaborted }},
-		{"No longer committed, because the COMMIT marker expired", func(r checkers.LossReport) []checkers.LostRecord { return r.Uncommitted }},
+		{"No longer aborted, because the marker expired", func(r checkers.LossReport) []checkers.LostRecord { return r.Unaborted }},
+		{"No longer committed, because the marker expired", func(r checkers.LossReport) []checkers.LostRecord { return r.Uncommitted }},
 	} {
 		var total, acknowledged int
 		var where string
