@@ -10,6 +10,10 @@ import (
 // followSource applies a fetch response to the log. It is all that MIRRORING does.
 func (l leader) followSource(action kip1279.Action, res *wire.FetchResponse) nextFetch {
 	switch {
+	case action.Kind == kip1279.Append && l.keepsDeletedTransaction(res.LogStart):
+		l.replica.Log.MoveStart(res.LogStart, l.Out) // the records are deleted, not truncated
+		l.restartLog(res.LogStart)
+		return fetchNow
 	case action.Kind == kip1279.Append:
 		return l.appendFetched(res)
 	case l.state != record.Mirroring: // a stop that removes the fetcher late must not lose its markers
@@ -22,6 +26,13 @@ func (l leader) followSource(action kip1279.Action, res *wire.FetchResponse) nex
 		return fetchNow
 	}
 	return fetchLater
+}
+
+// keepsDeletedTransaction reports whether a transaction is open in a log that shares no offset with the source's. The source may have
+// restarted its log there with another history, so the marker may never come (below-source-start=drop-transactions).
+func (l leader) keepsDeletedTransaction(sourceStart int64) bool {
+	log := l.replica.Log
+	return sourceStart >= log.End() && l.state == record.Mirroring && l.Config.DropsDeletedTransactions() && log.OpenTransactions() != nil
 }
 
 // appendFetched appends the batches and follows the source's log start offset: up to the local high watermark, or at once under

@@ -196,6 +196,8 @@ func hardened() Preset {
 				"and the group skips new records."},
 			{"D72", "stored", Changed, "With per-fetcher, a mirror can follow a deposed source leader with a shorter log, and truncate " +
 				"records that both clusters had committed."},
+			{"D61", "drop-transactions", Changed, "With drop, a source that restarts its log where the copy ends leaves the copy " +
+				"with a transaction that no marker will end."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},

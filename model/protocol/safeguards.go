@@ -5,20 +5,30 @@ type BelowSourceStart uint8
 
 // The options of D61.
 const (
-	BelowStartDropped BelowSourceStart = iota // drop
-	BelowStartKept                            // keep
+	BelowStartDropped           BelowSourceStart = iota // drop
+	BelowStartKept                                      // keep
+	BelowStartDropsTransactions                         // drop-transactions
 )
 
 func (BelowSourceStart) decision() Decision {
 	return decide("D61", "below-source-start", "What happens to a truncated log that lies wholly below the source's log start offset?",
 		"docs/protocol.md, section 10",
 		option("drop", "It is discarded and restarted at the source's log start offset, because it cannot be verified."),
-		option("keep", "It is kept, and the ordinary fetch rules apply."))
+		option("keep", "It is kept, and the ordinary fetch rules apply."),
+		option("drop-transactions", "As drop. A log with an open transaction is also restarted when the source's log start offset "+
+			"reaches its end."))
 }
 
 // DropsBelowSourceStart reports whether the leader discards a log that lies wholly below the source's log start offset
 // (D61).
-func (c *Config) DropsBelowSourceStart() bool { return c.BelowSourceStart == BelowStartDropped }
+func (c *Config) DropsBelowSourceStart() bool { return c.belowStartOption() != BelowStartKept }
+
+// DropsDeletedTransactions reports whether a mirror forgets its open transactions once the source has deleted its whole log (D61).
+func (c *Config) DropsDeletedTransactions() bool {
+	return c.belowStartOption() == BelowStartDropsTransactions
+}
+
+func (c *Config) belowStartOption() BelowSourceStart { return c.BelowSourceStart }
 
 // SourceLacks is D62: what does alignment do when the source lacks the topic or partition?
 type SourceLacks uint8

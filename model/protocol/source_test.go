@@ -47,7 +47,7 @@ var readers = map[string]string{
 	"AlignmentMinISR":  "AlignmentNeedsMinISR",
 	"FailedStop":       "StopsFailed",
 	"CoordinatorMove":  "RerunsRemoteLeaders",
-	"BelowSourceStart": "DropsBelowSourceStart",
+	"BelowSourceStart": "belowStartOption",
 	"SourceLacks":      "ReportsMissingPartition",
 	"SyncRecheck":      "RechecksSync",
 	"RetryLimit":       "CountsAlignmentFailures",
