@@ -26,6 +26,9 @@ type ClusterPart struct {
 	History committed.History
 	holder  holder
 
+	deleting     []deletion // never changed in place
+	highestStart int64      // the highest log start offset that a leader has had
+
 	// The latest fault outside the fault model. It excuses only the damage that History records.
 	ExcusedBelow int32 // it deposed the leaders of lower epochs
 	Excuse       string
@@ -44,6 +47,7 @@ type ClusterPart struct {
 	looked       lookedUp       // the answer to the last position lookup
 	Failure      failure
 	retry        retry
+	unmirrored   id.Set        // the leaders that had records when their last lookup found no LME
 	recovering   recovery      // the latest request
 	recovered    uint64        // the event that called the latest successful one
 	moved        uint64        // the event at which the state last changed
@@ -63,6 +67,7 @@ type ClusterPart struct {
 	Began        uint64 // index of the event at which that PREPARING took effect
 	Begun        bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
 	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
+	Copy         bool   // a current leader has truncated to the LME since then, so the source decides the transactions in the log
 	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
 	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
 	departed     int64  // from where the source's leader has cut its log since it last confirmed this one's; -1: it has not
@@ -212,6 +217,9 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.Was.HW = s.HighWatermark
 		s.show(e.Offset)
 		l.track(pt, l.Cluster(e.Node), e).raised(s, l.Was.HW)
+		if c := l.Cluster(e.Node); s.Start < pt.In[c].highestStart && l.leadsStanding(pt, e.Node) {
+			pt.noteReturned(c, s, l.Was.HW)
+		}
 	case event.EpochAdded:
 		x := Epoch{e.BatchEpoch, e.Offset}
 		if l.Was.Epoch = NoEpoch; s.Role == NoRole || s.resumesEpoch(x) {
@@ -227,6 +235,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldTruncated(pt, s, e)
 	case event.StartMoved:
 		l.track(pt, l.Cluster(e.Node), e).expired(s, s.moveStart(e.Offset))
+		pt.In[l.Cluster(e.Node)].noteLogStart(s)
 		l.forget(pt)
 	case event.Compacted:
 		l.foldCompacted(pt, s, e)
@@ -267,6 +276,8 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	if h := &t.cp.holder; !s.deleted && e.LeaderEpoch >= h.epoch {
 		t.takeOver(e.Node, e.LeaderEpoch)
 		t.raised(s, 0)
+		t.cp.noteLogStart(s)
+		pt.noteReturned(t.c, s, 0)
 		h.unclean, h.dark = false, false
 		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
 	}
@@ -276,6 +287,9 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 // foldGone takes in that a replica is there no more, for good or until its broker starts again.
 func (l *Ledger) foldGone(pt *Part, s *Shadow, e *event.Event) {
 	if s.forgetRole(); e.Kind == event.ReplicaRemoved {
+		if h := &pt.In[l.Cluster(e.Node)].holder; h.node == e.Node && !s.deleted {
+			h.removedStart = max(h.removedStart, s.Start)
+		}
 		s.remove()
 	}
 	if reassigned := e.Cause == 1; e.Kind == event.ReplicaRemoved && !reassigned {
@@ -362,6 +376,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if s.Role == Leading {
 		cp.lowerFloors(s.End)
 	}
+	cp.Copy = cp.Copy || cause == event.AlignedToLME && cp.Current(e.Node, s)
 	if cause == event.AlignedToLME && cp.looked.known {
 		pt.Loss.align(cp.looked.alignment)
 		cp.looked.known = false
@@ -419,6 +434,6 @@ func (cp *ClusterPart) startMirroring() {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex
 	}
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
-	cp.Stop = stop{}
+	cp.Stop, cp.Copy = stop{}, false
 	cp.ackedEnd = 0
 }

@@ -75,6 +75,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 		return
 	}
 	l.foldVisibleState(pt, c, e)
+	cp.foldLeader(pt.Replicas[e.Node], e)
 	switch e.Kind {
 	case event.StateReadReturned, event.StateWriteReturned:
 		if e.Kind == event.StateWriteReturned {
@@ -129,6 +130,14 @@ func (l *Ledger) foldMirror(e *event.Event) {
 	}
 }
 
+// foldLeader applies e if it comes from the current leader, whose log is s.
+func (cp *ClusterPart) foldLeader(s *Shadow, e *event.Event) {
+	if cp.Current(e.Node, s) {
+		cp.Failure.foldProgress(e)
+		cp.Copy = cp.Copy || e.Kind == event.Aligned // an initial state has no truncation
+	}
+}
+
 // foldStored takes in what is of no one partition's mirror: what other coordinators store, and mirror-wide work. It is false
 // for what is of one.
 func (l *Ledger) foldStored(c id.Cluster, e *event.Event) bool {
@@ -159,6 +168,9 @@ type lookedUp struct {
 func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, e *event.Event) {
 	if cp.looked.known = e.To == codes.OK; !cp.looked.known {
 		return
+	}
+	if cp.unmirrored = cp.unmirrored.Without(e.Node); e.Cause != 1 && l.Log(e.Node, e.Partition).hasRecords() {
+		cp.unmirrored = cp.unmirrored.With(e.Node)
 	}
 	a := Alignment{Cluster: c, Source: l.SourceCluster(c, e.Mirror), Mirror: e.Mirror, Run: l.Entry(cp, e.Mirror).Run,
 		Found: e.Cause == 1, Epoch: e.BatchEpoch, Offset: e.Offset}

@@ -202,11 +202,14 @@ func hardened() Preset {
 				"and a failover before they are copied again loses them."},
 			{"D77", "between", Changed, "With across, both clusters can compact a key in favour of their own newer value. A failback " +
 				"truncates one of these, and a failover before the other is copied leaves the key without a value."},
-			{"D62", "confirm", Changed, "With keep-log, a mirror takes a new topic for deleted and stops, if no source broker has heard of it yet."},
+			{"D62", "confirm", Changed, "With keep-log, a mirror takes a new topic for deleted and stops, if no source broker has " +
+				"heard of it yet."},
 			{"D63", "versioned", Changed, "With recheck, a restart, a coordinator move or a delayed write lets the sync restore a revoked " +
 				"ACL, an old config or an old group offset."},
 			{"D66", "even-if-paused", Changed, "With before-mirroring, a topic that is paused before its alignment is promoted without " +
 				"the source's configs."},
+			{"D61", "drop-transactions", Changed, "With drop, a source that restarts its log where the copy ends leaves the copy " +
+				"with a transaction that no marker will end."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},

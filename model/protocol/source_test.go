@@ -50,7 +50,7 @@ var readers = map[string]string{
 	"AlignmentMinISR":     "AlignmentNeedsMinISR",
 	"FailedStop":          "StopsFailed",
 	"CoordinatorMove":     "RerunsRemoteLeaders",
-	"BelowSourceStart":    "DropsBelowSourceStart",
+	"BelowSourceStart":    "belowStartOption",
 	"SourceLacks":         "lacksOption",
 	"SyncRecheck":         "syncOption",
 	"RetryLimit":          "CountsAlignmentFailures",

@@ -16,6 +16,7 @@ type transaction struct {
 	commit  *call          // nil unless the application asked to commit
 	outcome record.Control // as the read-back first showed it, at position seen
 	seen    int
+	ended   bool // its producer was told the outcome before the last round
 }
 
 // committed reports whether s is not transactional, or the cluster that took it has confirmed the commit.
@@ -41,6 +42,7 @@ func (h *history) checkTransactions() {
 		}
 		if r.isolated != nil {
 			h.checkIsolation(r)
+			h.checkLastStable(r)
 		}
 	}
 }
@@ -133,9 +135,46 @@ func (h *history) checkIsolation(r *read) {
 				recordName(e.record), e.offset, h.readName(r))
 		}
 	}
-	b := r.batchAt(isolated.to)
-	if r == h.leaders[r.place] && b != nil && isolated.to < r.to && isolated.to >= r.firstKnown() && r.outcome(entry{offset: b.Base, batch: b}) != undecided {
-		h.report(property.ClientTransactions, "stuck-last-stable-offset", x, "%s ends at offset %d with read_committed, where no open transaction begins",
-			h.readName(r), isolated.to)
+}
+
+// checkLastStable requires a reason for a last stable offset below the high watermark. A writable log has none, and a copy that has
+// caught up has only its source's. Any other copy can keep an open transaction.
+//
+// A leader is read again until the transaction timeout has passed. The other replicas are read once, possibly before that.
+func (h *history) checkLastStable(r *read) {
+	stable := r.isolated.to
+	if stable >= r.to || r != h.leaders[r.place] && h.awaitsTimeout(r.partition) {
+		return
 	}
+	flag := func(class Class, why string) {
+		h.report(property.ClientTransactions, "stuck-last-stable-offset", evidence{r.place, r.isolated.at, r.at, class},
+			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why)
+	}
+	b, original := r.batchAt(stable), h.caughtUpWith(r)
+	switch {
+	case b != nil && stable >= r.firstKnown() && r.outcome(entry{offset: b.Base, batch: b}) != undecided:
+		flag(Structural, "where no open transaction begins")
+	case !h.mirrored(r.place, h.lastRound, r.at):
+		flag(Derived, "although the partition is writable and every transaction has timed out")
+	case original != nil && original.isolated.to == original.to:
+		flag(Derived, "although its source "+h.placeName(original.place)+" has no open transaction")
+	}
+}
+
+// awaitsTimeout reports whether a producer has left a transaction on p unfinished. A leader that has deleted its records does not show it.
+func (h *history) awaitsTimeout(p id.Partition) bool {
+	return slices.ContainsFunc(h.sends, func(s *send) bool { return s.partition == p && s.transaction != nil && !s.transaction.ended })
+}
+
+// caughtUpWith returns the log of the source that r's partition is mirroring, if both end at the same offset.
+func (h *history) caughtUpWith(r *read) *read {
+	for i := range h.Mirrors {
+		m := &h.Mirrors[i]
+		if source, known := h.source(m); known && m.Cluster == r.cluster && h.mirroring(m, r.place) {
+			if original := h.leaders[place{source, r.partition}]; original != nil && original.isolated != nil && original.to == r.to {
+				return original
+			}
+		}
+	}
+	return nil
 }
