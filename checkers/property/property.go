@@ -93,7 +93,8 @@ var Table = [Count]Property{
 	AckOffset: {ID: "ack-offset",
 		Doc: "a batch is stored at its acknowledged offset, and an idempotent batch is stored only once"},
 	ReadOnly: {ID: "read-only",
-		Doc: "a broker that knows a topic is mirrored rejects client writes until the partition is STOPPED"},
+		Doc: "a broker that knows a topic is mirrored rejects client writes until the partition is STOPPED, and a copy " +
+			"takes no markers from its own cluster's transaction coordinator"},
 	StopKeepsMirrored: {ID: "stop-keeps-mirrored",
 		Doc: "a failover removes no records below the high watermark, except those of open transactions"},
 	IntentObeyed: {ID: "intent-obeyed",

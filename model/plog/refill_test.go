@@ -41,7 +41,9 @@ func TestRefillUndoesCompaction(t *testing.T) {
 			compacted.losePower(0, 0)
 			compacted.commit(whole.HighWatermark())
 		}
-		view := func(f *fixture) []any { return []any{f.left(), f.offsets(), f.Aborted(0, f.End()), f.OpenTransactions()} }
+		view := func(f *fixture) []any {
+			return []any{f.left(), f.offsets(), f.Aborted(0, f.End()), f.OpenTransactions()}
+		}
 		if d := cmp.Diff(view(whole), view(compacted)); d != "" {
 			t.Fatalf("(-uncompacted +refilled):\n%s", d)
 		}

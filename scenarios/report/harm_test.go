@@ -174,8 +174,8 @@ func TestExpiredMarker(t *testing.T) {
 		"marker mirrored":          {[]string{"pause accounts", early + "pause accounts", "abort tx\n", ""}, "", "", false},
 		"marker listed":            {[]string{keep, "keep=2,3,4"}, "", "", false},
 		"all markers":              {[]string{keep, "keep=markers,3"}, "", "", false},
-		"a record is left":         {[]string{keep, "keep=1,3,4"}, "", "cannot remove offset 2, because a marker stays", false},
-		"newest batch":             {[]string{keep, "keep=2,3"}, "", "cannot remove offset 4, because the newest batch", false},
+		"a record is left":         {[]string{keep, "keep=1,3,4"}, "", "", false},
+		"newest batch":             {[]string{keep, "keep=2"}, "", "cannot remove the marker at offset 4, because the newest batch", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, text, _ := summarize(t, "testdata/harm/expired-abort-marker.scn", c.edits...)

@@ -110,7 +110,10 @@ func (r *Execution) retain(a *format.Retention) done {
 
 // compact has the cleaner of each broker of the cluster look at its replica.
 func (r *Execution) compact(a *format.Compact) done {
-	defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition), "the newest batch is never cleaned, so overwrite a key and then produce once more")
+	if r.review != nil && (a.Keep != nil || !r.holdsFailoverValue(a.Partition)) {
+		defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition),
+			"the newest batch is never cleaned, so overwrite a key and then produce once more")
+	}
 	c, p := r.partition(a.Partition)
 	how := event.CompactByKey
 	if a.Keep != nil {

@@ -47,48 +47,59 @@ func (r *Execution) reviewCleaning(tp format.TP, before cleaning, remedy string)
 	}
 }
 
-// reviewKept warns of the first offset that keep= omits and that the leader's cleaner could not remove.
+// reviewKept warns of the first transaction marker that keep= omits and that stays, although its transaction has no record left.
 func (r *Execution) reviewKept(a *format.Compact) {
-	if r.review == nil || a.Keep == nil {
+	log := r.leaderLog(a.Partition)
+	if r.review == nil || a.Keep == nil || a.KeepMarkers || log == nil {
 		return
 	}
-	c, p := r.partition(a.Partition)
-	leader, _ := r.Ledger().Leader(c, p)
-	log := r.Ledger().Log(leader, p)
-	if log == nil {
-		return
-	}
+	hasRecords := func(b *record.Batch) bool { return b.Size() > 0 }
 	for _, b := range log.Batches() {
-		if offset, found := firstOmitted(a, b, log.Start); found {
-			r.warnStep(fmt.Sprintf("cannot remove offset %d, because %s", offset, whyKept(log, b)), "add it to keep=")
+		omitted := b.Transactional && !b.IsData() && !slices.Contains(a.Keep, b.Base)
+		if omitted && !slices.ContainsFunc(log.BatchesEndedBy(b), hasRecords) {
+			r.warnStep(fmt.Sprintf("cannot remove the marker at offset %d, because %s", b.Base, whyKept(log, b)), "add it to keep=")
 			return
 		}
 	}
 }
 
-// firstOmitted returns the first offset of b, from start on, that a does not ask to keep.
-func firstOmitted(a *format.Compact, b *record.Batch, start int64) (offset int64, found bool) {
-	if !b.IsData() {
-		return b.Base, !a.KeepMarkers && !slices.Contains(a.Keep, b.Base)
-	}
-	for i := range b.Size() {
-		if offset = b.OffsetOf(i); offset >= start && !slices.Contains(a.Keep, offset) {
-			return offset, true
-		}
-	}
-	return 0, false
-}
-
-func whyKept(log *checkers.Shadow, b *record.Batch) string {
+func whyKept(log *checkers.Shadow, marker *record.Batch) string {
 	switch {
-	case b == log.Newest():
+	case marker == log.Newest():
 		return "the newest batch is never cleaned"
-	case b.Control == record.MirrorPidReset:
-		return "a reset marker never expires"
-	case b.Last >= log.LastStable():
+	case marker.Last >= log.LastStable():
 		return "cleaning ends at the last stable offset"
-	case !b.IsData() && len(log.BatchesEndedBy(b)) > 0:
-		return "a marker stays as long as a batch of its transaction does"
+	case len(log.BatchesEndedBy(marker)) > 0:
+		return "its producer's last batch stays, without records"
 	}
 	return "the leader's cleaner did not get that far"
+}
+
+// holdsFailoverValue reports whether failover-compaction=between is all that keeps a record of the leader's log from being compacted.
+// A compaction that removes nothing has then tested that option.
+func (r *Execution) holdsFailoverValue(tp format.TP) bool {
+	log := r.leaderLog(tp)
+	if log == nil || !r.Options.Protocol.KeepsFailoverValues() {
+		return false
+	}
+	written := map[uint64]int64{} // the offset of each key's last record
+	reset := int64(-1)
+	for _, b := range log.Batches() {
+		if b.Control == record.MirrorPidReset {
+			reset = b.Base
+		}
+		for _, x := range b.Records {
+			if offset, ok := written[x.Key]; ok && offset < reset && b != log.Newest() {
+				return true
+			}
+			written[x.Key] = b.Base
+		}
+	}
+	return false
+}
+
+func (r *Execution) leaderLog(tp format.TP) *checkers.Shadow {
+	c, p := r.partition(tp)
+	leader, _ := r.Ledger().Leader(c, p)
+	return r.Ledger().Log(leader, p)
 }
