@@ -195,6 +195,9 @@ func (r *Execution) reviewExcuses() {
 			r.review.warn(CannotFail, e.Line, e.String(), "is unused: no fault removed committed data", "check the timing of the fault, or remove the line")
 		}
 	}
+	if slices.Contains(expected, checkers.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
+		expected = append(expected, checkers.PromotionKeeps.String(), checkers.ElectableComplete.String())
+	}
 	for _, x := range excused {
 		if !slices.Contains(expected, x.Property) {
 			unexpected = append(unexpected, x.Property)
