@@ -12,6 +12,7 @@ var growths = []string{
 	"SyncLists(mirrorsim/checkers).Excluded: changed from [%d]bool to [%d]bool",
 	"SyncLists(mirrorsim/checkers/ledger).Excluded: changed from [%d]bool to [%d]bool",
 	"Labels(mirrorsim/sim/choice): value changed from %d to %d",
+	"NumReasons(mirrorsim/model/record): value changed from %d to %d",
 	"Count(mirrorsim/checkers/property): value changed from %d to %d",
 	"Table(mirrorsim/checkers/property): changed from [%d]Property(mirrorsim/checkers/property) to [%d]Property(mirrorsim/checkers/property)",
 }
