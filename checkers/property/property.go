@@ -161,7 +161,8 @@ var Table = [Count]Property{
 	ClientRecords: {ID: "client-records",
 		Doc: "consumers and every replica return the records that producers were acknowledged for, once, in order and at the same offsets"},
 	ClientTransactions: {ID: "client-transactions",
-		Doc: "read_committed reads agree with the outcomes that producers were told, fenced producers cannot commit, and producer ids are unique"},
+		Doc: "read_committed reads agree with the outcomes that producers were told and reach the end of a quiet log, " +
+			"fenced producers cannot commit, and producer ids are unique"},
 	ClientMetadata: {ID: "client-metadata",
 		Doc: "group offsets, topics, configs, ACLs and mirror descriptions follow from the accepted requests, and refusals have a reason"},
 	FollowerKeepsShared: {ID: "follower-keeps-shared", Beside: true,
@@ -170,7 +171,8 @@ var Table = [Count]Property{
 		Doc: "a cluster that becomes writable serves every record that it has committed, unless a failover left it behind, " +
 			"it was deleted, or a newer value replaced it"},
 	ElectableComplete: {ID: "electable-complete",
-		Doc: "every ISR member and eligible leader replica has every committed record"},
+		Doc: "every ISR member and eligible leader replica has every committed record; a broker that has lost writes is exempt " +
+			"until it is unfenced again"},
 	MirrorComplete: {ID: "mirror-complete",
 		Doc: "once quiet, a mirrored topic has its source's records, log start offsets, partitions, configs, ACLs and group offsets"},
 }
