@@ -2,6 +2,7 @@ package main
 
 import (
 	"io"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -38,6 +39,21 @@ func TestAViolationCountsOnlyIfTheControlPasses(t *testing.T) {
 	}
 }
 
+// tooRareToSearch lists the decisions in which the harm of first's choice is too rare for 2,000 seeds. docs/performance.md names them.
+var tooRareToSearch = []string{
+	"alignment-truncation", "below-source-start", "cancelled-start", "config-sync", "coordinator-read",
+	"offset-reclamp", "producer-ids", "reset-scope", "source-epoch", "source-lacks",
+}
+
+func TestDocsNameTheChoicesThatAreTooRareToSearch(t *testing.T) {
+	page, first := string(must(os.ReadFile("../../docs/performance.md"))), must(protocol.Revision("first"))
+	for _, name := range tooRareToSearch {
+		if option := "`" + name + "=" + first.Get(name) + "`"; !strings.Contains(page, option) {
+			t.Errorf("docs/performance.md does not name %s", option)
+		}
+	}
+}
+
 func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 	if testing.Short() {
 		t.Skip("thousands of runs")
@@ -55,13 +71,13 @@ func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 		if d.Name != "marker" && hardened.Get(d.ID) == aligned.Get(d.ID) {
 			continue // first's choice is harmless, but hardened follows the prototype
 		}
-		if slices.Contains([]string{"cancelled-start", "coordinator-read", "offset-reclamp", "producer-ids", "reset-scope", "source-epoch"}, d.Name) {
-			continue // their races are too rare for 2,000 seeds (docs/performance.md); TestEverySafeguardIsNeeded covers them
-		}
 		option := d.Name + "=" + first.Get(d.ID)
 		t.Run(option, func(t *testing.T) {
 			t.Parallel()
-			p := plantOf(t, ".", option)
+			p := plantOf(t, ".", option) // fails unless a written scenario shows the harm
+			if slices.Contains(tooRareToSearch, d.Name) {
+				return
+			}
 			if d.Name == "stop-bump" { // the jumps of epoch-floor=fenced make equal epochs too rare for 2,000 seeds
 				p.planted.EpochFloor, p.control.EpochFloor = first.EpochFloor, first.EpochFloor
 			}

@@ -64,8 +64,12 @@ func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
 	}
 }
 
+// maskedBy maps a safeguard to a newer one that prevents the same violations. docs/proposal.md explains each entry.
+var maskedBy = map[string]string{"lookup-above": "alignment-truncation", "lookup-over": "alignment-truncation"}
+
 // TestEverySafeguardIsNeeded wants, for each difference from aligned, a scenario that passes under hardened and violates a
-// property without that one option. It tries the files that mention the option.
+// property without that one option. A masked safeguard must instead be needed once the newer one is removed. The test tries the files
+// that mention the option.
 func TestEverySafeguardIsNeeded(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow test; run with -short=false")
@@ -77,21 +81,57 @@ func TestEverySafeguardIsNeeded(t *testing.T) {
 			sources = append(sources, must(os.ReadFile(path)))
 		}
 	}
-	for _, d := range protocol.Decisions() {
-		without := hardened
-		if err := without.Set(d.Name, aligned.Get(d.Name)); err != nil {
-			t.Fatal(err)
-		}
-		needs := func(source []byte) bool {
+	neededIn := func(base protocol.Config, d protocol.Decision) bool {
+		return slices.ContainsFunc(sources, func(source []byte) bool {
 			if !bytes.Contains(source, []byte(" "+d.Name+"=")) {
 				return false
 			}
 			s := must(format.Parse(d.Name, source))
-			return must(runner.Run(s, runner.Options{Protocol: without, CrossCheck: true})).ViolatedProperties() != nil &&
-				must(runner.Run(s, runner.Options{Protocol: hardened, CrossCheck: true})).ExitStatus() == 0
+			return must(runner.Run(s, runner.Options{Protocol: adopt(base, aligned, d), CrossCheck: true})).ViolatedProperties() != nil &&
+				must(runner.Run(s, runner.Options{Protocol: base, CrossCheck: true})).ExitStatus() == 0
+		})
+	}
+	for _, d := range protocol.Decisions() {
+		option, base := d.Name+"="+aligned.Get(d.Name), hardened
+		if newer, masked := maskedBy[d.Name]; masked {
+			if neededIn(hardened, d) {
+				t.Errorf("a scenario fails with %s alone: remove it from maskedBy and correct docs/proposal.md", option)
+			}
+			if err := base.Set(newer, aligned.Get(newer)); err != nil {
+				t.Fatal(err)
+			}
+			option += " and " + newer + "=" + aligned.Get(newer)
 		}
-		if without != hardened && !slices.ContainsFunc(sources, needs) {
-			t.Errorf("no scenario fails with %s=%s: add one, or give hardened that value", d.Name, aligned.Get(d.Name))
+		if hardened.Get(d.Name) != aligned.Get(d.Name) && !neededIn(base, d) {
+			t.Errorf("no scenario fails with %s: add one, or list the safeguard that masks it in maskedBy", option)
+		}
+	}
+}
+
+// Although lookup-over is masked, hardened needs it to restart a stopped mirror: the source has no LME for that mirror.
+func TestRestartNeedsTheOwnLME(t *testing.T) {
+	const restart = `scenario restart
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+client p producer on A
+mirror m from A to B
+produce p A/t-0 3
+start t in m
+until hw B/t-0=3
+stop t in m
+until writable B/t-0
+start t in m
+wait 5s
+expect state B/t-0=`
+	for token, state := range map[string]string{"latest-run-or-own": "MIRRORING", "max": "FAILED"} {
+		config := must(protocol.Revision(reference))
+		if err := config.Set("lookup-over", token); err != nil {
+			t.Fatal(err)
+		}
+		s := must(format.Parse("restart", []byte(restart+state+"\n")))
+		if status := must(runner.Run(s, runner.Options{Protocol: config})).ExitStatus(); status != 0 {
+			t.Errorf("lookup-over=%s: exit status %d; want a pass that ends in %s", token, status, state)
 		}
 	}
 }
