@@ -12,7 +12,9 @@ import (
 
 // checkPromotion reports the owed records that a leader does not serve when it becomes writable. Each loss is reported once.
 func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
-	records := c.list(e).All()
+	list := c.list(e)
+	list.Unchecked = list.Unchecked.Without(e.Node)
+	records := list.All()
 	if len(records) > 0 {
 		r.Exercised(PromotionKeeps)
 	}

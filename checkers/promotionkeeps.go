@@ -27,7 +27,7 @@ func (*promotionKeeps) Properties() []ID { return []ID{PromotionKeeps} }
 
 func (*promotionKeeps) Kinds() []event.Kind {
 	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
-		event.WritableChanged}
+		event.WritableChanged, event.BecameFollower, event.Recovered}
 }
 
 func (c *promotionKeeps) Clone() Checker {
@@ -56,8 +56,10 @@ type replicaEvent struct {
 	log     *Shadow
 }
 
-// current reports whether the replica is the leader that the metadata log names.
-func (e replicaEvent) current() bool { return e.part.In[e.cluster].Current(e.Node, e.log) }
+// standing reports whether the replica's log is the cluster's: no other leader has taken over, even if the leader epoch has moved on.
+func (e replicaEvent) standing() bool {
+	return e.part.In[e.cluster].Current(e.Node, e.log) || e.ledger.StandingLog(e.part, e.cluster) == e.log
+}
 
 func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 	if raw.Kind == event.TopicRemoved {
@@ -72,6 +74,8 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 	switch {
 	case e.Kind == event.Compacted:
 		c.compacted(e)
+	case e.Kind == event.BecameFollower, e.Kind == event.Recovered, e.Kind == event.WritableChanged && e.To == 0:
+		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
 	case e.log.Role != Leading:
 	case e.Kind == event.HighWatermark:
 		c.commit(e, l.Was.HW)
@@ -81,21 +85,24 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 		c.startMoved(e)
 	case e.Kind == event.BecameLeader:
 		c.elected(e, r)
-	case e.Kind == event.WritableChanged && e.To == 1 && e.current():
+	case e.Kind == event.WritableChanged && e.standing():
 		c.checkPromotion(e, r)
+	case e.Kind == event.WritableChanged:
+		c.list(e).Unchecked = c.list(e).Unchecked.With(e.Node)
 	}
 }
 
 func (c *promotionKeeps) list(e replicaEvent) *owed.List { return c.at(e.ledger, e.part, e.cluster) }
 
-// elected adds the records of a log that the run starts with. It also checks the leaders of a topic whose mirror was deleted, which
-// are writable without saying so.
+// elected adds the records of a log that the run starts with. It also checks the leaders that are writable without saying so: those
+// of a topic whose mirror was deleted, and those that became writable while they were deposed.
 func (c *promotionKeeps) elected(e replicaEvent, r *Reporter) {
 	if len(c.list(e).All()) == 0 {
 		c.commit(e, 0)
 	}
 	inMirror := e.ledger.Topics[e.part.Topic].Desired[e.cluster] != record.WantNone
-	if e.part.In[e.cluster].Stop.Active && !inMirror && e.current() {
+	writable := e.part.In[e.cluster].Stop.Active && !inMirror || c.list(e).Unchecked.Has(e.Node)
+	if writable && e.standing() {
 		c.checkPromotion(e, r)
 	}
 }
@@ -140,7 +147,7 @@ func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.St
 		case fresh.Offset < e.log.Start:
 		case known == nil:
 			list.Add(fresh)
-		case status == owed.Owed && known.Status != owed.Deleted && e.current():
+		case status == owed.Owed && known.Status != owed.Deleted && e.standing():
 			*known = fresh
 		}
 	}

@@ -41,7 +41,12 @@ type Drop struct {
 }
 
 // List holds the records of one partition on one cluster, by offset. Records of diverged logs can share an offset.
-type List struct{ records []Record }
+type List struct {
+	records []Record
+
+	// Unchecked holds the leaders that became writable after another had taken over, and still are. An election promotes them.
+	Unchecked id.Set
+}
 
 // All returns every record. The caller may change their status.
 func (l *List) All() []Record { return l.records }
@@ -81,10 +86,15 @@ func (l *List) Forget(offset int64) {
 }
 
 // Clone returns an independent copy.
-func (l *List) Clone() List { return List{slices.Clone(l.records)} }
+func (l *List) Clone() List {
+	c := *l
+	c.records = slices.Clone(l.records)
+	return c
+}
 
 // Digest hashes what later verdicts depend on, without event indexes.
 func (l *List) Digest() (sum uint64) {
+	sum = uint64(l.Unchecked)
 	for i := range l.records {
 		x := &l.records[i]
 		state := uint64(x.Status)
