@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
@@ -236,7 +238,7 @@ func (c *promotionKeeps) compacted(e replicaEvent) {
 	}
 	for i, r := range before.Now.Records {
 		offset := before.Now.OffsetOf(i)
-		if latest, stays := newest[r.Key]; stays && latest >= offset {
+		if latest, stays := newest[r.Key]; stays && latest >= offset || c.keepsKey(e, r.Key, offset) {
 			continue
 		}
 		older := c.list(e).Between(0, offset+1)
@@ -246,6 +248,15 @@ func (c *promotionKeeps) compacted(e replicaEvent) {
 			}
 		}
 	}
+}
+
+// keepsKey reports whether the cluster serves a committed value of the key that the replica's removal of the record at offset does not
+// delete: a newer one, or one that the replica has never had. A replica that lags or has diverged cannot tell which record is newest.
+func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool {
+	log := e.ledger.StandingLog(e.part, e.cluster)
+	return log != nil && log != e.log && slices.ContainsFunc(c.list(e).All(), func(x owed.Record) bool {
+		return x.Key == key && x.Status == owed.Owed && (x.Offset > offset || !e.log.Mirrors(x.Batch)) && serves(log, &x)
+	})
 }
 
 func (c *promotionKeeps) topicDeleted(l *Ledger, topic id.Topic, cluster id.Cluster) {
