@@ -3,10 +3,12 @@ package checkers
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -29,6 +31,9 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 		case x.Status == owed.Deleted:
 		case serves(e.log, x): // even if an earlier leader had released it
 			x.Status, x.Dropped = owed.Owed, nil
+			if x.Marker == nil {
+				x.Marker, _ = commitMarker(e.log, x.Batch)
+			}
 		case x.Status == owed.Released:
 		case c.deletedOnSource(e, x):
 			x.Status = owed.Deleted
@@ -36,7 +41,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 			x.Dropped = nil
 		default:
 			x.Status = owed.Released
-			if why := damageTo(e, x); why != "" {
+			if why := c.damageTo(e, x); why != "" {
 				damaged, excuse = append(damaged, *x), cmp.Or(excuse, why)
 			} else {
 				lost = append(lost, *x)
@@ -83,16 +88,51 @@ func newestOfKeys(log *Shadow) map[uint64]int64 {
 
 // damageTo describes the damage that can explain the loss of x, or returns "". That is damage to x itself, to its COMMIT marker, to
 // the record that it was compacted in favour of, or to the stored state by which it was truncated.
-func damageTo(e replicaEvent, x *owed.Record) string {
-	compacted := wasCompacted(e, x)
-	why := e.part.Fault(0, func(b *record.Batch) bool {
-		endsTransaction := x.Batch.Transactional && b.Control == record.Commit && b.ProducerID == x.Batch.ProducerID && b.Base > x.Offset
-		return committed.SameRecords(b, x.Batch) || endsTransaction || compacted && committed.Supersedes(x.Key, x.Offset)(b)
-	})
+func (c *promotionKeeps) damageTo(e replicaEvent, x *owed.Record) string {
+	why := e.part.Fault(0, c.evidence(e, x))
 	if x.Dropped != nil {
 		return cmp.Or(why, x.Dropped.Excuse)
 	}
 	return why
+}
+
+// evidence selects the batches on which x depends: its own and its COMMIT marker. If x was compacted, it also selects those of the
+// record that replaced it, and so on. Every cluster counts, because a log can copy a compaction gap.
+func (c *promotionKeeps) evidence(e replicaEvent, x *owed.Record) committed.Evidence {
+	compacted := wasCompacted(e, x)
+	chain := owed.Record{ReplacedBy: []owed.Successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
+	var markers []*record.Batch
+	for i := 0; i < len(chain.ReplacedBy); i++ {
+		link := chain.ReplacedBy[i]
+		for cluster := range e.part.In {
+			y := c.at(e.ledger, e.part, id.Cluster(cluster)).Find(link.Offset, link.Record)
+			if y != nil && y.Marker != nil {
+				markers = append(markers, y.Marker)
+			}
+			for k := 0; y != nil && compacted && k < len(y.ReplacedBy); k++ {
+				chain.Replace(y.ReplacedBy[k])
+			}
+		}
+	}
+	return func(b *record.Batch) bool {
+		return slices.ContainsFunc(chain.ReplacedBy, func(link owed.Successor) bool { return committed.SameRecords(b, link.Batch) }) ||
+			slices.ContainsFunc(markers, func(marker *record.Batch) bool { return committed.Same(b, marker) })
+	}
+}
+
+// commitMarker returns the COMMIT marker that was written for the transaction of b, or nil if the log lists none. expired reports
+// that a cleaner has removed the marker, which it does only after it has removed every record of the transaction.
+func commitMarker(log *Shadow, b *record.Batch) (marker *record.Batch, expired bool) {
+	for i := log.Position(b.Last + 1); b.Transactional && i < len(log.Log); i++ {
+		switch m := log.Log[i].Batch; {
+		case m.ProducerID != b.ProducerID:
+		case m.Control == record.Commit:
+			return m, log.Log[i].Now == nil
+		case m.Control == record.Abort:
+			return nil, false
+		}
+	}
+	return nil, false
 }
 
 // compactedOnSource reports whether the cluster could not have refilled x from its source.

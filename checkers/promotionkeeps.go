@@ -75,6 +75,7 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 	}
 	switch {
 	case e.Kind == event.Compacted:
+		c.replaced(e)
 		c.compacted(e)
 	case e.Kind == event.BecameFollower, e.Kind == event.Recovered, e.Kind == event.WritableChanged && e.To == 0:
 		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
@@ -115,41 +116,42 @@ func (c *promotionKeeps) commit(e replicaEvent, from int64) {
 	for i := e.log.Position(from); i < len(entries) && entries[i].Batch.Last < e.log.HighWatermark; i++ {
 		switch b := entries[i].Batch; {
 		case b.Control == record.Commit:
-			c.commitTransaction(e, entries[:i], b.ProducerID)
+			c.commitTransaction(e, entries[:i], b)
 		case b.Transactional:
-			c.add(e, &entries[i], owed.Released) // not owed before its marker, but it can be deleted before that
+			c.add(e, &entries[i], owed.Released, nil) // not owed before its marker, but it can be deleted before that
 		default:
-			c.add(e, &entries[i], owed.Owed)
+			c.add(e, &entries[i], owed.Owed, nil)
 		}
 	}
 }
 
 // commitTransaction adds the producer's batches since its previous marker. before is the log below the COMMIT marker.
-func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry, producer int64) {
+func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry, marker *record.Batch) {
 	for i := len(before) - 1; i >= 0; i-- {
 		switch b := before[i].Batch; {
-		case b.ProducerID != producer || !b.Transactional:
+		case b.ProducerID != marker.ProducerID || !b.Transactional:
 		case !b.IsData() && before[i].Now != nil:
 			return
 		case !e.log.Hidden(b):
-			c.add(e, &before[i], owed.Owed)
+			c.add(e, &before[i], owed.Owed, marker)
 		}
 	}
 }
 
 // add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time.
-func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status) {
+func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status, marker *record.Batch) {
 	if entry.Now == nil {
 		return
 	}
 	list := c.list(e)
 	for i, r := range entry.Now.Records {
-		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index, Status: status}
+		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index, Status: status, Marker: marker}
 		switch known := list.Find(fresh.Offset, r); {
 		case fresh.Offset < e.log.Start:
 		case known == nil:
 			list.Add(fresh)
 		case status == owed.Owed && known.Status != owed.Deleted && e.standing():
+			fresh.ReplacedBy = known.ReplacedBy
 			*known = fresh
 		}
 	}
@@ -224,6 +226,34 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 	if theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch) { // and not a retry of the batch that got the same offset there
 		x.Status = theirs.Status
 	}
+}
+
+// replaced records in favour of which record a cleaner has removed each record of a batch.
+func (c *promotionKeeps) replaced(e replicaEvent) {
+	if len(e.ledger.Cut) == 0 || e.ledger.Cut[0].Now == nil {
+		return
+	}
+	before, left := e.ledger.Cut[0].Now, ledger.Entry{Now: e.Batch}
+	for i, r := range before.Records {
+		if x := c.list(e).Find(before.OffsetOf(i), r); x != nil && !left.HoldsAt(x.Offset) {
+			if next, ok := nextOfKey(e.log, x); ok {
+				x.Replace(next)
+			}
+		}
+	}
+}
+
+// nextOfKey returns the first record above x with its key that a read_committed consumer of the log gets.
+func nextOfKey(log *Shadow, x *owed.Record) (owed.Successor, bool) {
+	for k := log.Position(x.Offset); k < len(log.Log); k++ {
+		entry := &log.Log[k]
+		for i := 0; entry.Now != nil && i < len(entry.Now.Records); i++ {
+			if r := entry.Now.Records[i]; r.Key == x.Key && entry.Now.OffsetOf(i) > x.Offset && !log.Hidden(entry.Batch) {
+				return owed.Successor{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch}, true
+			}
+		}
+	}
+	return owed.Successor{}, false
 }
 
 // compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the

@@ -30,6 +30,23 @@ type Record struct {
 	Committed uint64        // the event that committed it
 	Status    Status
 	Dropped   *Drop // nil unless a leader has dropped it while it was owed
+
+	Marker     *record.Batch // the COMMIT marker of its transaction, or nil
+	ReplacedBy []Successor   // the records that this cluster's cleaners removed it in favour of; never changed in place
+}
+
+// Successor is the next record of a key in the log of a cleaner.
+type Successor struct {
+	record.Record
+	Offset int64
+	Batch  *record.Batch // that holds it
+}
+
+// Replace records that a cleaner has removed x in favour of next.
+func (x *Record) Replace(next Successor) {
+	if !slices.ContainsFunc(x.ReplacedBy, func(s Successor) bool { return s.Offset == next.Offset && s.Record == next.Record }) {
+		x.ReplacedBy = append(slices.Clip(x.ReplacedBy), next)
+	}
 }
 
 // Drop is the removal of owed records from a leader's log. It is never changed.
@@ -100,6 +117,12 @@ func (l *List) Digest() (sum uint64) {
 		state := uint64(x.Status)
 		if d := x.Dropped; d != nil {
 			state |= 1<<2 | id.Bit64(d.Excuse != "")<<3 | uint64(d.Source)<<4
+		}
+		if x.Marker != nil {
+			state = event.MixBatch(state, x.Marker)
+		}
+		for _, next := range x.ReplacedBy {
+			state += event.Mix(uint64(next.Offset), next.Value)
 		}
 		sum += event.Mix(event.Mix(event.Mix(uint64(x.Offset), x.Key), x.Value), state)
 	}
