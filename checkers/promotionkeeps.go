@@ -63,6 +63,9 @@ func (e replicaEvent) standing() bool {
 	return e.part.In[e.cluster].Current(e.Node, e.log) || e.ledger.StandingLog(e.part, e.cluster) == e.log
 }
 
+// initial reports whether the replica has never led or followed, so that its log is the one that the run starts with.
+func (e replicaEvent) initial() bool { return e.log.Role == ledger.NoRole && e.log.LeaderEpoch < 0 }
+
 func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 	if raw.Kind == event.TopicRemoved {
 		c.topicDeleted(l, raw.Partition.Topic, l.Cluster(raw.Node))
@@ -79,13 +82,14 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 		c.compacted(e)
 	case e.Kind == event.BecameFollower, e.Kind == event.Recovered, e.Kind == event.WritableChanged && e.To == 0:
 		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
-	case e.log.Role != Leading:
+	case e.log.Role != Leading && !e.initial():
 	case e.Kind == event.HighWatermark:
 		c.commit(e, l.Was.HW)
-	case e.Kind == event.Truncated:
-		c.truncated(e)
 	case e.Kind == event.StartMoved:
 		c.startMoved(e)
+	case e.initial():
+	case e.Kind == event.Truncated:
+		c.truncated(e)
 	case e.Kind == event.BecameLeader:
 		c.elected(e, r)
 	case e.Kind == event.WritableChanged && e.standing():
@@ -97,7 +101,7 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 
 func (c *promotionKeeps) list(e replicaEvent) *owed.List { return c.at(e.ledger, e.part, e.cluster) }
 
-// elected adds the records of a log that the run starts with. It also checks the leaders that are writable without saying so: those
+// elected adds the records below the first leader's high watermark. It also checks the leaders that are writable without saying so: those
 // of a topic whose mirror was deleted, and those that became writable while they were deposed.
 func (c *promotionKeeps) elected(e replicaEvent, r *Reporter) {
 	if len(c.list(e).All()) == 0 {
