@@ -54,6 +54,29 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 	if len(damaged) > 0 {
 		r.limit(excuse).Violated(PromotionKeeps, lostAtPromotion(e, damaged))
 	}
+	c.checkReadable(e, r)
+}
+
+// checkReadable reports the owed records that a consumer cannot reach, because it stops at the leader's first corrupt batch. Kafka does
+// not repair a leader's batch, so that is damage. The records stay owed: the other replicas have them.
+func (c *promotionKeeps) checkReadable(e replicaEvent, r *Reporter) {
+	list, first := c.list(e), e.log.End
+	for _, x := range list.Corrupt {
+		if entry := e.log.At(x.Base); x.Node == e.Node && entry != nil && entry.Index == x.Appended {
+			first = min(first, x.Base)
+		}
+	}
+	var blocked []owed.Record
+	for _, x := range list.Between(first, e.log.End) {
+		if x.Status == owed.Owed && serves(e.log, &x) {
+			blocked = append(blocked, x)
+		}
+	}
+	if len(blocked) > 0 {
+		batch := "the batch at offset " + ledger.Num(first)
+		v := missingAtPromotion(e, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
+		r.limit("a disk fault corrupted "+batch+" of "+e.ledger.Replica(e.part, e.Node)).Violated(PromotionKeeps, v)
+	}
 }
 
 // deletedOnSource reports whether the source has deleted x since the cluster dropped it.
@@ -146,10 +169,6 @@ func compactedOnSource(e replicaEvent, x *owed.Record) bool {
 
 func lostAtPromotion(e replicaEvent, lost []owed.Record) Violation {
 	l, first := e.ledger, &lost[0]
-	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
-		Records: []record.Record{first.Record}})
-	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
-		ledger.Several(len(lost), "record", "records"))
 	how, since := "is missing from its log", first.Committed
 	switch {
 	case wasCompacted(e, first) && compactedOnSource(e, first):
@@ -164,5 +183,15 @@ func lostAtPromotion(e replicaEvent, lost []owed.Record) Violation {
 	if first.Dropped != nil {
 		since = first.Dropped.Index
 	}
+	return missingAtPromotion(e, lost, how, since)
+}
+
+// missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
+func missingAtPromotion(e replicaEvent, lost []owed.Record, how string, since uint64) Violation {
+	l, first := e.ledger, &lost[0]
+	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
+		Records: []record.Record{first.Record}})
+	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
+		ledger.Several(len(lost), "record", "records"))
 	return ledger.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)
 }

@@ -17,7 +17,7 @@ import (
 //  1. A failover left it behind: the cluster dropped it as a mirror, and its source did not owe it under this same rule.
 //  2. It was deleted on purpose, here or on that source.
 //  3. It was compacted, and the cluster has a newer committed record of its key.
-//  4. It was damaged by a fault outside the fault model.
+//  4. It was damaged by a fault outside the fault model, or by a corrupt batch on the promoted leader.
 //
 // This file keeps the list of owed records, which applies the first two. promotioncheck.go applies the others at each promotion.
 type promotionKeeps struct {
@@ -29,7 +29,7 @@ func (*promotionKeeps) Properties() []ID { return []ID{PromotionKeeps} }
 
 func (*promotionKeeps) Kinds() []event.Kind {
 	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
-		event.WritableChanged, event.BecameFollower, event.Recovered}
+		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted}
 }
 
 func (c *promotionKeeps) Clone() Checker {
@@ -77,6 +77,8 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 		return
 	}
 	switch {
+	case e.Kind == event.Corrupted:
+		c.corrupted(e)
 	case e.Kind == event.Compacted:
 		c.replaced(e)
 		c.compacted(e)
@@ -291,6 +293,17 @@ func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool
 	return log != nil && log != e.log && slices.ContainsFunc(c.list(e).All(), func(x owed.Record) bool {
 		return x.Key == key && x.Status == owed.Owed && (x.Offset > offset || !e.log.Mirrors(x.Batch)) && serves(log, &x)
 	})
+}
+
+// corrupted records that a batch on the replica's disk was corrupted or repaired.
+func (c *promotionKeeps) corrupted(e replicaEvent) {
+	list := c.list(e)
+	list.Corrupt = slices.DeleteFunc(slices.Clone(list.Corrupt), func(x owed.Corruption) bool {
+		return x.Node == e.Node && x.Base == e.Offset
+	})
+	if entry := e.log.At(e.Offset); entry != nil && e.To == 1 {
+		list.Corrupt = append(list.Corrupt, owed.Corruption{Node: e.Node, Base: e.Offset, Appended: entry.Index})
+	}
 }
 
 func (c *promotionKeeps) topicDeleted(l *Ledger, topic id.Topic, cluster id.Cluster) {

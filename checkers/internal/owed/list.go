@@ -63,6 +63,15 @@ type List struct {
 
 	// Unchecked holds the leaders that became writable after another had taken over, and still are. An election promotes them.
 	Unchecked id.Set
+
+	Corrupt []Corruption // never changed in place
+}
+
+// Corruption is a batch that a fault has corrupted on one replica. A copy that the replica appends later is intact.
+type Corruption struct {
+	Node     id.Node
+	Base     int64
+	Appended uint64 // the event that appended the corrupt copy
 }
 
 // All returns every record. The caller may change their status.
@@ -109,9 +118,12 @@ func (l *List) Clone() List {
 	return c
 }
 
-// Digest hashes what later verdicts depend on, without event indexes.
+// Digest hashes what later verdicts depend on. The only event indexes in it are those that identify corrupt batches.
 func (l *List) Digest() (sum uint64) {
 	sum = uint64(l.Unchecked)
+	for _, x := range l.Corrupt {
+		sum += event.Mix(event.Mix(uint64(x.Node), uint64(x.Base)), x.Appended)
+	}
 	for i := range l.records {
 		x := &l.records[i]
 		state := uint64(x.Status)
