@@ -12,7 +12,8 @@ import (
 
 // lossAccountedChecker checks that the active cluster lacks no committed record without a justified fate: the loss report lists nothing as
 // unexplained. A record can also be in the log and lost to a read_committed consumer, so a transaction that a client committed must
-// be committed in the active cluster's log, unless the report lists it as aborted by a failover or as hanging.
+// be committed in the active cluster's log, unless the report lists it as aborted by a failover, as hanging, or as uncommitted
+// because its marker expired.
 var lossAccountedChecker = stateless{properties: []ID{LossAccounted}, finish: checkLossAccounted}
 
 // checkLossAccounted judges every partition that was failed over or has lost records.
@@ -69,7 +70,8 @@ func checkOutcomes(l *Ledger, pt *ledger.Part, r *Reporter) {
 			if final == nil || !cp.Told(a.Batch) || !final.Mirrors(a.Batch) {
 				continue
 			}
-			if b := final.At(a.Batch.Base).Batch; !final.Cleaned(b) && final.Hidden(b) && !l.AccountsOutcome(pt, final, b) {
+			b := final.At(a.Batch.Base).Batch
+			if final.Hidden(b) && !final.Cleaned(b) && !markerExpired(final, b) && !l.AccountsOutcome(pt, final, b) {
 				r.perRecord(l, pt, committed.Producer(a.Batch.ProducerID)).Violated(LossAccounted, turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
 			}
 		}

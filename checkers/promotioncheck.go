@@ -88,10 +88,12 @@ func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
 	return theirs == nil || theirs.Status == owed.Deleted // the source owed it at the drop, so only a deletion can have ended the entry
 }
 
-// wasCompacted reports whether a cleaner is the reason why the leader's log lacks x. It may be that of a log which this one has copied.
+// wasCompacted reports whether a cleaner is the reason why the leader does not serve x. It may be that of a log which this one has
+// copied. If it removed x and then its COMMIT marker, this log can be left with x and without the marker.
 func wasCompacted(e replicaEvent, x *owed.Record) bool {
 	if e.log.Mirrors(x.Batch) {
-		return !e.log.At(x.Batch.Base).HoldsAt(x.Offset)
+		entry := e.log.At(x.Batch.Base)
+		return !entry.HoldsAt(x.Offset) || markerExpired(e.log, entry.Batch)
 	}
 	return e.part.In[e.cluster].History.Has(x.Batch, func(b committed.Batch) bool { return b.Emptied })
 }
@@ -156,6 +158,12 @@ func commitMarker(log *Shadow, b *record.Batch) (marker *record.Batch, expired b
 		}
 	}
 	return nil, false
+}
+
+// markerExpired reports whether a cleaner has removed the committed transaction of b, including its marker.
+func markerExpired(log *Shadow, b *record.Batch) bool {
+	_, expired := commitMarker(log, b)
+	return expired
 }
 
 // compactedOnSource reports whether the cluster could not have refilled x from its source.
