@@ -11,8 +11,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// A log start offset is not replicated like a record. A failback to a copy that missed a DeleteRecords, or the election of a replica
-// that missed it, serves the deleted records again. The loss report lists them if the request had succeeded.
+// A log start offset is not replicated like a record. A failover or failback to a copy that missed a DeleteRecords, or the election of a
+// replica that missed it, serves the deleted records again. The loss report lists them if the request had succeeded.
 
 // deletion is a DeleteRecords request without a response.
 type deletion struct {
@@ -79,6 +79,28 @@ func (cp *ClusterPart) noteLogStart(s *Shadow) {
 // count: a mirror that has yet to learn of a deletion brings nothing back.
 func (pt *Part) noteReturned(c id.Cluster, s *Shadow, from int64) {
 	from, to := max(from, s.Start), min(s.HighWatermark, pt.In[c].highestStart)
+	pt.listReturned(c, s, from, to, pt.In)
+}
+
+// notePromoted lists the records that cluster c has at its promotion, although they were deleted further up its chain of mirrors.
+func (l *Ledger) notePromoted(pt *Part, c id.Cluster) {
+	s := l.StandingLog(pt, c)
+	if s == nil {
+		return
+	}
+	var sources []*ClusterPart
+	for at := c; ; {
+		at = l.SourceCluster(at, l.Topics[pt.Topic].Mirror[at])
+		if at == NoCluster || at == c || slices.Contains(sources, pt.In[at]) {
+			break
+		}
+		sources = append(sources, pt.In[at])
+	}
+	pt.listReturned(c, s, s.Start, s.End, sources)
+}
+
+// listReturned lists the records of s in the offsets [from, to) that a successful DeleteRecords has deleted on one of the clusters.
+func (pt *Part) listReturned(c id.Cluster, s *Shadow, from, to int64, clusters []*ClusterPart) {
 	if from >= to {
 		return
 	}
@@ -87,15 +109,18 @@ func (pt *Part) noteReturned(c id.Cluster, s *Shadow, from int64) {
 			break
 		}
 		if b := x.Now; b != nil {
-			end := min(to, pt.deletedBelow(b))
+			end := min(to, deletedBelow(clusters, b))
+			if end <= b.Base {
+				continue
+			}
 			pt.Loss.returned.Add(c, b.Compact(func(k int) bool { return from <= b.OffsetOf(k) && b.OffsetOf(k) < end }))
 		}
 	}
 }
 
-// deletedBelow returns the offset below which a successful DeleteRecords on any cluster has deleted the records of b.
-func (pt *Part) deletedBelow(b *record.Batch) (offset int64) {
-	for _, cp := range pt.In {
+// deletedBelow returns the offset below which a successful DeleteRecords on one of the clusters has deleted the records of b.
+func deletedBelow(clusters []*ClusterPart, b *record.Batch) (offset int64) {
+	for _, cp := range clusters {
 		for _, x := range cp.History.At(b.Base) {
 			if committed.SameRecords(x.Batch, b) {
 				offset = max(offset, x.DeletedBelow)

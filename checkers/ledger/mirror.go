@@ -86,6 +86,9 @@ func (l *Ledger) foldMirror(e *event.Event) {
 		}
 	case event.StateStored:
 		l.foldStateStored(cp, c, e)
+		if record.State(e.To) == record.Stopped && e.From != e.To && !l.DeposedCoordinator(c, e.Node) {
+			l.notePromoted(pt, c)
+		}
 	case event.StateEntered:
 		l.foldEntered(pt, cp, c, e)
 	case event.StateCommitted:

@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/json"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -123,19 +124,24 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 	const (
 		failback = "testdata/harm/deleted-records-return.scn"
 		election = "testdata/harm/election-undoes-a-deletion.scn"
+		failover = "testdata/harm/failover-undoes-a-deletion.scn"
 		deletion = "delete-records A/t-0\n"
 		stop     = "stop t in m\n"
+		promoted = "until writable B/t-0\n"
 	)
 	for name, c := range map[string]struct {
 		file  string
 		edits []string
 		want  string // "" if nothing returns
 	}{
-		"failback":            {failback, nil, "6 records (6 acknowledged) in A/t-0 0-5@0"},
-		"some deleted":        {failback, []string{deletion, "delete-records A/t-0 before=2\nproduce p A/t-0 1\n" + deletion}, "6 records"},
-		"deleted again":       {failback, []string{"live read-back", "delete-records B/t-0\nuntil start A/t-0=7"}, "6 records"},
+		"failback":            {failback, nil, "12 records (12 acknowledged) in A/t-0 0-5@0"},
+		"some deleted":        {failback, []string{deletion, "delete-records A/t-0 before=2\nproduce p A/t-0 1\n" + deletion}, "12 records"},
+		"deleted again":       {failback, []string{"live read-back", "delete-records B/t-0\nuntil start A/t-0=7"}, "12 records"},
 		"deletion mirrored":   {failback, []string{stop, "resume t in m\nuntil start B/t-0=6\n" + stop}, ""},
-		"no failback":         {failback, []string{"start t in back\nuntil hw A/t-0=7\n", ""}, ""},
+		"no failback":         {failback, []string{"start t in back\nuntil hw A/t-0=7\n", ""}, "6 records (6 acknowledged) in B"},
+		"failover":            {failover, nil, "3 records (3 acknowledged) in B/t-0 0-2@0"},
+		"no failover":         {failover, []string{stop + promoted, ""}, ""},
+		"deleted afterwards":  {failover, []string{"delete-records A/t-0 before=3\n", "", promoted, promoted + deletion}, ""},
 		"retention":           {failback, []string{deletion, "retention A/t-0 before=6\n"}, ""},
 		"election":            {election, nil, "3 records (3 acknowledged) in A/t-0 0-2@0"},
 		"deletion replicated": {election, []string{"fault cut a0>a1 for 2s\n", "", "elect A", "wait 1s\nelect A"}, ""},
@@ -145,7 +151,7 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 			r, text, asJSON := summarize(t, c.file, c.edits...)
 			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.DeletionUndone })
 			listed := strings.Contains(text, "Served again after DeleteRecords succeeded: "+c.want)
-			inJSON := strings.Contains(asJSON, `{"category":"returned","cluster":"A","partition":"t-0","offset":1,`)
+			inJSON := regexp.MustCompile(`{"category":"returned","cluster":"[AB]","partition":"t-0","offset":1,`).MatchString(asJSON)
 			if want := c.want != ""; r.Violated() || warned != want || listed != want || inJSON != want {
 				t.Errorf("warnings %v: %s\n%s", r.Warnings, text, asJSON)
 			}

@@ -39,7 +39,7 @@ func (r *Execution) reviewLosses() {
 				"survives on the copy, because its tombstone expired on the source before it was mirrored", retainLonger)
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded",
-			"wait until every replica and mirror has the new log start offset, or repeat the request after a failback or an election")
+			"wait until every replica and mirror has the new log start offset, or repeat the request after a failover, failback or election")
 		warnRanges(MarkerExpired, report.Unaborted,
 			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainLonger)
 		warnRanges(MarkerExpired, report.Uncommitted,
