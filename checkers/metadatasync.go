@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -207,7 +208,7 @@ func (c *metadataSync) dueAcls(l *Ledger, lists *SyncLists, src id.Cluster, bega
 			r.Violated(MetadataSync, Violation{Sentence: "ACL " + l.Topology.Names.Acl(a.Word) + " is not synced by mirror " +
 				l.Topology.Names.Mirror(lists.Mirror) +
 				": " + l.Topology.Names.Cluster(src) + " " + has[id.Bit(x.There)] + ", but " + l.Topology.Names.Cluster(lists.Cluster) + " " +
-				has[id.Bit(y.There)],
+				has[id.Bit(y.There)], Harm: property.ConsumersAffected,
 				Facts: [2]string{"the source " + has[id.Bit(x.There)], "the destination " + has[id.Bit(y.There)]}, Events: [2]uint64{x.Index, y.Index}})
 		}
 	}

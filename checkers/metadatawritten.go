@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -87,6 +88,9 @@ func (c *metadataSync) aclWritten(l *Ledger, e *event.Event, r *Reporter) {
 		c.wrote(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
 	case x.There != (e.To == 1) && c.longSince(l, cl, src, x.Since):
 		c.wrote(l, e, what+", which contradicts the source", x.Index, r)
+	case !mirrorsSome(l, cl, e.Mirror) && l.Was.ACL.Mirror == 0 && l.Was.ACL.Index > x.Index:
+		// Only a mirror that copies a topic makes its source the authority over a newer local change.
+		c.wrote(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
 	default:
 		c.undone(l, e, what, x, r)
 	}
@@ -174,6 +178,14 @@ func (c *metadataSync) discovered(l *Ledger, e *event.Event, r *Reporter) {
 // wrote reports what mirror-wide work should not have written; index is the event that shows why.
 func (c *metadataSync) wrote(l *Ledger, e *event.Event, what string, index uint64, r *Reporter) {
 	cluster, mirror := l.Topology.Names.Cluster(l.Cluster(e.Node)), l.Topology.Names.Mirror(e.Mirror)
-	r.Violated(MetadataSync, ledger.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
-		"the previous change", "mirror "+mirror+" "+what, index, e))
+	r.Violated(MetadataSync, withHarm(syncHarm(l, e), ledger.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
+		"the previous change", "mirror "+mirror+" "+what, index, e)))
+}
+
+// syncHarm returns the harm of a wrong write by a sync. A changed ACL grants or denies access at once.
+func syncHarm(l *Ledger, e *event.Event) property.Harm {
+	if e.Kind == event.AclChanged && l.Was.ACL.There != (e.To == 1) {
+		return property.ConsumersAffected
+	}
+	return hazard
 }

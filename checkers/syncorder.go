@@ -123,5 +123,5 @@ func reportOutdated(l *Ledger, e *event.Event, what string, source id.Cluster, i
 	wrote := "mirror " + names.Mirror(e.Mirror) + " " + what
 	sentence := "on cluster " + names.Cluster(l.Cluster(e.Node)) + ", the metadata sync of " + wrote +
 		", although it had already applied newer metadata of " + names.Cluster(source)
-	c.Violated(MetadataSync, ledger.Complaint(sentence, "the source replaced that value", wrote, index, e))
+	c.Violated(MetadataSync, withHarm(syncHarm(l, e), ledger.Complaint(sentence, "the source replaced that value", wrote, index, e)))
 }

@@ -9,7 +9,7 @@ type Harm uint8
 const (
 	Hazard            Harm = iota + 1 // a rule is broken, but no user is affected yet
 	NeedlessRecopy                    // records are removed and have to be copied again
-	ConsumersAffected                 // consumers block, skip or repeat records, or see wrong ones
+	ConsumersAffected                 // consumers block, skip or repeat records, see wrong ones, or have the wrong access
 	Unavailable                       // a partition cannot be written, mirrored or failed over
 	LogsDiverged                      // two logs have different records at one offset
 	DataLost                          // a committed record is gone

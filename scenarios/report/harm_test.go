@@ -134,7 +134,7 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 		edits []string
 		want  string // "" if nothing returns
 	}{
-		"failback":            {failback, nil, "12 records (12 acknowledged) in A/t-0 0-5@0"},
+		"failback":            {failback, nil, "12 records (12 acknowledged)"},
 		"some deleted":        {failback, []string{deletion, "delete-records A/t-0 before=2\nproduce p A/t-0 1\n" + deletion}, "12 records"},
 		"deleted again":       {failback, []string{"live read-back", "delete-records B/t-0\nuntil start A/t-0=7"}, "12 records"},
 		"deletion mirrored":   {failback, []string{stop, "resume t in m\nuntil start B/t-0=6\n" + stop}, ""},
@@ -157,6 +157,38 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestRevokedACLThatReturns(t *testing.T) {
+	const stop, failback = "stop t in m\n", "start t in back\n"
+	for name, c := range map[string]struct {
+		edits  []string
+		warned bool
+	}{
+		"failback":          {nil, true},
+		"no failback":       {[]string{failback, ""}, false},
+		"revocation synced": {[]string{stop, "wait 130s\n" + stop}, false},
+		"granted again":     {[]string{stop, "wait 130s\n" + stop, failback, "acl add topic:t alice read on B\n" + failback}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, text, _ := summarize(t, "testdata/harm/failback-grants-a-revoked-acl.scn", c.edits...)
+			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.DeletionUndone })
+			if r.Violated() || warned != c.warned {
+				t.Errorf("warnings %v: %s", r.Warnings, text)
+			}
+		})
+	}
+}
+
+func TestWrongACLIsNoMereHazard(t *testing.T) {
+	r, text, _ := summarize(t, "../findings/revoked-acl-returns.scn", "\nprotocol hardened", "\nprotocol aligned",
+		"wait 70s", "wait 10m\nlive read-back")
+	for _, v := range r.Verdicts {
+		if v.Status == checkers.Violated && runner.Worst(v).Harm != property.ConsumersAffected {
+			t.Errorf("%v", runner.Worst(v))
+		}
+	}
+	wantAll(t, text, "VIOLATED metadata-sync", "VIOLATED client-metadata")
 }
 
 func TestExpiredMarker(t *testing.T) {

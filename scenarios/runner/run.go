@@ -113,11 +113,12 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 			}
 		})
 	}
-	if err := r.Boot(); err != nil {
-		return nil, err
-	}
 	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
 		r.review = &review{}
+		r.AlsoListen(r.reviewACL)
+	}
+	if err := r.Boot(); err != nil {
+		return nil, err
 	}
 	r.steps()
 	if o.Story != nil {

@@ -24,7 +24,7 @@ const (
 	PropertyExcused  WarningKind = "property-excused"  // a property was excused, and no expectation says so
 	TombstoneExpired WarningKind = "tombstone-expired" // a copy keeps a deleted key, because its tombstone expired before it was mirrored
 	MarkerExpired    WarningKind = "marker-expired"    // a transaction has another outcome on a replica that missed its expired marker
-	DeletionUndone   WarningKind = "deletion-undone"   // records were served again after DeleteRecords had succeeded
+	DeletionUndone   WarningKind = "deletion-undone"   // records that DeleteRecords had deleted, or a revoked ACL, came back
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -59,6 +59,7 @@ func (w Warning) conclusive() bool {
 // review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.
 type review struct {
 	faults   []*faultUse
+	revoked  []revocation
 	warnings []Warning
 	skipped  bool // a seed skipped an expectation for the default schedule
 }

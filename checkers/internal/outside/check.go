@@ -66,7 +66,8 @@ const (
 var harms = map[string]property.Harm{"lost-write": property.DataLost, "unseen": property.DataLost, "overdeleted": property.DataLost,
 	"log-gap": property.DataLost, "lost-commit": property.DataLost, "inconsistent-offsets": property.LogsDiverged,
 	"replica-differs": property.LogsDiverged, "foreign-write": property.LogsDiverged, "unsynced-records": property.LogsDiverged,
-	"unexplained-offset": property.ConsumersAffected, "unsynced-offset": property.ConsumersAffected, "groundless-refusal": property.Unavailable}
+	"unexplained-offset": property.ConsumersAffected, "unsynced-offset": property.ConsumersAffected,
+	"unexplained-acl": property.ConsumersAffected, "unsynced-acl": property.ConsumersAffected, "groundless-refusal": property.Unavailable}
 
 // Result is the verdict on a history.
 type Result struct {

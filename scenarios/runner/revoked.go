@@ -1,0 +1,34 @@
+package runner
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// revocation is an ACL that a user has removed from a cluster, and that no user has added to any cluster since.
+type revocation struct {
+	cluster id.Cluster
+	acl     uint64
+}
+
+// reviewACL warns if e is a sync that grants a revoked ACL again. That need not violate a property: a failback copies the ACLs of a
+// cluster that may never have learned of the revocation.
+func (r *Execution) reviewACL(e *event.Event) {
+	if e.Kind != event.AclChanged {
+		return
+	}
+	v := r.review
+	this := revocation{r.Cluster[e.Node], e.Digest}
+	switch added, byUser := e.To == 1, e.Mirror == 0; {
+	case byUser && added:
+		v.revoked = slices.DeleteFunc(v.revoked, func(x revocation) bool { return x.acl == this.acl })
+	case byUser:
+		v.revoked = append(v.revoked, this)
+	case added && slices.Contains(v.revoked, this):
+		names := r.Ledger().Topology.Names
+		v.warn(DeletionUndone, 0, "acl "+names.Acl(this.acl)+" on "+names.Cluster(this.cluster),
+			"was revoked, and mirror "+names.Mirror(e.Mirror)+" granted it again", "revoke it on the mirror's source too")
+	}
+}
