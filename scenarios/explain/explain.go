@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -41,6 +43,7 @@ type Failure struct {
 
 	cure   fix
 	causes []*format.Scenario
+	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
 }
 
 // Explain minimizes the first failure of a run, finds a smallest set of fixes that removes it, and names the findings. It repeats
@@ -125,12 +128,17 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 		}
 		f.Unlisted = len(f.causes) > 0
 	}
+	if p.Property == runner.Expectation && len(f.cure) > 0 {
+		f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
+		f.New = cmp.Or(f.New, "an unmet expectation never counts as known")
+	}
 	if f.Fixes = f.cure.strings(); len(f.cure) > 0 {
 		f.Schedules, f.Undone = k.cured(ctx, f.cure.on(config)), k.undone(ctx, f.cure.on(config))
 	}
 	if slices.ContainsFunc(k.schedules, func(t *trial) bool { return t.shows(ctx, allFixes(config, keep).on(config), p) }) {
 		f.New = cmp.Or(f.New, "it also occurs with every published fix")
 	}
+	f.worse = c.worse(ctx, config, f)
 	for _, s := range f.causes {
 		f.Findings = append(f.Findings, describe(s))
 	}
@@ -140,9 +148,24 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	return f, k.schedules[0].err
 }
 
+// worse returns the worst violation of each property that does more harm than f in the whole run, and that f's cure removes.
+// No later failure reports them, and minimizing drops them.
+func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure) (list []runner.Problem) {
+	cured := c.run(ctx, f.cure.on(config))
+	for _, v := range c.run(ctx, config).Verdicts {
+		left := slices.DeleteFunc(slices.Clone(cured.Verdicts), func(w checkers.Verdict) bool { return w.Property != v.Property })
+		if p := runner.Worst(v); p.Harm > max(f.OriginalHarm, runner.Worst(left...).Harm) {
+			list = append(list, p)
+		}
+	}
+	slices.SortStableFunc(list, func(a, b runner.Problem) int { return cmp.Compare(b.Harm, a.Harm) })
+	return list
+}
+
 // guess returns a cure for the selected failure of the whole run, or nil. Many causes share a group, so it also has o keep the
 // cause while minimizing: the cure must still work. But once a smaller scenario fails even with every fix, that failure is kept
-// instead, because the cure may only have avoided the trigger of another bug.
+// instead, because the cure may only have avoided the trigger of another bug. That holds only for violations: any protocol misses an
+// expectation once the steps that lead up to it are gone.
 func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
 	config := o.Design.Config
 	r := c.run(ctx, config)
@@ -156,6 +179,9 @@ func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) 
 		t := newTrial(s, runner.Options{Invariants: o.Invariants})
 		if !incurable && !t.shows(ctx, f.on(config), p) {
 			return true
+		}
+		if !incurable && p.Property == runner.Expectation {
+			return false
 		}
 		remains := t.shows(ctx, allFixed, p)
 		incurable = incurable || remains

@@ -64,6 +64,28 @@ func TestExplainNamesEveryFinding(t *testing.T) {
 	}
 }
 
+func TestExplainTellsTheWholeCause(t *testing.T) {
+	for _, c := range []struct {
+		file, revision string
+		known          bool
+		want           []string
+	}{
+		{"refused-stop", "aligned", false, []string{"failover-with-dead-source", "stop-from=any", "stop t in A/m\n"}},
+		{"failover-before-the-recopy", "first", true, []string{"cut-into-a-gap", "divergence=refill-first"}},
+		{"hazard-then-loss", "aligned", true, []string{"VIOLATED position-durable", "Prevents:  promotion-keeps (data lost)"}},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			s := must(format.Parse(c.file, must(os.ReadFile("testdata/"+c.file+".scn"))))
+			x := explained(t, s, design(c.revision))
+			text := x.Text(false)
+			lacks := func(words string) bool { return !strings.Contains(text, words) }
+			if x.Known != c.known || slices.ContainsFunc(c.want, lacks) || !lacks("cause is unknown") || !lacks("every published fix") {
+				t.Errorf("want known=%t and %q:\n%s", c.known, c.want, text)
+			}
+		})
+	}
+}
+
 func TestExplainSaysThatACauseIsUnknown(t *testing.T) {
 	testenv.Long(t)
 	limit := must(format.Parse("limit", must(os.ReadFile("../corpus/limits/equal-numbers-and-compaction.scn"))))

@@ -54,6 +54,9 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 		narrate.WriteFolded(b, "  Fix:       ", fmt.Sprintf("%s, confirmed on %s of a scenario minimized to %s", strings.Join(f.Fixes, " and "),
 			checkers.Several(f.Schedules, "schedule", "schedules"), checkers.Several(f.Steps, "step", "steps")))
 	}
+	for _, p := range f.worse {
+		narrate.WriteFolded(b, "  Prevents:  ", p.String())
+	}
 	if len(f.Undone) > 0 {
 		narrate.WriteFolded(b, "  Caution:   ", "the fix may only hide the failure, because it also affects "+strings.Join(f.Undone, ", "))
 	}
