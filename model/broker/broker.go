@@ -412,7 +412,7 @@ func (b *Broker) receiveMirror(from id.Node, body wire.Body, env *replica.Env) {
 		b.mirror.Wrote(m, env)
 		b.after(b.find(m.Partition), env)
 	case *wire.LastMirroredPositionRequest:
-		if m.Own || !env.Config.ConfirmsMissing() || !b.holdIfMissing(from, m, m.Partition, env) {
+		if !b.holdLookup(from, m, env) {
 			b.mirror.LookUp(from, m, env)
 		}
 	case *wire.LastMirroredPositionResponse:

@@ -9,10 +9,10 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// heldRequest is a mirror's request for a partition that this broker's image lacks (source-lacks=confirm).
+// heldRequest is a mirror's request that a stale image must not answer (source-lacks=confirm).
 //
-// A stale image cannot tell a deleted topic from a new one. So the request waits for a metadata fetch that was sent after it arrived.
-// If the partition is still missing then, it really did not exist at some time during the request.
+// A stale image cannot tell a deleted topic from a new one, and may lack a mirror or name a deposed leader. So the request waits for a
+// metadata fetch that was sent after it arrived. The image then has everything that was committed before the request.
 type heldRequest struct {
 	from    id.Node
 	body    wire.Body
@@ -22,9 +22,28 @@ type heldRequest struct {
 // maxHeld bounds the held requests. The oldest is dropped, and its sender asks again.
 const maxHeld = 1024
 
+// holdLookup holds an LME lookup that needs current metadata, and reports whether it did.
+//
+// The asker truncates on the word of any leader whose epoch is at least the one in the response. Only the current epoch guarantees
+// that such a leader has every record that the clusters share.
+func (b *Broker) holdLookup(from id.Node, req *wire.LastMirroredPositionRequest, env *replica.Env) bool {
+	switch {
+	case req.Own || !env.Config.ConfirmsMissing():
+		return false
+	case req.Trace > 0: // the response has no LME and no leader epoch
+		return b.holdIfMissing(from, req, req.Partition, env)
+	}
+	return b.hold(from, req, env)
+}
+
 // holdIfMissing holds a request if the image lacks partition p, and reports whether it did.
 func (b *Broker) holdIfMissing(from id.Node, body wire.Body, p id.Partition, env *replica.Env) bool {
-	if b.spec.Unmodified || b.image.Offset == 0 || b.image.Partition(p) != nil {
+	return b.image.Partition(p) == nil && b.hold(from, body, env)
+}
+
+// hold holds a request until the image has caught up, and reports whether it did. A broker without an image refuses the request anyway.
+func (b *Broker) hold(from id.Node, body wire.Body, env *replica.Env) bool {
+	if b.spec.Unmodified || b.image.Offset == 0 {
 		return false
 	}
 	b.held = append(b.held[max(0, len(b.held)+1-maxHeld):], heldRequest{from: from, body: body})

@@ -203,7 +203,7 @@ func hardened() Preset {
 			{"D77", "between", Changed, "With across, both clusters can compact a key in favour of their own newer value. A failback " +
 				"truncates one of these, and a failover before the other is copied leaves the key without a value."},
 			{"D62", "confirm", Changed, "With keep-log, a mirror takes a new topic for deleted and stops, if no source broker has " +
-				"heard of it yet."},
+				"heard of it yet. A stale response to the LME lookup also lets it truncate shared records to match a deposed leader."},
 			{"D63", "versioned", Changed, "With recheck, a restart, a coordinator move or a delayed write lets the sync restore a revoked " +
 				"ACL, an old config or an old group offset."},
 			{"D66", "even-if-paused", Changed, "With before-mirroring, a topic that is paused before its alignment is promoted without " +

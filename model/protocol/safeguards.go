@@ -45,14 +45,15 @@ func (SourceLacks) decision() Decision {
 		"docs/protocol.md, section 6",
 		option("keep-log", "It leaves the log alone. A missing partition is FAILED, and a missing topic follows source-deleted."),
 		option("no-lme", "It treats the response as one without an LME (see lookup-missing)."),
-		option("confirm", "As keep-log, but a source broker catches up with its metadata log before it tells any mirror that the topic or "+
-			"partition is missing."))
+		option("confirm", "As keep-log, but a source broker catches up with its metadata log before it answers an LME lookup, and "+
+			"before it tells any mirror that the topic or partition is missing."))
 }
 
 // ReportsMissingPartition reports whether an LME lookup distinguishes a missing partition from a missing LME (D62).
 func (c *Config) ReportsMissingPartition() bool { return c.lacksOption() != LacksMeansNoLME }
 
-// ConfirmsMissing reports whether a source broker needs current metadata to tell a mirror that a partition does not exist (D62).
+// ConfirmsMissing reports whether a source broker needs current metadata to answer an LME lookup, or to tell a mirror that a partition
+// does not exist (D62).
 func (c *Config) ConfirmsMissing() bool { return c.lacksOption() == LacksConfirmed }
 
 func (c *Config) lacksOption() SourceLacks { return c.SourceLacks }
