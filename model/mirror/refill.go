@@ -1,8 +1,6 @@
 package mirror
 
 import (
-	"slices"
-
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -45,13 +43,13 @@ func (l leader) fillSideLog(res *wire.FetchResponse) nextFetch {
 	switch {
 	case res.Code != wire.OK && res.Code != wire.OffsetOutOfRange:
 		return fetchLater
-	case slices.ContainsFunc(res.Batches, func(b *record.Batch) bool { return !b.Intact() }):
+	case l.side.NeedsCorrupt(l.replica.Log, res):
 		l.fail(record.CorruptBatch)
 		return fetchNoMore
 	case l.DiskFull:
 		l.fail(record.StorageError)
 		return fetchNoMore
-	case !l.side.Add(res, res.HighWatermark):
+	case !l.side.Add(l.replica.Log, res, res.HighWatermark):
 		return fetchLater
 	case l.side.Filling() || l.wait.on != onRefill:
 		return fetchNow

@@ -1,11 +1,6 @@
 package replica
 
-import (
-	"slices"
-
-	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
-)
+import "mirrorsim/model/wire"
 
 // Under divergence=refill-first a follower refills its compaction gaps from its leader before it truncates. Package refill explains why.
 // Every topic needs this, because a follower can miss an alignment and return after the mirror has been deleted.
@@ -36,9 +31,8 @@ func (r *Replica) refillsBefore(res *wire.FetchResponse, env *Env) bool {
 
 // fillSideLog handles the response to a fetch for the side log, and reports whether it has made progress.
 func (r *Replica) fillSideLog(res *wire.FetchResponse, env *Env) bool {
-	corrupt := slices.ContainsFunc(res.Batches, func(b *record.Batch) bool { return !b.Intact() })
-	if res.Code != wire.OK && res.Code != wire.OffsetOutOfRange || corrupt || env.DiskFull {
+	if res.Code != wire.OK && res.Code != wire.OffsetOutOfRange || r.side.NeedsCorrupt(r.Log, res) || env.DiskFull {
 		return false
 	}
-	return r.side.Add(res, res.LogEnd)
+	return r.side.Add(r.Log, res, res.LogEnd)
 }

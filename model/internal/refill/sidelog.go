@@ -98,9 +98,30 @@ func (s *SideLog) start(from, to int64) bool {
 // Drop discards what has been read.
 func (s *SideLog) Drop() { *s = SideLog{followed: s.followed} }
 
-// Add takes the response to a redirected fetch, whose code is OK or OFFSET_OUT_OF_RANGE and whose batches are intact. visibleEnd is the
-// offset up to which the leader lets this fetcher read. Add reports false if the fetcher has to wait for that offset to rise.
-func (s *SideLog) Add(res *wire.FetchResponse, visibleEnd int64) bool {
+// NeedsCorrupt reports whether res has a corrupt batch that may hold a record which log lacks. No other corrupt batch blocks a refill.
+func (s *SideLog) NeedsCorrupt(log *plog.Log, res *wire.FetchResponse) bool {
+	return slices.ContainsFunc(res.Batches, func(b *record.Batch) bool {
+		return b.Last < s.to && log.EpochAt(b.Last) == b.LeaderEpoch && intactCopy(log, b) == nil
+	})
+}
+
+// intactCopy returns b if it is intact, or else log's own copy if that has every record of b, or else nil. The side log has to keep
+// such a copy, because the cleaner may remove it from log before the merge.
+func intactCopy(log *plog.Log, b *record.Batch) *record.Batch {
+	if b.Intact() {
+		return b
+	}
+	for _, own := range log.Read(max(b.Base, log.Start()), math.MaxInt64, 1) {
+		if own.Base == b.Base && own.Last == b.Last && own.Intact() && (!own.Compacted() || own.CRC == b.CRC) {
+			return own
+		}
+	}
+	return nil
+}
+
+// Add takes the response to a redirected fetch, whose code is OK or OFFSET_OUT_OF_RANGE and for which NeedsCorrupt is false. visibleEnd
+// is the offset up to which the leader lets this fetcher read. Add reports false if the fetcher has to wait for that offset to rise.
+func (s *SideLog) Add(log *plog.Log, res *wire.FetchResponse, visibleEnd int64) bool {
 	if s.read.known && s.read != versionOf(res) { // the leader may have refilled its own log in the range that was read
 		s.batches, s.next, s.read = nil, s.from, version{}
 		return true
@@ -111,8 +132,12 @@ func (s *SideLog) Add(res *wire.FetchResponse, visibleEnd int64) bool {
 		s.next = res.LogStart
 	case len(res.Batches) > 0:
 		s.next = res.Batches[len(res.Batches)-1].Last + 1
-		inRange := slices.DeleteFunc(slices.Clone(res.Batches), func(b *record.Batch) bool { return b.Last >= s.to })
-		s.batches = append(slices.Clip(s.batches), inRange...)
+		s.batches = slices.Clip(s.batches) // copies share the array
+		for _, b := range res.Batches {
+			if c := intactCopy(log, b); c != nil && c.Last < s.to {
+				s.batches = append(s.batches, c)
+			}
+		}
 	case visibleEnd < min(s.to, res.LogEnd):
 		return false
 	default: // the leader has nothing more in the range
