@@ -3,16 +3,20 @@ package checkers
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
 // checkPromotion reports the owed records that a leader does not serve when it becomes writable. Each loss is reported once.
 func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
-	records := c.list(e).All()
+	list := c.list(e)
+	list.Unchecked = list.Unchecked.Without(e.Node)
+	records := list.All()
 	if len(records) > 0 {
 		r.Exercised(PromotionKeeps)
 	}
@@ -27,6 +31,9 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 		case x.Status == owed.Deleted:
 		case serves(e.log, x): // even if an earlier leader had released it
 			x.Status, x.Dropped = owed.Owed, nil
+			if x.Marker == nil {
+				x.Marker, _ = commitMarker(e.log, x.Batch)
+			}
 		case x.Status == owed.Released:
 		case c.deletedOnSource(e, x):
 			x.Status = owed.Deleted
@@ -34,7 +41,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 			x.Dropped = nil
 		default:
 			x.Status = owed.Released
-			if why := damageTo(e, x); why != "" {
+			if why := c.damageTo(e, x); why != "" {
 				damaged, excuse = append(damaged, *x), cmp.Or(excuse, why)
 			} else {
 				lost = append(lost, *x)
@@ -47,6 +54,29 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 	if len(damaged) > 0 {
 		r.limit(excuse).Violated(PromotionKeeps, lostAtPromotion(e, damaged))
 	}
+	c.checkReadable(e, r)
+}
+
+// checkReadable reports the owed records that a consumer cannot reach, because it stops at the leader's first corrupt batch. Kafka does
+// not repair a leader's batch, so that is damage. The records stay owed: the other replicas have them.
+func (c *promotionKeeps) checkReadable(e replicaEvent, r *Reporter) {
+	list, first := c.list(e), e.log.End
+	for _, x := range list.Corrupt {
+		if entry := e.log.At(x.Base); x.Node == e.Node && entry != nil && entry.Index == x.Appended {
+			first = min(first, x.Base)
+		}
+	}
+	var blocked []owed.Record
+	for _, x := range list.Between(first, e.log.End) {
+		if x.Status == owed.Owed && serves(e.log, &x) {
+			blocked = append(blocked, x)
+		}
+	}
+	if len(blocked) > 0 {
+		batch := "the batch at offset " + ledger.Num(first)
+		v := missingAtPromotion(e, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
+		r.limit("a disk fault corrupted "+batch+" of "+e.ledger.Replica(e.part, e.Node)).Violated(PromotionKeeps, v)
+	}
 }
 
 // deletedOnSource reports whether the source has deleted x since the cluster dropped it.
@@ -58,10 +88,12 @@ func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
 	return theirs == nil || theirs.Status == owed.Deleted // the source owed it at the drop, so only a deletion can have ended the entry
 }
 
-// wasCompacted reports whether a cleaner is the reason why the leader's log lacks x. It may be that of a log which this one has copied.
+// wasCompacted reports whether a cleaner is the reason why the leader does not serve x. It may be that of a log which this one has
+// copied. If it removed x and then its COMMIT marker, this log can be left with x and without the marker.
 func wasCompacted(e replicaEvent, x *owed.Record) bool {
 	if e.log.Mirrors(x.Batch) {
-		return !e.log.At(x.Batch.Base).HoldsAt(x.Offset)
+		entry := e.log.At(x.Batch.Base)
+		return !entry.HoldsAt(x.Offset) || markerExpired(e.log, entry.Batch)
 	}
 	return e.part.In[e.cluster].History.Has(x.Batch, func(b committed.Batch) bool { return b.Emptied })
 }
@@ -81,16 +113,57 @@ func newestOfKeys(log *Shadow) map[uint64]int64 {
 
 // damageTo describes the damage that can explain the loss of x, or returns "". That is damage to x itself, to its COMMIT marker, to
 // the record that it was compacted in favour of, or to the stored state by which it was truncated.
-func damageTo(e replicaEvent, x *owed.Record) string {
-	compacted := wasCompacted(e, x)
-	why := e.part.Fault(0, func(b *record.Batch) bool {
-		endsTransaction := x.Batch.Transactional && b.Control == record.Commit && b.ProducerID == x.Batch.ProducerID && b.Base > x.Offset
-		return committed.SameRecords(b, x.Batch) || endsTransaction || compacted && committed.Supersedes(x.Key, x.Offset)(b)
-	})
+func (c *promotionKeeps) damageTo(e replicaEvent, x *owed.Record) string {
+	why := e.part.Fault(0, c.evidence(e, x))
 	if x.Dropped != nil {
 		return cmp.Or(why, x.Dropped.Excuse)
 	}
 	return why
+}
+
+// evidence selects the batches on which x depends: its own and its COMMIT marker. If x was compacted, it also selects those of the
+// record that replaced it, and so on. Every cluster counts, because a log can copy a compaction gap.
+func (c *promotionKeeps) evidence(e replicaEvent, x *owed.Record) committed.Evidence {
+	compacted := wasCompacted(e, x)
+	chain := owed.Record{ReplacedBy: []owed.Successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
+	var markers []*record.Batch
+	for i := 0; i < len(chain.ReplacedBy); i++ {
+		link := chain.ReplacedBy[i]
+		for cluster := range e.part.In {
+			y := c.at(e.ledger, e.part, id.Cluster(cluster)).Find(link.Offset, link.Record)
+			if y != nil && y.Marker != nil {
+				markers = append(markers, y.Marker)
+			}
+			for k := 0; y != nil && compacted && k < len(y.ReplacedBy); k++ {
+				chain.Replace(y.ReplacedBy[k])
+			}
+		}
+	}
+	return func(b *record.Batch) bool {
+		return slices.ContainsFunc(chain.ReplacedBy, func(link owed.Successor) bool { return committed.SameRecords(b, link.Batch) }) ||
+			slices.ContainsFunc(markers, func(marker *record.Batch) bool { return committed.Same(b, marker) })
+	}
+}
+
+// commitMarker returns the COMMIT marker that was written for the transaction of b, or nil if the log lists none. expired reports
+// that a cleaner has removed the marker, which it does only after it has removed every record of the transaction.
+func commitMarker(log *Shadow, b *record.Batch) (marker *record.Batch, expired bool) {
+	for i := log.Position(b.Last + 1); b.Transactional && i < len(log.Log); i++ {
+		switch m := log.Log[i].Batch; {
+		case m.ProducerID != b.ProducerID:
+		case m.Control == record.Commit:
+			return m, log.Log[i].Now == nil
+		case m.Control == record.Abort:
+			return nil, false
+		}
+	}
+	return nil, false
+}
+
+// markerExpired reports whether a cleaner has removed the committed transaction of b, including its marker.
+func markerExpired(log *Shadow, b *record.Batch) bool {
+	_, expired := commitMarker(log, b)
+	return expired
 }
 
 // compactedOnSource reports whether the cluster could not have refilled x from its source.
@@ -104,10 +177,6 @@ func compactedOnSource(e replicaEvent, x *owed.Record) bool {
 
 func lostAtPromotion(e replicaEvent, lost []owed.Record) Violation {
 	l, first := e.ledger, &lost[0]
-	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
-		Records: []record.Record{first.Record}})
-	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
-		ledger.Several(len(lost), "record", "records"))
 	how, since := "is missing from its log", first.Committed
 	switch {
 	case wasCompacted(e, first) && compactedOnSource(e, first):
@@ -122,5 +191,15 @@ func lostAtPromotion(e replicaEvent, lost []owed.Record) Violation {
 	if first.Dropped != nil {
 		since = first.Dropped.Index
 	}
+	return missingAtPromotion(e, lost, how, since)
+}
+
+// missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
+func missingAtPromotion(e replicaEvent, lost []owed.Record, how string, since uint64) Violation {
+	l, first := e.ledger, &lost[0]
+	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
+		Records: []record.Record{first.Record}})
+	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
+		ledger.Several(len(lost), "record", "records"))
 	return ledger.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)
 }
