@@ -88,7 +88,8 @@ type Config struct {
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT
 
-	Rules *Rules `json:"-"` // overrides in Go; nil in every revision
+	Rules  *Rules  `json:"-"` // overrides in Go; nil in every revision
+	Leader *Leader `json:"-"` // nil for the built-in leader
 }
 
 // Set chooses the option token for the decision key, which is an id such as "D7" (in either case) or a name such as

@@ -113,7 +113,7 @@ func sources(t *testing.T) map[string]*ast.File {
 
 func TestEachFieldIsReadByItsOneMethod(t *testing.T) {
 	files := sources(t)
-	fields := slices.DeleteFunc(fieldsOf(files["config.go"]), func(name string) bool { return name == "Rules" })
+	fields := slices.DeleteFunc(fieldsOf(files["config.go"]), func(name string) bool { return name == "Rules" || name == "Leader" })
 	if len(fields) != len(Decisions())+2 {
 		t.Fatalf("Config has %d fields, want one for each decision and two for names", len(fields))
 	}
@@ -141,7 +141,7 @@ func TestTheTableHoldsEveryField(t *testing.T) {
 		return true
 	})
 	want := slices.DeleteFunc(fieldsOf(files["config.go"]), func(name string) bool {
-		return name == "Naming" || name == "LogAlignment" || name == "Rules" // not decisions
+		return name == "Naming" || name == "LogAlignment" || name == "Rules" || name == "Leader" // not decisions
 	})
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("the table of fields (-Config +table):\n%s", d)

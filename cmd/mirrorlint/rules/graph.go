@@ -17,8 +17,8 @@ var observed = []string{"model/event", "model/id", "model/protocol", "model/reco
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
 	"model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata", "model/controller", "model/replica",
-	"model/internal/lifecycle", "model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync", "model/mirror",
-	"model/broker",
+	"model/internal/lifecycle", "model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync",
+	"model/mirror/internal/host", "model/mirror", "model/broker",
 }
 
 // graph says which of the project's packages each directory may import (types, "Imports, one way"). A name with "/..."
@@ -29,7 +29,8 @@ var graph = map[string][]string{
 	"model/assert":   {},
 	"model/point":    {},
 	"model/kip1279":  {},
-	"model/protocol": {"model/kip1279"},
+	"model/leader":   {"model/kip1279"},
+	"model/protocol": {"model/kip1279", "model/leader"},
 	"model/setting":  {"model/id"},
 	"model/record":   {"model/assert", "model/id", "model/kip1279"},
 	"model/wire":     {"model/id", "model/record"},
@@ -121,7 +122,7 @@ func scenario(siblings ...string) []string {
 // row answers what a directory may import; ok is false for a directory that the table does not know.
 func row(dir string) (may []string, ok bool) {
 	if i := slices.Index(nodes, dir); i >= 0 {
-		return slices.Concat(contract, []string{"model/protocol"}, nodes[:i]), true
+		return slices.Concat(contract, []string{"model/leader", "model/protocol"}, nodes[:i]), true
 	}
 	if may, ok = graph[dir]; ok {
 		return may, true
