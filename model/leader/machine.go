@@ -43,7 +43,7 @@ const (
 	// known. The reply has Failure or SourceEpoch.
 	FindSource Kind = "find-source"
 	// Fetch sends one fetch from the log end to the leader that FindSource found last. It is illegal before any has been found. It uses
-	// LongPoll, and changes nothing by itself. The reply has Error or Fetched.
+	// LongPoll, and changes nothing by itself. The reply has Fetched, Error, or rarely Failure.
 	Fetch Kind = "fetch"
 	// Refill prepares a truncation to Offset that a Fetch has asked for. The cleaner may have removed records below Offset in favour of
 	// records above it. Refill reads those from the source again, and the next Truncate restores them. It is illegal before any Fetch has

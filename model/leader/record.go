@@ -45,8 +45,8 @@ const (
 	PartitionMissing  Reason = "partition-missing"  // LookUp, FindSource: the source's topic has fewer partitions
 	SourceReplaced    Reason = "source-replaced"    // LookUp, FindSource: the source's brokers belong to another cluster
 	ReverseActive     Reason = "reverse-active"     // LookUp: the source is still mirroring this cluster
-	CorruptBatch      Reason = "corrupt-batch"      // Append, Refill: a batch fails its CRC check
-	StorageError      Reason = "storage-error"      // Append, Refill: the disk is full
+	CorruptBatch      Reason = "corrupt-batch"      // Append, Fetch, Refill: a batch fails its CRC check
+	StorageError      Reason = "storage-error"      // Append, Fetch, Refill: the disk is full
 	AppendRejected    Reason = "append-rejected"    // Append: a batch conflicts with a transaction that is open in the log
 )
 

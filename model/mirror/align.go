@@ -93,6 +93,9 @@ func (a *alignment) cancelled(l leader) bool {
 
 // LookedUp handles the response to an LME lookup.
 func (m *Manager) LookedUp(from id.Node, res *wire.LastMirroredPositionResponse, env *replica.Env) {
+	if m.respondHosted(from, res.Partition, res.Correlation, res, env) {
+		return
+	}
 	switch a, l, ok := awaiting[*alignment](m, res.Partition, res.Correlation, env); {
 	case !ok:
 	case a.step == lookUpLocalLME:

@@ -24,7 +24,7 @@ func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.R
 	switch t := env.Image.Topic(req.Partition.Topic); {
 	case r == nil || !r.IsLeader() && !ownReplica || t == nil:
 		res.Code = wire.NotLeaderOrFollower
-	case metasync.Overtaken(t, req.Mirror, env.Config) || !m.settled(r.ID(), env):
+	case metasync.Overtaken(t, req.Mirror, env.Config) || !m.settled(r, env):
 		res.Code = wire.TopicNotInClusterMirror
 	default:
 		r.Report(event.ReportOffsetSync, env)
@@ -73,9 +73,13 @@ func epochEnd(r *replica.Replica, offset int64, epoch int32) int64 {
 
 // settled tells whether the partition's leader vouches for its log: with offset-after-stop=fenced it must be MIRRORING, with
 // no cut of which the group coordinators do not know yet (D32).
-func (m *Manager) settled(x id.Partition, env *replica.Env) bool {
+func (m *Manager) settled(r *replica.Replica, env *replica.Env) bool {
+	x := r.ID()
 	if env.Config.OffsetsAfterStop() != protocol.SyncFenced && !env.Config.FencesOffsets() {
 		return true
+	}
+	if status, ok := m.hosts.Status(x); ok {
+		return status.SyncOffsets && !(env.Config.FencesOffsets() && r.AwaitsTruncation(env))
 	}
 	l, ok := m.leader(x, env)
 	if ok && env.Config.FencesOffsets() && l.replica.AwaitsTruncation(env) {

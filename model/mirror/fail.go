@@ -92,6 +92,9 @@ func (l leader) clearFailures() {
 
 // StorageChanged reports that tiered storage was switched on or off for the topic of r, which this broker leads.
 func (m *Manager) StorageChanged(r *replica.Replica, t *metadata.Topic, env *replica.Env) {
+	if m.changeHosted(r, env) {
+		return
+	}
 	if l, ok := m.leader(r.ID(), env); ok && l.entered {
 		l.failIfTiered(t)
 	}

@@ -66,6 +66,9 @@ func (l leader) bumpVisible() bool { return l.Config.BumpSeen(l.epoch(), l.bumps
 // Bumped handles the controller's response. Appends get the new epoch only once this broker's metadata shows it, so under
 // bump-done=metadata the wait continues until then.
 func (m *Manager) Bumped(res *wire.BumpLeaderEpochResponse, env *replica.Env) {
+	if m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
+		return
+	}
 	switch b, l, ok := awaiting[bumper](m, res.Partition, res.Correlation, env); {
 	case !ok:
 	case res.Code != wire.OK:

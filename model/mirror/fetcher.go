@@ -76,6 +76,9 @@ func (l leader) fetchTimerFired() {
 
 // FoundSource handles a source broker's metadata response.
 func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
+	if m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
+		return
+	}
 	l, ok := m.leader(res.Partition, env)
 	if !ok || !l.fetcher.wait.awaits(res.Correlation) {
 		m.strayResponse(id.None, res.Partition, res.Correlation, res.Code, res, env)
@@ -140,6 +143,9 @@ func (l leader) fetch() {
 
 // Fetched handles the source leader's fetch response.
 func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.Env) {
+	if m.respondHosted(from, res.Partition, res.Correlation, res, env) {
+		return
+	}
 	l, ok := m.leader(res.Partition, env)
 	if !ok || !l.fetcher.wait.awaits(res.Correlation) || l.fetcher.source != from || res.FetchOffset != l.side.FetchOffset(l.replica.Log) {
 		m.strayResponse(from, res.Partition, res.Correlation, res.Code, res, env)
@@ -212,6 +218,9 @@ func (l leader) fetchAction(res *wire.FetchResponse) kip1279.Action {
 
 // Lag returns the source's high watermark minus the local one. It is unknown until the source responds in this leader epoch.
 func (m *Manager) Lag(x id.Partition) (int64, bool) {
+	if status, ok := m.hosts.Status(x); ok {
+		return status.Lag, status.LagKnown
+	}
 	p := m.find(x)
 	if p == nil || !p.fetcher.hasHW {
 		return 0, false

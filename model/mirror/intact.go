@@ -19,12 +19,15 @@ func (l leader) keepsTransactions() bool {
 // The coordinator gives up on READ_ONLY_TOPIC and retries NOT_LEADER_OR_FOLLOWER.
 func (m *Manager) MarkerError(r *replica.Replica, env *replica.Env) wire.Code {
 	mirrored := env.Image.Topic(r.ID().Topic).FollowsSource()
+	status, hosted := m.hosts.Status(r.ID())
 	switch p := m.find(r.ID()); {
 	case !mirrored && m.Writable(r, env):
 		return wire.OK
 	case !mirrored:
 	case !env.Config.KeepsLocalTransactions():
 		return wire.ReadOnlyTopic
+	case hosted:
+		return status.MarkerError
 	case p == nil || !p.entered || p.state == record.Stopping || p.state == record.Stopped:
 	case !p.run.intact: // the transaction gets the source's outcome, or the next stop aborts it
 		return wire.ReadOnlyTopic

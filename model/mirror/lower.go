@@ -70,6 +70,9 @@ func (l leader) groupCoordinator(i int) (id.Partition, id.Node) {
 
 // Lowered handles a group coordinator's response. After the last one, the stop or the fetcher continues.
 func (m *Manager) Lowered(res *wire.LowerOffsetsResponse, env *replica.Env) {
+	if m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
+		return
+	}
 	l, ok := m.leader(res.Partition, env)
 	if !ok || l.offsets.acked == nil || l.offsets.correlation != res.Correlation || res.Code != wire.OK {
 		return

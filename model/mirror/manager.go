@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
+	"mirrorsim/model/mirror/internal/host"
 	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -28,6 +29,7 @@ const (
 // Manager drives the mirrored partitions that its broker leads.
 type Manager struct {
 	partitions []*partition   // ordered by id
+	hosts      host.Hosts     // instead of partitions; see hosted.go
 	yielded    []id.Partition // in the order in which they reached a failpoint
 	gathers    []*gather      // ordered by slot
 	strays     []stray
@@ -46,6 +48,9 @@ func (m *Manager) Start(first uint32, env *replica.Env) {
 
 // Led reports that this broker leads r in a new leader epoch, after an election or an epoch bump.
 func (m *Manager) Led(r *replica.Replica, env *replica.Env) {
+	if m.changeHosted(r, env) {
+		return
+	}
 	m.strays = slices.DeleteFunc(m.strays, func(s stray) bool { return s.failed.Partition == r.ID() })
 	if l, ok := m.leader(r.ID(), env); ok {
 		l.epochChanged()
@@ -72,6 +77,7 @@ func (m *Manager) add(r *replica.Replica, t *metadata.Topic, env *replica.Env) {
 
 // Lost reports that this broker no longer leads x. The state machine is dropped, whatever it was doing.
 func (m *Manager) Lost(x id.Partition, env *replica.Env) {
+	m.hosts.Lost(x, m.hostEnv(env))
 	if l, ok := m.leader(x, env); ok {
 		l.setWritable(false)
 		l.leaveStray()
@@ -89,6 +95,9 @@ func (m *Manager) remove(l leader) {
 
 // Intent reports a new desired state for the topic of r, which this broker leads.
 func (m *Manager) Intent(r *replica.Replica, t *metadata.Topic, env *replica.Env) {
+	if m.changeHosted(r, env) {
+		return
+	}
 	switch l, ok := m.leader(r.ID(), env); {
 	case !ok:
 		m.add(r, t, env)
@@ -122,6 +131,7 @@ func (m *Manager) CoordinatorMoved(state id.Partition, env *replica.Env) {
 
 // Progressed reports that the ISR, the high watermark or a follower's log end offset of r may have changed.
 func (m *Manager) Progressed(r *replica.Replica, env *replica.Env) {
+	m.hosts.Progressed(r.ID(), m.hostEnv(env))
 	if l, ok := m.leader(r.ID(), env); ok && l.wait.on == onReplication {
 		l.resume()
 	}
@@ -132,6 +142,9 @@ func (m *Manager) Writable(r *replica.Replica, env *replica.Env) bool {
 	if t := env.Image.Topic(r.ID().Topic); t == nil || t.Desired == record.WantNone {
 		return true
 	}
+	if status, _ := m.hosts.Status(r.ID()); env.Config.Leader != nil {
+		return status.Writable
+	}
 	if p := m.find(r.ID()); p != nil && p.known {
 		return p.writable
 	}
@@ -140,6 +153,9 @@ func (m *Manager) Writable(r *replica.Replica, env *replica.Env) bool {
 
 // State returns the state of a partition that this broker leads, once it has been read.
 func (m *Manager) State(x id.Partition) (record.State, bool) {
+	if status, ok := m.hosts.Status(x); ok {
+		return status.State, status.StateKnown
+	}
 	if p := m.find(x); p != nil && p.known {
 		return p.state, true
 	}
@@ -153,6 +169,7 @@ func (m *Manager) Fired(t node.Timer, env *replica.Env) {
 		for _, p := range m.partitions {
 			leader{p, env, m}.reconcile()
 		}
+		m.hosts.Scan(m.hostEnv(env))
 		env.Out.Arm(t, env.Settings.PeriodicScan, 0)
 	case TimerSync:
 		m.syncer.Run(m.syncEnv(env))
@@ -163,6 +180,7 @@ func (m *Manager) Fired(t node.Timer, env *replica.Env) {
 	case TimerGather:
 		m.gatherAgain(t.Partition.Index, env)
 	default:
+		m.hosts.Fired(t, m.hostEnv(env))
 		if l, ok := m.leader(t.Partition, env); ok {
 			l.fired(t.Kind)
 		}

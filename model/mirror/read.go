@@ -31,7 +31,7 @@ func (r *stateRead) run(l leader) {
 
 // Read handles the coordinator's response to a read.
 func (m *Manager) Read(res *wire.ReadMirrorStatesResponse, env *replica.Env) {
-	if m.gathered(res, env) {
+	if m.gathered(res, env) || m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
 		return
 	}
 	_, l, ok := awaiting[*stateRead](m, res.Partition, res.Correlation, env)

@@ -18,7 +18,7 @@ func (m *Manager) Waits(name func(id.Partition) string, env *replica.Env, yield 
 			return false
 		}
 	}
-	return true
+	return m.hosts.Waits(name, m.hostEnv(env), yield)
 }
 
 func (l leader) stateName(s record.State) string {

@@ -25,7 +25,7 @@ func (m *Manager) Clone(find func(id.Partition) *replica.Replica) Manager {
 	for i, g := range m.gathers {
 		c.gathers[i] = g.clone()
 	}
-	c.syncer = m.syncer.Clone()
+	c.syncer, c.hosts = m.syncer.Clone(), m.hosts.Clone(find)
 	return c
 }
 
@@ -51,7 +51,7 @@ func (m *Manager) AppendState(dst []byte) []byte {
 			dst = appendInts(dst, int64(x.Word()), int64(p.wait.failpoint))
 		}
 	}
-	return m.syncer.AppendState(m.appendGathers(dst))
+	return m.syncer.AppendState(m.appendGathers(m.hosts.AppendState(dst)))
 }
 
 func (p *partition) appendState(dst []byte) []byte {

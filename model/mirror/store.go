@@ -143,6 +143,9 @@ func (l leader) writeState(r record.MirrorState, correlation uint32) {
 
 // Wrote handles the coordinator's response to a write of a state or an LME.
 func (m *Manager) Wrote(res *wire.WriteMirrorStatesResponse, env *replica.Env) {
+	if m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
+		return
+	}
 	if t, l, ok := awaiting[*transition](m, res.Partition, res.Correlation, env); ok {
 		t.written(l, res)
 	} else if s, l, ok := awaiting[*stop](m, res.Partition, res.Correlation, env); ok {

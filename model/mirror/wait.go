@@ -101,11 +101,14 @@ func (m *Manager) Point() point.Point {
 			return p.wait.failpoint
 		}
 	}
-	return point.None
+	return m.hosts.Point()
 }
 
 // Resume continues after that failpoint and returns the partition.
 func (m *Manager) Resume(env *replica.Env) (id.Partition, bool) {
+	if m.hosts.Point() != point.None {
+		return m.hosts.Resume(m.hostEnv(env)), true
+	}
 	for len(m.yielded) > 0 {
 		l, ok := m.leader(m.yielded[0], env)
 		m.yielded = slices.Delete(m.yielded, 0, 1)

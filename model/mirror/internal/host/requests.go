@@ -1,0 +1,138 @@
+package host
+
+import (
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/internal/plain"
+	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// attempt tries a request once. A request that the revision's brokers do not support succeeds at once, with no effect.
+func (p partition) attempt(c *call) {
+	timeout := p.Settings.FetchTimeout
+	switch c.Kind {
+	case leader.ReadState:
+		p.readState(c)
+	case leader.WriteState, leader.WriteLME:
+		p.write(c)
+	case leader.LookUpOwn:
+		p.lookUpOwn(c)
+	case leader.LookUp:
+		p.send(p.nextSourceBroker(),
+			&wire.LastMirroredPositionRequest{Asker: p.Cluster, Mirror: p.mirror, Partition: p.id, Correlation: p.expect(c, timeout)})
+	case leader.FindSource:
+		p.send(p.nextSourceBroker(),
+			&wire.MetadataRequest{Partition: p.id, Confirm: p.Config.ConfirmsMissing(), Correlation: p.expect(c, timeout)})
+	case leader.Fetch:
+		p.fetch(c)
+	case leader.Refill:
+		p.refill(c, p.fetched)
+	case leader.AppendMarkers:
+		p.appendMarkers(c)
+	case leader.Bump:
+		p.send(p.Controller, &wire.BumpLeaderEpochRequest{Partition: p.id, Minimum: c.Epoch, Correlation: p.expect(c, timeout)})
+	case leader.LowerOffsets:
+		p.lowerOffsets(c)
+	case leader.Sleep:
+		delay := id.Duration(c.Millis) * id.Millisecond
+		c.inFlight = true
+		p.Out.Arm(p.timerOf(c), delay, delay/5)
+	default: // Await. The timer polls, because the broker does not report every change of a condition
+		if !p.replication().Meets(c.Until) {
+			p.backOff(c)
+		}
+	}
+}
+
+func (p partition) readState(c *call) {
+	n := p.expect(c, p.Settings.FetchTimeout)
+	p.emitCall(event.StateReadCalled, n).LeaderEpoch = p.replica.LeaderEpoch()
+	p.send(p.coordinator(), &wire.ReadMirrorStatesRequest{Mirror: p.mirror, Partition: p.id, Life: p.Image.Life(p.mirror, p.id.Topic),
+		Barrier: c.Barrier && p.Config.ReadRule() == protocol.ReadAfterBarrier, Correlation: n})
+}
+
+func (p partition) write(c *call) {
+	n := p.expect(c, p.Settings.FetchTimeout)
+	var r record.MirrorState
+	if c.Kind == leader.WriteState {
+		r = p.stateRecord(c.Record)
+		e := p.emitCall(event.StateWriteCalled, n)
+		e.To, e.LeaderEpoch, e.Offset = uint8(r.State), r.LeaderEpoch, int64(r.Run)
+	} else {
+		r = p.lmeRecord(c.Record, *c.LME)
+		e := p.emitCall(event.PositionWriteCalled, n)
+		e.LeaderEpoch, e.BatchEpoch, e.Offset, e.End = r.LeaderEpoch, r.Epoch, r.Offset, int64(r.Run)
+	}
+	p.send(p.coordinator(), &wire.WriteMirrorStatesRequest{Record: r, KeepFirst: c.KeepFirst, Correlation: n})
+}
+
+func (p partition) coordinator() id.Node {
+	if at, ok := p.Image.CoordinatorOf(p.mirror, p.id); ok {
+		return p.leaderOf(at)
+	}
+	return id.None
+}
+
+func (p partition) leaderOf(x id.Partition) id.Node {
+	if reg := p.Image.Partition(x); reg != nil {
+		return reg.Leader
+	}
+	return id.None
+}
+
+func (p partition) lookUpOwn(c *call) {
+	if p.Config.LookupOver() != protocol.LookupOwnToo {
+		p.answer(leader.Input{Kind: c.Kind})
+		return
+	}
+	n := p.expect(c, p.Settings.FetchTimeout)
+	if m := p.Image.Mirror(p.mirror); m != nil {
+		p.send(p.Self, &wire.LastMirroredPositionRequest{Asker: m.Source, Mirror: p.mirror, Partition: p.id, Own: true, Correlation: n})
+	}
+}
+
+func (p partition) appendMarkers(c *call) {
+	if p.replica.Refusal(p.Env.Env) != wire.OK { // the ISR is too small or the disk is full
+		p.backOff(c)
+		return
+	}
+	for _, m := range c.Markers {
+		p.replica.AppendOwn(plain.Marker(m), event.FromStop, p.Env.Env)
+		p.markerAppended(m.Type)
+	}
+	p.answer(leader.Input{Kind: c.Kind})
+}
+
+// lowerOffsets asks each group coordinator that has not yet succeeded. All attempts share one correlation id and one token.
+func (p partition) lowerOffsets(c *call) {
+	enabled, all := p.Config.LowersOffsets()
+	groups := p.Image.GroupTopic
+	if !enabled || groups == nil || !c.Lower && !p.Config.FencesOffsets() {
+		p.answer(leader.Input{Kind: c.Kind})
+		return
+	}
+	if !c.inFlight {
+		c.inFlight, c.correlation = true, p.NextCorrelation()
+		if p.Config.FencesOffsets() {
+			c.token = p.RaiseFence(p.replica)
+		}
+	}
+	p.Out.Arm(p.timerOf(c), p.Settings.RetryBackoffMax, 0)
+	log, topic := p.replica.Log, p.Image.Topic(p.id.Topic)
+	if topic == nil {
+		return
+	}
+	lastEpoch := int32(record.NoPosition)
+	if log.Start() < log.End() {
+		lastEpoch = log.EpochAt(log.End() - 1)
+	}
+	for i := range uint16(groups.Partitions) {
+		if at := (id.Partition{Topic: groups.Topic, Index: i}); c.acked&(1<<i) == 0 {
+			p.send(p.leaderOf(at), &wire.LowerOffsetsRequest{Groups: at, Mirror: p.mirror, Partition: p.id, Offset: log.End(),
+				Epoch: lastEpoch, All: all && c.Lower, Correlation: c.correlation, Token: c.token, CreatedAt: topic.CreatedAt})
+		}
+	}
+}

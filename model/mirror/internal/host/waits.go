@@ -1,0 +1,62 @@
+package host
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/leader"
+	"mirrorsim/model/point"
+	"mirrorsim/model/record"
+)
+
+// Waits says what each unfinished partition waits for, for a liveness report.
+func (s *Hosts) Waits(name func(id.Partition) string, env Env, yield func(string) bool) bool {
+	names := &id.Names{LogAlignment: env.Config.SaysLogAlignment()}
+	for _, h := range s.list {
+		if what := h.with(env).waitsFor(); what != "" && !yield(name(h.id)+" in "+h.seen.state.Name(names)+": "+what) {
+			return false
+		}
+	}
+	return true
+}
+
+func (p partition) waitsFor() string {
+	s := &p.seen
+	switch {
+	case p.heldAt != point.None:
+		return "held at a failpoint"
+	case s.state == record.Failed && p.call(leader.Sleep) != nil:
+		return s.reason.String() + "; will retry"
+	case s.state == record.Failed && len(p.calls) == 0:
+		return s.reason.String() + "; to recover: " + s.reason.WayOut()
+	}
+	for _, c := range slices.Backward(p.calls) {
+		if c.Kind == leader.Await {
+			return "the leader awaits " + unmet(c.Until, p.replication())
+		}
+		if c.Kind != leader.Fetch || s.state != record.Mirroring {
+			return "the leader has no reply to " + string(c.Kind)
+		}
+	}
+	if atRest := s.state == record.Paused || s.state == record.Stopped && p.access.Produce; atRest || len(p.calls) > 0 {
+		return ""
+	}
+	return "the leader has no request outstanding, so nothing will wake it; its last input was " + string(p.last)
+}
+
+// unmet names the conditions of want that do not hold.
+func unmet(want, have leader.Replication) string {
+	var names []string
+	add := func(name string, wanted, holds bool) {
+		if wanted && !holds {
+			names = append(names, name)
+		}
+	}
+	add("committed", want.Committed, have.Committed)
+	add("minIsr", want.MinISR, have.MinISR)
+	add("isrFetched", want.ISRFetched, have.ISRFetched)
+	add("isrTruncated", want.ISRTruncated, have.ISRTruncated)
+	add("allTruncated", want.AllTruncated, have.AllTruncated)
+	return strings.Join(names, ", ")
+}
