@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -211,6 +212,9 @@ const (
 type designFlags struct {
 	revision string
 	sets     []string
+
+	leaderName string           // of --leader
+	leader     *protocol.Leader // nil: the built-in one
 }
 
 // add adds them; fallback says which revision it is where none is named, and why.

@@ -31,9 +31,12 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	d, err := runner.Choose(rec.Scenario, f.what.design.revision, f.what.design.sets)
+	d, err := f.what.design.choose(rec.Scenario)
 	if err != nil {
 		return err
+	}
+	if rec.Scenario.Leader == "" && d.Config.Leader != nil {
+		return together("leader", "the recording is of the built-in leader", "--replay without --leader", "the recording as a SCENARIO")
 	}
 	if err := runner.Runnable(rec.Scenario, d.Config); err != nil {
 		return err
@@ -42,6 +45,8 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 		text: src, command: "mirrorsim run --replay " + runnable(f.replayFrom)}
 	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
 		x.command += " " + d.Flags()
+	} else {
+		x.command += d.Report().LeaderFlag()
 	}
 	played, err := f.execute(ctx, x, out, diag, func() (*runner.Replay, error) { return rec.Replay(x.options) })
 	if err != nil {

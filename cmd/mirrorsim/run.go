@@ -46,6 +46,9 @@ network partitions and other faults to a SCENARIO.
 To see inside a run, --trace lists its messages and events, and --at shows every replica, mirror, fault and message in
 flight at one moment. Together they show the trace up to that moment. Neither changes the run.
 
+--leader runs another partition leader in place of the built-in one. Options that belong to the leader are then refused.
+A file that was stored from such a run needs the same --leader again; a file never starts a program.
+
 ` + exitStatusHelp,
 		Example: `  mirrorsim run
   mirrorsim run abort-that-failed --protocol aligned --report run.html
@@ -54,6 +57,7 @@ flight at one moment. Together they show the trace up to that moment. Neither ch
   mirrorsim run --seed 7 --faults light
   mirrorsim run --seed 3 --faults light --protocol aligned --at violation --trace --from 20s --partition t-0
   mirrorsim run F4 --seed 7 --inject light
+  mirrorsim run F4 --leader reference
   mirrorsim run F4 --seed 7 --record f4.rec
   mirrorsim run --replay f4.rec`,
 		Args: arguments(0, 1),
@@ -73,6 +77,7 @@ flight at one moment. Together they show the trace up to that moment. Neither ch
 		},
 	}
 	f.what.add(c, faultsGenerated)
+	f.what.design.addLeader(c)
 	addStrict(c, &f.strict)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every event, property and lost record (with --quiet, no events);\n"+
@@ -105,8 +110,8 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 		}
 	}
 	switch {
-	case f.print && f.what.seed != "" && (f.what.generated || f.what.inject != "" || f.what.design.revision != ""):
-		return only(c, "print", "only the scenario is printed", "seed", "faults", "inject", "simulation", "protocol", "set", "json")
+	case f.print && f.what.seed != "" && (f.what.generated || f.what.inject != "" || f.what.design.revision != "" || f.what.design.leader != nil):
+		return only(c, "print", "only the scenario is printed", "seed", "faults", "inject", "simulation", "protocol", "set", "leader", "json")
 	case f.strict && f.what.generated:
 		return together("strict", "generated faults and requests often have no effect", "with a SCENARIO")
 	case f.print:
@@ -115,7 +120,8 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 		return &format.InputError{Word: args[0], Message: args[0] + ": --replay takes the scenario from the recording", Want: []string{"no SCENARIO"}}
 	case f.replayFrom != "":
 		err := only(c, "replay", "the recording fixes the scenario and the schedule",
-			"protocol", "set", "history", "report", "pictures", "quiet", "verbose", "strict", "json", "trace", "at", "from", "to", "partition", "node")
+			"protocol", "set", "leader", "history", "report", "pictures", "quiet", "verbose", "strict", "json",
+			"trace", "at", "from", "to", "partition", "node")
 		return cmp.Or(err, directory("pictures", f.pictureDir))
 	}
 	return directory("pictures", f.pictureDir)
@@ -199,7 +205,7 @@ func (f *runFlags) inspects() bool { return f.view.Trace || f.view.At != "" }
 // printScenario implements --print. A seed's schedule depends on the protocol, so it is printed only if one is given.
 func (f *runFlags) printScenario(out, diag io.Writer, x *source) error {
 	s := x.scenario
-	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
+	if f.what.design.revision != "" || len(f.what.design.sets) > 0 || f.what.design.leader != nil {
 		r, err := runner.Run(s, x.options)
 		if err != nil {
 			return err

@@ -137,7 +137,7 @@ func (x *source) failureHint() string {
 			flaw = &w
 		}
 	}
-	if flaw == nil || x.design.Override != "" {
+	if flaw == nil || x.design.Override != "" || x.design.Config.Leader != nil { // a wrong line describes the built-in leader
 		return ""
 	}
 	flawed, err := x.design.Under(flaw)

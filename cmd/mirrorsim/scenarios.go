@@ -186,6 +186,9 @@ type verified struct {
 	AllowKnown bool              `json:"allow_known,omitempty"` // --allow-known was given: problems are only the new failures
 	Known      int               `json:"known,omitempty"`       // with it: runs that failed only by published findings
 	Findings   []explain.Finding `json:"findings,omitempty"`    // with it: the findings of all runs
+
+	Leader  string          `json:"leader,omitempty"`  // the value of --leader
+	Skipped []verifySkipped `json:"skipped,omitempty"` // with it: what was not run, and counts in neither scenarios nor runs
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -222,7 +225,9 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n" +
 			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
-			"With --allow-known, a run that fails only by published findings passes. A false \"wrong\" line always fails.\n\n" +
+			"With --allow-known, a run that fails only by published findings passes. A false \"wrong\" line always fails.\n" +
+			"With --leader, a scenario or \"wrong\" line that needs a leader-side option is skipped and named. So is one that\n" +
+			"describes the built-in leader under a revision other than hardened; --protocol runs such a scenario all the same.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
 		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light\n" +
 			"  mirrorsim scenarios verify --protocol hardened",
@@ -241,6 +246,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.design.add(c, ofScenario)
+	f.design.addLeader(c)
 	addStrict(c, &f.strict)
 	addInject(c, &f.inject, "--seeds")
 	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, allowKnownUsage)
@@ -250,14 +256,15 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 
 func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, asJSON bool) error {
 	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: f.strict, AllowKnown: f.allowKnown}
-	for _, name := range names {
+	rep.Leader, rep.Caveats = f.design.leaderName, []verifyCaveats{}
+	for i, name := range names {
 		if err := rep.verify(ctx, out, name, f, asJSON); err != nil {
 			return err
 		}
 		if rep.StoppedEarly = ctx.Err() != nil; rep.StoppedEarly {
 			break
 		}
-		rep.Scenarios++
+		rep.Scenarios = i + 1 - rep.skippedScenarios()
 	}
 	return rep.conclude(out, len(names), asJSON)
 }
@@ -265,7 +272,9 @@ func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, 
 // conclude prints the verdict and returns its exit status. total is the number of scenarios requested.
 func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 	warnings := 0
-	rep.NotExercised = append([]string{}, rep.Caveats[0].NotExercised...)
+	if rep.NotExercised = []string{}; len(rep.Caveats) > 0 {
+		rep.NotExercised = append(rep.NotExercised, rep.Caveats[0].NotExercised...)
+	}
 	for _, c := range rep.Caveats {
 		warnings += len(c.Warnings)
 		rep.NotExercised = slices.DeleteFunc(rep.NotExercised, func(id string) bool { return !slices.Contains(c.NotExercised, id) })
@@ -273,11 +282,14 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 	if !asJSON && len(rep.NotExercised) > 0 {
 		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
 	}
+	if !asJSON && rep.Leader != "" {
+		fmt.Fprint(out, rep.leaderLine())
+	}
 	code := 0
 	switch {
 	case len(rep.Problems) > 0:
 		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly || rep.Undecided > 0 || rep.Strict && warnings > 0:
+	case rep.StoppedEarly || rep.Scenarios == 0 || rep.Undecided > 0 || rep.Strict && warnings > 0:
 		rep.Verdict, code = "unknown", exitUnknown
 	}
 	switch {
@@ -285,6 +297,10 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		printJSON(out, rep)
 	case rep.StoppedEarly:
 		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
+	case rep.Scenarios == 0:
+		fmt.Fprintln(out, "UNKNOWN: every scenario was skipped")
+	case code == 1 && rep.Leader != "":
+		fmt.Fprintf(out, "FAILED: %d of %s\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
 	case rep.AllowKnown && code != exitUnknown:
 		fmt.Fprintf(out, "%s: %s, %d with only known findings, %d with new failures\n", rep.Verdict, checkers.Several(rep.Runs, "run", "runs"), rep.Known, len(rep.Problems))
 	case code == 1:
@@ -302,20 +318,28 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, f *
 	if err != nil {
 		return err
 	}
-	d, err := runner.Choose(s, f.design.revision, f.design.sets)
+	d, needs, err := f.designOf(s)
 	level, badLevel := parseInject(f.inject)
 	if err = cmp.Or(err, badLevel); err != nil {
-		return err
-	}
-	checks, err := verifyRuns(ctx, name, s, d, f.seeds, level)
-	if err != nil {
 		return err
 	}
 	if asJSON {
 		out = io.Discard
 	}
+	if len(needs) > 0 {
+		rep.skip(out, verifySkipped{Scenario: name, Needs: needs})
+		return nil
+	}
+	checks, err := verifyRuns(ctx, name, s, d, f.seeds, level)
+	if err != nil {
+		return err
+	}
 	before, caveats := *rep, verifyCaveats{Scenario: name}
 	for _, x := range checks {
+		if len(x.Skipped) > 0 {
+			rep.skip(out, verifySkipped{name, x.Wrong, x.Skipped})
+			continue
+		}
 		failure, known, err := rep.diagnose(ctx, s, d, x, level)
 		if err == nil || ctx.Err() != nil && failure != nil { // an interruption loses only the names of a failure's findings
 			rep.add(out, &caveats, x, failure, known)

@@ -89,7 +89,8 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 		Use:   "shrink [SCENARIO]",
 		Short: "Minimize a failing run to a small scenario file",
 		Long: `Remove steps, faults, schedule perturbations and brokers from a failing run for as long as it fails in the same
-way. The result is a scenario file that fails without any flags. Ctrl-C keeps the smallest one so far.
+way. The result is a scenario file that fails without any flags but the same --leader.
+Ctrl-C keeps the smallest one so far.
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 
@@ -98,6 +99,7 @@ Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no fail
 		Example: "  mirrorsim shrink --seed 3 --faults light --protocol aligned -o small.scn\n  mirrorsim shrink F4 --protocol start-stop --set marker=none\n  mirrorsim shrink run.rec",
 	}
 	f.add(c, "select a failure group", f.run)
+	f.what.design.addLeader(c)
 	c.Flags().StringVarP(&f.out, "out", "o", "", "write the scenario to `FILE` (default: standard output)")
 	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "maximum number of runs to try")
 	c.Flags().BoolVar(&f.doom, "doom", false, "also find the point of no return, as mirrorsim doom does (needs -o or --json)")
@@ -136,6 +138,8 @@ type shrunkReport struct {
 	Doom *shrink.DoomReport `json:"doom,omitempty"` // where the shrunk run was lost, with --doom
 
 	Simulation string `json:"simulation"` // the simulation version
+
+	Leader string `json:"leader,omitempty"` // the value of --leader
 }
 
 func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
@@ -156,7 +160,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	case errors.Is(err, context.Canceled):
 		if *f.json {
 			printJSON(out, shrunkReport{Schema: "mirrorsim.shrink/1", Property: f.property, Group: f.group, StoppedEarly: true,
-				Simulation: runner.SimulationVersion()})
+				Simulation: runner.SimulationVersion(), Leader: f.what.design.leaderName})
 		}
 		fmt.Fprintln(diag, "mirrorsim: stopped before the failure was confirmed; nothing was written")
 		return status(exitUnknown)
@@ -195,12 +199,12 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	switch {
 	case *f.json:
 		printJSON(out, shrunkReport{"mirrorsim.shrink/1", x.Problem.Property, x.Problem.Group, x.Problem.Sentence, x.Problem.Harm, x.Runs,
-			x.Before, x.After, x.StoppedEarly, f.out, text, doom, runner.SimulationVersion()})
+			x.Before, x.After, x.StoppedEarly, f.out, text, doom, runner.SimulationVersion(), x.Scenario.Leader})
 	case f.out == "":
 		fmt.Fprint(out, text)
 	default:
 		fmt.Fprintf(out, "%v\nShrunk in %s from %v to %v.\nReproduce: mirrorsim run %s\n", x.Problem,
-			checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runnable(f.out))
+			checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runnable(f.out)+runner.ReportProtocol{Leader: x.Scenario.Leader}.LeaderFlag())
 	}
 	if doom != nil && !*f.json {
 		fmt.Fprintln(out, "\nPoint of no return:")

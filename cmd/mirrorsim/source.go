@@ -112,7 +112,7 @@ func (f *runSource) load() (*source, error) {
 			x.name = x.scenario.Name // as the catalogue writes it
 		}
 	}
-	if x.design, err = runner.Choose(x.scenario, f.design.revision, f.design.sets); err != nil {
+	if x.design, err = f.design.choose(x.scenario); err != nil {
 		return nil, err
 	}
 	if err := runner.Runnable(x.scenario, x.design.Config); err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 )
@@ -53,10 +54,12 @@ Fault levels:
 
 A sweep with faults also checks its own coverage and, from 500 seeds, that it catches a planted bug (the canary).
 Several revisions (--protocol add-remove,aligned) take the seeds in turn. See docs/sweeps.md.
+With --leader, the seeds test that leader. Options that belong to the leader are refused, and so is --allow-known.
 
 Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 4 inconclusive (interrupted, too little coverage, canary missed, or outside the fault model).`,
 		Example: `  mirrorsim sweep --faults light --protocol hardened
+  mirrorsim sweep --faults swarm --leader reference
   mirrorsim sweep --faults swarm --protocol aligned --report failures
   mirrorsim sweep --faults light --protocol aligned --allow-known
   mirrorsim sweep --faults swarm --protocol hardened --seed-start random --duration 10m --resume soak.jsonl
@@ -75,6 +78,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 		},
 	}
 	f.design.add(c, ofSeeds)
+	f.design.addLeader(c)
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`, or random")
 	c.Flags().IntVar(&f.count, "count", 500, "number of seeds, over all shards; with --duration there is no limit unless given")
 	c.Flags().StringVar(&f.duration, "duration", "", "start no more seeds after this `TIME`, such as 90s or 2h")
@@ -117,7 +121,7 @@ func (f *sweepFlags) parse() (o sweep.SweepOptions, err error) {
 	if o.FaultsEnd && !o.Doom {
 		return o, endWithoutDoom()
 	}
-	o.Designs, err = designsOf("protocol", f.design.revision, f.design.sets)
+	o.Designs, err = ledDesignsOf("protocol", f.design.revision, f.design.sets, f.design.leader)
 	return o, err
 }
 
@@ -158,14 +162,19 @@ func (f *sweepFlags) parseRange(o *sweep.SweepOptions) (err error) {
 
 // designsOf are the designs of a flag's value: revisions with commas between them, each with the same decisions chosen. Without a
 // value it is the default revision.
-func designsOf(flag, value string, sets []string) (list []*runner.Design, err error) {
+func designsOf(flag, value string, sets []string) ([]*runner.Design, error) {
+	return ledDesignsOf(flag, value, sets, nil)
+}
+
+// ledDesignsOf is designsOf with a leader, which is nil for the built-in one.
+func ledDesignsOf(flag, value string, sets []string, l *protocol.Leader) (list []*runner.Design, err error) {
 	var seen []string
 	for revision := range strings.SplitSeq(value, ",") {
 		if slices.Contains(seen, revision) || revision == "" && value != "" {
 			return nil, wrongValue(flag, value, fmt.Sprintf("%q is empty or listed twice", revision), "a comma-separated list of distinct revisions")
 		}
 		seen = append(seen, revision)
-		d, err := runner.Choose(nil, revision, sets)
+		d, err := runner.ChooseWithLeader(nil, revision, sets, l)
 		if err != nil {
 			return nil, err
 		}

@@ -42,6 +42,9 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	if err != nil {
 		return nil, err
 	}
+	if c.design.Config.Leader != nil {
+		return withLeader(c.design, r), nil
+	}
 	c.results[c.design.Config] = r
 	v := c.classify(ctx)
 	if v.New != nil {
@@ -51,6 +54,18 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	}
 	v.Fixes = difference(v.Design.Config, c.design.Config).strings()
 	return v, c.err
+}
+
+// needsBuiltIn says why no failure of another leader is attributed to a finding.
+const needsBuiltIn = "findings are recognized by options that only the built-in leader has"
+
+// withLeader is the verdict on a run with another leader: every failure is new.
+func withLeader(d *runner.Design, r *runner.Result) *Verdict {
+	v := &Verdict{Design: d, Result: r}
+	if problems := r.Problems(); len(problems) > 0 {
+		v.New, v.Why = &problems[0], needsBuiltIn
+	}
+	return v
 }
 
 // needed returns the fixes in config without which the run would not have exactly the same failures.
@@ -65,6 +80,9 @@ func Exposed(ctx context.Context, s *format.Scenario, d *runner.Design) ([]Findi
 	c, err := newInquiry(s, d, runner.Options{})
 	if err != nil {
 		return nil, err
+	}
+	if c.design.Config.Leader != nil {
+		return nil, nil
 	}
 	c.own, c.baseline, c.published = nil, c.design.Config, c.design.Config
 	if v := c.classify(ctx); v.New == nil || v.New.Property == runner.Expectation {

@@ -36,6 +36,7 @@ var statements = []statement{
 	{"protocol", early, parseProtocol},
 	{"set", early, parseSet},
 	{"setting", early, parseSetting},
+	{"leader", early, parseLeader},
 	{"cluster", early, parseCluster},
 	{"topic", early, parseTopic},
 	{"client", early, parseClient},

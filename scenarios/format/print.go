@@ -12,6 +12,9 @@ func (s *Scenario) AppendText(dst []byte) []byte {
 	dst = append(dst, "scenario "+s.Name+"\n"...)
 	dst = s.appendMetadata(dst)
 	dst = s.appendProtocol(dst)
+	if s.Leader != "" {
+		dst = appendStatement(dst, leaderStatement{s.LeaderAt, s.Leader})
+	}
 	dst = s.appendTopology(dst)
 	dst = s.Initial.AppendText(dst)
 	dst = s.appendSteps(dst)

@@ -32,6 +32,9 @@ type Scenario struct {
 	Evidence Text     // where the flaw is in the KIP or the prototype
 	Fix      Text     // how to fix the flaw
 	Cost     Text     // what the fix costs
+
+	Leader   string // the --leader of the run that was stored; empty: any leader may run it
+	LeaderAt Pos
 }
 
 // Pos is where a statement stands in its file, and the comment above it or behind it, which printing keeps.

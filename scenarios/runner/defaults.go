@@ -39,6 +39,9 @@ func (o Options) resolve(s *format.Scenario) (Options, error) {
 		return o, err
 	}
 	o.Protocol = d.Config
+	if err := checkLeader(s, o.Protocol.Leader); err != nil {
+		return o, err
+	}
 	if o.Net == Noise() { // set by WithSeed
 		if seed, level, ok := origin(s); ok && o.Choices == choice.Seeded(seed) {
 			o = o.WithLevel(seed, level)

@@ -104,7 +104,7 @@ func (d *Design) Flags() string {
 	for _, s := range d.Sets {
 		text += " --set " + s.Name + "=" + s.Token
 	}
-	return text
+	return text + d.Report().LeaderFlag()
 }
 
 // Report is the design as reports have it.
@@ -112,7 +112,7 @@ func (d *Design) Report() ReportProtocol {
 	if d == nil {
 		d = &Design{}
 	}
-	p := ReportProtocol{d.Revision, map[string]string{}}
+	p := ReportProtocol{Revision: d.Revision, Set: map[string]string{}, Leader: d.leaderName()}
 	for _, s := range d.Sets {
 		p.Set[s.Name] = s.Token
 	}

@@ -49,7 +49,7 @@ func Baked(s *format.Scenario, d *Design, r *Result) *format.Scenario {
 	}
 	b := *s
 	if d != nil {
-		b.Revision, b.Sets = d.Revision, nil
+		b.Revision, b.Sets, b.Leader = d.Revision, nil, d.leaderName()
 		for _, x := range d.Sets {
 			b.Sets = append(b.Sets, format.Set{Key: x.Name, Token: x.Token})
 		}

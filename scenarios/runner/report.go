@@ -62,6 +62,8 @@ type ReportReplay struct {
 type ReportProtocol struct {
 	Revision string            `json:"revision"` // its name
 	Set      map[string]string `json:"set"`      // options that were put in place of the revision's, by the name of the decision
+
+	Leader string `json:"leader,omitempty"` // the value of --leader; absent for the built-in leader
 }
 
 // ReportProperty is one property's verdict: holds, violated, not-promised, not-exercised or unknown.

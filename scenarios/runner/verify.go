@@ -36,6 +36,9 @@ type Check struct {
 	Command  string  // that repeats it
 	Result   *Result
 	Mended   *Result // under a wrong line that says what mends it; nil under others
+
+	// Skipped is what a wrong line needs of the built-in leader, if the design has another. Nothing was run then, and Result is nil.
+	Skipped []string
 }
 
 // Verify runs a scenario as its file means it: on the calm schedule and under seeds 0 to seeds-1 nothing may fail, and
@@ -91,6 +94,9 @@ func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 		return Check{}, &format.SyntaxError{File: name, Line: w.Line, Word: "defect", Want: []string{"set DECISION=TOKEN"},
 			Message: "verify cannot apply code defects"}
 	}
+	if needs, err := d.builtInOnly(w); err != nil || len(needs) > 0 {
+		return Check{Scenario: name, Wrong: w.String(), Skipped: needs}, err
+	}
 	broken, err := d.Under(w)
 	if err != nil {
 		return Check{}, err
@@ -141,7 +147,9 @@ func (d *Design) Under(w *format.Wrong) (*Design, error) {
 	if err != nil {
 		return nil, err
 	}
-	return (&Design{Config: config, Revision: w.Revision}).With(w.Sets)
+	other := &Design{Config: config, Revision: w.Revision}
+	other.lead(d.Config.Leader)
+	return other.With(w.Sets)
 }
 
 // With is the design with these decisions in it.
@@ -172,7 +180,8 @@ func notViolated(r *Result, property string) string {
 // named are the properties that are violated under these choices, by the file's wrong lines.
 func named(s *format.Scenario, d *Design, under protocol.Config) (list []string) {
 	for i := range s.Wrong {
-		if c, err := s.Wrong[i].Config(d.Config); err == nil && c == under {
+		c, err := s.Wrong[i].Config(d.Config)
+		if c.Leader = under.Leader; err == nil && c == under {
 			list = append(list, s.Wrong[i].Property)
 		}
 	}

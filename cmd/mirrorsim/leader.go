@@ -1,0 +1,45 @@
+package main
+
+import (
+	"github.com/spf13/cobra"
+
+	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// referenceLeader is the value of --leader that starts no program.
+const referenceLeader = "reference"
+
+const leaderUsage = "replace the built-in partition leader by `LEADER`: reference, or a command that speaks the protocol\n" +
+	"of docs/implementing.md, started without a shell; the default revision is then hardened"
+
+// addLeader adds --leader to a command whose RunE is set. The leader lives as long as RunE runs.
+func (d *designFlags) addLeader(c *cobra.Command) {
+	c.Flags().StringVar(&d.leaderName, "leader", "", leaderUsage)
+	run := c.RunE
+	c.RunE = func(c *cobra.Command, args []string) error {
+		if d.leaderName == "" {
+			return run(c, args)
+		}
+		if allow, _ := c.Flags().GetBool("allow-known"); allow {
+			return together("allow-known", "findings are recognized by options that only the built-in leader has", "without --leader")
+		}
+		if d.leaderName == referenceLeader {
+			d.leader = &protocol.Leader{Name: referenceLeader, New: leader.NewReference}
+			return run(c, args)
+		}
+		return d.withChild(func() error { return run(c, args) })
+	}
+}
+
+// withChild calls run with the command of --leader as the leader, and ends its processes afterwards, also after a panic.
+func (d *designFlags) withChild(func() error) error {
+	return wrongValue("leader", d.leaderName, "unknown leader", referenceLeader)
+}
+
+// choose returns the design of s, which is nil for generated scenarios.
+func (d *designFlags) choose(s *format.Scenario) (*runner.Design, error) {
+	return runner.ChooseWithLeader(s, d.revision, d.sets, d.leader)
+}

@@ -1,0 +1,60 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// verifySkipped is a scenario or a wrong line that was not run, because it describes the built-in leader.
+type verifySkipped struct {
+	Scenario string   `json:"scenario"`        // its name
+	Wrong    string   `json:"wrong,omitempty"` // the line; absent if the whole scenario was skipped
+	Needs    []string `json:"needs"`           // leader-side options as NAME=TOKEN, or "protocol REVISION"
+}
+
+// designOf returns the design under which s is verified, or else what s needs of the built-in leader.
+func (f *verifyFlags) designOf(s *format.Scenario) (d *runner.Design, needs []string, err error) {
+	if f.design.leader != nil {
+		if _, err := f.design.choose(nil); err != nil { // an option of the command line is refused, not skipped
+			return nil, nil, err
+		}
+	}
+	d, err = f.design.choose(s)
+	var side *runner.LeaderSideError
+	switch {
+	case errors.As(err, &side):
+		return nil, side.Options, nil
+	case err == nil && f.design.leader != nil && f.design.revision == "" && s.Leader == "" && d.Revision != findings.Hardened:
+		return nil, []string{"protocol " + d.Revision}, nil // its expectations may describe a flaw of the built-in leader
+	}
+	return d, nil, err
+}
+
+func (rep *verified) skip(out io.Writer, x verifySkipped) {
+	rep.Skipped = append(rep.Skipped, x)
+	fmt.Fprintf(out, "SKIPPED %s: needs the built-in leader for %s\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), strings.Join(x.Needs, ", "))
+}
+
+// skippedScenarios counts the scenarios of which nothing was run.
+func (rep *verified) skippedScenarios() (n int) {
+	for _, x := range rep.Skipped {
+		if x.Wrong == "" {
+			n++
+		}
+	}
+	return n
+}
+
+// leaderLine says which leader ran, and how much was left out for it.
+func (rep *verified) leaderLine() string {
+	whole := rep.skippedScenarios()
+	return fmt.Sprintf("Leader %s: ran %s; skipped %s and %s\n", runner.Quoted(rep.Leader), checkers.Several(rep.Scenarios, "scenario", "scenarios"),
+		checkers.Several(whole, "scenario", "scenarios"), checkers.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"))
+}

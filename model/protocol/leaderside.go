@@ -1,0 +1,19 @@
+package protocol
+
+import "slices"
+
+// leaderSide are the decisions that a partition's leader makes, wholly or in part. Only the built-in leader follows their options.
+var leaderSide = []string{
+	"marker", "epoch-source", "stop-order", "stop-transactions", "marker-rerun", "marker-write", "stop-bump", "batch-epoch",
+	"producer-ids", "divergence", "alignment-wait", "lookup-failure", "lookup-above", "epoch-floor", "coordinator-fence",
+	"persist-order", "stop-from", "reverse-check", "abort-failure", "source-deleted", "unknown-state", "stopped-when", "bump-done",
+	"failure-state", "position-end", "absent-replica", "bump-compare", "unknown-stop", "lookup-missing", "lso-moment", "reset-rerun",
+	"source-error", "alignment-min-isr", "failed-stop", "coordinator-move", "below-source-start", "retry-limit", "unused-epoch",
+	"stopped-sync", "cancelled-start", "source-epoch", "deposed-fetcher", "alignment-truncation",
+}
+
+// LeaderSide returns the names of the decisions in which c differs from base, and which a [Leader] makes by itself. A run with a
+// Leader would ignore those options, so the caller must refuse or skip it.
+func (c *Config) LeaderSide(base *Config) []string {
+	return slices.DeleteFunc(slices.Clone(leaderSide), func(name string) bool { return c.Get(name) == base.Get(name) })
+}

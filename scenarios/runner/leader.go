@@ -1,0 +1,123 @@
+package runner
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/format"
+)
+
+// leaderRevision is the default revision of a run with a leader. DefaultRevision has no literal in package kip1279.
+const leaderRevision = "hardened"
+
+// LeaderSideError says that a design has options which its leader would ignore.
+type LeaderSideError struct {
+	Options []string // as NAME=TOKEN
+}
+
+// Error names the options.
+func (e *LeaderSideError) Error() string {
+	return strings.Join(e.Options, ", ") + ": only the built-in leader has this option, and another leader would ignore it"
+}
+
+// ChooseWithLeader is [Choose] for a run with leader l, or with the built-in leader if l is nil. Hardened takes the place of the
+// default revision. The design has a copy of l with its revision. A changed leader-side option is a *LeaderSideError.
+func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *protocol.Leader) (*Design, error) {
+	if l == nil {
+		return Choose(s, revision, sets)
+	}
+	if revision == DefaultRevision {
+		return nil, &format.InputError{Word: revision, Message: "protocol " + revision + ": only the built-in leader has this revision",
+			Want: leaderRevisions()}
+	}
+	if s == nil || s.Revision == "" || s.Revision == DefaultRevision {
+		revision = cmp.Or(revision, leaderRevision)
+	}
+	d, err := Choose(s, revision, sets)
+	if err != nil {
+		return nil, err
+	}
+	d.lead(l)
+	if ignored := d.ignored(); len(ignored) > 0 {
+		return nil, &LeaderSideError{ignored}
+	}
+	return d, nil
+}
+
+func leaderRevisions() (names []string) {
+	for _, p := range protocol.Revisions() {
+		if p.Name != DefaultRevision {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// lead gives d a copy of l that names d's revision. l may be nil.
+func (d *Design) lead(l *protocol.Leader) {
+	if l != nil {
+		d.Config.Leader = &protocol.Leader{Name: l.Name, Revision: d.Revision, New: l.New}
+	}
+}
+
+// ignored returns the options of d that its leader would ignore, as NAME=TOKEN.
+func (d *Design) ignored() (options []string) {
+	base, err := protocol.Revision(d.Revision)
+	if d.Config.Leader == nil || err != nil {
+		return nil
+	}
+	for _, name := range d.Config.LeaderSide(&base) {
+		options = append(options, name+"="+d.Config.Get(name))
+	}
+	return options
+}
+
+// leaderName is the value of --leader, or "" for the built-in leader and for a Go value.
+func (d *Design) leaderName() string {
+	if d.Config.Leader == nil {
+		return ""
+	}
+	return d.Config.Leader.Name
+}
+
+// LeaderFlag is " --leader NAME", quoted for a shell, or "" if the design has no leader that a command line can name.
+func (p ReportProtocol) LeaderFlag() string {
+	if p.Leader == "" {
+		return ""
+	}
+	return " --leader " + Quoted(p.Leader)
+}
+
+// checkLeader refuses a scenario that was stored from a run with another leader. A Go value has no name, and may stand for any.
+func checkLeader(s *format.Scenario, l *protocol.Leader) error {
+	if s == nil || s.Leader == "" || l != nil && (l.Name == "" || l.Name == s.Leader) {
+		return nil
+	}
+	return &format.InputError{Word: s.Leader,
+		Message: fmt.Sprintf("scenario %s was stored from a run with the leader %q, and a file never starts a program", s.Name, s.Leader),
+		Want:    []string{"the same --leader, if you trust it", "the file without its leader line"}}
+}
+
+// builtInOnly returns what makes a wrong line a claim about the built-in leader: its leader-side options, and a revision other than
+// hardened, whose flaws another leader need not have. It is empty if d has no leader, or if the line can be checked with it.
+func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
+	if d.Config.Leader == nil {
+		return nil, nil
+	}
+	broken, err := d.Under(w)
+	if err != nil {
+		return nil, err
+	}
+	mended, err := broken.With(w.Mend)
+	if err != nil {
+		return nil, err
+	}
+	reasons = slices.Compact(slices.Sorted(slices.Values(append(broken.ignored(), mended.ignored()...))))
+	if broken.Revision != leaderRevision {
+		reasons = slices.Insert(reasons, 0, "protocol "+broken.Revision)
+	}
+	return reasons, nil
+}
