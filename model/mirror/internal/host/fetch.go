@@ -1,8 +1,6 @@
 package host
 
 import (
-	"slices"
-
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
@@ -69,11 +67,11 @@ func (p partition) answerFetch(in leader.Input, res *wire.FetchResponse) {
 
 func (p partition) fillSideLog(c *call, res *wire.FetchResponse) {
 	switch {
-	case slices.ContainsFunc(res.Batches, func(b *record.Batch) bool { return !b.Intact() }):
+	case p.side.NeedsCorrupt(p.replica.Log, res):
 		p.answer(leader.Input{Kind: c.Kind, Failure: leader.CorruptBatch})
 	case p.DiskFull:
 		p.answer(leader.Input{Kind: c.Kind, Failure: leader.StorageError})
-	case p.side.Filling() && !p.side.Add(res, res.HighWatermark):
+	case p.side.Filling() && !p.side.Add(p.replica.Log, res, res.HighWatermark):
 		p.backOff(c)
 	case c.Kind == leader.Refill:
 		p.refill(c, res)
