@@ -11,7 +11,8 @@ type Breach struct {
 	Hang bool
 }
 
-// A Witness is a leader that can quote its last exchange, as a child process can. The host adds that to the Detail of a Breach that it finds.
+// A Witness is a leader that can quote its last exchange, as a child process can. The host puts that into the Detail of
+// a Breach that it finds.
 type Witness interface{ LastExchange() string }
 
 // Error returns the text and the detail.

@@ -15,7 +15,8 @@ import (
 // Each state has one function below. It is first called with the reply to WriteState, and then with the reply to each of its requests.
 //
 // Comments say where each step comes from. "KIP" is the text of KIP-1279, and "Prototype" is its implementation. "Safeguard" is ours, and
-// names the finding that it prevents: `mirrorsim run NAME --protocol aligned` shows the flaw, and FINDINGS.md explains it.
+// names the finding in FINDINGS.md that it prevents. Where the flaw has no finding, it names the decision instead: see
+// `mirrorsim protocols --explain NAME`.
 
 // NewReference returns the reference leader. It is safe with kip1279.Hardened. With other rules it has the flaws of those rules.
 func NewReference(rules kip1279.Revision) Machine { return &reference{rules: &rules} }
@@ -91,7 +92,7 @@ func (m *reference) replied(in Input) {
 	case in.Kind == WriteState:
 		m.stored(in)
 	case in.Failure == SourceDeleted:
-		// Safeguard (failed-and-never-stopped): promote the last copy of the topic. Only the controller can, so ask until it has.
+		// Safeguard (source-deleted): promote the last copy of the topic. Only the controller can, so ask until it has.
 		m.do(Command{Kind: StopTopic})
 		m.askSourceAgain(in.Kind)
 	case in.Failure != "":
@@ -131,7 +132,7 @@ func (m *reference) access() Access {
 		// Safeguard (commit-behind-the-stop): sync group offsets only against a log that is a settled copy.
 		OffsetSync: known && state == kip1279.Mirroring && !leaving && !m.mustLower,
 	}
-	// Safeguard (transaction-of-the-log-before): the open transactions of an intact log belong to the local coordinators, which may have
+	// Safeguard (cancelled-start): the open transactions of an intact log belong to the local coordinators, which may have
 	// reported them as committed.
 	switch {
 	case !known, state == kip1279.Unknown, state == kip1279.Stopping, state == kip1279.Stopped:
@@ -279,7 +280,7 @@ func (m *reference) lookedUp(in Input) {
 		m.truncateToLME()
 		return
 	}
-	// Safeguard (transaction-of-the-log-before): the next leader must know that this one may have truncated.
+	// Safeguard (cancelled-start): the next leader must know that this one may have truncated.
 	r := m.recordFor(kip1279.Preparing)
 	r.Intact = false
 	m.write(r)
@@ -373,7 +374,7 @@ func (m *reference) actionFor(in Input) kip1279.Action {
 	case r.SourceCreatedAt == 0, r.State == kip1279.Preparing:
 		r.SourceCreatedAt = createdAt
 	case createdAt > r.SourceCreatedAt:
-		// Safeguard (topic-id-that-comes-back): the topic was deleted and created again. Following it would wipe the last copy.
+		// Safeguard (recreated-topic): the topic was deleted and created again. Following it would wipe the last copy.
 		m.do(Command{Kind: StopTopic})
 		return retry
 	default: // a stale broker, which still leads the deleted topic
@@ -401,7 +402,7 @@ func (m *reference) refilled(in Input) {
 func (m *reference) truncated(in Input) {
 	m.mustLower = m.mustLower || in.Removed
 	if start := m.view.Log.Start; m.rules.OnlyAtDivergence && in.Removed && len(m.view.Tail) == 0 && start > 0 {
-		// Safeguard (trimmed-beyond-the-boundary): the deleted batches may have diverged too, so forget their epochs and producers.
+		// Safeguard (alignment-truncation): the deleted batches may have diverged too, so forget their epochs and producers.
 		m.do(Command{Kind: Restart, Offset: start})
 	}
 	m.discardBelow(m.work.sourceStart)
@@ -499,13 +500,13 @@ func (m *reference) follow(in Input) {
 func (m *reference) append(res *Fetched) {
 	log := m.view.Log
 	if res.LogStart >= log.End && len(m.view.Open) > 0 {
-		// Safeguard (transaction-of-the-log-before): the source may have restarted its log here, and then no marker will come.
+		// Safeguard (below-source-start): the source may have restarted its log here, and then no marker will come.
 		m.do(Command{Kind: MoveStart, Offset: res.LogStart})
 		m.do(Command{Kind: Restart, Offset: res.LogStart})
 		m.fetch()
 		return
 	}
-	// Safeguard (high-watermark-over-a-cut): the log must not grow before the ISR has followed its last truncation.
+	// Safeguard (position-below-the-next-leaders-log): the log must not grow before the ISR has followed its last truncation.
 	if len(res.Batches) > 0 && !m.await(Replication{ISRFetched: true}) {
 		return
 	}
@@ -630,7 +631,7 @@ func (m *reference) runStep(step kip1279.Step) bool {
 		// Safeguard (abort-that-failed): the markers count only once the ISR has them, as with acks=all.
 		return m.await(Replication{Committed: true, MinISR: true})
 	case !m.await(Replication{ISRFetched: true}):
-		return false // Safeguard (high-watermark-over-a-cut): the ISR has yet to follow an interrupted PREPARING
+		return false // Safeguard (position-below-the-next-leaders-log): the ISR has yet to follow an interrupted PREPARING
 	case step == kip1279.RecordLME:
 		return m.recordLME()
 	case step == kip1279.BumpEpoch:
@@ -673,7 +674,7 @@ func (m *reference) endProducers(step kip1279.Step) bool {
 	markers := kip1279.Markers(step, m.view.Log.End, m.view.LeaderEpoch, open)
 	switch {
 	case m.record.Intact && len(open) > 0:
-		// Safeguard (transaction-of-the-log-before): nothing was mirrored, so these are local transactions. Their coordinators end them.
+		// Safeguard (cancelled-start): nothing was mirrored, so these are local transactions. Their coordinators end them.
 	case step == kip1279.TruncateToLSO && len(open) > 0:
 		first := slices.MinFunc(open, func(a, b kip1279.OpenTransaction) int { return cmp.Compare(a.Start, b.Start) })
 		if first.Start < m.view.Log.End {
