@@ -8,7 +8,7 @@
 //	offset := rules.Truncate(log, lme) // at failback, on the old source
 //
 // Start with revisions.go and the Example. `mirrorsim vectors` prints test vectors for a port. Their keys are the JSON tags and
-// the string constants of this package, and docs/implementing.md relates them to the steps of the KIP.
+// the string constants of this package, and docs/rules.md relates them to the steps of the KIP.
 //
 // An end offset is always exclusive. [None] stands for a missing epoch, offset or producer id.
 package kip1279
