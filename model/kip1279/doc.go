@@ -1,5 +1,7 @@
 // Package kip1279 holds the rules of Kafka cluster mirroring (KIP-1279) as functions of plain values. It has no clock, network or
-// disk, and imports only the standard library. The simulator runs these functions, and decides only when to call them.
+// disk, and imports only the standard library. The simulator runs these functions.
+//
+// The rules alone do not make a safe mirror. Package leader has the rest of a partition's leader: the order, the waits and what is stored.
 //
 // Each [Revision] is one literal that picks a variant of every rule:
 //

@@ -90,7 +90,7 @@ func (p *partition) String() string {
 	return strings.Join(words, " ")
 }
 
-// A failover from cluster A to B and a failback, under the later KIP text. 2@1 is offset 2 in leader epoch 1.
+// A failover from cluster A to B and a failback, under the start-stop revision. 2@1 is offset 2 in leader epoch 1.
 func Example() {
 	a, b := &partition{rules: kip1279.StartStop()}, &partition{rules: kip1279.StartStop()}
 	a.produce(7, 0, false)

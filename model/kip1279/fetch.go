@@ -24,7 +24,7 @@ type FetchRules struct {
 	// Truncate action, on the truncated log.
 	Discards func(log Log, sourceStart int64) bool
 	// OnDivergence and OnDiscard return the state that follows a truncation, and the discarding of records.
-	// unclean is the topic's mirror.unclean.leader.election.enable.
+	// unclean is the topic's mirror.unclean.leader.election.enable, which the KIP's text calls mirror.support.unclean.leader.election.
 	OnDivergence, OnDiscard func(unclean bool) State
 	FencesEpochs            bool // see AdmitsEpoch and BumpAhead
 }

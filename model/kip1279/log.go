@@ -4,6 +4,12 @@ package kip1279
 const None = -1
 
 // Log is the bounds of a replica's log and its leader epoch cache. The log is empty if Start equals End.
+//
+// This package only reads the cache. The caller keeps it as Kafka's LeaderEpochFileCache does:
+//   - An election or a bump adds an entry at the log end, and so does a batch of another epoch, at its base offset.
+//   - A new entry first removes those whose epoch or start offset is not below its own.
+//   - A truncation removes the entries that start at or above the new log end.
+//   - A higher log start offset removes the entries that end at or below it, and the first one then starts there.
 type Log struct {
 	Start  int64        `json:"logStartOffset"`
 	End    int64        `json:"logEndOffset"`

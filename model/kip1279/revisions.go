@@ -1,6 +1,10 @@
 package kip1279
 
-// Revision is one version of the protocol.
+// Revision is one version of the protocol's rules. The order, the waits and the stored state are in package leader.
+//
+// The texts of the KIP leave most choices open. In the literals below, "KIP" marks a choice that the text makes, "Prototype" one taken
+// from the prototype's code, and "Ours" our reading. `mirrorsim protocols --explain NAME` gives the basis of every choice of a revision,
+// including the many that are outside this package.
 type Revision struct {
 	MirrorName MirrorName
 	Requests   RequestRules
@@ -15,64 +19,65 @@ type Revision struct {
 	Reset            ResetScope
 }
 
-// AddRemove is the early text of KIP-1279, with AddTopicsToMirror and RemoveTopicsFromMirror.
+// AddRemove is our reading of the early text of KIP-1279, with AddTopicsToMirror and RemoveTopicsFromMirror.
 func AddRemove() Revision {
 	return Revision{
-		MirrorName: MirrorName{InConfig: true, StoppedSuffix: ".removed"},
-		Requests:   RequestRules{CanStop: StopIfMirroring},
-		Machine:    Machine{StopsFailed: true},
+		MirrorName: MirrorName{InConfig: true, StoppedSuffix: ".removed"}, // KIP
+		Requests:   RequestRules{CanStop: StopIfMirroring},                // KIP
+		Machine:    Machine{StopsFailed: true},                            // Ours
 		Stop: StopRules{
-			Steps:       [5]Step{RemoveFetchers, BumpEpoch, TruncateToLSO, RecordLME, ResetProducers},
-			LMEEpoch:    LastBatchEpoch,
-			LMEValue:    EpochOnly,
-			ReplacesLME: ReplaceAlways,
-			Bump:        BumpAboveLog,
+			Steps:       [5]Step{RemoveFetchers, BumpEpoch, TruncateToLSO, RecordLME, ResetProducers}, // KIP
+			LMEEpoch:    LastBatchEpoch,                                                               // Ours
+			LMEValue:    EpochOnly,                                                                    // KIP
+			ReplacesLME: ReplaceAlways,                                                                // Ours
+			Bump:        BumpAboveLog,                                                                 // KIP
 		},
-		Truncate: TruncateAfterEpoch,
+		Truncate: TruncateAfterEpoch, // KIP
 		Fetch: FetchRules{
-			Answer:       AnswerLikeKafka,
-			Diverged:     ReportedDivergence,
-			Discards:     DiscardNever,
-			OnDivergence: KeepMirroring,
-			OnDiscard:    KeepMirroring,
+			Answer:       AnswerLikeKafka,    // Ours, as in Kafka
+			Diverged:     ReportedDivergence, // KIP
+			Discards:     DiscardNever,       // Ours
+			OnDivergence: KeepMirroring,      // KIP
+			OnDiscard:    KeepMirroring,      // Ours
 		},
-		Reset: ExpireProducers,
+		Reset: ExpireProducers, // KIP
 	}
 }
 
-// StartStop is the later text of KIP-1279, with StartMirrorTopics and StopMirrorTopics.
+// StartStop is our reading of the later text of KIP-1279, with StartMirrorTopics and StopMirrorTopics. The part of that text that we
+// have seen covers only stop, pause and resume. For the LME it says "the current leader epoch"; we take the last one in the epoch cache.
 func StartStop() Revision {
 	return Revision{
-		MirrorName: MirrorName{InConfig: true, StoppedSuffix: ".stopped"},
-		Requests:   RequestRules{CanStop: StopInAnyState, CreatesTopic: true},
-		Machine:    Machine{StopsFailed: true},
+		MirrorName: MirrorName{InConfig: true, StoppedSuffix: ".stopped"},     // KIP
+		Requests:   RequestRules{CanStop: StopInAnyState, CreatesTopic: true}, // Ours
+		Machine:    Machine{StopsFailed: true},                                // Ours
 		Stop: StopRules{
-			Steps:       [5]Step{RemoveFetchers, RecordLME, BumpEpoch, AbortTransactions, ResetProducers},
-			LMEEpoch:    LatestCachedEpoch,
-			LMEValue:    EpochOnly,
-			ReplacesLME: ReplaceAlways,
-			Bump:        BumpAboveLog,
+			Steps:       [5]Step{RemoveFetchers, RecordLME, BumpEpoch, AbortTransactions, ResetProducers}, // KIP
+			LMEEpoch:    LatestCachedEpoch,                                                                // Prototype
+			LMEValue:    EpochOnly,                                                                        // KIP
+			ReplacesLME: ReplaceAlways,                                                                    // Ours
+			Bump:        BumpAboveLog,                                                                     // KIP
 		},
-		Truncate: TruncateAfterEpoch,
+		Truncate: TruncateAfterEpoch, // Ours: carried over from the early text
 		Fetch: FetchRules{
-			Answer:       AnswerLikeKafka,
-			Diverged:     ReportedDivergence,
-			Discards:     DiscardNever,
-			OnDivergence: KeepMirroring,
-			OnDiscard:    KeepMirroring,
+			Answer:       AnswerLikeKafka,    // Ours, as in Kafka
+			Diverged:     ReportedDivergence, // Ours: carried over
+			Discards:     DiscardNever,       // Ours
+			OnDivergence: KeepMirroring,      // Ours: carried over
+			OnDiscard:    KeepMirroring,      // Ours
 		},
-		Reset: ExpireProducers,
+		Reset: ExpireProducers, // KIP
 	}
 }
 
-// Aligned is the KIP-1279 prototype, as in its development fork.
+// Aligned is the KIP-1279 prototype, as in its development fork. Every unmarked choice is from its code.
 func Aligned() Revision {
 	return Revision{
 		MirrorName: MirrorName{StoppedSuffix: ".stopped"},
 		Requests:   RequestRules{CanStop: StopIfMirroringOrPaused, CreatesTopic: true, ChecksWholeRequest: true},
 		Machine:    Machine{StopWaits: true},
 		Stop: StopRules{
-			Steps:       [5]Step{RemoveFetchers, RecordLME, BumpEpoch, AbortTransactions, ResetProducers},
+			Steps:       [5]Step{RemoveFetchers, RecordLME, BumpEpoch, AbortTransactions, ResetProducers}, // KIP
 			LMEEpoch:    LatestCachedEpoch,
 			LMEValue:    EpochAndLogEnd,
 			ReplacesLME: ReplaceAlways,
@@ -87,11 +92,12 @@ func Aligned() Revision {
 			OnDiscard:    KeepMirroring,
 			FencesEpochs: true,
 		},
-		Reset: ExpireProducers,
+		Reset: ExpireProducers, // KIP
 	}
 }
 
 // Hardened is mirrorsim's own proposal, not KIP-1279. docs/proposal.md gives the reason for each difference from Aligned.
+// These rules alone are not safe: most of the proposal is in package leader and in the rest of the cluster.
 func Hardened() Revision {
 	return Revision{
 		MirrorName: MirrorName{InConfig: true, StoppedSuffix: ".stopped"},

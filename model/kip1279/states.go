@@ -61,6 +61,9 @@ func (m Machine) Legal(from, to State) bool {
 // Next returns the state to which the leader moves a partition of a mirrored topic, so desired is not NotMirrored. It returns
 // actual if that state's action should continue. f is read only in Failed. A paused partition that a stale leader has failed gets
 // Paused, which Legal refuses, so it stays in Failed until it is resumed or stopped.
+//
+// Next does not know that an action has finished. The leader then stores the state that follows it, as listed at the constants of
+// [State], without calling Next.
 func (m Machine) Next(desired Desired, actual State, f Failure) State {
 	switch {
 	case actual != Failed:

@@ -3,7 +3,8 @@ package kip1279
 // Step is one step of STOPPING, the failover.
 type Step string
 
-// The steps. Each completes before the next starts. No progress is stored but the LME, so a new leader repeats them all.
+// The steps. A safe leader finishes each before it starts the next. The prototype does not: it sends the LME without waiting for the
+// reply, and ignores a failed ABORT marker. No progress is stored but the LME, so a new leader repeats them all.
 const (
 	RemoveFetchers    Step = "remove-fetchers"    // so that the log stops growing
 	RecordLME         Step = "record-lme"         // for a later failback to truncate to; see StopRules.LME
@@ -15,14 +16,17 @@ const (
 
 // Stop is the state of a partition's leader when a step starts.
 type Stop struct {
-	Log         Log     `json:"log"`
-	Batches     []Batch `json:"batches"` // of the log, oldest first
+	Log Log `json:"log"`
+	// Batches is the end of the log, oldest first. The last data batch and every control batch after it are enough. It is empty only if
+	// the log has no batch.
+	Batches     []Batch `json:"batches"`
 	LeaderEpoch int32   `json:"leaderEpoch"`
 	// RequestedEpoch is the minimum of this leader's last bump request, which may still be in flight, or 0.
 	RequestedEpoch int32 `json:"requestedEpoch"`
 	// Cluster is the cluster's configured number minus one, from 0 to 15. Only Hardened reads it.
 	Cluster uint8 `json:"cluster"`
-	// Stored is the LME that this same stop has already recorded, perhaps under another leader, or nil.
+	// Stored is the LME that this same stop has already recorded, perhaps under another leader, or nil. The LME of an earlier stop must
+	// not be passed. To tell them apart, the caller stores a run number with the LME, as leader.Record.Run does.
 	Stored *LME `json:"storedLme"`
 	// Repeated says that the stored state was already STOPPING, and that only RemoveFetchers has run since.
 	Repeated bool `json:"repeated"`
@@ -34,7 +38,8 @@ type StopRules struct {
 	LMEEpoch        func(Stop) int32
 	LMEValue        func(s Stop, epoch int32) LME
 	RecordsEmptyLog bool // as NoLME, so that a repeated stop does not take its own markers for mirrored batches
-	// ReplacesLME reports whether a write of the LME replaces one that the coordinator already has from the same stop.
+	// ReplacesLME is a flag on the write of the LME, which is sent either way. If it is false, the coordinator keeps an LME that it
+	// already has from the same stop, and returns that one.
 	ReplacesLME func(Stop) bool
 	// Bump returns the minimum leader epoch to request. The controller sets the epoch to max(current, minimum).
 	// If needed is false, no request is sent and minimum is the current epoch.
