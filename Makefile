@@ -19,10 +19,11 @@ PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 RELEASES      := ffa82ac bfedb13 8dd45c1 fbba4b36
 RELEASE       := $(firstword $(RELEASES))
 LATEST        := $(lastword $(RELEASES))
+JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn8m -cp bin/java Main
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants test test-long conformance compat lint bench bench-search bench-speed pgo long race
+.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants test test-long java-leader conformance compat lint bench bench-search bench-speed pgo long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -91,6 +92,11 @@ fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 	echo "$$targets" | while read -r dir name; do \
 		echo "$$dir $$name"; go test "$$dir" -short=false -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x || exit 1; \
 	done
+
+java-leader: ## test the leader in docs/examples/java on the scenarios and on COUNT=2000 swarm seeds (needs JDK 17)
+	javac --release 17 -d bin/java docs/examples/java/*.java
+	go run ./cmd/mirrorsim scenarios verify --protocol hardened --leader '$(JAVA_LEADER)'
+	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults swarm --protocol hardened --leader '$(JAVA_LEADER)' $(ARGS)
 
 conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random operations (needs JDK 17 and Maven)
 	mvn -B -q -f cmd/mirrorconform/harness/pom.xml dependency:build-classpath -Dmdep.outputFile="$(CURDIR)/bin/kafka.classpath"
