@@ -4,7 +4,7 @@ import "slices"
 
 // leaderSide are the decisions that a partition's leader makes, wholly or in part. Only the built-in leader follows their options.
 var leaderSide = []string{
-	"marker", "epoch-source", "stop-order", "stop-transactions", "marker-rerun", "marker-write", "stop-bump", "batch-epoch",
+	"marker", "epoch-source", "stop-order", "open-transactions", "marker-rerun", "marker-write", "stop-bump", "batch-epoch",
 	"producer-ids", "divergence", "alignment-wait", "lookup-failure", "lookup-above", "epoch-floor", "coordinator-fence",
 	"persist-order", "stop-from", "reverse-check", "abort-failure", "source-deleted", "unknown-state", "stopped-when", "bump-done",
 	"failure-state", "position-end", "absent-replica", "bump-compare", "unknown-stop", "lookup-missing", "lso-moment", "reset-rerun",
