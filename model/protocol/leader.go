@@ -14,3 +14,20 @@ type Leader struct {
 	// New returns a machine for one term of leadership. rules are the revision's. Runs call it concurrently.
 	New func(rules kip1279.Revision) leader.Machine
 }
+
+// A Lease lets the machines of one run and its forks share a resource, such as a process. The run calls End when it is over.
+// Only the goroutine of the run may use it.
+type Lease struct {
+	// Held is set by the first machine that needs the resource.
+	Held interface{ Release() }
+}
+
+// End releases the resource, if there is one.
+func (l *Lease) End() {
+	if l.Held != nil {
+		l.Held.Release()
+	}
+}
+
+// A Tenant is a machine that runs faster under a Lease. Join precedes its first Step. It must also work without one, and after End.
+type Tenant interface{ Join(*Lease) }

@@ -93,6 +93,7 @@ var graph = map[string][]string{
 
 	"cmd/mirrorsim/...":              {"checkers", "checkers/property", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
+	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":                {"checkers", "faults", "model/protocol", "scenarios/..."},
 	"cmd/testdefaults":               {},
