@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/mirrorsim/internal/child"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
@@ -35,8 +36,14 @@ func (d *designFlags) addLeader(c *cobra.Command) {
 }
 
 // withChild calls run with the command of --leader as the leader, and ends its processes afterwards, also after a panic.
-func (d *designFlags) withChild(func() error) error {
-	return wrongValue("leader", d.leaderName, "unknown leader", referenceLeader)
+func (d *designFlags) withChild(run func() error) error {
+	pool, err := child.Start(d.leaderName)
+	if err != nil {
+		return wrongValue("leader", d.leaderName, err.Error(), referenceLeader, "a command that speaks the protocol of docs/implementing.md")
+	}
+	defer pool.Close()
+	d.leader = new(pool.Leader())
+	return run()
 }
 
 // choose returns the design of s, which is nil for generated scenarios.

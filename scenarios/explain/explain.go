@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -50,6 +51,9 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	c, err := newInquiry(s, o.Design, runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants})
 	if err != nil {
 		return nil, err
+	}
+	if c.design.Config.Leader != nil {
+		return nil, errors.New("cannot explain a run with another leader: " + needsBuiltIn)
 	}
 	x := &Explanation{Known: true, Findings: []string{}}
 	single := o.Property != "" || o.Group != ""

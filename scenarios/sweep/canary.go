@@ -27,6 +27,9 @@ type SweepCanary struct {
 // canaries are the changes, the first that is one of a design being taken. Each violates a property in one run of seven or more.
 var canaries = []runner.Set{{Name: "producer-ids", Token: "keep"}, {Name: "divergence", Token: "ignore"}}
 
+// canariesOutsideLeader take their place under another leader, which would ignore them.
+var canariesOutsideLeader = []runner.Set{{Name: "offset-clamp", Token: "none"}}
+
 // canarySeeds is how many seeds are tried at most: with one in seven that fails, one sweep in 20,000 misses.
 const canarySeeds = 64
 
@@ -59,6 +62,9 @@ func (o *SweepOptions) canary(ctx context.Context) (*SweepCanary, error) {
 		for _, v := range planted.Verdicts {
 			if v.Status == checkers.Violated && !slices.Contains(baseline.ViolatedProperties(), v.Property) {
 				c.Seed, c.Property, c.Reproduce = &seed, v.Property, ReproduceSeed(wrong, seed, o.Level)
+				if unnamedLeader(wrong) {
+					c.Reproduce = ""
+				}
 				c.Sentence, c.Harm = v.Violations[0].Sentence, v.Violations[0].Harm
 				return c, nil
 			}
@@ -74,6 +80,10 @@ func (o *SweepOptions) runUnder(ctx context.Context, seed uint64, d *runner.Desi
 
 // mistaken is the design with one option changed, and the change.
 func mistaken(d *runner.Design) (wrong *runner.Design, change string, err error) {
+	canaries := canaries
+	if d.Config.Leader != nil {
+		canaries = canariesOutsideLeader
+	}
 	x := canaries[0] // if d has every planted bug already, nothing changes and the canary is missed
 	if i := slices.IndexFunc(canaries, func(x runner.Set) bool { return d.Config.Get(x.Name) != x.Token }); i >= 0 {
 		x = canaries[i]

@@ -60,5 +60,5 @@ func (o *SweepOptions) resolve() (err error) {
 			return err
 		}
 	}
-	return nil
+	return o.checkLeader()
 }

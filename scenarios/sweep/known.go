@@ -74,7 +74,7 @@ const indexedSeeds = 200
 
 // classified returns a report with findings: r itself, or else a sweep of its first seeds.
 func (r *SweepReport) classified() (*SweepReport, error) {
-	if r.AllowKnown || r.Violated == 0 {
+	if r.AllowKnown || r.Violated == 0 || r.hasLeader() {
 		return r, nil
 	}
 	o := SweepOptions{Start: r.SeedStart, Count: min(r.Runs, indexedSeeds), Level: r.level, AllowKnown: true, Invariants: r.invariants}

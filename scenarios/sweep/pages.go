@@ -22,6 +22,9 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 	if r.Simulation != runner.SimulationVersion() {
 		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), runner.SimulationVersion())
 	}
+	if len(r.designs) == 0 && r.hasLeader() && len(r.Failures) > 0 {
+		return fmt.Errorf("cannot repeat the runs of%s: a stored report never starts a leader; use sweep --report", r.Protocol.LeaderFlag())
+	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
 		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties() + r.aboutFirst()}
 	if len(r.Short) > 0 {
@@ -31,7 +34,9 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 	if err != nil {
 		return err
 	}
-	index.Classified = classified.counts()
+	if !r.hasLeader() {
+		index.Classified = classified.counts()
+	}
 	for _, f := range classified.Findings {
 		index.Findings = append(index.Findings, webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain})
 	}
@@ -68,7 +73,7 @@ func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error)
 	}
 	o := runner.Options{Protocol: design.Config, CrossCheck: true, Invariants: r.invariants}
 	var s *format.Scenario
-	command := "mirrorsim run " + scenarioFile
+	command := "mirrorsim run " + scenarioFile + design.Report().LeaderFlag()
 	if f.Shrunk == "" {
 		s, o, command = generate.Generate(seed, r.level), o.WithLevel(seed, r.level), f.Reproduce
 	} else if s, err = format.Parse(scenarioFile, []byte(f.Shrunk)); err != nil {

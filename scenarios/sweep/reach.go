@@ -82,6 +82,7 @@ func (x *reached) report(designs []*runner.Design, must bool) []SweepReach {
 		}
 		return 0
 	}
+	builtIn := len(designs) == 0 || designs[0].Config.Leader == nil // another leader chooses its own edges
 	points := newReach("point")
 	crashes := newReach("crash-at")
 	for p := point.None + 1; int(p) < point.Points; p++ {
@@ -96,7 +97,7 @@ func (x *reached) report(designs []*runner.Design, must bool) []SweepReach {
 	for _, row := range coordinator.Machine() {
 		for _, e := range row.From {
 			taken := slices.ContainsFunc(possible, func(p [record.States][record.States]bool) bool { return p[e.State][row.State] })
-			edges.count(e.State.String()+" > "+row.State.String(), x.Edges[e.State][row.State], want(taken))
+			edges.count(e.State.String()+" > "+row.State.String(), x.Edges[e.State][row.State], want(taken && builtIn))
 		}
 	}
 	kinds := newReach("fault")

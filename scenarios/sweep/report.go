@@ -229,9 +229,9 @@ func (r *SweepReport) group(x *swept) {
 	r.Failures = sumBy(r.Failures, []*SweepFailure{f}, r.causeOf, sumFailures)
 }
 
-// reproduce returns the command that shows a seed's violation of a property, or "" if that takes Go rules or invariants.
+// reproduce returns the command that shows a seed's violation of a property, or "" if that takes values in Go.
 func (r *SweepReport) reproduce(d *runner.Design, seed uint64, property string) string {
-	if d.Config.Rules != nil || slices.ContainsFunc(r.invariants, func(x runner.Invariant) bool { return x.Name == property }) {
+	if d.Config.Rules != nil || unnamedLeader(d) || slices.ContainsFunc(r.invariants, func(x runner.Invariant) bool { return x.Name == property }) {
 		return ""
 	}
 	return ReproduceSeed(d, seed, r.level)
@@ -275,6 +275,7 @@ func (r *SweepReport) conclude(stopped bool) {
 	if c := r.Canary; c != nil && c.Seed == nil {
 		r.Short = append(r.Short, c.missed())
 	}
+	r.Short = append(r.Short, r.idleLeader()...)
 	if r.level != faults.None && r.Shard.Count <= 1 && r.Runs > 0 {
 		r.Short = append(r.Short, r.coverageGaps()...)
 	}

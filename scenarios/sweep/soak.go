@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"context"
+	"errors"
 	"fmt"
 )
 
@@ -21,6 +22,9 @@ func Soak(ctx context.Context, o SweepOptions, file string) (*SweepReport, error
 	}
 	if err := o.resolve(); err != nil {
 		return nil, err
+	}
+	if unnamedLeader(o.Designs[0]) {
+		return nil, errors.New("sweep: a resume file needs a leader with a Name")
 	}
 	total := newSweepReport(&o)
 	head := newSoakHead(&o, total)

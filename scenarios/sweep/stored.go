@@ -55,13 +55,16 @@ func firstDifference(a, b []string) (inA, inB string, differ bool) {
 	return "", "", false
 }
 
-// protocolsText names revisions and their changed options.
+// protocolsText names revisions, their changed options, and the leader, which they all share.
 func protocolsText(list []runner.ReportProtocol) string {
 	var words []string
 	for _, p := range list {
 		words = append(words, strings.Join(append([]string{p.Revision}, setsOf(p)...), " --set "))
 	}
-	return strings.Join(words, ",")
+	if len(list) == 0 {
+		return ""
+	}
+	return strings.Join(words, ",") + list[0].LeaderFlag()
 }
 
 // setsOf returns a protocol's changed options as NAME=TOKEN.

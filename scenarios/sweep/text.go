@@ -77,7 +77,7 @@ func (r *SweepReport) body(verbose bool) string {
 	if len(advice) > 0 && len(r.Failures) > 0 {
 		b.WriteString("Add " + strings.Join(advice, ", or ") + ".\n")
 	}
-	if !r.AllowKnown && len(r.Failures) > 0 {
+	if !r.AllowKnown && len(r.Failures) > 0 && !r.hasLeader() {
 		b.WriteString("Use mirrorsim explain to name a seed's findings, or --allow-known to report only new failures.\n")
 	}
 	b.WriteString(r.aboutFirst())

@@ -91,7 +91,7 @@ var graph = map[string][]string{
 	"scenarios/internal/brokers/outcome": scenario("findings", "format", "runner"),
 	"scenarios/internal/brokers/drive":   scenario("audit", "format", "internal/brokers/...", "internal/kafkalog", "internal/readback"),
 
-	"cmd/mirrorsim/...":              {"checkers", "checkers/property", "cmd/mirrorsim/...", "model/id", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorsim/...":              {"checkers", "checkers/property", "cmd/mirrorsim/...", "model/id", "model/leader", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
 	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
