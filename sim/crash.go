@@ -69,9 +69,9 @@ func (w *World) start(n id.Node) {
 	w.report(n, event.Event{Kind: event.Started, Peer: id.None, Sequence: int32(m.disk.Incarnation)})
 	out := &w.work().out
 	out.Reset()
-	x, text, ok := boot(w.boot[n], n, m.disk, out)
-	if !ok {
-		w.fail(n, text)
+	x, reason := boot(w.boot[n], n, m.disk, out)
+	if reason != nil {
+		w.abort(n, reason)
 		return
 	}
 	m.node = x
@@ -81,11 +81,13 @@ func (w *World) start(n id.Node) {
 }
 
 // boot is step for a boot.
-func boot(b node.Boot, n id.Node, d *disk.Disk, out *node.Effects) (x node.Node, text string, ok bool) {
+func boot(b node.Boot, n id.Node, d *disk.Disk, out *node.Effects) (x node.Node, reason any) {
+	ok := false
 	defer func() {
 		if !ok {
-			text = asserted(recover())
+			reason = expected(recover())
 		}
 	}()
-	return b(n, d, out), "", true
+	x, ok = b(n, d, out), true
+	return x, nil
 }

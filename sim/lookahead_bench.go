@@ -239,7 +239,7 @@ func (b *bench) findOut(at *benched, in node.Input) (*foot, []wire.Body) {
 	var bodies []wire.Body
 	for range maxResumes {
 		var out node.Effects
-		_, ok := step(at.node, in, &out)
+		ok := step(at.node, in, &out) == nil
 		bodies = f.take(p, at.n, &out, bodies)
 		if f.failed = !ok || out.Exit; f.failed || out.Yield == point.None { // an exit is not predicted
 			break

@@ -83,31 +83,59 @@ func (w *World) feed(n id.Node, in node.Input) bool {
 	}
 	out := &w.work().out
 	out.Reset()
-	if text, ok := step(m.node, in, out); !ok {
-		w.fail(n, text)
+	if reason := step(m.node, in, out); reason != nil {
+		w.abort(n, reason)
 		return false
 	}
 	return w.apply(n)
 }
 
-// step keeps an assertion from ending more than the run. Any other panic goes on with the stack that it came with.
-func step(x node.Node, in node.Input, out *node.Effects) (text string, ok bool) {
+// step keeps an assertion or a breach from ending more than the run. Any other panic goes on with the stack that it came with.
+func step(x node.Node, in node.Input, out *node.Effects) (reason any) {
+	ok := false
 	defer func() {
 		if !ok {
-			text = asserted(recover())
+			reason = expected(recover())
 		}
 	}()
 	x.Step(in, out)
-	return "", true
+	ok = true
+	return nil
 }
 
-// asserted is the text of the assertion that panicked.
-func asserted(reason any) string {
-	f, ok := reason.(assert.Failure)
-	if !ok {
-		panic(reason)
+// expected returns the reason of a panic that ends only the run, and panics again with any other.
+func expected(reason any) any {
+	switch reason.(type) {
+	case assert.Failure, assert.Breach:
+		return reason
 	}
-	return f.Text
+	panic(reason)
+}
+
+// abort ends the run for an expected reason.
+func (w *World) abort(n id.Node, reason any) {
+	switch reason := reason.(type) {
+	case assert.Failure:
+		w.fail(n, reason.Text)
+	case assert.Breach:
+		w.EndWith(n, reason)
+	}
+}
+
+// A BreachMonitor is a Monitor that is told when the leader under test on a node ends the run.
+type BreachMonitor interface {
+	Breached(id.Node, assert.Breach)
+}
+
+// EndWith ends the run because the leader under test on n has broken its contract. A BreachMonitor is told, and the history gets no
+// event. Under any other monitor the breach counts as a failed assertion, so that it cannot go unnoticed.
+func (w *World) EndWith(n id.Node, b assert.Breach) {
+	if _, ok := w.monitor.(BreachMonitor); !ok {
+		w.fail(n, b.Text)
+		return
+	}
+	w.failed, w.failure = true, b.Text
+	w.MonitorToChange().(BreachMonitor).Breached(n, b)
 }
 
 // fail ends the run. What the step did before its assertion fired is not part of the history.

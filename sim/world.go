@@ -155,7 +155,7 @@ func (w *World) Count() (deliveries, events, choices uint64) {
 	return w.deliveries, w.events, w.choices.Count()
 }
 
-// Failure is the text of the model's assertion that ended the run; ok tells whether there is one.
+// Failure is the text of the model's assertion, or the leader's breach, that ended the run; ok tells whether there is one.
 func (w *World) Failure() (text string, ok bool) { return w.failure, w.failed }
 
 // Disk is what n keeps, to be read only: a fork may share it.

@@ -49,6 +49,9 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 		v.Result = c.run(ctx, v.Design.Config)
 		*v.New, _ = v.Result.Find(v.New.Property, v.New.Group)
 	}
+	if v.New == nil && c.hung != nil {
+		v.Findings, v.Result = nil, c.hung
+	}
 	v.Fixes = difference(v.Design.Config, c.design.Config).strings()
 	return v, c.err
 }
@@ -67,7 +70,7 @@ func Exposed(ctx context.Context, s *format.Scenario, d *runner.Design) ([]Findi
 		return nil, err
 	}
 	c.own, c.baseline, c.published = nil, c.design.Config, c.design.Config
-	if v := c.classify(ctx); v.New == nil || v.New.Property == runner.Expectation {
+	if v := c.classify(ctx); c.hung == nil && (v.New == nil || v.New.Property == runner.Expectation) {
 		return v.Findings, c.err
 	}
 	return nil, c.err

@@ -15,7 +15,8 @@ type trial struct {
 	scenario *format.Scenario
 	options  runner.Options
 	results  map[protocol.Config]*runner.Result
-	err      error // the first error; every later run is then empty
+	hung     *runner.Result // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
+	err      error          // the first error; every later run is then empty
 }
 
 // newTrial takes the schedule and the invariants from o, and none of its listeners.
@@ -30,6 +31,9 @@ func (t *trial) run(ctx context.Context, c protocol.Config) *runner.Result {
 		o.Protocol, o.Stop = c, func() bool { return ctx.Err() != nil }
 		t.results[c], t.err = runner.Run(t.scenario, o)
 		t.err = cmp.Or(t.err, ctx.Err())
+		if t.err == nil && t.results[c].Hung() {
+			t.hung = t.results[c]
+		}
 	}
 	if t.err != nil {
 		return &runner.Result{}

@@ -14,6 +14,9 @@ import (
 // foreign returns the first of problems that cannot be a known finding or follow from one, and the reason.
 func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runner.Problem) (*runner.Problem, string) {
 	for _, p := range problems {
+		if p.Property == runner.LeaderContract {
+			return &p, "no finding breaks the leader's contract"
+		}
 		if why := c.introduced(ctx, d, p); why != "" {
 			return &p, why
 		}

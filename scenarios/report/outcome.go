@@ -97,13 +97,18 @@ func (s *screen) write() {
 }
 
 // say adds a message, wrapped and limited to the length of a paragraph.
+// Any further lines of text quote a leader under test. They are bounded already, and are kept whole.
 func (s *screen) say(text string) {
+	text, quoted, _ := strings.Cut(text, "\n")
 	lines := narrate.Wrap(text, "    ")
 	if len(lines) > s.paragraph {
 		lines = lines[:s.paragraph]
 		lines[len(lines)-1] += " ..."
 	}
 	s.lines = append(s.lines, lines...)
+	for line := range strings.Lines(quoted) {
+		s.lines = append(s.lines, "    "+strings.TrimSuffix(line, "\n"))
+	}
 }
 
 func (s *screen) blank() {

@@ -16,7 +16,8 @@ type Caveats struct {
 	NotExercised []string       `json:"not_exercised"`          // the properties that no run exercised
 	OutOfScope   []int          `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
-	seeded bool // a run with a seed was added
+	hang   string // the first run that a leader under test left undecided
+	seeded bool   // a run with a seed was added
 }
 
 // Caveats returns the caveats of this run alone.
@@ -44,6 +45,9 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 	}
 	c.seeded = c.seeded || seed != nil
 	for _, v := range r.Verdicts {
+		if v.Property == LeaderContract && v.Status == checkers.Unknown && c.hang == "" {
+			c.hang = v.Why
+		}
 		if v.Status != checkers.NotExercised {
 			c.NotExercised = slices.DeleteFunc(c.NotExercised, func(id string) bool { return id == v.Property })
 		}
@@ -54,8 +58,11 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 }
 
 // PropertyLines returns a line for each reason to excuse properties, then one each for the checks that were out of scope and the
-// properties that were not exercised.
+// properties that were not exercised. If a leader under test has hung, it describes that instead.
 func (c *Caveats) PropertyLines() (lines []string) {
+	if c.hang != "" {
+		return strings.Split("Inconclusive: "+strings.ReplaceAll(c.hang, "\n", "\n    "), "\n")
+	}
 	excused := map[string][]string{}
 	for _, x := range c.Excused {
 		excused[x.Why] = append(excused[x.Why], x.Property)

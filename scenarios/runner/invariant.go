@@ -29,7 +29,7 @@ func validateInvariants(list []Invariant) error {
 	if len(list) == 0 {
 		return nil
 	}
-	taken := map[string]bool{Expectation: true, Determinism: true}
+	taken := map[string]bool{Expectation: true, Determinism: true, LeaderContract: true}
 	for _, p := range checkers.Properties() {
 		taken[p.ID] = true
 	}

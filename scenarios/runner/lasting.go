@@ -65,6 +65,10 @@ func (r *Execution) tryOutage() {
 	if len(f.ViolatedProperties()) > 0 {
 		r.failOverWithout(down, x)
 	}
+	if b := f.watch().breach; b != nil && !r.failed() { // a hang is not tried again, and a crash need not recur
+		r.World.EndWith(b.node, b.Breach)
+		r.At.Phase = Finished
+	}
 }
 
 // blockingBrokers returns the brokers that b stands for. Among the followers it prefers one that is already out of the ISR.

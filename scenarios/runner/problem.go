@@ -51,6 +51,8 @@ func Worst(verdicts ...checkers.Verdict) (worst Problem) {
 const (
 	Expectation = "expectation" // an expectation that was not met, or a step that did not complete
 	Determinism = "determinism" // the same run, done twice, differed
+	// LeaderContract is violated by a leader under test that breaks the contract of package leader. Other runs have no verdict on it.
+	LeaderContract = "leader-contract"
 )
 
 // trailLength is the number of failpoints in a trail.

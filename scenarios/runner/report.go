@@ -15,32 +15,33 @@ const Version = "v0.1.0"
 
 // Report is a run as JSON, schema mirrorsim.run/1. Fields may be added within a version, none removed.
 type Report struct {
-	Schema       string            `json:"schema"`              // mirrorsim.run/1
-	Version      string            `json:"version"`             // of the program
-	Simulation   string            `json:"simulation"`          // the simulation version
-	Scenario     string            `json:"scenario"`            // its name
-	Seed         *uint64           `json:"seed"`                // null: the calm schedule
-	Protocol     ReportProtocol    `json:"protocol"`            // the design of the run
-	Faults       string            `json:"faults"`              // the level of faults
-	Verdict      string            `json:"verdict"`             // holds, violated, unknown or not-promised
-	Harm         property.Harm     `json:"harm,omitempty"`      // the worst of the violations
-	Properties   []ReportProperty  `json:"properties"`          // the verdict on each
-	Violations   []ReportViolation `json:"violations"`          // in their order, of all properties
-	NotPromised  []ReportExcuse    `json:"not_promised"`        // properties of which the run was beyond the budget
-	Accepted     []string          `json:"accepted"`            // waits that the design accepts (section 13), in words
-	Failures     []ReportFailure   `json:"failures"`            // expectations that were not met
-	Refused      []ReportRefusal   `json:"refused"`             // steps that were answered with an error that no expect error speaks of
-	Assertion    string            `json:"assertion,omitempty"` // of the model: what it says, if one fired
-	Deliveries   uint64            `json:"deliveries"`          // inputs that nodes handled
-	Events       uint64            `json:"events"`              // entries of the history
-	Choices      uint64            `json:"choices"`             // questions that were asked of chance
-	Deviations   int               `json:"deviations"`          // answers that were not the calm one
-	VirtualUs    int64             `json:"virtual_us"`          // virtual time of the whole run, in microseconds
-	Hash         string            `json:"hash"`                // of the whole history: 16 hex digits
-	Reproduce    string            `json:"reproduce"`           // the command that repeats it
-	StoppedEarly bool              `json:"stopped_early"`       // it was interrupted: nothing of it is judged
-	Pictures     []string          `json:"pictures,omitempty"`  // files: pages that show the violations of cross-check, in their order
-	Replay       *ReportReplay     `json:"replay,omitempty"`    // of a recording: how it compares
+	Schema       string            `json:"schema"`                // mirrorsim.run/1
+	Version      string            `json:"version"`               // of the program
+	Simulation   string            `json:"simulation"`            // the simulation version
+	Scenario     string            `json:"scenario"`              // its name
+	Seed         *uint64           `json:"seed"`                  // null: the calm schedule
+	Protocol     ReportProtocol    `json:"protocol"`              // the design of the run
+	Faults       string            `json:"faults"`                // the level of faults
+	Verdict      string            `json:"verdict"`               // holds, violated, unknown or not-promised
+	Harm         property.Harm     `json:"harm,omitempty"`        // the worst of the violations
+	Properties   []ReportProperty  `json:"properties"`            // the verdict on each
+	Violations   []ReportViolation `json:"violations"`            // in their order, of all properties
+	NotPromised  []ReportExcuse    `json:"not_promised"`          // properties of which the run was beyond the budget
+	Accepted     []string          `json:"accepted"`              // waits that the design accepts (section 13), in words
+	Failures     []ReportFailure   `json:"failures"`              // expectations that were not met
+	Refused      []ReportRefusal   `json:"refused"`               // steps that were answered with an error that no expect error speaks of
+	Assertion    string            `json:"assertion,omitempty"`   // of the model: what it says, if one fired
+	LeaderHang   string            `json:"leader_hang,omitempty"` // why a leader under test left the run undecided
+	Deliveries   uint64            `json:"deliveries"`            // inputs that nodes handled
+	Events       uint64            `json:"events"`                // entries of the history
+	Choices      uint64            `json:"choices"`               // questions that were asked of chance
+	Deviations   int               `json:"deviations"`            // answers that were not the calm one
+	VirtualUs    int64             `json:"virtual_us"`            // virtual time of the whole run, in microseconds
+	Hash         string            `json:"hash"`                  // of the whole history: 16 hex digits
+	Reproduce    string            `json:"reproduce"`             // the command that repeats it
+	StoppedEarly bool              `json:"stopped_early"`         // it was interrupted: nothing of it is judged
+	Pictures     []string          `json:"pictures,omitempty"`    // files: pages that show the violations of cross-check, in their order
+	Replay       *ReportReplay     `json:"replay,omitempty"`      // of a recording: how it compares
 
 	Strict       bool      `json:"strict"`                 // warnings make the verdict unknown
 	Warnings     []Warning `json:"warnings"`               // statements that did not test what they seem to
@@ -161,6 +162,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		}
 	}
 	c := r.Caveats()
+	rep.LeaderHang = c.hang
 	rep.Warnings, rep.NotPromised, rep.NotExercised, rep.OutOfScope = c.Warnings, c.Excused, c.NotExercised, c.OutOfScope
 	rep.Accepted = append(rep.Accepted, r.Accepted...)
 	if r.Ledger != nil {

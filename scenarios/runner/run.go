@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
@@ -48,9 +49,10 @@ type Options struct {
 // Result is what a run came to.
 type Result struct {
 	Verdicts   []checkers.Verdict
-	Failures   []Failure // expectations and waits that were not met, in order
-	Refused    []Refusal // steps that were answered with an error nobody expected, in order
-	Assertion  string    // of the model; "" if none fired
+	Failures   []Failure      // expectations and waits that were not met, in order
+	Refused    []Refusal      // steps that were answered with an error nobody expected, in order
+	Assertion  string         // of the model; "" if none fired
+	Breach     *assert.Breach // what a leader under test did to end the run; nil if nothing
 	Hash       uint64
 	Deviations []choice.Deviation
 	Unused     int       // choose lines that did not apply
@@ -101,6 +103,7 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	defer r.leaseLeader().End()
 	if o.History != nil {
 		t := r.topology()
 		o.History.Begin(&t, r.roles)
@@ -124,7 +127,9 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 		o.Story.end(r)
 	}
 	r.Finish()
-	r.Result.Warnings = r.warnings()
+	if !r.breached() {
+		r.Result.Warnings = r.warnings()
+	}
 	return r.Result, nil
 }
 
@@ -188,9 +193,11 @@ func (r *Execution) Finish() {
 	res.Cost = r.watch().cost.total(r.Ledger())
 	res.Coverage.LostAtFailover = slices.ContainsFunc(r.Ledger().LossReports(), func(x checkers.LossReport) bool { return len(x.Lost) > 0 })
 	res.Verdicts, res.Ledger, res.Hash = r.watch().suite.Verdicts(), r.Ledger(), r.World.Hash()
-	res.Assertion, _ = r.World.Failure()
+	if !r.breached() {
+		res.Assertion, _ = r.World.Failure()
+	}
 	NameAssertion(res.Verdicts, res.Assertion)
-	if r.Options.History != nil && !res.Stopped {
+	if r.Options.History != nil && !res.Stopped && !r.breached() { // a history without an end cannot pass
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
 	res.Refused = r.refusals()
@@ -204,6 +211,7 @@ func (r *Execution) Finish() {
 		v, counts := cross.Verdict(res.Events)
 		res.Verdicts, res.Crossed, res.Pictures = append(res.Verdicts, v), counts, cross.Pictures()
 	}
+	r.judgeContract(res)
 }
 
 // judge judges expectations at the present moment.
@@ -221,6 +229,9 @@ func (r *Execution) judge(list []*format.Expect) {
 }
 
 func (r *Execution) fail(line int, text, got string) {
+	if r.breached() { // the run was cut short, so this says nothing
+		return
+	}
 	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.refused()})
 }
 

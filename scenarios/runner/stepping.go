@@ -47,7 +47,9 @@ func (r *Execution) SetListener(f func(*event.Event)) { r.watchToChange().listen
 // ResultSoFar returns the verdicts of an unfinished run, with enough context for [Result.Problems].
 func (r *Execution) ResultSoFar() *Result {
 	_, events, _ := r.World.Count()
-	return &Result{Verdicts: r.Suite().Verdicts(), Events: events, Names: &r.Names, points: r.watch().points, cluster: r.Cluster}
+	res := &Result{Verdicts: r.Suite().Verdicts(), Events: events, Names: &r.Names, points: r.watch().points, cluster: r.Cluster}
+	r.judgeContract(res)
+	return res
 }
 
 // Hooks is a Narrator made of functions. Nil functions are skipped.
@@ -109,8 +111,7 @@ func (r *Execution) properties() (ids []string) {
 
 // ViolatedProperties are the properties that are violated by now.
 func (r *Execution) ViolatedProperties() []string {
-	so := &Result{Verdicts: r.Suite().Verdicts()}
-	return so.ViolatedProperties()
+	return r.ResultSoFar().ViolatedProperties()
 }
 
 // Insert puts a step before the first one that has a later time and is not looked at yet. It answers false if there is none.

@@ -2,7 +2,9 @@ package runner
 
 import (
 	"context"
+	"slices"
 
+	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/sim/choice"
@@ -17,12 +19,12 @@ type Twice struct {
 }
 
 // Run answers the first run. The difference is nil when the second run was the same, or was not made. When either run was
-// stopped, the answer is the stopped one.
+// stopped, the answer is the stopped one. A breach need not recur, so a run with one is not compared.
 func (t *Twice) Run(s *format.Scenario, o Options) (*Result, *Difference, error) {
 	o.Stop = func() bool { return t.Ctx.Err() != nil }
 	first := &tracer{}
 	r, err := t.once(s, o, first.keep, false)
-	if err != nil || r.Stopped || !t.Always && !r.Violated() {
+	if err != nil || r.Stopped || r.Breach != nil || !t.Always && !r.Violated() {
 		return r, nil, err
 	}
 	second := &tracer{want: first.hashes}
@@ -34,8 +36,14 @@ func (t *Twice) Run(s *format.Scenario, o Options) (*Result, *Difference, error)
 	if again.Stopped {
 		return again, nil, nil
 	}
-	if n := len(again.Verdicts); n > len(r.Verdicts) {
-		r.Verdicts, r.Crossed = append(r.Verdicts, again.Verdicts[n-1]), again.Crossed
+	if again.Hung() && r.Violated() {
+		return r, nil, nil
+	}
+	if again.Breach != nil {
+		return again, nil, nil
+	}
+	if i := slices.IndexFunc(again.Verdicts, isCrossCheck); i >= 0 && !slices.ContainsFunc(r.Verdicts, isCrossCheck) {
+		r.Verdicts, r.Crossed = append(r.Verdicts, again.Verdicts[i]), again.Crossed
 	}
 	differs := second.differs(again)
 	if differs == nil && again.Choices != r.Choices {
@@ -43,6 +51,8 @@ func (t *Twice) Run(s *format.Scenario, o Options) (*Result, *Difference, error)
 	}
 	return r, differs, nil
 }
+
+func isCrossCheck(v checkers.Verdict) bool { return v.Property == checkers.Crossed.String() }
 
 func (t *Twice) once(s *format.Scenario, o Options, listen func(*event.Event), second bool) (*Result, error) {
 	o.Listen = listen

@@ -99,6 +99,9 @@ func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	if err != nil {
 		return Check{}, err
 	}
+	if r.Hung() {
+		return undecided(name, broken, r), nil
+	}
 	c := Check{Scenario: name, Wrong: w.String(), Command: Reproduce(name, broken, nil), Result: r}
 	listed := named(s, d, broken.Config)
 	c.Problem = cmp.Or(notViolated(r, w.Property), violatedToo(r, listed))
@@ -112,10 +115,18 @@ func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	if c.Mended, err = Run(s, Options{Protocol: mended.Config, CrossCheck: true}); err != nil {
 		return Check{}, err
 	}
+	if c.Mended.Hung() {
+		return undecided(name, mended, c.Mended), nil
+	}
 	if c.Problem = notMended(c.Mended, w.Property, listed); c.Problem != "" {
 		c.Command = Reproduce(name, mended, nil)
 	}
 	return c, nil
+}
+
+// undecided is the check of a wrong line whose run has hung. It neither proves nor refutes the line, so it counts as an ordinary run.
+func undecided(name string, d *Design, r *Result) Check {
+	return Check{Scenario: name, Command: Reproduce(name, d, nil), Result: r}
 }
 
 // notMended says what is violated in a run under what is said to mend a property: that one, or one that was not violated without

@@ -33,6 +33,9 @@ type watch struct {
 	waiting waitingPartition      // since the previous turn
 	holders atomic.Int32          // how many worlds share it at most; 0: it is one world's alone
 
+	led    bool    // a mirrored partition has entered a state, so its leader has run
+	breach *breach // nil unless a leader under test has ended the run
+
 	invariants []*invariantRun // not cloned
 }
 
@@ -140,6 +143,7 @@ func (w *watch) Observe(e *event.Event) {
 	case event.TopicCreated:
 		w.topicCreated(topicOn{w.cluster[e.Node], w.bare(e.Partition.Topic)}, e.Partition.Topic)
 	case event.StateEntered:
+		w.led = true
 		w.stateEntered(e)
 	case event.AdminCalled:
 		w.clients[e.Node].called(e.Op)
@@ -242,6 +246,7 @@ func (w *watch) Own() sim.Monitor {
 func (w *watch) Clone() sim.Monitor {
 	c := &watch{suite: w.suite.Clone(), lean: w.lean, cover: w.cover, reach: w.reach, cost: w.cost,
 		cluster: w.cluster, clients: slices.Clone(w.clients), points: slices.Clip(w.points), last: w.last, waiting: w.waiting, topics: slices.Clone(w.topics), bare: w.bare}
+	c.led, c.breach = w.led, w.breach
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.clone(), w.reach.clone(), w.cost.clone()
 	}

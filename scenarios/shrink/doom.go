@@ -59,6 +59,7 @@ func Doom(ctx context.Context, name string, s *format.Scenario, o DoomOptions) (
 	if err != nil {
 		return nil, err
 	}
+	defer d.giveUp()
 	d.overview()
 	d.narrow()
 	return d.report(), nil
@@ -73,6 +74,7 @@ func (x *Shrunk) Doom(ctx context.Context, d *runner.Design, faultsEnd bool, pro
 // cannot be measured, is the failure itself.
 type dooming struct {
 	ctx     context.Context
+	giveUp  func() // ends the search as if ctx were done
 	name    string
 	options DoomOptions
 	run     runner.Options // of the run and its continuations
@@ -115,6 +117,7 @@ func Judged() []string {
 func newDooming(ctx context.Context, name string, s *format.Scenario, o DoomOptions) (*dooming, error) {
 	d := &dooming{ctx: ctx, name: name, options: o, chooser: o.Choices, noise: o.noise(), measured: map[int]*sample{}}
 	d.count = d.goOn
+	d.ctx, d.giveUp = context.WithCancel(ctx)
 	if d.chooser == nil {
 		d.chooser = choice.Replay(s.Schedule, nil)
 	}
@@ -150,6 +153,10 @@ func calmOnly(s *format.Scenario, r *runner.Result, p *runner.Problem) bool {
 func (d *dooming) failed(r *runner.Execution) bool {
 	if d.problem.Property == runner.Expectation {
 		return slices.ContainsFunc(r.Result.Failures, func(f runner.Failure) bool { return runner.Unmet(f).Group == d.problem.Group })
+	}
+	if d.problem.Property == runner.LeaderContract {
+		_, found := r.ResultSoFar().Find(d.problem.Property, d.problem.Group)
+		return found
 	}
 	suite := r.Suite()
 	if suite.Count(d.number) == 0 || d.options.Group == "" {
@@ -229,7 +236,9 @@ func (d *dooming) goOn(at, n, m int) (fail, group int, ok bool) {
 		for f.Turn() {
 		}
 		f.Finish()
-		if f.Result.Stopped {
+		cutShort := f.Result.Hung() || f.Result.Breach != nil && d.problem.Property != runner.LeaderContract
+		if f.Result.Stopped || cutShort { // such a continuation must not count as one that passed
+			d.giveUp()
 			return 0, 0, false
 		}
 		d.runs++

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
@@ -220,6 +221,9 @@ func (k *shrinker) try(c *format.Scenario) bool {
 	r, err := runner.Run(parsed, runner.Options{Protocol: k.options.Design.Config, CrossCheck: k.property == checkers.Crossed.String(),
 		Invariants: k.options.Invariants, Stop: k.interrupted})
 	failed := false
+	if err == nil && r.Hung() { // each further hang would cost seconds
+		k.most = k.runs
+	}
 	if err == nil && !r.Stopped {
 		var problem runner.Problem
 		problem, failed = r.Find(k.property, k.group)
@@ -249,11 +253,19 @@ func sizeOf(s *format.Scenario) Size { return Size{len(s.Unroll()) - 1, len(s.Sc
 
 // story is what stands at the head of the shrunk file.
 func (x *Shrunk) story(found string) string {
-	text := fmt.Sprintf("This minimized run: %v.\nThe original run: %v.\n", x.Problem, x.Original)
+	text := fmt.Sprintf("This minimized run: %v.\nThe original run: %v.\n", headline(x.Problem), headline(x.Original))
 	if found != "" {
 		text += "Found by: " + found + "\n"
 	}
 	return text + fmt.Sprintf("Shrunk in %s from %v to %v.", checkers.Several(x.Runs, "run", "runs"), x.Before, x.After)
+}
+
+// headline leaves out the lines of p that quote a leader under test. They differ between processes.
+func headline(p runner.Problem) runner.Problem {
+	if p.Property == runner.LeaderContract {
+		p.Sentence, _, _ = strings.Cut(p.Sentence, "\n")
+	}
+	return p
 }
 
 // String is the size in words.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/model/assert"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -11,6 +12,9 @@ import (
 // the expectations on the calm schedule, which do not count.
 func meant(r *runner.Result, name, property, group string, leftOut func(*runner.Problem) bool) (runner.Problem, error) {
 	e := &NoFailureError{Name: name, Property: property, Group: group}
+	if r.Hung() {
+		e.Hang = r.Breach
+	}
 	for _, p := range r.Problems() {
 		if leftOut != nil && leftOut(&p) {
 			e.Calm = true
@@ -32,10 +36,15 @@ type NoFailureError struct {
 	Property, Group string   // that were asked for; "" any
 	Fails           []string // the properties by which the run fails, each once, but for what is left out
 	Calm            bool     // expectations on the calm schedule are left out, and one was not met
+
+	Hang *assert.Breach // not nil if a leader under test left the run undecided
 }
 
 // Error is one sentence.
 func (e *NoFailureError) Error() string {
+	if e.Hang != nil {
+		return e.Name + " is inconclusive: " + e.Hang.Error()
+	}
 	text := e.Name + " does not fail"
 	if e.Property != "" {
 		text += " by " + e.Property

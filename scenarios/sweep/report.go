@@ -176,6 +176,9 @@ func (r *SweepReport) add(x *swept) {
 	r.Events += x.result.Events
 	for i := range x.result.Verdicts {
 		v := &x.result.Verdicts[i]
+		if v.Property == runner.LeaderContract && !slices.ContainsFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property }) {
+			r.Properties = append(r.Properties, SweepProperty{ID: v.Property}) // listed only with a leader under test
+		}
 		p := &r.Properties[slices.IndexFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property })]
 		*p = sumProperties(*p, ofRun(v))
 		if v.Status == checkers.Violated && p.Seed == nil {

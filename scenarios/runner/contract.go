@@ -1,0 +1,82 @@
+package runner
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/assert"
+	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
+	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
+)
+
+// breach is how a leader under test has ended a run. It is immutable.
+type breach struct {
+	assert.Breach
+	node     id.Node
+	verdicts []checkers.Verdict // at that moment
+}
+
+// Breached keeps the verdicts so far. Whatever the checkers miss later is missing only because the run was cut short.
+func (w *watch) Breached(n id.Node, b assert.Breach) {
+	if w.breach == nil {
+		w.breach = &breach{b, n, w.suite.Verdicts()}
+	}
+}
+
+func (r *Execution) breached() bool { return r.watch().breach != nil }
+
+// Hung reports whether a leader under test gave no answer in time. Such a run is inconclusive.
+func (r *Result) Hung() bool { return r.Breach != nil && r.Breach.Hang }
+
+// leaseLeader puts the machines of the run and its forks under one lease. It must precede Boot.
+func (r *Execution) leaseLeader() *protocol.Lease {
+	lease := &protocol.Lease{}
+	if original := r.config.Leader; original != nil {
+		leased := *original
+		leased.New = func(rules kip1279.Revision) leader.Machine {
+			m := original.New(rules)
+			if tenant, ok := m.(protocol.Tenant); ok {
+				tenant.Join(lease)
+			}
+			return m
+		}
+		r.config.Leader = &leased
+	}
+	return lease
+}
+
+// judgeContract adds the verdict on LeaderContract, if the run has a leader under test. After a breach only the earlier violations
+// stand, and every other property is undecided. After a hang all are.
+func (r *Execution) judgeContract(res *Result) {
+	if r.config.Leader == nil {
+		return
+	}
+	v := checkers.Verdict{Property: LeaderContract, Occasions: 1}
+	b := r.watch().breach
+	if b == nil {
+		if !r.watch().led {
+			v.Status, v.Occasions = checkers.NotExercised, 0
+		}
+		res.Verdicts = append(res.Verdicts, v)
+		return
+	}
+	for i, x := range res.Verdicts {
+		res.Verdicts[i] = checkers.Verdict{Property: x.Property, Status: checkers.Unknown, Occasions: x.Occasions}
+		earlier := func(e checkers.Verdict) bool { return e.Property == x.Property && e.Status == checkers.Violated }
+		if k := slices.IndexFunc(b.verdicts, earlier); k >= 0 && !b.Hang {
+			res.Verdicts[i] = b.verdicts[k]
+		}
+	}
+	message := strings.TrimSpace("on " + r.Names.Node(b.node) + ", " + b.Error())
+	if b.Hang {
+		v.Status, v.Why, res.Failures = checkers.Unknown, message, nil
+	} else {
+		v.Status, v.Count = checkers.Violated, 1
+		v.Violations = []checkers.Violation{{Sentence: message, Site: property.Site{Check: b.Text}, Harm: checkers.Assertion.Harm()}}
+	}
+	res.Verdicts, res.Breach = append(res.Verdicts, v), &b.Breach
+}
