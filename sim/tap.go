@@ -80,3 +80,6 @@ func (w *World) before(t id.Duration) {
 		w.tap.Before(max(t, w.now))
 	}
 }
+
+// Busy reports whether one of this world's nodes is in a step. Code that a node calls can tell by it a world from its forks.
+func (w *World) Busy() bool { return w.busy }

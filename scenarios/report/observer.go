@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
@@ -22,16 +23,18 @@ type observer struct {
 	feed       *narrate.Feed
 	ledger     *checkers.Ledger
 	last       narrate.Line
-	causes     []cause               // of the errors that clients got, in order
-	step       int                   // the one that began last
-	alignments map[subject]alignment // the latest of each partition
-	snapshots  []*snapshot           // in order of detection
+	causes     []cause                   // of the errors that clients got, in order
+	step       int                       // the one that began last
+	alignments map[subject]alignment     // the latest of each partition
+	exchanges  map[string][]*inspect.Row // by partition, the last of a leader under test
+	snapshots  []*snapshot               // in order of detection
 }
 
 func newObserver() *observer {
 	return &observer{
 		timeline:   timeline{entries: map[subject]map[class][]*entry{}, latest: map[subject]*entry{}},
 		alignments: map[subject]alignment{},
+		exchanges:  map[string][]*inspect.Row{},
 	}
 }
 
@@ -57,6 +60,7 @@ type snapshot struct {
 	rows      []row
 	logs      []replicaLog
 	alignment alignment
+	exchanges []*inspect.Row
 }
 
 // observe takes an event that the suite has already seen.
@@ -130,6 +134,7 @@ func (o *observer) snapshot(l *checkers.Ledger, property, message string, cited 
 	about := o.subjectIn(l, message)
 	s := &snapshot{property: property, at: l.Now, about: about, offset: math.MaxInt64,
 		rows: o.timeline.rows(l, about, cmp.Or(property, message), cited), logs: logsOf(l, about), alignment: o.alignments[about]}
+	s.exchanges = o.exchanges[about.String()]
 	if m := offsetPattern.FindStringSubmatch(message); m != nil {
 		s.offset, _ = strconv.ParseInt(m[1]+m[2], 10, 64) // an overflow gives the default
 	}

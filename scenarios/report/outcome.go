@@ -198,6 +198,7 @@ func (s *screen) writeSnapshot(x *snapshot) {
 			s.lines = append(s.lines, logLines(x.alignment.logs, x.offset)...)
 		}
 	}
+	s.writeExchanges(x)
 	if len(x.logs) > 0 {
 		heading := "Logs at " + narrate.InSeconds(int64(x.at)) + "s"
 		if len(x.logs) > s.logs {

@@ -161,6 +161,9 @@ func (x *Inspection) Text() string {
 	var b strings.Builder
 	if x.view.Trace {
 		b.WriteString("\nTrace (a message is listed where it arrives or is lost, before the events that it causes):\n")
+		if slices.ContainsFunc(x.rows, func(r *inspect.Row) bool { return r.Kind == inspect.Exchange }) {
+			b.WriteString("A step of the leader reads <- input -> commands. It shows the access for other clients when that changes.\n")
+		}
 	} else if len(x.rows) > 0 {
 		b.WriteString("\nCalls of the custom rules:\n")
 	}

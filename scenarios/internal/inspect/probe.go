@@ -37,10 +37,11 @@ type Probe struct {
 	over     bool
 }
 
-// Attach adds the probe to o. It keeps the narrator, rules and invariants that o has.
+// Attach adds the probe to o. It keeps the narrator, rules, leader and invariants that o has.
 func (p *Probe) Attach(o *runner.Options) {
 	o.Tap = p
 	o.Story = &runner.Hooks{Start: p.start, Step: p.step, End: p.finish, Next: o.Story}
+	WatchLeader(o, p.exchanged)
 	o.Protocol.Rules, o.Invariants = p.observeRules(o.Protocol.Rules), slices.Clone(o.Invariants)
 	for i, x := range o.Invariants {
 		if x.Check == nil && x.NewCheck == nil {
@@ -124,6 +125,13 @@ func (p *Probe) settle(next id.Duration, end bool) {
 func (p *Probe) emit(r *Row) {
 	r.Event, r.At = p.last, p.run.World.Now()
 	p.Row(r)
+}
+
+func (p *Probe) exchanged(r *Row) {
+	if !p.over {
+		p.feed.Flush()
+		p.emit(r)
+	}
 }
 
 func (p *Probe) line(x *narrate.Line) {

@@ -21,6 +21,7 @@ const (
 	Fault     Kind = "fault"    // a message fault begins; other faults are events
 	Recovery  Kind = "recovery" // a message fault ends
 	Rule      Kind = "rule"     // a call of a custom rule
+	Exchange  Kind = "exchange" // an input of a leader under test, and its answer
 )
 
 // Row is a line of a trace. A message has its row where it is handled or lost.
@@ -41,6 +42,8 @@ type Row struct {
 
 	Line     *narrate.Line `json:"-"` // of an event
 	Idle     bool          `json:"-"` // a poll that brings no news
+	Led      id.Partition  `json:"-"` // of an exchange
+	Routine  bool          `json:"-"` // an exchange that only fetches and appends
 	Internal bool          `json:"-"` // it replicates an internal topic or the metadata log
 	About    []Subject     `json:"-"` // the partitions and topics that it names
 }

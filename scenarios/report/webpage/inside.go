@@ -41,6 +41,22 @@ func (t *trace) addMessage(r *inspect.Row) {
 	}
 }
 
+// addExchange adds a step of a leader under test. The steps of its fetch loop are no key events.
+func (t *trace) addExchange(r *inspect.Row) {
+	if r.Idle {
+		return
+	}
+	x := entry{Index: r.Event, Seconds: seconds(r.At), Kind: kindExchange, Node: r.Node, Role: r.Role, Text: r.Text,
+		Partition: none, Offset: none, Messages: new(len(t.Messages))}
+	if r.Routine {
+		x.Kind = kindDetail
+	}
+	if number, ok := t.numbers[r.Led]; ok {
+		x.Partition = number
+	}
+	t.Events = append(t.Events, x)
+}
+
 // markStale notes the partitions whose state e may have changed.
 func (t *trace) markStale(e *event.Event) {
 	if e.Kind == event.FetchAnswered {

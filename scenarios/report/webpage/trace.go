@@ -37,7 +37,7 @@ type cluster struct {
 	Brokers []string `json:"brokers"`
 }
 
-// entry is a row of the event table: an event of the history, a step of the scenario, or a violation.
+// entry is a row of the event table: an event of the history, a step of the scenario, a leader's exchange, or a violation.
 type entry struct {
 	Index     uint64  `json:"index"` // of the last event of the history that had happened
 	Seconds   float64 `json:"seconds"`
@@ -47,8 +47,9 @@ type entry struct {
 	Lane      string  `json:"lane,omitempty"` // the broker or consumer whose lane has the symbol
 	Verb      string  `json:"verb,omitempty"` // the symbol's caption
 	Text      string  `json:"text"`
-	Partition int     `json:"partition"` // index into Partitions, or none
-	Offset    int64   `json:"offset"`    // to scroll the logs to, or none
+	Partition int     `json:"partition"`          // index into Partitions, or none
+	Offset    int64   `json:"offset"`             // to scroll the logs to, or none
+	Messages  *int    `json:"messages,omitempty"` // of a leader's exchange: how many messages precede it
 }
 
 const none = -1
@@ -65,6 +66,7 @@ const (
 	kindSkip       kind = "skip"
 	kindElection   kind = "election"
 	kindFault      kind = "fault"
+	kindExchange   kind = "exchange"
 	kindLME        kind = "lme"
 	kindRecovery   kind = "recovery"
 	kindRequest    kind = "request"
@@ -120,6 +122,8 @@ func (t *trace) row(r *inspect.Row) {
 		}
 	case inspect.Message:
 		t.addMessage(r)
+	case inspect.Exchange:
+		t.addExchange(r)
 	case inspect.Step:
 		t.step(r.Text)
 	case inspect.Fault, inspect.Recovery:

@@ -11,6 +11,8 @@ for (const event of trace.events) {
   if (event.kind === "read") event.firstRead = moved.delete(`${event.lane} ${event.partition}`);
 }
 
+trace.messages.forEach((message, number) => message.number = number);
+
 const who = event => event.role ? `${event.node} (${event.role})` : event.node;
 
 let partition; // the selected one

@@ -11,12 +11,18 @@ function isAbout(partition, subject) {
 const messageText = m => [m.name, m.fate && `[${m.fate}]`, m.text].filter(Boolean).join(" ");
 
 // rowsAround merges events and messages. A message's event number is that of the last event before it.
+// So is that of a leader's exchange, which also says how many messages precede it.
 function rowsAround(events, cursor, messages) {
-  const next = messages.findIndex(m => m.event >= events[cursor].index), split = next < 0 ? messages.length : next;
+  const next = messages.findIndex(m => m.event >= events[cursor].index && m.number >= (events[cursor].messages ?? 0));
+  const split = next < 0 ? messages.length : next;
+  const placed = (event, position) => "messages" in event
+    ? {event, position, order: event.index + 0.5, among: event.messages - 0.5}
+    : {event, position, order: event.index, among: 0};
   const near = [
-    ...events.map((event, position) => ({event, position, order: event.index})).slice(Math.max(0, cursor - ROWS_BEFORE), cursor + ROWS_AFTER + 1),
-    ...messages.slice(Math.max(0, split - ROWS_BEFORE), split + ROWS_AFTER).map(message => ({message, order: message.event + 0.5})),
-  ].sort((a, b) => a.order - b.order);
+    ...events.map(placed).slice(Math.max(0, cursor - ROWS_BEFORE), cursor + ROWS_AFTER + 1),
+    ...messages.slice(Math.max(0, split - ROWS_BEFORE), split + ROWS_AFTER)
+      .map(message => ({message, order: message.event + 0.5, among: message.number})),
+  ].sort((a, b) => a.order - b.order || a.among - b.among);
   const selected = near.findIndex(row => row.position === cursor);
   return near.slice(Math.max(0, selected - ROWS_BEFORE), selected + ROWS_AFTER + 1);
 }
@@ -54,7 +60,7 @@ function drawSequence(trace, events, cursor, messages, seek) {
     note.onclick = () => seek(position);
     if (onLane) shape(note, "circle", {cx: x(event.node), cy: y + 6, r: 3.5});
     const text = onLane ? [event.role, event.text].filter(Boolean).join(": ") : `${event.node} ${event.text}`;
-    caption(note, onLane ? x(event.node) + 8 : SEQUENCE_LEFT, y, text, "bold " + event.kind);
+    caption(note, onLane ? x(event.node) + 8 : SEQUENCE_LEFT, y, text, "messages" in event ? "exchange" : "bold " + event.kind);
   });
   svg.setAttribute("viewBox", `0 0 ${WIDTH} ${height}`);
 }
