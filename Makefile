@@ -95,8 +95,8 @@ fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 
 java-leader: ## test the leader in docs/examples/java on the scenarios and on COUNT=2000 swarm seeds (needs JDK 17)
 	javac --release 17 -d bin/java docs/examples/java/*.java
-	go run ./cmd/mirrorsim scenarios verify --protocol hardened --leader '$(JAVA_LEADER)'
-	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults swarm --protocol hardened --leader '$(JAVA_LEADER)' $(ARGS)
+	go run ./cmd/mirrorsim scenarios verify --leader '$(JAVA_LEADER)'
+	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults swarm --leader '$(JAVA_LEADER)' $(ARGS)
 
 conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random operations (needs JDK 17 and Maven)
 	mvn -B -q -f cmd/mirrorconform/harness/pom.xml dependency:build-classpath -Dmdep.outputFile="$(CURDIR)/bin/kafka.classpath"

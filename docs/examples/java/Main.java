@@ -40,7 +40,7 @@ public final class Main {
             Input in = Input.from(request.object("input"));
             if (in.kind() == Kind.ELECTED) {
                 if (!in.config().revision().equals("hardened")) {
-                    exit("this leader implements only hardened, not " + in.config().revision() + "; add --protocol hardened");
+                    exit("this leader implements only hardened, not " + in.config().revision() + "; use --protocol hardened");
                 }
                 slots[slot] = new MirrorLeader(in.config());
             }
