@@ -1,6 +1,8 @@
 package checkers
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
@@ -15,7 +17,7 @@ import (
 //  1. A failover left it behind: the cluster dropped it as a mirror, and its source did not owe it under this same rule.
 //  2. It was deleted on purpose, here or on that source.
 //  3. It was compacted, and the cluster has a newer committed record of its key.
-//  4. It was damaged by a fault outside the fault model.
+//  4. It was damaged by a fault outside the fault model, or by a corrupt batch on the promoted leader.
 //
 // This file keeps the list of owed records, which applies the first two. promotioncheck.go applies the others at each promotion.
 type promotionKeeps struct {
@@ -27,7 +29,7 @@ func (*promotionKeeps) Properties() []ID { return []ID{PromotionKeeps} }
 
 func (*promotionKeeps) Kinds() []event.Kind {
 	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
-		event.WritableChanged}
+		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted}
 }
 
 func (c *promotionKeeps) Clone() Checker {
@@ -56,8 +58,13 @@ type replicaEvent struct {
 	log     *Shadow
 }
 
-// current reports whether the replica is the leader that the metadata log names.
-func (e replicaEvent) current() bool { return e.part.In[e.cluster].Current(e.Node, e.log) }
+// standing reports whether the replica's log is the cluster's: no other leader has taken over, even if the leader epoch has moved on.
+func (e replicaEvent) standing() bool {
+	return e.part.In[e.cluster].Current(e.Node, e.log) || e.ledger.StandingLog(e.part, e.cluster) == e.log
+}
+
+// initial reports whether the replica has never led or followed, so that its log is the one that the run starts with.
+func (e replicaEvent) initial() bool { return e.log.Role == ledger.NoRole && e.log.LeaderEpoch < 0 }
 
 func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 	if raw.Kind == event.TopicRemoved {
@@ -70,32 +77,41 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 		return
 	}
 	switch {
+	case e.Kind == event.Corrupted:
+		c.corrupted(e)
 	case e.Kind == event.Compacted:
+		c.replaced(e)
 		c.compacted(e)
-	case e.log.Role != Leading:
+	case e.Kind == event.BecameFollower, e.Kind == event.Recovered, e.Kind == event.WritableChanged && e.To == 0:
+		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
+	case e.log.Role != Leading && !e.initial():
 	case e.Kind == event.HighWatermark:
 		c.commit(e, l.Was.HW)
-	case e.Kind == event.Truncated:
-		c.truncated(e)
 	case e.Kind == event.StartMoved:
 		c.startMoved(e)
+	case e.initial():
+	case e.Kind == event.Truncated:
+		c.truncated(e)
 	case e.Kind == event.BecameLeader:
 		c.elected(e, r)
-	case e.Kind == event.WritableChanged && e.To == 1 && e.current():
+	case e.Kind == event.WritableChanged && e.standing():
 		c.checkPromotion(e, r)
+	case e.Kind == event.WritableChanged:
+		c.list(e).Unchecked = c.list(e).Unchecked.With(e.Node)
 	}
 }
 
 func (c *promotionKeeps) list(e replicaEvent) *owed.List { return c.at(e.ledger, e.part, e.cluster) }
 
-// elected adds the records of a log that the run starts with. It also checks the leaders of a topic whose mirror was deleted, which
-// are writable without saying so.
+// elected adds the records below the first leader's high watermark. It also checks the leaders that are writable without saying so: those
+// of a topic whose mirror was deleted, and those that became writable while they were deposed.
 func (c *promotionKeeps) elected(e replicaEvent, r *Reporter) {
 	if len(c.list(e).All()) == 0 {
 		c.commit(e, 0)
 	}
 	inMirror := e.ledger.Topics[e.part.Topic].Desired[e.cluster] != record.WantNone
-	if e.part.In[e.cluster].Stop.Active && !inMirror && e.current() {
+	writable := e.part.In[e.cluster].Stop.Active && !inMirror || c.list(e).Unchecked.Has(e.Node)
+	if writable && e.standing() {
 		c.checkPromotion(e, r)
 	}
 }
@@ -106,41 +122,42 @@ func (c *promotionKeeps) commit(e replicaEvent, from int64) {
 	for i := e.log.Position(from); i < len(entries) && entries[i].Batch.Last < e.log.HighWatermark; i++ {
 		switch b := entries[i].Batch; {
 		case b.Control == record.Commit:
-			c.commitTransaction(e, entries[:i], b.ProducerID)
+			c.commitTransaction(e, entries[:i], b)
 		case b.Transactional:
-			c.add(e, &entries[i], owed.Released) // not owed before its marker, but it can be deleted before that
+			c.add(e, &entries[i], owed.Released, nil) // not owed before its marker, but it can be deleted before that
 		default:
-			c.add(e, &entries[i], owed.Owed)
+			c.add(e, &entries[i], owed.Owed, nil)
 		}
 	}
 }
 
 // commitTransaction adds the producer's batches since its previous marker. before is the log below the COMMIT marker.
-func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry, producer int64) {
+func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry, marker *record.Batch) {
 	for i := len(before) - 1; i >= 0; i-- {
 		switch b := before[i].Batch; {
-		case b.ProducerID != producer || !b.Transactional:
+		case b.ProducerID != marker.ProducerID || !b.Transactional:
 		case !b.IsData() && before[i].Now != nil:
 			return
 		case !e.log.Hidden(b):
-			c.add(e, &before[i], owed.Owed)
+			c.add(e, &before[i], owed.Owed, marker)
 		}
 	}
 }
 
 // add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time.
-func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status) {
+func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status, marker *record.Batch) {
 	if entry.Now == nil {
 		return
 	}
 	list := c.list(e)
 	for i, r := range entry.Now.Records {
-		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index, Status: status}
+		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index, Status: status, Marker: marker}
 		switch known := list.Find(fresh.Offset, r); {
 		case fresh.Offset < e.log.Start:
 		case known == nil:
 			list.Add(fresh)
-		case status == owed.Owed && known.Status != owed.Deleted && e.current():
+		case status == owed.Owed && known.Status != owed.Deleted && e.standing():
+			fresh.ReplacedBy = known.ReplacedBy
 			*known = fresh
 		}
 	}
@@ -217,6 +234,34 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 	}
 }
 
+// replaced records in favour of which record a cleaner has removed each record of a batch.
+func (c *promotionKeeps) replaced(e replicaEvent) {
+	if len(e.ledger.Cut) == 0 || e.ledger.Cut[0].Now == nil {
+		return
+	}
+	before, left := e.ledger.Cut[0].Now, ledger.Entry{Now: e.Batch}
+	for i, r := range before.Records {
+		if x := c.list(e).Find(before.OffsetOf(i), r); x != nil && !left.HoldsAt(x.Offset) {
+			if next, ok := nextOfKey(e.log, x); ok {
+				x.Replace(next)
+			}
+		}
+	}
+}
+
+// nextOfKey returns the first record above x with its key that a read_committed consumer of the log gets.
+func nextOfKey(log *Shadow, x *owed.Record) (owed.Successor, bool) {
+	for k := log.Position(x.Offset); k < len(log.Log); k++ {
+		entry := &log.Log[k]
+		for i := 0; entry.Now != nil && i < len(entry.Now.Records); i++ {
+			if r := entry.Now.Records[i]; r.Key == x.Key && entry.Now.OffsetOf(i) > x.Offset && !log.Hidden(entry.Batch) {
+				return owed.Successor{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch}, true
+			}
+		}
+	}
+	return owed.Successor{}, false
+}
+
 // compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the
 // key on purpose. Any other record that it removes is compacted as usual.
 func (c *promotionKeeps) compacted(e replicaEvent) {
@@ -229,7 +274,7 @@ func (c *promotionKeeps) compacted(e replicaEvent) {
 	}
 	for i, r := range before.Now.Records {
 		offset := before.Now.OffsetOf(i)
-		if latest, stays := newest[r.Key]; stays && latest >= offset {
+		if latest, stays := newest[r.Key]; stays && latest >= offset || c.keepsKey(e, r.Key, offset) {
 			continue
 		}
 		older := c.list(e).Between(0, offset+1)
@@ -238,6 +283,26 @@ func (c *promotionKeeps) compacted(e replicaEvent) {
 				older[k].Status = owed.Deleted
 			}
 		}
+	}
+}
+
+// keepsKey reports whether the cluster serves a committed value of the key that the replica's removal of the record at offset does not
+// delete: a newer one, or one that the replica has never had. A replica that lags or has diverged cannot tell which record is newest.
+func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool {
+	log := e.ledger.StandingLog(e.part, e.cluster)
+	return log != nil && log != e.log && slices.ContainsFunc(c.list(e).All(), func(x owed.Record) bool {
+		return x.Key == key && x.Status == owed.Owed && (x.Offset > offset || !e.log.Mirrors(x.Batch)) && serves(log, &x)
+	})
+}
+
+// corrupted records that a batch on the replica's disk was corrupted or repaired.
+func (c *promotionKeeps) corrupted(e replicaEvent) {
+	list := c.list(e)
+	list.Corrupt = slices.DeleteFunc(slices.Clone(list.Corrupt), func(x owed.Corruption) bool {
+		return x.Node == e.Node && x.Base == e.Offset
+	})
+	if entry := e.log.At(e.Offset); entry != nil && e.To == 1 {
+		list.Corrupt = append(list.Corrupt, owed.Corruption{Node: e.Node, Base: e.Offset, Appended: entry.Index})
 	}
 }
 
