@@ -41,7 +41,7 @@ func TestJavaLeader(t *testing.T) {
 		sweep := []string{"sweep", "--count", strconv.Itoa(seeds), "--faults", "swarm"}
 		got, want := outcomeWith(t, java, sweep...), outcomeWith(t, "reference", sweep...)
 		if got.Holds != seeds || string(got.Properties) != string(want.Properties) {
-			t.Errorf("%d of %d runs hold, with the checks\n%s\nwant those of the reference:\n%s", got.Holds, seeds, got.Properties, want.Properties)
+			t.Errorf("%d of %d runs hold; checks:\n%s\nwant those of the reference:\n%s", got.Holds, seeds, got.Properties, want.Properties)
 		}
 	})
 
