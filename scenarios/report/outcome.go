@@ -97,13 +97,18 @@ func (s *screen) write() {
 }
 
 // say adds a message, wrapped and limited to the length of a paragraph.
+// Any further lines of text quote a leader under test. They are bounded already, and are kept whole.
 func (s *screen) say(text string) {
+	text, quoted, _ := strings.Cut(text, "\n")
 	lines := narrate.Wrap(text, "    ")
 	if len(lines) > s.paragraph {
 		lines = lines[:s.paragraph]
 		lines[len(lines)-1] += " ..."
 	}
 	s.lines = append(s.lines, lines...)
+	for line := range strings.Lines(quoted) {
+		s.lines = append(s.lines, "    "+strings.TrimSuffix(line, "\n"))
+	}
 }
 
 func (s *screen) blank() {
@@ -198,6 +203,7 @@ func (s *screen) writeSnapshot(x *snapshot) {
 			s.lines = append(s.lines, logLines(x.alignment.logs, x.offset)...)
 		}
 	}
+	s.writeExchanges(x)
 	if len(x.logs) > 0 {
 		heading := "Logs at " + narrate.InSeconds(int64(x.at)) + "s"
 		if len(x.logs) > s.logs {
