@@ -5,5 +5,5 @@
 //	}
 //
 // A failure prints the violation, a minimized scenario and the commands that reproduce it. A seed selects the same run
-// here as in the mirrorsim command. See docs/go-testing.md for rapid, fuzzing, custom invariants and custom rules.
+// here as in the mirrorsim command. See docs/go-testing.md for rapid, fuzzing, custom invariants, rules and leaders.
 package mirrortest

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/mirrortest"
@@ -81,4 +82,11 @@ func ExampleRules() {
 	result := mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Rules(rules), mirrortest.WantViolation("exact-cut"))
 	fmt.Println(result.ViolatedProperties())
 	// Output: [exact-cut clean-switch]
+}
+
+// The reference leader stands in for a machine of your own.
+func ExampleLeader() {
+	result := mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Leader(leader.NewReference), mirrortest.Seeds(5))
+	fmt.Println(result.Verdict())
+	// Output: holds
 }

@@ -46,7 +46,7 @@ func (f *failure) String() string {
 	if path, err := save(s); err != nil {
 		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", err)
 	} else if needsGo {
-		fmt.Fprintf(&b, "The scenario below is saved as %s. Pass it to RunFile with this test's rules and invariants.\n", path)
+		fmt.Fprintf(&b, "The scenario below is saved as %s. Pass it to RunFile with this test's leader, rules and invariants.\n", path)
 	} else {
 		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
 	}
@@ -64,7 +64,8 @@ func (f *failure) String() string {
 // inspect runs the minimized scenario again, and returns the view and the summary of that run.
 func (f *failure) inspect(s *format.Scenario) (string, error) {
 	var summary report.Summary
-	o := runner.Options{Protocol: f.design.Config, Invariants: f.options.Invariants, CrossCheck: true, Story: summary.Narrator()}
+	o := runner.Options{Protocol: f.design.Config, Invariants: f.options.Invariants, CrossCheck: true}
+	summary.Attach(&o)
 	inspection, err := f.view.Attach(&o)
 	if err != nil {
 		return "", err
@@ -84,7 +85,7 @@ func (f *failure) needsGo() bool {
 	if parsed, _ := runner.Reread(f.scenario); parsed == nil {
 		return true // it has a custom condition or expectation
 	}
-	return f.design.Config.Rules != nil ||
+	return f.design.Config.Rules != nil || f.design.Config.Leader != nil ||
 		slices.ContainsFunc(f.options.Invariants, func(x runner.Invariant) bool { return x.Name == f.problem.Property })
 }
 

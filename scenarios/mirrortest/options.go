@@ -24,6 +24,7 @@ type config struct {
 	count      int
 	invariants []runner.Invariant
 	rules      *protocol.Rules
+	leader     *protocol.Leader // without its revision
 	want       string
 	strict     bool
 	known      map[string]int // with AllowKnown, the runs of each finding; otherwise nil
@@ -37,7 +38,7 @@ type config struct {
 //
 //	mirrortest.Protocol("aligned", "abort-failure=retry")
 //
-// An empty revision keeps the scenario's protocol line, or else [runner.DefaultRevision].
+// An empty revision keeps the scenario's protocol line, or else [runner.DefaultRevision]. With [Leader] the default is hardened.
 func Protocol(revision string, sets ...string) Option {
 	return func(c *config) { c.revision, c.sets = revision, sets }
 }
@@ -122,6 +123,7 @@ func configure(t TB, options []Option) *config {
 		}
 	}
 	must(t, c.err)
+	must(t, c.checkLeader())
 	return c
 }
 
@@ -134,8 +136,11 @@ func (c *config) design(t TB, s *format.Scenario) *runner.Design {
 	if s == nil && c.inject != faults.None {
 		t.Fatalf("mirrortest: Inject is for written scenarios; generated ones have their own faults")
 	}
-	d, err := runner.Choose(s, c.revision, c.sets)
+	d, err := runner.ChooseWithLeader(s, c.revision, c.sets, c.leader)
 	must(t, err)
+	if s != nil && s.Revision != "" && s.Revision != d.Revision && c.revision == "" {
+		t.Logf("the scenario runs under %s, because only the built-in leader has the revision %s", d.Revision, s.Revision)
+	}
 	d.Config.Rules = c.rules
 	return d
 }

@@ -20,8 +20,8 @@ import (
 func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	t.Helper()
 	c := configure(t, options)
-	if c.count > 0 || c.strict || c.inject != faults.None || c.rules != nil {
-		t.Fatalf("mirrortest: CheckRules does not support Seeds, Strict, Inject or Rules")
+	if c.count > 0 || c.strict || c.inject != faults.None || c.rules != nil || c.leader != nil {
+		t.Fatalf("mirrortest: CheckRules does not support Seeds, Strict, Inject, Rules or Leader")
 	}
 	c.revision, c.rules = cmp.Or(c.revision, runner.DefaultRevision), &rules
 	untested := rulesIn(rules)

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/mirrortest"
@@ -74,4 +75,8 @@ func TestOffByOneIsCaught(t *testing.T) {
 	mirrortest.CheckRules(t, protocol.Rules{
 		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default + 1 },
 	}, mirrortest.WantViolation("log-matching"))
+}
+
+func TestOwnLeader(t *testing.T) {
+	mirrortest.Sweep(t, faults.Swarm, mirrortest.Seeds(10), mirrortest.Leader(leader.NewReference))
 }
