@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"slices"
+	"strings"
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/broker"
@@ -33,11 +34,22 @@ type leaderWatch struct {
 // inRun reports whether the caller is a node of the run. A fork of the run takes its steps between those of the run.
 func (w *leaderWatch) inRun() bool { return w.run != nil && w.run.World != nil && w.run.World.Busy() }
 
-// watchedMachine never changes anything that config and polls point to, so clones share them.
+// partitionOf returns the partition whose leader is being elected. A leader knows a topic that was created again as t, and the run as t#2.
+func (w *leaderWatch) partitionOf(c *leader.Config) (led id.Partition) {
+	for _, r := range w.run.World.Node(id.Node(c.Node)).(*broker.Broker).Replicas() {
+		if name, _, _ := strings.Cut(w.run.Names.Topic(r.ID().Topic), "#"); name == c.Topic && int32(r.ID().Index) == c.Partition {
+			led = r.ID()
+		}
+	}
+	return led
+}
+
+// watchedMachine never changes the elements of polls, so clones share them.
 type watchedMachine struct {
 	inner  leader.Machine
 	watch  *leaderWatch
-	config *leader.Config
+	node   id.Node
+	led    id.Partition
 	access leader.Access // of the last output
 	polls  []string      // the distinct exchanges since the last one with news
 }
@@ -63,11 +75,11 @@ func (m watchedMachine) around(inner leader.Machine) leader.Machine {
 func (m watchedMachine) Clone() leader.Machine { return m.around(m.inner.Clone()) }
 
 func (m *watchedMachine) Step(in leader.Input) leader.Output {
-	if in.Kind == leader.Elected {
-		m.config = new(*in.Config)
-	}
 	if !m.watch.inRun() {
 		return m.inner.Step(in)
+	}
+	if in.Kind == leader.Elected {
+		m.node, m.led = id.Node(in.Config.Node), m.watch.partitionOf(in.Config)
 	}
 	row := m.row(in)
 	answer := "no valid answer" // unless Step returns
@@ -88,15 +100,10 @@ func (m *watchedMachine) Step(in leader.Input) leader.Output {
 
 // row returns the row of an input, without the answer.
 func (m *watchedMachine) row(in leader.Input) *Row {
-	run, n, about := m.watch.run, id.Node(m.config.Node), subjectOfLeader(m.config)
-	r := &Row{Kind: Exchange, At: run.World.Now(), Node: run.Names.Node(n), Role: "leader", About: []Subject{about},
+	run := m.watch.run
+	about := SubjectOf(&run.Names, m.led)
+	return &Row{Kind: Exchange, At: run.World.Now(), Node: run.Names.Node(m.node), Role: "leader", Led: m.led, About: []Subject{about},
 		Text: about.Partition + " <- " + inputText(in)}
-	for _, replica := range run.World.Node(n).(*broker.Broker).Replicas() { // a topic that was created again has the name of the old one
-		if SubjectOf(&run.Names, replica.ID()) == about {
-			r.Led = replica.ID()
-		}
-	}
-	return r
 }
 
 // idle reports whether an exchange only keeps up a poll of a source that has nothing new. That is an empty response answered with the

@@ -10,10 +10,6 @@ import (
 	"mirrorsim/model/leader"
 )
 
-func subjectOfLeader(c *leader.Config) Subject {
-	return Subject{Topic: c.Topic, Partition: fmt.Sprintf("%s-%d", c.Topic, c.Partition)}
-}
-
 // inputText describes an input by its kind and the fields that this kind sets.
 func inputText(in leader.Input) string {
 	kind, view := string(in.Kind), in.View
