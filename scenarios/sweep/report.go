@@ -176,10 +176,11 @@ func (r *SweepReport) add(x *swept) {
 	r.Events += x.result.Events
 	for i := range x.result.Verdicts {
 		v := &x.result.Verdicts[i]
-		if v.Property == runner.LeaderContract && !slices.ContainsFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property }) {
+		same := func(p SweepProperty) bool { return p.ID == v.Property }
+		if v.Property == runner.LeaderContract && !slices.ContainsFunc(r.Properties, same) {
 			r.Properties = append(r.Properties, SweepProperty{ID: v.Property}) // listed only with a leader under test
 		}
-		p := &r.Properties[slices.IndexFunc(r.Properties, func(p SweepProperty) bool { return p.ID == v.Property })]
+		p := &r.Properties[slices.IndexFunc(r.Properties, same)]
 		*p = sumProperties(*p, ofRun(v))
 		if v.Status == checkers.Violated && p.Seed == nil {
 			p.Seed, p.Reproduce = new(x.seed), r.reproduce(x.design, x.seed, v.Property)

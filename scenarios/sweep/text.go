@@ -217,7 +217,11 @@ func (f *SweepFailure) text(verbose bool) string {
 			narrate.WriteFolded(&b, "  Property:  ", p.Doc)
 		}
 	}
-	narrate.WriteFolded(&b, "  Example:   ", f.Sentence)
+	example, quoted, _ := strings.Cut(f.Sentence, "\n") // further lines quote a leader under test
+	narrate.WriteFolded(&b, "  Example:   ", example)
+	for line := range strings.Lines(quoted) {
+		fmt.Fprintln(&b, "            ", strings.TrimSuffix(line, "\n"))
+	}
 	if f.Worse != "" {
 		narrate.WriteFolded(&b, "  Worse:     ", f.Worse)
 	}

@@ -33,7 +33,8 @@ func (w *worker) step(x *exchange) (leader.Output, *tail, *assert.Breach) {
 	if w.conn == nil {
 		c, err := w.pool.connect()
 		if err != nil { // the leader has had no input, so the run proves nothing
-			return leader.Output{}, nil, &assert.Breach{Text: "the leader's process could not be started again", Detail: err.Error(), Hang: true}
+			const text = "the leader's process could not be started again"
+			return leader.Output{}, nil, &assert.Breach{Text: text, Detail: err.Error(), Hang: true}
 		}
 		w.conn, w.slots = c, [slotCount]slot{}
 	}
