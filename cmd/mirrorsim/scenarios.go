@@ -188,7 +188,7 @@ type verified struct {
 	Findings   []explain.Finding `json:"findings,omitempty"`    // with it: the findings of all runs
 
 	Leader  string          `json:"leader,omitempty"`  // the value of --leader
-	Skipped []verifySkipped `json:"skipped,omitempty"` // with it: what was not run, and counts in neither scenarios nor runs
+	Skipped []verifySkipped `json:"skipped,omitempty"` // with it: what was not verified, and counts in neither scenarios nor runs
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -227,7 +227,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
 			"With --allow-known, a run that fails only by published findings passes. A false \"wrong\" line always fails.\n" +
 			"With --leader, a scenario or \"wrong\" line that needs a leader-side option is skipped and named. So is one that\n" +
-			"describes the built-in leader under a revision other than hardened; --protocol runs such a scenario all the same.\n\n" +
+			"describes the built-in leader under a revision other than hardened; --protocol runs such a scenario all the same.\n" +
+			"A \"wrong\" line that fails differently with the leader depends on the built-in leader's timing, and is skipped too.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
 		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light\n" +
 			"  mirrorsim scenarios verify --protocol hardened",
@@ -391,6 +392,8 @@ func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check
 		if run.Result.Unknown() || known != nil && known.Result.Unknown() {
 			rep.Undecided++
 		}
+	} else if rep.Leader != "" && run.Result.Unknown() {
+		rep.Undecided++
 	}
 	if x != nil {
 		rep.Problems = append(rep.Problems, *x)

@@ -12,11 +12,11 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// verifySkipped is a scenario or a wrong line that was not run, because it describes the built-in leader.
+// verifySkipped is a scenario or a wrong line that was not verified, because it describes the built-in leader.
 type verifySkipped struct {
 	Scenario string   `json:"scenario"`        // its name
 	Wrong    string   `json:"wrong,omitempty"` // the line; absent if the whole scenario was skipped
-	Needs    []string `json:"needs"`           // leader-side options as NAME=TOKEN, or "protocol REVISION"
+	Needs    []string `json:"needs"`           // leader-side options as NAME=TOKEN, "protocol REVISION", or "its timing"
 }
 
 // designOf returns the design under which s is verified, or else what s needs of the built-in leader.
@@ -31,10 +31,16 @@ func (f *verifyFlags) designOf(s *format.Scenario) (d *runner.Design, needs []st
 	switch {
 	case errors.As(err, &side):
 		return nil, side.Options, nil
-	case err == nil && f.design.leader != nil && f.design.revision == "" && s.Leader == "" && d.Revision != findings.Hardened:
-		return nil, []string{"protocol " + d.Revision}, nil // its expectations may describe a flaw of the built-in leader
+	case err == nil && f.describesBuiltIn(s):
+		return nil, []string{"protocol " + s.Revision}, nil
 	}
 	return d, nil, err
+}
+
+// describesBuiltIn reports whether s would run with another leader under a revision of its own choice that has flaws. Its expectations
+// may describe those flaws in the built-in leader.
+func (f *verifyFlags) describesBuiltIn(s *format.Scenario) bool {
+	return f.design.leader != nil && f.design.revision == "" && s.Leader == "" && s.Revision != "" && s.Revision != findings.Hardened
 }
 
 func (rep *verified) skip(out io.Writer, x verifySkipped) {

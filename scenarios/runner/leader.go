@@ -121,3 +121,15 @@ func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 	}
 	return reasons, nil
 }
+
+// withLeader judges a wrong line that came out otherwise with another leader. The line breaks the protocol outside the leader, and
+// describes one interleaving. A leader that avoids it, or meets another symptom, is not at fault unless it breaks its contract.
+func (c Check) withLeader() Check {
+	switch r := cmp.Or(c.Mended, c.Result); {
+	case r.Unknown():
+		c.Problem, c.Result = "", r
+	case r.Assertion == "":
+		return Check{Scenario: c.Scenario, Wrong: c.Wrong, Skipped: []string{"its timing"}}
+	}
+	return c
+}

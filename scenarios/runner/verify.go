@@ -37,7 +37,7 @@ type Check struct {
 	Result   *Result
 	Mended   *Result // under a wrong line that says what mends it; nil under others
 
-	// Skipped is what a wrong line needs of the built-in leader, if the design has another. Nothing was run then, and Result is nil.
+	// Skipped is what a wrong line needs of the built-in leader, if the design has another. Result is nil then.
 	Skipped []string
 }
 
@@ -90,6 +90,14 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 
 // VerifyWrong runs s under a wrong line.
 func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
+	c, err := verifyWrong(name, s, d, w)
+	if err == nil && d.Config.Leader != nil && c.Problem != "" {
+		c = c.withLeader()
+	}
+	return c, err
+}
+
+func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
 	if w.Defect != "" {
 		return Check{}, &format.SyntaxError{File: name, Line: w.Line, Word: "defect", Want: []string{"set DECISION=TOKEN"},
 			Message: "verify cannot apply code defects"}

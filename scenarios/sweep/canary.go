@@ -27,8 +27,9 @@ type SweepCanary struct {
 // canaries are the changes, the first that is one of a design being taken. Each violates a property in one run of seven or more.
 var canaries = []runner.Set{{Name: "producer-ids", Token: "keep"}, {Name: "divergence", Token: "ignore"}}
 
-// canariesOutsideLeader take their place under another leader, which would ignore them.
-var canariesOutsideLeader = []runner.Set{{Name: "offset-clamp", Token: "none"}}
+// canariesOutsideLeader take their place under another leader, which would ignore them. The first is a mistake of the
+// coordinator, and shows in one run of three or more.
+var canariesOutsideLeader = []runner.Set{{Name: "loading-answer", Token: "from-memory"}, {Name: "offset-clamp", Token: "none"}}
 
 // canarySeeds is how many seeds are tried at most: with one in seven that fails, one sweep in 20,000 misses.
 const canarySeeds = 64

@@ -1,0 +1,117 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// commandSays runs a command line, and wants an exit status and some words in its output.
+func commandSays(t *testing.T, line string, status int, words ...string) string {
+	t.Helper()
+	code, out, diag := command(strings.Fields(line)...)
+	if code != status || slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(out+diag, w) }) {
+		t.Errorf("%s: exit status %d, want %d and %q:\n%s%s", line, code, status, words, out, diag)
+	}
+	return out
+}
+
+func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
+	for _, c := range []string{"run F1", "sweep --count 1", "shrink F1", "scenarios verify F1"} {
+		commandSays(t, c+" --leader reference --set D1=none", 2, "marker=none", "built-in leader")
+		commandSays(t, c+" --leader reference --protocol first", 2, "first", "hardened")
+		commandSays(t, c+" --leader ./no-such-leader", 2, "no-such-leader")
+	}
+	commandSays(t, "sweep --leader reference --allow-known", 2, "--allow-known")
+	commandSays(t, "scenarios verify --leader reference --allow-known", 2, "--allow-known")
+	commandSays(t, "run F1 --leader reference --set marker=epoch-and-offset --set lag-sign=signed", 0, "--protocol hardened", "--leader reference")
+}
+
+func TestLeaderSideOptionOfAFile(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "x.scn")
+	if err := os.WriteFile(file, []byte("scenario x\nset marker=none\ncluster A brokers=1\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	commandSays(t, "run --leader reference "+file, 2, "marker=none")
+	commandSays(t, "scenarios verify --leader reference "+file, 4, "SKIPPED", "marker=none", "every scenario was skipped")
+	commandSays(t, "scenarios verify --leader reference --json F1 "+file, 0, `"scenarios":1,`, `"needs":["marker=none"]`, `"leader":"reference"`)
+}
+
+func TestStoredFilesNeedTheirLeader(t *testing.T) {
+	dir := t.TempDir()
+	led, plain, small := filepath.Join(dir, "led.rec"), filepath.Join(dir, "plain.rec"), filepath.Join(dir, "small.scn")
+	commandSays(t, "run F1 --leader reference --record "+led, 0)
+	commandSays(t, "run --leader reference --json --replay "+led, 0, `"same":true`, `--leader reference"`)
+	commandSays(t, "run --replay "+led, 2, `the leader "reference"`)
+	commandSays(t, "run F1 --protocol hardened --record "+plain, 0)
+	commandSays(t, "run --leader reference --replay "+plain, 2, "built-in leader")
+
+	const failing = " --seed 0 --faults swarm --set loading-answer=from-memory --leader reference"
+	commandSays(t, "shrink --runs 3 -o "+small+failing, 4, "Reproduce: mirrorsim run "+small+" --leader reference\n")
+	commandSays(t, "run --leader reference "+small, 1, "--leader reference")
+	for _, c := range []string{"run", "shrink", "explain", "doom", "scenarios verify"} {
+		commandSays(t, c+" "+small, 2, `the leader "reference"`)
+	}
+}
+
+func TestMergeDoesNotRepeatTheRunsOfALeader(t *testing.T) {
+	dir := t.TempDir()
+	out := commandSays(t, "sweep --count 2 --faults swarm --no-shrink --json --set loading-answer=from-memory --leader reference", 1)
+	shard := filepath.Join(dir, "shard.json")
+	if err := os.WriteFile(shard, []byte(out), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	commandSays(t, "merge "+shard, 1, "--leader reference")
+	commandSays(t, "merge --report "+filepath.Join(dir, "pages")+" "+shard, 2, "never starts a leader")
+}
+
+// The reference leader must pass whatever the built-in one passes under hardened. A new skip has to be listed here.
+func TestTheReferenceLeaderPassesTheStoredScenarios(t *testing.T) {
+	for _, c := range []struct {
+		dir   string
+		needs string // of the scenarios that are skipped whole
+		timed int    // the most wrong lines that may need the built-in leader's timing
+	}{
+		{"catalogue", "alignment-wait divergence lookup-missing protocol source-deleted stop-bump stop-from", 0},
+		{"findings", "", 10},
+		{"corpus", "alignment-truncation cancelled-start coordinator-fence divergence lookup-missing protocol source-epoch source-error", 5},
+	} {
+		t.Run(c.dir, func(t *testing.T) {
+			if c.dir == "corpus" {
+				sweeps(t)
+			}
+			files, err := filepath.Glob("../../scenarios/" + c.dir + "/*.scn")
+			if err != nil || len(files) == 0 {
+				t.Fatalf("no scenarios: %v", err)
+			}
+			var rep verified
+			out := commandSays(t, "scenarios verify --leader reference --json "+strings.Join(files, " "), 0)
+			if err := json.Unmarshal([]byte(out), &rep); err != nil {
+				t.Fatal(err)
+			}
+			needs, timed := skippedFor(&rep)
+			if needs != c.needs || timed > c.timed || rep.Scenarios+rep.skippedScenarios() != len(files) {
+				t.Errorf("ran %d of %d scenarios; skipped for %q, and %d wrong lines for their timing", rep.Scenarios, len(files), needs, timed)
+			}
+		})
+	}
+}
+
+// skippedFor returns the decisions for which whole scenarios were skipped, and the number of wrong lines skipped for their timing.
+func skippedFor(rep *verified) (decisions string, timed int) {
+	var names []string
+	for _, x := range rep.Skipped {
+		for _, need := range x.Needs {
+			if name, _, _ := strings.Cut(strings.Replace(need, " ", "=", 1), "="); x.Wrong == "" {
+				names = append(names, name)
+			} else if need == "its timing" {
+				timed++
+			}
+		}
+	}
+	slices.Sort(names)
+	return strings.Join(slices.Compact(names), " "), timed
+}

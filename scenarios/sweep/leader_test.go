@@ -1,0 +1,131 @@
+package sweep
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/kip1279"
+	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/runner"
+)
+
+// idle is a leader that does nothing.
+type idle struct{}
+
+func (idle) Step(leader.Input) leader.Output { return leader.Output{} }
+func (idle) Clone() leader.Machine           { return idle{} }
+
+// readOnly is a leader that never accepts a write.
+type readOnly struct{ leader.Machine }
+
+func (m readOnly) Clone() leader.Machine { return readOnly{m.Machine.Clone()} }
+
+func (m readOnly) Step(in leader.Input) leader.Output {
+	out := m.Machine.Step(in)
+	out.Access.Produce = false
+	return out
+}
+
+func ledBy(t *testing.T, name string, machine func(kip1279.Revision) leader.Machine, sets ...string) []*runner.Design {
+	t.Helper()
+	d, err := runner.ChooseWithLeader(nil, "", sets, &protocol.Leader{Name: name, New: machine})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return []*runner.Design{d}
+}
+
+func mustSweep(t *testing.T, o SweepOptions) *SweepReport {
+	t.Helper()
+	r, err := Sweep(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
+	o := SweepOptions{Count: 20, Level: faults.Swarm, Designs: ledBy(t, "reference", leader.NewReference)}
+	if !testing.Short() {
+		o.Count = MustHitRuns
+	}
+	r := mustSweep(t, o)
+	if r.Holds != o.Count || !testing.Short() && (r.Verdict != "holds" || r.Canary == nil) {
+		t.Error(r.Text(false))
+	}
+}
+
+func TestTheCanaryOfALeaderIsOutsideIt(t *testing.T) {
+	for _, x := range canariesOutsideLeader {
+		ledBy(t, "reference", leader.NewReference, x.Name+"="+x.Token) // fails for a leader-side option
+	}
+	for _, level := range []faults.Level{faults.Light, faults.Swarm} {
+		o := SweepOptions{Level: level, Designs: ledBy(t, "my leader", leader.NewReference)}
+		c, err := o.canary(t.Context())
+		if err != nil || c.Seed == nil || !strings.Contains(c.Reproduce, " --leader 'my leader' ") {
+			t.Errorf("faults %v: canary %+v, error %v", level, c, err)
+		}
+	}
+}
+
+func TestALeaderChoosesItsOwnEdges(t *testing.T) {
+	empty := newReached()
+	for _, table := range empty.report(ledBy(t, "reference", leader.NewReference), true) {
+		gaps := table.short(MustHitRuns)
+		if table.ID == "transition" && len(gaps) > 0 || table.ID == "point" && len(gaps) == 0 {
+			t.Errorf("%s requires %v", table.ID, gaps)
+		}
+	}
+}
+
+func TestAUselessLeaderDoesNotPass(t *testing.T) {
+	for name, machine := range map[string]func(kip1279.Revision) leader.Machine{
+		"idle":      func(kip1279.Revision) leader.Machine { return idle{} },
+		"read-only": func(rules kip1279.Revision) leader.Machine { return readOnly{leader.NewReference(rules)} },
+	} {
+		for _, level := range []faults.Level{faults.None, faults.Swarm} {
+			if r := mustSweep(t, SweepOptions{Count: 2, Level: level, Designs: ledBy(t, name, machine)}); r.Violated == 0 {
+				t.Errorf("%s passes:\n%s", name, r.Text(false))
+			}
+		}
+	}
+}
+
+func TestNoFailureOfALeaderIsAKnownFinding(t *testing.T) {
+	designs := ledBy(t, "", leader.NewReference, "loading-answer=from-memory")
+	r := mustSweep(t, SweepOptions{Count: 4, Level: faults.Swarm, Designs: designs, AllowKnown: true})
+	if r.Known > 0 || r.Violated == 0 {
+		t.Fatal(r.Text(false))
+	}
+	if got := r.Failures[0].Reproduce; got != "" {
+		t.Errorf("%q cannot name a leader in Go", got)
+	}
+}
+
+func TestResultsOfDifferentLeadersAreNotSummed(t *testing.T) {
+	dir := t.TempDir()
+	var shards []string
+	for i, name := range []string{"one", "two"} {
+		o := SweepOptions{Count: 2, Shard: Shard{i, 2}, Designs: ledBy(t, name, leader.NewReference)}
+		data, err := json.Marshal(mustSweep(t, o))
+		if err == nil {
+			shards = append(shards, filepath.Join(dir, name))
+			err = os.WriteFile(shards[i], data, 0o644)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = Soak(t.Context(), SweepOptions{Count: 1, Designs: o.Designs}, filepath.Join(dir, "resume"))
+		if (err != nil) != (i > 0) || err != nil && !strings.Contains(err.Error(), "--leader one") {
+			t.Errorf("resuming with leader %s: %v", name, err)
+		}
+	}
+	if _, err := Merge(shards...); err == nil || !strings.Contains(err.Error(), "--leader two") {
+		t.Errorf("Merge: %v", err)
+	}
+}
