@@ -30,6 +30,23 @@ type Record struct {
 	Committed uint64        // the event that committed it
 	Status    Status
 	Dropped   *Drop // nil unless a leader has dropped it while it was owed
+
+	Marker     *record.Batch // the COMMIT marker of its transaction, or nil
+	ReplacedBy []Successor   // the records that this cluster's cleaners removed it in favour of; never changed in place
+}
+
+// Successor is the next record of a key in the log of a cleaner.
+type Successor struct {
+	record.Record
+	Offset int64
+	Batch  *record.Batch // that holds it
+}
+
+// Replace records that a cleaner has removed x in favour of next.
+func (x *Record) Replace(next Successor) {
+	if !slices.ContainsFunc(x.ReplacedBy, func(s Successor) bool { return s.Offset == next.Offset && s.Record == next.Record }) {
+		x.ReplacedBy = append(slices.Clip(x.ReplacedBy), next)
+	}
 }
 
 // Drop is the removal of owed records from a leader's log. It is never changed.
@@ -41,7 +58,21 @@ type Drop struct {
 }
 
 // List holds the records of one partition on one cluster, by offset. Records of diverged logs can share an offset.
-type List struct{ records []Record }
+type List struct {
+	records []Record
+
+	// Unchecked holds the leaders that became writable after another had taken over, and still are. An election promotes them.
+	Unchecked id.Set
+
+	Corrupt []Corruption // never changed in place
+}
+
+// Corruption is a batch that a fault has corrupted on one replica. A copy that the replica appends later is intact.
+type Corruption struct {
+	Node     id.Node
+	Base     int64
+	Appended uint64 // the event that appended the corrupt copy
+}
 
 // All returns every record. The caller may change their status.
 func (l *List) All() []Record { return l.records }
@@ -81,15 +112,29 @@ func (l *List) Forget(offset int64) {
 }
 
 // Clone returns an independent copy.
-func (l *List) Clone() List { return List{slices.Clone(l.records)} }
+func (l *List) Clone() List {
+	c := *l
+	c.records = slices.Clone(l.records)
+	return c
+}
 
-// Digest hashes what later verdicts depend on, without event indexes.
+// Digest hashes what later verdicts depend on. The only event indexes in it are those that identify corrupt batches.
 func (l *List) Digest() (sum uint64) {
+	sum = uint64(l.Unchecked)
+	for _, x := range l.Corrupt {
+		sum += event.Mix(event.Mix(uint64(x.Node), uint64(x.Base)), x.Appended)
+	}
 	for i := range l.records {
 		x := &l.records[i]
 		state := uint64(x.Status)
 		if d := x.Dropped; d != nil {
 			state |= 1<<2 | id.Bit64(d.Excuse != "")<<3 | uint64(d.Source)<<4
+		}
+		if x.Marker != nil {
+			state = event.MixBatch(state, x.Marker)
+		}
+		for _, next := range x.ReplacedBy {
+			state += event.Mix(uint64(next.Offset), next.Value)
 		}
 		sum += event.Mix(event.Mix(event.Mix(uint64(x.Offset), x.Key), x.Value), state)
 	}
