@@ -290,7 +290,7 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 	switch {
 	case len(rep.Problems) > 0:
 		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly || rep.Scenarios == 0 || rep.Undecided > 0 || rep.Strict && warnings > 0:
+	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || rep.Strict && warnings > 0:
 		rep.Verdict, code = "unknown", exitUnknown
 	}
 	switch {
@@ -298,7 +298,7 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		printJSON(out, rep)
 	case rep.StoppedEarly:
 		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
-	case rep.Scenarios == 0:
+	case rep.allSkipped():
 		fmt.Fprintln(out, "UNKNOWN: every scenario was skipped")
 	case code == 1 && rep.Leader != "":
 		fmt.Fprintf(out, "FAILED: %d of %s\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))

@@ -64,3 +64,6 @@ func (rep *verified) leaderLine() string {
 	return fmt.Sprintf("Leader %s: ran %s; skipped %s and %s\n", runner.Quoted(rep.Leader), checkers.Several(rep.Scenarios, "scenario", "scenarios"),
 		checkers.Several(whole, "scenario", "scenarios"), checkers.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"))
 }
+
+// allSkipped reports whether the skips have left nothing to verify.
+func (rep *verified) allSkipped() bool { return rep.Scenarios == 0 && len(rep.Skipped) > 0 }
