@@ -42,7 +42,7 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	if f.verbose && !f.quiet && !f.inspects() {
 		x.options.Story = runner.NewStory(out)
 	} else {
-		x.options.Story = x.summary.Narrator()
+		x.summary.Attach(&x.options)
 	}
 	return text
 }
