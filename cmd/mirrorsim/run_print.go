@@ -42,7 +42,7 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	if f.verbose && !f.quiet && !f.inspects() {
 		x.options.Story = runner.NewStory(out)
 	} else {
-		x.options.Story = x.summary.Narrator()
+		x.summary.Attach(&x.options)
 	}
 	return text
 }
@@ -137,7 +137,7 @@ func (x *source) failureHint() string {
 			flaw = &w
 		}
 	}
-	if flaw == nil || x.design.Override != "" {
+	if flaw == nil || x.design.Override != "" || x.design.Config.Leader != nil { // a wrong line describes the built-in leader
 		return ""
 	}
 	flawed, err := x.design.Under(flaw)

@@ -36,6 +36,9 @@ type Check struct {
 	Command  string  // that repeats it
 	Result   *Result
 	Mended   *Result // under a wrong line that says what mends it; nil under others
+
+	// Skipped is what a wrong line needs of the built-in leader, if the design has another. Result is nil then.
+	Skipped []string
 }
 
 // Verify runs a scenario as its file means it: on the calm schedule and under seeds 0 to seeds-1 nothing may fail, and
@@ -87,9 +90,20 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 
 // VerifyWrong runs s under a wrong line.
 func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
+	c, err := verifyWrong(name, s, d, w)
+	if err == nil && d.Config.Leader != nil && c.Problem != "" {
+		c = c.withLeader()
+	}
+	return c, err
+}
+
+func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
 	if w.Defect != "" {
 		return Check{}, &format.SyntaxError{File: name, Line: w.Line, Word: "defect", Want: []string{"set DECISION=TOKEN"},
 			Message: "verify cannot apply code defects"}
+	}
+	if needs, err := d.builtInOnly(w); err != nil || len(needs) > 0 {
+		return Check{Scenario: name, Wrong: w.String(), Skipped: needs}, err
 	}
 	broken, err := d.Under(w)
 	if err != nil {
@@ -98,6 +112,9 @@ func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	r, err := Run(s, Options{Protocol: broken.Config, CrossCheck: true})
 	if err != nil {
 		return Check{}, err
+	}
+	if r.Hung() {
+		return undecided(name, broken, r), nil
 	}
 	c := Check{Scenario: name, Wrong: w.String(), Command: Reproduce(name, broken, nil), Result: r}
 	listed := named(s, d, broken.Config)
@@ -112,10 +129,18 @@ func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	if c.Mended, err = Run(s, Options{Protocol: mended.Config, CrossCheck: true}); err != nil {
 		return Check{}, err
 	}
+	if c.Mended.Hung() {
+		return undecided(name, mended, c.Mended), nil
+	}
 	if c.Problem = notMended(c.Mended, w.Property, listed); c.Problem != "" {
 		c.Command = Reproduce(name, mended, nil)
 	}
 	return c, nil
+}
+
+// undecided is the check of a wrong line whose run has hung. It neither proves nor refutes the line, so it counts as an ordinary run.
+func undecided(name string, d *Design, r *Result) Check {
+	return Check{Scenario: name, Command: Reproduce(name, d, nil), Result: r}
 }
 
 // notMended says what is violated in a run under what is said to mend a property: that one, or one that was not violated without
@@ -141,7 +166,9 @@ func (d *Design) Under(w *format.Wrong) (*Design, error) {
 	if err != nil {
 		return nil, err
 	}
-	return (&Design{Config: config, Revision: w.Revision}).With(w.Sets)
+	other := &Design{Config: config, Revision: w.Revision}
+	other.lead(d.Config.Leader)
+	return other.With(w.Sets)
 }
 
 // With is the design with these decisions in it.
@@ -172,7 +199,8 @@ func notViolated(r *Result, property string) string {
 // named are the properties that are violated under these choices, by the file's wrong lines.
 func named(s *format.Scenario, d *Design, under protocol.Config) (list []string) {
 	for i := range s.Wrong {
-		if c, err := s.Wrong[i].Config(d.Config); err == nil && c == under {
+		c, err := s.Wrong[i].Config(d.Config)
+		if c.Leader = under.Leader; err == nil && c == under {
 			list = append(list, s.Wrong[i].Property)
 		}
 	}

@@ -77,7 +77,7 @@ func (r *SweepReport) body(verbose bool) string {
 	if len(advice) > 0 && len(r.Failures) > 0 {
 		b.WriteString("Add " + strings.Join(advice, ", or ") + ".\n")
 	}
-	if !r.AllowKnown && len(r.Failures) > 0 {
+	if !r.AllowKnown && len(r.Failures) > 0 && !r.hasLeader() {
 		b.WriteString("Use mirrorsim explain to name a seed's findings, or --allow-known to report only new failures.\n")
 	}
 	b.WriteString(r.aboutFirst())
@@ -217,7 +217,11 @@ func (f *SweepFailure) text(verbose bool) string {
 			narrate.WriteFolded(&b, "  Property:  ", p.Doc)
 		}
 	}
-	narrate.WriteFolded(&b, "  Example:   ", f.Sentence)
+	example, quoted, _ := strings.Cut(f.Sentence, "\n") // further lines quote a leader under test
+	narrate.WriteFolded(&b, "  Example:   ", example)
+	for line := range strings.Lines(quoted) {
+		fmt.Fprintln(&b, "            ", strings.TrimSuffix(line, "\n"))
+	}
 	if f.Worse != "" {
 		narrate.WriteFolded(&b, "  Worse:     ", f.Worse)
 	}
