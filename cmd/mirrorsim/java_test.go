@@ -10,9 +10,8 @@ import (
 )
 
 // javaLeader compiles the example, and returns the value of --leader that runs it.
-func javaLeader(t *testing.T) string {
+func javaLeader(t testing.TB) string {
 	t.Helper()
-	sweeps(t)
 	if _, err := exec.LookPath("javac"); err != nil {
 		t.Skip("needs JDK 17")
 	}
@@ -27,6 +26,7 @@ func javaLeader(t *testing.T) string {
 }
 
 func TestJavaLeader(t *testing.T) {
+	sweeps(t)
 	java := javaLeader(t)
 
 	t.Run("passes the scenarios", func(t *testing.T) {

@@ -2,11 +2,15 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/model/assert"
+	"mirrorsim/scenarios/shrink"
 )
 
 // commandSays runs a command line, and wants an exit status and some words in its output.
@@ -114,4 +118,13 @@ func skippedFor(rep *verified) (decisions string, timed int) {
 	}
 	slices.Sort(names)
 	return strings.Join(slices.Compact(names), " "), timed
+}
+
+func TestShrinkingAHangIsInconclusive(t *testing.T) {
+	var diag strings.Builder
+	hang := &shrink.NoFailureError{Name: "F1", Hang: &assert.Breach{Text: "the leader did not answer", Hang: true}}
+	if err := new(source).unusable(&diag, hang, "a run that fails"); !errors.Is(err, status(exitUnknown)) ||
+		!strings.Contains(diag.String(), "F1 is inconclusive: the leader did not answer") {
+		t.Errorf("got %v and %q", err, &diag)
+	}
 }

@@ -62,6 +62,10 @@ func (x *source) unusable(diag io.Writer, err error, want string) error {
 	if !errors.As(err, &none) {
 		return err
 	}
+	if none.Hang != nil {
+		fmt.Fprintf(diag, "mirrorsim: %v\n", err)
+		return status(exitUnknown)
+	}
 	if x.made {
 		err = fmt.Errorf("%w with --faults %v %s", err, x.level, x.design.Flags())
 		want += " (for a seed from a sweep, pass the same --faults, --protocol and --set)"

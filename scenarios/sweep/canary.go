@@ -60,6 +60,9 @@ func (o *SweepOptions) canary(ctx context.Context) (*SweepCanary, error) {
 		if err != nil || baseline.Stopped {
 			return nil, err
 		}
+		if planted.Breach != nil || baseline.Breach != nil { // a run that the leader cut short says nothing about the planted bug
+			continue
+		}
 		for _, v := range planted.Verdicts {
 			if v.Status == checkers.Violated && !slices.Contains(baseline.ViolatedProperties(), v.Property) {
 				c.Seed, c.Property, c.Reproduce = &seed, v.Property, ReproduceSeed(wrong, seed, o.Level)
