@@ -86,9 +86,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 		}
 	case event.StateStored:
 		l.foldStateStored(cp, c, e)
-		if record.State(e.To) == record.Stopped && e.From != e.To && !l.DeposedCoordinator(c, e.Node) {
-			l.notePromoted(pt, c)
-		}
+		l.foldPromotion(pt, c, e)
 	case event.StateEntered:
 		l.foldEntered(pt, cp, c, e)
 	case event.StateCommitted:
@@ -130,6 +128,13 @@ func (l *Ledger) foldMirror(e *event.Event) {
 			s.writable = e.To == 1
 		}
 		l.weighSides(pt)
+	}
+}
+
+// foldPromotion notes a stored state that promotes cluster c.
+func (l *Ledger) foldPromotion(pt *Part, c id.Cluster, e *event.Event) {
+	if record.State(e.To) == record.Stopped && e.From != e.To && !l.DeposedCoordinator(c, e.Node) {
+		l.notePromoted(pt, c)
 	}
 }
 

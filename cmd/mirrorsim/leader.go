@@ -1,6 +1,9 @@
 package main
 
 import (
+	"fmt"
+	"io"
+
 	"github.com/spf13/cobra"
 
 	"mirrorsim/cmd/mirrorsim/internal/child"
@@ -31,19 +34,23 @@ func (d *designFlags) addLeader(c *cobra.Command) {
 			d.leader = &protocol.Leader{Name: referenceLeader, New: leader.NewReference}
 			return run(c, args)
 		}
-		return d.withChild(func() error { return run(c, args) })
+		return d.withChild(c.ErrOrStderr(), func() error { return run(c, args) })
 	}
 }
 
 // withChild calls run with the command of --leader as the leader, and ends its processes afterwards, also after a panic.
-func (d *designFlags) withChild(run func() error) error {
+func (d *designFlags) withChild(diag io.Writer, run func() error) error {
 	pool, err := child.Start(d.leaderName)
 	if err != nil {
 		return wrongValue("leader", d.leaderName, err.Error(), referenceLeader, "a command that speaks the protocol of docs/implementing.md")
 	}
 	defer pool.Close()
 	d.leader = new(pool.Leader())
-	return run()
+	err = run()
+	if line := pool.Leftover(); line != "" {
+		fmt.Fprintf(diag, "mirrorsim: warning: the leader wrote to stdout after its last answer; log to stderr instead: %s\n", line)
+	}
+	return err
 }
 
 // choose returns the design of s, which is nil for generated scenarios.

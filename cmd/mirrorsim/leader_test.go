@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -126,5 +127,43 @@ func TestShrinkingAHangIsInconclusive(t *testing.T) {
 	if err := new(source).unusable(&diag, hang, "a run that fails"); !errors.Is(err, status(exitUnknown)) ||
 		!strings.Contains(diag.String(), "F1 is inconclusive: the leader did not answer") {
 		t.Errorf("got %v and %q", err, &diag)
+	}
+}
+
+func TestVerifyAddsTheRegressionsForALeader(t *testing.T) {
+	sweeps(t)
+	var rep verified
+	if err := json.Unmarshal([]byte(commandSays(t, "scenarios verify --leader reference --strict --json", 0)), &rep); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"F1", "cut-into-a-gap", "corpus:stop-during-a-background-bump"} {
+		if !slices.ContainsFunc(rep.Caveats, func(c verifyCaveats) bool { return c.Scenario == name }) {
+			t.Errorf("%s was not verified", name)
+		}
+	}
+}
+
+func TestACorpusScenarioRunsByName(t *testing.T) {
+	commandSays(t, "run corpus:stop-during-a-background-bump --leader reference", 0, "corpus:stop-during-a-background-bump")
+	commandSays(t, "run corpus:no-such-scenario", 2, "no scenario is called")
+}
+
+func TestALineAfterTheLastAnswerGetsAWarning(t *testing.T) {
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("needs python3")
+	}
+	const idleLeader = `import json, sys
+print(sys.stdin.readline(), end="", flush=True)
+for line in sys.stdin:
+    print(json.dumps({"seq": json.loads(line)["seq"]}), flush=True)
+print("goodbye")
+`
+	script := filepath.Join(t.TempDir(), "leader.py")
+	if err := os.WriteFile(script, []byte(idleLeader), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	code, _, diag := command("run", "F1", "--leader", "python3 '"+script+"'")
+	if code != 1 || !strings.Contains(diag, "after its last answer; log to stderr instead: goodbye") {
+		t.Errorf("exit %d\n%s", code, diag)
 	}
 }

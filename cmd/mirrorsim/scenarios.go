@@ -214,6 +214,7 @@ type verifyFlags struct {
 	seeds              int
 	inject             string
 	strict, allowKnown bool
+	added              []string // the regression scenarios among the names
 }
 
 func verifyCommand(asJSON *bool) *cobra.Command {
@@ -226,6 +227,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n" +
 			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
 			"With --allow-known, a run that fails only by published findings passes. A false \"wrong\" line always fails.\n" +
+			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
+			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
 			"With --leader, a scenario or \"wrong\" line that needs a leader-side option is skipped and named. So is one that\n" +
 			"describes the built-in leader under a revision other than hardened; --protocol runs such a scenario all the same.\n" +
 			"A \"wrong\" line that fails differently with the leader depends on the built-in leader's timing, and is skipped too.\n\n" +
@@ -240,6 +243,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				for _, f := range catalogue.All() {
 					args = append(args, f.Name)
 				}
+				f.added = f.regressions()
+				args = append(args, f.added...)
 			}
 			return interruptible(c, func(ctx context.Context, out, _ io.Writer) error {
 				return verify(ctx, out, args, &f, *asJSON)
@@ -259,7 +264,11 @@ func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, 
 	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: f.strict, AllowKnown: f.allowKnown}
 	rep.Leader, rep.Caveats = f.design.leaderName, []verifyCaveats{}
 	for i, name := range names {
-		if err := rep.verify(ctx, out, name, f, asJSON); err != nil {
+		verifyOne := rep.verify
+		if slices.Contains(f.added, name) {
+			verifyOne = rep.verifyRegression
+		}
+		if err := verifyOne(ctx, out, name, f, asJSON); err != nil {
 			return err
 		}
 		if rep.StoppedEarly = ctx.Err() != nil; rep.StoppedEarly {
@@ -319,6 +328,10 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, f *
 	if err != nil {
 		return err
 	}
+	return rep.verifyScenario(ctx, out, name, s, f, asJSON)
+}
+
+func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name string, s *format.Scenario, f *verifyFlags, asJSON bool) error {
 	d, needs, err := f.designOf(s)
 	level, badLevel := parseInject(f.inject)
 	if err = cmp.Or(err, badLevel); err != nil {

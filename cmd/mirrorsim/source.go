@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
@@ -108,7 +107,7 @@ func (f *runSource) load() (*source, error) {
 		if x.scenario, x.text, err = loadWithText(f.name); err != nil {
 			return nil, err
 		}
-		if !isFile(f.name) {
+		if !isFile(f.name) && !strings.HasPrefix(f.name, corpusPrefix) {
 			x.name = x.scenario.Name // as the catalogue writes it
 		}
 	}
@@ -155,7 +154,7 @@ func load(name string) (*format.Scenario, error) {
 // loadWithText is like load and also returns the text that it parsed.
 func loadWithText(name string) (*format.Scenario, []byte, error) {
 	if !isFile(name) {
-		f, err := findings.Find(name)
+		f, err := findBuiltIn(name)
 		var unknown *format.InputError
 		if errors.As(err, &unknown) {
 			unknown.Want = append([]string{"a file, such as mine.scn or ./mine"}, unknown.Want...)

@@ -21,7 +21,7 @@ type Stop struct {
 	// the log has no batch.
 	Batches     []Batch `json:"batches"`
 	LeaderEpoch int32   `json:"leaderEpoch"`
-	// RequestedEpoch is the minimum of this leader's last bump request, which may still be in flight, or 0.
+	// RequestedEpoch is the highest epoch that this leader has asked for in a bump, which may still be in flight, or 0.
 	RequestedEpoch int32 `json:"requestedEpoch"`
 	// Cluster is the cluster's configured number minus one, from 0 to 15. Only Hardened reads it.
 	Cluster uint8 `json:"cluster"`

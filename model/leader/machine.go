@@ -29,6 +29,7 @@ const (
 	ReadState Kind = "read-state"
 	// WriteState stores Record. The reply comes once the write is committed. It has Rejected, or the Record as stored, with its new
 	// StateEpoch. The coordinator may ignore a transition that kip1279.Machine.Legal refuses; the reply then has the old State.
+	// It is illegal to go from STOPPING to STOPPED without a MIRROR_PID_RESET marker, unless the Record is Intact.
 	WriteState Kind = "write-state"
 	// WriteLME stores LME for a later failback, under the Run and the epochs of Record. It uses KeepFirst, and does not change the state or
 	// its StateEpoch. The reply comes once the write is committed. It has Rejected, or the LME that is now stored.

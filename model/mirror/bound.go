@@ -79,7 +79,7 @@ func (m *Manager) settled(r *replica.Replica, env *replica.Env) bool {
 		return true
 	}
 	if status, ok := m.hosts.Status(x); ok {
-		return status.SyncOffsets && !(env.Config.FencesOffsets() && r.AwaitsTruncation(env))
+		return status.SyncOffsets && (!env.Config.FencesOffsets() || !r.AwaitsTruncation(env))
 	}
 	l, ok := m.leader(x, env)
 	if ok && env.Config.FencesOffsets() && l.replica.AwaitsTruncation(env) {

@@ -150,6 +150,7 @@ func TestTheHostEndsTheRunOfALeaderThatBreaksTheContract(t *testing.T) {
 		`a marker has type "DATA"`:         replacing(leader.AppendMarkers, command{Kind: leader.AppendMarkers, Markers: data}),
 		"no find-source has succeeded yet": replacing(leader.FindSource, command{Kind: leader.Fetch}),
 		"no fetch has succeeded yet":       replacing(leader.FindSource, command{Kind: leader.Refill}),
+		"follows no MIRROR_PID_RESET":      replacing(leader.AppendMarkers, write(leader.Record{State: kip1279.Stopped})),
 		"returned fewer batches":           replacing(leader.Append, command{Kind: leader.Append, Count: 99}),
 	} {
 		r, _ := runHosted(t, "hardened", newMachine)

@@ -31,15 +31,20 @@ func (d determinism) rangeChannel(loop *ast.RangeStmt) {
 	}
 }
 
-// Only sim may catch a panic: it turns a failed assertion of the model into a violation and lets all else through.
+// mayCatchPanics is true of sim, which turns a failed assertion of the model into a violation and lets all else through, and of the
+// host, which turns the panic of a leader under test into a breach of its contract.
+func (d determinism) mayCatchPanics() bool {
+	return within(d.dir, "sim") || d.dir == "model/mirror/internal/host"
+}
+
 func (d determinism) noDefer(n *ast.DeferStmt) {
-	if !within(d.dir, "sim") {
+	if !d.mayCatchPanics() {
 		d.Reportf(n.Pos(), "defer outside sim: a step has one way through; undo and finish in plain code")
 	}
 }
 
 func (d determinism) noRecover(call *ast.CallExpr) {
-	if !within(d.dir, "sim") {
+	if !d.mayCatchPanics() {
 		d.Reportf(call.Pos(), "recover outside sim: it would hide a failed assertion; let the panic go up to the world")
 	}
 }

@@ -91,6 +91,17 @@ func (c *conn) roundTrip() ([]byte, error) {
 	return line, nil
 }
 
+// leftover closes stdin, and quotes the next line if the process writes one before it ends.
+func (c *conn) leftover() string {
+	_ = c.stdin.Close()
+	c.watchdog.Reset(grace)
+	defer c.watchdog.Stop()
+	if line, _ := c.lines.ReadSlice('\n'); len(bytes.TrimSpace(line)) > 0 { // the error is the end of the process
+		return printable(line, quotedStderrLine)
+	}
+	return ""
+}
+
 // ask sends an input to a slot. It returns the answer and its line, which is valid until the next call.
 func (c *conn) ask(slot int, input []byte) (leader.Output, []byte, *assert.Breach) {
 	c.seq++

@@ -22,7 +22,7 @@ func watchStubborn(t *testing.T) (string, <-chan struct{}) {
 	go func() {
 		defer close(gone)
 		f := must(os.Open(fifo))
-		defer f.Close()
+		defer func() { _ = f.Close() }()
 		must(io.ReadAll(f))
 	}()
 	return fifo, gone

@@ -1,6 +1,7 @@
 package child
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"sync"
@@ -65,6 +66,21 @@ func (p *Pool) Close() {
 		wg.Go(x.quit)
 	}
 	wg.Wait()
+}
+
+// Leftover quotes the first line that a process has written after its last answer, or returns "". No run has read that line, so it has
+// changed no verdict. Leftover ends the idle processes, and must be called when no run is in progress.
+func (p *Pool) Leftover() (line string) {
+	p.mu.Lock()
+	idle := p.idle
+	p.idle = nil
+	p.mu.Unlock()
+	for _, w := range idle {
+		if w.conn != nil {
+			line = cmp.Or(line, w.conn.leftover())
+		}
+	}
+	return line
 }
 
 func (p *Pool) isClosed() bool {

@@ -70,7 +70,7 @@ func gunzip(t *testing.T, path string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer file.Close()
+	defer func() { _ = file.Close() }()
 	z, err := gzip.NewReader(file)
 	if err != nil {
 		t.Fatal(err)

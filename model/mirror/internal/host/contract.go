@@ -176,6 +176,16 @@ func (p partition) checkTiming(c *leader.Command) error {
 		return errors.New(`illegal command "append": the last fetch returned fewer batches than "count"`)
 	case c.Record != nil && c.Record.LeaderEpoch > p.replica.LeaderEpoch():
 		return fmt.Errorf("illegal command %q: the record's leader epoch is above the partition's", c.Kind)
+	case c.Kind == leader.WriteState && p.promotesWithoutReset(c.Record):
+		return errors.New(`illegal command "write-state": STOPPED follows no MIRROR_PID_RESET marker, and the log is not intact`)
 	}
 	return nil
+}
+
+// promotesWithoutReset reports whether r ends a stop that has left out the reset marker. The checks on producer state start from that
+// marker, so they would all pass.
+func (p partition) promotesWithoutReset(r *leader.Record) bool {
+	last := p.replica.Log.LastBatch()
+	hasReset := p.seen.stop.resetEnd > 0 || last != nil && last.Control == record.MirrorPidReset // perhaps an earlier leader's
+	return p.seen.state == record.Stopping && r.State == kip1279.Stopped && !r.Intact && !hasReset
 }
