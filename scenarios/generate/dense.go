@@ -98,14 +98,14 @@ func (d *dense) phases() {
 		if d.chance(episodeOf, 40) {
 			d.play(d.target(d.writable()))
 		}
-		switch {
-		case !d.stopped:
+		if !d.stopped {
 			d.failOver()
-		case d.chance(hastyOf, hastyFailbackPercent):
-			d.hastyFailback()
-		default:
-			d.restart(phase == 1)
+			continue
 		}
+		if d.chance(hastyOf, hastyFailbackPercent) { // in addition to the restart, so that it costs the scenario no ordinary failover
+			d.hastyFailback()
+		}
+		d.restart(phase == 1)
 	}
 	d.mix(d.ask(burstsOf, 3), d.anyGap)
 }
