@@ -102,6 +102,8 @@ var insides = []inside{
 			"add-remove set start-topic=create violates client-records",
 			"start-stop violates cross-check",
 			"start-stop violates client-records",
+			"add-remove set start-topic=create violates promotion-keeps",
+			"start-stop violates promotion-keeps",
 		},
 		crashes: []way{
 			{without: "fault crash a0, until isr A/t-0=1", crashes: 1, from: 6, to: 6},
@@ -276,21 +278,36 @@ var insides = []inside{
 		unjudged: []string{
 			"start-stop violates cross-check",
 			"aligned violates cross-check",
-			"hardened set position-fence=none violates cross-check",
+			"hardened set alignment-truncation=lme set position-fence=none violates cross-check",
 		},
 		late: []way{
 			{lines: "start-stop violates position-durable", without: "fault late", departures: 1, from: 3, to: 6},
 			{lines: "aligned violates position-durable, aligned violates era-boundary",
 				without: "fault late", departures: 1, from: 3, to: 6},
 			{none: true, lines: "start-stop violates legal-state, aligned violates exact-cut, aligned violates clean-switch, " +
-				"aligned violates legal-state, hardened set position-fence=none violates exact-cut, " +
-				"hardened set position-fence=none violates clean-switch, hardened set position-fence=none violates legal-state, " +
-				"hardened set position-fence=none violates position-durable",
+				"aligned violates legal-state, hardened set alignment-truncation=lme set position-fence=none violates exact-cut, " +
+				"hardened set alignment-truncation=lme set position-fence=none violates clean-switch, " +
+				"hardened set alignment-truncation=lme set position-fence=none violates legal-state, " +
+				"hardened set alignment-truncation=lme set position-fence=none violates position-durable",
 				without: "fault late", departures: 14, from: 3, putOff: "b2", slow: true},
 		},
 		outside: tooLate,
 	},
 	{name: "position-under-another-name"},
+	{name: "promoted-before-the-gap-is-copied",
+		crashes: []way{
+			{lines: "aligned", without: "fault crash B"},
+			{lines: "first, hardened set divergence=truncate-or-recover", without: "fault crash B", crashes: 1, from: 8, to: 9},
+		},
+	},
+	{name: "promoted-before-the-recopy",
+		needs: []way{
+			{lines: "add-remove set start-topic=create violates promotion-keeps, start-stop violates promotion-keeps, " +
+				"aligned violates promotion-keeps",
+				latencies: true},
+		},
+	},
+	{name: "promoted-with-a-gap"},
 	{name: "promoted-without-configs"},
 	{name: "record-around-a-ring", unexplored: "it pauses a broker"},
 	{name: "recovery-that-is-not-stored",
@@ -333,6 +350,7 @@ var insides = []inside{
 			"hardened set stopped-sync=continue violates client-metadata",
 		},
 	},
+	{name: "revoked-acl-returns"},
 	{name: "ring-of-three"},
 	{name: "source-deleted-after-failover",
 		unjudged: []string{
@@ -376,11 +394,19 @@ var insides = []inside{
 			{without: "fault crash b0"},
 		},
 	},
+	{name: "sync-goes-back",
+		crashes: []way{
+			{lines: "add-remove set start-topic=create, start-stop, aligned", without: "fault crash b0"},
+			{lines: "first, hardened set sync-recheck=recheck", without: "fault crash b0", crashes: 1, from: 7, to: 7},
+		},
+		late:    []way{{none: true, without: "fault stale a1", departures: 1, from: 4, to: 4}},
+		outside: "a1 has stale metadata for a minute",
+	},
 	{name: "topic-id-that-comes-back"},
 	{name: "transaction-of-the-log-before",
 		late: []way{
 			{lines: "add-remove", without: "fault cut b0"},
-			{lines: "hardened set reset-scope=producers", without: "fault cut b0", departures: 1, from: 5},
+			{lines: "hardened set below-source-start=drop set reset-scope=producers", without: "fault cut b0", departures: 1, from: 5},
 		},
 	},
 	{name: "trimmed-beyond-the-boundary"},
