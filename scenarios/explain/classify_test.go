@@ -116,7 +116,8 @@ func TestADefectBehindAFindingIsNotExposedAsOne(t *testing.T) {
 	if got := names(must(Exposed(t.Context(), s, d))); !slices.Equal(got, []string{"failover-with-dead-source"}) {
 		t.Errorf("without the defect: %v", got)
 	}
-	d.Config.Rules = &protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return max(in.Default-1, 0) }}
+	// The defect ignores in.Default. Under alignment-truncation=divergence that is the log end, and one less would lose no shared record.
+	d.Config.Rules = &protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return max(in.LastMirroredOffset-1, 0) }}
 	if got := must(Exposed(t.Context(), s, d)); got != nil {
 		t.Errorf("with the defect: %v", names(got))
 	}

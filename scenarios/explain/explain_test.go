@@ -41,7 +41,7 @@ func explained(t *testing.T, s *format.Scenario, d *runner.Design) *Explanation 
 
 func TestExplainNamesTheFindingAndItsFix(t *testing.T) {
 	x := explained(t, anonymous("cut-into-a-gap"), design("aligned"))
-	if d := cmp.Diff([][]string{{"cut-into-a-gap"}, {"divergence=truncate-or-recover"}}, [][]string{x.Findings, x.Fixes}); d != "" || !x.Known {
+	if d := cmp.Diff([][]string{{"cut-into-a-gap"}, {"divergence=refill-first"}}, [][]string{x.Findings, x.Fixes}); d != "" || !x.Known {
 		t.Errorf("known: %t (-want +got):\n%s", x.Known, d)
 	}
 	if f := x.Failures[0]; f.Schedules < 2 || !must(runner.Run(must(format.Parse("small", []byte(f.Scenario))), runner.Options{})).Violated() {
@@ -88,7 +88,7 @@ func TestExplainTellsTheWholeCause(t *testing.T) {
 
 func TestExplainSaysThatACauseIsUnknown(t *testing.T) {
 	testenv.Long(t)
-	limit := must(format.Parse("limit", must(os.ReadFile("../corpus/limits/equal-numbers-and-compaction.scn"))))
+	limit := must(format.Parse("limit", must(os.ReadFile("../corpus/limits/both-compacted-after-expiry.scn"))))
 	x := explained(t, limit, design("aligned"))
 	if text := x.Text(false); x.Known || len(x.Failures[len(x.Failures)-1].Fixes) > 0 || !strings.Contains(text, "The cause is unknown") {
 		t.Errorf("a failure without a fix was explained:\n%s", x.Text(false))
