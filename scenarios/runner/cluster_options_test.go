@@ -107,7 +107,11 @@ func TestOwnEraNeedsDistinctClusterNumbers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	equal := string(text)
+	if r := runClusters(t, string(text), Options{}); r.Violated() {
+		t.Errorf("hardened does not refuse equal numbers: %s", r.Summary())
+	}
+	// Only alignment-truncation=divergence refuses them.
+	equal := strings.Replace(string(text), "protocol hardened\n", "protocol hardened\nset alignment-truncation=lme\n", 1)
 	if runClusters(t, regexp.MustCompile(` number=\d+`).ReplaceAllString(equal, ""), Options{}).Violated() {
 		t.Error("distinct numbers violate a property")
 	}
