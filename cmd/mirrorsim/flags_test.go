@@ -17,6 +17,7 @@ import (
 // wrongValues are for each flag that takes a value words that are not accepted, and what the error names in their place. A row of a
 // command comes before one of all commands.
 var wrongValues = []struct{ command, flag, value, want string }{
+	{"", "leader", "./no-such-leader", "reference"},
 	{"", "protocol", "hardend", "did you mean hardened?"},
 	{"", "set", "marker", "NAME=TOKEN"},
 	{"", "set", "markr=none", "did you mean marker?"},

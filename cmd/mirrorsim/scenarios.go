@@ -350,8 +350,8 @@ func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name str
 	}
 	before, caveats := *rep, verifyCaveats{Scenario: name}
 	for _, x := range checks {
-		if len(x.Skipped) > 0 {
-			rep.skip(out, verifySkipped{name, x.Wrong, x.Skipped})
+		if x.Skipped != "" {
+			rep.skip(out, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
 			continue
 		}
 		failure, known, err := rep.diagnose(ctx, s, d, x, level)

@@ -37,5 +37,5 @@ type TruncationInput struct {
 	Log                LogView
 	LastMirroredEpoch  int32 // from the lookup; -1 if there is none
 	LastMirroredOffset int64 // from the lookup; -1 if there is none
-	Default            int64 // the result of the revision's own rule
+	Default            int64 // the result of the revision's own rule; under alignment-truncation=divergence usually the log end offset
 }

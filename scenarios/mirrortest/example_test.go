@@ -77,7 +77,7 @@ func ExampleInvariant() {
 // A truncation rule that is off by one removes a record that both clusters share.
 func ExampleRules() {
 	rules := protocol.Rules{
-		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default - 1 },
+		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.LastMirroredOffset - 1 },
 	}
 	result := mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Rules(rules), mirrortest.WantViolation("exact-cut"))
 	fmt.Println(result.ViolatedProperties())
