@@ -20,7 +20,7 @@ type alignment struct {
 	local       kip1279.LME // the LME that this cluster recorded
 	hasLocal    bool
 	lme         kip1279.LME // the LME to truncate to
-	hasLME      bool        // one of the two clusters has recorded it
+	hasLME      bool        // one of the two clusters has recorded it, and the source supports mirroring
 	sourceEpoch int32       // the source's leader epoch at the lookup
 }
 
@@ -145,7 +145,7 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 	default:
 		l.noteSourceEpoch(res.LeaderEpoch)
 		if res.Code == wire.OK && found {
-			a.hasLME = true
+			a.hasLME = res.ClusterNumber != 0 // an unmodified source reports no divergence for an epoch above its own
 			a.lme = later(kip1279.LME{Epoch: res.Epoch, Offset: res.Offset}, a.local)
 		}
 		a.lookupDone(l)

@@ -254,7 +254,7 @@ final class MirrorLeader {
         }
         record.sourceEpoch = Math.max(record.sourceEpoch, in.sourceEpoch());
         work.lookedUp = true;
-        if (hasLme && !view.tail().isEmpty()) {
+        if (hasLme && in.sourceNumber() != 0 && !view.tail().isEmpty()) {
             // Safeguard (promoted-before-the-recopy): the logs may agree beyond the LME, so leave it to verify to find where they differ.
             work.truncateTo = Long.MAX_VALUE;
         } else {
