@@ -78,8 +78,12 @@ func (l *Log) restore(b *record.Batch) *record.Batch {
 		return b
 	}
 	own := f.Batches[i]
-	if !own.Intact() || own.Base != b.Base || own.Last != b.Last {
+	if own.Base != b.Base || own.Last != b.Last {
 		return nil
+	}
+	if !own.Intact() { // nobody can read it, so the other log's copy is the better one
+		f.Batches[i] = b
+		return b
 	}
 	if f.Batches[i] = own.Union(b); f.Batches[i] == own {
 		return nil
