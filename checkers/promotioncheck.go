@@ -29,11 +29,8 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 	for i := range records {
 		switch x := &records[i]; {
 		case x.Status == owed.Deleted:
-		case serves(e.log, x): // even if an earlier leader had released it
-			x.Status, x.Dropped = owed.Owed, nil
-			if x.Marker == nil {
-				x.Marker, _ = commitMarker(e.log, x.Batch)
-			}
+		case serves(e.log, x):
+			keep(e.log, x)
 		case x.Status == owed.Released:
 		case c.deletedOnSource(e, x):
 			x.Status = owed.Deleted
@@ -55,6 +52,15 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 		r.limit(excuse).Violated(PromotionKeeps, lostAtPromotion(e, damaged))
 	}
 	c.checkReadable(e, r)
+}
+
+// keep notes that the promoted leader serves x. If it has also committed x, the cluster owes x even if an earlier leader released it.
+func keep(log *Shadow, x *owed.Record) {
+	marker, _ := commitMarker(log, x.Batch)
+	if committed := cmp.Or(marker, x.Batch).Last < log.HighWatermark; committed || x.Status == owed.Owed {
+		x.Status, x.Dropped = owed.Owed, nil
+		x.Marker = cmp.Or(x.Marker, marker)
+	}
 }
 
 // checkReadable reports the owed records that a consumer cannot reach, because it stops at the leader's first corrupt batch. Kafka does

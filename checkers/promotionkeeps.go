@@ -196,18 +196,25 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 			c.dropped(e, &records[i], drop)
 		}
 	}
-	list.Forget(lowestStart(e))
+	list.Forget(min(e.log.Start, lowestStart(e, e.cluster)))
 }
 
-// lowestStart returns the lowest log start offset in the cluster. No election can bring back a record below it.
-func lowestStart(e replicaEvent) int64 {
-	lowest := e.log.Start
+// lowestStart returns the lowest log start offset in a cluster, or 0 if it has no log. No election can bring back a record below it.
+func lowestStart(e replicaEvent, cluster id.Cluster) int64 {
+	var ofEmpty, ofOthers []int64
 	for n, s := range e.part.Replicas {
-		if s != nil && len(s.Log) > 0 && e.ledger.Cluster(id.Node(n)) == e.cluster {
-			lowest = min(lowest, s.Start)
+		switch {
+		case s == nil || e.ledger.Cluster(id.Node(n)) != cluster:
+		case len(s.Log) == 0: // it has nothing to bring back
+			ofEmpty = append(ofEmpty, s.Start)
+		default:
+			ofOthers = append(ofOthers, s.Start)
 		}
 	}
-	return lowest
+	if len(ofOthers) > 0 {
+		return slices.Min(ofOthers)
+	}
+	return slices.Max(append(ofEmpty, 0))
 }
 
 // dropBy describes e as a removal of records.
@@ -231,6 +238,8 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 	theirs := c.at(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record)
 	if theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch) { // and not a retry of the batch that got the same offset there
 		x.Status = theirs.Status
+	} else if x.Offset < lowestStart(e, drop.Source) { // the source's list has forgotten these offsets
+		x.Status = owed.Deleted
 	}
 }
 
