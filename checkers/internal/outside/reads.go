@@ -117,11 +117,15 @@ func (r *read) firstKnown() int64 { return r.from + min(r.from, 1) }
 const undecided = record.Data
 
 // outcome returns the marker that ends x's transaction in a read_uncommitted read. Other records count as committed.
+// A reset marker ends every producer's session, so a marker after it belongs to another transaction.
 func (r *read) outcome(x entry) record.Control {
 	if !x.batch.Transactional {
 		return record.Commit
 	}
 	for _, b := range r.batchesFrom(x.offset) {
+		if b.Control == record.MirrorPidReset {
+			break
+		}
 		if b.ProducerID == x.batch.ProducerID && !b.IsData() {
 			return b.Control
 		}
