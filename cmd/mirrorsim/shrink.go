@@ -214,6 +214,9 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 		fmt.Fprintln(out, "\nPoint of no return:")
 		doom.WriteText(out)
 	}
+	if x.Hung {
+		fmt.Fprintln(diag, "mirrorsim: the leader did not answer in time in a smaller scenario")
+	}
 	if x.StoppedEarly {
 		fmt.Fprintln(diag, "mirrorsim: stopped early; a smaller scenario may exist")
 		return status(exitUnknown)

@@ -51,6 +51,7 @@ type Shrunk struct {
 	Before, After Size
 	StoppedEarly  bool // by the context, or by the bound on runs: smaller may be possible
 	Interrupted   bool // by the context
+	Hung          bool // it stopped early because the leader under test did not answer in a smaller scenario
 }
 
 // Size is how large a failing scenario is.
@@ -90,7 +91,7 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	k.minimize()
 	k.dropSets()
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Original: original, Runs: k.runs, Before: first, After: sizeOf(k.best),
-		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil}
+		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil, Hung: k.hung}
 	out.Scenario.Name, out.Scenario.Story = s.Name+"-shrunk", out.story(o.Found)
 	// What the original claims, such as a reproduction on brokers, need not be true of the result.
 	out.Scenario.Title, out.Scenario.Evidence, out.Scenario.Finding = format.Text{}, format.Text{}, nil
@@ -105,6 +106,7 @@ type shrinker struct {
 	options ShrinkOptions
 	most    int
 	runs    int
+	hung    bool
 	taken   int // how often something smaller was found
 	seen    map[[sha256.Size]byte]bool
 
@@ -222,7 +224,7 @@ func (k *shrinker) try(c *format.Scenario) bool {
 		Invariants: k.options.Invariants, Stop: k.interrupted})
 	failed := false
 	if err == nil && r.Hung() { // each further hang would cost seconds
-		k.most = k.runs
+		k.most, k.hung = k.runs, true
 	}
 	if err == nil && !r.Stopped {
 		var problem runner.Problem

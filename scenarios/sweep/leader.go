@@ -2,7 +2,9 @@ package sweep
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/scenarios/runner"
 )
@@ -27,6 +29,15 @@ func unnamedLeader(d *runner.Design) bool {
 // hasLeader reports whether the sweep ran another leader than the built-in one.
 func (r *SweepReport) hasLeader() bool {
 	return r.Protocol.Leader != "" || len(r.designs) > 0 && r.designs[0].Config.Leader != nil
+}
+
+// describeHang returns the lines that name a run in which the leader did not answer.
+func (r *SweepReport) describeHang(x *swept) string {
+	text := fmt.Sprintf("Seed %d is inconclusive: %s\n", x.seed, strings.TrimSpace(x.result.Breach.Error()))
+	if command := r.reproduce(x.design, x.seed, runner.LeaderContract); command != "" {
+		text += "  Reproduce: " + command + "\n"
+	}
+	return text
 }
 
 // idleLeader says that another leader never finished a failover. Such a sweep proves nothing, however few its seeds and faults.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/assert"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
@@ -55,8 +56,31 @@ func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
 		o.Count = MustHitRuns
 	}
 	r := mustSweep(t, o)
-	if r.Holds != o.Count || !testing.Short() && (r.Verdict != "holds" || r.Canary == nil) {
+	if r.Holds+r.Violated != o.Count || !testing.Short() && (len(r.Short) > 0 || r.Canary == nil) {
 		t.Error(r.Text(false))
+	}
+	for _, f := range r.Failures { // docs/properties.md names this limit of hardened
+		if f.Runs > 1 || !strings.Contains(f.Sentence, "was compacted on both clusters") {
+			t.Error(r.Text(false))
+		}
+	}
+}
+
+// silent is a leader that never answers.
+type silent struct{}
+
+func (silent) Clone() leader.Machine { return silent{} }
+
+func (silent) Step(leader.Input) leader.Output {
+	panic(assert.Breach{Text: "the leader did not answer", Hang: true})
+}
+
+func TestASweepNamesTheRunThatHung(t *testing.T) {
+	hang := func(kip1279.Revision) leader.Machine { return silent{} }
+	r := mustSweep(t, SweepOptions{Start: 7, Count: 3, Designs: ledBy(t, "mine", hang)})
+	want := "Seed 7 is inconclusive: the leader did not answer\n  Reproduce: mirrorsim run --seed 7 "
+	if text := r.Text(false); r.ExitStatus() != 4 || !strings.Contains(text, want) {
+		t.Errorf("exit status %d, want 4 and %q in\n%s", r.ExitStatus(), want, text)
 	}
 }
 

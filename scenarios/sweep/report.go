@@ -51,6 +51,7 @@ type SweepReport struct {
 	Known           int            `json:"known,omitempty"`            // with it: runs that failed only by published findings
 	Findings        []SweepFinding `json:"findings,omitempty"`         // with it: those findings, by harm and then by frequency
 	BlindPercent    *float64       `json:"blind_percent,omitempty"`    // the properties' blind checks, of all checks; absent in older reports
+	Hang            string         `json:"hang,omitempty"`             // how a leader under test first failed to answer, and in which run
 	Earlier         []*SweepReport `json:"earlier,omitempty"`          // results of other simulation versions in the resume file, not counted in this report
 
 	HasPages bool `json:"-"` // set by a caller that writes Pages, so that Text does not suggest them
@@ -168,6 +169,9 @@ func (r *SweepReport) add(x *swept) {
 		r.NotPromised++
 	default:
 		r.Holds++
+	}
+	if x.result.Hung() && r.Hang == "" {
+		r.Hang = r.describeHang(x)
 	}
 	if comparedAnyway(x.seed) {
 		r.Compared++

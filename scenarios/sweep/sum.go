@@ -16,6 +16,7 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Holds += o.Holds
 	r.Violated += o.Violated
 	r.Unknown += o.Unknown
+	r.Hang = cmp.Or(r.Hang, o.Hang)
 	r.NotPromised += o.NotPromised
 	r.Known += o.Known
 	r.addFindings(o.Findings...)

@@ -61,6 +61,7 @@ func (r *SweepReport) body(verbose bool) string {
 	if c := r.Canary; c != nil && c.Seed != nil {
 		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
 	}
+	b.WriteString(r.Hang)
 	for _, reason := range reasons {
 		narrate.WriteFolded(&b, "Incomplete: ", reason)
 	}
