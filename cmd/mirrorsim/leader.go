@@ -34,6 +34,12 @@ func (d *designFlags) addLeader(c *cobra.Command) {
 			d.leader = &protocol.Leader{Name: referenceLeader, New: leader.NewReference}
 			return run(c, args)
 		}
+		for _, flag := range []string{"resume", "shard"} {
+			if c.Flags().Changed(flag) {
+				return together(flag, "the leader's program may be rebuilt between the parts, and that cannot be detected",
+					"separate sweeps with --seed-start and --count")
+			}
+		}
 		return d.withChild(c.ErrOrStderr(), func() error { return run(c, args) })
 	}
 }

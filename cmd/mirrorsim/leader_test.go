@@ -167,3 +167,9 @@ print("goodbye")
 		t.Errorf("exit %d\n%s", code, diag)
 	}
 }
+
+// A program can change under the same command line, so a stored part of its sweep could vouch for another build.
+func TestASweepOfACommandIsNotSplit(t *testing.T) {
+	commandSays(t, "sweep --leader ./mine --shard 0/2", 2, "may be rebuilt")
+	commandSays(t, "sweep --leader ./mine --resume "+filepath.Join(t.TempDir(), "progress"), 2, "may be rebuilt")
+}

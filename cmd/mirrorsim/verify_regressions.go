@@ -49,6 +49,9 @@ func (rep *verified) verifyRegression(ctx context.Context, out io.Writer, name s
 		return err
 	}
 	s.Wrong = nil
+	own := *f
+	own.design.revision = "" // it was hardened or absent, and a scenario that names another revision has to be skipped
+	f = &own
 	var text bytes.Buffer
 	before := *rep
 	if err := rep.verifyScenario(ctx, &text, name, s, f, asJSON); err != nil {

@@ -97,7 +97,7 @@ func checkLeader(s *format.Scenario, l *protocol.Leader) error {
 		return nil
 	}
 	return &format.InputError{Word: s.Leader,
-		Message: fmt.Sprintf("scenario %s was stored from a run with the leader %q, and a file never starts a program", s.Name, s.Leader),
+		Message: fmt.Sprintf("scenario %s was stored from a run with the leader %q, not this one; a file never starts a program", s.Name, s.Leader),
 		Want:    []string{"the same --leader, if you trust it", "the file without its leader line"}}
 }
 
@@ -126,6 +126,7 @@ func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 // describes one interleaving. A leader that avoids it, or meets another symptom, is not at fault unless it breaks its contract.
 func (c Check) withLeader() Check {
 	switch r := cmp.Or(c.Mended, c.Result); {
+	case r.Breach != nil && !r.Hung():
 	case r.Unknown():
 		c.Problem, c.Result = "", r
 	case r.Assertion == "":
