@@ -48,12 +48,12 @@ var insides = []inside{
 	{name: "acl-that-changes-sides", unexplored: "it takes the periodic sync and a read-back"},
 	{name: "beside-a-failed-partition",
 		needs: []way{
-			{lines: "hardened set fetch-above=out-of-range", latencies: true},
+			{lines: "hardened set alignment-truncation=lme set fetch-above=out-of-range", latencies: true},
 			{lines: "add-remove, start-stop, aligned violates lag-drains, aligned violates fault-isolation",
 				latencies: true, slow: true},
 		},
 		late: []way{
-			{none: true, lines: "add-remove, start-stop, hardened set fetch-above=out-of-range",
+			{none: true, lines: "add-remove, start-stop, hardened set alignment-truncation=lme set fetch-above=out-of-range",
 				without: "fault isolate", departures: 1, from: 7, to: 8, settings: "timer-lead=1ms"},
 			{none: true, lines: "aligned violates lag-drains, aligned violates fault-isolation",
 				without: "fault isolate", departures: 1, from: 7, to: 8, settings: "timer-lead=1ms", slow: true},
