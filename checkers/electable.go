@@ -75,7 +75,7 @@ func (c *electableComplete) check(l *Ledger, pt *ledger.Part, e *event.Event, r 
 	}
 	cp := pt.In[cluster]
 	newest := newestCommitted(cp)
-	if leader := l.LeaderLog(pt, cluster); newest == nil || leader != nil && newest.Last < leader.Start { // nothing is left to lose
+	if newest == nil {
 		return
 	}
 	r.Exercised(ElectableComplete)

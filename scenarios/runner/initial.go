@@ -149,7 +149,8 @@ func (p *preload) writeLog(x *format.InitialLog, beforeStop bool) {
 		start = deleted[0].First
 	}
 	followers := slices.DeleteFunc(slices.Clone(reg.Replicas), func(n id.Node) bool { return n == leader })
-	for _, n := range append(followers, leader) { // the leader's high watermark rises last
+	replicas := append(followers, leader) // the leader's high watermark rises last
+	for _, n := range replicas {
 		log := p.log(n, part, start)
 		for i, b := range batches {
 			committed := i < len(batches)-x.Uncommitted
@@ -165,9 +166,13 @@ func (p *preload) writeLog(x *format.InitialLog, beforeStop bool) {
 				log.SetHighWatermark(log.End(), x.LeaderEpoch, &p.out)
 			}
 		}
-		if !beforeStop {
-			log.MoveStart(x.Start, &p.out)
-		}
+		p.flush(n)
+	}
+	if beforeStop {
+		return
+	}
+	for _, n := range replicas { // retention deletes only what the leader has committed
+		p.log(n, part, start).MoveStart(x.Start, &p.out)
 		p.flush(n)
 	}
 }
