@@ -180,8 +180,12 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 	}
 	action := l.fetchAction(res)
 	verifying, matches := l.wait.on == onVerification, action.Kind == kip1279.Append
+	interrupted := !verifying && (l.state == record.Preparing || l.state == record.UleRecovery)
 	if verifying && matches {
 		l.dropIfBelow(res.LogStart)
+	}
+	if interrupted && l.isBelow(res.LogStart) { // the log stays, and the source could not compare it
+		matches = false
 	}
 	e := l.emit(event.MirrorFetched)
 	e.Peer, e.Offset, e.End, e.To = l.fetcher.source, res.FetchOffset, res.HighWatermark, uint8(res.Code)
@@ -198,7 +202,7 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 		return fetchNow
 	case verifying:
 		return l.verify(action, res)
-	case l.state == record.Preparing, l.state == record.UleRecovery: // the verification was interrupted
+	case interrupted:
 		return fetchNoMore
 	}
 	return l.followSource(action, res)

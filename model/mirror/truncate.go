@@ -43,9 +43,13 @@ func (l leader) truncateDivergence(d divergence) {
 
 // dropIfBelow discards a log that lies wholly below the source's log start offset (below-source-start=drop).
 func (l leader) dropIfBelow(sourceStart int64) {
-	if l.Config.FetchRules().Discards(l.replica.Log.View(), sourceStart) {
+	if l.isBelow(sourceStart) {
 		l.restartLog(sourceStart)
 	}
+}
+
+func (l leader) isBelow(sourceStart int64) bool {
+	return l.Config.FetchRules().Discards(l.replica.Log.View(), sourceStart)
 }
 
 // verifiesLog reports whether alignment-wait includes the source.
