@@ -81,7 +81,10 @@ func (l *Log) restore(b *record.Batch) *record.Batch {
 	if own.Base != b.Base || own.Last != b.Last {
 		return nil
 	}
-	if !own.Intact() { // nobody can read it, so the other log's copy is the better one
+	if !own.Intact() {
+		if b.Union(own) != b { // the other log's copy lacks some of its records
+			return nil
+		}
 		f.Batches[i] = b
 		return b
 	}
