@@ -24,7 +24,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 	var excuse string
 	var newest map[uint64]int64
 	if e.log.Thinned {
-		newest = newestOfKeys(e.log)
+		newest = newestOfKeys(e.log, e.log.End)
 	}
 	for i := range records {
 		switch x := &records[i]; {
@@ -104,11 +104,11 @@ func wasCompacted(e replicaEvent, x *owed.Record) bool {
 	return e.part.In[e.cluster].History.Has(x.Batch, func(b committed.Batch) bool { return b.Emptied })
 }
 
-// newestOfKeys returns the offset of the newest record of each key that a read_committed consumer of the log gets.
-func newestOfKeys(log *Shadow) map[uint64]int64 {
+// newestOfKeys returns the offset of the newest record of each key below end, without those of open and aborted transactions.
+func newestOfKeys(log *Shadow, end int64) map[uint64]int64 {
 	newest := map[uint64]int64{}
 	for _, entry := range log.Log {
-		if entry.Now != nil && !log.Hidden(entry.Batch) {
+		if entry.Now != nil && entry.Batch.Last < end && !log.Hidden(entry.Batch) {
 			for i, r := range entry.Now.Records {
 				newest[r.Key] = entry.Now.OffsetOf(i)
 			}

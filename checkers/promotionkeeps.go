@@ -272,12 +272,12 @@ func nextOfKey(log *Shadow, x *owed.Record) (owed.Successor, bool) {
 }
 
 // compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the
-// key on purpose. Any other record that it removes is compacted as usual.
+// key on purpose. A record with a newer one below the high watermark is compacted as usual.
 func (c *promotionKeeps) compacted(e replicaEvent) {
 	if byKey := e.Cause == 1; byKey || len(e.ledger.Cut) == 0 {
 		return
 	}
-	before, newest := e.ledger.Cut[0], newestOfKeys(e.log)
+	before, newest := e.ledger.Cut[0], newestOfKeys(e.log, e.log.HighWatermark)
 	if before.Now == nil || e.log.Hidden(before.Batch) {
 		return
 	}
