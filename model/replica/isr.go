@@ -96,6 +96,7 @@ func (r *Replica) Altered(res *wire.AlterPartitionResponse, env *Env) {
 		return // accepted: the change itself arrives with the metadata
 	}
 	r.pending = 0
+	r.Progress = true // log alignment may be waiting for the replica that was to join
 	env.Out.Cancel(node.Timer{Kind: TimerAlter, Partition: r.ID()})
 	r.watchLaggards(env)
 	r.raiseHighWatermark(env)
