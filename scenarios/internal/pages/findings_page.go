@@ -35,6 +35,14 @@ type rootCause struct {
 // Reproduced reports whether the flaw was seen on real brokers.
 func (c *rootCause) Reproduced() bool { return c.Finding.Upstream == "reproduced" }
 
+// Status says how the flaw is known. Finding.Upstream covers only the prototype, so a bug in released Kafka has its own label.
+func (c *rootCause) Status() string {
+	if c.Finding.Class == "kafka" {
+		return "reproduced on Kafka 4.4.0"
+	}
+	return labels[c.Finding.Upstream]
+}
+
 // rank orders reproduced flaws first, then by harm. Among equals, it prefers fewer clusters, a flaw in the design, and fewer steps.
 func (c *rootCause) rank() []int {
 	harm := format.HarmRank(c.Finding.Harm)
