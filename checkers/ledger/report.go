@@ -61,6 +61,8 @@ type LossReport struct {
 	Trimmed   []LostRecord // cut when a log was restarted or copied anew, and below the new source's log start
 	Recopied  []LostRecord // cut, and copied again from the new source, or the cluster in charge has it: no loss
 	Followed  []LostRecord // cut from a mirror's copy, because the source did not have them any more
+	// NotCopiedAgain is what a mirror truncated although its source had it, and still lacks. Each record is also in another list.
+	NotCopiedAgain []LostRecord
 	// Faulted is what an unclean election or a power loss on the whole ISR removed. Both are outside the fault model.
 	Faulted []LostRecord
 	// Unexplained is the committed records that are gone without a justified fate, including orphans. They violate loss-accounted.
@@ -127,6 +129,7 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Discarded = l.records(pt, x.Discarded.All())
 	r.Trimmed = l.records(pt, x.trimmed.All())
 	r.Recopied = l.records(pt, recopied)
+	r.NotCopiedAgain = l.records(pt, l.notCopiedAgain(pt))
 	r.Followed = l.records(pt, x.Followed.All())
 	r.Faulted = l.records(pt, x.faulted.All())
 	r.Unexplained = l.records(pt, slices.Concat(unexplained, x.Unexplained.All(), l.Orphans(pt)))
@@ -179,6 +182,13 @@ func (l *Ledger) copiedAgain(pt *Part, after []Loss) (recopied, unexplained []Lo
 		}
 	}
 	return recopied, unexplained
+}
+
+func (l *Ledger) notCopiedAgain(pt *Part) []Loss {
+	return slices.DeleteFunc(slices.Clone(pt.Loss.Recopied.Live), func(x Loss) bool {
+		log := l.StandingLog(pt, x.Cluster)
+		return log == nil || log.Mirrors(x.Batch) || x.Batch.Last < log.Start
+	})
 }
 
 // records spells batches out.

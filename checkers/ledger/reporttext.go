@@ -110,6 +110,11 @@ type heading struct {
 }
 
 func (r *LossReport) headings() []heading {
+	lacking := make(map[LostRecord]bool, len(r.NotCopiedAgain))
+	for _, x := range r.NotCopiedAgain {
+		lacking[x] = true
+	}
+	copied := slices.DeleteFunc(slices.Clone(r.Recopied), func(x LostRecord) bool { return lacking[x] })
 	return []heading{
 		{"lost", "not yet mirrored when the failover began", r.Lost},
 		{"after", "written to the old source after the failover and stored only there", r.After},
@@ -119,7 +124,8 @@ func (r *LossReport) headings() []heading {
 		{"outside the fault model", "removed by an unclean election or a power loss on the whole ISR", r.Faulted},
 		{"unexplained", "missing, with no failover, retention or compaction to explain it", r.Unexplained},
 		{"followed", "truncated from the destination to match the source", r.Followed},
-		{"copied again", "truncated, but still on the new source or the active cluster", r.Recopied},
+		{"copied again", "truncated, but still on the new source or the active cluster", copied},
+		{"not copied again", "truncated from a mirror, which still lacks them", r.NotCopiedAgain},
 		{"undeleted", "kept by the copy, because the source's tombstone expired before it was mirrored", r.Undeleted},
 		{"returned", "served again after DeleteRecords had succeeded", r.Returned},
 		{"unaborted", "aborted, but open or committed on a replica that missed the expired ABORT marker", r.Unaborted},

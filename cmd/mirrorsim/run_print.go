@@ -38,7 +38,7 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 		}
 		text += "\n" + strings.Join(lines, "\n") + "\n"
 	}
-	x.summary = report.Summary{Quiet: f.quiet, Verbose: f.verbose, MaxLines: screenLines - strings.Count(text, "\n")}
+	x.summary = report.Summary{Quiet: f.quiet, Brief: f.view.Trace, Verbose: f.verbose, MaxLines: screenLines - strings.Count(text, "\n")}
 	if f.verbose && !f.quiet && !f.inspects() {
 		x.options.Story = runner.NewStory(out)
 	} else {

@@ -64,6 +64,11 @@ func (o *observer) finish(r *runner.Result) *outcome {
 			x.problems = append(x.problems, stepProblem{l.step, "the request was refused with " + refusal.Code.String(), true})
 		}
 	}
+	for _, open := range r.Unanswered {
+		if l := o.lines[open.Line]; l.cue == requestCue {
+			x.problems = append(x.problems, stepProblem{l.step, "the request got no response", true})
+		}
+	}
 	for _, f := range r.Failures {
 		x.problems = append(x.problems, stepProblem{step: o.lines[f.Line].step, why: "the step did not complete, and no later step ran: " + f.Got})
 	}

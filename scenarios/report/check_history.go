@@ -13,6 +13,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -36,7 +37,7 @@ type CheckedHistory struct {
 	hasData    bool
 	hasCalls   bool // it has recording-started, which the outside view needs
 	countsOnly bool // some batch lacks its transaction or group records
-	snapshots  []*snapshot
+	violations []scene.Violation
 	resumes    []eventLine // the events that follow a blank line or another line without an event, in order
 }
 
@@ -65,7 +66,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 	if crossCheck {
 		cross = checkers.NewCrossCheck(t)
 	}
-	r, observer, assertion := &CheckedHistory{About: in.About(), Names: t.Names}, newObserver(), ""
+	r, observer, assertion := &CheckedHistory{About: in.About(), Names: t.Names}, scene.NewObserver(), ""
 	for ctx.Err() == nil {
 		index, _ := in.Events()
 		l, err := in.Next()
@@ -85,11 +86,11 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 			if cross != nil {
 				cross.Observe(l.Event)
 			}
-			observer.observe(suite, l.Event)
+			observer.Observe(suite, l.Event)
 		case l.Live != nil:
 			r.Lived = true
 			suite.JudgeLive(l.Live.Core, l.Live.Bound, l.Live.Waits)
-			observer.notice(suite.Ledger(), suite.Verdicts(), nil)
+			observer.Notice(suite.Ledger(), suite.Verdicts())
 		case l.End != nil:
 			assertion = l.End.Assertion
 		}
@@ -114,15 +115,14 @@ func writesData(l *checkers.Ledger, e *event.Event) bool {
 const sceneRows = 12
 
 // collectScenes adds the violations found at the end and fills in the result's scenes.
-func (r *CheckedHistory) collectScenes(o *observer) {
-	o.notice(r.Ledger, r.Verdicts, nil)
-	r.snapshots = o.snapshots
-	for _, s := range r.snapshots {
-		scene := Scene{Property: s.property}
-		for _, row := range cheapest(s.rows, sceneRows) {
-			scene.Rows = append(scene.Rows, row.text)
+func (r *CheckedHistory) collectScenes(o *scene.Observer) {
+	r.violations = o.Violations(r.Ledger, r.Verdicts)
+	for _, v := range slices.SortedFunc(slices.Values(r.violations), func(a, b scene.Violation) int { return a.Order - b.Order }) {
+		x := Scene{Property: v.Property}
+		for _, row := range v.Scene.Key(sceneRows) {
+			x.Rows = append(x.Rows, row.Text)
 		}
-		r.Scenes = append(r.Scenes, scene)
+		r.Scenes = append(r.Scenes, x)
 	}
 }
 

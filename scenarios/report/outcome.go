@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -17,11 +18,13 @@ type outcome struct {
 	verdict, totals string
 	verdicts        []checkers.Verdict
 	ledger          *checkers.Ledger
-	violations      []*snapshot // in order of detection
-	fallback        *snapshot   // shown if no property is violated
+	violations      []scene.Violation // the lead violation first
+	fallback        *scene.Scene      // shown if no property is violated
 	failures        []runner.Failure
 	refused         []runner.Refusal
-	observer        *observer // knows what caused them; may be nil
+	observer        *scene.Observer // knows what caused them
+	ending          string          // how the run ended, if that is remarkable
+	brief           bool            // no scene is shown
 	warnings        int
 	accepted        []string
 	notes           []string
@@ -66,16 +69,19 @@ func (o *outcome) text(verbose bool, maxLines int) string {
 }
 
 func (s *screen) write() {
-	violated := s.violated()
-	s.writeViolations(violated)
+	violated := s.violations
+	s.writeViolations()
 	list(s, s.failures, "unmet", failureText)
 	if len(violated) == 0 && s.fallback != nil {
-		s.writeSnapshot(s.fallback)
+		s.writeScene(s.fallback)
+	}
+	if s.ending != "" {
+		s.say("NOTE " + s.ending)
 	}
 	list(s, s.refused, "refused", func(x runner.Refusal) string {
 		text := fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
-		if c := cmp.Or(s.observer, &observer{}).causeOf(x.Step, x.Code); c != nil && c.row != "" {
-			text += "; after " + strings.Join(strings.Fields(c.row), " ")
+		if cause := s.observer.CauseOf(x.Step, x.Code); cause != "" {
+			text += "; after " + strings.Join(strings.Fields(cause), " ")
 		}
 		return text
 	})
@@ -84,12 +90,16 @@ func (s *screen) write() {
 	if s.verbose {
 		s.writeTables()
 	} else {
-		for _, line := range lossLines(s.ledger, len(violated) > 0) {
+		for _, line := range scene.LossLines(s.ledger, len(violated) > 0) {
 			s.say(line)
 		}
 	}
 	if len(violated)+len(s.failures) == 0 {
-		for _, line := range s.caveats().PropertyLines() {
+		caveats := s.caveats()
+		if !s.verbose {
+			caveats.NotExercised = nil // the verdict line counts them
+		}
+		for _, line := range caveats.PropertyLines() {
 			s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
 		}
 	}
@@ -135,30 +145,17 @@ func failureText(f runner.Failure) string {
 	return fmt.Sprintf("%s %s%s: %s", label, runner.AtLine(f.Line), f.Text, f.Got)
 }
 
-func (o *outcome) snapshotIndex(v checkers.Verdict) int {
-	return slices.IndexFunc(o.violations, func(s *snapshot) bool { return s.property == v.Property })
-}
-
-// violated returns the violated properties, the worst harm first and then in order of detection.
-func (o *outcome) violated() []checkers.Verdict {
-	all := slices.DeleteFunc(slices.Clone(o.verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
-	slices.SortStableFunc(all, func(a, b checkers.Verdict) int {
-		return cmp.Or(cmp.Compare(runner.Worst(b).Harm, runner.Worst(a).Harm), o.snapshotIndex(a)-o.snapshotIndex(b))
-	})
-	return all
-}
-
-// writeViolations explains the worst violation in full.
-func (s *screen) writeViolations(violated []checkers.Verdict) {
+// writeViolations explains the lead violation in full.
+func (s *screen) writeViolations() {
 	var others []string
-	for i, v := range violated {
+	for i, v := range s.violations {
 		if i > s.items && v.Property != checkers.Crossed.String() { // which has a picture to point at
-			others = append(others, fmt.Sprintf("%s (%v)", v.Property, runner.Worst(v).Harm))
+			others = append(others, fmt.Sprintf("%s (%v)", v.Property, v.Worst.Harm))
 			continue
 		}
-		s.writeViolation(v, i == 0 || s.verbose)
-		if at := s.snapshotIndex(v); i == 0 && at >= 0 {
-			s.writeSnapshot(s.violations[at])
+		s.writeViolation(v.Verdict, i == 0 || s.verbose)
+		if i == 0 {
+			s.writeScene(v.Scene)
 		}
 	}
 	if len(others) > 0 {
@@ -188,29 +185,32 @@ func (s *screen) writeViolation(v checkers.Verdict, explain bool) {
 	}
 }
 
-func (s *screen) writeSnapshot(x *snapshot) {
+func (s *screen) writeScene(x *scene.Scene) {
+	if s.brief {
+		return
+	}
 	s.blank()
-	if len(x.rows) > 0 {
+	if len(x.Rows) > 0 {
 		heading := "Key events:"
-		if x.about != (subject{}) {
-			heading = fmt.Sprintf("Key events for %v (3-4@1 means offsets 3 to 4, written in leader epoch 1):", x.about)
+		if x.Partition != "" {
+			heading = fmt.Sprintf("Key events for %v (3-4@1 means offsets 3 to 4, written in leader epoch 1):", x.Partition)
 		}
 		s.say(heading)
 	}
-	for _, r := range cheapest(x.rows, s.events) {
-		s.lines = append(s.lines, narrate.Wrap(r.text, narrate.TextColumn)...)
-		if r.index == x.alignment.index && len(x.alignment.logs) <= s.logs {
-			s.lines = append(s.lines, logLines(x.alignment.logs, x.offset)...)
+	for _, r := range x.Key(s.events) {
+		s.lines = append(s.lines, narrate.Wrap(r.Text, narrate.TextColumn)...)
+		if r.Index == x.Alignment.Index && len(x.Alignment.Logs) <= s.logs {
+			s.lines = append(s.lines, scene.LogLines(x.Alignment.Logs, x.Offset)...)
 		}
 	}
 	s.writeExchanges(x)
-	if len(x.logs) > 0 {
-		heading := "Logs at " + narrate.InSeconds(int64(x.at)) + "s"
-		if len(x.logs) > s.logs {
-			heading += fmt.Sprintf(" (%d of %d)", s.logs, len(x.logs))
+	if len(x.Logs) > 0 {
+		heading := "Logs at " + narrate.InSeconds(int64(x.At)) + "s"
+		if len(x.Logs) > s.logs {
+			heading += fmt.Sprintf(" (%d of %d)", s.logs, len(x.Logs))
 		}
 		s.say(heading + ":")
-		s.lines = append(s.lines, logLines(x.logs[:min(len(x.logs), s.logs)], x.offset)...)
+		s.lines = append(s.lines, scene.LogLines(x.Logs[:min(len(x.Logs), s.logs)], x.Offset)...)
 	}
 	s.blank()
 }

@@ -49,7 +49,8 @@ func States() *StateMachine {
 func (m *StateMachine) String() string {
 	var b strings.Builder
 	b.WriteString("The states of a mirrored partition, each with its leader's action and the transitions into it.\n" +
-		"Storing the current state again is always legal and repeats the action.\n")
+		"Storing the current state again is always legal and repeats the action.\n" +
+		"PREPARING and LOG_ALIGNMENT are one state. The aligned revision uses the second name.\n")
 	for _, s := range m.States {
 		fmt.Fprintf(&b, "\n%s (%s)\n", s.State, s.Source)
 		narrate.WriteFolded(&b, "  action ", s.Action)

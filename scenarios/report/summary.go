@@ -1,14 +1,15 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -16,42 +17,24 @@ import (
 // a run that passed. Set runner.Options.Story to [Summary.Narrator] before the run and call [Summary.Text] after it.
 type Summary struct {
 	Quiet    bool     // omit the events and logs of a run that passed
+	Brief    bool     // omit the events and logs of any run, as under a trace that has them all
 	Verbose  bool     // list every violation, property and lost record
 	MaxLines int      // shorten the text towards this length, unless Verbose; 0 for no limit
 	Pictures []string // the files of Result.Pictures, to mention with the linearizability violations
 
-	observer *observer
-	unmet    *snapshot // at the first unmet expectation
+	observer *scene.Observer
 }
 
 // Narrator returns the hooks that collect events and logs. Without them the summary has only the verdicts.
 func (s *Summary) Narrator() runner.Narrator {
-	s.observer, s.unmet = newObserver(), nil
-	start := func(r *runner.Execution) {
-		r.AlsoListen(func(e *event.Event) {
-			if r.World != nil { // nil while the nodes boot
-				s.noticeUnmet(r)
-				s.observer.observe(r.Suite(), e)
-			}
-		})
-	}
-	step := func(r *runner.Execution, number int, _ string) {
-		s.noticeUnmet(r)
-		s.observer.step = number
-	}
-	return &runner.Hooks{Start: start, Step: step, End: s.noticeUnmet}
-}
-
-func (s *Summary) noticeUnmet(r *runner.Execution) {
-	if s.unmet == nil && len(r.Result.Failures) > 0 {
-		s.unmet = s.observer.snapshot(r.Ledger(), "", r.Result.Failures[0].Text+" "+r.Result.Failures[0].Got, nil)
-	}
+	s.observer = scene.NewObserver()
+	return s.observer.Narrator(nil)
 }
 
 // Text returns the summary of the finished run.
 func (s *Summary) Text(r *runner.Result) string {
 	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, failures: r.Failures, refused: r.Refused,
-		accepted: r.Accepted, pictures: s.Pictures, totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
+		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures, totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if !r.Violated() {
 		o.warnings = len(r.Warnings)
 	}
@@ -64,19 +47,17 @@ func (s *Summary) Text(r *runner.Result) string {
 	if r.Unpromised {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
 	}
-	if s.observer != nil {
-		s.observer.notice(r.Ledger, r.Verdicts, nil)
-		o.violations, o.fallback, o.observer = s.observer.snapshots, s.unmet, s.observer
-		if !r.Violated() && !s.Quiet {
-			o.fallback = s.observer.snapshot(r.Ledger, "", "", nil)
-		}
+	o.observer = cmp.Or(s.observer, scene.NewObserver())
+	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet()
+	if o.brief = s.Brief || s.observer == nil; !r.Violated() && !s.Quiet {
+		o.fallback = o.observer.End(r.Ledger)
 	}
 	return o.text(s.Verbose, s.MaxLines)
 }
 
 // HistoryText returns the summary of a checked history. It needs no narrator.
 func (s *Summary) HistoryText(r *CheckedHistory) string {
-	o := outcome{verdict: r.Verdict(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.snapshots,
+	o := outcome{verdict: r.Verdict(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.violations,
 		lineOf: r.Line, totals: totals(r.Events, r.Virtual)}
 	switch {
 	case r.Stopped:

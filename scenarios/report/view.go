@@ -16,6 +16,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -37,6 +38,7 @@ type Inspection struct {
 	from, to, at  id.Duration
 	event         uint64
 	probe         inspect.Probe
+	observer      *scene.Observer // with At "violation"
 	rows          []*inspect.Row
 	states        map[string]moment // by violated property; "" is the requested moment, or the end of the run
 	shown         moment
@@ -68,6 +70,10 @@ func (v View) Attach(o *runner.Options) (*Inspection, error) {
 	}
 	x.probe = inspect.Probe{Row: x.add, Between: x.between, NoMessages: !v.Trace}
 	x.probe.Attach(o)
+	if v.At == atViolation {
+		x.observer = scene.NewObserver()
+		o.Story = x.observer.Narrator(o.Story)
+	}
 	return x, nil
 }
 
@@ -108,6 +114,9 @@ func (x *Inspection) between(next id.Duration, end bool) {
 	if x.view.At != "" && (end || next > x.at || x.probe.LastEvent() >= x.event) {
 		take("")
 	}
+	if _, past := x.states[""]; past || x.probe.Run().World.Now() > x.to {
+		x.probe.NoMessages = true // the run goes on only for its verdict
+	}
 }
 
 // Finish selects the state to show. It returns an error if the view names a moment, partition or node that the run does not have.
@@ -116,7 +125,10 @@ func (x *Inspection) Finish(r *runner.Result) error {
 	case v.At == atViolation && !r.Violated():
 		return badView("at", v.At, "the run has no violation", "a time", "an event number")
 	case v.At == atViolation:
-		x.shownProperty = cmp.Or(worstFirst(r, x.probe.Violated()), runner.Expectation)
+		x.shownProperty = runner.Expectation
+		if failures := x.observer.Violations(r.Ledger, r.Verdicts); len(failures) > 0 {
+			x.shownProperty = failures[0].Property
+		}
 	case x.event != math.MaxUint64 && x.event >= r.Events:
 		return badView("at", v.At, fmt.Sprint("the last event is ", r.Events-1))
 	case x.at != math.MaxInt64 && x.at-id.Millisecond > r.Virtual:
@@ -139,21 +151,13 @@ func (x *Inspection) markFinalViolations(r *runner.Result) {
 		if v.Status != checkers.Violated || slices.Contains(x.probe.Violated(), v.Property) || !x.view.Trace {
 			continue
 		}
-		cited := cmp.Or(slices.Max(v.Violations[0].Events[:]), x.probe.LastEvent())
+		cited := x.probe.Cited(&v.Violations[0])
 		i := sort.Search(len(x.rows), func(i int) bool { return x.rows[i].Event > cited })
 		if i > 0 && (i < len(x.rows) || x.view.To == "" && (x.view.At == "" || x.view.At == atViolation)) { // it lies within the trace
 			x.rows = slices.Insert(x.rows, i, &inspect.Row{Kind: inspect.Violation, Event: cited, At: x.rows[i-1].At, Node: "VIOLATED",
 				Text: v.Property + " (checked after the run): " + v.Violations[0].Sentence})
 		}
 	}
-}
-
-// worstFirst returns the property that the summary explains: the most harmful one, and among equals the first to be violated.
-func worstFirst(r *runner.Result, inOrder []string) string {
-	verdicts := slices.Clone(r.Verdicts)
-	rank := func(property string) uint { return uint(slices.Index(inOrder, property)) }
-	slices.SortStableFunc(verdicts, func(a, b checkers.Verdict) int { return cmp.Compare(rank(a.Property), rank(b.Property)) })
-	return runner.Worst(verdicts...).Property
 }
 
 // Text returns the trace and the state. Without a trace it still lists the calls of custom rules.

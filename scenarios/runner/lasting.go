@@ -93,10 +93,11 @@ func (r *Execution) blockingBrokers(x waitingPartition, b blocker) id.Set {
 // failOverWithout replaces the remaining steps with a stop of the waiting topic and a liveness phase without some brokers.
 // That phase keeps a broker up if a partition needs it for a leader or for min.insync.replicas.
 func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
+	failover := fmt.Sprintf("stop %s in %s/%s, with %v down for good", r.Names.Topic(x.partition.Topic), r.Names.Cluster(x.cluster),
+		r.Names.Mirror(x.mirror), (&narrate.Teller{Names: &r.Names}).Brokers(down))
+	r.cutShort("a lasting outage replaced the remaining steps: " + failover)
 	if r.Options.Story != nil {
-		names := (&narrate.Teller{Names: &r.Names}).Brokers(down)
-		r.Options.Story.step(r, r.At.Steps[r.At.Next].Number, fmt.Sprintf("instead of the remaining steps: stop %s in %s/%s, with %v down for good",
-			r.Names.Topic(x.partition.Topic), r.Names.Cluster(x.cluster), r.Names.Mirror(x.mirror), names))
+		r.Options.Story.step(r, r.At.Steps[r.At.Next].Number, "instead of the remaining steps: "+failover)
 	}
 	admin := r.admin[x.cluster]
 	r.watchToChange().ask(nil, 0, admin, 1)

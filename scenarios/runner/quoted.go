@@ -1,8 +1,11 @@
 package runner
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // plainWord is what a shell takes as it is.
@@ -12,6 +15,17 @@ var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:=,@%+-]+$`)
 func Quoted(word string) string {
 	if plainWord.MatchString(word) {
 		return word
+	}
+	if strings.ContainsFunc(word, func(r rune) bool { return r != '\t' && (!unicode.IsGraphic(r) || r == utf8.RuneError) }) {
+		var octal strings.Builder // printf turns it back, and a terminal does not act on it
+		for _, b := range []byte(word) {
+			if char := string(rune(b)); b != '%' && b != '-' && plainWord.MatchString(char) {
+				octal.WriteString(char)
+			} else {
+				fmt.Fprintf(&octal, `\%03o`, b)
+			}
+		}
+		return `"$(printf '` + octal.String() + `')"`
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

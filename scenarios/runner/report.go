@@ -48,6 +48,9 @@ type Report struct {
 	NotExercised []string  `json:"not_exercised"`          // includes the liveness properties of a run without a liveness phase
 	OutOfScope   []int     `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
+	CutShort   string `json:"cut_short,omitempty"`  // why the run ended before its scenario did
+	Unanswered []int  `json:"unanswered,omitempty"` // the steps that had no response yet when the run ended
+
 	LossReport []ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }
 
@@ -175,6 +178,10 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	}
 	for _, x := range r.Refused {
 		rep.Refused = append(rep.Refused, ReportRefusal{x.Step, x.Line, x.Text, x.Code.String()})
+	}
+	rep.CutShort = r.CutShort
+	for _, x := range r.Unanswered {
+		rep.Unanswered = append(rep.Unanswered, x.Step)
 	}
 	return rep
 }

@@ -51,6 +51,8 @@ type Result struct {
 	Verdicts   []checkers.Verdict
 	Failures   []Failure      // expectations and waits that were not met, in order
 	Refused    []Refusal      // steps that were answered with an error nobody expected, in order
+	Unanswered []Refusal      // steps that had no response yet when the run ended; their Code means nothing
+	CutShort   string         // a sentence on why the run ended before its scenario did; "" if it did not
 	Assertion  string         // of the model; "" if none fired
 	Breach     *assert.Breach // what a leader under test did to end the run; nil if nothing
 	Hash       uint64
@@ -175,6 +177,8 @@ func (r *Execution) watchToChange() *watch { return r.World.MonitorToChange().(*
 
 // Finish has every replica report its state and every client close what it has open, and asks for the verdicts.
 func (r *Execution) Finish() {
+	r.noteEarlyEnd()
+	refused := r.refusals()
 	for n := range r.boots {
 		r.World.Inject(id.Node(n), &wire.ReportCommand{})
 	}
@@ -201,7 +205,7 @@ func (r *Execution) Finish() {
 	if r.Options.History != nil && !res.Stopped && !r.breached() { // a history without an end cannot pass
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
-	res.Refused = r.refusals()
+	res.Refused, res.Unanswered = refused, r.unanswered(refused)
 	res.points, res.cluster = r.watch().points, r.Cluster
 	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
 	res.Deliveries, res.Events, res.Choices = r.World.Count()

@@ -44,7 +44,7 @@ func (r *Execution) narrate(emit func(row string)) *narrate.Feed {
 	r.AlsoListen(func(e *event.Event) {
 		if r.World == nil {
 			feed.Add(nil, e)
-		} else {
+		} else if r.At.Phase != Finished { // later events belong to the final checks
 			feed.Add(r.Ledger(), e)
 		}
 	})

@@ -78,6 +78,7 @@ func (r *Execution) warnings() []Warning {
 	}
 	r.reviewFaults()
 	r.reviewRequests()
+	r.reviewUnanswered()
 	r.reviewHolds()
 	r.reviewExcuses()
 	r.reviewScenario()

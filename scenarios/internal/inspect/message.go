@@ -23,9 +23,15 @@ var (
 		MetadataFetchResponse.ControllerEpoch MetadataResponse.Brokers MetadataResponse.Cluster DescribeConfigsResponse.Offset
 		DescribeAclsResponse.Offset DescribeTopicPartitionsResponse.Offset BrokerHeartbeatRequest.Incarnation
 		HeartbeatRequest.Group HeartbeatRequest.Member HeartbeatRequest.Generation HeartbeatResponse.Group
-		OffsetFetchResponse.CoordinatorEpoch SourceVersion.Epoch`)
+		OffsetFetchResponse.CoordinatorEpoch SourceVersion.Epoch MetadataFetchRequest.ControllerEpoch`)
 	optionalFields = strings.Fields(`SourceEpoch JoiningEpoch PartitionEpoch`)
 )
+
+// labels name the fields that Kafka does not have, where the name in the model would say nothing to a reader.
+var labels = map[string]string{"Agreed": "alignmentConfirmed", "Cut": "leaderTruncations", "Number": "adminRequest"}
+
+// requestsPerIncarnation is where an admin's request numbers begin: the bits above count its restarts.
+const requestsPerIncarnation = 1 << 20
 
 // polls are sent again and again. One is idle if it says the same as the previous one on its link.
 var polls = []wire.API{wire.Fetch, wire.MetadataFetch, wire.BrokerHeartbeat, wire.Heartbeat, wire.ListGroups, wire.DescribeConfigs,
@@ -65,9 +71,12 @@ func (p *printer) fields(v reflect.Value) string {
 		if slices.Contains(hiddenFields, name) || slices.Contains(hiddenFields, v.Type().Name()+"."+name) || !applies(v.Interface(), name) {
 			continue
 		}
-		text, label := p.value(field), strings.ToLower(name[:1])+name[1:]
+		text, label := p.value(field), cmp.Or(labels[name], strings.ToLower(name[:1])+name[1:])
 		if name == strings.ToUpper(name) {
 			label = strings.ToLower(name)
+		}
+		if name == "Number" && field.Kind() == reflect.Uint32 {
+			text = fmt.Sprint(field.Uint() % requestsPerIncarnation)
 		}
 		switch field.Interface().(type) {
 		case id.Partition, id.Topic, wire.Code, record.MirrorState:

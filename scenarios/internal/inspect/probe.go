@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,7 +21,7 @@ type Probe struct {
 	Row func(*Row)
 	// Between is called between two steps, when the state can be read. The world then goes on to time next, or the run ends.
 	Between func(next id.Duration, end bool)
-	// NoMessages saves the time to describe messages.
+	// NoMessages saves the time to describe messages. It may be set during the run.
 	NoMessages bool
 
 	Outages []*Outage // so far
@@ -70,6 +71,9 @@ func (p *Probe) LastEvent() uint64 { return p.last }
 // Violated returns the properties that have been violated so far, and runner.Expectation if one is unmet.
 func (p *Probe) Violated() []string { return p.violated }
 
+// Cited returns the number of the event at which a trace places a violation that it did not see happen.
+func (p *Probe) Cited(v *checkers.Violation) uint64 { return cmp.Or(slices.Max(v.Events[:]), p.last) }
+
 func (p *Probe) start(r *runner.Execution) {
 	p.run, p.teller, p.polled = r, narrate.Teller{Names: &r.Names}, map[poll]string{}
 	p.feed = narrate.NewFeed(r.Cluster, p.line)
@@ -114,7 +118,7 @@ func (p *Probe) settle(next id.Duration, end bool) {
 	for _, v := range p.pending {
 		if !slices.Contains(p.violated, v[0]) {
 			p.violated = append(p.violated, v[0])
-			p.emit(&Row{Kind: Violation, Node: "VIOLATED", Text: v[0] + ": " + v[1]})
+			p.emit(&Row{Kind: Violation, Node: "VIOLATED", Property: v[0], Text: v[0] + ": " + v[1]})
 		}
 	}
 	p.pending = p.pending[:0]

@@ -40,6 +40,7 @@ type Row struct {
 	Duplicate bool         `json:"duplicate,omitempty"`
 	Dropped   string       `json:"dropped,omitempty"` // why
 
+	Property string        `json:"-"` // of a violation
 	Line     *narrate.Line `json:"-"` // of an event
 	Idle     bool          `json:"-"` // a poll that brings no news
 	Led      id.Partition  `json:"-"` // of an exchange

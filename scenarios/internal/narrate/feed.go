@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
@@ -50,6 +51,8 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 			line.Remark = ", because it timed out or its producer was fenced"
 		}
 		f.aborting[e.Peer] = false
+	case l != nil && EntersOwnRange(l, e):
+		line.Remark = ", the first of a range that only this cluster uses (stop-bump=own-era)"
 	case e.Kind == event.StopStepDone && protocol.Step(e.To) == protocol.StepTransactions && l != nil:
 		if log := l.Log(e.Node, e.Partition); log != nil && len(log.Open) > 0 {
 			line.Remark = fmt.Sprintf(", but the transaction from offset %d is still open (ISR size %d, min.insync.replicas %d)", log.Open[0].First,
@@ -59,6 +62,15 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 	if !f.idle.Pass(e) {
 		f.emit(&line)
 	}
+}
+
+// EntersOwnRange reports whether e moves a leader epoch into its cluster's own range, which explains why the epoch is so large.
+func EntersOwnRange(l *checkers.Ledger, e *event.Event) bool {
+	if e.Kind != event.PartitionChanged || event.ChangeCause(e.Cause) != event.EpochBump {
+		return false
+	}
+	cluster := uint8(l.Cluster(e.Node))
+	return kip1279.OwnsEpoch(cluster, e.LeaderEpoch) && !kip1279.OwnsEpoch(cluster, e.LeaderEpoch-1)
 }
 
 func (f *Feed) addLink(e *event.Event) {
@@ -107,6 +119,20 @@ func ReplicaRole(l *checkers.Ledger, n id.Node, p id.Partition) string {
 		return "old leader"
 	}
 	return "leader"
+}
+
+// MirrorState describes the mirror state of p on cluster c, with the desired state where the state does not imply it. It returns ""
+// only if the partition has neither.
+func MirrorState(l *checkers.Ledger, c id.Cluster, p id.Partition) string {
+	state, desired := l.State(c, p), l.Desired(c, p)
+	name := state.Name(l.Topology.Names)
+	switch {
+	case desired == record.WantNone && state == record.Unknown:
+		return ""
+	case desired == record.WantNone, desired == record.WantMirroring && state != record.Unknown, strings.EqualFold(name, desired.String()):
+		return name
+	}
+	return name + ", desired " + desired.String()
 }
 
 // Tell returns who acts in a line and what happens. what is "" for a line that traces omit.

@@ -243,6 +243,9 @@ func (t *Teller) log(e *event.Event) string {
 		if e.Offset == e.End {
 			return fmt.Sprintf("%s has nothing to truncate at offset %d (%s)", p, e.End, why)
 		}
+		if e.Offset > e.End {
+			return fmt.Sprintf("%s drops its log, which ended at offset %d, and restarts empty at offset %d", p, e.End, e.Offset)
+		}
 		return fmt.Sprintf("%s truncates from offset %d to %d (%s)", p, e.End, e.Offset, why)
 	case event.FetchAnswered:
 		if e.Cause == 1 {
@@ -291,6 +294,9 @@ func (t *Teller) mirror(e *event.Event) string {
 			return fmt.Sprintf("%s cannot store state %s: %s", p, record.State(e.To).Name(t.Names), wire.Code(e.Cause))
 		}
 	case event.StateStored:
+		if e.From == e.To {
+			return fmt.Sprintf("%s state %s is stored again%s", p, record.State(e.To).Name(t.Names), failure(e))
+		}
 		return fmt.Sprintf("%s state %s -> %s%s", p, record.State(e.From).Name(t.Names), record.State(e.To).Name(t.Names), failure(e))
 	case event.StateEntered:
 		return fmt.Sprintf("%s enters %s%s", p, record.State(e.To).Name(t.Names), doing[e.To])

@@ -76,7 +76,7 @@ func TestInBrowser(t *testing.T) {
 	b.expect("img", "^$")
 	b.expect("[data-broker=a0] .cell text", "^e0 A e0 A e0 A e1 reset e1 B$")
 	b.expect("[data-broker=a0] > text", "HW LME ✂ truncated from 5 to 3")
-	b.expect("#timeline text", "broker a0 broker a1 .*MIRRORING.*STOPPED.*broker b1.*start.*stop.*✂")
+	b.expect("#timeline text", "broker a0 broker a1 .*MIRRORING.*STOPPED.*broker b1.*✂.*stop start")
 	b.expect("svg .violation", "^$")
 
 	b.expect("#state h3", "^A/t-0: leader a1 .* B/t-0: leader b0 ")
@@ -89,9 +89,10 @@ func TestInBrowser(t *testing.T) {
 	b.expect("#now", "start t")
 	b.expect("[data-broker=a0] .cell text", "^e0 A e0 A e0 A$")
 
-	// Without an LME, A keeps its own records. The page opens at the violation and can return to it.
+	// Without an LME, A keeps its own records. The headline's button goes to the violation.
 	page, _ = render(t, s, options(t, s, "start-stop", "marker=none"))
 	b.open(page)
+	b.do(chromedp.Click("body > .problem button"))
 	b.expect("#now", "is violated")
 	b.expect("#logs .violation", "^3≠ 4≠$")
 	b.expect("#timeline text.violation", "⚑")
@@ -109,6 +110,7 @@ func TestInBrowser(t *testing.T) {
 	s = builtIn(t, skippingGroup)
 	page, _ = render(t, s, options(t, s, "aligned"))
 	b.open(page)
+	b.do(chromedp.Click("body > .problem button"))
 	b.expect(`[data-consumer="A/g"] text`, "group g .* 1 skipped read read read, then truncated skipped committed 5@11")
 	b.expect("#timeline text", "group g.*■.*↷")
 	b.expect("#events .skip", "skipped 1 record")

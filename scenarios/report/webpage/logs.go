@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
 )
 
 // partition is the history of one partition's logs on all clusters. It is copied from the checkers' ledger, so that the page
@@ -33,7 +34,8 @@ type side struct {
 type sideStatus struct {
 	Leader      string `json:"leader"`
 	LeaderEpoch int32  `json:"leaderEpoch"`
-	State       string `json:"state"` // empty if the partition was never mirrored here
+	State       string `json:"state"`   // empty if the partition was never mirrored here
+	Summary     string `json:"summary"` // the state, with the desired state and the refusal of writes
 	LME         int32  `json:"lme"`
 	LMEOffset   int64  `json:"lmeOffset"` // -1 if the revision stores none
 	LMESource   string `json:"lmeSource"` // empty until an LME is stored or looked up
@@ -124,6 +126,12 @@ func (t *trace) updateLogs(e *event.Event) {
 		for _, p := range t.Partitions {
 			t.updatePartition(p, e)
 		}
+	} else if e.Kind == event.IntentChanged || e.Kind == event.IntentSeen {
+		for _, p := range t.Partitions {
+			if p.id.Topic == e.Partition.Topic {
+				t.updateSide(p, t.run.Cluster[e.Node], e)
+			}
+		}
 	} else if number, ok := t.numbers[e.Partition]; ok {
 		t.updatePartition(t.Partitions[number], e)
 	}
@@ -134,7 +142,7 @@ func (t *trace) addPartition(which id.Partition, index uint64) {
 		return
 	}
 	p := &partition{Name: t.run.Names.Partition(which), id: which, contents: map[batchKey]content{}}
-	if t.namedIn(p.Name) != none {
+	if t.named(p.Name) != none {
 		p.Name += " (another topic ID)"
 	}
 	for _, c := range t.Clusters {
@@ -162,8 +170,11 @@ func (t *trace) updateSide(p *partition, c id.Cluster, e *event.Event) {
 	}
 	status := p.Sides[c].Changes.last()
 	status.Leader, status.LeaderEpoch, status.State = t.run.Names.Node(leader), epoch, ""
-	if state := t.run.Ledger().State(c, p.id); state != record.Unknown {
-		status.State = state.Name(&t.run.Names)
+	if status.Summary = narrate.MirrorState(t.run.Ledger(), c, p.id); status.Summary != "" {
+		status.State = t.run.Ledger().State(c, p.id).Name(&t.run.Names)
+		if leader != id.None && !t.run.Ledger().PartWritable(t.run.Ledger().Seek(p.id), c) {
+			status.Summary += ", read-only"
+		}
 	}
 	switch {
 	case e.Kind == event.PositionStored && t.run.Cluster[e.Node] == c:

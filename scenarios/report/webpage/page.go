@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -40,12 +41,15 @@ func inline[T template.CSS | template.JS](names ...string) func() (T, error) {
 // runPage is the data of the "run" template.
 type runPage struct {
 	Title, Verdict, Description, Command string
-	Violations                           []violation
-	Unmet                                []runner.Failure
-	Verdicts                             []checkers.Verdict
-	Caveats                              *runner.Caveats // nil if the run failed
-	Losses, Scenario                     string
-	Trace                                []byte // gzipped JSON, which the template writes as base64
+	failures
+	Ending           string // how the run ended, if that is remarkable
+	Unmet            []runner.Failure
+	Verdicts         []checkers.Verdict
+	Caveats          *runner.Caveats // nil if the run failed
+	Unexercised      int             // properties, if the run did not fail
+	LossTotals       []string
+	Losses, Scenario string
+	Trace            []byte // gzipped JSON, which the template writes as base64
 }
 
 // Run runs s and writes its page to w. The page shows command as the way to reproduce the run. Run replaces o.Story, and writes
@@ -56,15 +60,18 @@ func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*ru
 		return result, err
 	}
 	page := runPage{
-		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command, Violations: t.pinViolations(result),
+		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command, failures: t.pinFailures(result), Ending: scene.Ending(result),
+
 		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
 	}
 	if !result.Violated() {
 		page.Caveats = result.Caveats()
+		page.Unexercised, page.Caveats.NotExercised = len(page.Caveats.NotExercised), nil // the table of properties names them
 	}
 	if s.Title.Text != "" {
 		page.Title += ": " + s.Title.Text
 	}
+	page.LossTotals = scene.LossLines(result.Ledger, len(page.Violations) > 0)
 	for _, losses := range result.Ledger.LossReports() {
 		page.Losses += string(losses.AppendText(nil, result.Names))
 	}

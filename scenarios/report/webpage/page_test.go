@@ -68,7 +68,7 @@ func TestTraceEndsWithTheLedgersLogs(t *testing.T) {
 				}
 			}
 		}
-		for _, v := range trace.pinViolations(result) {
+		for _, v := range trace.pinFailures(result).Violations {
 			if got := trace.Events[v.Event]; got.Kind != kindViolation || got.Verb != v.Property {
 				t.Errorf("seed %d: %s links to %+v", seed, v.Property, got)
 			}

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -19,17 +20,19 @@ type trace struct {
 	Events     []entry      `json:"events"`
 	Messages   []message    `json:"messages"`
 	Faults     []fault      `json:"faults"`
+	Opening    opening      `json:"opening"`
 
-	run     *runner.Execution
-	probe   inspect.Probe
-	stale   map[id.Partition]bool // changed since their state was last read
-	settled uint64                // the number of events at that time
-	acts    map[string]format.Act // by the text of their step
-	numbers map[id.Partition]int  // indexes into Partitions
-	times   []id.Duration         // by event index
-	down    map[id.Node]bool
-	noticed map[string]uint64 // by property, the event at which its checker first reported a violation
-	booted  bool
+	run      *runner.Execution
+	probe    inspect.Probe
+	observer *scene.Observer
+	stale    map[id.Partition]bool // changed since their state was last read
+	settled  uint64                // the number of events at that time
+	acts     map[string]format.Act // by the text of their step
+	numbers  map[id.Partition]int  // indexes into Partitions
+	times    []id.Duration         // by event index
+	down     map[id.Node]bool
+	noticed  map[string]*inspect.Row // by property, the row of its first violation in run --trace
+	booted   bool
 }
 
 type cluster struct {
@@ -50,6 +53,10 @@ type entry struct {
 	Partition int     `json:"partition"`          // index into Partitions, or none
 	Offset    int64   `json:"offset"`             // to scroll the logs to, or none
 	Messages  *int    `json:"messages,omitempty"` // of a leader's exchange: how many messages precede it
+
+	ofHistory bool    // it is an event of the history
+	decides   bool    // a controller or coordinator stores something about a topic or partition, on which brokers act later
+	node      id.Node // that reported it
 }
 
 const none = -1
@@ -78,10 +85,11 @@ const (
 // collect runs s and returns its trace.
 func collect(s *format.Scenario, o runner.Options) (*trace, *runner.Result, error) {
 	t := &trace{Partitions: []*partition{}, acts: map[string]format.Act{}, numbers: map[id.Partition]int{}, down: map[id.Node]bool{},
-		noticed: map[string]uint64{}, stale: map[id.Partition]bool{}, Messages: []message{}, Faults: []fault{}}
+		noticed: map[string]*inspect.Row{}, stale: map[id.Partition]bool{}, observer: scene.NewObserver(),
+		Messages: []message{}, Faults: []fault{}}
 	t.probe, o.Story = inspect.Probe{Row: t.row, Between: t.readStates}, nil
 	t.probe.Attach(&o)
-	o.Story = &runner.Hooks{Start: t.start, Next: o.Story}
+	o.Story = t.observer.Narrator(&runner.Hooks{Start: t.start, Next: o.Story})
 	result, err := runner.Run(s, o)
 	if err != nil {
 		return nil, nil, err
@@ -124,6 +132,8 @@ func (t *trace) row(r *inspect.Row) {
 		t.addMessage(r)
 	case inspect.Exchange:
 		t.addExchange(r)
+	case inspect.Violation:
+		t.noticed[r.Property] = r
 	case inspect.Step:
 		t.step(r.Text)
 	case inspect.Fault, inspect.Recovery:
@@ -157,13 +167,14 @@ func (t *trace) event(e *event.Event) {
 		return
 	}
 	t.updateLogs(e)
-	t.noticeViolations(e.Index)
 	t.markStale(e)
 }
 
 func (t *trace) addEvent(r *inspect.Row) {
 	e, node, text := &r.Line.Event, r.Node, r.Text
 	x := entry{Index: e.Index, Seconds: seconds(e.At), Kind: kindOf(e), Node: node, Role: r.Role, Lane: node, Text: text, Partition: none, Offset: none}
+	x.ofHistory, x.node = true, e.Node
+	x.decides = e.Kind == event.StateStored || int(e.Node) >= t.run.Brokers && e.Partition.Topic != 0
 	if number, ok := t.numbers[e.Partition]; ok && !narrate.AboutTopic(e.Kind) {
 		x.Partition = number
 	} else if e.Kind == event.PartitionChanged || x.Kind == kindTruncation {

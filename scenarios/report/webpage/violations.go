@@ -1,67 +1,142 @@
 package webpage
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"sort"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/internal/inspect"
+	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
 // violation is the worst violation of one property.
 type violation struct {
-	runner.Problem
-	Promise string
-	Event   int // its entry in trace.Events
-
-	index uint64 // of the event that showed it
+	Property, Sentence, Promise string
+	Harm                        property.Harm
+	Event                       int // its entry in trace.Events
 }
 
-func (t *trace) noticeViolations(index uint64) {
-	if t.run.Suite().Violated() {
-		for _, property := range t.run.ViolatedProperties() {
-			t.noticed[property] = cmp.Or(t.noticed[property], index)
+// opening is what the page shows first.
+type opening struct {
+	Event     int      `json:"event"`     // index into Events
+	Partition int      `json:"partition"` // index into Partitions
+	Failure   string   `json:"failure"`   // the name on the leading failure's pin
+	Brokers   []string `json:"brokers"`   // that the failure names; the sequence diagram has their lanes there
+}
+
+// keyEvent is a row of the summary that mirrorsim run prints.
+type keyEvent struct {
+	Number uint64
+	Text   string
+	Event  int // its entry in trace.Events
+}
+
+// keyEvents is as many as the summary has at most.
+const keyEvents = 14
+
+// failures is what the page says of a failed run.
+type failures struct {
+	Violations []violation // the lead violation first
+	KeyEvents  []keyEvent  // of the lead violation, or else of the first unmet expectation
+}
+
+// pinFailures inserts an entry for each failure where run --trace has it, and has the page open at the cause of the leading one.
+func (t *trace) pinFailures(r *runner.Result) (f failures) {
+	violated := t.observer.Violations(r.Ledger, r.Verdicts)
+	for _, v := range violated {
+		row := t.noticed[v.Property]
+		if row == nil || v.Worst != v.Violations[0] {
+			index := min(t.probe.Cited(&v.Worst), t.probe.LastEvent())
+			row = &inspect.Row{Event: index, At: t.times[index]}
 		}
+		t.pin(row, v.Property, v.Property+" is violated ("+v.Worst.Harm.String()+"): "+v.Worst.Sentence, v.Scene)
 	}
+	if len(r.Failures) > 0 {
+		t.pin(t.noticed[runner.Expectation], runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+r.Failures[0].Got, t.observer.Unmet())
+	}
+	for _, v := range violated {
+		f.Violations = append(f.Violations, violation{v.Property, v.Worst.Sentence, promiseOf(v.Property), v.Worst.Harm, t.pinOf(v.Property)})
+	}
+	switch {
+	case len(violated) > 0:
+		f.KeyEvents = t.openAt(violated[0].Scene, t.pinOf(violated[0].Property))
+	case len(r.Failures) > 0:
+		f.KeyEvents = t.openAt(t.observer.Unmet(), t.pinOf(runner.Expectation))
+	default:
+		t.Opening = opening{Event: len(t.Events) - 1, Brokers: []string{}}
+	}
+	return f
 }
 
-// pinViolations inserts an entry for each violated property where the violation happened, and returns them, the worst first.
-func (t *trace) pinViolations(r *runner.Result) []violation {
-	promises := map[string]string{}
+func promiseOf(id string) string {
 	for _, p := range checkers.Properties() {
-		promises[p.ID] = p.Doc
-	}
-	var list []violation
-	last := uint64(len(t.times) - 1)
-	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
-			index := cmp.Or(t.noticed[v.Property], last) // some properties are checked at the end
-			list = append(list, violation{Problem: runner.Worst(v), Promise: promises[v.Property], index: index})
+		if p.ID == id {
+			return p.Doc
 		}
 	}
-	slices.SortStableFunc(list, func(a, b violation) int { return cmp.Compare(a.index, b.index) })
-	for i := range list {
-		v := &list[i]
-		at := seconds(t.times[v.index])
-		v.Event = sort.Search(len(t.Events), func(k int) bool { return t.Events[k].Index > v.index || t.Events[k].Seconds > at })
-		t.Events = slices.Insert(t.Events, v.Event, entry{Index: v.index, Seconds: at, Kind: kindViolation,
-			Node: "⚑", Verb: v.Property, Text: v.Property + " is violated (" + v.Harm.String() + "): " + v.Sentence,
-			Partition: t.namedIn(v.Sentence), Offset: none})
-	}
-	slices.SortStableFunc(list, func(a, b violation) int { return cmp.Compare(b.Harm, a.Harm) })
-	return list
+	return ""
 }
 
-var partitionName = regexp.MustCompile(`[\w.-]+-\d+`)
+// pin inserts the entry of a failure at the event and the time of row.
+func (t *trace) pin(row *inspect.Row, name, text string, s *scene.Scene) {
+	index, at := row.Event, seconds(row.At)
+	position := sort.Search(len(t.Events), func(k int) bool { return t.Events[k].Index > index || t.Events[k].Seconds > at })
+	t.Events = slices.Insert(t.Events, position, entry{Index: index, Seconds: at, Kind: kindViolation, Node: "⚑", Verb: name, Text: text,
+		Partition: t.named(s.Partition), Offset: none})
+}
 
-// namedIn returns the first partition that a sentence names, or none.
-func (t *trace) namedIn(sentence string) int {
-	for _, name := range partitionName.FindAllString(sentence, -1) {
-		if i := slices.IndexFunc(t.Partitions, func(p *partition) bool { return p.Name == name }); i >= 0 {
-			return i
+func (t *trace) pinOf(name string) int {
+	return slices.IndexFunc(t.Events, func(e entry) bool { return e.Kind == kindViolation && e.Verb == name })
+}
+
+// entryOf returns the position of the event with that index, or none.
+func (t *trace) entryOf(index uint64) int {
+	return slices.IndexFunc(t.Events, func(e entry) bool { return e.Index == index && e.ofHistory })
+}
+
+var word = regexp.MustCompile(`[\w-]+`)
+
+// openAt has the page open at the pivot of s, or else at the failure's pin, and returns the key events of s.
+func (t *trace) openAt(s *scene.Scene, pin int) (rows []keyEvent) {
+	t.Opening = opening{Event: pin, Partition: max(0, t.Events[pin].Partition), Failure: t.Events[pin].Verb, Brokers: []string{}}
+	if at := t.entryOf(s.Pivot); at != none && s.Pivot != 0 {
+		if p := t.Events[at].Partition; p != none {
+			t.Opening.Partition = p // a recreated topic has several partitions of one name
+		}
+		t.Opening.Event = t.reaction(at, t.Opening.Partition)
+	}
+	for _, name := range word.FindAllString(t.Events[pin].Text, -1) {
+		if n, ok := t.run.Node[name]; ok && int(n) < t.run.Brokers {
+			t.Opening.Brokers = append(t.Opening.Brokers, name)
 		}
 	}
-	return none
+	for _, row := range s.Key(keyEvents) {
+		if at := t.entryOf(row.Index); at != none {
+			rows = append(rows, keyEvent{row.Index, row.Text, at})
+		}
+	}
+	return rows
+}
+
+// reaction returns the entry at which a broker acts on a decision about a partition or its topic. Until then the brokers'
+// logs and states do not show that decision. It returns at for any other entry, and if no broker acts soon.
+func (t *trace) reaction(at, partition int) int {
+	const soon = 1.0 // seconds
+	decision := &t.Events[at]
+	if !decision.decides {
+		return at
+	}
+	later := slices.IndexFunc(t.Events[at+1:], func(e entry) bool {
+		byBroker := e.ofHistory && int(e.node) < t.run.Brokers && t.run.Cluster[e.node] == t.run.Cluster[decision.node]
+		return byBroker && e.Partition == partition && e.Seconds <= decision.Seconds+soon
+	})
+	return at + 1 + later // later is -1 if none does
+}
+
+// named returns the first partition with that name, or none.
+func (t *trace) named(name string) int {
+	return slices.IndexFunc(t.Partitions, func(p *partition) bool { return p.Name == name })
 }

@@ -46,7 +46,7 @@ function drawLogs(partition, index, first, count) {
 }
 
 function describeSide(side, status) {
-  const parts = [`Cluster ${side.cluster}`, status.state || "not a mirror", `leader epoch ${status.leaderEpoch}`];
+  const parts = [`Cluster ${side.cluster}`, status.summary || "not a mirror", `leader epoch ${status.leaderEpoch}`];
   if (status.lmeSource) parts.push(`${status.lme < 0 ? "no LME" : "LME " + status.lme} ${status.lmeSource}`);
   return parts.join(" · ");
 }

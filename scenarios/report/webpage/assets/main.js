@@ -37,11 +37,31 @@ function seek(position) {
   const event = events[cursor];
   byId("time").value = cursor;
   byId("time").setAttribute("aria-valuetext", seconds(event));
-  byId("now").textContent = `${seconds(event)} · ${who(event)} · ${event.text}`;
+  byId("now").textContent = `#${event.index} · ${seconds(event)} · ${who(event)} · ${event.text}`;
   const offset = events.findLast((e, i) => i <= cursor && e.offset >= 0)?.offset ?? 0;
   const inView = offset - byId("offset").valueAsNumber;
   if (inView < 2 || inView > MOST_OFFSETS - 4) byId("offset").value = offset - MOST_OFFSETS / 2;
   redraw();
+  rememberMoment();
+}
+
+// The URL's fragment keeps the partition and the moment, such as #event=3662&partition=t-0. Several rows can share an event number,
+// and row counts them. Browsers limit how often a page may change its URL, so a dragged slider changes it once.
+let urlTimer;
+function rememberMoment() {
+  clearTimeout(urlTimer);
+  const event = events[cursor], row = trace.events.filter(e => e.index === event.index).indexOf(event);
+  const moment = new URLSearchParams({event: event.index, ...row && {row}, ...partition.name && {partition: partition.name}});
+  urlTimer = setTimeout(() => history.replaceState(null, "", "#" + moment), 100);
+}
+
+// openMoment shows the moment of the URL, or else the cause of the failure.
+function openMoment() {
+  const moment = new URLSearchParams(location.hash.slice(1)), index = Number(moment.get("event") ?? NaN);
+  const number = trace.partitions.findIndex(p => p.name === moment.get("partition"));
+  const event = trace.events.filter(e => e.index === index)[moment.get("row") ?? 0] ?? trace.events.findLast(e => e.index <= index);
+  const own = event?.partition >= 0 ? event.partition : trace.opening.partition;
+  select(number < 0 ? own : number, event ?? trace.events[trace.opening.event]);
 }
 
 function redraw() {
@@ -75,4 +95,5 @@ byId("earlier").onclick = () => seek(cursor - 1);
 byId("later").onclick = () => seek(cursor + 1);
 byId("zoom").onchange = byId("key").onchange = byId("detail").onchange = byId("offset").oninput = redraw;
 for (const button of document.querySelectorAll("[data-event]")) button.onclick = () => show(trace.events[button.dataset.event]);
-show(trace.events[document.querySelector("[data-event]")?.dataset.event] ?? trace.events.at(-1)); // the violation in the headline
+onhashchange = openMoment;
+openMoment();

@@ -32,6 +32,7 @@ function drawSequence(trace, events, cursor, messages, seek) {
   const svg = byId("sequence"), rows = rowsAround(events, cursor, messages);
   svg.replaceChildren();
   const involved = new Set(rows.flatMap(({event, message}) => message ? [message.node, message.to] : [event.node]));
+  if (events[cursor] === trace.events[trace.opening.event]) trace.opening.brokers.forEach(broker => involved.add(broker));
   const nodes = trace.nodes.filter(node => involved.has(node));
   const pitch = (WIDTH - SEQUENCE_LEFT) / Math.max(nodes.length, 2), x = node => SEQUENCE_LEFT + (nodes.indexOf(node) + 0.5) * pitch;
   const height = 30 + rows.length * ROW_HEIGHT;

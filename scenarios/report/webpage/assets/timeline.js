@@ -1,9 +1,9 @@
 // The timeline: a lane for the operator and, for each cluster, one for its mirror state and one per broker and consumer.
 
-const LANE_LEFT = 130, LANE_HEIGHT = 20;
+const LANE_LEFT = 130, LANE_HEIGHT = 20, LABEL_ROWS = 3;
 const SYMBOLS = {request: "▼", fault: "✖", recovery: "○", election: "★", truncation: "✂", lme: "◆", append: "ı",
   read: "ı", seek: "▷", commit: "■", skip: "↷"};
-const STATE_COLOURS = {MIRRORING: "#cfe6ff", STOPPED: "#d3f0d5", FAILED: "#ffd0cb", PAUSED: "#e4e4e4"};
+const STATE_COLOURS = {MIRRORING: "#cfe6ff", STOPPED: "#d3f0d5", FAILED: "#ffd0cb", PAUSED: "#e4e4e4", UNKNOWN: "#f3d9f7"};
 
 // drawTimeline draws the events around the cursor. A click calls seek with a position in events.
 function drawTimeline(trace, partition, events, cursor, zoom, seek) {
@@ -22,6 +22,7 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
     box(svg, LANE_LEFT, y - 4, WIDTH - LANE_LEFT, 1, "rule");
     return y;
   };
+  y += 10 * (LABEL_ROWS - 1);
   const operatorLane = lane("Operator", "bold");
   const lanes = new Map();
   for (const cluster of trace.clusters) {
@@ -36,26 +37,21 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
   y = drawFaults(svg, trace.faults, shown, x, y);
 
   const taken = new Set(); // one symbol of a kind per few pixels keeps long runs quick to draw
-  let requestEnd = 0;
   shown.forEach((event, i) => {
     const laneY = event.kind === "request" ? operatorLane : lanes.get(event.lane) ?? otherLane;
     const slot = [event.kind, laneY, Math.round(x(i) / 4)].join();
     if (!SYMBOLS[event.kind] || taken.has(slot)) return;
     taken.add(slot);
     label(withTooltip(svg, `${seconds(event)} ${event.node}: ${event.text}`), x(i), laneY, SYMBOLS[event.kind], "middle " + event.kind);
-    if (event.kind === "request" && x(i) > requestEnd) {
-      requestEnd = x(i) + 6 + label(svg, x(i) - 4, laneY - 11, event.verb, "small request").getComputedTextLength();
-    }
   });
+  labelRequests(svg, shown, x, operatorLane);
 
-  let pinned = false;
   shown.forEach((event, i) => {
     if (event.kind !== "violation") return;
     const pin = withTooltip(svg, event.text), leftwards = x(i) > WIDTH / 4;
     box(pin, x(i) - 1, 12, 2, y - 6, "violation");
     label(pin, x(i) - 3, 11, "⚑", "violation");
-    if (!pinned) label(pin, x(i) + (leftwards ? -7 : 12), 11, event.verb, "violation bold" + (leftwards ? " right" : ""));
-    pinned = true;
+    if (event.verb === trace.opening.failure) label(pin, x(i) + (leftwards ? -7 : 12), 11, event.verb, "violation bold" + (leftwards ? " right" : ""));
   });
   for (let i = 0; i < count && x(i) < WIDTH - 60; i += Math.ceil(count / 10)) label(svg, x(i), y + 26, seconds(shown[i]), "small muted");
   box(svg, x(cursor - first) - 0.75, 14, 1.5, y - 6, "cursor");
@@ -65,6 +61,21 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
     const bounds = svg.getBoundingClientRect();
     seek(first + Math.round(((click.clientX - bounds.left) * WIDTH / bounds.width - LANE_LEFT) / pitch));
   };
+}
+
+// labelRequests names the operator's requests in rows above their lane. Failovers and failbacks are placed first, so that other
+// requests cannot take their room.
+function labelRequests(svg, shown, x, laneY) {
+  const rank = i => ({stop: 0, start: 1})[shown[i].verb] ?? 2;
+  const placed = [];
+  for (const i of [...shown.keys()].filter(i => shown[i].kind === "request").sort((a, b) => rank(a) - rank(b))) {
+    const verb = shown[i].verb, width = 6 * verb.length + 4, from = Math.min(x(i) - 4, WIDTH - width), to = from + width;
+    const rivals = placed.filter(p => p.from < to && from < p.to);
+    const row = [...Array(LABEL_ROWS).keys()].find(row => !rivals.some(p => p.row === row));
+    if (row === undefined || rivals.some(p => p.verb === verb)) continue;
+    placed.push({from, to, row, verb});
+    label(svg, from, laneY - 11 - 10 * row, verb, "small request" + (rank(i) < 2 ? " bold" : ""));
+  }
 }
 
 // drawFaults draws a bar for each fault, in as few rows below y as it can, and returns the last row's y.

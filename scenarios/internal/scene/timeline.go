@@ -1,9 +1,7 @@
-package report
+package scene
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
@@ -32,6 +30,7 @@ func (s subject) String() string { return fmt.Sprintf("%s-%d", s.topic, s.partit
 type entry struct {
 	narrate.Line
 	importance importance
+	cluster    id.Cluster
 	lastIndex  uint64 // of the last merged event
 	lastOffset int64  // of merged appends
 }
@@ -41,6 +40,7 @@ type class struct {
 	kind      event.Kind
 	node      id.Node
 	cause, to uint8
+	citedOnly bool
 }
 
 // timeline keeps the latest entries of each subject and class, so its size does not depend on the length of the run and a
@@ -50,7 +50,8 @@ type timeline struct {
 	latest  map[subject]*entry
 }
 
-const entriesPerClass = 4
+// entriesPerClass is deep enough to keep the events that a violation cites, although it may be detected only at the end of the run.
+const entriesPerClass = 256
 
 // importance is the base cost of showing an entry. Each later entry adds 1, and each later one of its class adds repeatCost.
 type importance int
@@ -62,6 +63,7 @@ const (
 	minor   importance = 40
 
 	evidenceOnly importance = -1 // shown only for a failure that it can explain
+	citedOnly    importance = -2 // shown only for a violation that cites it
 
 	repeatCost = 8
 )
@@ -80,26 +82,28 @@ func importanceOf(l *checkers.Ledger, e *event.Event) importance {
 		event.Refilled:
 		return normal
 	case event.Appended:
-		return when(event.Origin(e.Cause) == event.FromLeader, omitted, normal)
+		return when(event.Origin(e.Cause) == event.FromLeader, citedOnly, normal)
 	case event.Truncated, event.StartMoved:
 		leader, _ := l.Leader(l.Topology.Cluster[e.Node], e.Partition)
-		return when(e.Offset == e.End, omitted, when(leader == e.Node, major, minor))
+		return when(e.Offset == e.End, citedOnly, when(leader == e.Node, major, minor))
 	case event.LookupReturned:
 		log := l.Log(e.Node, e.Partition)
 		return when(log != nil && log.End > 0, major, minor)
 	case event.PartitionChanged:
 		cause := event.ChangeCause(e.Cause)
-		return when(cause == event.UncleanElection, major, when(cause == event.EpochBump, minor, normal))
+		return when(cause == event.UncleanElection || narrate.EntersOwnRange(l, e), major, when(cause == event.EpochBump, minor, normal))
 	case event.StateStored:
 		state := record.State(e.To)
 		return when(state == record.Stopped || state == record.Failed || state == record.Paused, normal, minor)
 	case event.AdminReturned, event.ProduceReturned, event.ConsumerMoved, event.TransactionReturned:
-		return when(e.To != 0, normal, omitted)
+		return when(e.To != 0, normal, citedOnly)
 	case event.OffsetStored, event.OffsetFetched, event.ConsumerRead, event.ConfigChanged, event.AclChanged, event.TransactionCalled,
 		event.Caught:
 		return minor
 	case event.GroupStored, event.ProducersReset:
 		return evidenceOnly
+	case event.StateEntered, event.Aligned, event.WritableChanged:
+		return citedOnly
 	}
 	return omitted
 }
@@ -117,7 +121,7 @@ func subjectOf(names *id.Names, e *event.Event) subject {
 func (t *timeline) add(l *checkers.Ledger, line *narrate.Line) {
 	e := &line.Event
 	rank := importanceOf(l, e)
-	if line.Remark != "" {
+	if line.Remark != "" && rank == omitted {
 		rank = evidenceOnly
 	}
 	if rank == omitted {
@@ -130,15 +134,19 @@ func (t *timeline) add(l *checkers.Ledger, line *narrate.Line) {
 	if t.entries[about] == nil {
 		t.entries[about] = map[class][]*entry{}
 	}
-	x := &entry{Line: *line, importance: rank, lastIndex: e.Index}
+	x := &entry{Line: *line, importance: rank, cluster: l.ClusterOfEvent(e), lastIndex: e.Index}
 	if e.Kind == event.Appended {
 		x.lastOffset = e.Batch.Last
 	}
-	list := append(t.entries[about][x.class()], x)
-	t.entries[about][x.class()], t.latest[about] = list[max(0, len(list)-entriesPerClass):], x
+	t.entries[about][x.class()] = tail(append(t.entries[about][x.class()], x), entriesPerClass)
+	if rank != citedOnly {
+		t.latest[about] = x
+	}
 }
 
-func (x *entry) class() class { return class{x.Kind, x.Node, x.Cause, x.To} }
+func tail[T any](list []T, n int) []T { return list[max(0, len(list)-n):] }
+
+func (x *entry) class() class { return class{x.Kind, x.Node, x.Cause, x.To, x.importance == citedOnly} }
 
 // merge adds e to x if it continues x.
 func (x *entry) merge(e *event.Event) bool {
@@ -148,51 +156,6 @@ func (x *entry) merge(e *event.Event) bool {
 	}
 	x.lastOffset, x.lastIndex = e.Batch.Last, e.Index
 	return true
-}
-
-// row is a formatted entry. Rows with a lower cost are shown first.
-type row struct {
-	index uint64
-	text  string
-	cost  int
-}
-
-// rows formats the entries about a partition, its topic and the nodes, oldest first. The cited events cost nothing, and
-// the latest of each kind and cause that can explain the failure costs little.
-func (t *timeline) rows(l *checkers.Ledger, about subject, failure string, cited []uint64) []row {
-	var all []*entry
-	for s, classes := range t.entries {
-		if s == about || s == (subject{about.topic, wholeTopic}) || s == (subject{}) {
-			for _, list := range classes {
-				all = append(all, list...)
-			}
-		}
-	}
-	slices.SortFunc(all, func(a, b *entry) int { return cmp.Compare(b.Index, a.Index) })
-	var rows []row
-	later, kinds := map[class]int{}, evidenceFor(failure)
-	for _, x := range all {
-		text, rank := x.format(l), x.importance
-		explains := slices.Contains(kinds, x.Kind)
-		if explains {
-			rank = major
-		} else if rank == evidenceOnly {
-			continue
-		}
-		cost := int(rank) + later[x.class()]*repeatCost + len(rows)
-		later[x.class()]++
-		if cause := (class{kind: x.Kind, node: id.None, cause: x.Cause}); explains && later[cause] == 0 {
-			cost, later[cause] = int(major), 1
-		}
-		if slices.ContainsFunc(cited, func(i uint64) bool { return i == x.Index || i == x.lastIndex }) {
-			cost = 0
-		}
-		if text != "" {
-			rows = append(rows, row{x.Index, text, cost})
-		}
-	}
-	slices.Reverse(rows)
-	return rows
 }
 
 // format returns the line for x, or "" if traces omit the event. A metadata record is attributed to its cluster.
@@ -210,13 +173,4 @@ func (x *entry) format(l *checkers.Ledger) string {
 		who = teller.Names.Cluster(l.Topology.Cluster[x.Node]) + " controller"
 	}
 	return narrate.Columns(x.At, who, text)
-}
-
-// cheapest returns the n rows with the lowest cost, oldest first.
-func cheapest(rows []row, n int) []row {
-	rows = slices.Clone(rows)
-	slices.SortStableFunc(rows, func(a, b row) int { return cmp.Compare(a.cost, b.cost) })
-	rows = rows[:min(n, len(rows))]
-	slices.SortFunc(rows, func(a, b row) int { return cmp.Compare(a.index, b.index) })
-	return rows
 }

@@ -1,4 +1,4 @@
-package report
+package scene
 
 import (
 	"regexp"
@@ -19,10 +19,11 @@ var evidence = []struct {
 	{words(`client-epoch|era-boundary|leader-epoch|leader|isr|NOT_ENOUGH_REPLICAS\w*|\w*LEADERS?_NOT_AVAILABLE|ELECTION_NOT_NEEDED`),
 		[]event.Kind{event.PartitionChanged}},
 	{words(`client-epoch|consumer-progress|group-offset`), []event.Kind{event.ConsumerRead, event.OffsetFetched}},
-	{words(`group-offset|read-again|skipped|committed`), []event.Kind{event.OffsetStored}},
+	{words(`client-epoch|group-offset|read-again|skipped|committed`), []event.Kind{event.OffsetStored}},
 	{words(`failover-available|intent-obeyed|legal-state|reaches-desired|state|writable|INVALID_CLUSTER_MIRROR_STATE|CLUSTER_MIRROR_NOT_EMPTY`),
 		[]event.Kind{event.StateStored}},
-	{words(`metadata-sync|promoted-configs|config|acl`), []event.Kind{event.ConfigChanged, event.AclChanged}},
+	{words(`metadata-sync|promoted-configs|client-metadata|mirror-complete|config|acl`), []event.Kind{event.ConfigChanged, event.AclChanged}},
+	{words(`metadata-sync|promoted-configs`), []event.Kind{event.IntentChanged}},
 	{words(`no-open-transaction|consumer-progress`), []event.Kind{event.StopStepDone}},
 	{words(`transaction-isolation`), []event.Kind{event.ConsumerRead, event.TransactionCalled}},
 	{words(`transaction-isolation|lso|INVALID_PRODUCER_\w+|PRODUCER_FENCED|INVALID_TXN_STATE`), []event.Kind{event.TransactionStored}},
@@ -34,6 +35,13 @@ var evidence = []struct {
 	{words(`UNKNOWN_MEMBER_ID|ILLEGAL_GENERATION`), []event.Kind{event.GroupStored}},
 	{words(`REQUEST_TIMED_OUT|KAFKA_STORAGE_ERROR`), []event.Kind{event.Crashed, event.LinkSet, event.NodeSet, event.Caught}},
 	{words(`lost|discarded|trimmed|lme|position`), []event.Kind{event.PositionStored, event.Truncated}},
+	{words(`exact-cut|clean-switch|log-matching|mirror-prefix|convergence`), []event.Kind{event.PositionStored, event.LookupReturned, event.Truncated}},
+	{words(`position-durable`), []event.Kind{event.PositionStored}},
+	{words(`durability|loss-accounted|linearizable-log|client-records|replicas-aligned|consumer-progress|\w+-keeps\S*`),
+		[]event.Kind{event.Truncated}},
+	{words(`durability|loss-accounted|linearizable-log|client-records|electable-complete|isr-heals|lag-drains`), []event.Kind{event.PartitionChanged}},
+	{words(`reaches-desired|becomes-writable|lag-drains|fault-isolation`),
+		[]event.Kind{event.StateStored, event.IntentChanged, event.TopicGrown}},
 }
 
 func words(pattern string) *regexp.Regexp {
@@ -58,7 +66,7 @@ func (t *timeline) cause(l *checkers.Ledger, e *event.Event) (latest *entry) {
 			continue
 		}
 		for _, list := range classes {
-			for _, x := range list {
+			for _, x := range tail(list, rowsPerClass) {
 				if slices.Contains(kinds, x.Kind) && concerns(l, x, e) && (latest == nil || x.Index > latest.Index) {
 					latest = x
 				}

@@ -1,24 +1,23 @@
-package report
+package scene
 
 import (
 	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 )
 
-// lossLines totals the loss reports of all partitions, one line for each way of losing data. It gives no all-clear after a violation.
-func lossLines(l *checkers.Ledger, violated bool) (lines []string) {
+// LossLines totals the loss reports of all partitions, one line for each way of losing data. It gives no all-clear after a violation.
+func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	reports := l.LossReports()
 	for _, kind := range []struct {
 		label   string
 		records func(checkers.LossReport) []checkers.LostRecord
 	}{
-		{"Not mirrored before the failover", func(r checkers.LossReport) []checkers.LostRecord { return notMirrored(l, r) }},
-		{"Truncated from a mirror and not copied again", func(r checkers.LossReport) []checkers.LostRecord { return notCopiedAgain(l, r) }},
+		{"Not mirrored before the failover", func(r checkers.LossReport) []checkers.LostRecord { return notMirrored(r) }},
+		{"Truncated from a mirror and not copied again", func(r checkers.LossReport) []checkers.LostRecord { return r.NotCopiedAgain }},
 		{"Written to the old source after the failover", func(r checkers.LossReport) []checkers.LostRecord { return r.After }},
 		{"Truncated to the last stable offset", func(r checkers.LossReport) []checkers.LostRecord { return r.CutByStop }},
 		{"Discarded at failback", func(r checkers.LossReport) []checkers.LostRecord { return r.Discarded }},
@@ -64,29 +63,9 @@ func lossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	return lines
 }
 
-// notCopiedAgain returns the records that a mirror has truncated although its source had them, and still lacks.
-func notCopiedAgain(l *checkers.Ledger, r checkers.LossReport) (all []checkers.LostRecord) {
-	pt := l.Part(r.Partition)
-	for _, x := range pt.Loss.Recopied.Live {
-		log := l.StandingLog(pt, x.Cluster)
-		if log == nil || log.Mirrors(x.Batch) || x.Batch.Last < log.Start {
-			continue
-		}
-		acknowledged := slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool {
-			return slices.ContainsFunc(cp.Acked, func(a ledger.Ack) bool { return ledger.SameRecords(a.Batch, x.Batch) })
-		})
-		for n, y := range x.Batch.Records {
-			all = append(all, checkers.LostRecord{Cluster: x.Cluster, Offset: x.Batch.OffsetOf(n), Epoch: x.Batch.LeaderEpoch, Key: y.Key,
-				Value: y.Value, Acknowledged: acknowledged})
-		}
-	}
-	return all
-}
-
 // notMirrored returns the records that a failover lost, except those that the destination once had.
-func notMirrored(l *checkers.Ledger, r checkers.LossReport) []checkers.LostRecord {
-	had := notCopiedAgain(l, r)
+func notMirrored(r checkers.LossReport) []checkers.LostRecord {
 	return slices.DeleteFunc(slices.Clone(r.Lost), func(x checkers.LostRecord) bool {
-		return slices.ContainsFunc(had, func(y checkers.LostRecord) bool { return x.Key == y.Key && x.Value == y.Value })
+		return slices.ContainsFunc(r.NotCopiedAgain, func(y checkers.LostRecord) bool { return x.Key == y.Key && x.Value == y.Value })
 	})
 }

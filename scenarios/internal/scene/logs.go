@@ -1,4 +1,4 @@
-package report
+package scene
 
 import (
 	"fmt"
@@ -15,17 +15,17 @@ import (
 	"mirrorsim/scenarios/internal/narrate"
 )
 
-// replicaLog is a log at one moment, with the brokers of one cluster that hold it.
-type replicaLog struct {
-	name    string // cluster/partition
-	brokers []string
-	runs    []format.Run
-	status  string
+// Log is a log at one moment, with the brokers of one cluster that hold it.
+type Log struct {
+	Name    string // cluster/partition
+	Brokers []string
+	Runs    []format.Run
+	Status  string
 }
 
 // logsOf copies the logs of a partition on every cluster. Identical replicas share an entry, and the leader's comes first.
-func logsOf(l *checkers.Ledger, about subject) []replicaLog {
-	var logs []replicaLog
+func logsOf(l *checkers.Ledger, about subject) []Log {
+	var logs []Log
 	for _, p := range l.Partitions() {
 		if partitionSubject(l.Topology.Names, p) == about {
 			for c := range l.Topology.Names.Clusters {
@@ -36,7 +36,7 @@ func logsOf(l *checkers.Ledger, about subject) []replicaLog {
 	return logs
 }
 
-func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []replicaLog) {
+func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []Log) {
 	names := l.Topology.Names
 	leader, epoch := l.Leader(c, p)
 	var brokers []id.Node
@@ -56,7 +56,7 @@ func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []repli
 			broker += "(down)"
 		}
 		if i := slices.IndexFunc(contents, func(other []*record.Batch) bool { return slices.EqualFunc(batches, other, sameBatch) }); i >= 0 {
-			logs[i].brokers = append(logs[i].brokers, broker)
+			logs[i].Brokers = append(logs[i].Brokers, broker)
 			continue
 		}
 		status := "follower"
@@ -65,11 +65,11 @@ func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []repli
 		} else if leader == id.None {
 			status = "no leader"
 		}
-		if state := l.State(c, p); state != record.Unknown && len(logs) == 0 {
-			status += ", " + state.Name(names)
+		if state := narrate.MirrorState(l, c, p); state != "" && len(logs) == 0 {
+			status += ", " + state
 		}
 		contents = append(contents, batches)
-		logs = append(logs, replicaLog{names.Cluster(c) + "/" + names.Partition(p), []string{broker}, inspect.Runs(batches), status})
+		logs = append(logs, Log{names.Cluster(c) + "/" + names.Partition(p), []string{broker}, inspect.Runs(batches), status})
 	}
 	return logs
 }
@@ -104,12 +104,12 @@ func strip(runs []format.Run, around int64) string {
 	}
 }
 
-// logLines formats logs as aligned columns.
-func logLines(logs []replicaLog, around int64) []string {
+// LogLines formats logs as aligned columns.
+func LogLines(logs []Log, around int64) []string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, log := range logs {
-		fmt.Fprintf(w, "  | %s %s\t%s\t%s\n", log.name, strings.ReplaceAll(narrate.List(log.brokers), ", ", ","), strip(log.runs, around), log.status)
+		fmt.Fprintf(w, "  | %s %s\t%s\t%s\n", log.Name, strings.ReplaceAll(narrate.List(log.Brokers), ", ", ","), strip(log.Runs, around), log.Status)
 	}
 	_ = w.Flush() // a strings.Builder does not fail
 	return strings.FieldsFunc(b.String(), func(c rune) bool { return c == '\n' })

@@ -1,0 +1,144 @@
+package scene
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+const (
+	rowsPerClass  = 4 // the most entries of one class that compete for the key events, besides the cited ones
+	clientRowCost = 8 // of each nearer row of a client, for the next one
+)
+
+// query is what a failure says about the events that can explain it.
+type query struct {
+	about   subject
+	cluster id.Cluster   // ledger.NoCluster if it names none
+	offset  int64        // math.MaxInt64 if it names none
+	kinds   []event.Kind // of evidence
+	cited   [2]uint64
+}
+
+// about returns the entries about a partition, its topic and the nodes, newest first.
+func (t *timeline) about(p subject) (all []*entry) {
+	for s, classes := range t.entries {
+		if s == p || s == (subject{p.topic, wholeTopic}) || s == (subject{}) {
+			for _, list := range classes {
+				all = append(all, list...)
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b *entry) int { return cmp.Compare(b.Index, a.Index) })
+	return all
+}
+
+func (q *query) cites(x *entry) bool {
+	return slices.ContainsFunc(q.cited[:], func(i uint64) bool { return i != 0 && (i == x.Index || i == x.lastIndex) })
+}
+
+// explains reports whether x is evidence. Routine events count only on the cluster that failed.
+func (q *query) explains(x *entry) bool {
+	relevant := q.cluster == ledger.NoCluster || x.cluster == q.cluster || x.importance == major
+	return relevant && x.importance != citedOnly && slices.Contains(q.kinds, x.Kind)
+}
+
+// byClient reports whether x is what a client saw, which is a symptom and never the damage itself.
+func (x *entry) byClient() bool {
+	return x.Kind >= event.ProducerIdReceived && x.Kind <= event.MirrorDescribed
+}
+
+// pivot returns the entry that did the damage: the newest that passes the strongest of these tests. It returns nil if none does.
+func (q *query) pivot(entries []*entry) *entry {
+	until := cmp.Or(q.cited[1], math.MaxUint64)
+	evidence := func(x *entry) bool { return x.Index <= until && !x.byClient() && q.explains(x) }
+	local := func(x *entry) bool { return q.cluster == ledger.NoCluster || x.cluster == q.cluster }
+	removes := func(x *entry) bool { return x.Kind == event.Truncated && x.Offset <= q.offset && q.offset <= x.End }
+	for _, test := range []func(*entry) bool{
+		func(x *entry) bool { return q.cites(x) && evidence(x) },
+		func(x *entry) bool { return removes(x) && evidence(x) && x.importance == major },
+		func(x *entry) bool { return removes(x) && evidence(x) },
+		func(x *entry) bool { return q.cites(x) && x.lastIndex >= until && !x.byClient() },
+		func(x *entry) bool { return evidence(x) && local(x) && x.Kind != event.Truncated && !x.repeatsState() },
+	} {
+		if i := slices.IndexFunc(entries, test); i >= 0 {
+			return entries[i]
+		}
+	}
+	return nil
+}
+
+func (x *entry) aboutMetadata() bool {
+	return x.Kind == event.AclChanged || x.Kind == event.ConfigChanged
+}
+
+func (x *entry) repeatsState() bool { return x.Kind == event.StateStored && x.From == x.To }
+
+// rank formats the entries, which are newest first, and returns them oldest first with the index of the pivot. The pivot and the cited
+// events cost nothing, and the nearest evidence of each kind costs little. Other rows cost more the further they are from the pivot.
+// The rows of clients never add to that distance, so that a burst of errors cannot push out its cause.
+func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotIndex uint64) {
+	pivot := q.pivot(entries)
+	if pivot != nil {
+		pivotIndex = pivot.Index
+	}
+	type kindOn struct {
+		kind    event.Kind
+		cause   uint8
+		cluster id.Cluster
+	}
+	repeats, seen := map[class]int{}, map[kindOn]bool{}
+	distance, clientRows := 0, 0
+	for _, x := range nearestFirst(entries, pivot) {
+		needed, explains, rank := x == pivot || q.cites(x), q.explains(x), x.importance
+		if explains {
+			rank = major
+		} else if rank > 0 && pivot != nil && pivot.aboutMetadata() {
+			rank += minor // records and faults say little about an ACL or a config
+		}
+		if !needed && (rank < 0 || repeats[x.class()] >= rowsPerClass) {
+			continue
+		}
+		text := x.format(l)
+		if text == "" {
+			continue
+		}
+		cost := int(rank) + repeats[x.class()]*repeatCost + distance
+		repeats[x.class()]++
+		if x.byClient() {
+			cost += clientRows * clientRowCost
+			clientRows++
+		} else {
+			distance++
+		}
+		if kind := (kindOn{x.Kind, x.Cause, x.cluster}); explains && !seen[kind] {
+			cost, seen[kind] = int(major), true
+		}
+		if needed {
+			cost = 0
+		}
+		rows = append(rows, Row{x.Index, text, cost})
+	}
+	slices.SortFunc(rows, func(a, b Row) int { return cmp.Compare(a.Index, b.Index) })
+	return rows, pivotIndex
+}
+
+// nearestFirst orders entries, which are newest first, by their distance from the pivot. Causes come before it, so an entry after it
+// counts as twice as far.
+func nearestFirst(entries []*entry, pivot *entry) []*entry {
+	at := max(0, slices.Index(entries, pivot))
+	ordered := make([]*entry, 0, len(entries))
+	for before, after := at, at-1; len(ordered) < len(entries); {
+		if after < 0 || before < len(entries) && before-at <= 2*(at-after) {
+			ordered, before = append(ordered, entries[before]), before+1
+		} else {
+			ordered, after = append(ordered, entries[after]), after-1
+		}
+	}
+	return ordered
+}

@@ -1,0 +1,160 @@
+package webpage
+
+import (
+	"fmt"
+	"html"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
+)
+
+func stored(t *testing.T, name string) *format.Scenario {
+	t.Helper()
+	text, err := os.ReadFile("testdata/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := format.Parse(name, text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// terminal returns the summary and the trace that mirrorsim run prints, each on one line.
+func terminal(t *testing.T, s *format.Scenario, o runner.Options) (summary, trace string) {
+	t.Helper()
+	var x report.Summary
+	x.Attach(&o)
+	view, err := report.View{Trace: true}.Attach(&o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Run(s, o)
+	if err == nil {
+		err = view.Finish(r)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return oneLine(x.Text(r)), oneLine(view.Text())
+}
+
+func TestPageAgreesWithTheTerminal(t *testing.T) {
+	failed := 0
+	for seed := uint64(100); seed < 105; seed++ {
+		s := generate.Generate(seed, faults.Swarm)
+		trace, result, err := collect(s, options(t, s, "aligned").WithLevel(seed, faults.Swarm))
+		if err != nil {
+			t.Fatal(err)
+		}
+		f := trace.pinFailures(result)
+		if len(f.Violations) == 0 {
+			continue
+		}
+		failed++
+		summary, rows := terminal(t, s, options(t, s, "aligned").WithLevel(seed, faults.Swarm))
+		lead := f.Violations[0]
+		if want := "VIOLATED " + lead.Property + " (" + lead.Harm.String() + "): " + lead.Sentence; !strings.HasPrefix(summary, oneLine(want)) {
+			t.Errorf("seed %d: the page leads with %s, and the summary is %s", seed, want, summary)
+		}
+		for _, row := range f.KeyEvents {
+			if !strings.Contains(summary, oneLine(row.Text)) {
+				t.Errorf("seed %d: the summary lacks the key event %s", seed, row.Text)
+			}
+		}
+		pin, open := trace.Events[lead.Event], trace.Events[trace.Opening.Event]
+		for _, want := range []string{
+			fmt.Sprintf("#%d %.3fs VIOLATED %s", pin.Index, pin.Seconds, lead.Property),
+			oneLine(fmt.Sprintf("#%d %.3fs %s %s %s", open.Index, open.Seconds, open.Node, open.Role, open.Text)),
+		} {
+			if !strings.Contains(rows, want) {
+				t.Errorf("seed %d: the trace lacks %q", seed, want)
+			}
+		}
+	}
+	if failed < 3 {
+		t.Errorf("only %d runs failed", failed)
+	}
+}
+
+func TestRunThatIsCutShort(t *testing.T) {
+	s := stored(t, "cut-short.scn")
+	summary, _ := terminal(t, s, options(t, s, ""))
+	page, result := render(t, s, options(t, s, ""))
+	for _, text := range []string{summary, oneLine(html.UnescapeString(string(page)))} {
+		for _, want := range []string{"cut short at 88.556s", "9 steps had no response yet", "not copied again: 32",
+			"15.484s b1 coordinator t-0 stores the last mirrored epoch (LME): epoch 12"} {
+			if !strings.Contains(text, want) {
+				t.Errorf("%q is missing from %.3000s", want, text)
+			}
+		}
+		if strings.Contains(text, "REQUEST_TIMED_OUT") || strings.Count(text, "copied again: ") != strings.Count(text, "not copied again: ") {
+			t.Errorf("no request timed out and no record was copied again: %.3000s", text)
+		}
+	}
+	if r := result.Report("", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 || len(r.Refused) != 3 {
+		t.Errorf("cut short %q, unanswered %v, refused %v", r.CutShort, r.Unanswered, r.Refused)
+	}
+}
+
+func TestOpensAtAnUnmetExpectation(t *testing.T) {
+	s, err := format.Parse("x", []byte("scenario x\ncluster A brokers=1\ntopic t on A partitions=2 replicas=1\nclient p producer on A\n"+
+		"produce p A/t-1 2\nuntil leo A/t-1=3 within 1s\nproduce p A/t-0 4\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	trace, result, err := collect(s, options(t, s, ""))
+	if err != nil {
+		t.Fatal(err)
+	}
+	trace.pinFailures(result)
+	if at := trace.Opening; trace.Partitions[at.Partition].Name != "t-1" || !strings.Contains(trace.Events[at.Event].Text, "until leo A/t-1=3") {
+		t.Errorf("the page opens at %+v", trace.Events[at.Event])
+	}
+	if !strings.HasSuffix(result.CutShort, "1 later step did not run") {
+		t.Errorf("cut short: %q", result.CutShort)
+	}
+}
+
+func TestOpensAtTheCauseInBrowser(t *testing.T) {
+	b, s := newBrowser(t), stored(t, "cut-short.scn")
+	page, _ := render(t, s, options(t, s, ""))
+	b.open(page)
+	b.expect("#now", `^#3660 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
+	b.expect("#sequence .lane", "a2 .*b1")
+	b.expect("#timeline text.violation.bold", "^exact-cut$")
+	b.expect("#timeline text.small.request", "^stop stop start start ")
+
+	// The URL keeps the moment.
+	b.do(chromedp.Focus("#key-events summary"), chromedp.KeyEvent(kb.Enter), chromedp.Focus("#key-events p:first-of-type button"),
+		chromedp.KeyEvent(kb.Enter))
+	b.expect("#now", "^#1556 ")
+	var url string
+	for !strings.Contains(url, "#event=1556&") && !t.Failed() {
+		var err error
+		if url, err = chromedp.Run(b.ctx, chromedp.Evaluate[string]("location.href")); err != nil {
+			t.Fatal(url, err)
+		}
+	}
+	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(url), chromedp.WaitReady("#events tr[aria-current]"))
+	b.expect("#now", `^#1556 .*stores the last mirrored epoch \(LME\): epoch 12`)
+
+	s = stored(t, "stuck-partition.scn")
+	page, _ = render(t, s, options(t, s, ""))
+	b.open(page)
+	b.expect("#logs > text.bold", "Cluster B · UNKNOWN, desired stopped, read-only")
+	b.expect("#timeline title", `UNKNOWN for 30\d s`)
+	b.expect("#sequence .lane", "b1")
+}
