@@ -176,7 +176,8 @@ func TestStoredShards(t *testing.T) {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
 		byName := cmpopts.SortSlices(func(a, b sweep.ReachCount) bool { return a.Name < b.Name })
-		if diff := cmp.Diff(released, got, cmpopts.IgnoreUnexported(got), byName); diff != "" {
+		added := cmpopts.IgnoreFields(sweep.SweepFailure{}, "ID", "Seeds")
+		if diff := cmp.Diff(released, got, cmpopts.IgnoreUnexported(got), byName, added); diff != "" {
 			t.Errorf("%s (-release +now):\n%s", base, diff)
 		}
 		if code, out, diag := command(append(args, "--verbose")...); code != want || !strings.Contains(out, released.Simulation) {

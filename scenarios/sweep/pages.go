@@ -26,7 +26,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		return fmt.Errorf("cannot repeat the runs of%s: a stored report never starts a leader; use sweep --report", r.Protocol.LeaderFlag())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
-		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties() + r.aboutFirst()}
+		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties(true) + r.aboutFirst()}
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}
@@ -53,7 +53,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 			return err
 		}
 		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
-			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization(), New: f.New})
+			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization() + ". " + r.seedsText("Seeds: ", f.seeds(), f.Runs, false), New: f.New})
 	}
 	var b strings.Builder
 	if err := index.Write(&b); err != nil {

@@ -106,12 +106,18 @@ type SweepFailure struct {
 	New   string   `json:"new,omitempty"`   // with --allow-known: why the first example is not a known finding
 	Fixes []string `json:"fixes,omitempty"` // with it: the options that remove the known failures which hide this one
 
+	ID    string   `json:"id,omitempty"`    // unique in the sweep: Group, with -2, -3 and so on if harm or protocol divides its runs
+	Seeds []uint64 `json:"seeds,omitempty"` // of its runs, the lowest 1,000; older reports have only Examples
+
 	ShrunkPartly bool   `json:"shrunk_partly,omitempty"` // the minimizer was interrupted or used up its runs
 	NotShrunk    string `json:"not_shrunk,omitempty"`    // why there is no minimized scenario
 }
 
-// keptExamples bounds the examples of a group.
-const keptExamples = 4
+// These bound the examples and the seeds of a group.
+const (
+	keptExamples = 4
+	keptSeeds    = 1000
+)
 
 // standardRuns is from how many runs under faults a sweep must meet the situations as often as they want.
 const standardRuns = 500
@@ -223,7 +229,7 @@ func ofRun(v *checkers.Verdict) SweepProperty {
 func (r *SweepReport) group(x *swept) {
 	p := &x.problems[0]
 	f := &SweepFailure{Property: p.Property, Group: p.Group, Trail: append([]string{}, p.Trail...), Runs: 1, Examples: []uint64{x.seed},
-		Sentence: p.Sentence, Harm: p.Harm, Reproduce: r.reproduce(x.design, x.seed, p.Property)}
+		Seeds: []uint64{x.seed}, Sentence: p.Sentence, Harm: p.Harm, Reproduce: r.reproduce(x.design, x.seed, p.Property)}
 	if worst := runner.Worst(x.result.Verdicts...); worst.Harm > p.Harm && x.known == nil && p.Property != runner.Determinism {
 		f.Harm, f.Worse = worst.Harm, worst.String()
 	}
@@ -280,6 +286,7 @@ func (r *SweepReport) conclude(stopped bool) {
 		r.Coverage[i].Percent = float64(r.Coverage[i].Runs) * 100 / float64(max(r.Runs, 1))
 	}
 	r.countGroups()
+	r.nameGroups()
 	if c := r.Canary; c != nil && c.Seed == nil {
 		r.Short = append(r.Short, c.missed())
 	}
@@ -288,6 +295,18 @@ func (r *SweepReport) conclude(stopped bool) {
 		r.Short = append(r.Short, r.coverageGaps()...)
 	}
 	r.Verdict = narrate.Status(r.status())
+}
+
+// nameGroups gives each group its ID. The groups are in the order of their lowest seeds, so an ID depends on neither shards nor
+// later seeds.
+func (r *SweepReport) nameGroups() {
+	count := map[string]int{}
+	for _, f := range r.Failures {
+		f.ID = f.Group
+		if count[f.Group]++; count[f.Group] > 1 {
+			f.ID += fmt.Sprint("-", count[f.Group])
+		}
+	}
 }
 
 // coverageGaps lists the coverage requirements that a whole sweep with faults has missed.

@@ -78,9 +78,9 @@ func sumFailures(a, b *SweepFailure) *SweepFailure {
 		a, b = b, a
 	}
 	a.Runs += b.Runs
-	a.Examples = append(a.Examples, b.Examples...)
-	slices.Sort(a.Examples)
-	a.Examples = a.Examples[:min(keptExamples, len(a.Examples))]
+	seeds := slices.Concat(a.seeds(), b.seeds())
+	slices.Sort(seeds)
+	a.Seeds, a.Examples = seeds[:min(keptSeeds, len(seeds))], slices.Clone(seeds[:min(keptExamples, len(seeds))])
 	for arm, n := range b.Arms {
 		if a.Arms == nil {
 			a.Arms = map[string]int{}
@@ -88,6 +88,14 @@ func sumFailures(a, b *SweepFailure) *SweepFailure {
 		a.Arms[arm] += n
 	}
 	return a
+}
+
+// seeds returns the seeds that are known of a group.
+func (f *SweepFailure) seeds() []uint64 {
+	if len(f.Seeds) == 0 {
+		return f.Examples
+	}
+	return f.Seeds
 }
 
 func sumReach(a, b SweepReach) SweepReach {

@@ -291,8 +291,10 @@ func TestSweepFilesFailures(t *testing.T) {
 	}
 	want := []*SweepFailure{
 		{Property: "durability", Group: "000a", Trail: []string{}, Runs: 7, Examples: []uint64{0, 1, 2, 3}, Sentence: "first",
+			Seeds:     []uint64{0, 1, 2, 3, 4, 5, 6},
 			Reproduce: "mirrorsim run --seed 0 --faults light --protocol first --simulation " + runner.SimulationVersion()},
 		{Property: "durability", Group: "000b", Trail: []string{}, Runs: 1, Examples: []uint64{7}, Sentence: "other",
+			Seeds:     []uint64{7},
 			Reproduce: "mirrorsim run --seed 7 --faults light --protocol first --simulation " + runner.SimulationVersion()},
 	}
 	if d := cmp.Diff(want, r.Failures); d != "" {

@@ -19,6 +19,8 @@ const (
 	failureLines = 28
 	shownReasons = 4
 	shownRarest  = 3
+	allSeeds     = 100 // up to so many failed runs are all named
+	shownSeeds   = 12  // of each list, in a sweep with more
 )
 
 // Text returns the report for a terminal. Verbose adds every group of failures with its minimized scenario, and the coverage tables.
@@ -57,7 +59,7 @@ func (r *SweepReport) body(verbose bool) string {
 	}
 	b.WriteString(r.harms() + r.violatedProperties(shown))
 	b.WriteString(r.findingsText(verbose))
-	b.WriteString(r.otherProperties())
+	b.WriteString(r.otherProperties(verbose))
 	if c := r.Canary; c != nil && c.Seed != nil {
 		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
 	}
@@ -70,7 +72,7 @@ func (r *SweepReport) body(verbose bool) string {
 	}
 	var advice []string
 	if !verbose {
-		advice = append(advice, "--verbose for every group and its minimized scenario")
+		advice = append(advice, "--verbose for every group with its seeds and minimized scenario")
 	}
 	if !r.HasPages {
 		advice = append(advice, "--report DIR for HTML pages")
@@ -174,12 +176,12 @@ func (r *SweepReport) blindChecks() string {
 func (r *SweepReport) writeFailures(b *strings.Builder, verbose bool) []*SweepFailure {
 	list, lines := r.worstFirst(), 0
 	for i, f := range list {
-		text := f.text(verbose)
+		text := f.text(r.seedsText("  Seeds:     ", f.seeds(), f.Runs, verbose), verbose)
 		if full := text + "\n" + indent(f.Shrunk); f.Shrunk != "" && (verbose || strings.Count(full, "\n") < failureLines/len(list)) {
 			text = full
 		}
 		if lines += strings.Count(text, "\n") + 1; lines > failureLines && i > 0 && !verbose && !r.Doom {
-			b.WriteString(hiddenGroups(list[i:]))
+			b.WriteString(r.hiddenGroups(list[i:]))
 			return list[:i]
 		}
 		b.WriteString(text + "\n")
@@ -187,9 +189,26 @@ func (r *SweepReport) writeFailures(b *strings.Builder, verbose bool) []*SweepFa
 	return list
 }
 
-func hiddenGroups(list []*SweepFailure) string {
+// seedsText lists the known seeds of some runs, and counts those that it leaves out.
+func (r *SweepReport) seedsText(label string, seeds []uint64, runs int, verbose bool) string {
+	if r.Violated > allSeeds && !verbose {
+		seeds = seeds[:min(len(seeds), shownSeeds)]
+	}
+	var list []string
+	for _, seed := range seeds {
+		list = append(list, fmt.Sprint(seed))
+	}
+	if runs > len(seeds) {
+		list = append(list, fmt.Sprintf("and %d more", runs-len(seeds)))
+	}
+	return labelled(label, list)
+}
+
+func (r *SweepReport) hiddenGroups(list []*SweepFailure) string {
+	var seeds []uint64
 	runs, unminimized := 0, 0
 	for _, f := range list {
+		seeds = append(seeds, f.seeds()...)
 		if runs += f.Runs; f.Shrunk == "" {
 			unminimized++
 		}
@@ -198,10 +217,11 @@ func hiddenGroups(list []*SweepFailure) string {
 	if unminimized > 0 {
 		text += fmt.Sprintf(" (%d not minimized)", unminimized)
 	}
-	return text + ".\n"
+	slices.Sort(seeds)
+	return text + ".\n" + r.seedsText("  Seeds:     ", seeds, runs, false)
 }
 
-func (f *SweepFailure) text(verbose bool) string {
+func (f *SweepFailure) text(seeds string, verbose bool) string {
 	var b strings.Builder
 	label := fmt.Sprintf("VIOLATED %s (%v)", f.Property, f.Harm)
 	if f.Property == runner.Expectation {
@@ -212,7 +232,7 @@ func (f *SweepFailure) text(verbose bool) string {
 	if f.New != "" {
 		label = "NEW: " + label
 	}
-	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, checkers.Several(f.Runs, "run", "runs"), f.Group, f.minimization())
+	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, checkers.Several(f.Runs, "run", "runs"), cmp.Or(f.ID, f.Group), f.minimization())
 	for _, p := range checkers.Properties() {
 		if p.ID == f.Property {
 			narrate.WriteFolded(&b, "  Property:  ", p.Doc)
@@ -230,8 +250,8 @@ func (f *SweepFailure) text(verbose bool) string {
 		narrate.WriteFolded(&b, "  Why new:   ", f.New)
 	}
 	fmt.Fprintf(&b, "  Reproduce: %s\n", cmp.Or(f.Reproduce, fmt.Sprint("in Go, with seed ", f.Examples[0])))
+	b.WriteString(seeds)
 	if verbose {
-		fmt.Fprintf(&b, "  Seeds: %s\n", strings.Trim(fmt.Sprint(f.Examples), "[]"))
 		var arms []string
 		for _, name := range slices.Sorted(maps.Keys(f.Arms)) {
 			arms = append(arms, fmt.Sprint(name, " ", f.Arms[name]))
@@ -300,22 +320,24 @@ func (r *SweepReport) protocolOf(seed uint64) runner.ReportProtocol {
 }
 
 // otherProperties says how far the sweep supports the properties that it did not violate.
-func (r *SweepReport) otherProperties() string {
+func (r *SweepReport) otherProperties(verbose bool) string {
 	if r.Runs == 0 {
 		return ""
 	}
 	inRuns := func(id string, n int) string { return id + " (" + checkers.Several(n, "run", "runs") + ")" }
-	var holding, excused, rarest, unexercised, undecided []string
+	var held, violated int
+	var excused, rarest, unexercised, undecided []string
 	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return a.Exercised - b.Exercised }) {
 		switch status := p.status(); {
 		case status == checkers.Violated:
+			violated++
 			continue
 		case status == checkers.Unknown:
 			undecided = append(undecided, p.ID)
 		case status == checkers.NotExercised:
 			unexercised = append(unexercised, p.ID)
-		case p.NotPromised == 0:
-			holding = append(holding, p.ID)
+		default:
+			held++
 		}
 		if p.NotPromised > 0 {
 			excused = append(excused, inRuns(p.ID, p.NotPromised))
@@ -324,8 +346,27 @@ func (r *SweepReport) otherProperties() string {
 			rarest = append(rarest, inRuns(p.ID, p.Exercised))
 		}
 	}
-	return fmt.Sprintf("%d of %d properties hold.\n", len(holding), len(r.Properties)) + labelled("Excused (outside the fault model): ", excused) +
-		labelled("Not exercised: ", unexercised) + labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+	text := propertyCounts(held, violated, len(undecided), len(unexercised)) + labelled("Excused (outside the fault model): ", excused)
+	if verbose {
+		text += labelled("Not exercised: ", unexercised)
+	}
+	return text + labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+}
+
+// propertyCounts leads with the violations, so that properties which the runs never reached do not read as failures.
+func propertyCounts(held, violated, undecided, unexercised int) string {
+	text := "No property was violated."
+	if violated > 0 {
+		text = checkers.Several(violated, "property was", "properties were") + " violated."
+	}
+	text += fmt.Sprintf(" Checked without a violation: %d.", held)
+	if undecided > 0 {
+		text += fmt.Sprintf(" Undecided: %d.", undecided)
+	}
+	if unexercised > 0 {
+		text += fmt.Sprintf(" Not exercised by these runs: %d.", unexercised)
+	}
+	return text + "\n"
 }
 
 // labelled returns a list after a label, wrapped between items, or "" for an empty list.
