@@ -30,8 +30,9 @@ type guideFlags struct {
 func guideCommand(asJSON *bool) *cobra.Command {
 	f := &guideFlags{json: asJSON}
 	c := &cobra.Command{
-		Use:   "guide",
-		Short: "Experimental: extend generated runs from rarely seen states",
+		Use:    "guide",
+		Hidden: true,
+		Short:  "Experimental: extend generated runs from rarely seen states",
 		Long: `guide is experimental: it has not found failures faster than sweep. Prefer sweep.
 
 It runs generated scenarios and keeps snapshots of runs that reach a rare state. About half of its runs continue

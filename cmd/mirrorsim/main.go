@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -25,6 +26,9 @@ const (
 )
 
 const exitStatusHelp = "Exit status: 0 passed, 1 failed, 2 bad input, 3 internal error, 4 inconclusive or interrupted."
+
+const protocolHelp = `Which --protocol: aligned for runbooks (what real brokers would do), hardened to test a leader or a rule (our fixes).
+first, which is ours too, is the default of run and sweep.`
 
 // status is an error that has been told already and only sets the exit status.
 type status int
@@ -51,14 +55,14 @@ func execute(ctx context.Context, args []string, out, diag io.Writer) int {
 	if word := redirectedInto(args, out, diag); word != "" {
 		for _, w := range []io.Writer{diag, out} {
 			if redirectedInto(args, w) == "" { // even the refusal would damage the file
-				fmt.Fprintf(w, "mirrorsim: the command's redirected output would overwrite %s; use a different path\n", word)
+				fmt.Fprintf(&escapingWriter{w: w}, "mirrorsim: the command's redirected output would overwrite %s; use a different path\n", word)
 				break
 			}
 		}
 		return exitBadInput
 	}
 	checked := &checkedWriter{w: out}
-	code := dispatch(ctx, args, checked, diag)
+	code := dispatch(ctx, args, &escapingWriter{w: checked}, &escapingWriter{w: diag})
 	if checked.err != nil && code != exitInternal {
 		fmt.Fprintf(diag, "mirrorsim: cannot write to standard output: %v\n", reason(checked.err))
 		return exitBadInput
@@ -109,6 +113,8 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
   mirrorsim sweep --faults light --protocol hardened   check 500 random scenarios
   mirrorsim plan --example                             print a failover plan to adapt to your clusters
 
+` + protocolHelp + `
+
 ` + exitStatusHelp,
 		Args:              cobra.ArbitraryArgs, // so that commandMissing sees them
 		RunE:              commandMissing,
@@ -134,6 +140,8 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 	return root
 }
 
+var numberedGroup = regexp.MustCompile(`^[0-9a-f]{4}-[0-9]+$`)
+
 // checkCommandLine runs before every command.
 func checkCommandLine(c *cobra.Command, args []string) error {
 	if err := nothingEmpty(c, args); err != nil {
@@ -143,6 +151,12 @@ func checkCommandLine(c *cobra.Command, args []string) error {
 	const maxJobs = 1024
 	if jobs, err := c.Flags().GetInt("jobs"); err == nil && jobs > maxJobs {
 		if err := c.Flags().Set("jobs", fmt.Sprint(maxJobs)); err != nil {
+			return err
+		}
+	}
+	// A sweep numbers the groups that share a hash. One run has only the hash.
+	if group, err := c.Flags().GetString("group"); err == nil && numberedGroup.MatchString(group) {
+		if err := c.Flags().Set("group", group[:4]); err != nil {
 			return err
 		}
 	}
@@ -202,9 +216,10 @@ func printJSON(out io.Writer, v any) {
 	}
 }
 
-// The default revision and the reason for it, for a command that generates its scenarios and for one that is given one.
+// The default revision and its alternatives, for a command that generates its scenarios and for one that is given one.
 const (
-	ofSeeds    = runner.DefaultRevision + ",\nours, so that an ordinary failover and failback pass; only hardened is meant to pass with faults"
+	ofSeeds = runner.DefaultRevision + ",\nours, so that an ordinary failover and failback pass;\n" +
+		"use aligned for what real brokers would do, and hardened, which has all our fixes, to test a leader or a rule"
 	ofScenario = "the scenario's, else " + ofSeeds
 )
 

@@ -12,7 +12,7 @@ import (
 // newBar is a progress bar with rate and time to go, which is drawn if w is a terminal and not at all otherwise.
 func newBar(w io.Writer, most int, what string) *progressbar.ProgressBar {
 	return progressbar.NewOptions(most,
-		progressbar.OptionSetWriter(w),
+		progressbar.OptionSetWriter(unescaped(w)),
 		progressbar.OptionSetVisibility(isTerminal(w)),
 		progressbar.OptionSetDescription(what),
 		progressbar.OptionShowCount(),
@@ -25,7 +25,7 @@ func newBar(w io.Writer, most int, what string) *progressbar.ProgressBar {
 }
 
 func isTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
+	f, ok := unescaped(w).(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 

@@ -45,6 +45,7 @@ network partitions and other faults to a SCENARIO.
 
 To see inside a run, --trace lists its messages and events, and --at shows every replica, mirror, fault and message in
 flight at one moment. Together they show the trace up to that moment. Neither changes the run.
+PREPARING and LOG_ALIGNMENT are one state: aligned prints the second name, and a scenario may use either.
 
 --leader runs another partition leader in place of the built-in one. Options that belong to the leader are then refused.
 A file that was stored from such a run needs the same --leader again; a file never starts a program.
@@ -80,7 +81,7 @@ A file that was stored from such a run needs the same --leader again; a file nev
 	f.what.design.addLeader(c)
 	addStrict(c, &f.strict)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
-	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every event, property and lost record (with --quiet, no events);\n"+
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every event and lost record, and name every property, exercised or not (with --quiet, no events);\n"+
 		"with --trace or --at, include idle fetches, heartbeats and internal topics")
 	c.Flags().BoolVar(&f.view.Trace, "trace", false, "print the messages between the events")
 	c.Flags().StringVar(&f.view.At, "at", "", "print the state at a `MOMENT`: a time such as 43.05s, an event number, or violation")

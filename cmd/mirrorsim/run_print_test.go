@@ -143,3 +143,38 @@ func TestAdviceOmitsARefusedStop(t *testing.T) {
 	_, out, _ := command("run", "failed-and-never-stopped", "--protocol", "aligned")
 	wantInOrder(t, strings.Join(strings.Fields(out), " "), "cannot be stopped", "a stop would need stop-from=any")
 }
+
+func TestUnexercisedPropertiesAreNamedOnlyWithVerbose(t *testing.T) {
+	for _, args := range []string{"run", "run --quiet", "sweep --count 1"} {
+		_, out, _ := command(strings.Fields(args)...)
+		_, verbose, _ := command(strings.Fields(args + " --verbose")...)
+		if !strings.Contains(strings.ToLower(out), "not exercised") || strings.Contains(out, "Not exercised: ") ||
+			!strings.Contains(verbose, "Not exercised: ") {
+			t.Errorf("%s prints:\n%s\nand with --verbose:\n%s", args, out, verbose)
+		}
+	}
+}
+
+func TestTraceIsReadable(t *testing.T) {
+	_, out, _ := command("run", "F4", "--protocol", "hardened", "--trace")
+	wantInOrder(t, out, "adminRequest=1", "bumped to 1114112, the first of a range", "\nholds: ")
+	for _, text := range []string{"Key events", "Logs at", " number=", " cut=", " agreed"} {
+		if strings.Contains(out, text) {
+			t.Errorf("the trace has %q", text)
+		}
+	}
+}
+
+func TestGuideIsHidden(t *testing.T) {
+	_, help, _ := command("--help")
+	if _, out, _ := command("guide", "--help"); strings.Contains(help, "guide") || !strings.Contains(out, "guide is experimental") {
+		t.Errorf("the help is:\n%s\nand that of guide:\n%s", help, out)
+	}
+}
+
+func TestNumberedGroupIsAccepted(t *testing.T) {
+	_, want, wantDiag := command("shrink", "F1", "--group", "df29")
+	if _, got, diag := command("shrink", "F1", "--group", "df29-2"); got != want || diag != wantDiag {
+		t.Errorf("got %s%s, want %s%s", got, diag, want, wantDiag)
+	}
+}

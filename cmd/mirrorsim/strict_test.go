@@ -68,15 +68,15 @@ func TestWarningsInPagesAndReplays(t *testing.T) {
 
 func TestExcusedAndUnexercisedAreNamed(t *testing.T) {
 	page, history := t.TempDir()+"/run.html", t.TempDir()+"/run.jsonl"
-	for _, line := range []string{"run E3 --report " + page + " --history " + history, "check " + history, "scenarios verify E3"} {
+	for _, line := range []string{"run E3 -v --report " + page + " --history " + history, "check -v " + history, "scenarios verify E3"} {
 		wantOutput(t, line, 0, "Excused ", "durability", "unclean", "Not exercised: ", "group-offset")
 		wantOutput(t, line+" --json", 0, `{"property":"durability","why":"`)
 	}
-	if html := contentOf(t, page); !strings.Contains(html, "Excused ") || !strings.Contains(html, "Not exercised: ") {
+	if html := contentOf(t, page); !strings.Contains(html, "Excused ") || !strings.Contains(html, "Properties not exercised: ") {
 		t.Error("the page does not name them")
 	}
 	wantOutput(t, "merge --verbose "+storedBfedb13+"holds-shard-0.json "+storedBfedb13+"holds-shard-1.json", 0,
-		"Excused (outside the fault model): ", "durability (22 runs)", "35 of 40 properties hold", "not recorded")
+		"Excused (outside the fault model): ", "durability (22 runs)", "No property was violated. Checked without a violation: ", "not recorded")
 }
 
 func TestSweepCountsExercisedRuns(t *testing.T) {
