@@ -20,6 +20,7 @@ type Reporter struct {
 type row struct {
 	occasions, violated, excused uint64 // violated: without an excuse
 	blind                        uint64 // occasions on which damage would have excused a derived check
+	detected                     uint64 // the event after which a violation first counted; 0 if none did
 	kept                         []Violation
 	excuses                      []Violation // kept ones that were excused
 	why                          string      // the first excuse
@@ -134,6 +135,9 @@ func (r *Reporter) locate(l *Ledger, e *event.Event) {
 	r.unlocated = false
 	site := property.Site{Check: e.Kind.String(), Cluster: l.ClusterOfEvent(e), Partition: e.Partition}
 	for i := range r.rows {
+		if x := &r.rows[i]; x.violated > 0 && x.detected == 0 {
+			x.detected = e.Index
+		}
 		for k := range r.rows[i].kept {
 			if v := &r.rows[i].kept[k]; v.Site.Check == "" {
 				v.Site = site

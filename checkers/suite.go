@@ -152,6 +152,15 @@ func (s *Suite) Fallen() int {
 	return n
 }
 
+// DetectedAt returns the index of the event that first revealed a violation of the named property. It returns 0 if no event did,
+// which includes a violation that only Finish has found.
+func (s *Suite) DetectedAt(name string) uint64 {
+	if i := slices.IndexFunc(property.Table[:], func(p Property) bool { return p.ID == name }); i >= 0 {
+		return s.reporter.rows[i].detected
+	}
+	return 0
+}
+
 // Count is how many violations of a property there are so far that count: those without an excuse.
 func (s *Suite) Count(p ID) uint64 { return s.reporter.rows[p].violated }
 

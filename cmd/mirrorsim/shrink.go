@@ -38,7 +38,7 @@ func (f *failingRun) add(c *cobra.Command, groupUsage string, run func(ctx conte
 		return interruptible(c, run)
 	}
 	f.what.add(c, faultsGenerated)
-	c.Flags().StringVar(&f.property, "property", "", "select the violation of `PROPERTY` (default: the run's first failure)")
+	c.Flags().StringVar(&f.property, "property", "", "select the violation of `PROPERTY` (default: the failure that run prints first)")
 	c.Flags().StringVar(&f.group, "group", "", groupUsage+": the `HEX` ID that sweep and run --json print")
 }
 

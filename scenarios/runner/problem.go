@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"hash/fnv"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -99,6 +100,38 @@ func (r *Result) Problems() []Problem {
 		list = append(list, Unmet(f))
 	}
 	return list
+}
+
+// Ranked returns every failure of a finished run in the order in which `mirrorsim run` prints them. The first is the run's lead.
+// Properties are ordered by their worst harm and then by detection, and the violations of one property by harm. Unmet expectations
+// come last.
+func (r *Result) Ranked() []Problem {
+	violated := slices.DeleteFunc(slices.Clone(r.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
+	detected := func(v checkers.Verdict) uint64 { return cmp.Or(r.detected[v.Property], math.MaxUint64) }
+	slices.SortStableFunc(violated, func(a, b checkers.Verdict) int {
+		return cmp.Or(cmp.Compare(Worst(b).Harm, Worst(a).Harm), cmp.Compare(detected(a), detected(b)))
+	})
+	var list []Problem
+	for _, v := range violated {
+		first := len(list)
+		for _, x := range v.Violations {
+			list = append(list, r.problem(&v, &x))
+		}
+		slices.SortStableFunc(list[first:], func(a, b Problem) int { return cmp.Compare(b.Harm, a.Harm) })
+	}
+	for _, f := range r.Failures {
+		list = append(list, Unmet(f))
+	}
+	return list
+}
+
+// detections returns the events at which the suite noticed the violated properties of r.
+func detections(suite *checkers.Suite, r *Result) map[string]uint64 {
+	at := map[string]uint64{}
+	for _, name := range r.ViolatedProperties() {
+		at[name] = suite.DetectedAt(name)
+	}
+	return at
 }
 
 // problem assigns a violation to its group, which depends on neither names nor the wording of the violation.

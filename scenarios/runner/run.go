@@ -76,6 +76,8 @@ type Result struct {
 	points  []pointReached // in order, for the groups of failures
 	cluster []id.Cluster   // by node
 
+	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
+
 	outOfScope []int // the lines of the checks that do not apply to this protocol
 }
 
@@ -202,7 +204,7 @@ func (r *Execution) Finish() {
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
 	res.Refused = r.refusals()
-	res.points, res.cluster = r.watch().points, r.Cluster
+	res.points, res.cluster, res.detected = r.watch().points, r.Cluster, detections(r.watch().suite, res)
 	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
 	res.Deliveries, res.Events, res.Choices = r.World.Count()
 	for _, x := range r.watch().invariants {

@@ -26,7 +26,7 @@ type ShrinkOptions struct {
 	Net     sim.Network    // of the failing run
 	Runs    int            // at most, besides those that drop set lines from the result; 0: DefaultShrinkRuns
 	Found   string         // how the failure was found: the command that repeats it
-	// Property and Group name the failure that is kept; empty: any, the first one of the run.
+	// Property and Group name the failure that is kept; empty: any, the first one of [runner.Result.Ranked].
 	Property, Group string
 	Progress        func(ShrinkProgress)
 	Invariants      []runner.Invariant // checked in addition to the built-in properties
@@ -74,8 +74,9 @@ func (e *UnrepeatableError) Error() string {
 
 // Shrink makes a failing scenario small, by delta debugging over its deviations and steps and by simpler acts, smaller
 // topology and fewer settings in turn, until none of it gets it any smaller. What is left fails by the same property in
-// the same group. When the context is done, the answer is the best so far. The error is a *NoFailureError, an
-// *UnrepeatableError, the context's before there was anything to answer, or that of Run.
+// the same group with the same harm, and has no worse violation that the original run lacks. When the context is done, the answer
+// is the best so far. The error is a *NoFailureError, an *UnrepeatableError, the context's before there was anything to answer,
+// or that of Run.
 // An expectation that fails only under a perturbed schedule or background faults keeps all other steps.
 func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, error) {
 	var err error
@@ -87,12 +88,11 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	if err != nil {
 		return nil, err
 	}
-	original := k.last
 	k.minimize()
 	k.dropSets()
-	out := &Shrunk{Scenario: k.best, Problem: k.last, Original: original, Runs: k.runs, Before: first, After: sizeOf(k.best),
+	out := &Shrunk{Scenario: k.best, Problem: k.last, Original: k.target.Problem, Runs: k.runs, Before: first, After: sizeOf(k.best),
 		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil, Hung: k.hung}
-	out.Scenario.Name, out.Scenario.Story = s.Name+"-shrunk", out.story(o.Found)
+	out.Scenario.Name, out.Scenario.Story = s.Name+"-shrunk", out.story(o.Found, k.lead)
 	// What the original claims, such as a reproduction on brokers, need not be true of the result.
 	out.Scenario.Title, out.Scenario.Evidence, out.Scenario.Finding = format.Text{}, format.Text{}, nil
 	out.Scenario.Fix, out.Scenario.Cost = format.Text{}, format.Text{}
@@ -110,14 +110,15 @@ type shrinker struct {
 	taken   int // how often something smaller was found
 	seen    map[[sha256.Size]byte]bool
 
-	property, group string // what is kept
-	best            *format.Scenario
-	last            runner.Problem // of best's run
+	target target
+	best   *format.Scenario
+	last   runner.Problem // the target in best's run
+	lead   runner.Problem // of best's run
 }
 
 // minimize reduces the schedule and, where that keeps the cause, the rest of the scenario.
 func (k *shrinker) minimize() {
-	if k.options.ScheduleOnly || k.property == runner.Expectation {
+	if k.options.ScheduleOnly || k.target.Property == runner.Expectation {
 		// If perturbations cause an unmet expectation, removing other steps would only make it fail for another reason.
 		k.perturbations()
 		if k.options.ScheduleOnly || len(k.best.Schedule) > 0 || slices.ContainsFunc(k.best.Steps, format.Step.IsBackgroundFault) {
@@ -155,6 +156,9 @@ func (k *shrinker) passes() {
 		k.acts()
 		k.topology()
 		k.values()
+		if k.taken == before { // a wait is a last resort: it would fix the timing that the other passes can still change
+			k.padding()
+		}
 		again = k.taken > before
 	}
 }
@@ -179,7 +183,7 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	if err != nil {
 		return Size{}, err
 	}
-	k.property, k.group, k.last = problem.Property, problem.Group, problem
+	k.target, k.last, k.lead = newTarget(first, problem), problem, first.Ranked()[0]
 	k.best = runner.Baked(s, k.options.Design, first)
 	k.best.Wrong, k.best.ScheduleNote, k.best.EndNote = nil, "", ""
 	k.runs = 2
@@ -196,7 +200,7 @@ func (k *shrinker) onlyExpect(r *runner.Result) {
 	k.best.Expect = nil
 	for _, f := range r.Failures {
 		at := slices.IndexFunc(all, func(e format.Expect) bool { return e.Line == f.Line && e.String() == f.Text })
-		if k.property == runner.Expectation && at >= 0 && runner.Unmet(f).Group == k.group {
+		if k.target.Property == runner.Expectation && at >= 0 && runner.Unmet(f).Group == k.target.Group {
 			k.best.Expect = append(slices.DeleteFunc(slices.Clone(all[:at]), func(e format.Expect) bool {
 				return !epochName.MatchString(f.Text) || !epochName.MatchString(e.String())
 			}), all[at])
@@ -220,26 +224,36 @@ func (k *shrinker) try(c *format.Scenario) bool {
 		return false
 	}
 	k.runs++
-	r, err := runner.Run(parsed, runner.Options{Protocol: k.options.Design.Config, CrossCheck: k.property == checkers.Crossed.String(),
-		Invariants: k.options.Invariants, Stop: k.interrupted})
-	failed := false
-	if err == nil && r.Hung() { // each further hang would cost seconds
-		k.most, k.hung = k.runs, true
-	}
-	if err == nil && !r.Stopped {
-		var problem runner.Problem
-		problem, failed = r.Find(k.property, k.group)
-		if failed = failed && (k.options.Keep == nil || k.options.Keep(parsed, r)); failed {
-			parsed.Schedule = r.Deviations // without those that did not apply
-			k.best, k.last = parsed, problem
-			k.taken++
-		}
-	}
+	failed := k.take(parsed)
 	if k.options.Progress != nil {
 		size := sizeOf(k.best)
 		k.options.Progress(ShrinkProgress{k.runs, k.most, size.Steps, size.Deviations})
 	}
 	return failed
+}
+
+// take runs c, and makes it the best scenario if it has the target.
+func (k *shrinker) take(c *format.Scenario) bool {
+	r, err := runner.Run(c, k.runOptions())
+	if err != nil {
+		return false
+	}
+	if r.Hung() { // each further hang would cost seconds
+		k.most, k.hung = k.runs, true
+	}
+	problem, found := k.target.in(r)
+	if r.Stopped || !found || k.options.Keep != nil && !k.options.Keep(c, r) {
+		return false
+	}
+	c.Schedule = r.Deviations // without those that did not apply
+	k.best, k.last, k.lead = c, problem, r.Ranked()[0]
+	k.taken++
+	return true
+}
+
+// runOptions enable every check that `mirrorsim run` does, because any of them can outrank the target.
+func (k *shrinker) runOptions() runner.Options {
+	return runner.Options{Protocol: k.options.Design.Config, CrossCheck: true, Invariants: k.options.Invariants, Stop: k.interrupted}
 }
 
 // known tells whether this candidate was tried before.
@@ -254,8 +268,11 @@ func (k *shrinker) known(text []byte, schedule []choice.Deviation) bool {
 func sizeOf(s *format.Scenario) Size { return Size{len(s.Unroll()) - 1, len(s.Schedule)} }
 
 // story is what stands at the head of the shrunk file.
-func (x *Shrunk) story(found string) string {
+func (x *Shrunk) story(found string, lead runner.Problem) string {
 	text := fmt.Sprintf("This minimized run: %v.\nThe original run: %v.\n", headline(x.Problem), headline(x.Original))
+	if !alike(lead, x.Problem) {
+		text += fmt.Sprintf("Both runs have another failure of %s, which `mirrorsim run` prints first.\n", lead.Property)
+	}
 	if found != "" {
 		text += "Found by: " + found + "\n"
 	}

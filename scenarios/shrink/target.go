@@ -8,26 +8,55 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// meant returns the first problem of that property and group, "" any, or else a *NoFailureError. leftOut, which may be nil, selects
-// the expectations on the calm schedule, which do not count.
+// meant returns the highest-ranked problem of that property and group, either of which may be empty, or else a *NoFailureError.
+// leftOut, which may be nil, selects the expectations on the default schedule, which do not count.
 func meant(r *runner.Result, name, property, group string, leftOut func(*runner.Problem) bool) (runner.Problem, error) {
 	e := &NoFailureError{Name: name, Property: property, Group: group}
 	if r.Hung() {
 		e.Hang = r.Breach
 	}
-	for _, p := range r.Problems() {
+	for _, p := range r.Ranked() {
 		if leftOut != nil && leftOut(&p) {
 			e.Calm = true
 			continue
 		}
-		if x, found := r.Find(p.Property, cmp.Or(group, p.Group)); found && p.Property == cmp.Or(property, p.Property) {
-			return x, nil
+		if p.Property == cmp.Or(property, p.Property) && p.Group == cmp.Or(group, p.Group) {
+			return p, nil
 		}
 		if !slices.Contains(e.Fails, p.Property) {
 			e.Fails = append(e.Fails, p.Property)
 		}
 	}
 	return runner.Problem{}, e
+}
+
+// target is the failure that minimizing keeps.
+type target struct {
+	runner.Problem
+	ahead []runner.Problem // the failures that outrank it in the original run
+}
+
+func newTarget(r *runner.Result, p runner.Problem) target {
+	ranked := r.Ranked()
+	return target{p, ranked[:slices.IndexFunc(ranked, func(q runner.Problem) bool { return alike(p, q) })]}
+}
+
+// in returns the target as the run r has it. It must have the same harm, and only failures that outranked it in the original run
+// may outrank it. So the lead stays the lead, and no smaller run has a violation that is worse than those of the original.
+func (t target) in(r *runner.Result) (runner.Problem, bool) {
+	for _, p := range r.Ranked() {
+		if alike(p, t.Problem) {
+			return p, true
+		}
+		if !slices.ContainsFunc(t.ahead, func(q runner.Problem) bool { return q.Property == p.Property && q.Harm >= p.Harm }) {
+			break
+		}
+	}
+	return runner.Problem{}, false
+}
+
+func alike(p, q runner.Problem) bool {
+	return p.Property == q.Property && p.Group == q.Group && p.Harm == q.Harm
 }
 
 // NoFailureError says that a run does not fail, or not in the way that is asked for.

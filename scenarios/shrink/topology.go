@@ -119,6 +119,7 @@ func (k *shrinker) plainMirror(i int) {
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Exclude = nil })
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].ExcludeConfigs = nil })
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Acls = nil })
+	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Groups = nil })
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Absent = false })
 }
 

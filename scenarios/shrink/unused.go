@@ -61,7 +61,7 @@ func (k *shrinker) dropSets() {
 	if want, err := run(k.best.Sets); err == nil {
 		k.best.Sets = reduce(k.best.Sets, func(kept []format.Set) bool {
 			got, err := run(kept)
-			return err == nil && !got.Stopped && fmt.Sprint(got.Problems()) == fmt.Sprint(want.Problems())
+			return err == nil && !got.Stopped && fmt.Sprint(got.Ranked()) == fmt.Sprint(want.Ranked())
 		})
 	}
 }

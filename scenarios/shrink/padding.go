@@ -1,0 +1,92 @@
+package shrink
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// padding replaces each step that only passes time with a wait, and joins adjacent waits. The other passes can then drop the
+// topics, mirrors and clients that the step named.
+func (k *shrinker) padding() {
+	begins := k.stepTimes()
+	for i := len(begins) - 2; i >= 0; i-- { // a replacement leaves the times of the earlier steps as they are
+		var earlier id.Duration
+		if i > 0 {
+			earlier = begins[i-1]
+		}
+		for _, wait := range waitsFor(k.best.Steps[i], earlier, begins[i], begins[i+1]) {
+			if k.tryInPlaceOf(i, 1, wait) {
+				break
+			}
+		}
+	}
+	for i := len(k.best.Steps) - 2; i >= 0; i-- {
+		first, second := k.best.Steps[i], k.best.Steps[i+1]
+		a, firstWaits := first.Do.(*format.Wait)
+		b, secondWaits := second.Do.(*format.Wait)
+		if firstWaits && secondWaits && second.When == (format.When{}) {
+			k.tryInPlaceOf(i, 2, format.Step{When: first.When, Do: &format.Wait{For: a.For + b.For}})
+		}
+	}
+}
+
+// stepTimes returns the time at which each step of the best scenario begins, followed by the end of the run. A step that never
+// begins has the time of the next one.
+func (k *shrinker) stepTimes() []id.Duration {
+	if k.over() {
+		return nil
+	}
+	k.runs++
+	const never = -1
+	times := slices.Repeat([]id.Duration{never}, len(k.best.Steps)+1)
+	o := k.runOptions()
+	o.Story = &runner.Hooks{
+		Step: func(r *runner.Execution, number int, _ string) {
+			if times[number-1] == never { // the steps of a repeat share its number
+				times[number-1] = r.World.Now()
+			}
+		},
+		End: func(r *runner.Execution) { times[len(times)-1] = r.World.Now() },
+	}
+	if _, err := runner.Run(k.best, o); err != nil {
+		return nil
+	}
+	for i := len(times) - 2; i >= 0; i-- {
+		if times[i] == never {
+			times[i] = times[i+1]
+		}
+	}
+	return times
+}
+
+// waitsFor returns the waits that could stand for a step which lasts from begin to end, the most readable first. A plain wait
+// also covers the step's delay, which is counted from the given earlier time.
+func waitsFor(step format.Step, earlier, begin, end id.Duration) []format.Step {
+	if step.When == (format.When{}) {
+		earlier = begin
+	}
+	if _, waits := step.Do.(*format.Wait); waits || end == earlier {
+		return nil
+	}
+	return []format.Step{
+		{Do: &format.Wait{For: (end - earlier + id.Second - 1) / id.Second * id.Second}},
+		{Do: &format.Wait{For: end - earlier}},
+		{When: step.When, Do: &format.Wait{For: end - begin}},
+	}
+}
+
+// tryInPlaceOf tries the best scenario with one wait in place of n steps from index i on.
+func (k *shrinker) tryInPlaceOf(i, n int, wait format.Step) bool {
+	c := *k.best
+	c.Steps = slices.Replace(slices.Clone(c.Steps), i, i+n, wait)
+	moved := withExpect(&c, func(steps int) (int, bool) {
+		if steps <= i {
+			return steps, true
+		}
+		return max(steps-n, i) + 1, steps > i+n
+	})
+	return moved != nil && k.try(moved)
+}
