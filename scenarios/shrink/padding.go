@@ -8,10 +8,19 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// padding replaces each step that only passes time with a wait, and joins adjacent waits. The other passes can then drop the
-// topics, mirrors and clients that the step named.
+// padding replaces the steps that only pass time with waits. The other passes can then drop the topics, mirrors and clients that
+// those steps named.
 func (k *shrinker) padding() {
-	begins := k.stepTimes()
+	begins, before := k.stepTimes(), k.taken
+	k.replaceByWaits(begins)
+	if n := len(begins); k.taken == before && n > 1 {
+		k.endWithWait(begins[n-1] - begins[n-2])
+	}
+	k.joinWaits()
+}
+
+// replaceByWaits tries a wait in place of each step, given the result of stepTimes.
+func (k *shrinker) replaceByWaits(begins []id.Duration) {
 	for i := len(begins) - 2; i >= 0; i-- { // a replacement leaves the times of the earlier steps as they are
 		var earlier id.Duration
 		if i > 0 {
@@ -23,6 +32,26 @@ func (k *shrinker) padding() {
 			}
 		}
 	}
+}
+
+// endWithWait drops the steps that only keep the run from coming to rest. It appends a wait for as long as the run went on after
+// its last step began, and keeps the wait only if another step can then go.
+func (k *shrinker) endWithWait(tail id.Duration) {
+	steps := k.best.Steps
+	if last := steps[len(steps)-1]; tail < id.Second || isWait(last) || last.Do.Keyword() == "live" {
+		return
+	}
+	before, c := k.kept, *k.best
+	c.Steps = append(slices.Clone(steps), format.Step{Do: &format.Wait{For: wholeSeconds(tail)}})
+	if k.try(&c) {
+		k.steps(func(step format.Step) bool { return !isWait(step) })
+	}
+	if len(k.best.Steps) > len(steps) {
+		k.kept = before
+	}
+}
+
+func (k *shrinker) joinWaits() {
 	for i := len(k.best.Steps) - 2; i >= 0; i-- {
 		first, second := k.best.Steps[i], k.best.Steps[i+1]
 		a, firstWaits := first.Do.(*format.Wait)
@@ -68,15 +97,23 @@ func waitsFor(step format.Step, earlier, begin, end id.Duration) []format.Step {
 	if step.When == (format.When{}) {
 		earlier = begin
 	}
-	if _, waits := step.Do.(*format.Wait); waits || end == earlier {
+	if isWait(step) || end == earlier {
 		return nil
 	}
 	return []format.Step{
-		{Do: &format.Wait{For: (end - earlier + id.Second - 1) / id.Second * id.Second}},
+		{Do: &format.Wait{For: wholeSeconds(end - earlier)}},
 		{Do: &format.Wait{For: end - earlier}},
 		{When: step.When, Do: &format.Wait{For: end - begin}},
 	}
 }
+
+func isWait(step format.Step) bool {
+	_, waits := step.Do.(*format.Wait)
+	return waits
+}
+
+// wholeSeconds rounds d up.
+func wholeSeconds(d id.Duration) id.Duration { return (d + id.Second - 1) / id.Second * id.Second }
 
 // tryInPlaceOf tries the best scenario with one wait in place of n steps from index i on.
 func (k *shrinker) tryInPlaceOf(i, n int, wait format.Step) bool {

@@ -107,13 +107,18 @@ type shrinker struct {
 	most    int
 	runs    int
 	hung    bool
-	taken   int // how often something smaller was found
 	seen    map[[sha256.Size]byte]bool
 
 	target target
-	best   *format.Scenario
-	last   runner.Problem // the target in best's run
-	lead   runner.Problem // of best's run
+	kept
+}
+
+// kept is the smallest failing scenario so far.
+type kept struct {
+	best  *format.Scenario
+	last  runner.Problem // the target in best's run
+	lead  runner.Problem // of best's run
+	taken int            // how often something smaller was found
 }
 
 // minimize reduces the schedule and, where that keeps the cause, the rest of the scenario.

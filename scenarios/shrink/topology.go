@@ -120,6 +120,7 @@ func (k *shrinker) plainMirror(i int) {
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].ExcludeConfigs = nil })
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Acls = nil })
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Groups = nil })
+	k.smaller(func(s *format.Scenario) { s.Mirrors[i].NoGroups = nil })
 	k.smaller(func(s *format.Scenario) { s.Mirrors[i].Absent = false })
 }
 
