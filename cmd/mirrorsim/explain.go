@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -28,8 +27,9 @@ func explainCommand(asJSON *bool) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "explain [SCENARIO]",
 		Short: "Name the findings behind a failing run, and their fixes",
-		Long: `Minimize a failure, find the smallest set of fixes that removes it, and name the findings or say that the cause is
-unknown. Then do the same for any failure that remains with those fixes. See docs/sweeps.md.
+		Long: `Minimize the failure that run prints first, and find the fixes that remove it. Then do the same for any failure that
+remains with those fixes. A finding is named only if its mechanism occurred in the run. Otherwise the failure "has the
+same fix as" a finding, or its cause is unknown. See docs/search.md.
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 
@@ -38,7 +38,7 @@ Exit status: 0 every failure (or the selected one) is a known finding, 1 a failu
 		Example: "  mirrorsim explain --seed 3 --faults light --protocol aligned\n  mirrorsim explain cut-into-a-gap --protocol aligned --json",
 	}
 	f.add(c, "select a failure group", f.run)
-	c.Flags().StringVarP(&f.out, "out", "o", "", "write the minimized scenario of the first new failure, or else of the first one, to `FILE`")
+	c.Flags().StringVarP(&f.out, "out", "o", "", "write the minimized scenario of the first failure to `FILE`")
 	c.Flags().IntVar(&f.runs, "runs", sweepShrinkRuns, "maximum runs spent minimizing each failure")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print the minimized scenarios of known failures too")
 	return c
@@ -73,8 +73,7 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x}, x.Text(f.verbose))
 	if f.out != "" {
-		first := max(slices.IndexFunc(x.Failures, func(f *explain.Failure) bool { return f.New != "" }), 0)
-		if err := replace(f.out, x.Failures[first].Scenario); err != nil {
+		if err := replace(f.out, x.Failures[0].Scenario); err != nil {
 			return err
 		}
 	}

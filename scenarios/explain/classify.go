@@ -15,7 +15,7 @@ import (
 
 // Verdict divides the failures of a run into known findings and the first new failure.
 type Verdict struct {
-	// Findings are the root causes of the known failures, in the order of the run.
+	// Findings account for the known failures, in the order of the run. See [Finding.SameFix].
 	Findings []Finding
 	// New is the first failure that no finding accounts for, or nil.
 	New *runner.Problem
@@ -152,9 +152,8 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 				v.New, v.Why = &p, cmp.Or(f.New, unexplained(nil))
 				return v
 			}
-			for _, s := range f.causes {
-				v.Findings = appendNew(v.Findings, describe(rootOf(s)))
-			}
+			occurred := c.occurred(ctx, v.Design.Config, p)
+			v.Findings = appendNew(v.Findings, summary(name(v.Design.Config, f.cure, f.causes, occurred), occurred)...)
 			first = cmp.Or(first, f)
 		}
 		v.Design = fixed(v.Design, first.cure)
@@ -174,7 +173,7 @@ func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Prob
 	if why := c.needsUsersFixes(ctx, d, p); why != "" {
 		return &Failure{New: why}
 	}
-	suspects := c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario)
+	suspects := c.occurred(ctx, d.Config, p).first(c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario))
 	removes := func(f fix) bool { return !c.shows(ctx, f.on(d.Config), p) }
 	f := &Failure{cure: cure(d.Config, suspects, c.own, removes)}
 	// Where several fixes work, the right one also lets the scenario meet its expectations.

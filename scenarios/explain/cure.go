@@ -12,24 +12,35 @@ import (
 
 // trial repeats one scenario and schedule under different protocols.
 type trial struct {
-	scenario *format.Scenario
-	options  runner.Options
-	results  map[protocol.Config]*runner.Result
-	hung     *runner.Result // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
-	err      error          // the first error; every later run is then empty
+	scenario   *format.Scenario
+	options    runner.Options
+	results    map[protocol.Config]*runner.Result
+	mechanisms map[failureUnder]mechanisms
+	hung       *runner.Result // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
+	err        error          // the first error; every later run is then empty
+}
+
+// failureUnder identifies a failure of a trial.
+type failureUnder struct {
+	config             protocol.Config
+	property, sentence string
 }
 
 // newTrial takes the schedule and the invariants from o, and none of its listeners.
 func newTrial(s *format.Scenario, o runner.Options) *trial {
-	return &trial{scenario: s, results: map[protocol.Config]*runner.Result{},
+	return &trial{scenario: s, results: map[protocol.Config]*runner.Result{}, mechanisms: map[failureUnder]mechanisms{},
 		options: runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants, Strict: o.Strict, CrossCheck: true}}
+}
+
+func (t *trial) optionsFor(ctx context.Context, c protocol.Config) runner.Options {
+	o := t.options
+	o.Protocol, o.Stop = c, func() bool { return ctx.Err() != nil }
+	return o
 }
 
 func (t *trial) run(ctx context.Context, c protocol.Config) *runner.Result {
 	if t.results[c] == nil && t.err == nil {
-		o := t.options
-		o.Protocol, o.Stop = c, func() bool { return ctx.Err() != nil }
-		t.results[c], t.err = runner.Run(t.scenario, o)
+		t.results[c], t.err = runner.Run(t.scenario, t.optionsFor(ctx, c))
 		t.err = cmp.Or(t.err, ctx.Err())
 		if t.err == nil && t.results[c].Hung() {
 			t.hung = t.results[c]

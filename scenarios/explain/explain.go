@@ -17,11 +17,12 @@ import (
 
 // Explanation says why a run fails.
 type Explanation struct {
-	Known    bool       `json:"known"`             // every failure is a published finding
-	Partial  bool       `json:"partial,omitempty"` // only the selected failure was examined
-	Findings []string   `json:"findings"`          // the names of all findings below, and of their root causes
-	Fixes    []string   `json:"fixes"`             // all fixes below, as NAME=TOKEN
-	Failures []*Failure `json:"failures"`          // in the order of the run; each is what remains after the fixes of those before it
+	Known    bool       `json:"known"`              // every failure is a published finding
+	Partial  bool       `json:"partial,omitempty"`  // only the selected failure was examined
+	Findings []string   `json:"findings"`           // the names of all findings below, and of their root causes
+	SameFix  []string   `json:"same_fix,omitempty"` // those of the names whose fix was needed, but whose mechanism was not seen
+	Fixes    []string   `json:"fixes"`              // all fixes below, as NAME=TOKEN
+	Failures []*Failure `json:"failures"`           // the run's lead first; each remains after the fixes of those before it
 }
 
 // Failure is one cause of a failed run.
@@ -47,7 +48,7 @@ type Failure struct {
 	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
 }
 
-// Explain minimizes the first failure of a run, finds a smallest set of fixes that removes it, and names the findings. It repeats
+// Explain minimizes the failure that `mirrorsim run` prints first, finds the fixes that remove it, and names the findings. It repeats
 // that with the fixes applied until the run passes or a failure has no fix. With o.Property or o.Group it explains only that failure.
 // The errors are those of [shrink.Shrink].
 func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*Explanation, error) {
@@ -72,7 +73,11 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		if single || len(f.cure) == 0 || len(rest) == 0 || len(x.Failures) == maxFailures {
 			break
 		}
-		o.Property, o.Group = rest[0].Property, rest[0].Group
+		next := c.run(ctx, o.Design.Config).Ranked()[0]
+		if next.Property == runner.Expectation {
+			next = rest[0] // some expectations do not count
+		}
+		o.Property, o.Group = next.Property, next.Group
 	}
 	if x.Partial = single; single || !x.Known {
 		return x, c.err
@@ -95,8 +100,20 @@ const maxFailures = 32
 
 func (x *Explanation) add(f *Failure) {
 	x.Failures, x.Known = append(x.Failures, f), x.Known && f.New == ""
-	for _, finding := range f.Findings {
-		x.Findings = appendNew(x.Findings, finding.Name, cmp.Or(finding.Cause, finding.Name))
+	var seen []string
+	x.SameFix = nil
+	for _, failure := range x.Failures {
+		for _, finding := range failure.Findings {
+			names := []string{finding.Name, cmp.Or(finding.Cause, finding.Name)}
+			if x.Findings = appendNew(x.Findings, names...); !finding.SameFix {
+				seen = append(seen, names...)
+			}
+		}
+	}
+	for _, name := range x.Findings {
+		if !slices.Contains(seen, name) {
+			x.SameFix = append(x.SameFix, name)
+		}
 	}
 }
 
@@ -117,7 +134,8 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 		Original: small.Original.Sentence, OriginalHarm: small.Original.Harm, Reproduce: o.Found,
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
 	r := k.schedules[0].run(ctx, config)
-	suspects := c.suspects(config, p.Property, r, c.scenario, small.Scenario)
+	occurred := c.occurred(ctx, config, small.Original)
+	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario, small.Scenario))
 	// Several fixes may work. Prefer the one that the minimized scenario suggests, so that explaining it gives the same answer.
 	if i := slices.IndexFunc(suspects, func(s *flaw) bool {
 		return !slices.ContainsFunc(s.fix, keep.decides) && k.removedBy(ctx, s.fix.on(config)) && !c.shows(ctx, s.fix.on(config), p)
@@ -136,6 +154,10 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 		f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
 		f.New = cmp.Or(f.New, "an unmet expectation never counts as known")
 	}
+	f.Findings = append(f.Findings, name(config, f.cure, f.causes, occurred)...)
+	if whole := completed(config, f.cure, f.Findings, keep); !k.shows(ctx, whole.on(config)) && !c.shows(ctx, whole.on(config), p) {
+		f.cure = whole
+	}
 	if f.Fixes = f.cure.strings(); len(f.cure) > 0 {
 		f.Schedules, f.Undone = k.cured(ctx, f.cure.on(config)), k.undone(ctx, f.cure.on(config))
 	}
@@ -143,9 +165,6 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 		f.New = cmp.Or(f.New, "it also occurs with every published fix")
 	}
 	f.worse = c.worse(ctx, config, f)
-	for _, s := range f.causes {
-		f.Findings = append(f.Findings, describe(s))
-	}
 	if len(f.causes) == 0 {
 		f.New = cmp.Or(f.New, unexplained(f.cure))
 	}
@@ -167,9 +186,9 @@ func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure)
 }
 
 // guess returns a cure for the selected failure of the whole run, or nil. Many causes share a group, so it also has o keep the
-// cause while minimizing: the cure must still work. But once a smaller scenario fails even with every fix, that failure is kept
-// instead, because the cure may only have avoided the trigger of another bug. That holds only for violations: any protocol misses an
-// expectation once the steps that lead up to it are gone.
+// cause while minimizing: the cure must still work, and the mechanisms that it addresses must still occur. But once a smaller
+// scenario fails even with every fix, that failure is kept instead, because the cure may only have avoided the trigger of another
+// bug. That holds only for violations: any protocol misses an expectation once the steps that lead up to it are gone.
 func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
 	config := o.Design.Config
 	r := c.run(ctx, config)
@@ -177,12 +196,16 @@ func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) 
 	if !found {
 		return nil
 	}
-	f := cure(config, c.suspects(config, p.Property, r, c.scenario), keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
+	occurred := c.occurred(ctx, config, p)
+	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario))
+	f := cure(config, suspects, keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
+	named := slices.DeleteFunc(slices.Clone(occurred), func(name string) bool { return !f.addresses(findingNamed(name)) })
 	incurable, allFixed := len(f) == 0, allFixes(config, keep).on(config)
-	o.Keep = func(s *format.Scenario, _ *runner.Result) bool {
+	o.Keep = func(s *format.Scenario, r *runner.Result) bool {
 		t := newTrial(s, runner.Options{Invariants: o.Invariants})
 		if !incurable && !t.shows(ctx, f.on(config), p) {
-			return true
+			smaller, _ := selected(r, p.Property, p.Group)
+			return !slices.ContainsFunc(named, func(name string) bool { return !slices.Contains(t.occurred(ctx, config, smaller), name) })
 		}
 		if !incurable && p.Property == runner.Expectation {
 			return false
@@ -194,10 +217,10 @@ func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) 
 	return f
 }
 
-// selected returns the first failure of r with the given property and group, either of which may be empty.
+// selected returns the highest-ranked failure of r with the given property and group, either of which may be empty.
 func selected(r *runner.Result, property, group string) (runner.Problem, bool) {
-	for _, p := range r.Problems() {
-		if p, found := r.Find(p.Property, cmp.Or(group, p.Group)); found && p.Property == cmp.Or(property, p.Property) {
+	for _, p := range r.Ranked() {
+		if p.Property == cmp.Or(property, p.Property) && p.Group == cmp.Or(group, p.Group) {
 			return p, true
 		}
 	}

@@ -2,18 +2,20 @@ package explain
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
-// Text returns the explanation for a terminal, new failures first. Verbose adds the minimized scenario of every failure, not only of new ones.
+// Text returns the explanation for a terminal: the run's lead, the new failures, and then the rest. Verbose adds the minimized
+// scenario of every failure, not only of new ones.
 func (x *Explanation) Text(verbose bool) string {
 	var b strings.Builder
-	for _, isNew := range []bool{true, false} {
-		for _, f := range x.Failures {
-			if isNew == (f.New != "") {
+	for _, early := range []bool{true, false} {
+		for i, f := range x.Failures {
+			if isNew := f.New != ""; early == (i == 0 || isNew) {
 				f.write(&b, verbose || isNew)
 			}
 		}
@@ -25,11 +27,20 @@ func (x *Explanation) Text(verbose bool) string {
 		b.WriteString("Only the selected failure was examined. The run may have others, which may be new.\n")
 	}
 	if x.Known {
-		narrate.WriteFolded(&b, "known: ", strings.Join(x.Findings, ", ")+" (see FINDINGS.md)")
+		narrate.WriteFolded(&b, "known: ", strings.Join(x.labels(), ", ")+" (see FINDINGS.md)")
 	} else {
 		b.WriteString("new: the run has a failure that is not a known finding of this revision\n")
 	}
 	return b.String()
+}
+
+func (x *Explanation) labels() (list []string) {
+	for _, f := range x.Failures {
+		for _, finding := range f.Findings {
+			list = appendNew(list, finding.Label())
+		}
+	}
+	return list
 }
 
 func (f *Failure) write(b *strings.Builder, scenario bool) {
@@ -38,13 +49,15 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 		fmt.Fprintf(b, "  Reproduce: %s\n", f.Reproduce)
 	}
 	for _, finding := range f.Findings {
-		text := finding.Name + ": " + finding.Title
-		if finding.Cause != "" {
+		text := finding.String()
+		if finding.SameFix {
+			text = "none that describes this run; the failure " + text
+		} else if finding.Cause != "" {
 			text += " (a variant of " + finding.Cause + ")"
 		}
 		narrate.WriteFolded(b, "  Finding:   ", text)
 	}
-	if f.Unlisted {
+	if f.Unlisted && slices.ContainsFunc(f.Findings, func(x Finding) bool { return !x.SameFix }) {
 		narrate.WriteFolded(b, "  Note:      ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
 	}
 	if len(f.Findings) == 0 {

@@ -69,7 +69,7 @@ var graph = map[string][]string{
 	"scenarios/internal/inspect":   scenario("format", "runner"),
 	"scenarios/shrink":             scenario("format", "runner"),
 	"scenarios/sweep":              scenario("apart", "explain", "format", "generate", "report/webpage", "runner", "shrink"),
-	"scenarios/explain":            scenario("findings", "format", "runner", "shrink"),
+	"scenarios/explain":            scenario("explain/internal/mechanism", "findings", "format", "runner", "shrink"),
 	"scenarios/explore":            scenario("format", "runner"),
 	"scenarios/guide":              scenario("format", "generate", "runner"),
 	"scenarios/audit":              scenario("format", "internal/kafkalog"),
@@ -84,6 +84,7 @@ var graph = map[string][]string{
 	"scenarios/internal/testenv":       {"cmd/testdefaults"},
 	"scenarios/internal/kafkaadmin":    scenario("format", "internal/kafkastate"),
 	"scenarios/internal/planwriter":    scenario("format", "internal/kafkastate"),
+	"scenarios/explain/internal/...":   scenario("format", "runner"),
 	"scenarios/plan/internal/forecast": {"model/protocol", "model/record"},
 
 	"scenarios/brokers":                  scenario("catalogue", "findings", "format", "runner", "internal/brokers/..."),

@@ -1,0 +1,213 @@
+package mechanism
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// alignment is the log alignment on the violated cluster that the violation depends on.
+type alignment struct {
+	lookup  *event.Event // the LME that the source returned; nil if the partition never aligned, and then all is empty
+	cut     *event.Event // the leader's truncation; nil if it removed nothing
+	earlier events       // on the violated cluster, before the lookup
+	later   events
+	source  events // on the source cluster, before the lookup
+
+	isFailback bool // the source was a mirror of this cluster, and has been stopped
+}
+
+func answeredLookup(e *event.Event) bool {
+	return e.Kind == event.LookupReturned && wire.Code(e.To) == wire.OK
+}
+
+// alignment prefers the truncation that the violation cites, then the last one that removed the batch it names, then the last one.
+func (s *scene) alignment() alignment {
+	cuts := s.here.where(removal, s.aligns)
+	cited := func(e *event.Event) bool { return slices.Contains(s.Events[:], e.Index) }
+	cut := cmp.Or(cuts.last(cited), cuts.last(covers(s.offset())), cuts.last())
+	lookup := cmp.Or(s.here.before(cut).last(answeredLookup), s.here.last(answeredLookup))
+	if lookup == nil {
+		return alignment{}
+	}
+	source := s.on(s.clusterOf(lookup.Peer)).before(lookup)
+	reverse := source.last(answeredLookup)
+	failback := source.after(reverse).has(stored(record.Stopped)) && s.clusterOf(reverse.Peer) == s.cluster
+	return alignment{lookup, cut, s.here.before(lookup), s.here.after(lookup), source, failback}
+}
+
+// aligns selects the events of a leader between its lookup and its first mirrored batch.
+func (s *scene) aligns(e *event.Event) bool {
+	previous := s.here.before(e).last(by(e.Node), func(x *event.Event) bool {
+		return answeredLookup(x) || x.Kind == event.Appended || x.Kind == event.BecameFollower
+	})
+	return previous != nil && answeredLookup(previous)
+}
+
+// inAlignment makes a fact of a statement about that alignment. It is false if there was none.
+func inAlignment(holds func(alignment) bool) fact {
+	return func(s *scene) bool {
+		a := s.alignment()
+		return a.lookup != nil && holds(a)
+	}
+}
+
+func (a alignment) truncates() bool { return a.cut != nil }
+
+func (a alignment) hasLME() bool { return a.lookup.BatchEpoch >= 0 }
+
+// wipes: without an LME, the leader removed its whole log.
+func (a alignment) wipes() bool { return a.truncates() && !a.hasLME() && a.cut.Offset == 0 }
+
+func (a alignment) failsBack() bool { return a.isFailback }
+
+func (a alignment) isFirstStart() bool { return !a.isFailback && !a.earlier.has(answeredLookup) }
+
+// sourceLacksPartition: a user added the partition here, and the source has it only from a metadata sync, if at all.
+func (a alignment) sourceLacksPartition() bool {
+	grown := func(h events) *event.Event {
+		return h.before(h.last(created)).last(kind(event.TopicCreated, event.TopicGrown))
+	}
+	here, there := grown(a.earlier), grown(a.source)
+	synced := there == nil || there.Kind == event.TopicGrown && !byUser(there) && !a.source.has(kind(event.Appended))
+	return here != nil && here.Kind == event.TopicGrown && byUser(here) && synced
+}
+
+// restartsStoppedMirror: this cluster was stopped after the source's last stop, so its own LME is the newer one.
+func (a alignment) restartsStoppedMirror() bool {
+	own := a.earlier.last(stored(record.Stopped))
+	copied := a.earlier.before(own).last(kind(event.MirrorFetched), func(e *event.Event) bool { return wire.Code(e.To) == wire.OK })
+	sameSource := copied != nil && a.source.has(by(copied.Peer))
+	return sameSource && !a.source.after(copied).has(stored(record.Stopped))
+}
+
+// missesLMEOfAnotherMirror: the source returned no LME, although it stores one under another mirror name.
+func (a alignment) missesLMEOfAnotherMirror() bool {
+	lme := a.source.last(kind(event.PositionCommitted))
+	return !a.hasLME() && lme != nil && lme.BatchEpoch >= 0 && lme.Mirror != a.lookup.Mirror
+}
+
+func (a alignment) followsCompaction() bool {
+	return a.truncates() && a.earlier.has(kind(event.Compacted))
+}
+
+// compactsNamedBatch: before the alignment, compaction had removed records of the batch that the sentence names.
+func (s *scene) compactsNamedBatch() bool {
+	return s.alignment().earlier.has(kind(event.Compacted), covers(s.offset()))
+}
+
+// cutsNamedBatch: the alignment truncated the batch that the sentence names.
+func (s *scene) cutsNamedBatch() bool {
+	cut := s.alignment().cut
+	return cut != nil && covers(s.offset())(cut)
+}
+
+func (a alignment) followsDeletion() bool { return a.earlier.has(kind(event.StartMoved)) }
+
+func (a alignment) followsDeletionAtSource() bool { return a.source.has(kind(event.StartMoved)) }
+
+// emptiesLog: the leader truncated to its log start offset or below.
+func (a alignment) emptiesLog() bool {
+	start := a.earlier.last(kind(event.StartMoved), by(a.lookup.Node))
+	return a.truncates() && start != nil && a.cut.Offset <= start.Offset
+}
+
+func (a alignment) isPromoted() bool { return a.later.has(stored(record.Stopping)) }
+
+// gapFarBelowCut: the last record before the truncation offset had survived compaction, so the gap does not reach that offset.
+func (s *scene) gapFarBelowCut() bool {
+	a := s.alignment()
+	if !a.truncates() {
+		return false
+	}
+	last := a.cut.Offset - 1
+	cleaned := a.earlier.last(kind(event.Compacted), by(a.cut.Node), covers(last))
+	if cleaned == nil {
+		return true
+	}
+	left := cleaned.Batch
+	return left != nil && len(left.Records) > 0 && left.OffsetOf(len(left.Records)-1) == last
+}
+
+// loop returns the number of clusters in the chain of running mirrors that led from the aligning cluster back to it, or 0.
+func (s *scene) loop() int {
+	lookup := s.alignment().lookup
+	if lookup == nil {
+		return 0
+	}
+	source := s.clusterOf(lookup.Peer)
+	for length := 2; length <= s.ledger.Clusters; length++ {
+		h := s.on(source).before(lookup)
+		own := h.last(answeredLookup)
+		if own == nil || h.after(own).has(stored(record.Stopped)) {
+			return 0
+		}
+		if source = s.clusterOf(own.Peer); source == s.cluster {
+			return length
+		}
+	}
+	return 0
+}
+
+func (s *scene) mirrorsOwnMirror() bool { return s.loop() == 2 }
+
+func (s *scene) closesRing() bool { return s.loop() > 2 }
+
+// sharedEpochs returns the leader epochs in which two clusters have written batches of their own.
+func (s *scene) sharedEpochs() (epochs []int32) {
+	writer := map[int32]id.Cluster{}
+	for _, e := range s.history.where(ownWrite, func(e *event.Event) bool { return e.Partition == s.partition }) {
+		if c, seen := writer[e.BatchEpoch]; seen && c != s.clusterOf(e.Node) {
+			epochs = append(epochs, e.BatchEpoch)
+		}
+		writer[e.BatchEpoch] = s.clusterOf(e.Node)
+	}
+	return epochs
+}
+
+func (s *scene) sharesEpoch() bool { return len(s.sharedEpochs()) > 0 }
+
+// trustsSharedEpoch requires that the last LME in an event of kind k is an epoch that two clusters have used.
+func trustsSharedEpoch(k event.Kind) fact {
+	return func(s *scene) bool {
+		var lme *event.Event
+		for c := range id.Cluster(s.ledger.Clusters) {
+			if e := s.on(c).last(kind(k)); e != nil && (lme == nil || e.Index > lme.Index) {
+				lme = e
+			}
+		}
+		return lme != nil && slices.Contains(s.sharedEpochs(), lme.BatchEpoch)
+	}
+}
+
+// followsDeposedSource: the leader truncated on the word of a broker that no longer led the source partition.
+func (s *scene) followsDeposedSource() bool {
+	return s.here.has(kind(event.MirrorFetched), func(e *event.Event) bool {
+		if e.Cause != 1 {
+			return false
+		}
+		registration := s.on(s.clusterOf(e.Peer)).before(e).last(kind(event.PartitionChanged))
+		return registration != nil && registration.Peer != e.Peer
+	})
+}
+
+// sourceTruncatesBelowEmptyMirror: a mirror has a log start offset and no batch, and its source truncated below that offset.
+func (s *scene) sourceTruncatesBelowEmptyMirror() bool {
+	for c := range id.Cluster(s.ledger.Clusters) {
+		h := s.on(c)
+		start := h.last(because(event.Truncated, event.RestartedAt))
+		lookup := h.before(start).last(answeredLookup)
+		if lookup == nil {
+			continue
+		}
+		cut := s.on(s.clusterOf(lookup.Peer)).after(start).first(removal, func(e *event.Event) bool { return e.Offset < start.Offset })
+		if cut != nil && !h.after(start).before(cut).has(kind(event.Appended)) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,127 @@
+package mechanism
+
+import (
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+)
+
+// Symptoms that several findings share.
+var (
+	divergence = violates("log-matching", "replicas-aligned", "convergence", "mirror-prefix", "electable-complete", "exact-cut")
+	loss       = violates("loss-accounted", "promotion-keeps", "durability", "linearizable-log")
+	recopy     = either(violates("clean-switch"), all(violates("exact-cut"), says("still has that batch")))
+	badLME     = either(violates("position-durable"), all(either(recopy, loss), inAlignment(alignment.truncates)))
+	stuck      = violates("reaches-desired", "becomes-writable")
+	skipsStart = either(says("starts at offset"), says("log start offset is too high"))
+
+	stoppedConfig = says("set config", "whose desired state is stopped")
+	lostKey       = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
+	compactedKey  = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey))
+	wipedLog      = all(either(loss, recopy), inAlignment(alignment.wipes))
+	lateAck       = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
+	olderLME      = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
+	neverStarted  = all(stuck, says("in UNKNOWN"))
+)
+
+// evidence lists, for every finding, the facts that must all hold before a violation is called by the finding's name.
+var evidence = map[string][]fact{
+	// The stop and its LME.
+	"election-in-stopping":                {badLME, inStop(stop.storesElectedEpoch)},
+	"epoch-cache-wiped-by-a-stop":         {inStop(stop.wipesEpochCache), violates("epoch-order", "follower-keeps-shared")},
+	"position-below-the-next-leaders-log": {badLME, inStop(func(x stop) bool { return x.handover() > 0 })},
+	"offset-of-records-of-one-replica":    {badLME, inStop(func(x stop) bool { return x.handover() < 0 })},
+	"stop-of-an-empty-log":                {violates("position-durable"), inStop(stop.ofEmptyLog), inStop(stop.storesAnLME)},
+	"epoch-of-the-leader":                 {badLME, inStop(stop.storesLeaderEpoch)},
+	"stop-that-runs-again":                {badLME, (*scene).rerunsAfterRestart},
+	"own-epoch-recorded":                  {divergence, not(recopy), inStop(stop.recordsOwnEpoch)},
+	"position-not-waited-for":             {badLME, (*scene).lostLMEWhileDown},
+	"position-of-a-deposed-leader":        {inStop(stop.acceptsStaleLME)},
+	"position-of-an-earlier-run":          {inStop(stop.acceptsLMEOfEarlierStop)},
+	"stop-before-the-logs-are-compared":   {says("alignment did not finish"), not(inStop(stop.ofEmptyLog)), inStop(stop.storesAnLME)},
+	"epoch-reused-after-a-restart":        {violates("era-boundary"), (*scene).reusesEpoch},
+
+	// Transactions at a stop.
+	"abort-that-failed":             {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stored(record.Stopped))},
+	"cut-to-the-last-stable-offset": {happened(removal, because(event.Truncated, event.CutToLastStable))},
+	"transaction-of-the-log-before": {violates("no-open-transaction"), happened(kind(event.StartMoved)), happened(stored(record.Stopped))},
+
+	// Mirror states.
+	"failover-with-dead-source":      {violates("failover-available"), says("cannot reach its source", "refused")},
+	"failed-and-never-stopped":       {stuck, failed(record.SourceDeleted)},
+	"failed-over-own-records":        {stuck, failed(record.PositionMissing)},
+	"grown-and-stopped":              {neverStarted, (*scene).addedAfterStop},
+	"stopped-before-it-began":        {neverStarted, not((*scene).addedAfterStop), happened(desired(record.WantStopped))},
+	"late-write-of-a-deposed-leader": {(*scene).acceptsStaleState},
+	"fetcher-of-a-deposed-leader":    {(*scene).followerFailsPromoted},
+	"source-deleted-after-failover":  {happened(failsPromoted, because(event.StateStored, record.SourceDeleted))},
+	"start-that-undoes-a-stop":       {says("the history of topic"), (*scene).restartedWithoutRequest},
+
+	// Truncation without the right LME.
+	"first-mirror-over-own-records": {wipedLog, not(inAlignment(alignment.sourceLacksPartition)),
+		not((*scene).mirrorsOwnMirror), not((*scene).closesRing)},
+	"partition-added-at-the-old-source": {wipedLog, inAlignment(alignment.sourceLacksPartition)},
+	"started-both-ways":                 {wipedLog, (*scene).mirrorsOwnMirror},
+	"ring-of-three":                     {wipedLog, (*scene).closesRing},
+	"mirrored-in-a-circle":              {violates("no-loop"), (*scene).mirrorsOwnMirror},
+	"record-around-a-ring":              {violates("no-loop"), (*scene).closesRing},
+	"two-way-patterns":                  {violates("safe-discovery"), says("a copy of its own topic")},
+	"older-position":                    {either(recopy, loss), olderLME},
+	"promoted-before-the-recopy":        {violates("promotion-keeps"), olderLME, inAlignment(alignment.isPromoted)},
+	"position-under-another-name":       {violates("exact-cut", "clean-switch"), inAlignment(alignment.missesLMEOfAnotherMirror)},
+	"deposed-source-after-alignment":    {either(recopy, loss), (*scene).followsDeposedSource},
+	"acknowledged-after-truncation":     {lateAck, inAlignment(alignment.failsBack)},
+	"acknowledged-without-an-lme":       {lateAck, inAlignment(alignment.isFirstStart)},
+
+	// Compaction and retention.
+	"cut-into-a-gap":              {compactedKey},
+	"cleaned-before-the-failback": {compactedKey, says("kept a gap"), (*scene).gapFarBelowCut},
+	"promoted-with-a-gap":         {compactedKey, lostKey, inAlignment(alignment.isPromoted)},
+	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
+		inAlignment(alignment.isPromoted)},
+	"trimmed-beyond-the-boundary": {skipsStart, inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletion)},
+	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletionAtSource)},
+	"source-that-begins-below":    {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
+
+	// Leader epochs that two clusters have used.
+	"chain-across-a-failback":    {divergence, (*scene).sharesEpoch},
+	"one-epoch-two-histories":    {divergence, trustsSharedEpoch(event.LookupReturned)},
+	"own-position-of-a-gone-log": {divergence, trustsSharedEpoch(event.PositionRecalled)},
+
+	// Fetchers that never recover.
+	"chain-that-hears-nothing":  {loopsOutOfRange(event.MirrorFetcher)},
+	"beside-a-failed-partition": {violates("fault-isolation"), loopsOutOfRange(event.MirrorFetcher)},
+	"failback-after-two-unclean-elections": {loopsOutOfRange(event.Follower), (*scene).hadUncleanElections, (*scene).stuckInAlignment,
+		inAlignment(alignment.failsBack)},
+	"follower-of-an-empty-leader": {loopsOutOfRange(event.Follower), inAlignment(alignment.emptiesLog)},
+
+	// Replicas within one cluster.
+	"replica-that-missed-the-alignment": {divergence, (*scene).replicaMissesAlignment},
+	"diverged-replica-is-elected":       {(*scene).electsAbsentReplica},
+	"empty-replica-joins-the-isr":       {(*scene).joinsISRWithoutRecords},
+	"high-watermark-over-a-cut":         {divergence, (*scene).commitsOverCut},
+	"recovery-that-is-not-stored":       {divergence, (*scene).forgetsRecovery},
+	"replica-that-was-away":             {divergence, (*scene).downAtLeaderCut, not((*scene).forgetsRecovery)},
+	"removed-replica-is-elected":        {either(loss, violates("electable-complete")), (*scene).reassignedAway},
+	"min-isr-changed-without-a-leader":  {says("no leader"), (*scene).minISRChangedWithoutLeader},
+
+	// Producers and consumers.
+	"moved-producer-id":                 {(*scene).sharesProducerID},
+	"consumer-ahead-of-the-epoch":       {violates("client-epoch", "consumer-progress"), (*scene).mirrorsHigherEpoch},
+	"consumer-that-waits":               {violates("consumer-progress"), (*scene).mirrorsHigherEpoch, (*scene).resumesGroup},
+	"topic-id-that-comes-back":          {violates("client-epoch", "consumer-progress"), (*scene).recreatesTopic},
+	"commit-behind-the-stop":            {violates("group-offset"), says("was committed after STOPPED")},
+	"group-offset-below-the-log-start":  {violates("group-offset"), says("the mirror committed", "below the log start offset")},
+	"group-offset-without-records":      {violates("group-offset"), says("the mirror committed", "above the high watermark")},
+	"offset-epoch-above-the-leaders":    {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
+	"group-that-reads-on-at-the-source": {violates("group-offset"), says("skipped"), inAlignment(alignment.keepsOffsetAboveCut)},
+
+	// The metadata sync.
+	"acl-that-changes-sides":     {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
+	"acl-outside-the-rules":      {says("removed ACL", "not in its include list")},
+	"revoked-acl-returns":        {says("added ACL", "undoing a user's newer change"), (*scene).reverseMirrorWritesACL},
+	"sync-goes-back":             {says("added ACL", "had already applied newer metadata")},
+	"late-config-sync":           {stoppedConfig},
+	"config-sync-after-failover": {stoppedConfig, (*scene).revertsUsersConfig},
+	"retention-after-failover":   {stoppedConfig, (*scene).copiesShorterRetention},
+	"promoted-without-configs":   {violates("promoted-configs")},
+}

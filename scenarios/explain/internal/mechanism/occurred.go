@@ -1,0 +1,72 @@
+package mechanism
+
+import (
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// Occurred repeats a run that has failure p, and returns the sorted names of the findings whose evidence precedes p.
+// An unmet expectation has no evidence.
+func Occurred(s *format.Scenario, o runner.Options, p runner.Problem) (names []string, err error) {
+	if p.Property == runner.Expectation {
+		return nil, nil
+	}
+	rec := &recorder{problem: p}
+	o.Story = &runner.Hooks{Start: rec.start}
+	r, err := runner.Run(s, o)
+	if err != nil {
+		return nil, err
+	}
+	v, found := violation(r.Verdicts, p)
+	if !found {
+		return nil, nil
+	}
+	scene := newScene(rec.history, r.Ledger, p.Property, v, rec.complete)
+	for name, facts := range evidence {
+		if all(facts...)(scene) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names, nil
+}
+
+// recorder keeps the events of a run up to the one that reveals a problem. If only the end of the run reveals it, it keeps all.
+type recorder struct {
+	problem  runner.Problem
+	history  events
+	complete bool
+}
+
+func (rec *recorder) start(r *runner.Execution) {
+	property := slices.IndexFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == rec.problem.Property })
+	var count uint64
+	r.AlsoListen(func(e *event.Event) {
+		if rec.complete {
+			return
+		}
+		rec.history = append(rec.history, *e)
+		if r.World == nil || property < 0 { // the nodes are booting, or the property is a custom invariant
+			return
+		}
+		if n := r.Suite().Count(checkers.ID(property)); n != count {
+			count = n
+			_, rec.complete = violation(r.Suite().Verdicts(), rec.problem)
+		}
+	})
+}
+
+func violation(verdicts []checkers.Verdict, p runner.Problem) (checkers.Violation, bool) {
+	for _, v := range verdicts {
+		for _, x := range v.Violations {
+			if v.Property == p.Property && x.Sentence == p.Sentence {
+				return x, true
+			}
+		}
+	}
+	return checkers.Violation{}, false
+}

@@ -1,0 +1,111 @@
+package mechanism
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// scene is one violation with the events that led up to it.
+type scene struct {
+	checkers.Violation
+	property  string
+	ledger    *checkers.Ledger // at the end of the run; only for names and the topology
+	history   events           // of the whole run, up to the violation
+	cluster   id.Cluster       // of the violation
+	partition id.Partition     // of the violation; topic 0 if it concerns none
+	here      events           // on(cluster)
+}
+
+// newScene builds the scene of v. online says that the last event of the history revealed v, and not the end of the run.
+func newScene(history events, l *checkers.Ledger, property string, v checkers.Violation, online bool) *scene {
+	s := &scene{Violation: v, property: property, ledger: l, history: history, cluster: v.Site.Cluster, partition: v.Site.Partition}
+	s.locate(online)
+	s.here = s.on(s.cluster)
+	return s
+}
+
+var (
+	partitionName = regexp.MustCompile(`[\w.-]+/[^\s/]+-\d+`)
+	batchOffset   = regexp.MustCompile(`offsets? (\d+)(?:-\d+)? \(leader epoch`)
+)
+
+// locate finds the violated partition in the sentence. The site is only the event that revealed the violation, which may be on the
+// source cluster or on an internal topic. Of the clusters that an online check names, the mirror is the one that aligned last.
+func (s *scene) locate(online bool) {
+	names := s.ledger.Topology.Names
+	name := func(c id.Cluster, p id.Partition) string { return names.Cluster(c) + "/" + names.Partition(p) }
+	named := partitionName.FindAllString(s.Sentence, -1)
+	if len(named) == 0 || !online && slices.Contains(named, name(s.cluster, s.partition)) {
+		return
+	}
+	first := s.history.last(kind(event.PartitionChanged), func(e *event.Event) bool { return name(s.clusterOf(e.Node), e.Partition) == named[0] })
+	if first == nil {
+		return
+	}
+	aligned := s.history.last(answeredLookup, func(e *event.Event) bool {
+		return e.Partition == first.Partition && slices.Contains(named, name(s.clusterOf(e.Node), e.Partition))
+	})
+	s.cluster, s.partition = s.clusterOf(cmp.Or(aligned, first).Node), first.Partition
+}
+
+// offset returns the offset of the first batch that the sentence names, or -1.
+func (s *scene) offset() int64 {
+	m := batchOffset.FindStringSubmatch(s.Sentence)
+	if m == nil {
+		return -1
+	}
+	offset, _ := strconv.ParseInt(m[1], 10, 64) // the pattern has matched digits
+	return offset
+}
+
+func (s *scene) clusterOf(n id.Node) id.Cluster { return s.ledger.Cluster(n) }
+
+// on returns the events of cluster c that concern the violated partition or its whole topic.
+func (s *scene) on(c id.Cluster) events {
+	wholeTopic := kind(event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged)
+	return s.history.where(func(e *event.Event) bool {
+		concerns := e.Partition == s.partition || wholeTopic(e) && e.Partition.Topic == s.partition.Topic
+		return concerns && s.partition.Topic != 0 && s.ledger.ClusterOfEvent(e) == c
+	})
+}
+
+// names reports whether the sentence names node n.
+func (s *scene) names(n id.Node) bool {
+	words := strings.FieldsFunc(s.Sentence, func(r rune) bool { return strings.ContainsRune(" ,;:()", r) })
+	return slices.Contains(words, s.ledger.Topology.Names.Node(n))
+}
+
+// fact is one piece of evidence.
+type fact func(*scene) bool
+
+// violates requires one of the properties.
+func violates(properties ...string) fact {
+	return func(s *scene) bool { return slices.Contains(properties, s.property) }
+}
+
+// says requires every phrase in the violation's sentence. It is for causes that the checker has already diagnosed.
+func says(phrases ...string) fact {
+	return func(s *scene) bool {
+		return !slices.ContainsFunc(phrases, func(phrase string) bool { return !strings.Contains(s.Sentence, phrase) })
+	}
+}
+
+func all(facts ...fact) fact {
+	return func(s *scene) bool { return !slices.ContainsFunc(facts, func(f fact) bool { return !f(s) }) }
+}
+
+func either(facts ...fact) fact {
+	return func(s *scene) bool { return slices.ContainsFunc(facts, func(f fact) bool { return f(s) }) }
+}
+
+func not(f fact) fact { return func(s *scene) bool { return !f(s) } }
+
+// happened requires a matching event on the violated partition.
+func happened(tests ...test) fact { return func(s *scene) bool { return s.here.has(tests...) } }

@@ -1,0 +1,185 @@
+package mechanism
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+)
+
+// stop is the last failover of the partition on one cluster.
+type stop struct {
+	earlier events // on that cluster, before the stop was requested
+	during  events // from then until STOPPED was stored
+	later   events
+}
+
+// lastStop finds the stop in the events of one cluster. All its parts are empty if no stop has begun.
+func lastStop(h events) stop {
+	begun := h.last(stored(record.Stopping), func(e *event.Event) bool { return record.State(e.From) != record.Stopping })
+	if begun == nil {
+		return stop{}
+	}
+	request := cmp.Or(h.before(begun).last(desired(record.WantStopped)), begun)
+	x := stop{earlier: h.before(request), during: h.after(request)}
+	if end := h.after(begun).first(stored(record.Stopped)); end != nil {
+		x.during, x.later = x.during.before(end), h.after(end)
+	}
+	return x
+}
+
+// stop returns the failover that the violation depends on. A violation of the stored state depends on the cluster's own stop. Any
+// other depends on the stop at the source, whose LME decided the truncation.
+func (s *scene) stop() stop {
+	if slices.Contains([]string{"position-durable", "legal-state", "epoch-order", "follower-keeps-shared"}, s.property) ||
+		says("the history of mirror")(s) {
+		return lastStop(s.here)
+	}
+	return lastStop(s.alignment().source)
+}
+
+// inStop makes a fact of a statement about that failover.
+func inStop(holds func(stop) bool) fact { return func(s *scene) bool { return holds(s.stop()) } }
+
+// wrongLME returns the stop's last write of an LME if no mirrored batch has that epoch, and otherwise nil.
+func (x stop) wrongLME() *event.Event {
+	write := x.during.last(kind(event.PositionWriteCalled))
+	if write == nil || write.BatchEpoch < 0 {
+		return nil
+	}
+	mirrored := func(e *event.Event) bool { return e.BatchEpoch == write.BatchEpoch }
+	if slices.Concat(x.earlier, x.during).has(because(event.Appended, event.FromMirror), mirrored) {
+		return nil
+	}
+	return write
+}
+
+// storesElectedEpoch: a leader was elected during the stop, and the LME is the epoch of that election.
+func (x stop) storesElectedEpoch() bool {
+	write := x.wrongLME()
+	return x.during.before(write).has(election, func(e *event.Event) bool { return e.LeaderEpoch == write.BatchEpoch })
+}
+
+// storesLeaderEpoch: the LME is the leader epoch of the broker that wrote it, and the log has records.
+func (x stop) storesLeaderEpoch() bool {
+	write := x.wrongLME()
+	return write != nil && write.BatchEpoch == write.LeaderEpoch && !x.ofEmptyLog()
+}
+
+func (x stop) ofEmptyLog() bool {
+	step := x.during.first(kind(event.StopStepDone))
+	return step != nil && step.Offset == 0
+}
+
+func (x stop) storesAnLME() bool {
+	return x.during.has(kind(event.PositionWriteCalled), func(e *event.Event) bool { return e.BatchEpoch >= 0 })
+}
+
+// recordsOwnEpoch: the stop ran again after it had appended a marker, and then stored an unmirrored epoch.
+func (x stop) recordsOwnEpoch() bool { return x.during.before(x.wrongLME()).has(ownWrite) }
+
+// rerunsAfterRestart: the stop wrote an LME, its leader went down, and a second write replaced the first with an unmirrored epoch.
+func (s *scene) rerunsAfterRestart() bool {
+	x := s.stop()
+	first := x.during.first(kind(event.PositionWriteCalled))
+	return first != nil && s.history.after(first).before(x.wrongLME()).has(kind(event.Crashed), by(first.Node))
+}
+
+// handover returns by how much the log of the leader that finished the stop was longer than that of the leader that began it.
+// It is 0 with one leader, and once the first has appended a marker.
+func (x stop) handover() int64 {
+	first, last := x.during.first(kind(event.PositionWriteCalled)), x.during.last(kind(event.StopStepDone))
+	if first == nil || last == nil || first.Node == last.Node {
+		return 0
+	}
+	next := x.during.first(kind(event.StopStepDone), by(last.Node))
+	whole := slices.Concat(x.earlier, x.during)
+	if x.during.before(next).has(kind(event.Appended), by(next.Node), func(e *event.Event) bool { return !e.Batch.IsData() }) {
+		return 0
+	}
+	return next.Offset - whole.before(first).logEnd(first.Node)
+}
+
+// wipesEpochCache: a broker added an epoch below the one that it had added before.
+func (x stop) wipesEpochCache() bool {
+	whole := slices.Concat(x.earlier, x.during)
+	return x.during.has(kind(event.EpochAdded), func(e *event.Event) bool {
+		previous := whole.before(e).last(kind(event.EpochAdded, event.Truncated), by(e.Node))
+		return previous != nil && previous.Kind == event.EpochAdded && previous.BatchEpoch > e.BatchEpoch
+	})
+}
+
+// lostLMEWhileDown: the stop ended without its LME being committed, and a broker other than the writer had crashed.
+func (s *scene) lostLMEWhileDown() bool {
+	x := s.stop()
+	write := x.during.last(kind(event.PositionWriteCalled))
+	if write == nil || x.during.has(kind(event.PositionCommitted)) {
+		return false
+	}
+	coordinator := x.during.last(kind(event.StateStored))
+	return coordinator != nil && s.history.before(&x.during[len(x.during)-1]).after(coordinator).has(kind(event.Crashed), by(coordinator.Node))
+}
+
+// staleWrite returns the last write of kind k that a coordinator accepted after a write from a newer leader, or nil.
+func (x stop) staleWrite(k event.Kind) *event.Event {
+	writes := slices.Concat(x.earlier, x.during, x.later).where(kind(event.StateStored, event.PositionStored))
+	return writes.last(kind(k), func(e *event.Event) bool {
+		return writes.before(e).has(func(newer *event.Event) bool { return newer.Mirror == e.Mirror && newer.LeaderEpoch > e.LeaderEpoch })
+	})
+}
+
+func (x stop) acceptsStaleLME() bool { return x.staleWrite(event.PositionStored) != nil }
+
+// acceptsLMEOfEarlierStop: the stale LME was sent before this stop was requested.
+func (x stop) acceptsLMEOfEarlierStop() bool {
+	stale := x.staleWrite(event.PositionStored)
+	return stale != nil && x.earlier.has(kind(event.PositionWriteCalled), func(e *event.Event) bool { return e.Op == stale.Op })
+}
+
+func (s *scene) acceptsStaleState() bool {
+	return stop{earlier: s.here}.staleWrite(event.StateStored) != nil
+}
+
+// reusesEpoch: the cluster wrote in one leader epoch after each of two stops.
+func (s *scene) reusesEpoch() bool {
+	x := lastStop(s.here)
+	write, previous := slices.Concat(x.during, x.later).first(ownWrite), lastStop(x.earlier)
+	sameEpoch := func(e *event.Event) bool { return e.BatchEpoch == write.BatchEpoch }
+	return write != nil && slices.Concat(previous.during, previous.later).has(ownWrite, sameEpoch)
+}
+
+// addedAfterStop: the partition was created when its topic was already to be stopped.
+func (s *scene) addedAfterStop() bool {
+	intent := s.here.before(s.here.last(created)).last(kind(event.IntentChanged))
+	return intent != nil && desired(record.WantStopped)(intent)
+}
+
+// failed requires that the partition's last stored state is FAILED for the reason.
+func failed(reason record.Reason) fact {
+	return func(s *scene) bool {
+		e := s.here.last(kind(event.StateStored))
+		return e != nil && stored(record.Failed)(e) && record.Reason(e.Cause) == reason
+	}
+}
+
+// failsPromoted selects a write that moves a STOPPED partition to FAILED.
+func failsPromoted(e *event.Event) bool {
+	return stored(record.Failed)(e) && record.State(e.From) == record.Stopped
+}
+
+// followerFailsPromoted: the broker that moved the promoted partition to FAILED was a follower.
+func (s *scene) followerFailsPromoted() bool {
+	failure := s.here.last(failsPromoted)
+	role := s.here.before(failure).last(kind(event.BecameLeader, event.BecameFollower), func(e *event.Event) bool { return e.Node == failure.Peer })
+	return role != nil && role.Kind == event.BecameFollower
+}
+
+// restartedWithoutRequest: the topic went from stopped to mirroring although no request for it was issued in between.
+func (s *scene) restartedWithoutRequest() bool {
+	return s.history.has(desired(record.WantMirroring), func(start *event.Event) bool {
+		topic := s.history.before(start).where(func(e *event.Event) bool { return e.Partition.Topic == start.Partition.Topic })
+		previous := topic.last(kind(event.IntentChanged), by(start.Node))
+		return previous != nil && desired(record.WantStopped)(previous) && !topic.after(previous).has(kind(event.AdminCalled))
+	})
+}

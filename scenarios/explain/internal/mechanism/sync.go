@@ -1,0 +1,69 @@
+package mechanism
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+)
+
+func config(name string) test {
+	return func(e *event.Event) bool {
+		return e.Kind == event.ConfigChanged && record.ConfigKey(e.To).String() == name
+	}
+}
+
+// syncedConfig returns the last config that a mirror wrote, and the events on this cluster between the stop request and that write.
+func (s *scene) syncedConfig() (write *event.Event, sinceStop events) {
+	write = s.here.last(kind(event.ConfigChanged), func(e *event.Event) bool { return !byUser(e) })
+	earlier := s.here.before(write)
+	return write, earlier.after(earlier.last(desired(record.WantStopped)))
+}
+
+// revertsUsersConfig: the sync replaced a value that a user had set since the stop.
+func (s *scene) revertsUsersConfig() bool {
+	write, sinceStop := s.syncedConfig()
+	return write != nil && sinceStop.has(config(record.ConfigKey(write.To).String()), byUser)
+}
+
+// copiesShorterRetention: the sync lowered retention.ms to a value that a user had set on the old source since the stop.
+func (s *scene) copiesShorterRetention() bool {
+	retention := config("retention.ms")
+	write, _ := s.syncedConfig()
+	if write == nil || !retention(write) {
+		return false
+	}
+	previous := s.here.before(write).last(retention)
+	source := s.on(s.ledger.SourceCluster(s.cluster, write.Mirror))
+	changed := source.after(s.here.last(desired(record.WantStopped))).has(retention, byUser)
+	return changed && (previous == nil || previous.From == 0 || write.Offset < previous.Offset)
+}
+
+// syncedACL returns a mirror's last write of the ACL that the sentence names, or nil.
+func (s *scene) syncedACL() *event.Event {
+	return s.history.last(kind(event.AclChanged), func(e *event.Event) bool {
+		return !byUser(e) && strings.Contains(s.Sentence, s.ledger.Topology.Names.Acl(e.Digest))
+	})
+}
+
+// idleMirrorWritesACL: the mirror that wrote the ACL had no topic to mirror.
+func (s *scene) idleMirrorWritesACL() bool {
+	write := s.syncedACL()
+	intents := s.history.before(write).where(kind(event.IntentChanged), func(e *event.Event) bool { return e.Node == write.Node })
+	return write != nil && !intents.has(desired(record.WantMirroring), func(e *event.Event) bool {
+		replaced := intents.after(e).has(func(later *event.Event) bool { return later.Partition.Topic == e.Partition.Topic })
+		return e.Mirror == write.Mirror && !replaced
+	})
+}
+
+// reverseMirrorWritesACL: the source of the mirror that wrote the ACL has a mirror of this cluster.
+func (s *scene) reverseMirrorWritesACL() bool {
+	write := s.syncedACL()
+	if write == nil {
+		return false
+	}
+	here := s.clusterOf(write.Node)
+	source := s.ledger.SourceCluster(here, write.Mirror)
+	return int(source) < len(s.ledger.Sources) && slices.Contains(s.ledger.Sources[source], here)
+}
