@@ -28,6 +28,7 @@ var expectations = []keyed[Expectation]{
 	{"asked", parseAskedIs},
 	{"acl", parseAclIs},
 	{"no-acl", parseAclIs},
+	{"no-loss", parseNoLoss},
 	{"lost", parseReportIs},
 	{"after", parseReportIs},
 	{"cut-by-stop", parseReportIs},
@@ -58,7 +59,7 @@ func expectKeywords() []string { return keywordsOf(expectations) }
 func parseExpect(l *line) {
 	e := Expect{After: len(l.p.s.Steps)}
 	l.acceptReportWords()
-	e.Do = expectations[l.oneOf("unknown expectation", expectKeywords()...)].parse(l)
+	e.Do = l.expectation(expectations[l.oneOf("unknown expectation", expectKeywords()...)].parse)
 	if l.skip("on-schedule") {
 		l.keyword("calm")
 		e.Calm = true

@@ -16,7 +16,7 @@ type Aborted struct {
 }
 
 func parseAborted(l *line) Expectation {
-	key, value := l.pair("TP=N")
+	key, value := l.compared("TP=N", "=")
 	word := key + "=" + value
 	return Aborted{l.parseTP(word, key), int(l.number(word, value, 0, maxRecords))}
 }

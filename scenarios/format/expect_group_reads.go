@@ -39,10 +39,16 @@ func (e GroupReadIs) AppendText(dst []byte) []byte {
 
 // Check compares the number.
 func (e GroupReadIs) Check(v View) error {
-	n, passed := v.GroupReads(e.Client, e.TP)
+	n := total(e, v, func(e GroupReadIs) int64 {
+		again, skipped := v.GroupReads(e.Client, e.TP)
+		if e.PassedOver {
+			return skipped
+		}
+		return again
+	})
 	what := "read %s of %v again"
 	if e.PassedOver {
-		n, what = passed, "skipped %s of %v"
+		what = "skipped %s of %v"
 	}
 	if n != e.N {
 		return fmt.Errorf("%s has "+what, e.Client, checkers.Several(n, "record", "records"), e.TP)

@@ -38,7 +38,7 @@ var (
 
 func parseOffsetIs(l *line) Expectation {
 	which := Offset(l.keywordIndex(offsetWords))
-	key, value := l.pair("TP=N")
+	key, value := l.compared("TP=N", "=", ">=")
 	word := key + "=" + value
 	key, atLeast := strings.CutSuffix(key, ">")
 	return OffsetIs{which, l.parseTP(word, key), l.number(word, value, 0, 1<<53), atLeast}

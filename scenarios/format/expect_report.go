@@ -1,6 +1,10 @@
 package format
 
-import "fmt"
+import (
+	"fmt"
+
+	"mirrorsim/checkers"
+)
 
 // ReportIs is that so many records, or transactions for TurnedRound and Hanging, stand under a heading of the loss report:
 //
@@ -84,13 +88,13 @@ func (e ReportIs) AppendText(dst []byte) []byte {
 
 // Check compares the number of records.
 func (e ReportIs) Check(v View) error {
-	n := v.Listed(e.Heading, e.TP)
+	n := total(e, v, func(e ReportIs) int64 { return v.Listed(e.Heading, e.TP) })
 	if n != e.N {
-		what := "records"
+		what := "record"
 		if e.Heading == TurnedRound || e.Heading == Hanging {
-			what = "transactions"
+			what = "transaction"
 		}
-		return fmt.Errorf("the loss report has %d %s of %v as %v", n, what, e.TP, e.Heading)
+		return fmt.Errorf("the loss report has %s of %v as %v", checkers.Several(n, what, what+"s"), e.TP, e.Heading)
 	}
 	return nil
 }

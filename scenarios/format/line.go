@@ -18,6 +18,9 @@ type line struct {
 	next  int
 	seen  []string // the options so far: none may come twice
 	err   *SyntaxError
+
+	acceptsTopics bool // a whole topic may stand for a partition
+	namesTopic    bool // one does
 }
 
 // fail keeps the first error.

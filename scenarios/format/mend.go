@@ -28,7 +28,7 @@ func (p *parser) follows(words []string) bool {
 	}
 	for _, token := range strings.FieldsFunc(strings.Join(words[1:], " "), notInNames) {
 		for _, name := range p.doubtful {
-			if rest, ok := strings.CutPrefix(token, name); ok && strings.Trim(rest, "-0123456789") == "" {
+			if rest, ok := strings.CutPrefix(token, name); ok && strings.Trim(rest, "-*0123456789") == "" {
 				return true
 			}
 		}

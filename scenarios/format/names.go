@@ -33,8 +33,15 @@ func (l *line) parseTP(word, text string) TP {
 	if l.err != nil {
 		return t
 	}
+	forms := []string{"CLUSTER/TOPIC-N", "CLUSTER/TOPIC-N@BROKER"}
+	if l.acceptsTopics {
+		forms = append(forms, "CLUSTER/TOPIC")
+		if topic, whole := l.p.s.parseWholeTopic(text); whole {
+			t, ok, l.namesTopic = topic, true, true
+		}
+	}
 	if !ok {
-		l.fail(word, "not a partition", "CLUSTER/TOPIC-N", "CLUSTER/TOPIC-N@BROKER")
+		l.fail(word, "not a partition", forms...)
 		return t
 	}
 	c := l.p.s.cluster(t.Cluster)

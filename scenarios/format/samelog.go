@@ -12,6 +12,8 @@ import (
 //	until same-log B/orders-0@b0 B/orders-0@b1
 type SameLog struct{ A, B TP } // without a node: the leader's log
 
+var errEmptyLogs = errors.New("both logs are empty, so there is nothing to compare")
+
 func parseSameLog(l *line) Expectation {
 	const form = "a partition or replica, such as B/orders-0 or B/orders-0@b1"
 	first := l.word(form)
@@ -21,6 +23,9 @@ func parseSameLog(l *line) Expectation {
 	samePartition := a.Cluster == b.Cluster && a.Topic == b.Topic && a.Partition == b.Partition
 	if samePartition && (a.Node == b.Node || a.Node == "" || b.Node == "") {
 		l.fail(second, "this could compare a log with itself", "another cluster", "two replicas, each with @BROKER")
+	}
+	if (a.Partition == AllPartitions) != (b.Partition == AllPartitions) {
+		l.fail(second, "a whole topic cannot be compared with one partition", "two topics", "two partitions")
 	}
 	return SameLog{a, b}
 }
@@ -50,7 +55,7 @@ func (e SameLog) Check(v View) error {
 	case a.End != b.End:
 		return fmt.Errorf("the log ends at offset %d on %s and at %d on %s", a.End, a.Node, b.End, b.Node)
 	case n == 0:
-		return errors.New("both logs are empty, so there is nothing to compare")
+		return errEmptyLogs
 	}
 	return nil
 }

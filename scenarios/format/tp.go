@@ -12,7 +12,7 @@ import (
 type TP struct {
 	Cluster   string
 	Topic     string
-	Partition int
+	Partition int    // or AllPartitions
 	Node      string // empty: the leader's replica, or the partition as a whole
 }
 
@@ -34,7 +34,11 @@ func (t TP) String() string { return string(t.AppendText(nil)) }
 
 // AppendText appends the text form.
 func (t TP) AppendText(dst []byte) []byte {
-	return appendValue(append(dst, t.Cluster+"/"+t.Topic+"-"+strconv.Itoa(t.Partition)...), "@", t.Node)
+	partition := strconv.Itoa(t.Partition)
+	if t.Partition == AllPartitions {
+		partition = "*"
+	}
+	return appendValue(append(dst, t.Cluster+"/"+t.Topic+"-"+partition...), "@", t.Node)
 }
 
 // ParseTP takes the text form apart; ok is false when it has not that form. It looks no name up.

@@ -2,6 +2,8 @@ package format
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"mirrorsim/model/id"
 )
@@ -90,7 +92,7 @@ func conditionKeywords() []string { return keywordsOf(conditions) }
 
 func parseUntil(l *line) {
 	l.acceptReportWords()
-	a := &Until{Cond: conditions[l.oneOf("unknown condition", conditionKeywords()...)].parse(l)}
+	a := &Until{Cond: l.condition(conditions[l.oneOf("unknown condition", conditionKeywords()...)].parse)}
 	a.Within = l.positiveAfter("within", "the timeout cannot be zero")
 	a.OrGoOn = l.skip("or-go-on")
 	l.addStep(When{}, a)
@@ -113,10 +115,24 @@ func (a *Until) Simpler() []Act { return nil }
 
 // partitionIs reads TP=value.
 func (l *line) partitionIs(form string) (tp TP, word, value string) {
-	key, value := l.pair(form)
+	key, value := l.compared(form, "=")
 	word = key + "=" + value
 	if l.err == nil {
 		tp = l.plainTP(word, key)
 	}
 	return tp, word, value
+}
+
+// compared is like pair, but names the mistake if the word has a comparison that is not among the accepted ones.
+func (l *line) compared(form string, accepted ...string) (key, value string) {
+	word := l.peek()
+	if i := strings.IndexAny(word, "!<>="); i > 0 {
+		op := strings.TrimSuffix(word[i:], strings.TrimLeft(word[i:], "!<>="))
+		if !slices.Contains(accepted, op) {
+			l.fail(word, "this statement cannot compare with "+op, mapped(accepted, func(op string) string {
+				return strings.Replace(form, "=", op, 1)
+			})...)
+		}
+	}
+	return l.pair(form)
 }

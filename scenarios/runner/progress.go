@@ -42,6 +42,8 @@ type progress struct {
 	Phase phase
 	wait  done
 	Limit id.Duration // since the start of the run: when the wait is over
+
+	complete bool // every step has finished
 }
 
 // phase is where a run stands with a step.
@@ -124,7 +126,8 @@ func (r *Execution) Begin() {
 // await waits until the nth step is due; behind the last one the run is over.
 func (r *Execution) await(n int) {
 	if n == len(r.At.Steps) {
-		r.At.Phase = Finished
+		r.At.Phase, r.At.complete = Finished, true
+		r.judgeLossesAtEnd()
 		return
 	}
 	r.At.Next, r.At.Phase, r.At.wait, r.At.Limit = n, awaited, done{met: never}, r.dueAt(r.At.Steps[n].Step.When)

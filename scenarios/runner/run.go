@@ -119,6 +119,7 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
 		r.review = &review{}
 		r.AlsoListen(r.reviewACL)
+		r.AlsoListen(r.reviewEffect)
 	}
 	if err := r.Boot(); err != nil {
 		return nil, err
@@ -148,6 +149,9 @@ func (r *Execution) Boot() error {
 		cost: costing{cluster: r.Cluster}, cluster: r.Cluster, clients: make([]clientWork, len(r.boots)), listen: r.Options.Listen, bare: r.bareName}
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)
+	if expects(r, func(format.NoLoss) bool { return true }) {
+		w.writes = &writes{index: map[writeID]int{}}
+	}
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
@@ -157,6 +161,9 @@ func (r *Execution) Boot() error {
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	clear(w.clients) // requests in the past belong to no step
+	if w.writes != nil {
+		w.writes.promiseInitial(suite.Ledger())
+	}
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
 		r.declare()
@@ -212,6 +219,7 @@ func (r *Execution) Finish() {
 		v, counts := cross.Verdict(res.Events)
 		res.Verdicts, res.Crossed, res.Pictures = append(res.Verdicts, v), counts, cross.Pictures()
 	}
+	r.judgeLossesAtEnd() // some checkers report only now
 	r.judgeContract(res)
 }
 

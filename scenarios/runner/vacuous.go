@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 	switch {
 	case r.review == nil:
 	case !skipped:
-		if vacuous, why, remedy := r.vacuous(e.Do); vacuous {
+		if vacuous, why, remedy := r.vacuousForTopic(e.Do); vacuous {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: "+why, remedy)
 		}
 	case r.Options.Choices == nil:
@@ -23,6 +24,27 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 	default:
 		r.review.skipped = true
 	}
+}
+
+// vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
+// A total of zero losses also hides any partition with records that its category does not count.
+func (r *Execution) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
+	if _, noLoss := e.(format.NoLoss); noLoss {
+		return false, "", "" // decided when the run ends
+	}
+	each := format.PerPartition(e, view{r})
+	if len(each) == 0 {
+		return true, "the topic does not exist on that cluster", "name a cluster that has it, or move the line further down"
+	}
+	checked := false
+	for _, x := range each {
+		idle, because, advice := r.vacuous(x)
+		if count, ok := x.(format.ReportIs); ok && idle && r.written(count.TP) {
+			return true, because, advice
+		}
+		checked, why, remedy = checked || !idle, cmp.Or(why, because), cmp.Or(remedy, advice)
+	}
+	return !checked, why, remedy
 }
 
 // vacuous reports whether a met expectation would have been met whatever the brokers did.
@@ -135,7 +157,8 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 	for _, cluster := range r.Scenario.Clusters {
 		other := e.TP
 		other.Cluster = cluster.Name
-		if n := (view{r}).Listed(e.Heading, other); n > 0 && !expects(r, func(x format.ReportIs) bool { return x.Heading == e.Heading && x.TP == other }) {
+		stated := func(x format.ReportIs) bool { return x.Heading == e.Heading && x.TP == other }
+		if n := (view{r}).Listed(e.Heading, other); n > 0 && !expectsOfPartition(r, stated) {
 			return true, fmt.Sprintf("the count is %d on %s", n, cluster.Name), fmt.Sprintf("expect `%v` of %v", e.Heading, other)
 		}
 	}
@@ -148,7 +171,7 @@ func (r *Execution) truncationPending(e format.ReportIs) bool {
 	state := r.Ledger().State(r.partition(e.TP))
 	return slices.Contains([]format.Heading{format.Discarded, format.Trimmed, format.CopiedAgain}, e.Heading) &&
 		(state == record.Preparing || state == record.Failed) &&
-		!expects(r, func(now format.Now) bool {
+		!expectsOfPartition(r, func(now format.Now) bool {
 			is, ok := now.Condition.(format.StateIs)
 			return ok && is.TP == e.TP
 		})
@@ -159,6 +182,16 @@ func expects[E format.Expectation](r *Execution, match func(E) bool) bool {
 	return slices.ContainsFunc(r.Scenario.Expect, func(e format.Expect) bool {
 		x, ok := e.Do.(E)
 		return ok && match(x)
+	})
+}
+
+// expectsOfPartition is like expects, but takes an expectation of a whole topic as one for each of its partitions.
+func expectsOfPartition[E format.Expectation](r *Execution, match func(E) bool) bool {
+	return expects(r, func(whole format.Expectation) bool {
+		return slices.ContainsFunc(format.PerPartition(whole, view{r}), func(e format.Expectation) bool {
+			x, ok := e.(E)
+			return ok && match(x)
+		})
 	})
 }
 

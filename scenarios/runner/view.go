@@ -1,7 +1,10 @@
 package runner
 
 import (
+	"slices"
+
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
@@ -140,6 +143,21 @@ func count[T any](list []T, is func(*T) bool) (n int64) {
 		}
 	}
 	return n
+}
+
+// Partitions returns the topic's number of partitions on the cluster, or on its mirror's source if that has more.
+func (v view) Partitions(cluster, topic string) int {
+	l, c, want := v.Ledger(), v.clusterOf(cluster), v.topicOn(cluster, topic)
+	i := slices.IndexFunc(l.Topics, func(t *ledger.Topic) bool { return t.ID == want })
+	if i < 0 {
+		return 0
+	}
+	t := l.Topics[i]
+	n := t.Partitions[c].N
+	if source, ok := l.Source(c, t.Mirror[c]); ok && t.Desired[c] == record.WantMirroring {
+		n = max(n, t.Partitions[source].N)
+	}
+	return int(n)
 }
 
 // Code is the result of a step.

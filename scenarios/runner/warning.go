@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"mirrorsim/model/id"
-	"mirrorsim/model/wire"
 )
 
 // WarningKind says why a statement did not test what it seems to.
@@ -60,6 +59,7 @@ func (w Warning) conclusive() bool {
 type review struct {
 	faults   []*faultUse
 	revoked  []revocation
+	effects  []effect
 	warnings []Warning
 	skipped  bool // a seed skipped an expectation for the default schedule
 }
@@ -83,15 +83,15 @@ func (r *Execution) warnings() []Warning {
 	r.reviewScenario()
 	r.reviewChoices()
 	r.reviewLosses()
+	r.reviewNoLoss()
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.review.warnings
 }
 
 func (r *Execution) reviewRequests() {
 	for _, x := range r.Result.Refused {
-		wait := cmp.Or(map[wire.Code]string{wire.ReadOnlyTopic: "put `until writable` before it", wire.InvalidConfig: "use a config that clients may set",
-			wire.UnknownTopicOrPartition: "declare or create the topic on that cluster first"}[x.Code], "wait for the state that it needs with `until`")
-		r.review.warn(RequestFailed, x.Line, x.Text, fmt.Sprint("was refused with ", x.Code), wait+", or accept the result with `expect error`")
+		problem, remedy := r.diagnose(x)
+		r.review.warn(RequestFailed, x.Line, x.Text, problem, remedy)
 	}
 	for _, pt := range r.Ledger().Parts {
 		for c, cp := range pt.In {

@@ -37,6 +37,7 @@ type watch struct {
 	breach *breach // nil unless a leader under test has ended the run
 
 	invariants []*invariantRun // not cloned
+	writes     *writes         // nil unless the scenario expects no-loss
 }
 
 // clientWork is what the steps have asked of one client, and what has returned.
@@ -124,7 +125,13 @@ func (w *watch) result(step int) (code wire.Code, done bool) {
 
 // Observe takes in the next event of the history.
 func (w *watch) Observe(e *event.Event) {
+	if w.writes != nil {
+		w.writes.before(w.suite.Ledger(), e)
+	}
 	w.suite.Observe(e)
+	if w.writes != nil {
+		w.writes.after(w.suite.Ledger(), e)
+	}
 	for _, x := range w.invariants {
 		x.observe(w.suite.Ledger(), e)
 	}
@@ -246,7 +253,7 @@ func (w *watch) Own() sim.Monitor {
 func (w *watch) Clone() sim.Monitor {
 	c := &watch{suite: w.suite.Clone(), lean: w.lean, cover: w.cover, reach: w.reach, cost: w.cost,
 		cluster: w.cluster, clients: slices.Clone(w.clients), points: slices.Clip(w.points), last: w.last, waiting: w.waiting, topics: slices.Clone(w.topics), bare: w.bare}
-	c.led, c.breach = w.led, w.breach
+	c.led, c.breach, c.writes = w.led, w.breach, w.writes.clone()
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.clone(), w.reach.clone(), w.cost.clone()
 	}
@@ -262,7 +269,7 @@ func (w *watch) Clone() sim.Monitor {
 
 // AppendState appends all that a later verdict depends on.
 func (w *watch) AppendState(dst []byte) []byte {
-	dst = w.suite.AppendState(dst)
+	dst = w.writes.appendState(w.suite.AppendState(dst))
 	for i := range w.clients {
 		dst = append(dst, byte(w.clients[i].returned))
 		for k := range w.clients[i].steps {

@@ -1,0 +1,61 @@
+package format
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+)
+
+// NoLoss expects that no data is lost in any way: the loss report lists nothing as lost, and the active cluster serves every
+// acknowledged record. A run checks it where it stands, and again when the run ends.
+//
+//	expect no-loss
+//	expect no-loss A/orders
+type NoLoss struct {
+	// TP limits it to a topic or a partition, whichever cluster lost the data. The zero value means every topic.
+	TP TP
+}
+
+// lossView is the optional part of a View that NoLoss needs.
+type lossView interface {
+	// Losses describes each loss that the expectation covers.
+	Losses(NoLoss) []string
+}
+
+// namedLosses is how many losses a failure describes.
+const namedLosses = 5
+
+func parseNoLoss(l *line) Expectation {
+	if !l.more() || l.peek() == "on-schedule" {
+		return NoLoss{}
+	}
+	tp := l.tp()
+	if Internal(tp.Topic) {
+		l.fail(tp.Topic, "an internal topic has no records of clients", l.p.s.topicsAt(tp.Cluster)...)
+	}
+	return NoLoss{tp}
+}
+
+// AppendText appends the expectation.
+func (e NoLoss) AppendText(dst []byte) []byte {
+	if e.TP == (TP{}) {
+		return append(dst, "no-loss"...)
+	}
+	return e.TP.AppendText(append(dst, "no-loss "...))
+}
+
+// Check names what is lost.
+func (e NoLoss) Check(v View) error {
+	view, ok := v.(lossView)
+	if !ok {
+		return errors.New("this view does not show losses")
+	}
+	losses := view.Losses(e)
+	if more := len(losses) - namedLosses; more > 0 {
+		losses = append(losses[:namedLosses], fmt.Sprint("and ", more, " more"))
+	}
+	if len(losses) > 0 {
+		return errors.New(strings.Join(losses, "; "))
+	}
+	return nil
+}

@@ -1,0 +1,57 @@
+package format
+
+import (
+	"strings"
+	"testing"
+)
+
+const topicsLikePartitions = `scenario x
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=2 replicas=1
+topic t-1 on A partitions=1 replicas=1
+topic logs-2024 on A partitions=1 replicas=1
+client p producer on A
+mirror m from A to B
+`
+
+func TestWholeTopicsPrintWithAStar(t *testing.T) {
+	for line, want := range map[string]string{
+		"until writable B/t":                     "until writable B/t-*",
+		"until hw B/t-*@b0>=2 within 5s":         "until hw B/t-*@b0>=2 within 5s",
+		"until same-log A/t B/t":                 "until same-log A/t-* B/t-*",
+		"expect lost A/t=0":                      "expect lost A/t-*=0",
+		"expect lost A/t-1=0":                    "expect lost A/t-1=0",
+		"expect lost A/t-1-*=0":                  "expect lost A/t-1-*=0",
+		"expect lost A/logs-2024=0":              "expect lost A/logs-2024-*=0",
+		"expect no-loss on-schedule calm":        "expect no-loss on-schedule calm",
+		"expect no-loss A/t on-schedule calm":    "expect no-loss A/t-* on-schedule calm",
+		"under aligned: expect state B/t=PAUSED": "under aligned: expect state B/t-*=PAUSED",
+	} {
+		built, err := Build(parse(t, topicsLikePartitions+line+"\n"))
+		if err != nil || !strings.HasSuffix(built.String(), "\n"+want+"\n") {
+			t.Errorf("%s: %v\n%v", line, err, built)
+		}
+	}
+}
+
+func TestMistakesWithTopicsAndComparisons(t *testing.T) {
+	for line, want := range map[string]string{
+		"expect lost A/t-0<=5":            "cannot compare with <=; accepted: TP=N",
+		"expect lost A/t>0":               "cannot compare with >",
+		"until hw A/t-0<=5":               "cannot compare with <=; accepted: TP=N, TP>=N",
+		"expect lost A/t-7=0":             "no such partition",
+		"expect lost A/x=0":               "cluster A has no topic x",
+		"expect lost A/x-0=0":             "cluster A has no topic x",
+		"expect same-log A/t B/t-0":       "a whole topic cannot be compared with one partition",
+		"expect no-loss B/__mirror_state": "an internal topic",
+		"expect no-loss A":                "not a partition",
+		"produce p A/t 1":                 "not a partition",
+		"produce p A/t-* 1":               "not a partition",
+	} {
+		_, err := Parse("x.scn", []byte(topicsLikePartitions+line+"\n"))
+		if err == nil || !strings.HasPrefix(err.Error(), "x.scn:9: ") || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", line, err, want)
+		}
+	}
+}

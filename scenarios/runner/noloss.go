@@ -1,0 +1,178 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// judgeLossesAtEnd checks each no-loss expectation again, because a loss can happen or become known after its line.
+func (r *Execution) judgeLossesAtEnd() {
+	if !r.At.complete {
+		return
+	}
+	for i := range r.Scenario.Expect {
+		e := &r.Scenario.Expect[i]
+		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }
+		if _, ok := e.Do.(format.NoLoss); ok && !slices.ContainsFunc(r.Result.Failures, failed) {
+			r.judge([]*format.Expect{e})
+		}
+	}
+}
+
+// reviewNoLoss warns of a no-loss expectation that had no record to protect.
+func (r *Execution) reviewNoLoss() {
+	for _, e := range r.Scenario.Expect {
+		x, ok := e.Do.(format.NoLoss)
+		if ok && !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
+			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged", "add `produce`, and commit a transaction")
+		}
+	}
+}
+
+// covers reports whether e is about p. A name covers every topic that has had it.
+func (r *Execution) covers(e format.NoLoss, p id.Partition) bool {
+	if e.TP == (format.TP{}) {
+		return true
+	}
+	return r.bareName(p.Topic) == e.TP.Topic && (e.TP.Partition == format.AllPartitions || e.TP.Partition == int(p.Index))
+}
+
+// Losses describes what the partitions of e have lost so far. It has three sources, so that none has to be complete: the loss report,
+// the acknowledged records, and the violations that the checkers rate as lost data.
+func (v view) Losses(e format.NoLoss) (losses []string) {
+	l := v.Ledger()
+	promised := map[id.Partition][]*write{}
+	for i := range v.watch().writes.list {
+		if x := &v.watch().writes.list[i]; x.promised {
+			promised[x.partition] = append(promised[x.partition], x)
+		}
+	}
+	for _, p := range l.Partitions() {
+		if pt := l.Seek(p); !l.Topics[pt.Topic].Internal && v.covers(e, p) {
+			losses = append(losses, v.lossesOf(pt, promised[p])...)
+		}
+	}
+	if len(losses) > 0 {
+		return losses
+	}
+	for _, verdict := range v.Suite().Verdicts() {
+		i := slices.IndexFunc(verdict.Violations, func(x checkers.Violation) bool {
+			return x.Harm == property.DataLost && (x.Site.Partition.Topic == 0 || v.covers(e, x.Site.Partition))
+		})
+		if i >= 0 && verdict.Status == checkers.Violated {
+			losses = append(losses, verdict.Property+" is violated: "+verdict.Violations[i].Sentence)
+		}
+	}
+	return losses
+}
+
+// lossesOf describes the losses of one partition. It names each record once.
+func (v view) lossesOf(pt *ledger.Part, promised []*write) (losses []string) {
+	l := v.Ledger()
+	report := l.LossReport(pt.ID)
+	lost := lostRecords{named: map[writeID]bool{}}
+	for _, category := range lossCategories(&report) {
+		for _, x := range category.records {
+			lost.add(writeID{pt.ID, x.Offset, record.Record{Key: x.Key, Value: x.Value}}, x.Cluster, category.how)
+		}
+	}
+	logs := serving{l, pt, activeCluster(l, pt), v.At.complete, map[*ledger.Shadow]map[uint64]int64{}}
+	for _, x := range promised {
+		if why := logs.whyLost(x); why != "" && !reversed(&report, x) {
+			lost.add(x.writeID, x.cluster, "acknowledged, but "+why)
+		}
+	}
+	for _, g := range lost.groups {
+		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
+			l.Where(pt, g.cluster), offsetRanges(g.offsets), g.how))
+	}
+	for _, t := range report.Turned {
+		losses = append(losses, fmt.Sprintf("a transaction of %s (from offset %d) committed, but aborted by the failover to %s",
+			l.Where(pt, t.Source), t.First, v.Names.Cluster(t.Destination)))
+	}
+	for _, g := range report.Groups {
+		if g.PassedOver > 0 {
+			losses = append(losses, fmt.Sprintf("%s of %s skipped by group %s", checkers.Several(g.PassedOver, "record", "records"),
+				l.Where(pt, g.Cluster), l.Name(g.Group)))
+		}
+	}
+	return losses
+}
+
+type lossCategory struct {
+	how     string
+	records []checkers.LostRecord
+}
+
+// lossCategories returns the record lists of a report that mean lost data. The others list records that are still there, or back again.
+func lossCategories(r *checkers.LossReport) []lossCategory {
+	return []lossCategory{
+		{"lost at failover", r.Lost},
+		{"written to the old source after the failover, and only there", r.After},
+		{"truncated by the failover", r.CutByStop},
+		{"discarded at failback", r.Discarded},
+		{"trimmed: truncated below the new source's log start offset", r.Trimmed},
+		{"removed by an unclean election or the loss of every replica", r.Faulted},
+		{"gone, with no failover to explain it", r.Unexplained},
+		{"truncated because the source had lost them", r.Followed},
+		{"kept, because the key's tombstone expired before it was mirrored", r.Undeleted},
+		{"no longer committed, because the COMMIT marker expired before it was copied", r.Uncommitted},
+	}
+}
+
+// lostRecords groups the lost records of a partition by cluster and cause.
+type lostRecords struct {
+	groups []lostGroup
+	named  map[writeID]bool
+}
+
+type lostGroup struct {
+	cluster id.Cluster
+	how     string
+	offsets []int64
+}
+
+func (l *lostRecords) add(x writeID, c id.Cluster, how string) {
+	if l.named[x] {
+		return
+	}
+	l.named[x] = true
+	i := slices.IndexFunc(l.groups, func(g lostGroup) bool { return g.cluster == c && g.how == how })
+	if i < 0 {
+		i, l.groups = len(l.groups), append(l.groups, lostGroup{cluster: c, how: how})
+	}
+	l.groups[i].offsets = append(l.groups[i].offsets, x.offset)
+}
+
+// offsetRanges formats offsets as "offsets 3-5, 9". It leaves out all but the first few ranges.
+func offsetRanges(offsets []int64) string {
+	const shown = 4
+	offsets = slices.Compact(slices.Sorted(slices.Values(offsets)))
+	if len(offsets) == 1 {
+		return offsetRange(offsets[0], offsets[0])
+	}
+	var ranges []string
+	for len(offsets) > 0 && len(ranges) < shown {
+		n := 1
+		for n < len(offsets) && offsets[n] == offsets[n-1]+1 {
+			n++
+		}
+		text := fmt.Sprint(offsets[0])
+		if n > 1 {
+			text += fmt.Sprint("-", offsets[n-1])
+		}
+		ranges, offsets = append(ranges, text), offsets[n:]
+	}
+	if len(offsets) > 0 {
+		ranges = append(ranges, "...")
+	}
+	return "offsets " + strings.Join(ranges, ", ")
+}

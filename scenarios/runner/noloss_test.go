@@ -1,0 +1,133 @@
+package runner
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// twins returns a runbook of testdata/noloss without its lines marked "# safe", the same without those marked "# unsafe", and the
+// loss that the first must report.
+func twins(t *testing.T, file string) (lossy, safe, loss string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	without := func(mark string) string {
+		return regexp.MustCompile(`(?m)^.* # `+mark+`\n`).ReplaceAllString(string(text), "")
+	}
+	return without("safe"), without("unsafe"), string(regexp.MustCompile(`# loses: (.*)`).FindSubmatch(text)[1])
+}
+
+func wantUnmet(t *testing.T, text, line, got string) {
+	t.Helper()
+	r := play(t, text, nil)
+	if len(r.Failures) != 1 || !strings.HasPrefix(r.Failures[0].Text, line) || !strings.Contains(r.Failures[0].Got, got) {
+		t.Errorf("failures %v, want one of %q with %q", r.Failures, line, got)
+	}
+}
+
+func TestNoLossFailsEachLossAndPassesItsTwin(t *testing.T) {
+	files, err := filepath.Glob("testdata/noloss/*.scn")
+	if err != nil || len(files) < 8 {
+		t.Fatal(files, err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			lossy, safe, loss := twins(t, file)
+			wantUnmet(t, lossy, "expect no-loss", loss)
+			met(t, safe)
+			early := strings.Replace(strings.TrimSuffix(lossy, "expect no-loss\n"), "start t in m\n", "expect no-loss\nstart t in m\n", 1)
+			wantUnmet(t, early, "expect no-loss", loss)
+		})
+	}
+}
+
+const twoTopics = `scenario two
+protocol aligned
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=3 replicas=1
+topic u on A partitions=1 replicas=1
+client p producer on A
+client q producer on B
+client g group on A
+mirror m from A to B
+mirror back from B to A
+start t u in m
+produce p A/t-0 2
+produce p A/u-0 2
+until same-log A/t B/t
+until same-log A/u B/u
+`
+
+const promotedAndLossy = twoTopics + "stop t u in m\nuntil writable B/t\nproduce p A/t-0 1\nproduce p A/t-2 2\n"
+
+func TestNoLossIsAlsoCheckedWhereItStands(t *testing.T) {
+	const repaired = "start t u in m\nuntil same-log A/t B/t\n"
+	met(t, promotedAndLossy+repaired+"expect no-loss\n")
+	wantUnmet(t, promotedAndLossy+"expect no-loss\n"+repaired, "expect no-loss", "2 records of A/t-2 (offsets 0-1)")
+}
+
+func TestNoLossOfATopicCoversEveryCluster(t *testing.T) {
+	met(t, promotedAndLossy+"expect no-loss A/u\nexpect no-loss A/t-1\n")
+	wantUnmet(t, promotedAndLossy+"expect no-loss B/t\n", "expect no-loss B/t-*", "1 record of A/t-0 (offset 2)")
+}
+
+// These findings lose data without a record that the final log lacks, or besides one.
+func TestNoLossNamesWhatOnlyTheCheckersKnow(t *testing.T) {
+	for name, want := range map[string]string{
+		"empty-replica-joins-the-isr":       "durability is violated",
+		"group-that-reads-on-at-the-source": "1 record of A/t-0 skipped by group g",
+	} {
+		text, err := os.ReadFile("../findings/" + name + ".scn")
+		if err != nil {
+			t.Fatal(err)
+		}
+		steps := regexp.MustCompile(`(?m)^(expect|wrong) .*\n`).ReplaceAllString(string(text), "")
+		wantUnmet(t, strings.Replace(steps, "protocol hardened", "protocol aligned", 1)+"expect no-loss\n", "expect no-loss", want)
+	}
+}
+
+func TestWholeTopics(t *testing.T) {
+	met(t, promotedAndLossy+"expect after A/t=3\nexpect after A/t-*=3\nexpect state B/t=STOPPED\nexpect isr B/t=1\n")
+	wantUnmet(t, promotedAndLossy+"expect after A/t=0\n", "expect after", "3 records of A/t-*")
+	wantUnmet(t, twoTopics+"until hw B/t>=2 within 5s\n", "until hw", "in partition 1, the high watermark of B/t-1")
+	wantUnmet(t, twoTopics+"stop u in m\nuntil writable B/u\ndelete-topics u on B\nexpect lag B/u=0\n", "expect lag", "does not exist")
+	empty, _, _ := strings.Cut(twoTopics, "produce p")
+	wantUnmet(t, empty+"until same-log A/t B/t within 5s\n", "until same-log", "both logs are empty")
+	// The wait includes a partition that the mirror has yet to find.
+	met(t, twoTopics+"create-partitions u on A partitions=2\nuntil state B/u=MIRRORING\nexpect state B/u-1=MIRRORING\n")
+}
+
+func TestLossExpectationsThatCheckNothingWarn(t *testing.T) {
+	const stopped = "stop t u in m\nuntil writable B/t\n"
+	for steps, warns := range map[string]bool{
+		"expect no-loss\n":              false,
+		"expect no-loss A/t-1\n":        true,
+		stopped + "expect lost A/t=0\n": false,
+		stopped + "expect lost B/t=0\n": true,
+		stopped + "create-partitions t on A partitions=4\nproduce p A/t-3 1\nexpect lost A/t=0\n": true,
+	} {
+		r := play(t, twoTopics+steps, nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != warns || r.Violated() {
+			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
+		}
+	}
+}
+
+func TestOnlyARequestThatTookEffectHasALostResponse(t *testing.T) {
+	for steps, want := range map[string]string{
+		"fault drop a0>a-admin api=CreatePartitionsResponse\ncreate-partitions u on A partitions=2\n": "took effect",
+		"create-partitions u on A partitions=2\ncreate-partitions u on A partitions=2\n":              "was refused",
+		"fault crash a0\ncreate-partitions u on A partitions=2\n":                                     "timed out",
+	} {
+		if r := play(t, twoTopics+steps, nil); len(r.Warnings) != 1 || !strings.HasPrefix(r.Warnings[0].Problem, want) {
+			t.Errorf("%q: warnings %v, want %q", steps, r.Warnings, want)
+		}
+	}
+}

@@ -1,0 +1,141 @@
+package runner
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// activeCluster returns the cluster that the partition's failovers have left active, or ledger.NoCluster. A partition that took part in
+// none follows the rest of its topic, because clients move by topic.
+func activeCluster(l *ledger.Ledger, pt *ledger.Part) id.Cluster {
+	if len(pt.Loss.Failovers) > 0 {
+		return pt.Loss.Authority
+	}
+	for _, other := range l.Parts {
+		if other.Topic == pt.Topic && len(other.Loss.Failovers) > 0 {
+			return other.Loss.Authority
+		}
+	}
+	return ledger.NoCluster
+}
+
+// serving checks promised records of one partition against the logs. It does not depend on how the ledger classes a loss.
+type serving struct {
+	*ledger.Ledger
+	pt     *ledger.Part
+	active id.Cluster // or ledger.NoCluster
+	final  bool       // the run is over, so brokers that are down stay down and unfinished failovers count
+	newest map[*ledger.Shadow]map[uint64]int64
+}
+
+// whyLost says why clients cannot read x, as the rest of a sentence about x. It returns "" if they can, or if x was removed on purpose.
+func (s *serving) whyLost(x *write) string {
+	if x.expired {
+		return s.whyNotMirrored(x)
+	}
+	for c, cp := range s.pt.In {
+		promoting := s.final && cp.Registered && cp.State != record.Stopped && s.Topics[s.pt.Topic].Desired[c] == record.WantStopped
+		if promoting && s.whyUnreadable(x, id.Cluster(c)) != "" {
+			return "not on " + s.name(id.Cluster(c)) + ", whose failover has not finished"
+		}
+	}
+	switch {
+	case s.active != ledger.NoCluster:
+		return s.whyUnreadable(x, s.active)
+	case s.pt.In[x.cluster].Registered && s.whyUnreadable(x, x.cluster) == "":
+		return ""
+	case s.pt.In[x.cluster].Registered && len(s.pt.Loss.Failovers) == 0:
+		return s.whyUnreadable(x, x.cluster)
+	}
+	for c := range s.pt.In { // the topic was deleted on the active cluster, so any copy will do
+		if s.whyUnreadable(x, id.Cluster(c)) == "" {
+			return ""
+		}
+	}
+	return "deleted with the topic, and on no other cluster"
+}
+
+// whyNotMirrored returns "" unless the expired record x never reached a mirror that was running.
+func (s *serving) whyNotMirrored(x *write) string {
+	for c := range id.Cluster(s.Clusters) {
+		if x.mirrors.has(c) && !x.copies.has(c) && !x.compacted {
+			return "removed by retention or DeleteRecords before being mirrored to " + s.name(c)
+		}
+	}
+	return ""
+}
+
+// whyUnreadable says why a read_committed consumer of cluster c would not get x, or returns "".
+func (s *serving) whyUnreadable(x *write, c id.Cluster) string {
+	log := s.StandingLog(s.pt, c)
+	if !s.pt.In[c].Registered {
+		return "not on " + s.name(c) + ", which does not have the partition"
+	}
+	if log != nil && x.compacted && (x.record.Tombstone() || x.offset < log.Start || s.newestOfKeys(log)[x.record.Key] > x.offset) {
+		return ""
+	}
+	b := batchWith(log, x)
+	switch {
+	case b == nil && x.compacted:
+		return "removed by compaction, and " + s.name(c) + " has no newer value of the key"
+	case b == nil:
+		return "missing from the log of " + s.name(c)
+	case log.Hidden(b) && !(log.InOpenTransaction(b) && s.AwaitsCoordinator(s.pt, c, log.TransactionOf(b))):
+		return "committed, but aborted or left open on " + s.name(c)
+	case s.final && !s.onRunningBroker(x, c):
+		return "on no running broker of " + s.name(c) + " when the run ends, so a loss cannot be ruled out"
+	}
+	return ""
+}
+
+// batchWith returns the batch in which a log has x, or nil. The log may be nil.
+func batchWith(log *ledger.Shadow, x *write) *record.Batch {
+	if log == nil || log.Outlived() || x.offset < log.Start {
+		return nil
+	}
+	if i := log.Position(x.offset); i < len(log.Log) {
+		for has := range recordsOf(x.partition, log.Log[i].Now) {
+			if has == x.writeID {
+				return log.Log[i].Now
+			}
+		}
+	}
+	return nil
+}
+
+// newestOfKeys returns the highest offset of each key among the committed records of a log, including compacted ones.
+func (s *serving) newestOfKeys(log *ledger.Shadow) map[uint64]int64 {
+	if s.newest[log] == nil {
+		s.newest[log] = map[uint64]int64{}
+		for _, entry := range log.Log {
+			if entry.Now != nil && log.Hidden(entry.Now) {
+				continue
+			}
+			for x := range recordsOf(s.pt.ID, entry.Batch) {
+				s.newest[log][x.record.Key] = x.offset
+			}
+		}
+	}
+	return s.newest[log]
+}
+
+func (s *serving) onRunningBroker(x *write, c id.Cluster) bool {
+	for n, log := range s.pt.Replicas {
+		if s.Nodes[n].Cluster == c && !s.Nodes[n].Down && batchWith(log, x) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+func (s *serving) name(c id.Cluster) string { return s.Topology.Names.Cluster(c) }
+
+// reversed reports whether the loss report lists the transaction of x as aborted by a failover.
+func reversed(report *ledger.LossReport, x *write) bool {
+	return slices.ContainsFunc(report.Turned, func(t ledger.TurnedTransaction) bool {
+		return x.batch.Transactional && t.First <= x.offset && x.offset < t.Abort && t.ProducerID == x.batch.ProducerID
+	})
+}
