@@ -17,7 +17,6 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
@@ -136,7 +135,8 @@ func runManyCommand(asJSON *bool) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "run SCENARIO...",
 		Short: "Run several scenarios and print their verdicts",
-		Long: "Run built-in scenarios or files one after another and print each verdict. The flags are those of mirrorsim run.\n\n" +
+		Long: "Run built-in scenarios or files one after another and print each verdict. To look inside one run, with --trace, --at or\n" +
+			"--report, or to record it or use --leader, use mirrorsim run.\n\n" +
 			"Exit status: 0 passed, 1 violation, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
 		Args: arguments(1, -1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -207,6 +207,12 @@ type verifyFailed struct {
 	Findings []explain.Finding `json:"findings,omitempty"` // whose fixes remove the violations on the default schedule
 	Harm     property.Harm     `json:"harm,omitempty"`     // the worst of the run's violations
 	New      string            `json:"new,omitempty"`      // with --allow-known: why the failure is not a known finding
+
+	Unmet      []runner.ReportFailure `json:"unmet,omitempty"`       // false expectations and unfinished steps
+	PassesWith []string               `json:"passes_with,omitempty"` // with unmet: the options, as NAME=TOKEN, with which this run passes
+
+	remedy string // PassesWith in words; empty if no fix was looked for
+	seeded bool   // the run had a random schedule
 }
 
 type verifyFlags struct {
@@ -226,7 +232,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n" +
 			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
-			"With --allow-known, a run that fails only by published findings passes. A false \"wrong\" line always fails.\n" +
+			"With --allow-known, a run passes if published findings cause all its violations. A false expectation, an unfinished step\n" +
+			"or a false \"wrong\" line always fails. For the first two, the output names the fix with which the run would pass.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
 			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
 			"With --leader, a scenario or \"wrong\" line that needs a leader-side option is skipped and named. So is one that\n" +
@@ -290,7 +297,7 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		rep.NotExercised = slices.DeleteFunc(rep.NotExercised, func(id string) bool { return !slices.Contains(c.NotExercised, id) })
 	}
 	if !asJSON && len(rep.NotExercised) > 0 {
-		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
+		fmt.Fprintf(out, "Not exercised: %s (--json names them)\n", checkers.Several(len(rep.NotExercised), "property", "properties"))
 	}
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())
@@ -309,13 +316,10 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
 	case rep.allSkipped():
 		fmt.Fprintln(out, "UNKNOWN: every scenario was skipped")
-	case code == 1 && rep.Leader != "":
-		fmt.Fprintf(out, "FAILED: %d of %s\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
-	case rep.AllowKnown && code != exitUnknown:
-		fmt.Fprintf(out, "%s: %s, %d with only known findings, %d with new failures\n", rep.Verdict, checkers.Several(rep.Runs, "run", "runs"), rep.Known, len(rep.Problems))
 	case code == 1:
-		known := slices.DeleteFunc(slices.Clone(rep.Problems), func(p verifyFailed) bool { return p.Findings == nil })
-		fmt.Fprintf(out, "FAILED: %d of %s; %d of them show a known flaw of the protocol (FINDINGS.md)\n", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"), len(known))
+		fmt.Fprintln(out, rep.failedLine())
+	case code == 0:
+		fmt.Fprintln(out, rep.passedLine(warnings))
 	case code == exitUnknown:
 		fmt.Fprintf(out, "UNKNOWN: %s, %s\n", checkers.Several(warnings, "warning", "warnings"), checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
 	}
@@ -372,32 +376,6 @@ func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name str
 	return nil
 }
 
-// diagnose returns the failure of a run, or nil. With --allow-known that is only a new failure, and known has the findings.
-func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, x runner.Check, injected generate.Level) (
-	failure *verifyFailed, known *explain.Verdict, err error) {
-	if x.Problem == "" {
-		return nil, nil, nil
-	}
-	failure = &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command,
-		Harm: runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm}
-	if x.Wrong != "" || !rep.AllowKnown {
-		if x.Wrong == "" && x.Seed == nil {
-			failure.Findings, err = explain.Exposed(ctx, s, d)
-		}
-		return failure, nil, err
-	}
-	run, err := verifiedRun(s, x.Scenario, d, x.Seed, injected)
-	if err != nil {
-		return nil, nil, err
-	}
-	if known, err = explain.Classify(ctx, run.scenario, d, run.options, x.Result); err != nil || known.New == nil {
-		return nil, known, err
-	}
-	failure.Problem, failure.Harm, failure.New = known.New.String(), known.New.Harm, known.Why
-	failure.Reproduce = strings.Join(append([]string{x.Command}, known.Fixes...), " --set ")
-	return failure, known, nil
-}
-
 // add counts a run, and prints what diagnose has returned for it. Each known finding is printed once.
 func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check, x *verifyFailed, known *explain.Verdict) {
 	if rep.Runs++; run.Wrong == "" {
@@ -410,13 +388,7 @@ func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check
 	}
 	if x != nil {
 		rep.Problems = append(rep.Problems, *x)
-		fmt.Fprintf(out, "%s: %s\n  reproduce: %s\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), x.Problem, x.Reproduce)
-		for _, f := range x.Findings {
-			fmt.Fprintf(out, "  finding: %s (%s)\n", f.Title, f.Name)
-		}
-		if x.New != "" {
-			fmt.Fprintf(out, "  new: %s\n", x.New)
-		}
+		x.print(out)
 	}
 	if known == nil {
 		return

@@ -39,7 +39,11 @@ func (f *runSource) add(c *cobra.Command, faults string) {
 	addFaults(c, &f.level, faults)
 	addInject(c, &f.inject, "--seed")
 	c.Flags().StringVar(&f.reported, "simulation", "", "the simulation `VERSION` that the seed comes from; a different one is reported")
-	c.PreRun = func(c *cobra.Command, _ []string) {
+	c.PreRun = func(c *cobra.Command, args []string) {
+		if level, _ := generate.ParseLevel(f.level); level != generate.NoFaults && len(args) > 0 && f.seed != "" && f.inject == "" {
+			fmt.Fprintf(c.ErrOrStderr(), "mirrorsim: note: --faults adds no faults to a written scenario, and only sets the rate of "+
+				"message delay and loss. Use --inject %v for crashes and network partitions.\n", level)
+		}
 		if f.foreign() {
 			fmt.Fprintf(c.ErrOrStderr(), "mirrorsim: warning: the seed comes from simulation version %s, but this build has %s, "+
 				"so it may be a different run. Use that version to shrink it to a file.\n", f.reported, runner.SimulationVersion())
@@ -102,7 +106,8 @@ func (f *runSource) load() (*source, error) {
 		x.scenario = generate.Generate(*x.seed, x.level)
 		x.name = x.scenario.Name
 	case x.level != generate.NoFaults && x.seed == nil:
-		return nil, wrongValue("faults", f.level, "random delays and losses need a seed", "with --seed N", "none")
+		return nil, wrongValue("faults", f.level, "adds no faults to a written scenario, and its random delays need a seed",
+			"--inject "+f.level+" --seed N, for faults", "with --seed N, for delays and lost messages", "none")
 	default:
 		if x.scenario, x.text, err = loadWithText(f.name); err != nil {
 			return nil, err

@@ -68,7 +68,7 @@ func TestWarningsInPagesAndReplays(t *testing.T) {
 
 func TestExcusedAndUnexercisedAreNamed(t *testing.T) {
 	page, history := t.TempDir()+"/run.html", t.TempDir()+"/run.jsonl"
-	for _, line := range []string{"run E3 --report " + page + " --history " + history, "check " + history, "scenarios verify E3"} {
+	for _, line := range []string{"run E3 --report " + page + " --history " + history, "check " + history} {
 		wantOutput(t, line, 0, "Excused ", "durability", "unclean", "Not exercised: ", "group-offset")
 		wantOutput(t, line+" --json", 0, `{"property":"durability","why":"`)
 	}

@@ -56,7 +56,8 @@ func TestVerifyAllowKnown(t *testing.T) {
 		t.Errorf("with injected faults, %d runs fail, and with --allow-known: %+v", len(plain.Problems), allowed)
 	}
 	_, out, _ := command("scenarios", "verify", "known.scn", "--protocol", "aligned", "--allow-known", "--seeds", "1")
-	if strings.Count(out, "KNOWN failover-with-dead-source") != 1 || !strings.HasSuffix(out, "holds: 2 runs, 2 with only known findings, 0 with new failures\n") {
+	if strings.Count(out, "KNOWN failover-with-dead-source") != 1 ||
+		!strings.HasPrefix(lastLineOf(out), "holds: 2 runs, 2 with only known findings, 0 with new failures") {
 		t.Error(out)
 	}
 }

@@ -26,6 +26,8 @@ type Verdict struct {
 	Fixes  []string // as NAME=TOKEN
 	// Result is the run under Design. Without a new failure, it is the run in which the known ones are fixed.
 	Result *runner.Result
+	// PassesWith is the result of [PassesWith] if New is a false expectation or an unfinished step.
+	PassesWith []string
 }
 
 // Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
@@ -37,7 +39,26 @@ type Verdict struct {
 //
 // A failure is always new if it needs the caller's rules or options, if it violates a custom invariant, or if this build violates
 // the property in a finding's scenario where the published revision does not.
+//
+// A run with a false expectation or an unfinished step always has a new failure, even if a finding is the cause: the scenario does
+// not do what it says under d. Why then names the fix with which it would.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
+	v, err := classifyCauses(ctx, s, d, o, r)
+	if err != nil || len(r.Failures) == 0 || v.Design.Config.Leader != nil || v.New != nil && v.New.Property != runner.Expectation {
+		return v, err
+	}
+	if v.Design, err = d.Resolve(s); err != nil {
+		return nil, err
+	}
+	unmet := runner.Unmet(r.Failures[0])
+	v.PassesWith, err = PassesWith(ctx, s, d, o, r)
+	v.New, v.Fixes, v.Result = &unmet, []string{}, r
+	v.Why = "a false expectation or an unfinished step is never accepted as known; " + Remedy(v.PassesWith)
+	return v, err
+}
+
+// classifyCauses is like [Classify], but takes a false expectation or an unfinished step as known if a finding causes it.
+func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	c, err := newInquiry(s, d, o)
 	if err != nil {
 		return nil, err
@@ -97,7 +118,7 @@ func Exposed(ctx context.Context, s *format.Scenario, d *runner.Design) ([]Findi
 // StillNew returns a [shrink.ShrinkOptions].Keep that stops a new failure under d from being minimized into a known one.
 func StillNew(ctx context.Context, d *runner.Design, invariants []runner.Invariant) func(*format.Scenario, *runner.Result) bool {
 	return func(s *format.Scenario, r *runner.Result) bool {
-		v, err := Classify(ctx, s, d, runner.Options{Invariants: invariants}, r)
+		v, err := classifyCauses(ctx, s, d, runner.Options{Invariants: invariants}, r)
 		return err == nil && v.New != nil
 	}
 }

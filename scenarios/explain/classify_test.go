@@ -158,10 +158,11 @@ func TestAFailureThatNeedsTheUsersFixIsNew(t *testing.T) {
 
 func TestAnExpectationBehindABlockedStepCounts(t *testing.T) {
 	blocked := strings.Replace(blockedFailover, "fault heal a0", "until writable B/t-0\nfault heal a0", 1)
-	for expectation, isNew := range map[string]bool{"expect state B/t-0=PAUSED\n": true, "expect state B/t-0=STOPPED\n": false} {
+	for expectation, curable := range map[string]bool{"expect state B/t-0=PAUSED\n": false, "expect state B/t-0=STOPPED\n": true} {
 		s, d := must(format.Parse("mine", []byte(blocked+expectation))), design("aligned")
 		o := runner.Options{Protocol: d.Config}
-		if v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o)))); (v.New != nil) != isNew {
+		v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o))))
+		if v.New == nil || !strings.HasPrefix(v.New.Sentence, "until writable") || slices.Contains(v.PassesWith, "stop-from=any") != curable {
 			t.Errorf("%s: got %+v", expectation, v)
 		}
 	}

@@ -1,0 +1,128 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
+)
+
+// diagnose returns the failure of a run, or nil. With --allow-known that is only a new failure, and known has the findings.
+func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, x runner.Check, injected generate.Level) (
+	failure *verifyFailed, known *explain.Verdict, err error) {
+	if x.Problem == "" {
+		return nil, nil, nil
+	}
+	failure = &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command, seeded: x.Seed != nil,
+		Harm: runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm}
+	if x.Wrong != "" {
+		return failure, nil, nil
+	}
+	for _, f := range x.Result.Failures {
+		failure.Unmet = append(failure.Unmet, runner.ReportFailure{Line: f.Line, Expect: f.Text, Got: f.Got})
+	}
+	run, err := verifiedRun(s, x.Scenario, d, x.Seed, injected)
+	if err != nil {
+		return nil, nil, err
+	}
+	if !rep.AllowKnown {
+		return failure, nil, rep.findCause(ctx, failure, run, d, x.Result)
+	}
+	if known, err = explain.Classify(ctx, run.scenario, d, run.options, x.Result); err != nil || known.New == nil {
+		return nil, known, err
+	}
+	failure.New = known.Why
+	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
+		failure.PassesWith, failure.remedy = known.PassesWith, explain.Remedy(known.PassesWith)
+		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
+			failure.Problem = unmetText(failure.Unmet[0])
+		}
+		return failure, known, nil
+	}
+	failure.Problem, failure.Harm = known.New.String(), known.New.Harm
+	failure.Reproduce = strings.Join(append([]string{x.Command}, known.Fixes...), " --set ")
+	return failure, known, nil
+}
+
+// findCause adds the findings of the default schedule to a failure, and its fix if it is the scenario's first to fail at that line.
+func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source, d *runner.Design, r *runner.Result) (err error) {
+	if run.seed == nil {
+		if x.Findings, err = explain.Exposed(ctx, run.scenario, d); err != nil {
+			return err
+		}
+	}
+	sameLine := func(p verifyFailed) bool {
+		return p.Scenario == x.Scenario && len(p.Unmet) > 0 && p.Unmet[0].Line == x.Unmet[0].Line
+	}
+	if len(x.Unmet) == 0 || d.Config.Leader != nil || slices.ContainsFunc(rep.Problems, sameLine) {
+		return nil
+	}
+	if x.PassesWith, err = explain.PassesWith(ctx, run.scenario, d, run.options, r); err == nil {
+		x.remedy = explain.Remedy(x.PassesWith)
+	}
+	return err
+}
+
+func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
+
+func (x *verifyFailed) print(out io.Writer) {
+	fmt.Fprintf(out, "%s: %s\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), x.Problem)
+	for _, f := range x.Unmet {
+		if text := unmetText(f); !strings.HasPrefix(x.Problem, text) {
+			fmt.Fprintf(out, "  also: %s\n", text)
+		}
+	}
+	fmt.Fprintf(out, "  reproduce: %s\n", x.Reproduce)
+	for _, f := range x.Findings {
+		fmt.Fprintf(out, "  finding: %s (%s)\n", f.Title, f.Name)
+	}
+	if x.remedy != "" {
+		fmt.Fprintf(out, "  %s\n", x.remedy)
+	} else if x.New != "" {
+		fmt.Fprintf(out, "  new: %s\n", x.New)
+	}
+}
+
+// failedLine is the last line of a verification that has problems.
+func (rep *verified) failedLine() string {
+	var unmet, flawed int
+	for _, p := range rep.Problems {
+		unmet, flawed = unmet+min(len(p.Unmet), 1), flawed+min(len(p.Findings), 1)
+	}
+	line := fmt.Sprintf("FAILED: %d of %s", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
+	if !rep.AllowKnown && rep.Leader == "" {
+		line += fmt.Sprintf("; %d of them show a known flaw of the protocol (FINDINGS.md)", flawed)
+		if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.seeded }) {
+			line += ", but runs with a seed are classified only with --allow-known"
+		}
+	}
+	if unmet > 0 {
+		line += fmt.Sprintf("; %d with a false expectation or an unfinished step", unmet)
+	}
+	if rep.Known > 0 {
+		line += fmt.Sprintf("; %d more with only known findings", rep.Known)
+	}
+	return line
+}
+
+// passedLine is the last line of a verification that holds.
+func (rep *verified) passedLine(warnings int) string {
+	line := "holds: " + checkers.Several(rep.Runs, "run", "runs")
+	if rep.AllowKnown {
+		line += fmt.Sprintf(", %d with only known findings, 0 with new failures", rep.Known)
+	} else {
+		line += ", 0 failed"
+	}
+	if warnings > 0 {
+		line += ", " + checkers.Several(warnings, "warning", "warnings") + " (--strict does not accept warnings)"
+	}
+	return line
+}
