@@ -64,7 +64,7 @@ func TestManualNamesRealFlags(t *testing.T) {
 
 // TestManualCommands runs the mirrorsim commands of each page's sh blocks in order, in one directory per page. A command must exit
 // with 0, or as its comment says ("# exit 1"), unless it is marked "# not run". A block with title=FILE is written to that file.
-// Each line of a text block in the tutorial must be in the output of the block before it.
+// Each line of a text block in the tutorial and the runbook page must be in the output of the block before it.
 func TestManualCommands(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary and runs sweeps")
@@ -75,15 +75,17 @@ func TestManualCommands(t *testing.T) {
 	}
 	t.Setenv("TMPDIR", t.TempDir()) // for the pictures of linearizability violations
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
-	scenarioDir, err := filepath.Abs("../../scenarios")
+	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, page := range manualPages(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			if err := os.Symlink(scenarioDir, "scenarios"); err != nil {
-				t.Fatal(err)
+			for _, dir := range []string{"scenarios", "docs"} {
+				if err := os.Symlink(filepath.Join(root, dir), dir); err != nil {
+					t.Fatal(err)
+				}
 			}
 			var output string
 			for _, block := range fencedBlock.FindAllStringSubmatch(page, -1) {
@@ -93,7 +95,7 @@ func TestManualCommands(t *testing.T) {
 					}
 				} else if language == "sh" {
 					output = runShellBlock(t, text)
-				} else if language == "text" && strings.Contains(name, "tutorial") {
+				} else if language == "text" && (name == "tutorial.md" || name == "runbooks.md") {
 					for line := range strings.Lines(text) {
 						if !strings.Contains(output, line) {
 							t.Errorf("the output lacks %q", line)

@@ -1,0 +1,125 @@
+package main
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const runbookInputs, shippedRunbooks = "testdata/runbooks/", "../../docs/examples/runbooks/"
+
+func lastLineOf(out string) string {
+	out = strings.TrimSpace(out)
+	return out[strings.LastIndexByte(out, '\n')+1:]
+}
+
+func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
+	for name, fix := range map[string]string{"false-expectation": "lookup-missing=fail-over-records", "unfinished": "stop-from=any"} {
+		file := runbookInputs + name + ".scn"
+		for _, line := range []string{"run", "scenarios run --strict", "scenarios verify", "scenarios verify --allow-known",
+			"scenarios verify --allow-known --strict --seeds 1"} {
+			wantOutput(t, line+" "+file, 1, "passes only with a fix: --set "+fix+"\n")
+		}
+		wantOutput(t, "run "+file+" --set "+fix, 0)
+
+		code, out, diag := command("scenarios", "verify", file, "--allow-known", "--seeds", "1", "--inject", "light", "--json")
+		var rep verified
+		if err := json.Unmarshal([]byte(out), &rep); err != nil || code != 1 || rep.Known != 0 || len(rep.Problems) != 2 {
+			t.Fatalf("%s: exit %d, %v: %s%s", name, code, err, out, diag)
+		}
+		if p := rep.Problems[0]; len(p.Unmet) != 1 || !slices.Equal(p.PassesWith, []string{fix}) || len(rep.Findings) == 0 {
+			t.Errorf("%s: %s", name, out)
+		}
+	}
+}
+
+func TestVerifyEndsWithItsVerdict(t *testing.T) {
+	for line, want := range map[string]string{
+		"F1":                                "holds: 1 run, 0 failed",
+		"F1 --leader reference":             "holds: ",
+		runbookInputs + "unfinished.scn":    "FAILED: 1 of 1 run; ",
+		"testdata/strict/never-fires.scn":   "holds: 1 run, 0 failed, 2 warnings",
+		"F1 --allow-known --protocol first": "holds: ",
+	} {
+		_, out, diag := command(strings.Fields("scenarios verify " + line)...)
+		if got := lastLineOf(out); !strings.HasPrefix(got, want) {
+			t.Errorf("%s ends with %q, want %q\n%s", line, got, want, diag)
+		}
+	}
+}
+
+func TestVerifyNamesExcusesAndCountsUnexercisedProperties(t *testing.T) {
+	wantOutput(t, "scenarios verify E3", 0, "Excused ", "durability", "unclean", " properties (--json names them)")
+	wantOutput(t, "scenarios verify E3 --json", 0, `{"property":"durability","why":"`, "group-offset")
+}
+
+func TestNoLossSeesAReversedCommit(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "reversed.scn")
+	text := contentOf(t, runbookInputs+"reversed-commit.scn")
+	saveAs(t, file, text+"expect no-loss\nexpect reversed B/t=0\n")
+	wantOutput(t, "scenarios verify --strict --allow-known "+file, 1,
+		"a transaction of A/t-0 (from offset 0) committed, but aborted by the failover to B", "has 1 transaction of B/t-* as")
+}
+
+func TestALostResponseIsNamedAndItsAdviceWorks(t *testing.T) {
+	const step, advice = "start orders in back\n", "expect error last=NONE on-schedule calm"
+	file := filepath.Join(t.TempDir(), "advised.scn")
+	wantOutput(t, "run --seed 3 --strict "+runbookInputs+"lost-response.scn", 4, "took effect, but its response was lost", advice)
+	saveAs(t, file, strings.Replace(contentOf(t, runbookInputs+"lost-response.scn"), step, step+advice+"\n", 1))
+	wantOutput(t, "run --seed 3 --strict "+file, 0)
+}
+
+func TestFaultsOnAWrittenScenarioPointsToInject(t *testing.T) {
+	for line, exit := range map[string]int{"run F1 --seed 1": 0, "scenarios run F1 --seed 1": 0, "run F1": 2} {
+		wantOutput(t, line+" --faults light", exit, "adds no faults to a written scenario", "--inject light")
+	}
+	if _, _, diag := command("run", "--seed", "1", "--faults", "light", "--protocol", "hardened"); strings.Contains(diag, "--inject") {
+		t.Errorf("a generated scenario has its faults, but the output says %s", diag)
+	}
+}
+
+func TestShippedRunbooks(t *testing.T) {
+	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"planned-switch.scn "+shippedRunbooks+"drill.scn", 0)
+	dead := shippedRunbooks + "dead-source.scn"
+	wantOutput(t, "scenarios verify --strict "+dead, 1, "failover-with-dead-source")
+	wantOutput(t, "scenarios verify --strict --allow-known --seeds 5 "+dead, 0, "KNOWN failover-with-dead-source")
+	for _, name := range []string{"planned-switch", "dead-source", "drill"} {
+		file := shippedRunbooks + name + ".scn"
+		text := contentOf(t, file)
+		if _, formatted, _ := command("scenarios", "fmt", file); formatted != text {
+			t.Errorf("%s is not formatted:\n%s", name, formatted)
+		}
+		if !strings.Contains(text, "\nprotocol aligned\n") || !strings.Contains(text, "\nexpect no-loss") {
+			t.Errorf("%s must use aligned and expect no-loss", name)
+		}
+	}
+}
+
+// The tools that fork, edit or replay a scenario take no-loss and whole topics like any other statement.
+func TestToolsAcceptNoLossAndWholeTopics(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const head = `scenario mine
+protocol hardened
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+client p producer on A
+mirror m from A to B
+expect no-loss
+start t in m
+produce p A/t-0 1
+until hw B/t=1
+stop t in m
+until writable B/t
+`
+	saveAs(t, "safe.scn", head)
+	saveAs(t, "lossy.scn", head+"produce p A/t-0 2\n")
+	for _, line := range []string{"run %s --leader reference", "run %s --seed 1 --inject light", "explore %s --departures 0"} {
+		wantOutput(t, strings.Replace(line, "%s", "safe.scn", 1), 0)
+		wantOutput(t, strings.Replace(line, "%s", "lossy.scn", 1), 1, "no-loss")
+	}
+	wantOutput(t, "shrink lossy.scn -o small.scn", 0)
+	wantOutput(t, "run small.scn", 1, "expect no-loss")
+}

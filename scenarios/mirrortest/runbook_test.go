@@ -1,0 +1,21 @@
+package mirrortest
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestAllowKnownFailsARunbookThatDoesNotFinish(t *testing.T) {
+	text, err := os.ReadFile("../../docs/examples/runbooks/dead-source.scn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	RunText(t, string(text), AllowKnown())
+
+	untilRefusal, _, _ := strings.Cut(string(text), "expect error")
+	report := failureOf(t, func(r *recorder) { RunText(r, untilRefusal+"until writable west/orders within 1m\n", AllowKnown()) })
+	if !strings.Contains(report, "passes only with a fix: --set ") || !strings.Contains(report, "stop-from=any") {
+		t.Error(report)
+	}
+}
