@@ -134,7 +134,8 @@ func TestClassifyNamesTheFindingOfACatalogueCase(t *testing.T) {
 		{"K4", "aligned", "replica-that-missed-the-alignment"},
 	} {
 		s := must(must(catalogue.Find(c.name)).Scenario())
-		if v := classified(t, s, must(runner.Choose(s, c.revision, nil))); v.New != nil || !slices.Equal(names(v.Findings), []string{c.want}) {
+		v := classified(t, s, must(runner.Choose(s, c.revision, nil)))
+		if v.New == nil || len(v.PassesWith) == 0 || !slices.Equal(names(v.Findings), []string{c.want}) { // an expectation is false too
 			t.Errorf("%s under %s: findings %v, want %s; %s", c.name, c.revision, names(v.Findings), c.want, v.Why)
 		}
 	}
