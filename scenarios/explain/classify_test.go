@@ -134,7 +134,8 @@ func TestClassifyNamesTheFindingOfACatalogueCase(t *testing.T) {
 		{"K4", "aligned", "replica-that-missed-the-alignment"},
 	} {
 		s := must(must(catalogue.Find(c.name)).Scenario())
-		if v := classified(t, s, must(runner.Choose(s, c.revision, nil))); v.New != nil || !slices.Equal(names(v.Findings), []string{c.want}) {
+		v := classified(t, s, must(runner.Choose(s, c.revision, nil)))
+		if v.New == nil || len(v.PassesWith) == 0 || !slices.Equal(names(v.Findings), []string{c.want}) { // an expectation is false too
 			t.Errorf("%s under %s: findings %v, want %s; %s", c.name, c.revision, names(v.Findings), c.want, v.Why)
 		}
 	}
@@ -158,10 +159,11 @@ func TestAFailureThatNeedsTheUsersFixIsNew(t *testing.T) {
 
 func TestAnExpectationBehindABlockedStepCounts(t *testing.T) {
 	blocked := strings.Replace(blockedFailover, "fault heal a0", "until writable B/t-0\nfault heal a0", 1)
-	for expectation, isNew := range map[string]bool{"expect state B/t-0=PAUSED\n": true, "expect state B/t-0=STOPPED\n": false} {
+	for expectation, curable := range map[string]bool{"expect state B/t-0=PAUSED\n": false, "expect state B/t-0=STOPPED\n": true} {
 		s, d := must(format.Parse("mine", []byte(blocked+expectation))), design("aligned")
 		o := runner.Options{Protocol: d.Config}
-		if v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o)))); (v.New != nil) != isNew {
+		v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o))))
+		if v.New == nil || !strings.HasPrefix(v.New.Sentence, "until writable") || slices.Contains(v.PassesWith, "stop-from=any") != curable {
 			t.Errorf("%s: got %+v", expectation, v)
 		}
 	}
