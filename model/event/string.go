@@ -1,31 +1,208 @@
 package event
 
 import (
+	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/point"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
-// String formats the event on one line with the fields that its kind declares. Nodes and topics appear as numbers.
+// String describes the event on one line: its kind, then the meaning and the value of each field in the kind's [Schema].
+// An event has no names, so nodes, clusters, topics and mirrors appear as numbers.
 func (e Event) String() string {
 	text := fmt.Sprintf("#%d %v node %d %v", e.Index, e.At, e.Node, e.Kind)
 	if int(e.Kind) >= Kinds {
 		return text
 	}
-	values := map[string]any{
-		"Peer": e.Peer, "Mirror": e.Mirror, "From": e.From, "To": e.To, "Cause": e.Cause,
-		"Partition":   fmt.Sprintf("%d-%d", e.Partition.Topic, e.Partition.Index),
-		"LeaderEpoch": e.LeaderEpoch, "BatchEpoch": e.BatchEpoch, "Offset": e.Offset, "End": e.End,
-		"ProducerID": e.ProducerID, "Sequence": e.Sequence, "Op": e.Op, "Digest": fmt.Sprintf("%#x", e.Digest),
-	}
-	if e.Batch != nil {
-		values["Batch"] = fmt.Sprintf("%d-%d@%d", e.Batch.Base, e.Batch.Last, e.Batch.LeaderEpoch)
-	}
+	separator := ": "
 	for _, field := range schemas[e.Kind].Fields {
-		name, meaning, explained := strings.Cut(field, ":")
-		text += fmt.Sprintf(" %s=%v", name, values[name])
-		if explained {
-			text += fmt.Sprintf(" (%s)", meaning)
+		name, meaning, _ := strings.Cut(field, ":")
+		if phrase := e.phrase(name, meaning); phrase != "" {
+			text, separator = text+separator+phrase, ", "
 		}
 	}
 	return text
+}
+
+// phrase describes one field. It is empty if the field says that something is absent.
+func (e *Event) phrase(field, meaning string) string {
+	noun, n := e.field(field)
+	label, _, _ := strings.Cut(meaning, ",")
+	switch {
+	case field == "Partition":
+		return partitionPhrase(e.Partition, meaning)
+	case field == "Batch" && e.Batch == nil, field == "Mirror" && e.Mirror == 0:
+		return ""
+	case field == "Batch":
+		return fmt.Sprintf("batch of offsets %d-%d in leader epoch %d", e.Batch.Base, e.Batch.Last, e.Batch.LeaderEpoch)
+	case strings.HasPrefix(meaning, "1 "):
+		phrase := flagsPhrase(meaning, n)
+		if phrase == "" && field == "To" { // the outcome; the other flags only qualify an event
+			return "not " + meaning[len("1 "):]
+		}
+		return phrase
+	case meaning == "" || field == "Mirror":
+		label = noun
+	case strings.HasPrefix(meaning, "of "):
+		label = noun + " " + label
+	}
+	return label + " " + cmp.Or(e.word(field, label, n), strconv.FormatInt(n, 10))
+}
+
+// field returns the name in words and the value of a numeric field.
+func (e *Event) field(name string) (noun string, value int64) {
+	switch name {
+	case "Peer":
+		return "peer", int64(e.Peer)
+	case "Mirror":
+		return "mirror", int64(e.Mirror)
+	case "From":
+		return "from", int64(e.From)
+	case "To":
+		return "to", int64(e.To)
+	case "Cause":
+		return "cause", int64(e.Cause)
+	case "LeaderEpoch":
+		return "leader epoch", int64(e.LeaderEpoch)
+	case "BatchEpoch":
+		return "batch epoch", int64(e.BatchEpoch)
+	case "Offset":
+		return "offset", e.Offset
+	case "End":
+		return "end", e.End
+	case "ProducerID":
+		return "producer id", e.ProducerID
+	case "Sequence":
+		return "sequence", int64(e.Sequence)
+	case "Op":
+		return "operation", int64(e.Op)
+	case "Digest":
+		return "digest", int64(e.Digest)
+	}
+	return "", 0
+}
+
+func partitionPhrase(p id.Partition, meaning string) string {
+	switch {
+	case p == id.Partition{}:
+		return ""
+	case meaning == "topic":
+		return fmt.Sprintf("topic %d", p.Topic)
+	}
+	return fmt.Sprintf("topic %d partition %d", p.Topic, p.Index)
+}
+
+// flagsPhrase reads a meaning such as "1 up, 0 down" or "1 unclean, 2 internal", and returns the words that apply to n.
+func flagsPhrase(meaning string, n int64) string {
+	var set []string
+	for flag := range strings.SplitSeq(meaning, ", ") {
+		number, words, _ := strings.Cut(flag, " ")
+		if bit, _ := strconv.ParseInt(number, 10, 64); n == bit || n&bit != 0 {
+			set = append(set, words)
+		}
+	}
+	return strings.Join(set, ", ")
+}
+
+// word returns the value n of a field in words, or "" if it is a plain number.
+func (e *Event) word(field, label string, n int64) string {
+	switch label {
+	case "isr", "replicas", "eligible replicas", "last known leader":
+		return setWord(id.Set(n))
+	case "delay", "settling time":
+		return id.Duration(n).String()
+	case "acks":
+		return strconv.Itoa(int(int8(n)))
+	case "partition of __mirror_state":
+		return strconv.Itoa(int(uint16(n)))
+	}
+	switch field {
+	case "Peer":
+		if e.Peer == id.None {
+			return "none"
+		}
+		return fmt.Sprint("node ", n)
+	case "Op":
+		if label == "operation" {
+			return fmt.Sprintf("%d of node %d", n&0xffffff, n>>24) // see OpOf
+		}
+	case "Digest":
+		if label != "attempts" {
+			return fmt.Sprintf("%#x", e.Digest)
+		}
+	case "From", "To", "Cause":
+		return e.enumWord(label, uint8(n))
+	}
+	return ""
+}
+
+func setWord(s id.Set) string {
+	var nodes []id.Node
+	for n := range id.Node(id.MaxBrokers) {
+		if s.Has(n) {
+			nodes = append(nodes, n)
+		}
+	}
+	return fmt.Sprint(nodes)
+}
+
+// enumWord returns the name of n in the enumeration that a meaning stands for, or "" if there is none.
+func (e *Event) enumWord(meaning string, n uint8) string {
+	switch meaning {
+	case "state", "state before":
+		if e.Kind == TransactionStored {
+			return record.TransactionState(n).String()
+		}
+		return record.State(n).String()
+	case "desired":
+		return record.Desired(n).String()
+	case "reason":
+		return cmp.Or(record.Reason(n).Token(), "none")
+	case "config":
+		return record.ConfigKey(n).String()
+	case "code":
+		return wire.Code(n).String()
+	case "api or action":
+		if action := wire.MirrorAction(n).String(); action != "?" {
+			return action
+		}
+		return wire.API(n).String()
+	case "api":
+		return wire.API(n).String()
+	case "point":
+		return point.Point(n).String()
+	case "step":
+		return protocol.Step(n).String()
+	}
+	if words := enumWords[meaning]; int(n) < len(words) {
+		return words[n]
+	}
+	return ""
+}
+
+// enumWords has the enumerations that have no String method, by the meaning of the field that holds them.
+var enumWords = map[string][]string{
+	"crash cause": {ProcessCrash: "process crash", PowerLoss: "power loss", CleanShutdown: "clean shutdown", DiskLost: "disk lost"},
+	"hindrance": {Paused: "paused", SlowInputs: "slow inputs", SlowAnswers: "slow responses", DiskFull: "disk full",
+		DiskBroken: "disk broken"},
+	"catch": {Lost: "lost", Late: "delayed", Twice: "duplicated"},
+	"origin": {FromClient: "client", FromMirror: "mirror", FromStop: "stop", FromLeader: "leader", FromInternal: "coordinator",
+		FromCoordinator: "transaction coordinator"},
+	"truncate cause": {Diverged: "divergence", AlignedToLME: "alignment", CutToLastStable: "stop at the last stable offset",
+		BeyondLeader: "offset out of range", RestartedAt: "restart at the leader's log start"},
+	"change cause": {PartitionCreated: "creation", CleanElection: "clean election", UncleanElection: "unclean election",
+		NoLeader: "no leader", EpochBump: "epoch bump", IsrChange: "ISR change", Reassigned: "reassignment"},
+	"report cause": {ReportStopped: "stop", ReportAligned: "alignment", ReportEnd: "end of the run", ReportReloaded: "reload",
+		ReportOffsetSync: "offset sync"},
+	"fetcher kind":  {Follower: "follower", MirrorFetcher: "mirror fetcher", Consumer: "consumer"},
+	"stage":         {Declared: "declared", Requested: "requested", Acknowledged: "acknowledged", Described: "described"},
+	"cleaning":      {DeleteBefore: "deletion", CompactByKey: "compaction by key", CompactByOffset: "compaction by offset"},
+	"commit origin": {record.CommitMember: "member", record.CommitMirror: "mirror", record.CommitAdmin: "admin", record.CommitLower: "truncation"},
+	"record type":   {record.LastMirroredEpochs: "last mirrored epoch", record.MirrorPartitionState: "state"},
 }

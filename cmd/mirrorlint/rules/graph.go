@@ -35,7 +35,7 @@ var graph = map[string][]string{
 	"model/record":   {"model/assert", "model/id", "model/kip1279"},
 	"model/wire":     {"model/id", "model/record"},
 	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
-	"model/event":    {"model/id", "model/record"},
+	"model/event":    {"model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 	"model/node":     {"model/disk", "model/event", "model/id", "model/point", "model/wire"},
 	"model/client":   with(contract, "model/protocol"),
 	"sim/choice":     {},
