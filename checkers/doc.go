@@ -1,17 +1,23 @@
 // Package checkers decides from the history of a run whether each property holds. It sees events, never nodes.
 //
+// A test rarely calls this package. It reads the [Verdict] of each of the [Properties] in a run's result, or passes a custom
+// invariant to mirrortest.Invariant:
+//
+//	func(l *checkers.Ledger, e *event.Event) error
+//
+// [Ledger] is an alias of [ledger.Ledger], the state of the clusters after the event. Most invariants need only its methods Leader,
+// ISR, Log, State, Writable and Name. "go doc mirrorsim/checkers/ledger" describes them.
+//
+// To check a history of your own, use a [Suite]. It folds each event into a ledger, then passes both to every [Checker]:
+//
 //	suite, err := checkers.NewSuite(topology)
 //	suite.Observe(&e) // for each event
 //	suite.Finish()
 //	verdicts := suite.Verdicts()
 //
-// The [Suite] folds each event into a [Ledger], then passes both to every [Checker]. The checkers of mirrored partitions, such
-// as exactcut.go, get typed facts instead (mirrorchecks.go). Only class.go excuses violations.
-// Checking is incremental, and memory is bounded by the records that retention has not yet deleted.
+// Checking is incremental, and memory is bounded by the records that retention has not yet deleted. The subpackages are:
 //
 //	property   the list of properties and the verdict types
-//	ledger     facts folded from the history, and the loss report
+//	ledger     the state of the clusters, and the loss report
 //	linearize  an independent linearizability check
-//
-// Tests that need a whole history, including those of ledger and linearize, live here and share builder_test.go.
 package checkers

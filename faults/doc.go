@@ -1,6 +1,14 @@
-// Package faults is what can go wrong with nodes, disks, links and messages: crashes, pauses, cuts, lost answers, full disks
-// and so on, each as text and as an act upon a world. A fault's target is text too, such as "leader B/orders-0": whoever runs
-// the scenario resolves it to nodes at the moment the fault falls, and Apply does the rest. Read kind.go first, then fault.go;
-// level.go and adversary.go say how many of each fall upon a generated run, arm.go and portfolio.go by which strategy;
-// one.go draws a single one.
+// Package faults defines the faults that a simulated run can suffer, such as broker crashes, power losses, pauses, network partitions,
+// lost or delayed messages and full disks.
+//
+// A test needs only a [Level], which says how many faults of which kinds a run gets:
+//
+//	mirrortest.Sweep(t, faults.Light)
+//
+// [None] has no faults, and [Light] has a few. [Swarm] covers the whole fault model, within which the properties must hold.
+// [Beyond] exceeds it, so some properties are excused. docs/properties.md defines the fault model.
+//
+// The rest of the package serves the scenario runner. A [Fault] has a [Kind] and a [Target], such as "leader B/orders-0", which the
+// runner resolves to nodes when the fault starts. [Parse] reads the fault line of a scenario, [Draw] picks the faults of a generated
+// run within a [Budget], and an [Arm] is a strategy for placing them.
 package faults

@@ -1,20 +1,25 @@
-// Package scenarios is the root of the packages that build, run and search scenarios. It declares only aliases of
-// their names; new code should import the packages directly. Each package imports only packages listed above it:
+// Package scenarios is the root of the packages that build, run and search scenarios.
 //
-//	format     the .scn language
-//	history    the history file format
-//	catalogue  embedded test cases
-//	findings   embedded scenarios in which a protocol revision fails
-//	generate   seed -> scenario
-//	inject     scenario and seed -> scenario with faults
-//	runner     scenario -> result; record and replay
-//	report     result -> text
-//	shrink     failing scenario -> minimal scenario; point of no return
-//	sweep      many seeds: grouping, coverage, resume, comparison of revisions
-//	explore    bounded exhaustive search
-//	guide      coverage-guided search
-//	plan       failover plan -> predicted cost
-//	mirrortest helpers for go test, rapid and fuzzing: start here
+// Do not import it in new code. Except for [Walkthrough], its names are aliases of names in the subpackages, kept so that older
+// programs compile.
 //
-// The tests in this directory run the catalogue, the regression corpus and the decision files end to end.
+// To test from Go, start with [mirrorsim/scenarios/mirrortest]. It runs scenarios, sweeps, rapid and fuzzing under go test.
+// A program without a testing.T uses these subpackages:
+//
+//	format     parses, builds and prints scenarios
+//	catalogue  has the built-in test cases
+//	findings   has the scenarios in which a protocol revision fails
+//	generate   makes the scenario of a seed
+//	inject     adds the faults of a seed to a written scenario
+//	runner     runs, records and replays a scenario
+//	report     formats a result as text
+//	history    reads and writes history files
+//	shrink     minimizes a failure and finds its point of no return
+//	explain    names the findings and fixes of a failure
+//	sweep      runs many seeds in parallel and groups the failures
+//	explore    tries every schedule within a bound
+//	guide      searches by coverage
+//	plan       predicts the cost of a failover plan
+//	audit      compares the log files of real clusters
+//	brokers    runs a scenario on real brokers
 package scenarios
