@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -87,6 +88,11 @@ func MeasureGuidance(ctx context.Context, o GuidanceOptions) (*Guidance, error) 
 		group.Go(func() (err error) {
 			g := GuideOptions{Start: o.Start + uint64(i%o.Bases)*basesApart, Count: o.Runs, Level: o.Level,
 				Design: o.Designs[i/o.Bases], Blind: true}
+			defer func() {
+				if p := recover(); p != nil {
+					err = fmt.Errorf("the search from seed %d: %w", g.Start, &runner.PanicError{Reason: p, Stack: string(debug.Stack())})
+				}
+			}()
 			if pairs[i].blind, err = search(inner, g); err != nil {
 				return err
 			}

@@ -58,11 +58,16 @@ type invariantRun struct {
 func startInvariants(list []Invariant) (runs []*invariantRun) {
 	for _, x := range list {
 		if x.NewCheck != nil {
-			x.Check = x.NewCheck()
+			x.Check = x.guardedNewCheck()
 		}
 		runs = append(runs, &invariantRun{x, checkers.Verdict{Property: x.Name, Status: checkers.Holds}})
 	}
 	return runs
+}
+
+func (x Invariant) guardedNewCheck() EventCheck {
+	defer guard(func() (string, string) { return "NewCheck of invariant " + x.Name, "none" })
+	return x.NewCheck()
 }
 
 func (x *invariantRun) observe(l *checkers.Ledger, e *event.Event) {
@@ -70,6 +75,9 @@ func (x *invariantRun) observe(l *checkers.Ledger, e *event.Event) {
 		return
 	}
 	x.verdict.Occasions++
+	defer guard(func() (string, string) {
+		return "invariant " + x.Name, fmt.Sprintf("event %v (on %s)", e, l.Name(e.Node))
+	})
 	if err := x.Check(l, e); err != nil {
 		teller := narrate.Teller{Names: l.Topology.Names}
 		x.violate(fmt.Sprintf("%v (at %v, %s: %s)", err, e.At, l.Name(e.Node), cmp.Or(teller.Sentence(e), e.Kind.String())), e.Index)
@@ -79,6 +87,7 @@ func (x *invariantRun) observe(l *checkers.Ledger, e *event.Event) {
 func (x *invariantRun) finish(l *checkers.Ledger) checkers.Verdict {
 	if x.AtEnd != nil && x.verdict.Status != checkers.Violated {
 		x.verdict.Occasions++
+		defer guard(func() (string, string) { return "AtEnd of invariant " + x.Name, fmt.Sprint("the ledger at ", l.Now) })
 		if err := x.AtEnd(l); err != nil {
 			x.violate(err.Error(), 0)
 		}

@@ -251,7 +251,8 @@ const stopEvery = 512
 
 // stopped tells whether the run is to end at once.
 func (r *Execution) stopped() bool {
-	if r.turns++; r.turns%stopEvery == 0 && r.Options.Stop != nil && r.Options.Stop() {
+	slow := len(r.Options.Invariants) > 0 || r.config.Leader != nil // the caller's code may take any time in each turn
+	if r.turns++; (slow || r.turns%stopEvery == 0) && r.Options.Stop != nil && r.Options.Stop() {
 		r.Result.Stopped = true
 	}
 	return r.Result.Stopped

@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -36,7 +35,7 @@ type Options struct {
 	Unpromised bool
 	// History takes the history down, from the header to the end; the caller closes it. Nil: nobody does.
 	History *history.Writer
-	// Stop is asked every few hundred inputs whether the run is to end at once; nil: it never is.
+	// Stop is asked at least every few hundred inputs whether the run is to end at once; nil: it never is.
 	Stop func() bool
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
@@ -97,8 +96,9 @@ func Runnable(s *format.Scenario, config protocol.Config) error {
 	return err
 }
 
-// Run runs a scenario to its end. The error says that it cannot be run: a bad setting.
-func Run(s *format.Scenario, o Options) (*Result, error) {
+// Run runs a scenario to its end. The error says that it cannot be run, or is a *[PanicError].
+func Run(s *format.Scenario, o Options) (_ *Result, err error) {
+	defer catchGuarded(&err)
 	r, err := Prepare(s, o)
 	if err != nil {
 		return nil, err
@@ -220,7 +220,7 @@ func (r *Execution) judge(list []*format.Expect) {
 	for _, e := range list {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
-			if err := e.Do.Check(view{r}); err != nil {
+			if err := r.guardedCheck(e.Do); err != nil {
 				r.fail(e.Line, e.String(), err.Error())
 				continue
 			}
@@ -234,16 +234,4 @@ func (r *Execution) fail(line int, text, got string) {
 		return
 	}
 	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.refused()})
-}
-
-// PanicError says that the program itself failed in a run: a panic that is no assertion of the model.
-type PanicError struct {
-	Reproduce string // the command that repeats it
-	Reason    any
-	Stack     string
-}
-
-// Error is the reason, the command and the stack.
-func (e *PanicError) Error() string {
-	return fmt.Sprintf("%v\nReproduce: %s\n%s", e.Reason, e.Reproduce, e.Stack)
 }

@@ -23,7 +23,7 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 	if s, err = s.Under(o.Protocol); err != nil {
 		return nil, err
 	}
-	w, err := wireUp(s, o.Protocol)
+	w, err := wireUp(s, guarded(o.Protocol))
 	if err != nil {
 		return nil, err
 	}

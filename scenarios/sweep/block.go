@@ -43,8 +43,11 @@ func (o *SweepOptions) runBlock(ctx context.Context, first int, limit time.Durat
 			for x := pending[report.Runs]; x != nil; x = pending[report.Runs] {
 				delete(pending, report.Runs)
 				report.add(x)
-				if o.Each != nil {
-					o.Each(x.seed, x.result)
+				if o.Each == nil {
+					continue
+				}
+				if err := callBack(fmt.Sprint("Each for seed ", x.seed), func() { o.Each(x.seed, x.result) }); err != nil {
+					return err
 				}
 			}
 			return nil
@@ -56,6 +59,17 @@ func (o *SweepOptions) runBlock(ctx context.Context, first int, limit time.Durat
 	report.finish(false)
 	report.WallSeconds = time.Since(began).Seconds()
 	return report, nil
+}
+
+// callBack calls a function of the options on a worker, where the caller could not recover its panic.
+func callBack(call string, f func()) (err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("%s panicked: %w", call, &runner.PanicError{Reason: p, Stack: string(debug.Stack())})
+		}
+	}()
+	f()
+	return nil
 }
 
 // swept is what the runs of one seed came to.
@@ -102,7 +116,10 @@ func (o *SweepOptions) runSeed(ctx context.Context, seed uint64) (x *swept, err 
 			return nil, nil
 		}
 	}
-	return x, err
+	if err != nil {
+		return nil, fmt.Errorf("seed %d: %w", seed, err)
+	}
+	return x, nil
 }
 
 // run runs a seed, and repeats it if it is in the sample. The minimizer repeats the failures that it works on.

@@ -79,7 +79,11 @@ func (o *SweepOptions) canary(ctx context.Context) (*SweepCanary, error) {
 
 func (o *SweepOptions) runUnder(ctx context.Context, seed uint64, d *runner.Design) (*runner.Result, error) {
 	run := runner.Options{Protocol: d.Config, Stop: func() bool { return ctx.Err() != nil }}.WithLevel(seed, o.Level)
-	return runner.Run(generate.Generate(seed, o.Level), run)
+	r, err := runner.Run(generate.Generate(seed, o.Level), run)
+	if err != nil {
+		return nil, fmt.Errorf("seed %d with %s: %w", seed, d.Flags(), err)
+	}
+	return r, nil
 }
 
 // mistaken is the design with one option changed, and the change.

@@ -60,12 +60,15 @@ func (o *SweepOptions) minimize(ctx context.Context, list []*SweepFailure) error
 	var mutex sync.Mutex
 	begun := 0
 	for _, f := range list {
-		group.Go(func() error {
+		group.Go(func() (err error) {
 			mutex.Lock()
 			if begun++; o.Shrinking != nil {
-				o.Shrinking(begun, len(list))
+				err = callBack(fmt.Sprint("Shrinking for group ", begun), func() { o.Shrinking(begun, len(list)) })
 			}
 			mutex.Unlock()
+			if err != nil {
+				return err
+			}
 			return o.minimizeOne(ctx, f)
 		})
 	}
@@ -99,7 +102,7 @@ func (o *SweepOptions) minimizeOne(ctx context.Context, f *SweepFailure) (err er
 		f.notMinimized("the failure did not repeat")
 		return nil
 	case err != nil:
-		return err
+		return fmt.Errorf("minimizing seed %d: %w", seed, err)
 	}
 	f.Shrunk, f.ShrunkTo, f.ShrunkRuns, f.ShrunkPartly = string(x.Scenario.AppendText(nil)), &x.After, x.Runs, x.StoppedEarly
 	f.NotShrunk, f.Doom = "", nil

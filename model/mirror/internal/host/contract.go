@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/id"
@@ -56,7 +57,8 @@ func (p partition) breach(err error) {
 	if w, ok := p.machine.(assert.Witness); ok && w.LastExchange() != "" {
 		detail = w.LastExchange()
 	}
-	panic(assert.Breach{Text: err.Error(), Detail: detail})
+	text, rest, _ := strings.Cut(err.Error(), "\n") // a panic may have more lines, such as its stack
+	panic(assert.Breach{Text: text, Detail: strings.TrimSuffix(detail+"\n"+rest, "\n")})
 }
 
 func checkOutput(out *leader.Output) error {
