@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -27,17 +26,23 @@ const (
 // shrinks, but formats only the log of the last failure.
 type failure struct {
 	*trial
-	result  *runner.Result
-	problem runner.Problem
-	test    string
-	isNew   bool // AllowKnown has found it to be no known finding
-	view    report.View
+	result   *runner.Result
+	problem  runner.Problem
+	others   []runner.Problem // of the same run
+	rerun    string
+	deadline time.Time // of the test; zero if it has none
+	isNew    bool      // AllowKnown has found it to be no known finding
+	view     report.View
 }
 
 // String minimizes the scenario, saves it and returns the report.
 func (f *failure) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%v\n\nReproduce:\n  %s\n", f.problem, goTestCommand(f.test))
+	fmt.Fprintf(&b, "%v\nFound in %s.\n", f.problem, f.where())
+	for _, p := range f.others {
+		fmt.Fprintf(&b, "Also in this run: %s\n", firstLine(p.String()))
+	}
+	fmt.Fprintf(&b, "\nReproduce:\n  %s\n", f.rerun)
 	needsGo := f.needsGo()
 	if f.command != "" && !needsGo {
 		fmt.Fprintf(&b, "  %s\n", f.command)
@@ -52,32 +57,40 @@ func (f *failure) String() string {
 	}
 	fmt.Fprintf(&b, "\n%s:\n\n%s", heading, s)
 	if needsGo || f.view.Trace || f.view.At != "" {
-		text, err := f.inspect(s)
-		if err != nil {
-			text = fmt.Sprintln("The view could not be shown:", err)
+		if err := recovered(func() error { return f.inspect(&b, s) }); err != nil {
+			fmt.Fprintln(&b, "\nThe view could not be shown:", err)
 		}
-		b.WriteString(text)
 	}
 	return b.String()
 }
 
-// inspect runs the minimized scenario again, and returns the view and the summary of that run.
-func (f *failure) inspect(s *format.Scenario) (string, error) {
+// errNoTime says why a stage of the report was left out.
+var errNoTime = errors.New("there was not enough time")
+
+// inspect runs the minimized scenario again, and writes the view and the summary of that run.
+func (f *failure) inspect(b *strings.Builder, s *format.Scenario) error {
+	ctx, cancel := halfOfTimeLeft(f.deadline)
+	defer cancel()
 	var summary report.Summary
 	o := runner.Options{Protocol: f.design.Config, Invariants: f.options.Invariants, CrossCheck: true}
+	o.Stop = func() bool { return ctx.Err() != nil }
 	summary.Attach(&o)
 	inspection, err := f.view.Attach(&o)
 	if err != nil {
-		return "", err
+		return err
 	}
 	r, err := runner.Run(s, o)
-	if err == nil {
-		err = inspection.Finish(r)
-	}
 	if err != nil {
-		return "", err
+		return err
 	}
-	return "\nThe rest of this report is about that scenario.\n" + inspection.Text() + "\n" + summary.Text(r), nil
+	if r.Stopped {
+		return errNoTime
+	}
+	if err := inspection.Finish(r); err != nil {
+		return err
+	}
+	b.WriteString("\nThe rest of this report is about that scenario.\n" + inspection.Text() + "\n" + summary.Text(r))
+	return nil
 }
 
 // needsGo reports whether the failure depends on Go code that the mirrorsim command cannot load.
@@ -95,7 +108,9 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	if fuzzing() {
 		limit = fuzzShrinkTime
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), limit)
+	ctx, cancel := halfOfTimeLeft(f.deadline)
+	defer cancel()
+	ctx, cancel = context.WithTimeout(ctx, limit)
 	defer cancel()
 	options := shrink.ShrinkOptions{
 		Design: f.design, Choices: f.options.Choices, Net: f.options.Net, Invariants: f.options.Invariants,
@@ -105,10 +120,16 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	if f.isNew {
 		options.Keep = explain.StillNew(ctx, f.design, f.options.Invariants)
 	}
-	small, err := shrink.Shrink(ctx, f.scenario, options)
+	var small *shrink.Shrunk
+	err := recovered(func() (err error) {
+		if small, err = shrink.Shrink(ctx, f.scenario, options); errors.Is(err, context.DeadlineExceeded) {
+			return errNoTime
+		}
+		return err
+	})
 	switch {
 	case err != nil:
-		return runner.Baked(f.scenario, f.design, f.result), fmt.Sprintf("Scenario (not minimized: %v)", err)
+		return runner.Baked(f.scenario, f.design, f.result), fmt.Sprintf("Minimizing failed: %v\n\nOriginal scenario", err)
 	case small.StoppedEarly:
 		return small.Scenario, "Partly minimized scenario"
 	}
@@ -117,6 +138,9 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 
 // save writes s to a temporary file that outlives the test.
 func save(s *format.Scenario) (path string, err error) {
+	if parsed, _ := runner.Reread(s); parsed == nil {
+		return "", errors.New("a file cannot hold a condition or expectation of a Go type")
+	}
 	file, err := os.CreateTemp("", "mirrortest-*.scn")
 	if err != nil {
 		return "", err
@@ -126,13 +150,4 @@ func save(s *format.Scenario) (path string, err error) {
 		return "", errors.Join(err, os.Remove(file.Name()))
 	}
 	return file.Name(), nil
-}
-
-// packageDir is the directory of the package under test, read before a test can change it.
-var packageDir, _ = os.Getwd()
-
-// goTestCommand returns the command that runs exactly the named test, from any directory.
-func goTestCommand(test string) string {
-	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^") + "$"
-	return fmt.Sprintf("go test -C %s -run %s", runner.Quoted(packageDir), runner.Quoted(pattern))
 }

@@ -3,13 +3,16 @@ package mirrortest
 import (
 	"cmp"
 	"flag"
+	"fmt"
 	"hash/fnv"
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
+	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/corpus"
@@ -18,7 +21,6 @@ import (
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
 	"mirrorsim/scenarios/runner"
-	"mirrorsim/scenarios/sweep"
 	"mirrorsim/sim/choice"
 )
 
@@ -39,8 +41,9 @@ const (
 // Fuzz is the body of a native fuzz target. An input is a base scenario and a few edits. Each edit delays, drops, repeats or adds a step,
 // adds a fault of the level, or perturbs some messages, anywhere in the run. Only properties are checked, not expectations.
 //
-// With -fuzz, the bases are the catalogue, the findings, the corpus and the generated scenarios of 200 seeds. A plain go test runs
-// 8 seeds and the saved inputs. [Seeds] sets the number of seeds, and [StartFrom] selects other scenarios.
+// With -fuzz, the bases are the generated scenarios of 200 seeds, the catalogue, the findings and the corpus. A plain go test runs
+// 8 seeds and the saved inputs, and -run 'FuzzName/seed#459$' runs that starting input of -fuzz. [Seeds] sets the number of seeds, and
+// [StartFrom] selects other scenarios.
 //
 //	func FuzzHardened(f *testing.F) {
 //		mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"))
@@ -53,12 +56,29 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 		f.Fatal("mirrortest: Fuzz does not support WantViolation")
 	}
 	z := &fuzzer{config: c, level: level, design: c.design(f, nil), own: map[uint64]catalogue.File{}}
+	var starting []uint64
 	for _, base := range z.bases(f) {
-		f.Add(baseFlag|base<<editBits|noEdit, []byte{})
+		starting = append(starting, numberOf(base))
+		f.Add(numberOf(base), []byte{})
 	}
 	skipMinimizing(f)
-	f.Fuzz(func(t *testing.T, number uint64, input []byte) { c.check(t, z.trialOf(t, number, input)) })
+	f.Fuzz(func(t *testing.T, number uint64, input []byte) {
+		x := z.trialOf(t, number, input)
+		if i := slices.Index(starting, number); i >= 0 && len(input) == 0 {
+			x.input = fmt.Sprint(startingInput, i)
+		}
+		c.check(t, x)
+	})
+	if !f.Failed() {
+		c.conclude(f, z.design.Revision)
+	}
 }
+
+// startingInput precedes the index of a starting input in the name that go test gives it.
+const startingInput = "seed#"
+
+// numberOf returns the number of the input that runs a base without edits.
+func numberOf(base uint64) uint64 { return baseFlag | base<<editBits | noEdit }
 
 // StartFrom has [Fuzz] start from the given .scn files only, unless [Seeds] adds generated scenarios. They run under the
 // test's protocol, not their own.
@@ -95,7 +115,7 @@ func baseOf(file catalogue.File) uint64 {
 	return hash.Sum64() & maxSeed
 }
 
-// bases returns the seed corpus.
+// bases returns the starting inputs. The list without -fuzz is a prefix of the list with it, so an index means the same in both.
 func (z *fuzzer) bases(f *testing.F) (list []uint64) {
 	f.Helper()
 	count := z.count
@@ -108,18 +128,19 @@ func (z *fuzzer) bases(f *testing.F) (list []uint64) {
 		file := catalogue.File{Path: path, Source: text}
 		z.own[baseOf(file)], list = file, append(list, baseOf(file))
 	}
+	var last []catalogue.File
 	switch {
 	case len(list) > 0:
-	case flagValue("test.fuzz") == "":
+	case flagValue("test.fuzz") == "" && !strings.Contains(flagValue("test.run"), startingInput):
 		count = cmp.Or(count, defaultFuzzSeeds)
 	default:
-		count = cmp.Or(count, fuzzingSeeds)
-		for _, file := range builtIn() {
-			list = append(list, baseOf(file))
-		}
+		count, last = cmp.Or(count, fuzzingSeeds), builtIn()
 	}
 	for i := range uint64(count) {
 		list = append(list, z.first+i)
+	}
+	for _, file := range last {
+		list = append(list, baseOf(file))
 	}
 	return list
 }
@@ -153,15 +174,18 @@ func (z *fuzzer) trialOf(t TB, number uint64, input []byte) *trial {
 	x.scenario, x.options, err = mutate.Edit(x.scenario, x.options, edits, z.level)
 	must(t, err)
 	x.command, x.propertiesOnly = "", true
+	if len(edits) > 0 {
+		x.label += " after " + checkers.Several(len(edits), "edit", "edits")
+	}
 	return x
 }
 
 // generated returns the trial of a seed. In the released form of an input, the nth byte is added to the generator's nth choice.
 func (z *fuzzer) generated(seed uint64, offsets []byte) *trial {
-	x := z.trial(generate.GenerateFrom(choice.NewSource(&shifted{choice.Seeded(seed), offsets}), z.level), z.design)
-	x.options = x.options.WithLevel(seed, z.level)
-	if len(offsets) == 0 {
-		x.command = sweep.ReproduceSeed(z.design, seed, z.level)
+	x := z.seeded(z.design, seed, z.level)
+	if len(offsets) > 0 {
+		x.scenario = generate.GenerateFrom(choice.NewSource(&shifted{choice.Seeded(seed), offsets}), z.level)
+		x.command, x.label = "", x.label+" after changes"
 	}
 	return x
 }
@@ -191,13 +215,3 @@ func skipMinimizing(f *testing.F) {
 		must(f, flag.Set(name, "0"))
 	}
 }
-
-func flagValue(name string) string {
-	if f := flag.Lookup(name); f != nil {
-		return f.Value.String()
-	}
-	return ""
-}
-
-// fuzzing reports whether this process is a worker of go test -fuzz.
-func fuzzing() bool { return flagValue("test.fuzzworker") == "true" }

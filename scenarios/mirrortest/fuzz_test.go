@@ -19,8 +19,6 @@ func newFuzzer(t TB, level faults.Level) *fuzzer {
 	return &fuzzer{config: c, level: level, design: c.design(t, nil)}
 }
 
-func numberOf(base uint64) uint64 { return baseFlag | base<<editBits | noEdit }
-
 // drawBase draws a built-in scenario or a seed.
 func drawBase(t *rapid.T) uint64 {
 	if rapid.Bool().Draw(t, "written") {

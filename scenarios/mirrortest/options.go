@@ -3,6 +3,7 @@ package mirrortest
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
@@ -105,7 +106,8 @@ func Inspect(view report.View) Option {
 	}
 }
 
-// WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does.
+// WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does. The property is
+// a built-in one, an invariant of the test, [runner.Expectation] or, with [Leader], [runner.LeaderContract].
 func WantViolation(property string) Option {
 	return func(c *config) {
 		if c.want = property; property == "" {
@@ -124,7 +126,24 @@ func configure(t TB, options []Option) *config {
 	}
 	must(t, c.err)
 	must(t, c.checkLeader())
+	must(t, c.checkWant())
 	return c
+}
+
+// checkWant refuses a wanted violation that no run of the test could have.
+func (c *config) checkWant() error {
+	names := []string{runner.Expectation}
+	if c.leader != nil {
+		names = append(names, runner.LeaderContract)
+	}
+	for _, x := range c.invariants {
+		names = append(names, x.Name)
+	}
+	names = append(names, format.Properties()...)
+	if c.want == "" || slices.Contains(names, c.want) {
+		return nil
+	}
+	return &format.InputError{Word: c.want, Message: fmt.Sprintf("WantViolation: unknown property %q", c.want), Want: names}
 }
 
 // design returns the protocol under which s runs. s is nil for generated scenarios.

@@ -3,6 +3,7 @@ package mirrortest
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
@@ -12,48 +13,42 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
+const defaultRuleSeeds = 50
+
 // CheckRules tests custom rules where the rest of the protocol cannot repair their mistakes.
 //
-// It runs the built-in scenarios that call a rule, without their expect lines, first with the revision's safeguards and then without
-// them. A run counts only if it passes with the revision's own rules. The default revision is [runner.DefaultRevision], under which
-// two clusters can write in the same leader epoch. The options [Protocol], [Invariants] and [WantViolation] apply.
+// It runs the built-in scenarios, without their expect lines, and the generated scenarios of 50 seeds with light faults. It does so
+// first with the revision's safeguards and then without them, and logs the inputs that each rule got. A failure counts only if the run
+// passes with the revision's own rules. The default revision is [runner.DefaultRevision], under which two clusters can write in the same
+// leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants] and [WantViolation] apply.
 func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	t.Helper()
 	c := configure(t, options)
-	if c.count > 0 || c.strict || c.inject != faults.None || c.rules != nil || c.leader != nil {
-		t.Fatalf("mirrortest: CheckRules does not support Seeds, Strict, Inject, Rules or Leader")
+	if c.strict || c.inject != faults.None || c.rules != nil || c.leader != nil {
+		t.Fatalf("mirrortest: CheckRules does not support Strict, Inject, Rules or Leader")
 	}
-	c.revision, c.rules = cmp.Or(c.revision, runner.DefaultRevision), &rules
-	untested := rulesIn(rules)
-	if len(untested) == 0 {
+	if len(rulesIn(rules)) == 0 {
 		t.Fatalf("mirrortest: CheckRules needs at least one rule")
 	}
-	for _, sets := range [][]string{c.sets, slices.Concat(c.sets, withoutSafeguards(rules))} {
-		c.sets, untested = sets, rulesIn(rules)
-		for _, file := range slices.Concat(catalogue.All(), findings.All()) {
-			s, err := file.Scenario()
-			must(t, err)
-			s.Expect, s.Wrong = nil, nil // they describe the built-in rules
-			x := c.trial(s, c.design(t, s))
-			called := rulesTestedBy(t, x)
-			if !slices.ContainsFunc(rulesIn(rules), func(name string) bool { return called[name] }) {
-				continue
-			}
-			untested = slices.DeleteFunc(untested, func(name string) bool { return called[name] })
-			if _, found := c.check(t, x); found {
-				return
-			}
-		}
+	c.revision, c.rules, c.count = cmp.Or(c.revision, runner.DefaultRevision), &rules, cmp.Or(c.count, defaultRuleSeeds)
+	safeguarded := &rulePass{config: c, title: "With the safeguards of " + c.revision, flawed: runner.ReliesOnFixes(c.revision) == ""}
+	if safeguarded.run(t) {
+		return
 	}
-	if len(untested) > 0 {
+	off := withoutSafeguards(rules)
+	c.sets = slices.Concat(c.sets, off)
+	bare := &rulePass{config: c, title: "Without them (" + strings.Join(off, ", ") + ")", flawed: true}
+	if bare.run(t) {
+		return
+	}
+	if untested := slices.DeleteFunc(rulesIn(rules), bare.calls.include); len(untested) > 0 {
 		t.Fatalf("inconclusive: no passing scenario calls %v under this protocol", untested)
 	}
-	if c.want != "" {
-		t.Fatalf("no run violated %s", c.want)
-	}
+	c.conclude(t, c.revision)
 }
 
-// withoutSafeguards returns the options that turn off what would make up for a wrong rule.
+// withoutSafeguards returns the options that turn off what would make up for a wrong rule. With this alignment-wait, alignment
+// truncates to the LME under every revision, so the Default of TruncationOffset is the LME's offset and not the log end.
 func withoutSafeguards(rules protocol.Rules) []string {
 	sets := []string{"divergence=ignore", "alignment-wait=isr-or-all", "absent-replica=fetch-only"}
 	if rules.LastMirroredEpoch != nil {
@@ -65,43 +60,73 @@ func withoutSafeguards(rules protocol.Rules) []string {
 	return sets
 }
 
-func rulesIn(rules protocol.Rules) (names []string) {
-	if rules.LastMirroredEpoch != nil {
-		names = append(names, "LastMirroredEpoch")
-	}
-	if rules.TruncationOffset != nil {
-		names = append(names, "TruncationOffset")
-	}
-	if rules.BumpEpoch != nil {
-		names = append(names, "BumpEpoch")
-	}
-	return names
+// rulePass runs the scenarios of CheckRules under one protocol.
+type rulePass struct {
+	*config
+	title  string
+	flawed bool // generated scenarios often fail under this protocol
+
+	calls   ruleCalls // of the runs that count
+	counted int
+	skipped int // runs that call a rule and fail through no fault of it
 }
 
-// rulesTestedBy returns the rules that x calls, or nil if x would fail through no fault of theirs.
-func rulesTestedBy(t TB, x *trial) map[string]bool {
+// run stops the test at the first failure. It reports whether a run showed the wanted violation, and otherwise logs the coverage.
+func (p *rulePass) run(t TB) (found bool) {
 	t.Helper()
-	under := func(rules protocol.Rules) *runner.Result {
-		o := runner.Options{Protocol: x.options.Protocol, CrossCheck: true}
-		o.Protocol.Rules = &rules
-		result, err := runner.Run(x.scenario, o)
+	for _, file := range slices.Concat(catalogue.All(), findings.All()) {
+		s, err := file.Scenario()
 		must(t, err)
-		return result
-	}
-	called := map[string]bool{}
-	if under(protocol.Rules{
-		LastMirroredEpoch: func(in protocol.StopInput) int32 { called["LastMirroredEpoch"] = true; return in.Default },
-		TruncationOffset:  func(in protocol.TruncationInput) int64 { called["TruncationOffset"] = true; return in.Default },
-		BumpEpoch:         func(in protocol.StopInput) int32 { called["BumpEpoch"] = true; return in.Default },
-	}).Violated() {
-		return nil
-	}
-	// A finding may need two clusters to reach one leader epoch. If a valid bump makes them, the flaw is still the revision's.
-	if bump := x.options.Protocol.Rules.BumpEpoch; bump != nil && x.scenario.Finding != nil {
-		r := under(protocol.Rules{BumpEpoch: bump})
-		if r.Violated() && !slices.Contains(r.ViolatedProperties(), checkers.EraBoundary.String()) {
-			return nil
+		s.Expect, s.Wrong = nil, nil // they describe the built-in rules
+		if p.try(t, p.trial(s, p.design(t, s)), s.Finding != nil) {
+			return true
 		}
 	}
-	return called
+	written, d := p.counted, p.design(t, nil)
+	for i := range uint64(p.count) {
+		if p.try(t, p.seeded(d, p.first+i, faults.Light), p.flawed) {
+			return true
+		}
+	}
+	t.Logf("%s: %d built-in and %d generated scenarios call a rule. Not counted: %d that fail because of the protocol.\n%s",
+		p.title, written, p.counted-written, p.skipped, p.calls.describe(rulesIn(*p.rules)))
+	return false
+}
+
+// try judges x if it tests a rule. flawed says that x may run into a flaw of the protocol.
+func (p *rulePass) try(t TB, x *trial, flawed bool) (found bool) {
+	t.Helper()
+	var calls ruleCalls
+	o := x.options
+	o.Protocol.Rules = calls.record(*p.rules)
+	result := x.run(t, o)
+	if len(calls) == 0 {
+		return false
+	}
+	if result.Violated() && failsAnyway(t, x, flawed) {
+		p.skipped++
+		return false
+	}
+	p.calls, p.counted = append(p.calls, calls...), p.counted+1
+	return p.judge(t, x, result)
+}
+
+// failsAnyway reports whether x fails through no fault of its rules.
+func failsAnyway(t TB, x *trial, flawed bool) bool {
+	t.Helper()
+	under := func(rules *protocol.Rules) *runner.Result {
+		o := x.options
+		o.Protocol.Rules, o.Invariants = rules, nil
+		return x.run(t, o)
+	}
+	if under(nil).Violated() {
+		return true
+	}
+	// A flaw may need two clusters to reach one leader epoch. If a valid bump makes them, the flaw is still the protocol's.
+	bump := x.options.Protocol.Rules.BumpEpoch
+	if bump == nil || !flawed {
+		return false
+	}
+	r := under(&protocol.Rules{BumpEpoch: bump})
+	return r.Violated() && !slices.Contains(r.ViolatedProperties(), checkers.EraBoundary.String())
 }

@@ -23,17 +23,33 @@ func TestCheckRulesFindsAMaskedMistake(t *testing.T) {
 	Run(t, saved(t, report), Rules(neverTruncate), WantViolation(property))
 }
 
-func TestCheckRulesTellsRightFromWrong(t *testing.T) {
+func TestCheckRulesPassesRightRulesAndLogsTheirInputs(t *testing.T) {
 	testenv.Long(t)
-	CheckRules(t, protocol.Rules{
+	r := &recorder{TB: t}
+	CheckRules(r, protocol.Rules{
 		LastMirroredEpoch: func(in protocol.StopInput) int32 { return in.Log.LastBatchEpoch() },
 		TruncationOffset:  func(in protocol.TruncationInput) int64 { return in.Default },
 		BumpEpoch:         func(in protocol.StopInput) int32 { return in.Default + 10 },
-	})
+	}, Seeds(10))
+	wantAll(t, r.log.String(), "With the safeguards of first: ", " built-in and 10 generated scenarios", "Without them (", "No broker runs first")
+	if lines := regexp.MustCompile(`(?m)^\w+: [1-9]\d* calls with Default `).FindAllString(r.log.String(), -1); len(lines) != 6 {
+		t.Errorf("want a line for each rule in each pass:\n%s", &r.log)
+	}
+}
+
+// With its safeguards hardened offers the log end as the default, and clamps anything above it.
+func TestCheckRulesExercisesTruncationUnderHardened(t *testing.T) {
+	testenv.Long(t)
+	offByOne := protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default + 1 }}
+	CheckRules(t, offByOne, Protocol("hardened"), Seeds(1), WantViolation("log-matching"))
+	CheckRules(t, neverTruncate, Protocol("hardened"), Seeds(1), WantViolation("convergence"))
+}
+
+func TestCheckRulesCatchesWrongEpochs(t *testing.T) {
+	testenv.Long(t)
 	CheckRules(t, protocol.Rules{BumpEpoch: func(in protocol.StopInput) int32 { return in.LeaderEpoch + 1 }}, WantViolation("era-boundary"))
 	CheckRules(t, protocol.Rules{LastMirroredEpoch: func(in protocol.StopInput) int32 { return in.Log.LatestEpoch() }},
 		WantViolation("position-durable"))
-	CheckRules(t, neverTruncate, Protocol("hardened"), WantViolation("convergence"))
 }
 
 func TestFailureShowsTheRulesCalls(t *testing.T) {

@@ -2,7 +2,6 @@ package mirrortest
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"maps"
 	"os"
@@ -13,12 +12,10 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/inject"
-	"mirrorsim/scenarios/internal/ballast"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 )
@@ -81,11 +78,7 @@ func Sweep(t TB, level faults.Level, options ...Option) {
 	c := configure(t, options)
 	c.count = cmp.Or(c.count, defaultSweepSeeds)
 	d := c.design(t, nil)
-	c.eachSeed(t, "", &runner.Caveats{}, func(_ TB, seed uint64) *trial {
-		x := c.trial(generate.Generate(seed, level), d)
-		x.options, x.command = x.options.WithLevel(seed, level), sweep.ReproduceSeed(d, seed, level)
-		return x
-	})
+	c.eachSeed(t, "", d, &runner.Caveats{}, func(_ TB, seed uint64) *trial { return c.seeded(d, seed, level) })
 }
 
 // run implements Run. name is the argument that selects s on the command line, or "" if there is none.
@@ -108,47 +101,48 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 		} else if seed != nil {
 			x.options = x.options.WithSeed(*seed)
 		}
-		if name != "" {
+		if name != "" && outlivesTest(name) {
 			x.command = command
+		}
+		if seed != nil {
+			x.label += fmt.Sprint(" with seed ", *seed)
 		}
 		return x
 	}
 	result, found := c.check(t, under(t, nil))
 	if !found {
-		c.eachSeed(t, cmp.Or(name, s.Name), result.Caveats(), func(t TB, seed uint64) *trial { return under(t, &seed) })
+		c.eachSeed(t, cmp.Or(name, s.Name), d, result.Caveats(), func(t TB, seed uint64) *trial { return under(t, &seed) })
 	}
 	return result
 }
 
-// trial is one run of a test.
-type trial struct {
-	scenario *format.Scenario
-	design   *runner.Design
-	options  runner.Options
-	command  string // the mirrorsim command for the same run; "" if the scenario has no name or file
-
-	propertiesOnly bool // a step that does not finish is no failure
-}
-
-func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
-	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: true, Strict: c.strict}
-	return &trial{scenario: s, design: d, options: o}
+// seeded returns the trial of a generated scenario.
+func (c *config) seeded(d *runner.Design, seed uint64, level faults.Level) *trial {
+	x := c.trial(generate.Generate(seed, level), d)
+	x.options, x.command = x.options.WithLevel(seed, level), sweep.ReproduceSeed(d, seed, level)
+	x.label = fmt.Sprintf("seed %d with faults %v", seed, level)
+	return x
 }
 
 // eachSeed checks the trial of each seed until one fails or shows the wanted violation. If none does, it reports the caveats.
-func (c *config) eachSeed(t TB, name string, caveats *runner.Caveats, trialOf func(t TB, seed uint64) *trial) {
+func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.Caveats, trialOf func(t TB, seed uint64) *trial) {
 	t.Helper()
+	ran, found := 0, false
 	for seed := c.first; seed < c.first+uint64(c.count); seed++ {
-		found := false
-		subtest(t, fmt.Sprint("seed=", seed), func(t TB) {
+		c.subtest(t, fmt.Sprint("seed=", seed), func(t TB) {
 			t.Helper()
 			var result *runner.Result
 			result, found = c.check(t, trialOf(t, seed))
 			caveats.Add(result, &seed)
+			ran++
 		})
 		if found {
 			return
 		}
+	}
+	if ran < c.count { // caveats are about all seeds together
+		t.Logf("-run or -skip selected %d of %d seeds, so warnings are not checked", ran, c.count)
+		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.known)) {
 		t.Logf("%s: %s", name, checkers.Several(c.known[name], "run", "runs"))
@@ -159,78 +153,31 @@ func (c *config) eachSeed(t TB, name string, caveats *runner.Caveats, trialOf fu
 	for _, w := range caveats.Warnings {
 		t.Logf("%s", w.In(name))
 	}
+	if n := len(caveats.Warnings); c.strict && c.want == "" && n > 0 {
+		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
+	}
+	c.conclude(t, d.Revision)
+}
+
+// conclude ends a test in which no run has failed.
+func (c *config) conclude(t TB, revision string) {
+	t.Helper()
 	if c.want != "" {
 		t.Fatalf("no run violated %s", c.want)
 	}
-	if n := len(caveats.Warnings); c.strict && n > 0 {
-		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
+	if note := runner.ReliesOnFixes(revision); note != "" {
+		t.Logf("%s", strings.TrimSpace(note))
 	}
 }
 
-// subtest calls f, as a subtest if t supports them, and stops t if f fails.
-func subtest(t TB, name string, f func(TB)) {
+// subtest calls f, as a subtest if t supports them, and stops t if f fails. A search for a wanted violation has no subtests, because
+// its result must not depend on -run.
+func (c *config) subtest(t TB, name string, f func(TB)) {
 	t.Helper()
 	parent, ok := t.(*testing.T)
-	if !ok {
+	if !ok || c.want != "" {
 		f(t)
 	} else if !parent.Run(name, func(t *testing.T) { t.Helper(); f(t) }) {
 		parent.FailNow()
 	}
-}
-
-// check runs x and stops the test if it fails. Under WantViolation it reports whether x violated that property instead.
-func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
-	t.Helper()
-	defer ballast.Hold()()
-	result, err := runner.Run(x.scenario, x.options)
-	must(t, err)
-	if x.propertiesOnly {
-		result.Failures = nil
-	}
-	problems, failed := result.Problems(), result
-	if c.known != nil && len(problems) > 0 {
-		problems, failed = c.newProblems(t, x, result)
-	}
-	for _, p := range problems {
-		switch c.want {
-		case "":
-			t.Logf("%v", &failure{trial: x, result: failed, problem: p, test: t.Name(), isNew: c.known != nil, view: c.view})
-			if p.Property == runner.Expectation {
-				t.Fatalf("an expectation was not met or a step did not finish")
-			}
-			t.Fatalf("%s is violated", p.Property)
-		case p.Property:
-			t.Logf("%s is violated, as expected (%v): %s", p.Property, p.Harm, p.Sentence)
-			return result, true
-		}
-	}
-	for _, v := range result.Verdicts {
-		if v.Status == checkers.Unknown {
-			t.Logf("%s could not be decided", v.Property)
-		}
-	}
-	if c.strict && c.want == "" && runner.AnyIs(result.Verdicts, checkers.Unknown) {
-		t.Fatalf("inconclusive: a property is undecided in strict mode")
-	}
-	return result, false
-}
-
-// newProblems logs the known findings of a failed run. It returns the first new failure, if any, with the run that shows it, and
-// makes x that run.
-func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
-	t.Helper()
-	v, err := explain.Classify(context.Background(), x.scenario, x.design, x.options, result)
-	must(t, err)
-	for _, f := range v.Findings {
-		t.Logf("known finding %s: %s", f.Name, f.Title)
-		c.known[f.Name]++
-	}
-	if v.New == nil {
-		return nil, result
-	}
-	t.Logf("this failure is new: %s", v.Why)
-	if x.design = v.Design; x.command != "" && len(v.Fixes) > 0 {
-		x.command += " --set " + strings.Join(v.Fixes, " --set ")
-	}
-	return []runner.Problem{*v.New}, v.Result
 }

@@ -29,8 +29,9 @@ const failback = "testdata/failback.scn"
 // recorder captures the output of a test that is meant to fail.
 type recorder struct {
 	rapid.TB
-	log    strings.Builder
-	failed bool
+	log       strings.Builder
+	failed    bool
+	announced strings.Builder
 }
 
 func (r *recorder) Logf(f string, args ...any)   { fmt.Fprintf(&r.log, f+"\n", args...) }
@@ -44,6 +45,9 @@ func failureOf(t *testing.T, test func(*recorder)) string {
 	t.Helper()
 	t.Setenv("TMPDIR", t.TempDir())
 	r, done := &recorder{TB: t}, make(chan struct{})
+	announcements = &r.announced
+	announced.Clear()
+	defer func() { announcements = os.Stdout }()
 	go func() {
 		defer close(done)
 		test(r)
@@ -166,7 +170,10 @@ func TestBadInput(t *testing.T) {
 		"faults of level none":       func(r *recorder) { RunFile(r, failback, Inject(faults.None)) },
 		"Inject is for written":      func(r *recorder) { Sweep(r, faults.Light, Inject(faults.Light)) },
 		"at least one rule":          func(r *recorder) { CheckRules(r, protocol.Rules{}) },
-		"does not support Seeds":     func(r *recorder) { CheckRules(r, neverTruncate, Seeds(2)) },
+		"does not support Strict":    func(r *recorder) { CheckRules(r, neverTruncate, Strict()) },
+		"did you mean log-matching?": func(r *recorder) { RunFile(r, failback, WantViolation("log-maching")) },
+		"did you mean my-check?":     func(r *recorder) { RunFile(r, failback, WantViolation("my-chek"), Invariant("my-check", pass)) },
+		`property "leader-contract"`: func(r *recorder) { RunFile(r, failback, WantViolation(runner.LeaderContract)) },
 		"0 seeds":                    func(r *recorder) { Sweep(r, faults.None, Seeds(0)) },
 		"2 seeds":                    func(r *recorder) { Sweep(r, faults.None, SeedRange(maxSeed, 2)) },
 		"has no check":               func(r *recorder) { RunFile(r, failback, Invariant("x", nil)) },
@@ -221,6 +228,15 @@ func TestManualListsTestedCode(t *testing.T) {
 	for _, listing := range listings {
 		if !strings.Contains(string(code), listing[1]) {
 			t.Errorf("not in usage_test.go:\n%s", listing[1])
+		}
+	}
+}
+
+func TestPassSaysIfNoBrokerRunsTheRevision(t *testing.T) {
+	for revision, want := range map[string]bool{"first": true, "hardened": true, "aligned": false} {
+		r := &recorder{TB: t}
+		if RunNamed(r, "F1", Protocol(revision)); strings.Contains(r.log.String(), "No broker runs "+revision) != want {
+			t.Errorf("%s:\n%s", revision, &r.log)
 		}
 	}
 }

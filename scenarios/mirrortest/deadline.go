@@ -1,0 +1,45 @@
+package mirrortest
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"sync"
+	"time"
+)
+
+// started precedes the moment from which go test counts its -timeout.
+var started = time.Now()
+
+// deadlineOf returns the time at which go test ends the binary. It is zero if there is none.
+func deadlineOf(t TB) (deadline time.Time) {
+	if t, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
+		deadline, _ = t.Deadline()
+	} else if timeout, _ := time.ParseDuration(flagValue("test.timeout")); timeout > 0 && !fuzzing() {
+		deadline = started.Add(timeout) // a *rapid.T hides its test's deadline
+	}
+	return deadline
+}
+
+// halfOfTimeLeft returns a context for one stage of a report. The other half is for the next stage, and for the remaining tests.
+func halfOfTimeLeft(deadline time.Time) (context.Context, context.CancelFunc) {
+	if deadline.IsZero() {
+		return context.WithCancel(context.Background())
+	}
+	return context.WithTimeout(context.Background(), time.Until(deadline)/2)
+}
+
+var (
+	// announcements bypasses the test's log. Without -v, go test discards the log of a test that is running at the timeout.
+	announcements io.Writer = os.Stdout
+	// announced has the names of the tests that have failed. rapid fails a test hundreds of times while it shrinks.
+	announced sync.Map
+)
+
+// announce prints the first failure of a test at once, before any minimizing.
+func announce(t TB, text string) {
+	if _, repeated := announced.LoadOrStore(t.Name(), true); !repeated {
+		_, _ = fmt.Fprintf(announcements, "mirrortest: %s fails in %s\n", t.Name(), text) // the log repeats it
+	}
+}

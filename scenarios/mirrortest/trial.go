@@ -1,0 +1,160 @@
+package mirrortest
+
+import (
+	"cmp"
+	"errors"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/ballast"
+	"mirrorsim/scenarios/runner"
+)
+
+// trial is one run of a test.
+type trial struct {
+	scenario *format.Scenario
+	design   *runner.Design
+	options  runner.Options
+	label    string // the scenario and the seed, for people
+	command  string // the mirrorsim command for the same run; "" if the scenario has no name or file
+	input    string // the name of a fuzz target's starting input; "" for any other trial
+
+	propertiesOnly bool // a step that does not finish is no failure
+}
+
+func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
+	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: true, Strict: c.strict}
+	return &trial{scenario: s, design: d, options: o, label: "scenario " + s.Name}
+}
+
+// where names the run.
+func (x *trial) where() string { return x.label + " (" + x.design.Flags() + ")" }
+
+// recovered calls f and returns any panic as an error, so that it fails one test and not the binary. f must not call the test's methods:
+// those of rapid stop a test by panicking.
+func recovered(f func() error) (err error) {
+	defer func() {
+		if reason := recover(); reason != nil {
+			err = &runner.PanicError{Reason: reason, Stack: string(debug.Stack())}
+		}
+	}()
+	return f()
+}
+
+// do calls f, which runs x, and stops the test if f panics or returns an error.
+func (x *trial) do(t TB, f func() error) {
+	t.Helper()
+	err := recovered(f)
+	if errors.As(err, new(*runner.PanicError)) {
+		announce(t, x.where()+": "+firstLine(err.Error()))
+		t.Logf("Panic in %s: %v\n\nReproduce:\n  %s", x.where(), err, rerun(t, x.input))
+		t.Fatalf("a run panicked")
+	}
+	must(t, err)
+}
+
+func firstLine(text string) string {
+	line, _, _ := strings.Cut(text, "\n")
+	return line
+}
+
+// run runs x with the options o, which may differ from its own.
+func (x *trial) run(t TB, o runner.Options) (result *runner.Result) {
+	t.Helper()
+	defer ballast.Hold()()
+	x.do(t, func() (err error) {
+		result, err = runner.Run(x.scenario, o)
+		return err
+	})
+	if x.propertiesOnly {
+		result.Failures = nil
+	}
+	return result
+}
+
+// check runs x and judges the result.
+func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
+	t.Helper()
+	result = x.run(t, x.options)
+	return result, c.judge(t, x, result)
+}
+
+// judge stops the test if the result of x is a failure. Under WantViolation it reports whether x violated that property instead.
+func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
+	t.Helper()
+	problems, failed := worstFirst(result), result
+	if c.known != nil && len(problems) > 0 {
+		problems, failed = c.newProblems(t, x, result)
+	}
+	if i := slices.IndexFunc(problems, func(p runner.Problem) bool { return p.Property == c.want }); i >= 0 {
+		t.Logf("%s is violated, as expected (%v): %s", c.want, problems[i].Harm, problems[i].Sentence)
+		return true
+	}
+	if c.want == "" && len(problems) > 0 {
+		c.fail(t, x, failed, problems)
+	}
+	for _, v := range result.Verdicts {
+		if v.Status == checkers.Unknown {
+			t.Logf("%s could not be decided", v.Property)
+		}
+	}
+	if c.strict && c.want == "" && runner.AnyIs(result.Verdicts, checkers.Unknown) {
+		t.Fatalf("inconclusive: a property is undecided in strict mode")
+	}
+	return false
+}
+
+// worstFirst returns the failures of a run in the order in which mirrorsim run prints them.
+func worstFirst(result *runner.Result) []runner.Problem {
+	problems := result.Problems()
+	slices.SortStableFunc(problems, func(a, b runner.Problem) int { return cmp.Compare(b.Harm, a.Harm) })
+	return problems
+}
+
+// fail stops the test with the report of the first problem.
+func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.Problem) {
+	t.Helper()
+	p := problems[0]
+	announce(t, x.where()+": "+firstLine(p.String()))
+	t.Logf("%v", &failure{trial: x, result: result, problem: p, others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
+		isNew: c.known != nil, view: c.view})
+	if p.Property == runner.Expectation {
+		t.Fatalf("an expectation was not met or a step did not finish")
+	}
+	t.Fatalf("%s is violated", p.Property)
+}
+
+// newProblems logs the known findings of a failed run. It returns the first new failure, if any, with the run that shows it, and
+// makes x that run. Every failure counts as new if there is no time to classify it.
+func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
+	t.Helper()
+	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
+	defer cancel()
+	var v *explain.Verdict
+	x.do(t, func() (err error) {
+		if v, err = explain.Classify(ctx, x.scenario, x.design, x.options, result); ctx.Err() != nil {
+			v, err = nil, nil
+		}
+		return err
+	})
+	if v == nil {
+		t.Logf("this failure may be a known finding: the test's deadline left no time to find out")
+		return worstFirst(result), result
+	}
+	for _, f := range v.Findings {
+		t.Logf("known finding %s: %s", f.Name, f.Title)
+		c.known[f.Name]++
+	}
+	if v.New == nil {
+		return nil, result
+	}
+	t.Logf("this failure is new: %s", v.Why)
+	if x.design = v.Design; x.command != "" && len(v.Fixes) > 0 {
+		x.command += " --set " + strings.Join(v.Fixes, " --set ")
+	}
+	return []runner.Problem{*v.New}, v.Result
+}
