@@ -128,7 +128,7 @@ var schemas = [Kinds]Schema{
 	GroupJoined:         {"group-joined", []string{"From:cluster", "Sequence:generation"}},
 	GroupCalled:         {"group-called", []string{"Op", "From:cluster", "To:1 leave"}},
 	GroupReturned:       {"group-returned", []string{"Op", "From:cluster", "To:code", "Cause:1 leave"}},
-	OffsetFetched:       {"offset-fetched", []string{"Partition", "From:cluster", "Offset:committed offset, -1 if none", "BatchEpoch:committed epoch"}},
+	OffsetFetched:       {"offset-fetched", []string{"Partition", "From:cluster", "Offset:committed, -1 if none", "BatchEpoch:its epoch"}},
 	AdminCalled:         {"admin-called", []string{"Partition:topic", "Mirror", "Op", "From:cluster", "To:api or action", "Cause:1 unclean election", "Peer:producer to fence or group to reset", "Sequence:1 with patterns"}},
 	AdminReturned:       {"admin-returned", []string{"Partition:topic", "Mirror", "Op", "From:cluster", "To:code"}},
 	MirrorDescribed:     {"mirror-described", []string{"Partition", "Mirror", "Op", "From:desired", "To:state", "Cause:reason", "Sequence:attempts", "Offset:lag", "End:1 the lag is known", "BatchEpoch:last mirrored epoch", "ProducerID:last mirrored offset"}},

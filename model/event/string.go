@@ -40,7 +40,7 @@ func (e *Event) phrase(field, meaning string) string {
 	case field == "Batch" && e.Batch == nil, field == "Mirror" && e.Mirror == 0:
 		return ""
 	case field == "Batch":
-		return fmt.Sprintf("batch of offsets %d-%d in leader epoch %d", e.Batch.Base, e.Batch.Last, e.Batch.LeaderEpoch)
+		return "batch of offsets " + decimal(e.Batch.Base) + "-" + decimal(e.Batch.Last) + " in leader epoch " + decimal(e.Batch.LeaderEpoch)
 	case strings.HasPrefix(meaning, "1 "):
 		phrase := flagsPhrase(meaning, n)
 		if phrase == "" && field == "To" { // the outcome; the other flags only qualify an event
@@ -52,7 +52,7 @@ func (e *Event) phrase(field, meaning string) string {
 	case strings.HasPrefix(meaning, "of "):
 		label = noun + " " + label
 	}
-	return label + " " + cmp.Or(e.word(field, label, n), strconv.FormatInt(n, 10))
+	return label + " " + cmp.Or(e.word(field, label, n), decimal(n))
 }
 
 // field returns the name in words and the value of a numeric field.
@@ -93,9 +93,9 @@ func partitionPhrase(p id.Partition, meaning string) string {
 	case p == id.Partition{}:
 		return ""
 	case meaning == "topic":
-		return fmt.Sprintf("topic %d", p.Topic)
+		return "topic " + decimal(p.Topic)
 	}
-	return fmt.Sprintf("topic %d partition %d", p.Topic, p.Index)
+	return "topic " + decimal(p.Topic) + " partition " + decimal(p.Index)
 }
 
 // flagsPhrase reads a meaning such as "1 up, 0 down" or "1 unclean, 2 internal", and returns the words that apply to n.
@@ -118,23 +118,23 @@ func (e *Event) word(field, label string, n int64) string {
 	case "delay", "settling time":
 		return id.Duration(n).String()
 	case "acks":
-		return strconv.Itoa(int(int8(n)))
+		return decimal(int8(n))
 	case "partition of __mirror_state":
-		return strconv.Itoa(int(uint16(n)))
+		return decimal(uint16(n))
 	}
 	switch field {
 	case "Peer":
 		if e.Peer == id.None {
 			return "none"
 		}
-		return fmt.Sprint("node ", n)
+		return "node " + decimal(n)
 	case "Op":
 		if label == "operation" {
-			return fmt.Sprintf("%d of node %d", n&0xffffff, n>>24) // see OpOf
+			return decimal(n&0xffffff) + " of node " + decimal(n>>24) // see OpOf
 		}
 	case "Digest":
 		if label != "attempts" {
-			return fmt.Sprintf("%#x", e.Digest)
+			return "0x" + strconv.FormatUint(e.Digest, 16)
 		}
 	case "From", "To", "Cause":
 		return e.enumWord(label, uint8(n))
@@ -143,13 +143,17 @@ func (e *Event) word(field, label string, n int64) string {
 }
 
 func setWord(s id.Set) string {
-	var nodes []id.Node
+	var nodes []string
 	for n := range id.Node(id.MaxBrokers) {
 		if s.Has(n) {
-			nodes = append(nodes, n)
+			nodes = append(nodes, decimal(n))
 		}
 	}
-	return fmt.Sprint(nodes)
+	return "[" + strings.Join(nodes, " ") + "]"
+}
+
+func decimal[T ~int8 | ~uint8 | ~uint16 | ~int32 | ~int64](n T) string {
+	return strconv.FormatInt(int64(n), 10)
 }
 
 // enumWord returns the name of n in the enumeration that a meaning stands for, or "" if there is none.
@@ -200,9 +204,10 @@ var enumWords = map[string][]string{
 		NoLeader: "no leader", EpochBump: "epoch bump", IsrChange: "ISR change", Reassigned: "reassignment"},
 	"report cause": {ReportStopped: "stop", ReportAligned: "alignment", ReportEnd: "end of the run", ReportReloaded: "reload",
 		ReportOffsetSync: "offset sync"},
-	"fetcher kind":  {Follower: "follower", MirrorFetcher: "mirror fetcher", Consumer: "consumer"},
-	"stage":         {Declared: "declared", Requested: "requested", Acknowledged: "acknowledged", Described: "described"},
-	"cleaning":      {DeleteBefore: "deletion", CompactByKey: "compaction by key", CompactByOffset: "compaction by offset"},
-	"commit origin": {record.CommitMember: "member", record.CommitMirror: "mirror", record.CommitAdmin: "admin", record.CommitLower: "truncation"},
-	"record type":   {record.LastMirroredEpochs: "last mirrored epoch", record.MirrorPartitionState: "state"},
+	"fetcher kind": {Follower: "follower", MirrorFetcher: "mirror fetcher", Consumer: "consumer"},
+	"stage":        {Declared: "declared", Requested: "requested", Acknowledged: "acknowledged", Described: "described"},
+	"cleaning":     {DeleteBefore: "deletion", CompactByKey: "compaction by key", CompactByOffset: "compaction by offset"},
+	"commit origin": {record.CommitMember: "member", record.CommitMirror: "mirror", record.CommitAdmin: "admin",
+		record.CommitLower: "truncation"},
+	"record type": {record.LastMirroredEpochs: "last mirrored epoch", record.MirrorPartitionState: "state"},
 }

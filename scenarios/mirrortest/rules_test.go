@@ -31,7 +31,8 @@ func TestCheckRulesPassesRightRulesAndLogsTheirInputs(t *testing.T) {
 		TruncationOffset:  func(in protocol.TruncationInput) int64 { return in.Default },
 		BumpEpoch:         func(in protocol.StopInput) int32 { return in.Default + 10 },
 	}, Seeds(10))
-	wantAll(t, r.log.String(), "With the safeguards of first: ", " built-in and 10 generated scenarios", "Without them (", "No broker runs first")
+	wantAll(t, r.log.String(), "With the safeguards of first: ", " built-in and 10 generated scenarios",
+		"Without them (", "No broker runs first")
 	if lines := regexp.MustCompile(`(?m)^\w+: [1-9]\d* calls with Default `).FindAllString(r.log.String(), -1); len(lines) != 6 {
 		t.Errorf("want a line for each rule in each pass:\n%s", &r.log)
 	}

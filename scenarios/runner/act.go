@@ -55,7 +55,8 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Fault:
 		return r.faultStep(a)
 	case *format.Until:
-		return done{met: func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}
+		met := func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }
+		return done{met: met, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}
 	case *format.Wait:
 		return done{met: never, limit: a.For, orGoOn: true}
 	case *format.Retention:
