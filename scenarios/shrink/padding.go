@@ -51,7 +51,7 @@ func (k *shrinker) stepTimes() []id.Duration {
 		},
 		End: func(r *runner.Execution) { times[len(times)-1] = r.World.Now() },
 	}
-	if _, err := runner.Run(k.best, o); err != nil {
+	if _, err := k.run(k.best, o); err != nil {
 		return nil
 	}
 	for i := len(times) - 2; i >= 0; i-- {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -90,6 +91,9 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	}
 	k.minimize()
 	k.dropSets()
+	if k.panicked != nil {
+		return nil, k.panicked
+	}
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Original: k.target.Problem, Runs: k.runs, Before: first, After: sizeOf(k.best),
 		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil, Hung: k.hung}
 	out.Scenario.Name, out.Scenario.Story = s.Name+"-shrunk", out.story(o.Found, k.lead)
@@ -114,6 +118,8 @@ type shrinker struct {
 	best   *format.Scenario
 	last   runner.Problem // the target in best's run
 	lead   runner.Problem // of best's run
+
+	panicked error // the first *runner.PanicError of a candidate
 }
 
 // minimize reduces the schedule and, where that keeps the cause, the rest of the scenario.
@@ -210,7 +216,7 @@ func (k *shrinker) onlyExpect(r *runner.Result) {
 }
 
 // over tells whether nothing more is tried.
-func (k *shrinker) over() bool { return k.runs >= k.most || k.interrupted() }
+func (k *shrinker) over() bool { return k.runs >= k.most || k.interrupted() || k.panicked != nil }
 
 func (k *shrinker) interrupted() bool { return k.ctx.Err() != nil }
 
@@ -234,7 +240,7 @@ func (k *shrinker) try(c *format.Scenario) bool {
 
 // take runs c, and makes it the best scenario if it has the target.
 func (k *shrinker) take(c *format.Scenario) bool {
-	r, err := runner.Run(c, k.runOptions())
+	r, err := k.run(c, k.runOptions())
 	if err != nil {
 		return false
 	}
@@ -249,6 +255,15 @@ func (k *shrinker) take(c *format.Scenario) bool {
 	k.best, k.last, k.lead = c, problem, r.Ranked()[0]
 	k.taken++
 	return true
+}
+
+// run runs a candidate. A panic in the caller's code ends the minimizing, because skipping the candidate would hide it.
+func (k *shrinker) run(c *format.Scenario, o runner.Options) (*runner.Result, error) {
+	r, err := runner.Run(c, o)
+	if k.panicked == nil && errors.As(err, new(*runner.PanicError)) {
+		k.panicked = fmt.Errorf("%w\nThe panic occurred in this smaller scenario:\n\n%s", err, c)
+	}
+	return r, err
 }
 
 // runOptions enable every check that `mirrorsim run` does, because any of them can outrank the target.

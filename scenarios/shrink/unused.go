@@ -56,7 +56,7 @@ func (k *shrinker) dropSets() {
 				_ = config.Set(s.Key, base.Get(s.Key)) // the revision's own option is valid
 			}
 		}
-		return runner.Run(k.best, runner.Options{Protocol: config, CrossCheck: true, Invariants: k.options.Invariants, Stop: k.interrupted})
+		return k.run(k.best, runner.Options{Protocol: config, CrossCheck: true, Invariants: k.options.Invariants, Stop: k.interrupted})
 	}
 	if want, err := run(k.best.Sets); err == nil {
 		k.best.Sets = reduce(k.best.Sets, func(kept []format.Set) bool {
