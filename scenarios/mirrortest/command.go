@@ -19,7 +19,7 @@ var packageDir, _ = os.Getwd()
 // rerun returns the line of a report that says how to repeat t. input is the name of a fuzz target's starting input, or "".
 func rerun(t TB, input string) string {
 	if _, ok := t.(*rapid.T); ok && flagValue("rapid.nofailfile") == "true" {
-		return "Use the -run and -rapid.seed that rapid prints above." // otherwise go test finds rapid's fail file by itself
+		return "Run go test with the -run and -rapid.seed that rapid prints above." // there is no fail file to replay
 	}
 	name := t.Name()
 	if fuzzing() {

@@ -140,17 +140,26 @@ func (f printedFailure) recursIn(line, out string) bool {
 	return strings.Contains(out, "VIOLATED "+property+" ")
 }
 
-func TestPrintedMirrorsimCommandsFail(t *testing.T) {
-	m := newFailingModule(t)
-	command(t, m.root, "go", "build", "-buildvcs=false", "-o", m.dir, "./cmd/mirrorsim")
-	out := m.link().reproduces("-run BuiltIn", 6)
-	if saved, all := strings.Count(out, "/mirrortest-"), strings.Count(out, "  mirrorsim run "); saved != 6 || all != 10 {
-		t.Errorf("%d commands, %d of them for saved files; want 10 and 6:\n%s", all, saved, out)
+// reproducesInMirrorsim is reproduces for failures that need no Go code. Each saves a file, and some can also name their original run.
+func (m *failingModule) reproducesInMirrorsim(args string, failures, originals int) {
+	m.Helper()
+	command(m.T, m.root, "go", "build", "-buildvcs=false", "-o", m.dir, "./cmd/mirrorsim")
+	out := m.link().reproduces(args, failures)
+	if saved, all := strings.Count(out, "/mirrortest-"), strings.Count(out, "  mirrorsim run "); saved != failures || all != saved+originals {
+		m.Errorf("%d commands for saved files and %d for original runs, want %d and %d:\n%s", saved, all-saved, failures, originals, out)
 	}
 }
 
+func TestPrintedCommandsOfWrittenScenariosFail(t *testing.T) {
+	newFailingModule(t).reproducesInMirrorsim("-run Written", 4, 2)
+}
+
+func TestPrintedCommandsOfSearchesFail(t *testing.T) {
+	newFailingModule(t).reproducesInMirrorsim("-run Search", 2, 2)
+}
+
 func TestPrintedCommandsFailWithGoCode(t *testing.T) {
-	out := newFailingModule(t).link().reproduces("-run 'Custom|Subtle'", 12)
+	out := newFailingModule(t).link().reproduces("-run Custom", 11)
 	if strings.Contains(out, "mirrorsim run") {
 		t.Errorf("mirrorsim cannot run Go code:\n%s", out)
 	}
@@ -178,7 +187,7 @@ func TestPrintedCommandsOfFuzzingAndBenchmarksFail(t *testing.T) {
 }
 
 func TestPanicFailsOneTestOfTheBinary(t *testing.T) {
-	out := newFailingModule(t).link().reproduces("-run 'PanicRule|CustomRule|OwnFlag' -broken", 3)
+	out := newFailingModule(t).link().reproduces("-run 'PanicRule|RuleSubtle|OwnFlag' -broken", 3)
 	wantAll(t, out, "Panic in scenario ", "rule TruncationOffset panicked: runtime error: index out of range", "Input: Default=",
 		"failing.TestPanicRule.func1", "rules_test.go:")
 }

@@ -129,7 +129,7 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	})
 	switch {
 	case err != nil:
-		return runner.Baked(f.scenario, f.design, f.result), fmt.Sprintf("Minimizing failed: %v\n\nOriginal scenario", err)
+		return runner.Baked(f.scenario, f.design, f.result), "Minimizing failed: " + strings.TrimSpace(err.Error()) + "\n\nOriginal scenario"
 	case small.StoppedEarly:
 		return small.Scenario, "Partly minimized scenario"
 	}

@@ -1,7 +1,6 @@
 package mirrortest
 
 import (
-	"cmp"
 	"errors"
 	"runtime/debug"
 	"slices"
@@ -86,7 +85,7 @@ func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 // judge stops the test if the result of x is a failure. Under WantViolation it reports whether x violated that property instead.
 func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	t.Helper()
-	problems, failed := worstFirst(result), result
+	problems, failed := problemsOf(result), result
 	if c.known != nil && len(problems) > 0 {
 		problems, failed = c.newProblems(t, x, result)
 	}
@@ -108,11 +107,10 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	return false
 }
 
-// worstFirst returns the failures of a run in the order in which mirrorsim run prints them.
-func worstFirst(result *runner.Result) []runner.Problem {
-	problems := result.Problems()
-	slices.SortStableFunc(problems, func(a, b runner.Problem) int { return cmp.Compare(b.Harm, a.Harm) })
-	return problems
+// problemsOf returns the worst violation of each property and the unmet expectations, in the order in which mirrorsim run prints them.
+func problemsOf(result *runner.Result) []runner.Problem {
+	sameProperty := func(a, b runner.Problem) bool { return a.Property == b.Property && a.Property != runner.Expectation }
+	return slices.CompactFunc(result.Ranked(), sameProperty)
 }
 
 // fail stops the test with the report of the first problem.
@@ -143,7 +141,7 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 	})
 	if v == nil {
 		t.Logf("this failure may be a known finding: the test's deadline left no time to find out")
-		return worstFirst(result), result
+		return problemsOf(result), result
 	}
 	for _, f := range v.Findings {
 		t.Logf("known finding %s: %s", f.Name, f.Title)

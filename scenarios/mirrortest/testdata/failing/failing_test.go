@@ -46,25 +46,25 @@ func write(t *testing.T, path, text string) string {
 	return path
 }
 
-func TestBuiltInFile(t *testing.T) { mirrortest.RunFile(t, write(t, "it's unmet.scn", unmet)) }
+func TestWrittenFile(t *testing.T) { mirrortest.RunFile(t, write(t, "it's unmet.scn", unmet)) }
 
-func TestBuiltInTemporaryFile(t *testing.T) {
+func TestWrittenTemporaryFile(t *testing.T) {
 	mirrortest.RunFile(t, write(t, filepath.Join(t.TempDir(), "unmet.scn"), unmet))
 }
 
-func TestBuiltInNamed(t *testing.T) { mirrortest.RunNamed(t, "abort-that-failed", aligned) }
+func TestWrittenNamed(t *testing.T) { mirrortest.RunNamed(t, "abort-that-failed", aligned) }
 
-func TestBuiltInValue(t *testing.T) {
+func TestWrittenValue(t *testing.T) {
 	file, _ := findings.Find("two-way-patterns")
 	s, _ := file.Scenario()
 	mirrortest.Run(t, s, aligned)
 }
 
-func TestBuiltInSweep(t *testing.T) {
+func TestSearchSweep(t *testing.T) {
 	mirrortest.Sweep(t, faults.Light, mirrortest.Protocol("hardened", "divergence=ignore", "marker=none"))
 }
 
-func TestBuiltInAllowKnown(t *testing.T) {
+func TestSearchAllowKnown(t *testing.T) {
 	mirrortest.RunNamed(t, "F1", mirrortest.Protocol("aligned", "epoch-source=leader"), mirrortest.AllowKnown())
 }
 
