@@ -42,6 +42,8 @@ type progress struct {
 	Phase phase
 	wait  done
 	Limit id.Duration // since the start of the run: when the wait is over
+
+	complete bool // every step has finished
 }
 
 // phase is where a run stands with a step.
@@ -124,7 +126,8 @@ func (r *Execution) Begin() {
 // await waits until the nth step is due; behind the last one the run is over.
 func (r *Execution) await(n int) {
 	if n == len(r.At.Steps) {
-		r.At.Phase = Finished
+		r.At.Phase, r.At.complete = Finished, true
+		r.judgeLossesAtEnd()
 		return
 	}
 	r.At.Next, r.At.Phase, r.At.wait, r.At.Limit = n, awaited, done{met: never}, r.dueAt(r.At.Steps[n].Step.When)
@@ -251,7 +254,8 @@ const stopEvery = 512
 
 // stopped tells whether the run is to end at once.
 func (r *Execution) stopped() bool {
-	if r.turns++; r.turns%stopEvery == 0 && r.Options.Stop != nil && r.Options.Stop() {
+	slow := len(r.Options.Invariants) > 0 || r.config.Leader != nil // the caller's code may take any time in each turn
+	if r.turns++; (slow || r.turns%stopEvery == 0) && r.Options.Stop != nil && r.Options.Stop() {
 		r.Result.Stopped = true
 	}
 	return r.Result.Stopped

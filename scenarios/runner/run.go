@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -36,7 +35,7 @@ type Options struct {
 	Unpromised bool
 	// History takes the history down, from the header to the end; the caller closes it. Nil: nobody does.
 	History *history.Writer
-	// Stop is asked every few hundred inputs whether the run is to end at once; nil: it never is.
+	// Stop is asked at least every few hundred inputs whether the run is to end at once; nil: it never is.
 	Stop func() bool
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
@@ -78,6 +77,8 @@ type Result struct {
 	points  []pointReached // in order, for the groups of failures
 	cluster []id.Cluster   // by node
 
+	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
+
 	outOfScope []int // the lines of the checks that do not apply to this protocol
 }
 
@@ -99,8 +100,9 @@ func Runnable(s *format.Scenario, config protocol.Config) error {
 	return err
 }
 
-// Run runs a scenario to its end. The error says that it cannot be run: a bad setting.
-func Run(s *format.Scenario, o Options) (*Result, error) {
+// Run runs a scenario to its end. The error says that it cannot be run, or is a *[PanicError].
+func Run(s *format.Scenario, o Options) (_ *Result, err error) {
+	defer catchGuarded(&err)
 	r, err := Prepare(s, o)
 	if err != nil {
 		return nil, err
@@ -121,6 +123,7 @@ func Run(s *format.Scenario, o Options) (*Result, error) {
 	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
 		r.review = &review{}
 		r.AlsoListen(r.reviewACL)
+		r.AlsoListen(r.reviewEffect)
 	}
 	if err := r.Boot(); err != nil {
 		return nil, err
@@ -150,6 +153,9 @@ func (r *Execution) Boot() error {
 		cost: costing{cluster: r.Cluster}, cluster: r.Cluster, clients: make([]clientWork, len(r.boots)), listen: r.Options.Listen, bare: r.bareName}
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)
+	if expects(r, func(format.NoLoss) bool { return true }) {
+		w.writes = &writes{index: map[writeID]int{}}
+	}
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
@@ -159,6 +165,9 @@ func (r *Execution) Boot() error {
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	clear(w.clients) // requests in the past belong to no step
+	if w.writes != nil {
+		w.writes.promiseInitial(suite.Ledger())
+	}
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
 		r.declare()
@@ -206,7 +215,7 @@ func (r *Execution) Finish() {
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
 	res.Refused, res.Unanswered = refused, r.unanswered(refused)
-	res.points, res.cluster = r.watch().points, r.Cluster
+	res.points, res.cluster, res.detected = r.watch().points, r.Cluster, detections(r.watch().suite, res)
 	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
 	res.Deliveries, res.Events, res.Choices = r.World.Count()
 	for _, x := range r.watch().invariants {
@@ -216,6 +225,7 @@ func (r *Execution) Finish() {
 		v, counts := cross.Verdict(res.Events)
 		res.Verdicts, res.Crossed, res.Pictures = append(res.Verdicts, v), counts, cross.Pictures()
 	}
+	r.judgeLossesAtEnd() // some checkers report only now
 	r.judgeContract(res)
 }
 
@@ -224,7 +234,7 @@ func (r *Execution) judge(list []*format.Expect) {
 	for _, e := range list {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
-			if err := e.Do.Check(view{r}); err != nil {
+			if err := r.guardedCheck(e.Do); err != nil {
 				r.fail(e.Line, e.String(), err.Error())
 				continue
 			}
@@ -238,16 +248,4 @@ func (r *Execution) fail(line int, text, got string) {
 		return
 	}
 	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.refused()})
-}
-
-// PanicError says that the program itself failed in a run: a panic that is no assertion of the model.
-type PanicError struct {
-	Reproduce string // the command that repeats it
-	Reason    any
-	Stack     string
-}
-
-// Error is the reason, the command and the stack.
-func (e *PanicError) Error() string {
-	return fmt.Sprintf("%v\nReproduce: %s\n%s", e.Reason, e.Reproduce, e.Stack)
 }
