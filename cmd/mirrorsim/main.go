@@ -55,7 +55,8 @@ func execute(ctx context.Context, args []string, out, diag io.Writer) int {
 	if word := redirectedInto(args, out, diag); word != "" {
 		for _, w := range []io.Writer{diag, out} {
 			if redirectedInto(args, w) == "" { // even the refusal would damage the file
-				fmt.Fprintf(&escapingWriter{w: w}, "mirrorsim: the command's redirected output would overwrite %s; use a different path\n", word)
+				w = &escapingWriter{w: w}
+				fmt.Fprintf(w, "mirrorsim: the command's redirected output would overwrite %s; use a different path\n", word)
 				break
 			}
 		}

@@ -81,8 +81,9 @@ A file that was stored from such a run needs the same --leader again; a file nev
 	f.what.design.addLeader(c)
 	addStrict(c, &f.strict)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
-	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every event and lost record, and name every property, exercised or not (with --quiet, no events);\n"+
-		"with --trace or --at, include idle fetches, heartbeats and internal topics")
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false,
+		"print every event and lost record, and name every property, exercised or not (with --quiet, no events);\n"+
+			"with --trace or --at, include idle fetches, heartbeats and internal topics")
 	c.Flags().BoolVar(&f.view.Trace, "trace", false, "print the messages between the events")
 	c.Flags().StringVar(&f.view.At, "at", "", "print the state at a `MOMENT`: a time such as 43.05s, an event number, or violation")
 	c.Flags().StringVar(&f.view.From, "from", "", "begin --trace at `TIME`")
@@ -191,7 +192,7 @@ func (f *runFlags) execute(ctx context.Context, x *source, out, diag io.Writer, 
 		err = putHistory()
 	}
 	if err == nil {
-		err = f.writeReport(x, played.Result, diag)
+		err = f.writeReport(ctx, x, played.Result, diag)
 	}
 	if err == nil {
 		err = f.printRun(out, x, played, inspection)

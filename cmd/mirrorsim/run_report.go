@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"strings"
@@ -11,7 +12,7 @@ import (
 )
 
 // writeReport writes the page of --report, if one is asked for, by repeating the finished run r.
-func (f *runFlags) writeReport(x *source, r *runner.Result, diag io.Writer) error {
+func (f *runFlags) writeReport(ctx context.Context, x *source, r *runner.Result, diag io.Writer) error {
 	if f.reportTo == "" {
 		return nil
 	}
@@ -23,13 +24,13 @@ func (f *runFlags) writeReport(x *source, r *runner.Result, diag io.Writer) erro
 	} else {
 		s.Schedule = x.scenario.Schedule
 	}
-	again, err := webpage.Run(&page, s, o, x.command)
+	again, err := webpage.RunExplained(ctx, &page, s, x.design, o, x.command)
 	switch {
-	case err != nil:
-		return err
-	case again.Stopped:
+	case ctx.Err() != nil:
 		fmt.Fprintf(diag, "mirrorsim: interrupted; %s is not written\n", f.reportTo)
 		return status(exitUnknown)
+	case err != nil:
+		return err
 	case again.Hash != r.Hash:
 		panic("the run for --report differs from the run that was checked")
 	}

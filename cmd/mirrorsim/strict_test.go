@@ -76,7 +76,8 @@ func TestExcusedAndUnexercisedAreNamed(t *testing.T) {
 		t.Error("the page does not name them")
 	}
 	wantOutput(t, "merge --verbose "+storedBfedb13+"holds-shard-0.json "+storedBfedb13+"holds-shard-1.json", 0,
-		"Excused (outside the fault model): ", "durability (22 runs)", "No property was violated. Checked without a violation: ", "not recorded")
+		"Excused (outside the fault model): ", "durability (22 runs)",
+		"No property was violated. Checked without a violation: ", "not recorded")
 }
 
 func TestSweepCountsExercisedRuns(t *testing.T) {

@@ -20,7 +20,8 @@ type sweepOutput struct {
 
 func (f *sweepOutput) add(c *cobra.Command, asJSON *bool) {
 	f.json = asJSON
-	c.Flags().BoolVar(&f.verbose, "verbose", false, "print every group of failures with its seeds and minimized scenario,\nthe properties that were not exercised, and the coverage tables")
+	c.Flags().BoolVar(&f.verbose, "verbose", false,
+		"print every group of failures with its seeds and minimized scenario,\nthe properties that were not exercised, and the coverage tables")
 	c.Flags().StringVar(&f.dir, "report", "", "write index.html, and a page and a scenario per group of failures, to `DIR`")
 }
 

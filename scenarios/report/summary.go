@@ -34,7 +34,8 @@ func (s *Summary) Narrator() runner.Narrator {
 // Text returns the summary of the finished run.
 func (s *Summary) Text(r *runner.Result) string {
 	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, failures: r.Failures, refused: r.Refused,
-		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures, totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
+		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures,
+		totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if !r.Violated() {
 		o.warnings = len(r.Warnings)
 	}
@@ -48,7 +49,7 @@ func (s *Summary) Text(r *runner.Result) string {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
 	}
 	o.observer = cmp.Or(s.observer, scene.NewObserver())
-	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet()
+	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet(r.Ledger, r.Failures)
 	if o.brief = s.Brief || s.observer == nil; !r.Violated() && !s.Quiet {
 		o.fallback = o.observer.End(r.Ledger)
 	}

@@ -42,7 +42,8 @@ func TestTraceCostsNothingAfterItsEnd(t *testing.T) {
 func TestEventsThatChangeNothingOrSkipAhead(t *testing.T) {
 	names := &id.Names{Nodes: []string{"a0"}}
 	for want, e := range map[string]event.Event{
-		"state STOPPED is stored again":                      {Kind: event.StateStored, From: uint8(record.Stopped), To: uint8(record.Stopped)},
+		"state STOPPED is stored again": {Kind: event.StateStored,
+			From: uint8(record.Stopped), To: uint8(record.Stopped)},
 		"ended at offset 9, and restarts empty at offset 20": {Kind: event.Truncated, Cause: uint8(event.RestartedAt), End: 9, Offset: 20},
 	} {
 		if got := Event(&e, names); !strings.HasSuffix(got, want) {

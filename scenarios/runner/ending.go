@@ -38,6 +38,7 @@ func (r *Execution) unanswered(refused []Refusal) []Refusal {
 
 func (r *Execution) reviewUnanswered() {
 	for _, x := range r.Result.Unanswered {
-		r.review.warn(RequestFailed, x.Line, x.Text, "had no response when the run ended", "wait for its result, and end the faults that block it")
+		r.review.warn(RequestFailed, x.Line, x.Text, "had no response when the run ended",
+			"wait for its result, and end the faults that block it")
 	}
 }

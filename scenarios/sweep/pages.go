@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"context"
 	"fmt"
 	"regexp"
 	"strings"
@@ -53,7 +54,8 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 			return err
 		}
 		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
-			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization() + ". " + r.seedsText("Seeds: ", f.seeds(), f.Runs, false), New: f.New})
+			Sentence: f.Sentence, Command: f.Reproduce,
+			Note: f.minimization() + ". " + r.seedsText("Seeds: ", f.seeds(), f.Runs, false), New: f.New})
 	}
 	var b strings.Builder
 	if err := index.Write(&b); err != nil {
@@ -83,7 +85,7 @@ func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error)
 		command = fmt.Sprint("in Go, with seed ", seed)
 	}
 	var b strings.Builder
-	_, err = webpage.Run(&b, s, o, command)
+	_, err = webpage.RunExplained(context.Background(), &b, s, design, o, command)
 	return b.String(), err
 }
 

@@ -65,7 +65,7 @@ var graph = map[string][]string{
 	"scenarios/corpus":             scenario("catalogue"),
 	"scenarios/runner":             scenario("format", "history", "internal/noise", "internal/readback"),
 	"scenarios/report":             scenario("format", "history", "internal/inspect", "internal/scene", "runner"),
-	"scenarios/report/webpage":     scenario("format", "internal/inspect", "internal/scene", "runner"),
+	"scenarios/report/webpage":     scenario("explain", "format", "internal/inspect", "internal/scene", "runner"),
 	"scenarios/internal/scene":     scenario("format", "internal/inspect", "runner"),
 	"scenarios/internal/inspect":   scenario("format", "runner"),
 	"scenarios/shrink":             scenario("format", "runner"),

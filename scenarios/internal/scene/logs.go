@@ -109,7 +109,8 @@ func LogLines(logs []Log, around int64) []string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, log := range logs {
-		fmt.Fprintf(w, "  | %s %s\t%s\t%s\n", log.Name, strings.ReplaceAll(narrate.List(log.Brokers), ", ", ","), strip(log.Runs, around), log.Status)
+		brokers := strings.ReplaceAll(narrate.List(log.Brokers), ", ", ",")
+		fmt.Fprintf(w, "  | %s %s\t%s\t%s\n", log.Name, brokers, strip(log.Runs, around), log.Status)
 	}
 	_ = w.Flush() // a strings.Builder does not fail
 	return strings.FieldsFunc(b.String(), func(c rune) bool { return c == '\n' })

@@ -72,12 +72,7 @@ func (o *Observer) Narrator(next runner.Narrator) runner.Narrator {
 	return &runner.Hooks{Start: start, Step: step, End: o.noticeUnmet, Next: next}
 }
 
-func (o *Observer) noticeUnmet(r *runner.Execution) {
-	if o.unmet == nil && len(r.Result.Failures) > 0 {
-		text := r.Result.Failures[0].Text + " " + r.Result.Failures[0].Got
-		o.unmet = o.capture(r.Ledger(), text, &checkers.Violation{Sentence: text})
-	}
-}
+func (o *Observer) noticeUnmet(r *runner.Execution) { o.Unmet(r.Ledger(), r.Result.Failures) }
 
 // Observe takes an event that the suite has already seen.
 func (o *Observer) Observe(suite *checkers.Suite, e *event.Event) {
@@ -143,15 +138,22 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) [
 	return all
 }
 
-// Unmet returns the scene of the first unmet expectation, or nil.
-func (o *Observer) Unmet() *Scene { return o.unmet }
+// Unmet returns the scene of the first unmet expectation, or nil. It is captured at the first call that has one.
+func (o *Observer) Unmet(l *checkers.Ledger, failures []runner.Failure) *Scene {
+	if o.unmet == nil && len(failures) > 0 {
+		text := failures[0].Text + " " + failures[0].Got
+		o.unmet = o.capture(l, text, &checkers.Violation{Sentence: text})
+	}
+	return o.unmet
+}
 
 // End returns the scene of the most eventful partition at the end of the run.
 func (o *Observer) End(l *checkers.Ledger) *Scene { return o.capture(l, "", &checkers.Violation{}) }
 
 // noteCause keeps the cause of the first error of each code in each step.
 func (o *Observer) noteCause(e *event.Event) {
-	returned := e.Kind == event.ProduceReturned || e.Kind == event.TransactionReturned || e.Kind == event.AdminReturned || e.Kind == event.GroupReturned
+	returned := e.Kind == event.ProduceReturned || e.Kind == event.TransactionReturned ||
+		e.Kind == event.AdminReturned || e.Kind == event.GroupReturned
 	if !returned || e.To == 0 || o.causeOf(o.step, wire.Code(e.To)) != nil {
 		return
 	}

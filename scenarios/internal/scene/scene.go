@@ -75,7 +75,8 @@ func (o *Observer) capture(l *checkers.Ledger, failure string, v *checkers.Viola
 	if m := offsetPattern.FindStringSubmatch(message); m != nil {
 		q.offset, _ = strconv.ParseInt(m[1]+m[2], 10, 64) // an overflow gives the default
 	}
-	s := &Scene{At: l.Now, Offset: q.offset, Logs: logsOf(l, q.about), Alignment: o.alignments[q.about], Exchanges: o.exchanges[q.about.String()]}
+	s := &Scene{At: l.Now, Offset: q.offset, Logs: logsOf(l, q.about), Alignment: o.alignments[q.about],
+		Exchanges: o.exchanges[q.about.String()]}
 	if q.about != (subject{}) {
 		s.Partition = q.about.String()
 	}

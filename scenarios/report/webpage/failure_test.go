@@ -66,7 +66,8 @@ func TestPageAgreesWithTheTerminal(t *testing.T) {
 		failed++
 		summary, rows := terminal(t, s, options(t, s, "aligned").WithLevel(seed, faults.Swarm))
 		lead := f.Violations[0]
-		if want := "VIOLATED " + lead.Property + " (" + lead.Harm.String() + "): " + lead.Sentence; !strings.HasPrefix(summary, oneLine(want)) {
+		want := "VIOLATED " + lead.Property + " (" + lead.Harm.String() + "): " + lead.Sentence
+		if !strings.HasPrefix(summary, oneLine(want)) || result.Ranked()[0].Sentence != lead.Sentence {
 			t.Errorf("seed %d: the page leads with %s, and the summary is %s", seed, want, summary)
 		}
 		for _, row := range f.KeyEvents {
@@ -100,7 +101,8 @@ func TestRunThatIsCutShort(t *testing.T) {
 				t.Errorf("%q is missing from %.3000s", want, text)
 			}
 		}
-		if strings.Contains(text, "REQUEST_TIMED_OUT") || strings.Count(text, "copied again: ") != strings.Count(text, "not copied again: ") {
+		if strings.Contains(text, "REQUEST_TIMED_OUT") ||
+			strings.Count(text, "copied again: ") != strings.Count(text, "not copied again: ") {
 			t.Errorf("no request timed out and no record was copied again: %.3000s", text)
 		}
 	}
@@ -120,11 +122,29 @@ func TestOpensAtAnUnmetExpectation(t *testing.T) {
 		t.Fatal(err)
 	}
 	trace.pinFailures(result)
-	if at := trace.Opening; trace.Partitions[at.Partition].Name != "t-1" || !strings.Contains(trace.Events[at.Event].Text, "until leo A/t-1=3") {
+	at := trace.Opening
+	if trace.Partitions[at.Partition].Name != "t-1" || !strings.Contains(trace.Events[at.Event].Text, "until leo A/t-1=3") {
 		t.Errorf("the page opens at %+v", trace.Events[at.Event])
 	}
 	if !strings.HasSuffix(result.CutShort, "1 later step did not run") {
 		t.Errorf("cut short: %q", result.CutShort)
+	}
+}
+
+func TestPageNamesTheFinding(t *testing.T) {
+	s := builtIn(t, "abort-that-failed")
+	for revision, named := range map[string]bool{"aligned": true, "hardened": false} {
+		d, err := runner.Choose(s, revision, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var page strings.Builder
+		if _, err := RunExplained(t.Context(), &page, s, d, runner.Options{Protocol: d.Config}, ""); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(page.String(), "</b> (abort-that-failed)") != named {
+			t.Errorf("%s: %.3000s", revision, page.String())
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package webpage
 import (
 	"bytes"
 	"compress/gzip"
+	"context"
 	"embed"
 	"encoding/json"
 	"errors"
@@ -10,6 +11,7 @@ import (
 	"io"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -42,7 +44,8 @@ func inline[T template.CSS | template.JS](names ...string) func() (T, error) {
 type runPage struct {
 	Title, Verdict, Description, Command string
 	failures
-	Ending           string // how the run ended, if that is remarkable
+	Findings         []explain.Finding // behind the lead violation
+	Ending           string            // how the run ended, if that is remarkable
 	Unmet            []runner.Failure
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
@@ -52,17 +55,42 @@ type runPage struct {
 	Trace            []byte // gzipped JSON, which the template writes as base64
 }
 
+// explainedEvents bounds the runs that a page repeats to name their findings.
+const explainedEvents = 50_000
+
+type explainer func(*runner.Result) ([]explain.Finding, error)
+
 // Run runs s and writes its page to w. The page shows command as the way to reproduce the run. Run replaces o.Story, and writes
 // nothing if o.Stop ends the run early.
 func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*runner.Result, error) {
+	return run(w, s, o, command, func(*runner.Result) ([]explain.Finding, error) { return nil, nil })
+}
+
+// RunExplained is [Run] under design d. The page also names the findings behind the first violation, which takes further runs,
+// unless the run has more than 50,000 events. It writes nothing if ctx ends first.
+func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runner.Design, o runner.Options,
+	command string) (*runner.Result, error) {
+	return run(w, s, o, command, func(r *runner.Result) ([]explain.Finding, error) {
+		if r.Events > explainedEvents {
+			return nil, nil
+		}
+		return explain.LeadFindings(ctx, s, d, o, r)
+	})
+}
+
+func run(w io.Writer, s *format.Scenario, o runner.Options, command string, findings explainer) (*runner.Result, error) {
 	t, result, err := collect(s, o)
 	if err != nil || result.Stopped {
 		return result, err
 	}
 	page := runPage{
-		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command, failures: t.pinFailures(result), Ending: scene.Ending(result),
+		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command,
+		failures: t.pinFailures(result), Ending: scene.Ending(result),
 
 		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
+	}
+	if page.Findings, err = findings(result); err != nil {
+		return nil, err
 	}
 	if !result.Violated() {
 		page.Caveats = result.Caveats()

@@ -1,6 +1,7 @@
 package webpage
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"sort"
@@ -54,17 +55,20 @@ func (t *trace) pinFailures(r *runner.Result) (f failures) {
 		}
 		t.pin(row, v.Property, v.Property+" is violated ("+v.Worst.Harm.String()+"): "+v.Worst.Sentence, v.Scene)
 	}
+	unmet := t.observer.Unmet(r.Ledger, r.Failures)
 	if len(r.Failures) > 0 {
-		t.pin(t.noticed[runner.Expectation], runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+r.Failures[0].Got, t.observer.Unmet())
+		row := cmp.Or(t.noticed[runner.Expectation], &inspect.Row{Event: t.probe.LastEvent(), At: r.Virtual}) // some are judged last
+		t.pin(row, runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+r.Failures[0].Got, unmet)
 	}
 	for _, v := range violated {
-		f.Violations = append(f.Violations, violation{v.Property, v.Worst.Sentence, promiseOf(v.Property), v.Worst.Harm, t.pinOf(v.Property)})
+		f.Violations = append(f.Violations, violation{Property: v.Property, Sentence: v.Worst.Sentence, Promise: promiseOf(v.Property),
+			Harm: v.Worst.Harm, Event: t.pinOf(v.Property)})
 	}
 	switch {
 	case len(violated) > 0:
 		f.KeyEvents = t.openAt(violated[0].Scene, t.pinOf(violated[0].Property))
 	case len(r.Failures) > 0:
-		f.KeyEvents = t.openAt(t.observer.Unmet(), t.pinOf(runner.Expectation))
+		f.KeyEvents = t.openAt(unmet, t.pinOf(runner.Expectation))
 	default:
 		t.Opening = opening{Event: len(t.Events) - 1, Brokers: []string{}}
 	}

@@ -51,7 +51,8 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
     const pin = withTooltip(svg, event.text), leftwards = x(i) > WIDTH / 4;
     box(pin, x(i) - 1, 12, 2, y - 6, "violation");
     label(pin, x(i) - 3, 11, "⚑", "violation");
-    if (event.verb === trace.opening.failure) label(pin, x(i) + (leftwards ? -7 : 12), 11, event.verb, "violation bold" + (leftwards ? " right" : ""));
+    if (event.verb !== trace.opening.failure) return;
+    label(pin, x(i) + (leftwards ? -7 : 12), 11, event.verb, "violation bold" + (leftwards ? " right" : ""));
   });
   for (let i = 0; i < count && x(i) < WIDTH - 60; i += Math.ceil(count / 10)) label(svg, x(i), y + 26, seconds(shown[i]), "small muted");
   box(svg, x(cursor - first) - 0.75, 14, 1.5, y - 6, "cursor");
