@@ -328,13 +328,13 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	var held, violated int
 	var excused, rarest, unexercised, undecided []string
 	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return a.Exercised - b.Exercised }) {
-		switch status := p.status(); {
-		case status == checkers.Violated:
+		switch p.status() {
+		case checkers.Violated:
 			violated++
 			continue
-		case status == checkers.Unknown:
+		case checkers.Unknown:
 			undecided = append(undecided, p.ID)
-		case status == checkers.NotExercised:
+		case checkers.NotExercised:
 			unexercised = append(unexercised, p.ID)
 		default:
 			held++
