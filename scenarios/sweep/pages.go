@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"context"
 	"fmt"
 	"regexp"
 	"strings"
@@ -26,7 +27,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		return fmt.Errorf("cannot repeat the runs of%s: a stored report never starts a leader; use sweep --report", r.Protocol.LeaderFlag())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
-		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties() + r.aboutFirst()}
+		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties(true) + r.aboutFirst()}
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}
@@ -53,7 +54,8 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 			return err
 		}
 		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
-			Sentence: f.Sentence, Command: f.Reproduce, Note: f.minimization(), New: f.New})
+			Sentence: f.Sentence, Command: f.Reproduce,
+			Note: f.minimization() + ". " + r.seedsText("Seeds: ", f.seeds(), f.Runs, false), New: f.New})
 	}
 	var b strings.Builder
 	if err := index.Write(&b); err != nil {
@@ -83,7 +85,7 @@ func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error)
 		command = fmt.Sprint("in Go, with seed ", seed)
 	}
 	var b strings.Builder
-	_, err = webpage.Run(&b, s, o, command)
+	_, err = webpage.RunExplained(context.Background(), &b, s, design, o, command)
 	return b.String(), err
 }
 
