@@ -163,7 +163,8 @@ func TestAnExpectationBehindABlockedStepCounts(t *testing.T) {
 		s, d := must(format.Parse("mine", []byte(blocked+expectation))), design("aligned")
 		o := runner.Options{Protocol: d.Config}
 		v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o))))
-		if v.New == nil || !strings.HasPrefix(v.New.Sentence, "until writable") || slices.Contains(v.PassesWith, "stop-from=any") != curable {
+		if v.New == nil || !strings.HasPrefix(v.New.Sentence, "until writable") ||
+			slices.Contains(v.PassesWith, "stop-from=any") != curable {
 			t.Errorf("%s: got %+v", expectation, v)
 		}
 	}

@@ -32,7 +32,8 @@ func (r *Execution) reviewNoLoss() {
 	for _, e := range r.Scenario.Expect {
 		x, ok := e.Do.(format.NoLoss)
 		if ok && !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
-			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged", "add `produce`, and commit a transaction")
+			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
+				"add `produce`, and commit a transaction")
 		}
 	}
 }

@@ -83,12 +83,17 @@ func (s *serving) whyUnreadable(x *write, c id.Cluster) string {
 		return "removed by compaction, and " + s.name(c) + " has no newer value of the key"
 	case b == nil:
 		return "missing from the log of " + s.name(c)
-	case log.Hidden(b) && !(log.InOpenTransaction(b) && s.AwaitsCoordinator(s.pt, c, log.TransactionOf(b))):
+	case log.Hidden(b) && !s.awaitsMarker(log, b, c):
 		return "committed, but aborted or left open on " + s.name(c)
 	case s.final && !s.onRunningBroker(x, c):
 		return "on no running broker of " + s.name(c) + " when the run ends, so a loss cannot be ruled out"
 	}
 	return ""
+}
+
+// awaitsMarker reports whether the transaction of b is open, and the coordinator on cluster c has yet to write its marker.
+func (s *serving) awaitsMarker(log *ledger.Shadow, b *record.Batch, c id.Cluster) bool {
+	return log.InOpenTransaction(b) && s.AwaitsCoordinator(s.pt, c, log.TransactionOf(b))
 }
 
 // batchWith returns the batch in which a log has x, or nil. The log may be nil.
