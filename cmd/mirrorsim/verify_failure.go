@@ -82,7 +82,11 @@ func (x *verifyFailed) print(out io.Writer) {
 	}
 	fmt.Fprintf(out, "  reproduce: %s\n", x.Reproduce)
 	for _, f := range x.Findings {
-		fmt.Fprintf(out, "  finding: %s (%s)\n", f.Title, f.Name)
+		if f.SameFix {
+			fmt.Fprintf(out, "  %v\n", f)
+		} else {
+			fmt.Fprintf(out, "  finding: %s (%s)\n", f.Title, f.Name)
+		}
 	}
 	if x.remedy != "" {
 		fmt.Fprintf(out, "  %s\n", x.remedy)

@@ -35,6 +35,10 @@ func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
 	}
 }
 
+func TestVerifyNamesTheVariantThatWipedThePartition(t *testing.T) {
+	wantOutput(t, "scenarios verify --allow-known "+runbookInputs+"false-expectation.scn", 1, "KNOWN partition-added-at-the-old-source: ")
+}
+
 func TestVerifyEndsWithItsVerdict(t *testing.T) {
 	for line, want := range map[string]string{
 		"F1":                                "holds: 1 run, 0 failed",

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestAllowKnownFailsARunbookThatDoesNotFinish(t *testing.T) {
+func TestARunbookThatDoesNotFinishFailsAndNamesItsFix(t *testing.T) {
 	text, err := os.ReadFile("../../docs/examples/runbooks/dead-source.scn")
 	if err != nil {
 		t.Fatal(err)
@@ -14,8 +14,10 @@ func TestAllowKnownFailsARunbookThatDoesNotFinish(t *testing.T) {
 	RunText(t, string(text), AllowKnown())
 
 	untilRefusal, _, _ := strings.Cut(string(text), "expect error")
-	report := failureOf(t, func(r *recorder) { RunText(r, untilRefusal+"until writable west/orders within 1m\n", AllowKnown()) })
-	if !strings.Contains(report, "passes only with a fix: --set ") || !strings.Contains(report, "stop-from=any") {
-		t.Error(report)
+	for _, options := range [][]Option{nil, {AllowKnown()}} {
+		report := failureOf(t, func(r *recorder) { RunText(r, untilRefusal+"until writable west/orders within 1m\n", options...) })
+		if !strings.Contains(report, "passes only with a fix: --set ") || !strings.Contains(report, "stop-from=any") {
+			t.Error(report)
+		}
 	}
 }

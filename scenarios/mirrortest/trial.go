@@ -120,6 +120,13 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	announce(t, x.where()+": "+firstLine(p.String()))
 	t.Logf("%v", &failure{trial: x, result: result, problem: p, others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
 		isNew: c.known != nil, view: c.view})
+	if c.known == nil && len(result.Failures) > 0 && x.design.Config.Leader == nil { // AllowKnown has named the fix already
+		ctx, cancel := halfOfTimeLeft(deadlineOf(t))
+		defer cancel()
+		if fixes, err := explain.PassesWith(ctx, x.scenario, x.design, x.options, result); err == nil {
+			t.Logf("%s", explain.Remedy(fixes))
+		}
+	}
 	if p.Property == runner.Expectation {
 		t.Fatalf("an expectation was not met or a step did not finish")
 	}

@@ -42,7 +42,7 @@ func (r *SweepReport) countFindings(x *swept) {
 
 // addFindings keeps the findings ordered by harm, and then by frequency.
 func (r *SweepReport) addFindings(more ...SweepFinding) {
-	r.Findings = sumBy(r.Findings, more, func(f SweepFinding) string { return f.Name }, func(a, b SweepFinding) SweepFinding {
+	r.Findings = sumBy(r.Findings, more, SweepFinding.Label, func(a, b SweepFinding) SweepFinding {
 		if b.Seed < a.Seed {
 			a, b = b, a
 		}
@@ -50,7 +50,7 @@ func (r *SweepReport) addFindings(more ...SweepFinding) {
 		return a
 	})
 	slices.SortFunc(r.Findings, func(a, b SweepFinding) int {
-		return cmp.Or(format.HarmRank(a.Harm)-format.HarmRank(b.Harm), b.Runs-a.Runs, cmp.Compare(a.Name, b.Name))
+		return cmp.Or(format.HarmRank(a.Harm)-format.HarmRank(b.Harm), b.Runs-a.Runs, cmp.Compare(a.Label(), b.Label()))
 	})
 }
 
@@ -59,8 +59,12 @@ func (r *SweepReport) findingsText(verbose bool) string {
 	var list []string
 	var b strings.Builder
 	for _, f := range r.Findings {
-		list = append(list, fmt.Sprintf("%s (%d)", f.Name, f.Runs))
-		narrate.WriteFolded(&b, "KNOWN ", fmt.Sprintf("%s in %s: %s", f.Name, checkers.Several(f.Runs, "run", "runs"), f.Title))
+		list = append(list, fmt.Sprintf("%s (%d)", f.Label(), f.Runs))
+		line := f.Label() + " in " + checkers.Several(f.Runs, "run", "runs")
+		if !f.SameFix {
+			line += ": " + f.Title
+		}
+		narrate.WriteFolded(&b, "KNOWN ", line)
 		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
 	}
 	if verbose {
