@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/wirenames"
 	"mirrorsim/model/point"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
 )
 
 // String describes the event on one line: its kind, then the meaning and the value of each field in the kind's [Schema].
@@ -171,14 +171,14 @@ func (e *Event) enumWord(meaning string, n uint8) string {
 	case "config":
 		return record.ConfigKey(n).String()
 	case "code":
-		return wire.Code(n).String()
-	case "api or action":
-		if action := wire.MirrorAction(n).String(); action != "?" {
-			return action
+		if codes := wirenames.Codes(); int(n) < len(codes) {
+			return codes[n]
 		}
-		return wire.API(n).String()
-	case "api":
-		return wire.API(n).String()
+	case "api", "api or action":
+		if actions := wirenames.MirrorActions(); e.Kind == AdminCalled && int(n) < len(actions) {
+			return actions[n]
+		}
+		return "wire.API(" + decimal(n) + ")"
 	case "point":
 		return point.Point(n).String()
 	case "step":

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/wirenames"
 	"mirrorsim/model/record"
 )
 
@@ -21,7 +22,7 @@ const (
 // String is the newer revision's name.
 func (a MirrorAction) String() string {
 	if a < mirrorActions {
-		return [...]string{"StartMirrorTopics", "StopMirrorTopics", "PauseMirrorTopics", "ResumeMirrorTopics", "RecoverMirrorTopics"}[a]
+		return wirenames.MirrorActions()[a]
 	}
 	return "?"
 }

@@ -33,9 +33,9 @@ var graph = map[string][]string{
 	"model/protocol": {"model/kip1279", "model/leader"},
 	"model/setting":  {"model/id"},
 	"model/record":   {"model/assert", "model/id", "model/kip1279"},
-	"model/wire":     {"model/id", "model/record"},
+	"model/wire":     {"model/id", "model/internal/wirenames", "model/record"},
 	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
-	"model/event":    {"model/id", "model/point", "model/protocol", "model/record", "model/wire"},
+	"model/event":    {"model/id", "model/internal/wirenames", "model/point", "model/protocol", "model/record"},
 	"model/node":     {"model/disk", "model/event", "model/id", "model/point", "model/wire"},
 	"model/client":   with(contract, "model/protocol"),
 	"sim/choice":     {},
@@ -43,6 +43,8 @@ var graph = map[string][]string{
 		"model/assert", "model/disk", "model/event", "model/id", "model/node", "model/point", "model/wire", "sim/choice",
 	},
 	"faults": with(contract, "sim", "sim/choice"),
+
+	"model/internal/wirenames": {},
 
 	"checkers":                    with(observed, "checkers/..."),
 	"checkers/internal/codes":     {},
