@@ -399,7 +399,7 @@ func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check
 	for _, f := range known.Findings {
 		if !slices.Contains(rep.Findings, f) {
 			rep.Findings = append(rep.Findings, f)
-			fmt.Fprintf(out, "KNOWN %s: %s\n", f.Name, f.Title)
+			fmt.Fprintf(out, "KNOWN %v\n", f)
 		}
 	}
 }

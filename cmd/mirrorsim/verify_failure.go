@@ -82,7 +82,7 @@ func (x *verifyFailed) print(out io.Writer) {
 	}
 	fmt.Fprintf(out, "  reproduce: %s\n", x.Reproduce)
 	for _, f := range x.Findings {
-		fmt.Fprintf(out, "  finding: %s (%s)\n", f.Title, f.Name)
+		fmt.Fprintf(out, "  finding: %v\n", f)
 	}
 	if x.remedy != "" {
 		fmt.Fprintf(out, "  %s\n", x.remedy)
@@ -95,7 +95,10 @@ func (x *verifyFailed) print(out io.Writer) {
 func (rep *verified) failedLine() string {
 	var unmet, flawed int
 	for _, p := range rep.Problems {
-		unmet, flawed = unmet+min(len(p.Unmet), 1), flawed+min(len(p.Findings), 1)
+		unmet += min(len(p.Unmet), 1)
+		if slices.ContainsFunc(p.Findings, func(f explain.Finding) bool { return !f.SameFix }) {
+			flawed++
+		}
 	}
 	line := fmt.Sprintf("FAILED: %d of %s", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {

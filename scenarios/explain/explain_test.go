@@ -56,9 +56,19 @@ func TestExplainNamesEveryFinding(t *testing.T) {
 			t.Parallel()
 			lines := must(file.Scenario()).Wrong
 			w := lines[max(slices.IndexFunc(lines, func(w format.Wrong) bool { return w.Revision == "aligned" }), 0)]
-			if x := explained(t, anonymous(file.Name), must(design("hardened").Under(&w))); !slices.Contains(x.Findings, file.Name) ||
-				len(w.Sets) == 0 && slices.ContainsFunc(x.Failures, func(f *Failure) bool { return f.New != "" && f.Property != runner.Expectation }) {
-				t.Errorf("under %s:\n%s", &w, x.Text(true))
+			under := func(w format.Wrong) *Explanation {
+				return explained(t, anonymous(file.Name), must(design("hardened").Under(&w)))
+			}
+			named := func(x *Explanation) bool {
+				return slices.Contains(x.Findings, file.Name) && !slices.Contains(x.SameFix, file.Name)
+			}
+			x := under(w)
+			if len(w.Sets) == 0 && slices.ContainsFunc(x.Failures, func(f *Failure) bool { return f.New != "" && f.Property != runner.Expectation }) {
+				t.Errorf("under %s a failure is new:\n%s", &w, x.Text(true))
+			}
+			// Under some revisions the scenario meets another flaw before its own.
+			if !named(x) && !slices.ContainsFunc(lines, func(w format.Wrong) bool { return named(under(w)) }) {
+				t.Errorf("it is named under none of its wrong lines. Under %s:\n%s", &w, x.Text(true))
 			}
 		})
 	}
@@ -72,7 +82,7 @@ func TestExplainTellsTheWholeCause(t *testing.T) {
 	}{
 		{"refused-stop", "aligned", false, []string{"failover-with-dead-source", "stop-from=any", "stop t in A/m\n"}},
 		{"failover-before-the-recopy", "first", true, []string{"cut-into-a-gap", "divergence=refill-first"}},
-		{"hazard-then-loss", "aligned", true, []string{"VIOLATED position-durable", "Prevents:  promotion-keeps (data lost)"}},
+		{"hazard-then-loss", "aligned", true, []string{"VIOLATED exact-cut (data lost)", "stop-that-runs-again"}},
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			s := must(format.Parse(c.file, must(os.ReadFile("testdata/"+c.file+".scn"))))
@@ -114,8 +124,8 @@ func TestExplainReportsANewFailureThatAnEarlierFixRemoves(t *testing.T) {
 	if last := x.Failures[len(x.Failures)-1]; x.Known || last.Property != stopped.Name || x.Findings[0] != "failover-with-dead-source" {
 		t.Error(x.Text(false))
 	}
-	if text := x.Text(false); !strings.HasPrefix(text, "VIOLATED never-stopped") || !strings.Contains(text, "VIOLATED failover-available") {
-		t.Errorf("want the new failure before the known one:\n%s", text)
+	if text := x.Text(false); !strings.HasPrefix(text, "VIOLATED failover-available") || !strings.Contains(text, "VIOLATED never-stopped") {
+		t.Errorf("want the run's lead, and then the new failure:\n%s", text)
 	}
 }
 

@@ -18,7 +18,7 @@ func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o run
 	config := c.design.Config
 	var suspects []*flaw
 	for _, p := range r.Problems() {
-		suspects = appendNew(suspects, c.suspects(config, p.Property, r, s)...)
+		suspects = appendNew(suspects, c.occurred(ctx, config, p).first(c.suspects(config, p.Property, r, s))...)
 	}
 	passes := func(f fix) bool { return !c.run(ctx, f.on(config)).Violated() }
 	f := cure(config, suspects, c.own, passes)

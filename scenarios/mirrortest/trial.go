@@ -144,8 +144,11 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 		return problemsOf(result), result
 	}
 	for _, f := range v.Findings {
-		t.Logf("known finding %s: %s", f.Name, f.Title)
-		c.known[f.Name]++
+		if c.known[f.Label()]++; f.SameFix {
+			t.Logf("a known failure %v", f)
+		} else {
+			t.Logf("known finding %v", f)
+		}
 	}
 	if v.New == nil {
 		return nil, result

@@ -92,12 +92,13 @@ func (k *shrinker) stepTimes() []id.Duration {
 }
 
 // waitsFor returns the waits that could stand for a step which lasts from begin to end, the most readable first. A plain wait
-// also covers the step's delay, which is counted from the given earlier time.
+// also covers the step's delay, which is counted from the given earlier time. A step that takes no time can still be padding:
+// before an `at` step, it makes the run wait for the step before it.
 func waitsFor(step format.Step, earlier, begin, end id.Duration) []format.Step {
 	if step.When == (format.When{}) {
 		earlier = begin
 	}
-	if isWait(step) || end == earlier {
+	if isWait(step) {
 		return nil
 	}
 	return []format.Step{

@@ -113,7 +113,7 @@ func TestShrink(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			s, d := c.make(t)
 			o, r := firstFailure(t, s, d, c.seed)
-			want := r.Problems()[0]
+			want := r.Ranked()[0]
 			x := shrunk(t, s, ShrinkOptions{Design: d, Choices: o.Choices, Net: o.Net, Found: "mirrorsim run it"})
 			if x.Problem.Property != want.Property || x.Problem.Group != want.Group {
 				t.Errorf("shrunk to %v, want %v", x.Problem, want)

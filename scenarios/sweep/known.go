@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -14,7 +15,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// SweepFinding counts the runs in which a published finding occurred.
+// SweepFinding counts the runs in which a published finding occurred, or those that only have the same fix.
 type SweepFinding struct {
 	explain.Finding
 	Runs    int    `json:"runs"`    // a run can have several findings
@@ -40,9 +41,17 @@ func (r *SweepReport) countFindings(x *swept) {
 	}
 }
 
-// addFindings keeps the findings ordered by harm, and then by frequency.
+// rank orders findings by harm. The harm of one that only has the same fix says nothing about the runs, so it comes last.
+func (f SweepFinding) rank() int {
+	if f.SameFix {
+		return math.MaxInt
+	}
+	return format.HarmRank(f.Harm)
+}
+
+// addFindings keeps the findings ordered by rank, and then by frequency.
 func (r *SweepReport) addFindings(more ...SweepFinding) {
-	r.Findings = sumBy(r.Findings, more, func(f SweepFinding) string { return f.Name }, func(a, b SweepFinding) SweepFinding {
+	r.Findings = sumBy(r.Findings, more, SweepFinding.Label, func(a, b SweepFinding) SweepFinding {
 		if b.Seed < a.Seed {
 			a, b = b, a
 		}
@@ -50,7 +59,7 @@ func (r *SweepReport) addFindings(more ...SweepFinding) {
 		return a
 	})
 	slices.SortFunc(r.Findings, func(a, b SweepFinding) int {
-		return cmp.Or(format.HarmRank(a.Harm)-format.HarmRank(b.Harm), b.Runs-a.Runs, cmp.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), b.Runs-a.Runs, cmp.Compare(a.Name, b.Name))
 	})
 }
 
@@ -59,8 +68,8 @@ func (r *SweepReport) findingsText(verbose bool) string {
 	var list []string
 	var b strings.Builder
 	for _, f := range r.Findings {
-		list = append(list, fmt.Sprintf("%s (%d)", f.Name, f.Runs))
-		narrate.WriteFolded(&b, "KNOWN ", fmt.Sprintf("%s in %s: %s", f.Name, checkers.Several(f.Runs, "run", "runs"), f.Title))
+		list = append(list, fmt.Sprintf("%s (%d)", f.Label(), f.Runs))
+		narrate.WriteFolded(&b, "KNOWN ", fmt.Sprintf("in %s: %v", checkers.Several(f.Runs, "run", "runs"), f.Finding))
 		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
 	}
 	if verbose {

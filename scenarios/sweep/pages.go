@@ -38,7 +38,11 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		index.Classified = classified.counts()
 	}
 	for _, f := range classified.Findings {
-		index.Findings = append(index.Findings, webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain})
+		row := webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain}
+		if f.SameFix {
+			row.Title, row.Harm = "Another failure, which "+f.Label(), "unknown"
+		}
+		index.Findings = append(index.Findings, row)
 	}
 	for _, f := range r.worstFirst() {
 		name := fmt.Sprintf("%.60s-seed-%d", unsafeInName.ReplaceAllString(f.Property, "_"), f.Examples[0])

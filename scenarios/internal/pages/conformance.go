@@ -48,7 +48,7 @@ func findingNames(s *format.Scenario, d *runner.Design, r *runner.Result) (strin
 	}
 	var names []string
 	for _, f := range exposed {
-		names = append(names, f.Name)
+		names = append(names, f.Label())
 	}
 	return strings.Join(names, ", "), err
 }

@@ -36,7 +36,7 @@ func (s *scene) alignment() alignment {
 	}
 	source := s.on(s.clusterOf(lookup.Peer)).before(lookup)
 	reverse := source.last(answeredLookup)
-	failback := source.after(reverse).has(stored(record.Stopped)) && s.clusterOf(reverse.Peer) == s.cluster
+	failback := source.after(reverse).has(stopped) && s.clusterOf(reverse.Peer) == s.cluster
 	return alignment{lookup, cut, s.here.before(lookup), s.here.after(lookup), source, failback}
 }
 
@@ -79,10 +79,10 @@ func (a alignment) sourceLacksPartition() bool {
 
 // restartsStoppedMirror: this cluster was stopped after the source's last stop, so its own LME is the newer one.
 func (a alignment) restartsStoppedMirror() bool {
-	own := a.earlier.last(stored(record.Stopped))
+	own := a.earlier.last(stopped)
 	copied := a.earlier.before(own).last(kind(event.MirrorFetched), func(e *event.Event) bool { return wire.Code(e.To) == wire.OK })
 	sameSource := copied != nil && a.source.has(by(copied.Peer))
-	return sameSource && !a.source.after(copied).has(stored(record.Stopped))
+	return sameSource && !a.source.after(copied).has(stopped)
 }
 
 // missesLMEOfAnotherMirror: the source returned no LME, although it stores one under another mirror name.
@@ -143,7 +143,7 @@ func (s *scene) loop() int {
 	for length := 2; length <= s.ledger.Clusters; length++ {
 		h := s.on(source).before(lookup)
 		own := h.last(answeredLookup)
-		if own == nil || h.after(own).has(stored(record.Stopped)) {
+		if own == nil || h.after(own).has(stopped) {
 			return 0
 		}
 		if source = s.clusterOf(own.Peer); source == s.cluster {

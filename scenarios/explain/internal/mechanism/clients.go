@@ -55,3 +55,9 @@ func (a alignment) keepsOffsetAboveCut() bool {
 func (s *scene) recreatesTopic() bool {
 	return s.here.after(s.here.first(kind(event.TopicRemoved))).has(kind(event.TopicCreated))
 }
+
+// deletesOpenTransaction: the log start offset has passed the first offset of the transaction that the sentence names.
+func (s *scene) deletesOpenTransaction() bool {
+	first := s.number(transactionOffset)
+	return first >= 0 && s.here.has(kind(event.StartMoved), func(e *event.Event) bool { return e.Offset > first })
+}

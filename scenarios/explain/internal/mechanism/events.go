@@ -99,6 +99,11 @@ func stored(states ...record.State) test {
 	}
 }
 
+// stopped selects the end of a stop. A new leader of a stopped partition may store STOPPED again.
+func stopped(e *event.Event) bool {
+	return stored(record.Stopped)(e) && record.State(e.From) != record.Stopped
+}
+
 func desired(d record.Desired) test {
 	return func(e *event.Event) bool { return e.Kind == event.IntentChanged && record.Desired(e.To) == d }
 }

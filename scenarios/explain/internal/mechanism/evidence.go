@@ -41,9 +41,9 @@ var evidence = map[string][]fact{
 	"epoch-reused-after-a-restart":        {violates("era-boundary"), (*scene).reusesEpoch},
 
 	// Transactions at a stop.
-	"abort-that-failed":             {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stored(record.Stopped))},
+	"abort-that-failed":             {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stopped)},
 	"cut-to-the-last-stable-offset": {happened(removal, because(event.Truncated, event.CutToLastStable))},
-	"transaction-of-the-log-before": {violates("no-open-transaction"), happened(kind(event.StartMoved)), happened(stored(record.Stopped))},
+	"transaction-of-the-log-before": {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
 
 	// Mirror states.
 	"failover-with-dead-source":      {violates("failover-available"), says("cannot reach its source", "refused")},

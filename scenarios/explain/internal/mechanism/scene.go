@@ -32,8 +32,9 @@ func newScene(history events, l *checkers.Ledger, property string, v checkers.Vi
 }
 
 var (
-	partitionName = regexp.MustCompile(`[\w.-]+/[^\s/]+-\d+`)
-	batchOffset   = regexp.MustCompile(`offsets? (\d+)(?:-\d+)? \(leader epoch`)
+	partitionName     = regexp.MustCompile(`[\w.-]+/[^\s/]+-\d+`)
+	transactionOffset = regexp.MustCompile(`first offset (\d+)`)
+	batchOffset       = regexp.MustCompile(`offsets? (\d+)(?:-\d+)? \(leader epoch`)
 )
 
 // locate finds the violated partition in the sentence. The site is only the event that revealed the violation, which may be on the
@@ -56,13 +57,16 @@ func (s *scene) locate(online bool) {
 }
 
 // offset returns the offset of the first batch that the sentence names, or -1.
-func (s *scene) offset() int64 {
-	m := batchOffset.FindStringSubmatch(s.Sentence)
+func (s *scene) offset() int64 { return s.number(batchOffset) }
+
+// number returns the number that the pattern's group matches in the sentence, or -1.
+func (s *scene) number(pattern *regexp.Regexp) int64 {
+	m := pattern.FindStringSubmatch(s.Sentence)
 	if m == nil {
 		return -1
 	}
-	offset, _ := strconv.ParseInt(m[1], 10, 64) // the pattern has matched digits
-	return offset
+	n, _ := strconv.ParseInt(m[1], 10, 64) // the group has matched digits
+	return n
 }
 
 func (s *scene) clusterOf(n id.Node) id.Cluster { return s.ledger.Cluster(n) }

@@ -23,7 +23,7 @@ func lastStop(h events) stop {
 	}
 	request := cmp.Or(h.before(begun).last(desired(record.WantStopped)), begun)
 	x := stop{earlier: h.before(request), during: h.after(request)}
-	if end := h.after(begun).first(stored(record.Stopped)); end != nil {
+	if end := h.after(begun).first(stopped); end != nil {
 		x.during, x.later = x.during.before(end), h.after(end)
 	}
 	return x

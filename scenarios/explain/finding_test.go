@@ -1,0 +1,99 @@
+package explain
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+)
+
+func stored(name string) *format.Scenario {
+	return must(format.Parse(name, must(os.ReadFile("testdata/"+name+".scn"))))
+}
+
+func labels(list []Finding) (labels []string) {
+	for _, f := range list {
+		labels = append(labels, f.Label())
+	}
+	return labels
+}
+
+func ran(s *format.Scenario, d *runner.Design) *runner.Result {
+	return must(runner.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true}))
+}
+
+func TestTheLeadIsNamedOnlyByItsMechanism(t *testing.T) {
+	for _, c := range []struct{ file, want, fixes string }{
+		{"acl-of-a-stopped-topic", "acl-that-changes-sides", "acl-sync=included"},
+		{"added-partition", "partition-added-at-the-old-source", "source-lacks=keep-log"},
+		{"seed-770002", "failed-and-never-stopped", "stop-from=any failed-stop=at-once"},
+		{"seed-770004", "has the same fix as chain-across-a-failback", "stop-bump=own-era"}, // it has one failover and no divergence
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			if strings.HasPrefix(c.file, "seed-") {
+				testenv.Long(t)
+			}
+			s, d := stored(c.file), design("aligned")
+			r := ran(s, d)
+			first := explained(t, s, d).Failures[0]
+			got := [][]string{labels(first.Findings), labels(must(LeadFindings(t.Context(), s, d, runner.Options{}, r))), first.Fixes}
+			if diff := cmp.Diff([][]string{{c.want}, {c.want}, strings.Fields(c.fixes)}, got); diff != "" {
+				t.Errorf("Explain, LeadFindings and the fixes (-want +got):\n%s", diff)
+			}
+			if all := labels(classified(t, s, d).Findings); !slices.Contains(all, c.want) {
+				t.Errorf("Classify gives %q, want %q among them", all, c.want)
+			}
+		})
+	}
+}
+
+func TestAFindingThatOnlySharesTheFixHasNoTitleInTheText(t *testing.T) {
+	testenv.Long(t)
+	x := explained(t, stored("seed-770004"), design("aligned"))
+	if text := x.Text(false); !x.Known || !slices.Equal(x.SameFix, x.Findings) || strings.Contains(text, x.Failures[0].Findings[0].Title) {
+		t.Errorf("same fix: %q of %q\n%s", x.SameFix, x.Findings, text)
+	}
+}
+
+// The run's busy loop has the fix of failback-after-two-unclean-elections, but the run has no unclean election.
+func TestClassifyTellsFindingsFromSharedFixes(t *testing.T) {
+	testenv.Long(t)
+	got := slices.Sorted(slices.Values(labels(classified(t, stored("seed-770001"), design("aligned")).Findings)))
+	want := []string{"acl-that-changes-sides", "election-in-stopping", "has the same fix as failback-after-two-unclean-elections"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// The fix of cut-into-a-gap masks the harm of rewritten epochs, in a case that compacts nothing.
+func TestExposedDoesNotNameAFindingThatMasksADefect(t *testing.T) {
+	s := must(must(catalogue.Find("F1")).Scenario())
+	got := labels(must(Exposed(t.Context(), s, must(runner.Choose(s, "aligned", []string{"batch-epoch=rewrite"})))))
+	if want := []string{"has the same fix as cut-into-a-gap"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestASelectedHazardListsTheHarmThatItsFixPrevents(t *testing.T) {
+	testenv.Long(t)
+	x := must(Explain(t.Context(), stored("hazard-then-loss"), shrink.ShrinkOptions{Design: design("aligned"), Property: "position-durable"}))
+	if text := x.Text(false); !strings.Contains(text, "Prevents:  promotion-keeps (data lost)") {
+		t.Error(text)
+	}
+}
+
+func TestExplainPrintsTheFixOfTheFindingsPage(t *testing.T) {
+	x := explained(t, anonymous("failover-with-dead-source"), design("aligned"))
+	want := "Fix (`" + strings.Join(x.Failures[0].Fixes, "`, `") + "`)"
+	if len(x.Failures[0].Fixes) != 2 || !strings.Contains(string(must(os.ReadFile("../../FINDINGS.md"))), want) {
+		t.Errorf("FINDINGS.md does not have %s", want)
+	}
+}
