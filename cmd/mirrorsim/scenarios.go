@@ -216,6 +216,7 @@ type verifyFailed struct {
 }
 
 type verifyFlags struct {
+	verbose            bool
 	design             designFlags
 	seeds              int
 	inject             string
@@ -264,6 +265,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 	addInject(c, &f.inject, "--seeds")
 	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, allowKnownUsage)
 	c.Flags().IntVar(&f.seeds, "seeds", 0, "number of random schedules to run besides the default one")
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "name the properties that no scenario exercised")
 	return c
 }
 
@@ -283,11 +285,11 @@ func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, 
 		}
 		rep.Scenarios = i + 1 - rep.skippedScenarios()
 	}
-	return rep.conclude(out, len(names), asJSON)
+	return rep.conclude(out, len(names), f.verbose, asJSON)
 }
 
 // conclude prints the verdict and returns its exit status. total is the number of scenarios requested.
-func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
+func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) error {
 	warnings := 0
 	if rep.NotExercised = []string{}; len(rep.Caveats) > 0 {
 		rep.NotExercised = append(rep.NotExercised, rep.Caveats[0].NotExercised...)
@@ -296,8 +298,12 @@ func (rep *verified) conclude(out io.Writer, total int, asJSON bool) error {
 		warnings += len(c.Warnings)
 		rep.NotExercised = slices.DeleteFunc(rep.NotExercised, func(id string) bool { return !slices.Contains(c.NotExercised, id) })
 	}
-	if !asJSON && len(rep.NotExercised) > 0 {
-		fmt.Fprintf(out, "Not exercised: %s (--json names them)\n", checkers.Several(len(rep.NotExercised), "property", "properties"))
+	switch {
+	case asJSON || len(rep.NotExercised) == 0:
+	case verbose:
+		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
+	default:
+		fmt.Fprintf(out, "Not exercised: %s (--verbose names them)\n", checkers.Several(len(rep.NotExercised), "property", "properties"))
 	}
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())

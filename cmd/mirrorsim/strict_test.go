@@ -176,7 +176,7 @@ func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 		plain.add(io.Discard, &plain.Caveats[0], runner.Check{Result: result}, nil, nil)
 		fixed.add(io.Discard, &fixed.Caveats[0], runner.Check{Result: &runner.Result{}}, nil, &explain.Verdict{Result: result})
 		for _, rep := range []verified{plain, fixed} {
-			if err := rep.conclude(io.Discard, 1, false); !errors.Is(err, want) {
+			if err := rep.conclude(io.Discard, 1, false, false); !errors.Is(err, want) {
 				t.Errorf("%v, --allow-known=%t: got %v, want %v", verdict, rep.AllowKnown, err, want)
 			}
 		}

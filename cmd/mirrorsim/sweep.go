@@ -49,7 +49,7 @@ their first violation, and one example of each group is minimized. Ctrl-C prints
 Fault levels:
   none     occasional message delays only
   light    delays, broker crashes and a network partition
-  swarm    every kind of fault in the fault model
+  swarm    every kind of fault, and some unclean elections; the records that those destroy are excused
   beyond   swarm, plus power losses that can destroy acknowledged records; never counts as a pass
 
 A sweep with faults also checks its own coverage and, from 500 seeds, that it catches a planted bug (the canary).

@@ -55,7 +55,8 @@ func TestVerifyEndsWithItsVerdict(t *testing.T) {
 }
 
 func TestVerifyNamesExcusesAndCountsUnexercisedProperties(t *testing.T) {
-	wantOutput(t, "scenarios verify E3", 0, "Excused ", "durability", "unclean", " properties (--json names them)")
+	wantOutput(t, "scenarios verify E3", 0, "Excused ", "durability", "unclean", " properties (--verbose names them)")
+	wantOutput(t, "scenarios verify E3 --verbose", 0, "Not exercised: ", "no-loop, ")
 	wantOutput(t, "scenarios verify E3 --json", 0, `{"property":"durability","why":"`, "group-offset")
 }
 
