@@ -52,7 +52,7 @@ Expected: The partition recovers by itself, with no duplicates. Its attempt coun
       3.4s  b1      t-0 state FAILED -> MIRRORING
       3.5s  b0      t-0 fetches from a0 at offset 4 (source leader epoch 0)
             b0      t-0 appends 4-7@0 from the source
-            b1      t-0 state MIRRORING -> MIRRORING
+            b1      t-0 state MIRRORING is stored again
   | A/t-0  0-7@0  leader a0 in epoch 0
   | B/t-0  0-7@0  high watermark 4  leader b0 in epoch 0
   |      b1: 0-4@0

@@ -56,7 +56,7 @@ metadata as stale and wait forever.
             b-log   t-0 elects leader b0 in epoch 8
             b1      t-0 stops fetching at offset 3
             b0      t-0 reads its mirror state: MIRRORING
-            b1      t-0 state MIRRORING -> MIRRORING
+            b1      t-0 state MIRRORING is stored again
       0.6s  b0      t-0 fetches from a1 at offset 3 (source leader epoch 7)
   | A/t-0  0-2@7  leader a1 in epoch 7
   | B/t-0  0-2@7  leader b0 in epoch 8

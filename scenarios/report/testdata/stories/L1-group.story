@@ -67,9 +67,9 @@ might skip the remaining records.
             b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state PAUSED -> MIRRORING
             b0      t-0 fetches from a0 at offset 50 (source leader epoch 0)
-     60.2s  b0      t-0 truncates from offset 50 to 100 (restart from an empty log)
+     60.2s  b0      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
             b0      t-0 log start offset moves from 0 to 100
-            b1      t-0 truncates from offset 50 to 100 (restart from an empty log)
+            b1      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
             b1      t-0 log start offset moves from 0 to 100
             b0      t-0 appends 100-109@0 from the source
      60.6s  a1      t-0 log start offset moves from 0 to 100

@@ -52,9 +52,9 @@ reported as trimmed, not as lost in a failover.
             b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state PAUSED -> MIRRORING
             b0      t-0 fetches from a0 at offset 50 (source leader epoch 0)
-      0.5s  b0      t-0 truncates from offset 50 to 100 (restart from an empty log)
+      0.5s  b0      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
             b0      t-0 log start offset moves from 0 to 100
-            b1      t-0 truncates from offset 50 to 100 (restart from an empty log)
+            b1      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
             b1      t-0 log start offset moves from 0 to 100
             b0      t-0 appends 100-109@0 from the source
   | A/t-0  [100-109]@0  log start 100  leader a0 in epoch 0

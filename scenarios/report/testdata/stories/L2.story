@@ -33,9 +33,9 @@ Expected: The destination drops its log and leaves no hole. It copies from offse
             b0      t-0 truncates from offset 5 to 0 (alignment to the LME)
             b1      t-0 truncates from offset 5 to 0 (offset out of range)
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-      0.3s  b0      t-0 truncates from offset 0 to 20 (restart from an empty log)
+      0.3s  b0      t-0 drops its log, which ended at offset 0, and restarts empty at offset 20
             b0      t-0 log start offset moves from 0 to 20
-            b1      t-0 truncates from offset 0 to 20 (restart from an empty log)
+            b1      t-0 drops its log, which ended at offset 0, and restarts empty at offset 20
             b1      t-0 log start offset moves from 0 to 20
             b0      t-0 stops fetching at offset 20
             b0      t-0 finishes alignment at offset 20

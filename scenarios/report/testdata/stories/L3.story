@@ -30,7 +30,7 @@ Expected: The log start advances under a new leader too. Nothing else in B's log
             b-log   t-0 elects leader b1 in epoch 1
             b0      t-0 stops fetching at offset 8
             b1      t-0 reads its mirror state: MIRRORING
-            b1      t-0 state MIRRORING -> MIRRORING
+            b1      t-0 state MIRRORING is stored again
             b1      t-0 fetches from a0 at offset 8 (source leader epoch 0)
   | A/t-0  0-7@0  leader a0 in epoch 0
   | B/t-0  0-7@0  leader b1 in epoch 1

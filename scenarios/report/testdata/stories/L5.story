@@ -25,9 +25,9 @@ Expected: The empty copy starts at the source's log end. A's next record has off
             b1      t-0 state UNKNOWN -> PREPARING
             b0      t-0 looks up the LME at a1: none
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-      0.3s  b0      t-0 truncates from offset 0 to 40 (restart from an empty log)
+      0.3s  b0      t-0 drops its log, which ended at offset 0, and restarts empty at offset 40
             b0      t-0 log start offset moves from 0 to 40
-            b1      t-0 truncates from offset 0 to 40 (restart from an empty log)
+            b1      t-0 drops its log, which ended at offset 0, and restarts empty at offset 40
             b1      t-0 log start offset moves from 0 to 40
             b0      t-0 stops fetching at offset 40
             b0      t-0 finishes alignment at offset 40

@@ -45,7 +45,7 @@ acknowledgement, b1 would know neither STOPPED nor the LME, and the stop would r
             b-log   __mirror_state-0 elects leader b1 in epoch 1
             b0      t-0 cannot read its mirror state: COORDINATOR_LOAD_IN_PROGRESS
      11.1s  b0      t-0 reads its mirror state: STOPPING
-            b1      t-0 state STOPPING -> STOPPING
+            b1      t-0 state STOPPING is stored again
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping

@@ -62,7 +62,7 @@ Expected: The new leader accepts no writes. Log alignment would truncate anythin
 14. fault heal b1>b2
             network is restored from b1 to b2
       7.4s  b1      t-0 reads its mirror state: PREPARING
-            b2      t-0 state PREPARING -> PREPARING
+            b2      t-0 state PREPARING is stored again
 
 15. after 5s produce q B/t-0 1
       9.4s  q       t-0 produce fails: READ_ONLY_TOPIC

@@ -54,7 +54,7 @@ meanwhile.
 11. fault heal b1>b2
             network is restored from b1 to b2
       3.4s  b1      t-0 reads its mirror state: STOPPED
-            b2      t-0 state STOPPED -> STOPPED
+            b2      t-0 state STOPPED is stored again
             b1      t-0 is writable
 
 12. after 5s produce q B/t-0 1

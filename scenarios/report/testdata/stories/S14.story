@@ -48,7 +48,7 @@ reason and the attempts.
             b-log   t-0 elects leader b1 in epoch 1
             b0      t-0 stops fetching at offset 3
             b1      t-0 reads its mirror state: MIRRORING
-            b1      t-0 state MIRRORING -> MIRRORING
+            b1      t-0 state MIRRORING is stored again
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b1 in epoch 1
 

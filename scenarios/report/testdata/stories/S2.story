@@ -44,7 +44,7 @@ Expected: The new leader waits for the state and does not truncate. It resumes f
 10. until quiet
             network is restored from b2 to b1
       3.4s  b1      t-0 reads its mirror state: MIRRORING
-            b2      t-0 state MIRRORING -> MIRRORING
+            b2      t-0 state MIRRORING is stored again
             b1      t-0 fetches from a0 at offset 6 (source leader epoch 0)
             b1      t-0 appends 6@0 from the source
   | A/t-0  0-6@0  leader a0 in epoch 0

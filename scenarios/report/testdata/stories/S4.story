@@ -54,7 +54,7 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
             b-log   __mirror_state-0 elects leader b2 in epoch 2
             b0      t-0 cannot read its mirror state: COORDINATOR_LOAD_IN_PROGRESS
       5.6s  b0      t-0 reads its mirror state: STOPPING
-            b2      t-0 state STOPPING -> STOPPING
+            b2      t-0 state STOPPING is stored again
             b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping

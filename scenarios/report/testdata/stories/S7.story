@@ -83,7 +83,7 @@ Expected: Stopped and paused topics stay as they are. There is no second reset m
             p       users-0 acknowledged at 3 by a0
       0.5s  b0      orders-0 reads its mirror state: STOPPED
             b0      users-0 reads its mirror state: PAUSED
-            b1      users-0 state PAUSED -> PAUSED
+            b1      users-0 state PAUSED is stored again
   | A/users-0  0-3@0  leader a0 in epoch 0
   | B/users-0  0-2@0  leader b0 in epoch 0
 

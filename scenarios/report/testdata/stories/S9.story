@@ -69,7 +69,7 @@ Expected: The partition fails and recovers by itself. The first successful fetch
             b1      t-0 state EPOCH_FENCING -> MIRRORING
             b0      t-0 fetches from a1 at offset 3 (source leader epoch 3)
      23.6s  b0      t-0 appends 3@3 from the source
-            b1      t-0 state MIRRORING -> MIRRORING
+            b1      t-0 state MIRRORING is stored again
   | A/t-0  0-2@0 3@3  leader a1 in epoch 3
   | B/t-0  0-2@0 3@3  leader b0 in epoch 3
 

@@ -66,7 +66,7 @@ record. Truncating to the last stable offset would lose it.
       2.4s  b-log   t-0 elects leader b1 in epoch 2
             b0      t-0 is read-only
             b1      t-0 reads its mirror state: STOPPED
-            b1      t-0 state STOPPED -> STOPPED
+            b1      t-0 state STOPPED is stored again
             b1      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3-4:abort@1 5:reset@1  leader b1 in epoch 2
