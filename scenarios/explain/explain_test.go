@@ -56,18 +56,19 @@ func TestExplainNamesEveryFinding(t *testing.T) {
 			t.Parallel()
 			lines := must(file.Scenario()).Wrong
 			w := lines[max(slices.IndexFunc(lines, func(w format.Wrong) bool { return w.Revision == "aligned" }), 0)]
-			under := func(w format.Wrong) *Explanation {
-				return explained(t, anonymous(file.Name), must(design("hardened").Under(&w)))
-			}
 			named := func(x *Explanation) bool {
 				return slices.Contains(x.Findings, file.Name) && !slices.Contains(x.SameFix, file.Name)
 			}
-			x := under(w)
+			x := explained(t, anonymous(file.Name), must(design("hardened").Under(&w)))
 			if len(w.Sets) == 0 && slices.ContainsFunc(x.Failures, func(f *Failure) bool { return f.New != "" && f.Property != runner.Expectation }) {
 				t.Errorf("under %s a failure is new:\n%s", &w, x.Text(true))
 			}
-			// Under some revisions the scenario meets another flaw before its own.
-			if !named(x) && !slices.ContainsFunc(lines, func(w format.Wrong) bool { return named(under(w)) }) {
+			// The lead may be a symptom of the root cause, and under some revisions the scenario meets another flaw before its own.
+			namedBy := func(w format.Wrong) bool {
+				o := shrink.ShrinkOptions{Design: must(design("hardened").Under(&w)), Property: w.Property}
+				return named(must(Explain(t.Context(), anonymous(file.Name), o)))
+			}
+			if !named(x) && !slices.ContainsFunc(slices.Concat([]format.Wrong{w}, lines), namedBy) {
 				t.Errorf("it is named under none of its wrong lines. Under %s:\n%s", &w, x.Text(true))
 			}
 		})

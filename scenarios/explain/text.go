@@ -48,16 +48,20 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 	if f.Reproduce != "" {
 		fmt.Fprintf(b, "  Reproduce: %s\n", f.Reproduce)
 	}
+	named := slices.ContainsFunc(f.Findings, func(x Finding) bool { return !x.SameFix })
 	for _, finding := range f.Findings {
-		text := finding.String()
-		if finding.SameFix {
-			text = "none that describes this run; the failure " + text
-		} else if finding.Cause != "" {
-			text += " (a variant of " + finding.Cause + ")"
+		switch {
+		case finding.SameFix && named:
+			narrate.WriteFolded(b, "  Also:      ", "another part of the failure "+finding.String())
+		case finding.SameFix:
+			narrate.WriteFolded(b, "  Finding:   ", "none was recognized in this run; the failure "+finding.String())
+		case finding.Cause != "":
+			narrate.WriteFolded(b, "  Finding:   ", finding.String()+" (a variant of "+finding.Cause+")")
+		default:
+			narrate.WriteFolded(b, "  Finding:   ", finding.String())
 		}
-		narrate.WriteFolded(b, "  Finding:   ", text)
 	}
-	if f.Unlisted && slices.ContainsFunc(f.Findings, func(x Finding) bool { return !x.SameFix }) {
+	if f.Unlisted && named {
 		narrate.WriteFolded(b, "  Note:      ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
 	}
 	if len(f.Findings) == 0 {

@@ -101,11 +101,11 @@ func waitsFor(step format.Step, earlier, begin, end id.Duration) []format.Step {
 	if isWait(step) {
 		return nil
 	}
-	return []format.Step{
-		{Do: &format.Wait{For: wholeSeconds(end - earlier)}},
-		{Do: &format.Wait{For: end - earlier}},
-		{When: step.When, Do: &format.Wait{For: end - begin}},
+	rounded := format.Step{Do: &format.Wait{For: wholeSeconds(end - earlier)}}
+	if _, until := step.Do.(*format.Until); until { // if the exact moment matters, the condition finds it on other schedules too
+		return []format.Step{rounded}
 	}
+	return []format.Step{rounded, {Do: &format.Wait{For: end - earlier}}, {When: step.When, Do: &format.Wait{For: end - begin}}}
 }
 
 func isWait(step format.Step) bool {

@@ -118,19 +118,10 @@ func (a alignment) emptiesLog() bool {
 
 func (a alignment) isPromoted() bool { return a.later.has(stored(record.Stopping)) }
 
-// gapFarBelowCut: the last record before the truncation offset had survived compaction, so the gap does not reach that offset.
+// gapFarBelowCut: a later batch, which compaction has not touched, lies between the gap and the truncation offset.
 func (s *scene) gapFarBelowCut() bool {
 	a := s.alignment()
-	if !a.truncates() {
-		return false
-	}
-	last := a.cut.Offset - 1
-	cleaned := a.earlier.last(kind(event.Compacted), by(a.cut.Node), covers(last))
-	if cleaned == nil {
-		return true
-	}
-	left := cleaned.Batch
-	return left != nil && len(left.Records) > 0 && left.OffsetOf(len(left.Records)-1) == last
+	return a.truncates() && s.compactsNamedBatch() && !a.earlier.has(kind(event.Compacted), covers(a.cut.Offset-1))
 }
 
 // loop returns the number of clusters in the chain of running mirrors that led from the aligning cluster back to it, or 0.

@@ -14,13 +14,14 @@ var (
 	stuck      = violates("reaches-desired", "becomes-writable")
 	skipsStart = either(says("starts at offset"), says("log start offset is too high"))
 
-	stoppedConfig = says("set config", "whose desired state is stopped")
-	lostKey       = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
-	compactedKey  = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey))
-	wipedLog      = all(either(loss, recopy), inAlignment(alignment.wipes))
-	lateAck       = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
-	olderLME      = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
-	neverStarted  = all(stuck, says("in UNKNOWN"))
+	stoppedConfig  = says("set config", "whose desired state is stopped")
+	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
+	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey))
+	wipedLog       = all(either(loss, recopy), inAlignment(alignment.wipes))
+	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
+	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
+	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
+	neverStarted   = all(stuck, says("in UNKNOWN"))
 )
 
 // evidence lists, for every finding, the facts that must all hold before a violation is called by the finding's name.
@@ -66,7 +67,7 @@ var evidence = map[string][]fact{
 	"record-around-a-ring":              {violates("no-loop"), (*scene).closesRing},
 	"two-way-patterns":                  {violates("safe-discovery"), says("a copy of its own topic")},
 	"older-position":                    {either(recopy, loss), olderLME},
-	"promoted-before-the-recopy":        {violates("promotion-keeps"), olderLME, inAlignment(alignment.isPromoted)},
+	"promoted-before-the-recopy":        {lostAtFailover, olderLME, inAlignment(alignment.isPromoted)},
 	"position-under-another-name":       {violates("exact-cut", "clean-switch"), inAlignment(alignment.missesLMEOfAnotherMirror)},
 	"deposed-source-after-alignment":    {either(recopy, loss), (*scene).followsDeposedSource},
 	"acknowledged-after-truncation":     {lateAck, inAlignment(alignment.failsBack)},

@@ -79,11 +79,11 @@ func (x stop) storesAnLME() bool {
 // recordsOwnEpoch: the stop ran again after it had appended a marker, and then stored an unmirrored epoch.
 func (x stop) recordsOwnEpoch() bool { return x.during.before(x.wrongLME()).has(ownWrite) }
 
-// rerunsAfterRestart: the stop wrote an LME, its leader went down, and a second write replaced the first with an unmirrored epoch.
+// rerunsAfterRestart: the stop wrote an LME, its leader restarted, and a second write replaced the first with an unmirrored epoch.
 func (s *scene) rerunsAfterRestart() bool {
 	x := s.stop()
 	first := x.during.first(kind(event.PositionWriteCalled))
-	return first != nil && s.history.after(first).before(x.wrongLME()).has(kind(event.Crashed), by(first.Node))
+	return first != nil && s.history.after(first).before(x.wrongLME()).has(kind(event.Started), by(first.Node))
 }
 
 // handover returns by how much the log of the leader that finished the stop was longer than that of the leader that began it.
