@@ -60,7 +60,8 @@ func TestExplainNamesEveryFinding(t *testing.T) {
 				return slices.Contains(x.Findings, file.Name) && !slices.Contains(x.SameFix, file.Name)
 			}
 			x := explained(t, anonymous(file.Name), must(design("hardened").Under(&w)))
-			if len(w.Sets) == 0 && slices.ContainsFunc(x.Failures, func(f *Failure) bool { return f.New != "" && f.Property != runner.Expectation }) {
+			isNew := func(f *Failure) bool { return f.New != "" && f.Property != runner.Expectation }
+			if len(w.Sets) == 0 && slices.ContainsFunc(x.Failures, isNew) {
 				t.Errorf("under %s a failure is new:\n%s", &w, x.Text(true))
 			}
 			// The lead may be a symptom of the root cause, and under some revisions the scenario meets another flaw before its own.

@@ -84,7 +84,8 @@ func TestExposedDoesNotNameAFindingThatMasksADefect(t *testing.T) {
 
 func TestASelectedHazardListsTheHarmThatItsFixPrevents(t *testing.T) {
 	testenv.Long(t)
-	x := must(Explain(t.Context(), stored("hazard-then-loss"), shrink.ShrinkOptions{Design: design("aligned"), Property: "position-durable"}))
+	o := shrink.ShrinkOptions{Design: design("aligned"), Property: "position-durable"}
+	x := must(Explain(t.Context(), stored("hazard-then-loss"), o))
 	if text := x.Text(false); !strings.Contains(text, "Prevents:  promotion-keeps (data lost)") {
 		t.Error(text)
 	}

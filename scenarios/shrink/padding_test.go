@@ -35,7 +35,8 @@ mirror k from A to B
 			for _, step := range small.Steps {
 				keywords = append(keywords, step.Do.Keyword())
 			}
-			if !slices.Equal(keywords, []string{"acl", "wait"}) || len(small.Topics) > 0 || len(small.Mirrors) != 1 || small.Mirrors[0].NoGroups != nil {
+			plain := len(small.Topics) == 0 && len(small.Mirrors) == 1 && small.Mirrors[0].NoGroups == nil
+			if !plain || !slices.Equal(keywords, []string{"acl", "wait"}) {
 				t.Errorf("want one plain mirror, the ACL and a wait:\n%s", small.AppendText(nil))
 			}
 		})

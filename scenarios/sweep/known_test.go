@@ -8,7 +8,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
@@ -27,7 +26,7 @@ func TestKnownFindingsAreCountedAndPass(t *testing.T) {
 	}
 	for i, f := range r.Findings[1:] {
 		before := r.Findings[i]
-		if d := format.HarmRank(f.Harm) - format.HarmRank(before.Harm); d < 0 || d == 0 && f.Runs > before.Runs {
+		if f.rank() < before.rank() || f.rank() == before.rank() && f.Runs > before.Runs {
 			t.Errorf("%+v comes after %+v", f, before)
 		}
 	}

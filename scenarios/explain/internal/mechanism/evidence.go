@@ -80,7 +80,8 @@ var evidence = map[string][]fact{
 	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
 		inAlignment(alignment.isPromoted)},
 	"trimmed-beyond-the-boundary": {skipsStart, inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletion)},
-	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletionAtSource)},
+	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack),
+		inAlignment(alignment.followsDeletionAtSource)},
 	"source-that-begins-below":    {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
 
 	// Leader epochs that two clusters have used.

@@ -15,7 +15,8 @@ func loopsOutOfRange(fetcher event.Fetcher) fact {
 	return func(s *scene) bool {
 		partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
 		refusals, stuck := map[id.Node]int{}, map[id.Node]*event.Event{}
-		for _, e := range partition.where(kind(event.FetchAnswered), func(e *event.Event) bool { return event.Fetcher(e.From) == fetcher }) {
+		toFetcher := func(e *event.Event) bool { return event.Fetcher(e.From) == fetcher }
+		for _, e := range partition.where(kind(event.FetchAnswered), toFetcher) {
 			if refusals[e.Peer]++; wire.Code(e.To) != wire.OffsetOutOfRange {
 				refusals[e.Peer] = 0
 			}
@@ -92,7 +93,9 @@ func (s *scene) leaderCut() *event.Event {
 // commitsOverCut: a leader truncated, and its high watermark passed that offset before a follower that the sentence names truncated.
 func (s *scene) commitsOverCut() bool {
 	cut := cmp.Or(s.leaderCut(), s.alignment().cut)
-	commit := s.here.after(cut).first(kind(event.HighWatermark), func(e *event.Event) bool { return e.Node == cut.Node && e.Offset > cut.Offset })
+	commit := s.here.after(cut).first(kind(event.HighWatermark), func(e *event.Event) bool {
+		return e.Node == cut.Node && e.Offset > cut.Offset
+	})
 	return commit != nil && s.here.before(cut).has(kind(event.Appended), func(e *event.Event) bool {
 		return e.Node != cut.Node && e.End > cut.Offset && s.names(e.Node) && !s.here.after(cut).before(commit).has(removal, by(e.Node))
 	})

@@ -46,7 +46,9 @@ func (s *scene) locate(online bool) {
 	if len(named) == 0 || !online && slices.Contains(named, name(s.cluster, s.partition)) {
 		return
 	}
-	first := s.history.last(kind(event.PartitionChanged), func(e *event.Event) bool { return name(s.clusterOf(e.Node), e.Partition) == named[0] })
+	first := s.history.last(kind(event.PartitionChanged), func(e *event.Event) bool {
+		return name(s.clusterOf(e.Node), e.Partition) == named[0]
+	})
 	if first == nil {
 		return
 	}

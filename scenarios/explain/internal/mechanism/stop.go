@@ -110,7 +110,7 @@ func (x stop) wipesEpochCache() bool {
 	})
 }
 
-// lostLMEWhileDown: the stop ended without its LME being committed, and a broker other than the writer had crashed.
+// lostLMEWhileDown: the stop ended without its LME being committed, and the coordinator had crashed.
 func (s *scene) lostLMEWhileDown() bool {
 	x := s.stop()
 	write := x.during.last(kind(event.PositionWriteCalled))
@@ -118,7 +118,7 @@ func (s *scene) lostLMEWhileDown() bool {
 		return false
 	}
 	coordinator := x.during.last(kind(event.StateStored))
-	return coordinator != nil && s.history.before(&x.during[len(x.during)-1]).after(coordinator).has(kind(event.Crashed), by(coordinator.Node))
+	return coordinator != nil && s.history.before(x.during.last()).after(coordinator).has(kind(event.Crashed), by(coordinator.Node))
 }
 
 // staleWrite returns the last write of kind k that a coordinator accepted after a write from a newer leader, or nil.
@@ -171,7 +171,9 @@ func failsPromoted(e *event.Event) bool {
 // followerFailsPromoted: the broker that moved the promoted partition to FAILED was a follower.
 func (s *scene) followerFailsPromoted() bool {
 	failure := s.here.last(failsPromoted)
-	role := s.here.before(failure).last(kind(event.BecameLeader, event.BecameFollower), func(e *event.Event) bool { return e.Node == failure.Peer })
+	role := s.here.before(failure).last(kind(event.BecameLeader, event.BecameFollower), func(e *event.Event) bool {
+		return e.Node == failure.Peer
+	})
 	return role != nil && role.Kind == event.BecameFollower
 }
 
