@@ -25,8 +25,8 @@ func answeredLookup(e *event.Event) bool {
 	return e.Kind == event.LookupReturned && wire.Code(e.To) == wire.OK
 }
 
-// alignment prefers the truncation that the violation cites, then the last one that removed the batch it names, then the last one.
-func (s *scene) alignment() alignment {
+// findAlignment prefers the truncation that the violation cites, then the last one that removed the batch it names, then the last one.
+func (s *scene) findAlignment() alignment {
 	cuts := s.here.where(removal, s.aligns)
 	cited := func(e *event.Event) bool { return slices.Contains(s.Events[:], e.Index) }
 	cut := cmp.Or(cuts.last(cited), cuts.last(covers(s.offset())), cuts.last())

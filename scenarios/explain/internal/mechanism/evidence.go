@@ -82,7 +82,7 @@ var evidence = map[string][]fact{
 	"trimmed-beyond-the-boundary": {skipsStart, inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletion)},
 	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack),
 		inAlignment(alignment.followsDeletionAtSource)},
-	"source-that-begins-below":    {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
+	"source-that-begins-below": {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
 
 	// Leader epochs that two clusters have used.
 	"chain-across-a-failback":    {divergence, (*scene).sharesEpoch},

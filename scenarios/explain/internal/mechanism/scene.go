@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
@@ -21,12 +22,17 @@ type scene struct {
 	cluster   id.Cluster       // of the violation
 	partition id.Partition     // of the violation; topic 0 if it concerns none
 	here      events           // on(cluster)
+
+	// Many findings ask for these, so each is computed once.
+	byCluster map[id.Cluster]events
+	alignment func() alignment
 }
 
 // newScene builds the scene of v. online says that the last event of the history revealed v, and not the end of the run.
 func newScene(history events, l *checkers.Ledger, property string, v checkers.Violation, online bool) *scene {
 	s := &scene{Violation: v, property: property, ledger: l, history: history, cluster: v.Site.Cluster, partition: v.Site.Partition}
 	s.locate(online)
+	s.byCluster, s.alignment = map[id.Cluster]events{}, sync.OnceValue(s.findAlignment)
 	s.here = s.on(s.cluster)
 	return s
 }
@@ -75,11 +81,15 @@ func (s *scene) clusterOf(n id.Node) id.Cluster { return s.ledger.Cluster(n) }
 
 // on returns the events of cluster c that concern the violated partition or its whole topic.
 func (s *scene) on(c id.Cluster) events {
+	if list, known := s.byCluster[c]; known {
+		return list
+	}
 	wholeTopic := kind(event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged)
-	return s.history.where(func(e *event.Event) bool {
+	s.byCluster[c] = s.history.where(func(e *event.Event) bool {
 		concerns := e.Partition == s.partition || wholeTopic(e) && e.Partition.Topic == s.partition.Topic
 		return concerns && s.partition.Topic != 0 && s.ledger.ClusterOfEvent(e) == c
 	})
+	return s.byCluster[c]
 }
 
 // names reports whether the sentence names node n.
