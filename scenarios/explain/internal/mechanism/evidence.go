@@ -80,8 +80,9 @@ var evidence = map[string][]fact{
 	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
 		inAlignment(alignment.isPromoted)},
 	"trimmed-beyond-the-boundary": {skipsStart, inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletion)},
-	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletionAtSource)},
-	"source-that-begins-below":    {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
+	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack),
+		inAlignment(alignment.followsDeletionAtSource)},
+	"source-that-begins-below": {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
 
 	// Leader epochs that two clusters have used.
 	"chain-across-a-failback":    {divergence, (*scene).sharesEpoch},
