@@ -179,6 +179,9 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 		}
 		v.Design = fixed(v.Design, first.cure)
 	}
+	if len(v.Findings) > 0 {
+		v.Findings = appendNew(v.Findings, c.behindLead(ctx)...)
+	}
 	// An option can hide a failure by shifting its timing. The run with all fixes is a second chance to see it.
 	if all := fixed(c.design, allFixes(c.design.Config, c.own)); len(v.Findings) > 0 {
 		r := c.run(ctx, all.Config)
@@ -187,6 +190,25 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 		}
 	}
 	return v
+}
+
+// behindLead returns the findings whose mechanism caused the run's lead violation. The fix of an earlier failure can remove that
+// violation merely by shifting the timing, and the list of findings must still explain the worst harm.
+func (c *inquiry) behindLead(ctx context.Context) []Finding {
+	r := c.run(ctx, c.design.Config)
+	lead := r.Ranked()[0]
+	if first := r.Problems()[0]; lead.Property == runner.Expectation || lead.Property == first.Property && lead.Group == first.Group {
+		return nil // the first failure is always attributed
+	}
+	occurred := c.occurred(ctx, c.design.Config, lead)
+	if len(occurred) == 0 {
+		return nil
+	}
+	f := c.attribute(ctx, c.design, lead)
+	if f.New != "" {
+		return nil
+	}
+	return slices.DeleteFunc(summary(name(c.design.Config, f.cure, f.causes, occurred), occurred), func(x Finding) bool { return x.SameFix })
 }
 
 // attribute finds the cause of failure p of the run under d.

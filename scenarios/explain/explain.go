@@ -44,6 +44,7 @@ type Failure struct {
 	Reproduce    string        `json:"reproduce"`     // the options' Found command, with the fixes that uncover this failure; empty without one
 
 	cure   fix
+	after  fix // the fixes without which the run does not have this failure
 	causes []*format.Scenario
 	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
 }
@@ -133,6 +134,9 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
 		Original: small.Original.Sentence, OriginalHarm: small.Original.Harm, Reproduce: o.Found,
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
+	if !c.shows(ctx, c.design.Config, small.Original) {
+		f.after = c.needed(ctx, config)
+	}
 	r := k.schedules[0].run(ctx, config)
 	occurred := c.occurred(ctx, config, small.Original)
 	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario, small.Scenario))

@@ -98,3 +98,28 @@ func TestExplainPrintsTheFixOfTheFindingsPage(t *testing.T) {
 		t.Errorf("FINDINGS.md does not have %s", want)
 	}
 }
+
+func TestKnownFindingsIncludeThatOfTheLead(t *testing.T) {
+	testenv.Long(t)
+	s, d := stored("divergence-behind-a-hazard"), design("aligned")
+	v := must(Classify(t.Context(), s, d, runner.Options{}, ran(s, d)))
+	if v.New != nil || !slices.Contains(labels(v.Findings), "replica-that-missed-the-alignment") {
+		t.Errorf("findings %v, new %v", labels(v.Findings), v.New)
+	}
+}
+
+func TestAFailureThatNeedsAnEarlierFixSaysSo(t *testing.T) {
+	testenv.Long(t)
+	x := explained(t, stored("divergence-behind-a-hazard"), design("aligned"))
+	for _, f := range x.Failures {
+		var text strings.Builder
+		f.write(&text, false)
+		noted := strings.Contains(text.String(), "only once it is fixed with")
+		if f == x.Failures[0] && noted || f.Property == "reaches-desired" && !noted {
+			t.Errorf("noted is %v in\n%s", noted, &text)
+		}
+	}
+	if !strings.Contains(x.Text(false), "only once it is fixed with") {
+		t.Error(x.Text(false))
+	}
+}

@@ -48,6 +48,9 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 	if f.Reproduce != "" {
 		fmt.Fprintf(b, "  Reproduce: %s\n", f.Reproduce)
 	}
+	if len(f.after) > 0 {
+		narrate.WriteFolded(b, "  Note:      ", "the run has this failure only once it is fixed with "+strings.Join(f.after.strings(), " and "))
+	}
 	named := slices.ContainsFunc(f.Findings, func(x Finding) bool { return !x.SameFix })
 	for _, finding := range f.Findings {
 		switch {

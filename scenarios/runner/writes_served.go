@@ -81,7 +81,7 @@ func (s *serving) whyUnreadable(x *write, c id.Cluster) string {
 	switch {
 	case b == nil && x.compacted:
 		return "removed by compaction, and " + s.name(c) + " has no newer value of the key"
-	case b == nil:
+	case b == nil || log == nil:
 		return "missing from the log of " + s.name(c)
 	case log.Hidden(b) && !s.awaitsMarker(log, b, c):
 		return "committed, but aborted or left open on " + s.name(c)
