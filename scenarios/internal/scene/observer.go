@@ -16,6 +16,7 @@ import (
 // it, which can be later than the events that the violation cites.
 type Observer struct {
 	timeline   timeline
+	requests   requests
 	feed       *narrate.Feed
 	ledger     *checkers.Ledger
 	last       narrate.Line
@@ -31,6 +32,7 @@ type Observer struct {
 func NewObserver() *Observer {
 	return &Observer{
 		timeline:   timeline{entries: map[subject]map[class][]*entry{}, latest: map[subject]*entry{}},
+		requests:   requests{open: map[call]string{}, asked: map[wish]asking{}},
 		alignments: map[subject]Alignment{},
 		exchanges:  map[string][]*inspect.Row{},
 	}
@@ -78,7 +80,7 @@ func (o *Observer) noticeUnmet(r *runner.Execution) { o.Unmet(r.Ledger(), r.Resu
 func (o *Observer) Observe(suite *checkers.Suite, e *event.Event) {
 	l := suite.Ledger()
 	if o.feed == nil {
-		o.feed = narrate.NewFeed(l.Topology.Cluster, func(x *narrate.Line) { o.last = *x; o.timeline.add(o.ledger, x) })
+		o.feed = narrate.NewFeed(l.Topology.Cluster, o.take)
 	}
 	o.ledger = l
 	o.feed.Add(l, e)
@@ -88,6 +90,12 @@ func (o *Observer) Observe(suite *checkers.Suite, e *event.Event) {
 		o.alignments[about] = Alignment{e.Index, logsOf(l, about)}
 	}
 	o.check(suite, e)
+}
+
+func (o *Observer) take(x *narrate.Line) {
+	o.last = *x
+	o.last.Remark += o.requests.remark(o.ledger, &x.Event)
+	o.timeline.add(o.ledger, &o.last)
 }
 
 // check captures the scenes of the properties that are newly violated. trigger is the event that revealed them, or nil.

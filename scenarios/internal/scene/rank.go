@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 const (
@@ -77,10 +79,39 @@ func (x *entry) aboutMetadata() bool {
 	return x.Kind == event.AclChanged || x.Kind == event.ConfigChanged
 }
 
+// aboutOtherTopic reports whether x changes an ACL of a topic other than the one that failed.
+func (q *query) aboutOtherTopic(names *id.Names, x *entry) bool {
+	if x.Kind != event.AclChanged {
+		return false
+	}
+	acl, ok := record.ParseAcl(strings.Fields(names.Acl(x.Digest))...)
+	return ok && acl.Resource == record.TopicResource && acl.Name != "*" && acl.Name != q.about.topic
+}
+
+// sameFault reports whether x and y are one fault, or one recovery, that struck nodes of a cluster at the same instant.
+func (x *entry) sameFault(y *entry) bool {
+	fault := x.Kind == event.Crashed || x.Kind == event.Started || x.Kind == event.NodeSet
+	return fault && x.Kind == y.Kind && x.At == y.At && x.cluster == y.cluster && x.Cause == y.Cause && x.To == y.To && x.Offset == y.Offset
+}
+
+// joined returns one entry for a fault of several nodes, which are newest first.
+func joined(names *id.Names, group []*entry) *entry {
+	first := *group[len(group)-1]
+	separator := ", together with "
+	for _, x := range slices.Backward(group) {
+		if x.Node != first.Node {
+			first.Remark += separator + names.Node(x.Node)
+			separator = ", "
+		}
+	}
+	return &first
+}
+
 func (x *entry) repeatsState() bool { return x.Kind == event.StateStored && x.From == x.To }
 
 // rank formats the entries, which are newest first, and returns them oldest first with the index of the pivot. The pivot and the cited
-// events cost nothing, and the nearest evidence of each kind costs little. Other rows cost more the further they are from the pivot.
+// events cost nothing. Their origins and the nearest evidence of each kind cost little. Other rows cost more the further they are from
+// the pivot.
 // The rows of clients never add to that distance, so that a burst of errors cannot push out its cause.
 func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotIndex uint64) {
 	pivot := q.pivot(entries)
@@ -93,23 +124,33 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 		cluster id.Cluster
 	}
 	repeats, seen := map[class]int{}, map[kindOn]bool{}
+	isRoot := func(x *entry) bool { return x == pivot || q.cites(x) }
+	origins := past(entries).origins(where(entries, isRoot))
+	pinned := func(x *entry) bool { return isRoot(x) || origins[x] > 0 }
+	told := map[*entry]bool{}
 	distance, clientRows := 0, 0
 	for _, x := range nearestFirst(entries, pivot) {
-		needed, explains, rank := x == pivot || q.cites(x), q.explains(x), x.importance
+		explains, rank := q.explains(x), x.importance
 		if explains {
 			rank = major
 		} else if rank > 0 && pivot != nil && pivot.aboutMetadata() {
 			rank += minor // records and faults say little about an ACL or a config
 		}
-		if !needed && (rank < 0 || repeats[x.class()] >= rowsPerClass) {
+		irrelevant := rank < 0 || !explains && q.aboutOtherTopic(l.Topology.Names, x)
+		if told[x] || !pinned(x) && (irrelevant || repeats[x.class()] >= rowsPerClass) {
 			continue
 		}
-		text := x.format(l)
+		group := where(entries, func(y *entry) bool { return y == x || x.sameFault(y) && !pinned(x) && !pinned(y) })
+		line := joined(l.Topology.Names, group)
+		text := line.format(l)
 		if text == "" {
 			continue
 		}
 		cost := int(rank) + repeats[x.class()]*repeatCost + distance
-		repeats[x.class()]++
+		for _, y := range group {
+			repeats[y.class()]++
+			told[y] = true
+		}
 		if x.byClient() {
 			cost += clientRows * clientRowCost
 			clientRows++
@@ -119,13 +160,24 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 		if kind := (kindOn{x.Kind, x.Cause, x.cluster}); explains && !seen[kind] {
 			cost, seen[kind] = int(major), true
 		}
-		if needed {
+		if isRoot(x) {
 			cost = 0
+		} else if pinned(x) {
+			cost = min(cost, origins[x])
 		}
-		rows = append(rows, Row{x.Index, text, cost})
+		rows = append(rows, Row{line.Index, text, cost})
 	}
 	slices.SortFunc(rows, func(a, b Row) int { return cmp.Compare(a.Index, b.Index) })
 	return rows, pivotIndex
+}
+
+func where(entries []*entry, test func(*entry) bool) (passed []*entry) {
+	for _, x := range entries {
+		if test(x) {
+			passed = append(passed, x)
+		}
+	}
+	return passed
 }
 
 // nearestFirst orders entries, which are newest first, by their distance from the pivot. Causes come before it, so an entry after it
