@@ -85,7 +85,7 @@ func (v view) lossesOf(pt *ledger.Part, promised []*write) (losses []string) {
 			lost.add(writeID{pt.ID, x.Offset, record.Record{Key: x.Key, Value: x.Value}}, x.Cluster, category.how)
 		}
 	}
-	logs := serving{l, pt, activeCluster(l, pt), v.At.complete, map[*ledger.Shadow]map[uint64]int64{}}
+	logs := serving{l, v.World, pt, activeCluster(l, pt), v.At.complete, map[*ledger.Shadow]map[uint64]int64{}}
 	for _, x := range promised {
 		if why := logs.whyLost(x); why != "" && !reversed(&report, x) {
 			lost.add(x.writeID, x.cluster, "acknowledged, but "+why)

@@ -131,3 +131,39 @@ func TestOnlyARequestThatTookEffectHasALostResponse(t *testing.T) {
 		}
 	}
 }
+
+const replicated = `scenario replicated
+protocol aligned
+cluster A brokers=3
+cluster B brokers=3
+topic t on A partitions=2 replicas=3
+client p producer on A
+client q producer on B
+mirror m from A to B
+start t in m
+produce p A/t-0 3
+until same-log A/t-0 B/t-0
+until quiet
+`
+
+const promoted = replicated + "stop t in m\nuntil writable B/t\nproduce q B/t-0 2\n"
+
+func TestNoLossNeedsAUsableReplica(t *testing.T) {
+	const unknown = "on no working disk of a running broker of "
+	for _, c := range []struct{ steps, loss string }{
+		{promoted + "fault corrupt B/t-0 offset=4\n", "2 records of B/t-0 (offsets 4-5) acknowledged, but unreadable"},
+		{promoted + "fault corrupt B/t-0 offset=3\n", "the batch at offset 3 is corrupt on the leader of B"},
+		{promoted + "fault corrupt B/t-0 offset=4 for 1s\nwait 2s\n", ""},
+		{promoted + "fault corrupt A/t-0 offset=0\n", ""},
+		{promoted + "fault disk-error b0\nfault disk-error b1\nfault disk-error b2\nwait 1m\n", unknown + "B"},
+		{replicated + "fault disk-error a0 A/t-0\nfault disk-error a1\nfault crash a2\n", unknown + "A"},
+		{replicated + "fault disk-error a0 A/t-1\nfault disk-error a1 A/t-1\nfault disk-error a2 A/t-1\n", ""},
+		{replicated + "fault disk-error a0\nwait 1m\n", ""},
+	} {
+		if text := c.steps + "expect no-loss\n"; c.loss == "" {
+			met(t, text)
+		} else {
+			wantUnmet(t, text, "expect no-loss", c.loss)
+		}
+	}
+}

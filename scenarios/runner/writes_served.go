@@ -1,11 +1,13 @@
 package runner
 
 import (
+	"fmt"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/sim"
 )
 
 // activeCluster returns the cluster that the partition's failovers have left active, or ledger.NoCluster. A partition that took part in
@@ -25,9 +27,10 @@ func activeCluster(l *ledger.Ledger, pt *ledger.Part) id.Cluster {
 // serving checks promised records of one partition against the logs. It does not depend on how the ledger classes a loss.
 type serving struct {
 	*ledger.Ledger
+	world  *sim.World // for the state of the disks
 	pt     *ledger.Part
 	active id.Cluster // or ledger.NoCluster
-	final  bool       // the run is over, so brokers that are down stay down and unfinished failovers count
+	final  bool       // the run is over, so failed brokers and disks stay failed, and unfinished failovers count
 	newest map[*ledger.Shadow]map[uint64]int64
 }
 
@@ -85,8 +88,8 @@ func (s *serving) whyUnreadable(x *write, c id.Cluster) string {
 		return "missing from the log of " + s.name(c)
 	case log.Hidden(b) && !s.awaitsMarker(log, b, c):
 		return "committed, but aborted or left open on " + s.name(c)
-	case s.final && !s.onRunningBroker(x, c):
-		return "on no running broker of " + s.name(c) + " when the run ends, so a loss cannot be ruled out"
+	case s.final:
+		return s.whyNoReplicaServes(x, c, log)
 	}
 	return ""
 }
@@ -127,13 +130,46 @@ func (s *serving) newestOfKeys(log *ledger.Shadow) map[uint64]int64 {
 	return s.newest[log]
 }
 
-func (s *serving) onRunningBroker(x *write, c id.Cluster) bool {
+// whyNoReplicaServes returns "" if a usable replica of cluster c has x: its broker runs, its disk works, and no corrupt batch comes
+// first. Intact followers do not make up for a corrupt leader, because Kafka neither repairs nor replaces it.
+func (s *serving) whyNoReplicaServes(x *write, c id.Cluster, leader *ledger.Shadow) string {
+	var running, usable bool
 	for n, log := range s.pt.Replicas {
-		if s.Nodes[n].Cluster == c && !s.Nodes[n].Down && batchWith(log, x) != nil {
-			return true
+		if s.Nodes[n].Cluster != c || s.Nodes[n].Down || batchWith(log, x) == nil {
+			continue
+		}
+		running = true
+		if s.world.Disk(id.Node(n)).Breaks(s.pt.ID) {
+			continue
+		}
+		base, corrupt := s.firstCorrupt(id.Node(n), log)
+		blocked := corrupt && base <= x.offset
+		if blocked && log == leader {
+			return fmt.Sprintf("unreadable when the run ends, because the batch at offset %d is corrupt on the leader of %s", base, s.name(c))
+		}
+		usable = usable || !blocked
+	}
+	switch {
+	case !running:
+		return "on no running broker of " + s.name(c) + " when the run ends, so a loss cannot be ruled out"
+	case !usable:
+		return "on no working disk of a running broker of " + s.name(c) + " when the run ends, so a loss cannot be ruled out"
+	}
+	return ""
+}
+
+// firstCorrupt returns the base offset of the first corrupt batch that a consumer of broker n's log would meet.
+func (s *serving) firstCorrupt(n id.Node, log *ledger.Shadow) (base int64, found bool) {
+	files := s.world.Disk(n).Find(s.pt.ID)
+	if files == nil || len(files.Flipped) == 0 {
+		return 0, false
+	}
+	for _, b := range files.Batches {
+		if b.Last >= log.Start && !b.Intact() {
+			return b.Base, true
 		}
 	}
-	return false
+	return 0, false
 }
 
 func (s *serving) name(c id.Cluster) string { return s.Topology.Names.Cluster(c) }
