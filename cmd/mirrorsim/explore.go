@@ -39,11 +39,12 @@ before any input and at any failpoint, and may restart at any later moment or ne
 
 Only steps --from to --to are varied. Steps count from 1, and a repeat block is one step. Messages take no time
 and are never lost or duplicated. A wait that times out is not a violation, since a broker may stay down: add
-or-go-on to it, or end the scenario with live. docs/search.md lists what the search covers and gives up.
+or-go-on to it, or end the scenario with live. If no run finishes the steps, the result is unknown.
+docs/search.md lists what the search covers and gives up.
 
 Each violated property is reported with its shortest run. Ctrl-C reports the results so far.
 
-Exit status: 0 complete and passed, 1 failed, 2 bad input, 3 internal error, 4 incomplete.`,
+Exit status: 0 complete and passed, 1 failed, 2 bad input, 3 internal error, 4 incomplete or no run finishes.`,
 		Example: "  mirrorsim explore scenarios/explore/stop-and-failback.scn --from 5 --departures 0 --crashes 1\n" +
 			"  mirrorsim explore F1 --departures 1 --protocol start-stop --set marker=none -o found.scn",
 		Args: arguments(1, 1),
@@ -204,12 +205,18 @@ func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) 
 		fmt.Fprintf(out, "Median microseconds: fork %.1f, step %.1f, fingerprint %.1f; cloning and hashing the checkers alone %.1f.\n",
 			p.Fork, p.Step, p.Fingerprint, p.Monitor)
 	}
+	if r.NeverFinished != nil {
+		fmt.Fprintf(out, "No explored run gets past this step, so nothing after it was checked:\n  %s\n", unmetText(*r.NeverFinished))
+	}
 	complete := "complete"
 	if !r.Complete {
 		complete = "not complete (" + r.Cut + ")"
 	}
 	if r.TimerLead != "" {
 		complete += " within a timer lead of " + r.TimerLead
+	}
+	if r.NeverFinished != nil {
+		complete += ", but no run finishes the steps"
 	}
 	fmt.Fprintf(out, "%s: %s, %.1f s\n", r.Verdict, complete, r.Seconds)
 	if len(r.Violations) > 0 {

@@ -128,3 +128,27 @@ until writable B/t
 	wantOutput(t, "shrink lossy.scn -o small.scn", 0)
 	wantOutput(t, "run small.scn", 1, "expect no-loss")
 }
+
+const smallRunbook = `scenario small
+protocol aligned
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+client p producer on A
+mirror m from A to B
+start t in m
+produce p A/t-0 2
+until same-log A/t B/t
+stop t in m
+until writable B/t
+`
+
+func TestExploreDoesNotPassIfNoRunFinishes(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "stalls.scn")
+	const wait = "until state B/t-0=PAUSED within 5s"
+	saveAs(t, file, smallRunbook+wait+"\nexpect no-loss\n")
+	wantOutput(t, "explore --departures 0 "+file, 4, "No explored run gets past", "line 13: "+wait, "unknown: ")
+	wantOutput(t, "explore --departures 0 --json "+file, 4, `"never_finished":{"line":13,`)
+	saveAs(t, file, smallRunbook+wait+" or-go-on\nexpect no-loss\n")
+	wantOutput(t, "explore --departures 0 "+file, 0, "holds: complete")
+}

@@ -52,6 +52,6 @@ func (e *expander) runAhead(y *successor) {
 		}
 		y.trail = append(y.trail, t)
 	}
-	y.failed = len(s.Result.Failures) > 0
+	y.failed, y.stall = len(s.Result.Failures) > 0, s.stalled()
 	y.state = &state{departures: s.departures, crashes: s.crashes, id: y.id}
 }

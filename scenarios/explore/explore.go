@@ -55,6 +55,8 @@ type exploration struct {
 	nodes    []id.Node // that may crash
 	found    map[string]*shortest
 	cores    []*expander
+	finished bool   // some run has finished every step
+	furthest *stall // the latest step at which a run has stalled
 }
 
 // shortest is the shortest run so far that violates a property.
@@ -283,6 +285,7 @@ func (x *exploration) reached(y *successor, id [2]uint64, broken []string, over 
 		if y.failed {
 			x.report.Unfinished++
 		}
+		x.ended(y.stall)
 	}
 	return true
 }
@@ -331,6 +334,7 @@ type successor struct {
 	trail    []passed           // where the run went on to, if nothing was left to decide
 	ran      int                // moves there
 	failed   bool               // the run is over, and a step did not complete or an expectation was not met
+	stall    *stall             // nil unless a step did not complete
 }
 
 // expand makes every move of a state but those that may as well come behind the calm one.

@@ -43,6 +43,8 @@ type ExploreReport struct {
 	Jobs        int                   `json:"jobs"`                 // states that were expanded at the same time
 	Prices      ExplorePrices         `json:"prices"`               // of the parts of a move
 	Reproduce   string                `json:"reproduce"`            // the command that repeats the exploration
+
+	NeverFinished *runner.ReportFailure `json:"never_finished,omitempty"` // the step that no run got past; the verdict is then not holds
 }
 
 // ExploreViolation is the shortest run that violates a property: one with the fewest departures and crashes, and of those with few
@@ -81,10 +83,11 @@ func (x *exploration) finish(took time.Duration) error {
 		}
 		r.Violations = append(r.Violations, *v)
 	}
+	r.NeverFinished = x.neverFinished()
 	switch {
 	case len(r.Violations) > 0:
 		r.Verdict = checkers.Violated.String()
-	case r.Complete:
+	case r.Complete && r.NeverFinished == nil:
 		r.Verdict = checkers.Holds.String()
 	default:
 		r.Verdict = checkers.Unknown.String()

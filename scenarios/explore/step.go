@@ -2,7 +2,6 @@ package explore
 
 import (
 	"slices"
-	"strings"
 
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/runner"
@@ -77,7 +76,7 @@ func (e *expander) arrived(s *state) {
 	if s.over {
 		s.Finish()
 	}
-	y := successor{state: s, broken: s.violates(), failed: len(s.Result.Failures) > 0}
+	y := successor{state: s, broken: s.violates(), failed: len(s.Result.Failures) > 0, stall: s.stalled()}
 	if len(y.broken) > 0 {
 		y.schedule = s.World.Choices().Deviations()
 	}
@@ -90,7 +89,7 @@ func (s *state) violates() (list []string) {
 	if s.Suite().Violated() || s.over {
 		list = s.ViolatedProperties()
 	}
-	if s.over && slices.ContainsFunc(s.Result.Failures, func(f runner.Failure) bool { return strings.HasPrefix(f.Text, "expect ") }) {
+	if s.over && slices.ContainsFunc(s.Result.Failures, isExpectation) {
 		list = append(list, runner.Expectation)
 	}
 	return list

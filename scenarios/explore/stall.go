@@ -1,0 +1,43 @@
+package explore
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/runner"
+)
+
+// stall is a step that did not finish, and so ended its run.
+type stall struct {
+	runner.Failure
+	position int // among the unrolled steps
+}
+
+func isExpectation(f runner.Failure) bool { return strings.HasPrefix(f.Text, "expect ") }
+
+// stalled returns the step that ended the run early, or nil.
+func (s *state) stalled() *stall {
+	i := slices.IndexFunc(s.Result.Failures, func(f runner.Failure) bool { return !isExpectation(f) })
+	if i < 0 {
+		return nil
+	}
+	return &stall{s.Result.Failures[i], s.At.Next}
+}
+
+// ended records how far a run got. at is nil if it did not stall.
+func (x *exploration) ended(at *stall) {
+	if at == nil {
+		x.finished = true
+	} else if x.furthest == nil || at.position > x.furthest.position {
+		x.furthest = at
+	}
+}
+
+// neverFinished returns the step that no run got past, or nil. One stalled run proves nothing, because a broker may stay down. If all
+// stall, the rest of the scenario was never checked.
+func (x *exploration) neverFinished() *runner.ReportFailure {
+	if x.finished || x.furthest == nil {
+		return nil
+	}
+	return &runner.ReportFailure{Line: x.furthest.Line, Expect: x.furthest.Text, Got: x.furthest.Got}
+}
