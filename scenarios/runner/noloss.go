@@ -27,15 +27,47 @@ func (r *Execution) judgeLossesAtEnd() {
 	}
 }
 
-// reviewNoLoss warns of a no-loss expectation that had no record to protect.
+// reviewNoLoss warns of a no-loss expectation that had no record to protect, or that cannot see a topic left behind.
 func (r *Execution) reviewNoLoss() {
 	for _, e := range r.Scenario.Expect {
 		x, ok := e.Do.(format.NoLoss)
-		if ok && !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
+		if !ok {
+			continue
+		}
+		if !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
 				"add `produce`, and commit a transaction")
 		}
+		if topics := r.leftBehind(x); len(topics) > 0 {
+			r.review.warn(CannotFail, e.Line, e.String(),
+				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
+				"mirror every topic, or name the topics that must survive in the expectation")
+		}
 	}
+}
+
+// leftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
+// which no record was ever mirrored.
+func (r *Execution) leftBehind(e format.NoLoss) (topics []string) {
+	l, list := r.Ledger(), r.watch().writes.list
+	var abandoned clusterSet
+	for _, pt := range l.Parts {
+		for _, f := range pt.Loss.Failovers {
+			abandoned |= 1 << f.Source
+		}
+	}
+	mirrored := map[id.Topic]bool{}
+	for _, x := range list {
+		mirrored[x.partition.Topic] = mirrored[x.partition.Topic] || x.copies != 1<<x.cluster
+	}
+	for _, x := range list {
+		stranded := x.promised && !x.expired && abandoned.has(x.cluster) && !mirrored[x.partition.Topic]
+		if stranded && r.covers(e, x.partition) && activeCluster(l, l.Seek(x.partition)) == ledger.NoCluster {
+			topics = append(topics, r.Names.Cluster(x.cluster)+"/"+r.bareName(x.partition.Topic))
+		}
+	}
+	slices.Sort(topics)
+	return slices.Compact(topics)
 }
 
 // covers reports whether e is about p. A name covers every topic that has had it.

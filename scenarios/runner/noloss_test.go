@@ -167,3 +167,20 @@ func TestNoLossNeedsAUsableReplica(t *testing.T) {
 		}
 	}
 }
+
+func TestNoLossWarnsOfATopicLeftBehind(t *testing.T) {
+	onlyT := strings.NewReplacer("start t u", "start t", "until same-log A/u B/u\n", "").Replace(twoTopics)
+	const stopped = "stop t in m\nuntil writable B/t\n"
+	for text, warns := range map[string]bool{
+		onlyT + stopped + "expect no-loss\n":     true,
+		onlyT + stopped + "expect no-loss A/u\n": true,
+		onlyT + stopped + "expect no-loss A/t\n": false,
+		onlyT + "expect no-loss\n":               false,
+		twoTopics + stopped + "expect no-loss\n": false,
+	} {
+		r := play(t, text, nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return strings.Contains(w.Problem, "A/u,") }); got != warns {
+			t.Errorf("warnings %v of\n%s", r.Warnings, text)
+		}
+	}
+}
