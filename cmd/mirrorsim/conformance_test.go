@@ -7,7 +7,7 @@ func TestVerifyUnderARevision(t *testing.T) {
 	wantOutput(t, "scenarios verify F1 K3 --protocol aligned", 1,
 		"finding: cut-into-a-gap: Failback of a compacted topic loses keys", "FAILED: 1 of 3 runs; 1 of them show a known flaw")
 	wantOutput(t, "scenarios verify K3 --protocol aligned --json", 1, `"findings":[{"name":"cut-into-a-gap"`)
-	wantOutput(t, "scenarios verify T4 --set producer-ids=keep", 1, "0 of them show a known flaw")
+	wantOutput(t, "scenarios verify T4 --set producer-ids=keep", 1, "FAILED: ")
 }
 
 func TestUnknownRevisionInAScope(t *testing.T) {

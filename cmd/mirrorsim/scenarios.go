@@ -211,8 +211,8 @@ type verifyFailed struct {
 	Unmet      []runner.ReportFailure `json:"unmet,omitempty"`       // false expectations and unfinished steps
 	PassesWith []string               `json:"passes_with,omitempty"` // with unmet: the options, as NAME=TOKEN, with which this run passes
 
-	remedy string // PassesWith in words; empty if no fix was looked for
-	seeded bool   // the run had a random schedule
+	remedy       string // PassesWith in words; empty if no fix was looked for
+	unclassified bool   // the run violated a property under a seed, which only --allow-known traces to a finding
 }
 
 type verifyFlags struct {
@@ -371,6 +371,7 @@ func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name str
 			return err
 		}
 	}
+	printFailures(out, rep.Problems[len(before.Problems):])
 	rep.Caveats = append(rep.Caveats, caveats)
 	for _, w := range caveats.Warnings {
 		fmt.Fprintln(out, w.In(name))
@@ -382,7 +383,7 @@ func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name str
 	return nil
 }
 
-// add counts a run, and prints what diagnose has returned for it. Each known finding is printed once.
+// add counts a run, and keeps what diagnose has returned for it. It prints each known finding once.
 func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check, x *verifyFailed, known *explain.Verdict) {
 	if rep.Runs++; run.Wrong == "" {
 		caveats.Add(run.Result, run.Seed)
@@ -394,7 +395,6 @@ func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check
 	}
 	if x != nil {
 		rep.Problems = append(rep.Problems, *x)
-		x.print(out)
 	}
 	if known == nil {
 		return

@@ -21,8 +21,9 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	if x.Problem == "" {
 		return nil, nil, nil
 	}
-	failure = &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command, seeded: x.Seed != nil,
+	failure = &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command,
 		Harm: runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm}
+	failure.unclassified = x.Seed != nil && runner.AnyIs(x.Result.Verdicts, checkers.Violated)
 	if x.Wrong != "" {
 		return failure, nil, nil
 	}
@@ -73,12 +74,30 @@ func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source
 
 func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
 
-func (x *verifyFailed) print(out io.Writer) {
+// printFailures prints the failures of one scenario. Identical ones are printed once, with the first one's command.
+func printFailures(out io.Writer, failures []verifyFailed) {
+	for left := slices.Clone(failures); len(left) > 0; {
+		first, before := left[0], len(left)
+		left = slices.DeleteFunc(left, first.repeatedBy)
+		first.print(out, before-len(left))
+	}
+}
+
+// repeatedBy reports whether y says nothing that x does not. Only the first run of a failure may have a remedy.
+func (x *verifyFailed) repeatedBy(y verifyFailed) bool {
+	return x.Wrong == y.Wrong && x.Problem == y.Problem && x.New == y.New && slices.Equal(x.Unmet, y.Unmet) &&
+		(y.remedy == "" || y.remedy == x.remedy)
+}
+
+func (x *verifyFailed) print(out io.Writer, runs int) {
 	fmt.Fprintf(out, "%s: %s\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), x.Problem)
 	for _, f := range x.Unmet {
 		if text := unmetText(f); !strings.HasPrefix(x.Problem, text) {
 			fmt.Fprintf(out, "  also: %s\n", text)
 		}
+	}
+	if runs > 1 {
+		fmt.Fprintf(out, "  the same in %d runs\n", runs)
 	}
 	fmt.Fprintf(out, "  reproduce: %s\n", x.Reproduce)
 	for _, f := range x.Findings {
@@ -102,9 +121,11 @@ func (rep *verified) failedLine() string {
 	}
 	line := fmt.Sprintf("FAILED: %d of %s", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {
-		line += fmt.Sprintf("; %d of them show a known flaw of the protocol (FINDINGS.md)", flawed)
-		if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.seeded }) {
-			line += ", but runs with a seed are classified only with --allow-known"
+		if flawed > 0 {
+			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (FINDINGS.md)", flawed)
+		}
+		if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.unclassified }) {
+			line += "; runs with a seed are classified only with --allow-known"
 		}
 	}
 	if unmet > 0 {

@@ -152,3 +152,19 @@ func TestExploreDoesNotPassIfNoRunFinishes(t *testing.T) {
 	saveAs(t, file, smallRunbook+wait+" or-go-on\nexpect no-loss\n")
 	wantOutput(t, "explore --departures 0 "+file, 0, "holds: complete")
 }
+
+func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "late.scn")
+	saveAs(t, file, smallRunbook+"produce p A/t-0 1\nexpect no-loss\n")
+	code, out, diag := command("scenarios", "verify", file, "--seeds", "3")
+	once := strings.Count(out, "expect no-loss") == 1 && strings.Count(out, "reproduce:") == 1
+	if code != 1 || !once || !strings.Contains(out, "the same in 4 runs") ||
+		lastLineOf(out) != "FAILED: 4 of 4 runs; 4 with a false expectation or an unfinished step" {
+		t.Errorf("exit %d: %s%s", code, out, diag)
+	}
+	_, out, _ = command("scenarios", "verify", file, "--seeds", "3", "--json")
+	var rep verified
+	if err := json.Unmarshal([]byte(out), &rep); err != nil || len(rep.Problems) != 4 {
+		t.Errorf("%v: %s", err, out)
+	}
+}
