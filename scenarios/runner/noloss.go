@@ -147,9 +147,18 @@ type lossCategory struct {
 
 // lossCategories returns the record lists of a report that mean lost data. The others list records that are still there, or back again.
 func lossCategories(r *checkers.LossReport) []lossCategory {
+	var onOldSource, onPromoted []checkers.LostRecord
+	for _, x := range r.After {
+		if lastPromoted(r.Failovers, x.Cluster) {
+			onPromoted = append(onPromoted, x)
+		} else {
+			onOldSource = append(onOldSource, x)
+		}
+	}
 	return []lossCategory{
 		{"lost at failover", r.Lost},
-		{"written to the old source after the failover, and only there", r.After},
+		{"written to the old source after the failover, and only there", onOldSource},
+		{"written to a promoted cluster that is a mirror again or no longer active, and only there", onPromoted},
 		{"truncated by the failover", r.CutByStop},
 		{"discarded at failback", r.Discarded},
 		{"trimmed: truncated below the new source's log start offset", r.Trimmed},
@@ -159,6 +168,16 @@ func lossCategories(r *checkers.LossReport) []lossCategory {
 		{"kept, because the key's tombstone expired before it was mirrored", r.Undeleted},
 		{"no longer committed, because the COMMIT marker expired before it was copied", r.Uncommitted},
 	}
+}
+
+// lastPromoted reports whether c was the destination of the last failover in which it took part.
+func lastPromoted(failovers []ledger.Failover, c id.Cluster) bool {
+	for _, f := range slices.Backward(failovers) {
+		if f.Source == c || f.Destination == c {
+			return f.Destination == c
+		}
+	}
+	return false
 }
 
 // lostRecords groups the lost records of a partition by cluster and cause.

@@ -184,3 +184,9 @@ func TestNoLossWarnsOfATopicLeftBehind(t *testing.T) {
 		}
 	}
 }
+
+func TestNoLossTellsAPromotedClusterFromAnOldSource(t *testing.T) {
+	wantUnmet(t, promoted+"fault isolate A\nstart t in m\nwait 1m\nexpect no-loss\n", "expect no-loss",
+		"2 records of B/t-0 (offsets 4-5) written to a promoted cluster that is a mirror again")
+	wantUnmet(t, promoted+"produce p A/t-0 1\nexpect no-loss\n", "expect no-loss", "1 record of A/t-0 (offset 3) written to the old source")
+}
