@@ -275,3 +275,22 @@ func TestRenumbered(t *testing.T) {
 		t.Error(d)
 	}
 }
+
+func TestShrinkKeepsWhatWasObserved(t *testing.T) {
+	const head = "scenario X\ncluster A brokers=1\ncluster B brokers=1\ntopic t on A partitions=2 replicas=1\nclient p producer on A\n" +
+		"mirror m from A to B\nstart t in m\nproduce p A/t-0 3\nuntil same-log A/t B/t\nstop t in m\nuntil writable B/t\n"
+	for last, want := range map[string]string{
+		"until state B/t=PAUSED within 20s\n": "is STOPPED",
+		"expect state B/t-0=PAUSED\n":         "is STOPPED",
+		"produce p A/t-0 5\nexpect no-loss\n": "1 record of A/t-0",
+	} {
+		s, err := format.Parse("x.scn", []byte(head+last))
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, d := chosen(t, "F1", "aligned")
+		if x := shrunk(t, s, ShrinkOptions{Design: d}); !strings.Contains(x.Problem.Sentence, want) {
+			t.Errorf("%q shrunk to %q, want %q", last, x.Problem.Sentence, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package shrink
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
 	"mirrorsim/model/assert"
@@ -56,7 +57,21 @@ func (t target) in(r *runner.Result) (runner.Problem, bool) {
 }
 
 func alike(p, q runner.Problem) bool {
-	return p.Property == q.Property && p.Group == q.Group && p.Harm == q.Harm
+	return p.Property == q.Property && p.Group == q.Group && p.Harm == q.Harm && observed(p) == observed(q)
+}
+
+var (
+	refusedSteps = regexp.MustCompile("; step [0-9]+, `.*")
+	quantities   = regexp.MustCompile(`in partition [0-9]+, |[0-9]+([-, ]+[0-9]+)*(, \.\.\.)?|s\b`)
+)
+
+// observed returns what an unmet expectation or unfinished step found, without numbers, plurals and the list of refused steps. Its group
+// covers only the line, which can fail for unrelated reasons. A violation's group already names the failed check, so it yields "".
+func observed(p runner.Problem) string {
+	if p.Property != runner.Expectation {
+		return ""
+	}
+	return quantities.ReplaceAllString(refusedSteps.ReplaceAllString(p.Sentence, ""), "")
 }
 
 // NoFailureError says that a run does not fail, or not in the way that is asked for.
