@@ -430,7 +430,7 @@ func TestExploreFindsOptions(t *testing.T) {
 
 func TestStalledRunsPassIfAnotherFinishes(t *testing.T) {
 	r := exploring(t, strings.Replace(oneStop, " or-go-on\nexpect log B/t-0=0-1@0 2:reset@1 on-schedule calm", "", 1),
-		ExploreOptions{Crashes: 1, From: 5})
+		ExploreOptions{Crashes: 1, From: 4})
 	if r.Unfinished == 0 || r.Unfinished == r.Ends || r.NeverFinished != nil || r.Verdict == "unknown" {
 		t.Errorf("%s, %d of %d ends unfinished, never finished: %v", r.Verdict, r.Unfinished, r.Ends, r.NeverFinished)
 	}

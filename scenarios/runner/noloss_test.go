@@ -146,16 +146,16 @@ until same-log A/t-0 B/t-0
 until quiet
 `
 
-const promoted = replicated + "stop t in m\nuntil writable B/t\nproduce q B/t-0 2\n"
+const failedOverAndUsed = replicated + "stop t in m\nuntil writable B/t\nproduce q B/t-0 2\n"
 
 func TestNoLossNeedsAUsableReplica(t *testing.T) {
 	const unknown = "on no working disk of a running broker of "
 	for _, c := range []struct{ steps, loss string }{
-		{promoted + "fault corrupt B/t-0 offset=4\n", "2 records of B/t-0 (offsets 4-5) acknowledged, but unreadable"},
-		{promoted + "fault corrupt B/t-0 offset=3\n", "the batch at offset 3 is corrupt on the leader of B"},
-		{promoted + "fault corrupt B/t-0 offset=4 for 1s\nwait 2s\n", ""},
-		{promoted + "fault corrupt A/t-0 offset=0\n", ""},
-		{promoted + "fault disk-error b0\nfault disk-error b1\nfault disk-error b2\nwait 1m\n", unknown + "B"},
+		{failedOverAndUsed + "fault corrupt B/t-0 offset=4\n", "2 records of B/t-0 (offsets 4-5) acknowledged, but unreadable"},
+		{failedOverAndUsed + "fault corrupt B/t-0 offset=3\n", "the batch at offset 3 is corrupt on the leader of B"},
+		{failedOverAndUsed + "fault corrupt B/t-0 offset=4 for 1s\nwait 2s\n", ""},
+		{failedOverAndUsed + "fault corrupt A/t-0 offset=0\n", ""},
+		{failedOverAndUsed + "fault disk-error b0\nfault disk-error b1\nfault disk-error b2\nwait 1m\n", unknown + "B"},
 		{replicated + "fault disk-error a0 A/t-0\nfault disk-error a1\nfault crash a2\n", unknown + "A"},
 		{replicated + "fault disk-error a0 A/t-1\nfault disk-error a1 A/t-1\nfault disk-error a2 A/t-1\n", ""},
 		{replicated + "fault disk-error a0\nwait 1m\n", ""},
@@ -186,7 +186,8 @@ func TestNoLossWarnsOfATopicLeftBehind(t *testing.T) {
 }
 
 func TestNoLossTellsAPromotedClusterFromAnOldSource(t *testing.T) {
-	wantUnmet(t, promoted+"fault isolate A\nstart t in m\nwait 1m\nexpect no-loss\n", "expect no-loss",
+	wantUnmet(t, failedOverAndUsed+"fault isolate A\nstart t in m\nwait 1m\nexpect no-loss\n", "expect no-loss",
 		"2 records of B/t-0 (offsets 4-5) written to a promoted cluster that is a mirror again")
-	wantUnmet(t, promoted+"produce p A/t-0 1\nexpect no-loss\n", "expect no-loss", "1 record of A/t-0 (offset 3) written to the old source")
+	wantUnmet(t, failedOverAndUsed+"produce p A/t-0 1\nexpect no-loss\n", "expect no-loss",
+		"1 record of A/t-0 (offset 3) written to the old source")
 }

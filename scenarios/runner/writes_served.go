@@ -145,7 +145,7 @@ func (s *serving) whyNoReplicaServes(x *write, c id.Cluster, leader *ledger.Shad
 		base, corrupt := s.firstCorrupt(id.Node(n), log)
 		blocked := corrupt && base <= x.offset
 		if blocked && log == leader {
-			return fmt.Sprintf("unreadable when the run ends, because the batch at offset %d is corrupt on the leader of %s", base, s.name(c))
+			return fmt.Sprintf("unreadable when the run ends: the batch at offset %d is corrupt on the leader of %s", base, s.name(c))
 		}
 		usable = usable || !blocked
 	}
