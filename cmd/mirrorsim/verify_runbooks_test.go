@@ -128,3 +128,43 @@ until writable B/t
 	wantOutput(t, "shrink lossy.scn -o small.scn", 0)
 	wantOutput(t, "run small.scn", 1, "expect no-loss")
 }
+
+const smallRunbook = `scenario small
+protocol aligned
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+client p producer on A
+mirror m from A to B
+start t in m
+produce p A/t-0 2
+until same-log A/t B/t
+stop t in m
+until writable B/t
+`
+
+func TestExploreDoesNotPassIfNoRunFinishes(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "stalls.scn")
+	const wait = "until state B/t-0=PAUSED within 5s"
+	saveAs(t, file, smallRunbook+wait+"\nexpect no-loss\n")
+	wantOutput(t, "explore --departures 0 "+file, 4, "No explored run gets past", "line 13: "+wait, "unknown: ")
+	wantOutput(t, "explore --departures 0 --json "+file, 4, `"never_finished":{"line":13,`)
+	saveAs(t, file, smallRunbook+wait+" or-go-on\nexpect no-loss\n")
+	wantOutput(t, "explore --departures 0 "+file, 0, "holds: complete")
+}
+
+func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "late.scn")
+	saveAs(t, file, smallRunbook+"produce p A/t-0 1\nexpect no-loss\n")
+	code, out, diag := command("scenarios", "verify", file, "--seeds", "3")
+	once := strings.Count(out, "expect no-loss") == 1 && strings.Count(out, "reproduce:") == 1
+	if code != 1 || !once || !strings.Contains(out, "the same in 4 runs") ||
+		lastLineOf(out) != "FAILED: 4 of 4 runs; 4 with a false expectation or an unfinished step" {
+		t.Errorf("exit %d: %s%s", code, out, diag)
+	}
+	_, out, _ = command("scenarios", "verify", file, "--seeds", "3", "--json")
+	var rep verified
+	if err := json.Unmarshal([]byte(out), &rep); err != nil || len(rep.Problems) != 4 {
+		t.Errorf("%v: %s", err, out)
+	}
+}

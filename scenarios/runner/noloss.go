@@ -27,15 +27,47 @@ func (r *Execution) judgeLossesAtEnd() {
 	}
 }
 
-// reviewNoLoss warns of a no-loss expectation that had no record to protect.
+// reviewNoLoss warns of a no-loss expectation that had no record to protect, or that cannot see a topic left behind.
 func (r *Execution) reviewNoLoss() {
 	for _, e := range r.Scenario.Expect {
 		x, ok := e.Do.(format.NoLoss)
-		if ok && !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
+		if !ok {
+			continue
+		}
+		if !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
 				"add `produce`, and commit a transaction")
 		}
+		if topics := r.leftBehind(x); len(topics) > 0 {
+			r.review.warn(CannotFail, e.Line, e.String(),
+				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
+				"mirror every topic, or name the topics that must survive in the expectation")
+		}
 	}
+}
+
+// leftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
+// which no record was ever mirrored.
+func (r *Execution) leftBehind(e format.NoLoss) (topics []string) {
+	l, list := r.Ledger(), r.watch().writes.list
+	var abandoned clusterSet
+	for _, pt := range l.Parts {
+		for _, f := range pt.Loss.Failovers {
+			abandoned |= 1 << f.Source
+		}
+	}
+	mirrored := map[id.Topic]bool{}
+	for _, x := range list {
+		mirrored[x.partition.Topic] = mirrored[x.partition.Topic] || x.copies != 1<<x.cluster
+	}
+	for _, x := range list {
+		stranded := x.promised && !x.expired && abandoned.has(x.cluster) && !mirrored[x.partition.Topic]
+		if stranded && r.covers(e, x.partition) && activeCluster(l, l.Seek(x.partition)) == ledger.NoCluster {
+			topics = append(topics, r.Names.Cluster(x.cluster)+"/"+r.bareName(x.partition.Topic))
+		}
+	}
+	slices.Sort(topics)
+	return slices.Compact(topics)
 }
 
 // covers reports whether e is about p. A name covers every topic that has had it.
@@ -85,7 +117,7 @@ func (v view) lossesOf(pt *ledger.Part, promised []*write) (losses []string) {
 			lost.add(writeID{pt.ID, x.Offset, record.Record{Key: x.Key, Value: x.Value}}, x.Cluster, category.how)
 		}
 	}
-	logs := serving{l, pt, activeCluster(l, pt), v.At.complete, map[*ledger.Shadow]map[uint64]int64{}}
+	logs := serving{l, v.World, pt, activeCluster(l, pt), v.At.complete, map[*ledger.Shadow]map[uint64]int64{}}
 	for _, x := range promised {
 		if why := logs.whyLost(x); why != "" && !reversed(&report, x) {
 			lost.add(x.writeID, x.cluster, "acknowledged, but "+why)
@@ -115,9 +147,18 @@ type lossCategory struct {
 
 // lossCategories returns the record lists of a report that mean lost data. The others list records that are still there, or back again.
 func lossCategories(r *checkers.LossReport) []lossCategory {
+	var onOldSource, onPromoted []checkers.LostRecord
+	for _, x := range r.After {
+		if lastPromoted(r.Failovers, x.Cluster) {
+			onPromoted = append(onPromoted, x)
+		} else {
+			onOldSource = append(onOldSource, x)
+		}
+	}
 	return []lossCategory{
 		{"lost at failover", r.Lost},
-		{"written to the old source after the failover, and only there", r.After},
+		{"written to the old source after the failover, and only there", onOldSource},
+		{"written to a promoted cluster that is a mirror again or no longer active, and only there", onPromoted},
 		{"truncated by the failover", r.CutByStop},
 		{"discarded at failback", r.Discarded},
 		{"trimmed: truncated below the new source's log start offset", r.Trimmed},
@@ -127,6 +168,16 @@ func lossCategories(r *checkers.LossReport) []lossCategory {
 		{"kept, because the key's tombstone expired before it was mirrored", r.Undeleted},
 		{"no longer committed, because the COMMIT marker expired before it was copied", r.Uncommitted},
 	}
+}
+
+// lastPromoted reports whether c was the destination of the last failover in which it took part.
+func lastPromoted(failovers []ledger.Failover, c id.Cluster) bool {
+	for _, f := range slices.Backward(failovers) {
+		if f.Source == c || f.Destination == c {
+			return f.Destination == c
+		}
+	}
+	return false
 }
 
 // lostRecords groups the lost records of a partition by cluster and cause.

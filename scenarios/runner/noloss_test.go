@@ -131,3 +131,63 @@ func TestOnlyARequestThatTookEffectHasALostResponse(t *testing.T) {
 		}
 	}
 }
+
+const replicated = `scenario replicated
+protocol aligned
+cluster A brokers=3
+cluster B brokers=3
+topic t on A partitions=2 replicas=3
+client p producer on A
+client q producer on B
+mirror m from A to B
+start t in m
+produce p A/t-0 3
+until same-log A/t-0 B/t-0
+until quiet
+`
+
+const failedOverAndUsed = replicated + "stop t in m\nuntil writable B/t\nproduce q B/t-0 2\n"
+
+func TestNoLossNeedsAUsableReplica(t *testing.T) {
+	const unknown = "on no working disk of a running broker of "
+	for _, c := range []struct{ steps, loss string }{
+		{failedOverAndUsed + "fault corrupt B/t-0 offset=4\n", "2 records of B/t-0 (offsets 4-5) acknowledged, but unreadable"},
+		{failedOverAndUsed + "fault corrupt B/t-0 offset=3\n", "the batch at offset 3 is corrupt on the leader of B"},
+		{failedOverAndUsed + "fault corrupt B/t-0 offset=4 for 1s\nwait 2s\n", ""},
+		{failedOverAndUsed + "fault corrupt A/t-0 offset=0\n", ""},
+		{failedOverAndUsed + "fault disk-error b0\nfault disk-error b1\nfault disk-error b2\nwait 1m\n", unknown + "B"},
+		{replicated + "fault disk-error a0 A/t-0\nfault disk-error a1\nfault crash a2\n", unknown + "A"},
+		{replicated + "fault disk-error a0 A/t-1\nfault disk-error a1 A/t-1\nfault disk-error a2 A/t-1\n", ""},
+		{replicated + "fault disk-error a0\nwait 1m\n", ""},
+	} {
+		if text := c.steps + "expect no-loss\n"; c.loss == "" {
+			met(t, text)
+		} else {
+			wantUnmet(t, text, "expect no-loss", c.loss)
+		}
+	}
+}
+
+func TestNoLossWarnsOfATopicLeftBehind(t *testing.T) {
+	onlyT := strings.NewReplacer("start t u", "start t", "until same-log A/u B/u\n", "").Replace(twoTopics)
+	const stopped = "stop t in m\nuntil writable B/t\n"
+	for text, warns := range map[string]bool{
+		onlyT + stopped + "expect no-loss\n":     true,
+		onlyT + stopped + "expect no-loss A/u\n": true,
+		onlyT + stopped + "expect no-loss A/t\n": false,
+		onlyT + "expect no-loss\n":               false,
+		twoTopics + stopped + "expect no-loss\n": false,
+	} {
+		r := play(t, text, nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return strings.Contains(w.Problem, "A/u,") }); got != warns {
+			t.Errorf("warnings %v of\n%s", r.Warnings, text)
+		}
+	}
+}
+
+func TestNoLossTellsAPromotedClusterFromAnOldSource(t *testing.T) {
+	wantUnmet(t, failedOverAndUsed+"fault isolate A\nstart t in m\nwait 1m\nexpect no-loss\n", "expect no-loss",
+		"2 records of B/t-0 (offsets 4-5) written to a promoted cluster that is a mirror again")
+	wantUnmet(t, failedOverAndUsed+"produce p A/t-0 1\nexpect no-loss\n", "expect no-loss",
+		"1 record of A/t-0 (offset 3) written to the old source")
+}
