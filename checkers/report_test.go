@@ -26,9 +26,6 @@ var failoverReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   no records lost
-  not copied again: 2 truncated from a mirror, which still lacks them
-    A 1@0 key=7 value=2, acknowledged
-    A 2@0 key=7 value=3, acknowledged
 `, func(b *builder) { b.stopMirror(clusterB) }},
 	{"lost at the failover, and taken after it", `partition t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 4, LME 0

@@ -49,6 +49,9 @@ var authorityReports = []reportCase{
   lost: 2 not yet mirrored when the failover began
     B 1@0 key=7 value=2, acknowledged
     B 2@0 key=7 value=3, acknowledged
+  not copied again: 2 truncated from a mirror, which still lacks them
+    A 1@0 key=7 value=2, acknowledged
+    A 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
 		b.prepare(clusterA)
