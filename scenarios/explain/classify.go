@@ -196,8 +196,12 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 // violation merely by shifting the timing, and the list of findings must still explain the worst harm.
 func (c *inquiry) behindLead(ctx context.Context) []Finding {
 	r := c.run(ctx, c.design.Config)
-	lead := r.Ranked()[0]
-	if first := r.Problems()[0]; lead.Property == runner.Expectation || lead.Property == first.Property && lead.Group == first.Group {
+	ranked, problems := r.Ranked(), r.Problems()
+	if len(problems) == 0 { // the run was interrupted
+		return nil
+	}
+	lead := ranked[0]
+	if first := problems[0]; lead.Property == runner.Expectation || lead.Property == first.Property && lead.Group == first.Group {
 		return nil // the first failure is always attributed
 	}
 	occurred := c.occurred(ctx, c.design.Config, lead)
