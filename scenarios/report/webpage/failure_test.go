@@ -160,16 +160,16 @@ func TestOpensAtTheCauseInBrowser(t *testing.T) {
 	// The URL keeps the moment.
 	b.do(chromedp.Focus("#key-events summary"), chromedp.KeyEvent(kb.Enter), chromedp.Focus("#key-events p:first-of-type button"),
 		chromedp.KeyEvent(kb.Enter))
-	b.expect("#now", "^#1556 ")
+	b.expect("#now", "^#1445 ")
 	var url string
-	for !strings.Contains(url, "#event=1556&") && !t.Failed() {
+	for !strings.Contains(url, "#event=1445&") && !t.Failed() {
 		var err error
 		if url, err = chromedp.Run(b.ctx, chromedp.Evaluate[string]("location.href")); err != nil {
 			t.Fatal(url, err)
 		}
 	}
 	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(url), chromedp.WaitReady("#events tr[aria-current]"))
-	b.expect("#now", `^#1556 .*stores the last mirrored epoch \(LME\): epoch 12`)
+	b.expect("#now", `^#1445 .*t is asked to stop mirroring`)
 
 	s = stored(t, "stuck-partition.scn")
 	page, _ = render(t, s, options(t, s, ""))
