@@ -32,7 +32,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *Reporter) {
 		case serves(e.log, x):
 			keep(e.log, x)
 		case x.Status == owed.Released:
-		case c.deletedOnSource(e, x):
+		case c.deletedOnSource(e, x), belowBothStarts(e, x):
 			x.Status = owed.Deleted
 		case wasCompacted(e, x) && newest[x.Key] > x.Offset:
 			x.Dropped = nil
@@ -92,6 +92,16 @@ func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
 	}
 	theirs := c.at(e.ledger, e.part, x.Dropped.Source).Find(x.Offset, x.Record)
 	return theirs == nil || theirs.Status == owed.Deleted // the source owed it at the drop, so only a deletion can have ended the entry
+}
+
+// belowBothStarts reports whether x was copied from the source, and the log start offsets of both clusters have passed it. A mirror
+// copies such a record if the source's log starts inside a batch.
+func belowBothStarts(e replicaEvent, x *owed.Record) bool {
+	source := dropBy(e).Source
+	if source == ledger.NoCluster || x.Offset >= min(e.log.Start, lowestStart(e, source)) {
+		return false
+	}
+	return e.part.In[source].History.Has(x.Batch, func(b committed.Batch) bool { return e.ledger.Topology.Mirrors(b.Batch, x.Batch) })
 }
 
 // wasCompacted reports whether a cleaner is the reason why the leader does not serve x. It may be that of a log which this one has
