@@ -99,6 +99,7 @@ func laterSymptom() *format.Scenario {
 }
 
 func TestALaterSymptomOfAFindingIsKnown(t *testing.T) {
+	testenv.Long(t)
 	const want = "replica-that-missed-the-alignment"
 	s, d := laterSymptom(), design("aligned")
 	if v := classified(t, s, d); v.New != nil || !slices.Contains(names(v.Findings), want) {

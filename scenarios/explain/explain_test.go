@@ -77,6 +77,7 @@ func TestExplainNamesEveryFinding(t *testing.T) {
 }
 
 func TestExplainTellsTheWholeCause(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct {
 		file, revision string
 		known          bool
