@@ -272,7 +272,8 @@ func (m *reference) lookedUp(in Input) {
 	m.record.SourceEpoch = max(m.record.SourceEpoch, in.SourceEpoch)
 	m.work.lookedUp = true
 	m.work.truncateTo = m.rules.Truncate(m.view.Log, latest(in.LME, m.work.ownLME)) // KIP: truncate to the LME
-	sourceMirrors := in.SourceNumber != 0                                           // an unmodified source reports no divergence for an epoch above its own
+	// An unmodified source reports no divergence for an epoch above its own.
+	sourceMirrors := in.SourceNumber != 0
 	if m.rules.OnlyAtDivergence && hasLME && sourceMirrors && len(m.view.Tail) > 0 {
 		// Safeguard (promoted-before-the-recopy): the logs may agree beyond the LME, so leave it to verify to find where they differ.
 		m.work.truncateTo = math.MaxInt64

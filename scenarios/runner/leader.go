@@ -97,8 +97,9 @@ func checkLeader(s *format.Scenario, l *protocol.Leader) error {
 		return nil
 	}
 	return &format.InputError{Word: s.Leader,
-		Message: fmt.Sprintf("scenario %s was stored from a run with the leader %q, not this one; a file never starts a program", s.Name, s.Leader),
-		Want:    []string{"the same --leader, if you trust it", "the file without its leader line"}}
+		Message: fmt.Sprintf("scenario %s was stored from a run with the leader %q, not this one; a file never starts a program",
+			s.Name, s.Leader),
+		Want: []string{"the same --leader, if you trust it", "the file without its leader line"}}
 }
 
 // builtInOnly returns what makes a wrong line a claim about the built-in leader: its leader-side options, and a revision other than
