@@ -8,7 +8,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-func mend(w format.Wrong) (f fix) {
+func fixOfLine(w format.Wrong) (f fix) {
 	for _, s := range w.Mend {
 		f = append(f, runner.Set{Name: s.Key, Token: s.Token})
 	}
@@ -19,7 +19,7 @@ func mend(w format.Wrong) (f fix) {
 func latestFix(s *format.Scenario) fix {
 	for _, revision := range []string{"aligned", "start-stop", "add-remove"} {
 		if i := slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == revision }); i >= 0 {
-			return mend(s.Wrong[i])
+			return fixOfLine(s.Wrong[i])
 		}
 	}
 	return nil
@@ -31,7 +31,7 @@ func publishedFix(s *format.Scenario) fix { return latestFix(rootOf(s)) }
 
 // mainOptions returns the options that remove the mechanism of s: older revisions may need another one than the latest.
 func mainOptions(s *format.Scenario) (f fix) {
-	for _, line := range []fix{publishedFix(s), latestFix(s), mend(s.Wrong[0])} {
+	for _, line := range []fix{publishedFix(s), latestFix(s), fixOfLine(s.Wrong[0])} {
 		f = f.with(line[:min(len(line), 1)])
 	}
 	return f
