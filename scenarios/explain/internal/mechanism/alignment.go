@@ -95,6 +95,24 @@ func (a alignment) followsCompaction() bool {
 	return a.truncates() && a.earlier.has(kind(event.Compacted))
 }
 
+// truncatesNewerEpoch: the cluster had written records of its own in an epoch above the LME.
+func (a alignment) truncatesNewerEpoch() bool {
+	return a.hasLME() && a.earlier.has(ownWrite, func(e *event.Event) bool { return e.Batch.LeaderEpoch > a.lookup.BatchEpoch })
+}
+
+// followerHadCompacted: a replica other than the aligning leader had compacted its log, and truncated it afterwards.
+func (a alignment) followerHadCompacted() bool {
+	return a.earlier.has(kind(event.Compacted), func(e *event.Event) bool {
+		return e.Node != a.lookup.Node && a.later.has(removal, by(e.Node))
+	})
+}
+
+// waitedForSourcePartition: the partition had failed, and a user has since added partitions on the source.
+func (a alignment) waitedForSourcePartition() bool {
+	failure := a.earlier.first(stored(record.Failed))
+	return failure != nil && a.source.after(failure).has(kind(event.TopicGrown), byUser)
+}
+
 // compactsNamedBatch: before the alignment, compaction had removed records of the batch that the sentence names.
 func (s *scene) compactsNamedBatch() bool {
 	return s.alignment().earlier.has(kind(event.Compacted), covers(s.offset()))

@@ -21,6 +21,7 @@ var (
 	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
 	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
 	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
+	refusedStop    = all(violates("failover-available"), says("cannot reach its source", "refused"))
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 )
 
@@ -47,7 +48,9 @@ var evidence = map[string][]fact{
 	"transaction-of-the-log-before": {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
 
 	// Mirror states.
-	"failover-with-dead-source":      {violates("failover-available"), says("cannot reach its source", "refused")},
+	"failover-with-dead-source":      {refusedStop},
+	"stop-during-log-alignment":      {refusedStop, either(says("is LOG_ALIGNMENT"), says("is PREPARING"))},
+	"stop-during-a-recovery":         {refusedStop, says("is ULE_RECOVERY")},
 	"failed-and-never-stopped":       {stuck, failed(record.SourceDeleted)},
 	"failed-over-own-records":        {stuck, failed(record.PositionMissing)},
 	"grown-and-stopped":              {neverStarted, (*scene).addedAfterStop},
@@ -61,6 +64,7 @@ var evidence = map[string][]fact{
 	"first-mirror-over-own-records": {wipedLog, not(inAlignment(alignment.sourceLacksPartition)),
 		not((*scene).mirrorsOwnMirror), not((*scene).closesRing)},
 	"partition-added-at-the-old-source": {wipedLog, inAlignment(alignment.sourceLacksPartition)},
+	"partition-added-then-matched":      {wipedLog, inAlignment(alignment.waitedForSourcePartition)},
 	"started-both-ways":                 {wipedLog, (*scene).mirrorsOwnMirror},
 	"ring-of-three":                     {wipedLog, (*scene).closesRing},
 	"mirrored-in-a-circle":              {violates("no-loop"), (*scene).mirrorsOwnMirror},
@@ -76,6 +80,8 @@ var evidence = map[string][]fact{
 	// Compaction and retention.
 	"cut-into-a-gap":              {compactedKey},
 	"cleaned-before-the-failback": {compactedKey, says("kept a gap"), (*scene).gapFarBelowCut},
+	"gap-after-a-restart":         {compactedKey, says("kept a gap"), inAlignment(alignment.truncatesNewerEpoch)},
+	"gap-on-a-follower":           {says("replica-differs"), inAlignment(alignment.followerHadCompacted)},
 	"promoted-with-a-gap":         {compactedKey, lostKey, inAlignment(alignment.isPromoted)},
 	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
 		inAlignment(alignment.isPromoted)},
@@ -118,12 +124,13 @@ var evidence = map[string][]fact{
 	"group-that-reads-on-at-the-source": {violates("group-offset"), says("skipped"), inAlignment(alignment.keepsOffsetAboveCut)},
 
 	// The metadata sync.
-	"acl-that-changes-sides":     {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
-	"acl-outside-the-rules":      {says("removed ACL", "not in its include list")},
-	"revoked-acl-returns":        {says("added ACL", "undoing a user's newer change"), (*scene).reverseMirrorWritesACL},
-	"sync-goes-back":             {says("added ACL", "had already applied newer metadata")},
-	"late-config-sync":           {stoppedConfig},
-	"config-sync-after-failover": {stoppedConfig, (*scene).revertsUsersConfig},
-	"retention-after-failover":   {stoppedConfig, (*scene).copiesShorterRetention},
-	"promoted-without-configs":   {violates("promoted-configs")},
+	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
+	"acl-outside-the-rules":            {says("removed ACL", "not in its include list")},
+	"revoked-acl-returns":              {says("added ACL", "undoing a user's newer change"), (*scene).reverseMirrorWritesACL},
+	"sync-goes-back":                   {says("added ACL", "had already applied newer metadata")},
+	"late-config-sync":                 {stoppedConfig},
+	"config-sync-after-failover":       {stoppedConfig, (*scene).revertsUsersConfig},
+	"retention-after-failover":         {stoppedConfig, (*scene).copiesShorterRetention},
+	"partitions-synced-after-failover": {says("added partitions", "whose desired state is stopped")},
+	"promoted-without-configs":         {violates("promoted-configs")},
 }
