@@ -149,3 +149,21 @@ func TestTheFixOfAFailoverLasts(t *testing.T) {
 		}
 	}
 }
+
+var javaMethod = regexp.MustCompile("`(?:[A-Z]\\w+\\.)?([a-z]+[A-Z]\\w*)`")
+
+// A fix that names several methods can be applied in part. The evidence line of a scenario says which of them it reaches.
+func TestEveryMethodOfAFixHasAScenario(t *testing.T) {
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		methods := javaMethod.FindAllStringSubmatch(s.Fix.Text, -1)
+		if len(methods) < 2 {
+			return
+		}
+		scenarios := family(t, s)
+		for _, method := range methods {
+			if !slices.ContainsFunc(scenarios, func(x *format.Scenario) bool { return strings.Contains(x.Evidence.Text, method[1]) }) {
+				t.Errorf("the fix names %s, but neither the finding nor a variant has it as evidence", method[1])
+			}
+		}
+	})
+}

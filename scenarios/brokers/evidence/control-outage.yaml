@@ -8,13 +8,24 @@ runs:
         A/t-0 isr: "1"
         A/t-0 log: 0:k8@0
         A/t-0 offsets: start=0 lso=1 hw=1
+        A/t-1 isr: "1"
+        A/t-1 log: empty
+        A/t-1 offsets: start=0 lso=0 hw=0
+      - do: produce p A/t-1 2
+        A/t-1 log: 0-1:k8@0
+        A/t-1 offsets: start=0 lso=2 hw=2
       - do: start t in m
         B/t-0 isr: "2"
         B/t-0 log: 0:k8@0
         B/t-0 offsets: start=0 lso=1 hw=1
         B/t-0 state: MIRRORING
+        B/t-1 isr: "2"
+        B/t-1 log: 0-1:k8@0
+        B/t-1 offsets: start=0 lso=2 hw=2
+        B/t-1 state: MIRRORING
       - do: fault cut A>B
         B/t-0 state: FAILED
+        B/t-1 state: FAILED
       - do: produce p A/t-0 1
         A/t-0 log: 0-1:k8@0
         A/t-0 offsets: start=0 lso=2 hw=2
@@ -22,9 +33,24 @@ runs:
         B/t-0 log: 0-1:k8@0
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: MIRRORING
+        B/t-1 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
         B/t-0 log: 0-1:k8@0 2:reset@11
         B/t-0 offsets: start=0 lso=3 hw=3
         B/t-0 state: STOPPED
+        B/t-1 lme: '@0'
+        B/t-1 log: 0-1:k8@0 2:reset@11
+        B/t-1 offsets: start=0 lso=3 hw=3
+        B/t-1 state: STOPPED
+      - do: produce q B/t-1 1
+        B/t-1 log: 0-1:k8@0 2:reset@11 3:k9@11
+        B/t-1 offsets: start=0 lso=4 hw=4
+      - do: start t in back
+        A/t-0 log: 0-1:k8@0 2:reset@11
+        A/t-0 offsets: start=0 lso=3 hw=3
+        A/t-0 state: MIRRORING
+        A/t-1 log: 0-1:k8@0 2:reset@11 3:k9@11
+        A/t-1 offsets: start=0 lso=4 hw=4
+        A/t-1 state: MIRRORING
       - do: wait 5s
