@@ -34,7 +34,9 @@ outcome beside the model's. There are two verdicts: whether the brokers are faul
 Either one fails the command. It needs Java 17 or later. See docs/brokers.md.
 
 With --verify-fix, run a finding, its variants and controls that show that mirroring still works. The answer is fixed,
-still present, broke something else or inconclusive.
+still present, broke something else or inconclusive. It stops as soon as a failure makes the answer certain.
+
+Each result goes to stderr when it is known. Ctrl-C stops the brokers and prints the report on the runs that have ended.
 
 ` + exitStatusHelp,
 		Example: "  mirrorsim brokers two-way-patterns --kafka-home kafka\n  mirrorsim brokers --verify-fix two-way-patterns --kafka-home kafka\n" +
@@ -108,6 +110,10 @@ func (f *brokersFlags) run(ctx context.Context, scenarios []*format.Scenario, ou
 			told = time.Now()
 		}
 	}
+	f.options.Ended = func(line string) {
+		_ = bar.Clear()
+		fmt.Fprintln(diag, "mirrorsim:", line)
+	}
 	var report *brokers.Report
 	if f.finding != "" {
 		report, err = brokers.VerifyFix(ctx, scenarios[0], f.options)
@@ -115,6 +121,9 @@ func (f *brokersFlags) run(ctx context.Context, scenarios []*format.Scenario, ou
 		report, err = brokers.Run(ctx, scenarios, f.options)
 	}
 	_ = bar.Finish()
+	if report != nil {
+		printReport(out, asJSON, report, report.Text(f.verbose || report.Fix == nil && len(report.Runs) == 1))
+	}
 	switch {
 	case err != nil && ctx.Err() != nil:
 		fmt.Fprintln(diag, "mirrorsim: interrupted; the brokers have been stopped")
@@ -122,6 +131,5 @@ func (f *brokersFlags) run(ctx context.Context, scenarios []*format.Scenario, ou
 	case err != nil:
 		return err
 	}
-	printReport(out, asJSON, report, report.Text(f.verbose || len(report.Runs) == 1))
 	return exitWith(report.Exit)
 }

@@ -12,6 +12,8 @@ type Report struct {
 	Exit   int      `json:"exit"`  // 1 if brokers are faulty or the model differs, else 4 if a run is inconclusive, else 0
 	Runs   []Result `json:"runs"`
 	Fix    *Fix     `json:"fix,omitempty"` // set by VerifyFix, whose verdict then decides Exit
+	// Unfinished counts the runs that are not in Runs, because of an interruption, an error or an answer that was already certain.
+	Unfinished int `json:"unfinished,omitempty"`
 }
 
 // Result is one run of one scenario.
@@ -29,6 +31,8 @@ type Result struct {
 	Clusters    string   `json:"clusters"`               // the brokers' directory under Options.Keep
 	Prefix      string   `json:"prefix"`                 // of the run's topics, mirrors and groups there
 	Steps       []Step   `json:"steps"`
+
+	initial outcome.Facts // before the first step
 }
 
 // Step is the facts at the quiet point after an action, such as "B/t-0 state": "STOPPED".
@@ -49,6 +53,7 @@ func newResult(r *drive.Run, clusters string) Result {
 	c := r.Compare(r.Actual)
 	res := Result{Scenario: r.Scenario.Name, Brokers: passed, Model: modelVerdict(c), Reproduced: c.Reproduced, Listed: c.Listed,
 		Doubts: c.Doubts, Faults: r.LostStops(r.Actual), Clusters: clusters, Prefix: r.Prefix, Steps: make([]Step, len(r.Actual))}
+	res.initial = r.Initial
 	for i, facts := range r.Actual {
 		res.Steps[i] = Step{Do: string(r.Steps[i].Do.AppendText(nil)), Brokers: facts, Model: c.Trace[i]}
 		if i == c.Agreed {
@@ -87,6 +92,19 @@ func modelVerdict(c outcome.Comparison) string {
 		return inconclusive
 	}
 	return agrees
+}
+
+// reportOf returns the report on those of the runs that have a result, in the order of the runs, and then on others.
+func reportOf(runs []*drive.Run, results map[*drive.Run]Result, others []Result) *Report {
+	kafka, list := "", []Result{}
+	for _, r := range runs {
+		if res, ended := results[r]; ended {
+			kafka, list = r.Kafka, append(list, res)
+		}
+	}
+	report := newReport(kafka, append(list, others...))
+	report.Unfinished = len(runs) - len(results)
+	return report
 }
 
 func newReport(kafka string, results []Result) *Report {

@@ -17,18 +17,13 @@ func (r *Report) Text(verbose bool) string {
 	brokers, model := map[string]int{}, map[string]int{}
 	fmt.Fprintf(&out, "Kafka %s\n\n", cmp.Or(r.Kafka, "was not started"))
 	if r.Fix != nil {
-		for i, c := range r.Fix.Checks {
-			fmt.Fprintln(&out, strings.TrimSuffix(fmt.Sprintf("%s %s: %s: %s", c.Role, c.Scenario, c.Verdict, c.Reason), ": "))
-			if i < len(r.Runs) && (verbose || c.Verdict == broken || c.Verdict == inconclusive) {
-				printSteps(&out, r.Runs[i].Steps)
-			}
-		}
-		return fmt.Sprintf("%s\n%s (%s): %s\n  %s\n", &out, r.Fix.Finding, strings.Join(r.Fix.Options, ", "), r.Fix.Verdict, r.Fix.Reason)
+		r.printFix(&out, verbose)
+		return out.String()
 	}
 	for _, run := range r.Runs {
 		brokers[run.Brokers]++
 		model[run.Model]++
-		fmt.Fprintf(&out, "%s: brokers %s, model %s\n", run.Scenario, run.Brokers, strings.Replace(run.Model, listed, "differs as listed", 1))
+		fmt.Fprintln(&out, run.heading())
 		list := func(label string, lines []string) {
 			for _, line := range lines {
 				fmt.Fprintf(&out, "  %s: %s\n", label, line)
@@ -42,22 +37,49 @@ func (r *Report) Text(verbose bool) string {
 		list("not judged", run.Doubts)
 		list("warning", run.Warnings)
 		if verbose || run.Model == differs {
-			printSteps(&out, run.Steps)
+			printSteps(&out, run)
 		}
 	}
 	fmt.Fprintf(&out, "\nBrokers: %d passed, %d faulty, %d inconclusive\nModel:   %d agreed, %d differed as listed, %d differed, %d inconclusive\n",
 		brokers[passed], brokers[faulty], brokers[inconclusive], model[agrees], model[listed], model[differs], model[inconclusive])
+	if r.Unfinished > 0 {
+		fmt.Fprintf(&out, "Not finished: %d of %d runs\n", r.Unfinished, r.Unfinished+len(r.Runs))
+	}
 	return out.String()
 }
 
+func (r *Result) heading() string {
+	return fmt.Sprintf("%s: brokers %s, model %s", r.Scenario, r.Brokers, strings.Replace(r.Model, listed, "differs as listed", 1))
+}
+
+func (c *Check) heading() string {
+	return strings.TrimSuffix(fmt.Sprintf("%s %s: %s: %s", c.Role, c.Scenario, c.Verdict, c.Reason), ": ")
+}
+
+func (r *Report) printFix(out io.Writer, verbose bool) {
+	f := r.Fix
+	for i, c := range f.Checks {
+		fmt.Fprintln(out, c.heading())
+		if i < len(r.Runs) && (verbose || c.Verdict == broken || c.Verdict == inconclusive) {
+			printSteps(out, r.Runs[i])
+		}
+	}
+	fmt.Fprintf(out, "\n%s (%s): %s\n  %s\n", f.Finding, strings.Join(f.Options, ", "), f.Verdict, f.Reason)
+	if len(f.Untested) > 0 {
+		fmt.Fprintf(out, "Not tested:\n  %s\n", strings.Join(f.Untested, "\n  "))
+	}
+}
+
 // printSteps prints what each step changed on either side.
-func printSteps(out io.Writer, steps []Step) {
+func printSteps(out io.Writer, run Result) {
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "\n  \tBROKERS\tMODEL\t")
 	var before Step
-	for _, s := range steps {
+	led := run.initial.Led()
+	for _, s := range run.Steps {
 		fmt.Fprintf(table, "  %s\t\t\t\n", s.Do)
+		led = printLeaderless(table, led, s)
 		names := slices.Concat(outcome.Facts(before.Brokers).Lasting().Changed(s.Brokers), outcome.Facts(before.Model).Lasting().Changed(s.Model), s.Differing)
 		slices.Sort(names)
 		for _, name := range slices.Compact(names) {
@@ -73,4 +95,18 @@ func printSteps(out io.Writer, steps []Step) {
 	for line := range strings.SplitSeq(text.String(), "\n") {
 		fmt.Fprintln(out, strings.TrimRight(line, " "))
 	}
+}
+
+// printLeaderless adds a row for each partition that has had a leader, and lacks one on either side. Such a partition has no facts,
+// so a lasting outage would not show otherwise. It returns the partitions that have had a leader after s.
+func printLeaderless(table io.Writer, led []string, s Step) []string {
+	brokers, model := outcome.Facts(s.Brokers).Led(), outcome.Facts(s.Model).Led()
+	word := map[bool]string{true: "elected", false: "none"}
+	for _, tp := range led {
+		onBrokers, inModel := slices.Contains(brokers, tp), slices.Contains(model, tp)
+		if !onBrokers || !inModel {
+			fmt.Fprintf(table, "      %s leader\t%s\t%s\t\n", tp, word[onBrokers], word[inModel])
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(led, brokers, model))))
 }

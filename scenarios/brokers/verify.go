@@ -3,16 +3,12 @@ package brokers
 import (
 	"cmp"
 	"context"
-	"embed"
 	"fmt"
 	"slices"
 	"strings"
 
-	"mirrorsim/scenarios/catalogue"
-	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/brokers/drive"
-	"mirrorsim/scenarios/internal/brokers/outcome"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -23,6 +19,8 @@ type Fix struct {
 	Verdict string   `json:"verdict"` // fixed, still present, broke something else or inconclusive
 	Reason  string   `json:"reason"`
 	Checks  []Check  `json:"checks"` // one for each of Report.Runs, and then the scenarios that were not run
+	// Untested says what the verdict "fixed" does not cover.
+	Untested []string `json:"untested,omitempty"`
 }
 
 // Check is what one scenario says about a fix.
@@ -38,88 +36,110 @@ const (
 	subject, variant, control      = "finding", "variant", "control"
 )
 
-// controls show that mirroring still works. One with set lines applies only to a fix that has those options.
-//
-//go:embed control-*.scn
-var controls embed.FS
-
-// VerifyFix reports whether a Kafka build has fixed a finding. It runs the finding, every finding with the same fix and the controls.
-// Options.Sets names further changes in the build; Protocol and Seeds are not used. Errors are as for Run.
+// VerifyFix reports whether a Kafka build has fixed a finding. It runs the finding, the variants of its root cause and the controls,
+// and stops once a failure makes the answer certain. Options.Sets names further changes in the build; Protocol and Seeds are not used.
+// Errors are as for Run.
 func VerifyFix(ctx context.Context, finding *format.Scenario, o Options) (*Report, error) {
-	fix, runs, err := o.planFix(finding)
-	report := newReport("", []Result{})
-	if err == nil && len(runs) > 0 {
-		report, err = o.start(ctx, runs)
-	}
+	v, err := o.planFix(finding)
 	if err != nil {
 		return nil, err
 	}
-	return fix.judge(report, runs), nil
+	return v.execute(ctx, &o)
 }
 
-func (o Options) planFix(finding *format.Scenario) (fix *Fix, runs []*drive.Run, err error) {
-	options, flawed := outcome.FixOf(finding)
-	if options == nil {
-		return nil, nil, fmt.Errorf("%s names no fix: give a finding from FINDINGS.md", finding.Name)
+func (v *verification) execute(ctx context.Context, o *Options) (*Report, error) {
+	runs := v.runs()
+	if len(runs) == 0 {
+		return v.report(nil), nil
 	}
-	fix = &Fix{Finding: finding.Name, Options: words(options)}
-	o.Protocol, o.Seeds, o.Sets = "", nil, slices.Concat(fix.Options, o.Sets)
-	scenarios, roles := fix.scenarios(finding)
-	for i, s := range scenarios {
-		c := Check{Scenario: s.Name, Role: roles[i], Verdict: notRun}
-		more, err := o.plan([]*format.Scenario{s})
-		if err != nil && c.Role != variant {
-			return nil, nil, err
-		} else if err != nil {
-			c.Reason = strings.NewReplacer("scenario "+s.Name+" cannot run on brokers:\n  ", "", "\n  ", "; ").Replace(err.Error())
-		} else if m := more[0].Model; len(m.Violated) > 0 {
-			c.Verdict, c.Reason = inconclusive, "even with the fix, the model violates "+m.Worst
-		} else if m.Rivals = flawed; c.Role != control && !m.ShowsFlaw() {
-			c.Reason = "when its steps run one at a time, the flaw does not occur or cannot be seen from outside"
-		} else {
-			fix.Checks, runs = slices.Insert(fix.Checks, len(runs), slices.Repeat([]Check{c}, len(more))...), append(runs, more...)
-			continue
-		}
-		if fix.Checks = append(fix.Checks, c); c.Role == subject {
-			break
-		}
+	results, err := o.execute(ctx, runs, func(r *drive.Run, res Result) bool {
+		t := v.trials[slices.IndexFunc(v.trials, func(t *trial) bool { return t.run == r })]
+		t.Verdict, t.Reason = check(r, res, t.Role)
+		o.log(t.heading())
+		return v.certain()
+	})
+	if len(results) == 0 {
+		return nil, err
 	}
-	return fix, runs, nil
+	return v.report(results), err
 }
 
-func (f *Fix) scenarios(finding *format.Scenario) (list []*format.Scenario, roles []string) {
-	list, roles = append(list, finding), append(roles, subject)
-	for _, file := range append(findings.All(), catalogue.FilesIn(controls, "brokers")...) {
-		s, _ := file.Scenario() // it is part of the program
-		if options, _ := outcome.FixOf(s); s.Name != f.Finding && slices.Equal(words(options), f.Options) {
-			list, roles = append(list, s), append(roles, variant)
-		} else if s.Finding == nil && !slices.ContainsFunc(s.Sets, func(o format.Set) bool { return !slices.Contains(f.Options, o.Key+"="+o.Token) }) {
-			list, roles = append(list, s), append(roles, control)
+// find returns the first trial with the verdict and the role, or nil. An empty role stands for any.
+func (v *verification) find(role, verdict string) *trial {
+	for _, t := range v.trials {
+		if t.Verdict == verdict && t.Role == cmp.Or(role, t.Role) {
+			return t
 		}
 	}
-	return list, roles
+	return nil
 }
 
-// judge adds the verdict to the report. The finding's own failure decides; then any breakage, a variant's failure, and any doubt.
-func (f *Fix) judge(report *Report, runs []*drive.Run) *Report {
-	for i, r := range runs {
-		f.Checks[i].Verdict, f.Checks[i].Reason = check(r, report.Runs[i], f.Checks[i].Role)
+// failure returns the trial that rules out "fixed", or nil. The finding's own failure comes first; then any breakage, and a variant's.
+func (v *verification) failure() *trial {
+	return cmp.Or(v.find(subject, present), v.find(control, broken), v.find("", broken), v.find("", present))
+}
+
+// certain reports whether the remaining runs can be skipped. Other failures wait for the finding itself, so that a build
+// without the fix always gets the same answer.
+func (v *verification) certain() bool {
+	return v.find(subject, present) != nil || v.failure() != nil && v.find(subject, pending) == nil
+}
+
+// report returns the verdict, given the results of the runs that have ended.
+func (v *verification) report(results map[*drive.Run]Result) *Report {
+	report := reportOf(v.runs(), results, nil)
+	f := &Fix{Finding: v.finding, Options: v.options}
+	report.Fix = f
+	failure := v.failure()
+	doubt := cmp.Or(v.find("", inconclusive), v.find(subject, notRun))
+	skipped := "the command was stopped"
+	switch {
+	case failure != nil:
+		f.Verdict, f.Reason = failure.Verdict, failure.Scenario+": "+failure.Reason
+		report.Exit = 1
+	case doubt != nil:
+		f.Verdict, f.Reason = inconclusive, doubt.Scenario+": "+doubt.Reason
+		report.Exit = 4
+	case report.Unfinished > 0:
+		f.Verdict, f.Reason = inconclusive, fmt.Sprintf("%d runs passed, but %d did not finish", len(results), report.Unfinished)
+		report.Exit = 4
+	default:
+		f.Verdict, f.Reason = fixed, fmt.Sprintf("%d runs match the model with the fix", len(results))
+		f.Untested = v.untested()
+		report.Exit = 0
 	}
-	f.Verdict, f.Reason = fixed, fmt.Sprintf("%d runs match the model with the fix; variants not run: %d", len(runs), len(f.Checks)-len(runs))
-	for _, rule := range [][3]string{{subject, present, present}, {control, broken, broken}, {"", broken, broken}, {"", present, present},
-		{"", inconclusive, inconclusive}, {subject, notRun, inconclusive}} {
-		if i := slices.IndexFunc(f.Checks, func(c Check) bool { return c.Role == cmp.Or(rule[0], c.Role) && c.Verdict == rule[1] }); i >= 0 {
-			f.Verdict, f.Reason = rule[2], f.Checks[i].Scenario+": "+f.Checks[i].Reason
-			break
+	if v.certain() {
+		skipped = "the answer was already certain"
+	}
+	var rest []Check
+	for _, t := range v.trials {
+		switch {
+		case t.run == nil:
+			rest = append(rest, t.Check)
+		case t.Verdict == pending:
+			rest = append(rest, Check{Scenario: t.Scenario, Role: t.Role, Verdict: notRun, Reason: skipped})
+		default:
+			f.Checks = append(f.Checks, t.Check)
 		}
 	}
-	for i := 0; f.Verdict == fixed && i < len(runs[0].Rivals); i++ {
-		if o := runs[0].Rivals[i : i+1]; !slices.ContainsFunc(runs, func(r *drive.Run) bool { return r.Matching(o, r.Actual) == nil }) {
-			f.Reason += "; no run rules out " + words(o)[0]
-		}
-	}
-	report.Fix, report.Exit = f, map[string]int{present: 1, broken: 1, inconclusive: 4}[f.Verdict]
+	f.Checks = append(f.Checks, rest...)
 	return report
+}
+
+// untested lists the ways in which a build that passed every run may still lack a part of the fix.
+func (v *verification) untested() (list []string) {
+	for _, t := range v.trials {
+		if t.run == nil {
+			list = append(list, fmt.Sprintf("the variant %s: %s", t.Scenario, t.title))
+		}
+	}
+	for _, flaw := range v.flaws {
+		differs := func(r *drive.Run) bool { return r.Matching([]runner.Set{flaw}, r.Actual) == nil }
+		if !slices.ContainsFunc(v.runs(), differs) {
+			list = append(list, fmt.Sprintf("the option %s: every run would look the same with %s=%s", flaw.Name, flaw.Name, flaw.Token))
+		}
+	}
+	return append(list, "races, and faults in the middle of a step: the steps ran one at a time, on a few records")
 }
 
 func check(r *drive.Run, res Result, role string) (verdict, reason string) {

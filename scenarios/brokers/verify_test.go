@@ -1,9 +1,12 @@
 package brokers
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -54,26 +57,73 @@ func without(facts string) build {
 	}
 }
 
-func finding(name string) *format.Scenario { return must(must(findings.Find(name)).Scenario()) }
-
-func verify(fix *Fix, runs []*drive.Run, b build) *Report {
-	for _, r := range runs {
-		b(r)
+func refusesFailbackOf(tp string) build {
+	return func(r *drive.Run) {
+		for _, facts := range r.Actual {
+			if facts[tp+" state"] == "MIRRORING" {
+				facts[tp+" state"] = "FAILED"
+			}
+		}
 	}
-	return fix.judge(reportOn(runs...), runs)
 }
 
-func plannedFix(t *testing.T, name string) (*Fix, []*drive.Run) {
+// recopies wipes the log at a failback, but stores and reports the right LME.
+func recopies(r *drive.Run) {
+	right := r.Actual
+	simulated(nil, "marker=none")(r)
+	for i, facts := range right {
+		facts["A/t-0 log"] = r.Actual[i]["A/t-0 log"]
+	}
+	r.Actual = right
+}
+
+func finding(name string) *format.Scenario { return must(must(findings.Find(name)).Scenario()) }
+
+// driverOf completes the runs of a batch one after another, as b would.
+func driverOf(b build) driver {
+	return func(ctx context.Context, batch *drive.Batch, _ string, o drive.Observer) error {
+		for _, r := range batch.Runs {
+			if b(r); ctx.Err() == nil {
+				o.Ended(r)
+			}
+		}
+		return nil
+	}
+}
+
+func plannedFix(t *testing.T, name string) *verification {
 	t.Helper()
-	fix, runs, err := Options{}.planFix(finding(name))
+	v, err := Options{}.planFix(finding(name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return fix, runs
+	return v
+}
+
+// fresh returns a copy of v in which no run has ended. The copies share their predictions, which are slow to make.
+func (v *verification) fresh() *verification {
+	c := *v
+	c.trials = nil
+	for _, t := range v.trials {
+		c.trials = append(c.trials, new(*t))
+	}
+	return &c
+}
+
+func verify(t *testing.T, v *verification, b build) *Report {
+	t.Helper()
+	return must(v.fresh().execute(t.Context(), &Options{driver: driverOf(b)}))
+}
+
+// recorded is the July prototype, as the evidence of a finding shows it.
+func recorded(r *drive.Run) {
+	evidence := must(outcome.ParseEvidence(must(os.ReadFile("../findings/evidence/" + r.Scenario.Name + ".yaml"))))
+	usual := slices.MaxFunc(evidence.Runs, func(a, b outcome.Run) int { return a.Count - b.Count })
+	r.Actual, r.Faults, r.Err = must(usual.Trace(r.Script)), nil, nil
 }
 
 func TestFixVerdicts(t *testing.T) {
-	fix, runs := plannedFix(t, "retention-after-failover")
+	v := plannedFix(t, "retention-after-failover")
 	const skip = "stopped-sync=skip"
 	unpatched, patched := simulated(nil, july...), simulated(nil, append(july, skip)...)
 	for _, test := range []struct {
@@ -83,7 +133,7 @@ func TestFixVerdicts(t *testing.T) {
 		exit            int
 	}{
 		{"unpatched", unpatched, present, "retention-after-failover: after `config t on A retention.ms=1000`, B/t retention.ms is 1000", 1},
-		{"patched", patched, fixed, "variants not run", 0},
+		{"patched", patched, fixed, "runs match the model", 0},
 		{"later code", simulated(nil), fixed, "", 0},
 		{"half a fix", patched.except("source-deleted", unpatched), present, "source-deleted-after-failover: ", 1},
 		{"fault in a control", patched.except("control-outage", func(r *drive.Run) { r.Faults = []drive.Fault{{Message: "lost-write"}} }), broken, "lost-write", 1},
@@ -91,8 +141,8 @@ func TestFixVerdicts(t *testing.T) {
 		{"finding not judged", patched.except("retention", func(r *drive.Run) { r.Err = errors.New("no leader") }), inconclusive, "no leader", 4},
 		{"unknown behavior", patched.except("retention", without("B/t-0 isr")), inconclusive, "does not match either", 4},
 	} {
-		report := verify(fix, runs, test.build)
-		if fix.Verdict != test.verdict || !strings.Contains(fix.Reason, test.reason) || report.Exit != test.exit {
+		report := verify(t, v, test.build)
+		if fix := report.Fix; fix.Verdict != test.verdict || !strings.Contains(fix.Reason, test.reason) || report.Exit != test.exit {
 			t.Errorf("%s: exit %d:\n%s", test.name, report.Exit, report.Text(false))
 		}
 	}
@@ -100,39 +150,126 @@ func TestFixVerdicts(t *testing.T) {
 
 func TestControlsDetectARemovedFeature(t *testing.T) {
 	testenv.Long(t)
-	fix, runs := plannedFix(t, "retention-after-failover")
+	v := plannedFix(t, "retention-after-failover")
 	for want, b := range map[string]build{
-		"control-topic-sync: after `start":       simulated(func(m *format.Mirror) { m.ExcludeConfigs = []string{".*"} }),
-		"control-offset-sync":                    simulated(func(m *format.Mirror) { m.NoGroups = []string{".*"} }),
-		"control-discovery":                      simulated(func(m *format.Mirror) { m.Include = nil }),
-		"control-topic-sync: after `create-part": simulated(nil).except("", without("B/t-1")),
-		"control-topic-sync: after `delete":      simulated(nil, "source-deleted=stay"),
-		"control-failback":                       simulated(nil, "marker=none"),
-		"control-transactions":                   simulated(nil, "open-transactions=leave"),
-		"control-outage":                         simulated(nil).except("control-outage", simulated(nil, "failure-state=in-place")),
+		"control-topic-sync: after `start":          simulated(func(m *format.Mirror) { m.ExcludeConfigs = []string{".*"} }),
+		"control-offset-sync":                       simulated(func(m *format.Mirror) { m.NoGroups = []string{".*"} }),
+		"control-discovery":                         simulated(func(m *format.Mirror) { m.Include = nil }),
+		"control-topic-sync: after `create-part":    simulated(nil).except("control-topic-sync", without("B/t-1")),
+		"control-failback: after `start t in back":  simulated(nil).except("control-failback", refusesFailbackOf("A/t-2")),
+		"control-no-recopy: after `start t in back": simulated(nil).except("control-no-recopy", recopies),
+		"control-topic-sync: after `delete":         simulated(nil, "source-deleted=stay"),
+		"control-failback":                          simulated(nil, "marker=none"),
+		"control-transactions":                      simulated(nil, "open-transactions=leave"),
+		"control-outage":                            simulated(nil).except("control-outage", simulated(nil, "failure-state=in-place")),
 	} {
-		if report := verify(fix, runs, b); fix.Verdict != broken || !strings.HasPrefix(fix.Reason, want) || report.Exit != 1 {
+		report := verify(t, v, b)
+		if report.Fix.Verdict != broken || !strings.HasPrefix(report.Fix.Reason, want) || report.Exit != 1 {
 			t.Errorf("want %s to be broken:\n%s", want, report.Text(false))
 		}
 	}
 }
 
-func TestVariantsThatCannotRunAreNamed(t *testing.T) {
-	fix, runs := plannedFix(t, "stop-that-runs-again")
-	text := verify(fix, runs, simulated(nil, fix.Options...)).Text(false)
-	if fix.Verdict != fixed || !strings.Contains(text, "variant own-epoch-recorded: not run: line ") || !strings.Contains(fix.Reason, "variants not run: 1") {
+func TestFixedListsWhatItDidNotTest(t *testing.T) {
+	v := plannedFix(t, "stop-that-runs-again")
+	text := verify(t, v, simulated(nil, v.options...)).Text(false)
+	_, untested, _ := strings.Cut(text, "): fixed\n")
+	for _, want := range []string{"the variant own-epoch-recorded: " + finding("own-epoch-recorded").Title.Text, "races"} {
+		if !strings.Contains(untested, want) || !strings.Contains(text, "variant own-epoch-recorded: not run: line ") {
+			t.Errorf("want %q among the untested:\n%s", want, text)
+		}
+	}
+}
+
+func TestVariantsNeedTheSamePatch(t *testing.T) {
+	for _, test := range []struct {
+		finding, other string
+		want           bool
+	}{
+		{"cut-into-a-gap", "gap-after-a-restart", true},
+		{"gap-on-a-follower", "cut-into-a-gap", true},
+		{"partition-added-at-the-old-source", "partition-added-then-matched", true},
+		{"cut-into-a-gap", "source-that-begins-below", false},
+		{"removed-replica-is-elected", "min-isr-changed-without-a-leader", false},
+	} {
+		isOther := func(s *format.Scenario) bool { return s.Name == test.other }
+		if got := slices.ContainsFunc(variantsOf(finding(test.finding)), isOther); got != test.want {
+			t.Errorf("%s is a variant of %s: %v, want %v", test.other, test.finding, got, test.want)
+		}
+	}
+}
+
+// Each build has the whole fix, except in the one code path that a variant reaches.
+func TestAFixOfSomeCodePathsIsStillPresent(t *testing.T) {
+	testenv.Long(t)
+	for name, paths := range map[string]map[string]string{
+		"cut-into-a-gap":                    {"gap-after-a-restart": "divergence=truncate", "gap-on-a-follower": "divergence=truncate"},
+		"partition-added-at-the-old-source": {"partition-added-then-matched": "lookup-missing=minus-one source-lacks=keep-log"},
+	} {
+		v := plannedFix(t, name)
+		whole := slices.Concat(july, v.options)
+		for path, lacking := range paths {
+			partial := simulated(nil, slices.Concat(whole, strings.Fields(lacking))...)
+			report := verify(t, v, simulated(nil, whole...).except(path, partial))
+			if report.Fix.Verdict != present || !strings.HasPrefix(report.Fix.Reason, path) {
+				t.Errorf("without the fix in %s:\n%s", path, report.Text(false))
+			}
+		}
+	}
+}
+
+func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
+	var lines []string
+	o := &Options{driver: driverOf(simulated(nil, july...)), Ended: func(line string) { lines = append(lines, line) }}
+	report := must(plannedFix(t, "retention-after-failover").execute(t.Context(), o))
+	if len(lines) != 1 || !strings.HasPrefix(lines[0], "finding retention-after-failover: still present: ") {
+		t.Errorf("printed %q", lines)
+	}
+	text := report.Text(false)
+	if report.Exit != 1 || len(report.Runs) != 1 || !strings.Contains(text, "control-outage: not run: the answer was already certain") {
+		t.Error(text)
+	}
+}
+
+func TestAnInterruptionKeepsTheResultsAndIsNoPass(t *testing.T) {
+	interrupted := func(run func(context.Context, Options) (*Report, error)) *Report {
+		ctx, interrupt := context.WithCancel(t.Context())
+		defer interrupt()
+		report, err := run(ctx, Options{driver: driverOf(simulated(nil)), Ended: func(string) { interrupt() }})
+		if !errors.Is(err, context.Canceled) || report == nil || len(report.Runs) != 1 || report.Exit != 4 {
+			t.Fatalf("error %v, report %+v", err, report)
+		}
+		return report
+	}
+	report := interrupted(func(ctx context.Context, o Options) (*Report, error) {
+		return VerifyFix(ctx, finding("retention-after-failover"), o)
+	})
+	if f := report.Fix; f.Verdict != inconclusive || f.Checks[0].Verdict != passed || f.Checks[1].Verdict != notRun {
+		t.Error(report.Text(false))
+	}
+	report = interrupted(func(ctx context.Context, o Options) (*Report, error) {
+		return Run(ctx, load("testdata/failback.scn", "testdata/failback-of-two-partitions.scn"), o)
+	})
+	if text := report.Text(false); !strings.Contains(text, "failback: brokers passed") || !strings.Contains(text, "Not finished: 1 of 2 runs") {
+		t.Error(text)
+	}
+}
+
+func TestAPartitionWithoutALeaderIsShown(t *testing.T) {
+	report := must(Run(t.Context(), []*format.Scenario{finding("min-isr-changed-without-a-leader")}, Options{driver: driverOf(simulated(nil))}))
+	if text := report.Text(true); !regexp.MustCompile(`fault heal a1\n +A/t-0 leader +none +none\n`).MatchString(text) {
 		t.Error(text)
 	}
 }
 
 func TestAListedDifferenceIsNotAFix(t *testing.T) {
-	fix, runs := plannedFix(t, "two-way-patterns")
-	report := verify(fix, runs, simulated(nil, "discovery=skip-copies").except("control-outage", func(r *drive.Run) {
-		r.Actual = r.Actual[:2]
-		delete(r.Actual[1], "B/t-0 state")
-		r.Actual[1]["B/t-0 log"], r.Actual[1]["B/t-0 offsets"] = "empty", "start=0 lso=0 hw=0"
+	v := plannedFix(t, "two-way-patterns")
+	report := verify(t, v, simulated(nil, "discovery=skip-copies").except("control-outage", func(r *drive.Run) {
+		r.Actual = r.Actual[:3]
+		delete(r.Actual[2], "B/t-0 state")
+		r.Actual[2]["B/t-0 log"], r.Actual[2]["B/t-0 offsets"] = "empty", "start=0 lso=0 hw=0"
 	}))
-	if fix.Verdict != inconclusive || !strings.Contains(fix.Reason, "race: a new copy stays in UNKNOWN") {
+	if fix := report.Fix; fix.Verdict != inconclusive || !strings.Contains(fix.Reason, "race: a new copy stays in UNKNOWN") {
 		t.Error(report.Text(false))
 	}
 }
@@ -158,15 +295,11 @@ func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 		}
 		t.Run(file.Name, func(t *testing.T) {
 			t.Parallel()
-			fix, runs := plannedFix(t, file.Name)
-			patched := simulated(nil, slices.Concat(july, fix.Options)...)
-			if report := verify(fix, runs, patched); fix.Verdict != fixed {
+			v := plannedFix(t, file.Name)
+			if report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...)); report.Fix.Verdict != fixed {
 				t.Fatalf("with the fix:\n%s", report.Text(false))
 			}
-			evidence := must(outcome.ParseEvidence(must(os.ReadFile("../findings/evidence/" + file.Name + ".yaml"))))
-			usual := slices.MaxFunc(evidence.Runs, func(a, b outcome.Run) int { return a.Count - b.Count })
-			runs[0].Actual = must(usual.Trace(runs[0].Script))
-			if report := fix.judge(reportOn(runs[0]), runs[:1]); fix.Verdict != present {
+			if report := verify(t, v, recorded); report.Fix.Verdict != present {
 				t.Errorf("as recorded:\n%s", report.Text(true))
 			}
 		})
@@ -174,8 +307,8 @@ func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 }
 
 func TestPrototypePassesTheControls(t *testing.T) {
-	for _, entry := range must(os.ReadDir("evidence")) {
-		if report := reportOn(replay(t, "evidence/"+entry.Name())...); report.Exit != 0 {
+	for _, path := range append(must(filepath.Glob("evidence/*")), "testdata/failback-of-two-partitions.yaml") {
+		if report := reportOn(replay(t, path)...); report.Exit != 0 {
 			t.Error(report.Text(true))
 		}
 	}

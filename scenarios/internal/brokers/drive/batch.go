@@ -104,9 +104,14 @@ func (r *Run) needOf(c format.Cluster) need {
 
 func defaultMinISR(brokers int) int { return (&format.Topic{Replicas: brokers}).MinInSync() }
 
+// Observer is told how a batch advances. Its functions are called concurrently.
+type Observer struct {
+	Stepped func()     // after each step of a run
+	Ended   func(*Run) // once a run is judged or has broken off; never for a run that ctx has cut short
+}
+
 // Run starts the clusters in dir, completes every run and stops the clusters. The error is for clusters that did not start.
-// Progress is called concurrently, after each step.
-func (b *Batch) Run(ctx context.Context, kafka *cluster.Kafka, dir string, progress func()) error {
+func (b *Batch) Run(ctx context.Context, kafka *cluster.Kafka, dir string, o Observer) error {
 	sites := map[string]*site{}
 	var started sync.WaitGroup
 	errs := make([]error, len(b.needs))
@@ -116,28 +121,23 @@ func (b *Batch) Run(ctx context.Context, kafka *cluster.Kafka, dir string, progr
 		defer s.close()
 		started.Go(func() { errs[i] = s.start(ctx, kafka, filepath.Join(dir, name), b.needs[name]) })
 	}
-	if started.Wait(); errors.Join(errs...) != nil {
-		return errors.Join(errs...)
+	started.Wait()
+	if err := errors.Join(errs...); err != nil {
+		return err
 	}
+	var ended sync.WaitGroup
 	for i, r := range b.Runs {
 		r.begin(sites, fmt.Sprintf("r%d-", i+1))
-		defer r.closeConsumers()
+		ended.Go(func() {
+			defer r.closeConsumers()
+			if r.Err = r.runSteps(ctx, o.Stepped); r.Err == nil {
+				r.Err = r.judge(ctx)
+			}
+			if ctx.Err() == nil {
+				o.Ended(r)
+			}
+		})
 	}
-	b.each(func(r *Run) error { return r.runSteps(ctx, progress) })
-	for _, s := range sites {
-		s.finalStates = sync.OnceValues(func() ([]description, error) { return s.describe(ctx) })
-	}
-	b.each(func(r *Run) error { return r.judge(ctx) })
+	ended.Wait()
 	return nil
-}
-
-// each calls f concurrently for the runs that have not broken off.
-func (b *Batch) each(f func(*Run) error) {
-	var done sync.WaitGroup
-	for _, r := range b.Runs {
-		if r.Err == nil {
-			done.Go(func() { r.Err = f(r) })
-		}
-	}
-	done.Wait()
 }

@@ -23,6 +23,7 @@ type Fault struct{ Kind, Message string }
 // judge reads everything back, and has the outside view and the audit check it. Neither uses the model's prediction.
 func (r *Run) judge(ctx context.Context) error {
 	h := r.history
+	r.described = map[*site][]description{}
 	for _, c := range r.Scenario.Clusters {
 		h.add(h.admin(c.Name), event.Event{Kind: event.ClusterRead, Sequence: 1})
 	}
@@ -109,7 +110,7 @@ func (r *Run) readMirror(ctx context.Context, tp format.TP, s *snapshot, add fun
 	if s.State == record.Unknown {
 		return nil
 	}
-	list, err := s.where.site.finalStates()
+	list, err := r.finalStates(ctx, s.where.site)
 	want, asked := r.desired[on{tp.Topic, tp.Cluster}]
 	i := slices.IndexFunc(list, func(d description) bool {
 		return d.Topic == s.where.topic && d.Partition == s.where.Partition && (!asked || d.Mirror == r.name(want.mirror))
@@ -136,6 +137,14 @@ func (r *Run) readMirror(ctx context.Context, tp format.TP, s *snapshot, add fun
 		return err
 	}
 	return r.audit(ctx, tp.String()+" and its source", source.dir(source.Leader), s.where.dir(s.where.Leader), state == record.Mirroring)
+}
+
+// finalStates asks the mirror tool once for each cluster, because every call starts a JVM.
+func (r *Run) finalStates(ctx context.Context, s *site) (_ []description, err error) {
+	if r.described[s] == nil {
+		r.described[s], err = s.describe(ctx)
+	}
+	return r.described[s], err
 }
 
 // audit reports the defects of two logs. They must agree only while the second follows the first.

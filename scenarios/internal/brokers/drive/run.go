@@ -32,6 +32,7 @@ type Run struct {
 	desired   map[on]desire // by topic
 	placed    map[format.TP]bool
 	produced  uint64
+	described map[*site][]description // by the mirror tool, after the last step
 }
 
 // on is a client, mirror or topic on a cluster.

@@ -19,7 +19,6 @@ import (
 // site is a cluster that runs share.
 type site struct {
 	*cluster.Cluster
-	finalStates func() ([]description, error) // asks the mirror tool once, after all steps
 
 	mu       sync.Mutex
 	stored   map[partitionID]stored

@@ -90,14 +90,30 @@ func (m *Model) Matching(options []runner.Set, actual Trace) *Prediction {
 	return nil
 }
 
-// Rival returns the rivals, or else one of them, with which the model agrees with the run so far. It returns nil if there is none.
+// Rival returns the options of the first other build with which the model agrees with the run so far, or nil.
 func (m *Model) Rival(actual Trace) []runner.Set {
-	for _, options := range slices.AppendSeq([][]runner.Set{m.Rivals}, slices.Chunk(m.Rivals, 1)) {
+	for _, options := range m.otherBuilds() {
 		if m.Matching(options, actual) != nil {
 			return options
 		}
 	}
 	return nil
+}
+
+// otherBuilds lists what the brokers may have instead of the design: all rivals or one of them, and then each of those together with
+// the options of a wrong line of the scenario, such as a fix that does not go far enough.
+func (m *Model) otherBuilds() [][]runner.Set {
+	plain := slices.AppendSeq([][]runner.Set{m.Rivals}, slices.Chunk(m.Rivals, 1))
+	builds := plain
+	for _, w := range m.Scenario.Wrong {
+		if w.Revision != Revision || len(w.Sets) == 0 {
+			continue
+		}
+		for _, options := range plain {
+			builds = append(builds, slices.Concat(options, sets(w.Sets)))
+		}
+	}
+	return builds
 }
 
 // Expects reports whether a run so far is as predicted, with or without July options and rivals.
@@ -108,9 +124,11 @@ func (m *Model) Expects(actual Trace) bool {
 // Decisive reports whether builds that have acted alike so far, with or without July options and rivals, part at the next step.
 func (m *Model) Decisive(actual Trace) bool {
 	var next []Facts
-	for _, options := range [][]runner.Set{nil, m.july, m.Rivals, slices.Concat(m.july, m.Rivals)} {
-		if p, err := m.predictWith(options); err == nil && p.agreed(actual) == len(actual) {
-			next = append(next, p.Trace[len(actual)])
+	for _, build := range append(m.otherBuilds(), nil) {
+		for _, options := range [][]runner.Set{build, slices.Concat(m.july, build)} {
+			if p, err := m.predictWith(options); err == nil && p.agreed(actual) == len(actual) {
+				next = append(next, p.Trace[len(actual)])
+			}
 		}
 	}
 	return slices.ContainsFunc(next, func(f Facts) bool { return len(f.Differing(next[0])) > 0 })

@@ -136,3 +136,13 @@ func (f Facts) Marked(g Facts) []string {
 	}
 	return names
 }
+
+// Led returns the partitions that exist and have a leader, sorted.
+func (f Facts) Led() (partitions []string) {
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		if tp, isLog := strings.CutSuffix(name, " log"); isLog {
+			partitions = append(partitions, tp)
+		}
+	}
+	return partitions
+}
