@@ -8,12 +8,14 @@ import (
 // Finding classifies the flaw that a scenario demonstrates. It does not affect the run.
 type Finding struct {
 	Pos
-	Class    string // design, prototype, fixed, interpretation or kafka (released Kafka, without mirroring)
+	Class    string // a flaw: design, prototype or kafka (released, without mirroring); else question, interpretation, operator or fixed
 	Harm     string // failover, divergence, loss, unavailable, consumers, misconfiguration, recopy or bookkeeping
 	Basis    string // text (the KIP), code (the prototype) or interpretation (ours)
 	Upstream string // reproduced, read, documented or simulation
-	Version  string // the prototype version that reproduced the flaw; set only if Upstream is "reproduced"
+	Version  string // the version that reproduced the flaw; set only if Upstream is "reproduced"
 	Cause    string // the scenario that describes the root cause; empty if this one does
+
+	Likelihood string // of the harm: common, occasional or rare; empty if it is not rated
 }
 
 // HarmRank orders the values of [Finding].Harm, with 0 for the worst.
@@ -51,19 +53,22 @@ func parseText(l *line) {
 
 // findingOption is one key=value word of the finding statement.
 type findingOption struct {
-	key    string
-	value  *string
-	values []string // the accepted values of a required option; nil for an optional one
+	key      string
+	value    *string
+	required bool
+	values   []string // nil if any value is accepted
 }
 
 func (f *Finding) options() []findingOption {
 	return []findingOption{
-		{"class", &f.Class, []string{"design", "prototype", "fixed", "interpretation", "kafka"}},
-		{"harm", &f.Harm, []string{"failover", "divergence", "loss", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}},
-		{"basis", &f.Basis, []string{"text", "code", "interpretation"}},
-		{"upstream", &f.Upstream, []string{"reproduced", "read", "documented", "simulation"}},
-		{"version", &f.Version, nil},
-		{"cause", &f.Cause, nil},
+		{"class", &f.Class, true, []string{"design", "prototype", "fixed", "interpretation", "kafka", "question", "operator"}},
+		{"harm", &f.Harm, true,
+			[]string{"failover", "divergence", "loss", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}},
+		{"likelihood", &f.Likelihood, false, []string{"common", "occasional", "rare"}},
+		{"basis", &f.Basis, true, []string{"text", "code", "interpretation"}},
+		{"upstream", &f.Upstream, true, []string{"reproduced", "read", "documented", "simulation"}},
+		{"version", &f.Version, false, nil},
+		{"cause", &f.Cause, false, nil},
 	}
 }
 
@@ -85,10 +90,9 @@ func parseFinding(l *line) {
 	for _, o := range options {
 		*o.value = given[o.key]
 		switch {
-		case o.values == nil:
-		case *o.value == "":
+		case *o.value == "" && o.required:
 			l.fail("", "the option "+o.key+" is missing", o.values...)
-		case !slices.Contains(o.values, *o.value):
+		case *o.value != "" && o.values != nil && !slices.Contains(o.values, *o.value):
 			l.fail(*o.value, "unknown value of "+o.key, o.values...)
 		}
 	}
