@@ -80,7 +80,8 @@ var graph = map[string][]string{
 	"scenarios/internal/...":       scenario(),
 	"scenarios/internal/mutate":    scenario("format", "generate", "runner"),
 	"scenarios/internal/kafkatool": scenario("format", "internal/kafkalog", "internal/kafkastate"),
-	"scenarios/internal/pages":     scenario("catalogue", "explain", "findings", "format", "report", "runner", "sweep"),
+	"scenarios/internal/pages":     scenario("catalogue", "explain", "findings", "format", "internal/repro", "report", "runner", "sweep"),
+	"scenarios/internal/repro":     scenario("format", "runner"),
 	"scenarios/plan": scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate",
 		"plan/internal/..."),
 
