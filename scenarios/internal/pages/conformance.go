@@ -55,5 +55,5 @@ func findingNames(s *format.Scenario, d *runner.Design, r *runner.Result) (strin
 
 // anchor returns the fragment that GitHub gives a heading.
 func anchor(title string) string {
-	return strings.ToLower(strings.NewReplacer(" ", "-", `"`, "", ",", "", "'", "").Replace(title))
+	return strings.ToLower(strings.NewReplacer(" ", "-", `"`, "", ",", "", "'", "", ".", "").Replace(title))
 }

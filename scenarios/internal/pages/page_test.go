@@ -28,6 +28,7 @@ func TestPages(t *testing.T) {
 	}{
 		{"../../../SCENARIOS.md", scenariosPage},
 		{"../../../FINDINGS.md", FindingsPage},
+		{"../../../README.md", currentReadme},
 	} {
 		t.Run(filepath.Base(page.path), func(t *testing.T) {
 			want, err := page.make()

@@ -1,0 +1,112 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/repro"
+)
+
+// entry is a finding as the pages print it.
+type entry struct {
+	*format.Scenario
+	Violation *format.Wrong // under the latest revision that has the flaw
+	Variants  []*entry
+
+	// Both are nil unless the finding is ready to file.
+	Steps     *repro.Steps
+	Recording *repro.Recording
+}
+
+// Flaw reports whether the finding counts as a flaw: it is not a question, an operator's mistake or fixed.
+func (e *entry) Flaw() bool {
+	return slices.Contains([]string{"kafka", "design", "prototype"}, e.Finding.Class)
+}
+
+// Ready reports whether the finding has steps that have run on Kafka.
+func (e *entry) Ready() bool { return e.Recording != nil }
+
+// likelihoods starts with the likeliest value. A finding that is not rated comes last.
+var likelihoods = []string{"common", "occasional", "rare", ""}
+
+// compareRank orders by the rule that FINDINGS.md states.
+func compareRank(a, b *entry) int {
+	unreleased := func(e *entry) int {
+		if e.Finding.Class == "kafka" {
+			return 0
+		}
+		return 1
+	}
+	return cmp.Or(
+		unreleased(a)-unreleased(b),
+		slices.Index(likelihoods, a.Finding.Likelihood)-slices.Index(likelihoods, b.Finding.Likelihood),
+		format.HarmRank(a.Finding.Harm)-format.HarmRank(b.Finding.Harm),
+		len(a.Clusters)-len(b.Clusters),
+	)
+}
+
+// rootCauses returns the findings that are not variants, in rank order.
+func rootCauses() ([]*entry, error) {
+	byCause := map[string][]*entry{}
+	for _, f := range findings.All() {
+		s, err := f.Scenario()
+		if err != nil {
+			return nil, err
+		}
+		e, err := newEntry(s)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", f.Path, err)
+		}
+		byCause[s.Finding.Cause] = append(byCause[s.Finding.Cause], e)
+	}
+	causes := byCause[""]
+	for _, e := range causes {
+		e.Variants = byCause[e.Name]
+	}
+	slices.SortStableFunc(causes, compareRank)
+	return causes, nil
+}
+
+func newEntry(s *format.Scenario) (e *entry, err error) {
+	e = &entry{Scenario: s, Violation: latestViolation(s)}
+	if s.Finding == nil || e.Violation == nil {
+		return nil, errors.New("want a finding statement and a wrong line")
+	}
+	if !repro.Recorded(s.Name) {
+		return e, nil
+	}
+	if e.Steps, err = repro.Derive(s); err != nil {
+		return nil, err
+	}
+	e.Recording, err = e.Steps.Recording(s.Name)
+	return e, err
+}
+
+// latestViolation returns the first wrong line of the latest published revision that has one, else of one of ours, or nil.
+func latestViolation(s *format.Scenario) *format.Wrong {
+	for _, revision := range []string{"aligned", "start-stop", "add-remove", "first", findings.Hardened} {
+		if i := slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == revision }); i >= 0 {
+			return &s.Wrong[i]
+		}
+	}
+	return nil
+}
+
+// Explanation is the paragraph that follows "Finding:" in the scenario's comment.
+func (e *entry) Explanation() string {
+	_, explanation, _ := strings.Cut(e.Story, "Finding: ")
+	return explanation
+}
+
+// Status says how the finding is known.
+func (e *entry) Status() string {
+	if release, ok := strings.CutPrefix(e.Finding.Version, "apache/kafka@"); ok {
+		return "reproduced on Kafka " + release
+	}
+	return labels[e.Finding.Upstream]
+}
