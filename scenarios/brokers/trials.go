@@ -25,7 +25,8 @@ type verification struct {
 	finding string
 	options []string     // the fix, as NAME=TOKEN
 	flaws   []runner.Set // the values of those options in a build without the fix
-	trials  []*trial     // the finding, then its variants, then the controls
+	trials  []*trial     // the finding, its variants, each of those widened, and the controls
+	narrow  []string     // the widenings that could not run, in words
 }
 
 // trial is one run of a scenario, or a scenario that cannot run.
@@ -62,8 +63,11 @@ func (o Options) planFix(finding *format.Scenario) (*verification, error) {
 	for _, s := range variantsOf(finding) {
 		if err := v.add(&o, s, variant); err != nil {
 			reason := strings.NewReplacer("scenario "+s.Name+" cannot run on brokers:\n  ", "", "\n  ", "; ").Replace(err.Error())
-			v.skip(s, variant, notRun, reason)
+			v.skip(s, Check{Scenario: s.Name, Role: variant, Verdict: notRun, Reason: reason})
 		}
+	}
+	for _, s := range v.scenarios() {
+		v.addWidened(&o, s)
 	}
 	for _, s := range controlsOf(v.options) {
 		if err := v.add(&o, s, control); err != nil {
@@ -73,29 +77,82 @@ func (o Options) planFix(finding *format.Scenario) (*verification, error) {
 	return v, nil
 }
 
+// scenarios returns those that have runs so far.
+func (v *verification) scenarios() (list []*format.Scenario) {
+	for _, r := range v.runs() {
+		list = append(list, r.Scenario)
+	}
+	return slices.Compact(list)
+}
+
 // add appends the trials of s. It fails if brokers cannot run s.
 func (v *verification) add(o *Options, s *format.Scenario, role string) error {
-	runs, err := o.plan([]*format.Scenario{s})
+	runs, c, err := v.simulate(o, s, role)
 	if err != nil {
 		return err
+	}
+	if c.Verdict != pending {
+		v.skip(s, c)
+		return nil
+	}
+	v.schedule(runs, c)
+	return nil
+}
+
+// simulate returns the runs of s, and a check that is pending if they can tell something about the fix.
+func (v *verification) simulate(o *Options, s *format.Scenario, role string) ([]*drive.Run, Check, error) {
+	c := Check{Scenario: s.Name, Role: role, Verdict: pending}
+	runs, err := o.plan([]*format.Scenario{s})
+	if err != nil {
+		return nil, c, err
 	}
 	model := runs[0].Model
 	model.Rivals = v.flaws
 	switch {
 	case len(model.Violated) > 0:
-		v.skip(s, role, inconclusive, "even with the fix, the model violates "+model.Worst)
+		c.Verdict, c.Reason = inconclusive, "even with the fix, the model violates "+model.Worst
 	case role != control && !model.ShowsFlaw():
-		v.skip(s, role, notRun, "when its steps run one at a time, the flaw does not occur or cannot be seen from outside")
-	default:
-		for _, r := range runs {
-			v.trials = append(v.trials, &trial{Check: Check{Scenario: s.Name, Role: role, Verdict: pending}, run: r})
-		}
+		c.Verdict, c.Reason = notRun, "when its steps run one at a time, the flaw does not occur or cannot be seen from outside"
 	}
-	return nil
+	return runs, c, nil
 }
 
-func (v *verification) skip(s *format.Scenario, role, verdict, reason string) {
-	v.trials = append(v.trials, &trial{Check: Check{Scenario: s.Name, Role: role, Verdict: verdict, Reason: reason}, title: s.Title.Text})
+// addWidened appends one variant of s with every widening under which it still runs and shows the flaw. It notes the others.
+func (v *verification) addWidened(o *Options, s *format.Scenario) {
+	widest := *s
+	widest.Name += "-widened"
+	var runs []*drive.Run
+	var missing []string
+	for _, w := range outcome.Widenings {
+		wider, err := w.Widen(&widest)
+		if wider == nil && err == nil {
+			continue
+		}
+		if err == nil {
+			if more, c, err := v.simulate(o, wider, variant); err == nil && c.Verdict == pending {
+				widest, runs = *wider, more
+				continue
+			}
+		}
+		missing = append(missing, w.Adds)
+	}
+	if runs != nil {
+		runs[0].Generated = true
+		v.schedule(runs, Check{Scenario: widest.Name, Role: variant, Verdict: pending})
+	}
+	if missing != nil {
+		v.narrow = append(v.narrow, s.Name+" with "+strings.Join(missing, ", or "))
+	}
+}
+
+func (v *verification) schedule(runs []*drive.Run, c Check) {
+	for _, r := range runs {
+		v.trials = append(v.trials, &trial{Check: c, run: r})
+	}
+}
+
+func (v *verification) skip(s *format.Scenario, c Check) {
+	v.trials = append(v.trials, &trial{Check: c, title: s.Title.Text})
 }
 
 // variantsOf returns the other findings with the same root cause, which need the same patch. To share an option is not enough:

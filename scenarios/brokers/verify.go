@@ -133,13 +133,16 @@ func (v *verification) untested() (list []string) {
 			list = append(list, fmt.Sprintf("the variant %s: %s", t.Scenario, t.title))
 		}
 	}
+	list = append(list, v.narrow...)
 	for _, flaw := range v.flaws {
 		differs := func(r *drive.Run) bool { return r.Matching([]runner.Set{flaw}, r.Actual) == nil }
 		if !slices.ContainsFunc(v.runs(), differs) {
 			list = append(list, fmt.Sprintf("the option %s: every run would look the same with %s=%s", flaw.Name, flaw.Name, flaw.Token))
 		}
 	}
-	return append(list, "races, and faults in the middle of a step: the steps ran one at a time, on a few records")
+	return append(list,
+		"races, outages of more than a minute, and large logs: the steps ran one at a time, on a few records",
+		"ACLs, exclude patterns, and topic configs that no step changes")
 }
 
 func check(r *drive.Run, res Result, role string) (verdict, reason string) {
