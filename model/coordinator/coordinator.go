@@ -183,7 +183,7 @@ func (c *Coordinator) Write(from id.Node, req *wire.WriteMirrorStatesRequest, st
 			rec = v.newest // of this stop: written again by this writer, so that the answer waits until it is committed
 			rec.LeaderEpoch = req.Record.LeaderEpoch
 		}
-	case Legal(e.current(), rec.State, env.Config):
+	case e.accepts(&rec, env.Config):
 		rec.StateEpoch = e.state.newest.StateEpoch + 1
 		if rec.Previous = e.current(); rec.Previous == record.Failed && rec.State == record.Failed {
 			rec.Previous = e.state.newest.Previous // FAILED over FAILED keeps the first one

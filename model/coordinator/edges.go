@@ -49,3 +49,13 @@ func Taken(c *protocol.Config) (edges [record.States][record.States]bool) {
 func Legal(from, to record.State, c *protocol.Config) bool {
 	return c.Machine().Legal(plain.State(from), plain.State(to))
 }
+
+// accepts reports whether the state rec may follow the entry's. With tiered-check=any-state, a failure for tiered storage may also
+// follow STOPPED and return to it.
+func (e *entry) accepts(rec *record.MirrorState, c *protocol.Config) bool {
+	machine := c.Machine()
+	if c.FailsTieredInAnyState() && (rec.Reason == record.RemoteStorage || e.state.newest.Reason == record.RemoteStorage) {
+		machine.FailsWhenStopped = true
+	}
+	return machine.Legal(plain.State(e.current()), plain.State(rec.State))
+}

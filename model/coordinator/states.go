@@ -109,11 +109,11 @@ func stoppingRows() []Row {
 		case record.UleRecovery:
 			e.When, e.Unaware = "the source is unreachable, or a stale leader writes FAILED", true
 		case record.Pausing, record.Paused, record.Stopping:
-			e.When, e.Unaware = "a stale leader writes FAILED", true
+			e.When, e.Unaware = "a stale leader writes FAILED, or tiered-check=any-state applies", true
 		}
 		failed.From = append(failed.From, e)
 	}
-	failed.From = append(failed.From, Edge{State: record.Stopped, When: "the old source has deleted the topic",
+	failed.From = append(failed.From, Edge{State: record.Stopped, When: "the old source has deleted the topic, or tiered-check=any-state applies",
 		Mark: ifSyncsStopped, Unaware: true})
 	return []Row{stopping,
 		{State: record.Stopped, Action: "make the topic writable", Then: "PREPARING when the topic is started",

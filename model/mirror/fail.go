@@ -21,10 +21,20 @@ func (f *failure) reset() { f.count, f.reason = 0, record.NoReason }
 
 // fail removes the fetcher and moves the partition to FAILED. A stop continues, since a broken source is the usual reason for it.
 func (l leader) fail(reason record.Reason) {
-	l.stopFetcher()
-	if l.leaving() || l.state == record.Stopping || l.state == record.Stopped {
+	if l.state == record.Stopping || l.state == record.Stopped {
+		l.stopFetcher()
 		return
 	}
+	l.failInAnyState(reason)
+}
+
+// failInAnyState is fail without the exception for a stop. It never replaces a transition that is being stored.
+func (l leader) failInAnyState(reason record.Reason) {
+	l.stopFetcher()
+	if l.leaving() {
+		return
+	}
+	l.setWritable(false)
 	l.takeRecoveryRequest()
 	l.failure.reason, l.failure.count = reason, min(l.failure.count, math.MaxInt16-1)+1
 	switch {
@@ -100,10 +110,12 @@ func (m *Manager) StorageChanged(r *replica.Replica, t *metadata.Topic, env *rep
 	}
 }
 
-// failIfTiered fails a partition that would mirror into tiered storage, which is unsupported.
+// failIfTiered fails a partition with tiered storage, which mirroring does not support, in the states that tiered-check names.
+// One that is FAILED already is checked when it is retried.
 func (l leader) failIfTiered(t *metadata.Topic) (failed bool) {
-	if failed = t != nil && t.RemoteStorage && (l.state == record.Preparing || l.state == record.Mirroring); failed {
-		l.fail(record.RemoteStorage)
+	checked := l.state == record.Preparing || l.state == record.Mirroring || l.Config.FailsTieredInAnyState() && l.state != record.Failed
+	if failed = checked && t != nil && t.RemoteStorage; failed {
+		l.failInAnyState(record.RemoteStorage)
 	}
 	return failed
 }

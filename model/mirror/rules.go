@@ -11,8 +11,16 @@ import (
 
 // nextState returns the state that a partition should move to. It returns actual if that state's activity should continue.
 func nextState(c *protocol.Config, desired record.Desired, actual record.State, f failure) record.State {
-	failed := kip1279.Failure{From: plain.State(f.from), RetryDue: f.retryDue}
-	return plain.RecordState(c.Machine().Next(plain.Desired(desired), plain.State(actual), failed))
+	machine, failed := c.Machine(), kip1279.Failure{From: plain.State(f.from), RetryDue: f.retryDue}
+	if c.FailsTieredInAnyState() && f.reason == record.RemoteStorage {
+		switch f.from {
+		case record.Paused: // no edge leads from FAILED to PAUSED, so the pause is repeated
+			failed.From = kip1279.Pausing
+		case record.Stopping, record.Stopped: // the stop would fail again at once, so it waits for a recovery
+			machine.StopsFailed = false
+		}
+	}
+	return plain.RecordState(machine.Next(plain.Desired(desired), plain.State(actual), failed))
 }
 
 // resetsFailures reports whether a transition resets the count of consecutive failures (retry-limit).

@@ -75,3 +75,22 @@ func (DeposedFetcher) decision() Decision {
 
 // StartsDeposedFetcher reports whether a deposed leader starts a fetcher once its write of MIRRORING succeeds (D75).
 func (c *Config) StartsDeposedFetcher() bool { return c.DeposedFetcher == DeposedFetcherStarted }
+
+// TieredCheck is D78: in which states does tiered storage fail a partition?
+type TieredCheck uint8
+
+// The options of D78.
+const (
+	TieredWhileMirroring TieredCheck = iota // while-mirroring
+	TieredInAnyState                        // any-state
+)
+
+func (TieredCheck) decision() Decision {
+	return decide("D78", "tiered-check", "In which states does tiered storage make the partition FAILED?",
+		"docs/protocol.md, section 3",
+		option("while-mirroring", "PREPARING and MIRRORING. A promoted topic may use tiered storage."),
+		option("any-state", "All, until the mirror is deleted. A promoted topic becomes read-only."))
+}
+
+// FailsTieredInAnyState reports whether tiered storage also fails a partition that copies nothing, such as a promoted one (D78).
+func (c *Config) FailsTieredInAnyState() bool { return c.TieredCheck == TieredInAnyState }

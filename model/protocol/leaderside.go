@@ -9,7 +9,7 @@ var leaderSide = []string{
 	"persist-order", "stop-from", "reverse-check", "abort-failure", "source-deleted", "unknown-state", "stopped-when", "bump-done",
 	"failure-state", "position-end", "absent-replica", "bump-compare", "unknown-stop", "lookup-missing", "lso-moment", "reset-rerun",
 	"source-error", "alignment-min-isr", "failed-stop", "coordinator-move", "below-source-start", "retry-limit", "unused-epoch",
-	"stopped-sync", "cancelled-start", "source-epoch", "deposed-fetcher", "alignment-truncation", "offset-reclamp",
+	"stopped-sync", "cancelled-start", "source-epoch", "deposed-fetcher", "alignment-truncation", "offset-reclamp", "tiered-check",
 }
 
 // LeaderSide returns the names of the decisions in which c differs from base, and which a [Leader] makes by itself. A run with a

@@ -65,6 +65,7 @@ var simpleAnswers = []answer{
 	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
 	yes("D74", (*protocol.Config).KeepsELRSafe, false, true),
+	yes("D78", (*protocol.Config).FailsTieredInAnyState, false, true),
 	yes("D77", (*protocol.Config).KeepsFailoverValues, false, true),
 	yes("D76", func(c *protocol.Config) bool {
 		safe := *c

@@ -366,4 +366,5 @@ var table = []row{
 	choose("D75", "none*", "none*", "none*"),
 	choose("D76", "lme", "lme", "lme†").in("ReplicaManager.maybeTruncateForLeaderEpoch, July 2026"),
 	choose("D77", "across*", "across*", "across*"),
+	choose("D78", "while-mirroring*", "while-mirroring*", "any-state†").in("MirrorMetadataManager.applyStateTransition"),
 }

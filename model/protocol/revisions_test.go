@@ -89,6 +89,7 @@ D74 elr-upkeep         kafka*           kafka*           kafka†
 D75 deposed-fetcher    none*            none*            none*
 D76 alignment-truncation lme            lme              lme†
 D77 failover-compaction across*         across*          across*
+D78 tiered-check       while-mirroring* while-mirroring* any-state†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

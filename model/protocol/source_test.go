@@ -43,6 +43,7 @@ var readers = map[string]string{
 
 	"AlignmentTruncation": "TruncatesOnlyAtDivergence",
 	"FailoverCompaction":  "KeepsFailoverValues",
+	"TieredCheck":         "FailsTieredInAnyState",
 	"ACLSync":             "ReplacesACLs",
 	"ELRUpkeep":           "KeepsELRSafe",
 	"SourceEpoch":         "StoresSourceEpoch",

@@ -402,6 +402,9 @@ var insides = []inside{
 		late:    []way{{none: true, without: "fault stale a1", departures: 1, from: 4, to: 4}},
 		outside: "a1 has stale metadata for a minute",
 	},
+	{name: "tiering-after-failover",
+		unjudged: []string{"aligned violates cross-check", "hardened set tiered-check=any-state violates cross-check"},
+	},
 	{name: "topic-id-that-comes-back"},
 	{name: "transaction-of-the-log-before",
 		late: []way{

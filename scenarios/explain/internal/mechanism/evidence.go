@@ -55,6 +55,7 @@ var evidence = map[string][]fact{
 	"late-write-of-a-deposed-leader": {(*scene).acceptsStaleState},
 	"fetcher-of-a-deposed-leader":    {(*scene).followerFailsPromoted},
 	"source-deleted-after-failover":  {happened(failsPromoted, because(event.StateStored, record.SourceDeleted))},
+	"tiering-after-failover":         {happened(failsPromoted, because(event.StateStored, record.RemoteStorage))},
 	"start-that-undoes-a-stop":       {says("the history of topic"), (*scene).restartedWithoutRequest},
 
 	// Truncation without the right LME.
