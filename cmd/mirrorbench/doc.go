@@ -6,7 +6,8 @@
 //
 // search plants each protocol option that a scenario file shows to be harmful, and prints the swarm runs and CPU time to
 // the first violation. speed compares the swarm runs per CPU-second and the peak memory of two mirrorsim binaries. The results
-// are in docs/performance.md. proposal rewrites the figures of docs/proposal.md.
+// are in docs/performance.md. proposal rewrites the seed figures of docs/proposal.md; a test with -update rewrites
+// its lists of findings.
 //
 // An option is harmful if a scenario file that names it violates a property with it, but not with hardened's choice. search
 // plants it in hardened. If other safeguards mask it in that scenario, they are switched off and listed. A violation counts

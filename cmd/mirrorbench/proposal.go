@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
@@ -18,102 +18,141 @@ import (
 	"mirrorsim/scenarios/sweep"
 )
 
-// group is one numbered section of the proposal. The page is the only list of the groups and their options.
-type group struct {
-	title string
-	sets  []string // NAME=TOKEN
-	text  string
-}
-
-var (
-	groupHeading = regexp.MustCompile(`^(\d+\. .*)\n`)
-	groupOption  = regexp.MustCompile("`([a-z-]+=[a-z-]+)`")
-	figuresBlock = regexp.MustCompile(`(?s)(<!-- generated: make proposal -->\n).*(<!-- end of generated -->)`)
+// The generated blocks of the page that hold figures.
+const (
+	smallestBlock = "make proposal, the smallest set"
+	groupsBlock   = "make proposal, the groups"
 )
 
-func parseGroups(page string) (groups []group) {
-	for section := range strings.SplitSeq(page, "\n## ") {
-		if heading := groupHeading.FindStringSubmatch(section); heading != nil {
-			g := group{title: heading[1], text: section}
-			for _, option := range groupOption.FindAllStringSubmatch(section, -1) {
-				g.sets = append(g.sets, option[1])
-			}
-			groups = append(groups, g)
-		}
-	}
-	return groups
-}
+// costHeader names the cells of costs.
+const costHeader = "Failover, no faults | Failover, faults | Recopied"
 
-// alignedWith returns aligned with the options of the groups.
-func alignedWith(groups []group) (*runner.Design, error) {
-	var sets []string
-	for _, g := range groups {
-		sets = append(sets, g.sets...)
-	}
-	return runner.Choose(&format.Scenario{}, "aligned", sets)
-}
-
-// proposal measures the groups of the page at path and rewrites its figures.
+// proposal measures the options of the page at path and rewrites its figures.
 func proposal(path string, s seeds) error {
-	page, err := os.ReadFile(path)
+	file, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
-	groups := parseGroups(string(page))
-	if len(groups) == 0 || !figuresBlock.Match(page) {
-		return fmt.Errorf("%s: no numbered sections, or no generated block", path)
-	}
-	table, err := groupTable(groups, s)
+	text, err := withFigures(string(file), s)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	migration, err := unmodifiedSource(s)
-	if err != nil {
-		return err
-	}
-	figures := fmt.Sprintf("\nSwarm seeds %d to %d:\n\n%s\n%s\n\n", s.start, s.start+s.count-1, table, migration)
-	return os.WriteFile(path, figuresBlock.ReplaceAll(page, []byte("${1}"+figures+"${2}")), 0o644)
+	return os.WriteFile(path, []byte(text), 0o644)
 }
 
-// groupTable has a row for aligned and one after each group.
-func groupTable(groups []group, s seeds) (string, error) {
-	o := sweep.CompareDesignsOptions{Kind: sweep.CompareProtocols, Start: s.start, Count: int(s.count), Level: faults.Swarm}
-	var variants [][]group // the first n groups, then all but one
-	for n := range len(groups) + 1 {
-		variants = append(variants, groups[:n])
+func withFigures(text string, s seeds) (string, error) {
+	page, err := parseProposal(text)
+	if err != nil {
+		return "", err
 	}
-	for i := range groups {
-		variants = append(variants, slices.Concat(groups[:i], groups[i+1:]))
+	smallest, err := smallestTable(page, s)
+	if err != nil {
+		return "", err
 	}
-	for _, v := range variants {
-		d, err := alignedWith(v)
+	heading := fmt.Sprintf("Swarm seeds %d to %d:\n\n", s.start, s.start+s.count-1)
+	if text, err = replaceBlock(text, smallestBlock, heading+smallest); err != nil {
+		return "", err
+	}
+	groups, err := groupTable(page, s)
+	if err != nil {
+		return "", err
+	}
+	migration, err := unmodifiedSource(s)
+	if err != nil {
+		return "", err
+	}
+	return replaceBlock(text, groupsBlock, heading+groups+"\n"+migration)
+}
+
+// smallestTable compares the smallest set with aligned and hardened.
+func smallestTable(page proposalPage, s seeds) (string, error) {
+	designs := [][]string{nil, page.smallest, page.with(page.groups)}
+	swarm, faultless, err := compareWithCosts(designs, s)
+	if err != nil {
+		return "", err
+	}
+	table := "| Design | Seeds that fail | Seeds that lose data | " + costHeader + " |\n|---|--:|--:|--:|--:|--:|\n"
+	for i, name := range []string{"`aligned`", "With the smallest set", "`hardened`"} {
+		lossy, err := countLossy(designs[i], s)
 		if err != nil {
 			return "", err
+		}
+		table += fmt.Sprintf("| %s | %s | %s | %s |\n", name, failing(swarm[i]), percent(lossy, swarm[i].Runs), costs(swarm[i], faultless[i]))
+	}
+	return table, nil
+}
+
+// groupTable has a row for each group. Every design in it includes the smallest set.
+func groupTable(page proposalPage, s seeds) (string, error) {
+	var upTo, allBut [][]string
+	for i := range page.groups {
+		upTo = append(upTo, page.with(page.groups[:i+1]))
+		allBut = append(allBut, page.with(slices.Concat(page.groups[:i], page.groups[i+1:])))
+	}
+	after, faultless, err := compareWithCosts(upTo, s)
+	if err != nil {
+		return "", err
+	}
+	without, err := compare(allBut, s, faults.Swarm)
+	if err != nil {
+		return "", err
+	}
+	table := "| Group | Fail without it | Fail after it | " + costHeader + " |\n|---|--:|--:|--:|--:|--:|\n"
+	for i := range page.groups {
+		table += fmt.Sprintf("| %d | %s | %s | %s |\n", i+1, failing(without[i]), failing(after[i]), costs(after[i], faultless[i]))
+	}
+	return table, nil
+}
+
+// compare sweeps aligned with each list of options.
+func compare(designs [][]string, s seeds, level faults.Level) ([]*sweep.CompareColumn, error) {
+	o := sweep.CompareDesignsOptions{Kind: sweep.CompareProtocols, Start: s.start, Count: int(s.count), Level: level}
+	for _, options := range designs {
+		d, err := alignedWith(options)
+		if err != nil {
+			return nil, err
 		}
 		o.Columns = append(o.Columns, sweep.CompareDesign{Name: "aligned", Design: d})
 	}
 	r, err := sweep.CompareDesigns(context.Background(), o)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	o.Level, o.Columns = faults.None, o.Columns[:len(groups)+1]
-	faultless, err := sweep.CompareDesigns(context.Background(), o)
+	return r.Columns, nil
+}
+
+// compareWithCosts runs the two sweeps that costs needs.
+func compareWithCosts(designs [][]string, s seeds) (swarm, faultless []*sweep.CompareColumn, err error) {
+	if swarm, err = compare(designs, s, faults.Swarm); err == nil {
+		faultless, err = compare(designs, s, faults.None)
+	}
+	return swarm, faultless, err
+}
+
+// countLossy returns how many swarm seeds have a violation whose harm is lost data, under aligned with the options.
+func countLossy(options []string, s seeds) (lossy int, err error) {
+	d, err := alignedWith(options)
 	if err != nil {
-		return "", err
+		return 0, err
 	}
-	failing := func(c *sweep.CompareColumn) string {
-		return fmt.Sprintf("%.1f%%", 100*float64(c.Runs-c.Holds)/float64(c.Runs))
-	}
-	table := "| Group | Fail without it | Fail after it | Failover, no faults | Failover, faults | Recopied |\n|---|--:|--:|--:|--:|--:|\n"
-	for n, c := range r.Columns[:len(groups)+1] {
-		name, without := "`aligned`", ""
-		if n > 0 {
-			name, without = fmt.Sprint(n), failing(r.Columns[len(groups)+n])
+	for seed := s.start; seed < s.start+s.count; seed++ {
+		r, err := runner.Run(generate.Generate(seed, faults.Swarm), runner.Options{Protocol: d.Config}.WithLevel(seed, faults.Swarm))
+		if err != nil {
+			return 0, fmt.Errorf("seed %d: %w", seed, err)
 		}
-		table += fmt.Sprintf("| %s | %s | %s | %.1f ms | %.1f s | %d |\n", name, without, failing(c),
-			float64(faultless.Columns[n].Stops.MedianUs)/1e3, float64(c.Stops.MeanUs)/1e6, c.CopiedAgain)
+		if runner.Worst(r.Verdicts...).Harm == property.DataLost {
+			lossy++
+		}
 	}
-	return table, nil
+	return lossy, nil
+}
+
+func percent(part, whole int) string { return fmt.Sprintf("%.1f%%", 100*float64(part)/float64(whole)) }
+
+func failing(c *sweep.CompareColumn) string { return percent(c.Runs-c.Holds, c.Runs) }
+
+func costs(swarm, faultless *sweep.CompareColumn) string {
+	return fmt.Sprintf("%.1f ms | %.1f s | %d", float64(faultless.Stops.MedianUs)/1e3, float64(swarm.Stops.MeanUs)/1e6, swarm.CopiedAgain)
 }
 
 // unmodifiedSource reports what hardened violates when cluster A runs unmodified Kafka. It uses ten times the seeds, because these
@@ -134,13 +173,13 @@ func unmodifiedSource(s seeds) (string, error) {
 			return "", fmt.Errorf("seed %d: %w", seed, err)
 		}
 		failed += min(len(violated), 1)
-		for _, property := range violated {
-			byProperty[property]++
+		for _, name := range violated {
+			byProperty[name]++
 		}
 	}
 	text := fmt.Sprintf("With an unmodified source, `hardened` fails %d of %d seeds", failed, runs)
-	for _, property := range slices.Sorted(maps.Keys(byProperty)) {
-		text += fmt.Sprintf(", %d by `%s`", byProperty[property], property)
+	for _, name := range slices.Sorted(maps.Keys(byProperty)) {
+		text += fmt.Sprintf(", %d by `%s`", byProperty[name], name)
 	}
 	return text + ".", nil
 }

@@ -24,12 +24,13 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-func proposedGroups() []group {
-	return parseGroups(string(must(os.ReadFile("../../docs/proposal.md"))))
-}
+const proposalPath = "../../docs/proposal.md"
+
+func proposed() proposalPage { return must(parseProposal(string(must(os.ReadFile(proposalPath))))) }
 
 func TestGroupsTakeAlignedToHardened(t *testing.T) {
-	got, hardened := must(alignedWith(proposedGroups())).Config, must(protocol.Revision(reference))
+	page := proposed()
+	got, hardened := must(alignedWith(page.with(page.groups))).Config, must(protocol.Revision(reference))
 	got.LogAlignment = hardened.LogAlignment // only the name of a state
 	for _, d := range protocol.Decisions() {
 		if got.Get(d.Name) != hardened.Get(d.Name) {
@@ -41,20 +42,35 @@ func TestGroupsTakeAlignedToHardened(t *testing.T) {
 	}
 }
 
+var scenarioName = regexp.MustCompile(`[a-z-]+`)
+
+// safeguardsOf returns the options of hardened without which a scenario of the corpus violates a property.
+func safeguardsOf(name string) (options []string) {
+	hardened := must(protocol.Revision(reference))
+	for _, w := range must(format.Parse(name, must(os.ReadFile("../../scenarios/corpus/"+name+".scn")))).Wrong {
+		for _, set := range w.Sets {
+			options = append(options, set.Key+"="+hardened.Get(set.Key))
+		}
+	}
+	return options
+}
+
 func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
-	for _, g := range proposedGroups() {
+	for _, g := range proposed().groups {
 		_, list, _ := strings.Cut(g.text, "Findings:")
+		list, corpus, _ := strings.Cut(list, "Corpus:")
 		var fixes []string
-		for _, name := range regexp.MustCompile(`[a-z-]+`).FindAllString(list, -1) {
+		for _, name := range scenarioName.FindAllString(list, -1) {
 			s := must(must(findings.Find(name)).Scenario())
-			for _, option := range groupOption.FindAllStringSubmatch(s.Fix.Text+s.Cost.Text, -1) {
-				fixes = append(fixes, option[1])
-			}
+			fixes = append(fixes, optionsIn(s.Fix.Text+s.Cost.Text)...)
 			for _, w := range s.Wrong {
 				for _, set := range w.Mend {
 					fixes = append(fixes, set.Key+"="+set.Token)
 				}
 			}
+		}
+		for _, name := range scenarioName.FindAllString(corpus, -1) {
+			fixes = append(fixes, safeguardsOf(name)...)
 		}
 		for _, set := range g.sets {
 			if !slices.Contains(fixes, set) {
@@ -71,9 +87,7 @@ var maskedBy = map[string]string{"lookup-above": "alignment-truncation", "lookup
 // property without that one option. A masked safeguard must instead be needed once the newer one is removed. The test tries the files
 // that mention the option.
 func TestEverySafeguardIsNeeded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow test; run with -short=false")
-	}
+	skipIfShort(t)
 	aligned, hardened := must(protocol.Revision("aligned")), must(protocol.Revision(reference))
 	var sources [][]byte
 	for _, dir := range []string{"findings", "corpus"} {

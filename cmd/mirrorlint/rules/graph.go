@@ -99,7 +99,7 @@ var graph = map[string][]string{
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
 	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
-	"cmd/mirrorbench":                {"checkers", "faults", "model/protocol", "scenarios/..."},
+	"cmd/mirrorbench":                {"checkers", "checkers/property", "faults", "model/protocol", "scenarios/..."},
 	"cmd/testdefaults":               {},
 	"cmd/overlay":                    {},
 	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
