@@ -113,8 +113,8 @@ func stoppingRows() []Row {
 		}
 		failed.From = append(failed.From, e)
 	}
-	failed.From = append(failed.From, Edge{State: record.Stopped, When: "the old source has deleted the topic, or tiered-check=any-state applies",
-		Mark: ifSyncsStopped, Unaware: true})
+	failed.From = append(failed.From, Edge{State: record.Stopped, Mark: ifSyncsStopped, Unaware: true,
+		When: "the old source has deleted the topic, or tiered-check=any-state applies"})
 	return []Row{stopping,
 		{State: record.Stopped, Action: "make the topic writable", Then: "PREPARING when the topic is started",
 			Source: "add-remove text, Remove 5; start-stop text, Stop 6",
