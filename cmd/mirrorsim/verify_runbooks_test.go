@@ -16,7 +16,7 @@ func lastLineOf(out string) string {
 }
 
 func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
-	for name, fix := range map[string]string{"false-expectation": "source-lacks=keep-log", "unfinished": "stop-from=any"} {
+	for name, fix := range map[string]string{"false-expectation": "lookup-missing=fail-over-records", "unfinished": "stop-from=any"} {
 		file := runbookInputs + name + ".scn"
 		for _, line := range []string{"run", "scenarios run --strict", "scenarios verify", "scenarios verify --allow-known",
 			"scenarios verify --allow-known --strict --seeds 1"} {

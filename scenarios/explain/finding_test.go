@@ -33,7 +33,7 @@ func ran(s *format.Scenario, d *runner.Design) *runner.Result {
 func TestTheLeadIsNamedOnlyByItsMechanism(t *testing.T) {
 	for _, c := range []struct{ file, want, fixes string }{
 		{"acl-of-a-stopped-topic", "acl-that-changes-sides", "acl-sync=included"},
-		{"added-partition", "partition-added-at-the-old-source", "source-lacks=keep-log"},
+		{"added-partition", "partition-added-at-the-old-source", "lookup-missing=fail-over-records stop-from=any failed-stop=at-once"},
 		{"seed-770002", "failed-and-never-stopped", "stop-from=any failed-stop=at-once"},
 		{"seed-770004", "has the same fix as chain-across-a-failback", "stop-bump=own-era"}, // it has one failover and no divergence
 	} {
