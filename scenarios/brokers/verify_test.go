@@ -204,6 +204,7 @@ func TestAFixOfSomeCodePathsIsStillPresent(t *testing.T) {
 	testenv.Long(t)
 	for name, paths := range map[string]map[string]string{
 		"cut-into-a-gap":                    {"gap-after-a-restart": "divergence=truncate", "gap-on-a-follower": "divergence=truncate"},
+		"abort-that-failed":                 {"abort-that-failed-widened": "abort-failure=ignore"},
 		"partition-added-at-the-old-source": {"partition-added-then-matched": "lookup-missing=minus-one source-lacks=keep-log"},
 	} {
 		v := plannedFix(t, name)

@@ -26,4 +26,13 @@ runs:
         B/t-0 log: 0-1:k7@0
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: MIRRORING
+      - do: stop t in m
+        B/t-0 lme: '@0'
+        B/t-0 log: 0-1:k7@0 2:reset@11
+        B/t-0 offsets: start=0 lso=3 hw=3
+        B/t-0 state: STOPPED
+      - do: wait 6s
+      - do: produce p A/t-0 1
+        A/t-0 log: 0-2:k7@0
+        A/t-0 offsets: start=0 lso=3 hw=3
       - do: wait 5s

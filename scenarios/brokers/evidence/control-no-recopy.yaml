@@ -13,24 +13,46 @@ runs:
         B/t-0 log: 0:k1@0 1:k2@0
         B/t-0 offsets: start=0 lso=2 hw=2
         B/t-0 state: MIRRORING
+      - do: fault crash b0
+        B/t-0 isr: ""
+        B/t-0 log: ""
+        B/t-0 offsets: ""
+        B/t-0 state: ""
+      - do: fault heal b0
+        B/t-0 isr: "1"
+        B/t-0 log: 0:k1@0 1:k2@0
+        B/t-0 offsets: start=0 lso=2 hw=2
+        B/t-0 state: MIRRORING
       - do: stop t in m
         B/t-0 lme: '@0'
-        B/t-0 log: 0:k1@0 1:k2@0 2:reset@11
+        B/t-0 log: 0:k1@0 1:k2@0 2:reset@13
+        B/t-0 offsets: start=0 lso=3 hw=3
+        B/t-0 state: STOPPED
+      - do: fault crash b0
+        B/t-0 isr: ""
+        B/t-0 lme: ""
+        B/t-0 log: ""
+        B/t-0 offsets: ""
+        B/t-0 state: ""
+      - do: fault heal b0
+        B/t-0 isr: "1"
+        B/t-0 lme: '@0'
+        B/t-0 log: 0:k1@0 1:k2@0 2:reset@13
         B/t-0 offsets: start=0 lso=3 hw=3
         B/t-0 state: STOPPED
       - do: produce p A/t-0 1 key=7
         A/t-0 log: 0:k1@0 1:k2@0 2:k7@0
         A/t-0 offsets: start=0 lso=3 hw=3
       - do: produce q B/t-0 1 key=1
-        B/t-0 log: 0:k1@0 1:k2@0 2:reset@11 3:k1@11
+        B/t-0 log: 0:k1@0 1:k2@0 2:reset@13 3:k1@15
         B/t-0 offsets: start=0 lso=4 hw=4
       - do: produce q B/t-0 1 key=8
-        B/t-0 log: 0:k1@0 1:k2@0 2:reset@11 3:k1@11 4:k8@11
+        B/t-0 log: 0:k1@0 1:k2@0 2:reset@13 3:k1@15 4:k8@15
         B/t-0 offsets: start=0 lso=5 hw=5
       - do: compact B/t-0
-        B/t-0 log: 1:k2@0 2:reset@11 3:k1@11 4:k8@11
+        B/t-0 log: 1:k2@0 2:reset@13 3:k1@15 4:k8@15
       - do: start t in back
-        A/t-0 log: 0:k1@0 1:k2@0 2:reset@11 3:k1@11 4:k8@11
+        A/t-0 log: 0:k1@0 1:k2@0 2:reset@13 3:k1@15 4:k8@15
         A/t-0 offsets: start=0 lso=5 hw=5
         A/t-0 state: MIRRORING
       - do: wait 5s
