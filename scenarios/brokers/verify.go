@@ -156,6 +156,8 @@ func check(r *drive.Run, res Result, role string) (verdict, reason string) {
 		return present, difference + ". The run matches the model with " + strings.Join(res.MatchesWith, ", ") + ", which violates " + unfixed.Worst
 	case res.MatchesWith != nil:
 		return inconclusive, difference + ". The run matches the model with " + strings.Join(res.MatchesWith, ", ") + ", but shows no violation"
+	case res.Faults != nil && role != control && r.DiffersWhereTheFixActs(r.Actual):
+		return present, "in part: " + res.Faults[0]
 	case res.Faults != nil:
 		return broken, res.Faults[0]
 	case res.Model == differs && role == control:

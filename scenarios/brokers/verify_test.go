@@ -115,11 +115,16 @@ func verify(t *testing.T, v *verification, b build) *Report {
 	return must(v.fresh().execute(t.Context(), &Options{driver: driverOf(b)}))
 }
 
-// recorded is the July prototype, as the evidence of a finding shows it.
-func recorded(r *drive.Run) {
-	evidence := must(outcome.ParseEvidence(must(os.ReadFile("../findings/evidence/" + r.Scenario.Name + ".yaml"))))
-	usual := slices.MaxFunc(evidence.Runs, func(a, b outcome.Run) int { return a.Count - b.Count })
-	r.Actual, r.Faults, r.Err = must(usual.Trace(r.Script)), nil, nil
+// recordedIn is a build as the evidence files in dir show it.
+func recordedIn(dir string) build {
+	return func(r *drive.Run) {
+		evidence := must(outcome.ParseEvidence(must(os.ReadFile(filepath.Join(dir, r.Scenario.Name+".yaml")))))
+		usual := slices.MaxFunc(evidence.Runs, func(a, b outcome.Run) int { return a.Count - b.Count })
+		r.Actual, r.Faults, r.Err = must(usual.Trace(r.Script)), nil, nil
+		for _, kind := range usual.Faults {
+			r.Faults = append(r.Faults, drive.Fault{Kind: kind, Message: kind})
+		}
+	}
 }
 
 func TestFixVerdicts(t *testing.T) {
@@ -204,7 +209,6 @@ func TestAFixOfSomeCodePathsIsStillPresent(t *testing.T) {
 	testenv.Long(t)
 	for name, paths := range map[string]map[string]string{
 		"cut-into-a-gap":                    {"gap-after-a-restart": "divergence=truncate", "gap-on-a-follower": "divergence=truncate"},
-		"abort-that-failed":                 {"abort-that-failed-widened": "abort-failure=ignore"},
 		"partition-added-at-the-old-source": {"partition-added-then-matched": "lookup-missing=minus-one source-lacks=keep-log"},
 	} {
 		v := plannedFix(t, name)
@@ -215,6 +219,22 @@ func TestAFixOfSomeCodePathsIsStillPresent(t *testing.T) {
 			if report.Fix.Verdict != present || !strings.HasPrefix(report.Fix.Reason, path) {
 				t.Errorf("without the fix in %s:\n%s", path, report.Text(false))
 			}
+		}
+	}
+}
+
+// The recorded builds pass their finding as it is written. One retries a single ABORT marker in each partition. The other skips the
+// sync only when every topic of the mirror is stopped.
+func TestAFixForOnlyOneOfSeveralIsStillPresent(t *testing.T) {
+	testenv.Long(t)
+	for name, widened := range map[string]string{
+		"abort-that-failed":        "abort-that-failed-widened",
+		"retention-after-failover": "partitions-synced-after-failover-widened",
+	} {
+		v := plannedFix(t, name)
+		report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...).except(widened, recordedIn("testdata/patched")))
+		if report.Fix.Verdict != present || !strings.HasPrefix(report.Fix.Reason, widened) {
+			t.Error(report.Text(false))
 		}
 	}
 }
@@ -300,7 +320,7 @@ func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 			if report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...)); report.Fix.Verdict != fixed {
 				t.Fatalf("with the fix:\n%s", report.Text(false))
 			}
-			if report := verify(t, v, recorded); report.Fix.Verdict != present {
+			if report := verify(t, v, recordedIn("../findings/evidence")); report.Fix.Verdict != present {
 				t.Errorf("as recorded:\n%s", report.Text(true))
 			}
 		})

@@ -49,6 +49,18 @@ func sets(written []format.Set) (options []runner.Set) {
 	return options
 }
 
+// DiffersWhereTheFixActs reports whether the run leaves the design at some step, and there only in facts that the rivals change too.
+func (m *Model) DiffersWhereTheFixActs(actual Trace) bool {
+	fixed, july := m.closest(nil, actual)
+	step := fixed.agreed(actual)
+	unfixed, err := m.predictWith(slices.Concat(july, m.Rivals))
+	if err != nil || step == len(actual) {
+		return false
+	}
+	changed := unfixed.Trace[step].Differing(fixed.Trace[step])
+	return !slices.ContainsFunc(actual[step].Differing(fixed.Trace[step]), func(fact string) bool { return !slices.Contains(changed, fact) })
+}
+
 // ShowsFlaw reports whether, with the rivals and with or without July options, the script violates a property and looks different.
 func (m *Model) ShowsFlaw() bool {
 	return slices.ContainsFunc([][]runner.Set{m.Rivals, slices.Concat(m.july, m.Rivals)}, func(options []runner.Set) bool {
