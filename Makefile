@@ -134,5 +134,6 @@ pgo: ## refresh the profile with which build and install optimize the command
 long: ## explore every finding at full depth, and benchmark a run of ten million events
 	go test ./scenarios/explore ./scenarios/runner -short=false -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
 
-race: ## run the quick tests under the race detector (needs a C compiler)
-	go test -race ./...
+# The other packages run on one goroutine. The sweeps and searches of these call them concurrently.
+race: ## run the quick tests of the packages that start goroutines under the race detector (needs a C compiler)
+	go test -race $$(grep -rlE --include='*.go' --exclude-dir=testdata '^[[:space:]]+go [a-z]|\.Go\(' . | xargs -n1 dirname | sort -u)
