@@ -83,7 +83,8 @@ func finding(name string) *format.Scenario { return must(must(findings.Find(name
 func driverOf(b build) driver {
 	return func(ctx context.Context, batch *drive.Batch, _ string, o drive.Observer) error {
 		for _, r := range batch.Runs {
-			if b(r); ctx.Err() == nil {
+			if ctx.Err() == nil {
+				b(r)
 				o.Ended(r)
 			}
 		}
@@ -128,6 +129,7 @@ func recordedIn(dir string) build {
 }
 
 func TestFixVerdicts(t *testing.T) {
+	testenv.Long(t)
 	v := plannedFix(t, "retention-after-failover")
 	const skip = "stopped-sync=skip"
 	unpatched, patched := simulated(nil, july...), simulated(nil, append(july, skip)...)
@@ -164,7 +166,7 @@ func TestControlsDetectARemovedFeature(t *testing.T) {
 		"control-failback: after `start t in back":  simulated(nil).except("control-failback", refusesFailbackOf("A/t-2")),
 		"control-no-recopy: after `start t in back": simulated(nil).except("control-no-recopy", recopies),
 		"control-topic-sync: after `delete":         simulated(nil, "source-deleted=stay"),
-		"control-failback":                          simulated(nil, "marker=none"),
+		"control-discovery: after `stop":            simulated(nil, "marker=none"),
 		"control-transactions":                      simulated(nil, "open-transactions=leave"),
 		"control-outage":                            simulated(nil).except("control-outage", simulated(nil, "failure-state=in-place")),
 	} {
