@@ -83,7 +83,8 @@ func finding(name string) *format.Scenario { return must(must(findings.Find(name
 func driverOf(b build) driver {
 	return func(ctx context.Context, batch *drive.Batch, _ string, o drive.Observer) error {
 		for _, r := range batch.Runs {
-			if b(r); ctx.Err() == nil {
+			if ctx.Err() == nil {
+				b(r)
 				o.Ended(r)
 			}
 		}
@@ -115,14 +116,20 @@ func verify(t *testing.T, v *verification, b build) *Report {
 	return must(v.fresh().execute(t.Context(), &Options{driver: driverOf(b)}))
 }
 
-// recorded is the July prototype, as the evidence of a finding shows it.
-func recorded(r *drive.Run) {
-	evidence := must(outcome.ParseEvidence(must(os.ReadFile("../findings/evidence/" + r.Scenario.Name + ".yaml"))))
-	usual := slices.MaxFunc(evidence.Runs, func(a, b outcome.Run) int { return a.Count - b.Count })
-	r.Actual, r.Faults, r.Err = must(usual.Trace(r.Script)), nil, nil
+// recordedIn is a build as the evidence files in dir show it.
+func recordedIn(dir string) build {
+	return func(r *drive.Run) {
+		evidence := must(outcome.ParseEvidence(must(os.ReadFile(filepath.Join(dir, r.Scenario.Name+".yaml")))))
+		usual := slices.MaxFunc(evidence.Runs, func(a, b outcome.Run) int { return a.Count - b.Count })
+		r.Actual, r.Faults, r.Err = must(usual.Trace(r.Script)), nil, nil
+		for _, kind := range usual.Faults {
+			r.Faults = append(r.Faults, drive.Fault{Kind: kind, Message: kind})
+		}
+	}
 }
 
 func TestFixVerdicts(t *testing.T) {
+	testenv.Long(t)
 	v := plannedFix(t, "retention-after-failover")
 	const skip = "stopped-sync=skip"
 	unpatched, patched := simulated(nil, july...), simulated(nil, append(july, skip)...)
@@ -159,7 +166,7 @@ func TestControlsDetectARemovedFeature(t *testing.T) {
 		"control-failback: after `start t in back":  simulated(nil).except("control-failback", refusesFailbackOf("A/t-2")),
 		"control-no-recopy: after `start t in back": simulated(nil).except("control-no-recopy", recopies),
 		"control-topic-sync: after `delete":         simulated(nil, "source-deleted=stay"),
-		"control-failback":                          simulated(nil, "marker=none"),
+		"control-discovery: after `stop":            simulated(nil, "marker=none"),
 		"control-transactions":                      simulated(nil, "open-transactions=leave"),
 		"control-outage":                            simulated(nil).except("control-outage", simulated(nil, "failure-state=in-place")),
 	} {
@@ -214,6 +221,22 @@ func TestAFixOfSomeCodePathsIsStillPresent(t *testing.T) {
 			if report.Fix.Verdict != present || !strings.HasPrefix(report.Fix.Reason, path) {
 				t.Errorf("without the fix in %s:\n%s", path, report.Text(false))
 			}
+		}
+	}
+}
+
+// The recorded builds pass their finding as it is written. One retries a single ABORT marker in each partition. The other skips the
+// sync only when every topic of the mirror is stopped.
+func TestAFixForOnlyOneOfSeveralIsStillPresent(t *testing.T) {
+	testenv.Long(t)
+	for name, widened := range map[string]string{
+		"abort-that-failed":        "abort-that-failed-widened",
+		"retention-after-failover": "partitions-synced-after-failover-widened",
+	} {
+		v := plannedFix(t, name)
+		report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...).except(widened, recordedIn("testdata/patched")))
+		if report.Fix.Verdict != present || !strings.HasPrefix(report.Fix.Reason, widened) {
+			t.Error(report.Text(false))
 		}
 	}
 }
@@ -299,7 +322,7 @@ func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 			if report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...)); report.Fix.Verdict != fixed {
 				t.Fatalf("with the fix:\n%s", report.Text(false))
 			}
-			if report := verify(t, v, recorded); report.Fix.Verdict != present {
+			if report := verify(t, v, recordedIn("../findings/evidence")); report.Fix.Verdict != present {
 				t.Errorf("as recorded:\n%s", report.Text(true))
 			}
 		})
