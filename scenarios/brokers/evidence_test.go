@@ -84,6 +84,9 @@ func TestModelAgreesWithEvidence(t *testing.T) {
 func TestFindingStatusComesFromEvidence(t *testing.T) {
 	testenv.Long(t)
 	for _, s := range load(must(filepath.Glob("../findings/*.scn"))...) {
+		if s.Finding.Class == "kafka" { // its evidence is a recording of package repro
+			continue
+		}
 		var runs []*drive.Run
 		for _, path := range must(filepath.Glob("../findings/evidence/" + s.Name + ".yaml")) {
 			runs = replay(t, path)

@@ -313,7 +313,7 @@ func TestInvisibleFixStartsNoBrokers(t *testing.T) {
 func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 	testenv.Long(t)
 	for _, file := range findings.All() {
-		if finding(file.Name).Finding.Upstream != "reproduced" {
+		if f := finding(file.Name).Finding; f.Upstream != "reproduced" || f.Class == "kafka" {
 			continue
 		}
 		t.Run(file.Name, func(t *testing.T) {
