@@ -15,7 +15,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// controls show that mirroring still works. One with set lines applies only to a fix that has those options.
+// controls show that the rest still works. One with set lines applies only to a fix that has those options.
 //
 //go:embed control-*.scn
 var controls embed.FS
@@ -69,7 +69,7 @@ func (o Options) planFix(finding *format.Scenario) (*verification, error) {
 	for _, s := range v.scenarios() {
 		v.addWidened(&o, s)
 	}
-	for _, s := range controlsOf(v.options) {
+	for _, s := range controlsOf(finding, v.options) {
 		if err := v.add(&o, s, control); err != nil {
 			return nil, err
 		}
@@ -110,7 +110,7 @@ func (v *verification) simulate(o *Options, s *format.Scenario, role string) ([]
 	model.Rivals = v.flaws
 	switch {
 	case len(model.Violated) > 0:
-		c.Verdict, c.Reason = inconclusive, "even with the fix, the model violates "+model.Worst
+		c.Verdict, c.Reason = inconclusive, "with the fix and any --set options, the model violates "+model.Worst
 	case role != control && !model.ShowsFlaw():
 		c.Verdict, c.Reason = notRun, "when its steps run one at a time, the flaw does not occur or cannot be seen from outside"
 	}
@@ -174,12 +174,13 @@ func rootCause(s *format.Scenario) string {
 	return cmp.Or(s.Finding.Cause, s.Name)
 }
 
-// controlsOf returns the controls that apply to a fix.
-func controlsOf(options []string) (list []*format.Scenario) {
+// controlsOf returns the controls that apply to a fix. A finding without mirrors gets controls without them, so that released Kafka
+// can run them.
+func controlsOf(finding *format.Scenario, options []string) (list []*format.Scenario) {
 	lacks := func(o format.Set) bool { return !slices.Contains(options, o.Key+"="+o.Token) }
 	for _, file := range catalogue.FilesIn(controls, "brokers") {
 		s, _ := file.Scenario() // it is part of the program
-		if !slices.ContainsFunc(s.Sets, lacks) {
+		if !slices.ContainsFunc(s.Sets, lacks) && (s.Mirrors == nil) == (finding.Mirrors == nil) {
 			list = append(list, s)
 		}
 	}

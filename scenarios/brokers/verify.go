@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/brokers/drive"
+	"mirrorsim/scenarios/internal/brokers/outcome"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -146,11 +147,7 @@ func (v *verification) untested() (list []string) {
 }
 
 func check(r *drive.Run, res Result, role string) (verdict, reason string) {
-	var difference string
-	if i := slices.IndexFunc(res.Steps, func(s Step) bool { return s.Differing != nil }); i >= 0 {
-		s, name := res.Steps[i], res.Steps[i].Differing[0]
-		difference = fmt.Sprintf("after `%s`, %s is %s, but the fix gives %s", s.Do, name, cmp.Or(s.Brokers[name], "none"), cmp.Or(s.Model[name], "none"))
-	}
+	difference := firstDifference(res.Steps)
 	switch unfixed := r.Matching(r.Rival(r.Actual), r.Actual); {
 	case res.MatchesWith != nil && len(r.Actual) == len(r.Steps) && unfixed.Worst != "":
 		return present, difference + ". The run matches the model with " + strings.Join(res.MatchesWith, ", ") + ", which violates " + unfixed.Worst
@@ -170,6 +167,23 @@ func check(r *drive.Run, res Result, role string) (verdict, reason string) {
 		return inconclusive, "on this build, the run would look the same without the fix"
 	}
 	return passed, ""
+}
+
+// firstDifference says where a run leaves the model with the fix, or returns "". A missing leader explains every other missing fact.
+func firstDifference(steps []Step) string {
+	i := slices.IndexFunc(steps, func(s Step) bool { return s.Differing != nil })
+	if i < 0 {
+		return ""
+	}
+	s := steps[i]
+	for _, tp := range outcome.Facts(s.Model).Led() {
+		if !slices.Contains(outcome.Facts(s.Brokers).Led(), tp) {
+			return fmt.Sprintf("after `%s`, %s is absent or has no leader, but with the fix it has one", s.Do, tp)
+		}
+	}
+	name := s.Differing[0]
+	got, want := cmp.Or(s.Brokers[name], "none"), cmp.Or(s.Model[name], "none")
+	return fmt.Sprintf("after `%s`, %s is %s, but the fix gives %s", s.Do, name, got, want)
 }
 
 // words returns options as NAME=TOKEN, sorted.

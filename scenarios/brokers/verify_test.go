@@ -241,6 +241,19 @@ func TestAFixForOnlyOneOfSeveralIsStillPresent(t *testing.T) {
 	}
 }
 
+func TestAKafkaBugIsVerifiedWithoutMirrors(t *testing.T) {
+	v := plannedFix(t, "min-isr-changed-without-a-leader")
+	if slices.ContainsFunc(v.runs(), func(r *drive.Run) bool { return len(r.Scenario.Mirrors) > 0 }) || v.find(control, pending) == nil {
+		t.Error("want a control, and no run that needs cluster mirroring")
+	}
+	for want, b := range map[string]build{present: simulated(nil), fixed: simulated(nil, v.options...)} {
+		report := verify(t, v, b)
+		if report.Fix.Verdict != want || want == present && !strings.Contains(report.Fix.Reason, "A/t-0 is absent or has no leader") {
+			t.Errorf("want %s:\n%s", want, report.Text(false))
+		}
+	}
+}
+
 func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	var lines []string
 	o := &Options{driver: driverOf(simulated(nil, july...)), Ended: func(line string) { lines = append(lines, line) }}
