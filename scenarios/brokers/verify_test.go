@@ -286,13 +286,15 @@ func TestAnInterruptionKeepsTheResultsAndIsNoPass(t *testing.T) {
 	report = interrupted(func(ctx context.Context, o Options) (*Report, error) {
 		return Run(ctx, load("testdata/failback.scn", "testdata/failback-of-two-partitions.scn"), o)
 	})
-	if text := report.Text(false); !strings.Contains(text, "failback: brokers passed") || !strings.Contains(text, "Not finished: 1 of 2 runs") {
+	text := report.Text(false)
+	if !strings.Contains(text, "failback: brokers passed") || !strings.Contains(text, "Not finished: 1 of 2 runs") {
 		t.Error(text)
 	}
 }
 
 func TestAPartitionWithoutALeaderIsShown(t *testing.T) {
-	report := must(Run(t.Context(), []*format.Scenario{finding("min-isr-changed-without-a-leader")}, Options{driver: driverOf(simulated(nil))}))
+	outage := finding("min-isr-changed-without-a-leader")
+	report := must(Run(t.Context(), []*format.Scenario{outage}, Options{driver: driverOf(simulated(nil))}))
 	if text := report.Text(true); !regexp.MustCompile(`fault heal a1\n +A/t-0 leader +none +none\n`).MatchString(text) {
 		t.Error(text)
 	}
