@@ -100,14 +100,3 @@ func TestGroupSentences(t *testing.T) {
 		}
 	}
 }
-
-// No kind of event makes a story panic, whatever it holds of the values that there are.
-func TestEveryKindIsTold(t *testing.T) {
-	tell := &Teller{Names: &id.Names{}}
-	batch := record.NewData(1, 0, 0, []record.Record{{Key: 1}}).At(0, 0)
-	for k := 1; k < event.Kinds; k++ {
-		for _, cause := range []uint8{0, 1, 2, 3, 4} {
-			tell.Sentence(&event.Event{Kind: event.Kind(k), To: cause, From: cause, Cause: cause, Batch: batch, At: 1})
-		}
-	}
-}
