@@ -93,7 +93,8 @@ func (b *FindCoordinatorResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *AddPartitionsToTxnRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Client), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.Partition.Word()), uint64(b.Metadata)<<1|id.Bit64(b.VerifyOnly))
+	return append(dst, uint64(b.Client), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.Partition.Word()),
+		uint64(b.Metadata)<<1|id.Bit64(b.VerifyOnly))
 }
 
 // Words of the message; see Body.
@@ -113,7 +114,8 @@ func (b *EndTxnResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *WriteTxnMarkersRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.CoordinatorEpoch), uint64(b.Metadata)<<1|id.Bit64(b.Commit))
+	return append(dst, uint64(b.Partition.Word()), uint64(b.ProducerID), uint64(b.ProducerEpoch), uint64(b.CoordinatorEpoch),
+		uint64(b.Metadata)<<1|id.Bit64(b.Commit))
 }
 
 // Words of the message; see Body.

@@ -77,8 +77,8 @@ func (b *BoundOffsetResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *LowerOffsetsRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Groups.Word()), uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Offset), uint64(b.Epoch), id.Bit64(b.All),
-		uint64(b.Token), uint64(b.CreatedAt))
+	return append(dst, uint64(b.Groups.Word()), uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Offset), uint64(b.Epoch),
+		id.Bit64(b.All), uint64(b.Token), uint64(b.CreatedAt))
 }
 
 // Words of the message; see Body.
