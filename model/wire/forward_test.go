@@ -17,6 +17,31 @@ var forwarded = [][2]Body{
 	{&DescribeMirrorsRequest{}, &DescribeMirrorsResponse{}},
 	{&IncrementalAlterConfigsRequest{}, &IncrementalAlterConfigsResponse{}},
 	{&CreateTopicsRequest{}, &CreateTopicsResponse{}}, {&CreateAclsRequest{}, &CreateAclsResponse{}}, {&DeleteAclsRequest{}, &DeleteAclsResponse{}},
+	{&AlterPartitionReassignmentsRequest{}, &AlterPartitionReassignmentsResponse{}},
+}
+
+// direct are the admin's requests that no broker forwards.
+var direct = []Body{&DeleteRecordsRequest{}, &OffsetCommitRequest{}, &InitProducerIdRequest{}}
+
+// The two lists above hold exactly the messages that an admin can number or a broker can forward.
+func TestForwardingListsAreComplete(t *testing.T) {
+	listed := map[API]bool{}
+	for _, pair := range forwarded {
+		listed[pair[0].API()] = true
+		listed[pair[1].API()] = true
+	}
+	for _, b := range direct {
+		listed[b.API()] = true
+	}
+	copyable := map[API]bool{}
+	for _, b := range bodies() {
+		_, copyable[b.API()] = b.(copier)
+	}
+	for _, a := range Messages() {
+		if listed[a] != copyable[a] {
+			t.Errorf("%v: listed in forwarded or direct: %t, has a clone method: %t", a, listed[a], copyable[a])
+		}
+	}
 }
 
 // filled is a message with its client and correlation set.
@@ -53,6 +78,13 @@ func TestForwarding(t *testing.T) {
 			f.SetUint(0)
 		}
 		same("answer", refused, filled(pair[1], 3, 7))
+	}
+	for _, b := range direct {
+		original := filled(b, 3, 7)
+		same("numbered 9", Numbered(original, 9), filled(b, 3, 9))
+		same("for client 4", ForClient(original, 4), original)
+		same("client", ClientOf(original), id.None)
+		same("the original", original, filled(b, 3, 7))
 	}
 	records := &DeleteRecordsRequest{Partition: id.Partition{Topic: 1}, Offset: 5, Correlation: 7}
 	same("DeleteRecords", Numbered(records, 9), Body(&DeleteRecordsRequest{Partition: records.Partition, Offset: 5, Correlation: 9}))

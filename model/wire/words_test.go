@@ -33,7 +33,27 @@ func bodies() []Body {
 		&CreateTopicsRequest{}, &CreateTopicsResponse{}, &CreateAclsRequest{}, &CreateAclsResponse{}, &DeleteAclsRequest{}, &DeleteAclsResponse{}, &DescribeAclsRequest{}, &DescribeAclsResponse{},
 		&AlterPartitionReassignmentsRequest{}, &AlterPartitionReassignmentsResponse{},
 		&ProduceCommand{}, &ConsumeCommand{}, &MoveCommand{},
-		&AdminCommand{&ElectLeadersRequest{}}, &ReportCommand{}}
+		&AdminCommand{&ElectLeadersRequest{}}, &ReportCommand{},
+		&RetentionCommand{}, &CompactCommand{}, &MoveControllerCommand{}, &ShutdownCommand{}}
+}
+
+// The tests that range over bodies cover every request, response and command.
+func TestBodiesAreComplete(t *testing.T) {
+	listed := map[API]bool{}
+	for _, b := range bodies() {
+		listed[b.API()] = true
+	}
+	want := Messages()
+	for a := range apis {
+		if a.command() && a%2 == 0 { // a command has no response
+			want = append(want, a)
+		}
+	}
+	for _, a := range want {
+		if !listed[a] {
+			t.Errorf("bodies() omits %v", a)
+		}
+	}
 }
 
 // Every field of every message but its correlation is among its words.
@@ -84,6 +104,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = []record.Acl{{Name: "t", Deny: true}}
 	case *[]TopicConfig:
 		*x = []TopicConfig{{Value: "1"}}
+	case *[]int64:
+		*x = []int64{1}
 	case *[]string:
 		*x = []string{"p"}
 	case *string:
