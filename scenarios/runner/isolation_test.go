@@ -34,15 +34,15 @@ var notCloned = map[string]string{
 // The test clones the nodes and the checkers throughout generated runs, and checks both rules. It sees only the fields that
 // these runs use.
 func TestClonesAreEqualAndIsolated(t *testing.T) {
-	const seeds = 12
+	const builtInSeeds, hostedSeeds = 12, 6
 	revisions := protocol.Revisions()
-	for seed := range uint64(seeds) {
+	for seed := range uint64(builtInSeeds) {
 		revision := revisions[int(seed)%len(revisions)].Name
 		t.Run(fmt.Sprintf("%s/seed=%d", revision, seed), func(t *testing.T) {
 			checkClones(t, seed, revision, nil)
 		})
 	}
-	for seed := range uint64(3) {
+	for seed := range uint64(hostedSeeds) {
 		t.Run(fmt.Sprintf("reference leader/seed=%d", seed), func(t *testing.T) {
 			checkClones(t, seed, "hardened", &protocol.Leader{New: leader.NewReference})
 		})
