@@ -5,8 +5,9 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Event is one entry of the history. What a field means depends on the kind: see Schemas. The world sets Index, At and
-// Node.
+// Event is one entry of the history, in packed form. Index, At, Kind, Node, Mirror, Partition and Life mean the same in every kind.
+// The other fields are slots whose meaning depends on the kind: read and write them through package typed.
+// The world sets Index, At and Node.
 type Event struct {
 	Index                   uint64
 	At                      id.Duration // since the start of the run
@@ -28,6 +29,9 @@ type Event struct {
 	// It is not hashed.
 	Life int64
 }
+
+// Blank returns an event of that kind whose slots are empty.
+func Blank(k Kind, p id.Partition) Event { return Event{Kind: k, Partition: p, Peer: id.None} }
 
 // Mix folds every field of the event into a running hash: a fixed mix of 64-bit words, equal on every machine and Go
 // version.

@@ -74,9 +74,12 @@ func (e *Effects) Arm(t Timer, after, jitter id.Duration) {
 // Cancel drops a timer.
 func (e *Effects) Cancel(t Timer) { e.Timers = append(e.Timers, TimerOp{t, -1, 0}) }
 
-// Emit adds a slot for an event of that kind, to be filled in by the caller at once. The world sets Index, At and Node.
+// Report adds an event, which a struct of package typed has packed. The world sets Index, At and Node.
+func (e *Effects) Report(packed event.Event) { e.Events = append(e.Events, packed) }
+
+// Emit adds a blank event of that kind, for the caller to fill in at once. Prefer Report, which needs no knowledge of the packed form.
 func (e *Effects) Emit(k event.Kind, p id.Partition) *event.Event {
-	e.Events = append(e.Events, event.Event{Kind: k, Partition: p, Peer: id.None})
+	e.Report(event.Blank(k, p))
 	return &e.Events[len(e.Events)-1]
 }
 

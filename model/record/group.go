@@ -38,6 +38,15 @@ const (
 	CommitLower                      // a leader that cut its log: the offset stood above the cut (D31)
 )
 
+// String returns the origin's word in history files.
+func (o CommitOrigin) String() string {
+	words := [...]string{CommitMember: "member", CommitMirror: "mirror", CommitAdmin: "admin", CommitLower: "lowered"}
+	if int(o) < len(words) {
+		return words[o]
+	}
+	return "?"
+}
+
 // GroupRecord is one record of __consumer_offsets. The key is (kind, group) of a GroupMetadata and (kind, group, partition)
 // of an OffsetCommit. A tombstone has no value.
 type GroupRecord struct {

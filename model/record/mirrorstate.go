@@ -90,6 +90,17 @@ const (
 	MirrorPartitionState MirrorStateKind = 2
 )
 
+// String returns the record type's word in history files.
+func (k MirrorStateKind) String() string {
+	switch k {
+	case LastMirroredEpochs:
+		return "last-mirrored-position"
+	case MirrorPartitionState:
+		return "state"
+	}
+	return "?"
+}
+
 // NotRetryable is the attempts of a FAILED that is not tried again by itself.
 const NotRetryable = -1
 

@@ -2,7 +2,6 @@ package wire
 
 import (
 	"mirrorsim/model/id"
-	"mirrorsim/model/internal/wirenames"
 	"mirrorsim/model/record"
 )
 
@@ -19,10 +18,13 @@ const (
 	mirrorActions
 )
 
+var actionNames = [mirrorActions]string{"StartMirrorTopics", "StopMirrorTopics", "PauseMirrorTopics", "ResumeMirrorTopics",
+	"RecoverMirrorTopics"}
+
 // String is the newer revision's name.
 func (a MirrorAction) String() string {
 	if a < mirrorActions {
-		return wirenames.MirrorActions()[a]
+		return actionNames[a]
 	}
 	return "?"
 }

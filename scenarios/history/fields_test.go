@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 // TestRowsHaveTheSchema: each kind has a field for each of its schema, and none for another, and no two of one name.
@@ -49,10 +50,10 @@ func TestRowsHaveTheSchema(t *testing.T) {
 
 // TestSlots: what is set is got, and nothing else changes.
 func TestSlots(t *testing.T) {
-	for s := range batchSlot {
+	for s := range slotBatch {
 		e := event.Event{Kind: event.Asserted, Peer: id.None}
 		v := int64(3)
-		if s == place || s == topicSlot {
+		if s == slotPartition || s == slotTopic {
 			v = 5 << 16
 		}
 		s.set(&e, v)
@@ -67,11 +68,19 @@ func TestSlots(t *testing.T) {
 
 // TestWords: the words of a list differ, and each is read back.
 func TestWords(t *testing.T) {
-	for name, f := range map[string]form{"crash": crashWords, "hindrance": hinderWords, "catch": catchWords, "origin": originWords,
-		"truncate": truncateWords, "change": changeWords, "report": reportWords, "fetcher": fetcherWords, "commit": commitWords,
-		"entry": entryWords, "control": controlWords, "state": stateWords, "desired": desiredWords, "transaction": transactionWords,
-		"config": configWords, "point": pointWords, "step": stepWords, "code": codeWords, "api": apiWords, "admin": adminWords,
-		"reason": reasonWords} {
+	for name, f := range map[string]form{
+		"crash":       enumeration[event.CrashCause](),
+		"entry":       entryWords,
+		"desired":     enumeration[record.Desired](),
+		"control":     controlWords,
+		"transaction": transactionWords,
+		"config":      configWords,
+		"point":       pointWords,
+		"code":        codeWords,
+		"api":         apiWords,
+		"admin":       adminWords,
+		"reason":      reasonWords,
+	} {
 		n, had := newNames(), 0
 		for v := range int64(256) {
 			text, ok := f.put(nil, n, v)

@@ -109,6 +109,12 @@ func literals(accepts, message string, texts []string, values ...int64) form {
 		}}
 }
 
+// The forms whose values are not numbers in a slot. The reader and the writer handle them.
+var (
+	wholeBatch  = form{accepts: "a batch"}
+	configValue = form{accepts: "a value of the config, as a string"}
+)
+
 // flag is true or false.
 var flag = literals("true or false", "not a boolean", []string{"true", "false"}, 1, 0)
 

@@ -270,7 +270,7 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 			}
 		case !f.optional:
 			return missing(kind, f.name, f.form.accepts)
-		case f.slot != batchSlot:
+		case f.slot != slotBatch:
 			f.slot.set(e, f.none)
 		}
 	}
@@ -291,7 +291,7 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 func (r *Reader) value(f *field, raw jsontext.Value) *refusal {
 	e := &r.event
 	switch {
-	case f.slot == batchSlot:
+	case f.slot == slotBatch:
 		b, bad := takeBatch(raw, r.names)
 		if bad != nil {
 			return bad

@@ -78,7 +78,7 @@ func (w *Writer) Event(e *event.Event) {
 // put appends the value of a field.
 func (w *Writer) put(f *field, e *event.Event) (ok bool) {
 	switch {
-	case f.slot == batchSlot:
+	case f.slot == slotBatch:
 		w.buf, ok = putBatch(w.buf, w.names, e.Batch)
 	case f.form.put == nil:
 		w.buf, ok = putConfig(w.buf, e), true
@@ -93,7 +93,7 @@ func (f *field) absent(e *event.Event) bool {
 	switch {
 	case !f.optional:
 		return false
-	case f.slot == batchSlot:
+	case f.slot == slotBatch:
 		return e.Batch == nil
 	case f.form.put == nil:
 		return e.From == 0

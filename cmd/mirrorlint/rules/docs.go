@@ -26,7 +26,9 @@ var Docs = &analysis.Analyzer{
 
 func runDocs(pass *analysis.Pass) (any, error) {
 	for _, file := range pass.Files {
-		checkLengths(pass, file)
+		if !ast.IsGenerated(file) {
+			checkLengths(pass, file)
+		}
 	}
 	files := sources(pass)
 	if len(files) > 0 {

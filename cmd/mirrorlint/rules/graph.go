@@ -7,12 +7,12 @@ import (
 
 // contract are the packages that everything about a node may import.
 var contract = []string{
-	"model/assert", "model/disk", "model/event", "model/id", "model/kip1279", "model/node", "model/point", "model/record",
+	"model/assert", "model/disk", "model/event/...", "model/id", "model/kip1279", "model/node", "model/point", "model/record",
 	"model/setting", "model/wire",
 }
 
-// observed are the model packages that checkers may import.
-var observed = []string{"model/event", "model/id", "model/protocol", "model/record"}
+// observed are the model packages that checkers may import: events, and the types of their fields.
+var observed = []string{"model/event/...", "model/id", "model/protocol", "model/record", "model/wire"}
 
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
@@ -33,25 +33,25 @@ var graph = map[string][]string{
 	"model/protocol": {"model/kip1279", "model/leader"},
 	"model/setting":  {"model/id"},
 	"model/record":   {"model/assert", "model/id", "model/kip1279"},
-	"model/wire":     {"model/id", "model/internal/wirenames", "model/record"},
+	"model/wire":     {"model/id", "model/record"},
 	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
-	"model/event":    {"model/id", "model/internal/wirenames", "model/point", "model/protocol", "model/record"},
+	"model/event":    {"model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 	"model/node":     {"model/disk", "model/event", "model/id", "model/point", "model/wire"},
 	"model/client":   with(contract, "model/protocol"),
 	"sim/choice":     {},
 	"sim": {
-		"model/assert", "model/disk", "model/event", "model/id", "model/node", "model/point", "model/wire", "sim/choice",
+		"model/assert", "model/disk", "model/event/...", "model/id", "model/node", "model/point", "model/wire", "sim/choice",
 	},
 	"faults": with(contract, "sim", "sim/choice"),
 
-	"model/internal/wirenames": {},
+	"model/event/typed": {"model/event", "model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 
 	"checkers":                    with(observed, "checkers/..."),
-	"checkers/internal/codes":     {},
+	"checkers/internal/codes":     {"model/wire"},
 	"checkers/internal/fact":      with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/owed":      observed,
-	"checkers/internal/outside":   {"checkers/property", "model/event", "model/id", "model/record", "model/wire"},
+	"checkers/internal/outside":   {"checkers/property", "model/event/...", "model/id", "model/record", "model/wire"},
 	"checkers/property":           observed,
 	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/codes", "checkers/property"),
 	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
@@ -102,11 +102,12 @@ var graph = map[string][]string{
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":                {"checkers", "checkers/property", "faults", "model/protocol", "scenarios/..."},
 	"cmd/testdefaults":               {},
+	"cmd/internal/eventgen":          {},
 	"cmd/overlay":                    {},
 	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
 	"cmd/mirrorlint/...":             {"cmd/mirrorlint/..."},
 	"cmd/mirrorconform": {
-		"model/disk", "model/event", "model/id", "model/node", "model/plog", "model/record", "model/wire",
+		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire",
 	},
 	"cmd/mirrormutants/...": {
 		"cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",

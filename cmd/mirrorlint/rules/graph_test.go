@@ -50,7 +50,7 @@ func TestEdges(t *testing.T) {
 		{"model/id", "model/record", false},
 		{"model/record", "model/id", true},
 		{"model/wire", "model/event", false},
-		{"model/event", "model/wire", false},
+		{"model/event", "model/node", false},
 		{"model/node", "model/wire", true},
 		{"model/node", "model/plog", false},
 		{"model/protocol", "model/id", false},
