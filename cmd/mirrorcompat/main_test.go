@@ -51,8 +51,9 @@ func TestChanges(t *testing.T) {
 
 func TestNewNamesMustBeListed(t *testing.T) {
 	const (
-		releasedA = "type T struct{ X int }; type I interface{ M(); sealed() }; type hidden struct{ next *hidden }; func F() *hidden { return nil }"
-		currentA  = `import "m/internal/c"
+		releasedA = "type T struct{ X int }; type I interface{ M(); sealed() }; " +
+			"type hidden struct{ next *hidden }; func F() *hidden { return nil }"
+		currentA = `import "m/internal/c"
 			type T struct{ X, Y, z int; base; Nested [1]struct{ N int } }; func (*T) M() {}; func (T) m() {}
 			type base struct{ Promoted int }
 			type I interface{ M(); N(); sealed() }

@@ -23,7 +23,8 @@ func main() {
 	flag.DurationVar(&s.timeout, "timeout", 20*time.Second, "with -score: a run that takes longer is a hang")
 	flag.BoolVar(&s.keep, "keep", false, "with -score: write a minimized scenario for each detected defect that has none")
 	flag.Usage = func() {
-		fmt.Fprintf(flag.CommandLine.Output(), "Usage: mirrorproof [-tell] [NAME]...\n       mirrorproof -score DIR [-search sweep|rapid|fuzz] [-keep]\n\n"+
+		fmt.Fprintf(flag.CommandLine.Output(), "Usage: mirrorproof [-tell] [NAME]...\n"+
+			"       mirrorproof -score DIR [-search sweep|rapid|fuzz] [-keep]\n\n"+
 			"Shows that each property can fail, by injecting a bug or choosing an unsafe protocol option.\n"+
 			"NAME is a property or a defect in checkers/defects. The default is all of them.\n\n"+
 			"Exit status: 0 all caught, 1 one not caught, 2 bad input.\n\n")

@@ -127,7 +127,8 @@ func TestNotCaught(t *testing.T) {
 			"not violated; instead: everything holds"},
 		{"a scenario that falls anyway", proof{property: "log-matching", scenario: "scenarios/decisions/D12-none.scn",
 			sets: []string{"marker=none"}}, "the baseline run is violated: log-matching violated; replicas-aligned violated"},
-		{"an excused violation", proof{property: "durability", scenario: "E3", defect: aborted}, "not violated; instead: durability not-promised"},
+		{"an excused violation", proof{property: "durability", scenario: "E3", defect: aborted},
+			"not violated; instead: durability not-promised"},
 		{"a run that is repeatable", proof{property: "determinism", scenario: "F1", defect: aborted}, "20 runs had the same hash, "},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -163,7 +164,12 @@ func TestProve(t *testing.T) {
 	if err != nil || !caught {
 		t.Fatalf("%v %v\n%s", caught, err, &out)
 	}
-	for _, want := range []string{"VIOLATED transaction-isolation (consumers affected): ", "transaction-isolation  ok ", "1 of 1 expected violations caught"} {
+	wants := []string{
+		"VIOLATED transaction-isolation (consumers affected): ",
+		"transaction-isolation  ok ",
+		"1 of 1 expected violations caught",
+	}
+	for _, want := range wants {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}

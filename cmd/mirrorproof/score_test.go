@@ -60,7 +60,9 @@ func TestScoreOfGoTests(t *testing.T) {
 	for _, search := range []search{byRapid, byFuzzer} {
 		var out strings.Builder
 		s := scorer{search: search, start: 5, count: 10, timeout: 5 * time.Minute}
-		if _, err := s.score(&out, dir); err != nil || !regexp.MustCompile(`harmless .* NOT DETECTED\nsilent +[\d.]+  [a-z]`).MatchString(out.String()) {
+		_, err := s.score(&out, dir)
+		want := regexp.MustCompile(`harmless .* NOT DETECTED\nsilent +[\d.]+  [a-z]`)
+		if err != nil || !want.MatchString(out.String()) {
 			t.Errorf("%s: error %v\n%s", search, err, &out)
 		}
 	}

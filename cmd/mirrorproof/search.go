@@ -72,9 +72,20 @@ func (s *scorer) testSuspects(d *defect, yield func(suspect) bool) {
 			fmt.Fprintf(os.Stderr, "%s: %v\n", d.name, err)
 			return
 		}
-		args := []string{"-test.run=^$", "-test.fuzz=.", "-test.parallel=1", "-test.fuzzcachedir=" + dir, fmt.Sprintf("-test.fuzztime=%dx", s.count)}
+		args := []string{
+			"-test.run=^$",
+			"-test.fuzz=.",
+			"-test.parallel=1",
+			"-test.fuzzcachedir=" + dir,
+			fmt.Sprintf("-test.fuzztime=%dx", s.count),
+		}
 		if s.search == byRapid {
-			args = []string{"-test.run=TestRapid", "-rapid.nofailfile", fmt.Sprint("-rapid.checks=", s.count), fmt.Sprint("-rapid.seed=", s.start+attempt<<32+1)}
+			args = []string{
+				"-test.run=TestRapid",
+				"-rapid.nofailfile",
+				fmt.Sprint("-rapid.checks=", s.count),
+				fmt.Sprint("-rapid.seed=", s.start+attempt<<32+1),
+			}
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), s.timeout*time.Duration(1+s.count/50))
 		c := exec.CommandContext(ctx, filepath.Join(filepath.Dir(s.binary), "target.test"), args...)

@@ -39,7 +39,8 @@ still present, broke something else or inconclusive. It stops as soon as a failu
 Each result goes to stderr when it is known. Ctrl-C stops the brokers and prints the report on the runs that have ended.
 
 ` + exitStatusHelp,
-		Example: "  mirrorsim brokers two-way-patterns --kafka-home kafka\n  mirrorsim brokers --verify-fix two-way-patterns --kafka-home kafka\n" +
+		Example: "  mirrorsim brokers two-way-patterns --kafka-home kafka\n" +
+			"  mirrorsim brokers --verify-fix two-way-patterns --kafka-home kafka\n" +
 			"  mirrorsim brokers --seeds 20 --kafka-home kafka --keep evidence",
 		Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {

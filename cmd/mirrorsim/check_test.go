@@ -85,8 +85,17 @@ func TestCheck(t *testing.T) {
 func TestCheckPrints(t *testing.T) {
 	file, _ := takeHistory(t, "F4", "--protocol", "start-stop", "--set", "marker=none")
 	_, out, _ := command("check", file)
-	for _, want := range []string{"mirrorsim run F4 --protocol start-stop --set marker=none", "VIOLATED log-matching (logs diverged): ", "  Line ", "Key events for t-0",
-		"Logs at ", "0-2@0 3:reset@1 4@1", "VIOLATED convergence (logs diverged): ", "\nviolated: logs diverged; "} {
+	wants := []string{
+		"mirrorsim run F4 --protocol start-stop --set marker=none",
+		"VIOLATED log-matching (logs diverged): ",
+		"  Line ",
+		"Key events for t-0",
+		"Logs at ",
+		"0-2@0 3:reset@1 4@1",
+		"VIOLATED convergence (logs diverged): ",
+		"\nviolated: logs diverged; ",
+	}
+	for _, want := range wants {
 		if !strings.Contains(out, want) {
 			t.Errorf("it lacks %q:\n%s", want, out)
 		}
@@ -112,8 +121,20 @@ func TestCheckOfLess(t *testing.T) {
 		verdict string
 		want    []string
 	}{
-		{"cut off", func(s string) string { return s[:strings.LastIndex(s, `{"us":`)] }, 4, "unknown", []string{`UNKNOWN the history has no "end" line`, "durability             unknown"}},
-		{"without a second phase", func(s string) string { return s }, 0, "holds", []string{"isr-heals              not exercised        0 checks"}},
+		{
+			"cut off",
+			func(s string) string { return s[:strings.LastIndex(s, `{"us":`)] },
+			4,
+			"unknown",
+			[]string{`UNKNOWN the history has no "end" line`, "durability             unknown"},
+		},
+		{
+			"without a second phase",
+			func(s string) string { return s },
+			0,
+			"holds",
+			[]string{"isr-heals              not exercised        0 checks"},
+		},
 		{"of unknown kinds", func(s string) string {
 			head, rest, _ := strings.Cut(s, "\n")
 			rest = strings.ReplaceAll(rest, `"kind":"point-reached"`, `"kind":"pass"`)

@@ -30,8 +30,14 @@ func TestDoom(t *testing.T) {
 	}
 	code, text, diag := command(args...)
 	words := strings.Join(strings.Fields(text), " ")
-	for _, want := range append(r.Conclusion, r.Sentence, "0+0 (last safe) b1 t-0 completes stop step", "10+10 #################### (first doomed) b1 crashes",
-		"skips the remaining faults", "position-durable (only a hazard so far): B/t-0 is STOPPED") {
+	wants := append(r.Conclusion,
+		r.Sentence,
+		"0+0 (last safe) b1 t-0 completes stop step",
+		"10+10 #################### (first doomed) b1 crashes",
+		"skips the remaining faults",
+		"position-durable (only a hazard so far): B/t-0 is STOPPED",
+	)
+	for _, want := range wants {
 		if code != 0 || diag != "" || !strings.Contains(words, strings.Join(strings.Fields(want), " ")) {
 			t.Errorf("exit status %d, it lacks %q:\n%s%s", code, want, text, diag)
 		}
@@ -56,7 +62,8 @@ func TestDoomOfExplored(t *testing.T) {
 		t.Fatalf("%v: %s%s", err, out, diag)
 	}
 	d := r.FirstDoomed
-	if d.Node != "b0" || !strings.HasPrefix(d.What, "crashes") || strings.Join(d.Drawn, " ") != "node-fault b0=2" || !strings.Contains(told, "b0             crashes") {
+	b0Crashes := d.Node == "b0" && strings.HasPrefix(d.What, "crashes")
+	if !b0Crashes || strings.Join(d.Drawn, " ") != "node-fault b0=2" || !strings.Contains(told, "b0             crashes") {
 		t.Errorf("first doomed: %+v; the run is\n%s", d, told)
 	}
 }

@@ -127,7 +127,9 @@ func example(t *testing.T, line string) {
 // refusedBeside tells whether a flag of cheap would be refused beside those of an example, or would make another thing of it.
 func refusedBeside(args []string, flag string) bool {
 	has := func(name string) bool { return slices.Contains(args, name) }
-	return has("import") || has("--show") || has("--example") || flag == "--compare" && !has(flag) || flag == "--shrink-runs" && has("--no-shrink")
+	return has("import") || has("--show") || has("--example") ||
+		flag == "--compare" && !has(flag) ||
+		flag == "--shrink-runs" && has("--no-shrink")
 }
 
 // feed has standard input be a file.

@@ -22,7 +22,8 @@ func TestExplain(t *testing.T) {
 	if code, out, _ := command("run", "small.scn"); code != 1 {
 		t.Errorf("the minimized scenario does not fail:\n%s", out)
 	}
-	if code, out, _ := command("explain", "F1", "--protocol", "aligned", "--set", "epoch-source=leader"); code != 1 || !strings.Contains(out, "new:") {
+	code, out, _ = command("explain", "F1", "--protocol", "aligned", "--set", "epoch-source=leader")
+	if code != 1 || !strings.Contains(out, "new:") {
 		t.Errorf("a harmful option: exit status %d:\n%s", code, out)
 	}
 	if code, _, diag := command("explain", "F1"); code != 2 || !strings.Contains(diag, "does not fail") {
@@ -33,8 +34,15 @@ func TestExplain(t *testing.T) {
 func TestSeedsCarryTheSimulationVersion(t *testing.T) {
 	t.Chdir(t.TempDir())
 	failing := []string{"run", "--seed", "3", "--faults", "light", "--protocol", "aligned"}
-	for _, args := range [][]string{{"--version"}, failing, append(failing, "--json"), {"run", "--json"}, {"run", "F1", "--report", "run.html"},
-		{"shrink", "F4", "--protocol", "start-stop", "--set", "marker=none", "--runs", "2", "--json"}} {
+	commandLines := [][]string{
+		{"--version"},
+		failing,
+		append(failing, "--json"),
+		{"run", "--json"},
+		{"run", "F1", "--report", "run.html"},
+		{"shrink", "F4", "--protocol", "start-stop", "--set", "marker=none", "--runs", "2", "--json"},
+	}
+	for _, args := range commandLines {
 		_, out, _ := command(args...)
 		if page, err := os.ReadFile("run.html"); err == nil && slices.Contains(args, "--report") {
 			out = string(page)

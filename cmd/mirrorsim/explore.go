@@ -59,10 +59,12 @@ Exit status: 0 complete and passed, 1 failed, 2 bad input, 3 internal error, 4 i
 	flags.IntVar(&f.o.Departures, "departures", 1, "maximum reorderings in one run")
 	flags.IntVar(&f.o.Crashes, "crashes", 0, "maximum crashes in one run")
 	flags.BoolVar(&f.o.Controllers, "controllers", false, "crash controllers as well as brokers")
-	flags.IntVar(&f.o.MaxStates, "max-states", 40_000_000, "stop after about this many states, 0 for no limit;\na visited state takes up to 64 bytes, a queued one about 50 KB")
+	flags.IntVar(&f.o.MaxStates, "max-states", 40_000_000,
+		"stop after about this many states, 0 for no limit;\na visited state takes up to 64 bytes, a queued one about 50 KB")
 	flags.IntVar(&f.o.From, "from", 1, "first step to vary")
 	flags.IntVar(&f.o.To, "to", 0, "last step to vary (default: the scenario's last)")
-	flags.StringVar(&f.quantum, "quantum", "", "round timers to `TIME`, unless the file sets timer-quantum (default "+explore.DefaultQuantum.String()+")")
+	flags.StringVar(&f.quantum, "quantum", "",
+		"round timers to `TIME`, unless the file sets timer-quantum (default "+explore.DefaultQuantum.String()+")")
 	flags.IntVar(&f.o.Jobs, "jobs", 0, "parallel workers (default: one per core)")
 	flags.StringVarP(&f.out, "out", "o", "", "write the shortest violation, or else unmet expectation, to `FILE`")
 	return c
@@ -138,7 +140,8 @@ func (f *exploreFlags) command(name string) string {
 	if isFile(name) {
 		name = runnable(name)
 	}
-	text := fmt.Sprintf("mirrorsim explore %s --departures %d --crashes %d --max-states %d --from %d", name, o.Departures, o.Crashes, o.MaxStates, o.From)
+	text := fmt.Sprintf("mirrorsim explore %s --departures %d --crashes %d --max-states %d --from %d",
+		name, o.Departures, o.Crashes, o.MaxStates, o.From)
 	if o.To != 0 {
 		text += fmt.Sprintf(" --to %d", o.To)
 	}
@@ -180,7 +183,8 @@ func (f *exploreFlags) tell(out, diag io.Writer, r *explore.ExploreReport) error
 
 // print prints the violations and the size of the search. Only the one at index kept is shown in full, unless --verbose is set.
 func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) {
-	fmt.Fprintf(out, "explore %s: %s, steps %d to %d, up to %s\n\n", r.Scenario, f.o.Design.Flags(), r.From, r.To, bounds(r.Departures, r.Crashes))
+	fmt.Fprintf(out, "explore %s: %s, steps %d to %d, up to %s\n\n",
+		r.Scenario, f.o.Design.Flags(), r.From, r.To, bounds(r.Departures, r.Crashes))
 	for i, v := range r.Violations {
 		label := fmt.Sprintf("VIOLATED %s (%v)", v.Property, v.Harm)
 		if v.Property == runner.Expectation {

@@ -34,7 +34,13 @@ func TestExplore(t *testing.T) {
 		t.Errorf("the file violates %+v", again.Violations)
 	}
 	code, text, _ := command(append(strings.Fields(rep.Reproduce)[1:], "-o", file)...)
-	for _, want := range []string{rep.Violations[0].Sentence, "Reproduce: mirrorsim run " + file, "violated: complete within a timer lead of 1s", "up to 1 reordering and 0 crashes"} {
+	wants := []string{
+		rep.Violations[0].Sentence,
+		"Reproduce: mirrorsim run " + file,
+		"violated: complete within a timer lead of 1s",
+		"up to 1 reordering and 0 crashes",
+	}
+	for _, want := range wants {
 		if code != 1 || !strings.Contains(text, want) {
 			t.Errorf("exit status %d, no %q in\n%s", code, want, text)
 		}
@@ -56,7 +62,9 @@ func TestExploreWritesAProperty(t *testing.T) {
 	}
 	_, out, _ = command(args...)
 	before, after, _ := strings.Cut(out, "VIOLATED "+rep.Violations[1].Property)
-	if strings.Contains(before, "mirrorsim run ") || !strings.Contains(after, "Reproduce: mirrorsim run "+file) || !strings.Contains(before, "UNMET EXPECTATION") {
+	if strings.Contains(before, "mirrorsim run ") ||
+		!strings.Contains(after, "Reproduce: mirrorsim run "+file) ||
+		!strings.Contains(before, "UNMET EXPECTATION") {
 		t.Errorf("it does not say that the file repeats %s:\n%s", rep.Violations[1].Property, out)
 	}
 	if code, _, diag := command("doom", file, "--runs", "1"); code != 0 {

@@ -33,7 +33,13 @@ func TestGuide(t *testing.T) {
 		}
 	}
 	code, text, diag := command(args...)
-	for _, want := range []string{"VIOLATED " + r.Failures[0].Property, "started from seed ", "violated: 14 runs, ", "Reproduce: mirrorsim run --seed "} {
+	wants := []string{
+		"VIOLATED " + r.Failures[0].Property,
+		"started from seed ",
+		"violated: 14 runs, ",
+		"Reproduce: mirrorsim run --seed ",
+	}
+	for _, want := range wants {
 		if code != 1 || diag != "" || !strings.Contains(text, want) {
 			t.Errorf("exit status %d, it lacks %q:\n%s%s", code, want, text, diag)
 		}

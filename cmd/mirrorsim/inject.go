@@ -16,7 +16,8 @@ import (
 var injectLevels = generate.Levels()[1:]
 
 func addInject(c *cobra.Command, level *string, seedFlag string) {
-	c.Flags().StringVar(level, "inject", "", "with "+seedFlag+", add random faults of `LEVEL` to the scenario: "+strings.Join(injectLevels, ", "))
+	usage := "with " + seedFlag + ", add random faults of `LEVEL` to the scenario: " + strings.Join(injectLevels, ", ")
+	c.Flags().StringVar(level, "inject", "", usage)
 }
 
 // parseInject returns the level of --inject, or NoFaults if the flag is absent.
@@ -40,7 +41,14 @@ func (x *source) inject(level generate.Level) (err error) {
 }
 
 // verifyRuns is runner.Verify with faults of the level, if it has any, injected into the run of each seed.
-func verifyRuns(ctx context.Context, name string, s *format.Scenario, d *runner.Design, seeds int, level generate.Level) ([]runner.Check, error) {
+func verifyRuns(
+	ctx context.Context,
+	name string,
+	s *format.Scenario,
+	d *runner.Design,
+	seeds int,
+	level generate.Level,
+) ([]runner.Check, error) {
 	if level == generate.NoFaults {
 		return runner.Verify(ctx, name, s, d, seeds)
 	}
@@ -68,7 +76,13 @@ func verifyRuns(ctx context.Context, name string, s *format.Scenario, d *runner.
 
 // verifiedRun returns one run of a verification. A nil seed is the default schedule, which gets no injected faults.
 func verifiedRun(s *format.Scenario, name string, d *runner.Design, seed *uint64, injected generate.Level) (*source, error) {
-	x := &source{scenario: s, name: name, seed: seed, command: runner.Reproduce(name, d, seed), options: runner.Options{Protocol: d.Config, CrossCheck: true}}
+	x := &source{
+		scenario: s,
+		name:     name,
+		seed:     seed,
+		command:  runner.Reproduce(name, d, seed),
+		options:  runner.Options{Protocol: d.Config, CrossCheck: true},
+	}
 	if seed == nil {
 		return x, nil
 	}

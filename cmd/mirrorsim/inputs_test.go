@@ -148,7 +148,8 @@ func TestUnusedChoicesOfACompressedFile(t *testing.T) {
 		text += fmt.Sprintf("choose net-delay 9999 #%d=1\n", i)
 	}
 	saveAs(t, "x.gz", gzipped(t, text))
-	if out := wantExit(t, 0, "run x.gz", "x.gz:4: warning"); strings.Count(out, "warning:") != 11 || !strings.Contains(out, "50 choose lines") {
+	out := wantExit(t, 0, "run x.gz", "x.gz:4: warning")
+	if strings.Count(out, "warning:") != 11 || !strings.Contains(out, "50 choose lines") {
 		t.Errorf("want ten warnings and the total:\n%s", out)
 	}
 }

@@ -32,7 +32,8 @@ func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 	}
 	commandSays(t, "sweep --leader reference --allow-known", 2, "--allow-known")
 	commandSays(t, "scenarios verify --leader reference --allow-known", 2, "--allow-known")
-	commandSays(t, "run F1 --leader reference --set marker=epoch-and-offset --set lag-sign=signed", 0, "--protocol hardened", "--leader reference")
+	commandSays(t, "run F1 --leader reference --set marker=epoch-and-offset --set lag-sign=signed", 0,
+		"--protocol hardened", "--leader reference")
 }
 
 func TestLeaderSideOptionOfAFile(t *testing.T) {
@@ -42,7 +43,8 @@ func TestLeaderSideOptionOfAFile(t *testing.T) {
 	}
 	commandSays(t, "run --leader reference "+file, 2, "marker=none")
 	commandSays(t, "scenarios verify --leader reference "+file, 4, "SKIPPED", "marker=none", "every scenario was skipped")
-	commandSays(t, "scenarios verify --leader reference --json F1 "+file, 0, `"scenarios":1,`, `"needs":["marker=none"]`, `"leader":"reference"`)
+	commandSays(t, "scenarios verify --leader reference --json F1 "+file, 0,
+		`"scenarios":1,`, `"needs":["marker=none"]`, `"leader":"reference"`)
 }
 
 func TestStoredFilesNeedTheirLeader(t *testing.T) {

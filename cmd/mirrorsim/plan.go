@@ -76,7 +76,8 @@ func planCommand(asJSON *bool) *cobra.Command {
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error { return f.run(ctx, args[0], out, diag) })
 		},
 	}
-	f.design.add(c, "the file's, else "+plan.Default+",\nours with every fix, so that the answers show what the steps cost; for real brokers use aligned")
+	f.design.add(c, "the file's, else "+plan.Default+",\n"+
+		"ours with every fix, so that the answers show what the steps cost; for real brokers use aligned")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", planCount, "number of schedules; unless it is given, a large plan may get fewer")
 	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")

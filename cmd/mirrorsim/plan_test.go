@@ -43,7 +43,13 @@ func TestPlanExitStatus(t *testing.T) {
 		code int
 		want []string
 	}{
-		{"nothing", []string{"--ask", "Q1,Q5"}, 0, []string{"GO for the steps as written. Asked: only Q1 and Q5.", "NEVER.", "Q5  Is it finished?", "YES.", "exit status 0"}},
+		{"nothing", []string{"--ask", "Q1,Q5"}, 0, []string{
+			"GO for the steps as written. Asked: only Q1 and Q5.",
+			"NEVER.",
+			"Q5  Is it finished?",
+			"YES.",
+			"exit status 0",
+		}},
 		{"a group reads again", []string{"--ask", "Q3"}, 1, []string{"90 records read again", "mirrorsim run", "exit status 1"}},
 		{"all", nil, 1, []string{"Q1  ", "Q2  ", "Q3  ", "Q4  ", "Q5  ", "Assumptions:"}},
 	} {
@@ -113,7 +119,9 @@ func TestPlanShowRuns(t *testing.T) {
 			t.Errorf("%v: exit status %d: %s%s", args, code, out, diag)
 		}
 	}
-	if code, out, diag := command("plan", file, "--show"); code != 0 || !strings.HasPrefix(out, "# Partition orders-0 of plan failover-and-back, default schedule.\n") || diag != "" {
+	const heading = "# Partition orders-0 of plan failover-and-back, default schedule.\n"
+	code, out, diag := command("plan", file, "--show")
+	if code != 0 || !strings.HasPrefix(out, heading) || diag != "" {
 		t.Errorf("exit status %d: %s%s", code, out, diag)
 	}
 }

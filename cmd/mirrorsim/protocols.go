@@ -101,9 +101,17 @@ func printStates(out io.Writer, explain string, states, mermaid, asJSON bool) er
 	case !states:
 		return &format.InputError{Word: "--mermaid", Message: "--mermaid requires --states", Want: []string{"--states --mermaid"}}
 	case explain != "":
-		return &format.InputError{Word: "--explain", Message: "--explain cannot be combined with --states", Want: []string{"--states", "--states --mermaid"}}
+		return &format.InputError{
+			Word:    "--explain",
+			Message: "--explain cannot be combined with --states",
+			Want:    []string{"--states", "--states --mermaid"},
+		}
 	case mermaid && asJSON:
-		return &format.InputError{Word: "--json", Message: "--mermaid cannot be combined with --json", Want: []string{"--states --mermaid", "--states --json"}}
+		return &format.InputError{
+			Word:    "--json",
+			Message: "--mermaid cannot be combined with --json",
+			Want:    []string{"--states --mermaid", "--states --json"},
+		}
 	case mermaid:
 		fmt.Fprint(out, m.Mermaid())
 	default:
@@ -134,7 +142,14 @@ func protocolsOf(only string) (*protocolsReport, error) {
 		}
 		row := revisionReport{p.Name, p.Doc, p.Base, namesOf(p.Name), nil}
 		for _, x := range p.Changes {
-			row.Changes = append(row.Changes, changeReport{x.Decision, runner.DecisionName(x.Decision), x.Token, x.Mark.String(), x.Mark.Basis(), x.Reason})
+			row.Changes = append(row.Changes, changeReport{
+				Decision: x.Decision,
+				Name:     runner.DecisionName(x.Decision),
+				Token:    x.Token,
+				Mark:     x.Mark.String(),
+				Basis:    x.Mark.Basis(),
+				Reason:   x.Reason,
+			})
 		}
 		rep.Revisions = append(rep.Revisions, row)
 	}

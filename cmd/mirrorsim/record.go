@@ -41,8 +41,14 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if err := runner.Runnable(rec.Scenario, d.Config); err != nil {
 		return err
 	}
-	x := &source{scenario: rec.Scenario, name: f.replayFrom, design: d, options: runner.Options{Protocol: d.Config, CrossCheck: true, Strict: f.strict},
-		text: src, command: "mirrorsim run --replay " + runnable(f.replayFrom)}
+	x := &source{
+		scenario: rec.Scenario,
+		name:     f.replayFrom,
+		design:   d,
+		options:  runner.Options{Protocol: d.Config, CrossCheck: true, Strict: f.strict},
+		text:     src,
+		command:  "mirrorsim run --replay " + runnable(f.replayFrom),
+	}
 	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
 		x.command += " " + d.Flags()
 	} else {

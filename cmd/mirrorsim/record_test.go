@@ -56,8 +56,12 @@ func TestReplay(t *testing.T) {
 	}{
 		{"as recorded", func(s string) string { return s },
 			[]string{"The replay matches", "VIOLATED log-matching"}, []string{"removed from the recording", "never applied"}},
-		{"deviations removed", func(s string) string { return withoutLines(s, "choose ") },
-			[]string{"The model or the options may have changed", "The runs agree until event ", " choose lines were removed"}, []string{"never applied"}},
+		{
+			"deviations removed",
+			func(s string) string { return withoutLines(s, "choose ") },
+			[]string{"The model or the options may have changed", "The runs agree until event ", " choose lines were removed"},
+			[]string{"never applied"},
+		},
 		{"one that does not apply", func(s string) string {
 			return strings.Replace(s, "\nevents ", "\nchoose net-delay 9 #9999=1\nevents ", 1)
 		},

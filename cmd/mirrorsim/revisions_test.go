@@ -8,7 +8,11 @@ import (
 
 func TestProtocolsHasAColumnForEveryRevision(t *testing.T) {
 	_, out, _ := command("protocols")
-	for _, want := range []string{`Decisions +add-remove +start-stop +aligned +first +hardened\n`, `marker-rerun .* keep-first\+ +keep-longest\+\n`} {
+	patterns := []string{
+		`Decisions +add-remove +start-stop +aligned +first +hardened\n`,
+		`marker-rerun .* keep-first\+ +keep-longest\+\n`,
+	}
+	for _, want := range patterns {
 		if !regexp.MustCompile(want).MatchString(out) {
 			t.Errorf("no %s in:\n%s", want, out)
 		}

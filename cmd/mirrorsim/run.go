@@ -88,7 +88,8 @@ A file that was stored from such a run needs the same --leader again; a file nev
 	c.Flags().StringVar(&f.view.At, "at", "", "print the state at a `MOMENT`: a time such as 43.05s, an event number, or violation")
 	c.Flags().StringVar(&f.view.From, "from", "", "begin --trace at `TIME`")
 	c.Flags().StringVar(&f.view.To, "to", "", "end --trace at `TIME`")
-	c.Flags().StringSliceVar(&f.view.Partitions, "partition", nil, "limit --trace and --at to a `LIST` of partitions or topics, such as t-0 or B/t-0")
+	c.Flags().StringSliceVar(&f.view.Partitions, "partition", nil,
+		"limit --trace and --at to a `LIST` of partitions or topics, such as t-0 or B/t-0")
 	c.Flags().StringSliceVar(&f.view.Nodes, "node", nil, "limit --trace and --at to a `LIST` of nodes or clusters")
 	c.Flags().BoolVar(&f.print, "print", false, "print the scenario; with --seed and --protocol, a file that repeats that run")
 	c.Flags().StringVar(&f.historyTo, "history", "", "write every event to `FILE` as JSON lines, for mirrorsim check")
@@ -111,15 +112,20 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 			return together(name, "there is no view to limit", "with --trace", "with --at, for --partition and --node")
 		}
 	}
+	shapesRun := f.what.generated || f.what.inject != "" || f.what.design.revision != "" || f.what.design.leader != nil
 	switch {
-	case f.print && f.what.seed != "" && (f.what.generated || f.what.inject != "" || f.what.design.revision != "" || f.what.design.leader != nil):
+	case f.print && f.what.seed != "" && shapesRun:
 		return only(c, "print", "only the scenario is printed", "seed", "faults", "inject", "simulation", "protocol", "set", "leader", "json")
 	case f.strict && f.what.generated:
 		return together("strict", "generated faults and requests often have no effect", "with a SCENARIO")
 	case f.print:
 		return only(c, "print", "the scenario is not run", "json")
 	case f.replayFrom != "" && len(args) > 0:
-		return &format.InputError{Word: args[0], Message: args[0] + ": --replay takes the scenario from the recording", Want: []string{"no SCENARIO"}}
+		return &format.InputError{
+			Word:    args[0],
+			Message: args[0] + ": --replay takes the scenario from the recording",
+			Want:    []string{"no SCENARIO"},
+		}
 	case f.replayFrom != "":
 		err := only(c, "replay", "the recording fixes the scenario and the schedule",
 			"protocol", "set", "leader", "history", "report", "pictures", "quiet", "verbose", "strict", "json",
@@ -161,7 +167,12 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 }
 
 // execute calls run with the narrators that the flags ask for, then writes the files and prints the result.
-func (f *runFlags) execute(ctx context.Context, x *source, out, diag io.Writer, run func() (*runner.Replay, error)) (*runner.Replay, error) {
+func (f *runFlags) execute(
+	ctx context.Context,
+	x *source,
+	out, diag io.Writer,
+	run func() (*runner.Replay, error),
+) (*runner.Replay, error) {
 	putHistory, dropHistory, err := f.takeDown(x)
 	if err != nil {
 		return nil, err

@@ -34,8 +34,18 @@ func writeScenario(t *testing.T, file, steps string) {
 
 func TestFirstRun(t *testing.T) {
 	_, out, _ := command("run")
-	wantInOrder(t, out, "fail over", "(LME): epoch 0", "reset marker 3@1", "A/t-0 a0,a1  0-4@0 ", "truncates from offset 5 to 3",
-		"A/t-0 a0,a1  0-2@0 3:reset@1 4@1", "Discarded at failback: 2 records (2 acknowledged) in A/t-0 3-4@0", "\nholds: ", "our fixes", "--report")
+	wantInOrder(t, out,
+		"fail over",
+		"(LME): epoch 0",
+		"reset marker 3@1",
+		"A/t-0 a0,a1  0-4@0 ",
+		"truncates from offset 5 to 3",
+		"A/t-0 a0,a1  0-2@0 3:reset@1 4@1",
+		"Discarded at failback: 2 records (2 acknowledged) in A/t-0 3-4@0",
+		"\nholds: ",
+		"our fixes",
+		"--report",
+	)
 	if n := strings.Count(out, "\n"); n > 36 {
 		t.Errorf("%d lines:\n%s", n, out)
 	}

@@ -327,7 +327,9 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	case code == 0:
 		fmt.Fprintln(out, rep.passedLine(warnings))
 	case code == exitUnknown:
-		fmt.Fprintf(out, "UNKNOWN: %s, %s\n", checkers.Several(warnings, "warning", "warnings"), checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
+		fmt.Fprintf(out, "UNKNOWN: %s, %s\n",
+			checkers.Several(warnings, "warning", "warnings"),
+			checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
 	}
 	return exitWith(code)
 }
@@ -341,7 +343,14 @@ func (rep *verified) verify(ctx context.Context, out io.Writer, name string, f *
 	return rep.verifyScenario(ctx, out, name, s, f, asJSON)
 }
 
-func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name string, s *format.Scenario, f *verifyFlags, asJSON bool) error {
+func (rep *verified) verifyScenario(
+	ctx context.Context,
+	out io.Writer,
+	name string,
+	s *format.Scenario,
+	f *verifyFlags,
+	asJSON bool,
+) error {
 	d, needs, err := f.designOf(s)
 	level, badLevel := parseInject(f.inject)
 	if err = cmp.Or(err, badLevel); err != nil {
@@ -376,7 +385,9 @@ func (rep *verified) verifyScenario(ctx context.Context, out io.Writer, name str
 	for _, w := range caveats.Warnings {
 		fmt.Fprintln(out, w.In(name))
 	}
-	fmt.Fprintf(out, "%-18s %s, %d failed\n", name, checkers.Several(rep.Runs-before.Runs, "run", "runs"), len(rep.Problems)-len(before.Problems))
+	runs := checkers.Several(rep.Runs-before.Runs, "run", "runs")
+	failed := len(rep.Problems) - len(before.Problems)
+	fmt.Fprintf(out, "%-18s %s, %d failed\n", name, runs, failed)
 	for _, line := range (&runner.Caveats{Excused: caveats.Excused, OutOfScope: caveats.OutOfScope}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}

@@ -36,7 +36,8 @@ func parseSeeds(first, level string, count int) (start uint64, l generate.Level,
 	}
 	if count < 1 || uint64(count-1) > maxSeed-start {
 		most := uint64(maxSeed) - start + 1
-		err = wrongValue("count", strconv.Itoa(count), "out of range", fmt.Sprintf("a whole number from 1 to %d (the largest seed is %d)", most, uint64(maxSeed)))
+		want := fmt.Sprintf("a whole number from 1 to %d (the largest seed is %d)", most, uint64(maxSeed))
+		err = wrongValue("count", strconv.Itoa(count), "out of range", want)
 	}
 	return start, l, err
 }

@@ -66,7 +66,9 @@ func TestSweepQuotesTheRunThatItsCommandRepeats(t *testing.T) {
 func TestASeedThatPassesNamesTheFlagsInEffect(t *testing.T) {
 	for _, name := range []string{"explain", "shrink", "doom"} {
 		code, _, diag := command(name, "--seed", "3")
-		if code != exitBadInput || !strings.Contains(diag, "does not fail with --faults none --protocol first") || !strings.Contains(diag, "pass the same --faults") {
+		if code != exitBadInput ||
+			!strings.Contains(diag, "does not fail with --faults none --protocol first") ||
+			!strings.Contains(diag, "pass the same --faults") {
 			t.Errorf("%s: exit status %d: %s", name, code, diag)
 		}
 	}
@@ -74,7 +76,8 @@ func TestASeedThatPassesNamesTheFlagsInEffect(t *testing.T) {
 
 func TestSweepSuggestsOnlyFlagsThatAreMissing(t *testing.T) {
 	for _, given := range [][]string{nil, {"--verbose"}, {"--report", t.TempDir()}} {
-		_, out, _ := command(append(strings.Fields("sweep --protocol start-stop --set marker=none --seed-start 8 --count 6 --faults light --no-shrink"), given...)...)
+		args := strings.Fields("sweep --protocol start-stop --set marker=none --seed-start 8 --count 6 --faults light --no-shrink")
+		_, out, _ := command(append(args, given...)...)
 		for _, flag := range []string{"--verbose", "--report"} {
 			if strings.Contains(out, flag) == slices.Contains(given, flag) {
 				t.Errorf("with %v, the advice on %s is wrong:\n%s", given, flag, out)

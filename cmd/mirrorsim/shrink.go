@@ -100,7 +100,9 @@ SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed 
 
 Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no failure, 3 internal error,
 4 stopped early (the result still fails).`,
-		Example: "  mirrorsim shrink --seed 3 --faults light --protocol aligned -o small.scn\n  mirrorsim shrink F4 --protocol start-stop --set marker=none\n  mirrorsim shrink run.rec",
+		Example: "  mirrorsim shrink --seed 3 --faults light --protocol aligned -o small.scn\n" +
+			"  mirrorsim shrink F4 --protocol start-stop --set marker=none\n" +
+			"  mirrorsim shrink run.rec",
 	}
 	f.add(c, "select a failure group", f.run)
 	f.what.design.addLeader(c)
@@ -207,8 +209,9 @@ func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.D
 	case f.out == "":
 		fmt.Fprint(out, text)
 	default:
+		runArgs := runnable(f.out) + runner.ReportProtocol{Leader: x.Scenario.Leader}.LeaderFlag()
 		fmt.Fprintf(out, "%v\nShrunk in %s from %v to %v.\nReproduce: mirrorsim run %s\n", x.Problem,
-			checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runnable(f.out)+runner.ReportProtocol{Leader: x.Scenario.Leader}.LeaderFlag())
+			checkers.Several(x.Runs, "run", "runs"), x.Before, x.After, runArgs)
 	}
 	if doom != nil && !*f.json {
 		fmt.Fprintln(out, "\nPoint of no return:")

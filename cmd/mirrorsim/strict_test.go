@@ -24,7 +24,13 @@ func wantOutput(t *testing.T, line string, exit int, texts ...string) {
 }
 
 func TestStrict(t *testing.T) {
-	for name, lines := range map[string][]int{"ends-before-restart": {22}, "never-fires": {17, 18}, "refused-failover": {14, 16}, "wrong-side": {22, 23, 24}} {
+	warningLines := map[string][]int{
+		"ends-before-restart": {22},
+		"never-fires":         {17, 18},
+		"refused-failover":    {14, 16},
+		"wrong-side":          {22, 23, 24},
+	}
+	for name, lines := range warningLines {
 		file := "testdata/strict/" + name + ".scn"
 		var text, json []string
 		for _, line := range lines {

@@ -78,9 +78,16 @@ func TestSweepFailuresRepeat(t *testing.T) {
 // What a sweep prints for people has what its JSON has.
 func TestSweepText(t *testing.T) {
 	rep := swept(t, "--seed-start", "8", "--count", "6", "--no-shrink")
-	_, out, diag := command("sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none", "--seed-start", "8", "--count", "6", "--no-shrink", "--verbose")
+	_, out, diag := command("sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none",
+		"--seed-start", "8", "--count", "6", "--no-shrink", "--verbose")
 	out = strings.Join(strings.Fields(out), " ")
-	want := []string{"faults light, seeds 8 to 13", "violated: logs diverged; 6 runs", rep.Failures[0].Property + " violated", "finished-stop", "not minimized"}
+	want := []string{
+		"faults light, seeds 8 to 13",
+		"violated: logs diverged; 6 runs",
+		rep.Failures[0].Property + " violated",
+		"finished-stop",
+		"not minimized",
+	}
 	for _, f := range rep.Failures {
 		want = append(want, f.Sentence, "group "+f.Group, "Reproduce: "+f.Reproduce)
 		if f.Shrunk != "" {

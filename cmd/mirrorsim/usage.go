@@ -115,8 +115,12 @@ func arguments(least, most int) cobra.PositionalArgs {
 		if n := len(args); n >= least && (most < 0 || n <= most) {
 			return nil
 		}
-		x := &format.InputError{Word: c.Name(), Message: fmt.Sprintf("%s cannot take %s", strings.TrimPrefix(c.CommandPath(), "mirrorsim "), checkers.Several(len(args), "argument", "arguments")),
-			Want: []string{strings.TrimSuffix(c.UseLine(), " [flags]")}}
+		name := strings.TrimPrefix(c.CommandPath(), "mirrorsim ")
+		x := &format.InputError{
+			Word:    c.Name(),
+			Message: fmt.Sprintf("%s cannot take %s", name, checkers.Several(len(args), "argument", "arguments")),
+			Want:    []string{strings.TrimSuffix(c.UseLine(), " [flags]")},
+		}
 		if most >= 0 && len(args) > most {
 			x.Word = args[most]
 		}

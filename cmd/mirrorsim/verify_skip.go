@@ -61,8 +61,13 @@ func (rep *verified) skippedScenarios() (n int) {
 // leaderLine says which leader ran, and how much was left out for it.
 func (rep *verified) leaderLine() string {
 	whole := rep.skippedScenarios()
-	return fmt.Sprintf("Leader %s: ran %s; skipped %s and %s\n", runner.Quoted(rep.Leader), checkers.Several(rep.Scenarios, "scenario", "scenarios"),
-		checkers.Several(whole, "scenario", "scenarios"), checkers.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"))
+	return fmt.Sprintf(
+		"Leader %s: ran %s; skipped %s and %s\n",
+		runner.Quoted(rep.Leader),
+		checkers.Several(rep.Scenarios, "scenario", "scenarios"),
+		checkers.Several(whole, "scenario", "scenarios"),
+		checkers.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"),
+	)
 }
 
 // allSkipped reports whether the skips have left nothing to verify.

@@ -59,7 +59,14 @@ func TestMoments(t *testing.T) {
 		t.Fatal(out)
 	}
 	n, _ := strconv.Atoi(m[1])
-	for moment, want := range map[string]string{m[1]: "0-2@0", "#" + m[1]: "0-2@0", m[2]: "0-2@0", strconv.Itoa(n - 3): "0-4@0", "0.1s": "empty"} {
+	logAt := map[string]string{
+		m[1]:                "0-2@0",
+		"#" + m[1]:          "0-2@0",
+		m[2]:                "0-2@0",
+		strconv.Itoa(n - 3): "0-4@0",
+		"0.1s":              "empty",
+	}
+	for moment, want := range logAt {
 		state := inspected(t, "F1", "--at", moment, "--node=a0", "--partition=A/t-0").Inspection.State
 		if len(state.Partitions) != 1 || len(state.Partitions[0].Replicas) != 1 || state.Partitions[0].Replicas[0].Log != want {
 			t.Errorf("--at %s: got %+v, want the log %s", moment, state, want)
@@ -108,9 +115,16 @@ func TestSummaryShowsCauses(t *testing.T) {
 		"topic t on A partitions=1 replicas=2\nclient p producer on A\nclient x transactional on A\nclient g group on A\nmirror m from A to B\n"
 	noise := strings.Repeat("elect B/t-0\nfault crash b0 for 1s\nwait 2s\nproduce p A/t-0 1\n", 6)
 	for steps, want := range map[string][]string{
-		"produce x A/t-0 1\nwait 20s\nproduce x A/t-0 1\n": {"REFUSED step 3: INVALID_PRODUCER_EPOCH", "coordinator transaction of x is PrepareAbort", "timed out"},
+		"produce x A/t-0 1\nwait 20s\nproduce x A/t-0 1\n": {
+			"REFUSED step 3: INVALID_PRODUCER_EPOCH",
+			"coordinator transaction of x is PrepareAbort",
+			"timed out",
+		},
 		"produce p A/t-0 2\nconsume g A/t-0\nstart t in B/m\nwait 70s\n" + noise + "stop t in B/m\nuntil writable B/t-0\nleave g on A\n" +
-			"consume g B/t-0\nwait 10s\nexpect read-again g B/t-0=0\n": {"UNMET EXPECTATION", "b0 coordinator t-0 offset of group g is set to 2@0 by the mirror"},
+			"consume g B/t-0\nwait 10s\nexpect read-again g B/t-0=0\n": {
+			"UNMET EXPECTATION",
+			"b0 coordinator t-0 offset of group g is set to 2@0 by the mirror",
+		},
 	} {
 		file := filepath.Join(t.TempDir(), "causes.scn")
 		if err := os.WriteFile(file, []byte(head+steps), 0o600); err != nil {

@@ -60,9 +60,13 @@ type stateKey struct {
 
 // controlRules are the rules of the controller, the coordinator and the state machine.
 func controlRules() []anyRule {
-	names := each([]string{"", "m", "Dr_1-a.b", ".", "..", "...", "a b", "a/b", "é", "m.paused", "m.stopped", "m.removed", "m.paused.x",
-		"m.stopped.paused", "m.paused.x.paused", "m\n", "m.removed.stopped", "m.PAUSED", "mpaused", strings.Repeat("m", 249), strings.Repeat("m", 250)},
-		func(t *text, name string) { t.Value = name })
+	mirrorNames := []string{
+		"", "m", "Dr_1-a.b", ".", "..", "...", "a b", "a/b", "é",
+		"m.paused", "m.stopped", "m.removed", "m.paused.x", "m.stopped.paused", "m.paused.x.paused",
+		"m\n", "m.removed.stopped", "m.PAUSED", "mpaused",
+		strings.Repeat("m", 249), strings.Repeat("m", 250),
+	}
+	names := each(mirrorNames, func(t *text, name string) { t.Value = name })
 	members := vary([]membership{{Mirror: "m"}, {Mirror: "dr.east"}}, desires, func(m *membership, d kip.Desired) { m.Desired = d })
 	patternStops := vary([]patternStop{{}, {lists: lists{[]string{"b", "a.*", "ab"}, []string{"c"}}}}, sequences([]string{"a.*", "b", "c"}, 2),
 		func(s *patternStop, patterns []string) { s.Patterns = patterns })
@@ -111,7 +115,8 @@ func requests() []request {
 			}
 		}
 	}
-	all := each([]kip.Request{kip.StartTopics, kip.StopTopics, kip.PauseTopics, kip.ResumeTopics}, func(q *request, r kip.Request) { q.Request = r })
+	kinds := []kip.Request{kip.StartTopics, kip.StopTopics, kip.PauseTopics, kip.ResumeTopics}
+	all := each(kinds, func(q *request, r kip.Request) { q.Request = r })
 	return vary(all, topics, func(q *request, t kip.Topic) { q.Topic = t })
 }
 

@@ -60,7 +60,12 @@ func appendAll(h *history, batches []kip.Batch) {
 func producerRules() []anyRule {
 	transactions := []kip.Batch{data(7, 0, 0, true), data(7, 1, 0, true), marker(kip.Abort, 7, 0), marker(kip.Commit, 7, 1),
 		kip.Markers(kip.ResetProducers, 0, 0, nil)[0]}
-	alphabet := append(slices.Clone(transactions), data(7, 0, 2, false), data(0, 0, 0, true), data(8, 0, 0, true), data(kip.None, kip.None, kip.None, false))
+	alphabet := append(slices.Clone(transactions),
+		data(7, 0, 2, false),
+		data(0, 0, 0, true),
+		data(8, 0, 0, true),
+		data(kip.None, kip.None, kip.None, false),
+	)
 	long := slices.DeleteFunc(sequences(append(transactions, marker(kip.Commit, 7, 2)), 4), func(s []kip.Batch) bool {
 		return len(s) < 4 || s[0].Type != kip.Data
 	})

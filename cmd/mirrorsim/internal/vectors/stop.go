@@ -58,7 +58,8 @@ func stopOf(epochs []int32, gap int64, unusedEpoch bool) kip.Stop {
 	return s
 }
 
-// stops returns logs of up to three batches, each with no stored LME, an empty one, one beyond the log, and one at each boundary of a batch.
+// stops returns logs of up to three batches. Each comes with no stored LME, an empty one, one beyond the log,
+// and one at each boundary of a batch.
 func stops() (all []kip.Stop) {
 	for _, epochs := range sequences([]int32{0, unownedEpoch, ownEpoch, foreignEpoch}, 3) {
 		if !slices.IsSorted(epochs) {
@@ -66,7 +67,14 @@ func stops() (all []kip.Stop) {
 		}
 		uncached := stopOf(epochs, 0, false)
 		uncached.Log.Epochs = nil
-		for _, s := range []kip.Stop{stopOf(epochs, 0, false), stopOf(epochs, 0, true), stopOf(epochs, 1, false), stopOf(epochs, 1, true), uncached} {
+		variants := []kip.Stop{
+			stopOf(epochs, 0, false),
+			stopOf(epochs, 0, true),
+			stopOf(epochs, 1, false),
+			stopOf(epochs, 1, true),
+			uncached,
+		}
+		for _, s := range variants {
 			stored := []*kip.LME{nil, new(kip.NoLME()), {Epoch: 0, Offset: s.Log.End + 1}, {Epoch: foreignEpoch, Offset: s.Log.End + 1}}
 			for _, b := range s.Batches {
 				stored = append(stored, &kip.LME{Epoch: b.LeaderEpoch, Offset: b.Last + 1}, &kip.LME{Epoch: 0, Offset: b.Base})
