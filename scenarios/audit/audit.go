@@ -36,7 +36,11 @@ func RunClusters(ctx context.Context, sources, mirrors []string, opts Options) (
 	r := &Report{Schema: "mirrorsim.audit/1", Partitions: []Partition{}}
 	for _, pattern := range opts.Exclude {
 		if _, err := regexp.Compile(pattern); err != nil {
-			return nil, &format.InputError{Word: pattern, Message: fmt.Sprintf("cannot exclude %.60q", pattern), Want: []string{"a regular expression"}}
+			return nil, &format.InputError{
+				Word:    pattern,
+				Message: fmt.Sprintf("cannot exclude %.60q", pattern),
+				Want:    []string{"a regular expression"},
+			}
 		}
 	}
 	exclude, err := regexp.Compile("^(?:" + strings.Join(opts.Exclude, ")$|^(?:") + ")$")

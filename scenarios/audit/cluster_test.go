@@ -112,7 +112,10 @@ func TestFaultsAndHarmlessTwins(t *testing.T) {
 		{"mirror-ahead", "exit 4, 1 of 1; orders-0 unproven", "offsets 30-39 beyond the end of the source",
 			edits{seg("mirror", 20): "rm", seg("mirror", 30): "rm", "mirror" + watermarkFile: "entries orders 0 20"}, pass},
 		{"mirror-own-epoch", "exit 4, 1 of 1; orders-0 unproven", "offsets 10-19 beyond the end of the source",
-			edits{seg("mirror", 0): "cp " + seg("source", 0), "mirror/orders-0": "log |10 10@11:reset 11@11:a=1,b=1,c=1,d=1,e=1,f=1,g=1,h=1,i=1"}, pass},
+			edits{
+				seg("mirror", 0):  "cp " + seg("source", 0),
+				"mirror/orders-0": "log |10 10@11:reset 11@11:a=1,b=1,c=1,d=1,e=1,f=1,g=1,h=1,i=1",
+			}, pass},
 		{"lost-head", "exit 4, 1 of 1; orders-0 unproven", "no segment for offsets 5-19",
 			edits{"mirror/orders-0" + epochFile: "entries 0 20"}, pass},
 		{"lost-txnindex", "exit 1, 1 of 1; pay-0 defective, transaction-index mirror@3", "lacks the transaction",
@@ -180,7 +183,10 @@ func TestReplicasWithinASide(t *testing.T) {
 		{"only the longest replicas overlap", "exit 1, 1 of 1; t-0 diverged 2 1/1",
 			edits{"source/b-2/t-0": twoRecords + " 2@0:c=1", "mirror/b-3/t-0": twoRecords + " 2@0:c=2"}},
 		{"a later epoch outranks a longer log", defective + "replica-divergence source@2, warning", edits{
-			"source/b-0/t-0": twoRecords + " 2@0:c=1", "source/b-0" + watermarkFile: "entries t 0 2", "source/b-1/t-0" + epochFile: "entries 0 0,1 2"}},
+			"source/b-0/t-0":             twoRecords + " 2@0:c=1",
+			"source/b-0" + watermarkFile: "entries t 0 2",
+			"source/b-1/t-0" + epochFile: "entries 0 0,1 2",
+		}},
 		{"a former leader that never wrote", pass, edits{
 			"source/b-0/t-0": twoRecords + " 2@0:c=1 3@2:d=1", "source/b-1/t-0" + epochFile: "entries 0 0,1 2"}},
 		{"a follower lacks a key", defective + "missing-key mirror@0", edits{"mirror/b-3/t-0": "log 1@0:b=1"}},
@@ -232,13 +238,23 @@ func TestPartialComparisons(t *testing.T) {
 
 func TestEpochCheckpoints(t *testing.T) {
 	runCases(t, edits{"source/t-0": "log 0@3:a=1 1@3:b=1"}, []clusterCase{
-		{"inside a gap", "exit 1, 1 of 1; t-0 diverged 1 1/1", edits{"mirror/t-0": "log 0@3:a=1 2@4:b=2", "mirror/t-0" + epochFile: "entries 3 0,4 1"}},
+		{"inside a gap", "exit 1, 1 of 1; t-0 diverged 1 1/1", edits{
+			"mirror/t-0":             "log 0@3:a=1 2@4:b=2",
+			"mirror/t-0" + epochFile: "entries 3 0,4 1",
+		}},
 		{"after a gap", pass, edits{"mirror/t-0": "log 0@3:a=1 2@4:b=2", "mirror/t-0" + epochFile: "entries 3 0,4 2",
 			"source/t-0": "log |2 2@4:b=2"}},
-		{"at the mirror's end", "exit 1, 1 of 1; t-0 diverged 1 1/0", edits{"mirror/t-0": "log 0@3:a=1", "mirror/t-0" + epochFile: "entries 3 0,4 1"}},
+		{"at the mirror's end", "exit 1, 1 of 1; t-0 diverged 1 1/0", edits{
+			"mirror/t-0":             "log 0@3:a=1",
+			"mirror/t-0" + epochFile: "entries 3 0,4 1",
+		}},
 		{"an idle leader", pass, edits{"mirror/t-0": "log 0@3:a=1", "source/t-0" + epochFile: "entries 3 0,4 2"}},
 		{"first segment gone", unproven, edits{"mirror/t-0": "log |1 1@3:b=1", "mirror/t-0" + epochFile: "entries 3 0"}},
-		{"without the newest epoch", pass, edits{"source/t-0": "log |2 2@4:c=1", "source/t-0" + epochFile: "entries 3 0", "mirror/t-0": "log 0@3:a=1"}},
+		{"without the newest epoch", pass, edits{
+			"source/t-0":             "log |2 2@4:c=1",
+			"source/t-0" + epochFile: "entries 3 0",
+			"mirror/t-0":             "log 0@3:a=1",
+		}},
 		{"without an earlier epoch", unproven, edits{"source/t-0": "log |2 2@4:c=1 3@5:d=1", "source/t-0" + epochFile: "entries 3 0,5 3",
 			"mirror/t-0": "log 0@3:a=1"}},
 		{"retention", pass, edits{"mirror/t-0": "log 0@3:a=1 1@3:b=1", "mirror" + startFile: "entries t 0 1"}},

@@ -40,7 +40,8 @@ func (a *partitionAudit) compare(source, mirror *replicaDir, sourceName, mirrorN
 	s, m := a.newScan(source, sourceName, &a.buffers[0], c), a.newScan(mirror, mirrorName, &a.buffers[1], c)
 	c.source, c.mirror, c.common = s, m, span{max(s.LocalStart, m.LocalStart), noOffset}
 	if x, y := s.files.TopicID, m.files.TopicID; x != y && x != "" && y != "" {
-		c.result.add(Problem{Kind: TopicIDMismatch}, "the topic id is %q on the %s and %q on the %s; every copy keeps the id", x, s.name, y, m.name)
+		c.result.add(Problem{Kind: TopicIDMismatch},
+			"the topic id is %q on the %s and %q on the %s; every copy keeps the id", x, s.name, y, m.name)
 	}
 	for s.head != nil && m.head != nil && !c.diverged() {
 		c.step(s.head, m.head)

@@ -74,7 +74,8 @@ func TestFailback(t *testing.T) {
 			Failback{AlignedTo: 2, TruncateTo: 2, Discarded: 2}},
 		{"epoch above the leader's", "0@0:a=1 1@5:b=1", "0@0:a=1 1@2:b=2", LME{Epoch: 5},
 			Failback{AlignedTo: 2, TruncateTo: 2, Survives: true, Surviving: 1, Stalls: true}},
-		{"into a gap", "0@0:a=1 3@0:b=2,c=2", "0@0:a=1 1@0:b=1,c=1 3@9:c=3", LME{}, Failback{AlignedTo: 5, TruncateTo: 3, Discarded: 2, LostKeys: 1}},
+		{"into a gap", "0@0:a=1 3@0:b=2,c=2", "0@0:a=1 1@0:b=1,c=1 3@9:c=3", LME{},
+			Failback{AlignedTo: 5, TruncateTo: 3, Discarded: 2, LostKeys: 1}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, err := Run(t.Context(), writeLog(t, c.source), writeLog(t, c.mirror), Options{LME: map[string]LME{"t-0": c.lme}})

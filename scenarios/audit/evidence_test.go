@@ -64,7 +64,11 @@ func TestTopicsOnOneSide(t *testing.T) {
 		{"the state lacks a mirrored topic", oneSided, edits{segment(state+"0", 0): ""}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			root := logDir(t, map[string]string{"source/t-0": "failover/B-t-0", "mirror/t-0": "failover/B-t-0", state + "0": "failover/B-__mirror_state-0"})
+			root := logDir(t, map[string]string{
+				"source/t-0": "failover/B-t-0",
+				"mirror/t-0": "failover/B-t-0",
+				state + "0":  "failover/B-__mirror_state-0",
+			})
 			edits{"source/u-0": twoRecords, "source/u-0/partition.metadata": "topic_id: own"}.apply(t, root)
 			c.edits.apply(t, root)
 			wantVerdict(t, root, c.want, "")
@@ -82,7 +86,9 @@ func TestExclude(t *testing.T) {
 	} {
 		r, err := Run(t.Context(), "testdata/own-schemas/source", "testdata/own-schemas/mirror", Options{Exclude: strings.Fields(c.patterns)})
 		check(t, err)
-		if verdict(r) != c.want || strings.Join(r.Excluded, ", ") != c.excluded || c.excluded != "" && !strings.Contains(r.String(), ": "+c.excluded+".\n") {
+		if verdict(r) != c.want ||
+			strings.Join(r.Excluded, ", ") != c.excluded ||
+			c.excluded != "" && !strings.Contains(r.String(), ": "+c.excluded+".\n") {
 			t.Errorf("excluding %q: got %q, want %q and %q excluded:\n%v", c.patterns, verdict(r), c.want, c.excluded, r)
 		}
 	}

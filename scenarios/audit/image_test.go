@@ -126,7 +126,13 @@ func (m *image) write(t testing.TB, root string) {
 		checkpoint(dir+epochFile, lines...)
 	}
 	dash := strings.LastIndex(m.name, "-")
-	for file, offset := range map[string]int64{startFile: m.logStart, watermarkFile: m.watermark, recoveryFile: m.recoveryPoint, cleanerFile: m.cleaned} {
+	offsets := map[string]int64{
+		startFile:     m.logStart,
+		watermarkFile: m.watermark,
+		recoveryFile:  m.recoveryPoint,
+		cleanerFile:   m.cleaned,
+	}
+	for file, offset := range offsets {
 		if offset == 0 && file == cleanerFile {
 			checkpoint(m.logDir(root) + file)
 		} else if offset != none {

@@ -63,7 +63,10 @@ func TestKeyLimitDoesNotChangeTheResult(t *testing.T) {
 		return c.result
 	}
 	want := audit(maxPendingKeys)
-	if want.ProblemCounts[MissingKey] != 300 || len(want.Problems) != maxListed || want.Problems[0].Key != "k100" || want.Source.InOtherGaps != 400 {
+	if want.ProblemCounts[MissingKey] != 300 ||
+		len(want.Problems) != maxListed ||
+		want.Problems[0].Key != "k100" ||
+		want.Source.InOtherGaps != 400 {
 		t.Errorf("want 400 records in gaps and 300 missing keys from k100 on, got %+v", want)
 	}
 	if d := cmp.Diff(want, audit(20)); d != "" {

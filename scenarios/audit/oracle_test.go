@@ -192,7 +192,9 @@ func wrongTxnIndex(m *image) bool {
 		}
 		for _, b := range s.batches {
 			end := m.marker(b)
-			if b.Transactional && len(b.Records) > 0 && b.Last >= m.start() && skipped(m.segments[i:], b, max(b.Base, m.start())) != (end != nil && end.Control == record.Abort) {
+			aborted := end != nil && end.Control == record.Abort
+			hasTxnRecords := b.Transactional && len(b.Records) > 0 && b.Last >= m.start()
+			if hasTxnRecords && skipped(m.segments[i:], b, max(b.Base, m.start())) != aborted {
 				return true
 			}
 		}
@@ -218,7 +220,8 @@ func skipped(segments []segmentImage, b *record.Batch, fetchOffset int64) bool {
 // lostOffset: no replica that lacks an offset of the log shows that it was compacted that far.
 func (s *snapshot) lostOffset(m *image) bool {
 	for offset := m.start(); offset < m.end(); offset++ {
-		if m.at(offset) == nil && !slices.ContainsFunc(s.replicas, func(x *image) bool { return x.at(offset) == nil && s.cleanedPast(x, offset) }) {
+		compacted := func(x *image) bool { return x.at(offset) == nil && s.cleanedPast(x, offset) }
+		if m.at(offset) == nil && !slices.ContainsFunc(s.replicas, compacted) {
 			return true
 		}
 	}
@@ -349,10 +352,11 @@ func (s *snapshot) illness() string {
 			}
 		}
 	}
+	overlaps := func(b *record.Batch) bool { return b.Last >= mirror.start() && source.content(b.Last) != "" }
 	switch {
 	case s.mirrorLeads() && !s.failsBack():
 		return "mirror ahead"
-	case !slices.ContainsFunc(mirror.batches(), func(b *record.Batch) bool { return b.Last >= mirror.start() && source.content(b.Last) != "" }):
+	case !slices.ContainsFunc(mirror.batches(), overlaps):
 		return "no overlap"
 	}
 	return ""

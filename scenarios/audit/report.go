@@ -75,9 +75,10 @@ type Partition struct {
 	ComparedRecords      int64               `json:"compared_records"`         // found equal
 	Problems             []Problem           `json:"problems,omitempty"`       // at most 100 of each kind, or 1 once the report has 10,000
 	ProblemCounts        map[ProblemKind]int `json:"problem_counts,omitempty"`
-	Unaccounted          []string            `json:"unaccounted,omitempty"` // offsets or files without evidence; they make the audit inconclusive
-	Failback             *Failback           `json:"failback,omitempty"`    // nil if no LME is known
-	Warnings             []string            `json:"warnings,omitempty"`    // limits of this result
+	// Unaccounted lists offsets or files without evidence; they make the audit inconclusive.
+	Unaccounted []string  `json:"unaccounted,omitempty"`
+	Failback    *Failback `json:"failback,omitempty"` // nil if no LME is known
+	Warnings    []string  `json:"warnings,omitempty"` // limits of this result
 }
 
 // Log describes one replica.
