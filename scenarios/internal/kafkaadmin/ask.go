@@ -19,7 +19,13 @@ var errNoReply = errors.New("missing from the reply")
 //
 // send makes one request and passes each entry of the reply to accept, which reports whether the entry is wanted and has no error.
 // The error of send applies to the keys that have no entry.
-func ask[K comparable](ctx context.Context, r *reading, what string, keys []K, send func(pending []K, accept func(K, error) bool) error) (failed []K) {
+func ask[K comparable](
+	ctx context.Context,
+	r *reading,
+	what string,
+	keys []K,
+	send func(pending []K, accept func(K, error) bool) error,
+) (failed []K) {
 	for retries := 0; len(keys) > 0; retries++ {
 		errs, again := map[K]error{}, []K{}
 		for _, k := range keys {

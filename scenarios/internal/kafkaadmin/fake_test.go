@@ -184,9 +184,10 @@ func (b *fakeBroker) describe(request kmsg.Request, response kmsg.Response) bool
 	case *kmsg.MetadataResponse:
 		r.Brokers = []kmsg.MetadataResponseBroker{{Host: "127.0.0.1", Port: int32(b.address.Port)}}
 		r.Topics = upTo(b.topics, func(i int32) kmsg.MetadataResponseTopic {
-			return kmsg.MetadataResponseTopic{Topic: new(fmt.Sprint("t", i)), Partitions: upTo(b.partitions, func(i int32) kmsg.MetadataResponseTopicPartition {
+			partitions := upTo(b.partitions, func(i int32) kmsg.MetadataResponseTopicPartition {
 				return kmsg.MetadataResponseTopicPartition{Partition: i, LeaderEpoch: 6, Replicas: []int32{0, 1}, ISR: []int32{0}}
-			})}
+			})
+			return kmsg.MetadataResponseTopic{Topic: new(fmt.Sprint("t", i)), Partitions: partitions}
 		})
 		return !request.(*kmsg.MetadataRequest).AllowAutoTopicCreation
 	case *kmsg.DescribeTopicPartitionsResponse: // one topic to a page
@@ -201,17 +202,22 @@ func (b *fakeBroker) describe(request kmsg.Request, response kmsg.Response) bool
 			return kmsg.DescribeLogDirsResponseDirTopic{Topic: fmt.Sprint("t", i), Partitions: []kmsg.DescribeLogDirsResponseDirTopicPartition{{}}}
 		})}}
 	case *kmsg.DescribeConfigsResponse:
-		r.Resources = each(request.(*kmsg.DescribeConfigsRequest).Resources, func(x kmsg.DescribeConfigsRequestResource) kmsg.DescribeConfigsResponseResource {
+		resources := request.(*kmsg.DescribeConfigsRequest).Resources
+		r.Resources = each(resources, func(x kmsg.DescribeConfigsRequestResource) kmsg.DescribeConfigsResponseResource {
 			return kmsg.DescribeConfigsResponseResource{ResourceName: x.ResourceName,
 				Configs: []kmsg.DescribeConfigsResponseResourceConfig{{Name: "min.insync.replicas", Value: new("2")},
 					{Name: "unclean.leader.election.enable", Value: new("false")}, {Name: "cleanup.policy", Value: new("delete")}}}
 		})
 	case *kmsg.DescribeProducersResponse:
-		r.Topics = each(request.(*kmsg.DescribeProducersRequest).Topics, func(x kmsg.DescribeProducersRequestTopic) kmsg.DescribeProducersResponseTopic {
-			return kmsg.DescribeProducersResponseTopic{Topic: x.Topic, Partitions: each(x.Partitions, func(i int32) kmsg.DescribeProducersResponseTopicPartition {
-				return kmsg.DescribeProducersResponseTopicPartition{Partition: i,
-					ActiveProducers: []kmsg.DescribeProducersResponseTopicPartitionActiveProducer{{CoordinatorEpoch: -1, CurrentTxnStartOffset: fakeStable}}}
-			})}
+		topics := request.(*kmsg.DescribeProducersRequest).Topics
+		r.Topics = each(topics, func(x kmsg.DescribeProducersRequestTopic) kmsg.DescribeProducersResponseTopic {
+			partitions := each(x.Partitions, func(i int32) kmsg.DescribeProducersResponseTopicPartition {
+				producers := []kmsg.DescribeProducersResponseTopicPartitionActiveProducer{
+					{CoordinatorEpoch: -1, CurrentTxnStartOffset: fakeStable},
+				}
+				return kmsg.DescribeProducersResponseTopicPartition{Partition: i, ActiveProducers: producers}
+			})
+			return kmsg.DescribeProducersResponseTopic{Topic: x.Topic, Partitions: partitions}
 		})
 	case *kmsg.FindCoordinatorResponse:
 		r.Coordinators = each(request.(*kmsg.FindCoordinatorRequest).CoordinatorKeys, func(key string) kmsg.FindCoordinatorResponseCoordinator {
@@ -238,16 +244,18 @@ func (b *fakeBroker) list(request kmsg.Request, response kmsg.Response) bool {
 	case *kmsg.ListOffsetsResponse:
 		q := request.(*kmsg.ListOffsetsRequest)
 		r.Topics = each(q.Topics, func(x kmsg.ListOffsetsRequestTopic) kmsg.ListOffsetsResponseTopic {
-			return kmsg.ListOffsetsResponseTopic{Topic: x.Topic, Partitions: each(x.Partitions, func(p kmsg.ListOffsetsRequestTopicPartition) kmsg.ListOffsetsResponseTopicPartition {
+			partitions := each(x.Partitions, func(p kmsg.ListOffsetsRequestTopicPartition) kmsg.ListOffsetsResponseTopicPartition {
 				offset := []int64{fakeHighWatermark, fakeStable}[q.IsolationLevel]
 				if p.Timestamp == -2 {
 					offset = fakeStart
 				}
 				return kmsg.ListOffsetsResponseTopicPartition{Partition: p.Partition, Offset: offset}
-			})}
+			})
+			return kmsg.ListOffsetsResponseTopic{Topic: x.Topic, Partitions: partitions}
 		})
 	case *kmsg.OffsetForLeaderEpochResponse:
-		r.Topics = each(request.(*kmsg.OffsetForLeaderEpochRequest).Topics, func(x kmsg.OffsetForLeaderEpochRequestTopic) kmsg.OffsetForLeaderEpochResponseTopic {
+		topics := request.(*kmsg.OffsetForLeaderEpochRequest).Topics
+		r.Topics = each(topics, func(x kmsg.OffsetForLeaderEpochRequestTopic) kmsg.OffsetForLeaderEpochResponseTopic {
 			return kmsg.OffsetForLeaderEpochResponseTopic{Topic: x.Topic,
 				Partitions: each(x.Partitions, func(p kmsg.OffsetForLeaderEpochRequestTopicPartition) kmsg.OffsetForLeaderEpochResponseTopicPartition {
 					epoch, end := endOffsetFor(fakeEpochs, fakeEnd, p.LeaderEpoch)

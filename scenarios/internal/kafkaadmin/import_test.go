@@ -86,13 +86,30 @@ func TestBootstrapList(t *testing.T) {
 	for _, list := range []string{"PLAINTEXT://" + address, "my_listener://" + address + " ,, " + address + ","} {
 		wantPlan(t, list, "end: 103", "!down: all")
 	}
-	for _, list := range []string{",", "PLAINTEXT://", "PLAINTEXT://127.0.0.1", "127.0.0.1:0", ":9092", address + "/path", "SSL://ops:hunter2@" + address} {
+	malformed := []string{
+		",",
+		"PLAINTEXT://",
+		"PLAINTEXT://127.0.0.1",
+		"127.0.0.1:0",
+		":9092",
+		address + "/path",
+		"SSL://ops:hunter2@" + address,
+	}
+	for _, list := range malformed {
 		wantRefusal(t, list, "", "not a broker's address")
 	}
 }
 
 func TestGroupTypes(t *testing.T) {
-	for kind, described := range map[string]bool{"share": false, "Share": false, "future": false, "consumer": true, "Classic": true, "streams": true} {
+	describedByKind := map[string]bool{
+		"share":    false,
+		"Share":    false,
+		"future":   false,
+		"consumer": true,
+		"Classic":  true,
+		"streams":  true,
+	}
+	for kind, described := range describedByKind {
 		source := tampered(t, func(r *kmsg.ListGroupsResponse) { r.Groups[0].GroupType, r.Groups[0].GroupState = kind, "Empty" })
 		if described {
 			wantPlan(t, source, "0: {source: {offset: 50", "!cannot describe", "!reset:")
@@ -103,7 +120,8 @@ func TestGroupTypes(t *testing.T) {
 }
 
 func TestGroupMissingFromTheReply(t *testing.T) {
-	wantPlan(t, tampered(t, func(r *kmsg.OffsetFetchResponse) { r.Groups = nil }), "{source: unknown, mirror:", "committed offsets could not be read")
+	noGroups := tampered(t, func(r *kmsg.OffsetFetchResponse) { r.Groups = nil })
+	wantPlan(t, noGroups, "{source: unknown, mirror:", "committed offsets could not be read")
 	wantPlan(t, tampered(t, func(r *kmsg.OffsetFetchResponse) {
 		for i := range r.Groups {
 			r.Groups[i].Topics = nil
@@ -132,7 +150,8 @@ func TestNamesAreEscaped(t *testing.T) {
 		Groups  map[string]any
 		Unknown []string
 	}
-	if err := yaml.Unmarshal([]byte(r.Plan), &file); err != nil || file.Groups[name] == nil || !strings.Contains(strings.Join(file.Unknown, ""), name) {
+	err := yaml.Unmarshal([]byte(r.Plan), &file)
+	if err != nil || file.Groups[name] == nil || !strings.Contains(strings.Join(file.Unknown, ""), name) {
 		t.Errorf("the exact name is lost (%v):\n%s", err, r.Plan)
 	}
 	wantPlan(t, named(strings.Repeat("g", 1023)), "the group's name is too long")

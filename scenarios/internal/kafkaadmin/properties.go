@@ -41,7 +41,8 @@ func securityOptions(path string) (opts []kgo.Opt, err error) {
 	}
 	c.text = []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(string(c.text), "\ufeff")))
 	// Java reads ISO 8859-1, and continues any line. The library continues only values.
-	p, err := (&properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}).LoadBytes(continuation.ReplaceAll(c.text, []byte("$1")))
+	loader := &properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
+	p, err := loader.LoadBytes(continuation.ReplaceAll(c.text, []byte("$1")))
 	if err != nil || bytes.IndexByte(c.text, 0) >= 0 {
 		return nil, &format.SyntaxError{File: path, Line: 1, Message: "not a Java properties file, or one with a malformed escape"}
 	}

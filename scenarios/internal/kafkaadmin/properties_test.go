@@ -53,17 +53,26 @@ func TestRefusedProperties(t *testing.T) {
 		{withSASL + "sasl.mechanism=PLAIN \\\n" + login, ":2: sasl.mechanism has text after PLAIN"},
 		{withSASL + "sasl.mechanism=PLAIN\nsasl.jaas.config=M required password=hunter2;", ":3: sasl.jaas.config needs a username"},
 		{"security.protocol=TLS", ":1: security.protocol TLS is not supported"},
-		{withTLS + "ssl.truststore.location=testdata/trust.jks\nssl.truststore.password=hunter2x", ":2: ssl.truststore.location cannot be read: the password is wrong"},
+		{
+			withTLS + "ssl.truststore.location=testdata/trust.jks\nssl.truststore.password=hunter2x",
+			":2: ssl.truststore.location cannot be read: the password is wrong",
+		},
 		{withTLS + "ssl.truststore.location=testdata/trust.p12\nssl.truststore.password=hunter2x", "password incorrect"},
 		{withTLS + "ssl.keystore.location=testdata/both.jks\nssl.keystore.password=hunter2", "the right ssl.key.password"},
 		{withTLS + "ssl.keystore.location=testdata/trust.jks\nssl.keystore.password=hunter2", "its private key"},
 		{withTLS + "ssl.keystore.location=testdata/pbes2.pem\nssl.key.password=hunter2", "ssl.key.password is wrong"},
 		{withTLS + "ssl.keystore.location=testdata/pbes1.pem\nssl.key.password=hunter2-key", "PBES1, which is not supported"},
 		{withTLS + "ssl.keystore.type=JCEKS\nssl.keystore.location=testdata/key.p12", ":2: ssl.keystore.type JCEKS is not supported"},
-		{withTLS + "ssl.truststore.type=PEM\nssl.truststore.location=none\\\nssl.key.password=hunter2", ":3: ssl.truststore.location cannot be read"},
+		{
+			withTLS + "ssl.truststore.type=PEM\nssl.truststore.location=none\\\nssl.key.password=hunter2",
+			":3: ssl.truststore.location cannot be read",
+		},
 		{withTLS + "ssl.truststore.type=PEM\nssl.truststore.certificates=hunter2", "neither JKS nor PEM"},
 		{withTLS + "ssl.truststore.certificates=" + continued(key), "has no certificate"},
-		{withTLS + "ssl.keystore.type=PEM\nssl.keystore.key=hunter2\nssl.keystore.certificate.chain=" + continued(certificate), "its private key"},
+		{
+			withTLS + "ssl.keystore.type=PEM\nssl.keystore.key=hunter2\nssl.keystore.certificate.chain=" + continued(certificate),
+			"its private key",
+		},
 		{"config.providers=file\n", "config.providers is not supported"},
 		{"password=hunter2\\uZZ", "malformed escape"},
 	} {
@@ -76,11 +85,27 @@ func TestRefusedProperties(t *testing.T) {
 
 // Kafka's Java client reads the same passwords from these files.
 func TestPasswordsAreReadAsJavaDoes(t *testing.T) {
-	for written, want := range map[string]string{`"a b;c=d"`: "a b;c=d", `'${x}'`: "${x}", `plain`: "plain", `"q\\"\\\\"`: `q"\`, `"\u00e9"`: "é",
-		`"x username='y'"`: "x username='y'", `"new" /* password="old" */`: "new", `/* it's */ new`: "new", `"a/*b*/c//d"`: "a/*b*/c//d",
-		`new // password=old\n`: "new", `new / password=old\n`: "new", `old "password"='new'`: "new", `"a\\tb\\q"`: "a\tbq",
-		"\"a\\\n  #b\"": "a#b"} {
-		text := "# a comment \\\r\nsecurity.\\\r  protocol: sasl_plaintext\r\nsasl.mechanism PLAIN\r\nsasl.jaas.config=M required \\\r\n  username=ops \\\n  password=" +
+	passwords := map[string]string{
+		`"a b;c=d"`:                  "a b;c=d",
+		`'${x}'`:                     "${x}",
+		`plain`:                      "plain",
+		`"q\\"\\\\"`:                 `q"\`,
+		`"\u00e9"`:                   "é",
+		`"x username='y'"`:           "x username='y'",
+		`"new" /* password="old" */`: "new",
+		`/* it's */ new`:             "new",
+		`"a/*b*/c//d"`:               "a/*b*/c//d",
+		`new // password=old\n`:      "new",
+		`new / password=old\n`:       "new",
+		`old "password"='new'`:       "new",
+		`"a\\tb\\q"`:                 "a\tbq",
+		"\"a\\\n  #b\"":              "a#b",
+	}
+	for written, want := range passwords {
+		text := "# a comment \\\r\n" +
+			"security.\\\r  protocol: sasl_plaintext\r\n" +
+			"sasl.mechanism PLAIN\r\n" +
+			"sasl.jaas.config=M required \\\r\n  username=ops \\\n  password=" +
 			written + ";\\"
 		client := must(kgo.NewClient(append(must(securityOptions(WriteFile(t, "p", text))), kgo.SeedBrokers(ClosedPort(t)))...))
 		_, sent, err := client.OptValue(kgo.SASL).([]sasl.Mechanism)[0].Authenticate(t.Context(), "")

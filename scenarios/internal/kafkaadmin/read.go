@@ -102,7 +102,8 @@ func (r *reading) addTopic(t kadm.TopicDetail) {
 		if topic.Count = max(topic.Count, int(p.Partition)+1); len(a.Replicas) > 0 {
 			topic.Partitions[int(p.Partition)] = a
 		}
-		r.Offline = append(r.Offline, slices.DeleteFunc(slices.Clone(a.Replicas), func(b int64) bool { return slices.Contains(r.running, broker(int32(b))) })...)
+		isRunning := func(b int64) bool { return slices.Contains(r.running, broker(int32(b))) }
+		r.Offline = append(r.Offline, slices.DeleteFunc(slices.Clone(a.Replicas), isRunning)...)
 		if p.Leader >= 0 && !kafkastate.Internal(t.Topic) {
 			r.led = append(r.led, partition(t.Topic, p.Partition))
 		}
@@ -123,7 +124,7 @@ func brokerIDs(ids []int32) (wide []int64) {
 // The permission for this request, Describe on the cluster, also makes ListGroups complete.
 func (r *reading) findHiddenTopics(ctx context.Context) {
 	hidden := map[string]bool{}
-	failed := ask(ctx, r, "ACLs may hide topics and groups: the log directories", r.running, func(_ []string, accept func(string, error) bool) error {
+	describeLogDirs := func(_ []string, accept func(string, error) bool) error {
 		brokers, err := r.admin.DescribeAllLogDirs(ctx, nil)
 		for id, dirs := range brokers {
 			if len(dirs) == 0 { // how brokers before Kafka 3.2 deny it
@@ -137,7 +138,8 @@ func (r *reading) findHiddenTopics(ctx context.Context) {
 			}
 		}
 		return err
-	})
+	}
+	failed := ask(ctx, r, "ACLs may hide topics and groups: the log directories", r.running, describeLogDirs)
 	r.GroupsPartial, r.TopicsPartial = failed != nil, r.TopicsPartial || failed != nil || len(hidden) > 0
 	for _, topic := range slices.Sorted(maps.Keys(hidden)) {
 		r.Gap(topic, "a broker stores partitions of the topic that the metadata omits: this client may not be allowed to describe it")
@@ -150,7 +152,7 @@ func (r *reading) readEligible(ctx context.Context) {
 	if err == nil && versions.ErrorCode == 0 && !kversion.FromApiVersionsResponse(versions).HasKey(kmsg.DescribeTopicPartitions.Int16()) {
 		return
 	}
-	ask(ctx, r, "eligible leader replicas", r.shrunk, func(_ []kafkastate.Partition, accept func(kafkastate.Partition, error) bool) (topicErr error) {
+	describePartitions := func(_ []kafkastate.Partition, accept func(kafkastate.Partition, error) bool) (topicErr error) {
 		request := kmsg.NewPtrDescribeTopicPartitionsRequest()
 		for page := 0; page == 0 || request.Cursor != nil && page < len(r.led)+len(r.shrunk)+len(r.Topics); page++ { // a cursor may not advance
 			reply, err := request.RequestWith(ctx, r.client)
@@ -170,7 +172,8 @@ func (r *reading) readEligible(ctx context.Context) {
 			request.Cursor = (*kmsg.DescribeTopicPartitionsRequestCursor)(reply.NextCursor)
 		}
 		return topicErr
-	})
+	}
+	ask(ctx, r, "eligible leader replicas", r.shrunk, describePartitions)
 }
 
 func (r *reading) readConfigs(ctx context.Context) {
@@ -219,7 +222,11 @@ func (r *reading) readHighWatermarks(ctx context.Context) {
 }
 
 // offsets lists all topics. A request that names topics fails as a whole if one of them is denied.
-func (r *reading) offsets(ctx context.Context, what string, list func(context.Context, ...string) (kadm.ListedOffsets, error)) map[kafkastate.Partition]int64 {
+func (r *reading) offsets(
+	ctx context.Context,
+	what string,
+	list func(context.Context, ...string) (kadm.ListedOffsets, error),
+) map[kafkastate.Partition]int64 {
 	offsets := map[kafkastate.Partition]int64{}
 	ask(ctx, r, what, r.led, func(_ []kafkastate.Partition, accept func(kafkastate.Partition, error) bool) error {
 		listed, err := list(ctx)
@@ -244,7 +251,8 @@ func (r *reading) listGroups(ctx context.Context) []string {
 				continue
 			}
 			for _, g := range reply.Groups {
-				if kind := strings.ToLower(g.GroupType); !slices.Contains([]string{"", "classic", "consumer", "streams"}, kind) || g.ProtocolType == "share" {
+				kind := strings.ToLower(g.GroupType)
+				if !slices.Contains([]string{"", "classic", "consumer", "streams"}, kind) || g.ProtocolType == "share" {
 					r.Gap(g.Group, "this "+cmp.Or(kind, g.ProtocolType)+" group may have read a mirrored topic, but a plan cannot describe it")
 				} else if g.ProtocolType != "connect" && g.ProtocolType != "sr" { // Kafka Connect and Schema Registry have no offsets
 					r.Group(g.Group).Active = g.GroupState != "Empty" && g.GroupState != "Dead"
@@ -259,7 +267,7 @@ func (r *reading) listGroups(ctx context.Context) []string {
 func (r *reading) readGroups(ctx context.Context) {
 	r.Groups = map[string]*kafkastate.Group{}
 	r.GroupsPartial = r.listGroups(ctx) != nil || r.GroupsPartial
-	for _, name := range ask(ctx, r, "committed offsets", slices.Sorted(maps.Keys(r.Groups)), func(names []string, accept func(string, error) bool) error {
+	fetchOffsets := func(names []string, accept func(string, error) bool) error {
 		// kgo turns an empty reply about a single group into a group without offsets. It does not if the request names it twice.
 		for name, f := range r.admin.FetchManyOffsets(ctx, slices.Concat(names, names)...) {
 			if accept(name, cmp.Or(f.Err, f.Fetched.Error())) {
@@ -270,7 +278,8 @@ func (r *reading) readGroups(ctx context.Context) {
 			}
 		}
 		return nil
-	}) {
+	}
+	for _, name := range ask(ctx, r, "committed offsets", slices.Sorted(maps.Keys(r.Groups)), fetchOffsets) {
 		r.Groups[name].Partial = true
 	}
 }

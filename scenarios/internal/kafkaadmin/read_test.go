@@ -34,8 +34,15 @@ func TestSnapshot(t *testing.T) {
 		return map[kafkastate.Partition]int64{first: offset}
 	}
 	want := &kafkastate.Cluster{
-		Topics: map[string]*kafkastate.Topic{"t0": {Count: 1, Configs: map[string]string{"min.insync.replicas": "2", "unclean.leader.election.enable": "false", "cleanup.policy": "delete"},
-			Partitions: map[int]kafkastate.Assignment{0: {LeaderEpoch: new(int32(6)), Replicas: []int64{0, 1}, ISR: []int64{0}}}}},
+		Topics: map[string]*kafkastate.Topic{"t0": {
+			Count: 1,
+			Configs: map[string]string{
+				"min.insync.replicas":            "2",
+				"unclean.leader.election.enable": "false",
+				"cleanup.policy":                 "delete",
+			},
+			Partitions: map[int]kafkastate.Assignment{0: {LeaderEpoch: new(int32(6)), Replicas: []int64{0, 1}, ISR: []int64{0}}},
+		}},
 		Offline:  []int64{1},
 		Earliest: at(fakeStart), LastStable: at(fakeStable), Latest: at(fakeHighWatermark), LogEnds: at(fakeEnd),
 		Epochs:        map[kafkastate.Partition][]disk.Epoch{first: fakeEpochs},
@@ -87,7 +94,9 @@ func TestRequestsDoNotGrowWithTheCluster(t *testing.T) {
 		delete(b.requests, kmsg.ApiVersions) // one for each connection
 		return b.requests
 	}
-	if diff := cmp.Diff(count(&fakeBroker{topics: 1, partitions: 1, groups: 1}), count(&fakeBroker{topics: 200, partitions: 50, groups: 300})); diff != "" {
+	small := count(&fakeBroker{topics: 1, partitions: 1, groups: 1})
+	large := count(&fakeBroker{topics: 200, partitions: 50, groups: 300})
+	if diff := cmp.Diff(small, large); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -123,16 +132,20 @@ func TestFailedRequestsLeaveGaps(t *testing.T) {
 				p.ErrorCode = kerr.NotLeaderForPartition.Code
 			}
 		}), func(c cluster) bool { return len(c.Epochs) == 0 }},
-		"t0-0 transactional producers could not be read": {on(func(r *kmsg.DescribeProducersResponse) { r.Topics[0].Partitions[0].ErrorCode = denied }),
-			func(c cluster) bool { return len(c.Transactional) == 0 }},
+		"t0-0 transactional producers could not be read": {
+			on(func(r *kmsg.DescribeProducersResponse) { r.Topics[0].Partitions[0].ErrorCode = denied }),
+			func(c cluster) bool { return len(c.Transactional) == 0 },
+		},
 		"t0 topic configs could not be read (TOPIC": {on(func(r *kmsg.DescribeConfigsResponse) { r.Resources[0].ErrorCode = denied }),
 			func(c cluster) bool { return len(c.Topics["t0"].Configs) == 0 }},
 		"g0 committed offsets could not be read (GROUP": {on(groupError(kerr.GroupAuthorizationFailed.Code)),
 			func(c cluster) bool { return c.Groups["g0"].Partial }},
 		"g0 committed offsets could not be read (missing": {on(func(r *kmsg.OffsetFetchResponse) { r.Groups = nil }),
 			func(c cluster) bool { return c.Groups["g0"].Partial }},
-		"t0 topic configs could not be read (missing": {on(func(r *kmsg.DescribeConfigsResponse) { r.Resources[0].Configs = r.Resources[0].Configs[1:] }),
-			func(c cluster) bool { return len(c.Topics["t0"].Configs) == 0 }},
+		"t0 topic configs could not be read (missing": {
+			on(func(r *kmsg.DescribeConfigsResponse) { r.Resources[0].Configs = r.Resources[0].Configs[1:] }),
+			func(c cluster) bool { return len(c.Topics["t0"].Configs) == 0 },
+		},
 		"t0-0 transactional producers could not be read (missing": {on(func(r *kmsg.DescribeProducersResponse) { r.Topics = nil }),
 			func(c cluster) bool { return len(c.Transactional) == 0 }},
 		"t0-0 leader epochs and log end offsets could not be read (missing": {on(func(r *kmsg.OffsetForLeaderEpochResponse) { r.Topics = nil }),
@@ -155,7 +168,8 @@ func TestFailedRequestsLeaveGaps(t *testing.T) {
 	} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
-			got := must((&fakeBroker{topics: 1, partitions: 1, groups: 1, lastAPI: kmsg.DescribeTopicPartitions, tamper: c.tamper}).start(t).Snapshot(t.Context()))
+			b := &fakeBroker{topics: 1, partitions: 1, groups: 1, lastAPI: kmsg.DescribeTopicPartitions, tamper: c.tamper}
+			got := must(b.start(t).Snapshot(t.Context()))
 			if !strings.Contains(fmt.Sprint(got.Gaps), want) || !c.unknown(got) {
 				t.Errorf("%+v", got)
 			}
@@ -212,7 +226,8 @@ func TestRetriableErrors(t *testing.T) {
 }
 
 func TestOtherErrorsAreNotRetried(t *testing.T) {
-	b := &fakeBroker{topics: 1, partitions: 1, tamper: on(func(r *kmsg.DescribeConfigsResponse) { r.Resources[0].ErrorCode = kerr.InvalidRequest.Code })}
+	invalidRequest := on(func(r *kmsg.DescribeConfigsResponse) { r.Resources[0].ErrorCode = kerr.InvalidRequest.Code })
+	b := &fakeBroker{topics: 1, partitions: 1, tamper: invalidRequest}
 	must(b.start(t).Snapshot(t.Context()))
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -229,7 +244,10 @@ func TestEpochWalkRebuildsTheCache(t *testing.T) {
 		w := &epochWalk{ask: rapid.Int64Range(0, 200).Draw(t, "leader epoch"), logStart: next.Start, found: -1, missing: math.MaxInt32}
 		for range rapid.IntRange(0, 8).Draw(t, "entries") {
 			cache = append([]disk.Epoch{next}, cache...)
-			next = disk.Epoch{Epoch: next.Epoch + rapid.Int32Range(1, 12).Draw(t, "step"), Start: next.Start + rapid.Int64Range(1, 5).Draw(t, "size")}
+			next = disk.Epoch{
+				Epoch: next.Epoch + rapid.Int32Range(1, 12).Draw(t, "step"),
+				Start: next.Start + rapid.Int64Range(1, 5).Draw(t, "size"),
+			}
 		}
 		ascending, logEnd := upTo(len(cache), func(i int32) disk.Epoch { return cache[len(cache)-1-int(i)] }), next.Start-1
 		for rounds := 0; !w.done; rounds++ {

@@ -66,8 +66,10 @@ func startStock(t *testing.T) *stock {
 	config := map[string]string{"ssl.keystore.type": "PEM", "ssl.keystore.location": kafkaadmin.WriteFile(t, "key.pem", key+certificate),
 		"ssl.truststore.type": "PEM", "ssl.truststore.location": kafkaadmin.WriteFile(t, "trust.pem", certificate+string(ca))}
 	trust := filepath.Join(t.TempDir(), "trust.jks")
-	s.check(exec.CommandContext(t.Context(), "keytool", "-importcert", "-noprompt", "-storetype", "JKS", "-keystore", trust, "-storepass", password,
-		"-file", kafkaadmin.WriteFile(t, "broker.pem", certificate)).Run())
+	brokerFile := kafkaadmin.WriteFile(t, "broker.pem", certificate)
+	keytool := exec.CommandContext(t.Context(), "keytool", "-importcert", "-noprompt",
+		"-storetype", "JKS", "-keystore", trust, "-storepass", password, "-file", brokerFile)
+	s.check(keytool.Run())
 	s.keys = fmt.Sprintf("ssl.truststore.location=%s\nssl.truststore.password=%s\n"+
 		"ssl.keystore.location=testdata/both.jks\nssl.keystore.password=%[2]s\nssl.key.password=%[2]s-key\n", trust, password)
 	const listener, security = "listener.name.secure.", "org.apache.kafka.common.security."
@@ -102,7 +104,8 @@ func (s *stock) createTopic(name string, replicas ...int32) {
 // grantAccess gives the user ops the ACLs that the manual lists, and the user guest one topic.
 func (s *stock) grantAccess() {
 	for _, mechanism := range []kadm.ScramMechanism{kadm.ScramSha256, kadm.ScramSha512} {
-		_, err := s.admin.AlterUserSCRAMs(s.Context(), nil, []kadm.UpsertSCRAM{{User: "ops", Mechanism: mechanism, Iterations: 4096, Password: password}})
+		users := []kadm.UpsertSCRAM{{User: "ops", Mechanism: mechanism, Iterations: 4096, Password: password}}
+		_, err := s.admin.AlterUserSCRAMs(s.Context(), nil, users)
 		s.check(err)
 	}
 	for _, acl := range []*kadm.ACLBuilder{
@@ -117,7 +120,8 @@ func (s *stock) grantAccess() {
 
 // produce leaves a transaction open if the options have a transactional id.
 func (s *stock) produce(topic string, n int, opts ...kgo.Opt) {
-	client, err := kgo.NewClient(append(opts, kgo.SeedBrokers(s.source.Addresses()...), kgo.DefaultProduceTopic(topic), kgo.UnknownTopicRetries(-1))...)
+	allOpts := append(opts, kgo.SeedBrokers(s.source.Addresses()...), kgo.DefaultProduceTopic(topic), kgo.UnknownTopicRetries(-1))
+	client, err := kgo.NewClient(allOpts...)
 	s.check(err)
 	defer client.Close()
 	if opts != nil {
@@ -129,7 +133,8 @@ func (s *stock) produce(topic string, n int, opts ...kgo.Opt) {
 }
 
 func (s *stock) importAs(mechanism, user, password string) (*plan.ImportReport, error) {
-	text := fmt.Sprintf("security.protocol=SASL_SSL\nsasl.mechanism=%s\nsasl.jaas.config=M required username=%q password=%q;\n", mechanism, user, password)
+	text := fmt.Sprintf("security.protocol=SASL_SSL\nsasl.mechanism=%s\nsasl.jaas.config=M required username=%q password=%q;\n",
+		mechanism, user, password)
 	return plan.ImportContext(s.Context(), plan.ImportOptions{State: "MIRRORING", Sample: time.Millisecond,
 		SourceBootstrap: s.source.SecureAddress(0) + "," + s.source.SecureAddress(1), MirrorBootstrap: s.mirror.Addresses()[0],
 		SourceConfig: kafkaadmin.WriteFile(s.T, "client.properties", text+s.keys)})
@@ -199,15 +204,16 @@ func TestImportFromStockKafka(t *testing.T) {
 	s.createTopic("solo", 0)
 	s.grantAccess()
 	s.produce("orders", 5)
-	s.expect("SCRAM-SHA-256", "ops", "end: 5, epochs: {0: 0}", "groups: {}", "producers: {}", "source: {}", "!could not be read", "!transactional")
+	s.expect("SCRAM-SHA-256", "ops",
+		"end: 5, epochs: {0: 0}", "groups: {}", "producers: {}", "source: {}", "!could not be read", "!transactional")
 	for _, c := range []*cluster.Cluster{s.source, s.mirror} {
 		topics, err := kadm.NewClient(c.Client).ListTopicsWithInternal(t.Context())
 		if !slices.Equal(topics.Names(), []string{"orders", "payments", "solo"}) {
 			t.Errorf("after an import, %s has the topics %v (%v)", c.Name, topics.Names(), err)
 		}
 	}
-	if _, err := s.importAs("SCRAM-SHA-512", "ops", "wrong-"+password); err == nil || !strings.Contains(err.Error(), "SASL_AUTHENTICATION_FAILED") ||
-		strings.Contains(err.Error(), password) {
+	_, err := s.importAs("SCRAM-SHA-512", "ops", "wrong-"+password)
+	if err == nil || !strings.Contains(err.Error(), "SASL_AUTHENTICATION_FAILED") || strings.Contains(err.Error(), password) {
 		t.Errorf("with a wrong password: %v", err)
 	}
 
@@ -218,7 +224,9 @@ func TestImportFromStockKafka(t *testing.T) {
 	s.eventually(func() error {
 		return s.admin.CommitAllOffsets(t.Context(), "billing", kadm.Offsets{"orders": {0: {Topic: "orders", At: 4}}})
 	})
-	s.expect("PLAIN", "guest", "ACLs may hide topics and groups", "orders: on the source, topic configs could not be read (TOPIC_AUTHORIZATION_FAILED)",
+	s.expect("PLAIN", "guest",
+		"ACLs may hide topics and groups",
+		"orders: on the source, topic configs could not be read (TOPIC_AUTHORIZATION_FAILED)",
 		"end: 5, epochs: {0: 0}", "source: unknown", "!billing")
 
 	s.leaveShareGroup("queue")

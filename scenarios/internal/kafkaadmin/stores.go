@@ -42,7 +42,8 @@ func (s *store) read(data []byte) error {
 		if string(m[1]) == "ENCRYPTED PRIVATE KEY" && s.withKey {
 			key, err := pkcs8.ParsePKCS8PrivateKey(der, []byte(s.keyPassword))
 			if err != nil {
-				return errors.New("ssl.key.password is wrong, or the key uses PBES1, which is not supported: convert it with openssl pkcs8 -topk8 -v2 aes256")
+				return errors.New("ssl.key.password is wrong, or the key uses PBES1, which is not supported: " +
+					"convert it with openssl pkcs8 -topk8 -v2 aes256")
 			}
 			der, _ = x509.MarshalPKCS8PrivateKey(key) // it was parsed from that form
 		}

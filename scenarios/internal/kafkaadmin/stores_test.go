@@ -22,7 +22,8 @@ func fixture() (*x509.CertPool, tls.Certificate) {
 // The broker requires a client certificate, so each reading shows that both stores work.
 func TestStoresOfKeytool(t *testing.T) {
 	roots, pair := fixture()
-	address := (&fakeBroker{tls: &tls.Config{Certificates: []tls.Certificate{pair}, ClientCAs: roots, ClientAuth: tls.RequireAndVerifyClientCert}}).listen(t)
+	config := &tls.Config{Certificates: []tls.Certificate{pair}, ClientCAs: roots, ClientAuth: tls.RequireAndVerifyClientCert}
+	address := (&fakeBroker{tls: config}).listen(t)
 	trust := func(file string) string {
 		return "ssl.truststore.password=hunter2\nssl.truststore.location=testdata/" + file + "\n"
 	}
@@ -33,8 +34,11 @@ func TestStoresOfKeytool(t *testing.T) {
 	stranger, _ := Certificate("127.0.0.1")
 	encrypted := continued(string(must(os.ReadFile("testdata/pbes2.pem"))))
 	for name, c := range map[string]struct{ text, want string }{
-		"JKS":                      {anyHost + trust("trust.jks") + key("both.jks") + keyPassword, ""},
-		"JKS named PKCS12":         {anyHost + trust("both.jks") + key("both.jks") + keyPassword + "ssl.keystore.type=PKCS12\nssl.truststore.type=pkcs12", ""},
+		"JKS": {anyHost + trust("trust.jks") + key("both.jks") + keyPassword, ""},
+		"JKS named PKCS12": {
+			anyHost + trust("both.jks") + key("both.jks") + keyPassword + "ssl.keystore.type=PKCS12\nssl.truststore.type=pkcs12",
+			"",
+		},
 		"JKS without a password":   {anyHost + "ssl.truststore.location=testdata/trust.jks\n" + key("key.p12"), ""},
 		"PKCS12":                   {anyHost + trust("trust.p12") + key("key.p12"), ""},
 		"PKCS12 of Java 8":         {anyHost + trust("legacy.p12") + key("key.p12"), ""},

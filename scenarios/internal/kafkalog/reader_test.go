@@ -55,7 +55,12 @@ func TestReader(t *testing.T) {
 		"repeated offset":  {with(7, 0), "0 84:offset 2"},
 		"wild offset":      {with(1, 1), "0 84:offset 2"},
 		"swap not begun":   {files{"0.log": batches(0, 1), "0.log.swap": batches(1)}, "0 1"},
-		"swap half done":   {files{"0.log.deleted": batches(0, 1), "0.log.swap": batches(1, 3), "2.log": batches(2, 3), "4.log": batches(4)}, "1 3 4"},
+		"swap half done": {files{
+			"0.log.deleted": batches(0, 1),
+			"0.log.swap":    batches(1, 3),
+			"2.log":         batches(2, 3),
+			"4.log":         batches(4),
+		}, "1 3 4"},
 	} {
 		p, err := Open(c.files.write(t, t.TempDir()))
 		check(t, err)

@@ -106,7 +106,8 @@ func (c *Cluster) CheckCounts() (topic string, err error) {
 	for _, name := range slices.Sorted(maps.Keys(c.Topics)) {
 		t := c.Topics[name]
 		if spare -= t.Count - len(t.Partitions); spare < 0 {
-			return name, fmt.Errorf("topic %s has a partition count of %d but lists %d: too many partitions are missing", name, t.Count, len(t.Partitions))
+			return name, fmt.Errorf("topic %s has a partition count of %d but lists %d: too many partitions are missing",
+				name, t.Count, len(t.Partitions))
 		}
 	}
 	return "", nil

@@ -100,7 +100,11 @@ func (c *reader) readCheckpoint(path string) error {
 	}
 	for i := 1; i < len(epochs); i++ {
 		if epochs[i].Epoch <= epochs[i-1].Epoch || epochs[i].Start < epochs[i-1].Start || i == maxEpochs {
-			return &format.SyntaxError{File: path, Line: i + 3, Message: fmt.Sprint("epochs and offsets must ascend, in at most ", maxEpochs, " entries")}
+			return &format.SyntaxError{
+				File:    path,
+				Line:    i + 3,
+				Message: fmt.Sprint("epochs and offsets must ascend, in at most ", maxEpochs, " entries"),
+			}
 		}
 	}
 	allocate(&c.Epochs)

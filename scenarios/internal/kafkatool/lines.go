@@ -17,7 +17,9 @@ var (
 	logLine = regexp.MustCompile(`^(\[?\d{4}-\d\d-\d\d[T ]|\[?\d\d:\d\d:\d\d\b|(?i:error|warning):|Exception |Caused by:|at \S+\()`)
 	failure = regexp.MustCompile(`(?m)^\s*(?i:error)\b|\b(ERROR|FATAL)\b|\w(Exception|Error)\b|exit code [1-9]|^Killed|^Terminated`)
 	// rowLike matches a part of a row of any of the tools: a label, TOPIC:PARTITION, or numeric columns.
-	rowLike    = regexp.MustCompile(`^Topic:|\b(Partition|PartitionCount|Leader|Replicas|Isr):|^[\w.-]*:(\d|[^\s:/]*:\d)|\S\s+(-|\d+)\s+(-|\d+)(\s|$)|^\S+\s+[\w.-]+\s+\d+$`)
+	rowLike = regexp.MustCompile(`^Topic:|\b(Partition|PartitionCount|Leader|Replicas|Isr):` +
+		`|^[\w.-]*:(\d|[^\s:/]*:\d)` +
+		`|\S\s+(-|\d+)\s+(-|\d+)(\s|$)|^\S+\s+[\w.-]+\s+\d+$`)
 	namedGroup = regexp.MustCompile(`^Error: Consumer group '(.+)' does not exist`)
 )
 

@@ -39,7 +39,8 @@ func (t *mirrorTable) parse(line string) error {
 	case state > 2 && len(cells) == len(t.columns):
 		return t.cluster.putState(cells[1], cells[2], kafkastate.MirrorState{Mirror: cells[0], State: cells[state]})
 	case state < 0 && message > 2 && len(cells) >= message:
-		return t.cluster.putState(cells[1], cells[2], kafkastate.MirrorState{Mirror: cells[0], State: "FAILED", Error: strings.Join(cells[message:], " ")})
+		failed := kafkastate.MirrorState{Mirror: cells[0], State: "FAILED", Error: strings.Join(cells[message:], " ")}
+		return t.cluster.putState(cells[1], cells[2], failed)
 	}
 	return notRow("a row of kafka-cluster-mirrors --describe below its header")
 }
@@ -58,7 +59,8 @@ func (c *reader) parseMirrorJSON(path string, text io.Reader) error {
 	start := bytes.Index(all, mirrorJSON.Find(all))
 	err = json.NewDecoder(bytes.NewReader(all[start:])).Decode(&rows)
 	for _, r := range rows {
-		err = cmp.Or(err, c.putState(r.Topic, r.Partition.String(), kafkastate.MirrorState{Mirror: r.Mirror, State: r.State, Error: r.ErrorMessage}))
+		state := kafkastate.MirrorState{Mirror: r.Mirror, State: r.State, Error: r.ErrorMessage}
+		err = cmp.Or(err, c.putState(r.Topic, r.Partition.String(), state))
 	}
 	if err != nil {
 		return &format.SyntaxError{File: path, Line: 1 + bytes.Count(all[:start], []byte("\n")), Message: err.Error()}

@@ -223,7 +223,8 @@ func (t *groupTable) parse(line string) error {
 	}
 	// A group id may contain spaces. It ends where the numeric columns, PARTITION to LAG, line up.
 	lag := slices.Index(t.columns, "LAG")
-	for lag > 2 && len(cells) > lag && len(cells) < maxWords && slices.ContainsFunc(cells[2:lag+1], func(c string) bool { return !countCell.MatchString(c) }) {
+	notCount := func(c string) bool { return !countCell.MatchString(c) }
+	for lag > 2 && len(cells) > lag && len(cells) < maxWords && slices.ContainsFunc(cells[2:lag+1], notCount) {
 		cells = append([]string{cells[0] + " " + cells[1]}, cells[2:]...)
 	}
 	offset := slices.Index(t.columns, "CURRENT-OFFSET")

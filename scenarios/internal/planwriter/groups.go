@@ -101,7 +101,8 @@ func (w *writer) writeGroup(g *group) {
 	c := w.cluster(g)
 	active := g.active[c] || g.on[c].Partial
 	if !active {
-		w.unknown.add(g.name, "the group has no members and is taken to be stopped, but a consumer that assigns its own partitions is never a member")
+		w.unknown.add(g.name, "the group has no members and is taken to be stopped, "+
+			"but a consumer that assigns its own partitions is never a member")
 	}
 	w.printf("  %q:\n    cluster: %s\n    active: %t\n%s    offsets:\n", g.name, clusterNames[c],
 		active, w.groupRate(g, c))

@@ -14,7 +14,9 @@ var orders = kafkastate.Partition{Topic: "orders"}
 // sample is a cluster with one partition and one group, which has no members.
 func sample(second, end, committed int64) *kafkastate.Cluster {
 	return &kafkastate.Cluster{
-		Topics:   map[string]*kafkastate.Topic{"orders": {Count: 1, Partitions: map[int]kafkastate.Assignment{0: {Replicas: []int64{0}, ISR: []int64{0}}}}},
+		Topics: map[string]*kafkastate.Topic{
+			"orders": {Count: 1, Partitions: map[int]kafkastate.Assignment{0: {Replicas: []int64{0}, ISR: []int64{0}}}},
+		},
 		Earliest: map[kafkastate.Partition]int64{orders: 0},
 		Latest:   map[kafkastate.Partition]int64{orders: end},
 		Groups:   map[string]*kafkastate.Group{"g": {Offsets: map[kafkastate.Partition]kafkastate.Commit{orders: {Offset: committed}}}},

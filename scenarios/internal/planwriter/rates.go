@@ -67,7 +67,8 @@ func (w *writer) throughput(resource string) string {
 			}
 			behind := backlogged(w.Source, p.Partition, w.Mirror.Latest[p.Partition])
 			if n == 0 && behind {
-				w.unknown.add(p.String(), "MIRRORING and behind, yet nothing was copied during the sample: it may be stuck, or its state is out of date")
+				w.unknown.add(p.String(), "MIRRORING and behind, yet nothing was copied during the sample: "+
+					"it may be stuck, or its state is out of date")
 			}
 			copied, caughtUp = copied+n, caughtUp || n > 0 && !behind
 		}
@@ -124,7 +125,8 @@ func (w *writer) writeProducers() (names []string) {
 		return names
 	}
 	w.printf("%s", when(names == nil, "producers: {}\n"))
-	w.unknown.add("", "producers and rates come from one sample, widened to half and twice: add producers that were idle, and check peaks and acks")
+	w.unknown.add("", "producers and rates come from one sample, widened to half and twice: "+
+		"add producers that were idle, and check peaks and acks")
 	return names
 }
 

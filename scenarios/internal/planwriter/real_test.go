@@ -96,9 +96,14 @@ func TestSavedOutputOfThePrototype(t *testing.T) {
 		{"read-again", "orders", "billing", []int64{25, 25, 25}},
 	})
 	covers(t, failback, []outcome{
-		{truncated, "orders", "", []int64{100, 100, 100}}, {truncated, "payments", "", []int64{17, 21}}, {truncated, "profiles", "", []int64{20, 20}},
-		{"discarded", "orders", "", []int64{75, 60, 7}}, {"discarded", "payments", "", []int64{60}}, {"discarded", "profiles", "", []int64{3, 4}},
-		{"read-again", "orders", "billing", []int64{65, 65, 45}}, {"read-again", "orders", "search", []int64{30, 30, 30}},
+		{truncated, "orders", "", []int64{100, 100, 100}},
+		{truncated, "payments", "", []int64{17, 21}},
+		{truncated, "profiles", "", []int64{20, 20}},
+		{"discarded", "orders", "", []int64{75, 60, 7}},
+		{"discarded", "payments", "", []int64{60}},
+		{"discarded", "profiles", "", []int64{3, 4}},
+		{"read-again", "orders", "billing", []int64{65, 65, 45}},
+		{"read-again", "orders", "search", []int64{30, 30, 30}},
 		{"skipped", "orders", "stayed", []int64{0, 0, 0}},
 	})
 }

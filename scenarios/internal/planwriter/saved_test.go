@@ -164,9 +164,10 @@ func TestErrorsAmongTheRows(t *testing.T) {
 func TestGroupDetails(t *testing.T) {
 	const head = "GROUP TOPIC PARTITION LEADER-EPOCH CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n"
 	for rows, want := range map[string]string{
-		"g orders 0 7 41 100 59 - - -\n":                                              "{source: {offset: 41, epoch: 7}, mirror: none}",
-		"g orders 0 - 41 100 59 - - -\n":                                              "{source: {offset: 41, epoch: none}, mirror: none}",
-		"g orders 0 - - 100 - c h c\n":                                                "g: the group is active and may read partitions for which it has no committed offset",
+		"g orders 0 7 41 100 59 - - -\n": "{source: {offset: 41, epoch: 7}, mirror: none}",
+		"g orders 0 - 41 100 59 - - -\n": "{source: {offset: 41, epoch: none}, mirror: none}",
+		"g orders 0 - - 100 - c h c\n": "g: the group is active " +
+			"and may read partitions for which it has no committed offset",
 		"Warning: Consumer group 'g' is rebalancing.\ng orders 0 7 41 100 59 - - -\n": "\"g\":\n    cluster: source\n    active: true",
 	} {
 		contains(t, imported(t, saved(t, "names", "MIRRORING", edit{"east/groups.txt", "", head + rows})), want)
@@ -200,7 +201,9 @@ func TestPrefixedTopic(t *testing.T) {
 	contains(t, err.Error(), "source has orders", "mirror has east.orders", "KIP-1279 keeps topic names")
 	contains(t, imported(t, saved(t, "prefixed-topic", "MIRRORING", edit{"west/*", "east.orders", "orders"})), `  "orders":`, "!left out")
 	beside := imported(t, saved(t, "names", "MIRRORING", edit{"west/[elt]*", "log4j-events", "east.log4j-events"}))
-	contains(t, unknownList.FindString(beside), "log4j-events: left out, since the mirror does not have it", "east.log4j-events: left out; KIP-1279")
+	contains(t, unknownList.FindString(beside),
+		"log4j-events: left out, since the mirror does not have it",
+		"east.log4j-events: left out; KIP-1279")
 }
 
 func TestLeaderlessSource(t *testing.T) {
@@ -222,7 +225,11 @@ func TestEligibleReplicas(t *testing.T) {
 		return saved(t, "leaderless-source", "PAUSED", edit{"east/topics.txt", "Leader: none", "Leader: 2"},
 			edit{"east/earliest.txt", "", "orders:0:0\n"}, edit{"east/latest.txt", "", "orders:0:800\n"},
 			edit{"west/topics.txt", "Configs: \n\tTopic: orders", "Configs: min.insync.replicas=2\n\tTopic: orders"},
-			edit{"west/topics.txt", "orders\tPartition: 0\tLeader: 11\tReplicas: 11,12\tIsr: 11,12", "orders Partition: 0 Replicas: 13,14 " + columns})
+			edit{
+				"west/topics.txt",
+				"orders\tPartition: 0\tLeader: 11\tReplicas: 11,12\tIsr: 11,12",
+				"orders Partition: 0 Replicas: 13,14 " + columns,
+			})
 	}
 	const doubt = "the eligible replicas are missing"
 	for columns, c := range map[string]struct {
@@ -294,7 +301,11 @@ func TestMirrorStates(t *testing.T) {
 // The mirror tool's table keeps the last 37 characters of a long name.
 func TestShortenedTopicNames(t *testing.T) {
 	suffix := strings.Repeat("x", 37)
-	edits := []edit{{"west/mirrors.txt", "MIRRORING", "PAUSED"}, {"west/mirrors.txt", "orders", "..." + suffix}, {"*/[eglt]*", "orders", "long" + suffix}}
+	edits := []edit{
+		{"west/mirrors.txt", "MIRRORING", "PAUSED"},
+		{"west/mirrors.txt", "orders", "..." + suffix},
+		{"*/[eglt]*", "orders", "long" + suffix},
+	}
 	contains(t, imported(t, saved(t, "lagging", "", edits...)), "!is assumed")
 	edits = append(edits, edit{"west/mirrors.txt", "payments", "..." + suffix}, edit{"*/[elt]*", "payments", "more" + suffix})
 	contains(t, imported(t, saved(t, "lagging", "", edits...)), "is assumed")
@@ -383,7 +394,12 @@ func TestOversizedCounts(t *testing.T) {
 		return string(text)
 	}
 	for _, c := range []struct{ file, large, small, want string }{
-		{"more.txt", header("a", 1) + header("big", 1_000_000) + row(0, 1), header("big", 3) + row(0, 1), "more.txt:2: topic big has a partition count of 1000000"},
+		{
+			"more.txt",
+			header("a", 1) + header("big", 1_000_000) + row(0, 1),
+			header("big", 3) + row(0, 1),
+			"more.txt:2: topic big has a partition count of 1000000",
+		},
 		{"more.txt", header("a", 600) + header("b", 600), header("a", 600), "more.txt:2: topic b"},
 		{"more.txt", row(0, 1) + row(1_000_000, 1), row(0, 1) + row(2, 1), "more.txt:2: topic big"},
 		{"more.txt", row(0, 100_000), row(0, 5), "Replicas names more than 1000 brokers"},
@@ -408,6 +424,7 @@ func TestGuessesAreUnknowns(t *testing.T) {
 	text := imported(t, saved(t, "names", "MIRRORING"))
 	contains(t, text, "!reset:", "auto.offset.reset", "!share groups")
 	contains(t, unknownList.FindString(text), "records above the high watermark", "which groups the mirror syncs", "leader epochs: add")
-	shared := saved(t, "names", "MIRRORING", edit{"east/topics.txt", "", "Topic: __share_group_state Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n"})
+	shareTopic := edit{"east/topics.txt", "", "Topic: __share_group_state Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n"}
+	shared := saved(t, "names", "MIRRORING", shareTopic)
 	contains(t, unknownList.FindString(imported(t, shared)), "on the source, share groups may have read")
 }

@@ -43,7 +43,9 @@ func (w *writer) side(c int, p kafkastate.Partition) (s side) {
 	}
 	// The leader comes first and is not named, so that the plan stays valid when brokers are marked as down.
 	// Without a leader, the ISR keeps only brokers that are down, since the plan would elect any other.
-	s.ISR = slices.DeleteFunc(slices.Clone(s.ISR), func(b int64) bool { return b == s.Leader || s.Leader < 0 && !slices.Contains(w.down[c], b) })
+	s.ISR = slices.DeleteFunc(slices.Clone(s.ISR), func(b int64) bool {
+		return b == s.Leader || s.Leader < 0 && !slices.Contains(w.down[c], b)
+	})
 	if s.Leader >= 0 {
 		s.ISR = slices.Insert(s.ISR, 0, s.Leader)
 	}
@@ -93,7 +95,10 @@ func (s *side) text(transactional bool) string {
 	if !s.measured {
 		return text + ", log-start: unknown, end: unknown}"
 	}
-	text += fmt.Sprintf(", log-start: %d, end: %d", s.start, s.end) + when(s.highWatermark < s.end, fmt.Sprint(", high-watermark: ", s.highWatermark))
+	text += fmt.Sprintf(", log-start: %d, end: %d", s.start, s.end)
+	if s.highWatermark < s.end {
+		text += fmt.Sprint(", high-watermark: ", s.highWatermark)
+	}
 	if s.lastStable != nil && (transactional || *s.lastStable < s.highWatermark) {
 		text += fmt.Sprint(", last-stable-offset: ", *s.lastStable)
 	}
@@ -137,7 +142,8 @@ func (w *writer) failoverOffset(p *partition) int64 {
 			w.unknown.add(p.String(), "the mirror has records that the source lacks: it was failed over, or measured after the source")
 		}
 	case found:
-		w.unknown.add(p.String(), "the failover offset: mirrored-end is taken to be where the mirror's first own epoch starts; mirrorsim audit finds it in the logs")
+		w.unknown.add(p.String(), "the failover offset: mirrored-end is taken to be where the mirror's first own epoch starts; "+
+			"mirrorsim audit finds it in the logs")
 		return offset
 	default:
 		w.assumed.add(p.String(), "the failover offset, mirrored-end; mirrorsim audit finds it in the logs")

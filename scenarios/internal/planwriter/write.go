@@ -45,7 +45,10 @@ type writer struct {
 func Write(in Input) (text string, missing []string, err error) {
 	w := &writer{Input: in, clusters: [2]*kafkastate.Cluster{in.Source, in.Mirror}, byName: map[string]*topic{}}
 	if in.Source.ID != "" && in.Source.ID == in.Mirror.ID {
-		return "", nil, &format.InputError{Message: "both bootstrap servers belong to cluster " + textfile.Escape(in.Source.ID), Want: []string{"two clusters"}}
+		return "", nil, &format.InputError{
+			Message: "both bootstrap servers belong to cluster " + textfile.Escape(in.Source.ID),
+			Want:    []string{"two clusters"},
+		}
 	}
 	for c := range w.clusters {
 		w.inspectCluster(c)
@@ -152,7 +155,8 @@ func (w *writer) writeSteps(groups bool, producers []string) {
 				}
 			}
 			if topics != nil {
-				w.printf("  - %s: {mirror: %s%s%s}\n", act, w.key(direction, m), when(len(topics) < len(w.topics), ", topics: "+quoted(topics)), arguments)
+				selection := when(len(topics) < len(w.topics), ", topics: "+quoted(topics))
+				w.printf("  - %s: {mirror: %s%s%s}\n", act, w.key(direction, m), selection, arguments)
 			}
 		}
 	}
