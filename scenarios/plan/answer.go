@@ -192,11 +192,19 @@ func rounded(n interval) (least, most int64, about bool) {
 type factSet uint16
 
 // factNames are the keys of the file that settle each fact.
-var factNames = [...]string{forecast.Throughput: "the mirror's throughput", forecast.Timing: stepTiming,
-	forecast.WriteRate: "when and how much the producers write", forecast.StopTime: stepTiming, forecast.RestoreTime: stepTiming,
-	forecast.NextSync: "the mirror's next-sync",
-	forecast.MoveTime: stepTiming, forecast.ReadRate: "the group's rate and position", forecast.CommitEpoch: "the epoch of the committed offset",
-	forecast.Membership: "whether the group is active", forecast.OffsetReset: "the group's reset"}
+var factNames = [...]string{
+	forecast.Throughput:  "the mirror's throughput",
+	forecast.Timing:      stepTiming,
+	forecast.WriteRate:   "when and how much the producers write",
+	forecast.StopTime:    stepTiming,
+	forecast.RestoreTime: stepTiming,
+	forecast.NextSync:    "the mirror's next-sync",
+	forecast.MoveTime:    stepTiming,
+	forecast.ReadRate:    "the group's rate and position",
+	forecast.CommitEpoch: "the epoch of the committed offset",
+	forecast.Membership:  "whether the group is active",
+	forecast.OffsetReset: "the group's reset",
+}
 
 const stepTiming = "the timing of the steps"
 

@@ -26,7 +26,8 @@ func (a *answerer) lost(p *part, f *forecast.Prediction) {
 				i.SourceEnd, i.MirroredEnd, i.Beyond, i.AgeUs = &end, new(p.mirrored), new(max(end-p.mirrored, 0)), new(int64(age))
 			}
 			a.add(p, i, &loss.Tally, a.unreached(&loss.Tally, "the stop did not complete (see Q5)"), a.unlistedWrites(p, source),
-				when(loss.Unbounded, "the stop may abort transactions of any size; give last-stable-offset on both clusters, and list every transactional producer"),
+				when(loss.Unbounded, "the stop may abort transactions of any size; "+
+					"give last-stable-offset on both clusters, and list every transactional producer"),
 				a.unforeseen(p, Lost, f.Lost[0].Most+f.Lost[1].Most > 0))
 		}
 	}
@@ -52,7 +53,8 @@ func (a *answerer) discarded(p *part, f *forecast.Prediction) {
 			includes(float64(i.Unexplained), "that no failover accounts for"),
 			when(i.CopiedAgain > 0, "up to "+records(i.CopiedAgain)+" truncated and copied again"))
 		a.add(p, i, &loss.Tally, a.unreached(&loss.Tally, "the failback did not align the log (see Q5)"), a.unlistedWrites(p, c),
-			when(loss.Unbounded, "transactions of any size may lose their COMMIT; give last-stable-offset and their producers, or use mirrorsim audit"),
+			when(loss.Unbounded, "transactions of any size may lose their COMMIT; "+
+				"give last-stable-offset and their producers, or use mirrorsim audit"),
 			a.unforeseen(p, Discarded, f.Discarded[0].Most+f.Discarded[1].Most > 0))
 	}
 }

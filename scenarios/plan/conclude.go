@@ -29,7 +29,9 @@ func (a *answerer) conclude(q Question) Answer {
 	case has(NotAnswered):
 		x.Answer, x.Sentence = NotAnswered, a.found(q, "some runs if the mirror is slow")
 	case len(x.Unanswered) > 0:
-		x.Answer, x.Sentence = NotAnswered, "Open"+when(x.Unanswered[0].Subject != "", " for ")+x.Unanswered[0].Subject+": "+x.Unanswered[0].Why+"."
+		first := x.Unanswered[0]
+		x.Answer = NotAnswered
+		x.Sentence = "Open" + when(first.Subject != "", " for ") + first.Subject + ": " + first.Why + "."
 	case !a.applies && nobody == "":
 		x.Answer, x.Sentence = NotApplicable, inapplicable[q]
 	default:
@@ -40,7 +42,13 @@ func (a *answerer) conclude(q Question) Answer {
 		}
 		x.Sentence = cmp.Or(nobody, nothingFound[q]+" in "+several(a.seeds, "run")+bound)
 		if all := everybody[q]; len(x.Items) == 0 {
-			x.Items = append(x.Items, Item{Subject: "all " + all.who, What: all.what, Answer: Never, Of: a.seeds, Sentence: "no records " + verbs[all.what]})
+			x.Items = append(x.Items, Item{
+				Subject:  "all " + all.who,
+				What:     all.what,
+				Answer:   Never,
+				Of:       a.seeds,
+				Sentence: "no records " + verbs[all.what],
+			})
 		}
 	}
 	return *x

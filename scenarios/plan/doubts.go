@@ -61,7 +61,8 @@ func (s *study) switches(p *part) bool {
 func (s *study) unknownMinISR(p *part, c int) string {
 	side, t := &p.sides[c], p.load.topic
 	short := len(side.with(inSync)) < len(side.brokers) && !side.leaderless && !t.minISRGiven[c] && t.Configs[c].MinInSync == 1
-	return when(short && s.requests(p, actStop, c), "its ISR on "+s.Clusters[c].Name+" is short; give min.insync.replicas in the topic's configs")
+	doubt := "its ISR on " + s.Clusters[c].Name + " is short; give min.insync.replicas in the topic's configs"
+	return when(short && s.requests(p, actStop, c), doubt)
 }
 
 // unknownRate says that a producer of p has rates by partition and none for p, or returns "".

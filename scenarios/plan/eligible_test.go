@@ -37,7 +37,10 @@ func TestEligibleReplicas(t *testing.T) {
 }
 
 func TestEligibleReplicasNeedTheSetting(t *testing.T) {
-	text := strings.NewReplacer("[11, 12]", "[11, 12], isr: [], elr: [12]", "steps:", "settings: {eligible-replicas: 0}\nsteps:").Replace(lagged)
+	text := strings.NewReplacer(
+		"[11, 12]", "[11, 12], isr: [], elr: [12]",
+		"steps:", "settings: {eligible-replicas: 0}\nsteps:",
+	).Replace(lagged)
 	if _, err := Parse("mine.yaml", []byte(text)); err == nil || !strings.HasPrefix(err.Error(), "mine.yaml:11:") {
 		t.Error(err)
 	}
@@ -45,8 +48,17 @@ func TestEligibleReplicasNeedTheSetting(t *testing.T) {
 
 // A plan without elr, as for a cluster older than Kafka 4.1, must not profit from the model's eligible replicas.
 func TestOlderClustersKeepTheirAnswers(t *testing.T) {
-	for _, state := range [][2]string{{"[11]", "isr: [11]"}, {"[11, 12]", "isr: [12]"}, {"[11, 12]", "isr: [11, 12]"}, {"[11, 13]", "isr: [13]"},
-		{"[12]", "isr: [11]"}, {"[12]", "isr: [11, 13]"}, {"[11]", "isr: [11], high-watermark: 990"}, {"[11, 12]", "isr: []"}} {
+	states := [][2]string{
+		{"[11]", "isr: [11]"},
+		{"[11, 12]", "isr: [12]"},
+		{"[11, 12]", "isr: [11, 12]"},
+		{"[11, 13]", "isr: [13]"},
+		{"[12]", "isr: [11]"},
+		{"[12]", "isr: [11, 13]"},
+		{"[11]", "isr: [11], high-watermark: 990"},
+		{"[11, 12]", "isr: []"},
+	}
+	for _, state := range states {
 		for _, steps := range [][]string{nil, restoreWest} {
 			answers := func(setting string) string {
 				r := answered(t, changed(t, append(outage(state[0], state[1], steps...), "ask:", setting+"ask:")...), faultFree)

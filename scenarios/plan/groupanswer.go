@@ -105,7 +105,9 @@ func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *fo
 	if t.Runs == 0 {
 		return
 	}
-	i := a.unfinished(p, c, &t.Tally, "the consumer "+when(t.Least == 0, "can stall")+when(t.Least > 0, "stalls")+" on "+a.Clusters[c].Name+": "+stallReasons[t.Stall()])
+	stalls := when(t.Least == 0, "can stall") + when(t.Least > 0, "stalls")
+	why := "the consumer " + stalls + " on " + a.Clusters[c].Name + ": " + stallReasons[t.Stall()]
+	i := a.unfinished(p, c, &t.Tally, why)
 	i.What, i.Group, i.Subject, i.Sentence = "stalled", g.Name, subject, i.Why
 	a.result.Items = append(a.result.Items, i)
 	a.open(subject, "its position after a stall is not known")
@@ -132,7 +134,8 @@ func explain(m *forecast.Move, cluster string) (why string) {
 	case m.How == forecast.AtDivergence:
 		why = "the consumer detects that the log on " + cluster + " has diverged, and resumes there"
 	case m.Resume < m.Before:
-		why = "the committed offset on " + cluster + " is behind the group's position; a wait longer than metadata-refresh before the stop lets it sync"
+		why = "the committed offset on " + cluster + " is behind the group's position; " +
+			"a wait longer than metadata-refresh before the stop lets it sync"
 	case m.Resume > m.Before:
 		why = "the committed offset on " + cluster + " is ahead of the group's position"
 	default:

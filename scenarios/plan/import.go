@@ -151,8 +151,11 @@ func (s *importSide) complete() error {
 	if missing == "" || s.client != nil {
 		return nil
 	}
-	return &format.InputError{Word: s.flag, Message: strings.Join(append([]string{s.flag}, s.paths...), " ") + ": found no output of " + missing,
-		Want: []string{"a directory or files with that output", s.flag + "-bootstrap HOST:PORT"}}
+	return &format.InputError{
+		Word:    s.flag,
+		Message: strings.Join(append([]string{s.flag}, s.paths...), " ") + ": found no output of " + missing,
+		Want:    []string{"a directory or files with that output", s.flag + "-bootstrap HOST:PORT"},
+	}
 }
 
 // checkDistinct notes a file or directory that is given for both clusters, under any name.
@@ -181,8 +184,13 @@ func readRunning(ctx context.Context, source, mirror *importSide, sample time.Du
 				s.down = true
 				s.Gap("", fmt.Sprint("every broker is taken to be down, since ", err))
 			case err != nil:
-				return &format.InputError{Word: s.bootstrap, Message: fmt.Sprintf("%s-bootstrap %s: %s", s.flag, s.bootstrap, textfile.Escape(err.Error())),
-					Want: []string{"a running broker, with its TLS and SASL settings in " + s.flag + "-config" + when(s == source, "; for a dead source, no --source-bootstrap and --state FAILED")}}
+				want := "a running broker, with its TLS and SASL settings in " + s.flag + "-config" +
+					when(s == source, "; for a dead source, no --source-bootstrap and --state FAILED")
+				return &format.InputError{
+					Word:    s.bootstrap,
+					Message: fmt.Sprintf("%s-bootstrap %s: %s", s.flag, s.bootstrap, textfile.Escape(err.Error())),
+					Want:    []string{want},
+				}
 			}
 		}
 		return nil

@@ -11,7 +11,11 @@ import (
 const samples = "../testdata/kafka/"
 
 func sampleOptions(state string) ImportOptions {
-	return ImportOptions{Source: []string{samples + "tools/a", samples + "a"}, Mirror: []string{samples + "tools/b", samples + "b"}, State: state}
+	return ImportOptions{
+		Source: []string{samples + "tools/a", samples + "a"},
+		Mirror: []string{samples + "tools/b", samples + "b"},
+		State:  state,
+	}
 }
 
 func imported(t *testing.T, o ImportOptions) *ImportReport {
@@ -36,7 +40,14 @@ func TestImportFailback(t *testing.T) {
 
 func TestImportSaysWhatIsMissing(t *testing.T) {
 	r := imported(t, ImportOptions{Source: []string{samples + "tools/a"}, Mirror: []string{samples + "tools/b"}})
-	for _, want := range []string{"the mirror state", "leader epochs", "producers", "auto.offset.reset", "new-epoch-0: the mirror has records"} {
+	wants := []string{
+		"the mirror state",
+		"leader epochs",
+		"producers",
+		"auto.offset.reset",
+		"new-epoch-0: the mirror has records",
+	}
+	for _, want := range wants {
 		if !strings.Contains(strings.Join(r.Missing, "\n"), want) {
 			t.Errorf("%q is not among %q", want, r.Missing)
 		}

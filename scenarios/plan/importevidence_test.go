@@ -32,7 +32,8 @@ func TestImportUsesAllEvidence(t *testing.T) {
 		{"groups.txt", row + "- 1500 - c", result{1, Possible, counts{"lost": 500, "lost at best": 0}, "kafka-consumer-groups disagree"}},
 		{"groups.txt", row + "800 900 100 -", result{4, NotAnswered, nil, "kafka-consumer-groups disagree"}},
 		{"groups.txt", row + "1400 - - -", result{4, NotAnswered, nil, "committed beyond the log end"}},
-		{"t-0/leader-epoch-checkpoint", "0\n2\n0 0\n1 1200\n", result{1, Possible, counts{"lost": 200, "lost at best": 0}, "checkpoint disagree"}},
+		{"t-0/leader-epoch-checkpoint", "0\n2\n0 0\n1 1200\n",
+			result{1, Possible, counts{"lost": 200, "lost at best": 0}, "checkpoint disagree"}},
 		{"groups.txt", "", result{4, NotAnswered, nil, "is empty: it has no groups, or the tool failed"}},
 	} {
 		r := imported(t, ImportOptions{Source: saved(t, c.file, c.text), Mirror: saved(t, "groups.txt", "\n"), State: "MIRRORING"})

@@ -24,7 +24,13 @@ func (s *simulation) forecastInput() *forecast.Plan {
 	in := &forecast.Plan{Protocol: s.config, SyncInterval: seconds(settings.MetadataRefresh), CommitInterval: seconds(settings.GroupCommit),
 		TransactionTimeout: seconds(settings.TxnTimeout), SessionTimeout: seconds(settings.GroupSession), Steps: []forecast.Step{{}}}
 	for k, x := range s.Steps {
-		step := forecast.Step{Kind: stepKinds[x.Act], Seconds: seconds(s.durations[k]), Within: seconds(x.Within), Cluster: x.To, Mirror: x.Mirror}
+		step := forecast.Step{
+			Kind:    stepKinds[x.Act],
+			Seconds: seconds(s.durations[k]),
+			Within:  seconds(x.Within),
+			Cluster: x.To,
+			Mirror:  x.Mirror,
+		}
 		if step.Kind == forecast.AwaitsLag {
 			step.Cluster = s.Mirrors[x.Mirror].To
 		}

@@ -120,14 +120,26 @@ func TestRealClusterStates(t *testing.T) {
 		changes []string
 		want    result
 	}{
-		"high watermark":          {[]string{"end: 1030", "end: 1030, high-watermark: 1020"}, loses(30, "")},
-		"high watermark, down":    {[]string{"end: 1030", "end: 1030, high-watermark: 1020", "east: {}", "east: {down: [1, 2]}"}, loses(30, "At most 20 had been")},
+		"high watermark": {[]string{"end: 1030", "end: 1030, high-watermark: 1020"}, loses(30, "")},
+		"high watermark, down": {
+			[]string{"end: 1030", "end: 1030, high-watermark: 1020", "east: {}", "east: {down: [1, 2]}"},
+			loses(30, "At most 20 had been"),
+		},
 		"one replica, 300 epochs": {[]string{"[1, 2]", "[1], epochs: {" + strings.Join(epochs, ", ") + "}"}, loses(30, "")},
 		"leader epoch below batches": {[]string{"[1, 2]", "[1, 2], epochs: {40: 0}", "[11, 12]", "[11, 12], leader-epoch: 2, epochs: {40: 0}",
 			"plan: lagged", "plan: lagged\nprotocol: start-stop"}, loses(30, "")},
-		"groups above the leader epoch": {[]string{"[1, 2]", "[1, 2], epochs: {40: 0}", "[11, 12]", "[11, 12], leader-epoch: 2", "steps:",
-			"protocol: start-stop\ngroups: {g: {offsets: {t: {0: {east: 900, west: 900}}}}}\nsteps:\n- move-groups: {to: west}"}, loses(30, "the consumer stalls on west")},
-		"destination trimmed further": {[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000"}, loses(830, "plus 800 mirrored earlier")},
+		"groups above the leader epoch": {
+			[]string{
+				"[1, 2]", "[1, 2], epochs: {40: 0}",
+				"[11, 12]", "[11, 12], leader-epoch: 2",
+				"steps:", "protocol: start-stop\ngroups: {g: {offsets: {t: {0: {east: 900, west: 900}}}}}\nsteps:\n- move-groups: {to: west}",
+			},
+			loses(30, "the consumer stalls on west"),
+		},
+		"destination trimmed further": {
+			[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000"},
+			loses(830, "plus 800 mirrored earlier"),
+		},
 		"diverged": {[]string{"[1, 2]", "[1, 2], epochs: {1: 0, 3: 990}", "[11, 12]", "[11, 12], epochs: {1: 0}"},
 			loses(40, "the logs have diverged")},
 		"mirror ahead":           {[]string{"end: 1030", "end: 990"}, result{0, "never never", nil, "the logs have diverged"}},
@@ -139,8 +151,15 @@ func TestRealClusterStates(t *testing.T) {
 		"stopping":             {[]string{"PAUSED", "STOPPING", "- stop: {mirror: out}\n", ""}, loses(30, "")},
 		"epoch fencing":        {[]string{"PAUSED", "EPOCH_FENCING", "steps:", drain}, safe},
 		"failed and recovered": {[]string{"PAUSED", "FAILED", "steps:", drain, "steps:", "steps:\n- recover: {mirror: out}"}, safe},
-		"failed": {[]string{"PAUSED", "FAILED\n        reason: corrupt-batch", "steps:", drain},
-			result{1, "certain certain", counts{"lost": 30}, "timed out after 30s: the lag is not known to be 0, and the partition is FAILED (mine.yaml:17"}},
+		"failed": {
+			[]string{"PAUSED", "FAILED\n        reason: corrupt-batch", "steps:", drain},
+			result{
+				1,
+				"certain certain",
+				counts{"lost": 30},
+				"timed out after 30s: the lag is not known to be 0, and the partition is FAILED (mine.yaml:17",
+			},
+		},
 		"under min ISR": {[]string{"configs: {}", "configs: {west: {min.insync.replicas: 2}}", "[11, 12]", "[11, 12], isr: [12]"},
 			result{1, "not-answered certain", nil, "its ISR has 1 replica and min.insync.replicas is 2"}},
 	} {
@@ -150,11 +169,15 @@ func TestRealClusterStates(t *testing.T) {
 
 func TestMissingFactsAreNoAllClear(t *testing.T) {
 	second := func(state string) string {
-		return "      1: {east: {replicas: [1], log-start: 0, end: 5}, west: {replicas: [2], log-start: 0, end: 5}, state: " + state + "}\nproducers:"
+		return "      1: {east: {replicas: [1], log-start: 0, end: 5}, " +
+			"west: {replicas: [2], log-start: 0, end: 5}, state: " + state + "}\nproducers:"
 	}
 	for text, changes := range map[string][]string{
-		"unknown: the state":             {"steps:", "unknown: [the state]\nsteps:"},
-		"outside the ISR lead":           {"configs: {}", "configs: {east: {unclean.leader.election.enable: true}}", "[1, 2]", "[1, 2], isr: [1]"},
+		"unknown: the state": {"steps:", "unknown: [the state]\nsteps:"},
+		"outside the ISR lead": {
+			"configs: {}", "configs: {east: {unclean.leader.election.enable: true}}",
+			"[1, 2]", "[1, 2], isr: [1]",
+		},
 		"t-1: it is LOG_ALIGNMENT":       {"producers:", second("LOG_ALIGNMENT")},
 		"t-0: step 1 is refused for t-1": {"producers:", second("FAILED"), "steps:", "protocol: aligned\nsteps:"},
 	} {

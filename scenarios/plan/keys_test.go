@@ -18,15 +18,18 @@ mirrors: {out: {<mirror> name: dr, from: east, to: west}, back: {name: dr, from:
 topics: {
   t: {<topic> mirror: out, partitions: {0: {<partition> state: PAUSED,
     east: {replicas: [1, 2], log-start: 100, end: 1030}, west: {<side> replicas: [11, 12], log-start: 100, end: 1000}}}},
-  u: {mirror: out, partitions: {0: {state: PAUSED, east: {replicas: [1], log-start: 0, end: 0}, west: {replicas: [11], log-start: 0, end: 0}}}}},
+  u: {mirror: out, partitions: {0: {state: PAUSED,
+    east: {replicas: [1], log-start: 0, end: 0}, west: {replicas: [11], log-start: 0, end: 0}}}}},
 groups: {g: {<group> offsets: {t: {0: {east: {<commit> offset: 990}, west: 900}}}}, other: {offsets: {u: {0: {east: 0, west: 0}}}}},
 producers: {app: {<producer> cluster: east, topics: t, rate: 10}, idle: {cluster: east, topics: u, rate: 0}},
 steps: [{<step> wait: 2s}, {stop: {<request> mirror: out}}, {wait-for-state: {<wait> mirror: out, state: STOPPED}},
   {move-producers: {<move-producers> to: west}}, {move-groups: {<move-groups> to: west}}, wait: 1s]}
 `
 
-var mappingKinds = []string{"plan", "cluster", "mirror", "topic", "partition", "side", "group", "commit", "producer", "step", "request", "wait",
-	"move-producers", "move-groups"}
+var mappingKinds = []string{
+	"plan", "cluster", "mirror", "topic", "partition", "side", "group", "commit", "producer",
+	"step", "request", "wait", "move-producers", "move-groups",
+}
 
 // parseEdited replaces pairs of strings in everyMapping. What replaces a marker is added to its mapping.
 func parseEdited(t *testing.T, pairs []string) (*Plan, error) {
@@ -60,11 +63,18 @@ var (
 	mirroring     = edit("state: PAUSED", "state: MIRRORING", "state: PAUSED", "state: MIRRORING")
 	afterSync     = slices.Concat(mirroring, edit("wait: 2s", "wait: 2m"))
 	withFailback  = lastStep("start: {mirror: back}, wait-for-lag: {mirror: back}")
-	afterFailover = slices.Concat(edit("state: PAUSED", "state: STOPPED, mirrored-end: 950", "cluster: east, topics: t", "cluster: west, topics: t",
-		"[1, 2]", "[1, 2], epochs: {1: 0, 2: 500}"), withFailback)
-	failedSource = edit("state: PAUSED", "state: FAILED", "<cluster>", "reachable: false", "wait: 2s", "restore: east}, {wait-for-lag: {mirror: out, topics: t}")
-	underMinISR  = slices.Concat(topicConfig("east", "min.insync.replicas: 2"), edit("[1, 2]", "[1, 2], isr: [1]"))
-	westDown     = edit("west: {}", "west: {down: [11, 12]}", "[11], log", "[13], log", "wait: 2s", "restore: west}, {wait: 30s")
+	afterFailover = slices.Concat(edit(
+		"state: PAUSED", "state: STOPPED, mirrored-end: 950",
+		"cluster: east, topics: t", "cluster: west, topics: t",
+		"[1, 2]", "[1, 2], epochs: {1: 0, 2: 500}",
+	), withFailback)
+	failedSource = edit(
+		"state: PAUSED", "state: FAILED",
+		"<cluster>", "reachable: false",
+		"wait: 2s", "restore: east}, {wait-for-lag: {mirror: out, topics: t}",
+	)
+	underMinISR = slices.Concat(topicConfig("east", "min.insync.replicas: 2"), edit("[1, 2]", "[1, 2], isr: [1]"))
+	westDown    = edit("west: {}", "west: {down: [11, 12]}", "[11], log", "[13], log", "wait: 2s", "restore: west}, {wait: 30s")
 )
 
 var keyEffects = map[string]keyEffect{
@@ -83,7 +93,10 @@ var keyEffects = map[string]keyEffect{
 	"mirror/throughput":     {mirroring, edit("<mirror>", "throughput: 1")},
 	"mirror/next-sync":      {mirroring, edit("<mirror>", "next-sync: 50s")},
 
-	"topic/mirror":                          {edit("mirrors: {", "mirrors: {second: {from: east, to: west}, "), edit("u: {mirror: out", "u: {mirror: second")},
+	"topic/mirror": {
+		edit("mirrors: {", "mirrors: {second: {from: east, to: west}, "),
+		edit("u: {mirror: out", "u: {mirror: second"),
+	},
 	"topic/transactional":                   {nil, edit("<topic>", "transactional: true")},
 	"topic/configs":                         {nil, topicConfig("east", "cleanup.policy: compact")},
 	"config/cleanup.policy":                 {topicConfig("east", "cleanup.policy: delete"), edit("delete", "compact")},
@@ -145,7 +158,10 @@ var keyEffects = map[string]keyEffect{
 	"step/wait-for-state": {nil, edit("wait: 2s", "wait-for-state: {mirror: out, state: FAILED}")},
 	"step/restore":        {edit("<cluster>", "down: all"), edit("wait: 2s", "restore: east, takes: 2s")},
 
-	"request/mirror":           {slices.Concat(withFailback, lastStep("pause: {mirror: back}")), edit("pause: {mirror: back}", "pause: {mirror: out}")},
+	"request/mirror": {
+		slices.Concat(withFailback, lastStep("pause: {mirror: back}")),
+		edit("pause: {mirror: back}", "pause: {mirror: out}"),
+	},
 	"request/topics":           {nil, edit("<request>", "topics: u")},
 	"wait/mirror":              {withFailback, edit("wait-for-lag: {mirror: back}", "wait-for-lag: {mirror: out}")},
 	"wait/topics":              {edit("<request>", "topics: t"), edit("<wait>", "topics: t")},

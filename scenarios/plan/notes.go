@@ -24,7 +24,8 @@ func (s *simulation) warnings() []string {
 				when(b.runs < s.seeds, ", in some runs"), s.translate(p, b.value.why)))
 		}
 		if p.state == record.Failed {
-			r.add(p.title(), "FAILED at the start"+when(p.reason == record.NoReason, ", for no reason that mirrorsim knows")+"; a recover step is assumed to find the cause fixed")
+			unknownReason := when(p.reason == record.NoReason, ", for no reason that mirrorsim knows")
+			r.add(p.title(), "FAILED at the start"+unknownReason+"; a recover step is assumed to find the cause fixed")
 		} else if x := s.initialState(p); x.State == record.Failed {
 			r.add(p.title(), fmt.Sprintf("becomes FAILED on %s (%v) before the first step", s.Clusters[p.to].Name, x.Reason))
 		}
@@ -75,10 +76,12 @@ func (s *simulation) notes() []string {
 	note(len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
 	note(len(s.Producers) > 0, "", fmt.Sprintf("Producers write at their rates, a total evenly over its partitions. A step takes %v unless "+
 		"it says otherwise or has to wait.", defaultTakes))
-	note(slices.ContainsFunc(s.Mirrors, func(m Mirror) bool { return m.throughput == nil }), "", fmt.Sprintf("A mirror without throughput "+
-		"copies at least %d records a second, plus the writes to partitions whose lag is under %d s.", forecast.MinThroughput, forecast.KeepUpSeconds))
+	note(slices.ContainsFunc(s.Mirrors, func(m Mirror) bool { return m.throughput == nil }), "",
+		fmt.Sprintf("A mirror without throughput copies at least %d records a second, "+
+			"plus the writes to partitions whose lag is under %d s.", forecast.MinThroughput, forecast.KeepUpSeconds))
 	note(slices.ContainsFunc(s.Groups, func(g Group) bool { return g.rate.total == nil && g.rate.byPartition == nil }), "",
-		fmt.Sprintf("A group without a rate keeps up if its lag is under %d s of writes, and otherwise reads at any speed.", forecast.KeepUpSeconds))
+		fmt.Sprintf("A group without a rate keeps up if its lag is under %d s of writes, "+
+			"and otherwise reads at any speed.", forecast.KeepUpSeconds))
 	note(slices.ContainsFunc(s.Groups, func(g Group) bool { return g.activityUnknown }), "",
 		"A group without the key active has no member if no producer writes to its topic, and otherwise may have one.")
 	note(slices.ContainsFunc(s.Steps, func(x Step) bool { return max(x.For, x.Within, x.Takes) > longestWait }), "",
@@ -94,7 +97,8 @@ func (s *simulation) notes() []string {
 		note(valueOr(p.Lag, 0) > s.currentLag(p), name, "the lag is older than both log ends, which take its place.")
 		note(p.Sides[p.from].Epochs == nil || p.MirroredEnd != nil && p.Sides[p.to].Epochs == nil, name,
 			"without an epoch history, each cluster's own records are taken to have one leader epoch.")
-		note(len(p.sides[0].with(lagging))+len(p.sides[1].with(lagging)) > 0, name, "replicas outside the ISR stay out, although their brokers are up.")
+		note(len(p.sides[0].with(lagging))+len(p.sides[1].with(lagging)) > 0, name,
+			"replicas outside the ISR stay out, although their brokers are up.")
 		note(p.load.sparse(), p.load.topic.Name, "counts of existing records are estimates, since compaction or transaction markers "+
 			"leave offsets without a record.")
 	}

@@ -41,11 +41,21 @@ func checkFigures(t *testing.T, r *PlanReport, allFacts bool, figures []figure) 
 }
 
 func TestRealFailover(t *testing.T) {
-	figures := []figure{{"lost", "orders-0", 70, true}, {"lost", "orders-1", 60, true}, {"lost", "orders-2", 0, true},
-		{"lost", "payments-0", 60, false}, {"lost", "payments-1", 4, false}, {"lost", "profiles-0", 55, false}, {"lost", "profiles-1", 0, true},
-		{"read-again", "billing of orders-0", 25, true}, {"read-again", "billing of orders-1", 25, true}, {"read-again", "billing of orders-2", 25, true}}
+	figures := []figure{
+		{"lost", "orders-0", 70, true},
+		{"lost", "orders-1", 60, true},
+		{"lost", "orders-2", 0, true},
+		{"lost", "payments-0", 60, false},
+		{"lost", "payments-1", 4, false},
+		{"lost", "profiles-0", 55, false},
+		{"lost", "profiles-1", 0, true},
+		{"read-again", "billing of orders-0", 25, true},
+		{"read-again", "billing of orders-1", 25, true},
+		{"read-again", "billing of orders-2", 25, true},
+	}
 	checkFigures(t, answered(t, edited(t, "operator/failover"), faultFree), false, figures)
-	checkFigures(t, answered(t, edited(t, "operator/failover", "to: west}}", "to: west, throughput: 0, next-sync: 50s}}"), faultFree), true, figures)
+	withFacts := edited(t, "operator/failover", "to: west}}", "to: west, throughput: 0, next-sync: 50s}}")
+	checkFigures(t, answered(t, withFacts, faultFree), true, figures)
 
 	r := answered(t, edited(t, "operator/failover", ", last-stable-offset: 17", ""), faultFree)
 	if open := r.Answers[Lost].Unanswered; len(open) != 2 || !strings.Contains(open[1].Why, "last-stable-offset") ||
@@ -79,7 +89,8 @@ func TestRealFailback(t *testing.T) {
 func TestRealDeadSource(t *testing.T) {
 	r := answered(t, edited(t, "operator/dead-source"), faultFree)
 	for _, step := range []string{"step 1, stop", "step 3, stop"} {
-		if x := find(t, r, counted{question: "Q5", subject: step, what: "unfinished"}); x.Answer != Certain || !strings.Contains(x.Why, "refused") {
+		x := find(t, r, counted{question: "Q5", subject: step, what: "unfinished"})
+		if x.Answer != Certain || !strings.Contains(x.Why, "refused") {
 			t.Errorf("%s: %s", step, x.Sentence)
 		}
 	}

@@ -70,7 +70,10 @@ func (o *observer) finish(r *runner.Result) *outcome {
 		}
 	}
 	for _, f := range r.Failures {
-		x.problems = append(x.problems, stepProblem{step: o.lines[f.Line].step, why: "the step did not complete, and no later step ran: " + f.Got})
+		x.problems = append(x.problems, stepProblem{
+			step: o.lines[f.Line].step,
+			why:  "the step did not complete, and no later step ran: " + f.Got,
+		})
 	}
 	for _, v := range r.Verdicts {
 		if v.Status == checkers.Violated {

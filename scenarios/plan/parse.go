@@ -248,7 +248,8 @@ func (p *parser) mirrorOptions(f map[string]*yaml.Node, m *Mirror) {
 		m.throughput = new(p.interval(v, "the throughput", p.perSecond))
 	}
 	if v := f["next-sync"]; v != nil {
-		m.nextSync = new(p.interval(v, "the time to the next sync", func(n *yaml.Node, what string) float64 { return seconds(p.duration(n, what)) }))
+		inSeconds := func(n *yaml.Node, what string) float64 { return seconds(p.duration(n, what)) }
+		m.nextSync = new(p.interval(v, "the time to the next sync", inSeconds))
 	}
 }
 

@@ -68,7 +68,8 @@ func (p *parser) producers(n *yaml.Node) {
 			w.Topics = p.indexes(v, "topic", p.topicNames)
 		}
 		if v := f["rate"]; v != nil {
-			w.rate = p.rate(v, "producer "+w.Name+" does not list the topic", func(ref partitionRef) bool { return slices.Contains(w.Topics, ref.topic) })
+			listed := func(ref partitionRef) bool { return slices.Contains(w.Topics, ref.topic) }
+			w.rate = p.rate(v, "producer "+w.Name+" does not list the topic", listed)
 			w.Rate = w.rate.ceiling()
 		}
 		if v := f["acks"]; v != nil && v.Value != "-1" {

@@ -386,7 +386,8 @@ func TestReportOfViolations(t *testing.T) {
 		t.Fatalf("%v, %d violations", err, len(r.Violations))
 	}
 	for _, v := range r.Violations {
-		if !strings.HasPrefix(v.Command, "mirrorsim plan 'my plan.yaml' --protocol start-stop --set marker=none --show ") || scenarioWord.MatchString(v.Sentence) {
+		const wantCommand = "mirrorsim plan 'my plan.yaml' --protocol start-stop --set marker=none --show "
+		if !strings.HasPrefix(v.Command, wantCommand) || scenarioWord.MatchString(v.Sentence) {
 			t.Errorf("%s: %s", v.Sentence, v.Command)
 		}
 	}

@@ -287,6 +287,16 @@ func (r *reader) joinThousands(n *yaml.Node) {
 	n.Content = joined
 }
 
+// hasKey reports whether a mapping has the key, even without a value.
+func hasKey(mapping *yaml.Node, key string) bool {
+	for entry := range slices.Chunk(mapping.Content, 2) {
+		if entry[0].Value == key {
+			return true
+		}
+	}
+	return false
+}
+
 // fields are the entries of a mapping that may have these keys and no other, and must have those of required.
 func (r *reader) fields(n *yaml.Node, what string, keys, required []string) map[string]*yaml.Node {
 	found := map[string]*yaml.Node{}
@@ -307,7 +317,7 @@ func (r *reader) fields(n *yaml.Node, what string, keys, required []string) map[
 		return found
 	}
 	for _, k := range required {
-		written := found[k] != nil || slices.ContainsFunc(slices.Collect(slices.Chunk(n.Content, 2)), func(x []*yaml.Node) bool { return x[0].Value == k })
+		written := found[k] != nil || hasKey(n, k)
 		if !written && !misspelt(unknown, k, keys) {
 			r.fail(n, "", what+" lacks "+k, valueOf(what, k))
 		}
@@ -389,7 +399,10 @@ func (r *reader) offset(n *yaml.Node, what string) *int64 {
 
 // flag reads an optional key that is true or false.
 func (r *reader) flag(f map[string]*yaml.Node, key string, otherwise bool) bool {
-	return f[key] == nil && otherwise || f[key] != nil && r.truth(f[key], key)
+	if f[key] == nil {
+		return otherwise
+	}
+	return r.truth(f[key], key)
 }
 
 // optionalDuration returns nil for a nil node.

@@ -68,7 +68,9 @@ func (s *simulation) harms(c *class, r *results) (all []harm) {
 		add(harmKind{question: b.value}, b.sample, "records are "+[...]string{Lost: "lost", Discarded: "discarded"}[b.value])
 	}
 	for _, b := range r.problems.bins {
-		add(harmKind{Finished, b.value.step + 1}, b.sample, fmt.Sprintf("step %d (%s): %s", b.value.step+1, s.Steps[b.value.step].Act, b.value.why))
+		step := b.value.step
+		sentence := fmt.Sprintf("step %d (%s): %s", step+1, s.Steps[step].Act, b.value.why)
+		add(harmKind{question: Finished, step: step + 1}, b.sample, sentence)
 	}
 	for _, b := range slices.Concat(r.endings[0].bins, r.endings[1].bins) {
 		if b.value.pending != "" {

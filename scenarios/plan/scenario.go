@@ -81,7 +81,9 @@ func (s *script) writeHeader(b *strings.Builder) {
 func (s *script) writeTopology(b *strings.Builder) {
 	internal := map[string]bool{format.StateTopic: true}
 	for c := range letters {
-		fmt.Fprintf(b, "cluster %s brokers=%d controllers=%d\n", letters[c], len(s.part.sides[c].roles), min(s.Clusters[c].Controllers, maxControllers))
+		brokers := len(s.part.sides[c].roles)
+		controllers := min(s.Clusters[c].Controllers, maxControllers)
+		fmt.Fprintf(b, "cluster %s brokers=%d controllers=%d\n", letters[c], brokers, controllers)
 	}
 	for _, x := range s.clients {
 		w, kind := &s.part.load.writers[x.writer], "producer"

@@ -197,7 +197,8 @@ func (p *part) findCommon(config *protocol.Config) {
 	for c := range p.sides {
 		s, other := &p.sides[c], &p.sides[1-c]
 		if first := s.epochs[0]; first.Start > s.start && first.Start <= p.common {
-			older := slices.DeleteFunc(slices.Clone(epochsBelow(other.epochs, first.Start)), func(e EpochStart) bool { return e.Epoch > first.Epoch })
+			older := slices.Clone(epochsBelow(other.epochs, first.Start))
+			older = slices.DeleteFunc(older, func(e EpochStart) bool { return e.Epoch > first.Epoch })
 			s.epochs = slices.CompactFunc(append(older, s.epochs...), func(x, y EpochStart) bool { return x.Epoch == y.Epoch })
 		}
 	}

@@ -106,7 +106,8 @@ func (a *answerer) stepFailed(k int) bool {
 // stepTooSlow reports a wait for the lag that a mirror's throughput may not meet.
 func (a *answerer) stepTooSlow(k int, f *forecast.Forecast) {
 	if t := f.Timeout(k+1, a.seeds, a.options.Start); t.Most > 0 {
-		i := a.stepItem(k, a.parts[0], &t, fmt.Sprintf("the mirror does not catch up within %v (%s:%d)", a.Steps[k].Within, a.File, a.Steps[k].Line))
+		why := fmt.Sprintf("the mirror does not catch up within %v (%s:%d)", a.Steps[k].Within, a.File, a.Steps[k].Line)
+		i := a.stepItem(k, a.parts[0], &t, why)
 		i.Depends, a.depends = factsOf(&t).names(), a.depends|factsOf(&t)
 		a.add(nil, i, &t)
 	}

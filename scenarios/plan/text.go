@@ -111,7 +111,8 @@ func (r *PlanReport) AppendRisks(dst []byte) []byte {
 func (r *PlanReport) printViolations(b *bytes.Buffer, needsFault bool) {
 	for _, v := range r.Violations {
 		if v.NeedsFault == needsFault {
-			printRun(b, fmt.Sprintf("VIOLATED %s (%v) in %s: %s", v.Property, v.Harm, several(v.Runs, "run"), v.Sentence), riskOf(v.Property), v.Command)
+			heading := fmt.Sprintf("VIOLATED %s (%v) in %s: %s", v.Property, v.Harm, several(v.Runs, "run"), v.Sentence)
+			printRun(b, heading, riskOf(v.Property), v.Command)
 		}
 	}
 }

@@ -40,11 +40,25 @@ type drillStep struct {
 }
 
 // runbook is a complete failover and failback. A drill leaves out some steps and swaps others.
-var runbook = []drillStep{{"wait", "", "", 0, 0}, {"resume", "out", "", 3, 0}, {"stop-producers", "", "", 2, 0}, {"wait-for-lag", "out", "", 4, 0},
-	{"wait", "", "", 0, 0}, {"stop", "out", "", 2, 0}, {"wait-for-state", "out", "STOPPED", 3, 0}, {"move-groups", "west", "", 4, 0},
-	{"move-producers", "west", "", 2, 0}, {"restore", "east", "", 15, 0}, {"start", "back", "", 3, 0}, {"wait-for-lag", "back", "", 4, 0},
-	{"stop-producers", "", "", 2, 0}, {"wait", "", "", 0, 0}, {"stop", "back", "", 3, 0}, {"move-producers", "east", "", 2, 0},
-	{"move-groups", "east", "", 4, 0}}
+var runbook = []drillStep{
+	{"wait", "", "", 0, 0},
+	{"resume", "out", "", 3, 0},
+	{"stop-producers", "", "", 2, 0},
+	{"wait-for-lag", "out", "", 4, 0},
+	{"wait", "", "", 0, 0},
+	{"stop", "out", "", 2, 0},
+	{"wait-for-state", "out", "STOPPED", 3, 0},
+	{"move-groups", "west", "", 4, 0},
+	{"move-producers", "west", "", 2, 0},
+	{"restore", "east", "", 15, 0},
+	{"start", "back", "", 3, 0},
+	{"wait-for-lag", "back", "", 4, 0},
+	{"stop-producers", "", "", 2, 0},
+	{"wait", "", "", 0, 0},
+	{"stop", "back", "", 3, 0},
+	{"move-producers", "east", "", 2, 0},
+	{"move-groups", "east", "", 4, 0},
+}
 
 // drawTiming makes some steps slow, and chooses when they act. Producers can act at the very end; the others need their usual time.
 func (s *drillStep) drawTiming(t *rapid.T) {
@@ -74,11 +88,16 @@ func (d *drill) drawComplications(t *rapid.T) {
 }
 
 func drawDrill(t *rapid.T) *drill {
-	d := &drill{revision: rapid.SampledFrom([]string{"aligned", "hardened", "start-stop"}).Draw(t, "revision"),
-		partitions: rapid.IntRange(1, 2).Draw(t, "partitions"), firstStep: rapid.IntRange(60, 80).Draw(t, "first step"),
-		trouble: rapid.SampledFrom([]string{"none", "none", "paused", "unreachable", "down", "partly down"}).Draw(t, "trouble"),
-		rate:    rapid.SampledFrom([]int{1, 1, 4, 0}).Draw(t, "rate"), active: rapid.Bool().Draw(t, "active"), facts: rapid.Bool().Draw(t, "facts"),
-		reset: rapid.SampledFrom([]string{"earliest", "latest"}).Draw(t, "reset")}
+	d := &drill{
+		revision:   rapid.SampledFrom([]string{"aligned", "hardened", "start-stop"}).Draw(t, "revision"),
+		partitions: rapid.IntRange(1, 2).Draw(t, "partitions"),
+		firstStep:  rapid.IntRange(60, 80).Draw(t, "first step"),
+		trouble:    rapid.SampledFrom([]string{"none", "none", "paused", "unreachable", "down", "partly down"}).Draw(t, "trouble"),
+		rate:       rapid.SampledFrom([]int{1, 1, 4, 0}).Draw(t, "rate"),
+		active:     rapid.Bool().Draw(t, "active"),
+		facts:      rapid.Bool().Draw(t, "facts"),
+		reset:      rapid.SampledFrom([]string{"earliest", "latest"}).Draw(t, "reset"),
+	}
 	if d.trouble == "partly down" {
 		d.partitions = 2
 	}

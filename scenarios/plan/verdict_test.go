@@ -30,22 +30,53 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 		changes, twin []string
 		want          result
 	}{
-		{"read-only", "read-only", nil, []string{east, "  - stop-producers: app\n  - wait-for-lag: {mirror: back}\n  - stop: {mirror: back}\n" + east},
-			result{1, "never never never never certain", counts{"refused": 6020, "refused at best": 6010}, "FINDING step 9, move-producers: east refuses 6,010 to 6,020 writes"}},
+		{
+			"read-only",
+			"read-only",
+			nil,
+			[]string{east, "  - stop-producers: app\n  - wait-for-lag: {mirror: back}\n  - stop: {mirror: back}\n" + east},
+			result{
+				1,
+				"never never never never certain",
+				counts{"refused": 6020, "refused at best": 6010},
+				"FINDING step 9, move-producers: east refuses 6,010 to 6,020 writes",
+			},
+		},
 		{"producers move before the stop", "safe-switchover", []string{west, "", stop, west + stop, "clusters:", "ask: Q1\nclusters:"}, nil,
 			result{1, Never, nil, "FINDING step 4, move-producers: west refuses 0 to 200 writes"}},
 		{"long wait", "long-wait", nil, settled, longWait(0, 64_000)},
 		{"long wait, sync known", "long-wait", mirror("next-sync: 60s"), settled, longWait(50_000, 56_000)},
-		{"long wait, split", "long-wait", append(mirror("next-sync: 60s"), "wait: 110s", "wait: 60s\n  - wait: 50s"), settled, longWait(50_000, 56_000)},
+		{
+			"long wait, split",
+			"long-wait",
+			append(mirror("next-sync: 60s"), "wait: 110s", "wait: 60s\n  - wait: 50s"),
+			settled,
+			longWait(50_000, 56_000),
+		},
 		{"lagging group", "lagging-group", nil, []string{"east: 4000000, " + noOffset, "east: 9000000, west: 9000000"},
 			result{1, "never possible never never", counts{"skipped": 5_000_000, "skipped at best": 0, "read-again": 5_000_000,
 				"read-again at best": 0}, "the group's rate and position"}},
-		{"lagging group in sync", "lagging-group", []string{noOffset, "west: 4000000"}, []string{noOffset, "west: 4000000", group, group + " rate: 0,"},
-			result{1, "never possible never never", counts{"read-again": 5_000_000, "read-again at best": 0}, ""}},
-		{"slow group", "lagging-group", []string{"4000000, " + noOffset, "{offset: 4000000, position: 4000000}, west: 4000000", group, group + " rate: 100,"},
+		{
+			"lagging group in sync",
+			"lagging-group",
+			[]string{noOffset, "west: 4000000"},
+			[]string{noOffset, "west: 4000000", group, group + " rate: 0,"},
+			result{1, "never possible never never", counts{"read-again": 5_000_000, "read-again at best": 0}, ""},
+		},
+		{
+			"slow group",
+			"lagging-group",
+			[]string{"4000000, " + noOffset, "{offset: 4000000, position: 4000000}, west: 4000000", group, group + " rate: 100,"},
 			[]string{noOffset, "west: 4000000", group, ""},
-			result{1, "never certain never never", counts{"read-again": 300, "read-again at best": 100}, ""}},
-		{"short retention", "short-retention", nil, []string{"log-start: 0", "log-start: 6000000"}, result{1, Certain, counts{"lost": 6_000_000}, ""}},
+			result{1, "never certain never never", counts{"read-again": 300, "read-again at best": 100}, ""},
+		},
+		{
+			"short retention",
+			"short-retention",
+			nil,
+			[]string{"log-start: 0", "log-start: 6000000"},
+			result{1, Certain, counts{"lost": 6_000_000}, ""},
+		},
 		{"slow producer", "slow-producer", nil, []string{stop, drain + stop},
 			result{1, "possible certain", counts{"lost": 1, "lost at best": 0, "written": 3, "written at best": 1}, "about 3 records written"}},
 		{"far behind", "far-behind", nil, []string{"end: 50000000", "end: 649999000"},
@@ -56,10 +87,20 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 			result{1, "possible possible", counts{"lost": 300_000_000, "lost at best": 0}, "depends on the mirror's throughput"}},
 		{"partial outage", "partial-outage", nil, []string{"down: [1, 2]", "down: [1]", "leader: none, ", ""},
 			result{1, Certain, nil, "step 1 (stop): the request was refused"}},
-		{"retry after a restore", "partial-outage", []string{"steps:", "steps:\n- restore: east\n- wait: 2m"},
-			[]string{"steps:", "steps:\n- restore: east\n- wait-for-lag: {mirror: dr}"}, result{4, NotAnswered, nil, "next retry may be up to 5m away"}},
-		{"partition not on the mirror", "partition-not-on-the-mirror", nil,
-			[]string{"state: UNKNOWN", "west: {replicas: [11], log-start: 0, end: 250}\n        state: MIRRORING"}, result{1, Possible, counts{"lost": 250, "lost at best": 0}, ""}},
+		{
+			"retry after a restore",
+			"partial-outage",
+			[]string{"steps:", "steps:\n- restore: east\n- wait: 2m"},
+			[]string{"steps:", "steps:\n- restore: east\n- wait-for-lag: {mirror: dr}"},
+			result{4, NotAnswered, nil, "next retry may be up to 5m away"},
+		},
+		{
+			"partition not on the mirror",
+			"partition-not-on-the-mirror",
+			nil,
+			[]string{"state: UNKNOWN", "west: {replicas: [11], log-start: 0, end: 250}\n        state: MIRRORING"},
+			result{1, Possible, counts{"lost": 250, "lost at best": 0}, ""},
+		},
 		{"unknown source", "short-retention", []string{"east: {replicas: [1, 2, 3], log-start: 0, end: 9000000}", "east: unknown"},
 			[]string{"log-start: 0", "log-start: 6000000"}, result{4, NotAnswered, nil, "its offsets on east are unknown"}},
 		{"unknown commit", "lagging-group", []string{noOffset, "west: unknown"}, []string{noOffset, "west: 4000000", group, ""},
@@ -79,7 +120,8 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 
 // Partitions that are behind share the throughput, and a wait for the slowest delays the steps of all.
 func TestPartitionsShareThroughputAndTime(t *testing.T) {
-	second := "state: MIRRORING\n      1: {east: {replicas: [1], log-start: 0, end: 1000}, west: {replicas: [1], log-start: 0, end: 0}, state: MIRRORING}"
+	second := "state: MIRRORING\n" +
+		"      1: {east: {replicas: [1], log-start: 0, end: 1000}, west: {replicas: [1], log-start: 0, end: 0}, state: MIRRORING}"
 	p := edited(t, "inputs/far-behind", "state: MIRRORING", second, "to: west}", "to: west, throughput: 5000}")
 	result{1, "certain certain", counts{"lost": 598_501_000, "lost at best": 598_496_000}, ""}.check(t, p)
 
@@ -101,10 +143,14 @@ func TestRisksDoNotChangeTheVerdict(t *testing.T) {
 		slices.ContainsFunc(r.Violations, func(v Violation) bool { return !v.NeedsFault }) {
 		t.Fatalf("%s", r.AppendText(nil))
 	}
-	if rest, ok := strings.CutPrefix(string(r.AppendText(nil)), early); !ok || !strings.HasPrefix(rest, "\nRisks that need an injected fault") {
+	rest, ok := strings.CutPrefix(string(r.AppendText(nil)), early)
+	if !ok || !strings.HasPrefix(rest, "\nRisks that need an injected fault") {
 		t.Errorf("the text does not continue the early verdict:\n%s", rest)
 	}
-	commands := slices.Concat(named(r.Violations, func(v *Violation) string { return v.Command }), named(r.Risks, func(x *Risk) string { return x.Command }))
+	commands := slices.Concat(
+		named(r.Violations, func(v *Violation) string { return v.Command }),
+		named(r.Risks, func(x *Risk) string { return x.Command }),
+	)
 	if !strings.Contains(commands[0], "--faults light") {
 		t.Errorf("%q does not repeat the faults", commands[0])
 	}
@@ -121,7 +167,8 @@ func TestGroupPropertiesAreReported(t *testing.T) {
 		"":             nil,
 	} {
 		r := answered(t, changed(t, append([]string{"steps:", move, "[Q1, Q5]", "Q5\nprotocol: start-stop"}, changes...)...), faultFree)
-		if got := strings.Join(named(r.Violations, func(v *Violation) string { return v.Property }), " "); got != want || (r.Exit == 0) != (want == "") {
+		got := strings.Join(named(r.Violations, func(v *Violation) string { return v.Property }), " ")
+		if got != want || (r.Exit == 0) != (want == "") {
 			t.Errorf("violated %q with exit %d, want %q", got, r.Exit, want)
 		}
 	}
@@ -134,8 +181,12 @@ func TestGroupOfAStoppedPartition(t *testing.T) {
 		"cluster: east, ": {1, Certain, counts{"read-again": 90}, ""},
 		"cluster: west, ": {0, NotApplicable, nil, ""},
 	} {
-		want.check(t, changed(t, "PAUSED", "STOPPED\n        mirrored-end: 1000", "[Q1, Q5]", "Q3", "stop: {mirror: out}", "move-groups: {to: west}",
-			"steps:", "groups: {g: {"+cluster+"offsets: {t: {0: {east: 990, west: 900}}}}}\nsteps:"))
+		want.check(t, changed(t,
+			"PAUSED", "STOPPED\n        mirrored-end: 1000",
+			"[Q1, Q5]", "Q3",
+			"stop: {mirror: out}", "move-groups: {to: west}",
+			"steps:", "groups: {g: {"+cluster+"offsets: {t: {0: {east: 990, west: 900}}}}}\nsteps:",
+		))
 	}
 }
 
