@@ -114,8 +114,10 @@ func (x *cleanSwitch) failback(f fact.Fact, promoted fact.At, r *Reporter) {
 	}
 	shared := sharedRemovals(t, math.MaxUint64)
 	if i := slices.IndexFunc(shared, func(b *record.Batch) bool { return b.Last < x.end && !promoted.Log().Cleaned(b) }); i >= 0 {
-		v := h.Violation(x.index, fmt.Sprintf("the failover to %s began with no lag at offset %d", promoted, x.end),
-			fmt.Sprintf("during failback broker %s truncated %s to offset %d and removed %s", h.Ledger.Name(h.Node), h, t.To, ledger.Contents(shared[i])))
+		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d", promoted, x.end)
+		contradiction := fmt.Sprintf("during failback broker %s truncated %s to offset %d and removed %s",
+			h.Ledger.Name(h.Node), h, t.To, ledger.Contents(shared[i]))
+		v := h.Violation(x.index, claim, contradiction)
 		v.Harm, x.clean, x.stopped = property.NeedlessRecopy, false, false
 		check.Violated(CleanSwitch, v)
 	}

@@ -104,7 +104,9 @@ func sharedRemovals(f *fact.Truncated, since uint64) (shared []*record.Batch) {
 		return nil
 	}
 	for _, x := range f.Removed {
-		if b := x.Batch; b.IsData() && b.Last >= f.To && f.Ledger.Topology.MirroredAt(source.Log(), b) != nil && source.Log().At(b.Base).Index < since {
+		b := x.Batch
+		truncatedData := b.IsData() && b.Last >= f.To
+		if truncatedData && f.Ledger.Topology.MirroredAt(source.Log(), b) != nil && source.Log().At(b.Base).Index < since {
 			shared = append(shared, b)
 		}
 	}
@@ -120,7 +122,8 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *Reporter) 
 		offset, what, found := g.batch.Base, "removed "+ledger.Contents(g.batch), harm
 		if g.gap >= 0 { // no fetch goes back for it
 			offset, found = g.gap, property.DataLost
-			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated", g.gap, ledger.Contents(g.batch))
+			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated",
+				g.gap, ledger.Contents(g.batch))
 		}
 		gapTruncated := g.gap >= 0 && l.Topology.MirroredAt(f.Log(), g.batch) == nil // so the next fetch fills it
 		if !ok || !hasRecord(l, source.Log(), g, offset) || hasRecord(l, f.Log(), g, offset) || gapTruncated {
@@ -149,13 +152,16 @@ func hasRecord(l *Ledger, log *Shadow, g removal, offset int64) bool {
 func checkMatch(f *fact.Accepted, r *Reporter) {
 	l, own, source := f.Ledger, f.Part.Replicas[f.Node], f.Part.Replicas[f.Broker]
 	r.derived(l, f.Part).Exercised(ExactCut)
-	if p := f.Probe; own == nil || source == nil || p.Source != f.Broker || p.Offset != f.Offset || p.Cuts != source.Cuts || own.End != f.Offset {
+	probe := f.Probe
+	sameProbe := probe.Source == f.Broker && probe.Offset == f.Offset
+	if own == nil || source == nil || !sameProbe || probe.Cuts != source.Cuts || own.End != f.Offset {
 		return
 	}
 	if from := max(own.Start, source.Start); from < f.Offset && !source.Equal(own, from, f.Offset, true) {
 		words, facts, events := l.Difference(f.Part, f.Broker, f.Node, from, f.Offset)
-		r.Violated(ExactCut, Violation{Facts: facts, Events: events,
-			Sentence: fmt.Sprintf("after alignment, %s still has records that its source %s does not have: %s", f.Replica(f.Node), f.Replica(f.Broker), words)})
+		sentence := fmt.Sprintf("after alignment, %s still has records that its source %s does not have: %s",
+			f.Replica(f.Node), f.Replica(f.Broker), words)
+		r.Violated(ExactCut, Violation{Sentence: sentence, Facts: facts, Events: events})
 	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
 		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
 		r.derived(l, f.Part).Violated(ExactCut, Violation{Sentence: "the log start offset is too high after alignment: " + words,

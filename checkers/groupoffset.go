@@ -72,7 +72,8 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *Reporter) {
 	for _, c := range x.commits {
 		// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other.
 		if restarted := f.By == record.CommitLower && f.Began > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
-			r.derived(l).Violated(GroupOffset, f.Violation(c.index, fmt.Sprintf("offset %d was committed after STOPPED", c.offset), describeCommit(f)+", overwriting it"))
+			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
+			r.derived(l).Violated(GroupOffset, f.Violation(c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
 	switch log := l.LeaderLog(f.Part, f.Cluster); {
@@ -165,8 +166,9 @@ func (x *groupOffset) reportOvertaken(f *fact.Head, last int64, r *Reporter) {
 		if c.lowerTo < 0 || last < c.lowerTo {
 			return false
 		}
-		r.derived(f.Ledger, f.Part).Violated(GroupOffset, f.Violation(c.index, fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
-			c.offset, f.Ledger.Name(c.group), f, c.lowerTo), "it did not lower it"))
+		claim := fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
+			c.offset, f.Ledger.Name(c.group), f, c.lowerTo)
+		r.derived(f.Ledger, f.Part).Violated(GroupOffset, f.Violation(c.index, claim, "it did not lower it"))
 		return true
 	})
 }
@@ -179,8 +181,10 @@ func checkResumed(f *fact.Resumed, r *Reporter) {
 	if resumed.Stale {
 		check = r.limit("a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate")
 	}
-	check.Violated(GroupOffset, f.Violation(0, fmt.Sprintf("group %s resumed at offset %d in %s", f.Ledger.Name(f.Group), resumed.At, f),
-		fmt.Sprintf("it skipped %s that it never read, starting with %s", Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))))
+	claim := fmt.Sprintf("group %s resumed at offset %d in %s", f.Ledger.Name(f.Group), resumed.At, f)
+	contradiction := fmt.Sprintf("it skipped %s that it never read, starting with %s",
+		Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))
+	check.Violated(GroupOffset, f.Violation(0, claim, contradiction))
 }
 
 func (x *groupOffset) appendState(dst []byte) []byte {

@@ -59,7 +59,8 @@ func (x *legalState) observe(f fact.Fact, r *Reporter) {
 		}
 	case *fact.ReadCalled:
 		h := x.history(f.Entry)
-		h.reads = append(slices.DeleteFunc(h.reads, func(p pendingRead) bool { return p.node == f.Node }), pendingRead{f.Node, f.Request, f.Index})
+		h.reads = slices.DeleteFunc(h.reads, func(p pendingRead) bool { return p.node == f.Node })
+		h.reads = append(h.reads, pendingRead{f.Node, f.Request, f.Index})
 	case *fact.ReadReturned:
 		x.history(f.Entry).checkRead(f, r)
 	case *fact.WriteReturned:
@@ -135,7 +136,8 @@ func (h *entryHistory) checkRead(f *fact.ReadReturned, r *Reporter) {
 	}
 	called, log := h.reads[i].index, f.Part.Replicas[f.Node]
 	h.reads = slices.Delete(h.reads, i, i+1)
-	if deposed := f.Registered && f.Leader != f.Node || log != nil && log.Role == Leading && log.LeaderEpoch < f.ElectedIn; !deposed && called > h.forgotten {
+	deposed := f.Registered && f.Leader != f.Node || log != nil && log.Role == Leading && log.LeaderEpoch < f.ElectedIn
+	if !deposed && called > h.forgotten {
 		h.checkAnswer((*fact.StateFact)(f), called, "read the mirror state", "during the read the stored state was only ever",
 			func(v storedState) bool { return v.replacedAt == 0 || v.replacedAt > called }, r)
 	}
@@ -162,7 +164,8 @@ func (h *entryHistory) checkAnswer(f *fact.StateFact, since uint64, got, could s
 			could += fmt.Sprintf(" %s#%d", v.State.State.Name(names), v.StateEpoch)
 		}
 	}
-	check.Violated(LegalState, f.Violation(since, fmt.Sprintf("%s: %s %s %s#%d", f, f.Ledger.Name(f.Node), got, f.Value.State.Name(names), f.Value.StateEpoch), could))
+	claim := fmt.Sprintf("%s: %s %s %s#%d", f, f.Ledger.Name(f.Node), got, f.Value.State.Name(names), f.Value.StateEpoch)
+	check.Violated(LegalState, f.Violation(since, claim, could))
 }
 
 func (x *legalState) appendState(dst []byte) []byte {
@@ -175,7 +178,8 @@ func (x *legalState) appendState(dst []byte) []byte {
 				}
 			}
 			if v.replacedAt == 0 || readers != 0 {
-				dst = appendInts(dst, int64(v.State.State)<<1|bits(v.committed), int64(v.StateEpoch), int64(v.Run), int64(v.LeaderEpoch), int64(readers))
+				stateAndCommitted := int64(v.State.State)<<1 | bits(v.committed)
+				dst = appendInts(dst, stateAndCommitted, int64(v.StateEpoch), int64(v.Run), int64(v.LeaderEpoch), int64(readers))
 			}
 		}
 		dst = appendInts(h.lme.Append(dst), int64(h.highest), int64(len(h.reads)))

@@ -39,7 +39,8 @@ func checkLossAccounted(l *Ledger, r *Reporter) {
 }
 
 func unaccounted(l *Ledger, pt *ledger.Part, x LostRecord) Violation {
-	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{{Key: x.Key, Value: x.Value}}})
+	lost := record.Record{Key: x.Key, Value: x.Value}
+	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{lost}})
 	v := Violation{Site: property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
 	for c, cp := range pt.In {

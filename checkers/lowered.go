@@ -54,8 +54,9 @@ func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *Report
 			}
 			seen = append(seen, g.Group)
 			if (b.Committed < x.index || g.Origin == record.CommitLower) && max(f.Batch.Base, x.start) < g.Offset && g.Offset <= x.end {
-				r.derived(f.Ledger, f.Part).Violated(GroupOffset, f.Violation(x.index, f.Replica(f.Node)+" mirrored "+ledger.Spell(f.Batch)+" after a truncation",
-					fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)))
+				claim := f.Replica(f.Node) + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
+				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
+				r.derived(f.Ledger, f.Part).Violated(GroupOffset, f.Violation(x.index, claim, contradiction))
 			}
 		}
 	}

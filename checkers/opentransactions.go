@@ -69,10 +69,13 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *Reporter) {
 
 func (x *noOpenTransaction) checkStable(f *fact.Head, r *Reporter) {
 	l, log := f.Ledger, f.Ledger.LeaderLog(f.Part, f.Cluster)
-	due := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, l.Calm) > stableBound && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
+	overdue := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, l.Calm) > stableBound
+	due := overdue && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
 	if due && log.LastStable() < x.limit && (!x.cancelled || len(log.Open) == 0 || log.Open[0].First >= x.limit) {
-		r.derived(l, f.Part).Violated(NoOpenTransaction, f.Violation(x.index, fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
-			f.Replica(f.Leader), log.LastStable(), l.Now-x.at), fmt.Sprintf("it should have reached offset %d", x.limit)))
+		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
+			f.Replica(f.Leader), log.LastStable(), l.Now-x.at)
+		contradiction := fmt.Sprintf("it should have reached offset %d", x.limit)
+		r.derived(l, f.Part).Violated(NoOpenTransaction, f.Violation(x.index, claim, contradiction))
 	}
 }
 

@@ -38,9 +38,11 @@ func (x *positionDurable) observe(f fact.Fact, r *Reporter) {
 	case *fact.LMECommitted:
 		if s := x.find(f.Entry); s != nil {
 			check := r.derived(f.Ledger)
-			if check.Exercised(PositionDurable); !sameLME(f.Ledger, f.LME, s.lme) {
-				check.Violated(PositionDurable, f.Violation(s.index, fmt.Sprintf("the __mirror_state entry of %s had %s at STOPPED", f, describeLME(f.Ledger, s.lme)),
-					fmt.Sprintf("now it has %s at coordinator %s", describeLME(f.Ledger, f.LME), f.Ledger.Name(f.Node))))
+			check.Exercised(PositionDurable)
+			if !sameLME(f.Ledger, f.LME, s.lme) {
+				claim := fmt.Sprintf("the __mirror_state entry of %s had %s at STOPPED", f, describeLME(f.Ledger, s.lme))
+				contradiction := fmt.Sprintf("now it has %s at coordinator %s", describeLME(f.Ledger, f.LME), f.Ledger.Name(f.Node))
+				check.Violated(PositionDurable, f.Violation(s.index, claim, contradiction))
 			}
 			s.lme = f.LME
 		}
@@ -85,7 +87,9 @@ func (x *positionDurable) seal(f *fact.StateFact, r *Reporter) {
 	if stored.Known && !current {
 		stores += fmt.Sprintf(" from the earlier mirroring run %d", stored.Run)
 	}
-	check.Violated(PositionDurable, f.Violation(0, fmt.Sprintf("%s is STOPPED and stores %s", f, stores), where+", so it should store "+describeLME(l, want)))
+	claim := fmt.Sprintf("%s is STOPPED and stores %s", f, stores)
+	contradiction := where + ", so it should store " + describeLME(l, want)
+	check.Violated(PositionDurable, f.Violation(0, claim, contradiction))
 }
 
 // expectedLME returns the LME of a log that was mirrored up to offset end.

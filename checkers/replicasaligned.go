@@ -96,7 +96,12 @@ func (x *replicasAligned) noteRemoved(f *fact.Truncated) {
 	everywhere := f.Ledger.UncleanSupport(f.Part, f.Cluster) && f.State == record.Mirroring && f.Leaving < 0
 	for _, e := range f.Removed {
 		if b := e.Batch; (b.Last >= f.To || !f.Ledger.WasTrimmed(f.Part, b)) && x.find(b) < 0 {
-			x.removed = append(x.removed, truncatedBatch{batch: b, index: f.Index, everywhere: everywhere, assigned: f.Ledger.Replicas(f.Cluster, f.Part.ID)})
+			x.removed = append(x.removed, truncatedBatch{
+				batch:      b,
+				index:      f.Index,
+				everywhere: everywhere,
+				assigned:   f.Ledger.Replicas(f.Cluster, f.Part.ID),
+			})
 		}
 	}
 }

@@ -285,8 +285,12 @@ func (l *Ledger) set(s id.Set) string {
 }
 
 // desiredStates are the actual states that desired ones ask for.
-var desiredStates = [...]record.State{record.WantNone: record.Unknown, record.WantMirroring: record.Mirroring, record.WantPaused: record.Paused,
-	record.WantStopped: record.Stopped}
+var desiredStates = [...]record.State{
+	record.WantNone:      record.Unknown,
+	record.WantMirroring: record.Mirroring,
+	record.WantPaused:    record.Paused,
+	record.WantStopped:   record.Stopped,
+}
 
 func (l *Ledger) unreached(t Task, desired record.Desired) (string, [2]string) {
 	want, state := desiredStates[desired], t.Cp.State

@@ -47,8 +47,9 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 		dst = r.appendTransactions(dst, names)
 	}
 	for _, g := range r.Groups {
-		dst = append(dst, "  group "+names.Node(g.Group)+" on "+names.Cluster(g.Cluster)+": "+Several(g.Again, "record", "records")+" read again, "+
-			Num(g.PassedOver)+" skipped\n"...)
+		group := names.Node(g.Group) + " on " + names.Cluster(g.Cluster)
+		counts := Several(g.Again, "record", "records") + " read again, " + Num(g.PassedOver) + " skipped"
+		dst = append(dst, "  group "+group+": "+counts+"\n"...)
 	}
 	return dst
 }

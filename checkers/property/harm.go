@@ -15,7 +15,15 @@ const (
 	DataLost                          // a committed record is gone
 )
 
-var harmNames = [...]string{"harm unknown", "only a hazard so far", "needless recopy", "consumers affected", "unavailable", "logs diverged", "data lost"}
+var harmNames = [...]string{
+	"harm unknown",
+	"only a hazard so far",
+	"needless recopy",
+	"consumers affected",
+	"unavailable",
+	"logs diverged",
+	"data lost",
+}
 var harmTokens = []string{"unknown", "only-a-hazard", "needless-recopy", "consumers-affected", "unavailable", "logs-diverged", "data-lost"}
 
 // String returns the harm in words.
@@ -39,7 +47,8 @@ func (p ID) Harm() Harm {
 		return LogsDiverged
 	case ReachesDesired, LagDrains, BecomesWritable, IsrHeals, FaultIsolation, FailoverAvailable, SafeDiscovery:
 		return Unavailable
-	case ClientEpoch, GroupOffset, NoOpenTransaction, TransactionIsolation, LinearizableLog, ConsumerProgress, ClientRecords, ClientTransactions:
+	case ClientEpoch, GroupOffset, NoOpenTransaction, TransactionIsolation, LinearizableLog,
+		ConsumerProgress, ClientRecords, ClientTransactions:
 		return ConsumersAffected
 	case FollowerKeepsShared:
 		return NeedlessRecopy

@@ -81,7 +81,8 @@ var Table = [Count]Property{
 	Convergence: {ID: "convergence",
 		Doc: "when the source is idle and the lag is 0, the source and destination logs match"},
 	ExactCut: {ID: "exact-cut",
-		Doc: "a mirror truncates every record that differs from the source and none that the logs share, and leaves no compaction gap where the source has records"},
+		Doc: "a mirror truncates every record that differs from the source and none that the logs share, " +
+			"and leaves no compaction gap where the source has records"},
 	ReplicasAligned: {ID: "replicas-aligned",
 		Doc: "no in-sync replica keeps, below the high watermark, records that its leader truncated to match the source"},
 	Durability: {ID: "durability",

@@ -79,5 +79,9 @@ func (h *Head) About() *Head { return h }
 
 // Violation returns the violation "claim, but contradiction", which this fact and the earlier event since show.
 func (h *Head) Violation(since uint64, claim, contradiction string) property.Violation {
-	return property.Violation{Sentence: claim + ", but " + contradiction, Facts: [2]string{claim, contradiction}, Events: [2]uint64{since, h.Index}}
+	return property.Violation{
+		Sentence: claim + ", but " + contradiction,
+		Facts:    [2]string{claim, contradiction},
+		Events:   [2]uint64{since, h.Index},
+	}
 }
