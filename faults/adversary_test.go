@@ -43,8 +43,15 @@ func bill(plan []Planned) (b Budget, powerLosses map[byte]int) {
 		if f.Kind == Slow && f.For == 0 {
 			continue
 		}
-		longest := map[Kind]*id.Duration{Crash: &b.MaxDown, PowerLoss: &b.MaxDown, DiskError: &b.MaxDown, Corrupt: &b.MaxDown, EmptyDisk: &b.MaxDown, Pause: &b.MaxPause,
-			DiskFull: &b.MaxFull}[f.Kind]
+		longest := map[Kind]*id.Duration{
+			Crash:     &b.MaxDown,
+			PowerLoss: &b.MaxDown,
+			DiskError: &b.MaxDown,
+			Corrupt:   &b.MaxDown,
+			EmptyDisk: &b.MaxDown,
+			Pause:     &b.MaxPause,
+			DiskFull:  &b.MaxFull,
+		}[f.Kind]
 		if longest == nil {
 			longest = &b.MaxCut
 		}

@@ -78,7 +78,9 @@ func TestParse(t *testing.T) {
 func TestParseRefuses(t *testing.T) {
 	table := []struct{ text, want string }{
 		{"", `incomplete fault; accepted: a kind of fault`},
-		{"crsh b1", `"crsh": unknown kind of fault; accepted: crash, power-loss, cut, delay, heal, pause, slow, isolate, stale, move-controller, move-coordinator, drop, late, twice, disk-slow, disk-full, disk-error, corrupt, fence-producer, repeat-request, shutdown, empty-disk`},
+		{"crsh b1", `"crsh": unknown kind of fault; accepted: crash, power-loss, cut, delay, heal, pause, slow, isolate, stale, ` +
+			`move-controller, move-coordinator, drop, late, twice, disk-slow, disk-full, disk-error, corrupt, ` +
+			`fence-producer, repeat-request, shutdown, empty-disk`},
 		{"crash", `incomplete fault; accepted: a target`},
 		{"crash a0>b1", `"a0>b1": crash cannot target a link; accepted: NODE, leader TP, coordinator MIRROR TP, there`},
 		{"cut a0>", `"a0>": not a target; accepted: NODE, NODE>NODE, leader TP, coordinator MIRROR TP, there`},
@@ -118,7 +120,9 @@ func TestParseRefuses(t *testing.T) {
 		{"move-controller A a1", `"a1": unexpected word in a fault; accepted: to=NODE, at-point POINT [nth=N] [on=NODE]`},
 		{"crash there", `"there": this target requires a failpoint; accepted: at-point POINT`},
 		{"disk-error there A/t-0 at-point state.stored", `"A/t-0": the node at the failpoint may not host this partition; omit it`},
-		{"stale there for 3s at-point bump.appended", `"bump.appended": stale targets a broker, but no broker reaches this failpoint; accepted: ` + strings.Join(pointNames(point.Point.OfBroker), ", ")},
+		{"stale there for 3s at-point bump.appended",
+			`"bump.appended": stale targets a broker, but no broker reaches this failpoint; accepted: ` +
+				strings.Join(pointNames(point.Point.OfBroker), ", ")},
 		{"corrupt A/t-0", `corrupt needs an offset; accepted: offset=N`},
 		{"corrupt A/t-0 offset=-1", `"offset=-1": invalid number; accepted: an integer of at least 0`},
 		{"corrupt A/t-0 offset=1 if-spared", `"if-spared": this option applies only to crash and power-loss`},

@@ -64,11 +64,16 @@ type kindRow struct {
 }
 
 var kindRows = [kinds]kindRow{
-	Crash:           {name: "crash", doc: "kills the process; all writes survive"},
-	PowerLoss:       {name: "power-loss", doc: "kills the machine; the schedule decides which unsynced writes survive (default: all)"},
-	Cut:             {name: "cut", falls: onLinks, doc: "drops all messages on a link"},
-	Delay:           {name: "delay", falls: onLinks, by: true, doc: "adds `by=` to a link's latency"},
-	Heal:            {name: "heal", falls: onLinks, lasts: atOnce, doc: "restarts a node or crashed cluster, and clears its faults or a link's"},
+	Crash:     {name: "crash", doc: "kills the process; all writes survive"},
+	PowerLoss: {name: "power-loss", doc: "kills the machine; the schedule decides which unsynced writes survive (default: all)"},
+	Cut:       {name: "cut", falls: onLinks, doc: "drops all messages on a link"},
+	Delay:     {name: "delay", falls: onLinks, by: true, doc: "adds `by=` to a link's latency"},
+	Heal: {
+		name:  "heal",
+		falls: onLinks,
+		lasts: atOnce,
+		doc:   "restarts a node or crashed cluster, and clears its faults or a link's",
+	},
 	Pause:           {name: "pause", doc: "freezes a node, as a GC pause does; its inputs queue up"},
 	Slow:            {name: "slow", by: true, doc: "delays a node's messages and timers by `by=`"},
 	Isolate:         {name: "isolate", falls: onCluster, doc: "partitions a cluster and its clients from everything else"},
@@ -76,16 +81,35 @@ var kindRows = [kinds]kindRow{
 	MoveController:  {name: "move-controller", falls: onCluster, lasts: atOnce, doc: "makes another controller active"},
 	MoveCoordinator: {name: "move-coordinator", falls: onEntry, lasts: atOnce, doc: "elects another leader for a `__mirror_state` partition"},
 	Drop:            {name: "drop", falls: onMessages, doc: "drops one request or response"},
-	Late:            {name: "late", falls: onMessages, by: true, doc: "delays one message, and those after it on the link unless it is `overtaken`"},
-	Twice:           {name: "twice", falls: onMessages, by: true, doc: "delivers one message again, `by=` later"},
-	DiskSlow:        {name: "disk-slow", by: true, doc: "delays a node's responses by `by=`"},
-	DiskFull:        {name: "disk-full", doc: "fails a broker's appends with KAFKA_STORAGE_ERROR"},
-	DiskError:       {name: "disk-error", doc: "takes one or all of a broker's logs offline; healing restarts the broker"},
-	Corrupt:         {name: "corrupt", falls: onBatch, doc: "flips a bit of the batch at `offset=` on the leader's disk"},
-	FenceProducer:   {name: "fence-producer", falls: onTransactional, lasts: atOnce, doc: "calls InitProducerId with the client's transactional id, which makes the client a zombie"},
-	RepeatRequest:   {name: "repeat-request", falls: onCluster, lasts: atOnce, doc: "resends the last mirror request, or the nth last, with its original topic ids"},
-	Shutdown:        {name: "shutdown", lasts: mustLast, doc: "shuts a broker down cleanly and restarts it after `for`; if it is running then, it is killed first"},
-	EmptyDisk:       {name: "empty-disk", doc: "kills a broker, if it is running, and erases its logs"},
+	Late: {
+		name:  "late",
+		falls: onMessages,
+		by:    true,
+		doc:   "delays one message, and those after it on the link unless it is `overtaken`",
+	},
+	Twice:     {name: "twice", falls: onMessages, by: true, doc: "delivers one message again, `by=` later"},
+	DiskSlow:  {name: "disk-slow", by: true, doc: "delays a node's responses by `by=`"},
+	DiskFull:  {name: "disk-full", doc: "fails a broker's appends with KAFKA_STORAGE_ERROR"},
+	DiskError: {name: "disk-error", doc: "takes one or all of a broker's logs offline; healing restarts the broker"},
+	Corrupt:   {name: "corrupt", falls: onBatch, doc: "flips a bit of the batch at `offset=` on the leader's disk"},
+	FenceProducer: {
+		name:  "fence-producer",
+		falls: onTransactional,
+		lasts: atOnce,
+		doc:   "calls InitProducerId with the client's transactional id, which makes the client a zombie",
+	},
+	RepeatRequest: {
+		name:  "repeat-request",
+		falls: onCluster,
+		lasts: atOnce,
+		doc:   "resends the last mirror request, or the nth last, with its original topic ids",
+	},
+	Shutdown: {
+		name:  "shutdown",
+		lasts: mustLast,
+		doc:   "shuts a broker down cleanly and restarts it after `for`; if it is running then, it is killed first",
+	},
+	EmptyDisk: {name: "empty-disk", doc: "kills a broker, if it is running, and erases its logs"},
 }
 
 // Doc says what happens, for "mirrorsim help language".

@@ -29,7 +29,8 @@ func (e *Error) Error() string {
 
 // Parse reads words of the form
 //
-//	KIND TARGET [TP] [by=TIME | offset=N] [api=MESSAGE] [nth=N] [to=NODE] [for TIME] [if-spared | overtaken] [at-point POINT [nth=N] [on=NODE]]
+//	KIND TARGET [TP] [by=TIME | offset=N] [api=MESSAGE] [nth=N] [to=NODE]
+//		[for TIME] [if-spared | overtaken] [at-point POINT [nth=N] [on=NODE]]
 //
 // of which each kind takes its own, and looks no name up. An error is an *Error.
 func Parse(words []string) (Planned, error) {
@@ -172,7 +173,8 @@ func (r *reader) there(p *Planned) {
 	case f.TP != "":
 		r.fail(f.TP, "the node at the failpoint may not host this partition; omit it")
 	case !p.When.Point.OfBroker() && (f.Kind.OfDisk() || f.Kind == Stale || f.Kind == Shutdown):
-		r.fail(p.When.Point.String(), f.Kind.String()+" targets a broker, but no broker reaches this failpoint", pointNames(point.Point.OfBroker)...)
+		why := f.Kind.String() + " targets a broker, but no broker reaches this failpoint"
+		r.fail(p.When.Point.String(), why, pointNames(point.Point.OfBroker)...)
 	}
 }
 
