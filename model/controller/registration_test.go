@@ -82,7 +82,8 @@ func (r *electionRig) String() string {
 	if p.Leader != id.None {
 		leader = letters(id.SetOf(p.Leader))
 	}
-	return fmt.Sprintf("%s@%d of %s isr=%s elr=%s last=%s", leader, p.LeaderEpoch, replicas, letters(p.ISR), letters(p.Eligible), letters(p.LastKnown))
+	return fmt.Sprintf("%s@%d of %s isr=%s elr=%s last=%s",
+		leader, p.LeaderEpoch, replicas, letters(p.ISR), letters(p.Eligible), letters(p.LastKnown))
 }
 
 func TestAddingALiveEligibleReplicaFails(t *testing.T) {
@@ -127,7 +128,8 @@ func TestEligibleReplicasAndReassignments(t *testing.T) {
 		{name: "unless it shrinks", steps: "fence c; reassign bc", want: "a@0 of bca isr=ab elr= last="},
 		{name: "a removed replica stays eligible", steps: "reassign a", want: "a@1 of a isr=a elr=bc last="},
 		{name: "while other brokers come and go", steps: "reassign a; fence b; clean b", want: "a@1 of a isr=a elr=bc last="},
-		{name: "and leads if it is added again", steps: "reassign a; fence b; fence a; reassign ab; clean b", want: "b@3 of ab isr=b elr=ac last="},
+		{name: "and leads if it is added again", steps: "reassign a; fence b; fence a; reassign ab; clean b",
+			want: "b@3 of ab isr=b elr=ac last="},
 
 		{name: "safe upkeep drops it", steps: "reassign a", set: []string{"elr-upkeep=safe"}, want: "a@1 of a isr=a elr= last="},
 		{name: "and keeps a partition electable", steps: alone + "fence a; min-isr 1; clean b", set: []string{"elr-upkeep=safe"},

@@ -75,8 +75,9 @@ func mirroringRows() []Row {
 			Source: "start-stop text, Pause 3 and 4",
 			From: []Edge{{State: record.Mirroring, When: "the topic is paused",
 				Mark: "D25 early-pause"}}},
-		{State: record.Paused, Action: "none; the topic stays read-only", Then: "no automatic transition", Source: "start-stop text, Pause 5 and Resume 4",
-			From: []Edge{{State: record.Pausing, When: "the fetcher is removed"}}},
+		{State: record.Paused, Action: "none; the topic stays read-only", Then: "no automatic transition",
+			Source: "start-stop text, Pause 5 and Resume 4",
+			From:   []Edge{{State: record.Pausing, When: "the fetcher is removed"}}},
 	}
 }
 

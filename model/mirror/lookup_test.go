@@ -94,7 +94,13 @@ func TestLatestLMEAcrossMirrors(t *testing.T) {
 	r.message(a1, &wire.LastMirroredPositionRequest{Asker: clusterA, Mirror: mirrorM, Partition: tp, Correlation: 77})
 	for range r.reads() {
 		m, _ := take[*wire.ReadMirrorStatesRequest](r)
-		r.message(b2, &wire.ReadMirrorStatesResponse{Mirror: m.Mirror, Partition: tp, HasPosition: true, Position: stored[m.Mirror], Correlation: m.Correlation})
+		r.message(b2, &wire.ReadMirrorStatesResponse{
+			Mirror:      m.Mirror,
+			Partition:   tp,
+			HasPosition: true,
+			Position:    stored[m.Mirror],
+			Correlation: m.Correlation,
+		})
 	}
 	res, _ := take[*wire.LastMirroredPositionResponse](r)
 	same(t, "LME", res.Epoch, int32(4))

@@ -120,7 +120,11 @@ var fullAnswers = []answer{
 	{"D9", func(c *protocol.Config) string { return producers(c, 5, 0, -1, -2) },
 		[]string{"5 0 -1 -2 reset", "5 0 -1 -2", "-7 -2 -1 -2", "5 0 -1 -2 reset"}},
 	{"D11", func(c *protocol.Config) string {
-		return is(c.OnDivergence(), protocol.DivergenceTruncates, protocol.DivergenceIgnored, protocol.DivergenceFails, protocol.DivergenceRecovers,
+		return is(c.OnDivergence(),
+			protocol.DivergenceTruncates,
+			protocol.DivergenceIgnored,
+			protocol.DivergenceFails,
+			protocol.DivergenceRecovers,
 			protocol.DivergenceRefills)
 	}, []string{"0", "1", "2", "3", "4"}},
 	{"D12", func(c *protocol.Config) string {
@@ -147,8 +151,13 @@ var fullAnswers = []answer{
 		minimum, near := f.Bump(5, 7, 7)
 		_, far := f.Bump(5, 7, 8)
 		return fmt.Sprint(follower, " ", leader, " ", minimum, near, far)
-	}, []string{"true true true true true 17 false false", "true true false true true 17 false false", "true true false true false 17 true false", "true true false true false 7 false false",
-		"true true false true false 18 true false"}},
+	}, []string{
+		"true true true true true 17 false false",
+		"true true false true true 17 false false",
+		"true true false true false 17 true false",
+		"true true false true false 7 false false",
+		"true true false true false 18 true false",
+	}},
 	{"D16", fences, []string{
 		"ok ok ok ok ok ok",
 		"leader ok leader ok ok ok",

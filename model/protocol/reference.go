@@ -55,7 +55,9 @@ func (c *Config) FetchRules() kip1279.FetchRules {
 	case DivergenceFails:
 		r.OnDivergence = kip1279.RecoverOrFail
 	case DivergenceRecovers, DivergenceRefills:
-		r.Diverged, r.OnDivergence, r.OnDiscard = kip1279.ReportedOrHiddenDivergence, kip1279.RecoverOrKeepMirroring, kip1279.RecoverOrKeepMirroring
+		r.Diverged = kip1279.ReportedOrHiddenDivergence
+		r.OnDivergence = kip1279.RecoverOrKeepMirroring
+		r.OnDiscard = kip1279.RecoverOrKeepMirroring
 	}
 	return r
 }

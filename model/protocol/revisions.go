@@ -286,7 +286,8 @@ func (r row) change(at column) Change {
 // neighbouring column, which is never asked for.
 var table = []row{
 	choose("D1", "epoch", "epoch", "epoch-and-offset†").in("MirrorMetadataManager.handleStopping"),
-	choose("D2", "log*", "cache†", "cache†").in("MirrorCoordinator.collectAndUpdateLastMirrorEpochs, later MirrorMetadataManager.handleStopping"),
+	choose("D2", "log*", "cache†", "cache†").
+		in("MirrorCoordinator.collectAndUpdateLastMirrorEpochs, later MirrorMetadataManager.handleStopping"),
 	choose("D3", "fetchers,bump,transactions,record,reset", "fetchers,record,bump,transactions,reset",
 		"fetchers,record,bump,transactions,reset"),
 	choose("D4", "truncate-to-lso", "abort", "abort"),
@@ -352,7 +353,8 @@ var table = []row{
 	choose("D61", "keep*", "keep*", "keep†").in("MirrorFetcherThread.truncate"),
 	choose("D62", "no-lme*", "no-lme*", "no-lme†").in("MirrorMetadataManager.handleLogAlignment"),
 	choose("D63", "none*", "none*", "none†").in("MirrorSourceSyncer"),
-	choose("D64", "since-alignment*", "since-alignment*", "consecutive†").in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
+	choose("D64", "since-alignment*", "since-alignment*", "consecutive†").
+		in("MirrorPartitionMetadata; the limit of 20 is from a version proposed to Apache Kafka"),
 	choose("D65", "any*", "any*", "any†").in("MirrorMetadataManager.discoverTopicsByPattern, July 2026"),
 	choose("D66", "periodic", "periodic", "periodic"),
 	choose("D67", "none*", "none*", "none†").in("MirrorMetadataManager.handleStopping"),

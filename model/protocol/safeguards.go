@@ -118,7 +118,8 @@ func (SourceEpoch) decision() Decision {
 	return decide("D72", "source-epoch", "How long does a mirror remember the source's highest leader epoch?",
 		"docs/protocol.md, section 6",
 		option("per-fetcher", "Until its fetcher restarts. Stale metadata can then lead it to a deposed leader."),
-		option("stored", "Until the mirror is deleted. It stores that epoch with its state before it mirrors under it, and ignores older leaders."))
+		option("stored", "Until the mirror is deleted. "+
+			"It stores that epoch with its state before it mirrors under it, and ignores older leaders."))
 }
 
 // StoresSourceEpoch reports whether a mirror keeps the source's highest leader epoch in __mirror_state (D72).

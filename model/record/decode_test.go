@@ -43,7 +43,9 @@ func TestDecodeOwn(t *testing.T) {
 func TestDecodeVector(t *testing.T) {
 	src, _ := hex.DecodeString("00000000000000030000003e00000001029ca5be0100200000000000000000000000000000000000000000ffffffffffffffffffffffffffff0000000118000000080000000704000000")
 	b, n, err := DecodeV2(src)
-	if err != nil || n != 74 || b.Control != MirrorPidReset || b.Base != 3 || b.LeaderEpoch != 1 || !bytes.Equal(b.AppendV2(nil), src) || !b.Intact() {
+	if err != nil || n != 74 ||
+		b.Control != MirrorPidReset || b.Base != 3 || b.LeaderEpoch != 1 ||
+		!bytes.Equal(b.AppendV2(nil), src) || !b.Intact() {
 		t.Errorf("%d bytes, %v: %+v", n, err, b)
 	}
 }
@@ -139,7 +141,9 @@ func TestDecodeMalformed(t *testing.T) {
 		}, FlawOffset},
 		{"unknown control", func([]byte) []byte { return foreign(control, kmsgRecord(0, []byte{0, 0, 0, 8}, nil), 1, 0) }, FlawControl},
 		{"control without a key", func([]byte) []byte { return foreign(control, kmsgRecord(0, nil, nil), 1, 0) }, FlawControl},
-		{"marker of two offsets", func([]byte) []byte { return foreign(control, kmsgRecord(0, []byte{0, 0, 0, 7}, []byte{0, 0}), 1, 1) }, FlawControl},
+		{"marker of two offsets", func([]byte) []byte {
+			return foreign(control, kmsgRecord(0, []byte{0, 0, 0, 7}, []byte{0, 0}), 1, 1)
+		}, FlawControl},
 		{"marker without a value", func([]byte) []byte { return foreign(control, kmsgRecord(0, []byte{0, 0, 0, 1}, nil), 1, 0) }, FlawControl},
 		{"compressed control", func([]byte) []byte { return foreign(control|1, kmsgRecord(0, []byte{0, 0, 0, 7}, []byte{0, 0}), 1, 0) }, FlawControl},
 		{"length of less than a header", func(b []byte) []byte { copy(b[8:], []byte{0, 0, 0, 48}); return b }, FlawLength},

@@ -8,7 +8,9 @@ import (
 
 // MIRROR_PID_RESET at offset 3, epoch 1, timestamps 0. The value is the prototype's 00 00 00.
 func TestResetBytes(t *testing.T) {
-	const want = "00000000000000030000003f000000010278a6003800200000000000000000000000000000000000000000ffffffffffffffffffffffffffff000000011a00000008000000070600000000"
+	const want = "00000000000000030000003f000000010278a60038" + // base offset, length, leader epoch, magic, CRC
+		"00200000000000000000000000000000000000000000ffffffffffffffffffffffffffff00000001" + // the rest of the header
+		"1a00000008000000070600000000" // the record
 	b := NewReset().At(3, 1)
 	got := hex.EncodeToString(b.AppendV2(nil))
 	if got != want {

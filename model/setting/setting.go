@@ -156,8 +156,15 @@ func (s *Settings) Table() []Setting {
 		n("producer-id-block", "producer ids that a broker reserves at once", &s.ProducerIdBlock, maxNumber),
 		from0("timer-quantum", "rounds timers to multiples of this, for explore; 0: off", &s.TimerQuantum),
 		from0("timer-lead", "with timer-quantum, how early a timer may fire; 0: no limit", &s.TimerLead),
-		from0("long-poll-timeout", "replaces fetch-timeout for a fetch that the leader may hold; set it above fetch-max-wait; 0us: fetch-timeout", &s.LongPollTimeout),
-		{Key: "eligible-replicas", Doc: "1: eligible leader replicas (KIP-966), as since Kafka 4.1; 0: older clusters", Number: &s.EligibleReplicas, Max: 1},
+		from0("long-poll-timeout",
+			"replaces fetch-timeout for a fetch that the leader may hold; set it above fetch-max-wait; 0us: fetch-timeout",
+			&s.LongPollTimeout),
+		{
+			Key:    "eligible-replicas",
+			Doc:    "1: eligible leader replicas (KIP-966), as since Kafka 4.1; 0: older clusters",
+			Number: &s.EligibleReplicas,
+			Max:    1,
+		},
 	}
 }
 

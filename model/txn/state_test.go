@@ -13,8 +13,10 @@ func TestStateTellsFieldsApart(t *testing.T) {
 	found := apart.Found(t, 12)
 	found(apart.Collisions(func() *Coordinator {
 		return &Coordinator{shards: []*shard{{entries: []entry{{markers: make([]marker, 1)}}}}}
-	}, func(c *Coordinator) []byte { return c.AppendState(nil) }, ".Heard", ".sequence", ".points", ".shards.Shard.goal", ".shards.entries.known",
-		".shards.entries.stored", ".shards.entries.next", ".shards.entries.reply.correlation", ".shards.entries.markers.correlation"))
+	}, func(c *Coordinator) []byte { return c.AppendState(nil) },
+		".Heard", ".sequence", ".points", ".shards.Shard.goal",
+		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next",
+		".shards.entries.reply.correlation", ".shards.entries.markers.correlation"))
 	found(apart.Collisions(func() *Coordinator { return &Coordinator{shards: []*shard{{entries: make([]entry, 1)}}} },
 		func(c *Coordinator) []byte { return c.AppendState(nil) }, ".Heard", ".sequence", ".points", ".shards.Shard.goal",
 		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next", ".shards.entries.reply.correlation"))

@@ -17,7 +17,11 @@ func TestSame(t *testing.T) {
 	}{
 		{shard{entries: []entry{}}, shard{}, ""},
 		{shard{entries: []entry{{1, 2}}}, shard{entries: []entry{{1, 3}}}, ""},
-		{shard{entries: []entry{{1, 2}, {5, 0}}}, shard{entries: []entry{{1, 3}, {-1, 0}}}, "x: shard.entries[1].epoch is 5, but -1 after the reload"},
+		{
+			shard{entries: []entry{{1, 2}, {5, 0}}},
+			shard{entries: []entry{{1, 3}, {-1, 0}}},
+			"x: shard.entries[1].epoch is 5, but -1 after the reload",
+		},
 		{shard{entries: []entry{{}}}, shard{}, "x: shard.entries has length 1, but 0 after the reload"},
 	} {
 		if got := failure(&c.live, &c.loaded); got != c.want {

@@ -8,8 +8,11 @@ import (
 
 // The sync's behaviour is tested through a broker, in package mirror.
 func TestStateTellsFieldsApart(t *testing.T) {
-	apart.Found(t, 15)(apart.Collisions(func() *Syncer {
+	newSyncer := func() *Syncer {
 		return &Syncer{passes: []*pass{{}}, newest: make([]int64, 1),
 			syncs: []*groupSync{{listing: make([]listed, 1), offsets: make([]groupOffset, 1)}}}
-	}, func(m *Syncer) []byte { return m.AppendState(nil) }, ".passes.correlation", ".syncs.listing.correlation", ".syncs.offsets.correlation"))
+	}
+	appendState := func(m *Syncer) []byte { return m.AppendState(nil) }
+	apart.Found(t, 15)(apart.Collisions(newSyncer, appendState,
+		".passes.correlation", ".syncs.listing.correlation", ".syncs.offsets.correlation"))
 }
