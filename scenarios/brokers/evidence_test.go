@@ -113,7 +113,9 @@ func TestCorrectFailbackPassesEveryRun(t *testing.T) {
 
 func TestWrongOptionIsAModelDifference(t *testing.T) {
 	report := reportOn(replay(t, "testdata/failback.yaml", "marker=none")...)
-	if r := report.Runs[0]; report.Exit != 1 || r.Model != differs || r.Brokers == faulty || !strings.Contains(report.Text(false), "<- first difference") {
+	r := report.Runs[0]
+	marked := strings.Contains(report.Text(false), "<- first difference")
+	if report.Exit != 1 || r.Model != differs || r.Brokers == faulty || !marked {
 		t.Errorf("exit %d:\n%s", report.Exit, report.Text(true))
 	}
 }
@@ -188,7 +190,9 @@ func TestWarningsComeFromTheComparedRun(t *testing.T) {
 func TestFixedBuildWithoutOptionsGetsAHint(t *testing.T) {
 	r := replay(t, "../findings/evidence/two-way-patterns.yaml")[0]
 	simulated(nil, "discovery=skip-copies")(r)
-	if text := reportOn(r).Text(false); !r.Expects(r.Actual) || !strings.Contains(text, "--verify-fix; the run matches the model with: discovery=skip-copies") {
+	const hint = "--verify-fix; the run matches the model with: discovery=skip-copies"
+	text := reportOn(r).Text(false)
+	if !r.Expects(r.Actual) || !strings.Contains(text, hint) {
 		t.Error(text)
 	}
 }

@@ -81,7 +81,12 @@ func (o *Options) plan(scenarios []*format.Scenario) (runs []*drive.Run, refused
 		model, err := outcome.NewModel(s, design)
 		generated := i >= len(scenarios)-len(o.Seeds)
 		if err != nil && generated { // not the user's mistake, so the others still run
-			o.unpredicted = append(o.unpredicted, Result{Scenario: s.Name, Brokers: inconclusive, Model: inconclusive, Doubts: []string{err.Error()}})
+			o.unpredicted = append(o.unpredicted, Result{
+				Scenario: s.Name,
+				Brokers:  inconclusive,
+				Model:    inconclusive,
+				Doubts:   []string{err.Error()},
+			})
 			continue
 		} else if refused = errors.Join(refused, err); err != nil {
 			continue

@@ -79,7 +79,9 @@ func testLostRecords(t *testing.T, home string) {
 	if r := report.Runs[0]; report.Exit != 1 || r.Brokers != faulty || r.Model != agrees {
 		t.Error(report.Text(true))
 	}
-	if kept := reportOn(replay(t, keep+"/x.yaml")...); kept.Runs[0].Model != agrees || !strings.Contains(string(must(os.ReadFile(keep+"/x.yaml"))), "lost-write") {
+	kept := reportOn(replay(t, keep+"/x.yaml")...)
+	evidence := string(must(os.ReadFile(keep + "/x.yaml")))
+	if kept.Runs[0].Model != agrees || !strings.Contains(evidence, "lost-write") {
 		t.Errorf("the evidence does not show the run:\n%s", kept.Text(true))
 	}
 }
@@ -125,7 +127,8 @@ func TestRefusalsAndFailedStart(t *testing.T) {
 	refused(oneBroker("fault crash a0"), "not a Kafka distribution")
 	must(0, errors.Join(os.Mkdir(home+"/libs", 0o755), os.Mkdir(home+"/bin", 0o755)))
 	refused(oneBroker("fault crash a0"), "install Java")
-	const java = "#!/bin/sh\ncase \"$PWD $*\" in *StorageTool*) ;; */controller*) exec sleep 600;; *) echo \"BindException: jmx=$JMX_PORT.\";; esac\n"
+	const java = "#!/bin/sh\n" +
+		"case \"$PWD $*\" in *StorageTool*) ;; */controller*) exec sleep 600;; *) echo \"BindException: jmx=$JMX_PORT.\";; esac\n"
 	must(0, os.WriteFile(home+"/bin/java", []byte(java), 0o755))
 	refused(load("testdata/failback.scn"), "needs cluster mirroring")
 	refused(oneBroker("fault crash a0"), "broker-0 of A exited: BindException: jmx=.")

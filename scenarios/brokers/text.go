@@ -40,8 +40,9 @@ func (r *Report) Text(verbose bool) string {
 			printSteps(&out, run)
 		}
 	}
-	fmt.Fprintf(&out, "\nBrokers: %d passed, %d faulty, %d inconclusive\nModel:   %d agreed, %d differed as listed, %d differed, %d inconclusive\n",
-		brokers[passed], brokers[faulty], brokers[inconclusive], model[agrees], model[listed], model[differs], model[inconclusive])
+	fmt.Fprintf(&out, "\nBrokers: %d passed, %d faulty, %d inconclusive\n", brokers[passed], brokers[faulty], brokers[inconclusive])
+	fmt.Fprintf(&out, "Model:   %d agreed, %d differed as listed, %d differed, %d inconclusive\n",
+		model[agrees], model[listed], model[differs], model[inconclusive])
 	if r.Unfinished > 0 {
 		fmt.Fprintf(&out, "Not finished: %d of %d runs\n", r.Unfinished, r.Unfinished+len(r.Runs))
 	}
@@ -80,7 +81,9 @@ func printSteps(out io.Writer, run Result) {
 	for _, s := range run.Steps {
 		fmt.Fprintf(table, "  %s\t\t\t\n", s.Do)
 		led = printLeaderless(table, led, s)
-		names := slices.Concat(outcome.Facts(before.Brokers).Lasting().Changed(s.Brokers), outcome.Facts(before.Model).Lasting().Changed(s.Model), s.Differing)
+		changedOnBrokers := outcome.Facts(before.Brokers).Lasting().Changed(s.Brokers)
+		changedInModel := outcome.Facts(before.Model).Lasting().Changed(s.Model)
+		names := slices.Concat(changedOnBrokers, changedInModel, s.Differing)
 		slices.Sort(names)
 		for _, name := range slices.Compact(names) {
 			mark := ""

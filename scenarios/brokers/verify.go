@@ -150,7 +150,8 @@ func check(r *drive.Run, res Result, role string) (verdict, reason string) {
 	difference := firstDifference(res.Steps)
 	switch unfixed := r.Matching(r.Rival(r.Actual), r.Actual); {
 	case res.MatchesWith != nil && len(r.Actual) == len(r.Steps) && unfixed.Worst != "":
-		return present, difference + ". The run matches the model with " + strings.Join(res.MatchesWith, ", ") + ", which violates " + unfixed.Worst
+		options := strings.Join(res.MatchesWith, ", ")
+		return present, difference + ". The run matches the model with " + options + ", which violates " + unfixed.Worst
 	case res.MatchesWith != nil:
 		return inconclusive, difference + ". The run matches the model with " + strings.Join(res.MatchesWith, ", ") + ", but shows no violation"
 	case res.Faults != nil && role != control && r.DiffersWhereTheFixActs(r.Actual):

@@ -143,8 +143,13 @@ func TestFixVerdicts(t *testing.T) {
 		{"patched", patched, fixed, "runs match the model", 0},
 		{"later code", simulated(nil), fixed, "", 0},
 		{"half a fix", patched.except("source-deleted", unpatched), present, "source-deleted-after-failover: ", 1},
-		{"fault in a control", patched.except("control-outage", func(r *drive.Run) { r.Faults = []drive.Fault{{Message: "lost-write"}} }), broken, "lost-write", 1},
-		{"control broke off", patched.except("control-outage", func(r *drive.Run) { r.Actual, r.Err = r.Actual[:2], errors.New("no quiet point") }), inconclusive, "no quiet point", 4},
+		{"fault in a control", patched.except("control-outage", func(r *drive.Run) {
+			r.Faults = []drive.Fault{{Message: "lost-write"}}
+		}), broken, "lost-write", 1},
+		{"control broke off", patched.except("control-outage", func(r *drive.Run) {
+			r.Actual = r.Actual[:2]
+			r.Err = errors.New("no quiet point")
+		}), inconclusive, "no quiet point", 4},
 		{"finding not judged", patched.except("retention", func(r *drive.Run) { r.Err = errors.New("no leader") }), inconclusive, "no leader", 4},
 		{"unknown behavior", patched.except("retention", without("B/t-0 isr")), inconclusive, "does not match either", 4},
 	} {
@@ -317,7 +322,10 @@ func TestInvisibleFixStartsNoBrokers(t *testing.T) {
 	if report.Exit != 4 || report.Fix.Verdict != inconclusive || !strings.Contains(report.Fix.Reason, "cannot be seen from outside") {
 		t.Error(report.Text(false))
 	}
-	for want, s := range map[string]*format.Scenario{"names no fix": load("testdata/failback.scn")[0], "cannot run on brokers": finding("moved-producer-id")} {
+	for want, s := range map[string]*format.Scenario{
+		"names no fix":          load("testdata/failback.scn")[0],
+		"cannot run on brokers": finding("moved-producer-id"),
+	} {
 		if _, err := VerifyFix(t.Context(), s, Options{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", s.Name, err, want)
 		}

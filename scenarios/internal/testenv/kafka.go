@@ -18,7 +18,8 @@ func StockKafka(t testing.TB) string {
 	if _, err := exec.LookPath("mvn"); err != nil {
 		t.Skip("needs Maven and Java 17")
 	}
-	mvn := exec.Command("mvn", "-B", "-q", "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies", "-DoutputDirectory=libs")
+	const goal = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies"
+	mvn := exec.Command("mvn", "-B", "-q", goal, "-DoutputDirectory=libs")
 	mvn.Dir = t.TempDir()
 	if err := os.WriteFile(filepath.Join(mvn.Dir, "pom.xml"), pom, 0o644); err != nil {
 		t.Fatal(err)

@@ -96,7 +96,8 @@ func (c *Cluster) start(ctx context.Context) error {
 
 func (c *Cluster) format(ctx context.Context, n *node) error {
 	if n != c.controller() { // a broker needs only its identity, which is not worth a JVM
-		return os.WriteFile(filepath.Join(c.LogDir(n.id), "meta.properties"), fmt.Appendf(nil, "version=1\ncluster.id=%s\nnode.id=%d\n", c.id, n.id), 0o644)
+		identity := fmt.Appendf(nil, "version=1\ncluster.id=%s\nnode.id=%d\n", c.id, n.id)
+		return os.WriteFile(filepath.Join(c.LogDir(n.id), "meta.properties"), identity, 0o644)
 	}
 	args := []string{"kafka.tools.StorageTool", "format", "--cluster-id", c.id, "--config", "server.properties"}
 	if c.kafka.Mirrors() {

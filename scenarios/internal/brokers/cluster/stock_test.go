@@ -39,12 +39,13 @@ func startKafka(t *testing.T) *stock {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := cluster.Start(t.Context(), kafka, t.TempDir(), cluster.Spec{Name: "A", Brokers: 4, SeparateController: true, Config: map[string]string{
+	config := map[string]string{
 		// A busy machine must not fence a broker or shrink an ISR.
 		"broker.heartbeat.interval.ms": "500", "broker.session.timeout.ms": "15000", "replica.lag.time.max.ms": "600000",
 		// The model elects as soon as the config allows it. Kafka checks every five minutes by default.
 		"unclean.leader.election.interval.ms": "500",
-	}})
+	}
+	c, err := cluster.Start(t.Context(), kafka, t.TempDir(), cluster.Spec{Name: "A", Brokers: 4, SeparateController: true, Config: config})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,7 +174,15 @@ func (k *stock) describe() (state, error) {
 	for _, t := range response.Topics {
 		for _, p := range t.Partitions {
 			records, logErr := k.logEnd(*t.Topic, p.LeaderID)
-			now[*t.Topic] = partition{p.LeaderID, p.LeaderEpoch, set(p.Replicas), set(p.ISR), set(p.EligibleLeaderReplicas), set(p.LastKnownELR), records}
+			now[*t.Topic] = partition{
+				p.LeaderID,
+				p.LeaderEpoch,
+				set(p.Replicas),
+				set(p.ISR),
+				set(p.EligibleLeaderReplicas),
+				set(p.LastKnownELR),
+				records,
+			}
 			err = errors.Join(err, logErr)
 		}
 	}

@@ -78,10 +78,15 @@ func (r *Run) needOf(c format.Cluster) need {
 		"log.retention.check.interval.ms":               "86400000", // the model does not enforce retention configs either
 		"log.flush.start.offset.checkpoint.interval.ms": "2000",     // the audit reads the checkpoint
 	}}}
-	for _, x := range [][2]string{{format.StateTopic, "mirror.state.topic"}, {format.GroupTopic, "offsets.topic"}, {format.TransactionTopic, "transaction.state.log"}} {
-		t := r.Scenario.InternalTopic(x[0], c.Name, s)
+	for _, internal := range []struct{ topic, configPrefix string }{
+		{format.StateTopic, "mirror.state.topic"},
+		{format.GroupTopic, "offsets.topic"},
+		{format.TransactionTopic, "transaction.state.log"},
+	} {
+		t := r.Scenario.InternalTopic(internal.topic, c.Name, s)
 		t.Pos = format.Pos{}
-		n.internal, n.spec.Config[x[1]+".num.partitions"] = append(n.internal, t), fmt.Sprint(t.Partitions)
+		n.internal = append(n.internal, t)
+		n.spec.Config[internal.configPrefix+".num.partitions"] = fmt.Sprint(t.Partitions)
 	}
 	if outcome.Has(r.Steps, all[*format.Compact]) {
 		maps.Copy(n.spec.Config, cleanerConfig)

@@ -80,7 +80,8 @@ func (p *partition) offsets(ctx context.Context) (format.Log, error) {
 func (p *partition) fetch(ctx context.Context, offset int64, committed bool) (answer kmsg.FetchResponseTopicPartition, err error) {
 	req, from := kmsg.NewPtrFetchRequest(), kmsg.NewFetchRequestTopicPartition()
 	from.Partition, from.FetchOffset, from.PartitionMaxBytes = p.Partition, offset, kafkalog.MaxBatchBytes
-	req.IsolationLevel, req.Topics = int8(id.Bit(committed)), []kmsg.FetchRequestTopic{{Topic: p.topic, Partitions: []kmsg.FetchRequestTopicPartition{from}}}
+	req.IsolationLevel = int8(id.Bit(committed))
+	req.Topics = []kmsg.FetchRequestTopic{{Topic: p.topic, Partitions: []kmsg.FetchRequestTopicPartition{from}}}
 	res, err := req.RequestWith(ctx, p.leader())
 	if err == nil {
 		err = kerr.ErrorForCode(res.ErrorCode)

@@ -60,10 +60,13 @@ var listed = []struct {
 				strings.HasPrefix(d.actual[tp+" offsets"], "start="+d.predicted[tp+" "+fact]+" ")
 		})
 	}},
-	{"July prototype: a transaction that ends on a read-only partition never completes, and blocks its transactional id", func(d difference) bool {
-		a, ok := d.act.(*format.Produce)
-		return ok && d.actual[Result] == "REQUEST_TIMED_OUT" && d.endedReadOnly(a)
-	}},
+	{
+		"July prototype: a transaction that ends on a read-only partition never completes, and blocks its transactional id",
+		func(d difference) bool {
+			a, ok := d.act.(*format.Produce)
+			return ok && d.actual[Result] == "REQUEST_TIMED_OUT" && d.endedReadOnly(a)
+		},
+	},
 	{"July prototype: a leader that restarts during STOPPING can write two reset markers", func(d difference) bool {
 		return d.act.Keyword() == "fault" && d.each(func(tp, fact string) bool {
 			return d.before[tp+" state"] == "STOPPING" && (fact == "log" || fact == "offsets") && twoResets.MatchString(d.actual[tp+" log"])
@@ -106,7 +109,8 @@ var listed = []struct {
 		})
 	}},
 	{"race: mirrors that run in both directions keep bumping epochs, and a retry can skip the loop check", func(d difference) bool {
-		return d.mirroredBothWays("MIRRORING", "FAILED", "PAUSED") && d.each(func(tp, fact string) bool { return d.predicted[tp+" "+fact] != "STOPPED" })
+		notStopped := func(tp, fact string) bool { return d.predicted[tp+" "+fact] != "STOPPED" }
+		return d.mirroredBothWays("MIRRORING", "FAILED", "PAUSED") && d.each(notStopped)
 	}},
 }
 

@@ -27,7 +27,13 @@ func TestEpochsAreComparedByOrder(t *testing.T) {
 	facts := func(a, b string) Facts {
 		return Facts{"A/t-0 log": "0:k1@0 1:k1@" + a, "B/t-0 log": "0:k1@0 1:reset@" + b}
 	}
-	for epochs, same := range map[[2]string]bool{{"2", "11"}: true, {"9", "10"}: true, {"11", "11"}: false, {"12", "11"}: false, {"0", "11"}: false} {
+	for epochs, same := range map[[2]string]bool{
+		{"2", "11"}:  true,
+		{"9", "10"}:  true,
+		{"11", "11"}: false,
+		{"12", "11"}: false,
+		{"0", "11"}:  false,
+	} {
 		if got := facts("1", "2").Differing(facts(epochs[0], epochs[1])); (len(got) == 0) != same {
 			t.Errorf("epochs %v against 1 and 2: differences in %v", epochs, got)
 		}
@@ -63,7 +69,8 @@ func TestGeneratedSequencesCanRun(t *testing.T) {
 			seen[step.Do.Keyword()] = true
 		}
 	}
-	for keyword := range strings.FieldsSeq("start stop pause resume delete commit abort elect consume config delete-records create-partitions delete-topics") {
+	const keywords = "start stop pause resume delete commit abort elect consume config delete-records create-partitions delete-topics"
+	for keyword := range strings.FieldsSeq(keywords) {
 		if !seen[keyword] {
 			t.Errorf("no sequence has %s", keyword)
 		}
@@ -77,7 +84,8 @@ func TestReproductionNeedsAVisibleFix(t *testing.T) {
 		t.Fatalf("got %+v", c)
 	}
 	property := broken.Violated[0]
-	broken.Scenario.Wrong = []format.Wrong{{Revision: Revision, Property: property, Mend: []format.Set{{Key: "coordinator-fence", Token: "none"}}}}
+	uselessFix := []format.Set{{Key: "coordinator-fence", Token: "none"}}
+	broken.Scenario.Wrong = []format.Wrong{{Revision: Revision, Property: property, Mend: uselessFix}}
 	if c := broken.Compare(broken.Trace); slices.Contains(c.Reproduced, property) || len(c.Doubts) == 0 {
 		t.Errorf("with a fix that changes nothing: got %+v", c)
 	}

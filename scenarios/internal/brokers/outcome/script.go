@@ -24,10 +24,18 @@ type Script struct {
 }
 
 // pacing are the default settings of a script. Steps take much longer than in the scenario, so nothing may expire between them.
-var pacing = []format.Set{{Key: "transaction-timeout", Token: "2h"}, {Key: "failure-attempts", Token: "1000"}, {Key: "failure-retry-max", Token: "16s"}}
+var pacing = []format.Set{
+	{Key: "transaction-timeout", Token: "2h"},
+	{Key: "failure-attempts", Token: "1000"},
+	{Key: "failure-retry-max", Token: "16s"},
+}
 
 // syncing overrides the scenario. Metadata syncs are frequent, and so short that no step of the model falls into one.
-var syncing = []format.Set{{Key: "metadata-refresh", Token: "2s"}, {Key: "latency-between", Token: "100us"}, {Key: "latency-inside", Token: "100us"}}
+var syncing = []format.Set{
+	{Key: "metadata-refresh", Token: "2s"},
+	{Key: "latency-between", Token: "100us"},
+	{Key: "latency-inside", Token: "100us"},
+}
 
 // allowedSettings are passed on to brokers, or make no difference at a quiet point.
 var allowedSettings = []string{"failure-retry", "failure-retry-max", "failure-attempts", "state-partitions", "group-partitions",
@@ -152,7 +160,8 @@ func (x *Script) LostStops(actual Trace) (lost []string) {
 		stopped, before := false, ""
 		for i, facts := range actual {
 			state := facts[tp.String()+" state"]
-			if a, ok := x.Steps[i].Do.(*format.Operate); ok && x.Scenario.FindMirror(a.Mirror).To == tp.Cluster && slices.Contains(a.Topics, tp.Topic) {
+			a, ok := x.Steps[i].Do.(*format.Operate)
+			if ok && x.Scenario.FindMirror(a.Mirror).To == tp.Cluster && slices.Contains(a.Topics, tp.Topic) {
 				stopped = a.Request != format.StartTopics && stopped || a.Request == format.StopTopics && facts[Result] == ""
 			}
 			if state == "" { // it has no leader, or no mirror any more

@@ -17,7 +17,8 @@ func when(condition bool, why string) string {
 func (x *Script) checkDeclarations(refuse func(line int, why string)) {
 	seen := map[string]bool{}
 	for _, t := range x.Scenario.Topics {
-		refuse(t.Line, when(seen[t.Name] && !format.Internal(t.Name), "declare "+t.Name+" on one cluster, without id-of, and let a start create the copy"))
+		duplicate := seen[t.Name] && !format.Internal(t.Name)
+		refuse(t.Line, when(duplicate, "declare "+t.Name+" on one cluster, without id-of, and let a start create the copy"))
 		refuse(t.Line, when(t.RemoteStorage, "remote-storage is not supported"))
 		seen[t.Name] = true
 	}
@@ -32,8 +33,11 @@ func (x *Script) unsupported(step *format.Step) string {
 		return `steps cannot overlap: remove "at"`
 	}
 	switch a := step.Do.(type) {
-	case *format.Until, *format.Wait, *format.Describe, *format.Commit, *format.Abort, *format.Leave, *format.CreateMirror, *format.DeleteMirror,
-		*format.DeleteTopics, *format.CreatePartitions, *format.DeleteRecords, *format.ResetOffset, *format.ResetOffsetWithEpoch, *format.Config:
+	case *format.Until, *format.Wait, *format.Describe,
+		*format.Commit, *format.Abort, *format.Leave,
+		*format.CreateMirror, *format.DeleteMirror,
+		*format.DeleteTopics, *format.CreatePartitions, *format.DeleteRecords,
+		*format.ResetOffset, *format.ResetOffsetWithEpoch, *format.Config:
 		return ""
 	case *format.Produce:
 		return when(a.Acks >= 0 || a.PID >= 0, "acks=0, acks=1 and pid= are not supported")
