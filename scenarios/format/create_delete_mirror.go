@@ -31,7 +31,8 @@ func parseCreateMirror(l *line) Act {
 		return a
 	}
 	if m := l.p.s.FindMirror(a.Mirror); a.From == m.To {
-		l.fail(a.From, "a mirror's source and destination must differ", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
+		others := slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })
+		l.fail(a.From, "a mirror's source and destination must differ", others...)
 	} else if a.From == m.From {
 		a.From = "" // as the statement says
 	}

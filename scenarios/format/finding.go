@@ -20,7 +20,8 @@ type Finding struct {
 
 // HarmRank orders the values of [Finding].Harm, with 0 for the worst.
 func HarmRank(harm string) int {
-	return slices.Index([]string{"failover", "loss", "divergence", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}, harm)
+	worstFirst := []string{"failover", "loss", "divergence", "unavailable", "consumers", "misconfiguration", "recopy", "bookkeeping"}
+	return slices.Index(worstFirst, harm)
 }
 
 // Text is the free text of a title, evidence, fix or cost statement.

@@ -39,7 +39,8 @@ func TestUnknown(t *testing.T) {
 		words int
 	}{
 		{"revision", revision, `--x y: unknown revision "hardend" (did you mean hardened?); accepted: add-remove, start-stop, `, 5},
-		{"decision", c.Set("markr", "none"), `--x y: unknown decision "markr" (did you mean marker?); accepted: marker, `, len(protocol.Decisions())},
+		{"decision", c.Set("markr", "none"),
+			`--x y: unknown decision "markr" (did you mean marker?); accepted: marker, `, len(protocol.Decisions())},
 		{"option", c.Set("marker", "epok"), `--x y: "epok" is not an option of marker; accepted: `, 4},
 		{"order", c.Set("stop-order", "fence"), `--x y: "fence" must list every option of stop-order; accepted: `, 1},
 	} {

@@ -53,7 +53,8 @@ func parseMirror(l *line) {
 		l.fail(m.To, "an unmodified cluster cannot be a mirror's destination")
 	}
 	if l.err == nil && m.From == m.To {
-		l.fail(m.To, "a mirror's source and destination must differ", slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })...)
+		others := slices.DeleteFunc(l.p.s.clusters(), func(c string) bool { return c == m.To })
+		l.fail(m.To, "a mirror's source and destination must differ", others...)
 	}
 	for _, o := range l.p.s.Mirrors {
 		if o.Name == m.Name && o.To == m.To {

@@ -59,7 +59,8 @@ func (e AskedIs) Check(v View) error {
 	case done == 0:
 		return fmt.Errorf("mirror %v has not completed a metadata sync", e.Mirror)
 	case int64(asked) != e.N:
-		return fmt.Errorf("the last metadata sync of mirror %v sent %s to the controller", e.Mirror, checkers.Several(asked, "request", "requests"))
+		requests := checkers.Several(asked, "request", "requests")
+		return fmt.Errorf("the last metadata sync of mirror %v sent %s to the controller", e.Mirror, requests)
 	}
 	return nil
 }

@@ -122,8 +122,9 @@ func coversEveryProtocol(words []string) bool {
 			return !slices.ContainsFunc(prefixes, func(prefix string) bool { return slices.Contains(words, prefix+name) })
 		}
 	}
-	return !slices.ContainsFunc(protocol.Revisions(), func(p protocol.Preset) bool { return lacks("")(p.Name) }) ||
-		slices.ContainsFunc(protocol.Decisions(), func(d protocol.Decision) bool { return !slices.ContainsFunc(d.Tokens(), lacks(d.Name+"=", d.ID+"=")) })
+	everyRevision := !slices.ContainsFunc(protocol.Revisions(), func(p protocol.Preset) bool { return lacks("")(p.Name) })
+	everyOption := func(d protocol.Decision) bool { return !slices.ContainsFunc(d.Tokens(), lacks(d.Name+"=", d.ID+"=")) }
+	return everyRevision || slices.ContainsFunc(protocol.Decisions(), everyOption)
 }
 
 // nearestRevision names the revision that c derives from: of those with its terminology, the one with the fewest other options.

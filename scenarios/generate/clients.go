@@ -13,7 +13,11 @@ const committedReader = "rc"
 // addClients declares the producers, consumers and groups, and draws the key space that the producers share.
 func (g *generator) addClients() {
 	g.keys = pick(g, keyOf, 0, 2, 4, 4, 12, 12)
-	g.s.Clients = []format.Client{{Name: "p", On: "A"}, {Name: "q", On: "B"}, {Name: "r", Kind: format.Consumer, On: pick(g, sideOf, "B", "B", "A")}}
+	g.s.Clients = []format.Client{
+		{Name: "p", On: "A"},
+		{Name: "q", On: "B"},
+		{Name: "r", Kind: format.Consumer, On: pick(g, sideOf, "B", "B", "A")},
+	}
 	add := func(n int, c format.Client) {
 		for i := range n {
 			numbered := c

@@ -165,15 +165,25 @@ func (d *dense) delayOffsetCommit() {
 }
 
 func (d *dense) delay(api wire.API) {
-	d.inject(faults.Fault{Kind: pick(d, variantOf, faults.Late, faults.Twice), Target: faults.Target{Node: d.broker(d.to, d.ask(whichBroker, 6))},
-		API: api, Nth: pick[uint32](d, variantOf, 1, 1, 2, 3), Amount: int64(2 * d.duration())})
+	d.inject(faults.Fault{
+		Kind:   pick(d, variantOf, faults.Late, faults.Twice),
+		Target: faults.Target{Node: d.broker(d.to, d.ask(whichBroker, 6))},
+		API:    api,
+		Nth:    pick[uint32](d, variantOf, 1, 1, 2, 3),
+		Amount: int64(2 * d.duration()),
+	})
 }
 
 // delayStateWrite delivers one of the destination leader's next state writes late or again: after an election, and often after
 // the coordinator has reloaded.
 func (d *dense) delayStateWrite() {
-	d.inject(faults.Fault{Kind: pick(d, stateWriteOf, faults.Late, faults.Twice), Target: leaderOf(d.target(d.to)), API: wire.WriteMirrorStates,
-		Nth: pick[uint32](d, stateWriteOf, 1, 2, 3), Amount: int64(3 * id.Second)})
+	d.inject(faults.Fault{
+		Kind:   pick(d, stateWriteOf, faults.Late, faults.Twice),
+		Target: leaderOf(d.target(d.to)),
+		API:    wire.WriteMirrorStates,
+		Nth:    pick[uint32](d, stateWriteOf, 1, 2, 3),
+		Amount: int64(3 * id.Second),
+	})
 	d.leader[d.to]++
 	d.at(d.now+500*id.Millisecond, &format.Elect{Partition: d.target(d.to)})
 	if d.chance(stateWriteOf, 60) {

@@ -163,7 +163,8 @@ func (d *dense) drillFailure() {
 
 // drillSuspension changes a source while its mirror is paused or cut off.
 func (d *dense) drillSuspension() {
-	cluster, changes := d.to, []func(){d.feedSource, d.removeRecords, d.expireRecords, d.electionBurst, d.changeMetadata, d.grow, d.strayRequest}
+	cluster := d.to
+	changes := []func(){d.feedSource, d.removeRecords, d.expireRecords, d.electionBurst, d.changeMetadata, d.grow, d.strayRequest}
 	if d.x.unclean {
 		changes = append(changes, d.uncleanElection, d.uncleanElection, d.uncleanElection)
 	}

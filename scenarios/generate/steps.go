@@ -210,7 +210,12 @@ func (g *generator) elections() {
 func (g *generator) consume() {
 	for _, c := range g.s.Clients {
 		if c.Kind == format.Consumer {
-			g.then(&format.Consume{Client: c.Name, From: g.anyPartition(c.On), ReadCommitted: c.Name == committedReader, Reset: format.Reset(g.ask(resetOf, 3))})
+			g.then(&format.Consume{
+				Client:        c.Name,
+				From:          g.anyPartition(c.On),
+				ReadCommitted: c.Name == committedReader,
+				Reset:         format.Reset(g.ask(resetOf, 3)),
+			})
 		}
 	}
 	for _, client := range g.groups() {
