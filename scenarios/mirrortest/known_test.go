@@ -12,7 +12,8 @@ import (
 
 func TestAllowKnownPassesAndNamesAFinding(t *testing.T) {
 	r := &recorder{TB: t}
-	if !RunNamed(r, "two-way-patterns", Protocol("aligned"), AllowKnown()).Violated() || !strings.Contains(r.log.String(), "two-way-patterns: 1 run") {
+	result := RunNamed(r, "two-way-patterns", Protocol("aligned"), AllowKnown())
+	if !result.Violated() || !strings.Contains(r.log.String(), "two-way-patterns: 1 run") {
 		t.Errorf("log:\n%s", &r.log)
 	}
 }

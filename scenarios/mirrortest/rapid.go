@@ -75,7 +75,10 @@ func drawSchedule(t *rapid.T, s *format.Scenario, level faults.Level) []choice.D
 		pair := func(n int) uint32 { return choice.Pair(uint8(number("broker", brokers)), uint8(number("of", n))) }
 		switch label := rapid.SampledFrom(labels).Draw(t, "label"); label {
 		case choice.Outage:
-			return choice.Deviation{Key: choice.Key{Label: label, Subject: number("state", record.States), Nth: number("nth", 3)}, Value: 1 + number("blocker", 3)}
+			return choice.Deviation{
+				Key:   choice.Key{Label: label, Subject: number("state", record.States), Nth: number("nth", 3)},
+				Value: 1 + number("blocker", 3),
+			}
 		case choice.PowerLossKeep:
 			return choice.Deviation{Key: choice.Key{Label: label, Subject: pair(2), Nth: number("nth", 4)}, Value: 1 + number("lost", 3)}
 		case choice.NetDrop:

@@ -36,7 +36,9 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 			c.NotExercised = append(c.NotExercised, p.ID)
 		}
 	}
-	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool { return !w.conclusive() && !slices.ContainsFunc(r.Warnings, w.sameStatement) })
+	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool {
+		return !w.conclusive() && !slices.ContainsFunc(r.Warnings, w.sameStatement)
+	})
 	for _, w := range r.Warnings {
 		if first || w.Text == injectedFaults && !c.seeded || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
 			w.Seed = seed
@@ -73,7 +75,8 @@ func (c *Caveats) PropertyLines() (lines []string) {
 		}
 	}
 	if len(c.OutOfScope) > 0 {
-		lines = append(lines, "Lines not checked under this protocol: "+strings.ReplaceAll(strings.Trim(fmt.Sprint(c.OutOfScope), "[]"), " ", ", "))
+		numbers := strings.ReplaceAll(strings.Trim(fmt.Sprint(c.OutOfScope), "[]"), " ", ", ")
+		lines = append(lines, "Lines not checked under this protocol: "+numbers)
 	}
 	if len(c.NotExercised) > 0 {
 		lines = append(lines, "Not exercised: "+strings.Join(c.NotExercised, ", "))

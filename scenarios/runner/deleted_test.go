@@ -10,7 +10,8 @@ import (
 // The loss report of C7 says that the source's topic was deleted, and under source-deleted=stop that the deletion has put the
 // destination in charge.
 func TestReportTellsOfTheDeletion(t *testing.T) {
-	const failover = "partition t-0: B is the active cluster\n  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0"
+	const failover = "partition t-0: B is the active cluster\n" +
+		"  failover A -> B by mirror m: mirrored up to offset 3, source log end unknown, LME 0"
 	for name, want := range map[string]string{
 		"C7":      failover + ", the source had deleted the topic, which made B the active cluster (source-deleted=stop)\n",
 		"C7-fail": failover + ", the source had deleted the topic\n",

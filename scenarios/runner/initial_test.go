@@ -92,7 +92,8 @@ func TestBadInitialState(t *testing.T) {
 		{"=STOPPED", "=DONE", "unknown state"},
 		{"wait 30s", "wait", "a time"},
 	} {
-		if _, err := format.Parse("x.scn", []byte(strings.Replace(afterFailover, c[0], c[1], 1))); err == nil || !strings.Contains(err.Error(), c[2]) {
+		text := strings.Replace(afterFailover, c[0], c[1], 1)
+		if _, err := format.Parse("x.scn", []byte(text)); err == nil || !strings.Contains(err.Error(), c[2]) {
 			t.Errorf("%s: got %v, want %q", c[1], err, c[2])
 		}
 	}

@@ -28,8 +28,9 @@ until quiet
 	if sum != 1 || r.Kinds[faults.Crash] != 2 || r.Kinds[faults.Pause] != 1 || r.Kinds[faults.Cut] != 0 {
 		t.Errorf("crashes %v, kinds %v", r.Crashes, r.Kinds)
 	}
-	if r.Pairs[faults.Crash][record.Mirroring] != 1 || r.Pairs[faults.Crash][record.Stopping] != 1 || r.Pairs[faults.Pause][record.Mirroring] != 1 {
-		t.Errorf("crash %v, pause %v", r.Pairs[faults.Crash], r.Pairs[faults.Pause])
+	crash, pause := r.Pairs[faults.Crash], r.Pairs[faults.Pause]
+	if crash[record.Mirroring] != 1 || crash[record.Stopping] != 1 || pause[record.Mirroring] != 1 {
+		t.Errorf("crash %v, pause %v", crash, pause)
 	}
 }
 

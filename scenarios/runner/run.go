@@ -149,8 +149,17 @@ func (r *Execution) Boot() error {
 	if err != nil {
 		return err
 	}
-	w := &watch{suite: suite, lean: r.Lean, cover: newCovering(r.Cluster), reach: reaching{Reach: NewReach(), brokers: r.Brokers},
-		cost: costing{cluster: r.Cluster}, cluster: r.Cluster, clients: make([]clientWork, len(r.boots)), listen: r.Options.Listen, bare: r.bareName}
+	w := &watch{
+		suite:   suite,
+		lean:    r.Lean,
+		cover:   newCovering(r.Cluster),
+		reach:   reaching{Reach: NewReach(), brokers: r.Brokers},
+		cost:    costing{cluster: r.Cluster},
+		cluster: r.Cluster,
+		clients: make([]clientWork, len(r.boots)),
+		listen:  r.Options.Listen,
+		bare:    r.bareName,
+	}
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)
 	if expects(r, func(format.NoLoss) bool { return true }) {

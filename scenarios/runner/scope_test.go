@@ -121,7 +121,11 @@ func TestScopesSelectLines(t *testing.T) {
 }
 
 func TestSkippedChecksAreReported(t *testing.T) {
-	r := runPromoted(t, "under aligned: until leo A/t-0=99\nunder aligned: wait 1s\nunder aligned: expect leo A/t-0=99\nexpect leo A/t-0=3", "first")
+	const steps = "under aligned: until leo A/t-0=99\n" +
+		"under aligned: wait 1s\n" +
+		"under aligned: expect leo A/t-0=99\n" +
+		"expect leo A/t-0=3"
+	r := runPromoted(t, steps, "first")
 	if lines := r.Caveats().PropertyLines(); !slices.Contains(lines, "Lines not checked under this protocol: 16, 18") {
 		t.Errorf("got %q", lines)
 	}

@@ -20,7 +20,8 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: "+why, remedy)
 		}
 	case r.Options.Choices == nil:
-		r.review.warn(CannotFail, e.Line, e.String(), "is skipped, because the file has choose lines or background faults", "remove `on-schedule calm`")
+		const why = "is skipped, because the file has choose lines or background faults"
+		r.review.warn(CannotFail, e.Line, e.String(), why, "remove `on-schedule calm`")
 	default:
 		r.review.skipped = true
 	}
@@ -65,7 +66,8 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 	case format.Aborted:
 		return r.noTransaction(e.TP)
 	case format.ReadsAre:
-		return !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client }), e.Client + " is not consuming", "put `consume` before it"
+		consuming := hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
+		return !consuming, e.Client + " is not consuming", "put `consume` before it"
 	case format.GroupReadIs:
 		if c, p := r.partition(e.TP); e.PassedOver && !r.Ledger().GroupResumed(r.Node[e.Client], c, p) {
 			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
@@ -77,11 +79,12 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
+		configured := hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() })
 		if e.Key == record.MirrorName {
-			started := hasStep(r, func(*format.Operate) bool { return true }) || hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() })
+			started := configured || hasStep(r, func(*format.Operate) bool { return true })
 			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"
 		}
-		return e.Value == "" && !hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() }), "no step has set this config", "put `config` before it"
+		return e.Value == "" && !configured, "no step has set this config", "put `config` before it"
 	}
 	return false, "", ""
 }
@@ -97,12 +100,14 @@ func hasStep[A format.Act](r *Execution, match func(A) bool) bool {
 func (r *Execution) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
 	c, p := r.partition(tp)
 	stopped := slices.ContainsFunc(r.Ledger().LossReport(p).Failovers, func(f checkers.Failover) bool { return f.Destination == c })
-	return !stopped && r.Ledger().State(c, p) == record.Unknown, fmt.Sprintf("%v has not been a mirror", tp), "name the destination, after the mirror has started"
+	vacuous = !stopped && r.Ledger().State(c, p) == record.Unknown
+	return vacuous, fmt.Sprintf("%v has not been a mirror", tp), "name the destination, after the mirror has started"
 }
 
 func (r *Execution) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
 	written := hasStep(r, func(a *format.Produce) bool {
-		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional })
+		transactionalWriter := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
+		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Scenario.Clients, transactionalWriter)
 	})
 	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"
 }
@@ -123,7 +128,8 @@ func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy st
 		return true, "no record has been written to the partition", "put `produce` before it"
 	}
 	if r.truncationPending(e) {
-		return true, "the mirror has not aligned its log yet", "put `until state` or `until quiet` before it, or expect the state that it is stuck in"
+		return true, "the mirror has not aligned its log yet",
+			"put `until state` or `until quiet` before it, or expect the state that it is stuck in"
 	}
 	c, p := r.partition(e.TP)
 	var demoted, promoted bool
@@ -225,7 +231,8 @@ func (r *Execution) reviewExcuses() {
 		}
 		expected = append(expected, want.Properties...)
 		if len(excused) == 0 && !r.faultRemovedData() {
-			r.review.warn(CannotFail, e.Line, e.String(), "is unused: no fault removed committed data", "check the timing of the fault, or remove the line")
+			const why = "is unused: no fault removed committed data"
+			r.review.warn(CannotFail, e.Line, e.String(), why, "check the timing of the fault, or remove the line")
 		}
 	}
 	if slices.Contains(expected, checkers.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them

@@ -212,7 +212,9 @@ func violatedToo(r *Result, named []string) string {
 	for _, v := range r.Verdicts {
 		live := slices.ContainsFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == v.Property && p.Liveness })
 		if v.Status == checkers.Violated && !live && !slices.Contains(named, v.Property) {
-			return fmt.Sprintf("%s is violated too, but no `wrong` line with these options lists it: %s (%v)", v.Property, Worst(v).Sentence, Worst(v).Harm)
+			worst := Worst(v)
+			return fmt.Sprintf("%s is violated too, but no `wrong` line with these options lists it: %s (%v)",
+				v.Property, worst.Sentence, worst.Harm)
 		}
 	}
 	return ""

@@ -44,7 +44,8 @@ func TestVerifyCalm(t *testing.T) {
 		want   string // in the problem of seed 0; "" for none
 	}{
 		{"marked", func(s string) string { return s }, ""},
-		{"not marked", unmarked, "it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"},
+		{"not marked", unmarked,
+			"it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := problems(t, "F10", c.change, 1)
@@ -106,7 +107,8 @@ func TestVerifyWrongRevision(t *testing.T) {
 		{"mended", lines(" mended set marker-write=await"), ""},
 		{"not said how", lines(""), ""},
 		{"not mended", lines(" mended set lookup-over=same-name"), "position-durable is violated, but the file says that these options fix it"},
-		{"mended in part", lines(" mended set lookup-missing=fail-over-records"), "position-durable is violated, but the file says that these options fix it"},
+		{"mended in part", lines(" mended set lookup-missing=fail-over-records"),
+			"position-durable is violated, but the file says that these options fix it"},
 		{"the others mended by that", under +
 			"clean-switch mended set lookup-missing=fail-over-records" + under + "position-durable mended set marker-write=await", ""},
 		{"mended by what breaks another", under + "position-durable" + under +

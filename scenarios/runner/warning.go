@@ -105,7 +105,8 @@ func (r *Execution) reviewRequests() {
 	for _, c := range r.watch().clients {
 		for _, s := range c.steps {
 			if s.of != nil && !s.done(&c) {
-				r.review.warn(RequestFailed, s.of.Line, string(s.of.Do.AppendText(nil)), "got no response", "send it while its client is up, and wait for it")
+				request := string(s.of.Do.AppendText(nil))
+				r.review.warn(RequestFailed, s.of.Line, request, "got no response", "send it while its client is up, and wait for it")
 			}
 		}
 	}

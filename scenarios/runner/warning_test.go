@@ -127,7 +127,9 @@ func TestVacuousExpectations(t *testing.T) {
 	for category, sides := range map[string]string{"lost": "BA", "after": "BA", "cut-by-stop": "AB", "duplicates": "AB",
 		"turned-round": "AB", "trimmed": "AB", "copied-again": "AB", "followed": "AB"} { // the wrong cluster, then the right one
 		const steps = "produce tx A/t-0 1; commit tx; until hw B/t-0=5; FAILOVER; !expect "
-		cases[CannotFail] = append(cases[CannotFail], [2]string{steps + category + " " + sides[:1] + "/t-0=0", steps + category + " " + sides[1:] + "/t-0=0"})
+		onWrongCluster := steps + category + " " + sides[:1] + "/t-0=0"
+		onRightCluster := steps + category + " " + sides[1:] + "/t-0=0"
+		cases[CannotFail] = append(cases[CannotFail], [2]string{onWrongCluster, onRightCluster})
 	}
 	wantWarnings(t, cases)
 }

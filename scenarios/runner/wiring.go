@@ -253,7 +253,8 @@ func (w *wiring) bootNodes() {
 		}
 	}
 	for c := range w.Scenario.Clusters {
-		w.boots = append(w.boots, client.NewAdmin(client.AdminSpec{Cluster: id.Cluster(c), Bootstrap: clusters[c].Bootstrap, Settings: &w.Settings}))
+		spec := client.AdminSpec{Cluster: id.Cluster(c), Bootstrap: clusters[c].Bootstrap, Settings: &w.Settings}
+		w.boots = append(w.boots, client.NewAdmin(spec))
 	}
 }
 
@@ -340,11 +341,25 @@ func (w *wiring) topology() checkers.Topology {
 	producer, _ := w.config.MirroredProducer(0)
 	byEpoch, byOffset := w.config.MarkerParts()
 	_, lowers := w.config.LowersOffsets()
-	return checkers.Topology{Cluster: w.Cluster, Names: &w.Names, RewritesEpochs: epoch != 1, RewritesProducers: producer != 0,
-		ResetClosesTransactions: w.config.ResetClearsTransactions(), PositionEpoch: byEpoch, PositionOffset: byOffset,
-		DropsEarlyPauses: w.config.OnEarlyPause() == protocol.EarlyPauseDropped, StopsDeleted: w.config.OnSourceDeleted() == protocol.DeletedStops,
-		RefusesFailed: w.config.ChecksActual() && !w.config.StopAccepted(false, false), ChecksReverse: w.config.ChecksReverse(), MetadataRefresh: w.Settings.MetadataRefresh, Sync: w.syncLists(),
-		LowersOffsets: lowers, PromptRetries: w.promptRetries(), MetadataRetry: w.Settings.BrokerHeartbeat, HandsOverStopped: w.config.OnRepeat() == protocol.RepeatInvalidState}
+	return checkers.Topology{
+		Cluster:                 w.Cluster,
+		Names:                   &w.Names,
+		RewritesEpochs:          epoch != 1,
+		RewritesProducers:       producer != 0,
+		ResetClosesTransactions: w.config.ResetClearsTransactions(),
+		PositionEpoch:           byEpoch,
+		PositionOffset:          byOffset,
+		DropsEarlyPauses:        w.config.OnEarlyPause() == protocol.EarlyPauseDropped,
+		StopsDeleted:            w.config.OnSourceDeleted() == protocol.DeletedStops,
+		RefusesFailed:           w.config.ChecksActual() && !w.config.StopAccepted(false, false),
+		ChecksReverse:           w.config.ChecksReverse(),
+		MetadataRefresh:         w.Settings.MetadataRefresh,
+		Sync:                    w.syncLists(),
+		LowersOffsets:           lowers,
+		PromptRetries:           w.promptRetries(),
+		MetadataRetry:           w.Settings.BrokerHeartbeat,
+		HandsOverStopped:        w.config.OnRepeat() == protocol.RepeatInvalidState,
+	}
 }
 
 // promptRetries returns the number of consecutive failures after which FAILED is still retried within about a minute.
