@@ -95,7 +95,8 @@ func withLeader(d *runner.Design, r *runner.Result) *Verdict {
 // needed returns the fixes in config without which the run would not have exactly the same failures.
 func (c *inquiry) needed(ctx context.Context, config protocol.Config) fix {
 	want := fmt.Sprint(c.run(ctx, config).Problems())
-	return reduce(difference(config, c.design.Config), func(f fix) bool { return fmt.Sprint(c.run(ctx, f.on(c.design.Config)).Problems()) == want })
+	sameFailures := func(f fix) bool { return fmt.Sprint(c.run(ctx, f.on(c.design.Config)).Problems()) == want }
+	return reduce(difference(config, c.design.Config), sameFailures)
 }
 
 // Exposed returns the findings that cause the violations of a conformance case under d, or nil if a violation has another cause.
@@ -255,7 +256,8 @@ func (c *inquiry) familiar(p runner.Problem) bool {
 // problems returns the failures of the run under d. An expectation that the user's protocol meets does not count, since it may
 // describe what a fix changes. All count if a step ended the user's run early.
 func (c *inquiry) problems(ctx context.Context, d *runner.Design) []runner.Problem {
-	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, func(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") })
+	ofStep := func(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
+	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, ofStep)
 	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool {
 		return p.Property == runner.Expectation && !cutShort && !c.shows(ctx, c.design.Config, p)
 	})

@@ -22,7 +22,13 @@ type confirmation struct {
 	excused   []string // work that is also left undone without a fix, or with all of them
 }
 
-func newConfirmation(ctx context.Context, s *format.Scenario, c protocol.Config, p runner.Problem, invariants []runner.Invariant) *confirmation {
+func newConfirmation(
+	ctx context.Context,
+	s *format.Scenario,
+	c protocol.Config,
+	p runner.Problem,
+	invariants []runner.Invariant,
+) *confirmation {
 	own := newTrial(s, runner.Options{Invariants: invariants, Strict: true})
 	k := &confirmation{config: c, problem: p, schedules: []*trial{own}}
 	k.excused = append(undone(own.run(ctx, c), p), undone(own.run(ctx, difference(hardened(), c).on(c)), p)...)

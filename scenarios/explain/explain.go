@@ -35,13 +35,15 @@ type Failure struct {
 	Fixes     []string      `json:"fixes"`              // the options that remove it, as NAME=TOKEN; empty if none do
 	New       string        `json:"new,omitempty"`      // why it is not a known failure of the revision
 	Schedules int           `json:"schedules"`          // on which the minimized scenario fails without the fixes and passes with them
-	Undone    []string      `json:"undone,omitempty"`   // work that the scenario no longer does with the fixes, which may only hide the failure
-	Steps     int           `json:"steps"`              // of the minimized scenario
-	Scenario  string        `json:"scenario"`           // the minimized scenario, which fails without any flags
+	// Undone is the work that the scenario no longer does with the fixes, which may only hide the failure.
+	Undone   []string `json:"undone,omitempty"`
+	Steps    int      `json:"steps"`    // of the minimized scenario
+	Scenario string   `json:"scenario"` // the minimized scenario, which fails without any flags
 
 	Original     string        `json:"original"`      // the violation in the run that Reproduce repeats
 	OriginalHarm property.Harm `json:"original_harm"` // of that violation
-	Reproduce    string        `json:"reproduce"`     // the options' Found command, with the fixes that uncover this failure; empty without one
+	// Reproduce is the options' Found command, with the fixes that uncover this failure. It is empty without one.
+	Reproduce string `json:"reproduce"`
 
 	cure   fix
 	after  fix // the fixes without which the run does not have this failure

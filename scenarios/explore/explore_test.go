@@ -294,7 +294,8 @@ func wander(t *testing.T, world *format.Scenario, o ExploreOptions, seed uint64,
 			s.down = s.down.With(id.Node(c.down))
 		}
 		if r.World.Turns() > 0 && !known[s.key()] {
-			return 0, fmt.Sprintf("seed %d: turn %d is nowhere in what was explored; deviations %v", seed, r.World.Turns(), r.World.Choices().Deviations())
+			return 0, fmt.Sprintf("seed %d: turn %d is nowhere in what was explored; deviations %v",
+				seed, r.World.Turns(), r.World.Choices().Deviations())
 		}
 		r.Elapse(s.NextOwn())
 	}
@@ -320,7 +321,11 @@ func TestExploreIsCut(t *testing.T) {
 func TestExploreRefuses(t *testing.T) {
 	for _, x := range []struct{ name, text, want string }{
 		{"schedule", oneStop + "choose net-drop 1 #0=1\n", "one-stop has its own schedule"},
-		{"pause", strings.Replace(oneStop, "stop t in m\n", "fault pause b0 for 1s\nstop t in m\n", 1), "one-stop:22: \"pause\": explore does not support paused"},
+		{
+			"pause",
+			strings.Replace(oneStop, "stop t in m\n", "fault pause b0 for 1s\nstop t in m\n", 1),
+			"one-stop:22: \"pause\": explore does not support paused",
+		},
 	} {
 		t.Run(x.name, func(t *testing.T) {
 			s, o := exploredUnder(t, x.text, ExploreOptions{})

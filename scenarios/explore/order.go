@@ -35,8 +35,13 @@ func (o *order) sees() bool { return o.on && !(o.CalmSilent() && o.More(id.None)
 // saw is told what the calm move led to. Where the run went on by itself, or violates something, all moves are made before.
 func (o *order) saw(after *state) {
 	s := o.state
-	o.on = o.on && !after.over && after.World.Now() == s.World.Now() && after.At.Next == s.At.Next &&
-		after.At.Phase == s.At.Phase && len(after.Due) == len(s.Due) && len(after.Result.Failures) == len(s.Result.Failures) && after.Suite().Fallen() == s.Suite().Fallen()
+	o.on = o.on && !after.over &&
+		after.World.Now() == s.World.Now() &&
+		after.At.Next == s.At.Next &&
+		after.At.Phase == s.At.Phase &&
+		len(after.Due) == len(s.Due) &&
+		len(after.Result.Failures) == len(s.Result.Failures) &&
+		after.Suite().Fallen() == s.Suite().Fallen()
 }
 
 // departs tells whether the ith enabled action may come behind the calm one.

@@ -15,34 +15,43 @@ import (
 
 // ExploreReport is an exploration as JSON, schema mirrorsim.explore/1. Fields may be added within a version, none removed.
 type ExploreReport struct {
-	Schema      string                `json:"schema"`               // mirrorsim.explore/1
-	Version     string                `json:"version"`              // of the program
-	Simulation  string                `json:"simulation"`           // the simulation version
-	Scenario    string                `json:"scenario"`             // its name
-	Protocol    runner.ReportProtocol `json:"protocol"`             // the design
-	Departures  int                   `json:"departures"`           // of one run from the calm schedule, at most
-	Crashes     int                   `json:"crashes"`              // of one run, at most
-	Controllers bool                  `json:"controllers"`          // they may crash too
-	From        int                   `json:"from"`                 // the first step of the window
-	To          int                   `json:"to"`                   // the last one
-	Verdict     string                `json:"verdict"`              // holds: complete, and nothing is violated; violated; else unknown
-	Complete    bool                  `json:"complete"`             // nothing but departures and crashes cut anything, and timer_lead if there is one
-	TimerLead   string                `json:"timer_lead,omitempty"` // the world's: how much earlier than what is next a timer may fire; without one, however much
-	Cut         string                `json:"cut,omitempty"`        // what else did: max-states or stopped
-	Stopped     bool                  `json:"stopped_early"`        // it was interrupted
-	States      int                   `json:"states"`               // different ones that were looked up: where nothing is left to decide, not behind each move
-	Transitions int                   `json:"transitions"`          // moves from one state to another, known ones included
-	LeftOut     int                   `json:"left_out"`             // moves that may as well come behind the calm one, and were not made before it
-	Depth       int                   `json:"depth"`                // moves of the longest run
-	Widest      int                   `json:"widest"`               // most states that waited to be expanded
-	Ends        int                   `json:"ends"`                 // states in which a run was over
-	Unfinished  int                   `json:"unfinished"`           // of them: a step did not complete, or an expectation was not met
-	Violations  []ExploreViolation    `json:"violations"`           // the shortest of each property, the shortest of all first
-	Seconds     float64               `json:"seconds"`              // of wall-clock time
-	PerSecond   int                   `json:"states_per_second"`    // on all cores
-	Jobs        int                   `json:"jobs"`                 // states that were expanded at the same time
-	Prices      ExplorePrices         `json:"prices"`               // of the parts of a move
-	Reproduce   string                `json:"reproduce"`            // the command that repeats the exploration
+	Schema      string                `json:"schema"`      // mirrorsim.explore/1
+	Version     string                `json:"version"`     // of the program
+	Simulation  string                `json:"simulation"`  // the simulation version
+	Scenario    string                `json:"scenario"`    // its name
+	Protocol    runner.ReportProtocol `json:"protocol"`    // the design
+	Departures  int                   `json:"departures"`  // of one run from the calm schedule, at most
+	Crashes     int                   `json:"crashes"`     // of one run, at most
+	Controllers bool                  `json:"controllers"` // they may crash too
+	From        int                   `json:"from"`        // the first step of the window
+	To          int                   `json:"to"`          // the last one
+	Verdict     string                `json:"verdict"`     // holds: complete, and nothing is violated; violated; else unknown
+
+	// Complete means that only the bounds on departures and crashes, and timer_lead if there is one, limited the search.
+	Complete bool `json:"complete"`
+	// TimerLead is the world's setting: how much earlier than the next event a timer may fire. Without one there is no limit.
+	TimerLead string `json:"timer_lead,omitempty"`
+	// Cut is what else limited the search: max-states or stopped.
+	Cut string `json:"cut,omitempty"`
+	// Stopped means that the search was interrupted.
+	Stopped bool `json:"stopped_early"`
+	// States counts the distinct states that were looked up. A lookup happens where nothing is left to decide, not after each move.
+	States int `json:"states"`
+	// Transitions counts the moves from one state to another, known ones included.
+	Transitions int `json:"transitions"`
+	// LeftOut counts the moves that may as well come after the default move, and were not made before it.
+	LeftOut int `json:"left_out"`
+
+	Depth      int                `json:"depth"`             // moves of the longest run
+	Widest     int                `json:"widest"`            // most states that waited to be expanded
+	Ends       int                `json:"ends"`              // states in which a run was over
+	Unfinished int                `json:"unfinished"`        // of them: a step did not complete, or an expectation was not met
+	Violations []ExploreViolation `json:"violations"`        // the shortest of each property, the shortest of all first
+	Seconds    float64            `json:"seconds"`           // of wall-clock time
+	PerSecond  int                `json:"states_per_second"` // on all cores
+	Jobs       int                `json:"jobs"`              // states that were expanded at the same time
+	Prices     ExplorePrices      `json:"prices"`            // of the parts of a move
+	Reproduce  string             `json:"reproduce"`         // the command that repeats the exploration
 
 	NeverFinished *runner.ReportFailure `json:"never_finished,omitempty"` // the step that no run got past; the verdict is then not holds
 }
@@ -120,8 +129,19 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 	for _, p := range r.Problems() {
 		if p.Property == f.property {
 			c.Story = x.story(&p, f)
-			return &ExploreViolation{Property: p.Property, Sentence: p.Sentence, Harm: p.Harm, Group: p.Group, Trail: p.Trail, Departures: f.departures,
-				Crashes: f.crashes, Moves: f.depth, Scenario: string(c.AppendText(nil)), Acts: tail.Rows(), Result: r}, nil
+			return &ExploreViolation{
+				Property:   p.Property,
+				Sentence:   p.Sentence,
+				Harm:       p.Harm,
+				Group:      p.Group,
+				Trail:      p.Trail,
+				Departures: f.departures,
+				Crashes:    f.crashes,
+				Moves:      f.depth,
+				Scenario:   string(c.AppendText(nil)),
+				Acts:       tail.Rows(),
+				Result:     r,
+			}, nil
 		}
 	}
 	return nil, &UnrepeatedError{f.property, "its scenario does not", x.options.Command, string(c.AppendText(nil))}

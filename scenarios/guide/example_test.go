@@ -11,7 +11,11 @@ import (
 )
 
 func ExampleGuide() {
-	r, err := guide.Guide(context.Background(), guide.GuideOptions{Count: 3, Level: faults.Light, Design: &runner.Design{Revision: "hardened"}})
+	r, err := guide.Guide(context.Background(), guide.GuideOptions{
+		Count:  3,
+		Level:  faults.Light,
+		Design: &runner.Design{Revision: "hardened"},
+	})
 	if err != nil {
 		log.Fatal(err)
 	}

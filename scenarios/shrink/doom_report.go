@@ -149,7 +149,8 @@ func (r *DoomReport) conclude() (list []string) {
 	case r.LastSafe != nil:
 		list = append(list, "Last safe: "+r.place(r.LastSafe)+".")
 	case r.Measured[0].Low*100 > safePercent:
-		list = append(list, fmt.Sprintf("No moment is safe: at the start, %s. The failure does not need this run's schedule.", r.figure(r.Measured[0])))
+		start := r.figure(r.Measured[0])
+		list = append(list, fmt.Sprintf("No moment is safe: at the start, %s. The failure does not need this run's schedule.", start))
 	default:
 		list = append(list, fmt.Sprintf("No moment is safe: at the start, %s.", r.figure(r.Measured[0])))
 	}
@@ -217,7 +218,8 @@ const barWidth = 20
 
 // WriteText writes the report for people: a strip of the moments that were measured, then what was found.
 func (r *DoomReport) WriteText(w io.Writer) {
-	fmt.Fprintf(w, "%s\n%s\n", narrate.Folded("", runner.Problem{Property: r.Property, Harm: r.Harm, Sentence: r.Sentence}.String()), narrate.Folded("", r.keeps()))
+	problem := runner.Problem{Property: r.Property, Harm: r.Harm, Sentence: r.Sentence}
+	fmt.Fprintf(w, "%s\n%s\n", narrate.Folded("", problem.String()), narrate.Folded("", r.keeps()))
 	fmt.Fprintf(w, "  %7s  %9s  %-7s  %-*s  %s\n", "turn", "time", "fail", barWidth, fmt.Sprintf("of %d", r.Each),
 		"last event")
 	marks := map[*DoomMoment]string{r.FirstDoomed: "(first doomed) ", r.LastSafe: "(last safe) "}

@@ -62,7 +62,8 @@ func TestDoomIsWhereItMustBe(t *testing.T) {
 		{"the choice of the file", "../corpus/leader-cut-kept.scn",
 			[]string{"leader-cut=keep", "append-wait=none", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"},
 			// Some random schedules fail as well, so the last safe moment is long before the choice.
-			DoomOptions{Property: "log-matching", Runs: 10}, "step 3, at 50004ms stop t in B/n", "handles FetchResponse from a0", "net-drop a1>a0=1", false},
+			DoomOptions{Property: "log-matching", Runs: 10},
+			"step 3, at 50004ms stop t in B/n", "handles FetchResponse from a0", "net-drop a1>a0=1", false},
 		{"the crash at a point", "../findings/position-below-the-next-leaders-log.scn",
 			[]string{"marker=epoch-and-offset", "position-end=hw", "append-wait=none"},
 			DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},
@@ -190,9 +191,11 @@ func TestDoomSearch(t *testing.T) {
 	}{
 		{"one step", 1000, func(at int) int { return step(at, 613, 0, 1000) }, 612, 613, false, "Last safe: after turn 612"},
 		{"two steps", 1000, func(at int) int { return step(at, 300, 0, step(at, 811, 500, 1000)) }, 299, 811, false, "First doomed: after turn 811"},
-		{"never doomed", 500, func(at int) int { return step(at, 200, 0, 600) }, 199, -1, false, "The failure was never inevitable: just before it, "},
+		{"never doomed", 500, func(at int) int { return step(at, 200, 0, 600) }, 199, -1, false,
+			"The failure was never inevitable: just before it, "},
 		{"safe to the end", 500, func(int) int { return 10 }, 499, -1, false, "Last safe: after turn 499"},
-		{"never safe", 400, func(at int) int { return step(at, 100, 400, 1000) }, -1, 100, false, "No moment is safe: at the start, 16 of 40 forks fail"},
+		{"never safe", 400, func(at int) int { return step(at, 100, 400, 1000) }, -1, 100, false,
+			"No moment is safe: at the start, 16 of 40 forks fail"},
 		{"doomed from the start", 400, func(int) int { return 1000 }, -1, 0, false, "Doomed from the start."},
 		{"danger, an escape, and doom", 800, func(at int) int {
 			if at >= 90 && at < 310 {

@@ -309,5 +309,7 @@ func headline(p runner.Problem) runner.Problem {
 
 // String is the size in words.
 func (s Size) String() string {
-	return fmt.Sprintf("%s and %s", checkers.Several(s.Steps, "step", "steps"), checkers.Several(s.Deviations, "perturbation", "perturbations"))
+	steps := checkers.Several(s.Steps, "step", "steps")
+	perturbations := checkers.Several(s.Deviations, "perturbation", "perturbations")
+	return fmt.Sprintf("%s and %s", steps, perturbations)
 }

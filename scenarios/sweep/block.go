@@ -123,7 +123,12 @@ func (o *SweepOptions) runSeed(ctx context.Context, seed uint64) (x *swept, err 
 }
 
 // run runs a seed, and repeats it if it is in the sample. The minimizer repeats the failures that it works on.
-func (o *SweepOptions) run(ctx context.Context, seed uint64, s *format.Scenario, run runner.Options) (*runner.Result, *runner.Difference, error) {
+func (o *SweepOptions) run(
+	ctx context.Context,
+	seed uint64,
+	s *format.Scenario,
+	run runner.Options,
+) (*runner.Result, *runner.Difference, error) {
 	t := &runner.Twice{Ctx: ctx, Always: true}
 	if o.choices != nil {
 		t.Choices = func(second bool, c choice.Chooser) choice.Chooser { return o.choices(seed, second, c) }

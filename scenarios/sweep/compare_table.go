@@ -241,7 +241,8 @@ func (r *DesignComparison) Text() string {
 	r.writeTable(&b, true)
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			fmt.Fprintf(&b, "\n%s violates %s in %s, first with seed %d (%v):\n", c.Name, x.ID, checkers.Several(x.Violated, "run", "runs"), *x.Seed, x.Harm)
+			runs := checkers.Several(x.Violated, "run", "runs")
+			fmt.Fprintf(&b, "\n%s violates %s in %s, first with seed %d (%v):\n", c.Name, x.ID, runs, *x.Seed, x.Harm)
 			narrate.WriteFolded(&b, "  ", x.Sentence)
 			fmt.Fprintf(&b, "  %s\n", x.Reproduce)
 		}
@@ -280,8 +281,9 @@ func (r *DesignComparison) Markdown() string {
 	b.WriteString("\n" + r.legend() + "\n")
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			fmt.Fprintf(&b, "- %s violates `%s` in %s, first with seed %d (%v): %s  \n  `%s`\n", c.Name, x.ID, checkers.Several(x.Violated, "run", "runs"),
-				*x.Seed, x.Harm, x.Sentence, x.Reproduce)
+			runs := checkers.Several(x.Violated, "run", "runs")
+			fmt.Fprintf(&b, "- %s violates `%s` in %s, first with seed %d (%v): %s  \n  `%s`\n",
+				c.Name, x.ID, runs, *x.Seed, x.Harm, x.Sentence, x.Reproduce)
 		}
 	}
 	return b.String()

@@ -38,7 +38,10 @@ func TestHarmAndBlindChecks(t *testing.T) {
 	if first := regexp.MustCompile(`VIOLATED \S+ \((?:then )?(.*?)\)`).FindStringSubmatch(text)[1]; first != worst.String() {
 		t.Errorf("the first group has %q, want %q", first, worst)
 	}
-	for _, want := range []string{fmt.Sprintf("\nviolated: %v; 24 runs", worst), fmt.Sprintf("damaged partitions: %.2f%% of all", *r.BlindPercent)} {
+	for _, want := range []string{
+		fmt.Sprintf("\nviolated: %v; 24 runs", worst),
+		fmt.Sprintf("damaged partitions: %.2f%% of all", *r.BlindPercent),
+	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing from:\n%s", want, text)
 		}

@@ -36,7 +36,9 @@ func TestAHarmfulOptionIsNewAlthoughAFixCuresIt(t *testing.T) {
 	testenv.Long(t)
 	o := alignedSweep(2, runner.Set{Name: "epoch-source", Token: "leader"})
 	r := sweepOf(t, o)
-	if r.ExitStatus() != 1 || !strings.Contains(r.Failures[0].New, "epoch-source=leader") || !strings.Contains(r.Text(false), "NEW: VIOLATED") {
+	if r.ExitStatus() != 1 ||
+		!strings.Contains(r.Failures[0].New, "epoch-source=leader") ||
+		!strings.Contains(r.Text(false), "NEW: VIOLATED") {
 		t.Error(r.Text(false))
 	}
 }

@@ -75,11 +75,13 @@ func TestMergeNamesBadShards(t *testing.T) {
 		"c has --seed-start 1,":                                    func(r *SweepReport) { r.SeedStart = 1 },
 		"c has --count 4,":                                         func(r *SweepReport) { r.Count = 4 },
 		"c has --shrink-runs 5,":                                   func(r *SweepReport) { r.ShrinkRuns = 5 },
-		"c has --protocol aligned,":                                func(r *SweepReport) { r.Protocols = []runner.ReportProtocol{{Revision: "aligned"}} },
-		"c has simulation version x,":                              func(r *SweepReport) { r.Simulation = "x" },
-		"c:1: not a complete":                                      func(r *SweepReport) { r.Schema = "mirrorsim.run/1" },
-		"c:1: the report is damaged":                               func(r *SweepReport) { r.Failures = []*SweepFailure{nil} },
-		"contradict each other":                                    func(r *SweepReport) { r.Holds++ },
+		"c has --protocol aligned,": func(r *SweepReport) {
+			r.Protocols = []runner.ReportProtocol{{Revision: "aligned"}}
+		},
+		"c has simulation version x,": func(r *SweepReport) { r.Simulation = "x" },
+		"c:1: not a complete":         func(r *SweepReport) { r.Schema = "mirrorsim.run/1" },
+		"c:1: the report is damaged":  func(r *SweepReport) { r.Failures = []*SweepFailure{nil} },
+		"contradict each other":       func(r *SweepReport) { r.Holds++ },
 	} {
 		r := *last
 		change(&r)

@@ -41,18 +41,20 @@ type SweepReport struct {
 	Events       uint64                  `json:"events"`           // entries of the histories of all runs
 	WallSeconds  float64                 `json:"wall_seconds"`     // that the sweep took; the one field that differs between two equal sweeps
 
-	Simulation      string         `json:"simulation,omitempty"`       // the simulation version; only results of one version are summed
-	Shard           Shard          `json:"shard,omitzero"`             // with --shard: the share of the seeds that this report covers
-	DurationSeconds float64        `json:"duration_seconds,omitempty"` // the time limit
-	ShrinkRuns      int            `json:"shrink_runs,omitempty"`      // the minimizer's run budget per group
-	Doom            bool           `json:"doom,omitempty"`             // --doom was given
-	FaultsEnd       bool           `json:"faults_end,omitempty"`       // --faults-end was given
-	AllowKnown      bool           `json:"allow_known,omitempty"`      // --allow-known was given: violated and failures cover only new failures
-	Known           int            `json:"known,omitempty"`            // with it: runs that failed only by published findings
-	Findings        []SweepFinding `json:"findings,omitempty"`         // with it: those findings, by harm and then by frequency
-	BlindPercent    *float64       `json:"blind_percent,omitempty"`    // the properties' blind checks, of all checks; absent in older reports
-	Hang            string         `json:"hang,omitempty"`             // how a leader under test first failed to answer, and in which run
-	Earlier         []*SweepReport `json:"earlier,omitempty"`          // results of other simulation versions in the resume file, not counted in this report
+	Simulation      string  `json:"simulation,omitempty"`       // the simulation version; only results of one version are summed
+	Shard           Shard   `json:"shard,omitzero"`             // with --shard: the share of the seeds that this report covers
+	DurationSeconds float64 `json:"duration_seconds,omitempty"` // the time limit
+	ShrinkRuns      int     `json:"shrink_runs,omitempty"`      // the minimizer's run budget per group
+	Doom            bool    `json:"doom,omitempty"`             // --doom was given
+	FaultsEnd       bool    `json:"faults_end,omitempty"`       // --faults-end was given
+	// AllowKnown means that --allow-known was given. Violated and Failures then cover only new failures.
+	AllowKnown   bool           `json:"allow_known,omitempty"`
+	Known        int            `json:"known,omitempty"`         // with it: runs that failed only by published findings
+	Findings     []SweepFinding `json:"findings,omitempty"`      // with it: those findings, by harm and then by frequency
+	BlindPercent *float64       `json:"blind_percent,omitempty"` // the properties' blind checks, of all checks; absent in older reports
+	Hang         string         `json:"hang,omitempty"`          // how a leader under test first failed to answer, and in which run
+	// Earlier holds the results of other simulation versions in the resume file. This report does not count them.
+	Earlier []*SweepReport `json:"earlier,omitempty"`
 
 	HasPages bool `json:"-"` // set by a caller that writes Pages, so that Text does not suggest them
 
@@ -86,8 +88,9 @@ type SweepCoverage struct {
 
 // SweepFailure is a group of failures.
 type SweepFailure struct {
-	Property   string         `json:"property"`              // that is violated
-	Group      string         `json:"group"`                 // a hash of the property and the failed check: failures of one group are likely to have one reason
+	Property string `json:"property"` // that is violated
+	// Group is a hash of the property and the failed check. Failures of one group are likely to have one reason.
+	Group      string         `json:"group"`
 	Trail      []string       `json:"trail"`                 // the last points of the protocol before it
 	Runs       int            `json:"runs"`                  // that belong to it
 	Arms       map[string]int `json:"arms,omitempty"`        // of the runs, those of each strategy
@@ -215,7 +218,13 @@ func (r *SweepReport) add(x *swept) {
 
 // ofRun returns the verdict of one run as a summand.
 func ofRun(v *checkers.Verdict) SweepProperty {
-	p := SweepProperty{ID: v.Property, Verdict: narrate.Status(v.Status), Occasions: v.Occasions, Blind: v.Blind, Exercised: int(min(v.Occasions, 1))}
+	p := SweepProperty{
+		ID:        v.Property,
+		Verdict:   narrate.Status(v.Status),
+		Occasions: v.Occasions,
+		Blind:     v.Blind,
+		Exercised: int(min(v.Occasions, 1)),
+	}
 	switch v.Status {
 	case checkers.Violated:
 		p.Violations = v.Count
@@ -245,7 +254,8 @@ func (r *SweepReport) group(x *swept) {
 
 // reproduce returns the command that shows a seed's violation of a property, or "" if that takes values in Go.
 func (r *SweepReport) reproduce(d *runner.Design, seed uint64, property string) string {
-	if d.Config.Rules != nil || unnamedLeader(d) || slices.ContainsFunc(r.invariants, func(x runner.Invariant) bool { return x.Name == property }) {
+	ofInvariant := slices.ContainsFunc(r.invariants, func(x runner.Invariant) bool { return x.Name == property })
+	if d.Config.Rules != nil || unnamedLeader(d) || ofInvariant {
 		return ""
 	}
 	return ReproduceSeed(d, seed, r.level)

@@ -79,11 +79,12 @@ func TestSweepDoesNotDependOnJobs(t *testing.T) {
 func TestSweepStops(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	r, err := Sweep(ctx, SweepOptions{Count: 1 << 30, Level: faults.Light, Designs: []*runner.Design{designOf(t)}, Each: func(seed uint64, _ *runner.Result) {
+	stopAtSeed5 := func(seed uint64, _ *runner.Result) {
 		if seed == 5 {
 			cancel()
 		}
-	}})
+	}
+	r, err := Sweep(ctx, SweepOptions{Count: 1 << 30, Level: faults.Light, Designs: []*runner.Design{designOf(t)}, Each: stopAtSeed5})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -183,7 +184,8 @@ func TestSweepTellsAPanic(t *testing.T) {
 	if !errors.As(err, &p) {
 		t.Fatalf("%v", err)
 	}
-	for _, want := range []string{"planted", fmt.Sprint("mirrorsim run --seed ", planted, " --faults swarm --protocol first"), "sweep_test.go"} {
+	command := fmt.Sprint("mirrorsim run --seed ", planted, " --faults swarm --protocol first")
+	for _, want := range []string{"planted", command, "sweep_test.go"} {
 		if !strings.Contains(p.Error(), want) {
 			t.Errorf("it lacks %q: %v", want, p)
 		}

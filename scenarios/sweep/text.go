@@ -164,7 +164,8 @@ func (r *SweepReport) blindChecks() string {
 	if r.BlindPercent != nil {
 		list[0] = fmt.Sprintf("%.2f%% of all", *r.BlindPercent)
 	}
-	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return cmp.Compare(b.blindPercent(), a.blindPercent()) }) {
+	blindestFirst := func(a, b SweepProperty) int { return cmp.Compare(b.blindPercent(), a.blindPercent()) }
+	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), blindestFirst) {
 		if p.Blind > 0 && len(list) <= shownRarest {
 			list = append(list, fmt.Sprintf("%.1f%% of %s", p.blindPercent(), p.ID))
 		}
@@ -213,7 +214,8 @@ func (r *SweepReport) hiddenGroups(list []*SweepFailure) string {
 			unminimized++
 		}
 	}
-	text := fmt.Sprintf("Not shown: %s with %s", checkers.Several(len(list), "more group", "more groups"), checkers.Several(runs, "run", "runs"))
+	groups := checkers.Several(len(list), "more group", "more groups")
+	text := fmt.Sprintf("Not shown: %s with %s", groups, checkers.Several(runs, "run", "runs"))
 	if unminimized > 0 {
 		text += fmt.Sprintf(" (%d not minimized)", unminimized)
 	}

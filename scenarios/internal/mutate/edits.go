@@ -48,7 +48,9 @@ func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Lev
 		case *format.Until:
 			a.OrGoOn = true
 		case *format.Live:
-			a.Within, a.ReadBack = max(a.Within, format.DefaultLive), true // the read-back also keeps up the brokers that an edit has made necessary for min.insync.replicas
+			a.Within = max(a.Within, format.DefaultLive)
+			// The read-back also keeps up the brokers that an edit has made necessary for min.insync.replicas.
+			a.ReadBack = true
 		}
 	}
 	for i, step := range e.steps {
