@@ -9,13 +9,14 @@ import (
 
 // HistoryReport is a checked history as JSON, schema mirrorsim.check/1. Fields may be added within a version, none removed.
 type HistoryReport struct {
-	Schema       string                  `json:"schema"`         // mirrorsim.check/1
-	Version      string                  `json:"version"`        // of the program
-	File         string                  `json:"file"`           // that was checked
-	About        string                  `json:"about"`          // what its header says of it
-	Verdict      string                  `json:"verdict"`        // holds, violated or unknown
-	Complete     bool                    `json:"complete"`       // whether the file has the line that ends a history
-	SecondPhase  bool                    `json:"second_phase"`   // whether it has the line of the second phase; without it no liveness property is judged
+	Schema   string `json:"schema"`   // mirrorsim.check/1
+	Version  string `json:"version"`  // of the program
+	File     string `json:"file"`     // that was checked
+	About    string `json:"about"`    // what its header says of it
+	Verdict  string `json:"verdict"`  // holds, violated or unknown
+	Complete bool   `json:"complete"` // whether the file has the line that ends a history
+	// SecondPhase is whether the file has the line of the liveness phase. Without it no liveness property is judged.
+	SecondPhase  bool                    `json:"second_phase"`
 	Properties   []runner.ReportProperty `json:"properties"`     // the verdict on each
 	Violations   []HistoryViolation      `json:"violations"`     // in their order, of all properties
 	NotPromised  []runner.ReportExcuse   `json:"not_promised"`   // properties of which the history was beyond the budget
@@ -56,7 +57,12 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped, Strict: r.Strict, Warnings: r.warnings(),
 		LossReport: runner.ReportRecords(r.Ledger)}
 	for _, v := range r.Table() {
-		rep.Properties = append(rep.Properties, runner.ReportProperty{ID: v.Property, Verdict: narrate.Status(v.Status), Occasions: v.Occasions, Violations: v.Count})
+		rep.Properties = append(rep.Properties, runner.ReportProperty{
+			ID:         v.Property,
+			Verdict:    narrate.Status(v.Status),
+			Occasions:  v.Occasions,
+			Violations: v.Count,
+		})
 		for _, x := range v.Violations {
 			var lines [2]uint64
 			if x.Events != lines {

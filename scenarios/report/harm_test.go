@@ -107,11 +107,17 @@ func TestExpiredTombstone(t *testing.T) {
 		"written again":    {[]string{logs, again + "until hw B/users-0=5\n"}, false},
 		"written on B":     {[]string{"mirror m ", "client q producer on B\nmirror m ", "live ", "produce q B/users-0 1 key=1\nlive "}, false},
 		"not mirrored yet": {[]string{compact, "", resume, "", logs, ""}, false},
-		"superseded":       {[]string{compact, again + "produce p A/users-0 1 key=4\ncompact A/users-0\n", resume, "resume users in m\nuntil hw B/users-0=6\n", logs, ""}, false},
+		"superseded": {[]string{
+			compact, again + "produce p A/users-0 1 key=4\ncompact A/users-0\n",
+			resume, "resume users in m\nuntil hw B/users-0=6\n",
+			logs, "",
+		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, text, _ := summarize(t, "testdata/harm/expired-tombstone.scn", c.edits...)
-			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.TombstoneExpired && w.Text == "B/users-0 key=1" })
+			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool {
+				return w.Kind == runner.TombstoneExpired && w.Text == "B/users-0 key=1"
+			})
 			listed := strings.Contains(text, "Kept because the tombstone expired before it was mirrored: 1 record (1 acknowledged) in B/users-0 0@0")
 			if r.Violated() || warned != c.kept || listed != c.kept || (r.ExitStatus() == 4) != c.kept {
 				t.Errorf("exit status %d, warnings %v: %s", r.ExitStatus(), r.Warnings, text)

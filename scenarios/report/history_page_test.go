@@ -26,7 +26,9 @@ func TestExampleOfThePage(t *testing.T) {
 			t.Errorf("answered %s: %s, %+v", c.answer, r.Verdict(), r.Verdicts)
 		}
 		for _, v := range r.Verdicts {
-			if v.Property == checkers.AckOffset.String() && v.Status.String() != c.want || v.Property == checkers.Durability.String() && v.Occasions == 0 {
+			wrongAckVerdict := v.Property == checkers.AckOffset.String() && v.Status.String() != c.want
+			durabilityUnchecked := v.Property == checkers.Durability.String() && v.Occasions == 0
+			if wrongAckVerdict || durabilityUnchecked {
 				t.Errorf("answered %s: %+v", c.answer, v)
 			}
 		}

@@ -164,7 +164,8 @@ func (s *screen) writeViolations() {
 }
 
 func (s *screen) writeViolation(v checkers.Verdict, explain bool) {
-	for _, x := range slices.SortedStableFunc(slices.Values(v.Violations), func(a, b checkers.Violation) int { return cmp.Compare(b.Harm, a.Harm) }) {
+	worstFirst := func(a, b checkers.Violation) int { return cmp.Compare(b.Harm, a.Harm) }
+	for _, x := range slices.SortedStableFunc(slices.Values(v.Violations), worstFirst) {
 		s.say(fmt.Sprintf("VIOLATED %s (%v): %s", v.Property, x.Harm, x.Sentence))
 		if i := slices.Index(v.Violations, x); v.Property == checkers.Crossed.String() && i < len(s.pictures) {
 			s.lines = append(s.lines, "  Diagram: "+s.pictures[i])
@@ -219,7 +220,8 @@ func (s *screen) writeScene(x *scene.Scene) {
 func (s *screen) writeTables() {
 	s.blank()
 	for _, v := range s.verdicts {
-		s.lines = append(s.lines, fmt.Sprintf("  %-22s %-14s %7d %s", v.Property, v.Status, v.Occasions, checkers.Noun(v.Occasions, "check", "checks")))
+		noun := checkers.Noun(v.Occasions, "check", "checks")
+		s.lines = append(s.lines, fmt.Sprintf("  %-22s %-14s %7d %s", v.Property, v.Status, v.Occasions, noun))
 		if v.Status == checkers.NotPromised {
 			s.say("    outside the fault model: " + v.Why)
 		}

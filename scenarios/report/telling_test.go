@@ -88,7 +88,11 @@ func TestStoryShowsAChange(t *testing.T) {
 	as := storyOf(t, string(f.Source), f.Path)
 	const sets = "set marker=none\nset lookup-missing=minus-one\n"
 	wrong := storyOf(t, strings.Replace(string(f.Source), "scenario F4\n", "scenario F4\n"+sets, 1), f.Path)
-	for _, want := range []string{"a0      t-0 truncates from offset 5 to 3 (diverging epoch)", "| A/t-0  0-2@0 3:reset@1 4@1  leader", "discarded: 2"} {
+	for _, want := range []string{
+		"a0      t-0 truncates from offset 5 to 3 (diverging epoch)",
+		"| A/t-0  0-2@0 3:reset@1 4@1  leader",
+		"discarded: 2",
+	} {
 		if !strings.Contains(as, want) || strings.Contains(wrong, want) {
 			t.Errorf("%q stands in the one: %v, in the other: %v", want, strings.Contains(as, want), strings.Contains(wrong, want))
 		}

@@ -130,7 +130,12 @@ func (p *printer) value(v reflect.Value) string {
 	case record.Group:
 		return x.Name
 	case record.CommitOrigin:
-		return [...]string{record.CommitMember: "member", record.CommitMirror: "mirror", record.CommitAdmin: "admin", record.CommitLower: "leader"}[x]
+		return [...]string{
+			record.CommitMember: "member",
+			record.CommitMirror: "mirror",
+			record.CommitAdmin:  "admin",
+			record.CommitLower:  "leader",
+		}[x]
 	case record.MirrorState:
 		return when(x.Partition.Topic != 0, when(x.Kind == record.LastMirroredEpochs, "LME")+"{"+p.fields(v)+"}")
 	case []*record.Batch:

@@ -129,13 +129,17 @@ wait 3s
 
 func TestState(t *testing.T) {
 	var text string
-	probed(t, parse(t, "produce x A/t-0 2\nstart t in B/m\nuntil hw B/t-0=2\nfault crash a1\nproduce p A/t-0 1\n"), runner.Options{}, func(p *Probe) {
+	const steps = "produce x A/t-0 2\nstart t in B/m\nuntil hw B/t-0=2\nfault crash a1\nproduce p A/t-0 1\n"
+	probed(t, parse(t, steps), runner.Options{}, func(p *Probe) {
 		if s := p.State(); text == "" && strings.Contains(s.String(), "0-2@0") {
 			text = s.String()
 		}
 	})
 	for _, want := range []string{
-		"A/t-0: leader a0 in epoch 0, ISR [a0 a1]\n  configs: min.insync.replicas=1\n  a0 leader in epoch 0, ISR [a0 a1]\n    log           0-2@0 (start 0, end 3, HW 2, LSO 0)\n",
+		"A/t-0: leader a0 in epoch 0, ISR [a0 a1]\n" +
+			"  configs: min.insync.replicas=1\n" +
+			"  a0 leader in epoch 0, ISR [a0 a1]\n" +
+			"    log           0-2@0 (start 0, end 3, HW 2, LSO 0)\n",
 		"    epoch cache   0 from 0\n", "sequence 1 at offset 1", " from offset 0\n", "  a1 down\n    log           0-1@0 ", "a1 crashes",
 		"mirror m from A: desired mirroring, stored MIRRORING, LME not stored, coordinator b0", "    waits         ",
 	} {

@@ -45,9 +45,15 @@ func (p *Probe) ruleCalled(name string, log protocol.LogView, result, standard i
 				continue
 			}
 			partition, files := p.run.Names.Partition(r.ID()), p.run.World.Disk(n).Find(r.ID())
-			p.emit(&Row{Kind: Rule, Node: p.run.Names.Node(n), Role: narrate.ReplicaRole(p.run.Ledger(), n, r.ID()), About: []Subject{SubjectOf(&p.run.Names, r.ID())},
-				Text: fmt.Sprintf("%s rule %s returns %d, the default is %d; input: %s, log %s (start %d, end %d, HW %d), epoch cache %s",
-					partition, name, result, standard, input, LogText(files.Batches), log.Start(), log.End(), log.HighWatermark(), epochsText(files.Epochs))})
+			logText := fmt.Sprintf("%s (start %d, end %d, HW %d)", LogText(files.Batches), log.Start(), log.End(), log.HighWatermark())
+			p.emit(&Row{
+				Kind:  Rule,
+				Node:  p.run.Names.Node(n),
+				Role:  narrate.ReplicaRole(p.run.Ledger(), n, r.ID()),
+				About: []Subject{SubjectOf(&p.run.Names, r.ID())},
+				Text: fmt.Sprintf("%s rule %s returns %d, the default is %d; input: %s, log %s, epoch cache %s",
+					partition, name, result, standard, input, logText, epochsText(files.Epochs)),
+			})
 		}
 	}
 }

@@ -13,7 +13,8 @@ func (s *State) String() string {
 	for _, p := range s.Partitions {
 		fmt.Fprintf(&b, "\n%s/%s: leader %s in epoch %d, ISR %v\n", p.Cluster, p.Partition, p.Leader, p.LeaderEpoch, p.ISR)
 		if m := p.Mirror; m != nil {
-			fmt.Fprintf(&b, "  mirror %s from %s: desired %s, stored %s, LME %s, coordinator %s\n", m.Name, m.Source, m.Desired, m.Stored, m.LME, m.Coordinator)
+			fmt.Fprintf(&b, "  mirror %s from %s: desired %s, stored %s, LME %s, coordinator %s\n",
+				m.Name, m.Source, m.Desired, m.Stored, m.LME, m.Coordinator)
 		}
 		writeList(&b, "  configs: ", p.Configs...)
 		writeList(&b, "  committed offsets: ", p.Groups...)

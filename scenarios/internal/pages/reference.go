@@ -32,7 +32,8 @@ func Reference() (string, error) {
 		}
 		b.WriteByte('\n')
 	}
-	fmt.Fprintf(&b, "### Topic configs\n\nThe model stores and syncs %s. Only the controller sets mirror.name.\n", strings.Join(record.ConfigNames(), ", "))
+	configs := strings.Join(record.ConfigNames(), ", ")
+	fmt.Fprintf(&b, "### Topic configs\n\nThe model stores and syncs %s. Only the controller sets mirror.name.\n", configs)
 	return b.String(), nil
 }
 

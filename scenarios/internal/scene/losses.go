@@ -46,7 +46,8 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 			where = fmt.Sprint(len(logs), " logs")
 		}
 		if total > 0 {
-			lines = append(lines, fmt.Sprintf("%s: %s (%d acknowledged) in %s", kind.label, checkers.Several(total, "record", "records"), acknowledged, where))
+			records := checkers.Several(total, "record", "records")
+			lines = append(lines, fmt.Sprintf("%s: %s (%d acknowledged) in %s", kind.label, records, acknowledged, where))
 		}
 	}
 	var aborted, hanging, duplicates int
