@@ -16,8 +16,8 @@ func helpTopics() []*cobra.Command {
 	return []*cobra.Command{{
 		Use:   "events",
 		Short: "The event kinds of a history file, and their fields",
-		Long: "The event kinds of a history file; see docs/file-formats.md. A field is explained where it first appears,\n" +
-			"and ? marks an optional one.\n\n" + plainTables(history.Tables()),
+		Long: "The event kinds of a history file; see docs/file-formats.md. ? marks a field that is omitted when it is none, 0 or false.\n" +
+			"In Go, each kind is a struct of mirrorsim/model/event/typed.\n\n" + plainTables(history.Tables()),
 	}, {
 		Use:   "language",
 		Short: "Fault kinds, failpoints, loss categories, failure reasons and topic configs",

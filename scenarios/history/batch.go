@@ -132,7 +132,8 @@ func batchError(err error) *refusal {
 
 // batchFields are the fields of a batch.
 var batchFields = []string{"base_offset", "last_offset", "leader_epoch", "crc", "producer_id", "producer_epoch", "base_sequence",
-	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups", "transaction_records", "group_records", "origin"}
+	"transactional", "control", "coordinator_epoch", "deltas", "records", "states", "transactions", "groups",
+	"transaction_records", "group_records", "origin"}
 
 // placed refuses a batch that can stand at no offset. Only the sparse batches of initial logs are wider than Kafka's.
 func placed(b *record.Batch) *refusal {

@@ -84,8 +84,7 @@ type field struct {
 
 // row is the format of a kind's lines. The table of rows is generated from the structs of package typed.
 type row struct {
-	goName string // of the kind and its struct
-	doc    string // the struct's doc comment, which starts with goName
+	doc    string // the struct's doc comment, which starts with its name
 	from   []Role // the roles that report it
 	fields []field
 }

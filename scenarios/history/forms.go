@@ -175,7 +175,10 @@ func comma(dst []byte, open byte) []byte {
 // each gives the values of a JSON list; it is false when raw is no list, or when a value is refused.
 func each(raw jsontext.Value, take func(jsontext.Value) bool) bool {
 	var list []jsontext.Value
-	return raw.Kind() == '[' && json.Unmarshal(raw, &list) == nil && !slices.ContainsFunc(list, func(x jsontext.Value) bool { return !take(x) })
+	if raw.Kind() != '[' || json.Unmarshal(raw, &list) != nil {
+		return false
+	}
+	return !slices.ContainsFunc(list, func(x jsontext.Value) bool { return !take(x) })
 }
 
 // digest is a hash of 64 bits.
@@ -300,7 +303,8 @@ func takePartition(raw jsontext.Value, n *names, mustExist bool) (int64, *refusa
 	case had == 0:
 		return 0, refuse("the partition's topic has not been created", "a topic-created before it")
 	case err != nil || int64(i) >= had:
-		return 0, refuse(fmt.Sprintf("the topic has had %s so far", checkers.Several(had, "partition", "partitions")), fmt.Sprintf("an index from 0 to %d", had-1))
+		message := fmt.Sprintf("the topic has had %s so far", checkers.Several(had, "partition", "partitions"))
+		return 0, refuse(message, fmt.Sprintf("an index from 0 to %d", had-1))
 	}
 	return int64(id.Partition{Topic: t, Index: uint16(i)}.Word()), nil
 }

@@ -197,7 +197,8 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	b.mirrors(h.Mirrors)
 	d := h.Design
 	if d == nil {
-		b.fail("design", "this header field is required; it determines which guarantees are checked", `"design":{"position_epoch":true,"position_offset":true} or similar`)
+		b.fail("design", "this header field is required; it determines which guarantees are checked",
+			`"design":{"position_epoch":true,"position_offset":true} or similar`)
 		return nil, nil, b.err
 	}
 	if d.MetadataRefreshUs < 0 || d.MetadataRefreshUs > maxTime {

@@ -12,25 +12,22 @@ import (
 // rows has the format of each kind's lines.
 var rows = [event.Kinds]row{
 	event.Started: {
-		goName: "Started",
-		doc:    "Started says that a node has booted.",
-		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
+		doc:  "Started says that a node has booted.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "incarnation", slot: slotSequence, form: number(0, 1<<31-1), means: "counts the node's starts, from 1"},
 		},
 	},
 	event.Crashed: {
-		goName: "Crashed",
-		doc:    "Crashed says that a node has gone down and lost its memory.",
-		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
+		doc:  "Crashed says that a node has gone down and lost its memory.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "cause", slot: slotCause, form: enumeration[event.CrashCause](), means: "how it went down"},
 		},
 	},
 	event.LinkSet: {
-		goName: "LinkSet",
-		doc:    "LinkSet says that the link from this node to another went up or down, or changed its delay.",
-		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
+		doc:  "LinkSet says that the link from this node to another went up or down, or changed its delay.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "to", slot: slotPeer, form: anyNode, means: "the node at the other end"},
 			{name: "up", slot: slotTo, form: flag, means: "messages get through"},
@@ -38,9 +35,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.NodeSet: {
-		goName: "NodeSet",
-		doc:    "NodeSet says that a fault of a running node has begun or ended.",
-		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
+		doc:  "NodeSet says that a fault of a running node has begun or ended.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "hindrance", slot: slotCause, form: enumeration[event.Hindrance](), means: "the fault"},
 			{name: "begins", slot: slotTo, form: flag, means: "false if the fault ends"},
@@ -49,9 +45,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Caught: {
-		goName: "Caught",
-		doc:    "Caught says that a fault has hit a message that this node sent.",
-		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
+		doc:  "Caught says that a fault has hit a message that this node sent.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "to", slot: slotPeer, form: anyNode, means: "the receiver"},
 			{name: "message", slot: slotTo, form: apiWords, means: "the request or response"},
@@ -60,9 +55,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Corrupted: {
-		goName: "Corrupted",
-		doc:    "Corrupted says that a bit of a batch was flipped on a broker's disk, or flipped back.",
-		from:   []Role{Broker},
+		doc:  "Corrupted says that a bit of a batch was flipped on a broker's disk, or flipped back.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "base_offset", slot: slotOffset, form: number(0, maxOffset), means: "the batch's first offset"},
@@ -70,23 +64,20 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PointReached: {
-		goName: "PointReached",
-		doc:    "PointReached says that a node has yielded at a failpoint.",
-		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
+		doc:  "PointReached says that a node has yielded at a failpoint.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "point", slot: slotTo, form: pointWords, means: "the failpoint"},
 		},
 	},
 	event.Asserted: {
-		goName: "Asserted",
 		doc:    "Asserted says that an assertion of the model has failed. The run ends.",
 		from:   []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{},
 	},
 	event.TopicCreated: {
-		goName: "TopicCreated",
-		doc:    "TopicCreated says that a topic was created. A PartitionChanged follows for each partition.",
-		from:   []Role{MetadataLog},
+		doc:  "TopicCreated says that a topic was created. A PartitionChanged follows for each partition.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "topic", slot: slotTopic, form: topic},
 			{name: "partitions", slot: slotSequence, form: number(1, 65535), means: "the partition count"},
@@ -95,9 +86,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PartitionChanged: {
-		goName: "PartitionChanged",
-		doc:    "PartitionChanged is a partition's registration after its creation, an election, an epoch bump or an ISR change.",
-		from:   []Role{MetadataLog},
+		doc:  "PartitionChanged is a partition's registration after its creation, an election, an epoch bump or an ISR change.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader", slot: slotPeer, form: broker, optional: true, none: int64(id.None), means: "none if the partition is offline"},
@@ -112,17 +102,15 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.TopicRemoved: {
-		goName: "TopicRemoved",
-		doc:    "TopicRemoved says that a topic was deleted.",
-		from:   []Role{MetadataLog},
+		doc:  "TopicRemoved says that a topic was deleted.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "topic", slot: slotTopic, form: topic},
 		},
 	},
 	event.TopicGrown: {
-		goName: "TopicGrown",
-		doc:    "TopicGrown says that a topic got more partitions. A PartitionChanged follows for each new one.",
-		from:   []Role{MetadataLog},
+		doc:  "TopicGrown says that a topic got more partitions. A PartitionChanged follows for each new one.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "topic", slot: slotTopic, form: topic},
 			{name: "partitions", slot: slotSequence, form: number(1, 65535), means: "the partition count"},
@@ -130,26 +118,23 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorCreated: {
-		goName: "MirrorCreated",
-		doc:    "MirrorCreated says that a mirror was created, or that its topic patterns changed.",
-		from:   []Role{MetadataLog},
+		doc:  "MirrorCreated says that a mirror was created, or that its topic patterns changed.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "mirror", slot: slotMirror, form: mirror},
 			{name: "source", slot: slotTo, form: cluster, means: "the cluster that it copies from"},
 		},
 	},
 	event.MirrorRemoved: {
-		goName: "MirrorRemoved",
-		doc:    "MirrorRemoved says that a mirror was deleted.",
-		from:   []Role{MetadataLog},
+		doc:  "MirrorRemoved says that a mirror was deleted.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "mirror", slot: slotMirror, form: mirror},
 		},
 	},
 	event.IntentChanged: {
-		goName: "IntentChanged",
-		doc:    "IntentChanged says that the desired mirror state of a topic was set. RecoverMirrorTopics sets the same state again.",
-		from:   []Role{MetadataLog},
+		doc:  "IntentChanged says that the desired mirror state of a topic was set. RecoverMirrorTopics sets the same state again.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "topic", slot: slotTopic, form: topic},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -159,9 +144,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.AclChanged: {
-		goName: "AclChanged",
-		doc:    "AclChanged says that an ACL binding was added or removed.",
-		from:   []Role{MetadataLog},
+		doc:  "AclChanged says that an ACL binding was added or removed.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "acl", slot: slotDigest, form: acl, means: "the binding"},
 			{name: "added", slot: slotTo, form: flag, means: "false if it was removed"},
@@ -169,9 +153,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ConfigChanged: {
-		goName: "ConfigChanged",
-		doc:    "ConfigChanged says that a dynamic config of a topic was set or deleted.",
-		from:   []Role{MetadataLog},
+		doc:  "ConfigChanged says that a dynamic config of a topic was set or deleted.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "topic", slot: slotTopic, form: topic},
 			{name: "config", slot: slotTo, form: configWords, means: "the config's name"},
@@ -180,9 +163,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.BrokerChanged: {
-		goName: "BrokerChanged",
-		doc:    "BrokerChanged says that a broker has registered, or was fenced or unfenced.",
-		from:   []Role{MetadataLog},
+		doc:  "BrokerChanged says that a broker has registered, or was fenced or unfenced.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "broker", slot: slotPeer, form: broker, means: "the broker concerned"},
 			{name: "incarnation", slot: slotSequence, form: number(0, 1<<31-1), means: "counts the node's starts, from 1"},
@@ -190,18 +172,16 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ControllerElected: {
-		goName: "ControllerElected",
-		doc:    "ControllerElected says that the cluster has a new active controller.",
-		from:   []Role{MetadataLog},
+		doc:  "ControllerElected says that the cluster has a new active controller.",
+		from: []Role{MetadataLog},
 		fields: []field{
 			{name: "controller", slot: slotPeer, form: controller, means: "the active controller"},
 			{name: "controller_epoch", slot: slotLeaderEpoch, form: number(0, 1<<31-1), means: "its epoch"},
 		},
 	},
 	event.Recovered: {
-		goName: "Recovered",
-		doc:    "Recovered says that a broker has loaded a replica's log from disk.",
-		from:   []Role{Broker},
+		doc:  "Recovered says that a broker has loaded a replica's log from disk.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "log_start", slot: slotOffset, form: number(0, maxOffset), means: "the log start offset"},
@@ -210,9 +190,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.BecameLeader: {
-		goName: "BecameLeader",
-		doc:    "BecameLeader says that a replica has started to lead.",
-		from:   []Role{Broker},
+		doc:  "BecameLeader says that a replica has started to lead.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(0, 1<<31-1), means: "the new leader epoch"},
@@ -221,9 +200,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.BecameFollower: {
-		goName: "BecameFollower",
-		doc:    "BecameFollower says that a replica has started to follow.",
-		from:   []Role{Broker},
+		doc:  "BecameFollower says that a replica has started to follow.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(0, 1<<31-1), means: "the new leader epoch"},
@@ -231,9 +209,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Appended: {
-		goName: "Appended",
-		doc:    "Appended says that a replica has appended a batch to its log.",
-		from:   []Role{Broker},
+		doc:  "Appended says that a replica has appended a batch to its log.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(-1, 1<<31-1), means: "the leader epoch that this replica is in"},
@@ -242,9 +219,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Truncated: {
-		goName: "Truncated",
-		doc:    "Truncated says that a replica's log was truncated. It lost records only if LogEnd is below LogEndBefore.",
-		from:   []Role{Broker},
+		doc:  "Truncated says that a replica's log was truncated. It lost records only if LogEnd is below LogEndBefore.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(-1, 1<<31-1), means: "the leader epoch that this replica is in"},
@@ -254,9 +230,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StartMoved: {
-		goName: "StartMoved",
-		doc:    "StartMoved says that a replica's log start offset has changed.",
-		from:   []Role{Broker},
+		doc:  "StartMoved says that a replica's log start offset has changed.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "log_start", slot: slotOffset, form: number(0, maxOffset), means: "the log start offset"},
@@ -264,9 +239,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Compacted: {
-		goName: "Compacted",
-		doc:    "Compacted says that the log cleaner has removed some or all records of a batch.",
-		from:   []Role{Broker},
+		doc:  "Compacted says that the log cleaner has removed some or all records of a batch.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "base_offset", slot: slotOffset, form: number(0, maxOffset), means: "the batch's first offset"},
@@ -276,9 +250,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.HighWatermark: {
-		goName: "HighWatermark",
-		doc:    "HighWatermark says that a replica's high watermark has moved.",
-		from:   []Role{Broker},
+		doc:  "HighWatermark says that a replica's high watermark has moved.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(-1, 1<<31-1), means: "the leader epoch that this replica is in"},
@@ -287,9 +260,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.EpochAdded: {
-		goName: "EpochAdded",
-		doc:    "EpochAdded says that a replica's leader epoch cache got an entry.",
-		from:   []Role{Broker},
+		doc:  "EpochAdded says that a replica's leader epoch cache got an entry.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "epoch", slot: slotBatchEpoch, form: number(0, 1<<31-1), means: "the entry's leader epoch"},
@@ -298,9 +270,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ProducersReset: {
-		goName: "ProducersReset",
-		doc:    "ProducersReset says that a replica has appended a MIRROR_PID_RESET marker and dropped its producer state.",
-		from:   []Role{Broker},
+		doc:  "ProducersReset says that a replica has appended a MIRROR_PID_RESET marker and dropped its producer state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "offset", slot: slotOffset, form: number(0, maxOffset), means: "the marker's offset"},
@@ -308,9 +279,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.FetchAnswered: {
-		goName: "FetchAnswered",
-		doc:    "FetchAnswered says that a leader has responded to a fetch of a follower, mirror fetcher or consumer.",
-		from:   []Role{Broker},
+		doc:  "FetchAnswered says that a leader has responded to a fetch of a follower, mirror fetcher or consumer.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "to", slot: slotPeer, form: fetcher, means: "the node that fetched"},
@@ -325,26 +295,23 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ReplicaRemoved: {
-		goName: "ReplicaRemoved",
-		doc:    "ReplicaRemoved says that a broker has deleted its replica.",
-		from:   []Role{Broker},
+		doc:  "ReplicaRemoved says that a broker has deleted its replica.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "reassigned", slot: slotCause, form: flag, optional: true, means: "false if the topic was deleted"},
 		},
 	},
 	event.ReplicaFailed: {
-		goName: "ReplicaFailed",
-		doc:    "ReplicaFailed says that a replica's log directory has failed. The replica is offline until the broker restarts.",
-		from:   []Role{Broker},
+		doc:  "ReplicaFailed says that a replica's log directory has failed. The replica is offline until the broker restarts.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 		},
 	},
 	event.ReplicaReported: {
-		goName: "ReplicaReported",
-		doc:    "ReplicaReported describes a replica's log. Its EpochReported and ProducerReported events follow.",
-		from:   []Role{Broker},
+		doc:  "ReplicaReported describes a replica's log. Its EpochReported and ProducerReported events follow.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(-1, 1<<31-1), means: "the leader epoch that this replica is in"},
@@ -358,9 +325,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.EpochReported: {
-		goName: "EpochReported",
-		doc:    "EpochReported is one entry of the leader epoch cache of the preceding ReplicaReported.",
-		from:   []Role{Broker},
+		doc:  "EpochReported is one entry of the leader epoch cache of the preceding ReplicaReported.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "epoch", slot: slotBatchEpoch, form: number(0, 1<<31-1), means: "the entry's leader epoch"},
@@ -368,9 +334,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ProducerReported: {
-		goName: "ProducerReported",
-		doc:    "ProducerReported is one entry of the producer state of the preceding ReplicaReported.",
-		from:   []Role{Broker},
+		doc:  "ProducerReported is one entry of the producer state of the preceding ReplicaReported.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "producer_id", slot: slotProducerID, form: number(-1, maxOffset), means: "-1 if the producer is not idempotent"},
@@ -381,9 +346,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.IntentSeen: {
-		goName: "IntentSeen",
-		doc:    "IntentSeen says that a broker's metadata image shows a new desired mirror state for a topic.",
-		from:   []Role{Broker},
+		doc:  "IntentSeen says that a broker's metadata image shows a new desired mirror state for a topic.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "topic", slot: slotTopic, form: topic},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -391,9 +355,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateReadCalled: {
-		goName: "StateReadCalled",
-		doc:    "StateReadCalled says that a partition's leader has asked the mirror coordinator for the mirror state.",
-		from:   []Role{Broker},
+		doc:  "StateReadCalled says that a partition's leader has asked the mirror coordinator for the mirror state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -402,9 +365,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateReadReturned: {
-		goName: "StateReadReturned",
-		doc:    "StateReadReturned says that the leader has the response to a StateReadCalled. It has a state only if Code is OK.",
-		from:   []Role{Broker},
+		doc:  "StateReadReturned says that the leader has the response to a StateReadCalled. It has a state only if Code is OK.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -416,9 +378,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateWriteCalled: {
-		goName: "StateWriteCalled",
-		doc:    "StateWriteCalled says that a partition's leader has asked the mirror coordinator to store a state.",
-		from:   []Role{Broker},
+		doc:  "StateWriteCalled says that a partition's leader has asked the mirror coordinator to store a state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -429,9 +390,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateWriteReturned: {
-		goName: "StateWriteReturned",
-		doc:    "StateWriteReturned says that the leader has the response to a StateWriteCalled.",
-		from:   []Role{Broker},
+		doc:  "StateWriteReturned says that the leader has the response to a StateWriteCalled.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -442,9 +402,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PositionWriteCalled: {
-		goName: "PositionWriteCalled",
-		doc:    "PositionWriteCalled says that a stopping leader has asked the mirror coordinator to store the last mirrored epoch and offset.",
-		from:   []Role{Broker},
+		doc:  "PositionWriteCalled says that a stopping leader has asked the mirror coordinator to store the last mirrored epoch and offset.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -456,9 +415,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PositionWriteReturned: {
-		goName: "PositionWriteReturned",
-		doc:    "PositionWriteReturned says that the leader has the response to a PositionWriteCalled.",
-		from:   []Role{Broker},
+		doc:  "PositionWriteReturned says that the leader has the response to a PositionWriteCalled.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -467,9 +425,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateStored: {
-		goName: "StateStored",
-		doc:    "StateStored says that the mirror coordinator has accepted a state and appended it to __mirror_state.",
-		from:   []Role{Broker},
+		doc:  "StateStored says that the mirror coordinator has accepted a state and appended it to __mirror_state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -486,9 +443,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateCommitted: {
-		goName: "StateCommitted",
-		doc:    "StateCommitted says that a stored state is below the high watermark of __mirror_state.",
-		from:   []Role{Broker},
+		doc:  "StateCommitted says that a stored state is below the high watermark of __mirror_state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -500,9 +456,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PositionStored: {
-		goName: "PositionStored",
-		doc:    "PositionStored says that the mirror coordinator has appended a last mirrored epoch and offset to __mirror_state.",
-		from:   []Role{Broker},
+		doc:  "PositionStored says that the mirror coordinator has appended a last mirrored epoch and offset to __mirror_state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -516,9 +471,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PositionCommitted: {
-		goName: "PositionCommitted",
-		doc:    "PositionCommitted says that a stored last mirrored epoch and offset are below the high watermark of __mirror_state.",
-		from:   []Role{Broker},
+		doc:  "PositionCommitted says that a stored last mirrored epoch and offset are below the high watermark of __mirror_state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -530,9 +484,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.EntryRemoved: {
-		goName: "EntryRemoved",
-		doc:    "EntryRemoved says that the mirror coordinator has stored a tombstone for an entry of a deleted mirror.",
-		from:   []Role{Broker},
+		doc:  "EntryRemoved says that the mirror coordinator has stored a tombstone for an entry of a deleted mirror.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -540,9 +493,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.CoordinatorLoaded: {
-		goName: "CoordinatorLoaded",
-		doc:    "CoordinatorLoaded says that a mirror coordinator has loaded a partition of __mirror_state.",
-		from:   []Role{Broker},
+		doc:  "CoordinatorLoaded says that a mirror coordinator has loaded a partition of __mirror_state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition, means: "the partition of __mirror_state"},
 			{name: "leader_epoch", slot: slotLeaderEpoch, form: number(-1, 1<<31-1), means: "the leader epoch that this replica is in"},
@@ -550,9 +502,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StateEntered: {
-		goName: "StateEntered",
-		doc:    "StateEntered says that a partition's leader starts the activity of a mirror state.",
-		from:   []Role{Broker},
+		doc:  "StateEntered says that a partition's leader starts the activity of a mirror state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -563,9 +514,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.PositionRecalled: {
-		goName: "PositionRecalled",
-		doc:    "PositionRecalled is the last mirrored epoch and offset that this cluster's own last stop recorded.",
-		from:   []Role{Broker},
+		doc:  "PositionRecalled is the last mirrored epoch and offset that this cluster's own last stop recorded.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -575,9 +525,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.LookupReturned: {
-		goName: "LookupReturned",
-		doc:    "LookupReturned says that the leader's lookup of the last mirrored epoch on the source has ended.",
-		from:   []Role{Broker},
+		doc:  "LookupReturned says that the leader's lookup of the last mirrored epoch on the source has ended.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -589,9 +538,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Aligned: {
-		goName: "Aligned",
-		doc:    "Aligned says that the leader, and every replica that it waits for, has truncated to the last mirrored epoch.",
-		from:   []Role{Broker},
+		doc:  "Aligned says that the leader, and every replica that it waits for, has truncated to the last mirrored epoch.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -601,9 +549,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorFetchStarted: {
-		goName: "MirrorFetchStarted",
-		doc:    "MirrorFetchStarted says that the mirror fetcher has found the source's leader and starts to fetch.",
-		from:   []Role{Broker},
+		doc:  "MirrorFetchStarted says that the mirror fetcher has found the source's leader and starts to fetch.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -614,9 +561,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorFetched: {
-		goName: "MirrorFetched",
-		doc:    "MirrorFetched says that the leader has applied the response to a mirror fetch.",
-		from:   []Role{Broker},
+		doc:  "MirrorFetched says that the leader has applied the response to a mirror fetch.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -630,9 +576,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorFetchStopped: {
-		goName: "MirrorFetchStopped",
-		doc:    "MirrorFetchStopped says that the leader has removed the mirror fetcher.",
-		from:   []Role{Broker},
+		doc:  "MirrorFetchStopped says that the leader has removed the mirror fetcher.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -641,9 +586,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.StopStepDone: {
-		goName: "StopStepDone",
-		doc:    "StopStepDone says that the leader has completed one step of STOPPING.",
-		from:   []Role{Broker},
+		doc:  "StopStepDone says that the leader has completed one step of STOPPING.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -654,9 +598,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.WritableChanged: {
-		goName: "WritableChanged",
-		doc:    "WritableChanged says that the leader starts or stops accepting client writes.",
-		from:   []Role{Broker},
+		doc:  "WritableChanged says that the leader starts or stops accepting client writes.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -666,9 +609,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorSynced: {
-		goName: "MirrorSynced",
-		doc:    "MirrorSynced says that a metadata sync of a mirror has received everything that it asked the source for.",
-		from:   []Role{Broker},
+		doc:  "MirrorSynced says that a metadata sync of a mirror has received everything that it asked the source for.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "mirror", slot: slotMirror, form: mirror},
 			{name: "source", slot: slotPeer, form: broker, means: "the source broker that responded"},
@@ -676,9 +618,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.TransactionStored: {
-		goName: "TransactionStored",
-		doc:    "TransactionStored says that the transaction coordinator has appended a state to __transaction_state.",
-		from:   []Role{Broker},
+		doc:  "TransactionStored says that the transaction coordinator has appended a state to __transaction_state.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "transactional_id", slot: slotPeer, form: client, means: "the client that owns the id"},
 			{name: "producer_id", slot: slotProducerID, form: number(-1, maxOffset), means: "-1 if the producer is not idempotent"},
@@ -690,9 +631,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.GroupStored: {
-		goName: "GroupStored",
-		doc:    "GroupStored says that the group coordinator has appended a group's member and generation to __consumer_offsets.",
-		from:   []Role{Broker},
+		doc:  "GroupStored says that the group coordinator has appended a group's member and generation to __consumer_offsets.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "group", slot: slotPeer, form: client, means: "the group, named by its client"},
 			{name: "generation", slot: slotSequence, form: number(0, 1<<31-1), means: "the group's generation"},
@@ -701,9 +641,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.OffsetStored: {
-		goName: "OffsetStored",
-		doc:    "OffsetStored says that the group coordinator has appended a committed offset to __consumer_offsets.",
-		from:   []Role{Broker},
+		doc:  "OffsetStored says that the group coordinator has appended a committed offset to __consumer_offsets.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "group", slot: slotPeer, form: client, means: "the group, named by its client"},
@@ -718,9 +657,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.OffsetCommitted: {
-		goName: "OffsetCommitted",
-		doc:    "OffsetCommitted says that a stored group offset is below the high watermark of __consumer_offsets.",
-		from:   []Role{Broker},
+		doc:  "OffsetCommitted says that a stored group offset is below the high watermark of __consumer_offsets.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "group", slot: slotPeer, form: client, means: "the group, named by its client"},
@@ -734,9 +672,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ProducerIdReceived: {
-		goName: "ProducerIdReceived",
-		doc:    "ProducerIdReceived says that a producer has received its producer id and epoch.",
-		from:   []Role{Client},
+		doc:  "ProducerIdReceived says that a producer has received its producer id and epoch.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
 			{name: "producer_id", slot: slotProducerID, form: number(-1, maxOffset), means: "-1 if the producer is not idempotent"},
@@ -744,9 +681,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ProduceCalled: {
-		goName: "ProduceCalled",
-		doc:    "ProduceCalled says that a producer starts to write a batch.",
-		from:   []Role{Client},
+		doc:  "ProduceCalled says that a producer starts to write a batch.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
@@ -760,9 +696,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ProduceSent: {
-		goName: "ProduceSent",
-		doc:    "ProduceSent says that a producer has sent one attempt of a ProduceCalled.",
-		from:   []Role{Client},
+		doc:  "ProduceSent says that a producer has sent one attempt of a ProduceCalled.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
@@ -772,9 +707,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ProduceReturned: {
-		goName: "ProduceReturned",
-		doc:    "ProduceReturned is the outcome of a ProduceCalled.",
-		from:   []Role{Client},
+		doc:  "ProduceReturned is the outcome of a ProduceCalled.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
@@ -785,9 +719,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ConsumerRead: {
-		goName: "ConsumerRead",
-		doc:    "ConsumerRead says that a consumer has read a range of offsets.",
-		from:   []Role{Client},
+		doc:  "ConsumerRead says that a consumer has read a range of offsets.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -800,9 +733,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ConsumerMoved: {
-		goName: "ConsumerMoved",
-		doc:    "ConsumerMoved says that a consumer's position was reset, or that the consumer has stopped with an error.",
-		from:   []Role{Client},
+		doc:  "ConsumerMoved says that a consumer's position was reset, or that the consumer has stopped with an error.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -814,9 +746,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.TransactionCalled: {
-		goName: "TransactionCalled",
-		doc:    "TransactionCalled says that a producer asks to commit or abort its transaction.",
-		from:   []Role{Client},
+		doc:  "TransactionCalled says that a producer asks to commit or abort its transaction.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -826,9 +757,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.TransactionReturned: {
-		goName: "TransactionReturned",
-		doc:    "TransactionReturned is the outcome of a TransactionCalled.",
-		from:   []Role{Client},
+		doc:  "TransactionReturned is the outcome of a TransactionCalled.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -839,27 +769,24 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ConsumerAssigned: {
-		goName: "ConsumerAssigned",
-		doc:    "ConsumerAssigned says that a group's member is to read a partition, and has no position in it yet.",
-		from:   []Role{Client},
+		doc:  "ConsumerAssigned says that a group's member is to read a partition, and has no position in it yet.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
 		},
 	},
 	event.GroupJoined: {
-		goName: "GroupJoined",
-		doc:    "GroupJoined says that a consumer has joined its group.",
-		from:   []Role{Client},
+		doc:  "GroupJoined says that a consumer has joined its group.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
 			{name: "generation", slot: slotSequence, form: number(0, 1<<31-1), means: "the group's generation"},
 		},
 	},
 	event.GroupCalled: {
-		goName: "GroupCalled",
-		doc:    "GroupCalled says that a group's member starts to commit its positions, or to leave the group.",
-		from:   []Role{Client},
+		doc:  "GroupCalled says that a group's member starts to commit its positions, or to leave the group.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -867,9 +794,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.GroupReturned: {
-		goName: "GroupReturned",
-		doc:    "GroupReturned is the outcome of a GroupCalled.",
-		from:   []Role{Client},
+		doc:  "GroupReturned is the outcome of a GroupCalled.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -878,9 +804,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.OffsetFetched: {
-		goName: "OffsetFetched",
-		doc:    "OffsetFetched is the committed offset from which a group's member resumes.",
-		from:   []Role{Client},
+		doc:  "OffsetFetched is the committed offset from which a group's member resumes.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -889,9 +814,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.AdminCalled: {
-		goName: "AdminCalled",
-		doc:    "AdminCalled says that the operator has sent a request. A request for several topics has one event per topic.",
-		from:   []Role{Admin},
+		doc:  "AdminCalled says that the operator has sent a request. A request for several topics has one event per topic.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -905,9 +829,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.AdminReturned: {
-		goName: "AdminReturned",
-		doc:    "AdminReturned is the outcome of an AdminCalled for one topic.",
-		from:   []Role{Admin},
+		doc:  "AdminReturned is the outcome of an AdminCalled for one topic.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
@@ -918,9 +841,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorDescribed: {
-		goName: "MirrorDescribed",
-		doc:    "MirrorDescribed is the response to DescribeMirrors for one partition. It precedes its AdminReturned.",
-		from:   []Role{Admin},
+		doc:  "MirrorDescribed is the response to DescribeMirrors for one partition. It precedes its AdminReturned.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "mirror", slot: slotMirror, form: mirror},
@@ -936,18 +858,16 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.RecordingStarted: {
-		goName: "RecordingStarted",
-		doc:    "RecordingStarted says that the clusters are empty, and that the history has all events of the outside view.",
-		from:   []Role{Admin},
+		doc:  "RecordingStarted says that the clusters are empty, and that the history has all events of the outside view.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "settle_us", slot: slotOffset, form: duration, means: "the longest delay without a fault"},
 			{name: "start_creates_topics", slot: slotTo, form: flag, means: "starting a mirror creates a missing topic"},
 		},
 	},
 	event.BatchSent: {
-		goName: "BatchSent",
-		doc:    "BatchSent has the records of the preceding ProduceCalled.",
-		from:   []Role{Client},
+		doc:  "BatchSent has the records of the preceding ProduceCalled.",
+		from: []Role{Client},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), means: "shared by the events of one request"},
@@ -955,17 +875,15 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.BatchPolled: {
-		goName: "BatchPolled",
-		doc:    "BatchPolled is one batch of the following ConsumerRead or LogRead.",
-		from:   []Role{Client, Admin},
+		doc:  "BatchPolled is one batch of the following ConsumerRead or LogRead.",
+		from: []Role{Client, Admin},
 		fields: []field{
 			{name: "batch", slot: slotBatch, form: wholeBatch, means: "as it was fetched"},
 		},
 	},
 	event.LogCleaned: {
-		goName: "LogCleaned",
-		doc:    "LogCleaned says that the operator asks for records to be removed from a log.",
-		from:   []Role{Admin},
+		doc:  "LogCleaned says that the operator asks for records to be removed from a log.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), optional: true, means: "the request that carries it, if any"},
 			{name: "partition", slot: slotPartition, form: clientPartition},
@@ -974,9 +892,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorIncludes: {
-		goName: "MirrorIncludes",
-		doc:    "MirrorIncludes says that a mirror's patterns select a topic or a group.",
-		from:   []Role{Admin},
+		doc:  "MirrorIncludes says that a mirror's patterns select a topic or a group.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "mirror", slot: slotMirror, form: mirror},
 			{name: "topic", slot: slotTopic, form: topic, optional: true, means: "none if a group is selected"},
@@ -984,9 +901,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.MirrorValue: {
-		goName: "MirrorValue",
-		doc:    "MirrorValue is a mirror's source, as the operator knows it.",
-		from:   []Role{Admin},
+		doc:  "MirrorValue is a mirror's source, as the operator knows it.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), optional: true, means: "the request that carries it, if any"},
@@ -995,9 +911,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.TopicValue: {
-		goName: "TopicValue",
-		doc:    "TopicValue is a topic's partition count, as the operator knows it.",
-		from:   []Role{Admin},
+		doc:  "TopicValue is a topic's partition count, as the operator knows it.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), optional: true, means: "the request that carries it, if any"},
@@ -1007,9 +922,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ConfigValue: {
-		goName: "ConfigValue",
-		doc:    "ConfigValue is a dynamic config of a topic, as the operator knows it.",
-		from:   []Role{Admin},
+		doc:  "ConfigValue is a dynamic config of a topic, as the operator knows it.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), optional: true, means: "the request that carries it, if any"},
@@ -1019,9 +933,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ACLValue: {
-		goName: "ACLValue",
-		doc:    "ACLValue is an ACL binding, as the operator knows it.",
-		from:   []Role{Admin},
+		doc:  "ACLValue is an ACL binding, as the operator knows it.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), optional: true, means: "the request that carries it, if any"},
@@ -1030,9 +943,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.OffsetValue: {
-		goName: "OffsetValue",
-		doc:    "OffsetValue is a group's committed offset, as a client or the operator knows it.",
-		from:   []Role{Client, Admin},
+		doc:  "OffsetValue is a group's committed offset, as a client or the operator knows it.",
+		from: []Role{Client, Admin},
 		fields: []field{
 			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
 			{name: "op", slot: slotOp, form: number(0, 1<<32-1), optional: true, means: "the request that carries it, if any"},
@@ -1044,17 +956,15 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.ClusterRead: {
-		goName: "ClusterRead",
-		doc:    "ClusterRead starts a round of the read-back on a cluster. All of its topics, configs and ACLs follow.",
-		from:   []Role{Admin},
+		doc:  "ClusterRead starts a round of the read-back on a cluster. All of its topics, configs and ACLs follow.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "round", slot: slotSequence, form: number(0, 1<<31-1), means: "counts from 1"},
 		},
 	},
 	event.LogRead: {
-		goName: "LogRead",
-		doc:    "LogRead says that the read-back has fetched a whole log from one broker.",
-		from:   []Role{Admin},
+		doc:  "LogRead says that the read-back has fetched a whole log from one broker.",
+		from: []Role{Admin},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "broker", slot: slotPeer, form: broker, means: "the broker that served the fetch"},
@@ -1064,9 +974,8 @@ var rows = [event.Kinds]row{
 		},
 	},
 	event.Refilled: {
-		goName: "Refilled",
-		doc:    "Refilled says that records which compaction had removed were fetched again, and are back in their batch.",
-		from:   []Role{Broker},
+		doc:  "Refilled says that records which compaction had removed were fetched again, and are back in their batch.",
+		from: []Role{Broker},
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: partition},
 			{name: "batch", slot: slotBatch, form: wholeBatch, means: "with the restored records"},

@@ -7,44 +7,40 @@ import (
 	"mirrorsim/model/event"
 )
 
-// Tables returns the Markdown table of event kinds and their fields that "mirrorsim help events" prints.
+// Tables returns the Markdown that "mirrorsim help events" prints: for each kind a heading, its meaning and a table of its fields.
 func Tables() string {
 	var b strings.Builder
-	b.WriteString("| Kind | From | Fields |\n|---|---|---|\n")
-	explained := map[string]bool{}
 	for k := event.Started; int(k) < event.Kinds; k++ {
 		r := &rows[k]
-		var fields []string
+		source := strings.Join(r.roles(), " or ")
+		if len(r.from) == roles {
+			source = "any node"
+		}
+		fmt.Fprintf(&b, "### `%s`, from %s\n", k, source)
+		fmt.Fprintf(&b, "typed.%s\n", r.doc)
+		if len(r.fields) > 0 {
+			b.WriteString("\n| Field | Meaning |\n|---|---|\n")
+		}
 		for i := range r.fields {
 			f := &r.fields[i]
-			text := f.name
+			name := f.name
 			if f.optional {
-				text += "?"
+				name += "?"
 			}
-			if note := f.note(); note != "" && !explained[f.name+note] {
-				explained[f.name+note] = true
-				text += " (" + note + ")"
-			}
-			fields = append(fields, text)
+			fmt.Fprintf(&b, "| `%s` | %s |\n", name, f.note())
 		}
-		source := strings.Join(r.roles(), ", ")
-		if len(r.from) == roles {
-			source = "any"
-		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", k, source, strings.Join(fields, ", "))
+		b.WriteString("\n")
 	}
 	return b.String()
 }
 
-// note returns the field's meaning, or else its values if they are booleans or a list of words.
+// note returns the field's meaning and the values that it accepts. Ranges of numbers are left out.
 func (f *field) note() string {
-	switch accepts := f.form.accepts; {
-	case f.means != "":
+	switch {
+	case f.means == "":
+		return f.form.accepts
+	case strings.HasPrefix(f.form.accepts, "a whole number"):
 		return f.means
-	case accepts == flag.accepts:
-		return "bool"
-	case strings.HasPrefix(accepts, "a list of"), !strings.HasPrefix(accepts, "a ") && strings.Contains(accepts, ", "):
-		return accepts
 	}
-	return ""
+	return f.means + " (" + f.form.accepts + ")"
 }

@@ -225,7 +225,8 @@ func (r *Reader) time(kind string) *format.SyntaxError {
 		return bad
 	}
 	if id.Duration(v) < r.now {
-		return fieldError(kind, "us", raw, refuse("the line is out of order: its time is before the previous line's", fmt.Sprintf("microseconds from %d", int64(r.now))))
+		accepted := fmt.Sprintf("microseconds from %d", int64(r.now))
+		return fieldError(kind, "us", raw, refuse("the line is out of order: its time is before the previous line's", accepted))
 	}
 	r.now = id.Duration(v)
 	return nil
@@ -340,7 +341,8 @@ func (r *Reader) end() (Line, *format.SyntaxError) {
 		return Line{}, bad
 	}
 	if uint64(v) != r.events {
-		wrong := refuse(fmt.Sprintf("there %s %s before it", checkers.Noun(r.events, "is", "are"), checkers.Several(r.events, "event", "events")), fmt.Sprint(r.events))
+		verb := checkers.Noun(r.events, "is", "are")
+		wrong := refuse(fmt.Sprintf("there %s %s before it", verb, checkers.Several(r.events, "event", "events")), fmt.Sprint(r.events))
 		return Line{}, fieldError(endKind, "events", raw, wrong)
 	}
 	if raw := r.line.take("assertion"); raw != nil {

@@ -118,7 +118,8 @@ func (c *recordCodec) putGroup(g *record.GroupRecord) group {
 
 func (c *recordCodec) takeGroup(x *group) record.GroupRecord {
 	if x.Fence != nil {
-		return record.GroupRecord{Kind: record.OffsetFence, Partition: c.takePartition(clientPartition, x.Fence), Offset: x.Offset, CreatedAt: x.Life}
+		fenced := c.takePartition(clientPartition, x.Fence)
+		return record.GroupRecord{Kind: record.OffsetFence, Partition: fenced, Offset: x.Offset, CreatedAt: x.Life}
 	}
 	member := id.Node(c.take("group", client, x.Group))
 	g := record.GroupRecord{Kind: record.GroupMetadata, Group: record.Group{Client: member, Name: c.names.of.Node(member)},
@@ -137,8 +138,18 @@ func (c *recordCodec) takeGroup(x *group) record.GroupRecord {
 }
 
 func (c *recordCodec) putState(s *record.MirrorState) state {
-	x := state{Entry: c.put(entryWords, int64(s.Kind)), Mirror: c.put(mirror, int64(s.Mirror)), Partition: c.put(partition, int64(s.Partition.Word())),
-		Life: s.Life, Tombstone: s.Tombstone, Run: s.Run, LeaderEpoch: s.LeaderEpoch, StateEpoch: s.StateEpoch, Epoch: s.Epoch, Offset: s.Offset}
+	x := state{
+		Entry:       c.put(entryWords, int64(s.Kind)),
+		Mirror:      c.put(mirror, int64(s.Mirror)),
+		Partition:   c.put(partition, int64(s.Partition.Word())),
+		Life:        s.Life,
+		Tombstone:   s.Tombstone,
+		Run:         s.Run,
+		LeaderEpoch: s.LeaderEpoch,
+		StateEpoch:  s.StateEpoch,
+		Epoch:       s.Epoch,
+		Offset:      s.Offset,
+	}
 	if s.Kind == record.MirrorPartitionState && !s.Tombstone {
 		x.State = c.put(stateWords, int64(s.State))
 	}

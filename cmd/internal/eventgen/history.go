@@ -14,7 +14,6 @@ var historyFile = template.Must(template.New("history").Parse(`
 var rows = [event.Kinds]row{
 {{- range .}}
 	event.{{.Name}}: {
-		goName: {{printf "%q" .Name}},
 		doc: {{printf "%q" .Doc}},
 		from: []Role{ {{.Roles}} },
 		fields: []field{
