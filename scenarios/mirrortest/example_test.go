@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/generate"
@@ -64,8 +65,8 @@ func ExampleScenarios() {
 // A failback truncates the old source, so logs are not append-only.
 func ExampleInvariant() {
 	truncated := func(_ *checkers.Ledger, e *event.Event) error {
-		if e.Kind == event.Truncated && e.Offset < e.End {
-			return fmt.Errorf("%d records removed", e.End-e.Offset)
+		if x, ok := typed.Unpack(e).(typed.Truncated); ok && x.LogEnd < x.LogEndBefore {
+			return fmt.Errorf("%d records removed", x.LogEndBefore-x.LogEnd)
 		}
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
@@ -59,16 +60,22 @@ func TestPrototypeHasNoNewFailure(t *testing.T) {
 	mirrortest.Sweep(t, faults.Light, mirrortest.Seeds(10), mirrortest.Protocol("aligned"), mirrortest.AllowKnown())
 }
 
-func TestLeaderIsInISR(t *testing.T) {
+func TestReplicationIsSound(t *testing.T) {
 	check := func(l *checkers.Ledger, e *event.Event) error {
-		isr := l.ISR(l.Topology.Cluster[e.Node], e.Partition)
-		if e.Kind == event.PartitionChanged && e.Peer != id.None && !isr.Has(e.Peer) {
-			return fmt.Errorf("leader %s is not in the ISR", l.Name(e.Peer))
+		switch x := typed.Unpack(e).(type) {
+		case typed.PartitionChanged:
+			if x.Leader != id.None && !x.ISR.Has(x.Leader) {
+				return fmt.Errorf("leader %s is not in the ISR", l.Name(x.Leader))
+			}
+		case typed.HighWatermark:
+			if x.HighWatermark > x.LogEnd {
+				return fmt.Errorf("the high watermark is beyond the log: %v", x)
+			}
 		}
 		return nil
 	}
 	mirrortest.Sweep(t, faults.Light, mirrortest.Seeds(10), mirrortest.Protocol("hardened"),
-		mirrortest.Invariant("leader-in-isr", check))
+		mirrortest.Invariant("sound-replication", check))
 }
 
 func TestOffByOneIsCaught(t *testing.T) {
