@@ -45,6 +45,9 @@ func (v value) phrase() string {
 	case false:
 		return "not " + v.label
 	}
+	if v.label == "partition" { // its text says so
+		return v.text()
+	}
 	return v.label + " " + v.text()
 }
 
@@ -55,7 +58,7 @@ func (v value) text() string {
 	case id.Set:
 		return setText(x)
 	case id.Partition:
-		return fmt.Sprintf("%d-%d", x.Topic, x.Index)
+		return fmt.Sprintf("topic %d partition %d", x.Topic, x.Index)
 	case *record.Batch:
 		return fmt.Sprintf("of offsets %d-%d in leader epoch %d", x.Base, x.Last, x.LeaderEpoch)
 	case record.Reason:

@@ -14,13 +14,13 @@ import (
 func TestStringReadsAsWords(t *testing.T) {
 	p := id.Partition{Topic: 2}
 	for want, e := range map[string]Event{
-		"truncated: partition 2-0, leader epoch 3, log end 4, log end before 9, cause aligned": {
+		"truncated: topic 2 partition 0, leader epoch 3, log end 4, log end before 9, cause aligned": {
 			Kind: Truncated, Partition: p, LeaderEpoch: 3, Offset: 4, End: 9, Cause: uint8(AlignedToLME)},
-		"state-entered: partition 2-0, mirror 1, before STOPPING, state STOPPED, leader epoch 0, run 1": {
+		"state-entered: topic 2 partition 0, mirror 1, before STOPPING, state STOPPED, leader epoch 0, run 1": {
 			Kind: StateEntered, Partition: p, Mirror: 1, From: uint8(record.Stopping), To: uint8(record.Stopped), Offset: 1},
-		"link-set: to node 3, not up, delay 2s":                       {Kind: LinkSet, Peer: 3, Offset: int64(2 * id.Second)},
-		"became-follower: partition 2-0, leader epoch 0, leader none": {Kind: BecameFollower, Partition: p, Peer: id.None},
-		"broker-changed: broker node 1, incarnation 2, fenced":        {Kind: BrokerChanged, Peer: 1, Sequence: 2, To: 1},
+		"link-set: to node 3, not up, delay 2s":                             {Kind: LinkSet, Peer: 3, Offset: int64(2 * id.Second)},
+		"became-follower: topic 2 partition 0, leader epoch 0, leader none": {Kind: BecameFollower, Partition: p, Peer: id.None},
+		"broker-changed: broker node 1, incarnation 2, fenced":              {Kind: BrokerChanged, Peer: 1, Sequence: 2, To: 1},
 		"topic-created: topic 2, partitions 1, min isr 2, flags unclean+mirror-unclean": {
 			Kind: TopicCreated, Partition: p, Sequence: 1, To: 2, From: 6},
 		"admin-returned: op 0x3000001, cluster 1, index 0, code READ_ONLY_TOPIC": {

@@ -116,5 +116,5 @@ func ExampleUnpack() {
 	case Truncated:
 		fmt.Println(x.LogEndBefore-x.LogEnd, "offsets removed by", x)
 	}
-	// Output: 5 offsets removed by truncated: partition 1-0, leader epoch 3, log end 4, log end before 9, cause aligned
+	// Output: 5 offsets removed by truncated: topic 1 partition 0, leader epoch 3, log end 4, log end before 9, cause aligned
 }
