@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -115,19 +116,18 @@ func (a *admin) command(request wire.Body, out *node.Effects) {
 	assert.That(len(a.calls) < maxCalls, "an admin has at most 200 requests in flight")
 	a.calls = append(a.calls, call{request: request, op: a.nextOp(), slot: a.freeSlot(), peer: id.None})
 	c := &a.calls[len(a.calls)-1]
-	a.emitEach(c, event.AdminCalled, actionOf(request), out)
+	a.emitCalled(c, out)
 	emitArguments(request, a.cluster, c.op, out)
 	out.Arm(a.timer(deliveryTimer, c.slot), 2*a.settings.RequestTimeout, 0)
 	a.send(c, out)
 }
 
-// actionOf is the To of AdminCalled: the wire.MirrorAction of a MirrorTopicsRequest, otherwise the wire.API, which is
-// above every action.
-func actionOf(request wire.Body) uint8 {
+// actionOf names a request in the history: by its action if it is a MirrorTopicsRequest, and otherwise by its API.
+func actionOf(request wire.Body) event.AdminRequest {
 	if r, ok := request.(*wire.MirrorTopicsRequest); ok {
-		return uint8(r.Action)
+		return event.AdminRequest(r.Action)
 	}
-	return uint8(request.API())
+	return event.AdminRequest(request.API())
 }
 
 func (a *admin) freeSlot() uint8 {
@@ -195,7 +195,7 @@ func (a *admin) topicsAnswered(correlation uint32, code wire.Code, results []wir
 			c.code = code
 			continue
 		}
-		a.emit(c, event.AdminReturned, id.Partition{Topic: t}, m, uint8(code), out)
+		a.emitReturned(c, subject{topic: t, mirror: m}, code, out)
 	}
 	if len(left) == 0 {
 		a.remove(i, out)
@@ -260,16 +260,7 @@ func (a *admin) described(r *wire.DescribeMirrorsResponse, out *node.Effects) {
 		return
 	}
 	if r.Code == wire.OK {
-		c := &a.calls[i]
-		e := out.Emit(event.MirrorDescribed, r.Partition)
-		e.Mirror, e.Op, e.From, e.To = c.request.(*wire.DescribeMirrorsRequest).Mirror, c.op, uint8(r.Desired), uint8(r.State.State)
-		e.Cause, e.Sequence, e.BatchEpoch, e.ProducerID = uint8(r.State.Reason), int32(r.State.Attempts), record.NoPosition, record.NoPosition
-		if r.LagKnown {
-			e.Offset, e.End = r.Lag, 1
-		}
-		if r.HasPosition {
-			e.BatchEpoch, e.ProducerID = r.Position.Epoch, r.Position.Offset
-		}
+		emitDescribed(&a.calls[i], r, out)
 	}
 	a.settle(i, r.Code, out)
 }
@@ -302,7 +293,10 @@ func (a *admin) settle(i int, code wire.Code, out *node.Effects) {
 
 // fail ends a request with one code for all that have no result yet.
 func (a *admin) fail(i int, code wire.Code, out *node.Effects) {
-	a.emitEach(&a.calls[i], event.AdminReturned, uint8(code), out)
+	c := &a.calls[i]
+	for _, s := range subjectsOf(c.request) {
+		a.emitReturned(c, s, code, out)
+	}
 	a.remove(i, out)
 }
 
@@ -341,18 +335,25 @@ func (a *admin) timer(k timerKind, slot uint8) node.Timer {
 	return timer(k, a.cluster, id.Partition{}, slot)
 }
 
-// emitEach reports on a request: an event for each topic, or one for a request about a partition, a mirror, or patterns
-// alone.
-func (a *admin) emitEach(c *call, k event.Kind, to uint8, out *node.Effects) {
-	topics, m := topicsOf(c.request)
-	for _, t := range topics {
-		a.emit(c, k, id.Partition{Topic: t}, m, to, out)
-	}
+// subject is what one event of a request is about. A field is zero if the request does not name it.
+type subject struct {
+	topic  id.Topic
+	index  uint16 // of the partition
+	mirror id.Mirror
+}
+
+// subjectsOf returns one subject for each topic of a request. A request without a list of topics has exactly one subject.
+func subjectsOf(request wire.Body) []subject {
+	topics, m := topicsOf(request)
 	if len(topics) > 0 {
-		return
+		subjects := make([]subject, len(topics))
+		for i, t := range topics {
+			subjects[i] = subject{topic: t, mirror: m}
+		}
+		return subjects
 	}
 	var p id.Partition
-	switch r := c.request.(type) {
+	switch r := request.(type) {
 	case *wire.CreateMirrorRequest:
 		m = r.Mirror.Mirror
 	case *wire.DeleteMirrorRequest:
@@ -368,15 +369,58 @@ func (a *admin) emitEach(c *call, k event.Kind, to uint8, out *node.Effects) {
 	case *wire.DescribeMirrorsRequest:
 		p, m = r.Partition, r.Mirror
 	}
-	a.emit(c, k, p, m, to, out)
+	return []subject{{topic: p.Topic, index: p.Index, mirror: m}}
 }
 
-func (a *admin) emit(c *call, k event.Kind, p id.Partition, m id.Mirror, to uint8, out *node.Effects) {
-	e := out.Emit(k, p)
-	e.Op, e.Mirror, e.From, e.To = c.op, m, uint8(a.cluster), to
-	if k == event.AdminCalled {
-		setOptions(e, c.request)
+// emitCalled reports the start of a request, once for each of its subjects.
+func (a *admin) emitCalled(c *call, out *node.Effects) {
+	for _, s := range subjectsOf(c.request) {
+		called := typed.AdminCalled{
+			Op:      c.op,
+			Cluster: a.cluster,
+			Request: actionOf(c.request),
+			Topic:   s.topic,
+			Index:   s.index,
+			Mirror:  s.mirror,
+			Client:  id.None,
+		}
+		setOptions(&called, c.request)
+		out.Report(called.Pack())
 	}
+}
+
+// emitReturned reports the outcome of a request for one of its subjects.
+func (a *admin) emitReturned(c *call, s subject, code wire.Code, out *node.Effects) {
+	out.Report(typed.AdminReturned{
+		Op:      c.op,
+		Cluster: a.cluster,
+		Topic:   s.topic,
+		Index:   s.index,
+		Mirror:  s.mirror,
+		Code:    code,
+	}.Pack())
+}
+
+// emitDescribed reports the successful response to a DescribeMirrors request.
+func emitDescribed(c *call, r *wire.DescribeMirrorsResponse, out *node.Effects) {
+	described := typed.MirrorDescribed{
+		Partition: r.Partition,
+		Mirror:    c.request.(*wire.DescribeMirrorsRequest).Mirror,
+		Op:        c.op,
+		Desired:   r.Desired,
+		State:     r.State.State,
+		Reason:    r.State.Reason,
+		Attempts:  r.State.Attempts,
+		Epoch:     record.NoPosition,
+		Offset:    record.NoPosition,
+	}
+	if r.LagKnown {
+		described.Lag, described.LagKnown = r.Lag, true
+	}
+	if r.HasPosition {
+		described.Epoch, described.Offset = r.Position.Epoch, r.Position.Offset
+	}
+	out.Report(described.Pack())
 }
 
 // Clone is a deep copy; requests are shared. A client keeps nothing on its disk.

@@ -169,7 +169,10 @@ func TestAdminTopicRequests(t *testing.T) {
 			d := newAdmin(t)
 			d.command(&wire.AdminCommand{Request: row.request})
 			action := actionOf(row.request)
-			d.history(fmt.Sprint("called op1 topic 1 partition 0 mirror 0 action ", action), fmt.Sprint("called op1 topic 2 partition 0 mirror 0 action ", action))
+			d.history(
+				fmt.Sprintf("called op1 topic 1 partition 0 mirror 0 action %d", action),
+				fmt.Sprintf("called op1 topic 2 partition 0 mirror 0 action %d", action),
+			)
 			d.answer(2, row.answer(results{{Topic: 1, Code: wire.MirrorTopicNotStopped}, {Topic: 2, Code: wire.LeaderNotAvailable}}, sentTo(d, 2)))
 			d.history("returned op1 topic 1 partition 0 mirror 0 MIRROR_TOPIC_NOT_STOPPED")
 			d.fire(retryTimer)

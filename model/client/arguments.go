@@ -2,6 +2,7 @@ package client
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -10,66 +11,89 @@ import (
 
 // emitArguments reports the values that a request to cluster c asks to store. op is 0 for a group member's request.
 func emitArguments(request wire.Body, c id.Cluster, op uint32, out *node.Effects) {
-	emit := func(k event.Kind, t id.Topic) *event.Event {
-		e := out.Emit(k, id.Partition{Topic: t})
-		e.Op, e.Cause = op, uint8(event.Requested)
-		return e
-	}
 	switch r := request.(type) {
 	case *wire.CreateMirrorRequest:
-		e := emit(event.MirrorValue, 0)
-		e.Mirror, e.To = r.Mirror.Mirror, uint8(r.Mirror.Source)
+		out.Report(typed.MirrorValue{Stage: event.Requested, Op: op, Mirror: r.Mirror.Mirror, Source: r.Mirror.Source}.Pack())
 	case *wire.CreateTopicsRequest:
 		for _, t := range r.Topics {
-			e := emit(event.TopicValue, t.Record.Topic)
-			e.Offset, e.To = int64(t.Record.Partitions), id.Bit(t.Record.Unclean)
+			out.Report(typed.TopicValue{
+				Stage:      event.Requested,
+				Op:         op,
+				Topic:      t.Record.Topic,
+				Partitions: int32(t.Record.Partitions),
+				Unclean:    t.Record.Unclean,
+			}.Pack())
 		}
 	case *wire.CreatePartitionsRequest:
 		for _, t := range r.Topics {
-			emit(event.TopicValue, t).Offset = int64(r.Partitions)
+			out.Report(typed.TopicValue{Stage: event.Requested, Op: op, Topic: t, Partitions: int32(r.Partitions)}.Pack())
 		}
 	case *wire.IncrementalAlterConfigsRequest:
 		for _, change := range r.Changes {
-			k, known := record.ParseConfigKey(change.Key)
-			if v, valid := record.ParseConfig(k, change.Value); known && (valid || change.Value == "") {
-				e := emit(event.ConfigValue, change.Topic)
-				e.To, e.From, e.Offset = uint8(k), id.Bit(valid), v.Number
-			}
+			emitConfigChange(change, op, out)
 		}
 	case *wire.CreateAclsRequest:
 		for _, a := range r.Acls {
-			e := emit(event.ACLValue, 0)
-			e.Digest, e.To = a.Word(), 1
+			out.Report(typed.ACLValue{Stage: event.Requested, Op: op, ACL: a.Word(), Present: true}.Pack())
 		}
 	case *wire.DeleteAclsRequest:
 		for _, a := range r.Acls {
-			emit(event.ACLValue, 0).Digest = a.Word()
+			out.Report(typed.ACLValue{Stage: event.Requested, Op: op, ACL: a.Word(), Present: false}.Pack())
 		}
 	case *wire.OffsetCommitRequest:
-		e := emit(event.OffsetValue, 0)
-		e.Partition, e.From, e.Peer, e.Offset, e.BatchEpoch = r.Partition, uint8(c), r.Group.Client, r.Offset, r.Epoch
+		out.Report(typed.OffsetValue{
+			Stage:     event.Requested,
+			Op:        op,
+			Partition: r.Partition,
+			Cluster:   c,
+			Group:     r.Group.Client,
+			Offset:    r.Offset,
+			Epoch:     r.Epoch,
+		}.Pack())
 	case *wire.DeleteRecordsRequest:
-		e := out.Emit(event.LogCleaned, r.Partition)
-		e.Op, e.Cause, e.Offset = op, uint8(event.DeleteBefore), r.Offset
+		out.Report(typed.LogCleaned{Op: op, Partition: r.Partition, Cleaning: event.DeleteBefore, Before: r.Offset}.Pack())
+	}
+}
+
+// emitConfigChange reports a request to set or delete a config. An unknown config or an invalid value is not reported.
+func emitConfigChange(change wire.TopicConfig, op uint32, out *node.Effects) {
+	key, known := record.ParseConfigKey(change.Key)
+	value, valid := record.ParseConfig(key, change.Value)
+	deleted := change.Value == ""
+	if known && (valid || deleted) {
+		out.Report(typed.ConfigValue{
+			Stage:  event.Requested,
+			Op:     op,
+			Topic:  change.Topic,
+			Config: key,
+			Set:    valid,
+			Value:  value.Number,
+		}.Pack())
 	}
 }
 
 // setOptions adds to an AdminCalled event the options of its request.
-func setOptions(e *event.Event, request wire.Body) {
+func setOptions(called *typed.AdminCalled, request wire.Body) {
 	switch r := request.(type) {
 	case *wire.ElectLeadersRequest:
-		e.Cause = id.Bit(r.Unclean)
+		called.Unclean = r.Unclean
 	case *wire.InitProducerIdRequest:
-		e.Peer = r.Client
+		called.Client = r.Client
 	case *wire.OffsetCommitRequest:
-		e.Peer = r.Group.Client
+		called.Client = r.Group.Client
 	case *wire.MirrorTopicsRequest:
-		e.Sequence = int32(id.Bit(len(r.Patterns) > 0))
+		called.Patterns = len(r.Patterns) > 0
 	}
 }
 
 // emitCommitted reports that the coordinator has acknowledged the last commit of r's partition.
 func (g *groupConsumer) emitCommitted(r *reader, out *node.Effects) {
-	e := out.Emit(event.OffsetValue, r.metadata.partition)
-	e.Cause, e.From, e.Peer, e.Offset, e.BatchEpoch = uint8(event.Acknowledged), uint8(r.metadata.cluster), g.self, r.saved, r.savedEpoch
+	out.Report(typed.OffsetValue{
+		Stage:     event.Acknowledged,
+		Partition: r.metadata.partition,
+		Cluster:   r.metadata.cluster,
+		Group:     g.self,
+		Offset:    r.saved,
+		Epoch:     r.savedEpoch,
+	}.Pack())
 }

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/setting"
@@ -191,16 +192,23 @@ func (r *reader) read(f *wire.FetchResponse, out *node.Effects) bool {
 		}
 		if !hidden {
 			digest = event.MixBatch(digest, b)
-			out.Emit(event.BatchPolled, id.Partition{}).Batch = b
+			out.Report(typed.BatchPolled{Batch: b}.Pack())
 		}
 		r.position, r.epoch = b.Last+1, b.LeaderEpoch
 	}
 	if r.position == from {
 		return intact
 	}
-	e := out.Emit(event.ConsumerRead, r.metadata.partition)
-	e.Peer, e.From, e.To = r.peer, uint8(r.metadata.cluster), uint8(flags(r.committed))
-	e.Offset, e.End, e.LeaderEpoch, e.Digest = from, r.position, r.epoch, digest
+	out.Report(typed.ConsumerRead{
+		Partition:     r.metadata.partition,
+		Cluster:       r.metadata.cluster,
+		Broker:        r.peer,
+		From:          from,
+		To:            r.position,
+		LeaderEpoch:   r.epoch,
+		ReadCommitted: r.committed,
+		Digest:        digest,
+	}.Pack())
 	return intact
 }
 
@@ -225,9 +233,15 @@ func (c *consumer) located(r *reader, l *wire.ListOffsetsResponse, out *node.Eff
 
 // moved reports the position: that reading goes on from there, or the error that ended it.
 func (r *reader) moved(code wire.Code, out *node.Effects) {
-	e := out.Emit(event.ConsumerMoved, r.metadata.partition)
-	e.From, e.To, e.Offset, e.LeaderEpoch = uint8(r.metadata.cluster), uint8(code), r.position, r.epoch
-	e.Cause, e.Sequence = uint8(flags(r.committed)), int32(flags(r.reset == wire.ResetLatest))
+	out.Report(typed.ConsumerMoved{
+		Partition:      r.metadata.partition,
+		Cluster:        r.metadata.cluster,
+		Position:       r.position,
+		Epoch:          r.epoch,
+		Code:           code,
+		ReadCommitted:  r.committed,
+		ResetsToLatest: r.reset == wire.ResetLatest,
+	}.Pack())
 }
 
 // retry asks for the leader again at once, and repeats the request after a back-off.

@@ -9,9 +9,9 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
-	"mirrorsim/model/record"
 	"mirrorsim/model/setting"
 	"mirrorsim/model/wire"
 )
@@ -55,7 +55,7 @@ func (d *driver) step(in node.Input) {
 func (d *driver) collect() {
 	for i := range d.out.Events {
 		checkSchema(d.t, &d.out.Events[i])
-		if d.out.Events[i].Kind < event.RecordingStarted { // the outside view's tests cover the rest
+		if d.out.Events[i].Kind.Group() != event.OutsideEvents { // the outside view's tests cover the rest
 			d.lines = append(d.lines, line(&d.out.Events[i]))
 		}
 	}
@@ -148,48 +148,46 @@ func waits(n node.Node) []string {
 
 // line is an event in one line: its fields by meaning, the operation as its number.
 func line(e *event.Event) string {
-	op := fmt.Sprint("op", e.Op&0xffffff)
-	where := fmt.Sprintf("%d/%d", e.From, e.Partition.Index)
-	switch e.Kind {
-	case event.ProducerIdReceived:
-		return fmt.Sprintf("id %d/%d", e.ProducerID, e.BatchEpoch)
-	case event.ProduceCalled:
-		return fmt.Sprintf("called %s on %s %d records as %d/%d@%d acks %d", op, where, e.End, e.ProducerID, e.BatchEpoch,
-			e.Sequence, int8(e.To))
-	case event.ProduceSent:
-		return fmt.Sprintf("sent %s to %d #%d", op, e.Peer, e.Sequence)
-	case event.ProduceReturned:
-		return fmt.Sprintf("returned %s by %d %v %d", op, e.Peer, wire.Code(e.To), e.Offset)
-	case event.ConsumerRead:
-		return fmt.Sprintf("read %s from %d [%d,%d) @%d committed %d digest %x", where, e.Peer, e.Offset, e.End,
-			e.LeaderEpoch, e.To, e.Digest)
-	case event.ConsumerMoved:
-		return fmt.Sprintf("moved %s %v to %d@%d", where, wire.Code(e.To), e.Offset, e.LeaderEpoch)
-	case event.TransactionCalled:
-		return fmt.Sprintf("%s %s on %d as %d/%d", [...]string{"abort", "commit"}[e.To], op, e.From, e.ProducerID, e.BatchEpoch)
-	case event.TransactionReturned:
-		return fmt.Sprintf("%s %s returned %v on %d as %d/%d", [...]string{"abort", "commit"}[e.Cause], op, wire.Code(e.To), e.From,
-			e.ProducerID, e.BatchEpoch)
-	case event.ConsumerAssigned:
-		return "assigned " + where
-	case event.GroupJoined:
-		return fmt.Sprintf("joined on %d in generation %d", e.From, e.Sequence)
-	case event.GroupCalled:
-		return fmt.Sprintf("group %s on %d leave %d", op, e.From, e.To)
-	case event.GroupReturned:
-		return fmt.Sprintf("group %s returned %v on %d", op, wire.Code(e.To), e.From)
-	case event.OffsetFetched:
-		return fmt.Sprintf("committed %s is %d@%d", where, e.Offset, e.BatchEpoch)
-	case event.AdminCalled:
-		return fmt.Sprintf("called %s topic %d partition %d mirror %d action %d", op, e.Partition.Topic,
-			e.Partition.Index, e.Mirror, e.To)
-	case event.MirrorDescribed:
-		return fmt.Sprintf("described %s %d/%d under %d: %v %v %v attempts %d lag %d/%d position %d,%d", op, e.Partition.Topic,
-			e.Partition.Index, e.Mirror, record.Desired(e.From), record.State(e.To), record.Reason(e.Cause), e.Sequence, e.Offset, e.End,
-			e.BatchEpoch, e.ProducerID)
-	case event.AdminReturned:
-		return fmt.Sprintf("returned %s topic %d partition %d mirror %d %v", op, e.Partition.Topic, e.Partition.Index, e.Mirror,
-			wire.Code(e.To))
+	op := func(op uint32) string { return fmt.Sprint("op", op&0xffffff) }
+	where := func(c id.Cluster, p id.Partition) string { return fmt.Sprintf("%d/%d", c, p.Index) }
+	ending := map[bool]string{false: "abort", true: "commit"}
+	switch x := typed.Unpack(e).(type) {
+	case typed.ProducerIdReceived:
+		return fmt.Sprintf("id %d/%d", x.ProducerID, x.ProducerEpoch)
+	case typed.ProduceCalled:
+		return fmt.Sprintf("called %s on %s %d records as %d/%d@%d acks %d",
+			op(x.Op), where(x.Cluster, x.Partition), x.Records, x.ProducerID, x.ProducerEpoch, x.BaseSequence, x.Acks)
+	case typed.ProduceSent:
+		return fmt.Sprintf("sent %s to %d #%d", op(x.Op), x.Broker, x.Attempt)
+	case typed.ProduceReturned:
+		return fmt.Sprintf("returned %s by %d %v %d", op(x.Op), x.Broker, x.Code, x.BaseOffset)
+	case typed.ConsumerRead:
+		return fmt.Sprintf("read %s from %d [%d,%d) @%d committed %d digest %x",
+			where(x.Cluster, x.Partition), x.Broker, x.From, x.To, x.LeaderEpoch, id.Bit(x.ReadCommitted), x.Digest)
+	case typed.ConsumerMoved:
+		return fmt.Sprintf("moved %s %v to %d@%d", where(x.Cluster, x.Partition), x.Code, x.Position, x.Epoch)
+	case typed.TransactionCalled:
+		return fmt.Sprintf("%s %s on %d as %d/%d", ending[x.Commit], op(x.Op), x.Cluster, x.ProducerID, x.ProducerEpoch)
+	case typed.TransactionReturned:
+		return fmt.Sprintf("%s %s returned %v on %d as %d/%d", ending[x.Commit], op(x.Op), x.Code, x.Cluster, x.ProducerID, x.ProducerEpoch)
+	case typed.ConsumerAssigned:
+		return "assigned " + where(x.Cluster, x.Partition)
+	case typed.GroupJoined:
+		return fmt.Sprintf("joined on %d in generation %d", x.Cluster, x.Generation)
+	case typed.GroupCalled:
+		return fmt.Sprintf("group %s on %d leave %d", op(x.Op), x.Cluster, id.Bit(x.Leave))
+	case typed.GroupReturned:
+		return fmt.Sprintf("group %s returned %v on %d", op(x.Op), x.Code, x.Cluster)
+	case typed.OffsetFetched:
+		return fmt.Sprintf("committed %s is %d@%d", where(x.Cluster, x.Partition), x.Offset, x.Epoch)
+	case typed.AdminCalled:
+		return fmt.Sprintf("called %s topic %d partition %d mirror %d action %d", op(x.Op), x.Topic, x.Index, x.Mirror, x.Request)
+	case typed.MirrorDescribed:
+		return fmt.Sprintf("described %s %d/%d under %d: %v %v %v attempts %d lag %d/%d position %d,%d",
+			op(x.Op), x.Partition.Topic, x.Partition.Index, x.Mirror,
+			x.Desired, x.State, x.Reason, x.Attempts, x.Lag, id.Bit(x.LagKnown), x.Epoch, x.Offset)
+	case typed.AdminReturned:
+		return fmt.Sprintf("returned %s topic %d partition %d mirror %d %v", op(x.Op), x.Topic, x.Index, x.Mirror, x.Code)
 	}
 	return "unexpected " + e.Kind.String()
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -63,7 +63,7 @@ func (g *groupConsumer) assign(cmd *wire.ConsumeCommand, out *node.Effects) {
 	r := g.reader(cmd.Cluster, cmd.Partition)
 	r.stop(out)
 	*r = reader{metadata: r.metadata, committed: cmd.ReadCommitted, reset: cmd.Reset, phase: resuming, peer: id.None, epoch: -1}
-	out.Emit(event.ConsumerAssigned, cmd.Partition).From = uint8(cmd.Cluster)
+	out.Report(typed.ConsumerAssigned{Partition: cmd.Partition, Cluster: cmd.Cluster}.Pack())
 	m := g.member(cmd.Cluster)
 	if !slices.Contains(m.partitions, cmd.Partition) {
 		m.partitions = append(m.partitions, cmd.Partition)
@@ -76,8 +76,7 @@ func (g *groupConsumer) assign(cmd *wire.ConsumeCommand, out *node.Effects) {
 func (g *groupConsumer) command(cmd *wire.GroupCommand, out *node.Effects) {
 	m := g.member(cmd.Cluster)
 	o := groupOp{op: g.nextOp(), leave: cmd.Leave}
-	e := out.Emit(event.GroupCalled, id.Partition{})
-	e.Op, e.From, e.To = o.op, uint8(m.cluster), uint8(flags(o.leave))
+	out.Report(typed.GroupCalled{Op: o.op, Cluster: m.cluster, Leave: o.leave}.Pack())
 	m.ops = append(m.ops, o)
 	if len(m.ops) == 1 {
 		g.armDeadline(m, out)
@@ -107,8 +106,12 @@ func (g *groupConsumer) member(c id.Cluster) *member {
 // resume goes on from the committed offset. Without one the reset policy says where reading starts. Its epoch is the last
 // that the consumer has seen, and goes into the next fetch, by which the leader finds a truncation (KIP-320).
 func (g *groupConsumer) resume(r *reader, res *wire.OffsetFetchResponse, out *node.Effects) {
-	e := out.Emit(event.OffsetFetched, r.metadata.partition)
-	e.From, e.Offset, e.BatchEpoch = uint8(r.metadata.cluster), res.Offset, res.Epoch
+	out.Report(typed.OffsetFetched{
+		Partition: r.metadata.partition,
+		Cluster:   r.metadata.cluster,
+		Offset:    res.Offset,
+		Epoch:     res.Epoch,
+	}.Pack())
 	switch {
 	case res.Offset >= 0:
 		r.position, r.epoch, r.phase = res.Offset, res.Epoch, fetching

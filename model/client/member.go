@@ -3,7 +3,7 @@ package client
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -123,8 +123,7 @@ func (g *groupConsumer) ended(m *member, out *node.Effects) {
 	if out.Cancel(m.timer(groupDeadlineTimer)); len(m.ops) > 0 {
 		g.armDeadline(m, out)
 	}
-	e := out.Emit(event.GroupReturned, id.Partition{})
-	e.Op, e.From, e.To, e.Cause = o.op, uint8(m.cluster), uint8(o.code), uint8(flags(o.leave))
+	out.Report(typed.GroupReturned{Op: o.op, Cluster: m.cluster, Code: o.code, Leave: o.leave}.Pack())
 	if !o.leave {
 		return
 	}

@@ -1,7 +1,7 @@
 package client
 
 import (
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -56,8 +56,7 @@ func (g *groupConsumer) succeeded(m *member, body wire.Body, out *node.Effects) 
 		m.coordinator = b.Coordinator
 	case *wire.JoinGroupResponse:
 		m.joined, m.id, m.generation = true, b.Member, b.Generation
-		e := out.Emit(event.GroupJoined, id.Partition{})
-		e.From, e.Sequence = uint8(m.cluster), m.generation
+		out.Report(typed.GroupJoined{Cluster: m.cluster, Generation: m.generation}.Pack())
 		g.halt(m, out)
 		out.Arm(m.timer(heartbeatTimer), g.settings.GroupSession/heartbeats, 0)
 		out.Arm(m.timer(commitTimer), g.settings.GroupCommit, 0)

@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -216,8 +216,7 @@ func (p *producer) producerIDAnswered(r *wire.InitProducerIdResponse, out *node.
 	}
 	q.tries = 0
 	p.as = identity{r.ProducerID, 0}
-	e := out.Emit(event.ProducerIdReceived, id.Partition{})
-	e.ProducerID, e.BatchEpoch, e.From = p.as.id, int32(p.as.epoch), uint8(q.cluster)
+	out.Report(typed.ProducerIdReceived{Cluster: q.cluster, ProducerID: p.as.id, ProducerEpoch: int32(p.as.epoch)}.Pack())
 	p.drainAll(out)
 }
 

@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -131,8 +131,13 @@ func (p *producer) send(a *accumulator, b *producerBatch, out *node.Effects) {
 	correlation := p.nextCorrelation()
 	out.Send(b.peer, &wire.ProduceRequest{Partition: a.metadata.partition, Acks: b.acks, Batch: b.batch,
 		Correlation: correlation})
-	e := out.Emit(event.ProduceSent, a.metadata.partition)
-	e.Op, e.Peer, e.From, e.Sequence = b.op, b.peer, uint8(a.metadata.cluster), b.attempts
+	out.Report(typed.ProduceSent{
+		Partition: a.metadata.partition,
+		Op:        b.op,
+		Cluster:   a.metadata.cluster,
+		Broker:    b.peer,
+		Attempt:   b.attempts,
+	}.Pack())
 	b.attempts++
 	if b.acks == 0 {
 		return
@@ -204,16 +209,28 @@ func (a *accumulator) timer(k timerKind, number uint8) node.Timer {
 // called reports that a batch is handed to sending.
 func (p *producer) called(a *accumulator, b *producerBatch, out *node.Effects) {
 	b.op = p.nextOp()
-	e := out.Emit(event.ProduceCalled, a.metadata.partition)
-	e.Op, e.From, e.To = b.op, uint8(a.metadata.cluster), uint8(b.acks)
-	e.ProducerID, e.BatchEpoch, e.Sequence = b.batch.ProducerID, int32(b.batch.ProducerEpoch), b.batch.BaseSequence
-	e.End, e.Digest = int64(b.count), uint64(b.batch.CRC)
-	e = out.Emit(event.BatchSent, a.metadata.partition)
-	e.Op, e.Batch = b.op, b.batch.At(0, 0)
+	out.Report(typed.ProduceCalled{
+		Partition:     a.metadata.partition,
+		Op:            b.op,
+		Cluster:       a.metadata.cluster,
+		ProducerID:    b.batch.ProducerID,
+		ProducerEpoch: int32(b.batch.ProducerEpoch),
+		BaseSequence:  b.batch.BaseSequence,
+		Records:       int64(b.count),
+		CRC:           b.batch.CRC,
+		Acks:          b.acks,
+	}.Pack())
+	out.Report(typed.BatchSent{Partition: a.metadata.partition, Op: b.op, Batch: b.batch.At(0, 0)}.Pack())
 }
 
 // returned reports what became of a batch: the base offset, -1 if it is not known.
 func (p *producer) returned(a *accumulator, b *producerBatch, code wire.Code, base int64, out *node.Effects) {
-	e := out.Emit(event.ProduceReturned, a.metadata.partition)
-	e.Op, e.Peer, e.From, e.To, e.Offset = b.op, b.peer, uint8(a.metadata.cluster), uint8(code), base
+	out.Report(typed.ProduceReturned{
+		Partition:  a.metadata.partition,
+		Op:         b.op,
+		Cluster:    a.metadata.cluster,
+		Broker:     b.peer,
+		BaseOffset: base,
+		Code:       code,
+	}.Pack())
 }

@@ -3,7 +3,7 @@ package client
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -99,9 +99,13 @@ func (p *producer) end(c *wire.TransactionCommand, out *node.Effects) {
 	}
 	p.cross(c.Cluster, out)
 	t.ending, t.commit, t.op = true, c.Commit, p.nextOp()
-	e := out.Emit(event.TransactionCalled, id.Partition{})
-	e.Op, e.From, e.To = t.op, uint8(t.cluster), uint8(flags(t.commit))
-	e.ProducerID, e.BatchEpoch = p.as.id, int32(p.as.epoch)
+	out.Report(typed.TransactionCalled{
+		Op:            t.op,
+		Cluster:       t.cluster,
+		ProducerID:    p.as.id,
+		ProducerEpoch: int32(p.as.epoch),
+		Commit:        t.commit,
+	}.Pack())
 }
 
 // aborting tells whether nothing more is sent to partitions: the transaction has failed, or is to be aborted.
@@ -207,9 +211,14 @@ func (t *transaction) result() wire.Code {
 // what the transaction ran under.
 func (p *producer) ended(as identity, code wire.Code, out *node.Effects) {
 	t := p.transaction
-	e := out.Emit(event.TransactionReturned, id.Partition{})
-	e.Op, e.From, e.To, e.Cause = t.op, uint8(t.cluster), uint8(code), uint8(flags(t.commit))
-	e.ProducerID, e.BatchEpoch = as.id, int32(as.epoch)
+	out.Report(typed.TransactionReturned{
+		Op:            t.op,
+		Cluster:       t.cluster,
+		ProducerID:    as.id,
+		ProducerEpoch: int32(as.epoch),
+		Code:          code,
+		Commit:        t.commit,
+	}.Pack())
 	if t.fatal {
 		p.as = noIdentity
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -68,8 +68,7 @@ func (p *producer) initialized(r *wire.InitProducerIdResponse, out *node.Effects
 	for i := range p.sequences {
 		p.sequences[i] = sequences{partition: p.sequences[i].partition, as: noIdentity, acked: -1}
 	}
-	e := out.Emit(event.ProducerIdReceived, id.Partition{})
-	e.ProducerID, e.BatchEpoch, e.From = p.as.id, int32(p.as.epoch), uint8(p.transaction.cluster)
+	out.Report(typed.ProducerIdReceived{Cluster: p.transaction.cluster, ProducerID: p.as.id, ProducerEpoch: int32(p.as.epoch)}.Pack())
 	p.drainAll(out)
 }
 
