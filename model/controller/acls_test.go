@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -70,13 +71,13 @@ func TestAclEvents(t *testing.T) {
 	call[*wire.CreateAclsResponse](r, a, x, &wire.CreateAclsRequest{Acls: []record.Acl{one}})
 	equal(t, "what is there is not written", len(r.records()), before)
 	call[*wire.DeleteAclsResponse](r, a, x, &wire.DeleteAclsRequest{Acls: []record.Acl{one}})
-	var got [][]uint64
+	var got []typed.AclChanged
 	for _, e := range r.events {
 		if e.Kind == event.AclChanged {
-			got = append(got, []uint64{e.Digest, uint64(e.To), uint64(e.Mirror)})
+			got = append(got, typed.AsAclChanged(&e))
 		}
 	}
-	equal(t, "events", got, [][]uint64{{one.Word(), 1, 0}, {one.Word(), 0, 0}})
+	equal(t, "events", got, []typed.AclChanged{{ACL: one.Word(), Added: true}, {ACL: one.Word(), Added: false}})
 	res := call[*wire.CreateMirrorResponse](r, a, x, &wire.CreateMirrorRequest{Mirror: &record.MirrorRecord{Mirror: 5, Name: "o", Acls: []string{"all"}}})
 	equal(t, "an entry that is not valid", res.Code, wire.InvalidRequest)
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -67,13 +68,16 @@ func TestConfigEvents(t *testing.T) {
 		call[*wire.IncrementalAlterConfigsResponse](r, a, x, &wire.IncrementalAlterConfigsRequest{Mirror: 1,
 			Changes: []wire.TopicConfig{{Topic: mirroring, Key: "retention.ms", Value: value}}})
 	}
-	var got [][]int64
+	var got []typed.ConfigChanged
 	for _, e := range r.events {
 		if e.Kind == event.ConfigChanged {
-			got = append(got, []int64{int64(e.Partition.Topic), int64(e.To), int64(e.From), e.Offset, int64(e.Mirror)})
+			got = append(got, typed.AsConfigChanged(&e))
 		}
 	}
-	equal(t, "events", got, [][]int64{{int64(mirroring), int64(record.RetentionMs), 1, 5, 1}, {int64(mirroring), int64(record.RetentionMs), 0, 0, 1}})
+	equal(t, "events", got, []typed.ConfigChanged{
+		{Topic: mirroring, Config: record.RetentionMs, Set: true, Value: 5, ByMirror: 1},
+		{Topic: mirroring, Config: record.RetentionMs, Set: false, ByMirror: 1},
+	})
 }
 
 // Unclean elections that are allowed from now on are held at once where nobody leads.

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -90,8 +91,7 @@ func (l *Log) heartbeat(from id.Node, req *wire.ControllerHeartbeatRequest, out 
 func (l *Log) elect(n id.Node, out *node.Effects) {
 	l.active = n
 	l.disk.ControllerEpoch++
-	e := out.Emit(event.ControllerElected, id.Partition{})
-	e.Peer, e.LeaderEpoch = n, l.disk.ControllerEpoch
+	out.Report(typed.ControllerElected{Controller: n, ControllerEpoch: l.disk.ControllerEpoch}.Pack())
 	l.wake(out)
 }
 
@@ -210,53 +210,69 @@ func (l *Log) Waits(yield func(string) bool) {
 func emit(r record.Metadata, offset int64, out *node.Effects) {
 	switch r := r.(type) {
 	case *record.TopicRecord:
-		e := out.Emit(event.TopicCreated, id.Partition{Topic: r.Topic})
-		e.Sequence, e.To, e.Life = int32(r.Partitions), r.MinISR, offset
-		for i, set := range []bool{r.Internal == record.MirrorStateTopic, r.Unclean, r.MirrorUnclean, r.Internal == record.TransactionStateTopic,
-			r.Internal == record.ConsumerOffsetsTopic} {
-			if set {
-				e.From |= 1 << i
-			}
-		}
+		created := typed.TopicCreated{Topic: r.Topic, Partitions: int32(r.Partitions), MinISR: r.MinISR, Flags: topicFlags(r)}.Pack()
+		created.Life = offset
+		out.Report(created)
 	case *record.PartitionRecord:
-		e := out.Emit(event.PartitionChanged, r.Partition)
-		e.Peer, e.LeaderEpoch, e.Sequence, e.Cause = r.Leader, r.LeaderEpoch, r.PartitionEpoch, r.Cause
-		e.Digest, e.Offset = uint64(r.ISR), int64(id.SetOf(r.Replicas...))
-		e.End, e.ProducerID, e.To = int64(r.Eligible), int64(r.LastKnown), id.Bit(r.Adding|r.Removing != 0)
+		out.Report(typed.PartitionChanged{
+			Partition:       r.Partition,
+			Leader:          r.Leader,
+			LeaderEpoch:     r.LeaderEpoch,
+			PartitionEpoch:  r.PartitionEpoch,
+			ISR:             r.ISR,
+			Replicas:        id.SetOf(r.Replicas...),
+			Cause:           event.ChangeCause(r.Cause),
+			Eligible:        r.Eligible,
+			LastKnownLeader: r.LastKnown,
+			Reassigning:     r.Adding|r.Removing != 0,
+		}.Pack())
 	case *record.MirrorRecord:
-		e := out.Emit(event.MirrorCreated, id.Partition{})
-		e.Mirror, e.To, e.Life = r.Mirror, uint8(r.Source), offset
+		created := typed.MirrorCreated{Mirror: r.Mirror, Source: r.Source}.Pack()
+		created.Life = offset
+		out.Report(created)
 	case *record.TopicPartitionsRecord:
-		e := out.Emit(event.TopicGrown, id.Partition{Topic: r.Topic})
-		e.Sequence, e.Mirror = int32(r.Partitions), r.Mirror
+		out.Report(typed.TopicGrown{Topic: r.Topic, Partitions: int32(r.Partitions), ByMirror: r.Mirror}.Pack())
 	case *record.RemoveTopicRecord:
-		out.Emit(event.TopicRemoved, id.Partition{Topic: r.Topic})
+		out.Report(typed.TopicRemoved{Topic: r.Topic}.Pack())
 	case *record.RemoveMirrorRecord:
-		out.Emit(event.MirrorRemoved, id.Partition{}).Mirror = r.Mirror
+		out.Report(typed.MirrorRemoved{Mirror: r.Mirror}.Pack())
 	case *record.MirrorTopicRecord:
-		e := out.Emit(event.IntentChanged, id.Partition{Topic: r.Topic})
-		e.Mirror, e.To = r.Mirror, uint8(r.Desired)
-		e.Sequence = r.Recovery
-		if r.Discovered {
-			e.Cause = 1
-		}
+		out.Report(typed.IntentChanged{
+			Topic:      r.Topic,
+			Mirror:     r.Mirror,
+			Desired:    r.Desired,
+			Recoveries: r.Recovery,
+			Discovered: r.Discovered,
+		}.Pack())
 	case *record.AclRecord:
-		e := out.Emit(event.AclChanged, id.Partition{})
-		e.Mirror, e.Digest, e.To = r.Mirror, r.Acl.Word(), 1
-		if r.Removed {
-			e.To = 0
-		}
+		out.Report(typed.AclChanged{ACL: r.Acl.Word(), Added: !r.Removed, ByMirror: r.Mirror}.Pack())
 	case *record.TopicConfigRecord:
-		e := out.Emit(event.ConfigChanged, id.Partition{Topic: r.Topic})
-		e.Mirror, e.To = r.Mirror, uint8(r.Key)
+		change := typed.ConfigChanged{Topic: r.Topic, Config: r.Key, ByMirror: r.Mirror}
 		if v, ok := record.ParseConfig(r.Key, r.Value); ok {
-			e.From, e.Offset = 1, v.Number
+			change.Set, change.Value = true, v.Number
 		}
+		out.Report(change.Pack())
 	case *record.BrokerRecord:
-		e := out.Emit(event.BrokerChanged, id.Partition{})
-		e.Peer, e.Sequence = r.Broker, int32(r.Incarnation)
-		if r.Fenced {
-			e.To = 1
-		}
+		out.Report(typed.BrokerChanged{Broker: r.Broker, Incarnation: int32(r.Incarnation), Fenced: r.Fenced}.Pack())
 	}
+}
+
+// topicFlags returns the properties of a new topic, as its TopicCreated event states them.
+func topicFlags(r *record.TopicRecord) event.TopicFlags {
+	var flags event.TopicFlags
+	switch r.Internal {
+	case record.MirrorStateTopic:
+		flags = event.MirrorStateTopic
+	case record.TransactionStateTopic:
+		flags = event.TransactionStateTopic
+	case record.ConsumerOffsetsTopic:
+		flags = event.ConsumerOffsetsTopic
+	}
+	if r.Unclean {
+		flags |= event.UncleanTopic
+	}
+	if r.MirrorUnclean {
+		flags |= event.MirrorUncleanTopic
+	}
+	return flags
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -37,7 +38,7 @@ func TestLogGivesTheRole(t *testing.T) {
 	var epochs []int32
 	for _, e := range r.events {
 		if e.Kind == event.ControllerElected {
-			epochs = append(epochs, e.LeaderEpoch)
+			epochs = append(epochs, typed.AsControllerElected(&e).ControllerEpoch)
 		}
 	}
 	equal(t, "elections in the history", epochs, []int32{1, 2, 3, 4})
@@ -111,12 +112,16 @@ func TestLogEvents(t *testing.T) {
 	r := newRig(t, append(plain(true, b, c), &record.MirrorRecord{Mirror: 2, Source: 1},
 		&record.MirrorTopicRecord{Topic: topic, Mirror: 2, Desired: record.WantPaused},
 		&record.BrokerRecord{Broker: c, Incarnation: 4, Fenced: true}))
+	topicCreated := typed.TopicCreated{Topic: topic, Partitions: 1, MinISR: 1, Flags: event.UncleanTopic}.Pack()
+	topicCreated.Life = 3
+	mirrorCreated := typed.MirrorCreated{Mirror: 2, Source: 1}.Pack()
+	mirrorCreated.Life = 5
 	want := []event.Event{
-		{Kind: event.TopicCreated, Partition: tp, Peer: id.None, Sequence: 1, To: 1, From: 2, Life: 3},
-		{Kind: event.PartitionChanged, Partition: tp, Peer: b, Digest: 0b110, Offset: 0b111},
-		{Kind: event.MirrorCreated, Peer: id.None, Mirror: 2, To: 1, Life: 5},
-		{Kind: event.IntentChanged, Partition: tp, Peer: id.None, Mirror: 2, To: uint8(record.WantPaused)},
-		{Kind: event.BrokerChanged, Peer: c, Sequence: 4, To: 1},
+		topicCreated,
+		typed.PartitionChanged{Partition: tp, Leader: b, ISR: id.SetOf(b, c), Replicas: id.SetOf(a, b, c)}.Pack(),
+		mirrorCreated,
+		typed.IntentChanged{Topic: topic, Mirror: 2, Desired: record.WantPaused}.Pack(),
+		typed.BrokerChanged{Broker: c, Incarnation: 4, Fenced: true}.Pack(),
 	}
 	equal(t, "events", r.events[3:], want)
 }

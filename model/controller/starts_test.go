@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -183,7 +184,7 @@ func TestDiscovery(t *testing.T) {
 			if test.code == wire.OK {
 				last := r.records()[len(r.records())-1]
 				equal(t, "record", last, record.Metadata(&record.MirrorTopicRecord{Topic: test.topic, Mirror: 1, Desired: record.WantMirroring, Discovered: true}))
-				equal(t, "event", r.events[len(r.events)-1].Cause, 1)
+				equal(t, "event", typed.AsIntentChanged(&r.events[len(r.events)-1]).Discovered, true)
 			}
 		})
 	}

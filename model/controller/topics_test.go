@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -84,7 +85,7 @@ func TestCreatePartitions(t *testing.T) {
 			&record.TopicPartitionsRecord{Topic: none, Partitions: 4}, registered(none, 1, b, c, a), registered(none, 2, c, a, b), registered(none, 3, a, b, c),
 		})
 		grown := slices.IndexFunc(r.events, func(e event.Event) bool { return e.Kind == event.TopicGrown })
-		equal(t, "event", []int32{int32(r.events[grown].Partition.Topic), r.events[grown].Sequence}, []int32{int32(stopped), 4})
+		equal(t, "event", typed.AsTopicGrown(&r.events[grown]), typed.TopicGrown{Topic: stopped, Partitions: 4})
 		equal(t, "not more", grow(r, 4, stopped), []wire.TopicResult{{Topic: stopped, Code: wire.InvalidPartitions}})
 		equal(t, "one more", grow(r, 5, stopped), []wire.TopicResult{{Topic: stopped}})
 	})
