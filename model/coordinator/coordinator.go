@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/point"
@@ -134,8 +135,11 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 	}
 	s.pending = append(s.pending[:0], s.pending[n:]...)
 	if s.FinishLoad(r) {
-		e := env.Out.Emit(event.CoordinatorLoaded, s.Partition)
-		e.LeaderEpoch, e.Sequence = r.LeaderEpoch(), int32(len(s.entries))
+		env.Out.Report(typed.CoordinatorLoaded{
+			Partition:   s.Partition,
+			LeaderEpoch: r.LeaderEpoch(),
+			Entries:     int32(len(s.entries)),
+		}.Pack())
 	}
 	s.checkReload(r, env)
 	c.sweep(s, r, env)
@@ -275,32 +279,66 @@ func answer(w write, code wire.Code, env *replica.Env) {
 // stored writes an accepted write into the history.
 func stored(w write, before record.State, offset int64, env *replica.Env) {
 	r := &w.record
-	kind := event.StateStored
+	op := event.OpOf(uint8(w.to), w.correlation)
+	var e event.Event
 	if r.Kind == record.LastMirroredEpochs {
-		kind = event.PositionStored
-	}
-	e := env.Out.Emit(kind, r.Partition)
-	e.Life = r.Life
-	e.Mirror, e.Peer, e.Op, e.LeaderEpoch, e.End = r.Mirror, w.to, event.OpOf(uint8(w.to), w.correlation), r.LeaderEpoch, offset
-	if kind == event.StateStored {
-		e.From, e.To, e.Sequence, e.Offset = uint8(before), uint8(r.State), r.StateEpoch, int64(r.Run)
-		e.Cause, e.Digest = uint8(r.Reason), uint64(r.Attempts)
+		e = typed.PositionStored{
+			Partition:   r.Partition,
+			Mirror:      r.Mirror,
+			Writer:      w.to,
+			Op:          op,
+			Epoch:       r.Epoch,
+			Offset:      r.Offset,
+			LeaderEpoch: r.LeaderEpoch,
+			Run:         r.Run,
+			StoredAt:    offset,
+		}.Pack()
 	} else {
-		e.BatchEpoch, e.Offset, e.Sequence = r.Epoch, r.Offset, r.Run
+		e = typed.StateStored{
+			Partition:   r.Partition,
+			Mirror:      r.Mirror,
+			Writer:      w.to,
+			Op:          op,
+			Before:      before,
+			State:       r.State,
+			LeaderEpoch: r.LeaderEpoch,
+			StateEpoch:  r.StateEpoch,
+			Run:         r.Run,
+			StoredAt:    offset,
+			Reason:      r.Reason,
+			Attempts:    r.Attempts,
+		}.Pack()
 	}
+	e.Life = r.Life
+	env.Out.Report(e)
 }
 
 // committed writes into the history that a write is below the high watermark.
 func committed(r record.MirrorState, in id.Partition, env *replica.Env) {
+	var e event.Event
 	if r.Kind == record.LastMirroredEpochs {
-		e := env.Out.Emit(event.PositionCommitted, r.Partition)
-		e.Mirror, e.BatchEpoch, e.Offset, e.Sequence, e.LeaderEpoch = r.Mirror, r.Epoch, r.Offset, r.Run, r.LeaderEpoch
-		e.Op, e.Life = in.Word(), r.Life
-		return
+		e = typed.PositionCommitted{
+			Partition:   r.Partition,
+			Mirror:      r.Mirror,
+			StoredIn:    in,
+			Epoch:       r.Epoch,
+			Offset:      r.Offset,
+			LeaderEpoch: r.LeaderEpoch,
+			Run:         r.Run,
+		}.Pack()
+	} else {
+		e = typed.StateCommitted{
+			Partition:   r.Partition,
+			Mirror:      r.Mirror,
+			StoredIn:    in,
+			State:       r.State,
+			LeaderEpoch: r.LeaderEpoch,
+			StateEpoch:  r.StateEpoch,
+			Run:         r.Run,
+		}.Pack()
 	}
-	e := env.Out.Emit(event.StateCommitted, r.Partition)
-	e.Mirror, e.To, e.LeaderEpoch, e.Sequence, e.Offset = r.Mirror, uint8(r.State), r.LeaderEpoch, r.StateEpoch, int64(r.Run)
-	e.Op, e.Life = in.Word(), r.Life
+	e.Life = r.Life
+	env.Out.Report(e)
 }
 
 // Clone is a deep copy.

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/coordinator"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -236,20 +237,22 @@ func (r *rig) events(kinds ...event.Kind) []string {
 		if !slices.Contains(kinds, e.Kind) {
 			continue
 		}
-		switch e.Kind {
-		case event.StateStored:
-			lines = append(lines, fmt.Sprintf("%s %s>%s run %d epochs %d,%d by %d at %d", e.Kind, record.State(e.From),
-				record.State(e.To), e.Offset, e.LeaderEpoch, e.Sequence, e.Peer, e.End))
-		case event.StateCommitted:
-			lines = append(lines, fmt.Sprintf("%s %s run %d epochs %d,%d", e.Kind, record.State(e.To), e.Offset, e.LeaderEpoch, e.Sequence))
-		case event.PositionStored:
-			lines = append(lines, fmt.Sprintf("%s %d,%d run %d by %d at %d", e.Kind, e.BatchEpoch, e.Offset, e.Sequence, e.Peer, e.End))
-		case event.EntryRemoved:
-			lines = append(lines, fmt.Sprintf("%s %d of %d", e.Kind, e.From, e.Mirror))
-		case event.PositionCommitted:
-			lines = append(lines, fmt.Sprintf("%s %d,%d run %d", e.Kind, e.BatchEpoch, e.Offset, e.Sequence))
+		switch x := typed.Unpack(e).(type) {
+		case typed.StateStored:
+			lines = append(lines, fmt.Sprintf("%s %s>%s run %d epochs %d,%d by %d at %d",
+				e.Kind, x.Before, x.State, x.Run, x.LeaderEpoch, x.StateEpoch, x.Writer, x.StoredAt))
+		case typed.StateCommitted:
+			lines = append(lines, fmt.Sprintf("%s %s run %d epochs %d,%d", e.Kind, x.State, x.Run, x.LeaderEpoch, x.StateEpoch))
+		case typed.PositionStored:
+			lines = append(lines, fmt.Sprintf("%s %d,%d run %d by %d at %d", e.Kind, x.Epoch, x.Offset, x.Run, x.Writer, x.StoredAt))
+		case typed.EntryRemoved:
+			lines = append(lines, fmt.Sprintf("%s %d of %d", e.Kind, x.Entry, x.Mirror))
+		case typed.PositionCommitted:
+			lines = append(lines, fmt.Sprintf("%s %d,%d run %d", e.Kind, x.Epoch, x.Offset, x.Run))
+		case typed.CoordinatorLoaded:
+			lines = append(lines, fmt.Sprintf("%s %d", e.Kind, x.Entries))
 		default:
-			lines = append(lines, fmt.Sprintf("%s %d", e.Kind, e.Sequence))
+			lines = append(lines, e.Description())
 		}
 	}
 	r.out.Events = r.out.Events[:0]

@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -43,8 +44,7 @@ func (c *Coordinator) sweep(s *shard, state *replica.Replica, env *replica.Env) 
 	for i, r := range list {
 		s.take(r)
 		s.pending = append(s.pending, write{end: b.Base + int64(i) + 1, record: r, to: id.None})
-		e := env.Out.Emit(event.EntryRemoved, r.Partition)
-		e.Mirror, e.From = r.Mirror, uint8(r.Kind)
+		env.Out.Report(typed.EntryRemoved{Partition: r.Partition, Mirror: r.Mirror, Entry: r.Kind}.Pack())
 	}
 	c.Advanced(state, env)
 }
