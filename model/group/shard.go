@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/node"
@@ -177,7 +178,7 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 			for k := range g.offsets {
 				o := &g.offsets[k]
 				if o.stored = o.newest; o.stored.version > 0 {
-					emit(env.Out.Emit(event.OffsetCommitted, o.partition), o.stored.record, o.stored.version)
+					emitCommitted(o.stored.record, o.stored.version, env)
 				}
 			}
 			if g.member != 0 {
@@ -202,7 +203,7 @@ func (w *write) commit(s *shard, env *replica.Env) {
 		}
 		version := w.end - int64(len(w.records)-i-1)
 		s.find(r.Group).of(r.Partition).stored = committed{r, version}
-		emit(env.Out.Emit(event.OffsetCommitted, r.Partition), r, version)
+		emitCommitted(r, version, env)
 	}
 	w.reply.answer(wire.OK, env)
 }
@@ -222,24 +223,49 @@ func (s *shard) store(records []record.GroupRecord, to reply, r *replica.Replica
 			continue
 		}
 		if x.Kind == record.OffsetCommit {
-			e := env.Out.Emit(event.OffsetStored, x.Partition)
-			emit(e, x, version)
-			e.LeaderEpoch = r.LeaderEpoch()
+			emitStored(x, version, r.LeaderEpoch(), env)
 			continue
 		}
-		e := env.Out.Emit(event.GroupStored, id.Partition{})
-		e.Peer, e.Sequence, e.LeaderEpoch = x.Group.Client, x.Generation, r.LeaderEpoch()
-		e.To = id.Bit(x.Member != 0)
+		env.Out.Report(typed.GroupStored{
+			Group:            x.Group.Client,
+			Generation:       x.Generation,
+			Active:           x.Member != 0,
+			CoordinatorEpoch: r.LeaderEpoch(),
+		}.Pack())
 	}
 	s.pending = append(s.pending, write{b.Last + 1, records, to})
 	return true
 }
 
-// emit fills in what an event says of a committed offset.
-func emit(e *event.Event, r record.GroupRecord, version int64) {
-	e.Peer, e.Mirror, e.Offset, e.BatchEpoch, e.Sequence = r.Group.Client, r.Mirror, r.Offset, r.Epoch, r.Generation
-	e.Cause, e.End = uint8(r.Origin), version
-	e.To = id.Bit(r.Tombstone)
+// emitStored reports that the record of a group's offset was appended to __consumer_offsets.
+func emitStored(r record.GroupRecord, version int64, coordinatorEpoch int32, env *replica.Env) {
+	env.Out.Report(typed.OffsetStored{
+		Partition:        r.Partition,
+		Group:            r.Group.Client,
+		Mirror:           r.Mirror,
+		Offset:           r.Offset,
+		Epoch:            r.Epoch,
+		Generation:       r.Generation,
+		Origin:           r.Origin,
+		Tombstone:        r.Tombstone,
+		StoredEnd:        version,
+		CoordinatorEpoch: coordinatorEpoch,
+	}.Pack())
+}
+
+// emitCommitted reports that the record of a group's offset is below the high watermark.
+func emitCommitted(r record.GroupRecord, version int64, env *replica.Env) {
+	env.Out.Report(typed.OffsetCommitted{
+		Partition:  r.Partition,
+		Group:      r.Group.Client,
+		Mirror:     r.Mirror,
+		Offset:     r.Offset,
+		Epoch:      r.Epoch,
+		Generation: r.Generation,
+		Origin:     r.Origin,
+		Tombstone:  r.Tombstone,
+		StoredEnd:  version,
+	}.Pack())
 }
 
 // answer gives the reply, if anybody waits for it. That of a join is given with what it has stored.
