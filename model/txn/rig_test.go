@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -238,8 +239,9 @@ func (r *rig) again() { r.coord.MarkersAgain(client, r.replica, r.env()); r.afte
 func (r *rig) stored() (words []string) {
 	for i := range r.out.Events {
 		if e := &r.out.Events[i]; e.Kind == event.TransactionStored {
-			words = append(words, fmt.Sprintf("%d/%d %v>%v %d", e.ProducerID, e.BatchEpoch, record.TransactionState(e.From),
-				record.TransactionState(e.To), e.Sequence))
+			stored := typed.AsTransactionStored(e)
+			words = append(words, fmt.Sprintf("%d/%d %v>%v %d",
+				stored.ProducerID, stored.ProducerEpoch, stored.Before, stored.State, stored.Partitions))
 		}
 	}
 	r.out.Events = r.out.Events[:0]

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/lifecycle"
 	"mirrorsim/model/node"
@@ -161,9 +162,15 @@ func (c *Coordinator) store(e *entry, t record.Transaction, to reply, r *replica
 		return false
 	}
 	b := r.AppendOwn(record.NewTransactions([]record.Transaction{t}), event.FromInternal, env)
-	s := env.Out.Emit(event.TransactionStored, id.Partition{})
-	s.Peer, s.ProducerID, s.BatchEpoch, s.LeaderEpoch = t.Client, t.ProducerID, int32(t.ProducerEpoch), r.LeaderEpoch()
-	s.From, s.To, s.Sequence = uint8(e.stored.State), uint8(t.State), int32(len(t.Partitions))
+	env.Out.Report(typed.TransactionStored{
+		TransactionalID:  t.Client,
+		ProducerID:       t.ProducerID,
+		ProducerEpoch:    int32(t.ProducerEpoch),
+		Before:           e.stored.State,
+		State:            t.State,
+		CoordinatorEpoch: r.LeaderEpoch(),
+		Partitions:       int32(len(t.Partitions)),
+	}.Pack())
 	e.next, e.end, e.reply = t, b.Last+1, to
 	return true
 }
