@@ -4,8 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 )
@@ -182,9 +181,9 @@ func (l *Log) abortMarker(b *record.Batch) int64 {
 
 // emitCompacted reports what is left of a batch; left is nil where nothing is.
 func (l *Log) emitCompacted(b, left *record.Batch, byKey bool, out *node.Effects) {
-	e := out.Emit(event.Compacted, l.files.ID)
-	e.Offset, e.End, e.Batch, e.Cause = b.Base, b.Last+1, left, id.Bit(byKey)
+	compacted := typed.Compacted{Partition: l.files.ID, BaseOffset: b.Base, End: b.Last + 1, Batch: left, ByKey: byKey}
 	if left != nil {
-		e.Sequence = int32(left.Size())
+		compacted.RecordsLeft = int32(left.Size())
 	}
+	out.Report(compacted.Pack())
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/record"
@@ -186,8 +187,13 @@ func TestCompactSyncsAndTells(t *testing.T) {
 	f := toCompact()
 	f.out.Reset()
 	f.Compact([]int64{2}, f.out)
-	want := []string{"compacted L0 B0 0..2 seq 0 cause 0", "compacted L0 B0 2..4 seq 1 cause 0", "compacted L0 B0 4..5 seq 0 cause 0",
-		"compacted L0 B0 5..6 seq 0 cause 0", "compacted L0 B0 7..8 seq 0 cause 0"}
+	want := []typed.Event{
+		typed.Compacted{BaseOffset: 0, End: 2},
+		typed.Compacted{BaseOffset: 2, End: 4, RecordsLeft: 1},
+		typed.Compacted{BaseOffset: 4, End: 5},
+		typed.Compacted{BaseOffset: 5, End: 6},
+		typed.Compacted{BaseOffset: 7, End: 8},
+	}
 	if got := f.events(); !slices.Equal(got, want) {
 		t.Errorf("events %q", got)
 	}

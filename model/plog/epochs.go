@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 )
 
@@ -78,8 +78,12 @@ func (l *Log) addEpoch(epoch int32, start int64) {
 }
 
 func (l *Log) emitEpochAdded(i int, out *node.Effects) {
-	e := out.Emit(event.EpochAdded, l.files.ID)
-	e.BatchEpoch, e.Offset, e.Sequence = l.files.Epochs[i].Epoch, l.files.Epochs[i].Start, int32(i+1)
+	out.Report(typed.EpochAdded{
+		Partition: l.files.ID,
+		Epoch:     l.files.Epochs[i].Epoch,
+		Start:     l.files.Epochs[i].Start,
+		Entries:   int32(i + 1),
+	}.Pack())
 }
 
 // keepEpochs cuts the checkpoint to its first n entries. A clone may share the array, so what is cut is capped.

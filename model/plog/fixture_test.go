@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/plog"
@@ -79,15 +80,34 @@ func (f *fixture) commit(hw int64) { f.SetHighWatermark(hw, 9, f.out) }
 // state is everything that the log and its files remember.
 func (f *fixture) state() string { return string(f.AppendState(f.disk.AppendState(nil))) }
 
-// events is the events since the last call, with the fields of plog's kinds, without batches and digests.
-func (f *fixture) events() []string {
-	var lines []string
+// events returns the events since the last call, without their partitions, batches and digests.
+func (f *fixture) events() []typed.Event {
+	var list []typed.Event
 	for _, e := range f.out.Events {
-		lines = append(lines, fmt.Sprintf("%s L%d B%d %d..%d seq %d cause %d", e.Kind, e.LeaderEpoch, e.BatchEpoch,
-			e.Offset, e.End, e.Sequence, e.Cause))
+		e.Partition = id.Partition{}
+		list = append(list, withoutContents(typed.Unpack(&e)))
 	}
 	f.out.Reset()
-	return lines
+	return list
+}
+
+// withoutContents clears the event's batch or digest.
+func withoutContents(e typed.Event) typed.Event {
+	switch x := e.(type) {
+	case typed.Appended:
+		x.Batch = nil
+		return x
+	case typed.Compacted:
+		x.Batch = nil
+		return x
+	case typed.Recovered:
+		x.Digest = 0
+		return x
+	case typed.ReplicaReported:
+		x.Digest = 0
+		return x
+	}
+	return e
 }
 
 // strip shows a log as offset@epoch, control batches with their kind.

@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/disk"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -57,7 +58,7 @@ func TestKAFKA7415(t *testing.T) {
 	f.lead(3, plain(10))
 	f.events()
 	f.AssignEpoch(5, 10, f.out)
-	if diff := cmp.Diff([]string{"epoch-added L0 B5 10..0 seq 2 cause 0"}, f.events()); diff != "" {
+	if diff := cmp.Diff([]typed.Event{typed.EpochAdded{Epoch: 5, Start: 10, Entries: 2}}, f.events()); diff != "" {
 		t.Error(diff)
 	}
 	for epoch, want := range map[int32]answer{4: {3, 10, true}, 5: {5, 10, true}, 6: {-1, -1, false}} {

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/node"
@@ -156,11 +157,17 @@ func (l *Log) append(b *record.Batch, leaderEpoch int32, origin event.Origin, ou
 // emitAppended reports the newest batch as the files hold it.
 func (l *Log) emitAppended(leaderEpoch int32, origin event.Origin, out *node.Effects) {
 	b := l.LastBatch()
-	e := out.Emit(event.Appended, l.files.ID)
-	e.LeaderEpoch, e.BatchEpoch = leaderEpoch, b.LeaderEpoch
-	e.Offset, e.End = b.Base, l.files.End
-	e.ProducerID, e.Sequence = b.ProducerID, b.BaseSequence
-	e.Cause, e.Batch = uint8(origin), b
+	out.Report(typed.Appended{
+		Partition:    l.files.ID,
+		LeaderEpoch:  leaderEpoch,
+		Origin:       origin,
+		Batch:        b,
+		BatchEpoch:   b.LeaderEpoch,
+		BaseOffset:   b.Base,
+		LogEnd:       l.files.End,
+		ProducerID:   b.ProducerID,
+		BaseSequence: b.BaseSequence,
+	}.Pack())
 }
 
 // Read is at most limit batches that lie wholly below bound, from the one that holds the offset from, or the first one

@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/record"
 )
@@ -21,14 +22,18 @@ func TestAppendLeaderPlacesTheBatch(t *testing.T) {
 	if b.LeaderEpoch != -1 {
 		t.Error("the client's batch was changed")
 	}
-	if e := f.out.Events[0]; e.Batch != placed || e.ProducerID != 5 || e.Partition != testPartition {
-		t.Errorf("event %+v", e)
+	appended := typed.AsAppended(&f.out.Events[0])
+	if appended.Batch != placed || appended.ProducerID != 5 || appended.Partition != testPartition {
+		t.Errorf("event %+v", appended)
 	}
 	f.lead(6, record.NewReset())
-	want := []string{
-		"appended L4 B4 0..3 seq 0 cause 0", "epoch-added L0 B4 0..0 seq 1 cause 0",
-		"appended L6 B6 3..4 seq -1 cause 0", "epoch-added L0 B6 3..0 seq 2 cause 0",
-		"producers-reset L0 B0 3..0 seq 0 cause 0"}
+	want := []typed.Event{
+		typed.Appended{LeaderEpoch: 4, Origin: event.FromClient, BatchEpoch: 4, BaseOffset: 0, LogEnd: 3, ProducerID: 5, BaseSequence: 0},
+		typed.EpochAdded{Epoch: 4, Start: 0, Entries: 1},
+		typed.Appended{LeaderEpoch: 6, Origin: event.FromClient, BatchEpoch: 6, BaseOffset: 3, LogEnd: 4, ProducerID: -1, BaseSequence: -1},
+		typed.EpochAdded{Epoch: 6, Start: 3, Entries: 2},
+		typed.ProducersReset{Offset: 3, Entries: 0},
+	}
 	if diff := cmp.Diff(want, f.events()); diff != "" {
 		t.Error(diff)
 	}
@@ -51,7 +56,10 @@ func TestEmptyLog(t *testing.T) {
 	if f.ID() != testPartition {
 		t.Errorf("the log is of %v", f.ID())
 	}
-	want := []string{"recovered L0 B0 0..0 seq 0 cause 0", "high-watermark L-1 B0 0..0 seq 0 cause 0"}
+	want := []typed.Event{
+		typed.Recovered{LogStart: 0, LogEnd: 0},
+		typed.HighWatermark{LeaderEpoch: -1, HighWatermark: 0, LogEnd: 0},
+	}
 	if diff := cmp.Diff(want, f.events()); diff != "" {
 		t.Error(diff)
 	}
@@ -239,16 +247,18 @@ func TestReportReadsTheLogBack(t *testing.T) {
 	for _, b := range f.Read(0, f.End(), 99) {
 		digest = event.MixBatch(digest, b)
 	}
-	head := f.out.Events[0]
-	if head.Digest != digest || head.ProducerID != 2 || head.Op != 3 {
-		t.Errorf("digest %x, want %x; high watermark %d, entries %d", head.Digest, digest, head.ProducerID, head.Op)
+	head := typed.AsReplicaReported(&f.out.Events[0])
+	if head.Digest != digest {
+		t.Errorf("digest %x, want %x", head.Digest, digest)
 	}
-	want := []string{
-		"replica-reported L3 B0 0..4 seq 2 cause 2",
-		"epoch-reported L0 B0 0..0 seq 0 cause 0", "epoch-reported L0 B3 3..0 seq 0 cause 0",
-		"producer-reported L0 B2 2..2 seq 7 cause 0",
-		"producer-reported L0 B5 -1..-1 seq -1 cause 0",
-		"producer-reported L0 B1 -1..1 seq 1 cause 0"}
+	want := []typed.Event{
+		typed.ReplicaReported{LeaderEpoch: 3, LogEnd: 4, HighWatermark: 2, EpochEntries: 2, ProducerEntries: 3, Cause: event.ReportEnd},
+		typed.EpochReported{Epoch: 0, Start: 0},
+		typed.EpochReported{Epoch: 3, Start: 3},
+		typed.ProducerReported{ProducerID: 4, ProducerEpoch: 2, LastSequence: 7, TransactionStart: 2, LastOffset: 2},
+		typed.ProducerReported{ProducerID: 8, ProducerEpoch: 5, LastSequence: -1, TransactionStart: -1, LastOffset: -1},
+		typed.ProducerReported{ProducerID: 9, ProducerEpoch: 1, LastSequence: 1, TransactionStart: -1, LastOffset: 1},
+	}
 	if diff := cmp.Diff(want, f.events()); diff != "" {
 		t.Error(diff)
 	}
@@ -260,7 +270,8 @@ func TestReportAboveAReset(t *testing.T) {
 	f.lead(0, transactional(4, 0, 0, 1), record.NewReset(), idempotent(4, 0, 0, 1))
 	f.events()
 	f.Report(event.ReportEnd, 0, f.out)
-	if got := f.events()[2]; got != "producer-reported L0 B0 -1..2 seq 0 cause 0" {
+	want := typed.ProducerReported{ProducerID: 4, ProducerEpoch: 0, LastSequence: 0, TransactionStart: -1, LastOffset: 2}
+	if got := f.events()[2]; got != want {
 		t.Error(got)
 	}
 }

@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 )
@@ -29,8 +29,7 @@ func Open(files *disk.Partition, rules Rules, out *node.Effects) *Log {
 	l.recoverStart()
 	l.recoverEnd()
 	l.clampCheckpoints()
-	e := out.Emit(event.Recovered, files.ID)
-	e.Offset, e.End, e.Digest = files.Start, files.End, l.digest()
+	out.Report(typed.Recovered{Partition: files.ID, LogStart: files.Start, LogEnd: files.End, Digest: l.digest()}.Pack())
 	if !files.Closed {
 		l.recoverEpochs()
 		l.recoverProducers(out)

@@ -3,7 +3,7 @@ package plog
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 )
@@ -48,8 +48,7 @@ func (l *Log) Refill(batches []*record.Batch, out *node.Effects) bool {
 			continue
 		}
 		if restored := l.restore(b); restored != nil {
-			e := out.Emit(event.Refilled, f.ID)
-			e.Offset, e.End, e.Batch = restored.Base, restored.Last+1, restored
+			out.Report(typed.Refilled{Partition: f.ID, Batch: restored, BaseOffset: restored.Base, End: restored.Last + 1}.Pack())
 			if first < 0 {
 				first = restored.Base
 			}

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 )
 
@@ -11,19 +12,30 @@ import (
 // then its cache entries, then its producer entries. An open transaction whose entry a reset removed has no row.
 func (l *Log) Report(cause event.ReportCause, leaderEpoch int32, out *node.Effects) {
 	l.checkReload(cause)
-	e := out.Emit(event.ReplicaReported, l.files.ID)
-	e.LeaderEpoch, e.Offset, e.End, e.ProducerID = leaderEpoch, l.files.Start, l.files.End, l.hw
-	e.Sequence, e.Op, e.Cause = int32(len(l.files.Epochs)), uint32(len(l.state.Producers)), uint8(cause)
-	e.Digest = l.digest()
+	out.Report(typed.ReplicaReported{
+		Partition:       l.files.ID,
+		LeaderEpoch:     leaderEpoch,
+		LogStart:        l.files.Start,
+		LogEnd:          l.files.End,
+		HighWatermark:   l.hw,
+		EpochEntries:    int32(len(l.files.Epochs)),
+		ProducerEntries: int32(len(l.state.Producers)),
+		Cause:           cause,
+		Digest:          l.digest(),
+	}.Pack())
 	for _, entry := range l.files.Epochs {
-		e := out.Emit(event.EpochReported, l.files.ID)
-		e.BatchEpoch, e.Offset = entry.Epoch, entry.Start
+		out.Report(typed.EpochReported{Partition: l.files.ID, Epoch: entry.Epoch, Start: entry.Start}.Pack())
 	}
 	for i := range l.state.Producers {
 		p := &l.state.Producers[i]
-		e := out.Emit(event.ProducerReported, l.files.ID)
-		e.ProducerID, e.BatchEpoch, e.Sequence = p.ID, int32(p.Epoch), lastBatchOf(p).LastSequence
-		e.Offset, e.End = l.state.openStart(p.ID), lastBatchOf(p).Last
+		out.Report(typed.ProducerReported{
+			Partition:        l.files.ID,
+			ProducerID:       p.ID,
+			ProducerEpoch:    int32(p.Epoch),
+			LastSequence:     lastBatchOf(p).LastSequence,
+			TransactionStart: l.state.openStart(p.ID),
+			LastOffset:       lastBatchOf(p).Last,
+		}.Pack())
 	}
 }
 

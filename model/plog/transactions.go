@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -82,8 +82,7 @@ func (l *Log) apply(b *record.Batch, out *node.Effects) {
 		}
 	}
 	if b.Control == record.MirrorPidReset {
-		e := out.Emit(event.ProducersReset, l.files.ID)
-		e.Offset, e.Sequence = b.Base, int32(len(l.state.Producers))
+		out.Report(typed.ProducersReset{Partition: l.files.ID, Offset: b.Base, Entries: int32(len(l.state.Producers))}.Pack())
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 )
@@ -120,15 +121,19 @@ func (l *Log) clampCheckpoints() {
 }
 
 func (l *Log) emitTruncated(before int64, leaderEpoch int32, cause event.TruncateCause, out *node.Effects) {
-	e := out.Emit(event.Truncated, l.files.ID)
-	e.LeaderEpoch, e.Offset, e.End, e.Cause = leaderEpoch, l.files.End, before, uint8(cause)
+	out.Report(typed.Truncated{
+		Partition:    l.files.ID,
+		LeaderEpoch:  leaderEpoch,
+		LogEnd:       l.files.End,
+		LogEndBefore: before,
+		Cause:        cause,
+	}.Pack())
 }
 
 // emitMoved reports log start and high watermark where they are not what they were.
 func (l *Log) emitMoved(start, hw int64, leaderEpoch int32, out *node.Effects) {
 	if l.files.Start != start {
-		e := out.Emit(event.StartMoved, l.files.ID)
-		e.Offset, e.End = l.files.Start, start
+		out.Report(typed.StartMoved{Partition: l.files.ID, LogStart: l.files.Start, LogStartBefore: start}.Pack())
 	}
 	if l.hw != hw {
 		l.emitHighWatermark(leaderEpoch, out)

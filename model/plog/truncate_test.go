@@ -7,32 +7,47 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 )
 
 func TestTruncateTo(t *testing.T) {
+	truncatedTo := func(end int64) typed.Event {
+		return typed.Truncated{LeaderEpoch: 9, LogEnd: end, LogEndBefore: 11, Cause: event.AlignedToLME}
+	}
 	for _, c := range []struct {
 		name    string
 		offset  int64
 		strip   string
 		epochs  string
 		offsets [4]int64
-		events  []string
+		events  []typed.Event
 	}{
-		{"at a batch", 5, "2-4@1", "1→2", [4]int64{3, 5, 5, 5},
-			[]string{"truncated L9 B0 5..11 seq 0 cause 1", "high-watermark L9 B0 5..5 seq 0 cause 0",
-				"replica-reported L9 B0 3..5 seq 1 cause 3", "epoch-reported L0 B1 3..0 seq 0 cause 0"}},
-		{"inside a batch: it goes, the log end is there", 6, "2-4@1", "1→2 2→5", [4]int64{3, 6, 6, 6},
-			[]string{"truncated L9 B0 6..11 seq 0 cause 1", "high-watermark L9 B0 6..6 seq 0 cause 0",
-				"replica-reported L9 B0 3..6 seq 2 cause 3", "epoch-reported L0 B1 3..0 seq 0 cause 0", "epoch-reported L0 B2 5..0 seq 0 cause 0"}},
-		{"in a gap", 9, "2-4@1 5-6@2", "1→2 2→5", [4]int64{3, 7, 7, 9}, []string{"truncated L9 B0 9..11 seq 0 cause 1",
-			"replica-reported L9 B0 3..9 seq 2 cause 3", "epoch-reported L0 B1 3..0 seq 0 cause 0", "epoch-reported L0 B2 5..0 seq 0 cause 0"}},
-		{"at the log end", 11, "2-4@1 5-6@2 9-10@4", "1→2 2→5 4→9", [4]int64{3, 7, 7, 11},
-			[]string{"truncated L9 B0 11..11 seq 0 cause 1"}},
-		{"above the log end", 40, "2-4@1 5-6@2 9-10@4", "1→2 2→5 4→9", [4]int64{3, 7, 7, 11},
-			[]string{"truncated L9 B0 11..11 seq 0 cause 1"}},
-		{"below the log start", 1, "", "", [4]int64{1, 1, 1, 1},
-			[]string{"truncated L9 B0 1..11 seq 0 cause 1", "start-moved L0 B0 1..3 seq 0 cause 0",
-				"high-watermark L9 B0 1..1 seq 0 cause 0"}},
+		{"at a batch", 5, "2-4@1", "1→2", [4]int64{3, 5, 5, 5}, []typed.Event{
+			truncatedTo(5),
+			typed.HighWatermark{LeaderEpoch: 9, HighWatermark: 5, LogEnd: 5},
+			typed.ReplicaReported{LeaderEpoch: 9, LogStart: 3, LogEnd: 5, HighWatermark: 5, EpochEntries: 1, Cause: event.ReportReloaded},
+			typed.EpochReported{Epoch: 1, Start: 3},
+		}},
+		{"inside a batch: it goes, the log end is there", 6, "2-4@1", "1→2 2→5", [4]int64{3, 6, 6, 6}, []typed.Event{
+			truncatedTo(6),
+			typed.HighWatermark{LeaderEpoch: 9, HighWatermark: 6, LogEnd: 6},
+			typed.ReplicaReported{LeaderEpoch: 9, LogStart: 3, LogEnd: 6, HighWatermark: 6, EpochEntries: 2, Cause: event.ReportReloaded},
+			typed.EpochReported{Epoch: 1, Start: 3},
+			typed.EpochReported{Epoch: 2, Start: 5},
+		}},
+		{"in a gap", 9, "2-4@1 5-6@2", "1→2 2→5", [4]int64{3, 7, 7, 9}, []typed.Event{
+			truncatedTo(9),
+			typed.ReplicaReported{LeaderEpoch: 9, LogStart: 3, LogEnd: 9, HighWatermark: 7, EpochEntries: 2, Cause: event.ReportReloaded},
+			typed.EpochReported{Epoch: 1, Start: 3},
+			typed.EpochReported{Epoch: 2, Start: 5},
+		}},
+		{"at the log end", 11, "2-4@1 5-6@2 9-10@4", "1→2 2→5 4→9", [4]int64{3, 7, 7, 11}, []typed.Event{truncatedTo(11)}},
+		{"above the log end", 40, "2-4@1 5-6@2 9-10@4", "1→2 2→5 4→9", [4]int64{3, 7, 7, 11}, []typed.Event{truncatedTo(11)}},
+		{"below the log start", 1, "", "", [4]int64{1, 1, 1, 1}, []typed.Event{
+			truncatedTo(1),
+			typed.StartMoved{LogStart: 1, LogStartBefore: 3},
+			typed.HighWatermark{LeaderEpoch: 9, HighWatermark: 1, LogEnd: 1},
+		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			f := newFixture(scope(false))
@@ -104,8 +119,11 @@ func TestRestartAt(t *testing.T) {
 	f.MoveStart(2, f.out)
 	f.events()
 	f.RestartAt(20, 2, f.out)
-	want := []string{"truncated L2 B0 20..43 seq 0 cause 4", "start-moved L0 B0 20..2 seq 0 cause 0",
-		"high-watermark L2 B0 20..20 seq 0 cause 0"}
+	want := []typed.Event{
+		typed.Truncated{LeaderEpoch: 2, LogEnd: 20, LogEndBefore: 43, Cause: event.RestartedAt},
+		typed.StartMoved{LogStart: 20, LogStartBefore: 2},
+		typed.HighWatermark{LeaderEpoch: 2, HighWatermark: 20, LogEnd: 20},
+	}
 	if diff := cmp.Diff(want, f.events()); diff != "" {
 		t.Error(diff)
 	}
@@ -249,7 +267,7 @@ func TestRecoveryReadsTheLogBack(t *testing.T) {
 		digest = event.MixBatch(digest, b)
 	}
 	f.reopen()
-	if got := f.out.Events[0]; got.Kind != event.Recovered || got.Digest != digest || got.End != 2 {
+	if got := typed.AsRecovered(&f.out.Events[0]); got.Digest != digest || got.LogEnd != 2 {
 		t.Errorf("first event %+v, digest of the log %x", got, digest)
 	}
 	if f.Producers() != 1 {
@@ -280,7 +298,7 @@ func TestAssignEpoch(t *testing.T) {
 		if f.epochs() != "3→2" {
 			t.Errorf("cache %s", f.epochs())
 		}
-		if diff := cmp.Diff("epoch-added L0 B3 2..0 seq 1 cause 0", f.events()[1]); diff != "" {
+		if diff := cmp.Diff(typed.EpochAdded{Epoch: 3, Start: 2, Entries: 1}, f.events()[1]); diff != "" {
 			t.Error(diff)
 		}
 	})

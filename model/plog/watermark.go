@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/node"
 )
 
@@ -55,8 +55,7 @@ func (l *Log) SetHighWatermark(hw int64, leaderEpoch int32, out *node.Effects) b
 }
 
 func (l *Log) emitHighWatermark(leaderEpoch int32, out *node.Effects) {
-	e := out.Emit(event.HighWatermark, l.files.ID)
-	e.LeaderEpoch, e.Offset, e.End = leaderEpoch, l.hw, l.files.End
+	out.Report(typed.HighWatermark{Partition: l.files.ID, LeaderEpoch: leaderEpoch, HighWatermark: l.hw, LogEnd: l.files.End}.Pack())
 }
 
 // Checkpoint writes high watermark and log start to their files. Kafka does so every 60 s and at a clean stop.
