@@ -2,6 +2,7 @@ package replica
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/node"
@@ -156,18 +157,27 @@ func (r *Replica) rejectsPosition(req *wire.FetchRequest, res *wire.FetchRespons
 
 // answer sends the answer and writes down what it said.
 func (r *Replica) answer(to id.Node, req *wire.FetchRequest, res *wire.FetchResponse, env *Env) {
-	e := env.Out.Emit(event.FetchAnswered, r.ID())
-	e.Peer, e.LeaderEpoch, e.BatchEpoch, e.Offset = to, res.LeaderEpoch, req.LastFetchedEpoch, req.FetchOffset
-	e.End, e.To = res.LogEnd, uint8(res.Code)
+	answered := typed.FetchAnswered{
+		Partition:        r.ID(),
+		To:               to,
+		Fetcher:          event.Follower,
+		LeaderEpoch:      res.LeaderEpoch,
+		FetchOffset:      req.FetchOffset,
+		LastFetchedEpoch: req.LastFetchedEpoch,
+		Code:             res.Code,
+		End:              res.LogEnd,
+		Diverging:        res.Diverging,
+	}
 	if res.Diverging {
-		e.Cause, e.Sequence, e.End = 1, res.DivergingEpoch, res.DivergingOffset
+		answered.DivergingEpoch, answered.End = res.DivergingEpoch, res.DivergingOffset
 	}
 	switch {
 	case req.Mirror:
-		e.From = uint8(event.MirrorFetcher)
+		answered.Fetcher = event.MirrorFetcher
 	case req.Replica == id.None:
-		e.From = uint8(event.Consumer)
+		answered.Fetcher = event.Consumer
 	}
+	env.Out.Report(answered.Pack())
 	if f := r.follower(req.Replica); f != nil && res.Code == wire.OK && !res.Diverging {
 		f.sentHW = res.HighWatermark
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -153,19 +154,43 @@ func TestFetchAnsweredEvent(t *testing.T) {
 	l.fetch(b, 12, 1)
 	l.fetch(id.None, 0, -1, func(r *wire.FetchRequest) { r.Mirror = true; r.MaxWait = 0 })
 	l.fetch(id.None, 0, 5)
-	var got []event.Event
+	var got []typed.FetchAnswered
 	for _, e := range l.events {
 		if e.Kind == event.FetchAnswered {
-			got = append(got, e)
+			got = append(got, typed.AsFetchAnswered(&e))
 		}
 	}
-	want := []event.Event{
-		{Kind: event.FetchAnswered, Partition: testPartition, Peer: b, LeaderEpoch: 2, BatchEpoch: 1, Offset: 12,
-			End: 10, Cause: 1, Sequence: 1},
-		{Kind: event.FetchAnswered, Partition: testPartition, Peer: client, LeaderEpoch: 2, BatchEpoch: -1, Offset: 0,
-			End: 10, From: uint8(event.MirrorFetcher)},
-		{Kind: event.FetchAnswered, Partition: testPartition, Peer: client, LeaderEpoch: 2, BatchEpoch: 5, Offset: 0, End: 10,
-			From: uint8(event.Consumer), To: uint8(wire.OffsetOutOfRange)},
+	want := []typed.FetchAnswered{
+		{
+			Partition:        testPartition,
+			To:               b,
+			Fetcher:          event.Follower,
+			LeaderEpoch:      2,
+			FetchOffset:      12,
+			LastFetchedEpoch: 1,
+			End:              10,
+			Diverging:        true,
+			DivergingEpoch:   1,
+		},
+		{
+			Partition:        testPartition,
+			To:               client,
+			Fetcher:          event.MirrorFetcher,
+			LeaderEpoch:      2,
+			FetchOffset:      0,
+			LastFetchedEpoch: -1,
+			End:              10,
+		},
+		{
+			Partition:        testPartition,
+			To:               client,
+			Fetcher:          event.Consumer,
+			LeaderEpoch:      2,
+			FetchOffset:      0,
+			LastFetchedEpoch: 5,
+			Code:             wire.OffsetOutOfRange,
+			End:              10,
+		},
 	}
 	equal(t, "events", got, want)
 }

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -294,7 +295,7 @@ func (h *host) truncations() []int64 {
 	var list []int64
 	for _, e := range h.events {
 		if e.Kind == event.Truncated {
-			list = append(list, e.Offset)
+			list = append(list, typed.AsTruncated(&e).LogEnd)
 		}
 	}
 	h.events = nil

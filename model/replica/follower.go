@@ -2,6 +2,7 @@ package replica
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/protocol"
@@ -16,8 +17,7 @@ func (r *Replica) becomeFollower(env *Env) {
 		r.stepDown(env)
 	}
 	r.Role = Follower
-	e := env.Out.Emit(event.BecameFollower, r.ID())
-	e.LeaderEpoch, e.Peer = r.Reg.LeaderEpoch, r.Reg.Leader
+	env.Out.Report(typed.BecameFollower{Partition: r.ID(), LeaderEpoch: r.Reg.LeaderEpoch, Leader: r.Reg.Leader}.Pack())
 	r.fetches = max(r.fetches+1, firstCorrelation(env)) // an answer under way is of another leader epoch
 	r.side.Drop()
 	r.heardCuts = 0

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -268,7 +269,7 @@ func TestFollowerAppends(t *testing.T) {
 		f.settle()
 		reports := 0
 		for _, e := range f.events {
-			if e.Kind == event.ReplicaReported && e.Cause == uint8(event.ReportStopped) {
+			if e.Kind == event.ReplicaReported && typed.AsReplicaReported(&e).Cause == event.ReportStopped {
 				reports++
 			}
 		}

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/refill"
 	"mirrorsim/model/node"
@@ -27,8 +28,12 @@ func (r *Replica) becomeLeader(env *Env) {
 	if !r.followsSource {
 		r.Log.AssignEpoch(r.Reg.LeaderEpoch, r.Log.End(), env.Out)
 	}
-	e := env.Out.Emit(event.BecameLeader, r.ID())
-	e.LeaderEpoch, e.Offset, e.End = r.Reg.LeaderEpoch, r.Log.End(), r.Log.HighWatermark()
+	env.Out.Report(typed.BecameLeader{
+		Partition:     r.ID(),
+		LeaderEpoch:   r.Reg.LeaderEpoch,
+		LogEnd:        r.Log.End(),
+		HighWatermark: r.Log.HighWatermark(),
+	}.Pack())
 	if !again {
 		r.alters, r.cuts = max(r.alters, firstCorrelation(env)), 0
 		r.followers = r.followers[:0]

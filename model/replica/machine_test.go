@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/controller"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/protocol"
@@ -129,14 +130,17 @@ func (m *machine) answered(body wire.Body) {
 }
 
 func (m *machine) happened(n id.Node, e *event.Event) {
-	switch {
-	case e.Kind == event.Appended && e.Cause == uint8(event.FromClient):
-		if other, ok := m.leaders[e.LeaderEpoch]; ok && other != n {
-			m.t.Fatalf("brokers %d and %d append as leaders in epoch %d", other, n, e.LeaderEpoch)
+	switch x := typed.Unpack(e).(type) {
+	case typed.Appended:
+		if x.Origin != event.FromClient {
+			return
 		}
-		m.leaders[e.LeaderEpoch] = n
-	case e.Kind == event.HighWatermark:
-		m.hw[n] = e.Offset
+		if other, ok := m.leaders[x.LeaderEpoch]; ok && other != n {
+			m.t.Fatalf("brokers %d and %d append as leaders in epoch %d", other, n, x.LeaderEpoch)
+		}
+		m.leaders[x.LeaderEpoch] = n
+	case typed.HighWatermark:
+		m.hw[n] = x.HighWatermark
 	}
 }
 

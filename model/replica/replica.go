@@ -3,6 +3,7 @@ package replica
 import (
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/refill"
 	"mirrorsim/model/metadata"
@@ -216,7 +217,7 @@ func brokerEpoch(n id.Node, env *Env) uint32 {
 func (r *Replica) Fail(env *Env) {
 	r.Failed = true
 	r.Close(env)
-	env.Out.Emit(event.ReplicaFailed, r.ID())
+	env.Out.Report(typed.ReplicaFailed{Partition: r.ID()}.Pack())
 }
 
 // notLeader is the code for who asks a replica that does not lead.
