@@ -117,7 +117,7 @@ func (b *Broker) stampLives(events []event.Event) {
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Life != 0 || e.Partition.Topic == 0:
-		case e.Mirror != 0 && e.Kind >= event.StateReadCalled && e.Kind <= event.WritableChanged:
+		case e.Mirror != 0 && e.Kind.Group() == event.MirrorEvents:
 			e.Life = b.image.Life(e.Mirror, e.Partition.Topic)
 		default:
 			e.Life = -1

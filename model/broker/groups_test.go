@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/group"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -439,12 +440,11 @@ func TestCommittedAsStored(t *testing.T) {
 	same(t, "lowered", res.Code, wire.OK)
 	var stored, committed []string
 	for _, e := range r.events {
-		what := fmt.Sprintf("%d v%d", e.Offset, e.End)
-		switch e.Kind {
-		case event.OffsetStored:
-			stored = append(stored, what)
-		case event.OffsetCommitted:
-			committed = append(committed, what)
+		switch x := typed.Unpack(&e).(type) {
+		case typed.OffsetStored:
+			stored = append(stored, fmt.Sprintf("%d v%d", x.Offset, x.StoredEnd))
+		case typed.OffsetCommitted:
+			committed = append(committed, fmt.Sprintf("%d v%d", x.Offset, x.StoredEnd))
 		}
 	}
 	same(t, "stored", stored, []string{"9 v1", "9 v2", "8 v3", "8 v4"})

@@ -1,7 +1,7 @@
 package broker
 
 import (
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -124,8 +124,7 @@ func (b *Broker) moves(r record.Metadata) (p id.Partition, ok bool) {
 
 // intentShown writes the desired state that this broker's image shows now into the history.
 func (b *Broker) intentShown(t *metadata.Topic, env *replica.Env) {
-	e := env.Out.Emit(event.IntentSeen, id.Partition{Topic: t.Topic})
-	e.Mirror, e.To = t.Mirror, uint8(t.Desired)
+	env.Out.Report(typed.IntentSeen{Topic: t.Topic, Mirror: t.Mirror, Desired: t.Desired}.Pack())
 }
 
 // intentChanged tells the replicas of the topic here, and the mirror manager of those that this broker leads.

@@ -3,7 +3,7 @@ package broker
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -45,15 +45,20 @@ func (b *Broker) eachReplica(t id.Topic, do func(*replica.Replica)) {
 	}
 }
 
-// drop removes a replica with its files: its topic is deleted. Who waits for it is refused.
-func (b *Broker) drop(r *replica.Replica, env *replica.Env) *event.Event {
+// drop removes a replica whose topic is deleted.
+func (b *Broker) drop(r *replica.Replica, env *replica.Env) {
+	b.deleteReplica(r, env)
+	env.Out.Report(typed.ReplicaRemoved{Partition: r.ID()}.Pack())
+}
+
+// deleteReplica removes a replica with its files, and fails the requests that wait for it.
+func (b *Broker) deleteReplica(r *replica.Replica, env *replica.Env) {
 	b.mirror.Lost(r.ID(), env)
 	r.Close(env)
 	b.after(r, env)
 	i, _ := b.search(r.ID())
 	b.replicas = append(b.replicas[:i], b.replicas[i+1:]...)
 	b.disk.Remove(r.ID())
-	return env.Out.Emit(event.ReplicaRemoved, r.ID())
 }
 
 // moveAway removes a replica that a reassignment has taken from this broker, with any coordinator that it hosts.
@@ -62,7 +67,8 @@ func (b *Broker) moveAway(r *replica.Replica, env *replica.Env) {
 	b.roleChanged(r, env)
 	b.retired = max(b.retired, r.LastCorrelation())
 	env.Retired = b.retired // the replica may be created again in this step
-	b.drop(r, env).Cause = 1
+	b.deleteReplica(r, env)
+	env.Out.Report(typed.ReplicaRemoved{Partition: r.ID(), Reassigned: true}.Pack())
 }
 
 // dropUnassigned removes each replica that a reassignment among the records took away, even if a later one gave it back

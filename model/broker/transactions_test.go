@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/txn"
@@ -124,7 +125,8 @@ func (r *rig) written(m *wire.WriteTxnMarkersRequest, code wire.Code) {
 func (r *rig) stored() (words []string) {
 	for _, e := range r.events {
 		if e.Kind == event.TransactionStored {
-			words = append(words, fmt.Sprintf("%d/%d %v>%v %d", e.ProducerID, e.BatchEpoch, record.TransactionState(e.From), record.TransactionState(e.To), e.Sequence))
+			txn := typed.AsTransactionStored(&e)
+			words = append(words, fmt.Sprintf("%d/%d %v>%v %d", txn.ProducerID, txn.ProducerEpoch, txn.Before, txn.State, txn.Partitions))
 		}
 	}
 	r.events = nil

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/txn"
@@ -162,7 +163,7 @@ func TestMarkerAcksAll(t *testing.T) {
 	r.message(b2, req)
 	same(t, "at once", sends[*wire.WriteTxnMarkersResponse](r), false)
 	same(t, "origin", []any{r.count(event.Appended), r.events[len(r.events)-1].Kind}, []any{2, event.Appended})
-	same(t, "cause", r.events[len(r.events)-1].Cause, uint8(event.FromCoordinator))
+	same(t, "cause", typed.AsAppended(&r.events[len(r.events)-1]).Origin, event.FromCoordinator)
 	r.message(b1, &wire.FetchRequest{Partition: tp, Replica: b1, LastFetchedEpoch: 0, FetchOffset: 1, Correlation: 1})
 	take[*wire.WriteTxnMarkersResponse](r)
 	same(t, "twice", sends[*wire.WriteTxnMarkersResponse](r), false)
