@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -192,8 +192,7 @@ func (m *Syncer) passDone(p *pass, env Env) {
 		env.Out.Send(env.Controller,
 			&wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Synced: p.version, Client: env.Self, Correlation: env.NextCorrelation()})
 	}
-	e := env.Out.Emit(event.MirrorSynced, id.Partition{})
-	e.Mirror, e.Peer, e.Sequence = p.mirror, p.server, p.changes
+	env.Out.Report(typed.MirrorSynced{Mirror: p.mirror, Source: p.server, Requests: p.changes}.Pack())
 	m.EndPass(p.mirror, env)
 }
 
