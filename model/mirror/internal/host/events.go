@@ -2,7 +2,7 @@ package host
 
 import (
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
@@ -58,8 +58,14 @@ func (p partition) enter(from record.State) {
 	if s.state == record.Preparing || s.state == record.Stopping {
 		p.side.Drop()
 	}
-	e := p.emit(event.StateEntered)
-	e.From, e.To, e.LeaderEpoch, e.Offset = uint8(from), uint8(s.state), p.replica.LeaderEpoch(), int64(s.run)
+	p.Out.Report(typed.StateEntered{
+		Partition:   p.id,
+		Mirror:      p.mirror,
+		Before:      from,
+		State:       s.state,
+		LeaderEpoch: p.replica.LeaderEpoch(),
+		Run:         s.run,
+	}.Pack())
 	if !p.fetchOutstanding() {
 		p.fetcherStopped()
 	}
@@ -101,8 +107,12 @@ func (p partition) announceWrite(next kip1279.State) {
 		p.pauseFetcher()
 	}
 	if p.seen.state == record.Preparing && next == kip1279.Mirroring {
-		e := p.emit(event.Aligned)
-		e.LeaderEpoch, e.Offset = p.replica.LeaderEpoch(), p.replica.Log.End()
+		p.Out.Report(typed.Aligned{
+			Partition:   p.id,
+			Mirror:      p.mirror,
+			LeaderEpoch: p.replica.LeaderEpoch(),
+			LogEnd:      p.replica.Log.End(),
+		}.Pack())
 		p.points = append(p.points, point.ReplicasFollowed)
 	}
 	p.points = append(p.points, point.StateChosen)
@@ -127,17 +137,26 @@ func (p partition) pauseFetcher() {
 func (p partition) fetcherStarted() {
 	if s := &p.seen; s.newSource || !s.fetching {
 		s.newSource, s.fetching = false, true
-		e := p.emit(event.MirrorFetchStarted)
-		e.Peer, e.Offset = p.source.leader, p.replica.Log.End()
-		e.LeaderEpoch, e.BatchEpoch = p.replica.LeaderEpoch(), p.source.leaderEpoch
+		p.Out.Report(typed.MirrorFetchStarted{
+			Partition:   p.id,
+			Mirror:      p.mirror,
+			Source:      p.source.leader,
+			FetchOffset: p.replica.Log.End(),
+			LeaderEpoch: p.replica.LeaderEpoch(),
+			SourceEpoch: p.source.leaderEpoch,
+		}.Pack())
 	}
 }
 
 func (p partition) fetcherStopped() {
 	if s := &p.seen; s.fetching {
 		s.fetching, s.hasSourceHW = false, false
-		e := p.emit(event.MirrorFetchStopped)
-		e.LeaderEpoch, e.Offset = p.replica.LeaderEpoch(), p.replica.Log.End()
+		p.Out.Report(typed.MirrorFetchStopped{
+			Partition:   p.id,
+			Mirror:      p.mirror,
+			LeaderEpoch: p.replica.LeaderEpoch(),
+			LogEnd:      p.replica.Log.End(),
+		}.Pack())
 	}
 }
 
@@ -155,9 +174,17 @@ func (p partition) fetchDelivered(res *wire.FetchResponse, matches bool) {
 		p.commands = p.commands[1:]
 		p.execute(discard)
 	}
-	e := p.emit(event.MirrorFetched)
-	e.Peer, e.Offset, e.End, e.To = p.source.leader, res.FetchOffset, res.HighWatermark, uint8(res.Code)
-	e.LeaderEpoch, e.BatchEpoch, e.Cause = p.replica.LeaderEpoch(), p.source.leaderEpoch, id.Bit(res.Code == wire.OK && !matches)
+	p.Out.Report(typed.MirrorFetched{
+		Partition:           p.id,
+		Mirror:              p.mirror,
+		Source:              p.source.leader,
+		FetchOffset:         res.FetchOffset,
+		SourceHighWatermark: res.HighWatermark,
+		LeaderEpoch:         p.replica.LeaderEpoch(),
+		SourceEpoch:         p.source.leaderEpoch,
+		Code:                res.Code,
+		Diverging:           res.Code == wire.OK && !matches,
+	}.Pack())
 	if res.Code == wire.OK || res.Code == wire.OffsetOutOfRange {
 		p.seen.sourceHW, p.seen.hasSourceHW = res.HighWatermark, true
 	}
@@ -169,21 +196,15 @@ func (p partition) fetchDelivered(res *wire.FetchResponse, matches bool) {
 func (p partition) setWritable(writable bool) {
 	if p.access.Produce != writable {
 		p.access.Produce = writable
-		e := p.emit(event.WritableChanged)
-		e.To, e.LeaderEpoch, e.Offset = id.Bit(writable), p.replica.LeaderEpoch(), int64(p.seen.run)
+		p.Out.Report(typed.WritableChanged{
+			Partition:   p.id,
+			Mirror:      p.mirror,
+			LeaderEpoch: p.replica.LeaderEpoch(),
+			Writable:    writable,
+			Run:         p.seen.run,
+		}.Pack())
 	}
 }
 
-// emit adds an event to the history, for the checkers. Events have no effect on the machine.
-func (p partition) emit(kind event.Kind) *event.Event {
-	e := p.Out.Emit(kind, p.id)
-	e.Mirror = p.mirror
-	return e
-}
-
-// emitCall emits an event about a request to the coordinator.
-func (p partition) emitCall(kind event.Kind, correlation uint32) *event.Event {
-	e := p.emit(kind)
-	e.Op = event.OpOf(uint8(p.Self), correlation)
-	return e
-}
+// op returns the Op that the events of one request to the coordinator share.
+func (p partition) op(correlation uint32) uint32 { return event.OpOf(uint8(p.Self), correlation) }

@@ -2,6 +2,7 @@ package host
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/leader"
@@ -49,7 +50,7 @@ func (p partition) attempt(c *call) {
 
 func (p partition) readState(c *call) {
 	n := p.expect(c, p.Settings.FetchTimeout)
-	p.emitCall(event.StateReadCalled, n).LeaderEpoch = p.replica.LeaderEpoch()
+	p.Out.Report(typed.StateReadCalled{Partition: p.id, Mirror: p.mirror, Op: p.op(n), LeaderEpoch: p.replica.LeaderEpoch()}.Pack())
 	p.send(p.coordinator(), &wire.ReadMirrorStatesRequest{Mirror: p.mirror, Partition: p.id, Life: p.Image.Life(p.mirror, p.id.Topic),
 		Barrier: c.Barrier && p.Config.ReadRule() == protocol.ReadAfterBarrier, Correlation: n})
 }
@@ -59,12 +60,25 @@ func (p partition) write(c *call) {
 	var r record.MirrorState
 	if c.Kind == leader.WriteState {
 		r = p.stateRecord(c.Record)
-		e := p.emitCall(event.StateWriteCalled, n)
-		e.To, e.LeaderEpoch, e.Offset = uint8(r.State), r.LeaderEpoch, int64(r.Run)
+		p.Out.Report(typed.StateWriteCalled{
+			Partition:   p.id,
+			Mirror:      p.mirror,
+			Op:          p.op(n),
+			State:       r.State,
+			LeaderEpoch: r.LeaderEpoch,
+			Run:         r.Run,
+		}.Pack())
 	} else {
 		r = p.lmeRecord(c.Record, *c.LME)
-		e := p.emitCall(event.PositionWriteCalled, n)
-		e.LeaderEpoch, e.BatchEpoch, e.Offset, e.End = r.LeaderEpoch, r.Epoch, r.Offset, int64(r.Run)
+		p.Out.Report(typed.PositionWriteCalled{
+			Partition:   p.id,
+			Mirror:      p.mirror,
+			Op:          p.op(n),
+			Epoch:       r.Epoch,
+			Offset:      r.Offset,
+			LeaderEpoch: r.LeaderEpoch,
+			Run:         r.Run,
+		}.Pack())
 	}
 	p.send(p.coordinator(), &wire.WriteMirrorStatesRequest{Record: r, KeepFirst: c.KeepFirst, Correlation: n})
 }

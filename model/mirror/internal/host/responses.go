@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/kip1279"
@@ -48,12 +48,17 @@ func (p partition) responded(from id.Node, correlation uint32, body wire.Body) {
 }
 
 func (p partition) stateRead(c *call, res *wire.ReadMirrorStatesResponse) {
-	e := p.emitCall(event.StateReadReturned, res.Correlation)
-	if e.Cause = uint8(res.Code); res.Code != wire.OK {
+	returned := typed.StateReadReturned{Partition: p.id, Mirror: p.mirror, Op: p.op(res.Correlation), Code: res.Code}
+	if res.Code == wire.OK {
+		returned.State = res.State.State
+		returned.StateEpoch = res.State.StateEpoch
+		returned.Run = res.State.Run
+	}
+	p.Out.Report(returned.Pack())
+	if res.Code != wire.OK {
 		p.backOff(c)
 		return
 	}
-	e.To, e.Sequence, e.Offset = uint8(res.State.State), res.State.StateEpoch, int64(res.State.Run)
 	in := leader.Input{Kind: c.Kind, Record: plainRecord(&res.State)}
 	if res.HasPosition {
 		in.LME, in.LMERun = &kip1279.LME{Epoch: res.Position.Epoch, Offset: res.Position.Offset}, res.Position.Run
@@ -63,10 +68,16 @@ func (p partition) stateRead(c *call, res *wire.ReadMirrorStatesResponse) {
 
 func (p partition) written(c *call, res *wire.WriteMirrorStatesResponse) {
 	if c.Kind == leader.WriteState {
-		e := p.emitCall(event.StateWriteReturned, res.Correlation)
-		e.To, e.Sequence, e.Cause = uint8(plain.RecordState(c.Record.State)), res.Stored.StateEpoch, uint8(res.Code)
+		p.Out.Report(typed.StateWriteReturned{
+			Partition:  p.id,
+			Mirror:     p.mirror,
+			Op:         p.op(res.Correlation),
+			State:      plain.RecordState(c.Record.State),
+			StateEpoch: res.Stored.StateEpoch,
+			Code:       res.Code,
+		}.Pack())
 	} else {
-		p.emitCall(event.PositionWriteReturned, res.Correlation).Cause = uint8(res.Code)
+		p.Out.Report(typed.PositionWriteReturned{Partition: p.id, Mirror: p.mirror, Op: p.op(res.Correlation), Code: res.Code}.Pack())
 	}
 	switch {
 	case res.Code == wire.OK && c.Kind == leader.WriteLME:
@@ -89,8 +100,13 @@ func (p partition) lookedUpOwn(c *call, res *wire.LastMirroredPositionResponse) 
 		p.backOff(c)
 		return
 	}
-	e := p.emit(event.PositionRecalled)
-	e.BatchEpoch, e.Offset, e.Cause = res.Epoch, res.Offset, id.Bit(res.Found)
+	p.Out.Report(typed.PositionRecalled{
+		Partition: p.id,
+		Mirror:    p.mirror,
+		Epoch:     res.Epoch,
+		Offset:    res.Offset,
+		Found:     res.Found,
+	}.Pack())
 	p.answer(leader.Input{Kind: c.Kind, LME: foundLME(res)})
 }
 
@@ -99,8 +115,15 @@ func (p partition) lookedUp(c *call, from id.Node, res *wire.LastMirroredPositio
 		res = &wire.LastMirroredPositionResponse{Cluster: res.Cluster, LeaderEpoch: res.LeaderEpoch,
 			Epoch: record.NoPosition, Offset: record.NoPosition}
 	}
-	e := p.emit(event.LookupReturned)
-	e.Peer, e.To, e.BatchEpoch, e.Offset, e.Cause = from, uint8(res.Code), res.Epoch, res.Offset, id.Bit(res.Found)
+	p.Out.Report(typed.LookupReturned{
+		Partition: p.id,
+		Mirror:    p.mirror,
+		Source:    from,
+		Epoch:     res.Epoch,
+		Offset:    res.Offset,
+		Code:      res.Code,
+		Found:     res.Found,
+	}.Pack())
 	failure := p.sourceAnswered(res.Cluster, res.Code == wire.UnknownTopicOrPartition, res.Lacks)
 	if failure == "" && res.Code == wire.InvalidClusterMirrorState {
 		failure = leader.ReverseActive

@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/point"
@@ -82,7 +82,13 @@ func (p partition) stepDone(step protocol.Step) {
 	}
 	p.seen.stop.done[step] = true
 	log := p.replica.Log
-	e := p.emit(event.StopStepDone)
-	e.To, e.LeaderEpoch, e.Offset, e.BatchEpoch = uint8(step), p.replica.LeaderEpoch(), log.End(), log.LastBatchEpoch()
+	p.Out.Report(typed.StopStepDone{
+		Partition:      p.id,
+		Mirror:         p.mirror,
+		Step:           step,
+		LeaderEpoch:    p.replica.LeaderEpoch(),
+		LogEnd:         log.End(),
+		LastBatchEpoch: log.LastBatchEpoch(),
+	}.Pack())
 	p.points = append(p.points, failpointAfter[step])
 }
