@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -37,13 +38,13 @@ func TestAclsMadeEqual(t *testing.T) {
 	same(t, "added", []any{to, create.Acls, create.Mirror, create.Client}, []any{bC0, []record.Acl{there}, mirrorM, b0})
 	remove, to := take[*wire.DeleteAclsRequest](r)
 	same(t, "removed", []any{to, remove.Acls, remove.Mirror, remove.Client}, []any{bC0, []record.Acl{here}, mirrorM, b0})
-	same(t, "requests", r.kinds(event.MirrorSynced)[0].Sequence, int32(2))
+	same(t, "requests", reported[typed.MirrorSynced](r)[0].Requests, int32(2))
 	r.events = nil
 	r.meta(&record.AclRecord{Acl: there}, &record.AclRecord{Acl: here, Removed: true})
 	told(both, there)
 	none[*wire.CreateAclsRequest](r, "they are equal")
 	none[*wire.DeleteAclsRequest](r, "they are equal")
-	same(t, "requests", r.kinds(event.MirrorSynced)[0].Sequence, int32(0))
+	same(t, "requests", reported[typed.MirrorSynced](r)[0].Requests, int32(0))
 }
 
 // TestAclsHalt: those of a topic that is paused meanwhile stay as they are.

@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/point"
@@ -110,8 +111,13 @@ func (a *alignment) localResponded(l leader, res *wire.LastMirroredPositionRespo
 		l.wait.backOff(l)
 		return
 	}
-	e := l.emit(event.PositionRecalled)
-	e.BatchEpoch, e.Offset, e.Cause = res.Epoch, res.Offset, id.Bit(res.Found)
+	l.Out.Report(typed.PositionRecalled{
+		Partition: l.id,
+		Mirror:    l.mirror,
+		Epoch:     res.Epoch,
+		Offset:    res.Offset,
+		Found:     res.Found,
+	}.Pack())
 	l.wait.done(l)
 	a.step, a.local, a.hasLocal = lookUpSourceLME, kip1279.LME{Epoch: res.Epoch, Offset: res.Offset}, res.Found
 	a.run(l)
@@ -123,8 +129,15 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 		res = &wire.LastMirroredPositionResponse{Cluster: res.Cluster, LeaderEpoch: res.LeaderEpoch,
 			Epoch: record.NoPosition, Offset: record.NoPosition}
 	}
-	e := l.emit(event.LookupReturned)
-	e.Peer, e.To, e.BatchEpoch, e.Offset, e.Cause = from, uint8(res.Code), res.Epoch, res.Offset, id.Bit(res.Found)
+	l.Out.Report(typed.LookupReturned{
+		Partition: l.id,
+		Mirror:    l.mirror,
+		Source:    from,
+		Epoch:     res.Epoch,
+		Offset:    res.Offset,
+		Code:      res.Code,
+		Found:     res.Found,
+	}.Pack())
 	found, noTopic := res.Found || a.hasLocal, res.Code == wire.UnknownTopicOrPartition
 	a.sourceEpoch = res.LeaderEpoch
 	l.source.responded(noTopic, res.Lacks)
@@ -157,8 +170,14 @@ func (a *alignment) timedOut(l leader) {
 	case a.step == lookUpLocalLME:
 		a.run(l)
 	case !l.Config.RetriesLookup(): // continue as if nothing had been mirrored
-		e := l.emit(event.LookupReturned)
-		e.To, e.BatchEpoch, e.Offset = uint8(wire.RequestTimedOut), record.NoPosition, record.NoPosition
+		l.Out.Report(typed.LookupReturned{
+			Partition: l.id,
+			Mirror:    l.mirror,
+			Source:    id.None,
+			Epoch:     record.NoPosition,
+			Offset:    record.NoPosition,
+			Code:      wire.RequestTimedOut,
+		}.Pack())
 		a.lookupDone(l)
 	case !l.failIfUnreachable():
 		a.run(l)
@@ -200,8 +219,7 @@ func (a *alignment) complete(l leader) {
 	// Unless this is the first run here, an earlier leader may have truncated without lowering the group offsets.
 	l.offsets.due = l.offsets.truncated || !l.offsets.firstRun || a.hasLocal
 	l.store.alignedEnd = l.replica.Log.End()
-	e := l.emit(event.Aligned)
-	e.LeaderEpoch, e.Offset = l.epoch(), l.replica.Log.End()
+	l.Out.Report(typed.Aligned{Partition: l.id, Mirror: l.mirror, LeaderEpoch: l.epoch(), LogEnd: l.replica.Log.End()}.Pack())
 	a.step = startMirroring
 	l.yield(point.ReplicasFollowed)
 }

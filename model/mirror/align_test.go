@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
@@ -71,8 +72,8 @@ func TestCut(t *testing.T) {
 			same(t, "fetch from", takeMirrorFetch(r).FetchOffset, row.want)
 			asked := len(r.kinds(event.LookupReturned)) > 0
 			same(t, "looked up", asked, row.marker != "none")
-			done := r.kinds(event.Aligned)
-			same(t, "aligned", []any{len(done), done[0].Offset}, []any{1, row.want})
+			done := reported[typed.Aligned](r)
+			same(t, "aligned", []any{len(done), done[0].LogEnd}, []any{1, row.want})
 		})
 	}
 }
@@ -134,8 +135,8 @@ func lookupFails(t *testing.T, failure wire.Code, option string) {
 	r.pump()
 	if option == "minus-one" {
 		same(t, "log end", []any{r.end(), r.stored.State}, []any{int64(0), record.Mirroring})
-		e := r.kinds(event.LookupReturned)
-		same(t, "event", []any{len(e), wire.Code(e[0].To), e[0].Cause, e[0].BatchEpoch}, []any{1, code, uint8(0), int32(-1)})
+		e := reported[typed.LookupReturned](r)
+		same(t, "event", []any{len(e), e[0].Code, e[0].Found, e[0].Epoch}, []any{1, code, false, int32(-1)})
 		return
 	}
 	same(t, "log end", []any{r.end(), r.stored.State}, []any{int64(5), record.Preparing})

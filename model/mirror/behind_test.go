@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -40,8 +41,8 @@ func TestActFirst(t *testing.T) {
 	r.want(record.WantPaused)
 	r.source = plain(0, 0, 3)
 	r.pump()
-	entered := r.kinds(event.StateEntered)
-	same(t, "paused before anything is stored", []any{r.strip(), record.State(entered[len(entered)-1].To), r.stored.State},
+	entered := reported[typed.StateEntered](r)
+	same(t, "paused before anything is stored", []any{r.strip(), entered[len(entered)-1].State, r.stored.State},
 		[]any{"0@0 1@0", record.Paused, record.Unknown})
 	r.message(b2, r.write(m))
 	for i, want := range []record.State{record.Mirroring, record.Pausing, record.Paused} {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/node"
@@ -52,8 +53,8 @@ func TestEpochFencing(t *testing.T) {
 	r.bumped(17)
 	r.pump()
 	same(t, "17 shows", []any{r.writes[3:], r.strip()}, []any{[]string{"MIRRORING"}, "0@7 1@7 2@7"})
-	for _, e := range r.kinds(event.Appended) {
-		same(t, "leader epoch of the append", e.LeaderEpoch, int32(17))
+	for _, appended := range reported[typed.Appended](r) {
+		same(t, "leader epoch of the append", appended.LeaderEpoch, int32(17))
 	}
 	none[*wire.BumpLeaderEpochRequest](r, "10 above is enough")
 }

@@ -1,7 +1,7 @@
 package mirror
 
 import (
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
@@ -48,8 +48,12 @@ func (l leader) stopFetcher() {
 	if l.fetcher.running {
 		l.fetcher.wait.done(l)
 		l.fetcher = fetcher{source: id.None, epoch: -1}
-		e := l.emit(event.MirrorFetchStopped)
-		e.LeaderEpoch, e.Offset = l.epoch(), l.replica.Log.End()
+		l.Out.Report(typed.MirrorFetchStopped{
+			Partition:   l.id,
+			Mirror:      l.mirror,
+			LeaderEpoch: l.epoch(),
+			LogEnd:      l.replica.Log.End(),
+		}.Pack())
 	}
 }
 
@@ -109,8 +113,14 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 	default:
 		l.noteSourceEpoch(res.LeaderEpoch)
 		l.fetcher.source, l.fetcher.epoch = res.Leader, res.LeaderEpoch
-		e := l.emit(event.MirrorFetchStarted)
-		e.Peer, e.Offset, e.LeaderEpoch, e.BatchEpoch = res.Leader, l.replica.Log.End(), l.epoch(), res.LeaderEpoch
+		l.Out.Report(typed.MirrorFetchStarted{
+			Partition:   l.id,
+			Mirror:      l.mirror,
+			Source:      res.Leader,
+			FetchOffset: l.replica.Log.End(),
+			LeaderEpoch: l.epoch(),
+			SourceEpoch: res.LeaderEpoch,
+		}.Pack())
 		l.fetch()
 	}
 }
@@ -187,9 +197,17 @@ func (l leader) handleFetch(res *wire.FetchResponse) nextFetch {
 	if interrupted && l.isBelow(res.LogStart) { // the log stays, and the source could not compare it
 		matches = false
 	}
-	e := l.emit(event.MirrorFetched)
-	e.Peer, e.Offset, e.End, e.To = l.fetcher.source, res.FetchOffset, res.HighWatermark, uint8(res.Code)
-	e.LeaderEpoch, e.BatchEpoch, e.Cause = l.epoch(), l.fetcher.epoch, id.Bit(res.Code == wire.OK && !matches)
+	l.Out.Report(typed.MirrorFetched{
+		Partition:           l.id,
+		Mirror:              l.mirror,
+		Source:              l.fetcher.source,
+		FetchOffset:         res.FetchOffset,
+		SourceHighWatermark: res.HighWatermark,
+		LeaderEpoch:         l.epoch(),
+		SourceEpoch:         l.fetcher.epoch,
+		Code:                res.Code,
+		Diverging:           res.Code == wire.OK && !matches,
+	}.Pack())
 	l.source.timeouts = 0
 	if res.Code == wire.OK || res.Code == wire.OffsetOutOfRange {
 		l.fetcher.hasHW, l.fetcher.sourceHW = true, res.HighWatermark

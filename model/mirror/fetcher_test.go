@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
@@ -95,8 +96,8 @@ func TestDivergence(t *testing.T) {
 		r := mirroring(t, plain(0, 0, 5))
 		r.elected(source)
 		same(t, "log", r.strip(), "0@0 1@0 2@0 3@1")
-		e := r.kinds(event.Truncated)[0]
-		same(t, "truncated", []any{e.Offset, e.End, event.TruncateCause(e.Cause)}, []any{int64(3), int64(5), event.Diverged})
+		cut := reported[typed.Truncated](r)[0]
+		same(t, "truncated", []any{cut.LogEnd, cut.LogEndBefore, cut.Cause}, []any{int64(3), int64(5), event.Diverged})
 	})
 	t.Run("ignore", func(t *testing.T) {
 		r := mirroring(t, plain(0, 0, 5), "divergence", "ignore")

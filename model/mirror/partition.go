@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/internal/refill"
@@ -96,8 +97,14 @@ func (l leader) reconcile() {
 // enter starts the activity of the current state. from is the same state when the work is repeated, as by a new leader.
 func (l leader) enter(from record.State) {
 	l.entered = true
-	e := l.emit(event.StateEntered)
-	e.From, e.To, e.LeaderEpoch, e.Offset = uint8(from), uint8(l.state), l.epoch(), int64(l.run.number)
+	l.Out.Report(typed.StateEntered{
+		Partition:   l.id,
+		Mirror:      l.mirror,
+		Before:      from,
+		State:       l.state,
+		LeaderEpoch: l.epoch(),
+		Run:         l.run.number,
+	}.Pack())
 	if l.failIfTiered(l.Image.Topic(l.id.Topic)) {
 		return
 	}
@@ -139,8 +146,13 @@ func (l leader) resume() { l.start(l.activity) }
 func (l leader) setWritable(writable bool) {
 	if l.writable != writable {
 		l.writable = writable
-		e := l.emit(event.WritableChanged)
-		e.To, e.LeaderEpoch, e.Offset = id.Bit(writable), l.epoch(), int64(l.run.number)
+		l.Out.Report(typed.WritableChanged{
+			Partition:   l.id,
+			Mirror:      l.mirror,
+			LeaderEpoch: l.epoch(),
+			Writable:    writable,
+			Run:         l.run.number,
+		}.Pack())
 	}
 }
 
@@ -160,16 +172,5 @@ func (l leader) send(to id.Node, request wire.Body) {
 	}
 }
 
-// emit adds an event to the history, for the checkers. Events have no effect on the protocol.
-func (l leader) emit(kind event.Kind) *event.Event {
-	e := l.Out.Emit(kind, l.id)
-	e.Mirror = l.mirror
-	return e
-}
-
-// emitCall emits an event about a request to the coordinator.
-func (l leader) emitCall(kind event.Kind, correlation uint32) *event.Event {
-	e := l.emit(kind)
-	e.Op = event.OpOf(uint8(l.Self), correlation)
-	return e
-}
+// op returns the Op that the events of one request to the coordinator share.
+func (l leader) op(correlation uint32) uint32 { return event.OpOf(uint8(l.Self), correlation) }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
@@ -154,8 +155,8 @@ func TestCoordinatorMoved(t *testing.T) {
 		same(t, "writes in "+state.String(), len(r.writes)-before, c.writes)
 		same(t, "cuts in "+state.String(), len(r.kinds(event.Truncated)), cuts)
 		if c.desired == record.WantStopped {
-			for _, e := range r.kinds(event.WritableChanged) {
-				same(t, "writable", e.To, uint8(1))
+			for _, changed := range reported[typed.WritableChanged](r) {
+				same(t, "writable", changed.Writable, true)
 			}
 		}
 	}

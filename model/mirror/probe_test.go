@@ -3,7 +3,7 @@ package mirror_test
 import (
 	"testing"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -32,8 +32,8 @@ func TestSourceConsents(t *testing.T) {
 					r.fire(mirror.TimerFetch)
 				}
 			}
-			done := r.kinds(event.Aligned)[0]
-			same(t, "aligned at", done.Offset, row.end)
+			done := reported[typed.Aligned](r)[0]
+			same(t, "aligned at", done.LogEnd, row.end)
 			same(t, "stored with", r.stored.Aligned, row.end)
 		})
 	}

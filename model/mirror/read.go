@@ -1,7 +1,7 @@
 package mirror
 
 import (
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
@@ -23,7 +23,7 @@ func (r *stateRead) run(l leader) {
 	l.entered = false
 	l.dropQueued()
 	n := l.request()
-	l.emitCall(event.StateReadCalled, n).LeaderEpoch = l.epoch()
+	l.Out.Report(typed.StateReadCalled{Partition: l.id, Mirror: l.mirror, Op: l.op(n), LeaderEpoch: l.epoch()}.Pack())
 	// A barrier waits for the uncommitted write that caused the rejection. Until then the next write would be rejected too.
 	l.send(l.coordinator(), &wire.ReadMirrorStatesRequest{Mirror: l.mirror, Partition: l.id, Life: l.Image.Life(l.mirror, l.id.Topic),
 		Barrier: r.invalidate && l.Config.ReadRule() == protocol.ReadAfterBarrier, Correlation: n})
@@ -38,13 +38,17 @@ func (m *Manager) Read(res *wire.ReadMirrorStatesResponse, env *replica.Env) {
 	if !ok {
 		return
 	}
-	e := l.emitCall(event.StateReadReturned, res.Correlation)
-	e.Cause = uint8(res.Code)
+	returned := typed.StateReadReturned{Partition: l.id, Mirror: l.mirror, Op: l.op(res.Correlation), Code: res.Code}
+	if res.Code == wire.OK {
+		returned.State = res.State.State
+		returned.StateEpoch = res.State.StateEpoch
+		returned.Run = res.State.Run
+	}
+	l.Out.Report(returned.Pack())
 	if res.Code != wire.OK {
 		l.wait.backOff(l)
 		return
 	}
-	e.To, e.Sequence, e.Offset = uint8(res.State.State), res.State.StateEpoch, int64(res.State.Run)
 	l.wait.done(l)
 	l.setActivity(nil)
 	l.load(res)

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/broker"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -336,11 +337,22 @@ func (r *rig) kinds(kind event.Kind) []event.Event {
 	return list
 }
 
+// reported returns the events of type T, in order.
+func reported[T typed.Event](r *rig) []T {
+	var list []T
+	for i := range r.events {
+		if x, ok := typed.Unpack(&r.events[i]).(T); ok {
+			list = append(list, x)
+		}
+	}
+	return list
+}
+
 // steps are the steps of stops that were done, in order.
 func (r *rig) steps() []string {
 	var list []string
-	for _, e := range r.kinds(event.StopStepDone) {
-		list = append(list, protocol.Step(e.To).String())
+	for _, done := range reported[typed.StopStepDone](r) {
+		list = append(list, done.Step.String())
 	}
 	return list
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/node"
@@ -87,7 +88,7 @@ func TestRules(t *testing.T) {
 			r.pump()
 			if row.write == record.Unknown {
 				none[*wire.WriteMirrorStatesRequest](r, "it stays")
-				same(t, "entered", record.State(r.kinds(event.StateEntered)[0].To), row.actual)
+				same(t, "entered", reported[typed.StateEntered](r)[0].State, row.actual)
 				return
 			}
 			m, to := take[*wire.WriteMirrorStatesRequest](r)
@@ -217,7 +218,7 @@ func TestBumpRestartsFetcher(t *testing.T) {
 	same(t, "lag", lag, "unknown") // not heard in the present leader epoch
 	r.pump()
 	takeMirrorFetch(r)
-	started := r.kinds(event.MirrorFetchStarted)
+	started := reported[typed.MirrorFetchStarted](r)
 	same(t, "started in leader epoch", started[len(started)-1].LeaderEpoch, int32(4))
 }
 

@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/kip1279"
@@ -107,8 +108,14 @@ var failpointAfter = [...]point.Point{
 
 func (s *stop) stepDone(l leader) {
 	step, _ := l.Config.StopStep(s.index)
-	e := l.emit(event.StopStepDone)
-	e.To, e.LeaderEpoch, e.Offset, e.BatchEpoch = uint8(step), l.epoch(), l.replica.Log.End(), l.replica.Log.LastBatchEpoch()
+	l.Out.Report(typed.StopStepDone{
+		Partition:      l.id,
+		Mirror:         l.mirror,
+		Step:           step,
+		LeaderEpoch:    l.epoch(),
+		LogEnd:         l.replica.Log.End(),
+		LastBatchEpoch: l.replica.Log.LastBatchEpoch(),
+	}.Pack())
 	s.index, s.pending, s.end = s.index+1, stepNotStarted, 0
 	l.yield(failpointAfter[step])
 }
@@ -175,8 +182,15 @@ func (s *stop) writeLME(l leader) {
 	s.pending = awaitLMEWrite
 	r, n := l.newRecord(), l.request()
 	r.Kind, r.Epoch, r.Offset = record.LastMirroredEpochs, s.lme.Epoch, s.lme.Offset
-	e := l.emitCall(event.PositionWriteCalled, n)
-	e.LeaderEpoch, e.BatchEpoch, e.Offset, e.End = r.LeaderEpoch, r.Epoch, r.Offset, int64(r.Run)
+	l.Out.Report(typed.PositionWriteCalled{
+		Partition:   l.id,
+		Mirror:      l.mirror,
+		Op:          l.op(n),
+		Epoch:       r.Epoch,
+		Offset:      r.Offset,
+		LeaderEpoch: r.LeaderEpoch,
+		Run:         r.Run,
+	}.Pack())
 	state := l.stopState()
 	state.Repeated = s.rerun && s.index <= 1 && l.Config.AwaitsPosition() // so no marker can have preceded the LME
 	overwrite := l.Config.StopRules().ReplacesLME(state)
@@ -187,7 +201,7 @@ func (s *stop) writeLME(l leader) {
 }
 
 func (s *stop) lmeWritten(l leader, res *wire.WriteMirrorStatesResponse) {
-	l.emitCall(event.PositionWriteReturned, res.Correlation).Cause = uint8(res.Code)
+	l.Out.Report(typed.PositionWriteReturned{Partition: l.id, Mirror: l.mirror, Op: l.op(res.Correlation), Code: res.Code}.Pack())
 	if res.Code != wire.OK {
 		l.writeFailed(res.Code)
 		return

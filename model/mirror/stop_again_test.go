@@ -3,7 +3,7 @@ package mirror_test
 import (
 	"testing"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -81,9 +81,9 @@ func TestOwnPosition(t *testing.T) {
 		answer(asked, row.source)
 		r.pump()
 		same(t, "log end", r.end(), row.end)
-		for kind, want := range map[event.Kind]wire.LastMirroredPositionResponse{event.PositionRecalled: row.own, event.LookupReturned: row.source} {
-			e := r.kinds(kind)
-			same(t, "event", []any{len(e), e[0].BatchEpoch, e[0].Cause == 1}, []any{1, want.Epoch, want.Found})
-		}
+		recalled := reported[typed.PositionRecalled](r)
+		same(t, "recalled", []any{len(recalled), recalled[0].Epoch, recalled[0].Found}, []any{1, row.own.Epoch, row.own.Found})
+		lookups := reported[typed.LookupReturned](r)
+		same(t, "looked up", []any{len(lookups), lookups[0].Epoch, lookups[0].Found}, []any{1, row.source.Epoch, row.source.Found})
 	}
 }

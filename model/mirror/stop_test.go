@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/node"
 	"mirrorsim/model/plog"
@@ -139,8 +140,8 @@ func TestOpenTransactions(t *testing.T) {
 		r.stop()
 		same(t, "log", []any{r.strip(), r.end(), r.lastStable()}, []any{"0@1:reset", int64(1), int64(1)})
 		same(t, "writes: an empty log records nothing", r.writes, []string{"STOPPING", "STOPPED"})
-		e := r.kinds(event.Truncated)[0]
-		same(t, "cut", []any{e.Offset, e.End, event.TruncateCause(e.Cause)}, []any{int64(0), int64(3), event.CutToLastStable})
+		cut := reported[typed.Truncated](r)[0]
+		same(t, "cut", []any{cut.LogEnd, cut.LogEndBefore, cut.Cause}, []any{int64(0), int64(3), event.CutToLastStable})
 	})
 }
 

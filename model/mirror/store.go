@@ -3,7 +3,7 @@ package mirror
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/point"
@@ -136,8 +136,14 @@ func (t *transition) record(l leader) record.MirrorState {
 
 func (l leader) writeState(r record.MirrorState, correlation uint32) {
 	r.LeaderEpoch, r.StateEpoch = l.epoch(), l.store.epoch // a queued record has older ones
-	e := l.emitCall(event.StateWriteCalled, correlation)
-	e.To, e.LeaderEpoch, e.Offset = uint8(r.State), r.LeaderEpoch, int64(r.Run)
+	l.Out.Report(typed.StateWriteCalled{
+		Partition:   l.id,
+		Mirror:      l.mirror,
+		Op:          l.op(correlation),
+		State:       r.State,
+		LeaderEpoch: r.LeaderEpoch,
+		Run:         r.Run,
+	}.Pack())
 	l.send(l.coordinator(), &wire.WriteMirrorStatesRequest{Record: r, Correlation: correlation})
 }
 
@@ -159,8 +165,14 @@ func (m *Manager) Wrote(res *wire.WriteMirrorStatesResponse, env *replica.Env) {
 
 // stateWritten notes the response to a state write and reports whether the write succeeded.
 func (l leader) stateWritten(state record.State, res *wire.WriteMirrorStatesResponse) bool {
-	e := l.emitCall(event.StateWriteReturned, res.Correlation)
-	e.To, e.Sequence, e.Cause = uint8(state), res.Stored.StateEpoch, uint8(res.Code)
+	l.Out.Report(typed.StateWriteReturned{
+		Partition:  l.id,
+		Mirror:     l.mirror,
+		Op:         l.op(res.Correlation),
+		State:      state,
+		StateEpoch: res.Stored.StateEpoch,
+		Code:       res.Code,
+	}.Pack())
 	if res.Code == wire.OK {
 		l.store.epoch = res.Stored.StateEpoch
 		l.last.State = res.Stored

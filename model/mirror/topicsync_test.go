@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
@@ -81,8 +82,8 @@ func TestPass(t *testing.T) {
 		Acls: []record.Acl{acl(record.GroupResource, "g"), acl(record.MirrorResource, "m")}})
 	create, _ := take[*wire.CreateAclsRequest](r)
 	same(t, "ACLs copied by default", create.Acls, []record.Acl{acl(record.GroupResource, "g")})
-	done := r.kinds(event.MirrorSynced)
-	same(t, "done", []any{len(done), done[0].Mirror, done[0].Peer, done[0].Sequence}, []any{1, mirrorM, first, int32(4)})
+	done := reported[typed.MirrorSynced](r)
+	same(t, "done", []any{len(done), done[0].Mirror, done[0].Source, done[0].Requests}, []any{1, mirrorM, first, int32(4)})
 	_, then := begun(r)
 	same(t, "another broker is asked", then != first, true)
 }

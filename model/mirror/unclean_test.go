@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/record"
@@ -42,8 +43,9 @@ func TestUncleanRecovery(t *testing.T) {
 		r := e3(t, true, "fail-or-recover")
 		same(t, "writes", r.writes, []string{"ULE_RECOVERY"})
 		same(t, "log end", []any{r.end(), r.stored.Aligned}, []any{int64(20), int64(0)})
-		cuts := r.kinds(event.Truncated)
-		same(t, "cut", []any{len(cuts), cuts[0].Offset, cuts[0].End, event.TruncateCause(cuts[0].Cause)}, []any{1, int64(20), int64(30), event.Diverged})
+		cuts := reported[typed.Truncated](r)
+		same(t, "cut", []any{len(cuts), cuts[0].LogEnd, cuts[0].LogEndBefore, cuts[0].Cause},
+			[]any{1, int64(20), int64(30), event.Diverged})
 		_, fetches := r.armed(mirror.TimerFetch)
 		same(t, "it fetches", fetches, false)
 		for i, n := range row.order {
@@ -223,8 +225,8 @@ func TestDivergedTruncates(t *testing.T) {
 	for _, unclean := range []bool{false, true} {
 		r := e3(t, unclean, "truncate")
 		same(t, "log end and writes", []any{r.end(), r.writes}, []any{int64(25), []string(nil)})
-		cut := r.kinds(event.Truncated)[0]
-		same(t, "cut", []any{cut.Offset, cut.End}, []any{int64(20), int64(30)})
+		cut := reported[typed.Truncated](r)[0]
+		same(t, "cut", []any{cut.LogEnd, cut.LogEndBefore}, []any{int64(20), int64(30)})
 	}
 }
 
