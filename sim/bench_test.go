@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/sim/choice"
@@ -26,7 +27,7 @@ func (n *runner) Step(in node.Input, out *node.Effects) {
 		return
 	}
 	n.sum += b.Payload
-	out.Emit(event.HighWatermark, toyPartition).Digest = n.sum
+	out.Report(typed.Recovered{Partition: toyPartition, Digest: n.sum}.Pack())
 	out.Arm(node.Timer{Kind: 1}, id.Second, 100*id.Millisecond)
 	out.Send((n.self+1+id.Node(b.N)%(n.peers-1))%n.peers, &pingBody{N: b.N + 1, Payload: n.sum})
 }
@@ -38,7 +39,7 @@ func (n *runner) Waits(func(string) bool)       {}
 // adder is a monitor that costs next to nothing.
 type adder struct{ sum uint64 }
 
-func (a *adder) Observe(e *event.Event)        { a.sum += e.Digest }
+func (a *adder) Observe(e *event.Event)        { a.sum += toyDigest(e) }
 func (a *adder) Clone() Monitor                { c := *a; return &c }
 func (a *adder) AppendState(dst []byte) []byte { return binary.LittleEndian.AppendUint64(dst, a.sum) }
 

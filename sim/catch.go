@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 )
@@ -95,7 +96,7 @@ func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, overtaken
 		case event.Twice:
 			twice = c.By
 		}
-		w.report(from, event.Event{Kind: event.Caught, Peer: to, To: uint8(c.API), Cause: uint8(c.Effect), Offset: int64(c.By)})
+		w.report(from, typed.Caught{To: to, Message: c.API, Became: c.Effect, Delay: c.By}.Pack())
 		if c.then != nil {
 			c.then(w)
 		}

@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 )
@@ -19,13 +20,15 @@ func TestCatch(t *testing.T) {
 		want  []arrival
 		left  int
 	}{
-		{"the second is lost", Catch{links, wire.ReportCommandAPI, 2, event.Lost, 0, every, false}, []arrival{{0, ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
+		{"the second is lost", Catch{links, wire.ReportCommandAPI, 2, event.Lost, 0, every, false},
+			[]arrival{{0, ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
 		{"every one is lost", Catch{links, wire.ReportCommandAPI, 0, event.Lost, 0, every, false}, nil, 1},
 		{"the first is late, and what follows with it", Catch{links, wire.ReportCommandAPI, 1, event.Late, 2 * ms, every, false},
 			[]arrival{{0, 3 * ms}, {1, 3 * ms}, {2, 3 * ms}, {3, 4 * ms}}, 0},
 		{"the first is overtaken", Catch{links, wire.ReportCommandAPI, 1, event.Late, 5 * ms, every, true},
 			[]arrival{{1, 2 * ms}, {2, 3 * ms}, {3, 4 * ms}, {0, 6 * ms}}, 0},
-		{"the third comes twice", Catch{links, wire.ReportCommandAPI, 3, event.Twice, 5 * ms, every, false}, append(whole[:4:4], arrival{2, 8 * ms}), 0},
+		{"the third comes twice", Catch{links, wire.ReportCommandAPI, 3, event.Twice, 5 * ms, every, false},
+			append(whole[:4:4], arrival{2, 8 * ms}), 0},
 		{"another link", Catch{links[:1], wire.ReportCommandAPI, 1, event.Lost, 0, every, false}, whole, 1},
 		{"another message", Catch{links, wire.Fetch, 1, event.Lost, 0, every, false}, whole, 1},
 	} {
@@ -39,8 +42,8 @@ func TestCatch(t *testing.T) {
 			for _, e := range w.Monitor().(*watcher).events {
 				if e.Kind == event.Caught {
 					caught++
-					if field := e.Undeclared(); field != "" || e.Node != 0 || e.Peer != 1 || e.To != uint8(wire.ReportCommandAPI) ||
-						e.Cause != uint8(c.catch.Effect) || e.Offset != int64(c.catch.By) {
+					want := typed.Caught{To: 1, Message: wire.ReportCommandAPI, Became: c.catch.Effect, Delay: c.catch.By}
+					if field := e.Undeclared(); field != "" || e.Node != 0 || typed.AsCaught(&e) != want {
 						t.Errorf("event %+v, undeclared %q", e, field)
 					}
 				}
@@ -55,7 +58,9 @@ func TestCatch(t *testing.T) {
 // Each of several counts for itself; what ends one leaves its like alone.
 func TestRelease(t *testing.T) {
 	w := wired(calm(), Network{}, nodes(relay, note)...)
-	lost, late := Catch{Links: [][2]id.Node{{0, 1}}, API: wire.ReportCommandAPI}, Catch{[][2]id.Node{{0, 1}}, wire.ReportCommandAPI, 2, event.Late, 9 * ms, every, false}
+	links := [][2]id.Node{{0, 1}}
+	lost := Catch{Links: links, API: wire.ReportCommandAPI}
+	late := Catch{Links: links, API: wire.ReportCommandAPI, Nth: 2, Effect: event.Late, By: 9 * ms, Partition: every}
 	for _, c := range []Catch{lost, lost, late} {
 		w.Catch(c)
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/sim/choice"
@@ -38,7 +39,7 @@ func (w *World) halt(n id.Node, cause event.CrashCause) {
 	w.dropMessages(n)
 	m.paused, m.suspended, m.backlog = false, false, nil
 	w.await(n)
-	w.report(n, event.Event{Kind: event.Crashed, Peer: id.None, Cause: uint8(cause)})
+	w.report(n, typed.Crashed{Cause: cause}.Pack())
 }
 
 // Keep is a keep for Crash that asks the choices, once a file that has something to lose: calm is all that was written;
@@ -66,7 +67,7 @@ func (w *World) start(n id.Node) {
 	}
 	m := w.own(n)
 	m.disk.Incarnation++
-	w.report(n, event.Event{Kind: event.Started, Peer: id.None, Sequence: int32(m.disk.Incarnation)})
+	w.report(n, typed.Started{Incarnation: int32(m.disk.Incarnation)}.Pack())
 	out := &w.work().out
 	out.Reset()
 	x, reason := boot(w.boot[n], n, m.disk, out)

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/assert"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -23,7 +24,7 @@ func TestCrashDropsMemoryTimersAndMessages(t *testing.T) {
 			out.Arm(node.Timer{Kind: 1}, 5*ms, 0)
 			return
 		}
-		out.Emit(event.Appended, id.Partition{}).Offset = 1000 // the timer fired
+		out.Report(typed.Appended{BaseOffset: 1000}.Pack()) // the timer fired
 	})
 	w := wired(calm(), Network{}, boots...)
 	w.Inject(0, ping(1))
@@ -61,10 +62,10 @@ func TestCrashAndRestartAreReported(t *testing.T) {
 	w.Restart(0)
 	w.Crash(0, w.Keep(0, 0))
 	want := []event.Event{
-		{Index: 0, Kind: event.Started, Peer: id.None, Sequence: 1},
-		{Index: 1, Kind: event.Crashed, Peer: id.None, Cause: uint8(event.ProcessCrash)},
-		{Index: 2, Kind: event.Started, Peer: id.None, Sequence: 2},
-		{Index: 3, Kind: event.Crashed, Peer: id.None, Cause: uint8(event.PowerLoss)},
+		inHistory(0, 0, typed.Started{Incarnation: 1}),
+		inHistory(1, 0, typed.Crashed{Cause: event.ProcessCrash}),
+		inHistory(2, 0, typed.Started{Incarnation: 2}),
+		inHistory(3, 0, typed.Crashed{Cause: event.PowerLoss}),
 	}
 	if diff := cmp.Diff(want, w.Monitor().(*watcher).events); diff != "" {
 		t.Error(diff)
@@ -103,7 +104,7 @@ func TestPowerLossKeepsWhatWasSynced(t *testing.T) {
 
 func TestAssertionEndsTheRun(t *testing.T) {
 	fails := func(_ *scripted, in node.Input, out *node.Effects) {
-		out.Emit(event.Appended, id.Partition{})
+		out.Report(typed.Appended{}.Pack())
 		out.Send(1, in.Body)
 		assert.That(in.Timer.Kind != 0, "epochs rise")
 	}

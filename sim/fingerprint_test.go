@@ -3,7 +3,7 @@ package sim
 import (
 	"testing"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -34,7 +34,7 @@ func TestFingerprintIgnoresTimesAndIndexes(t *testing.T) {
 		"the clock":  func(w *World) { w.NextUntil(10) },
 		"timer time": func(w *World) { w.setTimer(0, &node.TimerOp{Timer: node.Timer{Kind: 9}, After: 70}) },
 		"an event that no verdict depends on": func(w *World) {
-			w.report(0, event.Event{Kind: event.LinkSet})
+			w.report(0, typed.LinkSet{}.Pack())
 		},
 		"a link cut and healed": func(w *World) { w.Link(0, 1, false, 0); w.Link(0, 1, true, 0) },
 		"a message's age": func(w *World) {
@@ -81,7 +81,7 @@ func TestFingerprintSees(t *testing.T) {
 		"the way back":        func(w *World) { w.Link(1, 0, false, 0) },
 		"a link's delay":      func(w *World) { w.Link(1, 0, true, 8) },
 		"a node that is down": func(w *World) { w.Crash(0, nil) },
-		"the monitor":         func(w *World) { w.report(0, event.Event{Kind: event.HighWatermark, Digest: 3}) },
+		"the monitor":         func(w *World) { w.report(0, typed.Recovered{Digest: 3}.Pack()) },
 		"an armed point":      func(w *World) { w.Arm(point.StateStored, 0, 1, nil) },
 		"its nth":             func(w *World) { w.Arm(point.StateStored, 0, 2, nil) },
 		"its node":            func(w *World) { w.Arm(point.StateStored, id.None, 1, nil) },

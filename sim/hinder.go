@@ -2,6 +2,7 @@ package sim
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -71,7 +72,7 @@ func (w *World) SlowAnswers(n id.Node, by id.Duration) {
 }
 
 func (w *World) hindered(n id.Node, what event.Hindrance, begins bool, by id.Duration) {
-	w.report(n, event.Event{Kind: event.NodeSet, Peer: id.None, Cause: uint8(what), To: id.Bit(begins), Offset: int64(by)})
+	w.report(n, typed.NodeSet{Hindrance: what, Begins: begins, Delay: by}.Pack())
 }
 
 // FillDisk has the disk of n take no batch from now on, or take them again.
@@ -88,7 +89,7 @@ func (w *World) BreakDisk(n id.Node, p id.Partition) {
 	if !w.nodes[n].disk.Breaks(p) {
 		d := w.own(n).disk
 		d.Broken = append(d.Broken[:len(d.Broken):len(d.Broken)], p)
-		w.report(n, event.Event{Kind: event.NodeSet, Peer: id.None, Cause: uint8(event.DiskBroken), To: 1, Partition: p})
+		w.report(n, typed.NodeSet{Hindrance: event.DiskBroken, Begins: true, Partition: p}.Pack())
 	}
 }
 

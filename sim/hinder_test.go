@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -14,7 +15,7 @@ import (
 // noteTimers notes the peer of every timer that fires, as a number from 100 on.
 func noteTimers(n *scripted, in node.Input, out *node.Effects) {
 	if in.Timer.Kind != 0 {
-		out.Emit(event.Appended, id.Partition{}).Offset = 100 + int64(in.Timer.Peer)
+		out.Report(typed.Appended{BaseOffset: 100 + int64(in.Timer.Peer)}.Pack())
 		return
 	}
 	note(n, in, out)
@@ -175,19 +176,19 @@ func TestHindrancesAreReported(t *testing.T) {
 		w.SlowAnswers(1, 9)
 	}
 	w.Pause(1, false)
-	type set struct {
-		What   event.Hindrance
-		Begins uint8
-		By     int64
-	}
-	var got []set
+	var got []typed.NodeSet
 	for _, e := range w.Monitor().(*watcher).events[before:] {
 		if field := e.Undeclared(); field != "" || e.Kind != event.NodeSet || e.Node != 1 {
 			t.Errorf("event %+v, undeclared %q", e, field)
 		}
-		got = append(got, set{event.Hindrance(e.Cause), e.To, e.Offset})
+		got = append(got, typed.AsNodeSet(&e))
 	}
-	want := []set{{event.Paused, 1, 0}, {event.SlowInputs, 1, 7}, {event.SlowAnswers, 1, 9}, {event.Paused, 0, 0}}
+	want := []typed.NodeSet{
+		{Hindrance: event.Paused, Begins: true},
+		{Hindrance: event.SlowInputs, Begins: true, Delay: 7},
+		{Hindrance: event.SlowAnswers, Begins: true, Delay: 9},
+		{Hindrance: event.Paused, Begins: false},
+	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -258,7 +259,9 @@ func (f *foot) take(p *scratch, n id.Node, out *node.Effects, bodies []wire.Body
 	for _, e := range out.Events {
 		e.Op = 0 // a correlation or the number of an operation, which are in no fingerprint either
 		if e.Kind == event.ProduceSent {
-			e.Sequence = 0 // how many attempts there were before: no checker asks for it
+			sent := typed.AsProduceSent(&e)
+			sent.Attempt = 0 // no checker reads it
+			e = sent.Pack()
 		}
 		f.effects.word(e.Mix(0))
 		f.kinds = append(f.kinds, e.Kind)

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/disk"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -38,7 +38,7 @@ type again struct {
 
 func (a *again) Step(in node.Input, out *node.Effects) {
 	a.quiet.Step(in, out)
-	out.Emit(event.ProduceSent, id.Partition{}).Sequence = a.attempts
+	out.Report(typed.ProduceSent{Broker: id.None, Attempt: a.attempts}.Pack())
 	a.attempts++
 }
 

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -76,13 +76,11 @@ func (w *World) Link(from, to id.Node, up bool, delay id.Duration) {
 	} else if l.cuts == 0 {
 		l.cuts = 1
 	}
-	state := uint8(1)
 	if l.down {
 		w.linksDown++
-		state = 0
 	}
 	w.prints.links.known = false
-	w.report(from, event.Event{Kind: event.LinkSet, Peer: to, To: state, Offset: int64(delay)})
+	w.report(from, typed.LinkSet{To: to, Up: up, Delay: delay}.Pack())
 }
 
 // Cut cuts the link from one node to another, that direction only, or ends one cut of it: it works again when no cut lasts. What

@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/sim/choice"
@@ -200,9 +201,9 @@ func TestLinkIsReported(t *testing.T) {
 	}
 	got := w.Monitor().(*watcher).events[2:]
 	want := []event.Event{
-		{Index: 2, Kind: event.LinkSet, Node: 1, Peer: 0, To: 0},
-		{Index: 3, Kind: event.LinkSet, Node: 1, Peer: 0, To: 0},
-		{Index: 4, Kind: event.LinkSet, Node: 1, Peer: 0, To: 1, Offset: 9},
+		inHistory(2, 1, typed.LinkSet{To: 0, Up: false}),
+		inHistory(3, 1, typed.LinkSet{To: 0, Up: false}),
+		inHistory(4, 1, typed.LinkSet{To: 0, Up: true, Delay: 9}),
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -322,7 +323,8 @@ func TestPointFaults(t *testing.T) {
 	}
 	for answer, name := range []string{"calm", "crashes", "bounces"} {
 		t.Run(name, func(t *testing.T) {
-			k := choice.Key{Label: choice.PointFault, Subject: choice.Pair(uint8(at.Node), at.To), Nth: w.Turns()}
+			reached := typed.AsPointReached(&at)
+			k := choice.Key{Label: choice.PointFault, Subject: choice.Pair(uint8(at.Node), uint8(reached.Point)), Nth: w.Turns()}
 			x := ticking(4, 0, choice.Replay([]choice.Deviation{{Key: k, Value: uint32(answer)}}, nil))
 			for x.Turns() < w.Turns() {
 				x.Next()

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 )
@@ -36,7 +36,7 @@ func (w *World) Disarm() { w.armed = nil }
 // that is paused there goes on when its pause ends.
 func (w *World) reach(n id.Node, p point.Point) bool {
 	life := w.nodes[n].life
-	w.report(n, event.Event{Kind: event.PointReached, Peer: id.None, To: uint8(p)})
+	w.report(n, typed.PointReached{Point: p}.Pack())
 	w.reached++
 	if w.quantum > 0 {
 		w.befallAt(n, p)

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -26,7 +27,7 @@ func stop() node.Boot {
 			out.Yield = point.PositionRecorded
 		default:
 			p.End += 90
-			out.Emit(event.Appended, toyPartition).Offset = p.End
+			out.Report(typed.Appended{Partition: toyPartition, BaseOffset: p.End}.Pack())
 		}
 	})[0]
 }
@@ -92,10 +93,10 @@ func TestPointIsReportedBeforeTheResume(t *testing.T) {
 	w.Next()
 	got := w.Monitor().(*watcher).events
 	want := []event.Event{
-		{Index: 0, Kind: event.Started, Peer: id.None, Sequence: 1},
-		{Index: 1, Kind: event.PointReached, Peer: id.None, To: uint8(point.FetcherRemoved)},
-		{Index: 2, Kind: event.PointReached, Peer: id.None, To: uint8(point.PositionRecorded)},
-		{Index: 3, Kind: event.Appended, Peer: id.None, Partition: toyPartition, Offset: 101},
+		inHistory(0, 0, typed.Started{Incarnation: 1}),
+		inHistory(1, 0, typed.PointReached{Point: point.FetcherRemoved}),
+		inHistory(2, 0, typed.PointReached{Point: point.PositionRecorded}),
+		inHistory(3, 0, typed.Appended{Partition: toyPartition, BaseOffset: 101}),
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

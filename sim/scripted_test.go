@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -49,7 +50,7 @@ func relay(_ *scripted, in node.Input, out *node.Effects) { out.Send(1, in.Body)
 // note reports the number in every message that arrives.
 func note(_ *scripted, in node.Input, out *node.Effects) {
 	if b, ok := in.Body.(*pingBody); ok {
-		out.Emit(event.Appended, id.Partition{}).Offset = int64(b.N)
+		out.Report(typed.Appended{BaseOffset: int64(b.N)}.Pack())
 	}
 }
 
@@ -72,10 +73,17 @@ func arrivals(w *World) []arrival {
 	var list []arrival
 	for _, e := range w.Monitor().(*watcher).events {
 		if e.Kind == event.Appended {
-			list = append(list, arrival{e.Offset, e.At})
+			list = append(list, arrival{typed.AsAppended(&e).BaseOffset, e.At})
 		}
 	}
 	return list
+}
+
+// inHistory returns x as the history holds it at that index, if node n reported it at time 0.
+func inHistory(index uint64, n id.Node, x typed.Event) event.Event {
+	e := x.Pack()
+	e.Index, e.Node = index, n
+	return e
 }
 
 func kinds(w *World) []event.Kind {

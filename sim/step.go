@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -141,7 +142,7 @@ func (w *World) EndWith(n id.Node, b assert.Breach) {
 // fail ends the run. What the step did before its assertion fired is not part of the history.
 func (w *World) fail(n id.Node, text string) {
 	w.failed, w.failure = true, text
-	w.report(n, event.Event{Kind: event.Asserted, Peer: id.None})
+	w.report(n, typed.Asserted{}.Pack())
 }
 
 // apply makes the effects of a step of n happen: events, timers, sends, then its exit or its failpoint. It tells

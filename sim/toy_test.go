@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -100,8 +101,15 @@ func (n *toy) gossip(left uint64, out *node.Effects) {
 }
 
 func (n *toy) report(out *node.Effects) {
-	e := out.Emit(event.HighWatermark, toyPartition)
-	e.Digest, e.Offset = n.sum, n.disk.Create(toyPartition).End
+	out.Report(typed.Recovered{Partition: toyPartition, LogEnd: n.disk.Create(toyPartition).End, Digest: n.sum}.Pack())
+}
+
+// toyDigest returns the sum that a toy node has reported in e, or 0 for any other event.
+func toyDigest(e *event.Event) uint64 {
+	if e.Kind != event.Recovered {
+		return 0
+	}
+	return typed.AsRecovered(e).Digest
 }
 
 func (n *toy) Clone(d *disk.Disk) node.Node {
@@ -132,7 +140,7 @@ type watcher struct {
 
 func (m *watcher) Observe(e *event.Event) {
 	m.events = append(m.events, *e)
-	m.digest += e.Digest
+	m.digest += toyDigest(e)
 }
 
 func (m *watcher) Clone() Monitor { return &watcher{slices.Clone(m.events), m.digest} }

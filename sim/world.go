@@ -3,6 +3,7 @@ package sim
 import (
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/wire"
@@ -219,8 +220,11 @@ func (w *World) Waits(yield func(n id.Node, what string) bool) {
 // observe puts an event into the history.
 func (w *World) observe(n id.Node, e *event.Event) {
 	e.Index, e.At, e.Node = w.events, w.now, n
-	if e.Kind == event.Appended && e.Batch != nil && event.Origin(e.Cause).Creates() { // nothing shares the new batch yet
-		e.Batch.Origin.Event, e.Batch.Origin.Node = e.Index, n
+	if e.Kind == event.Appended {
+		appended := typed.AsAppended(e)
+		if appended.Batch != nil && appended.Origin.Creates() { // nothing shares the new batch yet
+			appended.Batch.Origin.Event, appended.Batch.Origin.Node = e.Index, n
+		}
 	}
 	w.events++
 	w.hash = e.Mix(w.hash)
