@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -53,7 +54,7 @@ type causes struct{ list []uint8 }
 
 func (c *causes) Observe(e *event.Event) {
 	if e.Kind == event.Crashed {
-		c.list = append(c.list, e.Cause)
+		c.list = append(c.list, uint8(typed.AsCrashed(e).Cause))
 	}
 }
 func (c *causes) Clone() sim.Monitor            { return &causes{append([]uint8(nil), c.list...)} }
