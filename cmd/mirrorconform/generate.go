@@ -91,7 +91,7 @@ func (g *generator) batch() op {
 	var epoch, sequence int64
 	for _, p := range g.log.producers() {
 		if p.ProducerID == producer {
-			epoch, sequence = int64(p.BatchEpoch), int64(p.Sequence)+1
+			epoch, sequence = int64(p.ProducerEpoch), int64(p.LastSequence)+1
 		}
 	}
 	kind := data

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/plog"
@@ -127,11 +128,17 @@ func (m *modelLog) reopen(hw int64, lostBatches, lostEpochs int) {
 	m.Log = plog.Open(f, noResets{}, &m.out)
 }
 
-// producers returns one ProducerReported event per producer entry.
-func (m *modelLog) producers() []event.Event {
+// producers returns the producer entries, as the log reports them.
+func (m *modelLog) producers() []typed.ProducerReported {
 	m.out.Reset()
 	m.Report(event.ReportEnd, 0, &m.out)
-	return m.out.Events[1+len(m.files.Epochs):]
+	var entries []typed.ProducerReported
+	for _, e := range m.out.Events {
+		if e.Kind == event.ProducerReported {
+			entries = append(entries, typed.AsProducerReported(&e))
+		}
+	}
+	return entries
 }
 
 // state lists the offsets, the leader-epoch cache (epoch:start), endOffsetFor of every epoch (epoch:end), the producers
@@ -152,7 +159,7 @@ func (m *modelLog) state() string {
 	}
 	s.WriteString("; producers")
 	for _, p := range m.producers() {
-		fmt.Fprintf(&s, " %d:%d:%d:%d", p.ProducerID, p.BatchEpoch, p.Sequence, p.Offset)
+		fmt.Fprintf(&s, " %d:%d:%d:%d", p.ProducerID, p.ProducerEpoch, p.LastSequence, p.TransactionStart)
 	}
 	s.WriteString("; aborted")
 	for _, t := range m.Aborted(m.Start(), math.MaxInt64) {
