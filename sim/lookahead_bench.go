@@ -257,7 +257,7 @@ func (b *bench) findOut(at *benched, in node.Input) (*foot, []wire.Body) {
 func (f *foot) take(p *scratch, n id.Node, out *node.Effects, bodies []wire.Body) []wire.Body {
 	f.silent = f.silent && len(out.Events) == 0
 	for _, e := range out.Events {
-		e.Op = 0 // a correlation or the number of an operation, which are in no fingerprint either
+		e.ClearOp() // a correlation or the number of an operation, which are in no fingerprint either
 		if e.Kind == event.ProduceSent {
 			sent := typed.AsProduceSent(&e)
 			sent.Attempt = 0 // no checker reads it

@@ -33,6 +33,9 @@ type Event struct {
 // Blank returns an event of that kind whose slots are empty.
 func Blank(k Kind, p id.Partition) Event { return Event{Kind: k, Partition: p, Peer: id.None} }
 
+// ClearOp empties the Op slot, so that events which differ only in the number of their operation hash alike.
+func (e *Event) ClearOp() { e.Op = 0 }
+
 // Mix folds every field of the event into a running hash: a fixed mix of 64-bit words, equal on every machine and Go
 // version.
 func (e *Event) Mix(h uint64) uint64 {
