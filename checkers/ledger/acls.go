@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -20,14 +21,17 @@ type ACLBinding struct {
 
 // foldAcl takes in that an ACL binding was added or removed on cluster c.
 func (l *Ledger) foldAcl(e *event.Event, c id.Cluster) {
-	i, found := findAcl(l.acls[c], e.Digest)
+	change := typed.AsAclChanged(e)
+	i, found := findAcl(l.acls[c], change.ACL)
 	if !found {
-		l.acls[c] = slices.Insert(l.acls[c], i, ACLBinding{word: e.Digest})
+		l.acls[c] = slices.Insert(l.acls[c], i, ACLBinding{word: change.ACL})
 	}
 	x := &l.acls[c][i]
 	l.Was.ACL = *x
-	x.There, x.Since, x.Index, x.Mirror = e.To == 1, e.At, e.Index, e.Mirror
-	if e.Mirror == 0 {
+	x.There = change.Added
+	x.Since, x.Index = e.At, e.Index
+	x.Mirror = change.ByMirror
+	if byUser := change.ByMirror == 0; byUser {
 		x.Asked = e.At
 	}
 }

@@ -3,10 +3,11 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // Op is a produce that has not returned.
@@ -166,64 +167,65 @@ func (o *Op) storedAt(base int64, rank func(*record.Batch) uint8) (found *record
 	return found, era
 }
 
-// foldClient takes in what clients called, sent and heard. Node is the client, From the cluster it spoke to.
+// inTopology reports whether the topology has the node of e, and the cluster that e addresses, if it addresses one.
+func (l *Ledger) inTopology(e *event.Event) bool {
+	c, addresses := typed.Cluster(e)
+	return int(e.Node) < len(l.Nodes) && (!addresses || int(c) < l.Clusters)
+}
+
+// foldClient applies an event of a producer or consumer, which is e.Node. A group is named by the node of its only member.
 func (l *Ledger) foldClient(e *event.Event) {
-	if e.Kind == event.MirrorDescribed {
-		l.foldDescribed(e)
-		return
-	}
-	if int(e.Node) >= len(l.Clients) || int(e.From) >= l.Clusters {
+	if !l.inTopology(e) {
 		return
 	}
 	switch e.Kind {
 	case event.ProduceCalled:
 		l.foldProduceCalled(e)
 	case event.ProduceSent:
-		l.foldProduceSent(e)
+		l.foldProduceSent(typed.AsProduceSent(e))
 	case event.ProduceReturned:
 		l.foldProduceReturned(e)
-	case event.ConsumerRead:
-		l.foldConsumerRead(e)
-	case event.ConsumerMoved:
-		r := l.client(e.Node).read(l.Part(e.Partition).Slot, id.Cluster(e.From))
-		r.next, r.given, r.left, r.committed = e.Offset, e.To != codes.OK, false, e.Cause == 1
-		l.foldGroupMoved(e)
-	case event.TransactionCalled:
+	case event.TransactionCalled, event.GroupCalled:
 		l.client(e.Node).Called++
 	case event.TransactionReturned:
 		l.foldTransactionReturned(e)
 	case event.ConsumerAssigned:
-		r := l.client(e.Node).read(l.Part(e.Partition).Slot, id.Cluster(e.From))
-		r.next, r.given, r.left = -1, false, false
+		l.foldConsumerAssigned(e.Node, typed.AsConsumerAssigned(e))
+	case event.ConsumerMoved:
+		l.foldConsumerMoved(e.Node, typed.AsConsumerMoved(e))
+	case event.ConsumerRead:
+		l.foldConsumerRead(e.Node, typed.AsConsumerRead(e))
 	case event.GroupJoined:
 		l.client(e.Node).group = true
 	case event.OffsetFetched:
-		o := l.ReadsOfGroup(e.Node, l.Part(e.Partition).Slot).at(id.Cluster(e.From))
-		o.fetched, o.resets, o.uncommitted = e.Offset >= 0, e.Offset < 0, resumed{}
-	case event.GroupCalled:
-		l.client(e.Node).Called++
+		l.foldOffsetFetched(e.Node, typed.AsOffsetFetched(e))
 	case event.GroupReturned:
-		l.client(e.Node).groupReturned(e)
-	case event.AdminCalled:
-		l.client(e.Node).adminCalled(e)
-		l.foldRecovery(e)
-	case event.AdminReturned:
-		l.client(e.Node).adminReturned(e)
-		l.foldRecovery(e)
-		l.foldDeletionReturned(e)
-	case event.LogCleaned:
-		l.foldDeletionCalled(e)
+		l.client(e.Node).groupReturned(e.Node, typed.AsGroupReturned(e))
 	}
 }
 
+// foldProduceCalled adds a produce to the pending operations of its partition.
 func (l *Ledger) foldProduceCalled(e *event.Event) {
-	k := l.client(e.Node)
-	k.Called++
-	pt := l.Part(e.Partition)
-	cp := pt.In[e.From]
-	o := Op{id: e.Op, Client: e.Node, Producer: e.ProducerID, Epoch: e.BatchEpoch, Sequence: e.Sequence, Crc: uint32(e.Digest), Acks: e.To,
-		Era: cp.Era, Called: e.Index, Floor: -1, Order: cp.ackedEnd, Fresh: -1}
-	if s := l.LeaderLog(pt, id.Cluster(e.From)); s != nil && e.Sequence == 0 && e.ProducerID >= 0 && !cp.Mirrored {
+	call := typed.AsProduceCalled(e)
+	l.client(e.Node).Called++
+	pt := l.Part(call.Partition)
+	cp := pt.In[call.Cluster]
+	o := Op{
+		id:       call.Op,
+		Client:   e.Node,
+		Producer: call.ProducerID,
+		Epoch:    call.ProducerEpoch,
+		Sequence: call.BaseSequence,
+		Crc:      call.CRC,
+		Acks:     uint8(call.Acks),
+		Era:      cp.Era,
+		Called:   e.Index,
+		Floor:    -1,
+		Order:    cp.ackedEnd,
+		Fresh:    -1,
+	}
+	startsSequence := call.ProducerID >= 0 && call.BaseSequence == 0
+	if s := l.LeaderLog(pt, call.Cluster); s != nil && startsSequence && !cp.Mirrored {
 		o.Fresh = s.Reset
 	}
 	cp.Pending = append(cp.Pending, o)
@@ -231,22 +233,22 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 
 // foldProduceSent notes the log end at the moment of the first send. A broker that was deposed and does not know it may
 // answer acks=1, so the floor is the lowest end among all that believe to lead.
-func (l *Ledger) foldProduceSent(e *event.Event) {
-	pt := l.Part(e.Partition)
-	cp := pt.In[e.From]
-	i := cp.find(e.Op)
+func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
+	pt := l.Part(attempt.Partition)
+	cp := pt.In[attempt.Cluster]
+	i := cp.find(attempt.Op)
 	if i < 0 || cp.Pending[i].sent {
 		return
 	}
 	o := &cp.Pending[i]
 	o.sent = true
-	s := l.LeaderLog(pt, id.Cluster(e.From))
+	s := l.LeaderLog(pt, attempt.Cluster)
 	if s == nil {
 		return
 	}
 	o.Floor = s.End
 	for n, x := range pt.Replicas {
-		if x != nil && x.Role == Leading && l.Nodes[n].Cluster == id.Cluster(e.From) {
+		if x != nil && x.Role == Leading && l.Nodes[n].Cluster == attempt.Cluster {
 			o.Floor = min(o.Floor, x.End)
 		}
 	}
@@ -256,13 +258,21 @@ func (cp *ClusterPart) find(id uint32) int {
 	return slices.IndexFunc(cp.Pending, func(o Op) bool { return o.id == id })
 }
 
+// foldProduceReturned closes a pending produce. A success with acks=all marks its batch as acknowledged.
 func (l *Ledger) foldProduceReturned(e *event.Event) {
-	k := l.client(e.Node)
-	k.finish(OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Partition: e.Partition, Done: true,
-		Code: e.To, Base: e.Offset})
-	pt := l.Part(e.Partition)
-	cp := pt.In[e.From]
-	i := cp.find(e.Op)
+	result := typed.AsProduceReturned(e)
+	l.client(e.Node).finish(OpResult{
+		Op:        result.Op,
+		Client:    e.Node,
+		Cluster:   result.Cluster,
+		Partition: result.Partition,
+		Done:      true,
+		Code:      uint8(result.Code),
+		Base:      result.BaseOffset,
+	})
+	pt := l.Part(result.Partition)
+	cp := pt.In[result.Cluster]
+	i := cp.find(result.Op)
 	l.Was.Closed = i >= 0
 	if i < 0 {
 		return
@@ -278,86 +288,76 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 		}
 		return id.Bit(x.Committed > 0)<<1 | id.Bit(x.Held || x.Expired && x.Committed > 0)
 	}
-	if b, era := o.storedAt(e.Offset, rank); e.To == codes.OK && o.Acks == codes.AcksAll && b != nil {
-		l.track(pt, id.Cluster(e.From), e).acknowledged(b, era)
+	b, era := o.storedAt(result.BaseOffset, rank)
+	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
+		l.track(pt, result.Cluster, e).acknowledged(b, era)
 	}
 	cp.Pending = slices.Delete(cp.Pending, i, i+1)
 }
 
-// foldConsumerRead walks the serving log over what was read: it counts the records, and takes the digest that the read
-// should have. Both can be told only if that log was not cut between the answer and its arrival. The digest is of all
-// batches; under read_committed of those that the application is given: data of transactions that were committed, or of
-// none.
-func (l *Ledger) foldConsumerRead(e *event.Event) {
-	pt := l.Part(e.Partition)
-	r := l.client(e.Node).read(pt.Slot, id.Cluster(e.From))
-	l.Was.Next, l.Was.Digest, l.Was.Judgeable, l.Was.Isolated = r.next, 0, false, false
+// foldConsumerAssigned starts a consumer on a partition, with an unknown position.
+func (l *Ledger) foldConsumerAssigned(consumer id.Node, assigned typed.ConsumerAssigned) {
+	r := l.client(consumer).read(l.Part(assigned.Partition).Slot, assigned.Cluster)
+	r.next = -1
+	r.given, r.left = false, false
+}
+
+// foldConsumerMoved sets a consumer's position. With an error code, the consumer has stopped reading.
+func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) {
+	r := l.client(consumer).read(l.Part(moved.Partition).Slot, moved.Cluster)
+	r.next = moved.Position
+	r.committed = moved.ReadCommitted
+	r.given = moved.Code != wire.OK
+	r.left = false
+	l.foldGroupMoved(consumer, moved)
+}
+
+// foldConsumerRead advances a consumer's position. It walks the serving broker's log over the offsets read, to count the records and
+// to compute the digest that the read should have. Both are reliable only if that log was not truncated while the response was in
+// flight, which Was.Judgeable says. Under read_committed, the batches that the application does not get are left out.
+func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
+	pt := l.Part(read.Partition)
+	r := l.client(consumer).read(pt.Slot, read.Cluster)
+	l.Was.Next = r.next
 	l.Was.High, l.Was.Stable = r.high, r.stable
-	r.next, r.committed, l.Was.Resumed = e.End, e.To == 1, resumed{}
-	if int(e.Peer) >= len(pt.Replicas) || pt.Replicas[e.Peer] == nil {
-		r.count += e.End - e.Offset
+	l.Was.Judgeable, l.Was.Isolated = false, false
+	l.Was.Digest = 0
+	l.Was.Resumed = resumed{}
+	r.next = read.To
+	r.committed = read.ReadCommitted
+	if int(read.Broker) >= len(pt.Replicas) || pt.Replicas[read.Broker] == nil {
+		r.count += read.To - read.From
 		return
 	}
-	s := pt.Replicas[e.Peer]
-	l.Was.Judgeable = r.server == e.Peer && r.offset == e.Offset && r.cuts == s.Cuts && e.Offset >= s.Start
-	for i := s.Position(e.Offset); i < len(s.Log) && s.Log[i].Batch.Base < e.End; i++ {
+	s := pt.Replicas[read.Broker]
+	isLastResponse := r.server == read.Broker && r.offset == read.From
+	l.Was.Judgeable = isLastResponse && r.cuts == s.Cuts && read.From >= s.Start
+	for i := s.Position(read.From); i < len(s.Log) && s.Log[i].Batch.Base < read.To; i++ {
 		b := s.Log[i].Now
 		if b == nil {
 			continue
 		}
 		l.Was.Isolated = l.Was.Isolated || b.Transactional && b.IsData()
-		if r.committed && s.Hidden(b) {
+		if read.ReadCommitted && s.Hidden(b) {
 			continue
 		}
 		l.Was.Digest = event.MixBatch(l.Was.Digest, b)
 		for n := range b.Records {
-			if b.OffsetOf(n) >= e.Offset {
+			if b.OffsetOf(n) >= read.From {
 				r.count++
 			}
 		}
 	}
-	l.foldGroupRead(pt, s, l.Was.Judgeable, e)
+	l.foldGroupRead(pt, s, l.Was.Judgeable, consumer, read)
 }
 
-// groupReturned takes the end of a commit, or of a leave, behind which the client reads nothing on that cluster.
-func (k *client) groupReturned(e *event.Event) {
-	k.finish(OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Done: true, Code: e.To})
+// groupReturned finishes an offset commit, or a request to leave the group. A member that has left reads nothing more on that cluster.
+func (k *client) groupReturned(member id.Node, result typed.GroupReturned) {
+	k.finish(OpResult{Op: result.Op, Client: member, Cluster: result.Cluster, Done: true, Code: uint8(result.Code)})
 	for i := range k.reads {
-		if r := &k.reads[i]; e.Cause == 1 && r.cluster == id.Cluster(e.From) {
+		if r := &k.reads[i]; result.Leave && r.cluster == result.Cluster {
 			r.left = true
 		}
-	}
-}
-
-func (k *client) adminCalled(e *event.Event) {
-	for i := range k.admin {
-		if k.admin[i].Op == e.Op {
-			k.admin[i].waits++
-			return
-		}
-	}
-	k.Called++
-	k.admin = append(k.admin, OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Partition: e.Partition,
-		Admin: true, waits: 1})
-}
-
-// adminReturned takes one topic's result; the request has returned when every topic has.
-func (k *client) adminReturned(e *event.Event) {
-	for i := range k.admin {
-		r := &k.admin[i]
-		if r.Op != e.Op {
-			continue
-		}
-		if r.Code == codes.OK {
-			r.Code = e.To
-		}
-		if r.waits--; r.waits > 0 {
-			return
-		}
-		r.Done = true
-		k.finish(*r)
-		k.admin = append(k.admin[:i], k.admin[i+1:]...)
-		return
 	}
 }
 

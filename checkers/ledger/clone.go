@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -200,22 +201,10 @@ func (s *Shadow) appendState(dst []byte) []byte {
 }
 
 func (cp *ClusterPart) appendState(dst []byte) []byte {
-	dst = Words(dst, uint64(cp.Leader)<<32|uint64(uint32(cp.LeaderEpoch)), uint64(cp.partitionEpoch), uint64(cp.ISR),
-		uint64(cp.replicas), uint64(cp.eligible), uint64(cp.lastKnown), uint64(cp.ElectedIn)<<1|id.Bit64(cp.Reassigning),
-		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
-		uint64(cp.State)<<8|id.Bit64(cp.Begun)<<4|id.Bit64(cp.followed)<<3|id.Bit64(cp.committed)<<2|id.Bit64(cp.Aligned)<<1|id.Bit64(cp.Mirrored),
-		uint64(uint32(cp.position.Epoch)), uint64(cp.position.Offset), id.Bit64(cp.position.Known),
-		uint64(uint32(cp.recalled.Epoch)), uint64(cp.recalled.Offset), id.Bit64(cp.recalled.Known),
-		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
-		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|
-			uint64(uint32(cp.Heard.LeaderEpoch)), uint64(cp.Heard.End), uint64(cp.EraFloor), uint64(cp.eraMax),
-		uint64(cp.Ended), uint64(cp.ackedEnd), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
-		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
-			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
-		uint64(cp.Probe.Offset), uint64(cp.departed), id.Bit64(cp.Failure.guards)<<28|id.Bit64(cp.lostState != "")<<27|id.Bit64(cp.refused)<<26|uint64(cp.Ignored)<<18|id.Bit64(cp.Leaving == cp.LeaderEpoch)<<17|id.Bit64(cp.Halted)<<16|id.Bit64(cp.Fenced)<<8|uint64(cp.Failure.reason), uint64(len(cp.commits)),
-		uint64(uint16(cp.Failure.Attempts)), uint64(cp.Era-cp.born), uint64(cp.retry.reason)<<2|id.Bit64(cp.retry.underWay)<<1|id.Bit64(cp.retry.longest > 0))
+	dst = cp.appendScalars(dst)
 	if st := &cp.Stop; st.Active {
-		dst = Words(dst, uint64(st.Mirror)<<2|id.Bit64(cp.resetIndex > st.Index)<<1|id.Bit64(st.Fixed), uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))
+		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
+			uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))
 	}
 	for _, d := range cp.Described {
 		dst = Words(dst, uint64(d.Mirror)<<40|uint64(uint16(d.Attempts))<<24|uint64(d.Reason)<<16|uint64(d.State)<<8|uint64(d.Desired),
@@ -232,11 +221,13 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = m.Position.Append(dst)
 	}
 	for i := range cp.proposed {
-		e := &cp.proposed[i]
-		dst = Words(dst, uint64(e.Sequence)<<24|uint64(e.Mirror)<<16|uint64(e.From)<<8|uint64(e.To), uint64(e.Offset), uint64(e.LeaderEpoch))
+		stored := typed.AsStateStored(&cp.proposed[i])
+		dst = Words(dst, uint64(stored.StateEpoch)<<24|uint64(stored.Mirror)<<16|uint64(stored.Before)<<8|uint64(stored.State),
+			uint64(stored.Run), uint64(stored.LeaderEpoch))
 	}
 	h := cp.holder
-	dst = Words(dst, cp.History.Digest(), uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|id.Bit64(h.unclean)<<1|id.Bit64(h.dark))
+	dst = Words(dst, cp.History.Digest(),
+		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
 		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|id.Bit64(cp.Copy))
 	for _, d := range cp.deleting {
@@ -260,9 +251,34 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	}
 	for i := range cp.Acked {
 		a := &cp.Acked[i]
-		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), id.Bit64(a.Gone)|id.Bit64(a.Trimmed)<<1|id.Bit64(a.Deleted)<<2)
+		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), flagBits(a.Deleted, a.Trimmed, a.Gone))
 	}
-	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)), id.Bit64(cp.Reset != nil))
+	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)),
+		id.Bit64(cp.Reset != nil))
+}
+
+// appendScalars appends the part of the fingerprint that has a fixed size.
+func (cp *ClusterPart) appendScalars(dst []byte) []byte {
+	dst = Words(dst, uint64(cp.Leader)<<32|uint64(uint32(cp.LeaderEpoch)), uint64(cp.partitionEpoch), uint64(cp.ISR),
+		uint64(cp.replicas), uint64(cp.eligible), uint64(cp.lastKnown), uint64(cp.ElectedIn)<<1|id.Bit64(cp.Reassigning),
+		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
+		uint64(cp.State)<<8|flagBits(cp.Begun, cp.followed, cp.committed, cp.Aligned, cp.Mirrored),
+		uint64(uint32(cp.position.Epoch)), uint64(cp.position.Offset), id.Bit64(cp.position.Known),
+		uint64(uint32(cp.recalled.Epoch)), uint64(cp.recalled.Offset), id.Bit64(cp.recalled.Known),
+		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
+		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|
+			uint64(uint32(cp.Heard.LeaderEpoch)), uint64(cp.Heard.End), uint64(cp.EraFloor), uint64(cp.eraMax),
+		uint64(cp.Ended), uint64(cp.ackedEnd), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
+		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
+			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
+		uint64(cp.Probe.Offset), uint64(cp.departed))
+	progress := flagBits(cp.Failure.guards, cp.lostState != "", cp.refused)<<26 |
+		uint64(cp.Ignored)<<18 |
+		flagBits(cp.Leaving == cp.LeaderEpoch, cp.Halted)<<16 |
+		id.Bit64(cp.Fenced)<<8 |
+		uint64(cp.Failure.reason)
+	return Words(dst, progress, uint64(len(cp.commits)), uint64(uint16(cp.Failure.Attempts)), uint64(cp.Era-cp.born),
+		uint64(cp.retry.reason)<<2|flagBits(cp.retry.underWay, cp.retry.longest > 0))
 }
 
 // Append appends the position to a state fingerprint.
@@ -278,7 +294,7 @@ func (x *Losses) appendState(dst []byte) []byte {
 			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
 	}
 	for _, y := range x.turned {
-		dst = Words(dst, uint64(y.source)<<16|uint64(y.destination)<<8|id.Bit64(y.active)<<1|id.Bit64(y.committed), uint64(y.first), uint64(y.marker))
+		dst = Words(dst, uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed), uint64(y.first), uint64(y.marker))
 	}
 	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))
 	for _, list := range x.lists() {
@@ -315,4 +331,12 @@ func Words(dst []byte, all ...uint64) []byte {
 		dst = binary.LittleEndian.AppendUint64(dst, w)
 	}
 	return dst
+}
+
+// flagBits packs flags into a word, with the last one in the lowest bit.
+func flagBits(flags ...bool) (word uint64) {
+	for _, flag := range flags {
+		word = word<<1 | id.Bit64(flag)
+	}
+	return word
 }

@@ -3,9 +3,7 @@ package ledger
 import (
 	"cmp"
 	"math"
-	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -38,7 +36,7 @@ type ClusterPart struct {
 	wasCorrupt   bool // corrupt has been above 0
 	corrupt      int  // batches on disks of which a bit is not as it was written
 	Mirrors      []MirrorEntry
-	proposed     []event.Event // stored states that have not taken effect; never changed in place
+	proposed     []event.Event // the StateStored events whose states have not taken effect; never changed in place
 	State        record.State  // committed last, over all mirrors
 	committed    bool          // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
 	position     MirrorPosition
@@ -196,231 +194,6 @@ func (cp *ClusterPart) ResetGone(s *Shadow) string {
 	return cp.History.Fault(cp.resetIndex, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
 }
 
-// foldReplica takes in what happened to one replica's log.
-func (l *Ledger) foldReplica(e *event.Event) {
-	if e.Kind == event.IntentSeen {
-		i := l.TopicIndex(e.Partition.Topic)
-		l.topicToChange(i).Seen[e.Node] = record.Desired(e.To)
-		for _, pt := range l.Parts {
-			if pt.Topic == i {
-				l.weighSides(pt)
-			}
-		}
-		return
-	}
-	pt := l.Part(e.Partition)
-	s := l.shadow(pt, e.Node)
-	switch e.Kind {
-	case event.Appended:
-		l.foldAppended(pt, s, e)
-	case event.HighWatermark:
-		l.Was.HW = s.HighWatermark
-		s.show(e.Offset)
-		l.track(pt, l.Cluster(e.Node), e).raised(s, l.Was.HW)
-		if c := l.Cluster(e.Node); s.Start < pt.In[c].highestStart && l.leadsStanding(pt, e.Node) {
-			pt.noteReturned(c, s, l.Was.HW)
-		}
-	case event.EpochAdded:
-		x := Epoch{e.BatchEpoch, e.Offset}
-		if l.Was.Epoch = NoEpoch; s.Role == NoRole || s.resumesEpoch(x) {
-			s.rebuildEpoch(x)
-		} else if s.NewestEpoch() != x {
-			s.dropUnwritten(x.Epoch)
-			l.Was.Epoch = s.NewestEpoch()
-			s.addEpoch(x.Epoch, x.Start)
-		}
-	case event.FetchAnswered:
-		l.foldFetchAnswered(pt, s, e)
-	case event.Truncated:
-		l.foldTruncated(pt, s, e)
-	case event.StartMoved:
-		l.track(pt, l.Cluster(e.Node), e).expired(s, s.moveStart(e.Offset))
-		pt.In[l.Cluster(e.Node)].noteLogStart(s)
-		l.forget(pt)
-	case event.Compacted:
-		l.foldCompacted(pt, s, e)
-	case event.Refilled:
-		l.foldRefilled(pt, s, e)
-	case event.Recovered:
-		l.Was.End = s.End
-		l.Cut = s.recover(e.Offset, e.End)
-		pt.In[l.Cluster(e.Node)].keepPast(l.Cut)
-		l.Was.lostTail = s.LostEnd > 0
-		s.forgetRole()
-		if !l.Was.lostTail {
-			cp := pt.In[l.Cluster(e.Node)]
-			cp.dark = cp.dark.Without(e.Node)
-		}
-	case event.BecameLeader:
-		l.foldBecameLeader(pt, s, e)
-	case event.BecameFollower:
-		s.forgetRole()
-		s.Role, s.Leader, s.LeaderEpoch = Following, e.Peer, e.LeaderEpoch
-		l.weighSides(pt)
-	case event.ReplicaFailed, event.ReplicaRemoved:
-		l.foldGone(pt, s, e)
-	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
-		l.Report.add(e)
-		if l.Report.reloaded && l.Report.Complete(e.Node) {
-			s.reloadTransactions(l.Report.Producers, e)
-		}
-	}
-}
-
-func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
-	t := l.track(pt, l.Cluster(e.Node), e)
-	s.Role, s.Leader, s.LeaderEpoch = Leading, e.Node, e.LeaderEpoch
-	s.show(e.End)
-	t.cp.lowerFloors(s.End)
-	s.deleted = s.deleted || t.cp.born > 0 && e.LeaderEpoch > t.cp.LeaderEpoch
-	if h := &t.cp.holder; !s.deleted && e.LeaderEpoch >= h.epoch {
-		t.takeOver(e.Node, e.LeaderEpoch)
-		t.raised(s, 0)
-		t.cp.noteLogStart(s)
-		pt.noteReturned(t.c, s, 0)
-		h.unclean, h.dark = false, false
-		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
-	}
-	l.weighSides(pt)
-}
-
-// foldGone takes in that a replica is there no more, for good or until its broker starts again.
-func (l *Ledger) foldGone(pt *Part, s *Shadow, e *event.Event) {
-	if s.forgetRole(); e.Kind == event.ReplicaRemoved {
-		if h := &pt.In[l.Cluster(e.Node)].holder; h.node == e.Node && !s.deleted {
-			h.removedStart = max(h.removedStart, s.Start)
-		}
-		s.remove()
-	}
-	if reassigned := e.Cause == 1; e.Kind == event.ReplicaRemoved && !reassigned {
-		l.topicToChange(pt.Topic).Seen[e.Node] = record.WantNone // its image has no such topic
-	}
-	l.weighSides(pt)
-}
-
-func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
-	b := e.Batch
-	cp := pt.In[l.Cluster(e.Node)]
-	l.Was.End, l.Was.FirstOwn = s.End, false
-	lost := s.LostEnd > 0
-	if b.Base < s.End {
-		s.truncate(b.Base) // no log is written like that; the checkers say so
-	}
-	before := len(s.Log)
-	origin, r := l.adopt(pt, e.Node, s, b, e.Index)
-	s.Append(b, e.Index, e.At, &l.Topology)
-	if origin != b {
-		s.Log = s.Log[:len(s.Log)-1]
-		s.Push(origin, b, r, e.Index, &l.Topology)
-	}
-	l.track(pt, l.Cluster(e.Node), e).appended(s, before)
-	if lost && s.LostEnd == 0 {
-		cp.dark = cp.dark.Without(e.Node)
-	}
-	switch event.Origin(e.Cause) {
-	case event.FromInternal:
-		if len(b.States) > 0 {
-			l.Nodes[e.Node].States = &pt.ID
-		}
-		return
-	case event.FromClient:
-		cp.stored(b, s.deleted)
-		s.Log[len(s.Log)-1].Produced = true
-	case event.FromStop:
-		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
-			l.abortedByStop(pt, cp, l.Cluster(e.Node), s, b.Base)
-		}
-	case event.FromCoordinator:
-		if b.Control == record.Commit {
-			pt.Loss.committedAtSource(l.Cluster(e.Node), s)
-		}
-	default:
-		return
-	}
-	if e.LeaderEpoch < cp.EraFloor {
-		return // a leader of an earlier era that does not know yet that it was deposed
-	}
-	if b.LeaderEpoch > cp.eraMax {
-		cp.eraMax, cp.eraIndex = b.LeaderEpoch, e.Index
-	}
-	if b.Control == record.MirrorPidReset {
-		cp.Reset, cp.resetIndex, cp.lostState = b, e.Index, ""
-	}
-	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
-		l.Was.FirstOwn = true
-		st.began = st.began.With(e.Node)
-		if !st.Fixed {
-			st.Boundary, st.Fixed = b.Base, true
-		}
-	}
-}
-
-func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
-	cp := pt.In[l.Cluster(e.Node)]
-	l.Was.End, l.startBefore = s.End, s.Start
-	l.endedInGap = len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil
-	cause := event.TruncateCause(e.Cause)
-	if cause == event.RestartedAt {
-		l.Cut = s.restart(e.Offset)
-	} else {
-		l.Cut = s.truncate(e.Offset)
-	}
-	l.track(pt, l.Cluster(e.Node), e).truncated(s, l.Cut)
-	pt.In[l.Cluster(e.Node)].keepPast(l.Cut)
-	first := slices.IndexFunc(l.Cut, func(x Entry) bool { return x.Batch.Last >= e.Offset }) // a restart also drops what is below
-	if l.thinned = first >= 0 && l.Cut[first].missesFrom(max(e.Offset, l.startBefore)); l.thinned {
-		l.cleaned = l.Cut[first].Cleaned
-	}
-	l.recordOrphans(pt, l.Cluster(e.Node), s, l.Cut)
-	l.Cut = There(l.Cut)
-	if s.Role == Leading {
-		cp.lowerFloors(s.End)
-	}
-	cp.Copy = cp.Copy || cause == event.AlignedToLME && cp.Current(e.Node, s)
-	if cause == event.AlignedToLME && cp.looked.known {
-		pt.Loss.align(cp.looked.alignment)
-		cp.looked.known = false
-	}
-	if cp.holder.node == e.Node {
-		l.recordDeparture(pt, l.Cluster(e.Node), s.End)
-	}
-}
-
-// lowerFloors takes note that a leader's log ends at end: a batch that is under way may be appended there.
-func (cp *ClusterPart) lowerFloors(end int64) {
-	for i := range cp.Pending {
-		cp.Pending[i].Floor = min(cp.Pending[i].Floor, end)
-	}
-}
-
-func (l *Ledger) foldFetchAnswered(pt *Part, s *Shadow, e *event.Event) {
-	switch event.Fetcher(e.From) {
-	case event.MirrorFetcher:
-		if c := l.Cluster(e.Peer); c != NoCluster && e.To == codes.OK {
-			cp := pt.In[c]
-			l.Was.Probe = cp.Probe
-			cp.Probe = probe{Source: e.Node, Version: s.Version, Cuts: s.Cuts, Offset: e.Offset, Epoch: e.BatchEpoch,
-				Diverging: e.Cause == 1}
-		}
-	case event.Consumer:
-		l.Was.Resumed = resumed{}
-		if int(e.Peer) < len(l.Clients) {
-			r := l.client(e.Peer).read(pt.Slot, l.Cluster(e.Node))
-			if repeated := r.server == e.Node && r.offset == e.Offset && r.offset < r.high; !repeated {
-				r.cuts = s.Cuts // after a duplicate fetch, either response may be the one that the consumer reads
-			}
-			r.server, r.offset = e.Node, e.Offset
-			r.high, r.stable = s.HighWatermark, s.LastStable()
-			if e.To == codes.OffsetOutOfRange && l.client(e.Peer).group {
-				l.ReadsOfGroup(e.Peer, pt.Slot).at(l.Cluster(e.Node)).resets = true
-			}
-			if empty := e.Offset >= r.high || r.committed && e.Offset >= r.stable; empty && r.next == e.Offset && !r.left {
-				l.foldGroupPolled(pt, s, e)
-			}
-		}
-	}
-}
-
 // startMirroring ends the era of local writing: the cluster is going to be aligned to another one.
 func (cp *ClusterPart) startMirroring() {
 	cp.Era++
@@ -436,4 +209,11 @@ func (cp *ClusterPart) startMirroring() {
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
 	cp.Stop, cp.Copy = stop{}, false
 	cp.ackedEnd = 0
+}
+
+// endMirroring undoes what PREPARING began: the partition no longer follows a source, and is not fenced.
+func (cp *ClusterPart) endMirroring() {
+	cp.Mirrored = false
+	cp.Begun = false
+	cp.Fenced = false
 }

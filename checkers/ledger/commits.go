@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -46,35 +47,43 @@ func (x *GroupCommit) Had(from, to uint64, accept func(offset int64) bool) bool 
 	return false
 }
 
-// remember adds e to the history, unless a coordinator has reported that commit before.
-func (x *GroupCommit) remember(e *event.Event) {
-	for past := x.Last; past != nil && past.Version >= e.End; past = past.Previous {
-		if past.Version == e.End && past.Offset == e.Offset {
+// remember adds a commit to the history, unless a coordinator has reported it before. index is that of its event.
+func (x *GroupCommit) remember(commit typed.OffsetCommitted, index uint64) {
+	for past := x.Last; past != nil && past.Version >= commit.StoredEnd; past = past.Previous {
+		if past.Version == commit.StoredEnd && past.Offset == commit.Offset {
 			return
 		}
 	}
-	sum := event.Mix(event.Mix(uint64(e.End), uint64(e.Offset)), uint64(e.BatchEpoch))
+	sum := event.Mix(event.Mix(uint64(commit.StoredEnd), uint64(commit.Offset)), uint64(commit.Epoch))
 	if x.Last != nil {
 		sum = event.Mix(x.Last.sum, sum)
 	}
-	x.Last = &PastCommit{Offset: e.Offset, Epoch: e.BatchEpoch, Version: e.End, Index: e.Index, Previous: x.Last, sum: sum}
+	x.Last = &PastCommit{
+		Offset:   commit.Offset,
+		Epoch:    commit.Epoch,
+		Version:  commit.StoredEnd,
+		Index:    index,
+		Previous: x.Last,
+		sum:      sum,
+	}
 }
 
-// foldOffsetCommitted takes in a committed offset, or its tombstone.
-func (l *Ledger) foldOffsetCommitted(c id.Cluster, e *event.Event) {
-	slot := l.Part(e.Partition).Slot
-	x := l.Committed(e.Peer, c, slot)
+// foldOffsetCommitted records a group's committed offset on cluster c, or its tombstone. index is that of the event.
+func (l *Ledger) foldOffsetCommitted(c id.Cluster, commit typed.OffsetCommitted, index uint64) {
+	slot := l.Part(commit.Partition).Slot
+	x := l.Committed(commit.Group, c, slot)
 	if x == nil {
-		l.commits = append(l.commits, GroupCommit{cluster: c, group: e.Peer, slot: slot, Lowest: math.MaxInt64})
+		l.commits = append(l.commits, GroupCommit{cluster: c, group: commit.Group, slot: slot, Lowest: math.MaxInt64})
 		x = &l.commits[len(l.commits)-1]
 	}
-	x.offset, x.epoch, x.origin = e.Offset, e.BatchEpoch, record.CommitOrigin(e.Cause)
-	x.remember(e)
-	if e.Offset >= 0 {
-		x.Lowest = min(x.Lowest, e.Offset)
+	x.offset, x.epoch = commit.Offset, commit.Epoch
+	x.origin = commit.Origin
+	x.remember(commit, index)
+	if commit.Offset >= 0 {
+		x.Lowest = min(x.Lowest, commit.Offset)
 	}
-	if e.BatchEpoch < 0 && !slices.Contains(x.Bare, e.Offset) {
-		x.Bare = append(x.Bare[:len(x.Bare):len(x.Bare)], e.Offset)
+	if commit.Epoch < 0 && !slices.Contains(x.Bare, commit.Offset) {
+		x.Bare = append(x.Bare[:len(x.Bare):len(x.Bare)], commit.Offset)
 	}
 }
 

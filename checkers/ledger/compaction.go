@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -51,25 +52,27 @@ func (l *Ledger) ThinnedFor(o *Shadow) bool {
 	return l.thinned && (l.cleaned > l.Was.End || l.endedInGap || slices.ContainsFunc(l.Cut, lacks))
 }
 
-// Refills reports whether the truncation e goes below the log start offset, or down to a compaction gap, to copy what is missing there.
-func (l *Ledger) Refills(e *event.Event) bool { return e.Offset < l.startBefore || l.thinned }
+// Refills reports whether e is a truncation below the log start offset, or down to a compaction gap, to copy what is missing there.
+func (l *Ledger) Refills(e *event.Event) bool {
+	return e.Kind == event.Truncated && (typed.AsTruncated(e).LogEnd < l.startBefore || l.thinned)
+}
 
 // foldCompacted records what a cleaner has left of a batch. The durability checker verifies each removed record.
-func (l *Ledger) foldCompacted(pt *Part, s *Shadow, e *event.Event) {
+func (l *Ledger) foldCompacted(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
 	l.Cut = nil
-	if x := s.At(e.Offset); x != nil {
+	if x := s.At(compacted.BaseOffset); x != nil {
 		l.Cut = []Entry{*x}
 	}
-	s.Compact(e.Offset, e.Batch)
+	s.Compact(compacted.BaseOffset, compacted.Batch)
 	for _, o := range pt.Replicas {
 		if o != nil {
 			o.Thinned = true
 		}
 	}
-	if e.Sequence != 0 || l.Cut == nil {
+	if compacted.RecordsLeft != 0 || l.Cut == nil {
 		return
 	}
-	if x := pt.In[l.Cluster(e.Node)].History.Find(l.Cut[0].Batch); x != nil {
+	if x := pt.In[c].History.Find(l.Cut[0].Batch); x != nil {
 		x.Emptied = true
 	}
 	pt.Loss.Recopied.trim(l.Cut)

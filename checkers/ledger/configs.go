@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -18,23 +19,25 @@ type topicConfig struct {
 // topicConfigs are those of a topic on one cluster; nil where none was ever set.
 type topicConfigs []topicConfig
 
-// foldConfig takes in that a config of a topic was set or deleted on cluster c. Clones share the configs, so that the topic
-// gets others.
+// foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was. Clones share the
+// list of configs, so it is replaced.
 func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
-	t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
+	change := typed.AsConfigChanged(e)
+	t := l.topicToChange(l.TopicIndex(change.Topic))
 	next := make(topicConfigs, record.ConfigKeys)
 	copy(next, t.configs[c])
-	l.Was.Config = next[e.To]
-	x := topicConfig{Set: e.From == 1, Number: e.Offset, Since: e.At, Index: e.Index, Asked: next[e.To].Asked}
-	if e.Mirror == 0 {
-		x.Asked = e.At
-	}
-	next[e.To] = x
 	t.configs[c] = next
-	if record.ConfigKey(e.To) == record.MinInsyncReplicas {
+	config := &next[change.Config]
+	l.Was.Config = *config
+	config.Set, config.Number = change.Set, change.Value
+	config.Since, config.Index = e.At, e.Index
+	if byUser := change.ByMirror == 0; byUser {
+		config.Asked = e.At
+	}
+	if change.Config == record.MinInsyncReplicas {
 		t.MinISR[c] = t.madeMinISR[c]
-		if e.From == 1 {
-			t.MinISR[c] = uint8(min(e.Offset, 255))
+		if change.Set {
+			t.MinISR[c] = uint8(min(change.Value, 255))
 		}
 	}
 }

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // A log start offset is not replicated like a record. A failover or failback to a copy that missed a DeleteRecords, or the election of a
@@ -21,13 +22,14 @@ type deletion struct {
 	reached int64 // the highest log start offset that a leader has had since the call
 }
 
-// foldDeletionCalled notes the request of a LogCleaned event. Retention and compaction have no request, and promise nothing.
-func (l *Ledger) foldDeletionCalled(e *event.Event) {
-	pt, c := l.Seek(e.Partition), l.Cluster(e.Node)
-	if e.Op == 0 || event.Cleaning(e.Cause) != event.DeleteBefore || pt == nil {
+// foldDeletionCalled notes a DeleteRecords request on cluster c. Retention and compaction have no request, and promise nothing.
+func (l *Ledger) foldDeletionCalled(c id.Cluster, cleaned typed.LogCleaned) {
+	pt := l.Seek(cleaned.Partition)
+	requested := cleaned.Op != 0
+	if !requested || cleaned.Cleaning != event.DeleteBefore || pt == nil {
 		return
 	}
-	d := deletion{op: e.Op, before: e.Offset}
+	d := deletion{op: cleaned.Op, before: cleaned.Before}
 	if s := l.StandingLog(pt, c); s != nil {
 		d.reached = s.Start
 	}
@@ -35,19 +37,19 @@ func (l *Ledger) foldDeletionCalled(e *event.Event) {
 }
 
 // foldDeletionReturned marks the records that a successful DeleteRecords has deleted. Other records may take their offsets later.
-func (l *Ledger) foldDeletionReturned(e *event.Event) {
-	pt, c := l.Seek(e.Partition), id.Cluster(e.From)
+func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
+	pt, c := l.Seek(id.Partition{Topic: result.Topic, Index: result.Index}), result.Cluster
 	if pt == nil {
 		return
 	}
 	cp := pt.In[c]
-	i := slices.IndexFunc(cp.deleting, func(d deletion) bool { return d.op == e.Op })
+	i := slices.IndexFunc(cp.deleting, func(d deletion) bool { return d.op == result.Op })
 	if i < 0 {
 		return
 	}
 	d := cp.deleting[i]
 	cp.deleting = slices.Concat(cp.deleting[:i], cp.deleting[i+1:])
-	if e.To != codes.OK {
+	if result.Code != wire.OK {
 		return
 	}
 	if d.before < 0 {

@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -21,18 +21,22 @@ type Description struct {
 	Offset   int64
 }
 
-// foldDescribed keeps the last answer of each mirror, newest last. The list is replaced, never changed in place: clones share
-// it.
-func (l *Ledger) foldDescribed(e *event.Event) {
-	c := l.Cluster(e.Node)
-	if c == NoCluster {
-		return
-	}
-	cp := l.Part(e.Partition).In[c]
-	kept := slices.DeleteFunc(slices.Clone(cp.Described), func(d Description) bool { return d.Mirror == e.Mirror })
-	cp.Described = append(kept, Description{Mirror: e.Mirror, Desired: record.Desired(e.From), State: record.State(e.To),
-		Reason: record.Reason(e.Cause), Attempts: int16(e.Sequence), Lag: e.Offset, LagKnown: e.End == 1, Epoch: e.BatchEpoch,
-		Offset: e.ProducerID})
+// foldDescribed keeps the last DescribeMirrors response of each mirror on cluster c, newest last. Clones share the list, so it is
+// replaced.
+func (l *Ledger) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
+	cp := l.Part(response.Partition).In[c]
+	kept := slices.DeleteFunc(slices.Clone(cp.Described), func(d Description) bool { return d.Mirror == response.Mirror })
+	cp.Described = append(kept, Description{
+		Mirror:   response.Mirror,
+		Desired:  response.Desired,
+		State:    response.State,
+		Reason:   response.Reason,
+		Attempts: response.Attempts,
+		Lag:      response.Lag,
+		LagKnown: response.LagKnown,
+		Epoch:    response.Epoch,
+		Offset:   response.Offset,
+	})
 }
 
 // Failure is the reason and the attempts of the state of p on c that was stored last, over all mirrors: NoReason and 0 where

@@ -1,8 +1,8 @@
 package ledger
 
 import (
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
@@ -26,13 +26,12 @@ const (
 	caughtUp            // and then fetched at the source's high watermark
 )
 
-// fold applies a StateStored event.
-func (f *failure) fold(e *event.Event) {
-	attempts := int16(e.Digest)
-	if attempts < f.Attempts {
+// fold takes the reason and the attempts from a stored state.
+func (f *failure) fold(stored typed.StateStored) {
+	if stored.Attempts < f.Attempts {
 		f.past = 0
 	}
-	f.reason, f.Attempts = record.Reason(e.Cause), attempts
+	f.reason, f.Attempts = stored.Reason, stored.Attempts
 	f.guards = f.guards && f.reason == record.PositionMissing
 }
 
@@ -41,13 +40,15 @@ func (f *failure) fold(e *event.Event) {
 func (f *failure) foldProgress(e *event.Event) {
 	switch e.Kind {
 	case event.StateEntered:
-		if f.steady = unsteady; record.State(e.To) == record.Mirroring {
+		f.steady = unsteady
+		if typed.AsStateEntered(e).State == record.Mirroring {
 			f.steady = entered
 		}
 	case event.StateReadCalled, event.StateWriteCalled, event.MirrorFetchStopped:
 		f.steady = unsteady
 	case event.MirrorFetched:
-		if e.To != codes.OK || e.Cause == 1 || e.Offset < e.End || f.steady == unsteady {
+		fetch := typed.AsMirrorFetched(e)
+		if !accepted(fetch) || fetch.FetchOffset < fetch.SourceHighWatermark || f.steady == unsteady {
 			return
 		}
 		if f.steady == caughtUp {

@@ -36,7 +36,7 @@ func (l *Ledger) track(pt *Part, c id.Cluster, e *event.Event) tracker {
 }
 
 // appended adds the entries of s from index from on: the new batch, and those that compaction had removed before it.
-func (t tracker) appended(s *Shadow, from int) {
+func (t tracker) appended(s *Shadow, from int, origin event.Origin) {
 	for i := from; i < len(s.Log) && !s.deleted; i++ {
 		prevEnd := int64(-1)
 		if i > 0 {
@@ -44,8 +44,8 @@ func (t tracker) appended(s *Shadow, from int) {
 		}
 		x := t.cp.History.Add(s.Log[i].Batch, prevEnd)
 		x.Replicas = x.Replicas.With(t.e.Node)
-		x.Produced = x.Produced || event.Origin(t.e.Cause) == event.FromClient
-		if event.Origin(t.e.Cause) == event.FromMirror {
+		x.Produced = x.Produced || origin == event.FromClient
+		if origin == event.FromMirror {
 			x.Mirrored = t.e.Index
 		}
 		x.Emptied = x.Emptied || s.Log[i].Now == nil
@@ -59,7 +59,8 @@ func (t tracker) appended(s *Shadow, from int) {
 // raised commits the batches of s between offset from and its high watermark. A deposed leader can commit too.
 func (t tracker) raised(s *Shadow, from int64) {
 	h := &t.cp.holder
-	if s.deleted || s.HighWatermark <= from || s.Role != Leading && (h.node != t.e.Node || h.epoch >= 0) { // an initial state has no leader yet
+	initial := h.node == t.e.Node && h.epoch < 0 // an initial state has no leader yet
+	if s.deleted || s.HighWatermark <= from || s.Role != Leading && !initial {
 		return
 	}
 	confirms := t.e.Kind == event.HighWatermark && s.Role == Leading && h.node == t.e.Node
@@ -96,7 +97,7 @@ func (t tracker) applyStates(x *committed.Batch) {
 	for i := range x.States {
 		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
 			data := t.Part(r.Partition)
-			t.takeEffect(data, t.c, r, t.e)
+			t.takeEffect(data, t.c, stateVersion{r.Mirror, r.State, r.StateEpoch}, t.e.Index)
 			if cp := data.In[t.c]; r.State == record.Stopped && !cp.Mirrored {
 				cp.committed = false // even if only a deposed coordinator reports the commit
 			}
@@ -195,7 +196,7 @@ func (t tracker) damage(b *record.Batch, verb string) {
 }
 
 // truncated decides the fate of the batches that a leader has truncated. A follower's truncation counts if it is elected.
-func (t tracker) truncated(s *Shadow, gone []Entry) {
+func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 	if h := t.cp.holder; h.unclean && h.node == t.e.Node && (s.Role != Leading || s.LeaderEpoch < h.epoch) {
 		t.takeOver(h.node, h.epoch) // it has not heard of its election yet, so the election brings this truncation with it
 	}
@@ -207,7 +208,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry) {
 		if x == nil {
 			continue
 		}
-		x.Fate = cmp.Or(t.truncationFate(x), x.Fate)
+		x.Fate = cmp.Or(t.truncationFate(x, cause), x.Fate)
 		t.cp.holder.confirmed = min(t.cp.holder.confirmed, x.Base)
 		if t.cp.holder.node != t.e.Node {
 			continue
@@ -230,7 +231,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry) {
 // is responsible for the batch: as the active cluster, as its writer before any failover, or as the heir of a deleted source.
 // It is not responsible for a batch that it has copied in this run and that a fault has removed from the source.
 // Whether the active cluster lacks a batch legitimately was decided when it lost the batch, or at the failover.
-func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
+func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) committed.Fate {
 	loss, source := &t.pt.Loss, t.AligningTo(t.cp, t.c)
 	if source == NoCluster {
 		source = t.upstream(t.pt, t.c)
@@ -243,13 +244,17 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 		t.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
 	trimmed := log != nil && x.Last < log.Start
-	demoted := source != loss.Authority && slices.ContainsFunc(loss.Failovers, func(f Failover) bool { return f.Source == source && !f.Undone })
+	sourceFateIs := func(fate committed.Fate) bool {
+		return from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == fate })
+	}
+	demoted := source != loss.Authority &&
+		slices.ContainsFunc(loss.Failovers, func(f Failover) bool { return f.Source == source && !f.Undone })
 	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
-		from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted })
-	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Faulted })
+		sourceFateIs(committed.Deleted)
+	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && sourceFateIs(committed.Faulted)
 	protected := !promoting && !x.Expired && !sourceLost && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
 	switch {
-	case event.TruncateCause(t.e.Cause) == event.CutToLastStable:
+	case cause == event.CutToLastStable:
 		return committed.CutByStop
 	case from.History.Holds(x.Batch) || t.pt.activeHolds(t.c, x.Batch):
 		return committed.Recopied
@@ -257,7 +262,7 @@ func (t tracker) truncationFate(x *committed.Batch) committed.Fate {
 		return committed.None
 	case trimmed:
 		return committed.Trimmed
-	case promoting || failedOver && !t.cp.Aligned && !from.History.Has(x.Batch, func(y committed.Batch) bool { return y.Fate == committed.Followed }):
+	case promoting || failedOver && !t.cp.Aligned && !sourceFateIs(committed.Followed):
 		return committed.Discarded
 	}
 	return committed.Followed

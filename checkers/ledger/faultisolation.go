@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -13,11 +14,12 @@ import (
 
 // foldCorrupted counts the batches of a cluster's partition of which a bit is not as it was written.
 func (l *Ledger) foldCorrupted(e *event.Event) {
+	corrupt := typed.AsCorrupted(e).Corrupt // false if the batch is intact again
 	cp := l.Part(e.Partition).In[l.Cluster(e.Node)]
 	if s := l.Log(e.Node, e.Partition); s != nil {
-		s.Corrupt = e.To == 1
+		s.Corrupt = corrupt
 	}
-	if e.To == 1 {
+	if corrupt {
 		cp.corrupt++
 		cp.wasCorrupt = true
 	} else {

@@ -3,11 +3,11 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // GroupReads is what a group has read of a partition, on whichever cluster: a record is told by its offset and by what it
@@ -16,7 +16,7 @@ type GroupReads struct {
 	group id.Node
 	slot  int32
 	Seen  []seenRecord // the first of each batch; ordered by offset
-	until int64        // an admin has set the offset to this, above the high watermark of then: what has come below it is passed over on purpose
+	until int64        // an offset that an admin set above the high watermark: records that arrive below it are skipped on purpose
 	stale int64        // likewise for a position that its reset policy took from a deposed leader, which is not on purpose
 	On    []GroupOn
 }
@@ -126,19 +126,19 @@ func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
 }
 
 // foldOffsetStored takes in an offset that a group coordinator of cluster c has appended.
-func (l *Ledger) foldOffsetStored(c id.Cluster, e *event.Event) {
-	g := l.ReadsOfGroup(e.Peer, l.Part(e.Partition).Slot)
+func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
+	g := l.ReadsOfGroup(stored.Group, l.Part(stored.Partition).Slot)
 	l.Was.Resumed = resumed{}
-	o, origin := g.at(c), record.CommitOrigin(e.Cause)
-	o.lowered, o.loweredTo = origin == record.CommitLower, e.Offset
-	switch origin {
+	o := g.at(c)
+	o.lowered, o.loweredTo = stored.Origin == record.CommitLower, stored.Offset
+	switch stored.Origin {
 	case record.CommitAdmin:
-		if l.giveUp(g, c, e.Offset) {
-			g.until = max(g.until, e.Offset)
+		if l.giveUp(g, c, stored.Offset) {
+			g.until = max(g.until, stored.Offset)
 		}
 	case record.CommitMirror:
-		if e.BatchEpoch < 0 { // raised to the log start
-			l.giveUpDeleted(g, e.Offset)
+		if stored.Epoch < 0 { // raised to the log start
+			l.giveUpDeleted(g, stored.Offset)
 		}
 	case record.CommitMember:
 		l.resume(o, o.uncommitted)
@@ -153,20 +153,28 @@ func (l *Ledger) resume(o *GroupOn, r resumed) {
 	}
 }
 
+// foldOffsetFetched notes where a member's next position comes from: its committed offset, or its reset policy if it has none.
+func (l *Ledger) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {
+	o := l.ReadsOfGroup(member, l.Part(fetched.Partition).Slot).at(fetched.Cluster)
+	o.fetched = fetched.Offset >= 0
+	o.resets = !o.fetched
+	o.uncommitted = resumed{}
+}
+
 // foldGroupMoved takes a position that is not where the last read ended.
-func (l *Ledger) foldGroupMoved(e *event.Event) {
-	if e.To != codes.OK || !l.client(e.Node).group {
+func (l *Ledger) foldGroupMoved(member id.Node, moved typed.ConsumerMoved) {
+	if moved.Code != wire.OK || !l.client(member).group {
 		return
 	}
-	g := l.ReadsOfGroup(e.Node, l.Part(e.Partition).Slot)
-	o := g.at(id.Cluster(e.From))
+	g := l.ReadsOfGroup(member, l.Part(moved.Partition).Slot)
+	o := g.at(moved.Cluster)
 	switch {
 	case o.fetched:
 		o.due = true
 	case o.resets:
 		o.due = false
-		if l.giveUp(g, o.Cluster, e.Offset) {
-			g.stale = max(g.stale, e.Offset)
+		if l.giveUp(g, o.Cluster, moved.Position) {
+			g.stale = max(g.stale, moved.Position)
 		}
 	}
 	o.fetched, o.resets = false, false
@@ -174,14 +182,14 @@ func (l *Ledger) foldGroupMoved(e *event.Event) {
 
 // foldGroupRead takes what a group's member has read from the log s; known tells whether that log is still as it was when it
 // answered.
-func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) {
-	if !l.client(e.Node).group {
+func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, member id.Node, read typed.ConsumerRead) {
+	if !l.client(member).group {
 		return
 	}
-	g := l.ReadsOfGroup(e.Node, pt.Slot)
-	o := g.at(id.Cluster(e.From))
+	g := l.ReadsOfGroup(member, pt.Slot)
+	o := g.at(read.Cluster)
 	if o.due && known {
-		l.resume(o, g.passedOver(pt, s, e.Offset))
+		l.resume(o, g.passedOver(pt, s, read.From))
 	}
 	o.due = false
 	add := func(b *record.Batch) {
@@ -189,27 +197,27 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, e *event.Event) 
 			o.Again += int64(len(b.Records))
 		}
 	}
-	for i, served := 0, pt.In[e.From].History.Below(e.End); !known && i < len(served); i++ {
+	for i, served := 0, pt.In[read.Cluster].History.Below(read.To); !known && i < len(served); i++ {
 		x := &served[i] // retention or a reassignment may have taken it from s while the response was in flight
-		if (x.Expired && x.Last < s.Start || x.Held && x.Base >= s.End) && e.Offset <= x.Last && x.Replicas.Has(e.Peer) {
+		if (x.Expired && x.Last < s.Start || x.Held && x.Base >= s.End) && read.From <= x.Last && x.Replicas.Has(read.Broker) {
 			add(x.Batch)
 		}
 	}
-	for i := s.Position(e.Offset); i < len(s.Log) && s.Log[i].Batch.Base < e.End; i++ {
+	for i := s.Position(read.From); i < len(s.Log) && s.Log[i].Batch.Base < read.To; i++ {
 		add(s.Log[i].Batch)
 	}
 }
 
 // foldGroupPolled takes in a fetch response without records. If the leader accepts the position that a group has resumed from,
 // the group has skipped the unread records below it, whether or not another record is ever written.
-func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, e *event.Event) {
-	c := l.Cluster(e.Node)
-	if e.To != codes.OK || e.Cause == 1 || !l.client(e.Peer).group || !pt.In[c].Current(e.Node, s) {
+func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+	member, c := fetch.To, l.Cluster(broker)
+	if fetch.Code != wire.OK || fetch.Diverging || !l.client(member).group || !pt.In[c].Current(broker, s) {
 		return
 	}
-	g := l.ReadsOfGroup(e.Peer, pt.Slot)
+	g := l.ReadsOfGroup(member, pt.Slot)
 	if o := g.at(c); o.due {
-		r := g.passedOver(pt, s, e.Offset)
+		r := g.passedOver(pt, s, fetch.FetchOffset)
 		l.resume(o, r)
 		o.due = r.Skipped == 0 // the records below the position may still be replaced before the first read
 	}
@@ -297,7 +305,7 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
 	}
 	for _, o := range g.On {
-		dst = Words(dst, uint64(o.Cluster)<<8|uint64(id.Bit(o.fetched)|id.Bit(o.resets)<<1|id.Bit(o.due)<<2|id.Bit(o.judged)<<3|id.Bit(o.lowered)<<4),
+		dst = Words(dst, uint64(o.Cluster)<<8|flagBits(o.lowered, o.judged, o.due, o.resets, o.fetched),
 			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo))
 	}
 	return dst

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -192,24 +193,27 @@ func NewLedger(t Topology) *Ledger {
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
-	l.Now, l.Missing, l.Transitions = e.At, l.Missing[:0], l.Transitions[:0]
-	switch k := e.Kind; {
-	case k == event.Refilled:
-		l.foldReplica(e)
-	case k >= event.ProducerIdReceived:
-		l.foldClient(e)
-	case k >= event.StateReadCalled:
-		l.foldMirror(e)
-	case k >= event.Recovered:
-		l.foldReplica(e)
-	case k >= event.TopicCreated:
-		l.FoldMetadata(e)
-	default:
+	l.Now = e.At
+	l.Missing, l.Transitions = l.Missing[:0], l.Transitions[:0]
+	switch e.Kind.Group() {
+	case event.WorldEvents:
 		l.foldWorld(e)
+	case event.MetadataEvents:
+		l.FoldMetadata(e)
+	case event.ReplicaEvents:
+		l.foldReplica(e)
+	case event.MirrorEvents:
+		l.foldMirror(e)
+	case event.CoordinatorEvents:
+		l.foldCoordinator(e)
+	case event.ClientEvents:
+		l.foldClient(e)
+	case event.AdminEvents, event.OutsideEvents:
+		l.foldAdmin(e)
 	}
 }
 
-// foldWorld takes in crashes and starts.
+// foldWorld applies starts, crashes and injected faults.
 func (l *Ledger) foldWorld(e *event.Event) {
 	if int(e.Node) >= len(l.Nodes) {
 		return
@@ -223,9 +227,10 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	case event.Started:
 		l.Nodes[e.Node].Down, l.Nodes[e.Node].erased = false, false
 	case event.Crashed:
-		n, lost := &l.Nodes[e.Node], event.CrashCause(e.Cause).LosesWrites()
+		crash := typed.AsCrashed(e)
+		n, lost := &l.Nodes[e.Node], crash.Cause.LosesWrites()
 		n.Down, n.lostPower = true, n.Down && n.lostPower || lost
-		n.erased = n.erased || event.CrashCause(e.Cause) == event.DiskLost
+		n.erased = n.erased || crash.Cause == event.DiskLost
 		for _, pt := range l.Parts {
 			if s := pt.Replicas[e.Node]; s != nil {
 				s.forgetRole()
@@ -238,6 +243,22 @@ func (l *Ledger) foldWorld(e *event.Event) {
 		for i := range l.Topics {
 			l.topicToChange(int32(i)).Seen[e.Node] = record.WantNone // a broker replays the metadata log again when it starts
 		}
+	}
+}
+
+// foldCoordinator applies an event of a transaction or group coordinator.
+func (l *Ledger) foldCoordinator(e *event.Event) {
+	c := l.Cluster(e.Node)
+	if c == NoCluster {
+		return
+	}
+	switch e.Kind {
+	case event.TransactionStored:
+		l.foldTransactionStored(c, typed.AsTransactionStored(e))
+	case event.OffsetStored:
+		l.foldOffsetStored(c, typed.AsOffsetStored(e))
+	case event.OffsetCommitted:
+		l.foldOffsetCommitted(c, typed.AsOffsetCommitted(e), e.Index)
 	}
 }
 

@@ -6,11 +6,12 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// FoldMetadata takes in what the metadata log of a cluster says.
+// FoldMetadata applies a record of a cluster's metadata log, which is e.Node. It ignores other events.
 func (l *Ledger) FoldMetadata(e *event.Event) {
 	c := l.Cluster(e.Node)
 	if c == NoCluster {
@@ -18,75 +19,119 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 	}
 	switch e.Kind {
 	case event.TopicCreated:
-		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
-		t.Partitions[c], t.MinISR[c], t.madeMinISR[c] = partitionCount{uint16(e.Sequence), e.At, e.Index, e.At}, e.To, e.To
-		t.states, t.Offsets, t.Internal = e.From&1 != 0, e.From&16 != 0, e.From&(1|8|16) != 0
-		t.electable = t.electable&^(1<<c) | uint64(e.From>>1&1)<<c
-		t.unclean = t.unclean&^(1<<c) | uint64(e.From>>2&1)<<c
+		l.foldTopicCreated(e, c)
 	case event.TopicGrown:
-		x := &l.topicToChange(l.TopicIndex(e.Partition.Topic)).Partitions[c]
-		x.N, x.Since, x.Index = uint16(e.Sequence), e.At, e.Index
-		if e.Mirror == 0 {
-			x.Asked = e.At
-		}
+		l.foldTopicGrown(e, c)
+	case event.TopicRemoved:
+		l.foldTopicRemoved(typed.AsTopicRemoved(e).Topic, c)
+	case event.PartitionChanged:
+		l.foldPartitionChanged(e, c)
 	case event.ConfigChanged:
 		l.foldConfig(e, c)
 	case event.AclChanged:
 		l.foldAcl(e, c)
 	case event.IntentChanged:
-		t := l.topicToChange(l.TopicIndex(e.Partition.Topic))
-		l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
-		t.Desired[c], t.Mirror[c], t.DesiredAt[c], t.DesiredBy[c] = record.Desired(e.To), e.Mirror, e.At, e.Index
+		l.foldIntentChanged(e, c)
 	case event.MirrorCreated:
-		l.Sources[c] = slices.Clone(l.Sources[c]) // clones share it
-		for len(l.Sources[c]) <= int(e.Mirror) {
-			l.Sources[c] = append(l.Sources[c], NoCluster)
-		}
-		l.Sources[c][e.Mirror] = id.Cluster(e.To)
+		l.foldMirrorCreated(typed.AsMirrorCreated(e), c)
 	case event.MirrorRemoved:
-		for _, pt := range l.Parts {
-			if cp := pt.In[c]; cp.position.Known && cp.position.Mirror == e.Mirror {
-				cp.ForgottenEnd = max(cp.ForgottenEnd, cp.position.Offset, cp.Stop.Boundary)
-			}
-		}
-		if int(e.Mirror) < len(l.Sources[c]) {
-			l.Sources[c] = slices.Clone(l.Sources[c])
-			l.Sources[c][e.Mirror] = NoCluster
-		}
-	case event.TopicRemoved:
-		l.foldTopicRemoved(e.Partition.Topic, c)
+		l.foldMirrorRemoved(e.Mirror, c)
 	case event.BrokerChanged:
 		l.Calm = e.At
 	case event.ControllerElected:
-		l.Calm, l.control[c] = e.At, e.Peer
-	case event.PartitionChanged:
-		l.foldPartitionChanged(e, c)
+		l.Calm = e.At
+		l.control[c] = typed.AsControllerElected(e).Controller
+	}
+}
+
+// foldTopicCreated records the partition count and the settings of a new topic on cluster c.
+func (l *Ledger) foldTopicCreated(e *event.Event, c id.Cluster) {
+	created := typed.AsTopicCreated(e)
+	t := l.topicToChange(l.TopicIndex(created.Topic))
+	t.Partitions[c] = partitionCount{N: uint16(created.Partitions), Since: e.At, Index: e.Index, Asked: e.At}
+	t.MinISR[c], t.madeMinISR[c] = created.MinISR, created.MinISR
+	t.states = created.Flags.Has(event.MirrorStateTopic)
+	t.Offsets = created.Flags.Has(event.ConsumerOffsetsTopic)
+	t.Internal = t.states || t.Offsets || created.Flags.Has(event.TransactionStateTopic)
+	t.electable = withCluster(t.electable, c, created.Flags.Has(event.UncleanTopic))
+	t.unclean = withCluster(t.unclean, c, created.Flags.Has(event.MirrorUncleanTopic))
+}
+
+// withCluster returns a bit set of clusters in which c is a member or not.
+func withCluster(set uint64, c id.Cluster, member bool) uint64 {
+	return set&^(1<<c) | id.Bit64(member)<<c
+}
+
+// foldTopicGrown records a topic's new partition count on cluster c.
+func (l *Ledger) foldTopicGrown(e *event.Event, c id.Cluster) {
+	grown := typed.AsTopicGrown(e)
+	count := &l.topicToChange(l.TopicIndex(grown.Topic)).Partitions[c]
+	count.N = uint16(grown.Partitions)
+	count.Since, count.Index = e.At, e.Index
+	if byUser := grown.ByMirror == 0; byUser {
+		count.Asked = e.At
+	}
+}
+
+// foldIntentChanged records a topic's desired mirror state on cluster c, and leaves the previous one in Was.
+func (l *Ledger) foldIntentChanged(e *event.Event, c id.Cluster) {
+	intent := typed.AsIntentChanged(e)
+	t := l.topicToChange(l.TopicIndex(intent.Topic))
+	l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
+	t.Desired[c], t.Mirror[c] = intent.Desired, intent.Mirror
+	t.DesiredAt[c], t.DesiredBy[c] = e.At, e.Index
+}
+
+// foldMirrorCreated records the source of a mirror on cluster c.
+func (l *Ledger) foldMirrorCreated(created typed.MirrorCreated, c id.Cluster) {
+	l.Sources[c] = slices.Clone(l.Sources[c]) // clones share it
+	for len(l.Sources[c]) <= int(created.Mirror) {
+		l.Sources[c] = append(l.Sources[c], NoCluster)
+	}
+	l.Sources[c][created.Mirror] = created.Source
+}
+
+// foldMirrorRemoved forgets the source of mirror m on cluster c. A partition whose LME belongs to m keeps its failover offset.
+func (l *Ledger) foldMirrorRemoved(m id.Mirror, c id.Cluster) {
+	for _, pt := range l.Parts {
+		if cp := pt.In[c]; cp.position.Known && cp.position.Mirror == m {
+			cp.ForgottenEnd = max(cp.ForgottenEnd, cp.position.Offset, cp.Stop.Boundary)
+		}
+	}
+	if int(m) < len(l.Sources[c]) {
+		l.Sources[c] = slices.Clone(l.Sources[c])
+		l.Sources[c][m] = NoCluster
 	}
 }
 
 // foldPartitionChanged takes in a new leader, leader epoch or ISR on cluster c.
 func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
+	change := typed.AsPartitionChanged(e)
 	l.Calm = e.At
-	pt := l.Part(e.Partition)
+	pt := l.Part(change.Partition)
 	cp := pt.In[c]
 	l.Was.LeaderEpoch = cp.LeaderEpoch
-	if cause := event.ChangeCause(e.Cause); cp.Mirrored && !cp.followed && cause <= event.NoLeader {
+	if cp.Mirrored && !cp.followed && replacesLeader(change.Cause) {
 		cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
 	}
-	if e.LeaderEpoch != cp.LeaderEpoch {
+	if change.LeaderEpoch != cp.LeaderEpoch {
 		cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
 	}
-	if e.Peer != cp.Leader {
-		cp.ElectedIn = e.LeaderEpoch
+	if change.Leader != cp.Leader {
+		cp.ElectedIn = change.LeaderEpoch
 	}
+	joined := change.ISR &^ cp.ISR
 	for n, s := range pt.Replicas {
-		if joined := id.Set(e.Digest) &^ cp.ISR; s != nil && s.Role == Following && joined.Has(id.Node(n)) && event.ChangeCause(e.Cause) == event.IsrChange {
+		if change.Cause == event.IsrChange && joined.Has(id.Node(n)) && s != nil && s.Role == Following {
 			s.LostEnd = 0 // it has caught up with the leader, whose log may be shorter than the one that it lost
 		}
 	}
-	cp.Registered, cp.Leader, cp.LeaderEpoch, cp.partitionEpoch = true, e.Peer, e.LeaderEpoch, e.Sequence
-	cp.ISR, cp.replicas = id.Set(e.Digest), id.Set(e.Offset)
-	cp.eligible, cp.lastKnown, cp.Reassigning = id.Set(e.End), id.Set(e.ProducerID), e.To == 1
+	cp.Registered = true
+	cp.Leader, cp.LeaderEpoch = change.Leader, change.LeaderEpoch
+	cp.partitionEpoch = change.PartitionEpoch
+	cp.ISR, cp.replicas = change.ISR, change.Replicas
+	cp.eligible, cp.lastKnown = change.Eligible, change.LastKnownLeader
+	cp.Reassigning = change.Reassigning
 	var dark id.Set
 	for n, x := range l.Nodes {
 		// A delayed ISR expansion can add a broker after its power loss, until it has registered again.
@@ -98,16 +143,27 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 		}
 	}
 	cp.darken(dark, e.Index)
-	if event.ChangeCause(e.Cause) == event.UncleanElection {
-		cp.ExcusedBelow, cp.Excuse, cp.ExcusedAt = max(cp.ExcusedBelow, e.LeaderEpoch), "unclean election of "+l.Name(e.Peer), e.Index
+	if change.Cause == event.UncleanElection {
+		cp.ExcusedBelow = max(cp.ExcusedBelow, change.LeaderEpoch)
+		cp.Excuse, cp.ExcusedAt = "unclean election of "+l.Name(change.Leader), e.Index
 		cp.holder.unclean = true
-		l.track(pt, c, e).takeOver(e.Peer, e.LeaderEpoch)
+		l.track(pt, c, e).takeOver(change.Leader, change.LeaderEpoch)
 	} else if cp.holder.node == id.None {
-		if cp.holder.node = e.Peer; e.Peer == id.None && cp.Electable() != 0 { // an initial state can have a log and no leader
+		cp.holder.node = change.Leader
+		if change.Leader == id.None && cp.Electable() != 0 { // an initial state can have a log and no leader
 			cp.holder.node = id.Node(bits.TrailingZeros64(uint64(cmp.Or(cp.ISR, cp.Electable()))))
 		}
 	}
 	l.weighSides(pt)
+}
+
+// replacesLeader reports whether a change with that cause gives the partition a new leader, or none.
+func replacesLeader(cause event.ChangeCause) bool {
+	switch cause {
+	case event.PartitionCreated, event.CleanElection, event.UncleanElection, event.NoLeader:
+		return true
+	}
+	return false
 }
 
 // foldTopicRemoved takes in that topic t was deleted on cluster c. What its mirrors' coordinator has stored stays until

@@ -2,12 +2,12 @@ package ledger
 
 import (
 	"cmp"
-	"math"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // MirrorEntry is what the coordinator holds of one (mirror, partition) on one cluster.
@@ -59,81 +59,107 @@ func (l *Ledger) SourceCluster(c id.Cluster, m id.Mirror) id.Cluster {
 	return NoCluster
 }
 
-// foldMirror takes in what the mirror state machine and its coordinator did. Node is a broker of the destination.
+// foldMirror applies an event of a mirrored partition's leader, or of its mirror coordinator. e.Node is a broker of the destination.
 func (l *Ledger) foldMirror(e *event.Event) {
 	c := l.Cluster(e.Node)
-	if c == NoCluster || l.foldStored(c, e) {
-		return
+	switch {
+	case c == NoCluster:
+	case e.Kind == event.MirrorSynced: // it is about a whole mirror
+		l.FoldSynced(e, c)
+	case e.Kind == event.CoordinatorLoaded: // it is about a partition of __mirror_state
+		l.foldLoaded(l.Part(e.Partition), c, e)
+	default:
+		pt := l.Part(e.Partition)
+		if !l.ToldLate(c, e) {
+			pt.In[c].foldLeader(pt.Replicas[e.Node], e)
+			l.foldMirrorEntry(pt, c, e)
+			l.foldMirrorActivity(pt, c, e)
+		}
 	}
-	pt := l.Part(e.Partition)
-	if e.Kind == event.CoordinatorLoaded {
-		l.foldLoaded(pt, c, e)
-		return
-	}
+}
+
+// foldMirrorEntry applies e if it reads or writes the partition's entry in __mirror_state.
+func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 	cp := pt.In[c]
-	if l.ToldLate(c, e) {
-		return
-	}
-	l.foldVisibleState(pt, c, e)
-	cp.foldLeader(pt.Replicas[e.Node], e)
 	switch e.Kind {
-	case event.StateReadReturned, event.StateWriteReturned:
-		if e.Kind == event.StateWriteReturned {
-			cp.refused = e.Cause != codes.OK
+	case event.StateReadReturned:
+		if read := typed.AsStateReadReturned(e); read.Code == wire.OK {
+			l.foldStateLearned(pt, c, stateVersion{read.Mirror, read.State, read.StateEpoch}, e)
 		}
-		if s := pt.Replicas[e.Node]; s != nil && e.Cause == codes.OK {
-			s.Known, s.Knows = record.State(e.To), true
+	case event.StateWriteCalled:
+		if write := typed.AsStateWriteCalled(e); write.State != cp.State {
+			cp.Leaving = write.LeaderEpoch
+			cp.refused, cp.Ignored = false, 0
 		}
+	case event.StateWriteReturned:
+		write := typed.AsStateWriteReturned(e)
+		if write.Code == wire.OK {
+			l.foldStateLearned(pt, c, stateVersion{write.Mirror, write.State, write.StateEpoch}, e)
+		}
+		cp.refused = write.Code != wire.OK
 	case event.StateStored:
 		l.foldStateStored(cp, c, e)
-		l.foldPromotion(pt, c, e)
-	case event.StateEntered:
-		l.foldEntered(pt, cp, c, e)
+		l.foldPromotion(pt, c, e.Node, typed.AsStateStored(e))
 	case event.StateCommitted:
-		if !l.Entry(cp, e.Mirror).ended {
-			cp.commit(record.State(e.To))
+		commit := typed.AsStateCommitted(e)
+		l.takeEffect(pt, c, stateVersion{commit.Mirror, commit.State, commit.StateEpoch}, e.Index)
+		if !l.Entry(cp, commit.Mirror).ended {
+			cp.commit(commit.State)
 		}
 	case event.PositionStored:
 		l.Entry(cp, e.Mirror).positionEnded = false
 	case event.PositionCommitted:
-		if x := l.Entry(cp, e.Mirror); !x.positionEnded {
-			cp.position = MirrorPosition{e.BatchEpoch, e.Offset, e.Mirror, true, e.Sequence}
-			x.Position = cp.position
+		lme := typed.AsPositionCommitted(e)
+		if entry := l.Entry(cp, lme.Mirror); !entry.positionEnded {
+			cp.position = MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: true, Run: lme.Run}
+			entry.Position = cp.position
 		}
 	case event.EntryRemoved:
-		l.foldEntryRemoved(cp, e)
+		l.foldEntryRemoved(cp, c, typed.AsEntryRemoved(e))
 		l.weighSides(pt)
+	}
+}
+
+// foldMirrorActivity applies e if it is part of a leader's work in a mirror state: aligning the log, fetching or stopping.
+func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
+	cp := pt.In[c]
+	switch e.Kind {
+	case event.StateEntered:
+		l.foldEntered(pt, cp, c, e)
 	case event.PositionRecalled:
-		cp.recalled = MirrorPosition{Epoch: e.BatchEpoch, Offset: e.Offset, Mirror: e.Mirror, Known: e.Cause == 1}
+		lme := typed.AsPositionRecalled(e)
+		cp.recalled = MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: lme.Found}
 	case event.LookupReturned:
-		if l.foldLookup(cp, c, e); cp.Begun && e.To == codes.OK { // the source may have been a mirror when the run began
-			l.follow(pt, c, l.SourceCluster(c, e.Mirror))
-		}
-	case event.MirrorFetchStarted, event.MirrorFetchStopped:
-		cp.Heard.Known, cp.Halted = false, e.Kind == event.MirrorFetchStopped
-	case event.StateWriteCalled:
-		if record.State(e.To) != cp.State {
-			cp.Leaving, cp.refused, cp.Ignored = e.LeaderEpoch, false, 0
+		lookup := typed.AsLookupReturned(e)
+		l.foldLookup(cp, c, e.Node, lookup)
+		if cp.Begun && lookup.Code == wire.OK { // the source may have been a mirror when the run began
+			l.follow(pt, c, l.SourceCluster(c, lookup.Mirror))
 		}
 	case event.Aligned:
-		cp.Aligned = cp.Aligned || e.Cause == 1 // an initial state declares it; within a run only a fetch proves it
+		cp.Aligned = cp.Aligned || typed.AsAligned(e).Initial // an initial state declares it; within a run only a fetch proves it
+	case event.MirrorFetchStarted:
+		cp.Heard.Known, cp.Halted = false, false
+	case event.MirrorFetchStopped:
+		cp.Heard.Known, cp.Halted = false, true
 	case event.MirrorFetched:
-		cp.foldFetched(e)
-		l.foldConsent(pt, c, e)
+		fetch := typed.AsMirrorFetched(e)
+		cp.foldFetched(e.Node, fetch)
+		l.foldConsent(pt, c, e.Node, fetch)
 	case event.StopStepDone:
-		cp.stopStep = e.To + 1
-		l.foldStopStep(pt, cp, c, e)
+		done := typed.AsStopStepDone(e)
+		cp.stopStep = uint8(done.Step) + 1
+		l.foldStopStep(pt, c, e.Node, done)
 	case event.WritableChanged:
 		if s := pt.Replicas[e.Node]; s != nil {
-			s.writable = e.To == 1
+			s.writable = typed.AsWritableChanged(e).Writable
 		}
 		l.weighSides(pt)
 	}
 }
 
-// foldPromotion notes a stored state that promotes cluster c.
-func (l *Ledger) foldPromotion(pt *Part, c id.Cluster, e *event.Event) {
-	if record.State(e.To) == record.Stopped && e.From != e.To && !l.DeposedCoordinator(c, e.Node) {
+// foldPromotion notes that cluster c is promoted, if its current coordinator has stored a change to STOPPED.
+func (l *Ledger) foldPromotion(pt *Part, c id.Cluster, coordinator id.Node, stored typed.StateStored) {
+	if stored.State == record.Stopped && stored.Before != record.Stopped && !l.DeposedCoordinator(c, coordinator) {
 		l.notePromoted(pt, c)
 	}
 }
@@ -146,43 +172,33 @@ func (cp *ClusterPart) foldLeader(s *Shadow, e *event.Event) {
 	}
 }
 
-// foldStored takes in what is of no one partition's mirror: what other coordinators store, and mirror-wide work. It is false
-// for what is of one.
-func (l *Ledger) foldStored(c id.Cluster, e *event.Event) bool {
-	switch e.Kind {
-	case event.TransactionStored:
-		l.foldTransactionStored(c, e)
-	case event.MirrorSynced:
-		l.FoldSynced(e, c)
-	case event.OffsetCommitted:
-		l.foldOffsetCommitted(c, e)
-	case event.OffsetStored:
-		l.foldOffsetStored(c, e)
-	case event.GroupStored:
-	default:
-		return false
-	}
-	return true
-}
-
 // lookedUp is by what a partition is going to be aligned, until its log is cut: one that cannot go on is not aligned.
 type lookedUp struct {
 	alignment Alignment
 	known     bool
 }
 
-// foldLookup notes by which position the partition is going to be aligned: the source's answer, or the greater one that this
-// cluster has itself recorded.
-func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, e *event.Event) {
-	if cp.looked.known = e.To == codes.OK; !cp.looked.known {
+// foldLookup records the last mirrored epoch and offset to which a leader is going to truncate. They are the source's response, or
+// those of this cluster's own last stop if these are greater.
+func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, lookup typed.LookupReturned) {
+	cp.looked.known = lookup.Code == wire.OK
+	if !cp.looked.known {
 		return
 	}
-	if cp.unmirrored = cp.unmirrored.Without(e.Node); e.Cause != 1 && l.Log(e.Node, e.Partition).hasRecords() {
-		cp.unmirrored = cp.unmirrored.With(e.Node)
+	cp.unmirrored = cp.unmirrored.Without(leader)
+	if !lookup.Found && l.Log(leader, lookup.Partition).hasRecords() {
+		cp.unmirrored = cp.unmirrored.With(leader)
 	}
-	a := Alignment{Cluster: c, Source: l.SourceCluster(c, e.Mirror), Mirror: e.Mirror, Run: l.Entry(cp, e.Mirror).Run,
-		Found: e.Cause == 1, Epoch: e.BatchEpoch, Offset: e.Offset}
-	if own := cp.recalled; own.Known && own.Mirror == e.Mirror {
+	a := Alignment{
+		Cluster: c,
+		Source:  l.SourceCluster(c, lookup.Mirror),
+		Mirror:  lookup.Mirror,
+		Run:     l.Entry(cp, lookup.Mirror).Run,
+		Found:   lookup.Found,
+		Epoch:   lookup.Epoch,
+		Offset:  lookup.Offset,
+	}
+	if own := cp.recalled; own.Known && own.Mirror == lookup.Mirror {
 		a.Found = true
 		if own.Epoch > a.Epoch || own.Epoch == a.Epoch && own.Offset > a.Offset {
 			a.Epoch, a.Offset = own.Epoch, own.Offset
@@ -194,20 +210,27 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, e *event.Event) {
 // foldEntered takes in that a leader begins the action of a state, which may come before it is stored (D17): PREPARING
 // fences the partition until STOPPED, and STOPPING begins the stop.
 func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
+	entering := typed.AsStateEntered(e)
 	current := cp.Current(e.Node, pt.Replicas[e.Node])
 	if current || cp.committed { // a deposed leader aligns its log too
-		l.beginAligning(pt, cp, c, e)
+		l.beginAligning(pt, cp, c, entering)
 	}
 	if !current {
 		return
 	}
 	cp.Probe.Applied, cp.Leaving = false, -1 // the leader starts afresh, so it has not ignored an earlier divergence
-	switch record.State(e.To) {
+	switch entering.State {
 	case record.Preparing:
 		cp.Fenced = true
 	case record.Stopping:
 		if cp.Mirrored {
-			l.beginStop(pt, cp, c, e)
+			l.beginStop(pt, c, stopStart{
+				mirror:      entering.Mirror,
+				before:      entering.Before,
+				run:         entering.Run,
+				leaderEpoch: entering.LeaderEpoch,
+				index:       e.Index,
+			})
 		}
 	case record.Stopped:
 		cp.Fenced = false
@@ -215,22 +238,23 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 }
 
 // foldEntryRemoved takes in that a mirror was deleted: what is stored under its name later is another mirror's.
-func (l *Ledger) foldEntryRemoved(cp *ClusterPart, e *event.Event) {
-	if record.MirrorStateKind(e.From) == record.LastMirroredEpochs {
-		x := l.Entry(cp, e.Mirror)
+func (l *Ledger) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.EntryRemoved) {
+	if removed.Entry == record.LastMirroredEpochs {
+		x := l.Entry(cp, removed.Mirror)
 		x.Position, x.positionEnded = MirrorPosition{}, true
-		if cp.position.Mirror == e.Mirror {
+		if cp.position.Mirror == removed.Mirror {
 			cp.position = unknownPosition
 		}
 		return
 	}
-	x := l.Entry(cp, e.Mirror)
+	x := l.Entry(cp, removed.Mirror)
 	l.Was.Entry, cp.proposed = x.Number, nil
-	*x = MirrorEntry{Mirror: e.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
+	*x = MirrorEntry{Mirror: removed.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
 	x.Position.Run = -1 // its own tombstone may never come, and the next entry numbers its runs afresh
 	l.entries++
-	if cp.Mirrored && l.AligningTo(cp, l.Cluster(e.Node)) == NoCluster { // a late PREPARING raced with the deletion
-		cp.Mirrored, cp.Begun, cp.Fenced, cp.EraFloor = false, false, false, cp.LeaderEpoch
+	if cp.Mirrored && l.AligningTo(cp, c) == NoCluster { // a late PREPARING raced with the deletion
+		cp.endMirroring()
+		cp.EraFloor = cp.LeaderEpoch
 	}
 	cp.State, cp.committed = record.Unknown, false
 	for i := range cp.Mirrors {
@@ -288,99 +312,43 @@ func (cp *ClusterPart) Deposed(n id.Node) bool {
 	return cp.Leader != n && (cp.Leader != id.None || last != 0 && !last.Has(n))
 }
 
-// foldConsent takes in what the source says of the log of the mirror's leader: that they agree, be it for now. Until the replicas have
-// followed nothing is appended, and a source that has changed meanwhile may take it back.
-func (l *Ledger) foldConsent(pt *Part, c id.Cluster, e *event.Event) {
-	cp := pt.In[c]
-	switch {
-	case l.ProvesAligned(pt, c, e):
-		cp.Aligned = true
-	case !l.betweenLeaders(pt, c, e):
-	case e.To == codes.OK || e.To == codes.OffsetOutOfRange:
-		cp.Aligned = cp.Aligned && cp.followed
-	default:
-		return
-	}
-	if l.ProvesAligned(pt, c, e) && !cp.Probe.outdated(e.Peer, pt.Replicas[e.Peer]) {
-		cp.departed = -1
-	}
-}
-
-// outdated tells whether the log s of node source has been cut since that answered.
-func (p *probe) outdated(source id.Node, s *Shadow) bool {
-	return p.Source == source && s != nil && p.Cuts != s.Cuts
-}
-
-// ProvesAligned tells whether a mirror fetch of the leader that cluster c has now was answered without divergence by the
-// leader that the source has now.
-func (l *Ledger) ProvesAligned(pt *Part, c id.Cluster, e *event.Event) bool {
-	return e.To == codes.OK && e.Cause != 1 && l.betweenLeaders(pt, c, e)
-}
-
-// betweenLeaders tells whether e is an answer of the leader that the source has now to a mirror fetch of the leader that cluster c
-// has now. What a deposed leader asks or answers says nothing about the log in charge.
-func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, e *event.Event) bool {
-	source := l.SourceCluster(c, e.Mirror)
-	if source == NoCluster {
-		return false
-	}
-	from, to := pt.In[source], pt.In[c]
-	return from.Leader == e.Peer && from.LeaderEpoch == e.BatchEpoch &&
-		to.Leader == e.Node && to.LeaderEpoch == e.LeaderEpoch
-}
-
-// foldFetched keeps what the destination leader has heard. A divergence says that the logs differ, so that a lag
-// computed from its high watermark would mean nothing.
-func (cp *ClusterPart) foldFetched(e *event.Event) {
-	if e.To != codes.OK {
-		return
-	}
-	if e.Cause == 1 {
-		cp.Heard.Known, cp.Probe.Applied = false, cp.Probe.Applied || e.LeaderEpoch == cp.LeaderEpoch
-		if cp.refused {
-			cp.Ignored = min(cp.Ignored, math.MaxUint8-1) + 1
-		}
-		return
-	}
-	cp.Heard = Heard{Node: e.Node, LeaderEpoch: e.LeaderEpoch, Source: e.Peer, SourceEpoch: e.BatchEpoch, End: e.End,
-		Known: true}
-	if cp.Probe.Source == e.Peer && cp.Probe.Offset == e.Offset {
-		cp.Heard.Version = cp.Probe.Version
-	}
-}
-
 // DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
 func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
 	states := l.Nodes[n].States
 	return states != nil && l.Part(*states).In[c].Leader != n
 }
 
-// ToldLate tells whether e is a commit of which a broker tells that leads that partition of __mirror_state no more. A deposed
-// coordinator may learn only then, from a fetch that was under way for long, that what it has stored was committed: its
-// successor has loaded that, and what the successor has stored since comes after it.
+// ToldLate reports whether e is a commit or a tombstone from a broker that no longer leads that partition of __mirror_state. A delayed
+// fetch can tell a deposed coordinator that its record was committed. By then its successor has loaded that record, and may have
+// stored newer ones.
 func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
-	if states := l.Nodes[e.Node].States; e.Kind == event.EntryRemoved && states != nil {
-		return l.Part(*states).In[c].Deposed(e.Node) // its successor removes the entry too, and may have begun the next one
+	switch e.Kind {
+	case event.StateCommitted:
+		return l.replaced(c, e.Node, typed.AsStateCommitted(e).StoredIn)
+	case event.PositionCommitted:
+		return l.replaced(c, e.Node, typed.AsPositionCommitted(e).StoredIn)
+	case event.EntryRemoved: // the successor removes the entry too, and may have begun the next one
+		states := l.Nodes[e.Node].States
+		return states != nil && l.Part(*states).In[c].Deposed(e.Node)
 	}
-	if e.Kind != event.StateCommitted && e.Kind != event.PositionCommitted {
-		return false
-	}
-	i, found := l.find(e.Op)
-	if !found {
-		return false
-	}
-	home := l.Parts[l.Index[i].Slot].In[c]
-	return home.Leader != e.Node && home.Electable() != id.SetOf(e.Node) // the only electable replica has no successor, even while it is fenced
+	return false
+}
+
+// replaced reports whether a coordinator may have a successor in its partition of __mirror_state. The only electable replica has
+// none, even while it is fenced.
+func (l *Ledger) replaced(c id.Cluster, coordinator id.Node, states id.Partition) bool {
+	pt := l.Seek(states)
+	return pt != nil && pt.In[c].Leader != coordinator && pt.In[c].Electable() != id.SetOf(coordinator)
 }
 
 // foldStopStep follows the boundary: the log end after any truncation by the stop and before its first own batch.
-func (l *Ledger) foldStopStep(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
-	st := &cp.Stop
-	if !st.Active || !l.leadsStanding(pt, e.Node) {
+func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone) {
+	st := &pt.In[c].Stop
+	if !st.Active || !l.leadsStanding(pt, leader) {
 		return
 	}
 	if !st.Fixed {
-		st.Boundary = e.Offset
+		st.Boundary = done.LogEnd
 	}
 	if st.sourceEnd >= 0 {
 		return

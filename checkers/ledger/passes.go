@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -17,7 +18,7 @@ type passes struct {
 	Recent  [syncPasses]id.Duration // when the last ones were done, oldest first; below 0 where there were not so many
 }
 
-// FoldSynced takes in that a pass on cluster c is done.
+// FoldSynced records that a metadata sync of e.Mirror on cluster c is done. Only a MirrorSynced event has a number of requests.
 func (l *Ledger) FoldSynced(e *event.Event, c id.Cluster) {
 	i, found := l.FindPasses(c, e.Mirror)
 	if !found {
@@ -25,7 +26,10 @@ func (l *Ledger) FoldSynced(e *event.Event, c id.Cluster) {
 	}
 	x := &l.SyncPasses[i]
 	x.done++
-	x.asked = e.Sequence
+	x.asked = 0
+	if e.Kind == event.MirrorSynced {
+		x.asked = typed.AsMirrorSynced(e).Requests
+	}
 	copy(x.Recent[:], x.Recent[1:])
 	x.Recent[syncPasses-1] = e.At
 }

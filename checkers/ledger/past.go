@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -100,10 +101,14 @@ type StopKey struct{ era, run int32 }
 // StopKey identifies the partition's latest stop.
 func (cp *ClusterPart) StopKey() StopKey { return StopKey{cp.Era, cp.Stop.Run} }
 
-// Stored tells whether the ledger took the state of e as the entry's: a deposed coordinator's store is not heard of.
+// Stored reports whether e is a StateStored event whose state and run are now the entry's. Those of a deposed coordinator may never be.
 func (l *Ledger) Stored(cp *ClusterPart, e *event.Event) bool {
-	x := l.Entry(cp, e.Mirror)
-	return x.state == record.State(e.To) && x.Run == int32(e.Offset)
+	if e.Kind != event.StateStored {
+		return false
+	}
+	stored := typed.AsStateStored(e)
+	entry := l.Entry(cp, stored.Mirror)
+	return entry.state == stored.State && entry.Run == stored.Run
 }
 
 // UncleanSupport tells whether the partition's topic has mirror.unclean.leader.election.enable on cluster c.

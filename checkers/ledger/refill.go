@@ -5,12 +5,13 @@ import (
 
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
 // foldRefilled records that a replica has restored records in a compaction gap. Cut is set to the entries that were at those offsets.
 func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
-	b := e.Batch
+	b := typed.AsRefilled(e).Batch
 	from := s.Position(b.Base)
 	to := from
 	for to < len(s.Log) && s.Log[to].Batch.Base <= b.Last {

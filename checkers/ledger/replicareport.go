@@ -2,22 +2,34 @@ package ledger
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
-// add takes in one event of a replica's report.
+// add applies one event of a replica's report. ReplicaReported starts the report, and says how many entries follow.
 func (r *replicaReport) add(e *event.Event) {
 	switch e.Kind {
 	case event.ReplicaReported:
-		r.node, r.Epochs, r.Producers, r.waits = e.Node, r.Epochs[:0], r.Producers[:0], e.Sequence+int32(e.Op)
-		r.reloaded = event.ReportCause(e.Cause) == event.ReportReloaded
-		return
+		report := typed.AsReplicaReported(e)
+		r.node = e.Node
+		r.Epochs, r.Producers = r.Epochs[:0], r.Producers[:0]
+		r.waits = report.EpochEntries + report.ProducerEntries
+		r.reloaded = report.Cause == event.ReportReloaded
 	case event.EpochReported:
-		r.Epochs = append(r.Epochs, Epoch{e.BatchEpoch, e.Offset})
+		entry := typed.AsEpochReported(e)
+		r.Epochs = append(r.Epochs, Epoch{Epoch: entry.Epoch, Start: entry.Start})
+		r.waits--
 	case event.ProducerReported:
-		r.Producers = append(r.Producers, ProducerEntry{e.ProducerID, e.BatchEpoch, e.Sequence, e.Offset, e.End})
+		entry := typed.AsProducerReported(e)
+		r.Producers = append(r.Producers, ProducerEntry{
+			Producer:    entry.ProducerID,
+			Epoch:       entry.ProducerEpoch,
+			Sequence:    entry.LastSequence,
+			Transaction: entry.TransactionStart,
+			Last:        entry.LastOffset,
+		})
+		r.waits--
 	}
-	r.waits--
 }
 
 // Complete tells whether the last entry of node n's report has come.

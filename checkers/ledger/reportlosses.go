@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -152,8 +152,8 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 	}
 }
 
-// recordDeparture takes in that the leader of cluster c has cut its own log to end, or was elected uncleanly with a log of that end. Until its mirrors hear from it again, they do not
-// know what it takes from there on, wherever their logs begin.
+// recordDeparture takes in that the leader of cluster c has cut its own log to end, or was elected uncleanly with a log of that end.
+// Until its mirrors hear from it again, they do not know what it takes from there on, wherever their logs begin.
 func (l *Ledger) recordDeparture(pt *Part, c id.Cluster, end int64) {
 	for o, cp := range pt.In {
 		if l.AligningTo(cp, id.Cluster(o)) == c && (cp.departed < 0 || end < cp.departed) {
@@ -229,10 +229,10 @@ func (x *Losses) TakenAgain(c id.Cluster, b *record.Batch) {
 //
 // A PREPARING that is merely stored undoes nothing. It may never be committed, and until it is, the partition reads as STOPPED: where
 // the operator has stopped it again meanwhile, the old source is not refused (D20), and discards what it took after the failover.
-func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
-	x, source := l.Entry(cp, e.Mirror), l.SourceCluster(c, e.Mirror)
-	over := x.state == record.Stopped && int32(e.Offset) <= x.Run
-	if cp.Begun || over || source == NoCluster || !followsSource(record.State(e.To)) {
+func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering typed.StateEntered) {
+	x, source := l.Entry(cp, entering.Mirror), l.SourceCluster(c, entering.Mirror)
+	over := x.state == record.Stopped && entering.Run <= x.Run
+	if cp.Begun || over || source == NoCluster || !followsSource(entering.State) {
 		return
 	}
 	cp.Begun = true

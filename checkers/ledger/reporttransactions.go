@@ -3,11 +3,12 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // TurnedTransaction is a transaction that its coordinator committed at the source, and that the stop of the mirror had
@@ -74,14 +75,16 @@ type Coordinated struct {
 	state    record.TransactionState
 }
 
-func (l *Ledger) foldTransactionStored(c id.Cluster, e *event.Event) {
-	i := slices.IndexFunc(l.Txns, func(x Coordinated) bool { return x.Cluster == c && x.Client == e.Peer })
+// foldTransactionStored records the newest state of a transactional id on cluster c, and any decision to commit.
+func (l *Ledger) foldTransactionStored(c id.Cluster, stored typed.TransactionStored) {
+	i := slices.IndexFunc(l.Txns, func(x Coordinated) bool { return x.Cluster == c && x.Client == stored.TransactionalID })
 	if i < 0 {
 		i = len(l.Txns)
-		l.Txns = append(l.Txns, Coordinated{Cluster: c, Client: e.Peer})
+		l.Txns = append(l.Txns, Coordinated{Cluster: c, Client: stored.TransactionalID})
 	}
 	x := &l.Txns[i]
-	x.Producer, x.Epoch, x.state = e.ProducerID, e.BatchEpoch, record.TransactionState(e.To)
+	x.Producer, x.Epoch = stored.ProducerID, stored.ProducerEpoch
+	x.state = stored.State
 	for _, pt := range l.Parts {
 		pt.Loss.decided(x)
 		pt.In[c].decide(l.StandingLog(pt, c), x)
@@ -128,23 +131,28 @@ func (x *Coordinated) commits(y *turned) bool {
 		(x.Epoch-1 == y.epoch || x.Epoch == y.epoch)
 }
 
-// foldTransactionReturned notes in which partitions the transaction that a client has committed wrote what was
-// acknowledged. Its batches were acknowledged after the end of the one before.
+// foldTransactionReturned finishes a commit or abort. After a successful commit it notes the transaction's last acknowledged batch in
+// each partition. Those batches were acknowledged after the client's previous transaction ended.
 func (l *Ledger) foldTransactionReturned(e *event.Event) {
+	result := typed.AsTransactionReturned(e)
 	k := l.client(e.Node)
-	k.finish(OpResult{Op: e.Op, Client: e.Node, Cluster: id.Cluster(e.From), Done: true, Code: e.To})
+	k.finish(OpResult{Op: result.Op, Client: e.Node, Cluster: result.Cluster, Done: true, Code: uint8(result.Code)})
+	previousEnd := k.ended
+	k.ended = e.Index
+	if result.Code != wire.OK || !result.Commit {
+		return
+	}
 	for _, pt := range l.Parts {
-		cp := pt.In[e.From]
-		for i := len(cp.Acked) - 1; i >= 0 && cp.Acked[i].Index > k.ended && e.To == codes.OK && e.Cause == 1; i-- {
+		cp := pt.In[result.Cluster]
+		for i := len(cp.Acked) - 1; i >= 0 && cp.Acked[i].Index > previousEnd; i-- {
 			a := &cp.Acked[i]
-			if a.Client == e.Node && a.Batch.Transactional && a.Batch.ProducerID == e.ProducerID &&
-				int32(a.Batch.ProducerEpoch) == e.BatchEpoch {
-				cp.commits = append(cp.commits, commit{e.ProducerID, e.BatchEpoch, a.Batch.Last})
+			if a.Client == e.Node && a.Batch.Transactional && a.Batch.ProducerID == result.ProducerID &&
+				int32(a.Batch.ProducerEpoch) == result.ProducerEpoch {
+				cp.commits = append(cp.commits, commit{producer: result.ProducerID, epoch: result.ProducerEpoch, last: a.Batch.Last})
 				break
 			}
 		}
 	}
-	k.ended = e.Index
 }
 
 // Told tells whether a client has heard that b's transaction is committed. A producer's epoch rises with every transaction
@@ -181,7 +189,9 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	}
 	if y.source != NoCluster {
 		y.committed = y.committed || slices.ContainsFunc(l.Txns, func(x Coordinated) bool { return x.commits(&y) }) ||
-			slices.ContainsFunc(pt.In[y.source].commits, func(x commit) bool { return x.producer == y.producer && x.epoch == y.epoch && x.last >= y.first })
+			slices.ContainsFunc(pt.In[y.source].commits, func(x commit) bool {
+				return x.producer == y.producer && x.epoch == y.epoch && x.last >= y.first
+			})
 	}
 	pt.Loss.turned = slices.DeleteFunc(slices.Clone(pt.Loss.turned), func(z turned) bool {
 		again := z.destination == c && z.is(&x)

@@ -1,10 +1,10 @@
 package ledger
 
 import (
-	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // retry is how a FAILED partition is tried again: each time the state that it failed from is stored anew, and where the cause is still
@@ -16,16 +16,17 @@ type retry struct {
 	longest  id.Duration   // that a retry which failed again has taken; 0 before one has
 }
 
-// fold takes in that a state was stored. What a new leader stores again goes on with the retry that there was.
-func (r *retry) fold(e *event.Event) {
-	from, to, why := record.State(e.From), record.State(e.To), record.Reason(e.Cause)
+// fold applies a state that was stored at the time now. A new leader that stores the same state again continues the retry.
+func (r *retry) fold(stored typed.StateStored, now id.Duration) {
+	from, to := stored.Before, stored.State
 	switch {
-	case to == record.Failed && why != r.reason:
-		*r = retry{reason: why, since: e.At}
+	case to == record.Failed && stored.Reason != r.reason:
+		*r = retry{reason: stored.Reason, since: now}
 	case to == record.Failed && r.underWay:
-		r.underWay, r.longest, r.since = false, max(r.longest, e.At-r.since), e.At
+		r.longest = max(r.longest, now-r.since)
+		r.underWay, r.since = false, now
 	case from == record.Failed && (to == record.Preparing || to == record.Mirroring):
-		r.underWay, r.since = true, e.At
+		r.underWay, r.since = true, now
 	case from != to:
 		*r = retry{}
 	}
@@ -52,14 +53,25 @@ func (l *Ledger) unretried(t Task, core id.Set) (string, [2]string) {
 	return "is still " + failed + ", although " + why, [2]string{"the partition is " + failed, why}
 }
 
-// foldRecovery notes when the operator last called RecoverMirrorTopics for a topic with success.
-func (l *Ledger) foldRecovery(e *event.Event) {
+// foldRecoveryCalled notes a RecoverMirrorTopics request on each partition of its topic. index is that of the event.
+func (l *Ledger) foldRecoveryCalled(call typed.AdminCalled, index uint64) {
+	if !call.Request.IsAction(wire.RecoverMirrorTopics) {
+		return
+	}
 	for _, pt := range l.Parts {
-		switch cp := pt.In[e.From]; {
-		case pt.ID.Topic != e.Partition.Topic:
-		case e.Kind == event.AdminCalled && e.To == codes.ActionRecover:
-			cp.recovering.op, cp.recovering.called = e.Op, e.Index
-		case e.Kind == event.AdminReturned && e.To == codes.OK && e.Op == cp.recovering.op:
+		if pt.ID.Topic == call.Topic {
+			pt.In[call.Cluster].recovering = recovery{op: call.Op, called: index}
+		}
+	}
+}
+
+// foldRecoveryReturned notes that the latest RecoverMirrorTopics request for a topic has succeeded, if result says so.
+func (l *Ledger) foldRecoveryReturned(result typed.AdminReturned) {
+	if result.Code != wire.OK {
+		return
+	}
+	for _, pt := range l.Parts {
+		if cp := pt.In[result.Cluster]; pt.ID.Topic == result.Topic && cp.recovering.op == result.Op {
 			cp.recovered = cp.recovering.called
 		}
 	}
@@ -116,7 +128,8 @@ func (l *Ledger) leadsBack(pt *Part, c id.Cluster) bool {
 // active, whatever is stored of it, and another one until STOPPED is stored. It is noCluster if c mirrors it of none.
 func (l *Ledger) upstream(pt *Part, c id.Cluster) id.Cluster {
 	topic, state := l.Topics[pt.Topic], pt.In[c].State
-	if want := topic.Desired[c]; want == record.WantNone || want == record.WantStopped && (state == record.Stopped || state == record.Unknown) {
+	want := topic.Desired[c]
+	if want == record.WantNone || want == record.WantStopped && (state == record.Stopped || state == record.Unknown) {
 		return NoCluster
 	}
 	return l.SourceCluster(c, topic.Mirror[c])

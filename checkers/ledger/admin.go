@@ -1,0 +1,70 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+)
+
+// foldAdmin applies the operator's requests and their responses. Of the outside view's events it needs only LogCleaned.
+func (l *Ledger) foldAdmin(e *event.Event) {
+	if !l.inTopology(e) {
+		return
+	}
+	switch e.Kind {
+	case event.AdminCalled:
+		call := typed.AsAdminCalled(e)
+		l.client(e.Node).adminCalled(e.Node, call)
+		l.foldRecoveryCalled(call, e.Index)
+	case event.AdminReturned:
+		result := typed.AsAdminReturned(e)
+		l.client(e.Node).adminReturned(result)
+		l.foldRecoveryReturned(result)
+		l.foldDeletionReturned(result)
+	case event.MirrorDescribed:
+		l.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))
+	case event.LogCleaned:
+		l.foldDeletionCalled(l.Cluster(e.Node), typed.AsLogCleaned(e))
+	}
+}
+
+// adminCalled opens a request, or adds a topic to an open one. A request has one call and one result per topic.
+func (k *client) adminCalled(admin id.Node, call typed.AdminCalled) {
+	for i := range k.admin {
+		if k.admin[i].Op == call.Op {
+			k.admin[i].waits++
+			return
+		}
+	}
+	k.Called++
+	k.admin = append(k.admin, OpResult{
+		Op:        call.Op,
+		Client:    admin,
+		Cluster:   call.Cluster,
+		Partition: id.Partition{Topic: call.Topic, Index: call.Index},
+		Admin:     true,
+		waits:     1,
+	})
+}
+
+// adminReturned records one topic's result. The request keeps its first error, and finishes with the result of its last topic.
+func (k *client) adminReturned(result typed.AdminReturned) {
+	i := slices.IndexFunc(k.admin, func(request OpResult) bool { return request.Op == result.Op })
+	if i < 0 {
+		return
+	}
+	request := &k.admin[i]
+	if wire.Code(request.Code) == wire.OK {
+		request.Code = uint8(result.Code)
+	}
+	request.waits--
+	if request.waits > 0 {
+		return
+	}
+	request.Done = true
+	k.finish(*request)
+	k.admin = slices.Delete(k.admin, i, i+1)
+}

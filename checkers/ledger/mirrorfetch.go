@@ -1,0 +1,85 @@
+package ledger
+
+import (
+	"math"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+)
+
+// foldConsent updates Aligned from a mirror fetch between the current leaders. A success without divergence sets it. A divergence or
+// OFFSET_OUT_OF_RANGE clears it again until MIRRORING is committed: nothing is appended before that, and the source may have changed.
+func (l *Ledger) foldConsent(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) {
+	if !l.betweenLeaders(pt, c, fetcher, fetch) {
+		return
+	}
+	cp := pt.In[c]
+	switch {
+	case accepted(fetch):
+		cp.Aligned = true
+		if !cp.Probe.outdated(fetch.Source, pt.Replicas[fetch.Source]) {
+			cp.departed = -1
+		}
+	case fetch.Code == wire.OK, fetch.Code == wire.OffsetOutOfRange:
+		cp.Aligned = cp.Aligned && cp.followed
+	}
+}
+
+// accepted reports whether the source has answered a mirror fetch without an error or a diverging epoch.
+func accepted(fetch typed.MirrorFetched) bool { return fetch.Code == wire.OK && !fetch.Diverging }
+
+// outdated tells whether the log s of node source has been cut since that answered.
+func (p *probe) outdated(source id.Node, s *Shadow) bool {
+	return p.Source == source && s != nil && p.Cuts != s.Cuts
+}
+
+// ProvesAligned reports whether e is a mirror fetch of the current leader of cluster c, which the source's current leader has
+// answered without divergence.
+func (l *Ledger) ProvesAligned(pt *Part, c id.Cluster, e *event.Event) bool {
+	if e.Kind != event.MirrorFetched {
+		return false
+	}
+	fetch := typed.AsMirrorFetched(e)
+	return accepted(fetch) && l.betweenLeaders(pt, c, e.Node, fetch)
+}
+
+// betweenLeaders reports whether a mirror fetch went from the current leader of cluster c to the current leader of the source, in
+// their current epochs. The fetch or response of a deposed leader says nothing about a cluster's log.
+func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) bool {
+	sourceCluster := l.SourceCluster(c, fetch.Mirror)
+	if sourceCluster == NoCluster {
+		return false
+	}
+	source, destination := pt.In[sourceCluster], pt.In[c]
+	return source.Leader == fetch.Source && source.LeaderEpoch == fetch.SourceEpoch &&
+		destination.Leader == fetcher && destination.LeaderEpoch == fetch.LeaderEpoch
+}
+
+// foldFetched keeps the source's high watermark from a mirror fetch, for computing the lag. After a divergence the logs differ, so
+// the lag is unknown.
+func (cp *ClusterPart) foldFetched(fetcher id.Node, fetch typed.MirrorFetched) {
+	if fetch.Code != wire.OK {
+		return
+	}
+	if fetch.Diverging {
+		cp.Heard.Known = false
+		cp.Probe.Applied = cp.Probe.Applied || fetch.LeaderEpoch == cp.LeaderEpoch
+		if cp.refused {
+			cp.Ignored = min(cp.Ignored, math.MaxUint8-1) + 1
+		}
+		return
+	}
+	cp.Heard = Heard{
+		Node:        fetcher,
+		LeaderEpoch: fetch.LeaderEpoch,
+		Source:      fetch.Source,
+		SourceEpoch: fetch.SourceEpoch,
+		End:         fetch.SourceHighWatermark,
+		Known:       true,
+	}
+	if cp.Probe.Source == fetch.Source && cp.Probe.Offset == fetch.FetchOffset {
+		cp.Heard.Version = cp.Probe.Version
+	}
+}

@@ -1,0 +1,286 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// foldReplica applies an event of a replica on the broker e.Node.
+func (l *Ledger) foldReplica(e *event.Event) {
+	if e.Kind == event.IntentSeen { // it is about a topic, and must not create a replica
+		l.foldIntentSeen(e.Node, typed.AsIntentSeen(e))
+		return
+	}
+	pt := l.Part(e.Partition)
+	s := l.shadow(pt, e.Node)
+	c := l.Cluster(e.Node)
+	switch e.Kind {
+	case event.Appended:
+		l.foldAppended(pt, s, e)
+	case event.HighWatermark:
+		l.Was.HW = s.HighWatermark
+		s.show(typed.AsHighWatermark(e).HighWatermark)
+		l.track(pt, c, e).raised(s, l.Was.HW)
+		if s.Start < pt.In[c].highestStart && l.leadsStanding(pt, e.Node) {
+			pt.noteReturned(c, s, l.Was.HW)
+		}
+	case event.EpochAdded:
+		l.foldEpochAdded(s, typed.AsEpochAdded(e))
+	case event.FetchAnswered:
+		switch fetch := typed.AsFetchAnswered(e); fetch.Fetcher {
+		case event.MirrorFetcher:
+			l.foldAnswerToMirror(pt, s, e.Node, fetch)
+		case event.Consumer:
+			l.foldAnswerToConsumer(pt, s, e.Node, fetch)
+		}
+	case event.Truncated:
+		l.foldTruncated(pt, s, e)
+	case event.StartMoved:
+		deleted := s.moveStart(typed.AsStartMoved(e).LogStart)
+		l.track(pt, c, e).expired(s, deleted)
+		pt.In[c].noteLogStart(s)
+		l.forget(pt)
+	case event.Compacted:
+		l.foldCompacted(pt, c, s, typed.AsCompacted(e))
+	case event.Refilled:
+		l.foldRefilled(pt, s, e)
+	case event.Recovered:
+		l.foldRecovered(pt.In[c], s, e.Node, typed.AsRecovered(e))
+	case event.BecameLeader:
+		l.foldBecameLeader(pt, s, e)
+	case event.BecameFollower:
+		follower := typed.AsBecameFollower(e)
+		s.forgetRole()
+		s.Role = Following
+		s.Leader, s.LeaderEpoch = follower.Leader, follower.LeaderEpoch
+		l.weighSides(pt)
+	case event.ReplicaFailed:
+		s.forgetRole()
+		l.weighSides(pt)
+	case event.ReplicaRemoved:
+		l.foldReplicaRemoved(pt, s, e.Node, typed.AsReplicaRemoved(e))
+	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
+		l.Report.add(e)
+		if l.Report.reloaded && l.Report.Complete(e.Node) {
+			s.reloadTransactions(l.Report.Producers, e)
+		}
+	}
+}
+
+// foldIntentSeen records the desired mirror state that a broker has seen for a topic.
+func (l *Ledger) foldIntentSeen(broker id.Node, seen typed.IntentSeen) {
+	i := l.TopicIndex(seen.Topic)
+	l.topicToChange(i).Seen[broker] = seen.Desired
+	for _, pt := range l.Parts {
+		if pt.Topic == i {
+			l.weighSides(pt)
+		}
+	}
+}
+
+// foldEpochAdded adds an entry to the leader epoch cache of s. Was.Epoch is the previous entry, or NoEpoch if the entry is rebuilt
+// or repeated.
+func (l *Ledger) foldEpochAdded(s *Shadow, added typed.EpochAdded) {
+	entry := Epoch{Epoch: added.Epoch, Start: added.Start}
+	l.Was.Epoch = NoEpoch
+	if s.Role == NoRole || s.resumesEpoch(entry) {
+		s.rebuildEpoch(entry)
+	} else if s.NewestEpoch() != entry {
+		s.dropUnwritten(entry.Epoch)
+		l.Was.Epoch = s.NewestEpoch()
+		s.addEpoch(entry.Epoch, entry.Start)
+	}
+}
+
+// foldRecovered limits s to the offsets that its broker found on disk. A log that comes back whole is no longer suspected of lost writes.
+func (l *Ledger) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recovered typed.Recovered) {
+	l.Was.End = s.End
+	l.Cut = s.recover(recovered.LogStart, recovered.LogEnd)
+	cp.keepPast(l.Cut)
+	l.Was.lostTail = s.LostEnd > 0
+	s.forgetRole()
+	if !l.Was.lostTail {
+		cp.dark = cp.dark.Without(broker)
+	}
+}
+
+// foldBecameLeader makes s a leader. Its log becomes the cluster's, unless its topic is deleted or a newer leader has taken over.
+func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
+	leader := typed.AsBecameLeader(e)
+	t := l.track(pt, l.Cluster(e.Node), e)
+	s.Role = Leading
+	s.Leader, s.LeaderEpoch = e.Node, leader.LeaderEpoch
+	s.show(leader.HighWatermark)
+	t.cp.lowerFloors(s.End)
+	s.deleted = s.deleted || t.cp.born > 0 && leader.LeaderEpoch > t.cp.LeaderEpoch
+	if h := &t.cp.holder; !s.deleted && leader.LeaderEpoch >= h.epoch {
+		t.takeOver(e.Node, leader.LeaderEpoch)
+		t.raised(s, 0)
+		t.cp.noteLogStart(s)
+		pt.noteReturned(t.c, s, 0)
+		h.unclean, h.dark = false, false
+		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
+	}
+	l.weighSides(pt)
+}
+
+// foldReplicaRemoved empties the log s, which its broker has deleted after a reassignment or with the topic.
+func (l *Ledger) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed typed.ReplicaRemoved) {
+	s.forgetRole()
+	if h := &pt.In[l.Cluster(broker)].holder; h.node == broker && !s.deleted {
+		h.removedStart = max(h.removedStart, s.Start)
+	}
+	s.remove()
+	if !removed.Reassigned {
+		l.topicToChange(pt.Topic).Seen[broker] = record.WantNone // its metadata image has no such topic
+	}
+	l.weighSides(pt)
+}
+
+// foldAppended adds a batch to s. A leader's own batch, written for a producer, a transaction or a stop, also updates the
+// leader epochs of the cluster's era, its reset marker and the failover offset of its last stop.
+func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
+	appended := typed.AsAppended(e)
+	b := appended.Batch
+	cp := pt.In[l.Cluster(e.Node)]
+	l.Was.End, l.Was.FirstOwn = s.End, false
+	lost := s.LostEnd > 0
+	if b.Base < s.End {
+		s.truncate(b.Base) // no log is written like that; the checkers say so
+	}
+	before := len(s.Log)
+	original, removal := l.adopt(pt, e.Node, s, b, e.Index)
+	s.Append(b, e.Index, e.At, &l.Topology)
+	if original != b {
+		s.Log = s.Log[:len(s.Log)-1]
+		s.Push(original, b, removal, e.Index, &l.Topology)
+	}
+	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
+	if lost && s.LostEnd == 0 {
+		cp.dark = cp.dark.Without(e.Node)
+	}
+	switch appended.Origin {
+	case event.FromInternal:
+		if len(b.States) > 0 {
+			l.Nodes[e.Node].States = &pt.ID
+		}
+		return
+	case event.FromClient:
+		cp.stored(b, s.deleted)
+		s.Log[len(s.Log)-1].Produced = true
+	case event.FromStop:
+		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
+			l.abortedByStop(pt, cp, l.Cluster(e.Node), s, b.Base)
+		}
+	case event.FromCoordinator:
+		if b.Control == record.Commit {
+			pt.Loss.committedAtSource(l.Cluster(e.Node), s)
+		}
+	default:
+		return
+	}
+	if appended.LeaderEpoch < cp.EraFloor {
+		return // a leader of an earlier era that does not know yet that it was deposed
+	}
+	if b.LeaderEpoch > cp.eraMax {
+		cp.eraMax, cp.eraIndex = b.LeaderEpoch, e.Index
+	}
+	if b.Control == record.MirrorPidReset {
+		cp.Reset, cp.resetIndex = b, e.Index
+		cp.lostState = ""
+	}
+	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
+		l.Was.FirstOwn = true
+		st.began = st.began.With(e.Node)
+		if !st.Fixed {
+			st.Boundary, st.Fixed = b.Base, true
+		}
+	}
+}
+
+// foldTruncated truncates s, or restarts it at a new offset. Cut is set to the removed entries that compaction had not emptied.
+func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
+	truncation := typed.AsTruncated(e)
+	c := l.Cluster(e.Node)
+	cp := pt.In[c]
+	l.Was.End, l.startBefore = s.End, s.Start
+	l.endedInGap = len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil
+	if truncation.Cause == event.RestartedAt {
+		l.Cut = s.restart(truncation.LogEnd)
+	} else {
+		l.Cut = s.truncate(truncation.LogEnd)
+	}
+	l.track(pt, c, e).truncated(s, l.Cut, truncation.Cause)
+	cp.keepPast(l.Cut)
+	first := slices.IndexFunc(l.Cut, func(x Entry) bool { return x.Batch.Last >= truncation.LogEnd }) // a restart also drops what is below
+	l.thinned = first >= 0 && l.Cut[first].missesFrom(max(truncation.LogEnd, l.startBefore))
+	if l.thinned {
+		l.cleaned = l.Cut[first].Cleaned
+	}
+	l.recordOrphans(pt, c, s, l.Cut)
+	l.Cut = There(l.Cut)
+	if s.Role == Leading {
+		cp.lowerFloors(s.End)
+	}
+	cp.Copy = cp.Copy || truncation.Cause == event.AlignedToLME && cp.Current(e.Node, s)
+	if truncation.Cause == event.AlignedToLME && cp.looked.known {
+		pt.Loss.align(cp.looked.alignment)
+		cp.looked.known = false
+	}
+	if cp.holder.node == e.Node {
+		l.recordDeparture(pt, c, s.End)
+	}
+}
+
+// lowerFloors takes note that a leader's log ends at end: a batch that is under way may be appended there.
+func (cp *ClusterPart) lowerFloors(end int64) {
+	for i := range cp.Pending {
+		cp.Pending[i].Floor = min(cp.Pending[i].Floor, end)
+	}
+}
+
+// foldAnswerToMirror keeps a source broker's response to a mirror fetch as the Probe of the destination cluster. s is the source
+// broker's log. Errors are not kept.
+func (l *Ledger) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch typed.FetchAnswered) {
+	destination := l.Cluster(fetch.To)
+	if destination == NoCluster || fetch.Code != wire.OK {
+		return
+	}
+	cp := pt.In[destination]
+	l.Was.Probe = cp.Probe
+	cp.Probe = probe{
+		Source:    source,
+		Version:   s.Version,
+		Cuts:      s.Cuts,
+		Offset:    fetch.FetchOffset,
+		Epoch:     fetch.LastFetchedEpoch,
+		Diverging: fetch.Diverging,
+	}
+}
+
+// foldAnswerToConsumer records the state of a broker's log s when it responds to a consumer. The consumer's next read is judged by it.
+func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+	l.Was.Resumed = resumed{}
+	consumer, c := fetch.To, l.Cluster(broker)
+	if int(consumer) >= len(l.Clients) {
+		return
+	}
+	r := l.client(consumer).read(pt.Slot, c)
+	if repeated := r.server == broker && r.offset == fetch.FetchOffset && r.offset < r.high; !repeated {
+		r.cuts = s.Cuts // after a duplicate fetch, either response may be the one that the consumer reads
+	}
+	r.server, r.offset = broker, fetch.FetchOffset
+	r.high, r.stable = s.HighWatermark, s.LastStable()
+	if fetch.Code == wire.OffsetOutOfRange && l.client(consumer).group {
+		l.ReadsOfGroup(consumer, pt.Slot).at(c).resets = true
+	}
+	empty := fetch.FetchOffset >= r.high || r.committed && fetch.FetchOffset >= r.stable
+	if empty && r.next == fetch.FetchOffset && !r.left {
+		l.foldGroupPolled(pt, s, broker, fetch)
+	}
+}
