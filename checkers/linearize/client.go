@@ -4,10 +4,11 @@ import (
 	"maps"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // clients holds the requests of a partition's producers and consumers.
@@ -56,22 +57,27 @@ type response struct {
 const keptResponses = 16
 
 func (c *CrossCheck) observeClient(e *event.Event) {
-	switch cl := id.Cluster(e.From); e.Kind {
+	switch e.Kind {
 	case event.ProduceCalled:
-		p, key := c.partition(cl, e.Partition), content{uint32(e.Digest), e.Sequence, e.ProducerID}
-		if p.produces[key] == nil {
-			p.produces[key] = &produce{content: key, client: e.Node, called: e.Index}
-		}
-		if x := p.produces[key]; e.To == codes.AcksAll {
-			p.waiting[e.Op] = x
-			x.waiting++
-		}
+		c.produceCalled(e)
 	case event.ProduceReturned:
-		c.produceReturned(c.partition(cl, e.Partition), e)
+		c.produceReturned(e)
 	case event.ConsumerRead:
-		c.consumerRead(c.partition(cl, e.Partition), e)
-	case event.AdminCalled, event.AdminReturned:
-		c.observeAdmin(e)
+		c.consumerRead(e)
+	}
+}
+
+// produceCalled notes a batch that a client sends. With acks=all, its result is judged too.
+func (c *CrossCheck) produceCalled(e *event.Event) {
+	call := typed.AsProduceCalled(e)
+	p := c.partition(call.Cluster, call.Partition)
+	key := content{crc: call.CRC, sequence: call.BaseSequence, producer: call.ProducerID}
+	if p.produces[key] == nil {
+		p.produces[key] = &produce{content: key, client: e.Node, called: e.Index}
+	}
+	if x := p.produces[key]; call.Acks == wire.AcksAll {
+		p.waiting[call.Op] = x
+		x.waiting++
 	}
 }
 
@@ -107,47 +113,61 @@ func (s *crossLog) resetAfter(offset int64) bool {
 	return slices.ContainsFunc(s.from(offset), func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
 }
 
+// hasResetAfter reports whether a broker's replica has a reset marker at or after an offset.
+func (p *partition) hasResetAfter(broker id.Node, offset int64) bool {
+	return int(broker) < len(p.replicas) && p.replicas[broker] != nil && p.replicas[broker].resetAfter(offset)
+}
+
 // produceReturned requires an acknowledgement with acks=all to belong to a committed append. Other outcomes promise nothing.
-func (c *CrossCheck) produceReturned(p *partition, e *event.Event) {
-	x := p.waiting[e.Op]
+func (c *CrossCheck) produceReturned(e *event.Event) {
+	result := typed.AsProduceReturned(e)
+	p, base := c.partition(result.Cluster, result.Partition), result.BaseOffset
+	x := p.waiting[result.Op]
 	if x == nil {
 		return
 	}
-	delete(p.waiting, e.Op)
-	if x.waiting--; e.To != codes.OK || slices.Contains(x.offsets, e.Offset) {
+	delete(p.waiting, result.Op)
+	x.waiting--
+	if result.Code != wire.OK || slices.Contains(x.offsets, base) {
 		return
 	}
-	at := p.newest().log.from(e.Offset)
-	held := len(at) > 0 && at[0].Base == e.Offset
+	at := p.newest().log.from(base)
+	held := len(at) > 0 && at[0].Base == base
 	if held && contentOf(at[0]) == x.content {
 		return // the retry of a batch that the producer first sent to the mirror's source
 	}
-	removed := e.Offset < p.newest().log.end && (len(at) == 0 || at[0].Base > e.Offset) // by retention or compaction
+	removed := base < p.newest().log.end && (len(at) == 0 || at[0].Base > base) // by retention or compaction
 	twin := removed || held && at[0].ProducerID == x.content.producer && at[0].BaseSequence == x.content.sequence
-	if n := int(e.Peer); c.faulted[p.cluster] && twin && (n >= len(p.replicas) || p.replicas[n] == nil || !p.replicas[n].resetAfter(e.Offset)) {
+	if c.faulted[p.cluster] && twin && !p.hasResetAfter(result.Broker, base) {
 		return // the fault removed a reset marker or a producer's epoch bump, so the leader took the batch for a duplicate of another
 	}
-	a := &appendAct{defect: "it was acknowledged but not committed there", node: e.Node, base: e.Offset}
+	a := &appendAct{defect: "it was acknowledged but not committed there", node: e.Node, base: base}
 	c.tellLog(p.newest().log, e.Node, a, x.called, e.Index)
 }
 
-func (p *partition) fetchAnswered(r *replica, e *event.Event) {
-	if event.Fetcher(e.From) == event.Consumer && e.To == codes.OK && e.Offset < r.end && r.leads != nil {
-		kept := p.responses[e.Peer]
-		p.responses[e.Peer] = append(kept[max(0, len(kept)+1-keptResponses):], response{r.node, e.Offset, e.Index, r.crossLog, r.leads})
+// fetchAnswered keeps a response that may carry records to a consumer, with a snapshot of the log that served it.
+func (p *partition) fetchAnswered(r *replica, fetch typed.FetchAnswered, at uint64) {
+	if fetch.Fetcher != event.Consumer || fetch.Code != wire.OK || fetch.FetchOffset >= r.end || r.leads == nil {
+		return
 	}
+	kept := p.responses[fetch.To]
+	kept = kept[max(0, len(kept)+1-keptResponses):]
+	p.responses[fetch.To] = append(kept, response{broker: r.node, offset: fetch.FetchOffset, at: at, served: r.crossLog, log: r.leads})
 }
 
 // consumerRead adds a read to the branch that served it.
-func (c *CrossCheck) consumerRead(p *partition, e *event.Event) {
-	a := &fetchAct{"the records returned differ from the committed records", e.Node, e.Offset, e.End}
+func (c *CrossCheck) consumerRead(e *event.Event) {
+	read := typed.AsConsumerRead(e)
+	p := c.partition(read.Cluster, read.Partition)
+	a := &fetchAct{"the records returned differ from the committed records", e.Node, read.From, read.To}
 	var match response
 	for _, x := range p.responses[e.Node] {
-		if x.broker != e.Peer || x.offset != e.Offset {
+		if x.broker != read.Broker || x.offset != read.From {
 			continue
 		}
 		match = x
-		if e.End <= min(x.served.end, x.log.end) && p.delivered(&x.served, e) && p.divergence(&x.served, &x.log.crossLog, e.Offset, e.End) == e.End {
+		if read.To <= min(x.served.end, x.log.end) && p.delivered(&x.served, read) &&
+			p.divergence(&x.served, &x.log.crossLog, read.From, read.To) == read.To {
 			a.defect = ""
 			break
 		}
@@ -160,14 +180,14 @@ func (c *CrossCheck) consumerRead(p *partition, e *event.Event) {
 
 // delivered reports whether a consumer may have got its batches from the log s. It is also true where s cannot tell: for
 // deleted records that a restart brought back, and for read_committed if a transaction's marker may be gone.
-func (p *partition) delivered(s *crossLog, e *event.Event) bool {
-	digest, batches := uint64(0), s.from(e.Offset)
+func (p *partition) delivered(s *crossLog, read typed.ConsumerRead) bool {
+	digest, batches := uint64(0), s.from(read.From)
 	for i, b := range batches {
-		if b.Base >= e.End {
+		if b.Base >= read.To {
 			break
 		}
-		visible := e.To == 0 || b.IsData()
-		if e.To == 1 && visible && b.Transactional {
+		visible := !read.ReadCommitted || b.IsData()
+		if read.ReadCommitted && visible && b.Transactional {
 			k := slices.IndexFunc(batches[i:], func(m *record.Batch) bool {
 				return m.Control == record.MirrorPidReset || !m.IsData() && m.ProducerID == b.ProducerID
 			})
@@ -180,5 +200,5 @@ func (p *partition) delivered(s *crossLog, e *event.Event) bool {
 			digest = event.MixBatch(digest, b)
 		}
 	}
-	return digest == e.Digest || e.Offset < s.start
+	return digest == read.Digest || read.From < s.start
 }

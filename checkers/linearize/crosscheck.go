@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -60,31 +61,38 @@ func NewCrossCheck(t ledger.Topology) *CrossCheck {
 	if t.Names == nil {
 		t.Names = &id.Names{}
 	}
-	return &CrossCheck{Topology: t, byName: map[uint32][]*partition{}, sources: map[mirrorOf]id.Cluster{}, removed: map[mirrorOf]uint64{}, faulted: map[id.Cluster]bool{}, replay: map[id.Node]id.Duration{}}
+	return &CrossCheck{
+		Topology: t,
+		byName:   map[uint32][]*partition{},
+		sources:  map[mirrorOf]id.Cluster{},
+		removed:  map[mirrorOf]uint64{},
+		faulted:  map[id.Cluster]bool{},
+		replay:   map[id.Node]id.Duration{},
+	}
 }
 
 // Observe takes in the next event of the history.
 func (c *CrossCheck) Observe(e *event.Event) {
-	switch k, cl := e.Kind, c.cluster(e.Node); {
-	case k == event.Refilled:
-		c.observeReplica(c.partition(cl, e.Partition), e)
-	case k >= event.ProducerIdReceived:
+	switch group, cl := e.Kind.Group(), c.cluster(e.Node); {
+	case group == event.ClientEvents:
 		c.observeClient(e)
+	case group == event.AdminEvents:
+		c.observeAdmin(e)
 	case cl == ledger.NoCluster:
-	case k >= event.StateReadCalled:
+	case group == event.MirrorEvents:
 		c.observeState(cl, e)
-	case k >= event.ReplicaReported:
-	case k >= event.Recovered:
-		c.observeReplica(c.partition(cl, e.Partition), e)
-	case k >= event.TopicCreated:
+	case group == event.ReplicaEvents:
+		c.observeReplica(cl, e)
+	case group == event.MetadataEvents:
 		c.observeMetadata(cl, e)
-	case k == event.Crashed:
+	case e.Kind == event.Crashed:
+		losesWrites := typed.AsCrashed(e).Cause.LosesWrites()
 		for _, p := range c.partitions {
 			if r := p.replicas[e.Node]; r != nil {
-				r.leads, r.powerLost = nil, r.powerLost || event.CrashCause(e.Cause).LosesWrites()
+				r.leads, r.powerLost = nil, r.powerLost || losesWrites
 			}
 		}
-	case k == event.Started && e.Sequence > 1:
+	case e.Kind == event.Started && typed.AsStarted(e).Incarnation > 1:
 		c.replay[e.Node] = e.At
 	}
 }
@@ -147,11 +155,11 @@ func (c *CrossCheck) observeMetadata(cl id.Cluster, e *event.Event) {
 	}
 	switch e.Kind {
 	case event.PartitionChanged:
-		c.partition(cl, e.Partition).changed(e)
+		c.partition(cl, e.Partition).changed(typed.AsPartitionChanged(e), e.Index)
 	case event.IntentChanged:
 		c.intentChanged(c.intent(cl, e.Partition.Topic), e)
 	case event.MirrorCreated:
-		c.sources[mirrorOf{cl, e.Mirror}] = id.Cluster(e.To)
+		c.sources[mirrorOf{cl, e.Mirror}] = typed.AsMirrorCreated(e).Source
 	case event.MirrorRemoved:
 		c.removed[mirrorOf{cl, e.Mirror}] = e.Index
 	case event.TopicRemoved:

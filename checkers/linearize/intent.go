@@ -5,8 +5,10 @@ import (
 
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // crossIntent is what the controller of a cluster wants of a topic.
@@ -39,29 +41,33 @@ type crossRequest struct {
 	op      uint32
 	admin   id.Node
 	called  uint64
-	action  uint8
+	request event.AdminRequest
 	mirror  id.Mirror
 	lost    bool   // it timed out: it may still take effect
 	changed uint64 // the event at which the metadata log took it
 }
 
-// The actions of mirror requests, by the To of AdminCalled; the rest is of no account here, but for DeleteMirror.
+// The numbers of wire.StartMirrorTopics, wire.StopMirrorTopics and wire.PauseMirrorTopics.
 const (
-	ActionStart  = 0
-	ActionStop   = 1
-	ActionPause  = 2
-	actionResume = 3
+	ActionStart = 0
+	ActionStop  = 1
+	ActionPause = 2
 )
 
-// The desired state that a request asks for, by its action.
-var asksFor = []record.Desired{record.WantMirroring, record.WantStopped, record.WantPaused, record.WantMirroring}
+// asksFor is the desired state that each mirror action asks for. Of the other requests, only DeleteMirror matters here.
+var asksFor = []record.Desired{
+	wire.StartMirrorTopics:  record.WantMirroring,
+	wire.StopMirrorTopics:   record.WantStopped,
+	wire.PauseMirrorTopics:  record.WantPaused,
+	wire.ResumeMirrorTopics: record.WantMirroring,
+}
 
 // requestAct is a request for one topic, with its result.
 type requestAct struct {
 	desired record.Desired
 	mirror  id.Mirror
 	resume  bool
-	code    uint8
+	code    wire.Code
 	name    string
 	// handover: any mirror may start a stopped topic.
 	handover bool
@@ -74,21 +80,21 @@ func (a *requestAct) apply(s intentState) (intentState, bool) {
 	next := intentState{a.desired, a.mirror}
 	starts := a.desired == record.WantMirroring && !a.resume
 	switch a.code {
-	case codes.OK:
+	case wire.OK:
 		if starts {
 			return next, s.desired == record.WantNone || mine && s.desired != record.WantPaused || a.handover && s.desired == record.WantStopped
 		}
 		return next, mine && (a.desired == record.WantStopped || s.desired != record.WantStopped)
-	case codes.TopicAlreadyInClusterMirror:
+	case wire.TopicAlreadyInClusterMirror:
 		return s, s.desired != record.WantNone && !(mine && s.desired == record.WantStopped)
-	case codes.TopicNotInClusterMirror:
+	case wire.TopicNotInClusterMirror:
 		return s, !mine
 	}
 	return s, true
 }
 
 func (a *requestAct) describe(*id.Names) string {
-	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + codes.Name(a.code)
+	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + codes.Name(uint8(a.code))
 }
 
 // intentAct is what the metadata log shows.
@@ -133,50 +139,73 @@ func (c *CrossCheck) intent(cl id.Cluster, t id.Topic) *crossIntent {
 }
 
 func (c *CrossCheck) observeAdmin(e *event.Event) {
-	o := c.intent(id.Cluster(e.From), e.Partition.Topic)
-	if e.Kind == event.AdminCalled {
-		if int(e.To) < len(asksFor) || e.To == codes.APIDeleteMirror {
-			o.ops = append(o.ops, crossRequest{op: e.Op, admin: e.Node, called: e.Index, action: e.To, mirror: e.Mirror})
-		}
-		return
+	switch e.Kind {
+	case event.AdminCalled:
+		c.adminCalled(e)
+	case event.AdminReturned:
+		c.adminReturned(typed.AsAdminReturned(e), e.Index)
 	}
-	i := slices.IndexFunc(o.ops, func(r crossRequest) bool { return r.op == e.Op && !r.lost })
+}
+
+// adminCalled opens a request that may change a desired state.
+func (c *CrossCheck) adminCalled(e *event.Event) {
+	call := typed.AsAdminCalled(e)
+	o := c.intent(call.Cluster, call.Topic)
+	action, isAction := call.Request.Action()
+	if isAction && action != wire.RecoverMirrorTopics || call.Request.Is(wire.DeleteMirror) {
+		o.ops = append(o.ops, crossRequest{op: call.Op, admin: e.Node, called: e.Index, request: call.Request, mirror: call.Mirror})
+	}
+}
+
+// adminReturned ends a request. One that timed out without effect stays open, because it may still take effect.
+func (c *CrossCheck) adminReturned(result typed.AdminReturned, at uint64) {
+	o := c.intent(result.Cluster, result.Topic)
+	i := slices.IndexFunc(o.ops, func(r crossRequest) bool { return r.op == result.Op && !r.lost })
 	if i < 0 {
 		return
 	}
 	r := o.ops[i]
 	switch {
-	case e.To == codes.RequestTimedOut && r.changed == 0:
+	case result.Code == wire.RequestTimedOut && r.changed == 0:
 		o.ops[i].lost = true
 		return
-	case e.Partition.Topic == 0: // about a mirror, or a stop by patterns alone
-	case r.action == ActionPause && e.To == codes.OK && r.changed == 0 && c.Topology.DropsEarlyPauses:
-	case r.changed > 0 && e.To != codes.OK:
-		c.tellRequest(o, &r, codes.OK, r.changed) // an attempt before the one that was answered
+	case result.Topic == 0: // about a mirror, or a stop by patterns alone
+	case r.request.IsAction(wire.PauseMirrorTopics) && result.Code == wire.OK && r.changed == 0 && c.Topology.DropsEarlyPauses:
+	case r.changed > 0 && result.Code != wire.OK:
+		c.tellRequest(o, &r, wire.OK, r.changed) // an attempt before the one that was answered
 	default:
-		c.tellRequest(o, &r, e.To, e.Index)
+		c.tellRequest(o, &r, result.Code, at)
 	}
 	o.ops = slices.Delete(o.ops, i, i+1)
-	c.cutIntent(o, e.Index)
+	c.cutIntent(o, at)
 }
 
-func (c *CrossCheck) tellRequest(o *crossIntent, r *crossRequest, code uint8, ret uint64) {
-	o.window.tell(r.admin, &requestAct{asksFor[r.action], r.mirror, r.action == actionResume, code, c.Topology.Names.Node(r.admin),
-		c.Topology.HandsOverStopped}, r.called, ret)
+func (c *CrossCheck) tellRequest(o *crossIntent, r *crossRequest, code wire.Code, ret uint64) {
+	a := &requestAct{
+		desired:  asksFor[r.request],
+		mirror:   r.mirror,
+		resume:   r.request.IsAction(wire.ResumeMirrorTopics),
+		code:     code,
+		name:     c.Topology.Names.Node(r.admin),
+		handover: c.Topology.HandsOverStopped,
+	}
+	o.window.tell(r.admin, a, r.called, ret)
 }
 
 // intentChanged takes a change that the metadata log took. It is the effect of one request, the oldest that asks for it
 // and has had none; without one it stands there unexplained.
 func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
+	change := typed.AsIntentChanged(e)
 	before := o.value
-	o.value = intentState{record.Desired(e.To), e.Mirror}
-	recovers := e.Sequence > o.recoveries
-	o.recoveries = e.Sequence
+	o.value = intentState{change.Desired, change.Mirror}
+	recovers := change.Recoveries > o.recoveries
+	o.recoveries = change.Recoveries
 	i := slices.IndexFunc(o.ops, func(r crossRequest) bool {
-		return e.Cause == 0 && r.changed == 0 && r.mirror == e.Mirror && asksFor[r.action] == o.value.desired &&
-			(o.value.desired != record.WantMirroring || (r.action == actionResume) == (before.desired == record.WantPaused))
+		resumes := r.request.IsAction(wire.ResumeMirrorTopics)
+		return !change.Discovered && r.changed == 0 && r.mirror == change.Mirror && asksFor[r.request] == o.value.desired &&
+			(o.value.desired != record.WantMirroring || resumes == (before.desired == record.WantPaused))
 	})
-	switch how := c.command(o, e); {
+	switch how := c.command(o, change); {
 	case recovers: // the desired state is written once more
 	case i < 0 && o.value == before && c.overtaken(o):
 	case i < 0 && how != "":
@@ -184,7 +213,7 @@ func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
 	case i >= 0:
 		o.ops[i].changed = e.Index
 		if o.ops[i].lost {
-			c.tellRequest(o, &o.ops[i], codes.OK, e.Index)
+			c.tellRequest(o, &o.ops[i], wire.OK, e.Index)
 			o.ops = slices.Delete(o.ops, i, i+1)
 		}
 	}
@@ -195,20 +224,20 @@ func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
 // command is how a change may come about without a request for the topic itself, "" if it may not: a stop of the mirror's
 // topics is under way, or is lost, which may have patterns; the source has deleted the topic (D24); or the deletion of the
 // mirror is under way, or is lost.
-func (c *CrossCheck) command(o *crossIntent, e *event.Event) string {
-	asked := func(action uint8) bool {
+func (c *CrossCheck) command(o *crossIntent, change typed.IntentChanged) string {
+	asked := func(request event.AdminRequest) bool {
 		return slices.ContainsFunc(c.intents, func(x *crossIntent) bool {
 			return x.cluster == o.cluster && slices.ContainsFunc(x.ops, func(r crossRequest) bool {
-				return r.action == action && r.mirror == e.Mirror
+				return r.request == request && r.mirror == change.Mirror
 			})
 		})
 	}
 	switch {
-	case e.Cause == 1:
+	case change.Discovered:
 		return "the discovery of the topic"
-	case o.value.desired == record.WantNone && asked(codes.APIDeleteMirror):
+	case o.value.desired == record.WantNone && asked(event.AdminRequest(wire.DeleteMirror)):
 		return "the deletion of the mirror"
-	case o.value.desired == record.WantStopped && asked(ActionStop):
+	case o.value.desired == record.WantStopped && asked(event.AdminRequest(wire.StopMirrorTopics)):
 		return "a stop that no pending request asked for by name"
 	case o.value.desired == record.WantStopped && c.leaderMayStop(o):
 		return "the stop by the partition's leader"
@@ -249,7 +278,7 @@ func (c *CrossCheck) cutIntent(o *crossIntent, at uint64) {
 func (c *CrossCheck) closeIntent(o *crossIntent, at uint64) {
 	for i := range o.ops {
 		if r := &o.ops[i]; !r.lost && r.changed > 0 {
-			c.tellRequest(o, r, codes.OK, r.changed)
+			c.tellRequest(o, r, wire.OK, r.changed)
 		}
 	}
 	if len(o.window.ops) > 0 {

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -76,7 +77,8 @@ func (o *branch) current() bool { return o != nil && o.in.log == o }
 
 // lead puts a new leader on a branch. After a clean election it may lack only the batches that its own power loss removed.
 func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
-	t := term{r.node, e.LeaderEpoch}
+	leader := typed.AsBecameLeader(e)
+	t := term{r.node, leader.LeaderEpoch}
 	in := p.incarnationOf(r, t)
 	o := in.log
 	unclean := slices.ContainsFunc(in.unclean, func(u int32) bool { return in.epoch < u && u <= t.epoch })
@@ -85,13 +87,13 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 	if !deposed && !unclean && common < o.end {
 		o.observeLeader(r, max(common, r.lostEnd), e.Index)
 	}
-	if unclean && e.End < o.start { // its uncommitted batches cannot be compared with deleted ones
-		common = min(common, e.End)
+	if unclean && leader.HighWatermark < o.start { // its uncommitted batches cannot be compared with deleted ones
+		common = min(common, leader.HighWatermark)
 	}
 	r.leads, r.elected, r.lostEnd = nil, in.elected[t], 0
 	in.faulted = in.faulted || faulted
 	overcleaned := in.faulted && len(p.cleaned) > 0 // its cleaner may have relied on records that the fault removed
-	forks := faulted || overcleaned || common < o.end || deposed && (t.epoch < o.epoch || e.End > o.end)
+	forks := faulted || overcleaned || common < o.end || deposed && (t.epoch < o.epoch || leader.HighWatermark > o.end)
 	if forks {
 		c.closeLog(o, e.Index)
 	}
@@ -104,7 +106,7 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 		c.reloadEntries(r, e.Index)
 	}
 	r.leads.trim(r.start)
-	c.commit(r, e.End, e)
+	c.commit(r, leader.HighWatermark, e)
 }
 
 // fork moves a leader to a new branch that keeps the batches below end. The newest leader's branch is the current one.

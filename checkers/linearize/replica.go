@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -115,7 +116,14 @@ func (c *CrossCheck) partition(cl id.Cluster, name id.Partition) *partition {
 	if cleaned == nil {
 		cleaned = map[batchID]bool{}
 	}
-	p := &partition{cluster: cl, id: name, leader: id.None, replicas: make([]*replica, len(c.Topology.Cluster)), cleaned: cleaned, clients: newClients()}
+	p := &partition{
+		cluster:  cl,
+		id:       name,
+		leader:   id.None,
+		replicas: make([]*replica, len(c.Topology.Cluster)),
+		cleaned:  cleaned,
+		clients:  newClients(),
+	}
 	p.create(0)
 	c.partitions, c.byName[name.Word()] = append(c.partitions, p), append(c.byName[name.Word()], p)
 	return p
@@ -130,19 +138,19 @@ func (p *partition) create(at uint64) {
 func (p *partition) newest() *incarnation { return p.incarnations[len(p.incarnations)-1] }
 
 // changed follows the partition's registration in the metadata log.
-func (p *partition) changed(e *event.Event) {
+func (p *partition) changed(change typed.PartitionChanged, at uint64) {
 	if p.newest().created < p.deleted {
-		p.create(e.Index)
+		p.create(at)
 	}
 	in := p.newest()
-	if t := (term{e.Peer, e.LeaderEpoch}); in.elected[t] == 0 {
-		in.elected[t] = e.Index
+	if t := (term{change.Leader, change.LeaderEpoch}); in.elected[t] == 0 {
+		in.elected[t] = at
 	}
-	if p.leader != e.Peer {
-		p.leader, p.since = e.Peer, e.LeaderEpoch
+	if p.leader != change.Leader {
+		p.leader, p.since = change.Leader, change.LeaderEpoch
 	}
-	if event.ChangeCause(e.Cause) == event.UncleanElection {
-		in.unclean = append(in.unclean, e.LeaderEpoch)
+	if change.Cause == event.UncleanElection {
+		in.unclean = append(in.unclean, change.LeaderEpoch)
 	}
 }
 
@@ -156,7 +164,12 @@ func (p *partition) incarnationOf(r *replica, t term) *incarnation {
 	return p.newest()
 }
 
-func (c *CrossCheck) observeReplica(p *partition, e *event.Event) {
+func (c *CrossCheck) observeReplica(cl id.Cluster, e *event.Event) {
+	switch e.Kind {
+	case event.ReplicaReported, event.EpochReported, event.ProducerReported, event.IntentSeen:
+		return // they change no log, and must not open a replica
+	}
+	p := c.partition(cl, e.Partition)
 	r := p.replicas[e.Node]
 	if r == nil {
 		r = &replica{node: e.Node, opened: e.Index}
@@ -164,12 +177,14 @@ func (c *CrossCheck) observeReplica(p *partition, e *event.Event) {
 	}
 	switch e.Kind {
 	case event.Recovered:
-		if r.powerLost && e.End < r.end {
+		recovered := typed.AsRecovered(e)
+		if r.powerLost && recovered.LogEnd < r.end {
 			r.lostEnd = max(r.lostEnd, r.end)
 		}
-		r.leads, r.powerLost, r.opened = nil, false, e.Index
-		r.truncate(e.End)
-		p.startMoved(r, e.Offset)
+		r.leads, r.powerLost = nil, false
+		r.opened = e.Index
+		r.truncate(recovered.LogEnd)
+		p.startMoved(r, recovered.LogStart)
 	case event.BecameLeader:
 		c.lead(p, r, e)
 	case event.BecameFollower, event.ReplicaFailed:
@@ -179,40 +194,43 @@ func (c *CrossCheck) observeReplica(p *partition, e *event.Event) {
 	case event.Appended:
 		c.appended(p, r, e)
 	case event.Truncated:
-		c.truncated(p, r, e)
+		c.truncated(p, r, typed.AsTruncated(e), e.Index)
 	case event.Compacted:
-		p.compacted(r, e)
+		p.compacted(r, typed.AsCompacted(e))
 	case event.Refilled:
-		r.refilled(e.Batch)
+		r.refilled(typed.AsRefilled(e).Batch)
 	case event.StartMoved:
-		p.startMoved(r, e.Offset)
+		p.startMoved(r, typed.AsStartMoved(e).LogStart)
 	case event.HighWatermark:
 		if r.leads != nil {
-			c.commit(r, e.Offset, e)
+			c.commit(r, typed.AsHighWatermark(e).HighWatermark, e)
 		}
 	case event.FetchAnswered:
-		p.fetchAnswered(r, e)
+		p.fetchAnswered(r, typed.AsFetchAnswered(e), e.Index)
 	}
 }
 
 func (c *CrossCheck) appended(p *partition, r *replica, e *event.Event) {
-	switch event.Origin(e.Cause) {
+	appended := typed.AsAppended(e)
+	b := appended.Batch
+	switch appended.Origin {
 	case event.FromClient:
-		p.validate(r, e.Batch)
+		p.validate(r, b)
 	case event.FromInternal:
-		c.appendStates(p, r, e)
+		c.appendStates(p, r, b, e.Index)
 	}
-	if e.Batch.Base < r.end {
-		r.truncate(e.Batch.Base)
+	if b.Base < r.end {
+		r.truncate(b.Base)
 	}
-	if r.add(e.Batch); r.end >= r.lostEnd {
+	r.add(b)
+	if r.end >= r.lostEnd {
 		r.lostEnd = 0
 	}
 }
 
 // truncated follows a truncation. Only a mirror may make a leader remove committed batches.
-func (c *CrossCheck) truncated(p *partition, r *replica, e *event.Event) {
-	cause, keep := event.TruncateCause(e.Cause), e.Offset
+func (c *CrossCheck) truncated(p *partition, r *replica, truncation typed.Truncated, at uint64) {
+	cause, keep := truncation.Cause, truncation.LogEnd
 	if cause == event.RestartedAt {
 		keep = 0
 	}
@@ -228,19 +246,21 @@ func (c *CrossCheck) truncated(p *partition, r *replica, e *event.Event) {
 				o.in.truncated[idOf(b)] = true
 			}
 		}
-		c.fork(r, min(keep, o.end), e.Index)
+		c.fork(r, min(keep, o.end), at)
 	}
-	if r.truncate(keep); cause == event.RestartedAt {
-		r.end = e.Offset
-		p.startMoved(r, e.Offset)
+	r.truncate(keep)
+	if cause == event.RestartedAt {
+		r.end = truncation.LogEnd
+		p.startMoved(r, truncation.LogEnd)
 	}
 }
 
-func (p *partition) compacted(r *replica, e *event.Event) {
-	if i := r.index(e.Offset); i < len(r.Chain) && r.Chain[i].Base == e.Offset {
+func (p *partition) compacted(r *replica, compacted typed.Compacted) {
+	if i := r.index(compacted.BaseOffset); i < len(r.Chain) && r.Chain[i].Base == compacted.BaseOffset {
 		p.cleaned[idOf(r.Chain[i])] = true
 		r.Chain = slices.Clone(r.Chain)
-		if r.Chain[i] = e.Batch; e.Batch == nil {
+		r.Chain[i] = compacted.Batch
+		if compacted.Batch == nil {
 			r.Chain = slices.Delete(r.Chain, i, i+1)
 		}
 	}

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // crossEntry is one entry of __mirror_state: the state and last mirrored epoch of a partition under a mirror.
@@ -132,28 +133,46 @@ func (c *CrossCheck) entry(cl id.Cluster, m id.Mirror, p id.Partition) *crossEnt
 
 // observeState follows the calls of partition leaders and the reports of coordinators.
 func (c *CrossCheck) observeState(cl id.Cluster, e *event.Event) {
-	if e.Kind == event.StateEntered || e.Kind == event.MirrorFetchStarted {
-		if r := c.partition(cl, e.Partition).replicas[e.Node]; r != nil {
-			r.mirroring = record.State(e.To) != record.Stopped
-		}
-	}
-	if e.Kind > event.PositionStored {
-		return
-	}
-	o, v := c.entry(cl, e.Mirror, e.Partition), version{record.State(e.To), e.Sequence, int32(e.Offset)}
+	entry := func() *crossEntry { return c.entry(cl, e.Mirror, e.Partition) }
 	switch e.Kind {
-	case event.StateStored, event.PositionStored:
-		if w := o.newest(func(w *writeAct) bool { return w.op == 0 && w.node == e.Node && w.batch.Base == e.End }); w != nil {
-			w.node, w.op = e.Peer, e.Op
-		}
+	case event.StateEntered:
+		c.partition(cl, e.Partition).setMirroring(e.Node, typed.AsStateEntered(e).State != record.Stopped)
+	case event.MirrorFetchStarted:
+		c.partition(cl, e.Partition).setMirroring(e.Node, true)
+	case event.StateWriteCalled, event.PositionWriteCalled:
+		entry() // entries are judged in the order in which they are first seen
+	case event.StateStored:
+		stored := typed.AsStateStored(e)
+		entry().attribute(e.Node, stored.StoredAt, stored.Writer, stored.Op)
+	case event.PositionStored:
+		stored := typed.AsPositionStored(e)
+		entry().attribute(e.Node, stored.StoredAt, stored.Writer, stored.Op)
 	case event.StateCommitted:
-		o.seen(v, e.Index)
+		commit := typed.AsStateCommitted(e)
+		entry().seen(version{commit.State, commit.StateEpoch, commit.Run}, e.Index)
 	case event.StateReadCalled:
-		o.reads[e.Node] = pendingRead{e.Op, e.LeaderEpoch, e.Index}
-	case event.StateReadReturned, event.StateWriteReturned, event.PositionWriteReturned:
-		if e.Cause == codes.OK { // a refused write may have been stored by an earlier attempt
-			c.stateReturned(o, v, e)
-		}
+		read := typed.AsStateReadCalled(e)
+		entry().reads[e.Node] = pendingRead{op: read.Op, leaderEpoch: read.LeaderEpoch, called: e.Index}
+	case event.StateReadReturned:
+		c.readReturned(entry(), e.Node, typed.AsStateReadReturned(e), e.Index)
+	case event.StateWriteReturned:
+		c.stateWriteReturned(entry(), typed.AsStateWriteReturned(e), e.Index)
+	case event.PositionWriteReturned:
+		c.positionWriteReturned(entry(), typed.AsPositionWriteReturned(e), e.Index)
+	}
+}
+
+// setMirroring says whether a mirror may truncate the replica of a broker.
+func (p *partition) setMirroring(broker id.Node, mirroring bool) {
+	if r := p.replicas[broker]; r != nil {
+		r.mirroring = mirroring
+	}
+}
+
+// attribute names the writer and the request of the record that a coordinator has appended at an offset.
+func (o *crossEntry) attribute(coordinator id.Node, offset int64, writer id.Node, op uint32) {
+	if w := o.newest(func(w *writeAct) bool { return w.op == 0 && w.node == coordinator && w.batch.Base == offset }); w != nil {
+		w.node, w.op = writer, op
 	}
 }
 
@@ -173,52 +192,86 @@ func (o *crossEntry) seen(v version, at uint64) {
 	}
 }
 
-// stateReturned takes a successful read or write. A read counts only if its broker leads the partition and knows of every
-// deletion of the mirror or topic. Any other may ask a coordinator that is as stale as itself, and its writes are fenced.
-func (c *CrossCheck) stateReturned(o *crossEntry, v version, e *event.Event) {
-	p, read := o.partition, o.reads[e.Node]
-	r, deleted := p.replicas[e.Node], max(p.deleted, c.removed[mirrorOf{p.cluster, o.mirror}])
-	informed := p.leader == e.Node && r != nil && r.elected > deleted
+// readReturned adds a successful read. It counts only if its broker leads the partition and knows of every deletion of the mirror
+// or topic. Any other may ask a coordinator that is as stale as itself, and its writes are fenced.
+func (c *CrossCheck) readReturned(o *crossEntry, broker id.Node, result typed.StateReadReturned, at uint64) {
+	if result.Code != wire.OK {
+		return
+	}
+	v := version{result.State, result.StateEpoch, result.Run}
+	p, read := o.partition, o.reads[broker]
+	r, deleted := p.replicas[broker], max(p.deleted, c.removed[mirrorOf{p.cluster, o.mirror}])
+	informed := p.leader == broker && r != nil && r.elected > deleted
 	switch {
-	case e.Kind != event.StateReadReturned:
-		o.acknowledged(e)
-	case !informed || read.op != e.Op || read.leaderEpoch < p.since || read.called < max(o.window.from, deleted):
+	case !informed || read.op != result.Op || read.leaderEpoch < p.since || read.called < max(o.window.from, deleted):
 	case o.orphans[v] && r.elected < o.forked:
 	case v.state == record.Unknown && o.confirmed < deleted: // the entry may still hold a deleted incarnation's state
 	default:
-		o.window.tell(e.Node, &readAct{e.Node, v}, read.called, e.Index)
-		o.seen(v, e.Index)
-		o.confirmed = e.Index
+		o.window.tell(broker, &readAct{broker, v}, read.called, at)
+		o.seen(v, at)
+		o.confirmed = at
 	}
-	pending := o.newest(func(w *writeAct) bool { return w.order == o.value.writes || w.batch.Base >= o.home.newest().log.end })
-	full := o.window.full() || e.Kind != event.StateReadReturned && len(o.writes) >= CutAfter
-	if full && (pending == nil || pending.order > 0 && pending.returned > 0) {
-		c.closeEntry(o, e.Index)
+	if o.window.full() && o.settled() {
+		c.closeEntry(o, at)
 	}
 }
 
-// acknowledged ends a write. A duplicated request may be stored twice, and an ignored illegal transition is not stored at all.
-func (o *crossEntry) acknowledged(e *event.Event) {
-	answered := func(w *writeAct) bool {
-		return w.op == e.Op && (e.Kind == event.PositionWriteReturned || w.record.StateEpoch == e.Sequence)
+// stateWriteReturned ends the write of a state. A refusal says nothing, because an earlier attempt may have been stored.
+func (c *CrossCheck) stateWriteReturned(o *crossEntry, result typed.StateWriteReturned, at uint64) {
+	if result.Code != wire.OK {
+		return
 	}
+	requested := func(w *writeAct) bool { return w.op == result.Op }
+	answered := func(w *writeAct) bool { return requested(w) && w.record.StateEpoch == result.StateEpoch }
+	if w := o.acknowledged(answered); w != nil {
+		w.returned = cmp.Or(w.returned, at)
+	} else if w := o.newest(requested); w != nil {
+		w.returned, w.defect = at, defect("it was acknowledged with state epoch "+ledger.Num(int64(result.StateEpoch)))
+	}
+	c.cutAfterWrite(o, at)
+}
+
+// positionWriteReturned does the same for the write of a last mirrored epoch.
+func (c *CrossCheck) positionWriteReturned(o *crossEntry, result typed.PositionWriteReturned, at uint64) {
+	if result.Code != wire.OK {
+		return
+	}
+	if w := o.acknowledged(func(w *writeAct) bool { return w.op == result.Op }); w != nil {
+		w.returned = cmp.Or(w.returned, at)
+	}
+	c.cutAfterWrite(o, at)
+}
+
+// acknowledged returns the write that a response ends, preferably a committed one, or nil. A duplicated request may be stored twice,
+// and an ignored illegal transition is not stored at all.
+func (o *crossEntry) acknowledged(answered func(*writeAct) bool) *writeAct {
 	committed := o.newest(func(w *writeAct) bool { return answered(w) && w.order > 0 })
-	if w := cmp.Or(committed, o.newest(answered)); w != nil {
-		w.returned = cmp.Or(w.returned, e.Index)
-	} else if w := o.newest(func(w *writeAct) bool { return w.op == e.Op }); w != nil {
-		w.returned, w.defect = e.Index, defect("it was acknowledged with state epoch "+ledger.Num(int64(e.Sequence)))
+	return cmp.Or(committed, o.newest(answered))
+}
+
+// cutAfterWrite closes the window if it has enough operations or writes.
+func (c *CrossCheck) cutAfterWrite(o *crossEntry, at uint64) {
+	if (o.window.full() || len(o.writes) >= CutAfter) && o.settled() {
+		c.closeEntry(o, at)
 	}
+}
+
+// settled reports whether a window may end here: the last committed write has returned, and no later one awaits its commit.
+func (o *crossEntry) settled() bool {
+	pending := o.newest(func(w *writeAct) bool { return w.order == o.value.writes || w.batch.Base >= o.home.newest().log.end })
+	return pending == nil || pending.order > 0 && pending.returned > 0
 }
 
 // appendStates begins the writes in a batch that the coordinator r has appended.
-func (c *CrossCheck) appendStates(home *partition, r *replica, e *event.Event) {
-	for i := range e.Batch.States {
-		s := &e.Batch.States[i]
+func (c *CrossCheck) appendStates(home *partition, r *replica, b *record.Batch, at uint64) {
+	for i := range b.States {
+		s := &b.States[i]
 		o := c.entry(home.cluster, s.Mirror, s.Partition)
-		if o.home = home; r.leads.current() {
-			o.writes = append(o.writes, &writeAct{record: s, batch: e.Batch, node: e.Node, called: e.Index})
+		o.home = home
+		if r.leads.current() {
+			o.writes = append(o.writes, &writeAct{record: s, batch: b, node: r.node, called: at})
 		} else {
-			o.orphans[versionOf(s)], o.forked = true, e.Index
+			o.orphans[versionOf(s)], o.forked = true, at
 		}
 	}
 }
