@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -16,25 +17,41 @@ import (
 
 // Stamp returns e, or a copy whose batch has an origin. Call it before the ledger folds e in.
 func Stamp(l *ledger.Ledger, e *event.Event) *event.Event {
-	if e.Kind != event.Appended || e.Batch.Origin.Event != 0 || l.Cluster(e.Node) == ledger.NoCluster {
+	if e.Kind != event.Appended {
 		return e
 	}
-	stamped, b := *e, *e.Batch
-	stamped.Batch, b.Origin = &b, record.Origin{Event: e.Index, Node: e.Node}
-	if cause := event.Origin(e.Cause); !cause.Creates() {
-		b.Origin = record.Origin{}
-		for c, cp := range l.Part(e.Partition).In {
-			if local := id.Cluster(c) == l.Cluster(e.Node); local == (cause == event.FromLeader) {
-				cp.History.Has(e.Batch, func(x committed.Batch) bool {
-					if x.LeaderEpoch == b.LeaderEpoch && x.Origin.Event > b.Origin.Event {
-						b.Origin = x.Origin
-					}
-					return false
-				})
-			}
-		}
+	appended := typed.AsAppended(e)
+	if appended.Batch.Origin.Event != 0 || l.Cluster(e.Node) == ledger.NoCluster {
+		return e
 	}
+	b := *appended.Batch
+	if appended.Origin.Creates() {
+		b.Origin = record.Origin{Event: e.Index, Node: e.Node}
+	} else {
+		b.Origin = originOfCopy(l, l.Cluster(e.Node), appended)
+	}
+	appended.Batch = &b
+	stamped := appended.Pack()
+	stamped.Index, stamped.At = e.Index, e.At
+	stamped.Node, stamped.Life = e.Node, e.Life
 	return &stamped
+}
+
+// originOfCopy returns the newest origin of a batch that a replica on cluster c has copied, or zero. A follower has it from its own
+// cluster, and a mirror from another one.
+func originOfCopy(l *ledger.Ledger, c id.Cluster, appended typed.Appended) (origin record.Origin) {
+	for from, cp := range l.Part(appended.Partition).In {
+		if local := id.Cluster(from) == c; local != (appended.Origin == event.FromLeader) {
+			continue
+		}
+		cp.History.Has(appended.Batch, func(x committed.Batch) bool {
+			if x.LeaderEpoch == appended.Batch.LeaderEpoch && x.Origin.Event > origin.Event {
+				origin = x.Origin
+			}
+			return false
+		})
+	}
+	return origin
 }
 
 // resource is a topic or a mirror on one cluster.
@@ -98,7 +115,8 @@ func (r *Reader) outdated(a At, e *event.Event) bool {
 // stored, and while the broker has a replica of the deleted topic.
 func (r *Reader) outdatedEntry(a At, entry Entry, e *event.Event) bool {
 	number := a.Ledger.Entry(a.ClusterPart, e.Mirror).Number
-	if e.Kind == event.StateStored && record.State(e.From) == record.Unknown && entry.Life != deleted { // an empty entry gets no tombstone
+	firstState := e.Kind == event.StateStored && typed.AsStateStored(e).Before == record.Unknown
+	if firstState && entry.Life != deleted { // an empty entry gets no tombstone
 		r.orphaned = slices.DeleteFunc(slices.Clone(r.orphaned), func(n int) bool { return n == number })
 	}
 	if e.Life != 0 || entry.Life == deleted {
@@ -110,5 +128,8 @@ func (r *Reader) outdatedEntry(a At, entry Entry, e *event.Event) bool {
 // OutdatedState reports whether e commits a state of a deleted topic or mirror. No checker should see it.
 func (r *Reader) OutdatedState(l *ledger.Ledger, e *event.Event) bool {
 	c := l.Cluster(e.Node)
-	return e.Kind == event.StateCommitted && e.Life != 0 && c != ledger.NoCluster && e.Life != r.entry(head(l, l.Part(e.Partition), c, e).At, e.Mirror).Life
+	if e.Kind != event.StateCommitted || e.Life == 0 || c == ledger.NoCluster {
+		return false
+	}
+	return e.Life != r.entry(head(l, l.Part(e.Partition), c, e).At, e.Mirror).Life
 }

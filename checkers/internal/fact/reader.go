@@ -3,11 +3,12 @@ package fact
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // Reader derives facts from the events of one run.
@@ -54,8 +55,12 @@ func (r *Reader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) {
 		r.foldLives(l, c, e)
 	case event.IntentChanged, event.CoordinatorLoaded:
 		r.readCluster(l, c, e, deliver)
-	case event.ConsumerRead, event.FetchAnswered, event.OffsetStored:
-		r.readClients(l, e, deliver)
+	case event.ConsumerRead:
+		readResumed(l, typed.AsConsumerRead(e).Cluster, e.Node, e, deliver)
+	case event.FetchAnswered:
+		readFetch(l, c, e, deliver)
+	case event.OffsetStored:
+		r.readOffsetStored(l, c, e, deliver)
 	case event.Appended, event.Truncated, event.HighWatermark, event.PartitionChanged, event.BecameLeader, event.Recovered,
 		event.StartMoved, event.ReplicaReported:
 		if pt := l.Part(e.Partition); pt.In[c].Era > 0 || e.Kind == event.ReplicaReported { // the others concern only mirrors
@@ -71,14 +76,41 @@ func head(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) Head 
 	return Head{At{pt.In[c], l, pt, c}, e.Node, pt.In[c].Current(e.Node, pt.Replicas[e.Node]), e.Index}
 }
 
+// stateFact returns what e says about the state of an entry.
 func stateFact(h Head, entry Entry, e *event.Event) *StateFact {
-	return &StateFact{h, entry, State{record.State(e.To), e.Sequence, int32(e.Offset), e.LeaderEpoch}, record.State(e.From), e.Op}
+	f := &StateFact{Head: h, Entry: entry}
+	f.Request, _ = typed.Op(e)
+	switch e.Kind {
+	case event.StateWriteCalled:
+		write := typed.AsStateWriteCalled(e)
+		f.Value = State{State: write.State, Run: write.Run, LeaderEpoch: write.LeaderEpoch}
+	case event.StateStored:
+		stored := typed.AsStateStored(e)
+		f.Value = State{State: stored.State, StateEpoch: stored.StateEpoch, Run: stored.Run, LeaderEpoch: stored.LeaderEpoch}
+		f.From = stored.Before
+	case event.StateCommitted:
+		commit := typed.AsStateCommitted(e)
+		f.Value = State{State: commit.State, StateEpoch: commit.StateEpoch, Run: commit.Run, LeaderEpoch: commit.LeaderEpoch}
+	case event.StateWriteReturned:
+		write := typed.AsStateWriteReturned(e)
+		f.Value = State{State: write.State, StateEpoch: write.StateEpoch}
+	case event.StateEntered:
+		entered := typed.AsStateEntered(e)
+		f.Value = State{State: entered.State, Run: entered.Run, LeaderEpoch: entered.LeaderEpoch}
+		f.From = entered.Before
+	case event.StateReadCalled:
+		f.Value = State{LeaderEpoch: typed.AsStateReadCalled(e).LeaderEpoch}
+	case event.StateReadReturned:
+		read := typed.AsStateReadReturned(e)
+		f.Value = State{State: read.State, StateEpoch: read.StateEpoch, Run: read.Run}
+	}
+	return f
 }
 
 // readCluster handles the events that concern several partitions.
 func (r *Reader) readCluster(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(Fact)) {
 	loaded := e.Kind == event.CoordinatorLoaded && !l.Part(e.Partition).In[c].Deposed(e.Node)
-	started := e.Kind == event.IntentChanged && record.Desired(e.To) == record.WantMirroring
+	started := e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired == record.WantMirroring
 	for _, pt := range l.Parts {
 		if started && pt.ID.Topic == e.Partition.Topic {
 			deliver(&Started{head(l, pt, c, e)})
@@ -109,30 +141,49 @@ func lastLME(log *ledger.Shadow, entry Entry, p id.Partition) (lme ledger.Mirror
 }
 
 func (r *Reader) readReplica(h Head, e *event.Event, deliver func(Fact)) {
-	switch {
-	case r.outdated(h.At, e):
-	case e.Kind == event.Appended:
-		r.appended = Appended{h, e.Batch, event.Origin(e.Cause) == event.FromMirror, event.Origin(e.Cause) == event.FromLeader}
+	if r.outdated(h.At, e) {
+		return
+	}
+	switch e.Kind {
+	case event.Appended:
+		appended := typed.AsAppended(e)
+		r.appended = Appended{
+			Head:       h,
+			Batch:      appended.Batch,
+			FromSource: appended.Origin == event.FromMirror,
+			Follower:   appended.Origin == event.FromLeader,
+		}
 		deliver(&r.appended)
-	case e.Kind == event.Truncated:
-		deliver(&Truncated{h, e.End, e.Offset, event.TruncateCause(e.Cause), h.Ledger.Cut})
-	case e.Kind == event.HighWatermark:
-		if r.committed = (Committed{h, h.Ledger.Was.HW}); h.Leads && e.Offset > h.Ledger.Was.HW {
+	case event.Truncated:
+		truncation := typed.AsTruncated(e)
+		deliver(&Truncated{Head: h, From: truncation.LogEndBefore, To: truncation.LogEnd, Cause: truncation.Cause, Removed: h.Ledger.Cut})
+	case event.HighWatermark:
+		if before := h.Ledger.Was.HW; h.Leads && typed.AsHighWatermark(e).HighWatermark > before {
+			r.committed = Committed{Head: h, From: before}
 			deliver(&r.committed)
 		}
-	case e.Kind != event.ReplicaReported:
-		deliver(&ReplicasChanged{h, e.Kind == event.PartitionChanged})
-	case event.ReportCause(e.Cause) == event.ReportOffsetSync:
-		deliver(&OffsetBounded{h, e.Offset, h.Part.Replicas[e.Node].HighWatermark, e.LeaderEpoch})
+	case event.ReplicaReported:
+		if report := typed.AsReplicaReported(e); report.Cause == event.ReportOffsetSync {
+			deliver(&OffsetBounded{
+				Head:          h,
+				Start:         report.LogStart,
+				HighWatermark: h.Part.Replicas[e.Node].HighWatermark,
+				LeaderEpoch:   report.LeaderEpoch,
+			})
+		}
+	default:
+		deliver(&ReplicasChanged{Head: h, Registration: e.Kind == event.PartitionChanged})
 	}
 }
 
 func (r *Reader) readMirror(h Head, e *event.Event, deliver func(Fact)) {
-	l, entry, ok := h.Ledger, r.entry(h.At, e.Mirror), e.Cause == codes.OK
+	l, entry := h.Ledger, r.entry(h.At, e.Mirror)
 	switch k := e.Kind; {
 	case r.outdatedEntry(h.At, entry, e) || l.ToldLate(h.Cluster, e):
 	case k == event.MirrorFetched:
-		if r.accepted = (Accepted{h, e.Peer, e.Offset}); l.ProvesAligned(h.Part, h.Cluster, e) {
+		if l.ProvesAligned(h.Part, h.Cluster, e) {
+			fetch := typed.AsMirrorFetched(e)
+			r.accepted = Accepted{Head: h, Broker: fetch.Source, Offset: fetch.FetchOffset}
 			deliver(&r.accepted)
 		}
 	case k == event.StateWriteCalled && h.Part.Replicas[e.Node] != nil:
@@ -147,56 +198,83 @@ func (r *Reader) readMirror(h Head, e *event.Event, deliver func(Fact)) {
 		deliver((*StateEntered)(stateFact(h, entry, e)))
 	case k == event.StateReadCalled:
 		deliver((*ReadCalled)(stateFact(h, entry, e)))
-	case k == event.StateReadReturned && ok:
+	case k == event.StateReadReturned && typed.AsStateReadReturned(e).Code == wire.OK:
 		deliver((*ReadReturned)(stateFact(h, entry, e)))
-	case k == event.StateWriteReturned && ok:
+	case k == event.StateWriteReturned && typed.AsStateWriteReturned(e).Code == wire.OK:
 		deliver((*WriteReturned)(stateFact(h, entry, e)))
 	case k == event.PositionCommitted:
-		deliver(&LMECommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, e.LeaderEpoch})
-	case (k == event.PositionRecalled || k == event.LookupReturned) && h.Leader == e.Node:
-		f := &LookedUp{Head: h, Broker: e.Peer, Local: k == event.PositionRecalled, Failed: e.To != codes.OK}
-		f.Found = e.Cause == 1 && (!f.Local || e.BatchEpoch >= 0 || e.Offset > 0) // a stop that had mirrored nothing gives nothing to go by
-		for i := 0; !f.Local && !f.Failed && i < len(h.On(l.Cluster(e.Peer)).Mirrors); i++ {
-			source := h.On(l.Cluster(e.Peer))
-			if m := source.Mirrors[i]; !f.Stored.Known && l.SourceCluster(source.Cluster, m.Mirror) == h.Cluster && !slices.Contains(r.orphaned, m.Number) {
-				f.Stored = m.Position
-			}
-		}
-		deliver(f)
+		deliver(&LMECommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, typed.AsPositionCommitted(e).LeaderEpoch})
+	case k == event.PositionRecalled && h.Leader == e.Node:
+		lme := typed.AsPositionRecalled(e)
+		mirroredAny := lme.Epoch >= 0 || lme.Offset > 0 // a stop that had mirrored nothing gives nothing to go by
+		deliver(&LookedUp{Head: h, Broker: id.None, Local: true, Found: lme.Found && mirroredAny})
+	case k == event.LookupReturned && h.Leader == e.Node:
+		deliver(r.lookedUp(h, typed.AsLookupReturned(e)))
 	case k == event.StopStepDone && h.Leads:
 		deliver(&StepDone{h})
 	}
 }
 
-// readClients handles fetches and offset commits.
-func (r *Reader) readClients(l *ledger.Ledger, e *event.Event, deliver func(Fact)) {
-	c, group := l.Cluster(e.Node), e.Peer
-	switch {
-	case e.Kind == event.ConsumerRead:
-		c, group = id.Cluster(e.From), e.Node
-	case e.Kind == event.FetchAnswered && event.Fetcher(e.From) != event.Consumer:
-		if rejected := e.Cause == 1 || e.To == codes.OffsetOutOfRange; rejected && event.Fetcher(e.From) == event.MirrorFetcher {
-			deliver(&Rejected{head(l, l.Part(e.Partition), l.Cluster(e.Peer), e)})
+// lookedUp returns the fact of an LME lookup at the source. After a success, it has the LME that the source has really stored.
+func (r *Reader) lookedUp(h Head, lookup typed.LookupReturned) *LookedUp {
+	f := &LookedUp{Head: h, Broker: lookup.Source, Failed: lookup.Code != wire.OK, Found: lookup.Found}
+	if f.Failed {
+		return f
+	}
+	source := h.On(h.Ledger.Cluster(lookup.Source))
+	for _, m := range source.Mirrors {
+		mirrorsUs := h.Ledger.SourceCluster(source.Cluster, m.Mirror) == h.Cluster
+		if !f.Stored.Known && mirrorsUs && !slices.Contains(r.orphaned, m.Number) {
+			f.Stored = m.Position
 		}
-		return
 	}
-	if l.Was.Resumed.Judged {
-		deliver(&Resumed{head(l, l.Part(e.Partition), c, e), group})
-	}
-	if e.Kind != event.OffsetStored {
-		return
-	}
-	if h := head(l, l.Part(e.Partition), c, e); !r.outdated(h.At, e) && e.To != 1 { // a tombstone follows the topic's deletion
-		deliver(&OffsetStored{h, group, e.Offset, e.BatchEpoch, record.CommitOrigin(e.Cause), l.SourceCluster(c, e.Mirror), storedOutsideISR(l, c, e)})
+	return f
+}
+
+// readFetch handles the response of a broker of cluster c to a fetch.
+func readFetch(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(Fact)) {
+	switch fetch := typed.AsFetchAnswered(e); fetch.Fetcher {
+	case event.Consumer:
+		readResumed(l, c, fetch.To, e, deliver)
+	case event.MirrorFetcher:
+		if fetch.Diverging || fetch.Code == wire.OffsetOutOfRange {
+			deliver(&Rejected{head(l, l.Part(fetch.Partition), l.Cluster(fetch.To), e)})
+		}
 	}
 }
 
-func storedOutsideISR(l *ledger.Ledger, c id.Cluster, e *event.Event) bool {
+// readResumed delivers Resumed if the ledger has found that, with e, the group continued from a committed offset on cluster c.
+func readResumed(l *ledger.Ledger, c id.Cluster, group id.Node, e *event.Event, deliver func(Fact)) {
+	if l.Was.Resumed.Judged {
+		deliver(&Resumed{Head: head(l, l.Part(e.Partition), c, e), Group: group})
+	}
+}
+
+// readOffsetStored handles an offset that a group coordinator of cluster c has appended.
+func (r *Reader) readOffsetStored(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(Fact)) {
+	stored := typed.AsOffsetStored(e)
+	readResumed(l, c, stored.Group, e, deliver)
+	h := head(l, l.Part(stored.Partition), c, e)
+	if r.outdated(h.At, e) || stored.Tombstone { // a tombstone follows the topic's deletion
+		return
+	}
+	deliver(&OffsetStored{
+		Head:       h,
+		Group:      stored.Group,
+		Offset:     stored.Offset,
+		Epoch:      stored.Epoch,
+		By:         stored.Origin,
+		CopiedFrom: l.SourceCluster(c, stored.Mirror),
+		Deposed:    storedOutsideISR(l, c, e.Node, stored),
+	})
+}
+
+func storedOutsideISR(l *ledger.Ledger, c id.Cluster, coordinator id.Node, stored typed.OffsetStored) bool {
 	return slices.ContainsFunc(l.Parts, func(pt *ledger.Part) bool {
-		s := pt.Replicas[e.Node]
-		return s != nil && s.Role == ledger.Leading && len(s.Log) > 0 && !pt.In[c].ISR.Has(e.Node) &&
+		s := pt.Replicas[coordinator]
+		return s != nil && s.Role == ledger.Leading && len(s.Log) > 0 && !pt.In[c].ISR.Has(coordinator) &&
 			slices.ContainsFunc(s.Log[len(s.Log)-1].Batch.Groups, func(x record.GroupRecord) bool {
-				return x.Group.Client == e.Peer && x.Partition == e.Partition && x.Offset == e.Offset
+				return x.Group.Client == stored.Group && x.Partition == stored.Partition && x.Offset == stored.Offset
 			})
 	})
 }
