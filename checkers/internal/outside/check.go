@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -14,7 +15,8 @@ import (
 var Kinds = []event.Kind{
 	event.Started, event.Crashed, event.LinkSet, event.NodeSet, event.Caught, event.Corrupted,
 	event.ProducerIdReceived, event.ProduceCalled, event.BatchSent, event.ProduceReturned, event.TransactionCalled, event.TransactionReturned,
-	event.BatchPolled, event.ConsumerRead, event.ConsumerMoved, event.ConsumerAssigned, event.GroupJoined, event.GroupReturned, event.OffsetFetched,
+	event.BatchPolled, event.ConsumerRead, event.ConsumerMoved, event.ConsumerAssigned,
+	event.GroupJoined, event.GroupReturned, event.OffsetFetched,
 	event.AdminCalled, event.AdminReturned, event.MirrorDescribed, event.LogCleaned, event.MirrorIncludes,
 	event.MirrorValue, event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue,
 	event.RecordingStarted, event.ClusterRead, event.LogRead,
@@ -75,9 +77,14 @@ type Result struct {
 	Anomalies []Anomaly
 }
 
+// recorded reports whether events begin with RecordingStarted. No other history can be judged.
+func recorded(events []event.Event) bool {
+	return len(events) > 0 && events[0].Kind == event.RecordingStarted
+}
+
 // Check judges events, the first of which is RecordingStarted.
 func Check(setup Setup, events []event.Event) Result {
-	if len(events) == 0 {
+	if !recorded(events) {
 		return Result{}
 	}
 	h := index(setup, events, true)
@@ -92,12 +99,12 @@ func Check(setup Setup, events []event.Event) Result {
 
 // Converged reports whether the last round of the read-back passes the checks that waiting can fix.
 func Converged(setup Setup, events []event.Event) bool {
-	if len(events) == 0 {
+	if !recorded(events) {
 		return true
 	}
 	h := index(setup, events, false)
 	if slices.ContainsFunc(events, func(e event.Event) bool {
-		return e.Kind == event.Caught && e.At+id.Duration(e.Offset)+h.transit > events[min(h.lastRound, h.end())].At
+		return e.Kind == event.Caught && e.At+typed.AsCaught(&e).Delay+h.transit > events[min(h.lastRound, h.end())].At
 	}) {
 		return false // a delayed request may still change something
 	}
@@ -134,7 +141,7 @@ func (h *history) placeName(p place) string {
 func (h *history) clientName(at int) string { return h.Names.Node(h.events[at].Node) }
 
 func (h *history) readName(r *read) string {
-	return fmt.Sprintf("%s's read of %s from %s", h.clientName(r.at), h.placeName(r.place), h.Names.Node(h.events[r.at].Peer))
+	return fmt.Sprintf("%s's read of %s from %s", h.clientName(r.at), h.placeName(r.place), h.Names.Node(r.broker))
 }
 
 func recordName(r record.Record) string {

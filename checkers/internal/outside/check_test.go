@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -87,27 +88,44 @@ func (r *run) log(where string, which int) *event.Event {
 // polled returns the BatchPolled events of a read, with copies of their batches.
 func (r *run) polled(read *event.Event) (found []*event.Event) {
 	for i := slices.Index(r.events, *read) - 1; r.events[i].Kind == event.BatchPolled; i-- {
-		b := *r.events[i].Batch
-		r.events[i].Batch = &b
+		setBatch(&r.events[i], new(*batchOf(&r.events[i])))
 		found = slices.Insert(found, 0, &r.events[i])
 	}
 	return found
 }
 
 func (r *run) batch(where string, which, n int) *record.Batch {
-	return r.polled(r.log(where, which))[n].Batch
+	return batchOf(r.polled(r.log(where, which))[n])
 }
 
 // accept turns the admin's refusal with that code into a success.
 func (r *run) accept(code wire.Code) {
 	for _, e := range r.find(event.AdminReturned, "") {
-		if wire.Code(e.To) == code {
-			e.To = uint8(wire.OK)
+		if typed.AsAdminReturned(e).Code == code {
+			edit(e, func(x *typed.AdminReturned) { x.Code = wire.OK })
 		}
 	}
 }
 
 func drop(e *event.Event) { e.Kind = 0 }
+
+// edit changes the fields of e, which must be a T. The event keeps its place in the history.
+func edit[T typed.Event](e *event.Event, change func(*T)) {
+	fields := typed.Unpack(e).(T)
+	change(&fields)
+	changed := fields.Pack()
+	changed.Index = e.Index
+	changed.At = e.At
+	changed.Node = e.Node
+	changed.Life = e.Life
+	*e = changed
+}
+
+func batchOf(polled *event.Event) *record.Batch { return typed.AsBatchPolled(polled).Batch }
+
+func setBatch(polled *event.Event, b *record.Batch) {
+	edit(polled, func(x *typed.BatchPolled) { x.Batch = b })
+}
 
 // t-0 holds three plain records, two committed ones with their marker, and an aborted one with its marker.
 const source, destination = "a-admin t-0", "b-admin t-0"
@@ -116,70 +134,129 @@ func loseWrite(r *run) { drop(r.polled(r.log(source, leader))[1]) }
 
 // falsifications are named after the anomaly that they must cause, and a variant after a slash.
 var falsifications = map[string]func(r *run){
-	"lost-write":                          loseWrite,
-	"log-gap":                             loseWrite,
-	"unseen":                              func(r *run) { r.last(event.ProduceReturned, "p t-0").Offset = 50 },
-	"inconsistent-offsets":                func(r *run) { r.last(event.ProduceReturned, "p t-0").Offset++ },
-	"nonmonotonic-send":                   func(r *run) { r.last(event.ProduceReturned, "p t-0").Offset = 0 },
-	"duplicate":                           func(r *run) { r.batch(source, leader, 1).Records = r.find(event.BatchSent, "p")[0].Batch.Records },
-	"phantom-record":                      func(r *run) { r.batch(source, leader, 1).Records = []record.Record{{Key: 99}} },
-	"foreign-write":                       func(r *run) { r.batch("b-admin u", leader, 0).Records = r.last(event.BatchSent, "p u").Batch.Records },
-	"poll-skip/record":                    func(r *run) { drop(r.find(event.BatchPolled, "g")[1]) },
-	"poll-skip/position":                  func(r *run) { r.last(event.ConsumerRead, "g").Offset++ },
-	"poll-skip/reset":                     func(r *run) { r.last(event.ConsumerMoved, "g").Offset, r.last(event.ConsumerRead, "g").Offset = 2, 2 },
-	"nonmonotonic-poll/record":            func(r *run) { r.last(event.BatchPolled, "g").Batch = r.find(event.BatchPolled, "g")[0].Batch },
-	"nonmonotonic-poll/resume":            func(r *run) { r.last(event.OffsetFetched, "g").Offset = 2 },
-	"commit-ahead":                        func(r *run) { r.find(event.OffsetValue, "g")[0].Offset++ },
-	"overdeleted":                         func(r *run) { r.log("a-admin t-1", leader).Offset++ },
-	"replica-differs":                     func(r *run) { r.batch(destination, follower, 1).Records = nil },
-	"nonmonotonic-end/high watermark":     func(r *run) { r.log(destination, follower).End-- },
-	"nonmonotonic-end/last stable offset": func(r *run) { r.log(destination, followerCommitted).End = 3 },
+	"lost-write": loseWrite,
+	"log-gap":    loseWrite,
+	"unseen": func(r *run) {
+		edit(r.last(event.ProduceReturned, "p t-0"), func(x *typed.ProduceReturned) { x.BaseOffset = 50 })
+	},
+	"inconsistent-offsets": func(r *run) {
+		edit(r.last(event.ProduceReturned, "p t-0"), func(x *typed.ProduceReturned) { x.BaseOffset++ })
+	},
+	"nonmonotonic-send": func(r *run) {
+		edit(r.last(event.ProduceReturned, "p t-0"), func(x *typed.ProduceReturned) { x.BaseOffset = 0 })
+	},
+	"duplicate": func(r *run) {
+		r.batch(source, leader, 1).Records = typed.AsBatchSent(r.find(event.BatchSent, "p")[0]).Batch.Records
+	},
+	"phantom-record": func(r *run) { r.batch(source, leader, 1).Records = []record.Record{{Key: 99}} },
+	"foreign-write": func(r *run) {
+		r.batch("b-admin u", leader, 0).Records = typed.AsBatchSent(r.last(event.BatchSent, "p u")).Batch.Records
+	},
+	"poll-skip/record": func(r *run) { drop(r.find(event.BatchPolled, "g")[1]) },
+	"poll-skip/position": func(r *run) {
+		edit(r.last(event.ConsumerRead, "g"), func(x *typed.ConsumerRead) { x.From++ })
+	},
+	"poll-skip/reset": func(r *run) {
+		edit(r.last(event.ConsumerMoved, "g"), func(x *typed.ConsumerMoved) { x.Position = 2 })
+		edit(r.last(event.ConsumerRead, "g"), func(x *typed.ConsumerRead) { x.From = 2 })
+	},
+	"nonmonotonic-poll/record": func(r *run) {
+		setBatch(r.last(event.BatchPolled, "g"), batchOf(r.find(event.BatchPolled, "g")[0]))
+	},
+	"nonmonotonic-poll/resume": func(r *run) {
+		edit(r.last(event.OffsetFetched, "g"), func(x *typed.OffsetFetched) { x.Offset = 2 })
+	},
+	"commit-ahead": func(r *run) {
+		edit(r.find(event.OffsetValue, "g")[0], func(x *typed.OffsetValue) { x.Offset++ })
+	},
+	"overdeleted": func(r *run) {
+		edit(r.log("a-admin t-1", leader), func(x *typed.LogRead) { x.Earliest++ })
+	},
+	"replica-differs": func(r *run) { r.batch(destination, follower, 1).Records = nil },
+	"nonmonotonic-end/high watermark": func(r *run) {
+		edit(r.log(destination, follower), func(x *typed.LogRead) { x.Latest-- })
+	},
+	"nonmonotonic-end/last stable offset": func(r *run) {
+		edit(r.log(destination, followerCommitted), func(x *typed.LogRead) { x.Latest = 3 })
+	},
 
-	"aborted-read/by the call":   func(r *run) { r.find(event.TransactionCalled, "tx")[0].To = 0 },
+	"aborted-read/by the call": func(r *run) {
+		edit(r.find(event.TransactionCalled, "tx")[0], func(x *typed.TransactionCalled) { x.Commit = false })
+	},
 	"aborted-read/by the marker": func(r *run) { r.batch(destination, follower, 5).Control = record.Abort },
 	"hidden-commit":              func(r *run) { drop(r.polled(r.log(destination, followerCommitted))[3]) },
 	"lost-commit":                func(r *run) { r.batch(source, leader, 5).Control = record.Abort },
 	"hanging-transaction":        func(r *run) { drop(r.polled(r.log(source, leader))[7]) },
 	"fractured-read":             func(r *run) { drop(r.find(event.TransactionReturned, "tx")[0]) },
-	"partial-commit":             func(r *run) { r.find(event.ProduceReturned, "tx")[0].To = uint8(wire.RequestTimedOut) },
-	"zombie-commit":              func(r *run) { r.last(event.TransactionReturned, "tx").To = uint8(wire.OK) },
-	"stuck-last-stable-offset":   func(r *run) { r.log(source, leaderCommitted).End = 3 },
+	"partial-commit": func(r *run) {
+		edit(r.find(event.ProduceReturned, "tx")[0], func(x *typed.ProduceReturned) { x.Code = wire.RequestTimedOut })
+	},
+	"zombie-commit": func(r *run) {
+		edit(r.last(event.TransactionReturned, "tx"), func(x *typed.TransactionReturned) { x.Code = wire.OK })
+	},
+	"stuck-last-stable-offset": func(r *run) {
+		edit(r.log(source, leaderCommitted), func(x *typed.LogRead) { x.Latest = 3 })
+	},
 	"stuck-last-stable-offset/open on a copy": func(r *run) {
 		drop(r.polled(r.log(destination, leader))[7])
-		r.log(destination, leaderCommitted).End = 6
+		edit(r.log(destination, leaderCommitted), func(x *typed.LogRead) { x.Latest = 6 })
 	},
 	"duplicate-producer-id": func(r *run) {
-		r.last(event.ProducerIdReceived, "tx").ProducerID = r.last(event.ProducerIdReceived, "p").ProducerID
+		taken := typed.AsProducerIdReceived(r.last(event.ProducerIdReceived, "p")).ProducerID
+		edit(r.last(event.ProducerIdReceived, "tx"), func(x *typed.ProducerIdReceived) { x.ProducerID = taken })
 	},
 
-	"wrongly-accepted":                  func(r *run) { r.accept(wire.MirrorTopicNotStopped) },
-	"reset-of-active-group":             func(r *run) { r.accept(wire.UnknownMemberId) },
-	"groundless-refusal":                func(r *run) { r.last(event.ProduceReturned, "p").To = uint8(wire.ReadOnlyTopic) },
-	"undeleted-records":                 func(r *run) { r.last(event.LogCleaned, "a-admin").Offset++ },
-	"unexplained-offset":                func(r *run) { r.last(event.OffsetValue, "a-admin t-1").Offset = -1 },
+	"wrongly-accepted":      func(r *run) { r.accept(wire.MirrorTopicNotStopped) },
+	"reset-of-active-group": func(r *run) { r.accept(wire.UnknownMemberId) },
+	"groundless-refusal": func(r *run) {
+		edit(r.last(event.ProduceReturned, "p"), func(x *typed.ProduceReturned) { x.Code = wire.ReadOnlyTopic })
+	},
+	"undeleted-records": func(r *run) {
+		edit(r.last(event.LogCleaned, "a-admin"), func(x *typed.LogCleaned) { x.Before++ })
+	},
+	"unexplained-offset": func(r *run) {
+		edit(r.last(event.OffsetValue, "a-admin t-1"), func(x *typed.OffsetValue) { x.Offset = -1 })
+	},
 	"unexplained-offset/excluded group": func(r *run) { drop(r.last(event.MirrorIncludes, "b-admin")) },
-	"unexplained-partitions":            func(r *run) { r.last(event.TopicValue, "b-admin u").Offset++ },
-	"unexplained-acl":                   func(r *run) { drop(r.last(event.ACLValue, "a-admin")) },
+	"unexplained-partitions": func(r *run) {
+		edit(r.last(event.TopicValue, "b-admin u"), func(x *typed.TopicValue) { x.Partitions++ })
+	},
+	"unexplained-acl": func(r *run) { drop(r.last(event.ACLValue, "a-admin")) },
 	"unexplained-config/excluded": func(r *run) {
-		e := r.last(event.ConfigValue, destination)
-		e.To, e.Offset = uint8(record.MinInsyncReplicas), 1
+		edit(r.last(event.ConfigValue, destination), func(x *typed.ConfigValue) { x.Config, x.Value = record.MinInsyncReplicas, 1 })
 	},
 	"unexplained-config/promoted": func(r *run) {
-		e := r.last(event.ConfigValue, destination)
-		e.Partition, e.Offset = r.log("b-admin u", leader).Partition, 7
+		promoted := r.log("b-admin u", leader).Partition.Topic
+		edit(r.last(event.ConfigValue, destination), func(x *typed.ConfigValue) { x.Topic, x.Value = promoted, 7 })
 	},
-	"unexplained-desired-state":                  func(r *run) { r.find(event.MirrorDescribed, "b-admin u")[0].From = uint8(record.WantMirroring) },
-	"unexplained-desired-state/unrequested stop": func(r *run) { r.last(event.MirrorDescribed, destination).From = uint8(record.WantStopped) },
-	"wrong-state":     func(r *run) { r.find(event.MirrorDescribed, destination)[0].To = uint8(record.Paused) },
-	"wrong-lag":       func(r *run) { r.find(event.MirrorDescribed, destination)[0].Offset = 1 },
-	"forgotten-state": func(r *run) { r.last(event.MirrorDescribed, "b-admin u").BatchEpoch = -1 },
+	"unexplained-desired-state": func(r *run) {
+		edit(r.find(event.MirrorDescribed, "b-admin u")[0], func(x *typed.MirrorDescribed) { x.Desired = record.WantMirroring })
+	},
+	"unexplained-desired-state/unrequested stop": func(r *run) {
+		edit(r.last(event.MirrorDescribed, destination), func(x *typed.MirrorDescribed) { x.Desired = record.WantStopped })
+	},
+	"wrong-state": func(r *run) {
+		edit(r.find(event.MirrorDescribed, destination)[0], func(x *typed.MirrorDescribed) { x.State = record.Paused })
+	},
+	"wrong-lag": func(r *run) {
+		edit(r.find(event.MirrorDescribed, destination)[0], func(x *typed.MirrorDescribed) { x.Lag = 1 })
+	},
+	"forgotten-state": func(r *run) {
+		edit(r.last(event.MirrorDescribed, "b-admin u"), func(x *typed.MirrorDescribed) { x.Epoch = -1 })
+	},
 
-	"unsynced-records":    func(r *run) { r.batch(destination, leader, 1).Records = nil },
-	"unsynced-range":      func(r *run) { r.log("b-admin t-1", leader).Offset = 0 },
-	"unsynced-offset":     func(r *run) { r.find(event.OffsetValue, "b-admin t-1")[0].Offset-- },
-	"unsynced-partitions": func(r *run) { r.last(event.TopicValue, destination).Offset-- },
-	"unsynced-config":     func(r *run) { drop(r.last(event.ConfigValue, destination)) },
-	"unsynced-acl":        func(r *run) { drop(r.last(event.ACLValue, "b-admin")) },
+	"unsynced-records": func(r *run) { r.batch(destination, leader, 1).Records = nil },
+	"unsynced-range": func(r *run) {
+		edit(r.log("b-admin t-1", leader), func(x *typed.LogRead) { x.Earliest = 0 })
+	},
+	"unsynced-offset": func(r *run) {
+		edit(r.find(event.OffsetValue, "b-admin t-1")[0], func(x *typed.OffsetValue) { x.Offset-- })
+	},
+	"unsynced-partitions": func(r *run) {
+		edit(r.last(event.TopicValue, destination), func(x *typed.TopicValue) { x.Partitions-- })
+	},
+	"unsynced-config": func(r *run) { drop(r.last(event.ConfigValue, destination)) },
+	"unsynced-acl":    func(r *run) { drop(r.last(event.ACLValue, "b-admin")) },
 }
 
 // anomaly returns the first anomaly of that name.
@@ -210,10 +287,22 @@ func TestAnomalies(t *testing.T) {
 	}
 }
 
+func TestHistoryWithoutRecordingIsNotJudged(t *testing.T) {
+	r := play(t, "")
+	loseWrite(r)
+	unrecorded := r.events[1:]
+	if found := outside.Check(r.Setup, unrecorded).Anomalies; len(found) > 0 {
+		t.Errorf("anomalies %v, want none", found)
+	}
+	if !outside.Converged(r.Setup, unrecorded) {
+		t.Error("the read-back would be repeated")
+	}
+}
+
 func TestCompactionKeepsTheLastCommittedValue(t *testing.T) {
 	r := play(t, "compact A/t-0")
 	for _, e := range r.polled(r.log(source, leader)) {
-		if e.Batch.Base == 4 { // only an aborted record of its key follows
+		if batchOf(e).Base == 4 { // only an aborted record of its key follows
 			drop(e)
 		}
 	}
@@ -224,7 +313,7 @@ func TestReadBackVisitsEveryReplica(t *testing.T) {
 	var brokers id.Set
 	reads := play(t, "").find(event.LogRead, "")
 	for _, e := range reads {
-		brokers = brokers.With(e.Peer)
+		brokers = brokers.With(typed.AsLogRead(e).Broker)
 	}
 	if want := 3 * 4 * 2; len(reads) != want || brokers.Len() != 4 { // partitions, brokers, isolation levels
 		t.Errorf("%d reads from %d brokers, want %d from 4", len(reads), brokers.Len(), want)
@@ -245,7 +334,7 @@ func TestSuiteExcusesOnlyRealDamage(t *testing.T) {
 	} {
 		r := play(t, c.steps)
 		if c.lose {
-			r.all[r.polled(r.log(source, leader))[1].Index].Batch = &record.Batch{Base: 1, Last: 1}
+			setBatch(&r.all[r.polled(r.log(source, leader))[1].Index], &record.Batch{Base: 1, Last: 1})
 		}
 		suite, err := checkers.NewSuite(r.topology, "client-records")
 		if err != nil {

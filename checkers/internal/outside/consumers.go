@@ -3,6 +3,7 @@ package outside
 import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 )
@@ -13,72 +14,112 @@ type reader struct {
 	client id.Node
 }
 
+// position is where a consumer reads next.
+type position struct {
+	offset  int64
+	at      int  // the consumer's last event on the partition
+	resumed bool // that event gave it a committed offset
+}
+
 // checkConsumers follows each consumer's position. Polls and commits use it, and only a reset to the log start, to the latest
 // offset or to the committed offset moves it past records.
 func (h *history) checkConsumers() {
-	type position struct {
-		offset int64
-		at     int
-	}
 	positions := map[reader]position{}
 	for at := range h.events {
 		e := &h.events[at]
-		commits := e.Kind == event.OffsetValue && e.Peer == e.Node && event.Stage(e.Cause) == event.Requested
-		moves := e.Kind == event.ConsumerMoved && wire.Code(e.To) == wire.OK
-		if !commits && !moves && e.Kind != event.ConsumerRead && e.Kind != event.OffsetFetched {
+		offset, ok := consumerOffset(e)
+		if !ok {
 			continue
 		}
 		who := reader{h.placeOf(e), e.Node}
-		was, next, anomaly := positions[who], max(e.Offset, 0), ""
-		switch everywhere := (place{anyCluster, e.Partition}); {
-		case e.Kind == event.OffsetFetched, e.Offset == was.offset:
-		case commits:
-			if next = was.offset; e.Offset > was.offset {
-				anomaly = "commit-ahead"
-			}
-		case moves && (h.events[was.at].Kind != event.OffsetFetched || h.events[was.at].Offset < 0):
-			if e.Offset > was.offset && e.Sequence == 0 && !h.trimmed(everywhere, e.Offset-1, 0) {
-				anomaly = "poll-skip"
-			}
-		case e.Offset > was.offset:
-			anomaly = "poll-skip"
-		default:
-			anomaly = "nonmonotonic-poll"
+		was := positions[who]
+		if anomaly := h.jump(was, offset, e); anomaly != "" {
+			h.report(property.ClientRecords, anomaly, evidence{who.place, was.at, at, Structural},
+				"%s was at offset %d of %s, and went on with offset %d", h.clientName(at), was.offset, h.placeName(who.place), offset)
 		}
-		if anomaly != "" {
-			h.report(property.ClientRecords, anomaly, evidence{who.place, was.at, at, Structural}, "%s was at offset %d of %s, and went on with offset %d",
-				h.clientName(at), was.offset, h.placeName(who.place), e.Offset)
+		next := position{offset: max(offset, 0), at: at}
+		switch e.Kind {
+		case event.OffsetValue: // a commit does not move the consumer
+			next.offset = was.offset
+		case event.ConsumerRead:
+			next.offset = typed.AsConsumerRead(e).To
+		case event.OffsetFetched:
+			next.resumed = offset >= 0
 		}
-		if e.Kind == event.ConsumerRead {
-			next = e.End
-		}
-		positions[who] = position{next, at}
+		positions[who] = next
 	}
 	h.checkCommits()
 	for _, c := range h.requests {
-		if wire.API(h.events[c.called].To) == wire.OffsetCommit && c.code == wire.OK {
+		if c.admin.Request.Is(wire.OffsetCommit) && c.code == wire.OK {
 			h.checkGroupEmpty(c)
 		}
 	}
 }
 
+// consumerOffset returns the offset that a consumer commits, moves to, reads from or resumes at, if e is such an event.
+func consumerOffset(e *event.Event) (offset int64, ok bool) {
+	switch e.Kind {
+	case event.OffsetValue:
+		commit := typed.AsOffsetValue(e)
+		return commit.Offset, commit.Group == e.Node && commit.Stage == event.Requested
+	case event.ConsumerMoved:
+		move := typed.AsConsumerMoved(e)
+		return move.Position, move.Code == wire.OK
+	case event.ConsumerRead:
+		return typed.AsConsumerRead(e).From, true
+	case event.OffsetFetched:
+		return typed.AsOffsetFetched(e).Offset, true
+	}
+	return 0, false
+}
+
+// jump names the anomaly of a consumer that was at one position and goes on with offset in e. It returns "" if there is none.
+func (h *history) jump(was position, offset int64, e *event.Event) string {
+	ahead := offset > was.offset
+	switch {
+	case e.Kind == event.OffsetFetched, offset == was.offset:
+	case e.Kind == event.OffsetValue:
+		if ahead {
+			return "commit-ahead"
+		}
+	case e.Kind == event.ConsumerMoved && !was.resumed:
+		everywhere := place{anyCluster, e.Partition}
+		if ahead && !typed.AsConsumerMoved(e).ResetsToLatest && !h.trimmed(everywhere, offset-1, 0) {
+			return "poll-skip"
+		}
+	case ahead:
+		return "poll-skip"
+	default:
+		return "nonmonotonic-poll"
+	}
+	return ""
+}
+
 // checkCommits requires the offset that a member takes for committed to be the one that it sent.
 func (h *history) checkCommits() {
-	sent := map[reader]int{}
+	type request struct {
+		offset int64
+		at     int
+	}
+	sent := map[reader]request{}
 	for at := range h.events {
 		e := &h.events[at]
 		if e.Kind == event.ConsumerAssigned { // it forgets its commits, and fetches the offset again
 			delete(sent, reader{h.placeOf(e), e.Node})
 		}
-		if e.Kind != event.OffsetValue || e.Peer != e.Node {
+		if e.Kind != event.OffsetValue {
+			continue
+		}
+		commit := typed.AsOffsetValue(e)
+		if commit.Group != e.Node {
 			continue
 		}
 		who := reader{h.placeOf(e), e.Node}
-		if event.Stage(e.Cause) == event.Requested {
-			sent[who] = at
-		} else if asked, ok := sent[who]; ok && h.events[asked].Offset != e.Offset {
-			h.report(property.ClientMetadata, "unsent-commit", evidence{who.place, asked, at, Structural},
-				"%s takes offset %d of %s for committed, but it sent %d", h.clientName(at), e.Offset, h.placeName(who.place), h.events[asked].Offset)
+		if commit.Stage == event.Requested {
+			sent[who] = request{commit.Offset, at}
+		} else if asked, ok := sent[who]; ok && asked.offset != commit.Offset {
+			h.report(property.ClientMetadata, "unsent-commit", evidence{who.place, asked.at, at, Structural},
+				"%s takes offset %d of %s for committed, but it sent %d", h.clientName(at), commit.Offset, h.placeName(who.place), asked.offset)
 		}
 	}
 }
@@ -86,7 +127,7 @@ func (h *history) checkCommits() {
 // checkGroupEmpty requires that an operator reset no offset of an active group. A member was active throughout if it commits
 // afterwards without having joined since the call.
 func (h *history) checkGroupEmpty(reset *call) {
-	group := h.events[reset.called].Peer
+	group := reset.admin.Client
 	sentLater := map[key]bool{}
 	for at := reset.called; at < len(h.events); at++ {
 		e := &h.events[at]
@@ -96,9 +137,13 @@ func (h *history) checkGroupEmpty(reset *call) {
 		if e.Kind == event.GroupJoined {
 			return
 		}
-		if k, _, _ := h.valueOf(e); e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Requested {
-			sentLater[k] = at > reset.returned
-		} else if e.Kind == event.OffsetValue && event.Stage(e.Cause) == event.Acknowledged && sentLater[k] {
+		if e.Kind != event.OffsetValue {
+			continue
+		}
+		commit, _ := h.valueOf(e)
+		if commit.stage == event.Requested {
+			sentLater[commit.key] = at > reset.returned
+		} else if commit.stage == event.Acknowledged && sentLater[commit.key] {
 			h.report(property.ClientMetadata, "reset-of-active-group", evidence{reset.place, reset.returned, at, Derived},
 				"the offset of group %s for %s was reset while the group had a member", h.Names.Node(group), h.placeName(reset.place))
 			return

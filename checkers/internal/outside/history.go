@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -44,6 +45,10 @@ type call struct {
 	place
 	called, returned int
 	code             wire.Code
+
+	admin      typed.AdminCalled // of an operator's request
+	acks       int8              // of a produce request
+	baseOffset int64             // that a produce request was told
 }
 
 // send is a batch that a producer has sent.
@@ -79,33 +84,37 @@ func index(setup Setup, events []event.Event, complete bool) *history {
 
 // placeOf returns the partition that e is about. A client names the cluster, and an admin belongs to one.
 func (h *history) placeOf(e *event.Event) place {
-	if e.Kind >= event.ProducerIdReceived && e.Kind <= event.OffsetFetched || e.Kind == event.OffsetValue {
-		return place{id.Cluster(e.From), e.Partition}
+	if e.Kind.Group() == event.ClientEvents || e.Kind == event.OffsetValue {
+		cluster, _ := typed.Cluster(e)
+		return place{cluster, e.Partition}
 	}
 	return place{h.Cluster[e.Node], e.Partition}
 }
 
 // pairCalls returns, by position, the call that an event begins or gives an argument of. It also finds the last round.
 func (h *history) pairCalls() []*call {
-	calls, open, round := make([]*call, len(h.events)), map[operation]*call{}, int32(0)
+	calls := make([]*call, len(h.events))
+	open := map[operation]*call{}
+	var round int32
 	for at := range h.events {
 		e := &h.events[at]
-		op := operation{e.Op, uint32(e.Partition.Topic)}
+		number, _ := typed.Op(e)
+		op := operation{number, uint32(e.Partition.Topic)}
 		switch e.Kind {
 		case event.ProduceCalled, event.TransactionCalled, event.AdminCalled:
-			calls[at] = &call{h.placeOf(e), at, h.end(), wire.RequestTimedOut}
+			calls[at] = h.newCall(at)
 			open[op] = calls[at]
 		case event.ProduceReturned, event.TransactionReturned, event.AdminReturned:
 			if c := open[op]; c != nil {
-				c.returned, c.code = at, wire.Code(e.To)
+				c.finish(at, e)
 				delete(open, op)
 			}
 		case event.ClusterRead:
-			if e.Sequence != round {
-				round, h.lastRound = e.Sequence, at
+			if listing := typed.AsClusterRead(e); listing.Round != round {
+				round, h.lastRound = listing.Round, at
 			}
 		default:
-			if e.Op != 0 {
+			if number != 0 {
 				calls[at] = open[op]
 			}
 		}
@@ -114,6 +123,28 @@ func (h *history) pairCalls() []*call {
 		}
 	}
 	return calls
+}
+
+// newCall returns the call that begins at position at. It counts as timed out until it is finished.
+func (h *history) newCall(at int) *call {
+	e := &h.events[at]
+	c := &call{place: h.placeOf(e), called: at, returned: h.end(), code: wire.RequestTimedOut}
+	switch e.Kind {
+	case event.AdminCalled:
+		c.admin = typed.AsAdminCalled(e)
+	case event.ProduceCalled:
+		c.acks = typed.AsProduceCalled(e).Acks
+	}
+	return c
+}
+
+// finish records the result e, which is at position at.
+func (c *call) finish(at int, e *event.Event) {
+	c.returned = at
+	c.code, _ = typed.Code(e)
+	if e.Kind == event.ProduceReturned {
+		c.baseOffset = typed.AsProduceReturned(e).BaseOffset
+	}
 }
 
 // indexSends groups the batches by record and by transaction.
@@ -135,22 +166,22 @@ func (h *history) indexSends(calls []*call, complete bool) {
 	for at, c := range calls {
 		switch e := &h.events[at]; {
 		case e.Kind == event.BatchSent && c != nil:
-			s := &send{call: c, batch: e.Batch}
-			if e.Batch.Transactional || commits[e.Node] {
+			s := &send{call: c, batch: typed.AsBatchSent(e).Batch}
+			if s.batch.Transactional || commits[e.Node] {
 				s.transaction = current(e.Node)
 				s.transaction.sends = append(s.transaction.sends, s)
 			}
 			h.sends = append(h.sends, s)
-			for _, r := range e.Batch.Records {
+			for _, r := range s.batch.Records {
 				if complete || s.transaction != nil {
 					h.sendsOf[r] = append(h.sendsOf[r], s)
 				}
 			}
-		case e.Kind == event.TransactionCalled && e.To == 1:
+		case e.Kind == event.TransactionCalled && typed.AsTransactionCalled(e).Commit:
 			current(e.Node).commit = c
 		case e.Kind == event.TransactionReturned, e.Kind == event.Crashed:
 			if t := open[e.Node]; t != nil {
-				t.ended = e.Kind == event.TransactionReturned && wire.Code(e.To) == wire.OK && at < h.lastRound
+				t.ended = e.Kind == event.TransactionReturned && typed.AsTransactionReturned(e).Code == wire.OK && at < h.lastRound
 			}
 			delete(open, e.Node)
 		}

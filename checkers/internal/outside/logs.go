@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
@@ -17,7 +18,8 @@ func (h *history) checkLog(r *read) {
 	}
 	x, next := evidence{r.place, r.at, r.at, Structural}, r.from
 	if r.from > 0 && !h.trimmed(cleaner, r.from-1, 0) {
-		h.report(property.ClientRecords, "overdeleted", x, "%s starts at offset %d, beyond what retention or DeleteRecords asked for", h.readName(r), r.from)
+		h.report(property.ClientRecords, "overdeleted", x,
+			"%s starts at offset %d, beyond what retention or DeleteRecords asked for", h.readName(r), r.from)
 	}
 	for _, b := range r.batches {
 		if b.Base <= next {
@@ -28,7 +30,8 @@ func (h *history) checkLog(r *read) {
 		h.report(property.ClientRecords, "log-gap", x, "%s lacks offset %d, although the log was never compacted", h.readName(r), next)
 	}
 	for _, c := range h.cleanings {
-		if c.place == r.place && c.before > r.from && r == h.leaders[r.place] && h.replicated(c.request) && h.owned(r.place, h.stale(c.called), r.at) {
+		if c.place == r.place && c.before > r.from && r == h.leaders[r.place] &&
+			h.replicated(c.request) && h.owned(r.place, h.stale(c.called), r.at) {
 			h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, Structural},
 				"DeleteRecords before offset %d succeeded, but %s starts at %d", c.before, h.readName(r), r.from)
 		}
@@ -45,8 +48,7 @@ func (h *history) replicated(c *call) bool {
 	from, to := h.events[c.called].At-h.staleness, h.events[c.returned].At+h.staleness
 	return !slices.ContainsFunc(h.outages, func(o outage) bool { return o.from <= to && o.to >= from }) &&
 		!slices.ContainsFunc(h.requests, func(o *call) bool {
-			e := &h.events[o.called]
-			return wire.API(e.To) == wire.ElectLeaders && o.place == c.place && e.At <= to && h.events[o.returned].At >= from
+			return o.admin.Request.Is(wire.ElectLeaders) && o.place == c.place && h.events[o.called].At <= to && h.events[o.returned].At >= from
 		})
 }
 
@@ -54,7 +56,8 @@ func (h *history) replicated(c *call) bool {
 func (h *history) checkReplica(r, leader *read) {
 	unsteady := func(m Mirror) bool {
 		p := place{m.Cluster, r.partition}
-		upstream := h.mirrored(r.place, h.lastRound, r.at) && h.description(&m, p) != nil
+		_, described := h.description(&m, p)
+		upstream := h.mirrored(r.place, h.lastRound, r.at) && described
 		return (p == r.place || upstream) && !h.steady(&m, p)
 	}
 	if r == leader || slices.ContainsFunc(h.Mirrors, unsteady) {
@@ -66,7 +69,11 @@ func (h *history) checkReplica(r, leader *read) {
 		return // the log was restarted at the source's log start offset, which followers learn later
 	}
 	for _, pair := range [][2]*read{{leader, r}, {leader.isolated, r.isolated}} {
-		if before, now := pair[0], pair[1]; before != nil && now != nil && now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
+		before, now := pair[0], pair[1]
+		if before == nil || now == nil {
+			continue
+		}
+		if now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
 			x := evidence{r.place, before.at, now.at, Structural}
 			if now.committed {
 				x.class = Derived
@@ -83,16 +90,16 @@ func (h *history) checkReplica(r, leader *read) {
 var stateFor = map[record.Desired]record.State{record.WantMirroring: record.Mirroring, record.WantPaused: record.Paused,
 	record.WantStopped: record.Stopped}
 
-// description returns the read-back's first description of p in m, or nil.
-func (h *history) description(m *Mirror, p place) *event.Event {
+// description returns the read-back's first description of p in m, if it has one.
+func (h *history) description(m *Mirror, p place) (typed.MirrorDescribed, bool) {
 	if a, ok := h.final[key{p, event.MirrorDescribed, uint64(m.ID)}]; ok {
-		return &h.events[a.at]
+		return typed.AsMirrorDescribed(&h.events[a.at]), true
 	}
-	return nil
+	return typed.MirrorDescribed{}, false
 }
 
 // steady reports whether p is described as being in its desired state, or as not being in m.
 func (h *history) steady(m *Mirror, p place) bool {
-	e := h.description(m, p)
-	return e != nil && stateFor[record.Desired(e.From)] == record.State(e.To)
+	described, ok := h.description(m, p)
+	return ok && stateFor[described.Desired] == described.State
 }

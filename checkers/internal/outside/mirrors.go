@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -68,7 +69,7 @@ func (h *history) mustSync(m *Mirror, copied, original answer) bool {
 		if log == nil || original.value < log.from || original.value > log.to || !h.mirroring(m, k.place) || h.hasMember(k) {
 			return false
 		}
-		b, epoch := log.batchAt(original.value-1), h.events[original.at].BatchEpoch
+		b, epoch := log.batchAt(original.value-1), typed.AsOffsetValue(&h.events[original.at]).Epoch
 		return epoch < 0 || b != nil && b.LeaderEpoch == epoch
 	case event.TopicValue:
 		return copied.value <= original.value && original.value != unset && (h.wants(m, t, record.WantMirroring) || h.mustDiscover(m, copied))
@@ -79,7 +80,8 @@ func (h *history) mustSync(m *Mirror, copied, original answer) bool {
 // mustDiscover reports whether m's patterns select a missing topic, and the operator has done nothing that could prevent its creation.
 func (h *history) mustDiscover(m *Mirror, topic answer) bool {
 	t := topic.key.partition.Topic
-	return topic.value == unset && h.included[inclusion{m.Cluster, m.ID, t, id.None}] && h.events[0].To == 1 && len(h.writes[desiredKey(m, t)]) == 1 &&
+	return topic.value == unset && h.included[inclusion{m.Cluster, m.ID, t, id.None}] &&
+		typed.AsRecordingStarted(&h.events[0]).StartCreatesTopics && len(h.writes[desiredKey(m, t)]) == 1 &&
 		!slices.ContainsFunc(h.topics, func(other id.Topic) bool { return other != t && h.baseName(other) == h.baseName(t) })
 }
 
@@ -92,9 +94,14 @@ func (h *history) baseName(t id.Topic) string {
 // hasMember reports whether the group of k has subscribed on k's cluster and not left before the last round.
 func (h *history) hasMember(k key) bool {
 	for at := h.lastRound; at > 0; at-- {
-		if e := &h.events[at]; uint64(e.Node) == k.name && id.Cluster(e.From) == k.cluster {
-			if left := e.Kind == event.GroupReturned && e.Cause == 1; left || e.Kind == event.ConsumerAssigned {
-				return !left
+		e := &h.events[at]
+		switch {
+		case uint64(e.Node) != k.name:
+		case e.Kind == event.ConsumerAssigned && typed.AsConsumerAssigned(e).Cluster == k.cluster:
+			return true
+		case e.Kind == event.GroupReturned:
+			if result := typed.AsGroupReturned(e); result.Leave && result.Cluster == k.cluster {
+				return false
 			}
 		}
 	}
@@ -105,7 +112,8 @@ func (h *history) checkSynced(m *Mirror, copied, original answer) {
 	h.result.Checks[property.MirrorComplete]++
 	if k := copied.key; copied.value != original.value {
 		a := h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], evidence{k.place, original.at, copied.at, Structural},
-			"%s is %s, but %s on its source %s", h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
+			"%s is %s, but %s on its source %s",
+			h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
 		if k.kind != event.OffsetValue && h.loops(m, k, len(h.Mirrors)) {
 			a.Limit = "the operator left clusters mirroring each other, so they can swap a value forever"
 		}
@@ -129,12 +137,14 @@ func (h *history) checkCopy(description answer, copied, original *read) {
 	h.checkContains(property.MirrorComplete, "unsynced-records", copied, original, copied.to, true)
 	h.checkContains(property.MirrorComplete, "unsynced-records", original, copied, original.to, false)
 	x := evidence{copied.place, original.at, copied.at, Structural}
-	if e := &h.events[description.at]; copied.to != original.to || copied.from < original.from {
+	described := typed.AsMirrorDescribed(&h.events[description.at])
+	if copied.to != original.to || copied.from < original.from {
 		h.report(property.MirrorComplete, "unsynced-range", x, "%s has offsets %d up to %d, but its source %s has %d up to %d",
 			h.placeName(copied.place), copied.from, copied.to, h.placeName(original.place), original.from, original.to)
-	} else if e.End != 1 || e.Offset != 0 {
+	} else if !described.LagKnown || described.Lag != 0 {
 		h.report(property.ClientMetadata, "wrong-lag", evidence{copied.place, description.at, copied.at, Structural},
-			"%s has all of its source's records, but DescribeMirrors shows lag %d (known: %t)", h.placeName(copied.place), e.Offset, e.End == 1)
+			"%s has all of its source's records, but DescribeMirrors shows lag %d (known: %t)",
+			h.placeName(copied.place), described.Lag, described.LagKnown)
 	}
 }
 
@@ -142,15 +152,18 @@ func (h *history) checkCopy(description answer, copied, original *read) {
 // coordinator describes a STOPPED partition as the old one did.
 func (h *history) checkDescription(a answer) {
 	first := h.final[a.key]
-	e, before := &h.events[a.at], &h.events[first.at]
-	state, desired := record.State(e.To), record.Desired(e.From)
+	now := typed.AsMirrorDescribed(&h.events[a.at])
+	before := typed.AsMirrorDescribed(&h.events[first.at])
+	resting := now.State == record.Mirroring || now.State == record.Paused || now.State == record.Stopped
+	changed := now.State != before.State || now.Epoch != before.Epoch || now.Offset != before.Offset
 	x := evidence{a.key.place, first.at, a.at, Structural}
-	switch resting := state == record.Mirroring || state == record.Paused || state == record.Stopped; {
-	case a == first && resting && state != stateFor[desired]:
-		h.report(property.ClientMetadata, "wrong-state", x, "%s is described as %v, but its desired state is %v", h.placeName(x.place), state, desired)
-	case record.State(before.To) == record.Stopped && desired == record.WantStopped &&
-		(e.To != before.To || e.BatchEpoch != before.BatchEpoch || e.ProducerID != before.ProducerID):
-		h.report(property.ClientMetadata, "forgotten-state", x, "%s was STOPPED with last mirrored epoch %d and offset %d, but a new coordinator says %v with %d and %d",
-			h.placeName(x.place), before.BatchEpoch, before.ProducerID, state, e.BatchEpoch, e.ProducerID)
+	switch {
+	case a == first && resting && now.State != stateFor[now.Desired]:
+		h.report(property.ClientMetadata, "wrong-state", x,
+			"%s is described as %v, but its desired state is %v", h.placeName(x.place), now.State, now.Desired)
+	case before.State == record.Stopped && now.Desired == record.WantStopped && changed:
+		h.report(property.ClientMetadata, "forgotten-state", x,
+			"%s was STOPPED with last mirrored epoch %d and offset %d, but a new coordinator says %v with %d and %d",
+			h.placeName(x.place), before.Epoch, before.Offset, now.State, now.Epoch, now.Offset)
 	}
 }

@@ -56,10 +56,11 @@ func (h *history) batchThen(p place, offset int64, at int) (_ *record.Batch, kno
 func (h *history) findPromotions() {
 	for _, s := range h.sends {
 		log := h.leaders[s.place]
-		if _, found := h.promoted[s.place]; found || log == nil || !h.acknowledged(s) || s.returned > h.lastRound || h.mirrored(s.place, s.called, h.end()) {
+		_, found := h.promoted[s.place]
+		if found || log == nil || !h.acknowledged(s) || s.returned > h.lastRound || h.mirrored(s.place, s.called, h.end()) {
 			continue
 		}
-		rest := log.batchesFrom(h.events[s.returned].Offset)
+		rest := log.batchesFrom(s.baseOffset)
 		if len(rest) > 0 && slices.Equal(rest[0].Records, s.batch.Records) &&
 			!slices.ContainsFunc(rest, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset }) {
 			h.promoted[s.place] = s.returned

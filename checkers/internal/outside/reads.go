@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -13,6 +14,7 @@ import (
 type read struct {
 	place
 	at               int
+	broker           id.Node
 	from, to         int64
 	committed, whole bool
 	batches          []*record.Batch
@@ -42,7 +44,15 @@ func (h *history) addCleaning(at int, c *call) {
 		until = c.returned
 	}
 	if c == nil || !h.refused(c) {
-		h.cleanings = append(h.cleanings, cleaning{h.placeOf(e), event.Cleaning(e.Cause), e.Offset, at, h.after(until, h.transit), c})
+		asked := typed.AsLogCleaned(e)
+		h.cleanings = append(h.cleanings, cleaning{
+			place:   h.placeOf(e),
+			how:     asked.Cleaning,
+			before:  asked.Before,
+			called:  at,
+			until:   h.after(until, h.transit),
+			request: c,
+		})
 	}
 }
 
@@ -54,24 +64,44 @@ func (h *history) indexReads(complete bool) {
 			continue
 		}
 		if e.Kind == event.BatchPolled {
-			polled[e.Node] = append(polled[e.Node], e.Batch)
+			polled[e.Node] = append(polled[e.Node], typed.AsBatchPolled(e).Batch)
 		}
 		if e.Kind != event.ConsumerRead && e.Kind != event.LogRead {
 			continue
 		}
-		r := &read{place: h.placeOf(e), at: at, from: e.Offset, to: e.End, committed: e.To == 1, whole: e.Kind == event.LogRead, batches: polled[e.Node]}
-		if polled[e.Node] = nil; r.whole && at < h.lastRound {
+		r := h.newRead(at, polled[e.Node])
+		polled[e.Node] = nil
+		if r.whole && at < h.lastRound {
 			continue
 		}
 		r.unpack()
 		h.reads = append(h.reads, r)
 		if r.whole && !r.committed {
-			if r.isolated = previous[e.Node]; h.leaders[r.place] == nil {
+			r.isolated = previous[e.Node]
+			if h.leaders[r.place] == nil {
 				h.leaders[r.place] = r
 			}
 		}
 		previous[e.Node] = r
 	}
+}
+
+// newRead returns the read of the ConsumerRead or LogRead at position at.
+func (h *history) newRead(at int, batches []*record.Batch) *read {
+	e := &h.events[at]
+	r := &read{place: h.placeOf(e), at: at, batches: batches, whole: e.Kind == event.LogRead}
+	if r.whole {
+		log := typed.AsLogRead(e)
+		r.broker = log.Broker
+		r.from, r.to = log.Earliest, log.Latest
+		r.committed = log.ReadCommitted
+	} else {
+		poll := typed.AsConsumerRead(e)
+		r.broker = poll.Broker
+		r.from, r.to = poll.From, poll.To
+		r.committed = poll.ReadCommitted
+	}
+	return r
 }
 
 // unpack lists the records. The first batch may begin below the fetch offset.
@@ -152,7 +182,8 @@ func (h *history) compacted(p place, r *read, x entry, since int, strict bool) b
 		if c.how == event.DeleteBefore || c.called > r.at {
 			return false
 		}
+		supersedes := func(y entry) bool { return y.record.Key == x.record.Key && r.outcome(y) == record.Commit }
 		return !strict || c.how == event.CompactByOffset || r.outcome(x) == record.Abort ||
-			slices.ContainsFunc(r.between(x.offset+1, r.to), func(y entry) bool { return y.record.Key == x.record.Key && r.outcome(y) == record.Commit })
+			slices.ContainsFunc(r.between(x.offset+1, r.to), supersedes)
 	})
 }

@@ -18,12 +18,13 @@ type ack struct {
 }
 
 func (h *history) acknowledged(s *send) bool {
-	return s.code == wire.OK && int8(h.events[s.called].To) == wire.AcksAll
+	return s.code == wire.OK && s.acks == wire.AcksAll
 }
 
 // sameSession reports whether both batches went to one log under one producer id and epoch.
 func (s *send) sameSession(o *send) bool {
-	return s.place == o.place && s.batch.HasProducer() && s.batch.ProducerID == o.batch.ProducerID && s.batch.ProducerEpoch == o.batch.ProducerEpoch
+	return s.place == o.place && s.batch.HasProducer() &&
+		s.batch.ProducerID == o.batch.ProducerID && s.batch.ProducerEpoch == o.batch.ProducerEpoch
 }
 
 // collides reports whether o went to another cluster under the producer id, epoch and sequence of s.
@@ -69,20 +70,20 @@ func (h *history) checkSends() map[place][]ack {
 			continue
 		}
 		h.result.Checks[property.ClientRecords]++
-		base, of := h.events[s.returned].Offset, stream{s.place, h.events[s.called].Node}
+		base, of := s.baseOffset, stream{s.place, h.events[s.called].Node}
 		for i, r := range s.batch.Records {
 			acks[s.place] = append(acks[s.place], ack{entry{base + int64(i), r, s.batch}, s})
 		}
 		p := previous[of]
 		previous[of] = s
-		if p == nil || base >= h.events[p.returned].Offset+p.batch.Count() {
+		if p == nil || base >= p.baseOffset+p.batch.Count() {
 			continue
 		}
 		sequenced := p.sameSession(s) && !h.trimmed(s.place, base, p.called) // which may delete the producer's state
 		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
 			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, Derived},
 				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
-				h.placeName(s.place), h.clientName(s.called), h.events[p.returned].Offset, base)
+				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base)
 		}
 	}
 	for _, list := range acks {
@@ -119,12 +120,13 @@ func (h *history) checkOrigins(r *read) {
 		if s.cluster != r.cluster && sends[0].called > promoted {
 			flag("foreign-write", s.called, Structural, "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
 		}
-		base := h.events[s.returned].Offset
+		base := s.baseOffset
 		if !h.acknowledged(s) || !s.batch.HasProducer() || x.batch.Base == base {
 			continue
 		}
 		// Deleting a producer's last batch may also delete the state that detects its retries.
-		if last := h.after(s.returned, h.transit); h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
+		last := h.after(s.returned, h.transit)
+		if h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
 			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset")
 		}
 	}

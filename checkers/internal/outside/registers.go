@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -40,31 +41,48 @@ func (k key) on(c id.Cluster) key {
 	return k
 }
 
-// valueOf returns the register that e is about, and the value that it carries.
-func (h *history) valueOf(e *event.Event) (k key, value int64, ok bool) {
-	k, value = key{place: h.placeOf(e), kind: e.Kind}, e.Offset
-	present := true
+// registerValue is the value of a register that an event carries.
+type registerValue struct {
+	key   key
+	value int64
+	stage event.Stage // Described for the responses OffsetFetched and MirrorDescribed
+}
+
+// valueOf returns the value that e carries, if it is about a register.
+func (h *history) valueOf(e *event.Event) (registerValue, bool) {
+	register := func(kind event.Kind, name uint64) key { return key{h.placeOf(e), kind, name} }
 	switch e.Kind {
 	case event.TopicValue:
+		topic := typed.AsTopicValue(e)
+		return registerValue{register(e.Kind, 0), int64(topic.Partitions), topic.Stage}, true
 	case event.MirrorValue:
-		k.name, value = uint64(e.Mirror), int64(e.To)
+		mirror := typed.AsMirrorValue(e)
+		return registerValue{register(e.Kind, uint64(mirror.Mirror)), int64(mirror.Source), mirror.Stage}, true
 	case event.ConfigValue:
-		k.name, present = uint64(e.To), e.From == 1
+		config := typed.AsConfigValue(e)
+		return registerValue{register(e.Kind, uint64(config.Config)), valueIf(config.Set, config.Value), config.Stage}, true
 	case event.ACLValue:
-		k.name, present = e.Digest, e.To == 1
+		acl := typed.AsACLValue(e)
+		return registerValue{register(e.Kind, acl.ACL), valueIf(acl.Present, 0), acl.Stage}, true
 	case event.OffsetValue:
-		k.name, present = uint64(e.Peer), value >= 0
+		commit := typed.AsOffsetValue(e)
+		return registerValue{register(e.Kind, uint64(commit.Group)), valueIf(commit.Offset >= 0, commit.Offset), commit.Stage}, true
 	case event.OffsetFetched:
-		k.kind, k.name, present = event.OffsetValue, uint64(e.Node), value >= 0
+		offset := typed.AsOffsetFetched(e).Offset
+		return registerValue{register(event.OffsetValue, uint64(e.Node)), valueIf(offset >= 0, offset), event.Described}, true
 	case event.MirrorDescribed:
-		k.name, value, present = uint64(e.Mirror), int64(e.From), record.Desired(e.From) != record.WantNone
-	default:
-		return k, 0, false
+		desired := typed.AsMirrorDescribed(e).Desired
+		return registerValue{register(e.Kind, uint64(e.Mirror)), valueIf(desired != record.WantNone, int64(desired)), event.Described}, true
 	}
+	return registerValue{}, false
+}
+
+// valueIf returns value if it is present, and unset otherwise.
+func valueIf(present bool, value int64) int64 {
 	if !present {
-		value = unset
+		return unset
 	}
-	return k, value, true
+	return value
 }
 
 func (h *history) add(k key, w write) {
@@ -83,23 +101,25 @@ func (h *history) indexWrites(calls []*call) {
 	commits := map[key]int{} // each member's last commit, as an index into its register's writes
 	for at, c := range calls {
 		e := &h.events[at]
-		k, value, ok := h.valueOf(e)
-		switch stage := event.Stage(e.Cause); {
+		v, ok := h.valueOf(e)
+		switch {
 		case e.Kind == event.MirrorIncludes:
-			h.included[inclusion{k.cluster, e.Mirror, e.Partition.Topic, e.Peer}] = true
+			selected := typed.AsMirrorIncludes(e)
+			h.included[inclusion{h.placeOf(e).cluster, selected.Mirror, selected.Topic, selected.Group}] = true
 		case e.Kind == event.LogCleaned:
 			h.addCleaning(at, c)
-		case !ok || e.Kind == event.OffsetFetched || e.Kind == event.MirrorDescribed:
-		case stage == event.Declared:
-			h.add(k, write{value: value, certain: true})
-		case stage == event.Requested && c != nil:
-			h.addRequest(k, value, c)
-		case stage == event.Requested:
-			commits[k] = len(h.writes[k])
-			h.add(k, write{value: value, called: at, until: h.after(at, h.transit)})
-		case stage == event.Acknowledged && h.writes[k] != nil:
-			w := &h.writes[k][commits[k]]
-			w.certain, w.done, w.until = true, at, at
+		case !ok:
+		case v.stage == event.Declared:
+			h.add(v.key, write{value: v.value, certain: true})
+		case v.stage == event.Requested && c != nil:
+			h.addRequest(v.key, v.value, c)
+		case v.stage == event.Requested:
+			commits[v.key] = len(h.writes[v.key])
+			h.add(v.key, write{value: v.value, called: at, until: h.after(at, h.transit)})
+		case v.stage == event.Acknowledged && h.writes[v.key] != nil:
+			w := &h.writes[v.key][commits[v.key]]
+			w.certain = true
+			w.done, w.until = at, at
 		}
 	}
 	for i := range h.Mirrors {
@@ -120,17 +140,15 @@ func (h *history) indexWrites(calls []*call) {
 
 // deletes reports whether c asks to delete the topic or mirror that k belongs to.
 func (h *history) deletes(c *call, k key) bool {
-	e := &h.events[c.called]
-	ofMirror := (k.kind == event.MirrorValue || k.kind == event.MirrorDescribed) && k.name == uint64(e.Mirror)
-	return c.cluster == k.cluster && (wire.API(e.To) == wire.DeleteMirror && ofMirror ||
-		wire.API(e.To) == wire.DeleteTopics && k.partition.Topic == c.partition.Topic)
+	ofMirror := (k.kind == event.MirrorValue || k.kind == event.MirrorDescribed) && k.name == uint64(c.admin.Mirror)
+	return c.cluster == k.cluster && (c.admin.Request.Is(wire.DeleteMirror) && ofMirror ||
+		c.admin.Request.Is(wire.DeleteTopics) && k.partition.Topic == c.partition.Topic)
 }
 
 // mayMove reports whether c starts the topic of desired state k in another mirror, which some revisions allow once it is stopped.
 func (h *history) mayMove(c *call, k key) bool {
-	e := &h.events[c.called]
-	return h.HandsOverStopped && wire.MirrorAction(e.To) == wire.StartMirrorTopics && c.cluster == k.cluster &&
-		k.kind == event.MirrorDescribed && k.name != uint64(e.Mirror) && k.partition.Topic == c.partition.Topic
+	return h.HandsOverStopped && c.admin.Request.IsAction(wire.StartMirrorTopics) && c.cluster == k.cluster &&
+		k.kind == event.MirrorDescribed && k.name != uint64(c.admin.Mirror) && k.partition.Topic == c.partition.Topic
 }
 
 func (h *history) addRequest(k key, value int64, c *call) {
@@ -147,25 +165,34 @@ func (h *history) addRequest(k key, value int64, c *call) {
 var desiredAfter = [...]record.Desired{wire.StartMirrorTopics: record.WantMirroring, wire.StopMirrorTopics: record.WantStopped,
 	wire.PauseMirrorTopics: record.WantPaused, wire.ResumeMirrorTopics: record.WantMirroring}
 
+// desiredBy returns the desired state that a request asks for, if it asks for one.
+func desiredBy(request event.AdminRequest) (record.Desired, bool) {
+	if action, ok := request.Action(); ok && int(action) < len(desiredAfter) {
+		return desiredAfter[action], true
+	}
+	return record.WantNone, false
+}
+
 // indexDesired adds the writes to a topic's desired state. A mirror request must not take effect after its response.
 func (h *history) indexDesired(m *Mirror, t id.Topic) {
 	k := desiredKey(m, t)
 	discoverableUntil := 0
 	for _, c := range h.requests {
-		switch e := &h.events[c.called]; {
+		desired, setsDesired := desiredBy(c.admin.Request)
+		switch {
 		case h.deletes(c, k):
 			discoverableUntil = h.end()
-		case wire.API(e.To) == wire.DeleteTopics && c.partition.Topic == t: // deleting the source's topic may stop the mirror
+		case c.admin.Request.Is(wire.DeleteTopics) && c.partition.Topic == t: // deleting the source's topic may stop the mirror
 			h.add(k, write{value: int64(record.WantStopped), called: c.called, until: h.end()})
-		case int(e.To) >= len(desiredAfter) || c.cluster != m.Cluster || e.Mirror != m.ID:
-		case c.partition.Topic == t && !h.refused(c), c.partition.Topic != t && e.Sequence == 1: // a stop's patterns may match
-			w := write{int64(desiredAfter[e.To]), c.called, c.returned, c.code == wire.OK && c.partition.Topic == t, c.returned}
+		case !setsDesired || c.cluster != m.Cluster || c.admin.Mirror != m.ID:
+		case c.partition.Topic == t && !h.refused(c), c.partition.Topic != t && c.admin.Patterns: // a stop's patterns may match
+			w := write{int64(desired), c.called, c.returned, c.code == wire.OK && c.partition.Topic == t, c.returned}
 			if !w.certain {
 				w.until = h.after(c.returned, h.staleness)
 			}
-			w.certain = w.certain && (desiredAfter[e.To] != record.WantPaused || !h.DropsEarlyPauses)
+			w.certain = w.certain && (desired != record.WantPaused || !h.DropsEarlyPauses)
 			h.add(k, w)
-			if wire.MirrorAction(e.To) == wire.StartMirrorTopics && !h.createdAtSource(m, t, c.called) {
+			if c.admin.Request.IsAction(wire.StartMirrorTopics) && !h.createdAtSource(m, t, c.called) {
 				h.add(k, write{value: int64(record.WantStopped), called: c.called, until: h.end()}) // as for a deleted source topic
 			}
 		}
@@ -178,12 +205,14 @@ func (h *history) indexDesired(m *Mirror, t id.Topic) {
 // createdAtSource reports whether the source of m had certainly created t, or accepted a mirror request for it, by position at.
 func (h *history) createdAtSource(m *Mirror, t id.Topic, at int) bool {
 	isSource := func(c id.Cluster) bool {
-		return c != m.Cluster && !h.may(topicKey(m.Cluster, 0, event.MirrorValue, uint64(m.ID)), at, at, func(v int64) bool { return v != unset && v != int64(c) })
+		another := func(v int64) bool { return v != unset && v != int64(c) }
+		return c != m.Cluster && !h.may(topicKey(m.Cluster, 0, event.MirrorValue, uint64(m.ID)), at, at, another)
 	}
 	return slices.ContainsFunc(h.keys, func(k key) bool {
 		return k == topicKey(k.cluster, t, event.TopicValue, 0) && isSource(k.cluster) && h.lastCertain(k, at).value != unset
 	}) || slices.ContainsFunc(h.requests, func(o *call) bool {
-		accepted := int(h.events[o.called].To) < len(desiredAfter) && o.code == wire.OK
+		_, setsDesired := desiredBy(o.admin.Request)
+		accepted := setsDesired && o.code == wire.OK
 		return accepted && o.partition.Topic == t && o.returned <= at && isSource(o.cluster)
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -17,19 +18,43 @@ func (h *history) checkRequests() {
 		h.checkResult(c, api, name)
 	}
 	for _, s := range h.sends {
-		if h.events[s.called].To != 0 && h.events[s.returned].Peer != id.None { // no broker answers with acks=0, or an unsent batch
+		if s.acks != 0 && peerOf(&h.events[s.returned]) != id.None { // no broker answers with acks=0, or an unsent batch
 			h.checkResult(s.call, wire.Produce, "Produce")
 		}
 	}
 }
 
+// peerOf returns the node other than its own that e names, or id.None. For the result of a produce request, that is the broker.
+// A request that never returned ends at the last event of the history, which can be of any kind.
+func peerOf(e *event.Event) id.Node {
+	switch e.Kind {
+	case event.ProduceReturned:
+		return typed.AsProduceReturned(e).Broker
+	case event.ConsumerRead:
+		return typed.AsConsumerRead(e).Broker
+	case event.LogRead:
+		return typed.AsLogRead(e).Broker
+	case event.LinkSet:
+		return typed.AsLinkSet(e).To
+	case event.Caught:
+		return typed.AsCaught(e).To
+	case event.AdminCalled:
+		return typed.AsAdminCalled(e).Client
+	case event.MirrorIncludes:
+		return typed.AsMirrorIncludes(e).Group
+	case event.OffsetValue:
+		return typed.AsOffsetValue(e).Group
+	}
+	return id.None
+}
+
 // apiOf returns the API of an admin request, and the name of the request.
 func (h *history) apiOf(c *call) (wire.API, string) {
-	to := h.events[c.called].To
-	if to <= uint8(wire.RecoverMirrorTopics) {
-		return wire.MirrorTopics, wire.MirrorAction(to).String()
+	if action, ok := c.admin.Request.Action(); ok {
+		return wire.MirrorTopics, action.String()
 	}
-	return wire.API(to), wire.API(to).String()
+	api := wire.API(c.admin.Request)
+	return api, api.String()
 }
 
 // refused reports whether admin request c certainly had no effect:
@@ -81,7 +106,7 @@ func (h *history) mustRefuse(c *call, api wire.API, from int) bool {
 		case wire.Produce, wire.DeleteRecords, wire.DeleteTopics, wire.CreatePartitions:
 			return locked(c.partition.Topic)
 		case wire.DeleteMirror:
-			return m.ID == h.events[c.called].Mirror && slices.ContainsFunc(h.topics, locked)
+			return m.ID == c.admin.Mirror && slices.ContainsFunc(h.topics, locked)
 		}
 		return false
 	})
@@ -89,7 +114,7 @@ func (h *history) mustRefuse(c *call, api wire.API, from int) bool {
 
 // mayRefuse reports whether the error of c can be true. It accepts errors about state that is not visible from outside.
 func (h *history) mayRefuse(c *call, api wire.API, from int) bool {
-	t, mirror := c.partition.Topic, uint64(h.events[c.called].Mirror)
+	t, mirror := c.partition.Topic, uint64(c.admin.Mirror)
 	may := func(t id.Topic, kind event.Kind, name uint64, accept func(int64) bool) bool {
 		return h.may(topicKey(c.cluster, t, kind, name), from, c.returned, accept)
 	}

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -19,41 +20,62 @@ type timeline struct {
 // outage is a period in which some fault is active.
 type outage struct{ from, to id.Duration }
 
-func newTimeline(events []event.Event) timeline {
-	t := timeline{events: events, staleness: id.Duration(events[0].Offset), transit: id.Duration(events[0].Offset) / 8}
-	type target struct {
-		kind       event.Kind
-		node, peer id.Node
-		how        uint8
+// faultTarget is what a fault affects. A later event about the same target ends or replaces the fault.
+type faultTarget struct {
+	kind       event.Kind
+	node, peer id.Node
+	hindrance  event.Hindrance
+}
+
+// faultChange is the beginning or the end of a lasting fault.
+type faultChange struct {
+	on     faultTarget
+	begins bool
+	delay  id.Duration // that the fault adds
+}
+
+// faultChangeOf returns the change that e is, if it is one.
+func faultChangeOf(e *event.Event) (faultChange, bool) {
+	switch e.Kind {
+	case event.Started, event.Crashed:
+		return faultChange{on: faultTarget{kind: event.Crashed, node: e.Node}, begins: e.Kind == event.Crashed}, true
+	case event.LinkSet:
+		link := typed.AsLinkSet(e)
+		on := faultTarget{kind: e.Kind, node: e.Node, peer: link.To}
+		return faultChange{on: on, begins: !link.Up || link.Delay > 0, delay: link.Delay}, true
+	case event.NodeSet:
+		fault := typed.AsNodeSet(e)
+		on := faultTarget{kind: e.Kind, node: e.Node, hindrance: fault.Hindrance}
+		return faultChange{on: on, begins: fault.Begins, delay: fault.Delay}, true
+	case event.Corrupted:
+		return faultChange{on: faultTarget{kind: e.Kind, node: e.Node}, begins: typed.AsCorrupted(e).Corrupt}, true
 	}
+	return faultChange{}, false
+}
+
+func newTimeline(events []event.Event) timeline {
+	settle := typed.AsRecordingStarted(&events[0]).Settle
+	t := timeline{events: events, staleness: settle, transit: settle / 8}
 	var all []outage
-	active := map[target]int{}
+	active := map[faultTarget]int{}
 	for i := range events {
 		e := &events[i]
-		on, begins, delay := target{e.Kind, e.Node, e.Peer, e.Cause}, e.To == 1, id.Duration(e.Offset)
-		switch e.Kind {
-		case event.Started, event.Crashed:
-			on, begins = target{node: e.Node}, e.Kind == event.Crashed
-		case event.LinkSet:
-			begins = e.To == 0 || delay > 0
-		case event.Corrupted:
-			delay = 0
-		case event.NodeSet:
-		case event.Caught:
-			all = append(all, outage{e.At, e.At + delay})
-			continue
-		default:
+		if e.Kind == event.Caught {
+			all = append(all, outage{e.At, e.At + typed.AsCaught(e).Delay})
+		}
+		fault, ok := faultChangeOf(e)
+		if !ok {
 			continue
 		}
 		// A fault lasts to the end of the run, plus the delay that it adds, unless it is ended or replaced.
 		last := events[t.end()].At
-		if k, ok := active[on]; ok {
+		if k, ok := active[fault.on]; ok {
 			all[k].to -= last - e.At
-			delete(active, on)
+			delete(active, fault.on)
 		}
-		if begins {
-			active[on] = len(all)
-			all = append(all, outage{e.At, last + delay})
+		if fault.begins {
+			active[fault.on] = len(all)
+			all = append(all, outage{e.At, last + fault.delay})
 		}
 	}
 	for _, o := range all {

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -49,23 +50,34 @@ func (h *history) checkTransactions() {
 
 // checkProducerIDs requires a cluster to give each producer id to one client, with a higher epoch each time.
 func (h *history) checkProducerIDs() {
-	given := map[[2]int64]int{}
+	type producer struct {
+		cluster id.Cluster
+		id      int64
+	}
+	given := map[producer]int{}
 	for at := range h.events {
 		e := &h.events[at]
 		if e.Kind != event.ProducerIdReceived {
 			continue
 		}
 		h.result.Checks[property.ClientTransactions]++
-		c, pid := id.Cluster(e.From), [2]int64{int64(e.From), e.ProducerID}
+		got := typed.AsProducerIdReceived(e)
+		pid := producer{got.Cluster, got.ProducerID}
 		before, reused := given[pid]
 		given[pid] = at
-		if old := &h.events[before]; reused && (old.Node != e.Node || old.BatchEpoch >= e.BatchEpoch) {
-			x := evidence{place{cluster: c}, before, at, Structural}
-			if old.Node == e.Node {
+		if !reused {
+			continue
+		}
+		sameClient := h.events[before].Node == e.Node
+		oldEpoch := typed.AsProducerIdReceived(&h.events[before]).ProducerEpoch
+		if !sameClient || oldEpoch >= got.ProducerEpoch {
+			x := evidence{place{cluster: got.Cluster}, before, at, Structural}
+			if sameClient {
 				x.class = Derived
 			}
-			h.report(property.ClientTransactions, "duplicate-producer-id", x, "%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
-				h.Names.Cluster(c), e.ProducerID, h.clientName(before), old.BatchEpoch, h.clientName(at), e.BatchEpoch)
+			h.report(property.ClientTransactions, "duplicate-producer-id", x,
+				"%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
+				h.Names.Cluster(got.Cluster), got.ProducerID, h.clientName(before), oldEpoch, h.clientName(at), got.ProducerEpoch)
 		}
 	}
 }
@@ -79,8 +91,8 @@ func (h *history) checkCommit(s *send, commit *call) {
 	}
 	producer := h.events[s.called].Node
 	for _, c := range h.requests {
-		e := &h.events[c.called]
-		if wire.API(e.To) != wire.InitProducerId || e.Peer != producer || c.cluster != s.cluster || c.code != wire.OK || c.returned > commit.called {
+		fences := c.admin.Request.Is(wire.InitProducerId) && c.admin.Client == producer && c.cluster == s.cluster
+		if !fences || c.code != wire.OK || c.returned > commit.called {
 			continue
 		}
 		initialized := func(e event.Event) bool { return e.Kind == event.ProducerIdReceived && e.Node == producer }
@@ -128,7 +140,8 @@ func (h *history) checkIsolation(r *read) {
 	for _, e := range r.between(isolated.from, isolated.to) {
 		switch committed, visible := r.outcome(e) == record.Commit, len(isolated.between(e.offset, e.offset+1)) > 0; {
 		case visible && !committed:
-			h.report(property.ClientTransactions, "aborted-read", x, "%s at offset %d has no COMMIT marker, but %s returns it with read_committed (G1a)",
+			h.report(property.ClientTransactions, "aborted-read", x,
+				"%s at offset %d has no COMMIT marker, but %s returns it with read_committed (G1a)",
 				recordName(e.record), e.offset, h.readName(r))
 		case committed && !visible:
 			h.report(property.ClientTransactions, "hidden-commit", x, "%s at offset %d is committed, but %s skips it with read_committed",

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -27,14 +28,15 @@ func (h *history) indexAnswers() {
 	var listings []int
 	for at := range h.events {
 		e := &h.events[at]
-		switch k, value, ok := h.valueOf(e); {
-		case e.Kind == event.OffsetFetched, e.Kind == event.MirrorDescribed && e.Op != 0:
-			tell(answer{k, value, min(h.stale(at), h.lastRound-1), at})
+		v, ok := h.valueOf(e)
+		switch {
+		case e.Kind == event.OffsetFetched, e.Kind == event.MirrorDescribed && typed.AsMirrorDescribed(e).Op != 0:
+			tell(answer{v.key, v.value, min(h.stale(at), h.lastRound-1), at})
 		case at < h.lastRound:
 		case e.Kind == event.ClusterRead:
 			listings = append(listings, at)
-		case e.Kind == event.MirrorDescribed, ok && event.Stage(e.Cause) == event.Described:
-			tell(answer{k, value, h.lastRound, at})
+		case ok && v.stage == event.Described:
+			tell(answer{v.key, v.value, h.lastRound, at})
 		}
 	}
 	for _, at := range listings { // what a listing omits is unset
@@ -80,7 +82,8 @@ func (h *history) checkValues() {
 		if k.kind == event.OffsetValue {
 			x.class = Derived
 		}
-		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x, "%s is %s, but the accepted requests leave it %s and no mirror was to change it",
+		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x,
+			"%s is %s, but the accepted requests leave it %s and no mirror was to change it",
 			h.keyName(k), valueName(k, a.value), valueName(k, last.value))
 	}
 }
