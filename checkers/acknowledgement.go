@@ -8,8 +8,10 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // acknowledgementChecker judges what producers hear.
@@ -32,32 +34,39 @@ var acknowledgementChecker = stateless{properties: []ID{AckOffset, FreshProducer
 func checkAcknowledgement(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
-		if event.Origin(e.Cause) == event.FromClient && e.Batch.HasProducer() {
-			checkDuplicate(l, pt, e, r)
+		appended := typed.AsAppended(e)
+		if appended.Origin == event.FromClient && appended.Batch.HasProducer() {
+			checkDuplicate(l, pt, appended.Batch, e, r)
 		}
-		if origin := event.Origin(e.Cause); e.Batch.HasProducer() && (origin == event.FromClient || origin == event.FromCoordinator) {
-			checkFenced(l, pt, e, r)
+		if appended.Batch.HasProducer() && (appended.Origin == event.FromClient || appended.Origin == event.FromCoordinator) {
+			checkFenced(l, pt, appended.Batch, e, r)
 		}
 		return
 	}
 	if !l.Was.Closed {
 		return
 	}
-	o := &l.Was.Op
-	if e.To == codes.OK && o.Acks != codes.AcksNone {
-		checkAckOffset(l, pt, o, e, r)
-		checkAckOrder(l, pt, o, e, r)
+	o, result := &l.Was.Op, typed.AsProduceReturned(e)
+	if result.Code == wire.OK && awaitsResponse(o) {
+		checkAckOffset(l, pt, o, result, e, r)
+		checkAckOrder(l, pt, o, result, e, r)
 	}
-	checkFresh(l, pt, o, e, r)
+	checkFresh(l, pt, o, result, e, r)
 }
+
+// awaitsResponse reports whether o was sent with an acks other than 0.
+func awaitsResponse(o *ledger.Op) bool { return o.Acks != 0 }
+
+// awaitsISR reports whether o was sent with acks=all.
+func awaitsISR(o *ledger.Op) bool { return int8(o.Acks) == wire.AcksAll }
 
 // walked bounds how far back a duplicate is looked for. Brokers know the last five batches of a producer; with more
 // producers than this between two of them a duplicate would go unseen.
 const walked = 128
 
 // checkDuplicate looks for the same batch further down, above the last reset.
-func checkDuplicate(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
-	s, b := pt.Replicas[e.Node], e.Batch
+func checkDuplicate(l *Ledger, pt *ledger.Part, b *record.Batch, e *event.Event, r *Reporter) {
+	s := pt.Replicas[e.Node]
 	r.Exercised(AckOffset)
 	for i := len(s.Log) - 2; i >= 0 && i >= len(s.Log)-walked; i-- {
 		x := s.Log[i].Batch
@@ -68,7 +77,7 @@ func checkDuplicate(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 			continue
 		}
 		if x.BaseSequence == b.BaseSequence && x.CRC == b.CRC {
-			reportDuplicate(l, pt, &s.Log[i], e, r)
+			reportDuplicate(l, pt, &s.Log[i], b, e, r)
 			return
 		}
 		if record.AddSequence(x.LastSequence(), 1) == b.BaseSequence {
@@ -78,8 +87,8 @@ func checkDuplicate(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 }
 
 // checkFenced requires that a leader appends nothing from an older producer or coordinator epoch than its log has since the last reset.
-func checkFenced(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
-	s, b := pt.Replicas[e.Node], e.Batch
+func checkFenced(l *Ledger, pt *ledger.Part, b *record.Batch, e *event.Event, r *Reporter) {
+	s := pt.Replicas[e.Node]
 	for i := len(s.Log) - 2; i >= max(0, len(s.Log)-walked) && s.Log[i].Batch.Base >= max(s.Start, s.Reset); i-- {
 		x := s.Log[i].Now
 		if x == nil || x.ProducerID != b.ProducerID {
@@ -94,8 +103,7 @@ func checkFenced(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	}
 }
 
-func reportDuplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e *event.Event, r *Reporter) {
-	b := e.Batch
+func reportDuplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, b *record.Batch, e *event.Event, r *Reporter) {
 	text := l.Replica(pt, e.Node) + " stored the same batch twice: producer " + ledger.Num(b.ProducerID) + ", sequence " +
 		ledger.Num(int64(b.BaseSequence)) + ", at offset " + ledger.Num(x.Batch.Base) + " and again at " + ledger.Num(b.Base)
 	v := ledger.Complaint(text, "the first copy is at "+ledger.Spell(x.Batch), "the second copy is at "+ledger.Spell(b), x.Index, e)
@@ -108,83 +116,86 @@ func reportDuplicate(l *Ledger, pt *ledger.Part, x *ledger.Entry, e *event.Event
 	r.Violated(LinearizableLog, v)
 }
 
-func checkAckOffset(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
+func checkAckOffset(l *Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *Reporter) {
 	check := r.derived(l, pt)
 	check.Exercised(AckOffset)
-	if o.Floor > e.Offset {
-		check.Violated(AckOffset, withHarm(hazard, ledger.Complaint(acknowledged(l, pt, e)+" at offset "+ledger.Num(e.Offset)+", but the log end offset was already "+
-			ledger.Num(o.Floor)+" when the batch was first sent", "the log end offset was "+ledger.Num(o.Floor)+" when the batch was first sent",
-			l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)))
+	if o.Floor > result.BaseOffset {
+		offset := ledger.Num(result.BaseOffset)
+		floor := ledger.Num(o.Floor) + " when the batch was first sent"
+		sentence := acknowledged(l, pt, result, e.Node) + " at offset " + offset + ", but the log end offset was already " + floor
+		received := l.Name(e.Node) + " received base offset " + offset
+		check.Violated(AckOffset, withHarm(hazard, ledger.Complaint(sentence, "the log end offset was "+floor, received, o.Called, e)))
 	}
-	if b, _ := o.StoredAt(e.Offset, nil); b == nil {
-		reportNowhere(l, pt, o, e, check)
+	if b, _ := o.StoredAt(result.BaseOffset, nil); b == nil {
+		reportNowhere(l, pt, o, result, e, check)
 	}
 }
 
 // acknowledged says who acknowledged a batch to whom.
-func acknowledged(l *Ledger, pt *ledger.Part, e *event.Event) string {
-	return l.Where(pt, id.Cluster(e.From)) + " on " + l.Name(e.Peer) + " acknowledged a batch from " + l.Name(e.Node)
+func acknowledged(l *Ledger, pt *ledger.Part, result typed.ProduceReturned, producer id.Node) string {
+	return l.Where(pt, result.Cluster) + " on " + l.Name(result.Broker) + " acknowledged a batch from " + l.Name(producer)
 }
 
 // reportNowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
-func reportNowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, check check) {
+func reportNowhere(l *Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, check check) {
 	stands, harm := "no broker in the cluster appended it", property.DataLost
 	if b := o.Stored[0]; b != nil {
 		stands, harm = "it was appended at "+ledger.Spell(b), property.ConsumersAffected
-	} else if s := l.LeaderLog(pt, id.Cluster(e.From)); s != nil && s.At(e.Offset) != nil {
-		stands += "; the log has a different batch at " + ledger.Contents(s.At(e.Offset).Batch)
+	} else if s := l.LeaderLog(pt, result.Cluster); s != nil && s.At(result.BaseOffset) != nil {
+		stands += "; the log has a different batch at " + ledger.Contents(s.At(result.BaseOffset).Batch)
 	}
-	v := ledger.Complaint(acknowledged(l, pt, e)+" (producer "+ledger.Num(o.Producer)+", sequence "+ledger.Num(int64(o.Sequence))+") at offset "+
-		ledger.Num(e.Offset)+", but "+stands, stands,
-		l.Name(e.Node)+" received base offset "+ledger.Num(e.Offset), o.Called, e)
+	offset := ledger.Num(result.BaseOffset)
+	batch := "producer " + ledger.Num(o.Producer) + ", sequence " + ledger.Num(int64(o.Sequence))
+	sentence := acknowledged(l, pt, result, e.Node) + " (" + batch + ") at offset " + offset + ", but " + stands
+	v := ledger.Complaint(sentence, stands, l.Name(e.Node)+" received base offset "+offset, o.Called, e)
 	check.Violated(AckOffset, withHarm(harm, v))
 	v.Sentence = "inconsistent offset: " + v.Sentence
 	check.Violated(LinearizableLog, withHarm(harm, v))
 }
 
 // checkAckOrder judges real time. It is left out when the era has changed meanwhile: an alignment may have lowered the log end.
-func checkAckOrder(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
-	cp := pt.In[e.From]
-	if o.Acks != codes.AcksAll || o.Era != cp.Era || cp.Mirrored {
+func checkAckOrder(l *Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *Reporter) {
+	cp := pt.In[result.Cluster]
+	if !awaitsISR(o) || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
 	check := r.derived(l, pt)
 	check.Exercised(LinearizableLog)
-	if e.Offset >= o.Order {
+	if result.BaseOffset >= o.Order {
 		return
 	}
-	check.Violated(LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, id.Cluster(e.From))+" acknowledged offset "+
-		ledger.Num(e.Offset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
+	check.Violated(LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, result.Cluster)+" acknowledged offset "+
+		ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
 		" was acknowledged before this one was sent",
-		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(e.Offset),
+		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(result.BaseOffset),
 		o.Called, e))
 }
 
-func checkFresh(l *Ledger, pt *ledger.Part, o *ledger.Op, e *event.Event, r *Reporter) {
-	cl := id.Cluster(e.From)
+func checkFresh(l *Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *Reporter) {
+	cl := result.Cluster
 	s, cp := l.LeaderLog(pt, cl), pt.In[cl]
 	if o.Fresh < 0 || s == nil || s.Reset != o.Fresh || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
 	what, harm := "", property.DataLost
-	switch e.To {
-	case codes.OK:
-		if o.Acks == codes.AcksNone {
+	switch result.Code {
+	case wire.OK:
+		if !awaitsResponse(o) {
 			return
 		}
 		r.derived(l, pt).Exercised(FreshProducer)
-		if b, _ := o.StoredAt(e.Offset, nil); b != nil && e.Offset > o.Fresh {
+		if b, _ := o.StoredAt(result.BaseOffset, nil); b != nil && result.BaseOffset > o.Fresh {
 			return
 		}
-		what = "its batch was acknowledged at offset " + ledger.Num(e.Offset) + " without being stored there"
-	case codes.OutOfOrderSequenceNumber, codes.InvalidProducerEpoch, codes.UnknownProducerID:
-		if refuser := l.Log(e.Peer, pt.ID); refuser != nil && hasProducer(refuser, o.Producer, o.Fresh) {
+		what = "its batch was acknowledged at offset " + ledger.Num(result.BaseOffset) + " without being stored there"
+	case wire.OutOfOrderSequenceNumber, wire.InvalidProducerEpoch, wire.UnknownProducerId:
+		if refuser := l.Log(result.Broker, pt.ID); refuser != nil && hasProducer(refuser, o.Producer, o.Fresh) {
 			return // a deposed leader may have taken a later batch first
 		}
-		if hasProducer(s, o.Producer, o.Fresh) || e.To == codes.InvalidProducerEpoch && fencedProducer(l, cp, cl, o) {
+		if hasProducer(s, o.Producer, o.Fresh) || result.Code == wire.InvalidProducerEpoch && fencedProducer(l, cp, cl, o) {
 			return
 		}
-		what, harm = l.Name(e.Peer)+" rejected its batch with "+codes.Name(e.To), property.Unavailable
+		what, harm = l.Name(result.Broker)+" rejected its batch with "+codes.Name(uint8(result.Code)), property.Unavailable
 	default:
 		return
 	}

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -14,22 +15,23 @@ import (
 // It may also expire a transaction marker, once no batch of the transaction is left.
 func checkCleaner(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	r.Exercised(Durability)
+	cleaned := typed.AsCompacted(e)
 	s, where := pt.Replicas[e.Node], l.Replica(pt, e.Node)
 	stable := s.LastStable()
 	if len(l.Cut) > 0 && l.Cut[0].Batch.Transactional && s.InOpenTransaction(l.Cut[0].Batch) {
 		stable = min(stable, max(l.Cut[0].Batch.Base, s.Start)) // LastStable no longer sees the batch that e removed
 	}
-	if e.End > stable {
-		r.Violated(Durability, withHarm(hazard, ledger.Complaint(where+" was compacted up to offset "+ledger.Num(e.End)+
+	if cleaned.End > stable {
+		r.Violated(Durability, withHarm(hazard, ledger.Complaint(where+" was compacted up to offset "+ledger.Num(cleaned.End)+
 			", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),
-			"compaction removed records up to offset "+ledger.Num(e.End), 0, e)))
+			"compaction removed records up to offset "+ledger.Num(cleaned.End), 0, e)))
 		return
 	}
 	var why string
-	switch byKey := e.Cause == 1; {
+	switch {
 	case len(l.Cut) == 0 || l.Cut[0].Now == nil:
-	case byKey:
-		why = wronglyCleaned(s, l.Cut[0].Now, e.Batch, stable)
+	case cleaned.ByKey:
+		why = wronglyCleaned(s, l.Cut[0].Now, cleaned.Batch, stable)
 	case !l.Cut[0].Now.IsData():
 		why = wronglyExpired(s, l.Cut[0].Now)
 	}

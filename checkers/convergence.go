@@ -1,11 +1,12 @@
 package checkers
 
 import (
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // convergenceChecker: with the mirror MIRRORING, the source quiet and lag 0, both ends are equal and the logs match. It is
@@ -19,8 +20,8 @@ var convergenceChecker = stateless{properties: []ID{Convergence}, observe: check
 func checkConvergence(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.FetchAnswered {
-		if event.Fetcher(e.From) == event.MirrorFetcher && e.Cause == 1 && e.To == codes.OK {
-			checkStuck(l, pt, e, r)
+		if fetch := typed.AsFetchAnswered(e); fetch.Fetcher == event.MirrorFetcher && fetch.Diverging && fetch.Code == wire.OK {
+			checkStuck(l, pt, fetch, e, r)
 		}
 		return
 	}
@@ -77,26 +78,30 @@ const mostIgnored = 8
 // state since, and its fetcher runs. One that was stopped waits to say that it is FAILED, and what is answered then is a
 // fetch that comes twice; and a leader that has asked for another state, such as ULE_RECOVERY, fetches again until it is stored, and for
 // the time of a back-off where that was refused.
-func checkStuck(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
-	cl := l.Cluster(e.Peer)
+func checkStuck(l *Ledger, pt *ledger.Part, fetch typed.FetchAnswered, e *event.Event, r *Reporter) {
+	fetcher := fetch.To
+	cl := l.Cluster(fetcher)
 	if cl == ledger.NoCluster {
 		return
 	}
-	cp, d, s, before := pt.In[cl], pt.Replicas[e.Peer], pt.Replicas[e.Node], l.Was.Probe
-	if d == nil || !cp.Current(e.Peer, d) || cp.State != record.Mirroring || !endsIn(d, e.BatchEpoch) || d.End != e.Offset ||
+	cp, before := pt.In[cl], l.Was.Probe
+	d, s := pt.Replicas[fetcher], pt.Replicas[e.Node]
+	if d == nil || !cp.Current(fetcher, d) || cp.State != record.Mirroring ||
+		!endsIn(d, fetch.LastFetchedEpoch) || d.End != fetch.FetchOffset ||
 		cp.Halted || cp.Leaving == cp.LeaderEpoch && cp.Ignored < mostIgnored {
 		return
 	}
-	if !before.Diverging || !before.Applied || before.Source != e.Node || before.Offset != e.Offset ||
-		before.Epoch != e.BatchEpoch || before.Version != s.Version {
+	if !before.Diverging || !before.Applied || before.Source != e.Node || before.Offset != fetch.FetchOffset ||
+		before.Epoch != fetch.LastFetchedEpoch || before.Version != s.Version {
 		return
 	}
 	r.Exercised(Convergence)
 	if s.HighWatermark > d.HighWatermark {
 		return // its lag shows that it is behind
 	}
-	r.Violated(Convergence, ledger.Complaint(l.Replica(pt, e.Peer)+" is MIRRORING with high watermark "+ledger.Num(d.HighWatermark)+
+	r.Violated(Convergence, ledger.Complaint(l.Replica(pt, fetcher)+" is MIRRORING with high watermark "+ledger.Num(d.HighWatermark)+
 		" and shows no lag behind its source "+l.Replica(pt, e.Node)+" (high watermark "+ledger.Num(s.HighWatermark)+
-		"), but its fetch at offset "+ledger.Num(e.Offset)+" keeps diverging",
-		"the mirror was already told that its fetch at offset "+ledger.Num(e.Offset)+" diverges", "the same fetch diverges again", 0, e))
+		"), but its fetch at offset "+ledger.Num(fetch.FetchOffset)+" keeps diverging",
+		"the mirror was already told that its fetch at offset "+ledger.Num(fetch.FetchOffset)+" diverges",
+		"the same fetch diverges again", 0, e))
 }

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -19,25 +20,27 @@ var coordinatorsChecker = stateless{properties: []ID{TransactionIsolation, Group
 func checkCoordinators(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	s := pt.Replicas[e.Node]
-	if event.Origin(e.Cause) != event.FromInternal || s.Role != Leading {
+	appended := typed.AsAppended(e)
+	if appended.Origin != event.FromInternal || s.Role != Leading {
 		return
 	}
 	complaint := func(did, why string) Violation {
 		did = "coordinator " + l.Name(e.Node) + " stored " + did
 		return ledger.Complaint(did+", but "+why, why, did, 0, e)
 	}
-	for _, t := range e.Batch.Transactions {
+	for _, t := range appended.Batch.Transactions {
 		before, found := previous(s, func(b *record.Batch) []record.Transaction { return b.Transactions },
 			func(x record.Transaction) bool { return x.Client == t.Client })
 		if found && !committed.Opaque(t) && !mayFollow(before, t) {
-			r.Violated(TransactionIsolation, withHarm(hazard, complaint(describeTransaction(t), "the previous record is "+describeTransaction(before))))
+			why := "the previous record is " + describeTransaction(before)
+			r.Violated(TransactionIsolation, withHarm(hazard, complaint(describeTransaction(t), why)))
 		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
 			if data, why := unmarked(l, l.Cluster(e.Node), before); data != nil {
 				r.derived(l, data).Violated(TransactionIsolation, complaint(describeTransaction(t), why))
 			}
 		}
 	}
-	for _, g := range e.Batch.Groups {
+	for _, g := range appended.Batch.Groups {
 		members, found := previous(s, func(b *record.Batch) []record.GroupRecord { return b.Groups },
 			func(x record.GroupRecord) bool { return x.Kind == record.GroupMetadata && x.Group == g.Group })
 		if found && !admits(members, g) {
@@ -81,7 +84,8 @@ func mayFollow(before, t record.Transaction) bool {
 }
 
 func describeTransaction(t record.Transaction) string {
-	return fmt.Sprintf("%v for producer %d, epoch %d, with %s", t.State, t.ProducerID, t.ProducerEpoch, Several(len(t.Partitions), "partition", "partitions"))
+	partitions := Several(len(t.Partitions), "partition", "partitions")
+	return fmt.Sprintf("%v for producer %d, epoch %d, with %s", t.State, t.ProducerID, t.ProducerEpoch, partitions)
 }
 
 // unmarked names a partition in which the prepared transaction t has committed records and no committed marker. A partition that

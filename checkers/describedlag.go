@@ -5,10 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 )
 
 // describedLag checks, for client-metadata, the lag in a DescribeMirrors response. At some time during the call, it must have been
@@ -40,20 +41,26 @@ func (c *describedLag) Clone() Checker {
 }
 
 func (c *describedLag) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	ofEvent := func(x describeCall) bool { return x.op == e.Op }
 	switch {
 	case e.Kind == event.RecordingStarted:
 		c.heard = map[replicaID]int64{}
 	case c.heard == nil:
-	case e.Kind == event.MirrorFetched && (e.To == codes.OK || e.To == codes.OffsetOutOfRange):
-		c.heard[replicaID{e.Partition, e.Node}] = e.End
-	case e.Kind == event.AdminCalled && e.To == codes.APIDescribeMirrors:
-		c.calls = append(c.calls, describeCall{op: e.Op, cluster: id.Cluster(e.From), partition: e.Partition})
+	case e.Kind == event.MirrorFetched:
+		if fetch := typed.AsMirrorFetched(e); fetch.Code == wire.OK || fetch.Code == wire.OffsetOutOfRange {
+			c.heard[replicaID{e.Partition, e.Node}] = fetch.SourceHighWatermark
+		}
+	case e.Kind == event.AdminCalled:
+		if call := typed.AsAdminCalled(e); call.Request.Is(wire.DescribeMirrors) {
+			c.calls = append(c.calls, describeCall{op: call.Op, cluster: call.Cluster, partition: e.Partition})
+		}
 	case e.Kind == event.AdminReturned:
-		c.calls = slices.DeleteFunc(c.calls, ofEvent)
-	case e.Kind == event.MirrorDescribed && e.End == 1:
-		if i := slices.IndexFunc(c.calls, ofEvent); i >= 0 {
-			c.calls[i].check(l, e, r)
+		op := typed.AsAdminReturned(e).Op
+		c.calls = slices.DeleteFunc(c.calls, func(x describeCall) bool { return x.op == op })
+	case e.Kind == event.MirrorDescribed:
+		described := typed.AsMirrorDescribed(e)
+		i := slices.IndexFunc(c.calls, func(x describeCall) bool { return x.op == described.Op })
+		if i >= 0 && described.LagKnown {
+			c.calls[i].check(l, described, e, r)
 		}
 	}
 	for i := range c.calls {
@@ -72,10 +79,10 @@ func (x *describeCall) sample(l *Ledger, heard map[replicaID]int64) {
 	}
 }
 
-func (x *describeCall) check(l *Ledger, e *event.Event, r *Reporter) {
+func (x *describeCall) check(l *Ledger, described typed.MirrorDescribed, e *event.Event, r *Reporter) {
 	r.Exercised(ClientMetadata)
-	if !slices.ContainsFunc(x.lags, func(lag int64) bool { return e.Offset == lag || e.Offset == max(lag, 0) }) {
-		shown := "DescribeMirrors shows lag " + ledger.Num(e.Offset) + " for " + l.Where(l.Part(x.partition), x.cluster)
+	if !slices.ContainsFunc(x.lags, func(lag int64) bool { return described.Lag == lag || described.Lag == max(lag, 0) }) {
+		shown := "DescribeMirrors shows lag " + ledger.Num(described.Lag) + " for " + l.Where(l.Part(x.partition), x.cluster)
 		was := fmt.Sprint("the leader's lags during the call were ", x.lags)
 		r.Violated(ClientMetadata, ledger.Complaint("wrong-lag: "+shown+", but "+was, was, shown, 0, e))
 	}

@@ -1,13 +1,14 @@
 package checkers
 
 import (
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // durability checks that a committed batch leaves a cluster's log only with a justified fate, in internal topics too. The ledger
@@ -45,10 +46,14 @@ func (c *durability) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
 	case event.Compacted:
 		checkCleaner(l, pt, e, r)
-	case event.StartMoved, event.Recovered:
-		c.startMoved(l, pt, cl, e, r)
+	case event.StartMoved:
+		c.startMoved(l, pt, cl, typed.AsStartMoved(e).LogStart, e, r)
+	case event.Recovered:
+		c.startMoved(l, pt, cl, typed.AsRecovered(e).LogStart, e, r)
 	case event.ProduceReturned:
-		if cl = id.Cluster(e.From); l.Was.Closed && e.To == codes.OK && l.Was.Op.Acks == codes.AcksAll {
+		result := typed.AsProduceReturned(e)
+		cl = result.Cluster
+		if l.Was.Closed && result.Code == wire.OK && awaitsISR(&l.Was.Op) {
 			r.Exercised(Durability)
 		}
 	case event.Truncated:
@@ -77,13 +82,13 @@ func reportLost(l *Ledger, pt *ledger.Part, replica string, a ledger.Ack, index 
 }
 
 // startMoved checks that a follower deletes no more than a leader has, and a mirror no more than a source has.
-func (c *durability) startMoved(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
+func (c *durability) startMoved(l *Ledger, pt *ledger.Part, cl id.Cluster, logStart int64, e *event.Event, r *Reporter) {
 	s, allowed := pt.Replicas[e.Node], *c.at(l, pt, cl)
 	readOnly := l.Topics[pt.Topic].Seen[e.Node] != record.WantNone && s.Knows && s.Known != record.Stopped
 	switch {
-	case e.Offset <= allowed:
+	case logStart <= allowed:
 	case s.LeaderEpoch < 0, s.Role == Leading && !readOnly: // an initial state, retention or DeleteRecords
-		allowed = e.Offset
+		allowed = logStart
 	case s.Role == Following && l.Log(s.Leader, pt.ID) == nil: // the history omits the leader
 		return
 	case s.Role == Leading:
@@ -91,13 +96,13 @@ func (c *durability) startMoved(l *Ledger, pt *ledger.Part, cl id.Cluster, e *ev
 			allowed = max(allowed, *c.at(l, pt, id.Cluster(source)))
 		}
 	}
-	if e.Offset > allowed {
-		moved := l.Replica(pt, e.Node) + " moved its log start offset to " + ledger.Num(e.Offset)
+	if logStart > allowed {
+		moved := l.Replica(pt, e.Node) + " moved its log start offset to " + ledger.Num(logStart)
 		asked := "no writable leader has deleted records at or above offset " + ledger.Num(allowed)
 		r.Violated(Durability, ledger.Complaint(moved+", but "+asked, asked, moved, 0, e))
 	}
 	highest := c.at(l, pt, cl)
-	*highest = max(*highest, e.Offset)
+	*highest = max(*highest, logStart)
 }
 
 // Finish checks the log of a leader that the run ended too early to see take over, and records whose replicas never came back.

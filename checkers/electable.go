@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -40,7 +41,7 @@ func (c *electableComplete) AppendState(dst []byte) []byte {
 func (c *electableComplete) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
 	case event.Crashed:
-		if e.Node < id.MaxBrokers && event.CrashCause(e.Cause).LosesWrites() {
+		if e.Node < id.MaxBrokers && typed.AsCrashed(e).Cause.LosesWrites() {
 			c.exempt = c.exempt.With(e.Node)
 		}
 	case event.BrokerChanged:
@@ -55,11 +56,12 @@ func (c *electableComplete) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 func (c *electableComplete) brokerChanged(l *Ledger, e *event.Event, r *Reporter) {
-	broker, incarnation, fenced := e.Peer, e.Sequence, e.To == 1
-	if fenced || broker >= id.MaxBrokers || c.unfenced[broker] == incarnation {
+	change := typed.AsBrokerChanged(e)
+	broker := change.Broker
+	if change.Fenced || broker >= id.MaxBrokers || c.unfenced[broker] == change.Incarnation {
 		return
 	}
-	c.unfenced[broker] = incarnation
+	c.unfenced[broker] = change.Incarnation
 	if !l.Nodes[broker].Down { // otherwise this incarnation has ended too, and may have lost writes
 		c.exempt = c.exempt.Without(broker)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -61,8 +62,8 @@ func (c *elections) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.RecordingStarted:
 		c.recorded = true
 	case event.AdminCalled:
-		if requested := e.Cause == 1; requested {
-			c.at(l, l.Part(e.Partition), id.Cluster(e.From)).unclean = true
+		if call := typed.AsAdminCalled(e); call.Unclean {
+			c.at(l, l.Part(e.Partition), call.Cluster).unclean = true
 		}
 	case event.BrokerChanged:
 		c.brokerChanged(l, e, r)
@@ -77,7 +78,7 @@ func (c *elections) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.HighWatermark:
 		c.learned(l, l.Part(e.Partition), cl, e, r)
 	case event.ProduceReturned:
-		c.acknowledged(l, l.Part(e.Partition), id.Cluster(e.From), e, r)
+		c.acknowledged(l, l.Part(e.Partition), typed.AsProduceReturned(e), e, r)
 	}
 }
 
@@ -92,18 +93,25 @@ func (c *elections) rules(l *Ledger, pt *ledger.Part, cl id.Cluster) *electionRu
 // elected requires a new leader to have been electable, unless the topic's config or the operator allows an unclean election.
 // The change that completes a reassignment can also admit a replica to the ISR and elect it.
 func (c *elections) elected(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
-	x, cause := c.rules(l, pt, cl), event.ChangeCause(e.Cause)
+	change := typed.AsPartitionChanged(e)
+	x, cause := c.rules(l, pt, cl), change.Cause
 	was := x.before
-	x.before = registration{leader: e.Peer, isr: id.Set(e.Digest), replicas: id.Set(e.Offset), eligible: id.Set(e.End), lastKnown: id.Set(e.ProducerID)}
+	x.before = registration{
+		leader:    change.Leader,
+		replicas:  change.Replicas,
+		isr:       change.ISR,
+		eligible:  change.Eligible,
+		lastKnown: change.LastKnownLeader,
+	}
 	electable := cmp.Or((was.isr|was.eligible)&^c.restarting, was.lastKnown)
 	if moved := was.replicas&^x.before.replicas != 0; c.recorded && (cause == event.IsrChange || moved && cause != event.PartitionCreated) {
 		c.joined(l, pt, x.before.isr&^was.isr, was.leader, e, r)
 		electable |= x.before.isr
 	}
-	outside := cause == event.UncleanElection || cause == event.CleanElection && !electable.Has(e.Peer)
+	outside := cause == event.UncleanElection || cause == event.CleanElection && !electable.Has(change.Leader)
 	allowed := cause == event.UncleanElection && (x.unclean || l.Topics[pt.Topic].AllowsUnclean(cl))
 	if c.recorded && outside && !allowed {
-		did := l.Replica(pt, e.Peer) + " was elected although it was neither in the ISR nor eligible"
+		did := l.Replica(pt, change.Leader) + " was elected although it was neither in the ISR nor eligible"
 		const rule = "neither the topic's config nor a request allowed an unclean election"
 		r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+rule, rule, did, 0, e)))
 	}
@@ -133,24 +141,26 @@ func (c *elections) joined(l *Ledger, pt *ledger.Part, members id.Set, by id.Nod
 // learned requires the high watermark that a follower fetches or recovers to cover committed batches only. It serves them if elected.
 func (c *elections) learned(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
 	s, cp := pt.Replicas[e.Node], pt.In[cl]
-	i := s.Position(e.Offset) - 1
+	highWatermark := typed.AsHighWatermark(e).HighWatermark
+	i := s.Position(highWatermark) - 1
 	if !c.recorded || s.Role == Leading || i < 0 || cp.Incarnation() > 0 || l.LeaderLog(pt, cl) == nil {
 		return
 	}
 	leader := l.Log(s.Leader, pt.ID)
-	deleting := leader != nil && e.Offset <= leader.Start // logs are not compared below the leader's start
+	deleting := leader != nil && highWatermark <= leader.Start // logs are not compared below the leader's start
 	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied && !deleting {
-		did, why := l.Replica(pt, e.Node)+" raised its high watermark to "+ledger.Num(e.Offset), "no leader has committed "+ledger.Spell(x.Batch)
+		did := l.Replica(pt, e.Node) + " raised its high watermark to " + ledger.Num(highWatermark)
+		why := "no leader has committed " + ledger.Spell(x.Batch)
 		r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+why, why, did, s.Log[i].Index, e)))
 	}
 }
 
 // acknowledged requires min.insync.replicas replicas to have appended a batch that is acknowledged with acks=all.
-func (c *elections) acknowledged(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *Reporter) {
-	need := int(c.at(l, pt, cl).minISR)
-	for _, b := range pt.In[cl].History.At(e.Offset) {
+func (c *elections) acknowledged(l *Ledger, pt *ledger.Part, result typed.ProduceReturned, e *event.Event, r *Reporter) {
+	need := int(c.at(l, pt, result.Cluster).minISR)
+	for _, b := range pt.In[result.Cluster].History.At(result.BaseOffset) {
 		if c.recorded && b.Acked == e.Index && b.Replicas.Len() < need && !b.Expired {
-			did := acknowledged(l, pt, e) + " at offset " + ledger.Num(e.Offset) + " with acks=all"
+			did := acknowledged(l, pt, result, e.Node) + " at offset " + ledger.Num(result.BaseOffset) + " with acks=all"
 			has := "only " + Several(b.Replicas.Len(), "replica", "replicas") + " had it and min.insync.replicas is " + ledger.Num(int64(need))
 			r.Violated(Durability, withHarm(hazard, ledger.Complaint(did+", but "+has, has, did, 0, e)))
 		}
@@ -160,22 +170,25 @@ func (c *elections) acknowledged(l *Ledger, pt *ledger.Part, cl id.Cluster, e *e
 // brokerChanged requires a restarted broker, which may have lost records, to be electable nowhere by the time that it is first
 // unfenced, except as the last resort.
 func (c *elections) brokerChanged(l *Ledger, e *event.Event, r *Reporter) {
-	if c.fenced, c.restarting = c.fenced.Without(e.Peer), c.restarting.Without(e.Peer); e.To == 1 {
-		c.fenced = c.fenced.With(e.Peer)
+	change := typed.AsBrokerChanged(e)
+	broker := change.Broker
+	c.fenced, c.restarting = c.fenced.Without(broker), c.restarting.Without(broker)
+	if change.Fenced {
+		c.fenced = c.fenced.With(broker)
 	}
-	if e.Peer >= id.MaxBrokers || c.incarnations[e.Peer] == e.Sequence {
+	if broker >= id.MaxBrokers || c.incarnations[broker] == change.Incarnation {
 		return
 	}
-	if e.To == 1 {
-		c.restarting = c.restarting.With(e.Peer)
+	if change.Fenced {
+		c.restarting = c.restarting.With(broker)
 		return
 	}
-	restarted := c.incarnations[e.Peer] > 0
-	c.incarnations[e.Peer] = e.Sequence
+	restarted := c.incarnations[broker] > 0
+	c.incarnations[broker] = change.Incarnation
 	for _, pt := range l.Parts {
-		electable, s := pt.In[l.Cluster(e.Peer)].Electable(), pt.Replicas[e.Peer]
-		if restarted && s != nil && s.LostEnd > 0 && electable.Has(e.Peer) && electable.Len() > 1 {
-			lost, kept := l.Replica(pt, e.Peer)+" restarted with a shorter log", "the controller kept it in the ISR or eligible"
+		electable, s := pt.In[l.Cluster(broker)].Electable(), pt.Replicas[broker]
+		if restarted && s != nil && s.LostEnd > 0 && electable.Has(broker) && electable.Len() > 1 {
+			lost, kept := l.Replica(pt, broker)+" restarted with a shorter log", "the controller kept it in the ISR or eligible"
 			r.Violated(Durability, withHarm(hazard, ledger.Complaint(lost+", but "+kept, lost, kept, 0, e)))
 		}
 	}

@@ -3,6 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
@@ -29,7 +30,7 @@ func checkEpochOrder(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 func checkBatchEpoch(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {
-	b := e.Batch
+	b := typed.AsAppended(e).Batch
 	if b.Base < l.Was.End {
 		r.Exercised(EpochOrder)
 		r.Violated(EpochOrder, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(b)+" below its log end offset "+
@@ -58,14 +59,15 @@ func checkAddedEpoch(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 		return
 	}
 	r.Exercised(EpochOrder)
-	if e.BatchEpoch > before.Epoch && e.Offset >= before.Start {
+	added := typed.AsEpochAdded(e)
+	if added.Epoch > before.Epoch && added.Start >= before.Start {
 		return
 	}
+	entry := entryText(Epoch{Epoch: added.Epoch, Start: added.Start})
 	r.Violated(EpochOrder, ledger.Complaint(
-		l.Replica(pt, e.Node)+" added the leader epoch cache entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" after "+
-			entryText(before)+
+		l.Replica(pt, e.Node)+" added the leader epoch cache entry "+entry+" after "+entryText(before)+
 			"; epoch and start offset must both increase",
-		"the latest entry was "+entryText(before), "the entry "+entryText(Epoch{Epoch: e.BatchEpoch, Start: e.Offset})+" was added", 0, e))
+		"the latest entry was "+entryText(before), "the entry "+entry+" was added", 0, e))
 }
 
 func checkEpochCache(l *Ledger, pt *ledger.Part, s *Shadow, e *event.Event, r *Reporter) {

@@ -3,11 +3,12 @@ package checkers
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // failoverAvailable checks that a stop is not refused because of the state of a partition whose source is unreachable.
@@ -46,13 +47,14 @@ func (c *failoverAvailable) AppendState(dst []byte) []byte {
 func (c *failoverAvailable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
 	case event.AdminCalled:
-		if e.To == codes.ActionStop {
-			c.stops = append(c.stops, pendingStop{e.Node, e.Op, e.Partition.Topic, e.Index})
+		if call := typed.AsAdminCalled(e); call.Request.IsAction(wire.StopMirrorTopics) {
+			c.stops = append(c.stops, pendingStop{e.Node, call.Op, call.Topic, e.Index})
 		}
 	case event.AdminReturned:
-		answered := func(s pendingStop) bool { return s.admin == e.Node && s.op == e.Op && s.topic == e.Partition.Topic }
+		result := typed.AsAdminReturned(e)
+		answered := func(s pendingStop) bool { return s.admin == e.Node && s.op == result.Op && s.topic == result.Topic }
 		if i := slices.IndexFunc(c.stops, answered); i >= 0 {
-			c.check(l, c.stops[i], e, r)
+			c.check(l, c.stops[i], result, e, r)
 			c.stops = slices.Delete(c.stops, i, i+1)
 		}
 	default:
@@ -61,9 +63,9 @@ func (c *failoverAvailable) Observe(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // check judges the response e to a stop.
-func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r *Reporter) {
-	dst := id.Cluster(e.From)
-	src := l.SourceCluster(dst, e.Mirror)
+func (c *failoverAvailable) check(l *Ledger, stop pendingStop, result typed.AdminReturned, e *event.Event, r *Reporter) {
+	dst := result.Cluster
+	src := l.SourceCluster(dst, result.Mirror)
 	for _, pt := range l.Parts {
 		if pt.ID.Topic != stop.topic || src == ledger.NoCluster || !c.unreachable(l, pt, src, dst) {
 			continue
@@ -72,7 +74,7 @@ func (c *failoverAvailable) check(l *Ledger, stop pendingStop, e *event.Event, r
 		t, state := l.Topics[pt.Topic], pt.In[dst].State
 		// A repeated stop, or one for a topic that is not mirrored, gets the same error code and is harmless.
 		repeated := t.Desired[dst] == record.WantStopped || t.Desired[dst] == record.WantNone || t.DesiredBy[dst] > stop.index
-		if e.To != codes.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
+		if result.Code != wire.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
 			continue
 		}
 		cause := l.Where(pt, dst) + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
@@ -94,18 +96,26 @@ func (c *failoverAvailable) unreachable(l *Ledger, pt *ledger.Part, src, dst id.
 // outage is a fault in progress on the link from one node to another, or on a node if both are the same.
 type outage struct {
 	from, to  id.Node
-	hindrance uint8 // an event.Hindrance; 0 for a link
-	cut       bool  // the link is down, and not only slow
+	hindrance event.Hindrance // 0 for a link
+	cut       bool            // the link is down, and not only slow
 }
 
 // outages is a set. Updates change it in place.
 type outages []outage
 
 func (o outages) after(e *event.Event) outages {
-	x, active := outage{e.Node, e.Node, e.Cause, false}, e.To == 1
-	if e.Kind == event.LinkSet {
-		x, active = outage{e.Node, e.Peer, 0, e.To == 0}, e.To == 0 || e.Offset > 0
-	} else if e.Kind != event.NodeSet {
+	var x outage
+	var active bool
+	switch e.Kind {
+	case event.LinkSet:
+		link := typed.AsLinkSet(e)
+		x = outage{from: e.Node, to: link.To, cut: !link.Up}
+		active = !link.Up || link.Delay > 0
+	case event.NodeSet:
+		fault := typed.AsNodeSet(e)
+		x = outage{from: e.Node, to: e.Node, hindrance: fault.Hindrance}
+		active = fault.Begins
+	default:
 		return o
 	}
 	o = slices.DeleteFunc(o, func(y outage) bool { return y.from == x.from && y.to == x.to && y.hindrance == x.hindrance })

@@ -5,10 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 )
 
 // followerKeepsShared checks that a follower truncates no record that its leader had when it asked for the truncation. Until the
@@ -42,11 +43,13 @@ func (c *followerKeepsShared) Clone() Checker {
 func (c *followerKeepsShared) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	if e.Kind == event.Truncated {
 		c.truncated(l, e, r)
-	} else if diverging := e.Cause == 1; event.Fetcher(e.From) == event.Follower && (diverging || e.To == codes.OffsetOutOfRange) {
+		return
+	}
+	if fetch := typed.AsFetchAnswered(e); fetch.Fetcher == event.Follower && (fetch.Diverging || fetch.Code == wire.OffsetOutOfRange) {
 		if c.asked == nil {
 			c.asked = map[replicaID]uint64{}
 		}
-		c.asked[replicaID{e.Partition, e.Peer}] = e.Index
+		c.asked[replicaID{e.Partition, fetch.To}] = e.Index
 	}
 }
 
@@ -59,14 +62,15 @@ func (c *followerKeepsShared) truncated(l *Ledger, e *event.Event, r *Reporter) 
 		return
 	}
 	r.Exercised(FollowerKeepsShared)
-	start := max(leader.Start, e.Offset) // a log restarts at the start that its leader had when it responded
+	logEnd := typed.AsTruncated(e).LogEnd
+	start := max(leader.Start, logEnd) // a log restarts at the start that its leader had when it responded
 	i := slices.IndexFunc(l.Cut, func(x ledger.Entry) bool { return x.Batch.Last >= start })
 	if i < 0 || l.Refills(e) || follower.Corrupt {
 		return
 	}
 	b := l.Cut[i].Batch
 	if x := leader.At(b.Base); b.IsData() && leader.Holds(b) && x.Now != nil && x.Index < asked {
-		lost := "follower " + l.Replica(pt, e.Node) + " truncated to offset " + ledger.Num(e.Offset) + " and discarded " + ledger.Contents(b)
+		lost := "follower " + l.Replica(pt, e.Node) + " truncated to offset " + ledger.Num(logEnd) + " and discarded " + ledger.Contents(b)
 		held := "its leader " + l.Name(follower.Leader) + " has the same batch"
 		r.Violated(FollowerKeepsShared, ledger.Complaint(lost+", but "+held, held, lost, x.Index, e))
 	}

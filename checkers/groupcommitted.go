@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 )
 
 // committedOffsetsChecker checks, for group-offset, that a coordinator treats an offset as committed only once its record is below the high
@@ -13,25 +14,29 @@ var committedOffsetsChecker = stateless{properties: []ID{GroupOffset}, observe: 
 	kinds: []event.Kind{event.OffsetCommitted}}
 
 func checkCommittedOffsets(l *Ledger, e *event.Event, r *Reporter) {
+	commit := typed.AsOffsetCommitted(e)
 	var uncommitted *ledger.Part
 	for _, pt := range l.Parts {
 		log := pt.Replicas[e.Node]
-		if !l.Topics[pt.Topic].Offsets || log == nil || log.Position(e.End-1) == len(log.Log) {
+		if !l.Topics[pt.Topic].Offsets || log == nil || log.Position(commit.StoredEnd-1) == len(log.Log) {
 			continue
 		}
-		for _, g := range log.Log[log.Position(e.End-1)].Batch.Groups {
-			if g.Group.Client != e.Peer && g.Group.Name != "" { // an old history file does not name the group
+		for _, g := range log.Log[log.Position(commit.StoredEnd-1)].Batch.Groups {
+			if g.Group.Client != commit.Group && g.Group.Name != "" { // an old history file does not name the group
 				continue
 			}
-			if r.Exercised(GroupOffset); e.End <= log.HighWatermark {
+			r.Exercised(GroupOffset)
+			if commit.StoredEnd <= log.HighWatermark {
 				return
 			}
 			uncommitted = pt
 		}
 	}
 	if uncommitted != nil {
-		treats := fmt.Sprintf("%s treats offset %d of group %s in %s as committed", l.Name(e.Node), e.Offset, l.Name(e.Peer), l.Where(l.Part(e.Partition), l.Cluster(e.Node)))
-		ends := fmt.Sprintf("the commit record ends at offset %d in %s, above the high watermark %d", e.End, l.Replica(uncommitted, e.Node), uncommitted.Replicas[e.Node].HighWatermark)
+		treats := fmt.Sprintf("%s treats offset %d of group %s in %s as committed",
+			l.Name(e.Node), commit.Offset, l.Name(commit.Group), l.Where(l.Part(e.Partition), l.Cluster(e.Node)))
+		ends := fmt.Sprintf("the commit record ends at offset %d in %s, above the high watermark %d",
+			commit.StoredEnd, l.Replica(uncommitted, e.Node), uncommitted.Replicas[e.Node].HighWatermark)
 		r.Violated(GroupOffset, ledger.Complaint(treats+", but "+ends, ends, treats, 0, e))
 	}
 }

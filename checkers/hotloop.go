@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // hotLoopBound is how many events of the kinds that noHotLoop counts a partition may have on one cluster in one virtual second.
@@ -94,12 +95,13 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		*x = busySecond{second: second, first: e.Index}
 		r.Exercised(NoHotLoop)
 	}
-	if e.Kind == event.MirrorFetched && e.To == codes.OK && e.Cause == 0 && e.Offset > x.fetched {
-		x.fetched = e.Offset
-		return // the previous fetch brought records
+	if e.Kind == event.MirrorFetched {
+		if fetch := typed.AsMirrorFetched(e); fetch.Code == wire.OK && !fetch.Diverging && fetch.FetchOffset > x.fetched {
+			x.fetched = fetch.FetchOffset
+			return // the previous fetch brought records
+		}
 	}
-	if cause := event.ChangeCause(e.Cause); e.Kind == event.PartitionChanged && x.count < hotLoopBound &&
-		(cause == event.CleanElection || cause == event.UncleanElection) {
+	if electsLeader(e) && x.count < hotLoopBound {
 		x.count = x.elections // the work that each election causes is not a repetition; the elections themselves still add up
 		x.elections++
 	}
@@ -115,14 +117,30 @@ func (c *noHotLoop) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 }
 
+// electsLeader reports whether e is a clean or unclean election.
+func electsLeader(e *event.Event) bool {
+	if e.Kind != event.PartitionChanged {
+		return false
+	}
+	cause := typed.AsPartitionChanged(e).Cause
+	return cause == event.CleanElection || cause == event.UncleanElection
+}
+
 // triesOn is the cluster on which e tells of an attempt, noCluster where it tells of none. A client's home is not where it tries.
 func triesOn(l *Ledger, e *event.Event) id.Cluster {
-	switch {
-	case e.Kind == event.FetchAnswered && e.To == codes.OK && e.Cause == 0,
-		e.Kind == event.OffsetStored && record.CommitOrigin(e.Cause) == record.CommitAdmin:
-		return ledger.NoCluster
-	case e.Kind == event.ConsumerMoved || e.Kind == event.GroupJoined:
-		return id.Cluster(e.From)
+	switch e.Kind {
+	case event.FetchAnswered:
+		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK && !fetch.Diverging {
+			return ledger.NoCluster
+		}
+	case event.OffsetStored:
+		if typed.AsOffsetStored(e).Origin == record.CommitAdmin {
+			return ledger.NoCluster
+		}
+	case event.ConsumerMoved:
+		return typed.AsConsumerMoved(e).Cluster
+	case event.GroupJoined:
+		return typed.AsGroupJoined(e).Cluster
 	}
 	return l.Cluster(e.Node)
 }
@@ -134,7 +152,7 @@ func (c *noHotLoop) of(l *Ledger, cl id.Cluster, e *event.Event) *busySecond {
 	case event.MirrorSynced:
 		x.mirror = e.Mirror
 	case event.GroupStored:
-		x.group = e.Peer
+		x.group = typed.AsGroupStored(e).Group
 	case event.GroupJoined:
 		x.group = e.Node
 	default:
@@ -156,7 +174,7 @@ func looping(l *Ledger, cl id.Cluster, e *event.Event) string {
 	case event.MirrorSynced:
 		return "the metadata sync of mirror " + l.Topology.Names.Mirror(e.Mirror) + on
 	case event.GroupStored:
-		return "group " + l.Name(e.Peer) + on
+		return "group " + l.Name(typed.AsGroupStored(e).Group) + on
 	case event.GroupJoined:
 		return "group " + l.Name(e.Node) + on
 	}

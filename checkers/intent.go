@@ -3,11 +3,13 @@ package checkers
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // intentObeyed: once PAUSING, PAUSED, STOPPING or STOPPED is stored and its action has run, the broker that ran it appends
@@ -82,8 +84,8 @@ func halts(s record.State) bool {
 func (c *intentObeyed) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	switch e.Kind {
 	case event.Appended:
-		if event.Origin(e.Cause) == event.FromMirror {
-			c.appended(l, e, r)
+		if appended := typed.AsAppended(e); appended.Origin == event.FromMirror {
+			c.appended(l, appended, e, r)
 		}
 		return
 	case event.IntentSeen:
@@ -105,11 +107,11 @@ func (c *intentObeyed) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case event.StateStored:
 		c.stored(l, h, cl, e, r)
 	case event.StateEntered:
-		if s := record.State(e.To); s != record.Stopping {
+		if s := typed.AsStateEntered(e).State; s != record.Stopping {
 			h.run(e.Node, halts(s), r)
 		}
 	case event.StopStepDone:
-		if e.To == stepFetchers {
+		if typed.AsStopStepDone(e).Step == protocol.StepFetchers {
 			h.run(e.Node, true, r)
 		}
 	case event.BecameFollower:
@@ -131,7 +133,7 @@ func (c *intentObeyed) halt(l *Ledger, pt *ledger.Part, cl id.Cluster) *halt {
 }
 
 func (c *intentObeyed) seen(e *event.Event) {
-	want := record.Desired(e.To)
+	want := typed.AsIntentSeen(e).Desired
 	is := func(x sight) bool { return x.node == e.Node && x.topic == e.Partition.Topic }
 	switch i := slices.IndexFunc(c.sights, is); {
 	case want != record.WantPaused && want != record.WantStopped:
@@ -146,7 +148,7 @@ func (c *intentObeyed) stored(l *Ledger, h *halt, cl id.Cluster, e *event.Event,
 	if l.DeposedCoordinator(cl, e.Node) {
 		return
 	}
-	s := record.State(e.To)
+	s := typed.AsStateStored(e).State
 	h.stored, h.isStored, h.storedAt = s, halts(s), e.Index
 	if h.isStored && h.ran {
 		r.Exercised(IntentObeyed)
@@ -170,7 +172,7 @@ func (h *halt) ask(e *event.Event) {
 		}
 		h.asked = true
 	default:
-		if e.Cause != codes.OK {
+		if code, _ := typed.Code(e); code != wire.OK {
 			h.trouble = e.At
 		}
 		h.asked = false
@@ -178,15 +180,16 @@ func (h *halt) ask(e *event.Event) {
 }
 
 // appended judges a mirrored batch.
-func (c *intentObeyed) appended(l *Ledger, e *event.Event, r *Reporter) {
+func (c *intentObeyed) appended(l *Ledger, mirrored typed.Appended, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	cl := l.Cluster(e.Node)
 	h := c.halt(l, pt, cl)
 	if h.isStored && h.ran && h.node == e.Node {
-		r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from the source in leader epoch "+
-			ledger.Num(int64(e.LeaderEpoch))+", after "+h.stored.Name(l.Topology.Names)+" was stored and the fetcher was removed",
+		r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(mirrored.Batch)+
+			" from the source in leader epoch "+ledger.Num(int64(mirrored.LeaderEpoch))+
+			", after "+h.stored.Name(l.Topology.Names)+" was stored and the fetcher was removed",
 			h.stored.Name(l.Topology.Names)+" is stored, and "+l.Name(e.Node)+" has removed its fetcher",
-			l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" from the source", h.storedAt, e))
+			l.Name(e.Node)+" appended "+ledger.Spell(mirrored.Batch)+" from the source", h.storedAt, e))
 	}
 	for i := range c.sights {
 		x := &c.sights[i]
@@ -194,11 +197,11 @@ func (c *intentObeyed) appended(l *Ledger, e *event.Event, r *Reporter) {
 			continue
 		}
 		if since := max(x.at, l.Calm, h.trouble); e.At-since > intentBound {
-			r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(e.Batch)+" from the source "+
+			r.Violated(IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
 				(e.At-x.at).String()+" after it saw the desired state '"+l.Topics[pt.Topic].Seen[e.Node].String()+
 				"', and no fault explains the delay",
 				l.Name(e.Node)+" saw the desired state change to "+l.Topics[pt.Topic].Seen[e.Node].String(),
-				l.Name(e.Node)+" still appended "+ledger.Spell(e.Batch)+" from the source", x.index, e))
+				l.Name(e.Node)+" still appended "+ledger.Spell(mirrored.Batch)+" from the source", x.index, e))
 		}
 	}
 }

@@ -3,7 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
@@ -14,17 +14,18 @@ var transactionIsolationChecker = stateless{properties: []ID{TransactionIsolatio
 	kinds: []event.Kind{event.ConsumerRead}}
 
 func checkIsolation(l *Ledger, e *event.Event, r *Reporter) {
-	if e.To != 1 || !l.Was.Judgeable {
+	read := typed.AsConsumerRead(e)
+	if !read.ReadCommitted || !l.Was.Judgeable {
 		return
 	}
 	pt := l.Part(e.Partition)
-	s := pt.Replicas[e.Peer]
-	if next := l.Was.Next; next >= s.Start && next < e.Offset {
-		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < e.Offset; i++ {
+	s := pt.Replicas[read.Broker]
+	if next := l.Was.Next; next >= s.Start && next < read.From {
+		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < read.From; i++ {
 			if b := s.Log[i].Now; b != nil && b.Transactional && !s.Hidden(b) {
-				reportIsolation(l, pt, e, r, "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Contents(b)+
+				reportIsolation(l, pt, read, e, r, "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Contents(b)+
 					" from a committed transaction",
-					"the response started at offset "+ledger.Num(e.Offset), s.Log[i].Index)
+					"the response started at offset "+ledger.Num(read.From), s.Log[i].Index)
 				break
 			}
 		}
@@ -34,28 +35,28 @@ func checkIsolation(l *Ledger, e *event.Event, r *Reporter) {
 	}
 	r.Exercised(TransactionIsolation)
 	switch {
-	case e.End > l.Was.Stable:
-		reportIsolation(l, pt, e, r, "the last stable offset was "+ledger.Num(l.Was.Stable)+" when "+l.Name(e.Peer)+" responded, because "+
-			ledger.Pinned(s, l.Was.Stable), "the consumer read up to offset "+ledger.Num(e.End), 0)
-	case e.Digest != l.Was.Digest:
-		fact, index := differs(s, e)
-		reportIsolation(l, pt, e, r, fact, "the records received differ from the committed records", index)
+	case read.To > l.Was.Stable:
+		reportIsolation(l, pt, read, e, r, "the last stable offset was "+ledger.Num(l.Was.Stable)+" when "+l.Name(read.Broker)+
+			" responded, because "+ledger.Pinned(s, l.Was.Stable), "the consumer read up to offset "+ledger.Num(read.To), 0)
+	case read.Digest != l.Was.Digest:
+		fact, index := differs(s, read)
+		reportIsolation(l, pt, read, e, r, fact, "the records received differ from the committed records", index)
 	}
 }
 
 // differs says what a read with a wrong digest was given or not given, as far as one batch or one transaction explains it.
-func differs(s *Shadow, e *event.Event) (string, uint64) {
-	last := s.Position(e.End)
+func differs(s *Shadow, read typed.ConsumerRead) (string, uint64) {
+	last := s.Position(read.To)
 	digest := func(flipped func(*record.Batch) bool) uint64 {
 		var h uint64
-		for i := s.Position(e.Offset); i < last; i++ {
+		for i := s.Position(read.From); i < last; i++ {
 			if b := s.Log[i].Now; b != nil && b.IsData() && s.Hidden(b) == flipped(b) {
 				h = event.MixBatch(h, b)
 			}
 		}
 		return h
 	}
-	for i := s.Position(e.Offset); i < last; i++ {
+	for i := s.Position(read.From); i < last; i++ {
 		x := &s.Log[i]
 		if !x.Batch.Transactional || !x.Batch.IsData() {
 			continue
@@ -63,7 +64,7 @@ func differs(s *Shadow, e *event.Event) (string, uint64) {
 		t := s.TransactionOf(x.Batch)
 		alone := digest(func(b *record.Batch) bool { return b == x.Batch })
 		whole := digest(func(b *record.Batch) bool { return b.Transactional && s.TransactionOf(b) == t })
-		if e.Digest != alone && e.Digest != whole || t == nil {
+		if read.Digest != alone && read.Digest != whole || t == nil {
 			continue
 		}
 		given := " was withheld and belongs to "
@@ -72,10 +73,10 @@ func differs(s *Shadow, e *event.Event) (string, uint64) {
 		}
 		return "the batch at " + ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String(), x.Index
 	}
-	return "between offsets " + ledger.Num(e.Offset) + " and " + ledger.Num(e.End) + " the log holds transactional records", 0
+	return "between offsets " + ledger.Num(read.From) + " and " + ledger.Num(read.To) + " the log holds transactional records", 0
 }
 
-func reportIsolation(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, fact1, fact2 string, index uint64) {
-	r.Violated(TransactionIsolation, ledger.Complaint(l.Name(e.Node)+" read offsets "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End)+" of "+
-		l.Where(pt, id.Cluster(e.From))+" on "+l.Name(e.Peer)+" with read_committed: "+fact1+"; "+fact2, fact1, fact2, index, e))
+func reportIsolation(l *Ledger, pt *ledger.Part, read typed.ConsumerRead, e *event.Event, r *Reporter, fact1, fact2 string, index uint64) {
+	sentence := describeRead(l, pt, read, e.Node) + " with read_committed: " + fact1 + "; " + fact2
+	r.Violated(TransactionIsolation, ledger.Complaint(sentence, fact1, fact2, index, e))
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -62,16 +63,16 @@ func (c *leaderEpoch) Observe(l *Ledger, e *event.Event, r *Reporter) {
 			return
 		}
 		r.Exercised(LeaderEpoch)
-		if e.LeaderEpoch < l.Was.LeaderEpoch {
+		if epoch := typed.AsPartitionChanged(e).LeaderEpoch; epoch < l.Was.LeaderEpoch {
 			where := l.Where(pt, l.Cluster(e.Node))
 			r.Violated(LeaderEpoch, ledger.Complaint(where+" went from leader epoch "+ledger.Num(int64(l.Was.LeaderEpoch))+" back to "+
-				ledger.Num(int64(e.LeaderEpoch))+" in the metadata log",
-				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "the leader epoch is now "+ledger.Num(int64(e.LeaderEpoch)), 0, e))
+				ledger.Num(int64(epoch))+" in the metadata log",
+				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "the leader epoch is now "+ledger.Num(int64(epoch)), 0, e))
 		}
 		return
 	}
-	if event.Origin(e.Cause) != event.FromLeader {
-		c.appended(l, pt, e, r)
+	if appended := typed.AsAppended(e); appended.Origin != event.FromLeader {
+		c.appended(l, pt, appended, e, r)
 	}
 }
 
@@ -84,23 +85,24 @@ func (c *leaderEpoch) forget(l *Ledger, e *event.Event) {
 	}
 }
 
-func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, appended typed.Appended, e *event.Event, r *Reporter) {
 	x := c.at(l, pt, l.Cluster(e.Node))
 	for i := min(x.n, len(x.ring)) - 1; i >= 0; i-- {
 		a := &x.ring[i]
-		if a.epoch != e.LeaderEpoch {
+		if a.epoch != appended.LeaderEpoch {
 			continue
 		}
 		r.Exercised(LeaderEpoch)
 		if a.node != e.Node {
 			r.Violated(LeaderEpoch, ledger.Complaint(l.Where(pt, l.Cluster(e.Node))+": "+l.Name(a.node)+" and "+l.Name(e.Node)+
-				" both appended as leader in leader epoch "+ledger.Num(int64(e.LeaderEpoch))+", the latter at offset "+ledger.Num(e.Offset),
+				" both appended as leader in leader epoch "+ledger.Num(int64(appended.LeaderEpoch))+
+				", the latter at offset "+ledger.Num(appended.BaseOffset),
 				l.Name(a.node)+" appended in leader epoch "+ledger.Num(int64(a.epoch)),
-				l.Name(e.Node)+" appended "+ledger.Spell(e.Batch)+" in the same epoch", a.index, e))
+				l.Name(e.Node)+" appended "+ledger.Spell(appended.Batch)+" in the same epoch", a.index, e))
 		}
 		return
 	}
-	x.ring[x.n%len(x.ring)] = appender{e.LeaderEpoch, e.Node, e.Index}
+	x.ring[x.n%len(x.ring)] = appender{appended.LeaderEpoch, e.Node, e.Index}
 	x.n++
 }
 
@@ -111,10 +113,11 @@ func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, e *event.Event, r *Re
 var eraBoundaryChecker = stateless{properties: []ID{EraBoundary}, observe: checkEraBoundary, kinds: []event.Kind{event.Appended}}
 
 func checkEraBoundary(l *Ledger, e *event.Event, r *Reporter) {
-	if !l.Was.FirstOwn || event.Origin(e.Cause) != event.FromStop && event.Origin(e.Cause) != event.FromClient {
+	appended := typed.AsAppended(e)
+	if !l.Was.FirstOwn || appended.Origin != event.FromStop && appended.Origin != event.FromClient {
 		return
 	}
-	pt := l.Part(e.Partition)
+	pt, b := l.Part(e.Partition), appended.Batch
 	s, cp := pt.Replicas[e.Node], pt.In[l.Cluster(e.Node)]
 	r.Exercised(EraBoundary)
 	var highest *ledger.Entry
@@ -123,18 +126,18 @@ func checkEraBoundary(l *Ledger, e *event.Event, r *Reporter) {
 			highest = &s.Log[i]
 		}
 	}
-	if highest != nil && highest.Batch.LeaderEpoch >= e.Batch.LeaderEpoch {
-		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(e.Batch.Base)+
-			", its first local batch after the failover, in leader epoch "+ledger.Num(int64(e.Batch.LeaderEpoch))+", which is not above epoch "+
+	if highest != nil && highest.Batch.LeaderEpoch >= b.LeaderEpoch {
+		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(b.Base)+
+			", its first local batch after the failover, in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+", which is not above epoch "+
 			ledger.Num(int64(highest.Batch.LeaderEpoch))+" at offset "+ledger.Num(highest.Batch.Base),
-			"the log already has "+ledger.Spell(highest.Batch), "the broker appended "+ledger.Spell(e.Batch), highest.Index, e))
+			"the log already has "+ledger.Spell(highest.Batch), "the broker appended "+ledger.Spell(b), highest.Index, e))
 	}
-	if cp.Ended >= 0 && e.Batch.LeaderEpoch <= cp.Ended {
-		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(e.Batch.Base)+
+	if cp.Ended >= 0 && b.LeaderEpoch <= cp.Ended {
+		r.Violated(EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(b.Base)+
 			", its first batch since becoming writable, in leader epoch "+
-			ledger.Num(int64(e.Batch.LeaderEpoch))+", but cluster "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
+			ledger.Num(int64(b.LeaderEpoch))+", but cluster "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
 			" was writable before and already used epochs up to "+ledger.Num(int64(cp.Ended)),
-			"an earlier writable period used leader epoch "+ledger.Num(int64(cp.Ended)), "the broker appended "+ledger.Spell(e.Batch),
+			"an earlier writable period used leader epoch "+ledger.Num(int64(cp.Ended)), "the broker appended "+ledger.Spell(b),
 			cp.EndedBy, e))
 	}
 }

@@ -1,10 +1,11 @@
 package checkers
 
 import (
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 )
 
 // logMatchingChecker compares logs where the protocol promises that they are equal. Correct replicas are never reported:
@@ -17,25 +18,33 @@ import (
 //     itself drops committed records (keepsCommitted);
 //   - a leader that the metadata log does not name any more is not compared with the ISR.
 var logMatchingChecker = stateless{properties: []ID{LogMatching}, observe: checkLogMatching,
-	kinds: []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged, event.ReplicaReported, event.Recovered, event.Truncated,
-		event.Refilled}}
+	kinds: []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged,
+		event.ReplicaReported, event.Recovered, event.Truncated, event.Refilled}}
 
 func checkLogMatching(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	switch e.Kind {
 	case event.FetchAnswered:
-		if e.To == codes.OK && e.Cause == 0 && int(e.Peer) < len(pt.Replicas) && pt.Replicas[e.Peer] != nil {
-			checkFetcher(l, pt, e, r)
+		fetch := typed.AsFetchAnswered(e)
+		if fetch.Code == wire.OK && !fetch.Diverging && int(fetch.To) < len(pt.Replicas) && pt.Replicas[fetch.To] != nil {
+			checkFetcher(l, pt, fetch, e, r)
 		}
 	case event.HighWatermark:
-		checkInSync(l, pt, l.Cluster(e.Node), e, r, e.Offset > l.Was.HW)
+		checkInSync(l, pt, l.Cluster(e.Node), e, r, typed.AsHighWatermark(e).HighWatermark > l.Was.HW)
 	case event.BecameLeader, event.PartitionChanged:
 		checkInSync(l, pt, l.Cluster(e.Node), e, r, false)
 	case event.ReplicaReported:
-		s := pt.Replicas[e.Node]
-		checkOwnReport(l, pt, e, r, s, s.HighWatermark == e.ProducerID)
+		report := typed.AsReplicaReported(e)
+		checkOwnReport(l, pt, reportedLog{
+			start:            report.LogStart,
+			end:              report.LogEnd,
+			digest:           report.Digest,
+			highWatermark:    report.HighWatermark,
+			hasHighWatermark: true,
+		}, e, r)
 	case event.Recovered:
-		checkOwnReport(l, pt, e, r, pt.Replicas[e.Node], true)
+		loaded := typed.AsRecovered(e)
+		checkOwnReport(l, pt, reportedLog{start: loaded.LogStart, end: loaded.LogEnd, digest: loaded.Digest}, e, r)
 		keepsCommitted(l, pt, e, r)
 	case event.Truncated:
 		keepsCommitted(l, pt, e, r)
@@ -45,37 +54,38 @@ func checkLogMatching(l *Ledger, e *event.Event, r *Reporter) {
 }
 
 // checkFetcher compares a fetcher with the leader that answered it.
-func checkFetcher(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
-	s, o := pt.Replicas[e.Node], pt.Replicas[e.Peer]
-	if o.End != e.Offset {
+func checkFetcher(l *Ledger, pt *ledger.Part, fetch typed.FetchAnswered, e *event.Event, r *Reporter) {
+	fetcher := fetch.To
+	s, o := pt.Replicas[e.Node], pt.Replicas[fetcher]
+	if o.End != fetch.FetchOffset {
 		return
 	}
-	mirrored := event.Fetcher(e.From) == event.MirrorFetcher
-	switch event.Fetcher(e.From) {
+	mirrored := fetch.Fetcher == event.MirrorFetcher
+	switch fetch.Fetcher {
 	case event.Follower:
-		if o.Role != Following || o.Leader != e.Node || o.LeaderEpoch != e.LeaderEpoch || s.LeaderEpoch != e.LeaderEpoch {
+		if o.Role != Following || o.Leader != e.Node || o.LeaderEpoch != fetch.LeaderEpoch || s.LeaderEpoch != fetch.LeaderEpoch {
 			return
 		}
 	case event.MirrorFetcher:
-		cp := pt.In[l.Cluster(e.Peer)]
-		if !cp.Mirrored || !cp.Current(e.Peer, o) || !l.Topology.RewritesEpochs && !endsIn(o, e.BatchEpoch) {
+		cp := pt.In[l.Cluster(fetcher)]
+		if !cp.Mirrored || !cp.Current(fetcher, o) || !l.Topology.RewritesEpochs && !endsIn(o, fetch.LastFetchedEpoch) {
 			return
 		}
 	default:
 		return
 	}
 	from := max(s.Start, o.Start)
-	if from >= e.Offset {
+	if from >= fetch.FetchOffset {
 		return
 	}
 	r.Exercised(LogMatching)
-	if s.Equal(o, from, e.Offset, mirrored) {
+	if s.Equal(o, from, fetch.FetchOffset, mirrored) {
 		return
 	}
-	words, facts, events := l.Difference(pt, e.Node, e.Peer, from, e.Offset)
-	r.Violated(LogMatching, Violation{Sentence: l.Replica(pt, e.Node) + " reported no divergence to " + l.Replica(pt, e.Peer) +
+	words, facts, events := l.Difference(pt, e.Node, fetcher, from, fetch.FetchOffset)
+	r.Violated(LogMatching, Violation{Sentence: l.Replica(pt, e.Node) + " reported no divergence to " + l.Replica(pt, fetcher) +
 		" at fetch offset " +
-		ledger.Num(e.Offset) + ", but their logs differ: " + words, Facts: facts, Events: events})
+		ledger.Num(fetch.FetchOffset) + ", but their logs differ: " + words, Facts: facts, Events: events})
 }
 
 // endsIn tells whether epoch is what a fetcher with this log names as its last: the newest entry of its cache, or the
@@ -117,18 +127,28 @@ func checkInSync(l *Ledger, pt *ledger.Part, cl id.Cluster, e *event.Event, r *R
 	}
 }
 
+// reportedLog is what a replica says of its own log, in a report or after a restart.
+type reportedLog struct {
+	start, end       int64
+	digest           uint64
+	highWatermark    int64
+	hasHighWatermark bool // false after a restart
+}
+
 // checkOwnReport compares what a replica reports of its log with what its events have told.
-func checkOwnReport(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, s *Shadow, marks bool) {
+func checkOwnReport(l *Ledger, pt *ledger.Part, own reportedLog, e *event.Event, r *Reporter) {
 	r.Exercised(LogMatching)
-	if s.Start == e.Offset && s.End == e.End && marks && s.Digest() == e.Digest {
+	s := pt.Replicas[e.Node]
+	sameOffsets := s.Start == own.start && s.End == own.end && (!own.hasHighWatermark || s.HighWatermark == own.highWatermark)
+	if sameOffsets && s.Digest() == own.digest {
 		return
 	}
 	told := "offsets " + ledger.Num(s.Start) + " to " + ledger.Num(s.End) + ", high watermark " + ledger.Num(s.HighWatermark)
-	says := "offsets " + ledger.Num(e.Offset) + " to " + ledger.Num(e.End)
-	if e.Kind == event.ReplicaReported {
-		says += ", high watermark " + ledger.Num(e.ProducerID)
+	says := "offsets " + ledger.Num(own.start) + " to " + ledger.Num(own.end)
+	if own.hasHighWatermark {
+		says += ", high watermark " + ledger.Num(own.highWatermark)
 	}
-	if s.Start == e.Offset && s.End == e.End && marks {
+	if sameOffsets {
 		says += " with different batches"
 	}
 	r.Violated(LogMatching, withHarm(hazard, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+", but its events add up to "+told,

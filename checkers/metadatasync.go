@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -68,7 +69,7 @@ func (c *metadataSync) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		if x := syncLists(l, l.Cluster(e.Node), e.Mirror); x != nil {
 			c.due(l, x, r)
 		}
-	case e.Kind == event.IntentChanged && e.Cause == 1:
+	case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Discovered:
 		c.discovered(l, e, r)
 	case e.Kind == event.IntentChanged || e.Mirror == 0: // a user's
 	case e.Kind == event.ConfigChanged:
@@ -179,7 +180,8 @@ func (c *metadataSync) dueGrowth(l *Ledger, lists *SyncLists, src id.Cluster, t 
 		r.Violated(MetadataSync, Violation{Sentence: "topic " + topic + " has had " + Several(int64(x.N), "partition", "partitions") +
 			" on " + l.Topology.Names.Cluster(src) + " since " +
 			x.Since.String() + ", but has " + ledger.Num(int64(y.N)) + " on the destination " + l.Topology.Names.Cluster(lists.Cluster),
-			Facts: [2]string{"the source has " + Several(int64(x.N), "partition", "partitions"), "the destination has " + ledger.Num(int64(y.N))}, Events: [2]uint64{x.Index, y.Index}})
+			Facts:  [2]string{"the source has " + Several(int64(x.N), "partition", "partitions"), "the destination has " + ledger.Num(int64(y.N))},
+			Events: [2]uint64{x.Index, y.Index}})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -13,7 +14,8 @@ import (
 // configWritten judges a config that mirror-wide work has written.
 func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(MetadataSync)
-	cl, k := l.Cluster(e.Node), record.ConfigKey(e.To)
+	change := typed.AsConfigChanged(e)
+	cl, k := l.Cluster(e.Node), change.Config
 	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
 	what := "set config " + k.String()
 	if !c.alignsPaused(l, e) {
@@ -26,12 +28,12 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 	switch {
 	case lists.Excluded[k]:
 		c.wrote(l, e, what+", which is excluded", x.Index, r)
-	case e.From == 0:
+	case !change.Set:
 		c.wrote(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
-	case l.Was.Config.Set && l.Was.Config.Number == e.Offset:
-		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", the value it already had", l.Was.Config.Index, r)
-	case (!x.Set || x.Number != e.Offset) && c.longSince(l, cl, src, x.Since):
-		c.wrote(l, e, what+" to "+record.ConfigText(k, e.Offset)+", which is not the source's value", x.Index, r)
+	case l.Was.Config.Set && l.Was.Config.Number == change.Value:
+		c.wrote(l, e, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index, r)
+	case (!x.Set || x.Number != change.Value) && c.longSince(l, cl, src, x.Since):
+		c.wrote(l, e, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index, r)
 	}
 }
 
@@ -39,9 +41,9 @@ func (c *metadataSync) configWritten(l *Ledger, e *event.Event, r *Reporter) {
 func (c *metadataSync) trackAlignment(l *Ledger, e *event.Event) {
 	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
 	switch {
-	case e.Kind == event.IntentChanged && record.Desired(e.To) != l.Was.Desired:
+	case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired != l.Was.Desired:
 		c.alignedPaused = slices.DeleteFunc(c.alignedPaused, func(y clusterTopic) bool { return y == x })
-	case e.Kind != event.StateStored || record.State(e.From) != record.Preparing || slices.Contains(c.alignedPaused, x):
+	case e.Kind != event.StateStored || typed.AsStateStored(e).Before != record.Preparing || slices.Contains(c.alignedPaused, x):
 	case l.Desired(x.cluster, e.Partition) == record.WantPaused:
 		c.alignedPaused = append(c.alignedPaused, x)
 	}
@@ -68,11 +70,12 @@ func (c *metadataSync) aclWritten(l *Ledger, e *event.Event, r *Reporter) {
 	if src == ledger.NoCluster || lists == nil {
 		return
 	}
-	what := [...]string{"removed", "added"}[e.To&1] + " ACL " + l.Topology.Names.Acl(e.Digest)
-	x := l.ACL(src, e.Digest)
+	change := typed.AsAclChanged(e)
+	what := describeACLChange(l, change)
+	x := l.ACL(src, change.ACL)
 	included := false
 	for _, a := range lists.Acls {
-		if a.Word == e.Digest {
+		if a.Word == change.ACL {
 			included = true
 			for _, t := range l.Topics {
 				if slices.Contains(a.Topics, t.ID) {
@@ -84,31 +87,38 @@ func (c *metadataSync) aclWritten(l *Ledger, e *event.Event, r *Reporter) {
 	switch {
 	case !included:
 		c.wrote(l, e, what+", which is not in its include list", 0, r)
-	case l.Was.ACL.There == (e.To == 1):
+	case l.Was.ACL.There == change.Added:
 		c.wrote(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
-	case x.There != (e.To == 1) && c.longSince(l, cl, src, x.Since):
+	case x.There != change.Added && c.longSince(l, cl, src, x.Since):
 		c.wrote(l, e, what+", which contradicts the source", x.Index, r)
 	case !mirrorsSome(l, cl, e.Mirror) && l.Was.ACL.Mirror == 0 && l.Was.ACL.Index > x.Index:
 		// Only a mirror that copies a topic makes its source the authority over a newer local change.
 		c.wrote(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
 	default:
-		c.undone(l, e, what, x, r)
+		c.undone(l, change, e, what, x, r)
 	}
+}
+
+func describeACLChange(l *Ledger, change typed.AclChanged) string {
+	if change.Added {
+		return "added ACL " + l.Topology.Names.Acl(change.ACL)
+	}
+	return "removed ACL " + l.Topology.Names.Acl(change.ACL)
 }
 
 // undone judges that what one mirror's work writes of an ACL binding does not undo what another's has written, while neither
 // source has changed: the next pass of that one is going to undo it again.
-func (c *metadataSync) undone(l *Ledger, e *event.Event, what string, x ledger.ACLBinding, r *Reporter) {
+func (c *metadataSync) undone(l *Ledger, change typed.AclChanged, e *event.Event, what string, x ledger.ACLBinding, r *Reporter) {
 	was, cl := l.Was.ACL, l.Cluster(e.Node)
-	other, with, z := contended(l, cl, e.Mirror, e.Digest)
+	other, with, z := contended(l, cl, e.Mirror, change.ACL)
 	disagree := with && z.There != x.There
-	if !disagree || was.Mirror != other || x.Index > was.Index || z.Index > was.Index || z.There == (e.To == 1) {
+	if !disagree || was.Mirror != other || x.Index > was.Index || z.Index > was.Index || z.There == change.Added {
 		return
 	}
 	names := l.Topology.Names
 	c.wrote(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
 	r.Excused(MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
-		names.Cluster(cl)+" both include ACL "+names.Acl(e.Digest)+", and their sources disagree on it")
+		names.Cluster(cl)+" both include ACL "+names.Acl(change.ACL)+", and their sources disagree on it")
 }
 
 // contended is another mirror of cluster c than m that mirrors something and whose list includes the ACL binding too, and the
@@ -157,7 +167,8 @@ func (c *metadataSync) haltedAcl(l *Ledger, e *event.Event, x *ledger.Topic, wha
 
 // stateStored checks that a deletion on the old source does not fail a promoted partition.
 func (c *metadataSync) stateStored(l *Ledger, e *event.Event, r *Reporter) {
-	if record.State(e.From) != record.Stopped || record.State(e.To) != record.Failed || record.Reason(e.Cause) != record.SourceDeleted {
+	stored := typed.AsStateStored(e)
+	if stored.Before != record.Stopped || stored.State != record.Failed || stored.Reason != record.SourceDeleted {
 		return
 	}
 	r.Exercised(MetadataSync)
@@ -184,7 +195,7 @@ func (c *metadataSync) wrote(l *Ledger, e *event.Event, what string, index uint6
 
 // syncHarm returns the harm of a wrong write by a sync. A changed ACL grants or denies access at once.
 func syncHarm(l *Ledger, e *event.Event) property.Harm {
-	if e.Kind == event.AclChanged && l.Was.ACL.There != (e.To == 1) {
+	if e.Kind == event.AclChanged && l.Was.ACL.There != typed.AsAclChanged(e).Added {
 		return property.ConsumersAffected
 	}
 	return hazard

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
@@ -16,7 +17,8 @@ import (
 var noLoopChecker = stateless{properties: []ID{NoLoop}, observe: checkNoLoop, kinds: []event.Kind{event.Appended}}
 
 func checkNoLoop(l *Ledger, e *event.Event, r *Reporter) {
-	if event.Origin(e.Cause) != event.FromMirror || !e.Batch.IsData() {
+	appended := typed.AsAppended(e)
+	if appended.Origin != event.FromMirror || !appended.Batch.IsData() {
 		return
 	}
 	pt, c := l.Part(e.Partition), l.Cluster(e.Node)
@@ -31,7 +33,7 @@ func checkNoLoop(l *Ledger, e *event.Event, r *Reporter) {
 		if from == c {
 			break
 		}
-		if !hasMirrored(pt.In[from], e.Batch) {
+		if !hasMirrored(pt.In[from], appended.Batch) {
 			return
 		}
 		if from = l.AligningTo(pt.In[from], from); from == ledger.NoCluster {
@@ -41,7 +43,7 @@ func checkNoLoop(l *Ledger, e *event.Event, r *Reporter) {
 	if from != c {
 		return
 	}
-	b := ledger.Contents(e.Batch)
+	b := ledger.Contents(appended.Batch)
 	r.Violated(NoLoop, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+b+" from its source "+l.Topology.Names.Cluster(first)+
 		", but the batch has come back through a mirror loop: "+path, l.Where(pt, first)+" mirrored "+b+" and is still mirroring",
 		l.Replica(pt, e.Node)+" appended "+b+" from its source", pt.In[first].Began, e))

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
@@ -18,11 +19,11 @@ func checkProducerReset(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.ProducersReset {
 		r.Exercised(ProducerReset)
-		if e.Sequence != 0 {
-			entries := Several(int64(e.Sequence), "producer state entry", "producer state entries")
+		if reset := typed.AsProducersReset(e); reset.Entries != 0 {
+			entries := Several(int64(reset.Entries), "producer state entry", "producer state entries")
 			r.Violated(ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" still has "+entries+
-				" after the reset marker at offset "+ledger.Num(e.Offset),
-				"the reset marker at offset "+ledger.Num(e.Offset)+" clears all producer state", entries+" remained", 0, e))
+				" after the reset marker at offset "+ledger.Num(reset.Offset),
+				"the reset marker at offset "+ledger.Num(reset.Offset)+" clears all producer state", entries+" remained", 0, e))
 		}
 		return
 	}

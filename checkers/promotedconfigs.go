@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -60,9 +61,27 @@ func (c *promotedConfigs) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	case e.Kind == event.IntentChanged || e.Kind == event.StateStored || e.Kind == event.StateCommitted:
 		c.observeRun(l, e, here, r)
 	case e.Kind == event.Started && e.At == 0:
-	case e.Peer == id.None || l.Cluster(e.Peer) == here:
+	default:
+		c.observeFault(l, e, here)
+	}
+}
+
+// observeFault notes that a fault within a cluster, or the end of one, may leave its brokers with stale metadata for a while.
+func (c *promotedConfigs) observeFault(l *Ledger, e *event.Event, here id.Cluster) {
+	receiver, delay := id.None, id.Duration(0)
+	switch e.Kind {
+	case event.LinkSet:
+		link := typed.AsLinkSet(e)
+		receiver, delay = link.To, link.Delay
+	case event.Caught:
+		message := typed.AsCaught(e)
+		receiver, delay = message.To, message.Delay
+	case event.NodeSet:
+		delay = typed.AsNodeSet(e).Delay
+	}
+	if receiver == id.None || l.Cluster(receiver) == here {
 		c.outages = c.outages.after(e)
-		c.staleTill[here] = max(c.staleTill[here], e.At+id.Duration(e.Offset)+ledger.SyncSettles)
+		c.staleTill[here] = max(c.staleTill[here], e.At+delay+ledger.SyncSettles)
 	}
 }
 
@@ -74,21 +93,34 @@ func (c *promotedConfigs) observeRun(l *Ledger, e *event.Event, dst id.Cluster, 
 	run, src := &c.runs[k], l.SourceCluster(dst, e.Mirror)
 	switch {
 	case src == ledger.NoCluster:
-	case e.Kind != event.IntentChanged:
-		if record.State(e.To) != record.Mirroring || run.index == 0 || run.mirrored || l.Part(e.Partition).In[dst].Began <= run.index {
-			return
-		}
-		if e.Kind == event.StateCommitted {
-			run.mirrored = true
-		} else { // alignment is over, so a later fault at the source excuses nothing
+	case e.Kind == event.StateStored:
+		if run.firstMirroring(l, typed.AsStateStored(e).State, e.Partition, dst) {
+			// Alignment is over, so a later fault at the source excuses nothing.
 			run.stale = c.staleTill[src] > run.at || slices.ContainsFunc(c.outages, func(x outage) bool { return l.Cluster(x.from) == src })
 		}
-	case record.Desired(e.To) == record.WantStopped:
+	case e.Kind == event.StateCommitted:
+		if run.firstMirroring(l, typed.AsStateCommitted(e).State, e.Partition, dst) {
+			run.mirrored = true
+		}
+	default:
+		run.intentChanged(l, e, src, dst, r)
+	}
+}
+
+// firstMirroring reports whether state makes p the first partition that was aligned in this run and reaches MIRRORING.
+func (run *mirrorRun) firstMirroring(l *Ledger, state record.State, p id.Partition, dst id.Cluster) bool {
+	return state == record.Mirroring && run.index != 0 && !run.mirrored && l.Part(p).In[dst].Began > run.index
+}
+
+// intentChanged ends the run at a stop, and begins one at a start.
+func (run *mirrorRun) intentChanged(l *Ledger, e *event.Event, src, dst id.Cluster, r *Reporter) {
+	switch desired := typed.AsIntentChanged(e).Desired; {
+	case desired == record.WantStopped:
 		if run.mirrored {
 			run.check(l, e, src, dst, r)
 		}
 		*run = mirrorRun{}
-	case record.Desired(e.To) == record.WantMirroring && run.index == 0:
+	case desired == record.WantMirroring && run.index == 0:
 		*run = mirrorRun{at: e.At, index: e.Index}
 	}
 }

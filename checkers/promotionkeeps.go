@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -80,9 +81,11 @@ func (c *promotionKeeps) Observe(l *Ledger, raw *event.Event, r *Reporter) {
 	case e.Kind == event.Corrupted:
 		c.corrupted(e)
 	case e.Kind == event.Compacted:
-		c.replaced(e)
-		c.compacted(e)
-	case e.Kind == event.BecameFollower, e.Kind == event.Recovered, e.Kind == event.WritableChanged && e.To == 0:
+		cleaned := typed.AsCompacted(e.Event)
+		c.replaced(e, cleaned)
+		c.compacted(e, cleaned)
+	case e.Kind == event.BecameFollower, e.Kind == event.Recovered,
+		e.Kind == event.WritableChanged && !typed.AsWritableChanged(e.Event).Writable:
 		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
 	case e.log.Role != Leading && !e.initial():
 	case e.Kind == event.HighWatermark:
@@ -166,12 +169,12 @@ func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.St
 // truncated accounts for every owed record that the leader cannot serve after its truncation. That includes a record whose COMMIT
 // marker was truncated, and one that was compacted in favour of a truncated record.
 func (c *promotionKeeps) truncated(e replicaEvent) {
-	cause := event.TruncateCause(e.Cause)
-	if e.Offset == e.End && cause != event.RestartedAt {
+	cut := typed.AsTruncated(e.Event)
+	if cut.LogEnd == cut.LogEndBefore && cut.Cause != event.RestartedAt {
 		return
 	}
 	drop := dropBy(e)
-	if cause == event.AlignedToLME || cause == event.CutToLastStable { // only these depend on what __mirror_state says
+	if cut.Cause == event.AlignedToLME || cut.Cause == event.CutToLastStable { // only these depend on what __mirror_state says
 		drop.Excuse = e.ledger.InternalDamage(committed.MirrorEntry(e.part.ID))
 	}
 	records := c.list(e).All()
@@ -184,8 +187,8 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 
 // startMoved accounts for the records that the leader's log start offset has passed. A writable leader deletes them on purpose.
 func (c *promotionKeeps) startMoved(e replicaEvent) {
-	list := c.list(e)
-	records := list.Between(e.End, e.Offset)
+	list, moved := c.list(e), typed.AsStartMoved(e.Event)
+	records := list.Between(moved.LogStartBefore, moved.LogStart)
 	inMirror := e.ledger.Topics[e.part.Topic].Seen[e.Node] != record.WantNone
 	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
 	drop := dropBy(e)
@@ -244,11 +247,11 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 }
 
 // replaced records in favour of which record a cleaner has removed each record of a batch.
-func (c *promotionKeeps) replaced(e replicaEvent) {
+func (c *promotionKeeps) replaced(e replicaEvent, cleaned typed.Compacted) {
 	if len(e.ledger.Cut) == 0 || e.ledger.Cut[0].Now == nil {
 		return
 	}
-	before, left := e.ledger.Cut[0].Now, ledger.Entry{Now: e.Batch}
+	before, left := e.ledger.Cut[0].Now, ledger.Entry{Now: cleaned.Batch}
 	for i, r := range before.Records {
 		if x := c.list(e).Find(before.OffsetOf(i), r); x != nil && !left.HoldsAt(x.Offset) {
 			if next, ok := nextOfKey(e.log, x); ok {
@@ -273,8 +276,8 @@ func nextOfKey(log *Shadow, x *owed.Record) (owed.Successor, bool) {
 
 // compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the
 // key on purpose. A record with a newer one below the high watermark is compacted as usual.
-func (c *promotionKeeps) compacted(e replicaEvent) {
-	if byKey := e.Cause == 1; byKey || len(e.ledger.Cut) == 0 {
+func (c *promotionKeeps) compacted(e replicaEvent, cleaned typed.Compacted) {
+	if cleaned.ByKey || len(e.ledger.Cut) == 0 {
 		return
 	}
 	before, newest := e.ledger.Cut[0], newestOfKeys(e.log, e.log.HighWatermark)
@@ -306,12 +309,12 @@ func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool
 
 // corrupted records that a batch on the replica's disk was corrupted or repaired.
 func (c *promotionKeeps) corrupted(e replicaEvent) {
-	list := c.list(e)
+	list, flip := c.list(e), typed.AsCorrupted(e.Event)
 	list.Corrupt = slices.DeleteFunc(slices.Clone(list.Corrupt), func(x owed.Corruption) bool {
-		return x.Node == e.Node && x.Base == e.Offset
+		return x.Node == e.Node && x.Base == flip.BaseOffset
 	})
-	if entry := e.log.At(e.Offset); entry != nil && e.To == 1 {
-		list.Corrupt = append(list.Corrupt, owed.Corruption{Node: e.Node, Base: e.Offset, Appended: entry.Index})
+	if entry := e.log.At(flip.BaseOffset); entry != nil && flip.Corrupt {
+		list.Corrupt = append(list.Corrupt, owed.Corruption{Node: e.Node, Base: flip.BaseOffset, Appended: entry.Index})
 	}
 }
 

@@ -1,11 +1,11 @@
 package checkers
 
 import (
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // readOnlyChecker: no broker appends a client batch to a topic that by its own replayed metadata is mirrored, unless it has read
@@ -19,36 +19,41 @@ var readOnlyChecker = stateless{properties: []ID{ReadOnly}, observe: checkReadOn
 func checkReadOnly(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
-		switch event.Origin(e.Cause) {
+		switch appended := typed.AsAppended(e); appended.Origin {
 		case event.FromClient:
-			judgeAppend(l, pt, e, r)
+			judgeAppend(l, pt, appended.Batch, e, r)
 		case event.FromCoordinator:
-			judgeLocalMarker(l, pt, e, r)
+			judgeLocalMarker(l, pt, appended.Batch, e, r)
 		}
 		return
 	}
-	if e.To == codes.ReadOnlyTopic {
+	result := typed.AsProduceReturned(e)
+	if result.Code == wire.ReadOnlyTopic {
 		r.Exercised(ReadOnly)
 	}
-	if !l.Was.Closed || e.To != codes.OK || l.Was.Op.Acks != codes.AcksAll || pt.In[e.From].Ended < 0 && !pt.In[e.From].Mirrored {
+	if !l.Was.Closed || result.Code != wire.OK || !awaitsISR(&l.Was.Op) {
+		return
+	}
+	cp := pt.In[result.Cluster]
+	if cp.Ended < 0 && !cp.Mirrored {
 		return
 	}
 	r.derived(l, pt).Exercised(ReadOnly)
-	if cp := pt.In[e.From]; cp.State == record.Stopped && cp.Cancelled() {
+	if cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
 	}
-	if l.Topics[pt.Topic].Desired[e.From] == record.WantNone && !pt.In[e.From].Begun {
+	if l.Topics[pt.Topic].Desired[result.Cluster] == record.WantNone && !cp.Begun {
 		return // the mirror was deleted while a late PREPARING was being stored, and no leader has acted on that
 	}
-	if o := &l.Was.Op; o.TookReadOnly(e.Offset) {
-		where, aligning := l.Where(pt, id.Cluster(e.From)), record.Preparing.Name(l.Topology.Names)
-		r.derived(l, pt).Violated(ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(e.Offset)+" to "+l.Name(e.Node)+
+	if o := &l.Was.Op; o.TookReadOnly(result.BaseOffset) {
+		where, aligning := l.Where(pt, result.Cluster), record.Preparing.Name(l.Topology.Names)
+		r.derived(l, pt).Violated(ReadOnly, ledger.Complaint(where+" acknowledged offset "+ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+
 			" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
-			aligning+" was stored before the append", l.Name(e.Peer)+" acknowledged the batch", o.Called, e))
+			aligning+" was stored before the append", l.Name(result.Broker)+" acknowledged the batch", o.Called, e))
 	}
 }
 
-func judgeAppend(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+func judgeAppend(l *Ledger, pt *ledger.Part, b *record.Batch, e *event.Event, r *Reporter) {
 	seen := l.Topics[pt.Topic].Seen[e.Node]
 	if seen == record.WantNone {
 		return
@@ -62,14 +67,14 @@ func judgeAppend(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	if s.Knows {
 		knows = "last read the state " + s.Known.Name(l.Topology.Names)
 	}
-	r.Violated(ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" accepted a client write at "+ledger.Spell(e.Batch)+
+	r.Violated(ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" accepted a client write at "+ledger.Spell(b)+
 		", although the broker knows that the topic is mirrored (desired state: "+seen.String()+") and "+knows,
-		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+ledger.Spell(e.Batch), 0, e))
+		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+ledger.Spell(b), 0, e))
 }
 
 // judgeLocalMarker judges a marker from the cluster's own transaction coordinator. A start that has not truncated yet may take it.
 // From then until STOPPED it would occupy an offset of the source, and could end one of the source's transactions.
-func judgeLocalMarker(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
+func judgeLocalMarker(l *Ledger, pt *ledger.Part, b *record.Batch, e *event.Event, r *Reporter) {
 	cp := pt.In[l.Cluster(e.Node)]
 	if !cp.Mirrored || !cp.Current(e.Node, pt.Replicas[e.Node]) {
 		return
@@ -77,7 +82,7 @@ func judgeLocalMarker(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter) {
 	check := r.derived(l, pt)
 	if check.Exercised(ReadOnly); cp.Copy {
 		copied := "the log is a copy of its source, in state " + cp.State.Name(l.Topology.Names)
-		took := l.Replica(pt, e.Node) + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(e.Batch)
+		took := l.Replica(pt, e.Node) + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(b)
 		check.Violated(ReadOnly, ledger.Complaint(took+", although "+copied, copied, took, cp.Began, e))
 	}
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -14,41 +15,46 @@ import (
 var readsChecker = stateless{properties: []ID{LinearizableLog}, observe: checkReads, kinds: []event.Kind{event.ConsumerRead}}
 
 func checkReads(l *Ledger, e *event.Event, r *Reporter) {
-	pt := l.Part(e.Partition)
+	pt, read := l.Part(e.Partition), typed.AsConsumerRead(e)
+	report := func(anomaly, fact1, fact2 string) {
+		sentence := anomaly + ": " + describeRead(l, pt, read, e.Node) + ": " + fact1 + ", but " + fact2
+		r.Violated(LinearizableLog, ledger.Complaint(sentence, fact1, fact2, 0, e))
+	}
 	next := l.Was.Next
 	if next >= 0 {
 		r.Exercised(LinearizableLog)
 	}
-	if next > e.Offset {
-		reportRead(l, pt, e, r, "non-monotonic poll", "the consumer was at offset "+ledger.Num(next),
-			"the response started at offset "+ledger.Num(e.Offset))
+	if next > read.From {
+		report("non-monotonic poll", "the consumer was at offset "+ledger.Num(next),
+			"the response started at offset "+ledger.Num(read.From))
 	}
 	if !l.Was.Judgeable {
 		return
 	}
 	r.Exercised(LinearizableLog)
-	s := pt.Replicas[e.Peer]
+	s := pt.Replicas[read.Broker]
 	i := s.Position(next)
 	for i < len(s.Log) && s.Log[i].Now == nil {
 		i++
 	}
-	if next >= 0 && next < e.Offset && i < len(s.Log) && s.Log[i].Batch.Base < e.Offset {
-		reportRead(l, pt, e, r, "poll skip", "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Spell(s.Log[i].Batch),
-			"the response started at offset "+ledger.Num(e.Offset))
+	if next >= 0 && next < read.From && i < len(s.Log) && s.Log[i].Batch.Base < read.From {
+		report("poll skip", "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Spell(s.Log[i].Batch),
+			"the response started at offset "+ledger.Num(read.From))
 	}
 	switch {
-	case e.End > l.Was.High:
-		reportRead(l, pt, e, r, "unstable read", "the high watermark is "+ledger.Num(l.Was.High), "the consumer read up to offset "+ledger.Num(e.End))
-	case e.To == 1 && e.End > l.Was.Stable:
-		reportRead(l, pt, e, r, "aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
-			"the read_committed consumer read up to offset "+ledger.Num(e.End))
-	case e.Digest != l.Was.Digest:
-		reportRead(l, pt, e, r, "unseen", "the log has one set of batches at offsets "+ledger.Num(e.Offset)+" to "+ledger.Num(e.End),
+	case read.To > l.Was.High:
+		report("unstable read", "the high watermark is "+ledger.Num(l.Was.High), "the consumer read up to offset "+ledger.Num(read.To))
+	case read.ReadCommitted && read.To > l.Was.Stable:
+		report("aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
+			"the read_committed consumer read up to offset "+ledger.Num(read.To))
+	case read.Digest != l.Was.Digest:
+		report("unseen", "the log has one set of batches at offsets "+ledger.Num(read.From)+" to "+ledger.Num(read.To),
 			"the consumer received another")
 	}
 }
 
-func reportRead(l *Ledger, pt *ledger.Part, e *event.Event, r *Reporter, anomaly, fact1, fact2 string) {
-	r.Violated(LinearizableLog, ledger.Complaint(anomaly+": "+l.Name(e.Node)+" read offsets "+ledger.Num(e.Offset)+" to "+
-		ledger.Num(e.End)+" of "+l.Where(pt, id.Cluster(e.From))+" on "+l.Name(e.Peer)+": "+fact1+", but "+fact2, fact1, fact2, 0, e))
+// describeRead says which offsets a consumer has read, and from which broker.
+func describeRead(l *Ledger, pt *ledger.Part, read typed.ConsumerRead, consumer id.Node) string {
+	return l.Name(consumer) + " read offsets " + ledger.Num(read.From) + " to " + ledger.Num(read.To) +
+		" of " + l.Where(pt, read.Cluster) + " on " + l.Name(read.Broker)
 }

@@ -3,10 +3,11 @@ package checkers
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 )
 
 const (
@@ -46,11 +47,14 @@ func (w *requestedWork) observe(l *Ledger, e *event.Event) bool {
 	switch e.Kind {
 	case event.AdminCalled, event.GroupCalled:
 		*w = slices.DeleteFunc(*w, func(x requested) bool { return x.endedBefore(e.At - e.At%id.Second) })
-		if e.Kind == event.GroupCalled || e.To != codes.APIDescribeMirrors {
-			*w = append(*w, requested{op: e.Op, cluster: id.Cluster(e.From), partition: e.Partition, scope: scopeOf(l, e)})
+		if e.Kind == event.GroupCalled || !typed.AsAdminCalled(e).Request.Is(wire.DescribeMirrors) {
+			op, _ := typed.Op(e)
+			cluster, _ := typed.Cluster(e)
+			*w = append(*w, requested{op: op, cluster: cluster, partition: e.Partition, scope: scopeOf(l, e)})
 		}
 	case event.AdminReturned, event.GroupReturned:
-		i := slices.IndexFunc(*w, func(x requested) bool { return x.op == e.Op && x.partition.Topic == e.Partition.Topic })
+		op, _ := typed.Op(e)
+		i := slices.IndexFunc(*w, func(x requested) bool { return x.op == op && x.partition.Topic == e.Partition.Topic })
 		if i >= 0 {
 			(*w)[i].until = e.At + requestAftermath
 		}
@@ -61,12 +65,16 @@ func (w *requestedWork) observe(l *Ledger, e *event.Event) bool {
 }
 
 func scopeOf(l *Ledger, e *event.Event) requestScope {
-	pt := l.Seek(e.Partition)
-	switch patterns := e.Sequence == 1; {
-	case pt == nil, patterns, l.Topics[pt.Topic].Internal: // a coordinator serves any partition of its cluster
+	if pt := l.Seek(e.Partition); pt == nil || l.Topics[pt.Topic].Internal { // a coordinator serves any partition of its cluster
 		return onCluster
-	case e.To == codes.APIElectLeaders, e.To == codes.APIAlterPartitionReassignments:
-		return onPartition
+	}
+	if e.Kind == event.AdminCalled {
+		switch call := typed.AsAdminCalled(e); {
+		case call.Patterns:
+			return onCluster
+		case call.Request.Is(wire.ElectLeaders), call.Request.Is(wire.AlterPartitionReassignments):
+			return onPartition
+		}
 	}
 	return onTopic
 }

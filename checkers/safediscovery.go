@@ -3,6 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -14,7 +15,7 @@ var safeDiscoveryChecker = stateless{properties: []ID{SafeDiscovery}, observe: c
 // checkSafeDiscovery follows the mirrors upstream from a cluster that has just discovered a topic.
 func checkSafeDiscovery(l *Ledger, e *event.Event, r *Reporter) {
 	here := l.Cluster(e.Node)
-	if discovered := e.Cause == 1; !discovered || here == ledger.NoCluster {
+	if !typed.AsIntentChanged(e).Discovered || here == ledger.NoCluster {
 		return
 	}
 	r.Exercised(SafeDiscovery)

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -51,35 +52,39 @@ func (c *offsetSyncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
 		c.observeCommit(l, e, here, r)
 		return
 	}
+	report := typed.AsReplicaReported(e)
 	for i := range c.offsets {
-		if x := &c.offsets[i]; event.ReportCause(e.Cause) == event.ReportOffsetSync && x.cluster == here && x.partition == e.Partition {
-			x.lowestClamp = min(x.lowestClamp, e.ProducerID)
+		if x := &c.offsets[i]; report.Cause == event.ReportOffsetSync && x.cluster == here && x.partition == e.Partition {
+			x.lowestClamp = min(x.lowestClamp, report.HighWatermark)
 		}
 	}
 }
 
 func (c *offsetSyncOrder) observeCommit(l *Ledger, e *event.Event, here id.Cluster, r *Reporter) {
+	commit := typed.AsOffsetCommitted(e)
 	source := l.SourceCluster(here, e.Mirror)
-	if record.CommitOrigin(e.Cause) != record.CommitMirror || source == ledger.NoCluster {
+	if commit.Origin != record.CommitMirror || source == ledger.NoCluster {
 		return
 	}
-	i := slices.IndexFunc(c.offsets, func(x syncedOffset) bool { return x.cluster == here && x.partition == e.Partition && x.group == e.Peer })
+	i := slices.IndexFunc(c.offsets, func(x syncedOffset) bool {
+		return x.cluster == here && x.partition == e.Partition && x.group == commit.Group
+	})
 	if i < 0 {
-		i, c.offsets = len(c.offsets), append(c.offsets, syncedOffset{cluster: here, partition: e.Partition, group: e.Peer})
+		i, c.offsets = len(c.offsets), append(c.offsets, syncedOffset{cluster: here, partition: e.Partition, group: commit.Group})
 	}
 	x := &c.offsets[i]
-	if e.End <= x.version { // each coordinator reports the commits that it loads
+	if commit.StoredEnd <= x.version { // each coordinator reports the commits that it loads
 		return
 	}
 	if x.source != source || x.life != e.Life {
 		x.source, x.life, x.applied, x.lowestClamp = source, e.Life, 0, 0
 	}
-	x.synced(l, e, r)
-	x.version, x.lowestClamp = e.End, math.MaxInt64
+	x.synced(l, commit.Offset, e, r)
+	x.version, x.lowestClamp = commit.StoredEnd, math.MaxInt64
 }
 
-// synced finds the oldest source commit that the synced offset e may be a copy of, and that is not older than the last one.
-func (x *syncedOffset) synced(l *Ledger, e *event.Event, r *Reporter) {
+// synced finds the oldest source commit that the synced offset may be a copy of, and that is not older than the last one.
+func (x *syncedOffset) synced(l *Ledger, offset int64, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	original, log := l.Committed(x.group, x.source, pt.Slot), l.StandingLog(pt, x.cluster)
 	if original == nil || log == nil {
@@ -91,9 +96,9 @@ func (x *syncedOffset) synced(l *Ledger, e *event.Event, r *Reporter) {
 	var next *ledger.PastCommit
 	for past := original.Last; past != nil; next, past = past, past.Previous {
 		switch {
-		case past.Version >= x.applied && x.mayBecome(past, e.Offset, log):
+		case past.Version >= x.applied && x.mayBecome(past, offset, log):
 			oldest = min(oldest, past.Version)
-		case past.Offset == e.Offset && next != nil:
+		case past.Offset == offset && next != nil:
 			replacedBy = max(replacedBy, next.Index)
 		}
 	}
@@ -101,7 +106,7 @@ func (x *syncedOffset) synced(l *Ledger, e *event.Event, r *Reporter) {
 	case oldest != math.MaxInt64:
 		x.applied = oldest
 	case replacedBy != 0:
-		what := fmt.Sprintf("committed offset %d for group %s in %s", e.Offset, l.Name(x.group), l.Where(pt, x.cluster))
+		what := fmt.Sprintf("committed offset %d for group %s in %s", offset, l.Name(x.group), l.Where(pt, x.cluster))
 		reportOutdated(l, e, what, x.source, replacedBy, check)
 	}
 }

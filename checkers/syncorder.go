@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -57,26 +58,36 @@ func (c *syncOrder) AppendState(dst []byte) []byte {
 }
 
 func (c *syncOrder) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	change := metadataChange{cluster: l.Cluster(e.Node), key: metadataKey{name: e.Digest}, value: unsetValue, index: e.Index}
-	switch {
-	case e.Kind == event.ConfigChanged:
-		change.key = metadataKey{e.Partition.Topic, uint64(e.To)}
-		if e.From == 1 {
-			change.value = e.Offset
-		}
-	case e.To == 1:
-		change.value = 1
-	}
+	change := metadataChangeOf(l, e)
 	if source := l.SourceCluster(change.cluster, e.Mirror); source != ledger.NoCluster && copiesSource(l, e) {
 		c.synced(l, e, change, source, r)
 	}
 	c.changes = append(c.changes, change)
 }
 
+// metadataChangeOf reads a ConfigChanged or AclChanged.
+func metadataChangeOf(l *Ledger, e *event.Event) metadataChange {
+	change := metadataChange{cluster: l.Cluster(e.Node), value: unsetValue, index: e.Index}
+	if e.Kind == event.ConfigChanged {
+		config := typed.AsConfigChanged(e)
+		change.key = metadataKey{config.Topic, uint64(config.Config)}
+		if config.Set {
+			change.value = config.Value
+		}
+		return change
+	}
+	binding := typed.AsAclChanged(e)
+	change.key = metadataKey{name: binding.ACL}
+	if binding.Added {
+		change.value = 1
+	}
+	return change
+}
+
 // copiesSource reports whether a sync wrote e to match its source. It does not read an ACL that its mirror does not include.
 func copiesSource(l *Ledger, e *event.Event) bool {
 	lists := syncLists(l, l.Cluster(e.Node), e.Mirror)
-	includes := func(a SyncedAcl) bool { return a.Word == e.Digest }
+	includes := func(a SyncedAcl) bool { return a.Word == typed.AsAclChanged(e).ACL }
 	return lists != nil && (e.Kind == event.ConfigChanged || slices.ContainsFunc(lists.Acls, includes))
 }
 
@@ -109,12 +120,12 @@ func (c *syncOrder) synced(l *Ledger, e *event.Event, copied metadataChange, sou
 }
 
 func describeChange(l *Ledger, e *event.Event) string {
-	names := l.Topology.Names
 	if e.Kind == event.AclChanged {
-		return [...]string{"removed", "added"}[e.To&1] + " ACL " + names.Acl(e.Digest)
+		return describeACLChange(l, typed.AsAclChanged(e))
 	}
-	k := record.ConfigKey(e.To)
-	return "set config " + k.String() + " of topic " + names.Topic(e.Partition.Topic) + " to " + record.ConfigText(k, e.Offset)
+	change := typed.AsConfigChanged(e)
+	topic := l.Topology.Names.Topic(change.Topic)
+	return "set config " + change.Config.String() + " of topic " + topic + " to " + record.ConfigText(change.Config, change.Value)
 }
 
 // reportOutdated reports the write e of a sync. index is the event in which the source replaced the value.

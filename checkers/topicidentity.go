@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -17,28 +18,29 @@ import (
 var topicIdentityChecker = stateless{properties: []ID{TopicIdentity}, observe: checkTopicIdentity, kinds: []event.Kind{event.Appended}}
 
 func checkTopicIdentity(l *Ledger, e *event.Event, r *Reporter) {
-	if len(l.Topics) < 2 || !e.Batch.IsData() {
+	appended := typed.AsAppended(e)
+	if len(l.Topics) < 2 || !appended.Batch.IsData() {
 		return
 	}
 	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
 	from, found := cl, false
-	switch event.Origin(e.Cause) {
+	switch appended.Origin {
 	case event.FromClient:
 		r.Exercised(TopicIdentity)
-		found = called(pt.In[cl], e.Batch)
+		found = called(pt.In[cl], appended.Batch)
 	case event.FromMirror:
 		r.Exercised(TopicIdentity)
 		if from = l.AligningTo(pt.In[cl], cl); from == ledger.NoCluster {
 			return
 		}
-		found = someHolds(l, pt, from, e.Node, e.Batch)
+		found = someHolds(l, pt, from, e.Node, appended.Batch)
 	case event.FromLeader:
-		found = someHolds(l, pt, cl, e.Node, e.Batch)
+		found = someHolds(l, pt, cl, e.Node, appended.Batch)
 	default:
 		return
 	}
 	if !found {
-		checkOtherTopics(l, pt, from, e, r)
+		checkOtherTopics(l, pt, from, appended, e, r)
 	}
 }
 
@@ -61,19 +63,19 @@ func someHolds(l *Ledger, pt *ledger.Part, c id.Cluster, n id.Node, b *record.Ba
 }
 
 // checkOtherTopics looks for the batch under the other topic ids on cluster from.
-func checkOtherTopics(l *Ledger, pt *ledger.Part, from id.Cluster, e *event.Event, r *Reporter) {
+func checkOtherTopics(l *Ledger, pt *ledger.Part, from id.Cluster, appended typed.Appended, e *event.Event, r *Reporter) {
 	for _, x := range l.Parts {
 		if x.ID.Topic == pt.ID.Topic {
 			continue
 		}
-		client := event.Origin(e.Cause) == event.FromClient
-		nonEmpty := func(b committed.Batch) bool { return b.Size() > 0 && e.Batch.Size() > 0 } // an emptied batch matches any
-		if client && !called(x.In[from], e.Batch) || !client && !x.In[from].History.Has(e.Batch, nonEmpty) {
+		client := appended.Origin == event.FromClient
+		nonEmpty := func(b committed.Batch) bool { return b.Size() > 0 && appended.Batch.Size() > 0 } // an emptied batch matches any
+		if client && !called(x.In[from], appended.Batch) || !client && !x.In[from].History.Has(appended.Batch, nonEmpty) {
 			continue
 		}
 		where := l.Where(x, from)
-		fact := "the batch at " + ledger.Contents(e.Batch) + " belongs to " + where
-		r.Violated(TopicIdentity, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Contents(e.Batch)+" from "+where+
+		fact := "the batch at " + ledger.Contents(appended.Batch) + " belongs to " + where
+		r.Violated(TopicIdentity, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Contents(appended.Batch)+" from "+where+
 			", which has a different topic id ("+ledger.Num(int64(x.ID.Topic))+", not "+ledger.Num(int64(pt.ID.Topic))+")", fact,
 			l.Replica(pt, e.Node)+" appended that batch", 0, e))
 		return

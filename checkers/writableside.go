@@ -3,6 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -39,7 +40,7 @@ func (c *oneWritableSide) AppendState(dst []byte) []byte {
 
 // Observe judges e: whichever side it is about, the fenced sides of the partition are judged.
 func (c *oneWritableSide) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	if e.Kind == event.Appended && event.Origin(e.Cause) != event.FromClient {
+	if e.Kind == event.Appended && typed.AsAppended(e).Origin != event.FromClient {
 		return
 	}
 	pt := l.Part(e.Partition)
