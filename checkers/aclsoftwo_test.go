@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -26,52 +26,52 @@ func TestAclsOfTwoMirrors(t *testing.T) {
 	}{
 		{"they undo each other's writes", "mirrors m and n of B both include ACL group:g alice read, and their sources disagree on it",
 			NotPromised, func(b *syncing) {
-				b.acl(aLog, aclOfGroup, 1, 0)
+				b.acl(aLog, aclOfGroup, true, 0)
 				for range 9 {
-					b.acl(bLog, aclOfGroup, 1, mirrorM)
+					b.acl(bLog, aclOfGroup, true, mirrorM)
 					b.wait(1)
-					b.acl(bLog, aclOfGroup, 0, mirrorN)
+					b.acl(bLog, aclOfGroup, false, mirrorN)
 					b.wait(1)
 				}
 			}},
 		{"their sources agree", "", Holds, func(b *syncing) {
-			b.acl(aLog, aclOfGroup, 1, 0)
-			b.acl(id.Node(cLog), aclOfGroup, 1, 0)
-			b.acl(bLog, aclOfGroup, 1, mirrorM)
+			b.acl(aLog, aclOfGroup, true, 0)
+			b.acl(id.Node(cLog), aclOfGroup, true, 0)
+			b.acl(bLog, aclOfGroup, true, mirrorM)
 			b.wait(9)
 		}},
 		{"their sources agree, and it does not come", "", Violated, func(b *syncing) {
-			b.acl(aLog, aclOfGroup, 1, 0)
-			b.acl(id.Node(cLog), aclOfGroup, 1, 0)
+			b.acl(aLog, aclOfGroup, true, 0)
+			b.acl(id.Node(cLog), aclOfGroup, true, 0)
 			b.wait(9)
 		}},
 		{"the other's source has changed since", "", Holds, func(b *syncing) {
-			b.acl(aLog, aclOfGroup, 1, 0)
-			b.acl(id.Node(cLog), aclOfGroup, 1, 0)
-			b.acl(bLog, aclOfGroup, 1, mirrorM)
-			b.acl(id.Node(cLog), aclOfGroup, 0, 0)
-			b.acl(bLog, aclOfGroup, 0, mirrorN)
+			b.acl(aLog, aclOfGroup, true, 0)
+			b.acl(id.Node(cLog), aclOfGroup, true, 0)
+			b.acl(bLog, aclOfGroup, true, mirrorM)
+			b.acl(id.Node(cLog), aclOfGroup, false, 0)
+			b.acl(bLog, aclOfGroup, false, mirrorN)
 		}},
 		{"their sources agree, and one undoes the other's write from stale metadata", "", Holds, func(b *syncing) {
-			b.acl(aLog, aclOfGroup, 1, 0)
-			b.acl(id.Node(cLog), aclOfGroup, 1, 0)
-			b.acl(bLog, aclOfGroup, 1, mirrorM)
-			b.acl(bLog, aclOfGroup, 0, mirrorN)
+			b.acl(aLog, aclOfGroup, true, 0)
+			b.acl(id.Node(cLog), aclOfGroup, true, 0)
+			b.acl(bLog, aclOfGroup, true, mirrorM)
+			b.acl(bLog, aclOfGroup, false, mirrorN)
 		}},
 		{"the other mirrors nothing any more", "", Holds, func(b *syncing) {
-			b.acl(aLog, aclOfGroup, 1, 0)
-			b.acl(bLog, aclOfGroup, 1, mirrorM)
-			b.desires(record.WantStopped, 0)
-			b.acl(bLog, aclOfGroup, 0, mirrorN)
+			b.acl(aLog, aclOfGroup, true, 0)
+			b.acl(bLog, aclOfGroup, true, mirrorM)
+			b.desires(record.WantStopped, false)
+			b.acl(bLog, aclOfGroup, false, mirrorN)
 			b.wait(9)
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := &syncing{now: id.Second}
 			b.boot()
-			b.on(event.MirrorCreated, bLog, event.Event{Mirror: mirrorN, To: uint8(clusterC)})
-			b.desires(record.WantMirroring, 0)
-			b.emits(event.IntentChanged, bLog, event.Event{Partition: u, Mirror: mirrorN, To: uint8(record.WantMirroring)})
+			b.on(bLog, typed.MirrorCreated{Mirror: mirrorN, Source: id.Cluster(clusterC)})
+			b.desires(record.WantMirroring, false)
+			b.emits(bLog, typed.IntentChanged{Topic: u.Topic, Mirror: mirrorN, Desired: record.WantMirroring})
 			c.write(b)
 			if v := b.verdict(t, top, MetadataSync); v.Status != c.want || v.Why != c.why {
 				t.Errorf("%v because %q, want %v because %q: %v", v.Status, v.Why, c.want, c.why, v.Violations)

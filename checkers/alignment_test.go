@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -13,21 +14,26 @@ import (
 var statesP = id.Partition{Topic: id.NewTopic(clusterB, 2)}
 
 // loseStates has cluster c's __mirror_state go beyond the budget of faults.
-func (b *builder) loseStates(c id.Cluster) { b.loseInternal(c, 1) }
+func (b *builder) loseStates(c id.Cluster) { b.loseInternal(c, event.MirrorStateTopic) }
 
 // loseInternal has an unclean election on cluster c remove a record about t-0, or producer 7, from the internal topic of that kind.
-func (b *builder) loseInternal(c id.Cluster, kind uint8) {
+func (b *builder) loseInternal(c id.Cluster, kind event.TopicFlags) {
 	lost := record.NewStates([]record.MirrorState{{Kind: record.LastMirroredEpochs, Mirror: mirrorM, Partition: t0}})
-	if kind != 1 {
+	if kind != event.MirrorStateTopic {
 		lost = record.NewTransactions([]record.Transaction{{ProducerID: 7}})
 	}
 	old := brokers(c)[1]
-	b.on(event.TopicCreated, logOf(c), event.Event{Partition: statesP, Sequence: 1, To: 1, From: kind})
-	b.on(event.PartitionChanged, logOf(c), event.Event{Partition: statesP, Peer: old, Digest: uint64(id.SetOf(old))})
-	b.on(event.Appended, old, event.Event{Partition: statesP, End: 1, Cause: uint8(event.FromLeader), Batch: lost.At(0, 0)})
-	b.on(event.HighWatermark, old, event.Event{Partition: statesP, Offset: 1, End: 1})
-	b.on(event.PartitionChanged, logOf(c), event.Event{Partition: statesP, Peer: brokers(c)[0], LeaderEpoch: 1,
-		Digest: uint64(id.SetOf(brokers(c)[0])), Cause: uint8(event.UncleanElection)})
+	b.on(logOf(c), typed.TopicCreated{Topic: statesP.Topic, Partitions: 1, MinISR: 1, Flags: kind})
+	b.on(logOf(c), typed.PartitionChanged{Partition: statesP, Leader: old, ISR: id.SetOf(old)})
+	b.on(old, typed.Appended{Partition: statesP, LogEnd: 1, Origin: event.FromLeader, Batch: lost.At(0, 0)})
+	b.on(old, typed.HighWatermark{Partition: statesP, HighWatermark: 1, LogEnd: 1})
+	b.on(logOf(c), typed.PartitionChanged{
+		Partition:   statesP,
+		Leader:      brokers(c)[0],
+		LeaderEpoch: 1,
+		ISR:         id.SetOf(brokers(c)[0]),
+		Cause:       event.UncleanElection,
+	})
 }
 
 // run drives a history and answers the verdict on property.
@@ -182,16 +188,16 @@ var mirrorPrefixCases = []stateCase{
 		three(b)
 		unseen(b)
 		for _, n := range brokers(clusterA) {
-			b.on(event.StartMoved, n, event.Event{Offset: 4})
+			b.on(n, typed.StartMoved{LogStart: 4})
 		}
 		b.highWatermark(b0, 4)
 	}},
 	{"the source's topic was deleted since", Holds, "", func(b *builder) {
 		three(b)
 		unseen(b)
-		b.on(event.TopicRemoved, aLog, event.Event{Partition: id.Partition{Topic: topicT}})
+		b.on(aLog, typed.TopicRemoved{Topic: topicT})
 		for _, n := range brokers(clusterA) {
-			b.on(event.ReplicaRemoved, n, event.Event{})
+			b.on(n, typed.ReplicaRemoved{})
 		}
 		b.highWatermark(b0, 4)
 	}},
@@ -278,7 +284,7 @@ func TestPastIsForgotten(t *testing.T) {
 	b := mirrored()
 	start := func(nodes ...id.Node) int {
 		for _, n := range nodes {
-			b.on(event.StartMoved, n, event.Event{Offset: 2})
+			b.on(n, typed.StartMoved{LogStart: 2})
 		}
 		cp := fold(b).Part(t0).In[clusterA]
 		if n := len(cp.History.Below(2)); n != len(cp.Past) {

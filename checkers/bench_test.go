@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -24,7 +25,7 @@ func long() []event.Event {
 				for b.logs[n][0].Last < low {
 					b.logs[n] = b.logs[n][1:]
 				}
-				b.on(event.StartMoved, id.Node(n), event.Event{Offset: low, End: b.starts[n]})
+				b.on(id.Node(n), typed.StartMoved{LogStart: low, LogStartBefore: b.starts[n]})
 				b.starts[n] = low
 			}
 		}

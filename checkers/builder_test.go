@@ -3,10 +3,11 @@ package checkers
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // The nodes of the histories in these tests: two clusters of two brokers, their metadata logs, two producers, a consumer
@@ -69,19 +70,24 @@ type builder struct {
 	records uint64
 }
 
-func (b *builder) emit(e event.Event) *event.Event {
+// add appends e to the history, and gives it its index and time.
+func (b *builder) add(e event.Event) *event.Event {
 	e.Index = uint64(len(b.events) + 1)
 	e.At = id.Duration(e.Index) * id.Millisecond
 	b.events = append(b.events, e)
 	return &b.events[len(b.events)-1]
 }
 
-func (b *builder) on(k event.Kind, n id.Node, e event.Event) *event.Event {
-	e.Kind, e.Node = k, n
+// emit appends an event of node n.
+func (b *builder) emit(n id.Node, x typed.Event) *event.Event { return b.add(eventOn(n, x)) }
+
+// on appends an event of node n, which is about t-0 unless x names another partition or topic.
+func (b *builder) on(n id.Node, x typed.Event) *event.Event {
+	e := b.emit(n, x)
 	if e.Partition == (id.Partition{}) {
 		e.Partition = t0
 	}
-	return b.emit(e)
+	return e
 }
 
 func logOf(c id.Cluster) id.Node           { return [2]id.Node{aLog, bLog}[c] }
@@ -106,21 +112,26 @@ func (b *builder) lastEpoch(n id.Node) int32 {
 // boot starts the nodes and creates the topic on both clusters, led by a0 and b0 in epoch 0.
 func (b *builder) boot() {
 	for n := range topology.Cluster {
-		b.emit(event.Event{Kind: event.Started, Node: id.Node(n)})
+		b.emit(id.Node(n), typed.Started{})
 	}
 	for c := clusterA; c <= clusterB; c++ {
-		b.on(event.TopicCreated, logOf(c), event.Event{Partition: id.Partition{Topic: id.NewTopic(c, 9)}, Sequence: 2, From: 1})
-		b.on(event.TopicCreated, logOf(c), event.Event{Sequence: 1, To: 1})
+		b.on(logOf(c), typed.TopicCreated{Topic: id.NewTopic(c, 9), Partitions: 2, Flags: event.MirrorStateTopic})
+		b.on(logOf(c), typed.TopicCreated{Partitions: 1, MinISR: 1})
 		b.epoch[c] = -1
 		b.elect(c, brokers(c)[0], event.PartitionCreated)
-		b.on(event.MirrorCreated, logOf(c), event.Event{Mirror: mirrorM, To: uint8(1 - c)})
+		b.on(logOf(c), typed.MirrorCreated{Mirror: mirrorM, Source: 1 - c})
 	}
 }
 
 // register writes a registration of the partition into the metadata log.
 func (b *builder) register(c id.Cluster, cause event.ChangeCause, isr id.Set) {
-	b.on(event.PartitionChanged, logOf(c), event.Event{Peer: b.leader[c], LeaderEpoch: b.epoch[c], Digest: uint64(isr),
-		Offset: int64(id.SetOf(brokers(c)[0], brokers(c)[1])), Cause: uint8(cause)})
+	b.on(logOf(c), typed.PartitionChanged{
+		Leader:      b.leader[c],
+		LeaderEpoch: b.epoch[c],
+		ISR:         isr,
+		Replicas:    id.SetOf(brokers(c)[0], brokers(c)[1]),
+		Cause:       cause,
+	})
 }
 
 // elect makes n the leader in the next epoch; every broker hears of it, and the leader's cache gets an entry unless the
@@ -133,11 +144,11 @@ func (b *builder) elect(c id.Cluster, n id.Node, cause event.ChangeCause) {
 		isr = id.SetOf(n)
 	}
 	b.register(c, cause, isr)
-	b.on(event.BecameLeader, n, event.Event{LeaderEpoch: b.epoch[c], Offset: b.end(n), End: b.hw[n]})
+	b.on(n, typed.BecameLeader{LeaderEpoch: b.epoch[c], LogEnd: b.end(n), HighWatermark: b.hw[n]})
 	if d := b.desired[c]; d == record.WantNone || d == record.WantStopped {
 		b.addEpoch(n, b.epoch[c], b.end(n))
 	}
-	b.on(event.BecameFollower, b.other(n), event.Event{LeaderEpoch: b.epoch[c], Peer: n})
+	b.on(b.other(n), typed.BecameFollower{LeaderEpoch: b.epoch[c], Leader: n})
 }
 
 func (b *builder) addEpoch(n id.Node, epoch int32, start int64) {
@@ -146,7 +157,7 @@ func (b *builder) addEpoch(n id.Node, epoch int32, start int64) {
 		k--
 	}
 	b.epochs[n] = append(slices.Clone(b.epochs[n][:k]), Epoch{Epoch: epoch, Start: start})
-	b.on(event.EpochAdded, n, event.Event{BatchEpoch: epoch, Offset: start, Sequence: int32(k + 1)})
+	b.on(n, typed.EpochAdded{Epoch: epoch, Start: start, Entries: int32(k + 1)})
 }
 
 // append puts x at the end of n's log: as it is if it has an epoch already.
@@ -157,8 +168,16 @@ func (b *builder) append(n id.Node, x *record.Batch, origin event.Origin) *recor
 	}
 	before := b.end(n)
 	b.logs[n] = append(slices.Clone(b.logs[n]), x)
-	b.on(event.Appended, n, event.Event{LeaderEpoch: b.epoch[c], BatchEpoch: x.LeaderEpoch, Offset: x.Base, End: x.Last + 1,
-		ProducerID: x.ProducerID, Sequence: x.BaseSequence, Cause: uint8(origin), Batch: x})
+	b.on(n, typed.Appended{
+		LeaderEpoch:  b.epoch[c],
+		BatchEpoch:   x.LeaderEpoch,
+		BaseOffset:   x.Base,
+		LogEnd:       x.Last + 1,
+		ProducerID:   x.ProducerID,
+		BaseSequence: x.BaseSequence,
+		Origin:       origin,
+		Batch:        x,
+	})
 	if last := b.lastEpoch(n); last != x.LeaderEpoch {
 		b.epochs[n] = slices.DeleteFunc(slices.Clone(b.epochs[n]), func(y Epoch) bool {
 			return y.Start >= before && y.Epoch > x.LeaderEpoch
@@ -166,7 +185,7 @@ func (b *builder) append(n id.Node, x *record.Batch, origin event.Origin) *recor
 		b.addEpoch(n, x.LeaderEpoch, x.Base)
 	}
 	if x.Control == record.MirrorPidReset {
-		b.on(event.ProducersReset, n, event.Event{Offset: x.Base})
+		b.on(n, typed.ProducersReset{Offset: x.Base})
 	}
 	return x
 }
@@ -174,7 +193,7 @@ func (b *builder) append(n id.Node, x *record.Batch, origin event.Origin) *recor
 func (b *builder) highWatermark(n id.Node, to int64) {
 	if b.hw[n] != to {
 		b.hw[n] = to
-		b.on(event.HighWatermark, n, event.Event{LeaderEpoch: b.epoch[clusterOf(n)], Offset: to, End: b.end(n)})
+		b.on(n, typed.HighWatermark{LeaderEpoch: b.epoch[clusterOf(n)], HighWatermark: to, LogEnd: b.end(n)})
 	}
 }
 
@@ -190,8 +209,14 @@ func (b *builder) replicate(c id.Cluster) {
 func (b *builder) follow(n, f id.Node) {
 	c := clusterOf(n)
 	fetch := func() {
-		b.on(event.FetchAnswered, n, event.Event{Peer: f, LeaderEpoch: b.epoch[c], BatchEpoch: b.lastEpoch(f),
-			Offset: b.end(f), End: b.end(n), From: uint8(event.Follower)})
+		b.on(n, typed.FetchAnswered{
+			To:               f,
+			LeaderEpoch:      b.epoch[c],
+			LastFetchedEpoch: b.lastEpoch(f),
+			FetchOffset:      b.end(f),
+			End:              b.end(n),
+			Fetcher:          event.Follower,
+		})
 	}
 	fetch()
 	for _, x := range b.logs[n] {
@@ -208,7 +233,7 @@ func (b *builder) truncate(n id.Node, end int64, cause event.TruncateCause) {
 	b.logs[n] = slices.DeleteFunc(slices.Clone(b.logs[n]), func(x *record.Batch) bool { return x.Last >= end })
 	b.epochs[n] = slices.DeleteFunc(slices.Clone(b.epochs[n]), func(x Epoch) bool { return x.Start >= end })
 	b.hw[n] = min(b.hw[n], end)
-	b.on(event.Truncated, n, event.Event{LeaderEpoch: b.epoch[clusterOf(n)], Offset: end, End: before, Cause: uint8(cause)})
+	b.on(n, typed.Truncated{LeaderEpoch: b.epoch[clusterOf(n)], LogEnd: end, LogEndBefore: before, Cause: cause})
 }
 
 // data is a batch of n new records; sequence -1 makes it a plain producer's.
@@ -222,32 +247,39 @@ func (b *builder) data(client id.Node, n int, producer int64, sequence int32) *r
 }
 
 // call is a produce up to its first send.
-func (b *builder) call(client id.Node, c id.Cluster, x *record.Batch, acks uint8) uint32 {
+func (b *builder) call(client id.Node, c id.Cluster, x *record.Batch, acks int8) uint32 {
 	b.ops++
 	op := event.OpOf(uint8(client), b.ops)
-	b.on(event.ProduceCalled, client, event.Event{Op: op, ProducerID: x.ProducerID, BatchEpoch: int32(x.ProducerEpoch),
-		Sequence: x.BaseSequence, End: x.Count(), Digest: uint64(x.CRC), From: uint8(c), To: acks})
-	b.on(event.ProduceSent, client, event.Event{Op: op, Peer: b.leader[c], From: uint8(c)})
+	b.on(client, typed.ProduceCalled{
+		Op:            op,
+		ProducerID:    x.ProducerID,
+		ProducerEpoch: int32(x.ProducerEpoch),
+		BaseSequence:  x.BaseSequence,
+		Records:       x.Count(),
+		CRC:           x.CRC,
+		Cluster:       c,
+		Acks:          acks,
+	})
+	b.on(client, typed.ProduceSent{Op: op, Broker: b.leader[c], Cluster: c})
 	return op
 }
 
-func (b *builder) returned(client id.Node, c id.Cluster, op uint32, base int64, code uint8) {
-	b.on(event.ProduceReturned, client, event.Event{Op: op, Peer: b.leader[c], From: uint8(c), Offset: base, To: code})
+func (b *builder) returned(client id.Node, c id.Cluster, op uint32, base int64, code wire.Code) {
+	b.on(client, typed.ProduceReturned{Op: op, Broker: b.leader[c], Cluster: c, BaseOffset: base, Code: code})
 }
 
 // produce is a whole produce with acks=all of one batch.
 func (b *builder) produce(client id.Node, c id.Cluster, x *record.Batch) {
-	op := b.call(client, c, x, codes.AcksAll)
+	op := b.call(client, c, x, wire.AcksAll)
 	x = b.append(b.leader[c], x, event.FromClient)
 	b.replicate(c)
-	b.returned(client, c, op, x.Base, codes.OK)
+	b.returned(client, c, op, x.Base, wire.OK)
 }
 
 // consume reads all that is below the leader's high watermark, from offset from.
 func (b *builder) consume(client id.Node, c id.Cluster, from int64) {
 	n := b.leader[c]
-	b.on(event.FetchAnswered, n, event.Event{Peer: client, LeaderEpoch: b.epoch[c], Offset: from, End: b.end(n),
-		From: uint8(event.Consumer)})
+	b.on(n, typed.FetchAnswered{To: client, LeaderEpoch: b.epoch[c], FetchOffset: from, End: b.end(n), Fetcher: event.Consumer})
 	var h uint64
 	epoch := int32(-1)
 	for _, x := range b.logs[n] {
@@ -255,151 +287,14 @@ func (b *builder) consume(client id.Node, c id.Cluster, from int64) {
 			h, epoch = event.MixBatch(h, x), x.LeaderEpoch
 		}
 	}
-	b.on(event.ConsumerRead, client, event.Event{Peer: n, From: uint8(c), Offset: from, End: b.hw[n], LeaderEpoch: epoch,
-		Digest: h})
-}
-
-// intent is a request of an admin, up to the moment at which every broker has seen it.
-func (b *builder) intent(c id.Cluster, want record.Desired) {
-	b.ops++
-	admin := [2]id.Node{aAdmin, bAdmin}[c]
-	op := event.OpOf(uint8(admin), b.ops)
-	topic := id.Partition{Topic: topicT}
-	b.on(event.AdminCalled, admin, event.Event{Partition: topic, Mirror: mirrorM, Op: op, From: uint8(c),
-		To: id.Bit(want == record.WantStopped)})
-	b.desired[c] = want
-	b.on(event.IntentChanged, logOf(c), event.Event{Partition: topic, Mirror: mirrorM, To: uint8(want)})
-	b.on(event.AdminReturned, admin, event.Event{Partition: topic, Mirror: mirrorM, Op: op, From: uint8(c)})
-	for _, n := range brokers(c) {
-		b.on(event.IntentSeen, n, event.Event{Partition: topic, Mirror: mirrorM, To: uint8(want)})
-		if n == b.leader[c] && b.state[c] == record.Stopped && want != record.WantStopped {
-			b.on(event.WritableChanged, n, event.Event{Mirror: mirrorM, LeaderEpoch: b.epoch[c], Offset: int64(b.run[c])})
-		}
-	}
-}
-
-// store is a write of a state by the leader, from its call to its answer. The coordinator is the other broker.
-func (b *builder) store(c id.Cluster, to record.State) {
-	n := b.leader[c]
-	coordinator := b.other(n)
-	if to == record.Preparing {
-		b.run[c]++
-		b.agreed[c] = false
-	}
-	b.ops++
-	b.version[c]++
-	op := event.OpOf(uint8(n), b.ops)
-	x := event.Event{Mirror: mirrorM, Op: op, To: uint8(to), LeaderEpoch: b.epoch[c], Offset: int64(b.run[c])}
-	b.on(event.StateWriteCalled, n, x)
-	x.Peer, x.From, x.Sequence = n, uint8(b.state[c]), b.version[c]
-	b.on(event.StateStored, coordinator, x)
-	x.Peer, x.From = 0, 0
-	b.on(event.StateCommitted, coordinator, x)
-	b.on(event.StateWriteReturned, n, x)
-	b.on(event.StateEntered, n, event.Event{Mirror: mirrorM, From: uint8(b.state[c]), To: uint8(to), LeaderEpoch: b.epoch[c],
-		Offset: int64(b.run[c])})
-	b.state[c] = to
-}
-
-// read is a read of the state by broker n.
-func (b *builder) read(n id.Node) {
-	c := clusterOf(n)
-	b.ops++
-	op := event.OpOf(uint8(n), b.ops)
-	b.on(event.StateReadCalled, n, event.Event{Mirror: mirrorM, Op: op, LeaderEpoch: b.epoch[c]})
-	b.on(event.StateReadReturned, n, event.Event{Mirror: mirrorM, Op: op, To: uint8(b.state[c]), Sequence: b.version[c],
-		Offset: int64(b.run[c])})
-}
-
-func (b *builder) position(c id.Cluster, epoch int32) {
-	n := b.leader[c]
-	b.on(event.PositionStored, b.other(n), event.Event{Mirror: mirrorM, Peer: n, BatchEpoch: epoch, Offset: b.end(n),
-		LeaderEpoch: b.epoch[c], Sequence: b.run[c]})
-	b.on(event.PositionCommitted, b.other(n), event.Event{Mirror: mirrorM, BatchEpoch: epoch, Offset: b.end(n),
-		LeaderEpoch: b.epoch[c], Sequence: b.run[c]})
-}
-
-// start brings the mirror on cluster c from a request to MIRRORING. The log is cut to end first, if end is below its own.
-func (b *builder) start(c id.Cluster, found bool, end int64, cause event.TruncateCause) {
-	b.intent(c, record.WantMirroring)
-	n := b.leader[c]
-	b.read(n)
-	b.store(c, record.Preparing)
-	b.on(event.LookupReturned, n, event.Event{Mirror: mirrorM, Peer: b.leader[1-c], Cause: id.Bit(found), BatchEpoch: 0})
-	if cause == event.AlignedToLME {
-		b.cut(c, end, cause)
-	} else {
-		b.truncate(n, b.end(n), event.AlignedToLME) // it keeps all
-	}
-	b.on(event.Aligned, n, event.Event{Mirror: mirrorM, LeaderEpoch: b.epoch[c], Offset: b.end(n)})
-	b.store(c, record.Mirroring)
-	b.on(event.MirrorFetchStarted, n, event.Event{Mirror: mirrorM, Peer: b.leader[1-c], Offset: b.end(n),
-		LeaderEpoch: b.epoch[c], BatchEpoch: b.epoch[1-c]})
-	if cause != event.AlignedToLME && end < b.end(n) {
-		b.fetch(c, true)
-		b.cut(c, end, cause)
-	}
-}
-
-// cut truncates the leader, and the follower follows.
-func (b *builder) cut(c id.Cluster, end int64, cause event.TruncateCause) {
-	n := b.leader[c]
-	b.truncate(n, end, cause)
-	b.truncate(b.other(n), end, event.Diverged)
-	b.follow(n, b.other(n))
-}
-
-// fetch is one mirror fetch that brings nothing.
-func (b *builder) fetch(c id.Cluster, diverging bool) {
-	b.agreed[c] = b.agreed[c] || !diverging
-	n, s := b.leader[c], b.leader[1-c]
-	b.on(event.FetchAnswered, s, event.Event{Peer: n, LeaderEpoch: b.epoch[1-c], BatchEpoch: b.lastEpoch(n), Offset: b.end(n),
-		End: b.end(s), From: uint8(event.MirrorFetcher), Cause: id.Bit(diverging)})
-	b.on(event.MirrorFetched, n, event.Event{Mirror: mirrorM, Peer: s, Offset: b.end(n), End: b.hw[s],
-		LeaderEpoch: b.epoch[c], BatchEpoch: b.epoch[1-c], Cause: id.Bit(diverging)})
-}
-
-// catchUp mirrors all that the source has.
-func (b *builder) catchUp(c id.Cluster) {
-	n, s := b.leader[c], b.leader[1-c]
-	b.fetch(c, false)
-	for _, x := range b.logs[s] {
-		if x.Base >= b.end(n) && x.Last < b.hw[s] {
-			b.append(n, x, event.FromMirror)
-		}
-	}
-	b.replicate(c)
-	b.fetch(c, false)
-}
-
-// stopMirror is the whole stop sequence in the newer order.
-func (b *builder) stopMirror(c id.Cluster) { b.stopWith(c, func() {}) }
-
-// stopWith is the stop sequence with what its step for transactions does.
-func (b *builder) stopWith(c id.Cluster, transactions func()) {
-	b.intent(c, record.WantStopped)
-	b.store(c, record.Stopping)
-	n := b.leader[c]
-	step := func(k uint8) {
-		b.on(event.StopStepDone, n, event.Event{Mirror: mirrorM, To: k, LeaderEpoch: b.epoch[c], Offset: b.end(n)})
-	}
-	b.on(event.MirrorFetchStopped, n, event.Event{Mirror: mirrorM, LeaderEpoch: b.epoch[c], Offset: b.end(n)})
-	step(0)
-	if k := len(b.logs[n]); k > 0 && b.agreed[c] {
-		b.position(c, b.logs[n][k-1].LeaderEpoch)
-	}
-	step(1)
-	b.epoch[c] = max(b.epoch[c], b.lastEpoch(n))
-	b.elect(c, n, event.EpochBump)
-	step(2)
-	transactions()
-	step(3)
-	b.append(n, record.NewReset(), event.FromStop)
-	b.replicate(c)
-	step(4)
-	b.store(c, record.Stopped)
-	b.on(event.WritableChanged, n, event.Event{Mirror: mirrorM, LeaderEpoch: b.epoch[c], To: 1, Offset: int64(b.run[c])})
-	b.report(event.ReportStopped, brokers(c)...)
+	b.on(client, typed.ConsumerRead{
+		Broker:      n,
+		Cluster:     c,
+		From:        from,
+		To:          b.hw[n],
+		LeaderEpoch: epoch,
+		Digest:      h,
+	})
 }
 
 // report lets replicas report themselves.
@@ -417,14 +312,27 @@ func (b *builder) report(cause event.ReportCause, nodes ...id.Node) {
 				last = append(last, x)
 			}
 		}
-		b.on(event.ReplicaReported, n, event.Event{LeaderEpoch: b.epoch[clusterOf(n)], Offset: b.starts[n], End: b.end(n),
-			ProducerID: b.hw[n], Sequence: int32(len(b.epochs[n])), Op: uint32(len(last)), Cause: uint8(cause), Digest: h})
+		b.on(n, typed.ReplicaReported{
+			LeaderEpoch:     b.epoch[clusterOf(n)],
+			LogStart:        b.starts[n],
+			LogEnd:          b.end(n),
+			HighWatermark:   b.hw[n],
+			EpochEntries:    int32(len(b.epochs[n])),
+			ProducerEntries: int32(len(last)),
+			Cause:           cause,
+			Digest:          h,
+		})
 		for _, x := range b.epochs[n] {
-			b.on(event.EpochReported, n, event.Event{BatchEpoch: x.Epoch, Offset: x.Start})
+			b.on(n, typed.EpochReported{Epoch: x.Epoch, Start: x.Start})
 		}
 		for _, x := range last {
-			b.on(event.ProducerReported, n, event.Event{ProducerID: x.ProducerID, BatchEpoch: int32(x.ProducerEpoch),
-				Sequence: x.LastSequence(), Offset: -1, End: x.Last})
+			b.on(n, typed.ProducerReported{
+				ProducerID:       x.ProducerID,
+				ProducerEpoch:    int32(x.ProducerEpoch),
+				LastSequence:     x.LastSequence(),
+				TransactionStart: -1,
+				LastOffset:       x.Last,
+			})
 		}
 	}
 }

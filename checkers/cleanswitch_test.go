@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
 
@@ -12,7 +14,7 @@ import (
 func dirtyCut(b *builder) {
 	b.intent(clusterB, record.WantStopped)
 	b.store(clusterB, record.Stopping)
-	b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: b.end(b0)})
+	b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: b.end(b0)})
 	b.truncate(b0, 2, event.CutToLastStable)
 	b.store(clusterB, record.Stopped)
 }
@@ -137,14 +139,14 @@ var cleanSwitchCases = []stateCase{
 	{"the destination's topic is deleted before the failback", Holds, "", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
-		b.on(event.TopicRemoved, bLog, event.Event{Partition: id.Partition{Topic: topicT}})
+		b.on(bLog, typed.TopicRemoved{Topic: topicT})
 		b.elect(clusterB, b0, event.PartitionCreated)
 		cutTooDeep(b)
 	}},
 	{"STOPPING is entered before it is stored, and lost something", Violated, "", func(b *builder) {
 		three(b)
-		b.on(event.StateEntered, b0, event.Event{Mirror: mirrorM, From: uint8(record.Mirroring), To: uint8(record.Stopping), Offset: 1})
-		b.on(event.MirrorFetchStopped, b0, event.Event{Mirror: mirrorM, Offset: 3})
+		b.on(b0, typed.StateEntered{Mirror: mirrorM, Before: record.Mirroring, State: record.Stopping, Run: 1})
+		b.on(b0, typed.MirrorFetchStopped{Mirror: mirrorM, LogEnd: 3})
 		dirtyCut(b)
 	}},
 	{"the old source had a harmless unclean election since", Violated, "", func(b *builder) {
@@ -156,8 +158,8 @@ var cleanSwitchCases = []stateCase{
 	{"what is cut lies below the new source's log start, or beyond the switch", Holds, "", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
-		b.on(event.StartMoved, b0, event.Event{Offset: 3})
-		b.on(event.StartMoved, b1, event.Event{Offset: 3})
+		b.on(b0, typed.StartMoved{LogStart: 3})
+		b.on(b1, typed.StartMoved{LogStart: 3})
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		cutTooDeep(b)
 	}},
@@ -176,9 +178,10 @@ var cleanSwitchCases = []stateCase{
 		b.compact(a1, 0, 1)
 		cutTooDeep(b)
 	}},
-	{"a record was never mirrored, for what the source has lost since had outdated it", NotPromised, "unclean election of a1", func(b *builder) {
-		leftOutHistory(b, 0, true)
-	}},
+	{"a record was never mirrored, for what the source has lost since had outdated it", NotPromised,
+		"unclean election of a1", func(b *builder) {
+			leftOutHistory(b, 0, true)
+		}},
 	{"it was mirrored after all", Holds, "", func(b *builder) { leftOutHistory(b, 1, true) }},
 	{"a cleaner was told to remove it, and what outdates it", Holds, "", func(b *builder) {
 		leftOutHistory(b, 0, false, func() {

@@ -6,10 +6,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 )
 
 // At every event of F1 a clone is made; original and clone go on to the same verdicts and the same state, and neither
@@ -55,17 +56,17 @@ func TestCloneIsIndependent(t *testing.T) {
 func TestClonesPartWays(t *testing.T) {
 	ways := []func(b *builder){
 		func(b *builder) {
-			b.emit(event.Event{Kind: event.Crashed, Node: b0})
+			b.emit(b0, typed.Crashed{})
 			b.elect(clusterA, a0, event.EpochBump)
 			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-			b.emit(event.Event{Kind: event.Asserted, Node: b0})
+			b.emit(b0, typed.Asserted{})
 			b.elect(clusterB, b1, event.CleanElection)
 			b.store(clusterB, 5)
 		},
 		func(b *builder) {
 			b.produce(p2, clusterA, b.data(p2, 2, 8, 0))
 			b.elect(clusterA, a0, event.EpochBump)
-			b.emit(event.Event{Kind: event.Asserted, Node: b1})
+			b.emit(b1, typed.Asserted{})
 			b.elect(clusterB, b0, event.EpochBump)
 			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 			b.stopMirror(clusterB)
@@ -76,7 +77,7 @@ func TestClonesPartWays(t *testing.T) {
 	begun := func() *builder {
 		b := mirrored()
 		for range 6 {
-			b.emit(event.Event{Kind: event.Asserted, Node: a0})
+			b.emit(a0, typed.Asserted{})
 			b.elect(clusterA, a0, event.EpochBump)
 			b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
 		}
@@ -140,16 +141,16 @@ func TestStateTellsHistoriesApart(t *testing.T) {
 	for name, more := range map[string]func(b *builder){
 		"an append":         func(b *builder) { b.append(a0, b.data(p1, 1, -1, -1), event.FromClient) },
 		"a high watermark":  func(b *builder) { b.highWatermark(b0, 2) },
-		"a call":            func(b *builder) { b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll) },
+		"a call":            func(b *builder) { b.call(p1, clusterA, b.data(p1, 1, 7, 3), wire.AcksAll) },
 		"an intent":         func(b *builder) { b.intent(clusterB, 3) },
 		"a leader epoch":    func(b *builder) { b.elect(clusterA, a0, event.EpochBump) },
 		"an ISR":            func(b *builder) { b.register(clusterA, event.IsrChange, id.SetOf(a0)) },
 		"a read":            func(b *builder) { b.consume(r1, clusterA, 0) },
-		"a read under way":  func(b *builder) { b.on(event.StateReadCalled, b0, event.Event{Mirror: mirrorM}) },
-		"a crash":           func(b *builder) { b.on(event.Crashed, b1, event.Event{}) },
+		"a read under way":  func(b *builder) { b.on(b0, typed.StateReadCalled{Mirror: mirrorM}) },
+		"a crash":           func(b *builder) { b.on(b1, typed.Crashed{}) },
 		"a state":           func(b *builder) { b.store(clusterB, 5) },
 		"a fetch answered":  func(b *builder) { b.fetch(clusterB, true) },
-		"a log start":       func(b *builder) { b.on(event.StartMoved, a0, event.Event{Offset: 1}) },
+		"a log start":       func(b *builder) { b.on(a0, typed.StartMoved{LogStart: 1}) },
 		"an acknowledgment": func(b *builder) { b.produce(p1, clusterA, b.data(p1, 1, 7, 3)) },
 	} {
 		b := mirrored()
@@ -217,7 +218,7 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 			for b.logs[n][0].Last < low {
 				b.logs[n] = b.logs[n][1:]
 			}
-			b.on(event.StartMoved, n, event.Event{Offset: low, End: b.starts[n]})
+			b.on(n, typed.StartMoved{LogStart: low, LogStartBefore: b.starts[n]})
 			b.starts[n] = low
 		}
 		feed()
@@ -248,20 +249,23 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 func TestClonesCreateMirrors(t *testing.T) {
 	original := judge(t, mirrored().events).ledger
 	of := func(l *Ledger) id.Cluster { return l.SourceCluster(clusterB, mirrorM) }
-	fold := func(l *Ledger, k event.Kind) {
-		l.FoldMetadata(&event.Event{Kind: k, Node: bLog, Mirror: mirrorM, To: uint8(clusterA)})
+	fold := func(l *Ledger, x typed.Event) {
+		e := eventOn(bLog, x)
+		l.FoldMetadata(&e)
 	}
-	fold(original, event.MirrorRemoved)
+	fold(original, typed.MirrorRemoved{Mirror: mirrorM})
 	clone := original.Clone()
-	fold(clone, event.MirrorCreated)
+	fold(clone, typed.MirrorCreated{Mirror: mirrorM, Source: clusterA})
 	if of(original) != ledger.NoCluster || of(clone) != clusterA {
-		t.Errorf("the mirror's source is %d in the original and %d in the clone, want %d and %d", of(original), of(clone), ledger.NoCluster, clusterA)
+		t.Errorf("the mirror's source is %d in the original and %d in the clone, want %d and %d",
+			of(original), of(clone), ledger.NoCluster, clusterA)
 	}
 }
 
 // What the waits and expectations of a scenario ask for tells states apart.
 func TestStateSeesWhatIsAskedFor(t *testing.T) {
-	pass := func(l *Ledger) { l.FoldSynced(&event.Event{Mirror: mirrorM}, clusterB) }
+	synced := typed.MirrorSynced{Mirror: mirrorM}.Pack()
+	pass := func(l *Ledger) { l.FoldSynced(&synced, clusterB) }
 	begun := func() *Ledger {
 		l := judge(t, mirrored().events).ledger
 		pass(l)

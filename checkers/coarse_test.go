@@ -4,9 +4,16 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
+
+// recordStepDone is the end of the stop's record step on n, the leader of A.
+func recordStepDone(b *builder, n id.Node) typed.StopStepDone {
+	return typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepRecord, LeaderEpoch: b.epoch[clusterA], LogEnd: b.end(n)}
+}
 
 // What a partition is like on A after a small history, in words; who its brokers are makes no difference.
 func TestCoarse(t *testing.T) {
@@ -37,17 +44,17 @@ func TestCoarse(t *testing.T) {
 		}, "UNKNOWN: leader of an old epoch; follower of an old epoch"},
 		{"out of the ISR", func(b *builder, n, _ id.Node) { b.register(clusterA, event.IsrChange, id.Set(0).With(n)) },
 			"UNKNOWN: leader; follower, out of the ISR"},
-		{"a crash", func(b *builder, _, other id.Node) { b.emit(event.Event{Kind: event.Crashed, Node: other}) },
+		{"a crash", func(b *builder, _, other id.Node) { b.emit(other, typed.Crashed{}) },
 			"UNKNOWN: without a role; leader"},
 		{"a stop under way", func(b *builder, n, _ id.Node) {
 			b.intent(clusterA, record.WantStopped)
 			b.store(clusterA, record.Stopping)
-			b.on(event.StopStepDone, n, event.Event{Mirror: mirrorM, To: 1, LeaderEpoch: b.epoch[clusterA], Offset: b.end(n)})
+			b.on(n, recordStepDone(b, n))
 		}, "STOPPING after record: leader; follower"},
 		{"a stop that begins anew", func(b *builder, n, _ id.Node) {
 			b.intent(clusterA, record.WantStopped)
 			b.store(clusterA, record.Stopping)
-			b.on(event.StopStepDone, n, event.Event{Mirror: mirrorM, To: 1, LeaderEpoch: b.epoch[clusterA], Offset: b.end(n)})
+			b.on(n, recordStepDone(b, n))
 			b.store(clusterA, record.Stopping)
 		}, "STOPPING: leader; follower"},
 	} {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -19,10 +20,11 @@ func (b *builder) compact(n id.Node, leave int, offsets ...int64) {
 		if b.logs[n][i] = left; leave == 0 {
 			b.logs[n], left = slices.Delete(b.logs[n], i, i+1), nil
 		}
-		e := b.on(event.Compacted, n, event.Event{Offset: o, End: x.Last + 1, Batch: left})
+		compacted := typed.Compacted{BaseOffset: o, End: x.Last + 1, Batch: left}
 		if left != nil {
-			e.Sequence = int32(left.Size())
+			compacted.RecordsLeft = int32(left.Size())
 		}
+		b.on(n, compacted)
 	}
 }
 
@@ -68,7 +70,7 @@ func TestCompactedLogsMatch(t *testing.T) {
 		},
 		"the source, of which another replica begins above": func(b *builder) {
 			five(b, true)
-			b.on(event.StartMoved, a0, event.Event{Offset: 8})
+			b.on(a0, typed.StartMoved{LogStart: 8})
 			b.elect(clusterA, a1, event.CleanElection)
 			b.starts[a0], b.logs[a0] = 8, b.logs[a0][len(b.logs[a0])-1:]
 			b.start(clusterB, false, 0, event.AlignedToLME)

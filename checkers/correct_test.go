@@ -4,10 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // wantClean holds that no property is violated but those that are named, and that these are.
@@ -37,34 +38,40 @@ var correctReplication = []correctCase{
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
 		b.leader[clusterA], b.epoch[clusterA] = a1, 1
 		b.register(clusterA, event.CleanElection, id.SetOf(a1))
-		b.on(event.BecameLeader, a1, event.Event{LeaderEpoch: 1, Offset: 1, End: 1})
+		b.on(a1, typed.BecameLeader{LeaderEpoch: 1, LogEnd: 1, HighWatermark: 1})
 		b.addEpoch(a1, 1, 1)
 		x := b.data(p2, 1, -1, -1)
-		b.on(event.ProduceCalled, p2, event.Event{Op: 1 << 24, ProducerID: -1, Sequence: -1, End: 1,
-			Digest: uint64(x.CRC), To: 1})
+		b.on(p2, typed.ProduceCalled{
+			Op:           1 << 24,
+			ProducerID:   -1,
+			BaseSequence: -1,
+			Records:      1,
+			CRC:          x.CRC,
+			Acks:         1,
+		})
 		b.append(a1, b.data(p1, 1, 7, 1), event.FromClient)
 		b.append(a1, b.data(p1, 1, 7, 2), event.FromClient)
-		b.on(event.ProduceSent, p2, event.Event{Op: 1 << 24, Peer: a0})
+		b.on(p2, typed.ProduceSent{Op: 1 << 24, Broker: a0})
 		x = x.At(1, 0)
-		b.on(event.Appended, a0, event.Event{LeaderEpoch: 0, Offset: 1, End: 2, Batch: x})
-		b.on(event.ProduceReturned, p2, event.Event{Op: 1 << 24, Peer: a0, Offset: 1})
+		b.on(a0, typed.Appended{LeaderEpoch: 0, BaseOffset: 1, LogEnd: 2, Batch: x})
+		b.on(p2, typed.ProduceReturned{Op: 1 << 24, Broker: a0, BaseOffset: 1})
 		// It learns of the election, is cut and follows.
-		b.on(event.BecameFollower, a0, event.Event{LeaderEpoch: 1, Peer: a1})
-		b.on(event.Truncated, a0, event.Event{LeaderEpoch: 1, Offset: 1, End: 2})
+		b.on(a0, typed.BecameFollower{LeaderEpoch: 1, Leader: a1})
+		b.on(a0, typed.Truncated{LeaderEpoch: 1, LogEnd: 1, LogEndBefore: 2})
 		b.replicate(clusterA)
 	}},
 	{"a fetch that was sent before the log grew is answered late, and its duplicate by a deposed leader", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.on(event.FetchAnswered, a0, event.Event{Peer: a1, LeaderEpoch: 0, BatchEpoch: -1, Offset: 0})
+		b.on(a0, typed.FetchAnswered{To: a1, LeaderEpoch: 0, LastFetchedEpoch: -1, FetchOffset: 0})
 		b.elect(clusterA, a1, event.CleanElection)
 		b.append(a1, b.data(p1, 1, 7, 1), event.FromClient)
-		b.on(event.FetchAnswered, a0, event.Event{Peer: a1, LeaderEpoch: 0, BatchEpoch: 0, Offset: 2})
+		b.on(a0, typed.FetchAnswered{To: a1, LeaderEpoch: 0, LastFetchedEpoch: 0, FetchOffset: 2})
 		b.replicate(clusterA)
 	}},
 	{"an uncommitted tail is lost in an election, and its acks=all producer tries again", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
 		x := b.data(p1, 1, 7, 1)
-		op := b.call(p1, clusterA, x, codes.AcksAll)
+		op := b.call(p1, clusterA, x, wire.AcksAll)
 		b.append(a0, x, event.FromClient)
 		b.append(a0, b.data(p2, 1, -1, -1), event.FromClient)
 		b.elect(clusterA, a1, event.CleanElection)
@@ -72,19 +79,19 @@ var correctReplication = []correctCase{
 		b.truncate(a0, 1, event.Diverged)
 		x = b.append(a1, x, event.FromClient)
 		b.replicate(clusterA)
-		b.returned(p1, clusterA, op, x.Base, codes.OK)
+		b.returned(p1, clusterA, op, x.Base, wire.OK)
 	}},
 	{"an ISR member loses its tail with the power and catches up again", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 2, 7, 0))
-		b.emit(event.Event{Kind: event.Crashed, Node: a1, Cause: uint8(event.PowerLoss)})
+		b.emit(a1, typed.Crashed{Cause: event.PowerLoss})
 		b.logs[a1], b.hw[a1], b.epochs[a1] = nil, 0, nil
-		b.emit(event.Event{Kind: event.Started, Node: a1})
-		b.on(event.Recovered, a1, event.Event{})
+		b.emit(a1, typed.Started{})
+		b.on(a1, typed.Recovered{})
 		b.highWatermark(a0, 1)
 		b.highWatermark(a0, 2)
-		b.on(event.BecameFollower, a1, event.Event{LeaderEpoch: 0, Peer: a0})
+		b.on(a1, typed.BecameFollower{LeaderEpoch: 0, Leader: a0})
 		// A fetch from before the crash is answered once more.
-		b.on(event.FetchAnswered, a0, event.Event{Peer: a1, LeaderEpoch: 0, BatchEpoch: 0, Offset: 2, End: 2})
+		b.on(a0, typed.FetchAnswered{To: a1, LeaderEpoch: 0, LastFetchedEpoch: 0, FetchOffset: 2, End: 2})
 		b.replicate(clusterA)
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 2))
 	}},
@@ -103,15 +110,10 @@ var correctMirroring = []correctCase{
 	}},
 	{"a new coordinator commits anew what was committed", func(b *builder) {
 		b.start(clusterB, false, 0, event.AlignedToLME)
-		var first event.Event
-		for _, e := range b.events {
-			if e.Kind == event.StateCommitted {
-				first = e
-				break
-			}
-		}
+		i := slices.IndexFunc(b.events, func(e event.Event) bool { return e.Kind == event.StateCommitted })
+		first := typed.AsStateCommitted(&b.events[i])
 		b.stopMirror(clusterB)
-		b.on(event.StateCommitted, b1, first)
+		b.on(b1, first)
 		b.read(b0)
 	}},
 	{"what an earlier era held is judged by the loss report", func(b *builder) {
@@ -131,7 +133,7 @@ var correctMirroring = []correctCase{
 		b.intent(clusterA, record.WantMirroring)
 		b.store(clusterA, record.Preparing)
 		b.cut(clusterA, 0, event.AlignedToLME)
-		b.on(read.Kind, read.Node, read)
+		b.add(read)
 	}},
 	{"the source was cut and has grown again since its last answer", func(b *builder) {
 		for range 3 {
@@ -154,7 +156,7 @@ var correctMirroring = []correctCase{
 		b.catchUp(clusterB)
 		b.stopMirror(clusterB)
 		for _, n := range brokers(clusterB) {
-			b.on(event.StartMoved, n, event.Event{Offset: 2})
+			b.on(n, typed.StartMoved{LogStart: 2})
 		}
 	}},
 	{"a stopped mirror is started again in the same direction, and what was not mirrored at the stop comes", func(b *builder) {
@@ -187,13 +189,12 @@ var correctMirroring = []correctCase{
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
 		b.elect(clusterA, a0, event.EpochBump)
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 1))
-		b.on(event.Crashed, a1, event.Event{})
-		b.on(event.Recovered, a1, event.Event{End: 2,
-			Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])})
+		b.on(a1, typed.Crashed{})
+		b.on(a1, typed.Recovered{LogEnd: 2, Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])})
 		b.hw[a1] = 0
 		b.highWatermark(a1, 2)
-		b.on(event.EpochAdded, a1, event.Event{BatchEpoch: 0, Offset: 0})
-		b.on(event.EpochAdded, a1, event.Event{BatchEpoch: 1, Offset: 1})
+		b.on(a1, typed.EpochAdded{Epoch: 0, Start: 0})
+		b.on(a1, typed.EpochAdded{Epoch: 1, Start: 1})
 		b.epoch[clusterB] = 8
 		b.elect(clusterB, b0, event.EpochBump)
 		b.start(clusterB, false, 0, event.AlignedToLME)
@@ -221,9 +222,9 @@ var correctMirroring = []correctCase{
 		b.intent(clusterB, record.WantStopped)
 		b.store(clusterB, record.Stopping)
 		// b0 was cut off before the start and has seen nothing of it.
-		b.on(event.IntentSeen, b0, event.Event{Partition: id.Partition{Topic: topicT}})
+		b.on(b0, typed.IntentSeen{Topic: topicT})
 		x := b.data(p2, 1, -1, -1).At(1, 0)
-		b.on(event.Appended, b0, event.Event{LeaderEpoch: 0, Offset: 1, End: 2, Batch: x})
+		b.on(b0, typed.Appended{LeaderEpoch: 0, BaseOffset: 1, LogEnd: 2, Batch: x})
 	}},
 	{"a position is written again as it was", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
@@ -231,9 +232,9 @@ var correctMirroring = []correctCase{
 		b.catchUp(clusterB)
 		b.position(clusterB, 0)
 		b.stopMirror(clusterB)
-		x := event.Event{Mirror: mirrorM, Peer: b0, Offset: 1, LeaderEpoch: 1, Sequence: b.run[clusterB]}
-		b.on(event.PositionStored, b1, x)
-		b.on(event.PositionCommitted, b1, x)
+		stored := typed.PositionStored{Mirror: mirrorM, Writer: b0, Offset: 1, LeaderEpoch: 1, Run: b.run[clusterB]}
+		b.on(b1, stored)
+		b.on(b1, positionCommitted(stored))
 	}},
 }
 
@@ -265,16 +266,17 @@ func TestBeyondTheBudgetNothingIsPromised(t *testing.T) {
 			b.truncate(a1, 2, event.Diverged)
 			b.elect(clusterA, a1, event.UncleanElection)
 		}},
-		{"power loss on the whole ISR", "loss of power or disk on every in-sync or eligible replica removed offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
-			for _, n := range []id.Node{a0, a1} {
-				b.emit(event.Event{Kind: event.Crashed, Node: n, Cause: uint8(event.PowerLoss)})
-				b.truncate(n, 2, event.Diverged)
-				b.events[len(b.events)-1].Kind = event.PointReached
-			}
-			b.on(event.Recovered, a1, event.Event{End: 2,
-				Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])})
-			b.elect(clusterA, a1, event.CleanElection)
-		}},
+		{"power loss on the whole ISR",
+			"loss of power or disk on every in-sync or eligible replica removed offset 2 (leader epoch 0) of A/t-0",
+			func(b *builder) {
+				for _, n := range []id.Node{a0, a1} {
+					b.emit(n, typed.Crashed{Cause: event.PowerLoss})
+					b.truncate(n, 2, event.Diverged)
+					b.events[len(b.events)-1].Kind = event.PointReached
+				}
+				b.on(a1, typed.Recovered{LogEnd: 2, Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])})
+				b.elect(clusterA, a1, event.CleanElection)
+			}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := mirrored()

@@ -5,27 +5,46 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// The admin's desired state stands where other clients name a cluster, and may be above the number of clusters.
+// A description counts for the admin's cluster, whatever its desired state is.
 func TestDescribed(t *testing.T) {
 	b := &builder{}
-	answer := event.Event{Peer: id.None, Mirror: mirrorM, From: uint8(record.WantStopped), To: uint8(record.Failed),
-		Cause: uint8(record.SourceDeleted), Sequence: -1, Offset: -4, End: 1, BatchEpoch: 3, ProducerID: record.NoPosition}
-	b.on(event.MirrorDescribed, bAdmin, answer)
+	answer := typed.MirrorDescribed{
+		Mirror:   mirrorM,
+		Desired:  record.WantStopped,
+		State:    record.Failed,
+		Reason:   record.SourceDeleted,
+		Attempts: -1,
+		Lag:      -4,
+		LagKnown: true,
+		Epoch:    3,
+		Offset:   record.NoPosition,
+	}
+	b.on(bAdmin, answer)
 	before := fold(b)
 	other := before.Clone()
-	answer.Mirror, answer.End = 2, 0
-	b.on(event.MirrorDescribed, bAdmin, answer)
-	answer.Mirror, answer.Sequence = mirrorM, 7
-	b.on(event.MirrorDescribed, bAdmin, answer)
+	answer.Mirror, answer.LagKnown = 2, false
+	b.on(bAdmin, answer)
+	answer.Mirror, answer.Attempts = mirrorM, 7
+	b.on(bAdmin, answer)
 	for i := range b.events[1:] {
 		before.Fold(&b.events[1+i])
 	}
-	first := Description{Mirror: mirrorM, Desired: record.WantStopped, State: record.Failed, Reason: record.SourceDeleted, Attempts: -1, Lag: -4, LagKnown: true, Epoch: 3, Offset: record.NoPosition}
+	first := Description{
+		Mirror:   mirrorM,
+		Desired:  record.WantStopped,
+		State:    record.Failed,
+		Reason:   record.SourceDeleted,
+		Attempts: -1,
+		Lag:      -4,
+		LagKnown: true,
+		Epoch:    3,
+		Offset:   record.NoPosition,
+	}
 	if got, ok := other.Described(clusterB, 0, t0); !ok || got != first {
 		t.Errorf("the clone says %+v, %v", got, ok)
 	}
@@ -48,18 +67,17 @@ func TestDescribed(t *testing.T) {
 
 func TestFailureOfTheStateStoredLast(t *testing.T) {
 	b := &builder{}
-	stored := event.Event{Peer: b0, Mirror: mirrorM, To: uint8(record.Failed), Cause: uint8(record.SourceUnreachable), Digest: 2}
+	stored := typed.StateStored{Writer: b0, Mirror: mirrorM, State: record.Failed, Reason: record.SourceUnreachable, Attempts: 2}
 	var got []any
-	take := func(e event.Event) {
-		b.on(event.StateStored, b0, e)
+	take := func(x typed.StateStored) {
+		b.on(b0, x)
 		r, n := fold(b).Failure(clusterB, t0)
 		got = append(got, r, n)
 	}
 	take(stored)
-	unretryable := int16(-1)
-	stored.Cause, stored.Digest = uint8(record.SourceDeleted), uint64(unretryable)
+	stored.Reason, stored.Attempts = record.SourceDeleted, record.NotRetryable
 	take(stored)
-	take(event.Event{Peer: b0, Mirror: mirrorM, From: uint8(record.Failed), To: uint8(record.Preparing)})
+	take(typed.StateStored{Writer: b0, Mirror: mirrorM, Before: record.Failed, State: record.Preparing})
 	want := []any{record.SourceUnreachable, 2, record.SourceDeleted, -1, record.NoReason, 0}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("(-want +got)\n%s", d)

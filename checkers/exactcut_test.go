@@ -3,17 +3,19 @@ package checkers
 import (
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 func TestExactCutDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a common batch is cut", ExactCut,
-			[]string{"broker a0 truncated A/t-0 to offset 2 and removed offset 2 (leader epoch 0, key=7 value=3), but the source B/t-0 still has that batch"},
+			[]string{"broker a0 truncated A/t-0 to offset 2 and removed offset 2 (leader epoch 0, key=7 value=3), " +
+				"but the source B/t-0 still has that batch"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, true, 2, event.AlignedToLME)
@@ -53,7 +55,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.prepare(clusterA)
-				b.on(event.LookupReturned, a0, event.Event{Mirror: mirrorM, Peer: b0, To: codes.RequestTimedOut})
+				b.on(a0, typed.LookupReturned{Mirror: mirrorM, Source: b0, Code: wire.RequestTimedOut})
 				b.cut(clusterA, 0, event.AlignedToLME)
 				b.catchUp(clusterA)
 				return b.events
@@ -74,7 +76,7 @@ var exactCutCases = []stateCase{
 	{"copied anew after the mirror was deleted", Holds, "", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
-		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.LastMirroredEpochs)})
+		b.on(b1, typed.EntryRemoved{Mirror: mirrorM, Entry: record.LastMirroredEpochs})
 		b.start(clusterA, false, 0, event.AlignedToLME)
 		b.catchUp(clusterA)
 	}},
@@ -91,15 +93,15 @@ var exactCutCases = []stateCase{
 	{"nothing, in words, was stored, and something is common", Violated, "", func(b *builder) {
 		three(b)
 		b.position(clusterB, record.NoPosition)
-		positions(b, func(e *event.Event) { e.Offset = record.NoPosition })
+		editPositions(b, func(p *typed.PositionStored) { p.Offset = record.NoPosition })
 		b.start(clusterA, false, 0, event.AlignedToLME)
 		b.catchUp(clusterA)
 	}},
 	{"what is stored is of a mirror of another source", Holds, "", func(b *builder) {
 		three(b)
-		b.on(event.MirrorCreated, bLog, event.Event{Mirror: mirrorM + 1, To: uint8(clusterB)})
+		b.on(bLog, typed.MirrorCreated{Mirror: mirrorM + 1, Source: clusterB})
 		b.position(clusterB, 0)
-		positions(b, func(e *event.Event) { e.Mirror = mirrorM + 1 })
+		editPositions(b, func(p *typed.PositionStored) { p.Mirror = mirrorM + 1 })
 		b.start(clusterA, false, 0, event.AlignedToLME)
 		b.catchUp(clusterA)
 	}},
@@ -107,52 +109,52 @@ var exactCutCases = []stateCase{
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
 		b.append(b0, b.logs[a0][0], event.FromMirror)
 		b.prepare(clusterB)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.stopMirror(clusterB)
 		b.position(clusterA, 0)
 		b.prepare(clusterB)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0, Cause: 1})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0, Found: true})
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.catchUp(clusterB)
 	}},
 	{"copied anew, but something was cut before the source said so", Violated, "", func(b *builder) {
 		hasOne(b)
 		b.cut(clusterB, 0, event.AlignedToLME)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.fetch(clusterB, false)
 	}},
 	{"what is cut where the source's answer diverges, it does not excuse", Violated, "", func(b *builder) {
 		hasOne(b)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.cut(clusterB, 0, event.Diverged)
 		b.fetch(clusterB, false)
 	}},
 	{"the source said so to the leader before", Violated, "", func(b *builder) {
 		hasOne(b)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.elect(clusterB, b1, event.CleanElection)
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.fetch(clusterB, false)
 	}},
 	{"the leader since is told so too", Holds, "", func(b *builder) {
 		hasOne(b)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.elect(clusterB, b1, event.CleanElection)
-		b.on(event.LookupReturned, b1, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b1, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.fetch(clusterB, false)
 	}},
 	{"asked again, the source names a position", Violated, "", func(b *builder) {
 		hasOne(b)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0, Cause: 1})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0, Found: true})
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.fetch(clusterB, false)
 	}},
 	{"asked again, the source does not answer", Violated, "", func(b *builder) {
 		hasOne(b)
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0, To: codes.RequestTimedOut})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0, Code: wire.RequestTimedOut})
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.fetch(clusterB, false)
 	}},
@@ -238,8 +240,8 @@ var exactCutCases = []stateCase{
 	{"PREPARING is entered, and everything is cut, before it is stored", Holds, "", func(b *builder) {
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
 		b.append(b0, b.logs[a0][0], event.FromMirror)
-		b.on(event.StateEntered, b0, event.Event{Mirror: mirrorM, To: uint8(record.Preparing), Offset: 1})
-		b.on(event.LookupReturned, b0, event.Event{Mirror: mirrorM, Peer: a0})
+		b.on(b0, typed.StateEntered{Mirror: mirrorM, State: record.Preparing, Run: 1})
+		b.on(b0, typed.LookupReturned{Mirror: mirrorM, Source: a0})
 		b.store(clusterB, record.Preparing)
 		b.cut(clusterB, 0, event.AlignedToLME)
 		b.catchUp(clusterB)
@@ -267,8 +269,8 @@ var exactCutCases = []stateCase{
 	{"what the source lost beyond the budget is not in __mirror_state", NotPromised, "unclean election of b0", func(b *builder) {
 		three(b)
 		b.stopMirror(clusterB)
-		b.loseInternal(clusterB, 8)
-		b.loseInternal(clusterB, 16)
+		b.loseInternal(clusterB, event.TransactionStateTopic)
+		b.loseInternal(clusterB, event.ConsumerOffsetsTopic)
 		b.start(clusterA, false, 0, event.AlignedToLME)
 	}},
 	{"the coordinator lost MIRRORING beyond the budget, and the log begins anew", NotPromised,
@@ -326,7 +328,7 @@ func broughtBack(b *builder, cause event.ChangeCause, behind bool, end int64) {
 		b.elect(clusterB, b1, cause)
 	}
 	b.prepare(clusterA)
-	b.on(event.LookupReturned, a0, event.Event{Mirror: mirrorM, Peer: b1, Cause: 1})
+	b.on(a0, typed.LookupReturned{Mirror: mirrorM, Source: b1, Found: true})
 	b.cut(clusterA, end, event.AlignedToLME)
 	b.fetch(clusterA, false)
 }
@@ -420,7 +422,7 @@ func failedBack(b *builder) {
 func beginAgain(b *builder, from record.State) {
 	b.state[clusterA], b.run[clusterA] = from, 0
 	b.prepare(clusterA)
-	b.on(event.LookupReturned, a0, event.Event{Mirror: mirrorM, Peer: b0, Cause: 1})
+	b.on(a0, typed.LookupReturned{Mirror: mirrorM, Source: b0, Found: true})
 	b.cut(clusterA, 2, event.AlignedToLME)
 	b.catchUp(clusterA)
 }
@@ -436,10 +438,10 @@ func TestDivergencesThatLeadToSomething(t *testing.T) {
 		want    Status
 	}{
 		{"nothing", func(*builder) {}, Violated},
-		{"the fetcher was removed", func(b *builder) { b.on(event.MirrorFetchStopped, b0, event.Event{Mirror: mirrorM}) }, Holds},
+		{"the fetcher was removed", func(b *builder) { b.on(b0, typed.MirrorFetchStopped{Mirror: mirrorM}) }, Holds},
 		{"and started again", func(b *builder) {
-			b.on(event.MirrorFetchStopped, b0, event.Event{Mirror: mirrorM})
-			b.on(event.MirrorFetchStarted, b0, event.Event{Mirror: mirrorM})
+			b.on(b0, typed.MirrorFetchStopped{Mirror: mirrorM})
+			b.on(b0, typed.MirrorFetchStarted{Mirror: mirrorM})
 		}, Violated},
 		{"an election", func(b *builder) { b.elect(clusterB, b1, event.CleanElection) }, Holds},
 		{"an election that has come and gone", func(b *builder) {
@@ -448,7 +450,7 @@ func TestDivergencesThatLeadToSomething(t *testing.T) {
 		}, Holds},
 		{"an election, and an answer to the leader before", func(b *builder) {
 			b.elect(clusterB, b1, event.CleanElection)
-			b.on(event.MirrorFetched, b0, event.Event{Mirror: mirrorM, Peer: a0, Offset: 3, Cause: 1})
+			b.on(b0, typed.MirrorFetched{Mirror: mirrorM, Source: a0, FetchOffset: 3, Diverging: true})
 		}, Holds},
 		{"an election, and an answer to the leader since", func(b *builder) {
 			b.elect(clusterB, b1, event.CleanElection)

@@ -3,10 +3,10 @@ package checkers
 import (
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // A producer that its transaction coordinator has fenced between its batch and the answer is refused, though the log has nothing of it
@@ -14,27 +14,31 @@ import (
 func TestFreshProducerThatWasFenced(t *testing.T) {
 	stored := func(c id.Cluster, client id.Node, producer int64, epoch int32) func(*builder) {
 		return func(b *builder) {
-			b.emit(event.Event{Kind: event.TransactionStored, Node: brokers(c)[0], Peer: client, ProducerID: producer, BatchEpoch: epoch,
-				To: uint8(record.PrepareAbort)})
+			b.emit(brokers(c)[0], typed.TransactionStored{
+				TransactionalID: client,
+				ProducerID:      producer,
+				ProducerEpoch:   epoch,
+				State:           record.PrepareAbort,
+			})
 		}
 	}
 	for _, c := range []struct {
 		name string
 		then func(*builder)
-		code uint8
+		code wire.Code
 		want Status
 	}{
-		{"nobody has fenced it", func(*builder) {}, codes.InvalidProducerEpoch, Violated},
-		{"a higher epoch", stored(clusterB, p2, 7, 1), codes.InvalidProducerEpoch, NotExercised},
-		{"another producer id", stored(clusterB, p2, 8, 0), codes.InvalidProducerEpoch, NotExercised},
-		{"a higher epoch, and a gap in the sequence", stored(clusterB, p2, 7, 1), codes.OutOfOrderSequenceNumber, Violated},
-		{"the epoch of the batch", stored(clusterB, p2, 7, 0), codes.InvalidProducerEpoch, Violated},
-		{"another client's", stored(clusterB, p1, 7, 1), codes.InvalidProducerEpoch, Violated},
-		{"another cluster's", stored(clusterA, p2, 7, 1), codes.InvalidProducerEpoch, Violated},
+		{"nobody has fenced it", func(*builder) {}, wire.InvalidProducerEpoch, Violated},
+		{"a higher epoch", stored(clusterB, p2, 7, 1), wire.InvalidProducerEpoch, NotExercised},
+		{"another producer id", stored(clusterB, p2, 8, 0), wire.InvalidProducerEpoch, NotExercised},
+		{"a higher epoch, and a gap in the sequence", stored(clusterB, p2, 7, 1), wire.OutOfOrderSequenceNumber, Violated},
+		{"the epoch of the batch", stored(clusterB, p2, 7, 0), wire.InvalidProducerEpoch, Violated},
+		{"another client's", stored(clusterB, p1, 7, 1), wire.InvalidProducerEpoch, Violated},
+		{"another cluster's", stored(clusterA, p2, 7, 1), wire.InvalidProducerEpoch, Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
-			op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), codes.AcksAll)
+			op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), wire.AcksAll)
 			c.then(b)
 			b.returned(p2, clusterB, op, -1, c.code)
 			if v := verdictOf(t, judge(t, b.events), FreshProducer.String()); v.Status != c.want {

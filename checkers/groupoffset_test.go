@@ -4,25 +4,33 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
 // commitStored has cluster c's coordinator store a commit for group r1.
 func (b *builder) commitStored(c id.Cluster, origin record.CommitOrigin, offset int64, epoch int32) {
-	e := event.Event{Peer: r1, Mirror: mirrorM, Offset: offset, BatchEpoch: epoch, Sequence: -1, Cause: uint8(origin), End: 1}
-	if origin != record.CommitMirror && origin != record.CommitLower {
-		e.Mirror = 0
+	stored := typed.OffsetStored{
+		Group:      r1,
+		Offset:     offset,
+		Epoch:      epoch,
+		Generation: -1,
+		Origin:     origin,
+		StoredEnd:  1,
 	}
-	b.on(event.OffsetStored, brokers(c)[0], e)
-	b.on(event.OffsetCommitted, brokers(c)[0], e)
+	if origin == record.CommitMirror || origin == record.CommitLower {
+		stored.Mirror = mirrorM
+	}
+	b.on(brokers(c)[0], stored)
+	b.on(brokers(c)[0], offsetCommitted(stored))
 }
 
 // resume has r1, the member of its group on cluster c, go on from a committed offset and read to the high watermark.
 func (b *builder) resume(c id.Cluster, offset int64) {
-	b.emit(event.Event{Kind: event.GroupJoined, Node: r1, From: uint8(c), Sequence: 1})
-	b.on(event.OffsetFetched, r1, event.Event{From: uint8(c), Offset: offset})
-	b.on(event.ConsumerMoved, r1, event.Event{From: uint8(c), Offset: max(offset, 0), LeaderEpoch: -1})
+	b.emit(r1, typed.GroupJoined{Cluster: c, Generation: 1})
+	b.on(r1, typed.OffsetFetched{Cluster: c, Offset: offset})
+	b.on(r1, typed.ConsumerMoved{Cluster: c, Position: max(offset, 0), Epoch: -1})
 	b.consume(r1, c, max(offset, 0))
 }
 
@@ -36,12 +44,14 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"above the high watermark", GroupOffset,
-			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, but that is above the high watermark 3"}, mirrorCommits(4, 0)},
+			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, but that is above the high watermark 3"},
+			mirrorCommits(4, 0)},
 		{"another epoch", GroupOffset,
 			[]string{"the mirror committed offset 2 (leader epoch 1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
 				"epoch 0, key=7 value=2)"}, mirrorCommits(2, 1)},
-		{"no epoch", GroupOffset, []string{"the mirror committed offset 2 (leader epoch -1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
-			"epoch 0, key=7 value=2)"}, mirrorCommits(2, -1)},
+		{"no epoch", GroupOffset,
+			[]string{"the mirror committed offset 2 (leader epoch -1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
+				"epoch 0, key=7 value=2)"}, mirrorCommits(2, -1)},
 		{"lowered to the log start", GroupOffset,
 			[]string{"the mirror committed offset 0 (leader epoch -1) for group r1 in B/t-0, but that is the log start offset, and the group " +
 				"committed no lower offset at the source"}, mirrorCommits(0, -1)},
@@ -49,7 +59,7 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 			[]string{"the mirror committed offset 1 (leader epoch 0) for group r1 in B/t-0, but that is below the log start offset 2"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
-				b.on(event.StartMoved, b0, event.Event{Offset: 2})
+				b.on(b0, typed.StartMoved{LogStart: 2})
 				b.commitStored(clusterB, record.CommitMirror, 1, 0)
 				return b.events
 			}},
@@ -59,19 +69,17 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				b.resume(clusterA, -1)
-				for i := range b.events {
-					if e := &b.events[i]; e.Kind == event.ConsumerRead {
-						e.End = 1
-					}
-				}
+				editAll(b.events, func(read *typed.ConsumerRead) { read.To = 1 })
 				b.resume(clusterB, 2)
 				return b.events
 			}},
 		{"replaces a member's", GroupOffset,
-			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, overwriting it"},
+			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, " +
+				"overwriting it"},
 			replaces(record.CommitMember, record.CommitMirror)},
 		{"replaces an admin's", GroupOffset,
-			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, overwriting it"},
+			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, " +
+				"overwriting it"},
 			replaces(record.CommitAdmin, record.CommitLower)},
 		{"epoch above the cluster's", ClientEpoch,
 			[]string{"group r1 has committed leader epoch 1 for offset 2 of B/t-0, but the partition's leader epoch is only 0"},
@@ -94,11 +102,11 @@ func replaces(first, then record.CommitOrigin) func(*testing.T) []event.Event {
 // inAnotherCopy has r1 resume on B, and read nothing before the topic is deleted there and made again.
 func inAnotherCopy(b *builder) {
 	b.stopMirror(clusterB)
-	b.emit(event.Event{Kind: event.GroupJoined, Node: r1, From: uint8(clusterB), Sequence: 1})
-	b.on(event.OffsetFetched, r1, event.Event{From: uint8(clusterB), Offset: 2})
-	b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 2})
+	b.emit(r1, typed.GroupJoined{Cluster: clusterB, Generation: 1})
+	b.on(r1, typed.OffsetFetched{Cluster: clusterB, Offset: 2})
+	b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 2})
 	b.deleteTopic(clusterB)
-	b.on(event.TopicCreated, bLog, event.Event{Sequence: 1, To: 1})
+	b.on(bLog, typed.TopicCreated{Partitions: 1, MinISR: 1})
 	b.elect(clusterB, b0, event.PartitionCreated)
 	for range 3 {
 		b.produce(p2, clusterB, b.data(p2, 1, -1, -1))
@@ -115,7 +123,7 @@ func TestGroupOffsetHolds(t *testing.T) {
 		{"within the log", Holds, func(b *builder) { b.commitStored(clusterB, record.CommitMirror, 3, 0) }},
 		{"at the log start, as at the source", Holds, func(b *builder) { b.commitStored(clusterB, record.CommitMirror, 0, 0) }},
 		{"raised to the log start", Holds, func(b *builder) {
-			b.on(event.StartMoved, b0, event.Event{Offset: 2})
+			b.on(b0, typed.StartMoved{LogStart: 2})
 			b.commitStored(clusterA, record.CommitMember, 1, 0)
 			b.commitStored(clusterB, record.CommitMirror, 2, -1)
 		}},
@@ -139,9 +147,9 @@ func TestGroupOffsetHolds(t *testing.T) {
 			b.resume(clusterB, 4)
 		}},
 		{"its reset policy has", Holds, func(b *builder) {
-			b.emit(event.Event{Kind: event.GroupJoined, Node: r1, From: uint8(clusterB), Sequence: 1})
-			b.on(event.OffsetFetched, r1, event.Event{From: uint8(clusterB), Offset: -1})
-			b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 2})
+			b.emit(r1, typed.GroupJoined{Cluster: clusterB, Generation: 1})
+			b.on(r1, typed.OffsetFetched{Cluster: clusterB, Offset: -1})
+			b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 2})
 			b.resume(clusterB, 2)
 		}},
 		{"goes on in another copy of the topic", NotExercised, inAnotherCopy},
@@ -191,10 +199,19 @@ func TestGroupReads(t *testing.T) {
 // offsetsLog has b0 append a record of __consumer_offsets-i on B, and b0 and b1 hold it up to the high watermark to.
 func (b *builder) offsetsLog(i uint16, base, to int64) {
 	p := id.Partition{Topic: topicOffsets, Index: i}
-	x := record.NewGroups([]record.GroupRecord{{Kind: record.OffsetCommit, Group: record.Group{Client: []id.Node{p1, r1}[i], Name: "g"}}}).At(base, 0)
-	b.on(event.Appended, b0, event.Event{Partition: p, Offset: base, End: base + 1, ProducerID: -1, Sequence: -1, Cause: uint8(event.FromInternal), Batch: x})
+	group := record.Group{Client: []id.Node{p1, r1}[i], Name: "g"}
+	x := record.NewGroups([]record.GroupRecord{{Kind: record.OffsetCommit, Group: group}}).At(base, 0)
+	b.on(b0, typed.Appended{
+		Partition:    p,
+		BaseOffset:   base,
+		LogEnd:       base + 1,
+		ProducerID:   -1,
+		BaseSequence: -1,
+		Origin:       event.FromInternal,
+		Batch:        x,
+	})
 	if to > 0 {
-		b.on(event.HighWatermark, b0, event.Event{Partition: p, Offset: to, End: base + 1})
+		b.on(b0, typed.HighWatermark{Partition: p, HighWatermark: to, LogEnd: base + 1})
 	}
 }
 
@@ -203,49 +220,53 @@ func (b *builder) offsetsLog(i uint16, base, to int64) {
 func TestCommittedBelowTheHighWatermark(t *testing.T) {
 	const above = "b0 treats offset 2 of group r1 in B/t-0 as committed, but the commit record ends at offset 2 in B/__consumer_offsets-1" +
 		" on b0, above the high watermark 1"
-	stored, committed := event.OffsetStored, event.OffsetCommitted
+	stored := func(end int64) typed.OffsetStored {
+		return typed.OffsetStored{Group: r1, Offset: 2, Generation: 1, Origin: record.CommitMember, StoredEnd: end}
+	}
 	for _, c := range []struct {
 		name string
 		want string // "" if it holds
-		tell func(b *builder, say func(k event.Kind, end int64))
+		tell func(b *builder)
 	}{
-		{"below", "", func(b *builder, say func(event.Kind, int64)) {
+		{"below", "", func(b *builder) {
 			b.offsetsLog(1, 0, 0)
-			say(stored, 1)
-			b.on(event.HighWatermark, b0, event.Event{Partition: id.Partition{Topic: topicOffsets, Index: 1}, Offset: 1, End: 1})
-			say(committed, 1)
+			b.on(b0, stored(1))
+			b.on(b0, typed.HighWatermark{Partition: id.Partition{Topic: topicOffsets, Index: 1}, HighWatermark: 1, LogEnd: 1})
+			b.on(b0, offsetCommitted(stored(1)))
 		}},
-		{"above", above, func(b *builder, say func(event.Kind, int64)) {
+		{"above", above, func(b *builder) {
 			b.offsetsLog(1, 0, 1)
 			b.offsetsLog(1, 1, 0)
-			say(stored, 2)
-			say(committed, 2)
+			b.on(b0, stored(2))
+			b.on(b0, offsetCommitted(stored(2)))
 		}},
-		{"above, though another partition is farther", above, func(b *builder, say func(event.Kind, int64)) {
+		{"above, though another partition is farther", above, func(b *builder) {
 			b.offsetsLog(0, 0, 1)
 			b.offsetsLog(0, 1, 2)
 			b.offsetsLog(1, 0, 1)
 			b.offsetsLog(1, 1, 0)
-			say(stored, 2)
+			b.on(b0, stored(2))
 			b.offsetsLog(0, 2, 3)
-			say(committed, 2)
+			b.on(b0, offsetCommitted(stored(2)))
 		}},
-		{"of a group that has no record", "", func(b *builder, say func(event.Kind, int64)) {
+		{"of a group that has no record", "", func(b *builder) {
 			b.offsetsLog(0, 0, 0)
-			say(committed, 1)
+			b.on(b0, offsetCommitted(stored(1)))
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := mirrored()
-			b.on(event.TopicCreated, bLog, event.Event{Partition: id.Partition{Topic: topicOffsets}, Sequence: 2, To: 1, From: 16})
+			b.on(bLog, typed.TopicCreated{Topic: topicOffsets, Partitions: 2, MinISR: 1, Flags: event.ConsumerOffsetsTopic})
 			for i := range uint16(2) {
-				b.on(event.PartitionChanged, bLog, event.Event{Partition: id.Partition{Topic: topicOffsets, Index: i}, Peer: b0,
-					Digest: uint64(id.SetOf(b0)), Offset: int64(id.SetOf(b0))})
-				b.on(event.BecameLeader, b0, event.Event{Partition: id.Partition{Topic: topicOffsets, Index: i}})
+				b.on(bLog, typed.PartitionChanged{
+					Partition: id.Partition{Topic: topicOffsets, Index: i},
+					Leader:    b0,
+					ISR:       id.SetOf(b0),
+					Replicas:  id.SetOf(b0),
+				})
+				b.on(b0, typed.BecameLeader{Partition: id.Partition{Topic: topicOffsets, Index: i}})
 			}
-			c.tell(b, func(k event.Kind, end int64) {
-				b.on(k, b0, event.Event{Peer: r1, Offset: 2, Sequence: 1, Cause: uint8(record.CommitMember), End: end})
-			})
+			c.tell(b)
 			v := verdictOf(t, judge(t, b.events), GroupOffset.String())
 			switch {
 			case c.want == "" && v.Count > 0:

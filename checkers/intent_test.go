@@ -3,11 +3,12 @@ package checkers
 import (
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 func TestStepIsThatOfTheProtocol(t *testing.T) {
@@ -21,7 +22,7 @@ func paused() *builder {
 	b := mirrored()
 	b.intent(clusterB, record.WantPaused)
 	b.store(clusterB, record.Pausing)
-	b.on(event.MirrorFetchStopped, b0, event.Event{Mirror: mirrorM, LeaderEpoch: b.epoch[clusterB], Offset: b.end(b0)})
+	b.on(b0, typed.MirrorFetchStopped{Mirror: mirrorM, LeaderEpoch: b.epoch[clusterB], LogEnd: b.end(b0)})
 	b.store(clusterB, record.Paused)
 	return b
 }
@@ -100,7 +101,7 @@ var obeyed = []struct {
 	}},
 	{"a new leader that has not run the action yet", Holds, func(b *builder) {
 		b.stopIn()
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, To: stepFetchers, Offset: b.end(b0)})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: b.end(b0)})
 		b.elect(clusterB, b1, event.CleanElection)
 		b.mirrorOne()
 	}},
@@ -108,7 +109,7 @@ var obeyed = []struct {
 		x := b.data(p1, 1, -1, -1)
 		b.elect(clusterB, b1, event.CleanElection)
 		b.stopIn()
-		b.on(event.StopStepDone, b1, event.Event{Mirror: mirrorM, To: stepFetchers, LeaderEpoch: 1, Offset: b.end(b1)})
+		b.on(b1, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LeaderEpoch: 1, LogEnd: b.end(b1)})
 		b.append(b0, x, event.FromMirror)
 	}},
 	{"resumed", Holds, func(b *builder) {
@@ -123,29 +124,29 @@ var obeyed = []struct {
 	}},
 	{"the coordinator does not answer", NotExercised, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
-		ask := func() { b.on(event.StateWriteCalled, b0, event.Event{Mirror: mirrorM, To: uint8(record.Stopping)}) }
+		ask := func() { b.on(b0, typed.StateWriteCalled{Mirror: mirrorM, State: record.Stopping}) }
 		ask()
 		b.later(100*id.Second, func() { ask(); b.later(30*id.Second, b.mirrorOne) })
 	}},
 	{"the coordinator refuses", NotExercised, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
-		b.on(event.StateReadCalled, b0, event.Event{Mirror: mirrorM})
+		b.on(b0, typed.StateReadCalled{Mirror: mirrorM})
 		b.later(100*id.Second, func() {
-			b.on(event.StateReadReturned, b0, event.Event{Mirror: mirrorM, Cause: codes.RequestTimedOut})
+			b.on(b0, typed.StateReadReturned{Mirror: mirrorM, Code: wire.RequestTimedOut})
 			b.later(30*id.Second, b.mirrorOne)
 		})
 	}},
 	{"a link was cut meanwhile", NotExercised, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
 		b.later(100*id.Second, func() {
-			b.emit(event.Event{Kind: event.LinkSet, Node: b0, Peer: b1})
+			b.emit(b0, typed.LinkSet{To: b1})
 			b.later(30*id.Second, b.mirrorOne)
 		})
 	}},
 	{"a broker that was restarted has not seen it", NotExercised, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
-		b.emit(event.Event{Kind: event.Crashed, Node: b0})
-		b.emit(event.Event{Kind: event.Started, Node: b0})
+		b.emit(b0, typed.Crashed{})
+		b.emit(b0, typed.Started{})
 		b.later(130*id.Second, b.mirrorOne)
 	}},
 }

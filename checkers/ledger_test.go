@@ -5,11 +5,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // fold is a ledger of the builder's history.
@@ -83,7 +84,7 @@ func lastResult(l *Ledger, client id.Node) (OpResult, bool) {
 
 func TestOperationResults(t *testing.T) {
 	b := mirrored()
-	op := b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll)
+	op := b.call(p1, clusterA, b.data(p1, 1, 7, 3), wire.AcksAll)
 	l := fold(b)
 	if n := pendingOps(l, p1); n != 1 {
 		t.Errorf("%d operations pending, want 1", n)
@@ -91,9 +92,9 @@ func TestOperationResults(t *testing.T) {
 	if _, done := l.Op(op); done {
 		t.Error("an operation under way has a result")
 	}
-	b.returned(p1, clusterA, op, -1, codes.ReadOnlyTopic)
+	b.returned(p1, clusterA, op, -1, wire.ReadOnlyTopic)
 	l = fold(b)
-	want := OpResult{Op: op, Client: p1, Partition: t0, Done: true, Code: codes.ReadOnlyTopic, Base: -1}
+	want := OpResult{Op: op, Client: p1, Partition: t0, Done: true, Code: uint8(wire.ReadOnlyTopic), Base: -1}
 	got, _ := l.Op(op)
 	if d := cmp.Diff(want, got, cmp.AllowUnexported(OpResult{})); d != "" {
 		t.Error(d)
@@ -107,18 +108,15 @@ func TestOperationResults(t *testing.T) {
 func TestAdminResultOverTopics(t *testing.T) {
 	b := &builder{}
 	b.boot()
-	request := func(k event.Kind, topic id.Topic, code uint8) {
-		b.on(k, aAdmin, event.Event{Partition: id.Partition{Topic: topic}, Op: 77, To: code})
-	}
-	request(event.AdminCalled, topicT, 0)
-	request(event.AdminCalled, topicT+1, 0)
-	request(event.AdminReturned, topicT, 0)
+	b.on(aAdmin, typed.AdminCalled{Op: 77, Topic: topicT})
+	b.on(aAdmin, typed.AdminCalled{Op: 77, Topic: topicT + 1})
+	b.on(aAdmin, typed.AdminReturned{Op: 77, Topic: topicT, Code: wire.OK})
 	if n := pendingOps(fold(b), aAdmin); n != 1 {
 		t.Errorf("%d requests pending after one of two results, want 1", n)
 	}
-	request(event.AdminReturned, topicT+1, 26)
+	b.on(aAdmin, typed.AdminReturned{Op: 77, Topic: topicT + 1, Code: wire.InvalidClusterMirrorState})
 	l := fold(b)
-	if r, ok := lastResult(l, aAdmin); !ok || r.Code != 26 || pendingOps(l, aAdmin) != 0 {
+	if r, ok := lastResult(l, aAdmin); !ok || wire.Code(r.Code) != wire.InvalidClusterMirrorState || pendingOps(l, aAdmin) != 0 {
 		t.Errorf("result %+v, %d pending", r, pendingOps(l, aAdmin))
 	}
 }
@@ -130,7 +128,7 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 	}{
 		{"nothing", "", func(*builder) {}},
 		{"a produce", "a request from p1 is still in flight", func(b *builder) {
-			b.call(p1, clusterA, b.data(p1, 1, 7, 3), codes.AcksAll)
+			b.call(p1, clusterA, b.data(p1, 1, 7, 3), wire.AcksAll)
 		}},
 		{"no leader", "A/t-0 has no leader", func(b *builder) {
 			b.leader[clusterA] = id.None
@@ -148,7 +146,7 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 			b.highWatermark(a0, 4)
 		}},
 		{"nothing of a broker that is down", "", func(b *builder) {
-			b.on(event.Crashed, a1, event.Event{})
+			b.on(a1, typed.Crashed{})
 			b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
 			b.highWatermark(a0, 4)
 			b.catchUp(clusterB)
@@ -159,7 +157,7 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 			b.fetch(clusterB, false)
 		}},
 		{"unheard", "B/t-0 has had no fetch response from its source yet", func(b *builder) {
-			b.on(event.MirrorFetchStarted, b0, event.Event{Mirror: mirrorM, Peer: a0})
+			b.on(b0, typed.MirrorFetchStarted{Mirror: mirrorM, Source: a0})
 		}},
 		{"a stop", "B/t-0 is MIRRORING instead of STOPPED", func(b *builder) { b.intent(clusterB, record.WantStopped) }},
 		{"not writable yet", "B/t-0 is STOPPED, but its leader does not accept writes yet", func(b *builder) {
@@ -186,17 +184,17 @@ func TestLoadedStatesAreCommitted(t *testing.T) {
 	x := record.NewStates([]record.MirrorState{
 		{Kind: record.MirrorPartitionState, Mirror: mirrorM, Partition: t0, State: record.Paused},
 		{Kind: record.LastMirroredEpochs, Mirror: mirrorM, Partition: t0, Epoch: 4, Offset: 9}}).At(0, 0)
-	b.on(event.Appended, b1, event.Event{Partition: states, End: 2, Cause: uint8(event.FromLeader), Batch: x})
+	b.on(b1, typed.Appended{Partition: states, LogEnd: 2, Origin: event.FromLeader, Batch: x})
 	if s := fold(b).State(clusterB, t0); s != record.Unknown {
 		t.Errorf("state %v before the load", s)
 	}
-	b.on(event.PartitionChanged, bLog, event.Event{Partition: states, Peer: b0, LeaderEpoch: 1, Digest: uint64(id.SetOf(b0))})
-	b.on(event.CoordinatorLoaded, b1, event.Event{Partition: states, Sequence: 1})
+	b.on(bLog, typed.PartitionChanged{Partition: states, Leader: b0, LeaderEpoch: 1, ISR: id.SetOf(b0)})
+	b.on(b1, typed.CoordinatorLoaded{Partition: states, Entries: 1})
 	if s := fold(b).State(clusterB, t0); s != record.Unknown {
 		t.Errorf("state %v, by one that was deposed before it had loaded", s)
 	}
-	b.on(event.PartitionChanged, bLog, event.Event{Partition: states, Peer: b1, LeaderEpoch: 2, Sequence: 1, Digest: uint64(id.SetOf(b1))})
-	b.on(event.CoordinatorLoaded, b1, event.Event{Partition: states, Sequence: 1})
+	b.on(bLog, typed.PartitionChanged{Partition: states, Leader: b1, LeaderEpoch: 2, PartitionEpoch: 1, ISR: id.SetOf(b1)})
+	b.on(b1, typed.CoordinatorLoaded{Partition: states, Entries: 1})
 	l := fold(b)
 	epoch, offset, _ := l.Position(clusterB, t0)
 	if l.State(clusterB, t0) != record.Paused || epoch != 4 || offset != 9 {

@@ -3,10 +3,11 @@ package checkers
 import (
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // A position that an old leader stored may be committed without an event, when a new coordinator loads. The new leader
@@ -23,14 +24,14 @@ func TestSamePositionOfTwoLeaders(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := mirrored()
 			b.store(clusterB, record.Stopping)
-			x := event.Event{Mirror: mirrorM, Peer: b0, BatchEpoch: 0, Offset: 3, Sequence: b.run[clusterB]}
-			b.on(event.PositionStored, b1, x)
+			position := typed.PositionStored{Mirror: mirrorM, Writer: b0, Epoch: 0, Offset: 3, Run: b.run[clusterB]}
+			b.on(b1, position)
 			b.elect(clusterB, b0, event.EpochBump)
 			b.store(clusterB, record.Stopping)
-			x.LeaderEpoch = 1
-			b.on(event.PositionStored, b1, x)
-			x.LeaderEpoch = c.committed
-			b.on(event.PositionCommitted, b1, x)
+			position.LeaderEpoch = 1
+			b.on(b1, position)
+			position.LeaderEpoch = c.committed
+			b.on(b1, positionCommitted(position))
 			if v := verdictOf(t, judge(t, b.events), LegalState.String()); v.Status != c.want {
 				t.Errorf("%v %+v, want %v", v.Status, v.Violations, c.want)
 			}
@@ -53,12 +54,25 @@ func TestCommitToldLate(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
-			b.events = append(b.events, event.Event{Kind: event.PartitionChanged, Node: bLog, Partition: home, Peer: c.leader, LeaderEpoch: 7,
-				Digest: uint64(id.SetOf(b0, b1)), Offset: int64(id.SetOf(b0, b1)), Cause: uint8(event.CleanElection)})
-			x := event.Event{Mirror: mirrorM, Peer: b0, From: uint8(record.Mirroring), To: uint8(record.Mirroring), Sequence: 9}
-			b.on(event.StateStored, b1, x)
-			x.Peer, x.From, x.Op = id.None, 0, home.Word()
-			b.on(event.StateCommitted, b1, x)
+			b.events = append(b.events, eventOn(bLog, typed.PartitionChanged{
+				Partition:   home,
+				Leader:      c.leader,
+				LeaderEpoch: 7,
+				ISR:         id.SetOf(b0, b1),
+				Replicas:    id.SetOf(b0, b1),
+				Cause:       event.CleanElection,
+			}))
+			stored := typed.StateStored{
+				Mirror:     mirrorM,
+				Writer:     b0,
+				Before:     record.Mirroring,
+				State:      record.Mirroring,
+				StateEpoch: 9,
+			}
+			b.on(b1, stored)
+			committed := stateCommitted(stored)
+			committed.StoredIn = home
+			b.on(b1, committed)
 			s := judge(t, b.events)
 			if v := verdictOf(t, s, LegalState.String()); v.Status != c.want {
 				t.Errorf("%v %+v, want %v", v.Status, v.Violations, c.want)
@@ -88,25 +102,30 @@ func TestAnswerOfAWrite(t *testing.T) {
 		name     string
 		stored   []int32 // state epochs, by attempts of one write
 		answered int32
-		code     uint8
+		code     wire.Code
 		want     string
 	}{
-		{"as it was stored", []int32{9}, 9, codes.OK, ""},
-		{"as its repeat was stored", []int32{9, 10}, 10, codes.OK, ""},
-		{"refused", []int32{9}, 0, codes.RequestTimedOut, ""},
-		{"never stored", nil, 9, codes.OK, ""},
-		{"with another state epoch", []int32{9, 10}, 8, codes.OK,
+		{"as it was stored", []int32{9}, 9, wire.OK, ""},
+		{"as its repeat was stored", []int32{9, 10}, 10, wire.OK, ""},
+		{"refused", []int32{9}, 0, wire.RequestTimedOut, ""},
+		{"never stored", nil, 9, wire.OK, ""},
+		{"with another state epoch", []int32{9, 10}, 8, wire.OK,
 			"B/t-0: b0 was told that its write was stored as STOPPED#8, but the coordinator stored STOPPED#9 STOPPED#10"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
 			op := event.OpOf(uint8(b0), 4000)
 			for _, epoch := range c.stored {
-				b.on(event.StateStored, b1, event.Event{Mirror: mirrorM, Peer: b0, Op: op, From: uint8(record.Stopped),
-					To: uint8(record.Stopped), Sequence: epoch})
+				b.on(b1, typed.StateStored{
+					Mirror:     mirrorM,
+					Writer:     b0,
+					Op:         op,
+					Before:     record.Stopped,
+					State:      record.Stopped,
+					StateEpoch: epoch,
+				})
 			}
-			b.on(event.StateWriteReturned, b0, event.Event{Mirror: mirrorM, Op: op, To: uint8(record.Stopped),
-				Sequence: c.answered, Cause: c.code})
+			b.on(b0, typed.StateWriteReturned{Mirror: mirrorM, Op: op, State: record.Stopped, StateEpoch: c.answered, Code: c.code})
 			got := ""
 			for _, v := range verdictOf(t, judge(t, b.events), LegalState.String()).Violations {
 				got += v.Sentence
@@ -122,11 +141,11 @@ func TestReadsAreJudgedOnceTheDeletedReplicaIsRemoved(t *testing.T) {
 	for removed, want := range map[bool]Status{false: Holds, true: Violated} {
 		b := stopped()
 		b.removes(bLog)
-		b.on(event.EntryRemoved, b1, event.Event{Mirror: mirrorM, From: uint8(record.MirrorPartitionState)})
-		b.on(event.TopicCreated, bLog, event.Event{Sequence: 1, To: 1})
+		b.on(b1, typed.EntryRemoved{Mirror: mirrorM, Entry: record.MirrorPartitionState})
+		b.on(bLog, typed.TopicCreated{Partitions: 1, MinISR: 1})
 		b.register(clusterB, event.PartitionCreated, id.SetOf(b0, b1))
 		if removed {
-			b.on(event.ReplicaRemoved, b0, event.Event{})
+			b.on(b0, typed.ReplicaRemoved{})
 		}
 		b.version[clusterB] += 7 // a state epoch that the new topic never had
 		b.read(b0)

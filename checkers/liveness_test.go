@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -16,7 +17,7 @@ var wholeCore = id.SetOf(a0, a1, b0, b1)
 
 // want has the controller of c want something of topic t in mirror m.
 func (b *builder) want(c id.Cluster, d record.Desired) {
-	b.on(event.IntentChanged, logOf(c), event.Event{Mirror: mirrorM, To: uint8(d)})
+	b.on(logOf(c), typed.IntentChanged{Mirror: mirrorM, Desired: d})
 }
 
 // besides is B/t-0 with lag 1, and a partition beside it that B does not mirror yet.
@@ -24,12 +25,12 @@ func besides() *builder {
 	b := mirrored()
 	b.want(clusterB, record.WantMirroring)
 	b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-	b.on(event.MirrorFetched, b0, event.Event{Mirror: mirrorM, Peer: a0, Offset: 3, End: 4})
+	b.on(b0, typed.MirrorFetched{Mirror: mirrorM, Source: a0, FetchOffset: 3, SourceHighWatermark: 4})
 	for c := clusterA; c <= clusterB; c++ {
 		n := brokers(c)[0]
 		p := id.Partition{Topic: topicT, Index: 1}
-		b.on(event.PartitionChanged, logOf(c), event.Event{Partition: p, Peer: n, Digest: uint64(id.SetOf(n)), Offset: int64(id.SetOf(n))})
-		b.on(event.BecameLeader, n, event.Event{Partition: p})
+		b.on(logOf(c), typed.PartitionChanged{Partition: p, Leader: n, ISR: id.SetOf(n), Replicas: id.SetOf(n)})
+		b.on(n, typed.BecameLeader{Partition: p})
 	}
 	return b
 }
@@ -37,10 +38,10 @@ func besides() *builder {
 // awaitsCoordinator is besides where B/t-1 is MIRRORING and has not heard its source; leader leads __consumer_offsets-0 of B.
 func awaitsCoordinator(leader id.Node) *builder {
 	b := besides()
-	b.on(event.StateCommitted, b0, event.Event{Partition: id.Partition{Topic: topicT, Index: 1}, Mirror: mirrorM, To: uint8(record.Mirroring)})
+	b.on(b0, typed.StateCommitted{Partition: id.Partition{Topic: topicT, Index: 1}, Mirror: mirrorM, State: record.Mirroring})
 	offsets := id.Partition{Topic: topicOffsets}
-	b.on(event.TopicCreated, logOf(clusterB), event.Event{Partition: offsets, Sequence: 1, To: 1, From: 16})
-	b.on(event.PartitionChanged, logOf(clusterB), event.Event{Partition: offsets, Peer: leader, Digest: uint64(id.SetOf(b1)), Offset: int64(id.SetOf(b1))})
+	b.on(logOf(clusterB), typed.TopicCreated{Topic: offsets.Topic, Partitions: 1, MinISR: 1, Flags: event.ConsumerOffsetsTopic})
+	b.on(logOf(clusterB), typed.PartitionChanged{Partition: offsets, Leader: leader, ISR: id.SetOf(b1), Replicas: id.SetOf(b1)})
 	return b
 }
 
@@ -73,7 +74,7 @@ var pendings = []struct {
 		b := mirrored()
 		b.want(clusterB, record.WantMirroring)
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-		b.on(event.MirrorFetched, b0, event.Event{Peer: a0, Offset: 3, End: 4})
+		b.on(b0, typed.MirrorFetched{Source: a0, FetchOffset: 3, SourceHighWatermark: 4})
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1"}},
 	{"a new leader that has had no fetch response from its source", func() *builder {
@@ -84,7 +85,7 @@ var pendings = []struct {
 	{"nothing is asked of the lag of a topic that its source has deleted", func() *builder {
 		b := mirrored()
 		b.elect(clusterB, b1, event.CleanElection)
-		b.on(event.TopicRemoved, aLog, event.Event{Partition: id.Partition{Topic: topicT}})
+		b.on(aLog, typed.TopicRemoved{Topic: topicT})
 		return b
 	}, wholeCore, nil},
 	{"nothing is asked of the lag when the source is lost", func() *builder {
@@ -111,22 +112,24 @@ var pendings = []struct {
 	}, wholeCore, []string{"becomes-writable: B/t-0 should be stopped but is not writable: b1 is the leader in epoch 2 and rejects writes"}},
 	{"beside a corrupt batch", func() *builder {
 		b := besides()
-		b.emit(event.Event{Kind: event.Corrupted, Node: a0, Partition: id.Partition{Topic: topicT, Index: 1}, To: 1})
+		b.emit(a0, typed.Corrupted{Partition: id.Partition{Topic: topicT, Index: 1}, Corrupt: true})
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1",
 		"fault-isolation: B/t-0 has lag 1, while B/t-1 has a corrupt batch at its source",
-		"reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING", "lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
+		"reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
+		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"beside one that is whole again", func() *builder {
 		b := besides()
-		for _, to := range []uint8{1, 0} {
-			b.emit(event.Event{Kind: event.Corrupted, Node: a0, Partition: id.Partition{Topic: topicT, Index: 1}, To: to})
+		for _, corrupt := range []bool{true, false} {
+			b.emit(a0, typed.Corrupted{Partition: id.Partition{Topic: topicT, Index: 1}, Corrupt: corrupt})
 		}
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1", "reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
 		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"beside one that waits for a group coordinator", func() *builder { return awaitsCoordinator(id.None) }, wholeCore,
 		[]string{"lag-drains: B/t-0 has lag 1",
-			"fault-isolation: B/t-0 has lag 1, while B/t-1 is waiting for a leader of B/__consumer_offsets-0 to lower group offsets that are above its log end offset",
+			"fault-isolation: B/t-0 has lag 1, while B/t-1 is waiting for a leader of B/__consumer_offsets-0 " +
+				"to lower group offsets that are above its log end offset",
 			"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0",
 			"isr-heals: B/__consumer_offsets-0 has no leader; its electable replicas are b1"}},
 	{"beside one that waits for a live one", func() *builder { return awaitsCoordinator(b1) }, wholeCore,
@@ -178,7 +181,8 @@ func TestJudgeLive(t *testing.T) {
 	want := map[string]string{
 		"reaches-desired": "90s after the last fault, B/t-0 is MIRRORING instead of STOPPED; " +
 			"b0 says: B/t-0 in MIRRORING: the controller's answer",
-		"becomes-writable": "90s after the last fault, B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes; b0 says: B/t-0 in MIRRORING: the controller's answer",
+		"becomes-writable": "90s after the last fault, B/t-0 should be stopped but is not writable: " +
+			"b0 is the leader in epoch 0 and rejects writes; b0 says: B/t-0 in MIRRORING: the controller's answer",
 	}
 	occasions := map[string]uint64{}
 	got := map[string]string{}
@@ -203,7 +207,7 @@ func TestJudgeLive(t *testing.T) {
 
 func TestSpared(t *testing.T) {
 	crash := func(n id.Node, cause event.CrashCause) func(*builder) {
-		return func(b *builder) { b.emit(event.Event{Kind: event.Crashed, Node: n, Cause: uint8(cause)}) }
+		return func(b *builder) { b.emit(n, typed.Crashed{Cause: cause}) }
 	}
 	table := []struct {
 		name string
@@ -216,7 +220,7 @@ func TestSpared(t *testing.T) {
 		{"the other side is down", crash(a1, event.ProcessCrash), b0, true},
 		{"the other one has lost its tail", func(b *builder) {
 			crash(b1, event.PowerLoss)(b)
-			b.emit(event.Event{Kind: event.Started, Node: b1})
+			b.emit(b1, typed.Started{})
 		}, b0, false},
 		{"alone in the ISR", func(b *builder) { b.register(clusterB, event.IsrChange, id.SetOf(b0)) }, b0, false},
 		{"not in the ISR", func(b *builder) { b.register(clusterB, event.IsrChange, id.SetOf(b0)) }, b1, true},
@@ -250,10 +254,17 @@ func TestFailedWithoutAWayOut(t *testing.T) {
 			if c.forGood {
 				attempts = record.NotRetryable
 			}
-			for _, k := range []event.Kind{event.StateStored, event.StateCommitted} {
-				b.on(k, b1, event.Event{Mirror: mirrorM, From: uint8(record.Mirroring), To: uint8(record.Failed),
-					Cause: uint8(record.SourceDeleted), Digest: uint64(uint16(attempts)), Offset: int64(b.run[clusterB]), LeaderEpoch: b.epoch[clusterB]})
+			failed := typed.StateStored{
+				Mirror:      mirrorM,
+				Before:      record.Mirroring,
+				State:       record.Failed,
+				Reason:      record.SourceDeleted,
+				Attempts:    attempts,
+				Run:         b.run[clusterB],
+				LeaderEpoch: b.epoch[clusterB],
 			}
+			b.on(b1, failed)
+			b.on(b1, stateCommitted(failed))
 			l := fold(b)
 			l.Topology.RefusesFailed = c.refuses
 			var got []string

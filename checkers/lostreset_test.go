@@ -3,8 +3,8 @@ package checkers
 import (
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/wire"
 )
 
 // takenForOldHistory is B, stopped, that elects b1 with its log cut to end, and answers offset to a new producer. B's reset stands at 3.
@@ -12,8 +12,8 @@ func takenForOldHistory(cause event.ChangeCause, end, offset int64) []event.Even
 	b := stopped()
 	b.truncate(b1, end, event.Diverged)
 	b.elect(clusterB, b1, cause)
-	op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), codes.AcksAll) // the producer ID and sequence of the batch at offset 0
-	b.returned(p2, clusterB, op, offset, codes.OK)
+	op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), wire.AcksAll) // the producer ID and sequence of the batch at offset 0
+	b.returned(p2, clusterB, op, offset, wire.OK)
 	return b.events
 }
 
@@ -48,8 +48,8 @@ func TestALostResetAndRealTime(t *testing.T) {
 		b.truncate(b1, end, event.Diverged)
 		b.elect(clusterB, b1, event.UncleanElection)
 		b.produce(p1, clusterB, b.data(p1, 1, 9, 0))
-		op := b.call(p2, clusterB, b.data(p2, 1, 0, 0), codes.AcksAll)
-		b.returned(p2, clusterB, op, 0, codes.OK)
+		op := b.call(p2, clusterB, b.data(p2, 1, 0, 0), wire.AcksAll)
+		b.returned(p2, clusterB, op, 0, wire.OK)
 		if v := verdictOf(t, judge(t, b.events), LinearizableLog.String()); v.Status != want {
 			t.Errorf("log end %d: %v because %q, %v, want %v", end, v.Status, v.Why, v.Violations, want)
 		}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -22,8 +22,8 @@ type syncing struct {
 	now id.Duration
 }
 
-func (b *syncing) emits(k event.Kind, n id.Node, e event.Event) {
-	b.on(k, n, e).At = b.now
+func (b *syncing) emits(n id.Node, x typed.Event) {
+	b.on(n, x).At = b.now
 }
 
 // wait lets time pass, in which n passes are done.
@@ -36,31 +36,31 @@ func (b *syncing) wait(n int) {
 // passes has a pass be done after that time.
 func (b *syncing) passes(after id.Duration) {
 	b.now += after
-	b.emits(event.MirrorSynced, b0, event.Event{Mirror: mirrorM, Peer: a0})
+	b.emits(b0, typed.MirrorSynced{Mirror: mirrorM, Source: a0})
 }
 
 func (b *syncing) sets(n id.Node, k record.ConfigKey, value int64, m id.Mirror) {
-	b.emits(event.ConfigChanged, n, event.Event{To: uint8(k), From: 1, Offset: value, Mirror: m})
+	b.emits(n, typed.ConfigChanged{Config: k, Set: true, Value: value, ByMirror: m})
 }
 
 func (b *syncing) deletes(n id.Node, k record.ConfigKey, m id.Mirror) {
-	b.emits(event.ConfigChanged, n, event.Event{To: uint8(k), Mirror: m})
+	b.emits(n, typed.ConfigChanged{Config: k, ByMirror: m})
 }
 
-func (b *syncing) acl(n id.Node, word uint64, there uint8, m id.Mirror) {
-	b.emits(event.AclChanged, n, event.Event{Digest: word, To: there, Mirror: m})
+func (b *syncing) acl(n id.Node, word uint64, added bool, m id.Mirror) {
+	b.emits(n, typed.AclChanged{ACL: word, Added: added, ByMirror: m})
 }
 
 func (b *syncing) grows(n id.Node, to int32, m id.Mirror) {
-	b.emits(event.TopicGrown, n, event.Event{Sequence: to, Mirror: m})
+	b.emits(n, typed.TopicGrown{Partitions: to, ByMirror: m})
 }
 
-func (b *syncing) desires(d record.Desired, discovered uint8) {
-	b.emits(event.IntentChanged, bLog, event.Event{Mirror: mirrorM, To: uint8(d), Cause: discovered})
+func (b *syncing) desires(d record.Desired, discovered bool) {
+	b.emits(bLog, typed.IntentChanged{Mirror: mirrorM, Desired: d, Discovered: discovered})
 }
 
-func (b *syncing) link(from, to id.Node, up uint8, late int64) {
-	b.emits(event.LinkSet, from, event.Event{Peer: to, To: up, Offset: late})
+func (b *syncing) link(from, to id.Node, up bool, late id.Duration) {
+	b.emits(from, typed.LinkSet{To: to, Up: up, Delay: late})
 }
 
 // syncCases are histories behind the start of t, with words of the violation, "" where there is none.
@@ -104,29 +104,29 @@ var syncCases = []struct {
 	{"no pass is done any more", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.now += 331 * id.Second
-		b.emits(event.HighWatermark, b0, event.Event{})
+		b.emits(b0, typed.HighWatermark{})
 	}, "config retention.ms of topic t has been 5 on A since 1s"},
 	{"the topic was resumed just now", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
-		b.desires(record.WantPaused, 0)
+		b.desires(record.WantPaused, false)
 		b.wait(9)
-		b.desires(record.WantMirroring, 0)
+		b.desires(record.WantMirroring, false)
 		b.wait(3)
 	}, ""},
 	{"a broker is down", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
-		b.emits(event.Crashed, a1, event.Event{})
+		b.emits(a1, typed.Crashed{})
 		b.wait(9)
 	}, ""},
 	{"a link is late", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
-		b.link(b0, a1, 1, 5)
+		b.link(b0, a1, true, 5)
 		b.wait(9)
 	}, ""},
 	{"a link was cut, and works", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
-		b.link(b0, a1, 0, 0)
-		b.link(b0, a1, 1, 0)
+		b.link(b0, a1, false, 0)
+		b.link(b0, a1, true, 0)
 		b.wait(4)
 	}, "config retention.ms of topic t has been 5 on A since 1s"},
 	{"an excluded config is set", func(b *syncing) { b.sets(bLog, record.MinInsyncReplicas, 2, mirrorM) },
@@ -160,11 +160,11 @@ var syncCases = []struct {
 		}
 	}, ""},
 	{"an ACL is added that was revoked before a config that was synced", func(b *syncing) {
-		b.acl(aLog, aclOfT, 1, 0)
-		b.acl(aLog, aclOfT, 0, 0)
+		b.acl(aLog, aclOfT, true, 0)
+		b.acl(aLog, aclOfT, false, 0)
 		b.sets(aLog, record.RetentionMs, 5, 0)
 		b.sets(bLog, record.RetentionMs, 5, mirrorM)
-		b.acl(bLog, aclOfT, 1, mirrorM)
+		b.acl(bLog, aclOfT, true, mirrorM)
 	}, "added ACL topic:t alice read, although it had already applied newer metadata of A"},
 	{"a value is set that the source has not", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
@@ -173,15 +173,15 @@ var syncCases = []struct {
 	}, "the metadata sync of mirror m set config retention.ms to 6, which is not the source's value"},
 	{"a config of a paused topic is set", func(b *syncing) {
 		b.sets(aLog, record.RetentionMs, 5, 0)
-		b.desires(record.WantPaused, 0)
+		b.desires(record.WantPaused, false)
 		b.sets(bLog, record.RetentionMs, 5, mirrorM)
 	}, "the metadata sync of mirror m set config retention.ms for topic t, whose desired state is paused"},
 	{"a user sets one of a stopped topic", func(b *syncing) {
-		b.desires(record.WantStopped, 0)
+		b.desires(record.WantStopped, false)
 		b.sets(bLog, record.RetentionMs, 5, 0)
 	}, ""},
 	{"a stopped topic is grown", func(b *syncing) {
-		b.desires(record.WantStopped, 0)
+		b.desires(record.WantStopped, false)
 		b.grows(bLog, 2, mirrorM)
 	}, "the metadata sync of mirror m added partitions for topic t, whose desired state is stopped"},
 	{"partitions do not come", func(b *syncing) {
@@ -194,48 +194,48 @@ var syncCases = []struct {
 		b.wait(9)
 	}, ""},
 	{"a stopped topic is discovered", func(b *syncing) {
-		b.desires(record.WantStopped, 0)
-		b.desires(record.WantMirroring, 1)
+		b.desires(record.WantStopped, false)
+		b.desires(record.WantMirroring, true)
 	}, "the metadata sync of mirror m started mirroring t, whose desired state was already stopped"},
 	{"a plain topic is discovered", func(b *syncing) {
-		b.desires(record.WantNone, 0)
-		b.desires(record.WantMirroring, 1)
+		b.desires(record.WantNone, false)
+		b.desires(record.WantMirroring, true)
 	}, ""},
 	{"ACLs are made equal", func(b *syncing) {
-		b.acl(aLog, aclOfT, 1, 0)
-		b.acl(bLog, aclOfGroup, 1, 0)
-		b.acl(aLog, aclOfNone, 1, 0)
-		b.acl(bLog, aclOfT, 1, mirrorM)
-		b.acl(bLog, aclOfGroup, 0, mirrorM)
+		b.acl(aLog, aclOfT, true, 0)
+		b.acl(bLog, aclOfGroup, true, 0)
+		b.acl(aLog, aclOfNone, true, 0)
+		b.acl(bLog, aclOfT, true, mirrorM)
+		b.acl(bLog, aclOfGroup, false, mirrorM)
 		b.wait(9)
 	}, ""},
-	{"an ACL does not come", func(b *syncing) { b.acl(aLog, aclOfT, 1, 0); b.wait(4) },
+	{"an ACL does not come", func(b *syncing) { b.acl(aLog, aclOfT, true, 0); b.wait(4) },
 		"ACL topic:t alice read is not synced by mirror m: A has the ACL, but B lacks the ACL"},
-	{"an ACL does not go", func(b *syncing) { b.acl(bLog, aclOfGroup, 1, 0); b.wait(4) }, "A lacks the ACL, but B has the ACL"},
+	{"an ACL does not go", func(b *syncing) { b.acl(bLog, aclOfGroup, true, 0); b.wait(4) }, "A lacks the ACL, but B has the ACL"},
 	{"an ACL of a topic that is paused does not come", func(b *syncing) {
-		b.desires(record.WantPaused, 0)
-		b.acl(aLog, aclOfT, 1, 0)
+		b.desires(record.WantPaused, false)
+		b.acl(aLog, aclOfT, true, 0)
 		b.wait(9)
 	}, ""},
 	{"one of a paused topic is added", func(b *syncing) {
-		b.desires(record.WantPaused, 0)
-		b.acl(aLog, aclOfT, 1, 0)
-		b.acl(bLog, aclOfT, 1, mirrorM)
+		b.desires(record.WantPaused, false)
+		b.acl(aLog, aclOfT, true, 0)
+		b.acl(bLog, aclOfT, true, mirrorM)
 	}, "the metadata sync of mirror m added ACL topic:t alice read, although the desired state of t is paused"},
 	{"one that is not included is added", func(b *syncing) {
-		b.acl(aLog, aclOfNone, 1, 0)
-		b.acl(bLog, aclOfNone, 1, mirrorM)
+		b.acl(aLog, aclOfNone, true, 0)
+		b.acl(bLog, aclOfNone, true, mirrorM)
 	}, "the metadata sync of mirror m added ACL mirror:m alice alter, which is not in its include list"},
 	{"one is added twice", func(b *syncing) {
-		b.acl(aLog, aclOfT, 1, 0)
-		b.acl(bLog, aclOfT, 1, mirrorM)
-		b.acl(bLog, aclOfT, 1, mirrorM)
+		b.acl(aLog, aclOfT, true, 0)
+		b.acl(bLog, aclOfT, true, mirrorM)
+		b.acl(bLog, aclOfT, true, mirrorM)
 	}, "the metadata sync of mirror m added ACL topic:t alice read, which changed nothing"},
 	{"one is removed that the source has", func(b *syncing) {
-		b.acl(aLog, aclOfT, 1, 0)
-		b.acl(bLog, aclOfT, 1, mirrorM)
+		b.acl(aLog, aclOfT, true, 0)
+		b.acl(bLog, aclOfT, true, mirrorM)
 		b.wait(1)
-		b.acl(bLog, aclOfT, 0, mirrorM)
+		b.acl(bLog, aclOfT, false, mirrorM)
 	}, "the metadata sync of mirror m removed ACL topic:t alice read, which contradicts the source"},
 }
 
@@ -250,7 +250,7 @@ func TestMetadataSync(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := &syncing{now: id.Second}
 			b.boot()
-			b.desires(record.WantMirroring, 0)
+			b.desires(record.WantMirroring, false)
 			c.write(b)
 			s, err := NewSuite(top, MetadataSync.String())
 			if err != nil {

@@ -4,12 +4,14 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 var histories = flag.Int("histories", 1500,
@@ -42,55 +44,78 @@ var changes = []struct {
 	make func(rng *rand.Rand, h *randomHistory, e *event.Event) bool
 }{
 	{"an acknowledgement at another offset", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
-		e.Offset += []int64{-2, -1, 1, 2}[rng.IntN(4)]
-		return e.Kind == event.ProduceReturned && e.To == codes.OK && h.waitsForAll(e.Op)
+		shift := []int64{-2, -1, 1, 2}[rng.IntN(4)]
+		return editIf(e, func(ack *typed.ProduceReturned) bool {
+			ack.BaseOffset += shift
+			return ack.Code == wire.OK && h.waitsForAll(ack.Op)
+		})
 	}},
 	{"an acknowledgement of an append that failed", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
-		failed := e.Kind == event.ProduceReturned && e.To != codes.OK && h.waitsForAll(e.Op)
-		e.To, e.Offset = codes.OK, int64(rng.IntN(40))
-		return failed && !h.standsAt(e.Op, e.Offset)
+		offset := int64(rng.IntN(40))
+		return editIf(e, func(result *typed.ProduceReturned) bool {
+			failed := result.Code != wire.OK && h.waitsForAll(result.Op)
+			result.Code, result.BaseOffset = wire.OK, offset
+			return failed && !h.standsAt(result.Op, offset)
+		})
 	}},
 	{"a read of other bytes", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
-		e.Digest ^= 1 << rng.IntN(64)
-		return e.Kind == event.ConsumerRead
+		bit := rng.IntN(64)
+		return editIf(e, func(read *typed.ConsumerRead) bool {
+			read.Digest ^= 1 << bit
+			return true
+		})
 	}},
 	{"a last read that ends elsewhere", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
-		last := e.Kind == event.ConsumerRead && e.End == h.next
-		e.End += []int64{-1, 1, 2}[rng.IntN(3)]
-		return last && e.End > e.Offset
+		shift := []int64{-1, 1, 2}[rng.IntN(3)]
+		return editIf(e, func(read *typed.ConsumerRead) bool {
+			last := read.To == h.next
+			read.To += shift
+			return last && read.To > read.From
+		})
 	}},
 	{"a read of another state", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
-		was := e.To
-		e.To = uint8(rng.IntN(record.States))
-		return e.Kind == event.StateReadReturned && e.To != was
+		state := record.State(rng.IntN(record.States))
+		return editIf(e, func(read *typed.StateReadReturned) bool {
+			was := read.State
+			read.State = state
+			return state != was
+		})
 	}},
 	{"a read of another state epoch", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
-		e.Sequence += []int32{-1, 1}[rng.IntN(2)]
-		return e.Kind == event.StateReadReturned && record.State(e.To) != record.Unknown
+		shift := []int32{-1, 1}[rng.IntN(2)]
+		return editIf(e, func(read *typed.StateReadReturned) bool {
+			read.StateEpoch += shift
+			return read.State != record.Unknown
+		})
 	}},
 	{"a write answered another state epoch", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
-		e.Sequence += []int32{-1, 1}[rng.IntN(2)]
-		return e.Kind == event.StateWriteReturned
+		shift := []int32{-1, 1}[rng.IntN(2)]
+		return editIf(e, func(write *typed.StateWriteReturned) bool {
+			write.StateEpoch += shift
+			return true
+		})
 	}},
 }
 
-func (h *randomHistory) called(op uint32) *event.Event {
-	for i := range h.events {
-		if e := &h.events[i]; e.Kind == event.ProduceCalled && e.Op == op {
-			return e
-		}
-	}
-	return nil
+func (h *randomHistory) called(op uint32) typed.ProduceCalled {
+	i := slices.IndexFunc(h.events, func(e event.Event) bool {
+		return e.Kind == event.ProduceCalled && typed.AsProduceCalled(&e).Op == op
+	})
+	return typed.AsProduceCalled(&h.events[i])
 }
 
-func (h *randomHistory) waitsForAll(op uint32) bool { return h.called(op).To == codes.AcksAll }
+func (h *randomHistory) waitsForAll(op uint32) bool { return h.called(op).Acks == wire.AcksAll }
 
 // standsAt tells whether the batch of an operation is appended at that offset, sooner or later: to whoever looks at the log, an
 // acknowledgement of it came at a right time.
 func (h *randomHistory) standsAt(op uint32, offset int64) bool {
-	crc := uint32(h.called(op).Digest)
+	crc := h.called(op).CRC
 	for i := range h.events {
-		if e := &h.events[i]; e.Kind == event.Appended && e.Batch.CRC == crc && e.Batch.Base == offset {
+		e := &h.events[i]
+		if e.Kind != event.Appended {
+			continue
+		}
+		if batch := typed.AsAppended(e).Batch; batch.CRC == crc && batch.Base == offset {
 			return true
 		}
 	}
@@ -101,11 +126,9 @@ func (h *randomHistory) standsAt(op uint32, offset int64) bool {
 func (h *randomHistory) change(seed uint64, make func(*rand.Rand, *randomHistory, *event.Event) bool) bool {
 	rng := rand.New(rand.NewPCG(seed, 2))
 	for _, i := range rng.Perm(len(h.events)) {
-		was := h.events[i]
 		if make(rng, h, &h.events[i]) {
 			return true
 		}
-		h.events[i] = was
 	}
 	return false
 }

@@ -4,10 +4,11 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // stateTopic is __mirror_state of cluster B; b1 coordinates it.
@@ -18,7 +19,7 @@ type flight struct {
 	client   id.Node
 	op       uint32
 	batch    *record.Batch
-	acks     uint8
+	acks     int8
 	appended bool
 }
 
@@ -41,10 +42,9 @@ func newRandomHistory(seed uint64, corrupt string) *randomHistory {
 	h := &randomHistory{builder: &builder{}, rng: rand.New(rand.NewPCG(seed, 1)), corrupt: corrupt}
 	h.boot()
 	home := id.Partition{Topic: stateTopic}
-	h.on(event.TopicCreated, bLog, event.Event{Partition: id.Partition{Topic: stateTopic}, Sequence: 1, To: 1, From: 1})
-	h.on(event.PartitionChanged, bLog, event.Event{Partition: home, Peer: b1, Digest: uint64(id.SetOf(b1)),
-		Offset: int64(id.SetOf(b1))})
-	h.on(event.BecameLeader, b1, event.Event{Partition: home})
+	h.on(bLog, typed.TopicCreated{Topic: stateTopic, Partitions: 1, MinISR: 1, Flags: event.MirrorStateTopic})
+	h.on(bLog, typed.PartitionChanged{Partition: home, Leader: b1, ISR: id.SetOf(b1), Replicas: id.SetOf(b1)})
+	h.on(b1, typed.BecameLeader{Partition: home})
 	for range 120 {
 		h.step()
 	}
@@ -107,7 +107,7 @@ func (h *randomHistory) callProduce() {
 	if len(h.open) >= 6 {
 		return
 	}
-	f := &flight{client: []id.Node{p1, p2}[h.rng.IntN(2)], acks: codes.AcksAll}
+	f := &flight{client: []id.Node{p1, p2}[h.rng.IntN(2)], acks: wire.AcksAll}
 	n := 1 + h.rng.IntN(2)
 	if f.client == p1 {
 		f.batch = h.data(p1, n, 7, h.sequence)
@@ -148,9 +148,9 @@ func (h *randomHistory) finish() {
 	n := h.leader[clusterA]
 	switch {
 	case f.appended && (f.acks == 1 || f.batch.Last < h.hw[n]):
-		h.returned(f.client, clusterA, f.op, f.batch.Base, codes.OK)
+		h.returned(f.client, clusterA, f.op, f.batch.Base, wire.OK)
 	case h.rng.IntN(3) == 0:
-		h.returned(f.client, clusterA, f.op, -1, codes.RequestTimedOut)
+		h.returned(f.client, clusterA, f.op, -1, wire.RequestTimedOut)
 		if !f.appended && f.client == p2 && h.rng.IntN(2) == 0 {
 			h.append(n, f.batch, event.FromClient) // the request arrives after its client has given up
 		}
@@ -165,8 +165,13 @@ func (h *randomHistory) consumeMore() {
 	if h.next >= h.hw[n] {
 		return
 	}
-	h.on(event.FetchAnswered, n, event.Event{Peer: r1, LeaderEpoch: h.epoch[clusterA], Offset: h.next, End: h.end(n),
-		From: uint8(event.Consumer)})
+	h.on(n, typed.FetchAnswered{
+		To:          r1,
+		LeaderEpoch: h.epoch[clusterA],
+		FetchOffset: h.next,
+		End:         h.end(n),
+		Fetcher:     event.Consumer,
+	})
 	to := h.hw[n]
 	batches := slices.DeleteFunc(slices.Clone(h.logs[n]), func(b *record.Batch) bool { return b.Last < h.next || b.Base >= to })
 	if h.wants("two records swapped in a read") && len(batches) > 1 {
@@ -192,7 +197,7 @@ func (h *randomHistory) consumeMore() {
 	for _, b := range batches {
 		digest = event.MixBatch(digest, b)
 	}
-	h.on(event.ConsumerRead, r1, event.Event{Peer: n, From: uint8(clusterA), Offset: h.next, End: to, Digest: digest})
+	h.on(r1, typed.ConsumerRead{Broker: n, Cluster: clusterA, From: h.next, To: to, Digest: digest})
 	h.next = to
 	if h.corrupted && h.corrupt == "a read of more than is committed" {
 		h.truncate(n, h.hw[n], event.Diverged) // and it never is
@@ -217,21 +222,21 @@ func (h *randomHistory) spoil() {
 		}
 	case h.wants("an append acknowledged and never made"):
 		h.replicate(clusterA)
-		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), codes.AcksAll)
-		h.returned(p2, clusterA, op, h.end(n), codes.OK)
+		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), wire.AcksAll)
+		h.returned(p2, clusterA, op, h.end(n), wire.OK)
 		h.corrupted = true
 		h.produce(p2, clusterA, h.data(p2, 1, -1, -1))
 	case h.wants("an append acknowledged at an offset of another") && len(log) > 0:
 		h.replicate(clusterA)
-		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), codes.AcksAll)
-		h.returned(p2, clusterA, op, h.end(n)-1, codes.OK)
+		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), wire.AcksAll)
+		h.returned(p2, clusterA, op, h.end(n)-1, wire.OK)
 		h.corrupted = true
 	case h.wants("an append acknowledged below one that came before") && len(log) > 3:
 		x := h.data(p2, 1, -1, -1)
-		op := h.call(p2, clusterA, x, codes.AcksAll)
+		op := h.call(p2, clusterA, x, wire.AcksAll)
 		h.append(n, x, event.FromClient)
 		h.replicate(clusterA)
-		h.returned(p2, clusterA, op, log[1].Base, codes.OK)
+		h.returned(p2, clusterA, op, log[1].Base, wire.OK)
 		h.corrupted = true
 	case h.wants("an acknowledged append lost"):
 		h.replicate(clusterA)
@@ -249,29 +254,54 @@ func (h *randomHistory) put(rec record.MirrorState, op uint32, writer id.Node) {
 	home := id.Partition{Topic: stateTopic}
 	b := record.NewStates([]record.MirrorState{rec}).At(int64(len(h.states)), 0)
 	h.states = append(h.states, b)
-	h.on(event.Appended, b1, event.Event{Partition: home, Offset: b.Base, End: b.Last + 1, Cause: uint8(event.FromInternal),
-		Batch: b, ProducerID: -1, Sequence: -1})
-	x := event.Event{Mirror: mirrorM, Op: op, Peer: writer, LeaderEpoch: rec.LeaderEpoch, End: b.Base}
-	kind, committed := event.StateStored, event.StateCommitted
+	h.on(b1, typed.Appended{
+		Partition:    home,
+		BaseOffset:   b.Base,
+		LogEnd:       b.Last + 1,
+		Origin:       event.FromInternal,
+		Batch:        b,
+		ProducerID:   -1,
+		BaseSequence: -1,
+	})
+	var stored, committed typed.Event
 	if rec.Kind == record.LastMirroredEpochs {
-		kind, committed = event.PositionStored, event.PositionCommitted
-		x.BatchEpoch, x.Offset, x.Sequence = rec.Epoch, rec.Offset, rec.Run
+		position := typed.PositionStored{
+			Mirror:      mirrorM,
+			Writer:      writer,
+			Op:          op,
+			Epoch:       rec.Epoch,
+			Offset:      rec.Offset,
+			LeaderEpoch: rec.LeaderEpoch,
+			Run:         rec.Run,
+			StoredAt:    b.Base,
+		}
+		stored, committed = position, positionCommitted(position)
 	} else {
-		x.From, x.To, x.Sequence, x.Offset = uint8(h.value.State), uint8(rec.State), rec.StateEpoch, int64(rec.Run)
+		state := typed.StateStored{
+			Mirror:      mirrorM,
+			Writer:      writer,
+			Op:          op,
+			Before:      h.value.State,
+			State:       rec.State,
+			LeaderEpoch: rec.LeaderEpoch,
+			StateEpoch:  rec.StateEpoch,
+			Run:         rec.Run,
+			StoredAt:    b.Base,
+		}
+		stored, committed = state, stateCommitted(state)
 	}
 	early := h.rng.IntN(2) == 0
 	highWatermark := func() {
-		h.on(event.HighWatermark, b1, event.Event{Partition: home, Offset: b.Last + 1, End: b.Last + 1})
+		h.on(b1, typed.HighWatermark{Partition: home, HighWatermark: b.Last + 1, LogEnd: b.Last + 1})
 	}
 	if early {
 		highWatermark()
 	}
-	h.on(kind, b1, x)
+	h.on(b1, stored)
 	if !early {
 		highWatermark()
 	}
-	x.Peer, x.From, x.Op, x.End = id.None, 0, 0, 0
-	h.on(committed, b1, x)
+	h.on(b1, committed)
 	if rec.Kind == record.MirrorPartitionState {
 		h.value = rec
 	}
@@ -312,12 +342,15 @@ func (h *randomHistory) write(rec record.MirrorState) {
 	h.ops++
 	writer := h.other(h.leader[clusterB])
 	op := event.OpOf(uint8(writer), h.ops)
-	called, returned := event.StateWriteCalled, event.StateWriteReturned
-	x := event.Event{Mirror: mirrorM, Op: op, To: uint8(rec.State), LeaderEpoch: rec.LeaderEpoch, Offset: int64(rec.Run)}
+	var called, returned typed.Event
 	if rec.Kind == record.LastMirroredEpochs {
-		called, returned = event.PositionWriteCalled, event.PositionWriteReturned
+		called = typed.PositionWriteCalled{Mirror: mirrorM, Op: op, LeaderEpoch: rec.LeaderEpoch, Offset: int64(rec.Run)}
+		returned = typed.PositionWriteReturned{Mirror: mirrorM, Op: op}
+	} else {
+		called = typed.StateWriteCalled{Mirror: mirrorM, Op: op, State: rec.State, LeaderEpoch: rec.LeaderEpoch, Run: rec.Run}
+		returned = typed.StateWriteReturned{Mirror: mirrorM, Op: op, State: rec.State, StateEpoch: rec.StateEpoch}
 	}
-	h.on(called, writer, x)
+	h.on(writer, called)
 	before := h.value
 	answer := h.readCalled(h.leader[clusterB])
 	h.put(rec, op, writer)
@@ -326,7 +359,7 @@ func (h *randomHistory) write(rec record.MirrorState) {
 	}
 	answer(before)
 	if h.rng.IntN(6) > 0 {
-		h.on(returned, writer, event.Event{Mirror: mirrorM, Op: op, To: uint8(rec.State), Sequence: rec.StateEpoch})
+		h.on(writer, returned)
 	}
 }
 
@@ -334,10 +367,9 @@ func (h *randomHistory) write(rec record.MirrorState) {
 func (h *randomHistory) readCalled(n id.Node) func(record.MirrorState) {
 	h.ops++
 	op := event.OpOf(uint8(n), h.ops)
-	h.on(event.StateReadCalled, n, event.Event{Mirror: mirrorM, Op: op, LeaderEpoch: h.epoch[clusterB]})
+	h.on(n, typed.StateReadCalled{Mirror: mirrorM, Op: op, LeaderEpoch: h.epoch[clusterB]})
 	return func(v record.MirrorState) {
-		h.on(event.StateReadReturned, n, event.Event{Mirror: mirrorM, Op: op, To: uint8(v.State), Sequence: v.StateEpoch,
-			Offset: int64(v.Run)})
+		h.on(n, typed.StateReadReturned{Mirror: mirrorM, Op: op, State: v.State, StateEpoch: v.StateEpoch, Run: v.Run})
 	}
 }
 

@@ -4,36 +4,35 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
-	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // admin writes a call of B's admin that is about the mirror, not about a topic, and what returns it.
-func (b *builder) mirrorRequest(to uint8) (returned func(code uint8)) {
+func (b *builder) mirrorRequest(kind event.AdminRequest) (returned func(code wire.Code)) {
 	b.ops++
 	op := event.OpOf(uint8(bAdmin), b.ops)
-	emit := func(k event.Kind, to uint8) {
-		b.emit(event.Event{Kind: k, Node: bAdmin, Mirror: mirrorM, Op: op, From: uint8(clusterB), To: to})
+	b.emit(bAdmin, typed.AdminCalled{Mirror: mirrorM, Op: op, Cluster: clusterB, Request: kind})
+	return func(code wire.Code) {
+		b.emit(bAdmin, typed.AdminReturned{Mirror: mirrorM, Op: op, Cluster: clusterB, Code: code})
 	}
-	emit(event.AdminCalled, to)
-	return func(code uint8) { emit(event.AdminReturned, code) }
 }
 
 // desires writes a desired state of t into B's metadata log.
 func (b *builder) desires(d record.Desired, recoveries int32) {
-	b.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM, To: uint8(d), Sequence: recoveries})
+	b.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM, Desired: d, Recoveries: recoveries})
 }
 
 // discovers writes into B's metadata log that mirror-wide work has started t.
 func (b *builder) discovers() {
-	b.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM, To: uint8(record.WantMirroring), Cause: 1})
+	b.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM, Desired: record.WantMirroring, Discovered: true})
 }
 
 func (b *builder) removes(log id.Node) {
-	b.on(event.TopicRemoved, log, event.Event{Partition: id.Partition{Topic: topicT}})
+	b.on(log, typed.TopicRemoved{Topic: topicT})
 }
 
 // otherIntents are histories behind a start of t, and the words of the anomaly, "" where there is none.
@@ -43,43 +42,43 @@ var otherIntents = []struct {
 	words string
 }{
 	{"a stop by patterns alone", func(b *builder) {
-		returned := b.mirrorRequest(linearize.ActionStop)
+		returned := b.mirrorRequest(event.AdminRequest(wire.StopMirrorTopics))
 		b.desires(record.WantStopped, 0)
-		returned(codes.OK)
+		returned(wire.OK)
 	}, ""},
 	{"a stop by patterns whose answer was lost", func(b *builder) {
-		b.mirrorRequest(linearize.ActionStop)(codes.RequestTimedOut)
+		b.mirrorRequest(event.AdminRequest(wire.StopMirrorTopics))(wire.RequestTimedOut)
 		b.desires(record.WantStopped, 0)
 	}, ""},
 	{"a stop that nobody asked for", func(b *builder) { b.desires(record.WantStopped, 0) }, "the desired state stopped"},
 	{"a stop behind the request", func(b *builder) {
-		b.mirrorRequest(linearize.ActionStop)(codes.OK)
+		b.mirrorRequest(event.AdminRequest(wire.StopMirrorTopics))(wire.OK)
 		b.desires(record.WantStopped, 0)
 	}, "the desired state stopped"},
 	{"a pattern stops what is stopped", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
-		b.mirrorRequest(linearize.ActionStop)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
+		b.mirrorRequest(event.AdminRequest(wire.StopMirrorTopics))
 		b.desires(record.WantStopped, 0)
 	}, "the desired state stopped in the metadata log, no valid order can include a stop that no pending request asked for by name"},
 	{"the mirror is deleted", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
-		returned := b.mirrorRequest(codes.APIDeleteMirror)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
+		returned := b.mirrorRequest(event.AdminRequest(wire.DeleteMirror))
 		b.desires(record.WantNone, 0)
-		returned(codes.OK)
-		b.request(linearize.ActionStart).changed().returned(codes.OK)
+		returned(wire.OK)
+		b.request(wire.StartMirrorTopics).changed().returned(wire.OK)
 	}, ""},
 	{"a mirror that is not stopped is deleted", func(b *builder) {
-		returned := b.mirrorRequest(codes.APIDeleteMirror)
+		returned := b.mirrorRequest(event.AdminRequest(wire.DeleteMirror))
 		b.desires(record.WantNone, 0)
-		returned(codes.OK)
+		returned(wire.OK)
 	}, "the deletion of the mirror"},
 	{"a topic leaves its mirror by itself", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
 		b.desires(record.WantNone, 0)
 	}, "the desired state none"},
 	{"a recovery", func(b *builder) {
 		b.desires(record.WantMirroring, 1)
-		b.request(linearize.ActionStop).changed()
+		b.request(wire.StopMirrorTopics).changed()
 	}, ""},
 	{"a recovery that changes the desired state", func(b *builder) { b.desires(record.WantPaused, 1) }, "the desired state paused"},
 	{"the source has deleted the topic", func(b *builder) {
@@ -87,28 +86,28 @@ var otherIntents = []struct {
 		b.desires(record.WantStopped, 0)
 	}, ""},
 	{"the topic is deleted and made anew", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
 		b.removes(bLog)
-		b.request(linearize.ActionStart).changed().returned(codes.OK)
+		b.request(wire.StartMirrorTopics).changed().returned(wire.OK)
 	}, ""},
 	{"a topic that was deleted is discovered", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
 		b.removes(bLog)
 		b.discovers()
 	}, ""},
 	{"a topic is discovered while its start is under way", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
 		b.removes(bLog)
-		r := b.request(linearize.ActionStart)
+		r := b.request(wire.StartMirrorTopics)
 		b.discovers()
-		r.returned(codes.TopicAlreadyInClusterMirror)
+		r.returned(wire.TopicAlreadyInClusterMirror)
 	}, ""},
 	{"a stopped topic is discovered", func(b *builder) {
-		b.request(linearize.ActionStop).changed().returned(codes.OK)
+		b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
 		b.discovers()
 	}, "the discovery of the topic"},
 	{"a mirrored topic is deleted", func(b *builder) { b.removes(bLog) }, "the deletion of the topic"},
-	{"a pause that is dropped", func(b *builder) { b.request(linearize.ActionPause).returned(codes.OK) }, ""},
+	{"a pause that is dropped", func(b *builder) { b.request(wire.PauseMirrorTopics).returned(wire.OK) }, ""},
 }
 
 // What changes a desired state besides the requests that name the topic, and what does not.
@@ -116,7 +115,7 @@ func TestIntentsOfOtherRequests(t *testing.T) {
 	for _, c := range otherIntents {
 		t.Run(c.name, func(t *testing.T) {
 			b := booted()
-			b.request(linearize.ActionStart).changed().returned(codes.OK)
+			b.request(wire.StartMirrorTopics).changed().returned(wire.OK)
 			c.write(b)
 			x := NewCrossCheck(topology)
 			x.Topology.DropsEarlyPauses, x.Topology.StopsDeleted = true, true
@@ -137,11 +136,11 @@ func TestIntentsOfOtherRequests(t *testing.T) {
 	}
 	t.Run("where a pause is not dropped, and a deletion does not stop", func(t *testing.T) {
 		for _, write := range []func(b *builder){
-			func(b *builder) { b.request(linearize.ActionPause).returned(codes.OK) },
+			func(b *builder) { b.request(wire.PauseMirrorTopics).returned(wire.OK) },
 			func(b *builder) { b.removes(aLog); b.desires(record.WantStopped, 0) },
 		} {
 			b := booted()
-			b.request(linearize.ActionStart).changed().returned(codes.OK)
+			b.request(wire.StartMirrorTopics).changed().returned(wire.OK)
 			write(b)
 			if anomalies, _ := crossed(b.events); len(anomalies) != 1 {
 				t.Errorf("%v, want one", anomalies)

@@ -4,11 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // crossed runs events through a CrossCheck.
@@ -45,9 +46,9 @@ func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
 		linearize.WindowOperations:     {NotChecked: 1},
 	} {
 		b := booted()
-		b.request(linearize.ActionStart)
+		b.request(wire.StartMirrorTopics)
 		for range requests {
-			b.request(linearize.ActionStop).returned(codes.TopicNotInClusterMirror)
+			b.request(wire.StopMirrorTopics).returned(wire.TopicNotInClusterMirror)
 		}
 		if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != want {
 			t.Errorf("%d requests: %v, %+v, want %+v", requests, anomalies, counts, want)
@@ -57,7 +58,7 @@ func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
 
 func TestNoWindowOfALogIsSkipped(t *testing.T) {
 	b := booted()
-	b.call(p2, clusterA, b.data(p2, 1, -1, -1), codes.AcksAll) // never returns
+	b.call(p2, clusterA, b.data(p2, 1, -1, -1), wire.AcksAll) // never returns
 	const appends = 2 * linearize.WindowOperations
 	for i := range appends {
 		b.plain(id.Node(20 + i%(2*linearize.WindowClients)))
@@ -96,7 +97,7 @@ func TestDeletedRecordsAreNotLost(t *testing.T) {
 			for range 4 {
 				b.plain(p1)
 			}
-			b.on(event.StartMoved, a0, event.Event{Offset: c.start})
+			b.on(a0, typed.StartMoved{LogStart: c.start})
 			if c.lost {
 				b.truncate(a0, 3, event.Diverged)
 			}
@@ -108,16 +109,16 @@ func TestDeletedRecordsAreNotLost(t *testing.T) {
 }
 
 // lose has the leader of A lose the last batch, which was acknowledged with the given acks, at an election.
-func lose(acks uint8, why func(b *builder)) []event.Event {
+func lose(acks int8, why func(b *builder)) []event.Event {
 	b := booted()
 	b.plain(p1)
 	x := b.data(p2, 1, -1, -1)
 	op := b.call(p2, clusterA, x, acks)
 	x = b.append(a0, x, event.FromClient)
-	if acks == codes.AcksAll {
+	if acks == wire.AcksAll {
 		b.highWatermark(a0, b.end(a0))
 	}
-	b.returned(p2, clusterA, op, x.Base, codes.OK)
+	b.returned(p2, clusterA, op, x.Base, wire.OK)
 	why(b)
 	b.plain(p1)
 	return b.events
@@ -135,26 +136,26 @@ func TestWhatIsLost(t *testing.T) {
 		events    []event.Event
 		anomalies int
 	}{
-		{"clean election", lose(codes.AcksAll, elected(event.CleanElection)), 1},
+		{"clean election", lose(wire.AcksAll, elected(event.CleanElection)), 1},
 		{"clean election, acks=1", lose(1, elected(event.CleanElection)), 0},
-		{"unclean election", lose(codes.AcksAll, elected(event.UncleanElection)), 0},
-		{"power loss of another broker", lose(codes.AcksAll, func(b *builder) {
+		{"unclean election", lose(wire.AcksAll, elected(event.UncleanElection)), 0},
+		{"power loss of another broker", lose(wire.AcksAll, func(b *builder) {
 			b.restartsWith(a0, event.PowerLoss, 1)
 			elected(event.CleanElection)(b)
 		}), 1},
-		{"power loss of the next leader", lose(codes.AcksAll, func(b *builder) {
+		{"power loss of the next leader", lose(wire.AcksAll, func(b *builder) {
 			b.restartsWith(a0, event.PowerLoss, 1)
 			b.elect(clusterA, a0, event.CleanElection)
 		}), 0},
-		{"process crash of the next leader", lose(codes.AcksAll, func(b *builder) {
+		{"process crash of the next leader", lose(wire.AcksAll, func(b *builder) {
 			b.restartsWith(a0, event.ProcessCrash, 1)
 			b.elect(clusterA, a0, event.CleanElection)
 		}), 1},
-		{"after a harmless unclean election", lose(codes.AcksAll, func(b *builder) {
+		{"after a harmless unclean election", lose(wire.AcksAll, func(b *builder) {
 			b.elect(clusterA, a0, event.UncleanElection)
 			elected(event.CleanElection)(b)
 		}), 1},
-		{"after a harmless power loss", lose(codes.AcksAll, func(b *builder) {
+		{"after a harmless power loss", lose(wire.AcksAll, func(b *builder) {
 			b.restartsWith(a1, event.PowerLoss, 1)
 			elected(event.CleanElection)(b)
 		}), 1},
@@ -169,83 +170,84 @@ func TestWhatIsLost(t *testing.T) {
 
 // restartsWith crashes a broker, which recovers a log of single-record batches up to end.
 func (b *builder) restartsWith(n id.Node, cause event.CrashCause, end int64) {
-	b.on(event.Crashed, n, event.Event{Cause: uint8(cause)})
+	b.on(n, typed.Crashed{Cause: cause})
 	b.logs[n], b.hw[n] = b.logs[n][:end], min(b.hw[n], end)
-	b.on(event.Recovered, n, event.Event{End: end})
+	b.on(n, typed.Recovered{LogEnd: end})
 }
 
 // request writes a request of B's admin, as the parts of its way in order: called, changed (the metadata log takes it), and
 // the error code with which it returns.
 type request struct {
 	*builder
-	op uint32
-	to uint8
+	op     uint32
+	action wire.MirrorAction
 }
 
-func (b *builder) request(action uint8) *request {
+func (b *builder) request(action wire.MirrorAction) *request {
 	b.ops++
 	r := &request{b, event.OpOf(uint8(bAdmin), b.ops), action}
-	r.emitAdmin(event.AdminCalled, action)
+	r.on(bAdmin, typed.AdminCalled{
+		Topic:   topicT,
+		Mirror:  mirrorM,
+		Op:      r.op,
+		Cluster: clusterB,
+		Request: event.AdminRequest(action),
+	})
 	return r
-}
-
-func (r *request) emitAdmin(k event.Kind, to uint8) {
-	r.on(k, bAdmin, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM, Op: r.op, From: uint8(clusterB),
-		To: to})
 }
 
 func (r *request) changed() *request {
-	want := [...]record.Desired{record.WantMirroring, record.WantStopped}[r.to]
-	r.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM, To: uint8(want)})
+	want := [...]record.Desired{record.WantMirroring, record.WantStopped}[r.action]
+	r.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM, Desired: want})
 	return r
 }
 
-func (r *request) returned(code uint8) *request {
-	r.emitAdmin(event.AdminReturned, code)
+func (r *request) returned(code wire.Code) *request {
+	r.on(bAdmin, typed.AdminReturned{Topic: topicT, Mirror: mirrorM, Op: r.op, Cluster: clusterB, Code: code})
 	return r
 }
 
 func TestIntentsAreLinearizable(t *testing.T) {
-	const start, stop = 0, 1
+	const start, stop = wire.StartMirrorTopics, wire.StopMirrorTopics
 	for _, c := range []struct {
 		name  string
 		write func(b *builder)
 		words string // of the anomaly; "" if there is none
 	}{
 		{"start, stop, start", func(b *builder) {
-			b.request(start).changed().returned(codes.OK)
-			b.request(stop).changed().returned(codes.OK)
-			b.request(start).changed().returned(codes.OK)
+			b.request(start).changed().returned(wire.OK)
+			b.request(stop).changed().returned(wire.OK)
+			b.request(start).changed().returned(wire.OK)
 		}, ""},
 		{"an earlier attempt took effect", func(b *builder) {
-			b.request(start).changed().returned(codes.TopicAlreadyInClusterMirror)
+			b.request(start).changed().returned(wire.TopicAlreadyInClusterMirror)
 		}, ""},
 		{"one that timed out takes effect later", func(b *builder) {
-			r := b.request(start).returned(codes.RequestTimedOut)
+			r := b.request(start).returned(wire.RequestTimedOut)
 			r.changed()
-			b.request(stop).changed().returned(codes.OK)
+			b.request(stop).changed().returned(wire.OK)
 		}, ""},
 		{"one that timed out takes effect twice", func(b *builder) {
-			r := b.request(start).returned(codes.RequestTimedOut)
+			r := b.request(start).returned(wire.RequestTimedOut)
 			r.changed()
-			b.request(stop).changed().returned(codes.OK)
+			b.request(stop).changed().returned(wire.OK)
 			r.changed()
 		}, "the desired state mirroring in the metadata log"},
 		{"a start takes effect again after the stop", func(b *builder) {
-			r := b.request(start).changed().returned(codes.OK)
-			b.request(stop).changed().returned(codes.OK)
+			r := b.request(start).changed().returned(wire.OK)
+			b.request(stop).changed().returned(wire.OK)
 			r.changed()
 		}, "the desired state mirroring in the metadata log"},
 		{"a stop that changed nothing", func(b *builder) {
-			b.request(start).changed().returned(codes.OK)
-			b.request(stop).returned(codes.OK)
+			b.request(start).changed().returned(wire.OK)
+			b.request(stop).returned(wire.OK)
 		}, "the desired state mirroring in the metadata log"},
 		{"a start of a plain topic is refused", func(b *builder) {
-			b.request(start).returned(codes.TopicAlreadyInClusterMirror)
+			b.request(start).returned(wire.TopicAlreadyInClusterMirror)
 		}, "the request for desired state mirroring by b-admin"},
 		{"a stop of a mirrored topic is refused", func(b *builder) {
-			b.request(start).changed().returned(codes.OK)
-			b.request(stop).returned(codes.TopicNotInClusterMirror)
+			b.request(start).changed().returned(wire.OK)
+			b.request(stop).returned(wire.TopicNotInClusterMirror)
 		}, "the request for desired state stopped by b-admin"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -268,11 +270,11 @@ func TestIntentsAreLinearizable(t *testing.T) {
 // A metadata log that starts again writes what it holds into the history once more; that is nobody's request.
 func TestMetadataLogStartsAgain(t *testing.T) {
 	b := booted()
-	b.request(0).changed().returned(codes.OK)
-	b.request(1).changed().returned(codes.OK)
-	started := *b.emit(event.Event{Kind: event.Started, Node: bLog, Sequence: 2})
+	b.request(wire.StartMirrorTopics).changed().returned(wire.OK)
+	b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
+	started := *b.emit(bLog, typed.Started{Incarnation: 2})
 	for _, want := range []record.Desired{record.WantMirroring, record.WantStopped} {
-		e := b.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM, To: uint8(want)})
+		e := b.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM, Desired: want})
 		e.At = started.At
 	}
 	if anomalies, _ := crossed(b.events); len(anomalies) > 0 {
@@ -285,7 +287,7 @@ func TestCrossVerdict(t *testing.T) {
 	if v, _ := c.Verdict(0); v.Status != NotExercised || v.Property != "cross-check" {
 		t.Errorf("without an event: %+v", v)
 	}
-	events := lose(codes.AcksAll, func(b *builder) {
+	events := lose(wire.AcksAll, func(b *builder) {
 		b.elect(clusterA, a1, event.CleanElection)
 		b.truncate(a0, 1, event.Diverged)
 	})
@@ -304,8 +306,8 @@ func TestReadsOfAMirroredLog(t *testing.T) {
 	for name, meanwhile := range map[string]func(*builder){
 		"nothing":    func(*builder) {},
 		"truncation": func(b *builder) { b.truncate(b0, 1, event.AlignedToLME) },
-		"compaction": func(b *builder) { b.on(event.Compacted, b0, event.Event{End: 1}) },
-		"deletion":   func(b *builder) { b.on(event.ReplicaRemoved, b0, event.Event{}) },
+		"compaction": func(b *builder) { b.on(b0, typed.Compacted{End: 1}) },
+		"deletion":   func(b *builder) { b.on(b0, typed.ReplicaRemoved{}) },
 		"unclean election": func(b *builder) {
 			b.truncate(b1, 1, event.Diverged)
 			b.elect(clusterB, b1, event.UncleanElection)
@@ -314,11 +316,11 @@ func TestReadsOfAMirroredLog(t *testing.T) {
 		for wrongBits := range 2 {
 			b := mirrored()
 			b.consume(r1, clusterB, 0)
-			read := b.events[len(b.events)-1]
+			read := typed.AsConsumerRead(&b.events[len(b.events)-1])
 			b.events = b.events[:len(b.events)-1]
 			meanwhile(b)
 			read.Digest ^= uint64(wrongBits)
-			b.on(event.ConsumerRead, r1, read)
+			b.on(r1, read)
 			if anomalies, _ := crossed(b.events); len(anomalies) != wrongBits {
 				t.Errorf("%s, %d wrong bits: %v", name, wrongBits, anomalies)
 			}
@@ -331,7 +333,7 @@ func TestRetryOfAMirroredBatch(t *testing.T) {
 	for wrongBy := range 2 {
 		b := stopped()
 		x := b.logs[b0][0]
-		b.returned(p1, clusterB, b.call(p1, clusterB, x, codes.AcksAll), x.Base+int64(wrongBy), codes.OK)
+		b.returned(p1, clusterB, b.call(p1, clusterB, x, wire.AcksAll), x.Base+int64(wrongBy), wire.OK)
 		if anomalies, _ := crossed(b.events); len(anomalies) != wrongBy {
 			t.Errorf("offset wrong by %d: %v", wrongBy, anomalies)
 		}

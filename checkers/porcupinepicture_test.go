@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/model/wire"
 )
 
 // drawn is what the page hands to the browser.
@@ -107,11 +107,11 @@ func TestPictures(t *testing.T) {
 func TestPictureHasRowsForOperationsAtOnce(t *testing.T) {
 	b := booted()
 	first, second := b.data(p2, 1, -1, -1), b.data(p2, 1, -1, -1)
-	one, two := b.call(p2, clusterA, first, codes.AcksAll), b.call(p2, clusterA, second, codes.AcksAll)
+	one, two := b.call(p2, clusterA, first, wire.AcksAll), b.call(p2, clusterA, second, wire.AcksAll)
 	first, second = b.append(a0, first, 0), b.append(a0, second, 0)
 	b.replicate(clusterA)
-	b.returned(p2, clusterA, one, second.Base, codes.OK) // each is told the other's offset
-	b.returned(p2, clusterA, two, first.Base+7, codes.OK)
+	b.returned(p2, clusterA, one, second.Base, wire.OK) // each is told the other's offset
+	b.returned(p2, clusterA, two, first.Base+7, wire.OK)
 	c := NewCrossCheck(topology)
 	for i := range b.events {
 		c.Observe(&b.events[i])

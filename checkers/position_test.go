@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -15,11 +16,25 @@ func withOffset() Topology {
 	return t
 }
 
-// positions changes every event that tells of the position.
-func positions(b *builder, with func(*event.Event)) {
+// editPositions changes every stored position, and the commit that follows it likewise.
+func editPositions(b *builder, change func(*typed.PositionStored)) {
+	var stored typed.PositionStored
 	for i := range b.events {
-		if k := b.events[i].Kind; k == event.PositionStored || k == event.PositionCommitted {
-			with(&b.events[i])
+		switch e := &b.events[i]; e.Kind {
+		case event.PositionStored:
+			edit(e, change)
+			stored = typed.AsPositionStored(e)
+		case event.PositionCommitted:
+			replace(e, positionCommitted(stored))
+		}
+	}
+}
+
+// dropPositions replaces every event that tells of the position with one that no checker reads.
+func dropPositions(b *builder) {
+	for i := range b.events {
+		if e := &b.events[i]; e.Kind == event.PositionStored || e.Kind == event.PositionCommitted {
+			e.Kind = event.PointReached
 		}
 	}
 }
@@ -45,14 +60,14 @@ func (b *builder) home(n id.Node, epoch int32) {
 	states := []record.MirrorState{{Kind: record.LastMirroredEpochs, Mirror: mirrorM, Partition: t0, Epoch: epoch, Offset: 3,
 		Run: b.run[clusterB]}}
 	x := record.NewStates(states).At(0, 0)
-	b.on(event.Appended, n, event.Event{Partition: statesP, Cause: uint8(event.FromInternal), Batch: x, End: x.Last + 1})
+	b.on(n, typed.Appended{Partition: statesP, Origin: event.FromInternal, Batch: x, LogEnd: x.Last + 1})
 }
 
 // changedPositions is a stop whose positions are changed.
-func changedPositions(with func(*event.Event)) func(*testing.T) []event.Event {
+func changedPositions(with func(*typed.PositionStored)) func(*testing.T) []event.Event {
 	return func(*testing.T) []event.Event {
 		b := stopped()
-		positions(b, with)
+		editPositions(b, with)
 		return b.events
 	}
 }
@@ -60,14 +75,18 @@ func changedPositions(with func(*event.Event)) func(*testing.T) []event.Event {
 var positionDefects = []defect{
 	{"nothing is stored", PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores nothing, but the failover offset is 3, so it should store last mirrored epoch 0"},
-		changedPositions(func(e *event.Event) { e.Kind = event.PointReached })},
+		func(*testing.T) []event.Event {
+			b := stopped()
+			dropPositions(b)
+			return b.events
+		}},
 	{"another epoch", PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 1, but the failover offset is 3, so it should store last mirrored " +
 			"epoch 0"},
-		changedPositions(func(e *event.Event) { e.BatchEpoch = 1 })},
+		changedPositions(func(p *typed.PositionStored) { p.Epoch = 1 })},
 	{"of an earlier run", PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 0 from the earlier mirroring run 0, but the failover offset is 3"},
-		changedPositions(func(e *event.Event) { e.Sequence = 0 })},
+		changedPositions(func(p *typed.PositionStored) { p.Run = 0 })},
 	{"stored though the log is empty", PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 0, but the failover offset is 0, so it should store nothing"},
 		func(*testing.T) []event.Event {
@@ -121,8 +140,8 @@ var positionDefects = []defect{
 			b := mirrored()
 			b.home(b1, 0)
 			b.stopMirror(clusterB)
-			b.on(event.BecameLeader, b0, event.Event{Partition: statesP})
-			b.on(event.CoordinatorLoaded, b0, event.Event{Partition: statesP})
+			b.on(b0, typed.BecameLeader{Partition: statesP})
+			b.on(b0, typed.CoordinatorLoaded{Partition: statesP})
 			return b.events
 		}},
 }
@@ -144,7 +163,7 @@ var positionCases = []stateCase{
 		b.start(clusterB, false, 0, event.AlignedToLME)
 		b.catchUp(clusterB)
 		b.position(clusterB, record.NoPosition)
-		positions(b, func(e *event.Event) { e.Offset = record.NoPosition })
+		editPositions(b, func(p *typed.PositionStored) { p.Offset = record.NoPosition })
 		b.stopMirror(clusterB)
 	}},
 	{"a stop before the source has agreed keeps what was stored", Holds, "", func(b *builder) {
@@ -185,15 +204,15 @@ var positionCases = []stateCase{
 		b.home(b1, 0)
 		b.stopMirror(clusterB)
 		b.home(b0, 0)
-		b.on(event.CoordinatorLoaded, b0, event.Event{Partition: statesP})
+		b.on(b0, typed.CoordinatorLoaded{Partition: statesP})
 	}},
 	{"the coordinator of other partitions has replayed its log", Holds, "", func(b *builder) {
 		three(b)
 		b.home(b1, 0)
 		b.stopMirror(clusterB)
 		other := id.Partition{Topic: statesP.Topic, Index: 1}
-		b.on(event.BecameLeader, b0, event.Event{Partition: other})
-		b.on(event.CoordinatorLoaded, b0, event.Event{Partition: other})
+		b.on(b0, typed.BecameLeader{Partition: other})
+		b.on(b0, typed.CoordinatorLoaded{Partition: other})
 	}},
 	{"back and forth, and back again", Holds, "", func(b *builder) {
 		three(b)
@@ -216,7 +235,7 @@ var positionCases = []stateCase{
 		three(b)
 		b.loseStates(clusterB)
 		b.stopMirror(clusterB)
-		positions(b, func(e *event.Event) { e.Kind = event.PointReached })
+		dropPositions(b)
 	}},
 }
 
@@ -240,11 +259,10 @@ func TestPositionByMarker(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
-			positions(b, func(e *event.Event) {
-				if e.Offset = c.offset; c.offset == record.NoPosition {
-					e.Kind = event.PointReached
-				}
-			})
+			editPositions(b, func(p *typed.PositionStored) { p.Offset = c.offset })
+			if c.offset == record.NoPosition {
+				dropPositions(b)
+			}
 			if v := b.verdict(t, c.with, PositionDurable); v.Status != c.want {
 				t.Errorf("position-durable is %v, want %v: %v", v.Status, c.want, v.Violations)
 			}
@@ -291,7 +309,7 @@ func TestResetOfALeaderThatIsElectedAgain(t *testing.T) {
 func TestEntryAfterTwoDeletionsIsChecked(t *testing.T) {
 	b := stopped()
 	b.deleteMirror(clusterB)
-	b.on(event.MirrorRemoved, bLog, event.Event{Mirror: mirrorM})
+	b.on(bLog, typed.MirrorRemoved{Mirror: mirrorM})
 	b.createMirror(clusterB)
 	b.start(clusterB, false, 0, event.AlignedToLME)
 	b.stopMirror(clusterB)

@@ -8,8 +8,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // fail stores FAILED for a reason on cluster c.
@@ -19,14 +21,14 @@ func (b *builder) fail(c id.Cluster, why record.Reason) {
 	for b.events[i].Kind != event.StateStored {
 		i--
 	}
-	b.events[i].Cause = uint8(why)
+	edit(&b.events[i], func(stored *typed.StateStored) { stored.Reason = why })
 }
 
 // uncleanSupport makes mirror.unclean.leader.election.enable true for the topic on B.
 func (b *builder) uncleanSupport() {
 	for i := range b.events {
-		if e := &b.events[i]; e.Kind == event.TopicCreated && e.Node == bLog && e.From == 0 {
-			e.From = 4
+		if e := &b.events[i]; e.Kind == event.TopicCreated && e.Node == bLog && typed.AsTopicCreated(e).Flags == 0 {
+			edit(e, func(topic *typed.TopicCreated) { topic.Flags = event.MirrorUncleanTopic })
 		}
 	}
 }
@@ -69,8 +71,8 @@ var more = []struct {
 	}, wholeCore, nil},
 	{"its mirror was deleted, and its entry is still there, and its leader has not heard of it", func() *builder {
 		b := stopped()
-		b.on(event.IntentChanged, bLog, event.Event{Partition: id.Partition{Topic: topicT}, Mirror: mirrorM})
-		b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM})
+		b.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM})
+		b.on(b0, typed.WritableChanged{Mirror: mirrorM})
 		return b
 	}, wholeCore, []string{"reaches-desired: B/t-0 is STOPPED instead of UNKNOWN",
 		"becomes-writable: B/t-0 should be an ordinary topic but is not writable: b0 is the leader in epoch 1 and rejects writes"}},
@@ -98,53 +100,56 @@ var more = []struct {
 	{"a consumer is behind", func() *builder {
 		b := mirrored()
 		b.consume(r1, clusterB, 0)
-		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1})
+		b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 1})
 		return b
 	}, wholeCore, []string{"consumer-progress: B/t-0 has consumer r1 stuck at offset 1, with the high watermark at 3"}},
 	{"a consumer is beyond the end", func() *builder {
 		b := mirrored()
-		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 9})
+		b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 9})
 		return b
 	}, wholeCore, []string{"consumer-progress: B/t-0 has consumer r1 stuck at offset 9, with the high watermark at 3"}},
 	{"a consumer has told its application of an error", func() *builder {
 		b := mirrored()
-		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1, To: 40})
+		b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 1, Code: wire.LogTruncation})
 		return b
 	}, wholeCore, nil},
 	{"a group's member has no position", func() *builder {
 		b := mirrored()
-		b.on(event.ConsumerAssigned, r1, event.Event{From: uint8(clusterB)})
+		b.on(r1, typed.ConsumerAssigned{Cluster: clusterB})
 		return b
 	}, wholeCore, []string{"consumer-progress: B/t-0 has consumer r1 without a fetch position"}},
 	{"a group's member has left", func() *builder {
 		b := mirrored()
-		b.on(event.ConsumerAssigned, r1, event.Event{From: uint8(clusterB)})
-		b.emit(event.Event{Kind: event.GroupReturned, Node: r1, From: uint8(clusterB), Cause: 1})
+		b.on(r1, typed.ConsumerAssigned{Cluster: clusterB})
+		b.emit(r1, typed.GroupReturned{Cluster: clusterB, Leave: true})
 		return b
 	}, wholeCore, nil},
 	{"a consumer is down", func() *builder {
 		b := mirrored()
-		b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1})
-		b.emit(event.Event{Kind: event.Crashed, Node: r1})
+		b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 1})
+		b.emit(r1, typed.Crashed{})
 		return b
 	}, wholeCore, nil},
 	{"the last stable offset does not pass", func() *builder {
 		b := transactions()
 		b.consumeCommitted(clusterA, 0, 6, 0, 1, 5)
 		return b
-	}, wholeCore, []string{"consumer-progress: A/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
+	}, wholeCore, []string{"consumer-progress: A/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; " +
+		"the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
 	{"the same on a mirror whose source is lost", func() *builder {
 		b := mirroredTransactions()
 		b.consumeCommitted(clusterB, 0, 6, 0, 1, 5)
 		return b
-	}, id.SetOf(b0, b1), []string{"*consumer-progress: B/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
+	}, id.SetOf(b0, b1), []string{"*consumer-progress: B/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; " +
+		"the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
 	{"the same on a mirror that is FAILED", func() *builder {
 		b := mirroredTransactions()
 		b.consumeCommitted(clusterB, 0, 6, 0, 1, 5)
 		b.store(clusterB, record.Failed)
 		return b
 	}, wholeCore, []string{"reaches-desired: B/t-0 is FAILED with no recorded error instead of MIRRORING",
-		"*consumer-progress: B/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
+		"*consumer-progress: B/t-0 has consumer r1 stuck at offset 6, with the high watermark at 7; " +
+			"the last stable offset is stuck because the transaction of producer 7 (epoch 0, first offset 6) was open"}},
 }
 
 func TestMorePending(t *testing.T) {

@@ -3,8 +3,9 @@ package checkers
 import (
 	"testing"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // A leader that asks for another state may fetch the same a few times more, also when it was refused and waits to ask again; one that
@@ -22,9 +23,9 @@ func TestDivergenceWhileAStateIsAskedFor(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := mirrored()
-			b.on(event.StateWriteCalled, b0, event.Event{Mirror: mirrorM, Op: 7, To: uint8(record.UleRecovery)})
+			b.on(b0, typed.StateWriteCalled{Mirror: mirrorM, Op: 7, State: record.UleRecovery})
 			if c.refused {
-				b.on(event.StateWriteReturned, b0, event.Event{Mirror: mirrorM, Op: 7, To: uint8(record.UleRecovery), Cause: 4})
+				b.on(b0, typed.StateWriteReturned{Mirror: mirrorM, Op: 7, State: record.UleRecovery, Code: wire.NotCoordinator})
 			}
 			for range c.fetches {
 				b.fetch(clusterB, true)

@@ -8,34 +8,35 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // deleteMirror deletes B's mirror, which is stopped: its topic becomes plain, and the coordinator stores the tombstones.
 func (b *builder) deleteMirror(c id.Cluster) {
-	topic := id.Partition{Topic: topicT}
-	b.on(event.IntentChanged, logOf(c), event.Event{Partition: topic, Mirror: mirrorM})
-	b.on(event.MirrorRemoved, logOf(c), event.Event{Mirror: mirrorM})
+	b.on(logOf(c), typed.IntentChanged{Topic: topicT, Mirror: mirrorM})
+	b.on(logOf(c), typed.MirrorRemoved{Mirror: mirrorM})
 	for _, n := range brokers(c) {
-		b.on(event.IntentSeen, n, event.Event{Partition: topic, Mirror: mirrorM})
+		b.on(n, typed.IntentSeen{Topic: topicT, Mirror: mirrorM})
 	}
 	for _, kind := range []record.MirrorStateKind{record.MirrorPartitionState, record.LastMirroredEpochs} {
-		b.on(event.EntryRemoved, b.other(b.leader[c]), event.Event{Mirror: mirrorM, From: uint8(kind)})
+		b.on(b.other(b.leader[c]), typed.EntryRemoved{Mirror: mirrorM, Entry: kind})
 	}
 	b.desired[c], b.state[c], b.run[c], b.version[c] = record.WantNone, record.Unknown, 0, 0
 }
 
 // createMirror makes a mirror of the same name.
 func (b *builder) createMirror(c id.Cluster) {
-	b.on(event.MirrorCreated, logOf(c), event.Event{Mirror: mirrorM, To: uint8(1 - c)})
+	b.on(logOf(c), typed.MirrorCreated{Mirror: mirrorM, Source: 1 - c})
 }
 
 // deleteTopic deletes the topic on cluster c, whose brokers remove their replicas.
 func (b *builder) deleteTopic(c id.Cluster) {
-	b.on(event.TopicRemoved, logOf(c), event.Event{Partition: id.Partition{Topic: topicT}})
+	b.on(logOf(c), typed.TopicRemoved{Topic: topicT})
 	for _, n := range brokers(c) {
-		b.on(event.ReplicaRemoved, n, event.Event{})
+		b.on(n, typed.ReplicaRemoved{})
 		b.logs[n], b.starts[n], b.hw[n], b.epochs[n] = nil, 0, 0, nil
 	}
 	b.epoch[c], b.desired[c] = -1, record.WantNone
@@ -73,9 +74,8 @@ func TestADeletedMirrorEnds(t *testing.T) {
 func TestCommitsBehindATombstone(t *testing.T) {
 	b := stopped()
 	b.deleteMirror(clusterB)
-	x := event.Event{Mirror: mirrorM, To: uint8(record.Stopped), Sequence: 4, Offset: 1}
-	b.on(event.StateCommitted, b1, x)
-	b.on(event.PositionCommitted, b1, event.Event{Mirror: mirrorM, BatchEpoch: 0, Offset: 3, Sequence: 1})
+	b.on(b1, typed.StateCommitted{Mirror: mirrorM, State: record.Stopped, StateEpoch: 4, Run: 1})
+	b.on(b1, typed.PositionCommitted{Mirror: mirrorM, Epoch: 0, Offset: 3, Run: 1})
 	s := judge(t, b.events)
 	l := s.Ledger()
 	if _, _, known := l.Position(clusterB, t0); known || l.State(clusterB, t0) != record.Unknown {
@@ -96,8 +96,8 @@ func TestReadsAfterADeletion(t *testing.T) {
 	readOf := func(b *builder, state record.State, version int32) {
 		b.ops++
 		op := event.OpOf(uint8(b0), b.ops)
-		b.on(event.StateReadCalled, b0, event.Event{Mirror: mirrorM, Op: op})
-		b.on(event.StateReadReturned, b0, event.Event{Mirror: mirrorM, Op: op, To: uint8(state), Sequence: version, Offset: 1})
+		b.on(b0, typed.StateReadCalled{Mirror: mirrorM, Op: op})
+		b.on(b0, typed.StateReadReturned{Mirror: mirrorM, Op: op, State: state, StateEpoch: version, Run: 1})
 	}
 	for _, c := range []struct {
 		name string
@@ -114,9 +114,9 @@ func TestReadsAfterADeletion(t *testing.T) {
 		}},
 		{"a read that was called before the tombstone", Holds, func(b *builder) {
 			i := find(t, b.events, 0, kindOn(event.EntryRemoved, b1))
-			call := event.Event{Kind: event.StateReadCalled, Node: b0, Partition: t0, Mirror: mirrorM, Op: 99}
+			call := eventOn(b0, typed.StateReadCalled{Partition: t0, Mirror: mirrorM, Op: 99})
 			b.events = append(b.events[:i:i], append([]event.Event{call}, b.events[i:]...)...)
-			b.on(event.StateReadReturned, b0, event.Event{Mirror: mirrorM, Op: 99, To: uint8(record.Stopped), Sequence: 4, Offset: 1})
+			b.on(b0, typed.StateReadReturned{Mirror: mirrorM, Op: 99, State: record.Stopped, StateEpoch: 4, Run: 1})
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -133,26 +133,26 @@ func TestReadsAfterADeletion(t *testing.T) {
 // From the deletion of a mirror or a topic in the metadata log on, a read may be told that there is nothing, though no tombstone is
 // stored; and not before.
 func TestReadsBeforeTheTombstone(t *testing.T) {
-	mirror := event.Event{Mirror: mirrorM}
-	topic := event.Event{Partition: id.Partition{Topic: topicT}}
+	mirror := typed.MirrorRemoved{Mirror: mirrorM}
+	topic := typed.TopicRemoved{Topic: topicT}
 	for _, c := range []struct {
 		name          string
 		want          Status
 		before, after func(b *builder) // the call of the read
 	}{
 		{"nothing is deleted", Violated, func(*builder) {}, func(*builder) {}},
-		{"the mirror", Holds, func(b *builder) { b.on(event.MirrorRemoved, bLog, mirror) }, func(*builder) {}},
-		{"the topic", Holds, func(b *builder) { b.on(event.TopicRemoved, bLog, topic) }, func(*builder) {}},
-		{"the mirror, while it is read", Holds, func(*builder) {}, func(b *builder) { b.on(event.MirrorRemoved, bLog, mirror) }},
-		{"the other cluster's mirror", Violated, func(b *builder) { b.on(event.MirrorRemoved, aLog, mirror) }, func(*builder) {}},
-		{"another mirror", Violated, func(b *builder) { b.on(event.MirrorRemoved, bLog, event.Event{Mirror: mirrorM + 1}) }, func(*builder) {}},
+		{"the mirror", Holds, func(b *builder) { b.on(bLog, mirror) }, func(*builder) {}},
+		{"the topic", Holds, func(b *builder) { b.on(bLog, topic) }, func(*builder) {}},
+		{"the mirror, while it is read", Holds, func(*builder) {}, func(b *builder) { b.on(bLog, mirror) }},
+		{"the other cluster's mirror", Violated, func(b *builder) { b.on(aLog, mirror) }, func(*builder) {}},
+		{"another mirror", Violated, func(b *builder) { b.on(bLog, typed.MirrorRemoved{Mirror: mirrorM + 1}) }, func(*builder) {}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
 			c.before(b)
-			b.on(event.StateReadCalled, b0, event.Event{Mirror: mirrorM, Op: 99})
+			b.on(b0, typed.StateReadCalled{Mirror: mirrorM, Op: 99})
 			c.after(b)
-			b.on(event.StateReadReturned, b0, event.Event{Mirror: mirrorM, Op: 99, To: uint8(record.Unknown)})
+			b.on(b0, typed.StateReadReturned{Mirror: mirrorM, Op: 99, State: record.Unknown})
 			if v := verdictOf(t, judge(t, b.events), LegalState.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
@@ -187,13 +187,14 @@ func TestADeletedTopicEnds(t *testing.T) {
 func TestTransactionResults(t *testing.T) {
 	b := transactions()
 	op := event.OpOf(uint8(p1), 777)
-	b.emit(event.Event{Kind: event.TransactionCalled, Node: p1, Op: op, ProducerID: 7, To: 1})
+	b.emit(p1, typed.TransactionCalled{Op: op, ProducerID: 7, Commit: true})
 	if n := pendingOps(fold(b), p1); n != 1 {
 		t.Errorf("%d operations pending, want 1", n)
 	}
-	b.emit(event.Event{Kind: event.TransactionReturned, Node: p1, Op: op, ProducerID: 7, To: 9, Cause: 1})
+	b.emit(p1, typed.TransactionReturned{Op: op, ProducerID: 7, Code: wire.UnknownLeaderEpoch, Commit: true})
 	r, ok := fold(b).Op(op)
-	if d := cmp.Diff(OpResult{Op: op, Client: p1, Done: true, Code: 9}, r, cmp.AllowUnexported(OpResult{})); d != "" || !ok {
+	want := OpResult{Op: op, Client: p1, Done: true, Code: uint8(wire.UnknownLeaderEpoch)}
+	if d := cmp.Diff(want, r, cmp.AllowUnexported(OpResult{})); d != "" || !ok {
 		t.Error(d)
 	}
 }
@@ -349,7 +350,7 @@ func TestHangingTransactions(t *testing.T) {
 		t.Errorf("a transaction that is being aborted hangs: %+v", got)
 	}
 	at := b.events[find(t, b.events, 0, func(e *event.Event) bool {
-		return e.Kind == event.Appended && e.Node == a0 && e.Batch.ProducerID == 7
+		return e.Kind == event.Appended && e.Node == a0 && typed.AsAppended(e).Batch.ProducerID == 7
 	})].At
 	b.coordinates(clusterA, 7, 1, record.TransactionOngoing)
 	last := func() id.Duration { return b.events[len(b.events)-1].At }
@@ -358,7 +359,8 @@ func TestHangingTransactions(t *testing.T) {
 		t.Errorf("one that its coordinator has gone past (-want +got)\n%s", d)
 	}
 	if text := string(fold(b).LossReports()[0].AppendText(nil, topology.Names)); !strings.HasPrefix(text,
-		"partition t-0: no failover completed\n  hanging: 1 transaction that no coordinator will end\n    A t-0 producer 7 epoch 0 from offset 6, open for ") {
+		"partition t-0: no failover completed\n  hanging: 1 transaction that no coordinator will end\n"+
+			"    A t-0 producer 7 epoch 0 from offset 6, open for ") {
 		t.Errorf("the report says\n%s", text)
 	}
 	b.coordinates(clusterA, 7, 0, record.TransactionOngoing)
@@ -379,11 +381,11 @@ func TestUntoldOutcomeIsReported(t *testing.T) {
 	b.marker(clusterA, record.Commit, 7, 0)
 	b.committed(clusterA, 7, 0)
 	b.stopWith(clusterB, b.abortByStop(clusterB, 7))
-	for i := range b.events {
-		if e := &b.events[i]; e.Kind == event.Appended && e.Batch.Control == record.Abort && e.Batch.ProducerID == 7 {
-			e.Cause = uint8(event.FromLeader) // nothing tells that the stop did it
+	editAll(b.events, func(appended *typed.Appended) {
+		if appended.Batch.Control == record.Abort && appended.Batch.ProducerID == 7 {
+			appended.Origin = event.FromLeader // nothing tells that the stop did it
 		}
-	}
+	})
 	wantViolated(t, judge(t, b.events), LossAccounted.String(),
 		"A/t-0 stored offset 6 (leader epoch 0, key=7 value=5) in a transaction (producer 7, epoch 0) that p1 committed "+
 			"successfully, but the transaction is not committed in the final log of B/t-0 on b0, and no failover explains that")

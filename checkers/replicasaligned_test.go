@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -45,7 +46,7 @@ func diverging(b *builder) {
 
 // supported has cluster A's topic support unclean elections.
 func supported(b *builder) {
-	b.on(event.TopicCreated, aLog, event.Event{Sequence: 1, To: 1, From: 4})
+	b.on(aLog, typed.TopicCreated{Partitions: 1, MinISR: 1, Flags: event.MirrorUncleanTopic})
 }
 
 var replicasAlignedCases = []stateCase{
@@ -67,7 +68,7 @@ var replicasAlignedCases = []stateCase{
 	}},
 	{"the absent replica is down, with unclean support", Holds, "", func(b *builder) {
 		supported(b)
-		b.emit(event.Event{Kind: event.Crashed, Node: a1})
+		b.emit(a1, typed.Crashed{})
 		absent(b)
 	}},
 	{"the absent replica leads after an unclean election", NotPromised, "unclean election of a1", func(b *builder) {
@@ -76,7 +77,7 @@ var replicasAlignedCases = []stateCase{
 		b.elect(clusterA, a1, event.UncleanElection)
 	}},
 	{"the same with unclean support", Violated, "", func(b *builder) {
-		b.emit(event.Event{Kind: event.Crashed, Node: a1})
+		b.emit(a1, typed.Crashed{})
 		supported(b)
 		absent(b)
 		b.hw[a1] = 4
@@ -189,7 +190,7 @@ func startedAnew(b *builder, deleted bool) {
 	if deleted {
 		b.trim(clusterA, 4)
 	}
-	b.on(event.Truncated, b0, event.Event{LeaderEpoch: b.epoch[clusterB], Offset: 4, End: 3, Cause: uint8(event.RestartedAt)})
+	b.on(b0, typed.Truncated{LeaderEpoch: b.epoch[clusterB], LogEnd: 4, LogEndBefore: 3, Cause: event.RestartedAt})
 	if !deleted {
 		b.trim(clusterA, 4)
 	}
@@ -215,7 +216,7 @@ func TestRemovalsAreForgotten(t *testing.T) {
 	b.boot()
 	absent(b)
 	for _, n := range slices.Concat(brokers(clusterB), brokers(clusterA)) {
-		b.on(event.StartMoved, n, event.Event{Offset: 4})
+		b.on(n, typed.StartMoved{LogStart: 4})
 	}
 	s, err := NewSuite(topology, ReplicasAligned.String())
 	if err != nil {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
 
@@ -68,10 +70,10 @@ var alignmentReports = []reportCase{
     A 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
-		b.on(event.StartMoved, b0, event.Event{Offset: 4})
+		b.on(b0, typed.StartMoved{LogStart: 4})
 		b.start(clusterA, true, 3, event.Diverged)
-		b.on(event.Truncated, a0, event.Event{Offset: 4, End: 3, Cause: uint8(event.RestartedAt)})
-		b.on(event.StartMoved, a0, event.Event{Offset: 4})
+		b.on(a0, typed.Truncated{LogEnd: 4, LogEndBefore: 3, Cause: event.RestartedAt})
+		b.on(a0, typed.StartMoved{LogStart: 4})
 	}},
 	{"copied anew, with the new source's log start above", `partition t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
@@ -84,7 +86,7 @@ var alignmentReports = []reportCase{
     A 2@0 key=7 value=3, acknowledged
 `, func(b *builder) {
 		b.stopMirror(clusterB)
-		b.on(event.StartMoved, b0, event.Event{Offset: 2})
+		b.on(b0, typed.StartMoved{LogStart: 2})
 		b.start(clusterA, false, 0, event.AlignedToLME)
 	}},
 	{"cut by the stop", `partition t-0: B is the active cluster
@@ -97,9 +99,9 @@ var alignmentReports = []reportCase{
 `, func(b *builder) {
 		b.intent(clusterB, record.WantStopped)
 		b.store(clusterB, record.Stopping)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 3})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 3})
 		b.truncate(b0, 2, event.CutToLastStable)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 2})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 2})
 		b.store(clusterB, record.Stopped)
 	}},
 }

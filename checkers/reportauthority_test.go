@@ -6,7 +6,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
 
@@ -86,7 +88,7 @@ var authorityReports = []reportCase{
 		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
 		b.intent(clusterB, record.WantStopped)
 		b.store(clusterB, record.Stopping)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 3})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 3})
 		b.prepare(clusterA)
 		b.cut(clusterA, 3, event.AlignedToLME)
 	}},
@@ -355,7 +357,7 @@ func TestDeposedCoordinatorUndoesNothing(t *testing.T) {
 	for _, c := range []struct {
 		name        string
 		coordinator id.Node
-		run         int64
+		run         int32
 		want        id.Cluster
 	}{
 		{"deposed", b0, 1, clusterB},
@@ -364,13 +366,22 @@ func TestDeposedCoordinatorUndoesNothing(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := stopped()
-			b.on(event.Appended, b1, event.Event{Partition: states, End: 1, Cause: uint8(event.FromInternal),
-				Batch: record.NewStates([]record.MirrorState{{Mirror: mirrorM, Partition: t0, State: record.Preparing}}).At(0, 0)})
-			b.on(event.PartitionChanged, bLog, event.Event{Partition: states, Peer: c.coordinator, LeaderEpoch: 1,
-				Digest: uint64(id.SetOf(b0, b1)), Offset: int64(id.SetOf(b0, b1)), Cause: uint8(event.CleanElection)})
-			b.on(event.StateStored, b1, event.Event{Mirror: mirrorM, Peer: b1, From: uint8(record.Preparing),
-				To: uint8(record.Preparing), Offset: c.run})
-			b.on(event.StateCommitted, b1, event.Event{Mirror: mirrorM, Op: states.Word(), To: uint8(record.Preparing), Offset: c.run})
+			b.on(b1, typed.Appended{
+				Partition: states,
+				LogEnd:    1,
+				Origin:    event.FromInternal,
+				Batch:     record.NewStates([]record.MirrorState{{Mirror: mirrorM, Partition: t0, State: record.Preparing}}).At(0, 0),
+			})
+			b.on(bLog, typed.PartitionChanged{
+				Partition:   states,
+				Leader:      c.coordinator,
+				LeaderEpoch: 1,
+				ISR:         id.SetOf(b0, b1),
+				Replicas:    id.SetOf(b0, b1),
+				Cause:       event.CleanElection,
+			})
+			b.on(b1, typed.StateStored{Mirror: mirrorM, Writer: b1, Before: record.Preparing, State: record.Preparing, Run: c.run})
+			b.on(b1, typed.StateCommitted{Mirror: mirrorM, StoredIn: states, State: record.Preparing, Run: c.run})
 			b.enter(clusterB, record.Preparing, c.run)
 			if r := fold(b).LossReport(t0); r.Authority != c.want {
 				t.Errorf("authority %v, want %v", r.Authority, c.want)
@@ -382,14 +393,19 @@ func TestDeposedCoordinatorUndoesNothing(t *testing.T) {
 // storeOnly has the coordinator of cluster c append a state that it cannot commit yet.
 func (b *builder) storeOnly(c id.Cluster, to record.State) {
 	b.run[c]++
-	b.on(event.StateStored, b.other(b.leader[c]), event.Event{Mirror: mirrorM, Peer: b.leader[c], From: uint8(b.state[c]), To: uint8(to),
-		LeaderEpoch: b.epoch[c], Offset: int64(b.run[c])})
+	b.on(b.other(b.leader[c]), typed.StateStored{
+		Mirror:      mirrorM,
+		Writer:      b.leader[c],
+		Before:      b.state[c],
+		State:       to,
+		LeaderEpoch: b.epoch[c],
+		Run:         b.run[c],
+	})
 }
 
 // enter has the leader of cluster c begin the action of a state.
-func (b *builder) enter(c id.Cluster, to record.State, run int64) {
-	b.on(event.StateEntered, b.leader[c], event.Event{Mirror: mirrorM, From: uint8(b.state[c]), To: uint8(to), LeaderEpoch: b.epoch[c],
-		Offset: run})
+func (b *builder) enter(c id.Cluster, to record.State, run int32) {
+	b.on(b.leader[c], typed.StateEntered{Mirror: mirrorM, Before: b.state[c], State: to, LeaderEpoch: b.epoch[c], Run: run})
 }
 
 // B is started again and stopped at once, before its PREPARING is committed: it reads STOPPED all the time, and A fails back to it.
@@ -405,7 +421,7 @@ func TestMerelyStoredPreparingUndoesNothing(t *testing.T) {
 	if r.Authority != clusterB || r.Failovers[0].Undone || len(r.Lost) != 1 || len(r.Discarded) != 1 || len(r.Unexplained) > 0 {
 		t.Errorf("want B in charge, and A's record at 3 lost and discarded:\n%s", r.AppendText(nil, topology.Names))
 	}
-	b.enter(clusterB, record.Preparing, int64(b.run[clusterB]))
+	b.enter(clusterB, record.Preparing, b.run[clusterB])
 	if r := fold(b).LossReport(t0); r.Authority != clusterB || r.Failovers[0].Undone {
 		t.Errorf("B acts on it when A follows it: want B in charge:\n%s", r.AppendText(nil, topology.Names))
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -38,15 +38,28 @@ var retries = []struct {
 	{"again and again, and the reverse mirror is active", func() *builder { return tried(2, record.ReverseActive) }, nil},
 	{"FAILED is stored and not committed", func() *builder {
 		b := tried(2, record.ReverseActive)
-		b.on(event.StateStored, a1, event.Event{Mirror: mirrorM, Peer: a0, From: uint8(record.Preparing), To: uint8(record.Failed),
-			Offset: 1, Cause: uint8(record.ReverseActive), Sequence: 9})
+		b.on(a1, typed.StateStored{
+			Mirror:     mirrorM,
+			Writer:     a0,
+			Before:     record.Preparing,
+			State:      record.Failed,
+			Run:        1,
+			Reason:     record.ReverseActive,
+			StateEpoch: 9,
+		})
 		return b
 	}, nil},
 	{"the retry is stored and not committed", func() *builder {
 		b := tried(2, record.ReverseActive)
 		b.fail(clusterA, record.ReverseActive)
-		b.on(event.StateStored, a1, event.Event{Mirror: mirrorM, Peer: a0, From: uint8(record.Failed), To: uint8(record.Preparing),
-			Offset: 1, Sequence: 9})
+		b.on(a1, typed.StateStored{
+			Mirror:     mirrorM,
+			Writer:     a0,
+			Before:     record.Failed,
+			State:      record.Preparing,
+			Run:        1,
+			StateEpoch: 9,
+		})
 		return b
 	}, nil},
 	{"a new leader goes on with the retry", func() *builder {
@@ -57,7 +70,7 @@ var retries = []struct {
 	{"the first retry", func() *builder { return tried(1, record.ReverseActive) }, waiting},
 	{"a retry that hangs", func() *builder {
 		b := tried(2, record.ReverseActive)
-		b.emit(event.Event{Kind: event.PointReached, Node: a0}).At += id.Second
+		b.emit(a0, typed.PointReached{}).At += id.Second
 		return b
 	}, waiting},
 	{"the reverse mirror is stopped", func() *builder {
@@ -85,12 +98,12 @@ var retries = []struct {
 	{"a partition that the source has", func() *builder { return tried(2, record.PartitionMissing) }, waiting},
 	{"a partition that the source lacks", func() *builder {
 		b := tried(2, record.PartitionMissing)
-		b.on(event.TopicRemoved, bLog, event.Event{Partition: id.Partition{Topic: topicT}})
+		b.on(bLog, typed.TopicRemoved{Topic: topicT})
 		return b
 	}, nil},
 	{"a batch that is corrupt", func() *builder {
 		b := tried(2, record.CorruptBatch)
-		b.emit(event.Event{Kind: event.Corrupted, Node: b0, Partition: t0, To: 1})
+		b.emit(b0, typed.Corrupted{Partition: t0, Corrupt: true})
 		return b
 	}, nil},
 	{"a batch that is whole again", func() *builder { return tried(2, record.CorruptBatch) }, waiting},

@@ -4,11 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 func TestSideDefectsAreReported(t *testing.T) {
@@ -17,7 +18,7 @@ func TestSideDefectsAreReported(t *testing.T) {
 			[]string{"B/t-0 mirrors cluster A, where a0 accepts client writes, but B/t-0 on b0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
-				b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM, To: 1})
+				b.on(b0, typed.WritableChanged{Mirror: mirrorM, Writable: true})
 				return b.events
 			}},
 		{"a new leader that knows no state takes a client's batch", OneWritableSide,
@@ -32,7 +33,7 @@ func TestSideDefectsAreReported(t *testing.T) {
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.start(clusterA, true, 3, event.Diverged)
-				b.on(event.WritableChanged, a0, event.Event{Mirror: mirrorM, To: 1})
+				b.on(a0, typed.WritableChanged{Mirror: mirrorM, Writable: true})
 				return b.events
 			}},
 		{"the source takes a batch only afterwards", OneWritableSide, []string{"but B/t-0 on b0 also accepts them, in leader epoch 0"},
@@ -40,7 +41,7 @@ func TestSideDefectsAreReported(t *testing.T) {
 				b := mirrored()
 				b.leader[clusterA] = id.None
 				b.register(clusterA, event.NoLeader, id.SetOf(a0))
-				b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM, To: 1})
+				b.on(b0, typed.WritableChanged{Mirror: mirrorM, Writable: true})
 				b.elect(clusterA, a0, event.CleanElection)
 				return b.events
 			}},
@@ -59,14 +60,14 @@ func TestSidesAreNotReported(t *testing.T) {
 		{"a deposed leader does not know it", Holds, func(b *builder) {
 			x := b.data(p2, 1, -1, -1)
 			b.elect(clusterB, b1, event.CleanElection)
-			b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM, To: 1})
+			b.on(b0, typed.WritableChanged{Mirror: mirrorM, Writable: true})
 			b.append(b0, x, event.FromClient)
 		}},
 		{"the other side has no leader", Holds, func(b *builder) {
 			b.leader[clusterA] = id.None
 			b.register(clusterA, event.NoLeader, id.SetOf(a0))
-			b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM, To: 1})
-			b.on(event.WritableChanged, b0, event.Event{Mirror: mirrorM})
+			b.on(b0, typed.WritableChanged{Mirror: mirrorM, Writable: true})
+			b.on(b0, typed.WritableChanged{Mirror: mirrorM})
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -99,7 +100,7 @@ func TestBothWritable(t *testing.T) {
 	}
 	b.later(9*id.Second, func() { b.intent(clusterA, record.WantMirroring) })
 	until := b.events[find(t, b.events, 0, func(e *event.Event) bool {
-		return e.Kind == event.IntentSeen && e.Node == a0 && record.Desired(e.To) == record.WantMirroring
+		return e.Kind == event.IntentSeen && e.Node == a0 && typed.AsIntentSeen(e).Desired == record.WantMirroring
 	})].At
 	r := fold(b).LossReport(t0)
 	if r.BothWritable != until-from {
@@ -168,10 +169,17 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 		return func(*testing.T) []event.Event {
 			b := mirrored()
 			x := b.data(p1, 1, 7, 0)
-			b.on(event.ProduceCalled, p1, event.Event{Partition: other, Op: 1, ProducerID: 7, Digest: uint64(x.CRC), End: 1, To: codes.AcksAll})
+			b.on(p1, typed.ProduceCalled{
+				Partition:  other,
+				Op:         1,
+				ProducerID: 7,
+				CRC:        x.CRC,
+				Records:    1,
+				Acks:       wire.AcksAll,
+			})
 			x = x.At(3, 0)
 			for _, m := range []id.Node{a0, b0} { // which lead both partitions
-				b.on(event.Appended, m, event.Event{Partition: other, End: 4, Batch: x})
+				b.on(m, typed.Appended{Partition: other, LogEnd: 4, Batch: x})
 			}
 			b.append(n, x, origin)
 			return b.events
@@ -179,7 +187,8 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 	}
 	for _, d := range []defect{
 		{"a client's batch", TopicIdentity,
-			[]string{"A/t-0 on a0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)", "which has a different topic id (2, not 1)"},
+			[]string{"A/t-0 on a0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)",
+				"which has a different topic id (2, not 1)"},
 			strayed(a0, event.FromClient)},
 		{"a mirrored batch", TopicIdentity,
 			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)"},
@@ -197,7 +206,7 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 	}
 	events := mirrored().events
 	for i := range events {
-		if events[i].Kind == event.TopicCreated && events[i].From == 1 {
+		if events[i].Kind == event.TopicCreated && typed.AsTopicCreated(&events[i]).Flags == event.MirrorStateTopic {
 			events[i] = event.Event{Index: events[i].Index, Kind: event.PointReached}
 		}
 	}
@@ -228,7 +237,7 @@ func TestClientEpochDefectsAreReported(t *testing.T) {
 			[]string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
 			func(*testing.T) []event.Event {
 				b := ahead()
-				b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), Offset: 1, LeaderEpoch: 1})
+				b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Position: 1, Epoch: 1})
 				return b.events
 			}},
 	} {
@@ -245,7 +254,7 @@ func TestClientEpochDefectsAreReported(t *testing.T) {
 		}},
 		{"A is no mirror", NotExercised, func(b *builder) { b.consume(r1, clusterA, 0) }},
 		{"no record below the position", NotExercised, func(b *builder) {
-			b.on(event.ConsumerMoved, r1, event.Event{From: uint8(clusterB), LeaderEpoch: -1})
+			b.on(r1, typed.ConsumerMoved{Cluster: clusterB, Epoch: -1})
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -4,13 +4,16 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
 
 func TestStopKeepsMirroredDefectsAreReported(t *testing.T) {
 	for _, d := range []defect{
 		{"a plain batch", StopKeepsMirrored,
-			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, key=7 value=3), but the batch was below the high watermark 3 and not part of an open transaction"},
+			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, key=7 value=3), " +
+				"but the batch was below the high watermark 3 and not part of an open transaction"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
 				dirtyCut(b)
@@ -38,15 +41,15 @@ var stopKeepsCases = []stateCase{
 		three(b)
 		b.hw[b1] = 2
 		b.store(clusterB, record.Stopping)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 3})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 3})
 		b.elect(clusterB, b1, event.CleanElection)
-		b.on(event.StopStepDone, b1, event.Event{Mirror: mirrorM, Offset: 3})
+		b.on(b1, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 3})
 		b.truncate(b1, 2, event.CutToLastStable)
 	}},
 	{"a stop that fails and goes on cuts more", Violated, "", func(b *builder) {
 		three(b)
 		b.store(clusterB, record.Stopping)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 3})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 3})
 		b.store(clusterB, record.Failed)
 		b.store(clusterB, record.Stopping)
 		b.truncate(b0, 2, event.CutToLastStable)
@@ -60,7 +63,7 @@ var stopKeepsCases = []stateCase{
 		b.start(clusterB, true, 3, event.AlignedToLME)
 		b.catchUp(clusterB)
 		b.store(clusterB, record.Stopping)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 6})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 6})
 		b.truncate(b0, 4, event.CutToLastStable)
 	}},
 	{"an open transaction", Holds, "", func(b *builder) {
@@ -88,7 +91,7 @@ var stopKeepsCases = []stateCase{
 	{"a batch of the stop itself", Holds, "", func(b *builder) {
 		mirrorAll(b, b.data(p1, 2, -1, -1))
 		b.store(clusterB, record.Stopping)
-		b.on(event.StopStepDone, b0, event.Event{Mirror: mirrorM, Offset: 2})
+		b.on(b0, typed.StopStepDone{Mirror: mirrorM, Step: protocol.StepFetchers, LogEnd: 2})
 		b.append(b0, record.NewReset(), event.FromStop)
 		b.replicate(clusterB)
 		b.truncate(b0, 2, event.Diverged)

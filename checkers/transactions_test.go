@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -26,18 +27,18 @@ func (b *builder) marker(c id.Cluster, kind record.Control, producer int64, epoc
 func (b *builder) committed(c id.Cluster, producer int64, epoch int16) {
 	b.ops++
 	op := event.OpOf(uint8(p1), b.ops)
-	x := event.Event{Partition: id.Partition{}, Op: op, ProducerID: producer, BatchEpoch: int32(epoch), From: uint8(c)}
-	call, ret := x, x
-	call.Kind, call.Node, call.To = event.TransactionCalled, p1, 1
-	ret.Kind, ret.Node, ret.Cause = event.TransactionReturned, p1, 1
-	b.emit(call)
-	b.emit(ret)
+	b.emit(p1, typed.TransactionCalled{Op: op, Cluster: c, ProducerID: producer, ProducerEpoch: int32(epoch), Commit: true})
+	b.emit(p1, typed.TransactionReturned{Op: op, Cluster: c, ProducerID: producer, ProducerEpoch: int32(epoch), Commit: true})
 }
 
 // coordinates is a state that the transaction coordinator of cluster c stores for p1.
 func (b *builder) coordinates(c id.Cluster, producer int64, epoch int16, state record.TransactionState) {
-	b.emit(event.Event{Kind: event.TransactionStored, Node: brokers(c)[0], Peer: p1, ProducerID: producer,
-		BatchEpoch: int32(epoch), To: uint8(state)})
+	b.emit(brokers(c)[0], typed.TransactionStored{
+		TransactionalID: p1,
+		ProducerID:      producer,
+		ProducerEpoch:   int32(epoch),
+		State:           state,
+	})
 }
 
 // abortByStop appends the ABORT markers of the stop on cluster c.
@@ -52,8 +53,7 @@ func (b *builder) abortByStop(c id.Cluster, producers ...int64) func() {
 // consumeCommitted is a read_committed read of offsets from to to that was given the batches of those offsets.
 func (b *builder) consumeCommitted(c id.Cluster, from, to int64, given ...int64) *event.Event {
 	n := b.leader[c]
-	b.on(event.FetchAnswered, n, event.Event{Peer: r1, LeaderEpoch: b.epoch[c], Offset: from, End: b.end(n),
-		From: uint8(event.Consumer)})
+	b.on(n, typed.FetchAnswered{To: r1, LeaderEpoch: b.epoch[c], FetchOffset: from, End: b.end(n), Fetcher: event.Consumer})
 	var h uint64
 	epoch := int32(-1)
 	for _, x := range b.logs[n] {
@@ -66,8 +66,15 @@ func (b *builder) consumeCommitted(c id.Cluster, from, to int64, given ...int64)
 			epoch = x.LeaderEpoch
 		}
 	}
-	return b.on(event.ConsumerRead, r1, event.Event{Peer: n, From: uint8(c), To: 1, Offset: from, End: to, LeaderEpoch: epoch,
-		Digest: h})
+	return b.on(r1, typed.ConsumerRead{
+		Broker:        n,
+		Cluster:       c,
+		ReadCommitted: true,
+		From:          from,
+		To:            to,
+		LeaderEpoch:   epoch,
+		Digest:        h,
+	})
 }
 
 // transactions is a committed, an aborted and an open transaction on A, and a plain record: 0, 1 committed by producer 5 (2),
@@ -146,7 +153,7 @@ func TestIsolationDefectsAreReported(t *testing.T) {
 				read := *b.consumeCommitted(clusterA, 5, 7, 5, 6)
 				b.events = b.events[:len(b.events)-1]
 				b.marker(clusterA, record.Commit, 7, 0)
-				b.emit(read)
+				b.add(read)
 				return b.events
 			}},
 		{"what a reset has dropped is given", TransactionIsolation, []string{"which is dropped by a reset"},
@@ -191,7 +198,7 @@ func TestIsolationIsNotExercised(t *testing.T) {
 			read := *b.consumeCommitted(clusterA, 0, 6, 3)
 			b.events = b.events[:len(b.events)-1]
 			b.truncate(a0, 6, event.Diverged)
-			b.emit(read)
+			b.add(read)
 		},
 	} {
 		b := transactions()
@@ -217,10 +224,16 @@ func TestOpenTransactionDefectsAreReported(t *testing.T) {
 				b := mirroredTransactions()
 				b.stopWith(clusterB, b.abortByStop(clusterB, 7))
 				i := find(t, b.events, 0, func(e *event.Event) bool {
-					return e.Kind == event.Appended && e.Node == b1 && e.Batch.Control == record.Abort && e.Batch.ProducerID == 7
+					if e.Kind != event.Appended || e.Node != b1 {
+						return false
+					}
+					batch := typed.AsAppended(e).Batch
+					return batch.Control == record.Abort && batch.ProducerID == 7
 				})
 				other := record.NewMarker(record.Abort, 8, 0, 0)
-				b.events[i].Batch = other.At(b.events[i].Batch.Base, b.events[i].Batch.LeaderEpoch)
+				edit(&b.events[i], func(appended *typed.Appended) {
+					appended.Batch = other.At(appended.Batch.Base, appended.Batch.LeaderEpoch)
+				})
 				return b.events
 			}},
 		{"open on a replica that joins the ISR later", NoOpenTransaction, []string{"on ISR member b1 the transaction of producer 7"},
@@ -248,9 +261,9 @@ func TestOpenTransactionDefectsAreReported(t *testing.T) {
 
 // highWatermarkAfter is a high watermark, which no log has a reason for, so long after STOPPED was stored.
 func (b *builder) highWatermarkAfter(n id.Node, to int64, after id.Duration) event.Event {
-	e := event.Event{Kind: event.HighWatermark, Node: n, Partition: t0, LeaderEpoch: b.epoch[clusterOf(n)], Offset: to, End: b.end(n)}
+	e := eventOn(n, typed.HighWatermark{Partition: t0, LeaderEpoch: b.epoch[clusterOf(n)], HighWatermark: to, LogEnd: b.end(n)})
 	for i := range b.events {
-		if x := &b.events[i]; x.Kind == event.StateStored && record.State(x.To) == record.Stopped {
+		if x := &b.events[i]; x.Kind == event.StateStored && typed.AsStateStored(x).State == record.Stopped {
 			e.At = x.At + after
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -22,7 +23,7 @@ func (b *builder) trim(c id.Cluster, offset int64) {
 		} else {
 			b.epochs[n] = []Epoch{{Epoch: b.logs[n][0].LeaderEpoch, Start: offset}}
 		}
-		b.on(event.StartMoved, n, event.Event{Offset: offset})
+		b.on(n, typed.StartMoved{LogStart: offset})
 	}
 }
 

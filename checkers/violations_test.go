@@ -1,19 +1,21 @@
 package checkers
 
 import (
+	"slices"
 	"testing"
 
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // change is F1 with one event changed.
-func change(t *testing.T, nth int, fits func(*event.Event) bool, with func(*event.Event)) []event.Event {
+func change[T typed.Event](t *testing.T, nth int, fits func(*event.Event) bool, with func(*T)) []event.Event {
 	t.Helper()
 	events := f1().events
-	with(&events[find(t, events, nth, fits)])
+	edit(&events[find(t, events, nth, fits)], with)
 	return events
 }
 
@@ -22,13 +24,13 @@ func rewritten(base int64, with func(*record.Batch), nodes ...id.Node) []event.E
 	events := f1().events
 	for i := range events {
 		e := &events[i]
-		for _, n := range nodes {
-			if e.Kind == event.Appended && e.Node == n && e.Offset == base {
-				b := *e.Batch
+		if e.Kind == event.Appended && slices.Contains(nodes, e.Node) && typed.AsAppended(e).BaseOffset == base {
+			edit(e, func(appended *typed.Appended) {
+				b := *appended.Batch
 				with(&b)
 				b.Sealed()
-				e.Batch, e.BatchEpoch = &b, b.LeaderEpoch
-			}
+				appended.Batch, appended.BatchEpoch = &b, b.LeaderEpoch
+			})
 		}
 	}
 	return events
@@ -79,22 +81,22 @@ var epochDefects = []defect{
 		[]string{"A/t-0 on a0 added the leader epoch cache entry (epoch 0, start offset 2) after (epoch 0, start offset 0)"},
 		func(*testing.T) []event.Event {
 			b := mirrored()
-			b.on(event.EpochAdded, a0, event.Event{BatchEpoch: 0, Offset: 2, Sequence: 2})
+			b.on(a0, typed.EpochAdded{Epoch: 0, Start: 2, Entries: 2})
 			return b.events
 		}},
 	{"cache not increasing", EpochOrder,
 		[]string{"B/t-0 on b0 has the leader epoch cache entry (epoch 1, start offset 0) after (epoch 0, start offset 0)"},
 		func(t *testing.T) []event.Event {
 			return change(t, 0, func(e *event.Event) bool {
-				return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
-			}, func(e *event.Event) { e.Offset = 0 })
+				return e.Kind == event.EpochReported && e.Node == b0 && typed.AsEpochReported(e).Epoch == 1
+			}, func(entry *typed.EpochReported) { entry.Start = 0 })
 		}},
 	{"cache does not name the epoch", EpochOrder,
 		[]string{"B/t-0 on b0 has offset 3 in leader epoch 1, but its leader epoch cache has the entry (epoch 0, start offset 0)"},
 		func(t *testing.T) []event.Event {
 			return change(t, 0, func(e *event.Event) bool {
-				return e.Kind == event.EpochReported && e.Node == b0 && e.BatchEpoch == 1
-			}, func(e *event.Event) { e.Offset = 4 })
+				return e.Kind == event.EpochReported && e.Node == b0 && typed.AsEpochReported(e).Epoch == 1
+			}, func(entry *typed.EpochReported) { entry.Start = 4 })
 		}},
 	{"leader epoch falls", LeaderEpoch, []string{"B/t-0 went from leader epoch 1 back to 0"},
 		func(*testing.T) []event.Event {
@@ -155,9 +157,12 @@ func TestLogDefectsAreReported(t *testing.T) {
 		{"high watermark over a short follower", LogMatching,
 			[]string{"leader A/t-0 on a0 raised its high watermark to 3, but the log of ISR member a1 ends at offset 2"},
 			func(t *testing.T) []event.Event {
-				return change(t, 0, func(e *event.Event) bool {
-					return e.Kind == event.Appended && e.Node == a1 && e.Offset == 2
-				}, func(e *event.Event) { e.Kind = event.PointReached })
+				events := f1().events
+				i := find(t, events, 0, func(e *event.Event) bool {
+					return e.Kind == event.Appended && e.Node == a1 && typed.AsAppended(e).BaseOffset == 2
+				})
+				events[i].Kind = event.PointReached
+				return events
 			}},
 		{"high watermark over a follower that has caught up and is cut", LogMatching,
 			[]string{"leader A/t-0 on a0 raised its high watermark to 4, but the log of ISR member a1 ends at offset 2"},
@@ -167,9 +172,12 @@ func TestLogDefectsAreReported(t *testing.T) {
 				b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
 				b.follow(a0, a1)
 				b.truncate(a1, 2, event.Diverged) // the power took the tail
-				b.events[len(b.events)-1] = event.Event{Kind: event.Recovered, Node: a1, Partition: t0, End: 2,
-					Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])}
-				b.on(event.BecameFollower, a1, event.Event{Peer: a0})
+				b.events[len(b.events)-1] = eventOn(a1, typed.Recovered{
+					Partition: t0,
+					LogEnd:    2,
+					Digest:    event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1]),
+				})
+				b.on(a1, typed.BecameFollower{Leader: a0})
 				b.follow(a0, a1)
 				b.truncate(a1, 2, event.Diverged)
 				b.highWatermark(a0, 4)
@@ -181,7 +189,7 @@ func TestLogDefectsAreReported(t *testing.T) {
 		{"replica is not what its events told", LogMatching, []string{"B/t-0 on b1 reports offsets 0 to 4",
 			"high watermark 4 with different batches"},
 			func(t *testing.T) []event.Event {
-				return change(t, 0, kindOn(event.ReplicaReported, b1), func(e *event.Event) { e.Digest++ })
+				return change(t, 0, kindOn(event.ReplicaReported, b1), func(report *typed.ReplicaReported) { report.Digest++ })
 			}},
 		{"lag 0 over different logs", Convergence,
 			[]string{"B/t-0 on b0 is MIRRORING with lag 0 at offset 3, but differs from its source A/t-0 on a0", "key=99 value=99"}, mirrorDiffers},
@@ -209,7 +217,8 @@ func TestLossesAreReported(t *testing.T) {
 		{"leader cuts an acknowledged batch", Durability,
 			[]string{"leader A/t-0 on a0 is missing the batch at offset 2 (leader epoch 0), which was acknowledged to p1 with acks=all"},
 			cutByLeader},
-		{"lost write", LinearizableLog, []string{"lost write: leader A/t-0 on a0 is missing the batch at offset 2 (leader epoch 0)"}, cutByLeader},
+		{"lost write", LinearizableLog, []string{"lost write: leader A/t-0 on a0 is missing the batch at offset 2 (leader epoch 0)"},
+			cutByLeader},
 		{"clean election of a short replica", Durability, []string{"leader A/t-0 on a1 is missing the batch at offset 2 (leader epoch 0)"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
@@ -235,20 +244,20 @@ func TestLossesAreReported(t *testing.T) {
 }
 
 func TestProduceDefectsAreReported(t *testing.T) {
-	answered := func(nth int, with func(*event.Event)) func(*testing.T) []event.Event {
+	answered := func(nth int, with func(*typed.ProduceReturned)) func(*testing.T) []event.Event {
 		return func(t *testing.T) []event.Event { return change(t, nth, kindOn(event.ProduceReturned, p2), with) }
 	}
 	twice := func(*testing.T) []event.Event {
 		b := stopped()
 		x := b.data(p2, 2, 7, 0)
-		op := b.call(p2, clusterB, x, codes.AcksAll)
+		op := b.call(p2, clusterB, x, wire.AcksAll)
 		b.append(b0, x, event.FromClient)
 		b.append(b0, x, event.FromClient)
 		b.replicate(clusterB)
-		b.returned(p2, clusterB, op, 4, codes.OK)
+		b.returned(p2, clusterB, op, 4, wire.OK)
 		return b.events
 	}
-	atZero := answered(0, func(e *event.Event) { e.Offset = 0 })
+	atZero := answered(0, func(ack *typed.ProduceReturned) { ack.BaseOffset = 0 })
 	for _, d := range []defect{
 		{"below the log end", AckOffset,
 			[]string{"B/t-0 on b0 acknowledged a batch from p2 at offset 0, but the log end offset was already 4 when the batch was first " +
@@ -256,10 +265,11 @@ func TestProduceDefectsAreReported(t *testing.T) {
 		{"where it was never appended", AckOffset,
 			[]string{"B/t-0 on b0 acknowledged a batch from p2 (producer 7, sequence 0) at offset 9, but it was appended at offset 4 (leader" +
 				" epoch 1)"},
-			answered(0, func(e *event.Event) { e.Offset = 9 })},
+			answered(0, func(ack *typed.ProduceReturned) { ack.BaseOffset = 9 })},
 		{"inconsistent offset", LinearizableLog, []string{"inconsistent offset", "at offset 9"},
-			answered(0, func(e *event.Event) { e.Offset = 9 })},
-		{"stands twice", AckOffset, []string{"B/t-0 on b0 stored the same batch twice: producer 7, sequence 0, at offset 4 and again at 6"}, twice},
+			answered(0, func(ack *typed.ProduceReturned) { ack.BaseOffset = 9 })},
+		{"stands twice", AckOffset, []string{"B/t-0 on b0 stored the same batch twice: producer 7, sequence 0, at offset 4 and again at 6"},
+			twice},
 		{"duplicate", LinearizableLog, []string{"duplicate: B/t-0 on b0", "at offset 4 and again at 6"}, twice},
 		{"fresh producer stored twice", FreshProducer, []string{"at offset 4 and again at 6"}, twice},
 		{"fresh producer deduplicated against the past", FreshProducer,
@@ -270,16 +280,16 @@ func TestProduceDefectsAreReported(t *testing.T) {
 				"OUT_OF_ORDER_SEQUENCE_NUMBER"},
 			func(t *testing.T) []event.Event {
 				b := stopped()
-				op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), codes.AcksAll)
-				b.returned(p2, clusterB, op, -1, codes.OutOfOrderSequenceNumber)
+				op := b.call(p2, clusterB, b.data(p2, 1, 7, 0), wire.AcksAll)
+				b.returned(p2, clusterB, op, -1, wire.OutOfOrderSequenceNumber)
 				return b.events
 			}},
 		{"against real time", LinearizableLog,
 			[]string{"A/t-0 acknowledged offset 1 to p2, but an append ending at offset 3 was acknowledged before this one was sent"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
-				op := b.call(p2, clusterA, b.logs[a0][1], codes.AcksAll)
-				b.returned(p2, clusterA, op, 1, codes.OK)
+				op := b.call(p2, clusterA, b.logs[a0][1], wire.AcksAll)
+				b.returned(p2, clusterA, op, 1, wire.OK)
 				return b.events
 			}},
 	} {
@@ -309,11 +319,7 @@ func TestReadOnlyDefectsAreReported(t *testing.T) {
 			[]string{"B/t-0 acknowledged offset 3 to p2 with acks=all", "between PREPARING and STOPPED"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
-				for i := range b.events {
-					if b.events[i].Kind == event.IntentSeen {
-						b.events[i].To = uint8(record.WantNone)
-					}
-				}
+				editAll(b.events, func(seen *typed.IntentSeen) { seen.Desired = record.WantNone })
 				b.produce(p2, clusterB, b.data(p2, 1, -1, -1))
 				return b.events
 			}},
@@ -323,33 +329,28 @@ func TestReadOnlyDefectsAreReported(t *testing.T) {
 }
 
 func TestProducerDefectsAreReported(t *testing.T) {
-	entry := func(with func(*event.Event)) func(*testing.T) []event.Event {
+	entry := func(with func(*typed.ProducerReported)) func(*testing.T) []event.Event {
 		return func(t *testing.T) []event.Event { return change(t, 0, kindOn(event.ProducerReported, b1), with) }
 	}
 	for _, d := range []defect{
 		{"an entry is left after the reset", ProducerReset,
 			[]string{"B/t-0 on b1 still has 1 producer state entry after the reset marker at offset 3"},
 			func(t *testing.T) []event.Event {
-				return change(t, 0, kindOn(event.ProducersReset, b1), func(e *event.Event) { e.Sequence = 1 })
+				return change(t, 0, kindOn(event.ProducersReset, b1), func(reset *typed.ProducersReset) { reset.Entries = 1 })
 			}},
 		{"an entry from below the reset", ProducerReset,
 			[]string{"B/t-0 on b1 has log end offset 5, past the reset marker at offset 3, but still has state for producer 7"},
-			entry(func(e *event.Event) { e.End = 2 })},
+			entry(func(p *typed.ProducerReported) { p.LastOffset = 2 })},
 		{"another last sequence", ProducerReset, []string{"B/t-0 on b1", "last sequence 0, but its producer state has epoch 0, last sequence 5"},
-			entry(func(e *event.Event) { e.Sequence = 5 })},
+			entry(func(p *typed.ProducerReported) { p.LastSequence = 5 })},
 		{"no entry of a producer", ProducerReset, []string{"B/t-0 on b1", "but its producer state has no entry for that producer"},
-			entry(func(e *event.Event) { e.ProducerID = 8 })},
+			entry(func(p *typed.ProducerReported) { p.ProducerID = 8 })},
 	} {
 		t.Run(d.name, d.run)
 	}
 }
 
 func TestStateDefectsAreReported(t *testing.T) {
-	commit := func(b *builder, kind event.Kind, leaderEpoch int32) {
-		x := event.Event{Mirror: mirrorM, To: uint8(record.Mirroring), LeaderEpoch: leaderEpoch, Sequence: 9, BatchEpoch: 4}
-		b.on(kind, b1, x)
-		b.on(kind+1, b1, x)
-	}
 	for _, d := range []defect{
 		{"illegal edge", LegalState,
 			[]string{"B/t-0: coordinator b1 stored MIRRORING → PREPARING for leader epoch 0, but that is an illegal transition"},
@@ -358,7 +359,9 @@ func TestStateDefectsAreReported(t *testing.T) {
 				b.store(clusterB, record.Preparing)
 				return b.events
 			}},
-		{"stale read", LegalState, []string{"B/t-0: b0 read the mirror state PREPARING#1, but during the read the stored state was only ever STOPPED#4", "but during the read the stored state was only ever STOPPED#4"},
+		{"stale read", LegalState,
+			[]string{"B/t-0: b0 read the mirror state PREPARING#1, but during the read the stored state was only ever STOPPED#4",
+				"but during the read the stored state was only ever STOPPED#4"},
 			func(*testing.T) []event.Event {
 				b := stopped()
 				b.state[clusterB], b.version[clusterB] = record.Preparing, 1
@@ -369,20 +372,24 @@ func TestStateDefectsAreReported(t *testing.T) {
 			[]string{"a write from leader epoch 1 was committed, but a stale write of MIRRORING from leader epoch 0 took effect after it"},
 			func(*testing.T) []event.Event {
 				b := stopped()
-				commit(b, event.StateStored, 0)
+				stale := typed.StateStored{Mirror: mirrorM, State: record.Mirroring, LeaderEpoch: 0, StateEpoch: 9}
+				b.on(b1, stale)
+				b.on(b1, stateCommitted(stale))
 				return b.events
 			}},
 		{"position of an older leader", LegalState,
 			[]string{"a stale write of last mirrored epoch 4 from leader epoch 0 took effect after it"},
 			func(*testing.T) []event.Event {
 				b := stopped()
-				commit(b, event.PositionStored, 0)
+				stale := typed.PositionStored{Mirror: mirrorM, Epoch: 4, LeaderEpoch: 0, Run: 9}
+				b.on(b1, stale)
+				b.on(b1, positionCommitted(stale))
 				return b.events
 			}},
 		{"assertion", Assertion, []string{"a model assertion failed on b0"},
 			func(*testing.T) []event.Event {
 				b := mirrored()
-				b.emit(event.Event{Kind: event.Asserted, Node: b0})
+				b.emit(b0, typed.Asserted{})
 				return b.events
 			}},
 	} {
@@ -391,28 +398,28 @@ func TestStateDefectsAreReported(t *testing.T) {
 }
 
 func TestReadDefectsAreReported(t *testing.T) {
-	reading := func(from int64, with func(*event.Event)) func(*testing.T) []event.Event {
+	reading := func(from int64, with func(*typed.ConsumerRead)) func(*testing.T) []event.Event {
 		return func(*testing.T) []event.Event {
 			b := stopped()
 			b.consume(r1, clusterB, 0)
 			b.produce(p2, clusterB, b.data(p2, 1, 7, 0))
 			b.produce(p2, clusterB, b.data(p2, 1, 7, 1))
 			b.consume(r1, clusterB, from)
-			with(&b.events[len(b.events)-1])
+			edit(&b.events[len(b.events)-1], with)
 			return b.events
 		}
 	}
-	none := func(*event.Event) {}
+	none := func(*typed.ConsumerRead) {}
 	for _, d := range []defect{
 		{"unseen", LinearizableLog, []string{"unseen: r1 read offsets 4 to 6 of B/t-0 on b0"},
-			reading(4, func(e *event.Event) { e.Digest++ })},
+			reading(4, func(read *typed.ConsumerRead) { read.Digest++ })},
 		{"poll skip", LinearizableLog, []string{"poll skip: r1 read offsets 5 to 6",
 			"the consumer was at offset 4 and the log has offset 4 (leader epoch 1)"},
 			reading(5, none)},
 		{"non-monotonic poll", LinearizableLog, []string{"non-monotonic poll: r1 read offsets 3 to 6", "the consumer was at offset 4"},
 			reading(3, none)},
 		{"unstable read", LinearizableLog, []string{"unstable read: r1", "the high watermark is 6"},
-			reading(4, func(e *event.Event) { e.End = 7 })},
+			reading(4, func(read *typed.ConsumerRead) { read.To = 7 })},
 		{"aborted read", LinearizableLog, []string{"aborted read: r1", "the last stable offset is 4"},
 			func(*testing.T) []event.Event {
 				b := stopped()
@@ -420,7 +427,7 @@ func TestReadDefectsAreReported(t *testing.T) {
 				x.Transactional = true
 				b.produce(p2, clusterB, x.Sealed())
 				b.consume(r1, clusterB, 0)
-				b.events[len(b.events)-1].To = 1
+				edit(&b.events[len(b.events)-1], func(read *typed.ConsumerRead) { read.ReadCommitted = true })
 				return b.events
 			}},
 	} {
