@@ -195,7 +195,7 @@ func checkFresh(l *Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceRe
 		if hasProducer(s, o.Producer, o.Fresh) || result.Code == wire.InvalidProducerEpoch && fencedProducer(l, cp, cl, o) {
 			return
 		}
-		what, harm = l.Name(result.Broker)+" rejected its batch with "+codes.Name(uint8(result.Code)), property.Unavailable
+		what, harm = l.Name(result.Broker)+" rejected its batch with "+codes.Name(result.Code), property.Unavailable
 	default:
 		return
 	}

@@ -121,9 +121,6 @@ func (c *intentObeyed) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	}
 }
 
-// stepFetchers is the step of the stop sequence that removes the fetcher, by its number in a StopStepDone event.
-const stepFetchers = 0
-
 func (c *intentObeyed) halt(l *Ledger, pt *ledger.Part, cl id.Cluster) *halt {
 	k := int(pt.Slot)*l.Clusters + int(cl)
 	for len(c.halts) <= k {

@@ -11,12 +11,6 @@ import (
 	"mirrorsim/model/wire"
 )
 
-func TestStepIsThatOfTheProtocol(t *testing.T) {
-	if stepFetchers != int(protocol.StepFetchers) {
-		t.Errorf("the fetchers step is %d, not %d", protocol.StepFetchers, stepFetchers)
-	}
-}
-
 // paused is mirrored, and B's mirror paused.
 func paused() *builder {
 	b := mirrored()

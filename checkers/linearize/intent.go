@@ -94,7 +94,7 @@ func (a *requestAct) apply(s intentState) (intentState, bool) {
 }
 
 func (a *requestAct) describe(*id.Names) string {
-	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + codes.Name(uint8(a.code))
+	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + codes.Name(a.code)
 }
 
 // intentAct is what the metadata log shows.

@@ -1,2 +1,2 @@
-// Package codes repeats the wire constants that events carry, because checkers do not import model/wire.
+// Package codes names error codes in the sentences of violations.
 package codes

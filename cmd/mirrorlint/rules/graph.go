@@ -48,12 +48,12 @@ var graph = map[string][]string{
 
 	"checkers":                    with(observed, "checkers/..."),
 	"checkers/internal/codes":     {"model/wire"},
-	"checkers/internal/fact":      with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/ledger", "checkers/property"),
+	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/owed":      observed,
 	"checkers/internal/outside":   {"checkers/property", "model/event/...", "model/id", "model/record", "model/wire"},
 	"checkers/property":           observed,
-	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/codes", "checkers/property"),
+	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/property"),
 	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
 
 	"scenarios":                    scenario("..."),
