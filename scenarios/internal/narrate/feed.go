@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
@@ -43,20 +44,18 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 	}
 	f.Flush()
 	line := Line{Event: *e, Role: role(l, e)}
-	switch state := record.TransactionState(e.To); {
-	case e.Kind == event.TransactionCalled:
-		f.aborting[e.Node] = e.To == 0
-	case e.Kind == event.TransactionStored && state == record.PrepareAbort:
-		if !f.aborting[e.Peer] && e.From != e.To {
-			line.Remark = ", because it timed out or its producer was fenced"
+	switch e.Kind {
+	case event.TransactionCalled:
+		f.aborting[e.Node] = !typed.AsTransactionCalled(e).Commit
+	case event.TransactionStored:
+		line.Remark = f.abortRemark(typed.AsTransactionStored(e))
+	case event.PartitionChanged:
+		if l != nil && EntersOwnRange(l, e) {
+			line.Remark = ", the first of a range that only this cluster uses (stop-bump=own-era)"
 		}
-		f.aborting[e.Peer] = false
-	case l != nil && EntersOwnRange(l, e):
-		line.Remark = ", the first of a range that only this cluster uses (stop-bump=own-era)"
-	case e.Kind == event.StopStepDone && protocol.Step(e.To) == protocol.StepTransactions && l != nil:
-		if log := l.Log(e.Node, e.Partition); log != nil && len(log.Open) > 0 {
-			line.Remark = fmt.Sprintf(", but the transaction from offset %d is still open (ISR size %d, min.insync.replicas %d)", log.Open[0].First,
-				l.ISR(l.Cluster(e.Node), e.Partition).Len(), l.Topics[l.Seek(e.Partition).Topic].MinISR[l.Cluster(e.Node)])
+	case event.StopStepDone:
+		if l != nil && typed.AsStopStepDone(e).Step == protocol.StepTransactions {
+			line.Remark = openTransactionRemark(l, e.Node, e.Partition)
 		}
 	}
 	if !f.idle.Pass(e) {
@@ -64,26 +63,68 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 	}
 }
 
+// abortRemark explains an abort that the producer did not ask for. Any abort uses up the producer's request.
+func (f *Feed) abortRemark(stored typed.TransactionStored) string {
+	if stored.State != record.PrepareAbort {
+		return ""
+	}
+	requested := f.aborting[stored.TransactionalID]
+	f.aborting[stored.TransactionalID] = false
+	if requested || stored.Before == record.PrepareAbort {
+		return ""
+	}
+	return ", because it timed out or its producer was fenced"
+}
+
+// openTransactionRemark names the first transaction that is open in broker n's log of p. It returns "" if there is none.
+func openTransactionRemark(l *checkers.Ledger, n id.Node, p id.Partition) string {
+	log := l.Log(n, p)
+	if log == nil || len(log.Open) == 0 {
+		return ""
+	}
+	cluster := l.Cluster(n)
+	return fmt.Sprintf(", but the transaction from offset %d is still open (ISR size %d, min.insync.replicas %d)",
+		log.Open[0].First, l.ISR(cluster, p).Len(), l.Topics[l.Seek(p).Topic].MinISR[cluster])
+}
+
 // EntersOwnRange reports whether e moves a leader epoch into its cluster's own range, which explains why the epoch is so large.
 func EntersOwnRange(l *checkers.Ledger, e *event.Event) bool {
-	if e.Kind != event.PartitionChanged || event.ChangeCause(e.Cause) != event.EpochBump {
+	if e.Kind != event.PartitionChanged {
+		return false
+	}
+	change := typed.AsPartitionChanged(e)
+	if change.Cause != event.EpochBump {
 		return false
 	}
 	cluster := uint8(l.Cluster(e.Node))
-	return kip1279.OwnsEpoch(cluster, e.LeaderEpoch) && !kip1279.OwnsEpoch(cluster, e.LeaderEpoch-1)
+	return kip1279.OwnsEpoch(cluster, change.LeaderEpoch) && !kip1279.OwnsEpoch(cluster, change.LeaderEpoch-1)
 }
 
+// Faulty reports whether a change leaves its link down or slow.
+func Faulty(change typed.LinkSet) bool { return !change.Up || change.Delay > 0 }
+
 func (f *Feed) addLink(e *event.Event) {
-	link := [2]id.Node{e.Node, e.Peer}
-	was := f.faulty[link]
-	if f.faulty[link] = e.To == 0 || e.Offset > 0; !was && !f.faulty[link] {
+	change := typed.AsLinkSet(e)
+	link := [2]id.Node{e.Node, change.To}
+	wasFaulty := f.faulty[link]
+	f.faulty[link] = Faulty(change)
+	if !wasFaulty && !Faulty(change) {
 		return // healing a node restores all of its links
 	}
-	if x := &f.links; x.Links == nil || x.At != e.At || x.To != e.To || x.To == 1 && x.Offset != e.Offset {
+	if !f.continuesLinks(e.At, change) {
 		f.Flush()
 		f.links = Line{Event: *e}
 	}
 	f.links.Links = append(f.links.Links, link)
+}
+
+// continuesLinks reports whether the links that are not emitted yet changed at the same time and in the same way.
+func (f *Feed) continuesLinks(at id.Duration, change typed.LinkSet) bool {
+	if f.links.Links == nil || f.links.At != at {
+		return false
+	}
+	first := typed.AsLinkSet(&f.links.Event)
+	return first.Up == change.Up && (!change.Up || first.Delay == change.Delay)
 }
 
 // Flush emits the links that have changed since the last line.
@@ -137,13 +178,15 @@ func MirrorState(l *checkers.Ledger, c id.Cluster, p id.Partition) string {
 
 // Tell returns who acts in a line and what happens. what is "" for a line that traces omit.
 func (t *Teller) Tell(x *Line) (who, what string) {
-	switch {
-	case x.Links != nil && x.To == 0:
-		return "network", "partition " + t.Links(x.Links)
-	case x.Links != nil && x.Offset > 0:
-		return "network", fmt.Sprintf("delay of %v %s", id.Duration(x.Offset), t.Links(x.Links))
-	case x.Links != nil:
-		return "network", "is restored " + t.Links(x.Links)
+	if x.Kind != event.LinkSet || x.Links == nil {
+		return strings.TrimSpace(t.Names.Node(x.Node) + " " + x.Role), t.Sentence(&x.Event) + x.Remark
 	}
-	return strings.TrimSpace(t.Names.Node(x.Node) + " " + x.Role), t.Sentence(&x.Event) + x.Remark
+	change := typed.AsLinkSet(&x.Event)
+	switch {
+	case !change.Up:
+		return "network", "partition " + t.Links(x.Links)
+	case change.Delay > 0:
+		return "network", fmt.Sprintf("delay of %v %s", change.Delay, t.Links(x.Links))
+	}
+	return "network", "is restored " + t.Links(x.Links)
 }

@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -26,8 +27,9 @@ func (i *Idle) Pass(e *event.Event) bool {
 	if e.Kind != event.MirrorSynced {
 		return false
 	}
-	on := mirrorOn{i.cluster[e.Node], e.Mirror}
+	sync := typed.AsMirrorSynced(e)
+	on := mirrorOn{i.cluster[e.Node], sync.Mirror}
 	before := i.busy[on]
-	i.busy[on] = e.Sequence > 0
-	return !before && e.Sequence == 0
+	i.busy[on] = sync.Requests > 0
+	return !before && sync.Requests == 0
 }

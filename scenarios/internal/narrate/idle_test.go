@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -18,7 +19,9 @@ func TestIdlePasses(t *testing.T) {
 		mirror   id.Mirror
 		requests int32
 	}{{1, 1, 0}, {1, 1, 2}, {0, 1, 0}, {1, 2, 0}, {2, 1, 0}, {1, 1, 0}, {0, 1, 1}, {1, 1, 0}, {0, 1, 0}} {
-		if !i.Pass(&event.Event{Kind: event.MirrorSynced, Node: x.node, Mirror: x.mirror, Sequence: x.requests}) {
+		sync := typed.MirrorSynced{Mirror: x.mirror, Requests: x.requests}.Pack()
+		sync.Node = x.node
+		if !i.Pass(&sync) {
 			told = append(told, n)
 		}
 	}

@@ -62,7 +62,7 @@ func TestEveryKindIsTold(t *testing.T) {
 		case told && silent:
 			t.Errorf("%v has a sentence: remove it from silentKinds", kind)
 		case !told && !silent:
-			t.Errorf("%v has no sentence: write one in tell.go, or add the kind to silentKinds", kind)
+			t.Errorf("%v has no sentence: write one in the tell_*.go file of its group, or add the kind to silentKinds", kind)
 		}
 	}
 }
