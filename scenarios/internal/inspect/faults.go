@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -24,10 +25,10 @@ type Outage struct {
 
 // outageKey matches the event that ends a fault with the one that began it.
 type outageKey struct {
-	kind   event.Kind
-	node   id.Node
-	cause  uint8
-	offset int64
+	kind      event.Kind
+	node      id.Node
+	hindrance event.Hindrance // of a NodeSet
+	offset    int64           // of a corrupted batch
 }
 
 func (p *Probe) begin(o Outage) {
@@ -44,17 +45,21 @@ func (p *Probe) end(over func(*Outage) bool) {
 
 // trackFault begins or ends the outages that a line tells of.
 func (p *Probe) trackFault(x *narrate.Line, text string) {
-	key, begins := outageKey{kind: x.Kind, node: x.Node}, x.To == 1
+	key := outageKey{kind: x.Kind, node: x.Node}
+	var begins bool
 	switch x.Kind {
 	case event.LinkSet:
-		begins = x.To == 0 || x.Offset > 0
+		begins = narrate.Faulty(typed.AsLinkSet(&x.Event))
 	case event.Crashed, event.Started:
 		key.kind, begins = event.Crashed, x.Kind == event.Crashed
-		p.end(func(o *Outage) bool { return o.key == outageKey{event.NodeSet, x.Node, uint8(event.Paused), 0} })
+		pause := outageKey{kind: event.NodeSet, node: x.Node, hindrance: event.Paused}
+		p.end(func(o *Outage) bool { return o.key == pause })
 	case event.NodeSet:
-		key.cause = x.Cause
+		fault := typed.AsNodeSet(&x.Event)
+		key.hindrance, begins = fault.Hindrance, fault.Begins
 	case event.Corrupted:
-		key.offset = x.Offset
+		flip := typed.AsCorrupted(&x.Event)
+		key.offset, begins = flip.BaseOffset, flip.Corrupt
 	default:
 		return
 	}
