@@ -6,7 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 )
 
@@ -20,8 +20,8 @@ var evidence = []struct {
 		[]event.Kind{event.PartitionChanged}},
 	{words(`client-epoch|consumer-progress|group-offset`), []event.Kind{event.ConsumerRead, event.OffsetFetched}},
 	{words(`client-epoch|group-offset|read-again|skipped|committed`), []event.Kind{event.OffsetStored}},
-	{words(`failover-available|intent-obeyed|legal-state|reaches-desired|state|writable|INVALID_CLUSTER_MIRROR_STATE|CLUSTER_MIRROR_NOT_EMPTY`),
-		[]event.Kind{event.StateStored}},
+	{words(`failover-available|intent-obeyed|legal-state|reaches-desired|state|writable`), []event.Kind{event.StateStored}},
+	{words(`INVALID_CLUSTER_MIRROR_STATE|CLUSTER_MIRROR_NOT_EMPTY`), []event.Kind{event.StateStored}},
 	{words(`metadata-sync|promoted-configs|client-metadata|mirror-complete|config|acl`),
 		[]event.Kind{event.ConfigChanged, event.AclChanged}},
 	{words(`metadata-sync|promoted-configs`), []event.Kind{event.IntentChanged}},
@@ -62,8 +62,8 @@ func evidenceFor(text string) (kinds []event.Kind) {
 }
 
 // cause returns the latest entry that can explain the error that a client got in e, or nil.
-func (t *timeline) cause(l *checkers.Ledger, e *event.Event) (latest *entry) {
-	about, kinds := subjectOf(l.Topology.Names, e), evidenceFor(wire.Code(e.To).String())
+func (t *timeline) cause(l *checkers.Ledger, e *event.Event, code wire.Code) (latest *entry) {
+	about, kinds := subjectOf(l.Topology.Names, e), evidenceFor(code.String())
 	for s, classes := range t.entries {
 		if s != (subject{}) && (s.topic != about.topic || s != about && min(s.partition, about.partition) != wholeTopic) {
 			continue
@@ -82,10 +82,15 @@ func (t *timeline) cause(l *checkers.Ledger, e *event.Event) (latest *entry) {
 // concerns reports whether x is about the client of e, or else about the cluster that the client asked.
 func concerns(l *checkers.Ledger, x *entry, e *event.Event) bool {
 	switch x.Kind {
-	case event.TransactionStored, event.GroupStored:
-		return x.Peer == e.Node
+	case event.TransactionStored:
+		return typed.AsTransactionStored(&x.Event).TransactionalID == e.Node
+	case event.GroupStored:
+		return typed.AsGroupStored(&x.Event).Group == e.Node
 	case event.TransactionCalled:
-		return x.Node == e.Node && x.To == 0 // an abort fails the batches that are still unsent
+		return x.Node == e.Node && !typed.AsTransactionCalled(&x.Event).Commit // an abort fails the batches that are still unsent
+	case event.LinkSet:
+		return true
 	}
-	return x.Kind == event.LinkSet || l.Cluster(x.Node) == id.Cluster(e.From)
+	asked, _ := typed.Cluster(e)
+	return l.Cluster(x.Node) == asked
 }

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
@@ -85,7 +86,7 @@ func (o *Observer) Observe(suite *checkers.Suite, e *event.Event) {
 	o.ledger = l
 	o.feed.Add(l, e)
 	o.noteCause(e)
-	if e.Kind == event.LookupReturned && e.To == 0 && importanceOf(l, e) == major {
+	if e.Kind == event.LookupReturned && !failed(e) && importanceOf(l, e) == major {
 		about := subjectOf(l.Topology.Names, e)
 		o.alignments[about] = Alignment{e.Index, logsOf(l, about)}
 	}
@@ -162,11 +163,12 @@ func (o *Observer) End(l *checkers.Ledger) *Scene { return o.capture(l, "", &che
 func (o *Observer) noteCause(e *event.Event) {
 	returned := e.Kind == event.ProduceReturned || e.Kind == event.TransactionReturned ||
 		e.Kind == event.AdminReturned || e.Kind == event.GroupReturned
-	if !returned || e.To == 0 || o.causeOf(o.step, wire.Code(e.To)) != nil {
+	code, _ := typed.Code(e)
+	if !returned || code == wire.OK || o.causeOf(o.step, code) != nil {
 		return
 	}
-	c := cause{step: o.step, code: wire.Code(e.To)}
-	if x := o.timeline.cause(o.ledger, e); x != nil {
+	c := cause{step: o.step, code: code}
+	if x := o.timeline.cause(o.ledger, e, code); x != nil {
 		c.row = x.format(o.ledger)
 	}
 	o.causes = append(o.causes, c)

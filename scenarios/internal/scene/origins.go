@@ -4,7 +4,10 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // past is a list of entries, newest first.
@@ -39,32 +42,47 @@ func (p past) origins(roots []*entry) map[*entry]int {
 
 // sourcesOf returns the entries that directly gave x its value. p precedes x. A source that p does not hold is nil.
 func (p past) sourcesOf(x *entry) []*entry {
-	switch {
-	case x.Kind == event.Truncated && event.TruncateCause(x.Cause) == event.AlignedToLME:
-		return []*entry{p.latest(event.LookupReturned, func(y *entry) bool { return y.Node == x.Node && y.To == 0 })}
-	case x.Kind == event.LookupReturned && x.To == 0:
-		return []*entry{p.latest(event.PositionStored, func(y *entry) bool { return y.cluster != x.cluster && y.BatchEpoch == x.BatchEpoch })}
-	case x.Kind == event.PositionStored:
-		return p.sourcesOfLME(x)
-	case x.Kind == event.OffsetStored && record.CommitOrigin(x.Cause) == record.CommitMirror:
-		return []*entry{p.latest(event.OffsetStored, func(y *entry) bool {
-			return y.cluster != x.cluster && y.Peer == x.Peer && y.Offset == x.Offset
-		})}
+	switch fields := typed.Unpack(&x.Event).(type) {
+	case typed.Truncated:
+		if fields.Cause == event.AlignedToLME {
+			return []*entry{p.latest(event.LookupReturned, func(y *entry) bool { return y.Node == x.Node && !failed(&y.Event) })}
+		}
+	case typed.LookupReturned:
+		if fields.Code == wire.OK {
+			return []*entry{p.latest(event.PositionStored, func(y *entry) bool {
+				return y.cluster != x.cluster && typed.AsPositionStored(&y.Event).Epoch == fields.Epoch
+			})}
+		}
+	case typed.PositionStored:
+		return p.sourcesOfLME(x.cluster, fields)
+	case typed.OffsetStored:
+		if fields.Origin == record.CommitMirror {
+			return []*entry{p.latest(event.OffsetStored, func(y *entry) bool {
+				original := typed.AsOffsetStored(&y.Event)
+				return y.cluster != x.cluster && original.Group == fields.Group && original.Offset == fields.Offset
+			})}
+		}
 	}
 	return nil
 }
 
 // sourcesOfLME returns the stop request behind an LME write, and the election of the stored epoch if that is the writer's own. If the
 // same stop wrote an LME before, it adds that write and the crash that interrupted its writer.
-func (p past) sourcesOfLME(x *entry) []*entry {
-	stop := p.latest(event.IntentChanged, func(y *entry) bool { return y.cluster == x.cluster && record.Desired(y.To) == record.WantStopped })
+func (p past) sourcesOfLME(cluster id.Cluster, lme typed.PositionStored) []*entry {
+	stop := p.latest(event.IntentChanged, func(y *entry) bool {
+		return y.cluster == cluster && typed.AsIntentChanged(&y.Event).Desired == record.WantStopped
+	})
 	election := p.latest(event.PartitionChanged, func(y *entry) bool {
-		began := y.cluster == x.cluster && y.LeaderEpoch == x.LeaderEpoch && event.ChangeCause(y.Cause) != event.IsrChange
-		return began && x.BatchEpoch == x.LeaderEpoch
+		change := typed.AsPartitionChanged(&y.Event)
+		began := y.cluster == cluster && change.LeaderEpoch == lme.LeaderEpoch && change.Cause != event.IsrChange
+		return began && lme.Epoch == lme.LeaderEpoch
 	})
 	earlier := p.latest(event.PositionStored, func(y *entry) bool {
-		return y.cluster == x.cluster && y.Mirror == x.Mirror && y.Sequence == x.Sequence && (stop == nil || y.Index > stop.Index)
+		write := typed.AsPositionStored(&y.Event)
+		return y.cluster == cluster && write.Mirror == lme.Mirror && write.Run == lme.Run && (stop == nil || y.Index > stop.Index)
 	})
-	crash := p.latest(event.Crashed, func(y *entry) bool { return earlier != nil && y.Node == earlier.Peer && y.Index > earlier.Index })
+	crash := p.latest(event.Crashed, func(y *entry) bool {
+		return earlier != nil && y.Node == typed.AsPositionStored(&earlier.Event).Writer && y.Index > earlier.Index
+	})
 	return []*entry{stop, election, earlier, crash}
 }

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -52,7 +53,17 @@ func (q *query) explains(x *entry) bool {
 
 // byClient reports whether x is what a client saw, which is a symptom and never the damage itself.
 func (x *entry) byClient() bool {
-	return x.Kind >= event.ProducerIdReceived && x.Kind <= event.MirrorDescribed
+	group := x.Kind.Group()
+	return group == event.ClientEvents || group == event.AdminEvents
+}
+
+// removes reports whether x is a truncation whose range includes the offset. Both ends of the range count.
+func (x *entry) removes(offset int64) bool {
+	if x.Kind != event.Truncated {
+		return false
+	}
+	cut := typed.AsTruncated(&x.Event)
+	return cut.LogEnd <= offset && offset <= cut.LogEndBefore
 }
 
 // pivot returns the entry that did the damage: the newest that passes the strongest of these tests. It returns nil if none does.
@@ -60,11 +71,10 @@ func (q *query) pivot(entries []*entry) *entry {
 	until := cmp.Or(q.cited[1], math.MaxUint64)
 	evidence := func(x *entry) bool { return x.Index <= until && !x.byClient() && q.explains(x) }
 	local := func(x *entry) bool { return q.cluster == ledger.NoCluster || x.cluster == q.cluster }
-	removes := func(x *entry) bool { return x.Kind == event.Truncated && x.Offset <= q.offset && q.offset <= x.End }
 	for _, test := range []func(*entry) bool{
 		func(x *entry) bool { return q.cites(x) && evidence(x) },
-		func(x *entry) bool { return removes(x) && evidence(x) && x.importance == major },
-		func(x *entry) bool { return removes(x) && evidence(x) },
+		func(x *entry) bool { return x.removes(q.offset) && evidence(x) && x.importance == major },
+		func(x *entry) bool { return x.removes(q.offset) && evidence(x) },
 		func(x *entry) bool { return q.cites(x) && x.lastIndex >= until && !x.byClient() },
 		func(x *entry) bool { return evidence(x) && local(x) && x.Kind != event.Truncated && !x.repeatsState() },
 	} {
@@ -84,14 +94,25 @@ func (q *query) aboutOtherTopic(names *id.Names, x *entry) bool {
 	if x.Kind != event.AclChanged {
 		return false
 	}
-	acl, ok := record.ParseAcl(strings.Fields(names.Acl(x.Digest))...)
+	acl, ok := record.ParseAcl(strings.Fields(names.Acl(typed.AsAclChanged(&x.Event).ACL))...)
 	return ok && acl.Resource == record.TopicResource && acl.Name != "*" && acl.Name != q.about.topic
 }
 
 // sameFault reports whether x and y are one fault, or one recovery, that struck nodes of a cluster at the same instant.
 func (x *entry) sameFault(y *entry) bool {
-	fault := x.Kind == event.Crashed || x.Kind == event.Started || x.Kind == event.NodeSet
-	return fault && x.Kind == y.Kind && x.At == y.At && x.cluster == y.cluster && x.Cause == y.Cause && x.To == y.To && x.Offset == y.Offset
+	if x.Kind != y.Kind || x.At != y.At || x.cluster != y.cluster {
+		return false
+	}
+	switch x.Kind {
+	case event.Started:
+		return true
+	case event.Crashed:
+		return typed.AsCrashed(&x.Event).Cause == typed.AsCrashed(&y.Event).Cause
+	case event.NodeSet:
+		a, b := typed.AsNodeSet(&x.Event), typed.AsNodeSet(&y.Event)
+		return a.Hindrance == b.Hindrance && a.Begins == b.Begins && a.Delay == b.Delay
+	}
+	return false
 }
 
 // joined returns one entry for a fault of several nodes, which are newest first.
@@ -107,7 +128,13 @@ func joined(names *id.Names, group []*entry) *entry {
 	return &first
 }
 
-func (x *entry) repeatsState() bool { return x.Kind == event.StateStored && x.From == x.To }
+func (x *entry) repeatsState() bool {
+	if x.Kind != event.StateStored {
+		return false
+	}
+	stored := typed.AsStateStored(&x.Event)
+	return stored.Before == stored.State
+}
 
 // rank formats the entries, which are newest first, and returns them oldest first with the index of the pivot. The pivot and the cited
 // events cost nothing. Their origins and the nearest evidence of each kind cost little. Other rows cost more the further they are from
@@ -120,7 +147,7 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 	}
 	type kindOn struct {
 		kind    event.Kind
-		cause   uint8
+		cause   any
 		cluster id.Cluster
 	}
 	repeats, seen := map[class]int{}, map[kindOn]bool{}
@@ -137,7 +164,7 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 			rank += minor // records and faults say little about an ACL or a config
 		}
 		irrelevant := rank < 0 || !explains && q.aboutOtherTopic(l.Topology.Names, x)
-		if told[x] || !pinned(x) && (irrelevant || repeats[x.class()] >= rowsPerClass) {
+		if told[x] || !pinned(x) && (irrelevant || repeats[x.class] >= rowsPerClass) {
 			continue
 		}
 		group := where(entries, func(y *entry) bool { return y == x || x.sameFault(y) && !pinned(x) && !pinned(y) })
@@ -146,9 +173,9 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 		if text == "" {
 			continue
 		}
-		cost := int(rank) + repeats[x.class()]*repeatCost + distance
+		cost := int(rank) + repeats[x.class]*repeatCost + distance
 		for _, y := range group {
-			repeats[y.class()]++
+			repeats[y.class]++
 			told[y] = true
 		}
 		if x.byClient() {
@@ -157,7 +184,7 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 		} else {
 			distance++
 		}
-		if kind := (kindOn{x.Kind, x.Cause, x.cluster}); explains && !seen[kind] {
+		if kind := (kindOn{x.Kind, x.class.cause, x.cluster}); explains && !seen[kind] {
 			cost, seen[kind] = int(major), true
 		}
 		if isRoot(x) {

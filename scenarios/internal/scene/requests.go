@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -45,27 +46,31 @@ var desiredBy = map[wire.MirrorAction]record.Desired{
 
 // remark takes every event in order, and returns what the calls add to its line, or "".
 func (r *requests) remark(l *checkers.Ledger, e *event.Event) string {
-	c := call{e.Node, e.Op, e.Partition.Topic}
 	switch e.Kind {
 	case event.AdminCalled:
-		r.open[c] = strings.TrimSuffix(wire.API(e.To).String(), "Request")
-		if desired, ok := desiredBy[wire.MirrorAction(e.To)]; ok {
-			r.open[c] = wire.MirrorAction(e.To).String()
-			r.asked[wish{id.Cluster(e.From), c.topic, desired}] = asking{at: e.At}
+		request := typed.AsAdminCalled(e)
+		name := strings.TrimSuffix(wire.API(request.Request).String(), "Request")
+		if action, ok := request.Request.Action(); ok {
+			name = action.String()
+			r.asked[wish{request.Cluster, request.Topic, desiredBy[action]}] = asking{at: e.At}
 		}
+		r.open[call{e.Node, request.Op, request.Topic}] = name
 	case event.AdminReturned:
+		response := typed.AsAdminReturned(e)
+		c := call{e.Node, response.Op, response.Topic}
 		if name, ok := r.open[c]; ok {
 			delete(r.open, c)
 			return " (" + name + ")"
 		}
 	case event.IntentChanged:
-		granted := wish{l.Cluster(e.Node), c.topic, record.Desired(e.To)}
+		intent := typed.AsIntentChanged(e)
+		granted := wish{l.Cluster(e.Node), intent.Topic, intent.Desired}
 		for w, a := range r.asked {
 			if w.cluster == granted.cluster && w.topic == granted.topic && w != granted {
 				r.asked[w] = asking{a.at, true}
 			}
 		}
-		if a, discovered := r.asked[granted], e.Cause == 1; a.overtaken && !discovered {
+		if a := r.asked[granted]; a.overtaken && !intent.Discovered {
 			return "; last requested at " + narrate.InSeconds(int64(a.at)) + "s"
 		}
 	}

@@ -5,8 +5,10 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -30,17 +32,10 @@ func (s subject) String() string { return fmt.Sprintf("%s-%d", s.topic, s.partit
 type entry struct {
 	narrate.Line
 	importance importance
+	class      class
 	cluster    id.Cluster
 	lastIndex  uint64 // of the last merged event
 	lastOffset int64  // of merged appends
-}
-
-// class groups entries that say the same kind of thing, such as the retries of one request.
-type class struct {
-	kind      event.Kind
-	node      id.Node
-	cause, to uint8
-	citedOnly bool
 }
 
 // timeline keeps the latest entries of each subject and class, so its size does not depend on the length of the run and a
@@ -82,21 +77,24 @@ func importanceOf(l *checkers.Ledger, e *event.Event) importance {
 		event.Refilled:
 		return normal
 	case event.Appended:
-		return when(event.Origin(e.Cause) == event.FromLeader, citedOnly, normal)
-	case event.Truncated, event.StartMoved:
-		leader, _ := l.Leader(l.Topology.Cluster[e.Node], e.Partition)
-		return when(e.Offset == e.End, citedOnly, when(leader == e.Node, major, minor))
+		return when(typed.AsAppended(e).Origin == event.FromLeader, citedOnly, normal)
+	case event.Truncated:
+		cut := typed.AsTruncated(e)
+		return when(cut.LogEnd == cut.LogEndBefore, citedOnly, when(byLeader(l, e), major, minor))
+	case event.StartMoved:
+		move := typed.AsStartMoved(e)
+		return when(move.LogStart == move.LogStartBefore, citedOnly, when(byLeader(l, e), major, minor))
 	case event.LookupReturned:
 		log := l.Log(e.Node, e.Partition)
 		return when(log != nil && log.End > 0, major, minor)
 	case event.PartitionChanged:
-		cause := event.ChangeCause(e.Cause)
+		cause := typed.AsPartitionChanged(e).Cause
 		return when(cause == event.UncleanElection || narrate.EntersOwnRange(l, e), major, when(cause == event.EpochBump, minor, normal))
 	case event.StateStored:
-		state := record.State(e.To)
+		state := typed.AsStateStored(e).State
 		return when(state == record.Stopped || state == record.Failed || state == record.Paused, normal, minor)
 	case event.AdminReturned, event.ProduceReturned, event.ConsumerMoved, event.TransactionReturned:
-		return when(e.To != 0, normal, citedOnly)
+		return when(failed(e), normal, citedOnly)
 	case event.OffsetStored, event.OffsetFetched, event.ConsumerRead, event.ConfigChanged, event.AclChanged, event.TransactionCalled,
 		event.Caught:
 		return minor
@@ -106,6 +104,18 @@ func importanceOf(l *checkers.Ledger, e *event.Event) importance {
 		return citedOnly
 	}
 	return omitted
+}
+
+// byLeader reports whether e comes from the leader of its partition.
+func byLeader(l *checkers.Ledger, e *event.Event) bool {
+	leader, _ := l.Leader(l.Topology.Cluster[e.Node], e.Partition)
+	return leader == e.Node
+}
+
+// failed reports whether e is a response with an error code.
+func failed(e *event.Event) bool {
+	code, ok := typed.Code(e)
+	return ok && code != wire.OK
 }
 
 func subjectOf(names *id.Names, e *event.Event) subject {
@@ -134,11 +144,11 @@ func (t *timeline) add(l *checkers.Ledger, line *narrate.Line) {
 	if t.entries[about] == nil {
 		t.entries[about] = map[class][]*entry{}
 	}
-	x := &entry{Line: *line, importance: rank, cluster: l.ClusterOfEvent(e), lastIndex: e.Index}
+	x := &entry{Line: *line, importance: rank, class: classOf(e, rank), cluster: l.ClusterOfEvent(e), lastIndex: e.Index}
 	if e.Kind == event.Appended {
-		x.lastOffset = e.Batch.Last
+		x.lastOffset = typed.AsAppended(e).Batch.Last
 	}
-	t.entries[about][x.class()] = tail(append(t.entries[about][x.class()], x), entriesPerClass)
+	t.entries[about][x.class] = tail(append(t.entries[about][x.class], x), entriesPerClass)
 	if rank != citedOnly {
 		t.latest[about] = x
 	}
@@ -146,15 +156,18 @@ func (t *timeline) add(l *checkers.Ledger, line *narrate.Line) {
 
 func tail[T any](list []T, n int) []T { return list[max(0, len(list)-n):] }
 
-func (x *entry) class() class { return class{x.Kind, x.Node, x.Cause, x.To, x.importance == citedOnly} }
-
 // merge adds e to x if it continues x.
 func (x *entry) merge(e *event.Event) bool {
-	if x == nil || x.Kind != event.Appended || e.Kind != event.Appended || x.Node != e.Node || x.Cause != e.Cause || x.BatchEpoch != e.BatchEpoch ||
-		!x.Batch.IsData() || !e.Batch.IsData() || x.Batch.Transactional != e.Batch.Transactional || x.lastOffset+1 != e.Batch.Base {
+	if x == nil || x.Kind != event.Appended || e.Kind != event.Appended || x.Node != e.Node {
 		return false
 	}
-	x.lastOffset, x.lastIndex = e.Batch.Last, e.Index
+	first, next := typed.AsAppended(&x.Event), typed.AsAppended(e)
+	sameWriter := first.Origin == next.Origin && first.BatchEpoch == next.BatchEpoch
+	sameType := first.Batch.IsData() && next.Batch.IsData() && first.Batch.Transactional == next.Batch.Transactional
+	if !sameWriter || !sameType || x.lastOffset+1 != next.Batch.Base {
+		return false
+	}
+	x.lastOffset, x.lastIndex = next.Batch.Last, e.Index
 	return true
 }
 
@@ -162,14 +175,17 @@ func (x *entry) merge(e *event.Event) bool {
 func (x *entry) format(l *checkers.Ledger) string {
 	teller, line := narrate.Teller{Names: l.Topology.Names}, x.Line
 	if x.Kind == event.Appended {
-		line.Batch = new(*x.Batch)
-		line.Batch.Last = max(x.Batch.Last, x.lastOffset)
+		merged := typed.AsAppended(&x.Event)
+		merged.Batch = new(*merged.Batch)
+		merged.Batch.Last = max(merged.Batch.Last, x.lastOffset)
+		line.Event = merged.Pack()
+		line.Node = x.Node
 	}
 	who, text := teller.Tell(&line)
 	if text == "" {
 		return ""
 	}
-	if x.Kind >= event.TopicCreated && x.Kind <= event.ControllerElected {
+	if x.Kind.Group() == event.MetadataEvents {
 		who = teller.Names.Cluster(l.Topology.Cluster[x.Node]) + " controller"
 	}
 	return narrate.Columns(x.At, who, text)
