@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -38,6 +39,7 @@ var idleConsumer = consumerStatus{Position: none, Committed: none, CommittedEpoc
 
 // updateConsumers records what e changed for the consumers of p on cluster c.
 func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
+	addressed, _ := typed.Cluster(e)
 	for _, client := range t.run.Scenario.Clients {
 		if client.Kind != format.Consumer && client.Kind != format.Group {
 			continue
@@ -50,12 +52,16 @@ func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 		now := before
 		now.Committed, now.CommittedEpoch, _ = t.run.Ledger().CommittedOffset(n, c, p.id)
 		now.ReadAgain, now.Skipped = t.run.Ledger().GroupReads(n, c, p.id)
-		own := e.Node == n && id.Cluster(e.From) == c
-		read := own && e.Kind == event.ConsumerRead
-		if read {
-			now.Position = e.End
-		} else if own && e.Kind == event.ConsumerMoved {
-			now.Position = e.Offset
+		var read *offsetRange
+		if e.Node == n && addressed == c {
+			switch e.Kind {
+			case event.ConsumerRead:
+				poll := typed.AsConsumerRead(e)
+				now.Position = poll.To
+				read = &offsetRange{From: poll.From, To: poll.To, Broker: t.run.Names.Node(poll.Broker)}
+			case event.ConsumerMoved:
+				now.Position = typed.AsConsumerMoved(e).Position
+			}
 		}
 		if x == nil && now == idleConsumer {
 			continue
@@ -64,8 +70,8 @@ func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 			p.Sides[c].Consumers[n] = x
 		}
 		x.Changes.set(e.Index, now)
-		if read {
-			x.Reads = append(x.Reads, change[offsetRange]{e.Index, offsetRange{e.Offset, e.End, t.run.Names.Node(e.Peer)}})
+		if read != nil {
+			x.Reads = append(x.Reads, change[offsetRange]{e.Index, *read})
 		}
 		t.noteGroup(p, c, x, before, e)
 	}
@@ -79,15 +85,27 @@ func (t *trace) noteGroup(p *partition, c id.Cluster, x *consumer, before consum
 	}
 	now := x.Changes.last()
 	if e.Kind == event.OffsetCommitted && (now.Committed != before.Committed || now.CommittedEpoch != before.CommittedEpoch) {
-		stored := *e
-		stored.Kind = event.OffsetStored // whose sentence says who committed
-		add(kindCommit, now.Committed, (&narrate.Teller{Names: &t.run.Names}).Sentence(&stored)+" (committed)")
+		add(kindCommit, now.Committed, t.commitSentence(typed.AsOffsetCommitted(e)))
 	}
 	if resumed := t.run.Ledger().Was.Resumed; now.Skipped > before.Skipped && resumed.First != nil {
 		x.Skips = append(x.Skips, change[offsetRange]{e.Index, offsetRange{From: resumed.First.Base, To: resumed.At}})
 		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s group %s resumed at offset %d and skipped %s, from offset %d on", p.Name, x.Name,
 			resumed.At, checkers.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
 	}
+}
+
+// commitSentence describes a commit in the words for storing that offset, which say who committed it.
+func (t *trace) commitSentence(commit typed.OffsetCommitted) string {
+	stored := typed.OffsetStored{
+		Partition: commit.Partition,
+		Group:     commit.Group,
+		Offset:    commit.Offset,
+		Epoch:     commit.Epoch,
+		Origin:    commit.Origin,
+		Tombstone: commit.Tombstone,
+	}.Pack()
+	teller := narrate.Teller{Names: &t.run.Names}
+	return teller.Sentence(&stored) + " (committed)"
 }
 
 // consumerLane names the timeline's lane for a consumer on a cluster.

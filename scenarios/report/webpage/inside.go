@@ -62,7 +62,8 @@ func (t *trace) markStale(e *event.Event) {
 	if e.Kind == event.FetchAnswered {
 		return
 	}
-	whole := e.Kind == event.Crashed || e.Kind == event.Started || e.Kind == event.PartitionChanged && format.Internal(t.run.Names.Topic(e.Partition.Topic))
+	internalChange := e.Kind == event.PartitionChanged && format.Internal(t.run.Names.Topic(e.Partition.Topic))
+	whole := e.Kind == event.Crashed || e.Kind == event.Started || internalChange
 	if t.stale[e.Partition] = true; whole || e.Kind == event.IntentChanged || e.Kind == event.IntentSeen {
 		for _, p := range t.Partitions {
 			t.stale[p.id] = t.stale[p.id] || whole || p.id.Topic == e.Partition.Topic

@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -178,11 +180,20 @@ func (t *trace) updateSide(p *partition, c id.Cluster, e *event.Event) {
 	}
 	switch {
 	case e.Kind == event.PositionStored && t.run.Cluster[e.Node] == c:
-		status.LME, status.LMEOffset, status.LMESource = e.BatchEpoch, e.Offset, "stored at failover"
-	case e.Kind == event.LookupReturned && t.run.Cluster[e.Node] == c && e.To == 0:
-		status.LME, status.LMEOffset, status.LMESource = e.BatchEpoch, e.Offset, "found at the source"
+		stored := typed.AsPositionStored(e)
+		status.setLME(stored.Epoch, stored.Offset, "stored at failover")
+	case e.Kind == event.LookupReturned && t.run.Cluster[e.Node] == c:
+		if lookup := typed.AsLookupReturned(e); lookup.Code == wire.OK {
+			status.setLME(lookup.Epoch, lookup.Offset, "found at the source")
+		}
 	}
 	p.Sides[c].Changes.set(e.Index, status)
+}
+
+func (s *sideStatus) setLME(epoch int32, offset int64, source string) {
+	s.LME = epoch
+	s.LMEOffset = offset
+	s.LMESource = source
 }
 
 func (t *trace) updateReplica(p *partition, n id.Node, e *event.Event) {
@@ -199,13 +210,14 @@ func (t *trace) updateReplica(p *partition, n id.Node, e *event.Event) {
 		p.replaceBatches(r, s.Cluster, log.Batches(), e)
 	case e.Node != n:
 	case e.Kind == event.Appended:
-		p.addBatch(r, s.Cluster, e.Batch, e)
-	case slices.Contains([]event.Kind{event.Truncated, event.Recovered, event.StartMoved, event.Compacted, event.ReplicaRemoved}, e.Kind),
-		e.Kind == event.Refilled:
+		p.addBatch(r, s.Cluster, typed.AsAppended(e).Batch, e)
+	case e.Kind == event.Truncated:
 		p.replaceBatches(r, s.Cluster, log.Batches(), e)
-		if e.Kind == event.Truncated && e.Offset < e.End {
-			r.Truncations.set(e.Index, truncation{From: e.End, To: e.Offset, Seconds: seconds(e.At)})
+		if cut := typed.AsTruncated(e); cut.LogEnd < cut.LogEndBefore {
+			r.Truncations.set(e.Index, truncation{From: cut.LogEndBefore, To: cut.LogEnd, Seconds: seconds(e.At)})
 		}
+	case slices.Contains([]event.Kind{event.Recovered, event.StartMoved, event.Compacted, event.Refilled, event.ReplicaRemoved}, e.Kind):
+		p.replaceBatches(r, s.Cluster, log.Batches(), e)
 	}
 	p.End = max(p.End, log.End)
 	r.Changes.set(e.Index, logStatus{log.Start, log.End, log.HighWatermark, t.run.Ledger().ISR(c, p.id).Has(n), t.down[n]})
@@ -221,10 +233,11 @@ func (p *partition) replaceBatches(r *replica, cluster string, batches []*record
 			delete(before, b)
 		}
 	}
+	rewritten := rewrittenBatch(e)
 	for _, gone := range before {
 		gone.Removed = e.Index
-		if (e.Kind == event.Compacted || e.Kind == event.Refilled) && e.Batch != nil && gone.Base == e.Batch.Base {
-			p.contents[batchKey{gone.Base, gone.Epoch, e.Batch.CRC}] = gone.content
+		if rewritten != nil && gone.Base == rewritten.Base {
+			p.contents[batchKey{gone.Base, gone.Epoch, rewritten.CRC}] = gone.content
 		}
 	}
 	for _, b := range batches {
@@ -232,6 +245,17 @@ func (p *partition) replaceBatches(r *replica, cluster string, batches []*record
 			p.addBatch(r, cluster, b, e)
 		}
 	}
+}
+
+// rewrittenBatch returns the new version of a batch that e has compacted or refilled, or nil.
+func rewrittenBatch(e *event.Event) *record.Batch {
+	switch e.Kind {
+	case event.Compacted:
+		return typed.AsCompacted(e).Batch
+	case event.Refilled:
+		return typed.AsRefilled(e).Batch
+	}
+	return nil
 }
 
 func (p *partition) addBatch(r *replica, cluster string, b *record.Batch, e *event.Event) {

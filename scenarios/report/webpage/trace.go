@@ -4,7 +4,9 @@ import (
 	"strings"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
@@ -171,9 +173,20 @@ func (t *trace) event(e *event.Event) {
 }
 
 func (t *trace) addEvent(r *inspect.Row) {
-	e, node, text := &r.Line.Event, r.Node, r.Text
-	x := entry{Index: e.Index, Seconds: seconds(e.At), Kind: kindOf(e), Node: node, Role: r.Role, Lane: node, Text: text, Partition: none, Offset: none}
-	x.ofHistory, x.node = true, e.Node
+	e := &r.Line.Event
+	x := entry{
+		Index:     e.Index,
+		Seconds:   seconds(e.At),
+		Kind:      kindOf(e),
+		Node:      r.Node,
+		Role:      r.Role,
+		Lane:      r.Node,
+		Text:      r.Text,
+		Partition: none,
+		Offset:    none,
+		ofHistory: true,
+		node:      e.Node,
+	}
 	x.decides = e.Kind == event.StateStored || int(e.Node) >= t.run.Brokers && e.Partition.Topic != 0
 	if number, ok := t.numbers[e.Partition]; ok && !narrate.AboutTopic(e.Kind) {
 		x.Partition = number
@@ -182,12 +195,18 @@ func (t *trace) addEvent(r *inspect.Row) {
 	}
 	switch x.Kind {
 	case kindElection:
-		x.Lane = t.run.Names.Node(e.Peer)
-	case kindAppend, kindTruncation:
-		x.Offset = e.Offset
-	case kindRead, kindSeek:
-		x.Lane, x.Offset = t.consumerLane(id.Cluster(e.From), node), e.Offset
-		x.Text = strings.TrimSuffix(text, " (NONE)") // no error
+		x.Lane = t.run.Names.Node(typed.AsPartitionChanged(e).Leader)
+	case kindAppend:
+		x.Offset = typed.AsAppended(e).BaseOffset
+	case kindTruncation:
+		x.Offset = typed.AsTruncated(e).LogEnd
+	case kindRead:
+		read := typed.AsConsumerRead(e)
+		x.Lane, x.Offset = t.consumerLane(read.Cluster, r.Node), read.From
+	case kindSeek:
+		move := typed.AsConsumerMoved(e)
+		x.Lane, x.Offset = t.consumerLane(move.Cluster, r.Node), move.Position
+		x.Text = strings.TrimSuffix(r.Text, " (NONE)") // no error
 	}
 	t.Events = append(t.Events, x)
 }
@@ -205,11 +224,14 @@ func kindOf(e *event.Event) kind {
 	case event.Started:
 		return kindRecovery
 	case event.LinkSet:
-		return when(e.To == 0 || e.Offset > 0, kindFault, kindRecovery)
-	case event.NodeSet, event.Corrupted:
-		return when(e.To == 1, kindFault, kindRecovery)
+		return when(narrate.Faulty(typed.AsLinkSet(e)), kindFault, kindRecovery)
+	case event.NodeSet:
+		return when(typed.AsNodeSet(e).Begins, kindFault, kindRecovery)
+	case event.Corrupted:
+		return when(typed.AsCorrupted(e).Corrupt, kindFault, kindRecovery)
 	case event.PartitionChanged:
-		return when(event.ChangeCause(e.Cause) == event.IsrChange || e.Peer == id.None, kindState, kindElection)
+		change := typed.AsPartitionChanged(e)
+		return when(change.Cause == event.IsrChange || change.Leader == id.None, kindState, kindElection)
 	case event.Appended:
 		return kindAppend
 	case event.ConsumerRead:
@@ -217,11 +239,12 @@ func kindOf(e *event.Event) kind {
 	case event.ConsumerMoved:
 		return kindSeek
 	case event.Truncated:
-		return when(e.Offset != e.End, kindTruncation, kindDetail)
+		cut := typed.AsTruncated(e)
+		return when(cut.LogEnd != cut.LogEndBefore, kindTruncation, kindDetail)
 	case event.PositionStored, event.LookupReturned:
 		return kindLME
 	case event.AdminReturned:
-		return when(e.To != 0, kindState, kindDetail)
+		return when(typed.AsAdminReturned(e).Code != wire.OK, kindState, kindDetail)
 	case event.StateEntered, event.Compacted, event.Refilled:
 		return kindState
 	}
