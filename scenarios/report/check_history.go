@@ -9,7 +9,9 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/narrate"
@@ -82,7 +84,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 			suite.Observe(l.Event)
 			r.hasData = r.hasData || writesData(suite.Ledger(), l.Event)
 			r.hasCalls = r.hasCalls || l.Event.Kind == event.RecordingStarted
-			r.countsOnly = r.countsOnly || l.Event.Batch != nil && history.CountsOnly(l.Event.Batch)
+			r.countsOnly = r.countsOnly || countsOnly(l.Event)
 			if cross != nil {
 				cross.Observe(l.Event)
 			}
@@ -104,11 +106,34 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 
 // writesData reports whether e appends or acknowledges records of a topic that is not internal.
 func writesData(l *checkers.Ledger, e *event.Event) bool {
-	if e.Kind == event.Appended && e.Batch.IsData() {
+	if e.Kind == event.Appended && typed.AsAppended(e).Batch.IsData() {
 		pt := l.Seek(e.Partition)
 		return pt != nil && !l.Topics[pt.Topic].Internal
 	}
-	return e.Kind == event.ProduceReturned && wire.Code(e.To) == wire.OK
+	return e.Kind == event.ProduceReturned && typed.AsProduceReturned(e).Code == wire.OK
+}
+
+// countsOnly reports whether e has a batch that lacks its transaction or group records.
+func countsOnly(e *event.Event) bool {
+	batch := batchOf(e)
+	return batch != nil && history.CountsOnly(batch)
+}
+
+// batchOf returns the batch that e carries, or nil.
+func batchOf(e *event.Event) *record.Batch {
+	switch e.Kind {
+	case event.Appended:
+		return typed.AsAppended(e).Batch
+	case event.Compacted:
+		return typed.AsCompacted(e).Batch
+	case event.Refilled:
+		return typed.AsRefilled(e).Batch
+	case event.BatchSent:
+		return typed.AsBatchSent(e).Batch
+	case event.BatchPolled:
+		return typed.AsBatchPolled(e).Batch
+	}
+	return nil
 }
 
 // sceneRows is the most events in a Scene.
@@ -194,7 +219,8 @@ func (r *CheckedHistory) warnings() []string {
 	return list
 }
 
-// Verdict returns holds, violated or unknown. A history that is incomplete, exercises no property, or has warnings under Strict cannot hold.
+// Verdict returns holds, violated or unknown. A history that is incomplete, exercises no property, or has warnings under Strict
+// cannot hold.
 func (r *CheckedHistory) Verdict() string {
 	exercised := slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 })
 	switch {

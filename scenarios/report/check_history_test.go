@@ -84,7 +84,7 @@ func sameEvents(t *testing.T, text []byte, events []event.Event) {
 		if got, want := line.Event, &events[n]; got.Index != want.Index || got.Undeclared() != "" || got.Mix(0) != want.Mix(0) {
 			t.Fatalf("event %d is %+v, and was %+v", n, got, want)
 		}
-		if got, want := line.Event.Batch, events[n].Batch; got != nil && len(want.Transactions)+len(want.Groups) > 0 {
+		if got, want := batchOf(line.Event), batchOf(&events[n]); got != nil && len(want.Transactions)+len(want.Groups) > 0 {
 			unread := cmpopts.IgnoreFields(record.Transaction{}, "Next", "Previous")
 			if d := cmp.Diff(want.Transactions, got.Transactions, unread, cmpopts.EquateEmpty()) + cmp.Diff(want.Groups, got.Groups); d != "" {
 				t.Fatalf("the records of event %d (-written +read):\n%s", n, d)

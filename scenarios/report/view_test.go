@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -41,11 +42,11 @@ func TestTraceCostsNothingAfterItsEnd(t *testing.T) {
 
 func TestEventsThatChangeNothingOrSkipAhead(t *testing.T) {
 	names := &id.Names{Nodes: []string{"a0"}}
-	for want, e := range map[string]event.Event{
-		"state STOPPED is stored again": {Kind: event.StateStored,
-			From: uint8(record.Stopped), To: uint8(record.Stopped)},
-		"ended at offset 9, and restarts empty at offset 20": {Kind: event.Truncated, Cause: uint8(event.RestartedAt), End: 9, Offset: 20},
+	for want, x := range map[string]typed.Event{
+		"state STOPPED is stored again":                      typed.StateStored{Before: record.Stopped, State: record.Stopped},
+		"ended at offset 9, and restarts empty at offset 20": typed.Truncated{Cause: event.RestartedAt, LogEndBefore: 9, LogEnd: 20},
 	} {
+		e := x.Pack()
 		if got := Event(&e, names); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
