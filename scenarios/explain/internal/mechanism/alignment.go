@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -12,32 +13,48 @@ import (
 
 // alignment is the log alignment on the violated cluster that the violation depends on.
 type alignment struct {
-	lookup  *event.Event // the LME that the source returned; nil if the partition never aligned, and then all is empty
+	lookup  *event.Event // the source's response with the LME; nil if the partition never aligned, and then all is empty
 	cut     *event.Event // the leader's truncation; nil if it removed nothing
 	earlier events       // on the violated cluster, before the lookup
 	later   events
 	source  events // on the source cluster, before the lookup
 
-	isFailback bool // the source was a mirror of this cluster, and has been stopped
+	lme        int32 // the epoch that the lookup returned, or -1
+	cutTo      int64 // the log end offset after the truncation, if there was one
+	isFailback bool  // the source was a mirror of this cluster, and has been stopped
 }
 
-func answeredLookup(e *event.Event) bool {
-	return e.Kind == event.LookupReturned && wire.Code(e.To) == wire.OK
+var answeredLookup = is(func(lookup typed.LookupReturned) bool { return lookup.Code == wire.OK })
+
+// sourceOf returns the cluster that answered a lookup.
+func (s *scene) sourceOf(lookup *event.Event) id.Cluster {
+	return s.clusterOf(typed.AsLookupReturned(lookup).Source)
 }
 
 // findAlignment prefers the truncation that the violation cites, then the last one that removed the batch it names, then the last one.
 func (s *scene) findAlignment() alignment {
 	cuts := s.here.where(removal, s.aligns)
 	cited := func(e *event.Event) bool { return slices.Contains(s.Events[:], e.Index) }
-	cut := cmp.Or(cuts.last(cited), cuts.last(covers(s.offset())), cuts.last())
+	cut := cmp.Or(cuts.last(cited), cuts.last(truncationOf(s.offset())), cuts.last())
 	lookup := cmp.Or(s.here.before(cut).last(answeredLookup), s.here.last(answeredLookup))
 	if lookup == nil {
 		return alignment{}
 	}
-	source := s.on(s.clusterOf(lookup.Peer)).before(lookup)
+	source := s.on(s.sourceOf(lookup)).before(lookup)
 	reverse := source.last(answeredLookup)
-	failback := source.after(reverse).has(stopped) && s.clusterOf(reverse.Peer) == s.cluster
-	return alignment{lookup, cut, s.here.before(lookup), s.here.after(lookup), source, failback}
+	a := alignment{
+		lookup:     lookup,
+		cut:        cut,
+		earlier:    s.here.before(lookup),
+		later:      s.here.after(lookup),
+		source:     source,
+		lme:        typed.AsLookupReturned(lookup).Epoch,
+		isFailback: source.after(reverse).has(stopped) && s.sourceOf(reverse) == s.cluster,
+	}
+	if cut != nil {
+		a.cutTo = typed.AsTruncated(cut).LogEnd
+	}
+	return a
 }
 
 // aligns selects the events of a leader between its lookup and its first mirrored batch.
@@ -58,10 +75,10 @@ func inAlignment(holds func(alignment) bool) fact {
 
 func (a alignment) truncates() bool { return a.cut != nil }
 
-func (a alignment) hasLME() bool { return a.lookup.BatchEpoch >= 0 }
+func (a alignment) hasLME() bool { return a.lme >= 0 }
 
 // wipes: without an LME, the leader removed its whole log.
-func (a alignment) wipes() bool { return a.truncates() && !a.hasLME() && a.cut.Offset == 0 }
+func (a alignment) wipes() bool { return a.truncates() && !a.hasLME() && a.cutTo == 0 }
 
 func (a alignment) failsBack() bool { return a.isFailback }
 
@@ -80,15 +97,15 @@ func (a alignment) sourceLacksPartition() bool {
 // restartsStoppedMirror: this cluster was stopped after the source's last stop, so its own LME is the newer one.
 func (a alignment) restartsStoppedMirror() bool {
 	own := a.earlier.last(stopped)
-	copied := a.earlier.before(own).last(kind(event.MirrorFetched), func(e *event.Event) bool { return wire.Code(e.To) == wire.OK })
-	sameSource := copied != nil && a.source.has(by(copied.Peer))
+	copied := a.earlier.before(own).last(is(func(fetch typed.MirrorFetched) bool { return fetch.Code == wire.OK }))
+	sameSource := copied != nil && a.source.has(by(typed.AsMirrorFetched(copied).Source))
 	return sameSource && !a.source.after(copied).has(stopped)
 }
 
 // missesLMEOfAnotherMirror: the source returned no LME, although it stores one under another mirror name.
 func (a alignment) missesLMEOfAnotherMirror() bool {
-	lme := a.source.last(kind(event.PositionCommitted))
-	return !a.hasLME() && lme != nil && lme.BatchEpoch >= 0 && lme.Mirror != a.lookup.Mirror
+	commit := a.source.last(kind(event.PositionCommitted))
+	return !a.hasLME() && commit != nil && typed.AsPositionCommitted(commit).Epoch >= 0 && commit.Mirror != a.lookup.Mirror
 }
 
 func (a alignment) followsCompaction() bool {
@@ -97,7 +114,7 @@ func (a alignment) followsCompaction() bool {
 
 // truncatesNewerEpoch: the cluster had written records of its own in an epoch above the LME.
 func (a alignment) truncatesNewerEpoch() bool {
-	return a.hasLME() && a.earlier.has(ownWrite, func(e *event.Event) bool { return e.Batch.LeaderEpoch > a.lookup.BatchEpoch })
+	return a.hasLME() && a.earlier.has(ownWrite, is(func(write typed.Appended) bool { return write.Batch.LeaderEpoch > a.lme }))
 }
 
 // followerHadCompacted: a replica other than the aligning leader had compacted its log, and truncated it afterwards.
@@ -115,13 +132,13 @@ func (a alignment) waitedForSourcePartition() bool {
 
 // compactsNamedBatch: before the alignment, compaction had removed records of the batch that the sentence names.
 func (s *scene) compactsNamedBatch() bool {
-	return s.alignment().earlier.has(kind(event.Compacted), covers(s.offset()))
+	return s.alignment().earlier.has(compactionOf(s.offset()))
 }
 
 // cutsNamedBatch: the alignment truncated the batch that the sentence names.
 func (s *scene) cutsNamedBatch() bool {
 	cut := s.alignment().cut
-	return cut != nil && covers(s.offset())(cut)
+	return cut != nil && truncationOf(s.offset())(cut)
 }
 
 func (a alignment) followsDeletion() bool { return a.earlier.has(kind(event.StartMoved)) }
@@ -131,7 +148,7 @@ func (a alignment) followsDeletionAtSource() bool { return a.source.has(kind(eve
 // emptiesLog: the leader truncated to its log start offset or below.
 func (a alignment) emptiesLog() bool {
 	start := a.earlier.last(kind(event.StartMoved), by(a.lookup.Node))
-	return a.truncates() && start != nil && a.cut.Offset <= start.Offset
+	return a.truncates() && start != nil && a.cutTo <= typed.AsStartMoved(start).LogStart
 }
 
 func (a alignment) isPromoted() bool { return a.later.has(stored(record.Stopping)) }
@@ -139,7 +156,7 @@ func (a alignment) isPromoted() bool { return a.later.has(stored(record.Stopping
 // gapFarBelowCut: a later batch, which compaction has not touched, lies between the gap and the truncation offset.
 func (s *scene) gapFarBelowCut() bool {
 	a := s.alignment()
-	return a.truncates() && s.compactsNamedBatch() && !a.earlier.has(kind(event.Compacted), covers(a.cut.Offset-1))
+	return a.truncates() && s.compactsNamedBatch() && !a.earlier.has(compactionOf(a.cutTo-1))
 }
 
 // loop returns the number of clusters in the chain of running mirrors that led from the aligning cluster back to it, or 0.
@@ -148,14 +165,15 @@ func (s *scene) loop() int {
 	if lookup == nil {
 		return 0
 	}
-	source := s.clusterOf(lookup.Peer)
+	source := s.sourceOf(lookup)
 	for length := 2; length <= s.ledger.Clusters; length++ {
 		h := s.on(source).before(lookup)
 		own := h.last(answeredLookup)
 		if own == nil || h.after(own).has(stopped) {
 			return 0
 		}
-		if source = s.clusterOf(own.Peer); source == s.cluster {
+		source = s.sourceOf(own)
+		if source == s.cluster {
 			return length
 		}
 	}
@@ -170,37 +188,48 @@ func (s *scene) closesRing() bool { return s.loop() > 2 }
 func (s *scene) sharedEpochs() (epochs []int32) {
 	writer := map[int32]id.Cluster{}
 	for _, e := range s.history.where(ownWrite, func(e *event.Event) bool { return e.Partition == s.partition }) {
-		if c, seen := writer[e.BatchEpoch]; seen && c != s.clusterOf(e.Node) {
-			epochs = append(epochs, e.BatchEpoch)
+		epoch := typed.AsAppended(&e).BatchEpoch
+		if c, seen := writer[epoch]; seen && c != s.clusterOf(e.Node) {
+			epochs = append(epochs, epoch)
 		}
-		writer[e.BatchEpoch] = s.clusterOf(e.Node)
+		writer[epoch] = s.clusterOf(e.Node)
 	}
 	return epochs
 }
 
 func (s *scene) sharesEpoch() bool { return len(s.sharedEpochs()) > 0 }
 
-// trustsSharedEpoch requires that the last LME in an event of kind k is an epoch that two clusters have used.
-func trustsSharedEpoch(k event.Kind) fact {
-	return func(s *scene) bool {
-		var lme *event.Event
-		for c := range id.Cluster(s.ledger.Clusters) {
-			if e := s.on(c).last(kind(k)); e != nil && (lme == nil || e.Index > lme.Index) {
-				lme = e
-			}
+// lastOnAnyCluster returns the partition's last event of kind k, or nil.
+func (s *scene) lastOnAnyCluster(k event.Kind) (last *event.Event) {
+	for c := range id.Cluster(s.ledger.Clusters) {
+		if e := s.on(c).last(kind(k)); e != nil && (last == nil || e.Index > last.Index) {
+			last = e
 		}
-		return lme != nil && slices.Contains(s.sharedEpochs(), lme.BatchEpoch)
 	}
+	return last
+}
+
+// looksUpSharedEpoch: the last LME that a leader looked up on its source is an epoch that two clusters have used.
+func (s *scene) looksUpSharedEpoch() bool {
+	lookup := s.lastOnAnyCluster(event.LookupReturned)
+	return lookup != nil && slices.Contains(s.sharedEpochs(), typed.AsLookupReturned(lookup).Epoch)
+}
+
+// recallsSharedEpoch: the last LME that a leader read from its own cluster is an epoch that two clusters have used.
+func (s *scene) recallsSharedEpoch() bool {
+	recall := s.lastOnAnyCluster(event.PositionRecalled)
+	return recall != nil && slices.Contains(s.sharedEpochs(), typed.AsPositionRecalled(recall).Epoch)
 }
 
 // followsDeposedSource: the leader truncated on the word of a broker that no longer led the source partition.
 func (s *scene) followsDeposedSource() bool {
 	return s.here.has(kind(event.MirrorFetched), func(e *event.Event) bool {
-		if e.Cause != 1 {
+		fetch := typed.AsMirrorFetched(e)
+		if !fetch.Diverging {
 			return false
 		}
-		registration := s.on(s.clusterOf(e.Peer)).before(e).last(kind(event.PartitionChanged))
-		return registration != nil && registration.Peer != e.Peer
+		registration := s.on(s.clusterOf(fetch.Source)).before(e).last(kind(event.PartitionChanged))
+		return registration != nil && typed.AsPartitionChanged(registration).Leader != fetch.Source
 	})
 }
 
@@ -208,12 +237,14 @@ func (s *scene) followsDeposedSource() bool {
 func (s *scene) sourceTruncatesBelowEmptyMirror() bool {
 	for c := range id.Cluster(s.ledger.Clusters) {
 		h := s.on(c)
-		start := h.last(because(event.Truncated, event.RestartedAt))
+		start := h.last(truncated(event.RestartedAt))
 		lookup := h.before(start).last(answeredLookup)
 		if lookup == nil {
 			continue
 		}
-		cut := s.on(s.clusterOf(lookup.Peer)).after(start).first(removal, func(e *event.Event) bool { return e.Offset < start.Offset })
+		logStart := typed.AsTruncated(start).LogEnd // the log is empty
+		belowStart := is(func(cut typed.Truncated) bool { return cut.LogEnd < logStart })
+		cut := s.on(s.sourceOf(lookup)).after(start).first(removal, belowStart)
 		if cut != nil && !h.after(start).before(cut).has(kind(event.Appended)) {
 			return true
 		}

@@ -2,54 +2,65 @@ package mechanism
 
 import (
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
 
 // acknowledgesTruncatedWrite: the leader acknowledged a write that it had received before its alignment, at a truncated offset.
 func (a alignment) acknowledgesTruncatedWrite() bool {
-	return a.later.after(a.cut).has(kind(event.ProduceReturned), func(e *event.Event) bool {
-		return wire.Code(e.To) == wire.OK && e.Peer == a.cut.Node && e.Offset >= a.cut.Offset &&
-			!a.later.after(a.cut).before(e).has(because(event.Appended, event.FromClient), by(e.Peer))
+	sinceCut := a.later.after(a.cut)
+	return sinceCut.has(kind(event.ProduceReturned), func(e *event.Event) bool {
+		ack := typed.AsProduceReturned(e)
+		return ack.Code == wire.OK && ack.Broker == a.cut.Node && ack.BaseOffset >= a.cutTo &&
+			!sinceCut.before(e).has(appended(event.FromClient), by(ack.Broker))
 	})
 }
 
 // sharesProducerID: two clients wrote to the partition on this cluster with one producer ID.
 func (s *scene) sharesProducerID() bool {
-	calls := s.history.where(kind(event.ProduceCalled), func(e *event.Event) bool {
-		return e.Partition == s.partition && id.Cluster(e.From) == s.cluster && e.ProducerID != record.NoProducer
-	})
+	calls := s.history.where(is(func(call typed.ProduceCalled) bool {
+		return call.Partition == s.partition && call.Cluster == s.cluster && call.ProducerID != record.NoProducer
+	}))
 	return calls.has(func(e *event.Event) bool {
-		return calls.has(func(other *event.Event) bool { return other.ProducerID == e.ProducerID && other.Node != e.Node })
+		producerID := typed.AsProduceCalled(e).ProducerID
+		return calls.has(func(other *event.Event) bool {
+			return other.Node != e.Node && typed.AsProduceCalled(other).ProducerID == producerID
+		})
 	})
 }
 
-// aboveLeaderEpoch selects the events whose batch epoch is above the partition's leader epoch at that time.
-func (s *scene) aboveLeaderEpoch(e *event.Event) bool {
+// aboveLeaderEpoch reports whether the epoch is above the partition's leader epoch at the time of e.
+func (s *scene) aboveLeaderEpoch(epoch int32, e *event.Event) bool {
 	registration := s.here.before(e).last(kind(event.PartitionChanged))
-	return registration != nil && e.BatchEpoch > registration.LeaderEpoch
+	return registration != nil && epoch > typed.AsPartitionChanged(registration).LeaderEpoch
 }
 
 func (s *scene) mirrorsHigherEpoch() bool {
-	return s.here.has(because(event.Appended, event.FromMirror), s.aboveLeaderEpoch)
+	return s.here.has(appended(event.FromMirror), func(e *event.Event) bool {
+		return s.aboveLeaderEpoch(typed.AsAppended(e).BatchEpoch, e)
+	})
 }
 
 func (s *scene) syncsHigherEpoch() bool {
-	offset := s.here.last(kind(event.OffsetStored))
-	return offset != nil && record.CommitOrigin(offset.Cause) == record.CommitMirror && s.aboveLeaderEpoch(offset)
+	e := s.here.last(kind(event.OffsetStored))
+	if e == nil {
+		return false
+	}
+	commit := typed.AsOffsetStored(e)
+	return commit.Origin == record.CommitMirror && s.aboveLeaderEpoch(commit.Epoch, e)
 }
 
 // resumesGroup: a group member fetched its committed offset of the partition on this cluster.
 func (s *scene) resumesGroup() bool {
-	return s.history.has(kind(event.OffsetFetched), func(e *event.Event) bool {
-		return e.Partition == s.partition && id.Cluster(e.From) == s.cluster
-	})
+	return s.history.has(is(func(fetch typed.OffsetFetched) bool {
+		return fetch.Partition == s.partition && fetch.Cluster == s.cluster
+	}))
 }
 
 // keepsOffsetAboveCut: a group had committed an offset that the truncation left beyond the log end.
 func (a alignment) keepsOffsetAboveCut() bool {
-	return a.truncates() && a.earlier.has(kind(event.OffsetStored), func(e *event.Event) bool { return e.Offset > a.cut.Offset })
+	return a.truncates() && a.earlier.has(is(func(commit typed.OffsetStored) bool { return commit.Offset > a.cutTo }))
 }
 
 func (s *scene) recreatesTopic() bool {
@@ -59,5 +70,5 @@ func (s *scene) recreatesTopic() bool {
 // deletesOpenTransaction: the log start offset has passed the first offset of the transaction that the sentence names.
 func (s *scene) deletesOpenTransaction() bool {
 	first := s.number(transactionOffset)
-	return first >= 0 && s.here.has(kind(event.StartMoved), func(e *event.Event) bool { return e.Offset > first })
+	return first >= 0 && s.here.has(is(func(move typed.StartMoved) bool { return move.LogStart > first }))
 }

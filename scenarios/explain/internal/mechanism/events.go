@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -71,14 +72,19 @@ func (h events) search(index uint64) int {
 
 // logEnd returns the log end offset of broker n after the events of one partition.
 func (h events) logEnd(n id.Node) int64 {
-	switch e := h.last(by(n), kind(event.Appended, event.Recovered, event.Truncated, event.ReplicaRemoved)); {
-	case e == nil:
+	e := h.last(by(n), kind(event.Appended, event.Recovered, event.Truncated, event.ReplicaRemoved))
+	if e == nil {
 		return 0
-	case e.Kind == event.Truncated:
-		return e.Offset
-	default:
-		return e.End
 	}
+	switch x := typed.Unpack(e).(type) {
+	case typed.Appended:
+		return x.LogEnd
+	case typed.Recovered:
+		return x.LogEnd
+	case typed.Truncated:
+		return x.LogEnd
+	}
+	return 0 // the replica was removed
 }
 
 func kind(kinds ...event.Kind) test {
@@ -87,45 +93,79 @@ func kind(kinds ...event.Kind) test {
 
 func by(n id.Node) test { return func(e *event.Event) bool { return e.Node == n } }
 
-// because selects the events of a kind that have one of the causes.
-func because[Cause ~uint8](k event.Kind, causes ...Cause) test {
-	return func(e *event.Event) bool { return e.Kind == k && slices.Contains(causes, Cause(e.Cause)) }
-}
-
-// stored selects the writes of the given mirror states that a coordinator accepted.
-func stored(states ...record.State) test {
+// is selects the events of T's kind whose fields satisfy the predicate.
+func is[T typed.Event](holds func(T) bool) test {
+	var blank T
+	k := blank.Pack().Kind
 	return func(e *event.Event) bool {
-		return e.Kind == event.StateStored && slices.Contains(states, record.State(e.To))
+		if e.Kind != k {
+			return false
+		}
+		fields, ok := typed.Unpack(e).(T)
+		return ok && holds(fields)
 	}
 }
 
-// stopped selects the end of a stop. A new leader of a stopped partition may store STOPPED again.
-func stopped(e *event.Event) bool {
-	return stored(record.Stopped)(e) && record.State(e.From) != record.Stopped
+// stored selects the writes of a mirror state that a coordinator accepted.
+func stored(state record.State) test {
+	return is(func(write typed.StateStored) bool { return write.State == state })
+}
+
+// entered selects the writes that change the mirror state to the given one. A new leader may store the same state again.
+func entered(state record.State) test {
+	return is(func(write typed.StateStored) bool { return write.State == state && write.Before != state })
+}
+
+// failedFor selects the writes of FAILED that give the reason.
+func failedFor(reason record.Reason) test {
+	return is(func(write typed.StateStored) bool { return write.State == record.Failed && write.Reason == reason })
 }
 
 func desired(d record.Desired) test {
-	return func(e *event.Event) bool { return e.Kind == event.IntentChanged && record.Desired(e.To) == d }
+	return is(func(intent typed.IntentChanged) bool { return intent.Desired == d })
 }
 
-// removal selects truncations that shortened a log.
-func removal(e *event.Event) bool { return e.Kind == event.Truncated && e.Offset < e.End }
+func changedBy(causes ...event.ChangeCause) test {
+	return is(func(change typed.PartitionChanged) bool { return slices.Contains(causes, change.Cause) })
+}
 
-// covers selects the truncations and compactions whose range includes the offset.
-func covers(offset int64) test {
-	return func(e *event.Event) bool { return e.Offset <= offset && offset < e.End }
+func appended(origin event.Origin) test {
+	return is(func(write typed.Appended) bool { return write.Origin == origin })
+}
+
+// appendedInEpoch selects the appends of batches that have the leader epoch.
+func appendedInEpoch(epoch int32) test {
+	return is(func(write typed.Appended) bool { return write.BatchEpoch == epoch })
+}
+
+func truncated(cause event.TruncateCause) test {
+	return is(func(cut typed.Truncated) bool { return cut.Cause == cause })
+}
+
+// truncationOf selects the truncations that removed the offset.
+func truncationOf(offset int64) test {
+	return is(func(cut typed.Truncated) bool { return cut.LogEnd <= offset && offset < cut.LogEndBefore })
+}
+
+// compactionOf selects the compactions of the batch that includes the offset.
+func compactionOf(offset int64) test {
+	return is(func(batch typed.Compacted) bool { return batch.BaseOffset <= offset && offset < batch.End })
 }
 
 // byUser selects the changes of configs, ACLs and partition counts that no mirror made.
 func byUser(e *event.Event) bool { return e.Mirror == 0 }
 
-// ownWrite selects the appends that create a batch, as opposed to copying one.
-func ownWrite(e *event.Event) bool {
-	return e.Kind == event.Appended && event.Origin(e.Cause).Creates()
-}
-
 var (
-	election        = because(event.PartitionChanged, event.CleanElection, event.UncleanElection)
-	uncleanElection = because(event.PartitionChanged, event.UncleanElection)
-	created         = because(event.PartitionChanged, event.PartitionCreated)
+	election        = changedBy(event.CleanElection, event.UncleanElection)
+	uncleanElection = changedBy(event.UncleanElection)
+	created         = changedBy(event.PartitionCreated)
+
+	// stopped selects the end of a stop.
+	stopped = entered(record.Stopped)
+
+	// removal selects truncations that shortened a log.
+	removal = is(func(cut typed.Truncated) bool { return cut.LogEnd < cut.LogEndBefore })
+
+	// ownWrite selects the appends that create a batch, as opposed to copying one.
+	ownWrite = is(func(write typed.Appended) bool { return write.Origin.Creates() })
 )

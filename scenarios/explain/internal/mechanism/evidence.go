@@ -44,7 +44,7 @@ var evidence = map[string][]fact{
 
 	// Transactions at a stop.
 	"abort-that-failed":             {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stopped)},
-	"cut-to-the-last-stable-offset": {happened(removal, because(event.Truncated, event.CutToLastStable))},
+	"cut-to-the-last-stable-offset": {happened(removal, truncated(event.CutToLastStable))},
 	"transaction-of-the-log-before": {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
 
 	// Mirror states.
@@ -57,8 +57,8 @@ var evidence = map[string][]fact{
 	"stopped-before-it-began":        {neverStarted, not((*scene).addedAfterStop), happened(desired(record.WantStopped))},
 	"late-write-of-a-deposed-leader": {(*scene).acceptsStaleState},
 	"fetcher-of-a-deposed-leader":    {(*scene).followerFailsPromoted},
-	"source-deleted-after-failover":  {happened(failsPromoted, because(event.StateStored, record.SourceDeleted))},
-	"tiering-after-failover":         {happened(failsPromoted, because(event.StateStored, record.RemoteStorage))},
+	"source-deleted-after-failover":  {happened(failsPromoted, failedFor(record.SourceDeleted))},
+	"tiering-after-failover":         {happened(failsPromoted, failedFor(record.RemoteStorage))},
 	"start-that-undoes-a-stop":       {says("the history of topic"), (*scene).restartedWithoutRequest},
 
 	// Truncation without the right LME.
@@ -93,8 +93,8 @@ var evidence = map[string][]fact{
 
 	// Leader epochs that two clusters have used.
 	"chain-across-a-failback":    {divergence, (*scene).sharesEpoch},
-	"one-epoch-two-histories":    {divergence, trustsSharedEpoch(event.LookupReturned)},
-	"own-position-of-a-gone-log": {divergence, trustsSharedEpoch(event.PositionRecalled)},
+	"one-epoch-two-histories":    {divergence, (*scene).looksUpSharedEpoch},
+	"own-position-of-a-gone-log": {divergence, (*scene).recallsSharedEpoch},
 
 	// Fetchers that never recover.
 	"chain-that-hears-nothing":  {loopsOutOfRange(event.MirrorFetcher)},

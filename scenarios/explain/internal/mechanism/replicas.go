@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -15,12 +16,15 @@ func loopsOutOfRange(fetcher event.Fetcher) fact {
 	return func(s *scene) bool {
 		partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
 		refusals, stuck := map[id.Node]int{}, map[id.Node]*event.Event{}
-		toFetcher := func(e *event.Event) bool { return event.Fetcher(e.From) == fetcher }
-		for _, e := range partition.where(kind(event.FetchAnswered), toFetcher) {
-			if refusals[e.Peer]++; wire.Code(e.To) != wire.OffsetOutOfRange {
-				refusals[e.Peer] = 0
+		toFetcher := is(func(response typed.FetchAnswered) bool { return response.Fetcher == fetcher })
+		for _, e := range partition.where(toFetcher) {
+			response := typed.AsFetchAnswered(&e)
+			if response.Code == wire.OffsetOutOfRange {
+				refusals[response.To]++
+			} else {
+				refusals[response.To] = 0
 			}
-			stuck[e.Peer] = &e
+			stuck[response.To] = &e
 		}
 		for n, e := range stuck {
 			local := s.clusterOf(n) == s.cluster || s.clusterOf(e.Node) == s.cluster
@@ -45,8 +49,12 @@ func (s *scene) absentReplica() id.Node {
 	a := s.alignment()
 	end := a.later.after(a.cut).first(kind(event.Aligned))
 	registration := s.here.before(end).last(kind(event.PartitionChanged))
-	for n := id.Node(0); registration != nil && n < id.MaxBrokers; n++ {
-		if id.Set(registration.Offset).Has(n) && s.names(n) && s.here.before(end).logEnd(n) > a.cut.Offset {
+	if registration == nil {
+		return id.None
+	}
+	replicas := typed.AsPartitionChanged(registration).Replicas
+	for n := range id.Node(id.MaxBrokers) {
+		if replicas.Has(n) && s.names(n) && s.here.before(end).logEnd(n) > a.cutTo {
 			return n
 		}
 	}
@@ -64,19 +72,22 @@ func (s *scene) joinsISRWithoutRecords() bool {
 	var isr id.Set
 	var committed int64
 	for i, e := range s.here {
-		switch {
-		case e.Kind == event.HighWatermark:
-			committed = max(committed, e.Offset)
-		case because(event.Truncated, event.AlignedToLME)(&e):
-			committed = min(committed, e.Offset)
-		case e.Kind == event.PartitionChanged:
-			joined := id.Set(e.Digest) &^ isr
-			for n := id.Node(0); n < id.MaxBrokers && event.ChangeCause(e.Cause) == event.IsrChange; n++ {
-				if joined.Has(n) && s.names(n) && s.here[:i].logEnd(n) < committed {
+		switch e.Kind {
+		case event.HighWatermark:
+			committed = max(committed, typed.AsHighWatermark(&e).HighWatermark)
+		case event.Truncated:
+			if cut := typed.AsTruncated(&e); cut.Cause == event.AlignedToLME {
+				committed = min(committed, cut.LogEnd)
+			}
+		case event.PartitionChanged:
+			change := typed.AsPartitionChanged(&e)
+			joined := change.ISR &^ isr
+			for n := range id.Node(id.MaxBrokers) {
+				if change.Cause == event.IsrChange && joined.Has(n) && s.names(n) && s.here[:i].logEnd(n) < committed {
 					return true
 				}
 			}
-			isr = id.Set(e.Digest)
+			isr = change.ISR
 		}
 	}
 	return false
@@ -84,20 +95,27 @@ func (s *scene) joinsISRWithoutRecords() bool {
 
 // leaderCut returns the last truncation by which a mirror's leader followed its source after an unclean election there, or nil.
 func (s *scene) leaderCut() *event.Event {
-	return s.here.last(removal, because(event.Truncated, event.Diverged), func(e *event.Event) bool {
+	return s.here.last(removal, truncated(event.Diverged), func(e *event.Event) bool {
 		fetcher := s.here.before(e).last(kind(event.MirrorFetchStarted, event.BecameFollower), by(e.Node))
-		return fetcher != nil && fetcher.Kind == event.MirrorFetchStarted && s.on(s.clusterOf(fetcher.Peer)).before(e).has(uncleanElection)
+		if fetcher == nil || fetcher.Kind != event.MirrorFetchStarted {
+			return false
+		}
+		source := s.clusterOf(typed.AsMirrorFetchStarted(fetcher).Source)
+		return s.on(source).before(e).has(uncleanElection)
 	})
 }
 
 // commitsOverCut: a leader truncated, and its high watermark passed that offset before a follower that the sentence names truncated.
 func (s *scene) commitsOverCut() bool {
 	cut := cmp.Or(s.leaderCut(), s.alignment().cut)
-	commit := s.here.after(cut).first(kind(event.HighWatermark), func(e *event.Event) bool {
-		return e.Node == cut.Node && e.Offset > cut.Offset
-	})
-	return commit != nil && s.here.before(cut).has(kind(event.Appended), func(e *event.Event) bool {
-		return e.Node != cut.Node && e.End > cut.Offset && s.names(e.Node) && !s.here.after(cut).before(commit).has(removal, by(e.Node))
+	if cut == nil {
+		return false
+	}
+	cutTo := typed.AsTruncated(cut).LogEnd
+	commit := s.here.after(cut).first(by(cut.Node), is(func(move typed.HighWatermark) bool { return move.HighWatermark > cutTo }))
+	beyondCut := is(func(write typed.Appended) bool { return write.LogEnd > cutTo })
+	return commit != nil && s.here.before(cut).has(beyondCut, s.byNamedNode, func(e *event.Event) bool {
+		return e.Node != cut.Node && !s.here.after(cut).before(commit).has(removal, by(e.Node))
 	})
 }
 
@@ -110,19 +128,19 @@ func (s *scene) downAtLeaderCut() bool {
 // forgetsRecovery: the leader asked to store ULE_RECOVERY after its truncation, and another coordinator took over without it.
 func (s *scene) forgetsRecovery() bool {
 	cut := s.leaderCut()
-	recovery := func(e *event.Event) bool { return record.State(e.To) == record.UleRecovery }
-	asked := s.here.after(cut).has(kind(event.StateWriteCalled), recovery)
+	asked := s.here.after(cut).has(is(func(write typed.StateWriteCalled) bool { return write.State == record.UleRecovery }))
+	committed := s.here.after(cut).has(is(func(write typed.StateCommitted) bool { return write.State == record.UleRecovery }))
 	moved := s.history.after(cut).has(kind(event.CoordinatorLoaded), func(e *event.Event) bool { return s.clusterOf(e.Node) == s.cluster })
-	return asked && moved && !s.here.after(cut).has(kind(event.StateCommitted), recovery)
+	return asked && moved && !committed
 }
 
 // reassignedAway: a reassignment removed the log of a broker that the sentence names.
 func (s *scene) reassignedAway() bool {
-	return s.here.has(because[uint8](event.ReplicaRemoved, 1), func(e *event.Event) bool { return s.names(e.Node) })
+	return s.here.has(is(func(removed typed.ReplicaRemoved) bool { return removed.Reassigned }), s.byNamedNode)
 }
 
 // minISRChangedWithoutLeader: min.insync.replicas changed after the partition had lost its last leader.
 func (s *scene) minISRChangedWithoutLeader() bool {
-	led := s.here.last(kind(event.PartitionChanged), func(e *event.Event) bool { return e.Peer != id.None })
+	led := s.here.last(is(func(change typed.PartitionChanged) bool { return change.Leader != id.None }))
 	return s.here.after(s.here.after(led).first(kind(event.PartitionChanged))).has(config("min.insync.replicas"))
 }

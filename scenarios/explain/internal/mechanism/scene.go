@@ -98,6 +98,9 @@ func (s *scene) names(n id.Node) bool {
 	return slices.Contains(words, s.ledger.Topology.Names.Node(n))
 }
 
+// byNamedNode selects the events of the nodes that the sentence names.
+func (s *scene) byNamedNode(e *event.Event) bool { return s.names(e.Node) }
+
 // fact is one piece of evidence.
 type fact func(*scene) bool
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
@@ -17,7 +18,7 @@ type stop struct {
 
 // lastStop finds the stop in the events of one cluster. All its parts are empty if no stop has begun.
 func lastStop(h events) stop {
-	begun := h.last(stored(record.Stopping), func(e *event.Event) bool { return record.State(e.From) != record.Stopping })
+	begun := h.last(entered(record.Stopping))
 	if begun == nil {
 		return stop{}
 	}
@@ -45,11 +46,11 @@ func inStop(holds func(stop) bool) fact { return func(s *scene) bool { return ho
 // wrongLME returns the stop's last write of an LME if no mirrored batch has that epoch, and otherwise nil.
 func (x stop) wrongLME() *event.Event {
 	write := x.during.last(kind(event.PositionWriteCalled))
-	if write == nil || write.BatchEpoch < 0 {
+	if write == nil {
 		return nil
 	}
-	mirrored := func(e *event.Event) bool { return e.BatchEpoch == write.BatchEpoch }
-	if slices.Concat(x.earlier, x.during).has(because(event.Appended, event.FromMirror), mirrored) {
+	lme := typed.AsPositionWriteCalled(write).Epoch
+	if lme < 0 || slices.Concat(x.earlier, x.during).has(appended(event.FromMirror), appendedInEpoch(lme)) {
 		return nil
 	}
 	return write
@@ -58,22 +59,30 @@ func (x stop) wrongLME() *event.Event {
 // storesElectedEpoch: a leader was elected during the stop, and the LME is the epoch of that election.
 func (x stop) storesElectedEpoch() bool {
 	write := x.wrongLME()
-	return x.during.before(write).has(election, func(e *event.Event) bool { return e.LeaderEpoch == write.BatchEpoch })
+	if write == nil {
+		return false
+	}
+	lme := typed.AsPositionWriteCalled(write).Epoch
+	return x.during.before(write).has(election, is(func(change typed.PartitionChanged) bool { return change.LeaderEpoch == lme }))
 }
 
 // storesLeaderEpoch: the LME is the leader epoch of the broker that wrote it, and the log has records.
 func (x stop) storesLeaderEpoch() bool {
-	write := x.wrongLME()
-	return write != nil && write.BatchEpoch == write.LeaderEpoch && !x.ofEmptyLog()
+	e := x.wrongLME()
+	if e == nil {
+		return false
+	}
+	write := typed.AsPositionWriteCalled(e)
+	return write.Epoch == write.LeaderEpoch && !x.ofEmptyLog()
 }
 
 func (x stop) ofEmptyLog() bool {
 	step := x.during.first(kind(event.StopStepDone))
-	return step != nil && step.Offset == 0
+	return step != nil && typed.AsStopStepDone(step).LogEnd == 0
 }
 
 func (x stop) storesAnLME() bool {
-	return x.during.has(kind(event.PositionWriteCalled), func(e *event.Event) bool { return e.BatchEpoch >= 0 })
+	return x.during.has(is(func(write typed.PositionWriteCalled) bool { return write.Epoch >= 0 }))
 }
 
 // recordsOwnEpoch: the stop ran again after it had appended a marker, and then stored an unmirrored epoch.
@@ -95,10 +104,11 @@ func (x stop) handover() int64 {
 	}
 	next := x.during.first(kind(event.StopStepDone), by(last.Node))
 	whole := slices.Concat(x.earlier, x.during)
-	if x.during.before(next).has(kind(event.Appended), by(next.Node), func(e *event.Event) bool { return !e.Batch.IsData() }) {
+	marker := is(func(write typed.Appended) bool { return !write.Batch.IsData() })
+	if x.during.before(next).has(marker, by(next.Node)) {
 		return 0
 	}
-	return next.Offset - whole.before(first).logEnd(first.Node)
+	return typed.AsStopStepDone(next).LogEnd - whole.before(first).logEnd(first.Node)
 }
 
 // wipesEpochCache: a broker added an epoch below the one that it had added before.
@@ -106,7 +116,7 @@ func (x stop) wipesEpochCache() bool {
 	whole := slices.Concat(x.earlier, x.during)
 	return x.during.has(kind(event.EpochAdded), func(e *event.Event) bool {
 		previous := whole.before(e).last(kind(event.EpochAdded, event.Truncated), by(e.Node))
-		return previous != nil && previous.Kind == event.EpochAdded && previous.BatchEpoch > e.BatchEpoch
+		return previous != nil && previous.Kind == event.EpochAdded && typed.AsEpochAdded(previous).Epoch > typed.AsEpochAdded(e).Epoch
 	})
 }
 
@@ -125,7 +135,11 @@ func (s *scene) lostLMEWhileDown() bool {
 func (x stop) staleWrite(k event.Kind) *event.Event {
 	writes := slices.Concat(x.earlier, x.during, x.later).where(kind(event.StateStored, event.PositionStored))
 	return writes.last(kind(k), func(e *event.Event) bool {
-		return writes.before(e).has(func(newer *event.Event) bool { return newer.Mirror == e.Mirror && newer.LeaderEpoch > e.LeaderEpoch })
+		epoch, _ := typed.LeaderEpoch(e)
+		return writes.before(e).has(func(earlier *event.Event) bool {
+			earlierEpoch, _ := typed.LeaderEpoch(earlier)
+			return earlier.Mirror == e.Mirror && earlierEpoch > epoch
+		})
 	})
 }
 
@@ -134,7 +148,11 @@ func (x stop) acceptsStaleLME() bool { return x.staleWrite(event.PositionStored)
 // acceptsLMEOfEarlierStop: the stale LME was sent before this stop was requested.
 func (x stop) acceptsLMEOfEarlierStop() bool {
 	stale := x.staleWrite(event.PositionStored)
-	return stale != nil && x.earlier.has(kind(event.PositionWriteCalled), func(e *event.Event) bool { return e.Op == stale.Op })
+	if stale == nil {
+		return false
+	}
+	op := typed.AsPositionStored(stale).Op
+	return x.earlier.has(is(func(write typed.PositionWriteCalled) bool { return write.Op == op }))
 }
 
 func (s *scene) acceptsStaleState() bool {
@@ -144,9 +162,12 @@ func (s *scene) acceptsStaleState() bool {
 // reusesEpoch: the cluster wrote in one leader epoch after each of two stops.
 func (s *scene) reusesEpoch() bool {
 	x := lastStop(s.here)
-	write, previous := slices.Concat(x.during, x.later).first(ownWrite), lastStop(x.earlier)
-	sameEpoch := func(e *event.Event) bool { return e.BatchEpoch == write.BatchEpoch }
-	return write != nil && slices.Concat(previous.during, previous.later).has(ownWrite, sameEpoch)
+	write := slices.Concat(x.during, x.later).first(ownWrite)
+	if write == nil {
+		return false
+	}
+	previous := lastStop(x.earlier)
+	return slices.Concat(previous.during, previous.later).has(ownWrite, appendedInEpoch(typed.AsAppended(write).BatchEpoch))
 }
 
 // addedAfterStop: the partition was created when its topic was already to be stopped.
@@ -159,21 +180,23 @@ func (s *scene) addedAfterStop() bool {
 func failed(reason record.Reason) fact {
 	return func(s *scene) bool {
 		e := s.here.last(kind(event.StateStored))
-		return e != nil && stored(record.Failed)(e) && record.Reason(e.Cause) == reason
+		return e != nil && failedFor(reason)(e)
 	}
 }
 
 // failsPromoted selects a write that moves a STOPPED partition to FAILED.
-func failsPromoted(e *event.Event) bool {
-	return stored(record.Failed)(e) && record.State(e.From) == record.Stopped
-}
+var failsPromoted = is(func(write typed.StateStored) bool {
+	return write.Before == record.Stopped && write.State == record.Failed
+})
 
 // followerFailsPromoted: the broker that moved the promoted partition to FAILED was a follower.
 func (s *scene) followerFailsPromoted() bool {
 	failure := s.here.last(failsPromoted)
-	role := s.here.before(failure).last(kind(event.BecameLeader, event.BecameFollower), func(e *event.Event) bool {
-		return e.Node == failure.Peer
-	})
+	if failure == nil {
+		return false
+	}
+	writer := typed.AsStateStored(failure).Writer
+	role := s.here.before(failure).last(kind(event.BecameLeader, event.BecameFollower), by(writer))
 	return role != nil && role.Kind == event.BecameFollower
 }
 

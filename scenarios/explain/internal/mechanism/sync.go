@@ -5,13 +5,12 @@ import (
 	"strings"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
 func config(name string) test {
-	return func(e *event.Event) bool {
-		return e.Kind == event.ConfigChanged && record.ConfigKey(e.To).String() == name
-	}
+	return is(func(change typed.ConfigChanged) bool { return change.Config.String() == name })
 }
 
 // syncedConfig returns the last config that a mirror wrote, and the events on this cluster between the stop request and that write.
@@ -24,7 +23,7 @@ func (s *scene) syncedConfig() (write *event.Event, sinceStop events) {
 // revertsUsersConfig: the sync replaced a value that a user had set since the stop.
 func (s *scene) revertsUsersConfig() bool {
 	write, sinceStop := s.syncedConfig()
-	return write != nil && sinceStop.has(config(record.ConfigKey(write.To).String()), byUser)
+	return write != nil && sinceStop.has(config(typed.AsConfigChanged(write).Config.String()), byUser)
 }
 
 // copiesShorterRetention: the sync lowered retention.ms to a value that a user had set on the old source since the stop.
@@ -34,16 +33,23 @@ func (s *scene) copiesShorterRetention() bool {
 	if write == nil || !retention(write) {
 		return false
 	}
-	previous := s.here.before(write).last(retention)
 	source := s.on(s.ledger.SourceCluster(s.cluster, write.Mirror))
 	changed := source.after(s.here.last(desired(record.WantStopped))).has(retention, byUser)
-	return changed && (previous == nil || previous.From == 0 || write.Offset < previous.Offset)
+	if !changed {
+		return false
+	}
+	previous := s.here.before(write).last(retention)
+	if previous == nil {
+		return true
+	}
+	old := typed.AsConfigChanged(previous)
+	return !old.Set || typed.AsConfigChanged(write).Value < old.Value
 }
 
 // syncedACL returns a mirror's last write of the ACL that the sentence names, or nil.
 func (s *scene) syncedACL() *event.Event {
 	return s.history.last(kind(event.AclChanged), func(e *event.Event) bool {
-		return !byUser(e) && strings.Contains(s.Sentence, s.ledger.Topology.Names.Acl(e.Digest))
+		return !byUser(e) && strings.Contains(s.Sentence, s.ledger.Topology.Names.Acl(typed.AsAclChanged(e).ACL))
 	})
 }
 
