@@ -153,7 +153,8 @@ func TestAWeakerFixThanTheRevisionsOwnIsTheUsersChange(t *testing.T) {
 func TestAFailureThatNeedsTheUsersFixIsNew(t *testing.T) {
 	s, d := anonymous("failed-over-own-records"), design("aligned", "lookup-missing=fail-over-records")
 	o := runner.Options{Protocol: d.Config}
-	if v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o)))); !strings.Contains(v.Why, "without lookup-missing=fail-over-records") {
+	v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o))))
+	if !strings.Contains(v.Why, "without lookup-missing=fail-over-records") {
 		t.Errorf("got %+v", v)
 	}
 }
