@@ -20,7 +20,7 @@ func ExampleEvent() {
 	fmt.Println(e)
 	fmt.Println(report.Event(&e, &id.Names{Nodes: []string{"a0"}}))
 	// Output:
-	// #9 2s node 0 crashed: crash cause process crash
+	// #9 2s node 0 crashed: cause process-crash
 	//       2.000s  a0             crashes
 }
 
