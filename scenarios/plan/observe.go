@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -60,7 +61,7 @@ func (o *observer) listen(e *event.Event) {
 	case e.Kind == event.IntentChanged:
 		o.partition = e.Partition
 	case e.Kind == event.Appended && e.Partition == o.partition:
-		o.topEpoch = max(o.topEpoch, e.Batch.LeaderEpoch)
+		o.topEpoch = max(o.topEpoch, typed.AsAppended(e).Batch.LeaderEpoch)
 	}
 }
 
@@ -84,21 +85,22 @@ func (o *observer) look(l *ledger.Ledger, e *event.Event) {
 	}
 	switch c := o.clusterOf(e.Node); e.Kind {
 	case event.StateEntered:
-		o.entered(c, record.State(e.To))
+		o.entered(c, typed.AsStateEntered(e).State)
 	case event.StateStored:
-		if f := (failure{c, record.Reason(e.Cause)}); record.State(e.To) == record.Failed && !slices.Contains(o.outcome.failures, f) {
+		stored := typed.AsStateStored(e)
+		if f := (failure{c, stored.Reason}); stored.State == record.Failed && !slices.Contains(o.outcome.failures, f) {
 			o.outcome.failures = append(o.outcome.failures, f)
 		}
 	case event.Appended:
-		if event.Origin(e.Cause) == event.FromMirror && e.Offset <= o.common {
-			o.common = e.End
+		if appended := typed.AsAppended(e); appended.Origin == event.FromMirror && appended.BaseOffset <= o.common {
+			o.common = appended.LogEnd
 		}
 	case event.Truncated:
 		if leader, _ := l.Leader(id.Cluster(c), o.partition); leader == e.Node {
-			o.truncated(c, e)
+			o.truncated(c, typed.AsTruncated(e))
 		}
 	case event.Aligned:
-		if e.Offset <= o.common { // a slower mirror would have left a tail here
+		if typed.AsAligned(e).LogEnd <= o.common { // a slower mirror would have left a tail here
 			o.emit(forecast.Event{Kind: forecast.Truncated, Cluster: c, Mark: forecast.AtCommon})
 		}
 	}
@@ -115,18 +117,18 @@ func (o *observer) entered(c int, state record.State) {
 	}
 }
 
-func (o *observer) truncated(c int, e *event.Event) {
-	cause := event.TruncateCause(e.Cause)
-	x := forecast.Event{Kind: forecast.Truncated, Cluster: c, Mark: o.part.rank(e.Offset), Restart: cause == event.RestartedAt}
-	if e.Offset == o.common && !x.Restart {
+func (o *observer) truncated(c int, cut typed.Truncated) {
+	x := forecast.Event{Kind: forecast.Truncated, Cluster: c, Mark: o.part.rank(cut.LogEnd), Restart: cut.Cause == event.RestartedAt}
+	if cut.LogEnd == o.common && !x.Restart {
 		x.Mark = forecast.AtCommon
 	}
+	shortened := cut.LogEnd < cut.LogEndBefore
 	// The forecast counts a truncation to the last stable offset as aborted transactions.
-	if cause != event.CutToLastStable && (x.Restart || e.Offset < e.End && e.Offset <= max(o.common, o.part.sides[c].end)) {
+	if cut.Cause != event.CutToLastStable && (x.Restart || shortened && cut.LogEnd <= max(o.common, o.part.sides[c].end)) {
 		o.emit(x)
 	}
-	if o.common = min(o.common, e.Offset); x.Restart {
-		o.common = e.Offset
+	if x.Restart || cut.LogEnd < o.common {
+		o.common = cut.LogEnd
 	}
 }
 

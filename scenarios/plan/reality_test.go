@@ -10,6 +10,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -168,14 +169,20 @@ type reality struct {
 
 	ledger     *ledger.Ledger
 	topic      id.Topic
-	commits    map[[2]int]*event.Event // by cluster and partition
+	commits    map[[2]int]typed.OffsetCommitted // by cluster and partition
 	fenced     map[[2]int]bool
 	read, lost map[record.Record]bool
-	position   map[int]*event.Event // by partition: the group's last read
-	polled     []record.Record      // since the last ConsumerRead
-	readsOn    uint8
+	position   map[int]groupPosition // by partition
+	polled     []record.Record       // since the last ConsumerRead
+	readsOn    id.Cluster
 	step       int // the next one to begin
 	stepEnds   int
+}
+
+// groupPosition is the next offset that the group reads, and the cluster on which it does.
+type groupPosition struct {
+	cluster id.Cluster
+	offset  int64
 }
 
 func (d *drill) simulate(t *rapid.T, seed uint64) *reality {
@@ -188,8 +195,8 @@ func (d *drill) simulate(t *rapid.T, seed uint64) *reality {
 	if err != nil {
 		t.Fatal(err)
 	}
-	real := &reality{drill: d, counts: map[string]int64{}, commits: map[[2]int]*event.Event{}, fenced: map[[2]int]bool{},
-		read: map[record.Record]bool{}, lost: map[record.Record]bool{}, position: map[int]*event.Event{}, stepEnds: d.firstStep}
+	real := &reality{drill: d, counts: map[string]int64{}, commits: map[[2]int]typed.OffsetCommitted{}, fenced: map[[2]int]bool{},
+		read: map[record.Record]bool{}, lost: map[record.Record]bool{}, position: map[int]groupPosition{}, stepEnds: d.firstStep}
 	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Look: real.look, Deliver: real.deliver}.WithSeed(seed))
 	if err != nil {
 		t.Fatal(err)
@@ -238,46 +245,52 @@ func (real *reality) deliver(at id.Duration, _, _ id.Node, _ wire.Body) {
 }
 
 func (real *reality) look(l *ledger.Ledger, e *event.Event) {
-	if real.ledger = l; e.Kind == event.IntentChanged {
+	real.ledger = l
+	if e.Kind == event.IntentChanged {
 		real.topic = e.Partition.Topic
 	}
-	if e.Kind == event.BatchPolled && e.Batch.IsData() {
-		real.polled = append(real.polled, e.Batch.Records...)
+	if e.Kind == event.BatchPolled {
+		if batch := typed.AsBatchPolled(e).Batch; batch.IsData() {
+			real.polled = append(real.polled, batch.Records...)
+		}
 	}
 	if e.Partition.Topic != real.topic {
 		return
 	}
-	i, kept := int(e.Partition.Index), *e
+	cluster, i := int(l.Cluster(e.Node)), int(e.Partition.Index)
 	switch e.Kind {
 	case event.OffsetCommitted:
-		real.commits[[2]int{int(l.Cluster(e.Node)), i}] = &kept
+		real.commits[[2]int{cluster, i}] = typed.AsOffsetCommitted(e)
 	case event.ConsumerAssigned:
-		real.readsOn = e.From
+		real.readsOn = typed.AsConsumerAssigned(e).Cluster
 	case event.ConsumerMoved:
-		kept.End = e.Offset
-		real.consumed(&kept)
+		moved := typed.AsConsumerMoved(e)
+		real.consumed(i, groupPosition{moved.Cluster, moved.Position})
 	case event.ConsumerRead:
-		real.consumed(&kept)
+		read := typed.AsConsumerRead(e)
+		real.consumed(i, groupPosition{read.Cluster, read.To})
 	case event.ProduceReturned:
-		if wire.Code(e.To) == wire.ReadOnlyTopic && !l.Writable(l.Cluster(e.Node), e.Partition) { // not the rest of a failed transaction
+		refused := typed.AsProduceReturned(e).Code == wire.ReadOnlyTopic
+		if refused && !l.Writable(l.Cluster(e.Node), e.Partition) { // not the rest of a failed transaction
 			real.counts["refused"]++
 		}
 	case event.Appended:
-		if event.Origin(e.Cause) == event.FromClient && real.fenced[[2]int{int(l.Cluster(e.Node)), i}] {
-			real.counts["written"] += int64(len(e.Batch.Records))
+		if appended := typed.AsAppended(e); appended.Origin == event.FromClient && real.fenced[[2]int{cluster, i}] {
+			real.counts["written"] += int64(len(appended.Batch.Records))
 		}
 	case event.StateEntered:
-		real.entered(int(l.Cluster(e.Node)), i, record.State(e.To))
+		real.entered(cluster, i, typed.AsStateEntered(e).State)
 	}
 }
 
 // consumed ignores what the simulated member still reads on a cluster that it is trying to leave. An operator would kill it.
-func (real *reality) consumed(e *event.Event) {
+func (real *reality) consumed(i int, position groupPosition) {
 	polled := real.polled
-	if real.polled = nil; e.From != real.readsOn {
+	real.polled = nil
+	if position.cluster != real.readsOn {
 		return
 	}
-	real.position[int(e.Partition.Index)] = e
+	real.position[i] = position
 	for _, r := range polled {
 		if real.read[r] && real.step > 0 {
 			real.counts["read-again"]++
@@ -315,9 +328,9 @@ func dataOf(log *ledger.Shadow, below int64) (records []record.Record) {
 func (real *reality) countAtEnd(i int) {
 	loss := real.ledger.LossReport(real.partition(i))
 	real.counts["discarded"] += int64(len(loss.Discarded) + len(loss.Trimmed))
-	if e := real.position[i]; e != nil && (real.active || real.moves > 0) {
-		log := real.log(int(e.From), i)
-		passed := len(dataOf(log, e.End))
+	if position, ok := real.position[i]; ok && (real.active || real.moves > 0) {
+		log := real.log(int(position.cluster), i)
+		passed := len(dataOf(log, position.offset))
 		for k, r := range dataOf(log, 1<<62) {
 			if k < passed && !real.read[r] {
 				real.counts["skipped"]++
@@ -348,13 +361,14 @@ func (real *reality) takeReadings(c int) {
 		for _, e := range log.Epochs() {
 			epochs += fmt.Sprintf("%d: %d, ", e.Epoch, e.Start)
 		}
-		if e := real.commits[[2]int{c, i}]; e != nil {
-			commit = fmt.Sprintf("{offset: %d%s}", e.Offset, when(real.facts, fmt.Sprint(", epoch: ", e.BatchEpoch)))
+		if committed, ok := real.commits[[2]int{c, i}]; ok {
+			commit = fmt.Sprintf("{offset: %d%s}", committed.Offset, when(real.facts, fmt.Sprint(", epoch: ", committed.Epoch)))
 		}
 		_, epoch := real.ledger.Leader(id.Cluster(c), real.partition(i))
 		stable, _ := openTransactions(log)
-		real.readings[c] = append(real.readings[c], reading{fmt.Sprintf("{replicas: [%d], log-start: 0, end: %d, leader-epoch: %d, epochs: {%s}, "+
-			"last-stable-offset: %d, age: %ds}", i, log.End, epoch, epochs, stable, real.ages[c]), commit})
+		side := fmt.Sprintf("{replicas: [%d], log-start: 0, end: %d, leader-epoch: %d, epochs: {%s}, last-stable-offset: %d, age: %ds}",
+			i, log.End, epoch, epochs, stable, real.ages[c])
+		real.readings[c] = append(real.readings[c], reading{side, commit})
 	}
 }
 
@@ -377,12 +391,12 @@ func (real *reality) measure() {
 	throughput := when(real.throttled, fmt.Sprintf(", throughput: [%g, %g]", slowest, 2.6*float64(real.partitions)))
 	group := when(real.throttled, fmt.Sprintf("rate: [%g, 1e9], ", slowest)) + // it reads from west over the same link
 		when(real.facts || real.rate == 0, fmt.Sprintf("active: %t, ", real.active)) + when(real.facts, "reset: "+real.reset+", ")
+	nextSync := when(real.facts && next <= 12, fmt.Sprintf(", next-sync: [%ds, %ds]", next, next+8))
+	producer := fmt.Sprintf("app: {cluster: east, topics: t, rate: %d, transactional: %t}", real.rate*real.partitions, real.commitEvery > 0)
 	real.measured = fmt.Sprintf("plan: drill\nprotocol: %s\nsettings: {metadata-refresh: %ds, failure-attempts: 20%s}\n"+
 		"clusters: {east: {%s}, west: {}}\nmirrors:\n  out: {name: dr, from: east, to: west%s}\n  back: {name: dr, from: west, to: east%s}\n"+
 		"topics:\n  t:\n    mirror: out\n    transactional: %t\n    partitions:\n%sgroups: {g: {%soffsets: {t: {%s}}}}\nproducers: {%s}\n",
 		real.revision, syncSeconds, when(real.throttled, ", latency-between: 200ms"),
 		map[string]string{"down": "down: all", "partly down": "down: [1]", "unreachable": "reachable: false"}[real.trouble],
-		throughput+when(real.facts && next <= 12, fmt.Sprintf(", next-sync: [%ds, %ds]", next, next+8)), throughput, real.strayCommit > 0, partitions,
-		group, offsets,
-		when(real.rate > 0, fmt.Sprintf("app: {cluster: east, topics: t, rate: %d, transactional: %t}", real.rate*real.partitions, real.commitEvery > 0)))
+		throughput+nextSync, throughput, real.strayCommit > 0, partitions, group, offsets, when(real.rate > 0, producer))
 }
