@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/narrate"
@@ -74,7 +75,7 @@ func (c *costing) observe(l *checkers.Ledger, e *event.Event) {
 			}
 		}
 	case event.Appended:
-		if event.Origin(e.Cause) == event.FromStop && e.Batch.Control == record.MirrorPidReset {
+		if appended := typed.AsAppended(e); appended.Origin == event.FromStop && appended.Batch.Control == record.MirrorPidReset {
 			c.Resets++
 		}
 	}
@@ -82,7 +83,7 @@ func (c *costing) observe(l *checkers.Ledger, e *event.Event) {
 
 // asked notes a request. One for what is wanted already is no new one.
 func (c *costing) asked(e *event.Event) {
-	on, want := c.cluster[e.Node], record.Desired(e.To)
+	on, want := c.cluster[e.Node], typed.AsIntentChanged(e).Desired
 	i := slices.IndexFunc(c.topics, func(x asked) bool { return x.topic == e.Partition.Topic && x.cluster == on })
 	if i < 0 {
 		i = len(c.topics)

@@ -6,6 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
@@ -25,9 +26,9 @@ func TestCostOfAFailback(t *testing.T) {
 	var began, failback id.Duration
 	r, err := Run(s, Options{Protocol: designOf(t).Config, Listen: func(e *event.Event) {
 		switch {
-		case e.Kind == event.IntentChanged && record.Desired(e.To) == record.WantStopped:
+		case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired == record.WantStopped:
 			began = e.At
-		case e.Kind == event.WritableChanged && e.To == 1 && began > 0:
+		case e.Kind == event.WritableChanged && typed.AsWritableChanged(e).Writable && began > 0:
 			want.Stops = append(want.Stops, e.At-began)
 		case e.Kind == event.IntentChanged && len(want.Stops) > 0:
 			failback = e.At

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -56,17 +57,19 @@ func (c *covering) observe(l *checkers.Ledger, e *event.Event) {
 		c.set(c.hindrance(e.Node, event.Paused), false) // it ends with the process
 		c.faultDuring(l)
 	case event.LinkSet:
-		c.set(&c.impaired[int(e.Node)*len(c.cluster)+int(e.Peer)], e.To == 0 || e.Offset > 0)
+		link := typed.AsLinkSet(e)
+		c.set(&c.impaired[int(e.Node)*len(c.cluster)+int(link.To)], !link.Up || link.Delay > 0)
 		c.faultDuring(l)
 	case event.NodeSet:
-		c.set(c.hindrance(e.Node, event.Hindrance(e.Cause)), e.To == 1)
+		fault := typed.AsNodeSet(e)
+		c.set(c.hindrance(e.Node, fault.Hindrance), fault.Begins)
 		c.faultDuring(l)
 	case event.Caught:
 		c.faults++
 		c.faultDuring(l)
 		c.faults--
 	case event.StateCommitted:
-		c.FaultWhileAligningOrStopping = c.FaultWhileAligningOrStopping || c.faulty() && moving(record.State(e.To))
+		c.FaultWhileAligningOrStopping = c.FaultWhileAligningOrStopping || c.faulty() && moving(typed.AsStateCommitted(e).State)
 		c.stop(l, e)
 		c.failedBack(l, e)
 	case event.WritableChanged:
@@ -131,10 +134,12 @@ func isCaughtUp(l *checkers.Ledger, c id.Cluster, p id.Partition) bool {
 	return known && lag == 0 && l.State(c, p) == record.Mirroring
 }
 
+func isPromoted(l *checkers.Ledger, c id.Cluster, p id.Partition) bool {
+	return l.Desired(c, p) == record.WantStopped && isWritable(l, c, p)
+}
+
 func (c *covering) stop(l *checkers.Ledger, e *event.Event) {
-	if !c.FinishedStop && c.waiting.every(l, c.cluster[e.Node], e.Partition.Topic, func(l *checkers.Ledger, cl id.Cluster, p id.Partition) bool {
-		return l.Desired(cl, p) == record.WantStopped && isWritable(l, cl, p)
-	}) {
+	if !c.FinishedStop && c.waiting.every(l, c.cluster[e.Node], e.Partition.Topic, isPromoted) {
 		c.promoted, c.FinishedStop = c.cluster[e.Node], true
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/internal/narrate"
@@ -147,7 +148,7 @@ func controllers(t *testing.T, text string) (names []string, at []id.Duration) {
 	}
 	for _, e := range list {
 		if r.Names.Node(e.Node) == "b-log" {
-			names, at = append(names, r.Names.Node(e.Peer)), append(at, e.At)
+			names, at = append(names, r.Names.Node(typed.AsControllerElected(&e).Controller)), append(at, e.At)
 		}
 	}
 	return names, at
@@ -220,23 +221,24 @@ func TestLiveMendsWhatHinders(t *testing.T) {
 func TestHindrancesAreTold(t *testing.T) {
 	told := &narrate.Teller{Names: &id.Names{Nodes: []string{"b0", "b1"}, Topics: map[id.Topic]string{1: "t"}}}
 	var got []string
-	for _, e := range []event.Event{
-		{Kind: event.NodeSet, Cause: uint8(event.Paused), To: 1},
-		{Kind: event.NodeSet, Cause: uint8(event.Paused)},
-		{Kind: event.NodeSet, Cause: uint8(event.SlowInputs), To: 1, Offset: 2_000_000},
-		{Kind: event.NodeSet, Cause: uint8(event.SlowInputs)},
-		{Kind: event.NodeSet, Cause: uint8(event.SlowAnswers), To: 1, Offset: 5_000},
-		{Kind: event.NodeSet, Cause: uint8(event.SlowAnswers)},
-		{Kind: event.NodeSet, Cause: uint8(event.DiskFull), To: 1},
-		{Kind: event.NodeSet, Cause: uint8(event.DiskFull)},
-		{Kind: event.NodeSet, Cause: uint8(event.DiskBroken), To: 1, Partition: id.Partition{Topic: 1, Index: 2}},
-		{Kind: event.NodeSet, Cause: uint8(event.DiskBroken), To: 1},
-		{Kind: event.NodeSet, Cause: uint8(event.DiskBroken)},
-		{Kind: event.ReplicaFailed, Partition: id.Partition{Topic: 1, Index: 2}},
-		{Kind: event.Caught, Peer: 1, To: uint8(wire.Fetch), Cause: uint8(event.Lost)},
-		{Kind: event.Caught, Peer: 1, To: uint8(wire.Fetch), Cause: uint8(event.Late), Offset: 7},
-		{Kind: event.Caught, Peer: 1, To: uint8(wire.Fetch + 1), Cause: uint8(event.Twice), Offset: 1_000},
+	for _, x := range []typed.Event{
+		typed.NodeSet{Hindrance: event.Paused, Begins: true},
+		typed.NodeSet{Hindrance: event.Paused},
+		typed.NodeSet{Hindrance: event.SlowInputs, Begins: true, Delay: 2 * id.Second},
+		typed.NodeSet{Hindrance: event.SlowInputs},
+		typed.NodeSet{Hindrance: event.SlowAnswers, Begins: true, Delay: 5 * id.Millisecond},
+		typed.NodeSet{Hindrance: event.SlowAnswers},
+		typed.NodeSet{Hindrance: event.DiskFull, Begins: true},
+		typed.NodeSet{Hindrance: event.DiskFull},
+		typed.NodeSet{Hindrance: event.DiskBroken, Begins: true, Partition: id.Partition{Topic: 1, Index: 2}},
+		typed.NodeSet{Hindrance: event.DiskBroken, Begins: true},
+		typed.NodeSet{Hindrance: event.DiskBroken},
+		typed.ReplicaFailed{Partition: id.Partition{Topic: 1, Index: 2}},
+		typed.Caught{To: 1, Message: wire.Fetch, Became: event.Lost},
+		typed.Caught{To: 1, Message: wire.Fetch, Became: event.Late, Delay: 7},
+		typed.Caught{To: 1, Message: wire.Fetch + 1, Became: event.Twice, Delay: id.Millisecond},
 	} {
+		e := x.Pack()
 		got = append(got, told.Sentence(&e))
 	}
 	want := []string{"pauses", "resumes", "slows down: every input waits 2s", "is back to normal speed",

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
@@ -39,7 +41,7 @@ func playGroups(t *testing.T, text string) (synced int) {
 		t.Fatal(err)
 	}
 	r, err := Run(s, Options{Protocol: d.Config, Listen: func(e *event.Event) {
-		if e.Kind == event.OffsetStored && e.Cause == 1 {
+		if e.Kind == event.OffsetStored && typed.AsOffsetStored(e).Origin == record.CommitMirror {
 			synced++
 		}
 	}})

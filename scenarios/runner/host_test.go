@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
@@ -80,7 +81,7 @@ func runHosted(t *testing.T, revision string, newMachine func(kip1279.Revision) 
 	var steps []protocol.Step
 	watch := runner.Invariant{Name: "steps", Check: func(_ *checkers.Ledger, e *event.Event) error {
 		if e.Kind == event.StopStepDone {
-			steps = append(steps, protocol.Step(e.To))
+			steps = append(steps, typed.AsStopStepDone(e).Step)
 		}
 		return nil
 	}}
@@ -119,7 +120,8 @@ func (m skipsLME) Step(in leader.Input) leader.Output {
 
 func TestTheHostDoesNotReportASkippedStep(t *testing.T) {
 	r, steps := runHosted(t, "hardened", func(rules kip1279.Revision) leader.Machine { return skipsLME{leader.NewReference(rules)} })
-	if want := []protocol.Step{protocol.StepFetchers, protocol.StepBump, protocol.StepTransactions, protocol.StepReset}; !slices.Equal(steps, want) {
+	want := []protocol.Step{protocol.StepFetchers, protocol.StepBump, protocol.StepTransactions, protocol.StepReset}
+	if !slices.Equal(steps, want) {
 		t.Errorf("got steps %v, want %v", steps, want)
 	}
 	if got := r.ViolatedProperties(); !slices.Contains(got, "position-durable") {

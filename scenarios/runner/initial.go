@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/controller"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
@@ -67,10 +68,15 @@ func (w *wiring) initialDisks() ([]*disk.Disk, []event.Event) {
 // flush attributes the events emitted so far to node n.
 func (p *preload) flush(n id.Node) {
 	for _, e := range p.out.Events {
-		e.Node = n
-		p.past = append(p.past, e)
+		p.addPast(n, e)
 	}
 	p.out.Reset()
+}
+
+// addPast adds an event of node n to those that stand for the initial state.
+func (p *preload) addPast(n id.Node, e event.Event) {
+	e.Node = n
+	p.past = append(p.past, e)
 }
 
 // writeMetadata formats a cluster's metadata log with the initial leaders, ISRs and desired mirror states.
@@ -237,7 +243,7 @@ func (p *preload) appendInternal(c id.Cluster, at id.Partition, b *record.Batch)
 	reg := p.images[c].Partition(at)
 	log := p.log(reg.Leader, at, 0)
 	if log.End() == 0 {
-		p.out.Emit(event.BecameLeader, at)
+		p.out.Report(typed.BecameLeader{Partition: at}.Pack())
 	}
 	b = log.AppendLeader(b, 0, event.FromInternal, &p.out)
 	p.flush(reg.Leader)

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -32,12 +34,17 @@ func (p *preload) desire(c id.Cluster, m id.Mirror, t id.Topic, desired record.D
 	}
 	n := p.admin[c]
 	for _, d := range slices.Compact([]record.Desired{record.WantMirroring, desired}) {
-		e := event.Event{Kind: event.AdminCalled, Node: n, Peer: id.None, Partition: id.Partition{Topic: t}, Mirror: m, From: uint8(c),
-			To: uint8(actionFor[d]), Op: p.nextOp(n)}
-		p.past = append(p.past, e)
+		op := p.nextOp(n)
+		p.addPast(n, typed.AdminCalled{
+			Op:      op,
+			Cluster: c,
+			Request: event.AdminRequest(actionFor[d]),
+			Topic:   t,
+			Mirror:  m,
+			Client:  id.None,
+		}.Pack())
 		p.appendMetadata(c, &record.MirrorTopicRecord{Topic: t, Mirror: m, Desired: d})
-		e.Kind, e.To = event.AdminReturned, uint8(wire.OK)
-		p.past = append(p.past, e)
+		p.addPast(n, typed.AdminReturned{Op: op, Cluster: c, Topic: t, Mirror: m, Code: wire.OK}.Pack())
 	}
 }
 
@@ -79,8 +86,12 @@ func (p *preload) writeStates(x *format.InitialState) {
 	reg := p.images[c].Partition(part)
 	leader := firstInSync(reg)
 	log := p.log(leader, part, 0)
-	e := p.out.Emit(event.BecameLeader, part)
-	e.LeaderEpoch, e.Offset, e.End = reg.LeaderEpoch, log.End(), log.HighWatermark()
+	p.out.Report(typed.BecameLeader{
+		Partition:     part,
+		LeaderEpoch:   reg.LeaderEpoch,
+		LogEnd:        log.End(),
+		HighWatermark: log.HighWatermark(),
+	}.Pack())
 	p.flush(leader)
 	r := record.MirrorState{Kind: record.MirrorPartitionState, Mirror: m, Partition: part, Run: 1, Life: p.images[c].Life(m, part.Topic),
 		LeaderEpoch: reg.LeaderEpoch, Aligned: record.NoPosition}
@@ -88,8 +99,7 @@ func (p *preload) writeStates(x *format.InitialState) {
 		r.Previous, r.State, r.StateEpoch, r.Agreed = r.State, s, r.StateEpoch+1, s != record.Preparing
 		switch s {
 		case record.Mirroring:
-			e := p.out.Emit(event.Aligned, part)
-			e.Mirror, e.LeaderEpoch, e.Offset, e.Cause = m, reg.LeaderEpoch, log.End(), 1
+			p.out.Report(typed.Aligned{Partition: part, Mirror: m, LeaderEpoch: reg.LeaderEpoch, LogEnd: log.End(), Initial: true}.Pack())
 			p.flush(leader)
 		case record.Failed:
 			if r.Reason, r.Attempts = x.Reason, 1; x.Exhausted {
@@ -98,14 +108,20 @@ func (p *preload) writeStates(x *format.InitialState) {
 		case record.Stopped:
 			p.writeStop(x, r, leader)
 		}
-		p.store(c, r, leader)
+		p.storeState(c, r, leader)
 	}
 }
 
 // writeStop records the last mirrored epoch and offset, as far as the revision stores them.
 func (p *preload) writeStop(x *format.InitialState, state record.MirrorState, leader id.Node) {
-	e := p.out.Emit(event.StopStepDone, state.Partition)
-	e.Mirror, e.LeaderEpoch, e.Offset, e.BatchEpoch = state.Mirror, state.LeaderEpoch, x.Failover, x.Epoch
+	p.out.Report(typed.StopStepDone{
+		Partition:      state.Partition,
+		Mirror:         state.Mirror,
+		Step:           protocol.StepFetchers,
+		LeaderEpoch:    state.LeaderEpoch,
+		LogEnd:         x.Failover,
+		LastBatchEpoch: x.Epoch,
+	}.Pack())
 	p.flush(leader)
 	r := record.MirrorState{Kind: record.LastMirroredEpochs, Mirror: state.Mirror, Partition: state.Partition, Run: state.Run,
 		Life: state.Life, LeaderEpoch: state.LeaderEpoch, Epoch: record.NoPosition, Offset: record.NoPosition}
@@ -117,30 +133,89 @@ func (p *preload) writeStop(x *format.InitialState, state record.MirrorState, le
 		r.Offset = x.Failover
 	}
 	if recordsEmpty, _ := p.config.KeepsFirstPosition(); (byEpoch || byOffset) && (x.Epoch >= 0 || recordsEmpty) {
-		p.store(p.Cluster[leader], r, leader)
+		p.storePosition(p.Cluster[leader], r, leader)
 	}
 }
 
-// store commits a record of __mirror_state, with the events that its writer and its coordinator would emit.
-func (p *preload) store(c id.Cluster, r record.MirrorState, writer id.Node) {
+// storeState commits a mirror state to __mirror_state, with the events that its writer and its coordinator would emit.
+func (p *preload) storeState(c id.Cluster, r record.MirrorState, writer id.Node) {
 	at, _ := p.images[c].CoordinatorOf(r.Mirror, r.Partition)
-	base := event.Event{Node: writer, Peer: id.None, Partition: r.Partition, Mirror: r.Mirror, LeaderEpoch: r.LeaderEpoch, Op: p.nextOp(writer)}
-	called, stored, committed, returned := base, base, base, base
-	if r.Kind == record.LastMirroredEpochs {
-		called.Kind, called.BatchEpoch, called.Offset, called.End = event.PositionWriteCalled, r.Epoch, r.Offset, int64(r.Run)
-		stored.Kind, stored.BatchEpoch, stored.Offset, stored.Sequence = event.PositionStored, r.Epoch, r.Offset, r.Run
-		committed.Kind, committed.BatchEpoch, committed.Offset, committed.Sequence = event.PositionCommitted, r.Epoch, r.Offset, r.Run
-		returned.Kind = event.PositionWriteReturned
-	} else {
-		state, run := uint8(r.State), int64(r.Run)
-		called.Kind, called.To, called.Offset = event.StateWriteCalled, state, run
-		stored.Kind, stored.To, stored.Sequence, stored.Offset = event.StateStored, state, r.StateEpoch, run
-		stored.From, stored.Cause, stored.Digest = uint8(r.Previous), uint8(r.Reason), uint64(r.Attempts)
-		committed.Kind, committed.To, committed.Sequence, committed.Offset = event.StateCommitted, state, r.StateEpoch, run
-		returned.Kind, returned.To, returned.Sequence = event.StateWriteReturned, state, r.StateEpoch
-	}
-	p.past = append(p.past, called)
-	stored.Node, stored.End = p.appendInternal(c, at, record.NewStates([]record.MirrorState{r}))
-	stored.Peer, committed.Node, committed.Op, returned.LeaderEpoch = writer, stored.Node, at.Word(), 0
-	p.past = append(p.past, stored, committed, returned)
+	op := p.nextOp(writer)
+	p.addPast(writer, typed.StateWriteCalled{
+		Partition:   r.Partition,
+		Mirror:      r.Mirror,
+		Op:          op,
+		State:       r.State,
+		LeaderEpoch: r.LeaderEpoch,
+		Run:         r.Run,
+	}.Pack())
+	coordinator, offset := p.appendInternal(c, at, record.NewStates([]record.MirrorState{r}))
+	p.addPast(coordinator, typed.StateStored{
+		Partition:   r.Partition,
+		Mirror:      r.Mirror,
+		Writer:      writer,
+		Op:          op,
+		Before:      r.Previous,
+		State:       r.State,
+		LeaderEpoch: r.LeaderEpoch,
+		StateEpoch:  r.StateEpoch,
+		Run:         r.Run,
+		StoredAt:    offset,
+		Reason:      r.Reason,
+		Attempts:    r.Attempts,
+	}.Pack())
+	p.addPast(coordinator, typed.StateCommitted{
+		Partition:   r.Partition,
+		Mirror:      r.Mirror,
+		StoredIn:    at,
+		State:       r.State,
+		LeaderEpoch: r.LeaderEpoch,
+		StateEpoch:  r.StateEpoch,
+		Run:         r.Run,
+	}.Pack())
+	p.addPast(writer, typed.StateWriteReturned{
+		Partition:  r.Partition,
+		Mirror:     r.Mirror,
+		Op:         op,
+		State:      r.State,
+		StateEpoch: r.StateEpoch,
+		Code:       wire.OK,
+	}.Pack())
+}
+
+// storePosition is storeState for a last mirrored epoch and offset.
+func (p *preload) storePosition(c id.Cluster, r record.MirrorState, writer id.Node) {
+	at, _ := p.images[c].CoordinatorOf(r.Mirror, r.Partition)
+	op := p.nextOp(writer)
+	p.addPast(writer, typed.PositionWriteCalled{
+		Partition:   r.Partition,
+		Mirror:      r.Mirror,
+		Op:          op,
+		Epoch:       r.Epoch,
+		Offset:      r.Offset,
+		LeaderEpoch: r.LeaderEpoch,
+		Run:         r.Run,
+	}.Pack())
+	coordinator, offset := p.appendInternal(c, at, record.NewStates([]record.MirrorState{r}))
+	p.addPast(coordinator, typed.PositionStored{
+		Partition:   r.Partition,
+		Mirror:      r.Mirror,
+		Writer:      writer,
+		Op:          op,
+		Epoch:       r.Epoch,
+		Offset:      r.Offset,
+		LeaderEpoch: r.LeaderEpoch,
+		Run:         r.Run,
+		StoredAt:    offset,
+	}.Pack())
+	p.addPast(coordinator, typed.PositionCommitted{
+		Partition:   r.Partition,
+		Mirror:      r.Mirror,
+		StoredIn:    at,
+		Epoch:       r.Epoch,
+		Offset:      r.Offset,
+		LeaderEpoch: r.LeaderEpoch,
+		Run:         r.Run,
+	}.Pack())
+	p.addPast(writer, typed.PositionWriteReturned{Partition: r.Partition, Mirror: r.Mirror, Op: op, Code: wire.OK}.Pack())
 }

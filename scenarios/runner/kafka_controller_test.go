@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 )
@@ -20,7 +21,7 @@ func (s *stage) electing(controller string) wire.Code {
 func (s *stage) actives() (names []string) {
 	for _, e := range s.history {
 		if e.Kind == event.ControllerElected {
-			names = append(names, s.Names.Node(e.Peer))
+			names = append(names, s.Names.Node(typed.AsControllerElected(&e).Controller))
 		}
 	}
 	return names
@@ -157,8 +158,8 @@ func kafka10751(t *testing.T) {
 	s.mark = 0
 	var gone []int64
 	for _, e := range s.events(event.ProduceReturned, "p") {
-		if e.To == 0 && e.Offset >= s.log("a2").End {
-			gone = append(gone, e.Offset)
+		if result := typed.AsProduceReturned(&e); result.Code == wire.OK && result.BaseOffset >= s.log("a2").End {
+			gone = append(gone, result.BaseOffset)
 		}
 	}
 	s.equal("acknowledged and gone", gone, []int64{2, 3, 4, 5, 6, 7, 8, 9})

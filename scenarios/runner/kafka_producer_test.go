@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -48,7 +49,7 @@ func kafka7190(t *testing.T) {
 	s.lead("a0", false)
 	s.play("produce i A/t-0 1\nuntil quiet")
 	for _, e := range s.events(event.ProduceReturned, "i") {
-		s.equal("what the producer hears", wire.Code(e.To), wire.OK)
+		s.equal("what the producer hears", typed.AsProduceReturned(&e).Code, wire.OK)
 	}
 	last := s.log("a0").Batches()[1]
 	s.equal("the sequence behind the restarts", last.BaseSequence, int32(6))
@@ -76,7 +77,7 @@ func kafka15591(t *testing.T) {
 			s.play("produce i A/t-0 6 batch=5\nuntil quiet\nexpect log A/t-0=" + c.log)
 			var codes []wire.Code
 			for _, e := range s.events(event.ProduceReturned, "i") {
-				codes = append(codes, wire.Code(e.To))
+				codes = append(codes, typed.AsProduceReturned(&e).Code)
 			}
 			s.equal("what the client hears", codes, c.codes)
 			answers := delivered[*wire.ProduceResponse](s, "a0", "i")

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/controller"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -200,10 +201,16 @@ func (s *stage) losePower(name string, batches, epochs int64) {
 // elect moves the leadership by a request to the controller itself, so that it does not matter which broker is cut off.
 func (s *stage) elect(to string, unclean bool) {
 	s.Helper()
-	for _, e := range []event.Event{{Kind: event.AdminCalled, To: uint8(wire.ElectLeaders), Cause: id.Bit(unclean)}, {Kind: event.AdminReturned}} {
-		e.Peer, e.Partition, e.Op = id.None, s.tp, 1
-		s.World.Report(s.Node["x"], e) // the outside view must know of the request
-	}
+	// The outside view must know of the request.
+	s.World.Report(s.Node["x"], typed.AdminCalled{
+		Op:      1,
+		Request: event.AdminRequest(wire.ElectLeaders),
+		Topic:   s.tp.Topic,
+		Index:   s.tp.Index,
+		Unclean: unclean,
+		Client:  id.None,
+	}.Pack())
+	s.World.Report(s.Node["x"], typed.AdminReturned{Op: 1, Topic: s.tp.Topic, Index: s.tp.Index, Code: wire.OK}.Pack())
 	res := ask[*wire.ElectLeadersResponse](s, "x", "a-c0", &wire.ElectLeadersRequest{Partition: s.tp, Unclean: unclean,
 		Target: s.Node[to], Client: id.None})
 	if res.Code != wire.OK {
@@ -217,7 +224,9 @@ func (s *stage) lead(to string, unclean bool) {
 	s.elect(to, unclean)
 	_, epoch := s.Ledger().Leader(0, s.tp)
 	s.wait(to+" leads", func() bool {
-		return slices.ContainsFunc(s.events(event.BecameLeader, to), func(e event.Event) bool { return e.LeaderEpoch == epoch })
+		return slices.ContainsFunc(s.events(event.BecameLeader, to), func(e event.Event) bool {
+			return typed.AsBecameLeader(&e).LeaderEpoch == epoch
+		})
 	})
 }
 
@@ -250,7 +259,8 @@ func (s *stage) events(k event.Kind, name string) []event.Event {
 func (s *stage) cuts(name string) []string {
 	var list []string
 	for _, e := range s.events(event.Truncated, name) {
-		list = append(list, fmt.Sprintf("%d→%d", e.End, e.Offset))
+		cut := typed.AsTruncated(&e)
+		list = append(list, fmt.Sprintf("%d→%d", cut.LogEndBefore, cut.LogEnd))
 	}
 	return list
 }
@@ -259,7 +269,7 @@ func (s *stage) cuts(name string) []string {
 func (s *stage) marks(name string) []int64 {
 	var list []int64
 	for _, e := range s.events(event.HighWatermark, name) {
-		list = append(list, e.Offset)
+		list = append(list, typed.AsHighWatermark(&e).HighWatermark)
 	}
 	return list
 }
@@ -269,12 +279,13 @@ func (s *stage) marks(name string) []int64 {
 func (s *stage) refusals(leader, fetcher string) []string {
 	var list []string
 	for _, e := range s.events(event.FetchAnswered, leader) {
-		switch at := fmt.Sprintf("%d@%d", e.Offset, e.BatchEpoch); {
-		case e.Peer != s.Node[fetcher]:
-		case e.Cause == 1:
-			list = append(list, fmt.Sprintf("%s diverges: (%d, %d)", at, e.Sequence, e.End))
-		case e.To != 0:
-			list = append(list, at+" "+wire.Code(e.To).String())
+		fetch := typed.AsFetchAnswered(&e)
+		switch at := fmt.Sprintf("%d@%d", fetch.FetchOffset, fetch.LastFetchedEpoch); {
+		case fetch.To != s.Node[fetcher]:
+		case fetch.Diverging:
+			list = append(list, fmt.Sprintf("%s diverges: (%d, %d)", at, fetch.DivergingEpoch, fetch.End))
+		case fetch.Code != wire.OK:
+			list = append(list, at+" "+fetch.Code.String())
 		}
 	}
 	return list
@@ -284,8 +295,8 @@ func (s *stage) refusals(leader, fetcher string) []string {
 func (s *stage) fetches(leader, fetcher string) []int64 {
 	var list []int64
 	for _, e := range s.events(event.FetchAnswered, leader) {
-		if e.Peer == s.Node[fetcher] {
-			list = append(list, e.Offset)
+		if fetch := typed.AsFetchAnswered(&e); fetch.To == s.Node[fetcher] {
+			list = append(list, fetch.FetchOffset)
 		}
 	}
 	return list
@@ -295,9 +306,10 @@ func (s *stage) fetches(leader, fetcher string) []int64 {
 func (s *stage) moves(name string) []string {
 	var list []string
 	for _, e := range s.events(event.ConsumerMoved, name) {
-		text := fmt.Sprintf("%d@%d", e.Offset, e.LeaderEpoch)
-		if e.To != 0 {
-			text += " " + wire.Code(e.To).String()
+		moved := typed.AsConsumerMoved(&e)
+		text := fmt.Sprintf("%d@%d", moved.Position, moved.Epoch)
+		if moved.Code != wire.OK {
+			text += " " + moved.Code.String()
 		}
 		list = append(list, text)
 	}

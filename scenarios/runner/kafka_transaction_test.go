@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -95,9 +96,11 @@ func (s *stage) writes(leader string, as pair) wire.Code {
 // stored are the records of a client that coordinators have stored, such as "7/4 Ongoing>PrepareCommit".
 func (s *stage) stored(client string) (words []string) {
 	for _, e := range s.history[s.mark:] {
-		if e.Kind == event.TransactionStored && e.Peer == s.Node[client] {
-			words = append(words, fmt.Sprintf("%d/%d %v>%v", e.ProducerID, e.BatchEpoch, record.TransactionState(e.From),
-				record.TransactionState(e.To)))
+		if e.Kind != event.TransactionStored {
+			continue
+		}
+		if stored := typed.AsTransactionStored(&e); stored.TransactionalID == s.Node[client] {
+			words = append(words, fmt.Sprintf("%d/%d %v>%v", stored.ProducerID, stored.ProducerEpoch, stored.Before, stored.State))
 		}
 	}
 	return words
@@ -131,7 +134,7 @@ func (s *stage) begin(act string) (await func()) {
 func (s *stage) returned() wire.Code {
 	for _, e := range slices.Backward(s.history) {
 		if e.Kind == event.TransactionReturned && e.Node == s.Node["y"] {
-			return wire.Code(e.To)
+			return typed.AsTransactionReturned(&e).Code
 		}
 	}
 	s.Fatal("y has ended no transaction")

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -96,7 +97,7 @@ func kafka10778(t *testing.T) {
 		s.losePower("a1", 3, 1)
 		s.from()
 		s.play("fault heal a1")
-		s.equal("log end after recovery", s.events(event.Recovered, "a1")[0].End, int64(3))
+		s.equal("log end after recovery", typed.AsRecovered(&s.events(event.Recovered, "a1")[0]).LogEnd, int64(3))
 		s.play("until isr A/t-0=1\nuntil isr A/t-0=2\nexpect log A/t-0@a1=0-5@0")
 		s.equal("fetches", s.fetches("a0", "a1")[0], int64(3))
 	})
@@ -108,7 +109,7 @@ func kafka10778(t *testing.T) {
 		s.from()
 		s.wait("the other leads", func() bool { return len(s.events(event.BecameLeader, "a1")) > 0 })
 		s.play("fault heal a0\nuntil isr A/t-0=2\nuntil quiet")
-		s.equal("log end after recovery", s.events(event.Recovered, "a0")[0].End, int64(3))
+		s.equal("log end after recovery", typed.AsRecovered(&s.events(event.Recovered, "a0")[0]).LogEnd, int64(3))
 		s.equal("both logs end alike", [2]int64{s.log("a0").End, s.log("a1").End}, [2]int64{6, 6})
 		var records []uint64
 		for _, b := range s.log("a1").Batches() {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -29,8 +30,11 @@ type waitingPartition struct {
 }
 
 func (w *watch) stateEntered(e *event.Event) {
-	if !w.lean && waitWeights[e.To] > 0 {
-		w.waiting = waitingPartition{record.State(e.To), w.cluster[e.Node], e.Mirror, e.Partition}
+	if w.lean {
+		return
+	}
+	if state := typed.AsStateEntered(e).State; waitWeights[state] > 0 {
+		w.waiting = waitingPartition{state, w.cluster[e.Node], e.Mirror, e.Partition}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
@@ -219,8 +220,11 @@ func TestUntilOrGoOn(t *testing.T) {
 func TestCutBetweenClusters(t *testing.T) {
 	cut := map[[2]id.Node]bool{}
 	r := play(t, small+"fault cut A>B\nfault cut p>B\nfault cut a0>A\n", func(e *event.Event) {
-		if e.Kind == event.LinkSet && e.To == 0 {
-			cut[[2]id.Node{e.Node, e.Peer}] = true
+		if e.Kind != event.LinkSet {
+			return
+		}
+		if link := typed.AsLinkSet(e); !link.Up {
+			cut[[2]id.Node{e.Node, link.To}] = true
 		}
 	})
 	want := map[[2]id.Node]bool{}
@@ -249,7 +253,7 @@ func TestIfSpared(t *testing.T) {
 	} {
 		falls := false
 		play(t, mirroring+c.steps, func(e *event.Event) {
-			falls = falls || e.Kind == event.Crashed && e.Cause == uint8(event.PowerLoss)
+			falls = falls || e.Kind == event.Crashed && typed.AsCrashed(e).Cause == event.PowerLoss
 		})
 		if falls != c.falls {
 			t.Errorf("%q: falls %v", c.steps, falls)

@@ -7,8 +7,10 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -91,16 +93,22 @@ func (o *Outline) take(line *narrate.Line) {
 
 // inRange puts what counts offsets up so that it can be told of several at once.
 func (o *Outline) inRange(row *outlineRow, e *event.Event) {
-	switch {
-	case e.Kind == event.Appended && e.Batch.IsData():
-		row.first, row.last = e.Batch.Base, e.Batch.Last
-		_, from, _ := strings.Cut(row.before, fmt.Sprintf("%s@%d", narrate.Span(row.first, row.last), e.BatchEpoch))
-		row.before, row.after = "appends ", fmt.Sprintf("@%d%s", e.BatchEpoch, from)
-	case e.Kind == event.ProduceReturned && e.To == 0:
-		row.first, row.last, row.jumps = e.Offset, e.Offset, true
-		row.before, row.after = "acknowledged at ", " by "+o.tell.Names.Node(e.Peer)
-	case e.Kind == event.ConsumerRead:
-		row.first, row.last = e.Offset, e.End-1
+	switch e.Kind {
+	case event.Appended:
+		if appended := typed.AsAppended(e); appended.Batch.IsData() {
+			row.first, row.last = appended.Batch.Base, appended.Batch.Last
+			_, from, _ := strings.Cut(row.before, fmt.Sprintf("%s@%d", narrate.Span(row.first, row.last), appended.BatchEpoch))
+			row.before, row.after = "appends ", fmt.Sprintf("@%d%s", appended.BatchEpoch, from)
+		}
+	case event.ProduceReturned:
+		if result := typed.AsProduceReturned(e); result.Code == wire.OK {
+			row.first, row.last = result.BaseOffset, result.BaseOffset
+			row.jumps = true
+			row.before, row.after = "acknowledged at ", " by "+o.tell.Names.Node(result.Broker)
+		}
+	case event.ConsumerRead:
+		read := typed.AsConsumerRead(e)
+		row.first, row.last = read.From, read.To-1
 		row.before = "consumes "
 	}
 }
@@ -109,21 +117,25 @@ func (o *Outline) inRange(row *outlineRow, e *event.Event) {
 func (o *Outline) matters(e *event.Event) bool {
 	switch e.Kind {
 	case event.TransactionStored:
-		return e.From != e.To
+		stored := typed.AsTransactionStored(e)
+		return stored.Before != stored.State
 	case event.Appended:
-		return event.Origin(e.Cause) != event.FromLeader
+		return typed.AsAppended(e).Origin != event.FromLeader
 	case event.ProducersReset, event.StateEntered, event.StopStepDone, event.PositionRecalled, event.GroupStored:
 		return false
 	case event.StateReadReturned:
-		return e.Cause != 0 || record.State(e.To) != record.Unknown
+		read := typed.AsStateReadReturned(e)
+		return read.Code != wire.OK || read.State != record.Unknown
 	case event.MirrorSynced:
-		return e.Sequence > 0
+		return typed.AsMirrorSynced(e).Requests > 0
 	case event.AdminReturned, event.GroupReturned, event.ConsumerMoved:
-		return e.To != 0
+		code, _ := typed.Code(e)
+		return code != wire.OK
 	case event.Truncated:
-		return e.Offset != e.End || e.End > 0
+		cut := typed.AsTruncated(e)
+		return cut.LogEnd != cut.LogEndBefore || cut.LogEndBefore > 0
 	case event.PartitionChanged:
-		return event.ChangeCause(e.Cause) != event.IsrChange || !o.internal(e)
+		return typed.AsPartitionChanged(e).Cause != event.IsrChange || !o.internal(e)
 	case event.FetchAnswered, event.StartMoved, event.ReplicaRemoved:
 		return !o.internal(e)
 	}

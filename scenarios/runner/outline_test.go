@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/narrate"
@@ -15,22 +16,22 @@ import (
 // TestOutlineRows: what is alike is told once, and what happens to one partition in its order.
 func TestOutlineRows(t *testing.T) {
 	names := &id.Names{Clusters: []string{"A"}, Nodes: []string{"a0", "a1", "p"}, Topics: map[id.Topic]string{1: "t"}}
-	data := func(p uint16, base int64) event.Event {
+	appended := func(p uint16, base int64, origin event.Origin) event.Event {
 		batch := record.NewData(1, 0, 0, []record.Record{{Key: 1}}).At(base, 0)
-		return event.Event{Kind: event.Appended, Partition: id.Partition{Topic: 1, Index: p}, Cause: uint8(event.FromClient),
-			Batch: batch}
+		return typed.Appended{Partition: id.Partition{Topic: 1, Index: p}, Origin: origin, Batch: batch}.Pack()
 	}
-	copied := data(0, 0)
-	copied.Cause = uint8(event.FromLeader)
+	data := func(p uint16, base int64) event.Event { return appended(p, base, event.FromClient) }
+	copied := appended(0, 0, event.FromLeader)
 	ack := func(base int64) event.Event {
-		return event.Event{Kind: event.ProduceReturned, Node: 2, Peer: 1, Partition: id.Partition{Topic: 1}, Offset: base}
+		e := typed.ProduceReturned{Partition: id.Partition{Topic: 1}, Broker: 1, BaseOffset: base}.Pack()
+		e.Node = 2
+		return e
 	}
-	writable := func(p uint16, to uint8) event.Event {
-		return event.Event{Kind: event.WritableChanged, Partition: id.Partition{Topic: 1, Index: p}, To: to}
+	writable := func(p uint16) event.Event {
+		return typed.WritableChanged{Partition: id.Partition{Topic: 1, Index: p}, Writable: true}.Pack()
 	}
-	link := func(peer id.Node, up uint8) event.Event {
-		return event.Event{Kind: event.LinkSet, Node: 0, Peer: peer, To: up}
-	}
+	readOnly := typed.WritableChanged{Partition: id.Partition{Topic: 1}}.Pack()
+	link := func(to id.Node, up bool) event.Event { return typed.LinkSet{To: to, Up: up}.Pack() }
 	for _, c := range []struct {
 		name   string
 		events []event.Event
@@ -42,14 +43,15 @@ func TestOutlineRows(t *testing.T) {
 			[]string{"a0 t-0 appends 0@0 from a producer", "a0 t-0 appends 5@0 from a producer"}},
 		{"base offsets", []event.Event{ack(0), ack(10)}, []string{"p t-0 acknowledged at 0-10 by a1"}},
 		{"what followers copy", []event.Event{copied}, nil},
-		{"several partitions", []event.Event{writable(0, 1), writable(1, 1), writable(2, 1)}, []string{"a0 t-0, t-1, t-2 is writable"}},
-		{"many partitions", []event.Event{writable(10, 1), writable(1, 1), writable(2, 1), writable(3, 1)},
+		{"several partitions", []event.Event{writable(0), writable(1), writable(2)}, []string{"a0 t-0, t-1, t-2 is writable"}},
+		{"many partitions", []event.Event{writable(10), writable(1), writable(2), writable(3)},
 			[]string{"a0 t-1 … t-10 (4) is writable"}},
-		{"the order of a partition", []event.Event{writable(0, 1), writable(1, 1), writable(0, 0), writable(0, 1)},
+		{"the order of a partition", []event.Event{writable(0), writable(1), readOnly, writable(0)},
 			[]string{"a0 t-0, t-1 is writable", "a0 t-0 is read-only", "a0 t-0 is writable"}},
-		{"again", []event.Event{writable(0, 1), writable(0, 1)}, []string{"a0 t-0 is writable (2 times)"}},
-		{"links", []event.Event{link(1, 0), link(2, 0), link(1, 1)}, []string{"network partition from a0 to all other nodes", "network is restored from a0 to a1"}},
-		{"links that were well", []event.Event{link(1, 1)}, nil},
+		{"again", []event.Event{writable(0), writable(0)}, []string{"a0 t-0 is writable (2 times)"}},
+		{"links", []event.Event{link(1, false), link(2, false), link(1, true)},
+			[]string{"network partition from a0 to all other nodes", "network is restored from a0 to a1"}},
+		{"links that were well", []event.Event{link(1, true)}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := &Outline{tell: &narrate.Teller{Names: names}, said: "0.0s"}

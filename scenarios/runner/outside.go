@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -21,29 +22,35 @@ func (w *wiring) settlingTime() id.Duration {
 
 // declare tells the outside view which topics and mirrors the operator has set up.
 func (r *Execution) declare() {
-	r.World.Report(r.admin[0], event.Event{Kind: event.RecordingStarted, Peer: id.None, Offset: int64(r.settlingTime()),
-		To: id.Bit(r.config.OnMissingTopic() != protocol.StartRefuses)})
+	r.World.Report(r.admin[0], typed.RecordingStarted{
+		Settle:             r.settlingTime(),
+		StartCreatesTopics: r.config.OnMissingTopic() != protocol.StartRefuses,
+	}.Pack())
 	for i := range r.Scenario.Topics {
 		if t := &r.Scenario.Topics[i]; !t.Absent && r.topic[topicOn{r.clusterOf(t.On), t.Name}] != 0 {
 			c := r.clusterOf(t.On)
-			r.World.Report(r.admin[c], event.Event{Kind: event.TopicValue, Peer: id.None,
-				Partition: id.Partition{Topic: r.topic[topicOn{c, t.Name}]}, Offset: int64(t.Partitions), To: id.Bit(t.Unclean)})
+			r.World.Report(r.admin[c], typed.TopicValue{
+				Stage:      event.Declared,
+				Topic:      r.topic[topicOn{c, t.Name}],
+				Partitions: int32(t.Partitions),
+				Unclean:    t.Unclean,
+			}.Pack())
 		}
 	}
 	for i := range r.Scenario.Mirrors {
 		m := &r.Scenario.Mirrors[i]
 		admin, mirror := r.admin[r.clusterOf(m.To)], r.mirror[m.Name]
 		if !m.Absent {
-			r.World.Report(admin, event.Event{Kind: event.MirrorValue, Peer: id.None, Mirror: mirror, To: uint8(r.clusterOf(m.From))})
+			r.World.Report(admin, typed.MirrorValue{Stage: event.Declared, Mirror: mirror, Source: r.clusterOf(m.From)}.Pack())
 		}
 		for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
 			if includesTopic(m, r.bareName(t)) {
-				r.World.Report(admin, event.Event{Kind: event.MirrorIncludes, Peer: id.None, Mirror: mirror, Partition: id.Partition{Topic: t}})
+				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Topic: t, Group: id.None}.Pack())
 			}
 		}
 		for _, g := range r.groups() {
 			if includesGroup(m, g.Name) {
-				r.World.Report(admin, event.Event{Kind: event.MirrorIncludes, Peer: g.Client, Mirror: mirror})
+				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Group: g.Client}.Pack())
 			}
 		}
 	}
@@ -59,7 +66,7 @@ func (w *wiring) groups() (list []record.Group) {
 }
 
 func (r *Execution) reportCleaning(c id.Cluster, p id.Partition, how event.Cleaning, before int64) {
-	r.World.Report(r.admin[c], event.Event{Kind: event.LogCleaned, Peer: id.None, Partition: p, Cause: uint8(how), Offset: before})
+	r.World.Report(r.admin[c], typed.LogCleaned{Partition: p, Cleaning: how, Before: before}.Pack())
 }
 
 // readBack reads the surviving clusters until the outside view accepts what they return, or until every periodic sync has had

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/point"
 	"mirrorsim/scenarios/internal/testenv"
 )
@@ -56,7 +57,7 @@ func TestEveryPointIsReached(t *testing.T) {
 		t.Error(s)
 	}
 	for _, e := range events {
-		at := point.Point(e.To)
+		at := typed.AsPointReached(&e).Point
 		if reached[at] == nil {
 			reached[at] = map[string]bool{}
 		}

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 )
@@ -68,11 +69,12 @@ type pointReached struct {
 	partition id.Partition // topic 0: unknown
 }
 
-// note keeps the points at which a partition has come further: what lies between them depends on who coordinates. A point does not say which partition it is about; the event before it, from the same step, does.
+// note keeps the points at which a partition has come further: what lies between them depends on who coordinates.
+// A point does not say which partition it is about; the event before it, from the same step, does.
 func (w *watch) note(e *event.Event) {
 	at := pointReached{index: e.Index, node: e.Node, partition: e.Partition}
 	if e.Kind == event.PointReached {
-		at.point = point.Point(e.To)
+		at.point = typed.AsPointReached(e).Point
 		at.partition = id.Partition{}
 		if w.last.node == e.Node {
 			at.partition = w.last.partition

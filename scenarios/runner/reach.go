@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -48,33 +49,34 @@ func (x *reaching) observe(l *checkers.Ledger, cluster []id.Cluster, e *event.Ev
 	x.at = point.None
 	switch e.Kind {
 	case event.PointReached:
-		x.at, x.node = point.Point(e.To), e.Node
+		x.at, x.node = typed.AsPointReached(e).Point, e.Node
 		x.Points[x.at]++
 	case event.Crashed:
 		if was != point.None && node == e.Node {
 			x.Crashes[was]++
 		}
 	case event.StateStored:
-		if e.From != e.To {
-			x.Edges[e.From][e.To]++
+		if stored := typed.AsStateStored(e); stored.Before != stored.State {
+			x.Edges[stored.Before][stored.State]++
 		}
 	case event.Caught:
-		x.fell(caughtBy(e), l, cluster, e.Node, e.Peer)
+		caught := typed.AsCaught(e)
+		x.fell(caughtBy(caught), l, cluster, e.Node, caught.To)
 	case event.Corrupted:
-		if e.To == 1 {
+		if typed.AsCorrupted(e).Corrupt {
 			x.fell(faults.Corrupt, l, cluster, e.Node)
 		}
 	}
 }
 
 // caughtBy is the kind of fault that a message met. Answers of the metadata log are lost to whoever is stale.
-func caughtBy(e *event.Event) faults.Kind {
+func caughtBy(caught typed.Caught) faults.Kind {
 	switch {
-	case event.Catch(e.Cause) == event.Late:
+	case caught.Became == event.Late:
 		return faults.Late
-	case event.Catch(e.Cause) == event.Twice:
+	case caught.Became == event.Twice:
 		return faults.Twice
-	case wire.API(e.To) == wire.MetadataFetch+1:
+	case caught.Message == wire.MetadataFetch+1:
 		return faults.Stale
 	}
 	return faults.Drop

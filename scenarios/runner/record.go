@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/textfile"
@@ -138,18 +139,28 @@ func (t *tracer) compare(e *event.Event) {
 
 // compareWithoutOutsideView is compare for a recording of release bfedb13, which lacks the events and fields that only describe calls.
 func (t *tracer) compareWithoutOutsideView(e *event.Event) {
-	if e.Kind >= event.RecordingStarted && e.Kind <= event.LogRead {
+	if e.Kind.Group() == event.OutsideEvents {
 		return
 	}
 	old := *e
 	switch e.Kind {
 	case event.AdminCalled:
-		old.Cause, old.Sequence, old.Peer = 0, 0, id.None
+		call := typed.AsAdminCalled(e)
+		call.Unclean, call.Patterns = false, false
+		call.Client = id.None
+		old = call.Pack()
 	case event.ConsumerMoved:
-		old.Sequence = 0
+		moved := typed.AsConsumerMoved(e)
+		moved.ResetsToLatest = false
+		old = moved.Pack()
 	case event.Compacted:
-		old.Cause = 0
+		compacted := typed.AsCompacted(e)
+		compacted.ByKey = false
+		old = compacted.Pack()
 	}
+	// Pack leaves out the fields that the world sets.
+	old.Index, old.At = e.Index, e.At
+	old.Node, old.Life = e.Node, e.Life
 	t.compare(&old)
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -25,7 +26,7 @@ var desiredAfter = map[format.Request]record.Desired{
 
 // reviewEffect credits a metadata change to the oldest pending step that asks for it.
 func (r *Execution) reviewEffect(e *event.Event) {
-	if r.World == nil || e.Kind < event.TopicCreated || e.Kind > event.IntentChanged {
+	if r.World == nil || e.Kind.Group() != event.MetadataEvents {
 		return
 	}
 	for _, s := range r.watch().clients[r.admin[r.Cluster[e.Node]]].steps {
@@ -41,14 +42,17 @@ func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
 	named := func(topics []string) bool { return slices.Contains(topics, r.bareName(e.Partition.Topic)) }
 	switch a := a.(type) {
 	case *format.Operate:
-		return e.Kind == event.IntentChanged && e.Mirror == r.mirror[a.Mirror.Name] && named(a.Topics) &&
-			record.Desired(e.To) == desiredAfter[a.Request] && e.Cause == 0 // not started by the mirror's patterns
+		if e.Kind != event.IntentChanged {
+			return false
+		}
+		intent := typed.AsIntentChanged(e)
+		return intent.Mirror == r.mirror[a.Mirror.Name] && named(a.Topics) && intent.Desired == desiredAfter[a.Request] && !intent.Discovered
 	case *format.CreateTopics:
 		return e.Kind == event.TopicCreated && named(a.Topics)
 	case *format.DeleteTopics:
 		return e.Kind == event.TopicRemoved && named(a.Topics)
 	case *format.CreatePartitions:
-		return e.Kind == event.TopicGrown && e.Mirror == 0 && named(a.Topics)
+		return e.Kind == event.TopicGrown && typed.AsTopicGrown(e).ByMirror == 0 && named(a.Topics)
 	case *format.CreateMirror:
 		return e.Kind == event.MirrorCreated && e.Mirror == r.mirror[a.Mirror.Name]
 	case *format.DeleteMirror:

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -20,15 +21,16 @@ func (r *Execution) reviewACL(e *event.Event) {
 		return
 	}
 	v := r.review
-	this := revocation{r.Cluster[e.Node], e.Digest}
-	switch added, byUser := e.To == 1, e.Mirror == 0; {
-	case byUser && added:
+	change := typed.AsAclChanged(e)
+	this := revocation{r.Cluster[e.Node], change.ACL}
+	switch byUser := change.ByMirror == 0; {
+	case byUser && change.Added:
 		v.revoked = slices.DeleteFunc(v.revoked, func(x revocation) bool { return x.acl == this.acl })
 	case byUser:
 		v.revoked = append(v.revoked, this)
-	case added && slices.Contains(v.revoked, this):
+	case change.Added && slices.Contains(v.revoked, this):
 		names := r.Ledger().Topology.Names
 		v.warn(DeletionUndone, 0, "acl "+names.Acl(this.acl)+" on "+names.Cluster(this.cluster),
-			"was revoked, and mirror "+names.Mirror(e.Mirror)+" granted it again", "revoke it on the mirror's source too")
+			"was revoked, and mirror "+names.Mirror(change.ByMirror)+" granted it again", "revoke it on the mirror's source too")
 	}
 }

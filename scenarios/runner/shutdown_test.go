@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/scenarios/format"
 )
 
@@ -32,9 +33,11 @@ func TestShutdown(t *testing.T) {
 			_, err = Run(s, Options{Protocol: d.Config, Listen: func(e *event.Event) {
 				switch {
 				case e.Node == 0 && e.Kind == event.Crashed:
-					causes = append(causes, event.CrashCause(e.Cause))
-				case e.Kind == event.HighWatermark && len(causes) > 0 && e.LeaderEpoch < 0:
-					recovered = max(recovered, e.Offset)
+					causes = append(causes, typed.AsCrashed(e).Cause)
+				case e.Kind == event.HighWatermark && len(causes) > 0:
+					if moved := typed.AsHighWatermark(e); moved.LeaderEpoch < 0 {
+						recovered = max(recovered, moved.HighWatermark)
+					}
 				}
 			}})
 			if err != nil || !slices.Equal(causes, []event.CrashCause{c.cause}) || recovered != c.recovered {

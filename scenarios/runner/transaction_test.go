@@ -12,6 +12,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -96,7 +97,7 @@ func (x *transactions) end(cluster id.Cluster, commit bool) wire.Code {
 	if at < 0 {
 		x.t.Fatal("the transaction's end is not answered")
 	}
-	return wire.Code(x.events[n+at].To)
+	return typed.AsTransactionReturned(&x.events[n+at]).Code
 }
 
 func (x *transactions) pass(d id.Duration) {
@@ -112,11 +113,11 @@ func (x *transactions) log(n id.Node, p id.Partition) []*record.Batch {
 		}
 		switch e.Kind {
 		case event.Appended:
-			log = append(log, e.Batch)
+			log = append(log, typed.AsAppended(&e).Batch)
 		case event.Truncated:
-			log = slices.DeleteFunc(log, func(b *record.Batch) bool { return b.Last >= e.Offset })
+			log = slices.DeleteFunc(log, func(b *record.Batch) bool { return b.Last >= typed.AsTruncated(&e).LogEnd })
 		case event.Recovered:
-			log = slices.DeleteFunc(log, func(b *record.Batch) bool { return b.Last >= e.End })
+			log = slices.DeleteFunc(log, func(b *record.Batch) bool { return b.Last >= typed.AsRecovered(&e).LogEnd })
 		}
 	}
 	return log
@@ -190,16 +191,17 @@ func (x *transactions) reads(client, cluster string, i int) {
 		if e.Kind != event.ConsumerRead || e.Node != x.Node[client] || e.Partition != p {
 			continue
 		}
+		read := typed.AsConsumerRead(&e)
 		digest := uint64(0)
 		for _, b := range log {
-			if b.Base >= e.Offset && b.Base < e.End && b.IsData() && !aborted[b] {
+			if b.Base >= read.From && b.Base < read.To && b.IsData() && !aborted[b] {
 				digest = event.MixBatch(digest, b)
 			}
 		}
-		if digest != e.Digest {
-			x.t.Errorf("%s read [%d,%d) of %s/t-%d with a digest that %s does not have", client, e.Offset, e.End, cluster, i, batches(log))
+		if digest != read.Digest {
+			x.t.Errorf("%s read [%d,%d) of %s/t-%d with a digest that %s does not have", client, read.From, read.To, cluster, i, batches(log))
 		}
-		position = e.End
+		position = read.To
 	}
 	if end := log[len(log)-1].Last + 1; position != end {
 		x.t.Errorf("%s has read %s/t-%d to %d of %d", client, cluster, i, position, end)
@@ -387,7 +389,8 @@ func TestHangingTransaction(t *testing.T) {
 	_, p := x.partition(format.TP{Cluster: "B", Topic: "t"})
 	for _, e := range x.events[from:] {
 		if e.Kind == event.ProducerReported && e.Partition == p && x.Cluster[e.Node] == 1 {
-			got := [3]int64{e.ProducerID, int64(e.BatchEpoch), e.Offset}
+			producer := typed.AsProducerReported(&e)
+			got := [3]int64{producer.ProducerID, int64(producer.ProducerEpoch), producer.TransactionStart}
 			if diff := cmp.Diff([3]int64{hangs.ProducerID, int64(hangs.ProducerEpoch), hangs.Base}, got); diff != "" {
 				t.Errorf("the report of %s (-want +got):\n%s", x.Names.Node(e.Node), diff)
 			}

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -153,13 +154,14 @@ func (w *watch) Observe(e *event.Event) {
 		w.led = true
 		w.stateEntered(e)
 	case event.AdminCalled:
-		w.clients[e.Node].called(e.Op)
+		w.clients[e.Node].called(typed.AsAdminCalled(e).Op)
 	case event.AdminReturned:
-		w.clients[e.Node].adminReturned(e)
+		w.clients[e.Node].adminReturned(typed.AsAdminReturned(e))
 	case event.ProduceCalled, event.TransactionCalled, event.GroupCalled:
 		w.clients[e.Node].operationCalled()
 	case event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
-		w.clients[e.Node].operationReturned(wire.Code(e.To))
+		code, _ := typed.Code(e)
+		w.clients[e.Node].operationReturned(code)
 	}
 	if w.listen != nil {
 		w.listen(e)
@@ -180,12 +182,12 @@ func (c *clientWork) called(op uint32) {
 }
 
 // adminReturned takes one result of a request. One that is not for topics has it for the topic of its partition.
-func (c *clientWork) adminReturned(e *event.Event) {
+func (c *clientWork) adminReturned(result typed.AdminReturned) {
 	c.returned++
 	for i := range c.steps {
-		if s := &c.steps[i]; s.op == e.Op {
-			s.code = cmp.Or(s.code, wire.Code(e.To))
-			s.topics = append(s.topics, wire.TopicResult{Topic: e.Partition.Topic, Code: wire.Code(e.To)})
+		if s := &c.steps[i]; s.op == result.Op {
+			s.code = cmp.Or(s.code, result.Code)
+			s.topics = append(s.topics, wire.TopicResult{Topic: result.Topic, Code: result.Code})
 			s.waits--
 			return
 		}
@@ -251,9 +253,23 @@ func (w *watch) Own() sim.Monitor {
 
 // Clone is a copy that nobody listens to, and that is not cross-checked: a CrossCheck watches one run from its start.
 func (w *watch) Clone() sim.Monitor {
-	c := &watch{suite: w.suite.Clone(), lean: w.lean, cover: w.cover, reach: w.reach, cost: w.cost,
-		cluster: w.cluster, clients: slices.Clone(w.clients), points: slices.Clip(w.points), last: w.last, waiting: w.waiting, topics: slices.Clone(w.topics), bare: w.bare}
-	c.led, c.breach, c.writes = w.led, w.breach, w.writes.clone()
+	c := &watch{
+		suite:   w.suite.Clone(),
+		lean:    w.lean,
+		cover:   w.cover,
+		reach:   w.reach,
+		cost:    w.cost,
+		cluster: w.cluster,
+		clients: slices.Clone(w.clients),
+		points:  slices.Clip(w.points),
+		last:    w.last,
+		waiting: w.waiting,
+		topics:  slices.Clone(w.topics),
+		bare:    w.bare,
+		led:     w.led,
+		breach:  w.breach,
+		writes:  w.writes.clone(),
+	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.clone(), w.reach.clone(), w.cost.clone()
 	}

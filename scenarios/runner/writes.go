@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -89,18 +90,27 @@ func (w *writes) before(l *ledger.Ledger, e *event.Event) {
 	switch {
 	case log == nil:
 	case e.Kind == event.StartMoved:
-		w.expire(l, e, log)
-	case log.At(e.Offset) != nil:
-		left := ledger.Entry{Now: e.Batch}
-		for _, x := range w.of(e.Partition, log.At(e.Offset).Now) {
-			x.compacted = x.compacted || !left.HoldsAt(x.offset)
-		}
+		w.expire(l, l.Cluster(e.Node), typed.AsStartMoved(e), log)
+	default:
+		w.compact(typed.AsCompacted(e), log)
+	}
+}
+
+// compact marks the records that the cleaner removes from a batch.
+func (w *writes) compact(compacted typed.Compacted, log *ledger.Shadow) {
+	entry := log.At(compacted.BaseOffset)
+	if entry == nil {
+		return
+	}
+	left := ledger.Entry{Now: compacted.Batch}
+	for _, x := range w.of(compacted.Partition, entry.Now) {
+		x.compacted = x.compacted || !left.HoldsAt(x.offset)
 	}
 }
 
 // expire marks the records that the new log start offset passes, if this is the cluster that has to serve them.
-func (w *writes) expire(l *ledger.Ledger, e *event.Event, log *ledger.Shadow) {
-	pt, c := l.Seek(e.Partition), l.Cluster(e.Node)
+func (w *writes) expire(l *ledger.Ledger, c id.Cluster, moved typed.StartMoved, log *ledger.Shadow) {
+	pt := l.Seek(moved.Partition)
 	if pt.In[c].Mirrored {
 		return
 	}
@@ -111,9 +121,9 @@ func (w *writes) expire(l *ledger.Ledger, e *event.Event, log *ledger.Shadow) {
 		}
 	}
 	active := activeCluster(l, pt)
-	for i := 0; i < len(log.Log) && log.Log[i].Batch.Base < e.Offset; i++ {
-		for _, x := range w.of(e.Partition, log.Log[i].Batch) {
-			if x.offset < e.Offset && !x.expired && (c == active || active == ledger.NoCluster && c == x.cluster) {
+	for i := 0; i < len(log.Log) && log.Log[i].Batch.Base < moved.LogStart; i++ {
+		for _, x := range w.of(moved.Partition, log.Log[i].Batch) {
+			if x.offset < moved.LogStart && !x.expired && (c == active || active == ledger.NoCluster && c == x.cluster) {
 				x.expired, x.mirrors = true, mirrors
 			}
 		}
@@ -122,39 +132,51 @@ func (w *writes) expire(l *ledger.Ledger, e *event.Event, log *ledger.Shadow) {
 
 // after takes in appends and responses, once the ledger has.
 func (w *writes) after(l *ledger.Ledger, e *event.Event) {
-	switch {
-	case e.Kind == event.Appended && !l.Topics[l.Seek(e.Partition).Topic].Internal:
-		w.appended(e, l.Cluster(e.Node))
-	case e.Kind == event.ProduceReturned && wire.Code(e.To) == wire.OK && l.Was.Closed && l.Was.Op.Acks != 0:
-		b, _ := l.Was.Op.StoredAt(e.Offset, nil)
-		for i, x := range w.of(e.Partition, b) {
-			if x.cluster = id.Cluster(e.From); b.Transactional {
-				w.open = append(w.open, i)
-			} else {
-				x.promised = true
-			}
+	switch e.Kind {
+	case event.Appended:
+		if !l.Topics[l.Seek(e.Partition).Topic].Internal {
+			w.appended(typed.AsAppended(e), l.Cluster(e.Node))
 		}
-	case e.Kind == event.TransactionReturned && wire.Code(e.To) == wire.OK:
-		w.ended(e)
+	case event.ProduceReturned:
+		if result := typed.AsProduceReturned(e); result.Code == wire.OK && l.Was.Closed && l.Was.Op.Acks != 0 {
+			b, _ := l.Was.Op.StoredAt(result.BaseOffset, nil)
+			w.acknowledged(result, b)
+		}
+	case event.TransactionReturned:
+		if result := typed.AsTransactionReturned(e); result.Code == wire.OK {
+			w.ended(result)
+		}
 	}
 }
 
-func (w *writes) appended(e *event.Event, c id.Cluster) {
-	for x := range recordsOf(e.Partition, e.Batch) {
+// acknowledged promises the records of b. Those of a transaction stay open until it ends.
+func (w *writes) acknowledged(result typed.ProduceReturned, b *record.Batch) {
+	for i, x := range w.of(result.Partition, b) {
+		x.cluster = result.Cluster
+		if b.Transactional {
+			w.open = append(w.open, i)
+		} else {
+			x.promised = true
+		}
+	}
+}
+
+func (w *writes) appended(appended typed.Appended, c id.Cluster) {
+	for x := range recordsOf(appended.Partition, appended.Batch) {
 		if _, known := w.index[x]; !known {
 			w.index[x] = len(w.list)
-			w.list = append(w.list, write{writeID: x, batch: e.Batch, cluster: c})
+			w.list = append(w.list, write{writeID: x, batch: appended.Batch, cluster: c})
 		}
 		w.list[w.index[x]].copies |= 1 << c
 	}
 }
 
 // ended settles the records of the transaction that a client has just committed or aborted.
-func (w *writes) ended(e *event.Event) {
+func (w *writes) ended(result typed.TransactionReturned) {
 	w.open = slices.DeleteFunc(w.open, func(i int) bool {
 		x := &w.list[i]
-		own := x.cluster == id.Cluster(e.From) && x.batch.ProducerID == e.ProducerID && int32(x.batch.ProducerEpoch) == e.BatchEpoch
-		x.promised = own && e.Cause == 1
+		own := x.cluster == result.Cluster && x.batch.ProducerID == result.ProducerID && int32(x.batch.ProducerEpoch) == result.ProducerEpoch
+		x.promised = own && result.Commit
 		return own
 	})
 }
