@@ -3,7 +3,7 @@ package readback
 import (
 	"slices"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -24,9 +24,9 @@ func (r *Reader) readLog(p id.Partition, broker id.Node) bool {
 	}
 	for i, log := range logs {
 		for _, b := range log.batches {
-			r.report(event.Event{Kind: event.BatchPolled, Peer: id.None, Batch: b})
+			r.report(typed.BatchPolled{Batch: b}.Pack())
 		}
-		r.report(event.Event{Kind: event.LogRead, Partition: p, Peer: broker, To: id.Bit(i == 0), Offset: log.earliest, End: log.latest})
+		r.report(typed.LogRead{Partition: p, Broker: broker, ReadCommitted: i == 0, Earliest: log.earliest, Latest: log.latest}.Pack())
 	}
 	return true
 }

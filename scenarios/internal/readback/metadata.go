@@ -2,12 +2,11 @@ package readback
 
 import (
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
-
-const described = uint8(event.Described)
 
 // readMetadata reports the cluster's topics, configs and ACLs. It returns whether they were available.
 func (r *Reader) readMetadata() bool {
@@ -21,14 +20,15 @@ func (r *Reader) readMetadata() bool {
 		for _, t := range topics.Topics {
 			ids = append(ids, t.Topic)
 		}
-		configs, hasConfigs := call[*wire.DescribeConfigsResponse](r, broker, &wire.DescribeConfigsRequest{Topics: ids, Correlation: r.correlation})
+		configs, hasConfigs := call[*wire.DescribeConfigsResponse](r, broker,
+			&wire.DescribeConfigsRequest{Topics: ids, Correlation: r.correlation})
 		acls, hasACLs := call[*wire.DescribeAclsResponse](r, broker, &wire.DescribeAclsRequest{Correlation: r.correlation})
 		if !hasConfigs || !hasACLs {
 			return false
 		}
-		r.report(event.Event{Kind: event.ClusterRead, Peer: id.None, Sequence: r.round})
+		r.report(typed.ClusterRead{Round: r.round}.Pack())
 		for _, t := range topics.Topics {
-			r.report(event.Event{Kind: event.TopicValue, Peer: id.None, Cause: described, Partition: id.Partition{Topic: t.Topic}, Offset: int64(t.Partitions)})
+			r.report(typed.TopicValue{Stage: event.Described, Topic: t.Topic, Partitions: int32(t.Partitions)}.Pack())
 			for i := range t.Partitions {
 				r.cluster.partitions = append(r.cluster.partitions, id.Partition{Topic: t.Topic, Index: i})
 			}
@@ -39,11 +39,10 @@ func (r *Reader) readMetadata() bool {
 				continue
 			}
 			v, _ := record.ParseConfig(k, c.Value)
-			r.report(event.Event{Kind: event.ConfigValue, Peer: id.None, Cause: described, Partition: id.Partition{Topic: c.Topic},
-				To: uint8(k), From: 1, Offset: v.Number})
+			r.report(typed.ConfigValue{Stage: event.Described, Topic: c.Topic, Config: k, Set: true, Value: v.Number}.Pack())
 		}
 		for _, a := range acls.Acls {
-			r.report(event.Event{Kind: event.ACLValue, Peer: id.None, Cause: described, Digest: a.Word(), To: 1})
+			r.report(typed.ACLValue{Stage: event.Described, ACL: a.Word(), Present: true}.Pack())
 		}
 		return true
 	})
@@ -58,11 +57,18 @@ func (r *Reader) readCoordinators(p id.Partition) bool {
 	for _, g := range r.groups {
 		all = r.retry(func(broker id.Node) bool {
 			res, ok := call[*wire.OffsetFetchResponse](r, broker, &wire.OffsetFetchRequest{Group: g, Partition: p, Correlation: r.correlation})
-			if ok = ok && res.Code == wire.OK; ok {
-				r.report(event.Event{Kind: event.OffsetValue, Cause: described, From: uint8(r.cluster.ID), Peer: g.Client, Partition: p,
-					Offset: res.Offset, BatchEpoch: res.Epoch})
+			if !ok || res.Code != wire.OK {
+				return false
 			}
-			return ok
+			r.report(typed.OffsetValue{
+				Stage:     event.Described,
+				Partition: p,
+				Cluster:   r.cluster.ID,
+				Group:     g.Client,
+				Offset:    res.Offset,
+				Epoch:     res.Epoch,
+			}.Pack())
+			return true
 		}) && all
 	}
 	return all
@@ -75,14 +81,22 @@ func (r *Reader) describe(m id.Mirror, p id.Partition, broker id.Node) bool {
 	if !ok || res.Code.Retriable() {
 		return false
 	}
-	e := event.Event{Kind: event.MirrorDescribed, Peer: id.None, Partition: p, Mirror: m, From: uint8(res.Desired), To: uint8(res.State.State),
-		Cause: uint8(res.State.Reason), Sequence: int32(res.State.Attempts), BatchEpoch: record.NoPosition, ProducerID: record.NoPosition}
+	described := typed.MirrorDescribed{
+		Partition: p,
+		Mirror:    m,
+		Desired:   res.Desired,
+		State:     res.State.State,
+		Reason:    res.State.Reason,
+		Attempts:  res.State.Attempts,
+		Epoch:     record.NoPosition,
+		Offset:    record.NoPosition,
+	}
 	if res.LagKnown {
-		e.Offset, e.End = res.Lag, 1
+		described.Lag, described.LagKnown = res.Lag, true
 	}
 	if res.HasPosition {
-		e.BatchEpoch, e.ProducerID = res.Position.Epoch, res.Position.Offset
+		described.Epoch, described.Offset = res.Position.Epoch, res.Position.Offset
 	}
-	r.report(e)
+	r.report(described.Pack())
 	return true
 }
