@@ -14,6 +14,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -119,11 +120,11 @@ func run(t *testing.T, text string) (states []state, refused map[string]string) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	registrations := map[id.Partition]event.Event{}
+	registrations := map[id.Partition]typed.PartitionChanged{}
 	result, err := runner.Run(s, runner.Options{
 		Listen: func(e *event.Event) {
 			if e.Kind == event.PartitionChanged {
-				registrations[e.Partition] = *e
+				registrations[e.Partition] = typed.AsPartitionChanged(e)
 			}
 		},
 		BeforeStep: func(l *checkers.Ledger, step *format.Step) {
@@ -145,13 +146,19 @@ func run(t *testing.T, text string) (states []state, refused map[string]string) 
 	return states, refused
 }
 
-func modelState(l *checkers.Ledger, registrations map[id.Partition]event.Event) state {
+func modelState(l *checkers.Ledger, registrations map[id.Partition]typed.PartitionChanged) state {
 	now := state{}
-	for part, e := range registrations {
-		p := partition{Leader: -1, LeaderEpoch: e.LeaderEpoch, Replicas: id.Set(e.Offset), ISR: id.Set(e.Digest), ELR: id.Set(e.End),
-			LastKnown: id.Set(e.ProducerID)}
-		if e.Peer != id.None {
-			p.Leader, p.Records = int32(e.Peer), l.Log(e.Peer, part).End
+	for part, registration := range registrations {
+		p := partition{
+			Leader:      -1,
+			LeaderEpoch: registration.LeaderEpoch,
+			Replicas:    registration.Replicas,
+			ISR:         registration.ISR,
+			ELR:         registration.Eligible,
+			LastKnown:   registration.LastKnownLeader,
+		}
+		if leader := registration.Leader; leader != id.None {
+			p.Leader, p.Records = int32(leader), l.Log(leader, part).End
 		}
 		if name := l.Topology.Names.Topic(part.Topic); !format.Internal(name) {
 			now[name] = p
