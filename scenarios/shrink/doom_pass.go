@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 	"mirrorsim/model/wire"
@@ -177,7 +178,7 @@ func (k *recorder) event(e *event.Event) {
 		k.end()
 	case e.Kind == event.PointReached && k.drawing():
 		k.nth++
-		k.close(k.nth, point.Point(e.To))
+		k.close(k.nth, typed.AsPointReached(e).Point)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
@@ -47,7 +48,10 @@ start t in B/m
 
 func mirroredFewerThan(n int64) runner.Invariant {
 	return runner.Invariant{Name: "few", Check: func(l *checkers.Ledger, e *event.Event) error {
-		if e.Kind == event.HighWatermark && e.Offset >= n && l.State(l.ClusterOfEvent(e), e.Partition) == record.Mirroring {
+		if e.Kind != event.HighWatermark {
+			return nil
+		}
+		if typed.AsHighWatermark(e).HighWatermark >= n && l.State(l.ClusterOfEvent(e), e.Partition) == record.Mirroring {
 			return errors.New("too many records")
 		}
 		return nil
