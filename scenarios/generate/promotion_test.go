@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -47,8 +48,8 @@ func runHastyFailback(t *testing.T, seed uint64, config protocol.Config) (r *run
 			return
 		}
 		compacted = compacted || e.Kind == event.Compacted
-		mirrored = mirrored || e.Kind == event.Appended && event.Origin(e.Cause) == event.FromMirror
-		stopped = stopped || e.Kind == event.StateEntered && record.State(e.To) == record.Stopping
+		mirrored = mirrored || e.Kind == event.Appended && typed.AsAppended(e).Origin == event.FromMirror
+		stopped = stopped || e.Kind == event.StateEntered && typed.AsStateEntered(e).State == record.Stopping
 	}
 	r, err := runner.Run(hastyFailbackAlone(seed), options)
 	if err != nil {

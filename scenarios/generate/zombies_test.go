@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/point"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -71,14 +72,20 @@ func TestGeneratedZombiesShow(t *testing.T) {
 		}
 		fences := map[uint32]bool{}
 		runUnder(t, s, runner.Options{Listen: func(e *event.Event) {
-			code := wire.Code(e.To)
-			switch fenced := code == wire.ProducerFenced || code == wire.InvalidProducerEpoch; {
-			case (e.Kind == event.ProduceReturned || e.Kind == event.TransactionReturned) && fenced && zombies[faults.FenceProducer]:
-				seen["a zombie is refused"]++
-			case e.Kind == event.AdminCalled && e.To == uint8(wire.InitProducerId):
-				fences[e.Op] = true
-			case e.Kind == event.AdminReturned && fences[e.Op]:
-				seen["a fence is answered "+code.String()]++
+			switch e.Kind {
+			case event.ProduceReturned, event.TransactionReturned:
+				code, _ := typed.Code(e)
+				if fenced := code == wire.ProducerFenced || code == wire.InvalidProducerEpoch; fenced && zombies[faults.FenceProducer] {
+					seen["a zombie is refused"]++
+				}
+			case event.AdminCalled:
+				if call := typed.AsAdminCalled(e); call.Request.Is(wire.InitProducerId) {
+					fences[call.Op] = true
+				}
+			case event.AdminReturned:
+				if result := typed.AsAdminReturned(e); fences[result.Op] {
+					seen["a fence is answered "+result.Code.String()]++
+				}
 			}
 		}}.WithLevel(seed, faults.Light))
 	}
