@@ -13,6 +13,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
@@ -139,11 +140,22 @@ func reelections(l *checkers.Ledger, now event.Event) (events []event.Event) {
 	for _, pt := range l.Parts {
 		for _, cp := range pt.In {
 			if s := l.Log(cp.Leader, pt.ID); cp.Current(cp.Leader, s) {
-				e := event.Event{At: now.At, Node: cp.Leader, Peer: cp.Leader, Partition: pt.ID, LeaderEpoch: cp.LeaderEpoch}
-				elected, leads := e, e
-				elected.Kind, elected.Cause, elected.Digest = event.PartitionChanged, uint8(event.UncleanElection), uint64(cp.ISR)
-				elected.Offset = int64(l.Replicas(l.Cluster(cp.Leader), pt.ID))
-				leads.Kind, leads.Offset, leads.End = event.BecameLeader, s.End, s.HighWatermark
+				elected := typed.PartitionChanged{
+					Partition:   pt.ID,
+					Leader:      cp.Leader,
+					LeaderEpoch: cp.LeaderEpoch,
+					ISR:         cp.ISR,
+					Replicas:    l.Replicas(l.Cluster(cp.Leader), pt.ID),
+					Cause:       event.UncleanElection,
+				}.Pack()
+				leads := typed.BecameLeader{
+					Partition:     pt.ID,
+					LeaderEpoch:   cp.LeaderEpoch,
+					LogEnd:        s.End,
+					HighWatermark: s.HighWatermark,
+				}.Pack()
+				elected.At, elected.Node = now.At, cp.Leader
+				leads.At, leads.Node = now.At, cp.Leader
 				events = append(events, elected, leads)
 			}
 		}
