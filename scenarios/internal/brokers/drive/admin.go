@@ -8,40 +8,40 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
-const requested, described = uint8(event.Requested), uint8(event.Described)
-
 func (r *Run) createTopic(ctx context.Context, s *site, tp format.TP) error {
 	t := r.Scenario.TopicOf(tp.Cluster, tp.Topic)
-	done := r.history.request(tp, event.Event{To: uint8(wire.CreateTopics)},
-		event.Event{Kind: event.TopicValue, Cause: requested, Offset: int64(t.Partitions)})
-	return done(s.createTopic(ctx, r.name(t.Name), t))
+	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.CreateTopics)})
+	call.carries(typed.TopicValue{Stage: event.Requested, Op: call.op, Topic: call.partition.Topic, Partitions: int32(t.Partitions)})
+	return call.done(s.createTopic(ctx, r.name(t.Name), t))
 }
 
 func (r *Run) deleteTopic(ctx context.Context, s *site, tp format.TP) error {
-	done := r.history.request(tp, event.Event{To: uint8(wire.DeleteTopics)})
+	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.DeleteTopics)})
 	_, err := s.admin().DeleteTopic(ctx, r.name(tp.Topic))
 	if err == nil {
 		delete(r.desired, on{tp.Topic, tp.Cluster})
 	}
-	return done(err)
+	return call.done(err)
 }
 
 func (r *Run) createPartitions(ctx context.Context, s *site, tp format.TP, count int) error {
-	done := r.history.request(tp, event.Event{To: uint8(wire.CreatePartitions)},
-		event.Event{Kind: event.TopicValue, Cause: requested, Offset: int64(count)})
+	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.CreatePartitions)})
+	call.carries(typed.TopicValue{Stage: event.Requested, Op: call.op, Topic: call.partition.Topic, Partitions: int32(count)})
 	res, err := s.admin().UpdatePartitions(ctx, count, r.name(tp.Topic))
-	return done(cmp.Or(err, res.Error()))
+	return call.done(cmp.Or(err, res.Error()))
 }
 
-func configEvent(key record.ConfigKey, text string, stage uint8) event.Event {
+// configValue returns the event for a topic config, which is deleted if text is empty.
+func configValue(stage event.Stage, topic id.Topic, key record.ConfigKey, text string) typed.ConfigValue {
 	value, _ := record.ParseConfig(key, text)
-	return event.Event{Kind: event.ConfigValue, Cause: stage, To: uint8(key), From: id.Bit(text != ""), Offset: value.Number}
+	return typed.ConfigValue{Stage: stage, Topic: topic, Config: key, Set: text != "", Value: value.Number}
 }
 
 // change sets a config, or deletes it if the value is empty.
@@ -60,18 +60,19 @@ func alterError(responses kadm.AlterConfigsResponses, err error) error {
 }
 
 func (r *Run) alterConfig(ctx context.Context, s *site, tp format.TP, a *format.Config) error {
-	var values []event.Event
+	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.IncrementalAlterConfigs)})
 	if key, ok := record.ParseConfigKey(a.Key); ok && !format.Internal(tp.Topic) {
-		values = append(values, configEvent(key, a.Value, requested))
+		config := configValue(event.Requested, call.partition.Topic, key, a.Value)
+		config.Op = call.op
+		call.carries(config)
 	}
-	done := r.history.request(tp, event.Event{To: uint8(wire.IncrementalAlterConfigs)}, values...)
-	return done(alterError(s.admin().AlterTopicConfigs(ctx, []kadm.AlterConfig{change(a.Key, a.Value)}, r.name(tp.Topic))))
+	return call.done(alterError(s.admin().AlterTopicConfigs(ctx, []kadm.AlterConfig{change(a.Key, a.Value)}, r.name(tp.Topic))))
 }
 
 func (r *Run) deleteRecords(ctx context.Context, a *format.DeleteRecords) error {
-	done := r.history.request(a.Partition, event.Event{To: uint8(wire.DeleteRecords)},
-		event.Event{Kind: event.LogCleaned, Cause: uint8(event.DeleteBefore), Offset: a.Before})
-	return done(retry(ctx, func() error {
+	call := r.history.request(a.Partition, typed.AdminCalled{Request: event.AdminRequest(wire.DeleteRecords)})
+	call.carries(typed.LogCleaned{Op: call.op, Partition: call.partition, Cleaning: event.DeleteBefore, Before: a.Before})
+	return call.done(retry(ctx, func() error {
 		p, err := r.locate(ctx, a.Partition)
 		if err != nil {
 			return err
@@ -89,11 +90,18 @@ func (r *Run) deleteRecords(ctx context.Context, a *format.DeleteRecords) error 
 
 func (r *Run) resetOffset(ctx context.Context, s *site, a *format.ResetOffsetWithEpoch) error {
 	h, group := r.history, r.history.node(a.Client)
-	done := h.request(a.Partition, event.Event{To: uint8(wire.OffsetCommit), Peer: group},
-		event.Event{Kind: event.OffsetValue, Cause: requested, From: h.cluster(s.Name), Peer: group, Offset: a.To})
+	call := h.request(a.Partition, typed.AdminCalled{Request: event.AdminRequest(wire.OffsetCommit), Client: group})
+	call.carries(typed.OffsetValue{
+		Stage:     event.Requested,
+		Op:        call.op,
+		Partition: call.partition,
+		Cluster:   h.cluster(s.Name),
+		Group:     group,
+		Offset:    a.To,
+	})
 	var offsets kadm.Offsets
 	offsets.AddOffset(r.name(a.Partition.Topic), int32(a.Partition.Partition), a.To, a.Epoch)
-	return done(s.admin().CommitAllOffsets(ctx, r.name(a.Client), offsets))
+	return call.done(s.admin().CommitAllOffsets(ctx, r.name(a.Client), offsets))
 }
 
 // cleanerConfig gives each batch a segment of its own, so that all but the newest can be compacted, but not before setCleaner.
@@ -101,7 +109,8 @@ var cleanerConfig = map[string]string{"log.roll.ms": "1", "log.cleaner.min.clean
 	"log.cleaner.min.compaction.lag.ms": "86400000"}
 
 func (r *Run) compact(ctx context.Context, s *site, tp format.TP) error {
-	r.history.add(r.history.admin(s.Name), event.Event{Kind: event.LogCleaned, Partition: r.history.partition(tp), Cause: uint8(event.CompactByKey)})
+	h := r.history
+	h.add(h.admin(s.Name), typed.LogCleaned{Partition: h.partition(tp), Cleaning: event.CompactByKey}.Pack())
 	return s.setCleaner(ctx, true)
 }
 

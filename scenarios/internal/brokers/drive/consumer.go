@@ -10,6 +10,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -29,10 +31,16 @@ func (r *Run) consume(ctx context.Context, a *format.Consume) (err error) {
 		r.consumers[who] = &consumer{}
 	}
 	c := r.consumers[who]
-	r.history.client(a.Client, a.From, event.Event{Kind: event.ConsumerAssigned})
+	h := r.history
+	h.add(h.node(a.Client), typed.ConsumerAssigned{Partition: h.partition(a.From), Cluster: h.cluster(a.From.Cluster)}.Pack())
 	if c.client == nil {
 		// With control records, the committed offset passes markers as the Java consumer's does.
-		opts := []kgo.Opt{kgo.WithContext(ctx), kgo.ConsumeResetOffset(resetPolicies[a.Reset]), kgo.KeepControlRecords(), kgo.FetchMaxWait(pollInterval)}
+		opts := []kgo.Opt{
+			kgo.WithContext(ctx),
+			kgo.ConsumeResetOffset(resetPolicies[a.Reset]),
+			kgo.KeepControlRecords(),
+			kgo.FetchMaxWait(pollInterval),
+		}
 		if a.ReadCommitted {
 			opts = append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 		}
@@ -78,8 +86,13 @@ func (r *Run) poll(ctx context.Context, c *consumer, who on) {
 	h := r.history
 	passed := func(x *kgo.Record) {
 		tp := format.TP{Topic: strings.TrimPrefix(x.Topic, r.Prefix), Partition: int(x.Partition)}
-		h.add(h.admin(who.cluster), event.Event{Kind: event.OffsetValue, Cause: requested, From: h.cluster(who.cluster),
-			Peer: h.node(who.name), Partition: h.partition(tp), Offset: x.Offset + 1})
+		h.add(h.admin(who.cluster), typed.OffsetValue{
+			Stage:     event.Requested,
+			Partition: h.partition(tp),
+			Cluster:   h.cluster(who.cluster),
+			Group:     h.node(who.name),
+			Offset:    x.Offset + 1,
+		}.Pack())
 	}
 	for fetches := (kgo.Fetches{}); !fetches.IsClientClosed() && ctx.Err() == nil; fetches = c.client.PollFetches(ctx) {
 		fetches.EachError(func(topic string, index int32, err error) {
@@ -105,7 +118,8 @@ func (r *Run) commitOffsets(ctx context.Context, who on, leave bool) error {
 	err := c.client.CommitUncommittedOffsets(ctx)
 	if leave {
 		c.close()
-		r.history.client(who.name, format.TP{Cluster: who.cluster}, event.Event{Kind: event.GroupReturned, Cause: 1})
+		h := r.history
+		h.add(h.node(who.name), typed.GroupReturned{Cluster: h.cluster(who.cluster), Code: wire.OK, Leave: true}.Pack())
 	}
 	return err
 }

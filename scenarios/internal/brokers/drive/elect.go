@@ -10,20 +10,21 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/brokers/outcome"
 )
 
 func (r *Run) elect(ctx context.Context, a *format.Elect) error {
-	done := r.history.request(a.Partition, event.Event{To: uint8(wire.ElectLeaders)})
+	call := r.history.request(a.Partition, typed.AdminCalled{Request: event.AdminRequest(wire.ElectLeaders)})
 	p, err := r.locate(ctx, a.Partition)
 	if p == nil {
-		return done(err)
+		return call.done(err)
 	}
 	_, named := r.Broker(a.To)
 	if a.To != "" && int32(named) == p.Leader {
-		return done(kerr.ElectionNotNeeded)
+		return call.done(kerr.ElectionNotNeeded)
 	}
 	how := kadm.ElectPreferredReplica
 	if a.Unclean {
@@ -33,10 +34,10 @@ func (r *Run) elect(ctx context.Context, a *format.Elect) error {
 		i := (slices.Index(p.Replicas, p.Leader) + 1 + n) % len(p.Replicas)
 		b := p.Replicas[i]
 		if b != p.Leader && p.site.Up(int(b)) && (a.Unclean || slices.Contains(p.ISR, b)) && (a.To == "" || int(b) == named) {
-			return done(p.lead(ctx, slices.Concat(p.Replicas[i:], p.Replicas[:i]), how))
+			return call.done(p.lead(ctx, slices.Concat(p.Replicas[i:], p.Replicas[:i]), how))
 		}
 	}
-	return done(kerr.EligibleLeadersNotAvailable)
+	return call.done(kerr.EligibleLeadersNotAvailable)
 }
 
 // lead assigns the replicas and elects the first one.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/brokers/outcome"
@@ -47,7 +48,9 @@ func (h *history) broker(cluster string, broker int32) id.Node {
 	return h.node((&format.Cluster{Name: cluster}).Node(int(broker)))
 }
 
-func (h *history) cluster(name string) uint8 { return uint8(slices.Index(h.names.Clusters, name)) }
+func (h *history) cluster(name string) id.Cluster {
+	return id.Cluster(slices.Index(h.names.Clusters, name))
+}
 
 func (h *history) mirror(name string) id.Mirror {
 	return id.Mirror(slices.Index(h.names.Mirrors, name))
@@ -58,26 +61,35 @@ func (h *history) partition(tp format.TP) id.Partition {
 	return p
 }
 
-// client records an event of a client about tp.
-func (h *history) client(name string, tp format.TP, e event.Event) {
-	e.From, e.Partition = h.cluster(tp.Cluster), h.partition(tp)
-	h.add(h.node(name), e)
+// adminCall is an operator's request whose call is in the history.
+type adminCall struct {
+	history   *history
+	admin     id.Node
+	op        uint32
+	partition id.Partition
+	mirror    id.Mirror
 }
 
-// request records an operator's call about tp, with the values that it carries. The returned function records its result.
-func (h *history) request(tp format.TP, call event.Event, values ...event.Event) func(error) error {
-	op := h.ops.Add(1)
-	add := func(e event.Event) {
-		e.Op, e.Partition = op, h.partition(tp)
-		h.add(h.admin(tp.Cluster), e)
-	}
-	call.Kind = event.AdminCalled
-	add(call)
-	for _, e := range values {
-		add(e)
-	}
-	return func(err error) error {
-		add(event.Event{Kind: event.AdminReturned, Mirror: call.Mirror, To: codeOf(err)})
-		return err
-	}
+// request records an operator's call about tp. It fills in the Op, Topic and Index of called.
+func (h *history) request(tp format.TP, called typed.AdminCalled) adminCall {
+	call := adminCall{history: h, admin: h.admin(tp.Cluster), op: h.ops.Add(1), partition: h.partition(tp), mirror: called.Mirror}
+	called.Op = call.op
+	called.Topic, called.Index = call.partition.Topic, call.partition.Index
+	h.add(call.admin, called.Pack())
+	return call
+}
+
+// carries records a value that the request carries. The value's Op must be c.op.
+func (c adminCall) carries(value typed.Event) { c.history.add(c.admin, value.Pack()) }
+
+// done records the request's result, and returns err.
+func (c adminCall) done(err error) error {
+	c.history.add(c.admin, typed.AdminReturned{
+		Op:     c.op,
+		Topic:  c.partition.Topic,
+		Index:  c.partition.Index,
+		Mirror: c.mirror,
+		Code:   codeOf(err),
+	}.Pack())
+	return err
 }

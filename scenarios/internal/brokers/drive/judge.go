@@ -10,7 +10,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/audit"
 	"mirrorsim/scenarios/format"
@@ -25,7 +25,7 @@ func (r *Run) judge(ctx context.Context) error {
 	h := r.history
 	r.described = map[*site][]description{}
 	for _, c := range r.Scenario.Clusters {
-		h.add(h.admin(c.Name), event.Event{Kind: event.ClusterRead, Sequence: 1})
+		h.add(h.admin(c.Name), typed.ClusterRead{Round: 1}.Pack())
 	}
 	for _, tp := range r.Partitions {
 		if err := r.readBack(ctx, tp); err != nil {
@@ -73,18 +73,22 @@ func (r *Run) readBack(ctx context.Context, tp format.TP) error {
 		return cmp.Or(err, lookErr, fmt.Errorf("%v has no leader", tp))
 	}
 	h := r.history
-	add := func(e event.Event) {
-		e.Partition = h.partition(tp)
-		h.add(h.admin(tp.Cluster), e)
-	}
+	admin, p := h.admin(tp.Cluster), h.partition(tp)
 	if tp.Partition == 0 {
-		add(event.Event{Kind: event.TopicValue, Cause: described, Offset: int64(len(partitions))})
+		h.add(admin, typed.TopicValue{Stage: event.Described, Topic: p.Topic, Partitions: int32(len(partitions))}.Pack())
 		for _, key := range slices.Sorted(maps.Keys(s.Configs)) {
-			add(configEvent(key, s.Configs[key], described))
+			h.add(admin, configValue(event.Described, p.Topic, key, s.Configs[key]).Pack())
 		}
 	}
 	for group, o := range s.committed {
-		add(event.Event{Kind: event.OffsetValue, Cause: described, From: h.cluster(tp.Cluster), Peer: h.node(group), Offset: o.At, BatchEpoch: o.LeaderEpoch})
+		h.add(admin, typed.OffsetValue{
+			Stage:     event.Described,
+			Partition: p,
+			Cluster:   h.cluster(tp.Cluster),
+			Group:     h.node(group),
+			Offset:    o.At,
+			Epoch:     o.LeaderEpoch,
+		}.Pack())
 	}
 	for i, end := range []int64{s.Log.LastStable, s.Log.HighWatermark} {
 		batches, err := s.where.fetchAll(ctx, s.Log.Start, end, i == 0)
@@ -92,21 +96,29 @@ func (r *Run) readBack(ctx context.Context, tp format.TP) error {
 			return err
 		}
 		for _, b := range batches {
-			add(event.Event{Kind: event.BatchPolled, Batch: b})
+			polled := typed.BatchPolled{Batch: b}.Pack()
+			polled.Partition = p
+			h.add(admin, polled)
 		}
-		add(event.Event{Kind: event.LogRead, Peer: h.broker(tp.Cluster, s.where.Leader), To: id.Bit(i == 0), Offset: s.Log.Start, End: end})
+		h.add(admin, typed.LogRead{
+			Partition:     p,
+			Broker:        h.broker(tp.Cluster, s.where.Leader),
+			ReadCommitted: i == 0,
+			Earliest:      s.Log.Start,
+			Latest:        end,
+		}.Pack())
 	}
 	for _, broker := range s.where.ISR {
 		if broker != s.where.Leader {
 			err = cmp.Or(err, r.audit(ctx, tp.String()+" and its follower", s.where.dir(s.where.Leader), s.where.dir(broker), true))
 		}
 	}
-	return cmp.Or(err, r.readMirror(ctx, tp, s, add))
+	return cmp.Or(err, r.readMirror(ctx, tp, s))
 }
 
 // readMirror reports how the tool describes a copy, and audits the copy against its source. The tool does not show the desired
 // state, so that is taken from the last accepted request.
-func (r *Run) readMirror(ctx context.Context, tp format.TP, s *snapshot, add func(event.Event)) error {
+func (r *Run) readMirror(ctx context.Context, tp format.TP, s *snapshot) error {
 	if s.State == record.Unknown {
 		return nil
 	}
@@ -128,8 +140,15 @@ func (r *Run) readMirror(ctx context.Context, tp format.TP, s *snapshot, add fun
 	} else if state != s.State {
 		return fmt.Errorf("%v is stored, but the mirror tool shows %s", s.State, d.State)
 	}
-	add(event.Event{Kind: event.MirrorDescribed, Mirror: r.history.mirror(want.mirror), From: uint8(want.state), To: uint8(state),
-		Offset: d.Lag, End: int64(id.Bit(d.Lag >= 0))})
+	h := r.history
+	h.add(h.admin(tp.Cluster), typed.MirrorDescribed{
+		Partition: h.partition(tp),
+		Mirror:    h.mirror(want.mirror),
+		Desired:   want.state,
+		State:     state,
+		Lag:       d.Lag,
+		LagKnown:  d.Lag >= 0,
+	}.Pack())
 	source, err := r.locate(ctx, format.TP{Cluster: r.sources[on{want.mirror, tp.Cluster}], Topic: tp.Topic, Partition: tp.Partition})
 	if absent(err) {
 		return nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -43,16 +44,18 @@ func (r *Run) createMirror(ctx context.Context, m *format.Mirror, source string)
 func (r *Run) requestMirror(ctx context.Context, a *format.CreateMirror) error {
 	h, m := r.history, r.Scenario.FindMirror(a.Mirror)
 	source := cmp.Or(a.From, m.From)
-	done := h.request(format.TP{Cluster: m.To}, event.Event{To: uint8(wire.CreateMirror), Mirror: h.mirror(m.Name)},
-		event.Event{Kind: event.MirrorValue, Cause: requested, Mirror: h.mirror(m.Name), To: h.cluster(source)})
-	return done(r.createMirror(ctx, m, source))
+	mirror := h.mirror(m.Name)
+	call := h.request(format.TP{Cluster: m.To}, typed.AdminCalled{Request: event.AdminRequest(wire.CreateMirror), Mirror: mirror})
+	call.carries(typed.MirrorValue{Stage: event.Requested, Op: call.op, Mirror: mirror, Source: h.cluster(source)})
+	return call.done(r.createMirror(ctx, m, source))
 }
 
 func (r *Run) deleteMirror(ctx context.Context, s *site, name string) error {
-	done := r.history.request(format.TP{Cluster: s.Name}, event.Event{To: uint8(wire.DeleteMirror), Mirror: r.history.mirror(name)})
+	call := r.history.request(format.TP{Cluster: s.Name},
+		typed.AdminCalled{Request: event.AdminRequest(wire.DeleteMirror), Mirror: r.history.mirror(name)})
 	_, err := s.Mirrors(ctx, "--delete", "--mirror", r.name(name))
 	maps.DeleteFunc(r.desired, func(t on, d desire) bool { return err == nil && t.cluster == s.Name && d.mirror == name })
-	return done(err)
+	return call.done(err)
 }
 
 var mirrorRequests = map[format.Request]struct {
@@ -67,14 +70,14 @@ var mirrorRequests = map[format.Request]struct {
 
 func (r *Run) operate(ctx context.Context, s *site, a *format.Operate) error {
 	request := mirrorRequests[a.Request]
-	var calls []func(error) error
+	var calls []adminCall
 	for _, topic := range a.Topics {
 		calls = append(calls, r.history.request(format.TP{Cluster: s.Name, Topic: topic},
-			event.Event{To: uint8(request.action), Mirror: r.history.mirror(a.Mirror.Name)}))
+			typed.AdminCalled{Request: event.AdminRequest(request.action), Mirror: r.history.mirror(a.Mirror.Name)}))
 	}
 	_, err := s.Mirrors(ctx, "--"+a.Keyword(), "--mirror", r.name(a.Mirror.Name), "--topics", r.patterns(a.Topics))
-	for i, done := range calls {
-		if done(err) == nil {
+	for i, call := range calls {
+		if call.done(err) == nil {
 			r.desired[on{a.Topics[i], s.Name}] = desire{a.Mirror.Name, request.wants}
 		}
 	}

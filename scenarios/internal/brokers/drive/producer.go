@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -95,9 +95,11 @@ func (r *Run) send(ctx context.Context, p *producer, a *format.Produce, records 
 		batch = batch.InTransaction()
 	}
 	h, op := r.history, r.history.ops.Add(1)
-	h.client(a.Client, a.To, event.Event{Kind: event.ProduceCalled, Op: op, To: uint8(a.Acks)})
-	h.client(a.Client, a.To, event.Event{Kind: event.BatchSent, Op: op, Batch: batch})
-	returned := event.Event{Kind: event.ProduceReturned, Op: op, Peer: id.None}
+	client := h.node(a.Client)
+	cluster, partition := h.cluster(a.To.Cluster), h.partition(a.To)
+	h.add(client, typed.ProduceCalled{Partition: partition, Op: op, Cluster: cluster, Acks: a.Acks}.Pack())
+	h.add(client, typed.BatchSent{Partition: partition, Op: op, Batch: batch}.Pack())
+	returned := typed.ProduceReturned{Partition: partition, Op: op, Cluster: cluster, Broker: id.None}
 	err := retry(ctx, func() error {
 		to, err := r.locate(ctx, a.To)
 		if err != nil {
@@ -109,11 +111,11 @@ func (r *Run) send(ctx context.Context, p *producer, a *format.Produce, records 
 			return err
 		}
 		answer := res.Topics[0].Partitions[0]
-		returned.Peer, returned.Offset = h.broker(a.To.Cluster, to.Leader), answer.BaseOffset
+		returned.Broker, returned.BaseOffset = h.broker(a.To.Cluster, to.Leader), answer.BaseOffset
 		return errorOf(answer.ErrorCode, answer.ErrorMessage)
 	})
-	returned.To = codeOf(err)
-	h.client(a.Client, a.To, returned)
+	returned.Code = codeOf(err)
+	h.add(client, returned.Pack())
 	if p.sequences[a.To] += int32(len(records)); err != nil && p.txnID == nil { // KIP-360
 		p.epoch++
 		clear(p.sequences)
@@ -134,11 +136,13 @@ func (r *Run) addToTransaction(ctx context.Context, p *producer, tp format.TP) e
 
 // endTransaction aborts a transaction with a failed batch, even if asked to commit.
 func (r *Run) endTransaction(ctx context.Context, s *site, who on, commit bool) (err error) {
-	p, h, op, where := r.producers[who], r.history, r.history.ops.Add(1), format.TP{Cluster: who.cluster}
+	h, op := r.history, r.history.ops.Add(1)
+	p := r.producers[who]
 	if p == nil {
 		return nil
 	}
-	h.client(who.name, where, event.Event{Kind: event.TransactionCalled, Op: op, To: id.Bit(commit)})
+	client, cluster := h.node(who.name), h.cluster(who.cluster)
+	h.add(client, typed.TransactionCalled{Op: op, Cluster: cluster, Commit: commit}.Pack())
 	if p.open {
 		req := &kmsg.EndTxnRequest{TransactionalID: *p.txnID, ProducerID: p.id, ProducerEpoch: p.epoch, Commit: commit && p.failed == nil}
 		err = retry(ctx, func() error {
@@ -153,6 +157,6 @@ func (r *Run) endTransaction(ctx context.Context, s *site, who on, commit bool) 
 	if commit {
 		err = cmp.Or(p.failed, err)
 	}
-	h.client(who.name, where, event.Event{Kind: event.TransactionReturned, Op: op, To: codeOf(err)})
+	h.add(client, typed.TransactionReturned{Op: op, Cluster: cluster, Code: codeOf(err)}.Pack())
 	return err
 }

@@ -21,12 +21,12 @@ func resultOf(err error) (string, error) {
 }
 
 // codeOf returns the model's code for err. One that the model lacks counts as a timeout, which leaves the effect open.
-func codeOf(err error) uint8 {
+func codeOf(err error) wire.Code {
 	name, _ := resultOf(err)
 	if code, ok := wire.ParseCode(name); ok || err == nil {
-		return uint8(code)
+		return code
 	}
-	return uint8(wire.RequestTimedOut)
+	return wire.RequestTimedOut
 }
 
 // errReadOnly has the July prototype's number. Later builds are recognized by their message.

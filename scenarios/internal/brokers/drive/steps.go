@@ -10,7 +10,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/brokers/cluster"
 )
@@ -90,15 +90,15 @@ func (r *Run) fault(ctx context.Context, f faults.Fault) error {
 	h, t, heal := r.history, f.Target, f.Kind == faults.Heal
 	home, broker := r.Broker(t.Node)
 	if home == "" { // TCP needs both directions, so a cut stops the connections of both clusters
-		h.add(h.admin(t.Node), event.Event{Kind: event.LinkSet, Peer: h.admin(t.Peer), To: id.Bit(heal)})
+		h.add(h.admin(t.Node), typed.LinkSet{To: h.admin(t.Peer), Up: heal}.Pack())
 		return errors.Join(r.sites[t.Node].SetLink(t.Peer, heal), r.sites[t.Peer].SetLink(t.Node, heal))
 	}
 	s := r.sites[home]
 	if heal {
-		defer h.add(h.node(t.Node), event.Event{Kind: event.Started})
+		defer h.add(h.node(t.Node), typed.Started{}.Pack())
 		return s.Heal(ctx, broker)
 	}
-	h.add(h.node(t.Node), event.Event{Kind: event.Crashed})
+	h.add(h.node(t.Node), typed.Crashed{Cause: event.ProcessCrash}.Pack())
 	if f.Kind == faults.Pause {
 		return s.Pause(ctx, broker)
 	}
