@@ -207,15 +207,17 @@ func TestExpiredOffsetsAreOnlyAWarning(t *testing.T) {
 		edited(t, "operations/abandoned-group", "[1, 2, 3], log-start: 500", "[1, 2, 3], log-start: 0", "MIRRORING", "PAUSED"))
 }
 
+// numberedList formats the numbers below n, and joins them with commas.
+func numberedList(n int, form string) string {
+	entries := make([]string, n)
+	for i := range entries {
+		entries[i] = fmt.Sprintf(form, i)
+	}
+	return strings.Join(entries, ", ")
+}
+
 // Each plan has a fact that could have no effect. Its twin must get a GO.
 func TestUnusableFactsAreRefused(t *testing.T) {
-	many := func(n int, form string) string {
-		entries := make([]string, n)
-		for i := range entries {
-			entries[i] = fmt.Sprintf(form, i)
-		}
-		return strings.Join(entries, ", ")
-	}
 	const config = "east: {min.insync.replicas: 2"
 	for want, c := range map[string]struct{ file, old, refused, twin string }{
 		":25: \"payments-0\": this rate would have no effect": {
@@ -255,16 +257,17 @@ func TestUnusableFactsAreRefused(t *testing.T) {
 			config + ", mirror.unclean.leader.election.enable: yes, mirror.support.unclean.leader.election: no",
 			config + ", mirror.unclean.leader.election.enable: no, mirror.support.unclean.leader.election: no",
 		},
-		"not a group name":                   {"exclude-commas", `"billing,tmp-.*"`, `""`, `"other,"`},
-		":13: replicas has too many brokers": {"abandoned-group", "[1, 2, 3]", "[" + many(200_000, "%d") + "]", "[" + many(14, "%d") + "]"},
+		"not a group name": {"exclude-commas", `"billing,tmp-.*"`, `""`, `"other,"`},
+		":13: replicas has too many brokers": {"abandoned-group", "[1, 2, 3]",
+			"[" + numberedList(200_000, "%d") + "]", "[" + numberedList(14, "%d") + "]"},
 		":13: the epoch history": {
 			"abandoned-group",
 			"[1, 2, 3]",
-			"[1, 2, 3], epochs: {" + many(maxEpochs+1, "%d: %[1]d") + "}",
-			"[1, 2, 3], epochs: {" + many(3, "%d: %[1]d") + "}",
+			"[1, 2, 3], epochs: {" + numberedList(maxEpochs+1, "%d: %[1]d") + "}",
+			"[1, 2, 3], epochs: {" + numberedList(3, "%d: %[1]d") + "}",
 		},
 		"too many mirrors": {"abandoned-group", "mirrors:\n  out: {name: dr, from: east, to: west}\n  back: {name: dr, from: west, to: east}",
-			"mirrors: {" + many(maxMirrors+1, "m%d: {from: east, to: west}") + "}", "mirrors: {out: {from: east, to: west}}"},
+			"mirrors: {" + numberedList(maxMirrors+1, "m%d: {from: east, to: west}") + "}", "mirrors: {out: {from: east, to: west}}"},
 	} {
 		t.Run(want, func(t *testing.T) {
 			src, err := os.ReadFile("testdata/operations/" + c.file + ".yaml")

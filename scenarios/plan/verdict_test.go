@@ -9,27 +9,44 @@ import (
 	"mirrorsim/scenarios/internal/testenv"
 )
 
-// Each input once got a false all-clear or a wrong count. Its twin differs only in what makes it harmful, and must get a GO.
-func TestHarmfulPlansAndTheirTwins(t *testing.T) {
+// twinCase is an input that once got a false all-clear or a wrong count. Its twin differs only in what makes it harmful, and must get a GO.
+type twinCase struct {
+	name, file    string
+	changes, twin []string
+	want          result
+}
+
+func checkTwins(t *testing.T, cases []twinCase) {
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			c.want.check(t, edited(t, "inputs/"+c.file, c.changes...))
+			r := answered(t, edited(t, "inputs/"+c.file, c.twin...), faultFree)
+			if text := string(r.AppendText(nil)); r.Exit != 0 || !strings.HasPrefix(text, "GO for the steps as written.") {
+				t.Errorf("the twin gets exit %d:\n%s", r.Exit, text)
+			}
+		})
+	}
+}
+
+// withMirrorFact returns the change that adds a fact to the last mirror of an input.
+func withMirrorFact(fact string) []string {
+	return []string{"to: west}\ntopics", "to: west, " + fact + "}\ntopics"}
+}
+
+func TestPlansThatHarmClientsAndTheirTwins(t *testing.T) {
 	const (
 		stop     = "  - stop: {mirror: out}\n"
 		drain    = "  - stop-producers: app\n  - wait-for-lag: {mirror: out}\n"
 		east     = "  - move-producers: {to: east}\n"
 		west     = "  - move-producers: {to: west}\n"
-		out      = "to: west}\ntopics"
 		group    = "active: true,"
 		noOffset = "west: none"
 	)
-	mirror := func(fact string) []string { return []string{out, "to: west, " + fact + "}\ntopics"} }
 	longWait := func(least, most int64) result {
 		return result{1, map[bool]string{true: Possible, false: Certain}[least == 0], counts{"read-again": most, "read-again at best": least}, ""}
 	}
 	settled := []string{stop, "  - wait: 2m\n" + stop}
-	for _, c := range []struct {
-		name, file    string
-		changes, twin []string
-		want          result
-	}{
+	checkTwins(t, []twinCase{
 		{
 			"read-only",
 			"read-only",
@@ -45,11 +62,11 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 		{"producers move before the stop", "safe-switchover", []string{west, "", stop, west + stop, "clusters:", "ask: Q1\nclusters:"}, nil,
 			result{1, Never, nil, "FINDING step 4, move-producers: west refuses 0 to 200 writes"}},
 		{"long wait", "long-wait", nil, settled, longWait(0, 64_000)},
-		{"long wait, sync known", "long-wait", mirror("next-sync: 60s"), settled, longWait(50_000, 56_000)},
+		{"long wait, sync known", "long-wait", withMirrorFact("next-sync: 60s"), settled, longWait(50_000, 56_000)},
 		{
 			"long wait, split",
 			"long-wait",
-			append(mirror("next-sync: 60s"), "wait: 110s", "wait: 60s\n  - wait: 50s"),
+			append(withMirrorFact("next-sync: 60s"), "wait: 110s", "wait: 60s\n  - wait: 50s"),
 			settled,
 			longWait(50_000, 56_000),
 		},
@@ -70,6 +87,15 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 			[]string{noOffset, "west: 4000000", group, ""},
 			result{1, "never certain never never", counts{"read-again": 300, "read-again at best": 100}, ""},
 		},
+		{"slow producer", "slow-producer", nil, []string{stop, drain + stop},
+			result{1, "possible certain", counts{"lost": 1, "lost at best": 0, "written": 3, "written at best": 1}, "about 3 records written"}},
+		{"unknown commit", "lagging-group", []string{noOffset, "west: unknown"}, []string{noOffset, "west: 4000000", group, ""},
+			result{4, "never not-answered never never", nil, "a committed offset is unknown"}},
+	})
+}
+
+func TestPlansWithIncompleteCopiesAndTheirTwins(t *testing.T) {
+	checkTwins(t, []twinCase{
 		{
 			"short retention",
 			"short-retention",
@@ -77,13 +103,12 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 			[]string{"log-start: 0", "log-start: 6000000"},
 			result{1, Certain, counts{"lost": 6_000_000}, ""},
 		},
-		{"slow producer", "slow-producer", nil, []string{stop, drain + stop},
-			result{1, "possible certain", counts{"lost": 1, "lost at best": 0, "written": 3, "written at best": 1}, "about 3 records written"}},
 		{"far behind", "far-behind", nil, []string{"end: 50000000", "end: 649999000"},
 			result{4, "not-answered not-answered", counts{"lost": 599_970_000, "lost at best": 0}, "add throughput"}},
-		{"far behind, throughput known", "far-behind", mirror("throughput: 5000"), mirror("throughput: 2100000"),
+		{"far behind, throughput known", "far-behind", withMirrorFact("throughput: 5000"), withMirrorFact("throughput: 2100000"),
 			result{1, "certain certain", counts{"lost": 598_500_000, "lost at best": 598_495_000}, "does not catch up within 5m"}},
-		{"far behind, throughput in a range", "far-behind", mirror("throughput: [1000000, 3000000]"), mirror("throughput: [2100000, 3000000]"),
+		{"far behind, throughput in a range", "far-behind", withMirrorFact("throughput: [1000000, 3000000]"),
+			withMirrorFact("throughput: [2100000, 3000000]"),
 			result{1, "possible possible", counts{"lost": 300_000_000, "lost at best": 0}, "depends on the mirror's throughput"}},
 		{"partial outage", "partial-outage", nil, []string{"down: [1, 2]", "down: [1]", "leader: none, ", ""},
 			result{1, Certain, nil, "step 1 (stop): the request was refused"}},
@@ -103,19 +128,9 @@ func TestHarmfulPlansAndTheirTwins(t *testing.T) {
 		},
 		{"unknown source", "short-retention", []string{"east: {replicas: [1, 2, 3], log-start: 0, end: 9000000}", "east: unknown"},
 			[]string{"log-start: 0", "log-start: 6000000"}, result{4, NotAnswered, nil, "its offsets on east are unknown"}},
-		{"unknown commit", "lagging-group", []string{noOffset, "west: unknown"}, []string{noOffset, "west: 4000000", group, ""},
-			result{4, "never not-answered never never", nil, "a committed offset is unknown"}},
 		{"unlisted producers", "short-retention", []string{"log-start: 0", "log-start: 6000000", "producers: {}", ""},
 			[]string{"log-start: 0", "log-start: 6000000"}, result{4, NotAnswered, nil, "does not list the producers"}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			c.want.check(t, edited(t, "inputs/"+c.file, c.changes...))
-			r := answered(t, edited(t, "inputs/"+c.file, c.twin...), faultFree)
-			if text := string(r.AppendText(nil)); r.Exit != 0 || !strings.HasPrefix(text, "GO for the steps as written.") {
-				t.Errorf("the twin gets exit %d:\n%s", r.Exit, text)
-			}
-		})
-	}
+	})
 }
 
 // Partitions that are behind share the throughput, and a wait for the slowest delays the steps of all.
