@@ -11,7 +11,6 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/narrate"
@@ -115,25 +114,8 @@ func writesData(l *checkers.Ledger, e *event.Event) bool {
 
 // countsOnly reports whether e has a batch that lacks its transaction or group records.
 func countsOnly(e *event.Event) bool {
-	batch := batchOf(e)
+	batch, _ := typed.Batch(e)
 	return batch != nil && history.CountsOnly(batch)
-}
-
-// batchOf returns the batch that e carries, or nil.
-func batchOf(e *event.Event) *record.Batch {
-	switch e.Kind {
-	case event.Appended:
-		return typed.AsAppended(e).Batch
-	case event.Compacted:
-		return typed.AsCompacted(e).Batch
-	case event.Refilled:
-		return typed.AsRefilled(e).Batch
-	case event.BatchSent:
-		return typed.AsBatchSent(e).Batch
-	case event.BatchPolled:
-		return typed.AsBatchPolled(e).Batch
-	}
-	return nil
 }
 
 // sceneRows is the most events in a Scene.

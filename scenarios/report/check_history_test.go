@@ -13,6 +13,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
@@ -84,7 +85,9 @@ func sameEvents(t *testing.T, text []byte, events []event.Event) {
 		if got, want := line.Event, &events[n]; got.Index != want.Index || got.Undeclared() != "" || got.Mix(0) != want.Mix(0) {
 			t.Fatalf("event %d is %+v, and was %+v", n, got, want)
 		}
-		if got, want := batchOf(line.Event), batchOf(&events[n]); got != nil && len(want.Transactions)+len(want.Groups) > 0 {
+		got, _ := typed.Batch(line.Event)
+		want, _ := typed.Batch(&events[n])
+		if got != nil && len(want.Transactions)+len(want.Groups) > 0 {
 			unread := cmpopts.IgnoreFields(record.Transaction{}, "Next", "Previous")
 			if d := cmp.Diff(want.Transactions, got.Transactions, unread, cmpopts.EquateEmpty()) + cmp.Diff(want.Groups, got.Groups); d != "" {
 				t.Fatalf("the records of event %d (-written +read):\n%s", n, d)

@@ -27,7 +27,7 @@ func {{.Name}}(e *event.Event) ({{.Type}}, bool) {
 		return {{.Value}}, true
 	{{- end}}
 	}
-	return 0, false
+	return {{.Zero}}, false
 }
 {{end}}
 {{- range .}}
@@ -116,6 +116,7 @@ func (k kind) Packed() []string {
 type accessor struct {
 	Name  string
 	Type  string
+	Zero  string
 	Cases []accessorCase
 }
 
@@ -127,10 +128,11 @@ type accessorCase struct {
 // accessors returns the accessors of the fields that readers need without knowing the kind.
 func accessors(kinds []kind) []accessor {
 	list := []accessor{
-		{Name: "Op", Type: "uint32"},
-		{Name: "Cluster", Type: "id.Cluster"},
-		{Name: "Code", Type: "wire.Code"},
-		{Name: "LeaderEpoch", Type: "int32"},
+		{Name: "Op", Type: "uint32", Zero: "0"},
+		{Name: "Cluster", Type: "id.Cluster", Zero: "0"},
+		{Name: "Code", Type: "wire.Code", Zero: "0"},
+		{Name: "LeaderEpoch", Type: "int32", Zero: "0"},
+		{Name: "Batch", Type: "*record.Batch", Zero: "nil"},
 	}
 	for i := range list {
 		a := &list[i]

@@ -380,6 +380,23 @@ func LeaderEpoch(e *event.Event) (int32, bool) {
 	return 0, false
 }
 
+// Batch returns the Batch field of e, and whether its kind has one.
+func Batch(e *event.Event) (*record.Batch, bool) {
+	switch e.Kind {
+	case event.Appended:
+		return e.Batch, true
+	case event.Compacted:
+		return e.Batch, true
+	case event.BatchSent:
+		return e.Batch, true
+	case event.BatchPolled:
+		return e.Batch, true
+	case event.Refilled:
+		return e.Batch, true
+	}
+	return nil, false
+}
+
 // AsStarted unpacks e. It panics if e is of another kind.
 func AsStarted(e *event.Event) Started {
 	if e.Kind != event.Started {

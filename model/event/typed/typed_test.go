@@ -67,6 +67,7 @@ func TestAccessorsReadTheFieldOfTheirName(t *testing.T) {
 		"Cluster":     func(e *event.Event) (any, bool) { return Cluster(e) },
 		"Code":        func(e *event.Event) (any, bool) { return Code(e) },
 		"LeaderEpoch": func(e *event.Event) (any, bool) { return LeaderEpoch(e) },
+		"Batch":       func(e *event.Event) (any, bool) { return Batch(e) },
 	}
 	for k := event.Kind(1); int(k) < event.Kinds; k++ {
 		x := filled(t, k, 1)
