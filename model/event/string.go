@@ -46,17 +46,21 @@ func (v value) phrase() string {
 		return "not " + v.label
 	}
 	if v.label == "partition" { // its text says so
-		return v.text()
+		return v.String()
 	}
-	return v.label + " " + v.text()
+	return v.label + " " + v.String()
 }
 
-func (v value) text() string {
+// String returns the value without its label.
+func (v value) String() string {
 	switch x := v.value.(type) {
 	case id.Node:
-		return nodeText(x)
+		if x == id.None {
+			return "none"
+		}
+		return fmt.Sprintf("node %d", x)
 	case id.Set:
-		return setText(x)
+		return fmt.Sprint(members(x))
 	case id.Partition:
 		return fmt.Sprintf("topic %d partition %d", x.Topic, x.Index)
 	case *record.Batch:
@@ -69,19 +73,12 @@ func (v value) text() string {
 	return fmt.Sprint(v.value)
 }
 
-func nodeText(n id.Node) string {
-	if n == id.None {
-		return "none"
-	}
-	return fmt.Sprintf("node %d", n)
-}
-
-func setText(s id.Set) string {
-	var nodes []id.Node
-	for n := range id.Node(id.MaxBrokers) {
-		if s.Has(n) {
+func members(s id.Set) []int {
+	var nodes []int
+	for n := range id.MaxBrokers {
+		if s.Has(id.Node(n)) {
 			nodes = append(nodes, n)
 		}
 	}
-	return fmt.Sprint(nodes)
+	return nodes
 }

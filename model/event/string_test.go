@@ -25,6 +25,8 @@ func TestStringReadsAsWords(t *testing.T) {
 			Kind: TopicCreated, Partition: p, Sequence: 1, To: 2, From: 6},
 		"admin-returned: op 0x3000001, cluster 1, index 0, code READ_ONLY_TOPIC": {
 			Kind: AdminReturned, Op: OpOf(3, 1), From: 1, To: uint8(wire.ReadOnlyTopic)},
+		"partition-changed: leader node 1, leader epoch 0, partition epoch 0, isr [1], replicas [1 2], cause created, " +
+			"eligible [], last known leader [], not reassigning": {Kind: PartitionChanged, Peer: 1, Digest: 0b10, Offset: 0b110},
 		"asserted": {Kind: Asserted},
 		"?":        {Kind: Kind(Kinds)},
 	} {
