@@ -78,11 +78,11 @@ func (f field) Unpacked() string {
 func (f field) packed() string {
 	value := "x." + f.Name
 	valueType := f.Type
-	switch {
-	case f.Type == slotTypes[f.Slot]:
-	case f.Type == "bool":
+	switch f.Type {
+	case slotTypes[f.Slot]:
+	case "bool":
 		value, valueType = "id.Bit("+value+")", "uint8"
-	case f.Type == "id.Partition":
+	case "id.Partition":
 		value, valueType = value+".Word()", "uint32"
 	}
 	if valueType == slotTypes[f.Slot] {

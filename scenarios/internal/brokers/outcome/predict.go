@@ -73,7 +73,8 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	result, err := runner.Run(&paced, runner.Options{Protocol: config, CrossCheck: true,
 		BeforeStep: func(l *checkers.Ledger, _ *format.Step) { ledger = l },
 		Listen: func(e *event.Event) {
-			if ledger == nil && slices.Contains([]event.Kind{event.RecordingStarted, event.TopicValue, event.MirrorValue, event.MirrorIncludes}, e.Kind) {
+			declarations := []event.Kind{event.RecordingStarted, event.TopicValue, event.MirrorValue, event.MirrorIncludes}
+			if ledger == nil && slices.Contains(declarations, e.Kind) {
 				p.Declared = append(p.Declared, *e)
 			}
 		}})
