@@ -2,7 +2,11 @@
 version: "2"
 linters:
   default: standard
+  enable:
+    - lll
   settings:
+    lll:
+      line-length: 140
     errcheck:
       # These print to the terminal, to memory, or to a buffered writer whose Flush reports the error.
       exclude-functions:

@@ -1,6 +1,7 @@
 // Command mirrorlint refuses what the project's own rules forbid and the compiler allows: nondeterminism in model, sim
-// and faults, an import against the one way that imports go, an exported identifier without a doc comment, a package
-// without a doc.go, a function or a file that is too long. Package names enter, diagnostics and an exit status leave:
+// and faults, an import against the one way that imports go, a raw event slot, an exported identifier without a doc
+// comment, a package without a doc.go, a function or a file that is too long. Package names enter, diagnostics and an
+// exit status leave:
 //
 //	go run ./cmd/mirrorlint ./...
 //	go run ./cmd/mirrorlint -determinism ./model/...
