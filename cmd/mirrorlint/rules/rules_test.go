@@ -23,7 +23,7 @@ var cases = []struct {
 		"model/id", "model/wire", "model/plog", "model/mirror", "model/replica", "model/client", "model/strange", "sim",
 		"checkers", "scenarios/sweep", "cmd/mirrorsim",
 	}},
-	{Slots, []string{"model/event", "model/event/typed", "scenarios/history", "checkers"}},
+	{slots, []string{"model/event", "model/event/typed", "scenarios/history", "checkers"}},
 	{Docs, []string{"good", "bad", "empty"}},
 }
 

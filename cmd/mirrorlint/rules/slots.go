@@ -8,8 +8,8 @@ import (
 	"golang.org/x/tools/go/analysis"
 )
 
-// Slots refuses the packed fields of event.Event outside the packages that convert them, in tests too.
-var Slots = &analysis.Analyzer{
+// slots refuses the packed fields of event.Event outside the packages that convert them, in tests too.
+var slots = &analysis.Analyzer{
 	Name: "slots",
 	Doc: "refuse raw slots of event.Event\n\n" +
 		"A slot means something else in each kind of event. Only model/event and scenarios/history may read or write one; " +
