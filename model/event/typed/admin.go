@@ -48,5 +48,5 @@ type MirrorDescribed struct {
 	Lag       int64          `slot:"Offset" range:".."`          // in offsets; 0 if unknown
 	LagKnown  bool           `slot:"End"`                        // the response has a lag
 	Epoch     int32          `slot:"BatchEpoch" range:"-1.."`    // the last mirrored epoch, or -1
-	Offset    int64          `slot:"ProducerID" range:"-1.."`    // the last mirrored offset, or -1
+	Offset    int64          `slot:"ProducerID" range:"-1.."`    // the last mirrored offset (exclusive), or -1
 }

@@ -61,7 +61,7 @@ type PositionWriteCalled struct {
 	Mirror      id.Mirror
 	Op          uint32 // shared by the events of one request
 	Epoch       int32  `slot:"BatchEpoch" range:"-1.."` // the last mirrored epoch, or -1
-	Offset      int64  `range:"-1.."`                   // the last mirrored offset, or -1
+	Offset      int64  `range:"-1.."`                   // the last mirrored offset (exclusive), or -1
 	LeaderEpoch int32  `range:"-1.."`                   // the leader epoch that this replica is in
 	Run         int32  `slot:"End"`                     // counts the times that PREPARING was stored
 }
@@ -116,7 +116,7 @@ type PositionStored struct {
 	Writer      id.Node `slot:"Peer"` // the leader that sent the request
 	Op          uint32  // shared by the events of one request
 	Epoch       int32   `slot:"BatchEpoch" range:"-1.."` // the last mirrored epoch, or -1
-	Offset      int64   `range:"-1.."`                   // the last mirrored offset, or -1
+	Offset      int64   `range:"-1.."`                   // the last mirrored offset (exclusive), or -1
 	LeaderEpoch int32   `range:"-1.."`                   // the writer's leader epoch
 	Run         int32   `slot:"Sequence"`                // counts the times that PREPARING was stored
 	StoredAt    int64   `slot:"End"`                     // the record's offset in __mirror_state
@@ -130,7 +130,7 @@ type PositionCommitted struct {
 	Mirror      id.Mirror
 	StoredIn    id.Partition `slot:"Op"`                      // the partition of __mirror_state
 	Epoch       int32        `slot:"BatchEpoch" range:"-1.."` // the last mirrored epoch, or -1
-	Offset      int64        `range:"-1.."`                   // the last mirrored offset, or -1
+	Offset      int64        `range:"-1.."`                   // the last mirrored offset (exclusive), or -1
 	LeaderEpoch int32        `range:"-1.."`                   // the writer's leader epoch
 	Run         int32        `slot:"Sequence"`                // counts the times that PREPARING was stored
 }

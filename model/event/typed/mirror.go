@@ -26,7 +26,7 @@ type PositionRecalled struct {
 	Partition id.Partition
 	Mirror    id.Mirror
 	Epoch     int32 `slot:"BatchEpoch" range:"-1.."` // the last mirrored epoch, or -1
-	Offset    int64 `range:"-1.."`                   // the last mirrored offset, or -1
+	Offset    int64 `range:"-1.."`                   // the last mirrored offset (exclusive), or -1
 	Found     bool  `slot:"Cause"`                   // the coordinator has a record
 }
 
@@ -38,7 +38,7 @@ type LookupReturned struct {
 	Mirror    id.Mirror
 	Source    id.Node   `slot:"Peer" file:",optional"`   // the source broker that responded; none after a timeout
 	Epoch     int32     `slot:"BatchEpoch" range:"-1.."` // the last mirrored epoch, or -1
-	Offset    int64     `range:"-1.."`                   // the last mirrored offset, or -1
+	Offset    int64     `range:"-1.."`                   // the last mirrored offset (exclusive), or -1
 	Code      wire.Code `slot:"To"`                      // the error code
 	Found     bool      `slot:"Cause"`                   // the coordinator has a record
 }
