@@ -281,6 +281,9 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 	if name, ok := r.line.left(); ok {
 		return &format.SyntaxError{Word: name, Message: kind + " has no such field", Want: row.names()}
 	}
+	if bad := contradiction(e); bad != nil {
+		return bad
+	}
 	if k == event.TopicCreated || k == event.TopicGrown {
 		t := e.Partition.Topic
 		r.names.partitions[t] = max(r.names.partitions[t], int64(e.Sequence))
