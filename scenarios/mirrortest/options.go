@@ -108,6 +108,7 @@ func Inspect(view report.View) Option {
 
 // WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does. The property is
 // a built-in one, an invariant of the test, [runner.Expectation] or, with [Leader], [runner.LeaderContract].
+// No other violation fails the test, not even that of an invariant; those of the passing run are logged.
 func WantViolation(property string) Option {
 	return func(c *config) {
 		if c.want = property; property == "" {

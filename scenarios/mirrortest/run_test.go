@@ -4,6 +4,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"regexp"
 	"runtime"
@@ -124,6 +125,15 @@ func TestStatefulInvariantIsMinimized(t *testing.T) {
 		t.Errorf("want one step, and no command that lacks the invariant:\n%s", report)
 	}
 	Run(t, s, oneWrite, WantViolation("one-write"))
+}
+
+func TestWantViolationLogsTheOtherViolations(t *testing.T) {
+	fail := func(*checkers.Ledger, *event.Event) error { return io.EOF }
+	r := &recorder{TB: t}
+	RunNamed(r, "F1", Invariant("wanted", fail), Invariant("other", fail), WantViolation("wanted"))
+	if log := r.log.String(); !strings.Contains(log, "other is violated too") || strings.Contains(log, "wanted is violated too") {
+		t.Errorf("the log is:\n%s", log)
+	}
 }
 
 func TestDefaultRulesChangeNothing(t *testing.T) {

@@ -91,6 +91,9 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	}
 	if i := slices.IndexFunc(problems, func(p runner.Problem) bool { return p.Property == c.want }); i >= 0 {
 		t.Logf("%s is violated, as expected (%v): %s", c.want, problems[i].Harm, problems[i].Sentence)
+		for _, other := range slices.Delete(problems, i, i+1) {
+			t.Logf("%s is violated too, which WantViolation ignores: %s", other.Property, other.Sentence)
+		}
 		return true
 	}
 	if c.want == "" && len(problems) > 0 {
