@@ -80,6 +80,9 @@ func readKinds(dir string) ([]kind, error) {
 	}
 	slices.SortStableFunc(kinds, func(a, b kind) int { return cmp.Compare(a.Number, b.Number) })
 	for i, k := range kinds {
+		if i > 0 && k.Number == kinds[i-1].Number {
+			return nil, fmt.Errorf("%s: %s and %s both have number %d", dir, kinds[i-1].Name, k.Name, k.Number)
+		}
 		if k.Number != i+1 {
 			return nil, fmt.Errorf("%s: %s has number %d, but the next free number is %d", dir, k.Name, k.Number, i+1)
 		}
@@ -137,14 +140,9 @@ func readKind(name string, doc *ast.CommentGroup, body *ast.StructType) (kind, e
 		if err != nil {
 			return k, err
 		}
-		for _, other := range k.Fields {
-			if overlap(f.Slot, other.Slot) {
-				return k, fmt.Errorf("%s and %s share the slot %s", other.Name, f.Name, f.Slot)
-			}
-		}
 		k.Fields = append(k.Fields, f)
 	}
-	return k, nil
+	return k, k.validate()
 }
 
 func readField(declared *ast.Field) (field, error) {
@@ -160,32 +158,7 @@ func readField(declared *ast.Field) (field, error) {
 		f.tag = reflect.StructTag(strings.Trim(declared.Tag.Value, "`"))
 	}
 	f.Slot = cmp.Or(f.tag.Get("slot"), f.Name)
-	slotType, ok := slotTypes[f.Slot]
-	if !ok {
-		return f, fmt.Errorf("field %s: event.Event has no slot %s; name one in a slot tag", f.Name, f.Slot)
-	}
-	if bits(f.Type) > bits(slotType) {
-		return f, fmt.Errorf("field %s: %s does not fit the slot %s, which is %s", f.Name, f.Type, f.Slot, slotType)
-	}
 	return f, nil
-}
-
-// bits returns the size of a type. Types that it does not list are enumerations or ids of one byte.
-func bits(goType string) int {
-	switch goType {
-	case "int", "uint", "int64", "uint64", "id.Duration", "id.Set", "*record.Batch":
-		return 64
-	case "int32", "uint32", "id.Partition":
-		return 32
-	case "int16", "uint16", "id.Topic":
-		return 16
-	}
-	return 8
-}
-
-// overlap reports whether two slots share bits of an event.Event.
-func overlap(a, b string) bool {
-	return a == b || eventField(a) == b || a == eventField(b)
 }
 
 // eventField returns the field of event.Event that contains a slot.

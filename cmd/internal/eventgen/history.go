@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 	"text/template"
@@ -26,50 +27,47 @@ var rows = [event.Kinds]row{
 }
 `))
 
+// roleConstants has the history.Role constants of each role in a directive.
+var roleConstants = map[string]string{
+	"broker":       "Broker",
+	"metadata-log": "MetadataLog",
+	"controller":   "Controller",
+	"client":       "Client",
+	"admin":        "Admin",
+	"any":          "Broker, MetadataLog, Controller, Client, Admin",
+}
+
 // Roles returns the history.Role constants of the nodes that report the kind.
-func (k kind) Roles() (string, error) {
-	constants := map[string]string{
-		"broker":       "Broker",
-		"metadata-log": "MetadataLog",
-		"controller":   "Controller",
-		"client":       "Client",
-		"admin":        "Admin",
-		"any":          "Broker, MetadataLog, Controller, Client, Admin",
-	}
+func (k kind) Roles() string {
 	var roles []string
 	for _, role := range k.From {
-		if constants[role] == "" {
-			return "", fmt.Errorf("%s: unknown role %q", k.Name, role)
-		}
-		roles = append(roles, constants[role])
+		roles = append(roles, roleConstants[role])
 	}
-	return strings.Join(roles, ", "), nil
+	return strings.Join(roles, ", ")
 }
 
 // Stored reports whether history files have the field.
 func (f field) Stored() bool { return f.tag.Get("file") != "-" }
 
+// fileName returns the field's name in history files.
+func (f field) fileName() string {
+	name, _, _ := strings.Cut(f.tag.Get("file"), ",")
+	return cmp.Or(name, words(f.Name, "_"))
+}
+
 // Row returns the elements of the field's history.field literal.
-func (f field) Row() (string, error) {
-	name, option, _ := strings.Cut(f.tag.Get("file"), ",")
-	form, err := f.form()
-	if err != nil {
-		return "", fmt.Errorf("field %s: %w", f.Name, err)
-	}
-	row := fmt.Sprintf("name: %q, slot: slot%s, form: %s", cmp.Or(name, words(f.Name, "_")), f.Slot, form)
-	switch {
-	case option == "":
-	case option != "optional":
-		return "", fmt.Errorf("field %s: unknown option %q in the file tag", f.Name, option)
-	case f.Type == "id.Node":
-		row += ", optional: true, none: int64(id.None)"
-	default:
+func (f field) Row() string {
+	row := fmt.Sprintf("name: %q, slot: slot%s, form: %s", f.fileName(), f.Slot, f.form())
+	if strings.HasSuffix(f.tag.Get("file"), ",optional") {
 		row += ", optional: true"
+		if f.Type == "id.Node" {
+			row += ", none: int64(id.None)"
+		}
 	}
 	if f.Comment != "" {
 		row += ", means: " + strconv.Quote(f.Comment)
 	}
-	return row, nil
+	return row
 }
 
 // typeForms has the variables of scenarios/history that read and write the types with a form of their own.
@@ -93,28 +91,38 @@ var typeForms = map[string]string{
 }
 
 // form returns the expression for the field's history.form.
-func (f field) form() (string, error) {
+func (f field) form() string {
 	if form := cmp.Or(f.tag.Get("form"), typeForms[f.Type]); form != "" {
-		return form, nil
+		return form
 	}
 	switch {
 	case f.Type == "id.Node" && f.tag.Get("role") == "any":
-		return "anyNode", nil
+		return "anyNode"
 	case f.Type == "id.Node":
-		return cmp.Or(f.tag.Get("role"), "broker"), nil
+		return cmp.Or(f.tag.Get("role"), "broker")
 	case strings.Contains(f.Type, "."):
-		return "enumeration[" + f.Type + "]()", nil
+		return "enumeration[" + f.Type + "]()"
 	}
-	return f.numberForm()
+	least, most := f.bounds()
+	return fmt.Sprintf("number(%d, %d)", least, most)
 }
 
-// numberForm returns the form of an integer field. An open end of its range is the limit of its slot or of JSON numbers.
-func (f field) numberForm() (string, error) {
-	least, most, ok := strings.Cut(cmp.Or(f.tag.Get("range"), "0.."), "..")
-	if !ok {
-		return "", fmt.Errorf("range %q is not LEAST..MOST", f.tag.Get("range"))
+// slotLimit returns the greatest number that the field's slot holds and that JSON represents exactly.
+func (f field) slotLimit() int64 {
+	limits := map[string]int64{"uint8": math.MaxUint8, "uint16": math.MaxUint16, "int32": math.MaxInt32, "uint32": math.MaxUint32}
+	return cmp.Or(limits[slotTypes[f.Slot]], 1<<53)
+}
+
+// bounds returns the range of an integer field. An open end is the limit of its slot.
+func (f field) bounds() (least, most int64) {
+	from, to, _ := strings.Cut(cmp.Or(f.tag.Get("range"), "0.."), "..")
+	least, err := strconv.ParseInt(from, 10, 64)
+	if err != nil {
+		least = -f.slotLimit()
 	}
-	limits := map[string]string{"uint8": "1<<8 - 1", "uint16": "1<<16 - 1", "int32": "1<<31 - 1", "uint32": "1<<32 - 1"}
-	limit := cmp.Or(limits[slotTypes[f.Slot]], "maxOffset")
-	return fmt.Sprintf("number(%s, %s)", cmp.Or(least, "-("+limit+")"), cmp.Or(most, limit)), nil
+	most, err = strconv.ParseInt(to, 10, 64)
+	if err != nil {
+		most = f.slotLimit()
+	}
+	return least, most
 }

@@ -62,7 +62,7 @@ func TestOneDeclarationAddsAKind(t *testing.T) {
 		"model/event/typed/codec.go": {"Enforced: e.Sequence != 0", "Sequence: int32(id.Bit(x.Enforced))"},
 		"scenarios/history/kinds.go": {
 			`{name: "client", slot: slotPeer, form: client, optional: true, none: int64(id.None), means: "the limited client"}`,
-			`{name: "bytes_per_sec", slot: slotOffset, form: number(-1, maxOffset)}`,
+			`{name: "bytes_per_sec", slot: slotOffset, form: number(-1, 9007199254740992)}`,
 		},
 	} {
 		text := strings.Join(strings.Fields(string(files[path])), " ")
@@ -85,8 +85,20 @@ func TestBadDeclarations(t *testing.T) {
 		{`slot:"Offset"`, `slot:"To"`, "int64 does not fit the slot To"},
 		{`slot:"Sequence"`, `slot:"Offset"`, "BytesPerSec and Enforced share the slot Offset"},
 		{"Enforced ", "Enforced, Logged ", "one named field per line"},
-		{`range:"-1.."`, `range:"-1"`, "is not LEAST..MOST"},
-		{",optional", ",omitempty", `unknown option "omitempty"`},
+		{"group=Metadata", "group=Quota", "unknown group Quota"},
+		{"int64 ", "float64 ", "float64 does not fit"},
+		{`slot:"Sequence"`, `slot:"Mirror"`, "bool does not fit the slot Mirror"},
+		{`range:"-1.."`, `range:"-1"`, `field BytesPerSec: invalid tag range:"-1"`},
+		{`range:"-1.."`, `rnage:"-1.."`, "invalid tag"},
+		{`range:"-1.."`, `range:"5..1"`, "the range is empty"},
+		{`slot:"Sequence"`, `slot:"To" range:"0..1000"`, "does not fit the slot"},
+		{`slot:"Sequence"`, `slot:Sequence`, "invalid tag"},
+		{`role:"client"`, `role:"flag"`, "invalid tag"},
+		{",optional", ",omitempty", "invalid tag"},
+		{",optional", "optional", "the name optional is reserved"},
+		{",optional", "enforced", "Client and Enforced are both called enforced"},
+		{"type QuotaSet struct {", "type QuotaSet struct{}\n\n// B is.\n//event:kind number=1 group=World from=any\ntype B struct {",
+			"QuotaSet and B both have number 1"},
 	} {
 		_, err := generateFrom(t, strings.Replace(declaration, c.old, c.new, 1))
 		if err == nil || !strings.Contains(err.Error(), c.want) {

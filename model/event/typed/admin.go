@@ -13,7 +13,7 @@ import (
 type AdminCalled struct {
 	Op       uint32             // shared by the events of one request
 	Cluster  id.Cluster         `slot:"From"`                                // the cluster addressed
-	Request  event.AdminRequest `slot:"To"`                                  // its name in Kafka or the KIP
+	Request  event.AdminRequest `slot:"To"`                                  // such as StopMirrorTopics or DeleteMirrorRequest
 	Topic    id.Topic           `file:",optional"`                           // none if the request names no topic
 	Index    uint16             `file:",optional"`                           // the partition, if the request names one
 	Mirror   id.Mirror          `file:",optional"`                           // none if the request names no mirror

@@ -8,11 +8,12 @@
 //		fmt.Println(x.LogEndBefore - x.LogEnd)
 //	}
 //
-// Where the kind is known, its As function, such as [AsTruncated], does the same without allocating. To write an event, call the struct's
-// Pack method. The fmt verb %v prints both forms in words.
+// The cases are struct values: a pointer type never matches. Where the kind is known, its As function, such as [AsTruncated],
+// does the same without allocating. To write an event, call the struct's Pack method. The fmt verb %v prints both forms in words.
 //
-// Partition, Topic and Mirror fields say what the event is about. Where a comment says "none", a node is [id.None], which is not the zero
-// value, a batch is nil, and anything else is zero.
+// Partition, Topic and Mirror fields say what the event is about. A mirrored partition has the same ids on both clusters, and the event's
+// Node tells the sides apart. Where a comment says "none", a node is [id.None], which is not the zero value,
+// a batch is nil, and anything else is zero.
 //
 // These structs are the only description of the kinds. "make generate" derives the rest from them; cmd/internal/eventgen explains their
 // directives and tags.
