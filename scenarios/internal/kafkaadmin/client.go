@@ -17,7 +17,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 )
 
-// ErrNoAnswer means that every connection to a bootstrap server was refused or timed out. The cluster may be down.
+// ErrNoAnswer means that every connection to a bootstrap server was refused, timed out or found the host unreachable.
+// The cluster may be down.
 var ErrNoAnswer = errors.New("no broker answered")
 
 // requestTimeout is the default of Kafka's request.timeout.ms.
@@ -29,8 +30,7 @@ var dialer = &net.Dialer{Timeout: 10 * time.Second} // the default of socket.con
 type Client struct {
 	client   *kgo.Client
 	admin    *kadm.Client
-	unprobed []string      // the bootstrap servers, until one has accepted a connection
-	backoff  time.Duration // before the first retry
+	unprobed []string // the bootstrap servers, until one has accepted a connection
 }
 
 // NewClient returns a client that closes when ctx ends. It does not connect. The path of the properties is empty for plaintext.
@@ -44,16 +44,16 @@ func NewClient(ctx context.Context, bootstrap []string, properties string) (_ *C
 			return nil, err
 		}
 	}
-	versions := kversion.V3_9_0() // later request versions name topics by id, which kadm does not resolve
+	versions := kversion.V3_9_0() // later request versions name topics by id
 	versions.SetMaxKeyVersion(kmsg.DescribeTopicPartitions.Int16(), 0)
 	client, err := kgo.NewClient(append(opts, kgo.SeedBrokers(bootstrap...), kgo.ClientID("mirrorsim"), kgo.DisableClientMetrics(),
-		kgo.MaxVersions(versions), kgo.RequestTimeoutOverhead(requestTimeout), kgo.RetryTimeout(requestTimeout),
-		kgo.RequestRetries(2), kgo.MetadataMinAge(time.Second))...)
+		kgo.MaxVersions(versions), kgo.RequestTimeoutOverhead(requestTimeout),
+		kgo.RequestRetries(0), kgo.MetadataMinAge(time.Second))...)
 	if err != nil {
 		return nil, err
 	}
 	context.AfterFunc(ctx, client.Close)
-	return &Client{client, kadm.NewClient(client), bootstrap, 100 * time.Millisecond}, nil
+	return &Client{client, kadm.NewClient(client), bootstrap}, nil
 }
 
 // probe connects to every bootstrap server, and starts from the first that accepts. It alone decides that a cluster is silent.
@@ -73,14 +73,24 @@ func (c *Client) probe(ctx context.Context, dial func(context.Context, string, s
 		return c.client.UpdateSeedBrokers(servers[i:]...)
 	}
 	for _, err := range errs {
-		// A failed lookup has no address. A dead host of the same subnet is unreachable, and 10061 is a refusal on Windows.
-		op, _ := errors.AsType[*net.OpError](err)
-		errno, _ := errors.AsType[syscall.Errno](err)
-		if op == nil || op.Addr == nil || !op.Timeout() && errno != syscall.ECONNREFUSED && errno != syscall.EHOSTUNREACH && errno != 10061 {
+		if !silent(err) {
 			return fmt.Errorf("%w, which does not show that the cluster is down: check the address", err)
 		}
 	}
 	return fmt.Errorf("%w: %w", ErrNoAnswer, errs[0])
+}
+
+// silent reports whether a connection failed as it does when a broker or its host is down. A dead host of the same subnet is
+// unreachable. An unreachable network is a fault of this machine, and a failed lookup has no address.
+func silent(err error) bool {
+	const windowsRefused, windowsHostUnreachable = 10061, 10065
+	op, ok := errors.AsType[*net.OpError](err)
+	if !ok || op.Addr == nil {
+		return false
+	}
+	errno, _ := errors.AsType[syscall.Errno](err)
+	return op.Timeout() ||
+		slices.Contains([]syscall.Errno{syscall.ECONNREFUSED, syscall.EHOSTUNREACH, windowsRefused, windowsHostUnreachable}, errno)
 }
 
 // metadata is the first request of a reading.
@@ -90,11 +100,15 @@ func (c *Client) metadata(ctx context.Context) (m kadm.Metadata, err error) {
 			return m, err
 		}
 	}
-	if m, err = c.admin.Metadata(ctx); err != nil || len(m.Brokers) == 0 {
+	retry(ctx, func() bool {
+		m, err = c.admin.Metadata(ctx)
+		return retriable(err)
+	})
+	if err != nil || len(m.Brokers) == 0 {
 		return m, fmt.Errorf("a server accepted the connection but gave no metadata (%w): check security.protocol, the login and the "+
 			"certificates, and that the port is a broker's and not a controller's", cmp.Or(err, errors.New("it lists no broker")))
 	}
-	var running []string // kgo would send some requests to a dead bootstrap server, and not retry them
+	var running []string // kgo would send some requests to a dead bootstrap server
 	for _, b := range m.Brokers {
 		running = append(running, net.JoinHostPort(b.Host, fmt.Sprint(b.Port)))
 	}

@@ -7,7 +7,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"mirrorsim/model/disk"
 	"mirrorsim/scenarios/internal/kafkastate"
@@ -85,17 +86,25 @@ func (r *reading) readEpochs(ctx context.Context) {
 		}
 	}
 	step := func(pending []kafkastate.Partition, accept func(kafkastate.Partition, error) bool) error {
-		var request kadm.OffsetForLeaderEpochRequest
-		for _, p := range pending {
-			request.Add(p.Topic, int32(p.Index), int32(walks[p].ask))
-		}
-		answers, err := r.admin.OffsetForLeaderEpoch(ctx, request)
-		for _, p := range pending {
-			if a, ok := answers[p.Topic][int32(p.Index)]; ok && accept(p, a.Err) {
-				walks[p].answer(a.LeaderEpoch, a.EndOffset)
+		for _, shard := range r.client.RequestSharded(ctx, epochRequest(pending, walks)) {
+			if shard.Err != nil {
+				for _, t := range shard.Req.(*kmsg.OffsetForLeaderEpochRequest).Topics {
+					for _, entry := range t.Partitions {
+						accept(partition(t.Topic, entry.Partition), shard.Err)
+					}
+				}
+				continue
+			}
+			for _, t := range shard.Resp.(*kmsg.OffsetForLeaderEpochResponse).Topics {
+				for _, entry := range t.Partitions {
+					p := partition(t.Topic, entry.Partition)
+					if accept(p, kerr.ErrorForCode(entry.ErrorCode)) {
+						walks[p].answer(entry.LeaderEpoch, entry.EndOffset)
+					}
+				}
 			}
 		}
-		return err
+		return nil
 	}
 	for round, open := 0, slices.Clone(r.led); round < maxEpochRounds && len(open) > 0; round++ {
 		for _, p := range ask(ctx, r, what, open, step) {
@@ -105,10 +114,26 @@ func (r *reading) readEpochs(ctx context.Context) {
 	}
 	for _, p := range r.led {
 		if w := walks[p]; !w.done || w.err != nil {
-			r.Gap(p.String(), what+" could not be read ("+cmp.Or(w.err, errors.New("the history is too long")).Error()+")")
+			r.unread(p.String(), what, cmp.Or(w.err, errors.New("the history is too long")))
 		} else if w.history != nil {
 			slices.Reverse(w.history)
 			r.Epochs[p], r.LogEnds[p] = w.history, w.logEnd
 		}
 	}
+}
+
+// epochRequest asks for the next epoch of each partition's walk.
+func epochRequest(partitions []kafkastate.Partition, walks map[kafkastate.Partition]*epochWalk) *kmsg.OffsetForLeaderEpochRequest {
+	request := kmsg.NewPtrOffsetForLeaderEpochRequest()
+	for topic, indexes := range byTopic(partitions) {
+		t := kmsg.OffsetForLeaderEpochRequestTopic{Topic: topic}
+		for _, index := range indexes {
+			entry := kmsg.NewOffsetForLeaderEpochRequestTopicPartition()
+			entry.Partition = index
+			entry.LeaderEpoch = int32(walks[partition(topic, index)].ask)
+			t.Partitions = append(t.Partitions, entry)
+		}
+		request.Topics = append(request.Topics, t)
+	}
+	return request
 }

@@ -27,6 +27,9 @@ type fakeBroker struct {
 	lastAPI                    kmsg.Key            // the highest that it supports; by default DescribeProducers
 	tls                        *tls.Config         // nil for plaintext
 
+	// hangUp may be nil. If it returns true, the broker closes the connection in place of a reply.
+	hangUp func(kmsg.Request, net.Conn) bool
+
 	address  *net.TCPAddr
 	mu       sync.Mutex
 	requests map[kmsg.Key]int
@@ -85,6 +88,11 @@ func FakeCluster(t *testing.T, tamper func(kmsg.Response)) string {
 	return (&fakeBroker{topics: 1, partitions: 1, groups: 1, tamper: tamper}).listen(t)
 }
 
+// TwoTopics returns the address of a broker with the topics t0 and t1.
+func TwoTopics(t *testing.T) string {
+	return (&fakeBroker{topics: 2, partitions: 1}).listen(t)
+}
+
 func (b *fakeBroker) listen(t *testing.T) string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -98,12 +106,10 @@ func (b *fakeBroker) listen(t *testing.T) string {
 	return address
 }
 
-// start returns a client of the broker that retries without delay. Its first bootstrap server is dead.
+// start returns a client of the broker. Its first bootstrap server is dead.
 func (b *fakeBroker) start(t *testing.T) *Client {
 	address := b.listen(t)
-	client := must(NewClient(t.Context(), []string{ClosedPort(t), address}, ""))
-	client.backoff = 0
-	return client
+	return must(NewClient(t.Context(), []string{ClosedPort(t), address}, ""))
 }
 
 func (b *fakeBroker) serve(t *testing.T, conn net.Conn) {
@@ -135,7 +141,11 @@ func (b *fakeBroker) serve(t *testing.T, conn net.Conn) {
 		if b.tamper != nil {
 			b.tamper(response)
 		}
+		closing := b.hangUp != nil && b.hangUp(request, conn)
 		b.mu.Unlock()
+		if closing {
+			return
+		}
 		out = response.AppendTo(out)
 		_, _ = conn.Write(append(kbin.AppendInt32(nil, int32(len(out))), out...)) // the next read fails too
 	}

@@ -2,6 +2,7 @@ package kafkaadmin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -33,7 +34,7 @@ type clientConfig struct {
 // continuation matches an escaped line end. Its group matches text whose backslashes do not continue a line.
 var continuation = regexp.MustCompile(`(?m)(^[ \t\f]*[#!].*|\\\\)|\\(?:\n[ \t\f]*|\z)`)
 
-// securityOptions returns the TLS and SASL options of a client properties file. Other properties are ignored.
+// securityOptions returns the TLS and SASL options of a client properties file.
 func securityOptions(path string) (opts []kgo.Opt, err error) {
 	c := &clientConfig{path: path}
 	if c.text, err = os.ReadFile(path); err != nil {
@@ -58,7 +59,29 @@ func securityOptions(path string) (opts []kgo.Opt, err error) {
 	if err == nil && strings.HasSuffix(protocol, "SSL") {
 		opts[1], err = c.tls()
 	}
-	return opts, err
+	return opts, cmp.Or(err, c.checkNames(p.Keys()))
+}
+
+// securityProperties are the accepted names. The last two have no effect: like Kafka by default, Go offers TLS 1.2 and 1.3.
+var securityProperties = []string{
+	"security.protocol", "sasl.mechanism", "sasl.jaas.config",
+	"ssl.truststore.type", "ssl.truststore.location", "ssl.truststore.password", "ssl.truststore.certificates",
+	"ssl.keystore.type", "ssl.keystore.location", "ssl.keystore.password", "ssl.keystore.key", "ssl.keystore.certificate.chain",
+	"ssl.key.password", "ssl.endpoint.identification.algorithm",
+	"ssl.protocol", "ssl.enabled.protocols",
+}
+
+var securityName = regexp.MustCompile(`^(security|sasl|ssl)\.[\w.]+$`)
+
+// checkNames refuses a security property that is misspelt or not supported, under any protocol. Other properties, such as client.id,
+// are ignored. So is a name without a value, which may be a line whose secret has run into the name.
+func (c *clientConfig) checkNames(keys []string) error {
+	for _, key := range keys {
+		if securityName.MatchString(key) && c.get(key) != "" && !slices.Contains(securityProperties, key) {
+			return c.errorAt(key, "is not supported: correct or remove it")
+		}
+	}
+	return nil
 }
 
 func (c *clientConfig) get(key string) string { return strings.TrimSpace(c.values[key]) }

@@ -73,12 +73,29 @@ func TestRefusedProperties(t *testing.T) {
 			withTLS + "ssl.keystore.type=PEM\nssl.keystore.key=hunter2\nssl.keystore.certificate.chain=" + continued(certificate),
 			"its private key",
 		},
+		{"client.id=ops\nsecurity.protocl=SASL_SSL\n" + login, ":2: security.protocl is not supported"},
+		{"security.protocol=PLAINTEXT\nssl.keystore.pasword=hunter2", ":2: ssl.keystore.pasword is not supported"},
+		{withTLS + "ssl.cipher.suites=TLS_AES_256_GCM_SHA384", ":2: ssl.cipher.suites is not supported"},
+		{withSASL + login + "sasl.mechanism=PLAIN\nsasl.login.class=Custom", ":4: sasl.login.class is not supported"},
 		{"config.providers=file\n", "config.providers is not supported"},
 		{"password=hunter2\\uZZ", "malformed escape"},
 	} {
 		_, err := securityOptions(WriteFile(t, "client.properties", c.text))
 		if err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(strings.ToLower(err.Error()), "hunter2") {
 			t.Errorf("got %v, want %q", err, c.want)
+		}
+	}
+}
+
+func TestIgnoredProperties(t *testing.T) {
+	for _, text := range []string{
+		"bootstrap.servers=127.0.0.1:9092\nclient.id=ops\nrequest.timeout.ms=5000",
+		"security.protocol=SSL\nssl.protocol=TLS\nssl.enabled.protocols=TLSv1.2,TLSv1.3",
+		"security.protocol=SSL\nssl.cipher.suites=",
+		"ssl.key.passwordhunter2",
+	} {
+		if _, err := securityOptions(WriteFile(t, "client.properties", text)); err != nil {
+			t.Errorf("%q: %v", text, err)
 		}
 	}
 }

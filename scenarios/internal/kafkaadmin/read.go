@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -26,6 +24,9 @@ type reading struct {
 	led     []kafkastate.Partition // those that have a leader, without those of internal topics
 	shrunk  []kafkastate.Partition // those with a replica outside the ISR, which alone can have eligible leader replicas
 }
+
+// namesPerPage bounds the topics or groups of a request whose reply grows with each of them.
+const namesPerPage = 500
 
 func broker(id int32) string { return fmt.Sprint("broker ", id) }
 
@@ -56,9 +57,9 @@ func (c *Client) Snapshot(ctx context.Context) (*kafkastate.Cluster, error) {
 	r.readProducers(ctx)
 	// Logs grow meanwhile, so an offset is read before those that must not be below it.
 	r.readGroups(ctx)
-	r.Earliest = r.offsets(ctx, "log start offsets", r.admin.ListStartOffsets)
+	r.Earliest = r.offsets(ctx, "log start offsets", earliest, readUncommitted)
 	r.readHighWatermarks(ctx)
-	r.LastStable = r.offsets(ctx, "open transactions", r.admin.ListCommittedOffsets)
+	r.LastStable = r.offsets(ctx, "open transactions", latest, readCommitted)
 	r.readEpochs(ctx)
 	return r.Cluster, ctx.Err()
 }
@@ -124,23 +125,33 @@ func brokerIDs(ids []int32) (wide []int64) {
 // The permission for this request, Describe on the cluster, also makes ListGroups complete.
 func (r *reading) findHiddenTopics(ctx context.Context) {
 	hidden := map[string]bool{}
-	describeLogDirs := func(_ []string, accept func(string, error) bool) error {
-		brokers, err := r.admin.DescribeAllLogDirs(ctx, nil)
-		for id, dirs := range brokers {
-			if len(dirs) == 0 { // how brokers before Kafka 3.2 deny it
-				accept(broker(id), kerr.ClusterAuthorizationFailed)
-			} else if accept(broker(id), nil) {
-				dirs.EachPartition(func(p kadm.DescribedLogDirPartition) {
-					if t := r.Topics[p.Topic]; (t == nil || int(p.Partition) >= t.Count) && !kafkastate.Internal(p.Topic) {
-						hidden[p.Topic] = true
+	code := func(reply *kmsg.DescribeLogDirsResponse) int16 {
+		if reply.ErrorCode == 0 && len(reply.Dirs) == 0 { // how brokers before Kafka 3.2 deny it
+			return kerr.ClusterAuthorizationFailed.Code
+		}
+		return reply.ErrorCode
+	}
+	offline := map[string]error{}
+	inspect := func(broker string, reply *kmsg.DescribeLogDirsResponse) {
+		for _, dir := range reply.Dirs {
+			if dir.ErrorCode != 0 {
+				offline[broker] = kerr.ErrorForCode(dir.ErrorCode)
+			}
+			for _, stored := range dir.Topics {
+				for _, p := range stored.Partitions {
+					if t := r.Topics[stored.Topic]; (t == nil || int(p.Partition) >= t.Count) && !kafkastate.Internal(stored.Topic) {
+						hidden[stored.Topic] = true
 					}
-				})
+				}
 			}
 		}
-		return err
 	}
-	failed := ask(ctx, r, "ACLs may hide topics and groups: the log directories", r.running, describeLogDirs)
-	r.GroupsPartial, r.TopicsPartial = failed != nil, r.TopicsPartial || failed != nil || len(hidden) > 0
+	failed := askBrokers(ctx, r, "ACLs may hide topics and groups: the log directories", kmsg.NewPtrDescribeLogDirsRequest(), code, inspect)
+	r.GroupsPartial = failed != nil
+	r.TopicsPartial = r.TopicsPartial || failed != nil || len(offline) > 0 || len(hidden) > 0
+	for _, broker := range slices.Sorted(maps.Keys(offline)) {
+		r.unread(broker, "a log directory is offline, and its topics", offline[broker])
+	}
 	for _, topic := range slices.Sorted(maps.Keys(hidden)) {
 		r.Gap(topic, "a broker stores partitions of the topic that the metadata omits: this client may not be allowed to describe it")
 	}
@@ -148,7 +159,12 @@ func (r *reading) findHiddenTopics(ctx context.Context) {
 
 // readEligible reads the eligible leader replicas, page by page, unless the brokers are too old to have any.
 func (r *reading) readEligible(ctx context.Context) {
-	versions, err := kmsg.NewPtrApiVersionsRequest().RequestWith(ctx, r.client)
+	var versions *kmsg.ApiVersionsResponse
+	var err error
+	retry(ctx, func() bool {
+		versions, err = kmsg.NewPtrApiVersionsRequest().RequestWith(ctx, r.client)
+		return retriable(err)
+	})
 	if err == nil && versions.ErrorCode == 0 && !kversion.FromApiVersionsResponse(versions).HasKey(kmsg.DescribeTopicPartitions.Int16()) {
 		return
 	}
@@ -176,110 +192,37 @@ func (r *reading) readEligible(ctx context.Context) {
 	ask(ctx, r, "eligible leader replicas", r.shrunk, describePartitions)
 }
 
+// readConfigs does not use kadm, which drops the rest of a reply at the first denied topic.
 func (r *reading) readConfigs(ctx context.Context) {
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(r.Topics)), kafkastate.Internal)
-	ask(ctx, r, "topic configs", names, func(names []string, accept func(string, error) bool) error {
-		list, err := r.admin.DescribeTopicConfigs(ctx, names...)
-		for _, t := range list {
+	describeConfigs := func(names []string, accept func(string, error) bool) error {
+		request := kmsg.NewPtrDescribeConfigsRequest()
+		for _, name := range names {
+			resource := kmsg.DescribeConfigsRequestResource{ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: name}
+			request.Resources = append(request.Resources, resource)
+		}
+		reply, err := request.RequestWith(ctx, r.client)
+		if err != nil {
+			return err
+		}
+		for _, t := range reply.Resources {
 			configs := map[string]string{}
 			for _, c := range t.Configs {
-				if c.Value != nil && !c.Sensitive {
-					configs[c.Key] = *c.Value
+				if c.Value != nil && !c.IsSensitive {
+					configs[c.Name] = *c.Value
 				}
 			}
 			// Every version of Kafka reports these, even at their defaults.
-			whole := configs["min.insync.replicas"] != "" && configs["unclean.leader.election.enable"] != ""
-			if _, policy := configs["cleanup.policy"]; (t.Err != nil || whole && policy) && accept(t.Name, t.Err) {
-				r.Topics[t.Name].Configs = configs
-			}
-		}
-		return err
-	})
-}
-
-func (r *reading) readProducers(ctx context.Context) {
-	r.Transactional = map[kafkastate.Partition]bool{}
-	ask(ctx, r, "transactional producers", r.led, func(pending []kafkastate.Partition, accept func(kafkastate.Partition, error) bool) error {
-		var set kadm.TopicsSet
-		for _, p := range pending {
-			set.Add(p.Topic, int32(p.Index))
-		}
-		described, err := r.admin.DescribeProducers(ctx, set)
-		described.EachPartition(func(d kadm.DescribedProducersPartition) {
-			if p := partition(d.Topic, d.Partition); accept(p, d.Err) {
-				r.Transactional[p] = slices.ContainsFunc(d.ActiveProducers.Sorted(), func(x kadm.DescribedProducer) bool {
-					return x.CoordinatorEpoch >= 0 || x.CurrentTxnStartOffset >= 0
-				})
-			}
-		})
-		return err
-	})
-}
-
-func (r *reading) readHighWatermarks(ctx context.Context) {
-	r.Time = time.Now()
-	r.Latest = r.offsets(ctx, "high watermarks", r.admin.ListEndOffsets)
-}
-
-// offsets lists all topics. A request that names topics fails as a whole if one of them is denied.
-func (r *reading) offsets(
-	ctx context.Context,
-	what string,
-	list func(context.Context, ...string) (kadm.ListedOffsets, error),
-) map[kafkastate.Partition]int64 {
-	offsets := map[kafkastate.Partition]int64{}
-	ask(ctx, r, what, r.led, func(_ []kafkastate.Partition, accept func(kafkastate.Partition, error) bool) error {
-		listed, err := list(ctx)
-		listed.Each(func(o kadm.ListedOffset) {
-			if p := partition(o.Topic, o.Partition); o.Partition < 0 { // an error of the whole topic
-				err = cmp.Or(err, o.Err)
-			} else if (o.Err != nil || o.Offset >= 0) && accept(p, o.Err) {
-				offsets[p] = o.Offset
-			}
-		})
-		return err
-	})
-	return offsets
-}
-
-// listGroups returns the brokers that gave no list. kadm's ListGroups would drop their errors, such as COORDINATOR_LOAD_IN_PROGRESS.
-func (r *reading) listGroups(ctx context.Context) []string {
-	return ask(ctx, r, "the list of groups", r.running, func(_ []string, accept func(string, error) bool) (err error) {
-		for _, shard := range r.client.RequestSharded(ctx, kmsg.NewPtrListGroupsRequest()) {
-			reply, _ := shard.Resp.(*kmsg.ListGroupsResponse)
-			if err = cmp.Or(err, shard.Err); shard.Err != nil || !accept(broker(shard.Meta.NodeID), kerr.ErrorForCode(reply.ErrorCode)) {
+			_, hasPolicy := configs["cleanup.policy"]
+			whole := hasPolicy && configs["min.insync.replicas"] != "" && configs["unclean.leader.election.enable"] != ""
+			if t.ErrorCode == 0 && !whole {
 				continue
 			}
-			for _, g := range reply.Groups {
-				kind := strings.ToLower(g.GroupType)
-				if !slices.Contains([]string{"", "classic", "consumer", "streams"}, kind) || g.ProtocolType == "share" {
-					r.Gap(g.Group, "this "+cmp.Or(kind, g.ProtocolType)+" group may have read a mirrored topic, but a plan cannot describe it")
-				} else if g.ProtocolType != "connect" && g.ProtocolType != "sr" { // Kafka Connect and Schema Registry have no offsets
-					r.Group(g.Group).Active = g.GroupState != "Empty" && g.GroupState != "Dead"
-				}
-			}
-		}
-		return err
-	})
-}
-
-// readGroups looks up coordinators only for groups that exist, because a lookup creates __consumer_offsets.
-func (r *reading) readGroups(ctx context.Context) {
-	r.Groups = map[string]*kafkastate.Group{}
-	r.GroupsPartial = r.listGroups(ctx) != nil || r.GroupsPartial
-	fetchOffsets := func(names []string, accept func(string, error) bool) error {
-		// kgo turns an empty reply about a single group into a group without offsets. It does not if the request names it twice.
-		for name, f := range r.admin.FetchManyOffsets(ctx, slices.Concat(names, names)...) {
-			if accept(name, cmp.Or(f.Err, f.Fetched.Error())) {
-				f.Fetched.KeepFunc(func(o kadm.OffsetResponse) bool { return o.At >= 0 })
-				f.Fetched.Each(func(o kadm.OffsetResponse) {
-					r.Groups[name].Offsets[partition(o.Topic, o.Partition)] = kafkastate.Commit{Offset: o.At, Epoch: &o.LeaderEpoch}
-				})
+			if accept(t.ResourceName, kerr.ErrorForCode(t.ErrorCode)) {
+				r.Topics[t.ResourceName].Configs = configs
 			}
 		}
 		return nil
 	}
-	for _, name := range ask(ctx, r, "committed offsets", slices.Sorted(maps.Keys(r.Groups)), fetchOffsets) {
-		r.Groups[name].Partial = true
-	}
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(r.Topics)), kafkastate.Internal)
+	askInPages(ctx, r, "topic configs", names, namesPerPage, describeConfigs)
 }

@@ -17,7 +17,10 @@ import (
 	"mirrorsim/scenarios/internal/kafkastate"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	backoff = 0
+	goleak.VerifyTestMain(m)
+}
 
 func must[T any](value T, err error) T {
 	if err != nil {
@@ -161,7 +164,8 @@ func TestFailedRequestsLeaveGaps(t *testing.T) {
 			func(c cluster) bool { return c.GroupsPartial }},
 		"ACLs may hide topics and groups": {on(func(r *kmsg.DescribeLogDirsResponse) { r.Dirs = nil }),
 			func(c cluster) bool { return c.GroupsPartial && c.TopicsPartial }},
-		"log directories could not be read (missing": {on(func(r *kmsg.DescribeLogDirsResponse) { r.ErrorCode = kerr.UnknownServerError.Code }),
+		"log directories could not be read (UNKNOWN_SERVER_ERROR)": {
+			on(func(r *kmsg.DescribeLogDirsResponse) { r.ErrorCode = kerr.UnknownServerError.Code }),
 			func(c cluster) bool { return c.TopicsPartial }},
 		"t0 a broker stores partitions of the topic": {on(func(r *kmsg.MetadataResponse) { r.Topics = nil }),
 			func(c cluster) bool { return c.TopicsPartial }},
