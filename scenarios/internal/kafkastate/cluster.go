@@ -26,7 +26,8 @@ type Cluster struct {
 	GroupsPartial bool                  // groups or their offsets may be missing from Groups
 	GroupEnds     map[Partition][]int64 // the LOG-END-OFFSET of each row of kafka-consumer-groups
 
-	States map[Partition]MirrorState // of the mirrors that write to this cluster
+	States        map[Partition]MirrorState // of the mirrors that write to this cluster
+	StatesPartial bool                      // a state was dropped, because its topic could not be identified
 
 	Time    time.Time // when Latest was read from a running cluster
 	Earlier *Cluster  // an earlier sample of Latest and Groups, or nil

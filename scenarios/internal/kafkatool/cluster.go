@@ -130,7 +130,7 @@ func (c *reader) readFile(path string) error {
 	if err != nil && err != io.EOF {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	if mirrorJSON.Match(head) {
+	if findMirrorJSON(plainJSON(head)) >= 0 {
 		return c.parseMirrorJSON(path, text)
 	}
 	parse := c.parserFor(strings.ToLower(filepath.Base(path)), []byte(plain(string(head))))

@@ -17,8 +17,8 @@ import (
 )
 
 var (
-	mirrorHead = regexp.MustCompile(`(?m)^\s*(MIRROR\s+TOPIC\s+PARTITION\s|No (mirror|failed) partitions found|\[\]\s*$)`)
-	mirrorJSON = regexp.MustCompile(`(?m)^\s*\[\s*\{\s*"mirror"\s*:`)
+	mirrorHead = regexp.MustCompile(`(?m)^\s*(MIRROR\s+TOPIC\s+PARTITION\s|No (mirror|failed) partitions found|\[\s*\]\s*$)`)
+	objectList = regexp.MustCompile(`(?m)^[ \t]*(\[\s*\][ \t]*)*(\[)\s*\{`) // the tool prints no newline after a list
 	stateName  = regexp.MustCompile(`^[A-Z_]+$`)
 )
 
@@ -45,27 +45,83 @@ func (t *mirrorTable) parse(line string) error {
 	return notRow("a row of kafka-cluster-mirrors --describe below its header")
 }
 
-// parseMirrorJSON parses kafka-cluster-mirrors --describe --json. Text around the list, such as a prompt, is ignored.
+// plainJSON removes what a terminal or a web page adds to copied JSON, and keeps the line numbers.
+func plainJSON(text []byte) []byte {
+	return bytes.ReplaceAll(colour.ReplaceAll(text, nil), []byte("\u00a0"), []byte(" "))
+}
+
+// findMirrorJSON returns the offset of the first list whose first object has the key "mirror", or -1. The text may be cut short.
+func findMirrorJSON(text []byte) int {
+	for _, match := range objectList.FindAllSubmatchIndex(text, -1) {
+		brace := match[1] - 1
+		if hasKey(text[brace:], "mirror") {
+			return match[0]
+		}
+	}
+	return -1
+}
+
+// hasKey reports whether the JSON object at the start of a text has a key before its end or its first error.
+func hasKey(object []byte, key string) bool {
+	d := json.NewDecoder(bytes.NewReader(object))
+	_, err := d.Token() // the brace
+	for err == nil && d.More() {
+		if token, _ := d.Token(); token == key {
+			return true
+		}
+		err = d.Decode(new(json.RawMessage))
+	}
+	return false
+}
+
+// parseMirrorJSON parses the lists of kafka-cluster-mirrors --describe --json. Text around them, such as a prompt, is ignored.
 func (c *reader) parseMirrorJSON(path string, text io.Reader) error {
 	all, err := io.ReadAll(text)
 	if err != nil {
 		return err
 	}
+	all = plainJSON(all)
 	allocate(&c.States)
-	var rows []struct {
-		Mirror, Topic, State, ErrorMessage string
-		Partition                          json.Number
+	for offset := findMirrorJSON(all); ; {
+		match := objectList.FindSubmatchIndex(all[offset:])
+		if match == nil {
+			return nil
+		}
+		offset += match[4]
+		read, err := c.parseMirrorList(all[offset:])
+		offset += read
+		if err != nil {
+			rest := bytes.TrimLeft(all[offset:], ", \t\r\n")
+			line := 1 + bytes.Count(all[:len(all)-len(rest)], []byte("\n"))
+			return &format.SyntaxError{File: path, Line: line, Message: err.Error()}
+		}
 	}
-	start := bytes.Index(all, mirrorJSON.Find(all))
-	err = json.NewDecoder(bytes.NewReader(all[start:])).Decode(&rows)
-	for _, r := range rows {
-		state := kafkastate.MirrorState{Mirror: r.Mirror, State: r.State, Error: r.ErrorMessage}
-		err = cmp.Or(err, c.putState(r.Topic, r.Partition.String(), state))
+}
+
+// parseMirrorList parses the list at the start of a text. It returns the bytes of the list, or those before the entry with an error.
+func (c *reader) parseMirrorList(text []byte) (read int, err error) {
+	d := json.NewDecoder(bytes.NewReader(text))
+	if _, err := d.Token(); err != nil {
+		return 0, err
 	}
-	if err != nil {
-		return &format.SyntaxError{File: path, Line: 1 + bytes.Count(all[:start], []byte("\n")), Message: err.Error()}
+	for d.More() {
+		read = int(d.InputOffset())
+		var row struct {
+			Mirror, Topic, State, ErrorMessage string
+			Partition                          json.Number
+		}
+		if err := d.Decode(&row); err != nil {
+			return read, err
+		}
+		state := kafkastate.MirrorState{Mirror: row.Mirror, State: row.State, Error: row.ErrorMessage}
+		if err := c.putState(row.Topic, row.Partition.String(), state); err != nil {
+			return read, err
+		}
 	}
-	return nil
+	if _, err := d.Token(); err != nil {
+		return int(d.InputOffset()), errors.New("the list does not end with ]")
+	}
+	return int(d.InputOffset()), nil
 }
 
 // putState adds a state. A partition that has moved to another mirror may still be listed as STOPPED in the old one.
@@ -109,6 +165,7 @@ func ExpandNames(c *kafkastate.Cluster) {
 		}
 		if strings.HasPrefix(p.Topic, "...") {
 			delete(c.States, p)
+			c.StatesPartial = c.StatesPartial || len(names[p.Topic]) != 1
 		}
 	}
 }
