@@ -26,9 +26,10 @@ func planImportCommand(asJSON *bool) *cobra.Command {
 			"  kafka-get-offsets.sh --time latest                          > latest.txt\n" +
 			"  kafka-consumer-groups.sh --describe --all-groups --verbose  > groups.txt   (optional)\n\n" +
 			"In both cases, pass the output of kafka-cluster-mirrors.sh --describe to --mirror, or give --state.\n" +
+			"If topics are also mirrored the other way, pass the source's to --source. The steps leave those alone.\n" +
 			"Files are recognised by content; those with offsets need \"earliest\" or \"latest\" in their names.\n" +
 			"A directory may also hold TOPIC-N/leader-epoch-checkpoint files, as a broker's log directory does.\n" +
-			"The source is taken to be down only if every connection to it is refused or times out.\n" +
+			"The source is taken to be down only if every connection to it is refused, times out or has no route to the host.\n" +
 			"docs/plan-import.md lists the supported security settings and the ACLs.\n\n" +
 			"Exit status: 0 a plan was written; 2 bad input, a server that cannot be read, or a dead mirror; 3 internal error.",
 		Example: "  mirrorsim plan import --source east --mirror west --state MIRRORING > mine.yaml",

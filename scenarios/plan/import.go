@@ -52,7 +52,8 @@ type ImportReport struct {
 // Import calls ImportContext with the background context.
 func Import(o ImportOptions) (*ImportReport, error) { return ImportContext(context.Background(), o) }
 
-// ImportContext writes a plan for two clusters. Its steps are a failover, or a failback if every partition is STOPPED.
+// ImportContext writes a plan for two clusters. Its steps are a failover of the topics that are mirrored from Source to Mirror,
+// or a failback if they are all STOPPED. Topics that are mirrored the other way keep their direction.
 // It changes nothing on a running cluster.
 func ImportContext(ctx context.Context, o ImportOptions) (*ImportReport, error) {
 	state := strings.ToUpper(o.State)

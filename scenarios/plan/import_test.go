@@ -107,7 +107,8 @@ func TestImportReadsOtherForms(t *testing.T) {
 
 func TestImportOfUnusualOutput(t *testing.T) {
 	for want, change := range map[string]func(string) string{
-		"log-start: unknown, end: unknown": replacing("mixed:0:67\n", ""),
+		"log-start: 0, end: unknown":       replacing("mixed:0:67\n", ""),
+		"log-start: unknown, end: 67":      replacing("mixed:0:0\n", ""),
 		"mixed: the topic ids differ":      replacing("G3fH8", "AAAAA"),
 		`"my billing"`:                     replacing("billing", "my billing"),
 		"isr: []":                          replacing("Leader: 1", "Leader: none"),

@@ -129,6 +129,40 @@ func TestGroupMissingFromTheReply(t *testing.T) {
 	}), "{source: none, mirror:", "!could not be read")
 }
 
+func TestUnknownLogStartIsNotTheLogEnd(t *testing.T) {
+	source := tampered(t, func(r *kmsg.ListOffsetsResponse) {
+		if p := &r.Topics[0].Partitions[0]; p.Offset == 10 {
+			p.Offset = -1
+		}
+	})
+	wantPlan(t, source, "log-start: unknown, end: 103", "t0-0: on the source, log start offsets could not be read")
+	wantPlan(t, kafkaadmin.FakeCluster(t, nil), "log-start: 10, end: 103", "!log-start: unknown")
+}
+
+func TestDirectionsOfRunningClusters(t *testing.T) {
+	states := func(row string) []string {
+		return []string{kafkaadmin.WriteFile(t, "mirrors.txt", "MIRROR TOPIC PARTITION STATE\n"+row+"\n")}
+	}
+	o := plan.ImportOptions{
+		SourceBootstrap: kafkaadmin.TwoTopics(t),
+		MirrorBootstrap: kafkaadmin.TwoTopics(t),
+		Mirror:          states("from-east t0 0 MIRRORING"),
+	}
+	for want, source := range map[string][]string{
+		"\"t1\":\n    mirror: back-from-west":    states("from-west t1 0 MIRRORING"),
+		"t1: left out, since no mirror lists it": nil,
+	} {
+		o.Source = source
+		r, err := plan.ImportContext(t.Context(), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(r.Plan, want) || strings.Contains(r.Plan, `"dr"`) || strings.Count(r.Plan, "- stop:") != 1 {
+			t.Errorf("want %q and one stop in:\n%s", want, r.Plan)
+		}
+	}
+}
+
 func TestPartitionCountOfAReply(t *testing.T) {
 	numbered := func(index int32) string {
 		return tampered(t, func(r *kmsg.MetadataResponse) { r.Topics[0].Partitions[0].Partition = index })

@@ -3,6 +3,7 @@ package planwriter
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"mirrorsim/scenarios/internal/kafkastate"
@@ -16,8 +17,8 @@ type group struct {
 	partitions []*partition // of the plan, for which either cluster has an offset
 }
 
-// writeGroups writes the groups that have offsets in the plan's topics, and reports whether there are any.
-func (w *writer) writeGroups() (some bool) {
+// writeGroups writes the groups that have offsets in the plan's topics.
+func (w *writer) writeGroups() (groups clients) {
 	for c, x := range w.clusters {
 		if x.Groups == nil {
 			w.unknown.add("", "consumer groups on the "+clusterNames[c]+": add the output of kafka-consumer-groups --describe")
@@ -25,20 +26,35 @@ func (w *writer) writeGroups() (some bool) {
 			w.unknown.add("", "the kafka-consumer-groups output of the "+clusterNames[c]+" is empty: it has no groups, or the tool failed")
 		}
 	}
-	home := w.clusters[w.topics[0].home()]
-	complete := home.Groups != nil && !home.GroupsPartial
 	for _, name := range sortedKeys(w.Source.Groups, w.Mirror.Groups) {
-		complete = complete && (home.Groups[name] == nil || !home.Groups[name].Partial)
 		if g := w.group(name); g.partitions != nil && len(fmt.Sprintf("%q", name)) > 1024 { // YAML's limit for a key
 			w.unknown.add(name, "left out, since the group's name is too long for a plan")
 		} else if g.partitions != nil {
-			w.printf("%s", when(!some, "groups:\n"))
+			w.printf("%s", when(groups.count == 0, "groups:\n"))
 			w.writeGroup(g)
-			some = true
+			groups.add(name, slices.ContainsFunc(g.partitions, func(p *partition) bool { return w.byName[p.Topic].to == mirror }))
 		}
 	}
-	w.printf("%s", when(!some && complete, "groups: {}\n"))
-	return some
+	w.printf("%s", when(groups.count == 0 && w.groupsComplete(), "groups: {}\n"))
+	return groups
+}
+
+// groupsComplete reports whether all groups and their offsets are known on each cluster on which a topic is writable.
+func (w *writer) groupsComplete() bool {
+	for c, x := range w.clusters {
+		if !slices.ContainsFunc(w.topics, func(t *topic) bool { return t.home() == c }) {
+			continue
+		}
+		if x.Groups == nil || x.GroupsPartial {
+			return false
+		}
+		for _, g := range x.Groups {
+			if g.Partial {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func (w *writer) group(name string) *group {
@@ -54,7 +70,7 @@ func (w *writer) group(name string) *group {
 			committed[t]++
 			// A consumer that assigns its own partitions commits without being a member. On a running mirror, syncs do that too.
 			for c := range w.clusters {
-				g.active[c] = g.active[c] || (c == source || t.stopped) && w.committedSince(c, name, p) > 0
+				g.active[c] = g.active[c] || (c == t.from || t.stopped) && w.committedSince(c, name, p) > 0
 			}
 		}
 	}
@@ -71,16 +87,20 @@ func (w *writer) group(name string) *group {
 // cluster returns where a group last read, and notes if that is a guess.
 func (w *writer) cluster(g *group) int {
 	var has [2]bool
-	differ, readMirror, t := false, false, w.byName[g.partitions[0].Topic]
+	var differ, readCopy, twoHomes bool
+	t := w.byName[g.partitions[0].Topic]
 	for _, p := range g.partitions {
-		a, onSource := g.on[source].Offsets[p.Partition]
-		b, onMirror := g.on[mirror].Offsets[p.Partition]
-		has = [2]bool{has[source] || onSource, has[mirror] || onMirror}
+		of := w.byName[p.Topic]
+		a, onOrigin := g.on[of.from].Offsets[p.Partition]
+		b, onCopy := g.on[of.to].Offsets[p.Partition]
+		has[of.from] = has[of.from] || onOrigin
+		has[of.to] = has[of.to] || onCopy
 		differ = differ || a.Offset != b.Offset
-		readMirror = readMirror || b.Offset > a.Offset || p.failover >= 0 && b.Offset > p.failover
-		if w.byName[p.Topic].stopped != t.stopped {
+		readCopy = readCopy || b.Offset > a.Offset || p.failover >= 0 && b.Offset > p.failover
+		if of.to == t.to && of.stopped != t.stopped {
 			w.unknown.add(g.name, "the group reads topics that have failed over and others that have not: check its cluster")
 		}
+		twoHomes = twoHomes || of.to != t.to && of.home() != t.home()
 	}
 	if g.active[source] && g.active[mirror] {
 		w.unknown.add(g.name, "the group is active on both clusters, but the plan has it on one")
@@ -91,8 +111,11 @@ func (w *writer) cluster(g *group) int {
 			return c
 		}
 	}
-	if t.stopped && differ && !readMirror {
-		w.unknown.add(g.name, "the group may never have moved to the mirror: check its cluster")
+	if t.stopped && differ && !readCopy {
+		w.unknown.add(g.name, "the group may never have moved to the "+clusterNames[t.to]+": check its cluster")
+	}
+	if twoHomes {
+		w.unknown.add(g.name, "the group reads topics that are mirrored in opposite directions: check its cluster")
 	}
 	return t.home()
 }
@@ -115,11 +138,11 @@ func (w *writer) writeGroup(g *group) {
 		if s := &p.sides[c]; s.measured && g.on[c].Offsets[p.Partition].Offset > s.end {
 			w.unknown.add(p.String(), "a group has committed beyond the log end on the "+clusterNames[c]+": the log has grown, or was truncated")
 		}
-		onMirror := commitText(g.on[mirror], p.Partition)
-		if onMirror == "none" && p.State != "STOPPED" {
-			w.unknown.add(g.name, "the mirror lacks offsets of the group and may not sync it: check groups and exclude-groups")
+		commits := [2]string{commitText(g.on[source], p.Partition), commitText(g.on[mirror], p.Partition)}
+		if to := w.byName[p.Topic].to; commits[to] == "none" && p.State != "STOPPED" {
+			w.unknown.add(g.name, "the "+clusterNames[to]+" lacks offsets of the group and may not sync it: check groups and exclude-groups")
 		}
-		w.printf("        %d: {source: %s, mirror: %s}\n", p.Index, commitText(g.on[source], p.Partition), onMirror)
+		w.printf("        %d: {source: %s, mirror: %s}\n", p.Index, commits[source], commits[mirror])
 	}
 }
 

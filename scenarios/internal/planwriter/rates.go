@@ -3,6 +3,7 @@ package planwriter
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -56,16 +57,17 @@ func backlogged(x *kafkastate.Cluster, p kafkastate.Partition, offset int64) boo
 }
 
 // throughput returns the throughput key of a mirror, or "" if it copied nothing.
-func (w *writer) throughput(resource string) string {
+func (w *writer) throughput(l link) string {
+	from, to := w.clusters[l.from], w.clusters[l.to]
 	var copied int64
 	caughtUp := false
 	for _, t := range w.topics {
 		for _, p := range t.partitions {
-			n, known := growth(w.Mirror, p.Partition)
-			if !known || t.mirror != resource || p.State != "MIRRORING" {
+			n, known := growth(to, p.Partition)
+			if !known || t.link != l || p.State != "MIRRORING" {
 				continue
 			}
-			behind := backlogged(w.Source, p.Partition, w.Mirror.Latest[p.Partition])
+			behind := backlogged(from, p.Partition, to.Latest[p.Partition])
 			if n == 0 && behind {
 				w.unknown.add(p.String(), "MIRRORING and behind, yet nothing was copied during the sample: "+
 					"it may be stuck, or its state is out of date")
@@ -76,7 +78,7 @@ func (w *writer) throughput(resource string) string {
 	if copied == 0 {
 		return ""
 	}
-	return ", throughput: " + rate(w.Mirror, copied, caughtUp)
+	return ", throughput: " + rate(to, copied, caughtUp)
 }
 
 // groupRate returns the rate key of a group, or "" if it did not work through a backlog.
@@ -94,12 +96,13 @@ func (w *writer) groupRate(g *group, c int) string {
 	return when(bounded, "    rate: "+rates.text()+"\n")
 }
 
-// writeProducers writes one producer for each topic and cluster whose log grew by writes, and returns their names.
-func (w *writer) writeProducers() (names []string) {
+// writeProducers writes one producer for each topic and cluster whose log grew by writes.
+func (w *writer) writeProducers() (producers clients) {
 	sampled := true
 	for _, t := range w.topics {
 		sampled = sampled && w.clusters[t.home()].Earlier != nil
-		for c, x := range w.clusters[:t.home()+1] {
+		for _, c := range slices.Compact([]int{t.from, t.home()}) {
+			x := w.clusters[c]
 			rates, written := byPartition{}, false
 			for _, p := range t.partitions {
 				switch n, known := growth(x, p.Partition); {
@@ -113,21 +116,22 @@ func (w *writer) writeProducers() (names []string) {
 				}
 			}
 			if written {
-				w.printf("%s", when(names == nil, "producers:\n"))
-				names = append(names, t.name+"@"+clusterNames[c])
-				w.printf("  %q: {cluster: %s, topics: [%q], rate: %s%s}\n", names[len(names)-1], clusterNames[c], t.name, rates.text(),
+				w.printf("%s", when(producers.count == 0, "producers:\n"))
+				name := t.name + "@" + clusterNames[c]
+				producers.add(name, t.to == mirror)
+				w.printf("  %q: {cluster: %s, topics: [%q], rate: %s%s}\n", name, clusterNames[c], t.name, rates.text(),
 					when(t.transactional, ", transactional: true"))
 			}
 		}
 	}
 	if !sampled {
 		w.unknown.add("", "producers and their rates: add producers, or producers: {} for none")
-		return names
+		return producers
 	}
-	w.printf("%s", when(names == nil, "producers: {}\n"))
+	w.printf("%s", when(producers.count == 0, "producers: {}\n"))
 	w.unknown.add("", "producers and rates come from one sample, widened to half and twice: "+
 		"add producers that were idle, and check peaks and acks")
-	return names
+	return producers
 }
 
 // byPartition builds a YAML mapping by topic and partition from partitions in order.

@@ -291,7 +291,7 @@ func TestMirrorStates(t *testing.T) {
 	contains(t, imported(t, saved(t, "lagging", "", edit{"west/mirrors.txt", "MIRRORING", "LOG_TRUNCATION"})), "state: LOG_ALIGNMENT")
 	contains(t, imported(t, saved(t, "lagging", "", edit{"west/mirrors.txt", "MIRRORING", "DRAINING"})), "DRAINING is not simulated")
 	contains(t, imported(t, saved(t, "lagging", "", edit{"east/mirrors.txt", "", "MIRROR TOPIC PARTITION STATE\nback orders 0 MIRRORING\n"})),
-		"orders-0: the source is itself a mirror")
+		"orders: the source is itself a mirror")
 	if _, err := plan.Import(saved(t, "lagging", "", edit{"west/mirrors.txt", "", "to-west orders 0 - - - PAUSED\n"})); err == nil ||
 		!strings.Contains(err.Error(), "mirrors.txt:9") {
 		t.Errorf("with two states: %v", err)

@@ -15,6 +15,7 @@ type side struct {
 	kafkastate.Assignment // without replicas if it is not known
 	absent, measured      bool
 	start, end            int64
+	partial               string // the offsets of a side that is not measured, each a number or unknown
 	highWatermark         int64
 	lastStable            *int64
 	epochs                []disk.Epoch
@@ -53,6 +54,8 @@ func (w *writer) side(c int, p kafkastate.Partition) (s side) {
 	latest, hasEnd := x.Latest[p]
 	if s.measured = s.Replicas != nil && hasStart && hasEnd && start <= latest; !s.measured {
 		w.assumed.add(p.String(), on+"the offsets, which are missing or contradict each other")
+		s.partial = ", log-start: " + numberIf(hasStart && !hasEnd, start) +
+			", end: " + numberIf(hasEnd && !hasStart, max(latest, x.LogEnds[p]))
 		return s
 	}
 	s.start, s.end, s.highWatermark = start, max(latest, x.LogEnds[p]), latest
@@ -93,7 +96,7 @@ func (s *side) text(transactional bool) string {
 		text += fmt.Sprint(", leader-epoch: ", *s.LeaderEpoch)
 	}
 	if !s.measured {
-		return text + ", log-start: unknown, end: unknown}"
+		return text + s.partial + "}"
 	}
 	text += fmt.Sprintf(", log-start: %d, end: %d", s.start, s.end)
 	if s.highWatermark < s.end {
@@ -133,16 +136,17 @@ func ownEpochStart(source, mirror *side) (offset int64, found bool) {
 }
 
 // failoverOffset infers mirrored-end for a STOPPED partition, or returns -1. For another state it notes signs of a failover.
-func (w *writer) failoverOffset(p *partition) int64 {
-	a, b := &p.sides[source], &p.sides[mirror]
+func (w *writer) failoverOffset(t *topic, p *partition) int64 {
+	a, b := &p.sides[t.from], &p.sides[t.to]
+	from, to := clusterNames[t.from], clusterNames[t.to]
 	offset, found := ownEpochStart(a, b)
 	switch {
 	case p.State != "STOPPED":
 		if found || a.measured && b.end > a.end {
-			w.unknown.add(p.String(), "the mirror has records that the source lacks: it was failed over, or measured after the source")
+			w.unknown.add(p.String(), "the "+to+" has records that the "+from+" lacks: it was failed over, or measured after the "+from)
 		}
 	case found:
-		w.unknown.add(p.String(), "the failover offset: mirrored-end is taken to be where the mirror's first own epoch starts; "+
+		w.unknown.add(p.String(), "the failover offset: mirrored-end is taken to be where the "+to+"'s first own epoch starts; "+
 			"mirrorsim audit finds it in the logs")
 		return offset
 	default:

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -53,10 +54,23 @@ func when(condition bool, text string) string {
 	return ""
 }
 
+func numberIf(known bool, n int64) string {
+	if known {
+		return fmt.Sprint(n)
+	}
+	return "unknown"
+}
+
 func numbers(list []int64) string { return strings.ReplaceAll(fmt.Sprint(list), " ", ", ") }
 
-// quoted returns a YAML list of names that have no spaces.
-func quoted(names []string) string { return strings.ReplaceAll(fmt.Sprintf("%q", names), " ", ", ") }
+// quoted returns a YAML list of names.
+func quoted(names []string) string {
+	var list []string
+	for _, name := range names {
+		list = append(list, strconv.Quote(name))
+	}
+	return "[" + strings.Join(list, ", ") + "]"
+}
 
 // sortedKeys returns the keys of two maps, each once.
 func sortedKeys[V any](a, b map[string]V) []string {

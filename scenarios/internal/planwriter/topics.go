@@ -15,7 +15,8 @@ import (
 
 // topic is a topic of the plan.
 type topic struct {
-	name, mirror  string
+	link
+	name          string
 	partitions    []partition
 	stopped       bool // every partition has failed over
 	transactional bool
@@ -25,20 +26,21 @@ type partition struct {
 	kafkastate.Partition
 	kafkastate.MirrorState
 	sides    [2]side
-	failover int64 // where the mirror's own records begin, or -1
+	failover int64 // where the destination's own records begin, or -1
 }
 
 // home returns the cluster on which the topic is writable.
 func (t *topic) home() int {
 	if t.stopped {
-		return mirror
+		return t.to
 	}
-	return source
+	return t.from
 }
 
 // selectTopics chooses the topics that both clusters have, and lists the others.
 func (w *writer) selectTopics() error {
 	var only [2][]string
+	var unmirrored []string
 	for _, name := range sortedKeys(w.Source.Topics, w.Mirror.Topics) {
 		switch a, b := w.Source.Topics[name], w.Mirror.Topics[name]; {
 		case kafkastate.Internal(name):
@@ -50,13 +52,19 @@ func (w *writer) selectTopics() error {
 		case b == nil:
 			only[source] = append(only[source], name)
 			w.unknown.add(name, "left out, since the mirror does not have it: a failover leaves all of it behind")
-		case a == nil && w.mirrorOf(name) == "" && (w.sourceListed() || w.State == "" && w.Mirror.States != nil):
+		case a == nil && w.listed[mirror][name].resource == "" && (w.sourceListed() || w.State == "" && w.Mirror.States != nil):
 			only[mirror] = append(only[mirror], name)
 		default:
 			if a != nil && a.ID != b.ID && a.ID != "" && b.ID != "" {
 				w.unknown.add(name, "the topic ids differ, so one is not a mirror of the other")
 			}
-			w.addTopic(name, max(b.Count, cmp.Or(a, b).Count))
+			if l, mirrored := w.linkOf(name); mirrored {
+				w.addTopic(name, l, max(b.Count, cmp.Or(a, b).Count))
+			} else {
+				unmirrored = append(unmirrored, name)
+				w.unknown.add(name, "left out, since no mirror lists it: a failover leaves it behind; "+
+					"if it is mirrored, give the whole kafka-cluster-mirrors output of both clusters")
+			}
 		}
 	}
 	for _, p := range sortedPartitions(w.Source.Latest, nil) {
@@ -72,70 +80,85 @@ func (w *writer) selectTopics() error {
 			w.unknown.add(name, "left out"+renamed)
 		}
 	}
-	if w.topics == nil {
+	if w.topics == nil && unmirrored == nil {
 		return &format.InputError{Message: fmt.Sprintf("no topic is on both clusters: the source has %s, and the mirror has %s%s%s",
 			cmp.Or(textfile.Escape(summary(only[source])), "none"), cmp.Or(textfile.Escape(summary(only[mirror])), "none"), renamed,
 			when(w.Source.Gaps != nil || w.Mirror.Gaps != nil, "; "+strings.Join(w.unknown.lines(textfile.Escape), "; "))),
 			Want: []string{"a source cluster and its mirror"}}
+	}
+	if !slices.ContainsFunc(w.topics, func(t *topic) bool { return t.to == mirror }) {
+		return w.noForwardTopic(unmirrored)
 	}
 	slices.Sort(w.mirrors)
 	w.mirrors = slices.Compact(w.mirrors)
 	return nil
 }
 
+// noForwardTopic returns the error for clusters whose common topics are all mirrored the other way, or not at all.
+func (w *writer) noForwardTopic(unmirrored []string) error {
+	var reversed []string
+	for _, t := range w.topics {
+		reversed = append(reversed, t.name)
+	}
+	message := "no topic is mirrored from --source to --mirror" +
+		when(reversed != nil, "; the source lists "+summary(reversed)+" as mirrored to it") +
+		when(unmirrored != nil, "; no mirror lists "+summary(unmirrored))
+	return &format.InputError{
+		Message: textfile.Escape(message),
+		Want:    []string{"--source and --mirror swapped", "each cluster's kafka-cluster-mirrors output under its own flag"},
+	}
+}
+
 // sourceListed reports whether all the source's topics are known.
 func (w *writer) sourceListed() bool { return w.Source.Topics != nil && !w.Source.TopicsPartial }
 
-// mirrorOf returns the mirror in which the mirror states list a topic, or "".
-func (w *writer) mirrorOf(name string) string {
-	for i := range w.Mirror.Topics[name].Count {
-		if s, ok := w.Mirror.States[kafkastate.Partition{Topic: name, Index: i}]; ok {
-			return s.Mirror
-		}
-	}
-	return ""
-}
-
-func (w *writer) addTopic(name string, count int) {
-	t := &topic{name: name, mirror: cmp.Or(w.mirrorOf(name), "dr"), stopped: true}
+func (w *writer) addTopic(name string, l link, count int) {
+	t := &topic{name: name, link: l, stopped: true}
 	if w.sourceListed() && w.Source.Topics[name] == nil {
 		w.unknown.add(name, "the topic is in a mirror, but the source does not list it: it was deleted, or has another source")
 	}
 	for i := range count {
 		p := partition{Partition: kafkastate.Partition{Topic: name, Index: i}}
 		p.sides = [2]side{w.side(source, p.Partition), w.side(mirror, p.Partition)}
-		p.MirrorState = w.state(&p)
-		p.failover = w.failoverOffset(&p)
+		p.MirrorState = w.state(t, &p)
+		if t.to == source {
+			w.raiseOrigin(&p)
+		}
+		p.failover = w.failoverOffset(t, &p)
 		t.stopped = t.stopped && p.State == "STOPPED"
 		t.transactional = w.transactional(p.Partition) || t.transactional
 		t.partitions = append(t.partitions, p)
 	}
-	if count > 0 {
-		w.topics, w.byName[name], w.mirrors = append(w.topics, t), t, append(w.mirrors, t.mirror)
+	if count == 0 {
+		return
+	}
+	w.topics = append(w.topics, t)
+	w.byName[name] = t
+	w.mirrors = append(w.mirrors, t.resource)
+	if t.to == source {
+		w.assumed.add(name, "mirrored from the mirror to the source, so the steps leave it alone; "+
+			"to fail it over, swap --source and --mirror")
 	}
 }
 
-func (w *writer) state(p *partition) kafkastate.MirrorState {
-	if s, ok := w.Source.States[p.Partition]; ok && s.State != "STOPPED" {
-		w.unknown.add(p.String(), "the source is itself a mirror of it, but the plan takes the source to be writable")
-	}
-	s, listed := w.Mirror.States[p.Partition]
+func (w *writer) state(t *topic, p *partition) kafkastate.MirrorState {
+	s, listed := w.clusters[t.to].States[p.Partition]
 	s.State = strings.Replace(s.State, "LOG_TRUNCATION", "LOG_ALIGNMENT", 1) // its name in July 2026
 	switch {
 	case listed && !slices.Contains(w.States, s.State):
 		w.unknown.add(p.String(), "the mirror state "+s.State+" is not simulated")
 		s.State = "UNKNOWN"
 	case listed:
-	case p.sides[mirror].absent:
+	case p.sides[t.to].absent:
 		s.State = "UNKNOWN"
-	case w.State != "":
+	case w.State != "" && t.to == mirror:
 		s.State = w.State
 	default:
-		w.unknown.add(when(w.Mirror.States != nil, p.String()),
+		w.unknown.add(when(w.clusters[t.to].States != nil, p.String()),
 			"the mirror state is assumed to be MIRRORING; the output of kafka-cluster-mirrors --describe, or --state, gives it")
 		s.State = "MIRRORING"
 	}
-	if s.State == "FAILED" && w.Source.Time.IsZero() && !w.SourceDown {
+	if s.State == "FAILED" && t.from == source && w.Source.Time.IsZero() && !w.SourceDown {
 		w.unknown.add(p.String(), "FAILED; if the source is down, add down: all, and the age of its output")
 	}
 	return s
@@ -158,7 +181,7 @@ func (w *writer) transactional(p kafkastate.Partition) (may bool) {
 var unreachable = regexp.MustCompile(`Fetch IO error|requires source metadata refresh`)
 
 func (w *writer) writeTopic(t *topic) {
-	w.printf("  %q:\n    mirror: %s\n%s    configs:\n", t.name, w.key("forward", t.mirror), when(t.transactional, "    transactional: true\n"))
+	w.printf("  %q:\n    mirror: %s\n%s    configs:\n", t.name, w.key(t.link), when(t.transactional, "    transactional: true\n"))
 	for c, x := range w.clusters {
 		var entries []string
 		for _, key := range w.Configs {

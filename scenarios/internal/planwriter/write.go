@@ -33,12 +33,16 @@ type writer struct {
 	Input
 	clusters [2]*kafkastate.Cluster
 	down     [2][]int64
-	topics   []*topic
-	byName   map[string]*topic
-	mirrors  []string // the names of the mirror resources
-	body     strings.Builder
-	unknown  remarks // facts without which no answer is an all-clear
-	assumed  remarks // facts that have a harmless default, or that the report asks for
+
+	listed          [2]map[string]listing // by cluster and topic
+	listsEveryTopic bool                  // a topic that the mirror does not list is not mirrored to it
+
+	topics  []*topic
+	byName  map[string]*topic
+	mirrors []string // the names of the mirror resources
+	body    strings.Builder
+	unknown remarks // facts without which no answer is an all-clear
+	assumed remarks // facts that have a harmless default, or that the report asks for
 }
 
 // Write returns the plan in YAML, and the facts that the input does not show.
@@ -52,7 +56,9 @@ func Write(in Input) (text string, missing []string, err error) {
 	}
 	for c := range w.clusters {
 		w.inspectCluster(c)
+		w.listed[c] = listings(w.clusters[c])
 	}
+	w.listsEveryTopic = listsEveryTopic(in.Mirror)
 	if err := w.selectTopics(); err != nil {
 		return "", nil, err
 	}
@@ -62,7 +68,8 @@ func Write(in Input) (text string, missing []string, err error) {
 		w.writeTopic(t)
 	}
 	groups := w.writeGroups()
-	w.writeSteps(groups, w.writeProducers())
+	producers := w.writeProducers()
+	w.writeSteps(groups, producers)
 	w.unknown.add("", "the time from these readings to the first request, and the length of each step: add measured and takes")
 	return w.head() + w.body.String(), slices.Concat(w.unknown.lines(textfile.Escape), w.assumed.lines(textfile.Escape)), nil
 }
@@ -132,45 +139,78 @@ func (w *writer) writeClusters() {
 	}
 	w.printf("clusters: {source: {%s}, mirror: {%s}}\nmirrors:\n", down[source], down[mirror])
 	for _, m := range w.mirrors {
-		w.printf("  %s: {name: %q, from: source, to: mirror%s}\n", w.key("forward", m), m, w.throughput(m))
-		w.printf("  %s: {name: %q, from: mirror, to: source}\n", w.key("back", m), m)
+		if slices.ContainsFunc(w.topics, func(t *topic) bool { return t.link == forward(m) }) {
+			w.writeMirror(forward(m))
+		}
+		w.writeMirror(back(m)) // it exists, or a failback creates it
 	}
 }
 
-// key returns the file's name for one direction of a mirror resource.
-func (w *writer) key(direction, resource string) string {
-	return direction + when(len(w.mirrors) > 1, "-"+resource)
+func (w *writer) writeMirror(l link) {
+	w.printf("  %s: {name: %q, from: %s, to: %s%s}\n", w.key(l), l.resource, clusterNames[l.from], clusterNames[l.to], w.throughput(l))
 }
 
-// writeSteps writes a failback if every topic has failed over, and otherwise a failover of the others.
-func (w *writer) writeSteps(groups bool, producers []string) {
-	failback := !slices.ContainsFunc(w.topics, func(t *topic) bool { return !t.stopped })
-	direction, target := "forward", "mirror"
+// key returns the file's name for a link.
+func (w *writer) key(l link) string {
+	direction := "forward"
+	if l.to == source {
+		direction = "back"
+	}
+	return direction + when(len(w.mirrors) > 1, "-"+l.resource)
+}
+
+// clients are the groups or the producers of a plan.
+type clients struct {
+	count  int
+	moving []string // those that use a topic that is mirrored from the source to the mirror
+}
+
+func (c *clients) add(name string, moves bool) {
+	c.count++
+	if moves {
+		c.moving = append(c.moving, name)
+	}
+}
+
+// writeSteps writes the steps for the topics that are mirrored from the source to the mirror: a failback if all of them have failed
+// over, and otherwise a failover of those that have not.
+func (w *writer) writeSteps(groups, producers clients) {
+	failback := !slices.ContainsFunc(w.topics, func(t *topic) bool { return t.to == mirror && !t.stopped })
+	direction := forward
+	target := mirror
 	step := func(act, arguments string) {
 		for _, m := range w.mirrors {
 			var topics []string
 			for _, t := range w.topics {
-				if t.mirror == m && t.stopped == failback {
+				if t.link == forward(m) && t.stopped == failback {
 					topics = append(topics, t.name)
 				}
 			}
 			if topics != nil {
 				selection := when(len(topics) < len(w.topics), ", topics: "+quoted(topics))
-				w.printf("  - %s: {mirror: %s%s%s}\n", act, w.key(direction, m), selection, arguments)
+				w.printf("  - %s: {mirror: %s%s%s}\n", act, w.key(direction(m)), selection, arguments)
 			}
 		}
 	}
+	move := func(kind string, c clients) {
+		if c.moving != nil {
+			selection := when(len(c.moving) < c.count, kind+": "+quoted(c.moving)+", ")
+			w.printf("  - move-%s: {%sto: %s}\n", kind, selection, clusterNames[target])
+		}
+	}
 	if failback {
-		direction, target = "back", "source"
+		direction = back
+		target = source
 		w.printf("steps: # a failback\n%s", when(w.SourceDown, "  - restore: source\n"))
 		step("start", "")
 		step("wait-for-state", ", state: MIRRORING")
-		w.printf("%s", when(producers != nil, "  - stop-producers: "+quoted(producers)+"\n"))
+		w.printf("%s", when(producers.moving != nil, "  - stop-producers: "+quoted(producers.moving)+"\n"))
 		step("wait-for-lag", "")
 	} else {
 		w.printf("ask: [Q1, Q3, Q4, Q5]\nsteps: # an immediate failover\n")
 	}
 	step("stop", "")
 	step("wait-for-state", ", state: STOPPED")
-	w.printf("%s%s", when(producers != nil, "  - move-producers: {to: "+target+"}\n"), when(groups, "  - move-groups: {to: "+target+"}\n"))
+	move("producers", producers)
+	move("groups", groups)
 }
