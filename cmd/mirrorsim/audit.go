@@ -30,6 +30,9 @@ func auditCommand(asJSON *bool) *cobra.Command {
 		Long: `audit compares the log files of a source cluster and its mirror, without changing them. Each DIR is a partition
 directory, a broker's log directory, or a directory above those. Repeat the flags to name several brokers.
 
+The report opens with YES, NO or UNKNOWN, the worst lag, and the partitions that are not MIRRORING. The states come from
+the mirror's __mirror_state, so include it: without it a failed mirror looks like lag.
+
 It compares the newest replica of each side, and every other replica with the newest of its side. It passes only if every
 offset was compared, or is absent because of lag, retention, compaction or a promotion. A topic on one side only passes if
 the mirror's __mirror_state shows that it is not mirrored; otherwise leave it out with --exclude.
@@ -37,9 +40,9 @@ the mirror's __mirror_state shows that it is not mirrored; otherwise leave it ou
 If the last mirrored epoch (LME) is known from --lme, __mirror_state or a reset marker, it also shows what a
 failback would discard. See docs/audit.md.
 
-Exit status: 0 consistent, 1 diverged or defective (such as a corrupt batch, a lost segment or a wrong transaction index),
-2 bad input, 3 internal error, 4 inconclusive (an offset or a partition is not accounted for, nothing was compared, both
-sides are one cluster, a directory or its checkpoint was unreadable, or interrupted).`,
+Exit status: 0 YES, 1 NO (a partition is FAILED, diverged or defective, such as with a corrupt batch or a lost segment),
+2 bad input, 3 internal error, 4 UNKNOWN (an offset is not accounted for, a mirror partition is emptied or absent, nothing
+was compared, both sides are one cluster, something could not be read, or interrupted).`,
 		Example: "  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b\n" +
 			"  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b --lme new-epoch-0=2 --json",
 		Args: arguments(0, 0),

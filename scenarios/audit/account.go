@@ -14,7 +14,8 @@ import (
 func (a *partitionAudit) account() {
 	withGaps := slices.DeleteFunc(slices.Clone(a.replicas), func(r *replicaDir) bool { return r.scan.lastGapEnd <= r.scan.cleanedTo })
 	for _, r := range a.replicas {
-		if r.scan.accountForEnds(); len(withGaps) > 0 && r.Cleaned == kafkalog.Unknown {
+		r.scan.accountForEnds()
+		if len(withGaps) > 0 {
 			r.scan.inferCleanedTo()
 		}
 	}
@@ -35,6 +36,50 @@ func (s *scan) accountForEnds() {
 	if s.End < reached {
 		s.add(Problem{Kind: LostTail, Offset: s.End}, "the %s ends at offset %d, but its checkpoint files reach %d", s.name, s.End, reached)
 	}
+}
+
+// The most that an empty mirror may lack while it is MIRRORING: one fetch of records that were written at about the same time.
+const (
+	firstFetchBytes  = 1 << 20
+	firstFetchMillis = 60_000
+)
+
+// accountForOverlap reports whether the newest logs of the two sides overlap, or have evidence for why they do not.
+func (a *partitionAudit) accountForOverlap(s, m *scan) bool {
+	p := a.result
+	switch {
+	case m.Records == 0 && s.BelowOtherStart > 0:
+		p.doubt("the mirror is empty: it has deleted or skipped %s that the source still has", plural(s.BelowOtherStart, "record"))
+	case p.Compared || m.replica.unsupported || s.replica.unsupported:
+		return p.Compared
+	case max(s.LocalStart, m.LocalStart) != min(s.End, m.End):
+		p.doubt("the logs have no batch in common, and neither starts where the other ends")
+	case m.Records == 0 && m.End < s.End && !m.awaitsFirstFetch(s):
+		p.doubt("the mirror is empty and %s behind: it was emptied, or has not begun to copy", plural(s.Ahead, "record"))
+	default:
+		return true
+	}
+	return false
+}
+
+// awaitsFirstFetch reports whether lag explains why a mirror has none of its source's records. Any working mirror can be one batch
+// behind. A longer lag looks like a wiped log, so it takes the state MIRRORING.
+func (s *scan) awaitsFirstFetch(source *scan) bool {
+	mirroring := s.result.MirrorState == record.Mirroring.String()
+	var bytes int
+	var began int64
+	for b := range source.batchesFrom(source.indexAt(s.End)) {
+		switch {
+		case b.Last < s.End:
+			continue
+		case bytes == 0:
+			began = b.MaxTimestamp()
+		case !mirroring || bytes+len(b.Bytes) > firstFetchBytes || b.MaxTimestamp()-began > firstFetchMillis:
+			return false
+		}
+		bytes += len(b.Bytes)
+	}
+	return true
 }
 
 // accountForLead requires evidence for the offsets beyond the source's end, which lag cannot explain. The mirror must have been

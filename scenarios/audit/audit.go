@@ -19,6 +19,7 @@ type Options struct {
 	// An entry overrides the logs and predicts a failback that truncates the source.
 	LME map[string]LME
 	// Exclude has regular expressions. A topic whose whole name matches one is not read, and is listed in Report.Excluded.
+	// A topic that only __mirror_state has is matched by its id.
 	Exclude []string
 	// Progress, if not nil, is called after each partition.
 	Progress func(done, total int)
@@ -61,70 +62,21 @@ func RunClusters(ctx context.Context, sources, mirrors []string, opts Options) (
 			return nil, fmt.Errorf("an LME is given for %q, which is not a partition on both sides", name)
 		}
 	}
-	buffers, topicIDs := new([2]kafkalog.Records), make([]string, len(names))
+	e := estate{Report: r, source: s, mirror: m, exclude: exclude}
+	buffers := new([2]kafkalog.Records)
 	for i, name := range names {
 		a := partitionAudit{ctx: ctx, result: &Partition{Partition: name}, buffers: buffers}
 		if err := a.run(s, m, opts.lmeOf(name)); err != nil {
 			return nil, err
 		}
 		r.add(a.result)
-		topicIDs[i] = a.replicas[0].files.TopicID
+		e.ids = append(e.ids, a.id())
 		if opts.Progress != nil {
 			opts.Progress(i+1, len(names))
 		}
 	}
-	if r.Compared.Partitions == 0 {
-		r.Inconclusive = append(r.Inconclusive, "nothing was compared between the source and the mirror")
-	}
-	if open := r.unaccounted(topicIDs, s, m); len(open) > 0 {
-		r.Inconclusive = append(r.Inconclusive, fmt.Sprintf("%s could not be accounted for, such as %s", plural(len(open), "partition"), open[0]))
-	}
-	r.noteMissing(slices.Concat(s.missing, m.missing))
-	if s.clusterID != "" && s.clusterID == m.clusterID {
-		r.Inconclusive = append(r.Inconclusive, "the source and the mirror have the same cluster.id in meta.properties")
-	}
-	if s.unindexed || m.unindexed {
-		r.Warnings = append(r.Warnings, "transaction indexes were not checked for segments without any index file")
-	}
-	r.Excluded, r.Consistent = slices.Compact(slices.Sorted(slices.Values(r.Excluded))), r.ExitStatus() == 0
+	e.conclude()
 	return r, nil
-}
-
-// noteMissing makes the audit inconclusive if a broker has lost a replica of an audited topic.
-func (r *Report) noteMissing(missing []kafkalog.Replica) {
-	topics := map[string]bool{}
-	for _, p := range r.Partitions {
-		topic, _, _ := kafkalog.SplitName(p.Partition)
-		topics[topic] = true
-	}
-	for _, x := range missing {
-		if topic, _, _ := kafkalog.SplitName(x.Name); topics[topic] {
-			r.Inconclusive = append(r.Inconclusive, x.Dir+" is missing, but the broker's checkpoint lists it")
-		}
-	}
-}
-
-// unaccounted lists the partitions that lack evidence. One may be on one side only if the mirror's __mirror_state shows that its
-// topic is not mirrored. That takes a complete copy, which also lists every topic that is on both sides.
-func (r *Report) unaccounted(topicIDs []string, source, mirror *input) (names []string) {
-	complete := mirror.stateComplete
-	for i, p := range r.Partitions {
-		complete = complete && (p.Source == nil || p.Mirror == nil || mirror.mirrored[topicIDs[i]])
-	}
-	for i, id := range topicIDs {
-		p := &r.Partitions[i]
-		switch {
-		case p.Source != nil && p.Mirror != nil:
-		case source.mirrored[id] || mirror.mirrored[id]:
-			p.doubt("__mirror_state shows that its topic is mirrored")
-		case !complete || id == "":
-			p.doubt("no complete __mirror_state shows that it is not mirrored; add brokers or exclude the topic")
-		}
-		if p.Status == NoOverlap || len(p.Unaccounted) > 0 {
-			names = append(names, p.Partition)
-		}
-	}
-	return names
 }
 
 func (o Options) lmeOf(name string) *LME {

@@ -9,9 +9,28 @@ import (
 // sampledKeys is how many keys at the start of a log are searched for a duplicate.
 const sampledKeys = 100_000
 
-// inferCleanedTo stands in for a missing cleaner-offset-checkpoint. If the records show that a cleaner has run, it has reached no
-// further than the first duplicate key, because it starts at the first segment.
+// inferCleanedTo adds the cleaning that cleaner-offset-checkpoint does not show, because the file is missing or a pass is unfinished.
+// A pass starts at the first segment, so it has reached no further than the first duplicate key.
 func (s *scan) inferCleanedTo() {
+	if at := s.files.CleaningAt; at > s.cleanedTo && s.lastGapEnd > s.cleanedTo {
+		s.cleanedTo = at
+		s.result.warn("the %s was being compacted: its files show a cleaner at offset %d, beyond its checkpoint", s.name, at)
+	}
+	switch {
+	case s.replica.Cleaned == kafkalog.Unknown:
+		end := s.findDuplicate()
+		if s.cleanedTo > 0 || s.replica.compacted {
+			s.cleanedTo = max(s.cleanedTo, end)
+		}
+	case s.replica.compacted && s.lastGapEnd > s.cleanedTo:
+		// A broker that stops during a pass leaves no such files. The cleaner never touches the active segment.
+		s.findDuplicate()
+		s.mayBeCleanedTo = min(s.duplicateAt, s.files.Segments[len(s.files.Segments)-1].Base)
+	}
+}
+
+// findDuplicate sets duplicateAt, and returns the offset up to which it has found the keys distinct.
+func (s *scan) findDuplicate() int64 {
 	seen := map[keyHash]bool{}
 	at := newCursor(s, s.LocalStart)
 	defer at.reader.Close()
@@ -24,9 +43,7 @@ func (s *scan) inferCleanedTo() {
 			seen[h] = true
 		}
 	}
-	if s.cleanedTo > 0 || s.replica.compacted {
-		s.cleanedTo = max(s.cleanedTo, min(at.Offset, s.End))
-	}
+	return min(at.Offset, s.End)
 }
 
 // accountForGaps requires a cleaner for every gap between batches. Replication and mirroring copy gaps, so the cleaner of any
@@ -44,7 +61,7 @@ func (s *scan) accountForGaps(replicas []*replicaDir) {
 		for _, r := range replicas {
 			if gap.from < gap.to && seek[r.scan](gap.from).from > gap.from {
 				gap.from = max(gap.from, min(r.scan.cleanedTo, seek[r.scan](gap.from).from))
-				checkpointed = checkpointed && r.Cleaned != kafkalog.Unknown
+				checkpointed = checkpointed && r.Cleaned != kafkalog.Unknown && r.scan.mayBeCleanedTo < gap.to
 			}
 		}
 		if gap.from < gap.to && !s.unreadable.contain(gap.from) {
@@ -55,7 +72,7 @@ func (s *scan) accountForGaps(replicas []*replicaDir) {
 	if certain || s.duplicateAt < lost.to {
 		s.add(Problem{Kind: UncleanedGap, Offset: lost.from}, "%s, and no cleaner has reached them", lacks)
 	} else if count > 0 {
-		s.result.doubt("%s, and no cleaner-offset-checkpoint shows that a cleaner removed them", lacks)
+		s.result.doubt("%s, and no cleaner-offset-checkpoint shows that a cleaner removed them; a cleaning may have been interrupted", lacks)
 	}
 }
 

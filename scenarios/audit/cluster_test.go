@@ -17,12 +17,14 @@ const (
 	recoveryFile  = "/recovery-point-offset-checkpoint"
 	startFile     = "/log-start-offset-checkpoint"
 	epochFile     = "/leader-epoch-checkpoint"
+	idFile        = "/partition.metadata"
 	firstTxnIndex = "00000000000000000000.txnindex"
 )
 
 // edits change a directory tree. The value says what the path becomes:
 //
-//	"rm", "mkdir", "cp FROM", "ln TARGET", "log BATCHES" (see writeLog), "entries A,B" (a checkpoint), or a file's text
+//	"rm", "mkdir", "cp FROM", "ln TARGET", "log BATCHES" (see writeLog), "states ENTRIES" (see stateLog),
+//	"entries A,B" (a checkpoint), or a file's text
 type edits map[string]string
 
 func (e edits) apply(t *testing.T, root string) {
@@ -42,6 +44,8 @@ func (e edits) apply(t *testing.T, root string) {
 			check(t, os.Symlink(arg, path))
 		case "log":
 			check(t, os.CopyFS(path, os.DirFS(writeLog(t, arg))))
+		case "states":
+			writeFile(t, segment(path, 0), stateLog(t, arg))
 		case "entries":
 			entries := strings.FieldsFunc(arg, func(r rune) bool { return r == ',' })
 			writeFile(t, path, fmt.Appendf(nil, "0\n%d\n%s\n", len(entries), strings.Join(entries, "\n")))
@@ -70,15 +74,30 @@ func wantVerdict(t *testing.T, root, want, text string) {
 	}
 }
 
-// Each directory in testdata holds logs with one fault, or with what only looks like one. Its twin is the same directory, repaired
-// or given the evidence that it lacks.
+// twinCase is a directory in testdata, which holds logs with one fault or with what only looks like one. Its twin is the same
+// directory with one fact changed.
+type twinCase struct {
+	dir, want, text string
+	change          edits
+	twin            string
+}
+
+func runTwins(t *testing.T, cases []twinCase) {
+	for _, c := range cases {
+		t.Run(c.dir, func(t *testing.T) {
+			root := t.TempDir()
+			check(t, os.CopyFS(root, os.DirFS("testdata/"+c.dir)))
+			wantVerdict(t, root, c.want, c.text)
+			c.change.apply(t, root)
+			wantVerdict(t, root, c.twin, "")
+		})
+	}
+}
+
+func seg(dir string, base int) string { return segment(dir+"/orders-0", base) }
+
 func TestFaultsAndHarmlessTwins(t *testing.T) {
-	seg := func(dir string, base int) string { return segment(dir+"/orders-0", base) }
-	for _, c := range []struct {
-		dir, want, text string
-		repair          edits
-		twin            string
-	}{
+	runTwins(t, []twinCase{
 		{"brokers", "exit 1, 4 of 4; orders-1 diverged 5 3/3", "Compared 4 of 4 partitions",
 			edits{segment("mirror/broker-2/orders-1", 0): "cp " + segment("source/broker-1/orders-1", 0)}, "exit 0, 4 of 4"},
 		{"broker-directories", "exit 1, 1 of 1; orders-0 diverged 1 1/1", "",
@@ -122,15 +141,28 @@ func TestFaultsAndHarmlessTwins(t *testing.T) {
 			edits{"mirror/pay-0/" + firstTxnIndex: "cp source/pay-0/" + firstTxnIndex}, pass},
 		{"old-source-restarted", pass, "", edits{"source/orders-0" + epochFile: "entries 0 0,2 10"}, pass},
 		{"idle-expired", "exit 0, 1 of 2", "", edits{"mirror/orders-1": "log |10"}, "exit 0, 1 of 2"},
-	} {
-		t.Run(c.dir, func(t *testing.T) {
-			root := t.TempDir()
-			check(t, os.CopyFS(root, os.DirFS("testdata/"+c.dir)))
-			wantVerdict(t, root, c.want, c.text)
-			c.repair.apply(t, root)
-			wantVerdict(t, root, c.twin, "")
-		})
-	}
+	})
+}
+
+func TestDeadMirrorsAndLeftovers(t *testing.T) {
+	runTwins(t, []twinCase{
+		{"failed-mirror", "exit 1, 1 of 1; orders-0 defective, mirror-failed mirror@0", "NO: mirroring has FAILED for orders-0.",
+			edits{"mirror/__mirror_state-0": "states 0=MIRRORING"}, pass},
+		{"mirror-emptied", "exit 4, 1 of 2; orders-0 no-overlap", "deleted or skipped 8 records that the source still has",
+			edits{"source" + startFile: "entries orders 0 8"}, "exit 0, 1 of 2"},
+		{"partition-hole", "exit 4, 2 of 2", "neither side has a directory for orders-1 (MIRRORING);",
+			edits{"source/orders-1": twoRecords, "mirror/orders-1": twoRecords,
+				"source/orders-1" + idFile: "cp source/orders-0" + idFile}, "exit 0, 3 of 3"},
+		{"mid-clean", "exit 0, 1 of 1; orders-0 consistent, warning", "the mirror was being compacted",
+			edits{seg("source", 0): string(encode(t, "0@0:lost=1,_,_,_"))},
+			"exit 1, 1 of 1; orders-0 defective, missing-key mirror@0, warning"},
+		{"drained-disk", pass, "moved to another disk or broker",
+			edits{"mirror/disk2" + watermarkFile: "entries orders 0 9"}, "exit 4, 1 of 1"},
+		{"first-record", "exit 0, 1 of 2", "Worst lag: 1 record, in orders-0.",
+			edits{"mirror" + watermarkFile: "entries orders 0 1"}, "exit 1, 1 of 2; orders-0 defective, lost-tail mirror@0"},
+		{"crash-tail", "exit 0, 1 of 1; orders-0 consistent, warning", "the broker cuts it off",
+			edits{"source" + watermarkFile: "entries orders 0 9"}, "exit 1, 1 of 1; orders-0 defective, corrupt source@8, lost-tail source@8"},
+	})
 }
 
 // The values are what the failback did on brokers of the July 2026 prototype.

@@ -14,7 +14,7 @@ func TestCompare(t *testing.T) {
 	for _, c := range []struct{ name, source, mirror, want string }{
 		{"empty", "|0", "|0", "consistent"},
 		{"segment boundaries", "0@0:a=1 |1 1@0:b=1 2@0:c=1", "0@0:a=1 1@0:b=1 |2 2@0:c=1 |3", "consistent"},
-		{"retention", "|1 1@0:commit:7", "0@0:a=1:7 1@0:commit:7", "consistent"},
+		{"retention", "|1 1@0:commit:7 2@0:b=1", "0@0:a=1:7 1@0:commit:7 2@0:b=1", "consistent"},
 		{"retention passed the mirror", "|5 5@0:b=1", "0@0:a=1", "no-overlap, warning"},
 		{"value inside a batch", "0@0:a=1,b=1,c=1", "0@0:a=1,b=2,c=1 3@0:d=1", "diverged 1 2/3"},
 		{"null and empty value", "0@0:a", "0@0:a=", "diverged 0 1/1"},

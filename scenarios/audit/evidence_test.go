@@ -106,10 +106,13 @@ func txnIndex(entries ...[4]int64) string {
 func TestTransactionIndex(t *testing.T) {
 	const log = "log 0@0:a=1:7 1@0:commit:7 2@0:b=1:7 3@0:c=1:8 4@0:abort:7 5@0:abort:8 6@0:abort:9 |7 7@0:d=1"
 	const index, wrong = "mirror/t-0/" + firstTxnIndex, defective + "transaction-index mirror@"
+	const offsetIndex = "mirror/t-0/00000000000000000000.index"
 	first, second := [4]int64{7, 2, 4, 3}, [4]int64{8, 3, 5, 6}
-	runCases(t, edits{"source/t-0": log, "mirror/t-0": log, index: txnIndex(first, second)}, []clusterCase{
+	runCases(t, edits{"source/t-0": log, "mirror/t-0": log, index: txnIndex(first, second),
+		offsetIndex: "", "mirror/t-0/00000000000000000007.index": ""}, []clusterCase{
 		{"intact", pass, nil},
-		{"no index files at all", pass, edits{index: "rm"}},
+		{"no index files at all", pass, edits{index: "rm", offsetIndex: "rm"}},
+		{"a missing entry that a broker restores with the offset index", pass, edits{index: txnIndex(first), offsetIndex: "rm"}},
 		{"an entry whose records are gone", pass, edits{index: txnIndex(first, second, [4]int64{9, 0, 6, 7})}},
 		{"a missing entry", wrong + "5", edits{index: txnIndex(first)}},
 		{"an entry for a commit", wrong + "1", edits{index: txnIndex([4]int64{7, 0, 1, 2}, first, second)}},
@@ -138,7 +141,7 @@ func TestOversizedInputIsRefused(t *testing.T) {
 		{"t-0" + epochFile, "0\n1\n0 0\n1 2\n", 0, "checkpoint:4: expected the end of the file"},
 	} {
 		root := t.TempDir()
-		edits{"source/t-0": twoRecords, "mirror/t-0": twoRecords}.apply(t, root)
+		edits{"source/t-0": twoRecords, "mirror/t-0": twoRecords, "mirror/t-0/00000000000000000000.index": ""}.apply(t, root)
 		path := filepath.Join(root, "mirror", c.file)
 		writeFile(t, path, []byte(c.text))
 		check(t, os.Truncate(path, max(c.size, int64(len(c.text)))))

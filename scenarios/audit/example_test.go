@@ -17,9 +17,13 @@ func Example() {
 	}
 	fmt.Print(report)
 	// Output:
+	// NO: the logs have diverged in A-t-0.
+	// Worst lag: not known.
+	// Mirror state: not known, because the inputs have no __mirror_state for these partitions. A failed or paused mirror looks like lag.
+	// Warning: transaction indexes were not checked for segments without an offset index
+	//
 	// 1 partition: 1 diverged
 	// Compared 1 of 1 partition between the source and the mirror: 4 equal records.
-	// Warning: transaction indexes were not checked for segments without any index file
 	//
 	// A-t-0: diverged at offset 4; 2 records only on the source, 1 only on the mirror
 	//   the source has batch 4-4 (leader epoch 0), the mirror has abort marker 4 (leader epoch 11)

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -30,16 +29,27 @@ type input struct {
 	side     Side
 	replicas map[string][]kafkalog.Replica // by partition name
 	selects  bool                          // every path is a partition directory
-	stored   map[partitionID]kafkalog.LastMirrored
+	mirrorState
 
-	clusterID     string             // from meta.properties; empty if there is none
-	mirrored      map[string]bool    // the topic ids that have a state in __mirror_state
-	stateComplete bool               // __mirror_state was read without errors, and its partitions are numbered without gaps
-	missing       []kafkalog.Replica // checkpointed, but without a directory
-	unindexed     bool               // a segment with an aborted transaction has no index files
+	clusterID   string          // from meta.properties; empty if there is none
+	excludedIDs map[string]bool // of the topics that Options.Exclude matched
+	missing     []kafkalog.MissingReplica
+	unindexed   bool // a segment with an aborted transaction has no offset index
 }
 
-var clusterIDLine = regexp.MustCompile(`(?m)^cluster\.id=(\S+)`)
+var (
+	clusterIDLine = regexp.MustCompile(`(?m)^cluster\.id=(\S+)`)
+	nodeIDLine    = regexp.MustCompile(`(?m)^(?:node|broker)\.id=(\S+)`)
+)
+
+// metaProperty returns a value in a log directory's meta.properties, or "". Copies of a log directory often lack the file.
+func metaProperty(logDir string, line *regexp.Regexp) string {
+	meta, _ := kafkalog.ReadFile(filepath.Join(logDir, "meta.properties"), 1<<20)
+	if m := line.FindSubmatch(meta); m != nil {
+		return string(m[1])
+	}
+	return ""
+}
 
 type partitionID struct {
 	topicID string
@@ -47,8 +57,7 @@ type partitionID struct {
 }
 
 func openInput(ctx context.Context, side Side, paths []string, exclude *regexp.Regexp, r *Report) (*input, error) {
-	in := &input{side: side, replicas: map[string][]kafkalog.Replica{}, selects: len(paths) > 0,
-		stored: map[partitionID]kafkalog.LastMirrored{}, mirrored: map[string]bool{}}
+	in := &input{side: side, replicas: map[string][]kafkalog.Replica{}, selects: len(paths) > 0, excludedIDs: map[string]bool{}}
 	var cluster kafkalog.Cluster
 	for _, path := range paths {
 		single, err := cluster.Add(ctx, path)
@@ -73,47 +82,31 @@ func openInput(ctx context.Context, side Side, paths []string, exclude *regexp.R
 			r.Skipped = append(r.Skipped, replica.Dir)
 		case named && exclude.MatchString(topic):
 			r.Excluded = append(r.Excluded, topic)
+			id, _ := kafkalog.ReadTopicID(replica.Dir) // an excluded topic's files may be bad
+			in.excludedIDs[id] = true
 		default:
 			in.replicas[replica.Name] = append(in.replicas[replica.Name], replica)
 		}
 	}
-	statePartitions, readable := map[int32]bool{}, true
-	for _, dir := range slices.Sorted(maps.Keys(logDirs)) {
-		meta, _ := kafkalog.ReadFile(filepath.Join(dir, "meta.properties"), 1<<20) // copies of a log directory often lack it
-		if m := clusterIDLine.FindSubmatch(meta); m != nil {
-			in.clusterID = string(m[1])
-		}
-		if err := in.readState(dir, statePartitions); err != nil {
-			r.Warnings, readable = append(r.Warnings, fmt.Sprintf("part of the %s's %s is ignored: %v", side, mirrorStateTopic, err)), false
-		}
-	}
-	in.stateComplete = readable && statePartitions[0] && int(slices.Max(slices.Collect(maps.Keys(statePartitions)))) < len(statePartitions)
-	return in, nil
+	dirs := slices.Sorted(maps.Keys(logDirs))
+	in.readState(dirs, r)
+	return in, in.readClusterID(dirs)
 }
 
-// readState loads the mirrored topics and the LMEs in a log directory's __mirror_state, and adds its partitions to seen. If a
-// partition has several LMEs, the newest wins.
-func (in *input) readState(logDir string, seen map[int32]bool) (first error) {
-	entries, _ := os.ReadDir(logDir) // the parent of a partition directory need not be readable
-	for _, e := range entries {
-		topic, index, _ := kafkalog.SplitName(e.Name())
-		if topic != mirrorStateTopic {
-			continue
-		}
-		states, _, stateErr := kafkalog.ReadStates(filepath.Join(logDir, e.Name()))
-		found, lmeErr := kafkalog.ReadLastMirrored(filepath.Join(logDir, e.Name()))
-		seen[index], first = true, cmp.Or(first, stateErr, lmeErr)
-		for key := range states {
-			in.mirrored[key.TopicID] = true
-		}
-		for key, v := range found {
-			id := partitionID{key.TopicID, key.Partition}
-			if old, ok := in.stored[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
-				in.stored[id] = v
-			}
+// readClusterID refuses a side with the brokers of two clusters, where one's replicas would stand in for those that the other lacks.
+func (in *input) readClusterID(logDirs []string) error {
+	var first string
+	for _, dir := range logDirs {
+		switch id := metaProperty(dir, clusterIDLine); {
+		case id == "" || id == in.clusterID:
+		case in.clusterID == "":
+			in.clusterID, first = id, dir
+		default:
+			return errors.New(textfile.Escape(fmt.Sprintf("the %s has brokers of two clusters: cluster.id is %.40s in %s and %.40s in %s",
+				in.side, in.clusterID, filepath.Join(first, "meta.properties"), id, filepath.Join(dir, "meta.properties"))))
 		}
 	}
-	return first
+	return nil
 }
 
 // match returns the names of the partitions to audit. Partition directories select their namesakes on the other side.

@@ -204,7 +204,7 @@ func (k *keyCheck) report(s *keySide) {
 	lacks, has := s.log, s.other.log
 	s.trimExamples()
 	switch {
-	case s.missing == 0:
+	case s.missing == 0 || lacks.replica.unsupported: // the batches that were not read may have newer records
 		return
 	case lacks.lastGapEnd > k.common.to && !s.undeleted:
 		k.result.warn("the %s lacks %s that the %s has, the first at offset %d; expired tombstones at or after offset %d may explain this",

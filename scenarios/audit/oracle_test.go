@@ -52,6 +52,15 @@ func (m *image) recordAt(offset int64) (record.Record, bool) {
 	return record.Record{}, false
 }
 
+func (m *image) hasRecords(from, to int64) bool {
+	for offset := from; offset < to; offset++ {
+		if _, ok := m.recordAt(offset); ok {
+			return true
+		}
+	}
+	return false
+}
+
 // content describes what the log has at an offset, or is empty.
 func (m *image) content(offset int64) string {
 	r, isRecord := m.recordAt(offset)
@@ -358,6 +367,10 @@ func (s *snapshot) illness() string {
 		return "mirror ahead"
 	case !slices.ContainsFunc(mirror.batches(), overlaps):
 		return "no overlap"
+	case s.isIn(Source, record.Failed) || s.isIn(Mirror, record.Failed):
+		return "failed"
+	case !mirror.hasRecords(mirror.start(), mirror.end()) && source.hasRecords(source.start(), mirror.start()):
+		return "emptied"
 	}
 	return ""
 }

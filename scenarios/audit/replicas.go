@@ -11,12 +11,13 @@ import (
 // replicaDir is an opened partition directory.
 type replicaDir struct {
 	kafkalog.Replica
-	in        *input
-	files     *kafkalog.Partition
-	lastEpoch int32 // lastEpoch and lastEnd rank the replicas of a side that has several
-	lastEnd   int64
-	scan      *scan // the first finished one, which has reported the replica's own defects
-	compacted bool  // it lacks values that another replica has, and only obsolete ones
+	in          *input
+	files       *kafkalog.Partition
+	lastEpoch   int32 // lastEpoch and lastEnd rank the replicas of a side that has several
+	lastEnd     int64
+	scan        *scan // the first finished one, which has reported the replica's own defects
+	compacted   bool  // it lacks values that another replica has, and only obsolete ones
+	unsupported bool  // it has batches that are intact but cannot be read here
 }
 
 // partitionAudit compares the newest replica of each side with each other, and every other replica with its side's newest.
@@ -29,8 +30,11 @@ type partitionAudit struct {
 
 func (a *partitionAudit) run(source, mirror *input, given *LME) error {
 	p := a.result
-	sources, mirrors := a.open(source), a.open(mirror)
+	// Opening fixes a log's size. The mirror goes first, so that a live one cannot seem to be ahead of its source.
+	mirrors := a.open(mirror)
+	sources := a.open(source)
 	a.replicas = slices.Concat(sources, mirrors)
+	a.noteStates(source, mirror)
 	switch {
 	case mirrors == nil:
 		p.Source = a.scanAlone(sources[0])
@@ -47,8 +51,23 @@ func (a *partitionAudit) run(source, mirror *input, given *LME) error {
 		}
 	}
 	a.account()
-	p.Status = p.status()
+	var overlaps bool
+	if sources != nil && mirrors != nil {
+		overlaps = a.accountForOverlap(sources[0].scan, mirrors[0].scan)
+	}
+	p.Status = p.status(overlaps)
 	return a.ctx.Err()
+}
+
+// id returns the partition's key in __mirror_state. Its topic id is empty if no replica has one.
+func (a *partitionAudit) id() partitionID {
+	_, index, named := kafkalog.SplitName(a.result.Partition)
+	for _, r := range a.replicas {
+		if named && r.files.TopicID != "" {
+			return partitionID{r.files.TopicID, index}
+		}
+	}
+	return partitionID{index: index}
 }
 
 // open returns a side's replicas, newest first: by leader epoch, then by log end.

@@ -46,7 +46,7 @@ const (
 	Defective  Status = "defective"   // there is at least one Problem
 	SourceOnly Status = "source-only" // the mirror's directories have no such partition
 	MirrorOnly Status = "mirror-only" // the source's directories have no such partition
-	NoOverlap  Status = "no-overlap"  // the logs have no batch in common or are one directory, so nothing was compared
+	NoOverlap  Status = "no-overlap"  // nothing was compared, and neither lag nor retention on the source explains that
 	Unproven   Status = "unproven"    // no defect was found, but Unaccounted is not empty
 	Consistent Status = "consistent"  // equal, apart from lag, retention and compaction
 )
@@ -62,8 +62,12 @@ const (
 
 // Partition is the result for one partition. Record counts include aborted records and exclude control records.
 type Partition struct {
-	Partition            string              `json:"partition"` // such as "orders-0"
-	Status               Status              `json:"status"`
+	Partition string `json:"partition"` // such as "orders-0"
+	Status    Status `json:"status"`
+	// MirrorState is the state in the mirror's __mirror_state, such as MIRRORING or PAUSED. It is UNKNOWN if that has no entry for a
+	// partition on both sides, and empty if the inputs have no __mirror_state.
+	MirrorState          string              `json:"mirror_state,omitempty"`
+	SourceState          string              `json:"source_state,omitempty"`   // the same on the source, if it has an entry, as during a failback
 	FirstDifferingOffset *int64              `json:"first_differing_offset"`   // nil unless Diverged
 	Difference           string              `json:"difference,omitempty"`     // what differs at that offset
 	OnlyOnSource         int64               `json:"only_on_source"`           // the source's records from that offset on
@@ -100,7 +104,7 @@ type ProblemKind string
 
 // The kinds of problems.
 const (
-	Corrupt            ProblemKind = "corrupt"             // a torn tail, a bad CRC or an unreadable batch
+	Corrupt            ProblemKind = "corrupt"             // a torn or unreadable batch or a bad CRC, unless a crash explains it
 	TopicIDMismatch    ProblemKind = "topic-id"            // the directories belong to different topics
 	TransactionOutcome ProblemKind = "transaction-outcome" // records on both sides, with different outcomes
 	OpenAcrossReset    ProblemKind = "open-across-reset"   // a transaction without a marker before a MIRROR_PID_RESET
@@ -111,6 +115,7 @@ const (
 	ReplicaDivergence  ProblemKind = "replica-divergence"  // two replicas of one side hold different data at one offset
 	TransactionIndex   ProblemKind = "transaction-index"   // a .txnindex file disagrees with the ABORT markers of its segment
 	BadFile            ProblemKind = "bad-file"            // a file is unreadable, a checkpoint is malformed, or there is no segment
+	MirrorFailed       ProblemKind = "mirror-failed"       // __mirror_state has the partition as FAILED
 )
 
 // Problem is one defect.
@@ -192,7 +197,7 @@ func (p *Partition) doubt(format string, args ...any) {
 	p.Unaccounted = append(p.Unaccounted, fmt.Sprintf(format, args...))
 }
 
-func (p *Partition) status() Status {
+func (p *Partition) status(overlaps bool) Status {
 	switch s, m := p.Source, p.Mirror; {
 	case p.FirstDifferingOffset != nil:
 		return Diverged
@@ -202,8 +207,7 @@ func (p *Partition) status() Status {
 		return SourceOnly
 	case s == nil:
 		return MirrorOnly
-	// Logs without a common batch pass if one starts where the other ends, unless the mirror is both empty and behind.
-	case !p.Compared && (max(s.LocalStart, m.LocalStart) != min(s.End, m.End) || m.Records == 0 && m.End < s.End):
+	case !overlaps:
 		return NoOverlap
 	case len(p.Unaccounted) > 0:
 		return Unproven

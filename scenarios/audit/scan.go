@@ -26,13 +26,15 @@ type scan struct {
 	records *kafkalog.Records
 	head    *kafkalog.Batch // the next batch to consume; nil at the end
 
-	index       []indexEntry
-	unindexed   int   // bytes since the last index entry
-	counted     int64 // data records consumed, including those below the log start
-	lastGapEnd  int64 // no record is absent from this offset on
-	cleanedTo   int64 // by the checkpoint, or the end of the last batch that has lost records, which only the cleaner causes
-	duplicateAt int64 // the first repeated key that inferCleanedTo found, or noOffset
-	unreadable  spans // offsets lost to corruption
+	index          []indexEntry
+	unindexed      int   // bytes since the last index entry
+	counted        int64 // data records consumed, including those below the log start
+	lastGapEnd     int64 // no record is absent from this offset on
+	cleanedTo      int64 // by the checkpoint, or the end of the last batch that has lost records, which only the cleaner causes
+	duplicateAt    int64 // the first repeated key that inferCleanedTo found, or noOffset
+	mayBeCleanedTo int64 // how far an interrupted cleaning can have come
+	unreadable     spans // offsets in corrupt or unsupported batches
+	crashed        bool  // the log ends with a write that a broker will cut off
 
 	epoch         int32        // of the last batch
 	epochs        []disk.Epoch // the leader epoch cache, rebuilt from the batches
@@ -88,25 +90,71 @@ func (s *scan) addOnce(p Problem, format string, args ...any) {
 // load makes the next readable batch the head.
 func (s *scan) load(twin *kafkalog.Batch) {
 	var err error
-	if s.head, err = s.reader.NextLike(twin); err == nil {
+	s.head, err = s.reader.NextLike(twin)
+	if err == nil || errors.Is(err, io.EOF) {
 		return
 	}
+	lost := span{s.End, s.End}
 	for err != nil && !errors.Is(err, io.EOF) && s.ctx.Err() == nil {
+		failure := err
+		s.head, err = s.reader.Next()
+		if errors.Is(err, io.EOF) && s.endsInCrash(failure) {
+			break
+		}
 		if s.replica.scan == nil {
-			s.report(err, s.End)
+			s.report(failure, s.End)
+		}
+		if e, ok := errors.AsType[*kafkalog.UnsupportedError](failure); ok {
+			s.End = max(s.End, e.Last+1)
 		}
 		s.forgetTransactions() // their markers may be in the unreadable part
-		s.head, err = s.reader.Next()
-		if s.head != nil {
-			s.unreadable = append(s.unreadable, span{s.End, s.head.Base})
-		} else if errors.Is(err, io.EOF) {
-			s.unreadable = append(s.unreadable, span{s.End, noOffset})
-		}
+		lost.to = noOffset
 	}
+	if s.head != nil {
+		lost.to = s.head.Base
+	}
+	s.unreadable = append(s.unreadable, lost)
 }
 
-// report records a read error as a problem, unless it is listed already.
+// endsInCrash reports whether a crash can explain err, which no batch follows, and then notes it.
+func (s *scan) endsInCrash(err error) bool {
+	e := crashTail(err, s.files, s.replica.Checkpoints, s.End)
+	switch {
+	case e == nil || s.HighWatermark == nil && e.Damage != kafkalog.Torn:
+		return false
+	case s.replica.scan != nil: // an earlier scan has noted it
+	case s.HighWatermark == nil:
+		s.result.doubt("%v; no replication-offset-checkpoint shows that the batch was uncommitted", e)
+	default:
+		s.result.warn("%v; it is above the checkpointed high watermark, and the broker cuts it off when it starts", e)
+	}
+	s.crashed = true
+	return true
+}
+
+// crashTail returns err if it can be an unfinished write: in the active segment, after everything that the checkpoints have as
+// committed or flushed. The log is readable up to end. A broker truncates it there, unless it had shut down cleanly.
+func crashTail(err error, files *kafkalog.Partition, c kafkalog.Checkpoints, end int64) *kafkalog.CorruptError {
+	e, ok := errors.AsType[*kafkalog.CorruptError](err)
+	if !ok || e.Damage == kafkalog.Malformed || c.CleanShutdown || len(files.Segments) == 0 {
+		return nil
+	}
+	active := files.Segments[len(files.Segments)-1]
+	if e.File != active.Path || max(end, active.Base) < max(c.HighWatermark, c.RecoveryPoint) {
+		return nil
+	}
+	return e
+}
+
+// report records a read error, unless it is listed already. A limit of the reader is no defect of the log.
 func (s *scan) report(err error, offset int64) {
+	if _, ok := errors.AsType[*kafkalog.UnsupportedError](err); ok {
+		if !s.replica.unsupported {
+			s.result.doubt("the %s was not read in full: %v", s.name, err)
+		}
+		s.replica.unsupported = true
+		return
+	}
 	if err == nil || slices.ContainsFunc(s.result.Problems, func(p Problem) bool { return p.Message == err.Error() }) {
 		return
 	}

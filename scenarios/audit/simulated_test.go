@@ -98,7 +98,11 @@ func capture(t *rapid.T, r *runner.Execution, config *protocol.Config) *snapshot
 	layOut := func(l located, roll func() bool) *image {
 		m := newImage(l.files, roll)
 		m.side, m.broker = map[bool]Side{false: Source, true: Mirror}[l.cluster == mirror], l.broker
-		m.name = fmt.Sprint(map[bool]string{false: format.StateTopic, true: "t"}[l.files.ID == p], "-", l.files.ID.Index)
+		m.name = fmt.Sprint(format.StateTopic, "-", m.index)
+		if l.files.ID == p {
+			m.name, m.index = "t-0", 0
+		}
+		m.keepStatesOf(p)
 		return m
 	}
 	s := &snapshot{}
@@ -123,6 +127,24 @@ func capture(t *rapid.T, r *runner.Execution, config *protocol.Config) *snapshot
 		s.local.side, s.local.broker, s.local.name = Source, "other", "local-0"
 	}
 	return s
+}
+
+// keepStatesOf makes __mirror_state describe an estate whose only partition is p, renumbered as 0.
+func (m *image) keepStatesOf(p id.Partition) {
+	for _, s := range m.segments {
+		for i, b := range s.batches {
+			edited := *b
+			edited.States = slices.Clone(b.States)
+			for j := range edited.States {
+				if x := &edited.States[j]; x.Partition == p {
+					x.Partition.Index = 0
+				} else {
+					x.Partition.Topic, x.Tombstone = math.MaxUint16-1, true
+				}
+			}
+			s.batches[i] = &edited
+		}
+	}
 }
 
 func (s *snapshot) images() []*image {

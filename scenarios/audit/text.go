@@ -14,12 +14,13 @@ import (
 const (
 	shownProblems = 5  // of each kind in a partition
 	shownHealthy  = 20 // partitions of each status that have nothing to explain
+	shownNames    = 10 // in one line, and lines of one kind
 )
 
-// String formats the report for a terminal: a summary, then the partitions, worst first.
+// String formats the report for a terminal: the verdict, the lag and the states, a summary, then the partitions, worst first.
 func (r *Report) String() string {
 	var summary []string
-	var b strings.Builder
+	var details strings.Builder
 	for _, status := range []Status{Diverged, Defective, NoOverlap, Unproven, SourceOnly, MirrorOnly, Consistent} {
 		var count, hidden int
 		for i := range r.Partitions {
@@ -27,38 +28,62 @@ func (r *Report) String() string {
 			if p.Status != status {
 				continue
 			}
-			if count++; count > shownHealthy && status != Diverged && p.Problems == nil && p.Warnings == nil && p.Failback == nil {
+			count++
+			if count > shownHealthy && !p.damaged() && p.Warnings == nil && p.Failback == nil {
 				hidden++
 			} else {
-				p.write(&b)
+				p.write(&details)
 			}
 		}
 		if hidden > 0 {
-			fmt.Fprintf(&b, "\n... and %d more %s (see --json)\n", hidden, status)
+			fmt.Fprintf(&details, "\n... and %d more %s (see --json)\n", hidden, status)
 		}
 		if count > 0 {
 			summary = append(summary, fmt.Sprint(count, " ", status))
 		}
 	}
-	head := fmt.Sprintf("%s: %s\n", plural(len(r.Partitions), "partition"), cmp.Or(strings.Join(summary, ", "), "none"))
-	head += fmt.Sprintf("Compared %d of %s between the source and the mirror: %s.\n",
-		r.Compared.Partitions, plural(len(r.Partitions), "partition"), plural(r.Compared.Records, "equal record"))
-	if n := r.Compared.OtherReplicas; n > 0 {
-		head += fmt.Sprintf("Compared %s with the newest on the same side.\n", plural(n, "other replica"))
+	lines := slices.Concat([]string{r.verdict(), r.worstLag()}, r.stateLines(), capped("Inconclusive: ", r.Inconclusive), r.warningLines())
+	lines = append(lines, "", fmt.Sprintf("%s: %s", plural(len(r.Partitions), "partition"), cmp.Or(strings.Join(summary, ", "), "none")))
+	var b strings.Builder
+	for _, line := range append(lines, r.scopeLines()...) {
+		b.WriteString(textfile.Escape(line) + "\n")
 	}
-	for _, why := range r.Inconclusive {
-		head += "Inconclusive: " + textfile.Escape(why) + "\n"
+	return b.String() + details.String()
+}
+
+// scopeLines say what was compared and what was left out.
+func (r *Report) scopeLines() []string {
+	lines := []string{fmt.Sprintf("Compared %d of %s between the source and the mirror: %s.",
+		r.Compared.Partitions, plural(len(r.Partitions), "partition"), plural(r.Compared.Records, "equal record"))}
+	if n := r.Compared.OtherReplicas; n > 0 {
+		lines = append(lines, fmt.Sprintf("Compared %s with the newest on the same side.", plural(n, "other replica")))
 	}
 	if len(r.Skipped) > 0 {
-		head += fmt.Sprintf("Skipped %s (internal topics, or deleted, future or stray).\n", plural(len(r.Skipped), "replica"))
+		lines = append(lines, fmt.Sprintf("Skipped %s (internal topics, or deleted, future or stray).", plural(len(r.Skipped), "replica")))
 	}
 	if len(r.Excluded) > 0 {
-		head += fmt.Sprintf("Excluded %s: %s.\n", plural(len(r.Excluded), "topic"), textfile.Escape(strings.Join(r.Excluded, ", ")))
+		lines = append(lines, fmt.Sprintf("Excluded %s: %s.", plural(len(r.Excluded), "topic"), listNames(r.Excluded)))
 	}
-	for _, w := range r.Warnings {
-		head += "Warning: " + textfile.Escape(w) + "\n"
+	return lines
+}
+
+// capped returns a line for each of the first texts, and one that counts the rest.
+func capped(prefix string, texts []string) (lines []string) {
+	for i, text := range texts {
+		if i == shownNames {
+			return append(lines, fmt.Sprintf("%s... and %d more (see --json)", prefix, len(texts)-i))
+		}
+		lines = append(lines, prefix+text)
 	}
-	return head + b.String()
+	return lines
+}
+
+// listNames joins the first names and counts the rest.
+func listNames(names []string) string {
+	if len(names) > shownNames {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:shownNames], ", "), len(names)-shownNames)
+	}
+	return strings.Join(names, ", ")
 }
 
 func (p *Partition) write(b *strings.Builder) {
@@ -66,6 +91,9 @@ func (p *Partition) write(b *strings.Builder) {
 	if p.FirstDifferingOffset != nil {
 		fmt.Fprintf(b, " at offset %d; %s only on the source, %d only on the mirror\n  %s",
 			*p.FirstDifferingOffset, plural(p.OnlyOnSource, "record"), p.OnlyOnMirror, p.Difference)
+	}
+	if state := p.unusualState(); state != "" {
+		fmt.Fprintf(b, "\n  state: %s", state)
 	}
 	b.WriteByte('\n')
 	p.Source.write(b, "source", "mirror")

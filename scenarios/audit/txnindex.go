@@ -9,6 +9,7 @@ import (
 // consumers what to skip. A marker needs an entry only while the log has records of its transaction.
 type txnIndexCheck struct {
 	loaded     int                   // segments whose index has been read
+	rebuilt    bool                  // the last of those has no offset index, so a broker discards its transaction index
 	entries    []kafkalog.AbortedTxn // of the last of those, not yet matched
 	lastStable int64                 // the highest of the matched entries
 	ended      map[int64]int64       // end of the last marker, by producer id
@@ -26,7 +27,7 @@ func (s *scan) matchMarker(b *kafkalog.Batch) {
 			s.reportTxnIndex(b.Base, b.ProducerID, "has wrong offsets for")
 		}
 		x.entries, x.lastStable = x.entries[1:], max(x.lastStable, e.LastStable)
-	case hasRecords && s.files.Segments[b.Position.Segment].Indexed():
+	case hasRecords && !x.rebuilt:
 		s.reportTxnIndex(b.Base, b.ProducerID, "lacks")
 	case hasRecords:
 		s.replica.in.unindexed = true
@@ -38,16 +39,22 @@ func (s *scan) matchMarker(b *kafkalog.Batch) {
 func (s *scan) skipEntries(segment int, offset int64) {
 	for x := &s.txnIndex; ; x.loaded++ {
 		for ; len(x.entries) > 0 && (x.loaded <= segment || x.entries[0].Last < offset); x.entries = x.entries[1:] {
-			if e := x.entries[0]; e.Last >= s.LocalStart {
+			if e := x.entries[0]; e.Last >= s.LocalStart && !(s.crashed && e.Last >= s.End) {
 				s.reportTxnIndex(e.Last, e.ProducerID, "has no ABORT marker for")
 			}
 		}
 		if x.loaded > segment || x.loaded == len(s.files.Segments) {
 			return
 		}
-		entries, err := s.files.Segments[x.loaded].ReadTxnIndex()
-		s.report(err, s.files.Segments[x.loaded].Base)
-		x.entries = entries
+		next := s.files.Segments[x.loaded]
+		x.rebuilt = !next.Indexed()
+		entries, err := next.ReadTxnIndex()
+		if !x.rebuilt {
+			s.report(err, next.Base)
+			x.entries = entries
+		} else if entries != nil || err != nil {
+			s.replica.in.unindexed = true
+		}
 	}
 }
 

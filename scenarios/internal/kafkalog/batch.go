@@ -26,6 +26,12 @@ const (
 	minRecordBytes  = 7 // of each record after the header
 )
 
+// Message formats v0 and v1 share the positions of the offset, the length and the magic byte. Their CRC covers the rest from there.
+const (
+	legacyCRCAt    = 12
+	minLegacyBytes = 26
+)
+
 // Bits of the attributes.
 const (
 	codecMask        = 7
@@ -56,6 +62,30 @@ type CorruptError struct {
 	File     string
 	Position int64 // of the batch, in bytes
 	Cause    string
+	Damage   Damage
+}
+
+// Damage says whether a crash can have caused a CorruptError.
+type Damage uint8
+
+// The kinds of damage.
+const (
+	Malformed Damage = iota // the batch was written whole, but makes no sense
+	Garbled                 // its length, magic byte or CRC is wrong, as when some of its pages never reached the disk
+	Torn                    // the file ends inside it
+)
+
+// UnsupportedError reports an intact batch that Kafka can read and this package cannot.
+type UnsupportedError struct {
+	File     string
+	Position int64 // of the batch, in bytes
+	Last     int64 // its last offset
+	Cause    string
+}
+
+// Error names the file, the position and the cause.
+func (e *UnsupportedError) Error() string {
+	return fmt.Sprintf("%s: position %d: %s", e.File, e.Position, e.Cause)
 }
 
 // Error names the file, the position and the cause.
@@ -64,7 +94,15 @@ func (e *CorruptError) Error() string {
 }
 
 func (b *Batch) corrupt(format string, args ...any) error {
-	return &CorruptError{b.File, b.Position.Byte, fmt.Sprintf(format, args...)}
+	return b.damaged(Malformed, format, args...)
+}
+
+func (b *Batch) damaged(d Damage, format string, args ...any) error {
+	return &CorruptError{b.File, b.Position.Byte, fmt.Sprintf(format, args...), d}
+}
+
+func (b *Batch) unsupported(last int64, format string, args ...any) error {
+	return &UnsupportedError{b.File, b.Position.Byte, last, fmt.Sprintf(format, args...)}
 }
 
 func int32At(src []byte, at int) int32 { return int32(binary.BigEndian.Uint32(src[at:])) }
@@ -87,10 +125,12 @@ func (b *Batch) parse(src []byte) error {
 	switch {
 	case b.Base < 0 || b.Last < b.Base || b.Last == math.MaxInt64 || b.Count < 0 || b.Count > b.Last-b.Base+1:
 		return b.corrupt("invalid header: %d records at offsets %d to %d", b.Count, b.Base, b.Last)
-	case b.Count*minRecordBytes > MaxBatchBytes || b.codec() == codecNone && b.Count*minRecordBytes > int64(len(b.Bytes)-headerSize):
+	case b.codec() == codecNone && b.Count*minRecordBytes > int64(len(b.Bytes)-headerSize):
 		return b.corrupt("invalid header: %d records cannot fit in a batch of %d bytes", b.Count, len(b.Bytes))
 	case b.codec() > codecZstd:
 		return b.corrupt("unknown compression codec %d", b.codec())
+	case b.Count*minRecordBytes > MaxBatchBytes:
+		return b.unsupported(b.Last, "cannot decompress the batch: %v", errTooLarge)
 	case b.attributes&controlBit != 0:
 		return b.parseControl()
 	}
@@ -119,6 +159,9 @@ func (b *Batch) parseControl() error {
 	}
 	return nil
 }
+
+// MaxTimestamp returns the latest timestamp of the batch's records, in milliseconds.
+func (b *Batch) MaxTimestamp() int64 { return int64At(b.Bytes, maxTimestampAt) }
 
 // LogAppendTime reports whether the broker has set the timestamps of the batch.
 func (b *Batch) LogAppendTime() bool { return b.attributes&logAppendTimeBit != 0 }

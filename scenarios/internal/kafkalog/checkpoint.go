@@ -23,10 +23,11 @@ type Checkpoints struct {
 	HighWatermark int64
 	RecoveryPoint int64 // the log was flushed up to here
 	Cleaned       int64 // the cleaner has compacted the log up to here; 0 if its file exists and has no entry
+	CleanShutdown bool  // the broker will start without recovering its logs
 }
 
-// readCheckpoints reads a log directory's checkpoint files, and returns a lookup by partition name.
-func readCheckpoints(dir string) (_ func(name string) Checkpoints, errs []error) {
+// ReadCheckpoints reads a log directory's checkpoint files, and returns a lookup by partition name.
+func ReadCheckpoints(dir string) (_ func(name string) Checkpoints, errs []error) {
 	read := func(file string, unlisted int64) func(string) int64 {
 		offsets, err := optional(ReadOffsets(filepath.Join(dir, file)))
 		if err != nil {
@@ -44,8 +45,9 @@ func readCheckpoints(dir string) (_ func(name string) Checkpoints, errs []error)
 	}
 	start, watermark := read("log-start-offset-checkpoint", Unknown), read(highWatermarksFile, Unknown)
 	flushed, cleaned := read("recovery-point-offset-checkpoint", Unknown), read("cleaner-offset-checkpoint", 0)
+	clean := exists(filepath.Join(dir, ".kafka_cleanshutdown"))
 	return func(name string) Checkpoints {
-		return Checkpoints{start(name), watermark(name), flushed(name), cleaned(name)}
+		return Checkpoints{start(name), watermark(name), flushed(name), cleaned(name), clean}
 	}, errs
 }
 
@@ -115,8 +117,9 @@ func readCheckpoint(path, form string, entry func(fields []string) bool) error {
 	return nil
 }
 
-// readTopicID returns the topic id in a partition.metadata file, or "" if the file is empty.
-func readTopicID(path string) (string, error) {
+// ReadTopicID returns the topic id in a partition directory's partition.metadata, or "" if the file is empty.
+func ReadTopicID(dir string) (string, error) {
+	path := filepath.Join(dir, metadataFile)
 	text, err := ReadFile(path, 128)
 	_, id, ok := strings.Cut(string(text), "topic_id:")
 	if !ok && len(text) > 0 {

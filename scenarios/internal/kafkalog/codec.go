@@ -2,6 +2,7 @@ package kafkalog
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 
@@ -28,6 +29,11 @@ const (
 )
 
 var errTooLarge = fmt.Errorf("it expands beyond the limit of %d MiB", MaxBatchBytes>>20)
+
+// exceedsLimit reports whether decompression stopped at one of this package's bounds on memory, which Kafka does not have.
+func exceedsLimit(err error) bool {
+	return errors.Is(err, errTooLarge) || errors.Is(err, zstd.ErrWindowSizeExceeded) || errors.Is(err, zstd.ErrDecoderSizeExceeded)
+}
 
 // decompressor holds the state that is reused between batches. It starts no goroutines.
 type decompressor struct {

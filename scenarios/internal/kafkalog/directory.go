@@ -19,6 +19,9 @@ var (
 	inactiveName  = regexp.MustCompile(`-\d+\.\S+-(delete|future|stray)$`)
 )
 
+// metadataLog lies among the replicas of a log directory, but is in none of its checkpoints.
+const metadataLog = "__cluster_metadata-0"
+
 // SplitName splits a partition directory's name, such as "orders-0", into topic and partition index.
 func SplitName(name string) (topic string, index int32, ok bool) {
 	m := partitionName.FindStringSubmatch(name)
@@ -37,12 +40,21 @@ type Replica struct {
 	Checkpoints
 }
 
+// MissingReplica is in a log directory's high watermark checkpoint, but has no directory.
+type MissingReplica struct {
+	Name          string
+	LogDir        string
+	HighWatermark int64
+	// Emptied means that the log directory has no replica left. A broker never rewrites the checkpoint of such a directory.
+	Emptied bool
+}
+
 // Cluster collects the replicas under any number of directories. The zero value is empty.
 type Cluster struct {
 	Replicas []Replica
-	Inactive []string  // partition directories that no broker serves, such as -delete, -future and -stray ones
-	Missing  []Replica // in a log directory's high watermark checkpoint, but without a directory
-	Errors   []error   // directories and checkpoint files that could not be read
+	Inactive []string // partition directories that no broker serves, such as -delete, -future and -stray ones
+	Missing  []MissingReplica
+	Errors   []error // directories and checkpoint files that could not be read
 
 	visited map[string]bool // by resolved path: whether the directory has logs
 }
@@ -98,9 +110,10 @@ func (c *Cluster) walk(ctx context.Context, dir string, l listing) (found bool) 
 		found = true
 		c.addReplicas(dir, append(replicas, empty...))
 		listed, _ := ReadOffsets(filepath.Join(dir, highWatermarksFile)) // addReplicas has noted an error
+		emptied := !slices.ContainsFunc(replicas, func(r Replica) bool { return r.Name != metadataLog })
 		for _, name := range slices.Sorted(maps.Keys(listed)) {
 			if i, found := slices.BinarySearch(l.dirs, name); !found && (i == len(l.dirs) || !strings.HasPrefix(l.dirs[i], name+".")) {
-				c.Missing = append(c.Missing, Replica{Name: name, Dir: filepath.Join(dir, name)})
+				c.Missing = append(c.Missing, MissingReplica{name, dir, listed[name], emptied})
 			}
 		}
 	} else {
@@ -113,7 +126,7 @@ func (c *Cluster) walk(ctx context.Context, dir string, l listing) (found bool) 
 }
 
 func (c *Cluster) addReplicas(logDir string, replicas []Replica) {
-	checkpoints, errs := readCheckpoints(logDir)
+	checkpoints, errs := ReadCheckpoints(logDir)
 	c.Errors = append(c.Errors, errs...)
 	for _, r := range replicas {
 		if !c.visited[r.Resolved] {

@@ -25,6 +25,7 @@ func FuzzRecords(f *testing.F) {
 		var n int64
 		for records.Reset(&b); records.Next(); n++ {
 			replayLastMirrored(map[MirrorKey]LastMirrored{}, &records.Record)
+			replayState(map[MirrorKey]StoredState{}, &records.Record)
 			if records.Offset < b.Base+n || records.Offset > b.Last {
 				t.Fatalf("record %d of batch %d-%d has offset %d", n, b.Base, b.Last, records.Offset)
 			}
@@ -45,6 +46,9 @@ func FuzzSegment(f *testing.F) {
 		var read int64
 		err = each(p.Segments, func(b *Batch) error { read += int64(len(b.Bytes)); return nil })
 		if e, ok := errors.AsType[*CorruptError](err); ok && e.Position == read {
+			return
+		}
+		if e, ok := errors.AsType[*UnsupportedError](err); ok && e.Position == read {
 			return
 		}
 		if err != nil || len(bytes.Trim(data[read:], "\x00")) > 0 {

@@ -22,18 +22,17 @@ type LastMirrored struct {
 }
 
 // ReadLastMirrored replays a partition of __mirror_state and returns the positions that it holds. It reads the layout of
-// the July 2026 prototype, which has only the epoch, and the later layouts, in which the offset follows.
+// the July 2026 prototype, which has only the epoch, and the later layouts, in which the offset follows. With an error it
+// returns the positions up to there.
 func ReadLastMirrored(dir string) (map[MirrorKey]LastMirrored, error) {
 	stored := map[MirrorKey]LastMirrored{}
-	if err := replay(dir, func(r *Record) bool { return replayLastMirrored(stored, r) }); err != nil {
-		return nil, err
-	}
-	return stored, nil
+	err := replay(dir, func(r *Record) bool { return replayLastMirrored(stored, r) })
+	return stored, err
 }
 
 // replay passes each data record of a __mirror_state partition to apply, which reports whether it knows the layout.
 func replay(dir string, apply func(*Record) bool) error {
-	segments, errs := listSegments(dir)
+	segments, _, errs := listSegments(dir)
 	if len(errs) > 0 {
 		return errs[0]
 	}

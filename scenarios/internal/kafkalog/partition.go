@@ -15,9 +15,11 @@ import (
 )
 
 const (
-	swapSuffix   = ".swap"
-	epochsFile   = "leader-epoch-checkpoint"
-	metadataFile = "partition.metadata"
+	cleanedSuffix = ".cleaned"
+	swapSuffix    = ".swap"
+	deletedSuffix = ".deleted"
+	epochsFile    = "leader-epoch-checkpoint"
+	metadataFile  = "partition.metadata"
 )
 
 // Segment is one log segment file.
@@ -33,15 +35,18 @@ type Partition struct {
 	TopicID  string       // as Kafka prints it; "" without partition.metadata
 	Epochs   []disk.Epoch // empty without leader-epoch-checkpoint
 	Segments []Segment    // by base offset
+	// CleaningAt is how far the files of a cleaner's pass show it to have come, or 0. A pass replaces the segments from the first on,
+	// a group at a time, and only then writes cleaner-offset-checkpoint.
+	CleaningAt int64
 }
 
 // Open lists the segments in a partition directory and reads its metadata files. It keeps no file open. The error joins
 // one error per bad file, and the partition has everything else.
 func Open(dir string) (*Partition, error) {
-	segments, errs := listSegments(dir)
-	topicID, idErr := optional(readTopicID(filepath.Join(dir, metadataFile)))
+	segments, cleaningAt, errs := listSegments(dir)
+	topicID, idErr := optional(ReadTopicID(dir))
 	epochs, epochsErr := optional(ReadEpochs(filepath.Join(dir, epochsFile)))
-	return &Partition{dir, topicID, epochs, segments}, errors.Join(append(errs, idErr, epochsErr)...)
+	return &Partition{dir, topicID, epochs, segments, cleaningAt}, errors.Join(append(errs, idErr, epochsErr)...)
 }
 
 // Tail returns the latest leader epoch, or -1, and the log end offset. It reads only the last segment that has a batch, up
@@ -103,19 +108,24 @@ func segmentBase(name string) (int64, bool) {
 	return int64(base), err == nil
 }
 
-// listSegments returns the live segments, without .deleted and .cleaned files.
+// listSegments returns the live segments, without .deleted and .cleaned files, and the Partition.CleaningAt that those show.
 //
 // A .swap file is the cleaner's finished replacement for a run of segments, which are deleted in order. While the first
 // of them exists they are all intact and the .swap file is ignored. After that it replaces those it overlaps.
-func listSegments(dir string) (segments []Segment, errs []error) {
+func listSegments(dir string) (segments []Segment, cleaningAt int64, errs []error) {
 	entries, err := os.ReadDir(dir) // sorted by name: by base offset, .log before .log.swap
 	if err != nil {
-		return nil, []error{err}
+		return nil, 0, []error{err}
+	}
+	names := map[string]bool{}
+	for _, e := range entries {
+		names[e.Name()] = true
 	}
 	var next int64
 	for _, e := range entries {
 		name, swap := strings.CutSuffix(e.Name(), swapSuffix)
-		if stem, isIndex := strings.CutSuffix(e.Name(), ".index"); isIndex && !exists(filepath.Join(dir, stem+".log")) {
+		// A broker renames a segment's log before its indexes.
+		if stem, isIndex := strings.CutSuffix(e.Name(), ".index"); isIndex && !names[stem+".log"] && !names[stem+".log"+deletedSuffix] {
 			errs = append(errs, fmt.Errorf("%s.log is missing, but its index is there", filepath.Join(dir, stem)))
 		}
 		base, ok := segmentBase(name)
@@ -138,5 +148,19 @@ func listSegments(dir string) (segments []Segment, errs []error) {
 			_ = each([]Segment{s}, func(b *Batch) error { next = b.Last + 1; return nil })
 		}
 	}
-	return segments, errs
+	return segments, cleaningProgress(segments, names), errs
+}
+
+// cleaningProgress returns the start of the group that the cleaner is rewriting, or the end of the last group that it has replaced.
+// A replacement has the name of the group's first segment, which stays as a .deleted file for a minute.
+func cleaningProgress(segments []Segment, names map[string]bool) (offset int64) {
+	for i := 0; i+1 < len(segments); i++ { // the cleaner leaves the active segment alone
+		switch name := filepath.Base(segments[i].Path); {
+		case strings.HasSuffix(name, swapSuffix) || names[name+deletedSuffix]:
+			offset = segments[i+1].Base
+		case names[name+cleanedSuffix] || names[name+swapSuffix]:
+			offset = segments[i].Base
+		}
+	}
+	return offset
 }

@@ -2,6 +2,7 @@ package kafkalog
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"io"
@@ -48,7 +49,7 @@ func (r *Reader) Close() {
 }
 
 // Next returns the next batch, which is valid until the following call, or io.EOF. After any other error reading can
-// continue: with the next batch if a corrupt one has a plausible length, otherwise with the next segment.
+// continue: with the next batch if this one has a plausible length, otherwise with the next segment.
 func (r *Reader) Next() (*Batch, error) { return r.NextLike(nil) }
 
 // NextLike is Next, but does not compute the CRC of a batch that equals twin, the current batch of another Reader.
@@ -60,6 +61,9 @@ func (r *Reader) NextLike(twin *Batch) (*Batch, error) {
 			r.skip(len(src))
 			return r.verify(src, twin)
 		}
+		if _, skipped := errors.AsType[*UnsupportedError](err); skipped {
+			return nil, err
+		}
 		r.Close()
 		r.at, r.from, r.to = Position{Segment: r.at.Segment + 1}, 0, 0
 		if err != nil {
@@ -69,7 +73,7 @@ func (r *Reader) NextLike(twin *Batch) (*Batch, error) {
 	return nil, io.EOF
 }
 
-// frame returns the bytes of the next batch, or nil if the segment has no further readable batch.
+// frame returns the bytes of the next batch, or nil if the segment has no further readable batch. It skips an unsupported one.
 func (r *Reader) frame() ([]byte, error) {
 	left := r.left()
 	head, err := r.peek(int(min(left, headerSize)))
@@ -77,20 +81,50 @@ func (r *Reader) frame() ([]byte, error) {
 	case err != nil || left == 0:
 		return nil, err
 	case left < leaderEpochAt: // zeros too: a base offset begins with them
-		return nil, r.batch.corrupt("torn tail: the file ends %d bytes into a batch header", left)
+		return nil, r.batch.damaged(Torn, "torn tail: the file ends %d bytes into a batch header", left)
 	case int32At(head, lengthAt) == 0:
 		return nil, r.skipPreallocated()
 	}
 	size := leaderEpochAt + int64(int32At(head, lengthAt))
 	switch {
 	case size > left:
-		return nil, r.batch.corrupt("torn tail: the file ends %d bytes into a batch of %d", left, size)
-	case size > magicAt && head[magicAt] != 2:
-		return nil, r.batch.corrupt("magic byte %d: only message format v2 is supported", head[magicAt])
-	case size < headerSize || size > MaxBatchBytes:
-		return nil, r.batch.corrupt("batch size %d is outside the limits of %d to %d bytes", size, headerSize, MaxBatchBytes)
+		return nil, r.batch.damaged(Torn, "torn tail: the file ends %d bytes into a batch of %d", left, size)
+	case size >= minLegacyBytes && head[magicAt] < 2:
+		cause := fmt.Sprintf("message format v%d", head[magicAt])
+		return nil, r.skipUnsupported(size, legacyCRCAt, crc32.IEEETable, int64At(head, 0), cause)
+	case size < headerSize:
+		return nil, r.batch.damaged(Garbled, "batch size %d is below the minimum of %d bytes", size, headerSize)
+	case head[magicAt] != 2:
+		return nil, r.batch.damaged(Garbled, "magic byte %d is not a message format", head[magicAt])
+	case size > MaxBatchBytes:
+		cause := fmt.Sprintf("a batch of over %d MiB", MaxBatchBytes>>20)
+		return nil, r.skipUnsupported(size, crcAt, castagnoli, int64At(head, 0)+int64(int32At(head, lastDeltaAt)), cause)
 	}
 	return r.peek(int(size))
+}
+
+// skipUnsupported moves past a batch that cannot be parsed here. No CRC covers the length and the v2 magic byte, so damage to
+// them looks the same. The batch is intact only if the CRC at sumAt matches everything after it.
+func (r *Reader) skipUnsupported(size int64, sumAt int, table *crc32.Table, last int64, cause string) error {
+	head, err := r.peek(sumAt + crc32.Size)
+	if err != nil {
+		return err
+	}
+	stored, end := uint32(int32At(head, sumAt)), r.at.Byte+size
+	r.skip(len(head))
+	var computed uint32
+	for r.at.Byte < end {
+		chunk, err := r.peek(int(min(end-r.at.Byte, readBytes)))
+		if err != nil {
+			return err
+		}
+		computed = crc32.Update(computed, table, chunk)
+		r.skip(len(chunk))
+	}
+	if stored != computed {
+		return r.batch.damaged(Garbled, "bad CRC in what claims to be %s", cause)
+	}
+	return r.batch.unsupported(last, "%s is not supported", cause)
 }
 
 // skipPreallocated checks that the rest of the segment is zeros, as log.preallocate leaves it.
@@ -101,7 +135,7 @@ func (r *Reader) skipPreallocated() error {
 			return err
 		}
 		if bytes.Count(chunk, []byte{0}) != len(chunk) {
-			return r.batch.corrupt("batch length 0, but the rest of the file is not empty")
+			return r.batch.damaged(Garbled, "batch length 0, but the rest of the file is not empty")
 		}
 		r.skip(len(chunk))
 	}
@@ -112,7 +146,7 @@ func (r *Reader) verify(src []byte, twin *Batch) (*Batch, error) {
 	b := &r.batch
 	if twin == nil || !bytes.Equal(src, twin.Bytes) {
 		if stored, computed := uint32(int32At(src, crcAt)), crc32.Checksum(src[attributesAt:], castagnoli); stored != computed {
-			return nil, b.corrupt("bad CRC in the batch at offset %d: stored %d, computed %d", int64At(src, 0), stored, computed)
+			return nil, b.damaged(Garbled, "bad CRC in the batch at offset %d: stored %d, computed %d", int64At(src, 0), stored, computed)
 		}
 	}
 	if err := b.parse(src); err != nil {

@@ -49,7 +49,8 @@ func TestReader(t *testing.T) {
 		"torn batch":       {files{"0.log": batches(0, 1)[:160], "2.log": batches(2)}, "0 84:torn 2"},
 		"torn header":      {files{"0.log": batches(0, 1)[:89]}, "0 84:torn"},
 		"bad CRC":          {with(70, 9), "0 84:bad 2"},
-		"old format":       {with(magicAt, 1), "0 84:magic"},
+		"magic of v1":      {with(magicAt, 1), "0 84:bad"},
+		"unknown magic":    {with(magicAt, 3), "0 84:magic"},
 		"negative length":  {with(lengthAt, 0xff), "0 84:batch"},
 		"huge length":      {with(lengthAt, 0x7f), "0 84:torn"},
 		"repeated offset":  {with(7, 0), "0 84:offset 2"},
@@ -109,5 +110,16 @@ func TestLastMirroredWithOffset(t *testing.T) {
 	check(t, err)
 	if d := cmp.Diff(map[MirrorKey]LastMirrored{{"1", "AAAAAAAAAAAAAAAAAAAAAQ", 3}: {Epoch: 4, Offset: 1 << 40}}, got); d != "" {
 		t.Errorf("(-want +got):\n%s", d)
+	}
+}
+
+func TestStatesInApacheLayout(t *testing.T) {
+	for state := range record.State(record.States) {
+		b := record.NewStates([]record.MirrorState{{Kind: record.MirrorPartitionState, Mirror: 1, State: state}})
+		got, known, err := ReadStates(files{"0.log": b.AppendV2(nil)}.write(t, t.TempDir()))
+		check(t, err)
+		if stored, ok := got[MirrorKey{"1", "AAAAAAAAAAAAAAAAAAAAAA", 0}]; !known || !ok || stored.State != state {
+			t.Errorf("wrote %v, read %v (layout known: %t)", state, got, known)
+		}
 	}
 }

@@ -41,7 +41,10 @@ func (r *Records) Reset(b *Batch) {
 		r.codecs = new(decompressor)
 	}
 	var err error
-	if r.rest, err = r.codecs.decompress(b.codec(), r.rest); err != nil {
+	r.rest, err = r.codecs.decompress(b.codec(), r.rest)
+	if exceedsLimit(err) {
+		r.err = b.unsupported(b.Last, "cannot decompress the batch: %v", err)
+	} else if err != nil {
 		r.err = b.corrupt("cannot decompress the batch: %v", err)
 	}
 }
@@ -59,7 +62,7 @@ func (r *Records) Next() bool {
 	return true
 }
 
-// Err returns the *CorruptError that ended the iteration, if any.
+// Err returns the *CorruptError or *UnsupportedError that ended the iteration, if any.
 func (r *Records) Err() error { return r.err }
 
 func (r *Records) parse() bool {

@@ -10,8 +10,8 @@ import (
 // ABORT marker at Last. The broker stops searching the index at an entry whose LastStable is beyond the fetched range.
 type AbortedTxn struct{ ProducerID, First, Last, LastStable int64 }
 
-// Indexed reports whether the segment has an offset index or a transaction index. A broker rebuilds both if it has neither.
-func (s Segment) Indexed() bool { return exists(s.sibling(".index")) || exists(s.sibling(".txnindex")) }
+// Indexed reports whether the segment has an offset index. Without one, a broker rebuilds the transaction index too when it starts.
+func (s Segment) Indexed() bool { return exists(s.sibling(".index")) }
 
 func (s Segment) sibling(extension string) string {
 	return strings.TrimSuffix(s.Path, ".log") + extension

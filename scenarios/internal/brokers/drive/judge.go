@@ -184,6 +184,7 @@ func (r *Run) audit(ctx context.Context, what, first, second string, follows boo
 			case x.Kind == audit.BadFile: // a running broker may delete a segment at any time
 				return errors.New(x.Message)
 			case x.Kind == audit.LostTail || x.Kind == audit.UncleanedGap: // its checkpoint files lag behind its logs
+			case x.Kind == audit.MirrorFailed: // a scenario may fail a mirror on purpose
 			case follows || x.Kind != audit.TransactionOutcome && x.Kind != audit.MissingKey:
 				add(string(x.Kind), x.Message)
 			}

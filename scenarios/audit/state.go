@@ -1,0 +1,155 @@
+package audit
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/kafkalog"
+)
+
+// mirrorState is what one side's __mirror_state holds.
+type mirrorState struct {
+	states        map[partitionID]kafkalog.StoredState
+	stored        map[partitionID]kafkalog.LastMirrored
+	mirrored      map[string]bool // the topic ids in states
+	stateFound    bool            // the inputs have a partition of __mirror_state
+	stateComplete bool            // it was read without errors, and its partitions are numbered without gaps
+}
+
+// stateReplica is one replica of a __mirror_state partition.
+type stateReplica struct {
+	index  int32
+	states map[kafkalog.MirrorKey]kafkalog.StoredState
+	lmes   map[kafkalog.MirrorKey]kafkalog.LastMirrored
+	epoch  int32
+	end    int64
+
+	statesErr, lmesErr error
+}
+
+// readState loads the newest replica of each __mirror_state partition in the log directories. If one of the mirror's cannot be
+// read, the audit is inconclusive, because it may hide a failure.
+func (in *input) readState(logDirs []string, r *Report) {
+	newest, readable := map[int32]*stateReplica{}, true
+	for _, dir := range logDirs {
+		for _, x := range readStateReplicas(dir) {
+			if old := newest[x.index]; old == nil || x.supersedes(old) {
+				newest[x.index] = x
+			}
+			if err := cmp.Or(x.statesErr, x.lmesErr); err != nil {
+				r.Warnings = append(r.Warnings, fmt.Sprintf("part of the %s's %s is ignored: %v", in.side, mirrorStateTopic, err))
+				readable = false
+			}
+		}
+	}
+	in.mirrorState = mirrorState{
+		states:     map[partitionID]kafkalog.StoredState{},
+		stored:     map[partitionID]kafkalog.LastMirrored{},
+		mirrored:   map[string]bool{},
+		stateFound: len(newest) > 0,
+	}
+	indexes := slices.Sorted(maps.Keys(newest))
+	in.stateComplete = readable && in.stateFound && int(slices.Max(indexes)) < len(indexes)
+	var unreadable []string
+	for _, index := range indexes {
+		in.mirrorState.add(newest[index])
+		if newest[index].statesErr != nil {
+			unreadable = append(unreadable, fmt.Sprint(mirrorStateTopic, "-", index))
+		}
+	}
+	if in.side == Mirror && unreadable != nil {
+		r.Inconclusive = append(r.Inconclusive, "a FAILED partition could go unnoticed: cannot read the mirror's "+listNames(unreadable))
+	}
+}
+
+// supersedes ranks the replicas of a partition by leader epoch, then by log end, then by being readable.
+func (x *stateReplica) supersedes(old *stateReplica) bool {
+	order := cmp.Or(cmp.Compare(x.epoch, old.epoch), cmp.Compare(x.end, old.end))
+	return order > 0 || order == 0 && x.statesErr == nil
+}
+
+// readStateReplicas reads the __mirror_state partitions in one log directory.
+func readStateReplicas(logDir string) (replicas []*stateReplica) {
+	var checkpoints func(name string) kafkalog.Checkpoints
+	entries, _ := os.ReadDir(logDir) // the parent of a partition directory need not be readable
+	for _, e := range entries {
+		topic, index, _ := kafkalog.SplitName(e.Name())
+		if topic != mirrorStateTopic {
+			continue
+		}
+		if checkpoints == nil {
+			checkpoints, _ = kafkalog.ReadCheckpoints(logDir) // the search for replicas has reported the errors
+		}
+		replicas = append(replicas, readStateReplica(filepath.Join(logDir, e.Name()), index, checkpoints(e.Name())))
+	}
+	return replicas
+}
+
+func readStateReplica(dir string, index int32, c kafkalog.Checkpoints) *stateReplica {
+	x := &stateReplica{index: index}
+	files, _ := kafkalog.Open(dir) // the replay reports a bad segment, and needs no other file
+	x.epoch, x.end = files.Tail()
+	states, known, err := kafkalog.ReadStates(dir)
+	x.states, x.statesErr = states, err
+	x.lmes, x.lmesErr = kafkalog.ReadLastMirrored(dir)
+	if e := crashTail(err, files, c, x.end); e != nil && e.Damage == kafkalog.Torn && c.HighWatermark != kafkalog.Unknown {
+		x.statesErr, x.lmesErr = nil, nil
+	}
+	switch {
+	case !known:
+		x.statesErr = errors.New(dir + " has a state record in an unknown layout")
+	case x.statesErr == nil && x.end < c.HighWatermark:
+		x.statesErr = fmt.Errorf("%s ends at offset %d, below its high watermark of %d", dir, x.end, c.HighWatermark)
+	}
+	if x.lmesErr != nil {
+		x.lmes = nil
+	}
+	return x
+}
+
+// add merges one partition of __mirror_state. If several mirrors have had a partition, the newest entry wins.
+func (m *mirrorState) add(x *stateReplica) {
+	for key, v := range x.states {
+		id := partitionID{key.TopicID, key.Partition}
+		if old, ok := m.states[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.State, old.State)) > 0 {
+			m.states[id] = v
+		}
+		m.mirrored[key.TopicID] = true
+	}
+	for key, v := range x.lmes {
+		id := partitionID{key.TopicID, key.Partition}
+		if old, ok := m.stored[id]; !ok || cmp.Or(cmp.Compare(v.Timestamp, old.Timestamp), cmp.Compare(v.Epoch, old.Epoch)) > 0 {
+			m.stored[id] = v
+		}
+	}
+}
+
+// noteStates records the partition's state on each side.
+func (a *partitionAudit) noteStates(source, mirror *input) {
+	p := a.result
+	p.SourceState = a.noteState(source)
+	p.MirrorState = a.noteState(mirror)
+	onBothSides := a.replicas[0].in != a.replicas[len(a.replicas)-1].in
+	if p.MirrorState == "" && mirror.stateFound && onBothSides {
+		p.MirrorState = record.Unknown.String()
+	}
+}
+
+// noteState returns the name of the state that a side stores, or "". FAILED is a defect whatever the logs hold.
+func (a *partitionAudit) noteState(in *input) string {
+	stored, ok := in.states[a.id()]
+	if !ok {
+		return ""
+	}
+	if stored.State == record.Failed {
+		a.result.add(Problem{Kind: MirrorFailed, Side: in.side},
+			"the %s's %s has the partition as FAILED: %.300s", in.side, mirrorStateTopic, cmp.Or(stored.Error, "no reason is stored"))
+	}
+	return stored.State.String()
+}
