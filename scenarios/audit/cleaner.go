@@ -72,7 +72,8 @@ func (s *scan) accountForGaps(replicas []*replicaDir) {
 	if certain || s.duplicateAt < lost.to {
 		s.add(Problem{Kind: UncleanedGap, Offset: lost.from}, "%s, and no cleaner has reached them", lacks)
 	} else if count > 0 {
-		s.result.doubt("%s, and no cleaner-offset-checkpoint shows that a cleaner removed them; a cleaning may have been interrupted", lacks)
+		s.result.doubt("%s, and no cleaner-offset-checkpoint shows that a cleaner removed them; "+
+			"a cleaning may have been interrupted", lacks)
 	}
 }
 

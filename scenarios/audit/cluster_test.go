@@ -148,7 +148,7 @@ func TestDeadMirrorsAndLeftovers(t *testing.T) {
 	runTwins(t, []twinCase{
 		{"failed-mirror", "exit 1, 1 of 1; orders-0 defective, mirror-failed mirror@0", "NO: mirroring has FAILED for orders-0.",
 			edits{"mirror/__mirror_state-0": "states 0=MIRRORING"}, pass},
-		{"mirror-emptied", "exit 4, 1 of 2; orders-0 no-overlap", "deleted or skipped 8 records that the source still has",
+		{"mirror-emptied", "exit 4, 1 of 2; orders-0 no-overlap", "UNKNOWN: in orders-0, the mirror is empty",
 			edits{"source" + startFile: "entries orders 0 8"}, "exit 0, 1 of 2"},
 		{"partition-hole", "exit 4, 2 of 2", "neither side has a directory for orders-1 (MIRRORING);",
 			edits{"source/orders-1": twoRecords, "mirror/orders-1": twoRecords,

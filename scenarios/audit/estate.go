@@ -25,7 +25,7 @@ func (e *estate) conclude() {
 		e.Inconclusive = append(e.Inconclusive, "nothing was compared between the source and the mirror")
 	}
 	if open := e.unaccounted(); len(open) > 0 {
-		e.Inconclusive = append(e.Inconclusive, fmt.Sprintf("%s could not be accounted for: %s", plural(len(open), "partition"), listNames(open)))
+		e.Inconclusive = append(e.Inconclusive, plural(len(open), "partition")+" could not be accounted for: "+listNames(open))
 	}
 	if absent := e.absent(); len(absent) > 0 {
 		e.Inconclusive = append(e.Inconclusive, "neither side has a directory for "+listNames(absent)+"; add the brokers that have one")
@@ -59,9 +59,10 @@ func (e *estate) unaccounted() (names []string) {
 		switch {
 		case p.Source != nil && p.Mirror != nil:
 		case e.source.mirrored[id.topicID] || e.mirror.mirrored[id.topicID]:
-			p.doubt("__mirror_state shows that its topic is mirrored")
+			p.doubt("one side lacks the partition, and __mirror_state shows that its topic is mirrored")
 		case !complete || id.topicID == "":
-			p.doubt("no complete __mirror_state shows that it is not mirrored; add brokers or exclude the topic")
+			p.doubt("one side lacks the partition, and no complete __mirror_state shows that it is not mirrored; " +
+				"add brokers or exclude the topic")
 		}
 		if p.Status == NoOverlap || len(p.Unaccounted) > 0 {
 			names = append(names, p.Partition)

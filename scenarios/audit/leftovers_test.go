@@ -30,7 +30,8 @@ func TestCleaningInProgress(t *testing.T) {
 		{"a gap in the active segment", 1, "uncleaned-gap", edits{second + ".cleaned": "",
 			"source/t-0": "log |6 6@0:b=3", segment("mirror/t-0", 4): string(encode(t, "5@0:c=2")) + string(encode(t, "6@0:b=3"))}},
 		{"a key is lost", 1, `key "x"`, edits{second + ".cleaned": "", segment("source/t-0", 0): string(encode(t, "0@0:a=1,x=1"))}},
-		{"records without keys are lost", 1, "has no key", edits{second + ".cleaned": "", segment("source/t-0", 0): string(encode(t, "0@0:=1,=2"))}},
+		{"records without keys are lost", 1, "has no key",
+			edits{second + ".cleaned": "", segment("source/t-0", 0): string(encode(t, "0@0:=1,=2"))}},
 	})
 }
 

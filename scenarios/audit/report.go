@@ -67,7 +67,7 @@ type Partition struct {
 	// MirrorState is the state in the mirror's __mirror_state, such as MIRRORING or PAUSED. It is UNKNOWN if that has no entry for a
 	// partition on both sides, and empty if the inputs have no __mirror_state.
 	MirrorState          string              `json:"mirror_state,omitempty"`
-	SourceState          string              `json:"source_state,omitempty"`   // the same on the source, if it has an entry, as during a failback
+	SourceState          string              `json:"source_state,omitempty"`   // the source's own, as during a failback
 	FirstDifferingOffset *int64              `json:"first_differing_offset"`   // nil unless Diverged
 	Difference           string              `json:"difference,omitempty"`     // what differs at that offset
 	OnlyOnSource         int64               `json:"only_on_source"`           // the source's records from that offset on

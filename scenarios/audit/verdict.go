@@ -16,7 +16,7 @@ func (r *Report) verdict() string {
 	case 1:
 		return "NO: " + r.faults() + "."
 	case 4:
-		return "UNKNOWN: no defect was found, but the audit cannot show that the mirror is complete."
+		return "UNKNOWN: " + r.firstDoubt() + "."
 	}
 	both := r.names(func(p *Partition) bool { return p.Source != nil && p.Mirror != nil })
 	text := fmt.Sprintf("YES: the mirror matches the source in %s", plural(len(both), "partition"))
@@ -55,6 +55,16 @@ func (r *Report) faults() string {
 	add("the logs have diverged in", func(p *Partition) bool { return p.Status == Diverged })
 	add("there are defects in", func(p *Partition) bool { return p.Status == Defective && p.damaged() })
 	return strings.Join(parts, "; ")
+}
+
+// firstDoubt is one reason why the audit is inconclusive: a partition's own, if there is one.
+func (r *Report) firstDoubt() string {
+	for _, p := range r.Partitions {
+		if len(p.Unaccounted) > 0 {
+			return "in " + p.Partition + ", " + p.Unaccounted[0]
+		}
+	}
+	return r.Inconclusive[0]
 }
 
 // damaged reports whether the partition's files have a fault, as opposed to its state.
@@ -146,7 +156,8 @@ func (r *Report) stateLines() (lines []string) {
 // warningLines also point to what the details of a long report would bury.
 func (r *Report) warningLines() []string {
 	lines := capped("Warning: ", r.Warnings)
-	if names := r.names(func(p *Partition) bool { return p.hasLag() && p.Source.BelowOtherStart > 0 }); names != nil {
+	trimmed := func(p *Partition) bool { return p.Status == Consistent && p.Source.BelowOtherStart > 0 }
+	if names := r.names(trimmed); names != nil {
 		lines = append(lines, "Retention: the mirror lacks old records that the source still has, in "+listNames(names))
 	}
 	if names := r.names(func(p *Partition) bool { return p.Warnings != nil }); names != nil {
