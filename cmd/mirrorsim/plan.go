@@ -47,6 +47,7 @@ func planCommand(asJSON *bool) *cobra.Command {
 			"  Q3  Does a consumer group skip records or read them again?\n  Q4  Does a producer still write to the old side?\n" +
 			"  Q5  Does every step and partition finish?\n\n" +
 			"The report opens with GO, NO-GO or UNKNOWN for the steps as written. What the file does not say is treated as a range.\n" +
+			"A GO lists its assumptions. If the file's own readings contradict one, the verdict is UNKNOWN.\n" +
 			"Risks that need an injected fault follow, and change the exit status only if --faults is given.\n" +
 			"Start from plan import or plan --example. docs/plans.md describes the file.\n\n" +
 			"Exit status: 0 GO; 1 NO-GO; 2 bad input; 3 internal error; 4 UNKNOWN.",
@@ -77,7 +78,7 @@ func planCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.design.add(c, "the file's, else "+plan.Default+",\n"+
-		"ours with every fix, so that the answers show what the steps cost; for real brokers use aligned")
+		"ours with every fix, and a GO must then hold under aligned too; for real brokers use aligned")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", planCount, "number of schedules; unless it is given, a large plan may get fewer")
 	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")

@@ -78,8 +78,13 @@ func TestPlanExitStatus(t *testing.T) {
 
 func TestPlanDoesNotSayNeverAfterTwoRuns(t *testing.T) {
 	_, out, _ := command("plan", exampleFile(t), "--count", "2", "--ask", "Q1,Q5", "--faults", "none")
-	if !strings.Contains(out, "TOO FEW RUNS. Nothing was lost in 2 runs, too few to rule it out; use --count 8 or more.") ||
+	if !strings.Contains(out, "TOO FEW RUNS: 2 runs can miss harm that depends on timing. Before you act, run again with --count 8") ||
+		strings.Count(out, "TOO FEW RUNS") != 1 ||
 		strings.Contains(out, "NEVER") || strings.Contains(out, "YES") || strings.Contains(out, "upper bound") {
+		t.Error(out)
+	}
+	_, out, _ = command("plan", exampleFile(t), "--count", "2", "--faults", "none")
+	if !strings.Contains(out, "TOO FEW RUNS. Nothing was lost in 2 runs, too few to rule it out; use --count 8 or more.") {
 		t.Error(out)
 	}
 }

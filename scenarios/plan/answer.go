@@ -14,7 +14,7 @@ import (
 func (s *simulation) report(d *runner.Design, o Options) *PlanReport {
 	r := &PlanReport{Schema: "mirrorsim.plan/1", Version: runner.Version, Plan: s.Name, File: s.File, Revision: d.Revision,
 		Set: map[string]string{}, Faults: o.Level.String(), SeedStart: o.Start, Count: o.Count, Runs: s.seeds, AsWritten: s.seeds,
-		StoppedEarly: !s.done(), Factor: 1, Partitions: len(s.parts), Simulated: len(s.classes), Warnings: s.warnings(), Notes: s.notes(),
+		StoppedEarly: !s.done(), Factor: 1, Partitions: len(s.parts), Simulated: len(s.classes), Warnings: s.warnings(),
 		Violations: s.violations(func(c *class) *results { return &c.results }), Findings: []string{}, Risks: []Risk{}}
 	for _, x := range d.Sets {
 		r.Set[x.Name] = x.Token
@@ -28,9 +28,11 @@ func (s *simulation) report(d *runner.Design, o Options) *PlanReport {
 	if s.seeds > 0 {
 		s.answer(&answers, r)
 	}
+	s.assume(r, &answers)
 	for _, q := range s.Ask {
 		r.Answers = append(r.Answers, answers[q].conclude(q))
 	}
+	r.Notes = s.notes(r)
 	r.judge()
 	return r
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
 // warnings lists what needs attention whichever questions are asked.
@@ -65,41 +64,31 @@ func (p *part) gapWarning() string {
 		count(p.mirrored), count(p.mirrored+p.gap()-1))
 }
 
-// notes lists the assumptions behind the answers.
-func (s *simulation) notes() []string {
+// notes lists the assumptions of a report, and then where the simulation or its counts differ from the file.
+func (s *simulation) notes(report *PlanReport) []string {
 	var r remarks
 	note := func(applies bool, subject, text string) {
 		if applies {
 			r.add(subject, text)
 		}
 	}
-	note(len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
-	note(len(s.Producers) > 0, "", fmt.Sprintf("Producers write at their rates, a total evenly over its partitions. A step takes %v unless "+
-		"it says otherwise or has to wait.", defaultTakes))
-	note(slices.ContainsFunc(s.Mirrors, func(m Mirror) bool { return m.throughput == nil }), "",
-		fmt.Sprintf("A mirror without throughput copies at least %d records a second, "+
-			"plus the writes to partitions whose lag is under %d s.", forecast.MinThroughput, forecast.KeepUpSeconds))
-	note(slices.ContainsFunc(s.Groups, func(g Group) bool { return g.rate.total == nil && g.rate.byPartition == nil }), "",
-		fmt.Sprintf("A group without a rate keeps up if its lag is under %d s of writes, "+
-			"and otherwise reads at any speed.", forecast.KeepUpSeconds))
-	note(slices.ContainsFunc(s.Groups, func(g Group) bool { return g.activityUnknown }), "",
-		"A group without the key active has no member if no producer writes to its topic, and otherwise may have one.")
+	for _, a := range report.Assumptions {
+		r.add("", a.Statement)
+	}
+	counted := slices.ContainsFunc(report.Answers, func(a Answer) bool { return len(a.Totals) > 0 })
+	note(counted && len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
 	note(slices.ContainsFunc(s.Steps, func(x Step) bool { return max(x.For, x.Within, x.Takes) > longestWait }), "",
 		fmt.Sprintf("A step is simulated for at most %v. Writes are counted for its whole length.", longestWait))
 	note(len(s.ignored) > 0, "", "These topic configs are not simulated and were ignored: "+list(few(s.ignored))+".")
 	note(max(s.Clusters[0].Controllers, s.Clusters[1].Controllers) > maxControllers, "",
 		fmt.Sprintf("Only %d controllers of a cluster are simulated.", maxControllers))
-	outage := fmt.Sprintf("An unavailable source has been so for about %v before the first step.", outageTime)
 	for _, p := range s.parts {
 		name := p.title()
-		note(s.failing(p), "", outage)
 		note(p.grown > 0, name, "the source's log end is raised to the mirror's, which was read later.")
 		note(valueOr(p.Lag, 0) > s.currentLag(p), name, "the lag is older than both log ends, which take its place.")
-		note(p.Sides[p.from].Epochs == nil || p.MirroredEnd != nil && p.Sides[p.to].Epochs == nil, name,
-			"without an epoch history, each cluster's own records are taken to have one leader epoch.")
 		note(len(p.sides[0].with(lagging))+len(p.sides[1].with(lagging)) > 0, name,
 			"replicas outside the ISR stay out, although their brokers are up.")
-		note(p.load.sparse(), p.load.topic.Name, "counts of existing records are estimates, since compaction or transaction markers "+
+		note(counted && p.load.sparse(), p.load.topic.Name, "counts of existing records are estimates, since compaction or transaction markers "+
 			"leave offsets without a record.")
 	}
 	return append([]string{}, r.lines()...)

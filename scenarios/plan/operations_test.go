@@ -122,7 +122,7 @@ var hiddenHarms = map[string]struct {
 	"newer lag that the writes explain": {
 		"newer-lag",
 		append(before(stopMirror, "  - stop-producers: app\n"), "producers: {}", slowProducer),
-		append(before(stopMirror, "  - stop-producers: app\n"+awaitLag), "producers: {}", slowProducer),
+		append(before(stopMirror, "  - stop-producers: app\n"+awaitLag), "producers: {}", slowProducer, "rate: 10", "rate: 150"),
 		result{1, mayLose, atMost("lost", 4910), ""},
 	},
 	"mirror ahead": {"mirror-ahead", nil, []string{"end: 900,", "end: 1000,"},

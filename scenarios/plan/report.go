@@ -29,6 +29,18 @@ type PlanReport struct {
 	Violations   []Violation       `json:"violations"`           // properties that were violated
 	Risks        []Risk            `json:"risks"`                // other harm that needs an injected fault
 	Exit         int               `json:"exit"`                 // the exit status
+
+	Assumptions []Assumption `json:"assumptions"` // on which the answers rest; Notes has their statements too
+	// Verdicts has the verdict of each revision that was tried, if the plan names none and Default gives a GO.
+	Verdicts map[string]string `json:"verdicts,omitempty"`
+}
+
+// Assumption is something that the answers take to be true, although the file does not show it.
+type Assumption struct {
+	Name           string       `json:"name"`           // such as throughput, metadata-refresh or group-commit
+	Statement      string       `json:"statement"`      // what is assumed
+	Override       string       `json:"override"`       // the keys of the file that take its place
+	Contradictions []Unanswered `json:"contradictions"` // readings that contradict it; any of them prevents a GO
 }
 
 // The verdicts.

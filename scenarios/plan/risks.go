@@ -95,6 +95,14 @@ var risks = map[string]struct{ consequence, finding string }{
 		"Failover truncates acknowledged records to the last stable offset"},
 }
 
+// consequenceOf says in a clause what a violation means for an operator.
+func consequenceOf(v *Violation) string {
+	if r, ok := risks[v.Property]; ok {
+		return r.consequence
+	}
+	return v.Sentence
+}
+
 // riskOf says what a violation of the property puts at risk and where to read more.
 func riskOf(property string) string {
 	if r, ok := risks[property]; ok {

@@ -101,32 +101,81 @@ func (p *Plan) PartitionScenario(partition string, v Schedule) (string, error) {
 // Run answers the plan's questions for the steps as written. Unless the level is faults.None, it then looks for the risks that
 // faults add. If ctx ends, it reports on the seeds that are complete. The error is a *runner.PanicError, or says that the plan
 // cannot be run.
+//
+// No broker runs [Default], so a plan that names no protocol gets a GO only if it also gets one under aligned. If it does not, the
+// report is that of aligned.
 func (p *Plan) Run(ctx context.Context, o Options) (*PlanReport, error) {
-	d, err := p.design(nil)
+	if o.Jobs <= 0 {
+		o.Jobs = runtime.GOMAXPROCS(0)
+	}
+	t, err := p.try(ctx, o)
+	if err == nil && p.Protocol == "" && t.report().Verdict == Go {
+		t, err = t.confirm(ctx, o)
+	}
 	if err != nil {
 		return nil, err
 	}
-	if o.Jobs <= 0 {
-		o.Jobs = runtime.GOMAXPROCS(0)
+	if o.Verdict != nil {
+		o.Verdict(t.report())
+	}
+	if o.Level != faults.None {
+		faulted := &simulation{study: t.study, options: o, classes: t.classes}
+		if err := faulted.run(ctx); err != nil {
+			return nil, err
+		}
+		faulted.addRisks(t.report())
+	}
+	return t.report(), nil
+}
+
+// trial is the steps as written, simulated under one revision.
+type trial struct {
+	*study
+	classes []*class
+	// A large report would double the memory of the runs with faults, so it waits for them unless it is wanted sooner.
+	report func() *PlanReport
+}
+
+func (p *Plan) try(ctx context.Context, o Options) (*trial, error) {
+	d, err := p.design(nil)
+	if err != nil {
+		return nil, err
 	}
 	study := newStudy(p, &d.Config)
 	s := &simulation{study: study, options: o.asWritten(), classes: study.classify(), overhead: bootWork}
 	if err := s.run(ctx); err != nil {
 		return nil, err
 	}
-	// A large report would double the memory of the runs with faults, so it waits for them unless it is wanted sooner.
-	report := sync.OnceValue(func() *PlanReport { return s.report(d, o) })
-	if o.Verdict != nil {
-		o.Verdict(report())
+	return &trial{study, s.classes, sync.OnceValue(func() *PlanReport { return s.report(d, o) })}, nil
+}
+
+// realRevision is the revision closest to real brokers.
+const realRevision = "aligned"
+
+// confirm repeats a GO under realRevision, and returns the trial to report.
+func (t *trial) confirm(ctx context.Context, o Options) (*trial, error) {
+	p := *t.Plan
+	p.Protocol, p.overridden = realRevision, strings.TrimSpace("--protocol "+realRevision+" "+p.overridden)
+	o.Each, o.Progress = nil, nil // the first trial has reported on these seeds
+	second, err := p.try(ctx, o)
+	if err != nil {
+		return nil, err
 	}
-	if o.Level != faults.None {
-		faulted := &simulation{study: study, options: o, classes: s.classes}
-		if err := faulted.run(ctx); err != nil {
-			return nil, err
+	r, other := t.report(), second.report()
+	verdicts := map[string]string{Default: Go, realRevision: other.Verdict}
+	if other.Verdict != Go {
+		other.Verdicts = verdicts
+		return second, nil
+	}
+	// The GO no longer rests on the fixes, but it does on whatever the second trial assumed or warned of.
+	r.Verdicts = verdicts
+	r.Assumptions, r.Notes = other.Assumptions, other.Notes
+	for _, w := range other.Warnings {
+		if !slices.Contains(r.Warnings, w) {
+			r.Warnings = append(r.Warnings, "with "+realRevision+", "+w)
 		}
-		faulted.addRisks(report())
 	}
-	return report(), nil
+	return t, nil
 }
 
 // asWritten returns the options for the schedules without faults.

@@ -31,23 +31,28 @@ func commandLines(indent, command string) string {
 // AppendText appends the whole report as text.
 func (r *PlanReport) AppendText(dst []byte) []byte { return r.AppendRisks(r.AppendVerdict(dst)) }
 
-// AppendVerdict appends the first part of the text, on the steps as written: the verdict, the answers, then their details.
+// AppendVerdict appends the first part of the text, on the steps as written: the verdict, the answers, their details unless it is
+// a GO, and the assumptions.
 func (r *PlanReport) AppendVerdict(dst []byte) []byte {
 	b := bytes.NewBuffer(dst)
+	if r.Verdict == Go {
+		r.printGo(b)
+		return b.Bytes()
+	}
 	b.WriteString(folded("", r.headline()))
-	fmt.Fprintf(b, "plan %s: %s, %s without faults from seed %d, %s\n", r.Plan, several(r.Partitions, "partition"),
-		several(r.AsWritten, "run"), r.SeedStart, r.design())
-	if r.Revision == "hardened" {
+	b.WriteString(r.scope() + "\n")
+	if r.Verdicts != nil {
+		b.WriteString(folded("", "The plan names no protocol. It gets a GO only under "+Default+", whose fixes no broker runs, so this is "+
+			"the result under "+realRevision+", which is closest to real brokers."))
+	} else if r.Revision == Default {
 		b.WriteString("These answers assume mirrorsim's own fixes, which no broker runs. For real brokers, use --protocol aligned.\n")
 	}
 	b.WriteString("\n")
 	for i := range r.Answers {
 		a := &r.Answers[i]
-		word := answerWords[a.Answer]
-		if a.Answer == Never && strings.Contains(a.Sentence, tooFewRuns) {
+		word := a.word()
+		if a.restsOnTooFewRuns() {
 			word = "TOO FEW RUNS"
-		} else if a.Question == Finished.String() {
-			word = finishedWords[a.Answer]
 		}
 		fmt.Fprintf(b, "%s  %s\n%s", a.Question, a.Text, folded("    ", word+". "+a.Sentence))
 	}
@@ -57,13 +62,42 @@ func (r *PlanReport) AppendVerdict(dst []byte) []byte {
 	for i := range r.Answers {
 		r.Answers[i].printDetails(b)
 	}
-	if len(r.Notes) > 0 {
-		b.WriteString("\nAssumptions:\n")
-	}
-	for _, n := range r.Notes {
+	r.printAssumptions(b)
+	for _, n := range r.adjustments() {
 		b.WriteString(folded("  * ", n))
 	}
 	return b.Bytes()
+}
+
+// scope says what was simulated.
+func (r *PlanReport) scope() string {
+	return fmt.Sprintf("plan %s: %s, %s without faults from seed %d, %s", r.Plan, several(r.Partitions, "partition"),
+		several(r.AsWritten, "run"), r.SeedStart, r.design())
+}
+
+func (a *Answer) word() string {
+	if a.Question == Finished.String() {
+		return finishedWords[a.Answer]
+	}
+	return answerWords[a.Answer]
+}
+
+func (a *Answer) restsOnTooFewRuns() bool {
+	return a.Answer == Never && strings.Contains(a.Sentence, tooFewRuns)
+}
+
+func (r *PlanReport) printAssumptions(b *bytes.Buffer) {
+	b.WriteString("\nAssumptions: [the keys that override them]\n")
+	for _, a := range r.Assumptions {
+		b.WriteString(folded("  * ", when(len(a.Contradictions) > 0, "CONTRADICTED: ")+a.Statement+" ["+a.Override+"]"))
+	}
+}
+
+// adjustments returns the notes that are not assumptions.
+func (r *PlanReport) adjustments() []string {
+	return slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool {
+		return slices.ContainsFunc(r.Assumptions, func(a Assumption) bool { return a.Statement == note })
+	})
 }
 
 // headline gives the verdict and the questions that decide it.
@@ -84,12 +118,17 @@ func (r *PlanReport) headline() string {
 		found = append(found, "VIOLATED")
 	}
 	return strings.ToUpper(r.Verdict) + " for the steps as written." + when(found != nil, " See "+list(found)+".") +
-		when(open != nil, " Open: "+list(open)+".") + when(len(asked) < int(questions), " Asked: only "+list(asked)+".")
+		when(open != nil, " Open: "+list(open)+".") + when(len(asked) < int(questions), " Asked: only "+list(asked)+".") +
+		when(r.Verdicts[realRevision] == Go, " It holds under both "+Default+" and "+realRevision+".")
 }
 
 // AppendRisks appends the rest of the text: what injected faults add, and the exit status.
 func (r *PlanReport) AppendRisks(dst []byte) []byte {
 	b := bytes.NewBuffer(dst)
+	if r.Verdict == Go {
+		r.printGoRisks(b)
+		return b.Bytes()
+	}
 	if r.Faults != faults.None.String() {
 		none := r.Runs > 0 && len(r.Risks) == 0 && !slices.ContainsFunc(r.Violations, func(v Violation) bool { return v.NeedsFault })
 		fmt.Fprintf(b, "\nRisks that need an injected fault (%s, faults %s)%s\n", several(r.Runs, "run"), r.Faults, when(none, ": none found"))
@@ -98,14 +137,19 @@ func (r *PlanReport) AppendRisks(dst []byte) []byte {
 		}
 		r.printViolations(b, true)
 	}
-	if r.StoppedEarly {
-		fmt.Fprintf(b, "\nIt was stopped early: %s of %d were done.\n", several(r.Runs, "run"), r.Count)
-	} else if r.Runs < r.Count {
-		fmt.Fprintf(b, "\nThe work budget allowed %d of %d schedules. --count runs as many as it says.\n", r.Runs, r.Count)
-	}
-	fmt.Fprintf(b, "\nexit status %d: %s as written%s\n", r.Exit, strings.ToUpper(r.Verdict),
-		when(r.Exit == 1 && r.Verdict != NoGo, ", but injected faults cause harm"))
+	b.WriteString("\n" + r.ending())
 	return b.Bytes()
+}
+
+// ending says why runs are missing, if any are, and gives the exit status.
+func (r *PlanReport) ending() (text string) {
+	if r.StoppedEarly {
+		text = fmt.Sprintf("It was stopped early: %s of %d were done.\n", several(r.Runs, "run"), r.Count)
+	} else if r.Runs < r.Count {
+		text = fmt.Sprintf("The work budget allowed %d of %d schedules. --count runs as many as it says.\n", r.Runs, r.Count)
+	}
+	return text + fmt.Sprintf("exit status %d: %s as written%s\n", r.Exit, strings.ToUpper(r.Verdict),
+		when(r.Exit == 1 && r.Verdict != NoGo, ", but injected faults cause harm"))
 }
 
 func (r *PlanReport) printViolations(b *bytes.Buffer, needsFault bool) {

@@ -95,7 +95,7 @@ func (p *Partition) rates(g *Group) Interval {
 	switch {
 	case g.Rate != nil:
 		return *g.Rate
-	case p.keepsUp(p.High[g.Cluster] - g.Commits[g.Cluster].Offset):
+	case p.keepsUp(p.highAsRead(g.Cluster) - g.Commits[g.Cluster].Offset):
 		return Interval{p.writeRate(true) + trickle, math.Inf(1)}
 	}
 	return Interval{0, math.Inf(1)}

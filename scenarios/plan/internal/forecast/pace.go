@@ -27,6 +27,14 @@ func (p *Partition) keepsUp(lag float64) bool {
 	return lag <= KeepUpSeconds*max(p.writeRate(true), trickle)
 }
 
+// highAsRead returns a cluster's high watermark when its offsets were read, without the growth that a later reading shows.
+func (p *Partition) highAsRead(cluster int) float64 {
+	if cluster == p.Source {
+		return min(p.High[cluster], p.End[cluster]-p.Grown)
+	}
+	return p.High[cluster]
+}
+
 // pace is what the partitions have in common in one world: the clock, and each mirror's throughput.
 type pace struct {
 	seconds  []float64   // by step
