@@ -78,7 +78,8 @@ func planCommand(asJSON *bool) *cobra.Command {
 		},
 	}
 	f.design.add(c, "the file's, else "+plan.Default+",\n"+
-		"ours with every fix, and a GO must then hold under aligned too; for real brokers use aligned")
+		"ours with every fix, so that the answers show what the steps cost; for real brokers use aligned.\n"+
+		"If no revision is named, a GO must hold under aligned too")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", planCount, "number of schedules; unless it is given, a large plan may get fewer")
 	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")

@@ -44,7 +44,8 @@ func drawEpochs(t *rapid.T, end int64) string {
 }
 
 func (s *sums) check(t *rapid.T, rest string) {
-	text := "plan: drawn\nmirrors: {out: {name: dr, from: east, to: west, throughput: 1e9, exclude-groups: g},\n" +
+	text := "plan: drawn\nprotocol: hardened\n" +
+		"mirrors: {out: {name: dr, from: east, to: west, throughput: 1e9, exclude-groups: g},\n" +
 		"  back: {name: dr, from: west, to: east, throughput: 1e9}}\n" +
 		"topics:\n t:\n  mirror: out\n  partitions:\n" + s.partitions.String() + rest
 	p, err := Parse("drawn.yaml", []byte(text))

@@ -57,13 +57,15 @@ func (s *study) hasStep(act string) bool {
 	return slices.ContainsFunc(s.Steps, func(x Step) bool { return x.Act == act })
 }
 
+const protocolAssumption = "protocol"
+
 // clusterAssumptions are those about the brokers, their logs and the operator's steps.
 func (s *simulation) clusterAssumptions(revision string) []assumption {
 	withoutHistory := func(p *part) bool { return p.Sides[0].Epochs == nil || p.Sides[1].Epochs == nil }
 	return []assumption{{
-		name:      "protocol",
+		name:      protocolAssumption,
 		applies:   revision == Default,
-		statement: "Brokers have mirrorsim's own fixes, which no broker runs. For real ones, use --protocol aligned.",
+		statement: "These answers assume mirrorsim's own fixes, which no broker runs. For real brokers, use --protocol aligned.",
 		override:  "protocol",
 	}, {
 		name:      "health",

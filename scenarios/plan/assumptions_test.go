@@ -157,7 +157,8 @@ func TestGoStatesTheAssumptionsThatApply(t *testing.T) {
 			t.Errorf("%s assumes %q, want %q", r.Verdict, got, want)
 		}
 		for _, a := range r.Assumptions {
-			if !strings.Contains(string(r.AppendText(nil)), a.Statement+" ["+a.Override+"]\n") || !slices.Contains(r.Notes, a.Statement) {
+			line := a.Statement + when(a.Name != protocolAssumption, " ["+a.Override+"]") + "\n"
+			if !strings.Contains(string(r.AppendText(nil)), line) || !slices.Contains(r.Notes, a.Statement) {
 				t.Errorf("%s is not on one line of the text, or not in the notes:\n%s", a.Name, r.AppendText(nil))
 			}
 		}
@@ -234,7 +235,7 @@ func TestGoFitsOnOneScreen(t *testing.T) {
 	checkOneScreen(t, r, screenLines)
 
 	// The worst case adds the two assumptions about an outage, and more of everything that has no bound.
-	r.Assumptions = append(r.Assumptions, r.Assumptions[:2]...)
+	r.Assumptions = append(r.Assumptions, r.Assumptions[1:3]...)
 	r.Faults, r.Count = faults.Light.String(), 200
 	r.Warnings = slices.Repeat(r.Warnings, 50)
 	r.Risks = slices.Repeat([]Risk{{Question: "Q5", Runs: 1, Sentence: strings.Repeat("word ", 200)}}, 40)

@@ -22,6 +22,7 @@ const (
 func (r *PlanReport) printGo(out *bytes.Buffer) {
 	var b bytes.Buffer
 	b.WriteString(oneLine(r.headline()) + oneLine(r.scope()))
+	r.printProtocol(&b)
 	for i := range r.Answers {
 		a := &r.Answers[i]
 		b.WriteString(oneLine(fmt.Sprintf("%s  %-46s  %s", a.Question, a.Text, a.brief())))

@@ -42,11 +42,10 @@ func (r *PlanReport) AppendVerdict(dst []byte) []byte {
 	b.WriteString(folded("", r.headline()))
 	b.WriteString(r.scope() + "\n")
 	if r.Verdicts != nil {
-		b.WriteString(folded("", "The plan names no protocol. It gets a GO only under "+Default+", whose fixes no broker runs, so this is "+
+		b.WriteString(folded("", "The plan names no protocol. It gets a GO under "+Default+", but no broker runs those fixes, so this is "+
 			"the result under "+realRevision+", which is closest to real brokers."))
-	} else if r.Revision == Default {
-		b.WriteString("These answers assume mirrorsim's own fixes, which no broker runs. For real brokers, use --protocol aligned.\n")
 	}
+	r.printProtocol(b)
 	b.WriteString("\n")
 	for i := range r.Answers {
 		a := &r.Answers[i]
@@ -86,10 +85,20 @@ func (a *Answer) restsOnTooFewRuns() bool {
 	return a.Answer == Never && strings.Contains(a.Sentence, tooFewRuns)
 }
 
+// printProtocol prints the one assumption that belongs above the answers, if it applies.
+func (r *PlanReport) printProtocol(b *bytes.Buffer) {
+	for _, a := range r.Assumptions {
+		b.WriteString(when(a.Name == protocolAssumption, a.Statement+"\n"))
+	}
+}
+
+// printAssumptions prints the others.
 func (r *PlanReport) printAssumptions(b *bytes.Buffer) {
 	b.WriteString("\nAssumptions: [the keys that override them]\n")
 	for _, a := range r.Assumptions {
-		b.WriteString(folded("  * ", when(len(a.Contradictions) > 0, "CONTRADICTED: ")+a.Statement+" ["+a.Override+"]"))
+		if a.Name != protocolAssumption {
+			b.WriteString(folded("  * ", when(len(a.Contradictions) > 0, "CONTRADICTED: ")+a.Statement+" ["+a.Override+"]"))
+		}
 	}
 }
 
