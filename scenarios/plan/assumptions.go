@@ -100,7 +100,7 @@ func (s *simulation) flowAssumptions() []assumption {
 	transactions := assumption{
 		name:      "transactions",
 		applies:   true,
-		statement: "No transaction is open, unless a last stable offset shows one.",
+		statement: "A topic has no open transaction unless the file says that it may.",
 		override:  "transactional, last-stable-offset",
 	}
 	if slices.ContainsFunc(s.Producers, func(x Producer) bool { return x.Transactional }) {
