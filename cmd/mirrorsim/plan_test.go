@@ -36,7 +36,10 @@ func exampleFile(t *testing.T) string {
 
 // The exit status tells a plan that loses nothing from one that has something to tell, and from one that is not answered.
 func TestPlanExitStatus(t *testing.T) {
-	file := exampleFile(t)
+	if code, out, diag := command("plan", exampleFile(t), "--count", "8", "--faults", "none"); code != 0 {
+		t.Errorf("the example gets exit status %d: %s%s", code, out, diag)
+	}
+	file := planFile(t, strings.NewReplacer("active: true", "active: false", "- wait: 2m", "").Replace(plan.Example))
 	for _, c := range []struct {
 		name string
 		args []string

@@ -47,6 +47,7 @@ func (s *simulation) answer(answers *[questions]answerer, r *PlanReport) {
 		}
 	}
 	var prediction forecast.Prediction
+	var expired expiries
 	for _, p := range s.parts {
 		in := p.input
 		for _, g := range p.groups {
@@ -55,6 +56,7 @@ func (s *simulation) answer(answers *[questions]answerer, r *PlanReport) {
 		f.Predict(&in, &prediction)
 		answers[Lost].lost(p, &prediction)
 		answers[Discarded].discarded(p, &prediction)
+		expired.add(s.study, p, &prediction)
 		groups.partition(p, &prediction)
 		answers[Writing].writing(p, writes[p.class])
 		refused.add(s.study, p, writes[p.class])
@@ -63,6 +65,7 @@ func (s *simulation) answer(answers *[questions]answerer, r *PlanReport) {
 		r.Findings = append(r.Findings, answers[Finished].refused(x))
 	}
 	answers[Finished].finished(f)
+	r.Warnings = append(r.Warnings, expired.warnings(s.study)...)
 	r.Findings, r.Violations = append(r.Findings, groups.stalls.lines()...), append(r.Violations, groups.violations...)
 }
 
@@ -202,6 +205,7 @@ var factNames = [...]string{
 	forecast.RestoreTime: stepTiming,
 	forecast.NextSync:    "the mirror's next-sync",
 	forecast.MoveTime:    stepTiming,
+	forecast.LeaveTime:   stepTiming,
 	forecast.ReadRate:    "the group's rate and position",
 	forecast.CommitEpoch: "the epoch of the committed offset",
 	forecast.Membership:  "whether the group is active",

@@ -19,7 +19,7 @@ func (a *answerer) lost(p *part, f *forecast.Prediction) {
 			loss := &f.Lost[source]
 			i := a.removal("lost", p, source, loss)
 			i.Why = joinClauses(p.gapWarning(), when(p.Sides[to].absent, a.Clusters[to].Name+" does not have the partition yet"),
-				includes(loss.Worst.Expired, "that "+a.Clusters[to].Name+" has already deleted"),
+				includes(loss.Worst.Expired, "that "+a.Clusters[to].Name+" has already deleted"+p.whyNeeded()),
 				includes(loss.Worst.Aborted, "in transactions that the stop aborts"))
 			if p.MirroredEnd == nil && to == p.to {
 				end, age := p.sides[source].end, max(a.age(&p.Sides[0]), a.age(&p.Sides[1]), *cmp.Or(p.LagAge, new(id.Duration)))
@@ -28,7 +28,7 @@ func (a *answerer) lost(p *part, f *forecast.Prediction) {
 			a.add(p, i, &loss.Tally, a.unreached(&loss.Tally, "the stop did not complete (see Q5)"), a.unlistedWrites(p, source),
 				when(loss.Unbounded, "the stop may abort transactions of any size; "+
 					"give last-stable-offset on both clusters, and list every transactional producer"),
-				a.unforeseen(p, Lost, f.Lost[0].Most+f.Lost[1].Most > 0))
+				a.unknownExpiry(p, source, loss.Excused), a.unforeseen(p, Lost, f.Lost[0].Most+f.Lost[1].Most > 0))
 		}
 	}
 }
@@ -48,14 +48,15 @@ func (a *answerer) discarded(p *part, f *forecast.Prediction) {
 		if i.CopiedAgain = roundUp(cut.Recopied); loss.Worst.Unexplained {
 			i.Unexplained = roundUp(loss.Worst.Records - loss.Worst.Expired)
 		}
-		i.Why = joinClauses(includes(loss.Worst.Expired, "below the log start of "+a.Clusters[1-c].Name+", which "+i.Cluster+" adopts"),
+		i.Why = joinClauses(
+			includes(loss.Worst.Expired, "below the log start of "+a.Clusters[1-c].Name+", which "+i.Cluster+" adopts"+p.whyNeeded()),
 			includes(loss.Worst.Aborted, "whose COMMIT is replaced by the ABORT of the stop"),
 			includes(float64(i.Unexplained), "that no failover accounts for"),
 			when(i.CopiedAgain > 0, "up to "+records(i.CopiedAgain)+" truncated and copied again"))
 		a.add(p, i, &loss.Tally, a.unreached(&loss.Tally, "the failback did not align the log (see Q5)"), a.unlistedWrites(p, c),
 			when(loss.Unbounded, "transactions of any size may lose their COMMIT; "+
 				"give last-stable-offset and their producers, or use mirrorsim audit"),
-			a.unforeseen(p, Discarded, f.Discarded[0].Most+f.Discarded[1].Most > 0))
+			a.unknownExpiry(p, c, loss.Excused), a.unforeseen(p, Discarded, f.Discarded[0].Most+f.Discarded[1].Most > 0))
 	}
 }
 

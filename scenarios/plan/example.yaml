@@ -27,7 +27,7 @@ topics:
 
 groups:                           # kafka-consumer-groups --describe, on both clusters
   billing:
-    active: false                 # true: a member keeps reading until the group is moved
+    active: true                  # a member keeps reading until the group is stopped or moved
     offsets:
       orders:
         0: {east: 1499990, west: 1499900}
@@ -37,7 +37,9 @@ producers:                        # who writes, where, and how fast; {} for nobo
 
 steps:
   - stop-producers: checkout
+  - stop-groups: billing
   - wait-for-lag: {mirror: to-west, within: 5m}
+  - wait: 2m                      # for the next offset sync
   - stop: {mirror: to-west}
   - wait-for-state: {mirror: to-west, state: STOPPED, within: 5m}
   - move-producers: {producers: checkout, to: west}

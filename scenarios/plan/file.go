@@ -69,8 +69,9 @@ type Topic struct {
 	Configs    [2]Configs
 	Partitions []Partition
 
-	compacted     bool // cleanup.policy includes compact on either cluster
-	transactional bool // its logs hold transaction markers
+	compacted     bool    // cleanup.policy includes compact on either cluster
+	deletes       [2]bool // false if that cluster's cleanup.policy is given without delete
+	transactional bool    // its logs hold transaction markers
 	minISRGiven   [2]bool
 	tiered        [2]bool // remote.storage.enable
 }
@@ -121,7 +122,7 @@ type EpochStart struct{ Epoch, Start int64 }
 // Group is a consumer group with its committed offsets.
 type Group struct {
 	Name    string
-	Active  bool   // a member reads on the cluster that has the topic's writers, until the group moves
+	Active  bool   // a member reads on the cluster that has the topic's writers, until the group stops or moves
 	Reset   string // auto.offset.reset: earliest, latest; empty: not said
 	Offsets []GroupOffset
 
@@ -180,10 +181,11 @@ const (
 	actWaitForState  = "wait-for-state"
 	actWait          = "wait"
 	actRestore       = "restore"
+	actStopGroups    = "stop-groups"
 )
 
 var acts = []string{actStopProducers, actMoveProducers, actMoveGroups, actStart, actStop, actPause, actResume, actRecover,
-	actWaitForLag, actWaitForState, actWait, actRestore}
+	actWaitForLag, actWaitForState, actWait, actRestore, actStopGroups}
 
 // operates tells whether an act is a request for topics of a mirror.
 func operates(act string) bool {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
@@ -44,7 +45,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		g, x := &a.Groups[o.group], &f.Groups[k]
 		subject := g.Name + " of " + p.title()
 		if f.Fenced[x.End] {
-			a.open(g.Name, "the group ends on "+a.Clusters[x.End].Name+", the old side; add - move-groups: {to: CLUSTER}")
+			a.open(g.Name, "the group ends on "+a.Clusters[x.End].Name+", the old side; add - move-groups: {to: "+a.Clusters[1-x.End].Name+"}")
 		}
 		if slices.ContainsFunc(p.class.results.endings[x.End].bins, func(b bin[ending]) bool { return b.value.state == "PAUSED" }) {
 			a.open(subject, "the group ends on "+a.Clusters[x.End].Name+", where the mirror is PAUSED and it gets no new records")
@@ -95,6 +96,9 @@ func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, 
 	i.Group, i.Subject = g.Name, subject
 	i.Before, i.Resume, i.BeforePast = new(roundUp(m.Before)), new(roundUp(m.Resume)), m.Before > float64(p.sides[1-c].end)
 	i.Why = explain(m, i.Cluster)
+	if t.Most > 0 {
+		i.Why = joinClauses(i.Why, a.advice(m, c))
+	}
 	a.add(p, i, &t.Tally, when(g.Active, a.unlistedWrites(p, 1-c)))
 }
 
@@ -124,6 +128,34 @@ func (a *groupAnswerer) violate(property checkers.ID, sentence string) {
 	}
 }
 
+// advice says how to get the group's position to cluster c, or why no wait can. It returns "" if the sync is not the cause.
+func (a *groupAnswerer) advice(m *forecast.Move, c int) string {
+	const place = " while the mirror runs and before the group moves"
+	switch m.Obstacle {
+	case forecast.NotMirrored:
+		return "no wait can sync it, since no mirror to " + a.Clusters[c].Name + " runs before the group moves"
+	case forecast.Excluded:
+		return "mirror " + a.Mirrors[m.Mirror].Name + " does not sync this group; change its groups or exclude-groups"
+	case forecast.Uncommitted:
+		return "no wait can sync it, since the group has not committed its position on " + a.Clusters[1-c].Name
+	case forecast.StillReading, forecast.MayLag:
+		return "add stop-groups, then wait-for-lag, then wait: " + a.syncWait(m.Mirror).String() + place +
+			when(m.Obstacle == forecast.MayLag, "; or give the group's rate, if it catches up before the last sync")
+	case forecast.TooSoon:
+		return "once it has stopped reading, add wait-for-lag, then wait: " + a.syncWait(m.Mirror).String() + place
+	}
+	return ""
+}
+
+// syncWait returns a wait that includes an offset sync of the mirror, with a whole interval to spare.
+func (s *study) syncWait(mirror int) id.Duration {
+	first := s.settings.MetadataRefresh
+	if next := s.Mirrors[mirror].nextSync; next != nil {
+		first = max(first, id.Duration(roundUp(next.Most))*id.Second)
+	}
+	return first + s.settings.MetadataRefresh
+}
+
 // explain says how a group's position on a cluster relates to where it had read.
 func explain(m *forecast.Move, cluster string) (why string) {
 	switch {
@@ -134,8 +166,7 @@ func explain(m *forecast.Move, cluster string) (why string) {
 	case m.How == forecast.AtDivergence:
 		why = "the consumer detects that the log on " + cluster + " has diverged, and resumes there"
 	case m.Resume < m.Before:
-		why = "the committed offset on " + cluster + " is behind the group's position; " +
-			"a wait longer than metadata-refresh before the stop lets it sync"
+		why = "the committed offset on " + cluster + " is behind the group's position"
 	case m.Resume > m.Before:
 		why = "the committed offset on " + cluster + " is ahead of the group's position"
 	default:

@@ -15,7 +15,7 @@ const afterLastStep = id.Second
 
 var stepKinds = map[string]forecast.StepKind{actStart: forecast.Starts, actResume: forecast.Starts, actRecover: forecast.Starts,
 	actRestore: forecast.Restores, actStop: forecast.Stops, actPause: forecast.Stops, actWaitForLag: forecast.AwaitsLag,
-	actMoveGroups: forecast.MovesGroups}
+	actMoveGroups: forecast.MovesGroups, actStopGroups: forecast.StopsGroups}
 
 // forecastInput joins the file's quantities with the traces of the simulated runs. The forecast's step k is the file's step k,
 // counted from 1.
@@ -86,6 +86,7 @@ func (s *simulation) partitionInput(p *part, class *forecast.Class) {
 	*in = forecast.Partition{Class: class, Common: float64(p.common), Marks: p.marks, Source: p.from, Reset: -1,
 		Mirroring: p.state == record.Mirroring, Stopped: p.state == record.Stopped, Transactional: p.load.transactional()}
 	in.Lag, in.Grown = float64(s.currentLag(p)), float64(p.grown)
+	in.KeptForever = p.load.topic.deletes != [2]bool{true, true}
 	if p.reset {
 		in.Reset = float64(p.mirrored)
 	}
@@ -133,9 +134,10 @@ var resetsToLatest = map[string]forecast.Maybe{"earliest": forecast.No, "latest"
 
 func (s *study) groupRules() []forecast.GroupRules {
 	rules := make([]forecast.GroupRules, len(s.Groups))
+	stops := s.namedBy(len(s.Groups), actStopGroups)
 	for i, moves := range s.namedBy(len(s.Groups), actMoveGroups) {
 		g := &s.Groups[i]
-		rules[i] = forecast.GroupRules{Latest: resetsToLatest[g.Reset], Moves: padded(moves)}
+		rules[i] = forecast.GroupRules{Latest: resetsToLatest[g.Reset], Moves: padded(moves), Stops: padded(stops[i])}
 		for _, m := range s.Mirrors {
 			rules[i].Synced = append(rules[i].Synced, metadata.IncludesGroup(&record.MirrorRecord{Groups: m.Groups, NoGroups: m.NoGroups}, g.Name))
 		}
@@ -175,6 +177,7 @@ func (s *study) groupInput(p *part, o groupOnPart, rules *forecast.GroupRules) f
 	} else if total := g.rate.total; total != nil {
 		in.Rate = &interval{Least: total.Least / float64(len(g.Offsets)), Most: total.Most}
 	}
+	in.Unplaced = o.facts[in.Cluster].unknown
 	in.Position = asFloat(o.facts[in.Cluster].position)
 	for c := range in.Commits {
 		in.Commits[c] = p.commitInput(c, o.At[c], o.facts[c].epoch)

@@ -75,6 +75,9 @@ func TestReportedInputs(t *testing.T) {
 	}
 }
 
+// groupAtLogStart replaces the key producers of lagged. It adds a group that has read nothing.
+const groupAtLogStart = "groups: {g: {offsets: {t: {0: {east: 100, west: none}}}}}\nproducers:"
+
 // lagged is a failover of a paused mirror that is 30 records behind.
 const lagged = `plan: lagged
 clusters: {east: {}, west: {}}
@@ -137,7 +140,7 @@ func TestRealClusterStates(t *testing.T) {
 			loses(30, "the consumer stalls on west"),
 		},
 		"destination trimmed further": {
-			[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000"},
+			[]string{"log-start: 100, end: 1000", "log-start: 900, end: 1000", "producers:", groupAtLogStart},
 			loses(830, "plus 800 mirrored earlier"),
 		},
 		"diverged": {[]string{"[1, 2]", "[1, 2], epochs: {1: 0, 3: 990}", "[11, 12]", "[11, 12], epochs: {1: 0}"},

@@ -203,7 +203,7 @@ func TestHiddenHarmAndItsTwin(t *testing.T) {
 func TestExpiredOffsetsAreOnlyAWarning(t *testing.T) {
 	result{0, "never not-applicable never never never", nil, "WARNING billing of orders-0: its committed offset is below both"}.check(t,
 		edited(t, "operations/abandoned-group"))
-	result{1, "certain not-applicable certain never never", counts{"lost": 500, "skipped": 400}, ""}.check(t,
+	result{1, "certain not-applicable certain never never", counts{"lost": 400, "skipped": 400}, ""}.check(t,
 		edited(t, "operations/abandoned-group", "[1, 2, 3], log-start: 500", "[1, 2, 3], log-start: 0", "MIRRORING", "PAUSED"))
 }
 

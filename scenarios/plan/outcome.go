@@ -58,7 +58,7 @@ func (o *observer) finish(r *runner.Result) *outcome {
 	x.removed[Lost] = len(loss.Turned) > 0 || slices.ContainsFunc(loss.Lost, func(r ledger.LostRecord) bool {
 		return o.part.state != record.Stopped || int(r.Cluster) != o.part.from // not by a failover before the first step
 	})
-	x.removed[Discarded] = len(loss.Discarded)+len(loss.Trimmed) > 0
+	x.removed[Discarded] = len(loss.Discarded) > 0 // the trace shows the log start offsets, and so the trimmed records
 	for _, refusal := range r.Refused {
 		if l := o.lines[refusal.Line]; l.cue == requestCue {
 			x.problems = append(x.problems, stepProblem{l.step, "the request was refused with " + refusal.Code.String(), true})

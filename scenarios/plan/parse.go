@@ -132,7 +132,7 @@ const legal = "1 to 249 letters, digits, '.', '_' or '-'"
 // pairsOf are keys with values that try accepts.
 func (p *parser) pairsOf(n *yaml.Node, what string, try func(key, value string) error) (list []Setting) {
 	for _, x := range p.pairs(n, what) {
-		value := p.text(x.value, "a value of "+what)
+		value := inOneUnit(p.text(x.value, "a value of "+what))
 		if err := try(x.name, value); err != nil {
 			p.fail(x.key, x.name, err.Error())
 			continue

@@ -112,12 +112,10 @@ func (p *parser) steps(n *yaml.Node) {
 	if p.tooMany(n, "the plan has too many steps", maxSteps) {
 		return
 	}
-	w := &intent{parser: p, in: map[int][]int{}, at: map[int]int{}, dark: [2]bool{p.plan.dark(0), p.plan.dark(1)}}
+	w := &intent{parser: p, in: map[int][]int{}, dark: [2]bool{p.plan.dark(0), p.plan.dark(1)}}
+	w.stopped = map[application]bool{}
 	for i := range p.plan.Topics {
 		w.in[i] = []int{p.plan.Topics[i].Mirror}
-	}
-	for i := range p.plan.Producers {
-		w.at[i] = p.plan.Producers[i].Cluster
 	}
 	for _, x := range n.Content {
 		w.step(x)
@@ -128,9 +126,15 @@ func (p *parser) steps(n *yaml.Node) {
 type intent struct {
 	*parser
 	in map[int][]int // the mirrors that a topic is in, or was
-	at map[int]int   // where a producer writes; absent: it was stopped
 
-	dark [2]bool // every broker of the cluster is down
+	stopped map[application]bool
+	dark    [2]bool // every broker of the cluster is down
+}
+
+// application is a group or a producer, by its index.
+type application struct {
+	what  string
+	index int
 }
 
 // lit refuses what a cluster is to do of which every broker is down.
@@ -177,8 +181,9 @@ func (w *intent) body(n *yaml.Node, s *Step) {
 	case s.Act == actWaitForLag, s.Act == actWaitForState:
 		w.wait(n, s)
 	case s.Act == actStopProducers:
-		s.Names = w.indexes(n, "producer", w.producerNames)
-		w.leave(n, s)
+		w.stop(n, s, "producer", w.producerNames)
+	case s.Act == actStopGroups:
+		w.stop(n, s, "group", w.groupNames)
 	case s.Act == actMoveProducers, s.Act == actMoveGroups:
 		w.move(n, s)
 	case s.Act == actWait:
@@ -265,13 +270,14 @@ func stateOf(word string) record.State {
 	return state
 }
 
-// leave notes that producers do not write any more.
-func (w *intent) leave(n *yaml.Node, s *Step) {
+// stop reads the groups or producers that a step stops. They stay stopped until they are moved.
+func (w *intent) stop(n *yaml.Node, s *Step, what string, names nameList) {
+	s.Names = w.indexes(n, what, names)
 	for _, i := range s.Names {
-		if _, writes := w.at[i]; !writes {
-			w.fail(n, w.plan.Producers[i].Name, "this producer was stopped by a step above", "a producer that writes")
+		if w.stopped[application{what, i}] {
+			w.fail(n, names.names[i], "this "+what+" was stopped by a step above", "a "+what+" that runs")
 		}
-		delete(w.at, i)
+		w.stopped[application{what, i}] = true
 	}
 }
 
@@ -296,8 +302,6 @@ func (w *intent) move(n *yaml.Node, s *Step) {
 		w.none(n, "", what)
 	}
 	for _, i := range s.Names {
-		if s.Act == actMoveProducers {
-			w.at[i] = s.To
-		}
+		delete(w.stopped, application{what, i})
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 func (p *parser) topics(n *yaml.Node) {
 	for _, x := range p.pairs(n, "topics") {
-		t := Topic{Name: x.name, Configs: [2]Configs{{MinInSync: 1}, {MinInSync: 1}}}
+		t := Topic{Name: x.name, Configs: [2]Configs{{MinInSync: 1}, {MinInSync: 1}}, deletes: [2]bool{true, true}}
 		if !kafkaName.MatchString(x.name) || strings.HasPrefix(x.name, "__") {
 			p.fail(x.key, x.name, "not a name for a topic", legal+"; internal topics are not mirrored")
 		}
@@ -71,9 +71,10 @@ func (p *parser) configs(n *yaml.Node, t *Topic) {
 			case "remote.storage.enable":
 				t.tiered[c] = p.truth(x.value, x.name)
 			case "cleanup.policy":
-				t.compacted = p.compacts(x.value) || t.compacted
+				t.deletes[c] = false
+				p.cleanupPolicy(x.value, t, c)
 			case "compact", "delete": // YAML splits {cleanup.policy: delete,compact} at the comma
-				t.compacted = p.compacts(x.key) || t.compacted
+				p.cleanupPolicy(x.key, t, c)
 			default:
 				if near := format.Nearest(x.name, simulatedConfigs); near != "" {
 					p.fail(x.key, x.name, "not a topic config", near)
@@ -84,16 +85,20 @@ func (p *parser) configs(n *yaml.Node, t *Topic) {
 	}
 }
 
-// compacts reads a cleanup policy, as a list or with commas. Kafka accepts an empty one.
-func (p *parser) compacts(n *yaml.Node) (compact bool) {
+// cleanupPolicy reads the policy of cluster c, as a list or with commas. Kafka accepts an empty one.
+func (p *parser) cleanupPolicy(n *yaml.Node, t *Topic, c int) {
 	for _, v := range append([]*yaml.Node{n}, n.Content...) {
 		for word := range strings.FieldsFuncSeq(v.Value, func(c rune) bool { return strings.ContainsRune(", []", c) }) {
-			if compact = compact || word == "compact"; word != "compact" && word != "delete" {
+			switch word {
+			case "compact":
+				t.compacted = true
+			case "delete":
+				t.deletes[c] = true
+			default:
 				p.fail(v, word, "not a cleanup policy", "compact", "delete")
 			}
 		}
 	}
-	return compact
 }
 
 func (p *parser) partitions(n *yaml.Node, t *Topic) {
@@ -185,12 +190,16 @@ func (p *parser) side(n *yaml.Node, c int, s *Side, minISR int, what string) {
 	if v := f["leader-epoch"]; v != nil {
 		s.LeaderEpoch = new(p.number(v, "a leader epoch", 0, maxEpoch))
 	}
+	before := len(p.errs)
 	p.sideOffsets(f, s)
+	readable := len(p.errs) == before
 	s.Age = p.optionalDuration(f["age"], "the age of these numbers")
 	if v := f["epochs"]; v != nil {
 		p.epochs(v, s, what)
 	}
-	p.checkSide(f, c, s, what)
+	if readable { // or a sound offset, perhaps on another line, would be blamed too
+		p.checkSide(f, c, s, what)
+	}
 }
 
 // eligible reads the eligible leader replicas. If no in-sync replica is up, those that are up become the ISR, as in an election.

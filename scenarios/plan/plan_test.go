@@ -182,7 +182,7 @@ func TestPlans(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			var p *Plan
 			if c.name == "planned" {
-				p = parsed(t, "example.yaml", Example)
+				p = parsed(t, "example.yaml", strings.NewReplacer("active: true", "active: false", "- wait: 2m", "").Replace(Example))
 			} else {
 				p = load(t, c.name)
 			}

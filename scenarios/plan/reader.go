@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	"go.yaml.in/yaml/v4"
@@ -38,8 +39,7 @@ const largest = 1 << 53
 // root is the top mapping of the file; nil, with an error noted, where there is none.
 func (r *reader) root(src []byte) *yaml.Node {
 	if line := lineBeyondLimit(src); line > 0 {
-		r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: line, Message: "the plan is too large",
-			Want: []string{"at most " + count(maxNodes) + " keys and values; split the topics over several plans"}})
+		r.tooLarge(line)
 		return nil
 	}
 	var doc yaml.Node
@@ -64,7 +64,15 @@ func (r *reader) root(src []byte) *yaml.Node {
 		r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: 1, Message: "the file is empty", Want: topKeys})
 		return nil
 	}
+	if !r.resolve(doc.Content[0]) {
+		return nil
+	}
 	return doc.Content[0]
+}
+
+func (r *reader) tooLarge(line int) {
+	r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: line, Message: "the plan is too large",
+		Want: []string{"at most " + count(maxNodes) + " keys and values, with aliases expanded; split the topics over several plans"}})
 }
 
 // maxNodes bounds the memory of the YAML parser, which needs about 200 bytes for each key, value and list entry.
@@ -247,12 +255,10 @@ func (r *reader) pairs(n *yaml.Node, what string) (list []pair) {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		k, v := n.Content[i], n.Content[i+1]
 		switch {
-		case k.Kind != yaml.ScalarNode || k.Tag == "!!merge" || len(k.Value) > maxScalar:
+		case k.Kind != yaml.ScalarNode || len(k.Value) > maxScalar:
 			r.fail(k, wordOf(k), "not a name for an entry of "+what)
 		case seen[k.Value]:
 			r.fail(k, k.Value, what+" has this entry already")
-		case v.Kind == yaml.AliasNode:
-			r.fail(v, "*"+v.Value, "aliases are not accepted", "the value itself")
 		default:
 			seen[k.Value] = true
 			list = append(list, pair{k.Value, k, v})
@@ -337,8 +343,6 @@ func wordOf(n *yaml.Node) string {
 		return "{...}"
 	case yaml.SequenceNode:
 		return "[...]"
-	case yaml.AliasNode:
-		return "*" + n.Value
 	}
 	first, _, more := strings.Cut(n.Value, "\n")
 	if more {
@@ -424,14 +428,26 @@ func (r *reader) truth(n *yaml.Node, what string) bool {
 	return false
 }
 
-// duration is a time such as 30s.
+// duration is a time such as 30s or 1h30m.
 func (r *reader) duration(n *yaml.Node, what string) id.Duration {
-	d, err := id.ParseDuration(n.Value)
+	d, err := id.ParseDuration(inOneUnit(n.Value))
 	if n.Kind != yaml.ScalarNode || err != nil || d < 0 || d > longest {
-		r.fail(n, wordOf(n), what+" must be a duration", "a whole number and us, ms, s, m or h, up to 1000h, such as 30s")
+		r.fail(n, wordOf(n), what+" must be a duration", "whole numbers of h, m, s, ms or us, up to 1000h, such as 30s or 1h30m")
 		return 0
 	}
 	return d
+}
+
+// compoundDuration has each unit at most once, the largest first. A slip such as 1m30m does not match.
+var compoundDuration = regexp.MustCompile(`^(\d+h)?(\d+m)?(\d+s)?(\d+ms)?(\d+us)?$`)
+
+// inOneUnit rewrites a duration such as 1h30m as 90m, the form that scenarios and settings take. It returns other text unchanged.
+func inOneUnit(text string) string {
+	d, err := time.ParseDuration(text)
+	if err != nil || !compoundDuration.MatchString(text) {
+		return text
+	}
+	return id.Duration(d.Microseconds()).String()
 }
 
 // longest is the longest time of a plan.

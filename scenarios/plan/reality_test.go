@@ -122,6 +122,11 @@ func (d *drill) script() string {
 		case "stop-producers", "move-producers":
 			s.commit(ms-10, producer)
 			producer = cluster
+		case "stop-groups":
+			if reading {
+				s.at(ms, "leave g on %s", group)
+			}
+			reading = false
 		case "move-groups":
 			if cluster != group && reading {
 				s.at(ms, "leave g on %s", group)

@@ -69,7 +69,7 @@ var refusals = []struct {
 	{"key at the top", "plan: sound", "plan: sound\nclutsers: {}", 2, "clutsers", []string{"unknown key of a plan", "clusters"}},
 	{"key of a side", "log-start: 10, end: 100", "log-start: 10, end: 100, hw: 100", 14, "hw", []string{"orders-0 on west", "high-watermark"}},
 	{"key twice", "plan: sound", "plan: sound\nplan: again", 2, "plan", []string{"already"}},
-	{"alias", "to-west: {from: east, to: west}", "to-west: &m {from: east, to: west}\n  copy: *m", 7, "*m", []string{"aliases"}},
+	{"alias", "to-west: {from: east, to: west}", "to-west: &m {from: east, to: west}\n  copy: [*m]", 7, "[...]", []string{"a mapping"}},
 	{"three clusters", "  west: {}\n", "  west: {}\n  north: {}\n", 3, "", []string{"two clusters"}},
 	{"no such cluster", "{from: east, to: west}", "{from: east, to: wets}", 6, "wets", []string{"east", "west"}},
 	{"mirror to itself", "{from: west, to: east}", "{from: west, to: west}", 7, "west", []string{"the other cluster", "east"}},

@@ -51,7 +51,7 @@ func TestSummary(t *testing.T) {
 	compacted := []string{"configs: {}", "configs: {east: {cleanup.policy: compact}}"}
 	failback := []string{"end: 1000", "end: 9001000", "PAUSED", "STOPPED\n        mirrored-end: 1000", "[Q1, Q5]", "Q2",
 		"stop: {mirror: out}", "start: {mirror: back}", "state: {mirror: out, state: STOPPED", "lag: {mirror: back", "30s", "29s"}
-	expired := []string{"100, end: 9001000", "3000, end: 9001000"}
+	expired := []string{"100, end: 9001000", "3000, end: 9001000", "producers:", groupAtLogStart}
 	watermark := func(offset string) []string { return []string{"end: 1030", "end: 1030, high-watermark: " + offset} }
 	for _, c := range []struct {
 		text    string

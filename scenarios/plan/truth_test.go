@@ -118,6 +118,7 @@ func drawDrill(t *rapid.T) *drill {
 		}
 		if s.drawTiming(t); s.act == "wait" {
 			s.seconds = rapid.IntRange(2, 30).Draw(t, "seconds")
+			s.seconds -= d.drawGroupStop(t, s.seconds)
 		}
 		if producers {
 			stopped = s.act == "stop-producers"
@@ -126,6 +127,22 @@ func drawDrill(t *rapid.T) *drill {
 	}
 	d.steps = append(d.steps, drillStep{act: "wait", seconds: 6})
 	return d
+}
+
+// drawGroupStop may stop the group at the start of a wait. It returns the seconds that this takes from the wait, so that the drill
+// grows no longer.
+func (d *drill) drawGroupStop(t *rapid.T, wait int) int {
+	const leave = 2 // seconds for the member to commit and leave
+	stopped := false
+	for _, s := range d.steps {
+		stopped = s.act == "stop-groups" || stopped && s.act != "move-groups"
+	}
+	if stopped || wait <= leave || !rapid.Bool().Draw(t, "stop groups") {
+		return 0
+	}
+	latest := rapid.IntRange(0, wait-leave-1).Draw(t, "extra seconds")
+	d.steps = append(d.steps, drillStep{act: "stop-groups", seconds: leave + latest, moment: rapid.IntRange(0, latest).Draw(t, "moment")})
+	return leave + latest
 }
 
 // yaml returns the steps of the plan. With split, each wait becomes two.
@@ -140,6 +157,8 @@ func (d *drill) yaml(split bool) (text string) {
 			body = fmt.Sprint(s.seconds, "s")
 		case "stop-producers":
 			body = "app"
+		case "stop-groups":
+			body = "g"
 		case "restore":
 			body = s.target
 		case "move-groups", "move-producers":

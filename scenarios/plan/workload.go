@@ -10,6 +10,7 @@ type workload struct {
 	topic   *Topic
 	applies []bool // by step: it names the topic
 	writers []writer
+	groups  int    // how many have an offset in the topic
 	key     string // equal for topics that are treated alike
 }
 
@@ -31,6 +32,15 @@ func (p *Plan) workloads() []workload {
 	for k := range p.Steps {
 		for _, t := range p.Steps[k].Topics {
 			loads[t].applies[k] = true
+		}
+	}
+	for g := range p.Groups {
+		reads := map[int]bool{}
+		for _, o := range p.Groups[g].Offsets {
+			reads[o.Topic] = true
+		}
+		for t := range reads {
+			loads[t].groups++
 		}
 	}
 	named := p.namedBy(len(p.Producers), actStopProducers, actMoveProducers)

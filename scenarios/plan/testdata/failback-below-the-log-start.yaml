@@ -14,7 +14,7 @@ topics:
         state: STOPPED
         mirrored-end: 20
         last-mirrored-epoch: 0
-groups: {}
+groups: {billing: {offsets: {orders: {0: {east: 0, west: none}}}}}
 producers: {}
 steps:
   - start: {mirror: to-east}

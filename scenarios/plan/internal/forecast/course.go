@@ -19,7 +19,8 @@ type Removal struct {
 	Offsets     Interval // of the tail, without its end
 	Unexplained bool     // a failback that no failover preceded
 
-	done bool
+	done       bool
+	expiredEnd float64 // the offset that follows the Expired records
 }
 
 // truncation is where a failback truncates a log.
@@ -205,8 +206,9 @@ func (c *course) apply(e Event) {
 	case StopBegan:
 		c.aborted[there] = c.abort(there)
 		l := &c.lost[there]
-		expired := c.records(there, c.start[there], min(c.start[here], c.common))
-		l.Records, l.Expired, l.done = l.Records+expired, l.Expired+expired, false
+		deleted := min(c.start[here], c.common)
+		l.expire(c.records(there, c.start[there], deleted), deleted)
+		l.done = false
 		c.removeTail(l, there, c.common)
 		l.add(c.aborted[there])
 		c.aligning[here] = false
@@ -265,7 +267,8 @@ func (c *course) cut(e Event) {
 // trim counts the shared records that a failback drops because the new source no longer has them.
 func (c *course) trim(cluster int) {
 	if s, d := &c.shared[cluster], &c.discarded[cluster]; c.aligning[cluster] && c.start[cluster] > s.Least {
-		n := c.records(cluster, s.Least, min(c.start[cluster], s.Most))
-		d.Records, d.Expired, s.Least = d.Records+n, d.Expired+n, c.start[cluster]
+		deleted := min(c.start[cluster], s.Most)
+		d.expire(c.records(cluster, s.Least, deleted), deleted)
+		s.Least = c.start[cluster]
 	}
 }

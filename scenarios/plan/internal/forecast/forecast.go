@@ -15,7 +15,7 @@ type Forecast struct {
 // New finds the pace of the steps in every world.
 func New(p *Plan) *Forecast {
 	f := &Forecast{plan: p}
-	for kind, fact := range map[StepKind]Fact{Stops: StopTime, Restores: RestoreTime, MovesGroups: MoveTime} {
+	for kind, fact := range map[StepKind]Fact{Stops: StopTime, Restores: RestoreTime, MovesGroups: MoveTime, StopsGroups: LeaveTime} {
 		if !slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Kind == kind }) {
 			f.free = f.free.with(fact)
 		}
@@ -165,22 +165,6 @@ type Prediction struct {
 	Groups          []GroupPrediction
 }
 
-// Loss is the range of a Removal, with its worst case.
-type Loss struct {
-	Tally
-	Worst     Removal
-	Unbounded bool // in any case
-}
-
-func (l *Loss) add(at point, r Removal) {
-	if !r.done && r.Records == 0 {
-		return
-	}
-	if l.Unbounded = l.Unbounded || r.Unbounded; l.take(at, r.Records, r.Records+r.Aborted) {
-		l.Worst = r
-	}
-}
-
 // Truncation is the range of the offset to which a failback truncates a log.
 type Truncation struct {
 	Tally
@@ -196,7 +180,8 @@ type GroupPrediction struct {
 	BadEpoch                bool // a sync can store an offset whose epoch is above the leader epoch
 	Evicted                 bool // a truncation can put its member out of the group, and what it then reads again is not counted
 
-	unaffected [2]bool // in some world it does not resume there
+	unaffected [2]bool  // in some world it does not resume there
+	reached    Interval // of reader.reached, in the current timeline
 }
 
 // MoveTally is the range of a count of a Move, with its worst case.
@@ -221,20 +206,18 @@ func (f *Forecast) Predict(p *Partition, r *Prediction) {
 	f.each(p.Class, func(at point, t timeline, pace *pace) {
 		c := f.plan.newCourse(p, at.world)
 		frames = f.film(&c, t, pace, frames[:0])
+		reached := f.predictGroups(p, at, frames, r.Groups)
 		for i := range 2 {
 			r.Fenced[i] = r.Fenced[i] || c.fenced[i]
 			if c.lost[i].done {
-				r.Lost[i].add(at, c.lost[i])
+				r.Lost[i].add(at, c.lost[i], reached)
 			}
-			r.Discarded[i].add(at, c.discarded[i])
+			r.Discarded[i].add(at, c.discarded[i], reached)
 			if x, cut := c.truncated[i], &r.Truncated[i]; x.done {
 				cut.take(at, x.offset, x.offset)
 				cut.Restarts.take(at, count(x.restart), count(x.restart))
 				cut.Recopied = max(cut.Recopied, x.recopied)
 			}
-		}
-		for i := range p.Groups {
-			f.predictGroup(p, &p.Groups[i], at, frames, &r.Groups[i])
 		}
 	})
 }
@@ -261,6 +244,23 @@ func (f *Forecast) film(c *course, t timeline, pace *pace, frames []frame) []fra
 		}
 	}
 	return frames
+}
+
+// predictGroups replays all groups in one timeline. It returns the range of the offset below which none needs a record.
+func (f *Forecast) predictGroups(p *Partition, at point, frames []frame, results []GroupPrediction) Interval {
+	reached := Interval{math.Inf(1), math.Inf(1)}
+	for i := range p.Groups {
+		g, result := &p.Groups[i], &results[i]
+		result.reached = Interval{Least: math.Inf(1)}
+		f.predictGroup(p, g, at, frames, result)
+		if !g.Unplaced {
+			reached = Interval{min(reached.Least, result.reached.Least), min(reached.Most, result.reached.Most)}
+		}
+	}
+	if p.KeptForever {
+		return Interval{}
+	}
+	return reached
 }
 
 // predictGroup replays a group that is slow, one that is fast, and one that is slow until its last commit and then fast.
@@ -298,6 +298,7 @@ func (g *GroupPrediction) explore(at point, first *reader, frames []frame, fixed
 func (g *GroupPrediction) add(at point, r *reader) {
 	g.End, g.BadOffset = r.at, g.BadOffset || !at.assumed && (r.badOffset || r.moves[0].skipsByCommit || r.moves[1].skipsByCommit)
 	g.BadEpoch, g.Evicted = g.BadEpoch || r.badEpoch, g.Evicted || r.evicted
+	g.reached = Interval{min(g.reached.Least, r.reached), max(g.reached.Most, r.reached)}
 	for c := range r.moves {
 		m := &r.moves[c]
 		if m.done {

@@ -31,6 +31,8 @@ type Move struct {
 	Before, Resume float64 // its old and its new position
 	How            Resumption
 	Deleted        float64 // of the skipped records: those below the log start offset
+	Obstacle       Obstacle
+	Mirror         int // the one that leads to the cluster
 
 	done           bool
 	skipped        float64
@@ -39,6 +41,20 @@ type Move struct {
 	skipsByCommit  bool
 	dependsOnEpoch bool
 }
+
+// Obstacle is the reason why the offset sync has not carried a group's position to the cluster on which it resumes.
+type Obstacle uint8
+
+// The obstacles.
+const (
+	NoObstacle   Obstacle = iota // it has, or the group's position is not in that log
+	NotMirrored                  // no mirror to the cluster runs before the move
+	Excluded                     // the mirror does not sync the group
+	Uncommitted                  // the position is not committed on the old cluster
+	StillReading                 // the group reads until it moves
+	MayLag                       // likewise, but a group that is known to be fast would have had nothing left to read
+	TooSoon                      // the group had stopped, and no sync of its last commit is certain
+)
 
 // Stall is the reason why a consumer makes no progress.
 type Stall uint8
@@ -70,7 +86,11 @@ type reader struct {
 	position, latest float64
 	at               int
 	reading          bool
-	disturbed        bool // its log or its offset has changed while it had no member
+	stopped          bool    // a step has stopped its member, and none has started it again
+	reached          float64 // it has read every record below this offset
+	available        float64 // the high watermark at its last periodic commit
+	mirrored         [2]bool // a mirror to the cluster has run while the group was on the other one
+	disturbed        bool    // its log or its offset has changed while it had no member
 	seen             [2]float64
 	commits          [2]storedCommit
 	session          [2]float64 // seconds of uptime for which a cluster keeps a member that could not leave it
@@ -109,6 +129,9 @@ func (r *reader) replay(frames []frame) {
 		case flowing:
 			r.read(f)
 		case switching:
+			for c := range f.sides {
+				r.mirrored[c] = r.mirrored[c] || f.sides[c].Copying
+			}
 			for _, e := range f.events {
 				if e.Kind == Truncated {
 					r.truncated(f, e.Cluster)
@@ -116,10 +139,15 @@ func (r *reader) replay(frames []frame) {
 			}
 		case moving:
 			r.move(f)
+		case leaving:
+			if r.reading && r.Stops[f.step] {
+				r.leave(f)
+				r.stopped = true
+			}
 		case committing:
 			if r.reading && f.sides[r.at].Up {
 				r.commit()
-				r.latest = r.position
+				r.latest, r.available = r.position, f.high[r.at]
 			}
 		case syncing:
 			r.sync(f)
@@ -145,16 +173,25 @@ func (r *reader) begin() {
 	if r.position = r.Commits[r.at].Offset; r.position < 0 { // it has read nothing
 		r.position = min(r.part.Start[0], r.part.Start[1])
 	}
-	r.latest = r.position
+	r.latest, r.reached = r.position, r.position
 	switch {
 	case r.Position != nil:
 		r.position, r.latest = *r.Position, *r.Position
+		r.reached = r.position
 	case r.reading:
 		r.latest = advance(r.latest, r.final*r.plan.CommitInterval, r.part.High[r.at])
 		if r.steady == r.final {
-			r.position = r.latest
+			r.readTo(r.latest, r.part.Start[r.at])
 		}
 	}
+}
+
+// readTo advances the group's position in a log that begins at start. Once it has skipped a record, reached stays there.
+func (r *reader) readTo(position, start float64) {
+	if start <= r.position && r.position <= r.reached {
+		r.reached = max(r.reached, position)
+	}
+	r.position = position
 }
 
 func advance(position, by, limit float64) float64 { return max(position, min(position+by, limit)) }
@@ -166,11 +203,11 @@ func (r *reader) read(f *frame) {
 		}
 	}
 	seconds := r.plan.seconds(f.phase, r.part.Age[r.at])
-	leaving := r.leavesEarly && r.Moves[f.step] && r.plan.Steps[f.step].Cluster != r.at
-	if !r.reading || !f.sides[r.at].Up || seconds == 0 || leaving {
+	left := r.leavesEarly && r.Moves[f.step] && r.plan.Steps[f.step].Cluster != r.at
+	if !r.reading || !f.sides[r.at].Up || seconds == 0 || left {
 		return
 	}
-	r.position = advance(r.position, r.steady*seconds, f.high[r.at])
+	r.readTo(advance(r.position, r.steady*seconds, f.high[r.at]), f.start[r.at])
 	r.latest = advance(r.latest, r.final*seconds, f.high[r.at])
 	if f.sides[r.at].EpochAhead {
 		r.moves[r.at].stall = EpochAbove
@@ -216,17 +253,47 @@ func (r *reader) move(f *frame) {
 		return
 	}
 	to := r.plan.Steps[f.step].Cluster
-	if r.reading && to != r.at {
-		if r.position = r.latest; f.sides[r.at].Up {
-			r.commit()
-		} else if !r.world.high(NextSync) {
-			r.session[r.at] = r.plan.SessionTimeout
+	if to != r.at {
+		wasReading := r.reading
+		if wasReading {
+			r.leave(f)
 		}
+		r.moves[to].Obstacle, r.moves[to].Mirror = r.obstacle(f, to, wasReading), f.sides[to].Mirror
 	}
-	if to != r.at || r.disturbed {
+	if to != r.at || r.disturbed || r.stopped {
 		r.resume(f, to)
 	}
-	r.reading = true
+	r.reading, r.stopped = true, false
+}
+
+// leave stops the group's member. It commits its position if its cluster is up.
+func (r *reader) leave(f *frame) {
+	r.readTo(r.latest, f.start[r.at])
+	r.reading = false
+	if f.sides[r.at].Up {
+		r.commit()
+	} else if !r.world.high(NextSync) {
+		r.session[r.at] = r.plan.SessionTimeout
+	}
+}
+
+// obstacle is called when the group has left its cluster and is about to resume on cluster c.
+func (r *reader) obstacle(f *frame, c int, wasReading bool) Obstacle {
+	switch {
+	case r.commits[c].Offset == r.position || r.position < f.start[c]:
+		return NoObstacle
+	case !r.mirrored[c]:
+		return NotMirrored
+	case !r.Synced[f.sides[c].Mirror]:
+		return Excluded
+	case r.commits[r.at].Offset != r.position:
+		return Uncommitted
+	case !wasReading:
+		return TooSoon
+	case r.Rate == nil && r.position <= r.available:
+		return MayLag
+	}
+	return StillReading
 }
 
 // truncated cuts what the group knows of cluster c back to what both logs had.
@@ -281,6 +348,7 @@ func (r *reader) resume(f *frame, c int) {
 	m.again.Most, m.skipped = m.again.Most+again, m.skipped+passed+m.Deleted
 	m.skipsByCommit = m.skipsByCommit || passed > 0 && m.How == AtCommitted && !m.dependsOnEpoch
 	r.at, r.position, r.latest, r.disturbed = c, m.Resume, m.Resume, false
+	r.mirrored[1-c] = f.sides[1-c].Copying
 }
 
 // locate sets where and how the group resumes. It reports whether the commit has an epoch that the log may not know.

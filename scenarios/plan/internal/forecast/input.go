@@ -49,6 +49,7 @@ const (
 	Stops                // a mirror stops or pauses
 	AwaitsLag            // the step lasts until Mirror, which leads to Cluster, has caught up
 	MovesGroups          // to Cluster
+	StopsGroups          // they commit, and read nothing until they are moved
 )
 
 // Mirror holds what is known about a mirror's pace. Nil means unknown.
@@ -101,6 +102,7 @@ type Partition struct {
 	Mirroring     bool        // that mirror is running
 	Stopped       bool        // that mirror was stopped
 	Reset         float64     // the offset of that stop's producer reset, or -1
+	KeptForever   bool        // records are not meant to expire, so they are needed even after every group has read them
 	Transactional bool        // the logs hold transaction markers
 	LastStable    [2]*float64 // nil: unknown
 	LeaderEpoch   [2]*int64   // nil: unknown
@@ -112,6 +114,7 @@ type Group struct {
 	*GroupRules
 	Active   Maybe // it has a member at the start
 	Cluster  int   // where it last read
+	Unplaced bool  // its commit there is unknown
 	Commits  [2]Commit
 	Position *float64  // nil: unknown
 	Rate     *Interval // nil: unknown
@@ -121,6 +124,7 @@ type Group struct {
 type GroupRules struct {
 	Latest Maybe  // auto.offset.reset is latest
 	Moves  []bool // by step
+	Stops  []bool // by step
 	Synced []bool // by mirror
 }
 

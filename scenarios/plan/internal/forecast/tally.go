@@ -14,6 +14,7 @@ const (
 	RestoreTime             // a cluster returns late in its step
 	NextSync                // offsets were synced as recently as possible
 	MoveTime                // groups move late in their step
+	LeaveTime               // groups stop late in their step
 	ReadRate                // the group is fast
 	CommitEpoch             // its committed offset has a leader epoch
 	Membership              // it has a member

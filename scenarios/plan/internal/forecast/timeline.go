@@ -23,6 +23,7 @@ const (
 	flowing    phaseKind = iota
 	switching            // the step's events happen
 	moving               // groups move
+	leaving              // groups stop
 	committing           // consumers commit their positions
 	syncing
 )
@@ -86,14 +87,21 @@ func (p *Plan) phases(t []phase, class *Class, trace Trace, k int, seconds float
 	default:
 		t = append(t, change, instant, rest)
 	}
+	action, affectsGroups := groupActions[kind]
 	switch {
-	case kind != MovesGroups:
+	case !affectsGroups:
 		return t
-	case w.high(MoveTime):
-		return append(t, phase{kind: moving, step: k, sides: now.Sides})
+	case w.high(action.late):
+		return append(t, phase{kind: action.phase, step: k, sides: now.Sides})
 	}
-	return slices.Insert(t, first, phase{kind: moving, step: k, sides: earlier})
+	return slices.Insert(t, first, phase{kind: action.phase, step: k, sides: earlier})
 }
+
+// groupActions are the instants at which steps act on groups, each with the fact that puts it at the end of its step.
+var groupActions = map[StepKind]struct {
+	phase phaseKind
+	late  Fact
+}{MovesGroups: {moving, MoveTime}, StopsGroups: {leaving, LeaveTime}}
 
 // timeline lays out all steps at a pace, with the offset syncs that matter. drift is how uncertain the end of each step is.
 func (p *Plan) timeline(class *Class, trace Trace, pace *pace, drift []float64, w world) (t timeline) {
