@@ -45,7 +45,8 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		g, x := &a.Groups[o.group], &f.Groups[k]
 		subject := g.Name + " of " + p.title()
 		if f.Fenced[x.End] {
-			a.open(g.Name, "the group ends on "+a.Clusters[x.End].Name+", the old side; add - move-groups: {to: "+a.Clusters[1-x.End].Name+"}")
+			a.open(g.Name, fmt.Sprintf("the group ends on %s, the old side; add - move-groups: {to: %s}",
+				a.Clusters[x.End].Name, a.Clusters[1-x.End].Name))
 		}
 		if slices.ContainsFunc(p.class.results.endings[x.End].bins, func(b bin[ending]) bool { return b.value.state == "PAUSED" }) {
 			a.open(subject, "the group ends on "+a.Clusters[x.End].Name+", where the mirror is PAUSED and it gets no new records")

@@ -333,7 +333,7 @@ func dataOf(log *ledger.Shadow, below int64) (records []record.Record) {
 func (real *reality) countAtEnd(i int) {
 	loss := real.ledger.LossReport(real.partition(i))
 	real.counts["discarded"] += int64(len(loss.Discarded) + len(loss.Trimmed))
-	if position, ok := real.position[i]; ok && (real.active || real.moves > 0) {
+	if position, ok := real.position[i]; ok && (real.active || real.moves > 0) && !real.groupEndsStopped() {
 		log := real.log(int(position.cluster), i)
 		passed := len(dataOf(log, position.offset))
 		for k, r := range dataOf(log, 1<<62) {

@@ -52,6 +52,7 @@ func TestExpiredRecords(t *testing.T) {
 	lost := func(n int64) result { return result{1, Certain, counts{"lost": n}, ""} }
 	onlyQ2 := edit("clusters:", "ask: Q2\nclusters:")
 	behind := edit(commits, "east: 5100, west: 5400")
+	paused := edit("MIRRORING", "PAUSED", "rate: 100", "rate: 0", "  - wait-for-lag: {mirror: dr}\n", "")
 	secondPartition := edit("        state: MIRRORING\n", "        state: MIRRORING\n      1: {"+eastLog+", "+
 		strings.Replace(westLog, "5000", "5400", 1)+", state: MIRRORING}\n")
 	for name, c := range map[string]struct {
@@ -80,7 +81,7 @@ func TestExpiredRecords(t *testing.T) {
 		"failback, unread": {[][]string{onlyQ2, thenBack, idleGroupAt("east: 5100, west: 5400")},
 			result{1, Certain, counts{"discarded": 300}, ""}},
 		"failback, unknown commit": {[][]string{onlyQ2, thenBack, idleGroupAt("east: unknown, west: 5400")}, open("that are unknown")},
-		"beside a lag": {[][]string{onlyQ1, noGroups, {"MIRRORING", "PAUSED", "rate: 100", "rate: 0", "  - wait-for-lag: {mirror: dr}\n", ""}},
+		"beside a lag": {[][]string{onlyQ1, noGroups, paused},
 			result{1, Certain, counts{"lost": 10}, warning}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -174,7 +175,7 @@ func TestUselessAdviceIsNotGiven(t *testing.T) {
 	}{
 		"paused mirror":  {edit("MIRRORING", "PAUSED"), "no mirror to west runs", "add "},
 		"dead source":    {edit("east: {}", "east: {down: all}", "aligned", "hardened"), "no mirror to west runs", "add "},
-		"uncommitted":    {edit("active: true", "active: false", "999980", "{offset: 999000, position: 999980}"), "has not committed", "add "},
+		"uncommitted":    {edit("active: true", "active: false", "999980", "{offset: 999000, position: 999980}"), "not committed", "add "},
 		"live producers": {edit("  - stop-producers: [checkout]\n", ""), "add stop-groups", "rate"},
 	} {
 		t.Run(name, func(t *testing.T) {

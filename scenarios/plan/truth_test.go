@@ -129,15 +129,18 @@ func drawDrill(t *rapid.T) *drill {
 	return d
 }
 
+func (d *drill) groupEndsStopped() (stopped bool) {
+	for _, s := range d.steps {
+		stopped = s.act == "stop-groups" || stopped && s.act != "move-groups"
+	}
+	return stopped
+}
+
 // drawGroupStop may stop the group at the start of a wait. It returns the seconds that this takes from the wait, so that the drill
 // grows no longer.
 func (d *drill) drawGroupStop(t *rapid.T, wait int) int {
 	const leave = 2 // seconds for the member to commit and leave
-	stopped := false
-	for _, s := range d.steps {
-		stopped = s.act == "stop-groups" || stopped && s.act != "move-groups"
-	}
-	if stopped || wait <= leave || !rapid.Bool().Draw(t, "stop groups") {
+	if d.groupEndsStopped() || wait <= leave || !rapid.Bool().Draw(t, "stop groups") {
 		return 0
 	}
 	latest := rapid.IntRange(0, wait-leave-1).Draw(t, "extra seconds")
@@ -218,7 +221,8 @@ func (real *reality) check(t *rapid.T, r *PlanReport) {
 			want = a.Totals[i]
 		}
 		// The plan assumes the worst of a faulty revision. A group that moves twice can read what it first skipped.
-		if len(r.Violations) > 0 || q == Groups && real.moves > 1 {
+		// For one that stays stopped, the plan counts a resumption that the drill does not reach.
+		if len(r.Violations) > 0 || q == Groups && (real.moves > 1 || real.groupEndsStopped()) {
 			want.Least = 0
 		}
 		if n := real.counts[what]; len(a.Unanswered) == 0 && (n < want.Least || n > want.Most) {
