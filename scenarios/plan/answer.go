@@ -204,6 +204,7 @@ var factNames = [...]string{
 	forecast.StopTime:    stepTiming,
 	forecast.RestoreTime: stepTiming,
 	forecast.NextSync:    "the mirror's next-sync",
+	forecast.SyncBack:    "the mirror's next-sync",
 	forecast.MoveTime:    stepTiming,
 	forecast.LeaveTime:   stepTiming,
 	forecast.ReadRate:    "the group's rate and position",

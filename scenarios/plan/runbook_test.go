@@ -119,6 +119,16 @@ func TestStopGroups(t *testing.T) {
 	}
 }
 
+// The group stays on east. The reverse mirror may replace its commit with the older one that west has.
+func TestFailbackCanRewindAStoppedGroup(t *testing.T) {
+	stays := slices.Concat(thenBack, before(waitStep, stopGroups), edit(moveGroups, ""))
+	wantGo(t, edited(t, drained, stays...))
+	r := answered(t, edited(t, drained, append(stays, "3m", "5s")...), faultFree)
+	if r.Answers[Groups].Answer != Possible {
+		t.Errorf("%s", r.AppendText(nil))
+	}
+}
+
 var advisedSteps = regexp.MustCompile(`add (stop-groups, then )?wait-for-lag, then (wait: \w+)`)
 
 // Each plan lets a group reread. Adding the steps that the report names must make it a GO.

@@ -128,6 +128,7 @@ func (r *reader) replay(frames []frame) {
 		switch f := &frames[i]; f.kind {
 		case flowing:
 			r.read(f)
+			r.syncBack(f)
 		case switching:
 			for c := range f.sides {
 				r.mirrored[c] = r.mirrored[c] || f.sides[c].Copying
@@ -150,7 +151,7 @@ func (r *reader) replay(frames []frame) {
 				r.latest, r.available = r.position, f.high[r.at]
 			}
 		case syncing:
-			r.sync(f)
+			r.sync(f, f.cluster)
 		}
 	}
 	last := &frames[len(frames)-1]
@@ -221,8 +222,8 @@ func (r *reader) commit() {
 }
 
 // sync copies the other cluster's commit, bounded as the revision requires. A coordinator refuses it for a group with a member.
-func (r *reader) sync(f *frame) {
-	c, config := f.cluster, r.plan.Protocol
+func (r *reader) sync(f *frame, c int) {
+	config := r.plan.Protocol
 	x := r.commits[1-c]
 	if !r.Synced[f.sides[c].Mirror] || r.reading && r.at == c || r.session[c] > 0 || x.Offset < 0 || f.time < -r.part.Age[c] {
 		return
@@ -246,6 +247,19 @@ func (r *reader) sync(f *frame) {
 		r.disturbed, r.seen[c] = true, max(r.seen[c], r.position)
 	}
 	r.commits[c] = x
+}
+
+// syncBack lets the reverse mirror overwrite the commit of a group that stayed behind without a member. The worst case is an old
+// sync away from its cluster and then a prompt one back, and no timeline has both.
+func (r *reader) syncBack(f *frame) {
+	here, there := r.at, 1-r.at
+	stayed := here == r.part.Source || r.mirrored[there]
+	if r.reading || !stayed || !f.sides[here].Copying || r.world.high(NextSync) || r.commits[here].Offset == r.commits[there].Offset {
+		return
+	}
+	if r.decide(Unknown, SyncBack) {
+		r.sync(f, here)
+	}
 }
 
 func (r *reader) move(f *frame) {

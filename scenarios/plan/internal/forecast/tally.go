@@ -19,6 +19,7 @@ const (
 	CommitEpoch             // its committed offset has a leader epoch
 	Membership              // it has a member
 	OffsetReset             // its auto.offset.reset is latest
+	SyncBack                // the reverse mirror syncs at once, although NextSync is low
 	facts
 )
 
