@@ -32,8 +32,7 @@ func (s *simulation) doubts() map[*part]string {
 		case p.Sides[p.from].absent && p.state != record.Stopped:
 			doubts[p] = "its source " + s.Clusters[p.from].Name + " does not have it"
 		case s.reliesOnRetry(p):
-			doubts[p] = "after the restore, its next retry may be up to " + s.settings.FailureRetryMax.String() +
-				" away, or never come if it is FAILED without a reason; add a recover step, or a wait-for-lag within at least that"
+			doubts[p] = s.retryDoubt(p)
 		case s.mayElectShorterLog(p, 0) || s.mayElectShorterLog(p, 1):
 			doubts[p] = "unclean.leader.election.enable or elr lets a replica outside the ISR lead, and the file cannot say how much it lacks"
 		case slices.ContainsFunc(p.class.results.traces, forecast.Sample.HasLoop):
@@ -88,10 +87,22 @@ func (s *simulation) refusedStep(p *part) int {
 	return -1
 }
 
+// mayNeverRetry reports whether p is FAILED for a reason that may not be retryable.
+func (p *part) mayNeverRetry() bool { return p.state == record.Failed && p.reason == record.NoReason }
+
+// retryDoubt says which step would make sure that p's mirror runs again after a restore.
+func (s *simulation) retryDoubt(p *part) string {
+	if p.mayNeverRetry() {
+		return "it is FAILED without a reason, so it may never be retried after the restore; add a recover step"
+	}
+	return "after the restore, its next retry may be up to " + s.settings.FailureRetryMax.String() +
+		" away; add a recover step, or a wait-for-lag within at least that"
+}
+
 // reliesOnRetry reports whether the steps restore the source of a failing mirror and go on without making sure that it runs again.
 // Its back-off depends on how long the outage has lasted, which the file does not say.
 func (s *simulation) reliesOnRetry(p *part) bool {
-	restored, unknownFailure := false, p.state == record.Failed && p.reason == record.NoReason // which may never be retried
+	restored := false
 	for k, step := range s.Steps {
 		ours := p.load.applies[k] && step.Mirror == p.load.topic.Mirror
 		awaits := step.Act == actWaitForLag || step.Act == actWaitForState && step.State == record.Mirroring
@@ -100,7 +111,7 @@ func (s *simulation) reliesOnRetry(p *part) bool {
 			restored = true
 		case ours && step.Act == actStop && (restored || s.refusedStep(p) < 0): // after a refused stop, the retries go on
 			return restored && s.failing(p)
-		case ours && restored && (step.Act == actRecover || awaits && step.Within >= s.settings.FailureRetryMax && !unknownFailure):
+		case ours && restored && (step.Act == actRecover || awaits && step.Within >= s.settings.FailureRetryMax && !p.mayNeverRetry()):
 			return false
 		}
 	}
