@@ -39,8 +39,7 @@ func (s *simulation) warnings() []string {
 		}
 	}
 	for _, p := range s.parts {
-		if p.state != record.Stopped && p.state != record.Stopping && !s.requests(p, actStop, p.to) &&
-			slices.ContainsFunc(s.Steps, func(x Step) bool { return x.Act == actStop }) {
+		if s.leftOutOfStop(p) {
 			r.add(p.title(), "no step stops its mirror, so it stays read-only on "+s.Clusters[p.to].Name)
 		}
 		for _, o := range p.groups {
@@ -92,4 +91,13 @@ func (s *simulation) notes(report *PlanReport) []string {
 			"leave offsets without a record.")
 	}
 	return append([]string{}, r.lines()...)
+}
+
+// leftOutOfStop reports whether the steps promote other topics on p's destination, but not p. A topic that is mirrored the other way is
+// not part of that failover.
+func (s *study) leftOutOfStop(p *part) bool {
+	if p.state == record.Stopped || p.state == record.Stopping || s.requests(p, actStop, p.to) {
+		return false
+	}
+	return slices.ContainsFunc(s.Steps, func(x Step) bool { return x.Act == actStop && s.Mirrors[x.Mirror].To == p.to })
 }

@@ -288,3 +288,20 @@ func TestRunbookMistakes(t *testing.T) {
 		}
 	}
 }
+
+// A topic that the stop omits is probably forgotten, unless it is mirrored the other way.
+func TestTopicLeftOutOfTheFailover(t *testing.T) {
+	for mirror, warned := range map[string]bool{"dr": true, "back": false} {
+		const log = "{replicas: [1], log-start: 0, end: 7}"
+		changes := edit(
+			"to: west}\ntopics:\n", "to: west}\n  back: {from: west, to: east}\ntopics:\n"+
+				"  other: {mirror: "+mirror+", partitions: {0: {east: "+log+", west: "+log+", state: MIRRORING}}}\n",
+			"stop: {mirror: dr}", "stop: {mirror: dr, topics: [orders]}",
+			"state: STOPPED}", "state: STOPPED, topics: [orders]}",
+		)
+		r := answered(t, edited(t, drained, changes...), Options{Count: 1})
+		if r.Verdict != Go || strings.Contains(flatText(r), "other-0: no step stops its mirror") != warned {
+			t.Errorf("in mirror %s:\n%s", mirror, r.AppendText(nil))
+		}
+	}
+}
