@@ -44,6 +44,9 @@ const (
 	firstFetchMillis = 60_000
 )
 
+// recentMillis is how much older than the source's newest record a new one can seem, as producers set the timestamps.
+const recentMillis = 60 * 60_000
+
 // accountForOverlap reports whether the newest logs of the two sides overlap, or have evidence for why they do not.
 func (a *partitionAudit) accountForOverlap(s, m *scan) bool {
 	p := a.result
@@ -54,18 +57,49 @@ func (a *partitionAudit) accountForOverlap(s, m *scan) bool {
 		return p.Compared
 	case max(s.LocalStart, m.LocalStart) != min(s.End, m.End):
 		p.doubt("the logs have no batch in common, and neither starts where the other ends")
-	case m.Records == 0 && m.End < s.End && !m.awaitsFirstFetch(s):
-		p.doubt("the mirror is empty and %s behind: it was emptied, or has not begun to copy", plural(s.Ahead, "record"))
-	default:
+	case m.Records > 0 || m.End >= s.End:
 		return true
+	case m.awaitsFirstFetch(s):
+		a.age.awaitsFetch = s.Ahead > 0
+		return true
+	default:
+		p.doubtEmptyMirror()
 	}
 	return false
 }
 
-// awaitsFirstFetch reports whether lag explains why a mirror has none of its source's records. Any working mirror can be one batch
+func (p *Partition) doubtEmptyMirror() {
+	p.doubt("the mirror is empty and %s behind: it was emptied, or has not begun to copy", plural(p.Source.Ahead, "record"))
+}
+
+// age is what accountForAge needs of a partition.
+type age struct {
+	newest      int64 // the highest timestamp on the source
+	awaitsFetch bool  // the mirror has no record, and one fetch would bring all that the source has
+}
+
+// accountForAge withdraws lag as the evidence for an empty mirror if the source has much newer records in another partition.
+func (e *estate) accountForAge() {
+	var newest int64
+	for _, x := range e.ages {
+		newest = max(newest, x.newest)
+	}
+	for i, x := range e.ages {
+		if x.awaitsFetch && newest-x.newest > recentMillis {
+			p := &e.Partitions[i]
+			p.doubtEmptyMirror()
+			p.Status = p.status(false)
+		}
+	}
+}
+
+// awaitsFirstFetch reports whether lag explains why a mirror has none of its source's records. One that may be working can be a batch
 // behind. A longer lag looks like a wiped log, so it takes the state MIRRORING.
 func (s *scan) awaitsFirstFetch(source *scan) bool {
 	mirroring := s.result.MirrorState == record.Mirroring.String()
+	if !mirroring && s.result.MirrorState != "" && source.Ahead > 0 {
+		return false
+	}
 	var bytes int
 	var began int64
 	for b := range source.batchesFrom(source.indexAt(s.End)) {
@@ -94,9 +128,16 @@ func (c *comparison) accountForLead() {
 		return math.MinInt64
 	}
 	failingBack := source.stateComplete && source.mirrored[m.files.TopicID] && promotedAfter(m.replica.in) > promotedAfter(source)
-	if m.End > s.End && !c.diverged() && !failingBack && (s.Side == m.Side || !m.promotedAt(s.End)) {
+	switch {
+	case m.End <= s.End || c.diverged():
+	case !failingBack && (s.Side == m.Side || !m.promotedAt(s.End)):
 		c.result.doubt("the %s has offsets %d-%d beyond the end of the %s, and no promotion explains them: "+
 			"that log lost them or was copied earlier, or the sides are swapped", m.name, s.End, m.End-1, s.name)
+	case s.Side != m.Side:
+		c.result.Promoted = true
+		if c.result.MirrorState == record.Mirroring.String() {
+			c.result.doubt("the mirror was promoted and has its own offsets %d-%d, but its state is MIRRORING", s.End, m.End-1)
+		}
 	}
 }
 

@@ -71,6 +71,7 @@ func RunClusters(ctx context.Context, sources, mirrors []string, opts Options) (
 		}
 		r.add(a.result)
 		e.ids = append(e.ids, a.id())
+		e.ages = append(e.ages, a.age)
 		if opts.Progress != nil {
 			opts.Progress(i+1, len(names))
 		}

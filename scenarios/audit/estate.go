@@ -18,17 +18,23 @@ type estate struct {
 	source, mirror *input
 	exclude        *regexp.Regexp
 	ids            []partitionID // of Partitions
+	ages           []age         // of Partitions
 }
 
 func (e *estate) conclude() {
+	e.accountForAge()
 	if e.Compared.Partitions == 0 && !slices.ContainsFunc(e.Partitions, Partition.confirmedByState) {
 		e.Inconclusive = append(e.Inconclusive, "nothing was compared between the source and the mirror")
 	}
+	e.noteLostState()
 	if open := e.unaccounted(); len(open) > 0 {
 		e.Inconclusive = append(e.Inconclusive, plural(len(open), "partition")+" could not be accounted for: "+listNames(open))
 	}
 	if absent := e.absent(); len(absent) > 0 {
 		e.Inconclusive = append(e.Inconclusive, "neither side has a directory for "+listNames(absent)+"; add the brokers that have one")
+	}
+	if e.mayBeSwapped() {
+		e.Warnings = append(e.Warnings, "only the source has mirror states for these topics; the source and the mirror may be swapped")
 	}
 	e.noteMissing(e.source)
 	e.noteMissing(e.mirror)
@@ -45,6 +51,42 @@ func (e *estate) conclude() {
 // confirmedByState reports whether the partition shows a working mirror even if it has no records to compare yet.
 func (p Partition) confirmedByState() bool {
 	return p.Status == Consistent && p.MirrorState == record.Mirroring.String()
+}
+
+// mayBeSwapped reports whether only the source has states for the audited topics.
+func (e *estate) mayBeSwapped() bool {
+	hasStates := func(in *input) bool {
+		return slices.ContainsFunc(e.ids, func(id partitionID) bool { return in.mirrored[id.topicID] })
+	}
+	return hasStates(e.source) && !hasStates(e.mirror)
+}
+
+// noteLostState makes the audit inconclusive if a part of the mirror's __mirror_state is absent, because it may hide a failure.
+// Partition directories as inputs need only their own entries.
+func (e *estate) noteLostState() {
+	running := map[string]bool{} // by topic id; a topic can gain partitions without an entry once it is stopped
+	for id, stored := range e.mirror.states {
+		running[id.topicID] = running[id.topicID] || stored.State != record.Stopped
+	}
+	var unlisted []string
+	allListed := true
+	for i, id := range e.ids {
+		if _, ok := e.mirror.states[id]; ok {
+			continue
+		}
+		allListed = false
+		if p := e.Partitions[i]; running[id.topicID] && p.Source != nil && p.Mirror != nil {
+			unlisted = append(unlisted, p.Partition)
+		}
+	}
+	if lost := e.mirror.stateLost; lost != nil && !(allListed && (e.source.selects || e.mirror.selects)) {
+		e.Inconclusive = append(e.Inconclusive, "a FAILED partition could go unnoticed: the mirror lacks "+listNames(lost))
+	}
+	if unlisted != nil {
+		e.mirror.stateComplete = false
+		e.Inconclusive = append(e.Inconclusive, "a FAILED partition could go unnoticed: the mirror's __mirror_state has no entry for "+
+			listNames(unlisted)+", but has others of the same topic")
+	}
 }
 
 // unaccounted lists the partitions that lack evidence. One may be on one side only if the mirror's __mirror_state shows that its

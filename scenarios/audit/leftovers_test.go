@@ -38,6 +38,10 @@ func TestCleaningInProgress(t *testing.T) {
 func TestTailAfterACrash(t *testing.T) {
 	whole, next := string(encode(t, "0@0:a=1"))+string(encode(t, "1@0:b=1")), string(encode(t, "2@0:c=1"))
 	log, torn, zeros := segment("source/t-0", 0), whole+next[:30], strings.Repeat("\x00", 200)
+	last := string(encode(t, "3@0:d=1"))
+	sized := func(length int) string {
+		return next[:8] + string(binary.BigEndian.AppendUint32(nil, uint32(length))) + next[12:]
+	}
 	base := edits{log: torn, "mirror/t-0": twoRecords, "source" + watermarkFile: "entries t 0 2"}
 	runTextCases(t, base, []textCase{
 		{"torn", 0, "cuts it off", nil},
@@ -54,6 +58,13 @@ func TestTailAfterACrash(t *testing.T) {
 		{"after a clean shutdown", 1, "corrupt", edits{"source/.kafka_cleanshutdown": ""}},
 		{"before the active segment", 1, "corrupt", edits{segment("source/t-0", 2): ""}},
 		{"a batch follows", 1, "corrupt", edits{log: whole, "source/t-0": "log |2 !2@0:c=1 3@0:d=1"}},
+		{"a bad length in the last batch", 0, "cuts it off", edits{log: whole + sized(900_000)}},
+		{"a length beyond the file hides a batch", 1, "intact batches follow", edits{log: whole + sized(900_000) + last}},
+		{"a length into preallocated space hides a batch", 1, "corrupt", edits{log: whole + sized(200) + last + zeros}},
+		{"a zero length hides a batch", 1, "corrupt", edits{log: whole + sized(0) + last}},
+		{"a batch far behind the damage", 1, "corrupt", edits{log: whole + sized(-1) + strings.Repeat(zeros, 2000) + last}},
+		{"only a torn batch follows", 0, "cuts it off", edits{log: whole + sized(900_000) + last[:len(last)-1]}},
+		{"a torn value holds older batches", 0, "cuts it off", edits{log: whole + sized(900_000) + whole}},
 		{"a repeated batch", 1, "corrupt", edits{log: whole + next + next}},
 	})
 }

@@ -3,6 +3,7 @@ package audit
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"mirrorsim/scenarios/internal/kafkalog"
@@ -26,6 +27,7 @@ type partitionAudit struct {
 	result   *Partition
 	replicas []*replicaDir        // of both sides
 	buffers  *[2]kafkalog.Records // reused for every pair of logs
+	age      age
 }
 
 func (a *partitionAudit) run(source, mirror *input, given *LME) error {
@@ -51,12 +53,54 @@ func (a *partitionAudit) run(source, mirror *input, given *LME) error {
 		}
 	}
 	a.account()
+	if sources != nil {
+		a.age.newest = sources[0].scan.newest
+	}
 	var overlaps bool
 	if sources != nil && mirrors != nil {
 		overlaps = a.accountForOverlap(sources[0].scan, mirrors[0].scan)
+		p.Uncommitted = farFromCommitted(mirrors)
 	}
 	p.Status = p.status(overlaps)
 	return a.ctx.Err()
+}
+
+// A checkpoint and a follower normally trail the leader by seconds. Records are far from committed if they were written over more
+// than farMillis, or are most of the log and more than farRecords.
+const (
+	farMillis  = 60_000
+	farRecords = 1000
+)
+
+// farFromCommitted counts the records that only the first replica has and that no high watermark covers, or returns 0 if normal
+// delays explain them.
+func farFromCommitted(replicas []*replicaDir) int64 {
+	s := replicas[0].scan
+	if s.HighWatermark == nil {
+		return 0
+	}
+	safe := max(*s.HighWatermark, s.LocalStart)
+	for _, r := range replicas[1:] {
+		safe = max(safe, r.scan.End)
+	}
+	if safe >= s.End {
+		return 0
+	}
+	records := s.recordsFrom(safe)
+	if records > max(farRecords, s.Records/2) {
+		return records
+	}
+	began := int64(math.MaxInt64)
+	for b := range s.batchesFrom(s.indexAt(safe)) {
+		if b.Last < safe || b.MaxTimestamp() < 0 {
+			continue
+		}
+		began = min(began, b.MaxTimestamp())
+		if b.MaxTimestamp()-began > farMillis {
+			return records
+		}
+	}
+	return 0
 }
 
 // id returns the partition's key in __mirror_state. Its topic id is empty if no replica has one.

@@ -83,6 +83,10 @@ type Partition struct {
 	Unaccounted []string  `json:"unaccounted,omitempty"`
 	Failback    *Failback `json:"failback,omitempty"` // nil if no LME is known
 	Warnings    []string  `json:"warnings,omitempty"` // limits of this result
+	Promoted    bool      `json:"promoted,omitempty"` // the mirror was promoted, and its log continues beyond the source's end
+	// Uncommitted counts the records that only the newest mirror replica has, above its high watermark. It is 0 unless they span
+	// over a minute, or are most of the log and over 1,000.
+	Uncommitted int64 `json:"uncommitted_on_mirror,omitempty"`
 }
 
 // Log describes one replica.

@@ -29,6 +29,7 @@ type scan struct {
 	index          []indexEntry
 	unindexed      int   // bytes since the last index entry
 	counted        int64 // data records consumed, including those below the log start
+	newest         int64 // the highest timestamp consumed
 	lastGapEnd     int64 // no record is absent from this offset on
 	cleanedTo      int64 // by the checkpoint, or the end of the last batch that has lost records, which only the cleaner causes
 	duplicateAt    int64 // the first repeated key that inferCleanedTo found, or noOffset
@@ -133,7 +134,8 @@ func (s *scan) endsInCrash(err error) bool {
 }
 
 // crashTail returns err if it can be an unfinished write: in the active segment, after everything that the checkpoints have as
-// committed or flushed. The log is readable up to end. A broker truncates it there, unless it had shut down cleanly.
+// committed or flushed, and before no intact batch. The log is readable up to end. A broker truncates it there, unless it had
+// shut down cleanly.
 func crashTail(err error, files *kafkalog.Partition, c kafkalog.Checkpoints, end int64) *kafkalog.CorruptError {
 	e, ok := errors.AsType[*kafkalog.CorruptError](err)
 	if !ok || e.Damage == kafkalog.Malformed || c.CleanShutdown || len(files.Segments) == 0 {
@@ -141,6 +143,9 @@ func crashTail(err error, files *kafkalog.Partition, c kafkalog.Checkpoints, end
 	}
 	active := files.Segments[len(files.Segments)-1]
 	if e.File != active.Path || max(end, active.Base) < max(c.HighWatermark, c.RecoveryPoint) {
+		return nil
+	}
+	if kafkalog.BatchFollows(active, e.Position, end) {
 		return nil
 	}
 	return e
@@ -184,6 +189,7 @@ func (s *scan) advance(twin *kafkalog.Batch) {
 		s.changeEpoch(b)
 	}
 	s.matchEpoch(b)
+	s.newest = max(s.newest, b.MaxTimestamp())
 	switch b.Control {
 	case record.Data:
 		s.counted += b.Count

@@ -18,8 +18,9 @@ type mirrorState struct {
 	states        map[partitionID]kafkalog.StoredState
 	stored        map[partitionID]kafkalog.LastMirrored
 	mirrored      map[string]bool // the topic ids in states
+	stateLost     []string        // the partitions of __mirror_state that must exist and are absent
 	stateFound    bool            // the inputs have a partition of __mirror_state
-	stateComplete bool            // it was read without errors, and its partitions are numbered without gaps
+	stateComplete bool            // it was read without errors, and nothing shows that a part is lost
 }
 
 // stateReplica is one replica of a __mirror_state partition.
@@ -55,7 +56,8 @@ func (in *input) readState(logDirs []string, r *Report) {
 		stateFound: len(newest) > 0,
 	}
 	indexes := slices.Sorted(maps.Keys(newest))
-	in.stateComplete = readable && in.stateFound && int(slices.Max(indexes)) < len(indexes)
+	in.stateLost = in.lostState(newest)
+	in.stateComplete = readable && in.stateFound && in.stateLost == nil
 	var unreadable []string
 	for _, index := range indexes {
 		in.mirrorState.add(newest[index])
@@ -66,6 +68,21 @@ func (in *input) readState(logDirs []string, r *Report) {
 	if in.side == Mirror && unreadable != nil {
 		r.Inconclusive = append(r.Inconclusive, "a FAILED partition could go unnoticed: cannot read the mirror's "+listNames(unreadable))
 	}
+}
+
+// lostState names the partitions of __mirror_state that the numbering skips, or that a checkpoint lists with an offset that no
+// replica reaches.
+func (in *input) lostState(newest map[int32]*stateReplica) (names []string) {
+	indexes := slices.Collect(maps.Keys(newest))
+	for _, x := range in.missing {
+		topic, index, _ := kafkalog.SplitName(x.Name)
+		if topic == mirrorStateTopic && (newest[index] == nil || newest[index].end < x.HighWatermark) {
+			names = append(names, x.Name)
+			indexes = append(indexes, index)
+		}
+	}
+	slices.Sort(names)
+	return append(slices.Compact(names), skippedPartitions(mirrorStateTopic, indexes)...)
 }
 
 // supersedes ranks the replicas of a partition by leader epoch, then by log end, then by being readable.

@@ -121,17 +121,30 @@ func TestHealthyPartitionsHideNoState(t *testing.T) {
 	})
 }
 
+// batchAt is encode with a maximum timestamp.
+func batchAt(t testing.TB, text string, millis uint64) string {
+	batch := encode(t, text)
+	binary.BigEndian.PutUint64(batch[35:], millis)
+	return string(seal(batch))
+}
+
 func TestEmptyMirror(t *testing.T) {
 	const mirrorLog = "mirror/1/t-1/00000000000000000000.log"
 	base := mirroredPartitions(2)
 	base["mirror/1/t-1"] = "log |0"
-	late := encode(t, "2@0:c=1")
-	binary.BigEndian.PutUint64(late[35:], firstFetchMillis+1)
+	busy := segment("source/1/t-0", 2)
 	runTextCases(t, base, []textCase{
 		{"two batches behind while MIRRORING", 0, "Worst lag: 2 records, in t-1", nil},
 		{"two batches behind while PAUSED", 4, "the mirror is empty and 2 records behind", edits{stateDir: "states 0=MIRRORING 1=PAUSED"}},
 		{"two batches behind without a state", 4, "the mirror is empty", edits{stateDir: "rm"}},
-		{"over a minute behind", 4, "the mirror is empty", edits{segment("source/1/t-1", 2): string(seal(late))}},
+		{"over a minute behind", 4, "the mirror is empty", edits{segment("source/1/t-1", 2): batchAt(t, "2@0:c=1", firstFetchMillis+1)}},
+		{"recent records", 0, "", edits{busy: batchAt(t, "2@0:c=1", recentMillis)}},
+		{"old records", 4, "in t-1, the mirror is empty", edits{busy: batchAt(t, "2@0:c=1", recentMillis+1)}},
+		{"one batch without a state", 0, "", edits{stateDir: "rm", segment("source/1/t-1", 0): batchAt(t, "0@0:a=1", 0)}},
+		{"one batch while PAUSED", 4, "the mirror is empty",
+			edits{stateDir: "states 0=MIRRORING 1=PAUSED", segment("source/1/t-1", 0): batchAt(t, "0@0:a=1", 0)}},
+		{"one old batch", 4, "in t-1, the mirror is empty",
+			edits{busy: batchAt(t, "2@0:c=1", recentMillis+1), segment("source/1/t-1", 0): batchAt(t, "0@0:a=1", 0)}},
 		{"over one fetch behind", 4, "the mirror is empty", edits{"source/1/t-1": "log |2 2@0:c=" + strings.Repeat("x", firstFetchBytes)}},
 		{"emptied", 4, "skipped 2 records", edits{mirrorLog: "rm", "mirror/1/t-1": "log |2"}},
 		{"emptied and behind", 4, "skipped 1 record", edits{mirrorLog: "rm", "mirror/1/t-1": "log |1"}},
@@ -139,7 +152,7 @@ func TestEmptyMirror(t *testing.T) {
 			edits{mirrorLog: "rm", "mirror/1/t-1": "log |1", "source/1" + startFile: "entries t 1 1"}},
 		{"only a marker is left", 4, "skipped 2 records",
 			edits{mirrorLog: "rm", "mirror/1/t-1": "log |2 2@0:commit:7", "source/1/t-1": "log |2 2@0:commit:7"}},
-		{"retention is ahead", 0, "Retention: the mirror lacks old records that the source still has, in t-1",
+		{"retention is ahead", 0, "Retention: the mirror lacks 1 old record that the source still has, in t-1",
 			edits{mirrorLog: "rm", "mirror/1/t-1": "log |1 1@0:b=1"}},
 		{"a new mirror of an idle topic", 0, "Compared 0 of 2", edits{segment("source/1/t-0", 0): "", segment("mirror/1/t-0", 0): ""}},
 	})
@@ -175,4 +188,64 @@ func TestAbsentPartitionsThatWereNotAskedFor(t *testing.T) {
 	edits{"source/1/t-0": "rm", "mirror/1/t-0": "rm"}.apply(t, root)
 	wantExit("/source", "", 4)
 	wantExit("/source", ordersID, 0)
+}
+
+func TestLostState(t *testing.T) {
+	const watermarks, lacks = "mirror/1" + watermarkFile, "could go unnoticed: the mirror lacks __mirror_state-"
+	base := mirroredPartitions(2)
+	base["source/1/u-0"] = twoRecords
+	base["source/1/u-0"+idFile] = "topic_id: own"
+	runTextCases(t, base, []textCase{
+		{"complete", 0, "Not mirrored, and on one side only: 1 partition of u.", nil},
+		{"listed and absent", 4, lacks + "1", edits{watermarks: "entries __mirror_state 1 0"}},
+		{"listed and present", 0, "", edits{watermarks: "entries __mirror_state 1 0", "mirror/1/__mirror_state-1": "states"}},
+		{"the only one is absent", 4, lacks + "0", edits{watermarks: "entries __mirror_state 0 2", stateDir: "rm"}},
+		{"another replica has it all", 0, "", edits{"mirror/2" + watermarkFile: "entries __mirror_state 0 2"}},
+		{"another replica is behind", 4, lacks + "0", edits{"mirror/2" + watermarkFile: "entries __mirror_state 0 3"}},
+		{"skipped", 4, lacks + "1", edits{"mirror/1/__mirror_state-2": "states"}},
+		{"no entry in a running topic", 4, "has no entry for t-1", edits{stateDir: "states 0=MIRRORING"}},
+		{"no entry proves nothing of other topics", 4, "in u-0, one side lacks", edits{stateDir: "states 0=MIRRORING"}},
+		{"no entry in a stopped topic", 0, "", edits{stateDir: "states 0=STOPPED"}},
+	})
+}
+
+func TestPromotedMirror(t *testing.T) {
+	const ownWrites = "log |2 2@1:reset 3@1:c=1,d=1"
+	base := mirroredPartitions(1)
+	base[segment("mirror/1/t-0", 2)] = string(encode(t, "2@1:reset")) + string(encode(t, "3@1:c=1,d=1"))
+	runTextCases(t, base, []textCase{
+		{"while MIRRORING", 4, "promoted and has its own offsets 2-4, but its state is MIRRORING", nil},
+		{"while STOPPED", 0, "Promoted: the mirror has 2 records of its own that the source lacks, in t-0",
+			edits{stateDir: "states 0=STOPPED"}},
+		{"without a state", 0, "in 1 partition, BUT 1 of them is promoted.\n", edits{stateDir: "rm"}},
+		{"a failback has copied the marker", 0, "in 1 partition.\n", edits{"source/1/t-0": ownWrites}},
+		{"a failback lags after the marker", 0, "apart from lag.\n", edits{"source/1/t-0": ownWrites + " 5@1:e=1"}},
+	})
+}
+
+func TestTopOfTheReport(t *testing.T) {
+	const plain, mirrorLog = "in 1 partition.\nWorst lag: 0 records.\nMirror state: 1 of 1 partition MIRRORING.\n\n", "mirror/1/t-0"
+	const watermarks = "mirror/1" + watermarkFile
+	stuck := func(millis uint64, follower string) edits {
+		tail := batchAt(t, "2@0:c=1", millis)
+		return edits{segment("source/1/t-0", 2): tail, segment(mirrorLog, 2): tail, watermarks: "entries t 0 1", "mirror/2/t-0": follower}
+	}
+	burst := "log |2 2@0:" + strings.Repeat("c=1,", farRecords) + "c=1"
+	runTextCases(t, mirroredPartitions(1), []textCase{
+		{"uncommitted for long", 0, "Uncommitted: the mirror has 2 records on one replica only", stuck(farMillis+1, "log 0@0:a=1")},
+		{"uncommitted for a moment", 0, plain, stuck(farMillis, "log 0@0:a=1")},
+		{"a follower is close", 0, plain, stuck(farMillis+1, twoRecords)},
+		{"an uncommitted burst", 0, "BUT 1 of them is far from committed",
+			edits{"source/1/t-0": burst, mirrorLog: burst, watermarks: "entries t 0 2"}},
+		{"a committed burst", 0, plain,
+			edits{"source/1/t-0": burst, mirrorLog: burst, watermarks: fmt.Sprint("entries t 0 ", farRecords+3)}},
+		{"deleted on the mirror", 0, "apart from 1 old record that the mirror has deleted.\n",
+			edits{"mirror/1" + startFile: "entries t 0 1"}},
+		{"deleted on the source", 0, plain, edits{"source/1" + startFile: "entries t 0 1"}},
+		{"emptied", 4, "Worst lag: not known, because the mirror was emptied in t-0.", edits{"mirror/1" + startFile: "entries t 0 2"}},
+		{"defects", 1, "NO: there are defects (lost-tail, topic-id) in t-0.",
+			edits{watermarks: "entries t 0 3", "source/1/t-0" + idFile: "topic_id: other"}},
+		{"swapped", 0, "may be swapped", edits{stateDir: "rm", "source/1/__mirror_state-0": "states 0=MIRRORING"}},
+		{"both sides have states", 0, plain, edits{"source/1/__mirror_state-0": "states 0=STOPPED"}},
+	})
 }

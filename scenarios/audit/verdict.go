@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/kafkalog"
 )
 
 // verdict is the report's first line. Its first word follows the exit status.
@@ -20,16 +21,45 @@ func (r *Report) verdict() string {
 	}
 	both := r.names(func(p *Partition) bool { return p.Source != nil && p.Mirror != nil })
 	text := fmt.Sprintf("YES: the mirror matches the source in %s", plural(len(both), "partition"))
-	if slices.ContainsFunc(r.Partitions, func(p Partition) bool { return p.lag() > 0 }) {
-		text += ", apart from lag"
+	var apart []string
+	if r.sum((*Partition).lag) > 0 {
+		apart = append(apart, "lag")
 	}
-	if idle := r.names(func(p *Partition) bool { return p.unusualState() != "" }); idle != nil {
-		text += fmt.Sprintf(", BUT %d of them %s not MIRRORING", len(idle), isOrAre(len(idle)))
+	if n := r.sum((*Partition).deletedRecords); n > 0 {
+		apart = append(apart, plural(n, "old record")+" that the mirror has deleted")
 	}
-	if n := len(r.Partitions) - len(both); n > 0 {
-		text += fmt.Sprintf(". Not mirrored, and on one side only: %s", plural(n, "partition"))
+	if apart != nil {
+		text += ", apart from " + strings.Join(apart, " and ")
+	}
+	if caveats := r.caveats(); caveats != nil {
+		text += ", BUT " + strings.Join(caveats, ", and ")
+	}
+	if alone := r.names(func(p *Partition) bool { return p.Source == nil || p.Mirror == nil }); alone != nil {
+		text += fmt.Sprintf(". Not mirrored, and on one side only: %s of %s", plural(len(alone), "partition"), listNames(topicsOf(alone)))
 	}
 	return text + "."
+}
+
+// caveats say what keeps a match from being a working mirror.
+func (r *Report) caveats() (caveats []string) {
+	add := func(what string, has func(*Partition) bool) {
+		if n := len(r.names(has)); n > 0 {
+			caveats = append(caveats, fmt.Sprintf("%d of them %s %s", n, isOrAre(n), what))
+		}
+	}
+	add("not MIRRORING", func(p *Partition) bool { return p.unusualState() != "" })
+	add("promoted", func(p *Partition) bool { return p.Promoted })
+	add("far from committed on the mirror", func(p *Partition) bool { return p.Uncommitted > 0 })
+	return caveats
+}
+
+// topicsOf returns the topics of partitions that are ordered by topic.
+func topicsOf(partitions []string) (topics []string) {
+	for _, name := range partitions {
+		topic, _, _ := kafkalog.SplitName(name)
+		topics = append(topics, topic)
+	}
+	return slices.Compact(topics)
 }
 
 func isOrAre(n int) string {
@@ -53,8 +83,21 @@ func (r *Report) faults() string {
 	}
 	add("mirroring has FAILED for", func(p *Partition) bool { return p.ProblemCounts[MirrorFailed] > 0 })
 	add("the logs have diverged in", func(p *Partition) bool { return p.Status == Diverged })
-	add("there are defects in", func(p *Partition) bool { return p.Status == Defective && p.damaged() })
+	add("there are defects ("+r.defectKinds()+") in", func(p *Partition) bool { return p.Status == Defective && p.damaged() })
 	return strings.Join(parts, "; ")
+}
+
+// defectKinds lists the kinds of faults in the files of the defective partitions.
+func (r *Report) defectKinds() string {
+	kinds := map[string]bool{}
+	for _, p := range r.Partitions {
+		for _, x := range p.Problems {
+			if p.Status == Defective && x.Kind != MirrorFailed {
+				kinds[string(x.Kind)] = true
+			}
+		}
+	}
+	return strings.Join(slices.Sorted(maps.Keys(kinds)), ", ")
 }
 
 // firstDoubt is one reason why the audit is inconclusive: a partition's own, if there is one.
@@ -82,6 +125,33 @@ func (r *Report) names(has func(*Partition) bool) (names []string) {
 	return names
 }
 
+// sum adds up a count over the partitions.
+func (r *Report) sum(count func(*Partition) int64) (total int64) {
+	for i := range r.Partitions {
+		total += count(&r.Partitions[i])
+	}
+	return total
+}
+
+// ownRecords counts what a promoted mirror has beyond the source's end.
+func (p *Partition) ownRecords() int64 {
+	if !p.Promoted {
+		return 0
+	}
+	return p.Mirror.Ahead
+}
+
+// deletedRecords counts the source's records below the mirror's log start.
+func (p *Partition) deletedRecords() int64 {
+	if p.Source == nil {
+		return 0
+	}
+	return p.Source.BelowOtherStart
+}
+
+// emptied reports whether the mirror has no record, and has deleted some that the source still has.
+func (p *Partition) emptied() bool { return p.deletedRecords() > 0 && p.Mirror.Records == 0 }
+
 // hasLag reports whether one log continues the other, so that lag is defined.
 func (p *Partition) hasLag() bool { return p.Source != nil && p.Mirror != nil && p.Status != Diverged }
 
@@ -99,9 +169,12 @@ func (p *Partition) lag() int64 {
 func (r *Report) worstLag() string {
 	measured := r.names((*Partition).hasLag)
 	lagging := r.names(func(p *Partition) bool { return p.lag() > 0 })
+	emptied := r.names((*Partition).emptied)
 	switch {
 	case measured == nil:
 		return "Worst lag: not known."
+	case lagging == nil && emptied != nil:
+		return "Worst lag: not known, because the mirror was emptied in " + listNames(emptied) + "."
 	case lagging == nil && len(measured) == len(r.Partitions):
 		return "Worst lag: 0 records."
 	case lagging == nil:
@@ -156,9 +229,17 @@ func (r *Report) stateLines() (lines []string) {
 // warningLines also point to what the details of a long report would bury.
 func (r *Report) warningLines() []string {
 	lines := capped("Warning: ", r.Warnings)
-	trimmed := func(p *Partition) bool { return p.Status == Consistent && p.Source.BelowOtherStart > 0 }
-	if names := r.names(trimmed); names != nil {
-		lines = append(lines, "Retention: the mirror lacks old records that the source still has, in "+listNames(names))
+	if names := r.names(func(p *Partition) bool { return p.Promoted }); names != nil {
+		lines = append(lines, fmt.Sprintf("Promoted: the mirror has %s of its own that the source lacks, in %s",
+			plural(r.sum((*Partition).ownRecords), "record"), listNames(names)))
+	}
+	if names := r.names(func(p *Partition) bool { return p.Uncommitted > 0 }); names != nil {
+		lines = append(lines, fmt.Sprintf("Uncommitted: the mirror has %s on one replica only and above its high watermark, in %s",
+			plural(r.sum(func(p *Partition) int64 { return p.Uncommitted }), "record"), listNames(names)))
+	}
+	if names := r.names(func(p *Partition) bool { return p.deletedRecords() > 0 }); names != nil {
+		lines = append(lines, fmt.Sprintf("Retention: the mirror lacks %s that the source still has, in %s",
+			plural(r.sum((*Partition).deletedRecords), "old record"), listNames(names)))
 	}
 	if names := r.names(func(p *Partition) bool { return p.Warnings != nil }); names != nil {
 		lines = append(lines, "Warning: see below for "+listNames(names))

@@ -87,6 +87,8 @@ func (r *Reader) frame() ([]byte, error) {
 	}
 	size := leaderEpochAt + int64(int32At(head, lengthAt))
 	switch {
+	case size > left && BatchFollows(r.segments[r.at.Segment], r.at.Byte, r.minOffset):
+		return nil, r.batch.damaged(Garbled, "batch size %d reaches beyond the end of the file, but intact batches follow", size)
 	case size > left:
 		return nil, r.batch.damaged(Torn, "torn tail: the file ends %d bytes into a batch of %d", left, size)
 	case size >= minLegacyBytes && head[magicAt] < 2:
@@ -101,6 +103,35 @@ func (r *Reader) frame() ([]byte, error) {
 		return nil, r.skipUnsupported(size, crcAt, castagnoli, int64At(head, 0)+int64(int32At(head, lastDeltaAt)), cause)
 	}
 	return r.peek(int(size))
+}
+
+// BatchFollows reports whether an intact batch with a base offset of at least minOffset begins anywhere after the byte at damaged.
+// It trusts no length before that batch. A segment that cannot be read may have one.
+func BatchFollows(s Segment, damaged, minOffset int64) bool {
+	r := NewReader([]Segment{s}, Position{Byte: damaged + 1})
+	r.batch.File = s.Path
+	defer r.Close()
+	for r.left() >= headerSize {
+		head, err := r.peek(headerSize)
+		if err != nil {
+			return true
+		}
+		base, size := int64At(head, 0), leaderEpochAt+int64(int32At(head, lengthAt))
+		inSegment := base >= max(minOffset, s.Base) && base-s.Base <= math.MaxInt32
+		if head[magicAt] == 2 && inSegment && size >= headerSize && size <= min(r.left(), MaxBatchBytes) {
+			src, err := r.peek(int(size))
+			if err != nil || uint32(int32At(src, crcAt)) == crc32.Checksum(src[attributesAt:], castagnoli) {
+				return true
+			}
+		}
+		later := r.buf[r.from+magicAt+1 : r.to]
+		next := bytes.IndexByte(later, 2)
+		if next < 0 {
+			next = len(later)
+		}
+		r.skip(next + 1) // to the next header that can have the magic byte
+	}
+	return false
 }
 
 // skipUnsupported moves past a batch that cannot be parsed here. No CRC covers the length and the v2 magic byte, so damage to

@@ -52,7 +52,7 @@ func TestReader(t *testing.T) {
 		"magic of v1":      {with(magicAt, 1), "0 84:bad"},
 		"unknown magic":    {with(magicAt, 3), "0 84:magic"},
 		"negative length":  {with(lengthAt, 0xff), "0 84:batch"},
-		"huge length":      {with(lengthAt, 0x7f), "0 84:torn"},
+		"huge length":      {with(lengthAt, 0x7f), "0 84:batch"},
 		"repeated offset":  {with(7, 0), "0 84:offset 2"},
 		"wild offset":      {with(1, 1), "0 84:offset 2"},
 		"swap not begun":   {files{"0.log": batches(0, 1), "0.log.swap": batches(1)}, "0 1"},
