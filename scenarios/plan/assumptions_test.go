@@ -116,11 +116,28 @@ func TestProgressIsHeldAgainstTheThroughput(t *testing.T) {
 		"a rate that is too high": {writes("1000"), Unknown, "its lag 4,000"},
 		"a burst":                 {writes("[0, 300]"), Go, ""},
 
-		"only the source is older": {
-			[]string{", age: 15m", "", "end: 1000000", "end: 1000000, age: 15m", "        lag: 4000\n        lag-age: 5s\n", ""},
-			Go, "WARNING orders-0: the mirror still lacks records",
-		},
 		"losses are not asked about": {[]string{"clusters:", "ask: Q5\nclusters:"}, Go, "WARNING " + stuck},
+	})
+}
+
+func TestOverdueRecordsNeedProgress(t *testing.T) {
+	const stuck = "its end on east was 1,000,000 (15m ago), but its end on west was "
+	read := func(sourceAge, mirrorEnd, lag string, more ...string) []string {
+		return append(more, "end: 996000, age: 15m", "end: "+mirrorEnd, "end: 1000000}", "end: 1000000, age: "+sourceAge+"}",
+			"        lag: 4000\n        lag-age: 5s\n", when(lag != "", "        lag: "+strings.Replace(lag, ", ", "\n        lag-age: ", 1)+"\n"))
+	}
+	busy := []string{"producers: {}", "producers: {app: {cluster: east, topics: orders, rate: 40}}", "to: west}", "to: west, throughput: 5000}",
+		"steps:", "steps:\n  - stop-producers: app", "STOPPED}", "STOPPED}\n  - move-producers: {to: west}"}
+	checkReadings(t, stuckMirror, "throughput", map[string]readingCase{
+		"a newer end":              {read("15m", "996000", ""), Unknown, stuck + "996,000 (20s ago)"},
+		"hardly newer":             {read("50s", "996000", ""), Go, ""},
+		"a few behind a producer":  {read("15m", "999970", "", busy...), Unknown, stuck + "999,970"},
+		"a few ahead":              {read("15m", "1000030", "", busy...), Go, ""},
+		"a lag of the same age":    {read("15m", "999970", "30, 5s", busy...), Unknown, "and its lag 30 (5s ago)"},
+		"a later lag, as large":    {read("15m", "999970, age: 5m", "30, 5s", busy...), Unknown, "nothing shows that it moves"},
+		"a later lag of 0":         {read("15m", "999970, age: 5m", "0, 5s", busy...), Go, ""},
+		"an earlier, larger lag":   {read("15m", "996000", "100000, 15m"), Go, ""},
+		"an earlier lag, too near": {read("15m", "996000", "10000, 15m"), Unknown, "at most 6,000 records"},
 	})
 }
 

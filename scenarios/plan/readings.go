@@ -114,9 +114,29 @@ func (s *study) sourceEnd(p *part, age id.Duration) interval {
 	}
 }
 
-// lags reports whether a reading shows more records behind than are on their way to a mirror that keeps up.
+// overdue reports whether the mirror lacked records that the source had so much earlier that they cannot have been on their way.
+func (s *study) overdue(p *part, r mirrorReading) bool {
+	source := &p.Sides[p.from]
+	waited := seconds(s.age(source) - r.age - readingDelay)
+	return waited > forecast.KeepUpSeconds && r.position.Most < float64(valueOr(source.HighWatermark, source.End))
+}
+
+// lags reports whether a reading shows more records behind, or older ones, than are on their way to a mirror that keeps up.
 func (s *study) lags(p *part, r mirrorReading) bool {
-	return r.lag > forecast.KeepUpSeconds*s.inflow(p)
+	return r.lag > forecast.KeepUpSeconds*s.inflow(p) || s.overdue(p, r)
+}
+
+// readMirror returns the oldest and the newest reading of p's mirror. They are the same if the file gives no lag.
+func (s *study) readMirror(p *part) (earlier, later mirrorReading) {
+	end := s.readEnd(p)
+	if p.Lag == nil {
+		return end, end
+	}
+	lag := s.readLag(p)
+	if lag.age > end.age {
+		return lag, end
+	}
+	return end, lag
 }
 
 // leastShares returns, by mirror, the fewest records a second that its throughput leaves to each partition that lags.
@@ -144,34 +164,52 @@ func (s *study) leastShares() []float64 {
 	return shares
 }
 
-// slowMirrors checks the throughput against the progress between a partition's lag and its log end on the mirror.
+// slowMirrors checks the throughput against the readings of each partition's position on the mirror.
 func (s *study) slowMirrors() (conflicts []conflict) {
 	shares := s.leastShares()
 	for _, p := range s.parts {
 		if !s.seenRunning(p) || s.unexplainedGrowth(p) != "" {
 			continue
 		}
-		end := s.readEnd(p)
-		if why := s.slowProgress(p, shares[p.load.topic.Mirror]); why != "" {
+		share := shares[p.load.topic.Mirror]
+		if why := cmp.Or(s.slowProgress(p, share), s.unprovenProgress(p, share)); why != "" {
 			conflicts = append(conflicts, conflict{p.title(), why, s.restOnCopy(p)})
-		} else if s.lags(p, end) && s.age(&p.Sides[p.from])-end.age > readingDelay { // it may be working off a larger backlog
-			conflicts = append(conflicts, conflict{subject: p.title(), why: "the mirror still lacks records that an older reading shows on " +
-				s.Clusters[p.from].Name + "; check that its lag falls"})
 		}
 	}
 	return conflicts
 }
 
-// slowProgress says that the mirror copied less of p than its share while it was certainly behind, or returns "".
-func (s *study) slowProgress(p *part, share float64) string {
-	if p.Lag == nil {
+// describeMirror quotes the readings of p's mirror.
+func (s *study) describeMirror(p *part) string {
+	text := s.describeEnd(p, p.to)
+	if p.Lag != nil {
+		text += fmt.Sprintf(" and its lag %s (%s)", count(*p.Lag), ago(int64(s.lagAge(p))))
+	}
+	return text
+}
+
+func (s *study) describeEnd(p *part, c int) string {
+	return fmt.Sprintf("its end on %s was %s (%s)", s.Clusters[c].Name, count(p.Sides[c].End), ago(int64(s.age(&p.Sides[c]))))
+}
+
+// unprovenProgress says that records of p are overdue and no two readings show the mirror catching up at its share, or returns "".
+func (s *study) unprovenProgress(p *part, share float64) string {
+	earlier, later := s.readMirror(p)
+	if !s.overdue(p, earlier) && !s.overdue(p, later) {
 		return ""
 	}
-	end, lag := s.readEnd(p), s.readLag(p)
-	earlier, later := end, lag
-	if lag.age > end.age {
-		earlier, later = lag, end
+	between := seconds(earlier.age - later.age - readingDelay)
+	moved := between > 0 && later.position.Least > earlier.position.Most
+	if moved && (!s.lags(p, later) || later.position.Most-earlier.position.Most >= share*between) {
+		return ""
 	}
+	return fmt.Sprintf("%s, but %s, so the mirror has been behind since then, and nothing shows that it moves; "+
+		"measure both ends again, and add a lag with its lag-age from a minute later", s.describeEnd(p, p.from), s.describeMirror(p))
+}
+
+// slowProgress says that the mirror copied less of p than its share while it was certainly behind, or returns "".
+func (s *study) slowProgress(p *part, share float64) string {
+	earlier, later := s.readMirror(p)
 	behindFor := seconds(earlier.age - later.age)
 	if surplus := s.inflow(p) - share; surplus > 0 && !s.lags(p, earlier) { // a burst of writes can have built up the lag in less
 		behindFor = min(behindFor, later.lag/surplus)
@@ -181,8 +219,7 @@ func (s *study) slowProgress(p *part, share float64) string {
 		return ""
 	}
 	copied := cmp.Or(when(progress == 0, "nothing"), "at most "+records(roundUp(progress)))
-	return fmt.Sprintf("its end on %s was %s (%s) and its lag %s (%s), so the mirror copied %s in %v, not the %s a second assumed; "+
+	return fmt.Sprintf("%s, so the mirror copied %s in %v, not the %s a second assumed; "+
 		"check that the lag falls and measure both again, or give the mirror's real throughput",
-		s.Clusters[p.to].Name, count(p.Sides[p.to].End), ago(int64(end.age)), count(*p.Lag), ago(int64(lag.age)),
-		copied, earlier.age-later.age, count(roundUp(share)))
+		s.describeMirror(p), copied, earlier.age-later.age, count(roundUp(share)))
 }
