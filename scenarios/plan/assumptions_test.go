@@ -48,10 +48,14 @@ func withSettings(text string) []string {
 }
 
 func TestCommitsAreHeldAgainstTheSyncInterval(t *testing.T) {
-	const warning = "WARNING billing of orders-0: its commits on the two clusters are far apart"
+	const warning = "WARNING billing of orders-0: its commit was 999,980 on east (20s ago) and "
 	onMirror := func(offset string, more ...string) []string { return append(more, "west: 998000", "west: "+offset) }
 	idle := []string{"{checkout: {cluster: east, topics: [orders], rate: 100}}", "{}", "  - stop-producers: [checkout]\n", "",
 		"  - move-producers: {to: west}\n", ""}
+	fast := []string{"active: true", "active: true, rate: 10000"}
+	behind := func(end, throughput string) []string {
+		return []string{"end: 999990", "end: " + end, "to: west}\ntopics", "to: west, throughput: " + throughput + "}\ntopics"}
+	}
 	second := func(commit string) []string {
 		const side = "{replicas: [1, 2, 3], log-start: 5000, end: 1000000}"
 		return []string{"state: MIRRORING", "state: MIRRORING\n      1: {east: " + side + ", west: " + side + ", state: MIRRORING}",
@@ -77,14 +81,22 @@ func TestCommitsAreHeldAgainstTheSyncInterval(t *testing.T) {
 		"five minutes at that interval": {append(onMirror("970000", withSettings("metadata-refresh: 5m")...), "wait: 2m", "wait: 6m"), Go, ""},
 		"an hour at that interval":      {onMirror("640000", withSettings("metadata-refresh: 1h")...), NoGo, "read again"},
 
-		"a group that can catch up":    {onMirror("640000", "active: true", "active: true, rate: 10000"), Go, warning},
-		"a group that cannot":          {onMirror("640000", "active: true", "active: true, rate: 200"), Unknown, "640,000 on west"},
-		"writes that have stopped":     {onMirror("640000", idle...), Go, warning},
-		"idle and in sync":             {onMirror("999980", idle...), Go, ""},
-		"idle, and behind much later":  {append(idle, "end: 1000000", "end: 999990, age: 10m"), Unknown, "(10m ago)"},
-		"a partition with most writes": {second("990000"), Go, warning},
-		"one of two partitions":        {second("640000"), Unknown, "billing of orders-0"},
-		"groups are not asked about":   {onMirror("640000", "clusters:", "ask: Q1\nclusters:"), Go, ""},
+		"a group that can catch up":     {onMirror("640000", fast...), Go, warning},
+		"a group that cannot":           {onMirror("640000", "active: true", "active: true, rate: 200"), Unknown, "640,000 on west"},
+		"writes that have stopped":      {onMirror("990000", idle...), Go, warning + "990,000 on west (20s ago)"},
+		"too many to have just stopped": {onMirror("640000", idle...), Unknown, "640,000 on west"},
+		"idle, without a member":        {onMirror("990000", append(idle, "active: true", "active: false")...), Unknown, "990,000 on west"},
+		"fast, but never synced":        {onMirror("none", fast...), Unknown, "none on west"},
+		"fast, but without a member":    {onMirror("640000", "active: true", "active: false, rate: 10000"), Unknown, "640,000 on west"},
+		"held by a backlog":             {onMirror("640000", behind("700000", "3000")...), Go, warning + "640,000 on west"},
+		"too far for the throughput":    {onMirror("100000", behind("700000", "3000")...), Unknown, "100,000 on west"},
+		"too far for the lag":           {onMirror("640000", behind("998000", "3000")...), Unknown, "640,000 on west"},
+		"a backlog, and never synced":   {onMirror("none", behind("300000", "3000")...), Unknown, "none on west"},
+		"idle and in sync":              {onMirror("999980", idle...), Go, ""},
+		"idle, and behind much later":   {append(idle, "end: 1000000", "end: 999990, age: 10m"), Unknown, "(10m ago)"},
+		"a partition with most writes":  {second("990000"), Go, warning},
+		"one of two partitions":         {second("640000"), Unknown, "billing of orders-0"},
+		"groups are not asked about":    {onMirror("640000", "clusters:", "ask: Q1\nclusters:"), Go, ""},
 	})
 }
 
@@ -245,7 +257,7 @@ func TestGoExplainsRisksWithoutViolated(t *testing.T) {
 func TestGoFitsOnOneScreen(t *testing.T) {
 	const side = "{replicas: [1, 2, 3], log-start: 5000, end: 1000000}"
 	partitions := numberedList(300, "%d: {east: "+side+", west: "+side+", state: MIRRORING}")
-	groups := numberedList(300, strings.Repeat("g", 200)+"%d: {offsets: {idle: {%[1]d: {east: 9000, west: 6000}}}}")
+	groups := numberedList(300, strings.Repeat("g", 200)+"%d: {offsets: {idle: {%[1]d: {east: 900, west: 900}}}}")
 	r := answered(t, edited(t, drainedFailover, "plan: drill", "plan: "+strings.Repeat("p", 60), "protocol: aligned", "protocol: hardened",
 		"topics:\n", "topics:\n  idle: {mirror: dr, partitions: {"+partitions+"}}\n", "groups: {billing", "groups: {"+groups+", billing"),
 		Options{Count: 1})

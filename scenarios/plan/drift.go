@@ -13,27 +13,33 @@ import (
 type drift struct {
 	offsets  float64
 	seconds  float64 // of reading that can lie between them if the assumption holds
-	anySpeed bool    // nothing bounds how fast the leading offset moved
-	describe func() string
+	copied   float64 // how many of the offsets a mirror that is catching up explains
+	noReader bool    // fast reading cannot explain it: the group has no member, or one offset was never set
+	readings func() string
 }
 
 // driftMargin is the number of intervals by which an offset may trail, since rates are averages.
 const driftMargin = 2
 
-// speed returns how fast the group must have read to explain the drift.
-func (d *drift) speed() float64 {
-	if d.seconds <= 0 && d.offsets > 0 {
+// unstatedRate is the most records a second that an explanation may assume where the file gives no rate.
+const unstatedRate = forecast.MinThroughput
+
+// speed returns how fast the group must have read to cover a number of offsets in the time of the drift.
+func (d *drift) speed(offsets float64) float64 {
+	if d.seconds <= 0 && offsets > 0 {
 		return math.Inf(1)
 	}
-	return max(d.offsets-oneBatch, 0) / max(d.seconds, tolerance)
+	return max(offsets-oneBatch, 0) / max(d.seconds, tolerance)
 }
 
-// drifts reports each group and topic where the group would have had to read a partition faster than it is written. That is a
-// contradiction if neither the group's own rate nor an uneven spread of the topic's writes allows it, and otherwise gets the warning.
-func (s *study) drifts(rules []forecast.GroupRules, warning string, measure func(*part, groupOnPart) drift) (conflicts []conflict) {
+// drifts reports each group and topic where the group would have had to read a partition faster than it is written. It gets the
+// warning if the mirror's copying, the group's rate or an uneven spread of the topic's writes covers the distance. Otherwise it is
+// a contradiction, and gets the advice.
+func (s *study) drifts(rules []forecast.GroupRules, warning, advice string, measure func(*part, groupOnPart) drift) (conflicts []conflict) {
 	type reading struct {
-		speed, writes float64 // over the topic
-		subject, why  string  // why is empty while the group's rate allows every speed
+		speed, writes         float64 // over the topic
+		subject, readings     string  // of the first partition that is too fast, or else of the first that needs an explanation
+		tooFast, lacksReaders bool
 	}
 	var order []*reading
 	byGroupAndTopic := map[[2]int]*reading{}
@@ -48,39 +54,55 @@ func (s *study) drifts(rules []forecast.GroupRules, warning string, measure func
 				order = append(order, r)
 			}
 			d := measure(p, o)
-			r.speed, r.writes = r.speed+d.speed(), r.writes+writes
-			if d.speed() <= writes || r.why != "" {
+			speed := d.speed(d.offsets - d.copied)
+			r.speed, r.writes = r.speed+speed, r.writes+writes
+			if d.speed(d.offsets) <= writes || r.lacksReaders {
 				continue
 			}
-			r.subject = s.Groups[o.group].Name + " of " + p.title()
-			if !d.anySpeed && d.speed() > s.fastestRead(p, o, &rules[o.group]) {
-				r.why = d.describe()
+			r.lacksReaders = speed > writes && d.noReader
+			tooFast := speed > writes && speed > s.fastestRead(p, o, &rules[o.group])
+			if r.subject == "" || r.lacksReaders || tooFast && !r.tooFast {
+				r.subject, r.readings = s.Groups[o.group].Name+" of "+p.title(), d.readings()
+				r.tooFast = tooFast
 			}
 		}
 	}
 	for _, r := range order {
-		if r.why != "" && r.speed > r.writes {
-			conflicts = append(conflicts, conflict{r.subject, r.why, []Question{Groups}})
+		if r.lacksReaders || r.tooFast && r.speed > r.writes {
+			conflicts = append(conflicts, conflict{r.subject, r.readings + ", " + advice, []Question{Groups}})
 		} else if r.subject != "" {
-			conflicts = append(conflicts, conflict{subject: r.subject, why: warning})
+			conflicts = append(conflicts, conflict{subject: r.subject, why: r.readings + ", " + warning})
 		}
 	}
 	return conflicts
 }
 
-// fastestRead returns the group's rate, or else that of the writes. Where nobody writes any more, any finite speed is possible.
+// fastestRead returns the group's rate, or else that of the writes. Where nobody writes, the writes may only just have stopped.
 func (s *study) fastestRead(p *part, o groupOnPart, rules *forecast.GroupRules) float64 {
 	if rate := s.groupInput(p, o, rules).Rate; rate != nil {
 		return rate.Most
 	}
-	return cmp.Or(s.growth(p).Most, math.MaxFloat64)
+	return cmp.Or(s.growth(p).Most, unstatedRate)
+}
+
+// backlogCopied returns how many offsets of p a mirror that is catching up can have copied in a time. That is no more than it still
+// lacks, since a small lag is no evidence of a large backlog.
+func (s *study) backlogCopied(p *part, duration float64) float64 {
+	rate := float64(unstatedRate)
+	if given := s.Mirrors[p.load.topic.Mirror].throughput; given != nil {
+		rate = given.Most
+	}
+	return max(min(rate*duration, s.readEnd(p).lag), 0)
 }
 
 // staleSyncs checks the interval of the offset sync against each moving group's commits on the two clusters.
 func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
-	const warning = "its commits on the two clusters are far apart; check that the offset sync works before you stop the mirror"
+	const warning = "which takes a burst of reading or copying to explain; check that the offset sync works before you stop the mirror"
+	advice := fmt.Sprintf("further apart than a sync every %v explains; check that the sync works and measure both again, or give the real "+
+		"metadata-refresh in settings, or the rate of an active group or the throughput of a mirror that was catching up",
+		s.settings.MetadataRefresh)
 	interval := seconds(s.settings.MetadataRefresh + s.settings.GroupCommit)
-	return s.drifts(rules, warning, func(p *part, o groupOnPart) drift {
+	return s.drifts(rules, warning, advice, func(p *part, o groupOnPart) drift {
 		r := &rules[o.group]
 		read := !o.facts[0].unknown && !o.facts[1].unknown && o.At[p.from] >= 0
 		needsSync := s.lastReadOn(p, o) == p.from && slices.Contains(r.Moves, true)
@@ -93,18 +115,21 @@ func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 		d := drift{
 			offsets:  within(o.At[p.from]) - within(o.At[p.to]),
 			seconds:  seconds(end.age - s.age(&p.Sides[p.from])),
-			anySpeed: o.At[p.from] > dest.end && s.lags(p, end),
-			describe: func() string { return s.describeStaleSync(p, o) },
+			noReader: o.At[p.to] < 0 || s.hasMember(&s.Groups[o.group], p) == forecast.No,
+			readings: func() string { return s.describeCommits(p, o) },
 		}
 		if d.offsets < 0 { // only a newer reading of the mirror may be ahead
 			d.offsets, d.seconds = -d.offsets, max(-d.seconds, 0)
 		}
 		d.seconds += driftMargin * interval
+		if o.At[p.from] > dest.end && o.At[p.to] >= 0 {
+			d.copied = s.backlogCopied(p, d.seconds)
+		}
 		return d
 	})
 }
 
-func (s *study) describeStaleSync(p *part, o groupOnPart) string {
+func (s *study) describeCommits(p *part, o groupOnPart) string {
 	commit := func(c int) string {
 		offset := "none"
 		if o.At[c] >= 0 {
@@ -112,25 +137,23 @@ func (s *study) describeStaleSync(p *part, o groupOnPart) string {
 		}
 		return fmt.Sprintf("%s on %s (%s)", offset, s.Clusters[c].Name, ago(int64(s.age(&p.Sides[c]))))
 	}
-	return fmt.Sprintf("its commit was %s and %s, further apart than a sync every %v explains; check that the sync works and measure both "+
-		"again, or give the real metadata-refresh in settings, or the group's rate if it was catching up",
-		commit(p.from), commit(p.to), s.settings.MetadataRefresh)
+	return "its commit was " + commit(p.from) + " and " + commit(p.to)
 }
 
 // lateCommits checks the commit interval against each active group's position and commit.
 func (s *study) lateCommits(rules []forecast.GroupRules) []conflict {
-	const warning = "its position is far ahead of its commit; check how often it commits, and give that as group-commit in settings"
-	return s.drifts(rules, warning, func(p *part, o groupOnPart) drift {
+	const warning = "which takes a burst of reading to explain; check how often it commits, and give that as group-commit in settings"
+	advice := fmt.Sprintf("further apart than a commit every %v explains; give the real group-commit in settings, "+
+		"or the group's rate if it was catching up", s.settings.GroupCommit)
+	return s.drifts(rules, warning, advice, func(p *part, o groupOnPart) drift {
 		c := s.lastReadOn(p, o)
 		position := o.facts[c].position
 		if position == nil || o.At[c] < 0 || s.hasMember(&s.Groups[o.group], p) == forecast.No {
 			return drift{}
 		}
-		describe := func() string {
-			return fmt.Sprintf("its position on %s was %s and its commit %s, further apart than a commit every %v explains; "+
-				"give the real group-commit in settings, or the group's rate if it was catching up",
-				s.Clusters[c].Name, count(*position), count(o.At[c]), s.settings.GroupCommit)
+		readings := func() string {
+			return fmt.Sprintf("its position on %s was %s and its commit %s", s.Clusters[c].Name, count(*position), count(o.At[c]))
 		}
-		return drift{offsets: float64(*position - o.At[c]), seconds: driftMargin * seconds(s.settings.GroupCommit), describe: describe}
+		return drift{offsets: float64(*position - o.At[c]), seconds: driftMargin * seconds(s.settings.GroupCommit), readings: readings}
 	})
 }
