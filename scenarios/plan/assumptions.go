@@ -72,6 +72,7 @@ func (s *simulation) clusterAssumptions(revision string) []assumption {
 		applies:   true,
 		statement: "Brokers and replicas are healthy unless listed, and stay as they are. Retention deletes nothing.",
 		override:  "down, isr",
+		check:     s.stuckWatermarks,
 	}, {
 		name:    "takes",
 		applies: true,

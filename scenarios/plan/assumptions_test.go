@@ -104,7 +104,7 @@ func TestProgressIsHeldAgainstTheThroughput(t *testing.T) {
 	const stuck = "orders-0: its end on west was 996,000 (15m ago) and its lag 4,000 (5s ago), so the mirror copied nothing"
 	writes := func(rate string, more ...string) []string {
 		return append(more, "producers: {}", "producers: {app: {cluster: east, topics: orders, rate: "+rate+"}}",
-			"steps:", "steps:\n  - stop-producers: app")
+			"steps:", "steps:\n  - stop-producers: app", "STOPPED}", "STOPPED}\n  - move-producers: {to: west}")
 	}
 	throughput := func(n string, more ...string) []string {
 		return append(more, "to: west}", "to: west, throughput: "+n+"}")
@@ -150,6 +150,26 @@ func TestOverdueRecordsNeedProgress(t *testing.T) {
 		"a later lag of 0":         {read("15m", "999970, age: 5m", "0, 5s", busy...), Go, ""},
 		"an earlier, larger lag":   {read("15m", "996000", "100000, 15m"), Go, ""},
 		"an earlier lag, too near": {read("15m", "996000", "10000, 15m"), Unknown, "at most 6,000 records"},
+	})
+}
+
+func TestHighWatermarkIsHeldAgainstHealth(t *testing.T) {
+	onMirror := func(end, watermark string) []string {
+		return []string{"end: 999990", "end: " + end + ", high-watermark: " + watermark, "west: 998000", "west: " + watermark,
+			"to: west}\ntopics", "to: west, throughput: 5000}\ntopics"}
+	}
+	checkReadings(t, drainedFailover, "health", map[string]readingCase{
+		"in flight":           {onMirror("999990", "999900"), Go, ""},
+		"stuck":               {onMirror("999990", "959990"), Unknown, "its high watermark on west was 40,000 records below its end"},
+		"behind a backlog":    {onMirror("800000", "760000"), Go, "WARNING orders-0: its high watermark on west"},
+		"stuck on the source": {[]string{"end: 1000000", "end: 1040000, high-watermark: 1000000"}, Unknown, "high watermark on east"},
+	})
+}
+
+func TestProducerThatStaysStoppedGetsAWarning(t *testing.T) {
+	checkReadings(t, drainedFailover, "", map[string]readingCase{
+		"moved":       {nil, Go, ""},
+		"never moved": {[]string{"  - move-producers: {to: west}\n", ""}, Go, "WARNING checkout: stopped and not moved afterwards"},
 	})
 }
 

@@ -52,7 +52,26 @@ func (s *simulation) warnings() []string {
 			r.add(p.title(), p.gapWarning())
 		}
 	}
+	for _, name := range s.producersLeftStopped() {
+		r.add(name, "stopped and not moved afterwards, so it writes to neither cluster at the end; add a move-producers step")
+	}
 	return append([]string{}, r.lines()...)
+}
+
+// producersLeftStopped returns the names of the producers whose last step stops them.
+func (s *study) producersLeftStopped() (names []string) {
+	for i, named := range s.namedBy(len(s.Producers), actStopProducers, actMoveProducers) {
+		last := ""
+		for k := range s.Steps {
+			if named[k] {
+				last = s.Steps[k].Act
+			}
+		}
+		if last == actStopProducers {
+			names = append(names, s.Producers[i].Name)
+		}
+	}
+	return names
 }
 
 func (p *part) gapWarning() string {

@@ -63,6 +63,32 @@ func (s *study) unexplainedWrites() (conflicts []conflict) {
 	return conflicts
 }
 
+// stuckWatermarks checks that an ISR which accepts writes also commits them. A backlog that is being copied can explain some distance
+// on the mirror, which then gets a warning.
+func (s *study) stuckWatermarks() (conflicts []conflict) {
+	for _, p := range s.parts {
+		inFlight := oneBatch + forecast.KeepUpSeconds*s.growth(p).Most
+		for c := range p.Sides {
+			side := &p.Sides[c]
+			uncommitted := side.End - valueOr(side.HighWatermark, side.End)
+			if c == p.from {
+				uncommitted -= p.grown
+			}
+			if side.missing() || !p.sides[c].accepts("all") || float64(uncommitted) <= inFlight {
+				continue
+			}
+			found := conflict{subject: p.title(), why: fmt.Sprintf("its high watermark on %s was %s below its end, although its ISR "+
+				"should commit them; check the followers and measure again, or give the real isr", s.Clusters[c].Name, records(uncommitted))}
+			copying := c == p.to && s.seenRunning(p)
+			if !copying || float64(uncommitted) > inFlight+s.readEnd(p).lag {
+				found.questions = s.restOnCopy(p)
+			}
+			conflicts = append(conflicts, found)
+		}
+	}
+	return conflicts
+}
+
 // readingDelay is how much older than its stated age a reading of a mirror may be. Readings this close show nothing about its speed.
 const readingDelay = 30 * id.Second
 
