@@ -274,6 +274,19 @@ func TestGoExplainsRisksWithoutViolated(t *testing.T) {
 	}
 }
 
+func TestGoShowsItsWarningsFirst(t *testing.T) {
+	for want, p := range map[string]*Plan{
+		"GO for the steps as written.\n":            edited(t, drainedFailover),
+		"GO for the steps as written. 1 warning.\n": edited(t, drainedFailover, "  - move-producers: {to: west}\n", ""),
+	} {
+		r := answered(t, p, Options{Count: 1})
+		top, _, _ := strings.Cut(string(r.AppendText(nil)), "\nAssumptions:")
+		if !strings.HasPrefix(top, want) || strings.Count(top, "\nWARNING ") != len(r.Warnings) {
+			t.Errorf("want %q, and the warnings before the assumptions:\n%s", want, r.AppendText(nil))
+		}
+	}
+}
+
 func TestGoFitsOnOneScreen(t *testing.T) {
 	const side = "{replicas: [1, 2, 3], log-start: 5000, end: 1000000}"
 	partitions := numberedList(300, "%d: {east: "+side+", west: "+side+", state: MIRRORING}")

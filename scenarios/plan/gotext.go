@@ -21,7 +21,8 @@ const (
 // printGo prints the first part of the text of a GO.
 func (r *PlanReport) printGo(out *bytes.Buffer) {
 	var b bytes.Buffer
-	b.WriteString(oneLine(r.headline()) + oneLine(r.scope()))
+	warnings := when(len(r.Warnings) > 0, " "+several(len(r.Warnings), "warning")+".")
+	b.WriteString(oneLine(r.headline()+warnings) + oneLine(r.scope()))
 	r.printProtocol(&b)
 	for i := range r.Answers {
 		a := &r.Answers[i]
@@ -31,7 +32,8 @@ func (r *PlanReport) printGo(out *bytes.Buffer) {
 		fmt.Fprintf(&b, "TOO FEW RUNS: %s can miss harm that depends on timing. Before you act, run again with --count %d or more.\n",
 			several(r.AsWritten, "run"), minSeeds)
 	}
-	r.printAssumptions(&b)
+	var assumptions bytes.Buffer
+	r.printAssumptions(&assumptions)
 	var entries []string
 	for _, w := range r.Warnings {
 		entries = append(entries, "WARNING "+w)
@@ -39,8 +41,8 @@ func (r *PlanReport) printGo(out *bytes.Buffer) {
 	for _, n := range r.adjustments() {
 		entries = append(entries, "NOTE "+n)
 	}
-	printWithin(&b, screenLines-riskLines-lineCount(b.String()), entries, "WARNING or NOTE")
-	out.Write(b.Bytes())
+	printWithin(&b, screenLines-riskLines-lineCount(b.String()+assumptions.String()), entries, "WARNING or NOTE")
+	out.WriteString(b.String() + assumptions.String())
 }
 
 // brief returns an answer that found nothing, without its statistics.
