@@ -148,7 +148,7 @@ func TestOverdueRecordsNeedProgress(t *testing.T) {
 		"a lag of the same age":    {read("15m", "999970", "30, 5s", busy...), Unknown, "and its lag 30 (5s ago)"},
 		"a later lag, as large":    {read("15m", "999970, age: 5m", "30, 5s", busy...), Unknown, "nothing shows that it moves"},
 		"a later lag of 0":         {read("15m", "999970, age: 5m", "0, 5s", busy...), Go, ""},
-		"an earlier, larger lag":   {read("15m", "996000", "100000, 15m"), Go, ""},
+		"an earlier, larger lag":   {read("15m", "996000", "100000, 15m", "wait: 5m", "wait: 20m"), Go, ""},
 		"an earlier lag, too near": {read("15m", "996000", "10000, 15m"), Unknown, "at most 6,000 records"},
 	})
 }
@@ -159,10 +159,12 @@ func TestHighWatermarkIsHeldAgainstHealth(t *testing.T) {
 			"to: west}\ntopics", "to: west, throughput: 5000}\ntopics"}
 	}
 	checkReadings(t, drainedFailover, "health", map[string]readingCase{
-		"in flight":           {onMirror("999990", "999900"), Go, ""},
-		"stuck":               {onMirror("999990", "959990"), Unknown, "its high watermark on west was 40,000 records below its end"},
-		"behind a backlog":    {onMirror("800000", "760000"), Go, "WARNING orders-0: its high watermark on west"},
-		"stuck on the source": {[]string{"end: 1000000", "end: 1040000, high-watermark: 1000000"}, Unknown, "high watermark on east"},
+		"in flight":        {onMirror("999990", "999900"), Go, ""},
+		"stuck":            {onMirror("999990", "959990"), Unknown, "its high watermark on west was 40,000 records below its end"},
+		"behind a backlog": {onMirror("800000", "760000"), Go, "WARNING orders-0: its high watermark on west"},
+		"stuck on the source": {
+			[]string{"end: 1000000", "end: 1040000, high-watermark: 1000000", "active: true", "active: false"}, Unknown, "high watermark on east",
+		},
 	})
 }
 

@@ -14,7 +14,7 @@ type drift struct {
 	offsets  float64
 	seconds  float64 // of reading that can lie between them if the assumption holds
 	copied   float64 // how many of the offsets a mirror that is catching up explains
-	noReader bool    // fast reading cannot explain it: the group has no member, or one offset was never set
+	noReader bool    // fast reading cannot explain it: the group is said to have no member, or one offset was never set
 	readings func() string
 }
 
@@ -69,7 +69,8 @@ func (s *study) drifts(rules []forecast.GroupRules, warning, advice string, meas
 	}
 	for _, r := range order {
 		if r.lacksReaders || r.tooFast && r.speed > r.writes {
-			conflicts = append(conflicts, conflict{r.subject, r.readings + ", " + advice, []Question{Groups}})
+			why := r.readings + ", " + advice + when(!r.lacksReaders, ", or the group's rate if it was catching up")
+			conflicts = append(conflicts, conflict{r.subject, why, []Question{Groups}})
 		} else if r.subject != "" {
 			conflicts = append(conflicts, conflict{subject: r.subject, why: r.readings + ", " + warning})
 		}
@@ -99,11 +100,10 @@ func (s *study) backlogCopied(p *part, duration float64) float64 {
 func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 	const warning = "which takes a burst of reading or copying to explain; check that the offset sync works before you stop the mirror"
 	advice := fmt.Sprintf("further apart than a sync every %v explains; check that the sync works and measure both again, or give the real "+
-		"metadata-refresh in settings, or the rate of an active group or the throughput of a mirror that was catching up",
-		s.settings.MetadataRefresh)
+		"metadata-refresh in settings, or the throughput of a mirror with a backlog", s.settings.MetadataRefresh)
 	interval := seconds(s.settings.MetadataRefresh + s.settings.GroupCommit)
 	return s.drifts(rules, warning, advice, func(p *part, o groupOnPart) drift {
-		r := &rules[o.group]
+		g, r := &s.Groups[o.group], &rules[o.group]
 		read := !o.facts[0].unknown && !o.facts[1].unknown && o.At[p.from] >= 0
 		needsSync := s.lastReadOn(p, o) == p.from && slices.Contains(r.Moves, true)
 		if !read || !needsSync || !s.seenRunning(p) || !r.Synced[p.load.topic.Mirror] {
@@ -115,7 +115,7 @@ func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 		d := drift{
 			offsets:  within(o.At[p.from]) - within(o.At[p.to]),
 			seconds:  seconds(end.age - s.age(&p.Sides[p.from])),
-			noReader: o.At[p.to] < 0 || s.hasMember(&s.Groups[o.group], p) == forecast.No,
+			noReader: o.At[p.to] < 0 || !g.Active && !g.activityUnknown,
 			readings: func() string { return s.describeCommits(p, o) },
 		}
 		if d.offsets < 0 { // only a newer reading of the mirror may be ahead
@@ -143,8 +143,7 @@ func (s *study) describeCommits(p *part, o groupOnPart) string {
 // lateCommits checks the commit interval against each active group's position and commit.
 func (s *study) lateCommits(rules []forecast.GroupRules) []conflict {
 	const warning = "which takes a burst of reading to explain; check how often it commits, and give that as group-commit in settings"
-	advice := fmt.Sprintf("further apart than a commit every %v explains; give the real group-commit in settings, "+
-		"or the group's rate if it was catching up", s.settings.GroupCommit)
+	advice := fmt.Sprintf("further apart than a commit every %v explains; give the real group-commit in settings", s.settings.GroupCommit)
 	return s.drifts(rules, warning, advice, func(p *part, o groupOnPart) drift {
 		c := s.lastReadOn(p, o)
 		position := o.facts[c].position

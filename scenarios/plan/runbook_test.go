@@ -138,9 +138,10 @@ func TestAdvisedStepsWork(t *testing.T) {
 		"group too slow":    slices.Concat(slowGroup, edit("active: true", "active: true, rate: 10")),
 		"short wait":        edit("3m", "10s"),
 		"no member":         edit("3m", "10s", "active: true", "active: false"),
-		"never synced":      edit("3m", "10s", "west: 998000", "west: none", "active: true", "active: true, rate: 10000"),
-		"rare syncs":        edit("clusters:", "settings: {metadata-refresh: 7m30s}\nclusters:"),
-		"late first sync":   edit("from: east", "next-sync: 10m, from: east"),
+		"never synced": edit("3m", "10s", "west: 998000", "west: none", "5000, end: 1000000", "995000, end: 1000000",
+			"5000, end: 999990", "995000, end: 999990"),
+		"rare syncs":      edit("clusters:", "settings: {metadata-refresh: 7m30s}\nclusters:"),
+		"late first sync": edit("from: east", "next-sync: 10m, from: east"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := answered(t, edited(t, drained, changes...), faultFree)
