@@ -138,7 +138,8 @@ func TestOverdueRecordsNeedProgress(t *testing.T) {
 		return append(more, "end: 996000, age: 15m", "end: "+mirrorEnd, "end: 1000000}", "end: 1000000, age: "+sourceAge+"}",
 			"        lag: 4000\n        lag-age: 5s\n", when(lag != "", "        lag: "+strings.Replace(lag, ", ", "\n        lag-age: ", 1)+"\n"))
 	}
-	busy := []string{"producers: {}", "producers: {app: {cluster: east, topics: orders, rate: 40}}", "to: west}", "to: west, throughput: 5000}",
+	busy := []string{"producers: {}", "producers: {app: {cluster: east, topics: orders, rate: 40}}",
+		"to: west}", "to: west, throughput: 5000}",
 		"steps:", "steps:\n  - stop-producers: app", "STOPPED}", "STOPPED}\n  - move-producers: {to: west}"}
 	checkReadings(t, stuckMirror, "throughput", map[string]readingCase{
 		"a newer end":              {read("15m", "996000", ""), Unknown, stuck + "996,000 (20s ago)"},
