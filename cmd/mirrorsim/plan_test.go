@@ -86,7 +86,8 @@ func TestPlanDoesNotSayNeverAfterTwoRuns(t *testing.T) {
 		strings.Contains(out, "NEVER") || strings.Contains(out, "YES") || strings.Contains(out, "upper bound") {
 		t.Error(out)
 	}
-	_, out, _ = command("plan", exampleFile(t), "--count", "2", "--faults", "none")
+	rereads := planFile(t, strings.Replace(plan.Example, "wait: 2m", "wait: 1s", 1))
+	_, out, _ = command("plan", rereads, "--count", "2", "--faults", "none")
 	if !strings.Contains(out, "TOO FEW RUNS. Nothing was lost in 2 runs, too few to rule it out; use --count 8 or more.") {
 		t.Error(out)
 	}
