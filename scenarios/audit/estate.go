@@ -79,7 +79,8 @@ func (e *estate) noteLostState() {
 			unlisted = append(unlisted, p.Partition)
 		}
 	}
-	if lost := e.mirror.stateLost; lost != nil && !(allListed && (e.source.selects || e.mirror.selects)) {
+	selectionListed := allListed && (e.source.selects || e.mirror.selects)
+	if lost := e.mirror.stateLost; lost != nil && !selectionListed {
 		e.Inconclusive = append(e.Inconclusive, "a FAILED partition could go unnoticed: the mirror lacks "+listNames(lost))
 	}
 	if unlisted != nil {

@@ -60,7 +60,7 @@ func (in *input) readState(logDirs []string, r *Report) {
 	in.stateComplete = readable && in.stateFound && in.stateLost == nil
 	var unreadable []string
 	for _, index := range indexes {
-		in.mirrorState.add(newest[index])
+		in.add(newest[index])
 		if newest[index].statesErr != nil {
 			unreadable = append(unreadable, fmt.Sprint(mirrorStateTopic, "-", index))
 		}

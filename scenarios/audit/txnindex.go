@@ -39,7 +39,7 @@ func (s *scan) matchMarker(b *kafkalog.Batch) {
 func (s *scan) skipEntries(segment int, offset int64) {
 	for x := &s.txnIndex; ; x.loaded++ {
 		for ; len(x.entries) > 0 && (x.loaded <= segment || x.entries[0].Last < offset); x.entries = x.entries[1:] {
-			if e := x.entries[0]; e.Last >= s.LocalStart && !(s.crashed && e.Last >= s.End) {
+			if e := x.entries[0]; e.Last >= s.LocalStart && (!s.crashed || e.Last < s.End) {
 				s.reportTxnIndex(e.Last, e.ProducerID, "has no ABORT marker for")
 			}
 		}
