@@ -311,3 +311,25 @@ func TestGoFitsOnOneScreen(t *testing.T) {
 		}
 	}
 }
+
+// The lag and the ends come from separate commands, so they need not agree exactly.
+func TestLagBesideTheEnds(t *testing.T) {
+	withLag := func(lag string, more ...string) []string {
+		return append([]string{"state: MIRRORING", "state: MIRRORING\n        " + lag}, more...)
+	}
+	checkReadings(t, drainedFailover, "producers", map[string]readingCase{
+		"lower":                 {withLag("lag: 0"), Go, ""},
+		"higher":                {withLag("lag: 300"), Go, ""},
+		"more than was written": {withLag("lag: 300", "rate: 100", "rate: 20"), Unknown, "its lag shows more records"},
+	})
+	const zero = "lag: 0\n        lag-age: 15s"
+	backlog := []string{"end: 999990", "end: 991000", "east: 999980, west: 998000", "east: 999980, west: 990000"}
+	throughput := func(rate string) []string {
+		return append([]string{"from: east", "throughput: " + rate + ", from: east"}, backlog...)
+	}
+	checkReadings(t, drainedFailover, "throughput", map[string]readingCase{
+		"zero after a backlog":         {withLag(zero, backlog...), Unknown, "the lag may be a stale 0"},
+		"zero, and too slow for it":    {withLag(zero, throughput("200")...), Unknown, "more than 200 records a second"},
+		"zero, and fast enough for it": {withLag(zero, throughput("5000")...), Go, ""},
+	})
+}

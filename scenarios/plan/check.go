@@ -92,11 +92,15 @@ func (p *parser) checkPartition(f map[string]*yaml.Node, t *Topic, x *Partition)
 	case behind < 0 && x.Lag != nil && *x.Lag > 0 && !aged:
 		p.fail(f[to], fmt.Sprint(copied.End), fmt.Sprintf("%s is mirrored to %d on %s, beyond its end %d on %s", what, copied.End, to,
 			source.End, from), upTo(source.End), "age: the time since the end on "+from+" was measured")
-	case x.Lag != nil && behind >= 0 && !aged && (*x.Lag < least || *x.Lag > most):
+	case x.Lag != nil && behind >= 0 && !aged && (*x.Lag < least-lagTolerance || *x.Lag > most+lagTolerance):
 		p.fail(f["lag"], fmt.Sprint(*x.Lag), fmt.Sprintf("the lag of %s is not the difference of its ends, %d - %d", what, source.End,
 			copied.End), fmt.Sprint(behind), "lag-age: the time since the lag was measured")
 	}
 }
+
+// lagTolerance is how far a lag without an age may be from the difference of the ends, since separate commands read them.
+// The higher of the two counts.
+const lagTolerance = 1000
 
 func (p *parser) checkStopped(f map[string]*yaml.Node, x *Partition, copied *Side, to, what string) {
 	if n := f["lag"]; n != nil && *x.Lag != 0 {

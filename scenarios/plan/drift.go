@@ -89,11 +89,7 @@ func (s *study) fastestRead(p *part, o groupOnPart, rules *forecast.GroupRules) 
 // backlogCopied returns how many offsets of p a mirror that is catching up can have copied in a time. That is no more than it still
 // lacks, since a small lag is no evidence of a large backlog.
 func (s *study) backlogCopied(p *part, duration float64) float64 {
-	rate := float64(unstatedRate)
-	if given := s.Mirrors[p.load.topic.Mirror].throughput; given != nil {
-		rate = given.Most
-	}
-	return max(min(rate*duration, s.readEnd(p).lag), 0)
+	return max(min(s.fastestCopy(p)*duration, s.readEnd(p).lag), 0)
 }
 
 // staleSyncs checks the interval of the offset sync against each moving group's commits on the two clusters.

@@ -37,6 +37,19 @@ func (s *study) growth(p *part) (sum interval) {
 	return sum
 }
 
+// lagExceedsWrites reports whether the lag implies more records on the source than its end and the listed producers explain.
+// A lag without an age of its own may have been read a few seconds after the ends.
+func (s *study) lagExceedsWrites(p *part) bool {
+	dest, age := &p.Sides[p.to], s.lagAge(p)
+	if s.currentLag(p) == 0 || age > s.age(dest) {
+		return false
+	}
+	if p.LagAge == nil {
+		age -= forecast.KeepUpSeconds * id.Second
+	}
+	return s.exceedsWrites(p, valueOr(dest.HighWatermark, dest.End)+*p.Lag, age)
+}
+
 // unexplainedGrowth says that a newer reading shows writes to the source of p that the file does not account for, or returns "".
 func (s *study) unexplainedGrowth(p *part) string {
 	dest := &p.Sides[p.to]
@@ -44,7 +57,7 @@ func (s *study) unexplainedGrowth(p *part) string {
 	switch {
 	case p.grown > 0 && s.exceedsWrites(p, dest.End, s.age(dest)):
 		witness = "its end on " + s.Clusters[p.to].Name
-	case s.currentLag(p) > 0 && s.lagAge(p) <= s.age(dest) && s.exceedsWrites(p, valueOr(dest.HighWatermark, dest.End)+*p.Lag, s.lagAge(p)):
+	case s.lagExceedsWrites(p):
 		witness = "its lag"
 	default:
 		return ""
@@ -198,7 +211,7 @@ func (s *study) slowMirrors() (conflicts []conflict) {
 			continue
 		}
 		share := shares[p.load.topic.Mirror]
-		if why := cmp.Or(s.slowProgress(p, share), s.unprovenProgress(p, share)); why != "" {
+		if why := cmp.Or(s.slowProgress(p, share), s.unprovenProgress(p, share), s.staleZeroLag(p)); why != "" {
 			conflicts = append(conflicts, conflict{p.title(), why, s.restOnCopy(p)})
 		}
 	}
@@ -248,4 +261,27 @@ func (s *study) slowProgress(p *part, share float64) string {
 	return fmt.Sprintf("%s, so the mirror copied %s in %v, not the %s a second assumed; "+
 		"check that the lag falls and measure both again, or give the mirror's real throughput",
 		s.describeMirror(p), copied, earlier.age-later.age, count(roundUp(share)))
+}
+
+// staleZeroLag says that a lag of 0 follows a backlog that the mirror cannot have copied in between, or returns "".
+// Kafka's tool shows 0 for a mirror that has stopped fetching.
+func (s *study) staleZeroLag(p *part) string {
+	end := s.readEnd(p)
+	if p.Lag == nil || *p.Lag != 0 || s.lagAge(p) > end.age || !s.lags(p, end) {
+		return ""
+	}
+	fastest := s.fastestCopy(p)
+	if end.lag <= fastest*seconds(end.age-s.lagAge(p)+readingDelay) {
+		return ""
+	}
+	return fmt.Sprintf("%s, but %s, which takes more than %s a second; the lag may be a stale 0, so measure both ends again, "+
+		"or give the mirror's real throughput", s.describeEnd(p, p.from), s.describeMirror(p), records(roundUp(fastest)))
+}
+
+// fastestCopy returns the most records a second that p's mirror may be taken to have copied.
+func (s *study) fastestCopy(p *part) float64 {
+	if given := s.Mirrors[p.load.topic.Mirror].throughput; given != nil {
+		return given.Most
+	}
+	return unstatedRate
 }

@@ -95,7 +95,7 @@ var refusals = []struct {
 	{"log start above the end", "log-start: 10, end: 100", "log-start: 110, end: 100", 14, "110", []string{"above its end 100"}},
 	{"high watermark above the end", "end: 100", "end: 100, high-watermark: 101", 14, "101", []string{"not within its log", "10 to 100"}},
 	{"mirror ahead", "end: 100", "end: 130", 14, "130", []string{"beyond its end 120 on east", "age:"}},
-	{"lag", "lag: 20", "lag: 19", 16, "19", []string{"120 - 100", "20", "lag-age:"}},
+	{"lag", "lag: 20", "lag: 1021", 16, "1021", []string{"120 - 100", "20", "lag-age:"}},
 	{"lag of a stopped one", "mirrored-end: 40", "mirrored-end: 40\n        lag: 3", 25, "3", []string{"STOPPED", "no lag"}},
 	{"epochs", "{5: 10, 7: 90}", "{5: 10, 7: 10}", 13, "7", []string{"does not ascend"}},
 	{"epochs fall", "{5: 10, 7: 90}", "{5: 10, 4: 90}", 13, "4", []string{"does not ascend"}},
@@ -177,7 +177,7 @@ func TestNoPlan(t *testing.T) {
 
 // All that is wrong with a file is told at once.
 func TestAllErrors(t *testing.T) {
-	src := strings.NewReplacer("lag: 20", "lag: 19", "mirrored-end: 40", "mirrored-end: 61", "rate: 5", "rate: x").Replace(sound)
+	src := strings.NewReplacer("lag: 20", "lag: 1021", "mirrored-end: 40", "mirrored-end: 61", "rate: 5", "rate: x").Replace(sound)
 	_, err := Parse("mine.yaml", []byte(src))
 	var e *format.SyntaxError
 	if !errors.As(err, &e) || e.Line != 16 || len(e.More) != 2 || e.More[0].Line != 24 || e.More[1].Line != 28 {
