@@ -235,6 +235,8 @@ func TestTopOfTheReport(t *testing.T) {
 		{"uncommitted for long", 0, "Uncommitted: the mirror has 2 records on one replica only", stuck(farMillis+1, "log 0@0:a=1")},
 		{"uncommitted for a moment", 0, plain, stuck(farMillis, "log 0@0:a=1")},
 		{"a follower is close", 0, plain, stuck(farMillis+1, twoRecords)},
+		{"a wiped follower", 0, "so it is new or was wiped, in t-0", edits{"mirror/2/t-0": "log |0"}},
+		{"a wiped follower on the source", 0, plain, edits{"source/2/t-0": "log |0"}},
 		{"an uncommitted burst", 0, "BUT 1 of them is far from committed",
 			edits{"source/1/t-0": burst, mirrorLog: burst, watermarks: "entries t 0 2"}},
 		{"a committed burst", 0, plain,

@@ -53,6 +53,15 @@ func (r *Report) caveats() (caveats []string) {
 	return caveats
 }
 
+// hasEmptyCopy reports whether a replica of the mirror has none of the source's records.
+func (p *Partition) hasEmptyCopy() bool {
+	if p.Source == nil || p.Mirror == nil || p.Source.Records == 0 {
+		return false
+	}
+	empty := func(l *Log) bool { return l.Side == p.Mirror.Side && l.Records == 0 }
+	return empty(p.Mirror) || slices.ContainsFunc(p.OtherReplicas, empty)
+}
+
 // topicsOf returns the topics of partitions that are ordered by topic.
 func topicsOf(partitions []string) (topics []string) {
 	for _, name := range partitions {
@@ -236,6 +245,9 @@ func (r *Report) warningLines() []string {
 	if names := r.names(func(p *Partition) bool { return p.Uncommitted > 0 }); names != nil {
 		lines = append(lines, fmt.Sprintf("Uncommitted: the mirror has %s on one replica only and above its high watermark, in %s",
 			plural(r.sum(func(p *Partition) int64 { return p.Uncommitted }), "record"), listNames(names)))
+	}
+	if names := r.names((*Partition).hasEmptyCopy); names != nil {
+		lines = append(lines, "Empty: a replica of the mirror has no record, so it is new or was wiped, in "+listNames(names))
 	}
 	if names := r.names(func(p *Partition) bool { return p.deletedRecords() > 0 }); names != nil {
 		lines = append(lines, fmt.Sprintf("Retention: the mirror lacks %s that the source still has, in %s",
