@@ -8,7 +8,7 @@
 //   - id, record, wire: the words, the batches and the messages;
 //   - setting, assert: the constants of Kafka that a run may set, and what must be true under all of them;
 //   - protocol: every decision point of the design, and the revisions as sets of choices;
-//   - node, point, disk, event: the contract between a node and whoever runs it;
+//   - node, point, disk, event: the contract between a node and whoever runs it (event/typed declares the events);
 //   - plog: one replica's log with its leader-epoch cache, producer state, high watermark and last stable offset;
 //   - metadata, controller: the metadata log, the image that brokers build from it, elections and mirror requests;
 //   - replica: ISR replication, leader and follower;

@@ -13,7 +13,7 @@ const (
 	Described                 // the read-back returned it
 )
 
-// Cleaning is the Cause of LogCleaned.
+// Cleaning says how the records of a LogCleaned are removed.
 type Cleaning uint8
 
 // The ways to remove records.
@@ -23,7 +23,7 @@ const (
 	CompactByOffset                 // a cleaner that is told which offsets to keep
 )
 
-// Origin says by whom a batch was appended: the Cause of Appended.
+// Origin says by whom a batch was appended.
 type Origin uint8
 
 // The origins of a batch on one replica.
@@ -91,7 +91,7 @@ const (
 // LosesWrites reports whether the node may come back with less than it had written.
 func (c CrashCause) LosesWrites() bool { return c == PowerLoss || c == DiskLost }
 
-// Hindrance is the Cause of NodeSet.
+// Hindrance is the fault of a NodeSet.
 type Hindrance uint8
 
 // What hinders a node.
@@ -104,7 +104,7 @@ const (
 	Hindrances  int       = iota
 )
 
-// Catch is the Cause of Caught.
+// Catch is the fate of the message of a Caught.
 type Catch uint8
 
 // What became of a message that was caught.
