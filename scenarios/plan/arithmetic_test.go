@@ -28,6 +28,14 @@ type sums struct {
 	want                map[[2]string]int64
 }
 
+// removes notes how many records a partition loses. If an empty log leaves in doubt whether some have expired, and no others are
+// removed, the question is open and has no count.
+func (s *sums) removes(partition, what string, records int64, expiryInDoubt bool) {
+	if records > 0 || !expiryInDoubt {
+		s.want[[2]string{partition, what}] = records
+	}
+}
+
 func drawSide(t *rapid.T, start, end int64, more string) string {
 	brokers := rapid.SliceOfNDistinct(rapid.Int64Range(1, 500), 1, 3, rapid.ID).Draw(t, "replicas")
 	return fmt.Sprintf("{replicas: [%s], log-start: %d, end: %d, high-watermark: %d%s}", strings.Join(words(brokers), ", "), start, end,
@@ -87,6 +95,7 @@ func TestFailoverMatchesArithmetic(t *testing.T) {
 			fmt.Fprintf(&s.partitions, "   %d: {state: MIRRORING, east: %s, west: %s}\n", i, drawSide(t, eastStart, end, drawEpochs(t, end)),
 				drawSide(t, start, copied, ""))
 			fmt.Fprintf(&s.offsets, "%d: {east: %d, west: {offset: %d, epoch: none}}, ", i, read, committed)
+			westIsEmpty := start == copied
 			oldest := min(start, eastStart) // older records are gone whatever the steps do
 			if east == "{}" {               // the mirror catches up, and adopts the source's log start
 				// A log that is empty or ends below the source's log start restarts there, and offsets follow it.
@@ -100,7 +109,8 @@ func TestFailoverMatchesArithmetic(t *testing.T) {
 				resume = map[string]int64{"earliest": start, "latest": westEnd}[reset]
 			}
 			name := fmt.Sprint("t-", i)
-			s.want[[2]string{name, "lost"}] = end - max(copied, eastStart) + max(start-eastStart, 0)
+			unread := max(start-max(eastStart, read), 0) // of the records that have expired on west
+			s.removes(name, "lost", end-max(copied, eastStart)+unread, westIsEmpty && start-eastStart > unread)
 			s.want[[2]string{"g of " + name, "read-again"}] = max(min(read, copied)-resume, 0)
 			s.want[[2]string{"g of " + name, "skipped"}] = max(min(resume, copied)-max(read, oldest), 0) + max(resume-copied-1, 0)
 		}
@@ -119,7 +129,7 @@ steps:
 	})
 }
 
-// A failback discards east's records from the failover offset on, and those below west's log start.
+// A failback discards east's records from the failover offset on. Those below west's log start have expired, and no group needs them.
 func TestFailbackMatchesArithmetic(t *testing.T) {
 	testenv.Long(t)
 	rapid.Check(t, func(t *rapid.T) {
@@ -130,9 +140,10 @@ func TestFailbackMatchesArithmetic(t *testing.T) {
 			start, westStart := drawOffset(t, 0, end), drawOffset(t, 0, westEnd)
 			fmt.Fprintf(&s.partitions, "   %d: {state: STOPPED, mirrored-end: %d, east: %s, west: %s}\n", i, failover,
 				drawSide(t, start, end, drawEpochs(t, end)), drawSide(t, westStart, westEnd, ""))
-			s.want[[2]string{fmt.Sprint("t-", i), "discarded"}] = end - max(failover, start) + max(min(westStart, failover)-start, 0)
+			expired := min(westStart, failover) > start
+			s.removes(fmt.Sprint("t-", i), "discarded", end-max(failover, start), westStart == westEnd && expired)
 		}
-		s.check(t, "clusters: {east: {}, west: {}}\nproducers: {p: {cluster: west, topics: t, rate: 1200}}\n"+
+		s.check(t, "clusters: {east: {}, west: {}}\ngroups: {}\nproducers: {p: {cluster: west, topics: t, rate: 1200}}\n"+
 			"steps: [start: {mirror: back}, wait-for-lag: {mirror: back, within: 5h}]\n")
 	})
 }

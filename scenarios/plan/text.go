@@ -16,7 +16,7 @@ import (
 
 // The text report shows this many rows of a table and lines of a list. The JSON report has all.
 const (
-	maxRows  = 16
+	maxRows  = 15
 	maxLines = 8
 )
 
