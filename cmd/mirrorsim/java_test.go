@@ -9,14 +9,15 @@ import (
 	"testing"
 )
 
-// javaLeader compiles the example, and returns the value of --leader that runs it.
-func javaLeader(t testing.TB) string {
+const javaExample = "../../docs/examples/java"
+
+// javaLeader compiles the leader in dir, and returns the value of --leader that runs it.
+func javaLeader(t testing.TB, dir string) string {
 	t.Helper()
 	if _, err := exec.LookPath("javac"); err != nil {
 		t.Skip("needs JDK 17")
 	}
 	classes := t.TempDir()
-	const dir = "../../docs/examples/java"
 	javac := exec.CommandContext(t.Context(), "javac", "--release", "17", "-Xlint:all,-auxiliaryclass", "-Werror", "-d", classes,
 		filepath.Join(dir, "Main.java"), filepath.Join(dir, "MirrorLeader.java"))
 	if out, err := javac.CombinedOutput(); err != nil {
@@ -27,7 +28,7 @@ func javaLeader(t testing.TB) string {
 
 func TestJavaLeader(t *testing.T) {
 	sweeps(t)
-	java := javaLeader(t)
+	java := javaLeader(t, javaExample)
 
 	t.Run("passes the scenarios", func(t *testing.T) {
 		if code, out, diag := command("scenarios", "verify", "--protocol", "hardened", "--leader", java); code != 0 {
@@ -66,6 +67,21 @@ func TestJavaLeader(t *testing.T) {
 			t.Errorf("exit %d\n%s%s", code, out, diag)
 		}
 	})
+}
+
+// The released Java leader was written for version 1 of the protocol, and shares no code with the host. If it passes the scenarios that
+// it passed in its release, then the inputs and commands have kept their meaning.
+func TestStoredLeaderStillPasses(t *testing.T) {
+	sweeps(t)
+	dir := t.TempDir()
+	for _, name := range []string{"Main.java", "MirrorLeader.java"} {
+		saveAs(t, filepath.Join(dir, name), storedText(t, storedBc75bc2a+name+".gz"))
+	}
+	names := strings.Fields(contentOf(t, storedBc75bc2a+"leader-scenarios.txt"))
+	got := commandJSON[verified](t, append([]string{"scenarios", "verify", "--leader", javaLeader(t, dir)}, names...)...)
+	if got.Verdict != "holds" || got.Scenarios != len(names) {
+		t.Errorf("%s in %d of %d scenarios; problems: %+v", got.Verdict, got.Scenarios, len(names), got.Problems)
+	}
 }
 
 // leaderOutcome is the part of a run's or a sweep's report that does not name the leader.

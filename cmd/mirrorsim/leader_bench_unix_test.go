@@ -20,7 +20,7 @@ func BenchmarkLeaders(b *testing.B) {
 	}{
 		{name: "built-in"},
 		{name: "reference", flags: []string{"--leader", "reference"}},
-		{name: "java", flags: []string{"--leader", javaLeader(b)}},
+		{name: "java", flags: []string{"--leader", javaLeader(b, javaExample)}},
 	}
 	for start := 0; b.Loop(); start += seedsPerTurn {
 		for i, l := range leaders {
