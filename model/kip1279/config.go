@@ -10,10 +10,10 @@ type Desired string
 
 // The desired states.
 const (
-	NotMirrored   Desired = "none"
-	WantMirroring Desired = "mirroring"
-	WantPaused    Desired = "paused"
-	WantStopped   Desired = "stopped"
+	NotMirrored   Desired = "none"      // the topic is in no mirror
+	WantMirroring Desired = "mirroring" // the topic has been added, started or resumed
+	WantPaused    Desired = "paused"    // the topic has been paused
+	WantStopped   Desired = "stopped"   // the topic has been removed or stopped
 )
 
 // MirrorNameConfig is the topic config in which the KIP texts keep the mirror's name and the desired state.

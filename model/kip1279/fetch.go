@@ -8,10 +8,10 @@ type FetchRequest struct {
 
 // FetchResponse is the source leader's answer, without the batches. At most one of OutOfRange and Diverging is set.
 type FetchResponse struct {
-	OutOfRange bool      `json:"outOfRange"` // OFFSET_OUT_OF_RANGE
-	Diverging  *EpochEnd `json:"divergingEpoch"`
-	LogStart   int64     `json:"logStartOffset"`
-	LogEnd     int64     `json:"logEndOffset"`
+	OutOfRange bool      `json:"outOfRange"`     // the error is OFFSET_OUT_OF_RANGE
+	Diverging  *EpochEnd `json:"divergingEpoch"` // where the last common epoch ends on the source, or nil if the logs agree
+	LogStart   int64     `json:"logStartOffset"` // the source's log start offset
+	LogEnd     int64     `json:"logEndOffset"`   // the source's log end offset
 }
 
 // FetchRules decides both ends of a mirror's fetch.

@@ -5,8 +5,8 @@ import "slices"
 // LME is the last mirrored epoch, and the offset after the last mirrored record. A stop records it in __mirror_state. The two
 // clusters' logs agree up to there, so a later mirror between them truncates only the rest. The KIP texts record no offset.
 type LME struct {
-	Epoch  int32 `json:"epoch"`
-	Offset int64 `json:"offset"`
+	Epoch  int32 `json:"epoch"`  // the last mirrored epoch, or None if nothing was mirrored
+	Offset int64 `json:"offset"` // the offset after the last mirrored record, or None
 }
 
 // NoLME means that nothing was mirrored. A source without an LME returns it too.

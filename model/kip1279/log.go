@@ -11,21 +11,21 @@ const None = -1
 //   - A truncation removes the entries that start at or above the new log end.
 //   - A higher log start offset removes the entries that end at or below it, and the first one then starts there.
 type Log struct {
-	Start  int64        `json:"logStartOffset"`
-	End    int64        `json:"logEndOffset"`
-	Epochs []EpochEntry `json:"epochs"` // ascending; a new leader's entry may start at End
+	Start  int64        `json:"logStartOffset"` // the first offset
+	End    int64        `json:"logEndOffset"`   // the offset of the next record
+	Epochs []EpochEntry `json:"epochs"`         // the cache, ascending; a new leader's entry may start at End
 }
 
 // EpochEntry is an entry of Kafka's LeaderEpochFileCache.
 type EpochEntry struct {
-	Epoch int32 `json:"epoch"`
-	Start int64 `json:"startOffset"`
+	Epoch int32 `json:"epoch"`       // a leader epoch
+	Start int64 `json:"startOffset"` // the first offset of that epoch
 }
 
 // EpochEnd is a leader epoch and the offset at which it ends.
 type EpochEnd struct {
-	Epoch int32 `json:"epoch"`
-	End   int64 `json:"endOffset"`
+	Epoch int32 `json:"epoch"`     // a leader epoch
+	End   int64 `json:"endOffset"` // the offset after the last one of that epoch
 }
 
 // LatestEpoch returns the last epoch in the cache, or None.
@@ -58,21 +58,21 @@ type BatchType string
 
 // The batch types. Kafka's ControlRecordType is 0 for ABORT, 1 for COMMIT and 7 for MIRROR_PID_RESET.
 const (
-	Data     BatchType = "DATA"
-	Abort    BatchType = "ABORT"
-	Commit   BatchType = "COMMIT"
-	PIDReset BatchType = "MIRROR_PID_RESET"
+	Data     BatchType = "DATA"             // the records of a producer
+	Abort    BatchType = "ABORT"            // the marker that aborts a transaction
+	Commit   BatchType = "COMMIT"           // the marker that commits a transaction
+	PIDReset BatchType = "MIRROR_PID_RESET" // the marker with which a stop clears the producer state
 )
 
-// Batch is the header of a record batch. Mirroring copies it unchanged.
+// Batch is the header of a record batch. A mirror copies it unchanged.
 type Batch struct {
-	Type             BatchType `json:"type"`
-	Base             int64     `json:"baseOffset"`
-	Last             int64     `json:"lastOffset"` // inclusive
-	LeaderEpoch      int32     `json:"leaderEpoch"`
-	ProducerID       int64     `json:"producerId"`
-	ProducerEpoch    int16     `json:"producerEpoch"`
-	BaseSequence     int32     `json:"baseSequence"`
-	Transactional    bool      `json:"transactional"`
-	CoordinatorEpoch int32     `json:"coordinatorEpoch"` // of an ABORT or COMMIT marker, otherwise 0
+	Type             BatchType `json:"type"`             // data, or the kind of marker
+	Base             int64     `json:"baseOffset"`       // the first offset
+	Last             int64     `json:"lastOffset"`       // the last offset, inclusive
+	LeaderEpoch      int32     `json:"leaderEpoch"`      // the epoch of the leader that first appended the batch
+	ProducerID       int64     `json:"producerId"`       // the producer's id, or None
+	ProducerEpoch    int16     `json:"producerEpoch"`    // the producer's epoch, or None
+	BaseSequence     int32     `json:"baseSequence"`     // the sequence number of the first record, or None
+	Transactional    bool      `json:"transactional"`    // the batch belongs to a transaction
+	CoordinatorEpoch int32     `json:"coordinatorEpoch"` // the coordinator's epoch in an ABORT or COMMIT marker, otherwise 0
 }

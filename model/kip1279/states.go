@@ -14,7 +14,7 @@ const (
 	Mirroring    State = "MIRRORING"     // fetch from the source
 	Pausing      State = "PAUSING"       // remove the fetcher (Paused)
 	Paused       State = "PAUSED"        // stay read-only
-	Stopping     State = "STOPPING"      // run StopRules.Steps (Stopped)
+	Stopping     State = "STOPPING"      // run the steps of the stop (Stopped)
 	Stopped      State = "STOPPED"       // accept writes
 	Failed       State = "FAILED"        // wait for a retry
 )

@@ -4,10 +4,10 @@ import "slices"
 
 // OpenTransaction is a transaction whose marker is not in the log.
 type OpenTransaction struct {
-	ProducerID       int64 `json:"producerId"`
-	ProducerEpoch    int16 `json:"producerEpoch"`
-	CoordinatorEpoch int32 `json:"coordinatorEpoch"` // of the producer's entry when the transaction began, or 0 after a reset
-	Start            int64 `json:"firstOffset"`
+	ProducerID       int64 `json:"producerId"`       // the producer's id
+	ProducerEpoch    int16 `json:"producerEpoch"`    // the producer's epoch in the transaction's last batch
+	CoordinatorEpoch int32 `json:"coordinatorEpoch"` // that of the producer's entry when the transaction began, or 0 after a reset
+	Start            int64 `json:"firstOffset"`      // the transaction's first offset
 }
 
 // EndedTransaction is Kafka's CompletedTxn. An aborted one goes into the transaction index.

@@ -4,14 +4,17 @@ import "mirrorsim/model/kip1279"
 
 // Input is one thing that has happened, and the partition as it is now. Each [Kind] says which of the other fields it sets.
 type Input struct {
+	// Kind is Elected, Changed, or the kind of the request that this input replies to.
 	Kind Kind `json:"kind"`
+	// View is the partition as it is now. Every input has it.
 	View View `json:"view"`
 
 	// Config is the broker's configuration.
 	Config *Config `json:"config,omitzero"`
 	// Record is the state that the coordinator has stored.
 	Record *Record `json:"record,omitzero"`
-	// LME is the last mirrored epoch and offset. It is nil if none is stored. kip1279.NoLME is a stored value: nothing was mirrored.
+	// LME is the last mirrored epoch and offset. It is nil if none is stored. An epoch and offset of -1 is a stored value:
+	// nothing was mirrored.
 	LME *kip1279.LME `json:"lme,omitzero"`
 	// LMERun is the Run under which LME was stored. An LME of an earlier run says nothing about the current stop.
 	LMERun int32 `json:"lmeRun,omitzero"`
@@ -37,7 +40,7 @@ type Input struct {
 // TimedOut is the Error of a fetch that got no response.
 const TimedOut kip1279.Code = "REQUEST_TIMED_OUT"
 
-// View is the partition at the start of a Step. It shows the effect of every command of earlier Steps that changes the log.
+// View is the partition at the start of a Step. It shows the effect of every earlier command that changes the log.
 type View struct {
 	// Desired is the operator's request. It is never kip1279.NotMirrored.
 	Desired kip1279.Desired `json:"desired"`
@@ -47,15 +50,15 @@ type View struct {
 	Recovery int32 `json:"recovery,omitzero"`
 	// Unclean is the topic's mirror.unclean.leader.election.enable.
 	Unclean bool `json:"unclean,omitzero"`
-	// Tiered is the topic's remote.storage.enable. Mirroring into tiered storage is not supported.
+	// Tiered is the topic's remote.storage.enable. A mirror does not support tiered storage.
 	Tiered bool `json:"tiered,omitzero"`
 
-	// Replication has the conditions that hold. They can change without an input; use Await.
+	// Replication is the conditions that hold. They can change without an input; use Await.
 	Replication Replication `json:"replication"`
 	// Log is the bounds and the epoch cache of the leader's log.
 	Log kip1279.Log `json:"log"`
 	// Tail is the log's last data batch and every control batch after it, or the whole log if it has no data. It is empty only if the log
-	// has no batch. It is enough for kip1279.Stop.Batches.
+	// has no batch. It is enough for the rules of a stop.
 	Tail []kip1279.Batch `json:"tail,omitzero"`
 	// Open lists the transactions that have no marker in the log.
 	Open []kip1279.OpenTransaction `json:"open,omitzero"`
@@ -67,12 +70,13 @@ type Replication struct {
 	Committed bool `json:"committed,omitzero"`
 	// MinISR says that the ISR meets min.insync.replicas.
 	MinISR bool `json:"minIsr,omitzero"`
-	// ISRFetched says that every ISR member has fetched since the election and has followed the last truncation. Until then the log must
+	// ISRFetched says that every ISR member has fetched since the election and has followed the last truncation. Before that the log must
 	// not grow, or a follower could miss the truncation. It always holds in the revisions that have no such wait.
 	ISRFetched bool `json:"isrFetched,omitzero"`
 	// ISRTruncated says that every ISR member has followed the last truncation.
 	ISRTruncated bool `json:"isrTruncated,omitzero"`
-	// AllTruncated says that every replica has, even one that is out of sync. It does not hold while a replica is offline.
+	// AllTruncated says that every replica has followed the last truncation, even one that is out of sync. It does not hold while a
+	// replica is offline.
 	AllTruncated bool `json:"allTruncated,omitzero"`
 }
 
@@ -89,25 +93,28 @@ func (r Replication) Meets(want Replication) bool {
 type Config struct {
 	// Revision names the protocol that the rest of the cluster runs: add-remove, start-stop, aligned or hardened.
 	Revision string `json:"revision"`
-	// Node, Topic and Partition identify the Machine in logs. Node is the broker's number in the simulation, unique across clusters.
-	Node      int32  `json:"node"`
-	Topic     string `json:"topic"`
-	Partition int32  `json:"partition"`
-	// ClusterNumber, from 1 to 16, selects the cluster's range of leader epochs. kip1279.Stop.Cluster is one less.
+	// Node is the broker's number in the simulation, unique across clusters. With Topic and Partition, it identifies the Machine in logs.
+	Node int32 `json:"node"`
+	// Topic is the topic's name.
+	Topic string `json:"topic"`
+	// Partition is the partition's index.
+	Partition int32 `json:"partition"`
+	// ClusterNumber is a number from 1 to 16 that selects the cluster's range of leader epochs. The rules of a stop take one less.
 	ClusterNumber uint8 `json:"clusterNumber"`
 	// RetryMillis is the delay before the first retry of a FAILED partition. It doubles with each failure, up to RetryMaxMillis.
-	RetryMillis    int64 `json:"retryMillis"`
+	RetryMillis int64 `json:"retryMillis"`
+	// RetryMaxMillis is the longest delay before a retry.
 	RetryMaxMillis int64 `json:"retryMaxMillis"`
 	// RetryAttempts is how many consecutive failures are retried without the operator.
 	RetryAttempts int64 `json:"retryAttempts"`
 }
 
-// Fetched is the source's response to a fetch, without the records. Pass FetchResponse to kip1279.FetchRules.OnFetch.
+// Fetched is the source's response to a fetch, without the records. Pass it to kip1279.FetchRules.OnFetch.
 type Fetched struct {
 	kip1279.FetchResponse
 	// CreatedAt identifies the incarnation of the source's topic. It is higher once the topic has been deleted and created again under the
 	// same id, and 0 if the source does not report it.
 	CreatedAt int64 `json:"createdAt,omitzero"`
-	// Batches has the headers of the batches, oldest first. It is empty if the response is out of range or diverges.
+	// Batches is the headers of the batches, oldest first. It is empty if the response is out of range or diverges.
 	Batches []kip1279.Batch `json:"batches,omitzero"`
 }

@@ -4,7 +4,9 @@ import "mirrorsim/model/kip1279"
 
 // Output is the result of a Step. The host applies Access at once, and then runs all Commands in order before the next input.
 type Output struct {
-	Access   Access    `json:"access"`
+	// Access is how the broker treats other clients from now on.
+	Access Access `json:"access"`
+	// Commands is the commands to run, at most 100.
 	Commands []Command `json:"commands,omitzero"`
 }
 
@@ -33,6 +35,7 @@ const (
 // Command is a request, or a change to the log. Each [Kind] says which of the other fields it uses. Setting any other is illegal, and so
 // is a negative number outside Record, LME and Markers.
 type Command struct {
+	// Kind is the kind of command.
 	Kind Kind `json:"kind"`
 	// BackOff delays the first attempt. The delay doubles with each such request, until a state is stored or a fetch matches the log.
 	// Set it whenever a request is repeated after an error. It is legal on the requests that leave the broker.
@@ -56,13 +59,13 @@ type Command struct {
 	Offset int64 `json:"offset,omitzero"`
 	// Count is the number of batches to append.
 	Count int `json:"count,omitzero"`
-	// Markers is one or more ABORT or MIRROR_PID_RESET batches, as from kip1279.Markers. The host reads only Type, ProducerID,
+	// Markers is 1 to 1,000 ABORT or MIRROR_PID_RESET batches, as from kip1279.Markers. The host reads only Type, ProducerID,
 	// ProducerEpoch and CoordinatorEpoch.
 	Markers []kip1279.Batch `json:"markers,omitzero"`
-	// Until has the conditions to wait for.
+	// Until is the conditions to wait for.
 	Until Replication `json:"until,omitzero"`
 	// Millis is the time to sleep, at most a day.
 	Millis int64 `json:"millis,omitzero"`
-	// Of is the kind of request to cancel. None needs to be outstanding.
+	// Of is the kind of request to cancel. It need not be outstanding.
 	Of Kind `json:"of,omitzero"`
 }

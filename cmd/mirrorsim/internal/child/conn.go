@@ -3,6 +3,7 @@ package child
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -136,7 +137,7 @@ func (c *conn) diagnose(line []byte, err error) (text, cause string) {
 	}
 	cause = printable([]byte(strings.TrimPrefix(err.Error(), "json: ")), quotedStderrLine)
 	if strings.HasPrefix(cause, "unknown field") {
-		return "the leader's answer has an unknown field", cause
+		return "the leader's answer has an unknown field", cmp.Or(describeUnknownField(line), cause)
 	}
 	return "the leader's answer has a value of the wrong type", cause
 }

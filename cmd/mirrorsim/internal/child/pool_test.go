@@ -86,7 +86,7 @@ func TestMistakes(t *testing.T) {
 		"crash":         {"ended without answering", "exit status 7"},
 		"garbage":       {"not JSON", "debug: {"},
 		"trailing":      {"not JSON", "} ok"},
-		"unknown-field": {"unknown field", `unknown field "seconds"`},
+		"unknown-field": {"unknown field", `unknown field "seconds" in commands[0]; the valid fields are kind, backOff, `},
 		"wrong-type":    {"wrong type", `"commands":"sleep"`},
 		"stray":         {"wrong seq", "Expected seq 2"},
 		"oversized":     {"more than 1 MiB", "more bytes"},

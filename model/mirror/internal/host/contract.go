@@ -3,6 +3,7 @@ package host
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -76,7 +77,7 @@ func checkOutput(out *leader.Output) error {
 	return nil
 }
 
-// fieldsOf lists the fields that each kind of command may set, by their JSON names.
+// fieldsOf lists the fields that each kind of command may set, by their JSON names. docs/leader-protocol.md is generated from it.
 var fieldsOf = map[leader.Kind][]string{
 	leader.ReadState:     {"backOff", "barrier"},
 	leader.WriteState:    {"backOff", "record"},
@@ -99,10 +100,18 @@ var fieldsOf = map[leader.Kind][]string{
 	leader.Cancel:        {"of"},
 }
 
+// commandKinds returns the kinds of command in alphabetical order.
+func commandKinds() (names []string) {
+	for _, kind := range slices.Sorted(maps.Keys(fieldsOf)) {
+		names = append(names, string(kind))
+	}
+	return names
+}
+
 func checkCommand(c *leader.Command) error {
 	allowed, ok := fieldsOf[c.Kind]
 	if !ok {
-		return errors.New("there is no such kind")
+		return fmt.Errorf("there is no such kind; the kinds are %s", strings.Join(commandKinds(), ", "))
 	}
 	for _, f := range [...]struct {
 		name string
@@ -113,7 +122,7 @@ func checkCommand(c *leader.Command) error {
 		{"markers", len(c.Markers) > 0}, {"until", c.Until != leader.Replication{}}, {"millis", c.Millis != 0}, {"of", c.Of != ""},
 	} {
 		if f.set && !slices.Contains(allowed, f.name) {
-			return fmt.Errorf("it does not use the field %q", f.name)
+			return fmt.Errorf("it does not use the field %q; its fields are %s", f.name, strings.Join(append([]string{"kind"}, allowed...), ", "))
 		}
 	}
 	return checkValues(c)
