@@ -12,7 +12,8 @@ import java.util.List;
  * Each state has one method. It is first called with the reply to WRITE_STATE, and then with the reply to each of its requests.
  *
  * <p>Comments say where each step comes from. "KIP" is the text of KIP-1279, and "Prototype" is its implementation. "Safeguard" is ours,
- * and names the finding that it prevents: `mirrorsim run NAME --protocol aligned` shows the flaw, and FINDINGS.md explains it.
+ * and names the finding that it prevents: `mirrorsim run NAME --protocol aligned` shows the flaw, and FINDINGS.md explains it. Where the
+ * flaw has no finding, it names the decision instead: see `mirrorsim protocols --explain NAME`.
  */
 final class MirrorLeader {
     private final Config config;
@@ -79,7 +80,7 @@ final class MirrorLeader {
         } else if (in.kind() == Kind.WRITE_STATE) {
             stored(in);
         } else if (in.failure().equals("source-deleted")) {
-            // Safeguard (failed-and-never-stopped): promote the last copy of the topic. Only the controller can, so ask until it has.
+            // Safeguard (source-deleted): promote the last copy of the topic. Only the controller can, so ask until it has.
             send(Command.of(Kind.STOP_TOPIC));
             askSourceAgain(in.kind());
         } else if (!in.failure().isEmpty()) {
@@ -116,7 +117,7 @@ final class MirrorLeader {
     }
 
     /**
-     * Safeguard (transaction-of-the-log-before): the open transactions of an intact log belong to the local coordinators, which may have
+     * Safeguard (cancelled-start): the open transactions of an intact log belong to the local coordinators, which may have
      * reported them as committed.
      */
     private MarkerAccess markerAccess() {
@@ -264,7 +265,7 @@ final class MirrorLeader {
             truncateToLme();
             return;
         }
-        // Safeguard (transaction-of-the-log-before): the next leader must know that this one may have truncated.
+        // Safeguard (cancelled-start): the next leader must know that this one may have truncated.
         StateRecord next = recordFor(State.PREPARING);
         next.intact = false;
         write(next);
@@ -336,7 +337,7 @@ final class MirrorLeader {
         long createdAt = in.fetched().createdAt();
         if (createdAt != 0 && createdAt != record.sourceCreatedAt) {
             if (record.sourceCreatedAt != 0 && record.state != State.PREPARING) {
-                // Safeguard (topic-id-that-comes-back): the topic was deleted and created again. Following it would wipe the last copy.
+                // Safeguard (recreated-topic): the topic was deleted and created again. Following it would wipe the last copy.
                 // A lower value is from a stale broker, which still leads the deleted topic.
                 if (createdAt > record.sourceCreatedAt) send(Command.of(Kind.STOP_TOPIC));
                 return Rules.Action.RETRY;
@@ -365,7 +366,7 @@ final class MirrorLeader {
     private void truncated(Input in) {
         mustLower |= in.removed();
         if (in.removed() && view.tail().isEmpty() && view.log().start() > 0) {
-            // Safeguard (trimmed-beyond-the-boundary): the deleted batches may have diverged too, so forget their epochs and producers.
+            // Safeguard (alignment-truncation): the deleted batches may have diverged too, so forget their epochs and producers.
             send(Command.at(Kind.RESTART, view.log().start()));
         }
         discardBelow(work.sourceStart);
@@ -457,13 +458,13 @@ final class MirrorLeader {
     private void append(Fetched response) {
         List<Batch> batches = response.batches();
         if (response.logStart() >= view.log().end() && !view.open().isEmpty()) {
-            // Safeguard (transaction-of-the-log-before): the source may have restarted its log here, and then no marker will come.
+            // Safeguard (below-source-start): the source may have restarted its log here, and then no marker will come.
             send(Command.at(Kind.MOVE_START, response.logStart()));
             send(Command.at(Kind.RESTART, response.logStart()));
             fetch();
             return;
         }
-        // Safeguard (high-watermark-over-a-cut): the log must not grow before the ISR has followed its last truncation.
+        // Safeguard (position-below-the-next-leaders-log): the log must not grow before the ISR has followed its last truncation.
         if (!batches.isEmpty() && !await(Condition.ISR_FETCHED)) return;
         if (response.logStart() > view.log().start()) send(Command.at(Kind.MOVE_START, response.logStart()));
         int highestEpoch = Math.min(record.sourceEpoch, view.leaderEpoch());
@@ -554,7 +555,7 @@ final class MirrorLeader {
     private boolean runStep() {
         // Safeguard (abort-that-failed): the markers count only once the ISR has them, as with acks=all.
         if (work.appended) return await(Condition.COMMITTED, Condition.MIN_ISR);
-        // Safeguard (high-watermark-over-a-cut): the ISR may have yet to follow an interrupted PREPARING.
+        // Safeguard (position-below-the-next-leaders-log): the ISR may have yet to follow an interrupted PREPARING.
         if (!await(Condition.ISR_FETCHED)) return false;
         if (work.step == StopStep.RECORD_LME) return recordLme();
         if (work.step == StopStep.BUMP_EPOCH) {
@@ -589,7 +590,7 @@ final class MirrorLeader {
 
     /** Runs a step on the mirrored producers. KIP: abort their open transactions, and then reset the producer state. */
     private boolean endProducers() {
-        // Safeguard (transaction-of-the-log-before): if nothing was mirrored, the transactions are local, and their coordinators end them.
+        // Safeguard (cancelled-start): if nothing was mirrored, the transactions are local, and their coordinators end them.
         boolean local = record.intact && !view.open().isEmpty();
         List<Json> markers = work.step == StopStep.ABORT_TRANSACTIONS
             ? view.open().stream().map(OpenTransaction::abortMarker).toList()
