@@ -44,7 +44,9 @@ func ConfigExcluded(r *record.MirrorRecord, k record.ConfigKey) bool {
 	if len(list) == 0 {
 		list = record.DefaultConfigExclude()
 	}
-	return slices.ContainsFunc(list, func(entry string) bool { return Matches(entry, k.String()) })
+	return slices.ContainsFunc(k.Names(), func(name string) bool {
+		return slices.ContainsFunc(list, func(entry string) bool { return Matches(entry, name) })
+	})
 }
 
 // Matches tells whether an entry of a list matches a name. An entry that could be a name is a literal,

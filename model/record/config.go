@@ -36,6 +36,7 @@ const MirrorName ConfigKey = 255
 // configKind is what values a config takes: one of the words, or a number from least on where there are none.
 type configKind struct {
 	name  string
+	alias string // an earlier name, which is accepted too
 	words []string
 	least int64
 }
@@ -57,7 +58,7 @@ var configKinds = [ConfigKeys]configKind{
 	RetentionMs:         {name: "retention.ms", least: -1},
 	UncleanElection:     {name: "unclean.leader.election.enable", words: booleans},
 
-	MirrorUncleanElection: {name: "mirror.unclean.leader.election.enable", words: booleans},
+	MirrorUncleanElection: {name: "mirror.unclean.leader.election.enable", alias: "mirror.support.unclean.leader.election", words: booleans},
 }
 
 // DefaultConfigExclude are the topic configs that are not synchronised where a mirror does not say which: throttles,
@@ -78,11 +79,21 @@ func (k ConfigKey) String() string {
 	return "?"
 }
 
-// ParseConfigKey is the config of that name.
+// Names returns every name under which the config is accepted: that of String, and then any that an earlier text of the KIP uses.
+func (k ConfigKey) Names() []string {
+	if int(k) < ConfigKeys && configKinds[k].alias != "" {
+		return []string{k.String(), configKinds[k].alias}
+	}
+	return []string{k.String()}
+}
+
+// ParseConfigKey returns the config that has name among its Names.
 func ParseConfigKey(name string) (ConfigKey, bool) {
-	for i := range configKinds {
-		if configKinds[i].name == name {
-			return ConfigKey(i), true
+	for k := range ConfigKey(ConfigKeys) {
+		for _, accepted := range k.Names() {
+			if accepted == name {
+				return k, true
+			}
 		}
 	}
 	return 0, false

@@ -2,6 +2,7 @@ package format
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mirrorsim/model/record"
@@ -35,6 +36,9 @@ func (l *line) setting() (key, value string) {
 	}
 	return key, value
 }
+
+// Changes reports whether the step names the config k, by any of its names.
+func (a *Config) Changes(k record.ConfigKey) bool { return slices.Contains(k.Names(), a.Key) }
 
 // Keyword is config.
 func (a *Config) Keyword() string { return "config" }

@@ -5,6 +5,8 @@ import (
 	"math/bits"
 	"slices"
 
+	"github.com/go-json-experiment/json/jsontext"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -21,7 +23,7 @@ var (
 	entryWords       = enumeration[record.MirrorStateKind]()
 	stateWords       = enumeration[record.State]()
 	transactionWords = enumeration[record.TransactionState]()
-	configWords      = called("a topic config", record.ConfigNames())
+	configWords      = configForm()
 	pointWords       = called("a point", list(point.Points, func(i int) string { return point.Point(i).String() }))
 	codeWords        = called("an error code", until(func(i int) string { return wire.Code(i).String() }))
 	apiWords         = called("a request or response by its name in Kafka", messageNames())
@@ -41,6 +43,21 @@ func enumeration[T interface {
 		}
 	}
 	return wordsOf(words)
+}
+
+// configForm writes a topic config by its current name, and reads it by any of its names.
+func configForm() form {
+	numbers := map[string]int64{}
+	for k := range record.ConfigKey(record.ConfigKeys) {
+		for _, name := range k.Names() {
+			numbers[name] = int64(k)
+		}
+	}
+	f := called("a topic config", record.ConfigNames())
+	f.take = func(raw jsontext.Value, n *names) (int64, *refusal) {
+		return found(raw, n, numbers, "unknown value", record.ConfigNames)
+	}
+	return f
 }
 
 // called is wordsOf a list that is too long for a page, by what it is of.

@@ -51,7 +51,7 @@ func includesGroup(m *format.Mirror, name string) bool {
 
 func excludesConfig(m *format.Mirror, k record.ConfigKey) bool {
 	if len(m.ExcludeConfigs) > 0 {
-		return matchesAny(m.ExcludeConfigs, k.String())
+		return slices.ContainsFunc(k.Names(), func(name string) bool { return matchesAny(m.ExcludeConfigs, name) })
 	}
 	return slices.Contains([]record.ConfigKey{record.FollowerThrottled, record.LeaderThrottled, record.TimestampAfterMax,
 		record.TimestampBeforeMax, record.TimestampType, record.UncleanElection, record.MirrorUncleanElection, record.MinInsyncReplicas}, k)

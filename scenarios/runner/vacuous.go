@@ -79,7 +79,7 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
-		configured := hasStep(r, func(a *format.Config) bool { return a.Key == e.Key.String() })
+		configured := hasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) })
 		if e.Key == record.MirrorName {
 			started := configured || hasStep(r, func(*format.Operate) bool { return true })
 			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"

@@ -32,7 +32,11 @@ func Reference() (string, error) {
 		}
 		b.WriteByte('\n')
 	}
-	configs := strings.Join(record.ConfigNames(), ", ")
+	var names []string
+	for k := range record.ConfigKey(record.ConfigKeys) {
+		names = append(names, strings.Join(k.Names(), " or "))
+	}
+	configs := strings.Join(names, ", ")
 	fmt.Fprintf(&b, "### Topic configs\n\nThe model stores and syncs %s. Only the controller sets mirror.name.\n", configs)
 	return b.String(), nil
 }

@@ -91,7 +91,7 @@ func (r *Run) readConfigs(ctx context.Context, s *snapshot, t *format.Topic) err
 	s.Configs = map[record.ConfigKey]string{}
 	for _, key := range r.ConfigKeys() {
 		res, err := (&kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeTopic,
-			ResourceName: s.where.topic, ConfigNames: []string{key.String()}}}}).RequestWith(ctx, s.where.leader())
+			ResourceName: s.where.topic, ConfigNames: key.Names()}}}).RequestWith(ctx, s.where.leader())
 		if err == nil {
 			err = kerr.ErrorForCode(res.Resources[0].ErrorCode)
 		}
@@ -99,10 +99,10 @@ func (r *Run) readConfigs(ctx context.Context, s *snapshot, t *format.Topic) err
 			return err
 		}
 		changed := outcome.Has(r.Steps[:min(len(r.Actual)+1, len(r.Steps))], func(a *format.Config) bool {
-			return a.Key == key.String() && a.On == s.where.site.Name
+			return a.Changes(key) && a.On == s.where.site.Name
 		})
-		declared := t != nil && s.where.site.declaredConfigs(t)[key.String()] != ""
 		for _, c := range res.Resources[0].Configs {
+			declared := t != nil && s.where.site.declaredConfigs(t)[c.Name] != ""
 			if c.Source == kmsg.ConfigSourceDynamicTopicConfig && c.Value != nil && (changed || !declared) {
 				s.Configs[key] = *c.Value
 			}

@@ -104,8 +104,8 @@ var listed = []struct {
 	}},
 	{"race: after a failback both clusters sync configs, and the first sync wins", func(d difference) bool {
 		return d.mirroredBothWays("MIRRORING", "STOPPED", "FAILED") && d.each(func(topic, fact string) bool {
-			_, config := record.ParseConfigKey(fact)
-			return config && Has(d.Steps, func(a *format.Config) bool { return a.Key == fact && a.Value == d.actual[topic+" "+fact] })
+			key, config := record.ParseConfigKey(fact)
+			return config && Has(d.Steps, func(a *format.Config) bool { return a.Changes(key) && a.Value == d.actual[topic+" "+fact] })
 		})
 	}},
 	{"race: mirrors that run in both directions keep bumping epochs, and a retry can skip the loop check", func(d difference) bool {

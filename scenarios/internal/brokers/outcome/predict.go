@@ -154,7 +154,7 @@ func (x *Script) observe(v format.View, l *checkers.Ledger, step int) Facts {
 // ConfigKeys returns the topic configs that the script changes.
 func (x *Script) ConfigKeys() (keys []record.ConfigKey) {
 	for key := range record.ConfigKey(record.ConfigKeys) {
-		if Has(x.Steps, func(a *format.Config) bool { return a.Key == key.String() }) {
+		if Has(x.Steps, func(a *format.Config) bool { return a.Changes(key) }) {
 			keys = append(keys, key)
 		}
 	}
