@@ -57,6 +57,8 @@ type View struct {
 	Replication Replication `json:"replication"`
 	// Log is the bounds and the epoch cache of the leader's log.
 	Log kip1279.Log `json:"log"`
+	// LastStable is the last stable offset (LSO): the high watermark, or the start of the first transaction whose marker is not below it.
+	LastStable int64 `json:"lastStableOffset,omitzero"`
 	// Tail is the log's last data batch and every control batch after it, or the whole log if it has no data. It is empty only if the log
 	// has no batch. It is enough for the rules of a stop.
 	Tail []kip1279.Batch `json:"tail,omitzero"`

@@ -168,7 +168,7 @@ func (m *reference) load(in Input) {
 // redirect abandons the current work if the metadata asks for another state, and reports whether it did.
 func (m *reference) redirect() bool {
 	r := &m.record
-	if r.State == kip1279.Failed && m.takeRecoveryRequest() {
+	if r.State == kip1279.Failed && m.record.takeRecoveryRequest(m.view) {
 		m.work.retryDue = true
 	}
 	// KIP: the state follows the operator's request.
@@ -705,32 +705,20 @@ func (m *reference) stopState() kip1279.Stop {
 // FAILED
 
 func (m *reference) fail(reason Reason) {
-	m.takeRecoveryRequest() // a request from before this failure must not end it
+	m.record.takeRecoveryRequest(m.view) // a request from before this failure must not end it
 	m.record.Reason = reason
 	m.record.Attempts = min(m.record.Attempts, math.MaxInt16-1) + 1
 	m.store(kip1279.Failed)
 }
 
-// retry backs off, twice as long after each consecutive failure. Prototype: without a retry it takes RecoverMirrorTopics or a stop.
+// retry backs off. Prototype: without a retry it takes RecoverMirrorTopics or a stop.
 func (m *reference) retry(in Input) {
-	const maxDoublings = 20
-	attempts := int64(m.record.Attempts)
 	if in.Kind == Sleep {
 		m.work.retryDue = true
 		m.redirect()
-	} else if m.record.Reason.Retryable() && attempts <= m.config.RetryAttempts {
-		doublings := min(max(attempts-1, 0), maxDoublings)
-		m.ask(Command{Kind: Sleep, Millis: min(m.config.RetryMillis<<doublings, m.config.RetryMaxMillis)})
+	} else if millis, retries := m.config.retryDelay(m.record); retries {
+		m.ask(Command{Kind: Sleep, Millis: millis})
 	}
-}
-
-// takeRecoveryRequest resets the failure count if there is a new RecoverMirrorTopics request, and reports whether there was.
-func (m *reference) takeRecoveryRequest() bool {
-	if m.view.Recovery <= m.record.Recovery {
-		return false
-	}
-	m.record.Attempts, m.record.Recovery = 0, m.view.Recovery
-	return true
 }
 
 // Requests

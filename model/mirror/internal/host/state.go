@@ -112,7 +112,7 @@ func (d *digest) input(in *leader.Input) {
 func (d *digest) view(v *leader.View) {
 	r := v.Replication
 	d.text(string(v.Desired))
-	d.ints(int64(v.LeaderEpoch), int64(v.Recovery), v.Log.Start, v.Log.End, int64(len(v.Log.Epochs)), int64(len(v.Open)))
+	d.ints(int64(v.LeaderEpoch), int64(v.Recovery), v.Log.Start, v.Log.End, v.LastStable, int64(len(v.Log.Epochs)), int64(len(v.Open)))
 	d.bools(v.Unclean, v.Tiered, r.Committed, r.MinISR, r.ISRFetched, r.ISRTruncated, r.AllTruncated)
 	for _, e := range v.Log.Epochs {
 		d.ints(int64(e.Epoch), e.Start)

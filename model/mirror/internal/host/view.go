@@ -47,6 +47,7 @@ func (p partition) view() leader.View {
 		Tiered:      p.shown.tiered,
 		Replication: p.replication(),
 		Log:         bounds,
+		LastStable:  log.LastStable(),
 		Tail:        headers(log.Read(tailStart, math.MaxInt64, math.MaxInt32)),
 		Open:        log.OpenTransactions(),
 	}
