@@ -1,6 +1,8 @@
 package protocol
 
 import (
+	"slices"
+
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 )
@@ -13,7 +15,17 @@ type Leader struct {
 	Revision string
 	// New returns a machine for one term of leadership. rules are the revision's. Runs call it concurrently.
 	New func(rules kip1279.Revision) leader.Machine
+	// Revisions lists the revisions that it implements, its default first. If it is empty, the leader is tried under any.
+	Revisions []string
 }
+
+// KIPLeader returns the leader of the KIP as published. Its revisions are the KIP's two texts.
+func KIPLeader() *Leader {
+	return &Leader{Name: "kip", New: leader.NewKIP, Revisions: []string{"start-stop", "add-remove"}}
+}
+
+// Implements reports whether a revision is among l.Revisions.
+func (l *Leader) Implements(revision string) bool { return slices.Contains(l.Revisions, revision) }
 
 // A Lease lets the machines of one run and its forks share a resource, such as a process. The run calls End when it is over.
 // Only the goroutine of the run may use it.

@@ -32,7 +32,7 @@ func (r *Execution) breached() bool { return r.watch().breach != nil }
 // Hung reports whether a leader under test gave no answer in time. Such a run is inconclusive.
 func (r *Result) Hung() bool { return r.Breach != nil && r.Breach.Hang }
 
-// leaseLeader puts the machines of the run and its forks under one lease. It must precede Boot.
+// leaseLeader puts the machines of the run and its forks under one lease, and under the monitor of the KIP's text. It must precede Boot.
 func (r *Execution) leaseLeader() *protocol.Lease {
 	lease := &protocol.Lease{}
 	if original := r.config.Leader; original != nil {
@@ -42,7 +42,7 @@ func (r *Execution) leaseLeader() *protocol.Lease {
 			if tenant, ok := m.(protocol.Tenant); ok {
 				tenant.Join(lease)
 			}
-			return m
+			return r.monitored(m, original.Revision, rules)
 		}
 		r.config.Leader = &leased
 	}

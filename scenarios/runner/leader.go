@@ -23,18 +23,23 @@ func (e *LeaderSideError) Error() string {
 	return strings.Join(e.Options, ", ") + ": only the built-in leader has this option, and another leader would ignore it"
 }
 
-// ChooseWithLeader is [Choose] for a run with leader l, or with the built-in leader if l is nil. Hardened takes the place of the
-// default revision. The design has a copy of l with its revision. A changed leader-side option is a *LeaderSideError.
+// ChooseWithLeader is [Choose] for a run with leader l, or with the built-in leader if l is nil. If s names no revision that l can run,
+// the default is the first of l.Revisions, or else hardened. The design has a copy of l with its revision. A changed leader-side option
+// is a *LeaderSideError.
 func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *protocol.Leader) (*Design, error) {
 	if l == nil {
 		return Choose(s, revision, sets)
 	}
-	if revision == DefaultRevision {
-		return nil, &format.InputError{Word: revision, Message: "protocol " + revision + ": only the built-in leader has this revision",
-			Want: leaderRevisions()}
+	supported, fallback := leaderRevisions(), leaderRevision
+	if len(l.Revisions) > 0 {
+		supported, fallback = l.Revisions, l.Revisions[0]
 	}
-	if s == nil || s.Revision == "" || s.Revision == DefaultRevision {
-		revision = cmp.Or(revision, leaderRevision)
+	if _, err := protocol.Revision(revision); err == nil && !slices.Contains(supported, revision) {
+		return nil, &format.InputError{Word: revision, Message: "protocol " + revision + ": this leader does not have that revision",
+			Want: supported}
+	}
+	if s == nil || !slices.Contains(supported, s.Revision) {
+		revision = cmp.Or(revision, fallback)
 	}
 	d, err := Choose(s, revision, sets)
 	if err != nil {
@@ -59,7 +64,8 @@ func leaderRevisions() (names []string) {
 // lead gives d a copy of l that names d's revision. l may be nil.
 func (d *Design) lead(l *protocol.Leader) {
 	if l != nil {
-		d.Config.Leader = &protocol.Leader{Name: l.Name, Revision: d.Revision, New: l.New}
+		d.Config.Leader = new(*l)
+		d.Config.Leader.Revision = d.Revision
 	}
 }
 
@@ -103,7 +109,8 @@ func checkLeader(s *format.Scenario, l *protocol.Leader) error {
 }
 
 // builtInOnly returns what makes a wrong line a claim about the built-in leader: its leader-side options, and a revision other than
-// hardened, whose flaws another leader need not have. It is empty if d has no leader, or if the line can be checked with it.
+// hardened, whose flaws another leader need not have, or other than that of d, which it need not implement.
+// It is empty if d has no leader, or if the line can be checked with it.
 func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 	if d.Config.Leader == nil {
 		return nil, nil
@@ -117,7 +124,7 @@ func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 		return nil, err
 	}
 	reasons = slices.Compact(slices.Sorted(slices.Values(append(broken.ignored(), mended.ignored()...))))
-	if broken.Revision != leaderRevision {
+	if broken.Revision != leaderRevision || broken.Revision != d.Revision {
 		reasons = slices.Insert(reasons, 0, "protocol "+broken.Revision)
 	}
 	return reasons, nil

@@ -51,6 +51,8 @@ type Report struct {
 	CutShort   string `json:"cut_short,omitempty"`  // why the run ended before its scenario did
 	Unanswered []int  `json:"unanswered,omitempty"` // the steps that had no response yet when the run ended
 
+	Nonconformance string `json:"nonconformance,omitempty"` // where a leader under test first did not follow the KIP's text
+
 	LossReport []ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }
 
@@ -179,7 +181,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	for _, x := range r.Refused {
 		rep.Refused = append(rep.Refused, ReportRefusal{x.Step, x.Line, x.Text, x.Code.String()})
 	}
-	rep.CutShort = r.CutShort
+	rep.CutShort, rep.Nonconformance = r.CutShort, r.Nonconformance
 	for _, x := range r.Unanswered {
 		rep.Unanswered = append(rep.Unanswered, x.Step)
 	}

@@ -62,6 +62,10 @@ type Result struct {
 	Strict     bool      // Options.Strict
 	Warnings   []Warning // ordered by line; set by [Run] only
 
+	// Nonconformance says where a leader under test first did not follow the KIP's text. It is "" if the leader always did, and under any
+	// revision but add-remove and start-stop. By itself it fails no run.
+	Nonconformance string
+
 	Deliveries, Events, Choices uint64
 	Virtual                     id.Duration
 	Coverage                    Coverage

@@ -65,7 +65,7 @@ var graph = map[string][]string{
 	"scenarios/generate":         scenario("format"),
 	"scenarios/inject":           scenario("format", "internal/mutate"),
 	"scenarios/corpus":           scenario("catalogue"),
-	"scenarios/runner":           scenario("format", "history", "internal/noise", "internal/readback"),
+	"scenarios/runner":           scenario("format", "history", "internal/kiptext", "internal/noise", "internal/readback"),
 	"scenarios/report":           scenario("format", "history", "internal/inspect", "internal/scene", "runner"),
 	"scenarios/report/webpage":   scenario("explain", "format", "internal/inspect", "internal/scene", "runner"),
 	"scenarios/internal/scene":   scenario("format", "internal/inspect", "runner"),
@@ -86,6 +86,7 @@ var graph = map[string][]string{
 	"scenarios/plan": scenario("format", "runner", "internal/kafkaadmin", "internal/kafkatool", "internal/planwriter", "internal/kafkastate",
 		"plan/internal/..."),
 
+	"scenarios/internal/kiptext":       {"model/kip1279", "model/leader"},
 	"scenarios/internal/testenv":       {"cmd/testdefaults"},
 	"scenarios/internal/kafkaadmin":    scenario("format", "internal/kafkastate"),
 	"scenarios/internal/planwriter":    scenario("format", "internal/kafkastate"),

@@ -1,0 +1,65 @@
+package runner
+
+import (
+	"fmt"
+
+	"mirrorsim/model/assert"
+	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
+	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/internal/kiptext"
+	"mirrorsim/scenarios/internal/narrate"
+)
+
+// monitoredMachine compares a leader under test with the KIP's text. It changes no input or output.
+type monitoredMachine struct {
+	inner   leader.Machine
+	monitor kiptext.Monitor
+	config  *leader.Config
+	run     *Execution
+}
+
+// monitored returns m under a monitor if the revision is one of the KIP's texts. A nil machine stays nil, for the host to report.
+func (r *Execution) monitored(m leader.Machine, revision string, rules kip1279.Revision) leader.Machine {
+	if m == nil || !protocol.KIPLeader().Implements(revision) {
+		return m
+	}
+	return &monitoredMachine{inner: m, monitor: kiptext.NewMonitor(rules), run: r}
+}
+
+func (m *monitoredMachine) Step(in leader.Input) leader.Output {
+	out := m.inner.Step(in)
+	r := m.run
+	inFork := r.World != nil && !r.World.Busy() // a fork is discarded, or else the run repeats its steps
+	if inFork || r.Result.Nonconformance != "" {
+		return out
+	}
+	if in.Kind == leader.Elected {
+		m.config = in.Config
+	}
+	if err := m.monitor.Observe(in, out); err != nil {
+		var now id.Duration
+		if r.World != nil { // which it is not while the nodes boot
+			now = r.World.Now()
+		}
+		node := id.Node(m.config.Node)
+		r.Result.Nonconformance = fmt.Sprintf("at %ss, the leader of %s/%s-%d on %s %v",
+			narrate.InSeconds(int64(now)), r.Names.Cluster(r.Cluster[node]), m.config.Topic, m.config.Partition, r.Names.Node(node), err)
+	}
+	return out
+}
+
+func (m *monitoredMachine) Clone() leader.Machine {
+	clone := *m
+	clone.inner = m.inner.Clone()
+	return &clone
+}
+
+// LastExchange implements assert.Witness.
+func (m *monitoredMachine) LastExchange() string {
+	if witness, ok := m.inner.(assert.Witness); ok {
+		return witness.LastExchange()
+	}
+	return ""
+}
