@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -13,11 +15,14 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// referenceLeader is the value of --leader that starts no program.
-const referenceLeader = "reference"
+const leaderUsage = "replace the built-in partition leader by `LEADER`: kip (the KIP as published), reference (our hardened one),\n" +
+	"or a command that speaks the protocol of docs/leader-protocol.md, started without a shell;\n" +
+	"the default revision is then start-stop for kip, and otherwise hardened"
 
-const leaderUsage = "replace the built-in partition leader by `LEADER`: reference, or a command that speaks the protocol\n" +
-	"of docs/implementing.md, started without a shell; the default revision is then hardened"
+// namedLeaders returns the values of --leader that start no program.
+func namedLeaders() []*protocol.Leader {
+	return []*protocol.Leader{protocol.KIPLeader(), {Name: "reference", New: leader.NewReference}}
+}
 
 // addLeader adds --leader to a command whose RunE is set. The leader lives as long as RunE runs.
 func (d *designFlags) addLeader(c *cobra.Command) {
@@ -27,12 +32,15 @@ func (d *designFlags) addLeader(c *cobra.Command) {
 		if d.leaderName == "" {
 			return run(c, args)
 		}
-		if allow, _ := c.Flags().GetBool("allow-known"); allow {
-			return together("allow-known", "findings are recognized by options that only the built-in leader has", "without --leader")
+		if allow, _ := c.Flags().GetBool("allow-known"); allow && !d.runsKIPText() {
+			return together("allow-known", "with --leader, it accepts only the flaws of the KIP's text",
+				"with --protocol start-stop", "with --protocol add-remove")
 		}
-		if d.leaderName == referenceLeader {
-			d.leader = &protocol.Leader{Name: referenceLeader, New: leader.NewReference}
-			return run(c, args)
+		for _, l := range namedLeaders() {
+			if l.Name == d.leaderName {
+				d.leader = l
+				return run(c, args)
+			}
 		}
 		for _, flag := range []string{"resume", "shard"} {
 			if c.Flags().Changed(flag) {
@@ -44,11 +52,25 @@ func (d *designFlags) addLeader(c *cobra.Command) {
 	}
 }
 
+// leaderDefaultsToHardened reports whether there is a leader under test, and nothing but a scenario can choose another revision for it.
+func (d *designFlags) leaderDefaultsToHardened() bool {
+	return d.leader != nil && d.revision == "" && len(d.leader.Revisions) == 0
+}
+
+// runsKIPText reports whether every run with --leader will be under add-remove or start-stop.
+func (d *designFlags) runsKIPText() bool {
+	kip := protocol.KIPLeader()
+	if d.revision == "" {
+		return d.leaderName == kip.Name
+	}
+	return !slices.ContainsFunc(strings.Split(d.revision, ","), func(revision string) bool { return !kip.Implements(revision) })
+}
+
 // withChild calls run with the command of --leader as the leader, and ends its processes afterwards, also after a panic.
 func (d *designFlags) withChild(diag io.Writer, run func() error) error {
 	pool, err := child.Start(d.leaderName)
 	if err != nil {
-		return wrongValue("leader", d.leaderName, err.Error(), referenceLeader, "a command that speaks the protocol of docs/implementing.md")
+		return wrongValue("leader", d.leaderName, err.Error(), "kip", "reference", "a command that speaks the protocol of docs/leader-protocol.md")
 	}
 	defer pool.Close()
 	d.leader = new(pool.Leader())

@@ -189,6 +189,8 @@ type verified struct {
 
 	Leader  string          `json:"leader,omitempty"`  // the value of --leader
 	Skipped []verifySkipped `json:"skipped,omitempty"` // with it: what was not verified, and counts in neither scenarios nor runs
+
+	LeaderTally *explain.LeaderTally `json:"leader_tally,omitempty"` // with --leader and --allow-known: what was accepted
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -235,6 +237,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
 			"With --allow-known, a run passes if published findings cause all its violations. A false expectation, an unfinished step\n" +
 			"or a false \"wrong\" line always fails. For the first two, the output names the fix with which the run would pass.\n" +
+			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
+			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
 			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
 			"With --leader, a scenario or \"wrong\" line that needs a leader-side option is skipped and named. So is one that\n" +
@@ -272,6 +276,9 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, asJSON bool) error {
 	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: f.strict, AllowKnown: f.allowKnown}
 	rep.Leader, rep.Caveats = f.design.leaderName, []verifyCaveats{}
+	if rep.Leader != "" && rep.AllowKnown {
+		rep.LeaderTally = &explain.LeaderTally{}
+	}
 	for i, name := range names {
 		verifyOne := rep.verify
 		if slices.Contains(f.added, name) {
@@ -307,6 +314,12 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	}
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())
+	}
+	if t := rep.LeaderTally; t != nil {
+		warnings += min(t.Nonconforming, 1)
+		if !asJSON {
+			fmt.Fprint(out, t.Text())
+		}
 	}
 	code := 0
 	switch {
@@ -398,6 +411,9 @@ func (rep *verified) verifyScenario(
 func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check, x *verifyFailed, known *explain.Verdict) {
 	if rep.Runs++; run.Wrong == "" {
 		caveats.Add(run.Result, run.Seed)
+		if rep.LeaderTally != nil {
+			rep.LeaderTally.Add(run.Result, known, run.Command)
+		}
 		if run.Result.Unknown() || known != nil && known.Result.Unknown() {
 			rep.Undecided++
 		}

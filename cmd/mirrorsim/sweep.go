@@ -36,7 +36,8 @@ type sweepFlags struct {
 // sweepShrinkRuns is how many runs a sweep takes to shrink one failure, unless said.
 const sweepShrinkRuns = 600
 
-const allowKnownUsage = "name the published findings that occur, and fail only for other causes"
+const allowKnownUsage = "name the published findings that occur, and fail only for other causes;\n" +
+	"with --leader, put the flaws of the KIP's text down to the design, and fail only for the leader's own"
 
 func sweepCommand(asJSON *bool) *cobra.Command {
 	f := &sweepFlags{}
@@ -54,12 +55,13 @@ Fault levels:
 
 A sweep with faults also checks its own coverage and, from 500 seeds, that it catches a planted bug (the canary).
 Several revisions (--protocol add-remove,aligned) take the seeds in turn. See docs/sweeps.md.
-With --leader, the seeds test that leader. Options that belong to the leader are refused, and so is --allow-known.
+With --leader, the seeds test that leader, and options that belong to the leader are refused. Under start-stop and add-remove,
+add --allow-known to fail only for what the leader does wrong, and not for the flaws of the KIP's text.
 
 Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 4 inconclusive (interrupted, too little coverage, canary missed, or outside the fault model).`,
 		Example: `  mirrorsim sweep --faults light --protocol hardened
-  mirrorsim sweep --faults swarm --leader reference
+  mirrorsim sweep --faults swarm --protocol start-stop --leader kip --allow-known
   mirrorsim sweep --faults swarm --protocol aligned --report failures
   mirrorsim sweep --faults light --protocol aligned --allow-known
   mirrorsim sweep --faults swarm --protocol hardened --seed-start random --duration 10m --resume soak.jsonl

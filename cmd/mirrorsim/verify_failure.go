@@ -42,7 +42,9 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	}
 	failure.New = known.Why
 	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
-		failure.PassesWith, failure.remedy = known.PassesWith, explain.Remedy(known.PassesWith)
+		if d.Config.Leader == nil { // the fixes are options of the built-in leader
+			failure.PassesWith, failure.remedy = known.PassesWith, explain.Remedy(known.PassesWith)
+		}
 		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
 			failure.Problem = unmetText(failure.Unmet[0])
 		}
@@ -132,16 +134,24 @@ func (rep *verified) failedLine() string {
 		line += fmt.Sprintf("; %d with a false expectation or an unfinished step", unmet)
 	}
 	if rep.Known > 0 {
-		line += fmt.Sprintf("; %d more with only known findings", rep.Known)
+		line += fmt.Sprintf("; %d more with only %s", rep.Known, rep.knownCauses())
 	}
 	return line
+}
+
+// knownCauses names what --allow-known accepts.
+func (rep *verified) knownCauses() string {
+	if rep.LeaderTally != nil {
+		return "flaws of the design"
+	}
+	return "known findings"
 }
 
 // passedLine is the last line of a verification that holds.
 func (rep *verified) passedLine(warnings int) string {
 	line := "holds: " + checkers.Several(rep.Runs, "run", "runs")
 	if rep.AllowKnown {
-		line += fmt.Sprintf(", %d with only known findings, 0 with new failures", rep.Known)
+		line += fmt.Sprintf(", %d with only %s, 0 with new failures", rep.Known, rep.knownCauses())
 	} else {
 		line += ", 0 failed"
 	}

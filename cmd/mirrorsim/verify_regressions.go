@@ -29,7 +29,7 @@ func findBuiltIn(name string) (catalogue.File, error) {
 // regressions returns the scenarios that verify adds to the test cases for a leader under hardened: the findings and the corpus. Each is
 // a race that once broke a leader, and many are too rare for a sweep.
 func (f *verifyFlags) regressions() (names []string) {
-	if d := &f.design; d.leader == nil || len(d.sets) > 0 || d.revision != "" && d.revision != findings.Hardened {
+	if d := &f.design; d.leader == nil || len(d.sets) > 0 || !d.leaderDefaultsToHardened() && d.revision != findings.Hardened {
 		return nil
 	}
 	for _, file := range findings.All() {

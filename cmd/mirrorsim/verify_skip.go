@@ -40,7 +40,7 @@ func (f *verifyFlags) designOf(s *format.Scenario) (d *runner.Design, needs []st
 // describesBuiltIn reports whether s would run with another leader under a revision of its own choice that has flaws. Its expectations
 // may describe those flaws in the built-in leader.
 func (f *verifyFlags) describesBuiltIn(s *format.Scenario) bool {
-	return f.design.leader != nil && f.design.revision == "" && s.Leader == "" && s.Revision != "" && s.Revision != findings.Hardened
+	return f.design.leaderDefaultsToHardened() && s.Leader == "" && s.Revision != "" && s.Revision != findings.Hardened
 }
 
 func (rep *verified) skip(out io.Writer, x verifySkipped) {

@@ -42,6 +42,12 @@ type Verdict struct {
 //
 // A run with a false expectation or an unfinished step always has a new failure, even if a finding is the cause: the scenario does
 // not do what it says under d. Why then names the fix with which it would.
+//
+// With a leader under test, the question is whether that leader or the KIP's text is at fault, and no findings are named. Under
+// add-remove and start-stop, a violation is put down to the design if the leader has followed the text throughout the run (see
+// [runner.Result.Nonconformance]), or if the same run with leader.NewKIP fails the same check on the same partition. With changed
+// options only the latter counts. An unmet line of a built-in scenario is put down to the design if that run has it too. Under other
+// revisions every failure of a leader is new.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	v, err := classifyCauses(ctx, s, d, o, r)
 	if err != nil || len(r.Failures) == 0 || v.Design.Config.Leader != nil || v.New != nil && v.New.Property != runner.Expectation {
@@ -64,7 +70,8 @@ func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o
 		return nil, err
 	}
 	if c.design.Config.Leader != nil {
-		return withLeader(c.design, r), nil
+		v := c.classifyLeader(ctx, r)
+		return v, c.err
 	}
 	c.results[c.design.Config] = r
 	v := c.classify(ctx)
@@ -78,18 +85,6 @@ func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o
 	}
 	v.Fixes = difference(v.Design.Config, c.design.Config).strings()
 	return v, c.err
-}
-
-// needsBuiltIn says why no failure of another leader is attributed to a finding.
-const needsBuiltIn = "findings are recognized by options that only the built-in leader has"
-
-// withLeader is the verdict on a run with another leader: every failure is new.
-func withLeader(d *runner.Design, r *runner.Result) *Verdict {
-	v := &Verdict{Design: d, Result: r}
-	if problems := r.Problems(); len(problems) > 0 {
-		v.New, v.Why = &problems[0], needsBuiltIn
-	}
-	return v
 }
 
 // needed returns the fixes in config without which the run would not have exactly the same failures.

@@ -60,7 +60,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		return nil, err
 	}
 	if c.design.Config.Leader != nil {
-		return nil, errors.New("cannot explain a run with another leader: " + needsBuiltIn)
+		return nil, errors.New("cannot explain a run with another leader: findings are recognized by options that only the built-in leader has")
 	}
 	x := &Explanation{Known: true, Findings: []string{}}
 	single := o.Property != "" || o.Group != ""

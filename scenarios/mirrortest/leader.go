@@ -14,8 +14,11 @@ import (
 //	mirrortest.Sweep(t, faults.Swarm, mirrortest.Leader(leader.NewReference))
 //
 // The default revision is then hardened, also for a scenario that names first. The test fails at once if it asks for something that
-// only the built-in leader has: the revision first, a leader-side option in [Protocol] or in a set line, [Rules], [CheckRules] or
-// [AllowKnown].
+// only the built-in leader has: the revision first, a leader-side option in [Protocol] or in a set line, [Rules] or [CheckRules].
+//
+// To test a leader of the KIP as published, choose its revision and accept the flaws of the text:
+//
+//	mirrortest.Sweep(t, faults.Swarm, mirrortest.Leader(leader.NewKIP), mirrortest.Protocol("start-stop"), mirrortest.AllowKnown())
 func Leader(newMachine func(kip1279.Revision) leader.Machine) Option {
 	return func(c *config) {
 		if c.leader = (&protocol.Leader{New: newMachine}); newMachine == nil {
@@ -31,8 +34,8 @@ func (c *config) checkLeader() error {
 		return nil
 	case c.rules != nil:
 		return errors.New("only the built-in leader calls custom Rules; put them in the machine that Leader returns")
-	case c.known != nil:
-		return errors.New("AllowKnown does not support Leader: it finds a cause by changing the built-in leader's options")
+	case c.known != nil && !protocol.KIPLeader().Implements(c.revision):
+		return errors.New(`AllowKnown with Leader accepts only the flaws of the KIP's text: add Protocol("start-stop") or "add-remove"`)
 	}
 	return nil
 }

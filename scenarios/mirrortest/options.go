@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -28,7 +29,8 @@ type config struct {
 	leader     *protocol.Leader // without its revision
 	want       string
 	strict     bool
-	known      map[string]int // with AllowKnown, the runs of each finding; otherwise nil
+	known      map[string]int      // with AllowKnown, the runs of each finding; otherwise nil
+	tally      explain.LeaderTally // logged with AllowKnown and Leader
 	inject     faults.Level
 	bases      []string // of StartFrom
 	view       report.View
@@ -90,6 +92,7 @@ func Strict() Option { return func(c *config) { c.strict = true } }
 
 // AllowKnown passes a run that fails only by published findings, and logs their names, as --allow-known does. A failure that needs
 // the test's own options or rules is never known, and neither is a violated custom invariant. See [explain.Classify].
+// With [Leader], it passes a run that fails only by the flaws of the KIP's text. The revision must then be start-stop or add-remove.
 func AllowKnown() Option { return func(c *config) { c.known = map[string]int{} } }
 
 // Inspect adds a view of the minimized run to the report of a failure, as run --trace and --at do:

@@ -153,7 +153,7 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	for _, w := range caveats.Warnings {
 		t.Logf("%s", w.In(name))
 	}
-	if n := len(caveats.Warnings); c.strict && c.want == "" && n > 0 {
+	if n := len(caveats.Warnings) + min(c.tally.Nonconforming, 1); c.strict && c.want == "" && n > 0 {
 		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
 	}
 	c.conclude(t, d.Revision)
@@ -164,6 +164,9 @@ func (c *config) conclude(t TB, revision string) {
 	t.Helper()
 	if c.want != "" {
 		t.Fatalf("no run violated %s", c.want)
+	}
+	if c.known != nil && c.leader != nil {
+		t.Logf("%s", strings.TrimSpace(c.tally.Text()))
 	}
 	if note := runner.ReliesOnFixes(revision); note != "" {
 		t.Logf("%s", strings.TrimSpace(note))

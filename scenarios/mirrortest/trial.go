@@ -88,6 +88,11 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	problems, failed := problemsOf(result), result
 	if c.known != nil && len(problems) > 0 {
 		problems, failed = c.newProblems(t, x, result)
+	} else {
+		c.tally.Add(result, nil, x.where())
+	}
+	if result.Nonconformance != "" {
+		t.Logf("the KIP's text was not followed: %s", result.Nonconformance)
 	}
 	if i := slices.IndexFunc(problems, func(p runner.Problem) bool { return p.Property == c.want }); i >= 0 {
 		t.Logf("%s is violated, as expected (%v): %s", c.want, problems[i].Harm, problems[i].Sentence)
@@ -160,6 +165,7 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 			t.Logf("known finding %v", f)
 		}
 	}
+	c.tally.Add(result, v, x.where())
 	if v.New == nil {
 		return nil, result
 	}

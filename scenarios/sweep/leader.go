@@ -31,6 +31,14 @@ func (r *SweepReport) hasLeader() bool {
 	return r.Protocol.Leader != "" || len(r.designs) > 0 && r.designs[0].Config.Leader != nil
 }
 
+// tallyText says what a sweep with AllowKnown has accepted from a leader under test. It is "" for any other sweep.
+func (r *SweepReport) tallyText() string {
+	if r.LeaderTally == nil {
+		return ""
+	}
+	return r.LeaderTally.Text()
+}
+
 // describeHang returns the lines that name a run in which the leader did not answer.
 func (r *SweepReport) describeHang(x *swept) string {
 	text := fmt.Sprintf("Seed %d is inconclusive: %s\n", x.seed, strings.TrimSpace(x.result.Breach.Error()))

@@ -27,7 +27,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		return fmt.Errorf("cannot repeat the runs of%s: a stored report never starts a leader; use sweep --report", r.Protocol.LeaderFlag())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
-		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.otherProperties(true) + r.aboutFirst()}
+		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.tallyText() + r.otherProperties(true) + r.aboutFirst()}
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}

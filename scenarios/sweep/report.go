@@ -1,12 +1,14 @@
 package sweep
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -53,6 +55,8 @@ type SweepReport struct {
 	Findings     []SweepFinding `json:"findings,omitempty"`      // with it: those findings, by harm and then by frequency
 	BlindPercent *float64       `json:"blind_percent,omitempty"` // the properties' blind checks, of all checks; absent in older reports
 	Hang         string         `json:"hang,omitempty"`          // how a leader under test first failed to answer, and in which run
+	// LeaderTally is what AllowKnown has accepted from a leader under test. Known counts its runs, and there are no Findings.
+	LeaderTally *explain.LeaderTally `json:"leader_tally,omitempty"`
 	// Earlier holds the results of other simulation versions in the resume file. This report does not count them.
 	Earlier []*SweepReport `json:"earlier,omitempty"`
 
@@ -129,13 +133,16 @@ const standardRuns = 500
 var situations = []struct {
 	id   string
 	want int
-	met  func(*runner.Coverage) bool
+	// wantOfText applies where the flaws of the KIP's text are accepted from a leader. They refuse some stops and block some failbacks, and
+	// a run that has a violation tries no lasting outage.
+	wantOfText int
+	met        func(*runner.Coverage) bool
 }{
-	{"finished-stop", 95, func(c *runner.Coverage) bool { return c.FinishedStop }},
-	{"finished-failback", 75, func(c *runner.Coverage) bool { return c.FinishedFailback }},
-	{"fault-while-aligning-or-stopping", 30, func(c *runner.Coverage) bool { return c.FaultWhileAligningOrStopping }},
-	{"lost-at-failover", 50, func(c *runner.Coverage) bool { return c.LostAtFailover }},
-	{"permanent-fault", 50, func(c *runner.Coverage) bool { return c.PermanentFault }},
+	{"finished-stop", 95, 85, func(c *runner.Coverage) bool { return c.FinishedStop }},
+	{"finished-failback", 75, 65, func(c *runner.Coverage) bool { return c.FinishedFailback }},
+	{"fault-while-aligning-or-stopping", 30, 30, func(c *runner.Coverage) bool { return c.FaultWhileAligningOrStopping }},
+	{"lost-at-failover", 50, 40, func(c *runner.Coverage) bool { return c.LostAtFailover }},
+	{"permanent-fault", 50, 40, func(c *runner.Coverage) bool { return c.PermanentFault }},
 }
 
 func newSweepReport(o *SweepOptions) *SweepReport {
@@ -147,6 +154,9 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 		r.Protocols = append(r.Protocols, d.Report())
 	}
 	r.Protocol = r.Protocols[0]
+	if o.AllowKnown && o.Designs[0].Config.Leader != nil {
+		r.LeaderTally = &explain.LeaderTally{}
+	}
 	if o.Level.Budget().Portfolio {
 		for _, a := range faults.Arms() {
 			r.Arms = append(r.Arms, &SweepArm{Name: a.String()})
@@ -159,7 +169,11 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 		r.Properties = append(r.Properties, SweepProperty{ID: x.Name})
 	}
 	for _, s := range situations {
-		r.Coverage = append(r.Coverage, SweepCoverage{ID: s.id, Want: s.want})
+		c := SweepCoverage{ID: s.id, Want: s.want}
+		if r.LeaderTally != nil {
+			c.Want = s.wantOfText
+		}
+		r.Coverage = append(r.Coverage, c)
 	}
 	return r
 }
@@ -213,6 +227,9 @@ func (r *SweepReport) add(x *swept) {
 	}
 	if x.known != nil {
 		r.countFindings(x)
+	}
+	if r.LeaderTally != nil {
+		r.LeaderTally.Add(x.result, x.known, cmp.Or(r.reproduce(x.design, x.seed, ""), fmt.Sprint("in Go, with seed ", x.seed)))
 	}
 }
 

@@ -20,6 +20,9 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.NotPromised += o.NotPromised
 	r.Known += o.Known
 	r.addFindings(o.Findings...)
+	if r.LeaderTally != nil && o.LeaderTally != nil {
+		r.LeaderTally.Merge(*o.LeaderTally)
+	}
 	r.Compared += o.Compared
 	r.Deliveries += o.Deliveries
 	r.Events += o.Events

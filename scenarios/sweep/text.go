@@ -10,6 +10,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -58,7 +59,7 @@ func (r *SweepReport) body(verbose bool) string {
 		r.writeTables(&b)
 	}
 	b.WriteString(r.harms() + r.violatedProperties(shown))
-	b.WriteString(r.findingsText(verbose))
+	b.WriteString(r.findingsText(verbose) + r.tallyText())
 	b.WriteString(r.otherProperties(verbose))
 	if c := r.Canary; c != nil && c.Seed != nil {
 		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
@@ -82,6 +83,9 @@ func (r *SweepReport) body(verbose bool) string {
 	}
 	if !r.AllowKnown && len(r.Failures) > 0 && !r.hasLeader() {
 		b.WriteString("Use mirrorsim explain to name a seed's findings, or --allow-known to report only new failures.\n")
+	}
+	if !r.AllowKnown && len(r.Failures) > 0 && r.hasLeader() && protocol.KIPLeader().Implements(r.Protocol.Revision) {
+		b.WriteString("The KIP's text has flaws of its own. Add --allow-known to report only the leader's failures.\n")
 	}
 	b.WriteString(r.aboutFirst())
 	if r.ExitStatus() == 0 && len(r.Protocols) == 1 {
@@ -125,8 +129,12 @@ func (r *SweepReport) summary() string {
 func (r *SweepReport) counts() string {
 	text := fmt.Sprintf("%s, %d passed, %d failed", checkers.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
 	if r.AllowKnown {
-		text = fmt.Sprintf("%s, %d passed, %d with only known findings, %d with new failures", checkers.Several(r.Runs, "run", "runs"),
-			r.Holds, r.Known, r.Violated)
+		known := "known findings"
+		if r.LeaderTally != nil {
+			known = "flaws of the design"
+		}
+		text = fmt.Sprintf("%s, %d passed, %d with only %s, %d with new failures", checkers.Several(r.Runs, "run", "runs"),
+			r.Holds, r.Known, known, r.Violated)
 	}
 	if len(r.Failures) > 0 {
 		text += " in " + checkers.Several(len(r.Failures), "group", "groups")
@@ -300,6 +308,9 @@ func (r *SweepReport) violatedProperties(shown []*SweepFailure) string {
 		} else if p.Violations > 0 { // older reports have no seed
 			add(p.ID, "")
 		}
+	}
+	if r.LeaderTally != nil { // it lists the accepted ones, and the groups have the rest
+		return ""
 	}
 	if r.AllowKnown && len(r.Failures) == 0 {
 		return labelled("Violated by known findings: ", list)

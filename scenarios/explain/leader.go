@@ -1,0 +1,109 @@
+package explain
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// The text's flaws are races, so whether another leader shows one in the same scenario is a matter of timing. The main evidence for a
+// leader is therefore that it has followed the text. Only where that is lacking does the kip leader have to show each failure.
+
+// leaderInquiry is a failed run of a leader under test.
+type leaderInquiry struct {
+	*inquiry
+	result *runner.Result
+	kip    protocol.Config // the same run with the kip leader, and without the user's own options
+}
+
+// classifyLeader is [Classify] for a leader under test, whose run is r.
+func (c *inquiry) classifyLeader(ctx context.Context, r *runner.Result) *Verdict {
+	l := leaderInquiry{inquiry: c, result: r, kip: c.baseline}
+	l.kip.Leader = protocol.KIPLeader()
+	l.kip.Leader.Revision = c.revision
+	v := &Verdict{Design: c.design, Result: r}
+	// The first violation of each property comes first, because the earliest one is the closest to the cause.
+	for _, p := range slices.Concat(r.Problems(), r.Ranked()) {
+		if v.Why = l.whyNew(ctx, p); v.Why != "" {
+			v.New = &p
+			break
+		}
+	}
+	return v
+}
+
+// whyNew says why failure p cannot be put down to the design, or returns "".
+func (l leaderInquiry) whyNew(ctx context.Context, p runner.Problem) string {
+	nonconformance := l.result.Nonconformance
+	switch {
+	case !l.kip.Leader.Implements(l.revision):
+		return "a leader's failures are put down to the design only under " + strings.Join(l.kip.Leader.Revisions, " and ")
+	case p.Property == runner.Expectation:
+		return l.whyUnmet(ctx, p)
+	case p.Property == checkers.Assertion.String(), !slices.Contains(format.Properties(), p.Property):
+		return "no flaw of the KIP's text violates " + p.Property
+	case nonconformance == "" && len(difference(l.design.Config, l.published)) == 0:
+		return ""
+	case violatesAt(l.run(ctx, l.kip), p.Property, siteOf(l.result, p)):
+		return ""
+	case nonconformance != "":
+		return "the kip leader does not fail this way, and " + nonconformance
+	case len(l.own) > 0:
+		return "the kip leader does not fail this way without " + strings.Join(l.own.strings(), " and ")
+	}
+	return "the kip leader does not fail this way; with changed options, that may be a matter of timing"
+}
+
+// whyUnmet is whyNew for a false expectation or an unfinished step. Some built-in scenarios expect more than the text gives.
+// Any other scenario is the user's own claim, and does not pass while it is false.
+func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
+	_, same := l.run(ctx, l.kip).Find(p.Property, p.Group)
+	switch {
+	case same && builtInLine(l.scenario, l.result, p):
+		return ""
+	case same:
+		return "the kip leader fails here too, but a false expectation or an unfinished step is never accepted as known"
+	case l.result.Nonconformance != "":
+		return "the kip leader does not fail here, and " + l.result.Nonconformance
+	}
+	return "the kip leader does not fail here"
+}
+
+// siteOf returns where the run r has violation p.
+func siteOf(r *runner.Result, p runner.Problem) property.Site {
+	for _, v := range r.Verdicts {
+		for _, x := range v.Violations {
+			if v.Property == p.Property && x.Sentence == p.Sentence {
+				return x.Site
+			}
+		}
+	}
+	return property.Site{}
+}
+
+// violatesAt reports whether the run r fails the same check of a property on the same partition and cluster.
+func violatesAt(r *runner.Result, id string, site property.Site) bool {
+	return slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool {
+		return v.Property == id && v.Status == checkers.Violated &&
+			slices.ContainsFunc(v.Violations, func(x checkers.Violation) bool { return x.Site == site })
+	})
+}
+
+// builtInLine reports whether s is a built-in scenario, perhaps with injected faults, that has the unmet line p of its run r.
+func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) bool {
+	file, err := findings.Find(s.Name)
+	if err != nil {
+		return false
+	}
+	original := must(file.Scenario())
+	return original.Story == s.Story && slices.ContainsFunc(r.Failures, func(f runner.Failure) bool {
+		return runner.Unmet(f).Sentence == p.Sentence && strings.Contains(original.String(), f.Text)
+	})
+}
