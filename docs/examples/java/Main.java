@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Connects MirrorLeader to mirrorsim: version 1 of the protocol in docs/implementing.md, on stdin and stdout.
+ * Connects MirrorLeader to mirrorsim: version 1 of the protocol in docs/leader-protocol.md, on stdin and stdout.
  * The values below are those of the Go package model/leader, whose comments say what each field means.
  */
 public final class Main {
