@@ -36,6 +36,30 @@ func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 		"--protocol hardened", "--leader reference")
 }
 
+func TestTheKIPLeaderHasTwoRevisions(t *testing.T) {
+	commandSays(t, "run F1 --leader kip", 0, "--protocol start-stop --leader kip")
+	commandSays(t, "run F1 --leader kip --protocol add-remove", 0, "--protocol add-remove --leader kip")
+	commandSays(t, "run cut-into-a-gap --leader kip", 1, "protocol start-stop (the file says hardened)")
+	commandSays(t, "run F1 --leader kip --protocol hardened", 2, "start-stop", "add-remove")
+	commandSays(t, "sweep --leader kip --protocol start-stop,aligned --allow-known", 2, "--allow-known")
+}
+
+func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
+	for _, revision := range []string{"start-stop", "add-remove"} {
+		commandSays(t, "scenarios verify --leader kip --allow-known --protocol "+revision, 0,
+			"Put down to the design: ", "A pass says little about: ", "The leader followed the KIP's text in every run.")
+	}
+	commandSays(t, "scenarios verify E2-group --leader kip", 1, "client-epoch")
+	commandSays(t, "scenarios verify E2-group --leader kip --allow-known --json", 0, `"leader_tally":{"runs":1,"properties":{"client-epoch":1}`)
+
+	const sweep = "sweep --count 6 --faults swarm --no-shrink --protocol start-stop --leader "
+	commandSays(t, sweep+"kip", 1, "Add --allow-known")
+	commandSays(t, sweep+"kip --allow-known --json", 0, `"violated":0,"unknown":0`, `"nonconforming":0`)
+	commandSays(t, sweep+"kip --allow-known --set loading-answer=from-memory", 1, "without loading-answer=from-memory")
+	// The reference leader's safeguards are not in the text.
+	commandSays(t, "scenarios verify F1 --protocol start-stop --leader reference --allow-known --strict", 4, "did not follow the KIP's text")
+}
+
 func TestLeaderSideOptionOfAFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "x.scn")
 	if err := os.WriteFile(file, []byte("scenario x\nset marker=none\ncluster A brokers=1\n"), 0o644); err != nil {

@@ -85,5 +85,7 @@ func TestOffByOneIsCaught(t *testing.T) {
 }
 
 func TestOwnLeader(t *testing.T) {
+	mirrortest.Sweep(t, faults.Swarm, mirrortest.Seeds(10), mirrortest.Leader(leader.NewKIP),
+		mirrortest.Protocol("start-stop"), mirrortest.AllowKnown())
 	mirrortest.Sweep(t, faults.Swarm, mirrortest.Seeds(10), mirrortest.Leader(leader.NewReference))
 }
