@@ -28,6 +28,7 @@ type partitionChecks struct {
 	lowered      loweredOffsets
 	transactions noOpenTransaction
 	states       legalState
+	failures     failureHasCause
 	lme          positionDurable
 }
 
@@ -53,6 +54,7 @@ func (c *mirrorChecks) deliver(f fact.Fact, r *Reporter) {
 	row.lowered.observe(f, r)
 	row.transactions.observe(f, r)
 	row.states.observe(f, r)
+	row.failures.observe(f, r)
 	row.lme.observe(f, r)
 }
 
@@ -75,6 +77,7 @@ func (c *mirrorChecks) clone() mirrorChecks {
 		x.exactCut.removed, x.replicas.removed = slices.Clone(x.exactCut.removed), slices.Clone(x.replicas.removed)
 		x.groupOffset.commits, x.lme.sealed = slices.Clone(x.groupOffset.commits), slices.Clone(x.lme.sealed)
 		x.groupOffset.clamps = slices.Clone(x.groupOffset.clamps)
+		x.failures = x.failures.clone()
 		x.states.entries = slices.Clone(x.states.entries)
 		for k := range x.states.entries {
 			h := &x.states.entries[k]
@@ -90,6 +93,7 @@ func (c *mirrorChecks) appendState(dst []byte) []byte {
 		dst = x.replicas.appendState(x.exactCut.appendState(x.prefix.appendState(dst)))
 		dst = x.groupOffset.appendState(x.stopKeeps.appendState(x.cleanSwitch.appendState(dst)))
 		dst = x.lme.appendState(x.states.appendState(x.transactions.appendState(dst)))
+		dst = x.failures.appendState(dst)
 		dst = appendInts(dst, bits(x.lowered.index > 0), x.lowered.end, x.lowered.start)
 	}
 	return dst

@@ -122,7 +122,8 @@ func (x *Losses) lists() []*LossList {
 // the waits and expectations of a scenario ask for. What nobody asks for any more is left out.
 func (l *Ledger) AppendState(dst []byte) []byte {
 	for i := range l.Nodes {
-		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2)
+		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
+			id.Bit(l.Nodes[i].WasFull)<<3)
 	}
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
@@ -277,7 +278,8 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 		flagBits(cp.Leaving == cp.LeaderEpoch, cp.Halted)<<16 |
 		id.Bit64(cp.Fenced)<<8 |
 		uint64(cp.Failure.reason)
-	return Words(dst, progress, uint64(len(cp.commits)), uint64(uint16(cp.Failure.Attempts)), uint64(cp.Era-cp.born),
+	attempts := uint64(uint16(cp.Failure.counted))<<16 | uint64(uint16(cp.Failure.Attempts))
+	return Words(dst, progress, uint64(len(cp.commits)), attempts, uint64(cp.Era-cp.born),
 		uint64(cp.retry.reason)<<2|flagBits(cp.retry.underWay, cp.retry.longest > 0))
 }
 

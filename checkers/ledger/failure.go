@@ -1,8 +1,11 @@
 package ledger
 
 import (
+	"math"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -13,8 +16,9 @@ type failure struct {
 	Attempts int16
 	guards   bool // the leader that found no LME had records that mirroring could overwrite
 
-	past   int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
-	steady steadiness
+	past    int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
+	counted int16 // the transitions to FAILED since Attempts was last stored as 0
+	steady  steadiness
 }
 
 // steadiness says how well a leader has mirrored since it last read or wrote its state.
@@ -26,10 +30,16 @@ const (
 	caughtUp            // and then fetched at the source's high watermark
 )
 
-// fold takes the reason and the attempts from a stored state.
-func (f *failure) fold(stored typed.StateStored) {
+// fold takes the reason and the attempts from a state that was stored at the time now.
+func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	if stored.Attempts < f.Attempts {
 		f.past = 0
+	}
+	switch {
+	case stored.Attempts == 0, now == 0: // an initial state stands for failures from before the history began
+		f.counted = max(stored.Attempts, 0)
+	case stored.State == record.Failed && stored.Before != record.Failed:
+		f.counted = min(f.counted, math.MaxInt16-1) + 1
 	}
 	f.reason, f.Attempts = stored.Reason, stored.Attempts
 	f.guards = f.guards && f.reason == record.PositionMissing
@@ -58,5 +68,6 @@ func (f *failure) foldProgress(e *event.Event) {
 	}
 }
 
-// inARow returns the number of consecutive failures of a FAILED partition. It does not trust the model to reset its count.
-func (f *failure) inARow() int16 { return max(f.Attempts-f.past, 1) }
+// inARow returns the number of consecutive failures of a FAILED partition. It does not trust the leader to reset its count, nor to
+// raise it only when it fails.
+func (f *failure) inARow() int16 { return max(min(f.Attempts-f.past, f.counted), 1) }

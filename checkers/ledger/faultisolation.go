@@ -99,3 +99,6 @@ func (l *Ledger) infected(t Task, core id.Set) (string, [2]string) {
 	}
 	return lags + ", while " + fact, [2]string{fact, facts[1]}
 }
+
+// WasCorrupt reports whether a batch of the partition has been corrupt on a disk of this cluster.
+func (cp *ClusterPart) WasCorrupt() bool { return cp.wasCorrupt }

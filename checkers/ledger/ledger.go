@@ -30,6 +30,9 @@ type Topology struct {
 	LowersOffsets bool  // offset-reclamp=all: a mirror that truncates has every group offset lowered before it appends
 	PromptRetries int16 // up to this many failures in a row, FAILED is retried within about a minute; 0 if unknown
 
+	ReportsCauses bool        // leaders report FailureCauseSeen
+	FetchTimeout  id.Duration // the shortest timeout of a leader's request to the source; 0 if unknown
+
 	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms
 	MetadataRetry   id.Duration // after which a broker repeats an unanswered metadata fetch; 0 if unknown
 	Sync            []SyncLists // of each mirror
@@ -130,6 +133,7 @@ type nodeState struct {
 	Down      bool
 	lostPower bool          // its last crash was a power loss
 	erased    bool          // its disk was lost, and it has not restarted since
+	WasFull   bool          // its disk has been full
 	States    *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
 }
 
@@ -224,6 +228,10 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	switch e.Kind {
 	case event.Corrupted:
 		l.foldCorrupted(e)
+	case event.NodeSet:
+		if typed.AsNodeSet(e).Hindrance == event.DiskFull {
+			l.Nodes[e.Node].WasFull = true
+		}
 	case event.Started:
 		l.Nodes[e.Node].Down, l.Nodes[e.Node].erased = false, false
 	case event.Crashed:

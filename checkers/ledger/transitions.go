@@ -25,7 +25,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 	stored := typed.AsStateStored(e)
 	x, deposed := l.Entry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
-		cp.Failure.fold(stored)
+		cp.Failure.fold(stored, l.Now)
 		cp.retry.fold(stored, e.At)
 	}
 	if stored.Reason == record.PositionMissing && cp.unmirrored.Has(stored.Writer) {

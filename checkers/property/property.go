@@ -123,7 +123,7 @@ var Table = [Count]Property{
 	TransactionIsolation: {ID: "transaction-isolation",
 		Doc: "a read_committed consumer receives every committed record, and none from open or aborted transactions"},
 	LegalState: {ID: "legal-state",
-		Doc: "mirror state transitions are legal, reads are linearizable, and writes from stale leaders are fenced"},
+		Doc: "mirror state transitions are legal, FAILED has a cause, reads are linearizable, and writes from stale leaders are fenced"},
 	PositionDurable: {ID: "position-durable",
 		Doc: "the correct last mirrored epoch is stored before STOPPED is visible, and is kept until the next stop"},
 	NoHotLoop: {ID: "no-hot-loop",

@@ -194,9 +194,11 @@ const (
 	LogRead Kind = 90
 	// Refilled says that records which compaction had removed were fetched again, and are back in their batch.
 	Refilled Kind = 91
+	// FailureCauseSeen says that a leader has met something for which it may store FAILED, whether or not it then does.
+	FailureCauseSeen Kind = 92
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 91 + 1
+	Kinds int = 92 + 1
 )
 
 var groups = [Kinds]Group{
@@ -291,6 +293,7 @@ var groups = [Kinds]Group{
 	ClusterRead:           OutsideEvents,
 	LogRead:               OutsideEvents,
 	Refilled:              ReplicaEvents,
+	FailureCauseSeen:      MirrorEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -385,6 +388,7 @@ var schemas = [Kinds]Schema{
 	ClusterRead:           {"cluster-read", []string{"Sequence:round"}},
 	LogRead:               {"log-read", []string{"Partition", "Peer:broker", "To:read committed", "Offset:earliest", "End:latest"}},
 	Refilled:              {"refilled", []string{"Partition", "Batch", "Offset:base offset", "End"}},
+	FailureCauseSeen:      {"failure-cause-seen", []string{"Partition", "Mirror", "Cause:reason"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1096,6 +1100,12 @@ func (e *Event) values() []value {
 			{"batch", e.Batch},
 			{"base offset", e.Offset},
 			{"end", e.End},
+		}
+	case FailureCauseSeen:
+		return []value{
+			{"partition", e.Partition},
+			{"mirror", e.Mirror},
+			{"reason", record.Reason(e.Cause)},
 		}
 	}
 	return nil

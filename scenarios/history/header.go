@@ -76,6 +76,8 @@ type Design struct {
 	LowersOffsets           bool  `json:"lowers_offsets,omitzero"`
 	PromptRetries           int16 `json:"prompt_retries,omitzero"`
 	MetadataRetryUs         int64 `json:"metadata_retry_us,omitzero"`
+	ReportsCauses           bool  `json:"reports_causes,omitzero"`
+	FetchTimeoutUs          int64 `json:"fetch_timeout_us,omitzero"`
 }
 
 // HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
@@ -100,7 +102,7 @@ func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
 		HandsOverStopped: t.HandsOverStopped,
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
 		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries,
-		MetadataRetryUs: int64(t.MetadataRetry)}
+		MetadataRetryUs: int64(t.MetadataRetry), ReportsCauses: t.ReportsCauses, FetchTimeoutUs: int64(t.FetchTimeout)}
 	return h
 }
 
@@ -215,5 +217,6 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.RefusesFailed, t.ChecksReverse, t.HandsOverStopped = d.RefusesFailed, d.ChecksReverse, d.HandsOverStopped
 	t.MetadataRefresh, t.PromptRetries, t.LowersOffsets = id.Duration(d.MetadataRefreshUs), d.PromptRetries, d.LowersOffsets
 	t.MetadataRetry = id.Duration(d.MetadataRetryUs)
+	t.ReportsCauses, t.FetchTimeout = d.ReportsCauses, id.Duration(d.FetchTimeoutUs)
 	return t, b.names, nil
 }

@@ -981,4 +981,13 @@ var rows = [event.Kinds]row{
 			{name: "batch", slot: slotBatch, form: wholeBatch, means: "with the restored records"},
 		},
 	},
+	event.FailureCauseSeen: {
+		doc:  "FailureCauseSeen says that a leader has met something for which it may store FAILED, whether or not it then does.",
+		from: []Role{Broker},
+		fields: []field{
+			{name: "partition", slot: slotPartition, form: partition},
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "reason", slot: slotCause, form: reasonWords, means: "the reason that it justifies"},
+		},
+	},
 }

@@ -357,6 +357,8 @@ func (w *wiring) topology() checkers.Topology {
 		Sync:                    w.syncLists(),
 		LowersOffsets:           lowers,
 		PromptRetries:           w.promptRetries(),
+		ReportsCauses:           w.config.Leader != nil,
+		FetchTimeout:            min(w.Settings.FetchTimeout, w.Settings.FetchDeadline(w.Settings.FetchMaxWait)),
 		MetadataRetry:           w.Settings.BrokerHeartbeat,
 		HandsOverStopped:        w.config.OnRepeat() == protocol.RepeatInvalidState,
 	}

@@ -29,6 +29,7 @@ type StateFact struct {
 	Value   State
 	From    record.State // the state before
 	Request uint32
+	Reason  record.Reason // of a FAILED that is stored
 }
 
 type (
@@ -42,6 +43,8 @@ type (
 	StateChanged StateFact
 	// StateEntered says that the current leader starts the action of a state.
 	StateEntered StateFact
+	// StateAssumed says that a broker starts the action of a state, whether or not it is still the leader.
+	StateAssumed StateFact
 	// ReadCalled is a leader's read.
 	ReadCalled StateFact
 	// ReadReturned is its successful response.
@@ -64,6 +67,18 @@ type LookedUp struct {
 	Broker               id.Node
 	Local, Failed, Found bool
 	Stored               ledger.MirrorPosition // by a current mirror of this cluster on Broker's
+}
+
+// CauseSeen says that a broker has met something that justifies FAILED with Reason.
+type CauseSeen struct {
+	Head
+	Reason record.Reason
+}
+
+// SourceResponded says that a broker has the source's response to an LME lookup or a fetch.
+type SourceResponded struct {
+	Head
+	Matches bool // it is a fetch response that continues the broker's log
 }
 
 // Appended is an append to a replica's log. FromSource says that the batch was mirrored.

@@ -21,6 +21,7 @@ type Reader struct {
 	appended  Appended
 	accepted  Accepted
 	committed Committed
+	responded SourceResponded
 }
 
 // NewReader returns a Reader for a new run.
@@ -66,9 +67,13 @@ func (r *Reader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) {
 		if pt := l.Part(e.Partition); pt.In[c].Era > 0 || e.Kind == event.ReplicaReported { // the others concern only mirrors
 			r.readReplica(head(l, pt, c, e), e, deliver)
 		}
+	case event.FailureCauseSeen:
+		deliver(&CauseSeen{head(l, l.Part(e.Partition), c, e), typed.AsFailureCauseSeen(e).Reason})
 	case event.StateWriteCalled, event.StateStored, event.StateCommitted, event.StateEntered, event.StateReadCalled, event.StateReadReturned,
 		event.StateWriteReturned, event.PositionCommitted, event.PositionRecalled, event.LookupReturned, event.MirrorFetched, event.StopStepDone:
-		r.readMirror(head(l, l.Part(e.Partition), c, e), e, deliver)
+		h := head(l, l.Part(e.Partition), c, e)
+		r.readAttempt(h, e, deliver)
+		r.readMirror(h, e, deliver)
 	}
 }
 
@@ -87,7 +92,7 @@ func stateFact(h Head, entry Entry, e *event.Event) *StateFact {
 	case event.StateStored:
 		stored := typed.AsStateStored(e)
 		f.Value = State{State: stored.State, StateEpoch: stored.StateEpoch, Run: stored.Run, LeaderEpoch: stored.LeaderEpoch}
-		f.From = stored.Before
+		f.From, f.Reason = stored.Before, stored.Reason
 	case event.StateCommitted:
 		commit := typed.AsStateCommitted(e)
 		f.Value = State{State: commit.State, StateEpoch: commit.StateEpoch, Run: commit.Run, LeaderEpoch: commit.LeaderEpoch}

@@ -196,6 +196,8 @@ func Unpack(e *event.Event) Event {
 		return AsLogRead(e)
 	case event.Refilled:
 		return AsRefilled(e)
+	case event.FailureCauseSeen:
+		return AsFailureCauseSeen(e)
 	}
 	return nil
 }
@@ -3059,3 +3061,29 @@ func (x Refilled) Pack() event.Event {
 
 // String describes x on one line.
 func (x Refilled) String() string { return x.Pack().Description() }
+
+// AsFailureCauseSeen unpacks e. It panics if e is of another kind.
+func AsFailureCauseSeen(e *event.Event) FailureCauseSeen {
+	if e.Kind != event.FailureCauseSeen {
+		panic(wrongKind{e.Kind, event.FailureCauseSeen})
+	}
+	return FailureCauseSeen{
+		Partition: e.Partition,
+		Mirror:    e.Mirror,
+		Reason:    record.Reason(e.Cause),
+	}
+}
+
+// Pack returns the packed form of x.
+func (x FailureCauseSeen) Pack() event.Event {
+	return event.Event{
+		Kind:      event.FailureCauseSeen,
+		Partition: x.Partition,
+		Mirror:    x.Mirror,
+		Cause:     uint8(x.Reason),
+		Peer:      id.None,
+	}
+}
+
+// String describes x on one line.
+func (x FailureCauseSeen) String() string { return x.Pack().Description() }

@@ -122,3 +122,12 @@ type MirrorSynced struct {
 	Source   id.Node `slot:"Peer"`     // the source broker that responded
 	Requests int32   `slot:"Sequence"` // the number of changes requested from the controller
 }
+
+// FailureCauseSeen says that a leader has met something for which it may store FAILED, whether or not it then does.
+//
+//event:kind number=92 group=Mirror from=broker
+type FailureCauseSeen struct {
+	Partition id.Partition
+	Mirror    id.Mirror
+	Reason    record.Reason `slot:"Cause"` // the reason that it justifies
+}

@@ -47,6 +47,8 @@ func (t *Teller) mirror(e *event.Event) string {
 		return fmt.Sprintf("%s fetches from %s at offset %d (source leader epoch %d)", p, source, x.FetchOffset, x.SourceEpoch)
 	case typed.MirrorFetchStopped:
 		return fmt.Sprintf("%s stops fetching at offset %d", p, x.LogEnd)
+	case typed.FailureCauseSeen:
+		return fmt.Sprintf("%s has a cause to fail: %s", p, x.Reason.Token())
 	case typed.StopStepDone:
 		return fmt.Sprintf("%s completes stop step %q", p, x.Step)
 	case typed.MirrorSynced:

@@ -116,6 +116,9 @@ func (p partition) fired(t node.Timer) {
 	if c.Kind != leader.Sleep || c.Millis > 0 {
 		p.busy = 0
 	}
+	if c.inFlight {
+		p.reportTimeout(c.Kind)
+	}
 	switch {
 	case !c.inFlight:
 		p.attempt(c)

@@ -53,6 +53,8 @@ type partition struct {
 
 func (h *host) with(env Env) partition { return partition{h, env} }
 
+func (env Env) clusterNumber() uint8 { return cmp.Or(env.Number, uint8(env.Cluster)+1) }
+
 func newHost(r *replica.Replica, t *metadata.Topic, env Env) *host {
 	const millisecond = id.Millisecond
 	config := &leader.Config{
@@ -60,7 +62,7 @@ func newHost(r *replica.Replica, t *metadata.Topic, env Env) *host {
 		Node:           int32(env.Self),
 		Topic:          t.Name,
 		Partition:      int32(r.ID().Index),
-		ClusterNumber:  cmp.Or(env.Number, uint8(env.Cluster)+1),
+		ClusterNumber:  env.clusterNumber(),
 		RetryMillis:    int64(env.Settings.FailureRetry / millisecond),
 		RetryMaxMillis: int64(env.Settings.FailureRetryMax / millisecond),
 		RetryAttempts:  env.Settings.FailureAttempts,
@@ -129,6 +131,7 @@ func (p partition) deliver(r reply) {
 func (p partition) step(in leader.Input) {
 	in.View = p.view()
 	p.last, p.inputs = in.Kind, mixInput(p.inputs, &in)
+	p.reportCauses(&in)
 	out := p.checkedStep(in)
 	p.commands = out.Commands
 	if out.Access.Produce {
