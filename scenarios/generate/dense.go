@@ -23,6 +23,7 @@ const (
 	shortRetentionOf
 	drillOf
 	hindranceOf
+	lmeWriteOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario, including drills.
@@ -47,6 +48,7 @@ type dense struct {
 	partition      int               // of t: the one that the faults aim at
 	shortRetention bool              // the source deletes its records before every operator request
 	drilled        bool              // the scenario consists of drills
+	deposes        bool              // each failover deposes the writer of the LME
 	menu           []ingredient
 }
 
@@ -93,6 +95,7 @@ func (d *dense) phases() {
 	d.chooseIngredients()
 	d.chooseEpisodes()
 	d.shortRetention = d.chance(shortRetentionOf, 10)
+	d.deposes = d.chance(lmeWriteOf, deposesPercent)
 	for phase := range 3 + d.ask(roundsOf, 4) {
 		d.mix(d.ask(burstsOf, 4), d.anyGap)
 		if d.chance(episodeOf, 40) {
@@ -178,6 +181,7 @@ func (d *dense) failOver() {
 	if d.chance(plannedOf, 30) { // a planned failover: the mirror catches up with an idle source first
 		d.now = max(d.now, d.healedAt+recovery) + 3*id.Second
 		d.moment()
+		d.deposeDuringLMEWrite()
 		d.doAndWait(request(format.StopTopics, d.to))
 	} else {
 		d.operate(format.StopTopics)
@@ -268,6 +272,9 @@ func (d *dense) operate(what format.Request) {
 	}
 	if what == format.StartTopics && d.chance(transactionsOf, 15) {
 		d.delayVerification()
+	}
+	if what == format.StopTopics {
+		d.deposeDuringLMEWrite()
 	}
 	d.do(request(what, d.to))
 	d.now += d.shortGap()
