@@ -191,10 +191,13 @@ func (x *failureHasCause) clone() failureHasCause {
 
 func (x *failureHasCause) appendState(dst []byte) []byte {
 	for _, a := range x.attempts {
+		if a.recent|a.earlier|a.spent == 0 { // its other fields repeat the broker's own state
+			continue
+		}
 		dst = appendInts(dst, int64(a.broker), int64(a.state)<<1|bits(a.writing), int64(a.recent), int64(a.earlier), int64(a.spent))
 	}
 	for _, w := range x.writes {
 		dst = appendInts(dst, int64(w.writer), int64(w.causes))
 	}
-	return appendInts(dst, int64(len(x.attempts)), int64(len(x.writes)), int64(x.stored))
+	return appendInts(dst, int64(len(x.writes)), int64(x.stored))
 }
