@@ -57,7 +57,8 @@ func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
 	commandSays(t, sweep+"kip --allow-known --json", 0, `"violated":0,"unknown":0`, `"nonconforming":0`)
 	commandSays(t, sweep+"kip --allow-known --set loading-answer=from-memory", 1, "without loading-answer=from-memory")
 	// The reference leader's safeguards are not in the text.
-	commandSays(t, "scenarios verify F1 --protocol start-stop --leader reference --allow-known --strict", 4, "did not follow the KIP's text")
+	commandSays(t, "scenarios verify F1 --protocol start-stop --leader reference --allow-known", 4, "did not follow the KIP's text")
+	commandSays(t, "sweep --count 1 --protocol start-stop --leader reference --allow-known", 4, "did not follow the KIP's text")
 }
 
 func TestLeaderSideOptionOfAFile(t *testing.T) {

@@ -315,17 +315,15 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())
 	}
-	if t := rep.LeaderTally; t != nil {
-		warnings += min(t.Nonconforming, 1)
-		if !asJSON {
-			fmt.Fprint(out, t.Text())
-		}
+	if !asJSON && rep.LeaderTally != nil {
+		fmt.Fprint(out, rep.LeaderTally.Text())
 	}
+	nonconforming := rep.LeaderTally != nil && rep.LeaderTally.Nonconforming > 0
 	code := 0
 	switch {
 	case len(rep.Problems) > 0:
 		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || rep.Strict && warnings > 0:
+	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || nonconforming || rep.Strict && warnings > 0:
 		rep.Verdict, code = "unknown", exitUnknown
 	}
 	switch {
@@ -339,6 +337,8 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 		fmt.Fprintln(out, rep.failedLine())
 	case code == 0:
 		fmt.Fprintln(out, rep.passedLine(warnings))
+	case nonconforming:
+		fmt.Fprintln(out, "UNKNOWN: the leader does not follow the KIP's text; no harm was traced to that, but the text's flaws can hide it")
 	case code == exitUnknown:
 		fmt.Fprintf(out, "UNKNOWN: %s, %s\n",
 			checkers.Several(warnings, "warning", "warnings"),

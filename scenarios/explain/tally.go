@@ -73,7 +73,7 @@ func (t *LeaderTally) Text() string {
 		b.WriteString("The leader followed the KIP's text in every run.\n")
 		return b.String()
 	}
-	fmt.Fprintf(&b, "WARNING: the leader did not follow the KIP's text in %s.\n", checkers.Several(t.Nonconforming, "run", "runs"))
+	fmt.Fprintf(&b, "The leader did not follow the KIP's text in %s.\n", checkers.Several(t.Nonconforming, "run", "runs"))
 	narrate.WriteFolded(&b, "  Example:   ", t.Example)
 	fmt.Fprintf(&b, "  Reproduce: %s\n", t.Reproduce)
 	return b.String()

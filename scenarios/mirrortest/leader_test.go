@@ -135,3 +135,24 @@ func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 		}
 	}
 }
+
+// withoutAborts is the kip leader, but it never sees an open transaction.
+type withoutAborts struct{ leader.Machine }
+
+func (m withoutAborts) Clone() leader.Machine { return withoutAborts{m.Machine.Clone()} }
+
+func (m withoutAborts) Step(in leader.Input) leader.Output {
+	in.View.Open = nil
+	return m.Machine.Step(in)
+}
+
+func TestAllowKnownTellsTheLeaderFromTheText(t *testing.T) {
+	text := Protocol("start-stop")
+	RunNamed(t, "E2-group", Leader(leader.NewKIP), text, AllowKnown())
+
+	forgetful := Leader(func(rules kip1279.Revision) leader.Machine { return withoutAborts{leader.NewKIP(rules)} })
+	wantAll(t, failureOf(t, func(r *recorder) { RunNamed(r, "T1", forgetful, text, AllowKnown()) }),
+		"this failure is new: the kip leader does not fail this way", "(Stop 5.4)")
+	wantAll(t, failureOf(t, func(r *recorder) { RunNamed(r, "F1", Leader(leader.NewReference), text, AllowKnown()) }),
+		"inconclusive: the leader does not follow the KIP's text")
+}

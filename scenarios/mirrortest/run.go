@@ -153,7 +153,7 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	for _, w := range caveats.Warnings {
 		t.Logf("%s", w.In(name))
 	}
-	if n := len(caveats.Warnings) + min(c.tally.Nonconforming, 1); c.strict && c.want == "" && n > 0 {
+	if n := len(caveats.Warnings); c.strict && c.want == "" && n > 0 {
 		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
 	}
 	c.conclude(t, d.Revision)

@@ -109,6 +109,9 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 			t.Logf("%s could not be decided", v.Property)
 		}
 	}
+	if c.known != nil && c.want == "" && result.Nonconformance != "" {
+		t.Fatalf("inconclusive: the leader does not follow the KIP's text in %s, and the text's flaws can hide the harm", x.where())
+	}
 	if c.strict && c.want == "" && runner.AnyIs(result.Verdicts, checkers.Unknown) {
 		t.Fatalf("inconclusive: a property is undecided in strict mode")
 	}

@@ -63,7 +63,7 @@ type Result struct {
 	Warnings   []Warning // ordered by line; set by [Run] only
 
 	// Nonconformance says where a leader under test first did not follow the KIP's text. It is "" if the leader always did, and under any
-	// revision but add-remove and start-stop. By itself it fails no run.
+	// revision but add-remove and start-stop. By itself it is no violation.
 	Nonconformance string
 
 	Deliveries, Events, Choices uint64

@@ -318,6 +318,7 @@ func (r *SweepReport) conclude(stopped bool) {
 		r.Short = append(r.Short, c.missed())
 	}
 	r.Short = append(r.Short, r.idleLeader()...)
+	r.Short = append(r.Short, r.nonconformingLeader()...)
 	if r.level != faults.None && r.Shard.Count <= 1 && r.Runs > 0 {
 		r.Short = append(r.Short, r.coverageGaps()...)
 	}
