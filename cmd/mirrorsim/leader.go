@@ -70,7 +70,8 @@ func (d *designFlags) runsKIPText() bool {
 func (d *designFlags) withChild(diag io.Writer, run func() error) error {
 	pool, err := child.Start(d.leaderName)
 	if err != nil {
-		return wrongValue("leader", d.leaderName, err.Error(), "kip", "reference", "a command that speaks the protocol of docs/leader-protocol.md")
+		return wrongValue("leader", d.leaderName, err.Error(), "kip", "reference",
+			"a command in quotes, such as 'python3 leader.py', that speaks the protocol of docs/leader-protocol.md")
 	}
 	defer pool.Close()
 	d.leader = new(pool.Leader())

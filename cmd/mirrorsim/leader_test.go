@@ -47,7 +47,7 @@ func TestTheKIPLeaderHasTwoRevisions(t *testing.T) {
 func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
 	for _, revision := range []string{"start-stop", "add-remove"} {
 		commandSays(t, "scenarios verify --leader kip --allow-known --protocol "+revision, 0,
-			"Put down to the design: ", "A pass says little about: ", "The leader followed the KIP's text in every run.")
+			"Put down to the design: ", "A pass says little about: ", "No step of the leader contradicted the KIP's text.")
 	}
 	commandSays(t, "scenarios verify E2-group --leader kip", 1, "client-epoch")
 	commandSays(t, "scenarios verify E2-group --leader kip --allow-known --json", 0, `"leader_tally":{"runs":1,"properties":{"client-epoch":1}`)

@@ -191,6 +191,8 @@ type verified struct {
 	Skipped []verifySkipped `json:"skipped,omitempty"` // with it: what was not verified, and counts in neither scenarios nor runs
 
 	LeaderTally *explain.LeaderTally `json:"leader_tally,omitempty"` // with --leader and --allow-known: what was accepted
+
+	hardenedByDefault bool // there is a leader, and no --protocol
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -276,6 +278,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, asJSON bool) error {
 	rep := verified{Schema: "mirrorsim.verify/1", Verdict: "holds", Problems: []verifyFailed{}, Strict: f.strict, AllowKnown: f.allowKnown}
 	rep.Leader, rep.Caveats = f.design.leaderName, []verifyCaveats{}
+	rep.hardenedByDefault = f.design.leaderDefaultsToHardened()
 	if rep.Leader != "" && rep.AllowKnown {
 		rep.LeaderTally = &explain.LeaderTally{}
 	}
@@ -314,6 +317,9 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	}
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())
+		if rep.hardenedByDefault && len(rep.Problems) > 0 {
+			fmt.Fprintln(out, "These runs were under hardened. For the KIP as published, add --protocol start-stop --allow-known.")
+		}
 	}
 	if !asJSON && rep.LeaderTally != nil {
 		fmt.Fprint(out, rep.LeaderTally.Text())
@@ -380,10 +386,14 @@ func (rep *verified) verifyScenario(
 	if err != nil {
 		return err
 	}
+	skippedLines := out
+	if rep.LeaderTally != nil && !f.verbose { // every wrong line is skipped, and the summary counts them
+		skippedLines = io.Discard
+	}
 	before, caveats := *rep, verifyCaveats{Scenario: name}
 	for _, x := range checks {
 		if x.Skipped != "" {
-			rep.skip(out, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
+			rep.skip(skippedLines, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
 			continue
 		}
 		failure, known, err := rep.diagnose(ctx, s, d, x, level)

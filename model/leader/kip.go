@@ -62,7 +62,7 @@ func (m *kip) access() Access {
 	return Access{
 		// Remove 5, Stop 6: a STOPPED partition is writable. Pause 5: a PAUSED one remains read-only.
 		Produce: !m.stateInDoubt() && kip1279.Writable(m.view.Desired, m.record.State),
-		// Add 11, Resume 6: group offsets are synchronized. Pause 5: that is halted.
+		// Add 11, Resume 6: group offsets are synchronized. Pause 5: that is halted. The sync asks only with offset-after-stop=fenced.
 		OffsetSync: !m.stateInDoubt() && m.record.State == kip1279.Mirroring,
 	}
 }

@@ -16,7 +16,7 @@ type Access struct {
 	// Produce accepts writes and transaction markers from local clients. Otherwise a write gets READ_ONLY_TOPIC.
 	Produce bool `json:"produce,omitzero"`
 	// OffsetSync lets the source's group offsets be bounded by this log and committed here. The log must then be a prefix of the
-	// source's, and no group's offset may be above its end.
+	// source's, and no group's offset may be above its end. The KIP's texts and aligned do not read it.
 	OffsetSync bool `json:"offsetSync,omitzero"`
 	// Markers answers local transaction coordinators while Desired is mirroring or paused. Only hardened reads it.
 	Markers MarkerAccess `json:"markers,omitzero"`

@@ -69,7 +69,7 @@ func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
 	case same && builtInLine(l.scenario, l.result, p):
 		return ""
 	case same:
-		return "the kip leader fails here too, but a false expectation or an unfinished step is never accepted as known"
+		return "this line of your own scenario is never accepted as known; the kip leader does not meet it either, so suspect the design"
 	case l.result.Nonconformance != "":
 		return "the kip leader does not fail here, and " + l.result.Nonconformance
 	}

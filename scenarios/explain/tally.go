@@ -30,7 +30,7 @@ func (t *LeaderTally) Add(r *runner.Result, v *Verdict, reproduce string) {
 	if v != nil && v.New == nil {
 		one.Runs, one.Properties = 1, map[string]int{}
 		for _, p := range r.Problems() {
-			one.Properties[p.Property] = 1
+			one.Properties[p.Property] = 1 // unmet lines count once, as runner.Expectation
 		}
 	}
 	if r.Nonconformance != "" {
@@ -70,7 +70,7 @@ func (t *LeaderTally) Text() string {
 		narrate.WriteFolded(&b, "A pass says little about: ", strings.Join(list, ", "))
 	}
 	if t.Nonconforming == 0 {
-		b.WriteString("The leader followed the KIP's text in every run.\n")
+		b.WriteString("No step of the leader contradicted the KIP's text.\n")
 		return b.String()
 	}
 	fmt.Fprintf(&b, "The leader did not follow the KIP's text in %s.\n", checkers.Several(t.Nonconforming, "run", "runs"))
