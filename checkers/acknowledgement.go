@@ -28,10 +28,19 @@ import (
 // linearizable-log: no acknowledged append has an offset below one that was acknowledged before it was called, and no
 // idempotent batch stands twice. A retry that crosses a reset does, as the design accepts (section 13): the walk ends
 // at the reset.
-var acknowledgementChecker = stateless{properties: []ID{AckOffset, FreshProducer, LinearizableLog}, observe: checkAcknowledgement,
-	kinds: []event.Kind{event.Appended, event.ProduceReturned}}
+type acknowledgementChecker struct{ plain }
 
-func checkAcknowledgement(l *Ledger, e *event.Event, r *Reporter) {
+func (acknowledgementChecker) Properties() []ID {
+	return []ID{AckOffset, FreshProducer, LinearizableLog}
+}
+
+func (acknowledgementChecker) Kinds() []event.Kind {
+	return []event.Kind{event.Appended, event.ProduceReturned}
+}
+
+func (c acknowledgementChecker) Clone() Checker { return c }
+
+func (acknowledgementChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
 		appended := typed.AsAppended(e)

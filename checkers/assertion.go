@@ -7,9 +7,15 @@ import (
 
 // assertionChecker: the model asserts only what holds under every setting of every decision, so one that fires is a violation.
 // A node that was started has had its occasions.
-var assertionChecker = stateless{properties: []ID{Assertion}, observe: checkAssertion, kinds: []event.Kind{event.Started, event.Asserted}}
+type assertionChecker struct{ plain }
 
-func checkAssertion(l *Ledger, e *event.Event, r *Reporter) {
+func (assertionChecker) Properties() []ID { return []ID{Assertion} }
+
+func (assertionChecker) Kinds() []event.Kind { return []event.Kind{event.Started, event.Asserted} }
+
+func (c assertionChecker) Clone() Checker { return c }
+
+func (assertionChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(Assertion)
 	if e.Kind == event.Asserted {
 		name := l.Name(e.Node)

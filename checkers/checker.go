@@ -29,26 +29,6 @@ type plain struct{}
 func (plain) Finish(*Ledger, *Reporter)     {}
 func (plain) AppendState(dst []byte) []byte { return dst }
 
-// stateless is a Checker that needs nothing but the ledger.
-type stateless struct {
-	plain
-	properties []ID
-	kinds      []event.Kind
-	observe    func(*Ledger, *event.Event, *Reporter)
-	finish     func(*Ledger, *Reporter) // optional
-}
-
-func (c *stateless) Properties() []ID                               { return c.properties }
-func (c *stateless) Kinds() []event.Kind                            { return c.kinds }
-func (c *stateless) Observe(l *Ledger, e *event.Event, r *Reporter) { c.observe(l, e, r) }
-func (c *stateless) Clone() Checker                                 { return c }
-
-func (c *stateless) Finish(l *Ledger, r *Reporter) {
-	if c.finish != nil {
-		c.finish(l, r)
-	}
-}
-
 // perCluster is a checker's state of each partition on each cluster, made at first sight.
 type perCluster[T any] struct{ rows []T }
 

@@ -11,10 +11,17 @@ import (
 // of a committed offset when it is stored, is at or below the leader epoch in this cluster's metadata log at that time. A consumer
 // that holds a higher one refuses every metadata that the cluster can give it, and waits for ever (KIP-320). It is an occasion only
 // where the log may hold epochs that are not the cluster's own: on one that is, or has been, a mirror.
-var clientEpochChecker = stateless{properties: []ID{ClientEpoch}, observe: checkClientEpoch,
-	kinds: []event.Kind{event.ConsumerRead, event.ConsumerMoved, event.OffsetStored}}
+type clientEpochChecker struct{ plain }
 
-func checkClientEpoch(l *Ledger, e *event.Event, r *Reporter) {
+func (clientEpochChecker) Properties() []ID { return []ID{ClientEpoch} }
+
+func (clientEpochChecker) Kinds() []event.Kind {
+	return []event.Kind{event.ConsumerRead, event.ConsumerMoved, event.OffsetStored}
+}
+
+func (c clientEpochChecker) Clone() Checker { return c }
+
+func (clientEpochChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt, held := l.Part(e.Partition), heldEpochOf(l, e)
 	cp := pt.In[held.cluster]
 	if held.epoch < 0 || !cp.Registered {

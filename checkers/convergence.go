@@ -14,10 +14,17 @@ import (
 // source's log has not changed since it gave its last answer: only then do "lag 0" and both logs speak of one moment. A
 // second divergence at the same place, with nothing cut in between, is a mirror that does not converge, though its lag,
 // floored, reads 0.
-var convergenceChecker = stateless{properties: []ID{Convergence}, observe: checkConvergence, finish: finishConvergence,
-	kinds: []event.Kind{event.MirrorFetched, event.HighWatermark, event.FetchAnswered}}
+type convergenceChecker struct{ plain }
 
-func checkConvergence(l *Ledger, e *event.Event, r *Reporter) {
+func (convergenceChecker) Properties() []ID { return []ID{Convergence} }
+
+func (convergenceChecker) Kinds() []event.Kind {
+	return []event.Kind{event.MirrorFetched, event.HighWatermark, event.FetchAnswered}
+}
+
+func (c convergenceChecker) Clone() Checker { return c }
+
+func (convergenceChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.FetchAnswered {
 		if fetch := typed.AsFetchAnswered(e); fetch.Fetcher == event.MirrorFetcher && fetch.Diverging && fetch.Code == wire.OK {
@@ -30,8 +37,8 @@ func checkConvergence(l *Ledger, e *event.Event, r *Reporter) {
 	}
 }
 
-// finishConvergence judges how the run ends.
-func finishConvergence(l *Ledger, r *Reporter) {
+// Finish judges how the run ends.
+func (convergenceChecker) Finish(l *Ledger, r *Reporter) {
 	for _, x := range l.Index {
 		for cl := range l.Parts[x.Slot].In {
 			checkConverged(l, l.Parts[x.Slot], id.Cluster(cl), r)

@@ -14,10 +14,15 @@ import (
 
 // coordinatorsChecker checks each record that a transaction or group coordinator appends against the previous one in its own log. That
 // shows state which the coordinator has forgotten or failed to reload, before a client depends on it.
-var coordinatorsChecker = stateless{properties: []ID{TransactionIsolation, GroupOffset}, observe: checkCoordinators,
-	kinds: []event.Kind{event.Appended}}
+type coordinatorsChecker struct{ plain }
 
-func checkCoordinators(l *Ledger, e *event.Event, r *Reporter) {
+func (coordinatorsChecker) Properties() []ID { return []ID{TransactionIsolation, GroupOffset} }
+
+func (coordinatorsChecker) Kinds() []event.Kind { return []event.Kind{event.Appended} }
+
+func (c coordinatorsChecker) Clone() Checker { return c }
+
+func (coordinatorsChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	s := pt.Replicas[e.Node]
 	appended := typed.AsAppended(e)

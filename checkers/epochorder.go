@@ -10,10 +10,17 @@ import (
 // epochOrderChecker: batch epochs never decrease with the offset, and the leader-epoch cache is strictly increasing in both
 // columns and names the epoch of every batch. Entries without a batch are legal: a new leader that has written nothing
 // has one. The cache is judged twice: as it grows, and as the replica reports it, which is the real structure.
-var epochOrderChecker = stateless{properties: []ID{EpochOrder}, observe: checkEpochOrder,
-	kinds: []event.Kind{event.Appended, event.EpochAdded, event.ReplicaReported, event.EpochReported, event.ProducerReported}}
+type epochOrderChecker struct{ plain }
 
-func checkEpochOrder(l *Ledger, e *event.Event, r *Reporter) {
+func (epochOrderChecker) Properties() []ID { return []ID{EpochOrder} }
+
+func (epochOrderChecker) Kinds() []event.Kind {
+	return []event.Kind{event.Appended, event.EpochAdded, event.ReplicaReported, event.EpochReported, event.ProducerReported}
+}
+
+func (c epochOrderChecker) Clone() Checker { return c }
+
+func (epochOrderChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	s := pt.Replicas[e.Node]
 	switch e.Kind {

@@ -10,10 +10,15 @@ import (
 
 // committedOffsetsChecker checks, for group-offset, that a coordinator treats an offset as committed only once its record is below the high
 // watermark of __consumer_offsets.
-var committedOffsetsChecker = stateless{properties: []ID{GroupOffset}, observe: checkCommittedOffsets,
-	kinds: []event.Kind{event.OffsetCommitted}}
+type committedOffsetsChecker struct{ plain }
 
-func checkCommittedOffsets(l *Ledger, e *event.Event, r *Reporter) {
+func (committedOffsetsChecker) Properties() []ID { return []ID{GroupOffset} }
+
+func (committedOffsetsChecker) Kinds() []event.Kind { return []event.Kind{event.OffsetCommitted} }
+
+func (c committedOffsetsChecker) Clone() Checker { return c }
+
+func (committedOffsetsChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	commit := typed.AsOffsetCommitted(e)
 	var uncommitted *ledger.Part
 	for _, pt := range l.Parts {

@@ -10,10 +10,15 @@ import (
 // transactionIsolationChecker: judged by the log of the serving replica when it answered, a read_committed consumer never receives
 // a record of an open or aborted transaction, and receives every record of a committed one whose marker it can see. What a
 // reset has dropped (D21) was not committed. A read is judged only if the serving log has not been cut since it answered.
-var transactionIsolationChecker = stateless{properties: []ID{TransactionIsolation}, observe: checkIsolation,
-	kinds: []event.Kind{event.ConsumerRead}}
+type transactionIsolationChecker struct{ plain }
 
-func checkIsolation(l *Ledger, e *event.Event, r *Reporter) {
+func (transactionIsolationChecker) Properties() []ID { return []ID{TransactionIsolation} }
+
+func (transactionIsolationChecker) Kinds() []event.Kind { return []event.Kind{event.ConsumerRead} }
+
+func (c transactionIsolationChecker) Clone() Checker { return c }
+
+func (transactionIsolationChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	read := typed.AsConsumerRead(e)
 	if !read.ReadCommitted || !l.Was.Judgeable {
 		return

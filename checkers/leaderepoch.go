@@ -110,9 +110,15 @@ func (c *leaderEpoch) appended(l *Ledger, pt *ledger.Part, appended typed.Append
 // every batch below it; and the era that begins with it uses no epoch of an earlier era of the same cluster. Appends of
 // leaders that were deposed before the stop began belong to an earlier era and are not judged. A stop that is begun
 // again by a new leader is the same stop: each broker's first own batch is judged, since its log is its own.
-var eraBoundaryChecker = stateless{properties: []ID{EraBoundary}, observe: checkEraBoundary, kinds: []event.Kind{event.Appended}}
+type eraBoundaryChecker struct{ plain }
 
-func checkEraBoundary(l *Ledger, e *event.Event, r *Reporter) {
+func (eraBoundaryChecker) Properties() []ID { return []ID{EraBoundary} }
+
+func (eraBoundaryChecker) Kinds() []event.Kind { return []event.Kind{event.Appended} }
+
+func (c eraBoundaryChecker) Clone() Checker { return c }
+
+func (eraBoundaryChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	appended := typed.AsAppended(e)
 	if !l.Was.FirstOwn || appended.Origin != event.FromStop && appended.Origin != event.FromClient {
 		return

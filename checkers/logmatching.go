@@ -17,11 +17,17 @@ import (
 //     a short log counts only at the moment when the leader raises its high watermark over it, or when the member
 //     itself drops committed records (keepsCommitted);
 //   - a leader that the metadata log does not name any more is not compared with the ISR.
-var logMatchingChecker = stateless{properties: []ID{LogMatching}, observe: checkLogMatching,
-	kinds: []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged,
-		event.ReplicaReported, event.Recovered, event.Truncated, event.Refilled}}
+type logMatchingChecker struct{ plain }
 
-func checkLogMatching(l *Ledger, e *event.Event, r *Reporter) {
+func (logMatchingChecker) Properties() []ID { return []ID{LogMatching} }
+
+func (logMatchingChecker) Kinds() []event.Kind {
+	return []event.Kind{event.FetchAnswered, event.HighWatermark, event.BecameLeader, event.PartitionChanged, event.ReplicaReported, event.Recovered, event.Truncated, event.Refilled}
+}
+
+func (c logMatchingChecker) Clone() Checker { return c }
+
+func (logMatchingChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	switch e.Kind {
 	case event.FetchAnswered:

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -14,10 +15,18 @@ import (
 // unexplained. A record can also be in the log and lost to a read_committed consumer, so a transaction that a client committed must
 // be committed in the active cluster's log, unless the report lists it as aborted by a failover, as hanging, or as uncommitted
 // because its marker expired.
-var lossAccountedChecker = stateless{properties: []ID{LossAccounted}, finish: checkLossAccounted}
+type lossAccountedChecker struct{ plain }
 
-// checkLossAccounted judges every partition that was failed over or has lost records.
-func checkLossAccounted(l *Ledger, r *Reporter) {
+func (lossAccountedChecker) Properties() []ID { return []ID{LossAccounted} }
+
+func (lossAccountedChecker) Kinds() []event.Kind { return nil }
+
+func (c lossAccountedChecker) Clone() Checker { return c }
+
+func (lossAccountedChecker) Observe(*Ledger, *event.Event, *Reporter) {}
+
+// Finish judges every partition that was failed over or has lost records.
+func (lossAccountedChecker) Finish(l *Ledger, r *Reporter) {
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
 		if !pt.Loss.Judged(pt) || l.Topics[pt.Topic].Internal {

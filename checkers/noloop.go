@@ -14,9 +14,15 @@ import (
 // to the appending cluster, the record goes round. A source that has held the record from before its run, or does not hold
 // it any more, ends the search. A failback copies an old source's records back to it, but the mirror from there is stopped
 // by then.
-var noLoopChecker = stateless{properties: []ID{NoLoop}, observe: checkNoLoop, kinds: []event.Kind{event.Appended}}
+type noLoopChecker struct{ plain }
 
-func checkNoLoop(l *Ledger, e *event.Event, r *Reporter) {
+func (noLoopChecker) Properties() []ID { return []ID{NoLoop} }
+
+func (noLoopChecker) Kinds() []event.Kind { return []event.Kind{event.Appended} }
+
+func (c noLoopChecker) Clone() Checker { return c }
+
+func (noLoopChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	appended := typed.AsAppended(e)
 	if appended.Origin != event.FromMirror || !appended.Batch.IsData() {
 		return

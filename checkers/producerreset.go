@@ -12,10 +12,17 @@ import (
 // producerResetChecker: a replica whose log end is above a reset holds no producer entry from below it; and what it holds of a
 // producer that has a batch above the last reset and at or above the log start is what its log says, so that two
 // replicas at one log end agree. Entries of producers whose batches retention has removed are legal and not compared.
-var producerResetChecker = stateless{properties: []ID{ProducerReset}, observe: checkProducerReset,
-	kinds: []event.Kind{event.ProducersReset, event.ReplicaReported, event.EpochReported, event.ProducerReported}}
+type producerResetChecker struct{ plain }
 
-func checkProducerReset(l *Ledger, e *event.Event, r *Reporter) {
+func (producerResetChecker) Properties() []ID { return []ID{ProducerReset} }
+
+func (producerResetChecker) Kinds() []event.Kind {
+	return []event.Kind{event.ProducersReset, event.ReplicaReported, event.EpochReported, event.ProducerReported}
+}
+
+func (c producerResetChecker) Clone() Checker { return c }
+
+func (producerResetChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.ProducersReset {
 		r.Exercised(ProducerReset)

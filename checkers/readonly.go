@@ -13,10 +13,17 @@ import (
 // acks=all until STOPPED. A deposed leader that knows neither may still append, and acknowledge acks=1, as any Kafka
 // leader may: it is judged by what it has itself replayed and read. It cannot commit, except after an unclean election,
 // which is beyond the budget. Nor does a copy take the markers of its own cluster's transaction coordinator.
-var readOnlyChecker = stateless{properties: []ID{ReadOnly}, observe: checkReadOnly,
-	kinds: []event.Kind{event.Appended, event.ProduceReturned}}
+type readOnlyChecker struct{ plain }
 
-func checkReadOnly(l *Ledger, e *event.Event, r *Reporter) {
+func (readOnlyChecker) Properties() []ID { return []ID{ReadOnly} }
+
+func (readOnlyChecker) Kinds() []event.Kind {
+	return []event.Kind{event.Appended, event.ProduceReturned}
+}
+
+func (c readOnlyChecker) Clone() Checker { return c }
+
+func (readOnlyChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt := l.Part(e.Partition)
 	if e.Kind == event.Appended {
 		switch appended := typed.AsAppended(e); appended.Origin {

@@ -12,9 +12,15 @@ import (
 // step back, unless it says that it was moved. Judged is the log of the broker that answered, and only when it has not
 // been cut since it answered: a reader may be told something that an unclean election or an alignment takes back before
 // the answer arrives. Compaction may leave gaps between batches, which are no skip.
-var readsChecker = stateless{properties: []ID{LinearizableLog}, observe: checkReads, kinds: []event.Kind{event.ConsumerRead}}
+type readsChecker struct{ plain }
 
-func checkReads(l *Ledger, e *event.Event, r *Reporter) {
+func (readsChecker) Properties() []ID { return []ID{LinearizableLog} }
+
+func (readsChecker) Kinds() []event.Kind { return []event.Kind{event.ConsumerRead} }
+
+func (c readsChecker) Clone() Checker { return c }
+
+func (readsChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	pt, read := l.Part(e.Partition), typed.AsConsumerRead(e)
 	report := func(anomaly, fact1, fact2 string) {
 		sentence := anomaly + ": " + describeRead(l, pt, read, e.Node) + ": " + fact1 + ", but " + fact2

@@ -10,10 +10,16 @@ import (
 
 // safeDiscoveryChecker checks that an include pattern never closes a cycle of mirrors over an existing topic. Every cluster in
 // such a cycle is read-only, although no operator asked for a change.
-var safeDiscoveryChecker = stateless{properties: []ID{SafeDiscovery}, observe: checkSafeDiscovery, kinds: []event.Kind{event.IntentChanged}}
+type safeDiscoveryChecker struct{ plain }
 
-// checkSafeDiscovery follows the mirrors upstream from a cluster that has just discovered a topic.
-func checkSafeDiscovery(l *Ledger, e *event.Event, r *Reporter) {
+func (safeDiscoveryChecker) Properties() []ID { return []ID{SafeDiscovery} }
+
+func (safeDiscoveryChecker) Kinds() []event.Kind { return []event.Kind{event.IntentChanged} }
+
+func (c safeDiscoveryChecker) Clone() Checker { return c }
+
+// Observe follows the mirrors upstream from a cluster that has just discovered a topic.
+func (safeDiscoveryChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	here := l.Cluster(e.Node)
 	if !typed.AsIntentChanged(e).Discovered || here == ledger.NoCluster {
 		return

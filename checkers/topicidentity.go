@@ -15,9 +15,15 @@ import (
 // operation on that topic id; one from a mirror must stand, or have stood, in the source's log of that id, and a follower's
 // in its leader's. Where the batch is not found there it is looked for under the other topic ids of that cluster: it may
 // have been cut since it was sent, so only one that is found elsewhere is a violation.
-var topicIdentityChecker = stateless{properties: []ID{TopicIdentity}, observe: checkTopicIdentity, kinds: []event.Kind{event.Appended}}
+type topicIdentityChecker struct{ plain }
 
-func checkTopicIdentity(l *Ledger, e *event.Event, r *Reporter) {
+func (topicIdentityChecker) Properties() []ID { return []ID{TopicIdentity} }
+
+func (topicIdentityChecker) Kinds() []event.Kind { return []event.Kind{event.Appended} }
+
+func (c topicIdentityChecker) Clone() Checker { return c }
+
+func (topicIdentityChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	appended := typed.AsAppended(e)
 	if len(l.Topics) < 2 || !appended.Batch.IsData() {
 		return

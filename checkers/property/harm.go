@@ -39,19 +39,18 @@ func (h *Harm) UnmarshalText(text []byte) error {
 }
 
 // Harm returns the harm of a violation of p, unless the violation states another.
-func (p ID) Harm() Harm {
-	switch p {
-	case PromotionKeeps, Durability, LossAccounted, CleanSwitch, StopKeepsMirrored, AckOffset, FreshProducer:
-		return DataLost
-	case LogMatching, MirrorPrefix, Convergence, ExactCut, ReplicasAligned, TopicIdentity, ReadOnly:
-		return LogsDiverged
-	case ReachesDesired, LagDrains, BecomesWritable, IsrHeals, FaultIsolation, FailoverAvailable, SafeDiscovery:
-		return Unavailable
-	case ClientEpoch, GroupOffset, NoOpenTransaction, TransactionIsolation, LinearizableLog,
-		ConsumerProgress, ClientRecords, ClientTransactions:
-		return ConsumersAffected
-	case FollowerKeepsShared:
-		return NeedlessRecopy
+func (p ID) Harm() Harm { return Table[p].Harm }
+
+// There is no default harm: a new property that silently counted as a hazard would be ranked below every other failure.
+func init() {
+	if p, found := withoutHarm(Table[:]); found {
+		panic("property " + p.ID + " states no Harm in property.Table")
 	}
-	return Hazard
+}
+
+func withoutHarm(table []Property) (Property, bool) {
+	if i := slices.IndexFunc(table, func(p Property) bool { return p.Harm == 0 }); i >= 0 {
+		return table[i], true
+	}
+	return Property{}, false
 }
