@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/checkers/property"
@@ -46,6 +47,14 @@ func Several[N ~int | ~int64 | ~uint64](n N, one, many string) string {
 
 // Noun calls [ledger.Noun].
 func Noun[N ~int | ~int64 | ~uint64](n N, one, many string) string { return ledger.Noun(n, one, many) }
+
+type (
+	// Checker judges some properties. A [Suite] folds each event into the ledger, and then calls Observe if the event is of one of the
+	// checker's Kinds. Finish judges the end of the run, Clone copies the checker for a fork, and AppendState appends its fingerprint.
+	Checker = check.Checker
+	// Reporter collects what the checkers find, through its methods Exercised, Violated, Excused and NotPromised.
+	Reporter = check.Reporter
+)
 
 // Types of package linearize.
 type (

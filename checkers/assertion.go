@@ -1,13 +1,14 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 )
 
 // assertionChecker: the model asserts only what holds under every setting of every decision, so one that fires is a violation.
 // A node that was started has had its occasions.
-type assertionChecker struct{ plain }
+type assertionChecker struct{ check.Defaults }
 
 func (assertionChecker) Properties() []ID { return []ID{Assertion} }
 

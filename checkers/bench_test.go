@@ -1,8 +1,10 @@
-package checkers
+package checkers_test
 
 import (
 	"testing"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -10,33 +12,33 @@ import (
 
 // long is a history of some 100,000 events: produces on A under retention, mirrored to B, and read.
 func long() []event.Event {
-	b := &builder{}
-	b.boot()
-	b.start(clusterB, false, 0, event.AlignedToLME)
+	b := &Builder{}
+	b.Boot()
+	b.Start(ClusterB, false, 0, event.AlignedToLME)
 	sequence := int32(0)
-	for len(b.events) < 100_000 {
+	for len(b.Events) < 100_000 {
 		for range 10 {
-			b.produce(p1, clusterA, b.data(p1, 1, 7, sequence))
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, sequence))
 			sequence++
 		}
-		b.catchUp(clusterB)
-		for n := range b.logs {
-			if low := b.end(0) - 100; low > b.starts[n] {
-				for b.logs[n][0].Last < low {
-					b.logs[n] = b.logs[n][1:]
+		b.CatchUp(ClusterB)
+		for n := range b.Logs {
+			if low := b.End(0) - 100; low > b.Starts[n] {
+				for b.Logs[n][0].Last < low {
+					b.Logs[n] = b.Logs[n][1:]
 				}
-				b.on(id.Node(n), typed.StartMoved{LogStart: low, LogStartBefore: b.starts[n]})
-				b.starts[n] = low
+				b.On(id.Node(n), typed.StartMoved{LogStart: low, LogStartBefore: b.Starts[n]})
+				b.Starts[n] = low
 			}
 		}
 	}
-	return b.events
+	return b.Events
 }
 
 // BenchmarkSuite is the cost of one event, with every checker.
 func BenchmarkSuite(b *testing.B) {
 	events := long()
-	s, err := NewSuite(topology)
+	s, err := NewSuite(TwoClusters)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -46,7 +48,7 @@ func BenchmarkSuite(b *testing.B) {
 		if i == len(events) {
 			b.StopTimer()
 			i = 0
-			s, _ = NewSuite(topology)
+			s, _ = NewSuite(TwoClusters)
 			b.StartTimer()
 		}
 		s.Observe(&events[i])
@@ -57,14 +59,14 @@ func BenchmarkSuite(b *testing.B) {
 // BenchmarkLedger is the cost of one event without checkers.
 func BenchmarkLedger(b *testing.B) {
 	events := long()
-	l := NewLedger(topology)
+	l := NewLedger(TwoClusters)
 	i := 0
 	b.ReportAllocs()
 	for b.Loop() {
 		if i == len(events) {
 			b.StopTimer()
 			i = 0
-			l = NewLedger(topology)
+			l = NewLedger(TwoClusters)
 			b.StartTimer()
 		}
 		l.Fold(&events[i])
@@ -74,11 +76,11 @@ func BenchmarkLedger(b *testing.B) {
 
 // BenchmarkClone is the cost of a fork.
 func BenchmarkClone(b *testing.B) {
-	s, err := NewSuite(topology)
+	s, err := NewSuite(TwoClusters)
 	if err != nil {
 		b.Fatal(err)
 	}
-	events := f1().events
+	events := F1().Events
 	for i := range events {
 		s.Observe(&events[i])
 	}

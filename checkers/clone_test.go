@@ -1,4 +1,4 @@
-package checkers
+package checkers_test
 
 import (
 	"bytes"
@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -16,10 +18,10 @@ import (
 // At every event of F1 a clone is made; original and clone go on to the same verdicts and the same state, and neither
 // sees what the other observes meanwhile.
 func TestCloneIsIndependent(t *testing.T) {
-	events := f1().events
-	want := judge(t, events)
+	events := F1().Events
+	want := Judge(t, events)
 	for cut := 0; cut <= len(events); cut += 7 {
-		original, err := NewSuite(topology)
+		original, err := NewSuite(TwoClusters)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,41 +56,41 @@ func TestCloneIsIndependent(t *testing.T) {
 
 // A clone and its original that see different things come to the states of runs that saw only these.
 func TestClonesPartWays(t *testing.T) {
-	ways := []func(b *builder){
-		func(b *builder) {
-			b.emit(b0, typed.Crashed{})
-			b.elect(clusterA, a0, event.EpochBump)
-			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-			b.emit(b0, typed.Asserted{})
-			b.elect(clusterB, b1, event.CleanElection)
-			b.store(clusterB, 5)
+	ways := []func(b *Builder){
+		func(b *Builder) {
+			b.Emit(B0, typed.Crashed{})
+			b.Elect(ClusterA, A0, event.EpochBump)
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
+			b.Emit(B0, typed.Asserted{})
+			b.Elect(ClusterB, B1, event.CleanElection)
+			b.Store(ClusterB, 5)
 		},
-		func(b *builder) {
-			b.produce(p2, clusterA, b.data(p2, 2, 8, 0))
-			b.elect(clusterA, a0, event.EpochBump)
-			b.emit(b1, typed.Asserted{})
-			b.elect(clusterB, b0, event.EpochBump)
-			b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-			b.stopMirror(clusterB)
-			b.consume(r1, clusterB, 0)
+		func(b *Builder) {
+			b.Produce(P2, ClusterA, b.Data(P2, 2, 8, 0))
+			b.Elect(ClusterA, A0, event.EpochBump)
+			b.Emit(B1, typed.Asserted{})
+			b.Elect(ClusterB, B0, event.EpochBump)
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
+			b.StopMirror(ClusterB)
+			b.Consume(R1, ClusterB, 0)
 		},
 	}
 	// The arrays of the lists that both sides share have room left: an append there must not show on the other side.
-	begun := func() *builder {
-		b := mirrored()
+	begun := func() *Builder {
+		b := Mirrored()
 		for range 6 {
-			b.emit(a0, typed.Asserted{})
-			b.elect(clusterA, a0, event.EpochBump)
-			b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
+			b.Emit(A0, typed.Asserted{})
+			b.Elect(ClusterA, A0, event.EpochBump)
+			b.Append(A0, b.Data(P1, 1, -1, -1), event.FromClient)
 		}
-		b.replicate(clusterA)
+		b.Replicate(ClusterA)
 		return b
 	}
-	begin, err := NewSuite(topology)
+	begin, err := NewSuite(TwoClusters)
 	if err != nil {
 		t.Fatal(err)
 	}
-	stem := begun().events
+	stem := begun().Events
 	for i := range stem {
 		begin.Observe(&stem[i])
 	}
@@ -97,7 +99,7 @@ func TestClonesPartWays(t *testing.T) {
 	for k, way := range ways {
 		b := begun()
 		way(b)
-		rest[k] = b.events[len(stem):]
+		rest[k] = b.Events[len(stem):]
 	}
 	for i := range max(len(rest[0]), len(rest[1])) {
 		for k, s := range suites {
@@ -108,14 +110,14 @@ func TestClonesPartWays(t *testing.T) {
 	}
 	for k, s := range suites {
 		s.Finish()
-		want := judge(t, append(begun().events, rest[k]...))
+		want := Judge(t, append(begun().Events, rest[k]...))
 		if !bytes.Equal(s.AppendState(nil), want.AppendState(nil)) {
 			t.Errorf("way %d came to another state than alone", k)
 		}
 		if d := cmp.Diff(want.Verdicts(), s.Verdicts()); d != "" {
 			t.Errorf("way %d: %s", k, d)
 		}
-		r, w := s.Ledger().Log(a0, t0), want.Ledger().Log(a0, t0)
+		r, w := s.Ledger().Log(A0, T0), want.Ledger().Log(A0, T0)
 		if d := cmp.Diff(w.Batches(), r.Batches()) + cmp.Diff(w.Epochs(), r.Epochs()); d != "" {
 			t.Errorf("way %d, log of a0: %s", k, d)
 		}
@@ -124,38 +126,38 @@ func TestClonesPartWays(t *testing.T) {
 
 // A state that two histories share is the same whatever their times and indexes are.
 func TestStateHasNoTimesAndIndexes(t *testing.T) {
-	events := f1().events
-	a, b := judge(t, events), (*Suite)(nil)
+	events := F1().Events
+	a, b := Judge(t, events), (*Suite)(nil)
 	for i := range events {
 		events[i].Index += 1000
 		events[i].At *= 3
 	}
-	b = judge(t, events)
+	b = Judge(t, events)
 	if !bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
 		t.Error("times or indexes are in the state")
 	}
 }
 
 func TestStateTellsHistoriesApart(t *testing.T) {
-	base := judge(t, mirrored().events).AppendState(nil)
-	for name, more := range map[string]func(b *builder){
-		"an append":         func(b *builder) { b.append(a0, b.data(p1, 1, -1, -1), event.FromClient) },
-		"a high watermark":  func(b *builder) { b.highWatermark(b0, 2) },
-		"a call":            func(b *builder) { b.call(p1, clusterA, b.data(p1, 1, 7, 3), wire.AcksAll) },
-		"an intent":         func(b *builder) { b.intent(clusterB, 3) },
-		"a leader epoch":    func(b *builder) { b.elect(clusterA, a0, event.EpochBump) },
-		"an ISR":            func(b *builder) { b.register(clusterA, event.IsrChange, id.SetOf(a0)) },
-		"a read":            func(b *builder) { b.consume(r1, clusterA, 0) },
-		"a read under way":  func(b *builder) { b.on(b0, typed.StateReadCalled{Mirror: mirrorM}) },
-		"a crash":           func(b *builder) { b.on(b1, typed.Crashed{}) },
-		"a state":           func(b *builder) { b.store(clusterB, 5) },
-		"a fetch answered":  func(b *builder) { b.fetch(clusterB, true) },
-		"a log start":       func(b *builder) { b.on(a0, typed.StartMoved{LogStart: 1}) },
-		"an acknowledgment": func(b *builder) { b.produce(p1, clusterA, b.data(p1, 1, 7, 3)) },
+	base := Judge(t, Mirrored().Events).AppendState(nil)
+	for name, more := range map[string]func(b *Builder){
+		"an append":         func(b *Builder) { b.Append(A0, b.Data(P1, 1, -1, -1), event.FromClient) },
+		"a high watermark":  func(b *Builder) { b.HighWatermark(B0, 2) },
+		"a call":            func(b *Builder) { b.Call(P1, ClusterA, b.Data(P1, 1, 7, 3), wire.AcksAll) },
+		"an intent":         func(b *Builder) { b.Intent(ClusterB, 3) },
+		"a leader epoch":    func(b *Builder) { b.Elect(ClusterA, A0, event.EpochBump) },
+		"an ISR":            func(b *Builder) { b.Register(ClusterA, event.IsrChange, id.SetOf(A0)) },
+		"a read":            func(b *Builder) { b.Consume(R1, ClusterA, 0) },
+		"a read under way":  func(b *Builder) { b.On(B0, typed.StateReadCalled{Mirror: MirrorM}) },
+		"a crash":           func(b *Builder) { b.On(B1, typed.Crashed{}) },
+		"a state":           func(b *Builder) { b.Store(ClusterB, 5) },
+		"a fetch answered":  func(b *Builder) { b.Fetch(ClusterB, true) },
+		"a log start":       func(b *Builder) { b.On(A0, typed.StartMoved{LogStart: 1}) },
+		"an acknowledgment": func(b *Builder) { b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3)) },
 	} {
-		b := mirrored()
+		b := Mirrored()
 		more(b)
-		if bytes.Equal(base, judge(t, b.events).AppendState(nil)) {
+		if bytes.Equal(base, Judge(t, b.Events).AppendState(nil)) {
 			t.Errorf("%s does not show in the state", name)
 		}
 	}
@@ -164,10 +166,10 @@ func TestStateTellsHistoriesApart(t *testing.T) {
 // What a stop under way has noted, and what was heard of the source, shows in the state though nothing asks for it yet: an
 // exploration that merges by the state found that a stop with another source epoch was the same.
 func TestStateHasWhatIsAskedForLater(t *testing.T) {
-	events := mirrored().events
+	events := Mirrored().Events
 	state := func(change func(*ledger.ClusterPart)) []byte {
-		s := judge(t, events)
-		cp := s.Ledger().Part(t0).In[clusterB]
+		s := Judge(t, events)
+		cp := s.Ledger().Part(T0).In[ClusterB]
 		cp.Stop.Active, cp.Heard.Known = true, true
 		change(cp)
 		return s.AppendState(nil)
@@ -188,38 +190,38 @@ func TestStateHasWhatIsAskedForLater(t *testing.T) {
 
 // With retention the memory of a suite does not grow with the run: the log starts move up behind the log ends.
 func TestMemoryIsBoundedUnderRetention(t *testing.T) {
-	s, err := NewSuite(topology)
+	s, err := NewSuite(TwoClusters)
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := &builder{}
-	b.boot()
+	b := &Builder{}
+	b.Boot()
 	index := uint64(0)
 	feed := func() {
-		for i := range b.events {
+		for i := range b.Events {
 			index++
-			b.events[i].Index = index
-			s.Observe(&b.events[i])
+			b.Events[i].Index = index
+			s.Observe(&b.Events[i])
 		}
-		b.events = b.events[:0]
+		b.Events = b.Events[:0]
 	}
 	sequence := int32(0)
 	round := func() {
 		for range 10 {
-			b.produce(p1, clusterA, b.data(p1, 1, 7, sequence))
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, sequence))
 			sequence++
 		}
-		b.consume(r1, clusterA, b.end(a0)-10)
-		for _, n := range []id.Node{b.leader[clusterA], b.other(b.leader[clusterA])} {
-			low := b.end(n) - 20
-			if low <= b.starts[n] {
+		b.Consume(R1, ClusterA, b.End(A0)-10)
+		for _, n := range []id.Node{b.Leader[ClusterA], b.Other(b.Leader[ClusterA])} {
+			low := b.End(n) - 20
+			if low <= b.Starts[n] {
 				continue
 			}
-			for b.logs[n][0].Last < low {
-				b.logs[n] = b.logs[n][1:]
+			for b.Logs[n][0].Last < low {
+				b.Logs[n] = b.Logs[n][1:]
 			}
-			b.on(n, typed.StartMoved{LogStart: low, LogStartBefore: b.starts[n]})
-			b.starts[n] = low
+			b.On(n, typed.StartMoved{LogStart: low, LogStartBefore: b.Starts[n]})
+			b.Starts[n] = low
 		}
 		feed()
 	}
@@ -233,58 +235,58 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 	if late := len(s.AppendState(nil)); late > early {
 		t.Errorf("the state has grown from %d to %d bytes", early, late)
 	}
-	pt := s.Ledger().Part(t0)
-	for _, n := range brokers(clusterA) {
+	pt := s.Ledger().Part(T0)
+	for _, n := range Brokers(ClusterA) {
 		if x := pt.Replicas[n]; cap(x.Log) > 200 || len(x.Log) != 20 {
-			t.Errorf("%d batches in room for %d on %s", len(x.Log), cap(x.Log), topology.Names.Node(n))
+			t.Errorf("%d batches in room for %d on %s", len(x.Log), cap(x.Log), TwoClusters.Names.Node(n))
 		}
 	}
-	if acked := pt.In[clusterA].Acked; cap(acked) > 200 {
+	if acked := pt.In[ClusterA].Acked; cap(acked) > 200 {
 		t.Errorf("%d acknowledgements in room for %d", len(acked), cap(acked))
 	}
-	wantClean(t, s)
+	WantClean(t, s)
 }
 
 // A mirror that is created in a clone, where one was deleted before, is none of the original's.
 func TestClonesCreateMirrors(t *testing.T) {
-	original := judge(t, mirrored().events).ledger
-	of := func(l *Ledger) id.Cluster { return l.SourceCluster(clusterB, mirrorM) }
+	original := Judge(t, Mirrored().Events).Ledger()
+	of := func(l *Ledger) id.Cluster { return l.SourceCluster(ClusterB, MirrorM) }
 	fold := func(l *Ledger, x typed.Event) {
-		e := eventOn(bLog, x)
+		e := EventOn(BLog, x)
 		l.FoldMetadata(&e)
 	}
-	fold(original, typed.MirrorRemoved{Mirror: mirrorM})
+	fold(original, typed.MirrorRemoved{Mirror: MirrorM})
 	clone := original.Clone()
-	fold(clone, typed.MirrorCreated{Mirror: mirrorM, Source: clusterA})
-	if of(original) != ledger.NoCluster || of(clone) != clusterA {
+	fold(clone, typed.MirrorCreated{Mirror: MirrorM, Source: ClusterA})
+	if of(original) != ledger.NoCluster || of(clone) != ClusterA {
 		t.Errorf("the mirror's source is %d in the original and %d in the clone, want %d and %d",
-			of(original), of(clone), ledger.NoCluster, clusterA)
+			of(original), of(clone), ledger.NoCluster, ClusterA)
 	}
 }
 
 // What the waits and expectations of a scenario ask for tells states apart.
 func TestStateSeesWhatIsAskedFor(t *testing.T) {
-	synced := typed.MirrorSynced{Mirror: mirrorM}.Pack()
-	pass := func(l *Ledger) { l.FoldSynced(&synced, clusterB) }
+	synced := typed.MirrorSynced{Mirror: MirrorM}.Pack()
+	pass := func(l *Ledger) { l.FoldSynced(&synced, ClusterB) }
 	begun := func() *Ledger {
-		l := judge(t, mirrored().events).ledger
+		l := Judge(t, Mirrored().Events).Ledger()
 		pass(l)
-		l.ReadsOfGroup(r1, 0).On = []ledger.GroupOn{{Cluster: clusterB}}
+		l.ReadsOfGroup(R1, 0).On = []ledger.GroupOn{{Cluster: ClusterB}}
 		return l
 	}
 	before := string(begun().AppendState(nil))
 	for name, change := range map[string]func(l *Ledger, cp *ledger.ClusterPart){
 		"a pass": func(l *Ledger, _ *ledger.ClusterPart) { pass(l) },
 		"a source": func(l *Ledger, _ *ledger.ClusterPart) {
-			l.Sources[clusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
+			l.Sources[ClusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
 		},
-		"a description":        func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []Description{{Mirror: mirrorM}} },
+		"a description":        func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []Description{{Mirror: MirrorM}} },
 		"a failure":            func(_ *Ledger, cp *ledger.ClusterPart) { cp.Failure.Attempts++ },
-		"a record read again":  func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(r1, 0).On[0].Again++ },
-		"a record passed over": func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(r1, 0).On[0].Skipped++ },
+		"a record read again":  func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(R1, 0).On[0].Again++ },
+		"a record passed over": func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(R1, 0).On[0].Skipped++ },
 	} {
 		l := begun()
-		change(l, l.Parts[0].In[clusterB])
+		change(l, l.Parts[0].In[ClusterB])
 		if string(l.AppendState(nil)) == before {
 			t.Errorf("%s does not show in the state", name)
 		}

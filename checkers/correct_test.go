@@ -1,9 +1,11 @@
-package checkers
+package checkers_test
 
 import (
 	"slices"
 	"testing"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -11,37 +13,21 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// wantClean holds that no property is violated but those that are named, and that these are.
-func wantClean(t *testing.T, s *Suite, but ...ID) {
-	t.Helper()
-	for _, v := range s.Verdicts() {
-		if slices.ContainsFunc(but, func(p ID) bool { return p.String() == v.Property }) {
-			if v.Status != Violated {
-				t.Errorf("%s is %v, want violated", v.Property, v.Status)
-			}
-			continue
-		}
-		for _, x := range v.Violations {
-			t.Errorf("%s is %v: %s", v.Property, v.Status, x.Sentence)
-		}
-	}
-}
-
 // What Kafka rightly does, and a careless checker would report.
 type correctCase struct {
 	name  string
-	build func(b *builder)
+	build func(b *Builder)
 }
 
 var correctReplication = []correctCase{
-	{"a deposed leader that does not know it appends and acknowledges acks=1", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.leader[clusterA], b.epoch[clusterA] = a1, 1
-		b.register(clusterA, event.CleanElection, id.SetOf(a1))
-		b.on(a1, typed.BecameLeader{LeaderEpoch: 1, LogEnd: 1, HighWatermark: 1})
-		b.addEpoch(a1, 1, 1)
-		x := b.data(p2, 1, -1, -1)
-		b.on(p2, typed.ProduceCalled{
+	{"a deposed leader that does not know it appends and acknowledges acks=1", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		b.Leader[ClusterA], b.Epoch[ClusterA] = A1, 1
+		b.Register(ClusterA, event.CleanElection, id.SetOf(A1))
+		b.On(A1, typed.BecameLeader{LeaderEpoch: 1, LogEnd: 1, HighWatermark: 1})
+		b.AddEpoch(A1, 1, 1)
+		x := b.Data(P2, 1, -1, -1)
+		b.On(P2, typed.ProduceCalled{
 			Op:           1 << 24,
 			ProducerID:   -1,
 			BaseSequence: -1,
@@ -49,210 +35,210 @@ var correctReplication = []correctCase{
 			CRC:          x.CRC,
 			Acks:         1,
 		})
-		b.append(a1, b.data(p1, 1, 7, 1), event.FromClient)
-		b.append(a1, b.data(p1, 1, 7, 2), event.FromClient)
-		b.on(p2, typed.ProduceSent{Op: 1 << 24, Broker: a0})
+		b.Append(A1, b.Data(P1, 1, 7, 1), event.FromClient)
+		b.Append(A1, b.Data(P1, 1, 7, 2), event.FromClient)
+		b.On(P2, typed.ProduceSent{Op: 1 << 24, Broker: A0})
 		x = x.At(1, 0)
-		b.on(a0, typed.Appended{LeaderEpoch: 0, BaseOffset: 1, LogEnd: 2, Batch: x})
-		b.on(p2, typed.ProduceReturned{Op: 1 << 24, Broker: a0, BaseOffset: 1})
+		b.On(A0, typed.Appended{LeaderEpoch: 0, BaseOffset: 1, LogEnd: 2, Batch: x})
+		b.On(P2, typed.ProduceReturned{Op: 1 << 24, Broker: A0, BaseOffset: 1})
 		// It learns of the election, is cut and follows.
-		b.on(a0, typed.BecameFollower{LeaderEpoch: 1, Leader: a1})
-		b.on(a0, typed.Truncated{LeaderEpoch: 1, LogEnd: 1, LogEndBefore: 2})
-		b.replicate(clusterA)
+		b.On(A0, typed.BecameFollower{LeaderEpoch: 1, Leader: A1})
+		b.On(A0, typed.Truncated{LeaderEpoch: 1, LogEnd: 1, LogEndBefore: 2})
+		b.Replicate(ClusterA)
 	}},
-	{"a fetch that was sent before the log grew is answered late, and its duplicate by a deposed leader", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.on(a0, typed.FetchAnswered{To: a1, LeaderEpoch: 0, LastFetchedEpoch: -1, FetchOffset: 0})
-		b.elect(clusterA, a1, event.CleanElection)
-		b.append(a1, b.data(p1, 1, 7, 1), event.FromClient)
-		b.on(a0, typed.FetchAnswered{To: a1, LeaderEpoch: 0, LastFetchedEpoch: 0, FetchOffset: 2})
-		b.replicate(clusterA)
+	{"a fetch that was sent before the log grew is answered late, and its duplicate by a deposed leader", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		b.On(A0, typed.FetchAnswered{To: A1, LeaderEpoch: 0, LastFetchedEpoch: -1, FetchOffset: 0})
+		b.Elect(ClusterA, A1, event.CleanElection)
+		b.Append(A1, b.Data(P1, 1, 7, 1), event.FromClient)
+		b.On(A0, typed.FetchAnswered{To: A1, LeaderEpoch: 0, LastFetchedEpoch: 0, FetchOffset: 2})
+		b.Replicate(ClusterA)
 	}},
-	{"an uncommitted tail is lost in an election, and its acks=all producer tries again", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		x := b.data(p1, 1, 7, 1)
-		op := b.call(p1, clusterA, x, wire.AcksAll)
-		b.append(a0, x, event.FromClient)
-		b.append(a0, b.data(p2, 1, -1, -1), event.FromClient)
-		b.elect(clusterA, a1, event.CleanElection)
-		b.append(a1, b.data(p2, 1, -1, -1), event.FromClient)
-		b.truncate(a0, 1, event.Diverged)
-		x = b.append(a1, x, event.FromClient)
-		b.replicate(clusterA)
-		b.returned(p1, clusterA, op, x.Base, wire.OK)
+	{"an uncommitted tail is lost in an election, and its acks=all producer tries again", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		x := b.Data(P1, 1, 7, 1)
+		op := b.Call(P1, ClusterA, x, wire.AcksAll)
+		b.Append(A0, x, event.FromClient)
+		b.Append(A0, b.Data(P2, 1, -1, -1), event.FromClient)
+		b.Elect(ClusterA, A1, event.CleanElection)
+		b.Append(A1, b.Data(P2, 1, -1, -1), event.FromClient)
+		b.Truncate(A0, 1, event.Diverged)
+		x = b.Append(A1, x, event.FromClient)
+		b.Replicate(ClusterA)
+		b.Returned(P1, ClusterA, op, x.Base, wire.OK)
 	}},
-	{"an ISR member loses its tail with the power and catches up again", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 2, 7, 0))
-		b.emit(a1, typed.Crashed{Cause: event.PowerLoss})
-		b.logs[a1], b.hw[a1], b.epochs[a1] = nil, 0, nil
-		b.emit(a1, typed.Started{})
-		b.on(a1, typed.Recovered{})
-		b.highWatermark(a0, 1)
-		b.highWatermark(a0, 2)
-		b.on(a1, typed.BecameFollower{LeaderEpoch: 0, Leader: a0})
+	{"an ISR member loses its tail with the power and catches up again", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 2, 7, 0))
+		b.Emit(A1, typed.Crashed{Cause: event.PowerLoss})
+		b.Logs[A1], b.Hw[A1], b.Epochs[A1] = nil, 0, nil
+		b.Emit(A1, typed.Started{})
+		b.On(A1, typed.Recovered{})
+		b.HighWatermark(A0, 1)
+		b.HighWatermark(A0, 2)
+		b.On(A1, typed.BecameFollower{LeaderEpoch: 0, Leader: A0})
 		// A fetch from before the crash is answered once more.
-		b.on(a0, typed.FetchAnswered{To: a1, LeaderEpoch: 0, LastFetchedEpoch: 0, FetchOffset: 2, End: 2})
-		b.replicate(clusterA)
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 2))
+		b.On(A0, typed.FetchAnswered{To: A1, LeaderEpoch: 0, LastFetchedEpoch: 0, FetchOffset: 2, End: 2})
+		b.Replicate(ClusterA)
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 2))
 	}},
 }
 
 var correctMirroring = []correctCase{
-	{"a second divergence after the source has changed", func(b *builder) {
-		b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
-		b.replicate(clusterA)
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.fetch(clusterB, true)
-		b.produce(p1, clusterA, b.data(p1, 1, -1, -1))
-		b.highWatermark(a0, 1)
-		b.fetch(clusterB, true)
+	{"a second divergence after the source has changed", func(b *Builder) {
+		b.Append(A0, b.Data(P1, 1, -1, -1), event.FromClient)
+		b.Replicate(ClusterA)
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.Fetch(ClusterB, true)
+		b.Produce(P1, ClusterA, b.Data(P1, 1, -1, -1))
+		b.HighWatermark(A0, 1)
+		b.Fetch(ClusterB, true)
 	}},
-	{"a new coordinator commits anew what was committed", func(b *builder) {
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		i := slices.IndexFunc(b.events, func(e event.Event) bool { return e.Kind == event.StateCommitted })
-		first := typed.AsStateCommitted(&b.events[i])
-		b.stopMirror(clusterB)
-		b.on(b1, first)
-		b.read(b0)
+	{"a new coordinator commits anew what was committed", func(b *Builder) {
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		i := slices.IndexFunc(b.Events, func(e event.Event) bool { return e.Kind == event.StateCommitted })
+		first := typed.AsStateCommitted(&b.Events[i])
+		b.StopMirror(ClusterB)
+		b.On(B1, first)
+		b.Read(B0)
 	}},
-	{"what an earlier era held is judged by the loss report", func(b *builder) {
-		*b = *f1()
-		b.stopMirror(clusterA)
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.elect(clusterA, a0, event.EpochBump)
+	{"what an earlier era held is judged by the loss report", func(b *Builder) {
+		*b = *F1()
+		b.StopMirror(ClusterA)
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		b.Elect(ClusterA, A0, event.EpochBump)
 	}},
-	{"an answer to a consumer arrives when the log that gave it has been cut", func(b *builder) {
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.stopMirror(clusterB)
-		b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
-		b.replicate(clusterA)
-		b.consume(r1, clusterA, 0)
-		read := b.events[len(b.events)-1]
-		b.events = b.events[:len(b.events)-1]
-		b.intent(clusterA, record.WantMirroring)
-		b.store(clusterA, record.Preparing)
-		b.cut(clusterA, 0, event.AlignedToLME)
-		b.add(read)
+	{"an answer to a consumer arrives when the log that gave it has been cut", func(b *Builder) {
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.StopMirror(ClusterB)
+		b.Append(A0, b.Data(P1, 1, -1, -1), event.FromClient)
+		b.Replicate(ClusterA)
+		b.Consume(R1, ClusterA, 0)
+		read := b.Events[len(b.Events)-1]
+		b.Events = b.Events[:len(b.Events)-1]
+		b.Intent(ClusterA, record.WantMirroring)
+		b.Store(ClusterA, record.Preparing)
+		b.Cut(ClusterA, 0, event.AlignedToLME)
+		b.Add(read)
 	}},
-	{"the source was cut and has grown again since its last answer", func(b *builder) {
+	{"the source was cut and has grown again since its last answer", func(b *Builder) {
 		for range 3 {
-			b.append(a0, b.data(p1, 1, -1, -1), event.FromClient)
+			b.Append(A0, b.Data(P1, 1, -1, -1), event.FromClient)
 		}
-		b.replicate(clusterA)
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.prepare(clusterA)
-		b.cut(clusterA, 2, event.Diverged)
-		b.append(a0, b.logs[b0][2], event.FromLeader)
-		b.append(a0, b.data(p1, 1, -1, -1), event.FromMirror)
-		b.replicate(clusterA)
+		b.Replicate(ClusterA)
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.Prepare(ClusterA)
+		b.Cut(ClusterA, 2, event.Diverged)
+		b.Append(A0, b.Logs[B0][2], event.FromLeader)
+		b.Append(A0, b.Data(P1, 1, -1, -1), event.FromMirror)
+		b.Replicate(ClusterA)
 	}},
-	{"retention has removed records from the authority's log", func(b *builder) {
+	{"retention has removed records from the authority's log", func(b *Builder) {
 		for i := range 3 {
-			b.produce(p1, clusterA, b.data(p1, 1, 7, int32(i)))
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, int32(i)))
 		}
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.stopMirror(clusterB)
-		for _, n := range brokers(clusterB) {
-			b.on(n, typed.StartMoved{LogStart: 2})
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.StopMirror(ClusterB)
+		for _, n := range Brokers(ClusterB) {
+			b.On(n, typed.StartMoved{LogStart: 2})
 		}
 	}},
-	{"a stopped mirror is started again in the same direction, and what was not mirrored at the stop comes", func(b *builder) {
+	{"a stopped mirror is started again in the same direction, and what was not mirrored at the stop comes", func(b *Builder) {
 		for i := range 3 {
-			b.produce(p1, clusterA, b.data(p1, 1, 7, int32(i)))
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, int32(i)))
 		}
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-		b.append(b0, b.logs[a0][0], event.FromMirror)
-		b.replicate(clusterB)
-		b.stopMirror(clusterB)
-		b.produce(p2, clusterB, b.data(p2, 1, 7, 0))
-		b.start(clusterB, true, 1, event.AlignedToLME)
-		b.catchUp(clusterB)
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
+		b.Append(B0, b.Logs[A0][0], event.FromMirror)
+		b.Replicate(ClusterB)
+		b.StopMirror(ClusterB)
+		b.Produce(P2, ClusterB, b.Data(P2, 1, 7, 0))
+		b.Start(ClusterB, true, 1, event.AlignedToLME)
+		b.CatchUp(ClusterB)
 	}},
-	{"a batch is mirrored but not acknowledged, and its retry after the reset stands twice", func(b *builder) {
+	{"a batch is mirrored but not acknowledged, and its retry after the reset stands twice", func(b *Builder) {
 		for i := range 2 {
-			b.produce(p1, clusterA, b.data(p1, 1, 9, int32(38+i)))
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 9, int32(38+i)))
 		}
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.stopMirror(clusterB)
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.StopMirror(ClusterB)
 		for i := range 2 {
-			again := b.logs[a0][i].At(0, -1)
-			b.produce(p1, clusterB, again)
+			again := b.Logs[A0][i].At(0, -1)
+			b.Produce(P1, ClusterB, again)
 		}
-		b.produce(p1, clusterB, b.data(p1, 1, 9, 40))
+		b.Produce(P1, ClusterB, b.Data(P1, 1, 9, 40))
 	}},
-	{"recovery rebuilds the leader-epoch cache, and mirrored batches go on below an epoch without a batch", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.elect(clusterA, a0, event.EpochBump)
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 1))
-		b.on(a1, typed.Crashed{})
-		b.on(a1, typed.Recovered{LogEnd: 2, Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])})
-		b.hw[a1] = 0
-		b.highWatermark(a1, 2)
-		b.on(a1, typed.EpochAdded{Epoch: 0, Start: 0})
-		b.on(a1, typed.EpochAdded{Epoch: 1, Start: 1})
-		b.epoch[clusterB] = 8
-		b.elect(clusterB, b0, event.EpochBump)
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.report(event.ReportEnd, a0, a1, b0, b1)
+	{"recovery rebuilds the leader-epoch cache, and mirrored batches go on below an epoch without a batch", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		b.Elect(ClusterA, A0, event.EpochBump)
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 1))
+		b.On(A1, typed.Crashed{})
+		b.On(A1, typed.Recovered{LogEnd: 2, Digest: event.MixBatch(event.MixBatch(0, b.Logs[A1][0]), b.Logs[A1][1])})
+		b.Hw[A1] = 0
+		b.HighWatermark(A1, 2)
+		b.On(A1, typed.EpochAdded{Epoch: 0, Start: 0})
+		b.On(A1, typed.EpochAdded{Epoch: 1, Start: 1})
+		b.Epoch[ClusterB] = 8
+		b.Elect(ClusterB, B0, event.EpochBump)
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.Report(event.ReportEnd, A0, A1, B0, B1)
 	}},
-	{"the leader of an aligned cluster dies before its follower has followed the cut", func(b *builder) {
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.stopMirror(clusterB)
+	{"the leader of an aligned cluster dies before its follower has followed the cut", func(b *Builder) {
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.StopMirror(ClusterB)
 		for i := range 3 {
-			b.produce(p1, clusterA, b.data(p1, 1, 7, int32(i)))
+			b.Produce(P1, ClusterA, b.Data(P1, 1, 7, int32(i)))
 		}
-		b.intent(clusterA, record.WantMirroring)
-		b.store(clusterA, record.Preparing)
-		b.truncate(a0, 1, event.AlignedToLME)
-		b.elect(clusterA, a1, event.CleanElection)
-		b.read(a1)
+		b.Intent(ClusterA, record.WantMirroring)
+		b.Store(ClusterA, record.Preparing)
+		b.Truncate(A0, 1, event.AlignedToLME)
+		b.Elect(ClusterA, A1, event.CleanElection)
+		b.Read(A1)
 	}},
-	{"a leader of the era before the stop appends when the stop has begun", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.elect(clusterB, b1, event.CleanElection)
-		b.read(b1)
-		b.intent(clusterB, record.WantStopped)
-		b.store(clusterB, record.Stopping)
+	{"a leader of the era before the stop appends when the stop has begun", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.Elect(ClusterB, B1, event.CleanElection)
+		b.Read(B1)
+		b.Intent(ClusterB, record.WantStopped)
+		b.Store(ClusterB, record.Stopping)
 		// b0 was cut off before the start and has seen nothing of it.
-		b.on(b0, typed.IntentSeen{Topic: topicT})
-		x := b.data(p2, 1, -1, -1).At(1, 0)
-		b.on(b0, typed.Appended{LeaderEpoch: 0, BaseOffset: 1, LogEnd: 2, Batch: x})
+		b.On(B0, typed.IntentSeen{Topic: TopicT})
+		x := b.Data(P2, 1, -1, -1).At(1, 0)
+		b.On(B0, typed.Appended{LeaderEpoch: 0, BaseOffset: 1, LogEnd: 2, Batch: x})
 	}},
-	{"a position is written again as it was", func(b *builder) {
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 0))
-		b.start(clusterB, false, 0, event.AlignedToLME)
-		b.catchUp(clusterB)
-		b.position(clusterB, 0)
-		b.stopMirror(clusterB)
-		stored := typed.PositionStored{Mirror: mirrorM, Writer: b0, Offset: 1, LeaderEpoch: 1, Run: b.run[clusterB]}
-		b.on(b1, stored)
-		b.on(b1, positionCommitted(stored))
+	{"a position is written again as it was", func(b *Builder) {
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
+		b.Start(ClusterB, false, 0, event.AlignedToLME)
+		b.CatchUp(ClusterB)
+		b.Position(ClusterB, 0)
+		b.StopMirror(ClusterB)
+		stored := typed.PositionStored{Mirror: MirrorM, Writer: B0, Offset: 1, LeaderEpoch: 1, Run: b.Run[ClusterB]}
+		b.On(B1, stored)
+		b.On(B1, PositionCommitted(stored))
 	}},
 }
 
 func TestCorrectBehaviourIsNotReported(t *testing.T) {
 	for _, c := range append(correctReplication, correctMirroring...) {
 		t.Run(c.name, func(t *testing.T) {
-			b := &builder{}
-			b.boot()
+			b := &Builder{}
+			b.Boot()
 			c.build(b)
-			s, err := NewSuite(topology)
+			s, err := NewSuite(TwoClusters)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for i := range b.events {
-				s.Observe(&b.events[i])
+			for i := range b.Events {
+				s.Observe(&b.Events[i])
 			}
 			s.Finish()
-			wantClean(t, s)
+			WantClean(t, s)
 		})
 	}
 }
@@ -260,30 +246,30 @@ func TestCorrectBehaviourIsNotReported(t *testing.T) {
 func TestBeyondTheBudgetNothingIsPromised(t *testing.T) {
 	for _, c := range []struct {
 		name, why string
-		build     func(b *builder)
+		build     func(b *Builder)
 	}{
-		{"unclean election", "unclean election of a1 removed offset 2 (leader epoch 0) of A/t-0", func(b *builder) {
-			b.truncate(a1, 2, event.Diverged)
-			b.elect(clusterA, a1, event.UncleanElection)
+		{"unclean election", "unclean election of a1 removed offset 2 (leader epoch 0) of A/t-0", func(b *Builder) {
+			b.Truncate(A1, 2, event.Diverged)
+			b.Elect(ClusterA, A1, event.UncleanElection)
 		}},
 		{"power loss on the whole ISR",
 			"loss of power or disk on every in-sync or eligible replica removed offset 2 (leader epoch 0) of A/t-0",
-			func(b *builder) {
-				for _, n := range []id.Node{a0, a1} {
-					b.emit(n, typed.Crashed{Cause: event.PowerLoss})
-					b.truncate(n, 2, event.Diverged)
-					b.events[len(b.events)-1].Kind = event.PointReached
+			func(b *Builder) {
+				for _, n := range []id.Node{A0, A1} {
+					b.Emit(n, typed.Crashed{Cause: event.PowerLoss})
+					b.Truncate(n, 2, event.Diverged)
+					b.Events[len(b.Events)-1].Kind = event.PointReached
 				}
-				b.on(a1, typed.Recovered{LogEnd: 2, Digest: event.MixBatch(event.MixBatch(0, b.logs[a1][0]), b.logs[a1][1])})
-				b.elect(clusterA, a1, event.CleanElection)
+				b.On(A1, typed.Recovered{LogEnd: 2, Digest: event.MixBatch(event.MixBatch(0, b.Logs[A1][0]), b.Logs[A1][1])})
+				b.Elect(ClusterA, A1, event.CleanElection)
 			}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			b := mirrored()
+			b := Mirrored()
 			c.build(b)
-			s := judge(t, b.events)
+			s := Judge(t, b.Events)
 			for _, p := range []ID{Durability, LinearizableLog} {
-				if v := verdictOf(t, s, p.String()); v.Status != NotPromised || v.Why != c.why {
+				if v := VerdictOf(t, s, p.String()); v.Status != NotPromised || v.Why != c.why {
 					t.Errorf("%s is %v because %q, want not promised because %q", p, v.Status, v.Why, c.why)
 				}
 			}

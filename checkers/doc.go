@@ -20,4 +20,14 @@
 //	property   the list of properties and the verdict types
 //	ledger     the state of the clusters, and the loss report
 //	linearize  an independent linearizability check
+//
+// The checkers themselves are internal. Package internal/check is their framework, and its documentation shows how to write one.
+// They come in six families, none of which may import another:
+//
+//	internal/replication  leader epochs, matching logs and electable replicas
+//	internal/loss         committed and acknowledged records are kept, or their loss is reported
+//	internal/clients      the answers that producers and consumers get
+//	internal/lifecycle    a mirror starts, pauses and stops as the operator asks
+//	internal/failover     the truncation, stop and stored state of each mirrored partition
+//	internal/metadata     the sync of topics, configs, ACLs and group offsets
 package checkers

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 )
@@ -14,7 +15,7 @@ import (
 func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 	s.lived = true
 	s.ledger.Tasks(core, func(t ledger.Task) {
-		s.reporter.Exercised(t.Property)
+		s.tally.Exercised(t.Property)
 		p, pending := s.ledger.PendingOf(t, core)
 		if !pending {
 			return
@@ -25,7 +26,7 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
 			return
 		}
-		s.reporter.violatedUnless(p.Excuse, t.Property, Violation{Facts: p.Facts, Sentence: sentence, Site: t.Site()})
+		check.Limit(&s.tally.Reporter, p.Excuse).Violated(t.Property, Violation{Facts: p.Facts, Sentence: sentence, Site: t.Site()})
 	})
 }
 

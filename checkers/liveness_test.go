@@ -1,4 +1,4 @@
-package checkers
+package checkers_test
 
 import (
 	"fmt"
@@ -6,6 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -13,139 +15,134 @@ import (
 )
 
 // wholeCore is all brokers.
-var wholeCore = id.SetOf(a0, a1, b0, b1)
-
-// want has the controller of c want something of topic t in mirror m.
-func (b *builder) want(c id.Cluster, d record.Desired) {
-	b.on(logOf(c), typed.IntentChanged{Mirror: mirrorM, Desired: d})
-}
+var wholeCore = id.SetOf(A0, A1, B0, B1)
 
 // besides is B/t-0 with lag 1, and a partition beside it that B does not mirror yet.
-func besides() *builder {
-	b := mirrored()
-	b.want(clusterB, record.WantMirroring)
-	b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-	b.on(b0, typed.MirrorFetched{Mirror: mirrorM, Source: a0, FetchOffset: 3, SourceHighWatermark: 4})
-	for c := clusterA; c <= clusterB; c++ {
-		n := brokers(c)[0]
-		p := id.Partition{Topic: topicT, Index: 1}
-		b.on(logOf(c), typed.PartitionChanged{Partition: p, Leader: n, ISR: id.SetOf(n), Replicas: id.SetOf(n)})
-		b.on(n, typed.BecameLeader{Partition: p})
+func besides() *Builder {
+	b := Mirrored()
+	b.Want(ClusterB, record.WantMirroring)
+	b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
+	b.On(B0, typed.MirrorFetched{Mirror: MirrorM, Source: A0, FetchOffset: 3, SourceHighWatermark: 4})
+	for c := ClusterA; c <= ClusterB; c++ {
+		n := Brokers(c)[0]
+		p := id.Partition{Topic: TopicT, Index: 1}
+		b.On(LogOf(c), typed.PartitionChanged{Partition: p, Leader: n, ISR: id.SetOf(n), Replicas: id.SetOf(n)})
+		b.On(n, typed.BecameLeader{Partition: p})
 	}
 	return b
 }
 
 // awaitsCoordinator is besides where B/t-1 is MIRRORING and has not heard its source; leader leads __consumer_offsets-0 of B.
-func awaitsCoordinator(leader id.Node) *builder {
+func awaitsCoordinator(leader id.Node) *Builder {
 	b := besides()
-	b.on(b0, typed.StateCommitted{Partition: id.Partition{Topic: topicT, Index: 1}, Mirror: mirrorM, State: record.Mirroring})
-	offsets := id.Partition{Topic: topicOffsets}
-	b.on(logOf(clusterB), typed.TopicCreated{Topic: offsets.Topic, Partitions: 1, MinISR: 1, Flags: event.ConsumerOffsetsTopic})
-	b.on(logOf(clusterB), typed.PartitionChanged{Partition: offsets, Leader: leader, ISR: id.SetOf(b1), Replicas: id.SetOf(b1)})
+	b.On(B0, typed.StateCommitted{Partition: id.Partition{Topic: TopicT, Index: 1}, Mirror: MirrorM, State: record.Mirroring})
+	offsets := id.Partition{Topic: TopicOffsets}
+	b.On(LogOf(ClusterB), typed.TopicCreated{Topic: offsets.Topic, Partitions: 1, MinISR: 1, Flags: event.ConsumerOffsetsTopic})
+	b.On(LogOf(ClusterB), typed.PartitionChanged{Partition: offsets, Leader: leader, ISR: id.SetOf(B1), Replicas: id.SetOf(B1)})
 	return b
 }
 
 // pendings are histories with a core, and what is pending there.
 var pendings = []struct {
 	name string
-	make func() *builder
+	make func() *Builder
 	core id.Set
 	want []string
 }{
-	{"all done", mirrored, wholeCore, nil},
-	{"stopped", stopped, wholeCore, nil},
-	{"a replica is out of the ISR", func() *builder {
-		b := mirrored()
-		b.register(clusterB, event.IsrChange, id.SetOf(b0))
+	{"all done", Mirrored, wholeCore, nil},
+	{"stopped", Stopped, wholeCore, nil},
+	{"a replica is out of the ISR", func() *Builder {
+		b := Mirrored()
+		b.Register(ClusterB, event.IsrChange, id.SetOf(B0))
 		return b
 	}, wholeCore, []string{"isr-heals: B/t-0 is missing b1 from its ISR, which is b0"}},
-	{"that replica is not in the core", func() *builder {
-		b := mirrored()
-		b.register(clusterB, event.IsrChange, id.SetOf(b0))
+	{"that replica is not in the core", func() *Builder {
+		b := Mirrored()
+		b.Register(ClusterB, event.IsrChange, id.SetOf(B0))
 		return b
-	}, wholeCore.Without(b1), nil},
-	{"nobody leads", func() *builder {
-		b := mirrored()
-		b.leader[clusterA] = id.None
-		b.register(clusterA, event.NoLeader, id.SetOf(a1))
+	}, wholeCore.Without(B1), nil},
+	{"nobody leads", func() *Builder {
+		b := Mirrored()
+		b.Leader[ClusterA] = id.None
+		b.Register(ClusterA, event.NoLeader, id.SetOf(A1))
 		return b
 	}, wholeCore, []string{"isr-heals: A/t-0 has no leader; its electable replicas are a1"}},
-	{"records that are not mirrored", func() *builder {
-		b := mirrored()
-		b.want(clusterB, record.WantMirroring)
-		b.produce(p1, clusterA, b.data(p1, 1, 7, 3))
-		b.on(b0, typed.MirrorFetched{Source: a0, FetchOffset: 3, SourceHighWatermark: 4})
+	{"records that are not mirrored", func() *Builder {
+		b := Mirrored()
+		b.Want(ClusterB, record.WantMirroring)
+		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
+		b.On(B0, typed.MirrorFetched{Source: A0, FetchOffset: 3, SourceHighWatermark: 4})
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1"}},
-	{"a new leader that has had no fetch response from its source", func() *builder {
-		b := mirrored()
-		b.elect(clusterB, b1, event.CleanElection)
+	{"a new leader that has had no fetch response from its source", func() *Builder {
+		b := Mirrored()
+		b.Elect(ClusterB, B1, event.CleanElection)
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has had no fetch response from its source in leader epoch 1"}},
-	{"nothing is asked of the lag of a topic that its source has deleted", func() *builder {
-		b := mirrored()
-		b.elect(clusterB, b1, event.CleanElection)
-		b.on(aLog, typed.TopicRemoved{Topic: topicT})
+	{"nothing is asked of the lag of a topic that its source has deleted", func() *Builder {
+		b := Mirrored()
+		b.Elect(ClusterB, B1, event.CleanElection)
+		b.On(ALog, typed.TopicRemoved{Topic: TopicT})
 		return b
 	}, wholeCore, nil},
-	{"nothing is asked of the lag when the source is lost", func() *builder {
-		b := mirrored()
-		b.elect(clusterB, b1, event.CleanElection)
+	{"nothing is asked of the lag when the source is lost", func() *Builder {
+		b := Mirrored()
+		b.Elect(ClusterB, B1, event.CleanElection)
 		return b
-	}, id.SetOf(b0, b1), nil},
-	{"a stop that has not begun", func() *builder {
-		b := mirrored()
-		b.want(clusterB, record.WantStopped)
+	}, id.SetOf(B0, B1), nil},
+	{"a stop that has not begun", func() *Builder {
+		b := Mirrored()
+		b.Want(ClusterB, record.WantStopped)
 		return b
 	}, wholeCore, []string{"reaches-desired: B/t-0 is MIRRORING instead of STOPPED",
 		"becomes-writable: B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes"}},
-	{"the same when the source is lost", func() *builder {
-		b := mirrored()
-		b.want(clusterB, record.WantStopped)
+	{"the same when the source is lost", func() *Builder {
+		b := Mirrored()
+		b.Want(ClusterB, record.WantStopped)
 		return b
-	}, id.SetOf(b0, b1), []string{"reaches-desired: B/t-0 is MIRRORING instead of STOPPED",
+	}, id.SetOf(B0, B1), []string{"reaches-desired: B/t-0 is MIRRORING instead of STOPPED",
 		"becomes-writable: B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes"}},
-	{"a stopped topic with a new leader", func() *builder {
-		b := stopped()
-		b.elect(clusterB, b1, event.CleanElection)
+	{"a stopped topic with a new leader", func() *Builder {
+		b := Stopped()
+		b.Elect(ClusterB, B1, event.CleanElection)
 		return b
 	}, wholeCore, []string{"becomes-writable: B/t-0 should be stopped but is not writable: b1 is the leader in epoch 2 and rejects writes"}},
-	{"beside a corrupt batch", func() *builder {
+	{"beside a corrupt batch", func() *Builder {
 		b := besides()
-		b.emit(a0, typed.Corrupted{Partition: id.Partition{Topic: topicT, Index: 1}, Corrupt: true})
+		b.Emit(A0, typed.Corrupted{Partition: id.Partition{Topic: TopicT, Index: 1}, Corrupt: true})
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1",
 		"fault-isolation: B/t-0 has lag 1, while B/t-1 has a corrupt batch at its source",
 		"reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
 		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
-	{"beside one that is whole again", func() *builder {
+	{"beside one that is whole again", func() *Builder {
 		b := besides()
 		for _, corrupt := range []bool{true, false} {
-			b.emit(a0, typed.Corrupted{Partition: id.Partition{Topic: topicT, Index: 1}, Corrupt: corrupt})
+			b.Emit(A0, typed.Corrupted{Partition: id.Partition{Topic: TopicT, Index: 1}, Corrupt: corrupt})
 		}
 		return b
 	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1", "reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
 		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
-	{"beside one that waits for a group coordinator", func() *builder { return awaitsCoordinator(id.None) }, wholeCore,
+	{"beside one that waits for a group coordinator", func() *Builder { return awaitsCoordinator(id.None) }, wholeCore,
 		[]string{"lag-drains: B/t-0 has lag 1",
 			"fault-isolation: B/t-0 has lag 1, while B/t-1 is waiting for a leader of B/__consumer_offsets-0 " +
 				"to lower group offsets that are above its log end offset",
 			"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0",
 			"isr-heals: B/__consumer_offsets-0 has no leader; its electable replicas are b1"}},
-	{"beside one that waits for a live one", func() *builder { return awaitsCoordinator(b1) }, wholeCore,
+	{"beside one that waits for a live one", func() *Builder { return awaitsCoordinator(B1) }, wholeCore,
 		[]string{"lag-drains: B/t-0 has lag 1", "lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
-	{"a lost cluster is asked nothing", func() *builder {
-		b := mirrored()
-		b.want(clusterB, record.WantStopped)
-		b.register(clusterB, event.NoLeader, id.SetOf(b1))
+	{"a lost cluster is asked nothing", func() *Builder {
+		b := Mirrored()
+		b.Want(ClusterB, record.WantStopped)
+		b.Register(ClusterB, event.NoLeader, id.SetOf(B1))
 		return b
-	}, id.SetOf(a0, a1), nil},
+	}, id.SetOf(A0, A1), nil},
 }
 
 func TestPending(t *testing.T) {
 	for _, c := range pendings {
 		t.Run(c.name, func(t *testing.T) {
-			l := judge(t, c.make().events).Ledger()
+			l := Judge(t, c.make().Events).Ledger()
 			var got []string
 			for _, p := range l.Pending(c.core) {
 				got = append(got, fmt.Sprintf("%v: %s/%s %s", p.Property, l.Topology.Names.Cluster(p.Cluster),
@@ -162,14 +159,14 @@ func TestPending(t *testing.T) {
 }
 
 func TestJudgeLive(t *testing.T) {
-	b := mirrored()
-	b.want(clusterB, record.WantStopped)
-	s, err := NewSuite(topology)
+	b := Mirrored()
+	b.Want(ClusterB, record.WantStopped)
+	s, err := NewSuite(TwoClusters)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i := range b.events {
-		s.Observe(&b.events[i])
+	for i := range b.Events {
+		s.Observe(&b.Events[i])
 	}
 	for _, v := range s.Verdicts() {
 		if v.Property == "isr-heals" {
@@ -206,30 +203,30 @@ func TestJudgeLive(t *testing.T) {
 }
 
 func TestSpared(t *testing.T) {
-	crash := func(n id.Node, cause event.CrashCause) func(*builder) {
-		return func(b *builder) { b.emit(n, typed.Crashed{Cause: cause}) }
+	crash := func(n id.Node, cause event.CrashCause) func(*Builder) {
+		return func(b *Builder) { b.Emit(n, typed.Crashed{Cause: cause}) }
 	}
 	table := []struct {
 		name string
-		then func(*builder)
+		then func(*Builder)
 		node id.Node
 		want bool
 	}{
-		{"both in the ISR", func(*builder) {}, b0, true},
-		{"the other one is down", crash(b1, event.ProcessCrash), b0, false},
-		{"the other side is down", crash(a1, event.ProcessCrash), b0, true},
-		{"the other one has lost its tail", func(b *builder) {
-			crash(b1, event.PowerLoss)(b)
-			b.emit(b1, typed.Started{})
-		}, b0, false},
-		{"alone in the ISR", func(b *builder) { b.register(clusterB, event.IsrChange, id.SetOf(b0)) }, b0, false},
-		{"not in the ISR", func(b *builder) { b.register(clusterB, event.IsrChange, id.SetOf(b0)) }, b1, true},
+		{"both in the ISR", func(*Builder) {}, B0, true},
+		{"the other one is down", crash(B1, event.ProcessCrash), B0, false},
+		{"the other side is down", crash(A1, event.ProcessCrash), B0, true},
+		{"the other one has lost its tail", func(b *Builder) {
+			crash(B1, event.PowerLoss)(b)
+			b.Emit(B1, typed.Started{})
+		}, B0, false},
+		{"alone in the ISR", func(b *Builder) { b.Register(ClusterB, event.IsrChange, id.SetOf(B0)) }, B0, false},
+		{"not in the ISR", func(b *Builder) { b.Register(ClusterB, event.IsrChange, id.SetOf(B0)) }, B1, true},
 	}
 	for _, c := range table {
 		t.Run(c.name, func(t *testing.T) {
-			b := mirrored()
+			b := Mirrored()
 			c.then(b)
-			if got := judge(t, b.events).Ledger().Spared(c.node); got != c.want {
+			if got := Judge(t, b.Events).Ledger().Spared(c.node); got != c.want {
 				t.Errorf("spared: %v, want %v", got, c.want)
 			}
 		})
@@ -248,24 +245,24 @@ func TestFailedWithoutAWayOut(t *testing.T) {
 		{"tried again, and a stop is refused", true, false, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			b := mirrored()
-			b.want(clusterB, record.WantMirroring)
+			b := Mirrored()
+			b.Want(ClusterB, record.WantMirroring)
 			attempts := int16(3)
 			if c.forGood {
 				attempts = record.NotRetryable
 			}
 			failed := typed.StateStored{
-				Mirror:      mirrorM,
+				Mirror:      MirrorM,
 				Before:      record.Mirroring,
 				State:       record.Failed,
 				Reason:      record.SourceDeleted,
 				Attempts:    attempts,
-				Run:         b.run[clusterB],
-				LeaderEpoch: b.epoch[clusterB],
+				Run:         b.Run[ClusterB],
+				LeaderEpoch: b.Epoch[ClusterB],
 			}
-			b.on(b1, failed)
-			b.on(b1, stateCommitted(failed))
-			l := fold(b)
+			b.On(B1, failed)
+			b.On(B1, StateCommitted(failed))
+			l := Fold(b)
 			l.Topology.RefusesFailed = c.refuses
 			var got []string
 			for _, p := range l.Pending(wholeCore) {

@@ -1,9 +1,11 @@
-package checkers
+package checkers_test
 
 import (
 	"bytes"
 	"testing"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -12,12 +14,12 @@ import (
 
 // What a list of losses has settled stays in the report, and is not looked at again.
 func TestLossListSettles(t *testing.T) {
-	b := &builder{}
-	at := func(base int64) *record.Batch { return b.data(p1, 2, -1, -1).At(base, 0) }
+	b := &Builder{}
+	at := func(base int64) *record.Batch { return b.Data(P1, 2, -1, -1).At(base, 0) }
 	first, second, third := at(0), at(2), at(4)
 	var x ledger.LossList
 	for _, y := range []*record.Batch{first, second, third, second} {
-		x.Add(clusterA, y)
+		x.Add(ClusterA, y)
 	}
 	x.Settle(3)
 	if len(x.Settled) != 1 || len(x.Live) != 2 {
@@ -25,7 +27,7 @@ func TestLossListSettles(t *testing.T) {
 	}
 	clone := x
 	clone.Clip()
-	clone.Add(clusterB, at(6))
+	clone.Add(ClusterB, at(6))
 	standing := ledger.NewShadow()
 	standing.Append(third.At(0, 0), 1, 0, &Topology{}) // another place
 	x.Drop(standing.Mirrors)
@@ -48,8 +50,8 @@ func TestLossListSettles(t *testing.T) {
 
 // What is not listed because the cluster in charge holds it is listed again when another one is, which did not take over from it.
 func TestLossListReleases(t *testing.T) {
-	b := &builder{}
-	gone := b.data(p1, 2, -1, -1).At(4, 0)
+	b := &Builder{}
+	gone := b.Data(P1, 2, -1, -1).At(4, 0)
 	holds, lacks := ledger.NewShadow(), ledger.NewShadow()
 	holds.Append(gone, 1, 0, &Topology{})
 	for _, c := range []struct {
@@ -69,7 +71,7 @@ func TestLossListReleases(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var x ledger.LossList
-			x.Add(clusterA, gone)
+			x.Add(ClusterA, gone)
 			x.Drop(holds.Mirrors)
 			if len(x.All()) != 0 || len(x.Held) != 1 {
 				t.Fatalf("%d are listed and %d held", len(x.All()), len(x.Held))
@@ -87,23 +89,23 @@ func TestLossListReleases(t *testing.T) {
 
 // What was lost and is tried again is not gone any more, if the cluster in charge takes it at the very offset.
 func TestTakenAgain(t *testing.T) {
-	b := &builder{}
-	gone := b.data(p1, 2, -1, -1).At(4, 0)
+	b := &Builder{}
+	gone := b.Data(P1, 2, -1, -1).At(4, 0)
 	for _, c := range []struct {
 		name    string
 		cluster id.Cluster
 		batch   *record.Batch
 		left    int
 	}{
-		{"by the cluster in charge, in another leader epoch", clusterA, gone.At(4, 1), 0},
-		{"at another offset", clusterA, gone.At(5, 1), 1},
-		{"another record at that offset", clusterA, b.data(p1, 2, -1, -1).At(4, 1), 1},
-		{"by a cluster that is not in charge", clusterB, gone.At(4, 1), 1},
+		{"by the cluster in charge, in another leader epoch", ClusterA, gone.At(4, 1), 0},
+		{"at another offset", ClusterA, gone.At(5, 1), 1},
+		{"another record at that offset", ClusterA, b.Data(P1, 2, -1, -1).At(4, 1), 1},
+		{"by a cluster that is not in charge", ClusterB, gone.At(4, 1), 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			x := ledger.Losses{Authority: clusterA}
+			x := ledger.Losses{Authority: ClusterA}
 			for _, list := range x.Gone() {
-				list.Add(clusterA, gone)
+				list.Add(ClusterA, gone)
 			}
 			x.TakenAgain(c.cluster, c.batch)
 			for i, list := range x.Gone() {
@@ -117,36 +119,36 @@ func TestTakenAgain(t *testing.T) {
 
 // Of a cluster that is a mirror again nothing is kept for what every log has lost to its log start, nor of what a group has read.
 func TestNothingIsKeptBelowEveryLogStart(t *testing.T) {
-	b := stopped()
+	b := Stopped()
 	for i := range 6 {
-		b.produce(p2, clusterB, b.data(p2, 1, 8, int32(i)))
+		b.Produce(P2, ClusterB, b.Data(P2, 1, 8, int32(i)))
 	}
-	b.resume(clusterB, 0)
-	b.produce(p1, clusterA, b.data(p1, 1, 7, 3)) // which the failback cuts
-	b.start(clusterA, true, 3, event.AlignedToLME)
-	b.catchUp(clusterA)
-	b.stopMirror(clusterA)
-	b.start(clusterB, true, b.end(b0), event.AlignedToLME)
-	b.catchUp(clusterB)
-	end := b.end(a0)
-	l := judge(t, b.events).Ledger()
-	if cp := l.Part(t0).In[clusterB]; len(cp.Acked) < 6 || !cp.Mirrored || len(l.Groups[0].Seen) < 6 {
+	b.Resume(ClusterB, 0)
+	b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3)) // which the failback cuts
+	b.Start(ClusterA, true, 3, event.AlignedToLME)
+	b.CatchUp(ClusterA)
+	b.StopMirror(ClusterA)
+	b.Start(ClusterB, true, b.End(B0), event.AlignedToLME)
+	b.CatchUp(ClusterB)
+	end := b.End(A0)
+	l := Judge(t, b.Events).Ledger()
+	if cp := l.Part(T0).In[ClusterB]; len(cp.Acked) < 6 || !cp.Mirrored || len(l.Groups[0].Seen) < 6 {
 		t.Fatalf("%d acknowledgements, mirrored %v, %d batches read", len(cp.Acked), cp.Mirrored, len(l.Groups[0].Seen))
 	}
-	b.trim(clusterA, end)
-	b.produce(p1, clusterA, b.data(p1, 1, 9, 0))
-	b.catchUp(clusterB)
-	b.trim(clusterB, end)
-	l = judge(t, b.events).Ledger()
-	cp := l.Part(t0).In[clusterB]
+	b.Trim(ClusterA, end)
+	b.Produce(P1, ClusterA, b.Data(P1, 1, 9, 0))
+	b.CatchUp(ClusterB)
+	b.Trim(ClusterB, end)
+	l = Judge(t, b.Events).Ledger()
+	cp := l.Part(T0).In[ClusterB]
 	if len(cp.Acked) > 0 || len(cp.Past) > 0 || len(l.Groups[0].Seen) > 1 {
 		t.Errorf("%d acknowledgements, %d past batches, %d batches read", len(cp.Acked), len(cp.Past), len(l.Groups[0].Seen))
 	}
-	if n := len(cp.History.Below(l.Log(b0, t0).Start)); n > 0 {
+	if n := len(cp.History.Below(l.Log(B0, T0).Start)); n > 0 {
 		t.Errorf("the history keeps %d batches below the log start offset", n)
 	}
-	cut := &l.Part(t0).Loss.Discarded
-	if len(cut.Live) != 0 || len(cut.Settled) != 1 || len(l.LossReport(t0).Discarded) != 1 {
+	cut := &l.Part(T0).Loss.Discarded
+	if len(cut.Live) != 0 || len(cut.Settled) != 1 || len(l.LossReport(T0).Discarded) != 1 {
 		t.Errorf("what was cut is listed as %v and %v", cut.Settled, cut.Live)
 	}
 }
@@ -154,12 +156,12 @@ func TestNothingIsKeptBelowEveryLogStart(t *testing.T) {
 // A group may read again, on another cluster, a batch that a log start has cut in two.
 func TestGroupReadsAcrossALogStart(t *testing.T) {
 	g := ledger.GroupReads{}
-	b := &builder{}
+	b := &Builder{}
 	for i := range 4 {
-		g.Add(b.data(p1, 3, -1, -1).At(int64(3*i), 0))
+		g.Add(b.Data(P1, 3, -1, -1).At(int64(3*i), 0))
 	}
-	g.Add(b.data(p1, 3, -1, -1).At(6, 1)) // of another history
-	g.Add(b.data(p1, 1, -1, -1).At(7, 1)) // of another history, too, and whole below 8
+	g.Add(b.Data(P1, 3, -1, -1).At(6, 1)) // of another history
+	g.Add(b.Data(P1, 1, -1, -1).At(7, 1)) // of another history, too, and whole below 8
 	g.Forget(8)
 	if len(g.Seen) != 3 || g.Seen[0].Offset != 6 || g.Seen[1].Offset != 6 || g.Seen[2].Offset != 9 {
 		t.Errorf("%v are left, want both that begin at 6, and the one at 9", g.Seen)
@@ -172,25 +174,25 @@ func TestGroupReadsAcrossALogStart(t *testing.T) {
 
 // The cleaner's work on one side of a clone does not show on the other.
 func TestCompactionAfterAClone(t *testing.T) {
-	b := &builder{}
-	b.boot()
+	b := &Builder{}
+	b.Boot()
 	for i := range 5 {
-		b.produce(p1, clusterA, b.data(p1, 2, 7, int32(2*i)))
+		b.Produce(P1, ClusterA, b.Data(P1, 2, 7, int32(2*i)))
 	}
-	stem := len(b.events)
-	b.compact(a0, 0, 2, 4)
-	original := judgeTo(t, b.events[:stem])
+	stem := len(b.Events)
+	b.Compact(A0, 0, 2, 4)
+	original := judgeTo(t, b.Events[:stem])
 	clone := original.Clone()
 	before := clone.AppendState(nil)
-	for i := range b.events[stem:] {
-		original.Observe(&b.events[stem+i])
+	for i := range b.Events[stem:] {
+		original.Observe(&b.Events[stem+i])
 	}
 	if !bytes.Equal(before, clone.AppendState(nil)) {
 		t.Error("the original's compaction shows in the clone")
 	}
 	after := original.AppendState(nil)
-	for i := range b.events[stem:] {
-		clone.Observe(&b.events[stem+i])
+	for i := range b.Events[stem:] {
+		clone.Observe(&b.Events[stem+i])
 	}
 	if !bytes.Equal(after, original.AppendState(nil)) || !bytes.Equal(after, clone.AppendState(nil)) {
 		t.Error("the clone's compaction shows in the original, or is another one")
@@ -199,7 +201,7 @@ func TestCompactionAfterAClone(t *testing.T) {
 
 func judgeTo(t *testing.T, events []event.Event) *Suite {
 	t.Helper()
-	s, err := NewSuite(topology)
+	s, err := NewSuite(TwoClusters)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -211,21 +213,21 @@ func judgeTo(t *testing.T, events []event.Event) *Suite {
 
 // Under retention the second opinion keeps no more than the logs do, and what consumers have still to read.
 func TestSecondOpinionIsBoundedUnderRetention(t *testing.T) {
-	b, c := booted(), NewCrossCheck(topology)
+	b, c := Booted(), NewCrossCheck(TwoClusters)
 	most, told := 0, 0
 	for range 100 {
-		from := b.end(a0)
+		from := b.End(A0)
 		for range 10 {
-			b.plain(p1)
+			b.Plain(P1)
 		}
-		b.consume(r1, clusterA, from)
+		b.Consume(R1, ClusterA, from)
 		if from > 20 {
-			b.trim(clusterA, from-20)
+			b.Trim(ClusterA, from-20)
 		}
-		for ; told < len(b.events); told++ {
-			c.Observe(&b.events[told])
+		for ; told < len(b.Events); told++ {
+			c.Observe(&b.Events[told])
 		}
-		most = max(most, len(c.Log(clusterA, id.Partition{Topic: topicT}).Chain))
+		most = max(most, len(c.Log(ClusterA, id.Partition{Topic: TopicT}).Chain))
 	}
 	anomalies, counts := c.Finish(uint64(told))
 	if len(anomalies) > 0 || counts.Operations < 1000 || counts.NotChecked > 0 {

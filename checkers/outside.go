@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
@@ -33,7 +34,7 @@ func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *Reporter) {
 func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 	result := outside.Check(setupOf(&l.Topology), v.events)
 	for _, p := range v.Properties() {
-		r.rows[p].occasions += result.Checks[p]
+		check.ExercisedTimes(r, p, result.Checks[p])
 	}
 	for _, a := range result.Anomalies {
 		classOf(l, a, r).Violated(a.Property, a.Violation)
@@ -41,16 +42,16 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 }
 
 // classOf starts the check that found an anomaly.
-func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check {
+func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check.Class {
 	switch pt := l.Seek(a.Violation.Site.Partition); {
 	case a.Class == outside.Structural:
-		return r.limit(a.Limit)
+		return check.Limit(r, a.Limit)
 	case a.Class == outside.PerRecord && pt != nil:
-		return r.perRecord(l, pt, committed.Offsets(a.Offset, a.Offset))
+		return check.PerRecord(r, l, pt, committed.Offsets(a.Offset, a.Offset))
 	case a.Property == ClientTransactions || pt == nil: // a transaction spans partitions
-		return r.derived(l, l.Parts...)
+		return check.Derived(r, l, l.Parts...)
 	default:
-		return r.derived(l, pt)
+		return check.Derived(r, l, pt)
 	}
 }
 

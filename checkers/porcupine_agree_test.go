@@ -1,4 +1,4 @@
-package checkers
+package checkers_test
 
 import (
 	"flag"
@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -45,14 +47,14 @@ var changes = []struct {
 }{
 	{"an acknowledgement at another offset", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
 		shift := []int64{-2, -1, 1, 2}[rng.IntN(4)]
-		return editIf(e, func(ack *typed.ProduceReturned) bool {
+		return EditIf(e, func(ack *typed.ProduceReturned) bool {
 			ack.BaseOffset += shift
 			return ack.Code == wire.OK && h.waitsForAll(ack.Op)
 		})
 	}},
 	{"an acknowledgement of an append that failed", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
 		offset := int64(rng.IntN(40))
-		return editIf(e, func(result *typed.ProduceReturned) bool {
+		return EditIf(e, func(result *typed.ProduceReturned) bool {
 			failed := result.Code != wire.OK && h.waitsForAll(result.Op)
 			result.Code, result.BaseOffset = wire.OK, offset
 			return failed && !h.standsAt(result.Op, offset)
@@ -60,14 +62,14 @@ var changes = []struct {
 	}},
 	{"a read of other bytes", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
 		bit := rng.IntN(64)
-		return editIf(e, func(read *typed.ConsumerRead) bool {
+		return EditIf(e, func(read *typed.ConsumerRead) bool {
 			read.Digest ^= 1 << bit
 			return true
 		})
 	}},
 	{"a last read that ends elsewhere", func(rng *rand.Rand, h *randomHistory, e *event.Event) bool {
 		shift := []int64{-1, 1, 2}[rng.IntN(3)]
-		return editIf(e, func(read *typed.ConsumerRead) bool {
+		return EditIf(e, func(read *typed.ConsumerRead) bool {
 			last := read.To == h.next
 			read.To += shift
 			return last && read.To > read.From
@@ -75,7 +77,7 @@ var changes = []struct {
 	}},
 	{"a read of another state", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
 		state := record.State(rng.IntN(record.States))
-		return editIf(e, func(read *typed.StateReadReturned) bool {
+		return EditIf(e, func(read *typed.StateReadReturned) bool {
 			was := read.State
 			read.State = state
 			return state != was
@@ -83,14 +85,14 @@ var changes = []struct {
 	}},
 	{"a read of another state epoch", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
 		shift := []int32{-1, 1}[rng.IntN(2)]
-		return editIf(e, func(read *typed.StateReadReturned) bool {
+		return EditIf(e, func(read *typed.StateReadReturned) bool {
 			read.StateEpoch += shift
 			return read.State != record.Unknown
 		})
 	}},
 	{"a write answered another state epoch", func(rng *rand.Rand, _ *randomHistory, e *event.Event) bool {
 		shift := []int32{-1, 1}[rng.IntN(2)]
-		return editIf(e, func(write *typed.StateWriteReturned) bool {
+		return EditIf(e, func(write *typed.StateWriteReturned) bool {
 			write.StateEpoch += shift
 			return true
 		})
@@ -98,10 +100,10 @@ var changes = []struct {
 }
 
 func (h *randomHistory) called(op uint32) typed.ProduceCalled {
-	i := slices.IndexFunc(h.events, func(e event.Event) bool {
+	i := slices.IndexFunc(h.Events, func(e event.Event) bool {
 		return e.Kind == event.ProduceCalled && typed.AsProduceCalled(&e).Op == op
 	})
-	return typed.AsProduceCalled(&h.events[i])
+	return typed.AsProduceCalled(&h.Events[i])
 }
 
 func (h *randomHistory) waitsForAll(op uint32) bool { return h.called(op).Acks == wire.AcksAll }
@@ -110,8 +112,8 @@ func (h *randomHistory) waitsForAll(op uint32) bool { return h.called(op).Acks =
 // acknowledgement of it came at a right time.
 func (h *randomHistory) standsAt(op uint32, offset int64) bool {
 	crc := h.called(op).CRC
-	for i := range h.events {
-		e := &h.events[i]
+	for i := range h.Events {
+		e := &h.Events[i]
 		if e.Kind != event.Appended {
 			continue
 		}
@@ -125,8 +127,8 @@ func (h *randomHistory) standsAt(op uint32, offset int64) bool {
 // change makes the change to an event of h, if there is one for it.
 func (h *randomHistory) change(seed uint64, make func(*rand.Rand, *randomHistory, *event.Event) bool) bool {
 	rng := rand.New(rand.NewPCG(seed, 2))
-	for _, i := range rng.Perm(len(h.events)) {
-		if make(rng, h, &h.events[i]) {
+	for _, i := range rng.Perm(len(h.Events)) {
+		if make(rng, h, &h.Events[i]) {
 			return true
 		}
 	}
@@ -139,12 +141,12 @@ var judged = []ID{LinearizableLog, Durability, AckOffset, LegalState}
 // opinions are what the direct checkers report of these properties, and what porcupine finds.
 func opinions(t *testing.T, events []event.Event, of []ID) (direct []Violation, second []Anomaly, counts CrossCounts) {
 	t.Helper()
-	s, c := judge(t, events), NewCrossCheck(topology)
+	s, c := Judge(t, events), NewCrossCheck(TwoClusters)
 	for i := range events {
 		c.Observe(&events[i])
 	}
 	for _, p := range of {
-		direct = append(direct, verdictOf(t, s, p.String()).Violations...)
+		direct = append(direct, VerdictOf(t, s, p.String()).Violations...)
 	}
 	second, counts = c.Finish(uint64(len(events)))
 	return direct, second, counts
@@ -191,7 +193,7 @@ func TestSecondOpinionAgrees(t *testing.T) {
 	}
 	var a agreement
 	for seed := range uint64(correct) {
-		a.add(t, "correct", seed, newRandomHistory(seed, "").events, judged)
+		a.add(t, "correct", seed, newRandomHistory(seed, "").Events, judged)
 	}
 	tell("correct", a)
 	if n := uint64(correct); a.silent != correct || a.counts.Operations < 50*n || a.counts.Windows < 2*n || a.counts.NotChecked > 0 {
@@ -201,7 +203,7 @@ func TestSecondOpinionAgrees(t *testing.T) {
 		var a agreement
 		for seed, n := uint64(0), 0; n < each; seed++ {
 			if h := newRandomHistory(seed, c.name); h.corrupted {
-				a.add(t, c.name, seed, h.events, []ID{c.property})
+				a.add(t, c.name, seed, h.Events, []ID{c.property})
 				n++
 			}
 		}
@@ -214,7 +216,7 @@ func TestSecondOpinionAgrees(t *testing.T) {
 		var a agreement
 		for seed, n := uint64(0), 0; n < each; seed++ {
 			if h := newRandomHistory(seed, ""); h.change(seed, c.make) {
-				a.add(t, c.name, seed, h.events, judged)
+				a.add(t, c.name, seed, h.Events, judged)
 				n++
 			}
 		}

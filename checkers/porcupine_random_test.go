@@ -1,18 +1,16 @@
-package checkers
+package checkers_test
 
 import (
 	"math/rand/v2"
 	"slices"
 
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
-
-// stateTopic is __mirror_state of cluster B; b1 coordinates it.
-var stateTopic = id.NewTopic(clusterB, 9)
 
 // flight is a produce that has not returned.
 type flight struct {
@@ -27,7 +25,7 @@ type flight struct {
 // state, as a correct system would: every operation goes through its phases, and the next phase of any of them may come
 // next. One corruption may be put in.
 type randomHistory struct {
-	*builder
+	*Builder
 	rng       *rand.Rand
 	open      []*flight
 	sequence  int32
@@ -39,19 +37,19 @@ type randomHistory struct {
 }
 
 func newRandomHistory(seed uint64, corrupt string) *randomHistory {
-	h := &randomHistory{builder: &builder{}, rng: rand.New(rand.NewPCG(seed, 1)), corrupt: corrupt}
-	h.boot()
-	home := id.Partition{Topic: stateTopic}
-	h.on(bLog, typed.TopicCreated{Topic: stateTopic, Partitions: 1, MinISR: 1, Flags: event.MirrorStateTopic})
-	h.on(bLog, typed.PartitionChanged{Partition: home, Leader: b1, ISR: id.SetOf(b1), Replicas: id.SetOf(b1)})
-	h.on(b1, typed.BecameLeader{Partition: home})
+	h := &randomHistory{Builder: &Builder{}, rng: rand.New(rand.NewPCG(seed, 1)), corrupt: corrupt}
+	h.Boot()
+	home := id.Partition{Topic: StateTopic}
+	h.On(BLog, typed.TopicCreated{Topic: StateTopic, Partitions: 1, MinISR: 1, Flags: event.MirrorStateTopic})
+	h.On(BLog, typed.PartitionChanged{Partition: home, Leader: B1, ISR: id.SetOf(B1), Replicas: id.SetOf(B1)})
+	h.On(B1, typed.BecameLeader{Partition: home})
 	for range 120 {
 		h.step()
 	}
 	for len(h.open) > 0 {
 		h.finish()
 	}
-	h.replicate(clusterA)
+	h.Replicate(ClusterA)
 	h.consumeMore()
 	return h
 }
@@ -73,7 +71,7 @@ func (h *randomHistory) step() {
 	case 2, 3:
 		h.appendOne()
 	case 4:
-		h.replicate(clusterA)
+		h.Replicate(ClusterA)
 	case 5:
 		h.finish()
 	case 6:
@@ -87,8 +85,8 @@ func (h *randomHistory) step() {
 			h.retain()
 		}
 		if h.rng.IntN(4) == 0 {
-			h.replicate(clusterA)
-			h.elect(clusterA, h.other(h.leader[clusterA]), event.CleanElection)
+			h.Replicate(ClusterA)
+			h.Elect(ClusterA, h.Other(h.Leader[ClusterA]), event.CleanElection)
 		} else {
 			h.spoil()
 		}
@@ -97,9 +95,9 @@ func (h *randomHistory) step() {
 
 // retain has retention delete a few of the oldest batches that the consumer has read.
 func (h *randomHistory) retain() {
-	h.replicate(clusterA)
-	if log := h.logs[h.leader[clusterA]]; len(log) > 4 && log[2].Base <= h.next {
-		h.trim(clusterA, log[2].Base)
+	h.Replicate(ClusterA)
+	if log := h.Logs[h.Leader[ClusterA]]; len(log) > 4 && log[2].Base <= h.next {
+		h.Trim(ClusterA, log[2].Base)
 	}
 }
 
@@ -107,32 +105,32 @@ func (h *randomHistory) callProduce() {
 	if len(h.open) >= 6 {
 		return
 	}
-	f := &flight{client: []id.Node{p1, p2}[h.rng.IntN(2)], acks: wire.AcksAll}
+	f := &flight{client: []id.Node{P1, P2}[h.rng.IntN(2)], acks: wire.AcksAll}
 	n := 1 + h.rng.IntN(2)
-	if f.client == p1 {
-		f.batch = h.data(p1, n, 7, h.sequence)
+	if f.client == P1 {
+		f.batch = h.Data(P1, n, 7, h.sequence)
 		h.sequence += int32(n)
 	} else {
-		f.batch = h.data(p2, n, -1, -1)
+		f.batch = h.Data(P2, n, -1, -1)
 		if h.rng.IntN(4) == 0 {
 			f.acks = 1
 		}
 	}
-	f.op = h.call(f.client, clusterA, f.batch, f.acks)
+	f.op = h.Call(f.client, ClusterA, f.batch, f.acks)
 	h.open = append(h.open, f)
 }
 
 // appendOne appends the oldest batch of a client: sequences come in order. A plain producer's may come twice.
 func (h *randomHistory) appendOne() {
-	client := []id.Node{p1, p2}[h.rng.IntN(2)]
+	client := []id.Node{P1, P2}[h.rng.IntN(2)]
 	for _, f := range h.open {
 		if f.client != client || f.appended {
 			continue
 		}
 		f.appended = true
-		f.batch = h.append(h.leader[clusterA], f.batch, event.FromClient)
-		if client == p2 && h.rng.IntN(8) == 0 {
-			h.append(h.leader[clusterA], f.batch.At(h.end(h.leader[clusterA]), h.epoch[clusterA]), event.FromClient)
+		f.batch = h.Append(h.Leader[ClusterA], f.batch, event.FromClient)
+		if client == P2 && h.rng.IntN(8) == 0 {
+			h.Append(h.Leader[ClusterA], f.batch.At(h.End(h.Leader[ClusterA]), h.Epoch[ClusterA]), event.FromClient)
 		}
 		return
 	}
@@ -145,14 +143,14 @@ func (h *randomHistory) finish() {
 	}
 	i := h.rng.IntN(len(h.open))
 	f := h.open[i]
-	n := h.leader[clusterA]
+	n := h.Leader[ClusterA]
 	switch {
-	case f.appended && (f.acks == 1 || f.batch.Last < h.hw[n]):
-		h.returned(f.client, clusterA, f.op, f.batch.Base, wire.OK)
+	case f.appended && (f.acks == 1 || f.batch.Last < h.Hw[n]):
+		h.Returned(f.client, ClusterA, f.op, f.batch.Base, wire.OK)
 	case h.rng.IntN(3) == 0:
-		h.returned(f.client, clusterA, f.op, -1, wire.RequestTimedOut)
-		if !f.appended && f.client == p2 && h.rng.IntN(2) == 0 {
-			h.append(n, f.batch, event.FromClient) // the request arrives after its client has given up
+		h.Returned(f.client, ClusterA, f.op, -1, wire.RequestTimedOut)
+		if !f.appended && f.client == P2 && h.rng.IntN(2) == 0 {
+			h.Append(n, f.batch, event.FromClient) // the request arrives after its client has given up
 		}
 	default:
 		return
@@ -161,19 +159,19 @@ func (h *randomHistory) finish() {
 }
 
 func (h *randomHistory) consumeMore() {
-	n := h.leader[clusterA]
-	if h.next >= h.hw[n] {
+	n := h.Leader[ClusterA]
+	if h.next >= h.Hw[n] {
 		return
 	}
-	h.on(n, typed.FetchAnswered{
-		To:          r1,
-		LeaderEpoch: h.epoch[clusterA],
+	h.On(n, typed.FetchAnswered{
+		To:          R1,
+		LeaderEpoch: h.Epoch[ClusterA],
 		FetchOffset: h.next,
-		End:         h.end(n),
+		End:         h.End(n),
 		Fetcher:     event.Consumer,
 	})
-	to := h.hw[n]
-	batches := slices.DeleteFunc(slices.Clone(h.logs[n]), func(b *record.Batch) bool { return b.Last < h.next || b.Base >= to })
+	to := h.Hw[n]
+	batches := slices.DeleteFunc(slices.Clone(h.Logs[n]), func(b *record.Batch) bool { return b.Last < h.next || b.Base >= to })
 	if h.wants("two records swapped in a read") && len(batches) > 1 {
 		batches[0], batches[1] = batches[1], batches[0]
 		h.corrupted = true
@@ -185,11 +183,11 @@ func (h *randomHistory) consumeMore() {
 	}
 	if h.wants("a record read that was never committed") {
 		b := batches[len(batches)-1]
-		batches[len(batches)-1] = h.data(p2, int(b.Count()), -1, -1).At(b.Base, b.LeaderEpoch)
+		batches[len(batches)-1] = h.Data(P2, int(b.Count()), -1, -1).At(b.Base, b.LeaderEpoch)
 		h.corrupted = true
 	}
-	if more := h.logs[n]; h.wants("a read of more than is committed") && h.end(n) > to {
-		to = h.end(n)
+	if more := h.Logs[n]; h.wants("a read of more than is committed") && h.End(n) > to {
+		to = h.End(n)
 		batches = slices.DeleteFunc(slices.Clone(more), func(b *record.Batch) bool { return b.Last < h.next })
 		h.corrupted = true
 	}
@@ -197,64 +195,64 @@ func (h *randomHistory) consumeMore() {
 	for _, b := range batches {
 		digest = event.MixBatch(digest, b)
 	}
-	h.on(r1, typed.ConsumerRead{Broker: n, Cluster: clusterA, From: h.next, To: to, Digest: digest})
+	h.On(R1, typed.ConsumerRead{Broker: n, Cluster: ClusterA, From: h.next, To: to, Digest: digest})
 	h.next = to
 	if h.corrupted && h.corrupt == "a read of more than is committed" {
-		h.truncate(n, h.hw[n], event.Diverged) // and it never is
+		h.Truncate(n, h.Hw[n], event.Diverged) // and it never is
 	}
 }
 
 func (h *randomHistory) wants(what string) bool {
-	return h.corrupt == what && !h.corrupted && len(h.events) > 60
+	return h.corrupt == what && !h.corrupted && len(h.Events) > 60
 }
 
 // spoil puts in the corruption if now is a moment for it.
 func (h *randomHistory) spoil() {
-	n := h.leader[clusterA]
-	log := h.logs[n]
+	n := h.Leader[ClusterA]
+	log := h.Logs[n]
 	switch {
 	case h.wants("an append doubled"):
 		for i := len(log) - 1; i >= 0 && !h.corrupted; i-- {
 			if h.corrupted = log[i].HasProducer(); h.corrupted {
-				h.append(n, log[i].At(h.end(n), h.epoch[clusterA]), event.FromClient)
-				h.replicate(clusterA)
+				h.Append(n, log[i].At(h.End(n), h.Epoch[ClusterA]), event.FromClient)
+				h.Replicate(ClusterA)
 			}
 		}
 	case h.wants("an append acknowledged and never made"):
-		h.replicate(clusterA)
-		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), wire.AcksAll)
-		h.returned(p2, clusterA, op, h.end(n), wire.OK)
+		h.Replicate(ClusterA)
+		op := h.Call(P2, ClusterA, h.Data(P2, 1, -1, -1), wire.AcksAll)
+		h.Returned(P2, ClusterA, op, h.End(n), wire.OK)
 		h.corrupted = true
-		h.produce(p2, clusterA, h.data(p2, 1, -1, -1))
+		h.Produce(P2, ClusterA, h.Data(P2, 1, -1, -1))
 	case h.wants("an append acknowledged at an offset of another") && len(log) > 0:
-		h.replicate(clusterA)
-		op := h.call(p2, clusterA, h.data(p2, 1, -1, -1), wire.AcksAll)
-		h.returned(p2, clusterA, op, h.end(n)-1, wire.OK)
+		h.Replicate(ClusterA)
+		op := h.Call(P2, ClusterA, h.Data(P2, 1, -1, -1), wire.AcksAll)
+		h.Returned(P2, ClusterA, op, h.End(n)-1, wire.OK)
 		h.corrupted = true
 	case h.wants("an append acknowledged below one that came before") && len(log) > 3:
-		x := h.data(p2, 1, -1, -1)
-		op := h.call(p2, clusterA, x, wire.AcksAll)
-		h.append(n, x, event.FromClient)
-		h.replicate(clusterA)
-		h.returned(p2, clusterA, op, log[1].Base, wire.OK)
+		x := h.Data(P2, 1, -1, -1)
+		op := h.Call(P2, ClusterA, x, wire.AcksAll)
+		h.Append(n, x, event.FromClient)
+		h.Replicate(ClusterA)
+		h.Returned(P2, ClusterA, op, log[1].Base, wire.OK)
 		h.corrupted = true
 	case h.wants("an acknowledged append lost"):
-		h.replicate(clusterA)
-		base := h.end(n)
-		h.produce(p2, clusterA, h.data(p2, 1, -1, -1))
-		h.truncate(h.other(n), base, event.Diverged)
-		h.elect(clusterA, h.other(n), event.CleanElection)
-		h.truncate(n, base, event.Diverged)
+		h.Replicate(ClusterA)
+		base := h.End(n)
+		h.Produce(P2, ClusterA, h.Data(P2, 1, -1, -1))
+		h.Truncate(h.Other(n), base, event.Diverged)
+		h.Elect(ClusterA, h.Other(n), event.CleanElection)
+		h.Truncate(n, base, event.Diverged)
 		h.corrupted = true
 	}
 }
 
 // put appends a record to __mirror_state, and commits it: that is its ISR's only member.
 func (h *randomHistory) put(rec record.MirrorState, op uint32, writer id.Node) {
-	home := id.Partition{Topic: stateTopic}
+	home := id.Partition{Topic: StateTopic}
 	b := record.NewStates([]record.MirrorState{rec}).At(int64(len(h.states)), 0)
 	h.states = append(h.states, b)
-	h.on(b1, typed.Appended{
+	h.On(B1, typed.Appended{
 		Partition:    home,
 		BaseOffset:   b.Base,
 		LogEnd:       b.Last + 1,
@@ -266,7 +264,7 @@ func (h *randomHistory) put(rec record.MirrorState, op uint32, writer id.Node) {
 	var stored, committed typed.Event
 	if rec.Kind == record.LastMirroredEpochs {
 		position := typed.PositionStored{
-			Mirror:      mirrorM,
+			Mirror:      MirrorM,
 			Writer:      writer,
 			Op:          op,
 			Epoch:       rec.Epoch,
@@ -275,10 +273,10 @@ func (h *randomHistory) put(rec record.MirrorState, op uint32, writer id.Node) {
 			Run:         rec.Run,
 			StoredAt:    b.Base,
 		}
-		stored, committed = position, positionCommitted(position)
+		stored, committed = position, PositionCommitted(position)
 	} else {
 		state := typed.StateStored{
-			Mirror:      mirrorM,
+			Mirror:      MirrorM,
 			Writer:      writer,
 			Op:          op,
 			Before:      h.value.State,
@@ -288,20 +286,20 @@ func (h *randomHistory) put(rec record.MirrorState, op uint32, writer id.Node) {
 			Run:         rec.Run,
 			StoredAt:    b.Base,
 		}
-		stored, committed = state, stateCommitted(state)
+		stored, committed = state, StateCommitted(state)
 	}
 	early := h.rng.IntN(2) == 0
 	highWatermark := func() {
-		h.on(b1, typed.HighWatermark{Partition: home, HighWatermark: b.Last + 1, LogEnd: b.Last + 1})
+		h.On(B1, typed.HighWatermark{Partition: home, HighWatermark: b.Last + 1, LogEnd: b.Last + 1})
 	}
 	if early {
 		highWatermark()
 	}
-	h.on(b1, stored)
+	h.On(B1, stored)
 	if !early {
 		highWatermark()
 	}
-	h.on(b1, committed)
+	h.On(B1, committed)
 	if rec.Kind == record.MirrorPartitionState {
 		h.value = rec
 	}
@@ -315,61 +313,61 @@ var follows = map[record.State]record.State{record.Unknown: record.Preparing, re
 // read by the leader of B while they are under way.
 func (h *randomHistory) writeState() {
 	if h.rng.IntN(5) == 0 {
-		h.elect(clusterB, h.leader[clusterB], event.EpochBump)
+		h.Elect(ClusterB, h.Leader[ClusterB], event.EpochBump)
 	}
-	rec := record.MirrorState{Kind: record.MirrorPartitionState, Mirror: mirrorM, Partition: t0, State: follows[h.value.State],
-		Run: h.value.Run, StateEpoch: h.value.StateEpoch + 1, LeaderEpoch: h.epoch[clusterB]}
+	rec := record.MirrorState{Kind: record.MirrorPartitionState, Mirror: MirrorM, Partition: T0, State: follows[h.value.State],
+		Run: h.value.Run, StateEpoch: h.value.StateEpoch + 1, LeaderEpoch: h.Epoch[ClusterB]}
 	if h.rng.IntN(4) == 0 && h.value.State != record.Unknown {
 		rec.State = h.value.State
 	}
 	if rec.State == record.Preparing && h.value.State != record.Preparing {
 		rec.Run++
 	}
-	low := h.epoch[clusterB] > 0 && h.value.LeaderEpoch == h.epoch[clusterB]
+	low := h.Epoch[ClusterB] > 0 && h.value.LeaderEpoch == h.Epoch[ClusterB]
 	if low && h.wants("a write of a lower leader epoch") {
 		rec.LeaderEpoch--
 		h.corrupted = true
 	}
 	h.write(rec)
 	if low && h.wants("a position of a lower leader epoch") {
-		h.write(record.MirrorState{Kind: record.LastMirroredEpochs, Mirror: mirrorM, Partition: t0, Epoch: 3, Run: h.value.Run,
-			LeaderEpoch: h.epoch[clusterB] - 1})
+		h.write(record.MirrorState{Kind: record.LastMirroredEpochs, Mirror: MirrorM, Partition: T0, Epoch: 3, Run: h.value.Run,
+			LeaderEpoch: h.Epoch[ClusterB] - 1})
 		h.corrupted = true
 	}
 }
 
 func (h *randomHistory) write(rec record.MirrorState) {
-	h.ops++
-	writer := h.other(h.leader[clusterB])
-	op := event.OpOf(uint8(writer), h.ops)
+	h.Ops++
+	writer := h.Other(h.Leader[ClusterB])
+	op := event.OpOf(uint8(writer), h.Ops)
 	var called, returned typed.Event
 	if rec.Kind == record.LastMirroredEpochs {
-		called = typed.PositionWriteCalled{Mirror: mirrorM, Op: op, LeaderEpoch: rec.LeaderEpoch, Offset: int64(rec.Run)}
-		returned = typed.PositionWriteReturned{Mirror: mirrorM, Op: op}
+		called = typed.PositionWriteCalled{Mirror: MirrorM, Op: op, LeaderEpoch: rec.LeaderEpoch, Offset: int64(rec.Run)}
+		returned = typed.PositionWriteReturned{Mirror: MirrorM, Op: op}
 	} else {
-		called = typed.StateWriteCalled{Mirror: mirrorM, Op: op, State: rec.State, LeaderEpoch: rec.LeaderEpoch, Run: rec.Run}
-		returned = typed.StateWriteReturned{Mirror: mirrorM, Op: op, State: rec.State, StateEpoch: rec.StateEpoch}
+		called = typed.StateWriteCalled{Mirror: MirrorM, Op: op, State: rec.State, LeaderEpoch: rec.LeaderEpoch, Run: rec.Run}
+		returned = typed.StateWriteReturned{Mirror: MirrorM, Op: op, State: rec.State, StateEpoch: rec.StateEpoch}
 	}
-	h.on(writer, called)
+	h.On(writer, called)
 	before := h.value
-	answer := h.readCalled(h.leader[clusterB])
+	answer := h.readCalled(h.Leader[ClusterB])
 	h.put(rec, op, writer)
 	if h.rng.IntN(2) == 0 {
 		before = h.value
 	}
 	answer(before)
 	if h.rng.IntN(6) > 0 {
-		h.on(writer, returned)
+		h.On(writer, returned)
 	}
 }
 
 // readCalled begins a read; what it answers ends it.
 func (h *randomHistory) readCalled(n id.Node) func(record.MirrorState) {
-	h.ops++
-	op := event.OpOf(uint8(n), h.ops)
-	h.on(n, typed.StateReadCalled{Mirror: mirrorM, Op: op, LeaderEpoch: h.epoch[clusterB]})
+	h.Ops++
+	op := event.OpOf(uint8(n), h.Ops)
+	h.On(n, typed.StateReadCalled{Mirror: MirrorM, Op: op, LeaderEpoch: h.Epoch[ClusterB]})
 	return func(v record.MirrorState) {
-		h.on(n, typed.StateReadReturned{Mirror: mirrorM, Op: op, State: v.State, StateEpoch: v.StateEpoch, Run: v.Run})
+		h.On(n, typed.StateReadReturned{Mirror: MirrorM, Op: op, State: v.State, StateEpoch: v.StateEpoch, Run: v.Run})
 	}
 }
 
@@ -377,9 +375,9 @@ func (h *randomHistory) readState() {
 	before := h.value
 	if h.wants("a stale read of the state") && before.State != record.Unknown {
 		h.writeState()
-		h.readCalled(h.leader[clusterB])(before)
+		h.readCalled(h.Leader[ClusterB])(before)
 		h.corrupted = true
 		return
 	}
-	h.readCalled(h.leader[clusterB])(h.value)
+	h.readCalled(h.Leader[ClusterB])(h.value)
 }

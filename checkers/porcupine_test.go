@@ -1,9 +1,11 @@
-package checkers
+package checkers_test
 
 import (
 	"strings"
 	"testing"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -12,27 +14,10 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// crossed runs events through a CrossCheck.
-func crossed(events []event.Event) ([]Anomaly, CrossCounts) {
-	c := NewCrossCheck(topology)
-	for i := range events {
-		c.Observe(&events[i])
-	}
-	return c.Finish(uint64(len(events)))
-}
-
-func booted() *builder {
-	b := &builder{}
-	b.boot()
-	return b
-}
-
-func (b *builder) plain(client id.Node) { b.produce(client, clusterA, b.data(client, 1, -1, -1)) }
-
 func TestSecondOpinionOfWholeHistories(t *testing.T) {
-	for name, b := range map[string]*builder{"f1": f1(), "stopped": stopped()} {
+	for name, b := range map[string]*Builder{"f1": F1(), "stopped": Stopped()} {
 		t.Run(name, func(t *testing.T) {
-			if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts.Windows < 2 || counts.NotChecked > 0 {
+			if anomalies, counts := CrossChecked(b.Events); len(anomalies) > 0 || counts.Windows < 2 || counts.NotChecked > 0 {
 				t.Errorf("%v, %+v", anomalies, counts)
 			}
 		})
@@ -45,37 +30,38 @@ func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
 		linearize.WindowOperations - 1: {Windows: 1, Operations: linearize.WindowOperations},
 		linearize.WindowOperations:     {NotChecked: 1},
 	} {
-		b := booted()
-		b.request(wire.StartMirrorTopics)
+		b := Booted()
+		b.Request(wire.StartMirrorTopics)
 		for range requests {
-			b.request(wire.StopMirrorTopics).returned(wire.TopicNotInClusterMirror)
+			b.Request(wire.StopMirrorTopics).Returned(wire.TopicNotInClusterMirror)
 		}
-		if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != want {
+		if anomalies, counts := CrossChecked(b.Events); len(anomalies) > 0 || counts != want {
 			t.Errorf("%d requests: %v, %+v, want %+v", requests, anomalies, counts, want)
 		}
 	}
 }
 
 func TestNoWindowOfALogIsSkipped(t *testing.T) {
-	b := booted()
-	b.call(p2, clusterA, b.data(p2, 1, -1, -1), wire.AcksAll) // never returns
+	b := Booted()
+	b.Call(P2, ClusterA, b.Data(P2, 1, -1, -1), wire.AcksAll) // never returns
 	const appends = 2 * linearize.WindowOperations
 	for i := range appends {
-		b.plain(id.Node(20 + i%(2*linearize.WindowClients)))
+		b.Plain(id.Node(20 + i%(2*linearize.WindowClients)))
 	}
-	if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts.NotChecked > 0 || counts.Operations != appends+counts.Windows {
+	anomalies, counts := CrossChecked(b.Events)
+	if len(anomalies) > 0 || counts.NotChecked > 0 || counts.Operations != appends+counts.Windows {
 		t.Errorf("%v, %+v", anomalies, counts)
 	}
 }
 
 func TestWindowIsCutWhereNothingIsPending(t *testing.T) {
-	b := booted()
+	b := Booted()
 	for range 10 * linearize.CutAfter {
-		b.plain(p1)
+		b.Plain(P1)
 	}
 	// Each window ends with the leader's log as one more operation.
 	want := CrossCounts{Windows: 10, Operations: 10 * (linearize.CutAfter + 1)}
-	if anomalies, counts := crossed(b.events); len(anomalies) > 0 || counts != want {
+	if anomalies, counts := CrossChecked(b.Events); len(anomalies) > 0 || counts != want {
 		t.Errorf("%v, %+v", anomalies, counts)
 	}
 }
@@ -93,15 +79,15 @@ func TestDeletedRecordsAreNotLost(t *testing.T) {
 		{"some, and the last one is lost", 2, true, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			b := booted()
+			b := Booted()
 			for range 4 {
-				b.plain(p1)
+				b.Plain(P1)
 			}
-			b.on(a0, typed.StartMoved{LogStart: c.start})
+			b.On(A0, typed.StartMoved{LogStart: c.start})
 			if c.lost {
-				b.truncate(a0, 3, event.Diverged)
+				b.Truncate(A0, 3, event.Diverged)
 			}
-			if anomalies, counts := crossed(b.events); len(anomalies) != c.anomalies || counts.Windows == 0 {
+			if anomalies, counts := CrossChecked(b.Events); len(anomalies) != c.anomalies || counts.Windows == 0 {
 				t.Errorf("%v, %+v", anomalies, counts)
 			}
 		})
@@ -109,26 +95,26 @@ func TestDeletedRecordsAreNotLost(t *testing.T) {
 }
 
 // lose has the leader of A lose the last batch, which was acknowledged with the given acks, at an election.
-func lose(acks int8, why func(b *builder)) []event.Event {
-	b := booted()
-	b.plain(p1)
-	x := b.data(p2, 1, -1, -1)
-	op := b.call(p2, clusterA, x, acks)
-	x = b.append(a0, x, event.FromClient)
+func lose(acks int8, why func(b *Builder)) []event.Event {
+	b := Booted()
+	b.Plain(P1)
+	x := b.Data(P2, 1, -1, -1)
+	op := b.Call(P2, ClusterA, x, acks)
+	x = b.Append(A0, x, event.FromClient)
 	if acks == wire.AcksAll {
-		b.highWatermark(a0, b.end(a0))
+		b.HighWatermark(A0, b.End(A0))
 	}
-	b.returned(p2, clusterA, op, x.Base, wire.OK)
+	b.Returned(P2, ClusterA, op, x.Base, wire.OK)
 	why(b)
-	b.plain(p1)
-	return b.events
+	b.Plain(P1)
+	return b.Events
 }
 
 func TestWhatIsLost(t *testing.T) {
-	elected := func(cause event.ChangeCause) func(*builder) {
-		return func(b *builder) {
-			b.elect(clusterA, a1, cause)
-			b.truncate(a0, 1, event.Diverged)
+	elected := func(cause event.ChangeCause) func(*Builder) {
+		return func(b *Builder) {
+			b.Elect(ClusterA, A1, cause)
+			b.Truncate(A0, 1, event.Diverged)
 		}
 	}
 	for _, c := range []struct {
@@ -139,121 +125,82 @@ func TestWhatIsLost(t *testing.T) {
 		{"clean election", lose(wire.AcksAll, elected(event.CleanElection)), 1},
 		{"clean election, acks=1", lose(1, elected(event.CleanElection)), 0},
 		{"unclean election", lose(wire.AcksAll, elected(event.UncleanElection)), 0},
-		{"power loss of another broker", lose(wire.AcksAll, func(b *builder) {
-			b.restartsWith(a0, event.PowerLoss, 1)
+		{"power loss of another broker", lose(wire.AcksAll, func(b *Builder) {
+			b.RestartsWith(A0, event.PowerLoss, 1)
 			elected(event.CleanElection)(b)
 		}), 1},
-		{"power loss of the next leader", lose(wire.AcksAll, func(b *builder) {
-			b.restartsWith(a0, event.PowerLoss, 1)
-			b.elect(clusterA, a0, event.CleanElection)
+		{"power loss of the next leader", lose(wire.AcksAll, func(b *Builder) {
+			b.RestartsWith(A0, event.PowerLoss, 1)
+			b.Elect(ClusterA, A0, event.CleanElection)
 		}), 0},
-		{"process crash of the next leader", lose(wire.AcksAll, func(b *builder) {
-			b.restartsWith(a0, event.ProcessCrash, 1)
-			b.elect(clusterA, a0, event.CleanElection)
+		{"process crash of the next leader", lose(wire.AcksAll, func(b *Builder) {
+			b.RestartsWith(A0, event.ProcessCrash, 1)
+			b.Elect(ClusterA, A0, event.CleanElection)
 		}), 1},
-		{"after a harmless unclean election", lose(wire.AcksAll, func(b *builder) {
-			b.elect(clusterA, a0, event.UncleanElection)
+		{"after a harmless unclean election", lose(wire.AcksAll, func(b *Builder) {
+			b.Elect(ClusterA, A0, event.UncleanElection)
 			elected(event.CleanElection)(b)
 		}), 1},
-		{"after a harmless power loss", lose(wire.AcksAll, func(b *builder) {
-			b.restartsWith(a1, event.PowerLoss, 1)
+		{"after a harmless power loss", lose(wire.AcksAll, func(b *Builder) {
+			b.RestartsWith(A1, event.PowerLoss, 1)
 			elected(event.CleanElection)(b)
 		}), 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if anomalies, counts := crossed(c.events); len(anomalies) != c.anomalies || counts.NotChecked > 0 {
+			if anomalies, counts := CrossChecked(c.events); len(anomalies) != c.anomalies || counts.NotChecked > 0 {
 				t.Errorf("%v, %+v", anomalies, counts)
 			}
 		})
 	}
 }
 
-// restartsWith crashes a broker, which recovers a log of single-record batches up to end.
-func (b *builder) restartsWith(n id.Node, cause event.CrashCause, end int64) {
-	b.on(n, typed.Crashed{Cause: cause})
-	b.logs[n], b.hw[n] = b.logs[n][:end], min(b.hw[n], end)
-	b.on(n, typed.Recovered{LogEnd: end})
-}
-
-// request writes a request of B's admin, as the parts of its way in order: called, changed (the metadata log takes it), and
-// the error code with which it returns.
-type request struct {
-	*builder
-	op     uint32
-	action wire.MirrorAction
-}
-
-func (b *builder) request(action wire.MirrorAction) *request {
-	b.ops++
-	r := &request{b, event.OpOf(uint8(bAdmin), b.ops), action}
-	r.on(bAdmin, typed.AdminCalled{
-		Topic:   topicT,
-		Mirror:  mirrorM,
-		Op:      r.op,
-		Cluster: clusterB,
-		Request: event.AdminRequest(action),
-	})
-	return r
-}
-
-func (r *request) changed() *request {
-	want := [...]record.Desired{record.WantMirroring, record.WantStopped}[r.action]
-	r.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM, Desired: want})
-	return r
-}
-
-func (r *request) returned(code wire.Code) *request {
-	r.on(bAdmin, typed.AdminReturned{Topic: topicT, Mirror: mirrorM, Op: r.op, Cluster: clusterB, Code: code})
-	return r
-}
-
 func TestIntentsAreLinearizable(t *testing.T) {
 	const start, stop = wire.StartMirrorTopics, wire.StopMirrorTopics
 	for _, c := range []struct {
 		name  string
-		write func(b *builder)
+		write func(b *Builder)
 		words string // of the anomaly; "" if there is none
 	}{
-		{"start, stop, start", func(b *builder) {
-			b.request(start).changed().returned(wire.OK)
-			b.request(stop).changed().returned(wire.OK)
-			b.request(start).changed().returned(wire.OK)
+		{"start, stop, start", func(b *Builder) {
+			b.Request(start).Changed().Returned(wire.OK)
+			b.Request(stop).Changed().Returned(wire.OK)
+			b.Request(start).Changed().Returned(wire.OK)
 		}, ""},
-		{"an earlier attempt took effect", func(b *builder) {
-			b.request(start).changed().returned(wire.TopicAlreadyInClusterMirror)
+		{"an earlier attempt took effect", func(b *Builder) {
+			b.Request(start).Changed().Returned(wire.TopicAlreadyInClusterMirror)
 		}, ""},
-		{"one that timed out takes effect later", func(b *builder) {
-			r := b.request(start).returned(wire.RequestTimedOut)
-			r.changed()
-			b.request(stop).changed().returned(wire.OK)
+		{"one that timed out takes effect later", func(b *Builder) {
+			r := b.Request(start).Returned(wire.RequestTimedOut)
+			r.Changed()
+			b.Request(stop).Changed().Returned(wire.OK)
 		}, ""},
-		{"one that timed out takes effect twice", func(b *builder) {
-			r := b.request(start).returned(wire.RequestTimedOut)
-			r.changed()
-			b.request(stop).changed().returned(wire.OK)
-			r.changed()
+		{"one that timed out takes effect twice", func(b *Builder) {
+			r := b.Request(start).Returned(wire.RequestTimedOut)
+			r.Changed()
+			b.Request(stop).Changed().Returned(wire.OK)
+			r.Changed()
 		}, "the desired state mirroring in the metadata log"},
-		{"a start takes effect again after the stop", func(b *builder) {
-			r := b.request(start).changed().returned(wire.OK)
-			b.request(stop).changed().returned(wire.OK)
-			r.changed()
+		{"a start takes effect again after the stop", func(b *Builder) {
+			r := b.Request(start).Changed().Returned(wire.OK)
+			b.Request(stop).Changed().Returned(wire.OK)
+			r.Changed()
 		}, "the desired state mirroring in the metadata log"},
-		{"a stop that changed nothing", func(b *builder) {
-			b.request(start).changed().returned(wire.OK)
-			b.request(stop).returned(wire.OK)
+		{"a stop that changed nothing", func(b *Builder) {
+			b.Request(start).Changed().Returned(wire.OK)
+			b.Request(stop).Returned(wire.OK)
 		}, "the desired state mirroring in the metadata log"},
-		{"a start of a plain topic is refused", func(b *builder) {
-			b.request(start).returned(wire.TopicAlreadyInClusterMirror)
+		{"a start of a plain topic is refused", func(b *Builder) {
+			b.Request(start).Returned(wire.TopicAlreadyInClusterMirror)
 		}, "the request for desired state mirroring by b-admin"},
-		{"a stop of a mirrored topic is refused", func(b *builder) {
-			b.request(start).changed().returned(wire.OK)
-			b.request(stop).returned(wire.TopicNotInClusterMirror)
+		{"a stop of a mirrored topic is refused", func(b *Builder) {
+			b.Request(start).Changed().Returned(wire.OK)
+			b.Request(stop).Returned(wire.TopicNotInClusterMirror)
 		}, "the request for desired state stopped by b-admin"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			b := booted()
+			b := Booted()
 			c.write(b)
-			anomalies, _ := crossed(b.events)
+			anomalies, _ := CrossChecked(b.Events)
 			if c.words == "" {
 				if len(anomalies) > 0 {
 					t.Errorf("refused: %v", anomalies)
@@ -269,27 +216,27 @@ func TestIntentsAreLinearizable(t *testing.T) {
 
 // A metadata log that starts again writes what it holds into the history once more; that is nobody's request.
 func TestMetadataLogStartsAgain(t *testing.T) {
-	b := booted()
-	b.request(wire.StartMirrorTopics).changed().returned(wire.OK)
-	b.request(wire.StopMirrorTopics).changed().returned(wire.OK)
-	started := *b.emit(bLog, typed.Started{Incarnation: 2})
+	b := Booted()
+	b.Request(wire.StartMirrorTopics).Changed().Returned(wire.OK)
+	b.Request(wire.StopMirrorTopics).Changed().Returned(wire.OK)
+	started := *b.Emit(BLog, typed.Started{Incarnation: 2})
 	for _, want := range []record.Desired{record.WantMirroring, record.WantStopped} {
-		e := b.on(bLog, typed.IntentChanged{Topic: topicT, Mirror: mirrorM, Desired: want})
+		e := b.On(BLog, typed.IntentChanged{Topic: TopicT, Mirror: MirrorM, Desired: want})
 		e.At = started.At
 	}
-	if anomalies, _ := crossed(b.events); len(anomalies) > 0 {
+	if anomalies, _ := CrossChecked(b.Events); len(anomalies) > 0 {
 		t.Errorf("refused: %v", anomalies)
 	}
 }
 
 func TestCrossVerdict(t *testing.T) {
-	c := NewCrossCheck(topology)
+	c := NewCrossCheck(TwoClusters)
 	if v, _ := c.Verdict(0); v.Status != NotExercised || v.Property != "cross-check" {
 		t.Errorf("without an event: %+v", v)
 	}
-	events := lose(wire.AcksAll, func(b *builder) {
-		b.elect(clusterA, a1, event.CleanElection)
-		b.truncate(a0, 1, event.Diverged)
+	events := lose(wire.AcksAll, func(b *Builder) {
+		b.Elect(ClusterA, A1, event.CleanElection)
+		b.Truncate(A0, 1, event.Diverged)
 	})
 	for i := range events {
 		c.Observe(&events[i])
@@ -303,25 +250,25 @@ func TestCrossVerdict(t *testing.T) {
 
 // A read is judged against the log that served it, even if that log changes before the response arrives.
 func TestReadsOfAMirroredLog(t *testing.T) {
-	for name, meanwhile := range map[string]func(*builder){
-		"nothing":    func(*builder) {},
-		"truncation": func(b *builder) { b.truncate(b0, 1, event.AlignedToLME) },
-		"compaction": func(b *builder) { b.on(b0, typed.Compacted{End: 1}) },
-		"deletion":   func(b *builder) { b.on(b0, typed.ReplicaRemoved{}) },
-		"unclean election": func(b *builder) {
-			b.truncate(b1, 1, event.Diverged)
-			b.elect(clusterB, b1, event.UncleanElection)
+	for name, meanwhile := range map[string]func(*Builder){
+		"nothing":    func(*Builder) {},
+		"truncation": func(b *Builder) { b.Truncate(B0, 1, event.AlignedToLME) },
+		"compaction": func(b *Builder) { b.On(B0, typed.Compacted{End: 1}) },
+		"deletion":   func(b *Builder) { b.On(B0, typed.ReplicaRemoved{}) },
+		"unclean election": func(b *Builder) {
+			b.Truncate(B1, 1, event.Diverged)
+			b.Elect(ClusterB, B1, event.UncleanElection)
 		},
 	} {
 		for wrongBits := range 2 {
-			b := mirrored()
-			b.consume(r1, clusterB, 0)
-			read := typed.AsConsumerRead(&b.events[len(b.events)-1])
-			b.events = b.events[:len(b.events)-1]
+			b := Mirrored()
+			b.Consume(R1, ClusterB, 0)
+			read := typed.AsConsumerRead(&b.Events[len(b.Events)-1])
+			b.Events = b.Events[:len(b.Events)-1]
 			meanwhile(b)
 			read.Digest ^= uint64(wrongBits)
-			b.on(r1, read)
-			if anomalies, _ := crossed(b.events); len(anomalies) != wrongBits {
+			b.On(R1, read)
+			if anomalies, _ := CrossChecked(b.Events); len(anomalies) != wrongBits {
 				t.Errorf("%s, %d wrong bits: %v", name, wrongBits, anomalies)
 			}
 		}
@@ -331,10 +278,10 @@ func TestReadsOfAMirroredLog(t *testing.T) {
 // Without a reset marker, a producer that moves with a batch in flight is told the offset of the mirrored copy.
 func TestRetryOfAMirroredBatch(t *testing.T) {
 	for wrongBy := range 2 {
-		b := stopped()
-		x := b.logs[b0][0]
-		b.returned(p1, clusterB, b.call(p1, clusterB, x, wire.AcksAll), x.Base+int64(wrongBy), wire.OK)
-		if anomalies, _ := crossed(b.events); len(anomalies) != wrongBy {
+		b := Stopped()
+		x := b.Logs[B0][0]
+		b.Returned(P1, ClusterB, b.Call(P1, ClusterB, x, wire.AcksAll), x.Base+int64(wrongBy), wire.OK)
+		if anomalies, _ := CrossChecked(b.Events); len(anomalies) != wrongBy {
 			t.Errorf("offset wrong by %d: %v", wrongBy, anomalies)
 		}
 	}

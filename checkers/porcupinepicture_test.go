@@ -1,4 +1,4 @@
-package checkers
+package checkers_test
 
 import (
 	"bytes"
@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/model/wire"
 )
 
@@ -55,11 +57,11 @@ func TestPictures(t *testing.T) {
 	} {
 		t.Run(c.corruption, func(t *testing.T) {
 			h := corruptedHistory(0, c.corruption)
-			x := NewCrossCheck(topology)
-			for i := range h.events {
-				x.Observe(&h.events[i])
+			x := NewCrossCheck(TwoClusters)
+			for i := range h.Events {
+				x.Observe(&h.Events[i])
 			}
-			anomalies, _ := x.Finish(uint64(len(h.events)))
+			anomalies, _ := x.Finish(uint64(len(h.Events)))
 			if len(anomalies) == 0 || len(x.Pictures()) != len(anomalies) || x.Pictures()[0].Object != anomalies[0].Object {
 				t.Fatalf("%d anomalies, %d pictures", len(anomalies), len(x.Pictures()))
 			}
@@ -105,18 +107,18 @@ func TestPictures(t *testing.T) {
 
 // Operations of one node that were under way at once have a row each.
 func TestPictureHasRowsForOperationsAtOnce(t *testing.T) {
-	b := booted()
-	first, second := b.data(p2, 1, -1, -1), b.data(p2, 1, -1, -1)
-	one, two := b.call(p2, clusterA, first, wire.AcksAll), b.call(p2, clusterA, second, wire.AcksAll)
-	first, second = b.append(a0, first, 0), b.append(a0, second, 0)
-	b.replicate(clusterA)
-	b.returned(p2, clusterA, one, second.Base, wire.OK) // each is told the other's offset
-	b.returned(p2, clusterA, two, first.Base+7, wire.OK)
-	c := NewCrossCheck(topology)
-	for i := range b.events {
-		c.Observe(&b.events[i])
+	b := Booted()
+	first, second := b.Data(P2, 1, -1, -1), b.Data(P2, 1, -1, -1)
+	one, two := b.Call(P2, ClusterA, first, wire.AcksAll), b.Call(P2, ClusterA, second, wire.AcksAll)
+	first, second = b.Append(A0, first, 0), b.Append(A0, second, 0)
+	b.Replicate(ClusterA)
+	b.Returned(P2, ClusterA, one, second.Base, wire.OK) // each is told the other's offset
+	b.Returned(P2, ClusterA, two, first.Base+7, wire.OK)
+	c := NewCrossCheck(TwoClusters)
+	for i := range b.Events {
+		c.Observe(&b.Events[i])
 	}
-	if anomalies, _ := c.Finish(uint64(len(b.events))); len(anomalies) != 1 {
+	if anomalies, _ := c.Finish(uint64(len(b.Events))); len(anomalies) != 1 {
 		t.Fatalf("%v", anomalies)
 	}
 	_, d := pageOf(t, c.Pictures()[0])

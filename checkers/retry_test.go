@@ -1,4 +1,4 @@
-package checkers
+package checkers_test
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -13,14 +14,14 @@ import (
 )
 
 // tried is B mirroring from A, and A started the other way and refused so often, with a last retry under way.
-func tried(times int, why record.Reason) *builder {
-	b := mirrored()
-	b.intent(clusterA, record.WantMirroring)
-	b.store(clusterA, record.Preparing)
+func tried(times int, why record.Reason) *Builder {
+	b := Mirrored()
+	b.Intent(ClusterA, record.WantMirroring)
+	b.Store(ClusterA, record.Preparing)
 	for range times {
-		b.fail(clusterA, why)
-		b.store(clusterA, record.Preparing)
-		b.run[clusterA]-- // it is the same run
+		b.Fail(ClusterA, why)
+		b.Store(ClusterA, record.Preparing)
+		b.Run[ClusterA]-- // it is the same run
 	}
 	return b
 }
@@ -32,15 +33,15 @@ var waiting = []string{"reaches-desired: A/t-0 is PREPARING instead of MIRRORING
 // retries are histories with a retry of A/t-0, and what is pending of it.
 var retries = []struct {
 	name string
-	make func() *builder
+	make func() *Builder
 	want []string
 }{
-	{"again and again, and the reverse mirror is active", func() *builder { return tried(2, record.ReverseActive) }, nil},
-	{"FAILED is stored and not committed", func() *builder {
+	{"again and again, and the reverse mirror is active", func() *Builder { return tried(2, record.ReverseActive) }, nil},
+	{"FAILED is stored and not committed", func() *Builder {
 		b := tried(2, record.ReverseActive)
-		b.on(a1, typed.StateStored{
-			Mirror:     mirrorM,
-			Writer:     a0,
+		b.On(A1, typed.StateStored{
+			Mirror:     MirrorM,
+			Writer:     A0,
 			Before:     record.Preparing,
 			State:      record.Failed,
 			Run:        1,
@@ -49,12 +50,12 @@ var retries = []struct {
 		})
 		return b
 	}, nil},
-	{"the retry is stored and not committed", func() *builder {
+	{"the retry is stored and not committed", func() *Builder {
 		b := tried(2, record.ReverseActive)
-		b.fail(clusterA, record.ReverseActive)
-		b.on(a1, typed.StateStored{
-			Mirror:     mirrorM,
-			Writer:     a0,
+		b.Fail(ClusterA, record.ReverseActive)
+		b.On(A1, typed.StateStored{
+			Mirror:     MirrorM,
+			Writer:     A0,
 			Before:     record.Failed,
 			State:      record.Preparing,
 			Run:        1,
@@ -62,51 +63,51 @@ var retries = []struct {
 		})
 		return b
 	}, nil},
-	{"a new leader goes on with the retry", func() *builder {
+	{"a new leader goes on with the retry", func() *Builder {
 		b := tried(2, record.ReverseActive)
-		b.store(clusterA, record.Preparing)
+		b.Store(ClusterA, record.Preparing)
 		return b
 	}, nil},
-	{"the first retry", func() *builder { return tried(1, record.ReverseActive) }, waiting},
-	{"a retry that hangs", func() *builder {
+	{"the first retry", func() *Builder { return tried(1, record.ReverseActive) }, waiting},
+	{"a retry that hangs", func() *Builder {
 		b := tried(2, record.ReverseActive)
-		b.emit(a0, typed.PointReached{}).At += id.Second
+		b.Emit(A0, typed.PointReached{}).At += id.Second
 		return b
 	}, waiting},
-	{"the reverse mirror is stopped", func() *builder {
+	{"the reverse mirror is stopped", func() *Builder {
 		b := tried(2, record.ReverseActive)
-		n := len(b.events)
-		b.stopMirror(clusterB)
-		for i := n; i < len(b.events); i++ {
-			b.events[i].At = b.events[n].At // in no time
+		n := len(b.Events)
+		b.StopMirror(ClusterB)
+		for i := n; i < len(b.Events); i++ {
+			b.Events[i].At = b.Events[n].At // in no time
 		}
 		return b
 	}, waiting},
-	{"it is to be stopped", func() *builder {
+	{"it is to be stopped", func() *Builder {
 		b := tried(2, record.ReverseActive)
-		b.want(clusterA, record.WantStopped)
+		b.Want(ClusterA, record.WantStopped)
 		return b
 	}, []string{"reaches-desired: A/t-0 is PREPARING instead of STOPPED",
 		"becomes-writable: A/t-0 should be stopped but is not writable: a0 is the leader in epoch 0 and rejects writes"}},
-	{"another reason in between", func() *builder {
+	{"another reason in between", func() *Builder {
 		b := tried(1, record.SourceUnreachable)
-		b.fail(clusterA, record.ReverseActive)
-		b.store(clusterA, record.Preparing)
+		b.Fail(ClusterA, record.ReverseActive)
+		b.Store(ClusterA, record.Preparing)
 		return b
 	}, waiting},
-	{"a source that can be reached", func() *builder { return tried(2, record.SourceUnreachable) }, waiting},
-	{"a partition that the source has", func() *builder { return tried(2, record.PartitionMissing) }, waiting},
-	{"a partition that the source lacks", func() *builder {
+	{"a source that can be reached", func() *Builder { return tried(2, record.SourceUnreachable) }, waiting},
+	{"a partition that the source has", func() *Builder { return tried(2, record.PartitionMissing) }, waiting},
+	{"a partition that the source lacks", func() *Builder {
 		b := tried(2, record.PartitionMissing)
-		b.on(bLog, typed.TopicRemoved{Topic: topicT})
+		b.On(BLog, typed.TopicRemoved{Topic: TopicT})
 		return b
 	}, nil},
-	{"a batch that is corrupt", func() *builder {
+	{"a batch that is corrupt", func() *Builder {
 		b := tried(2, record.CorruptBatch)
-		b.emit(b0, typed.Corrupted{Partition: t0, Corrupt: true})
+		b.Emit(B0, typed.Corrupted{Partition: T0, Corrupt: true})
 		return b
 	}, nil},
-	{"a batch that is whole again", func() *builder { return tried(2, record.CorruptBatch) }, waiting},
+	{"a batch that is whole again", func() *Builder { return tried(2, record.CorruptBatch) }, waiting},
 }
 
 // Where a FAILED partition is tried again and again the run may end in a retry. That is an end as FAILED is, where the history shows
@@ -114,10 +115,10 @@ var retries = []struct {
 func TestRetryOfWhatIsRefused(t *testing.T) {
 	for _, c := range retries {
 		t.Run(c.name, func(t *testing.T) {
-			l := judge(t, c.make().events).Ledger()
+			l := Judge(t, c.make().Events).Ledger()
 			var got []string
 			for _, p := range l.Pending(wholeCore) {
-				if p.Cluster == clusterA {
+				if p.Cluster == ClusterA {
 					got = append(got, fmt.Sprintf("%v: A/t-0 %s", p.Property, p.Why))
 				}
 			}
@@ -130,16 +131,16 @@ func TestRetryOfWhatIsRefused(t *testing.T) {
 
 // What is refused in a retry cannot go on beside others either, and a transaction that is open there is ended by a stop only.
 func TestRefusedInARetryIsAsFailed(t *testing.T) {
-	l := judge(t, tried(2, record.ReverseActive).events).Ledger()
-	pt := l.Seek(t0)
-	if got := l.Afflicted(pt, clusterA, wholeCore); got != "is FAILED: the reverse mirror is active" {
+	l := Judge(t, tried(2, record.ReverseActive).Events).Ledger()
+	pt := l.Seek(T0)
+	if got := l.Afflicted(pt, ClusterA, wholeCore); got != "is FAILED: the reverse mirror is active" {
 		t.Errorf("afflicted: %q", got)
 	}
-	if !l.Endless(ledger.Task{Pt: pt, Cp: pt.In[clusterA], Cluster: clusterA}, wholeCore) {
+	if !l.Endless(ledger.Task{Pt: pt, Cp: pt.In[ClusterA], Cluster: ClusterA}, wholeCore) {
 		t.Error("an open transaction there is said to end")
 	}
-	l = judge(t, tried(1, record.ReverseActive).events).Ledger()
-	if got := l.Afflicted(l.Seek(t0), clusterA, wholeCore); got != "" {
+	l = Judge(t, tried(1, record.ReverseActive).Events).Ledger()
+	if got := l.Afflicted(l.Seek(T0), ClusterA, wholeCore); got != "" {
 		t.Errorf("the first retry is afflicted: %q", got)
 	}
 }

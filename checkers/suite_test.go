@@ -1,14 +1,17 @@
-package checkers
+package checkers_test
 
 import (
 	"strings"
 	"testing"
+
+	. "mirrorsim/checkers"
+	. "mirrorsim/checkers/internal/checktest"
 )
 
 // The calm F1 run breaks nothing, and every property has occasions in it but those of transactions, of groups and of mirror-wide
 // work, of which it has none.
 func TestF1Holds(t *testing.T) {
-	s := judge(t, f1().events)
+	s := Judge(t, F1().Events)
 	for _, v := range s.Verdicts() {
 		switch v.Property {
 		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String(),
@@ -29,7 +32,7 @@ func TestF1Holds(t *testing.T) {
 }
 
 func TestUnknownProperty(t *testing.T) {
-	_, err := NewSuite(topology, "durability", "epoch-odour")
+	_, err := NewSuite(TwoClusters, "durability", "epoch-odour")
 	if err == nil {
 		t.Fatal("an unknown property was accepted")
 	}

@@ -50,7 +50,8 @@ func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
 			"Put down to the design: ", "A pass says little about: ", "No step of the leader contradicted the KIP's text.")
 	}
 	commandSays(t, "scenarios verify E2-group --leader kip", 1, "client-epoch")
-	commandSays(t, "scenarios verify E2-group --leader kip --allow-known --json", 0, `"leader_tally":{"runs":1,"properties":{"client-epoch":1}`)
+	commandSays(t, "scenarios verify E2-group --leader kip --allow-known --json", 0,
+		`"leader_tally":{"runs":1,"properties":{"client-epoch":1}`)
 
 	const sweep = "sweep --count 6 --faults swarm --no-shrink --protocol start-stop --leader "
 	commandSays(t, sweep+"kip", 1, "Add --allow-known")

@@ -46,15 +46,25 @@ var graph = map[string][]string{
 
 	"model/event/typed": {"model/event", "model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 
-	"checkers":                    with(observed, "checkers/..."),
+	"checkers": with(family(families...), "checkers/internal/fact", "checkers/internal/outside", "checkers/linearize"),
+
 	"checkers/internal/codes":     {"model/wire"},
 	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/owed":      observed,
 	"checkers/internal/outside":   {"checkers/property", "model/event/...", "model/id", "model/record", "model/wire"},
+	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
+	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
 	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/property"),
 	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
+
+	"checkers/internal/clients":     family(),
+	"checkers/internal/failover":    family("checkers/internal/fact"),
+	"checkers/internal/lifecycle":   family(),
+	"checkers/internal/loss":        family("checkers/internal/owed"),
+	"checkers/internal/metadata":    family(),
+	"checkers/internal/replication": family(),
 
 	"scenarios":                  scenario("..."),
 	"scenarios/apart":            scenario(),
@@ -118,6 +128,19 @@ var graph = map[string][]string{
 }
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }
+
+// families are the packages of checkers that the suite runs.
+var families = []string{
+	"checkers/internal/clients", "checkers/internal/failover", "checkers/internal/lifecycle", "checkers/internal/loss",
+	"checkers/internal/metadata", "checkers/internal/replication",
+}
+
+// family returns the row of a family of checkers. No family may import another.
+func family(more ...string) []string {
+	shared := with(observed, "checkers/internal/check", "checkers/internal/codes", "checkers/internal/committed", "checkers/ledger",
+		"checkers/property")
+	return with(shared, more...)
+}
 
 // scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
 func scenario(siblings ...string) []string {

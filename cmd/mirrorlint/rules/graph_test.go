@@ -42,6 +42,16 @@ func TestGraphHasNoWayBack(t *testing.T) {
 	}
 }
 
+func TestFamiliesOfCheckersAreApart(t *testing.T) {
+	for _, from := range families {
+		for _, to := range families {
+			if from != to && mayImport(from, to) {
+				t.Errorf("%s may import %s", from, to)
+			}
+		}
+	}
+}
+
 func TestEdges(t *testing.T) {
 	tests := []struct {
 		from, to string

@@ -1,0 +1,36 @@
+// Package check is what every checker is built from: the [Checker] interface, the [Reporter], and the classes of check.
+//
+// # Writing a checker
+//
+// A checker is a type that implements [Checker]. The suite folds each event into the ledger, and then calls Observe if the event is of one
+// of the checker's Kinds. This one checks that every leader is in its ISR:
+//
+//	type leaderInISR struct{ check.Defaults }
+//
+//	func (leaderInISR) Properties() []property.ID { return []property.ID{property.LeaderInISR} }
+//	func (leaderInISR) Kinds() []event.Kind       { return []event.Kind{event.PartitionChanged} }
+//	func (c leaderInISR) Clone() check.Checker    { return c }
+//
+//	func (leaderInISR) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+//		c := l.Cluster(e.Node)
+//		leader, _ := l.Leader(c, e.Partition)
+//		if leader == id.None {
+//			return
+//		}
+//		class := check.Structural(r)
+//		class.Exercised(property.LeaderInISR)
+//		if !l.ISR(c, e.Partition).Has(leader) {
+//			leads := l.Name(leader) + " leads " + l.Where(l.Part(e.Partition), c)
+//			class.Violated(property.LeaderInISR, ledger.Complaint(leads+", but is not in its ISR", leads, "it is not in the ISR", 0, e))
+//		}
+//	}
+//
+// Call Exercised whenever the check could have failed: a property without such a call is reported as not exercised. Each check states
+// its class, which decides whether damage outside the fault model excuses a violation: [Structural], [PerRecord], [Derived] or [Limit].
+// A violation has its property's harm, unless [WithHarm] states another.
+//
+// Prefer the ledger to state of your own. A checker with fields must copy them in Clone and append them in AppendState, because the
+// searches fork runs and merge equal ones. [PerCluster] holds a value for each partition on each cluster.
+//
+// A helper belongs in this package only if two families need it.
+package check

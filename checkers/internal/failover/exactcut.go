@@ -1,0 +1,179 @@
+package failover
+
+import (
+	"cmp"
+	"fmt"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/fact"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// exactCut checks that a mirror's leader truncates exactly what differs from its source:
+//   - Once the source accepts its next fetch, the two logs match, and the mirror has skipped none of the source's records.
+//   - It removes no record that the source has, unless neither cluster has a last mirrored epoch (LME) to go by.
+//   - A lookup finds the LME if the source has stored one.
+type exactCut struct {
+	unconfirmed bool      // alignment has begun or the leader has truncated, and the source has not accepted a fetch since
+	localLME    bool      // the leader has found an LME on its own cluster
+	mayWipe     id.Set    // the leader, if it was rightly told that there is no LME
+	rejectedAt  uint64    // the event of the source's first rejection since the last truncation or accepted fetch, or 0
+	removed     []removal // since the last accepted fetch
+}
+
+// removal is a batch that a truncation has taken from the mirror while the source had it.
+type removal struct {
+	batch  *record.Batch
+	gap    int64 // if not -1, only this offset: compaction had removed it in favour of a record that is now truncated
+	by     *fact.Truncated
+	forLME bool
+}
+
+func (x *exactCut) observe(f fact.Fact, r *check.Reporter) {
+	switch f := f.(type) {
+	case *fact.StateChanged:
+		if f.Value.State == record.Stopped { // the cluster is promoted without them
+			x.reportRemoved(&f.Head, property.DataLost, r)
+		}
+		x.unconfirmed = x.unconfirmed || f.Value.State == record.Preparing
+	case *fact.LookedUp:
+		x.checkLookup(f, r)
+	case *fact.Rejected:
+		x.rejectedAt = cmp.Or(x.rejectedAt, f.Index)
+	case *fact.Truncated:
+		if f.Leads && f.Mirrored && f.Cause != event.CutToLastStable {
+			x.noteRemoved(f)
+		}
+	case *fact.Accepted:
+		if x.rejectedAt = 0; x.unconfirmed {
+			x.unconfirmed = false
+			checkMatch(f, r)
+			x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
+		}
+	case *fact.Finished:
+		x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
+	}
+}
+
+func (x *exactCut) checkLookup(f *fact.LookedUp, r *check.Reporter) {
+	l := f.Ledger
+	if x.mayWipe = 0; f.Local {
+		x.localLME = f.Found
+	}
+	if f.Local || f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
+		return
+	}
+	class := check.Derived(r, l)
+	switch class.Exercised(property.ExactCut); {
+	case f.Found:
+	case !f.Stored.Known && !x.localLME:
+		x.mayWipe = id.SetOf(f.Node)
+	case !f.Stored.Nothing():
+		v := f.Violation(0, fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", f.Replica(f.Node), l.Name(f.Broker)),
+			fmt.Sprintf("%s stores %s for mirror %s", f.On(l.Cluster(f.Broker)), describeLME(l, f.Stored), l.Topology.Names.Mirror(f.Stored.Mirror)))
+		v.Harm = property.NeedlessRecopy
+		class.Violated(property.ExactCut, v)
+	}
+}
+
+func (x *exactCut) noteRemoved(f *fact.Truncated) {
+	forLME, since := f.Cause == event.AlignedToLME, x.rejectedAt
+	x.unconfirmed, x.rejectedAt = true, 0
+	if forLME && x.mayWipe.Has(f.Node) {
+		return
+	}
+	if forLME || since == 0 {
+		since = f.Index
+	}
+	for _, b := range sharedRemovals(f, since) {
+		x.removed = append(x.removed, removal{b, -1, f, forLME})
+	}
+	for _, o := range orphans(f.Ledger, f.Part.Replicas[f.Node]) {
+		x.removed = append(x.removed, removal{o.batch, o.offset, f, false})
+	}
+}
+
+// sharedRemovals returns the truncated data batches that the source has had since before the given event. A mirror may go further
+// back to fill a compaction gap, and a restart above a batch is left to checkMatch.
+func sharedRemovals(f *fact.Truncated, since uint64) (shared []*record.Batch) {
+	source, ok := f.Source()
+	if !ok || source.Aligning() || f.Ledger.ThinnedFor(source.Log()) {
+		return nil
+	}
+	for _, x := range f.Removed {
+		b := x.Batch
+		truncatedData := b.IsData() && b.Last >= f.To
+		if truncatedData && f.Ledger.Topology.MirroredAt(source.Log(), b) != nil && source.Log().At(b.Base).Index < since {
+			shared = append(shared, b)
+		}
+	}
+	return shared
+}
+
+// reportRemoved reports the first removed record that the mirror still lacks and the source still has.
+func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Reporter) {
+	l, removed := f.Ledger, x.removed
+	x.removed = nil
+	source, ok := f.Source()
+	for _, g := range removed {
+		offset, what, found := g.batch.Base, "removed "+ledger.Contents(g.batch), harm
+		if g.gap >= 0 { // no fetch goes back for it
+			offset, found = g.gap, property.DataLost
+			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated",
+				g.gap, ledger.Contents(g.batch))
+		}
+		gapTruncated := g.gap >= 0 && l.Topology.MirroredAt(f.Log(), g.batch) == nil // so the next fetch fills it
+		if !ok || !hasRecord(l, source.Log(), g, offset) || hasRecord(l, f.Log(), g, offset) || gapTruncated {
+			continue
+		}
+		v := f.Violation(g.by.Index, fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what),
+			fmt.Sprintf("the source %s still has that batch", source))
+		if v.Harm = found; harm == property.DataLost {
+			v.Sentence += fmt.Sprintf("; the failover to %s lost it", f)
+		}
+		class := check.Derived(r, l, f.Part)
+		if g.forLME && g.batch.Base < max(f.ForgottenEnd, source.ForgottenEnd) {
+			class = check.Limit(r, "the operator deleted the mirror whose last mirrored epoch covered the batch")
+		}
+		class.Violated(property.ExactCut, v)
+		return
+	}
+}
+
+// hasRecord reports whether the log has the removed batch, or its record in the gap.
+func hasRecord(l *ledger.Ledger, log *ledger.Shadow, g removal, offset int64) bool {
+	return l.Topology.MirroredAt(log, g.batch) != nil && !log.Cleaned(g.batch) && (g.gap < 0 || log.At(g.batch.Base).HoldsAt(offset))
+}
+
+// checkMatch compares the logs, unless one of them has changed since the source answered.
+func checkMatch(f *fact.Accepted, r *check.Reporter) {
+	l, own, source := f.Ledger, f.Part.Replicas[f.Node], f.Part.Replicas[f.Broker]
+	check.Derived(r, l, f.Part).Exercised(property.ExactCut)
+	probe := f.Probe
+	sameProbe := probe.Source == f.Broker && probe.Offset == f.Offset
+	if own == nil || source == nil || !sameProbe || probe.Cuts != source.Cuts || own.End != f.Offset {
+		return
+	}
+	if from := max(own.Start, source.Start); from < f.Offset && !source.Equal(own, from, f.Offset, true) {
+		words, facts, events := l.Difference(f.Part, f.Broker, f.Node, from, f.Offset)
+		sentence := fmt.Sprintf("after alignment, %s still has records that its source %s does not have: %s",
+			f.Replica(f.Node), f.Replica(f.Broker), words)
+		r.Violated(property.ExactCut, property.Violation{Sentence: sentence, Facts: facts, Events: events})
+	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
+		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
+		check.Derived(r, l, f.Part).Violated(property.ExactCut,
+			property.Violation{Sentence: "the log start offset is too high after alignment: " + words,
+				Facts: facts, Events: [2]uint64{0, f.Index}, Harm: property.DataLost})
+	}
+}
+
+func (x *exactCut) appendState(dst []byte) []byte {
+	for _, g := range x.removed {
+		dst = check.AppendInts(dst, g.batch.Base, int64(g.batch.CRC), g.gap, check.Bits(g.forLME))
+	}
+	return check.AppendInts(dst, int64(len(x.removed))<<3|check.Bits(x.unconfirmed, x.localLME, x.rejectedAt > 0), int64(x.mayWipe))
+}

@@ -1,0 +1,200 @@
+package failover
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/fact"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// groupOffset checks the offsets that a mirror commits for consumer groups:
+//   - They lie between the destination's log start offset and high watermark, with the leader epoch of the record before them.
+//   - They replace no commit that a group or an admin has made since STOPPED.
+//   - A group that resumes from a committed offset skips no record that it has not read on some cluster.
+type groupOffset struct {
+	// What the leaders have told the offset sync. The log may change before the commit is stored.
+	clamps      []clamp // oldest first
+	leaderEpoch int32
+
+	commits []groupCommit
+}
+
+// clamp is a range to which a leader has clamped synced offsets.
+type clamp struct {
+	start, highWatermark int64
+	index                uint64 // of the last time
+}
+
+// groupCommit is a commit made since STOPPED, or a mirror's commit that a truncation has overtaken.
+type groupCommit struct {
+	group   id.Node
+	offset  int64
+	index   uint64
+	lowerTo int64 // if overtaken, the offset to which it must be lowered before the log grows again; otherwise -1
+}
+
+func (x *groupOffset) observe(f fact.Fact, r *check.Reporter) {
+	switch f := f.(type) {
+	case *fact.OffsetBounded:
+		if last := x.lastClamp(); last.start == f.Start && last.highWatermark == f.HighWatermark {
+			x.clamps = x.clamps[:len(x.clamps)-1]
+		}
+		x.clamps, x.leaderEpoch = append(x.clamps, clamp{f.Start, f.HighWatermark, f.Index}), f.LeaderEpoch
+	case *fact.Started:
+		x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool { return c.lowerTo < 0 })
+	case *fact.OffsetStored:
+		x.stored(f, r)
+	case *fact.Resumed:
+		checkResumed(f, r)
+	case *fact.Appended:
+		x.reportOvertaken(&f.Head, f.Batch.Last, r)
+	case *fact.Finished:
+		x.reportOvertaken(&f.Head, 1<<62, r)
+	}
+}
+
+func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
+	l, byMirror := f.Ledger, f.By == record.CommitMirror || f.By == record.CommitLower
+	x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool {
+		return c.group == f.Group && (f.Offset <= c.lowerTo || c.lowerTo < 0 && !byMirror)
+	})
+	if !byMirror && f.Stop.Active && f.State == record.Stopped && l.Desired(f.Cluster, f.Part.ID) == record.WantStopped {
+		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, -1})
+	}
+	if !byMirror || f.Deposed {
+		return
+	}
+	for _, c := range x.commits {
+		// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other.
+		if restarted := f.By == record.CommitLower && f.Began > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
+			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
+			check.Derived(r, l).Violated(property.GroupOffset, f.Violation(c.index, claim, describeCommit(f)+", overwriting it"))
+		}
+	}
+	switch log := l.LeaderLog(f.Part, f.Cluster); {
+	case f.By != record.CommitMirror || log == nil:
+	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
+		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
+	default:
+		class := check.Derived(r, l, f.Part)
+		class.Exercised(property.GroupOffset)
+		if problem := x.misplaced(f, log); problem != "" {
+			class.Violated(property.GroupOffset, f.Violation(0, describeCommit(f), problem))
+		}
+	}
+}
+
+func describeCommit(f *fact.OffsetStored) string {
+	return fmt.Sprintf("the mirror committed offset %d (leader epoch %d) for group %s in %s", f.Offset, f.Epoch, f.Ledger.Name(f.Group), f)
+}
+
+// misplaced says what is wrong with the place of a mirror's commit in the leader's log, or returns "".
+func (x *groupOffset) misplaced(f *fact.OffsetStored, log *ledger.Shadow) string {
+	high := log.HighWatermark // a new leader's may lag behind its predecessor's
+	for _, b := range f.History.Below(f.Offset) {
+		if b.Held && b.Committed > 0 && b.Fate == committed.None {
+			high = max(high, b.Last+1)
+		}
+	}
+	var raised, hadNoEpoch bool // the group has committed a lower offset on the source, or this one without an epoch
+	if original := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot); original != nil && f.Epoch < 0 {
+		raised, hadNoEpoch = original.Lowest < f.Offset, slices.Contains(original.Bare, f.Offset)
+	}
+	switch {
+	case f.Offset > high:
+		return fmt.Sprintf("that is above the high watermark %d", high)
+	case x.wasInLog(f, log, raised):
+		return "" // the log start offset has moved since
+	case f.Offset < log.Start:
+		return fmt.Sprintf("that is below the log start offset %d", log.Start)
+	case hadNoEpoch, f.Offset == log.Start && (f.Epoch >= 0 || raised):
+		return ""
+	case f.Offset == log.Start:
+		return "that is the log start offset, and the group committed no lower offset at the source"
+	}
+	for _, e := range slices.Backward(log.Log) {
+		if b := e.Batch; b.Base < f.Offset && b.LeaderEpoch == f.Epoch {
+			break
+		} else if b.Base < f.Offset && e.Now != nil { // a copied gap has the epoch before it
+			return "the preceding batch is at " + ledger.Contents(b)
+		}
+	}
+	return ""
+}
+
+// lastClamp returns the latest clamp, or one that contains no offset.
+func (x *groupOffset) lastClamp() clamp {
+	if len(x.clamps) == 0 {
+		return clamp{start: math.MaxInt64}
+	}
+	return x.clamps[len(x.clamps)-1]
+}
+
+// wasInLog reports whether a commit fits its own clamp, although the log now starts elsewhere.
+// A delayed commit may have an earlier clamp than the last. It must then be as good as one that arrived on time:
+// it copies an offset that the source still had when the commit that it replaces was made here.
+func (x *groupOffset) wasInLog(f *fact.OffsetStored, log *ledger.Shadow, raised bool) bool {
+	if last := x.lastClamp(); last.start <= f.Offset && f.Offset < log.Start || raised && f.Offset == last.start {
+		return true
+	}
+	original, since := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot), uint64(0)
+	if replaced := f.Ledger.Committed(f.Group, f.Cluster, f.Part.Slot); replaced != nil {
+		since = replaced.Last.Index
+	}
+	if original == nil || f.Offset >= log.Start && !raised {
+		return false
+	}
+	for _, c := range slices.Backward(x.clamps) {
+		if c.index < since {
+			break
+		}
+		if original.Had(since, c.index, func(offset int64) bool { return max(c.start, min(offset, c.highWatermark)) == f.Offset }) {
+			return true
+		}
+	}
+	return false
+}
+
+// reportOvertaken reports the overtaken commits that were not lowered before the log reached offset last.
+func (x *groupOffset) reportOvertaken(f *fact.Head, last int64, r *check.Reporter) {
+	x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool {
+		if c.lowerTo < 0 || last < c.lowerTo {
+			return false
+		}
+		claim := fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
+			c.offset, f.Ledger.Name(c.group), f, c.lowerTo)
+		check.Derived(r, f.Ledger, f.Part).Violated(property.GroupOffset, f.Violation(c.index, claim, "it did not lower it"))
+		return true
+	})
+}
+
+func checkResumed(f *fact.Resumed, r *check.Reporter) {
+	resumed, class := f.Ledger.Was.Resumed, check.Derived(r, f.Ledger, f.Part)
+	if class.Exercised(property.GroupOffset); resumed.Skipped == 0 {
+		return
+	}
+	if resumed.Stale {
+		class = check.Limit(r, "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate")
+	}
+	claim := fmt.Sprintf("group %s resumed at offset %d in %s", f.Ledger.Name(f.Group), resumed.At, f)
+	contradiction := fmt.Sprintf("it skipped %s that it never read, starting with %s",
+		ledger.Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))
+	class.Violated(property.GroupOffset, f.Violation(0, claim, contradiction))
+}
+
+func (x *groupOffset) appendState(dst []byte) []byte {
+	for _, c := range x.commits {
+		dst = check.AppendInts(dst, int64(c.group), c.offset, c.lowerTo)
+	}
+	for _, c := range x.clamps {
+		dst = check.AppendInts(dst, c.start, c.highWatermark)
+	}
+	return check.AppendInts(dst, int64(len(x.commits)), int64(len(x.clamps)), int64(x.leaderEpoch))
+}

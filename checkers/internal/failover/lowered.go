@@ -1,0 +1,65 @@
+package failover
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/fact"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/record"
+)
+
+// loweredOffsets checks, for group-offset, that no offset committed before a mirror's truncation still points into the truncated
+// range when the mirror puts other records there. Its group would skip them. It applies to protocols that promise to lower offsets.
+type loweredOffsets struct {
+	index uint64 // of the latest truncation since the log last took new records, or 0
+	end   int64  // the highest log end offset before any of those
+	start int64  // the log start offset, while the log has stepped back below it
+}
+
+func (x *loweredOffsets) observe(f fact.Fact, r *check.Reporter) {
+	if h := f.About(); !h.Leads || !h.Ledger.Topology.LowersOffsets || h.Incarnation() > 0 {
+		return
+	}
+	switch f := f.(type) {
+	case *fact.Truncated:
+		if f.Cause == event.RestartedAt && len(f.Removed) == 0 { // an empty log steps back to the base of the batch that it starts in
+			x.start = max(f.To, f.From)
+		} else if f.To < f.From {
+			*x = loweredOffsets{index: f.Index, end: max(x.end, f.From)}
+		}
+	case *fact.Appended:
+		if x.index == 0 || !f.Batch.IsData() || f.Ledger.WasTrimmed(f.Part, f.Batch) ||
+			f.History.Has(f.Batch, func(y committed.Batch) bool { return y.Committed > 0 }) { // the same records again
+			return
+		}
+		for _, offsets := range f.Ledger.Parts {
+			if f.Ledger.Topics[offsets.Topic].Offsets && f.FromSource {
+				x.check(f, &offsets.In[f.Cluster].History, r)
+			}
+		}
+		*x = loweredOffsets{}
+	}
+}
+
+// check looks at the newest offset of each group in one partition of __consumer_offsets.
+func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.Reporter) {
+	var seen []record.Group
+	for _, b := range slices.Backward(h.Batches) {
+		for _, g := range b.Groups {
+			if !b.Held || b.Committed == 0 || g.Kind != record.OffsetCommit || g.Partition != f.Part.ID || slices.Contains(seen, g.Group) {
+				continue
+			}
+			seen = append(seen, g.Group)
+			if (b.Committed < x.index || g.Origin == record.CommitLower) && max(f.Batch.Base, x.start) < g.Offset && g.Offset <= x.end {
+				claim := f.Replica(f.Node) + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
+				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
+				check.Derived(r, f.Ledger, f.Part).Violated(property.GroupOffset, f.Violation(x.index, claim, contradiction))
+			}
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package failover
+
+import (
+	"fmt"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/fact"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// noOpenTransaction checks that a failover leaves no transaction open:
+//   - From STOPPED until the next start, no ISR member has an open transaction from before the failover.
+//   - The leader's last stable offset passes the failover within stableBound of the last fault.
+//
+// A stop that cancels a start may leave local transactions to their coordinators.
+type noOpenTransaction struct {
+	stopped, cancelled bool
+	exercised          bool  // the log has held a transaction
+	limit              int64 // the offset of the reset marker, or else the log end offset at STOPPED
+	at                 id.Duration
+	index              uint64
+}
+
+// stableBound is four request timeouts.
+const stableBound = 120 * id.Second
+
+func (x *noOpenTransaction) observe(f fact.Fact, r *check.Reporter) {
+	switch f := f.(type) {
+	case *fact.StateChanged:
+		if log := f.Log(); f.Mirrored {
+			x.checkStable(&f.Head, r)
+			x.stopped = false
+		} else if f.Value.State == record.Stopped && f.From != record.Stopped && !x.stopped && log != nil {
+			*x = noOpenTransaction{true, f.Cancelled(), len(log.Open)+len(log.Ended) > 0, log.End, f.Ledger.Now, f.Index}
+			if log.Reset >= max(f.Stop.Boundary, 0) {
+				x.limit = log.Reset
+			}
+			x.checkOpen(&f.Head, r)
+		}
+	case *fact.ReplicasChanged:
+		if f.Registration {
+			x.checkOpen(&f.Head, r)
+		}
+	case *fact.Finished:
+		x.checkOpen(&f.Head, r)
+		x.checkStable(&f.Head, r)
+	}
+}
+
+func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
+	if !x.stopped {
+		return
+	}
+	class := check.Derived(r, f.Ledger, f.Part)
+	if x.exercised {
+		class.Exercised(property.NoOpenTransaction)
+	}
+	for n, log := range f.Part.Replicas {
+		// A replica that has lost its tail in a power loss copies it again.
+		for i := 0; log != nil && f.ISR.Has(id.Node(n)) && log.LostEnd == 0 && i < len(log.Open); i++ {
+			if t := &log.Open[i]; t.First < x.limit && (!x.cancelled || !f.Ledger.AwaitsCoordinator(f.Part, f.Cluster, t)) {
+				class.Violated(property.NoOpenTransaction, f.Violation(t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
+					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), ledger.SpellTxn(t))))
+			}
+		}
+	}
+}
+
+func (x *noOpenTransaction) checkStable(f *fact.Head, r *check.Reporter) {
+	l, log := f.Ledger, f.Ledger.LeaderLog(f.Part, f.Cluster)
+	overdue := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, l.Calm) > stableBound
+	due := overdue && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
+	if due && log.LastStable() < x.limit && (!x.cancelled || len(log.Open) == 0 || log.Open[0].First >= x.limit) {
+		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
+			f.Replica(f.Leader), log.LastStable(), l.Now-x.at)
+		contradiction := fmt.Sprintf("it should have reached offset %d", x.limit)
+		check.Derived(r, l, f.Part).Violated(property.NoOpenTransaction, f.Violation(x.index, claim, contradiction))
+	}
+}
+
+func (x *noOpenTransaction) appendState(dst []byte) []byte {
+	return check.AppendInts(dst, x.limit<<3|check.Bits(x.stopped, x.cancelled, x.exercised))
+}

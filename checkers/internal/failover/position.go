@@ -1,0 +1,143 @@
+package failover
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/fact"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/record"
+)
+
+// positionDurable checks the last mirrored epoch (LME) that a stop stores for a later failback:
+//   - By the time STOPPED is committed or read, the LME is committed too.
+//   - It is the epoch and the end offset of the last mirrored batch, or nothing if no batch was mirrored.
+//   - It does not change until the next stop, even if the coordinator does.
+//
+// A stop that interrupts alignment may keep the earlier LME, or store the end of any batch from where the logs are known to match.
+type positionDurable struct{ sealed []sealedLME }
+
+// sealedLME is the LME of an entry that was visibly STOPPED.
+type sealedLME struct {
+	entry fact.Entry
+	lme   ledger.MirrorPosition
+	index uint64
+}
+
+func (x *positionDurable) observe(f fact.Fact, r *check.Reporter) {
+	switch f := f.(type) {
+	case *fact.StateChanged:
+		if f.Value.State == record.Stopping && f.From != record.Stopping {
+			x.sealed = slices.DeleteFunc(x.sealed, func(s sealedLME) bool { return s.entry.Mirror == f.Mirror })
+		}
+	case *fact.StateCommitted:
+		x.seal((*fact.StateFact)(f), r)
+	case *fact.ReadReturned:
+		x.seal((*fact.StateFact)(f), r)
+	case *fact.LMECommitted:
+		if s := x.find(f.Entry); s != nil {
+			class := check.Derived(r, f.Ledger)
+			class.Exercised(property.PositionDurable)
+			if !sameLME(f.Ledger, f.LME, s.lme) {
+				claim := fmt.Sprintf("the __mirror_state entry of %s had %s at STOPPED", f, describeLME(f.Ledger, s.lme))
+				contradiction := fmt.Sprintf("now it has %s at coordinator %s", describeLME(f.Ledger, f.LME), f.Ledger.Name(f.Node))
+				class.Violated(property.PositionDurable, f.Violation(s.index, claim, contradiction))
+			}
+			s.lme = f.LME
+		}
+	}
+}
+
+func (x *positionDurable) find(entry fact.Entry) *sealedLME {
+	if i := slices.IndexFunc(x.sealed, func(s sealedLME) bool { return s.entry == entry }); i >= 0 {
+		return &x.sealed[i]
+	}
+	return nil
+}
+
+// seal checks the LME when the latest stop first shows as STOPPED.
+func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
+	l, log, stop := f.Ledger, f.Log(), f.Stop
+	if f.Value.State != record.Stopped || f.Mirrored || f.Value.Run != stop.Run || x.find(f.Entry) != nil {
+		return
+	}
+	stored := l.Entry(f.ClusterPart, f.Mirror).Position
+	x.sealed = append(x.sealed, sealedLME{f.Entry, stored, f.Index})
+	if log == nil || !stop.Active || stop.Mirror != f.Mirror || stop.Fixed && stop.Boundary < log.Start { // the evidence is deleted
+		return
+	}
+	class := check.Derived(r, l, f.Part)
+	class.Exercised(property.PositionDurable)
+	failover := log.End
+	if i := slices.IndexFunc(log.Log, func(e ledger.Entry) bool { return f.SinceStop(e.Batch) }); i >= 0 {
+		failover = log.Log[i].Batch.Base
+	}
+	matched, where := failover, fmt.Sprintf("the failover offset is %d", failover)
+	if !f.Aligned {
+		matched = f.KnownCommon(failover)
+		where = fmt.Sprintf("alignment did not finish and the logs are known to match up to offset %d", matched)
+	}
+	want, current := expectedLME(l, log, matched), stored.Known && stored.Run == stop.Run
+	keptEarlier, exact := !f.Aligned && !current, (current || stored.Nothing()) && sameLME(l, stored, want)
+	if keptEarlier || exact || current && endsMirroredBatch(f.At, stored, matched, failover) { // which covers a deleted last batch too
+		return
+	}
+	stores := describeLME(l, stored)
+	if stored.Known && !current {
+		stores += fmt.Sprintf(" from the earlier mirroring run %d", stored.Run)
+	}
+	claim := fmt.Sprintf("%s is STOPPED and stores %s", f, stores)
+	contradiction := where + ", so it should store " + describeLME(l, want)
+	class.Violated(property.PositionDurable, f.Violation(0, claim, contradiction))
+}
+
+// expectedLME returns the LME of a log that was mirrored up to offset end.
+func expectedLME(l *ledger.Ledger, log *ledger.Shadow, end int64) ledger.MirrorPosition {
+	mirrored := ledger.There(log.Log[:log.Position(end)])
+	if len(mirrored) == 0 || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
+		return ledger.MirrorPosition{}
+	}
+	return ledger.MirrorPosition{Epoch: mirrored[len(mirrored)-1].Now.LeaderEpoch, Offset: end, Known: true}
+}
+
+// endsMirroredBatch reports whether lme is the end of a mirrored batch between two offsets, which the log may have deleted by now.
+func endsMirroredBatch(a fact.At, lme ledger.MirrorPosition, from, to int64) bool {
+	l, batches := a.Ledger, a.History.Below(to)
+	if lme.Nothing() || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
+		return false
+	}
+	if len(batches) == 0 { // every log has deleted them, so only the offset can be wrong
+		return to > 0 && (!l.Topology.PositionOffset || lme.Offset == to)
+	}
+	return slices.ContainsFunc(batches, func(b committed.Batch) bool {
+		return b.Last+1 >= from && (b.Held || l.WasTrimmed(a.Part, b.Batch)) && (a.Aligned || a.SourceHas(b.Batch)) &&
+			sameLME(l, lme, ledger.MirrorPosition{Epoch: b.LeaderEpoch, Offset: b.Last + 1, Known: true})
+	})
+}
+
+// sameLME compares the parts that the revision stores.
+func sameLME(l *ledger.Ledger, a, b ledger.MirrorPosition) bool {
+	return describeLME(l, a) == describeLME(l, b)
+}
+
+func describeLME(l *ledger.Ledger, p ledger.MirrorPosition) string {
+	switch {
+	case p.Nothing():
+		return "nothing"
+	case !l.Topology.PositionOffset:
+		return fmt.Sprintf("last mirrored epoch %d", p.Epoch)
+	case !l.Topology.PositionEpoch:
+		return fmt.Sprintf("last mirrored offset %d", p.Offset)
+	}
+	return fmt.Sprintf("last mirrored epoch %d, offset %d", p.Epoch, p.Offset)
+}
+
+func (x *positionDurable) appendState(dst []byte) []byte {
+	for _, s := range x.sealed {
+		dst = check.AppendInts(s.lme.Append(dst), int64(s.entry.Mirror))
+	}
+	return append(dst, byte(len(x.sealed)))
+}

@@ -1,0 +1,6 @@
+package lifecycle
+
+const (
+	HotLoopBound     = hotLoopBound
+	EventsPerRequest = eventsPerRequest
+)

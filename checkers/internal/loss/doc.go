@@ -1,0 +1,4 @@
+// Package loss checks that no committed or acknowledged record is lost without a reason.
+//
+// Its properties are durability, loss-accounted and promotion-keeps. [Checkers] lists its checkers. Start with durability.go.
+package loss

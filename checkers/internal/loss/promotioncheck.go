@@ -1,0 +1,223 @@
+package loss
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/owed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// checkPromotion reports the owed records that a leader does not serve when it becomes writable. Each loss is reported once.
+func (c *promotionKeeps) checkPromotion(e replicaEvent, r *check.Reporter) {
+	list := c.list(e)
+	list.Unchecked = list.Unchecked.Without(e.Node)
+	records := list.All()
+	if len(records) > 0 {
+		r.Exercised(property.PromotionKeeps)
+	}
+	var lost, damaged []owed.Record
+	var excuse string
+	var newest map[uint64]int64
+	if e.log.Thinned {
+		newest = newestOfKeys(e.log, e.log.End)
+	}
+	for i := range records {
+		switch x := &records[i]; {
+		case x.Status == owed.Deleted:
+		case serves(e.log, x):
+			keep(e.log, x)
+		case x.Status == owed.Released:
+		case c.deletedOnSource(e, x), belowBothStarts(e, x):
+			x.Status = owed.Deleted
+		case wasCompacted(e, x) && newest[x.Key] > x.Offset:
+			x.Dropped = nil
+		default:
+			x.Status = owed.Released
+			if why := c.damageTo(e, x); why != "" {
+				damaged, excuse = append(damaged, *x), cmp.Or(excuse, why)
+			} else {
+				lost = append(lost, *x)
+			}
+		}
+	}
+	if len(lost) > 0 {
+		r.Violated(property.PromotionKeeps, lostAtPromotion(e, lost))
+	}
+	if len(damaged) > 0 {
+		check.Limit(r, excuse).Violated(property.PromotionKeeps, lostAtPromotion(e, damaged))
+	}
+	c.checkReadable(e, r)
+}
+
+// keep notes that the promoted leader serves x. If it has also committed x, the cluster owes x even if an earlier leader released it.
+func keep(log *ledger.Shadow, x *owed.Record) {
+	marker, _ := commitMarker(log, x.Batch)
+	if committed := cmp.Or(marker, x.Batch).Last < log.HighWatermark; committed || x.Status == owed.Owed {
+		x.Status, x.Dropped = owed.Owed, nil
+		x.Marker = cmp.Or(x.Marker, marker)
+	}
+}
+
+// checkReadable reports the owed records that a consumer cannot reach, because it stops at the leader's first corrupt batch. Kafka does
+// not repair a leader's batch, so that is damage. The records stay owed: the other replicas have them.
+func (c *promotionKeeps) checkReadable(e replicaEvent, r *check.Reporter) {
+	list, first := c.list(e), e.log.End
+	for _, x := range list.Corrupt {
+		if entry := e.log.At(x.Base); x.Node == e.Node && entry != nil && entry.Index == x.Appended {
+			first = min(first, x.Base)
+		}
+	}
+	var blocked []owed.Record
+	for _, x := range list.Between(first, e.log.End) {
+		if x.Status == owed.Owed && serves(e.log, &x) {
+			blocked = append(blocked, x)
+		}
+	}
+	if len(blocked) > 0 {
+		batch := "the batch at offset " + ledger.Num(first)
+		v := missingAtPromotion(e, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
+		check.Limit(r, "a disk fault corrupted "+batch+" of "+e.ledger.Replica(e.part, e.Node)).Violated(property.PromotionKeeps, v)
+	}
+}
+
+// deletedOnSource reports whether the source has deleted x since the cluster dropped it.
+func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
+	if x.Dropped == nil || x.Dropped.Source == ledger.NoCluster {
+		return false
+	}
+	theirs := c.At(e.ledger, e.part, x.Dropped.Source).Find(x.Offset, x.Record)
+	return theirs == nil || theirs.Status == owed.Deleted // the source owed it at the drop, so only a deletion can have ended the entry
+}
+
+// belowBothStarts reports whether x was copied from the source, and the log start offsets of both clusters have passed it. A mirror
+// copies such a record if the source's log starts inside a batch.
+func belowBothStarts(e replicaEvent, x *owed.Record) bool {
+	source := dropBy(e).Source
+	if source == ledger.NoCluster || x.Offset >= min(e.log.Start, lowestStart(e, source)) {
+		return false
+	}
+	return e.part.In[source].History.Has(x.Batch, func(b committed.Batch) bool { return e.ledger.Topology.Mirrors(b.Batch, x.Batch) })
+}
+
+// wasCompacted reports whether a cleaner is the reason why the leader does not serve x. It may be that of a log which this one has
+// copied. If it removed x and then its COMMIT marker, this log can be left with x and without the marker.
+func wasCompacted(e replicaEvent, x *owed.Record) bool {
+	if e.log.Mirrors(x.Batch) {
+		entry := e.log.At(x.Batch.Base)
+		return !entry.HoldsAt(x.Offset) || markerExpired(e.log, entry.Batch)
+	}
+	return e.part.In[e.cluster].History.Has(x.Batch, func(b committed.Batch) bool { return b.Emptied })
+}
+
+// newestOfKeys returns the offset of the newest record of each key below end, without those of open and aborted transactions.
+func newestOfKeys(log *ledger.Shadow, end int64) map[uint64]int64 {
+	newest := map[uint64]int64{}
+	for _, entry := range log.Log {
+		if entry.Now != nil && entry.Batch.Last < end && !log.Hidden(entry.Batch) {
+			for i, r := range entry.Now.Records {
+				newest[r.Key] = entry.Now.OffsetOf(i)
+			}
+		}
+	}
+	return newest
+}
+
+// damageTo describes the damage that can explain the loss of x, or returns "". That is damage to x itself, to its COMMIT marker, to
+// the record that it was compacted in favour of, or to the stored state by which it was truncated.
+func (c *promotionKeeps) damageTo(e replicaEvent, x *owed.Record) string {
+	why := e.part.Fault(0, c.evidence(e, x))
+	if x.Dropped != nil {
+		return cmp.Or(why, x.Dropped.Excuse)
+	}
+	return why
+}
+
+// evidence selects the batches on which x depends: its own and its COMMIT marker. If x was compacted, it also selects those of the
+// record that replaced it, and so on. Every cluster counts, because a log can copy a compaction gap.
+func (c *promotionKeeps) evidence(e replicaEvent, x *owed.Record) committed.Evidence {
+	compacted := wasCompacted(e, x)
+	chain := owed.Record{ReplacedBy: []owed.Successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
+	var markers []*record.Batch
+	for i := 0; i < len(chain.ReplacedBy); i++ {
+		link := chain.ReplacedBy[i]
+		for cluster := range e.part.In {
+			y := c.At(e.ledger, e.part, id.Cluster(cluster)).Find(link.Offset, link.Record)
+			if y != nil && y.Marker != nil {
+				markers = append(markers, y.Marker)
+			}
+			for k := 0; y != nil && compacted && k < len(y.ReplacedBy); k++ {
+				chain.Replace(y.ReplacedBy[k])
+			}
+		}
+	}
+	return func(b *record.Batch) bool {
+		return slices.ContainsFunc(chain.ReplacedBy, func(link owed.Successor) bool { return committed.SameRecords(b, link.Batch) }) ||
+			slices.ContainsFunc(markers, func(marker *record.Batch) bool { return committed.Same(b, marker) })
+	}
+}
+
+// commitMarker returns the COMMIT marker that was written for the transaction of b, or nil if the log lists none. expired reports
+// that a cleaner has removed the marker, which it does only after it has removed every record of the transaction.
+func commitMarker(log *ledger.Shadow, b *record.Batch) (marker *record.Batch, expired bool) {
+	for i := log.Position(b.Last + 1); b.Transactional && i < len(log.Log); i++ {
+		switch m := log.Log[i].Batch; {
+		case m.ProducerID != b.ProducerID:
+		case m.Control == record.Commit:
+			return m, log.Log[i].Now == nil
+		case m.Control == record.Abort:
+			return nil, false
+		}
+	}
+	return nil, false
+}
+
+// markerExpired reports whether a cleaner has removed the committed transaction of b, including its marker.
+func markerExpired(log *ledger.Shadow, b *record.Batch) bool {
+	_, expired := commitMarker(log, b)
+	return expired
+}
+
+// compactedOnSource reports whether the cluster could not have refilled x from its source.
+func compactedOnSource(e replicaEvent, x *owed.Record) bool {
+	if x.Dropped == nil || x.Dropped.Source == ledger.NoCluster {
+		return false
+	}
+	source := e.ledger.StandingLog(e.part, x.Dropped.Source)
+	return source != nil && source.Mirrors(x.Batch) && !source.At(x.Batch.Base).HoldsAt(x.Offset)
+}
+
+func lostAtPromotion(e replicaEvent, lost []owed.Record) property.Violation {
+	l, first := e.ledger, &lost[0]
+	how, since := "is missing from its log", first.Committed
+	switch {
+	case wasCompacted(e, first) && compactedOnSource(e, first):
+		how = "was compacted on both clusters, each in favour of its own newer record, and the source's was not copied in time"
+	case wasCompacted(e, first):
+		how = "was compacted, and no newer record of its key is left"
+	case e.log.Mirrors(first.Batch) && first.Offset >= e.log.Start:
+		how = "has lost its COMMIT marker"
+	case first.Dropped != nil:
+		how = "was dropped by broker " + l.Name(first.Dropped.Leader) + " and not copied again"
+	}
+	if first.Dropped != nil {
+		since = first.Dropped.Index
+	}
+	return missingAtPromotion(e, lost, how, since)
+}
+
+// missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
+func missingAtPromotion(e replicaEvent, lost []owed.Record, how string, since uint64) property.Violation {
+	l, first := e.ledger, &lost[0]
+	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
+		Records: []record.Record{first.Record}})
+	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
+		ledger.Several(len(lost), "record", "records"))
+	return ledger.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)
+}

@@ -1,0 +1,338 @@
+package loss
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/owed"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// promotionKeeps checks that a cluster that becomes writable serves every record that it has ever committed. A record is committed
+// once the high watermark has passed it and, in a transaction, its COMMIT marker. The exceptions are a closed list:
+//
+//  1. A failover left it behind: the cluster dropped it as a mirror, and its source did not owe it under this same rule.
+//  2. It was deleted on purpose, here or on that source.
+//  3. It was compacted, and the cluster has a newer committed record of its key.
+//  4. It was damaged by a fault outside the fault model, or by a corrupt batch on the promoted leader.
+//
+// This file keeps the list of owed records, which applies the first two. promotioncheck.go applies the others at each promotion.
+type promotionKeeps struct {
+	check.Defaults
+	check.PerCluster[owed.List]
+}
+
+func (*promotionKeeps) Properties() []property.ID { return []property.ID{property.PromotionKeeps} }
+
+func (*promotionKeeps) Kinds() []event.Kind {
+	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
+		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted}
+}
+
+func (c *promotionKeeps) Clone() check.Checker {
+	d := &promotionKeeps{PerCluster: c.Copy()}
+	for i := range d.Rows {
+		d.Rows[i] = d.Rows[i].Clone()
+	}
+	return d
+}
+
+func (c *promotionKeeps) AppendState(dst []byte) []byte {
+	for i := range c.Rows {
+		if digest := c.Rows[i].Digest(); digest != 0 {
+			dst = ledger.Words(dst, uint64(i), digest)
+		}
+	}
+	return dst
+}
+
+// replicaEvent is an event about one replica, with what the ledger knows of that replica afterwards.
+type replicaEvent struct {
+	*event.Event
+	ledger  *ledger.Ledger
+	part    *ledger.Part
+	cluster id.Cluster
+	log     *ledger.Shadow
+}
+
+// standing reports whether the replica's log is the cluster's: no other leader has taken over, even if the leader epoch has moved on.
+func (e replicaEvent) standing() bool {
+	return e.part.In[e.cluster].Current(e.Node, e.log) || e.ledger.StandingLog(e.part, e.cluster) == e.log
+}
+
+// initial reports whether the replica has never led or followed, so that its log is the one that the run starts with.
+func (e replicaEvent) initial() bool { return e.log.Role == ledger.NoRole && e.log.LeaderEpoch < 0 }
+
+func (c *promotionKeeps) Observe(l *ledger.Ledger, raw *event.Event, r *check.Reporter) {
+	if raw.Kind == event.TopicRemoved {
+		c.topicDeleted(l, raw.Partition.Topic, l.Cluster(raw.Node))
+		return
+	}
+	pt := l.Part(raw.Partition)
+	e := replicaEvent{raw, l, pt, l.Cluster(raw.Node), pt.Replicas[raw.Node]}
+	if l.Topics[pt.Topic].Internal || e.log == nil || e.log.Outlived() {
+		return
+	}
+	switch {
+	case e.Kind == event.Corrupted:
+		c.corrupted(e)
+	case e.Kind == event.Compacted:
+		cleaned := typed.AsCompacted(e.Event)
+		c.replaced(e, cleaned)
+		c.compacted(e, cleaned)
+	case e.Kind == event.BecameFollower, e.Kind == event.Recovered,
+		e.Kind == event.WritableChanged && !typed.AsWritableChanged(e.Event).Writable:
+		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
+	case e.log.Role != ledger.Leading && !e.initial():
+	case e.Kind == event.HighWatermark:
+		c.commit(e, l.Was.HW)
+	case e.Kind == event.StartMoved:
+		c.startMoved(e)
+	case e.initial():
+	case e.Kind == event.Truncated:
+		c.truncated(e)
+	case e.Kind == event.BecameLeader:
+		c.elected(e, r)
+	case e.Kind == event.WritableChanged && e.standing():
+		c.checkPromotion(e, r)
+	case e.Kind == event.WritableChanged:
+		c.list(e).Unchecked = c.list(e).Unchecked.With(e.Node)
+	}
+}
+
+func (c *promotionKeeps) list(e replicaEvent) *owed.List { return c.At(e.ledger, e.part, e.cluster) }
+
+// elected adds the records below the first leader's high watermark. It also checks the leaders that are writable without saying so: those
+// of a topic whose mirror was deleted, and those that became writable while they were deposed.
+func (c *promotionKeeps) elected(e replicaEvent, r *check.Reporter) {
+	if len(c.list(e).All()) == 0 {
+		c.commit(e, 0)
+	}
+	inMirror := e.ledger.Topics[e.part.Topic].Desired[e.cluster] != record.WantNone
+	writable := e.part.In[e.cluster].Stop.Active && !inMirror || c.list(e).Unchecked.Has(e.Node)
+	if writable && e.standing() {
+		c.checkPromotion(e, r)
+	}
+}
+
+// commit adds the records that the leader has committed by raising its high watermark from the given offset.
+func (c *promotionKeeps) commit(e replicaEvent, from int64) {
+	entries := e.log.Log
+	for i := e.log.Position(from); i < len(entries) && entries[i].Batch.Last < e.log.HighWatermark; i++ {
+		switch b := entries[i].Batch; {
+		case b.Control == record.Commit:
+			c.commitTransaction(e, entries[:i], b)
+		case b.Transactional:
+			c.add(e, &entries[i], owed.Released, nil) // not owed before its marker, but it can be deleted before that
+		default:
+			c.add(e, &entries[i], owed.Owed, nil)
+		}
+	}
+}
+
+// commitTransaction adds the producer's batches since its previous marker. before is the log below the COMMIT marker.
+func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry, marker *record.Batch) {
+	for i := len(before) - 1; i >= 0; i-- {
+		switch b := before[i].Batch; {
+		case b.ProducerID != marker.ProducerID || !b.Transactional:
+		case !b.IsData() && before[i].Now != nil:
+			return
+		case !e.log.Hidden(b):
+			c.add(e, &before[i], owed.Owed, marker)
+		}
+	}
+}
+
+// add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time.
+func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status, marker *record.Batch) {
+	if entry.Now == nil {
+		return
+	}
+	list := c.list(e)
+	for i, r := range entry.Now.Records {
+		fresh := owed.Record{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch, Committed: e.Index, Status: status, Marker: marker}
+		switch known := list.Find(fresh.Offset, r); {
+		case fresh.Offset < e.log.Start:
+		case known == nil:
+			list.Add(fresh)
+		case status == owed.Owed && known.Status != owed.Deleted && e.standing():
+			fresh.ReplacedBy = known.ReplacedBy
+			*known = fresh
+		}
+	}
+}
+
+// truncated accounts for every owed record that the leader cannot serve after its truncation. That includes a record whose COMMIT
+// marker was truncated, and one that was compacted in favour of a truncated record.
+func (c *promotionKeeps) truncated(e replicaEvent) {
+	cut := typed.AsTruncated(e.Event)
+	if cut.LogEnd == cut.LogEndBefore && cut.Cause != event.RestartedAt {
+		return
+	}
+	drop := dropBy(e)
+	if cut.Cause == event.AlignedToLME || cut.Cause == event.CutToLastStable { // only these depend on what __mirror_state says
+		drop.Excuse = e.ledger.InternalDamage(committed.MirrorEntry(e.part.ID))
+	}
+	records := c.list(e).All()
+	for i := range records {
+		if x := &records[i]; x.Status == owed.Owed && !serves(e.log, x) {
+			c.dropped(e, x, drop)
+		}
+	}
+}
+
+// startMoved accounts for the records that the leader's log start offset has passed. A writable leader deletes them on purpose.
+func (c *promotionKeeps) startMoved(e replicaEvent) {
+	list, moved := c.list(e), typed.AsStartMoved(e.Event)
+	records := list.Between(moved.LogStartBefore, moved.LogStart)
+	inMirror := e.ledger.Topics[e.part.Topic].Seen[e.Node] != record.WantNone
+	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
+	drop := dropBy(e)
+	for i := range records {
+		if !readOnly {
+			records[i].Status = owed.Deleted
+		} else if records[i].Status == owed.Owed {
+			c.dropped(e, &records[i], drop)
+		}
+	}
+	list.Forget(min(e.log.Start, lowestStart(e, e.cluster)))
+}
+
+// lowestStart returns the lowest log start offset in a cluster, or 0 if it has no log. No election can bring back a record below it.
+func lowestStart(e replicaEvent, cluster id.Cluster) int64 {
+	var ofEmpty, ofOthers []int64
+	for n, s := range e.part.Replicas {
+		switch {
+		case s == nil || e.ledger.Cluster(id.Node(n)) != cluster:
+		case len(s.Log) == 0: // it has nothing to bring back
+			ofEmpty = append(ofEmpty, s.Start)
+		default:
+			ofOthers = append(ofOthers, s.Start)
+		}
+	}
+	if len(ofOthers) > 0 {
+		return slices.Min(ofOthers)
+	}
+	return slices.Max(append(ofEmpty, 0))
+}
+
+// dropBy describes e as a removal of records.
+func dropBy(e replicaEvent) *owed.Drop {
+	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
+	if topic := e.ledger.Topics[e.part.Topic]; source == ledger.NoCluster && topic.Desired[e.cluster] != record.WantNone {
+		source = e.ledger.SourceCluster(e.cluster, topic.Mirror[e.cluster])
+	}
+	return &owed.Drop{Index: e.Index, Leader: e.Node, Source: source}
+}
+
+// dropped gives x the status that it has on the source. If that is Owed, or there is no source, the cluster has to get x back.
+func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop) {
+	if x.Dropped == nil {
+		x.Dropped = drop
+	}
+	if drop.Source == ledger.NoCluster {
+		return
+	}
+	x.Status = owed.Released
+	theirs := c.At(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record)
+	if theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch) { // and not a retry of the batch that got the same offset there
+		x.Status = theirs.Status
+	} else if x.Offset < lowestStart(e, drop.Source) { // the source's list has forgotten these offsets
+		x.Status = owed.Deleted
+	}
+}
+
+// replaced records in favour of which record a cleaner has removed each record of a batch.
+func (c *promotionKeeps) replaced(e replicaEvent, cleaned typed.Compacted) {
+	if len(e.ledger.Cut) == 0 || e.ledger.Cut[0].Now == nil {
+		return
+	}
+	before, left := e.ledger.Cut[0].Now, ledger.Entry{Now: cleaned.Batch}
+	for i, r := range before.Records {
+		if x := c.list(e).Find(before.OffsetOf(i), r); x != nil && !left.HoldsAt(x.Offset) {
+			if next, ok := nextOfKey(e.log, x); ok {
+				x.Replace(next)
+			}
+		}
+	}
+}
+
+// nextOfKey returns the first record above x with its key that a read_committed consumer of the log gets.
+func nextOfKey(log *ledger.Shadow, x *owed.Record) (owed.Successor, bool) {
+	for k := log.Position(x.Offset); k < len(log.Log); k++ {
+		entry := &log.Log[k]
+		for i := 0; entry.Now != nil && i < len(entry.Now.Records); i++ {
+			if r := entry.Now.Records[i]; r.Key == x.Key && entry.Now.OffsetOf(i) > x.Offset && !log.Hidden(entry.Batch) {
+				return owed.Successor{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch}, true
+			}
+		}
+	}
+	return owed.Successor{}, false
+}
+
+// compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the
+// key on purpose. A record with a newer one below the high watermark is compacted as usual.
+func (c *promotionKeeps) compacted(e replicaEvent, cleaned typed.Compacted) {
+	if cleaned.ByKey || len(e.ledger.Cut) == 0 {
+		return
+	}
+	before, newest := e.ledger.Cut[0], newestOfKeys(e.log, e.log.HighWatermark)
+	if before.Now == nil || e.log.Hidden(before.Batch) {
+		return
+	}
+	for i, r := range before.Now.Records {
+		offset := before.Now.OffsetOf(i)
+		if latest, stays := newest[r.Key]; stays && latest >= offset || c.keepsKey(e, r.Key, offset) {
+			continue
+		}
+		older := c.list(e).Between(0, offset+1)
+		for k := range older {
+			if older[k].Key == r.Key && !serves(e.log, &older[k]) {
+				older[k].Status = owed.Deleted
+			}
+		}
+	}
+}
+
+// keepsKey reports whether the cluster serves a committed value of the key that the replica's removal of the record at offset does not
+// delete: a newer one, or one that the replica has never had. A replica that lags or has diverged cannot tell which record is newest.
+func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool {
+	log := e.ledger.StandingLog(e.part, e.cluster)
+	return log != nil && log != e.log && slices.ContainsFunc(c.list(e).All(), func(x owed.Record) bool {
+		return x.Key == key && x.Status == owed.Owed && (x.Offset > offset || !e.log.Mirrors(x.Batch)) && serves(log, &x)
+	})
+}
+
+// corrupted records that a batch on the replica's disk was corrupted or repaired.
+func (c *promotionKeeps) corrupted(e replicaEvent) {
+	list, flip := c.list(e), typed.AsCorrupted(e.Event)
+	list.Corrupt = slices.DeleteFunc(slices.Clone(list.Corrupt), func(x owed.Corruption) bool {
+		return x.Node == e.Node && x.Base == flip.BaseOffset
+	})
+	if entry := e.log.At(flip.BaseOffset); entry != nil && flip.Corrupt {
+		list.Corrupt = append(list.Corrupt, owed.Corruption{Node: e.Node, Base: flip.BaseOffset, Appended: entry.Index})
+	}
+}
+
+func (c *promotionKeeps) topicDeleted(l *ledger.Ledger, topic id.Topic, cluster id.Cluster) {
+	for _, pt := range l.Parts {
+		if pt.ID.Topic == topic && cluster != ledger.NoCluster {
+			*c.At(l, pt, cluster) = owed.List{}
+		}
+	}
+}
+
+// serves reports whether a read_committed consumer of the log gets x.
+func serves(log *ledger.Shadow, x *owed.Record) bool {
+	if x.Offset < log.Start || !log.Mirrors(x.Batch) {
+		return false
+	}
+	entry := log.At(x.Batch.Base)
+	return entry.HoldsAt(x.Offset) && !log.Hidden(entry.Batch)
+}

@@ -1,0 +1,223 @@
+package metadata
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// metadataSync: every dynamic config that is set at the source and not excluded gets the same value at the destination, the
+// destination gets the source's partitions, and the ACLs that the mirror's list includes are equal, within a bounded time; what
+// mirror-wide work writes changes something, and is what the source has; and it writes nothing of a topic that is paused or
+// stopped, nor starts one. Keys that are deleted at the source stay.
+//
+// The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
+// after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time
+// counts in which a node is down, or a link down or late, of either cluster, or before the source's side changed last, or this
+// one by a user: what mirror-wide work itself did here does not give it more time.
+//
+// An ACL binding that the lists of two mirrors into one cluster include is made equal to both sources in turn. The design says
+// nothing of it. Where the sources differ, each pass of one undoes what the other's wrote: that is told, and not promised, since
+// it is the operator who has asked for both.
+type metadataSync struct {
+	outages check.Outages // of links: down or late
+	// The paused topics of which a partition has left PREPARING since the pause. Alignment may copy their configs.
+	alignedPaused []clusterTopic
+}
+
+type clusterTopic struct {
+	cluster id.Cluster
+	topic   id.Topic
+}
+
+// Properties are those that this checker judges.
+func (*metadataSync) Properties() []property.ID { return []property.ID{property.MetadataSync} }
+
+// Kinds are the events that it looks at.
+func (*metadataSync) Kinds() []event.Kind {
+	return []event.Kind{event.LinkSet, event.ConfigChanged, event.AclChanged, event.TopicGrown, event.IntentChanged, event.MirrorSynced,
+		event.StateStored}
+}
+
+// Clone returns a deep copy.
+func (c *metadataSync) Clone() check.Checker {
+	return &metadataSync{slices.Clone(c.outages), slices.Clone(c.alignedPaused)}
+}
+
+// AppendState appends the links and the paused topics.
+func (c *metadataSync) AppendState(dst []byte) []byte {
+	for _, x := range c.alignedPaused {
+		dst = check.AppendInts(dst, int64(x.cluster), int64(x.topic))
+	}
+	return c.outages.AppendState(dst)
+}
+
+// Observe judges e.
+func (c *metadataSync) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	c.trackAlignment(l, e)
+	switch {
+	case e.Kind == event.LinkSet:
+		c.outages = c.outages.After(e)
+	case e.Kind == event.StateStored:
+		c.stateStored(l, e, r)
+	case e.Kind == event.MirrorSynced:
+		if x := syncLists(l, l.Cluster(e.Node), e.Mirror); x != nil {
+			c.due(l, x, r)
+		}
+	case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Discovered:
+		c.discovered(l, e, r)
+	case e.Kind == event.IntentChanged || e.Mirror == 0: // a user's
+	case e.Kind == event.ConfigChanged:
+		c.configWritten(l, e, r)
+	case e.Kind == event.AclChanged:
+		c.aclWritten(l, e, r)
+	case e.Kind == event.TopicGrown:
+		r.Exercised(property.MetadataSync)
+		c.halted(l, e, e.Partition.Topic, "added partitions", r)
+	}
+}
+
+// Finish judges what is different at the end.
+func (c *metadataSync) Finish(l *ledger.Ledger, r *check.Reporter) {
+	for i := range l.Topology.Sync {
+		c.due(l, &l.Topology.Sync[i], r)
+	}
+}
+
+// syncLists are those of a mirror on cluster c, nil where the topology has none.
+func syncLists(l *ledger.Ledger, c id.Cluster, m id.Mirror) *ledger.SyncLists {
+	for i := range l.Topology.Sync {
+		if x := &l.Topology.Sync[i]; x.Cluster == c && x.Mirror == m {
+			return x
+		}
+	}
+	return nil
+}
+
+// troubled tells whether a node of one of the clusters is down, or a link between nodes of theirs that are up.
+func (c *metadataSync) troubled(l *ledger.Ledger, a, b id.Cluster) bool {
+	of := func(n id.Node) bool { return l.Cluster(n) == a || l.Cluster(n) == b }
+	for n := range l.Nodes {
+		if l.Nodes[n].Down && of(id.Node(n)) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.outages, func(x check.Outage) bool { return of(x.From) && of(x.To) })
+}
+
+// due judges what the mirror's work should have made equal by now.
+func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *check.Reporter) {
+	cl := lists.Cluster
+	src := l.SourceCluster(cl, lists.Mirror)
+	if src == ledger.NoCluster || c.troubled(l, cl, src) {
+		return
+	}
+	began := id.Duration(-1) // since when the mirror mirrors something
+	for _, t := range l.Topics {
+		if t.Desired[cl] != record.WantMirroring || t.Mirror[cl] != lists.Mirror {
+			continue
+		}
+		if began < 0 || t.DesiredAt[cl] < began {
+			began = t.DesiredAt[cl]
+		}
+		for k := range record.ConfigKeys {
+			if x := t.Config(src, record.ConfigKey(k)); x.Set && !lists.Excluded[k] {
+				c.dueConfig(l, lists, src, t, record.ConfigKey(k), r)
+			}
+		}
+		c.dueGrowth(l, lists, src, t, r)
+	}
+	if began >= 0 {
+		c.dueAcls(l, lists, src, began, r)
+	}
+}
+
+// overdue tells whether what both sides have had since then should be equal by now. What mirror-wide work has done here itself
+// is no reason to wait longer.
+func overdue(l *ledger.Ledger, lists *ledger.SyncLists, since ...id.Duration) bool {
+	from := max(slices.Max(since), l.Calm)
+	if i, found := l.FindPasses(lists.Cluster, lists.Mirror); found && l.SyncPasses[i].Recent[0] > from+ledger.PassLasts {
+		return true
+	}
+	return l.Topology.MetadataRefresh > 0 && l.Now-from > ledger.SyncIntervals*l.Topology.MetadataRefresh+ledger.SyncSettles
+}
+
+func (c *metadataSync) dueConfig(
+	l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, t *ledger.Topic, k record.ConfigKey, r *check.Reporter,
+) {
+	x, y := t.Config(src, k), t.Config(lists.Cluster, k)
+	if !overdue(l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster]) {
+		return
+	}
+	r.Exercised(property.MetadataSync)
+	if y.Set && y.Number == x.Number {
+		return
+	}
+	here := "is not set"
+	if y.Set {
+		here = "is " + record.ConfigText(k, y.Number)
+	}
+	topic := l.Topology.Names.Topic(t.ID)
+	r.Violated(property.MetadataSync,
+		property.Violation{Sentence: "config " + k.String() + " of topic " + topic + " has been " + record.ConfigText(k,
+			x.Number) + " on " +
+			l.Topology.Names.Cluster(src) + " since " + x.Since.String() + ", but on the destination " +
+			l.Topology.Names.Cluster(lists.Cluster) + " it " + here,
+			Facts: [2]string{k.String() + "=" + record.ConfigText(k, x.Number) + " was set at the source",
+				"the config " + here + " at the destination"}, Events: [2]uint64{x.Index, y.Index}})
+}
+
+func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, t *ledger.Topic, r *check.Reporter) {
+	x, y := t.Partitions[src], t.Partitions[lists.Cluster]
+	if x.Since == 0 && y.N >= x.N || !overdue(l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster]) {
+		return
+	}
+	r.Exercised(property.MetadataSync)
+	if y.N < x.N {
+		topic := l.Topology.Names.Topic(t.ID)
+		r.Violated(property.MetadataSync,
+			property.Violation{Sentence: "topic " + topic + " has had " + ledger.Several(int64(x.N), "partition", "partitions") +
+				" on " + l.Topology.Names.Cluster(src) + " since " +
+				x.Since.String() + ", but has " + ledger.Num(int64(y.N)) + " on the destination " + l.Topology.Names.Cluster(lists.Cluster),
+				Facts: [2]string{"the source has " + ledger.Several(int64(x.N), "partition", "partitions"),
+					"the destination has " + ledger.Num(int64(y.N))},
+				Events: [2]uint64{x.Index, y.Index}})
+	}
+}
+
+func (c *metadataSync) dueAcls(l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, began id.Duration, r *check.Reporter) {
+	for _, a := range lists.Acls {
+		x, y := l.ACL(src, a.Word), l.ACL(lists.Cluster, a.Word)
+		since := began
+		halted := false // a topic of that name is not to be mirrored now
+		for _, t := range l.Topics {
+			if slices.Contains(a.Topics, t.ID) {
+				d := t.Desired[lists.Cluster]
+				halted = halted || d == record.WantPaused || d == record.WantStopped
+				since = max(since, t.DesiredAt[lists.Cluster])
+			}
+		}
+		if halted {
+			continue
+		}
+		_, with, z := contended(l, lists.Cluster, lists.Mirror, a.Word)
+		if with && z.There != x.There || x.Index == 0 && y.Index == 0 || !overdue(l, lists, x.Since, z.Since, y.Asked, since) {
+			continue
+		}
+		r.Exercised(property.MetadataSync)
+		if x.There != y.There {
+			has := [...]string{"lacks the ACL", "has the ACL"}
+			r.Violated(property.MetadataSync, property.Violation{Sentence: "ACL " + l.Topology.Names.Acl(a.Word) + " is not synced by mirror " +
+				l.Topology.Names.Mirror(lists.Mirror) +
+				": " + l.Topology.Names.Cluster(src) + " " + has[id.Bit(x.There)] + ", but " + l.Topology.Names.Cluster(lists.Cluster) + " " +
+				has[id.Bit(y.There)], Harm: property.ConsumersAffected,
+				Facts: [2]string{"the source " + has[id.Bit(x.There)], "the destination " + has[id.Bit(y.There)]}, Events: [2]uint64{x.Index, y.Index}})
+		}
+	}
+}

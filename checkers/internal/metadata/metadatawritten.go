@@ -1,0 +1,207 @@
+package metadata
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// configWritten judges a config that mirror-wide work has written.
+func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	r.Exercised(property.MetadataSync)
+	change := typed.AsConfigChanged(e)
+	cl, k := l.Cluster(e.Node), change.Config
+	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
+	what := "set config " + k.String()
+	if !c.alignsPaused(l, e) {
+		c.halted(l, e, e.Partition.Topic, what, r)
+	}
+	if src == ledger.NoCluster || lists == nil {
+		return
+	}
+	x := l.Topics[l.TopicIndex(e.Partition.Topic)].Config(src, k)
+	switch {
+	case lists.Excluded[k]:
+		c.wrote(l, e, what+", which is excluded", x.Index, r)
+	case !change.Set:
+		c.wrote(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
+	case l.Was.Config.Set && l.Was.Config.Number == change.Value:
+		c.wrote(l, e, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index, r)
+	case (!x.Set || x.Number != change.Value) && c.longSince(l, cl, src, x.Since):
+		c.wrote(l, e, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index, r)
+	}
+}
+
+// trackAlignment maintains alignedPaused.
+func (c *metadataSync) trackAlignment(l *ledger.Ledger, e *event.Event) {
+	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
+	switch {
+	case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired != l.Was.Desired:
+		c.alignedPaused = slices.DeleteFunc(c.alignedPaused, func(y clusterTopic) bool { return y == x })
+	case e.Kind != event.StateStored || typed.AsStateStored(e).Before != record.Preparing || slices.Contains(c.alignedPaused, x):
+	case l.Desired(x.cluster, e.Partition) == record.WantPaused:
+		c.alignedPaused = append(c.alignedPaused, x)
+	}
+}
+
+// alignsPaused reports whether e sets a config of a topic whose pause has not taken effect before its alignment.
+// A pause lets the alignment finish, and copying the configs is one of its steps.
+func (c *metadataSync) alignsPaused(l *ledger.Ledger, e *event.Event) bool {
+	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
+	if t := l.Topics[l.TopicIndex(x.topic)]; t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
+		return false
+	}
+	preparing := func(pt *ledger.Part) bool {
+		return pt.ID.Topic == x.topic && pt.In[x.cluster].State == record.Preparing
+	}
+	return slices.Contains(c.alignedPaused, x) || slices.ContainsFunc(l.Parts, preparing)
+}
+
+// aclWritten judges an ACL binding that mirror-wide work has added or removed.
+func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	r.Exercised(property.MetadataSync)
+	cl := l.Cluster(e.Node)
+	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
+	if src == ledger.NoCluster || lists == nil {
+		return
+	}
+	change := typed.AsAclChanged(e)
+	what := describeACLChange(l, change)
+	x := l.ACL(src, change.ACL)
+	included := false
+	for _, a := range lists.Acls {
+		if a.Word == change.ACL {
+			included = true
+			for _, t := range l.Topics {
+				if slices.Contains(a.Topics, t.ID) {
+					c.haltedAcl(l, e, t, what, r)
+				}
+			}
+		}
+	}
+	switch {
+	case !included:
+		c.wrote(l, e, what+", which is not in its include list", 0, r)
+	case l.Was.ACL.There == change.Added:
+		c.wrote(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
+	case x.There != change.Added && c.longSince(l, cl, src, x.Since):
+		c.wrote(l, e, what+", which contradicts the source", x.Index, r)
+	case !mirrorsSome(l, cl, e.Mirror) && l.Was.ACL.Mirror == 0 && l.Was.ACL.Index > x.Index:
+		// Only a mirror that copies a topic makes its source the authority over a newer local change.
+		c.wrote(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
+	default:
+		c.undone(l, change, e, what, x, r)
+	}
+}
+
+func describeACLChange(l *ledger.Ledger, change typed.AclChanged) string {
+	if change.Added {
+		return "added ACL " + l.Topology.Names.Acl(change.ACL)
+	}
+	return "removed ACL " + l.Topology.Names.Acl(change.ACL)
+}
+
+// undone judges that what one mirror's work writes of an ACL binding does not undo what another's has written, while neither
+// source has changed: the next pass of that one is going to undo it again.
+func (c *metadataSync) undone(
+	l *ledger.Ledger, change typed.AclChanged, e *event.Event, what string, x ledger.ACLBinding, r *check.Reporter,
+) {
+	was, cl := l.Was.ACL, l.Cluster(e.Node)
+	other, with, z := contended(l, cl, e.Mirror, change.ACL)
+	disagree := with && z.There != x.There
+	if !disagree || was.Mirror != other || x.Index > was.Index || z.Index > was.Index || z.There == change.Added {
+		return
+	}
+	names := l.Topology.Names
+	c.wrote(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
+	r.Excused(property.MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
+		names.Cluster(cl)+" both include ACL "+names.Acl(change.ACL)+", and their sources disagree on it")
+}
+
+// contended is another mirror of cluster c than m that mirrors something and whose list includes the ACL binding too, and the
+// binding at its source; one whose source differs from m's is preferred. with is false where there is none.
+func contended(l *ledger.Ledger, c id.Cluster, m id.Mirror, word uint64) (other id.Mirror, with bool, z ledger.ACLBinding) {
+	x := l.ACL(l.SourceCluster(c, m), word)
+	for i := range l.Topology.Sync {
+		o := &l.Topology.Sync[i]
+		src := l.SourceCluster(c, o.Mirror)
+		if o.Cluster != c || o.Mirror == m || src == ledger.NoCluster || with && z.There != x.There {
+			continue
+		}
+		includes := slices.ContainsFunc(o.Acls, func(a ledger.SyncedAcl) bool { return a.Word == word })
+		if includes && mirrorsSome(l, c, o.Mirror) {
+			other, with, z = o.Mirror, true, l.ACL(src, word)
+		}
+	}
+	return other, with, z
+}
+
+// mirrorsSome tells whether mirror m of cluster c is to mirror some topic.
+func mirrorsSome(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
+	return slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool { return t.Desired[c] == record.WantMirroring && t.Mirror[c] == m })
+}
+
+// longSince tells whether mirror-wide work must have heard of what the source has had since then.
+func (c *metadataSync) longSince(l *ledger.Ledger, a, b id.Cluster, since id.Duration) bool {
+	return !c.troubled(l, a, b) && l.Now-max(since, l.Calm) > ledger.SyncSettles
+}
+
+// halted judges that a topic of which mirror-wide work has written something is one that its mirror is to mirror.
+func (c *metadataSync) halted(l *ledger.Ledger, e *event.Event, t id.Topic, what string, r *check.Reporter) {
+	x, cl := l.Topics[l.TopicIndex(t)], l.Cluster(e.Node)
+	if x.Desired[cl] == record.WantMirroring && x.Mirror[cl] == e.Mirror {
+		return
+	}
+	c.wrote(l, e, what+" for topic "+l.Topology.Names.Topic(t)+", whose desired state is "+x.Desired[cl].String(), x.DesiredBy[cl], r)
+}
+
+// haltedAcl judges that a topic of whose ACLs mirror-wide work has written one is not paused or stopped.
+func (c *metadataSync) haltedAcl(l *ledger.Ledger, e *event.Event, x *ledger.Topic, what string, r *check.Reporter) {
+	cl := l.Cluster(e.Node)
+	if d := x.Desired[cl]; d == record.WantPaused || d == record.WantStopped {
+		c.wrote(l, e, what+", although the desired state of "+l.Topology.Names.Topic(x.ID)+" is "+d.String(), x.DesiredBy[cl], r)
+	}
+}
+
+// stateStored checks that a deletion on the old source does not fail a promoted partition.
+func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	stored := typed.AsStateStored(e)
+	if stored.Before != record.Stopped || stored.State != record.Failed || stored.Reason != record.SourceDeleted {
+		return
+	}
+	r.Exercised(property.MetadataSync)
+	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
+	c.wrote(l, e, "made the promoted "+l.Where(pt, cl)+" FAILED and read-only, because the old source deleted the topic",
+		l.Topics[pt.Topic].DesiredBy[cl], r)
+}
+
+// discovered judges that a topic which mirror-wide work has started was in no mirror: paused and stopped ones are configured.
+func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	r.Exercised(property.MetadataSync)
+	if l.Was.Desired != record.WantNone {
+		c.wrote(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", whose desired state was already "+
+			l.Was.Desired.String(), l.Was.DesiredBy, r)
+	}
+}
+
+// wrote reports what mirror-wide work should not have written; index is the event that shows why.
+func (c *metadataSync) wrote(l *ledger.Ledger, e *event.Event, what string, index uint64, r *check.Reporter) {
+	cluster, mirror := l.Topology.Names.Cluster(l.Cluster(e.Node)), l.Topology.Names.Mirror(e.Mirror)
+	r.Violated(property.MetadataSync,
+		check.WithHarm(syncHarm(l, e), ledger.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
+			"the previous change", "mirror "+mirror+" "+what, index, e)))
+}
+
+// syncHarm returns the harm of a wrong write by a sync. A changed ACL grants or denies access at once.
+func syncHarm(l *ledger.Ledger, e *event.Event) property.Harm {
+	if e.Kind == event.AclChanged && l.Was.ACL.There != typed.AsAclChanged(e).Added {
+		return property.ConsumersAffected
+	}
+	return property.Hazard
+}
