@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/sim"
 )
 
@@ -63,7 +64,7 @@ func (r *Execution) fall(f faults.Fault, background bool) bool {
 
 // fell notes that a fault falls upon nodes that are up. What shows in the history when it takes effect is counted then.
 func (r *Execution) fell(k faults.Kind, at ...faults.Resolved) {
-	if shows(k) {
+	if measure.Shows(k) {
 		return
 	}
 	var nodes []id.Node
@@ -76,7 +77,7 @@ func (r *Execution) fell(k faults.Kind, at ...faults.Resolved) {
 	}
 	if len(nodes) > 0 {
 		watch := r.watchToChange()
-		watch.reach.fell(k, watch.suite.Ledger(), r.Cluster, nodes...)
+		watch.reach.Fell(k, watch.suite.Ledger(), r.Cluster, nodes...)
 	}
 }
 
@@ -118,7 +119,7 @@ func (r *Execution) resolve(f faults.Fault) []faults.Resolved {
 	case f.Kind == faults.MoveController:
 		return r.resolveMove(f)
 	case t.Role == faults.There:
-		return []faults.Resolved{{Node: r.watch().reach.node, Peer: id.None}}
+		return []faults.Resolved{{Node: r.watch().reach.Node, Peer: id.None}}
 	case t.Role != "":
 		return r.resolveRole(t)
 	case r.wholeCluster(f):

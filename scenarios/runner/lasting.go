@@ -56,7 +56,7 @@ func (r *Execution) tryOutage() {
 	own.waiting = waitingPartition{}
 	odds := min(uint32(r.Options.Net.Outage)*uint32(waitWeights[x.state]), 1<<16-1)
 	b := blocker(r.World.Choices().Int(choice.Outage, uint32(x.state), uint32(blockers), uint16(odds)))
-	if b == noBlocker || r.FaultsEnd || own.cover.over || r.World.Node(r.admin[x.cluster]) == nil || len(r.ViolatedProperties()) > 0 {
+	if b == noBlocker || r.FaultsEnd || own.cover.Over || r.World.Node(r.admin[x.cluster]) == nil || len(r.ViolatedProperties()) > 0 {
 		return
 	}
 	down := r.blockingBrokers(x, b)

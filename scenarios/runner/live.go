@@ -37,7 +37,7 @@ func (r *Execution) converge(core id.Set, within id.Duration, keepMinISR bool, r
 	r.World.ReleaseAll()
 	r.finishFaults()
 	r.Due = nil
-	r.watchToChange().cover.over = true
+	r.watchToChange().cover.Over = true
 	limit := r.World.Now() + within
 	_, _, seeded := origin(r.Scenario)
 	for {

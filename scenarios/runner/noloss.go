@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/writes"
 )
 
 // judgeLossesAtEnd checks each no-loss expectation again, because a loss can happen or become known after its line.
@@ -34,7 +35,7 @@ func (r *Execution) reviewNoLoss() {
 		if !ok {
 			continue
 		}
-		if !slices.ContainsFunc(r.watch().writes.list, func(w write) bool { return w.promised && r.covers(x, w.partition) }) {
+		if !slices.ContainsFunc(r.watch().writes.Promised(), func(w *writes.Write) bool { return r.covers(x, w.Partition) }) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
 				"add `produce`, and commit a transaction")
 		}
@@ -49,21 +50,9 @@ func (r *Execution) reviewNoLoss() {
 // leftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
 // which no record was ever mirrored.
 func (r *Execution) leftBehind(e format.NoLoss) (topics []string) {
-	l, list := r.Ledger(), r.watch().writes.list
-	var abandoned clusterSet
-	for _, pt := range l.Parts {
-		for _, f := range pt.Loss.Failovers {
-			abandoned |= 1 << f.Source
-		}
-	}
-	mirrored := map[id.Topic]bool{}
-	for _, x := range list {
-		mirrored[x.partition.Topic] = mirrored[x.partition.Topic] || x.copies != 1<<x.cluster
-	}
-	for _, x := range list {
-		stranded := x.promised && !x.expired && abandoned.has(x.cluster) && !mirrored[x.partition.Topic]
-		if stranded && r.covers(e, x.partition) && activeCluster(l, l.Seek(x.partition)) == ledger.NoCluster {
-			topics = append(topics, r.Names.Cluster(x.cluster)+"/"+r.bareName(x.partition.Topic))
+	for _, x := range r.watch().writes.Stranded(r.Ledger()) {
+		if r.covers(e, x.Partition) {
+			topics = append(topics, r.Names.Cluster(x.Cluster)+"/"+r.bareName(x.Partition.Topic))
 		}
 	}
 	slices.Sort(topics)
@@ -82,11 +71,9 @@ func (r *Execution) covers(e format.NoLoss, p id.Partition) bool {
 // the acknowledged records, and the violations that the checkers rate as lost data.
 func (v view) Losses(e format.NoLoss) (losses []string) {
 	l := v.Ledger()
-	promised := map[id.Partition][]*write{}
-	for i := range v.watch().writes.list {
-		if x := &v.watch().writes.list[i]; x.promised {
-			promised[x.partition] = append(promised[x.partition], x)
-		}
+	promised := map[id.Partition][]*writes.Write{}
+	for _, x := range v.watch().writes.Promised() {
+		promised[x.Partition] = append(promised[x.Partition], x)
 	}
 	for _, p := range l.Partitions() {
 		if pt := l.Seek(p); !l.Topics[pt.Topic].Internal && v.covers(e, p) {
@@ -108,20 +95,18 @@ func (v view) Losses(e format.NoLoss) (losses []string) {
 }
 
 // lossesOf describes the losses of one partition. It names each record once.
-func (v view) lossesOf(pt *ledger.Part, promised []*write) (losses []string) {
+func (v view) lossesOf(pt *ledger.Part, promised []*writes.Write) (losses []string) {
 	l := v.Ledger()
 	report := l.LossReport(pt.ID)
-	lost := lostRecords{named: map[writeID]bool{}}
+	lost := lostRecords{named: map[writes.ID]bool{}}
 	for _, category := range lossCategories(&report) {
 		for _, x := range category.records {
-			lost.add(writeID{pt.ID, x.Offset, record.Record{Key: x.Key, Value: x.Value}}, x.Cluster, category.how)
+			content := record.Record{Key: x.Key, Value: x.Value}
+			lost.add(writes.ID{Partition: pt.ID, Offset: x.Offset, Record: content}, x.Cluster, category.how)
 		}
 	}
-	logs := serving{l, v.World, pt, activeCluster(l, pt), v.At.complete, map[*ledger.Shadow]map[uint64]int64{}}
-	for _, x := range promised {
-		if why := logs.whyLost(x); why != "" && !reversed(&report, x) {
-			lost.add(x.writeID, x.cluster, "acknowledged, but "+why)
-		}
+	for _, x := range writes.Lost(l, v.World, pt, &report, promised, v.At.complete) {
+		lost.add(x.ID, x.Cluster, "acknowledged, but "+x.Why)
 	}
 	for _, g := range lost.groups {
 		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
@@ -183,7 +168,7 @@ func lastPromoted(failovers []ledger.Failover, c id.Cluster) bool {
 // lostRecords groups the lost records of a partition by cluster and cause.
 type lostRecords struct {
 	groups []lostGroup
-	named  map[writeID]bool
+	named  map[writes.ID]bool
 }
 
 type lostGroup struct {
@@ -192,7 +177,7 @@ type lostGroup struct {
 	offsets []int64
 }
 
-func (l *lostRecords) add(x writeID, c id.Cluster, how string) {
+func (l *lostRecords) add(x writes.ID, c id.Cluster, how string) {
 	if l.named[x] {
 		return
 	}
@@ -201,7 +186,7 @@ func (l *lostRecords) add(x writeID, c id.Cluster, how string) {
 	if i < 0 {
 		i, l.groups = len(l.groups), append(l.groups, lostGroup{cluster: c, how: how})
 	}
-	l.groups[i].offsets = append(l.groups[i].offsets, x.offset)
+	l.groups[i].offsets = append(l.groups[i].offsets, x.Offset)
 }
 
 // offsetRanges formats offsets as "offsets 3-5, 9". It leaves out all but the first few ranges.

@@ -33,14 +33,3 @@ until quiet
 		t.Errorf("crash %v, pause %v", crash, pause)
 	}
 }
-
-// A run on a fork of a world does not change what the world has reached.
-func TestReachIsOfOneWorld(t *testing.T) {
-	x := reaching{Reach: NewReach()}
-	y := x.clone()
-	y.Kinds[faults.Crash]++
-	y.Pairs[faults.Crash][record.Mirroring]++
-	if x.Kinds[faults.Crash] != 0 || x.Pairs[faults.Crash][record.Mirroring] != 0 {
-		t.Error("shared")
-	}
-}

@@ -11,6 +11,8 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/runner/internal/measure"
+	"mirrorsim/scenarios/runner/internal/writes"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -156,9 +158,9 @@ func (r *Execution) Boot() error {
 	w := &watch{
 		suite:   suite,
 		lean:    r.Lean,
-		cover:   newCovering(r.Cluster),
-		reach:   reaching{Reach: NewReach(), brokers: r.Brokers},
-		cost:    costing{cluster: r.Cluster},
+		cover:   measure.NewCovering(r.Cluster),
+		reach:   measure.NewReaching(r.Brokers),
+		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
 		clients: make([]clientWork, len(r.boots)),
 		listen:  r.Options.Listen,
@@ -167,7 +169,7 @@ func (r *Execution) Boot() error {
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)
 	if expects(r, func(format.NoLoss) bool { return true }) {
-		w.writes = &writes{index: map[writeID]int{}}
+		w.writes = writes.NewTracker()
 	}
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
@@ -179,7 +181,7 @@ func (r *Execution) Boot() error {
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	clear(w.clients) // requests in the past belong to no step
 	if w.writes != nil {
-		w.writes.promiseInitial(suite.Ledger())
+		w.writes.PromiseInitial(suite.Ledger())
 	}
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
@@ -217,7 +219,7 @@ func (r *Execution) Finish() {
 	}
 	res.Coverage = r.watch().cover.Coverage
 	res.Reach = r.watch().reach.Reach
-	res.Cost = r.watch().cost.total(r.Ledger())
+	res.Cost = r.watch().cost.Total(r.Ledger())
 	res.Coverage.LostAtFailover = slices.ContainsFunc(r.Ledger().LossReports(), func(x checkers.LossReport) bool { return len(x.Lost) > 0 })
 	res.Verdicts, res.Ledger, res.Hash = r.watch().suite.Verdicts(), r.Ledger(), r.World.Hash()
 	if !r.breached() {

@@ -39,7 +39,7 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 func (r *Execution) Suite() *checkers.Suite { return r.watch().suite }
 
 // InLivenessPhase reports whether the liveness phase has begun.
-func (r *Execution) InLivenessPhase() bool { return r.watch().cover.over }
+func (r *Execution) InLivenessPhase() bool { return r.watch().cover.Over }
 
 // SetListener replaces the function that receives each event of a booted run.
 func (r *Execution) SetListener(f func(*event.Event)) { r.watchToChange().listen = f }

@@ -12,6 +12,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/measure"
+	"mirrorsim/scenarios/runner/internal/writes"
 	"mirrorsim/sim"
 )
 
@@ -19,9 +21,9 @@ import (
 // tells the story, a listener.
 type watch struct {
 	suite   *checkers.Suite
-	cover   covering
-	reach   reaching
-	cost    costing
+	cover   measure.Covering
+	reach   measure.Reaching
+	cost    measure.Costing
 	lean    bool                 // cover, reach and cost are nobody's business
 	cluster []id.Cluster         // by node
 	clients []clientWork         // by node
@@ -38,7 +40,7 @@ type watch struct {
 	breach *breach // nil unless a leader under test has ended the run
 
 	invariants []*invariantRun // not cloned
-	writes     *writes         // nil unless the scenario expects no-loss
+	writes     *writes.Tracker // nil unless the scenario expects no-loss
 }
 
 // clientWork is what the steps have asked of one client, and what has returned.
@@ -127,11 +129,11 @@ func (w *watch) result(step int) (code wire.Code, done bool) {
 // Observe takes in the next event of the history.
 func (w *watch) Observe(e *event.Event) {
 	if w.writes != nil {
-		w.writes.before(w.suite.Ledger(), e)
+		w.writes.Before(w.suite.Ledger(), e)
 	}
 	w.suite.Observe(e)
 	if w.writes != nil {
-		w.writes.after(w.suite.Ledger(), e)
+		w.writes.After(w.suite.Ledger(), e)
 	}
 	for _, x := range w.invariants {
 		x.observe(w.suite.Ledger(), e)
@@ -140,11 +142,11 @@ func (w *watch) Observe(e *event.Event) {
 		w.cross.Observe(e)
 	}
 	if !w.lean {
-		w.cover.observe(w.suite.Ledger(), e)
-		w.reach.observe(w.suite.Ledger(), w.cluster, e)
-		w.cost.observe(w.suite.Ledger(), e)
+		w.cover.Observe(w.suite.Ledger(), e)
+		w.reach.Observe(w.suite.Ledger(), w.cluster, e)
+		w.cost.Observe(w.suite.Ledger(), e)
 	} else if e.Kind == event.PointReached {
-		w.reach.node = e.Node // who is there
+		w.reach.Node = e.Node // who is there
 	}
 	w.note(e)
 	switch e.Kind {
@@ -268,10 +270,10 @@ func (w *watch) Clone() sim.Monitor {
 		bare:    w.bare,
 		led:     w.led,
 		breach:  w.breach,
-		writes:  w.writes.clone(),
+		writes:  w.writes.Clone(),
 	}
 	if !w.lean {
-		c.cover, c.reach, c.cost = w.cover.clone(), w.reach.clone(), w.cost.clone()
+		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()
 	}
 	for i := range c.clients {
 		steps := slices.Clone(c.clients[i].steps)
@@ -285,7 +287,7 @@ func (w *watch) Clone() sim.Monitor {
 
 // AppendState appends all that a later verdict depends on.
 func (w *watch) AppendState(dst []byte) []byte {
-	dst = w.writes.appendState(w.suite.AppendState(dst))
+	dst = w.writes.AppendState(w.suite.AppendState(dst))
 	for i := range w.clients {
 		dst = append(dst, byte(w.clients[i].returned))
 		for k := range w.clients[i].steps {

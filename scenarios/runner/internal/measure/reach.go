@@ -1,4 +1,4 @@
-package runner
+package measure
 
 import (
 	"slices"
@@ -28,28 +28,32 @@ func NewReach() Reach {
 	return Reach{Kinds: make([]int, n), Pairs: make([][record.States]int, n)}
 }
 
-// reaching folds the history into a Reach.
-type reaching struct {
+// Reaching folds the history into a Reach.
+type Reaching struct {
 	Reach
 	brokers int         // the nodes below are brokers
 	at      point.Point // that the last event was about; None if it was about none
-	node    id.Node     // who is there
+	Node    id.Node     // who is there
 }
 
-func (x *reaching) clone() reaching {
+// NewReaching returns the Reaching of a run that has not begun, and whose first nodes are that many brokers.
+func NewReaching(brokers int) Reaching { return Reaching{Reach: NewReach(), brokers: brokers} }
+
+// Clone returns a copy for a fork.
+func (x *Reaching) Clone() Reaching {
 	c := *x
 	c.Kinds, c.Pairs = slices.Clone(x.Kinds), slices.Clone(x.Pairs)
 	return c
 }
 
-// observe takes in an event that l has folded in already. A fault that waits at a point falls right behind its event; one that
+// Observe takes in an event that l has folded in already. A fault that waits at a point falls right behind its event; one that
 // brings down more than the node that is there, such as a link's, is none of that place.
-func (x *reaching) observe(l *checkers.Ledger, cluster []id.Cluster, e *event.Event) {
-	was, node := x.at, x.node
+func (x *Reaching) Observe(l *checkers.Ledger, cluster []id.Cluster, e *event.Event) {
+	was, node := x.at, x.Node
 	x.at = point.None
 	switch e.Kind {
 	case event.PointReached:
-		x.at, x.node = typed.AsPointReached(e).Point, e.Node
+		x.at, x.Node = typed.AsPointReached(e).Point, e.Node
 		x.Points[x.at]++
 	case event.Crashed:
 		if was != point.None && node == e.Node {
@@ -61,10 +65,10 @@ func (x *reaching) observe(l *checkers.Ledger, cluster []id.Cluster, e *event.Ev
 		}
 	case event.Caught:
 		caught := typed.AsCaught(e)
-		x.fell(caughtBy(caught), l, cluster, e.Node, caught.To)
+		x.Fell(caughtBy(caught), l, cluster, e.Node, caught.To)
 	case event.Corrupted:
 		if typed.AsCorrupted(e).Corrupt {
-			x.fell(faults.Corrupt, l, cluster, e.Node)
+			x.Fell(faults.Corrupt, l, cluster, e.Node)
 		}
 	}
 }
@@ -82,11 +86,11 @@ func caughtBy(caught typed.Caught) faults.Kind {
 	return faults.Drop
 }
 
-// shows tells whether a fault of that kind is seen in the history when it takes effect, which may be later than it falls, or never.
-func shows(k faults.Kind) bool { return k.OfMessages() || k == faults.Stale || k == faults.Corrupt }
+// Shows tells whether a fault of that kind is seen in the history when it takes effect, which may be later than it falls, or never.
+func Shows(k faults.Kind) bool { return k.OfMessages() || k == faults.Stale || k == faults.Corrupt }
 
-// fell notes that a fault has hit those nodes.
-func (x *reaching) fell(k faults.Kind, l *checkers.Ledger, cluster []id.Cluster, nodes ...id.Node) {
+// Fell notes that a fault has hit those nodes.
+func (x *Reaching) Fell(k faults.Kind, l *checkers.Ledger, cluster []id.Cluster, nodes ...id.Node) {
 	x.Kinds[k]++
 	var seen [record.States]bool
 	for _, p := range l.Partitions() {
@@ -108,7 +112,7 @@ func (x *reaching) fell(k faults.Kind, l *checkers.Ledger, cluster []id.Cluster,
 
 // hits tells whether what happens to a node happens to the partition, as a mirror or as what is mirrored: a broker has a replica of
 // it, or coordinates mirrors; controllers, the metadata log, admins and clients have to do with all of their cluster.
-func (x *reaching) hits(l *checkers.Ledger, c id.Cluster, p id.Partition, n id.Node) bool {
+func (x *Reaching) hits(l *checkers.Ledger, c id.Cluster, p id.Partition, n id.Node) bool {
 	return int(n) >= x.brokers || l.Replicas(c, p).Has(n) || l.Coordinates(n)
 }
 

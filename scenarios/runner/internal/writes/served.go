@@ -1,4 +1,4 @@
-package runner
+package writes
 
 import (
 	"fmt"
@@ -24,6 +24,24 @@ func activeCluster(l *ledger.Ledger, pt *ledger.Part) id.Cluster {
 	return ledger.NoCluster
 }
 
+// Loss is a promised record that clients cannot read.
+type Loss struct {
+	*Write
+	Why string // the rest of a sentence about the record
+}
+
+// Lost returns the losses among the promised records of pt. It leaves out a transaction that report lists as aborted by a failover.
+// final says that the run is over.
+func Lost(l *ledger.Ledger, world *sim.World, pt *ledger.Part, report *ledger.LossReport, promised []*Write, final bool) (lost []Loss) {
+	logs := serving{l, world, pt, activeCluster(l, pt), final, map[*ledger.Shadow]map[uint64]int64{}}
+	for _, x := range promised {
+		if why := logs.whyLost(x); why != "" && !reversed(report, x) {
+			lost = append(lost, Loss{x, why})
+		}
+	}
+	return lost
+}
+
 // serving checks promised records of one partition against the logs. It does not depend on how the ledger classes a loss.
 type serving struct {
 	*ledger.Ledger
@@ -35,7 +53,7 @@ type serving struct {
 }
 
 // whyLost says why clients cannot read x, as the rest of a sentence about x. It returns "" if they can, or if x was removed on purpose.
-func (s *serving) whyLost(x *write) string {
+func (s *serving) whyLost(x *Write) string {
 	if x.expired {
 		return s.whyNotMirrored(x)
 	}
@@ -48,10 +66,10 @@ func (s *serving) whyLost(x *write) string {
 	switch {
 	case s.active != ledger.NoCluster:
 		return s.whyUnreadable(x, s.active)
-	case s.pt.In[x.cluster].Registered && s.whyUnreadable(x, x.cluster) == "":
+	case s.pt.In[x.Cluster].Registered && s.whyUnreadable(x, x.Cluster) == "":
 		return ""
-	case s.pt.In[x.cluster].Registered && len(s.pt.Loss.Failovers) == 0:
-		return s.whyUnreadable(x, x.cluster)
+	case s.pt.In[x.Cluster].Registered && len(s.pt.Loss.Failovers) == 0:
+		return s.whyUnreadable(x, x.Cluster)
 	}
 	for c := range s.pt.In { // the topic was deleted on the active cluster, so any copy will do
 		if s.whyUnreadable(x, id.Cluster(c)) == "" {
@@ -62,7 +80,7 @@ func (s *serving) whyLost(x *write) string {
 }
 
 // whyNotMirrored returns "" unless the expired record x never reached a mirror that was running.
-func (s *serving) whyNotMirrored(x *write) string {
+func (s *serving) whyNotMirrored(x *Write) string {
 	for c := range id.Cluster(s.Clusters) {
 		if x.mirrors.has(c) && !x.copies.has(c) && !x.compacted {
 			return "removed by retention or DeleteRecords before being mirrored to " + s.name(c)
@@ -72,12 +90,12 @@ func (s *serving) whyNotMirrored(x *write) string {
 }
 
 // whyUnreadable says why a read_committed consumer of cluster c would not get x, or returns "".
-func (s *serving) whyUnreadable(x *write, c id.Cluster) string {
+func (s *serving) whyUnreadable(x *Write, c id.Cluster) string {
 	log := s.StandingLog(s.pt, c)
 	if !s.pt.In[c].Registered {
 		return "not on " + s.name(c) + ", which does not have the partition"
 	}
-	if log != nil && x.compacted && (x.record.Tombstone() || x.offset < log.Start || s.newestOfKeys(log)[x.record.Key] > x.offset) {
+	if log != nil && x.compacted && (x.Record.Tombstone() || x.Offset < log.Start || s.newestOfKeys(log)[x.Record.Key] > x.Offset) {
 		return ""
 	}
 	b := batchWith(log, x)
@@ -100,13 +118,13 @@ func (s *serving) awaitsMarker(log *ledger.Shadow, b *record.Batch, c id.Cluster
 }
 
 // batchWith returns the batch in which a log has x, or nil. The log may be nil.
-func batchWith(log *ledger.Shadow, x *write) *record.Batch {
-	if log == nil || log.Outlived() || x.offset < log.Start {
+func batchWith(log *ledger.Shadow, x *Write) *record.Batch {
+	if log == nil || log.Outlived() || x.Offset < log.Start {
 		return nil
 	}
-	if i := log.Position(x.offset); i < len(log.Log) {
-		for has := range recordsOf(x.partition, log.Log[i].Now) {
-			if has == x.writeID {
+	if i := log.Position(x.Offset); i < len(log.Log) {
+		for has := range recordsOf(x.Partition, log.Log[i].Now) {
+			if has == x.ID {
 				return log.Log[i].Now
 			}
 		}
@@ -123,7 +141,7 @@ func (s *serving) newestOfKeys(log *ledger.Shadow) map[uint64]int64 {
 				continue
 			}
 			for x := range recordsOf(s.pt.ID, entry.Batch) {
-				s.newest[log][x.record.Key] = x.offset
+				s.newest[log][x.Record.Key] = x.Offset
 			}
 		}
 	}
@@ -132,7 +150,7 @@ func (s *serving) newestOfKeys(log *ledger.Shadow) map[uint64]int64 {
 
 // whyNoReplicaServes returns "" if a usable replica of cluster c has x: its broker runs, its disk works, and no corrupt batch comes
 // first. Intact followers do not make up for a corrupt leader, because Kafka neither repairs nor replaces it.
-func (s *serving) whyNoReplicaServes(x *write, c id.Cluster, leader *ledger.Shadow) string {
+func (s *serving) whyNoReplicaServes(x *Write, c id.Cluster, leader *ledger.Shadow) string {
 	var running, usable bool
 	for n, log := range s.pt.Replicas {
 		if s.Nodes[n].Cluster != c || s.Nodes[n].Down || batchWith(log, x) == nil {
@@ -143,7 +161,7 @@ func (s *serving) whyNoReplicaServes(x *write, c id.Cluster, leader *ledger.Shad
 			continue
 		}
 		base, corrupt := s.firstCorrupt(id.Node(n), log)
-		blocked := corrupt && base <= x.offset
+		blocked := corrupt && base <= x.Offset
 		if blocked && log == leader {
 			return fmt.Sprintf("unreadable when the run ends: the batch at offset %d is corrupt on the leader of %s", base, s.name(c))
 		}
@@ -175,8 +193,8 @@ func (s *serving) firstCorrupt(n id.Node, log *ledger.Shadow) (base int64, found
 func (s *serving) name(c id.Cluster) string { return s.Topology.Names.Cluster(c) }
 
 // reversed reports whether the loss report lists the transaction of x as aborted by a failover.
-func reversed(report *ledger.LossReport, x *write) bool {
+func reversed(report *ledger.LossReport, x *Write) bool {
 	return slices.ContainsFunc(report.Turned, func(t ledger.TurnedTransaction) bool {
-		return x.batch.Transactional && t.First <= x.offset && x.offset < t.Abort && t.ProducerID == x.batch.ProducerID
+		return x.batch.Transactional && t.First <= x.Offset && x.Offset < t.Abort && t.ProducerID == x.batch.ProducerID
 	})
 }

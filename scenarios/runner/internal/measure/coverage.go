@@ -1,4 +1,4 @@
-package runner
+package measure
 
 import (
 	"slices"
@@ -21,8 +21,8 @@ type Coverage struct {
 	PermanentFault               bool // a node was down for good in the second phase
 }
 
-// covering folds the history into the facts of Coverage.
-type covering struct {
+// Covering folds the history into the facts of Coverage.
+type Covering struct {
 	Coverage
 	cluster  []id.Cluster // by node; never changed
 	down     []bool       // by node
@@ -30,25 +30,27 @@ type covering struct {
 	hindered []bool       // by node and hindrance
 	faults   int          // nodes that are down or hindered, and links that are cut or slow
 	promoted id.Cluster   // the first cluster to finish a stop; set with FinishedStop
-	over     bool         // the second phase has begun: its faults are for good
+	Over     bool         // the second phase has begun: its faults are for good
 	waiting  cursor
 }
 
-func newCovering(cluster []id.Cluster) covering {
+// NewCovering returns the Covering of a run that has not begun. cluster has the cluster of each node.
+func NewCovering(cluster []id.Cluster) Covering {
 	n := len(cluster)
-	return covering{cluster: cluster, down: make([]bool, n), impaired: make([]bool, n*n),
+	return Covering{cluster: cluster, down: make([]bool, n), impaired: make([]bool, n*n),
 		hindered: make([]bool, n*event.Hindrances)}
 }
 
-func (c *covering) clone() covering {
+// Clone returns a copy for a fork.
+func (c *Covering) Clone() Covering {
 	d := *c
 	d.down, d.impaired = slices.Clone(c.down), slices.Clone(c.impaired)
 	d.hindered = slices.Clone(c.hindered)
 	return d
 }
 
-// observe takes in an event that l has folded in already.
-func (c *covering) observe(l *checkers.Ledger, e *event.Event) {
+// Observe takes in an event that l has folded in already.
+func (c *Covering) Observe(l *checkers.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.Started:
 		c.set(&c.down[e.Node], false)
@@ -79,28 +81,28 @@ func (c *covering) observe(l *checkers.Ledger, e *event.Event) {
 	}
 }
 
-func (c *covering) hindrance(n id.Node, h event.Hindrance) *bool {
+func (c *Covering) hindrance(n id.Node, h event.Hindrance) *bool {
 	return &c.hindered[int(n)*event.Hindrances+int(h)]
 }
 
 // set keeps count of the faults in force.
-func (c *covering) set(fault *bool, on bool) {
+func (c *Covering) set(fault *bool, on bool) {
 	c.faults += int(id.Bit(on)) - int(id.Bit(*fault))
 	*fault = on
 }
 
 // faulty tells whether a fault is in force that is not for good.
-func (c *covering) faulty() bool { return c.faults > 0 && !c.over }
+func (c *Covering) faulty() bool { return c.faults > 0 && !c.Over }
 
 // faultDuring takes in a fault event. It scans the partitions only while the result can still change.
-func (c *covering) faultDuring(l *checkers.Ledger) {
+func (c *Covering) faultDuring(l *checkers.Ledger) {
 	c.FaultWhileAligningOrStopping = c.FaultWhileAligningOrStopping || c.faulty() && c.inMotion(l)
 }
 
 func moving(s record.State) bool { return s == record.Preparing || s == record.Stopping }
 
 // inMotion tells whether a partition is PREPARING or STOPPING on any cluster. It is asked when a fault falls.
-func (c *covering) inMotion(l *checkers.Ledger) bool {
+func (c *Covering) inMotion(l *checkers.Ledger) bool {
 	for _, p := range l.Partitions() {
 		for n := range slices.Max(c.cluster) + 1 {
 			if moving(l.State(n, p)) {
@@ -138,13 +140,13 @@ func isPromoted(l *checkers.Ledger, c id.Cluster, p id.Partition) bool {
 	return l.Desired(c, p) == record.WantStopped && isWritable(l, c, p)
 }
 
-func (c *covering) stop(l *checkers.Ledger, e *event.Event) {
+func (c *Covering) stop(l *checkers.Ledger, e *event.Event) {
 	if !c.FinishedStop && c.waiting.every(l, c.cluster[e.Node], e.Partition.Topic, isPromoted) {
 		c.promoted, c.FinishedStop = c.cluster[e.Node], true
 	}
 }
 
-func (c *covering) failedBack(l *checkers.Ledger, e *event.Event) {
+func (c *Covering) failedBack(l *checkers.Ledger, e *event.Event) {
 	if c.FinishedFailback || !c.FinishedStop || c.promoted == c.cluster[e.Node] {
 		return
 	}

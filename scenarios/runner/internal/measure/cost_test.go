@@ -1,4 +1,4 @@
-package runner
+package measure_test
 
 import (
 	"testing"
@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/runner"
 )
 
 // A failover and a failback: from the request to the last partition that is writable, and to lag 0 on the old source.
@@ -22,9 +23,13 @@ func TestCostOfAFailback(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var want Cost
+	d, err := runner.Choose(nil, runner.DefaultRevision, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var want runner.Cost
 	var began, failback id.Duration
-	r, err := Run(s, Options{Protocol: designOf(t).Config, Listen: func(e *event.Event) {
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Listen: func(e *event.Event) {
 		switch {
 		case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired == record.WantStopped:
 			began = e.At
@@ -33,7 +38,7 @@ func TestCostOfAFailback(t *testing.T) {
 		case e.Kind == event.IntentChanged && len(want.Stops) > 0:
 			failback = e.At
 		case e.Kind == event.HighWatermark && failback > 0 && e.Node == 0:
-			want.Failbacks = Times{e.At - failback} // the last time that it moves on the old source's leader, a0
+			want.Failbacks = runner.Times{e.At - failback} // the last time that it moves on the old source's leader, a0
 		}
 	}})
 	if err != nil {
@@ -59,11 +64,11 @@ func TestCostOfCopyingAgain(t *testing.T) {
 		sets []string
 		want int
 	}{{nil, 0}, {[]string{"lookup-over=same-name", "lookup-missing=minus-one"}, 10}} {
-		d, err := Choose(s, "", c.sets)
+		d, err := runner.Choose(s, "", c.sets)
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := Run(s, Options{Protocol: d.Config})
+		r, err := runner.Run(s, runner.Options{Protocol: d.Config})
 		if err != nil {
 			t.Fatal(err)
 		}

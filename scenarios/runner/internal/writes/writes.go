@@ -1,4 +1,4 @@
-package runner
+package writes
 
 import (
 	"encoding/binary"
@@ -14,19 +14,22 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// writes remembers every record of a run and what its producer was told. The ledger cannot serve for this: it forgets
+// Tracker remembers every record of a run and what its producer was told. The ledger cannot serve for this: it forgets
 // acknowledgements with a deleted topic, and keeps none for acks=1.
-type writes struct {
-	list  []write // in the order of the first append
-	index map[writeID]int
+type Tracker struct {
+	list  []Write // in the order of the first append
+	index map[ID]int
 	open  []int // acknowledged records of transactions that have not ended
 }
 
-// writeID identifies a record on every cluster, because mirroring preserves offsets.
-type writeID struct {
-	partition id.Partition
-	offset    int64
-	record    record.Record
+// NewTracker returns a Tracker that has seen no record.
+func NewTracker() *Tracker { return &Tracker{index: map[ID]int{}} }
+
+// ID identifies a record on every cluster, because mirroring preserves offsets.
+type ID struct {
+	Partition id.Partition
+	Offset    int64
+	Record    record.Record
 }
 
 // clusterSet has one bit for each cluster.
@@ -34,10 +37,11 @@ type clusterSet uint64
 
 func (s clusterSet) has(c id.Cluster) bool { return s>>c&1 != 0 }
 
-type write struct {
-	writeID
+// Write is one record and what has happened to it.
+type Write struct {
+	ID
 	batch     *record.Batch // as first appended
-	cluster   id.Cluster    // where it was written
+	Cluster   id.Cluster    // where it was written
 	promised  bool          // acknowledged and, in a transaction, committed
 	compacted bool          // some cleaner removed it
 	expired   bool          // retention or DeleteRecords removed it from the active cluster
@@ -46,10 +50,10 @@ type write struct {
 }
 
 // recordsOf yields the records of a batch, which may be nil.
-func recordsOf(p id.Partition, b *record.Batch) iter.Seq[writeID] {
-	return func(yield func(writeID) bool) {
+func recordsOf(p id.Partition, b *record.Batch) iter.Seq[ID] {
+	return func(yield func(ID) bool) {
 		for i := 0; b != nil && b.IsData() && i < len(b.Records); i++ {
-			if !yield(writeID{p, b.OffsetOf(i), b.Records[i]}) {
+			if !yield(ID{p, b.OffsetOf(i), b.Records[i]}) {
 				return
 			}
 		}
@@ -57,8 +61,8 @@ func recordsOf(p id.Partition, b *record.Batch) iter.Seq[writeID] {
 }
 
 // of yields the index and the entry of each known record of a batch.
-func (w *writes) of(p id.Partition, b *record.Batch) iter.Seq2[int, *write] {
-	return func(yield func(int, *write) bool) {
+func (w *Tracker) of(p id.Partition, b *record.Batch) iter.Seq2[int, *Write] {
+	return func(yield func(int, *Write) bool) {
 		for x := range recordsOf(p, b) {
 			if i, ok := w.index[x]; ok && !yield(i, &w.list[i]) {
 				return
@@ -67,22 +71,32 @@ func (w *writes) of(p id.Partition, b *record.Batch) iter.Seq2[int, *write] {
 	}
 }
 
-// promiseInitial counts the committed records of the initial logs as acknowledged by the first writable cluster that has them.
-func (w *writes) promiseInitial(l *ledger.Ledger) {
+// Promised returns the records that were acknowledged and, in a transaction, committed, in the order of their first append.
+func (w *Tracker) Promised() (promised []*Write) {
+	for i := range w.list {
+		if w.list[i].promised {
+			promised = append(promised, &w.list[i])
+		}
+	}
+	return promised
+}
+
+// PromiseInitial counts the committed records of the initial logs as acknowledged by the first writable cluster that has them.
+func (w *Tracker) PromiseInitial(l *ledger.Ledger) {
 	for i := range w.list {
 		x := &w.list[i]
-		pt := l.Seek(x.partition)
+		pt := l.Seek(x.Partition)
 		for c, cp := range pt.In {
 			log := l.StandingLog(pt, id.Cluster(c))
-			if !x.promised && !cp.Mirrored && batchWith(log, x) != nil && x.offset < log.HighWatermark {
-				x.promised, x.cluster = true, id.Cluster(c)
+			if !x.promised && !cp.Mirrored && batchWith(log, x) != nil && x.Offset < log.HighWatermark {
+				x.promised, x.Cluster = true, id.Cluster(c)
 			}
 		}
 	}
 }
 
-// before takes in a deliberate removal, while the ledger still shows what e removes.
-func (w *writes) before(l *ledger.Ledger, e *event.Event) {
+// Before takes in a deliberate removal, while the ledger still shows what e removes.
+func (w *Tracker) Before(l *ledger.Ledger, e *event.Event) {
 	if e.Kind != event.StartMoved && e.Kind != event.Compacted {
 		return
 	}
@@ -97,19 +111,19 @@ func (w *writes) before(l *ledger.Ledger, e *event.Event) {
 }
 
 // compact marks the records that the cleaner removes from a batch.
-func (w *writes) compact(compacted typed.Compacted, log *ledger.Shadow) {
+func (w *Tracker) compact(compacted typed.Compacted, log *ledger.Shadow) {
 	entry := log.At(compacted.BaseOffset)
 	if entry == nil {
 		return
 	}
 	left := ledger.Entry{Now: compacted.Batch}
 	for _, x := range w.of(compacted.Partition, entry.Now) {
-		x.compacted = x.compacted || !left.HoldsAt(x.offset)
+		x.compacted = x.compacted || !left.HoldsAt(x.Offset)
 	}
 }
 
 // expire marks the records that the new log start offset passes, if this is the cluster that has to serve them.
-func (w *writes) expire(l *ledger.Ledger, c id.Cluster, moved typed.StartMoved, log *ledger.Shadow) {
+func (w *Tracker) expire(l *ledger.Ledger, c id.Cluster, moved typed.StartMoved, log *ledger.Shadow) {
 	pt := l.Seek(moved.Partition)
 	if pt.In[c].Mirrored {
 		return
@@ -123,15 +137,15 @@ func (w *writes) expire(l *ledger.Ledger, c id.Cluster, moved typed.StartMoved, 
 	active := activeCluster(l, pt)
 	for i := 0; i < len(log.Log) && log.Log[i].Batch.Base < moved.LogStart; i++ {
 		for _, x := range w.of(moved.Partition, log.Log[i].Batch) {
-			if x.offset < moved.LogStart && !x.expired && (c == active || active == ledger.NoCluster && c == x.cluster) {
+			if x.Offset < moved.LogStart && !x.expired && (c == active || active == ledger.NoCluster && c == x.Cluster) {
 				x.expired, x.mirrors = true, mirrors
 			}
 		}
 	}
 }
 
-// after takes in appends and responses, once the ledger has.
-func (w *writes) after(l *ledger.Ledger, e *event.Event) {
+// After takes in appends and responses, once the ledger has.
+func (w *Tracker) After(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.Appended:
 		if !l.Topics[l.Seek(e.Partition).Topic].Internal {
@@ -150,9 +164,9 @@ func (w *writes) after(l *ledger.Ledger, e *event.Event) {
 }
 
 // acknowledged promises the records of b. Those of a transaction stay open until it ends.
-func (w *writes) acknowledged(result typed.ProduceReturned, b *record.Batch) {
+func (w *Tracker) acknowledged(result typed.ProduceReturned, b *record.Batch) {
 	for i, x := range w.of(result.Partition, b) {
-		x.cluster = result.Cluster
+		x.Cluster = result.Cluster
 		if b.Transactional {
 			w.open = append(w.open, i)
 		} else {
@@ -161,41 +175,42 @@ func (w *writes) acknowledged(result typed.ProduceReturned, b *record.Batch) {
 	}
 }
 
-func (w *writes) appended(appended typed.Appended, c id.Cluster) {
+func (w *Tracker) appended(appended typed.Appended, c id.Cluster) {
 	for x := range recordsOf(appended.Partition, appended.Batch) {
 		if _, known := w.index[x]; !known {
 			w.index[x] = len(w.list)
-			w.list = append(w.list, write{writeID: x, batch: appended.Batch, cluster: c})
+			w.list = append(w.list, Write{ID: x, batch: appended.Batch, Cluster: c})
 		}
 		w.list[w.index[x]].copies |= 1 << c
 	}
 }
 
 // ended settles the records of the transaction that a client has just committed or aborted.
-func (w *writes) ended(result typed.TransactionReturned) {
+func (w *Tracker) ended(result typed.TransactionReturned) {
 	w.open = slices.DeleteFunc(w.open, func(i int) bool {
 		x := &w.list[i]
-		own := x.cluster == result.Cluster && x.batch.ProducerID == result.ProducerID && int32(x.batch.ProducerEpoch) == result.ProducerEpoch
+		own := x.Cluster == result.Cluster && x.batch.ProducerID == result.ProducerID && int32(x.batch.ProducerEpoch) == result.ProducerEpoch
 		x.promised = own && result.Commit
 		return own
 	})
 }
 
-func (w *writes) clone() *writes {
+// Clone returns a copy for a fork. The copy of nil is nil.
+func (w *Tracker) Clone() *Tracker {
 	if w == nil {
 		return nil
 	}
-	return &writes{slices.Clone(w.list), maps.Clone(w.index), slices.Clone(w.open)}
+	return &Tracker{slices.Clone(w.list), maps.Clone(w.index), slices.Clone(w.open)}
 }
 
-// appendState appends a digest that does not depend on the order of the appends.
-func (w *writes) appendState(dst []byte) []byte {
+// AppendState appends a digest that does not depend on the order of the appends.
+func (w *Tracker) AppendState(dst []byte) []byte {
 	if w == nil {
 		return dst
 	}
-	digest := func(x *write) uint64 {
-		h := event.Mix(event.Mix(event.Mix(uint64(x.partition.Word()), uint64(x.offset)), x.record.Key), x.record.Value)
-		flags := uint64(x.cluster)<<3 | id.Bit64(x.promised)<<2 | id.Bit64(x.compacted)<<1 | id.Bit64(x.expired)
+	digest := func(x *Write) uint64 {
+		h := event.Mix(event.Mix(event.Mix(uint64(x.Partition.Word()), uint64(x.Offset)), x.Record.Key), x.Record.Value)
+		flags := uint64(x.Cluster)<<3 | id.Bit64(x.promised)<<2 | id.Bit64(x.compacted)<<1 | id.Bit64(x.expired)
 		return event.Mix(event.Mix(event.Mix(h, flags), uint64(x.mirrors)), uint64(x.copies))
 	}
 	var all, open uint64

@@ -1,4 +1,4 @@
-package runner
+package measure
 
 import (
 	"slices"
@@ -36,8 +36,8 @@ func (t Times) String() string {
 	return strings.Join(list, ", ") + " s"
 }
 
-// costing folds the history into a Cost.
-type costing struct {
+// Costing folds the history into a Cost.
+type Costing struct {
 	Cost
 	cluster []id.Cluster // by node; never changed
 	topics  []asked      // those that were asked for
@@ -55,15 +55,19 @@ type asked struct {
 	waiting  cursor
 }
 
-func (c *costing) clone() costing {
+// NewCosting returns the Costing of a run that has not begun. cluster has the cluster of each node.
+func NewCosting(cluster []id.Cluster) Costing { return Costing{cluster: cluster} }
+
+// Clone returns a copy for a fork.
+func (c *Costing) Clone() Costing {
 	d := *c
 	d.topics = slices.Clone(c.topics)
 	d.Stops, d.Failbacks = slices.Clip(c.Stops), slices.Clip(c.Failbacks) // clipped: a fork may append too
 	return d
 }
 
-// observe takes in an event that l has folded in already.
-func (c *costing) observe(l *checkers.Ledger, e *event.Event) {
+// Observe takes in an event that l has folded in already.
+func (c *Costing) Observe(l *checkers.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.IntentChanged:
 		c.asked(e)
@@ -82,7 +86,7 @@ func (c *costing) observe(l *checkers.Ledger, e *event.Event) {
 }
 
 // asked notes a request. One for what is wanted already is no new one.
-func (c *costing) asked(e *event.Event) {
+func (c *Costing) asked(e *event.Event) {
 	on, want := c.cluster[e.Node], typed.AsIntentChanged(e).Desired
 	i := slices.IndexFunc(c.topics, func(x asked) bool { return x.topic == e.Partition.Topic && x.cluster == on })
 	if i < 0 {
@@ -106,7 +110,7 @@ func (x *asked) met(l *checkers.Ledger) bool {
 }
 
 // finished counts what was asked for. A first mirror is neither a stop nor a failback.
-func (c *costing) finished(x *asked, at id.Duration) {
+func (c *Costing) finished(x *asked, at id.Duration) {
 	x.done = true
 	switch {
 	case x.want == record.WantStopped:
@@ -117,8 +121,8 @@ func (c *costing) finished(x *asked, at id.Duration) {
 	}
 }
 
-// total is the cost of a run that has ended.
-func (c *costing) total(l *checkers.Ledger) Cost {
+// Total is the cost of a run that has ended.
+func (c *Costing) Total(l *checkers.Ledger) Cost {
 	t := c.Cost
 	t.LeaderEpoch = -1
 	for _, x := range c.topics {
