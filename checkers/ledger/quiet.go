@@ -10,23 +10,70 @@ import (
 // is wanted of it; mirroring ones have a known lag of 0, and leaders of stopped ones take client writes. If not, the
 // string says in words what is still pending.
 func (l *Ledger) Quiet() (bool, string) {
-	for n, k := range l.Clients {
-		if k != nil && k.Called > k.Returned {
-			return false, "a request from " + l.Name(id.Node(n)) + " is still in flight"
-		}
+	if client, busy := l.busyClient(); busy {
+		return false, "a request from " + l.Name(client) + " is still in flight"
 	}
-	for _, x := range l.Index {
-		pt := l.Parts[x.Slot]
-		for c, cp := range pt.In {
-			if !cp.Registered {
-				continue
-			}
-			if why := l.unsettled(pt, cp, id.Cluster(c)); why != "" {
-				return false, l.Where(pt, id.Cluster(c)) + " " + why
-			}
-		}
+	if x, found := l.firstUnsettled(0); found {
+		return false, l.Where(x.part, x.cluster) + " " + x.why
 	}
 	return true, ""
+}
+
+// QuietFrom is [Ledger.Quiet] without the message, for a caller that asks after every event. Pass 0 as the first hint, and then the
+// hint that the previous call returned. The search resumes at the partition that was unsettled then, so it does not pay for the settled
+// ones again. The hint affects only the cost: every value gives the same answer.
+func (l *Ledger) QuietFrom(hint uint) (quiet bool, next uint) {
+	if _, busy := l.busyClient(); busy {
+		return false, hint
+	}
+	if x, found := l.firstUnsettled(hint); found {
+		return false, x.position
+	}
+	return true, hint
+}
+
+// busyClient returns the first client that has a request in flight.
+func (l *Ledger) busyClient() (client id.Node, found bool) {
+	for n, k := range l.Clients {
+		if k != nil && k.Called > k.Returned {
+			return id.Node(n), true
+		}
+	}
+	return id.None, false
+}
+
+// unsettledPart is a partition that still has work to do on one cluster.
+type unsettledPart struct {
+	position uint // in Ledger.Index
+	part     *Part
+	cluster  id.Cluster
+	why      string
+}
+
+// firstUnsettled searches Index from position start and wraps around, so it covers every partition wherever it starts.
+func (l *Ledger) firstUnsettled(start uint) (x unsettledPart, found bool) {
+	count := uint(len(l.Index))
+	for step := range count {
+		position := (start%count + step) % count
+		pt := l.Parts[l.Index[position].Slot]
+		if c, why := l.unsettledCluster(pt); why != "" {
+			return unsettledPart{position, pt, c, why}, true
+		}
+	}
+	return unsettledPart{}, false
+}
+
+// unsettledCluster returns the first cluster on which pt has work to do, and describes that work. The text is "" if there is none.
+func (l *Ledger) unsettledCluster(pt *Part) (id.Cluster, string) {
+	for c, cp := range pt.In {
+		if !cp.Registered {
+			continue
+		}
+		if why := l.unsettled(pt, cp, id.Cluster(c)); why != "" {
+			return id.Cluster(c), why
+		}
+	}
+	return NoCluster, ""
 }
 
 // unsettled says what the partition waits for on cluster c, "" if nothing.

@@ -33,7 +33,10 @@ type done struct {
 	recheckAt uint64 // the condition is known to be false while the history has fewer events
 }
 
-var atOnce = done{met: always}
+var (
+	atOnce    = done{met: always}
+	onceQuiet = done{met: quiet, holds: (*Execution).isQuiet}
+)
 
 // do begins an act and says when it has completed.
 func (r *Execution) do(step int, a format.Act) done {

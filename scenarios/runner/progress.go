@@ -32,6 +32,8 @@ type Execution struct {
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
+	quietHint uint // where isQuiet resumes its search; no result depends on it
+
 	FaultsEnd bool // faults that have not fallen yet never do
 }
 
@@ -230,7 +232,7 @@ func (r *Execution) start(step *format.Due) {
 func (r *Execution) completed() {
 	last := r.At.Next == len(r.At.Steps)-1
 	if last && r.At.Phase == UnderWay && !r.At.wait.atRest {
-		r.At.Phase, r.At.wait, r.At.Limit = Settling, done{met: quiet}, r.World.Now()+settleLimit
+		r.At.Phase, r.At.wait, r.At.Limit = Settling, onceQuiet, r.World.Now()+settleLimit
 		return
 	}
 	r.judge(r.At.Steps[r.At.Next].Expect)

@@ -26,6 +26,8 @@ func predicate(c format.Condition) func(*Execution) bool {
 	switch c := c.(type) {
 	case format.StateIs:
 		return func(r *Execution) bool { return view{r}.State(c.TP) == c.State }
+	case format.Quiet:
+		return (*Execution).isQuiet
 	case format.LagIs:
 		return func(r *Execution) bool {
 			lag, known := view{r}.Lag(c.TP)
@@ -33,4 +35,10 @@ func predicate(c format.Condition) func(*Execution) bool {
 		}
 	}
 	return nil
+}
+
+// isQuiet is the condition quiet without its message. The run keeps the hint, because forks share the ledger and must not write to it.
+func (r *Execution) isQuiet() (met bool) {
+	met, r.quietHint = r.Ledger().QuietFrom(r.quietHint)
+	return met
 }
