@@ -109,12 +109,13 @@ compat: ## check that the Go API is compatible with every release, and that cmd/
 		go run ./cmd/mirrorcompat "$$old/$$release" . $$(test $$release != $(LATEST) || echo cmd/mirrorcompat/next.txt) || exit 1; \
 	done
 
+# Without a rename limit, git recognizes every moved file, so that golangci-lint does not take its lines for new ones.
 lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the first release
 	@unformatted=$$(gofmt -l .) && test -z "$$unformatted" || { echo "run gofmt -w on:"; echo "$$unformatted"; exit 1; }
 	go vet ./...
 	go run ./cmd/mirrorlint ./...
 	go run ./cmd/mirrorlint -tree
-	$(GOLANGCI_LINT) run --new-from-rev=$(RELEASE)
+	GIT_CONFIG_PARAMETERS="'diff.renameLimit=0'" $(GOLANGCI_LINT) run --new-from-rev=$(RELEASE)
 
 bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 	go test -short=false -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)

@@ -75,7 +75,6 @@ var graph = map[string][]string{
 	"scenarios/generate":         scenario("format"),
 	"scenarios/inject":           scenario("format", "internal/mutate"),
 	"scenarios/corpus":           scenario("catalogue"),
-	"scenarios/runner":           scenario("format", "history", "internal/kiptext", "internal/noise", "internal/readback", "runner/internal/..."),
 	"scenarios/report":           scenario("format", "history", "internal/inspect", "internal/scene", "runner"),
 	"scenarios/report/webpage":   scenario("explain", "format", "internal/inspect", "internal/scene", "runner"),
 	"scenarios/internal/scene":   scenario("format", "internal/inspect", "runner"),
@@ -102,6 +101,8 @@ var graph = map[string][]string{
 	"scenarios/internal/planwriter":    scenario("format", "internal/kafkastate"),
 	"scenarios/explain/internal/...":   scenario("format", "runner"),
 	"scenarios/plan/internal/forecast": {"model/protocol", "model/record"},
+
+	"scenarios/runner": scenario("format", "history", "internal/kiptext", "internal/noise", "internal/readback", "runner/internal/..."),
 
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/writes":  scenario(),
