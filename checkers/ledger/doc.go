@@ -34,8 +34,9 @@
 //	l.Missing      the committed batches that the event showed to be lost: unexplained, or acknowledged and removed by a fault
 //	l.Transitions  the mirror states that took effect with the event
 //
-// A reader must not change the ledger, or keep a pointer into it after it returns. [Ledger.Part], [Ledger.TopicIndex], [Ledger.Entry] and
-// [Ledger.ReadsOfGroup] create an entry that is missing. [Ledger.Seek] looks up a partition without creating it.
+// A reader must not change the ledger, or keep a pointer into it after it returns. [Ledger.Part], [Ledger.TopicIndex], [Ledger.Entry],
+// [Ledger.Config], [Ledger.Stored] and [Ledger.ReadsOfGroup] create an entry that is missing. [Ledger.Seek] looks up a partition without
+// creating it.
 //
 // To add a property, follow the example in [mirrorsim/checkers/internal/check]. The checkers of package failover read typed facts, which
 // [mirrorsim/checkers/internal/fact] derives from the event and the ledger.

@@ -20,7 +20,7 @@
 //		class := check.Structural(r)
 //		class.Exercised(property.LeaderInISR)
 //		if !l.ISR(c, e.Partition).Has(leader) {
-//			leads := l.Name(leader) + " leads " + l.Where(l.Part(e.Partition), c)
+//			leads := l.Name(leader) + " leads " + l.Where(l.Seek(e.Partition), c)
 //			class.Violated(property.LeaderInISR, ledger.Complaint(leads+", but is not in its ISR", leads, "it is not in the ISR", 0, e))
 //		}
 //	}
