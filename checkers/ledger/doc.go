@@ -20,14 +20,14 @@
 //	l.ISR(c, p)       the in-sync replicas; l.Replicas(c, p) has all replicas
 //	l.Log(n, p)       a broker's log, with Start, End and HighWatermark; nil if it has never had one
 //	l.State(c, p)     the committed mirror state; l.Desired(c, p) is the state that the operator asked for
-//	l.Writable(c, p)  whether the leader of a mirrored partition accepts writes
+//	l.Writable(c, p)  whether the leader of a mirrored partition accepts writes; l.PartWritable also covers ordinary topics
 //	l.Lag(c, p)       the mirror's lag, if it is known
 //	l.Position(c, p)  the committed last mirrored epoch (LME) and offset
 //	l.Lost(c, p)      the number of records lost at a failover away from c
 //	l.Now             the virtual time of the event
 //
 // Four fields say what the event changed. Fold clears the last two for every event. Was and Cut keep stale values, so read them only
-// for the kinds of event that the comments in [Ledger] name.
+// for the kinds of event that the comments in [Ledger] name. Was.HW is the previous high watermark on a HighWatermark event.
 //
 //	l.Was          values from before the event, such as the log end offset, and the produce request that the event completed
 //	l.Cut          the log entries that a truncation or restart removed, or that compaction or a refill replaced
@@ -113,7 +113,7 @@
 //     ProduceReturned.
 //   - Files: fates.go updates the history and decides each fate. excuses.go looks up damage. trimmed.go tells batches that retention or
 //     DeleteRecords removed from those that a mirror skipped. past.go bounds memory: it forgets batches below every log start offset. It
-//     also compares a batch with its mirrored copy ([Topology.Mirrors]).
+//     also compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors [Ledger.Stored] and [Ledger.Trimmed].
 //   - Accessors: [Ledger.Stood], [Ledger.WasTrimmed], [Ledger.Survives], [Ledger.Damage], [Part.Fault].
 //   - Readers: loss, failover, clients; check reads the damage.
 //
@@ -202,7 +202,7 @@
 //	index         an event's number in the history; "the event" in the comment of a uint64 field is this number
 //	intent        the desired mirror state
 //	marker        a control batch: COMMIT, ABORT, or MIRROR_PID_RESET, which is called the reset
-//	orphan        a record that compaction removed because of a newer record or ABORT marker, which a mirror then truncated
+//	orphan        a record that compaction removed because of a newer record or ABORT marker; a mirror then truncated that newer entry
 //	owed          Losses.owed: truncated by the active cluster, which must copy it again; unrelated to package owed
 //	own, local    written on this cluster, as opposed to mirrored
 //	pass          one metadata sync of a mirror

@@ -35,7 +35,7 @@ func (b *Builder) LoseInternal(c id.Cluster, kind event.TopicFlags) {
 	})
 }
 
-// run drives a history and answers the verdict on property.
+// Verdict drives a history and answers the verdict on property.
 func (b *Builder) Verdict(t *testing.T, with checkers.Topology, property checkers.ID) checkers.Verdict {
 	t.Helper()
 	s, err := checkers.NewSuite(with)
@@ -138,7 +138,7 @@ func (b *Builder) Want(c id.Cluster, d record.Desired) {
 	b.On(LogOf(c), typed.IntentChanged{Mirror: MirrorM, Desired: d})
 }
 
-// admin writes a call of B's admin that is about the mirror, not about a topic, and what returns it.
+// MirrorRequest writes a call of B's admin that is about the mirror, not about a topic, and what returns it.
 func (b *Builder) MirrorRequest(kind event.AdminRequest) (returned func(code wire.Code)) {
 	b.Ops++
 	op := event.OpOf(uint8(BAdmin), b.Ops)
