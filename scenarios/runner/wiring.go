@@ -358,10 +358,19 @@ func (w *wiring) topology() checkers.Topology {
 		LowersOffsets:           lowers,
 		PromptRetries:           w.promptRetries(),
 		ReportsCauses:           w.config.Leader != nil,
-		FetchTimeout:            min(w.Settings.FetchTimeout, w.Settings.FetchDeadline(w.Settings.FetchMaxWait)),
+		FetchTimeout:            w.shortestTimeout(),
 		MetadataRetry:           w.Settings.BrokerHeartbeat,
 		HandsOverStopped:        w.config.OnRepeat() == protocol.RepeatInvalidState,
 	}
+}
+
+// shortestTimeout returns the least virtual time in which a request to the source can time out. With a timer quantum, a schedule may
+// fire any timer early without moving the clock.
+func (w *wiring) shortestTimeout() id.Duration {
+	if w.Settings.TimerQuantum > 0 {
+		return 0
+	}
+	return min(w.Settings.FetchTimeout, w.Settings.FetchDeadline(w.Settings.FetchMaxWait))
 }
 
 // promptRetries returns the number of consecutive failures after which FAILED is still retried within about a minute.
