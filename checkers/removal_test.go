@@ -178,6 +178,8 @@ var transactionReports = []reportCase{
   failover A -> B by mirror m: mirrored up to offset 7, source log end 7, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment A <- B by mirror m: LME 0
+  turned-round: 1 committed by their producer, but aborted or left open by the failover
+    A 6@0 key=7 value=5, acknowledged
   reversed: 1 transaction committed at the source but aborted by the failover
     A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 7; at the source it is aborted
 `, func(b *Builder) {
@@ -190,6 +192,8 @@ var transactionReports = []reportCase{
 	{"committed at the source before the stop, and not mirrored", `partition t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 7, source log end 8, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  turned-round: 1 committed by their producer, but aborted or left open by the failover
+    A 6@0 key=7 value=5, acknowledged
   reversed: 1 transaction committed at the source but aborted by the failover
     A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 7; at the source it is committed
 `, func(b *Builder) {

@@ -25,7 +25,7 @@ func passedBy(start int64) *Builder {
 	return b
 }
 
-// A log that begins above what its source has is told by what never stood there; what retention took from it is rightly gone.
+// A log that begins above what its source has is told by what never stood there; what its own retention took is lost, and explained.
 func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 	for _, start := range []int64{1, 3, 4} { // the reset is at 3
 		b := passedBy(start)
@@ -53,8 +53,8 @@ func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 		"is missing from the final log of A/t-0 on a0: no failover or retention explains",
 		"that log starts at offset 5")
 	r := s.Ledger().LossReport(T0)
-	if len(r.Unexplained) != 1 || r.Unexplained[0].Offset != 4 || r.Unexplained[0].Cluster != ClusterB || len(r.Lost) != 0 {
-		t.Errorf("unexplained are %v and lost %v, want B's record at 4", r.Unexplained, r.Lost)
+	if len(r.Unexplained) != 1 || r.Unexplained[0].Offset != 4 || r.Unexplained[0].Cluster != ClusterB || len(r.Lost) != 3 {
+		t.Errorf("unexplained are %v and lost %v, want B's record at 4 and the three that the old source deleted", r.Unexplained, r.Lost)
 	}
 	if v := VerdictOf(t, s, LossAccounted.String()); v.Count != 1 {
 		t.Errorf("%d violations, want one: %v", v.Count, v.Violations)
@@ -74,8 +74,8 @@ func TestStoppedUnalignedAboveWhatTheSourceHas(t *testing.T) {
 	s := Judge(t, b.Events)
 	WantClean(t, s)
 	r := s.Ledger().LossReport(T0)
-	if len(r.Lost) != 1 || r.Lost[0].Offset != 4 || r.Lost[0].Cluster != ClusterB || len(r.Unexplained) != 0 {
-		t.Errorf("lost are %v and unexplained %v, want B's record at 4 lost", r.Lost, r.Unexplained)
+	if len(r.Lost) != 4 || r.Lost[3].Offset != 4 || r.Lost[3].Cluster != ClusterB || len(r.Unexplained) != 0 {
+		t.Errorf("lost are %v and unexplained %v, want all four records of B lost", r.Lost, r.Unexplained)
 	}
 	if f := r.Failovers[1]; f.Common != 3 || f.Boundary != 6 {
 		t.Errorf("in common up to %d, destination log end %d, want 3 and 6", f.Common, f.Boundary)

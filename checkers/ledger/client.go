@@ -289,6 +289,9 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 		return id.Bit(x.Committed > 0)<<1 | id.Bit(x.Held || x.Expired && x.Committed > 0)
 	}
 	b, era := o.storedAt(result.BaseOffset, rank)
+	if result.Code == wire.OK {
+		l.bookAcknowledged(pt, result.Cluster, o, b)
+	}
 	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
 		l.track(pt, result.Cluster, e).acknowledged(b, era)
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
@@ -104,6 +105,7 @@ func (pt *Part) clone(c *Part) {
 		in[i].History, in[i].Past = cp.History.Clone(), slices.Clone(cp.Past)
 		c.In[i] = &in[i]
 	}
+	c.book = pt.book.Clone()
 	x := &c.Loss
 	x.Failovers = x.Failovers[:len(x.Failovers):len(x.Failovers)]
 	x.alignments = x.alignments[:len(x.alignments):len(x.alignments)]
@@ -143,7 +145,16 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 			dst = cp.appendState(dst)
 		}
 		dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
+		dst = Words(dst, pt.book.Digest(), id.Bit64(t.failedOver != nil && *t.failedOver == pt.ID))
 	}
+	for _, x := range l.brokenLogs {
+		dst = Words(dst, uint64(x.broker), uint64(x.partition.Word()))
+	}
+	var open uint64
+	for _, x := range l.openWrites {
+		open += event.MixBatch(uint64(l.Parts[x.slot].ID.Word()), x.batch)
+	}
+	dst = Words(dst, open)
 	for _, k := range l.Clients {
 		dst = k.appendState(l, dst)
 	}
@@ -191,6 +202,9 @@ func (s *Shadow) appendState(dst []byte) []byte {
 		} else if x.Now != x.Batch {
 			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Now.CRC), uint64(x.Cleaned)<<1|id.Bit64(x.Copied))
 		}
+	}
+	if first := s.firstCorrupt(); first < s.End {
+		dst = Words(dst, uint64(first))
 	}
 	for _, x := range s.epochs {
 		dst = Words(dst, uint64(x.Epoch), uint64(x.Start))

@@ -98,6 +98,7 @@ type stop struct {
 	Mirror      id.Mirror
 	Run         int32
 	Index       uint64 // of the event by which it began
+	stepped     uint64 // the event that completed its first step, or 0
 	floor       int32  // the leader epoch in which it began
 	began       id.Set // the brokers that have appended a batch of their own since
 	Boundary    int64  // the log end before the first own batch

@@ -32,6 +32,16 @@ func (l *Ledger) unmarked(pt *Part, marker record.Control) []LostRecord {
 	return distinct(l.records(pt, all.Live))
 }
 
+// markerExpired reports whether a cleaner removed the COMMIT marker of the transaction of b before the log copied it.
+func (s *Shadow) markerExpired(b *record.Batch) bool {
+	for _, x := range s.Log[s.Position(b.Last+1):] {
+		if m := x.Batch; m.ProducerID == b.ProducerID && (m.Control == record.Commit || m.Control == record.Abort) {
+			return m.Control == record.Commit && x.Now == nil
+		}
+	}
+	return false
+}
+
 // BatchesEndedBy returns the batches of the transaction that marker ended, as far as compaction has left them.
 func (s *Shadow) BatchesEndedBy(marker *record.Batch) (batches []*record.Batch) {
 	for _, x := range slices.Backward(s.Log[:s.Position(marker.Base)]) {

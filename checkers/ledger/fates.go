@@ -85,6 +85,7 @@ func (t tracker) commit(x *committed.Batch, epoch int32) {
 	if x.Committed > 0 {
 		return
 	}
+	t.pt.bookCommitted(x.Batch, t.cp.holder.epoch < 0)
 	if x.Committed = max(t.e.Index, 1); !x.Held {
 		t.vanished(x, epoch < t.cp.ExcusedBelow && !x.Withdrawn)
 		return
@@ -215,6 +216,9 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 		}
 		x.Withdrawn = x.Produced && x.Committed == 0 && x.LeaderEpoch >= t.cp.ExcusedBelow
 		if g.Now == nil {
+			if x.Fate != committed.Recopied {
+				t.pt.list(t.c, x) // what this cluster's cleaner removed first is lost all the same
+			}
 			x.Fate = committed.Compacted
 		}
 		if x.Fate == committed.None && x.Committed > 0 {

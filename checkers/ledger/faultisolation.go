@@ -18,6 +18,7 @@ func (l *Ledger) foldCorrupted(e *event.Event) {
 	cp := l.Part(e.Partition).In[l.Cluster(e.Node)]
 	if s := l.Log(e.Node, e.Partition); s != nil {
 		s.Corrupt = corrupt
+		s.noteCorruption(typed.AsCorrupted(e))
 	}
 	if corrupt {
 		cp.corrupt++

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -55,6 +56,8 @@ type Ledger struct {
 	Txns       []Coordinated  // by cluster and transactional id
 	Groups     []GroupReads   // in the order in which they first read
 	commits    []GroupCommit  // committed offsets, in the order in which they were first committed
+	openWrites []openWrite    // never changed in place
+	brokenLogs []brokenLog    // never changed in place
 	SyncPasses []passes       // ordered by cluster and mirror
 	acls       [][]ACLBinding // by cluster, ordered by word
 	Now        id.Duration    // of the last event
@@ -154,6 +157,7 @@ type Topic struct {
 	Seen       []record.Desired // by node
 	unclean    uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
 	electable  uint64           // those on which it was created with unclean.leader.election.enable
+	failedOver *id.Partition    // the partition that failed over last; nil if none has
 	shared     bool             // a clone has the same topic
 }
 
@@ -174,6 +178,7 @@ type Part struct {
 	Replicas []*Shadow      // by node; nil where the node has none
 	In       []*ClusterPart // by cluster
 	Loss     Losses
+	book     account.Book // empty for an internal topic
 	sides    sides
 }
 
@@ -229,8 +234,12 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	case event.Corrupted:
 		l.foldCorrupted(e)
 	case event.NodeSet:
-		if typed.AsNodeSet(e).Hindrance == event.DiskFull {
+		set := typed.AsNodeSet(e)
+		if set.Hindrance == event.DiskFull {
 			l.Nodes[e.Node].WasFull = true
+		}
+		if set.Hindrance == event.DiskBroken {
+			l.foldDiskBroken(e.Node, set)
 		}
 	case event.Started:
 		l.Nodes[e.Node].Down, l.Nodes[e.Node].erased = false, false

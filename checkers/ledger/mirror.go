@@ -148,7 +148,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 	case event.StopStepDone:
 		done := typed.AsStopStepDone(e)
 		cp.stopStep = uint8(done.Step) + 1
-		l.foldStopStep(pt, c, e.Node, done)
+		l.foldStopStep(pt, c, e.Node, done, e.Index)
 	case event.WritableChanged:
 		if s := pt.Replicas[e.Node]; s != nil {
 			s.writable = typed.AsWritableChanged(e).Writable
@@ -342,7 +342,7 @@ func (l *Ledger) replaced(c id.Cluster, coordinator id.Node, states id.Partition
 }
 
 // foldStopStep follows the boundary: the log end after any truncation by the stop and before its first own batch.
-func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone) {
+func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone, index uint64) {
 	st := &pt.In[c].Stop
 	if !st.Active || !l.leadsStanding(pt, leader) {
 		return
@@ -350,6 +350,7 @@ func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed
 	if !st.Fixed {
 		st.Boundary = done.LogEnd
 	}
+	st.stepped = cmp.Or(st.stepped, index)
 	if st.sourceEnd >= 0 {
 		return
 	}

@@ -37,6 +37,7 @@ func (l *Ledger) forget(pt *Part) {
 	for _, list := range pt.Loss.lists() {
 		list.Settle(low)
 	}
+	l.forgetWrites(pt, low)
 	for i := range l.Groups {
 		if g := &l.Groups[i]; g.slot == pt.Slot {
 			g.Forget(low)

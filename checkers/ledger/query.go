@@ -188,29 +188,24 @@ func (l *Ledger) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
 // Lost is the number of records of p that the loss report lists as lost at a failover away from cluster c: they stood
 // in c's log, and the other cluster had not mirrored them when it was stopped.
 func (l *Ledger) Lost(c id.Cluster, p id.Partition) int64 {
-	return l.count(c, p, func(x *Losses) *LossList { return &x.Lost })
+	return countOn(c, l.LossReport(p).Lost)
 }
 
 // Discarded is the number of records of p that were cut from cluster c's log when it was aligned to another cluster and
 // that this one does not have.
 func (l *Ledger) Discarded(c id.Cluster, p id.Partition) int64 {
-	return l.count(c, p, func(x *Losses) *LossList { return &x.Discarded })
+	return countOn(c, l.LossReport(p).Discarded)
 }
 
 // CutByStop is the number of records of p that a stop on cluster c cut from its log (D4).
 func (l *Ledger) CutByStop(c id.Cluster, p id.Partition) int64 {
-	return l.count(c, p, func(x *Losses) *LossList { return &x.CutByStop })
+	return countOn(c, l.LossReport(p).CutByStop)
 }
 
-func (l *Ledger) count(c id.Cluster, p id.Partition, of func(*Losses) *LossList) int64 {
-	pt := l.Seek(p)
-	if pt == nil {
-		return 0
-	}
-	var n int64
-	for _, x := range of(&pt.Loss).All() {
+func countOn(c id.Cluster, records []LostRecord) (n int64) {
+	for _, x := range records {
 		if x.Cluster == c {
-			n += int64(len(x.Batch.Records))
+			n++
 		}
 	}
 	return n

@@ -41,11 +41,14 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	case event.Truncated:
 		l.foldTruncated(pt, s, e)
 	case event.StartMoved:
-		deleted := s.moveStart(typed.AsStartMoved(e).LogStart)
+		start := typed.AsStartMoved(e).LogStart
+		l.bookStartMoving(pt, c, s, start)
+		deleted := s.moveStart(start)
 		l.track(pt, c, e).expired(s, deleted)
 		pt.In[c].noteLogStart(s)
 		l.forget(pt)
 	case event.Compacted:
+		l.bookCompacting(pt, c, s, typed.AsCompacted(e))
 		l.foldCompacted(pt, c, s, typed.AsCompacted(e))
 	case event.Refilled:
 		l.foldRefilled(pt, s, e)
@@ -161,6 +164,9 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		s.Push(original, b, removal, e.Index, &l.Topology)
 	}
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
+	if appended.Origin != event.FromLeader || l.Log(s.Leader, pt.ID) == nil { // a follower appends nothing new
+		pt.book.Add(b, l.Cluster(e.Node), e.Index)
+	}
 	if lost && s.LostEnd == 0 {
 		cp.dark = cp.dark.Without(e.Node)
 	}

@@ -2,7 +2,9 @@ package ledger
 
 import (
 	"slices"
+	"sort"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -24,6 +26,8 @@ type Failover struct {
 	sourceEpoch int32 // the source's leader epoch when the stop began
 	entry       int   // the number of the mirror's entry: a mirror of that name may have been deleted since
 	epoch       int32 // the destination's when it was done
+
+	began uint64 // the event from which the destination copied nothing more
 }
 
 // Alignment is one answer to the question where a log is to be cut when it becomes a mirror.
@@ -42,17 +46,23 @@ type LostRecord struct {
 	Offset     int64
 	Epoch      int32
 	Key, Value uint64
-	// Acknowledged is put on for the reader's sake from what clients heard. Nothing else in the report depends on it.
+	// Acknowledged says that its producer got a successful response, with acks=1 or acks=all.
 	Acknowledged bool
 }
 
 // LossReport says of one partition what failovers and failbacks took.
+//
+// Missing has the one fate of each lost record. The lists of lost records have the same records by cause. A record can have several
+// causes: one that a failover left behind is in Lost, and also in Discarded once a failback has truncated it.
 type LossReport struct {
 	Partition  id.Partition
 	Decided    bool       // a stop was completed
 	Authority  id.Cluster // the cluster that the last stop left in charge; before the first, the first mirror's source
 	Failovers  []Failover
 	Alignments []Alignment
+
+	Promised int            // how many records were acknowledged and, in a transaction, committed
+	Missing  []AccountEntry // the entries of [Ledger.Account] that are losses
 
 	Lost      []LostRecord // at the failover: in the source's log, and the destination had not mirrored it
 	After     []LostRecord // taken by an old source after its failover, and still there only
@@ -72,6 +82,15 @@ type LossReport struct {
 	// Unaborted and Uncommitted are the records whose ABORT or COMMIT marker expired before a replica copied it. On that replica their
 	// transaction is open, or has the opposite outcome.
 	Unaborted, Uncommitted []LostRecord
+
+	Reversed     []LostRecord // of a transaction that its client committed, and a failover aborted or left open
+	Overtaken    []LostRecord // deleted on purpose before a running or paused mirror had copied them
+	Unreplicated []LostRecord // acknowledged with acks=1, and lost with their leader
+	TopicDeleted []LostRecord // deleted with their topic, and on no other cluster that has to serve them
+	Unavailable  []LostRecord // in a log, but out of a consumer's reach; or missing from a cluster whose failover has not finished
+
+	// ExpiredTombstones were compacted away before a cluster copied them, so that it serves the value that they deleted.
+	ExpiredTombstones []LostRecord
 
 	Turned     []TurnedTransaction // committed by their coordinator, and aborted at the destination by the stop
 	Hanging    []HangingTransaction
@@ -95,17 +114,17 @@ type GroupReport struct {
 func (l *Ledger) LossReports() []LossReport {
 	var all []LossReport
 	for _, x := range l.Index {
-		if pt := l.Parts[x.Slot]; !l.Topics[pt.Topic].Internal && l.worthReporting(pt) {
-			all = append(all, l.lossReport(pt))
+		pt := l.Parts[x.Slot]
+		if l.Topics[pt.Topic].Internal {
+			continue
+		}
+		r := l.lossReport(pt)
+		surprises := len(r.Hanging) + len(r.Returned) + len(r.Undeleted) + len(r.Unaborted) + len(r.Uncommitted)
+		if pt.Loss.Judged(pt) || len(r.Missing)+surprises > 0 {
+			all = append(all, r)
 		}
 	}
 	return all
-}
-
-func (l *Ledger) worthReporting(pt *Part) bool {
-	x := &pt.Loss
-	return x.Judged(pt) || l.hangs(pt) || len(x.faulted.All())+len(x.trimmed.All())+len(x.returned.All())+len(l.undeleted(pt)) > 0 ||
-		len(l.unmarked(pt, record.Abort))+len(l.unmarked(pt, record.Commit)) > 0
 }
 
 // LossReport is the report of partition p.
@@ -121,24 +140,42 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r := LossReport{Partition: pt.ID, Decided: len(x.Failovers) > 0, Authority: x.Authority}
 	r.Failovers = append(r.Failovers, x.Failovers...)
 	r.Alignments = append(r.Alignments, x.alignments...)
-	after := l.After(pt)
-	recopied, unexplained := l.copiedAgain(pt, after)
-	r.Lost = l.records(pt, x.Lost.All())
-	r.After = l.records(pt, after)
-	r.CutByStop = l.records(pt, x.CutByStop.All())
-	r.Discarded = l.records(pt, x.Discarded.All())
-	r.Trimmed = l.records(pt, x.trimmed.All())
-	r.Recopied = l.records(pt, recopied)
+	r.Promised = pt.book.Promised()
+	r.addLosses(l.newAudit(pt))
+	r.Recopied = l.records(pt, l.copiedAgain(pt))
 	r.NotCopiedAgain = l.records(pt, l.notCopiedAgain(pt))
-	r.Followed = l.records(pt, x.Followed.All())
-	r.Faulted = l.records(pt, x.faulted.All())
-	r.Unexplained = l.records(pt, slices.Concat(unexplained, x.Unexplained.All(), l.Orphans(pt)))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
 	r.Groups, r.Undeleted = l.groupReports(pt), l.records(pt, l.undeleted(pt))
 	r.Returned = distinct(l.records(pt, x.returned.All()))
 	r.Unaborted, r.Uncommitted = l.unmarked(pt, record.Abort), l.unmarked(pt, record.Commit)
 	r.BothWritable = pt.sides.duration(l.Now)
 	return r
+}
+
+// addLosses fills Missing from the account, and lists each lost record under its fates and its other causes.
+func (r *LossReport) addLosses(a *audit) {
+	all := a.pt.book.All()
+	for i := range all {
+		w, before := &all[i], len(r.Missing)
+		r.Missing = a.appendFates(r.Missing, w, false)
+		for _, cause := range a.causes(w, r.Missing[before:]) {
+			r.list(cause.fate, LostRecord{cause.cluster, w.Offset, cause.epoch, w.Key, w.Value, w.Acknowledged})
+		}
+	}
+}
+
+// list adds a record to the list of a fate, which stays ordered by cluster. Uncommitted is filled from the replicas' logs instead.
+func (r *LossReport) list(fate Fate, x LostRecord) {
+	list := [...]*[]LostRecord{
+		account.Unexplained: &r.Unexplained, account.Faulted: &r.Faulted, account.NotMirrored: &r.Lost, account.WrittenAfter: &r.After,
+		account.CutByStop: &r.CutByStop, account.Discarded: &r.Discarded, account.Trimmed: &r.Trimmed, account.Followed: &r.Followed,
+		account.Reversed: &r.Reversed, account.Overtaken: &r.Overtaken, account.Unreplicated: &r.Unreplicated,
+		account.TopicDeleted: &r.TopicDeleted, account.Unavailable: &r.Unavailable, account.TombstoneExpired: &r.ExpiredTombstones,
+	}[fate]
+	if list != nil {
+		at := sort.Search(len(*list), func(i int) bool { return (*list)[i].Cluster > x.Cluster })
+		*list = slices.Insert(*list, at, x)
+	}
 }
 
 // After is what old sources have taken since their failover and still hold alone.
@@ -165,23 +202,26 @@ func (l *Ledger) After(pt *Part) []Loss {
 	return all.Live
 }
 
-// copiedAgain divides what was cut because the new source had it: most has been copied again since, or stands under the
-// heading that says how the new source lost it to a later failover. The rest is unexplained if the active cluster truncated it.
-func (l *Ledger) copiedAgain(pt *Part, after []Loss) (recopied, unexplained []Loss) {
+// copiedAgain returns the batches that were truncated because the new source had them, and that the active cluster has or has deleted.
+func (l *Ledger) copiedAgain(pt *Part) []Loss {
+	return slices.DeleteFunc(slices.Clone(pt.Loss.Recopied.All()), func(g Loss) bool { return l.awaitsCopy(pt, g) })
+}
+
+// neverCopiedAgain returns the batches that the active cluster has truncated and still lacks, unless a failover explains that.
+func (l *Ledger) neverCopiedAgain(pt *Part, after []Loss) []Loss {
 	x := &pt.Loss
-	if x.Authority == NoCluster {
-		return x.Recopied.All(), nil
+	return slices.DeleteFunc(slices.Clone(x.Recopied.All()), func(g Loss) bool {
+		return !l.awaitsCopy(pt, g) || !listed(x.owed.All(), g.Cluster, g.Batch) || x.Accounts(g.Batch) || Named(after, g.Batch)
+	})
+}
+
+// awaitsCopy reports whether the active cluster lacks a batch that was truncated in order to be copied again.
+func (l *Ledger) awaitsCopy(pt *Part, g Loss) bool {
+	if pt.Loss.Authority == NoCluster || g.trimmed {
+		return false
 	}
-	final := l.StandingLog(pt, x.Authority)
-	for _, g := range x.Recopied.All() {
-		switch {
-		case final == nil || g.trimmed || final.Mirrors(g.Batch):
-			recopied = append(recopied, g)
-		case listed(x.owed.All(), g.Cluster, g.Batch) && !x.Accounts(g.Batch) && !Named(after, g.Batch):
-			unexplained = append(unexplained, g)
-		}
-	}
-	return recopied, unexplained
+	final := l.StandingLog(pt, pt.Loss.Authority)
+	return final != nil && !final.Mirrors(g.Batch)
 }
 
 func (l *Ledger) notCopiedAgain(pt *Part) []Loss {
@@ -195,18 +235,10 @@ func (l *Ledger) notCopiedAgain(pt *Part) []Loss {
 func (l *Ledger) records(pt *Part, from []Loss) []LostRecord {
 	var all []LostRecord
 	for _, x := range from {
-		acknowledged := pt.acknowledged(x.Batch)
-		for n, r := range x.Batch.Records {
-			all = append(all, LostRecord{x.Cluster, x.Batch.OffsetOf(n), x.Batch.LeaderEpoch, r.Key, r.Value,
-				acknowledged})
+		for k := range account.KeysOf(x.Batch) {
+			w := pt.book.Find(k)
+			all = append(all, LostRecord{x.Cluster, k.Offset, x.Batch.LeaderEpoch, k.Key, k.Value, w != nil && w.Acknowledged})
 		}
 	}
 	return all
-}
-
-// acknowledged tells whether a client heard from any cluster that b stands at its offset.
-func (pt *Part) acknowledged(b *record.Batch) bool {
-	return slices.ContainsFunc(pt.In, func(cp *ClusterPart) bool {
-		return slices.ContainsFunc(cp.Acked, func(a Ack) bool { return SameRecords(a.Batch, b) })
-	})
 }

@@ -9,8 +9,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Losses is what the loss report of one partition is made from. It is gathered only from what an operator's tools could
-// see: positions, log ends, logs, and truncations as replicas report them. No client's answer enters it.
+// Losses has the failovers of one partition, and lists the batches that each truncation, fault or failover removed or left behind.
+// The lists are the causes from which [Ledger.Account] names a loss. They do not decide whether a record is lost.
 //
 // The authority is the one cluster that the operator's last stop leaves in charge:
 //   - Before the first stop it is the source of the first mirror that was started.
@@ -82,7 +82,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	st, x := &cp.Stop, &pt.Loss
 	f := Failover{Source: l.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch, PositionOffset: cp.position.Offset,
-		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.Entry(cp, st.Mirror).Number}
+		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.Entry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
 	again := x.sameStop(&f)
 	if again >= 0 && again < len(x.Failovers)-1 {
 		return // the operator has stopped another cluster since
@@ -107,6 +107,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	}
 	x.Failovers = append(x.Failovers, f)
 	l.setAuthority(pt, c, f.Source == x.Authority)
+	l.bookFailover(pt, &f)
 	if source != nil && own != nil && f.Boundary >= 0 {
 		l.recordUnmirrored(pt, &x.Failovers[len(x.Failovers)-1], own, source, st.sourceStood)
 	}
@@ -253,6 +254,7 @@ func (l *Ledger) follow(pt *Part, c, source id.Cluster) {
 		loss.Failovers[i].Undone = true
 	}
 	l.setAuthority(pt, head, head == source)
+	l.bookUndone(pt, head)
 }
 
 // chainHead returns the cluster at which the chain of running mirrors into c begins: c if it follows none, NoCluster in a loop.

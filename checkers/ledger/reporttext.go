@@ -127,6 +127,12 @@ func (r *LossReport) headings() []heading {
 		{"followed", "truncated from the destination to match the source", r.Followed},
 		{"copied again", "truncated, but still on the new source or the active cluster", copied},
 		{"not copied again", "truncated from a mirror, which still lacks them", r.NotCopiedAgain},
+		{"turned-round", "committed by their producer, but aborted or left open by the failover", r.Reversed},
+		{"overtaken", "removed by retention or DeleteRecords before a running mirror had copied them", r.Overtaken},
+		{"unreplicated", "acknowledged with acks=1, and lost with the leader", r.Unreplicated},
+		{"topic-deleted", "deleted with the topic", r.TopicDeleted},
+		{"unavailable", "out of a consumer's reach when the run ends", r.Unavailable},
+		{"tombstone-expired", "tombstones that expired before they were mirrored", r.ExpiredTombstones},
 		{"undeleted", "kept by the copy, because the source's tombstone expired before it was mirrored", r.Undeleted},
 		{"returned", "served again after DeleteRecords had succeeded", r.Returned},
 		{"unaborted", "aborted, but open or committed on a replica that missed the expired ABORT marker", r.Unaborted},
@@ -135,7 +141,7 @@ func (r *LossReport) headings() []heading {
 }
 
 func (r *LossReport) empty() bool {
-	return !slices.ContainsFunc(r.headings(), func(h heading) bool { return len(h.records) > 0 }) &&
+	return len(r.Missing) == 0 && !slices.ContainsFunc(r.headings(), func(h heading) bool { return len(h.records) > 0 }) &&
 		len(r.Turned)+len(r.Hanging)+len(r.Duplicates) == 0
 }
 

@@ -139,6 +139,9 @@ func (l *Ledger) foldTransactionReturned(e *event.Event) {
 	k.finish(OpResult{Op: result.Op, Client: e.Node, Cluster: result.Cluster, Done: true, Code: uint8(result.Code)})
 	previousEnd := k.ended
 	k.ended = e.Index
+	if result.Code == wire.OK {
+		l.bookTransactionEnded(e.Node, result)
+	}
 	if result.Code != wire.OK || !result.Commit {
 		return
 	}
@@ -235,10 +238,21 @@ func (s *Shadow) outcome(y *turned) ending {
 	return open
 }
 
+// committedAgain reports whether every serving cluster has the transaction as committed, as it does after the failover was undone.
+func (l *Ledger) committedAgain(pt *Part, y *turned) bool {
+	serving := l.serving(pt)
+	for c := range serving.All() {
+		if s := l.StandingLog(pt, c); s == nil || s.outcome(y) != committedTxn {
+			return false
+		}
+	}
+	return serving != 0
+}
+
 func (l *Ledger) turnedTransactions(pt *Part) []TurnedTransaction {
 	var all []TurnedTransaction
 	for _, x := range pt.Loss.turned {
-		if !x.committed {
+		if !x.committed || l.committedAgain(pt, &x) {
 			continue
 		}
 		t := TurnedTransaction{Source: x.source, Destination: x.destination, ProducerID: x.producer, Epoch: x.epoch,
@@ -262,12 +276,14 @@ func (l *Ledger) turnedTransactions(pt *Part) []TurnedTransaction {
 // its transaction was aborted by a failover, or hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
 func (l *Ledger) AccountsOutcome(pt *Part, final *Shadow, b *record.Batch) bool {
 	x := final.TransactionOf(b)
-	if x == nil {
-		return false
-	}
+	return x != nil && l.explainsOutcome(pt, pt.Loss.Authority, x)
+}
+
+// explainsOutcome is like AccountsOutcome for transaction x in the log of cluster c.
+func (l *Ledger) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
 	if x.How == open {
-		return l.hanging(pt.Loss.Authority, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
-			return y.commits(&turned{source: pt.Loss.Authority, producer: x.producer, epoch: x.epoch})
+		return l.hanging(c, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
+			return y.commits(&turned{source: c, producer: x.producer, epoch: x.epoch})
 		})
 	}
 	return slices.ContainsFunc(pt.Loss.turned, func(y turned) bool { return y.is(x) && (!y.active || y.source != y.destination) })

@@ -57,6 +57,8 @@ type Shadow struct {
 	deleted     bool   // the topic is deleted, and this broker has not heard of it
 	Corrupt     bool   // a batch is corrupt on this replica's disk
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
+
+	corruptions []corruption // never changed in place
 }
 
 // Entry is a batch of a shadow log. The sums run over the log up to and including the batch. Because the hash of a

@@ -18,9 +18,9 @@ func among(list []Entry, b *record.Batch) bool {
 }
 
 // WasTrimmed tells whether a log of the partition, of whichever cluster, has held b, or its records at the same offsets in
-// another leader epoch, and lost them to its log start. It is known while some log begins below that.
+// another leader epoch, and lost them to its log start or to its source's. It is known while some log begins below that.
 func (l *Ledger) WasTrimmed(pt *Part, b *record.Batch) bool {
-	return pt.anywhere(b, func(x committed.Batch) bool { return x.Expired })
+	return pt.anywhere(b, func(x committed.Batch) bool { return x.Expired || x.Fate == committed.Trimmed })
 }
 
 // anywhere reports whether the records of b satisfy ok in the history of some cluster.

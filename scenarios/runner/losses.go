@@ -2,8 +2,10 @@ package runner
 
 import (
 	"fmt"
+	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
 
@@ -17,6 +19,10 @@ type ReportRecord struct {
 	Key          uint64 `json:"key"`
 	Value        uint64 `json:"value"`
 	Acknowledged bool   `json:"acknowledged"`
+
+	// MissingFrom names, with commas between them, the clusters on which this category is the record's fate. It is empty if the entry
+	// only gives a further cause, or is no loss.
+	MissingFrom string `json:"missing_from,omitempty"`
 }
 
 // reviewLosses warns of the categories of the loss report that surprise an application, although they need not violate a property.
@@ -67,6 +73,7 @@ func offsetRange(first, last int64) string {
 func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
 	names := l.Topology.Names
 	for _, r := range l.LossReports() {
+		missing := missingFrom(&r, names)
 		for _, category := range []struct {
 			name    string
 			records []checkers.LostRecord
@@ -76,12 +83,30 @@ func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
 			{format.Unexplained.String(), r.Unexplained}, {format.Followed.String(), r.Followed},
 			{format.CopiedAgain.String(), r.Recopied},
 			{"undeleted", r.Undeleted}, {"returned", r.Returned}, {"unaborted", r.Unaborted}, {"uncommitted", r.Uncommitted},
+			{format.TurnedRound.String(), r.Reversed}, {"overtaken", r.Overtaken}, {"unreplicated", r.Unreplicated},
+			{"topic-deleted", r.TopicDeleted}, {"unavailable", r.Unavailable}, {"tombstone-expired", r.ExpiredTombstones},
 		} {
 			for _, x := range category.records {
 				all = append(all, ReportRecord{category.name, names.Cluster(x.Cluster), names.Partition(r.Partition),
-					x.Offset, x.Epoch, x.Key, x.Value, x.Acknowledged})
+					x.Offset, x.Epoch, x.Key, x.Value, x.Acknowledged, strings.Join(missing[listing{category.name, x}], ",")})
 			}
 		}
 	}
 	return all
+}
+
+// listing is a record under a category of the loss report.
+type listing struct {
+	category string
+	record   checkers.LostRecord
+}
+
+// missingFrom returns the names of the clusters on which each listing is the record's fate.
+func missingFrom(r *checkers.LossReport, names *id.Names) map[listing][]string {
+	clusters := map[listing][]string{}
+	for _, x := range r.Missing {
+		at := listing{x.Fate.String(), x.LostRecord}
+		clusters[at] = append(clusters[at], names.Cluster(x.On))
+	}
+	return clusters
 }

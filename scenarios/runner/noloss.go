@@ -9,9 +9,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/writes"
 )
 
 // judgeLossesAtEnd checks each no-loss expectation again, because a loss can happen or become known after its line.
@@ -35,7 +33,7 @@ func (r *Execution) reviewNoLoss() {
 		if !ok {
 			continue
 		}
-		if !slices.ContainsFunc(r.watch().writes.Promised(), func(w *writes.Write) bool { return r.covers(x, w.Partition) }) {
+		if !slices.ContainsFunc(r.reportsOf(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
 				"add `produce`, and commit a transaction")
 		}
@@ -50,13 +48,45 @@ func (r *Execution) reviewNoLoss() {
 // leftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
 // which no record was ever mirrored.
 func (r *Execution) leftBehind(e format.NoLoss) (topics []string) {
-	for _, x := range r.watch().writes.Stranded(r.Ledger()) {
-		if r.covers(e, x.Partition) {
-			topics = append(topics, r.Names.Cluster(x.Cluster)+"/"+r.bareName(x.Partition.Topic))
+	l := r.Ledger()
+	abandoned, mirrored := map[id.Cluster]bool{}, map[id.Topic]bool{}
+	for _, pt := range l.Parts {
+		for _, f := range pt.Loss.Failovers {
+			abandoned[f.Source] = true
+		}
+		mirrored[pt.ID.Topic] = mirrored[pt.ID.Topic] || len(pt.Loss.Failovers) > 0 || hasCopy(l, pt)
+	}
+	for _, report := range r.reportsOf(e) {
+		p := report.Partition
+		for _, x := range l.Account(p) {
+			if log := l.StandingLog(l.Seek(p), x.On); abandoned[x.On] && !mirrored[p.Topic] && log != nil && x.Offset >= log.Start {
+				topics = append(topics, r.Names.Cluster(x.On)+"/"+r.bareName(p.Topic))
+			}
 		}
 	}
 	slices.Sort(topics)
 	return slices.Compact(topics)
+}
+
+// hasCopy reports whether a mirror of the partition has a log that is not empty.
+func hasCopy(l *ledger.Ledger, pt *ledger.Part) bool {
+	for c, cp := range pt.In {
+		if log := l.StandingLog(pt, id.Cluster(c)); cp.Mirrored && log != nil && log.End > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// reportsOf returns the loss report of each partition that e is about.
+func (r *Execution) reportsOf(e format.NoLoss) (reports []checkers.LossReport) {
+	l := r.Ledger()
+	for _, p := range l.Partitions() {
+		if !l.Topics[l.Seek(p).Topic].Internal && r.covers(e, p) {
+			reports = append(reports, l.LossReport(p))
+		}
+	}
+	return reports
 }
 
 // covers reports whether e is about p. A name covers every topic that has had it.
@@ -67,18 +97,11 @@ func (r *Execution) covers(e format.NoLoss, p id.Partition) bool {
 	return r.bareName(p.Topic) == e.TP.Topic && (e.TP.Partition == format.AllPartitions || e.TP.Partition == int(p.Index))
 }
 
-// Losses describes what the partitions of e have lost so far. It has three sources, so that none has to be complete: the loss report,
-// the acknowledged records, and the violations that the checkers rate as lost data.
+// Losses describes what the partitions of e have lost so far, by their loss reports. If those list nothing, it describes the violations
+// that the checkers rate as lost data: a record can be lost to one leader and come back with the next.
 func (v view) Losses(e format.NoLoss) (losses []string) {
-	l := v.Ledger()
-	promised := map[id.Partition][]*writes.Write{}
-	for _, x := range v.watch().writes.Promised() {
-		promised[x.Partition] = append(promised[x.Partition], x)
-	}
-	for _, p := range l.Partitions() {
-		if pt := l.Seek(p); !l.Topics[pt.Topic].Internal && v.covers(e, p) {
-			losses = append(losses, v.lossesOf(pt, promised[p])...)
-		}
+	for _, report := range v.reportsOf(e) {
+		losses = append(losses, v.lossesOf(&report)...)
 	}
 	if len(losses) > 0 {
 		return losses
@@ -94,21 +117,23 @@ func (v view) Losses(e format.NoLoss) (losses []string) {
 	return losses
 }
 
-// lossesOf describes the losses of one partition. It names each record once.
-func (v view) lossesOf(pt *ledger.Part, promised []*writes.Write) (losses []string) {
+// lossesOf describes the losses of one partition. A record that may still become readable counts only when the run ends.
+func (v view) lossesOf(report *checkers.LossReport) (losses []string) {
 	l := v.Ledger()
-	report := l.LossReport(pt.ID)
-	lost := lostRecords{named: map[writes.ID]bool{}}
-	for _, category := range lossCategories(&report) {
-		for _, x := range category.records {
-			content := record.Record{Key: x.Key, Value: x.Value}
-			lost.add(writes.ID{Partition: pt.ID, Offset: x.Offset, Record: content}, x.Cluster, category.how)
+	pt := l.Seek(report.Partition)
+	var lost lostRecords
+	for _, x := range report.Missing {
+		if v.At.complete || !x.Fate.Provisional() {
+			lost.add(x.LostRecord, x.Why+v.missingFrom(report, x))
 		}
 	}
-	for _, x := range writes.Lost(l, v.World, pt, &report, promised, v.At.complete) {
-		lost.add(x.ID, x.Cluster, "acknowledged, but "+x.Why)
+	for _, x := range report.Undeleted {
+		lost.add(x, "kept, because the key's tombstone expired before it was mirrored")
 	}
-	for _, g := range lost.groups {
+	for _, x := range report.Uncommitted {
+		lost.add(x, "no longer committed, because the COMMIT marker expired before it was copied")
+	}
+	for _, g := range lost {
 		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
 			l.Where(pt, g.cluster), offsetRanges(g.offsets), g.how))
 	}
@@ -125,51 +150,16 @@ func (v view) lossesOf(pt *ledger.Part, promised []*writes.Write) (losses []stri
 	return losses
 }
 
-type lossCategory struct {
-	how     string
-	records []checkers.LostRecord
-}
-
-// lossCategories returns the record lists of a report that mean lost data. The others list records that are still there, or back again.
-func lossCategories(r *checkers.LossReport) []lossCategory {
-	var onOldSource, onPromoted []checkers.LostRecord
-	for _, x := range r.After {
-		if lastPromoted(r.Failovers, x.Cluster) {
-			onPromoted = append(onPromoted, x)
-		} else {
-			onOldSource = append(onOldSource, x)
-		}
+// missingFrom names the cluster that lacks x, unless that is the active one.
+func (v view) missingFrom(report *checkers.LossReport, x ledger.AccountEntry) string {
+	if x.On == report.Authority || x.On == x.Cluster || x.Fate.Provisional() {
+		return ""
 	}
-	return []lossCategory{
-		{"lost at failover", r.Lost},
-		{"written to the old source after the failover, and only there", onOldSource},
-		{"written to a promoted cluster that is a mirror again or no longer active, and only there", onPromoted},
-		{"truncated by the failover", r.CutByStop},
-		{"discarded at failback", r.Discarded},
-		{"trimmed: truncated below the new source's log start offset", r.Trimmed},
-		{"removed by an unclean election or the loss of every replica", r.Faulted},
-		{"gone, with no failover to explain it", r.Unexplained},
-		{"truncated because the source had lost them", r.Followed},
-		{"kept, because the key's tombstone expired before it was mirrored", r.Undeleted},
-		{"no longer committed, because the COMMIT marker expired before it was copied", r.Uncommitted},
-	}
-}
-
-// lastPromoted reports whether c was the destination of the last failover in which it took part.
-func lastPromoted(failovers []ledger.Failover, c id.Cluster) bool {
-	for _, f := range slices.Backward(failovers) {
-		if f.Source == c || f.Destination == c {
-			return f.Destination == c
-		}
-	}
-	return false
+	return ", and missing from " + v.Names.Cluster(x.On)
 }
 
 // lostRecords groups the lost records of a partition by cluster and cause.
-type lostRecords struct {
-	groups []lostGroup
-	named  map[writes.ID]bool
-}
+type lostRecords []lostGroup
 
 type lostGroup struct {
 	cluster id.Cluster
@@ -177,16 +167,14 @@ type lostGroup struct {
 	offsets []int64
 }
 
-func (l *lostRecords) add(x writes.ID, c id.Cluster, how string) {
-	if l.named[x] {
-		return
-	}
-	l.named[x] = true
-	i := slices.IndexFunc(l.groups, func(g lostGroup) bool { return g.cluster == c && g.how == how })
+func (l *lostRecords) add(x checkers.LostRecord, how string) {
+	i := slices.IndexFunc(*l, func(g lostGroup) bool { return g.cluster == x.Cluster && g.how == how })
 	if i < 0 {
-		i, l.groups = len(l.groups), append(l.groups, lostGroup{cluster: c, how: how})
+		i, *l = len(*l), append(*l, lostGroup{cluster: x.Cluster, how: how})
 	}
-	l.groups[i].offsets = append(l.groups[i].offsets, x.Offset)
+	if g := &(*l)[i]; !slices.Contains(g.offsets, x.Offset) {
+		g.offsets = append(g.offsets, x.Offset)
+	}
 }
 
 // offsetRanges formats offsets as "offsets 3-5, 9". It leaves out all but the first few ranges.

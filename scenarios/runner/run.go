@@ -12,7 +12,6 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/runner/internal/measure"
-	"mirrorsim/scenarios/runner/internal/writes"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -168,9 +167,6 @@ func (r *Execution) Boot() error {
 	}
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)
-	if expects(r, func(format.NoLoss) bool { return true }) {
-		w.writes = writes.NewTracker()
-	}
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
@@ -180,9 +176,6 @@ func (r *Execution) Boot() error {
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	clear(w.clients) // requests in the past belong to no step
-	if w.writes != nil {
-		w.writes.PromiseInitial(suite.Ledger())
-	}
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
 		r.declare()

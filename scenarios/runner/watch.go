@@ -13,7 +13,6 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/measure"
-	"mirrorsim/scenarios/runner/internal/writes"
 	"mirrorsim/sim"
 )
 
@@ -40,7 +39,6 @@ type watch struct {
 	breach *breach // nil unless a leader under test has ended the run
 
 	invariants []*invariantRun // not cloned
-	writes     *writes.Tracker // nil unless the scenario expects no-loss
 }
 
 // clientWork is what the steps have asked of one client, and what has returned.
@@ -128,13 +126,7 @@ func (w *watch) result(step int) (code wire.Code, done bool) {
 
 // Observe takes in the next event of the history.
 func (w *watch) Observe(e *event.Event) {
-	if w.writes != nil {
-		w.writes.Before(w.suite.Ledger(), e)
-	}
 	w.suite.Observe(e)
-	if w.writes != nil {
-		w.writes.After(w.suite.Ledger(), e)
-	}
 	for _, x := range w.invariants {
 		x.observe(w.suite.Ledger(), e)
 	}
@@ -270,7 +262,6 @@ func (w *watch) Clone() sim.Monitor {
 		bare:    w.bare,
 		led:     w.led,
 		breach:  w.breach,
-		writes:  w.writes.Clone(),
 	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()
@@ -287,7 +278,7 @@ func (w *watch) Clone() sim.Monitor {
 
 // AppendState appends all that a later verdict depends on.
 func (w *watch) AppendState(dst []byte) []byte {
-	dst = w.writes.AppendState(w.suite.AppendState(dst))
+	dst = w.suite.AppendState(dst)
 	for i := range w.clients {
 		dst = append(dst, byte(w.clients[i].returned))
 		for k := range w.clients[i].steps {

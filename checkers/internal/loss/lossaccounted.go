@@ -1,8 +1,10 @@
 package loss
 
 import (
+	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
@@ -12,10 +14,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// lossAccountedChecker checks that the active cluster lacks no committed record without a justified fate: the loss report lists nothing as
-// unexplained. A record can also be in the log and lost to a read_committed consumer, so a transaction that a client committed must
-// be committed in the active cluster's log, unless the report lists it as aborted by a failover, as hanging, or as uncommitted
-// because its marker expired.
+// lossAccountedChecker checks that every loss in the ledger's account has a justified fate. An unexplained record violates the property,
+// and so does an acknowledged one that a fault removed, unless that fault is its excuse.
 type lossAccountedChecker struct{ check.Defaults }
 
 func (lossAccountedChecker) Properties() []property.ID { return []property.ID{property.LossAccounted} }
@@ -28,78 +28,89 @@ func (lossAccountedChecker) Observe(*ledger.Ledger, *event.Event, *check.Reporte
 
 // Finish judges every partition that was failed over or has lost records.
 func (lossAccountedChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
-	for _, x := range l.Index {
-		pt := l.Parts[x.Slot]
-		if !pt.Loss.Judged(pt) || l.Topics[pt.Topic].Internal {
+	for _, report := range l.LossReports() {
+		pt := l.Seek(report.Partition)
+		if !pt.Loss.Judged(pt) && len(report.Unexplained) == 0 {
 			continue
 		}
-		report := l.LossReport(pt.ID)
-		for _, lost := range report.Unexplained {
-			check.PerRecord(r, l, pt, committed.Record(lost.Key, lost.Value)).Violated(property.LossAccounted, unaccounted(l, pt, lost))
+		for range report.Promised {
+			r.Exercised(property.LossAccounted)
 		}
-		for _, lost := range report.Faulted {
-			if lost.Acknowledged {
-				check.PerRecord(r, l, pt, committed.Offsets(lost.Offset, lost.Offset)).Violated(property.LossAccounted, unaccounted(l, pt, lost))
+		for _, x := range report.Missing {
+			switch {
+			case x.Fate == account.Unexplained:
+				reportUnexplained(l, pt, x, r)
+			case x.Fate == account.Faulted && x.Acknowledged:
+				check.PerRecord(r, l, pt, committed.Offsets(x.Offset, x.Offset)).Violated(property.LossAccounted, missingRecord(l, pt, x))
 			}
-		}
-		if pt.Loss.Authority != ledger.NoCluster {
-			checkOutcomes(l, pt, r)
 		}
 	}
 }
 
-func unaccounted(l *ledger.Ledger, pt *ledger.Part, x ledger.LostRecord) property.Violation {
+// reportUnexplained reports a record that a cluster lacks, or has in a transaction that its log does not commit.
+func reportUnexplained(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, r *check.Reporter) {
+	if b := batchWith(l.StandingLog(pt, x.On), x.LostRecord); b != nil {
+		check.PerRecord(r, l, pt, committed.Producer(b.ProducerID)).Violated(property.LossAccounted, uncommittedBatch(l, pt, x, b))
+		return
+	}
+	check.PerRecord(r, l, pt, committed.Record(x.Key, x.Value)).Violated(property.LossAccounted, missingRecord(l, pt, x))
+}
+
+// batchWith returns the batch in which a log has x, or nil. The log may be nil.
+func batchWith(log *ledger.Shadow, x ledger.LostRecord) *record.Batch {
+	if log == nil || log.Outlived() || x.Offset < log.Start {
+		return nil
+	}
+	if i := log.Position(x.Offset); i < len(log.Log) && contains(log.Log[i].Now, x) {
+		return log.Log[i].Batch
+	}
+	return nil
+}
+
+// contains reports whether a batch, which may be nil, has x.
+func contains(b *record.Batch, x ledger.LostRecord) bool {
+	return b != nil && b.Base <= x.Offset && x.Offset <= b.Last && slices.Contains(b.Records, record.Record{Key: x.Key, Value: x.Value})
+}
+
+// acknowledgement returns the acks=all acknowledgement of x and the cluster that gave it, or nil if the ledger has none.
+func acknowledgement(pt *ledger.Part, x ledger.LostRecord) (ack *ledger.Ack, by id.Cluster) {
+	for c, cp := range pt.In {
+		for i := range cp.Acked {
+			if contains(cp.Acked[i].Batch, x) {
+				ack, by = &cp.Acked[i], id.Cluster(c)
+			}
+		}
+	}
+	return ack, by
+}
+
+func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) property.Violation {
 	lost := record.Record{Key: x.Key, Value: x.Value}
 	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{lost}})
 	v := property.Violation{Site: property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
-	for c, cp := range pt.In {
-		for _, a := range cp.Acked {
-			if a.Batch.Base <= x.Offset && x.Offset <= a.Batch.Last && slices.Contains(a.Batch.Records, record.Record{Key: x.Key, Value: x.Value}) {
-				v.Facts[0], v.Events[0] = l.Where(pt, id.Cluster(c))+" acknowledged "+what+" to "+l.Name(a.Client), a.Index
-			}
-		}
+	if ack, by := acknowledgement(pt, x.LostRecord); ack != nil {
+		v.Facts[0], v.Events[0] = l.Where(pt, by)+" acknowledged "+what+" to "+l.Name(ack.Client), ack.Index
 	}
-	active, why := pt.Loss.Authority, "no failover explains the loss"
-	if active == ledger.NoCluster {
-		active = x.Cluster
-	}
-	if s := l.StandingLog(pt, active); s != nil && x.Offset < s.Start {
+	why := "no failover explains the loss"
+	if s := l.StandingLog(pt, x.On); s != nil && x.Offset < s.Start {
 		v.Site.Check, why = "below-log-start", "no failover or retention explains why that log starts at offset "+ledger.Num(s.Start)
 	}
-	v.Facts[1] = "the batch is missing from the final log of " + check.StandingReplica(l, pt, active)
+	v.Facts[1] = "the batch is missing from the final log of " + check.StandingReplica(l, pt, x.On)
 	v.Sentence = v.Facts[0] + ", but " + v.Facts[1] + ": " + why
 	return v
 }
 
-// checkOutcomes compares the commits that clients were told of with the log of the active cluster.
-func checkOutcomes(l *ledger.Ledger, pt *ledger.Part, r *check.Reporter) {
-	final := l.StandingLog(pt, pt.Loss.Authority)
-	for c, cp := range pt.In {
-		for _, a := range cp.Acked {
-			r.Exercised(property.LossAccounted)
-			if final == nil || !cp.Told(a.Batch) || !final.Mirrors(a.Batch) {
-				continue
-			}
-			b := final.At(a.Batch.Base).Batch
-			if final.Hidden(b) && !final.Cleaned(b) && !markerExpired(final, b) && !l.AccountsOutcome(pt, final, b) {
-				check.PerRecord(r, l, pt, committed.Producer(a.Batch.ProducerID)).Violated(property.LossAccounted,
-					turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
-			}
-		}
+// uncommittedBatch says that a client committed the transaction of b, and that the final log does not.
+func uncommittedBatch(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, b *record.Batch) property.Violation {
+	v := property.Violation{Site: property.Site{Check: "uncommitted"}}
+	client := "its producer"
+	if ack, _ := acknowledgement(pt, x.LostRecord); ack != nil {
+		client, v.Events[0] = l.Name(ack.Client), ack.Index
 	}
-}
-
-// turnedUntold says that a's transaction is not committed in the final log, and that nobody tells.
-func turnedUntold(x *ledger.Losses, l *ledger.Ledger, pt *ledger.Part, c id.Cluster, a *ledger.Ack) property.Violation {
-	final := check.StandingReplica(l, pt, x.Authority)
-	return property.Violation{
-		Site: property.Site{Check: "uncommitted"},
-		Sentence: l.Where(pt, c) + " stored " + ledger.Contents(a.Batch) + " in a transaction (producer " + ledger.Num(a.Batch.ProducerID) +
-			", epoch " + ledger.Num(int64(a.Batch.ProducerEpoch)) + ") that " + l.Name(a.Client) +
-			" committed successfully, but the transaction is not committed in the final log of " + final +
-			", and no failover explains that",
-		Facts: [2]string{l.Name(a.Client) + " was told that the transaction committed",
-			"the transaction is not committed in the final log of " + final},
-		Events: [2]uint64{a.Index, 0}}
+	v.Facts[0] = client + " was told that the transaction committed"
+	v.Facts[1] = "the transaction is not committed in the final log of " + check.StandingReplica(l, pt, x.On)
+	v.Sentence = fmt.Sprintf("%s stored %s in a transaction (producer %d, epoch %d) that %s committed successfully, but %s, "+
+		"and no failover explains that", l.Where(pt, x.Cluster), ledger.Contents(b), b.ProducerID, b.ProducerEpoch, client, v.Facts[1])
+	return v
 }

@@ -52,17 +52,18 @@ var graph = map[string][]string{
 	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/owed":      observed,
+	"checkers/internal/account":   observed,
 	"checkers/internal/outside":   {"checkers/property", "model/event/...", "model/id", "model/record", "model/wire"},
 	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
-	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/property"),
+	"checkers/ledger":             with(observed, "checkers/internal/account", "checkers/internal/committed", "checkers/property"),
 	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
 	"checkers/internal/lifecycle":   family(),
-	"checkers/internal/loss":        family("checkers/internal/owed"),
+	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed"),
 	"checkers/internal/metadata":    family(),
 	"checkers/internal/replication": family(),
 
@@ -105,7 +106,6 @@ var graph = map[string][]string{
 	"scenarios/runner": scenario("format", "history", "internal/kiptext", "internal/noise", "internal/readback", "runner/internal/..."),
 
 	"scenarios/runner/internal/measure": scenario(),
-	"scenarios/runner/internal/writes":  scenario(),
 
 	"scenarios/brokers":                  scenario("catalogue", "findings", "format", "runner", "internal/brokers/..."),
 	"scenarios/internal/brokers/cluster": {},

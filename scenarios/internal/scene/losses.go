@@ -5,67 +5,123 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 )
 
-// LossLines totals the loss reports of all partitions, one line for each way of losing data. It gives no all-clear after a violation.
+// lossList is a list of one loss report, with the label of its line in a summary.
+type lossList struct {
+	label   string
+	records []checkers.LostRecord
+}
+
+func lossLists(r *checkers.LossReport) []lossList {
+	return []lossList{
+		{"Not mirrored before the failover", notMirrored(r)},
+		{"Truncated from a mirror and not copied again", r.NotCopiedAgain},
+		{"Written to the old source after the failover", r.After},
+		{"Truncated to the last stable offset", r.CutByStop},
+		{"Discarded at failback", r.Discarded},
+		{"Dropped below the source's log start", r.Trimmed},
+		{"Truncated to follow the source", r.Followed},
+		{"Removed by a fault outside the fault model", r.Faulted},
+		{"Lost without explanation", r.Unexplained},
+		{"Committed, but aborted or left open by a failover", r.Reversed},
+		{"Deleted before a running mirror had copied them", r.Overtaken},
+		{"Acknowledged with acks=1, and lost with the leader", r.Unreplicated},
+		{"Deleted with the topic", r.TopicDeleted},
+		{"Not readable when the run ends", r.Unavailable},
+		{"Tombstones that expired before they were mirrored", r.ExpiredTombstones},
+		{"Kept because the tombstone expired before it was mirrored", r.Undeleted},
+		{"Served again after DeleteRecords succeeded", r.Returned},
+		{"No longer aborted, because the marker expired", r.Unaborted},
+		{"No longer committed, because the marker expired", r.Uncommitted},
+	}
+}
+
+// LossLines totals the loss reports of all partitions, one line for each way of losing data. It gives the all-clear only if the account
+// has no loss, no group has skipped a record, and no property is violated.
 func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	reports := l.LossReports()
-	for _, kind := range []struct {
-		label   string
-		records func(checkers.LossReport) []checkers.LostRecord
-	}{
-		{"Not mirrored before the failover", func(r checkers.LossReport) []checkers.LostRecord { return notMirrored(r) }},
-		{"Truncated from a mirror and not copied again", func(r checkers.LossReport) []checkers.LostRecord { return r.NotCopiedAgain }},
-		{"Written to the old source after the failover", func(r checkers.LossReport) []checkers.LostRecord { return r.After }},
-		{"Truncated to the last stable offset", func(r checkers.LossReport) []checkers.LostRecord { return r.CutByStop }},
-		{"Discarded at failback", func(r checkers.LossReport) []checkers.LostRecord { return r.Discarded }},
-		{"Dropped below the source's log start", func(r checkers.LossReport) []checkers.LostRecord { return r.Trimmed }},
-		{"Truncated to follow the source", func(r checkers.LossReport) []checkers.LostRecord { return r.Followed }},
-		{"Removed by a fault outside the fault model", func(r checkers.LossReport) []checkers.LostRecord { return r.Faulted }},
-		{"Lost without explanation", func(r checkers.LossReport) []checkers.LostRecord { return r.Unexplained }},
-		{"Kept because the tombstone expired before it was mirrored", func(r checkers.LossReport) []checkers.LostRecord { return r.Undeleted }},
-		{"Served again after DeleteRecords succeeded", func(r checkers.LossReport) []checkers.LostRecord { return r.Returned }},
-		{"No longer aborted, because the marker expired", func(r checkers.LossReport) []checkers.LostRecord { return r.Unaborted }},
-		{"No longer committed, because the marker expired", func(r checkers.LossReport) []checkers.LostRecord { return r.Uncommitted }},
-	} {
-		var total, acknowledged int
-		var where string
-		logs := map[string][]format.Run{}
-		for _, r := range reports {
-			for _, x := range kind.records(r) {
-				if total++; x.Acknowledged {
-					acknowledged++
-				}
-				where = l.Topology.Names.Cluster(x.Cluster) + "/" + l.Topology.Names.Partition(r.Partition)
-				logs[where] = inspect.Extend(logs[where], format.Run{First: x.Offset, Last: x.Offset, Epoch: x.Epoch})
-			}
+	totals := make([]lossTotal, len(lossLists(&checkers.LossReport{})))
+	var missing, aborted, hanging, duplicates int
+	var skipped int64
+	for _, r := range reports {
+		listed := map[lossKey]bool{}
+		for i, list := range lossLists(&r) {
+			totals[i].add(l.Topology.Names, r.Partition, list, listed)
 		}
-		if where += " " + strip(logs[where], 0); len(logs) > 1 {
-			where = fmt.Sprint(len(logs), " logs")
+		for _, g := range r.Groups {
+			skipped += g.PassedOver
 		}
-		if total > 0 {
-			records := checkers.Several(total, "record", "records")
-			lines = append(lines, fmt.Sprintf("%s: %s (%d acknowledged) in %s", kind.label, records, acknowledged, where))
+		missing += len(r.Missing)
+		aborted, hanging, duplicates = aborted+len(r.Turned), hanging+len(r.Hanging), duplicates+len(r.Duplicates)
+	}
+	for _, total := range totals {
+		if total.records > 0 {
+			lines = append(lines, total.String())
 		}
 	}
-	var aborted, hanging, duplicates int
-	for _, r := range reports {
-		aborted, hanging, duplicates = aborted+len(r.Turned), hanging+len(r.Hanging), duplicates+len(r.Duplicates)
+	if skipped > 0 {
+		lines = append(lines, "Skipped by a consumer group: "+checkers.Several(skipped, "record", "records"))
 	}
 	if aborted+hanging+duplicates > 0 {
 		lines = append(lines, fmt.Sprintf("Committed transactions aborted by a failover: %d. Hanging transactions: %d. Duplicate records: %d.",
 			aborted, hanging, duplicates))
 	}
-	if len(reports) > 0 && len(lines) == 0 && !violated {
+	if len(reports) > 0 && len(lines)+missing == 0 && !violated {
 		return []string{"No record was lost to a failover or failback."}
 	}
 	return lines
 }
 
+// lossKey identifies a record of a partition, whichever cluster lost it.
+type lossKey struct {
+	offset     int64
+	key, value uint64
+}
+
+// lossTotal is one line of the summary.
+type lossTotal struct {
+	label                 string
+	records, acknowledged int
+	repeated              int                     // the records that an earlier line, or another log of this one, has too
+	logs                  map[string][]format.Run // by cluster and partition
+}
+
+// add adds the list of partition p. listed has the records of p that were added to any line before.
+func (t *lossTotal) add(names *id.Names, p id.Partition, list lossList, listed map[lossKey]bool) {
+	t.label = list.label
+	for _, x := range list.records {
+		if t.logs == nil {
+			t.logs = map[string][]format.Run{}
+		}
+		key, log := lossKey{x.Offset, x.Key, x.Value}, names.Cluster(x.Cluster)+"/"+names.Partition(p)
+		t.records++
+		t.acknowledged += int(id.Bit(x.Acknowledged))
+		t.repeated += int(id.Bit(listed[key]))
+		t.logs[log] = inspect.Extend(t.logs[log], format.Run{First: x.Offset, Last: x.Offset, Epoch: x.Epoch})
+		listed[key] = true
+	}
+}
+
+func (t lossTotal) String() string {
+	where := fmt.Sprint(len(t.logs), " logs")
+	if len(t.logs) == 1 {
+		for log, runs := range t.logs {
+			where = log + " " + strip(runs, 0)
+		}
+	}
+	line := fmt.Sprintf("%s: %s (%d acknowledged) in %s", t.label, checkers.Several(t.records, "record", "records"), t.acknowledged, where)
+	if t.repeated > 0 {
+		line += fmt.Sprintf("; %d already counted", t.repeated)
+	}
+	return line
+}
+
 // notMirrored returns the records that a failover lost, except those that the destination once had.
-func notMirrored(r checkers.LossReport) []checkers.LostRecord {
+func notMirrored(r *checkers.LossReport) []checkers.LostRecord {
 	return slices.DeleteFunc(slices.Clone(r.Lost), func(x checkers.LostRecord) bool {
 		return slices.ContainsFunc(r.NotCopiedAgain, func(y checkers.LostRecord) bool { return x.Key == y.Key && x.Value == y.Value })
 	})

@@ -1,0 +1,174 @@
+package account
+
+import (
+	"iter"
+	"slices"
+	"sort"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Clusters is a set of clusters.
+type Clusters uint64
+
+// Only returns the set that has c alone.
+func Only(c id.Cluster) Clusters { return 1 << c }
+
+// Has reports whether c is in the set.
+func (s Clusters) Has(c id.Cluster) bool { return s&Only(c) != 0 }
+
+// All yields the clusters of the set in order.
+func (s Clusters) All() iter.Seq[id.Cluster] {
+	return func(yield func(id.Cluster) bool) {
+		for c := id.Cluster(0); s>>c != 0; c++ {
+			if s.Has(c) && !yield(c) {
+				return
+			}
+		}
+	}
+}
+
+// Key identifies a record of a partition on every cluster, because mirroring preserves offsets.
+type Key struct {
+	Offset int64
+	record.Record
+}
+
+// KeysOf yields the records of a batch, which may be nil.
+func KeysOf(b *record.Batch) iter.Seq[Key] {
+	return func(yield func(Key) bool) {
+		for i := 0; b != nil && b.IsData() && i < len(b.Records); i++ {
+			if !yield(Key{b.OffsetOf(i), b.Records[i]}) {
+				return
+			}
+		}
+	}
+}
+
+// Write is one record and what has happened to it.
+type Write struct {
+	Offset int64
+	record.Record
+	Batch    *record.Batch // as first appended
+	Appended uint64        // the event that first appended it
+	Cluster  id.Cluster    // where it was written
+
+	Acknowledged bool // its producer got a successful response
+	Promised     bool // acknowledged and, in a transaction, committed; or committed in an initial log
+	LeaderOnly   bool // it was acknowledged with acks=1, and no high watermark is known to have passed it
+	Compacted    bool // some cleaner has removed it
+
+	Copies       Clusters // those that have ever appended it
+	LeftBehind   Clusters // those that could not serve it when they last became active
+	RemovedBy    Clusters // those that deleted it on purpose while they were writable, active or not
+	DeletedFor   Clusters // those that need not serve it any more, because an active cluster deleted it
+	AwaitedBy    Clusters // those that were mirroring the topic when an active cluster deleted it
+	TopicDeleted Clusters // those that deleted its topic while they had it
+}
+
+// ID returns the identity of the record.
+func (w *Write) ID() Key { return Key{w.Offset, w.Record} }
+
+// Unmirrored returns the mirrors that were running when the record was deleted, and never got it.
+func (w *Write) Unmirrored() Clusters {
+	if w.Compacted {
+		return 0
+	}
+	return w.AwaitedBy &^ w.Copies
+}
+
+// Book has the records of one partition, by offset. Records of diverged logs can share an offset.
+type Book struct {
+	writes   []Write
+	promised int // including those that are forgotten
+}
+
+// All returns every record. The caller may change them, except for their identity and Promised.
+func (b *Book) All() []Write { return b.writes }
+
+// Promised returns how many records were ever promised.
+func (b *Book) Promised() int { return b.promised }
+
+// Promise notes that a producer may rely on w.
+func (b *Book) Promise(w *Write) {
+	if !w.Promised {
+		w.Promised = true
+		b.promised++
+	}
+}
+
+// Below returns the records below an offset.
+func (b *Book) Below(offset int64) []Write { return b.writes[:b.search(offset)] }
+
+// search returns the index of the first record at or above offset. Most records are added at the end.
+func (b *Book) search(offset int64) int {
+	n := len(b.writes)
+	if n == 0 || b.writes[n-1].Offset < offset {
+		return n
+	}
+	return sort.Search(n, func(i int) bool { return b.writes[i].Offset >= offset })
+}
+
+// Find returns the entry of a record, or nil. It is valid until the next call of Add or Forget.
+func (b *Book) Find(k Key) *Write {
+	for i := b.search(k.Offset); i < len(b.writes) && b.writes[i].Offset == k.Offset; i++ {
+		if b.writes[i].Record == k.Record {
+			return &b.writes[i]
+		}
+	}
+	return nil
+}
+
+// Of yields the entries of the records of a batch, which may be nil.
+func (b *Book) Of(batch *record.Batch) iter.Seq[*Write] {
+	return func(yield func(*Write) bool) {
+		for k := range KeysOf(batch) {
+			if w := b.Find(k); w != nil && !yield(w) {
+				return
+			}
+		}
+	}
+}
+
+// Add notes that cluster c has appended a batch at the given event.
+func (b *Book) Add(batch *record.Batch, c id.Cluster, index uint64) {
+	for k := range KeysOf(batch) {
+		if w := b.Find(k); w != nil {
+			w.Copies |= Only(c)
+			continue
+		}
+		w := Write{Offset: k.Offset, Record: k.Record, Batch: batch, Appended: index, Cluster: c, Copies: Only(c)}
+		b.writes = slices.Insert(b.writes, b.search(k.Offset+1), w)
+	}
+}
+
+// Forget drops the records below an offset for which settled is true.
+func (b *Book) Forget(offset int64, settled func(*Write) bool) {
+	// The records that stay move up, so that the cost does not depend on how many lie above the offset.
+	end := b.search(offset)
+	for i := end - 1; i >= 0; i-- {
+		if !settled(&b.writes[i]) {
+			end--
+			b.writes[end] = b.writes[i]
+		}
+	}
+	b.writes = b.writes[end:]
+}
+
+// Clone returns an independent copy.
+func (b *Book) Clone() Book { return Book{slices.Clone(b.writes), b.promised} }
+
+// Digest hashes what fates depend on, without event indexes and whatever the order of the appends.
+func (b *Book) Digest() (sum uint64) {
+	for i := range b.writes {
+		w := &b.writes[i]
+		h := uint64(w.Cluster)<<4 | id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
+		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.DeletedFor, w.AwaitedBy, w.TopicDeleted} {
+			h = event.Mix(h, uint64(set))
+		}
+		sum += event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value)
+	}
+	return sum
+}

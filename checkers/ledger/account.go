@@ -1,0 +1,278 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Fate is what has become of a record on one cluster: readable, superseded, deleted, or lost in a named category.
+type Fate = account.Fate
+
+// AccountEntry is the fate of one record on one cluster that has to serve it.
+type AccountEntry struct {
+	LostRecord            // its Cluster is the one that wrote the record, or the one that a lost record went from
+	On         id.Cluster // the cluster that has to serve it
+	Fate       Fate
+	Why        string // completes a sentence that begins with the record
+}
+
+// Account returns the fate of each record of p on each cluster that has to serve it, by offset. It is the only place that decides what is
+// lost: the loss report, loss-accounted and the no-loss expectation all follow from it.
+//
+// It covers the records that were acknowledged and, in a transaction, committed, and any other record that a failover, a truncation or a
+// fault has removed. Records that were deleted on purpose drop out once they are below every log start offset.
+func (l *Ledger) Account(p id.Partition) (entries []AccountEntry) {
+	pt := l.Seek(p)
+	if pt == nil {
+		return nil
+	}
+	a, all := l.newAudit(pt), pt.book.All()
+	for i := range all {
+		entries = a.appendFates(entries, &all[i], true)
+	}
+	return entries
+}
+
+// audit decides the fates of the records of one partition.
+type audit struct {
+	*Ledger
+	pt        *Part
+	serving   account.Clusters
+	promoting account.Clusters // those that were asked to stop mirroring, and have not finished
+	logs      []searchable     // the standing logs, by cluster
+	removals  map[account.Key][]removal
+}
+
+// removal is a reason on record why a cluster lost a record or left it behind.
+type removal struct {
+	fate    Fate
+	cluster id.Cluster
+	epoch   int32 // of the batch there
+}
+
+func (l *Ledger) newAudit(pt *Part) *audit {
+	a := &audit{Ledger: l, pt: pt, serving: l.serving(pt), logs: make([]searchable, len(pt.In))}
+	for c, cp := range pt.In {
+		if cp.Registered {
+			a.logs[c].Shadow = l.StandingLog(pt, id.Cluster(c))
+		}
+		if cp.Registered && cp.State != record.Stopped && l.Topics[pt.Topic].Desired[c] == record.WantStopped {
+			a.promoting |= account.Only(id.Cluster(c))
+		}
+	}
+	x, after := &pt.Loss, l.After(pt)
+	a.addRemovals(account.Unexplained, x.Unexplained.All(), l.neverCopiedAgain(pt, after), l.Orphans(pt))
+	a.addRemovals(account.Faulted, x.faulted.All())
+	a.addRemovals(account.NotMirrored, x.Lost.All())
+	a.addRemovals(account.WrittenAfter, after)
+	a.addRemovals(account.CutByStop, x.CutByStop.All())
+	a.addRemovals(account.Discarded, x.Discarded.All())
+	a.addRemovals(account.Trimmed, x.trimmed.All())
+	a.addRemovals(account.Followed, x.Followed.All())
+	return a
+}
+
+// addRemovals must be called in the order of the fates, so that the first removal of a record is its fate.
+func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
+	for _, g := range slices.Concat(lists...) {
+		if a.removals == nil {
+			a.removals = map[account.Key][]removal{}
+		}
+		for k := range account.KeysOf(g.Batch) {
+			if r := (removal{fate, g.Cluster, g.Batch.LeaderEpoch}); !slices.Contains(a.removals[k], r) {
+				a.removals[k] = append(a.removals[k], r)
+			}
+		}
+	}
+}
+
+// appendFates appends the entries of w: all of them, or only the losses.
+func (a *audit) appendFates(entries []AccountEntry, w *account.Write, all bool) []AccountEntry {
+	if !w.Promised && a.removals[w.ID()] == nil {
+		return entries
+	}
+	responsible := a.responsibleFor(w)
+	for c := range (responsible | a.promoting).All() {
+		entry := a.fate(w, c)
+		if !responsible.Has(c) {
+			if !w.Promised || !entry.Fate.Lost() || a.lostEverywhere(w, responsible) {
+				continue
+			}
+			entry = a.entry(w, c, account.Unavailable, "acknowledged, but not on "+a.name(c)+", whose failover has not finished")
+		}
+		if entry.Fate.Lost() || all && w.Promised {
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
+
+// causes returns the fates of the given losses of w, and every other removal of w if one of them is a removal. None is listed twice.
+func (a *audit) causes(w *account.Write, losses []AccountEntry) (causes []removal) {
+	for _, x := range losses {
+		fate, removals := removal{x.Fate, x.Cluster, x.Epoch}, a.removals[w.ID()]
+		switch {
+		case slices.Contains(causes, fate):
+		case slices.Contains(removals, fate):
+			causes = append(causes, removals...)
+		default:
+			causes = append(causes, fate)
+		}
+	}
+	return causes
+}
+
+// responsibleFor returns the clusters that have to serve w. If the topic was deleted on the one that had to, any copy will do.
+func (a *audit) responsibleFor(w *account.Write) account.Clusters {
+	responsible := a.pt.responsible(w, a.serving)
+	if a.serving != 0 || len(a.pt.Loss.Failovers) == 0 && a.pt.In[w.Cluster].Registered {
+		return responsible
+	}
+	for c := range id.Cluster(len(a.logs)) {
+		if !a.fate(w, c).Fate.Lost() {
+			return account.Only(c)
+		}
+	}
+	return responsible
+}
+
+// lostEverywhere reports whether w is lost for good on all the given clusters.
+func (a *audit) lostEverywhere(w *account.Write, clusters account.Clusters) bool {
+	for c := range clusters.All() {
+		if fate := a.fate(w, c).Fate; !fate.Lost() || fate.Provisional() {
+			return false
+		}
+	}
+	return true
+}
+
+// fate decides what has become of w on cluster c. The log decides first, then the removals on record, and then the book.
+func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
+	log := &a.logs[c]
+	found, entry := log.find(w)
+	removals := a.removals[w.ID()]
+	switch {
+	case found == held:
+		return a.fateInLog(w, c, entry)
+	case w.Promised && a.pt.Loss.reverses(w) && len(removals) == 0 && (entry == nil || log.aborts(entry)):
+		return a.entry(w, c, account.Reversed, "")
+	case found == cleaned && (log.supersedes(w) || !w.Promised && entry != nil && log.aborts(entry)):
+		return a.entry(w, c, account.Superseded, "")
+	case found == cleaned && w.Tombstone() && log.servesOlderValue(w):
+		return a.entry(w, c, account.TombstoneExpired, "")
+	case len(removals) > 0:
+		return a.removed(w, c, removals[0])
+	case found == cleaned && w.Tombstone():
+		return a.entry(w, c, account.Deleted, "")
+	}
+	return a.fateInBook(w, c)
+}
+
+// fateInLog decides the fate of a record that cluster c has in the given entry of its log.
+func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountEntry {
+	log := a.logs[c].Shadow
+	if !w.Promised {
+		return a.entry(w, c, account.Readable, "")
+	}
+	if log.Hidden(entry.Now) {
+		if fate := a.transactionFate(c, log, entry); fate == account.MarkerExpired {
+			return a.removed(w, c, removal{fate, c, entry.Batch.LeaderEpoch})
+		} else if fate.Lost() {
+			return a.entry(w, c, fate, "")
+		}
+	}
+	if why := a.whyUnavailable(a.pt, c, log, w); why != "" {
+		return a.entry(w, c, account.Unavailable, "acknowledged, but "+why)
+	}
+	return a.entry(w, c, account.Readable, "")
+}
+
+// transactionFate decides the fate of an entry whose transaction a client has committed, and the log of cluster c has not.
+func (a *audit) transactionFate(c id.Cluster, log *Shadow, entry *Entry) Fate {
+	x := log.TransactionOf(entry.Now)
+	switch {
+	case log.markerExpired(entry.Batch):
+		return account.MarkerExpired
+	case x == nil:
+		return account.Unexplained
+	case x.How == open && a.AwaitsCoordinator(a.pt, c, x):
+		return account.Readable
+	case a.explainsOutcome(a.pt, c, x):
+		return account.Reversed
+	}
+	return account.Unexplained
+}
+
+// fateInBook decides the fate of a promised record that cluster c lacks, although no removal is on record.
+func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
+	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
+	switch {
+	case w.DeletedFor.Has(c) && w.Unmirrored() != 0:
+		mirror := slices.Collect(w.Unmirrored().All())[0]
+		return a.entry(w, c, account.Overtaken, account.Overtaken.Description()+" to "+a.name(mirror))
+	case w.DeletedFor.Has(c) && !stale:
+		return a.entry(w, c, account.Deleted, "")
+	case w.TopicDeleted.Has(c) && !w.LeftBehind.Has(c):
+		return a.entry(w, c, account.TopicDeleted, "")
+	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
+		return a.entry(w, c, account.Unreplicated, "")
+	case w.LeftBehind.Has(c) || !w.Copies.Has(c) || w.DeletedFor.Has(c) || a.pt.In[c].Mirrored && c != a.pt.Loss.Authority:
+		return a.leftBehind(w, c)
+	case a.pt.Fault(0, committed.Offsets(w.Offset, w.Offset)) != "":
+		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
+	}
+	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})
+}
+
+// leftBehind returns the entry of a record that cluster c did not get from another one. It is lost at a failover if it was written to an
+// active cluster, before the failover to c began.
+func (a *audit) leftBehind(w *account.Write, c id.Cluster) AccountEntry {
+	r := removal{account.WrittenAfter, w.Cluster, w.Batch.LeaderEpoch}
+	var lastBefore, lastToC *Failover
+	failovers := a.failoversOf(a.pt, c)
+	for i := range failovers {
+		f := &failovers[i]
+		if !f.Undone && f.began < w.Appended {
+			lastBefore = f
+		}
+		if !f.Undone && f.Destination == c {
+			lastToC = f
+		}
+	}
+	if lastToC != nil && w.Appended < lastToC.began && (lastBefore == nil || lastBefore.Destination == w.Cluster) {
+		r.fate = account.NotMirrored
+		if lastToC.Source != NoCluster && w.Copies.Has(lastToC.Source) {
+			r.cluster = lastToC.Source
+		}
+	}
+	return a.removed(w, c, r)
+}
+
+// removed returns the entry of a record whose fate on cluster c is the removal r.
+func (a *audit) removed(w *account.Write, c id.Cluster, r removal) AccountEntry {
+	entry := a.entry(w, c, r.fate, "")
+	entry.Cluster, entry.Epoch = r.cluster, r.epoch
+	if f := a.pt.Loss.latestOf(r.cluster); r.fate == account.WrittenAfter && f != nil && f.Destination == r.cluster {
+		entry.Why = "written to a promoted cluster that is a mirror again or not the only one, and only there"
+	}
+	return entry
+}
+
+// entry returns the entry of w on cluster c. An empty why stands for the description of the fate.
+func (a *audit) entry(w *account.Write, c id.Cluster, fate Fate, why string) AccountEntry {
+	if why == "" {
+		why = fate.Description()
+	}
+	return AccountEntry{LostRecord{w.Cluster, w.Offset, w.Batch.LeaderEpoch, w.Key, w.Value, w.Acknowledged}, c, fate, why}
+}
+
+func (a *audit) holds(w *account.Write, c id.Cluster) bool {
+	found, _ := a.logs[c].find(w)
+	return found != absent
+}
+
+func (a *audit) name(c id.Cluster) string { return a.Topology.Names.Cluster(c) }

@@ -1,0 +1,99 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+)
+
+// A record can be in a cluster's log and out of a consumer's reach. This file keeps the facts about disks that decide it.
+
+// brokenLog is a log that its broker can neither read nor write. The zero partition stands for all of the broker's logs.
+type brokenLog struct {
+	broker    id.Node
+	partition id.Partition
+}
+
+// corruption is a corrupt batch of one replica. A copy that the replica appends later is intact.
+type corruption struct {
+	base     int64
+	appended uint64 // the event that appended the corrupt copy
+}
+
+// foldDiskBroken notes that a log directory has failed, or that all of a broker's are back.
+func (l *Ledger) foldDiskBroken(broker id.Node, set typed.NodeSet) {
+	if set.Begins {
+		l.brokenLogs = append(slices.Clip(l.brokenLogs), brokenLog{broker, set.Partition})
+		return
+	}
+	l.brokenLogs = slices.DeleteFunc(slices.Clone(l.brokenLogs), func(x brokenLog) bool { return x.broker == broker })
+}
+
+// noteCorruption notes that a batch of the log was corrupted or repaired.
+func (s *Shadow) noteCorruption(flip typed.Corrupted) {
+	s.corruptions = slices.DeleteFunc(slices.Clone(s.corruptions), func(x corruption) bool { return x.base == flip.BaseOffset })
+	if entry := s.At(flip.BaseOffset); entry != nil && flip.Corrupt {
+		s.corruptions = append(s.corruptions, corruption{flip.BaseOffset, entry.Index})
+	}
+}
+
+// firstCorrupt returns the base offset of the batch at which a consumer of the log stops, or the log end offset.
+func (s *Shadow) firstCorrupt() int64 {
+	first := s.End
+	for _, x := range s.corruptions {
+		if entry := s.At(x.base); entry != nil && entry.Now != nil && entry.Index == x.appended {
+			first = min(first, x.base)
+		}
+	}
+	return first
+}
+
+// blocksFrom returns the offset from which the open transaction x blocks a read_committed consumer, or the log end offset. A replay of
+// the log does not find a transaction of which compaction has left nothing.
+func (s *Shadow) blocksFrom(x *txn) int64 {
+	first := s.firstUncompacted(x)
+	if entry := s.At(first); first != x.First && (entry == nil || s.TransactionOf(entry.Batch) != x) {
+		return s.End
+	}
+	return first
+}
+
+// whyUnavailable says why a consumer cannot reach w, which the standing log of cluster c has, or returns "". Intact followers do not make
+// up for a corrupt leader, because Kafka neither repairs nor replaces it.
+func (l *Ledger) whyUnavailable(pt *Part, c id.Cluster, standing *Shadow, w *account.Write) string {
+	const undecided = " when the run ends, so a loss cannot be ruled out"
+	name := l.Topology.Names.Cluster
+	if base := standing.firstCorrupt(); base <= w.Offset {
+		return "unreadable when the run ends: the batch at offset " + Num(base) + " is corrupt on the leader of " + name(c)
+	}
+	for i := range standing.Open {
+		x := &standing.Open[i]
+		willEnd := !pt.In[c].Mirrored && l.AwaitsCoordinator(pt, c, x) // a mirror takes no marker from its own coordinator
+		if !willEnd && standing.blocksFrom(x) <= w.Offset {
+			return "unreadable when the run ends: a transaction stays open from offset " + Num(x.First) + " on " + name(c)
+		}
+	}
+	running := false
+	for n, s := range pt.Replicas {
+		if s == nil || l.Nodes[n].Cluster != c || l.Nodes[n].Down {
+			continue
+		}
+		if found, _ := (&searchable{Shadow: s}).find(w); found != held {
+			continue
+		}
+		if !l.broken(id.Node(n), pt.ID) && s.firstCorrupt() > w.Offset {
+			return ""
+		}
+		running = true
+	}
+	if running {
+		return "on no working disk of a running broker of " + name(c) + undecided
+	}
+	return "on no running broker of " + name(c) + undecided
+}
+
+func (l *Ledger) broken(broker id.Node, p id.Partition) bool {
+	return slices.Contains(l.brokenLogs, brokenLog{broker, p}) || slices.Contains(l.brokenLogs, brokenLog{broker: broker})
+}

@@ -1,0 +1,184 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// This file applies events to a partition's book of records. account.go turns the book into fates.
+
+// openWrite is an acknowledged batch of a transaction that its client has not ended yet.
+type openWrite struct {
+	client  id.Node
+	cluster id.Cluster
+	slot    int32
+	batch   *record.Batch
+}
+
+// bookAcknowledged notes a successful response for batch b, which may be nil. It promises the records, unless they are in a transaction.
+func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, b *record.Batch) {
+	if b == nil || o.Acks == 0 {
+		return
+	}
+	for w := range pt.book.Of(b) {
+		w.Acknowledged, w.Cluster = true, c
+		w.LeaderOnly = int8(o.Acks) != wire.AcksAll && !pt.In[c].committedOnce(b)
+		if !b.Transactional {
+			pt.book.Promise(w)
+		}
+	}
+	if b.Transactional {
+		l.openWrites = append(slices.Clip(l.openWrites), openWrite{o.Client, c, pt.Slot, b})
+	}
+}
+
+func (cp *ClusterPart) committedOnce(b *record.Batch) bool {
+	x := cp.History.Find(b)
+	return x != nil && x.Committed > 0
+}
+
+// bookCommitted notes that a high watermark has passed batch b. In an initial log, that stands for an acknowledgement.
+func (pt *Part) bookCommitted(b *record.Batch, initial bool) {
+	for w := range pt.book.Of(b) {
+		w.LeaderOnly = false
+		if initial {
+			pt.book.Promise(w)
+		}
+	}
+}
+
+// bookTransactionEnded promises the records of a transaction that its client has committed. The client's earlier transactions are over.
+func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionReturned) {
+	var others []openWrite
+	for _, x := range l.openWrites {
+		same := x.batch.ProducerID == result.ProducerID && int32(x.batch.ProducerEpoch) == result.ProducerEpoch
+		switch {
+		case x.client != client || x.cluster != result.Cluster:
+			others = append(others, x)
+		case same && result.Commit:
+			book := &l.Parts[x.slot].book
+			for w := range book.Of(x.batch) {
+				book.Promise(w)
+			}
+		}
+	}
+	l.openWrites = others
+}
+
+// bookStartMoving notes the records that a writable leader is about to delete by moving the start of its log s.
+func (l *Ledger) bookStartMoving(pt *Part, c id.Cluster, s *Shadow, start int64) {
+	if s.Role != Leading || pt.In[c].Mirrored {
+		return
+	}
+	log, serving := searchable{Shadow: s}, l.serving(pt)
+	below := pt.book.Below(start)
+	for i := range below {
+		if found, _ := log.find(&below[i]); found != absent {
+			l.bookDeleted(pt, c, &below[i], serving)
+		}
+	}
+}
+
+// bookCompacting notes the records that the cleaner of log s is about to remove from a batch. A writable leader that removes the newest
+// record of a key, as "compact keep=" and the expiry of a tombstone do, deletes the key on purpose.
+func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
+	entry := s.At(compacted.BaseOffset)
+	if entry == nil {
+		return
+	}
+	log, left := searchable{Shadow: s}, Entry{Now: compacted.Batch}
+	chosen := !compacted.ByKey && s.Role == Leading && !pt.In[c].Mirrored
+	for w := range pt.book.Of(entry.Now) {
+		switch {
+		case left.HoldsAt(w.Offset):
+		case chosen && !log.supersedes(w):
+			l.bookDeleted(pt, c, w, l.serving(pt))
+		default:
+			w.Compacted = true
+		}
+	}
+}
+
+// bookDeleted notes that the writable cluster c has deleted w on purpose. That settles w only if c has to serve it, and not for another
+// cluster that has to serve it too. What an old source deletes changes no fate.
+func (l *Ledger) bookDeleted(pt *Part, c id.Cluster, w *account.Write, serving account.Clusters) {
+	w.RemovedBy |= account.Only(c)
+	responsible := pt.responsible(w, serving)
+	if !responsible.Has(c) || w.DeletedFor.Has(c) {
+		return
+	}
+	w.DeletedFor |= ^responsible | account.Only(c)
+	for other, desired := range l.Topics[pt.Topic].Desired {
+		if desired == record.WantMirroring || desired == record.WantPaused || pt.In[other].Mirrored {
+			w.AwaitedBy |= account.Only(id.Cluster(other)) &^ account.Only(c)
+		}
+	}
+}
+
+// bookTopicDeleting notes the records that cluster c is about to delete with their topic.
+func (l *Ledger) bookTopicDeleting(pt *Part, c id.Cluster) {
+	log, all := searchable{Shadow: l.StandingLog(pt, c)}, pt.book.All()
+	for i := range all {
+		if found, _ := log.find(&all[i]); found != absent {
+			all[i].TopicDeleted |= account.Only(c)
+		}
+	}
+}
+
+// bookFailover notes what a failover has left behind. The destination need not serve what its source had deleted while it was active.
+func (l *Ledger) bookFailover(pt *Part, f *Failover) {
+	l.topicToChange(pt.Topic).failedOver = &pt.ID
+	l.bookActive(pt, f.Destination, func(w *account.Write) bool { return f.Source != NoCluster && w.DeletedFor.Has(f.Source) })
+}
+
+// bookUndone notes that cluster c is active again without a failover. It never stopped being writable, so its own deletions count.
+func (l *Ledger) bookUndone(pt *Part, c id.Cluster) {
+	l.bookActive(pt, c, func(w *account.Write) bool { return w.RemovedBy.Has(c) })
+}
+
+// bookActive notes the records that cluster c cannot serve as it becomes active, and settles those for which deleted is true.
+func (l *Ledger) bookActive(pt *Part, c id.Cluster, deleted func(*account.Write) bool) {
+	log, all := searchable{Shadow: l.StandingLog(pt, c)}, pt.book.All()
+	others := pt.promoted() &^ account.Only(c)
+	for i := range all {
+		w := &all[i]
+		if deleted(w) {
+			w.DeletedFor |= ^others
+		}
+		w.LeftBehind &^= account.Only(c)
+		if found, _ := log.find(w); found != held {
+			w.LeftBehind |= account.Only(c)
+		}
+	}
+}
+
+// forgetWrites drops the records below every log start offset that no report can list any more.
+func (l *Ledger) forgetWrites(pt *Part, low int64) {
+	if len(pt.book.Below(low)) == 0 {
+		return
+	}
+	serving := l.serving(pt)
+	pt.book.Forget(low, func(w *account.Write) bool {
+		deleted := pt.responsible(w, serving)&^w.DeletedFor == 0 && w.Unmirrored() == 0
+		return (deleted || !w.Acknowledged && !w.Promised || w.RemovedBy != 0 && !w.Promised) && !pt.Loss.mentions(w)
+	})
+}
+
+// mentions reports whether a truncation, a fault or a failover is on record for w.
+func (x *Losses) mentions(w *account.Write) bool {
+	return x.reverses(w) || slices.ContainsFunc(x.lists(), func(list *LossList) bool {
+		return list != &x.Recopied && list.Named(w.Batch)
+	})
+}
+
+// reverses reports whether a stop has aborted the committed transaction of w.
+func (x *Losses) reverses(w *account.Write) bool {
+	return w.Batch.Transactional && slices.ContainsFunc(x.turned, func(y turned) bool {
+		return y.committed && y.producer == w.Batch.ProducerID && y.first <= w.Offset && w.Offset < y.marker
+	})
+}
