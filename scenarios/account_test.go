@@ -240,7 +240,10 @@ func (v *clientView) compare(p id.Partition, entries []ledger.AccountEntry, coun
 // contradicts says why a read contradicts the fate of x, or returns "".
 func (v *clientView) contradicts(read *finalRead, x placed, fate ledger.Fate) string {
 	got := slices.Contains(read.records, x)
-	older := slices.ContainsFunc(read.records, func(y placed) bool { return y.Key == x.Key && y.offset < x.offset && !y.Tombstone() })
+	older := slices.ContainsFunc(read.records, func(y placed) bool {
+		earlier := slices.Index(v.promised, y) < slices.Index(v.promised, x) // an emptied log uses its offsets again
+		return y.Key == x.Key && y.offset < x.offset && earlier && !y.Tombstone()
+	})
 	newer := slices.ContainsFunc(read.records, func(y placed) bool { return y.Key == x.Key && y.offset > x.offset })
 	switch readable := fate.String() == "readable"; {
 	case got && !readable:

@@ -220,12 +220,21 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.TopicDeleted, "")
 	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
 		return a.entry(w, c, account.Unreplicated, "")
-	case w.LeftBehind.Has(c) || !w.Copies.Has(c) || w.DeletedFor.Has(c) || a.pt.In[c].Mirrored && c != a.pt.Loss.Authority:
+	case !a.inherited(w, c) || stale && w.DeletedFor.Has(c):
 		return a.leftBehind(w, c)
 	case a.pt.Fault(0, committed.Offsets(w.Offset, w.Offset)) != "":
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})
+}
+
+// inherited reports whether cluster c had w for good when it became active. It did not if an old source had deleted w: a replica that has
+// applied the deletion may be elected later.
+func (a *audit) inherited(w *account.Write, c id.Cluster) bool {
+	log := a.logs[c].Shadow
+	deletedByOldSource := w.RemovedBy != 0 && log != nil && w.Offset < log.Start
+	mirroring := a.pt.In[c].Mirrored && c != a.pt.Loss.Authority
+	return w.Copies.Has(c) && !w.LeftBehind.Has(c) && !deletedByOldSource && !mirroring
 }
 
 // leftBehind returns the entry of a record that cluster c did not get from another one. It is lost at a failover if it was written to an

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
@@ -20,13 +21,18 @@ type openWrite struct {
 	batch   *record.Batch
 }
 
-// bookAcknowledged notes a successful response for batch b, which may be nil. It promises the records, unless they are in a transaction.
-func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, b *record.Batch) {
+// bookAcknowledged notes that cluster c has acknowledged o at offset base. That promises the records, unless they are in a transaction.
+// Another cluster may have appended them: a promoted one recognizes the retry of a batch that it has mirrored.
+func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64) {
+	appended, _ := o.StoredAt(base, nil)
+	b := cmp.Or(appended, pt.book.BatchAt(base, o.Crc))
 	if b == nil || o.Acks == 0 {
 		return
 	}
 	for w := range pt.book.Of(b) {
-		w.Acknowledged, w.Cluster = true, c
+		if w.Acknowledged = true; appended != nil {
+			w.Cluster = c
+		}
 		w.LeaderOnly = int8(o.Acks) != wire.AcksAll && !pt.In[c].committedOnce(b)
 		if !b.Transactional {
 			pt.book.Promise(w)

@@ -121,6 +121,16 @@ func (b *Book) Find(k Key) *Write {
 	return nil
 }
 
+// BatchAt returns the batch with the given CRC that was appended at offset base, or nil.
+func (b *Book) BatchAt(base int64, crc uint32) *record.Batch {
+	for i := b.search(base); i < len(b.writes) && b.writes[i].Offset == base; i++ {
+		if batch := b.writes[i].Batch; batch.Base == base && batch.CRC == crc {
+			return batch
+		}
+	}
+	return nil
+}
+
 // Of yields the entries of the records of a batch, which may be nil.
 func (b *Book) Of(batch *record.Batch) iter.Seq[*Write] {
 	return func(yield func(*Write) bool) {
