@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
 )
@@ -43,15 +44,14 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 
 // classOf starts the check that found an anomaly.
 func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check.Class {
-	switch pt := l.Seek(a.Violation.Site.Partition); {
-	case a.Class == outside.Structural:
+	at := depend.At(a.Violation.Site.Cluster, a.Violation.Site.Partition)
+	switch a.Class {
+	case outside.Structural:
 		return check.Limit(r, a.Limit)
-	case a.Class == outside.PerRecord && pt != nil:
-		return check.PerRecord(r, l, pt, committed.Offsets(a.Offset, a.Offset))
-	case a.Property == ClientTransactions || pt == nil: // a transaction spans partitions
-		return check.Derived(r, l, l.Parts...)
+	case outside.PerRecord:
+		return check.PerRecord(r, l, at, committed.Offsets(a.Offset, a.Offset), a.DependsOn...)
 	default:
-		return check.Derived(r, l, pt)
+		return check.Derived(r, l, at, a.DependsOn...)
 	}
 }
 

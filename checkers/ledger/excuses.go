@@ -10,6 +10,8 @@ import (
 
 // Damage describes a fault outside the fault model that has damaged an internal topic, or else the evidence in one of the
 // partitions. It returns "" if there is none.
+//
+// Deprecated: it includes damage that is unrelated to the partitions. The checkers use [Ledger.DamageTo].
 func (l *Ledger) Damage(evidence committed.Evidence, parts ...*Part) string {
 	why := l.internalDamage
 	for _, pt := range parts {
@@ -37,6 +39,8 @@ func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Ev
 }
 
 // InternalDamage is like [Ledger.InternalFault] for all clusters and the whole run.
+//
+// Deprecated: it includes clusters that no mirror connects. The checkers use [Ledger.DamageTo].
 func (l *Ledger) InternalDamage(evidence committed.Evidence) (why string) {
 	for c := range l.Clusters {
 		why = cmp.Or(why, l.InternalFault(id.Cluster(c), 0, evidence))
@@ -46,7 +50,7 @@ func (l *Ledger) InternalDamage(evidence committed.Evidence) (why string) {
 
 // TransactionFault returns the damage to pt, on which the outcome of its transactions depends.
 //
-// Deprecated: use [Ledger.Damage].
+// Deprecated: the checkers use [Ledger.DamageTo].
 func (l *Ledger) TransactionFault(pt *Part, _ *txn) string { return l.Damage(committed.Any, pt) }
 
 func produced(x committed.Batch) bool { return x.Produced }

@@ -151,6 +151,7 @@ type Topic struct {
 	DesiredAt  []id.Duration    // by cluster: when it changed last
 	DesiredBy  []uint64         // by cluster: the event that said so
 	Mirror     []id.Mirror      // by cluster: the one that the desired state belongs to
+	sources    []uint64         // by cluster: the clusters from which it has ever been asked to mirror the topic
 	Seen       []record.Desired // by node
 	unclean    uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
 	electable  uint64           // those on which it was created with unclean.leader.election.enable
@@ -317,7 +318,7 @@ func (l *Ledger) TopicIndex(t id.Topic) int32 {
 	}
 	l.Topics = append(l.Topics, &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
 		Mirror: make([]id.Mirror, l.Clusters), Seen: make([]record.Desired, len(l.Nodes)), MinISR: make([]uint8, l.Clusters),
-		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters),
+		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters), sources: make([]uint64, l.Clusters),
 		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)})
 	return int32(len(l.Topics) - 1)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -77,7 +78,7 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 			if want == record.WantStopped || left {
 				ask(property.BecomesWritable)
 			}
-			if l.unfinishedEnd(pt, c, core) != "" {
+			if l.unfinishedEnd(pt, c, core) != nil {
 				ask(property.ConsumerProgress)
 			}
 			l.readings(pt, c, func(n id.Node, r *readState) {
@@ -87,23 +88,43 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 	}
 }
 
-// unfinishedEnd describes a transaction that a partition of __transaction_state has prepared and not completed, although every
+// unfinishedEnd returns a transaction that a partition of __transaction_state has prepared and not completed, although every
 // replica that it needs is up. Its producer is blocked, and so is any read_committed consumer that lacks a marker.
-func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) string {
+func (l *Ledger) unfinishedEnd(pt *Part, c id.Cluster, core id.Set) *record.Transaction {
 	down := func(p id.Partition) bool { return l.Replicas(c, p)&^core != 0 }
 	var seen [math.MaxUint8 + 1]bool
 	for _, b := range slices.Backward(pt.In[c].History.Batches) {
 		if len(b.Transactions) == 0 || down(pt.ID) {
 			break
 		}
-		t := b.Transactions[0]
+		t := &b.Transactions[0]
 		prepared := t.State == record.PrepareCommit || t.State == record.PrepareAbort
 		if b.Held && !seen[t.Client] && prepared && !slices.ContainsFunc(t.Partitions, down) {
-			return "still has the transaction of " + l.Name(t.Client) + " in state " + t.State.String()
+			return t
 		}
 		seen[t.Client] = seen[t.Client] || b.Held
 	}
-	return ""
+	return nil
+}
+
+// damageToMarkers describes the damage that can keep the coordinator on cluster c from completing a prepared transaction.
+func (l *Ledger) damageToMarkers(c id.Cluster, prepared *record.Transaction) string {
+	dependencies := []depend.Dependency{depend.Place{Cluster: c}.TransactionalID(prepared.Client)}
+	for _, p := range prepared.Partitions {
+		at := depend.At(c, p)
+		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates())
+	}
+	return l.DamageTo(dependencies...)
+}
+
+// damageToLastStable describes the damage that can hold back the last stable offset of t's partition.
+func (l *Ledger) damageToLastStable(t Task) string {
+	at := depend.At(t.Cluster, t.Pt.ID)
+	dependencies := []depend.Dependency{at.Log(committed.Any), at.MirrorStates()}
+	if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Open) > 0 {
+		dependencies = append(dependencies, at.Producer(s.Open[0].producer))
+	}
+	return l.DamageTo(dependencies...)
 }
 
 // readings are the consumers of the partition on a cluster that go on reading. One that told the application of an error
@@ -134,12 +155,13 @@ func (l *Ledger) lost(c id.Cluster, core id.Set) bool {
 // PendingOf tells whether t is not done, and says why.
 func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID}
+	at := depend.At(t.Cluster, t.Pt.ID)
 	switch t.Property {
 	case property.IsrHeals:
 		p.Why, p.Facts = l.unhealed(t.Cp, core)
 		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil {
 			// The log ends in a compaction gap, which a follower cannot cross until a batch follows it.
-			p.Excuse = l.Damage(committed.Offsets(s.End, s.End), t.Pt)
+			p.Excuse = l.DamageTo(at.Log(committed.Offsets(s.End, s.End)))
 		}
 	case property.ReachesDesired:
 		if p.Why, p.Facts = l.unreached(t, l.Topics[t.Pt.Topic].Desired[t.Cluster]); p.Why == "" {
@@ -152,7 +174,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 			p.Why, p.Facts = l.unretried(t, core)
 		}
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
-		p.Excuse = l.Damage(committed.Any) // derived from the stored states
+		p.Excuse = l.DamageTo(at.MirrorStates())
 	case property.LagDrains:
 		p.Why, p.Facts = l.lagging(t)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
@@ -162,13 +184,16 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		if t.read == nil {
-			p.Why, p.Excuse = l.unfinishedEnd(t.Pt, t.Cluster, core), l.Damage(committed.Any, l.Parts...)
+			if prepared := l.unfinishedEnd(t.Pt, t.Cluster, core); prepared != nil {
+				p.Why = "still has the transaction of " + l.Name(prepared.Client) + " in state " + prepared.State.String()
+				p.Excuse = l.damageToMarkers(t.Cluster, prepared)
+			}
 			p.Facts = [2]string{"a prepared transaction must complete", "the partition " + p.Why}
 			break
 		}
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
 		if t.read.committed { // derived, like everything about transactions
-			p.Excuse = l.Damage(committed.Any, t.Pt)
+			p.Excuse = l.damageToLastStable(t)
 		}
 	}
 	return p, p.Why != ""

@@ -80,6 +80,9 @@ func (l *Ledger) foldIntentChanged(e *event.Event, c id.Cluster) {
 	l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
 	t.Desired[c], t.Mirror[c] = intent.Desired, intent.Mirror
 	t.DesiredAt[c], t.DesiredBy[c] = e.At, e.Index
+	if source := l.SourceCluster(c, intent.Mirror); source != NoCluster {
+		t.sources[c] = withCluster(t.sources[c], source, true)
+	}
 }
 
 // foldMirrorCreated records the source of a mirror on cluster c.

@@ -26,9 +26,11 @@
 //	}
 //
 // Call Exercised whenever the check could have failed: a property without such a call is reported as not exercised. Each check states
-// its class, which decides whether damage outside the fault model excuses a violation: [Structural], [PerRecord], [Derived] or [Limit].
-// Choose Structural if the check must hold whatever was lost, and PerRecord if it is about one record. Choose Derived only if it infers
-// from the past what must hold now, because any damage excuses it. A violation has its property's harm, unless [WithHarm] states another.
+// its class, which decides whether damage outside the fault model excuses a violation: [Structural], [PerRecord], [Derived], [Stored] or
+// [Limit]. Choose Structural if the check must hold whatever was lost, PerRecord if it is about one record, and Stored if it is about a
+// coordinator's state. Choose Derived only if it infers from the past what must hold now, because any damage to its partition excuses it.
+// If the check depends on a group's offset or on a transaction, name that key with package depend. A violation has its property's harm,
+// unless [WithHarm] states another.
 //
 // Prefer the ledger to state of your own. A checker with fields must copy them in Clone and append them in AppendState, because the
 // searches fork runs and merge equal ones. [PerCluster] holds a value for each partition on each cluster.

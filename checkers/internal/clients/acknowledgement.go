@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -123,8 +124,15 @@ func reportDuplicate(l *ledger.Ledger, pt *ledger.Part, x *ledger.Entry, b *reco
 	r.Violated(property.LinearizableLog, v)
 }
 
+// produceCheck starts a check of the response to a producer. A coordinator that has lost the producer's state can give out an epoch
+// twice, and a leader then takes a new batch for the retry of an old one.
+func produceCheck(r *check.Reporter, l *ledger.Ledger, result typed.ProduceReturned, producer id.Node) check.Class {
+	at := depend.At(result.Cluster, result.Partition)
+	return check.Derived(r, l, at, at.TransactionalID(producer))
+}
+
 func checkAckOffset(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *check.Reporter) {
-	class := check.Derived(r, l, pt)
+	class := produceCheck(r, l, result, e.Node)
 	class.Exercised(property.AckOffset)
 	if o.Floor > result.BaseOffset {
 		offset := ledger.Num(result.BaseOffset)
@@ -162,7 +170,7 @@ func checkAckOrder(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 	if !check.AwaitsISR(o) || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
-	class := check.Derived(r, l, pt)
+	class := produceCheck(r, l, result, e.Node)
 	class.Exercised(property.LinearizableLog)
 	if result.BaseOffset >= o.Order {
 		return
@@ -186,7 +194,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 		if !awaitsResponse(o) {
 			return
 		}
-		check.Derived(r, l, pt).Exercised(property.FreshProducer)
+		produceCheck(r, l, result, e.Node).Exercised(property.FreshProducer)
 		if b, _ := o.StoredAt(result.BaseOffset, nil); b != nil && result.BaseOffset > o.Fresh {
 			return
 		}
@@ -204,7 +212,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		l.Where(pt, cl)
-	check.Derived(r, l, pt).Violated(property.FreshProducer,
+	produceCheck(r, l, result, e.Node).Violated(property.FreshProducer,
 		check.WithHarm(harm, ledger.Complaint(start+", but "+what, start, what, o.Called, e)))
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -45,7 +46,8 @@ func (coordinatorsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Re
 			r.Violated(property.TransactionIsolation, check.WithHarm(property.Hazard, complaint(describeTransaction(t), why)))
 		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
 			if data, why := unmarked(l, l.Cluster(e.Node), before); data != nil {
-				check.Derived(r, l, data).Violated(property.TransactionIsolation, complaint(describeTransaction(t), why))
+				at := depend.At(l.Cluster(e.Node), data.ID)
+				check.Derived(r, l, at, at.TransactionalID(t.Client)).Violated(property.TransactionIsolation, complaint(describeTransaction(t), why))
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package fact
 
 import (
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
@@ -18,6 +19,9 @@ type At struct {
 
 // On returns the same partition on another cluster.
 func (a At) On(c id.Cluster) At { return At{a.Part.In[c], a.Ledger, a.Part, c} }
+
+// Place names the partition and the cluster for the class of a check.
+func (a At) Place() depend.Place { return depend.At(a.Cluster, a.Part.ID) }
 
 // String returns a name such as B/t-0.
 func (a At) String() string { return a.Ledger.Where(a.Part, a.Cluster) }

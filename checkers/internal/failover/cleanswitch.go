@@ -67,7 +67,7 @@ func (x *cleanSwitch) checkComplete(f *fact.Head, r *check.Reporter) {
 	if own == nil || log == nil {
 		return
 	}
-	class := check.Derived(r, l, f.Part)
+	class := check.Derived(r, l, f.Place())
 	class.Exercised(property.CleanSwitch)
 	report := func(b *record.Batch, lacks string) {
 		class.Violated(property.CleanSwitch, f.Violation(x.index, fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
@@ -106,7 +106,7 @@ func (x *cleanSwitch) failback(f fact.Fact, promoted fact.At, r *check.Reporter)
 	if !x.stopped || x.source != h.Cluster || promoted.ForgottenEnd >= max(x.end, 1) { // the operator has deleted the mirror, and so its LME
 		return
 	}
-	class := check.Derived(r, h.Ledger, h.Part)
+	class := check.Derived(r, h.Ledger, h.Place())
 	t, truncated := f.(*fact.Truncated)
 	if !truncated {
 		class.Exercised(property.CleanSwitch)

@@ -67,7 +67,7 @@ func (x *exactCut) checkLookup(f *fact.LookedUp, r *check.Reporter) {
 	if f.Local || f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
-	class := check.Derived(r, l)
+	class := check.Stored(r, l, f.Place().MirrorStates())
 	switch class.Exercised(property.ExactCut); {
 	case f.Found:
 	case !f.Stored.Known && !x.localLME:
@@ -135,7 +135,7 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Repo
 		if v.Harm = found; harm == property.DataLost {
 			v.Sentence += fmt.Sprintf("; the failover to %s lost it", f)
 		}
-		class := check.Derived(r, l, f.Part)
+		class := check.Derived(r, l, f.Place())
 		if g.forLME && g.batch.Base < max(f.ForgottenEnd, source.ForgottenEnd) {
 			class = check.Limit(r, "the operator deleted the mirror whose last mirrored epoch covered the batch")
 		}
@@ -152,7 +152,7 @@ func hasRecord(l *ledger.Ledger, log *ledger.Shadow, g removal, offset int64) bo
 // checkMatch compares the logs, unless one of them has changed since the source answered.
 func checkMatch(f *fact.Accepted, r *check.Reporter) {
 	l, own, source := f.Ledger, f.Part.Replicas[f.Node], f.Part.Replicas[f.Broker]
-	check.Derived(r, l, f.Part).Exercised(property.ExactCut)
+	check.Derived(r, l, f.Place()).Exercised(property.ExactCut)
 	probe := f.Probe
 	sameProbe := probe.Source == f.Broker && probe.Offset == f.Offset
 	if own == nil || source == nil || !sameProbe || probe.Cuts != source.Cuts || own.End != f.Offset {
@@ -165,7 +165,7 @@ func checkMatch(f *fact.Accepted, r *check.Reporter) {
 		r.Violated(property.ExactCut, property.Violation{Sentence: sentence, Facts: facts, Events: events})
 	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
 		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
-		check.Derived(r, l, f.Part).Violated(property.ExactCut,
+		check.Derived(r, l, f.Place()).Violated(property.ExactCut,
 			property.Violation{Sentence: "the log start offset is too high after alignment: " + words,
 				Facts: facts, Events: [2]uint64{0, f.Index}, Harm: property.DataLost})
 	}

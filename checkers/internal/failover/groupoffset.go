@@ -75,7 +75,8 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 		// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other.
 		if restarted := f.By == record.CommitLower && f.Began > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
 			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
-			check.Derived(r, l).Violated(property.GroupOffset, f.Violation(c.index, claim, describeCommit(f)+", overwriting it"))
+			class := check.Stored(r, l, f.Place().MirrorStates(), f.Place().Offset(f.Group))
+			class.Violated(property.GroupOffset, f.Violation(c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
 	switch log := l.LeaderLog(f.Part, f.Cluster); {
@@ -83,12 +84,17 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
 	default:
-		class := check.Derived(r, l, f.Part)
+		class := offsetCheck(r, f.At, f.Group)
 		class.Exercised(property.GroupOffset)
 		if problem := x.misplaced(f, log); problem != "" {
 			class.Violated(property.GroupOffset, f.Violation(0, describeCommit(f), problem))
 		}
 	}
+}
+
+// offsetCheck starts a check that compares a group's committed offset with the log.
+func offsetCheck(r *check.Reporter, a fact.At, group id.Node) check.Class {
+	return check.Derived(r, a.Ledger, a.Place(), a.Place().Offset(group))
 }
 
 func describeCommit(f *fact.OffsetStored) string {
@@ -170,13 +176,13 @@ func (x *groupOffset) reportOvertaken(f *fact.Head, last int64, r *check.Reporte
 		}
 		claim := fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
 			c.offset, f.Ledger.Name(c.group), f, c.lowerTo)
-		check.Derived(r, f.Ledger, f.Part).Violated(property.GroupOffset, f.Violation(c.index, claim, "it did not lower it"))
+		offsetCheck(r, f.At, c.group).Violated(property.GroupOffset, f.Violation(c.index, claim, "it did not lower it"))
 		return true
 	})
 }
 
 func checkResumed(f *fact.Resumed, r *check.Reporter) {
-	resumed, class := f.Ledger.Was.Resumed, check.Derived(r, f.Ledger, f.Part)
+	resumed, class := f.Ledger.Was.Resumed, offsetCheck(r, f.At, f.Group)
 	if class.Exercised(property.GroupOffset); resumed.Skipped == 0 {
 		return
 	}

@@ -58,7 +58,7 @@ func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.
 			if (b.Committed < x.index || g.Origin == record.CommitLower) && max(f.Batch.Base, x.start) < g.Offset && g.Offset <= x.end {
 				claim := f.Replica(f.Node) + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
 				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
-				check.Derived(r, f.Ledger, f.Part).Violated(property.GroupOffset, f.Violation(x.index, claim, contradiction))
+				offsetCheck(r, f.At, g.Group.Client).Violated(property.GroupOffset, f.Violation(x.index, claim, contradiction))
 			}
 		}
 	}

@@ -54,14 +54,18 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
 	if !x.stopped {
 		return
 	}
-	class := check.Derived(r, f.Ledger, f.Part)
+	at := f.Place()
 	if x.exercised {
-		class.Exercised(property.NoOpenTransaction)
+		check.Derived(r, f.Ledger, at).Exercised(property.NoOpenTransaction)
 	}
 	for n, log := range f.Part.Replicas {
 		// A replica that has lost its tail in a power loss copies it again.
 		for i := 0; log != nil && f.ISR.Has(id.Node(n)) && log.LostEnd == 0 && i < len(log.Open); i++ {
 			if t := &log.Open[i]; t.First < x.limit && (!x.cancelled || !f.Ledger.AwaitsCoordinator(f.Part, f.Cluster, t)) {
+				class := check.Derived(r, f.Ledger, at)
+				if x.cancelled { // any other stop aborts the transaction, whatever its coordinator knows
+					class = check.Derived(r, f.Ledger, at, at.Producer(t.Producer()))
+				}
 				class.Violated(property.NoOpenTransaction, f.Violation(t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
 					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), ledger.SpellTxn(t))))
 			}
@@ -77,7 +81,7 @@ func (x *noOpenTransaction) checkStable(f *fact.Head, r *check.Reporter) {
 		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
 			f.Replica(f.Leader), log.LastStable(), l.Now-x.at)
 		contradiction := fmt.Sprintf("it should have reached offset %d", x.limit)
-		check.Derived(r, l, f.Part).Violated(property.NoOpenTransaction, f.Violation(x.index, claim, contradiction))
+		check.Derived(r, l, f.Place()).Violated(property.NoOpenTransaction, f.Violation(x.index, claim, contradiction))
 	}
 }
 

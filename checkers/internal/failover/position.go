@@ -39,7 +39,7 @@ func (x *positionDurable) observe(f fact.Fact, r *check.Reporter) {
 		x.seal((*fact.StateFact)(f), r)
 	case *fact.LMECommitted:
 		if s := x.find(f.Entry); s != nil {
-			class := check.Derived(r, f.Ledger)
+			class := check.Stored(r, f.Ledger, f.Place().MirrorEntry(f.Mirror))
 			class.Exercised(property.PositionDurable)
 			if !sameLME(f.Ledger, f.LME, s.lme) {
 				claim := fmt.Sprintf("the __mirror_state entry of %s had %s at STOPPED", f, describeLME(f.Ledger, s.lme))
@@ -69,7 +69,7 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	if log == nil || !stop.Active || stop.Mirror != f.Mirror || stop.Fixed && stop.Boundary < log.Start { // the evidence is deleted
 		return
 	}
-	class := check.Derived(r, l, f.Part)
+	class := check.Derived(r, l, f.Place())
 	class.Exercised(property.PositionDurable)
 	failover := log.End
 	if i := slices.IndexFunc(log.Log, func(e ledger.Entry) bool { return f.SinceStop(e.Batch) }); i >= 0 {

@@ -140,7 +140,7 @@ func (x *replicasAligned) checkWaited(f *fact.Head, r *check.Reporter) {
 			v := f.Violation(g.index, f.Replica(f.Node)+" asked to store MIRRORING",
 				fmt.Sprintf("ISR member %s has not yet truncated %s", f.Ledger.Name(n), ledger.Contents(g.batch)))
 			v.Harm = property.Hazard
-			check.Derived(r, f.Ledger, f.Part).Violated(property.ReplicasAligned, v)
+			check.Derived(r, f.Ledger, f.Place()).Violated(property.ReplicasAligned, v)
 			return
 		}
 	}
@@ -163,7 +163,7 @@ func (x *replicasAligned) check(f *fact.Head, from int64, r *check.Reporter) {
 			brokers |= g.assigned & l.Up()
 		}
 		if n := holder(f.At, b, brokers); n != id.None && !f.SourceHas(b) {
-			who, class := "live replica", check.PerRecord(r, l, f.Part, committed.Is(b))
+			who, class := "live replica", check.PerRecord(r, l, f.Place(), committed.Is(b))
 			if f.ISR.Has(n) {
 				who = "ISR member"
 			}

@@ -45,7 +45,7 @@ func (x *stopKeepsMirrored) check(f *fact.Truncated, r *check.Reporter) {
 				m.Batch.Transactional && !m.Batch.IsData() && m.Batch.ProducerID == b.ProducerID
 		}
 		if open := b.Transactional && b.IsData() && !slices.ContainsFunc(below[i+1:], ends); !open {
-			check.PerRecord(r, l, f.Part, committed.Is(b)).Violated(property.StopKeepsMirrored, f.Violation(x.index,
+			check.PerRecord(r, l, f.Place(), committed.Is(b)).Violated(property.StopKeepsMirrored, f.Violation(x.index,
 				fmt.Sprintf("broker %s truncated %s to offset %d during failover and lost %s", l.Name(f.Node), f, f.To, ledger.Contents(b)),
 				fmt.Sprintf("the batch was below the high watermark %d and not part of an open transaction", x.highWatermark)))
 			return

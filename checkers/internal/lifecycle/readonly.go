@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -47,7 +48,8 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 	if cp.Ended < 0 && !cp.Mirrored {
 		return
 	}
-	check.Derived(r, l, pt).Exercised(property.ReadOnly)
+	class := check.Derived(r, l, depend.At(result.Cluster, pt.ID))
+	class.Exercised(property.ReadOnly)
 	if cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
 	}
@@ -56,7 +58,7 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 	}
 	if o := &l.Was.Op; o.TookReadOnly(result.BaseOffset) {
 		where, aligning := l.Where(pt, result.Cluster), record.Preparing.Name(l.Topology.Names)
-		check.Derived(r, l, pt).Violated(property.ReadOnly,
+		class.Violated(property.ReadOnly,
 			ledger.Complaint(where+" acknowledged offset "+ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+
 				" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
 				aligning+" was stored before the append", l.Name(result.Broker)+" acknowledged the batch", o.Called, e))
@@ -89,7 +91,7 @@ func judgeLocalMarker(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *eve
 	if !cp.Mirrored || !cp.Current(e.Node, pt.Replicas[e.Node]) {
 		return
 	}
-	class := check.Derived(r, l, pt)
+	class := check.Derived(r, l, depend.At(l.Cluster(e.Node), pt.ID))
 	if class.Exercised(property.ReadOnly); cp.Copy {
 		copied := "the log is a copy of its source, in state " + cp.State.Name(l.Topology.Names)
 		took := l.Replica(pt, e.Node) + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(b)

@@ -3,6 +3,7 @@ package loss
 import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -65,12 +66,12 @@ func (c *durability) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter
 		}
 	}
 	for _, m := range l.Missing {
-		reportLost(l, pt, check.StandingReplica(l, pt, cl), m.Ack, e.Index, r)
+		reportLost(l, depend.At(cl, pt.ID), check.StandingReplica(l, pt, cl), m.Ack, e.Index, r)
 	}
 }
 
-func reportLost(l *ledger.Ledger, pt *ledger.Part, replica string, a ledger.Ack, index uint64, r *check.Reporter) {
-	class := check.PerRecord(r, l, pt, committed.Is(a.Batch))
+func reportLost(l *ledger.Ledger, at depend.Place, replica string, a ledger.Ack, index uint64, r *check.Reporter) {
+	class := check.PerRecord(r, l, at, committed.Is(a.Batch))
 	text := ledger.Spell(a.Batch) + ", which was committed"
 	if a.Client != id.None {
 		text = ledger.Spell(a.Batch) + ", which was acknowledged to " + l.Name(a.Client) + " with acks=all"
@@ -127,7 +128,7 @@ func (*durability) Finish(l *ledger.Ledger, r *check.Reporter) {
 				r.Exercised(property.LinearizableLog)
 				if x := cp.History.Find(a.Batch); cp.Lacks(&a, s) && x != nil && x.Held && x.Fate == committed.None && !x.Emptied &&
 					!x.Expired && !s.Mirrors(a.Batch) {
-					reportLost(l, pt, l.Replica(pt, cp.Leader), a, 0, r)
+					reportLost(l, depend.At(id.Cluster(c), pt.ID), l.Replica(pt, cp.Leader), a, 0, r)
 				}
 			}
 		}

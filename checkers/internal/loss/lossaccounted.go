@@ -35,11 +35,12 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
 		}
 		report := l.LossReport(pt.ID)
 		for _, lost := range report.Unexplained {
-			check.PerRecord(r, l, pt, committed.Record(lost.Key, lost.Value)).Violated(property.LossAccounted, unaccounted(l, pt, lost))
+			lossCheck(r, l, pt, lost.Cluster, committed.Record(lost.Key, lost.Value)).Violated(property.LossAccounted, unaccounted(l, pt, lost))
 		}
 		for _, lost := range report.Faulted {
 			if lost.Acknowledged {
-				check.PerRecord(r, l, pt, committed.Offsets(lost.Offset, lost.Offset)).Violated(property.LossAccounted, unaccounted(l, pt, lost))
+				lossCheck(r, l, pt, lost.Cluster, committed.Offsets(lost.Offset, lost.Offset)).
+					Violated(property.LossAccounted, unaccounted(l, pt, lost))
 			}
 		}
 		if pt.Loss.Authority != ledger.NoCluster {
@@ -83,7 +84,7 @@ func checkOutcomes(l *ledger.Ledger, pt *ledger.Part, r *check.Reporter) {
 			}
 			b := final.At(a.Batch.Base).Batch
 			if final.Hidden(b) && !final.Cleaned(b) && !markerExpired(final, b) && !l.AccountsOutcome(pt, final, b) {
-				check.PerRecord(r, l, pt, committed.Producer(a.Batch.ProducerID)).Violated(property.LossAccounted,
+				lossCheck(r, l, pt, id.Cluster(c), committed.Producer(a.Batch.ProducerID)).Violated(property.LossAccounted,
 					turnedUntold(&pt.Loss, l, pt, id.Cluster(c), &a))
 			}
 		}

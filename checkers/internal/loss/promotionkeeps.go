@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -60,6 +60,8 @@ type replicaEvent struct {
 	cluster id.Cluster
 	log     *ledger.Shadow
 }
+
+func (e replicaEvent) place() depend.Place { return depend.At(e.cluster, e.part.ID) }
 
 // standing reports whether the replica's log is the cluster's: no other leader has taken over, even if the leader epoch has moved on.
 func (e replicaEvent) standing() bool {
@@ -177,7 +179,7 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 	}
 	drop := dropBy(e)
 	if cut.Cause == event.AlignedToLME || cut.Cause == event.CutToLastStable { // only these depend on what __mirror_state says
-		drop.Excuse = e.ledger.InternalDamage(committed.MirrorEntry(e.part.ID))
+		drop.Excuse = e.ledger.DamageTo(e.place().MirrorStates())
 	}
 	records := c.list(e).All()
 	for i := range records {

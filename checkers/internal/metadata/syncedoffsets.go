@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -94,7 +95,8 @@ func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r 
 	if original == nil || log == nil {
 		return
 	}
-	class := check.Derived(r, l, pt)
+	at := depend.At(x.cluster, pt.ID)
+	class := check.Derived(r, l, at, at.Offset(x.group))
 	class.Exercised(property.MetadataSync)
 	oldest, replacedBy := int64(math.MaxInt64), uint64(0)
 	var next *ledger.PastCommit

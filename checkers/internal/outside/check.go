@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -52,6 +53,8 @@ type Anomaly struct {
 	Class     Class
 	Offset    int64  // of the record, for PerRecord
 	Limit     string // the documented limit of the protocol that covers it, if any
+
+	DependsOn []depend.Dependency // besides what every check of its class depends on
 }
 
 // Class is the class of the check that found an anomaly. See class.go in package checkers.

@@ -145,7 +145,8 @@ func (h *history) checkGroupEmpty(reset *call) {
 			sentLater[commit.key] = at > reset.returned
 		} else if commit.stage == event.Acknowledged && sentLater[commit.key] {
 			h.report(property.ClientMetadata, "reset-of-active-group", evidence{reset.place, reset.returned, at, Derived},
-				"the offset of group %s for %s was reset while the group had a member", h.Names.Node(group), h.placeName(reset.place))
+				"the offset of group %s for %s was reset while the group had a member", h.Names.Node(group), h.placeName(reset.place)).
+				dependsOn(reset.stored().Membership(group))
 			return
 		}
 	}

@@ -80,7 +80,7 @@ func (h *history) checkReplica(r, leader *read) {
 			}
 			h.report(property.ClientRecords, "nonmonotonic-end", x,
 				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",
-				h.readName(before), before.to, h.readName(now), now.to, now.committed)
+				h.readName(before), before.to, h.readName(now), now.to, now.committed).dependsOn(r.transactionAt(now.to))
 			return
 		}
 	}

@@ -83,7 +83,7 @@ func (h *history) checkSends() map[place][]ack {
 		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
 			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, Derived},
 				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
-				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base)
+				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base).dependsOn(h.stateOf(s))
 		}
 	}
 	for _, list := range acks {
@@ -101,8 +101,8 @@ func (h *history) checkOrigins(r *read) {
 		promoted = r.at
 	}
 	for i, x := range r.entries {
-		flag := func(anomaly string, earlier int, class Class, why string) {
-			h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, class}, "%s has %s at offset %d, %s",
+		flag := func(anomaly string, earlier int, class Class, why string) *Anomaly {
+			return h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, class}, "%s has %s at offset %d, %s",
 				h.readName(r), recordName(x.record), x.offset, why)
 		}
 		if i > 0 && x.offset <= r.entries[i-1].offset {
@@ -127,7 +127,7 @@ func (h *history) checkOrigins(r *read) {
 		// Deleting a producer's last batch may also delete the state that detects its retries.
 		last := h.after(s.returned, h.transit)
 		if h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
-			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset")
+			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset").dependsOn(h.stateOf(s))
 		}
 	}
 }
@@ -162,9 +162,13 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		if r.committed || h.compacted(r.place, r, a.entry, s.called, false) || slices.ContainsFunc(h.sends, s.collides) {
 			class = Derived
 		}
-		h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, class},
+		missing := h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, class},
 			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
-			recordName(a.record), a.offset, h.readName(r), r.from, r.to).Offset = a.offset
+			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
+		missing.Offset = a.offset
+		if class == Derived {
+			missing.dependsOn(r.outcomesOf(a.entry)...)
+		}
 	}
 }
 
@@ -185,8 +189,13 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 			if p == property.MirrorComplete && (len(found) > 0 || !h.compacted(r.place, r, x, sent, false)) {
 				class = PerRecord // a mirror can fetch the record, whatever became of others
 			}
-			h.report(p, anomaly, evidence{r.place, min(r.at, other.at), max(r.at, other.at), class},
-				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r)).Offset = x.offset
+			missing := h.report(p, anomaly, evidence{r.place, min(r.at, other.at), max(r.at, other.at), class},
+				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
+			missing.Offset = x.offset
+			missing.comparedWith(other.place)
+			if class == Derived {
+				missing.dependsOn(r.outcomesOf(x)...)
+			}
 			return
 		}
 	}

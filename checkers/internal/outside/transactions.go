@@ -15,8 +15,8 @@ import (
 type transaction struct {
 	sends   []*send
 	commit  *call          // nil unless the application asked to commit
-	outcome record.Control // as the read-back first showed it, at position seen
-	seen    int
+	outcome record.Control // as the read-back first showed it, in the log seen
+	seen    *read
 	ended   bool // its producer was told the outcome before the last round
 }
 
@@ -77,7 +77,8 @@ func (h *history) checkProducerIDs() {
 			}
 			h.report(property.ClientTransactions, "duplicate-producer-id", x,
 				"%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
-				h.Names.Cluster(got.Cluster), got.ProducerID, h.clientName(before), oldEpoch, h.clientName(at), got.ProducerEpoch)
+				h.Names.Cluster(got.Cluster), got.ProducerID, h.clientName(before), oldEpoch, h.clientName(at), got.ProducerEpoch).
+				dependsOn(x.stored().TransactionalID(e.Node))
 		}
 	}
 }
@@ -99,7 +100,7 @@ func (h *history) checkCommit(s *send, commit *call) {
 		if !slices.ContainsFunc(h.events[c.called:commit.returned], initialized) {
 			h.report(property.ClientTransactions, "zombie-commit",
 				evidence{s.place, c.returned, commit.returned, Derived},
-				"%s committed a transaction on %s after it was fenced", h.clientName(s.called), h.placeName(s.place))
+				"%s committed a transaction on %s after it was fenced", h.clientName(s.called), h.placeName(s.place)).dependsOn(h.stateOf(s))
 		}
 	}
 }
@@ -109,9 +110,9 @@ func (h *history) checkCommit(s *send, commit *call) {
 func (h *history) checkOutcome(r *read, x entry, s *send) {
 	h.result.Checks[property.ClientTransactions]++
 	t := s.transaction
-	flag := func(anomaly string, earlier int, why string) {
-		h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
-			recordName(x.record), x.offset, h.readName(r), why)
+	flag := func(anomaly string, earlier int, why string) *Anomaly {
+		return h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
+			recordName(x.record), x.offset, h.readName(r), why).dependsOn(h.stateOf(s))
 	}
 	if r.committed && (t.commit == nil || t.commit.called > r.at) {
 		flag("aborted-read", s.called, "is visible to read_committed, but its producer had not asked to commit (G1a)")
@@ -126,9 +127,9 @@ func (h *history) checkOutcome(r *read, x entry, s *send) {
 		flag("hanging-transaction", s.called, "belongs to a transaction that is still open after the transaction timeout")
 	case s.cluster != t.sends[0].cluster:
 	case t.outcome == undecided:
-		t.outcome, t.seen = outcome, r.at
+		t.outcome, t.seen = outcome, r
 	case t.outcome != outcome:
-		flag("fractured-read", t.seen, "belongs to a transaction that is partly committed and partly aborted")
+		flag("fractured-read", t.seen.at, "belongs to a transaction that is partly committed and partly aborted").comparedWith(t.seen.place)
 	}
 }
 
@@ -161,7 +162,7 @@ func (h *history) checkLastStable(r *read) {
 	}
 	flag := func(class Class, why string) {
 		h.report(property.ClientTransactions, "stuck-last-stable-offset", evidence{r.place, r.isolated.at, r.at, class},
-			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why)
+			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why).dependsOn(r.transactionAt(stable))
 	}
 	b, original := r.batchAt(stable), h.caughtUpWith(r)
 	switch {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -79,12 +80,13 @@ func (h *history) checkValues() {
 			continue
 		}
 		x := evidence{a.key.place, last.done, a.at, Structural}
+		var stored []depend.Dependency
 		if k.kind == event.OffsetValue {
-			x.class = Derived
+			x.class, stored = Derived, append(stored, k.stored().Offset(id.Node(k.name)))
 		}
 		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x,
 			"%s is %s, but the accepted requests leave it %s and no mirror was to change it",
-			h.keyName(k), valueName(k, a.value), valueName(k, last.value))
+			h.keyName(k), valueName(k, a.value), valueName(k, last.value)).dependsOn(stored...)
 	}
 }
 

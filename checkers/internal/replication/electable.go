@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -101,7 +102,7 @@ func (c *electableComplete) check(l *ledger.Ledger, pt *ledger.Part, e *event.Ev
 		if newest.Last < s.Start { // it has deleted other records at these offsets, which only damage can have reused
 			evidence = committed.Offsets(newest.Base, newest.Last)
 		}
-		class := check.PerRecord(r, l, pt, evidence)
+		class := check.PerRecord(r, l, depend.At(cluster, pt.ID), evidence)
 		if damagePending(cp, newest) {
 			class = check.Limit(r, cp.Excuse)
 		}

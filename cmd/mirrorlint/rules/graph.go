@@ -49,14 +49,16 @@ var graph = map[string][]string{
 	"checkers": with(family(families...), "checkers/internal/fact", "checkers/internal/outside", "checkers/linearize"),
 
 	"checkers/internal/codes":     {"model/wire"},
-	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
+	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
+	"checkers/internal/depend":    with(observed, "checkers/internal/committed"),
 	"checkers/internal/owed":      observed,
-	"checkers/internal/outside":   {"checkers/property", "model/event/...", "model/id", "model/record", "model/wire"},
-	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
+	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/property", "model/event/...",
+		"model/id", "model/record", "model/wire"},
+	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/ledger", "checkers/property"),
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
-	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/property"),
+	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/property"),
 	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
 
 	"checkers/internal/clients":     family(),
@@ -141,8 +143,8 @@ var families = []string{
 
 // family returns the row of a family of checkers. No family may import another.
 func family(more ...string) []string {
-	shared := with(observed, "checkers/internal/check", "checkers/internal/codes", "checkers/internal/committed", "checkers/ledger",
-		"checkers/property")
+	shared := with(observed, "checkers/internal/check", "checkers/internal/codes", "checkers/internal/committed",
+		"checkers/internal/depend", "checkers/ledger", "checkers/property")
 	return with(shared, more...)
 }
 

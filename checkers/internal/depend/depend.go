@@ -1,0 +1,105 @@
+package depend
+
+import (
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Place is a partition on one cluster.
+type Place struct {
+	Cluster   id.Cluster
+	Partition id.Partition
+}
+
+// At returns partition p on cluster c.
+func At(c id.Cluster, p id.Partition) Place { return Place{c, p} }
+
+// Kind says where the data of a Dependency is stored, and by which key it is found.
+type Kind uint8
+
+// The kinds. Each is described at the method of Place that returns it.
+const (
+	OnLog Kind = iota
+	OnMirrorState
+	OnTransactionalID
+	OnProducer
+	OnWriters
+	OnOffset
+	OnMembership
+)
+
+// Dependency is some batches of a partition, or some keys of an internal topic.
+type Dependency struct {
+	Place
+	Kind     Kind
+	Upstream bool // the data on the upstream clusters counts too
+
+	Batches    committed.Evidence // of OnLog and OnWriters
+	Mirror     id.Mirror          // of OnMirrorState; 0 for every mirror
+	Client     id.Node            // the transactional id or the group
+	ProducerID int64              // of OnProducer; record.NoProducer for every producer
+}
+
+// Log is the selected batches of the partition, here and upstream.
+func (p Place) Log(batches committed.Evidence) Dependency {
+	return Dependency{Place: p, Kind: OnLog, Upstream: true, Batches: batches}
+}
+
+// MirrorStates is the partition's states and last mirrored epochs under every mirror, here and upstream. They decide where its log is
+// truncated, and when it is writable.
+func (p Place) MirrorStates() Dependency {
+	return Dependency{Place: p, Kind: OnMirrorState, Upstream: true}
+}
+
+// MirrorEntry is the partition's state and last mirrored epoch under one mirror of this cluster.
+func (p Place) MirrorEntry(m id.Mirror) Dependency {
+	return Dependency{Place: p, Kind: OnMirrorState, Mirror: m}
+}
+
+// TransactionalID is the transaction state of a client on this cluster.
+func (p Place) TransactionalID(client id.Node) Dependency {
+	return Dependency{Place: p, Kind: OnTransactionalID, Client: client}
+}
+
+// Producer is the state of the transactional id that has added the partition to a transaction under that producer id, here or upstream.
+func (p Place) Producer(producerID int64) Dependency {
+	return Dependency{Place: p, Kind: OnProducer, Upstream: true, ProducerID: producerID}
+}
+
+// Producers is like Producer for every producer id. It stands for a transaction whose batches have been deleted.
+func (p Place) Producers() Dependency { return p.Producer(record.NoProducer) }
+
+// Writers is the state of the transactional ids that wrote the selected batches, each on the cluster to which it wrote them.
+func (p Place) Writers(batches committed.Evidence) Dependency {
+	return Dependency{Place: p, Kind: OnWriters, Upstream: true, Batches: batches}
+}
+
+// Offset is a group's committed offset for the partition and the partition's offset fence, here and upstream.
+func (p Place) Offset(group id.Node) Dependency {
+	return Dependency{Place: p, Kind: OnOffset, Upstream: true, Client: group}
+}
+
+// Membership is the generation and the member of a group on this cluster.
+func (p Place) Membership(group id.Node) Dependency {
+	return Dependency{Place: p, Kind: OnMembership, Client: group}
+}
+
+// HasState reports whether d includes a record of __mirror_state.
+func (d Dependency) HasState(s record.MirrorState) bool {
+	return d.Kind == OnMirrorState && s.Partition == d.Partition && (d.Mirror == 0 || s.Mirror == d.Mirror)
+}
+
+// HasGroupRecord reports whether d includes a record of __consumer_offsets. A history file that only counts those records does not give
+// their keys, so each may be the one.
+func (d Dependency) HasGroupRecord(g record.GroupRecord) bool {
+	switch g.Kind {
+	case record.OffsetCommit:
+		return d.Kind == OnOffset && g.Partition == d.Partition && g.Group.Client == d.Client
+	case record.OffsetFence:
+		return d.Kind == OnOffset && g.Partition == d.Partition
+	case record.GroupMetadata:
+		return d.Kind == OnMembership && g.Group.Client == d.Client
+	}
+	return d.Kind == OnOffset || d.Kind == OnMembership
+}

@@ -1,0 +1,46 @@
+package outside
+
+import (
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
+)
+
+// dependsOn adds to what the anomaly's class depends on. Damage to any of it excuses the anomaly.
+func (a *Anomaly) dependsOn(dependencies ...depend.Dependency) *Anomaly {
+	a.DependsOn = append(a.DependsOn, dependencies...)
+	return a
+}
+
+func (p place) stored() depend.Place { return depend.At(p.cluster, p.partition) }
+
+// stateOf is the transaction state of the producer of s, on the cluster to which it sent s.
+func (h *history) stateOf(s *send) depend.Dependency {
+	return s.stored().TransactionalID(h.events[s.called].Node)
+}
+
+// outcomesOf is the transactions that decide whether a consumer gets x and a cleaner keeps it: its own, and those of later records
+// of its key.
+func (p place) outcomesOf(x entry) []depend.Dependency {
+	return []depend.Dependency{
+		p.stored().Writers(committed.Record(x.record.Key, x.record.Value)),
+		p.stored().Writers(committed.Supersedes(x.record.Key, x.offset)),
+	}
+}
+
+// transactionAt is the transaction that holds the last stable offset of a whole log at offset. If the log no longer shows its first
+// batch, it can be that of any producer of the partition.
+func (r *read) transactionAt(offset int64) depend.Dependency {
+	if b := r.batchAt(offset); b != nil && offset >= r.firstKnown() {
+		return r.stored().Writers(committed.Is(b))
+	}
+	return r.stored().Producers()
+}
+
+// comparedWith adds the log that the anomaly's own was compared with. It may be on a cluster that has only copied from that one.
+func (a *Anomaly) comparedWith(other place) *Anomaly {
+	batches := committed.Evidence(committed.Any)
+	if a.Class == PerRecord {
+		batches = committed.Offsets(a.Offset, a.Offset)
+	}
+	return a.dependsOn(other.stored().Log(batches), other.stored().MirrorStates())
+}

@@ -1,0 +1,110 @@
+package ledger
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// DamageTo describes a fault outside the fault model that has damaged one of the dependencies, or returns "".
+func (l *Ledger) DamageTo(dependencies ...depend.Dependency) string {
+	for _, d := range dependencies {
+		if d.Kind != depend.OnLog && l.internalDamage == "" {
+			continue
+		}
+		pt := l.Seek(d.Partition)
+		clusters := uint64(1) << d.Cluster
+		if d.Upstream && pt != nil {
+			clusters = l.Topics[pt.Topic].withUpstream(clusters)
+		}
+		for c := range id.Cluster(l.Clusters) {
+			if clusters&(1<<c) == 0 {
+				continue
+			}
+			if why := l.damageOn(c, pt, d); why != "" {
+				return why
+			}
+		}
+	}
+	return ""
+}
+
+// withUpstream adds to a bit set of clusters those from which they have mirrored the topic, directly or through a chain.
+func (t *Topic) withUpstream(clusters uint64) uint64 {
+	for before := uint64(0); clusters != before; {
+		before = clusters
+		for c, sources := range t.sources {
+			if clusters&(1<<c) != 0 {
+				clusters |= sources
+			}
+		}
+	}
+	return clusters
+}
+
+// damageOn describes the damage to d on cluster c alone. pt is the partition of d, or nil if the history has none.
+func (l *Ledger) damageOn(c id.Cluster, pt *Part, d depend.Dependency) string {
+	if d.Kind == depend.OnLog {
+		if pt == nil {
+			return ""
+		}
+		return pt.In[c].History.Fault(0, d.Batches)
+	}
+	var why string
+	for _, internal := range l.Parts {
+		if !l.Topics[internal.Topic].Internal {
+			continue
+		}
+		stored := &internal.In[c].History
+		hasTransaction := func(t record.Transaction) bool { return dependsOnTransaction(d, t, stored, pt, c) }
+		why = cmp.Or(why, stored.Fault(0, func(b *record.Batch) bool {
+			return slices.ContainsFunc(b.States, d.HasState) ||
+				slices.ContainsFunc(b.Groups, d.HasGroupRecord) ||
+				slices.ContainsFunc(b.Transactions, hasTransaction)
+		}))
+	}
+	return why
+}
+
+// dependsOnTransaction reports whether d includes the record t of __transaction_state on cluster c. stored is the history of its
+// partition of that topic. An opaque record has no key, so it may belong to any transactional id.
+func dependsOnTransaction(d depend.Dependency, t record.Transaction, stored *committed.History, pt *Part, c id.Cluster) bool {
+	var selects func(producerID int64) bool
+	switch d.Kind {
+	case depend.OnTransactionalID:
+		return committed.Opaque(t) || t.Client == d.Client
+	case depend.OnProducer:
+		selects = func(producerID int64) bool { return d.ProducerID == record.NoProducer || producerID == d.ProducerID }
+	case depend.OnWriters:
+		writers := pt.writers(c, d.Batches)
+		if len(writers) == 0 {
+			return false
+		}
+		selects = func(producerID int64) bool { return slices.Contains(writers, producerID) }
+	default:
+		return false
+	}
+	// t need not name the partition or the producer id. Another record of its transactional id does, even if that is lost too.
+	added := func(x record.Transaction) bool {
+		return x.Client == t.Client && slices.Contains(x.Partitions, d.Partition) && selects(x.ProducerID)
+	}
+	return committed.Opaque(t) ||
+		slices.ContainsFunc(stored.Batches, func(b committed.Batch) bool { return slices.ContainsFunc(b.Transactions, added) })
+}
+
+// writers returns the producer ids of the selected transactional batches that cluster c did not get from a mirror. pt may be nil.
+func (pt *Part) writers(c id.Cluster, selected committed.Evidence) (producerIDs []int64) {
+	if pt == nil {
+		return nil
+	}
+	for _, b := range pt.In[c].History.Batches {
+		if b.Transactional && (b.Produced || b.Mirrored == 0) && selected(b.Batch) {
+			producerIDs = append(producerIDs, b.ProducerID)
+		}
+	}
+	return producerIDs
+}
