@@ -138,7 +138,7 @@ func (c *CrossCheck) produceReturned(e *event.Event) {
 	}
 	removed := base < p.newest().log.end && (len(at) == 0 || at[0].Base > base) // by retention or compaction
 	twin := removed || held && at[0].ProducerID == x.content.producer && at[0].BaseSequence == x.content.sequence
-	if c.faulted[p.cluster] && twin && !p.hasResetAfter(result.Broker, base) {
+	if c.producerStateDamaged(p, e.Node) && twin && !p.hasResetAfter(result.Broker, base) {
 		return // the fault removed a reset marker or a producer's epoch bump, so the leader took the batch for a duplicate of another
 	}
 	a := &appendAct{defect: "it was acknowledged but not committed there", node: e.Node, base: base}

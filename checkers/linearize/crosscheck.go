@@ -22,8 +22,8 @@ type CrossCheck struct {
 	intents    []*crossIntent
 	deleted    []deletedTopic
 	sources    map[mirrorOf]id.Cluster
-	removed    map[mirrorOf]uint64 // the event that last deleted each mirror
-	faulted    map[id.Cluster]bool // the cluster has left the fault model
+	removed    map[mirrorOf]uint64      // the event that last deleted each mirror
+	forgotten  map[transactionalID]bool // a fault outside the fault model has removed some of its state
 	anomaly    []Anomaly
 	pictures   []*Picture // of the first anomalies
 	counts     CrossCounts
@@ -62,12 +62,12 @@ func NewCrossCheck(t ledger.Topology) *CrossCheck {
 		t.Names = &id.Names{}
 	}
 	return &CrossCheck{
-		Topology: t,
-		byName:   map[uint32][]*partition{},
-		sources:  map[mirrorOf]id.Cluster{},
-		removed:  map[mirrorOf]uint64{},
-		faulted:  map[id.Cluster]bool{},
-		replay:   map[id.Node]id.Duration{},
+		Topology:  t,
+		byName:    map[uint32][]*partition{},
+		sources:   map[mirrorOf]id.Cluster{},
+		removed:   map[mirrorOf]uint64{},
+		forgotten: map[transactionalID]bool{},
+		replay:    map[id.Node]id.Duration{},
 	}
 }
 

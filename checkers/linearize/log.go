@@ -101,7 +101,10 @@ func (c *CrossCheck) lead(p *partition, r *replica, e *event.Event) {
 		in.leader, in.epoch = r, t.epoch
 	}
 	if forks {
-		c.faulted[p.cluster] = c.faulted[p.cluster] || faulted
+		if faulted {
+			p.damaged = p.damaged || common < o.end // a deleted marker still shapes the producer state
+			c.lose(p, o.from(common)...)
+		}
 		c.fork(r, common, e.Index)
 		c.reloadEntries(r, e.Index)
 	}
@@ -133,6 +136,9 @@ func (c *CrossCheck) commit(r *replica, highWatermark int64, e *event.Event) {
 		}
 		if e.Kind == event.HighWatermark && o.current() {
 			delete(o.in.truncated, idOf(b))
+		}
+		if o.in.faulted && !o.current() {
+			c.lose(o.partition, b)
 		}
 		o.add(b)
 		c.tellLog(o, a.node, a, called, e.Index)

@@ -21,6 +21,7 @@ type partition struct {
 	replicas     []*replica       // by node
 	entries      []*crossEntry    // one for each mirror
 	cleaned      map[batchID]bool // changed or removed by a cleaner; shared by all clusters, because mirrors copy the result
+	damaged      bool             // a fault outside the fault model has removed committed batches of its log or of its mirror state
 	clients
 }
 

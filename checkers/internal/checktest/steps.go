@@ -19,7 +19,7 @@ func (b *Builder) LoseStates(c id.Cluster) { b.LoseInternal(c, event.MirrorState
 func (b *Builder) LoseInternal(c id.Cluster, kind event.TopicFlags) {
 	lost := record.NewStates([]record.MirrorState{{Kind: record.LastMirroredEpochs, Mirror: MirrorM, Partition: T0}})
 	if kind != event.MirrorStateTopic {
-		lost = record.NewTransactions([]record.Transaction{{ProducerID: 7}})
+		lost = record.NewTransactions([]record.Transaction{{Client: P1, ProducerID: 7, Partitions: []id.Partition{T0}}})
 	}
 	old := Brokers(c)[1]
 	b.On(LogOf(c), typed.TopicCreated{Topic: StatesP.Topic, Partitions: 1, MinISR: 1, Flags: kind})

@@ -268,7 +268,7 @@ var exactCutCases = []StateCase{
 			b.LoseStates(ClusterB)
 			b.Start(ClusterA, false, 0, event.AlignedToLME)
 		}},
-	{"what the source lost beyond the budget is not in __mirror_state", NotPromised, "unclean election of b0", func(b *Builder) {
+	{"what the source lost beyond the budget is not in __mirror_state", Violated, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.LoseInternal(ClusterB, event.TransactionStateTopic)

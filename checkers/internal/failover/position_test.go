@@ -225,7 +225,7 @@ var positionCases = []StateCase{
 		b.DeleteMirror(ClusterB)
 		b.Position(ClusterB, 4)
 	}},
-	{"any damage to an internal topic excuses it", NotPromised, "unclean election of b0", func(b *Builder) {
+	{"damage to the partition's mirror state excuses it", NotPromised, "unclean election of b0", func(b *Builder) {
 		three(b)
 		b.LoseStates(ClusterB)
 		b.StopMirror(ClusterB)

@@ -1,4 +1,5 @@
 // Package loss checks that no committed or acknowledged record is lost without a reason.
 //
-// Its properties are durability, loss-accounted and promotion-keeps. [Checkers] lists its checkers. Start with durability.go.
+// Its properties are durability, loss-accounted and promotion-keeps, and the owed records of electable-complete. [Checkers] lists its
+// checkers. Start with durability.go.
 package loss

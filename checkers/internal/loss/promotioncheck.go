@@ -212,11 +212,13 @@ func lostAtPromotion(e replicaEvent, lost []owed.Record) property.Violation {
 	return missingAtPromotion(e, lost, how, since)
 }
 
+func describeRecord(x *owed.Record) string {
+	return ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Batch.LeaderEpoch, Records: []record.Record{x.Record}})
+}
+
 // missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
 func missingAtPromotion(e replicaEvent, lost []owed.Record, how string, since uint64) property.Violation {
-	l, first := e.ledger, &lost[0]
-	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
-		Records: []record.Record{first.Record}})
+	l, what := e.ledger, describeRecord(&lost[0])
 	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
 		ledger.Several(len(lost), "record", "records"))
 	return ledger.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)

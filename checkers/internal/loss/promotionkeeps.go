@@ -22,17 +22,20 @@ import (
 //  3. It was compacted, and the cluster has a newer committed record of its key.
 //  4. It was damaged by a fault outside the fault model, or by a corrupt batch on the promoted leader.
 //
-// This file keeps the list of owed records, which applies the first two. promotioncheck.go applies the others at each promotion.
+// This file keeps the list of owed records, which applies the first two. promotioncheck.go applies the others at each promotion, and
+// electablekeeps.go to the replicas that could be elected instead of the leader.
 type promotionKeeps struct {
 	check.Defaults
 	check.PerCluster[owed.List]
 }
 
-func (*promotionKeeps) Properties() []property.ID { return []property.ID{property.PromotionKeeps} }
+func (*promotionKeeps) Properties() []property.ID {
+	return []property.ID{property.PromotionKeeps, property.ElectableComplete}
+}
 
 func (*promotionKeeps) Kinds() []event.Kind {
 	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
-		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted}
+		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted, event.PartitionChanged}
 }
 
 func (c *promotionKeeps) Clone() check.Checker {
@@ -78,9 +81,24 @@ func (c *promotionKeeps) Observe(l *ledger.Ledger, raw *event.Event, r *check.Re
 	}
 	pt := l.Part(raw.Partition)
 	e := replicaEvent{raw, l, pt, l.Cluster(raw.Node), pt.Replicas[raw.Node]}
-	if l.Topics[pt.Topic].Internal || e.log == nil || e.log.Outlived() {
+	if l.Topics[pt.Topic].Internal || e.cluster == ledger.NoCluster {
 		return
 	}
+	if e.log != nil && !e.log.Outlived() {
+		c.replicaChanged(e, r)
+	}
+	switch e.Kind {
+	case event.PartitionChanged, event.BecameLeader, event.Truncated, event.WritableChanged:
+		c.checkElectable(e, 0, r)
+	case event.HighWatermark:
+		if e.log.Role == ledger.Leading {
+			c.checkElectable(e, firstCommitted(e.log, l.Was.HW), r)
+		}
+	}
+}
+
+// replicaChanged updates the list of owed records, and checks a promotion.
+func (c *promotionKeeps) replicaChanged(e replicaEvent, r *check.Reporter) {
 	switch {
 	case e.Kind == event.Corrupted:
 		c.corrupted(e)
@@ -93,7 +111,7 @@ func (c *promotionKeeps) Observe(l *ledger.Ledger, raw *event.Event, r *check.Re
 		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
 	case e.log.Role != ledger.Leading && !e.initial():
 	case e.Kind == event.HighWatermark:
-		c.commit(e, l.Was.HW)
+		c.commit(e, e.ledger.Was.HW)
 	case e.Kind == event.StartMoved:
 		c.startMoved(e)
 	case e.initial():

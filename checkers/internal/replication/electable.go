@@ -14,7 +14,8 @@ import (
 )
 
 // electableComplete checks that every ISR member and eligible leader replica has the newest committed batch, in internal topics too.
-// Log matching gives the older ones. Otherwise a clean election could lose a committed record, whether or not one follows.
+// Otherwise a clean election could lose a committed record, whether or not one follows. Log matching gives the older batches, and package
+// loss checks what compaction has left of them.
 //
 // The controller learns that a broker may have lost writes only when it registers again. Such a broker is therefore exempt until its
 // next incarnation is unfenced.

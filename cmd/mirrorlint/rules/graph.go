@@ -59,7 +59,7 @@ var graph = map[string][]string{
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
 	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/property"),
-	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
+	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property", "checkers/ledger"),
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),

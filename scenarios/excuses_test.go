@@ -1,0 +1,111 @@
+package scenarios
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// expiredAbort lets a consumer on B read the aborted records of tx in t-0. Each internal topic has a broker to itself: number 1 for
+// __consumer_offsets, 2 for __transaction_state and 3 for __mirror_state. DAMAGE stands for the steps of a test case.
+const expiredAbort = `scenario expired-abort
+protocol hardened
+cluster A brokers=4
+cluster B brokers=4
+cluster C brokers=4
+topic t on A partitions=1 replicas=1 assign=a0
+topic u on A partitions=1 replicas=1 assign=a0
+topic t on B partitions=1 replicas=1 id-of=A assign=b0
+topic other on C partitions=1 replicas=1 assign=c0
+topic __consumer_offsets on A partitions=1 replicas=1 assign=a1
+topic __transaction_state on A partitions=1 replicas=1 assign=a2
+topic __transaction_state on C partitions=1 replicas=1 assign=c2
+topic __mirror_state on B partitions=1 replicas=1 assign=b3
+topic __mirror_state on C partitions=1 replicas=1 assign=c3
+client tx transactional on A
+client neighbour transactional on A
+client stranger transactional on C
+client r consumer on B
+client g group on A
+mirror m from A to B
+mirror fan from A to C
+DAMAGE
+wait 30s
+produce tx A/t-0 2 key=1
+start t in m
+until hw B/t-0=2
+pause t in m
+until state B/t-0=PAUSED
+abort tx
+produce tx A/t-0 1 key=5
+commit tx
+until lso A/t-0=5
+compact A/t-0 keep=3,4
+resume t in m
+until hw B/t-0=5
+consume r B/t-0 read-committed
+wait 5s
+live read-back
+`
+
+func TestOnlyRelatedDamageExcusesAnAbortedRead(t *testing.T) {
+	for _, c := range []struct {
+		name, steps string
+		want        checkers.Status
+	}{
+		{"a group's offset for the partition", "reset-offset g A/t-0 to=0\nfault empty-disk a1 for 1s", checkers.Violated},
+		{"another transactional id", "produce neighbour A/u-0 1\ncommit neighbour\nwait 1s\nfault empty-disk a2 for 1s", checkers.Violated},
+		{"a transactional id of another cluster", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c2 for 1s",
+			checkers.Violated},
+		{"the producer's transactional id", "produce tx A/u-0 1\ncommit tx\nwait 1s\nfault empty-disk a2 for 1s", checkers.NotPromised},
+		{"the log of another topic", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c0 for 1s", checkers.Violated},
+		{"another partition's mirror state", "start u in m\nuntil state B/u-0=MIRRORING\nfault empty-disk b3 for 1s", checkers.Violated},
+		{"the partition's mirror state on another copy", "start t in fan\nuntil state C/t-0=MIRRORING\nfault empty-disk c3 for 1s",
+			checkers.Violated},
+		{"the partition's mirror state", "start t in m\nuntil state B/t-0=MIRRORING\nfault empty-disk b3 for 1s", checkers.NotPromised},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			wantAbortedRead(t, strings.Replace(expiredAbort, "DAMAGE", c.steps, 1), c.want)
+		})
+	}
+}
+
+func TestUnconnectedClusterExcusesNothing(t *testing.T) {
+	source, err := os.ReadFile("testdata/unrelated-damage.scn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantAbortedRead(t, string(source), checkers.Violated)
+}
+
+// wantAbortedRead runs a scenario, which must damage something, and compares the status of client-transactions.
+func wantAbortedRead(t *testing.T, source string, want checkers.Status) {
+	t.Helper()
+	s, err := format.Parse("excuses.scn", []byte(source))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
+	if err != nil {
+		t.Fatal(err)
+	}
+	verdicts := map[string]checkers.Verdict{}
+	for _, v := range r.Verdicts {
+		verdicts[v.Property] = v
+	}
+	if v := verdicts["durability"]; v.Status != checkers.NotPromised {
+		t.Errorf("durability is %v, so the fault has damaged nothing", v.Status)
+	}
+	v := verdicts["client-transactions"]
+	if v.Status != want || !strings.HasPrefix(v.Violations[0].Sentence, "aborted-read") {
+		t.Errorf("client-transactions is %v because %q, want %v for an aborted read: %v", v.Status, v.Why, want, v.Violations)
+	}
+}
