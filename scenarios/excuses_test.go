@@ -2,16 +2,19 @@ package scenarios
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
 
-// expiredAbort lets a consumer on B read the aborted records of tx in t-0. Each internal topic has a broker to itself: number 1 for
-// __consumer_offsets, 2 for __transaction_state and 3 for __mirror_state. DAMAGE stands for the steps of a test case.
+// expiredAbort lets a consumer on B read the aborted records of tx in t-0. No internal topic shares a broker with another
+// topic. DAMAGE stands for the steps of a test case.
 const expiredAbort = `scenario expired-abort
 protocol hardened
 cluster A brokers=4
@@ -22,9 +25,9 @@ topic u on A partitions=1 replicas=1 assign=a0
 topic t on B partitions=1 replicas=1 id-of=A assign=b0
 topic other on C partitions=1 replicas=1 assign=c0
 topic __consumer_offsets on A partitions=1 replicas=1 assign=a1
-topic __transaction_state on A partitions=1 replicas=1 assign=a2
+topic __transaction_state on A partitions=1 replicas=2 assign=a2,a3
 topic __transaction_state on C partitions=1 replicas=1 assign=c2
-topic __mirror_state on B partitions=1 replicas=1 assign=b3
+topic __mirror_state on B partitions=1 replicas=2 assign=b3,b2
 topic __mirror_state on C partitions=1 replicas=1 assign=c3
 client tx transactional on A
 client neighbour transactional on A
@@ -33,8 +36,6 @@ client r consumer on B
 client g group on A
 mirror m from A to B
 mirror fan from A to C
-DAMAGE
-wait 30s
 produce tx A/t-0 2 key=1
 start t in m
 until hw B/t-0=2
@@ -44,6 +45,8 @@ abort tx
 produce tx A/t-0 1 key=5
 commit tx
 until lso A/t-0=5
+DAMAGE
+wait 30s
 compact A/t-0 keep=3,4
 resume t in m
 until hw B/t-0=5
@@ -52,21 +55,44 @@ wait 5s
 live read-back
 `
 
+// These steps lose only the newest records of an internal topic, by an unclean election of a replica that was down.
+const (
+	neighbourOnly = `wait 1s
+fault crash a3
+until isr A/__transaction_state-0=1
+produce neighbour A/u-0 1
+commit neighbour
+wait 1s
+fault crash a2
+fault heal a3
+after 15s elect A/__transaction_state-0 unclean
+fault heal a2`
+
+	otherStateOnly = `fault crash b2
+until isr B/__mirror_state-0=1
+start u in m
+until state B/u-0=MIRRORING
+fault crash b3
+fault heal b2
+after 15s elect B/__mirror_state-0 unclean
+fault heal b3`
+)
+
 func TestOnlyRelatedDamageExcusesAnAbortedRead(t *testing.T) {
 	for _, c := range []struct {
 		name, steps string
 		want        checkers.Status
 	}{
 		{"a group's offset for the partition", "reset-offset g A/t-0 to=0\nfault empty-disk a1 for 1s", checkers.Violated},
-		{"another transactional id", "produce neighbour A/u-0 1\ncommit neighbour\nwait 1s\nfault empty-disk a2 for 1s", checkers.Violated},
+		{"another transactional id", neighbourOnly, checkers.Violated},
 		{"a transactional id of another cluster", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c2 for 1s",
 			checkers.Violated},
-		{"the producer's transactional id", "produce tx A/u-0 1\ncommit tx\nwait 1s\nfault empty-disk a2 for 1s", checkers.NotPromised},
+		{"the producer's transactional id", "fault empty-disk a2 for 1s\nfault empty-disk a3 for 1s", checkers.NotPromised},
 		{"the log of another topic", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c0 for 1s", checkers.Violated},
-		{"another partition's mirror state", "start u in m\nuntil state B/u-0=MIRRORING\nfault empty-disk b3 for 1s", checkers.Violated},
+		{"another partition's mirror state", otherStateOnly, checkers.Violated},
 		{"the partition's mirror state on another copy", "start t in fan\nuntil state C/t-0=MIRRORING\nfault empty-disk c3 for 1s",
 			checkers.Violated},
-		{"the partition's mirror state", "start t in m\nuntil state B/t-0=MIRRORING\nfault empty-disk b3 for 1s", checkers.NotPromised},
+		{"the partition's mirror state", "fault empty-disk b3 for 1s\nfault empty-disk b2 for 1s", checkers.NotPromised},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			wantAbortedRead(t, strings.Replace(expiredAbort, "DAMAGE", c.steps, 1), c.want)
@@ -97,14 +123,11 @@ func wantAbortedRead(t *testing.T, source string, want checkers.Status) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	verdicts := map[string]checkers.Verdict{}
-	for _, v := range r.Verdicts {
-		verdicts[v.Property] = v
+	damaged := func(pt *ledger.Part) bool { return pt.Fault(0, func(*record.Batch) bool { return true }) != "" }
+	if !slices.ContainsFunc(r.Ledger.Parts, damaged) {
+		t.Error("the fault has damaged nothing")
 	}
-	if v := verdicts["durability"]; v.Status != checkers.NotPromised {
-		t.Errorf("durability is %v, so the fault has damaged nothing", v.Status)
-	}
-	v := verdicts["client-transactions"]
+	v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == "client-transactions" })]
 	if v.Status != want || !strings.HasPrefix(v.Violations[0].Sentence, "aborted-read") {
 		t.Errorf("client-transactions is %v because %q, want %v for an aborted read: %v", v.Status, v.Why, want, v.Violations)
 	}

@@ -21,6 +21,11 @@ func (b *Builder) LoseInternal(c id.Cluster, kind event.TopicFlags) {
 	if kind != event.MirrorStateTopic {
 		lost = record.NewTransactions([]record.Transaction{{Client: P1, ProducerID: 7, Partitions: []id.Partition{T0}}})
 	}
+	b.LoseBatch(c, kind, lost)
+}
+
+// LoseBatch has an unclean election on cluster c remove a committed batch from the internal topic of that kind.
+func (b *Builder) LoseBatch(c id.Cluster, kind event.TopicFlags, lost *record.Batch) {
 	old := Brokers(c)[1]
 	b.On(LogOf(c), typed.TopicCreated{Topic: StatesP.Topic, Partitions: 1, MinISR: 1, Flags: kind})
 	b.On(LogOf(c), typed.PartitionChanged{Partition: StatesP, Leader: old, ISR: id.SetOf(old)})

@@ -20,7 +20,7 @@ func takenForOldHistory(cause event.ChangeCause, end, offset int64) []event.Even
 }
 
 // A leader that an unclean election brought and that has no reset takes the batch of a producer for one of the other cluster's. One
-// that has the reset, or that was elected within the budget, may not. The check is derived, so any damage excuses it.
+// that has the reset, or that was elected within the budget, may not. The check is derived, so damage to the partition excuses it.
 func TestWhatALostResetExcuses(t *testing.T) {
 	for _, c := range []struct {
 		name   string

@@ -51,7 +51,7 @@ func (c *promotionKeeps) checkCandidate(e replicaEvent, broker id.Node, standing
 		if newest == nil {
 			newest = newestOfKeys(e.log, e.log.End)
 		}
-		if wasCompacted(e, x) && newest[x.Key] > x.Offset {
+		if c.deletedUpstream(e, x) || wasCompacted(e, x) && newest[x.Key] > x.Offset {
 			continue
 		}
 		if why := c.damageTo(e, x); why != "" {

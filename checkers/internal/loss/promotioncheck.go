@@ -34,7 +34,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *check.Reporter) {
 		case serves(e.log, x):
 			keep(e.log, x)
 		case x.Status == owed.Released:
-		case c.deletedOnSource(e, x), belowBothStarts(e, x):
+		case c.deletedUpstream(e, x):
 			x.Status = owed.Deleted
 		case wasCompacted(e, x) && newest[x.Key] > x.Offset:
 			x.Dropped = nil
@@ -85,6 +85,11 @@ func (c *promotionKeeps) checkReadable(e replicaEvent, r *check.Reporter) {
 		v := missingAtPromotion(e, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
 		check.Limit(r, "a disk fault corrupted "+batch+" of "+e.ledger.Replica(e.part, e.Node)).Violated(property.PromotionKeeps, v)
 	}
+}
+
+// deletedUpstream reports whether the log lacks x because the source has deleted it on purpose.
+func (c *promotionKeeps) deletedUpstream(e replicaEvent, x *owed.Record) bool {
+	return c.deletedOnSource(e, x) || belowBothStarts(e, x)
 }
 
 // deletedOnSource reports whether the source has deleted x since the cluster dropped it.
