@@ -111,3 +111,25 @@ func TestCrossCheckExcusesOnlyRelatedDamage(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyThePartitionsStateExcusesAnUnfinishedStop(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		lost    storedRecord
+		excused bool
+	}{
+		{"the partition's state", stateRecord(ClusterB, T0), true},
+		{"another partition's state", stateRecord(ClusterB, id.Partition{Topic: TopicT, Index: 1}), false},
+		{"a transaction", transactionRecord(ClusterB, P2), false},
+		{"a group offset", offsetRecord(ClusterB, R1, T0), false},
+	} {
+		b := Mirrored()
+		b.LoseBatch(c.lost.cluster, c.lost.topic, c.lost.batch)
+		b.Want(ClusterB, record.WantStopped)
+		pending := Fold(b).Pending(wholeCore)
+		i := slices.IndexFunc(pending, func(p Pending) bool { return p.Property == ReachesDesired })
+		if i < 0 || (pending[i].Excuse != "") != c.excused {
+			t.Errorf("after the loss of %s, %+v is pending; want reaches-desired, excused: %t", c.name, pending, c.excused)
+		}
+	}
+}

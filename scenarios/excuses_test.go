@@ -45,11 +45,11 @@ abort tx
 produce tx A/t-0 1 key=5
 commit tx
 until lso A/t-0=5
-DAMAGE
-wait 30s
 compact A/t-0 keep=3,4
 resume t in m
 until hw B/t-0=5
+DAMAGE
+wait 30s
 consume r B/t-0 read-committed
 wait 5s
 live read-back

@@ -83,7 +83,7 @@ func lackedByCandidate(e replicaEvent, broker id.Node, x *owed.Record) property.
 	}
 	lacks := role + e.ledger.Replica(e.part, broker) + " lacks " + describeRecord(x)
 	if wasCompacted(e, x) {
-		lacks += ", which was compacted, and has no newer record of its key"
+		lacks += " after compaction and has no newer record of its key"
 	}
 	const rule = "that record is committed, so a clean election could lose it"
 	return ledger.Complaint(lacks+", but "+rule, rule, lacks, x.Committed, e.Event)

@@ -16,7 +16,8 @@ var (
 
 	stoppedConfig  = says("set config", "whose desired state is stopped")
 	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
-	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey))
+	electableGap   = all(violates("electable-complete"), says("has no newer record of its key"))
+	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey, electableGap))
 	wipedLog       = all(either(loss, recopy), inAlignment(alignment.wipes))
 	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
 	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
@@ -82,7 +83,7 @@ var evidence = map[string][]fact{
 	"cut-into-a-gap":              {compactedKey},
 	"cleaned-before-the-failback": {compactedKey, says("kept a gap"), (*scene).gapFarBelowCut},
 	"gap-after-a-restart":         {compactedKey, says("kept a gap"), inAlignment(alignment.truncatesNewerEpoch)},
-	"gap-on-a-follower":           {says("replica-differs"), inAlignment(alignment.followerHadCompacted)},
+	"gap-on-a-follower":           {either(says("replica-differs"), electableGap), inAlignment(alignment.followerHadCompacted)},
 	"promoted-with-a-gap":         {compactedKey, lostKey, inAlignment(alignment.isPromoted)},
 	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
 		inAlignment(alignment.isPromoted)},
