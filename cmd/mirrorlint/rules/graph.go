@@ -49,17 +49,18 @@ var graph = map[string][]string{
 	"checkers": with(family(families...), "checkers/internal/fact", "checkers/internal/outside", "checkers/linearize"),
 
 	"checkers/internal/codes":     {"model/wire"},
-	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/ledger", "checkers/property"),
+	"checkers/internal/fact":      with(judging, "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/depend":    with(observed, "checkers/internal/committed"),
 	"checkers/internal/owed":      observed,
 	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/property", "model/event/...",
 		"model/id", "model/record", "model/wire"},
-	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/ledger", "checkers/property"),
+	"checkers/internal/check":     with(judging, "checkers/ledger", "checkers/property"),
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
-	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/depend", "checkers/property"),
-	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property", "checkers/ledger"),
+	"checkers/ledger":             with(judging, "checkers/property"),
+	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
+		"checkers/ledger"),
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
@@ -140,6 +141,9 @@ var families = []string{
 	"checkers/internal/clients", "checkers/internal/failover", "checkers/internal/lifecycle", "checkers/internal/loss",
 	"checkers/internal/metadata", "checkers/internal/replication",
 }
+
+// judging is what a package needs to say which damage excuses a check.
+var judging = with(observed, "checkers/internal/committed", "checkers/internal/depend")
 
 // family returns the row of a family of checkers. No family may import another.
 func family(more ...string) []string {
