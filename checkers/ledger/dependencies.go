@@ -12,7 +12,8 @@ import (
 
 // DamageTo describes a fault outside the fault model that has damaged one of the dependencies, or returns "".
 func (l *Ledger) DamageTo(dependencies ...depend.Dependency) string {
-	for _, d := range dependencies {
+	for _, dependency := range dependencies {
+		d := depend.SelectorOf(dependency)
 		if d.Kind != depend.OnLog && l.internalDamage == "" {
 			continue
 		}
@@ -47,7 +48,7 @@ func (t *Topic) withUpstream(clusters uint64) uint64 {
 }
 
 // damageOn describes the damage to d on cluster c alone. pt is the partition of d, or nil if the history has none.
-func (l *Ledger) damageOn(c id.Cluster, pt *Part, d depend.Dependency) string {
+func (l *Ledger) damageOn(c id.Cluster, pt *Part, d depend.Selector) string {
 	if d.Kind == depend.OnLog {
 		if pt == nil {
 			return ""
@@ -72,7 +73,7 @@ func (l *Ledger) damageOn(c id.Cluster, pt *Part, d depend.Dependency) string {
 
 // dependsOnTransaction reports whether d includes the record t of __transaction_state on cluster c. stored is the history of its
 // partition of that topic. An opaque record has no key, so it may belong to any transactional id.
-func dependsOnTransaction(d depend.Dependency, t record.Transaction, stored *committed.History, pt *Part, c id.Cluster) bool {
+func dependsOnTransaction(d depend.Selector, t record.Transaction, stored *committed.History, pt *Part, c id.Cluster) bool {
 	var selects func(producerID int64) bool
 	switch d.Kind {
 	case depend.OnTransactionalID:

@@ -73,7 +73,7 @@ func TestDamageCountsOnlyUpstream(t *testing.T) {
 		l.damageBatch(id.Cluster(c), internalPartition, groupRecord(record.OffsetCommit, ownClient, mirroredPartition))
 		for _, d := range []depend.Dependency{at.Log(committed.Any), at.MirrorStates(), at.Offset(ownClient)} {
 			if got := l.DamageTo(d) != ""; got != want {
-				t.Errorf("damage on cluster %d counts for a dependency of kind %d: %t, want %t", c, d.Kind, got, want)
+				t.Errorf("damage on cluster %d counts for a dependency of kind %d: %t, want %t", c, depend.SelectorOf(d).Kind, got, want)
 			}
 		}
 		if got := l.DamageTo(at.MirrorEntry(1)) != ""; got != (id.Cluster(c) == checked) {

@@ -29,8 +29,14 @@ const (
 	OnMembership
 )
 
-// Dependency is some batches of a partition, or some keys of an internal topic.
-type Dependency struct {
+// Dependency is some batches of a partition, or some keys of an internal topic. It is opaque, to stay out of the public API.
+type Dependency struct{ selector Selector }
+
+// SelectorOf returns the description of d.
+func SelectorOf(d Dependency) Selector { return d.selector }
+
+// Selector describes the data of a Dependency.
+type Selector struct {
 	Place
 	Kind     Kind
 	Upstream bool // the data on the upstream clusters counts too
@@ -43,28 +49,28 @@ type Dependency struct {
 
 // Log is the selected batches of the partition, here and upstream.
 func (p Place) Log(batches committed.Evidence) Dependency {
-	return Dependency{Place: p, Kind: OnLog, Upstream: true, Batches: batches}
+	return Dependency{Selector{Place: p, Kind: OnLog, Upstream: true, Batches: batches}}
 }
 
 // MirrorStates is the partition's states and last mirrored epochs under every mirror, here and upstream. They decide where its log is
 // truncated, and when it is writable.
 func (p Place) MirrorStates() Dependency {
-	return Dependency{Place: p, Kind: OnMirrorState, Upstream: true}
+	return Dependency{Selector{Place: p, Kind: OnMirrorState, Upstream: true}}
 }
 
 // MirrorEntry is the partition's state and last mirrored epoch under one mirror of this cluster.
 func (p Place) MirrorEntry(m id.Mirror) Dependency {
-	return Dependency{Place: p, Kind: OnMirrorState, Mirror: m}
+	return Dependency{Selector{Place: p, Kind: OnMirrorState, Mirror: m}}
 }
 
 // TransactionalID is the transaction state of a client on this cluster.
 func (p Place) TransactionalID(client id.Node) Dependency {
-	return Dependency{Place: p, Kind: OnTransactionalID, Client: client}
+	return Dependency{Selector{Place: p, Kind: OnTransactionalID, Client: client}}
 }
 
 // Producer is the state of the transactional id that has added the partition to a transaction under that producer id, here or upstream.
 func (p Place) Producer(producerID int64) Dependency {
-	return Dependency{Place: p, Kind: OnProducer, Upstream: true, ProducerID: producerID}
+	return Dependency{Selector{Place: p, Kind: OnProducer, Upstream: true, ProducerID: producerID}}
 }
 
 // Producers is like Producer for every producer id. It stands for a transaction whose batches have been deleted.
@@ -72,27 +78,27 @@ func (p Place) Producers() Dependency { return p.Producer(record.NoProducer) }
 
 // Writers is the state of the transactional ids that wrote the selected batches, each on the cluster to which it wrote them.
 func (p Place) Writers(batches committed.Evidence) Dependency {
-	return Dependency{Place: p, Kind: OnWriters, Upstream: true, Batches: batches}
+	return Dependency{Selector{Place: p, Kind: OnWriters, Upstream: true, Batches: batches}}
 }
 
 // Offset is a group's committed offset for the partition and the partition's offset fence, here and upstream.
 func (p Place) Offset(group id.Node) Dependency {
-	return Dependency{Place: p, Kind: OnOffset, Upstream: true, Client: group}
+	return Dependency{Selector{Place: p, Kind: OnOffset, Upstream: true, Client: group}}
 }
 
 // Membership is the generation and the member of a group on this cluster.
 func (p Place) Membership(group id.Node) Dependency {
-	return Dependency{Place: p, Kind: OnMembership, Client: group}
+	return Dependency{Selector{Place: p, Kind: OnMembership, Client: group}}
 }
 
 // HasState reports whether d includes a record of __mirror_state.
-func (d Dependency) HasState(s record.MirrorState) bool {
+func (d Selector) HasState(s record.MirrorState) bool {
 	return d.Kind == OnMirrorState && s.Partition == d.Partition && (d.Mirror == 0 || s.Mirror == d.Mirror)
 }
 
 // HasGroupRecord reports whether d includes a record of __consumer_offsets. A history file that only counts those records does not give
 // their keys, so each may be the one.
-func (d Dependency) HasGroupRecord(g record.GroupRecord) bool {
+func (d Selector) HasGroupRecord(g record.GroupRecord) bool {
 	switch g.Kind {
 	case record.OffsetCommit:
 		return d.Kind == OnOffset && g.Partition == d.Partition && g.Group.Client == d.Client
