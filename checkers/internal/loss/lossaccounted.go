@@ -41,7 +41,7 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
 			case x.Fate == account.Unexplained:
 				reportUnexplained(l, pt, x, r)
 			case x.Fate == account.Faulted && x.Acknowledged:
-				check.PerRecord(r, l, pt, committed.Offsets(x.Offset, x.Offset)).Violated(property.LossAccounted, missingRecord(l, pt, x))
+				lossCheck(r, l, pt, x, committed.Offsets(x.Offset, x.Offset)).Violated(property.LossAccounted, missingRecord(l, pt, x))
 			}
 		}
 	}
@@ -50,10 +50,10 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
 // reportUnexplained reports a record that a cluster lacks, or has in a transaction that its log does not commit.
 func reportUnexplained(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, r *check.Reporter) {
 	if b := batchWith(l.StandingLog(pt, x.On), x.LostRecord); b != nil {
-		check.PerRecord(r, l, pt, committed.Producer(b.ProducerID)).Violated(property.LossAccounted, uncommittedBatch(l, pt, x, b))
+		lossCheck(r, l, pt, x, committed.Producer(b.ProducerID)).Violated(property.LossAccounted, uncommittedBatch(l, pt, x, b))
 		return
 	}
-	check.PerRecord(r, l, pt, committed.Record(x.Key, x.Value)).Violated(property.LossAccounted, missingRecord(l, pt, x))
+	lossCheck(r, l, pt, x, committed.Record(x.Key, x.Value)).Violated(property.LossAccounted, missingRecord(l, pt, x))
 }
 
 // batchWith returns the batch in which a log has x, or nil. The log may be nil.

@@ -34,7 +34,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *check.Reporter) {
 		case serves(e.log, x):
 			keep(e.log, x)
 		case x.Status == owed.Released:
-		case c.deletedOnSource(e, x), belowBothStarts(e, x):
+		case c.deletedUpstream(e, x):
 			x.Status = owed.Deleted
 		case wasCompacted(e, x) && newest[x.Key] > x.Offset:
 			x.Dropped = nil
@@ -87,6 +87,11 @@ func (c *promotionKeeps) checkReadable(e replicaEvent, r *check.Reporter) {
 	}
 }
 
+// deletedUpstream reports whether the log lacks x because the source has deleted it on purpose.
+func (c *promotionKeeps) deletedUpstream(e replicaEvent, x *owed.Record) bool {
+	return c.deletedOnSource(e, x) || belowBothStarts(e, x)
+}
+
 // deletedOnSource reports whether the source has deleted x since the cluster dropped it.
 func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
 	if x.Dropped == nil || x.Dropped.Source == ledger.NoCluster {
@@ -132,7 +137,7 @@ func newestOfKeys(log *ledger.Shadow, end int64) map[uint64]int64 {
 // damageTo describes the damage that can explain the loss of x, or returns "". That is damage to x itself, to its COMMIT marker, to
 // the record that it was compacted in favour of, or to the stored state by which it was truncated.
 func (c *promotionKeeps) damageTo(e replicaEvent, x *owed.Record) string {
-	why := e.part.Fault(0, c.evidence(e, x))
+	why := e.ledger.DamageTo(e.place().Log(c.evidence(e, x)))
 	if x.Dropped != nil {
 		return cmp.Or(why, x.Dropped.Excuse)
 	}
@@ -212,11 +217,13 @@ func lostAtPromotion(e replicaEvent, lost []owed.Record) property.Violation {
 	return missingAtPromotion(e, lost, how, since)
 }
 
+func describeRecord(x *owed.Record) string {
+	return ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Batch.LeaderEpoch, Records: []record.Record{x.Record}})
+}
+
 // missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
 func missingAtPromotion(e replicaEvent, lost []owed.Record, how string, since uint64) property.Violation {
-	l, first := e.ledger, &lost[0]
-	what := ledger.Contents(&record.Batch{Base: first.Offset, Last: first.Offset, LeaderEpoch: first.Batch.LeaderEpoch,
-		Records: []record.Record{first.Record}})
+	l, what := e.ledger, describeRecord(&lost[0])
 	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
 		ledger.Several(len(lost), "record", "records"))
 	return ledger.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)

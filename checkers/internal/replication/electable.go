@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -13,7 +14,8 @@ import (
 )
 
 // electableComplete checks that every ISR member and eligible leader replica has the newest committed batch, in internal topics too.
-// Log matching gives the older ones. Otherwise a clean election could lose a committed record, whether or not one follows.
+// Otherwise a clean election could lose a committed record, whether or not one follows. Log matching gives the older batches, and package
+// loss checks what compaction has left of them.
 //
 // The controller learns that a broker may have lost writes only when it registers again. Such a broker is therefore exempt until its
 // next incarnation is unfenced.
@@ -101,7 +103,7 @@ func (c *electableComplete) check(l *ledger.Ledger, pt *ledger.Part, e *event.Ev
 		if newest.Last < s.Start { // it has deleted other records at these offsets, which only damage can have reused
 			evidence = committed.Offsets(newest.Base, newest.Last)
 		}
-		class := check.PerRecord(r, l, pt, evidence)
+		class := check.PerRecord(r, l, depend.At(cluster, pt.ID), evidence)
 		if damagePending(cp, newest) {
 			class = check.Limit(r, cp.Excuse)
 		}
