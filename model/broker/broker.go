@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/group"
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/sorted"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/node"
@@ -264,16 +265,7 @@ func (b *Broker) find(p id.Partition) *replica.Replica {
 }
 
 func (b *Broker) search(p id.Partition) (int, bool) {
-	low, high := 0, len(b.replicas)
-	for low < high {
-		middle := (low + high) / 2
-		if b.replicas[middle].ID().Less(p) {
-			low = middle + 1
-		} else {
-			high = middle
-		}
-	}
-	return low, low < len(b.replicas) && b.replicas[low].ID() == p
+	return sorted.Search(b.replicas, p, func(r **replica.Replica) id.Partition { return (*r).ID() })
 }
 
 // create is the replica of p here, made empty if there is none.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/sorted"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -31,10 +32,8 @@ type sequences struct {
 
 // sequencesOf is the entry of partition p, which exists once something was produced to it.
 func (p *producer) sequencesOf(q id.Partition) *sequences {
-	for i := range p.sequences {
-		if p.sequences[i].partition == q {
-			return &p.sequences[i]
-		}
+	if i, found := sorted.Search(p.sequences, q, func(s *sequences) id.Partition { return s.partition }); found {
+		return &p.sequences[i]
 	}
 	return nil
 }

@@ -1,10 +1,10 @@
 package mirror
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/internal/sorted"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/mirror/internal/host"
 	"mirrorsim/model/mirror/internal/metasync"
@@ -213,7 +213,7 @@ func (m *Manager) leader(x id.Partition, env *replica.Env) (leader, bool) {
 }
 
 func (m *Manager) search(x id.Partition) (int, bool) {
-	return slices.BinarySearchFunc(m.partitions, x.Word(), func(p *partition, word uint32) int { return cmp.Compare(p.id.Word(), word) })
+	return sorted.Search(m.partitions, x, func(p **partition) id.Partition { return (*p).id })
 }
 
 func (m *Manager) find(x id.Partition) *partition {

@@ -16,6 +16,7 @@ var observed = []string{"model/event/...", "model/id", "model/protocol", "model/
 
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
+	"model/internal/sorted",
 	"model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata", "model/controller",
 	"model/replica", "model/internal/lifecycle", "model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync",
 	"model/mirror/internal/host", "model/mirror", "model/broker",
@@ -37,7 +38,7 @@ var graph = map[string][]string{
 	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
 	"model/event":    {"model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 	"model/node":     {"model/disk", "model/event", "model/id", "model/point", "model/wire"},
-	"model/client":   with(contract, "model/protocol"),
+	"model/client":   with(contract, "model/internal/sorted", "model/protocol"),
 	"sim/choice":     {},
 	"sim": {
 		"model/assert", "model/disk", "model/event/...", "model/id", "model/node", "model/point", "model/wire", "sim/choice",

@@ -150,5 +150,9 @@ func (c *Covering) failedBack(l *checkers.Ledger, e *event.Event) {
 	if c.FinishedFailback || !c.FinishedStop || c.promoted == c.cluster[e.Node] {
 		return
 	}
+	// Trying the event's partition first keeps the events of internal topics from moving the cursor through every slot.
+	if l.Seek(e.Partition) != nil && !isCaughtUp(l, c.cluster[e.Node], e.Partition) {
+		return
+	}
 	c.FinishedFailback = c.waiting.every(l, c.cluster[e.Node], e.Partition.Topic, isCaughtUp)
 }

@@ -1,0 +1,2 @@
+// Package sorted searches slices that are ordered by partition.
+package sorted
