@@ -197,6 +197,9 @@ var falsifications = map[string]func(r *run){
 	"stuck-last-stable-offset": func(r *run) {
 		edit(r.log(source, leaderCommitted), func(x *typed.LogRead) { x.Latest = 3 })
 	},
+	"stuck-last-stable-offset/on a follower": func(r *run) {
+		edit(r.log(source, followerCommitted), func(x *typed.LogRead) { x.Latest = 3 })
+	},
 	"stuck-last-stable-offset/open on a copy": func(r *run) {
 		drop(r.polled(r.log(destination, leader))[7])
 		edit(r.log(destination, leaderCommitted), func(x *typed.LogRead) { x.Latest = 6 })

@@ -20,6 +20,7 @@ type read struct {
 	batches          []*record.Batch
 	entries          []entry
 	isolated         *read // of a whole read_uncommitted read: the read_committed one just before it
+	preceding        *read // of a whole read_uncommitted read: the one that the previous leader served in the same round, if any
 }
 
 // entry is a record at an offset.
@@ -58,6 +59,7 @@ func (h *history) addCleaning(at int, c *call) {
 
 func (h *history) indexReads(complete bool) {
 	polled, previous := make([][]*record.Batch, len(h.Cluster)), map[id.Node]*read{}
+	latest := map[place]*read{}
 	for at := range h.events {
 		e := &h.events[at]
 		if !complete && at < h.lastRound {
@@ -78,6 +80,7 @@ func (h *history) indexReads(complete bool) {
 		h.reads = append(h.reads, r)
 		if r.whole && !r.committed {
 			r.isolated = previous[e.Node]
+			r.preceding, latest[r.place] = latest[r.place], r
 			if h.leaders[r.place] == nil {
 				h.leaders[r.place] = r
 			}
@@ -129,6 +132,20 @@ func (r *read) between(from, to int64) []entry {
 // batchesFrom returns the batches that end at or after offset.
 func (r *read) batchesFrom(offset int64) []*record.Batch {
 	return r.batches[sort.Search(len(r.batches), func(i int) bool { return r.batches[i].Last >= offset }):]
+}
+
+// asIsolatedSaw returns the part of a whole log that was certainly below the high watermark when its read_committed read began.
+// A record or marker can arrive between the two reads, so that part ends where the preceding read did. The first read of a round needs no
+// such limit, because the round is repeated until its two reads agree.
+func (r *read) asIsolatedSaw() *read {
+	if r.preceding == nil || r.preceding.to >= r.to {
+		return r
+	}
+	part := *r
+	part.to = r.preceding.to
+	part.batches = r.batches[:len(r.batches)-len(r.batchesFrom(part.to))]
+	part.entries = r.between(r.from, part.to)
+	return &part
 }
 
 // batchAt returns the batch that spans offset, or nil.

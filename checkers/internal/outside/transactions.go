@@ -43,7 +43,7 @@ func (h *history) checkTransactions() {
 		}
 		if r.isolated != nil {
 			h.checkIsolation(r)
-			h.checkLastStable(r)
+			h.checkLastStable(r.asIsolatedSaw())
 		}
 	}
 }
