@@ -16,6 +16,7 @@ func (l *Ledger) Clone() *Ledger {
 	c.Index = slices.Clone(l.Index)
 	c.Nodes, c.Txns, c.commits = slices.Clone(l.Nodes), slices.Clone(l.Txns), slices.Clone(l.commits)
 	c.SyncPasses = slices.Clone(l.SyncPasses)
+	c.Outages = slices.Clone(l.Outages)
 	c.Groups = make([]GroupReads, len(l.Groups))
 	for i := range l.Groups {
 		c.Groups[i] = l.Groups[i].clone()
@@ -125,6 +126,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
 			id.Bit(l.Nodes[i].WasFull)<<3)
 	}
+	dst = Words(dst, l.Outages.Fingerprint())
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
 		dst = Words(dst, uint64(x.word))

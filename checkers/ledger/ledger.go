@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -59,6 +60,7 @@ type Ledger struct {
 	acls       [][]ACLBinding // by cluster, ordered by word
 	Now        id.Duration    // of the last event
 	Calm       id.Duration    // since when no node, link, registration or controller has changed
+	Outages    outage.Set     // when each injected fault was in force
 
 	// What the event that was folded in last has changed, for the checkers that are asked about it.
 	Was struct {
@@ -224,6 +226,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	}
 	if e.Kind != event.PointReached {
 		l.Calm = e.At
+		l.Outages.Observe(e)
 	}
 	switch e.Kind {
 	case event.Corrupted:

@@ -24,7 +24,7 @@ type noOpenTransaction struct {
 	index              uint64
 }
 
-// stableBound is four request timeouts.
+// stableBound is four request timeouts without a fault in the promoted cluster.
 const stableBound = 120 * id.Second
 
 func (x *noOpenTransaction) observe(f fact.Fact, r *check.Reporter) {
@@ -71,7 +71,7 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
 
 func (x *noOpenTransaction) checkStable(f *fact.Head, r *check.Reporter) {
 	l, log := f.Ledger, f.Ledger.LeaderLog(f.Part, f.Cluster)
-	overdue := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, l.Calm) > stableBound
+	overdue := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, check.UndisturbedSince(l, f.Cluster)) > stableBound
 	due := overdue && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
 	if due && log.LastStable() < x.limit && (!x.cancelled || len(log.Open) == 0 || log.Open[0].First >= x.limit) {
 		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",

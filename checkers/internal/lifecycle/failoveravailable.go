@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -17,8 +18,7 @@ import (
 // Such a partition is MIRRORING only for a moment at each retry, so the operator cannot wait the refusal out.
 type failoverAvailable struct {
 	check.Defaults
-	outages check.Outages
-	stops   []pendingStop
+	stops []pendingStop
 }
 
 // pendingStop is one topic of an unanswered stop request.
@@ -34,18 +34,18 @@ func (*failoverAvailable) Properties() []property.ID {
 }
 
 func (*failoverAvailable) Kinds() []event.Kind {
-	return []event.Kind{event.LinkSet, event.NodeSet, event.AdminCalled, event.AdminReturned}
+	return []event.Kind{event.AdminCalled, event.AdminReturned}
 }
 
 func (c *failoverAvailable) Clone() check.Checker {
-	return &failoverAvailable{outages: slices.Clone(c.outages), stops: slices.Clone(c.stops)}
+	return &failoverAvailable{stops: slices.Clone(c.stops)}
 }
 
 func (c *failoverAvailable) AppendState(dst []byte) []byte {
 	for _, s := range c.stops {
 		dst = ledger.Words(dst, uint64(s.admin)<<32|uint64(s.topic))
 	}
-	return c.outages.AppendState(dst)
+	return dst
 }
 
 func (c *failoverAvailable) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
@@ -61,8 +61,6 @@ func (c *failoverAvailable) Observe(l *ledger.Ledger, e *event.Event, r *check.R
 			c.check(l, c.stops[i], result, e, r)
 			c.stops = slices.Delete(c.stops, i, i+1)
 		}
-	default:
-		c.outages = c.outages.After(e)
 	}
 }
 
@@ -92,7 +90,8 @@ func (c *failoverAvailable) unreachable(l *ledger.Ledger, pt *ledger.Part, src, 
 	a, b := pt.In[src].Leader, pt.In[dst].Leader
 	reason, attempts := l.Failure(dst, pt.ID)
 	timedOut := reason == record.SourceUnreachable || pt.In[dst].State == record.Preparing && attempts > 0 // a retry stores no reason
-	return pt.In[src].Registered && (a == id.None || l.Nodes[a].Down || slices.ContainsFunc(c.outages, func(x check.Outage) bool {
-		return (x.Cut || timedOut) && (x.From == a && (x.To == b || x.To == a) || x.From == b && x.To == a)
+	return pt.In[src].Registered && (a == id.None || l.Nodes[a].Down || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {
+		return x.Active && x.Kind != outage.Corrupt &&
+			(x.Drops || timedOut) && (x.From == a && (x.To == b || x.To == a) || x.From == b && x.To == a)
 	}))
 }

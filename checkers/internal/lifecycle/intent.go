@@ -19,8 +19,8 @@ import (
 // or when the leader has entered one of the others. A broker that lost the leadership meanwhile begins anew.
 //
 // Between a leader's sight of the intent and that moment appends are legal, for at most intentBound while its coordinator
-// can be reached. No event says that, so the time is counted from the last thing that may have delayed it: a node, a link,
-// a registration or a controller that changed, and a request to the coordinator that was refused or repeated.
+// can be reached. No event says that, so the time is counted from the last thing that may have delayed it: the end of a fault
+// in its cluster, a registration or a controller that changed, and a request to the coordinator that was refused or repeated.
 type intentObeyed struct {
 	check.Defaults
 	halts  []halt // by slot of the partition and cluster
@@ -195,7 +195,7 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 		if x.node != e.Node || x.topic != pt.ID.Topic {
 			continue
 		}
-		if since := max(x.at, l.Calm, h.trouble); e.At-since > intentBound {
+		if since := max(x.at, check.UndisturbedSince(l, cl), h.trouble); e.At-since > intentBound {
 			r.Violated(property.IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
 				(e.At-x.at).String()+" after it saw the desired state '"+l.Topics[pt.Topic].Seen[e.Node].String()+
 				"', and no fault explains the delay",

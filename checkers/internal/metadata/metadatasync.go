@@ -19,14 +19,13 @@ import (
 //
 // The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
 // after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time
-// counts in which a node is down, or a link down or late, of either cluster, or before the source's side changed last, or this
+// counts in which a fault of either cluster is in force (check.UndisturbedSince), or before the source's side changed last, or this
 // one by a user: what mirror-wide work itself did here does not give it more time.
 //
 // An ACL binding that the lists of two mirrors into one cluster include is made equal to both sources in turn. The design says
 // nothing of it. Where the sources differ, each pass of one undoes what the other's wrote: that is told, and not promised, since
 // it is the operator who has asked for both.
 type metadataSync struct {
-	outages check.Outages // of links: down or late
 	// The paused topics of which a partition has left PREPARING since the pause. Alignment may copy their configs.
 	alignedPaused []clusterTopic
 }
@@ -41,29 +40,26 @@ func (*metadataSync) Properties() []property.ID { return []property.ID{property.
 
 // Kinds are the events that it looks at.
 func (*metadataSync) Kinds() []event.Kind {
-	return []event.Kind{event.LinkSet, event.ConfigChanged, event.AclChanged, event.TopicGrown, event.IntentChanged, event.MirrorSynced,
-		event.StateStored}
+	return []event.Kind{event.ConfigChanged, event.AclChanged, event.TopicGrown, event.IntentChanged, event.MirrorSynced, event.StateStored}
 }
 
 // Clone returns a deep copy.
 func (c *metadataSync) Clone() check.Checker {
-	return &metadataSync{slices.Clone(c.outages), slices.Clone(c.alignedPaused)}
+	return &metadataSync{slices.Clone(c.alignedPaused)}
 }
 
-// AppendState appends the links and the paused topics.
+// AppendState appends the paused topics.
 func (c *metadataSync) AppendState(dst []byte) []byte {
 	for _, x := range c.alignedPaused {
 		dst = check.AppendInts(dst, int64(x.cluster), int64(x.topic))
 	}
-	return c.outages.AppendState(dst)
+	return dst
 }
 
 // Observe judges e.
 func (c *metadataSync) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	c.trackAlignment(l, e)
 	switch {
-	case e.Kind == event.LinkSet:
-		c.outages = c.outages.After(e)
 	case e.Kind == event.StateStored:
 		c.stateStored(l, e, r)
 	case e.Kind == event.MirrorSynced:
@@ -100,22 +96,11 @@ func syncLists(l *ledger.Ledger, c id.Cluster, m id.Mirror) *ledger.SyncLists {
 	return nil
 }
 
-// troubled tells whether a node of one of the clusters is down, or a link between nodes of theirs that are up.
-func (c *metadataSync) troubled(l *ledger.Ledger, a, b id.Cluster) bool {
-	of := func(n id.Node) bool { return l.Cluster(n) == a || l.Cluster(n) == b }
-	for n := range l.Nodes {
-		if l.Nodes[n].Down && of(id.Node(n)) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(c.outages, func(x check.Outage) bool { return of(x.From) && of(x.To) })
-}
-
 // due judges what the mirror's work should have made equal by now.
 func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *check.Reporter) {
 	cl := lists.Cluster
 	src := l.SourceCluster(cl, lists.Mirror)
-	if src == ledger.NoCluster || c.troubled(l, cl, src) {
+	if src == ledger.NoCluster {
 		return
 	}
 	began := id.Duration(-1) // since when the mirror mirrors something
@@ -141,7 +126,7 @@ func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *check.R
 // overdue tells whether what both sides have had since then should be equal by now. What mirror-wide work has done here itself
 // is no reason to wait longer.
 func overdue(l *ledger.Ledger, lists *ledger.SyncLists, since ...id.Duration) bool {
-	from := max(slices.Max(since), l.Calm)
+	from := max(slices.Max(since), check.UndisturbedSince(l, lists.Cluster, l.SourceCluster(lists.Cluster, lists.Mirror)))
 	if i, found := l.FindPasses(lists.Cluster, lists.Mirror); found && l.SyncPasses[i].Recent[0] > from+ledger.PassLasts {
 		return true
 	}

@@ -149,7 +149,7 @@ func mirrorsSome(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
 
 // longSince tells whether mirror-wide work must have heard of what the source has had since then.
 func (c *metadataSync) longSince(l *ledger.Ledger, a, b id.Cluster, since id.Duration) bool {
-	return !c.troubled(l, a, b) && l.Now-max(since, l.Calm) > ledger.SyncSettles
+	return l.Now-max(since, check.UndisturbedSince(l, a, b)) > ledger.SyncSettles
 }
 
 // halted judges that a topic of which mirror-wide work has written something is one that its mirror is to mirror.

@@ -17,9 +17,7 @@ import (
 // model if the source's brokers may not have known of it yet.
 type promotedConfigs struct {
 	check.Defaults
-	outages   check.Outages // within one cluster
-	staleTill []id.Duration // by cluster: until when a past fault may leave its brokers with stale metadata
-	runs      []mirrorRun   // by topic and cluster
+	runs []mirrorRun // by topic and cluster
 }
 
 // configPropagation is the time that a healthy cluster gets to tell its brokers of a config. It covers one lost metadata fetch.
@@ -38,58 +36,25 @@ type mirrorRun struct {
 func (*promotedConfigs) Properties() []property.ID { return []property.ID{property.PromotedConfigs} }
 
 func (*promotedConfigs) Kinds() []event.Kind {
-	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted,
-		event.LinkSet, event.NodeSet, event.Caught, event.Crashed, event.Started}
+	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted}
 }
 
 func (c *promotedConfigs) Clone() check.Checker {
-	return &promotedConfigs{outages: slices.Clone(c.outages), staleTill: slices.Clone(c.staleTill), runs: slices.Clone(c.runs)}
+	return &promotedConfigs{runs: slices.Clone(c.runs)}
 }
 
 func (c *promotedConfigs) AppendState(dst []byte) []byte {
 	for _, x := range c.runs {
 		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2)
 	}
-	return c.outages.AppendState(dst)
+	return dst
 }
 
 func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
-	here := l.Cluster(e.Node)
-	if here == ledger.NoCluster {
+	dst := l.Cluster(e.Node)
+	if dst == ledger.NoCluster {
 		return
 	}
-	if c.staleTill == nil {
-		c.staleTill = make([]id.Duration, l.Clusters)
-	}
-	switch {
-	case e.Kind == event.IntentChanged || e.Kind == event.StateStored || e.Kind == event.StateCommitted:
-		c.observeRun(l, e, here, r)
-	case e.Kind == event.Started && e.At == 0:
-	default:
-		c.observeFault(l, e, here)
-	}
-}
-
-// observeFault notes that a fault within a cluster, or the end of one, may leave its brokers with stale metadata for a while.
-func (c *promotedConfigs) observeFault(l *ledger.Ledger, e *event.Event, here id.Cluster) {
-	receiver, delay := id.None, id.Duration(0)
-	switch e.Kind {
-	case event.LinkSet:
-		link := typed.AsLinkSet(e)
-		receiver, delay = link.To, link.Delay
-	case event.Caught:
-		message := typed.AsCaught(e)
-		receiver, delay = message.To, message.Delay
-	case event.NodeSet:
-		delay = typed.AsNodeSet(e).Delay
-	}
-	if receiver == id.None || l.Cluster(receiver) == here {
-		c.outages = c.outages.After(e)
-		c.staleTill[here] = max(c.staleTill[here], e.At+delay+ledger.SyncSettles)
-	}
-}
-
-func (c *promotedConfigs) observeRun(l *ledger.Ledger, e *event.Event, dst id.Cluster, r *check.Reporter) {
 	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
 	for len(c.runs) <= k {
 		c.runs = append(c.runs, mirrorRun{})
@@ -100,7 +65,7 @@ func (c *promotedConfigs) observeRun(l *ledger.Ledger, e *event.Event, dst id.Cl
 	case e.Kind == event.StateStored:
 		if run.firstMirroring(l, typed.AsStateStored(e).State, e.Partition, dst) {
 			// Alignment is over, so a later fault at the source excuses nothing.
-			run.stale = c.staleTill[src] > run.at || slices.ContainsFunc(c.outages, func(x check.Outage) bool { return l.Cluster(x.From) == src })
+			run.stale = check.FaultsEnd(l, src)+ledger.SyncSettles > run.at
 		}
 	case e.Kind == event.StateCommitted:
 		if run.firstMirroring(l, typed.AsStateCommitted(e).State, e.Partition, dst) {

@@ -46,7 +46,7 @@ func (h *history) replicated(c *call) bool {
 		return false
 	}
 	from, to := h.events[c.called].At-h.staleness, h.events[c.returned].At+h.staleness
-	return !slices.ContainsFunc(h.outages, func(o outage) bool { return o.from <= to && o.to >= from }) &&
+	return !slices.ContainsFunc(h.outages, func(o period) bool { return o.from <= to && o.to >= from }) &&
 		!slices.ContainsFunc(h.requests, func(o *call) bool {
 			return o.admin.Request.Is(wire.ElectLeaders) && o.place == c.place && h.events[o.called].At <= to && h.events[o.returned].At >= from
 		})

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -14,75 +15,27 @@ type timeline struct {
 	events    []event.Event
 	staleness id.Duration // how far a broker or replica can lag without a fault
 	transit   id.Duration // how late a duplicate of a request can arrive without a fault
-	outages   []outage    // ordered and disjoint
+	outages   []period    // ordered and disjoint
 }
 
-// outage is a period in which some fault is active.
-type outage struct{ from, to id.Duration }
-
-// faultTarget is what a fault affects. A later event about the same target ends or replaces the fault.
-type faultTarget struct {
-	kind       event.Kind
-	node, peer id.Node
-	hindrance  event.Hindrance
-}
-
-// faultChange is the beginning or the end of a lasting fault.
-type faultChange struct {
-	on     faultTarget
-	begins bool
-	delay  id.Duration // that the fault adds
-}
-
-// faultChangeOf returns the change that e is, if it is one.
-func faultChangeOf(e *event.Event) (faultChange, bool) {
-	switch e.Kind {
-	case event.Started, event.Crashed:
-		return faultChange{on: faultTarget{kind: event.Crashed, node: e.Node}, begins: e.Kind == event.Crashed}, true
-	case event.LinkSet:
-		link := typed.AsLinkSet(e)
-		on := faultTarget{kind: e.Kind, node: e.Node, peer: link.To}
-		return faultChange{on: on, begins: !link.Up || link.Delay > 0, delay: link.Delay}, true
-	case event.NodeSet:
-		fault := typed.AsNodeSet(e)
-		on := faultTarget{kind: e.Kind, node: e.Node, hindrance: fault.Hindrance}
-		return faultChange{on: on, begins: fault.Begins, delay: fault.Delay}, true
-	case event.Corrupted:
-		return faultChange{on: faultTarget{kind: e.Kind, node: e.Node}, begins: typed.AsCorrupted(e).Corrupt}, true
-	}
-	return faultChange{}, false
-}
+// period is a time in which some fault is in force.
+type period struct{ from, to id.Duration }
 
 func newTimeline(events []event.Event) timeline {
 	settle := typed.AsRecordingStarted(&events[0]).Settle
 	t := timeline{events: events, staleness: settle, transit: settle / 8}
-	var all []outage
-	active := map[faultTarget]int{}
+	var faults outage.Set
 	for i := range events {
 		e := &events[i]
-		if e.Kind == event.Caught {
-			all = append(all, outage{e.At, e.At + typed.AsCaught(e).Delay})
-		}
-		fault, ok := faultChangeOf(e)
-		if !ok {
+		if e.Kind.Group() != event.WorldEvents {
 			continue
 		}
-		// A fault lasts to the end of the run, plus the delay that it adds, unless it is ended or replaced.
-		last := events[t.end()].At
-		if k, ok := active[fault.on]; ok {
-			all[k].to -= last - e.At
-			delete(active, fault.on)
+		if begins := faults.Observe(e); begins && (len(t.outages) == 0 || e.At > t.outages[len(t.outages)-1].to) {
+			t.outages = append(t.outages, period{from: e.At})
 		}
-		if fault.begins {
-			active[fault.on] = len(all)
-			all = append(all, outage{e.At, last + fault.delay})
-		}
-	}
-	for _, o := range all {
-		if n := len(t.outages) - 1; n >= 0 && o.from <= t.outages[n].to {
-			t.outages[n].to = max(t.outages[n].to, o.to)
-		} else {
-			t.outages = append(t.outages, o)
+		if n := len(t.outages); n > 0 {
+			// The staleness already allows for repeating a lost message.
+			t.outages[n-1].to = faults.End(0, func(outage.Target) bool { return true })
 		}
 	}
 	return t

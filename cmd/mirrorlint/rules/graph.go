@@ -16,10 +16,9 @@ var observed = []string{"model/event/...", "model/id", "model/protocol", "model/
 
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
-	"model/internal/sorted",
-	"model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata", "model/controller",
-	"model/replica", "model/internal/lifecycle", "model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync",
-	"model/mirror/internal/host", "model/mirror", "model/broker",
+	"model/internal/sorted", "model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata",
+	"model/controller", "model/replica", "model/internal/lifecycle", "model/coordinator", "model/txn", "model/group",
+	"model/mirror/internal/metasync", "model/mirror/internal/host", "model/mirror", "model/broker",
 }
 
 // graph says which of the project's packages each directory may import (types, "Imports, one way"). A name with "/..."
@@ -53,16 +52,19 @@ var graph = map[string][]string{
 	"checkers/internal/fact":      with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/owed":      observed,
-	"checkers/internal/outside":   {"checkers/property", "model/event/...", "model/id", "model/record", "model/wire"},
-	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/ledger", "checkers/property"),
+	"checkers/internal/outage":    {"model/event/...", "model/id"},
+	"checkers/internal/outside": {
+		"checkers/internal/outage", "checkers/property", "model/event/...", "model/id", "model/record", "model/wire",
+	},
+	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/internal/outage", "checkers/ledger", "checkers/property"),
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
-	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/property"),
+	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/outage", "checkers/property"),
 	"checkers/linearize":          with(observed, "checkers/internal/codes", "checkers/property", "checkers/ledger"),
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
-	"checkers/internal/lifecycle":   family(),
+	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
 	"checkers/internal/loss":        family("checkers/internal/owed"),
 	"checkers/internal/metadata":    family(),
 	"checkers/internal/replication": family(),

@@ -1,0 +1,139 @@
+package outage
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+)
+
+// Forever is the end of a fault that is still in force. A bound can be added to it, or subtracted from -Forever, without overflow.
+const Forever id.Duration = 1 << 60
+
+// Kind is the way in which a fault affects its target.
+type Kind uint8
+
+// The kinds of outage.
+const (
+	Down     Kind = iota // a node has crashed
+	Hindered             // a node is paused or slow, or its disk is slow, full or broken
+	Link                 // a link is cut or slow
+	Message              // a message was lost, delayed or duplicated
+	Corrupt              // a broker has a corrupt batch
+)
+
+// Target is what a fault affects. A later event about the same target ends or replaces the fault.
+type Target struct {
+	Kind      Kind
+	From, To  id.Node // the same for a fault of a node
+	hindrance event.Hindrance
+}
+
+// Outage is the latest fault of a target.
+type Outage struct {
+	Target
+	Active bool // no event has ended the fault yet
+	Drops  bool // the fault loses messages
+
+	delay   id.Duration // that the fault adds while it is active
+	settled id.Duration // when everything that the target's ended faults delayed has arrived
+	dropped id.Duration // when an ended fault of the target last lost a message; -Forever if none has
+}
+
+// End returns the time at which the faults of the target stop having an effect. A lost message has one until its sender repeats it,
+// which takes retry.
+func (o *Outage) End(retry id.Duration) id.Duration {
+	if o.Active {
+		return Forever
+	}
+	return max(o.settled, o.dropped+retry)
+}
+
+// Set has an Outage for each target that has had a fault. The zero value is empty, and slices.Clone copies a Set.
+type Set []Outage
+
+// Observe applies the fault that e begins or ends. It reports whether e begins one.
+func (s *Set) Observe(e *event.Event) bool {
+	on := Target{From: e.Node, To: e.Node}
+	switch e.Kind {
+	case event.Started:
+		on.Kind = Down
+		s.end(on, e.At)
+		return false
+	case event.Crashed:
+		s.end(Target{Hindered, e.Node, e.Node, event.Paused}, e.At) // a pause ends with the process
+		on.Kind = Down
+		return s.replace(Outage{Target: on, Active: true, Drops: true}, e.At)
+	case event.NodeSet:
+		fault := typed.AsNodeSet(e)
+		on.Kind, on.hindrance = Hindered, fault.Hindrance
+		return s.replace(Outage{Target: on, Active: fault.Begins, delay: fault.Delay}, e.At)
+	case event.LinkSet:
+		link := typed.AsLinkSet(e)
+		on.Kind, on.To = Link, link.To
+		return s.replace(Outage{Target: on, Active: !link.Up || link.Delay > 0, Drops: !link.Up, delay: link.Delay}, e.At)
+	case event.Caught:
+		message := typed.AsCaught(e)
+		on.Kind, on.To = Message, message.To
+		s.replace(Outage{Target: on, Active: true, Drops: message.Became == event.Lost, delay: message.Delay}, e.At)
+		s.end(on, e.At)
+		return true
+	case event.Corrupted:
+		on.Kind = Corrupt
+		return s.replace(Outage{Target: on, Active: typed.AsCorrupted(e).Corrupt}, e.At)
+	}
+	return false
+}
+
+// replace ends the fault of next's target, and begins next if it is active. It reports whether it is.
+func (s *Set) replace(next Outage, now id.Duration) bool {
+	o := s.end(next.Target, now)
+	switch {
+	case !next.Active:
+	case o == nil:
+		next.settled, next.dropped = -Forever, -Forever
+		*s = append(*s, next)
+	default:
+		next.settled, next.dropped = o.settled, o.dropped
+		*o = next
+	}
+	return next.Active
+}
+
+// end ends the active fault of a target, if there is one. It returns nil if the target has never had a fault.
+func (s Set) end(on Target, now id.Duration) *Outage {
+	i := slices.IndexFunc(s, func(o Outage) bool { return o.Target == on })
+	if i < 0 {
+		return nil
+	}
+	o := &s[i]
+	if o.Active {
+		o.Active, o.settled = false, max(o.settled, now+o.delay)
+		if o.Drops {
+			o.dropped = now
+		}
+	}
+	return o
+}
+
+// End returns the latest [Outage.End] of the targets that count, or -Forever if none of them has had a fault.
+func (s Set) End(retry id.Duration, counts func(Target) bool) id.Duration {
+	end := -Forever
+	for i := range s {
+		if counts(s[i].Target) {
+			end = max(end, s[i].End(retry))
+		}
+	}
+	return end
+}
+
+// Fingerprint returns a hash of the active faults that does not depend on their order.
+func (s Set) Fingerprint() (sum uint64) {
+	for _, o := range s {
+		if o.Active {
+			sum += event.Mix(uint64(o.From)<<32|uint64(o.To), uint64(o.Kind)<<16|uint64(o.hindrance)<<1|id.Bit64(o.Drops))
+		}
+	}
+	return sum
+}

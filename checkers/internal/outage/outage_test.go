@@ -1,0 +1,47 @@
+package outage
+
+import (
+	"testing"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+)
+
+func TestEnd(t *testing.T) {
+	const retry = 7
+	slow := func(by id.Duration) typed.Event {
+		return typed.NodeSet{Hindrance: event.SlowInputs, Begins: by > 0, Delay: by}
+	}
+	pause := typed.NodeSet{Hindrance: event.Paused, Begins: true}
+	for _, c := range []struct {
+		name   string
+		events []typed.Event // at 100, 200, and so on
+		want   id.Duration
+	}{
+		{"a first start is no fault", []typed.Event{typed.Started{}}, -Forever},
+		{"a node is down", []typed.Event{typed.Crashed{}}, Forever},
+		{"a crash ends a pause", []typed.Event{pause, typed.Crashed{}, typed.Started{}}, 300 + retry},
+		{"a node stays slow after a restart", []typed.Event{slow(5), typed.Crashed{}, typed.Started{}}, Forever},
+		{"a delay outlasts its fault", []typed.Event{slow(5), slow(0)}, 205},
+		{"a replaced delay still counts", []typed.Event{slow(900), slow(5), slow(0)}, 1100},
+		{"one of two faults ends", []typed.Event{pause, slow(5), slow(0)}, Forever},
+		{"a link is healed", []typed.Event{typed.LinkSet{To: 1}, typed.LinkSet{To: 1, Up: true}}, 200 + retry},
+		{"another link is healed", []typed.Event{typed.LinkSet{To: 1}, typed.LinkSet{To: 2, Up: true}}, Forever},
+		{"a message is lost", []typed.Event{typed.Caught{To: 1, Became: event.Lost}}, 100 + retry},
+		{"a late message outlasts a lost one", []typed.Event{typed.Caught{To: 1, Became: event.Late, Delay: 900}, typed.Caught{To: 1}}, 1000},
+		{"a batch is repaired", []typed.Event{typed.Corrupted{Corrupt: true}, typed.Corrupted{}}, 200},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var s Set
+			for i, x := range c.events {
+				e := x.Pack()
+				e.At = id.Duration(100 * (i + 1))
+				s.Observe(&e)
+			}
+			if got := s.End(retry, func(Target) bool { return true }); got != c.want {
+				t.Errorf("End = %d, want %d", got, c.want)
+			}
+		})
+	}
+}
