@@ -16,6 +16,7 @@ func TestFaultThatDelaysASyncIsNoViolation(t *testing.T) {
 		t.Fatal(err)
 	}
 	setup, _, _ := strings.Cut(string(text), "\nfault ")
+	setup = strings.Replace(setup, "metadata-refresh=5s", "metadata-refresh=1s", 1) // the shorter the interval, the tighter the bound
 	for _, fault := range []string{
 		"slow b-log by=20s for 90s",
 		"slow b0 by=20s for 90s",
