@@ -78,10 +78,11 @@ func violated(t *testing.T, b *Builder, p checkers.ID) bool {
 }
 
 func TestBoundsCountOnlyTimeWithoutFaults(t *testing.T) {
+	overdue := map[id.Duration]bool{faultLasts / 2: false, faultLasts + 10*id.Second: false, faultLasts + 130*id.Second: true}
 	for p, s := range stalls {
 		for name, f := range faults {
 			t.Run(p.String()+"/"+name, func(t *testing.T) {
-				for at, want := range map[id.Duration]bool{faultLasts / 2: false, faultLasts + 10*id.Second: false, faultLasts + 130*id.Second: true} {
+				for at, want := range overdue {
 					b := s.begin()
 					b.Emit(B1, f.begin)
 					if f.end != nil && at > faultLasts {

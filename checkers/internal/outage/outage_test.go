@@ -29,7 +29,7 @@ func TestEnd(t *testing.T) {
 		{"a link is healed", []typed.Event{typed.LinkSet{To: 1}, typed.LinkSet{To: 1, Up: true}}, 200 + retry},
 		{"another link is healed", []typed.Event{typed.LinkSet{To: 1}, typed.LinkSet{To: 2, Up: true}}, Forever},
 		{"a message is lost", []typed.Event{typed.Caught{To: 1, Became: event.Lost}}, 100 + retry},
-		{"a late message outlasts a lost one", []typed.Event{typed.Caught{To: 1, Became: event.Late, Delay: 900}, typed.Caught{To: 1}}, 1000},
+		{"the latest arrival counts", []typed.Event{typed.Caught{To: 1, Became: event.Late, Delay: 900}, typed.Caught{To: 1}}, 1000},
 		{"a batch is repaired", []typed.Event{typed.Corrupted{Corrupt: true}, typed.Corrupted{}}, 200},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -56,7 +56,8 @@ var graph = map[string][]string{
 	"checkers/internal/outside": {
 		"checkers/internal/outage", "checkers/property", "model/event/...", "model/id", "model/record", "model/wire",
 	},
-	"checkers/internal/check":     with(observed, "checkers/internal/committed", "checkers/internal/outage", "checkers/ledger", "checkers/property"),
+	"checkers/internal/check": with(observed, "checkers/internal/committed", "checkers/internal/outage", "checkers/ledger",
+		"checkers/property"),
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
 	"checkers/ledger":             with(observed, "checkers/internal/committed", "checkers/internal/outage", "checkers/property"),
