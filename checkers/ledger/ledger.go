@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -62,6 +63,7 @@ type Ledger struct {
 	acls       [][]ACLBinding // by cluster, ordered by word
 	Now        id.Duration    // of the last event
 	Calm       id.Duration    // since when no node, link, registration or controller has changed
+	Outages    outage.Set     // when each injected fault was in force
 
 	// What the event that was folded in last has changed, for the checkers that are asked about it.
 	Was struct {
@@ -230,6 +232,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	}
 	if e.Kind != event.PointReached {
 		l.Calm = e.At
+		l.Outages.Observe(e)
 	}
 	switch e.Kind {
 	case event.Corrupted:

@@ -16,9 +16,9 @@ var observed = []string{"model/event/...", "model/id", "model/protocol", "model/
 
 // nodes are the concrete parts of a broker in the order of their imports: each may import those before it.
 var nodes = []string{
-	"model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata", "model/controller",
-	"model/replica", "model/internal/lifecycle", "model/coordinator", "model/txn", "model/group", "model/mirror/internal/metasync",
-	"model/mirror/internal/host", "model/mirror", "model/broker",
+	"model/internal/sorted", "model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata",
+	"model/controller", "model/replica", "model/internal/lifecycle", "model/coordinator", "model/txn", "model/group",
+	"model/mirror/internal/metasync", "model/mirror/internal/host", "model/mirror", "model/broker",
 }
 
 // graph says which of the project's packages each directory may import (types, "Imports, one way"). A name with "/..."
@@ -37,7 +37,7 @@ var graph = map[string][]string{
 	"model/disk":     {"model/assert", "model/id", "model/kip1279", "model/record"},
 	"model/event":    {"model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 	"model/node":     {"model/disk", "model/event", "model/id", "model/point", "model/wire"},
-	"model/client":   with(contract, "model/protocol"),
+	"model/client":   with(contract, "model/internal/sorted", "model/protocol"),
 	"sim/choice":     {},
 	"sim": {
 		"model/assert", "model/disk", "model/event/...", "model/id", "model/node", "model/point", "model/wire", "sim/choice",
@@ -53,19 +53,20 @@ var graph = map[string][]string{
 	"checkers/internal/committed": observed,
 	"checkers/internal/depend":    with(observed, "checkers/internal/committed"),
 	"checkers/internal/owed":      observed,
+	"checkers/internal/outage":    {"model/event/...", "model/id"},
 	"checkers/internal/account":   observed,
-	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/property", "model/event/...",
-		"model/id", "model/record", "model/wire"},
-	"checkers/internal/check":     with(judging, "checkers/ledger", "checkers/property"),
+	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/internal/outage", "checkers/property",
+		"model/event/...", "model/id", "model/record", "model/wire"},
+	"checkers/internal/check":     with(judging, "checkers/internal/outage", "checkers/ledger", "checkers/property"),
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
-	"checkers/ledger":             with(judging, "checkers/internal/account", "checkers/property"),
+	"checkers/ledger":             with(judging, "checkers/internal/account", "checkers/internal/outage", "checkers/property"),
 	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
 		"checkers/ledger"),
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
-	"checkers/internal/lifecycle":   family(),
+	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
 	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed"),
 	"checkers/internal/metadata":    family(),
 	"checkers/internal/replication": family(),
