@@ -78,7 +78,12 @@ func (l *Ledger) foldOffsetCommitted(c id.Cluster, commit typed.OffsetCommitted,
 	}
 	x.offset, x.epoch = commit.Offset, commit.Epoch
 	x.origin = commit.Origin
+	newest := x.Last == nil || x.Last.Version < commit.StoredEnd // a deposed coordinator may report a commit late
 	x.remember(commit, index)
+	l.Was.Resumed = resumed{}
+	if newest && commit.Origin == record.CommitMember && !commit.Tombstone {
+		l.foldMemberCommitted(c, commit)
+	}
 	if commit.Offset >= 0 {
 		x.Lowest = min(x.Lowest, commit.Offset)
 	}

@@ -151,11 +151,12 @@
 // can be compared with that log only if Was.Judgeable is true. Ledger.Txns has the last stored state of each transactional id.
 //
 // A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads] is
-// the set of batches that it has read on any cluster, so that records read twice or skipped after a failover can be counted.
+// the set of batches that it has read on any cluster, so that records read twice or skipped after a failover can be counted. A batch
+// that was withheld from it as aborted was not read, and counts as skipped once a log has it as committed below the group's offset.
 //
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupreads.go (reads of
-//     groups), reporttransactions.go (transaction coordinators).
+//     groups), withheld.go (aborted batches that they moved past), reporttransactions.go (transaction coordinators).
 //   - Accessors: [Ledger.Op], [Ledger.ReadTo], [ClusterPart.Told], [Ledger.CommittedOffset], [Ledger.GroupReads].
 //   - Readers: clients, loss, lifecycle, runner; failover and metadata read committed offsets.
 //

@@ -19,13 +19,25 @@ type GroupReads struct {
 	until int64        // an offset that an admin set above the high watermark: records that arrive below it are skipped on purpose
 	stale int64        // likewise for a position that its reset policy took from a deposed leader, which is not on purpose
 	On    []GroupOn
+
+	withheld []withheldBatch // in Seen as steppedOver
 }
 
-// seenRecord is a record that the group has read, or has given up by a reset.
+// progress is what became of a batch that a group has moved past. It only rises.
+type progress uint8
+
+const (
+	steppedOver progress = iota + 1 // the group has not received it, and has not skipped it so far
+	counted                         // the group has skipped it, and GroupOn.Skipped includes it
+	consumed                        // the group has read it, or has given it up on purpose
+)
+
+// seenRecord is the first record of a batch that the group has moved past.
 type seenRecord struct {
 	Offset int64
 	record record.Record
 	last   int64 // of its batch
+	state  progress
 }
 
 // GroupOn is how a group goes on on one cluster.
@@ -53,6 +65,9 @@ type resumed struct {
 	First   *record.Batch
 	Stale   bool // they all lie below a position from a deposed leader
 	Unclean bool // a fault outside the fault model removed or restored a batch at the offsets of First
+
+	Withheld bool // First was aborted when the group moved past it
+	ByCommit bool // At is an offset that the member has committed, not one that it has resumed from
 }
 
 // reads is what the group has read of the partition, made when there is nothing.
@@ -88,17 +103,29 @@ func (g *GroupReads) find(b *record.Batch) (int, bool) {
 }
 
 // Add notes that b was read; again tells whether it had been before.
-func (g *GroupReads) Add(b *record.Batch) (again bool) {
+func (g *GroupReads) Add(b *record.Batch) (again bool) { return g.note(b, consumed) == consumed }
+
+// stepOver notes that the group has moved past b without receiving it, and reports whether b is new to the group.
+func (g *GroupReads) stepOver(b *record.Batch) bool { return g.note(b, steppedOver) == 0 }
+
+// note raises the progress of b to state. It returns the previous progress, or 0 if there was none.
+func (g *GroupReads) note(b *record.Batch, state progress) progress {
 	i, found := g.find(b)
 	if !found {
-		g.Seen = slices.Insert(g.Seen, i, seenRecord{b.Base, b.Records[0], b.Last})
+		g.Seen = slices.Insert(g.Seen, i, seenRecord{Offset: b.Base, record: b.Records[0], last: b.Last})
 	}
-	return found
+	before := g.Seen[i].state
+	g.Seen[i].state = max(before, state)
+	if before == steppedOver && state > before {
+		g.withheld = slices.DeleteFunc(g.withheld, func(x withheldBatch) bool { return SameRecords(x.batch, b) })
+	}
+	return before
 }
 
 // Forget drops the batches that end below offset low. One that begins there may reach above it.
 func (g *GroupReads) Forget(low int64) {
 	g.Seen = slices.DeleteFunc(g.Seen, func(x seenRecord) bool { return x.last < low })
+	g.withheld = slices.DeleteFunc(g.withheld, func(x withheldBatch) bool { return x.batch.Last < low })
 }
 
 // giveUp notes that the group skips the records below offset on cluster c on purpose: an admin has set its offset, or its reset
@@ -141,16 +168,26 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 			l.giveUpDeleted(g, stored.Offset)
 		}
 	case record.CommitMember:
-		l.resume(o, o.uncommitted)
+		l.countSkipped(o, o.uncommitted)
 	}
 }
 
 // resume counts what a group has skipped, unless that has to wait for its member's commit.
-func (l *Ledger) resume(o *GroupOn, r resumed) {
-	if o.uncommitted = r; !o.lowered || r.At <= o.loweredTo {
-		l.Was.Resumed, o.uncommitted = r, resumed{}
-		o.judged, o.Skipped = o.judged || r.Judged, o.Skipped+r.Skipped
+func (l *Ledger) resume(g *GroupReads, o *GroupOn, s *Shadow, position int64) (skipped int64) {
+	r := g.passedOver(l.Parts[g.slot], s, position)
+	if o.lowered && position > o.loweredTo {
+		o.uncommitted = r
+		return r.Skipped
 	}
+	g.skipWithheld(s, &r)
+	l.countSkipped(o, r)
+	return r.Skipped
+}
+
+// countSkipped adds r to the group's count on one cluster, and passes it to the checkers.
+func (l *Ledger) countSkipped(o *GroupOn, r resumed) {
+	l.Was.Resumed, o.uncommitted = r, resumed{}
+	o.judged, o.Skipped = o.judged || r.Judged, o.Skipped+r.Skipped
 }
 
 // foldOffsetFetched notes where a member's next position comes from: its committed offset, or its reset policy if it has none.
@@ -189,7 +226,7 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, member id.Node, 
 	g := l.ReadsOfGroup(member, pt.Slot)
 	o := g.at(read.Cluster)
 	if o.due && known {
-		l.resume(o, g.passedOver(pt, s, read.From))
+		l.resume(g, o, s, read.From)
 	}
 	o.due = false
 	add := func(b *record.Batch) {
@@ -203,8 +240,13 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, known bool, member id.Node, 
 			add(x.Batch)
 		}
 	}
+	filtered := read.ReadCommitted && read.Digest == l.Was.Digest // the member received exactly the batches that s does not hide
 	for i := s.Position(read.From); i < len(s.Log) && s.Log[i].Batch.Base < read.To; i++ {
-		add(s.Log[i].Batch)
+		if b := s.Log[i].Batch; filtered && len(b.Records) > 0 && s.Hidden(b) {
+			g.withhold(s, b)
+		} else {
+			add(b)
+		}
 	}
 }
 
@@ -217,9 +259,7 @@ func (l *Ledger) foldGroupPolled(pt *Part, s *Shadow, broker id.Node, fetch type
 	}
 	g := l.ReadsOfGroup(member, pt.Slot)
 	if o := g.at(c); o.due {
-		r := g.passedOver(pt, s, fetch.FetchOffset)
-		l.resume(o, r)
-		o.due = r.Skipped == 0 // the records below the position may still be replaced before the first read
+		o.due = l.resume(g, o, s, fetch.FetchOffset) == 0 // the records below the position may still be replaced before the first read
 	}
 }
 
@@ -294,7 +334,7 @@ func (l *Ledger) groupReports(pt *Part) (list []GroupReport) {
 
 func (g *GroupReads) clone() GroupReads {
 	c := *g
-	c.Seen, c.On = slices.Clone(g.Seen), slices.Clone(g.On)
+	c.Seen, c.On, c.withheld = slices.Clone(g.Seen), slices.Clone(g.On), slices.Clone(g.withheld)
 	return c
 }
 
@@ -302,7 +342,11 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.Seen)), uint64(len(g.On)), uint64(g.until),
 		uint64(g.stale))
 	for _, x := range g.Seen {
-		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value)
+		dst = Words(dst, uint64(x.Offset), x.record.Key, x.record.Value, uint64(x.state))
+	}
+	dst = Words(dst, uint64(len(g.withheld)))
+	for _, x := range g.withheld {
+		dst = Words(dst, uint64(x.batch.Base), x.batch.Records[0].Value)
 	}
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster)<<8|flagBits(o.lowered, o.judged, o.due, o.resets, o.fetched),

@@ -73,7 +73,7 @@ type Ledger struct {
 		Stable      int64 // ConsumerRead: its last stable offset then
 		Isolated    bool  // ConsumerRead: what was read has transactional batches
 		Digest      uint64
-		Resumed     resumed        // ConsumerRead, FetchAnswered to a consumer, OffsetStored: of a group
+		Resumed     resumed        // ConsumerRead, FetchAnswered to a consumer, OffsetStored, OffsetCommitted: of a group
 		Probe       probe          // FetchAnswered to a mirror fetcher: the answer before
 		Entry       int            // EntryRemoved: the number of the entry that has ended
 		Config      topicConfig    // ConfigChanged: the config before

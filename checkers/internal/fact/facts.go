@@ -149,7 +149,8 @@ type OffsetBounded struct {
 	LeaderEpoch          int32
 }
 
-// Resumed says that a group has continued from a committed offset. Ledger.Was.Resumed has the details.
+// Resumed says that a group has continued from a committed offset, or committed one that skips records.
+// Ledger.Was.Resumed has the details.
 type Resumed struct {
 	Head
 	Group id.Node

@@ -62,6 +62,8 @@ func (r *Reader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) {
 		readFetch(l, c, e, deliver)
 	case event.OffsetStored:
 		r.readOffsetStored(l, c, e, deliver)
+	case event.OffsetCommitted:
+		readResumed(l, c, typed.AsOffsetCommitted(e).Group, e, deliver)
 	case event.Appended, event.Truncated, event.HighWatermark, event.PartitionChanged, event.BecameLeader, event.Recovered,
 		event.StartMoved, event.ReplicaReported:
 		if pt := l.Part(e.Partition); pt.In[c].Era > 0 || e.Kind == event.ReplicaReported { // the others concern only mirrors

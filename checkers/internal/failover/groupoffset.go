@@ -17,7 +17,8 @@ import (
 // groupOffset checks the offsets that a mirror commits for consumer groups:
 //   - They lie between the destination's log start offset and high watermark, with the leader epoch of the record before them.
 //   - They replace no commit that a group or an admin has made since STOPPED.
-//   - A group that resumes from a committed offset skips no record that it has not read on some cluster.
+//   - A group that resumes from a committed offset skips no record that it has not read on some cluster. A record that was
+//     withheld as aborted was not read, so once it is committed, the group must neither resume nor commit above it.
 type groupOffset struct {
 	// What the leaders have told the offset sync. The log may change before the commit is stored.
 	clamps      []clamp // oldest first
@@ -183,9 +184,16 @@ func checkResumed(f *fact.Resumed, r *check.Reporter) {
 	if resumed.Stale {
 		class = check.Limit(r, "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate")
 	}
-	claim := fmt.Sprintf("group %s resumed at offset %d in %s", f.Ledger.Name(f.Group), resumed.At, f)
+	action := "resumed at"
+	if resumed.ByCommit {
+		action = "committed"
+	}
+	claim := fmt.Sprintf("group %s %s offset %d in %s", f.Ledger.Name(f.Group), action, resumed.At, f)
 	contradiction := fmt.Sprintf("it skipped %s that it never read, starting with %s",
 		ledger.Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))
+	if resumed.Withheld {
+		contradiction += ", which was withheld from it as aborted and is now committed"
+	}
 	class.Violated(property.GroupOffset, f.Violation(0, claim, contradiction))
 }
 

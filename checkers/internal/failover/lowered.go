@@ -14,7 +14,8 @@ import (
 )
 
 // loweredOffsets checks, for group-offset, that no offset committed before a mirror's truncation still points into the truncated
-// range when the mirror puts other records there. Its group would skip them. It applies to protocols that promise to lower offsets.
+// range when the mirror puts other records there. Its group would skip them. Nor may it point into a transaction that the truncation
+// has left open, which may now commit. It applies to protocols that promise to lower offsets.
 type loweredOffsets struct {
 	index uint64 // of the latest truncation since the log last took new records, or 0
 	end   int64  // the highest log end offset before any of those
@@ -33,7 +34,7 @@ func (x *loweredOffsets) observe(f fact.Fact, r *check.Reporter) {
 			*x = loweredOffsets{index: f.Index, end: max(x.end, f.From)}
 		}
 	case *fact.Appended:
-		if x.index == 0 || !f.Batch.IsData() || f.Ledger.WasTrimmed(f.Part, f.Batch) ||
+		if x.index == 0 || !f.Batch.IsData() && f.Batch.Control != record.Commit || f.Ledger.WasTrimmed(f.Part, f.Batch) ||
 			f.History.Has(f.Batch, func(y committed.Batch) bool { return y.Committed > 0 }) { // the same records again
 			return
 		}
@@ -49,17 +50,34 @@ func (x *loweredOffsets) observe(f fact.Fact, r *check.Reporter) {
 // check looks at the newest offset of each group in one partition of __consumer_offsets.
 func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.Reporter) {
 	var seen []record.Group
+	limit := max(firstUndecided(f), x.start)
 	for _, b := range slices.Backward(h.Batches) {
 		for _, g := range b.Groups {
 			if !b.Held || b.Committed == 0 || g.Kind != record.OffsetCommit || g.Partition != f.Part.ID || slices.Contains(seen, g.Group) {
 				continue
 			}
 			seen = append(seen, g.Group)
-			if (b.Committed < x.index || g.Origin == record.CommitLower) && max(f.Batch.Base, x.start) < g.Offset && g.Offset <= x.end {
+			if (b.Committed < x.index || g.Origin == record.CommitLower) && limit < g.Offset && g.Offset <= x.end {
 				claim := f.Replica(f.Node) + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
 				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
 				check.Derived(r, f.Ledger, f.Part).Violated(property.GroupOffset, f.Violation(x.index, claim, contradiction))
 			}
 		}
 	}
+}
+
+// firstUndecided returns the offset of the leader's first batch whose outcome was not known before the append.
+func firstUndecided(f *fact.Appended) int64 {
+	log := f.Part.Replicas[f.Node]
+	appendedTo := log.TransactionOf(f.Batch) // the transaction that the batch continues or commits
+	for _, e := range log.Log {
+		b := e.Now
+		if b == nil || !b.Transactional || len(b.Records) == 0 {
+			continue
+		}
+		if log.InOpenTransaction(b) || appendedTo != nil && log.TransactionOf(b) == appendedTo {
+			return max(b.Base, log.Start)
+		}
+	}
+	return f.Batch.Base
 }
