@@ -16,6 +16,9 @@ func TestCorpus(t *testing.T) { verifyFiles(t, "corpus/*.scn") }
 // These scenarios retell what upstream's code and tests say, under aligned. docs/fidelity.md lists the tests.
 func TestUpstreamBehaviour(t *testing.T) { verifyFiles(t, "testdata/upstream/*.scn") }
 
+// These scenarios check what a group reads and skips after a failover is undone, and after retention on the old source.
+func TestGroupsAcrossFailovers(t *testing.T) { verifyFiles(t, "testdata/groups/*.scn") }
+
 func verifyFiles(t *testing.T, pattern string) {
 	files, err := filepath.Glob(pattern)
 	if err != nil || len(files) == 0 {

@@ -156,7 +156,8 @@
 //
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupreads.go (reads of
-//     groups), withheld.go (aborted batches that they moved past), reporttransactions.go (transaction coordinators).
+//     groups), withheld.go (aborted batches that they moved past), uncopied.go (records that they skip below an old source's log start
+//     offset), reporttransactions.go (transaction coordinators).
 //   - Accessors: [Ledger.Op], [Ledger.ReadTo], [ClusterPart.Told], [Ledger.CommittedOffset], [Ledger.GroupReads].
 //   - Readers: clients, loss, lifecycle, runner; failover and metadata read committed offsets.
 //

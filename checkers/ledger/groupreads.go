@@ -54,6 +54,8 @@ type GroupOn struct {
 	lowered     bool // the newest stored offset is loweredTo
 	loweredTo   int64
 	uncommitted resumed
+
+	uncopied []uncopiedRecord // unread, and below the cluster's log start offset when it was promoted; never changed in place
 }
 
 // resumed is what a read of a group that has resumed tells: how many records stand between the last one that it had read of
@@ -105,9 +107,6 @@ func (g *GroupReads) find(b *record.Batch) (int, bool) {
 // Add notes that b was read; again tells whether it had been before.
 func (g *GroupReads) Add(b *record.Batch) (again bool) { return g.note(b, consumed) == consumed }
 
-// stepOver notes that the group has moved past b without receiving it, and reports whether b is new to the group.
-func (g *GroupReads) stepOver(b *record.Batch) bool { return g.note(b, steppedOver) == 0 }
-
 // note raises the progress of b to state. It returns the previous progress, or 0 if there was none.
 func (g *GroupReads) note(b *record.Batch, state progress) progress {
 	i, found := g.find(b)
@@ -116,8 +115,14 @@ func (g *GroupReads) note(b *record.Batch, state progress) progress {
 	}
 	before := g.Seen[i].state
 	g.Seen[i].state = max(before, state)
-	if before == steppedOver && state > before {
+	if before > steppedOver || state == steppedOver {
+		return before
+	}
+	if found {
 		g.withheld = slices.DeleteFunc(g.withheld, func(x withheldBatch) bool { return SameRecords(x.batch, b) })
+	}
+	for k := range g.On {
+		g.On[k].dropUncopied(b)
 	}
 	return before
 }
@@ -132,7 +137,12 @@ func (g *GroupReads) Forget(low int64) {
 // policy its position. It reports whether the offset lies beyond the committed log, where other records may yet appear.
 func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool) {
 	s := l.StandingLog(l.Parts[g.slot], c)
-	l.giveUpDeleted(g, offset)
+	for _, x := range l.unreadBelow(g, offset) {
+		if s != nil && x.offset < s.Start {
+			g.Add(x.batch)
+		}
+	}
+	l.passDeleted(g, offset, consumed)
 	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
 		if b := s.Log[i].Batch; len(b.Records) > 0 {
 			g.Add(b)
@@ -141,12 +151,12 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool)
 	return s == nil || s.deleted || offset > s.HighWatermark
 }
 
-// giveUpDeleted notes that the group skips the deleted records below offset.
-func (l *Ledger) giveUpDeleted(g *GroupReads, offset int64) {
+// passDeleted notes that the group moves past the records below offset that some cluster has deleted.
+func (l *Ledger) passDeleted(g *GroupReads, offset int64, state progress) {
 	for _, cp := range l.Parts[g.slot].In {
 		for _, x := range cp.History.Below(offset) {
 			if x.Expired && len(x.Records) > 0 {
-				g.Add(x.Batch) // deleted, but a replica that has not heard of that may be elected
+				g.note(x.Batch, state) // deleted, but a replica that has not heard of that may be elected
 			}
 		}
 	}
@@ -165,7 +175,7 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 		}
 	case record.CommitMirror:
 		if stored.Epoch < 0 { // raised to the log start
-			l.giveUpDeleted(g, stored.Offset)
+			l.passDeleted(g, stored.Offset, steppedOver)
 		}
 	case record.CommitMember:
 		l.countSkipped(o, o.uncommitted)
@@ -175,6 +185,7 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 // resume counts what a group has skipped, unless that has to wait for its member's commit.
 func (l *Ledger) resume(g *GroupReads, o *GroupOn, s *Shadow, position int64) (skipped int64) {
 	r := g.passedOver(l.Parts[g.slot], s, position)
+	l.skipUncopied(g, o, s)
 	if o.lowered && position > o.loweredTo {
 		o.uncommitted = r
 		return r.Skipped
@@ -209,6 +220,9 @@ func (l *Ledger) foldGroupMoved(member id.Node, moved typed.ConsumerMoved) {
 	case o.fetched:
 		o.due = true
 	case o.resets:
+		if s := l.StandingLog(l.Parts[g.slot], o.Cluster); o.due && s != nil { // its committed offset was out of range
+			l.skipUncopied(g, o, s)
+		}
 		o.due = false
 		if l.giveUp(g, o.Cluster, moved.Position) {
 			g.stale = max(g.stale, moved.Position)
@@ -287,7 +301,7 @@ func (l *Ledger) forgetResumed(slot int32, c id.Cluster) {
 	for i := range l.Groups {
 		for k := range l.Groups[i].On {
 			if o := &l.Groups[i].On[k]; o.Cluster == c && l.Groups[i].slot == slot {
-				o.fetched, o.resets, o.due = false, false, false
+				o.fetched, o.resets, o.due, o.uncopied = false, false, false, nil
 			}
 		}
 	}
@@ -350,7 +364,10 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	}
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster)<<8|flagBits(o.lowered, o.judged, o.due, o.resets, o.fetched),
-			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo))
+			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo), uint64(len(o.uncopied)))
+		for _, x := range o.uncopied {
+			dst = Words(dst, uint64(x.offset), x.batch.Records[0].Value)
+		}
 	}
 	return dst
 }

@@ -99,6 +99,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	case record.Stopped:
 		cp.endMirroring()
 		if cp.Stop.Active && stored.Before != record.Stopped { // else a new leader only says it again
+			l.keepUncopied(pt, c)
 			l.recordFailover(pt, cp, c)
 		}
 	}

@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -15,7 +17,9 @@ type withheldBatch struct {
 
 // withhold notes that the group has moved past b, which the log s hides from read_committed consumers.
 func (g *GroupReads) withhold(s *Shadow, b *record.Batch) {
-	if !g.stepOver(b) {
+	before := g.note(b, steppedOver)
+	known := func(x withheldBatch) bool { return SameRecords(x.batch, b) }
+	if before > steppedOver || before == steppedOver && slices.ContainsFunc(g.withheld, known) {
 		return
 	}
 	x := withheldBatch{batch: b}
