@@ -64,7 +64,7 @@ const (
 	// Bump asks the controller for a leader epoch of at least Epoch. The reply comes once the View shows such an epoch.
 	Bump Kind = "bump"
 	// LowerOffsets has every group coordinator reject the offset syncs that are in flight. With Lower it also lowers each group's committed
-	// offset to the log end. The reply comes once all coordinators have answered.
+	// offset to the first offset of the oldest open transaction, or else to the log end. The reply comes once all coordinators have answered.
 	LowerOffsets Kind = "lower-offsets"
 	// Await waits until the conditions in Until hold at the same time. With no condition the reply comes at once, with a new View.
 	Await Kind = "await"

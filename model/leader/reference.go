@@ -33,7 +33,7 @@ type reference struct {
 	work    work
 
 	verified       bool  // in this run, the source has found no divergence in this leader's log
-	mustLower      bool  // a group's committed offset may be above the log end
+	mustLower      bool  // a group's committed offset may be above the last stable offset
 	requestedEpoch int32 // the highest leader epoch asked for
 
 	view     View      // of the current input
@@ -458,6 +458,7 @@ func (m *reference) startFetching() {
 func (m *reference) resumeFetching() {
 	if m.mustLower {
 		// Safeguard (group-that-reads-on-at-the-source): a group whose offset is above the log end would skip the next records.
+		// Safeguard (group-skips-a-commit): one above the last stable offset would skip a transaction whose ABORT was truncated.
 		m.ask(Command{Kind: LowerOffsets, Lower: true})
 		return
 	}

@@ -3,6 +3,7 @@ package mirror
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/mirror/internal/host"
 	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -39,6 +40,9 @@ func (m *Manager) Bound(from id.Node, req *wire.BoundOffsetRequest, r *replica.R
 		}
 		if local && !ownReplica {
 			most = min(most, log.HighWatermark())
+		}
+		if env.Config.FencesOffsets() { // the source may have aborted an open transaction in a failover that it then undoes
+			most = min(most, host.StableEnd(log))
 		}
 		res.Offset = env.Config.OffsetAtLeast(most, log.Start())
 		if res.Epoch = req.Epoch; res.Offset != req.Offset {

@@ -4,16 +4,18 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/mirror/internal/host"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
 
-// offsetLowering has the group coordinators lower committed offsets to the log end after a truncation (offset-reclamp). Nothing is
-// appended until all have responded, however long that takes: a group whose offset stayed higher would skip the new records.
+// offsetLowering has the group coordinators lower committed offsets to the last stable offset after a truncation (offset-reclamp).
+// Nothing is appended until all have responded, however long that takes: a group whose offset stayed higher would skip the new records,
+// and those of a transaction whose ABORT marker was truncated.
 // A stop that interrupts the alignment waits for this only under offset-reclamp=all-and-fence.
 type offsetLowering struct {
-	due         bool   // an offset may be above the log end
+	due         bool   // an offset may be above the last stable offset
 	truncated   bool   // because this leader truncated, and not only because an earlier one may have
 	firstRun    bool   // this leader started the mirror's first run
 	acked       []bool // by partition of __consumer_offsets; nil unless a request is in progress
@@ -45,6 +47,9 @@ func (m *Manager) fencingToken(r *replica.Replica) int64 {
 func (l leader) sendLowerOffsets() {
 	_, all := l.Config.LowersOffsets()
 	end := l.replica.Log.End()
+	if l.offsets.due {
+		end = host.StableEnd(l.replica.Log)
+	}
 	for i, acked := range l.offsets.acked {
 		if groups, coordinator := l.groupCoordinator(i); !acked {
 			l.send(coordinator, &wire.LowerOffsetsRequest{Groups: groups, Mirror: l.mirror, Partition: l.id, Offset: end,

@@ -62,14 +62,14 @@ func (OffsetReclamp) decision() Decision {
 	return decide("D31", "offset-reclamp", "What happens to group offsets above a truncation point?",
 		"docs/protocol.md, section 9",
 		option("no", "They are kept."),
-		option("synced", "Those written by the mirror are lowered to it."),
-		option("all", "All are lowered to it, including those committed by local consumers."),
-		option("all-and-fence", "As all, and at every stop too. Each group coordinator stores a token that fences earlier syncs, so a "+
-			"failover waits for all of them."))
+		option("synced", "Those written by the mirror are lowered to the last stable offset of the truncated log."),
+		option("all", "All are lowered to that offset, including those committed by local consumers."),
+		option("all-and-fence", "As all, and to the log end at every stop. A sync stays at or below the last stable offset. Each group "+
+			"coordinator stores a token that fences earlier syncs, so a failover waits for all of them."))
 }
 
 // LowersOffsets is D31 (offset-reclamp; section 9 of the design): whether the group offsets above a cut of the log are lowered
-// to it, before anything is appended there: the synchronised ones, and all others too.
+// to its last stable offset, before anything is appended there: the synchronised ones, and all others too.
 func (c *Config) LowersOffsets() (synced, all bool) {
 	return c.Reclamp() != ReclampNone, c.Reclamp() >= ReclampAll
 }

@@ -172,6 +172,7 @@ var insides = []inside{
 			{without: "fault crash b1", crashes: 1, from: 4, to: 4, slow: true},
 		},
 	},
+	{name: "group-skips-a-commit"},
 	{name: "group-that-reads-on-at-the-source"},
 	{name: "grown-and-stopped"},
 	{name: "empty-replica-joins-the-isr", unexplored: "b1 learns the high watermark at once where there is no latency"},

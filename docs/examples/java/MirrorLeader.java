@@ -25,7 +25,7 @@ final class MirrorLeader {
     private Work work = new Work();
 
     private boolean verified;         // in this run, the source has found no divergence in this leader's log
-    private boolean mustLower = true; // a group's offset may be above the log end; the previous leader may have truncated and crashed
+    private boolean mustLower = true; // a group's offset may be above the LSO; the previous leader may have truncated and crashed
     private int requestedEpoch;       // the highest leader epoch asked for
 
     private View view;              // of the current input
@@ -415,6 +415,7 @@ final class MirrorLeader {
 
     private void resumeFetching() {
         // Safeguard (group-that-reads-on-at-the-source): a group whose offset is above the log end would skip the next records.
+        // Safeguard (group-skips-a-commit): one above the last stable offset would skip a transaction whose ABORT was truncated.
         ask(mustLower ? Command.of(Kind.LOWER_OFFSETS).with("lower", true) : findSource());
     }
 

@@ -139,13 +139,16 @@ func (p partition) lowerOffsets(c *call) {
 	if topic == nil {
 		return
 	}
-	lastEpoch := int32(record.NoPosition)
-	if log.Start() < log.End() {
-		lastEpoch = log.EpochAt(log.End() - 1)
+	end, lastEpoch := log.End(), int32(record.NoPosition)
+	if c.Lower {
+		end = StableEnd(log)
+	}
+	if log.Start() < end {
+		lastEpoch = log.EpochAt(end - 1)
 	}
 	for i := range uint16(groups.Partitions) {
 		if at := (id.Partition{Topic: groups.Topic, Index: i}); c.acked&(1<<i) == 0 {
-			p.send(p.leaderOf(at), &wire.LowerOffsetsRequest{Groups: at, Mirror: p.mirror, Partition: p.id, Offset: log.End(),
+			p.send(p.leaderOf(at), &wire.LowerOffsetsRequest{Groups: at, Mirror: p.mirror, Partition: p.id, Offset: end,
 				Epoch: lastEpoch, All: all && c.Lower, Correlation: c.correlation, Token: c.token, CreatedAt: topic.CreatedAt})
 		}
 	}

@@ -22,6 +22,7 @@ var (
 	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
 	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
 	refusedStop    = all(violates("failover-available"), says("cannot reach its source", "refused"))
+	withheld       = says("withheld from it as aborted")
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 )
 
@@ -122,7 +123,8 @@ var evidence = map[string][]fact{
 	"group-offset-below-the-log-start":  {violates("group-offset"), says("the mirror committed", "below the log start offset")},
 	"group-offset-without-records":      {violates("group-offset"), says("the mirror committed", "above the high watermark")},
 	"offset-epoch-above-the-leaders":    {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
-	"group-that-reads-on-at-the-source": {violates("group-offset"), says("skipped"), inAlignment(alignment.keepsOffsetAboveCut)},
+	"group-that-reads-on-at-the-source": {violates("group-offset"), says("skipped"), not(withheld), inAlignment(alignment.keepsOffsetAboveCut)},
+	"group-skips-a-commit":              {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
 
 	// The metadata sync.
 	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
