@@ -14,6 +14,9 @@ var (
 	stuck      = violates("reaches-desired", "becomes-writable")
 	skipsStart = either(says("starts at offset"), says("log start offset is too high"))
 
+	withheld        = says("withheld from it as aborted")
+	skipsNewRecords = all(says("skipped"), not(withheld))
+
 	stoppedConfig  = says("set config", "whose desired state is stopped")
 	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
 	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey))
@@ -22,7 +25,6 @@ var (
 	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
 	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
 	refusedStop    = all(violates("failover-available"), says("cannot reach its source", "refused"))
-	withheld       = says("withheld from it as aborted")
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 )
 
@@ -123,7 +125,7 @@ var evidence = map[string][]fact{
 	"group-offset-below-the-log-start":  {violates("group-offset"), says("the mirror committed", "below the log start offset")},
 	"group-offset-without-records":      {violates("group-offset"), says("the mirror committed", "above the high watermark")},
 	"offset-epoch-above-the-leaders":    {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
-	"group-that-reads-on-at-the-source": {violates("group-offset"), says("skipped"), not(withheld), inAlignment(alignment.keepsOffsetAboveCut)},
+	"group-that-reads-on-at-the-source": {violates("group-offset"), skipsNewRecords, inAlignment(alignment.keepsOffsetAboveCut)},
 	"group-skips-a-commit":              {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
 
 	// The metadata sync.
