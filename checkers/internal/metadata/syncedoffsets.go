@@ -29,7 +29,7 @@ type syncedOffset struct {
 	life            int64 // of the topic
 	version         int64 // of the last commit here
 	applied         int64 // the source commit that was synced last has at least this version
-	lowestClamp     int64 // the lowest high watermark that a leader has told the sync since the last commit here
+	lowestClamp     int64 // the lowest upper bound that a leader has told the sync since the last commit here
 }
 
 func (*offsetSyncOrder) Properties() []property.ID { return []property.ID{property.MetadataSync} }
@@ -59,9 +59,18 @@ func (c *offsetSyncOrder) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 	report := typed.AsReplicaReported(e)
 	for i := range c.offsets {
 		if x := &c.offsets[i]; report.Cause == event.ReportOffsetSync && x.cluster == here && x.partition == e.Partition {
-			x.lowestClamp = min(x.lowestClamp, report.HighWatermark)
+			x.lowestClamp = min(x.lowestClamp, upperBound(l, e, report))
 		}
 	}
+}
+
+// upperBound returns the lowest offset to which the reporting leader may clamp a synced offset: its high watermark, or its last
+// stable offset in a protocol that keeps group offsets out of open transactions.
+func upperBound(l *ledger.Ledger, e *event.Event, report typed.ReplicaReported) int64 {
+	if log := l.Log(e.Node, e.Partition); log != nil && l.Topology.LowersOffsets {
+		return min(report.HighWatermark, log.LastStable())
+	}
+	return report.HighWatermark
 }
 
 func (c *offsetSyncOrder) observeCommit(l *ledger.Ledger, e *event.Event, here id.Cluster, r *check.Reporter) {
