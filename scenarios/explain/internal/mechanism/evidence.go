@@ -14,6 +14,9 @@ var (
 	stuck      = violates("reaches-desired", "becomes-writable")
 	skipsStart = either(says("starts at offset"), says("log start offset is too high"))
 
+	withheld        = says("withheld from it as aborted")
+	skipsNewRecords = all(says("skipped"), not(withheld))
+
 	stoppedConfig  = says("set config", "whose desired state is stopped")
 	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
 	electableGap   = all(violates("electable-complete"), says("has no newer record of its key"))
@@ -123,7 +126,8 @@ var evidence = map[string][]fact{
 	"group-offset-below-the-log-start":  {violates("group-offset"), says("the mirror committed", "below the log start offset")},
 	"group-offset-without-records":      {violates("group-offset"), says("the mirror committed", "above the high watermark")},
 	"offset-epoch-above-the-leaders":    {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
-	"group-that-reads-on-at-the-source": {violates("group-offset"), says("skipped"), inAlignment(alignment.keepsOffsetAboveCut)},
+	"group-that-reads-on-at-the-source": {violates("group-offset"), skipsNewRecords, inAlignment(alignment.keepsOffsetAboveCut)},
+	"group-skips-a-commit":              {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
 
 	// The metadata sync.
 	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
