@@ -174,6 +174,7 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 	switch next := l.handleFetch(res); {
 	case next == fetchNoMore, l.fetcher.source != from: // the fetcher was stopped or restarted
 	case l.storing(): // the next state decides
+		l.fetcher.wait.on = onBackOff // the source has responded, so the timer that is still armed is no timeout
 	case next == fetchLater:
 		l.backOffFetcher()
 	case l.state == record.Mirroring && l.mustLowerOffsets():
