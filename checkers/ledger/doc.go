@@ -48,7 +48,8 @@
 //	  Parts[pt.Slot]      Part (pt): one partition on all clusters
 //	    Replicas[n]       Shadow (s): the replica on one broker, or nil
 //	    In[c]             ClusterPart (cp): the partition on one cluster
-//	    Loss              Losses: its failovers and lost batches
+//	    Loss              Losses: its failovers, and the batches that they and truncations removed
+//	    book              account.Book: its records, and what their producers were told
 //
 // Fold dispatches on the group of the event's kind:
 //
@@ -163,6 +164,18 @@
 //   - Accessors: [Ledger.Op], [Ledger.ReadTo], [ClusterPart.Told], [Ledger.CommittedOffset], [Ledger.GroupReads].
 //   - Readers: clients, loss, lifecycle, runner; failover and metadata read committed offsets.
 //
+// # The account of records
+//
+// [Ledger.Account] gives each record one [Fate] on each cluster that has to serve it. It is the only place that decides what is lost. It
+// looks at the cluster's standing log first. If the record is not there, the lists of the next section name the cause. If they do not, the
+// partition's book says whether the record was deleted on purpose or left behind. Otherwise its loss is unexplained.
+//
+//   - Events: Appended, ProduceReturned, TransactionReturned, StartMoved, Compacted, TopicRemoved, Corrupted, NodeSet, and failovers.
+//   - Files: writes.go keeps the book. serving.go decides which clusters have to serve a record. account.go decides the fates, with
+//     searchable.go to find a record in a log and availability.go to tell whether a consumer can reach it.
+//   - Accessors: [Ledger.Account], and LossReport.Missing for its losses.
+//   - Readers: loss, runner, and the reports in scenarios.
+//
 // # Failovers and the loss report
 //
 // [Losses] has a partition's failovers, its active cluster, and a [LossList] for each way to lose a batch. The active cluster is the
@@ -171,8 +184,8 @@
 // they get their fate. A batch stops counting as lost once the active cluster holds it again.
 //
 //   - Events: those of the committed history and the mirror state; LogCleaned and AdminReturned for DeleteRecords.
-//   - Files: reportlosses.go records failovers and the active cluster, and losslist.go has the list. report.go builds a [LossReport] on
-//     demand, and reporttext.go prints it. Four files each find special cases. reporttransactions.go: reversed and hanging transactions,
+//   - Files: reportlosses.go records failovers and the active cluster, and losslist.go has the list. report.go builds a [LossReport] from
+//     the account, and reporttext.go prints it. Four files each find special cases. reporttransactions.go: reversed and hanging transactions,
 //     and duplicates. deletions.go: records served again after DeleteRecords. orphans.go: keys that compaction left with no value, or with
 //     a deleted one. expiredmarkers.go: transactions whose marker was compacted away before a replica copied it.
 //   - Accessors: [Ledger.LossReport], [Ledger.LossReports], [Ledger.Lost], [Ledger.Discarded], [Ledger.CutByStop], [Losses.Accounts].

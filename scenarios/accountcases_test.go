@@ -1,0 +1,116 @@
+package scenarios
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/runner"
+)
+
+// accountCase is a scenario of testdata/account, with some of its text replaced, and the losses that it has.
+type accountCase struct {
+	name, file string
+	replace    []string // pairs of old and new text
+	want       []string // "CATEGORY on CLUSTER: PARTITION OFFSETS"
+}
+
+const (
+	stopB = "stop t in m\nuntil writable B/t-0\n"
+	stopC = "stop t in n\nuntil writable C/t-0\n"
+)
+
+var accountCases = []accountCase{
+	{"a partition that the mirror never found", "new-partition", nil, []string{"lost on B: t-1 [0 1 2]"}},
+	{"a partition that the mirror found", "new-partition", []string{stopB, "until hw B/t-1=3\n" + stopB + "until writable B/t-1\n"}, nil},
+	{"a partition added to the old source", "new-partition",
+		[]string{"create-partitions", stopB + "create-partitions", "3\n" + stopB, "3\n"}, []string{"after on B: t-1 [0 1 2]"}},
+
+	{"retention on the old source", "old-source-retention", nil, []string{"lost on A: t-0 [0 1 2]"}},
+
+	{"compaction on the old source", "compacted-unlisted", nil, []string{"discarded on B: t-0 [1 2 3 4 5 6 7 8 9 10 11]"}},
+	{"no compaction on the old source", "compacted-unlisted", []string{"compact A/t-0\n", ""},
+		[]string{"discarded on B: t-0 [1 2 3 4 5 6 7 8 9 10 11]"}},
+
+	{"an expired tombstone on the old source", "late-tombstone", nil, []string{"after on B: t-0 [1]"}},
+	{"a tombstone deleted by retention on the old source", "late-tombstone", []string{"compact A/t-0 keep=3", "retention A/t-0 before=4"},
+		[]string{"after on B: t-0 [1]"}},
+	{"a tombstone deleted with the old source's topic", "late-tombstone", []string{"compact A/t-0 keep=3", "delete-topics t on A"},
+		[]string{"after on B: t-0 [1]"}},
+
+	{"the lagging copy is promoted first", "two-promoted", nil, []string{"lost on C: t-0 [2 3 4]"}},
+	{"the lagging copy is promoted last", "two-promoted", []string{stopC + stopB, stopB + stopC}, []string{"lost on C: t-0 [2 3 4]"}},
+	{"retention on one promoted copy", "two-promoted", []string{stopB, stopB + "retention B/t-0 before=5\n"},
+		[]string{"lost on C: t-0 [2 3 4]"}},
+	{"the lagging copy is a mirror again", "two-promoted", []string{stopC, stopC + "start t in n\nuntil same-log A/t-0 C/t-0\n"}, nil},
+}
+
+// The JSON report, the summary and expect no-loss agree on each case, and none of its losses violates a property.
+func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
+	for _, c := range accountCases {
+		t.Run(c.name, func(t *testing.T) {
+			r := c.run(t)
+			if diff := cmp.Diff(c.want, reportedFates(r)); diff != "" {
+				t.Errorf("the JSON report differs (-want +got):\n%s", diff)
+			}
+			lossy := len(c.want) > 0
+			if lines := scene.LossLines(r.Ledger, false); slices.Contains(lines, "No record was lost to a failover or failback.") == lossy {
+				t.Errorf("the summary is %q", lines)
+			}
+			failed := len(r.Failures) == 1 && r.Failures[0].Text == "expect no-loss"
+			if failed != lossy || !lossy && len(r.Failures) > 0 || len(r.ViolatedProperties()) > 0 {
+				t.Errorf("unmet expectations %v, violated properties %v", r.Failures, r.ViolatedProperties())
+			}
+		})
+	}
+}
+
+func (c *accountCase) run(t *testing.T) *runner.Result {
+	t.Helper()
+	source, err := os.ReadFile("testdata/account/" + c.file + ".scn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := strings.Replace(string(source), "live read-back", "expect no-loss\nlive read-back", 1)
+	for pair := range slices.Chunk(c.replace, 2) {
+		if !strings.Contains(text, pair[0]) {
+			t.Fatalf("the scenario lacks %q", pair[0])
+		}
+		text = strings.Replace(text, pair[0], pair[1], 1)
+	}
+	s, err := format.Parse(c.file, []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	design, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Run(s, runner.Options{Protocol: design.Config})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// reportedFates returns the fates in the JSON report of a run, in the form of accountCase.want.
+func reportedFates(r *runner.Result) (fates []string) {
+	offsets := map[string][]int64{}
+	for _, x := range runner.ReportRecords(r.Ledger) {
+		if x.MissingFrom != "" {
+			group := x.Category + " on " + x.MissingFrom + ": " + x.Partition
+			offsets[group] = append(offsets[group], x.Offset)
+		}
+	}
+	for group, list := range offsets {
+		fates = append(fates, fmt.Sprint(group, " ", list))
+	}
+	slices.Sort(fates)
+	return fates
+}
