@@ -14,12 +14,14 @@ import (
 )
 
 // loweredOffsets checks, for group-offset, that no offset committed before a mirror's truncation still points into the truncated
-// range when the mirror puts other records there. Its group would skip them. Nor may it point into a transaction that the truncation
-// has left open, which may now commit. It applies to protocols that promise to lower offsets.
+// range when the mirror puts other records there. Its group would skip them. Nor may it point past a transaction whose ABORT marker
+// was truncated, which may now commit. It applies to protocols that promise to lower offsets.
 type loweredOffsets struct {
 	index uint64 // of the latest truncation since the log last took new records, or 0
 	end   int64  // the highest log end offset before any of those
 	start int64  // the log start offset, while the log has stepped back below it
+
+	reopened bool // one of those truncations removed a marker that aborts, so a group may have moved past records without reading them
 }
 
 func (x *loweredOffsets) observe(f fact.Fact, r *check.Reporter) {
@@ -31,7 +33,8 @@ func (x *loweredOffsets) observe(f fact.Fact, r *check.Reporter) {
 		if f.Cause == event.RestartedAt && len(f.Removed) == 0 { // an empty log steps back to the base of the batch that it starts in
 			x.start = max(f.To, f.From)
 		} else if f.To < f.From {
-			*x = loweredOffsets{index: f.Index, end: max(x.end, f.From)}
+			reopened := x.reopened || slices.ContainsFunc(f.Removed, abortsTransactions)
+			*x = loweredOffsets{index: f.Index, end: max(x.end, f.From), reopened: reopened}
 		}
 	case *fact.Appended:
 		if x.index == 0 || !f.Batch.IsData() && f.Batch.Control != record.Commit || f.Ledger.WasTrimmed(f.Part, f.Batch) ||
@@ -50,7 +53,10 @@ func (x *loweredOffsets) observe(f fact.Fact, r *check.Reporter) {
 // check looks at the newest offset of each group in one partition of __consumer_offsets.
 func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.Reporter) {
 	var seen []record.Group
-	limit := max(firstUndecided(f), x.start)
+	limit := max(f.Batch.Base, x.start)
+	if x.reopened {
+		limit = max(firstUndecided(f), x.start)
+	}
 	for _, b := range slices.Backward(h.Batches) {
 		for _, g := range b.Groups {
 			if !b.Held || b.Committed == 0 || g.Kind != record.OffsetCommit || g.Partition != f.Part.ID || slices.Contains(seen, g.Group) {
@@ -64,6 +70,10 @@ func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.
 			}
 		}
 	}
+}
+
+func abortsTransactions(e ledger.Entry) bool {
+	return e.Batch.Control == record.Abort || e.Batch.Control == record.MirrorPidReset
 }
 
 // firstUndecided returns the offset of the leader's first batch whose outcome was not known before the append.

@@ -110,7 +110,7 @@ func (c *Checks) AppendState(dst []byte) []byte {
 		dst = x.groupOffset.appendState(x.stopKeeps.appendState(x.cleanSwitch.appendState(dst)))
 		dst = x.lme.appendState(x.states.appendState(x.transactions.appendState(dst)))
 		dst = x.failures.appendState(dst)
-		dst = check.AppendInts(dst, check.Bits(x.lowered.index > 0), x.lowered.end, x.lowered.start)
+		dst = check.AppendInts(dst, check.Bits(x.lowered.index > 0, x.lowered.reopened), x.lowered.end, x.lowered.start)
 	}
 	return dst
 }
