@@ -120,4 +120,10 @@ t-0: B is the active cluster
   alignment C <- A by mirror k: no LME, so the log is copied from scratch
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 60.4s
-  no records lost
+  lost: 4 not yet mirrored when the failover began
+    C 3@1 key=14 value=1, acknowledged
+    C 4@1 key=14 value=2, acknowledged
+    C 5@1 key=14 value=3, acknowledged
+    C 6@1 key=14 value=4, acknowledged
+  after: 1 written to the old source after the failover and stored only there
+    A 2@0 key=13 value=3, acknowledged

@@ -94,3 +94,6 @@ orders-1: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 20.0s
   no records lost
+orders-2: no failover completed
+  after: 1 written to the old source after the failover and stored only there
+    A 0@0 key=9 value=6, acknowledged

@@ -72,3 +72,10 @@ run out. Partition 1 keeps mirroring.
 
 14. live
 
+t-0: no failover completed, A was the original source
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  unavailable: 4 out of a consumer's reach when the run ends
+    A 4@0 key=9 value=5, acknowledged
+    A 5@0 key=9 value=6, acknowledged
+    A 6@0 key=9 value=7, acknowledged
+    A 7@0 key=9 value=8, acknowledged

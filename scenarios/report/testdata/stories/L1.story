@@ -114,3 +114,54 @@ t-0: no failover completed, A was the original source
     B 47@0 key=9 value=48, acknowledged
     B 48@0 key=9 value=49, acknowledged
     B 49@0 key=9 value=50, acknowledged
+  overtaken: 50 removed by retention or DeleteRecords before a running mirror had copied them
+    A 50@0 key=9 value=51, acknowledged
+    A 51@0 key=9 value=52, acknowledged
+    A 52@0 key=9 value=53, acknowledged
+    A 53@0 key=9 value=54, acknowledged
+    A 54@0 key=9 value=55, acknowledged
+    A 55@0 key=9 value=56, acknowledged
+    A 56@0 key=9 value=57, acknowledged
+    A 57@0 key=9 value=58, acknowledged
+    A 58@0 key=9 value=59, acknowledged
+    A 59@0 key=9 value=60, acknowledged
+    A 60@0 key=9 value=61, acknowledged
+    A 61@0 key=9 value=62, acknowledged
+    A 62@0 key=9 value=63, acknowledged
+    A 63@0 key=9 value=64, acknowledged
+    A 64@0 key=9 value=65, acknowledged
+    A 65@0 key=9 value=66, acknowledged
+    A 66@0 key=9 value=67, acknowledged
+    A 67@0 key=9 value=68, acknowledged
+    A 68@0 key=9 value=69, acknowledged
+    A 69@0 key=9 value=70, acknowledged
+    A 70@0 key=9 value=71, acknowledged
+    A 71@0 key=9 value=72, acknowledged
+    A 72@0 key=9 value=73, acknowledged
+    A 73@0 key=9 value=74, acknowledged
+    A 74@0 key=9 value=75, acknowledged
+    A 75@0 key=9 value=76, acknowledged
+    A 76@0 key=9 value=77, acknowledged
+    A 77@0 key=9 value=78, acknowledged
+    A 78@0 key=9 value=79, acknowledged
+    A 79@0 key=9 value=80, acknowledged
+    A 80@0 key=9 value=81, acknowledged
+    A 81@0 key=9 value=82, acknowledged
+    A 82@0 key=9 value=83, acknowledged
+    A 83@0 key=9 value=84, acknowledged
+    A 84@0 key=9 value=85, acknowledged
+    A 85@0 key=9 value=86, acknowledged
+    A 86@0 key=9 value=87, acknowledged
+    A 87@0 key=9 value=88, acknowledged
+    A 88@0 key=9 value=89, acknowledged
+    A 89@0 key=9 value=90, acknowledged
+    A 90@0 key=9 value=91, acknowledged
+    A 91@0 key=9 value=92, acknowledged
+    A 92@0 key=9 value=93, acknowledged
+    A 93@0 key=9 value=94, acknowledged
+    A 94@0 key=9 value=95, acknowledged
+    A 95@0 key=9 value=96, acknowledged
+    A 96@0 key=9 value=97, acknowledged
+    A 97@0 key=9 value=98, acknowledged
+    A 98@0 key=9 value=99, acknowledged
+    A 99@0 key=9 value=100, acknowledged
