@@ -216,7 +216,7 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Overtaken, account.Overtaken.Description()+" to "+a.name(mirror))
 	case w.DeletedFor.Has(c) && !stale:
 		return a.entry(w, c, account.Deleted, "")
-	case w.TopicDeleted.Has(c) && !w.LeftBehind.Has(c):
+	case w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || w.Copies == account.Only(c)):
 		return a.entry(w, c, account.TopicDeleted, "")
 	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
 		return a.entry(w, c, account.Unreplicated, "")

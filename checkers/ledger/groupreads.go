@@ -20,7 +20,8 @@ type GroupReads struct {
 	stale int64        // likewise for a position that its reset policy took from a deposed leader, which is not on purpose
 	On    []GroupOn
 
-	withheld []withheldBatch // in Seen as steppedOver
+	withheld []withheldBatch  // in Seen as steppedOver
+	uncopied []uncopiedRecord // unread, and below a cluster's log start offset when it was promoted; never changed in place
 }
 
 // progress is what became of a batch that a group has moved past. It only rises.
@@ -54,8 +55,6 @@ type GroupOn struct {
 	lowered     bool // the newest stored offset is loweredTo
 	loweredTo   int64
 	uncommitted resumed
-
-	uncopied []uncopiedRecord // unread, and below the cluster's log start offset when it was promoted; never changed in place
 }
 
 // resumed is what a read of a group that has resumed tells: how many records stand between the last one that it had read of
@@ -121,9 +120,7 @@ func (g *GroupReads) note(b *record.Batch, state progress) progress {
 	if found {
 		g.withheld = slices.DeleteFunc(g.withheld, func(x withheldBatch) bool { return SameRecords(x.batch, b) })
 	}
-	for k := range g.On {
-		g.On[k].dropUncopied(b)
-	}
+	g.dropUncopied(func(x uncopiedRecord) bool { return SameRecords(x.batch, b) })
 	return before
 }
 
@@ -301,7 +298,8 @@ func (l *Ledger) forgetResumed(slot int32, c id.Cluster) {
 	for i := range l.Groups {
 		for k := range l.Groups[i].On {
 			if o := &l.Groups[i].On[k]; o.Cluster == c && l.Groups[i].slot == slot {
-				o.fetched, o.resets, o.due, o.uncopied = false, false, false, nil
+				o.fetched, o.resets, o.due = false, false, false
+				l.Groups[i].dropUncopied(func(x uncopiedRecord) bool { return x.cluster == c })
 			}
 		}
 	}
@@ -364,10 +362,11 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	}
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster)<<8|flagBits(o.lowered, o.judged, o.due, o.resets, o.fetched),
-			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo), uint64(len(o.uncopied)))
-		for _, x := range o.uncopied {
-			dst = Words(dst, uint64(x.offset), x.batch.Records[0].Value)
-		}
+			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo))
+	}
+	dst = Words(dst, uint64(len(g.uncopied)))
+	for _, x := range g.uncopied {
+		dst = Words(dst, uint64(x.cluster), uint64(x.offset), x.batch.Records[0].Value)
 	}
 	return dst
 }

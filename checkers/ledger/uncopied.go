@@ -11,8 +11,9 @@ import (
 // retention leaves such records: a failback starts at its log end, so it never copies them. Nobody deleted them from the active cluster,
 // so a group that resumes above them has skipped them. Like their loss, that is counted and is not a violation.
 type uncopiedRecord struct {
-	batch  *record.Batch
-	offset int64
+	batch   *record.Batch
+	offset  int64
+	cluster id.Cluster // that lacks it
 }
 
 // unreadBelow returns the records below offset start that the group has not read and that the active cluster serves, or did not get
@@ -22,10 +23,7 @@ func (l *Ledger) unreadBelow(g *GroupReads, start int64) []uncopiedRecord {
 	if pt.Loss.Authority == NoCluster {
 		return nil
 	}
-	var list []uncopiedRecord
-	if i := slices.IndexFunc(g.On, func(o GroupOn) bool { return o.Cluster == pt.Loss.Authority }); i >= 0 {
-		list = slices.Clone(g.On[i].uncopied)
-	}
+	list := slices.DeleteFunc(slices.Clone(g.uncopied), func(x uncopiedRecord) bool { return x.cluster != pt.Loss.Authority })
 	if active := l.StandingLog(pt, pt.Loss.Authority); active != nil && active.Start < start {
 		list = append(list, servedRecords(active, start)...)
 	}
@@ -46,7 +44,7 @@ func servedRecords(s *Shadow, end int64) (list []uncopiedRecord) {
 		}
 		for n := range e.Now.Records {
 			if offset := e.Now.OffsetOf(n); offset >= s.Start {
-				list = append(list, uncopiedRecord{e.Batch, offset})
+				list = append(list, uncopiedRecord{batch: e.Batch, offset: offset})
 			}
 		}
 	}
@@ -62,7 +60,13 @@ func (l *Ledger) keepUncopied(pt *Part, c id.Cluster) {
 		if s == nil || g.slot != pt.Slot {
 			continue
 		}
-		g.at(c).uncopied = l.unreadBelow(g, s.Start)
+		g.at(c) // so that deleting the topic there drops the records again
+		lacking := l.unreadBelow(g, s.Start)
+		for k := range lacking {
+			lacking[k].cluster = c
+		}
+		g.dropUncopied(func(x uncopiedRecord) bool { return x.cluster == c })
+		g.uncopied = slices.Concat(g.uncopied, lacking)
 	}
 }
 
@@ -75,9 +79,9 @@ func (l *Ledger) skipUncopied(g *GroupReads, o *GroupOn, s *Shadow) {
 	}
 }
 
-// dropUncopied forgets the records of b, which the group has read, given up or skipped. Clones share the lists.
-func (o *GroupOn) dropUncopied(b *record.Batch) {
-	if len(o.uncopied) > 0 {
-		o.uncopied = slices.DeleteFunc(slices.Clone(o.uncopied), func(x uncopiedRecord) bool { return SameRecords(x.batch, b) })
+// dropUncopied forgets the selected records. Clones share the list.
+func (g *GroupReads) dropUncopied(selected func(uncopiedRecord) bool) {
+	if len(g.uncopied) > 0 {
+		g.uncopied = slices.DeleteFunc(slices.Clone(g.uncopied), selected)
 	}
 }

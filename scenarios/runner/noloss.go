@@ -60,7 +60,7 @@ func (r *Execution) leftBehind(e format.NoLoss) (topics []string) {
 		p := report.Partition
 		for _, x := range l.Account(p) {
 			if log := l.StandingLog(l.Seek(p), x.On); abandoned[x.On] && !mirrored[p.Topic] && log != nil && x.Offset >= log.Start {
-				topics = append(topics, r.Names.Cluster(x.On)+"/"+r.bareName(p.Topic))
+				topics = append(topics, r.Names.Cluster(x.On)+"/"+r.Names.Topic(p.Topic))
 			}
 		}
 	}

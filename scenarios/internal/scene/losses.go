@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -63,6 +64,7 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 			lines = append(lines, total.String())
 		}
 	}
+	lines = append(lines, lackingLines(l.Topology.Names, reports)...)
 	if skipped > 0 {
 		lines = append(lines, "Skipped by a consumer group: "+checkers.Several(skipped, "record", "records"))
 	}
@@ -72,6 +74,25 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	}
 	if len(reports) > 0 && len(lines)+missing == 0 && !violated {
 		return []string{"No record was lost to a failover or failback."}
+	}
+	return lines
+}
+
+// lackingLines says which cluster lacks how many records, if the lines before it may not tell: some record is missing from a cluster
+// that is neither the active one nor the one that the record went from.
+func lackingLines(names *id.Names, reports []checkers.LossReport) (lines []string) {
+	lacking, unclear := map[id.Cluster]int{}, false
+	for _, r := range reports {
+		for _, x := range r.Missing {
+			lacking[x.On]++
+			unclear = unclear || x.On != r.Authority && x.On != x.Cluster
+		}
+	}
+	if !unclear {
+		return nil
+	}
+	for _, c := range slices.Sorted(maps.Keys(lacking)) {
+		lines = append(lines, "Missing from "+names.Cluster(c)+": "+checkers.Several(lacking[c], "record", "records"))
 	}
 	return lines
 }
