@@ -63,6 +63,9 @@ func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 			if lines := scene.LossLines(r.Ledger, false); slices.Contains(lines, "No record was lost to a failover or failback.") == lossy {
 				t.Errorf("the summary is %q", lines)
 			}
+			if lines := scene.LossLines(r.Ledger, false); c.file == "two-promoted" && slices.Contains(lines, "Missing from C: 3 records") != lossy {
+				t.Errorf("the summary is %q", lines)
+			}
 			failed := len(r.Failures) == 1 && r.Failures[0].Text == "expect no-loss"
 			if failed != lossy || !lossy && len(r.Failures) > 0 || len(r.ViolatedProperties()) > 0 {
 				t.Errorf("unmet expectations %v, violated properties %v", r.Failures, r.ViolatedProperties())

@@ -64,7 +64,9 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 			lines = append(lines, total.String())
 		}
 	}
-	lines = append(lines, lackingLines(l.Topology.Names, reports)...)
+	if l.Clusters > 2 { // of two, it is the other one
+		lines = append(lines, lackingLines(l.Topology.Names, reports)...)
+	}
 	if skipped > 0 {
 		lines = append(lines, "Skipped by a consumer group: "+checkers.Several(skipped, "record", "records"))
 	}
@@ -78,18 +80,13 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	return lines
 }
 
-// lackingLines says which cluster lacks how many records, if the lines before it may not tell: some record is missing from a cluster
-// that is neither the active one nor the one that the record went from.
+// lackingLines says which cluster lacks how many records. The other lines name only the logs that the records went from.
 func lackingLines(names *id.Names, reports []checkers.LossReport) (lines []string) {
-	lacking, unclear := map[id.Cluster]int{}, false
+	lacking := map[id.Cluster]int{}
 	for _, r := range reports {
 		for _, x := range r.Missing {
 			lacking[x.On]++
-			unclear = unclear || x.On != r.Authority && x.On != x.Cluster
 		}
-	}
-	if !unclear {
-		return nil
 	}
 	for _, c := range slices.Sorted(maps.Keys(lacking)) {
 		lines = append(lines, "Missing from "+names.Cluster(c)+": "+checkers.Several(lacking[c], "record", "records"))
