@@ -25,8 +25,8 @@ var (
 	accountStart = flag.Uint64("account-seed-start", 0, "the first of those seeds")
 )
 
-// The account of records must agree with what a new read_committed consumer gets when the run ends. The test takes the promised records from
-// the producers' events and the reads from Fetch responses, so it shares nothing with the ledger.
+// The account of records must agree with what a new read_committed consumer gets when the run ends. The test takes the promised records
+// from the producers' events and the reads from Fetch responses, so it shares nothing with the ledger.
 func TestAccountAgreesWithAConsumer(t *testing.T) {
 	seeds := *accountSeeds
 	if seeds == 0 {

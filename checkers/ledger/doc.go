@@ -185,9 +185,9 @@
 //
 //   - Events: those of the committed history and the mirror state; LogCleaned and AdminReturned for DeleteRecords.
 //   - Files: reportlosses.go records failovers and the active cluster, and losslist.go has the list. report.go builds a [LossReport] from
-//     the account, and reporttext.go prints it. Four files each find special cases. reporttransactions.go: reversed and hanging transactions,
-//     and duplicates. deletions.go: records served again after DeleteRecords. orphans.go: keys that compaction left with no value, or with
-//     a deleted one. expiredmarkers.go: transactions whose marker was compacted away before a replica copied it.
+//     the account, and reporttext.go prints it. Four files each find special cases. reporttransactions.go: reversed and hanging
+//     transactions, and duplicates. deletions.go: records served again after DeleteRecords. orphans.go: keys that compaction left with no
+//     value, or with a deleted one. expiredmarkers.go: transactions whose marker was compacted away before a replica copied it.
 //   - Accessors: [Ledger.LossReport], [Ledger.LossReports], [Ledger.Lost], [Ledger.Discarded], [Ledger.CutByStop], [Losses.Accounts].
 //   - Readers: loss, runner, and the reports in scenarios.
 //

@@ -321,8 +321,6 @@ func (l *Ledger) hangingTransactions(pt *Part) []HangingTransaction {
 	return all
 }
 
-func (l *Ledger) hangs(pt *Part) bool { return len(l.hangingTransactions(pt)) > 0 }
-
 // duplicates walks the log of the cluster in charge, if it holds a reset.
 func (l *Ledger) duplicates(pt *Part) []DuplicateRecord {
 	c := pt.Loss.Authority
