@@ -174,8 +174,8 @@ var Table = [Count]Property{
 		Doc: "a cluster that becomes writable serves every record that it has committed, unless a failover left it behind, " +
 			"it was deleted, or a newer value replaced it"},
 	ElectableComplete: {ID: "electable-complete", Harm: Hazard,
-		Doc: "every ISR member and eligible leader replica has every committed record; a broker that has lost writes is exempt " +
-			"until it is unfenced again"},
+		Doc: "every ISR member and eligible leader replica has every committed record, or after compaction a newer value of its key; " +
+			"a broker that has lost writes is exempt until it is unfenced again"},
 	MirrorComplete: {ID: "mirror-complete", Harm: Hazard,
 		Doc: "once quiet, a mirrored topic has its source's records, log start offsets, partitions, configs, ACLs and group offsets"},
 }
