@@ -42,7 +42,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldTruncated(pt, s, e)
 	case event.StartMoved:
 		start := typed.AsStartMoved(e).LogStart
-		l.bookStartMoving(pt, c, s, start)
+		l.bookStartMoving(pt, e.Node, s, start)
 		deleted := s.moveStart(start)
 		l.track(pt, c, e).expired(s, deleted)
 		pt.In[c].noteLogStart(s)

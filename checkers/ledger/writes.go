@@ -77,8 +77,10 @@ func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionRe
 }
 
 // bookStartMoving notes the records that a writable leader is about to delete by moving the start of its log s.
-func (l *Ledger) bookStartMoving(pt *Part, c id.Cluster, s *Shadow, start int64) {
-	if s.Role != Leading || pt.In[c].Mirrored {
+func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int64) {
+	c := l.Cluster(broker)
+	knowsOfMirror := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
+	if s.Role != Leading || knowsOfMirror { // it follows its leader or its source
 		return
 	}
 	log, serving := searchable{Shadow: s}, l.serving(pt)
@@ -90,7 +92,7 @@ func (l *Ledger) bookStartMoving(pt *Part, c id.Cluster, s *Shadow, start int64)
 	}
 }
 
-// bookCompacting notes the records that the cleaner of log s is about to remove from a batch. A writable leader that removes the newest
+// bookCompacting notes the records that the cleaner of log s is about to remove from a batch. A writable cluster that removes the newest
 // record of a key, as "compact keep=" and the expiry of a tombstone do, deletes the key on purpose.
 func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
 	entry := s.At(compacted.BaseOffset)
@@ -98,7 +100,7 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 		return
 	}
 	log, left := searchable{Shadow: s}, Entry{Now: compacted.Batch}
-	chosen := !compacted.ByKey && s.Role == Leading && !pt.In[c].Mirrored
+	chosen := !compacted.ByKey && !pt.In[c].Mirrored
 	for w := range pt.book.Of(entry.Now) {
 		switch {
 		case left.HoldsAt(w.Offset):
