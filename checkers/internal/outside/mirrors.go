@@ -66,7 +66,7 @@ func (h *history) mustSync(m *Mirror, copied, original answer) bool {
 	case event.OffsetValue:
 		// The offset is copied unchanged if the group is inactive here, and the log has the record that the group read last.
 		log := h.leaders[k.place]
-		if log == nil || original.value < log.from || original.value > log.to || !h.mirroring(m, k.place) || h.hasMember(k) {
+		if log == nil || original.value < log.from || original.value > h.syncLimit(log) || !h.mirroring(m, k.place) || h.hasMember(k) {
 			return false
 		}
 		b, epoch := log.batchAt(original.value-1), typed.AsOffsetValue(&h.events[original.at]).Epoch
@@ -75,6 +75,14 @@ func (h *history) mustSync(m *Mirror, copied, original answer) bool {
 		return copied.value <= original.value && original.value != unset && (h.wants(m, t, record.WantMirroring) || h.mustDiscover(m, copied))
 	}
 	return original.value != unset && h.wants(m, t, record.WantMirroring)
+}
+
+// syncLimit returns the highest group offset that a sync must copy unchanged to the log of a whole read.
+func (h *history) syncLimit(log *read) int64 {
+	if h.ClampsToStable && log.isolated != nil {
+		return log.isolated.to
+	}
+	return log.to
 }
 
 // mustDiscover reports whether m's patterns select a missing topic, and the operator has done nothing that could prevent its creation.
