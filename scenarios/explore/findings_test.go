@@ -101,6 +101,7 @@ var insides = []inside{
 			"aligned violates client-records",
 			"aligned violates mirror-complete",
 		},
+		crashes: []way{{kept: "fault crash a0, fault crash a1"}},
 	},
 	{name: "partition-added-then-matched"},
 	{name: "partitions-synced-after-failover"},
