@@ -85,7 +85,7 @@ func (t tracker) commit(x *committed.Batch, epoch int32) {
 	if x.Committed > 0 {
 		return
 	}
-	t.pt.bookCommitted(x.Batch, t.cp.holder.epoch < 0)
+	t.pt.bookCommitted(x.Batch)
 	if x.Committed = max(t.e.Index, 1); !x.Held {
 		t.vanished(x, epoch < t.cp.ExcusedBelow && !x.Withdrawn)
 		return

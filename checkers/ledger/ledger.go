@@ -57,6 +57,7 @@ type Ledger struct {
 	Txns       []Coordinated  // by cluster and transactional id
 	Groups     []GroupReads   // in the order in which they first read
 	commits    []GroupCommit  // committed offsets, in the order in which they were first committed
+	started    bool           // a node has started, so the initial state is complete
 	openWrites []openWrite    // never changed in place
 	brokenLogs []brokenLog    // never changed in place
 	SyncPasses []passes       // ordered by cluster and mirror
@@ -246,6 +247,10 @@ func (l *Ledger) foldWorld(e *event.Event) {
 			l.foldDiskBroken(e.Node, set)
 		}
 	case event.Started:
+		if !l.started && e.At == 0 {
+			l.bookInitialLogs()
+		}
+		l.started = true
 		l.Nodes[e.Node].Down, l.Nodes[e.Node].erased = false, false
 	case event.Crashed:
 		crash := typed.AsCrashed(e)

@@ -48,12 +48,27 @@ func (cp *ClusterPart) committedOnce(b *record.Batch) bool {
 	return x != nil && x.Committed > 0
 }
 
-// bookCommitted notes that a high watermark has passed batch b. In an initial log, that stands for an acknowledgement.
-func (pt *Part) bookCommitted(b *record.Batch, initial bool) {
+// bookCommitted notes that a high watermark has passed batch b.
+func (pt *Part) bookCommitted(b *record.Batch) {
 	for w := range pt.book.Of(b) {
 		w.LeaderOnly = false
-		if initial {
-			pt.book.Promise(w)
+	}
+}
+
+// bookInitialLogs counts the committed records of the initial logs as promised by the first writable cluster that has them. A record
+// that only a mirror has was deleted or truncated on its source before the history began.
+func (l *Ledger) bookInitialLogs() {
+	for _, pt := range l.Parts {
+		for c, cp := range pt.In {
+			log := l.StandingLog(pt, id.Cluster(c))
+			for i := 0; !cp.Mirrored && log != nil && i < len(log.Log); i++ {
+				for w := range pt.book.Of(log.Log[i].Now) {
+					if !w.Promised && log.Start <= w.Offset && w.Offset < log.HighWatermark {
+						w.Cluster = id.Cluster(c)
+						pt.book.Promise(w)
+					}
+				}
+			}
 		}
 	}
 }

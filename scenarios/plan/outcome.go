@@ -56,7 +56,8 @@ func (o *observer) finish(r *runner.Result) *outcome {
 	}
 	loss := o.ledger.LossReport(o.partition)
 	x.removed[Lost] = len(loss.Turned) > 0 || slices.ContainsFunc(loss.Lost, func(r ledger.LostRecord) bool {
-		return o.part.state != record.Stopped || int(r.Cluster) != o.part.from // not by a failover before the first step
+		beforeFirstStep := o.part.state == record.Stopped && int(r.Cluster) == o.part.from
+		return !beforeFirstStep && !o.expired(&loss, r)
 	})
 	x.removed[Discarded] = len(loss.Discarded) > 0 // the trace shows the log start offsets, and so the trimmed records
 	for _, refusal := range r.Refused {
@@ -82,6 +83,15 @@ func (o *observer) finish(r *runner.Result) *outcome {
 	}
 	result := *x // so that the run's ledger can be freed
 	return &result
+}
+
+// expired reports whether a lost record lies below the log start offset of the active cluster. The forecast counts those from the trace.
+func (o *observer) expired(loss *ledger.LossReport, r ledger.LostRecord) bool {
+	if loss.Authority == ledger.NoCluster {
+		return false
+	}
+	log := o.ledger.StandingLog(o.ledger.Seek(o.partition), loss.Authority)
+	return log != nil && r.Offset < log.Start
 }
 
 // ending describes the final state on cluster c. waits are the lines of runner.Result.Waits.

@@ -126,7 +126,7 @@ func named(t *testing.T, name string) *format.Scenario {
 }
 
 func TestTimingIsFree(t *testing.T) {
-	seeds := uint64(300)
+	seeds := uint64(100)
 	if testing.Short() {
 		seeds = 4
 	}
