@@ -98,7 +98,8 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 
 // mustWithdraw reports whether this follower has to put off the truncation that res asks for until it cannot be elected. Refilling its
 // compaction gaps (cutOutsideCleaned) also drops committed records that the leader keeps. Restarting its log below the leader's records,
-// or an empty one on a writable topic, would reuse offsets after an election. The leader counts no fetch that diverges, so it removes
+// or an empty one on a writable topic, would reuse offsets after an election. A corrupt batch can differ from the leader's copy
+// (realigns), although it and the batches after it are committed. The leader counts no fetch that diverges, so it removes
 // the follower from the ISR after replica.lag.time.max.ms. If that leaves the follower eligible, it asks the controller to remove it.
 func (r *Replica) mustWithdraw(res *wire.FetchResponse, env *Env) bool {
 	cut := res.LogEnd
@@ -114,7 +115,8 @@ func (r *Replica) mustWithdraw(res *wire.FetchResponse, env *Env) bool {
 		restarts := rewinds || r.startsAbove(cut, res) && env.Config.RestartsWithoutOverlap()
 		rewinds = restarts && res.LogStart < res.LogEnd
 	}
-	return (res.InISR || res.Eligible || (r.Reg.ISR | r.Reg.Eligible).Has(env.Self)) && (refills || rewinds)
+	repairs := res.Diverging && !res.InISR && r.dropsCorruptTail(cut, env)
+	return (res.InISR || res.Eligible || (r.Reg.ISR | r.Reg.Eligible).Has(env.Self)) && (refills || rewinds || repairs)
 }
 
 // startsAbove reports whether a truncation to cut would leave this log empty, and starting above the leader's.

@@ -22,6 +22,14 @@ func (r *Replica) tail(env *Env) wire.LogTail {
 	return wire.LogTail{LastData: r.Log.LastDataBatch(), Last: r.Log.LastBatch()}
 }
 
+// dropsCorruptTail reports whether a truncation to cut removes a corrupt batch that the leader has compared with its own log.
+func (r *Replica) dropsCorruptTail(cut int64, env *Env) bool {
+	tail := r.tail(env)
+	return slices.ContainsFunc([]*record.Batch{tail.LastData, tail.Last}, func(b *record.Batch) bool {
+		return b != nil && b.Last >= cut && !b.Intact()
+	})
+}
+
 // realigns implements absent-replica=realign, and reports whether it has put a divergence into res.
 //
 // A follower outside the ISR may have missed an alignment. Leader epochs cannot show that if both clusters have written in the
