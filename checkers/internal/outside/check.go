@@ -30,7 +30,7 @@ type Setup struct {
 	Mirrors          []Mirror
 	DropsEarlyPauses bool // an accepted pause may have no effect
 	HandsOverStopped bool // any mirror may start a stopped topic
-	ClampsToStable   bool // a synced group offset may stay at the copy's last stable offset
+	ClampsToStable   bool // a sync or a stop may leave a group offset at the copy's last stable offset
 }
 
 // Mirror is a mirror's filters.

@@ -28,16 +28,25 @@ type run struct {
 // play runs read-back.scn, with extra steps before its last one.
 func play(t *testing.T, extra string) *run {
 	t.Helper()
-	text, err := os.ReadFile("../../defects/read-back.scn")
+	return playFile(t, "../../defects/read-back.scn", extra)
+}
+
+func playFile(t *testing.T, file, extra string) *run {
+	t.Helper()
+	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := format.Parse("read-back.scn", []byte(strings.Replace(string(text), "after 30s live", extra+"\nafter 30s live", 1)))
+	s, err := format.Parse(file, []byte(strings.Replace(string(text), "after 30s live", extra+"\nafter 30s live", 1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	design, err := runner.Choose(s, "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	r := &run{}
-	result, err := runner.Run(s, runner.Options{Listen: func(e *event.Event) {
+	result, err := runner.Run(s, runner.Options{Protocol: design.Config, Listen: func(e *event.Event) {
 		r.all = append(r.all, *e)
 		if e.Kind == event.RecordingStarted || r.events != nil && slices.Contains(outside.Kinds, e.Kind) {
 			r.events = append(r.events, *e)
@@ -49,8 +58,11 @@ func play(t *testing.T, extra string) *run {
 	topology := result.Ledger.Topology
 	r.topology = topology
 	m := topology.Sync[0]
-	r.Setup = outside.Setup{Names: topology.Names, Cluster: topology.Cluster,
-		Mirrors: []outside.Mirror{{Cluster: m.Cluster, ID: m.Mirror, ExcludedConfigs: m.Excluded, ACLs: []outside.ACL{outside.ACL(m.Acls[0])}}}}
+	r.Setup = outside.Setup{Names: topology.Names, Cluster: topology.Cluster, ClampsToStable: topology.LowersOffsets,
+		Mirrors: []outside.Mirror{{Cluster: m.Cluster, ID: m.Mirror, ExcludedConfigs: m.Excluded}}}
+	for _, acl := range m.Acls {
+		r.Mirrors[0].ACLs = append(r.Mirrors[0].ACLs, outside.ACL(acl))
+	}
 	if found := outside.Check(r.Setup, r.events).Anomalies; len(found) > 0 && extra == "" || result.Violated() {
 		t.Fatalf("the correct run fails: %v %v", found, result.Failures)
 	}
@@ -310,6 +322,23 @@ func TestCompactionKeepsTheLastCommittedValue(t *testing.T) {
 		}
 	}
 	r.anomaly(t, "lost-write")
+}
+
+func TestStopLowersOnlyToAnOpenTransaction(t *testing.T) {
+	const file = "../../../scenarios/corpus/stop-lowers-to-an-open-transaction.scn"
+	r := playFile(t, file, "")
+	r.ClampsToStable = false
+	r.anomaly(t, "unexplained-offset")
+
+	r = playFile(t, file, "")
+	for _, read := range r.find(event.LogRead, "") {
+		for _, e := range r.polled(read) {
+			if b := batchOf(e); b.Control == record.Abort {
+				b.Control = record.Commit
+			}
+		}
+	}
+	r.anomaly(t, "unexplained-offset")
 }
 
 func TestReadBackVisitsEveryReplica(t *testing.T) {

@@ -148,15 +148,32 @@ func (h *history) mayCopy(m *Mirror, a answer, since int) bool {
 	return false
 }
 
-// mayFence reports whether an unfinished stop can have lowered the group offset w to the answer, which is then the offset of the
-// stop's first marker. The final log rules that out if it shows another batch there.
+// mayFence reports whether an unfinished stop can have lowered the group offset w to the answer.
 func (h *history) mayFence(m *Mirror, a answer, w write) bool {
 	if at, promoted := h.promoted[a.key.place]; a.key.kind != event.OffsetValue || promoted && at < w.called {
 		return false
 	}
+	return a.value < w.value && h.mayBeStopOffset(a) &&
+		h.may(desiredKey(m, a.key.partition.Topic), w.called, a.at, is(record.WantStopped))
+}
+
+// mayBeStopOffset reports whether the final log allows that a stop lowered group offsets to the answer. That is the offset of the
+// stop's first marker or, under ClampsToStable, the last stable offset before the stop aborted the open transactions.
+func (h *history) mayBeStopOffset(a answer) bool {
 	b, known := h.batchThen(a.key.place, a.value, a.at)
-	atStop := !known || b != nil && (b.Control == record.Abort || b.Control == record.MirrorPidReset)
-	return a.value < w.value && atStop && h.may(desiredKey(m, a.key.partition.Topic), w.called, a.at, is(record.WantStopped))
+	if !known || b != nil && (b.Control == record.Abort || b.Control == record.MirrorPidReset) {
+		return true
+	}
+	log := h.leaders[a.key.place]
+	switch {
+	case !h.ClampsToStable:
+		return false
+	case a.value < log.firstKnown(): // the open transaction's records may have been deleted
+		return true
+	case b == nil: // or compacted
+		return a.value < log.to
+	}
+	return b.Transactional && b.IsData() && b.Base == a.value && log.outcome(entry{batch: b, offset: b.Base}) != record.Commit
 }
 
 func (h *history) keyName(k key) string {
