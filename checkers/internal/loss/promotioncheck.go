@@ -145,9 +145,10 @@ func (c *promotionKeeps) damageTo(e replicaEvent, x *owed.Record) string {
 }
 
 // evidence selects the batches on which x depends: its own and its COMMIT marker. If x was compacted, it also selects those of the
-// record that replaced it, and so on. Every cluster counts, because a log can copy a compaction gap.
+// record that replaced it, and so on. Every cluster counts, because a log can copy a compaction gap, or follow the
+// truncation of one.
 func (c *promotionKeeps) evidence(e replicaEvent, x *owed.Record) committed.Evidence {
-	compacted := wasCompacted(e, x)
+	compacted := wasCompacted(e, x) || x.Dropped != nil && x.InGap
 	chain := owed.Record{ReplacedBy: []owed.Successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
 	var markers []*record.Batch
 	for i := 0; i < len(chain.ReplacedBy); i++ {
@@ -208,6 +209,8 @@ func lostAtPromotion(e replicaEvent, lost []owed.Record) property.Violation {
 		how = "was compacted, and no newer record of its key is left"
 	case e.log.Mirrors(first.Batch) && first.Offset >= e.log.Start:
 		how = "has lost its COMMIT marker"
+	case first.Dropped != nil && first.InGap:
+		how = "was dropped by broker " + l.Name(first.Dropped.Leader) + " to follow a source that had compacted it and then truncated the gap"
 	case first.Dropped != nil:
 		how = "was dropped by broker " + l.Name(first.Dropped.Leader) + " and not copied again"
 	}

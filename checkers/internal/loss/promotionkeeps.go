@@ -263,6 +263,7 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 	theirs := c.At(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record)
 	if theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch) { // and not a retry of the batch that got the same offset there
 		x.Status = theirs.Status
+		x.InGap = theirs.Dropped != nil && (len(theirs.ReplacedBy) > 0 || theirs.InGap)
 	} else if x.Offset < lowestStart(e, drop.Source) { // the source's list has forgotten these offsets
 		x.Status = owed.Deleted
 	}

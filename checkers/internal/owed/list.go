@@ -30,6 +30,7 @@ type Record struct {
 	Committed uint64        // the event that committed it
 	Status    Status
 	Dropped   *Drop // nil unless a leader has dropped it while it was owed
+	InGap     bool  // it was dropped to follow a source that had truncated the compaction gap where it used to be
 
 	Marker     *record.Batch // the COMMIT marker of its transaction, or nil
 	ReplacedBy []Successor   // the records that this cluster's cleaners removed it in favour of; never changed in place
@@ -128,7 +129,7 @@ func (l *List) Digest() (sum uint64) {
 		x := &l.records[i]
 		state := uint64(x.Status)
 		if d := x.Dropped; d != nil {
-			state |= 1<<2 | id.Bit64(d.Excuse != "")<<3 | uint64(d.Source)<<4
+			state |= 1<<2 | id.Bit64(d.Excuse != "")<<3 | uint64(d.Source)<<4 | id.Bit64(x.InGap)<<32
 		}
 		if x.Marker != nil {
 			state = event.MixBatch(state, x.Marker)
