@@ -240,11 +240,6 @@ func (v *clientView) compare(p id.Partition, entries []ledger.AccountEntry, coun
 // contradicts says why a read contradicts the fate of x, or returns "".
 func (v *clientView) contradicts(read *finalRead, x placed, fate ledger.Fate) string {
 	got := slices.Contains(read.records, x)
-	older := slices.ContainsFunc(read.records, func(y placed) bool {
-		earlier := slices.Index(v.promised, y) < slices.Index(v.promised, x) // an emptied log uses its offsets again
-		return y.Key == x.Key && y.offset < x.offset && earlier && !y.Tombstone()
-	})
-	newer := slices.ContainsFunc(read.records, func(y placed) bool { return y.Key == x.Key && y.offset > x.offset })
 	switch readable := fate.String() == "readable"; {
 	case got && !readable:
 		return "the consumer got it"
@@ -256,10 +251,21 @@ func (v *clientView) contradicts(read *finalRead, x placed, fate ledger.Fate) st
 		return ""
 	case !v.asked(x, event.DeleteBefore) && !v.asked(x, event.CompactByKey):
 		return "nobody has deleted or compacted it"
-	case older && !newer:
+	case v.leavesOlderValue(read, x):
 		return "the consumer is left with an older value of its key"
 	}
 	return ""
+}
+
+// leavesOlderValue reports whether the last record of the key of x that a consumer reads is a value that was written before x.
+func (v *clientView) leavesOlderValue(read *finalRead, x placed) bool {
+	for _, y := range slices.Backward(read.records) {
+		if y.Key == x.Key {
+			earlier := slices.Index(v.promised, y) < slices.Index(v.promised, x) // an emptied log uses its offsets again
+			return y.offset < x.offset && earlier && !y.Tombstone()
+		}
+	}
+	return false
 }
 
 // asked reports whether an operator has cleaned the partition of x in the given way, which can have removed x.

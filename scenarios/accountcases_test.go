@@ -49,6 +49,12 @@ var accountCases = []accountCase{
 	{"retention on one promoted copy", "two-promoted", []string{stopB, stopB + "retention B/t-0 before=5\n"},
 		[]string{"lost on C: t-0 [2 3 4]"}},
 	{"the lagging copy is a mirror again", "two-promoted", []string{stopC, stopC + "start t in n\nuntil same-log A/t-0 C/t-0\n"}, nil},
+
+	{"the only running copy cannot be elected", "not-electable", nil, []string{"unavailable on B: t-0 [0 1]"}},
+	{"the running copy is in the ISR", "not-electable",
+		[]string{"fault crash b0\nfault heal b1\n", "fault heal b1\nuntil isr B/t-0=2\nfault crash b0\n"}, nil},
+
+	{"a replica that missed the deletion of its topic leads", "missed-deletion", nil, nil},
 }
 
 // The JSON report, the summary and expect no-loss agree on each case, and none of its losses violates a property.
@@ -71,6 +77,18 @@ func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 				t.Errorf("unmet expectations %v, violated properties %v", r.Failures, r.ViolatedProperties())
 			}
 		})
+	}
+}
+
+// These scenarios violate properties too. The account must still name each record that a consumer does not get.
+func TestAccountOfCollidingProducerIDs(t *testing.T) {
+	for _, c := range []accountCase{
+		{"taken for a duplicate", "false-duplicate", nil, []string{"never-stored on B: t-0 [0 1]"}},
+		{"inside another producer's aborted transaction", "abort-spans-a-commit", nil, []string{"unavailable on A: t-0 [2]"}},
+	} {
+		if diff := cmp.Diff(c.want, reportedFates(c.run(t))); diff != "" {
+			t.Errorf("%s: the JSON report differs (-want +got):\n%s", c.name, diff)
+		}
 	}
 }
 

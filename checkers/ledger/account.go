@@ -158,9 +158,11 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 	switch {
 	case found == held:
 		return a.fateInLog(w, c, entry)
+	case w.Copies == 0:
+		return a.entry(w, c, account.NeverStored, "")
 	case w.Promised && a.pt.Loss.reverses(w) && len(removals) == 0 && (entry == nil || log.aborts(entry)):
 		return a.entry(w, c, account.Reversed, "")
-	case found == cleaned && (log.supersedes(w) || !w.Promised && entry != nil && log.aborts(entry)):
+	case found == cleaned && (a.superseded(w, c) || !w.Promised && entry != nil && log.aborts(entry)):
 		return a.entry(w, c, account.Superseded, "")
 	case found == cleaned && w.Tombstone() && log.servesOlderValue(w):
 		return a.entry(w, c, account.TombstoneExpired, "")
@@ -170,6 +172,12 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Deleted, "")
 	}
 	return a.fateInBook(w, c)
+}
+
+// superseded reports whether a newer record stands in for w on cluster c. None does if the cluster became active without w, and a consumer
+// ends up with an older value: then the newer records are lost too.
+func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
+	return a.logs[c].supersedes(w) && (!w.LeftBehind.Has(c) || !a.logs[c].servesOlderValue(w))
 }
 
 // fateInLog decides the fate of a record that cluster c has in the given entry of its log.
@@ -186,7 +194,9 @@ func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountE
 		}
 	}
 	if why := a.whyUnavailable(a.pt, c, log, w); why != "" {
-		return a.entry(w, c, account.Unavailable, "acknowledged, but "+why)
+		unavailable := a.entry(w, c, account.Unavailable, "acknowledged, but "+why)
+		unavailable.Cluster = c
+		return unavailable
 	}
 	return a.entry(w, c, account.Readable, "")
 }

@@ -15,6 +15,8 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 		return
 	}
 	switch e.Kind {
+	case event.BatchSent:
+		l.foldBatchSent(typed.AsBatchSent(e))
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
 		l.client(e.Node).adminCalled(e.Node, call)

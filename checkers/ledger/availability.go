@@ -60,6 +60,17 @@ func (s *Shadow) blocksFrom(x *txn) int64 {
 	return first
 }
 
+// abortOver returns an aborted transaction with the producer ID of w that begins before w and ends after it, or nil. A reset marker that
+// leaves a transaction open allows that. Consumers know only the ID, so they drop w although its own transaction is committed.
+func (s *Shadow) abortOver(w *account.Write) *txn {
+	for i := len(s.Ended) - 1; w.Batch.Transactional && i >= 0 && s.Ended[i].marker > w.Offset; i-- {
+		if x := &s.Ended[i]; x.How == aborted && x.producer == w.Batch.ProducerID && x.First <= w.Offset {
+			return x
+		}
+	}
+	return nil
+}
+
 // whyUnavailable says why a consumer cannot reach w, which the standing log of cluster c has, or returns "". Intact followers do not make
 // up for a corrupt leader, because Kafka neither repairs nor replaces it.
 func (l *Ledger) whyUnavailable(pt *Part, c id.Cluster, standing *Shadow, w *account.Write) string {
@@ -75,23 +86,33 @@ func (l *Ledger) whyUnavailable(pt *Part, c id.Cluster, standing *Shadow, w *acc
 			return "unreadable when the run ends: a transaction stays open from offset " + Num(x.First) + " on " + name(c)
 		}
 	}
-	running := false
+	if x := standing.abortOver(w); x != nil {
+		return "hidden on " + name(c) + " by the aborted transaction of another producer with its ID, from offset " + Num(x.First)
+	}
+	// The reason is the one of the replica that comes closest to serving w.
+	reasons := [...]string{"on no running broker of ", "on no working disk of a running broker of ", "on no leader or electable replica of "}
+	closest := 0
 	for n, s := range pt.Replicas {
+		broker := id.Node(n)
 		if s == nil || l.Nodes[n].Cluster != c || l.Nodes[n].Down {
 			continue
 		}
-		if found, _ := (&searchable{Shadow: s}).find(w); found != held {
-			continue
-		}
-		if !l.broken(id.Node(n), pt.ID) && s.firstCorrupt() > w.Offset {
+		switch found, _ := (&searchable{Shadow: s}).find(w); {
+		case found != held:
+		case l.broken(broker, pt.ID) || s.firstCorrupt() <= w.Offset:
+			closest = max(closest, 1)
+		case !l.canLead(pt.In[c], broker):
+			closest = 2
+		default:
 			return ""
 		}
-		running = true
 	}
-	if running {
-		return "on no working disk of a running broker of " + name(c) + undecided
-	}
-	return "on no running broker of " + name(c) + undecided
+	return reasons[closest] + name(c) + undecided
+}
+
+// canLead reports whether a broker is the leader, or the controller can elect it without an unclean election.
+func (l *Ledger) canLead(cp *ClusterPart, broker id.Node) bool {
+	return cp.Leader == broker || cp.Electable().Has(broker) && !l.Nodes[broker].fenced
 }
 
 func (l *Ledger) broken(broker id.Node, p id.Partition) bool {

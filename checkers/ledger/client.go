@@ -18,6 +18,7 @@ type Op struct {
 	Epoch    int32 // of the producer
 	Sequence int32
 	Crc      uint32
+	built    *record.Batch // as the producer built it; nil if the history does not say
 	Acks     uint8
 	sent     bool
 	readOnly uint8 // by place in stored: it was appended after PREPARING of a run was committed
@@ -290,7 +291,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	b, era := o.storedAt(result.BaseOffset, rank)
 	if result.Code == wire.OK {
-		l.bookAcknowledged(pt, result.Cluster, o, result.BaseOffset)
+		l.bookAcknowledged(pt, result.Cluster, o, result.BaseOffset, e.Index)
 	}
 	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
 		l.track(pt, result.Cluster, e).acknowledged(b, era)

@@ -24,6 +24,7 @@ func (l *Ledger) Clone() *Ledger {
 	}
 	c.Cut, c.Missing, c.Transitions = nil, nil, nil
 	c.Report.Epochs, c.Report.Producers = slices.Clone(l.Report.Epochs), slices.Clone(l.Report.Producers)
+	c.Report.orphans = slices.Clone(l.Report.orphans)
 	c.Parts = make([]*Part, len(l.Parts))
 	parts := make([]Part, len(l.Parts))
 	for i, pt := range l.Parts {
@@ -127,7 +128,7 @@ func (x *Losses) lists() []*LossList {
 func (l *Ledger) AppendState(dst []byte) []byte {
 	for i := range l.Nodes {
 		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
-			id.Bit(l.Nodes[i].WasFull)<<3)
+			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].fenced)<<4)
 	}
 	dst = Words(dst, l.Outages.Fingerprint())
 	for _, x := range l.Index {

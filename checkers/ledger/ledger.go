@@ -107,8 +107,9 @@ type replicaReport struct {
 	node      id.Node
 	Epochs    []Epoch
 	Producers []ProducerEntry
-	waits     int32 // entries that have not come yet
-	reloaded  bool  // it follows a truncation or restart
+	orphans   []ProducerEntry // open transactions without an entry, from below the log start offset
+	waits     int32           // entries that have not come yet
+	reloaded  bool            // it follows a truncation or restart
 }
 
 // ProducerEntry is one entry of a replica's producer state as it reports it.
@@ -137,6 +138,7 @@ type slotOf struct {
 type nodeState struct {
 	Cluster   id.Cluster
 	Down      bool
+	fenced    bool          // the controller does not elect it
 	lostPower bool          // its last crash was a power loss
 	erased    bool          // its disk was lost, and it has not restarted since
 	WasFull   bool          // its disk has been full

@@ -38,6 +38,8 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		l.foldMirrorRemoved(e.Mirror, c)
 	case event.BrokerChanged:
 		l.Calm = e.At
+		change := typed.AsBrokerChanged(e)
+		l.Nodes[change.Broker].fenced = change.Fenced
 	case event.ControllerElected:
 		l.Calm = e.At
 		l.control[c] = typed.AsControllerElected(e).Controller

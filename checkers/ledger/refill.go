@@ -12,6 +12,7 @@ import (
 // foldRefilled records that a replica has restored records in a compaction gap. Cut is set to the entries that were at those offsets.
 func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 	b := typed.AsRefilled(e).Batch
+	s.noteCorruption(typed.Corrupted{BaseOffset: b.Base}) // the refill replaces the copy on disk
 	from := s.Position(b.Base)
 	to := from
 	for to < len(s.Log) && s.Log[to].Batch.Base <= b.Last {

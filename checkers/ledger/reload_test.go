@@ -40,6 +40,21 @@ func TestReloadTrustsTheReportOnlyBelowTheLogStart(t *testing.T) {
 	}
 }
 
+func TestReloadedOrphanHoldsTheLastStableOffsetUntilItsMarker(t *testing.T) {
+	s := openTransaction()
+	s.moveStart(3)
+	for range 2 { // a second reload finds the same transaction
+		s.reloadOrphans([]ProducerEntry{{Producer: 9, Transaction: 1}}, &event.Event{})
+		s.reloadTransactions(nil, &event.Event{})
+	}
+	before := s.LastStable()
+	s.Append(record.NewMarker(record.Abort, 9, 0, 0).At(4, 0), 0, 0, &Topology{})
+	s.show(5)
+	if after := s.LastStable(); before != 3 || after != 5 {
+		t.Errorf("last stable offset %d, and %d after the marker; want 3 and 5", before, after)
+	}
+}
+
 func TestUnreplicatedMarkerHoldsTheLastStableOffsetUntilARestart(t *testing.T) {
 	s := openTransaction()
 	s.Append(record.NewMarker(record.Commit, 7, 1, 0).At(4, 0), 0, 0, &Topology{})

@@ -61,6 +61,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		s.forgetRole()
 		s.Role = Following
 		s.Leader, s.LeaderEpoch = follower.Leader, follower.LeaderEpoch
+		pt.In[c].adopt(s)
 		l.weighSides(pt)
 	case event.ReplicaFailed:
 		s.forgetRole()
@@ -70,6 +71,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
 		l.Report.add(e)
 		if l.Report.reloaded && l.Report.Complete(e.Node) {
+			s.reloadOrphans(l.Report.orphans, e)
 			s.reloadTransactions(l.Report.Producers, e)
 		}
 	}
@@ -120,6 +122,7 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	s.Leader, s.LeaderEpoch = e.Node, leader.LeaderEpoch
 	s.show(leader.HighWatermark)
 	t.cp.lowerFloors(s.End)
+	t.cp.adopt(s)
 	s.deleted = s.deleted || t.cp.born > 0 && leader.LeaderEpoch > t.cp.LeaderEpoch
 	if h := &t.cp.holder; !s.deleted && leader.LeaderEpoch >= h.epoch {
 		t.takeOver(e.Node, leader.LeaderEpoch)
@@ -130,6 +133,14 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
 	}
 	l.weighSides(pt)
+}
+
+// adopt makes s a log of the present topic if it has just taken the role that the latest metadata gives it. A broker that is down while a
+// topic is deleted and a mirror creates it again keeps its log, because the topic ID is the same.
+func (cp *ClusterPart) adopt(s *Shadow) {
+	if cp.Registered && s.Leader == cp.Leader && s.LeaderEpoch == cp.LeaderEpoch {
+		s.deleted = false
+	}
 }
 
 // foldReplicaRemoved empties the log s, which its broker has deleted after a reassignment or with the topic.

@@ -12,7 +12,7 @@ func (r *replicaReport) add(e *event.Event) {
 	case event.ReplicaReported:
 		report := typed.AsReplicaReported(e)
 		r.node = e.Node
-		r.Epochs, r.Producers = r.Epochs[:0], r.Producers[:0]
+		r.Epochs, r.Producers, r.orphans = r.Epochs[:0], r.Producers[:0], r.orphans[:0]
 		r.waits = report.EpochEntries + report.ProducerEntries
 		r.reloaded = report.Cause == event.ReportReloaded
 	case event.EpochReported:
@@ -21,7 +21,11 @@ func (r *replicaReport) add(e *event.Event) {
 		r.waits--
 	case event.ProducerReported:
 		entry := typed.AsProducerReported(e)
-		r.Producers = append(r.Producers, ProducerEntry{
+		rows := &r.Producers
+		if entry.Orphaned {
+			rows = &r.orphans
+		}
+		*rows = append(*rows, ProducerEntry{
 			Producer:    entry.ProducerID,
 			Epoch:       entry.ProducerEpoch,
 			Sequence:    entry.LastSequence,

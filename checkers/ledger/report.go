@@ -86,6 +86,7 @@ type LossReport struct {
 	Reversed     []LostRecord // of a transaction that its client committed, and a failover aborted or left open
 	Overtaken    []LostRecord // deleted on purpose before a running or paused mirror had copied them
 	Unreplicated []LostRecord // acknowledged with acks=1, and lost with their leader
+	NeverStored  []LostRecord // acknowledged as the duplicate of another producer's batch
 	TopicDeleted []LostRecord // deleted with their topic, and on no other cluster that has to serve them
 	Unavailable  []LostRecord // in a log, but out of a consumer's reach; or missing from a cluster whose failover has not finished
 
@@ -171,6 +172,7 @@ func (r *LossReport) list(fate Fate, x LostRecord) {
 		account.CutByStop: &r.CutByStop, account.Discarded: &r.Discarded, account.Trimmed: &r.Trimmed, account.Followed: &r.Followed,
 		account.Reversed: &r.Reversed, account.Overtaken: &r.Overtaken, account.Unreplicated: &r.Unreplicated,
 		account.TopicDeleted: &r.TopicDeleted, account.Unavailable: &r.Unavailable, account.TombstoneExpired: &r.ExpiredTombstones,
+		account.NeverStored: &r.NeverStored,
 	}[fate]
 	if list != nil {
 		at := sort.Search(len(*list), func(i int) bool { return (*list)[i].Cluster > x.Cluster })

@@ -130,6 +130,7 @@ func (r *LossReport) headings() []heading {
 		{"turned-round", "committed by their producer, but aborted or left open by the failover", r.Reversed},
 		{"overtaken", "removed by retention or DeleteRecords before a running mirror had copied them", r.Overtaken},
 		{"unreplicated", "acknowledged with acks=1, and lost with the leader", r.Unreplicated},
+		{"never-stored", "acknowledged as a duplicate of another batch, and never stored", r.NeverStored},
 		{"topic-deleted", "deleted with the topic", r.TopicDeleted},
 		{"unavailable", "out of a consumer's reach when the run ends", r.Unavailable},
 		{"tombstone-expired", "tombstones that expired before they were mirrored", r.ExpiredTombstones},

@@ -156,6 +156,18 @@ func (s *Shadow) reloadTransactions(reported []ProducerEntry, e *event.Event) {
 	slices.SortStableFunc(s.Open, func(a, b txn) int { return cmp.Compare(a.First, b.First) })
 }
 
+// reloadOrphans adds the open transactions from below a reset marker that a replica has found again in its first segment. They hold the
+// last stable offset at the log start, although no batch of the log belongs to them.
+func (s *Shadow) reloadOrphans(reported []ProducerEntry, e *event.Event) {
+	for _, p := range reported {
+		i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == p.Producer && x.epoch == p.Epoch && x.below })
+		if i < 0 {
+			i, s.Open = len(s.Open), append(s.Open, txn{producer: p.Producer, epoch: p.Epoch, at: e.At, Index: e.Index, below: true, marker: -1})
+		}
+		s.Open[i].First, s.Open[i].thinned = p.Transaction, false
+	}
+}
+
 // firstBatchOf returns the base offset of the producer's first batch in the log, or -1.
 func (s *Shadow) firstBatchOf(producer int64) int64 {
 	for i := range s.Log {

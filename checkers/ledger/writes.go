@@ -21,12 +21,29 @@ type openWrite struct {
 	batch   *record.Batch
 }
 
+// foldBatchSent keeps the records of a pending produce, which no broker may ever append.
+func (l *Ledger) foldBatchSent(sent typed.BatchSent) {
+	for _, cp := range l.Part(sent.Partition).In {
+		if i := cp.find(sent.Op); i >= 0 {
+			cp.Pending[i].built = sent.Batch
+		}
+	}
+}
+
 // bookAcknowledged notes that cluster c has acknowledged o at offset base. That promises the records, unless they are in a transaction.
-// Another cluster may have appended them: a promoted one recognizes the retry of a batch that it has mirrored.
-func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64) {
+// Another cluster may have appended them: a promoted one recognizes the retry of a batch that it has mirrored. No cluster has if
+// the broker took them for the retry of another producer's batch with the same ID, epoch and sequence.
+func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, index uint64) {
+	if o.Acks == 0 {
+		return
+	}
 	appended, _ := o.StoredAt(base, nil)
 	b := cmp.Or(appended, pt.book.BatchAt(base, o.Crc))
-	if b == nil || o.Acks == 0 {
+	if b == nil && o.built != nil && base >= pt.In[c].highestStart { // the book forgets deleted records
+		b = o.built.At(base, pt.In[c].LeaderEpoch)
+		pt.book.AddUnstored(b, c, index)
+	}
+	if b == nil {
 		return
 	}
 	for w := range pt.book.Of(b) {

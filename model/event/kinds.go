@@ -331,7 +331,7 @@ var schemas = [Kinds]Schema{
 	ReplicaFailed:         {"replica-failed", []string{"Partition"}},
 	ReplicaReported:       {"replica-reported", []string{"Partition", "LeaderEpoch", "Offset:log start", "End:log end", "ProducerID:high watermark", "Sequence:epoch entries", "Op:producer entries", "Cause", "Digest"}},
 	EpochReported:         {"epoch-reported", []string{"Partition", "BatchEpoch:epoch", "Offset:start"}},
-	ProducerReported:      {"producer-reported", []string{"Partition", "ProducerID", "BatchEpoch:producer epoch", "Sequence:last sequence", "Offset:transaction start", "End:last offset"}},
+	ProducerReported:      {"producer-reported", []string{"Partition", "ProducerID", "BatchEpoch:producer epoch", "Sequence:last sequence", "Offset:transaction start", "End:last offset", "To:orphaned"}},
 	IntentSeen:            {"intent-seen", []string{"Partition:topic", "Mirror", "To:desired"}},
 	StateReadCalled:       {"state-read-called", []string{"Partition", "Mirror", "Op", "LeaderEpoch"}},
 	StateReadReturned:     {"state-read-returned", []string{"Partition", "Mirror", "Op", "To:state", "Sequence:state epoch", "Offset:run", "Cause:code"}},
@@ -629,6 +629,7 @@ func (e *Event) values() []value {
 			{"last sequence", e.Sequence},
 			{"transaction start", e.Offset},
 			{"last offset", e.End},
+			{"orphaned", e.To != 0},
 		}
 	case IntentSeen:
 		return []value{

@@ -9,9 +9,11 @@ import (
 )
 
 // Report emits what the replica holds, read from the real structures: one ReplicaReported with the digest of the log,
-// then its cache entries, then its producer entries. An open transaction whose entry a reset removed has no row.
+// then its cache entries, then its producer entries. An open transaction whose entry a reset removed has a row only if it began below the
+// log start offset, where the batches of the log do not show it.
 func (l *Log) Report(cause event.ReportCause, leaderEpoch int32, out *node.Effects) {
 	l.checkReload(cause)
+	orphans := l.deletedOrphans()
 	out.Report(typed.ReplicaReported{
 		Partition:       l.files.ID,
 		LeaderEpoch:     leaderEpoch,
@@ -19,7 +21,7 @@ func (l *Log) Report(cause event.ReportCause, leaderEpoch int32, out *node.Effec
 		LogEnd:          l.files.End,
 		HighWatermark:   l.hw,
 		EpochEntries:    int32(len(l.files.Epochs)),
-		ProducerEntries: int32(len(l.state.Producers)),
+		ProducerEntries: int32(len(l.state.Producers) + len(orphans)),
 		Cause:           cause,
 		Digest:          l.digest(),
 	}.Pack())
@@ -37,6 +39,27 @@ func (l *Log) Report(cause event.ReportCause, leaderEpoch int32, out *node.Effec
 			LastOffset:       lastBatchOf(p).Last,
 		}.Pack())
 	}
+	for _, orphan := range orphans {
+		out.Report(orphan.Pack())
+	}
+}
+
+// deletedOrphans returns a row for each open transaction that began below both the last reset marker and the log start offset.
+func (l *Log) deletedOrphans() (rows []typed.ProducerReported) {
+	for _, t := range l.state.Open {
+		if t.Start < min(l.state.ResetEnd, l.files.Start) {
+			rows = append(rows, typed.ProducerReported{
+				Partition:        l.files.ID,
+				ProducerID:       t.ProducerID,
+				ProducerEpoch:    int32(t.ProducerEpoch),
+				LastSequence:     -1,
+				TransactionStart: t.Start,
+				LastOffset:       -1,
+				Orphaned:         true,
+			})
+		}
+	}
+	return rows
 }
 
 // reportReload reports the log after producer state was reloaded, if records have been deleted. Which producers of

@@ -343,6 +343,7 @@ var rows = [event.Kinds]row{
 			{name: "last_sequence", slot: slotSequence, form: number(-1, 2147483647), means: "the last sequence number of the producer's last batch"},
 			{name: "transaction_start", slot: slotOffset, form: number(-1, 9007199254740992), means: "the first offset of its open transaction, or -1"},
 			{name: "last_offset", slot: slotEnd, form: number(-1, 9007199254740992), means: "the last offset of its last batch"},
+			{name: "orphaned", slot: slotTo, form: flag, optional: true, means: "not an entry, but an open transaction whose entry a reset has removed"},
 		},
 	},
 	event.IntentSeen: {

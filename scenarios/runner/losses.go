@@ -85,6 +85,7 @@ func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
 			{"undeleted", r.Undeleted}, {"returned", r.Returned}, {"unaborted", r.Unaborted}, {"uncommitted", r.Uncommitted},
 			{format.TurnedRound.String(), r.Reversed}, {"overtaken", r.Overtaken}, {"unreplicated", r.Unreplicated},
 			{"topic-deleted", r.TopicDeleted}, {"unavailable", r.Unavailable}, {"tombstone-expired", r.ExpiredTombstones},
+			{"never-stored", r.NeverStored},
 		} {
 			for _, x := range category.records {
 				all = append(all, ReportRecord{category.name, names.Cluster(x.Cluster), names.Partition(r.Partition),

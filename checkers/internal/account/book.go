@@ -144,12 +144,21 @@ func (b *Book) Of(batch *record.Batch) iter.Seq[*Write] {
 
 // Add notes that cluster c has appended a batch at the given event.
 func (b *Book) Add(batch *record.Batch, c id.Cluster, index uint64) {
+	b.add(batch, c, Only(c), index)
+}
+
+// AddUnstored notes that cluster c has acknowledged a batch at the given event, although no cluster has appended it.
+func (b *Book) AddUnstored(batch *record.Batch, c id.Cluster, index uint64) {
+	b.add(batch, c, 0, index)
+}
+
+func (b *Book) add(batch *record.Batch, c id.Cluster, copies Clusters, index uint64) {
 	for k := range KeysOf(batch) {
 		if w := b.Find(k); w != nil {
-			w.Copies |= Only(c)
+			w.Copies |= copies
 			continue
 		}
-		w := Write{Offset: k.Offset, Record: k.Record, Batch: batch, Appended: index, Cluster: c, Copies: Only(c)}
+		w := Write{Offset: k.Offset, Record: k.Record, Batch: batch, Appended: index, Cluster: c, Copies: copies}
 		b.writes = slices.Insert(b.writes, b.search(k.Offset+1), w)
 	}
 }

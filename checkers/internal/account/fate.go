@@ -22,6 +22,7 @@ const (
 	TombstoneExpired
 	Overtaken
 	Unreplicated
+	NeverStored
 	TopicDeleted
 	Unavailable
 )
@@ -44,6 +45,7 @@ var fates = [...]struct{ name, description string }{
 	TombstoneExpired: {"tombstone-expired", "lost, because the tombstone expired before it was mirrored"},
 	Overtaken:        {"overtaken", "removed by retention or DeleteRecords before being mirrored"},
 	Unreplicated:     {"unreplicated", "acknowledged with acks=1, but lost with the leader"},
+	NeverStored:      {"never-stored", "acknowledged as a duplicate of another batch, and never stored"},
 	TopicDeleted:     {"topic-deleted", "acknowledged, but deleted with the topic"},
 	Unavailable:      {"unavailable", "acknowledged, but unreadable when the run ends"},
 }

@@ -1335,6 +1335,7 @@ func AsProducerReported(e *event.Event) ProducerReported {
 		LastSequence:     e.Sequence,
 		TransactionStart: e.Offset,
 		LastOffset:       e.End,
+		Orphaned:         e.To != 0,
 	}
 }
 
@@ -1348,6 +1349,7 @@ func (x ProducerReported) Pack() event.Event {
 		Sequence:   x.LastSequence,
 		Offset:     x.TransactionStart,
 		End:        x.LastOffset,
+		To:         id.Bit(x.Orphaned),
 		Peer:       id.None,
 	}
 }

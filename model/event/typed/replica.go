@@ -177,6 +177,7 @@ type ProducerReported struct {
 	LastSequence     int32 `slot:"Sequence" range:"-1.."`   // the last sequence number of the producer's last batch
 	TransactionStart int64 `slot:"Offset" range:"-1.."`     // the first offset of its open transaction, or -1
 	LastOffset       int64 `slot:"End" range:"-1.."`        // the last offset of its last batch
+	Orphaned         bool  `slot:"To" file:",optional"`     // not an entry, but an open transaction whose entry a reset has removed
 }
 
 // IntentSeen says that a broker's metadata image shows a new desired mirror state for a topic.

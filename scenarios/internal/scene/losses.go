@@ -31,6 +31,7 @@ func lossLists(r *checkers.LossReport) []lossList {
 		{"Committed, but aborted or left open by a failover", r.Reversed},
 		{"Deleted before a running mirror had copied them", r.Overtaken},
 		{"Acknowledged with acks=1, and lost with the leader", r.Unreplicated},
+		{"Acknowledged as a duplicate, and never stored", r.NeverStored},
 		{"Deleted with the topic", r.TopicDeleted},
 		{"Not readable when the run ends", r.Unavailable},
 		{"Tombstones that expired before they were mirrored", r.ExpiredTombstones},
