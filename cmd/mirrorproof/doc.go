@@ -15,7 +15,7 @@
 // also check the table in docs/properties.md. Read proof.go first, then defect.go and overlay.go, prove.go.
 //
 // With -score it instead measures the CPU time in which a search detects each defect of a directory, without a prepared scenario.
-// -search selects a swarm sweep, the README's property test, or the fuzz target, all under hardened, and -count bounds their runs.
+// -search selects a swarm sweep, a rapid property test, or the fuzz target, all under hardened, and -count bounds their runs.
 // Each .defect file needs only "file", "--- old" and "--- new". A bug is detected by the first run that fails with it and passes
 // without it, also when minimized. Assertions count, and for the sweep so do panics and hangs; they are shown as such. -keep
 // adds a minimized scenario to each detected bug, which make proof then runs if the directory is under checkers/defects. Bugs

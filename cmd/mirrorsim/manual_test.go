@@ -62,6 +62,27 @@ func TestManualNamesRealFlags(t *testing.T) {
 	}
 }
 
+// The README quotes lines from the first command of make run, in their order. A line that ends in " ..." is the start of one.
+func TestReadmeQuotesMakeRun(t *testing.T) {
+	recipe := regexp.MustCompile(`(?m)^run:.*\n\tgo run ./cmd/mirrorsim (.*)`).FindStringSubmatch(contentOf(t, "../../Makefile"))
+	quoted := regexp.MustCompile("(?s)\n```text\n(.+?)```").FindStringSubmatch(contentOf(t, "../../README.md"))
+	if recipe == nil || quoted == nil {
+		t.Fatalf("the recipe of make run is %q, and the README quotes %q", recipe, quoted)
+	}
+	code, out, diag := command(strings.Fields(recipe[1])...)
+	if code != 0 {
+		t.Fatalf("exit %d\n%s%s", code, out, diag)
+	}
+	rest := out
+	for line := range strings.Lines(quoted[1]) {
+		start := strings.Index(rest, "\n"+strings.TrimSuffix(line, "...\n"))
+		if start < 0 {
+			t.Fatalf("the output lacks %q, or has it in another order:\n%s", line, out)
+		}
+		rest = rest[start+1:]
+	}
+}
+
 // TestManualCommands runs the mirrorsim commands of each page's sh blocks in order, in one directory per page. A command must exit
 // with 0, or as its comment says ("# exit 1"), unless it is marked "# not run". A block with title=FILE is written to that file.
 // Each line of a text block in the tutorial and the runbook page must be in the output of the block before it.

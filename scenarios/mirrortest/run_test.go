@@ -226,9 +226,6 @@ func setFlag(t *testing.T, name, value string) {
 func TestManualListsTestedCode(t *testing.T) {
 	page, err := os.ReadFile("../../docs/go-testing.md")
 	must(t, err)
-	readme, err := os.ReadFile("../../README.md")
-	must(t, err)
-	page = append(page, readme...)
 	code, err := os.ReadFile("usage_test.go")
 	must(t, err)
 	listings := regexp.MustCompile("(?s)```go\n((?:func |import \\().*?)```").FindAllStringSubmatch(string(page), -1)

@@ -1,6 +1,6 @@
 package mirrortest_test
 
-// These tests are the listings of the README and docs/go-testing.md. TestOutsideModule also runs this file in another module.
+// These tests are the listings of docs/go-testing.md. TestOutsideModule also runs this file in another module.
 
 import (
 	"fmt"
