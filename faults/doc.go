@@ -12,3 +12,10 @@
 // runner resolves to nodes when the fault starts. [Parse] reads the fault line of a scenario, [Draw] picks the faults of a generated
 // run within a [Budget], and an [Arm] is a strategy for placing them.
 package faults
+
+// To add a fault:
+//
+//  1. Append the kind in faults/kind.go, and implement its start and end in faults/apply.go.
+//  2. If the world needs a new mechanism, add it to sim and report it as an event.
+//  3. Let generated runs draw it, in faults/level.go and faults/adversary.go. The liveness phase (scenarios/runner/live.go) must heal
+//     it.

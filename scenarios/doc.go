@@ -22,4 +22,8 @@
 //	plan       predicts the cost of a failover plan
 //	audit      compares the log files of real clusters
 //	brokers    runs a scenario on real brokers
+//
+// A zero Options.Protocol or a nil design means the scenario's own protocol, and &runner.Design{Revision: "hardened"} selects a
+// revision. A sweep of zero seeds has the verdict "unknown". runner.Run, shrink.Shrink and sweep.Sweep return a panic in a rule or
+// invariant as a *runner.PanicError.
 package scenarios

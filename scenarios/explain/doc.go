@@ -4,4 +4,16 @@
 // each failure and confirms its fix on several schedules.
 //
 //	x, err := explain.Explain(ctx, scenario, shrink.ShrinkOptions{Design: design})
+//
+// # Confirming a fix
+//
+// An option can hide a failure by shifting its timing, so a fix must work on most of up to nine failing schedules. An option can also
+// hide a failure by keeping the scenario from reaching it: a request is refused, a fault never fires, or the property is no longer
+// checked. If a fix has such an effect, the output says so.
+//
+// # The report
+//
+// The violation that "mirrorsim run" prints first comes first, and then the new failures. Each violation is quoted from the run that
+// its Reproduce command repeats, and a minimized file quotes both runs. The Fix line has all options of the finding's fix, except those
+// that the protocol already has. Prevents lines quote the run's more harmful violations that the same fix removes.
 package explain

@@ -1,6 +1,12 @@
 // Package explore checks every schedule of a scenario up to a bound on perturbations and crashes.
 // The entry point is [Explore].
 //
+// # The state space
+//
+// A reordering moves the oldest message of another link, or a timer, ahead of the input that is due. Messages take no time and timers
+// fire at multiples of --quantum, because with real latencies two orders almost never reach the same state. States are merged by a
+// 124-bit hash.
+//
 // # Partial-order reduction
 //
 // Let c be the default move in a state and e another move. The search postpones e until after c when all of these hold:

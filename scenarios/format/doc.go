@@ -15,3 +15,10 @@
 //
 // A program can add its own Condition or Expectation, which reads the running scenario through a [View].
 package format
+
+// To add a scenario step, follow reassign.go:
+//
+//  1. Implement format.Act with a parser, and list its keyword in step.go. If "expect error" may follow it, list it in expect_error.go.
+//  2. Perform it in scenarios/runner: an admin request in request.go, anything else in act.go.
+//  3. Describe it in docs/scenario-language.md. To have it drawn at random, add it to scenarios/generate, which changes what every seed
+//     means. "mirrorsim brokers" refuses the step until scenarios/internal/brokers/drive can perform it.

@@ -19,4 +19,15 @@
 //   - __consumer_offsets: joins, offset fetches, resets and late commits.
 //   - __mirror_state: lookups, describe requests and late state writes.
 //   - The controller's metadata: config and ACL changes, elections and repeated mirror requests.
+//
+// # Coverage
+//
+// Under hardened, each safety property about data, transactions or offsets is exercised in at least half of the swarm runs, and every
+// other property in at least a tenth. No generated run exhausts a producer epoch or has two members in one group.
+//
+// # Permanent outages
+//
+// Generated faults heal, which would hide a wait that only a dead node can end. So about every second swarm run forks when a partition
+// enters a waiting state. The fork takes a follower, the source or the coordinator down for good, stops the topic and runs the liveness
+// phase. If that violates a property, it becomes the run, and the minimized scenario has a choose outage line.
 package generate

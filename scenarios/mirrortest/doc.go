@@ -6,4 +6,40 @@
 //
 // A failure prints the violation, a minimized scenario and the commands that reproduce it. A seed selects the same run
 // here as in the mirrorsim command. See docs/go-testing.md for rapid, fuzzing, custom invariants, rules and leaders.
+//
+// # Failures
+//
+// If a run has several violations, the report is about the one that "mirrorsim run" prints first, and lists the others. With
+// [AllowKnown] it is about the first new one. The minimized scenario is saved with its protocol and schedule. If the failure needs a Go
+// leader, rule or invariant, the report adds the key events of the minimized run, and each call of a rule with its input, its result
+// and the default. With [Leader] it shows the last inputs and commands of the partition's leaders, and a trace from [Inspect] shows all
+// but the idle polls.
+//
+// The violation also goes to standard output before minimizing starts, so a -timeout cannot hide it. Minimizing stops after 3,000 runs,
+// one minute, or half of the time left until the test's deadline. For a failed until or expect line, it removes only perturbations and
+// injected faults. Under rapid, rapid shrinks a failure first, and the printed command replays the fail file that rapid saves in
+// testdata/rapid.
+//
+// A panic in a rule, invariant, leader, condition or expectation fails only its own test. The report names the scenario or seed, and
+// shows the function's input and your part of the stack.
+//
+// # Fuzzing
+//
+// About every third byte of an input to [Fuzz] is one edit. While fuzzing, a failure is minimized for only two seconds, so run the
+// printed go test command for the full report. Go saves a failing input in testdata/fuzz, where every later go test runs it, unless it
+// is one of the starting inputs. A plain go test runs only eight of those, so keep the minimized scenario as the regression test.
+//
+// "make fuzz-hardened" is faster than go test -fuzz, because it instruments only the model. Copy its two commands for your own target.
+// Go reports an input that takes 10 s as a hang, which can happen on an overloaded machine.
+//
+// # Invariants and rules
+//
+// A mirrored partition has the same id on both clusters, so an invariant that keeps state must key it by l.Cluster(e.Node) too.
+// report.Event prints an event with the names of its nodes and topics. The options of packages runner, sweep and shrink take invariants
+// as well. Searches that fork a run (explore, guide and doom) check only the built-in properties.
+//
+// The fetcher's divergence check is one of the safeguards that [CheckRules] turns off: it repairs most failbacks that truncate nothing.
+// The hardened revision relies on that check, so there the Default of TruncationOffset is usually the log end offset. Without the
+// safeguards, Default is the offset that the last mirrored epoch gives, under every revision. To use custom rules outside this package,
+// set Config.Rules on the design.
 package mirrortest

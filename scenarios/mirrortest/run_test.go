@@ -226,6 +226,9 @@ func setFlag(t *testing.T, name, value string) {
 func TestManualListsTestedCode(t *testing.T) {
 	page, err := os.ReadFile("../../docs/go-testing.md")
 	must(t, err)
+	implementing, err := os.ReadFile("../../docs/implementing.md")
+	must(t, err)
+	page = append(page, implementing...)
 	code, err := os.ReadFile("usage_test.go")
 	must(t, err)
 	listings := regexp.MustCompile("(?s)```go\n((?:func |import \\().*?)```").FindAllStringSubmatch(string(page), -1)

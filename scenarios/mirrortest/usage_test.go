@@ -1,6 +1,7 @@
 package mirrortest_test
 
-// These tests are the listings of docs/go-testing.md. TestOutsideModule also runs this file in another module.
+// These tests are the listings of docs/go-testing.md and docs/implementing.md, and a few more examples.
+// TestOutsideModule also runs this file in another module.
 
 import (
 	"fmt"

@@ -36,4 +36,16 @@
 // searches fork runs and merge equal ones. [PerCluster] holds a value for each partition on each cluster.
 //
 // A helper belongs in this package only if two families need it.
+//
+// # Adding a property
+//
+//  1. In checkers/property, append an ID and its row of Table. The row must state the property's Harm. Alias the ID in
+//     checkers/aliases.go.
+//  2. Choose one of the six families in checkers/doc.go. Implement check.Checker there, and list it in the family's family.go and
+//     doc.go. Package ledger lists the facts that a checker can read. The failover family is a single checker, so it takes no new ones.
+//  3. Test it beside the checker, on a small history from package checktest. Then run "go test ./checkers/...", because the existing
+//     histories are judged against the new property too.
+//  4. Show that it can fail in a real run, with a scenario in checkers/options or a patch in checkers/defects. "make proof" runs both
+//     kinds.
+//  5. Run "make generate" to update the pages that list the properties, and "make compat" for the new exported names.
 package check

@@ -15,4 +15,8 @@
 //     copy.
 //   - Truncated by a stop: the revision truncates to the last stable offset.
 //   - Removed by a fault: the fault is outside the fault model.
+//
+// Internal topics have a history too. At a failover, each batch that only the source has must lie beyond the offset at which the logs
+// diverge. Any other loss violates durability or loss-accounted. The durability property also fails on an unpermitted unclean election,
+// an ignored min.insync.replicas, or a damaged replica that stays electable.
 package committed

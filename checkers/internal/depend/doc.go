@@ -6,4 +6,28 @@
 //
 // Most dependencies reach upstream: to the clusters from which this one has mirrored the topic, directly or through a chain. None reaches
 // a cluster that has only copied from this one, or that no mirror of the topic connects to it.
+//
+// # What damage excuses
+//
+// Each check has a class, which decides the damage that excuses it:
+//
+//   - A structural check, such as log-matching or mirror-prefix, compares logs as they are. Nothing excuses it.
+//   - A per-record check, such as durability or client-records, is excused by damage to that record, to its partition's mirror state,
+//     or to the state of the transactional id that wrote it.
+//   - A derived check, such as position-durable or group-offset, infers from the past what must hold now. It is excused by damage to
+//     the partition's log or mirror state, or to a key in the next list.
+//   - A check of stored state, such as legal-state or reaches-desired, is excused by damage to the keys that it compares.
+//
+// A comparison of two clusters depends on both. In an internal topic, the damaged key must match too:
+//
+//   - A partition in __mirror_state excuses only checks of that partition.
+//   - A transactional id in __transaction_state excuses only checks of that producer's responses and transactions, and of records that
+//     its own may have replaced in compaction. If an open transaction's batches are deleted, it may be any producer's on that
+//     partition.
+//   - A group and partition in __consumer_offsets excuses only checks of that group's offset for that partition. An offset fence counts
+//     for every group.
+//   - A group's membership in __consumer_offsets excuses only the check that a reset of an active group's offsets is refused.
+//
+// A history file that only counts the records of an internal topic gives no keys, so each damaged record may have any key of that
+// topic.
 package depend

@@ -3,4 +3,15 @@
 // Its properties are mirror-prefix, exact-cut, replicas-aligned, clean-switch, stop-keeps-mirrored, group-offset, no-open-transaction,
 // legal-state and position-durable. They must all agree on which run of a mirror an event belongs to. So they are parts of one checker,
 // [Checks], and read the typed facts of package fact instead of events. Start with stopkeeps.go.
+//
+// For group-offset, a record that was withheld from a read_committed group as aborted was not read. If a mirror replaces the ABORT
+// marker with a COMMIT, the group must neither resume nor commit above that record before it has received it.
+//
+// # Causes of FAILED
+//
+// docs/properties.md lists the cause that each reason of FAILED needs. The built-in leader does not report failure-cause-seen events,
+// so its runs, and histories without reports_causes, get a weaker check. source-unreachable then also follows from a silence as long as
+// the fetch timeout, corrupt-batch from any earlier corruption of the partition, and storage-error from any earlier full disk on that
+// broker. position-missing, reverse-active and source-diverged are checked as above, and the other reasons are not checked. Nor is
+// source-unreachable under explore, where a timer can fire early.
 package failover
