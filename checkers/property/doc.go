@@ -13,7 +13,8 @@
 //     faults on either cluster, or after five intervals plus 30 s if syncs do not complete. An alignment that runs while its topic is
 //     paused may still copy configs.
 //   - promoted-configs gives the source's brokers 30 s after a fault to learn of a config.
-//   - no-hot-loop allows 200 such events per partition, cluster and second. A busy failover stays below 100. An election restarts the
-//     count, except for the elections themselves. Each admin request, and each commit or leave of a group, allows 40 more on the
-//     partitions that it concerns, until 250 ms after its response. Mirror fetches that advance are not counted.
+//   - no-hot-loop allows 200 retries, truncations, state reads or elections per partition, cluster and second. A busy failover stays
+//     below 100. An election restarts the count, except for the elections themselves. Each admin request, and each commit or leave of a
+//     group, allows 40 more on the partitions that it concerns, until 250 ms after its response. Mirror fetches that advance are not
+//     counted.
 package property

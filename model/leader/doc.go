@@ -15,3 +15,14 @@
 // in Go or as a child process in any language, see docs/implementing.md. The JSON tags and string constants of this package are the
 // child's protocol. An absent JSON field has its zero value.
 package leader
+
+// Many protocol options act inside the part that the host owns, so the built-in leader in model/mirror cannot be a Machine. A fix to
+// the hardened leader therefore goes into the built-in leader, model/leader/reference.go, the Java example and
+// docs/implementing-hardened.md. These tests keep the copies together:
+//
+//   - The stored scenarios and a sweep pass under both Go leaders, and hardened has golden hashes under each.
+//   - In each revision, the built-in leader and the readable one stop a partition by the same steps in the same order.
+//   - The Java leader's histories equal the reference's, and its comments cite the same findings.
+//
+// The checkers depend on the host's events. An event that comes too early can switch a check off without failing anything, so
+// TestEachPropertyIsExercisedUnderBothLeaders compares how often each property is checked.

@@ -13,7 +13,7 @@
 //
 // # The report
 //
-// The violation that "mirrorsim run" prints first comes first, and then the new failures. Each violation is quoted from the run that
+// The report starts with the violation that "mirrorsim run" prints first. The new failures follow. Each is quoted from the run that
 // its Reproduce command repeats, and a minimized file quotes both runs. The Fix line has all options of the finding's fix, except those
 // that the protocol already has. Prevents lines quote the run's more harmful violations that the same fix removes.
 package explain

@@ -29,5 +29,5 @@
 //
 // Generated faults heal, which would hide a wait that only a dead node can end. So about every second swarm run forks when a partition
 // enters a waiting state. The fork takes a follower, the source or the coordinator down for good, stops the topic and runs the liveness
-// phase. If that violates a property, it becomes the run, and the minimized scenario has a choose outage line.
+// phase. If that violates a property, it becomes the run, and the minimized scenario has a "choose outage" line.
 package generate

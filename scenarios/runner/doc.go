@@ -4,4 +4,10 @@
 //	result, err := runner.Run(s, runner.Options{Protocol: design.Config})
 //
 // Searches step and fork a run through [Prepare] and [Execution].
+//
+// # The liveness phase
+//
+// The phase runs until no work is pending. Pending work includes a prepared transaction, and a FAILED partition whose cause has passed
+// or that the operator has recovered. Failures from before the mirror last caught up do not count towards its retry limit, nor do
+// attempts that were stored without a failure.
 package runner

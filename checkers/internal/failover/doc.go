@@ -12,6 +12,6 @@
 // docs/properties.md lists the cause that each reason of FAILED needs. The built-in leader does not report failure-cause-seen events,
 // so its runs, and histories without reports_causes, get a weaker check. source-unreachable then also follows from a silence as long as
 // the fetch timeout, corrupt-batch from any earlier corruption of the partition, and storage-error from any earlier full disk on that
-// broker. position-missing, reverse-active and source-diverged are checked as above, and the other reasons are not checked. Nor is
+// broker. position-missing, reverse-active and source-diverged are checked in full, and the other reasons are not checked. Nor is
 // source-unreachable under explore, where a timer can fire early.
 package failover
