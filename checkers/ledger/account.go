@@ -238,13 +238,14 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})
 }
 
-// inherited reports whether cluster c had w for good when it became active. It did not if an old source had deleted w: a replica that has
-// applied the deletion may be elected later.
+// inherited reports whether cluster c had w for good when it became active. It did not if w was deleted earlier, on an old source
+// or a mirror: a replica that has applied the deletion may be elected later.
 func (a *audit) inherited(w *account.Write, c id.Cluster) bool {
 	log := a.logs[c].Shadow
-	deletedByOldSource := w.RemovedBy != 0 && log != nil && w.Offset < log.Start
+	found, _ := a.logs[c].find(w)
+	deletedEarlier := w.RemovedBy != 0 && log != nil && (w.Offset < log.Start || found == cleaned)
 	mirroring := a.pt.In[c].Mirrored && c != a.pt.Loss.Authority
-	return w.Copies.Has(c) && !w.LeftBehind.Has(c) && !deletedByOldSource && !mirroring
+	return w.Copies.Has(c) && !w.LeftBehind.Has(c) && !deletedEarlier && !mirroring
 }
 
 // leftBehind returns the entry of a record that cluster c did not get from another one. It is lost at a failover if it was written to an

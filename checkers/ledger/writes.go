@@ -132,14 +132,16 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 		return
 	}
 	log, left := searchable{Shadow: s}, Entry{Now: compacted.Batch}
-	chosen := !compacted.ByKey && !pt.In[c].Mirrored
 	for w := range pt.book.Of(entry.Now) {
 		switch {
 		case left.HoldsAt(w.Offset):
-		case chosen && !log.supersedes(w):
-			l.bookDeleted(pt, c, w, l.serving(pt))
-		default:
+		case compacted.ByKey || log.supersedes(w):
 			w.Compacted = true
+		case pt.In[c].Mirrored: // which settles nothing, because the source still has to serve it
+			w.Compacted = true
+			w.RemovedBy |= account.Only(c)
+		default:
+			l.bookDeleted(pt, c, w, l.serving(pt))
 		}
 	}
 }

@@ -62,7 +62,7 @@ type Write struct {
 
 	Copies       Clusters // those that have ever appended it
 	LeftBehind   Clusters // those that could not serve it when they last became active
-	RemovedBy    Clusters // those that deleted it on purpose while they were writable, active or not
+	RemovedBy    Clusters // those that deleted it on purpose, whether or not they had to serve it
 	DeletedFor   Clusters // those that need not serve it any more, because an active cluster deleted it
 	AwaitedBy    Clusters // those that were mirroring the topic when an active cluster deleted it
 	TopicDeleted Clusters // those that deleted its topic while they had it

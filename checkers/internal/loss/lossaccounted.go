@@ -56,13 +56,18 @@ func reportUnexplained(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry,
 	lossCheck(r, l, pt, x, committed.Record(x.Key, x.Value)).Violated(property.LossAccounted, missingRecord(l, pt, x))
 }
 
-// batchWith returns the batch in which a log has x, or nil. The log may be nil.
+// batchWith returns the batch in which a log has x, or had it until compaction removed it as aborted. Otherwise it returns nil. The log
+// may be nil.
 func batchWith(log *ledger.Shadow, x ledger.LostRecord) *record.Batch {
 	if log == nil || log.Outlived() || x.Offset < log.Start {
 		return nil
 	}
-	if i := log.Position(x.Offset); i < len(log.Log) && contains(log.Log[i].Now, x) {
-		return log.Log[i].Batch
+	rest := log.Log[log.Position(x.Offset):]
+	if len(rest) == 0 || !contains(rest[0].Batch, x) {
+		return nil
+	}
+	if entry := rest[0]; contains(entry.Now, x) || ledger.AbortedIn(rest, entry.Batch) {
+		return entry.Batch
 	}
 	return nil
 }
