@@ -70,6 +70,9 @@ score: ## measure the CPU time to detect each bug in DIR; ARGS="-search rapid" o
 mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutants.jsonl
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
+# The compiler and the tests spend about a fifth of their time in the garbage collector at Go's default of 100.
+test test-long race compat: export GOGC ?= 400
+
 # In this repository go test defaults to -short and a fixed rapid seed (cmd/testdefaults). RAPID_SEED=0 draws a fresh seed.
 test: ## run the quick tests, as a plain go test ./... does
 	go test ./...

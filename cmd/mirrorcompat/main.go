@@ -63,7 +63,8 @@ func checkList(released, current *types.Package, path string, out io.Writer) int
 // loadAPI merges the module in dir into one package, in which p.X is named "X(p)". To apidiff, a move between two of the module's
 // packages is then a rename, which it follows through the alias.
 func loadAPI(dir string) (*types.Package, error) {
-	loaded, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.LoadSyntax}, "./...")
+	// Type-checking the dependencies from source takes less time than compiling a release for its export data.
+	loaded, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.LoadAllSyntax}, "./...")
 	if err != nil {
 		return nil, err
 	}
