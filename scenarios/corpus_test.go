@@ -24,11 +24,15 @@ func verifyFiles(t *testing.T, pattern string) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
 	}
-	seeds := 5
+	const quickFiles = 100
+	seeds, stride := 5, 1
 	if testing.Short() {
-		seeds = 2
+		seeds, stride = 2, 1+len(files)/quickFiles
 	}
-	for _, file := range files {
+	for i, file := range files {
+		if i%stride != 0 {
+			continue
+		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			source, err := os.ReadFile(file)
 			if err != nil {

@@ -60,6 +60,7 @@ func readSource(t *testing.T, path string) string {
 
 // Each scenario loses data long after a fault that is outside the fault model and removes nothing. More such faults change nothing.
 func TestHarmlessFaultsExcuseNoLoss(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct {
 		name         string
 		want, faults []string

@@ -3,6 +3,7 @@ package main
 import "testing"
 
 func TestVerifyUnderARevision(t *testing.T) {
+	sweeps(t)
 	wantOutput(t, "scenarios verify F1 K3 --protocol hardened --strict", 0)
 	wantOutput(t, "scenarios verify F1 K3 --protocol aligned", 1,
 		"finding: cut-into-a-gap: Failback of a compacted topic loses keys", "FAILED: 1 of 3 runs; 1 of them show a known flaw")

@@ -13,6 +13,7 @@ import (
 
 // What doom prints for people has what its JSON has, and the same again.
 func TestDoom(t *testing.T) {
+	sweeps(t)
 	args := []string{"doom", "../../scenarios/findings/position-below-the-next-leaders-log.scn", "--protocol", "first", "--set",
 		"marker=epoch-and-offset", "--set", "position-end=hw", "--set", "append-wait=none",
 		"--property", "position-durable", "--faults-end", "--runs", "10"}

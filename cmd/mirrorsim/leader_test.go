@@ -45,6 +45,7 @@ func TestTheKIPLeaderHasTwoRevisions(t *testing.T) {
 }
 
 func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
+	sweeps(t)
 	for _, revision := range []string{"start-stop", "add-remove"} {
 		commandSays(t, "scenarios verify --leader kip --allow-known --protocol "+revision, 0,
 			"Put down to the design: ", "A pass says little about: ", "No step of the leader contradicted the KIP's text.")
@@ -103,6 +104,7 @@ func TestMergeDoesNotRepeatTheRunsOfALeader(t *testing.T) {
 
 // The reference leader must pass whatever the built-in one passes under hardened. A new skip has to be listed here.
 func TestTheReferenceLeaderPassesTheStoredScenarios(t *testing.T) {
+	sweeps(t)
 	for _, c := range []struct {
 		dir   string
 		needs string // of the scenarios that are skipped whole

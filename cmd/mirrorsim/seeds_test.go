@@ -27,6 +27,7 @@ func shows(t *testing.T, line, sentence string) bool {
 }
 
 func TestExplainQuotesTheRunThatItsCommandRepeats(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	_, out, diag := command("explain", "--seed", "3", "--faults", "light", "--protocol", "aligned", "--runs", "60", "--json")
 	var x explain.Explanation
@@ -75,6 +76,7 @@ func TestASeedThatPassesNamesTheFlagsInEffect(t *testing.T) {
 }
 
 func TestSweepSuggestsOnlyFlagsThatAreMissing(t *testing.T) {
+	sweeps(t)
 	for _, given := range [][]string{nil, {"--verbose"}, {"--report", t.TempDir()}} {
 		args := strings.Fields("sweep --protocol start-stop --set marker=none --seed-start 8 --count 6 --faults light --no-shrink")
 		_, out, _ := command(append(args, given...)...)

@@ -41,6 +41,7 @@ func addKeys(keys map[string]bool, path string, value any) {
 
 // Rules and keys may be added, but none is removed. Package vectors checks the results of the same fixture.
 func TestStoredVectorKeysExist(t *testing.T) {
+	sweeps(t)
 	code, out, diag := command("vectors")
 	if code != 0 {
 		t.Fatalf("exit %d\n%s", code, diag)

@@ -16,6 +16,7 @@ func lastLineOf(out string) string {
 }
 
 func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
+	sweeps(t)
 	for name, fix := range map[string]string{"false-expectation": "lookup-missing=fail-over-records", "unfinished": "stop-from=any"} {
 		file := runbookInputs + name + ".scn"
 		for _, line := range []string{"run", "scenarios run --strict", "scenarios verify", "scenarios verify --allow-known",
@@ -86,6 +87,7 @@ func TestFaultsOnAWrittenScenarioPointsToInject(t *testing.T) {
 }
 
 func TestShippedRunbooks(t *testing.T) {
+	sweeps(t)
 	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"planned-switch.scn "+shippedRunbooks+"drill.scn", 0)
 	dead := shippedRunbooks + "dead-source.scn"
 	wantOutput(t, "scenarios verify --strict "+dead, 1, "failover-with-dead-source")

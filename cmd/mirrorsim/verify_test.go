@@ -23,6 +23,7 @@ wait 10s
 `
 
 func TestVerifyAllowKnown(t *testing.T) {
+	sweeps(t)
 	t.Chdir(t.TempDir())
 	saveAs(t, "known.scn", deadSource)
 	saveAs(t, "unmet.scn", deadSource+"expect state B/t-0=PAUSED\n")

@@ -126,6 +126,7 @@ func TestADefectBehindAFindingIsNotExposedAsOne(t *testing.T) {
 
 // The fixes of several findings remove the violation in each of these cases.
 func TestClassifyNamesTheFindingOfACatalogueCase(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct{ name, revision, want string }{
 		{"T1", "add-remove", "cut-to-the-last-stable-offset"},
 		{"T2", "add-remove", "cut-to-the-last-stable-offset"},

@@ -40,6 +40,7 @@ func explained(t *testing.T, s *format.Scenario, d *runner.Design) *Explanation 
 }
 
 func TestExplainNamesTheFindingAndItsFix(t *testing.T) {
+	testenv.Long(t)
 	x := explained(t, anonymous("cut-into-a-gap"), design("aligned"))
 	if d := cmp.Diff([][]string{{"cut-into-a-gap"}, {"divergence=refill-first"}}, [][]string{x.Findings, x.Fixes}); d != "" || !x.Known {
 		t.Errorf("known: %t (-want +got):\n%s", x.Known, d)
@@ -116,6 +117,7 @@ func TestExplainNamesAFindingThatTheUserBroughtBackButCallsItNew(t *testing.T) {
 }
 
 func TestExplainReportsANewFailureThatAnEarlierFixRemoves(t *testing.T) {
+	testenv.Long(t)
 	stopped := runner.Invariant{Name: "never-stopped", AtEnd: func(l *checkers.Ledger) error {
 		if slices.ContainsFunc(l.Parts, func(p *ledger.Part) bool { return p.In[1].Mirrored }) {
 			return errors.New("B is still a mirror")
@@ -141,6 +143,7 @@ func TestACommandHasOnlyTheFixesThatItNeeds(t *testing.T) {
 }
 
 func TestAReproducerHasOnlyTheSetLinesThatItNeeds(t *testing.T) {
+	testenv.Long(t)
 	d := design("aligned", append(allFixes(design("aligned").Config, nil).strings(), "discovery=any")...)
 	text := explained(t, anonymous("two-way-patterns"), d).Failures[0].Scenario
 	s := must(format.Parse("small", []byte(text)))

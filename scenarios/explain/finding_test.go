@@ -31,6 +31,7 @@ func ran(s *format.Scenario, d *runner.Design) *runner.Result {
 }
 
 func TestTheLeadIsNamedOnlyByItsMechanism(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct{ file, want, fixes string }{
 		{"acl-of-a-stopped-topic", "acl-that-changes-sides", "acl-sync=included"},
 		{"added-partition", "partition-added-at-the-old-source", "lookup-missing=fail-over-records stop-from=any failed-stop=at-once"},
@@ -75,6 +76,7 @@ func TestClassifyTellsFindingsFromSharedFixes(t *testing.T) {
 
 // The fix of cut-into-a-gap masks the harm of rewritten epochs, in a case that compacts nothing.
 func TestExposedDoesNotNameAFindingThatMasksADefect(t *testing.T) {
+	testenv.Long(t)
 	s := must(must(catalogue.Find("F1")).Scenario())
 	got := labels(must(Exposed(t.Context(), s, must(runner.Choose(s, "aligned", []string{"batch-epoch=rewrite"})))))
 	if want := []string{"has the same fix as cut-into-a-gap"}; !slices.Equal(got, want) {
@@ -92,6 +94,7 @@ func TestASelectedHazardListsTheHarmThatItsFixPrevents(t *testing.T) {
 }
 
 func TestExplainPrintsTheFixOfTheFindingsPage(t *testing.T) {
+	testenv.Long(t)
 	x := explained(t, anonymous("failover-with-dead-source"), design("aligned"))
 	want := "Fix (`" + strings.Join(x.Failures[0].Fixes, "`, `") + "`)"
 	if len(x.Failures[0].Fixes) != 2 || !strings.Contains(string(must(os.ReadFile("../../FINDINGS.md"))), want) {

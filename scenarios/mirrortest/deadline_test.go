@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -36,6 +37,7 @@ func TestNothingIsMinimizedAfterTheDeadline(t *testing.T) {
 }
 
 func TestUnclassifiedFailureIsNotKnown(t *testing.T) {
+	testenv.Long(t)
 	report := failureOf(t, func(r *recorder) { RunNamed(overdue{r}, "two-way-patterns", Protocol("aligned"), AllowKnown()) })
 	wantAll(t, report, "may be a known finding")
 }

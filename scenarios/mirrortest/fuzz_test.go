@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -49,6 +50,7 @@ func TestFuzzInputsAreScenarios(t *testing.T) {
 }
 
 func TestEveryBuiltInScenarioIsABase(t *testing.T) {
+	testenv.Long(t)
 	z := newFuzzer(t, faults.Swarm)
 	for _, file := range builtIn() {
 		if got := z.trialOf(t, numberOf(baseOf(file)), nil).scenario.Name; got != file.Name {

@@ -54,6 +54,7 @@ func TestCheckRulesCatchesWrongEpochs(t *testing.T) {
 }
 
 func TestFailureShowsTheRulesCalls(t *testing.T) {
+	testenv.Long(t)
 	options := []Option{Rules(neverTruncate), Protocol("start-stop", "divergence=ignore")}
 	report := failureOf(t, func(r *recorder) { RunNamed(r, "F4", options...) })
 	call := regexp.MustCompile(`a\d leader +t-0 rule TruncationOffset returns [1-9], the default is \d; input: LastMirroredEpoch=`)

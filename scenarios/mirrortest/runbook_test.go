@@ -4,9 +4,12 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 func TestARunbookThatDoesNotFinishFailsAndNamesItsFix(t *testing.T) {
+	testenv.Long(t)
 	text, err := os.ReadFile("../../docs/examples/runbooks/dead-source.scn")
 	if err != nil {
 		t.Fatal(err)

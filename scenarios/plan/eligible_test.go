@@ -3,6 +3,8 @@ package plan
 import (
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 // outage returns the changes that give the mirror of lagged no lag, min.insync.replicas=2, and these brokers down and replica lists.
@@ -48,6 +50,7 @@ func TestEligibleReplicasNeedTheSetting(t *testing.T) {
 
 // A plan without elr, as for a cluster older than Kafka 4.1, must not profit from the model's eligible replicas.
 func TestOlderClustersKeepTheirAnswers(t *testing.T) {
+	testenv.Long(t)
 	states := [][2]string{
 		{"[11]", "isr: [11]"},
 		{"[11, 12]", "isr: [12]"},

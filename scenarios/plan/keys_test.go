@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 // everyMapping is a failover with one mapping of each kind. <KIND> marks where keys can be added.
@@ -209,6 +210,7 @@ func answerOf(t *testing.T, pairs []string, o Options) string {
 }
 
 func TestEveryKeyCanChangeTheAnswer(t *testing.T) {
+	testenv.Long(t)
 	check := func(effects map[string]keyEffect, o Options) {
 		for key, x := range effects {
 			t.Run(key, func(t *testing.T) {

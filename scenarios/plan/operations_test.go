@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 // Steps that make the plans of testdata/operations harmless.
@@ -192,6 +194,7 @@ var hiddenHarms = map[string]struct {
 }
 
 func TestHiddenHarmAndItsTwin(t *testing.T) {
+	testenv.Long(t)
 	for name, c := range hiddenHarms {
 		t.Run(name, func(t *testing.T) {
 			c.want.check(t, edited(t, "operations/"+c.file, c.changes...))

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 // drained is a safe failover. Each case below edits it.
@@ -47,6 +48,7 @@ func withPolicy(policy string) []string {
 }
 
 func TestExpiredRecords(t *testing.T) {
+	testenv.Long(t)
 	const warning = "400 records expired on west but not yet on east"
 	warned, open := result{0, Never, nil, warning}, func(text string) result { return result{4, NotAnswered, nil, text} }
 	lost := func(n int64) result { return result{1, Certain, counts{"lost": n}, ""} }
@@ -133,6 +135,7 @@ var advisedSteps = regexp.MustCompile(`add (stop-groups, then )?wait-for-lag, th
 
 // Each plan lets a group reread. Adding the steps that the report names must make it a GO.
 func TestAdvisedStepsWork(t *testing.T) {
+	testenv.Long(t)
 	for name, changes := range map[string][]string{
 		"group 21 s behind": edit(commits, "east: 997900, west: 995000", "3m", "1h"),
 		"group too slow":    slices.Concat(slowGroup, edit("active: true", "active: true, rate: 10")),
@@ -156,6 +159,7 @@ func TestAdvisedStepsWork(t *testing.T) {
 }
 
 func TestOtherAdviceWorks(t *testing.T) {
+	testenv.Long(t)
 	for advice, c := range map[string]struct{ changes, remedy []string }{
 		"give the group's rate": {
 			edit(commits, "east: 997900, west: 995000", "3m", "1h"),

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/leader"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -60,6 +61,7 @@ func failsAt(kind leader.Kind, nth int, reason leader.Reason) habit {
 }
 
 func TestASweepCatchesALeaderThatFailsWithoutACause(t *testing.T) {
+	testenv.Long(t)
 	habits := map[string]habit{
 		"in STOPPING":  failsAt(leader.WriteLME, 1, leader.StorageError),
 		"now and then": failsAt(leader.Fetch, 8, leader.SourceUnreachable),

@@ -59,6 +59,7 @@ func textOf(t *testing.T, file string) string {
 
 // A sweep that is interrupted, resumed and extended runs each seed once and equals an uninterrupted one.
 func TestSoakResumes(t *testing.T) {
+	testenv.Long(t)
 	o := SweepOptions{Count: 7, Jobs: 1, Shrink: 3, Level: faults.Swarm, Designs: []*runner.Design{designOf(t, "marker=none")}}
 	whole := sweepOf(t, o)
 	file := filepath.Join(t.TempDir(), "soak.jsonl")

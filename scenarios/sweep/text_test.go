@@ -7,11 +7,13 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
 // However many groups there are, the report fits a screen, and names a seed even for a property that never failed first.
 func TestTextFitsAScreen(t *testing.T) {
+	testenv.Long(t)
 	for _, groups := range []int{0, 100} {
 		r := newSweepReport(&SweepOptions{Count: MustHitRuns, Level: faults.Swarm, Shrink: 1, Designs: []*runner.Design{designOf(t)}})
 		for i := range MustHitRuns {

@@ -13,6 +13,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
@@ -52,6 +53,7 @@ func terminal(t *testing.T, s *format.Scenario, o runner.Options) (summary, trac
 }
 
 func TestPageAgreesWithTheTerminal(t *testing.T) {
+	testenv.Long(t)
 	failed := 0
 	for seed := uint64(100); seed < 105; seed++ {
 		s := generate.Generate(seed, faults.Swarm)

@@ -54,6 +54,7 @@ func render(t *testing.T, s *format.Scenario, o runner.Options) ([]byte, *runner
 
 // After crashes, truncations and compaction, the batches left in the trace are those of the ledger.
 func TestTraceEndsWithTheLedgersLogs(t *testing.T) {
+	testenv.Long(t)
 	removed := 0
 	for seed := range uint64(12) {
 		s := generate.Generate(seed, faults.Swarm)
