@@ -116,8 +116,10 @@ func (c *promotionKeeps) replicaChanged(e replicaEvent, r *check.Reporter) {
 		c.startMoved(e)
 	case e.initial():
 	case e.Kind == event.Truncated:
+		c.list(e).Reuse(e.log.End)
 		c.truncated(e)
 	case e.Kind == event.BecameLeader:
+		c.list(e).Reuse(e.log.End)
 		c.elected(e, r)
 	case e.Kind == event.WritableChanged && e.standing():
 		c.checkPromotion(e, r)
@@ -224,7 +226,7 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 	list.Forget(min(e.log.Start, lowestStart(e, e.cluster)))
 }
 
-// lowestStart returns the lowest log start offset in a cluster, or 0 if it has no log. No election can bring back a record below it.
+// lowestStart returns the lowest log start offset in a cluster, or 0 if it has no log. Every replica has deleted the records below it.
 func lowestStart(e replicaEvent, cluster id.Cluster) int64 {
 	var ofEmpty, ofOthers []int64
 	for n, s := range e.part.Replicas {

@@ -62,6 +62,10 @@ type Drop struct {
 type List struct {
 	records []Record
 
+	// forgotten is the offset after the last deleted record that Forget has dropped. A broker that crashes before it has checkpointed its
+	// log start offset gets such records back, and they stay deleted.
+	forgotten int64
+
 	// Unchecked holds the leaders that became writable after another had taken over, and still are. An election promotes them.
 	Unchecked id.Set
 
@@ -102,12 +106,22 @@ func (l *List) Find(offset int64, r record.Record) *Record {
 	return nil
 }
 
-// Add inserts x, which the list must not have.
-func (l *List) Add(x Record) { l.records = slices.Insert(l.records, l.search(x.Offset+1), x) }
+// Add inserts x, which the list must not have, unless it is a deleted record that the list has forgotten.
+func (l *List) Add(x Record) {
+	if x.Offset >= l.forgotten {
+		l.records = slices.Insert(l.records, l.search(x.Offset+1), x)
+	}
+}
+
+// Reuse records that a leader's log ends at offset. What it appends from there on is new, even at the offsets of forgotten records.
+func (l *List) Reuse(offset int64) { l.forgotten = min(l.forgotten, offset) }
 
 // Forget drops the oldest records below offset, up to the first that is owed.
 func (l *List) Forget(offset int64) {
 	for len(l.records) > 0 && l.records[0].Offset < offset && l.records[0].Status != Owed {
+		if x := &l.records[0]; x.Status == Deleted {
+			l.forgotten = max(l.forgotten, x.Offset+1)
+		}
 		l.records = l.records[1:]
 	}
 }
@@ -121,7 +135,7 @@ func (l *List) Clone() List {
 
 // Digest hashes what later verdicts depend on. The only event indexes in it are those that identify corrupt batches.
 func (l *List) Digest() (sum uint64) {
-	sum = uint64(l.Unchecked)
+	sum = uint64(l.Unchecked) + uint64(l.forgotten)<<32
 	for _, x := range l.Corrupt {
 		sum += event.Mix(event.Mix(uint64(x.Node), uint64(x.Base)), x.Appended)
 	}
