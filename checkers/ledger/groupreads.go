@@ -139,7 +139,7 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool)
 			g.Add(x.batch)
 		}
 	}
-	l.passDeleted(g, offset, consumed)
+	l.passDeleted(g, c, offset, consumed)
 	for i := 0; s != nil && i < len(s.Log) && s.Log[i].Batch.Base < offset; i++ {
 		if b := s.Log[i].Batch; len(b.Records) > 0 {
 			g.Add(b)
@@ -148,9 +148,22 @@ func (l *Ledger) giveUp(g *GroupReads, c id.Cluster, offset int64) (beyond bool)
 	return s == nil || s.deleted || offset > s.HighWatermark
 }
 
-// passDeleted notes that the group moves past the records below offset that some cluster has deleted.
-func (l *Ledger) passDeleted(g *GroupReads, offset int64, state progress) {
-	for _, cp := range l.Parts[g.slot].In {
+// passDeleted notes that the group moves past the records below offset that some cluster has deleted. On cluster c that includes
+// uncommitted ones, which a mirror's leader drops when it restarts its log at a higher offset.
+func (l *Ledger) passDeleted(g *GroupReads, c id.Cluster, offset int64, state progress) {
+	pt := l.Parts[g.slot]
+	standing := l.StandingLog(pt, c)
+	for n, s := range pt.Replicas {
+		if standing == nil || s == nil || l.Cluster(id.Node(n)) != c {
+			continue
+		}
+		for _, e := range s.Log[:s.Position(min(offset, standing.Start))] {
+			if len(e.Batch.Records) > 0 {
+				g.note(e.Batch, state)
+			}
+		}
+	}
+	for _, cp := range pt.In {
 		for _, x := range cp.History.Below(offset) {
 			if x.Expired && len(x.Records) > 0 {
 				g.note(x.Batch, state) // deleted, but a replica that has not heard of that may be elected
@@ -172,7 +185,7 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 		}
 	case record.CommitMirror:
 		if stored.Epoch < 0 { // raised to the log start
-			l.passDeleted(g, stored.Offset, steppedOver)
+			l.passDeleted(g, c, stored.Offset, steppedOver)
 		}
 	case record.CommitMember:
 		l.countSkipped(o, o.uncommitted)
