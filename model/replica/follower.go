@@ -96,32 +96,28 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 	r.fetch(env)
 }
 
-// mustWithdraw reports whether this follower has to put off the truncation that res asks for until it cannot be elected. Refilling its
-// compaction gaps (cutOutsideCleaned) also drops committed records that the leader keeps. Restarting its log below the leader's records,
-// or an empty one on a writable topic, would reuse offsets after an election. A corrupt batch can differ from the leader's copy
-// (realigns), although it and the batches after it are committed. The leader counts no fetch that diverges, so it removes
-// the follower from the ISR after replica.lag.time.max.ms. If that leaves the follower eligible, it asks the controller to remove it.
+// mustWithdraw reports whether this follower has to put off the truncation that res asks for until it cannot be elected. An electable
+// replica may give up only what leader epochs or the leader's log end show to be uncommitted. Anything more may be committed, whether it
+// goes to refill a compaction gap, after a comparison of batches, or with a restart of the log. The leader counts no fetch that diverges,
+// so it removes the follower from the ISR after replica.lag.time.max.ms. If that leaves it eligible, it asks the controller to remove it.
 func (r *Replica) mustWithdraw(res *wire.FetchResponse, env *Env) bool {
-	cut := res.LogEnd
-	if res.Diverging {
-		cut = CutPoint(r.Log, res.DivergingEpoch, res.DivergingOffset)
-	} else if res.Code != wire.OffsetOutOfRange {
+	electable := res.InISR || res.Eligible || (r.Reg.ISR | r.Reg.Eligible).Has(env.Self)
+	if !electable || !res.Diverging && res.Code != wire.OffsetOutOfRange {
 		return false
 	}
-	from := r.cutOutsideCleaned(cut, res.LogStart, env)
-	refills := from < cut && len(r.Log.Read(from, cut, 1)) > 0
-	rewinds := res.Diverging && r.Log.Start() == r.Log.End()
-	if r.followsSource { // it has to follow a leader that has restarted its own log, but loses nothing while that is empty
-		restarts := rewinds || r.startsAbove(cut, res) && env.Config.RestartsWithoutOverlap()
-		rewinds = restarts && res.LogStart < res.LogEnd
+	cut := min(res.LogEnd, r.Log.End())
+	if res.Diverging {
+		cut = CutPoint(r.Log, res.DivergingEpoch, res.DivergingOffset)
 	}
-	repairs := res.Diverging && !res.InISR && r.dropsCorruptTail(cut, env)
-	return (res.InISR || res.Eligible || (r.Reg.ISR | r.Reg.Eligible).Has(env.Self)) && (refills || rewinds || repairs)
-}
-
-// startsAbove reports whether a truncation to cut would leave this log empty, and starting above the leader's.
-func (r *Replica) startsAbove(cut int64, res *wire.FetchResponse) bool {
-	return cut <= r.Log.Start() && r.Log.Start() > res.LogStart
+	keep := max(cut, min(r.Log.Start(), res.LogEnd)) // the leader's offsets below it may be committed
+	if res.Realigns {
+		keep = r.Log.End()
+	}
+	cut = r.cutOutsideCleaned(cut, res.LogStart, env)
+	if r.mustRestart(cut, res, env) {
+		return res.LogStart < keep
+	}
+	return cut < keep && len(r.Log.Read(cut, keep, 1)) > 0
 }
 
 func (r *Replica) backOff(env *Env) {
@@ -153,23 +149,28 @@ func (r *Replica) diverged(res *wire.FetchResponse, env *Env) {
 	}
 }
 
-// startsWithLeader implements follower-restart=no-overlap. If this log, truncated to cut, would have no offset in common with the
-// leader's, it restarts the log at the leader's log start and returns true. A mirror's leader may have restarted its own log,
-// forgetting its epochs and open transactions, and no comparison of epochs would show that. For other topics, see realigns.
+// startsWithLeader restarts this log at the leader's log start if mustRestart says so, and reports whether it has.
 func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env) bool {
-	above := r.startsAbove(cut, res)
+	if !r.mustRestart(cut, res, env) {
+		return false
+	}
+	r.Log.RestartAt(res.LogStart, r.Reg.LeaderEpoch, env.Out)
+	r.Report(event.ReportAligned, env)
+	return true
+}
+
+// mustRestart implements follower-restart=no-overlap. It reports whether this log, truncated to cut, would have no offset in common with
+// the leader's. A mirror's leader may have restarted its own log, forgetting its epochs and open transactions, and no comparison of epochs
+// would show that. For other topics, see realigns.
+func (r *Replica) mustRestart(cut int64, res *wire.FetchResponse, env *Env) bool {
+	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
 	if cut == r.Log.Start() && !r.followsSource && r.Reg.ISR.Has(env.Self) {
 		above = false // it has only seen a deletion that the leader has not, and an ISR member must not end below the high watermark
 	}
 	below := res.LogStart > 0 && cut <= res.LogStart
 	realigned := res.Diverging && env.Config.AbsentReplicas() == protocol.AbsentRealigns // see realigns, which relies on the restart
 	enabled := r.mirrored && env.Config.RestartsWithoutOverlap() || realigned && (r.mirrored || !res.InISR)
-	if !enabled || !above && !below {
-		return false
-	}
-	r.Log.RestartAt(res.LogStart, r.Reg.LeaderEpoch, env.Out)
-	r.Report(event.ReportAligned, env)
-	return true
+	return enabled && (above || below)
 }
 
 // truncate cuts this log where it left the leader's history. The high watermark of an answer that carries a divergence

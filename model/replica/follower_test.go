@@ -119,6 +119,8 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 		{"diverging at it inside the ISR", record.WantMirroring, diverging(5), 5, 8},
 		{"diverging above it", record.WantMirroring, wire.FetchResponse{Diverging: true, DivergingEpoch: 2, DivergingOffset: 6, LogStart: 2}, 5, 6},
 		{"the leader is shorter", record.WantStopped, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 2, LogEnd: 4}, 2, 2},
+		{"shorter leader, inside the ISR", record.WantStopped, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 2, LogEnd: 4}, 5, 8},
+		{"the leader has nothing", record.WantStopped, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 2, LogEnd: 2}, 2, 2},
 		{"it agrees", record.WantMirroring, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 5, 8},
 		{"it agrees, and is empty", record.WantMirroring, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 2, 2},
 		{"it agrees, is empty, and the topic is stopped", record.WantStopped, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 5, 5},
@@ -131,7 +133,8 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 				f.hold(t, "5-7@2")
 			}
 			isr := []id.Node{a, b}
-			if test.name == "diverging below it" || test.name == "diverging at it" { // an ISR member would have to leave first
+			// An ISR member would have to leave first.
+			if test.name == "diverging below it" || test.name == "diverging at it" || test.name == "the leader is shorter" {
 				isr = isr[:1]
 			}
 			f.register(a, 2, isr...)

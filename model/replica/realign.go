@@ -22,19 +22,11 @@ func (r *Replica) tail(env *Env) wire.LogTail {
 	return wire.LogTail{LastData: r.Log.LastDataBatch(), Last: r.Log.LastBatch()}
 }
 
-// dropsCorruptTail reports whether a truncation to cut removes a corrupt batch that the leader has compared with its own log.
-func (r *Replica) dropsCorruptTail(cut int64, env *Env) bool {
-	tail := r.tail(env)
-	return slices.ContainsFunc([]*record.Batch{tail.LastData, tail.Last}, func(b *record.Batch) bool {
-		return b != nil && b.Last >= cut && !b.Intact()
-	})
-}
-
 // realigns implements absent-replica=realign, and reports whether it has put a divergence into res.
 //
 // A follower outside the ISR may have missed an alignment. Leader epochs cannot show that if both clusters have written in the
 // same epoch, so the leader compares the follower's newest batches with its own. The follower drops those that differ and asks
-// again. It never drops a batch that the leader has.
+// again. It drops a batch that the leader has only if it lacks earlier ones (lacksFront).
 //
 // An empty log has no epoch to compare, so it is checked inside the ISR too: its broker may have restarted it as the leader.
 //
@@ -47,7 +39,7 @@ func (r *Replica) realigns(req *wire.FetchRequest, res *wire.FetchResponse, env 
 	}
 	end, differs := r.sharedEnd(req, env)
 	if differs {
-		res.Diverging, res.DivergingEpoch, res.DivergingOffset = true, req.LastFetchedEpoch, end
+		res.Diverging, res.DivergingEpoch, res.DivergingOffset, res.Realigns = true, req.LastFetchedEpoch, end, true
 	}
 	return differs
 }
@@ -77,6 +69,9 @@ func (r *Replica) sharedEnd(req *wire.FetchRequest, env *Env) (end int64, differ
 		// Nothing can be compared. The follower restarts at this log's start, which also clears its producer state.
 		return start, last != nil || req.FetchOffset > start
 	}
+	if r.lacksFront(req) {
+		return start, true
+	}
 	for _, b := range []*record.Batch{req.Tail.LastData, last} {
 		if b != nil && b.Last >= start && !r.holds(b) && !r.hasCompacted(b, env) {
 			return r.endBelow(b.Base), true
@@ -88,6 +83,15 @@ func (r *Replica) sharedEnd(req *wire.FetchRequest, env *Env) (end int64, differ
 	// If the follower's log ends in a compaction gap, this log must have no records there.
 	next := r.Log.Read(end, math.MaxInt64, 1)
 	return end, end < req.FetchOffset && len(next) > 0 && next[0].Base < req.FetchOffset
+}
+
+// lacksFront reports whether the follower's log starts above records that a mirror may have copied into this log while it was away. If the
+// mirror has been deleted since, its stop has left a reset marker that the follower lacks. In any other log, a follower with a higher
+// log start offset has only seen a deletion that this leader has not, and keeps its records.
+func (r *Replica) lacksFront(req *wire.FetchRequest) bool {
+	isReset := func(b *record.Batch) bool { return b.Control == record.MirrorPidReset }
+	return req.LogStart > r.Log.Start() &&
+		(r.mirrored || slices.ContainsFunc(r.Log.Read(req.FetchOffset, math.MaxInt64, math.MaxInt32), isReset))
 }
 
 // hasCompacted reports whether this log had b, and its cleaner has removed records of it. The follower would otherwise drop b and every

@@ -57,6 +57,7 @@ type FetchResponse struct {
 	Mirrored        bool  // follower-restart=no-overlap: the topic is in a mirror, which the follower may not know yet
 	InISR           bool  // the leader counts the follower as an ISR member, which the follower may not know yet
 	Eligible        bool  // likewise as an eligible leader replica
+	Realigns        bool  // absent-replica=realign: leader epochs do not show the divergence, so committed records may lie above it
 	Diverging       bool
 	DivergingEpoch  int32 // the leader's answer to endOffsetFor(last fetched epoch)
 	DivergingOffset int64

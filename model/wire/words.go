@@ -28,7 +28,7 @@ func (b *FetchRequest) Words(dst []uint64) []uint64 {
 // Words of the message; see Body.
 func (b *FetchResponse) Words(dst []uint64) []uint64 {
 	dst = append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.LeaderEpoch), uint64(b.FetchOffset),
-		id.Bit64(b.Diverging)|id.Bit64(b.Mirrored)<<1|id.Bit64(b.InISR)<<2|id.Bit64(b.Eligible)<<3,
+		id.Bit64(b.Diverging)|id.Bit64(b.Mirrored)<<1|id.Bit64(b.InISR)<<2|id.Bit64(b.Eligible)<<3|id.Bit64(b.Realigns)<<4,
 		uint64(b.DivergingEpoch), uint64(b.DivergingOffset), uint64(b.HighWatermark), uint64(b.LastStable),
 		uint64(b.LogStart), uint64(b.LogEnd), uint64(b.CleanedEnd), uint64(b.CreatedAt), uint64(b.Cut))
 	for _, x := range b.GapEpochs {
