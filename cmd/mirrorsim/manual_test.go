@@ -18,6 +18,11 @@ func manualPages(t *testing.T) map[string]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	findingPages, err := filepath.Glob("../../docs/findings/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files = append(files, findingPages...)
 	pages := map[string]string{}
 	for _, file := range append(files, "../../README.md", "../../FINDINGS.md", "../../SCENARIOS.md") {
 		text, err := os.ReadFile(file)

@@ -96,9 +96,10 @@ func TestASelectedHazardListsTheHarmThatItsFixPrevents(t *testing.T) {
 func TestExplainPrintsTheFixOfTheFindingsPage(t *testing.T) {
 	testenv.Long(t)
 	x := explained(t, anonymous("failover-with-dead-source"), design("aligned"))
-	want := "Fix (`" + strings.Join(x.Failures[0].Fixes, "`, `") + "`)"
-	if len(x.Failures[0].Fixes) != 2 || !strings.Contains(string(must(os.ReadFile("../../FINDINGS.md"))), want) {
-		t.Errorf("FINDINGS.md does not have %s", want)
+	want := "--protocol aligned --set " + strings.Join(x.Failures[0].Fixes, " --set ") + "\n"
+	page := must(os.ReadFile("../../docs/findings/failover-with-dead-source.md"))
+	if len(x.Failures[0].Fixes) != 2 || !strings.Contains(string(page), want) {
+		t.Errorf("the finding's page does not have %s", want)
 	}
 }
 

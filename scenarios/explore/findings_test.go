@@ -214,7 +214,7 @@ var insides = []inside{
 		outside: tooLate,
 	},
 	{name: "min-isr-changed-without-a-leader",
-		crashes: []way{{without: "fault crash a1", crashes: 1, from: 1, to: 1}},
+		crashes: []way{{without: "fault crash a1", kept: "fault crash a3, fault crash a2", crashes: 1, from: 5, to: 5}},
 	},
 	{name: "mirrored-in-a-circle",
 		late: []way{

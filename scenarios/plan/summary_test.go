@@ -87,8 +87,8 @@ func TestRisksNameRealPropertiesAndFindings(t *testing.T) {
 		if !slices.ContainsFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == name }) {
 			t.Errorf("%s is not a property", name)
 		}
-		if !strings.Contains(string(page), "### "+r.finding+"\n") {
-			t.Errorf("FINDINGS.md has no section %q", r.finding)
+		if !strings.Contains(string(page), "### "+r.finding+"\n") && !strings.Contains(string(page), "["+r.finding+"](docs/findings/") {
+			t.Errorf("FINDINGS.md has no finding %q", r.finding)
 		}
 	}
 }

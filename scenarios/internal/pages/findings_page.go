@@ -1,7 +1,7 @@
 package pages
 
 import (
-	_ "embed"
+	"embed"
 	"errors"
 	"regexp"
 	"slices"
@@ -12,36 +12,35 @@ import (
 	"mirrorsim/scenarios/internal/repro"
 )
 
-//go:embed findings.tmpl
-var findingsTemplate string
+//go:embed findings.tmpl finding.tmpl
+var templateFiles embed.FS
 
-// labels are the pages' words for a finding's class, harm, basis and upstream status.
+// labels are the pages' words for a finding's class, harm and upstream status.
 var labels = map[string]string{
-	"kafka": "Kafka bug", "design": "design flaw", "prototype": "prototype bug",
+	"kafka": "Kafka bug", "design": "design flaw", "prototype": "prototype bug", "question": "question for the KIP",
+	"interpretation": "result of our interpretation of the KIP", "operator": "operator mistake", "fixed": "fixed upstream",
 
 	"unavailable": "unavailable", "divergence": "logs diverge", "loss": "data loss", "consumers": "consumers affected",
 	"failover": "failover blocked", "misconfiguration": "wrong configs", "recopy": "needless recopy", "bookkeeping": "wrong stored state",
-
-	"text": "KIP text", "code": "prototype code", "interpretation": "our interpretation",
 
 	"reproduced": "reproduced on the prototype", "read": "read in upstream code", "documented": "documented", "simulation": "simulation only",
 }
 
 // ranking is the data of the templates. Every root cause is in exactly one of its lists, in rank order.
 type ranking struct {
-	Ready, OtherFlaws []*entry
-	NotFlaws          []*entry
+	Recorded, OtherFlaws []*entry
+	NotFlaws             []*entry
 }
 
-// rank runs the model for each finding that is ready, so the pages share its result.
+// rank runs the model for each finding that has recorded steps, so the pages share its result.
 var rank = sync.OnceValues(func() (r ranking, err error) {
 	causes, err := rootCauses()
 	for _, e := range causes {
 		switch {
 		case !e.Flaw():
 			r.NotFlaws = append(r.NotFlaws, e)
-		case e.Ready():
-			r.Ready = append(r.Ready, e)
+		case e.Recording != nil:
+			r.Recorded = append(r.Recorded, e)
 		default:
 			r.OtherFlaws = append(r.OtherFlaws, e)
 		}
@@ -50,7 +49,7 @@ var rank = sync.OnceValues(func() (r ranking, err error) {
 })
 
 // Flaws returns the root causes that count as flaws.
-func (r ranking) Flaws() []*entry { return slices.Concat(r.Ready, r.OtherFlaws) }
+func (r ranking) Flaws() []*entry { return slices.Concat(r.Recorded, r.OtherFlaws) }
 
 // All returns every root cause.
 func (r ranking) All() []*entry { return slices.Concat(r.Flaws(), r.NotFlaws) }
@@ -59,16 +58,34 @@ func (r ranking) All() []*entry { return slices.Concat(r.Flaws(), r.NotFlaws) }
 const readmeRows = 6
 
 // Top returns the README's findings.
-func (r ranking) Top() []*entry { return r.Ready[:min(readmeRows, len(r.Ready))] }
+func (r ranking) Top() []*entry { return r.Recorded[:min(readmeRows, len(r.Recorded))] }
 
 // FindingsPage returns FINDINGS.md. The tests of packages findings and brokers verify what the scenario files claim.
-func FindingsPage() (string, error) { return render("findings") }
+func FindingsPage() (string, error) { return renderRanking("findings.tmpl") }
+
+// findingsDir holds the page of each root cause, and nothing else.
+const findingsDir = "docs/findings"
+
+// findingPages returns the contents of findingsDir by file name.
+func findingPages() (map[string]string, error) {
+	r, err := rank()
+	if err != nil {
+		return nil, err
+	}
+	pages := map[string]string{}
+	for _, e := range r.All() {
+		if pages[e.Name+".md"], err = render("finding.tmpl", e); err != nil {
+			return nil, err
+		}
+	}
+	return pages, nil
+}
 
 var readmeTable = regexp.MustCompile(`(?s)(\n## What it has found\n.*?\n)(?:\|[^\n]*\n)+`)
 
 // Readme returns the README with the current ranking in the table under "What it has found".
 func Readme(old string) (string, error) {
-	table, err := render("readme")
+	table, err := renderRanking("readme")
 	match := readmeTable.FindStringSubmatchIndex(old)
 	if match == nil {
 		return "", errors.New(`the README has no table under "What it has found"`)
@@ -76,26 +93,36 @@ func Readme(old string) (string, error) {
 	return old[:match[3]] + table + old[match[1]:], err
 }
 
-func render(name string) (string, error) {
+func renderRanking(name string) (string, error) {
 	r, err := rank()
 	if err != nil {
 		return "", err
 	}
-	page, err := template.New("findings").Funcs(template.FuncMap{
+	return render(name, r)
+}
+
+var templates = sync.OnceValues(func() (*template.Template, error) {
+	return template.New("").Funcs(template.FuncMap{
 		"label":    func(value string) string { return labels[value] },
 		"upper":    upper,
 		"anchor":   anchor,
-		"number":   func(index int) int { return index + 1 },
+		"former":   formerTargets,
+		"linked":   linkFindings,
+		"page":     func(e *entry) string { return findingsDir + "/" + e.Name + ".md" },
 		"preamble": func() string { return repro.Preamble },
 		"class": func(list []*entry, classes ...string) []*entry {
 			return slices.DeleteFunc(slices.Clone(list), func(e *entry) bool { return !slices.Contains(classes, e.Finding.Class) })
 		},
-	}).Parse(findingsTemplate)
+	}).ParseFS(templateFiles, "*.tmpl")
+})
+
+func render(name string, data any) (string, error) {
+	all, err := templates()
 	if err != nil {
 		return "", err
 	}
 	var b strings.Builder
-	err = page.ExecuteTemplate(&b, name, r)
+	err = all.ExecuteTemplate(&b, name, data)
 	return b.String(), err
 }
 

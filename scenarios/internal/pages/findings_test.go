@@ -28,31 +28,64 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-func TestFindingsPageHasEveryFinding(t *testing.T) {
-	page := must(FindingsPage())
+func TestEveryFindingIsListedAndDescribed(t *testing.T) {
+	overview, pages := must(FindingsPage()), must(findingPages())
 	for _, f := range findings.All() {
 		s := must(f.Scenario())
-		want := []string{"`mirrorsim run " + s.Name + " ", s.Title.Text}
+		if !strings.Contains(overview, "`"+s.Name+"`") {
+			t.Errorf("FINDINGS.md lacks %s", s.Name)
+		}
+		want, page := []string{"\nmirrorsim run " + s.Name + " ", s.Title.Text}, pages[s.Finding.Cause+".md"]
 		if s.Finding.Cause == "" {
-			want = append(want, s.Fix.Text, strings.TrimPrefix(s.Cost.Text, "none"))
+			page = pages[s.Name+".md"]
+			want = append(want, must(linkFindings(upper(s.Fix.Text))), must(linkFindings(strings.TrimPrefix(s.Cost.Text, "none"))))
 		}
 		for _, text := range want {
 			if !strings.Contains(page, text) {
-				t.Errorf("%s: the page lacks %q", s.Name, text)
+				t.Errorf("%s: its page lacks %q", s.Name, text)
 			}
 		}
 	}
 }
 
-func TestReadmeHasTheTopOfTheRanking(t *testing.T) {
-	linked := func(path, link string) (anchors []string) {
-		row := regexp.MustCompile(`(?m)^\|(?: \d+ \|)? \[[^]]+\]\(` + link + `#(.+?)\)`)
-		for _, match := range row.FindAllStringSubmatch(string(must(os.ReadFile(path))), -1) {
-			anchors = append(anchors, match[1])
-		}
-		return anchors
+// A reviewer reads FINDINGS.md in ten minutes. Details belong in the "Note:" paragraph, which only the finding's page prints.
+func TestFindingsPageIsShort(t *testing.T) {
+	const limit = 2100
+	visible := regexp.MustCompile(`<[^>]*>|\]\([^)]*\)`).ReplaceAllString(must(FindingsPage()), "")
+	if words := len(regexp.MustCompile(`\S*\w\S*`).FindAllString(visible, -1)); words > limit {
+		t.Errorf("FINDINGS.md has %d words, want at most %d", words, limit)
 	}
-	if d := cmp.Diff(linked("../../../FINDINGS.md", "")[:readmeRows], linked("../../../README.md", "FINDINGS.md")); d != "" {
+}
+
+func TestPagesExplainTheirOptions(t *testing.T) {
+	const row = "| `epoch-source=log` | Which epoch is recorded as the LME? | That of the last batch"
+	if page := must(findingPages())["grown-and-stopped.md"]; strings.Count(page, row) != 1 {
+		t.Errorf("want one row %q in:\n%s", row, page)
+	}
+	misspelt := &entry{Scenario: &format.Scenario{Fix: format.Text{Text: "`epoch-source=logs`"}}, Violation: &format.Wrong{}}
+	if _, err := misspelt.Options(); err == nil || !strings.Contains(err.Error(), "epoch-source has no option logs") {
+		t.Errorf("got %v for an option that does not exist", err)
+	}
+}
+
+func TestReproducedFindingsNameTheirCode(t *testing.T) {
+	method := regexp.MustCompile("`[A-Z]\\w+\\.\\w+`")
+	for _, e := range must(rank()).All() {
+		if e.Finding.Upstream == "reproduced" && !method.MatchString(e.Evidence.Text) {
+			t.Errorf("%s: the evidence line names no method", e.Name)
+		}
+	}
+}
+
+func TestReadmeHasTheTopOfTheRanking(t *testing.T) {
+	anchors := func(path, pattern string) (list []string) {
+		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(prose(root+path), -1) {
+			list = append(list, anchor(match[1]))
+		}
+		return list
+	}
+	headings, rows := anchors("FINDINGS.md", `(?m)^### (.+)`), anchors("README.md", `(?m)^\| \[[^]]+\]\(FINDINGS.md#(.+?)\)`)
+	if d := cmp.Diff(headings[:readmeRows], rows); d != "" {
 		t.Errorf("-FINDINGS.md +README.md:\n%s", d)
 	}
 }
@@ -66,8 +99,8 @@ func TestEveryKafkaBugIsInTheReadme(t *testing.T) {
 	}
 }
 
-func TestReadyFindingsAreComplete(t *testing.T) {
-	for _, e := range must(rank()).Ready {
+func TestRecordedFindingsAreComplete(t *testing.T) {
+	for _, e := range must(rank()).Recorded {
 		_, version, _ := strings.Cut(e.Finding.Version, "@")
 		if version == "" || version != e.Recording.Version && !strings.HasPrefix(e.Recording.Commit, version) {
 			t.Errorf("%s affects %q, but its steps ran on %s %s", e.Name, e.Finding.Version, e.Recording.Version, e.Recording.Commit)

@@ -20,34 +20,60 @@ var update = flag.Bool("update", false, "rewrite the generated pages")
 // scenariosPage runs every case under every revision, so the tests share it.
 var scenariosPage = sync.OnceValues(Page)
 
+// root is the repository's directory.
+const root = "../../../"
+
 // TestPages: the generated pages are what the catalogue and the runs give. With -update it rewrites them.
 func TestPages(t *testing.T) {
 	for _, page := range []struct {
 		path string
 		make func() (string, error)
 	}{
-		{"../../../SCENARIOS.md", scenariosPage},
-		{"../../../FINDINGS.md", FindingsPage},
-		{"../../../README.md", currentReadme},
+		{"SCENARIOS.md", scenariosPage},
+		{"FINDINGS.md", FindingsPage},
+		{"README.md", currentReadme},
 	} {
-		t.Run(filepath.Base(page.path), func(t *testing.T) {
+		t.Run(page.path, func(t *testing.T) {
 			want, err := page.make()
 			if err != nil {
 				t.Fatal(err)
 			}
-			if *update {
-				if err := os.WriteFile(page.path, []byte(want), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			}
-			got, err := os.ReadFile(page.path)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(string(got), "\n")); d != "" {
-				t.Errorf("out of step; rewrite it with go test ./scenarios/internal/pages -run Pages -update (-generated +page):\n%s", d)
-			}
+			checkPage(t, root+page.path, want)
 		})
+	}
+}
+
+// TestFindingPages: docs/findings has the current page of each root cause, and no other file. With -update it rewrites the directory.
+func TestFindingPages(t *testing.T) {
+	pages := must(findingPages())
+	for name, want := range pages {
+		checkPage(t, filepath.Join(root, findingsDir, name), want)
+	}
+	for _, file := range must(os.ReadDir(root + findingsDir)) {
+		if _, current := pages[file.Name()]; current {
+			continue
+		}
+		if !*update {
+			t.Errorf("%s/%s belongs to no finding; remove it with -update", findingsDir, file.Name())
+		} else if err := os.Remove(filepath.Join(root, findingsDir, file.Name())); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func checkPage(t *testing.T, path, want string) {
+	t.Helper()
+	if *update {
+		if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d := cmp.Diff(strings.Split(want, "\n"), strings.Split(string(got), "\n")); d != "" {
+		t.Errorf("%s is out of step; rewrite it with go test ./scenarios/internal/pages -run Pages -update (-generated +page):\n%s", path, d)
 	}
 }
 

@@ -18,7 +18,7 @@ type entry struct {
 	Violation *format.Wrong // under the latest revision that has the flaw
 	Variants  []*entry
 
-	// Both are nil unless the finding is ready to file.
+	// Both are nil unless the finding's steps have run on Kafka.
 	Steps     *repro.Steps
 	Recording *repro.Recording
 }
@@ -27,9 +27,6 @@ type entry struct {
 func (e *entry) Flaw() bool {
 	return slices.Contains([]string{"kafka", "design", "prototype"}, e.Finding.Class)
 }
-
-// Ready reports whether the finding has steps that have run on Kafka.
-func (e *entry) Ready() bool { return e.Recording != nil }
 
 // likelihoods starts with the likeliest value. A finding that is not rated comes last.
 var likelihoods = []string{"common", "occasional", "rare", ""}
@@ -97,10 +94,57 @@ func latestViolation(s *format.Scenario) *format.Wrong {
 	return nil
 }
 
-// Explanation is the paragraph that follows "Finding:" in the scenario's comment.
+// A finding's comment has up to three parts: what the scenario does, a "Finding:" paragraph and a "Note:" paragraph.
+func (e *entry) commentParts() (outline, explanation, note string) {
+	outline, rest, _ := strings.Cut(e.Story, "\nFinding: ")
+	explanation, note, _ = strings.Cut(rest, "\nNote: ")
+	return outline, explanation, note
+}
+
+// Outline says what the scenario does.
+func (e *entry) Outline() string {
+	outline, _, _ := e.commentParts()
+	return outline
+}
+
+// Explanation states the flaw.
 func (e *entry) Explanation() string {
-	_, explanation, _ := strings.Cut(e.Story, "Finding: ")
+	_, explanation, _ := e.commentParts()
 	return explanation
+}
+
+// Note has the limits of the evidence and other details, which only the finding's own page prints. It may be empty.
+func (e *entry) Note() string {
+	_, _, note := e.commentParts()
+	return note
+}
+
+// Command runs the finding in the model.
+func (e *entry) Command() string {
+	return "mirrorsim run " + e.Name + " --protocol " + e.Violation.Revision + setFlags(e.Violation.Sets)
+}
+
+// FixedCommand adds to Command the fix of each violation that it reports, starting with the finding's own.
+func (e *entry) FixedCommand() string {
+	command := e.Command()
+	for _, w := range e.Wrong {
+		if w.Revision != e.Violation.Revision || setFlags(w.Sets) != setFlags(e.Violation.Sets) {
+			continue
+		}
+		for _, set := range w.Mend {
+			if !strings.Contains(command, " --set "+set.Key+"="+set.Token) {
+				command += setFlags([]format.Set{set})
+			}
+		}
+	}
+	return command
+}
+
+func setFlags(sets []format.Set) (flags string) {
+	for _, set := range sets {
+		flags += " --set " + set.Key + "=" + set.Token
+	}
+	return flags
 }
 
 // Status says how the finding is known.

@@ -1,0 +1,49 @@
+package findings_test
+
+import (
+	"slices"
+	"testing"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+)
+
+// shownBy maps a finding's harm to that of a violation which shows it. Wrong configs and wrong stored state claim no effect on a
+// client, so any violation shows them.
+var shownBy = map[string]property.Harm{
+	"loss": property.DataLost, "divergence": property.LogsDiverged, "failover": property.Unavailable, "unavailable": property.Unavailable,
+	"consumers": property.ConsumersAffected, "recopy": property.NeedlessRecopy,
+	"misconfiguration": property.Hazard, "bookkeeping": property.Hazard,
+}
+
+// readFromTheTrace lists the findings whose harm is in the run's trace, but is not what a checker reports.
+var readFromTheTrace = map[string]string{
+	"acknowledged-after-truncation": "no log has the acknowledged record",
+	"start-that-undoes-a-stop":      "the promoted topic ends in MIRRORING",
+	"mirrored-in-a-circle":          "A truncates its record and copies it back",
+}
+
+// A root cause's harm is no worse than what the command on its page shows, if the scenario goes on to the liveness phase. A variant
+// may show its harm under any revision that it lists.
+func TestHarmIsShownByTheRun(t *testing.T) {
+	testenv.Long(t)
+	eachFinding(t, func(t *testing.T, s *format.Scenario) {
+		lines := s.Wrong
+		if s.Finding.Cause == "" {
+			lines = []format.Wrong{*headline(s)}
+		}
+		shown := slices.ContainsFunc(lines, func(w format.Wrong) bool {
+			shows := func(x *format.Scenario) bool {
+				return runner.Worst(run(t, x, w.Revision, options(w.Sets)...).Verdicts...).Harm >= shownBy[s.Finding.Harm]
+			}
+			return shows(s) || shows(prolonged(t, s))
+		})
+		if reason, listed := readFromTheTrace[s.Name]; shown && listed {
+			t.Errorf("a checker now reports harm=%s, so remove the exception %q", s.Finding.Harm, reason)
+		} else if !shown && !listed {
+			t.Errorf("no violation shows harm=%s", s.Finding.Harm)
+		}
+	})
+}
