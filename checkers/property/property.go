@@ -109,7 +109,7 @@ var Table = [Count]Property{
 		Doc: "a log never mixes records of different topic ids"},
 	MetadataSync: {ID: "metadata-sync", Harm: Hazard,
 		Doc: "partition counts, configs and ACLs sync in bounded time, once, and not while paused or stopped; " +
-			"no sync restores an older config, ACL or group offset of its source, " +
+			"no sync restores an older config, ACL or group offset of its source, or copies an offset that a changed filter rejects, " +
 			"and a mirror that copies no topic undoes no user's newer ACL change"},
 	ClientEpoch: {ID: "client-epoch", Harm: ConsumersAffected,
 		Doc: "the epoch of a consumer's position or committed offset never exceeds the partition's leader epoch"},

@@ -358,6 +358,10 @@ func subjectsOf(request wire.Body) []subject {
 		m = r.Mirror.Mirror
 	case *wire.DeleteMirrorRequest:
 		m = r.Mirror
+	case *wire.IncrementalAlterConfigsRequest:
+		if r.GroupFilter != nil {
+			m = r.GroupFilter.Mirror
+		}
 	case *wire.AlterPartitionReassignmentsRequest:
 		p = r.Partition
 	case *wire.ElectLeadersRequest:

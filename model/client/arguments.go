@@ -32,6 +32,9 @@ func emitArguments(request wire.Body, c id.Cluster, op uint32, out *node.Effects
 		for _, change := range r.Changes {
 			emitConfigChange(change, op, out)
 		}
+		if r.GroupFilter != nil {
+			emitGroupFilter(r.GroupFilter, op, out)
+		}
 	case *wire.CreateAclsRequest:
 		for _, a := range r.Acls {
 			out.Report(typed.ACLValue{Stage: event.Requested, Op: op, ACL: a.Word(), Present: true}.Pack())
@@ -68,6 +71,20 @@ func emitConfigChange(change wire.TopicConfig, op uint32, out *node.Effects) {
 			Config: key,
 			Set:    valid,
 			Value:  value.Number,
+		}.Pack())
+	}
+}
+
+// emitGroupFilter reports what a requested filter does to each group.
+func emitGroupFilter(filter *record.GroupFilterRecord, op uint32, out *node.Effects) {
+	for _, x := range filter.Intent {
+		out.Report(typed.GroupFilterValue{
+			Stage:   event.Requested,
+			Op:      op,
+			Mirror:  filter.Mirror,
+			Group:   x.Group,
+			Exclude: filter.Exclude,
+			Passes:  x.Passes,
 		}.Pack())
 	}
 }

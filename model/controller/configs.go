@@ -13,6 +13,9 @@ import (
 func (c *Controller) alterConfigs(q request, req *wire.IncrementalAlterConfigsRequest, out *node.Effects) {
 	res := &wire.IncrementalAlterConfigsResponse{Client: req.Client, Correlation: req.Correlation}
 	var records []record.Metadata
+	if req.GroupFilter != nil {
+		records, res.Code = c.validateGroupFilter(req.GroupFilter)
+	}
 	for _, t := range req.Topics() {
 		list, code := c.validateConfigs(req, t)
 		res.Results = append(res.Results, wire.TopicResult{Topic: t, Code: code})

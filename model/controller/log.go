@@ -230,6 +230,10 @@ func emit(r record.Metadata, offset int64, out *node.Effects) {
 		created := typed.MirrorCreated{Mirror: r.Mirror, Source: r.Source}.Pack()
 		created.Life = offset
 		out.Report(created)
+	case *record.GroupFilterRecord:
+		for _, x := range r.Intent {
+			out.Report(typed.GroupFilterChanged{Mirror: r.Mirror, Group: x.Group, Exclude: r.Exclude, Passes: x.Passes}.Pack())
+		}
 	case *record.TopicPartitionsRecord:
 		out.Report(typed.TopicGrown{Topic: r.Topic, Partitions: int32(r.Partitions), ByMirror: r.Mirror}.Pack())
 	case *record.RemoveTopicRecord:

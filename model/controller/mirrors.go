@@ -44,6 +44,17 @@ func (c *Controller) validateMirror(m *record.MirrorRecord) wire.Code {
 	return wire.OK
 }
 
+// validateGroupFilter returns the record that replaces a group filter. The mirror must exist, and the patterns must be valid.
+func (c *Controller) validateGroupFilter(filter *record.GroupFilterRecord) ([]record.Metadata, wire.Code) {
+	switch {
+	case c.image.Mirror(filter.Mirror) == nil:
+		return nil, wire.UnknownClusterMirror
+	case !metadata.ValidEntries(filter.Patterns):
+		return nil, wire.InvalidConfig
+	}
+	return []record.Metadata{filter}, wire.OK
+}
+
 // deleteMirror handles DeleteMirror. Under repeat-request=numbered every other attempt of the request is refused from then on, so
 // that a delayed one cannot delete a mirror which the admin was told still exists, or has created again.
 func (c *Controller) deleteMirror(q request, req *wire.DeleteMirrorRequest, out *node.Effects) {

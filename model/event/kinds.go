@@ -196,9 +196,13 @@ const (
 	Refilled Kind = 91
 	// FailureCauseSeen says that a leader has met something for which it may store FAILED, whether or not it then does.
 	FailureCauseSeen Kind = 92
+	// GroupFilterChanged says that a group filter of a mirror was replaced. There is one event for each group.
+	GroupFilterChanged Kind = 93
+	// GroupFilterValue is what one group filter of a mirror does to a group, as the operator knows it. A history has these events only if it changes a filter. They then take precedence over MirrorIncludes.
+	GroupFilterValue Kind = 94
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 92 + 1
+	Kinds int = 94 + 1
 )
 
 var groups = [Kinds]Group{
@@ -294,6 +298,8 @@ var groups = [Kinds]Group{
 	LogRead:               OutsideEvents,
 	Refilled:              ReplicaEvents,
 	FailureCauseSeen:      MirrorEvents,
+	GroupFilterChanged:    MetadataEvents,
+	GroupFilterValue:      OutsideEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -389,6 +395,8 @@ var schemas = [Kinds]Schema{
 	LogRead:               {"log-read", []string{"Partition", "Peer:broker", "To:read committed", "Offset:earliest", "End:latest"}},
 	Refilled:              {"refilled", []string{"Partition", "Batch", "Offset:base offset", "End"}},
 	FailureCauseSeen:      {"failure-cause-seen", []string{"Partition", "Mirror", "Cause:reason"}},
+	GroupFilterChanged:    {"group-filter-changed", []string{"Mirror", "Peer:group", "From:exclude", "To:passes"}},
+	GroupFilterValue:      {"group-filter-value", []string{"Cause:stage", "Op", "Mirror", "Peer:group", "From:exclude", "To:passes"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1107,6 +1115,22 @@ func (e *Event) values() []value {
 			{"partition", e.Partition},
 			{"mirror", e.Mirror},
 			{"reason", record.Reason(e.Cause)},
+		}
+	case GroupFilterChanged:
+		return []value{
+			{"mirror", e.Mirror},
+			{"group", e.Peer},
+			{"exclude", e.From != 0},
+			{"passes", e.To != 0},
+		}
+	case GroupFilterValue:
+		return []value{
+			{"stage", Stage(e.Cause)},
+			{"op", e.Op},
+			{"mirror", e.Mirror},
+			{"group", e.Peer},
+			{"exclude", e.From != 0},
+			{"passes", e.To != 0},
 		}
 	}
 	return nil

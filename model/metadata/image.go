@@ -102,6 +102,8 @@ func (m *Image) Apply(r record.Metadata) {
 		m.Partitions[i] = r
 	case *record.MirrorRecord:
 		m.applyMirror(r)
+	case *record.GroupFilterRecord:
+		m.applyGroupFilter(r)
 	case *record.RemoveMirrorRecord:
 		m.removeMirror(r.Mirror)
 	case *record.MirrorTopicRecord:
@@ -155,6 +157,17 @@ func (m *Image) applyMirror(r *record.MirrorRecord) {
 	}
 	m.Mirrors = slices.Clone(m.Mirrors)
 	m.Mirrors[i].MirrorRecord = r
+}
+
+func (m *Image) applyGroupFilter(r *record.GroupFilterRecord) {
+	assert.That(m.mirror(r.Mirror) >= 0, "a group filter belongs to an existing mirror")
+	changed := *m.Mirror(r.Mirror)
+	if r.Exclude {
+		changed.NoGroups = r.Patterns
+	} else {
+		changed.Groups = r.Patterns
+	}
+	m.applyMirror(&changed)
 }
 
 // removeMirror forgets a mirror; clones share the list, so that this image gets another one.

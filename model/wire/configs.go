@@ -26,6 +26,9 @@ type IncrementalAlterConfigsRequest struct {
 	// Seen is set by the alignment of a paused topic (config-sync=even-if-paused). It is the version of the sender's metadata, which
 	// must still be current, so that a delayed request or a duplicate overwrites no later change.
 	Seen int64
+
+	// GroupFilter is set in place of Changes if the resource is a mirror. The result is then the response's Code.
+	GroupFilter *record.GroupFilterRecord
 }
 
 // IncrementalAlterConfigsResponse has one result per topic, in the order in which the request names them first. Code is for
@@ -70,6 +73,9 @@ func (b *IncrementalAlterConfigsRequest) Topics() []id.Topic {
 
 // Words of the message; see Body.
 func (b *IncrementalAlterConfigsRequest) Words(dst []uint64) []uint64 {
+	if b.GroupFilter != nil {
+		dst = b.GroupFilter.Words(dst)
+	}
 	return configWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client), uint64(b.Seen)), b.Changes)
 }
 

@@ -114,6 +114,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = &DescribeConfigsResponse{}
 	case **record.MirrorRecord:
 		*x = &record.MirrorRecord{Mirror: 2}
+	case **record.GroupFilterRecord:
+		*x = &record.GroupFilterRecord{Mirror: 2}
 	case *record.MirrorState:
 		x.Run++
 	case *record.SourceVersion:

@@ -21,6 +21,9 @@ type Config struct {
 }
 
 func parseConfig(l *line) Act {
+	if l.configuresMirror() {
+		return parseConfigMirror(l)
+	}
 	a := &Config{}
 	a.Topics, a.On = l.topicsOnCluster()
 	a.Key, a.Value = l.setting()

@@ -268,6 +268,10 @@ func drawRequest(t *rapid.T, s *Scenario) Act {
 	case 9:
 		return &AlterAcl{rapid.Bool().Draw(t, "remove"), drawAcl(t), on}
 	case 8:
+		if len(s.Mirrors) > 0 && rapid.Bool().Draw(t, "of a mirror") {
+			m := rapid.SampledFrom(s.Mirrors).Draw(t, "mirror")
+			return &ConfigMirror{MirrorRef{m.To, m.Name}, rapid.Bool().Draw(t, "exclude"), drawPatterns(t)}
+		}
 		return &Config{topics, on, rapid.SampledFrom([]string{"retention.ms", "mirror.name"}).Draw(t, "key"),
 			rapid.SampledFrom([]string{"", "1000", "x=y,*"}).Draw(t, "value")}
 	case 6:

@@ -351,3 +351,15 @@ func refused(t *testing.T, text, want string) {
 		t.Errorf("\ngot  %s\nwant %s", e, want)
 	}
 }
+
+func TestMalformedGroupFilters(t *testing.T) {
+	for line, want := range map[string]string{
+		"config n on A groups=g":           `"n": cluster A is not the destination of a mirror with this name; accepted: m on B, m on A, n on B`,
+		"config n on B exclude-groups=g,g": `"exclude-groups=g,g": the list has an empty or duplicate entry; accepted: ENTRY,ENTRY`,
+		"config n on B groups=(":           `"(": not an RE2 pattern: error parsing regexp: missing closing ): ` + "`(`",
+		"config n on B include=t": `"include=t": only a mirror's group filters can change; ` +
+			`accepted: groups=PATTERN,PATTERN, exclude-groups=PATTERN,PATTERN`,
+	} {
+		refused(t, head+line, "x.scn:14: "+want)
+	}
+}

@@ -991,4 +991,26 @@ var rows = [event.Kinds]row{
 			{name: "reason", slot: slotCause, form: reasonWords, means: "the reason that it justifies"},
 		},
 	},
+	event.GroupFilterChanged: {
+		doc:  "GroupFilterChanged says that a group filter of a mirror was replaced. There is one event for each group.",
+		from: []Role{MetadataLog},
+		fields: []field{
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "group", slot: slotPeer, form: client, means: "the group, named by its client"},
+			{name: "exclude", slot: slotFrom, form: flag, means: "the filter is mirror.groups.exclude, not mirror.groups.include"},
+			{name: "passes", slot: slotTo, form: flag, means: "the new filter lets the group through"},
+		},
+	},
+	event.GroupFilterValue: {
+		doc:  "GroupFilterValue is what one group filter of a mirror does to a group, as the operator knows it. A history has these events only if it changes a filter. They then take precedence over MirrorIncludes.",
+		from: []Role{Admin},
+		fields: []field{
+			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
+			{name: "op", slot: slotOp, form: number(0, 4294967295), optional: true, means: "the request that carries it, if any"},
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "group", slot: slotPeer, form: client, means: "the group, named by its client"},
+			{name: "exclude", slot: slotFrom, form: flag, means: "the filter is mirror.groups.exclude, not mirror.groups.include"},
+			{name: "passes", slot: slotTo, form: flag, means: "the filter lets the group through"},
+		},
+	},
 }

@@ -46,7 +46,12 @@ func includesTopic(m *format.Mirror, name string) bool {
 }
 
 func includesGroup(m *format.Mirror, name string) bool {
-	return matchesAny(orDefault(m.Groups, ".*"), name) && !matchesAny(m.NoGroups, name)
+	return passesFilter(false, m.Groups, name) && passesFilter(true, m.NoGroups, name)
+}
+
+// passesFilter reports whether mirror.groups.exclude, or else mirror.groups.include, lets a group through.
+func passesFilter(exclude bool, entries []string, group string) bool {
+	return len(entries) == 0 || matchesAny(entries, group) != exclude
 }
 
 func excludesConfig(m *format.Mirror, k record.ConfigKey) bool {

@@ -53,6 +53,7 @@ func (r *Execution) declare() {
 				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Group: g.Client}.Pack())
 			}
 		}
+		r.declareGroupFilters(m)
 	}
 }
 

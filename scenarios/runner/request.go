@@ -46,6 +46,9 @@ func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, resu
 			req.Changes = append(req.Changes, wire.TopicConfig{Topic: t, Key: a.Key, Value: a.Value})
 		}
 		return r.clusterOf(a.On), req, len(a.Topics)
+	case *format.ConfigMirror:
+		filter := r.groupFilter(r.Scenario.FindMirror(a.Mirror), a.Exclude, a.Patterns)
+		return r.clusterOf(a.Mirror.Cluster), &wire.IncrementalAlterConfigsRequest{GroupFilter: filter, Client: id.None}, 1
 	case *format.AlterAcl:
 		if a.Remove {
 			return r.clusterOf(a.On), &wire.DeleteAclsRequest{Acls: []record.Acl{a.Acl}, Client: id.None}, 1

@@ -11,5 +11,6 @@ func Checkers() []check.Checker {
 		&offsetSyncOrder{},
 		safeDiscoveryChecker{},
 		&promotedConfigs{},
+		&groupFilters{},
 	}
 }

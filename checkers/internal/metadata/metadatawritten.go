@@ -28,13 +28,13 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *check.
 	x := l.Topics[l.TopicIndex(e.Partition.Topic)].Config(src, k)
 	switch {
 	case lists.Excluded[k]:
-		c.wrote(l, e, what+", which is excluded", x.Index, r)
+		reportWrite(l, e, what+", which is excluded", x.Index, r)
 	case !change.Set:
-		c.wrote(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
+		reportWrite(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
 	case l.Was.Config.Set && l.Was.Config.Number == change.Value:
-		c.wrote(l, e, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index, r)
-	case (!x.Set || x.Number != change.Value) && c.longSince(l, cl, src, x.Since):
-		c.wrote(l, e, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index, r)
+		reportWrite(l, e, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index, r)
+	case (!x.Set || x.Number != change.Value) && longSince(l, cl, src, x.Since):
+		reportWrite(l, e, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index, r)
 	}
 }
 
@@ -87,14 +87,14 @@ func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *check.Rep
 	}
 	switch {
 	case !included:
-		c.wrote(l, e, what+", which is not in its include list", 0, r)
+		reportWrite(l, e, what+", which is not in its include list", 0, r)
 	case l.Was.ACL.There == change.Added:
-		c.wrote(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
-	case x.There != change.Added && c.longSince(l, cl, src, x.Since):
-		c.wrote(l, e, what+", which contradicts the source", x.Index, r)
+		reportWrite(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
+	case x.There != change.Added && longSince(l, cl, src, x.Since):
+		reportWrite(l, e, what+", which contradicts the source", x.Index, r)
 	case !mirrorsSome(l, cl, e.Mirror) && l.Was.ACL.Mirror == 0 && l.Was.ACL.Index > x.Index:
 		// Only a mirror that copies a topic makes its source the authority over a newer local change.
-		c.wrote(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
+		reportWrite(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
 	default:
 		c.undone(l, change, e, what, x, r)
 	}
@@ -119,7 +119,7 @@ func (c *metadataSync) undone(
 		return
 	}
 	names := l.Topology.Names
-	c.wrote(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
+	reportWrite(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
 	r.Excused(property.MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
 		names.Cluster(cl)+" both include ACL "+names.Acl(change.ACL)+", and their sources disagree on it")
 }
@@ -148,7 +148,7 @@ func mirrorsSome(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
 }
 
 // longSince tells whether mirror-wide work must have heard of what the source has had since then.
-func (c *metadataSync) longSince(l *ledger.Ledger, a, b id.Cluster, since id.Duration) bool {
+func longSince(l *ledger.Ledger, a, b id.Cluster, since id.Duration) bool {
 	return l.Now-max(since, check.UndisturbedSince(l, a, b)) > ledger.SyncSettles
 }
 
@@ -158,14 +158,14 @@ func (c *metadataSync) halted(l *ledger.Ledger, e *event.Event, t id.Topic, what
 	if x.Desired[cl] == record.WantMirroring && x.Mirror[cl] == e.Mirror {
 		return
 	}
-	c.wrote(l, e, what+" for topic "+l.Topology.Names.Topic(t)+", whose desired state is "+x.Desired[cl].String(), x.DesiredBy[cl], r)
+	reportWrite(l, e, what+" for topic "+l.Topology.Names.Topic(t)+", whose desired state is "+x.Desired[cl].String(), x.DesiredBy[cl], r)
 }
 
 // haltedAcl judges that a topic of whose ACLs mirror-wide work has written one is not paused or stopped.
 func (c *metadataSync) haltedAcl(l *ledger.Ledger, e *event.Event, x *ledger.Topic, what string, r *check.Reporter) {
 	cl := l.Cluster(e.Node)
 	if d := x.Desired[cl]; d == record.WantPaused || d == record.WantStopped {
-		c.wrote(l, e, what+", although the desired state of "+l.Topology.Names.Topic(x.ID)+" is "+d.String(), x.DesiredBy[cl], r)
+		reportWrite(l, e, what+", although the desired state of "+l.Topology.Names.Topic(x.ID)+" is "+d.String(), x.DesiredBy[cl], r)
 	}
 }
 
@@ -177,7 +177,7 @@ func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *check.Re
 	}
 	r.Exercised(property.MetadataSync)
 	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
-	c.wrote(l, e, "made the promoted "+l.Where(pt, cl)+" FAILED and read-only, because the old source deleted the topic",
+	reportWrite(l, e, "made the promoted "+l.Where(pt, cl)+" FAILED and read-only, because the old source deleted the topic",
 		l.Topics[pt.Topic].DesiredBy[cl], r)
 }
 
@@ -185,22 +185,23 @@ func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *check.Re
 func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	r.Exercised(property.MetadataSync)
 	if l.Was.Desired != record.WantNone {
-		c.wrote(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", whose desired state was already "+
+		reportWrite(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", whose desired state was already "+
 			l.Was.Desired.String(), l.Was.DesiredBy, r)
 	}
 }
 
-// wrote reports what mirror-wide work should not have written; index is the event that shows why.
-func (c *metadataSync) wrote(l *ledger.Ledger, e *event.Event, what string, index uint64, r *check.Reporter) {
+// reportWrite reports what mirror-wide work should not have written; index is the event that shows why.
+func reportWrite(l *ledger.Ledger, e *event.Event, what string, index uint64, r *check.Reporter) {
 	cluster, mirror := l.Topology.Names.Cluster(l.Cluster(e.Node)), l.Topology.Names.Mirror(e.Mirror)
 	r.Violated(property.MetadataSync,
 		check.WithHarm(syncHarm(l, e), ledger.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
 			"the previous change", "mirror "+mirror+" "+what, index, e)))
 }
 
-// syncHarm returns the harm of a wrong write by a sync. A changed ACL grants or denies access at once.
+// syncHarm returns the harm of a wrong write by a sync. A changed ACL grants or denies access at once, and a group resumes from
+// a synced offset.
 func syncHarm(l *ledger.Ledger, e *event.Event) property.Harm {
-	if e.Kind == event.AclChanged && l.Was.ACL.There != typed.AsAclChanged(e).Added {
+	if e.Kind == event.OffsetStored || e.Kind == event.AclChanged && l.Was.ACL.There != typed.AsAclChanged(e).Added {
 		return property.ConsumersAffected
 	}
 	return property.Hazard

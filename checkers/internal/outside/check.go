@@ -19,7 +19,7 @@ var Kinds = []event.Kind{
 	event.BatchPolled, event.ConsumerRead, event.ConsumerMoved, event.ConsumerAssigned,
 	event.GroupJoined, event.GroupReturned, event.OffsetFetched,
 	event.AdminCalled, event.AdminReturned, event.MirrorDescribed, event.LogCleaned, event.MirrorIncludes,
-	event.MirrorValue, event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue,
+	event.MirrorValue, event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue, event.GroupFilterValue,
 	event.RecordingStarted, event.ClusterRead, event.LogRead,
 }
 

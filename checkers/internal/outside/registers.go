@@ -14,7 +14,7 @@ import (
 type key struct {
 	place
 	kind event.Kind // of the event that shows the value. MirrorDescribed stands for the desired state
-	name uint64     // the mirror, config, ACL binding or group
+	name uint64     // the mirror, config, ACL binding, group or group filter
 }
 
 // unset is the value of a register that was never written or was deleted.
@@ -58,6 +58,8 @@ func (h *history) valueOf(e *event.Event) (registerValue, bool) {
 	case event.MirrorValue:
 		mirror := typed.AsMirrorValue(e)
 		return registerValue{register(e.Kind, uint64(mirror.Mirror)), int64(mirror.Source), mirror.Stage}, true
+	case event.GroupFilterValue:
+		return h.filterValue(e), true
 	case event.ConfigValue:
 		config := typed.AsConfigValue(e)
 		return registerValue{register(e.Kind, uint64(config.Config)), valueIf(config.Set, config.Value), config.Stage}, true
@@ -131,6 +133,8 @@ func (h *history) indexWrites(calls []*call) {
 		for _, k := range h.keys {
 			if h.deletes(c, k) {
 				h.addRequest(k, unset, c)
+			} else if h.restoresFilter(c, k) {
+				h.addRequest(k, h.writes[k][0].value, c)
 			} else if h.mayMove(c, k) {
 				h.add(k, write{value: unset, called: c.called, until: h.after(c.returned, h.transit)})
 			}

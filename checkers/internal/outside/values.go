@@ -90,7 +90,7 @@ func (h *history) checkValues() {
 	}
 }
 
-// includes reports whether m's filters select k.
+// includes reports whether m's filters select k at the end of the run.
 func (h *history) includes(m *Mirror, k key) bool {
 	switch k.kind {
 	case event.ConfigValue:
@@ -98,7 +98,8 @@ func (h *history) includes(m *Mirror, k key) bool {
 	case event.ACLValue:
 		return slices.ContainsFunc(m.ACLs, func(a ACL) bool { return a.Word == k.name })
 	case event.OffsetValue:
-		return h.included[inclusion{m.Cluster, m.ID, 0, id.Node(k.name)}]
+		_, selected := h.selectsGroup(m, id.Node(k.name), h.lastRound, h.end())
+		return selected
 	}
 	return k.kind == event.TopicValue
 }
@@ -138,7 +139,8 @@ func (h *history) mayCopy(m *Mirror, a answer, since int) bool {
 			from, fits := max(since, w.called), included && w.value == a.value
 			if k.kind == event.OffsetValue { // brokers clamp offsets to the log, and lower any group's after a truncation
 				from = h.stale(from)
-				fits = (included || c == k.cluster) && (a.value <= w.value || h.trimmed(place{anyCluster, k.partition}, a.value-1, 0))
+				selected, _ := h.selectsGroup(m, id.Node(k.name), from, a.at)
+				fits = (selected || c == k.cluster) && (a.value <= w.value || h.trimmed(place{anyCluster, k.partition}, a.value-1, 0))
 			}
 			if fits && w.called <= a.at && (h.maySync(m, k, from, a.at) || c == k.cluster && h.mayFence(m, a, w)) {
 				return true

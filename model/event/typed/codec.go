@@ -198,6 +198,10 @@ func Unpack(e *event.Event) Event {
 		return AsRefilled(e)
 	case event.FailureCauseSeen:
 		return AsFailureCauseSeen(e)
+	case event.GroupFilterChanged:
+		return AsGroupFilterChanged(e)
+	case event.GroupFilterValue:
+		return AsGroupFilterValue(e)
 	}
 	return nil
 }
@@ -254,6 +258,8 @@ func Op(e *event.Event) (uint32, bool) {
 	case event.ACLValue:
 		return e.Op, true
 	case event.OffsetValue:
+		return e.Op, true
+	case event.GroupFilterValue:
 		return e.Op, true
 	}
 	return 0, false
@@ -3089,3 +3095,61 @@ func (x FailureCauseSeen) Pack() event.Event {
 
 // String describes x on one line.
 func (x FailureCauseSeen) String() string { return x.Pack().Description() }
+
+// AsGroupFilterChanged unpacks e. It panics if e is of another kind.
+func AsGroupFilterChanged(e *event.Event) GroupFilterChanged {
+	if e.Kind != event.GroupFilterChanged {
+		panic(wrongKind{e.Kind, event.GroupFilterChanged})
+	}
+	return GroupFilterChanged{
+		Mirror:  e.Mirror,
+		Group:   e.Peer,
+		Exclude: e.From != 0,
+		Passes:  e.To != 0,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x GroupFilterChanged) Pack() event.Event {
+	return event.Event{
+		Kind:   event.GroupFilterChanged,
+		Mirror: x.Mirror,
+		Peer:   x.Group,
+		From:   id.Bit(x.Exclude),
+		To:     id.Bit(x.Passes),
+	}
+}
+
+// String describes x on one line.
+func (x GroupFilterChanged) String() string { return x.Pack().Description() }
+
+// AsGroupFilterValue unpacks e. It panics if e is of another kind.
+func AsGroupFilterValue(e *event.Event) GroupFilterValue {
+	if e.Kind != event.GroupFilterValue {
+		panic(wrongKind{e.Kind, event.GroupFilterValue})
+	}
+	return GroupFilterValue{
+		Stage:   event.Stage(e.Cause),
+		Op:      e.Op,
+		Mirror:  e.Mirror,
+		Group:   e.Peer,
+		Exclude: e.From != 0,
+		Passes:  e.To != 0,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x GroupFilterValue) Pack() event.Event {
+	return event.Event{
+		Kind:   event.GroupFilterValue,
+		Cause:  uint8(x.Stage),
+		Op:     x.Op,
+		Mirror: x.Mirror,
+		Peer:   x.Group,
+		From:   id.Bit(x.Exclude),
+		To:     id.Bit(x.Passes),
+	}
+}
+
+// String describes x on one line.
+func (x GroupFilterValue) String() string { return x.Pack().Description() }

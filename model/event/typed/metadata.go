@@ -110,3 +110,13 @@ type ControllerElected struct {
 	Controller      id.Node `slot:"Peer" role:"controller"` // the active controller
 	ControllerEpoch int32   `slot:"LeaderEpoch"`            // its epoch
 }
+
+// GroupFilterChanged says that a group filter of a mirror was replaced. There is one event for each group.
+//
+//event:kind number=93 group=Metadata from=metadata-log
+type GroupFilterChanged struct {
+	Mirror  id.Mirror
+	Group   id.Node `slot:"Peer" role:"client"` // the group, named by its client
+	Exclude bool    `slot:"From"`               // the filter is mirror.groups.exclude, not mirror.groups.include
+	Passes  bool    `slot:"To"`                 // the new filter lets the group through
+}

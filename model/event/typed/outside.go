@@ -122,3 +122,16 @@ type LogRead struct {
 	Earliest      int64   `slot:"Offset"` // the first offset of the log
 	Latest        int64   `slot:"End"`    // the offset at which the read ended
 }
+
+// GroupFilterValue is what one group filter of a mirror does to a group, as the operator knows it. A history has these events only if
+// it changes a filter. They then take precedence over MirrorIncludes.
+//
+//event:kind number=94 group=Outside from=admin
+type GroupFilterValue struct {
+	Stage   event.Stage `slot:"Cause"`     // how the value is known
+	Op      uint32      `file:",optional"` // the request that carries it, if any
+	Mirror  id.Mirror
+	Group   id.Node `slot:"Peer" role:"client"` // the group, named by its client
+	Exclude bool    `slot:"From"`               // the filter is mirror.groups.exclude, not mirror.groups.include
+	Passes  bool    `slot:"To"`                 // the filter lets the group through
+}

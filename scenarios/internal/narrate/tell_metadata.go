@@ -26,6 +26,9 @@ func (t *Teller) metadata(e *event.Event) string {
 		if e.At > 0 {
 			return fmt.Sprintf("mirror %s from %s is created or changed", t.Names.Mirror(x.Mirror), t.Names.Cluster(x.Source))
 		}
+	case typed.GroupFilterChanged:
+		return fmt.Sprintf("the new %s of mirror %s %s group %s", choose(x.Exclude, "mirror.groups.exclude", "mirror.groups.include"),
+			t.Names.Mirror(x.Mirror), choose(x.Passes, "allows", "rejects"), t.Names.Node(x.Group))
 	case typed.MirrorRemoved:
 		return fmt.Sprintf("mirror %s is deleted", t.Names.Mirror(x.Mirror))
 	case typed.IntentChanged:
