@@ -138,8 +138,11 @@ func (c *reader) putState(topic, index string, s kafkastate.MirrorState) error {
 	case listed && strings.HasPrefix(topic, "..."): // ExpandNames drops it
 	case listed && old.State == s.State:
 		old.Error = cmp.Or(old.Error, s.Error)
+		if old.Mirror == tableName(s.Mirror, mirrorWidth) {
+			old.Mirror = s.Mirror
+		}
 		c.States[p] = old
-	case listed && (old.Mirror == s.Mirror || old.State != "STOPPED" && s.State != "STOPPED"):
+	case listed && (sameMirror(old.Mirror, s.Mirror) || old.State != "STOPPED" && s.State != "STOPPED"):
 		return fmt.Errorf("an earlier line or file gives %s the state %s", p, old.State)
 	case !listed || old.State == "STOPPED":
 		c.States[p] = s
@@ -147,14 +150,18 @@ func (c *reader) putState(topic, index string, s kafkastate.MirrorState) error {
 	return nil
 }
 
-// ExpandNames restores the topic names that the table of kafka-cluster-mirrors shortened to "...SUFFIX". A state is dropped unless
-// exactly one topic fits.
+// ExpandNames restores the topic and mirror names that the table of kafka-cluster-mirrors shortened to "...SUFFIX".
 func ExpandNames(c *kafkastate.Cluster) {
+	expandTopics(c)
+	expandMirrors(c)
+}
+
+// expandTopics drops a state unless exactly one topic fits its shortened name.
+func expandTopics(c *kafkastate.Cluster) {
 	const width = 40
 	names := map[string][]string{}
 	for name := range c.Topics {
-		if len(name) > width {
-			short := "..." + name[len(name)-width+3:]
+		if short := tableName(name, width); short != name {
 			names[short] = append(names[short], name)
 		}
 	}
@@ -167,5 +174,51 @@ func ExpandNames(c *kafkastate.Cluster) {
 			delete(c.States, p)
 			c.StatesPartial = c.StatesPartial || len(names[p.Topic]) != 1
 		}
+	}
+}
+
+// mirrorWidth is the width of the table's column MIRROR.
+const mirrorWidth = 30
+
+// tableName returns a name as a column of that width shows it.
+func tableName(name string, width int) string {
+	if len(name) <= width {
+		return name
+	}
+	return "..." + name[len(name)-width+len("..."):]
+}
+
+// sameMirror reports whether two names are equal, or one is the other as the table shortens it.
+func sameMirror(a, b string) bool {
+	return a == b || a == tableName(b, mirrorWidth) || b == tableName(a, mirrorWidth)
+}
+
+// expandMirrors restores a shortened mirror name if exactly one full name fits. Only the tool's JSON has full names.
+func expandMirrors(c *kafkastate.Cluster) {
+	fits := map[string][]string{} // by shortened name
+	for _, s := range c.States {
+		if short := tableName(s.Mirror, mirrorWidth); short != s.Mirror && !slices.Contains(fits[short], s.Mirror) {
+			fits[short] = append(fits[short], s.Mirror)
+		}
+	}
+	unresolved := map[string]bool{}
+	for p, s := range c.States {
+		switch {
+		case len(s.Mirror) != mirrorWidth || !strings.HasPrefix(s.Mirror, "..."):
+		case len(fits[s.Mirror]) == 1:
+			s.Mirror = fits[s.Mirror][0]
+			c.States[p] = s
+		default:
+			unresolved[s.Mirror] = true
+		}
+	}
+	const remedy = ": correct its name, or add the output of kafka-cluster-mirrors --describe --json"
+	for _, short := range slices.Sorted(maps.Keys(unresolved)) {
+		if slices.Sort(fits[short]); fits[short] != nil {
+			c.Gap(short, "the table has shortened a mirror's name, which may be "+strings.Join(fits[short], " or ")+remedy)
+			continue
+		}
+		c.Notes = append(c.Notes, kafkastate.Remark{Subject: short,
+			Text: "the table has shortened this mirror's name, and mirrors whose names end alike are taken to be one" + remedy})
 	}
 }

@@ -311,6 +311,30 @@ func TestShortenedTopicNames(t *testing.T) {
 	contains(t, imported(t, saved(t, "lagging", "", edits...)), "is assumed")
 }
 
+// The table keeps the last 27 characters of a long mirror name. The tool's JSON has all of it.
+func TestShortenedMirrorNames(t *testing.T) {
+	suffix := strings.Repeat("x", 27)
+	table := edit{"west/mirrors.txt", "to-west", "..." + suffix}
+	row := func(file, mirror, topic, state string) edit {
+		return edit{"west/" + file + ".json", "", fmt.Sprintf(`[{"mirror": %q, "topic": %q, "partition": 0, "state": %q}]`, mirror, topic, state)}
+	}
+	contains(t, imported(t, saved(t, "lagging", "", table)), "the table has shortened this mirror's name")
+	for _, file := range []string{"before", "read-later"} {
+		first := row(file, "first"+suffix, "orders", "MIRRORING")
+		contains(t, imported(t, saved(t, "lagging", "", table, first)), `name: "first`+suffix, "!..."+suffix)
+
+		text := imported(t, saved(t, "lagging", "", table, first, row("other", "second"+suffix, "payments", "MIRRORING")))
+		contains(t, unknownList.FindString(text), "may be first"+suffix+" or second"+suffix)
+		contains(t, text, `name: "first`+suffix, `name: "second`+suffix)
+
+		_, err := plan.Import(saved(t, "lagging", "", table, row(file, "first"+suffix, "orders", "STOPPED")))
+		if err == nil || !strings.Contains(err.Error(), "an earlier line or file gives orders-0 the state") {
+			t.Errorf("with two states in one mirror: %v", err)
+		}
+	}
+	contains(t, imported(t, saved(t, "lagging", "", edit{"west/mirrors.txt", "to-west", "abc" + suffix})), "!shortened")
+}
+
 // On the prototype, every stop was refused until the source returned.
 func TestDeadSource(t *testing.T) {
 	o := saved(t, "dead-source", "")
