@@ -25,10 +25,11 @@ func (s *simulation) report(d *runner.Design, o Options) *PlanReport {
 		answers[q] = answerer{simulation: s, doubts: doubts, said: map[Unanswered]bool{}, sums: map[string]*sum{},
 			result: Answer{Question: q.String(), Text: q.Text(), Items: []Item{}, Unanswered: []Unanswered{}}}
 	}
+	idle := make(idleGroups, len(s.Groups))
 	if s.seeds > 0 {
-		s.answer(&answers, r)
+		s.answer(&answers, idle, r)
 	}
-	s.assume(r, &answers)
+	s.assume(r, &answers, s.retentionAssumption(idle))
 	for _, q := range s.Ask {
 		r.Answers = append(r.Answers, answers[q].conclude(q))
 	}
@@ -38,7 +39,7 @@ func (s *simulation) report(d *runner.Design, o Options) *PlanReport {
 }
 
 // answer forecasts every partition. Findings and violations go to the report, whichever questions are asked.
-func (s *simulation) answer(answers *[questions]answerer, r *PlanReport) {
+func (s *simulation) answer(answers *[questions]answerer, idle idleGroups, r *PlanReport) {
 	f, groups := forecast.New(s.forecastInput()), newGroupAnswerer(&answers[Groups])
 	writes, refused := map[*class][]forecast.Writes{}, refusedWrites{index: map[[2]int]*refusal{}}
 	for _, c := range s.classes {
@@ -58,6 +59,7 @@ func (s *simulation) answer(answers *[questions]answerer, r *PlanReport) {
 		answers[Discarded].discarded(p, &prediction)
 		expired.add(s.study, p, &prediction)
 		groups.partition(p, &prediction)
+		idle.add(p, &prediction)
 		answers[Writing].writing(p, writes[p.class])
 		refused.add(s.study, p, writes[p.class])
 	}

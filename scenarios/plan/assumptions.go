@@ -24,10 +24,11 @@ type conflict struct {
 	questions    []Question
 }
 
-// assume adds the assumptions that apply to the report, and holds each against the readings.
-func (s *simulation) assume(r *PlanReport, answers *[questions]answerer) {
+// assume adds the assumptions that apply to the report, and holds each against the readings. forecasted are those
+// that depend on the forecast.
+func (s *simulation) assume(r *PlanReport, answers *[questions]answerer, forecasted ...assumption) {
 	var warnings remarks
-	for _, a := range slices.Concat(s.clusterAssumptions(r.Revision), s.flowAssumptions(), s.groupAssumptions()) {
+	for _, a := range slices.Concat(s.clusterAssumptions(r.Revision), s.flowAssumptions(), s.groupAssumptions(), forecasted) {
 		if !a.applies {
 			continue
 		}

@@ -48,7 +48,8 @@ type Cluster struct {
 	Down        []int64 // brokers that are down
 	Reachable   bool    // the other cluster's brokers reach its brokers
 
-	dead bool // every broker is down, whatever its id
+	dead             bool        // every broker is down, whatever its id
+	offsetsRetention id.Duration // offsets.retention.minutes; 0: not given
 }
 
 // Mirror is a mirror resource on the cluster To, an index into Clusters as From is.
@@ -126,9 +127,10 @@ type Group struct {
 	Reset   string // auto.offset.reset: earliest, latest; empty: not said
 	Offsets []GroupOffset
 
-	activityUnknown bool // the file does not say whether it is active
-	cluster         *int // where it last read; nil: where the topic is writable
-	rate            rate // how fast it can read
+	activityUnknown bool        // the file does not say whether it is active
+	cluster         *int        // where it last read; nil: where the topic is writable
+	rate            rate        // how fast it can read
+	idle            id.Duration // how long it had been without a member when it was measured
 }
 
 // GroupOffset is what a group has committed of a partition on each cluster; -1: nothing.

@@ -23,6 +23,9 @@ func (s *simulation) forecastInput() *forecast.Plan {
 	settings := &s.settings
 	in := &forecast.Plan{Protocol: s.config, SyncInterval: seconds(settings.MetadataRefresh), CommitInterval: seconds(settings.GroupCommit),
 		TransactionTimeout: seconds(settings.TxnTimeout), SessionTimeout: seconds(settings.GroupSession), Steps: []forecast.Step{{}}}
+	for c := range s.Clusters {
+		in.OffsetsRetention[c] = seconds(s.Clusters[c].retainsOffsets())
+	}
 	for k, x := range s.Steps {
 		step := forecast.Step{
 			Kind:    stepKinds[x.Act],
@@ -137,7 +140,7 @@ func (s *study) groupRules() []forecast.GroupRules {
 	stops := s.namedBy(len(s.Groups), actStopGroups)
 	for i, moves := range s.namedBy(len(s.Groups), actMoveGroups) {
 		g := &s.Groups[i]
-		rules[i] = forecast.GroupRules{Latest: resetsToLatest[g.Reset], Moves: padded(moves), Stops: padded(stops[i])}
+		rules[i] = forecast.GroupRules{Latest: resetsToLatest[g.Reset], Moves: padded(moves), Stops: padded(stops[i]), Idle: seconds(g.idle)}
 		for _, m := range s.Mirrors {
 			rules[i].Synced = append(rules[i].Synced, metadata.IncludesGroup(&record.MirrorRecord{Groups: m.Groups, NoGroups: m.NoGroups}, g.Name))
 		}

@@ -79,14 +79,15 @@ var (
 )
 
 var keyEffects = map[string]keyEffect{
-	"plan/measured":     {nil, edit("<plan>", "measured: 1m")},
-	"plan/protocol":     {edit("<cluster>", "reachable: false", "PAUSED", "FAILED"), edit("aligned", "hardened")},
-	"plan/set":          {withFailback, edit("<plan>", "set: {marker: none}")},
-	"plan/settings":     {afterSync, edit("<plan>", "settings: {metadata-refresh: 5s}")},
-	"plan/ask":          {nil, edit("<plan>", "ask: Q5")},
-	"plan/unknown":      {nil, edit("<plan>", "unknown: a fact")},
-	"cluster/down":      {nil, edit("<cluster>", "down: all")},
-	"cluster/reachable": {mirroring, edit("<cluster>", "reachable: false")},
+	"plan/measured":             {nil, edit("<plan>", "measured: 1m")},
+	"plan/protocol":             {edit("<cluster>", "reachable: false", "PAUSED", "FAILED"), edit("aligned", "hardened")},
+	"plan/set":                  {withFailback, edit("<plan>", "set: {marker: none}")},
+	"plan/settings":             {afterSync, edit("<plan>", "settings: {metadata-refresh: 5s}")},
+	"plan/ask":                  {nil, edit("<plan>", "ask: Q5")},
+	"plan/unknown":              {nil, edit("<plan>", "unknown: a fact")},
+	"cluster/offsets-retention": {edit("wait: 2s", "wait: 2m"), edit("west: {}", "west: {offsets-retention: 1m}")},
+	"cluster/down":              {nil, edit("<cluster>", "down: all")},
+	"cluster/reachable":         {mirroring, edit("<cluster>", "reachable: false")},
 
 	"mirror/name":           {slices.Concat(edit("aligned", "start-stop"), withFailback), edit("name: dr", "name: another")},
 	"mirror/groups":         {afterSync, edit("<mirror>", "groups: other")},
@@ -131,6 +132,7 @@ var keyEffects = map[string]keyEffect{
 	"side/age":                {nil, edit("end: 1030", "end: 1030, age: 1m")},
 
 	"group/active":    {nil, edit("<group>", "active: false")},
+	"group/idle":      {edit("<group>", "active: false"), edit("<group>", "idle: 200h")},
 	"group/reset":     {edit("west: 900", "west: none"), edit("<group>", "reset: latest")},
 	"group/cluster":   {nil, edit("<group>", "cluster: west")},
 	"group/rate":      {edit("<group>", "active: true"), edit("<group>", "rate: 0")},

@@ -4,9 +4,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"go.yaml.in/yaml/v4"
 
+	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/setting"
@@ -155,7 +157,7 @@ func (p *parser) clusters(n *yaml.Node) {
 		if !kafkaName.MatchString(x.name) {
 			p.fail(x.key, x.name, "not a name for a cluster", legal)
 		}
-		f := p.fields(x.value, "a cluster", []string{"controllers", "down", "reachable"}, nil)
+		f := p.fields(x.value, "a cluster", []string{"controllers", "down", "reachable", "offsets-retention"}, nil)
 		if v := f["controllers"]; v != nil {
 			c.Controllers = int(p.number(v, "the number of controllers", 1, 99))
 		}
@@ -165,7 +167,20 @@ func (p *parser) clusters(n *yaml.Node) {
 			c.Down = p.ids(v, "down")
 		}
 		c.Reachable = p.flag(f, "reachable", true)
+		if v := f["offsets-retention"]; v != nil {
+			c.offsetsRetention = p.offsetsRetention(v)
+		}
 	}
+}
+
+// offsetsRetention reads offsets.retention.minutes, which may be longer than any plan.
+func (p *parser) offsetsRetention(n *yaml.Node) id.Duration {
+	d, err := time.ParseDuration(n.Value)
+	if err != nil || !compoundDuration.MatchString(n.Value) || d < time.Minute {
+		p.fail(n, wordOf(n), "offsets-retention must be a duration of at least 1m", "whole numbers of h or m, such as 168h or 10080m")
+		return 0
+	}
+	return id.Duration(d.Microseconds())
 }
 
 const maxBroker = 1<<31 - 1

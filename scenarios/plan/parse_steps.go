@@ -15,11 +15,16 @@ func (p *parser) groups(n *yaml.Node) {
 	p.plan.GroupsSaid = true
 	for _, x := range p.pairs(n, "groups") {
 		g := Group{Name: x.name}
-		f := p.fields(x.value, "a group", []string{"active", "reset", "cluster", "rate", "offsets"}, []string{"offsets"})
+		f := p.fields(x.value, "a group", []string{"active", "reset", "cluster", "rate", "idle", "offsets"}, []string{"offsets"})
 		if v := f["cluster"]; v != nil {
 			g.cluster = new(max(p.index(v, "cluster", p.text(v, "a cluster"), p.clusterNames), 0))
 		}
-		g.Active, g.activityUnknown = p.flag(f, "active", false), f["active"] == nil
+		g.Active, g.activityUnknown = p.flag(f, "active", false), f["active"] == nil && f["idle"] == nil
+		if v := f["idle"]; v != nil {
+			if g.idle = p.duration(v, "idle"); g.Active {
+				p.fail(v, wordOf(v), "group "+g.Name+" is active, so it is not idle", "active: false", "no idle")
+			}
+		}
 		if v := f["reset"]; v != nil && !isUnknown(v) {
 			g.Reset = p.oneOf(v, "a value of auto.offset.reset", "earliest", "latest")
 		}

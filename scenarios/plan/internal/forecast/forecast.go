@@ -179,6 +179,8 @@ type GroupPrediction struct {
 	BadOffset               bool // a sync can store an offset outside the log, or a committed offset skips records
 	BadEpoch                bool // a sync can store an offset whose epoch is above the leader epoch
 	Evicted                 bool // a truncation can put its member out of the group, and what it then reads again is not counted
+	// Unrenewed is, by cluster, the most seconds for which a commit has been expiring when the group needs it.
+	Unrenewed [2]float64
 
 	unaffected [2]bool  // in some world it does not resume there
 	reached    Interval // of reader.reached, in the current timeline
@@ -253,6 +255,9 @@ func (f *Forecast) predictGroups(p *Partition, at point, frames []frame, results
 		g, result := &p.Groups[i], &results[i]
 		result.reached = Interval{Least: math.Inf(1)}
 		f.predictGroup(p, g, at, frames, result)
+		for c, seconds := range f.plan.unrenewed(p, g, frames) {
+			result.Unrenewed[c] = max(result.Unrenewed[c], seconds)
+		}
 		if !g.Unplaced {
 			reached = Interval{min(reached.Least, result.reached.Least), min(reached.Most, result.reached.Most)}
 		}

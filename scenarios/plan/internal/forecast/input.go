@@ -27,6 +27,8 @@ type Plan struct {
 	// Seconds between offset syncs, between a consumer's commits, until an open transaction is aborted, and until a silent
 	// member leaves its group.
 	SyncInterval, CommitInterval, TransactionTimeout, SessionTimeout float64
+	// OffsetsRetention is each cluster's offsets.retention.minutes, in seconds.
+	OffsetsRetention [2]float64
 }
 
 // Step is a period of the plan. Its effect can fall at any moment of it.
@@ -122,10 +124,11 @@ type Group struct {
 
 // GroupRules are the same for all partitions of a group.
 type GroupRules struct {
-	Latest Maybe  // auto.offset.reset is latest
-	Moves  []bool // by step
-	Stops  []bool // by step
-	Synced []bool // by mirror
+	Latest Maybe   // auto.offset.reset is latest
+	Moves  []bool  // by step
+	Stops  []bool  // by step
+	Synced []bool  // by mirror
+	Idle   float64 // seconds for which it had been without a member when it was measured
 }
 
 // Commit is a committed offset.

@@ -1,0 +1,102 @@
+package plan
+
+import (
+	"encoding/json"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func idlePlan(t *testing.T, pairs ...string) (*Plan, error) {
+	t.Helper()
+	src, err := os.ReadFile("testdata/operations/offsets-expire.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := string(src)
+	for pair := range slices.Chunk(pairs, 2) {
+		if !strings.Contains(text, pair[0]) {
+			t.Fatalf("the plan lacks %q", pair[0])
+		}
+		text = strings.Replace(text, pair[0], pair[1], 1)
+	}
+	return Parse("idle.yaml", []byte(text))
+}
+
+func TestCommittedOffsetsExpire(t *testing.T) {
+	const move = "  - move-groups: {groups: batch, to: west}\n"
+	var (
+		active    = edit("active: false", "active: true", "east: 500, west: 500", "east: 1000, west: 1000")
+		waitFirst = edit("  - wait: 192h\n", "", "steps:\n", "steps:\n  - wait: 192h\n")
+		failback  = func(mirrored, stopped string) []string {
+			return slices.Concat(active, edit("to: west}}", "to: west}, back: {name: dr, from: west, to: east}}", "  - wait: 192h\n", "",
+				move, move+"  - start: {mirror: back}\n  - wait: "+mirrored+"\n  - stop: {mirror: back}\n  - wait: "+stopped+
+					"\n  - move-groups: {to: east}\n"))
+		}
+	)
+	for name, c := range map[string]struct {
+		changes []string
+		expires string // on this cluster; "" for a GO
+	}{
+		"as reported":                   {nil, "west"},
+		"short wait":                    {edit("192h", "167h"), ""},
+		"waits add up":                  {edit("192h", "96h", "steps:\n", "steps:\n  - wait: 96h\n"), "west"},
+		"slow step":                     {edit("wait: 192h", "{wait-for-state: {mirror: dr, state: STOPPED}, takes: 192h}"), "west"},
+		"wait that times out":           {edit("wait: 192h", "wait-for-state: {mirror: dr, state: PAUSED, within: 192h}"), "west"},
+		"idle while the mirror runs":    {waitFirst, "west"},
+		"active while the mirror runs":  {slices.Concat(active, waitFirst), ""},
+		"active after the move":         {slices.Concat(active, edit("  - wait: 192h\n"+move, move+"  - wait: 192h\n")), ""},
+		"active, but no longer synced":  {active, "west"},
+		"active, but excluded":          {slices.Concat(active, waitFirst, edit("from: east", "exclude-groups: batch, from: east")), "west"},
+		"stopped by a step":             {slices.Concat(active, waitFirst, edit("steps:\n", "steps:\n  - stop-groups: batch\n")), "west"},
+		"stopped at the end":            {edit("  - wait: 192h\n"+move, move+"  - stop-groups: batch\n  - wait: 192h\n"), "west"},
+		"never moved":                   {edit(move, ""), "east"},
+		"longer retention":              {edit("west: {}", "west: {offsets-retention: 8760h}"), ""},
+		"longer on the other cluster":   {edit("east: {}", "east: {offsets-retention: 8760h}"), "west"},
+		"shorter retention":             {edit("192h", "20m", "west: {}", "west: {offsets-retention: 10m}"), "west"},
+		"idle before the readings":      {edit("192h", "48h", "active: false", "idle: 144h"), "west"},
+		"old readings":                  {edit("192h", "48h", "protocol:", "measured: 144h\nprotocol:"), "west"},
+		"empty since the failover":      {failback("144h", "48h"), "east"},
+		"created again by a later sync": {failback("192h", "48h"), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, err := idlePlan(t, c.changes...)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r := answered(t, p, Options{Count: 1})
+			asJSON, err := json.Marshal(r)
+			if err != nil {
+				t.Fatal(err)
+			}
+			text, risk := strings.Join(strings.Fields(string(r.AppendText(nil))), " "), "offsets on "+c.expires+" can expire"
+			named := strings.Contains(text, risk) && strings.Contains(string(asJSON), risk)
+			if (r.Verdict == Go) != (c.expires == "") || named != (c.expires != "") {
+				t.Errorf("want expiry on %q:\n%s", c.expires, r.AppendText(nil))
+			}
+		})
+	}
+}
+
+func TestExpiryIsAWarningIfGroupsAreNotAsked(t *testing.T) {
+	p, err := idlePlan(t, "protocol:", "ask: Q1\nprotocol:")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := answered(t, p, Options{Count: 1}); r.Verdict != Go || len(r.Warnings) != 1 || !strings.Contains(r.Warnings[0], "can expire") {
+		t.Error(string(r.AppendText(nil)))
+	}
+}
+
+func TestBadRetentionIsRefused(t *testing.T) {
+	for want, change := range map[string][]string{
+		`idle.yaml:4: "10080": offsets-retention must be a duration`: edit("west: {}", "west: {offsets-retention: 10080}"),
+		`idle.yaml:4: "0m": offsets-retention must be a duration`:    edit("west: {}", "west: {offsets-retention: 0m}"),
+		`idle.yaml:15: "1h": group batch is active`:                  edit("active: false", "active: true, idle: 1h"),
+	} {
+		if _, err := idlePlan(t, change...); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
