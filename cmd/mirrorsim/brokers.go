@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"time"
 
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
@@ -102,19 +101,13 @@ func (f *brokersFlags) load(names []string) (scenarios []*format.Scenario, err e
 }
 
 func (f *brokersFlags) run(ctx context.Context, scenarios []*format.Scenario, out, diag io.Writer, asJSON bool) (err error) {
-	bar, told := newBar(diag, 1, "running on brokers"), time.Time{}
+	bar := newBar(diag, 1, "running on brokers")
 	progressbar.OptionSetItsString("steps")(bar)
-	f.options.Progress = func(done, total int) {
-		advance(bar)(done, total)
-		if !isTerminal(diag) && time.Since(told) > 30*time.Second {
-			fmt.Fprintf(diag, "mirrorsim: %d of %d steps done\n", done, total)
-			told = time.Now()
-		}
-	}
-	f.options.Ended = func(line string) {
+	say := func(line string) {
 		_ = bar.Clear()
 		fmt.Fprintln(diag, "mirrorsim:", line)
 	}
+	f.options.Progress, f.options.Ended, f.options.Status = advance(bar), say, say
 	var report *brokers.Report
 	if f.finding != "" {
 		report, err = brokers.VerifyFix(ctx, scenarios[0], f.options)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -33,6 +34,7 @@ type execution struct {
 	mu       sync.Mutex
 	steps    int // that are done
 	total    int
+	waits    []wait // of the runs in progress, the oldest first
 	results  map[*drive.Run]Result
 	evidence map[string]*outcome.Evidence // by path
 	certain  bool
@@ -88,21 +90,28 @@ func (x *execution) run(ctx context.Context, complete driver, runs []*drive.Run)
 	for _, r := range runs {
 		x.total += len(r.Steps)
 	}
+	batches := drive.Batches(runs)
+	x.announce(batches, len(runs))
 	x.advance(0)
 	jobs, running := errgroup.WithContext(ctx)
 	jobs.SetLimit(max(x.options.Jobs, 1))
 	running, x.stop = context.WithCancel(running)
+	var reporter sync.WaitGroup
+	defer reporter.Wait()
 	defer x.stop()
-	for i, batch := range drive.Batches(runs) {
+	reporter.Go(func() { x.reportWaits(running, time.Tick(statusInterval)) })
+	for i, batch := range batches {
 		clusters := fmt.Sprint("clusters-", i+1)
 		observer := drive.Observer{
 			Stepped: func() { x.advance(1) },
+			Waiting: x.waiting,
 			Ended:   func(r *drive.Run) { x.end(r, newResult(r, clusters)) },
 		}
 		jobs.Go(func() error {
 			if running.Err() != nil {
 				return running.Err()
 			}
+			x.starting(batch)
 			return complete(running, batch, filepath.Join(x.dir, clusters), observer)
 		})
 	}
@@ -125,6 +134,7 @@ func (x *execution) advance(steps int) {
 func (x *execution) end(r *drive.Run, res Result) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	x.endWait(r)
 	x.results[r] = res
 	x.saveErr = cmp.Or(x.saveErr, x.save(r))
 	if x.listen(r, res) {

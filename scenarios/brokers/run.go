@@ -26,6 +26,9 @@ type Options struct {
 	Progress func(done, total int)
 	// Ended, if not nil, is called with one line of text for each run, as soon as its result is known. Calls do not overlap.
 	Ended func(line string)
+	// Status, if not nil, is called with one line of text: first with the expected duration, and then with what a run is waiting for,
+	// whenever brokers start and every 20 seconds. Calls do not overlap with each other or with Ended.
+	Status func(line string)
 
 	unpredicted []Result // generated sequences that the model does not complete
 	driver      driver   // nil for the brokers in KafkaHome

@@ -54,13 +54,24 @@ func (r *Result) heading() string {
 }
 
 func (c *Check) heading() string {
-	return strings.TrimSuffix(fmt.Sprintf("%s %s: %s: %s", c.Role, c.Scenario, c.Verdict, c.Reason), ": ")
+	line := fmt.Sprintf("%s %s: %s", c.Role, c.Scenario, c.Verdict)
+	if c.OutageSeconds > 0 {
+		line += fmt.Sprintf(" (outage: %ds)", c.OutageSeconds)
+	}
+	return line
 }
 
+// printFix prints each scenario's reason once. The one that decides the verdict stands below the verdict.
 func (r *Report) printFix(out io.Writer, verbose bool) {
 	f := r.Fix
+	printed := map[string]bool{f.Reason: true}
 	for i, c := range f.Checks {
-		fmt.Fprintln(out, c.heading())
+		line, reason := c.heading(), c.Scenario+": "+c.Reason
+		if c.Reason != "" && !printed[reason] {
+			line += ": " + c.Reason
+		}
+		printed[reason] = true
+		fmt.Fprintln(out, line)
 		if i < len(r.Runs) && (verbose || c.Verdict == broken || c.Verdict == inconclusive) {
 			printSteps(out, r.Runs[i])
 		}

@@ -30,6 +30,8 @@ type Check struct {
 	Role     string `json:"role"`    // finding, variant or control
 	Verdict  string `json:"verdict"` // passed, still present, broke something else, inconclusive or not run
 	Reason   string `json:"reason,omitempty"`
+	// OutageSeconds is the longest time for which the run held a fault after the last action under it, as measured.
+	OutageSeconds int `json:"outage_seconds,omitempty"`
 }
 
 const (
@@ -56,6 +58,7 @@ func (v *verification) execute(ctx context.Context, o *Options) (*Report, error)
 	results, err := o.execute(ctx, runs, func(r *drive.Run, res Result) bool {
 		t := v.trials[slices.IndexFunc(v.trials, func(t *trial) bool { return t.run == r })]
 		t.Verdict, t.Reason = check(r, res, t.Role)
+		t.OutageSeconds = int(r.Outage.Quiet.Seconds())
 		o.log(t.heading())
 		return v.certain()
 	})
@@ -106,6 +109,9 @@ func (v *verification) report(results map[*drive.Run]Result) *Report {
 		report.Exit = 4
 	default:
 		f.Verdict, f.Reason = fixed, fmt.Sprintf("%d runs match the model with the fix", len(results))
+		if t := v.longestOutage(); t != nil {
+			f.Reason += fmt.Sprintf(", through outages of up to %ds", t.OutageSeconds)
+		}
 		f.Untested = v.untested()
 		report.Exit = 0
 	}
@@ -141,9 +147,33 @@ func (v *verification) untested() (list []string) {
 			list = append(list, fmt.Sprintf("the option %s: every run would look the same with %s=%s", flaw.Name, flaw.Name, flaw.Token))
 		}
 	}
-	return append(list,
-		"races, outages of more than a minute, and large logs: the steps ran one at a time, on a few records",
+	return append(list, v.untestedOutages(),
+		"races and large logs: the steps ran one at a time, on a few records",
 		"ACLs, exclude patterns, and topic configs that no step changes")
+}
+
+// longestOutage returns the trial that held a fault longest, or nil. Controls do not count, because they do not exercise the fix.
+func (v *verification) longestOutage() (longest *trial) {
+	for _, t := range v.trials {
+		if t.Role != control && t.OutageSeconds > 0 && (longest == nil || t.OutageSeconds > longest.OutageSeconds) {
+			longest = t
+		}
+	}
+	return longest
+}
+
+func (v *verification) untestedOutages() string {
+	t := v.longestOutage()
+	if t == nil {
+		return "outages: no run of the finding or its variants held a fault"
+	}
+	o := t.run.Outage
+	text := fmt.Sprintf("outages of more than %ds, so a fix that gives up later also passes: %s held `%s` for %ds",
+		t.OutageSeconds, t.Scenario, o.Fault, int(o.Held.Seconds()))
+	if o.Quiet < o.Held {
+		text += fmt.Sprintf(", %ds of it after `%s`", t.OutageSeconds, o.Last)
+	}
+	return text
 }
 
 func check(r *drive.Run, res Result, role string) (verdict, reason string) {

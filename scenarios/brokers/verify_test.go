@@ -263,7 +263,7 @@ func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	var lines []string
 	o := &Options{driver: driverOf(simulated(nil, july...)), Ended: func(line string) { lines = append(lines, line) }}
 	report := must(plannedFix(t, "retention-after-failover").execute(t.Context(), o))
-	if len(lines) != 1 || !strings.HasPrefix(lines[0], "finding retention-after-failover: still present: ") {
+	if len(lines) != 1 || lines[0] != "finding retention-after-failover: still present" {
 		t.Errorf("printed %q", lines)
 	}
 	text := report.Text(false)

@@ -111,8 +111,9 @@ func defaultMinISR(brokers int) int { return (&format.Topic{Replicas: brokers}).
 
 // Observer is told how a batch advances. Its functions are called concurrently.
 type Observer struct {
-	Stepped func()     // after each step of a run
-	Ended   func(*Run) // once a run is judged or has broken off; never for a run that ctx has cut short
+	Stepped func()                    // after each step of a run
+	Waiting func(r *Run, what string) // when a run begins to wait for something else
+	Ended   func(*Run)                // once a run is judged or has broken off; never for a run that ctx has cut short
 }
 
 // Run starts the clusters in dir, completes every run and stops the clusters. The error is for clusters that did not start.
@@ -135,7 +136,8 @@ func (b *Batch) Run(ctx context.Context, kafka *cluster.Kafka, dir string, o Obs
 		r.begin(sites, fmt.Sprintf("r%d-", i+1))
 		ended.Go(func() {
 			defer r.closeConsumers()
-			if r.Err = r.runSteps(ctx, o.Stepped); r.Err == nil {
+			if r.Err = r.runSteps(ctx, o); r.Err == nil {
+				o.Waiting(r, "the final read of every partition")
 				r.Err = r.judge(ctx)
 			}
 			if ctx.Err() == nil {

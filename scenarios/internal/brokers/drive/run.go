@@ -22,10 +22,12 @@ type Run struct {
 	Prefix string // of its topics, mirrors, groups and transactional ids
 	Actual outcome.Trace
 	Faults []Fault
-	Err    error // why the run broke off or could not be judged
+	Outage Outage // the longest; zero if no fault was held
+	Err    error  // why the run broke off or could not be judged
 
 	sites     map[string]*site
 	history   *history
+	outages   outages
 	producers map[on]*producer
 	consumers map[on]*consumer
 	sources   map[on]string // by mirror
@@ -58,15 +60,16 @@ func (r *Run) name(name string) string {
 	return r.Prefix + name
 }
 
-func (r *Run) runSteps(ctx context.Context, progress func()) error {
+func (r *Run) runSteps(ctx context.Context, o Observer) error {
+	o.Waiting(r, "its topics and mirrors to be created")
 	if err := r.declare(ctx); err != nil {
 		return fmt.Errorf("creating the topics and mirrors: %w", err)
 	}
 	for _, step := range r.Steps {
-		if err := r.runStep(ctx, step.Do); err != nil {
+		if err := r.runStep(ctx, step.Do, o); err != nil {
 			return fmt.Errorf("%s: %w", step.Do.AppendText(nil), err)
 		}
-		progress()
+		o.Stepped()
 	}
 	return nil
 }
@@ -88,11 +91,16 @@ func (r *Run) declare(ctx context.Context) (err error) {
 	return err
 }
 
-func (r *Run) runStep(ctx context.Context, a format.Act) error {
+func (r *Run) runStep(ctx context.Context, a format.Act, o Observer) error {
+	step, begun := "`"+string(a.AppendText(nil))+"`", time.Now()
+	o.Waiting(r, step+" to complete")
 	result, err := resultOf(r.do(ctx, a))
 	if err != nil {
 		return err
 	}
+	r.outages.observe(a, begun, time.Now())
+	r.Outage = r.outages.longest()
+	o.Waiting(r, "the brokers to settle after "+step)
 	with := func(f outcome.Facts) outcome.Trace {
 		f = maps.Clone(f)
 		f.Set(outcome.Result, result)
@@ -131,13 +139,18 @@ const (
 
 func duration(d id.Duration) time.Duration { return time.Duration(d) * time.Microsecond }
 
-// settle waits for a quiet point: no change for two metadata syncs. Unexpected facts count only after a much longer wait, so that
-// a slow machine is not taken for a model difference.
-func (r *Run) settle(ctx context.Context, least time.Duration, expected func(outcome.Facts) bool) (outcome.Facts, error) {
-	window := 2 * duration(r.Settings.MetadataRefresh)
+// quietWindow returns how long nothing may change before a quiet point: two metadata syncs, if there are any.
+func (r *Run) quietWindow() time.Duration {
 	if len(r.Scenario.Mirrors) == 0 {
-		window = pollInterval
+		return pollInterval
 	}
+	return 2 * duration(r.Settings.MetadataRefresh)
+}
+
+// settle waits for a quiet point. Unexpected facts count only after a much longer wait, so that a slow machine is not taken for a
+// model difference.
+func (r *Run) settle(ctx context.Context, least time.Duration, expected func(outcome.Facts) bool) (outcome.Facts, error) {
+	window := r.quietWindow()
 	ctx, cancel := context.WithTimeout(ctx, settleLimit)
 	defer cancel()
 	var last outcome.Facts
