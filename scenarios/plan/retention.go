@@ -41,7 +41,7 @@ func (s *simulation) retentionAssumption(idle idleGroups) assumption {
 	return assumption{
 		name:      "offsets-retention",
 		applies:   long || expiring != nil,
-		statement: "Offsets expire after " + s.retentions() + " without a member, counted from the readings.",
+		statement: "A committed offset is renewed or used before it expires, after " + s.retentions() + ".",
 		override:  "offsets-retention, idle",
 		check:     func() []conflict { return expiring },
 	}
