@@ -79,6 +79,5 @@ func (x *rejection) synced(l *ledger.Ledger, e *event.Event, offset int64, r *ch
 	if x.exclude {
 		filter = "mirror.groups.exclude"
 	}
-	reportWrite(l, e, "committed offset "+ledger.Num(offset)+" for group "+l.Name(x.group)+", which "+filter+" has rejected since "+
-		x.since.String(), x.index, r)
+	reportWrite(l, e, "committed offset "+ledger.Num(offset)+" for group "+l.Name(x.group)+", which "+filter+" now rejects", x.index, r)
 }
