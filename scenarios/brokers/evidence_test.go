@@ -65,6 +65,7 @@ func reportOn(runs ...*drive.Run) *Report {
 
 // Brokers have races that the model's default schedule does not, so two runs in three must agree.
 func TestModelAgreesWithEvidence(t *testing.T) {
+	testenv.Long(t)
 	for _, path := range append(must(filepath.Glob("testdata/*.yaml")), must(filepath.Glob("../findings/evidence/*.yaml"))...) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			report, agreed := reportOn(replay(t, path)...), 0

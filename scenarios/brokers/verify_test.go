@@ -183,6 +183,7 @@ func TestControlsDetectARemovedFeature(t *testing.T) {
 }
 
 func TestFixedListsWhatItDidNotTest(t *testing.T) {
+	testenv.Long(t)
 	v := plannedFix(t, "stop-that-runs-again")
 	text := verify(t, v, simulated(nil, v.options...)).Text(false)
 	_, untested, _ := strings.Cut(text, "): fixed\n")
@@ -260,6 +261,7 @@ func TestAKafkaBugIsVerifiedWithoutMirrors(t *testing.T) {
 }
 
 func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
+	testenv.Long(t)
 	var lines []string
 	o := &Options{driver: driverOf(simulated(nil, july...)), Ended: func(line string) { lines = append(lines, line) }}
 	report := must(plannedFix(t, "retention-after-failover").execute(t.Context(), o))
@@ -273,6 +275,7 @@ func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 }
 
 func TestAnInterruptionKeepsTheResultsAndIsNoPass(t *testing.T) {
+	testenv.Long(t)
 	interrupted := func(run func(context.Context, Options) (*Report, error)) *Report {
 		ctx, interrupt := context.WithCancel(t.Context())
 		defer interrupt()
@@ -306,6 +309,7 @@ func TestAPartitionWithoutALeaderIsShown(t *testing.T) {
 }
 
 func TestAListedDifferenceIsNotAFix(t *testing.T) {
+	testenv.Long(t)
 	v := plannedFix(t, "two-way-patterns")
 	report := verify(t, v, simulated(nil, "discovery=skip-copies").except("control-outage", func(r *drive.Run) {
 		r.Actual = r.Actual[:3]

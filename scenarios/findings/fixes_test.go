@@ -95,6 +95,7 @@ func neededByFamily(t *testing.T, root *format.Scenario, i int) bool {
 
 // The first option is the finding's own. The text names every other one, and besides those only what aligned has and July lacked.
 func TestFixTextNamesItsOptions(t *testing.T) {
+	testenv.Long(t)
 	aligned := design(t, &format.Scenario{}, "aligned").Config
 	eachFinding(t, func(t *testing.T, s *format.Scenario) {
 		root := family(t, s)[0]

@@ -6,9 +6,11 @@ import (
 
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 func TestConformanceCells(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct{ file, from, to, revision, want string }{
 		{"F1", "", "", "start-stop", "ok"},
 		{"T5-reject", "", "", "aligned", "ok†"},

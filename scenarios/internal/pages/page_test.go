@@ -13,6 +13,7 @@ import (
 
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "rewrite the generated pages")
@@ -25,6 +26,7 @@ const root = "../../../"
 
 // TestPages: the generated pages are what the catalogue and the runs give. With -update it rewrites them.
 func TestPages(t *testing.T) {
+	testenv.Long(t)
 	for _, page := range []struct {
 		path string
 		make func() (string, error)
@@ -79,6 +81,7 @@ func checkPage(t *testing.T, path, want string) {
 
 // TestPageHasEveryCase: a case whose name begins with a letter of no family would be left out.
 func TestPageHasEveryCase(t *testing.T) {
+	testenv.Long(t)
 	page, err := scenariosPage()
 	if err != nil {
 		t.Fatal(err)
