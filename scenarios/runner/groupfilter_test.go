@@ -105,6 +105,23 @@ func TestGroupFilterChanges(t *testing.T) {
 	}
 }
 
+// invertRequestedFilter gives the opposite meaning to an event that requests or stores a group filter.
+func invertRequestedFilter(e *event.Event) {
+	var inverted event.Event
+	switch x := typed.Unpack(e).(type) {
+	case typed.GroupFilterChanged:
+		x.Passes = !x.Passes
+		inverted = x.Pack()
+	case typed.GroupFilterValue:
+		x.Passes = x.Passes != (x.Stage == event.Requested)
+		inverted = x.Pack()
+	default:
+		return
+	}
+	inverted.Index, inverted.At, inverted.Node, inverted.Life = e.Index, e.At, e.Node, e.Life
+	*e = inverted
+}
+
 // A history in which the requested filter has the opposite meaning is that of brokers which ignore the change.
 func TestIgnoredGroupFilterIsAViolation(t *testing.T) {
 	for _, c := range []struct {
@@ -122,9 +139,7 @@ func TestIgnoredGroupFilterIsAViolation(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, e := range events {
-			if e.Kind == event.GroupFilterChanged || e.Kind == event.GroupFilterValue && typed.AsGroupFilterValue(&e).Stage == event.Requested {
-				e.To ^= 1 // Passes
-			}
+			invertRequestedFilter(&e)
 			suite.Observe(&e)
 		}
 		suite.Finish()
