@@ -51,6 +51,8 @@ type GroupOn struct {
 	Again   int64 // records that it has read there, and had read before
 	Skipped int64 // records that it has passed over by resuming there
 
+	skippedByReset int64 // unread records that its reset policy has moved it past there, when it was no longer a new group
+
 	// A member whose offset is lowered has to rejoin and resume from there. What it skips above that counts only if it commits.
 	lowered     bool // the newest stored offset is loweredTo
 	loweredTo   int64
@@ -234,11 +236,22 @@ func (l *Ledger) foldGroupMoved(member id.Node, moved typed.ConsumerMoved) {
 			l.skipUncopied(g, o, s)
 		}
 		o.due = false
+		l.countSkippedByReset(g, o, moved.Position)
 		if l.giveUp(g, o.Cluster, moved.Position) {
 			g.stale = max(g.stale, moved.Position)
 		}
 	}
 	o.fetched, o.resets = false, false
+}
+
+// countSkippedByReset counts the unread records below a position that the reset policy has given. A group that is new to the partition
+// skips nothing: the policy only says where it starts.
+func (l *Ledger) countSkippedByReset(g *GroupReads, o *GroupOn, position int64) {
+	pt := l.Parts[g.slot]
+	isNew := len(g.Seen) == 0 && len(g.On) == 1
+	if s := l.StandingLog(pt, o.Cluster); s != nil && !isNew {
+		o.skippedByReset += g.passedOver(pt, s, position).Skipped
+	}
 }
 
 // foldGroupRead takes what a group's member has read from the log s; known tells whether that log is still as it was when it
@@ -325,6 +338,12 @@ func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again,
 	return o.Again, o.Skipped
 }
 
+// SkippedByReset returns how many unread records of p a group has skipped on cluster c because it had no usable committed offset there.
+// The records that were written before the group first consumed p do not count.
+func (l *Ledger) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) int64 {
+	return l.groupOn(group, c, p).skippedByReset
+}
+
 // GroupResumed reports whether a group has fetched p on cluster c from a committed offset.
 func (l *Ledger) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool {
 	return l.groupOn(group, c, p).judged
@@ -375,7 +394,7 @@ func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	}
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster)<<8|flagBits(o.lowered, o.judged, o.due, o.resets, o.fetched),
-			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo))
+			uint64(o.Again), uint64(o.Skipped), uint64(o.uncommitted.Skipped), uint64(o.loweredTo), uint64(o.skippedByReset))
 	}
 	dst = Words(dst, uint64(len(g.uncopied)))
 	for _, x := range g.uncopied {

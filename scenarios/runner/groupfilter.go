@@ -36,6 +36,22 @@ func (r *Execution) declareGroupFilters(m *format.Mirror) {
 	}
 }
 
+// reviewGroupFilters warns of a step that excludes no group by one of its entries, which is usually a misspelt name.
+func (r *Execution) reviewGroupFilters() {
+	for _, due := range r.At.Steps[1:] {
+		a, ok := due.Step.Do.(*format.ConfigMirror)
+		if !ok || !a.Exclude {
+			continue
+		}
+		for _, entry := range a.Patterns {
+			matches := func(g record.Group) bool { return matchesAny([]string{entry}, g.Name) }
+			if !slices.ContainsFunc(r.groups(), matches) {
+				r.review.warn(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
+			}
+		}
+	}
+}
+
 func changesGroupFilter(s *format.Scenario, steps []format.Step, m *format.Mirror) bool {
 	return slices.ContainsFunc(steps, func(step format.Step) bool {
 		switch a := step.Do.(type) {

@@ -26,7 +26,7 @@ func (r *Execution) judgeLossesAtEnd() {
 	}
 }
 
-// reviewNoLoss warns of a no-loss expectation that had no record to protect, or that cannot see a topic left behind.
+// reviewNoLoss warns of a no-loss expectation that had no record to protect, or that leaves out records which a user would miss.
 func (r *Execution) reviewNoLoss() {
 	for _, e := range r.Scenario.Expect {
 		x, ok := e.Do.(format.NoLoss)
@@ -42,7 +42,28 @@ func (r *Execution) reviewNoLoss() {
 				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
 				"mirror every topic, or name the topics that must survive in the expectation")
 		}
+		if skips := r.skippedByReset(x); len(skips) > 0 {
+			r.review.warn(CannotFail, e.Line, e.String(), "does not count "+strings.Join(skips, ", or "),
+				"put `until committed` before the failover, or use `reset=earliest`")
+		}
 	}
+}
+
+// skippedByReset describes the records of e that a group never read, because its reset policy moved it past them.
+func (r *Execution) skippedByReset(e format.NoLoss) (skips []string) {
+	l := r.Ledger()
+	for _, report := range r.reportsOf(e) {
+		pt := l.Seek(report.Partition)
+		for _, g := range r.groups() {
+			for c := range pt.In {
+				if n := l.SkippedByReset(g.Client, id.Cluster(c), pt.ID); n > 0 {
+					skips = append(skips, fmt.Sprintf("the %s of %s that group %s skipped for lack of a usable committed offset",
+						checkers.Several(n, "record", "records"), l.Where(pt, id.Cluster(c)), g.Name))
+				}
+			}
+		}
+	}
+	return skips
 }
 
 // leftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of

@@ -85,6 +85,7 @@ func (r *Execution) warnings() []Warning {
 	r.reviewChoices()
 	r.reviewLosses()
 	r.reviewNoLoss()
+	r.reviewGroupFilters()
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.review.warnings
 }
