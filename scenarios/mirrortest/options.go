@@ -41,9 +41,15 @@ type config struct {
 //
 //	mirrortest.Protocol("aligned", "abort-failure=retry")
 //
-// An empty revision keeps the scenario's protocol line, or else [runner.DefaultRevision]. With [Leader] the default is hardened.
+// A revision replaces any earlier Protocol option, and an empty one adds its overrides to it. If no option names a revision, the
+// scenario's protocol line applies, or else [runner.DefaultRevision]. With [Leader] the default is hardened.
 func Protocol(revision string, sets ...string) Option {
-	return func(c *config) { c.revision, c.sets = revision, sets }
+	return func(c *config) {
+		if revision != "" {
+			c.revision, c.sets = revision, nil
+		}
+		c.sets = slices.Concat(c.sets, sets)
+	}
 }
 
 // Seeds runs seeds 0 to count-1.
@@ -112,6 +118,7 @@ func Inspect(view report.View) Option {
 
 // WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does. The property is
 // a built-in one, an invariant of the test, [runner.Expectation] or, with [Leader], [runner.LeaderContract].
+// A step that does not finish violates runner.Expectation too, so read the logged violation when you write such a test.
 // No other violation fails the test, not even that of an invariant; those of the passing run are logged.
 func WantViolation(property string) Option {
 	return func(c *config) {

@@ -86,6 +86,9 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 	t.Helper()
 	c := configure(t, options)
 	d := c.design(t, s)
+	if len(s.Wrong) > 0 {
+		t.Logf("the scenario's wrong lines are not run; use WantViolation, or mirrorsim scenarios verify")
+	}
 	if c.inject != faults.None {
 		c.count = cmp.Or(c.count, defaultSweepSeeds)
 	}

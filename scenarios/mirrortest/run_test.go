@@ -266,3 +266,25 @@ func TestStrict(t *testing.T) {
 		t.Error(log)
 	}
 }
+
+func TestProtocolOptionsCombine(t *testing.T) {
+	const first, second = "stop-from=any", "abort-failure=retry"
+	for _, c := range []struct {
+		later    Option
+		revision string
+		sets     []string
+	}{
+		{Protocol("", second), "aligned", []string{first, second}},
+		{Protocol("first", second), "first", []string{second}},
+	} {
+		if got := configure(t, []Option{Protocol("aligned", first), c.later}); got.revision != c.revision || !slices.Equal(got.sets, c.sets) {
+			t.Errorf("got %s %q, want %s %q", got.revision, got.sets, c.revision, c.sets)
+		}
+	}
+}
+
+func TestPassSaysThatWrongLinesAreNotRun(t *testing.T) {
+	r := &recorder{TB: t}
+	RunNamed(r, "cut-into-a-gap")
+	wantAll(t, r.log.String(), "wrong lines are not run")
+}
