@@ -3,7 +3,9 @@ package plan
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
@@ -165,7 +167,7 @@ func (s *simulation) groupAssumptions() []assumption {
 		applies:   slices.ContainsFunc(rules, synced) && len(s.runningMirrors()) > 0,
 		statement: fmt.Sprintf("A running mirror syncs the offsets of its groups every %v.", s.settings.MetadataRefresh),
 		override:  "settings: metadata-refresh; exclude-groups",
-		check:     func() []conflict { return s.staleSyncs(rules) },
+		check:     func() []conflict { return append(s.staleSyncs(rules), s.unusedExclusions()...) },
 	}, {
 		name:      "group-commit",
 		applies:   s.anyGroup(mayRead),
@@ -192,6 +194,21 @@ func (s *simulation) groupAssumptions() []assumption {
 		statement: fmt.Sprintf("A cluster that returns drops the members that left it after %v.", s.settings.GroupSession),
 		override:  "settings: group-session",
 	}}
+}
+
+// unusedExclusions warns of each name in exclude-groups that no listed group has. If it is misspelt, the answers rest on a sync that
+// does not run. A pattern gets no warning, because it may well be about groups that the plan leaves out.
+func (s *study) unusedExclusions() (list []conflict) {
+	for _, m := range s.Mirrors {
+		for _, entry := range m.NoGroups {
+			filter := &record.MirrorRecord{NoGroups: []string{entry}}
+			excluded := func(g Group) bool { return !metadata.IncludesGroup(filter, g.Name) }
+			if !strings.ContainsAny(entry, `*+?|[({\^$`) && !slices.ContainsFunc(s.Groups, excluded) {
+				list = append(list, conflict{subject: "mirror " + m.Name, why: "exclude-groups names " + entry + ", which is no listed group"})
+			}
+		}
+	}
+	return list
 }
 
 // anyGroup reports whether a condition holds for some group on one of its partitions.

@@ -38,9 +38,10 @@ func (s *simulation) retentionAssumption(idle idleGroups) assumption {
 			}
 		}
 	}
+	idleTimeUnknown := func(p *part, g *Group) bool { return g.idle == 0 && s.hasMember(g, p) == forecast.No }
 	return assumption{
 		name:      "offsets-retention",
-		applies:   long || expiring != nil,
+		applies:   long || expiring != nil || s.asks(Groups) && s.anyGroup(idleTimeUnknown),
 		statement: "A committed offset is renewed or used before it expires, after " + s.retentions() + ".",
 		override:  "offsets-retention, idle",
 		check:     func() []conflict { return expiring },
@@ -48,8 +49,11 @@ func (s *simulation) retentionAssumption(idle idleGroups) assumption {
 }
 
 func (s *study) retentions() string {
-	first, second := s.Clusters[0].retainsOffsets(), s.Clusters[1].retainsOffsets()
-	return inMinutes(seconds(first)) + when(first != second, " and "+inMinutes(seconds(second)))
+	first, second := inMinutes(seconds(s.Clusters[0].retainsOffsets())), inMinutes(seconds(s.Clusters[1].retainsOffsets()))
+	if first == second {
+		return first
+	}
+	return fmt.Sprintf("%s on %s and %s on %s", first, s.Clusters[0].Name, second, s.Clusters[1].Name)
 }
 
 // inMinutes rounds a time up to minutes, as in 192h or 1h30m.

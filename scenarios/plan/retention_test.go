@@ -100,3 +100,32 @@ func TestBadRetentionIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestRetentionIsStatedForAnIdleGroup(t *testing.T) {
+	for want, changes := range map[string][]string{
+		"expires, after 168h.":                         edit("192h", "1m"),
+		"expires, after 168h on east and 24h on west.": edit("192h", "1m", "west: {}", "west: {offsets-retention: 24h}"),
+	} {
+		p, err := idlePlan(t, changes...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := answered(t, p, Options{Count: 1})
+		if !slices.ContainsFunc(r.Assumptions, func(a Assumption) bool { return strings.HasSuffix(a.Statement, want) }) {
+			t.Errorf("want %q:\n%s", want, r.AppendText(nil))
+		}
+	}
+}
+
+func TestMisspeltExclusionIsAWarning(t *testing.T) {
+	for entry, want := range map[string]bool{"bach": true, "batch": false, "console-.*": false} {
+		p, err := idlePlan(t, "192h", "1m", "from: east", "exclude-groups: "+entry+", from: east")
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := answered(t, p, Options{Count: 1})
+		if warned := strings.Contains(strings.Join(r.Warnings, " "), "no listed group"); warned != want {
+			t.Errorf("exclude-groups: %s: warnings %q", entry, r.Warnings)
+		}
+	}
+}
