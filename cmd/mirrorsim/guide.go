@@ -37,7 +37,7 @@ func guideCommand(asJSON *bool) *cobra.Command {
 
 It runs generated scenarios and keeps snapshots of runs that reach a rare state. About half of its runs continue
 a snapshot with a new schedule, and sometimes an extra fault. The others start from new seeds. --compare measures
-guided against unguided search at equal cost and prints a Markdown table. See docs/search.md.
+guided against unguided search at equal cost and prints a Markdown table.
 
 ` + exitStatusHelp + `
 With --compare: 0 compared, 4 interrupted.`,

@@ -31,7 +31,7 @@ func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o run
 // Remedy puts the result of [PassesWith] into words.
 func Remedy(fixes []string) string {
 	if len(fixes) == 0 {
-		return "no published fix makes this run pass"
+		return "no published fix of the protocol makes this run pass, so check the scenario's steps and expectations first"
 	}
 	return "this run passes only with a fix: --set " + strings.Join(fixes, " --set ")
 }

@@ -57,7 +57,7 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 		case finding.SameFix && named:
 			narrate.WriteFolded(b, "  Also:      ", "another part of the failure "+finding.String())
 		case finding.SameFix:
-			narrate.WriteFolded(b, "  Finding:   ", "none was recognized in this run; the failure "+finding.String())
+			narrate.WriteFolded(b, "  Finding:   ", "no known mechanism was seen in this run, but the failure "+finding.String())
 		case finding.Cause != "":
 			narrate.WriteFolded(b, "  Finding:   ", finding.String()+" (a variant of "+finding.Cause+")")
 		default:

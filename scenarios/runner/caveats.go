@@ -76,7 +76,7 @@ func (c *Caveats) PropertyLines() (lines []string) {
 	}
 	if len(c.OutOfScope) > 0 {
 		numbers := strings.ReplaceAll(strings.Trim(fmt.Sprint(c.OutOfScope), "[]"), " ", ", ")
-		lines = append(lines, "Lines not checked under this protocol: "+numbers)
+		lines = append(lines, "Scenario lines that apply only to other revisions or options: "+numbers)
 	}
 	if len(c.NotExercised) > 0 {
 		lines = append(lines, "Not exercised: "+strings.Join(c.NotExercised, ", "))

@@ -126,7 +126,8 @@ func TestSkippedChecksAreReported(t *testing.T) {
 		"under aligned: expect leo A/t-0=99\n" +
 		"expect leo A/t-0=3"
 	r := runPromoted(t, steps, "first")
-	if lines := r.Caveats().PropertyLines(); !slices.Contains(lines, "Lines not checked under this protocol: 16, 18") {
+	const skipped = "Scenario lines that apply only to other revisions or options: 16, 18"
+	if lines := r.Caveats().PropertyLines(); !slices.Contains(lines, skipped) {
 		t.Errorf("got %q", lines)
 	}
 	if r := runPromoted(t, "under aligned: until leo A/t-0=99", "first"); len(r.Warnings) != 1 || r.Warnings[0].Kind != CannotFail {
