@@ -55,6 +55,11 @@ var accountCases = []accountCase{
 		[]string{"fault crash b0\nfault heal b1\n", "fault heal b1\nuntil isr B/t-0=2\nfault crash b0\n"}, nil},
 
 	{"a replica that missed the deletion of its topic leads", "missed-deletion", nil, nil},
+
+	{"a lost record supersedes nothing", "newest-value-removed", nil, []string{"lost on B: t-0 [1 2]"}},
+	{"a mirrored record supersedes one that was not", "newest-value-removed", []string{"compact B/t-0 keep=0,3\n", ""}, nil},
+
+	{"a refill replaces a corrupt batch", "refilled-over-corruption", nil, []string{"discarded on A: t-0 [5 6 7]"}},
 }
 
 // The JSON report, the summary and expect no-loss agree on each case, and none of its losses violates a property.

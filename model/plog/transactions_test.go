@@ -5,6 +5,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/record"
 )
@@ -246,5 +248,30 @@ func TestMarkersEndTheirOwn(t *testing.T) {
 				t.Error(diff)
 			}
 		})
+	}
+}
+
+func TestReportNamesAnOrphanOnceItsFirstBatchIsDeleted(t *testing.T) {
+	f := newFixture(scope(false))
+	f.lead(0, transactional(5, 2, 0, 1))
+	f.lead(1, record.NewReset(), plain(1))
+	f.commit(3)
+	reported := func() (rows []typed.ProducerReported) {
+		f.events()
+		f.Report(event.ReportAligned, 1, f.out)
+		for _, e := range f.events() {
+			if row, ok := e.(typed.ProducerReported); ok {
+				rows = append(rows, row)
+			}
+		}
+		return rows
+	}
+	if rows := reported(); len(rows) > 0 {
+		t.Errorf("the log still shows the transaction, but the report has %v", rows)
+	}
+	f.MoveStart(1, f.out)
+	want := []typed.ProducerReported{{ProducerID: 5, ProducerEpoch: 2, LastSequence: -1, LastOffset: -1, Orphaned: true}}
+	if diff := cmp.Diff(want, reported()); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

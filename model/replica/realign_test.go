@@ -2,6 +2,7 @@ package replica_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"mirrorsim/model/record"
@@ -54,4 +55,21 @@ func said(res *wire.FetchResponse) string {
 		return fmt.Sprint("diverging ", res.DivergingOffset)
 	}
 	return "data"
+}
+
+// Only distinct leader epochs show that a gap in the leader's log once held the follower's last batch.
+func TestRealignKeepsABatchThatTheLeaderHasCompacted(t *testing.T) {
+	older, compacted := plain(5, 0).At(0, 5), plain(5, 9).At(5, 6)
+	hardened := []string{"absent-replica=realign", "stop-bump=own-era", "alignment-wait=source-then-isr-or-all"}
+	for option, want := range map[string]string{"divergence": "data", "lme": "diverging 5"} {
+		l := newHost(t, a, spec{set: append(slices.Clone(hardened), "alignment-truncation="+option)})
+		l.want(record.WantMirroring)
+		l.register(a, 7, a, b)
+		for _, batch := range []*record.Batch{older, compacted, plain(1, 20).At(10, 6)} {
+			l.AppendMirrored(batch, &l.env)
+		}
+		l.commit(11).Log.Compact([]int64{0, 1, 2, 3, 4, 10}, l.env.Out)
+		withTail := func(req *wire.FetchRequest) { req.Tail = wire.LogTail{LastData: compacted, Last: compacted} }
+		equal(t, option, said(l.fetch(c, 10, 6, withTail)), want)
+	}
 }
