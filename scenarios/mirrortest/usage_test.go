@@ -17,7 +17,6 @@ import (
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/mirrortest"
 )
 
@@ -59,7 +58,6 @@ func FuzzFailback(f *testing.F) {
 }
 
 func TestPrototypeHasNoNewFailure(t *testing.T) {
-	testenv.Long(t)
 	mirrortest.Sweep(t, faults.Light, mirrortest.Seeds(10), mirrortest.Protocol("aligned"), mirrortest.AllowKnown())
 }
 
