@@ -84,8 +84,11 @@ func TestFailureReproduces(t *testing.T) {
 			t.Errorf("missing %q in:\n%s", want, report)
 		}
 	}
-	property, _, _ := strings.Cut(report, " (logs diverged): ")
-	Run(t, saved(t, report), WantViolation(property))
+	property := regexp.MustCompile(`(?m)^(\S+) \(logs diverged\): `).FindStringSubmatch(report)
+	if property == nil {
+		t.Fatalf("no line names the property in:\n%s", report)
+	}
+	Run(t, saved(t, report), WantViolation(property[1]))
 }
 
 func TestSeedIsTheSweepsSeed(t *testing.T) {

@@ -199,8 +199,8 @@ func TestGoStatesTheAssumptionsThatApply(t *testing.T) {
 	for want, p := range map[string]*Plan{
 		always + " throughput metadata-refresh group-commit keeping-up": edited(t, drainedFailover),
 		always + " throughput metadata-refresh group-commit":            edited(t, drainedFailover, "active: true", "active: true, rate: 500"),
-		always + " throughput metadata-refresh":                         edited(t, drainedFailover, "active: true", "active: false"),
-		always + " throughput":                                          edited(t, stuckMirror, "lag: 4000", "lag: 0"),
+		always + " throughput metadata-refresh offsets-retention":       edited(t, drainedFailover, "active: true", "active: false"),
+		always + " throughput": edited(t, stuckMirror, "lag: 4000", "lag: 0"),
 
 		"protocol health takes epochs outage transactions producers": edited(t, unnamedProtocol, "clusters:", "protocol: hardened\nclusters:"),
 	} {

@@ -72,11 +72,12 @@ func (r *PlanReport) printGoRisks(out *bytes.Buffer) {
 		fmt.Fprintf(&b, "Risks that need an injected fault, such as a crash or a network cut (%s, faults %s%s)%s\n", several(r.Runs, "run"),
 			r.Faults, when(r.Verdicts != nil, ", "+r.Revision), when(r.Runs > 0 && len(entries) == 0, ": none found"))
 	}
-	if len(entries) > 0 {
+	room := screenLines - lineCount(string(r.AppendVerdict(nil))+b.String()+r.ending())
+	if len(entries) > 0 && room > 1 { // the last line is kept for the risks themselves
 		b.WriteString("They arise only if something fails during the steps; then check the state before you go on. --json has replays.\n")
+		room--
 	}
-	used := lineCount(string(r.AppendVerdict(nil)) + b.String() + r.ending())
-	printWithin(&b, screenLines-used, entries, "RISK")
+	printWithin(&b, room, entries, "RISK")
 	out.WriteString(b.String() + r.ending())
 }
 
