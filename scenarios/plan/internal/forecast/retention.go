@@ -35,7 +35,7 @@ func (p *Plan) unrenewed(part *Partition, g *Group, frames []frame) (longest [2]
 	}
 	r := p.newRetention(part, g)
 	needs := func(c int, now float64) {
-		if r.has[c] && !(r.reading && r.at == c) {
+		if r.has[c] && (!r.reading || r.at != c) {
 			longest[c] = max(longest[c], now-r.since[c])
 		}
 	}
