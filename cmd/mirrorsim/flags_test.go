@@ -138,6 +138,7 @@ func leaves(c *cobra.Command) (list []*cobra.Command) {
 // Every flag of every command refuses what it does not take: exit status 2, nothing printed but the error, which has the word and
 // what would be accepted, in text and as JSON.
 func TestWrongValues(t *testing.T) {
+	sweeps(t)
 	used := make([]bool, len(wrongValues))
 	for _, c := range leaves(rootCommand(new(bool))) {
 		name := strings.TrimPrefix(c.CommandPath(), "mirrorsim ")

@@ -64,6 +64,7 @@ func TestDetailFlags(t *testing.T) {
 }
 
 func TestFailuresFitOneScreen(t *testing.T) {
+	sweeps(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	runs := []string{"--seed 3 --faults light --protocol aligned", "F4 --protocol start-stop --set marker=none"}
 	for _, revision := range []string{"aligned", "start-stop", "add-remove"} {

@@ -41,6 +41,7 @@ func TestVerifyNamesTheVariantThatWipedThePartition(t *testing.T) {
 }
 
 func TestVerifyEndsWithItsVerdict(t *testing.T) {
+	sweeps(t)
 	for line, want := range map[string]string{
 		"F1":                                "holds: 1 run, 0 failed",
 		"F1 --leader reference":             "holds: ",

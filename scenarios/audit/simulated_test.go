@@ -22,6 +22,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -171,6 +172,7 @@ func (s *snapshot) damage(rt *rapid.T, t *testing.T) (_ *snapshot, name string, 
 // a healthy mirror, and must not pass files in which the oracle finds something unexplained. rapid runs 20 cases, or 100 with
 // -short=false; -rapid.checks sets the latter.
 func TestGeneratedDamage(t *testing.T) {
+	testenv.Long(t)
 	counts := map[string]int{}
 	rapid.Check(t, func(rt *rapid.T) {
 		r, config := simulate(rt)

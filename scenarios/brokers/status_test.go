@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"mirrorsim/scenarios/internal/brokers/drive"
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 const outageFinding = "min-isr-changed-without-a-leader"
 
 func TestFixedClaimsOnlyTheMeasuredOutage(t *testing.T) {
+	testenv.Long(t)
 	v := plannedFix(t, outageFinding)
 	held := func(quiet time.Duration) build {
 		return func(r *drive.Run) {

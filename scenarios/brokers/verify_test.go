@@ -248,6 +248,7 @@ func TestAFixForOnlyOneOfSeveralIsStillPresent(t *testing.T) {
 }
 
 func TestAKafkaBugIsVerifiedWithoutMirrors(t *testing.T) {
+	testenv.Long(t)
 	v := plannedFix(t, "min-isr-changed-without-a-leader")
 	if slices.ContainsFunc(v.runs(), func(r *drive.Run) bool { return len(r.Scenario.Mirrors) > 0 }) || v.find(control, pending) == nil {
 		t.Error("want a control, and no run that needs cluster mirroring")

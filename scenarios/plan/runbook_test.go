@@ -93,6 +93,7 @@ func TestExpiredRecords(t *testing.T) {
 }
 
 func TestStopGroups(t *testing.T) {
+	testenv.Long(t)
 	stopped := slices.Concat(slowGroup, before(waitStep, stopGroups))
 	for name, c := range map[string]struct {
 		changes []string

@@ -206,6 +206,7 @@ func TestGroupOfAStoppedPartition(t *testing.T) {
 }
 
 func TestSizeLimits(t *testing.T) {
+	testenv.Long(t)
 	for want, text := range map[string]string{
 		"mine.yaml:18: the plan is too large":         lagged + "unknown: [" + strings.Repeat("1,", maxNodes) + "]",
 		"mine.yaml:1016: the plan has too many steps": lagged + strings.Repeat("- wait: 1s\n", maxSteps),

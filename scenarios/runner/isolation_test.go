@@ -14,6 +14,7 @@ import (
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -34,6 +35,7 @@ var notCloned = map[string]string{
 // The test clones the nodes and the checkers throughout generated runs, and checks both rules. It sees only the fields that
 // these runs use.
 func TestClonesAreEqualAndIsolated(t *testing.T) {
+	testenv.Long(t)
 	const builtInSeeds, hostedSeeds = 12, 6
 	revisions := protocol.Revisions()
 	for seed := range uint64(builtInSeeds) {

@@ -27,6 +27,7 @@ func store(t *testing.T, file string, r *SweepReport) string {
 }
 
 func TestMergedEqualsOneProcess(t *testing.T) {
+	testenv.Long(t)
 	two := []*runner.Design{{Revision: "aligned"}, designOf(t, "marker=none")}
 	for name, o := range map[string]SweepOptions{
 		"small":               {Start: 7, Count: 7, Level: faults.Swarm, Designs: two, Shrink: 3},

@@ -28,6 +28,7 @@ var cases = []struct {
 }
 
 func TestRules(t *testing.T) {
+	skipIfShort(t)
 	for _, c := range cases {
 		p := open(filepath.Join("testdata", c.rule.Name), nil)
 		for _, dir := range c.dirs {
@@ -52,6 +53,7 @@ func TestAnalyzersAreValid(t *testing.T) {
 
 // TestHarness proves that a silent rule and a noisy rule would both be noticed.
 func TestHarness(t *testing.T) {
+	skipIfShort(t)
 	p := open("testdata/determinism", nil)
 	found, files := p.diagnose(t, Determinism, "faults")
 	if got := p.mismatches(nil, files); len(got) != 1 || !strings.Contains(got[0], `faults.go:3: missing: import of "time"`) {
@@ -75,6 +77,7 @@ func sumOverMap(m map[int]int) (n int) {
 
 // TestOverlaidModel lays a map range over a package of the real model: the rule is silent before and fires after.
 func TestOverlaidModel(t *testing.T) {
+	skipIfShort(t)
 	found, _ := open("../../..", nil).diagnose(t, Determinism, "model/disk")
 	if len(found) != 0 {
 		t.Fatalf("without the overlay: %v", found)
@@ -111,5 +114,13 @@ func TestLengths(t *testing.T) {
 				t.Error(diff)
 			}
 		})
+	}
+}
+
+// skipIfShort leaves a test to the long suite. Type-checking starts the go command once for each imported standard package.
+func skipIfShort(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("slow test; run with -short=false")
 	}
 }

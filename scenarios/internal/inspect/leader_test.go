@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -70,6 +71,7 @@ func (m counting) Step(in leader.Input) leader.Output {
 
 // A run that passes keeps nothing of the outages that it tries in forks, so its leaders take the same steps as without them.
 func TestWatchingALeaderChangesNothingAndSkipsForks(t *testing.T) {
+	testenv.Long(t)
 	forkSteps := 0
 	for seed := range uint64(3) {
 		steps := 0

@@ -13,6 +13,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -41,6 +42,7 @@ func parse(t *testing.T, steps string) *format.Scenario {
 
 // The trace has exactly the messages that nodes handled, in their order, and reading the state at every step changes nothing.
 func TestProbeSeesEverythingAndChangesNothing(t *testing.T) {
+	testenv.Long(t)
 	for seed := range uint64(6) {
 		s, o := generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm)
 		s.Steps = slices.DeleteFunc(s.Steps, func(step format.Step) bool { return step.Do.Keyword() == "live" }) // no node handles its responses
