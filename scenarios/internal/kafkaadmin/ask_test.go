@@ -105,7 +105,20 @@ func TestOfflineLogDirectory(t *testing.T) {
 	}
 }
 
-func TestBrokenConnectionsAreRetriedFiveTimes(t *testing.T) {
+func TestARequestIsRetriedFiveTimes(t *testing.T) {
+	attempts := 0
+	retry(t.Context(), func() bool {
+		attempts++
+		return true
+	})
+	if attempts != 6 {
+		t.Errorf("%d attempts, want the first and five retries", attempts)
+	}
+}
+
+// kgo returns the error before it discards the connection. The tests have no backoff, so a retry can be spent on that connection, and
+// one hang-up costs one or two of the six attempts. Two hang-ups therefore always leave an attempt, and six never do.
+func TestBrokenConnectionsAreRetried(t *testing.T) {
 	broken := func(key kmsg.Key, times int) *fakeBroker {
 		hangUp := func(request kmsg.Request, _ net.Conn) bool {
 			if request.Key() != key.Int16() {
@@ -121,7 +134,7 @@ func TestBrokenConnectionsAreRetriedFiveTimes(t *testing.T) {
 		kmsg.Metadata, kmsg.DescribeLogDirs, kmsg.DescribeTopicPartitions, kmsg.DescribeConfigs, kmsg.DescribeProducers,
 		kmsg.ListGroups, kmsg.FindCoordinator, kmsg.OffsetFetch, kmsg.ListOffsets, kmsg.OffsetForLeaderEpoch,
 	} {
-		if diff := cmp.Diff(want, snapshotOf(t, broken(key, 5))); diff != "" {
+		if diff := cmp.Diff(want, snapshotOf(t, broken(key, 2))); diff != "" {
 			t.Error(key.Name(), diff)
 		}
 		if c, err := broken(key, 6).start(t).Snapshot(t.Context()); err == nil && len(c.Gaps) != 1 {
