@@ -167,17 +167,12 @@ func (r *LossReport) addLosses(a *audit) {
 
 // list adds a record to the list of a fate, which stays ordered by cluster. Uncommitted is filled from the replicas' logs instead.
 func (r *LossReport) list(fate Fate, x LostRecord) {
-	list := [...]*[]LostRecord{
-		account.Unexplained: &r.Unexplained, account.Faulted: &r.Faulted, account.NotMirrored: &r.Lost, account.WrittenAfter: &r.After,
-		account.CutByStop: &r.CutByStop, account.Discarded: &r.Discarded, account.Trimmed: &r.Trimmed, account.Followed: &r.Followed,
-		account.Reversed: &r.Reversed, account.Overtaken: &r.Overtaken, account.Unreplicated: &r.Unreplicated,
-		account.TopicDeleted: &r.TopicDeleted, account.Unavailable: &r.Unavailable, account.TombstoneExpired: &r.ExpiredTombstones,
-		account.NeverStored: &r.NeverStored,
-	}[fate]
-	if list != nil {
-		at := sort.Search(len(*list), func(i int) bool { return (*list)[i].Cluster > x.Cluster })
-		*list = slices.Insert(*list, at, x)
+	if fate == account.MarkerExpired {
+		return
 	}
+	list := r.field(account.Category(fate))
+	at := sort.Search(len(*list), func(i int) bool { return (*list)[i].Cluster > x.Cluster })
+	*list = slices.Insert(*list, at, x)
 }
 
 // After is what old sources have taken since their failover and still hold alone.

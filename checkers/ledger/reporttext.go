@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/model/id"
 )
 
@@ -32,13 +33,14 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 	if r.BothWritable > 0 {
 		dst = append(dst, "  both clusters were writable for "+SpellAge(r.BothWritable)+"\n"...)
 	}
-	for _, h := range r.headings() {
-		if len(h.records) == 0 {
+	for _, category := range account.Categories {
+		records := r.printed(category.Category)
+		if len(records) == 0 {
 			continue
 		}
-		dst = append(dst, "  "+h.name+": "+strconv.Itoa(len(h.records))+" "+h.doc+"\n"...)
-		for i := range h.records {
-			dst = h.records[i].appendText(dst, names)
+		dst = append(dst, "  "+category.Heading+": "+strconv.Itoa(len(records))+" "+category.Meaning+"\n"...)
+		for i := range records {
+			dst = records[i].appendText(dst, names)
 		}
 	}
 	if r.empty() {
@@ -105,44 +107,20 @@ func (x *TurnedTransaction) text(names *id.Names) string {
 // SpellAge is a time in whole milliseconds.
 func SpellAge(d id.Duration) string { return (d / id.Millisecond * id.Millisecond).String() }
 
-type heading struct {
-	name, doc string
-	records   []LostRecord
-}
-
-func (r *LossReport) headings() []heading {
+// printed returns the records that a verbose report lists under a category. No record is both copied again and not.
+func (r *LossReport) printed(c account.Category) []LostRecord {
+	if c != account.CopiedAgain {
+		return *r.field(c)
+	}
 	lacking := make(map[LostRecord]bool, len(r.NotCopiedAgain))
 	for _, x := range r.NotCopiedAgain {
 		lacking[x] = true
 	}
-	copied := slices.DeleteFunc(slices.Clone(r.Recopied), func(x LostRecord) bool { return lacking[x] })
-	return []heading{
-		{"lost", "not yet mirrored when the failover began", r.Lost},
-		{"after", "written to the old source after the failover and stored only there", r.After},
-		{"cut-by-stop", "removed when the failover truncated to the last stable offset", r.CutByStop},
-		{"discarded", "truncated during alignment and missing from the new source", r.Discarded},
-		{"trimmed", "truncated, and below the new source's log start offset", r.Trimmed},
-		{"outside the fault model", "removed by an unclean election or a power loss on the whole ISR", r.Faulted},
-		{"unexplained", "missing, with no failover, retention or compaction to explain it", r.Unexplained},
-		{"followed", "truncated from the destination to match the source", r.Followed},
-		{"copied again", "truncated, but still on the new source or the active cluster", copied},
-		{"not copied again", "truncated from a mirror, which still lacks them", r.NotCopiedAgain},
-		{"turned-round", "committed by their producer, but aborted or left open by the failover", r.Reversed},
-		{"overtaken", "removed by retention or DeleteRecords before a running mirror had copied them", r.Overtaken},
-		{"unreplicated", "acknowledged with acks=1, and lost with the leader", r.Unreplicated},
-		{"never-stored", "acknowledged as a duplicate of another batch, and never stored", r.NeverStored},
-		{"topic-deleted", "deleted with the topic", r.TopicDeleted},
-		{"unavailable", "out of a consumer's reach when the run ends", r.Unavailable},
-		{"tombstone-expired", "tombstones that expired before they were mirrored", r.ExpiredTombstones},
-		{"undeleted", "kept by the copy, because the source's tombstone expired before it was mirrored", r.Undeleted},
-		{"returned", "served again after DeleteRecords had succeeded", r.Returned},
-		{"unaborted", "aborted, but open or committed on a replica that missed the expired ABORT marker", r.Unaborted},
-		{"uncommitted", "committed, but open or aborted on a replica that missed the expired COMMIT marker", r.Uncommitted},
-	}
+	return slices.DeleteFunc(slices.Clone(r.Recopied), func(x LostRecord) bool { return lacking[x] })
 }
 
 func (r *LossReport) empty() bool {
-	return len(r.Missing) == 0 && !slices.ContainsFunc(r.headings(), func(h heading) bool { return len(h.records) > 0 }) &&
+	return len(r.Missing) == 0 && !slices.ContainsFunc(r.Categories(), func(c LossCategory) bool { return len(c.Records) > 0 }) &&
 		len(r.Turned)+len(r.Hanging)+len(r.Duplicates) == 0
 }
 

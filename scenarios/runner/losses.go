@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/format"
 )
 
 // ReportRecord is a record that the loss report lists.
@@ -74,22 +73,13 @@ func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
 	names := l.Topology.Names
 	for _, r := range l.LossReports() {
 		missing := missingFrom(&r, names)
-		for _, category := range []struct {
-			name    string
-			records []checkers.LostRecord
-		}{
-			{format.Lost.String(), r.Lost}, {format.TakenAfter.String(), r.After}, {format.CutByStop.String(), r.CutByStop},
-			{format.Discarded.String(), r.Discarded}, {format.Trimmed.String(), r.Trimmed}, {format.Faulted.String(), r.Faulted},
-			{format.Unexplained.String(), r.Unexplained}, {format.Followed.String(), r.Followed},
-			{format.CopiedAgain.String(), r.Recopied},
-			{"undeleted", r.Undeleted}, {"returned", r.Returned}, {"unaborted", r.Unaborted}, {"uncommitted", r.Uncommitted},
-			{format.TurnedRound.String(), r.Reversed}, {"overtaken", r.Overtaken}, {"unreplicated", r.Unreplicated},
-			{"topic-deleted", r.TopicDeleted}, {"unavailable", r.Unavailable}, {"tombstone-expired", r.ExpiredTombstones},
-			{"never-stored", r.NeverStored},
-		} {
-			for _, x := range category.records {
-				all = append(all, ReportRecord{category.name, names.Cluster(x.Cluster), names.Partition(r.Partition),
-					x.Offset, x.Epoch, x.Key, x.Value, x.Acknowledged, strings.Join(missing[listing{category.name, x}], ",")})
+		for _, category := range r.Categories() {
+			if category.Name == "" {
+				continue
+			}
+			for _, x := range category.Records {
+				all = append(all, ReportRecord{category.Name, names.Cluster(x.Cluster), names.Partition(r.Partition),
+					x.Offset, x.Epoch, x.Key, x.Value, x.Acknowledged, strings.Join(missing[listing{category.Name, x}], ",")})
 			}
 		}
 	}

@@ -122,9 +122,6 @@ func (v view) Read(client string) int64 {
 func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	c, p := v.partition(tp)
 	r := v.Ledger().LossReport(p)
-	lists := [...][]checkers.LostRecord{format.Lost: r.Lost, format.TakenAfter: r.After, format.CutByStop: r.CutByStop,
-		format.Discarded: r.Discarded, format.Trimmed: r.Trimmed, format.CopiedAgain: r.Recopied, format.Followed: r.Followed,
-		format.Unexplained: r.Unexplained, format.Faulted: r.Faulted}
 	switch h {
 	case format.Duplicates:
 		return count(r.Duplicates, func(x *checkers.DuplicateRecord) bool { return x.Cluster == c })
@@ -133,7 +130,9 @@ func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	case format.Hanging:
 		return count(r.Hanging, func(x *checkers.HangingTransaction) bool { return x.Cluster == c })
 	}
-	return count(lists[h], func(x *checkers.LostRecord) bool { return x.Cluster == c })
+	categories := r.Categories()
+	i := slices.IndexFunc(categories, func(x ledger.LossCategory) bool { return x.Name == h.String() })
+	return count(categories[i].Records, func(x *checkers.LostRecord) bool { return x.Cluster == c })
 }
 
 func count[T any](list []T, is func(*T) bool) (n int64) {

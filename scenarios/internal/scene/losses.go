@@ -6,40 +6,23 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 )
 
-// lossList is a list of one loss report, with the label of its line in a summary.
-type lossList struct {
-	label   string
-	records []checkers.LostRecord
-}
-
-func lossLists(r *checkers.LossReport) []lossList {
-	return []lossList{
-		{"Not mirrored before the failover", notMirrored(r)},
-		{"Truncated from a mirror and not copied again", r.NotCopiedAgain},
-		{"Written to the old source after the failover", r.After},
-		{"Truncated to the last stable offset", r.CutByStop},
-		{"Discarded at failback", r.Discarded},
-		{"Dropped below the source's log start", r.Trimmed},
-		{"Truncated to follow the source", r.Followed},
-		{"Removed by a fault outside the fault model", r.Faulted},
-		{"Lost without explanation", r.Unexplained},
-		{"Committed, but aborted or left open by a failover", r.Reversed},
-		{"Deleted before a running mirror had copied them", r.Overtaken},
-		{"Acknowledged with acks=1, and lost with the leader", r.Unreplicated},
-		{"Acknowledged as a duplicate, and never stored", r.NeverStored},
-		{"Deleted with the topic", r.TopicDeleted},
-		{"Not readable when the run ends", r.Unavailable},
-		{"Tombstones that expired before they were mirrored", r.ExpiredTombstones},
-		{"Kept because the tombstone expired before it was mirrored", r.Undeleted},
-		{"Served again after DeleteRecords succeeded", r.Returned},
-		{"No longer aborted, because the marker expired", r.Unaborted},
-		{"No longer committed, because the marker expired", r.Uncommitted},
+// lossLists returns the categories that have a line in a summary.
+func lossLists(r *checkers.LossReport) (lists []ledger.LossCategory) {
+	for _, category := range r.Categories() {
+		if category.Name == format.Lost.String() {
+			category.Records = notMirrored(r)
+		}
+		if category.Label != "" {
+			lists = append(lists, category)
+		}
 	}
+	return lists
 }
 
 // LossLines totals the loss reports of all partitions, one line for each way of losing data. It gives the all-clear only if the account
@@ -110,9 +93,9 @@ type lossTotal struct {
 }
 
 // add adds the list of partition p. listed has the records of p that were added to any line before.
-func (t *lossTotal) add(names *id.Names, p id.Partition, list lossList, listed map[lossKey]bool) {
-	t.label = list.label
-	for _, x := range list.records {
+func (t *lossTotal) add(names *id.Names, p id.Partition, list ledger.LossCategory, listed map[lossKey]bool) {
+	t.label = list.Label
+	for _, x := range list.Records {
 		if t.logs == nil {
 			t.logs = map[string][]format.Run{}
 		}

@@ -1,0 +1,196 @@
+package account
+
+import "slices"
+
+// Category identifies a list of records in the loss report. Each fate that is a loss has one, Category(fate).
+type Category uint8
+
+// The categories that are no fate.
+const (
+	NotCopiedAgain Category = Category(Unavailable) + 1 + iota
+	CopiedAgain
+	Undeleted
+	Returned
+	Unaborted
+)
+
+// Wording is how the reports name a category.
+type Wording struct {
+	Category  Category
+	Name      string // in JSON and in scenarios; empty if they do not have the category
+	Label     string // begins its line in a summary; empty if it has none
+	Heading   string // precedes its records in a verbose report
+	Meaning   string // follows that heading
+	Predicate string // completes a sentence about its records; empty if they are no loss
+}
+
+// Wording returns the row of c in Categories.
+func (c Category) Wording() *Wording {
+	return &Categories[slices.IndexFunc(Categories, func(w Wording) bool { return w.Category == c })]
+}
+
+// Categories is the table of loss categories, in the order of every report.
+var Categories = []Wording{
+	{
+		Category:  Category(NotMirrored),
+		Name:      "lost",
+		Label:     "Not mirrored before the failover",
+		Heading:   "lost",
+		Meaning:   "not yet mirrored when the failover began",
+		Predicate: "lost at failover",
+	},
+	{
+		Category: NotCopiedAgain,
+		Label:    "Truncated from a mirror and not copied again",
+		Heading:  "not copied again",
+		Meaning:  "truncated from a mirror, which still lacks them",
+	},
+	{
+		Category:  Category(WrittenAfter),
+		Name:      "after",
+		Label:     "Written to the old source after the failover",
+		Heading:   "after",
+		Meaning:   "written to the old source after the failover and stored only there",
+		Predicate: "written to the old source after the failover, and only there",
+	},
+	{
+		Category:  Category(CutByStop),
+		Name:      "cut-by-stop",
+		Label:     "Truncated to the last stable offset",
+		Heading:   "cut-by-stop",
+		Meaning:   "removed when the failover truncated to the last stable offset",
+		Predicate: "truncated by the failover",
+	},
+	{
+		Category:  Category(Discarded),
+		Name:      "discarded",
+		Label:     "Discarded at failback",
+		Heading:   "discarded",
+		Meaning:   "truncated during alignment and missing from the new source",
+		Predicate: "discarded at failback",
+	},
+	{
+		Category:  Category(Trimmed),
+		Name:      "trimmed",
+		Label:     "Dropped below the source's log start",
+		Heading:   "trimmed",
+		Meaning:   "truncated, and below the new source's log start offset",
+		Predicate: "trimmed: truncated below the new source's log start offset",
+	},
+	{
+		Category:  Category(Followed),
+		Name:      "followed",
+		Label:     "Truncated to follow the source",
+		Heading:   "followed",
+		Meaning:   "truncated from the destination to match the source",
+		Predicate: "truncated because the source had lost them",
+	},
+	{
+		Category:  Category(Faulted),
+		Name:      "outside-the-fault-model",
+		Label:     "Removed by a fault outside the fault model",
+		Heading:   "outside the fault model",
+		Meaning:   "removed by an unclean election or a power loss on the whole ISR",
+		Predicate: "removed by an unclean election or the loss of every replica",
+	},
+	{
+		Category:  Category(Unexplained),
+		Name:      "unexplained",
+		Label:     "Lost without explanation",
+		Heading:   "unexplained",
+		Meaning:   "missing, with no failover, retention or compaction to explain it",
+		Predicate: "gone, with no failover to explain it",
+	},
+	{
+		Category: CopiedAgain,
+		Name:     "copied-again",
+		Heading:  "copied again",
+		Meaning:  "truncated, but still on the new source or the active cluster",
+	},
+	{
+		Category:  Category(Reversed),
+		Name:      "turned-round",
+		Label:     "Committed, but aborted or left open by a failover",
+		Heading:   "turned-round",
+		Meaning:   "committed by their producer, but aborted or left open by the failover",
+		Predicate: "committed, but aborted or left open by the failover",
+	},
+	{
+		Category:  Category(Overtaken),
+		Name:      "overtaken",
+		Label:     "Deleted before a running mirror had copied them",
+		Heading:   "overtaken",
+		Meaning:   "removed by retention or DeleteRecords before a running mirror had copied them",
+		Predicate: "removed by retention or DeleteRecords before being mirrored",
+	},
+	{
+		Category:  Category(Unreplicated),
+		Name:      "unreplicated",
+		Label:     "Acknowledged with acks=1, and lost with the leader",
+		Heading:   "unreplicated",
+		Meaning:   "acknowledged with acks=1, and lost with the leader",
+		Predicate: "acknowledged with acks=1, but lost with the leader",
+	},
+	{
+		Category:  Category(NeverStored),
+		Name:      "never-stored",
+		Label:     "Acknowledged as a duplicate, and never stored",
+		Heading:   "never-stored",
+		Meaning:   "acknowledged as a duplicate of another batch, and never stored",
+		Predicate: "acknowledged as a duplicate of another batch, and never stored",
+	},
+	{
+		Category:  Category(TopicDeleted),
+		Name:      "topic-deleted",
+		Label:     "Deleted with the topic",
+		Heading:   "topic-deleted",
+		Meaning:   "deleted with the topic",
+		Predicate: "acknowledged, but deleted with the topic",
+	},
+	{
+		Category:  Category(Unavailable),
+		Name:      "unavailable",
+		Label:     "Not readable when the run ends",
+		Heading:   "unavailable",
+		Meaning:   "out of a consumer's reach when the run ends",
+		Predicate: "acknowledged, but unreadable when the run ends",
+	},
+	{
+		Category:  Category(TombstoneExpired),
+		Name:      "tombstone-expired",
+		Label:     "Tombstones that expired before they were mirrored",
+		Heading:   "tombstone-expired",
+		Meaning:   "tombstones that expired before they were mirrored",
+		Predicate: "lost, because the tombstone expired before it was mirrored",
+	},
+	{
+		Category:  Undeleted,
+		Name:      "undeleted",
+		Label:     "Kept because the tombstone expired before it was mirrored",
+		Heading:   "undeleted",
+		Meaning:   "kept by the copy, because the source's tombstone expired before it was mirrored",
+		Predicate: "kept, because the key's tombstone expired before it was mirrored",
+	},
+	{
+		Category: Returned,
+		Name:     "returned",
+		Label:    "Served again after DeleteRecords succeeded",
+		Heading:  "returned",
+		Meaning:  "served again after DeleteRecords had succeeded",
+	},
+	{
+		Category: Unaborted,
+		Name:     "unaborted",
+		Label:    "No longer aborted, because the marker expired",
+		Heading:  "unaborted",
+		Meaning:  "aborted, but open or committed on a replica that missed the expired ABORT marker",
+	},
+	{
+		Category:  Category(MarkerExpired),
+		Name:      "uncommitted",
+		Label:     "No longer committed, because the marker expired",
+		Heading:   "uncommitted",
+		Meaning:   "committed, but open or aborted on a replica that missed the expired COMMIT marker",
+		Predicate: "no longer committed, because the COMMIT marker expired before it was copied",
+	},
+}
