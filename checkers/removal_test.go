@@ -152,6 +152,11 @@ func TestADeletedTopicEnds(t *testing.T) {
 	s := Judge(t, b.Events)
 	WantClean(t, s)
 	r := s.Ledger().LossReport(T0)
+	if text := string(r.AppendText(nil, TwoClusters.Names)); !strings.HasPrefix(text, "partition t-0: A is the active cluster\n") {
+		t.Error(text)
+	}
+	b.DeleteTopic(ClusterA)
+	r = Judge(t, b.Events).Ledger().LossReport(T0)
 	if text := string(r.AppendText(nil, TwoClusters.Names)); !strings.HasPrefix(text,
 		"partition t-0: no active cluster, the topic was deleted\n") {
 		t.Error(text)

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -41,6 +42,7 @@ func (l *Ledger) Account(p id.Partition) (entries []AccountEntry) {
 type audit struct {
 	*Ledger
 	pt        *Part
+	timeline  *production.Timeline
 	serving   account.Clusters
 	promoting account.Clusters // those that were asked to stop mirroring, and have not finished
 	logs      []searchable     // the standing logs, by cluster
@@ -55,7 +57,7 @@ type removal struct {
 }
 
 func (l *Ledger) newAudit(pt *Part) *audit {
-	a := &audit{Ledger: l, pt: pt, serving: l.serving(pt), logs: make([]searchable, len(pt.In))}
+	a := &audit{Ledger: l, pt: pt, timeline: l.productionOf(pt), serving: l.serving(pt), logs: make([]searchable, len(pt.In))}
 	for c, cp := range pt.In {
 		if cp.Registered {
 			a.logs[c].Shadow = l.StandingLog(pt, id.Cluster(c))
@@ -67,7 +69,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(account.Unexplained, x.Unexplained.All(), l.neverCopiedAgain(pt, after), l.Orphans(pt))
 	a.addRemovals(account.Faulted, x.faulted.All())
-	a.addRemovals(account.NotMirrored, x.Lost.All())
+	a.addRemovals(account.NotMirrored, x.leftByFailovers())
 	a.addRemovals(account.WrittenAfter, after)
 	a.addRemovals(account.CutByStop, x.CutByStop.All())
 	a.addRemovals(account.Discarded, x.Discarded.All())
@@ -78,11 +80,15 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 
 // addRemovals must be called in the order of the fates, so that the first removal of a record is its fate.
 func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
+	leftBehind := fate == account.NotMirrored || fate == account.WrittenAfter
 	for _, g := range slices.Concat(lists...) {
 		if a.removals == nil {
 			a.removals = map[account.Key][]removal{}
 		}
 		for k := range account.KeysOf(g.Batch) {
+			if leftBehind && a.deletedOnEvery(a.pt.book.Find(k)) { // production had it after all
+				continue
+			}
 			if r := (removal{fate, g.Cluster, g.Batch.LeaderEpoch}); !slices.Contains(a.removals[k], r) {
 				a.removals[k] = append(a.removals[k], r)
 			}
@@ -90,12 +96,51 @@ func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
 	}
 }
 
+// leftByFailovers returns the batches that a failover has left behind. A drill has left nothing.
+func (x *Losses) leftByFailovers() []Loss {
+	var standing uint64
+	for i, f := range x.Failovers {
+		standing |= id.Bit64(!f.Undone) << min(i, 63)
+	}
+	return slices.DeleteFunc(slices.Clone(x.Lost.All()), func(g Loss) bool { return g.failovers != 0 && g.failovers&standing == 0 })
+}
+
+// deletion returns the first deletion of w by the cluster then in production, if production ends on cluster c.
+func (a *audit) deletion(w *account.Write, c id.Cluster) (account.Deletion, bool) {
+	for _, d := range w.Deletions {
+		if a.timeline.ByProduction(c, d.Act) {
+			return d, true
+		}
+	}
+	return account.Deletion{}, false
+}
+
+// deletedOnEvery reports whether production has deleted w, whichever of the responsible clusters it ends on. w may be nil.
+func (a *audit) deletedOnEvery(w *account.Write) bool {
+	if w == nil {
+		return false
+	}
+	for c := range a.pt.responsible(w, a.serving).All() {
+		if _, deleted := a.deletion(w, c); !deleted {
+			return false
+		}
+	}
+	return true
+}
+
+// owed reports whether the absence of w, which the entry describes, breaks the promise of no loss.
+func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
+	d, deleted := a.deletion(w, entry.On)
+	settled := deleted && w.Unmirrored(d) == 0 && !a.logs[entry.On].servesOlderValue(w) && entry.Fate != account.Reversed
+	return w.Promised && !settled
+}
+
 // appendFates appends the entries of w: all of them, or only the losses.
 func (a *audit) appendFates(entries []AccountEntry, w *account.Write, all bool) []AccountEntry {
 	if !w.Promised && a.removals[w.ID()] == nil {
 		return entries
 	}
-	responsible := a.responsibleFor(w)
+	responsible := a.pt.responsible(w, a.serving)
 	for c := range (responsible | a.promoting).All() {
 		entry := a.fate(w, c)
 		if !responsible.Has(c) {
@@ -124,20 +169,6 @@ func (a *audit) causes(w *account.Write, losses []AccountEntry) (causes []remova
 		}
 	}
 	return causes
-}
-
-// responsibleFor returns the clusters that have to serve w. If the topic was deleted on the one that had to, any copy will do.
-func (a *audit) responsibleFor(w *account.Write) account.Clusters {
-	responsible := a.pt.responsible(w, a.serving)
-	if a.serving != 0 || len(a.pt.Loss.Failovers) == 0 && a.pt.In[w.Cluster].Registered {
-		return responsible
-	}
-	for c := range id.Cluster(len(a.logs)) {
-		if !a.fate(w, c).Fate.Lost() {
-			return account.Only(c)
-		}
-	}
-	return responsible
 }
 
 // lostEverywhere reports whether w is lost for good on all the given clusters.
@@ -220,22 +251,28 @@ func (a *audit) transactionFate(c id.Cluster, log *Shadow, entry *Entry) Fate {
 // fateInBook decides the fate of a promised record that cluster c lacks, although no removal is on record.
 func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
+	deletion, deleted := a.deletion(w, c)
 	switch {
-	case w.DeletedFor.Has(c) && w.Unmirrored() != 0:
-		mirror := slices.Collect(w.Unmirrored().All())[0]
+	case deleted && w.Unmirrored(deletion) != 0:
+		mirror := slices.Collect(w.Unmirrored(deletion).All())[0]
 		return a.entry(w, c, account.Overtaken, account.Overtaken.Description()+" to "+a.name(mirror))
-	case w.DeletedFor.Has(c) && !stale:
+	case deleted && !stale:
 		return a.entry(w, c, account.Deleted, "")
-	case w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || w.Copies == account.Only(c)):
+	case w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || w.Copies == account.Only(c)), a.deletedWithDrill(w):
 		return a.entry(w, c, account.TopicDeleted, "")
 	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
 		return a.entry(w, c, account.Unreplicated, "")
-	case !a.inherited(w, c) || stale && w.DeletedFor.Has(c):
+	case !a.inherited(w, c) || stale && deleted:
 		return a.leftBehind(w, c)
 	case a.pt.Fault(0, committed.Offsets(w.Offset, w.Offset)) != "":
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})
+}
+
+// deletedWithDrill reports whether w was written in a drill, and went with the drill's topic.
+func (a *audit) deletedWithDrill(w *account.Write) bool {
+	return w.TopicDeleted.Has(w.Cluster) && a.timeline.InDrill(production.Act{Cluster: w.Cluster, At: w.Written})
 }
 
 // inherited reports whether cluster c had w for good when it became active. It did not if w was deleted earlier, on an old source
@@ -253,7 +290,7 @@ func (a *audit) inherited(w *account.Write, c id.Cluster) bool {
 func (a *audit) leftBehind(w *account.Write, c id.Cluster) AccountEntry {
 	r := removal{account.WrittenAfter, w.Cluster, w.Batch.LeaderEpoch}
 	var lastBefore, lastToC *Failover
-	failovers := a.failoversOf(a.pt, c)
+	failovers := a.leadingPart(a.pt).Loss.Failovers
 	for i := range failovers {
 		f := &failovers[i]
 		if !f.Undone && f.began < w.Appended {

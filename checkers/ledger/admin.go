@@ -9,7 +9,7 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// foldAdmin applies the operator's requests and their responses. Of the outside view's events it needs only LogCleaned.
+// foldAdmin applies the operator's requests and their responses. It needs only a few of the outside view's events.
 func (l *Ledger) foldAdmin(e *event.Event) {
 	if !l.inTopology(e) {
 		return
@@ -17,6 +17,14 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 	switch e.Kind {
 	case event.BatchSent:
 		l.foldBatchSent(typed.AsBatchSent(e))
+	case event.BatchPolled:
+		if k := l.Clients[e.Node]; k != nil && k.group {
+			k.polled = append(k.polled, typed.AsBatchPolled(e).Batch)
+		}
+	case event.MirrorIncludes:
+		l.foldMirrorIncludes(l.Cluster(e.Node), typed.AsMirrorIncludes(e))
+	case event.ProductionNamed:
+		l.foldProductionNamed(l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
 		l.client(e.Node).adminCalled(e.Node, call)

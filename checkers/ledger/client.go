@@ -52,7 +52,8 @@ type client struct {
 	ended            uint64     // index of the event that told of its last transaction's end
 	admin            []OpResult // under way
 	reads            []readState
-	Done             []OpResult // the last results, oldest first; appended to or cut, never changed in place
+	polled           []*record.Batch // what a group's member gets with its next ConsumerRead
+	Done             []OpResult      // the last results, oldest first; appended to or cut, never changed in place
 }
 
 // recentOps is how many results are kept of one client, at least.
@@ -196,6 +197,7 @@ func (l *Ledger) foldClient(e *event.Event) {
 		l.foldConsumerMoved(e.Node, typed.AsConsumerMoved(e))
 	case event.ConsumerRead:
 		l.foldConsumerRead(e.Node, typed.AsConsumerRead(e))
+		l.client(e.Node).polled = nil
 	case event.GroupJoined:
 		l.client(e.Node).group = true
 	case event.OffsetFetched:
@@ -352,7 +354,7 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 			}
 		}
 	}
-	l.foldGroupRead(pt, s, l.Was.Judgeable, consumer, read)
+	l.foldGroupRead(pt, s, consumer, read)
 }
 
 // groupReturned finishes an offset commit, or a request to leave the group. A member that has left reads nothing more on that cluster.

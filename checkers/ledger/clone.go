@@ -43,6 +43,7 @@ func (l *Ledger) Clone() *Ledger {
 		if k != nil {
 			u := *k
 			u.admin, u.reads, u.Done = slices.Clone(k.admin), slices.Clone(k.reads), k.Done[:len(k.Done):len(k.Done)]
+			u.polled = slices.Clip(k.polled)
 			c.Clients[i] = &u
 		}
 	}
@@ -307,7 +308,7 @@ func (p MirrorPosition) Append(dst []byte) []byte {
 }
 
 func (x *Losses) appendState(dst []byte) []byte {
-	dst = append(dst, byte(x.Authority))
+	dst = x.timeline.AppendState(append(dst, byte(x.Authority), id.Bit(x.named)))
 	for i := range x.Failovers {
 		f := &x.Failovers[i]
 		dst = Words(dst, uint64(f.Source)<<32|uint64(f.Destination)<<24|uint64(f.Mirror)<<8|id.Bit64(f.Undone), uint64(f.Run),
@@ -320,7 +321,7 @@ func (x *Losses) appendState(dst []byte) []byte {
 	for _, list := range x.lists() {
 		all := list.All()
 		for _, g := range slices.Concat(all, list.Held) {
-			dst = Words(dst, uint64(g.Cluster)<<1|id.Bit64(g.trimmed), uint64(g.Batch.Base), uint64(g.Batch.CRC))
+			dst = Words(dst, uint64(g.Cluster)<<1|id.Bit64(g.trimmed), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers)
 		}
 		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))
 	}

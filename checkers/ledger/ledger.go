@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -50,21 +51,23 @@ type Ledger struct {
 	Parts      []*Part  // by slot, in the order in which they were first seen
 	Topics     []*Topic
 	Nodes      []nodeState
-	control    []id.Node      // by cluster: the active controller as the metadata log says, id.None before the first
-	Sources    [][]id.Cluster // of mirrors: by destination cluster, then mirror; noCluster where none
-	Clients    []*client      // by node; nil for a node that is no client
-	entries    int            // how many (cluster, mirror, partition) have an entry number
-	Txns       []Coordinated  // by cluster and transactional id
-	Groups     []GroupReads   // in the order in which they first read
-	commits    []GroupCommit  // committed offsets, in the order in which they were first committed
-	started    bool           // a node has started, so the initial state is complete
-	openWrites []openWrite    // never changed in place
-	brokenLogs []brokenLog    // never changed in place
-	SyncPasses []passes       // ordered by cluster and mirror
-	acls       [][]ACLBinding // by cluster, ordered by word
-	Now        id.Duration    // of the last event
-	Calm       id.Duration    // since when no node, link, registration or controller has changed
-	Outages    outage.Set     // when each injected fault was in force
+	control    []id.Node         // by cluster: the active controller as the metadata log says, id.None before the first
+	Sources    [][]id.Cluster    // of mirrors: by destination cluster, then mirror; noCluster where none
+	Clients    []*client         // by node; nil for a node that is no client
+	entries    int               // how many (cluster, mirror, partition) have an entry number
+	Txns       []Coordinated     // by cluster and transactional id
+	Groups     []GroupReads      // in the order in which they first read
+	commits    []GroupCommit     // committed offsets, in the order in which they were first committed
+	started    bool              // a node has started, so the initial state is complete
+	openWrites []openWrite       // never changed in place
+	brokenLogs []brokenLog       // never changed in place
+	inclusions []inclusion       // never changed in place
+	moment     production.Moment // of the latest step of any partition's timeline
+	SyncPasses []passes          // ordered by cluster and mirror
+	acls       [][]ACLBinding    // by cluster, ordered by word
+	Now        id.Duration       // of the last event
+	Calm       id.Duration       // since when no node, link, registration or controller has changed
+	Outages    outage.Set        // when each injected fault was in force
 
 	// What the event that was folded in last has changed, for the checkers that are asked about it.
 	Was struct {
@@ -163,7 +166,7 @@ type Topic struct {
 	Seen       []record.Desired // by node
 	unclean    uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
 	electable  uint64           // those on which it was created with unclean.leader.election.enable
-	failedOver *id.Partition    // the partition that failed over last; nil if none has
+	failedOver *id.Partition    // the partition for which production moved last; nil if it has for none
 	shared     bool             // a clone has the same topic
 }
 

@@ -12,6 +12,8 @@ type Loss struct {
 	Cluster id.Cluster
 	Batch   *record.Batch
 	trimmed bool // a log start has passed it, or a cleaner removed it, in a log that held it; known of what was cut to be copied again
+
+	failovers uint64 // in Losses.Lost: a bit set of the failovers that left it behind, by index; the last bit stands for the rest
 }
 
 // LossList is what stands under one heading of the loss report, in the order in which it was listed. A report is as long as what
@@ -35,6 +37,19 @@ func (x *LossList) All() []Loss {
 func (x *LossList) Add(c id.Cluster, b *record.Batch) {
 	if b.IsData() && len(b.Records) > 0 && !listed(x.Live, c, b) {
 		x.Live = append(x.Live, Loss{Cluster: c, Batch: b})
+	}
+}
+
+// blame notes that the failover with the given index has left behind a batch that is on the list.
+func (x *LossList) blame(c id.Cluster, b *record.Batch, failover int) {
+	for i, g := range slices.Backward(x.Live) {
+		if g.Cluster == c && g.Batch.Same(b) {
+			if g.failovers != 0 { // a clone may share the entry, unless it was added just now
+				x.Live = slices.Clone(x.Live)
+			}
+			x.Live[i].failovers |= 1 << min(failover, 63)
+			return
+		}
 	}
 }
 

@@ -179,6 +179,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
 			l.bookTopicDeleting(pt, c)
+			l.recordTopicDeletion(pt, c)
 			cp := newClusterPart()
 			old := pt.In[c]
 			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
@@ -191,11 +192,10 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 					s.deleted = s.LeaderEpoch >= 0
 				}
 			}
-			l.forgetResumed(pt.Slot, c)
-			l.recordDeparture(pt, c, 0)
-			if pt.Loss.Authority == c {
-				pt.Loss.Authority = NoCluster // the operator has deleted what was in charge
+			for g := range l.groupsOf(pt) {
+				g.delivery.TopicDeleted(c)
 			}
+			l.recordDeparture(pt, c, 0)
 			l.weighSides(pt)
 		}
 	}

@@ -133,7 +133,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		lookup := typed.AsLookupReturned(e)
 		l.foldLookup(cp, c, e.Node, lookup)
 		if cp.Begun && lookup.Code == wire.OK { // the source may have been a mirror when the run began
-			l.follow(pt, c, l.SourceCluster(c, lookup.Mirror))
+			l.recordFollowing(pt, c, l.SourceCluster(c, lookup.Mirror))
 		}
 	case event.Aligned:
 		cp.Aligned = cp.Aligned || typed.AsAligned(e).Initial // an initial state declares it; within a run only a fetch proves it

@@ -38,10 +38,8 @@ func (l *Ledger) forget(pt *Part) {
 		list.Settle(low)
 	}
 	l.forgetWrites(pt, low)
-	for i := range l.Groups {
-		if g := &l.Groups[i]; g.slot == pt.Slot {
-			g.Forget(low)
-		}
+	for g := range l.groupsOf(pt) {
+		g.forget(low, &pt.book)
 	}
 	for _, cp := range pt.In {
 		cp.History.Forget(low)

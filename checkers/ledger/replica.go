@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -176,7 +177,12 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	}
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	if appended.Origin != event.FromLeader || l.Log(s.Leader, pt.ID) == nil { // a follower appends nothing new
-		pt.book.Add(b, l.Cluster(e.Node), e.Index)
+		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e.Index)
+	}
+	if s.deleted { // the broker has not heard of the topic's deletion yet
+		for w := range pt.book.Of(b) {
+			w.TopicDeleted |= account.Only(l.Cluster(e.Node))
+		}
 	}
 	if lost && s.LostEnd == 0 {
 		cp.dark = cp.dark.Without(e.Node)
@@ -293,11 +299,7 @@ func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch
 	}
 	r.server, r.offset = broker, fetch.FetchOffset
 	r.high, r.stable = s.HighWatermark, s.LastStable()
-	if fetch.Code == wire.OffsetOutOfRange && l.client(consumer).group {
-		l.ReadsOfGroup(consumer, pt.Slot).at(c).resets = true
-	}
-	empty := fetch.FetchOffset >= r.high || r.committed && fetch.FetchOffset >= r.stable
-	if empty && r.next == fetch.FetchOffset && !r.left {
-		l.foldGroupPolled(pt, s, broker, fetch)
+	if l.client(consumer).group {
+		l.foldAnswerToGroup(pt, s, broker, fetch)
 	}
 }

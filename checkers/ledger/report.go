@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -21,13 +22,14 @@ type Failover struct {
 	PositionOffset      int64
 	SourceDeleted       bool // the source had deleted the topic by then
 	ByDeletion          bool // and that alone stops a mirror (D24=stop): no operator need have asked
-	Undone              bool // the destination became a mirror of the source again, which was in charge until then
+	Undone              bool // it was a drill: the destination became a mirror again or deleted the topic, and never was in production
 
 	sourceEpoch int32 // the source's leader epoch when the stop began
 	entry       int   // the number of the mirror's entry: a mirror of that name may have been deleted since
 	epoch       int32 // the destination's when it was done
 
-	began uint64 // the event from which the destination copied nothing more
+	began  uint64            // the event from which the destination copied nothing more
+	moment production.Moment // at which it was done
 }
 
 // Alignment is one answer to the question where a log is to be cut when it becomes a mirror.
@@ -57,12 +59,22 @@ type LostRecord struct {
 type LossReport struct {
 	Partition  id.Partition
 	Decided    bool       // a stop was completed
-	Authority  id.Cluster // the cluster that the last stop left in charge; before the first, the first mirror's source
+	Authority  id.Cluster // the cluster in production; see [Losses]
 	Failovers  []Failover
 	Alignments []Alignment
 
 	Promised int            // how many records were acknowledged and, in a transaction, committed
-	Missing  []AccountEntry // the entries of [Ledger.Account] that are losses
+	Missing  []AccountEntry // the entries of [Ledger.Account] whose record is gone
+
+	// Owed has the entries of Missing that break the promise of no loss: the producer was told of the record's commit, and production
+	// has not deleted it. Missed has the records for which a group breaks it. See [LossReport.Lossless].
+	Owed   []AccountEntry
+	Missed []MissedRecord
+	// Candidates lists the clusters that may be in production, if the run does not decide between them. Each has to serve every record.
+	Candidates []id.Cluster
+	// StayedOn is the cluster that still accepts the partition's writes, although a mirror whose patterns cover it has failed over.
+	// Otherwise it is NoCluster.
+	StayedOn id.Cluster
 
 	Lost      []LostRecord // at the failover: in the source's log, and the destination had not mirrored it
 	After     []LostRecord // taken by an old source after its failover, and still there only
@@ -102,6 +114,15 @@ type LossReport struct {
 	BothWritable id.Duration
 }
 
+// Lossless reports whether the partition keeps the promise of no loss. Every record whose commit a producer was told of is readable
+// where production ends, or was superseded or deleted on purpose by the cluster then in production; and no group that had begun to
+// consume has moved past such a record without receiving it, unless an operator set its offset.
+//
+// A deletion is a loss if a mirror still had to copy the record, its tombstone or its COMMIT marker.
+func (r *LossReport) Lossless() bool {
+	return len(r.Owed)+len(r.Missed)+len(r.Undeleted)+len(r.Uncommitted) == 0
+}
+
 // GroupReport says what a group has read again of a partition on a cluster, and what it has passed over there by resuming from
 // a committed offset. A group that has done neither is left out.
 type GroupReport struct {
@@ -121,7 +142,7 @@ func (l *Ledger) LossReports() []LossReport {
 		}
 		r := l.lossReport(pt)
 		surprises := len(r.Hanging) + len(r.Returned) + len(r.Undeleted) + len(r.Unaborted) + len(r.Uncommitted)
-		if pt.Loss.Judged(pt) || len(r.Missing)+surprises > 0 {
+		if pt.Loss.Judged(pt) || len(r.Missing)+len(r.Missed)+surprises > 0 || r.StayedOn != NoCluster {
 			all = append(all, r)
 		}
 	}
@@ -133,7 +154,7 @@ func (l *Ledger) LossReport(p id.Partition) LossReport {
 	if pt := l.Seek(p); pt != nil {
 		return l.lossReport(pt)
 	}
-	return LossReport{Partition: p, Authority: NoCluster}
+	return LossReport{Partition: p, Authority: NoCluster, StayedOn: NoCluster}
 }
 
 func (l *Ledger) lossReport(pt *Part) LossReport {
@@ -143,6 +164,10 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Alignments = append(r.Alignments, x.alignments...)
 	r.Promised = pt.book.Promised()
 	r.addLosses(l.newAudit(pt))
+	r.Missed, r.StayedOn = l.missedRecords(pt), l.stayedOn(pt)
+	if candidates := l.productionOf(pt).Candidates(); len(candidates) > 1 {
+		r.Candidates = slices.Sorted(slices.Values(candidates))
+	}
 	r.Recopied = l.records(pt, l.copiedAgain(pt))
 	r.NotCopiedAgain = l.records(pt, l.notCopiedAgain(pt))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
@@ -159,6 +184,11 @@ func (r *LossReport) addLosses(a *audit) {
 	for i := range all {
 		w, before := &all[i], len(r.Missing)
 		r.Missing = a.appendFates(r.Missing, w, false)
+		for _, entry := range r.Missing[before:] {
+			if a.owed(w, entry) {
+				r.Owed = append(r.Owed, entry)
+			}
+		}
 		for _, cause := range a.causes(w, r.Missing[before:]) {
 			r.list(cause.fate, LostRecord{cause.cluster, w.Offset, cause.epoch, w.Key, w.Value, w.Acknowledged})
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -12,21 +13,14 @@ import (
 // Losses has the failovers of one partition, and lists the batches that each truncation, fault or failover removed or left behind.
 // The lists are the causes from which [Ledger.Account] names a loss. They do not decide whether a record is lost.
 //
-// The authority is the one cluster that the operator's last stop leaves in charge:
-//   - Before the first stop it is the source of the first mirror that was started.
-//   - A stop leaves its cluster in charge when it is done, which is when STOPPED is stored. One that was accepted and is
-//     not done, because the partition stays UNKNOWN (D46) or cannot go on, leaves everything as it was.
-//   - It does so whatever state it was accepted in (D18). Where the log was not aligned yet, the cluster takes over with
-//     the log that it has: what the other one took meanwhile was not mirrored at the failover, and is lost (section 13 of
-//     the design), and what an earlier failover had lost stands in the log in charge again.
-//   - When both clusters have been stopped, the later stop counts. What the other one took and takes is "after".
-//   - A start takes nothing over by itself. But when the cluster in charge begins to follow the one it took over from,
-//     and that one has not begun to follow it meanwhile, the failover is undone. It also gives up the charge when it
-//     begins to follow one that once took over from it. If that one is a mirror itself, the head of the chain is in charge.
-//   - When two opposite mirrors run at once (D20) no stop has put the second source in charge. The authority stays, and
-//     no failover accounts for what an alignment cuts from its log.
+// Authority is the cluster in production, or the most recent of several candidates. Package production defines it, from these steps:
+//   - A stop counts when it is done, which is when STOPPED takes effect, whatever state it was accepted in. If the log was not aligned
+//     yet, the cluster takes over with the log that it has.
+//   - A start counts when a leader begins to align its log.
 type Losses struct {
-	Authority   id.Cluster // noCluster before the first mirror is started
+	Authority   id.Cluster // NoCluster before the first mirror is started, and once production has deleted the topic
+	timeline    production.Timeline
+	named       bool // the operator has named the cluster in production
 	Failovers   []Failover
 	alignments  []Alignment
 	Lost        LossList
@@ -106,8 +100,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 		}
 	}
 	x.Failovers = append(x.Failovers, f)
-	l.setAuthority(pt, c, f.Source == x.Authority)
-	l.bookFailover(pt, &f)
+	l.recordPromotion(pt)
 	if source != nil && own != nil && f.Boundary >= 0 {
 		l.recordUnmirrored(pt, &x.Failovers[len(x.Failovers)-1], own, source, st.sourceStood)
 	}
@@ -144,6 +137,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 		case b.Last >= f.Common:
 			if b.Base < stood {
 				x.Lost.Add(f.Source, b)
+				x.Lost.blame(f.Source, b, len(x.Failovers)-1)
 			}
 		case pt.Fault(0, committed.Offsets(b.Base, b.Last)) != "":
 			x.faulted.Add(f.Source, b)
@@ -237,35 +231,7 @@ func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering
 		return
 	}
 	cp.Begun = true
-	l.follow(pt, c, source)
-}
-
-// follow makes the head of the chain the active cluster in place of c, which is about to align its log to source.
-func (l *Ledger) follow(pt *Part, c, source id.Cluster) {
-	loss := &pt.Loss
-	i, head := loss.between(c, source), l.chainHead(pt, source)
-	own := l.StandingLog(pt, c)
-	relay := own == nil || own.End == 0 // a chain was started from its far end, so c was a source before it had anything
-	if loss.Authority != c || head == NoCluster || i < 0 && !relay {
-		return
-	}
-	if i >= 0 && loss.Failovers[i].Destination == c {
-		loss.Failovers = slices.Clone(loss.Failovers)
-		loss.Failovers[i].Undone = true
-	}
-	l.setAuthority(pt, head, head == source)
-	l.bookUndone(pt, head)
-}
-
-// chainHead returns the cluster at which the chain of running mirrors into c begins: c if it follows none, NoCluster in a loop.
-func (l *Ledger) chainHead(pt *Part, c id.Cluster) id.Cluster {
-	for range l.Clusters {
-		if c == NoCluster || !pt.In[c].Begun {
-			return c
-		}
-		c = l.AligningTo(pt.In[c], c)
-	}
-	return NoCluster
+	l.recordFollowing(pt, c, source)
 }
 
 // involves reports whether cluster c has taken part in a failover.

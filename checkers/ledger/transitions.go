@@ -99,7 +99,6 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	case record.Stopped:
 		cp.endMirroring()
 		if cp.Stop.Active && stored.Before != record.Stopped { // else a new leader only says it again
-			l.keepUncopied(pt, c)
 			l.recordFailover(pt, cp, c)
 		}
 	}
@@ -119,10 +118,11 @@ func (l *Ledger) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
 	}
 	cp.startMirroring()
 	cp.Began = index
-	if source := l.SourceCluster(c, m); source != NoCluster && pt.Loss.Authority == NoCluster {
+	if source := l.SourceCluster(c, m); source != NoCluster && !pt.Loss.timeline.Begun() {
 		if own := l.StandingLog(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
 			source = c // a partition that the source lacks has records here only
 		}
+		pt.Loss.timeline.Begin(source)
 		l.setAuthority(pt, source, true)
 	}
 }

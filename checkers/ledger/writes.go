@@ -41,7 +41,7 @@ func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, ind
 	b := cmp.Or(appended, pt.book.BatchAt(base, o.Crc))
 	if b == nil && o.built != nil && base >= pt.In[c].highestStart { // the book forgets deleted records
 		b = o.built.At(base, pt.In[c].LeaderEpoch)
-		pt.book.AddUnstored(b, c, index)
+		pt.book.AddUnstored(b, l.actOf(c), index)
 	}
 	if b == nil {
 		return
@@ -115,11 +115,11 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 	if s.Role != Leading || knowsOfMirror { // it follows its leader or its source
 		return
 	}
-	log, serving := searchable{Shadow: s}, l.serving(pt)
-	below := pt.book.Below(start)
+	log, deletion := searchable{Shadow: s}, l.deletionOn(pt, c)
+	below := pt.book.Between(s.Start, start)
 	for i := range below {
 		if found, _ := log.find(&below[i]); found != absent {
-			l.bookDeleted(pt, c, &below[i], serving)
+			below[i].Delete(deletion)
 		}
 	}
 }
@@ -141,25 +141,24 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 			w.Compacted = true
 			w.RemovedBy |= account.Only(c)
 		default:
-			l.bookDeleted(pt, c, w, l.serving(pt))
+			w.Delete(l.deletionOn(pt, c))
 		}
 	}
 }
 
-// bookDeleted notes that the writable cluster c has deleted w on purpose. That settles w only if c has to serve it, and not for another
-// cluster that has to serve it too. What an old source deletes changes no fate.
-func (l *Ledger) bookDeleted(pt *Part, c id.Cluster, w *account.Write, serving account.Clusters) {
-	w.RemovedBy |= account.Only(c)
-	responsible := pt.responsible(w, serving)
-	if !responsible.Has(c) || w.DeletedFor.Has(c) {
-		return
-	}
-	w.DeletedFor |= ^responsible | account.Only(c)
-	for other, desired := range l.Topics[pt.Topic].Desired {
-		if desired == record.WantMirroring || desired == record.WantPaused || pt.In[other].Mirrored {
-			w.AwaitedBy |= account.Only(id.Cluster(other)) &^ account.Only(c)
+// deletionOn describes a deletion that the writable cluster c makes now.
+func (l *Ledger) deletionOn(pt *Part, c id.Cluster) account.Deletion {
+	topic, reached := l.Topics[pt.Topic], account.Only(c)
+	for range l.Clusters { // each round follows the chains one mirror further
+		for other, desired := range topic.Desired {
+			running := desired == record.WantMirroring || desired == record.WantPaused || pt.In[other].Mirrored
+			source := l.SourceCluster(id.Cluster(other), topic.Mirror[other])
+			if running && source != NoCluster && reached.Has(source) {
+				reached |= account.Only(id.Cluster(other))
+			}
 		}
 	}
+	return account.Deletion{Act: l.actOf(c), AwaitedBy: reached &^ account.Only(c)}
 }
 
 // bookTopicDeleting notes the records that cluster c is about to delete with their topic.
@@ -172,26 +171,11 @@ func (l *Ledger) bookTopicDeleting(pt *Part, c id.Cluster) {
 	}
 }
 
-// bookFailover notes what a failover has left behind. The destination need not serve what its source had deleted while it was active.
-func (l *Ledger) bookFailover(pt *Part, f *Failover) {
-	l.topicToChange(pt.Topic).failedOver = &pt.ID
-	l.bookActive(pt, f.Destination, func(w *account.Write) bool { return f.Source != NoCluster && w.DeletedFor.Has(f.Source) })
-}
-
-// bookUndone notes that cluster c is active again without a failover. It never stopped being writable, so its own deletions count.
-func (l *Ledger) bookUndone(pt *Part, c id.Cluster) {
-	l.bookActive(pt, c, func(w *account.Write) bool { return w.RemovedBy.Has(c) })
-}
-
-// bookActive notes the records that cluster c cannot serve as it becomes active, and settles those for which deleted is true.
-func (l *Ledger) bookActive(pt *Part, c id.Cluster, deleted func(*account.Write) bool) {
+// bookActive notes the records that cluster c cannot serve as it becomes active.
+func (l *Ledger) bookActive(pt *Part, c id.Cluster) {
 	log, all := searchable{Shadow: l.StandingLog(pt, c)}, pt.book.All()
-	others := pt.promoted() &^ account.Only(c)
 	for i := range all {
 		w := &all[i]
-		if deleted(w) {
-			w.DeletedFor |= ^others
-		}
 		w.LeftBehind &^= account.Only(c)
 		if found, _ := log.find(w); found != held {
 			w.LeftBehind |= account.Only(c)
@@ -204,11 +188,22 @@ func (l *Ledger) forgetWrites(pt *Part, low int64) {
 	if len(pt.book.Below(low)) == 0 {
 		return
 	}
-	serving := l.serving(pt)
+	timeline := l.productionOf(pt)
 	pt.book.Forget(low, func(w *account.Write) bool {
-		deleted := pt.responsible(w, serving)&^w.DeletedFor == 0 && w.Unmirrored() == 0
-		return (deleted || !w.Acknowledged && !w.Promised || w.RemovedBy != 0 && !w.Promised) && !pt.Loss.mentions(w)
+		deleted := slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) && w.Unmirrored(d) == 0 })
+		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
+		return (deleted || unpromised) && !pt.Loss.mentions(w) && !l.skipped(pt, w)
 	})
+}
+
+// skipped reports whether a group has skipped w.
+func (l *Ledger) skipped(pt *Part, w *account.Write) bool {
+	for g := range l.groupsOf(pt) {
+		if g.delivery.Skipped(w.ID()) {
+			return true
+		}
+	}
+	return false
 }
 
 // mentions reports whether a truncation, a fault or a failover is on record for w.

@@ -200,9 +200,11 @@ const (
 	GroupFilterChanged Kind = 93
 	// GroupFilterValue is what one group filter of a mirror does to a group, as the operator knows it. A history has these events only if it changes a filter. They then take precedence over MirrorIncludes.
 	GroupFilterValue Kind = 94
+	// ProductionNamed says that the operator has declared a topic to be in production on the admin's cluster.
+	ProductionNamed Kind = 95
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 94 + 1
+	Kinds int = 95 + 1
 )
 
 var groups = [Kinds]Group{
@@ -300,6 +302,7 @@ var groups = [Kinds]Group{
 	FailureCauseSeen:      MirrorEvents,
 	GroupFilterChanged:    MetadataEvents,
 	GroupFilterValue:      OutsideEvents,
+	ProductionNamed:       AdminEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -397,6 +400,7 @@ var schemas = [Kinds]Schema{
 	FailureCauseSeen:      {"failure-cause-seen", []string{"Partition", "Mirror", "Cause:reason"}},
 	GroupFilterChanged:    {"group-filter-changed", []string{"Mirror", "Peer:group", "From:exclude", "To:passes"}},
 	GroupFilterValue:      {"group-filter-value", []string{"Cause:stage", "Op", "Mirror", "Peer:group", "From:exclude", "To:passes"}},
+	ProductionNamed:       {"production-named", []string{"Partition:topic"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1131,6 +1135,10 @@ func (e *Event) values() []value {
 			{"group", e.Peer},
 			{"exclude", e.From != 0},
 			{"passes", e.To != 0},
+		}
+	case ProductionNamed:
+		return []value{
+			{"topic", e.Partition.Topic},
 		}
 	}
 	return nil

@@ -32,6 +32,7 @@ var acts = []keyed[Act]{
 	{"acl", parseAlterAcl},
 	{"elect", parseElect},
 	{"reassign", parseReassign},
+	{"production", parseProduction},
 	{"fault", parseFault},
 	{"live", parseLive},
 }

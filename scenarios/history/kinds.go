@@ -1013,4 +1013,11 @@ var rows = [event.Kinds]row{
 			{name: "passes", slot: slotTo, form: flag, means: "the filter lets the group through"},
 		},
 	},
+	event.ProductionNamed: {
+		doc:  "ProductionNamed says that the operator has declared a topic to be in production on the admin's cluster.",
+		from: []Role{Admin},
+		fields: []field{
+			{name: "topic", slot: slotTopic, form: topic},
+		},
+	},
 }

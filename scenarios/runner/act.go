@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
@@ -66,6 +67,11 @@ func (r *Execution) do(step int, a format.Act) done {
 		return r.retain(a)
 	case *format.Compact:
 		return r.compact(a)
+	case *format.Production:
+		for _, topic := range r.topicsOn(a.On, a.Topics) {
+			r.World.Report(r.admin[r.clusterOf(a.On)], typed.ProductionNamed{Topic: topic}.Pack())
+		}
+		return atOnce
 	case *format.Live:
 		r.live(a)
 		return done{met: always, atRest: true}

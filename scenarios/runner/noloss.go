@@ -42,28 +42,7 @@ func (r *Execution) reviewNoLoss() {
 				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
 				"mirror every topic, or name the topics that must survive in the expectation")
 		}
-		if skips := r.skippedByReset(x); len(skips) > 0 {
-			r.review.warn(CannotFail, e.Line, e.String(), "does not count "+strings.Join(skips, ", or "),
-				"put `until committed` before the failover, or use `reset=earliest`")
-		}
 	}
-}
-
-// skippedByReset describes the records of e that a group never read, because its reset policy moved it past them.
-func (r *Execution) skippedByReset(e format.NoLoss) (skips []string) {
-	l := r.Ledger()
-	for _, report := range r.reportsOf(e) {
-		pt := l.Seek(report.Partition)
-		for _, g := range r.groups() {
-			for c := range pt.In {
-				if n := l.SkippedByReset(g.Client, id.Cluster(c), pt.ID); n > 0 {
-					skips = append(skips, fmt.Sprintf("the %s of %s that group %s skipped for lack of a usable committed offset",
-						checkers.Several(n, "record", "records"), l.Where(pt, id.Cluster(c)), g.Name))
-				}
-			}
-		}
-	}
-	return skips
 }
 
 // leftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
@@ -122,7 +101,11 @@ func (r *Execution) covers(e format.NoLoss, p id.Partition) bool {
 // that the checkers rate as lost data: a record can be lost to one leader and come back with the next.
 func (v view) Losses(e format.NoLoss) (losses []string) {
 	for _, report := range v.reportsOf(e) {
-		losses = append(losses, v.lossesOf(&report)...)
+		for _, loss := range v.lossesOf(&report) {
+			if !slices.Contains(losses, loss) {
+				losses = append(losses, loss)
+			}
+		}
 	}
 	if len(losses) > 0 {
 		return losses
@@ -143,7 +126,7 @@ func (v view) lossesOf(report *checkers.LossReport) (losses []string) {
 	l := v.Ledger()
 	pt := l.Seek(report.Partition)
 	var lost lostRecords
-	for _, x := range report.Missing {
+	for _, x := range report.Owed {
 		if v.At.complete || !x.Fate.Provisional() {
 			lost.add(x.LostRecord, x.Why+v.missingFrom(report, x))
 		}
@@ -159,16 +142,38 @@ func (v view) lossesOf(report *checkers.LossReport) (losses []string) {
 			l.Where(pt, g.cluster), offsetRanges(g.offsets), g.how))
 	}
 	for _, t := range report.Turned {
-		losses = append(losses, fmt.Sprintf("a transaction of %s (from offset %d) committed, but aborted by the failover to %s",
-			l.Where(pt, t.Source), t.First, v.Names.Cluster(t.Destination)))
-	}
-	for _, g := range report.Groups {
-		if g.PassedOver > 0 {
-			losses = append(losses, fmt.Sprintf("%s of %s skipped by group %s", checkers.Several(g.PassedOver, "record", "records"),
-				l.Where(pt, g.Cluster), l.Name(g.Group)))
+		if slices.ContainsFunc(report.Owed, func(x ledger.AccountEntry) bool { return t.First <= x.Offset && x.Offset < t.Abort }) {
+			losses = append(losses, fmt.Sprintf("a transaction of %s (from offset %d) committed, but aborted by the failover to %s",
+				l.Where(pt, t.Source), t.First, v.Names.Cluster(t.Destination)))
 		}
 	}
+	var skipped lostRecords
+	for _, x := range report.Missed {
+		how := "skipped by group " + l.Name(x.Group)
+		if x.ByReset {
+			how += " for lack of a usable committed offset"
+		}
+		skipped.add(x.LostRecord, how)
+	}
+	for _, g := range skipped {
+		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", checkers.Several(len(g.offsets), "record", "records"),
+			l.Where(pt, g.cluster), g.how, offsetRanges(g.offsets)))
+	}
+	if len(losses) > 0 && len(report.Candidates) > 0 {
+		losses = slices.Insert(losses, 0, v.undecided(report))
+	}
 	return losses
+}
+
+// undecided says that several clusters may be in production, and how to choose one.
+func (v view) undecided(report *checkers.LossReport) string {
+	var names []string
+	for _, c := range report.Candidates {
+		names = append(names, v.Names.Cluster(c))
+	}
+	topic := v.bareName(report.Partition.Topic)
+	return fmt.Sprintf("cannot tell whether %s is in production on %s, so each must have every record (add `production %s on CLUSTER`)",
+		topic, strings.Join(names, " or "), topic)
 }
 
 // missingFrom names the cluster that lacks x, unless that is the active one.

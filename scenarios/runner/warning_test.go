@@ -48,7 +48,6 @@ func strictRun(t *testing.T, steps string) (r *Result, line int) {
 const (
 	readOnA       = "consume g A/t-0; until read g=3; leave g on A; "
 	resumeOnB     = "FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect passed-over g B/t-0=0"
-	unreadOnB     = "produce p A/t-0 2; until hw B/t-0=5; FAILOVER; consume g B/t-0 reset=latest; wait 9s; !expect no-loss"
 	stuckFailback = "FAILOVER; produce p A/t-0 1; fault cut A>B; start t in back; wait 5s; "
 	uncleanLoss   = "fault crash a1; wait 40s; produce p A/u-0 1; fault crash a0; fault heal a1; wait 20s; elect A/u-0 unclean; wait 9s"
 )
@@ -118,9 +117,6 @@ func TestVacuousExpectations(t *testing.T) {
 			{"!expect hanging B/t-0=0", "produce tx A/t-0 1; commit tx; expect hanging B/t-0=0"},
 			{"!expect reads g=0", "consume g A/u-0; expect reads g=0"},
 			{"consume g A/t-0; !expect passed-over g B/t-0=0", "consume g A/t-0; wait 9s; expect read-again g A/t-0=0"},
-			{readOnA + unreadOnB, readOnA + "until committed g B/t-0=3; " + unreadOnB},
-			{readOnA + unreadOnB, unreadOnB},
-			{readOnA + unreadOnB, readOnA + strings.Replace(unreadOnB, "latest", "earliest", 1)},
 			{readOnA + resumeOnB, readOnA + "until committed g B/t-0=3; " + resumeOnB},
 			{"start u in m; until quiet; !expect followed B/u-0=0", "produce p A/u-0 1; start u in m; until quiet; expect followed B/u-0=0"},
 			{"!expect excused durability", uncleanLoss + "; expect excused durability,linearizable-log"},

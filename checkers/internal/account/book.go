@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -51,9 +52,10 @@ func KeysOf(b *record.Batch) iter.Seq[Key] {
 type Write struct {
 	Offset int64
 	record.Record
-	Batch    *record.Batch // as first appended
-	Appended uint64        // the event that first appended it
-	Cluster  id.Cluster    // where it was written
+	Batch    *record.Batch     // as first appended
+	Appended uint64            // the event that first appended it
+	Cluster  id.Cluster        // where it was written
+	Written  production.Moment // and when
 
 	Acknowledged bool // its producer got a successful response
 	Promised     bool // acknowledged and, in a transaction, committed; or committed in an initial log
@@ -62,21 +64,36 @@ type Write struct {
 
 	Copies       Clusters // those that have ever appended it
 	LeftBehind   Clusters // those that could not serve it when they last became active
-	RemovedBy    Clusters // those that deleted it on purpose, whether or not they had to serve it
-	DeletedFor   Clusters // those that need not serve it any more, because an active cluster deleted it
-	AwaitedBy    Clusters // those that were mirroring the topic when an active cluster deleted it
+	RemovedBy    Clusters // those that deleted it on purpose, whether or not they were in production
 	TopicDeleted Clusters // those that deleted its topic while they had it
+
+	Deletions []Deletion // oldest first; never changed in place
+}
+
+// Deletion says that a writable cluster has deleted a record on purpose. That settles the record only if the cluster was in
+// production, which a later step can change.
+type Deletion struct {
+	production.Act
+	AwaitedBy Clusters // the clusters that were mirroring the topic from it, directly or through a chain
 }
 
 // ID returns the identity of the record.
 func (w *Write) ID() Key { return Key{w.Offset, w.Record} }
 
-// Unmirrored returns the mirrors that were running when the record was deleted, and never got it.
-func (w *Write) Unmirrored() Clusters {
+// Delete adds a deletion. Only the first replica of a cluster that applies it counts.
+func (w *Write) Delete(d Deletion) {
+	w.RemovedBy |= Only(d.Cluster)
+	if !slices.ContainsFunc(w.Deletions, func(earlier Deletion) bool { return earlier.Act == d.Act }) {
+		w.Deletions = append(slices.Clip(w.Deletions), d)
+	}
+}
+
+// Unmirrored returns the mirrors that were running at a deletion of w, and never got it.
+func (w *Write) Unmirrored(d Deletion) Clusters {
 	if w.Compacted {
 		return 0
 	}
-	return w.AwaitedBy &^ w.Copies
+	return d.AwaitedBy &^ w.Copies
 }
 
 // Book has the records of one partition, by offset. Records of diverged logs can share an offset.
@@ -101,6 +118,9 @@ func (b *Book) Promise(w *Write) {
 
 // Below returns the records below an offset.
 func (b *Book) Below(offset int64) []Write { return b.writes[:b.search(offset)] }
+
+// Between returns the records from offset from up to, but not including, offset to.
+func (b *Book) Between(from, to int64) []Write { return b.writes[b.search(min(from, to)):b.search(to)] }
 
 // search returns the index of the first record at or above offset. Most records are added at the end.
 func (b *Book) search(offset int64) int {
@@ -142,23 +162,23 @@ func (b *Book) Of(batch *record.Batch) iter.Seq[*Write] {
 	}
 }
 
-// Add notes that cluster c has appended a batch at the given event.
-func (b *Book) Add(batch *record.Batch, c id.Cluster, index uint64) {
-	b.add(batch, c, Only(c), index)
+// Add notes that a cluster has appended a batch at the given event.
+func (b *Book) Add(batch *record.Batch, by production.Act, index uint64) {
+	b.add(batch, by, Only(by.Cluster), index)
 }
 
-// AddUnstored notes that cluster c has acknowledged a batch at the given event, although no cluster has appended it.
-func (b *Book) AddUnstored(batch *record.Batch, c id.Cluster, index uint64) {
-	b.add(batch, c, 0, index)
+// AddUnstored notes that a cluster has acknowledged a batch at the given event, although no cluster has appended it.
+func (b *Book) AddUnstored(batch *record.Batch, by production.Act, index uint64) {
+	b.add(batch, by, 0, index)
 }
 
-func (b *Book) add(batch *record.Batch, c id.Cluster, copies Clusters, index uint64) {
+func (b *Book) add(batch *record.Batch, by production.Act, copies Clusters, index uint64) {
 	for k := range KeysOf(batch) {
 		if w := b.Find(k); w != nil {
 			w.Copies |= copies
 			continue
 		}
-		w := Write{Offset: k.Offset, Record: k.Record, Batch: batch, Appended: index, Cluster: c, Copies: copies}
+		w := Write{Offset: k.Offset, Record: k.Record, Batch: batch, Appended: index, Cluster: by.Cluster, Written: by.At, Copies: copies}
 		b.writes = slices.Insert(b.writes, b.search(k.Offset+1), w)
 	}
 }
@@ -183,9 +203,13 @@ func (b *Book) Clone() Book { return Book{slices.Clone(b.writes), b.promised} }
 func (b *Book) Digest() (sum uint64) {
 	for i := range b.writes {
 		w := &b.writes[i]
-		h := uint64(w.Cluster)<<4 | id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
-		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.DeletedFor, w.AwaitedBy, w.TopicDeleted} {
+		h := uint64(w.Written)<<12 | uint64(w.Cluster)<<4 |
+			id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
+		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.TopicDeleted} {
 			h = event.Mix(h, uint64(set))
+		}
+		for _, d := range w.Deletions {
+			h = event.Mix(event.Mix(h, uint64(d.At)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
 		}
 		sum += event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value)
 	}

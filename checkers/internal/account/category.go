@@ -40,12 +40,6 @@ var Categories = []Wording{
 		Predicate: "lost at failover",
 	},
 	{
-		Category: NotCopiedAgain,
-		Label:    "Truncated from a mirror and not copied again",
-		Heading:  "not copied again",
-		Meaning:  "truncated from a mirror, which still lacks them",
-	},
-	{
 		Category:  Category(WrittenAfter),
 		Name:      "after",
 		Label:     "Written to the old source after the failover",
@@ -78,14 +72,6 @@ var Categories = []Wording{
 		Predicate: "trimmed: truncated below the new source's log start offset",
 	},
 	{
-		Category:  Category(Followed),
-		Name:      "followed",
-		Label:     "Truncated to follow the source",
-		Heading:   "followed",
-		Meaning:   "truncated from the destination to match the source",
-		Predicate: "truncated because the source had lost them",
-	},
-	{
 		Category:  Category(Faulted),
 		Name:      "outside-the-fault-model",
 		Label:     "Removed by a fault outside the fault model",
@@ -102,10 +88,24 @@ var Categories = []Wording{
 		Predicate: "gone, with no failover to explain it",
 	},
 	{
+		Category:  Category(Followed),
+		Name:      "followed",
+		Label:     "Truncated to follow the source",
+		Heading:   "followed",
+		Meaning:   "truncated from the destination to match the source",
+		Predicate: "truncated because the source had lost them",
+	},
+	{
 		Category: CopiedAgain,
 		Name:     "copied-again",
 		Heading:  "copied again",
 		Meaning:  "truncated, but still on the new source or the active cluster",
+	},
+	{
+		Category: NotCopiedAgain,
+		Label:    "Truncated from a mirror and not copied again",
+		Heading:  "not copied again",
+		Meaning:  "truncated from a mirror, which still lacks them",
 	},
 	{
 		Category:  Category(Reversed),

@@ -50,3 +50,10 @@ type MirrorDescribed struct {
 	Epoch     int32          `slot:"BatchEpoch" range:"-1.."`    // the last mirrored epoch, or -1
 	Offset    int64          `slot:"ProducerID" range:"-1.."`    // the last mirrored offset (exclusive), or -1
 }
+
+// ProductionNamed says that the operator has declared a topic to be in production on the admin's cluster.
+//
+//event:kind number=95 group=Admin from=admin
+type ProductionNamed struct {
+	Topic id.Topic
+}

@@ -202,6 +202,8 @@ func Unpack(e *event.Event) Event {
 		return AsGroupFilterChanged(e)
 	case event.GroupFilterValue:
 		return AsGroupFilterValue(e)
+	case event.ProductionNamed:
+		return AsProductionNamed(e)
 	}
 	return nil
 }
@@ -3153,3 +3155,25 @@ func (x GroupFilterValue) Pack() event.Event {
 
 // String describes x on one line.
 func (x GroupFilterValue) String() string { return x.Pack().Description() }
+
+// AsProductionNamed unpacks e. It panics if e is of another kind.
+func AsProductionNamed(e *event.Event) ProductionNamed {
+	if e.Kind != event.ProductionNamed {
+		panic(wrongKind{e.Kind, event.ProductionNamed})
+	}
+	return ProductionNamed{
+		Topic: e.Partition.Topic,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x ProductionNamed) Pack() event.Event {
+	return event.Event{
+		Kind:      event.ProductionNamed,
+		Partition: id.Partition{Topic: x.Topic},
+		Peer:      id.None,
+	}
+}
+
+// String describes x on one line.
+func (x ProductionNamed) String() string { return x.Pack().Description() }

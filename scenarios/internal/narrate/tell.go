@@ -91,7 +91,8 @@ const TextColumn = "                             "
 // AboutTopic reports whether the Partition of such an event stands for its whole topic.
 func AboutTopic(k event.Kind) bool {
 	switch k {
-	case event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged, event.AdminReturned:
+	case event.TopicCreated, event.TopicRemoved, event.TopicGrown, event.IntentChanged, event.ConfigChanged, event.AdminReturned,
+		event.ProductionNamed:
 		return true
 	}
 	return false

@@ -78,6 +78,8 @@ func (t *Teller) admin(e *event.Event) string {
 	switch x := typed.Unpack(e).(type) {
 	case typed.MirrorDescribed:
 		return fmt.Sprintf("%s described: %s", t.Names.Partition(x.Partition), t.description(x))
+	case typed.ProductionNamed:
+		return t.Names.Topic(x.Topic) + " is declared to be in production here"
 	case typed.AdminReturned:
 		what := "admin"
 		if x.Topic != 0 {

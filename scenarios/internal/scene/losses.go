@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
@@ -25,22 +26,20 @@ func lossLists(r *checkers.LossReport) (lists []ledger.LossCategory) {
 	return lists
 }
 
-// LossLines totals the loss reports of all partitions, one line for each way of losing data. It gives the all-clear only if the account
-// has no loss, no group has skipped a record, and no property is violated.
+// LossLines totals the loss reports of all partitions, one line for each way in which records went. It gives the all-clear if every
+// partition keeps the promise of no loss, and no property is violated.
 func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	reports := l.LossReports()
 	totals := make([]lossTotal, len(lossLists(&checkers.LossReport{})))
-	var missing, aborted, hanging, duplicates int
-	var skipped int64
+	var aborted, hanging, duplicates, skipped int
+	lossless := len(reports) > 0 && !violated
 	for _, r := range reports {
-		listed := map[lossKey]bool{}
+		listed, harmless := map[lossKey]bool{}, harmlessRecords(&r)
 		for i, list := range lossLists(&r) {
-			totals[i].add(l.Topology.Names, r.Partition, list, listed)
+			totals[i].add(l.Topology.Names, r.Partition, list, listed, harmless)
 		}
-		for _, g := range r.Groups {
-			skipped += g.PassedOver
-		}
-		missing += len(r.Missing)
+		lossless = lossless && r.Lossless()
+		skipped += len(r.Missed)
 		aborted, hanging, duplicates = aborted+len(r.Turned), hanging+len(r.Hanging), duplicates+len(r.Duplicates)
 	}
 	for _, total := range totals {
@@ -51,6 +50,7 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	if l.Clusters > 2 { // of two, it is the other one
 		lines = append(lines, lackingLines(l.Topology.Names, reports)...)
 	}
+	lines = append(lines, topicLines(l.Topology.Names, reports)...)
 	if skipped > 0 {
 		lines = append(lines, "Skipped by a consumer group: "+checkers.Several(skipped, "record", "records"))
 	}
@@ -58,17 +58,48 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 		lines = append(lines, fmt.Sprintf("Committed transactions aborted by a failover: %d. Hanging transactions: %d. Duplicate records: %d.",
 			aborted, hanging, duplicates))
 	}
-	if len(reports) > 0 && len(lines)+missing == 0 && !violated {
-		return []string{"No record was lost to a failover or failback."}
+	if lossless {
+		lines = append(lines, "No record was lost to a failover or failback.")
 	}
 	return lines
+}
+
+// harmlessRecords returns the missing records of a partition that nobody is owed.
+func harmlessRecords(r *checkers.LossReport) map[lossKey]bool {
+	harmless := map[lossKey]bool{}
+	for _, x := range r.Missing {
+		harmless[keyOf(x.LostRecord)] = true
+	}
+	for _, x := range r.Owed {
+		delete(harmless, keyOf(x.LostRecord))
+	}
+	return harmless
+}
+
+// topicLines names each topic that has stayed behind, and each whose cluster in production is not known.
+func topicLines(names *id.Names, reports []checkers.LossReport) (lines []string) {
+	for _, r := range reports {
+		topic := names.Topic(r.Partition.Topic)
+		if r.StayedOn != ledger.NoCluster {
+			lines = append(lines, "Left behind, although the mirror's pattern covers it: "+names.Cluster(r.StayedOn)+"/"+topic)
+		}
+		if len(r.Candidates) > 0 {
+			var clusters []string
+			for _, c := range r.Candidates {
+				clusters = append(clusters, names.Cluster(c))
+			}
+			lines = append(lines, "Production of "+topic+" may be on "+strings.Join(clusters, " or ")+", so each must have every record")
+		}
+	}
+	slices.Sort(lines)
+	return slices.Compact(lines)
 }
 
 // lackingLines says which cluster lacks how many records. The other lines name only the logs that the records went from.
 func lackingLines(names *id.Names, reports []checkers.LossReport) (lines []string) {
 	lacking := map[id.Cluster]int{}
 	for _, r := range reports {
-		for _, x := range r.Missing {
+		for _, x := range r.Owed {
 			lacking[x.On]++
 		}
 	}
@@ -84,25 +115,29 @@ type lossKey struct {
 	key, value uint64
 }
 
+func keyOf(x checkers.LostRecord) lossKey { return lossKey{x.Offset, x.Key, x.Value} }
+
 // lossTotal is one line of the summary.
 type lossTotal struct {
 	label                 string
 	records, acknowledged int
 	repeated              int                     // the records that an earlier line, or another log of this one, has too
+	harmless              int                     // the records that were not committed, or that production has deleted
 	logs                  map[string][]format.Run // by cluster and partition
 }
 
 // add adds the list of partition p. listed has the records of p that were added to any line before.
-func (t *lossTotal) add(names *id.Names, p id.Partition, list ledger.LossCategory, listed map[lossKey]bool) {
+func (t *lossTotal) add(names *id.Names, p id.Partition, list ledger.LossCategory, listed, harmless map[lossKey]bool) {
 	t.label = list.Label
 	for _, x := range list.Records {
 		if t.logs == nil {
 			t.logs = map[string][]format.Run{}
 		}
-		key, log := lossKey{x.Offset, x.Key, x.Value}, names.Cluster(x.Cluster)+"/"+names.Partition(p)
+		key, log := keyOf(x), names.Cluster(x.Cluster)+"/"+names.Partition(p)
 		t.records++
 		t.acknowledged += int(id.Bit(x.Acknowledged))
 		t.repeated += int(id.Bit(listed[key]))
+		t.harmless += int(id.Bit(harmless[key]))
 		t.logs[log] = inspect.Extend(t.logs[log], format.Run{First: x.Offset, Last: x.Offset, Epoch: x.Epoch})
 		listed[key] = true
 	}
@@ -118,6 +153,12 @@ func (t lossTotal) String() string {
 	line := fmt.Sprintf("%s: %s (%d acknowledged) in %s", t.label, checkers.Several(t.records, "record", "records"), t.acknowledged, where)
 	if t.repeated > 0 {
 		line += fmt.Sprintf("; %d already counted", t.repeated)
+	}
+	switch {
+	case t.harmless == t.records:
+		line += "; no loss: never committed, or deleted on purpose"
+	case t.harmless > 0:
+		line += fmt.Sprintf("; %d never committed, or deleted on purpose", t.harmless)
 	}
 	return line
 }

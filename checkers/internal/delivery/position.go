@@ -1,0 +1,210 @@
+package delivery
+
+import (
+	"math"
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// member is the group's consumer on one cluster.
+type member struct {
+	cluster id.Cluster
+	phase   phase
+	resumed bool // a leader has accepted a position that came from a committed offset
+
+	// A mirror that truncates lowers the committed offset and makes the member rejoin. A higher position is obsolete from then on,
+	// unless the member succeeds in committing it.
+	loweredTo int64
+
+	// The records below checkedTo have been judged against a log with these contents. This only saves work.
+	checked   Contents
+	checkedTo int64
+}
+
+// notLowered is the loweredTo of a member whose newest stored offset is not a lowered one.
+const notLowered = math.MaxInt64
+
+// phase says where a member's position comes from.
+type phase uint8
+
+const (
+	reading   phase = iota
+	fetched         // its next position is a committed offset
+	resetting       // its next position comes from the reset policy
+	resuming        // its position is a committed offset that no leader has accepted yet
+	topicGone       // its position belongs to a topic that has been deleted
+)
+
+// Finding is the result of judging a position.
+type Finding struct {
+	Resumed  bool          // the position is a committed offset from which the member has just resumed
+	Skipped  int64         // the committed records that it skips, with the cause ByOffset
+	First    *record.Batch // the batch of the first of those
+	Withheld bool          // that batch was aborted or open when the group read past it
+	Stale    bool          // they all lie below a position that a deposed leader gave to the reset policy
+}
+
+func (g *Group) member(c id.Cluster) *member {
+	i := slices.IndexFunc(g.members, func(m member) bool { return m.cluster == c })
+	if i < 0 {
+		i, g.members = len(g.members), append(g.members, member{cluster: c, loweredTo: notLowered})
+	}
+	return &g.members[i]
+}
+
+// Resumed reports whether a leader of cluster c has accepted a committed offset as the group's position.
+func (g *Group) Resumed(c id.Cluster) bool {
+	return slices.ContainsFunc(g.members, func(m member) bool { return m.cluster == c && m.resumed })
+}
+
+// OffsetFetched records that the member on cluster c has fetched its committed offset, which is negative if there is none.
+func (g *Group) OffsetFetched(c id.Cluster, offset int64) {
+	m := g.member(c)
+	m.phase = fetched
+	if offset < 0 {
+		m.phase = resetting
+	}
+}
+
+// OutOfRange records that a broker of cluster c has refused the member's position.
+func (g *Group) OutOfRange(c id.Cluster) {
+	if m := g.member(c); m.phase != fetched {
+		m.phase = resetting
+	}
+}
+
+// TopicDeleted records that cluster c has deleted the topic, and its committed offsets with it.
+func (g *Group) TopicDeleted(c id.Cluster) {
+	*g.member(c) = member{cluster: c, phase: topicGone, resumed: g.Resumed(c), loweredTo: notLowered}
+}
+
+// OffsetStored records that the coordinator on the log's cluster has stored an offset for the group.
+func (g *Group) OffsetStored(log Log, offset int64, epoch int32, origin record.CommitOrigin) {
+	bounds := log.Bounds()
+	m := g.member(bounds.Now.Cluster)
+	m.loweredTo = notLowered
+	switch {
+	case offset < 0:
+	case origin == record.CommitLower:
+		m.loweredTo = offset
+	case origin == record.CommitAdmin:
+		g.startAt(log, offset)
+		if offset > bounds.HighWatermark {
+			g.setTo = max(g.setTo, offset)
+		}
+	case origin == record.CommitMirror && epoch < 0:
+		g.raisedTo = max(g.raisedTo, offset)
+	}
+}
+
+// Moved records that the member on the log's cluster has a position at which no read has left it.
+func (g *Group) Moved(log Log, position int64) {
+	bounds := log.Bounds()
+	switch m := g.member(bounds.Now.Cluster); m.phase {
+	case fetched:
+		m.phase = resuming
+		if position <= m.loweredTo {
+			m.loweredTo = notLowered
+		}
+	case resetting:
+		m.phase = reading
+		g.reset(log, position)
+		if position > bounds.HighWatermark {
+			g.resetTo = max(g.resetTo, position)
+		}
+	}
+	g.began, g.latest = true, position
+}
+
+// startAt waives the records of the log below an offset at which the group is meant to start.
+func (g *Group) startAt(log Log, offset int64) {
+	writes := log.Writes(0, offset)
+	for i := range writes {
+		if w := &writes[i]; !g.accountsFor(w) && log.Standing(w) != Foreign {
+			g.waived.add(w.ID())
+		}
+	}
+	g.began, g.latest = true, offset
+}
+
+// reset applies a position from the reset policy. For a new group, the policy only says where it starts.
+func (g *Group) reset(log Log, position int64) {
+	if !g.began {
+		g.startAt(log, position)
+		return
+	}
+	// The group has gone back below these waived records, so they were ahead of it again.
+	g.waived = slices.Delete(g.waived, g.waived.below(min(g.latest, position)), g.waived.below(position))
+	writes := log.Writes(0, position)
+	for i := range writes {
+		g.pass(log, &writes[i], ByResetPolicy)
+	}
+}
+
+// Accepted judges a position from which the leader with the given log has let the member fetch.
+func (g *Group) Accepted(log Log, position int64) Finding {
+	m := g.member(log.Bounds().Now.Cluster)
+	if m.phase == fetched || m.phase == resetting || position > m.loweredTo { // the member is about to give the position up
+		return Finding{}
+	}
+	finding := g.judge(log, m, position)
+	if m.phase == resuming {
+		m.phase, m.resumed, finding.Resumed = reading, true, true
+	}
+	return finding
+}
+
+// Committed judges a position that the member has committed on the log's cluster.
+func (g *Group) Committed(log Log, position int64) Finding {
+	return g.judge(log, g.member(log.Bounds().Now.Cluster), position)
+}
+
+// judge adds a skip for each record of the log below position that the group is owed and has not received.
+func (g *Group) judge(log Log, m *member, position int64) (finding Finding) {
+	bounds := log.Bounds()
+	if m.checked != bounds.Contents {
+		m.checked, m.checkedTo = bounds.Contents, 0
+	}
+	from, to := m.checkedTo, min(position, bounds.HighWatermark)
+	m.checkedTo = max(m.checkedTo, min(to, bounds.LastStable))
+	cause := ByOffset
+	if m.phase == topicGone {
+		cause = ByTopicDeletion
+	}
+	writes := log.Writes(from, to)
+	for i := range writes {
+		w := &writes[i]
+		if !g.pass(log, w, cause) || cause != ByOffset {
+			continue
+		}
+		if finding.Skipped++; finding.First == nil {
+			finding.First, finding.Withheld = w.Batch, g.withheld.has(w.ID())
+		}
+		finding.Stale = w.Offset < g.resetTo
+	}
+	return finding
+}
+
+// pass applies that the group's position is above w. It reports whether that skips a record which the log has as committed.
+func (g *Group) pass(log Log, w *account.Write, cause Cause) bool {
+	lapsed := cause == ByResetPolicy && w.Offset >= g.latest
+	if g.accountsFor(w) || w.Offset < g.setTo && !lapsed {
+		return false
+	}
+	standing := log.Standing(w)
+	if standing == Committed && w.RemovedBy != 0 && w.Offset < g.raisedTo {
+		standing = Uncopied
+	}
+	switch {
+	case standing == Deleted:
+		g.waived.add(w.ID())
+	case standing == Committed, standing == Uncopied, standing == Uncommitted && cause == ByResetPolicy && !g.withheld.has(w.ID()):
+		i, _ := g.findSkip(w.ID())
+		skip := Skip{Key: w.ID(), Act: log.Bounds().Now, Cause: cause, Standing: standing, Deletions: len(w.Deletions)}
+		g.skips = slices.Insert(g.skips, i, skip)
+	}
+	return standing == Committed
+}

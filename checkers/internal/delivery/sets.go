@@ -1,0 +1,86 @@
+package delivery
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/model/record"
+)
+
+// Receipt says that a group has received the records of a batch from some offset on.
+type Receipt struct {
+	Offset int64 // the base offset of the batch
+
+	batch *record.Batch // as it was received, so without the records that compaction had removed
+	from  int64
+}
+
+func (r Receipt) has(k account.Key) bool {
+	b := r.batch
+	i := sort.Search(len(b.Records), func(i int) bool { return b.OffsetOf(i) >= k.Offset })
+	return k.Offset >= r.from && i < len(b.Records) && b.OffsetOf(i) == k.Offset && b.Records[i] == k.Record
+}
+
+// receipts is a set of records, stored by batch. Batches of diverged logs can overlap.
+type receipts struct {
+	list   []Receipt // ordered by Offset
+	widest int64     // no batch in list ends further above its base offset
+}
+
+// above returns the index of the first receipt whose batch begins above an offset.
+func (s *receipts) above(offset int64) int {
+	return sort.Search(len(s.list), func(i int) bool { return s.list[i].Offset > offset })
+}
+
+func (s *receipts) has(k account.Key) bool {
+	for i := s.above(k.Offset) - 1; i >= 0 && s.list[i].Offset+s.widest >= k.Offset; i-- {
+		if s.list[i].has(k) {
+			return true
+		}
+	}
+	return false
+}
+
+// add adds the records of b from an offset on, and returns how many of them the set had already.
+func (s *receipts) add(b *record.Batch, from int64) (again int64) {
+	var fresh bool
+	for k := range account.KeysOf(b) {
+		switch {
+		case k.Offset < from:
+		case s.has(k):
+			again++
+		default:
+			fresh = true
+		}
+	}
+	if fresh {
+		s.list = slices.Insert(s.list, s.above(b.Base), Receipt{Offset: b.Base, batch: b, from: from})
+		s.widest = max(s.widest, b.Last-b.Base)
+	}
+	return again
+}
+
+// keys is a set of records, ordered by offset.
+type keys []account.Key
+
+func compareKeys(a, b account.Key) int {
+	return cmp.Or(cmp.Compare(a.Offset, b.Offset), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
+}
+
+func (s keys) has(k account.Key) bool {
+	_, found := slices.BinarySearchFunc(s, k, compareKeys)
+	return found
+}
+
+func (s *keys) add(k account.Key) {
+	if i, found := slices.BinarySearchFunc(*s, k, compareKeys); !found {
+		*s = slices.Insert(*s, i, k)
+	}
+}
+
+// below returns how many records lie below an offset.
+func (s keys) below(offset int64) int {
+	return sort.Search(len(s), func(i int) bool { return s[i].Offset >= offset })
+}

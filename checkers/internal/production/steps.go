@@ -1,0 +1,199 @@
+package production
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+)
+
+// Begin puts production on cluster c, unless the timeline has begun.
+func (t *Timeline) Begin(c id.Cluster) {
+	if !t.Begun() {
+		t.unshare()
+		t.candidates = []termIndex{t.ensureTerm(c)}
+	}
+}
+
+// Follow records that cluster c has begun to mirror source. The cluster that was in production from the start stays there, because no
+// promotion has put another in its place.
+func (t *Timeline) Follow(c, source id.Cluster, now Moment) {
+	t.Begin(source)
+	t.unshare()
+	t.stopMirror(c)
+	t.mirrors = append(t.mirrors, mirror{c, source})
+	own := t.ensureTerm(c)
+	chain, loops := t.chain(c)
+	if loops {
+		return
+	}
+	head := t.ensureTerm(chain[len(chain)-1])
+	switch {
+	case t.isCandidate(own):
+		t.giveBack(own, head)
+	case t.precedes(head, own):
+		t.eraseAsDrill(own)
+	case t.precedes(own, head) && t.isCandidate(head):
+		t.settleOn(head)
+	}
+	t.endDrill(own, now)
+}
+
+// Unchanged reports whether Follow has already been applied to this mirror, and has moved production away from its destination.
+func (t *Timeline) Unchanged(c, source id.Cluster) bool {
+	return slices.Contains(t.mirrors, mirror{c, source}) && !t.isCandidate(t.termOf(c))
+}
+
+// Relay is Follow for a cluster without records. If it was production from the start, that was only because a chain of mirrors was
+// started from its far end.
+func (t *Timeline) Relay(c, source id.Cluster, now Moment) {
+	t.Follow(c, source, now)
+	own := t.termOf(c)
+	if chain, loops := t.chain(c); !loops && t.current() == own && !t.terms[own].promoted {
+		t.candidates = []termIndex{t.termOf(chain[len(chain)-1])}
+	}
+}
+
+// giveBack moves production away from the candidate own, whose cluster now mirrors a chain that begins with term head.
+func (t *Timeline) giveBack(own, head termIndex) {
+	alone := len(t.candidates) == 1
+	if alone && (t.terms[head].deleted || !t.terms[own].promoted && !t.terms[head].promoted) {
+		return
+	}
+	t.eraseAsDrill(own)
+	if !alone {
+		return
+	}
+	if earlier := t.runningBefore(own); earlier != noTerm && earlier != head {
+		t.candidates = append(t.candidates, earlier)
+	}
+	t.terms[head].drill = false
+	t.candidates = append(t.candidates, head)
+}
+
+// Promote records that cluster c has stopped mirroring source, and accepts writes. If the source is not known, it is c.
+func (t *Timeline) Promote(c, source id.Cluster, now Moment) {
+	t.Begin(source)
+	t.unshare()
+	t.stopMirror(c)
+	if own := t.termOf(c); t.isCandidate(own) && !t.terms[own].deleted {
+		t.terms[own].promoted = true
+		t.withdraw(own)
+		t.candidates = append(t.candidates, own)
+		return
+	}
+	replaced := t.upstreamOf(source)
+	current := t.terms[t.current()]
+	bystander := !t.isCandidate(replaced) && current.named && !current.deleted
+	own := t.beginTerm(c, replaced, now)
+	if bystander {
+		t.eraseAsDrill(own)
+		return
+	}
+	t.candidates = slices.DeleteFunc(t.candidates, func(i termIndex) bool { return i == replaced || t.terms[i].deleted })
+	t.candidates = append(t.candidates, own)
+}
+
+// upstreamOf returns the first candidate in the chain of mirrors that ends with cluster c, or else the term at the chain's head.
+func (t *Timeline) upstreamOf(c id.Cluster) termIndex {
+	chain, _ := t.chain(c)
+	for _, cluster := range chain {
+		if i := t.termOf(cluster); t.isCandidate(i) {
+			return i
+		}
+	}
+	return t.ensureTerm(chain[len(chain)-1])
+}
+
+// Delete records that cluster c has deleted the topic.
+func (t *Timeline) Delete(c id.Cluster, now Moment) {
+	t.unshare()
+	t.stopMirror(c)
+	own := t.ensureTerm(c)
+	t.terms[own].deleted = true
+	earlier := t.runningBefore(own)
+	switch {
+	case !t.isCandidate(own) || t.terms[own].named:
+	case len(t.candidates) > 1:
+		t.eraseAsDrill(own)
+	case earlier != noTerm:
+		t.eraseAsDrill(own)
+		t.candidates = append(t.candidates, earlier)
+	}
+	t.endDrill(own, now)
+}
+
+// Name records that the operator says that cluster c is in production. Any promotion that has replaced c since it last became writable
+// was a drill.
+func (t *Timeline) Name(c id.Cluster, now Moment) {
+	t.Begin(c)
+	t.unshare()
+	own := t.termOf(c)
+	interrupted := own != noTerm && t.running(own) && t.precedes(own, t.current())
+	if !t.isCandidate(own) && !interrupted {
+		replaced := t.current()
+		t.withdraw(replaced)
+		own = t.beginTerm(c, replaced, now)
+	}
+	t.terms[own].named = true
+	t.settleOn(own)
+}
+
+// settleOn makes term chosen the only candidate. The others were drills.
+func (t *Timeline) settleOn(chosen termIndex) {
+	for _, other := range slices.Clone(t.candidates) {
+		for i := other; i != noTerm && i != chosen && !t.precedes(i, chosen); i = t.terms[i].previous {
+			t.eraseAsDrill(i)
+		}
+	}
+	t.candidates = []termIndex{chosen}
+}
+
+// runningBefore returns the latest term before own to which production can return, or noTerm.
+func (t *Timeline) runningBefore(own termIndex) termIndex {
+	i := t.terms[own].previous
+	for i != noTerm && !t.running(i) {
+		i = t.terms[i].previous
+	}
+	return i
+}
+
+func (t *Timeline) eraseAsDrill(i termIndex) {
+	if x := &t.terms[i]; !x.drill {
+		x.drill, x.drillEnd = true, stillRunning
+	}
+	t.withdraw(i)
+}
+
+// endDrill ends term i, if it is a drill that is still running.
+func (t *Timeline) endDrill(i termIndex, now Moment) {
+	if i != noTerm && t.terms[i].drill && t.terms[i].drillEnd == stillRunning {
+		t.terms[i].drillEnd = now
+	}
+}
+
+func (t *Timeline) withdraw(i termIndex) {
+	t.candidates = slices.DeleteFunc(t.candidates, func(candidate termIndex) bool { return candidate == i })
+}
+
+func (t *Timeline) stopMirror(c id.Cluster) {
+	t.mirrors = slices.DeleteFunc(t.mirrors, func(m mirror) bool { return m.destination == c })
+}
+
+func (t *Timeline) beginTerm(c id.Cluster, previous termIndex, now Moment) termIndex {
+	t.endDrill(t.termOf(c), now)
+	t.terms = append(t.terms, term{cluster: c, from: now, previous: previous, promoted: true})
+	return termIndex(len(t.terms) - 1)
+}
+
+// ensureTerm returns the last term of cluster c. A cluster without one has been writable from the start.
+func (t *Timeline) ensureTerm(c id.Cluster) termIndex {
+	if t.termOf(c) == noTerm {
+		t.terms = append(t.terms, term{cluster: c, previous: noTerm})
+	}
+	return t.termOf(c)
+}
+
+// unshare gives the timeline slices of its own, which a step may change.
+func (t *Timeline) unshare() {
+	t.terms, t.candidates, t.mirrors = slices.Clone(t.terms), slices.Clone(t.candidates), slices.Clone(t.mirrors)
+}

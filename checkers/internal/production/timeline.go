@@ -1,0 +1,177 @@
+package production
+
+import (
+	"encoding/binary"
+	"math"
+	"slices"
+
+	"mirrorsim/model/id"
+)
+
+// Moment orders acts against the steps of a timeline. An act at a step's moment comes after that step.
+type Moment uint32
+
+// Act is something that a cluster did, such as deleting a record.
+type Act struct {
+	Cluster id.Cluster
+	At      Moment
+}
+
+// Timeline is the history of production for one partition. The zero value has not begun. A copy is independent of the original,
+// because steps change no slice in place.
+type Timeline struct {
+	terms      []term
+	candidates []termIndex // the terms that may be production now, the most recent last; never empty once the timeline has begun
+	mirrors    []mirror    // at most one for each destination
+}
+
+// termIndex is an index into Timeline.terms.
+type termIndex int
+
+const noTerm termIndex = -1
+
+// term is a period in which a cluster accepts writes. Only the last term of a cluster can still be running.
+type term struct {
+	cluster  id.Cluster
+	from     Moment    // 0 if the cluster was writable from the start
+	previous termIndex // the term from which it took over production
+	promoted bool      // a promotion has begun or confirmed it
+	named    bool      // the operator has said that it is production
+	deleted  bool      // the cluster has deleted the topic
+	drill    bool      // it never was production
+	drillEnd Moment    // if it is a drill, the moment from which the cluster is no longer in it
+}
+
+// stillRunning is the drillEnd of a drill whose cluster has neither become a mirror nor deleted the topic.
+const stillRunning Moment = math.MaxUint32
+
+type mirror struct{ destination, source id.Cluster }
+
+// Begun reports whether production is known. It is not before the first mirror starts.
+func (t *Timeline) Begun() bool { return len(t.candidates) > 0 }
+
+// Current returns the cluster in production, or the most recent of several candidates. ok is false if the timeline has not begun, or
+// that cluster has deleted the topic.
+func (t *Timeline) Current() (c id.Cluster, ok bool) {
+	if !t.Begun() {
+		return 0, false
+	}
+	current := &t.terms[t.current()]
+	return current.cluster, !current.deleted
+}
+
+// Candidates returns the clusters that may be in production. There are several if the steps do not decide between them. A cluster that
+// has deleted the topic is still listed if production had nowhere to go.
+func (t *Timeline) Candidates() []id.Cluster {
+	clusters := make([]id.Cluster, len(t.candidates))
+	for i, candidate := range t.candidates {
+		clusters[i] = t.terms[candidate].cluster
+	}
+	return clusters
+}
+
+// ByProduction reports whether the cluster of an act was in production at that moment, given that production ends on cluster end.
+// If end is no candidate, the most recent candidate stands for it. Before the timeline has begun, every cluster is its own production.
+func (t *Timeline) ByProduction(end id.Cluster, act Act) bool {
+	if !t.Begun() {
+		return act.Cluster == end
+	}
+	last := t.termOf(end)
+	if !t.isCandidate(last) {
+		last = t.current()
+	}
+	return t.descends(last, act)
+}
+
+// Final reports whether an act is by production wherever production may yet end, even if a failover turns out to be a drill.
+func (t *Timeline) Final(act Act) bool {
+	for i := range termIndex(len(t.terms)) {
+		if (t.isCandidate(i) || t.running(i)) && !t.descends(i, act) {
+			return false
+		}
+	}
+	return true
+}
+
+// InDrill reports whether an act happened during a drill on its cluster.
+func (t *Timeline) InDrill(act Act) bool {
+	return slices.ContainsFunc(t.terms, func(x term) bool {
+		return x.drill && x.cluster == act.Cluster && x.from <= act.At && act.At < x.drillEnd
+	})
+}
+
+// descends reports whether the act belongs to term last, or to the term that was production in its place at that moment.
+func (t *Timeline) descends(last termIndex, act Act) bool {
+	for i := last; i != noTerm; i = t.terms[i].previous {
+		if x := &t.terms[i]; !x.drill && x.from <= act.At {
+			return x.cluster == act.Cluster
+		}
+	}
+	return false
+}
+
+func (t *Timeline) current() termIndex { return t.candidates[len(t.candidates)-1] }
+
+func (t *Timeline) isCandidate(i termIndex) bool { return slices.Contains(t.candidates, i) }
+
+// termOf returns the last term of cluster c, or noTerm.
+func (t *Timeline) termOf(c id.Cluster) termIndex {
+	for i, x := range slices.Backward(t.terms) {
+		if x.cluster == c {
+			return termIndex(i)
+		}
+	}
+	return noTerm
+}
+
+// running reports whether production can return to term i without a promotion.
+func (t *Timeline) running(i termIndex) bool {
+	x := &t.terms[i]
+	_, mirroring := t.sourceOf(x.cluster)
+	return t.termOf(x.cluster) == i && !mirroring && !x.deleted && !x.drill
+}
+
+// precedes reports whether term later took over from term earlier, directly or through other terms.
+func (t *Timeline) precedes(earlier, later termIndex) bool {
+	for i := t.terms[later].previous; i != noTerm; i = t.terms[i].previous {
+		if i == earlier {
+			return true
+		}
+	}
+	return false
+}
+
+func (t *Timeline) sourceOf(c id.Cluster) (source id.Cluster, ok bool) {
+	i := slices.IndexFunc(t.mirrors, func(m mirror) bool { return m.destination == c })
+	if i < 0 {
+		return 0, false
+	}
+	return t.mirrors[i].source, true
+}
+
+// chain returns cluster c and the clusters from which it mirrors, in that order. loops reports whether the last one is a mirror too.
+func (t *Timeline) chain(c id.Cluster) (clusters []id.Cluster, loops bool) {
+	for mirroring := true; mirroring; c, mirroring = t.sourceOf(c) {
+		if slices.Contains(clusters, c) {
+			return clusters, true
+		}
+		clusters = append(clusters, c)
+	}
+	return clusters, false
+}
+
+// AppendState appends a fingerprint of the timeline.
+func (t *Timeline) AppendState(dst []byte) []byte {
+	dst = append(dst, byte(len(t.terms)), byte(len(t.candidates)), byte(len(t.mirrors)))
+	for _, x := range t.terms {
+		dst = append(dst, byte(x.cluster), byte(x.previous), id.Bit(x.promoted), id.Bit(x.named), id.Bit(x.deleted), id.Bit(x.drill))
+		dst = binary.AppendUvarint(binary.AppendUvarint(dst, uint64(x.from)), uint64(x.drillEnd))
+	}
+	for _, candidate := range t.candidates {
+		dst = append(dst, byte(candidate))
+	}
+	for _, m := range t.mirrors {
+		dst = append(dst, byte(m.destination), byte(m.source))
+	}
+	return dst
+}

@@ -1,0 +1,183 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/delivery"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// This file passes the events of consumer groups to package delivery, and shows it the logs.
+
+// groupLog is a replica's log as package delivery sees it.
+type groupLog struct {
+	ledger  *Ledger
+	pt      *Part
+	cluster id.Cluster
+	log     searchable // its Shadow is nil if the cluster has no log
+}
+
+func (l *Ledger) groupLog(pt *Part, c id.Cluster, s *Shadow) *groupLog {
+	return &groupLog{l, pt, c, searchable{Shadow: s}}
+}
+
+func (v *groupLog) Bounds() delivery.Bounds {
+	bounds := delivery.Bounds{Now: v.ledger.actOf(v.cluster), Contents: delivery.Contents{Broker: id.None}}
+	if s := v.log.Shadow; s != nil && !s.deleted {
+		bounds.Contents = delivery.Contents{Broker: id.Node(slices.Index(v.pt.Replicas, s)), Cuts: s.Cuts}
+		bounds.LastStable, bounds.HighWatermark = s.LastStable(), s.HighWatermark
+	}
+	return bounds
+}
+
+func (v *groupLog) Writes(from, to int64) []account.Write { return v.pt.book.Between(from, to) }
+
+func (v *groupLog) Standing(w *account.Write) delivery.Standing {
+	s := v.log.Shadow
+	switch found, entry := v.log.find(w); {
+	case found == held && s.commits(entry.Now):
+		return delivery.Committed
+	case found == held, found == cleaned && entry != nil && v.log.aborts(entry):
+		return delivery.Uncommitted
+	case found == cleaned:
+		return delivery.Compacted
+	case s == nil || w.Offset >= s.Start:
+		return delivery.Foreign
+	case v.mayBeOwed(w):
+		return delivery.Uncopied
+	}
+	return delivery.Deleted
+}
+
+// mayBeOwed reports whether a group that starts above w in this log may have missed it. An old source's own retention leaves such
+// records, because a failback starts at its log end.
+func (v *groupLog) mayBeOwed(w *account.Write) bool {
+	timeline := v.ledger.productionOf(v.pt)
+	if w.Compacted || slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) }) {
+		return false
+	}
+	return w.RemovedBy.Has(v.cluster) || v.pt.activeHolds(v.cluster, w.Batch)
+}
+
+// foldOffsetStored applies an offset that a group coordinator of cluster c has appended.
+func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
+	pt := l.Part(stored.Partition)
+	log := l.groupLog(pt, c, l.StandingLog(pt, c))
+	l.Was.Resumed = resumed{}
+	l.ReadsOfGroup(stored.Group, pt.Slot).delivery.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
+}
+
+func (l *Ledger) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {
+	l.ReadsOfGroup(member, l.Part(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
+}
+
+// foldGroupMoved applies a position that is not where the member's last read ended.
+func (l *Ledger) foldGroupMoved(member id.Node, moved typed.ConsumerMoved) {
+	if moved.Code != wire.OK || !l.client(member).group {
+		return
+	}
+	pt := l.Part(moved.Partition)
+	g := l.ReadsOfGroup(member, pt.Slot)
+	g.delivery.Moved(l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster)), moved.Position)
+	l.countSkips(g)
+}
+
+// foldGroupRead applies what a group's member has read from the log s.
+func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, member id.Node, read typed.ConsumerRead) {
+	k := l.client(member)
+	if !k.group {
+		return
+	}
+	g, log := l.ReadsOfGroup(member, pt.Slot), l.groupLog(pt, read.Cluster, s)
+	batches, recorded := k.polled, len(k.polled) > 0 || read.Digest == 0
+	if !recorded { // a history need not have the outside view's events
+		batches = s.served(read)
+	}
+	for _, b := range batches {
+		g.at(read.Cluster).Again += g.receive(b, read.From)
+	}
+	if !recorded && !l.Was.Judgeable { // the log has changed since it responded, so nothing tells what the member got
+		g.delivery.Waive(log, read.From, read.To)
+	}
+	g.delivery.ReadThrough(log, read.From, read.To)
+}
+
+// served returns the batches that the log would give to the application for a read.
+func (s *Shadow) served(read typed.ConsumerRead) (batches []*record.Batch) {
+	for _, entry := range s.Log[s.Position(read.From):] {
+		if entry.Batch.Base >= read.To {
+			break
+		}
+		if entry.Now != nil && (!read.ReadCommitted || !s.Hidden(entry.Now)) {
+			batches = append(batches, entry.Now)
+		}
+	}
+	return batches
+}
+
+// commits reports whether the data batch b of the log is in no transaction, or in one whose COMMIT marker is below the high watermark.
+func (s *Shadow) commits(b *record.Batch) bool {
+	if !b.Transactional {
+		return true
+	}
+	x := s.TransactionOf(b)
+	return x != nil && x.How == committedTxn && x.marker < s.HighWatermark
+}
+
+// foldAnswerToGroup judges the position of a member whose fetch the broker with the log s has answered. The group has skipped the
+// unread records below an accepted position, whether or not another record is ever written.
+func (l *Ledger) foldAnswerToGroup(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+	c := l.Cluster(broker)
+	r := l.client(fetch.To).read(pt.Slot, c)
+	if r.next != fetch.FetchOffset || r.left { // the member is not waiting for this response
+		return
+	}
+	g := l.ReadsOfGroup(fetch.To, pt.Slot)
+	switch {
+	case fetch.Code == wire.OffsetOutOfRange:
+		g.delivery.OutOfRange(c)
+	case fetch.Code == wire.OK && !fetch.Diverging && pt.In[c].Current(broker, s):
+		before := len(g.delivery.Skips())
+		l.publish(g, before, fetch.FetchOffset, g.delivery.Accepted(l.groupLog(pt, c, s), fetch.FetchOffset))
+	}
+}
+
+// foldMemberCommitted judges an offset that a member has committed on cluster c. Its leader epoch would take a consumer back to where
+// the log has diverged, so only the records below that count.
+func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted) {
+	pt := l.Part(commit.Partition)
+	g, s := l.ReadsOfGroup(commit.Group, pt.Slot), l.StandingLog(pt, c)
+	if k := l.Clients[commit.Group]; s == nil || k == nil || !k.group { // the history does not show what the member has read
+		return
+	}
+	position := commit.Offset
+	if i := slices.IndexFunc(s.epochs, func(e Epoch) bool { return e.Epoch > commit.Epoch }); i >= 0 && commit.Epoch >= 0 {
+		position = min(position, s.epochs[i].Start)
+	}
+	before := len(g.delivery.Skips())
+	l.publish(g, before, commit.Offset, g.delivery.Committed(l.groupLog(pt, c, s), position))
+	l.Was.Resumed.ByCommit = true
+}
+
+// publish passes the judgement of a position to the checkers. The group had skipsBefore skips before it.
+func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding delivery.Finding) {
+	l.Was.Resumed = resumed{
+		Judged:   finding.Resumed || finding.Skipped > 0,
+		At:       position,
+		Skipped:  finding.Skipped,
+		First:    finding.First,
+		Stale:    finding.Stale,
+		Withheld: finding.Withheld,
+	}
+	if b := finding.First; b != nil {
+		l.Was.Resumed.Unclean = l.Parts[g.slot].Fault(0, committed.Offsets(b.Base, b.Last)) != ""
+	}
+	if len(g.delivery.Skips()) > skipsBefore {
+		l.countSkips(g)
+	}
+}

@@ -1,0 +1,196 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/production"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+)
+
+// This file passes the operator's steps to each partition's production.Timeline. Losses.Authority and Failover.Undone follow from it.
+
+// inclusion says that the patterns of a mirror on a cluster cover a topic.
+type inclusion struct {
+	cluster id.Cluster
+	mirror  id.Mirror
+	topic   id.Topic
+}
+
+func (l *Ledger) foldMirrorIncludes(c id.Cluster, includes typed.MirrorIncludes) {
+	if includes.Topic != 0 {
+		l.inclusions = append(slices.Clip(l.inclusions), inclusion{c, includes.Mirror, includes.Topic})
+	}
+}
+
+// actOf returns an act of cluster c at the present moment.
+func (l *Ledger) actOf(c id.Cluster) production.Act { return production.Act{Cluster: c, At: l.moment} }
+
+// nextMoment returns the moment of a new step of some timeline. All timelines share the count, because partitions borrow them.
+func (l *Ledger) nextMoment() production.Moment {
+	l.moment++
+	return l.moment
+}
+
+// recordPromotion applies a completed failover, which is the last of Losses.Failovers.
+func (l *Ledger) recordPromotion(pt *Part) {
+	x := &pt.Loss
+	f := &x.Failovers[len(x.Failovers)-1]
+	source := f.Source
+	if source == NoCluster {
+		source = f.Destination
+	}
+	f.moment = l.nextMoment()
+	x.timeline.Promote(f.Destination, source, f.moment)
+	l.topicToChange(pt.Topic).failedOver = &pt.ID
+	l.applyTimeline(pt, f.Source == x.Authority)
+	l.bookActive(pt, f.Destination)
+}
+
+// recordFollowing applies that cluster c is about to align its log to source.
+func (l *Ledger) recordFollowing(pt *Part, c, source id.Cluster) {
+	x := &pt.Loss
+	if source == NoCluster || x.timeline.Unchanged(c, source) {
+		return
+	}
+	if own := l.StandingLog(pt, c); own == nil || own.End == 0 {
+		x.timeline.Relay(c, source, l.nextMoment())
+	} else {
+		x.timeline.Follow(c, source, l.nextMoment())
+	}
+	current, _ := x.timeline.Current()
+	l.applyTimeline(pt, current == source)
+}
+
+// recordTopicDeletion applies that cluster c is about to delete the topic.
+func (l *Ledger) recordTopicDeletion(pt *Part, c id.Cluster) {
+	pt.Loss.timeline.Delete(c, l.nextMoment())
+	l.applyTimeline(pt, false)
+}
+
+// foldProductionNamed applies the operator's statement that a topic is in production on cluster c.
+func (l *Ledger) foldProductionNamed(c id.Cluster, topic id.Topic) {
+	for _, pt := range l.Parts {
+		if pt.ID.Topic != topic {
+			continue
+		}
+		pt.Loss.timeline = *l.productionOf(pt)
+		for home, cp := range pt.In {
+			if cp.Registered { // without a mirror, the topic has been in production where it is
+				pt.Loss.timeline.Begin(id.Cluster(home))
+			}
+		}
+		pt.Loss.timeline.Name(c, l.nextMoment())
+		pt.Loss.named = true
+		l.topicToChange(pt.Topic).failedOver = &pt.ID
+		l.applyTimeline(pt, false)
+	}
+}
+
+// applyTimeline updates what follows from the timeline of pt. tookOver says that a new active cluster has taken over from the old one.
+func (l *Ledger) applyTimeline(pt *Part, tookOver bool) {
+	x := &pt.Loss
+	x.Failovers = slices.Clone(x.Failovers) // clones share it
+	for i := range x.Failovers {
+		f := &x.Failovers[i]
+		f.Undone = x.timeline.InDrill(production.Act{Cluster: f.Destination, At: f.moment})
+	}
+	switch current, ok := x.timeline.Current(); {
+	case !ok:
+		x.Authority = NoCluster
+	case current != x.Authority:
+		l.setAuthority(pt, current, tookOver)
+		l.bookActive(pt, current)
+	}
+	for i := range l.Groups {
+		l.countSkips(&l.Groups[i])
+	}
+}
+
+// productionOf returns the timeline that decides where pt is in production.
+func (l *Ledger) productionOf(pt *Part) *production.Timeline { return &l.leadingPart(pt).Loss.timeline }
+
+// leadingPart returns the partition whose failovers move the clients of pt. That is pt itself, unless it has missed one.
+//
+// Clients move by topic, and an operator who mirrors by pattern moves every topic that it covers. A cluster that was promoted for one of
+// those partitions therefore has to serve pt too, even if it never had it, unless its own mirror of pt is still running.
+func (l *Ledger) leadingPart(pt *Part) *Part {
+	leading := l.coveringPart(pt)
+	if latest := l.Topics[pt.Topic].failedOver; latest != nil {
+		leading = l.Seek(*latest)
+	}
+	if leading == nil {
+		return pt
+	}
+	if c, _ := leading.Loss.timeline.Current(); pt.Loss.involves(c) || pt.In[c].Mirrored {
+		return pt
+	}
+	return leading
+}
+
+// coveringPart returns a partition that has failed over through a mirror whose patterns cover the topic of pt, or nil. It also returns
+// nil once that topic has failed over itself.
+func (l *Ledger) coveringPart(pt *Part) *Part {
+	if len(l.inclusions) == 0 || l.Topics[pt.Topic].failedOver != nil {
+		return nil
+	}
+	covers := func(f Failover) bool {
+		hadTopic := f.Source != NoCluster && (pt.In[f.Source].Registered || pt.In[f.Source].born > 0)
+		return !f.Undone && hadTopic && slices.Contains(l.inclusions, inclusion{f.Destination, f.Mirror, pt.ID.Topic})
+	}
+	for _, other := range l.Parts {
+		if slices.ContainsFunc(other.Loss.Failovers, covers) {
+			return other
+		}
+	}
+	return nil
+}
+
+// stayedOn returns the cluster on which pt has stayed, although a mirror whose patterns cover it has failed over, or NoCluster.
+func (l *Ledger) stayedOn(pt *Part) id.Cluster {
+	covering := l.coveringPart(pt)
+	if covering == nil {
+		return NoCluster
+	}
+	moved, _ := covering.Loss.timeline.Current()
+	for c, cp := range pt.In {
+		if cp.Registered && !cp.Mirrored && id.Cluster(c) != moved {
+			return id.Cluster(c)
+		}
+	}
+	return NoCluster
+}
+
+// serving returns the clusters that have to serve all records of a partition: those that may be in production. It is empty until
+// production has moved for the first time.
+func (l *Ledger) serving(pt *Part) (set account.Clusters) {
+	if x := &l.leadingPart(pt).Loss; len(x.Failovers) > 0 || x.named {
+		for _, c := range x.timeline.Candidates() {
+			set |= account.Only(c)
+		}
+	}
+	return set
+}
+
+// responsible returns the clusters that have to serve w, given the result of serving. Without a failover that is the source, or the
+// cluster that w was written to if the source never had it.
+func (pt *Part) responsible(w *account.Write, serving account.Clusters) account.Clusters {
+	switch source, _ := pt.Loss.timeline.Current(); {
+	case serving != 0:
+		return serving
+	case pt.Loss.timeline.Begun() && w.Copies.Has(source):
+		return account.Only(source)
+	}
+	return account.Only(w.Cluster)
+}
+
+// latestOf returns the latest failover to or from cluster c, or nil. One from c that was undone has taken nothing from it.
+func (x *Losses) latestOf(c id.Cluster) *Failover {
+	for i, f := range slices.Backward(x.Failovers) {
+		if f.Destination == c || f.Source == c && !f.Undone {
+			return &x.Failovers[i]
+		}
+	}
+	return nil
+}
