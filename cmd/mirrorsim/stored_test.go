@@ -23,12 +23,13 @@ const (
 	stored8dd45c1  = "testdata/8dd45c1/"
 	storedFbba4b36 = "testdata/fbba4b36/"
 	storedBc75bc2a = "testdata/bc75bc2a/"
+	stored46e93478 = "testdata/46e93478/"
 )
 
 // stored returns the paths of the named fixtures in every release.
 func stored(names ...string) (paths []string) {
 	for _, name := range names {
-		paths = append(paths, storedV1+name, storedBfedb13+name, stored8dd45c1+name, storedFbba4b36+name, storedBc75bc2a+name)
+		paths = append(paths, storedV1+name, storedBfedb13+name, stored8dd45c1+name, storedFbba4b36+name, storedBc75bc2a+name, stored46e93478+name)
 	}
 	return paths
 }
@@ -91,7 +92,8 @@ func TestStoredRecordings(t *testing.T) {
 		}
 	}
 	namesEvent := regexp.MustCompile(`event \d+ `)
-	for _, name := range append(stored("failback.rec", "aligned.rec"), storedFbba4b36+"swarm.rec.gz", storedBc75bc2a+"swarm.rec.gz") {
+	swarm := []string{storedFbba4b36 + "swarm.rec.gz", storedBc75bc2a + "swarm.rec.gz", stored46e93478 + "swarm.rec.gz"}
+	for _, name := range append(stored("failback.rec", "aligned.rec"), swarm...) {
 		recording, err := runner.ParseRecording(name, []byte(contentOf(t, name)))
 		noError(t, err)
 		if diff := cmp.Diff(storedText(t, name), string(recording.AppendText(nil))); diff != "" {
@@ -123,6 +125,7 @@ func TestStoredHistories(t *testing.T) {
 		stored8dd45c1 + "holds.jsonl.gz", stored8dd45c1 + "violated.jsonl.gz", stored8dd45c1 + "swarm.jsonl.gz",
 		storedFbba4b36 + "holds.jsonl.gz", storedFbba4b36 + "violated.jsonl.gz", storedFbba4b36 + "swarm.jsonl.gz",
 		storedBc75bc2a + "holds.jsonl.gz", storedBc75bc2a + "violated.jsonl.gz", storedBc75bc2a + "swarm.jsonl.gz",
+		stored46e93478 + "holds.jsonl.gz", stored46e93478 + "violated.jsonl.gz", stored46e93478 + "swarm.jsonl.gz",
 	} {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
@@ -163,7 +166,9 @@ func TestStoredPlan(t *testing.T) {
 		storedFbba4b36 + "plan.yaml":     example,
 		storedFbba4b36 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		storedBc75bc2a + "plan.yaml":     example,
+		stored46e93478 + "plan.yaml":     example,
 		storedBc75bc2a + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		stored46e93478 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 	} {
 		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
 			t.Errorf("%s: got %+v, want %+v", name, got, want)
@@ -176,6 +181,7 @@ func TestStoredShards(t *testing.T) {
 	for base, want := range map[string]int{
 		storedBfedb13 + "holds": 0, storedBfedb13 + "violated": 1, stored8dd45c1 + "holds": 0, stored8dd45c1 + "violated": 1,
 		storedFbba4b36 + "holds": 0, storedFbba4b36 + "violated": 1, storedBc75bc2a + "holds": 0, storedBc75bc2a + "violated": 1,
+		stored46e93478 + "holds": 0, stored46e93478 + "violated": 1,
 	} {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
@@ -192,7 +198,7 @@ func TestStoredShards(t *testing.T) {
 
 // The stored runs are continued by the same simulation version, and reported as earlier results by any other.
 func TestStoredResumeFileIsReadWhole(t *testing.T) {
-	for _, release := range []string{storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a} {
+	for _, release := range []string{storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478} {
 		t.Run(release, func(t *testing.T) { testResumeFile(t, release+"sweep.jsonl") })
 	}
 }
