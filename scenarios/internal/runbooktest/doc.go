@@ -1,0 +1,22 @@
+// Package runbooktest tests the loss verdict against generated runbooks. It has only tests.
+//
+// Both "expect no-loss" and the line "No record was lost" must mean exactly this:
+//
+//   - Every record whose commit a producer was told of is readable where production ends, or was superseded or deleted on purpose by
+//     the cluster then in production.
+//   - No group that had begun to consume has moved past such a record without receiving it, unless an operator set its offset.
+//     A record that production had already deleted on purpose is not owed to a group.
+//
+// A plan is a random list of phases, of which at most one does harm. A builder turns it into a .scn text, and keeps a small model of the
+// clusters so that every step can finish. The right verdict follows from the plan alone. An oracle that sees only client events checks
+// the generator in turn. Neither uses the ledger.
+//
+// To add a phase, write a method of builder and list it in plan_test.go. A phase must establish its own preconditions, so that it can
+// stand anywhere in a plan. A harmless phase must neither lose a record nor bring back one that an earlier phase lost.
+//
+// To run 5,000 fresh runbooks:
+//
+//	RAPID_SEED=0 go test ./scenarios/internal/runbooktest -run TestHardenedVerdictMatchesIntent -rapid.checks 5000
+//
+// A failure prints the minimized runbook, which "mirrorsim run" accepts unchanged.
+package runbooktest

@@ -1,0 +1,143 @@
+package runbooktest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/readback"
+	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/runner"
+)
+
+const (
+	hardened = "hardened"
+	aligned  = "aligned"
+)
+
+// A verdict is what the product tells the user about loss.
+type verdict struct {
+	noLossMet bool
+	allClear  bool
+}
+
+// A run is a runbook's result under one revision.
+type run struct {
+	*runbook
+	revision string
+
+	verdict
+	lossLines  []string
+	unmet      string   // why no-loss is not met
+	violated   []string // properties
+	unfinished []string // steps that timed out, and requests that failed
+	losses     []string // according to the oracle
+}
+
+// fataler is the part of testing.TB that rapid.T has too.
+type fataler interface {
+	Helper()
+	Fatalf(format string, args ...any)
+}
+
+// execute runs the text of a runbook on the default schedule, as "mirrorsim run" does.
+func execute(t fataler, book *runbook, revision string) *run {
+	t.Helper()
+	text := book.text(revision)
+	scenario, err := format.Parse("runbook.scn", []byte(text))
+	if err != nil {
+		t.Fatalf("generator error: %v\n%s", err, text)
+	}
+	clients := newOracle()
+	execution, err := runner.Prepare(scenario, runner.Options{
+		Listen:     clients.observe,
+		BeforeStep: func(_ *checkers.Ledger, s *format.Step) { clients.beginStep(book.stepAt(s.Line)) },
+	})
+	if err == nil {
+		clients.names = &execution.Names
+		err = execution.Boot()
+	}
+	if err != nil {
+		t.Fatalf("generator error: %v\n%s", err, text)
+	}
+	for execution.Begin(); execution.Turn(); {
+	}
+	// The final read uses a fork, so that it cannot influence the verdict.
+	fork := execution.Fork(nil)
+	execution.Finish()
+	r := &run{runbook: book, revision: revision}
+	r.takeResult(execution.Result)
+	fork.SetListener(clients.observe)
+	readback.New(fork.World, []readback.Cluster{clusterNamed(fork, book.production)}, nil, 0, 10*id.Second).ReadLeaders()
+	r.losses = clients.losses()
+	return r
+}
+
+func clusterNamed(execution *runner.Execution, name string) readback.Cluster {
+	c := readback.Cluster{ID: id.Cluster(slices.Index(execution.Names.Clusters, name))}
+	for n, owner := range execution.Cluster {
+		switch node := id.Node(n); {
+		case owner != c.ID:
+		case n < execution.Brokers:
+			c.Brokers = append(c.Brokers, node)
+		case strings.HasSuffix(execution.Names.Node(node), "-admin"):
+			c.Admin = node
+		}
+	}
+	return c
+}
+
+func (r *run) takeResult(result *runner.Result) {
+	r.violated = result.ViolatedProperties()
+	r.lossLines = scene.LossLines(result.Ledger, len(r.violated) > 0)
+	r.allClear = slices.ContainsFunc(r.lossLines, func(line string) bool { return strings.HasPrefix(line, "No record was lost") })
+	r.noLossMet = true
+	for _, f := range result.Failures {
+		if strings.HasPrefix(f.Text, "expect no-loss") {
+			r.noLossMet, r.unmet = false, f.Got
+		} else {
+			r.unfinished = append(r.unfinished, fmt.Sprintf("line %d: %s: %s", f.Line, f.Text, f.Got))
+		}
+	}
+	for _, x := range result.Refused {
+		if !isTolerated(x) {
+			r.unfinished = append(r.unfinished, fmt.Sprintf("line %d: %s: %v", x.Line, x.Text, x.Code))
+		}
+	}
+	if result.CutShort != "" {
+		r.unfinished = append(r.unfinished, result.CutShort)
+	}
+}
+
+// isTolerated reports whether a refused request leaves the clusters as the model expects.
+func isTolerated(x runner.Refusal) bool {
+	started := strings.HasPrefix(x.Text, "start ")                                    // a pattern was faster; the next step waits for the outcome either way
+	fenced := strings.HasPrefix(x.Text, "leave ") && x.Code == wire.IllegalGeneration // a truncation has lowered the group's offset
+	return started || fenced
+}
+
+// reassures reports whether the loss lines tell the user that all is well. Without a failover, silence does.
+func (r *run) reassures() bool { return r.allClear || !r.failedOver && len(r.lossLines) == 0 }
+
+// String returns a .scn file whose leading comments give the result.
+func (r *run) String() string {
+	var text strings.Builder
+	list := func(label string, lines ...string) {
+		for _, line := range lines[:min(len(lines), 6)] {
+			fmt.Fprintf(&text, "# %s: %s\n", label, strings.ReplaceAll(line, "\n", " "))
+		}
+	}
+	list("Verdict", fmt.Sprintf("no-loss met: %t, all-clear: %t", r.noLossMet, r.allClear))
+	if !r.noLossMet {
+		list("Unmet", r.unmet)
+	}
+	list("Loss line", r.lossLines...)
+	list("Violated", r.violated...)
+	list("Unfinished", r.unfinished...)
+	list("Oracle", r.losses...)
+	return text.String() + r.text(r.revision)
+}

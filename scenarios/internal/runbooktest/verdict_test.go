@@ -1,0 +1,152 @@
+package runbooktest
+
+import (
+	"flag"
+	"strconv"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	_ "mirrorsim/cmd/testdefaults"
+)
+
+// check runs a property on quick or long plans, depending on the suite. -rapid.checks overrides both numbers.
+func check(t *testing.T, quick, long int, property func(*rapid.T)) {
+	t.Helper()
+	checks, short := flag.Lookup("rapid.checks").Value, flag.Lookup("test.short").Value
+	count := long
+	if testing.Short() {
+		count = quick
+	}
+	set := func(v flag.Value, text string) {
+		if err := v.Set(text); err != nil {
+			t.Fatal(err)
+		}
+	}
+	defer set(checks, checks.String())
+	defer set(short, short.String())
+	given := false
+	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "rapid.checks" })
+	if !given {
+		set(checks, strconv.Itoa(count))
+	}
+	set(short, "false") // or else rapid divides the number by 5
+	rapid.Check(t, property)
+}
+
+// runHardened runs a plan, and fails if the generator is wrong about it. The product's verdict plays no part in that.
+func runHardened(t fataler, p plan) *run {
+	t.Helper()
+	r := execute(t, build(p), hardened)
+	if problem := r.generatorError(); problem != "" {
+		t.Fatalf("generator error: %s\n%v", problem, r)
+	}
+	return r
+}
+
+func (r *run) generatorError() string {
+	switch {
+	case len(r.unfinished) > 0:
+		return "a step did not finish"
+	case r.harm == "" && len(r.losses) > 0:
+		return "the clients saw a loss in a harmless runbook"
+	case r.harm != "" && len(r.losses) == 0:
+		return "the clients saw no loss in a harmful runbook"
+	}
+	return ""
+}
+
+// missedLoss returns the way in which the verdict denies a loss, or "".
+func (r *run) missedLoss() string {
+	switch {
+	case r.noLossMet:
+		return "records are lost, but no-loss is met"
+	case r.allClear:
+		return "records are lost, but the run gives the all-clear"
+	}
+	return ""
+}
+
+// falseAlarm returns the way in which the verdict claims a problem, or "".
+func (r *run) falseAlarm() string {
+	switch {
+	case !r.noLossMet:
+		return "nothing is lost, but no-loss is not met"
+	case len(r.violated) > 0:
+		return "nothing is lost, but a property is violated"
+	case !r.reassures():
+		return "nothing is lost, but the run gives no all-clear"
+	}
+	return ""
+}
+
+// wrongVerdict compares the verdict with the intent, and returns the difference or "".
+func (r *run) wrongVerdict() string {
+	if r.harm != "" {
+		return r.missedLoss()
+	}
+	return r.falseAlarm()
+}
+
+func TestHardenedVerdictMatchesIntent(t *testing.T) {
+	check(t, 40, 500, func(t *rapid.T) {
+		if r := runHardened(t, plans.Draw(t, "plan")); r.wrongVerdict() != "" {
+			t.Fatalf("%s\n%v", r.wrongVerdict(), r)
+		}
+	})
+}
+
+// This test does not look at the verdict. If it fails, the generator or the protocol is at fault, and not the loss report.
+func TestClientsConfirmTheIntent(t *testing.T) {
+	check(t, 5, 100, func(t *rapid.T) { runHardened(t, plans.Draw(t, "plan")) })
+}
+
+// The flaws of aligned can add harm, so the oracle takes the place of the intent. They can also keep a step from finishing. Such a run
+// fails whatever its loss report says, and ends before production is where the plan puts it.
+func TestAlignedMissesNoLoss(t *testing.T) {
+	runs, unfinished := 0, 0
+	check(t, 25, 400, func(t *rapid.T) {
+		r := execute(t, build(plans.Draw(t, "plan")), aligned)
+		runs++
+		if len(r.unfinished) > 0 {
+			unfinished++
+		} else if len(r.losses) > 0 && r.missedLoss() != "" {
+			t.Fatalf("%s\n%v", r.missedLoss(), r)
+		}
+	})
+	if !t.Failed() && unfinished > 2+runs/5 {
+		t.Errorf("%d of %d runbooks did not finish, so they test little", unfinished, runs)
+	}
+}
+
+func TestHarmlessPhaseChangesNoVerdict(t *testing.T) {
+	check(t, 8, 150, func(t *rapid.T) {
+		p := plans.Draw(t, "plan")
+		index := rapid.IntRange(0, len(p.phases)).Draw(t, "index")
+		requireSameVerdict(t, p, p.with(index, harmlessPhases.Draw(t, "inserted")))
+	})
+}
+
+func TestBatchSizeChangesNoVerdict(t *testing.T) {
+	check(t, 8, 150, func(t *rapid.T) {
+		p := plans.Draw(t, "plan")
+		requireSameVerdict(t, p, plan{p.layout, redrawBatchSizes(t, p.phases)})
+	})
+}
+
+func redrawBatchSizes(t *rapid.T, phases []phase) (changed []phase) {
+	for _, ph := range phases {
+		ph.batch, ph.nested = batchSizes.Draw(t, "batch"), redrawBatchSizes(t, ph.nested)
+		changed = append(changed, ph)
+	}
+	return changed
+}
+
+// requireSameVerdict lets the all-clear differ only where a run without a failover prints no loss lines at all.
+func requireSameVerdict(t *rapid.T, original, changed plan) {
+	before, after := runHardened(t, original), runHardened(t, changed)
+	sameLines := before.allClear == after.allClear || before.reassures() == after.reassures()
+	if before.noLossMet != after.noLossMet || !sameLines {
+		t.Fatalf("the verdict changed from that of\n%v\nto that of\n%v", before, after)
+	}
+}
