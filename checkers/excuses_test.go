@@ -112,6 +112,20 @@ func TestCrossCheckExcusesOnlyRelatedDamage(t *testing.T) {
 	}
 }
 
+func TestCrossCheckIgnoresLaterDamage(t *testing.T) {
+	b, lost := Mirrored(), stateRecord(ClusterB, T0)
+	op := b.Call(P2, ClusterB, b.Data(P2, 1, 7, 0), wire.AcksAll)
+	b.Returned(P2, ClusterB, op, 0, wire.OK)
+	b.On(BLog, typed.PartitionChanged{Partition: StatesP, Leader: B1, ISR: id.SetOf(B1)})
+	b.On(B1, typed.BecameLeader{Partition: StatesP})
+	b.LoseBatch(lost.cluster, lost.topic, lost.batch)
+	b.On(B0, typed.BecameLeader{Partition: StatesP, LeaderEpoch: 1})
+	anomalies, _ := CrossChecked(b.Events)
+	if !slices.ContainsFunc(anomalies, func(a Anomaly) bool { return a.Object == "B/t-0" }) {
+		t.Errorf("%v, want an anomaly of B/t-0", anomalies)
+	}
+}
+
 func TestOnlyThePartitionsStateExcusesAnUnfinishedStop(t *testing.T) {
 	for _, c := range []struct {
 		name    string

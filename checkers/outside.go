@@ -44,7 +44,7 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 
 // classOf starts the check that found an anomaly.
 func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check.Class {
-	at := depend.At(a.Violation.Site.Cluster, a.Violation.Site.Partition)
+	at := depend.At(a.Violation.Site.Cluster, a.Violation.Site.Partition).AsOf(a.Observed())
 	switch a.Class {
 	case outside.Structural:
 		return check.Limit(r, a.Limit)

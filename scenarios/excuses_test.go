@@ -108,6 +108,39 @@ func TestUnconnectedClusterExcusesNothing(t *testing.T) {
 	wantAbortedRead(t, string(source), checkers.Violated)
 }
 
+func TestLaterDamageOnAbandonedSourceExcusesNothing(t *testing.T) {
+	source, err := os.ReadFile("testdata/late-excuse.scn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantAbortedRead(t, string(source), checkers.Violated)
+}
+
+// The damage comes before the read, unless a case's steps read first.
+func TestDamageMustPrecedeAndReachAnAbortedRead(t *testing.T) {
+	const (
+		read            = "consume r B/t-0 read-committed\nwait 5s\n"
+		failOver        = "stop t in m\nuntil writable B/t-0\n"
+		loseLog         = "fault empty-disk a0 for 1s\nwait 30s\n"
+		loseTransaction = "fault empty-disk a2 for 1s\nfault empty-disk a3 for 1s\nwait 30s\n"
+		loseMirrorState = "fault empty-disk b3 for 1s\nfault empty-disk b2 for 1s\nwait 30s\n"
+	)
+	start, _, _ := strings.Cut(expiredAbort, "DAMAGE")
+	for _, c := range []struct {
+		name, steps string
+		want        checkers.Status
+	}{
+		{"the mirror state before the read", loseMirrorState + read, checkers.NotPromised},
+		{"the mirror state after the read", read + loseMirrorState, checkers.Violated},
+		{"the transactional id after the read", read + loseTransaction, checkers.Violated},
+		{"the transactional id before the failover", loseTransaction + failOver + read, checkers.NotPromised},
+		{"the transactional id after the failover", failOver + loseTransaction + read, checkers.Violated},
+		{"the source's log after the failover", failOver + loseLog + read, checkers.Violated},
+	} {
+		t.Run(c.name, func(t *testing.T) { wantAbortedRead(t, start+c.steps, c.want) })
+	}
+}
+
 // wantAbortedRead runs a scenario, which must damage something, and compares the status of client-transactions.
 func wantAbortedRead(t *testing.T, source string, want checkers.Status) {
 	t.Helper()

@@ -58,7 +58,6 @@ func (l *Ledger) topicToChange(i int32) *Topic {
 		u.Desired, u.Mirror, u.Seen = slices.Clone(t.Desired), slices.Clone(t.Mirror), slices.Clone(t.Seen)
 		u.Partitions, u.DesiredAt, u.DesiredBy = slices.Clone(t.Partitions), slices.Clone(t.DesiredAt), slices.Clone(t.DesiredBy)
 		u.MinISR, u.madeMinISR, u.configs = slices.Clone(t.MinISR), slices.Clone(t.madeMinISR), slices.Clone(t.configs)
-		u.sources = slices.Clone(t.sources)
 		l.Topics[i] = &u
 	}
 	return l.Topics[i]
@@ -138,7 +137,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 		t := l.Topics[pt.Topic]
 		for c, d := range t.Desired {
 			dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], byte(t.Partitions[c].N))
-			dst = binary.AppendUvarint(t.configs[c].appendState(dst), t.sources[c])
+			dst = t.configs[c].appendState(dst)
 		}
 		for _, d := range t.Seen {
 			dst = append(dst, byte(d))
@@ -149,6 +148,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 		for _, cp := range pt.In {
 			dst = cp.appendState(dst)
 		}
+		dst = l.appendFlows(dst, pt)
 		dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
 		dst = Words(dst, pt.book.Digest(), id.Bit64(t.failedOver != nil && *t.failedOver == pt.ID))
 	}

@@ -10,50 +10,36 @@ import (
 	"mirrorsim/model/record"
 )
 
-// DamageTo describes a fault outside the fault model that has damaged one of the dependencies, or returns "".
+// DamageTo describes a fault outside the fault model that has damaged one of the dependencies, or returns "". Damage counts only if it can
+// have reached the dependency's cluster by the time of the observation.
 func (l *Ledger) DamageTo(dependencies ...depend.Dependency) string {
+	if !l.damaged {
+		return ""
+	}
 	for _, dependency := range dependencies {
 		d := depend.SelectorOf(dependency)
 		if d.Kind != depend.OnLog && l.internalDamage == "" {
 			continue
 		}
 		pt := l.Seek(d.Partition)
-		clusters := uint64(1) << d.Cluster
-		if d.Upstream && pt != nil {
-			clusters = l.Topics[pt.Topic].withUpstream(clusters)
-		}
-		for c := range id.Cluster(l.Clusters) {
-			if clusters&(1<<c) == 0 {
-				continue
-			}
-			if why := l.damageOn(c, pt, d); why != "" {
-				return why
+		for i, until := range l.reach(pt, d.Cluster, cmp.Or(d.Observed, ongoing)) {
+			if c := id.Cluster(i); until > 0 && d.HasCluster(c) {
+				if why := l.damageOn(c, until, pt, d); why != "" {
+					return why
+				}
 			}
 		}
 	}
 	return ""
 }
 
-// withUpstream adds to a bit set of clusters those from which they have mirrored the topic, directly or through a chain.
-func (t *Topic) withUpstream(clusters uint64) uint64 {
-	for before := uint64(0); clusters != before; {
-		before = clusters
-		for c, sources := range t.sources {
-			if clusters&(1<<c) != 0 {
-				clusters |= sources
-			}
-		}
-	}
-	return clusters
-}
-
-// damageOn describes the damage to d on cluster c alone. pt is the partition of d, or nil if the history has none.
-func (l *Ledger) damageOn(c id.Cluster, pt *Part, d depend.Selector) string {
+// damageOn describes the damage to d on cluster c alone, up to the event until. pt is the partition of d, or nil if the history has none.
+func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selector) string {
 	if d.Kind == depend.OnLog {
 		if pt == nil {
 			return ""
 		}
-		return pt.In[c].History.Fault(0, d.Batches)
+		return committed.FaultBetween(&pt.In[c].History, 0, until, d.Batches)
 	}
 	var why string
 	for _, internal := range l.Parts {
@@ -62,7 +48,7 @@ func (l *Ledger) damageOn(c id.Cluster, pt *Part, d depend.Selector) string {
 		}
 		stored := &internal.In[c].History
 		hasTransaction := func(t record.Transaction) bool { return dependsOnTransaction(d, t, stored, pt, c) }
-		why = cmp.Or(why, stored.Fault(0, func(b *record.Batch) bool {
+		why = cmp.Or(why, committed.FaultBetween(stored, 0, until, func(b *record.Batch) bool {
 			return slices.ContainsFunc(b.States, d.HasState) ||
 				slices.ContainsFunc(b.Groups, d.HasGroupRecord) ||
 				slices.ContainsFunc(b.Transactions, hasTransaction)

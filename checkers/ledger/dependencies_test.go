@@ -61,7 +61,11 @@ func mirroredChain() *Ledger {
 }
 
 func (l *Ledger) damageBatch(c id.Cluster, p id.Partition, b *record.Batch) {
-	l.track(l.Part(p), c, &event.Event{Index: 1}).damage(b, " removed ")
+	l.damageAt(1, c, p, b)
+}
+
+func (l *Ledger) damageAt(index uint64, c id.Cluster, p id.Partition, b *record.Batch) {
+	l.track(l.Part(p), c, &event.Event{Index: index}).damage(b, " removed ")
 }
 
 func TestDamageCountsOnlyUpstream(t *testing.T) {

@@ -113,10 +113,10 @@
 //
 //   - Events: Appended, HighWatermark, Truncated, StartMoved, Compacted, Refilled, BecameLeader, PartitionChanged, TopicRemoved, Crashed,
 //     ProduceReturned.
-//   - Files: fates.go updates the history and decides each fate. excuses.go and dependencies.go look up damage. trimmed.go tells
-//     batches that retention or DeleteRecords removed from those that a mirror skipped. past.go bounds memory: it forgets batches below
-//     every log start offset. It also compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors
-//     [Ledger.Stored] and [Ledger.Trimmed].
+//   - Files: fates.go updates the history and decides each fate. excuses.go and dependencies.go look up damage. flows.go records when
+//     each cluster mirrored from which, and so how far damage has reached. trimmed.go tells batches that retention or DeleteRecords
+//     removed from those that a mirror skipped. past.go bounds memory: it forgets batches below every log start offset. It also
+//     compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors [Ledger.Stored] and [Ledger.Trimmed].
 //   - Accessors: [Ledger.Stood], [Ledger.WasTrimmed], [Ledger.Survives], [Ledger.DamageTo], [Part.Fault].
 //   - Readers: loss, failover, clients; check reads the damage.
 //

@@ -189,6 +189,7 @@ func (t tracker) vanished(x *committed.Batch, faulted bool) {
 // damage records that the latest fault outside the fault model has changed the log at b.
 func (t tracker) damage(b *record.Batch, verb string) {
 	why := t.cp.Excuse + verb + Spell(b) + " of " + t.Where(t.pt, t.c)
+	t.damaged = true
 	if t.cp.History.Damage(b, t.e.Index, why); t.Topics[t.pt.Topic].Internal {
 		t.internalDamage = cmp.Or(t.internalDamage, why)
 	}

@@ -100,6 +100,7 @@ type Ledger struct {
 	Missing     []missing // committed batches that this event showed to be lost
 	Report      replicaReport
 
+	damaged        bool   // some History has damage
 	internalDamage string // the first damage to an internal topic
 
 	Transitions []event.Event // the StateStored events whose states took effect with this event
@@ -162,7 +163,6 @@ type Topic struct {
 	DesiredAt  []id.Duration    // by cluster: when it changed last
 	DesiredBy  []uint64         // by cluster: the event that said so
 	Mirror     []id.Mirror      // by cluster: the one that the desired state belongs to
-	sources    []uint64         // by cluster: the clusters from which it has ever been asked to mirror the topic
 	Seen       []record.Desired // by node
 	unclean    uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
 	electable  uint64           // those on which it was created with unclean.leader.election.enable
@@ -189,6 +189,7 @@ type Part struct {
 	Loss     Losses
 	book     account.Book // empty for an internal topic
 	sides    sides
+	flows    []flow // never changed in place
 }
 
 // NewLedger is an empty ledger.
@@ -302,7 +303,11 @@ func (l *Ledger) Part(p id.Partition) *Part {
 	i, found := l.find(w)
 	if !found {
 		l.Index = slices.Insert(l.Index, i, slotOf{w, int32(len(l.Parts))})
-		l.Parts = append(l.Parts, l.newPart(p))
+		pt := l.newPart(p)
+		l.Parts = append(l.Parts, pt)
+		for c, requested := range l.Topics[pt.Topic].DesiredBy {
+			l.trackFlows(pt, id.Cluster(c), requested)
+		}
 	}
 	l.last = l.Index[i]
 	return l.Parts[l.last.Slot]
@@ -340,7 +345,7 @@ func (l *Ledger) TopicIndex(t id.Topic) int32 {
 	}
 	l.Topics = append(l.Topics, &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
 		Mirror: make([]id.Mirror, l.Clusters), Seen: make([]record.Desired, len(l.Nodes)), MinISR: make([]uint8, l.Clusters),
-		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters), sources: make([]uint64, l.Clusters),
+		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters),
 		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)})
 	return int32(len(l.Topics) - 1)
 }

@@ -44,6 +44,11 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		l.Calm = e.At
 		l.control[c] = typed.AsControllerElected(e).Controller
 	}
+	if e.Kind == event.IntentChanged || e.Kind == event.TopicRemoved || e.Kind == event.MirrorRemoved {
+		for _, pt := range l.Parts {
+			l.trackFlows(pt, c, e.Index)
+		}
+	}
 }
 
 // foldTopicCreated records the partition count and the settings of a new topic on cluster c.
@@ -82,9 +87,6 @@ func (l *Ledger) foldIntentChanged(e *event.Event, c id.Cluster) {
 	l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
 	t.Desired[c], t.Mirror[c] = intent.Desired, intent.Mirror
 	t.DesiredAt[c], t.DesiredBy[c] = e.At, e.Index
-	if source := l.SourceCluster(c, intent.Mirror); source != NoCluster {
-		t.sources[c] = withCluster(t.sources[c], source, true)
-	}
 }
 
 // foldMirrorCreated records the source of a mirror on cluster c.

@@ -74,6 +74,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 			pt.In[c].foldLeader(pt.Replicas[e.Node], e)
 			l.foldMirrorEntry(pt, c, e)
 			l.foldMirrorActivity(pt, c, e)
+			l.trackFlows(pt, c, e.Index)
 		}
 	}
 }
@@ -145,6 +146,9 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		fetch := typed.AsMirrorFetched(e)
 		cp.foldFetched(e.Node, fetch)
 		l.foldConsent(pt, c, e.Node, fetch)
+		if fetch.Code == wire.OK {
+			l.trackFetch(pt, c, fetch.Mirror, e.Index)
+		}
 	case event.StopStepDone:
 		done := typed.AsStopStepDone(e)
 		cp.stopStep = uint8(done.Step) + 1

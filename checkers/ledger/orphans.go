@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -45,14 +46,14 @@ func (l *Ledger) Orphans(pt *Part) []Loss {
 		return nil
 	}
 	var lost LossList
-	final := l.StandingLog(pt, pt.Loss.Authority)
+	final, active := l.StandingLog(pt, pt.Loss.Authority), depend.At(pt.Loss.Authority, pt.ID)
 	for _, g := range pt.Loss.orphans.Live {
 		if final == nil || !final.Mirrors(g.Batch) {
 			continue
 		}
 		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
-			newer := committed.Supersedes(g.Batch.Records[k].Key, g.Batch.Base) // a fault may have removed the newer value
-			return final.lacksKey(g.Batch, k) && pt.Fault(0, newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
+			newer := active.Log(committed.Supersedes(g.Batch.Records[k].Key, g.Batch.Base)) // a fault may have removed the newer value
+			return final.lacksKey(g.Batch, k) && l.DamageTo(newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
 				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
 			})
 		}))

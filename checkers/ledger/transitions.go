@@ -103,6 +103,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 		}
 	}
 	l.weighSides(pt)
+	l.trackFlows(pt, c, index)
 
 	transition := stored.Pack()
 	transition.Index, transition.At = index, proposal.At

@@ -4,7 +4,7 @@
 //
 // When a mirror's truncation, an unclean election or a power loss removes committed records, the check continues on a branch
 // of the log that keeps all the others. Deposed leaders are judged against their old branch. A recreated topic starts a new
-// log.
+// log. Each response is compared with the damage that its own cluster had when it arrived, so later damage excuses nothing.
 //
 // # Limits
 //

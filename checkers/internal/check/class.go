@@ -11,7 +11,7 @@ import (
 
 // An unclean election, or a power loss on a whole ISR, can remove committed batches. Kafka promises nothing about such damage.
 // Checkers never look for it. They state the class of each check and what it depends on, and the Reporter applies one rule: damage
-// excuses a violation only if the check depends on the damaged batch.
+// excuses a violation only if the check depends on the damaged batch, and the damage could reach it before the observation.
 //
 //   - A structural check compares logs as they are, and depends on nothing. It may call the Reporter directly.
 //   - A per-record check depends on its batches, on the transactional ids that wrote them, and on their partition's mirror state.

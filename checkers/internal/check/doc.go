@@ -29,7 +29,8 @@
 // its class, which decides whether damage outside the fault model excuses a violation: [Structural], [PerRecord], [Derived], [Stored] or
 // [Limit]. Choose Structural if the check must hold whatever was lost, PerRecord if it is about one record, and Stored if it is about a
 // coordinator's state. Choose Derived only if it infers from the past what must hold now, because any damage to its partition excuses it.
-// If the check depends on a group's offset or on a transaction, name that key with package depend. A violation has its property's harm,
+// If the check depends on a group's offset or on a transaction, name that key with package depend. If it judges an earlier
+// observation, name that event with [depend.Place.AsOf], so that later damage excuses nothing. A violation has its property's harm,
 // unless [WithHarm] states another.
 //
 // Prefer the ledger to state of your own. A checker with fields must copy them in Clone and append them in AppendState, because the

@@ -1,7 +1,9 @@
 package committed
 
 import (
+	"math"
 	"slices"
+	"sort"
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -22,12 +24,23 @@ func (h *History) Damage(b *record.Batch, index uint64, why string) {
 // Fault describes the latest damage to the evidence after the event since, or returns "". It is the only way in which a fault
 // excuses a violation, so a fault that changed nothing excuses nothing.
 func (h *History) Fault(since uint64, evidence Evidence) string {
-	for _, d := range slices.Backward(h.damage) {
+	return FaultBetween(h, since, math.MaxUint64, evidence)
+}
+
+// FaultBetween is like [History.Fault], but ignores damage after the event until. It is a function because the methods of History are
+// public, through package ledger.
+func FaultBetween(h *History, since, until uint64, evidence Evidence) string {
+	for _, d := range slices.Backward(h.damage[:DamagedBy(h, until)]) {
 		if d.index > since && evidence(d.batch) {
 			return d.why
 		}
 	}
 	return ""
+}
+
+// DamagedBy returns the number of damaged batches up to and including the event until.
+func DamagedBy(h *History, until uint64) int {
+	return sort.Search(len(h.damage), func(i int) bool { return h.damage[i].index > until })
 }
 
 // Evidence selects the batches that a promise depends on.

@@ -10,10 +10,17 @@ import (
 type Place struct {
 	Cluster   id.Cluster
 	Partition id.Partition
+	Observed  uint64 // the event at which the check observed it; 0 for the present
 }
 
 // At returns partition p on cluster c.
-func At(c id.Cluster, p id.Partition) Place { return Place{c, p} }
+func At(c id.Cluster, p id.Partition) Place { return Place{Cluster: c, Partition: p} }
+
+// AsOf returns the place as it was observed at an earlier event. Later damage does not count for its dependencies.
+func (p Place) AsOf(index uint64) Place {
+	p.Observed = index
+	return p
+}
 
 // Kind says where the data of a Dependency is stored, and by which key it is found.
 type Kind uint8
@@ -35,11 +42,25 @@ type Dependency struct{ selector Selector }
 // SelectorOf returns the description of d.
 func SelectorOf(d Dependency) Selector { return d.selector }
 
+// AsOf is like [Place.AsOf] for one dependency.
+func AsOf(d Dependency, index uint64) Dependency {
+	d.selector.Observed = index
+	return d
+}
+
+// SeenFrom returns d as it is seen through the copy of a partition at p. Damage to d counts only if it can have reached p.
+func SeenFrom(d Dependency, p Place) Dependency {
+	d.selector.Only, d.selector.Upstream = 1<<d.selector.Cluster, true
+	d.selector.Place = p
+	return d
+}
+
 // Selector describes the data of a Dependency.
 type Selector struct {
 	Place
 	Kind     Kind
-	Upstream bool // the data on the upstream clusters counts too
+	Upstream bool   // the data on the upstream clusters counts too
+	Only     uint64 // if not 0, the bit set of the clusters whose data counts
 
 	Batches    committed.Evidence // of OnLog and OnWriters
 	Mirror     id.Mirror          // of OnMirrorState; 0 for every mirror
@@ -89,6 +110,11 @@ func (p Place) Offset(group id.Node) Dependency {
 // Membership is the generation and the member of a group on this cluster.
 func (p Place) Membership(group id.Node) Dependency {
 	return Dependency{Selector{Place: p, Kind: OnMembership, Client: group}}
+}
+
+// HasCluster reports whether d includes data on cluster c, provided that the data can reach the cluster of d.
+func (d Selector) HasCluster(c id.Cluster) bool {
+	return (d.Upstream || c == d.Cluster) && (d.Only == 0 || d.Only&(1<<c) != 0)
 }
 
 // HasState reports whether d includes a record of __mirror_state.

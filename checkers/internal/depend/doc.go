@@ -4,8 +4,18 @@
 //	at := depend.At(cluster, partition)
 //	why := l.DamageTo(at.MirrorStates(), at.Offset(group))
 //
-// Most dependencies reach upstream: to the clusters from which this one has mirrored the topic, directly or through a chain. None reaches
-// a cluster that has only copied from this one, or that no mirror of the topic connects to it.
+// # When and where damage counts
+//
+// Damage counts only if it came before the observation. That is the present event, unless a check that is evaluated later names an earlier
+// one with [Place.AsOf] and [AsOf].
+//
+// Most dependencies include the upstream clusters. Damage there counts only if this cluster mirrored the partition from there between the
+// damage and the observation. In a chain, each mirror must have run at or after the time at which the damage could reach its source. A
+// partition is mirrored from the request to start until it is STOPPED or deleted, even while it is paused or has failed. Damage on an old
+// source therefore excuses nothing on the promoted cluster, until that cluster mirrors from it again.
+//
+// No dependency includes a cluster that has only copied from this one, or that no mirror of the topic connects to it. A check that reads
+// another cluster's data only through a copy says so with [SeenFrom].
 //
 // # What damage excuses
 //

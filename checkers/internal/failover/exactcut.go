@@ -135,7 +135,11 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Repo
 		if v.Harm = found; harm == property.DataLost {
 			v.Sentence += fmt.Sprintf("; the failover to %s lost it", f)
 		}
-		class := check.Derived(r, l, f.Place())
+		at := f.Place()
+		if g.gap < 0 { // the truncation was wrong when it happened, whereas a gap is a fact about the present log
+			at = at.AsOf(g.by.Index)
+		}
+		class := check.Derived(r, l, at)
 		if g.forLME && g.batch.Base < max(f.ForgottenEnd, source.ForgottenEnd) {
 			class = check.Limit(r, "the operator deleted the mirror whose last mirrored epoch covered the batch")
 		}

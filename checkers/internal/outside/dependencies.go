@@ -5,9 +5,14 @@ import (
 	"mirrorsim/checkers/internal/depend"
 )
 
-// dependsOn adds to what the anomaly's class depends on. Damage to any of it excuses the anomaly.
+// Observed returns the index of the later of the two events that contradict each other. No damage after it can have caused the anomaly.
+func (a *Anomaly) Observed() uint64 { return a.Violation.Events[1] }
+
+// dependsOn adds to what the anomaly's class depends on. Earlier damage to any of it excuses the anomaly.
 func (a *Anomaly) dependsOn(dependencies ...depend.Dependency) *Anomaly {
-	a.DependsOn = append(a.DependsOn, dependencies...)
+	for _, d := range dependencies {
+		a.DependsOn = append(a.DependsOn, depend.AsOf(d, a.Observed()))
+	}
 	return a
 }
 

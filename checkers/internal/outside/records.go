@@ -127,7 +127,8 @@ func (h *history) checkOrigins(r *read) {
 		// Deleting a producer's last batch may also delete the state that detects its retries.
 		last := h.after(s.returned, h.transit)
 		if h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
-			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset").dependsOn(h.stateOf(s))
+			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset").
+				dependsOn(h.stateOf(s)).comparedWith(s.place)
 		}
 	}
 }

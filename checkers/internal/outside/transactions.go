@@ -3,6 +3,7 @@ package outside
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -112,7 +113,7 @@ func (h *history) checkOutcome(r *read, x entry, s *send) {
 	t := s.transaction
 	flag := func(anomaly string, earlier int, why string) *Anomaly {
 		return h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
-			recordName(x.record), x.offset, h.readName(r), why).dependsOn(h.stateOf(s))
+			recordName(x.record), x.offset, h.readName(r), why).dependsOn(depend.SeenFrom(h.stateOf(s), r.stored()))
 	}
 	if r.committed && (t.commit == nil || t.commit.called > r.at) {
 		flag("aborted-read", s.called, "is visible to read_committed, but its producer had not asked to commit (G1a)")
