@@ -11,6 +11,7 @@ import (
 
 // Compact is a pass of the log cleaner. Of the data below the last stable offset the records at the offsets of keep stay;
 // with keep nil, the newest of each key, and none of an aborted transaction. Offsets do not change, so that gaps are left.
+// Whatever keep says, no record is removed in favour of an uncommitted one.
 //
 // As in Kafka the newest batch is never touched (the active segment is not cleaned), what is not decided is not (the cleaner
 // ends at the last stable offset), and the batch that holds the last sequence of a producer stays without records. With keep
@@ -21,9 +22,12 @@ func (l *Log) Compact(keep []int64, out *node.Effects) {
 	if n == 0 {
 		return
 	}
-	kept := func(_ *record.Batch, _ int, offset int64) bool { return slices.Contains(keep, offset) }
+	var kept func(b *record.Batch, i int, offset int64) bool
 	if keep == nil {
 		kept = l.newestOfKeys(n)
+	} else {
+		listed := slices.Concat(keep, l.awaitingSuccessor())
+		kept = func(_ *record.Batch, _ int, offset int64) bool { return slices.Contains(listed, offset) }
 	}
 	left := make([]*record.Batch, 0, len(l.files.Batches))
 	from, to := int64(-1), l.files.Batches[n-1].Last+1 // not the next batch's: between them may be a gap, and the high watermark
@@ -50,6 +54,31 @@ func (l *Log) Compact(keep []int64, out *node.Effects) {
 		l.noteCleaned(from, max(to, l.commitsEnd(from, n)))
 		l.swap(n, left)
 	}
+}
+
+// awaitingSuccessor returns the offset of the newest committed record of each key that has a newer, uncommitted record. That record can
+// still be truncated or aborted, so it supersedes nothing. A transaction counts as uncommitted until the last stable offset has passed it.
+func (l *Log) awaitingSuccessor() (offsets []int64) {
+	stable := l.LastStable()
+	hasUncommitted, hasCommitted := map[recordKey]bool{}, map[recordKey]bool{}
+	for _, b := range slices.Backward(l.files.Batches) {
+		decided := b.Last < stable || !b.Transactional && b.Last < l.HighWatermark()
+		if b.Raw != nil || decided && l.aborted(b) {
+			continue
+		}
+		for i := b.Size() - 1; i >= 0; i-- {
+			switch key := keyOf(b, i); {
+			case !decided:
+				hasUncommitted[key] = true
+			case !hasCommitted[key]:
+				hasCommitted[key] = true
+				if hasUncommitted[key] {
+					offsets = append(offsets, b.OffsetOf(i))
+				}
+			}
+		}
+	}
+	return offsets
 }
 
 // commitsEnd returns the end of the last COMMIT marker of a transaction that has records in the first n batches, from

@@ -370,3 +370,27 @@ func TestCleanedUpToTheHighWatermark(t *testing.T) {
 		}
 	}
 }
+
+// Every record has the same key, and keep lists none of them.
+func TestKeepRemovesNoRecordForAnUncommittedOne(t *testing.T) {
+	for _, c := range []struct {
+		name, want    string
+		newer         []*record.Batch
+		highWatermark int64
+	}{
+		{"above the high watermark", "1@0 2@0", []*record.Batch{plain(1)}, 2},
+		{"committed", "2@0", []*record.Batch{plain(1)}, 3},
+		{"in an open transaction", "1@0 2@0", []*record.Batch{transactional(5, 0, 0, 1)}, 3},
+		{"with an uncommitted marker", "1@0 2@0 3@0:commit", []*record.Batch{transactional(5, 0, 0, 1), ender(record.Commit, 5)}, 3},
+		{"after an aborted one", "1@0 2@0[] 3@0:abort 4@0", []*record.Batch{transactional(5, 0, 0, 1), ender(record.Abort, 5), plain(1)}, 4},
+	} {
+		f := newFixture(scope(false))
+		f.lead(0, plain(1), plain(1))
+		f.lead(0, c.newer...)
+		f.commit(c.highWatermark)
+		f.Compact([]int64{99}, f.out)
+		if got := f.left(); got != c.want {
+			t.Errorf("with a newer record %s, the log is %s, want %s", c.name, got, c.want)
+		}
+	}
+}

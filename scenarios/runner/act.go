@@ -131,7 +131,7 @@ func (r *Execution) compact(a *format.Compact) done {
 	}
 	r.reportCleaning(c, p, how, 0)
 	for _, n := range r.brokersOf(c) {
-		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: a.Keep, ExpireMarkers: a.Keep != nil && !a.KeepMarkers})
+		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: r.keepOn(n, p, a.Keep), ExpireMarkers: a.Keep != nil && !a.KeepMarkers})
 	}
 	r.until(never, r.World.Now())
 	r.reviewKept(a)
