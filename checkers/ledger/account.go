@@ -195,7 +195,7 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Reversed, "")
 	case found == cleaned && (a.superseded(w, c) || !w.Promised && entry != nil && log.aborts(entry)):
 		return a.entry(w, c, account.Superseded, "")
-	case found == cleaned && w.Tombstone() && log.servesOlderValue(w):
+	case found == cleaned && w.Tombstone() && (log.servesOlderValue(w) || a.leftValueOnMirror(w, c)):
 		return a.entry(w, c, account.TombstoneExpired, "")
 	case len(removals) > 0:
 		return a.removed(w, c, removals[0])
@@ -209,6 +209,14 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 // ends up with an older value: then the newer records are lost too.
 func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
 	return a.logs[c].supersedes(w) && (!w.LeftBehind.Has(c) || !a.logs[c].servesOlderValue(w))
+}
+
+// leftValueOnMirror reports whether production removed the tombstone w before a mirror that had a value of its key had copied it.
+func (a *audit) leftValueOnMirror(w *account.Write, c id.Cluster) bool {
+	d, deleted := a.deletion(w, c)
+	return deleted && slices.ContainsFunc(a.pt.book.Below(w.Offset), func(older account.Write) bool {
+		return older.Key == w.Key && older.Promised && !older.Tombstone() && older.Copies&w.Unmirrored(d) != 0
+	})
 }
 
 // fateInLog decides the fate of a record that cluster c has in the given entry of its log.

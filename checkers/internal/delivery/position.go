@@ -199,7 +199,7 @@ func (g *Group) pass(log Log, w *account.Write, cause Cause) bool {
 		standing = Uncopied
 	}
 	switch {
-	case standing == Deleted:
+	case standing == Deleted, standing == Compacted:
 		g.waived.add(w.ID())
 	case standing == Committed, standing == Uncopied, standing == Uncommitted && cause == ByResetPolicy && !g.withheld.has(w.ID()):
 		i, _ := g.findSkip(w.ID())

@@ -31,6 +31,7 @@ type syncedOffset struct {
 	version         int64 // of the last commit here
 	applied         int64 // the source commit that was synced last has at least this version
 	lowestClamp     int64 // the lowest upper bound that a leader has told the sync since the last commit here
+	highestStart    int64 // the highest lower bound, likewise
 }
 
 func (*offsetSyncOrder) Properties() []property.ID { return []property.ID{property.MetadataSync} }
@@ -46,7 +47,7 @@ func (c *offsetSyncOrder) Clone() check.Checker {
 func (c *offsetSyncOrder) AppendState(dst []byte) []byte {
 	for _, x := range c.offsets {
 		dst = check.AppendInts(dst, int64(x.cluster), int64(x.source), int64(x.partition.Word()), int64(x.group))
-		dst = check.AppendInts(dst, x.life, x.version, x.applied, x.lowestClamp)
+		dst = check.AppendInts(dst, x.life, x.version, x.applied, x.lowestClamp, x.highestStart)
 	}
 	return dst
 }
@@ -61,6 +62,7 @@ func (c *offsetSyncOrder) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 	for i := range c.offsets {
 		if x := &c.offsets[i]; report.Cause == event.ReportOffsetSync && x.cluster == here && x.partition == e.Partition {
 			x.lowestClamp = min(x.lowestClamp, upperBound(l, e, report))
+			x.highestStart = max(x.highestStart, report.LogStart)
 		}
 	}
 }
@@ -94,7 +96,7 @@ func (c *offsetSyncOrder) observeCommit(l *ledger.Ledger, e *event.Event, here i
 		x.source, x.life, x.applied, x.lowestClamp = source, e.Life, 0, 0
 	}
 	x.synced(l, commit.Offset, e, r)
-	x.version, x.lowestClamp = commit.StoredEnd, math.MaxInt64
+	x.version, x.lowestClamp, x.highestStart = commit.StoredEnd, math.MaxInt64, 0
 }
 
 // synced finds the oldest source commit that the synced offset may be a copy of, and that is not older than the last one.
@@ -132,7 +134,7 @@ func (x *syncedOffset) mayBecome(commit *ledger.PastCommit, offset int64, log *l
 	case commit.Offset == offset:
 		return true
 	case commit.Offset < offset:
-		return commit.Offset >= 0 && offset <= log.Start
+		return commit.Offset >= 0 && offset <= max(log.Start, x.highestStart)
 	case offset >= x.lowestClamp:
 		return true
 	}

@@ -82,15 +82,27 @@ func (t *Timeline) Promote(c, source id.Cluster, now Moment) {
 		return
 	}
 	replaced := t.upstreamOf(source)
-	current := t.terms[t.current()]
-	bystander := !t.isCandidate(replaced) && current.named && !current.deleted
 	own := t.beginTerm(c, replaced, now)
-	if bystander {
+	current := t.terms[t.current()]
+	if !current.named {
+		replaced = t.reinstate(replaced)
+	}
+	if bystander := current.named && !current.deleted && !t.isCandidate(replaced); bystander {
 		t.eraseAsDrill(own)
 		return
 	}
 	t.candidates = slices.DeleteFunc(t.candidates, func(i termIndex) bool { return i == replaced || t.terms[i].deleted })
 	t.candidates = append(t.candidates, own)
+}
+
+// reinstate is called when a mirror of term i is promoted. If that term ended with the topic's deletion, it was no drill after all, since
+// its records live on. It returns the term that gives up production: i, or the one that i had replaced.
+func (t *Timeline) reinstate(i termIndex) termIndex {
+	for t.terms[i].drill && t.terms[i].deleted && t.terms[i].previous != noTerm {
+		t.terms[i].drill = false
+		i = t.terms[i].previous
+	}
+	return i
 }
 
 // upstreamOf returns the first candidate in the chain of mirrors that ends with cluster c, or else the term at the chain's head.
