@@ -2,14 +2,12 @@ package scenarios
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -71,7 +69,7 @@ func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 				t.Errorf("the JSON report differs (-want +got):\n%s", diff)
 			}
 			lossy := len(c.want) > 0
-			if lines := scene.LossLines(r.Ledger, false); slices.Contains(lines, "No record was lost to a failover or failback.") == lossy {
+			if lines := scene.LossLines(r.Ledger, false); slices.Contains(lines, allClear) == lossy {
 				t.Errorf("the summary is %q", lines)
 			}
 			if lines := scene.LossLines(r.Ledger, false); c.file == "two-promoted" && slices.Contains(lines, "Missing from C: 3 records") != lossy {
@@ -99,30 +97,14 @@ func TestAccountOfCollidingProducerIDs(t *testing.T) {
 
 func (c *accountCase) run(t *testing.T) *runner.Result {
 	t.Helper()
-	source, err := os.ReadFile("testdata/account/" + c.file + ".scn")
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := strings.Replace(string(source), "live read-back", "expect no-loss\nlive read-back", 1)
+	text := strings.Replace(readFile(t, "testdata/account/"+c.file+".scn"), "live read-back", "expect no-loss\nlive read-back", 1)
 	for pair := range slices.Chunk(c.replace, 2) {
 		if !strings.Contains(text, pair[0]) {
 			t.Fatalf("the scenario lacks %q", pair[0])
 		}
 		text = strings.Replace(text, pair[0], pair[1], 1)
 	}
-	s, err := format.Parse(c.file, []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	design, err := runner.Choose(s, "", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := runner.Run(s, runner.Options{Protocol: design.Config})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return r
+	return runText(t, text)
 }
 
 // reportedFates returns the fates in the JSON report of a run, in the form of accountCase.want.

@@ -10,7 +10,7 @@ import (
 )
 
 // twins returns a runbook of testdata/noloss without its lines marked "# safe", the same without those marked "# unsafe", and the
-// loss that the first must report.
+// loss that the first must report, or "" if it has none.
 func twins(t *testing.T, file string) (lossy, safe, loss string) {
 	t.Helper()
 	text, err := os.ReadFile(file)
@@ -20,7 +20,10 @@ func twins(t *testing.T, file string) (lossy, safe, loss string) {
 	without := func(mark string) string {
 		return regexp.MustCompile(`(?m)^.* # `+mark+`\n`).ReplaceAllString(string(text), "")
 	}
-	return without("safe"), without("unsafe"), string(regexp.MustCompile(`# loses: (.*)`).FindSubmatch(text)[1])
+	if match := regexp.MustCompile(`# loses: (.*)`).FindSubmatch(text); match != nil {
+		loss = string(match[1])
+	}
+	return without("safe"), without("unsafe"), loss
 }
 
 func wantUnmet(t *testing.T, text, line, got string) {
@@ -39,8 +42,12 @@ func TestNoLossFailsEachLossAndPassesItsTwin(t *testing.T) {
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			lossy, safe, loss := twins(t, file)
-			wantUnmet(t, lossy, "expect no-loss", loss)
 			met(t, safe)
+			if loss == "" {
+				met(t, lossy)
+				return
+			}
+			wantUnmet(t, lossy, "expect no-loss", loss)
 			early := strings.Replace(strings.TrimSuffix(lossy, "expect no-loss\n"), "start t in m\n", "expect no-loss\nstart t in m\n", 1)
 			wantUnmet(t, early, "expect no-loss", loss)
 		})

@@ -43,17 +43,22 @@ func (r *Execution) declare() {
 		if !m.Absent {
 			r.World.Report(admin, typed.MirrorValue{Stage: event.Declared, Mirror: mirror, Source: r.clusterOf(m.From)}.Pack())
 		}
-		for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
-			if includesTopic(m, r.bareName(t)) {
-				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Topic: t, Group: id.None}.Pack())
-			}
-		}
+		r.declareTopicsOf(m)
 		for _, g := range r.groups() {
 			if includesGroup(m, g.Name) {
 				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Group: g.Client}.Pack())
 			}
 		}
 		r.declareGroupFilters(m)
+	}
+}
+
+// declareTopicsOf reports the topics that the patterns of m cover.
+func (r *Execution) declareTopicsOf(m *format.Mirror) {
+	for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
+		if includesTopic(m, r.bareName(t)) {
+			r.World.Report(r.admin[r.clusterOf(m.To)], typed.MirrorIncludes{Mirror: r.mirror[m.Name], Topic: t, Group: id.None}.Pack())
+		}
 	}
 }
 

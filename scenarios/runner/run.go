@@ -179,6 +179,10 @@ func (r *Execution) Boot() error {
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
 		r.declare()
+		return nil
+	}
+	for i := range r.Scenario.Mirrors { // the loss report needs these even without the outside view
+		r.declareTopicsOf(&r.Scenario.Mirrors[i])
 	}
 	return nil
 }
