@@ -29,7 +29,9 @@ const (
 // stored returns the paths of the named fixtures in every release.
 func stored(names ...string) (paths []string) {
 	for _, name := range names {
-		paths = append(paths, storedV1+name, storedBfedb13+name, stored8dd45c1+name, storedFbba4b36+name, storedBc75bc2a+name, stored46e93478+name)
+		for _, release := range []string{storedV1, storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478} {
+			paths = append(paths, release+name)
+		}
 	}
 	return paths
 }
