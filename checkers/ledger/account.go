@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -272,7 +273,7 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Unreplicated, "")
 	case !a.inherited(w, c) || stale && deleted:
 		return a.leftBehind(w, c)
-	case a.pt.Fault(0, committed.Offsets(w.Offset, w.Offset)) != "":
+	case a.DamageTo(depend.At(c, a.pt.ID).Log(committed.Offsets(w.Offset, w.Offset))) != "":
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})

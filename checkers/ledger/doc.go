@@ -153,14 +153,12 @@
 // an [Ack] to ClusterPart.Acked. For a consumer, the ledger keeps its position and the state of the log that last responded to it. A read
 // can be compared with that log only if Was.Judgeable is true. Ledger.Txns has the last stored state of each transactional id.
 //
-// A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads] is
-// the set of batches that it has read on any cluster, so that records read twice or skipped after a failover can be counted. A batch
-// that was withheld from it as aborted was not read, and counts as skipped once a log has it as committed below the group's offset.
+// A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads] has
+// the records that it has received on any cluster, and those that it has skipped. [mirrorsim/checkers/internal/delivery] judges that.
 //
-//   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer.
-//   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupreads.go (reads of
-//     groups), withheld.go (aborted batches that they moved past), uncopied.go (records that they skip below an old source's log start
-//     offset), reporttransactions.go (transaction coordinators).
+//   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer; BatchPolled.
+//   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupevents.go (what package
+//     delivery is told), groupreads.go (which skips count), reporttransactions.go (transaction coordinators).
 //   - Accessors: [Ledger.Op], [Ledger.ReadTo], [ClusterPart.Told], [Ledger.CommittedOffset], [Ledger.GroupReads].
 //   - Readers: clients, loss, lifecycle, runner; failover and metadata read committed offsets.
 //
@@ -171,21 +169,23 @@
 // partition's book says whether the record was deleted on purpose or left behind. Otherwise its loss is unexplained.
 //
 //   - Events: Appended, ProduceReturned, TransactionReturned, StartMoved, Compacted, TopicRemoved, Corrupted, NodeSet, and failovers.
-//   - Files: writes.go keeps the book. serving.go decides which clusters have to serve a record. account.go decides the fates, with
-//     searchable.go to find a record in a log and availability.go to tell whether a consumer can reach it.
-//   - Accessors: [Ledger.Account], and LossReport.Missing for its losses.
+//   - Files: writes.go keeps the book. production.go decides which clusters have to serve a record, from the timeline of
+//     [mirrorsim/checkers/internal/production]. account.go decides the fates, with searchable.go to find a record in a log and
+//     availability.go to tell whether a consumer can reach it.
+//   - Accessors: [Ledger.Account], LossReport.Missing for the records that are gone, and [LossReport.Lossless] for the verdict.
 //   - Readers: loss, runner, and the reports in scenarios.
 //
 // # Failovers and the loss report
 //
 // [Losses] has a partition's failovers, its active cluster, and a [LossList] for each way to lose a batch. The active cluster is the
-// source of the first mirror, and then the destination of the last completed stop. [Losses] lists the exceptions. A [Failover] is recorded
+// one in production. A [Failover] is recorded
 // when STOPPED takes effect, and the batches that the source had and the destination lacks are listed then. Other batches are listed when
 // they get their fate. A batch stops counting as lost once the active cluster holds it again.
 //
 //   - Events: those of the committed history and the mirror state; LogCleaned and AdminReturned for DeleteRecords.
 //   - Files: reportlosses.go records failovers and the active cluster, and losslist.go has the list. report.go builds a [LossReport] from
-//     the account, and reporttext.go prints it. Four files each find special cases. reporttransactions.go: reversed and hanging
+//     the account, categories.go lists its categories, and reporttext.go prints it.
+//     Four files each find special cases. reporttransactions.go: reversed and hanging
 //     transactions, and duplicates. deletions.go: records served again after DeleteRecords. orphans.go: keys that compaction left with no
 //     value, or with a deleted one. expiredmarkers.go: transactions whose marker was compacted away before a replica copied it.
 //   - Accessors: [Ledger.LossReport], [Ledger.LossReports], [Ledger.Lost], [Ledger.Discarded], [Ledger.CutByStop], [Losses.Accounts].
@@ -204,7 +204,7 @@
 //
 //	afflicted     unable to mirror for a reason of its own, such as a corrupt batch at the source
 //	alignment     the truncation of a new mirror's log until it matches the source's
-//	authority     the active cluster, also called the cluster in charge
+//	authority     the cluster in production, also called the active cluster or the cluster in charge
 //	boundary      the failover offset: the destination's log end after the stop's truncation, before its first local batch
 //	calm          Ledger.Calm: the time of the last change to a node, link, broker registration, controller, leader or ISR
 //	consent       a mirror fetch response without a diverging epoch

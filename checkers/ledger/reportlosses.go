@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -139,7 +140,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 				x.Lost.Add(f.Source, b)
 				x.Lost.blame(f.Source, b, len(x.Failovers)-1)
 			}
-		case pt.Fault(0, committed.Offsets(b.Base, b.Last)) != "":
+		case l.DamageTo(depend.At(f.Destination, pt.ID).Log(committed.Offsets(b.Base, b.Last))) != "":
 			x.faulted.Add(f.Source, b)
 		case !pt.anywhere(b, func(y committed.Batch) bool { return y.Emptied }):
 			x.Unexplained.Add(f.Source, b)

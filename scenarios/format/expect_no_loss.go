@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// NoLoss expects that no data is lost in any way: the loss report lists nothing as lost, and no group has skipped a
-// record. A run checks it where it stands, and again when the run ends.
+// NoLoss expects that every partition keeps the promise of [mirrorsim/checkers/ledger.LossReport.Lossless]. A run checks it where it
+// stands, and again when the run ends.
 //
 //	expect no-loss
 //	expect no-loss A/orders

@@ -17,8 +17,8 @@ import (
 // groupOffset checks the offsets that a mirror commits for consumer groups:
 //   - They lie between the destination's log start offset and high watermark, with the leader epoch of the record before them.
 //   - They replace no commit that a group or an admin has made since STOPPED.
-//   - A group that resumes from a committed offset skips no record that it has not read on some cluster. A record that was
-//     withheld as aborted was not read, so once it is committed, the group must neither resume nor commit above it.
+//   - A group skips no record that it has not received on some cluster, whether it resumes from a committed offset or keeps its
+//     position while the log changes. Package delivery finds the skips, and says which are the protocol's responsibility.
 type groupOffset struct {
 	// What the leaders have told the offset sync. The log may change before the commit is stored.
 	clamps      []clamp // oldest first

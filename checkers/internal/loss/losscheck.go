@@ -7,8 +7,8 @@ import (
 	"mirrorsim/checkers/ledger"
 )
 
-// lossCheck starts a check that the cluster which has to serve x has the selected batches.
+// lossCheck starts a check that the cluster which has to serve x has the selected batches. Damage on the cluster that lost x counts if it
+// has removed x there, or can have reached the serving cluster.
 func lossCheck(r *check.Reporter, l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, batches committed.Evidence) check.Class {
-	serving := depend.At(x.On, pt.ID)
-	return check.PerRecord(r, l, depend.At(x.Cluster, pt.ID), batches, serving.Log(batches), serving.MirrorStates())
+	return check.PerRecord(r, l, depend.At(x.On, pt.ID), batches, depend.At(x.Cluster, pt.ID).Log(batches))
 }
