@@ -40,6 +40,8 @@ func (v *groupLog) Writes(from, to int64) []account.Write { return v.pt.book.Bet
 func (v *groupLog) Standing(w *account.Write) delivery.Standing {
 	s := v.log.Shadow
 	switch found, entry := v.log.find(w); {
+	case v.pt.book.Revived(w):
+		return delivery.Deleted
 	case found == held && s.commits(entry.Now):
 		return delivery.Committed
 	case found == held, found == cleaned && entry != nil && v.log.aborts(entry):
@@ -70,6 +72,15 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 	log := l.groupLog(pt, c, l.StandingLog(pt, c))
 	l.Was.Resumed = resumed{}
 	l.ReadsOfGroup(stored.Group, pt.Slot).delivery.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
+}
+
+// foldGroupStored applies a new generation of a group on cluster c.
+func (l *Ledger) foldGroupStored(c id.Cluster, group id.Node) {
+	for i := range l.Groups {
+		if g := &l.Groups[i]; g.group == group {
+			g.delivery.GenerationChanged(c)
+		}
+	}
 }
 
 func (l *Ledger) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {

@@ -287,6 +287,8 @@ func (l *Ledger) foldCoordinator(e *event.Event) {
 	switch e.Kind {
 	case event.TransactionStored:
 		l.foldTransactionStored(c, typed.AsTransactionStored(e))
+	case event.GroupStored:
+		l.foldGroupStored(c, typed.AsGroupStored(e).Group)
 	case event.OffsetStored:
 		l.foldOffsetStored(c, typed.AsOffsetStored(e))
 	case event.OffsetCommitted:

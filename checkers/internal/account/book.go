@@ -98,8 +98,9 @@ func (w *Write) Unmirrored(d Deletion) Clusters {
 
 // Book has the records of one partition, by offset. Records of diverged logs can share an offset.
 type Book struct {
-	writes   []Write
-	promised int // including those that are forgotten
+	writes    []Write
+	promised  int   // including those that are forgotten
+	forgotten int64 // a record below this offset may have been forgotten
 }
 
 // All returns every record. The caller may change them, except for their identity and Promised.
@@ -107,6 +108,11 @@ func (b *Book) All() []Write { return b.writes }
 
 // Promised returns how many records were ever promised.
 func (b *Book) Promised() int { return b.promised }
+
+// Revived reports whether w may have been deleted and forgotten, and then copied from a replica that had missed the deletion.
+func (b *Book) Revived(w *Write) bool {
+	return w.Offset < b.forgotten && !w.Acknowledged && !w.Promised
+}
 
 // Promise notes that a producer may rely on w.
 func (b *Book) Promise(w *Write) {
@@ -193,14 +199,15 @@ func (b *Book) Forget(offset int64, settled func(*Write) bool) {
 			b.writes[end] = b.writes[i]
 		}
 	}
-	b.writes = b.writes[end:]
+	b.writes, b.forgotten = b.writes[end:], max(b.forgotten, offset)
 }
 
 // Clone returns an independent copy.
-func (b *Book) Clone() Book { return Book{slices.Clone(b.writes), b.promised} }
+func (b *Book) Clone() Book { return Book{slices.Clone(b.writes), b.promised, b.forgotten} }
 
 // Digest hashes what fates depend on, without event indexes and whatever the order of the appends.
 func (b *Book) Digest() (sum uint64) {
+	sum = uint64(b.forgotten)
 	for i := range b.writes {
 		w := &b.writes[i]
 		h := uint64(w.Written)<<12 | uint64(w.Cluster)<<4 |

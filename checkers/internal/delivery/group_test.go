@@ -149,14 +149,15 @@ var skipCases = []struct {
 		c.resume(onA("xx"), 2)
 		c.resetTo(onB("xxxx"), 4)
 	}, "2xr 3xr"},
-	{"has its offset lowered", func(c *consumer) {
-		c.OffsetStored(onA("x"), 1, 0, record.CommitLower)
+	{"is fenced after a truncation", func(c *consumer) {
+		c.GenerationChanged(clusterA)
 		c.last = c.Accepted(onA("xy"), 2)
 		c.resume(onA("xy"), 1)
 	}, ""},
-	{"commits above its lowered offset", func(c *consumer) {
-		c.OffsetStored(onA("x"), 1, 0, record.CommitLower)
-		c.Committed(onA("xy"), 2)
+	{"commits although it seemed fenced", func(c *consumer) {
+		c.GenerationChanged(clusterA)
+		c.OffsetStored(onA("xy"), 2, 0, record.CommitMember)
+		c.Accepted(onA("xy"), 2)
 	}, "1y"},
 }
 

@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"math"
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
@@ -15,17 +14,10 @@ type member struct {
 	phase   phase
 	resumed bool // a leader has accepted a position that came from a committed offset
 
-	// A mirror that truncates lowers the committed offset and makes the member rejoin. A higher position is obsolete from then on,
-	// unless the member succeeds in committing it.
-	loweredTo int64
-
 	// The records below checkedTo have been judged against a log with these contents. This only saves work.
 	checked   Contents
 	checkedTo int64
 }
-
-// notLowered is the loweredTo of a member whose newest stored offset is not a lowered one.
-const notLowered = math.MaxInt64
 
 // phase says where a member's position comes from.
 type phase uint8
@@ -35,6 +27,7 @@ const (
 	fetched         // its next position is a committed offset
 	resetting       // its next position comes from the reset policy
 	resuming        // its position is a committed offset that no leader has accepted yet
+	fenced          // its generation is over, as after a truncation, so it has to rejoin and fetch its committed offset
 	topicGone       // its position belongs to a topic that has been deleted
 )
 
@@ -50,7 +43,7 @@ type Finding struct {
 func (g *Group) member(c id.Cluster) *member {
 	i := slices.IndexFunc(g.members, func(m member) bool { return m.cluster == c })
 	if i < 0 {
-		i, g.members = len(g.members), append(g.members, member{cluster: c, loweredTo: notLowered})
+		i, g.members = len(g.members), append(g.members, member{cluster: c})
 	}
 	return &g.members[i]
 }
@@ -76,23 +69,27 @@ func (g *Group) OutOfRange(c id.Cluster) {
 	}
 }
 
+// GenerationChanged records that the coordinator on cluster c has begun a new generation of the group.
+func (g *Group) GenerationChanged(c id.Cluster) {
+	if m := g.member(c); m.phase == reading || m.phase == resuming {
+		m.phase = fenced
+	}
+}
+
 // TopicDeleted records that cluster c has deleted the topic, and its committed offsets with it.
 func (g *Group) TopicDeleted(c id.Cluster) {
-	*g.member(c) = member{cluster: c, phase: topicGone, resumed: g.Resumed(c), loweredTo: notLowered}
+	*g.member(c) = member{cluster: c, phase: topicGone, resumed: g.Resumed(c)}
 }
 
 // OffsetStored records that the coordinator on the log's cluster has stored an offset for the group.
 func (g *Group) OffsetStored(log Log, offset int64, epoch int32, origin record.CommitOrigin) {
-	bounds := log.Bounds()
-	m := g.member(bounds.Now.Cluster)
-	m.loweredTo = notLowered
-	switch {
+	switch m := g.member(log.Bounds().Now.Cluster); {
 	case offset < 0:
-	case origin == record.CommitLower:
-		m.loweredTo = offset
+	case origin == record.CommitMember && m.phase == fenced: // the coordinator that began the new generation was deposed
+		m.phase = reading
 	case origin == record.CommitAdmin:
 		g.startAt(log, offset)
-		if offset > bounds.HighWatermark {
+		if offset > log.Bounds().HighWatermark {
 			g.setTo = max(g.setTo, offset)
 		}
 	case origin == record.CommitMirror && epoch < 0:
@@ -106,9 +103,6 @@ func (g *Group) Moved(log Log, position int64) {
 	switch m := g.member(bounds.Now.Cluster); m.phase {
 	case fetched:
 		m.phase = resuming
-		if position <= m.loweredTo {
-			m.loweredTo = notLowered
-		}
 	case resetting:
 		m.phase = reading
 		g.reset(log, position)
@@ -147,7 +141,7 @@ func (g *Group) reset(log Log, position int64) {
 // Accepted judges a position from which the leader with the given log has let the member fetch.
 func (g *Group) Accepted(log Log, position int64) Finding {
 	m := g.member(log.Bounds().Now.Cluster)
-	if m.phase == fetched || m.phase == resetting || position > m.loweredTo { // the member is about to give the position up
+	if m.phase == fetched || m.phase == resetting || m.phase == fenced { // the member is about to give the position up
 		return Finding{}
 	}
 	finding := g.judge(log, m, position)
