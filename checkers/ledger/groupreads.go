@@ -107,7 +107,7 @@ func (l *Ledger) owedAt(pt *Part, skip delivery.Skip) bool {
 		end = w.Cluster
 	}
 	byProduction := func(d account.Deletion) bool { return timeline.ByProduction(end, d.Act) }
-	return skip.Standing != delivery.Uncopied || !slices.ContainsFunc(w.Deletions[:skip.Deletions], byProduction)
+	return !slices.ContainsFunc(w.Deletions[:skip.Deletions], byProduction)
 }
 
 // countSkips derives the counts of skipped records. They change with a new skip, and when production moves.

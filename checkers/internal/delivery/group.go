@@ -23,7 +23,7 @@ type Group struct {
 	// Each of these bounds covers records that a log did not have when the group's offset moved to the bound.
 	setTo    int64 // by an operator, above the high watermark
 	resetTo  int64 // by the reset policy, above the high watermark: a deposed leader responded
-	raisedTo int64 // by a sync, to a log start offset; a replica that has missed the deletion may be elected later
+	raisedTo int64 // by a mirror, to a log start offset; a replica that has missed the deletion may be elected later
 
 	members []member
 }

@@ -92,7 +92,7 @@ func (g *Group) OffsetStored(log Log, offset int64, epoch int32, origin record.C
 		if offset > log.Bounds().HighWatermark {
 			g.setTo = max(g.setTo, offset)
 		}
-	case origin == record.CommitMirror && epoch < 0:
+	case origin != record.CommitMember && epoch < 0:
 		g.raisedTo = max(g.raisedTo, offset)
 	}
 }
