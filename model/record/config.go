@@ -26,6 +26,7 @@ const (
 	RetentionMs
 	UncleanElection
 	MirrorUncleanElection
+	DeleteRetentionMs
 	ConfigKeys int = iota
 )
 
@@ -59,6 +60,7 @@ var configKinds = [ConfigKeys]configKind{
 	UncleanElection:     {name: "unclean.leader.election.enable", words: booleans},
 
 	MirrorUncleanElection: {name: "mirror.unclean.leader.election.enable", alias: "mirror.support.unclean.leader.election", words: booleans},
+	DeleteRetentionMs:     {name: "delete.retention.ms"},
 }
 
 // DefaultConfigExclude are the topic configs that are not synchronised where a mirror does not say which: throttles,
