@@ -59,8 +59,7 @@ func (l *Ledger) recordFollowing(pt *Part, c, source id.Cluster) {
 	} else {
 		x.timeline.Follow(c, source, l.nextMoment())
 	}
-	current, _ := x.timeline.Current()
-	l.applyTimeline(pt, current == source)
+	l.applyTimeline(pt, false)
 }
 
 // recordTopicDeletion applies that cluster c is about to delete the topic.
