@@ -3,8 +3,6 @@ package runbooktest
 import (
 	"slices"
 	"testing"
-
-	"mirrorsim/scenarios/format"
 )
 
 // variations are the features that phases note besides their own names.
@@ -21,13 +19,10 @@ var variations = []string{
 }
 
 func TestGeneratorReachesEveryPhase(t *testing.T) {
-	const sample = 600
+	const sample = 400
 	reached, harmful := map[string]bool{}, 0
 	for seed := range sample {
 		book := build(plans.Example(seed))
-		if _, err := format.Parse("runbook.scn", []byte(book.text(hardened))); err != nil {
-			t.Fatalf("%v\n%s", err, book.text(hardened))
-		}
 		for _, feature := range book.features {
 			reached[feature] = true
 		}

@@ -154,6 +154,9 @@ func (b *builder) switchAndRepoint() {
 			b.follow(c, b.active())
 		}
 	}
+	if b.pick(2) == 1 {
+		b.expireInProduction()
+	}
 }
 
 // beginDrill promotes c, which has caught up, while production goes on.
@@ -194,9 +197,18 @@ func (b *builder) endDrill(c *cluster) {
 	b.dropCopy(c, "")
 }
 
-// drill promotes a copy and tries it out, without committing a record there.
-func (b *builder) drill() {
-	c := b.standby()
+// drillOnSpare leaves an old source as it is, if there is another cluster for the drill.
+func (b *builder) drillOnSpare() {
+	spares := b.clustersWhere(func(c *cluster) bool { return c.role == vacant || c.role == follower })
+	if len(spares) == 0 {
+		spares = append(spares, b.pickStandby())
+	}
+	b.drill(pickOne(b, spares...))
+}
+
+// drill promotes c and tries it out, without committing a record there.
+func (b *builder) drill(c *cluster) {
+	b.bringUpToDate(c)
 	b.beginDrill(c)
 	p := b.pickPartition()
 	if b.maybe("aborted transaction on a drill copy") {

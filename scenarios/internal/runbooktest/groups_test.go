@@ -32,14 +32,15 @@ func (b *builder) reachClient(g *group) {
 
 // awaitMembers lets every member read to the end of its log.
 func (b *builder) awaitMembers() {
+	const shortWait = "wait 700ms"
 	switch {
 	case !slices.ContainsFunc(b.groups, func(g *group) bool { return g.on != nil }):
 	case b.disturbed:
 		b.do("wait 6s")
-		b.disturbed = false
-	default:
-		b.do("wait 700ms")
+	case b.steps[len(b.steps)-1].text != shortWait:
+		b.do(shortWait)
 	}
+	b.disturbed = false
 }
 
 func (b *builder) leave(g *group) {

@@ -24,11 +24,15 @@ func (b *builder) heal(c *cluster) {
 // standby returns a cluster that follows production and has caught up.
 func (b *builder) standby() *cluster {
 	c := b.pickStandby()
+	b.bringUpToDate(c)
+	return c
+}
+
+func (b *builder) bringUpToDate(c *cluster) {
 	if !c.follows(b.active()) {
 		b.follow(c, b.active())
 	}
 	b.catchUpAll()
-	return c
 }
 
 // follow makes c mirror source, which must be in production or follow it.
@@ -166,10 +170,12 @@ func (b *builder) promote(c *cluster, as role) {
 	}
 	for _, l := range c.logs {
 		l.shared, l.promoted = l.end(), true
-		for range len(l.open) + 1 { // an ABORT marker for each open transaction, and the reset marker
+		for tx, first := range l.open { // the stop aborts them
+			l.forget(first, tx.end)
 			l.appendMarker()
 		}
 		clear(l.open)
+		l.appendMarker() // the reset marker
 	}
 }
 

@@ -19,7 +19,7 @@ type serial int
 
 // An entry is the record or marker at one offset.
 type entry struct {
-	serial     serial // 0 for a marker, or a record that "compact keep=" has removed
+	serial     serial // 0 for a marker or a forgotten record
 	key        int
 	startsStep bool // a batch starts here, whatever the batch size
 }
@@ -51,6 +51,13 @@ func (l *partitionLog) serials(first, end int) (records []serial) {
 		}
 	}
 	return records
+}
+
+// forget drops the records in a range that the log no longer serves, so that no later step claims to delete them on purpose.
+func (l *partitionLog) forget(first, end int) {
+	for offset := first; offset < end; offset++ {
+		l.entries[offset].serial = 0
+	}
 }
 
 // A transaction has a producer of its own and writes to one partition.

@@ -31,7 +31,8 @@ var activities = []*phaseKind{
 
 // operations change the mirrors or the topics.
 var operations = []*phaseKind{
-	{name: "drill", write: (*builder).drill},
+	{name: "drill", write: func(b *builder) { b.drill(b.pickStandby()) }},
+	{name: "drill-on-spare", write: (*builder).drillOnSpare},
 	{name: "planned-switch", write: func(b *builder) { b.harmlessFailover(noOutage) }},
 	{name: "disaster", write: func(b *builder) { b.harmlessFailover(pickOne(b, crash, isolate)) }},
 	{name: "add-follower", write: (*builder).addFollower},
@@ -118,15 +119,15 @@ func phasesOf(kinds []*phaseKind, nested *rapid.Generator[[]phase]) *rapid.Gener
 
 var (
 	nestedPhases = rapid.SliceOfN(phasesOf(activities, rapid.Just[[]phase](nil)), 0, 3)
-	// Drills have the most variations, so they are listed four times.
-	harmlessPhases = phasesOf(slices.Concat(activities, slices.Repeat(operations[:1], 3), operations), nestedPhases)
+	// The two kinds of drill have the most variations, so they are listed three times.
+	harmlessPhases = phasesOf(slices.Concat(activities, slices.Repeat(operations[:2], 2), operations), nestedPhases)
 	harmfulPhases  = phasesOf(harms, nestedPhases)
 )
 
 // plans draws a plan. Half of the plans have one harmful phase, and the others have none.
 var plans = rapid.Custom(func(t *rapid.T) plan {
 	p := plan{layout: layout{
-		clusterCount:   2 + uniform(2).Draw(t, "clusters"),
+		clusterCount:   2 + min(1, uniform(3).Draw(t, "clusters")),
 		brokers:        1 + uniform(3).Draw(t, "brokers")/2,
 		partitionCount: 1 + uniform(3).Draw(t, "partitions")/2,
 		patterns:       rapid.Bool().Draw(t, "patterns"),

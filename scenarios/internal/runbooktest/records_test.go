@@ -179,7 +179,7 @@ func (b *builder) expireTombstone(between func()) (expire func() (*step, []seria
 			}
 		}
 		records := l.serials(first, first+2)
-		l.entries[first].serial, l.entries[first+1].serial = 0, 0 // no later step can delete them on purpose
+		l.forget(first, first+2)
 		return b.do("compact %s keep=%s", c.at(p), strings.Join(keep, ",")), records
 	}
 }

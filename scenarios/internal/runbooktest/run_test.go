@@ -115,8 +115,10 @@ func (r *run) takeResult(result *runner.Result) {
 
 // isTolerated reports whether a refused request leaves the clusters as the model expects.
 func isTolerated(x runner.Refusal) bool {
-	started := strings.HasPrefix(x.Text, "start ")                                    // a pattern was faster; the next step waits for the outcome either way
-	fenced := strings.HasPrefix(x.Text, "leave ") && x.Code == wire.IllegalGeneration // a truncation has lowered the group's offset
+	// A pattern was faster. The next step waits for the outcome either way.
+	started := strings.HasPrefix(x.Text, "start ")
+	// A truncation has lowered the group's offset and fenced its member.
+	fenced := strings.HasPrefix(x.Text, "leave ") && x.Code == wire.IllegalGeneration
 	return started || fenced
 }
 

@@ -101,20 +101,41 @@ func TestClientsConfirmTheIntent(t *testing.T) {
 	check(t, 5, 100, func(t *rapid.T) { runHardened(t, plans.Draw(t, "plan")) })
 }
 
-// The flaws of aligned can add harm, so the oracle takes the place of the intent. They can also keep a step from finishing. Such a run
-// fails whatever its loss report says, and ends before production is where the plan puts it.
+// The flaws of aligned can add harm, so the oracle takes the place of the intent.
 func TestAlignedMissesNoLoss(t *testing.T) {
+	checkAligned(t, 25, 400, func(r *run) string {
+		if len(r.losses) == 0 {
+			return ""
+		}
+		return r.missedLoss()
+	})
+}
+
+// Only aligned re-points a mirror without deleting its copy, so hardened cannot show every false alarm.
+func TestAlignedRaisesNoFalseAlarm(t *testing.T) {
+	checkAligned(t, 10, 200, func(r *run) string {
+		if r.harm != "" || len(r.losses)+len(r.violated) > 0 {
+			return ""
+		}
+		return r.falseAlarm()
+	})
+}
+
+// checkAligned fails if problem finds one in a run that finished. The flaws of aligned keep a few runbooks from finishing. Such a run
+// fails whatever its loss report says, and may end before production is where the plan puts it.
+func checkAligned(t *testing.T, quick, long int, problem func(*run) string) {
+	t.Helper()
 	runs, unfinished := 0, 0
-	check(t, 25, 400, func(t *rapid.T) {
+	check(t, quick, long, func(t *rapid.T) {
 		r := execute(t, build(plans.Draw(t, "plan")), aligned)
 		runs++
 		if len(r.unfinished) > 0 {
 			unfinished++
-		} else if len(r.losses) > 0 && r.missedLoss() != "" {
-			t.Fatalf("%s\n%v", r.missedLoss(), r)
+		} else if text := problem(r); text != "" {
+			t.Fatalf("%s\n%v", text, r)
 		}
 	})
-	if !t.Failed() && unfinished > 2+runs/5 {
+	if !t.Failed() && unfinished > 3+runs/10 {
 		t.Errorf("%d of %d runbooks did not finish, so they test little", unfinished, runs)
 	}
 }
