@@ -13,6 +13,9 @@ type step struct {
 	current []string
 	// deletes has the records that the step deletes or compacts away on purpose, in production.
 	deletes []serial
+	// mayDelete has the records that it can delete too, if production has more than the model's log. That happens under aligned, where
+	// a restarted mirror may copy everything again.
+	mayDelete []serial
 	// waives has the records that the step tells waivedFor to skip.
 	waives    []serial
 	waivedFor string

@@ -60,6 +60,9 @@ func (b *builder) join(c *cluster, p partition) *group {
 	b.consume(g, c, b.maybe("group starts at latest"))
 	if b.maybe("group leaves") {
 		b.leave(g)
+	} else if g.latest {
+		// Without a committed offset, a member that has to rejoin would start at the end of the log again.
+		b.do("commit %s on %s", g.name, c.name)
 	}
 	return g
 }

@@ -53,6 +53,18 @@ func (l *partitionLog) serials(first, end int) (records []serial) {
 	return records
 }
 
+// supersededFrom returns the records from an offset on whose key has a later record.
+func (l *partitionLog) supersededFrom(first int) (records []serial) {
+	newest := map[int]serial{}
+	for _, e := range l.entries[first:] {
+		if older := newest[e.key]; older != 0 {
+			records = append(records, older)
+		}
+		newest[e.key] = e.serial
+	}
+	return records
+}
+
 // forget drops the records in a range that the log no longer serves, so that no later step claims to delete them on purpose.
 func (l *partitionLog) forget(first, end int) {
 	for offset := first; offset < end; offset++ {

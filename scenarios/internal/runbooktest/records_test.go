@@ -100,8 +100,9 @@ func (b *builder) deleteBefore(c *cluster, p partition, offset int) *step {
 func (b *builder) deleteOnPurpose(p partition, before int) {
 	b.prepareDeletion()
 	l := b.active().logs[p]
-	records := l.serials(l.start, before)
-	b.deleteBefore(b.active(), p, before).deletes = records
+	gone, kept := l.serials(0, l.start), l.serials(l.start, before)
+	s := b.deleteBefore(b.active(), p, before)
+	s.mayDelete, s.deletes = gone, kept
 }
 
 func (b *builder) prepareDeletion() {
@@ -150,15 +151,8 @@ func (b *builder) compact() {
 	b.updateKeys(p)
 	b.prepareDeletion()
 	l := b.active().logs[p]
-	var superseded []serial
-	newest := map[int]serial{}
-	for _, e := range l.entries[l.start:] {
-		if older := newest[e.key]; older != 0 {
-			superseded = append(superseded, older)
-		}
-		newest[e.key] = e.serial
-	}
-	b.do("compact %s", b.active().at(p)).deletes = superseded
+	s := b.do("compact %s", b.active().at(p))
+	s.mayDelete, s.deletes = l.supersededFrom(0), l.supersededFrom(l.start)
 }
 
 // expireTombstone writes a value, lets between run, and deletes the key. It returns a function that compacts both records away.

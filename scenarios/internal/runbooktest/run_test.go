@@ -54,8 +54,14 @@ func execute(t fataler, book *runbook, revision string) *run {
 	}
 	clients := newOracle()
 	execution, err := runner.Prepare(scenario, runner.Options{
-		Listen:     clients.observe,
-		BeforeStep: func(_ *checkers.Ledger, s *format.Step) { clients.beginStep(book.stepAt(s.Line)) },
+		Listen: clients.observe,
+		BeforeStep: func(_ *checkers.Ledger, s *format.Step) {
+			intent := book.stepAt(s.Line)
+			if revision == aligned {
+				intent.deletes = slices.Concat(intent.deletes, intent.mayDelete)
+			}
+			clients.beginStep(intent)
+		},
 	})
 	if err == nil {
 		clients.names = &execution.Names
