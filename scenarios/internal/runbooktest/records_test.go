@@ -167,8 +167,8 @@ func (b *builder) expireTombstone(between func()) (expire func() (*step, []seria
 	b.write(c, p) // the cleaner keeps the newest batch
 	return func() (*step, []serial) {
 		keep := []string{"markers"}
-		for offset := l.start; offset < l.end(); offset++ {
-			if l.entries[offset].key != key {
+		for offset, e := range l.entries { // also below the model's log start, where aligned may have records
+			if e.key != key {
 				keep = append(keep, fmt.Sprint(offset))
 			}
 		}
