@@ -48,6 +48,11 @@ var verdicts = map[string]verdict{
 	"trimmed-alarm":       {extra: "expect trimmed west/orders-0=3", line: "Discarded at failback: 3 records", strict: true},
 	"unmirrored-topic":    {line: "Left behind, although the mirror's pattern covers it: A/t2", strict: true},
 	"write-during-delete": {line: "Deleted with the topic: 1 record"},
+
+	"compaction-in-a-drill":      {line: allClear},
+	"drill-abort-then-retention": {line: allClear},
+	"expired-tombstone":          {unmet: []string{"expect no-loss"}, line: "Tombstones that expired before they were mirrored: 1 record"},
+	"partition-left-behind":      {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 2 records"},
 }
 
 func TestRunbooksGetTheRightVerdict(t *testing.T) {

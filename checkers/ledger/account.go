@@ -132,8 +132,9 @@ func (a *audit) deletedOnEvery(w *account.Write) bool {
 // owed reports whether the absence of w, which the entry describes, breaks the promise of no loss.
 func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 	d, deleted := a.deletion(w, entry.On)
-	settled := deleted && w.Unmirrored(d) == 0 && !a.logs[entry.On].servesOlderValue(w) && entry.Fate != account.Reversed
-	return w.Promised && !settled
+	superseded := slices.ContainsFunc(w.Supersessions, func(act production.Act) bool { return a.timeline.ByProduction(entry.On, act) })
+	settled := deleted && w.Unmirrored(d) == 0 || superseded
+	return w.Promised && (!settled || a.logs[entry.On].servesOlderValue(w) || entry.Fate == account.Reversed)
 }
 
 // appendFates appends the entries of w: all of them, or only the losses.
@@ -215,9 +216,7 @@ func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
 // leftValueOnMirror reports whether production removed the tombstone w before a mirror that had a value of its key had copied it.
 func (a *audit) leftValueOnMirror(w *account.Write, c id.Cluster) bool {
 	d, deleted := a.deletion(w, c)
-	return deleted && slices.ContainsFunc(a.pt.book.Below(w.Offset), func(older account.Write) bool {
-		return older.Key == w.Key && older.Promised && !older.Tombstone() && older.Copies&w.Unmirrored(d) != 0
-	})
+	return deleted && w.Unmirrored(d) != 0
 }
 
 // fateInLog decides the fate of a record that cluster c has in the given entry of its log.

@@ -308,14 +308,15 @@ func (p MirrorPosition) Append(dst []byte) []byte {
 }
 
 func (x *Losses) appendState(dst []byte) []byte {
-	dst = x.timeline.AppendState(append(dst, byte(x.Authority), id.Bit(x.named)))
+	dst = Words(x.timeline.AppendState(append(dst, byte(x.Authority))), uint64(x.moved))
 	for i := range x.Failovers {
 		f := &x.Failovers[i]
 		dst = Words(dst, uint64(f.Source)<<32|uint64(f.Destination)<<24|uint64(f.Mirror)<<8|id.Bit64(f.Undone), uint64(f.Run),
 			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
 	}
 	for _, y := range x.turned {
-		dst = Words(dst, uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed), uint64(y.first), uint64(y.marker))
+		dst = Words(dst, uint64(y.failovers)<<24|uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed),
+			uint64(y.first), uint64(y.marker))
 	}
 	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))
 	for _, list := range x.lists() {

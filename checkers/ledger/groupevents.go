@@ -42,10 +42,10 @@ func (v *groupLog) Standing(w *account.Write) delivery.Standing {
 	switch found, entry := v.log.find(w); {
 	case v.pt.book.Revived(w):
 		return delivery.Deleted
-	case found == held && s.commits(entry.Now):
-		return delivery.Committed
-	case found == held, found == cleaned && entry != nil && v.log.aborts(entry):
-		return delivery.Uncommitted
+	case found == held:
+		return s.standingOf(entry.Now)
+	case found == cleaned && entry != nil && v.log.aborts(entry):
+		return delivery.Aborted
 	case found == cleaned:
 		return delivery.Compacted
 	case s == nil || w.Offset >= s.Start:
@@ -131,13 +131,18 @@ func (s *Shadow) served(read typed.ConsumerRead) (batches []*record.Batch) {
 	return batches
 }
 
-// commits reports whether the data batch b of the log is in no transaction, or in one whose COMMIT marker is below the high watermark.
-func (s *Shadow) commits(b *record.Batch) bool {
+// standingOf returns the standing of a data batch that the log has.
+func (s *Shadow) standingOf(b *record.Batch) delivery.Standing {
 	if !b.Transactional {
-		return true
+		return delivery.Committed
 	}
-	x := s.TransactionOf(b)
-	return x != nil && x.How == committedTxn && x.marker < s.HighWatermark
+	switch x := s.TransactionOf(b); {
+	case x == nil || x.How == open || x.marker >= s.HighWatermark:
+		return delivery.Open
+	case x.How == committedTxn:
+		return delivery.Committed
+	}
+	return delivery.Aborted
 }
 
 // foldAnswerToGroup judges the position of a member whose fetch the broker with the log s has answered. The group has skipped the
@@ -188,7 +193,7 @@ func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding
 	if b := finding.First; b != nil {
 		l.Was.Resumed.Unclean = l.Parts[g.slot].Fault(0, committed.Offsets(b.Base, b.Last)) != ""
 	}
-	if len(g.delivery.Skips()) > skipsBefore {
+	if finding.Skipped > 0 || len(g.delivery.Skips()) > skipsBefore {
 		l.countSkips(g)
 	}
 }

@@ -43,6 +43,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	}
 	f.moment = l.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
+	x.moved = f.moment
 	l.topicToChange(pt.Topic).failedOver = &pt.ID
 	l.applyTimeline(pt, f.Source == x.Authority)
 	l.bookActive(pt, f.Destination)
@@ -81,7 +82,7 @@ func (l *Ledger) foldProductionNamed(c id.Cluster, topic id.Topic) {
 			}
 		}
 		pt.Loss.timeline.Name(c, l.nextMoment())
-		pt.Loss.named = true
+		pt.Loss.moved = l.moment
 		l.topicToChange(pt.Topic).failedOver = &pt.ID
 		l.applyTimeline(pt, false)
 	}
@@ -99,6 +100,9 @@ func (l *Ledger) applyTimeline(pt *Part, tookOver bool) {
 	case !ok:
 		x.Authority = NoCluster
 	case current != x.Authority:
+		if x.moved > 0 {
+			x.moved = l.moment
+		}
 		l.setAuthority(pt, current, tookOver)
 		l.bookActive(pt, current)
 	}
@@ -122,10 +126,12 @@ func (l *Ledger) leadingPart(pt *Part) *Part {
 	if leading == nil {
 		return pt
 	}
-	if c, _ := leading.Loss.timeline.Current(); pt.Loss.involves(c) || pt.In[c].Mirrored {
-		return pt
+	c, _ := leading.Loss.timeline.Current()
+	own, _ := pt.Loss.timeline.Current()
+	if missed := pt.Loss.moved == 0 || own != c && pt.Loss.moved < leading.Loss.moved; missed && !pt.In[c].Mirrored {
+		return leading
 	}
-	return leading
+	return pt
 }
 
 // coveringPart returns a partition that has failed over through a mirror whose patterns cover the topic of pt, or nil. It also returns
@@ -164,7 +170,7 @@ func (l *Ledger) stayedOn(pt *Part) id.Cluster {
 // serving returns the clusters that have to serve all records of a partition: those that may be in production. It is empty until
 // production has moved for the first time.
 func (l *Ledger) serving(pt *Part) (set account.Clusters) {
-	if x := &l.leadingPart(pt).Loss; len(x.Failovers) > 0 || x.named {
+	if x := &l.leadingPart(pt).Loss; x.moved > 0 {
 		for _, c := range x.timeline.Candidates() {
 			set |= account.Only(c)
 		}

@@ -21,7 +21,7 @@ import (
 type Losses struct {
 	Authority   id.Cluster // NoCluster before the first mirror is started, and once production has deleted the topic
 	timeline    production.Timeline
-	named       bool // the operator has named the cluster in production
+	moved       production.Moment // when production was last promoted, named or given back; 0 before the first two
 	Failovers   []Failover
 	alignments  []Alignment
 	Lost        LossList

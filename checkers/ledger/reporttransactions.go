@@ -50,6 +50,14 @@ type turned struct {
 	first, marker       int64
 	committed           bool // at the source
 	active              bool // no failover had made another cluster active in place of the destination
+	failovers           int  // how many the partition had had when the stop aborted it
+}
+
+// inDrill reports whether the stop that aborted y turned out to be a drill.
+func (x *Losses) inDrill(y *turned) bool {
+	later := x.Failovers[min(y.failovers, len(x.Failovers)):]
+	i := slices.IndexFunc(later, func(f Failover) bool { return f.Destination == y.destination })
+	return i >= 0 && later[i].Undone
 }
 
 // is tells whether x, of some log, is the transaction that y tells of. A log may have lost its first batches, but no two
@@ -174,7 +182,7 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	}
 	x := s.Ended[i]
 	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
-		marker: x.marker, active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
+		marker: x.marker, failovers: len(pt.Loss.Failovers), active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
 	origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer))))
 	if origin != NoCluster {
 		y.source = origin // the transaction's coordinator may be further up a chain, or on c itself
@@ -242,7 +250,11 @@ func (s *Shadow) outcome(y *turned) ending {
 func (l *Ledger) committedAgain(pt *Part, y *turned) bool {
 	serving := l.serving(pt)
 	for c := range serving.All() {
-		if s := l.StandingLog(pt, c); s == nil || s.outcome(y) != committedTxn {
+		s := l.StandingLog(pt, c)
+		if s == nil {
+			return false
+		}
+		if expired := pt.Loss.inDrill(y) && y.first < s.Start && s.outcome(y) == open; !expired && s.outcome(y) != committedTxn {
 			return false
 		}
 	}

@@ -115,11 +115,11 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 	if s.Role != Leading || knowsOfMirror { // it follows its leader or its source
 		return
 	}
-	log, deletion := searchable{Shadow: s}, l.deletionOn(pt, c)
+	log := searchable{Shadow: s}
 	below := pt.book.Between(s.Start, start)
 	for i := range below {
 		if found, _ := log.find(&below[i]); found != absent {
-			below[i].Delete(deletion)
+			below[i].Delete(l.deletionOf(pt, c, &below[i]))
 		}
 	}
 }
@@ -136,24 +136,32 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 		switch {
 		case left.HoldsAt(w.Offset):
 		case compacted.ByKey || log.supersedes(w):
-			w.Compacted = true
+			w.Supersede(l.actOf(c))
 		case pt.In[c].Mirrored: // which settles nothing, because the source still has to serve it
 			w.Compacted = true
 			w.RemovedBy |= account.Only(c)
+		case w.Tombstone(): // only a mirror that has a value of the key needs it
+			deletion := l.deletionOf(pt, c, w)
+			deletion.AwaitedBy &= pt.book.CopiesOfOlderValues(w)
+			w.Delete(deletion)
 		default:
-			w.Delete(l.deletionOn(pt, c))
+			w.Delete(l.deletionOf(pt, c, w))
 		}
 	}
 }
 
-// deletionOn describes a deletion that the writable cluster c makes now.
-func (l *Ledger) deletionOn(pt *Part, c id.Cluster) account.Deletion {
+// deletionOf describes the deletion of w that the writable cluster c makes now. A mirror whose log starts above w was not going to
+// copy it, or to pass it on.
+func (l *Ledger) deletionOf(pt *Part, c id.Cluster, w *account.Write) account.Deletion {
 	topic, reached := l.Topics[pt.Topic], account.Only(c)
 	for range l.Clusters { // each round follows the chains one mirror further
 		for other, desired := range topic.Desired {
 			running := desired == record.WantMirroring || desired == record.WantPaused || pt.In[other].Mirrored
 			source := l.SourceCluster(id.Cluster(other), topic.Mirror[other])
-			if running && source != NoCluster && reached.Has(source) {
+			if !running || source == NoCluster || !reached.Has(source) {
+				continue
+			}
+			if log := l.StandingLog(pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= w.Offset {
 				reached |= account.Only(id.Cluster(other))
 			}
 		}
@@ -216,6 +224,6 @@ func (x *Losses) mentions(w *account.Write) bool {
 // reverses reports whether a stop has aborted the committed transaction of w.
 func (x *Losses) reverses(w *account.Write) bool {
 	return w.Batch.Transactional && slices.ContainsFunc(x.turned, func(y turned) bool {
-		return y.committed && y.producer == w.Batch.ProducerID && y.first <= w.Offset && w.Offset < y.marker
+		return y.committed && y.producer == w.Batch.ProducerID && y.first <= w.Offset && w.Offset < y.marker && !x.inDrill(&y)
 	})
 }

@@ -67,7 +67,9 @@ type Write struct {
 	RemovedBy    Clusters // those that deleted it on purpose, whether or not they were in production
 	TopicDeleted Clusters // those that deleted its topic while they had it
 
-	Deletions []Deletion // oldest first; never changed in place
+	// These are oldest first, and never changed in place.
+	Deletions     []Deletion
+	Supersessions []production.Act // the cleaner removed it in favour of a newer record, or because it was aborted
 }
 
 // Deletion says that a writable cluster has deleted a record on purpose. That settles the record only if the cluster was in
@@ -85,6 +87,14 @@ func (w *Write) Delete(d Deletion) {
 	w.RemovedBy |= Only(d.Cluster)
 	if !slices.ContainsFunc(w.Deletions, func(earlier Deletion) bool { return earlier.Act == d.Act }) {
 		w.Deletions = append(slices.Clip(w.Deletions), d)
+	}
+}
+
+// Supersede notes that a cleaner has removed w for the sake of another record.
+func (w *Write) Supersede(act production.Act) {
+	w.Compacted = true
+	if !slices.Contains(w.Supersessions, act) {
+		w.Supersessions = append(slices.Clip(w.Supersessions), act)
 	}
 }
 
@@ -124,6 +134,16 @@ func (b *Book) Promise(w *Write) {
 
 // Below returns the records below an offset.
 func (b *Book) Below(offset int64) []Write { return b.writes[:b.search(offset)] }
+
+// CopiesOfOlderValues returns the clusters that have stored a value of the key of w below its offset.
+func (b *Book) CopiesOfOlderValues(w *Write) (copies Clusters) {
+	for _, older := range b.Below(w.Offset) {
+		if older.Key == w.Key && older.Promised && !older.Tombstone() {
+			copies |= older.Copies
+		}
+	}
+	return copies
+}
 
 // Between returns the records from offset from up to, but not including, offset to.
 func (b *Book) Between(from, to int64) []Write { return b.writes[b.search(min(from, to)):b.search(to)] }
@@ -214,6 +234,9 @@ func (b *Book) Digest() (sum uint64) {
 			id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
 		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.TopicDeleted} {
 			h = event.Mix(h, uint64(set))
+		}
+		for _, act := range w.Supersessions {
+			h = event.Mix(h, uint64(act.At)<<8|uint64(act.Cluster))
 		}
 		for _, d := range w.Deletions {
 			h = event.Mix(event.Mix(h, uint64(d.At)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))

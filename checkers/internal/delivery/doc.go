@@ -6,9 +6,10 @@
 //   - Received, on any cluster.
 //   - Waived: it lay below the offset at which the group began or that an operator set, or compaction or retention had removed it when
 //     the group came to it.
-//   - Not committed in that log. It is judged again if it ever is.
+//   - Aborted in that log. It is judged again if a truncation ever undoes that.
 //
-// Any other record is a [Skip]. How the group came to its position does not decide that. It decides only the skip's [Cause].
+// Any other record is a [Skip], even if its transaction is still open. How the group came to its position does not decide that.
+// It decides only the skip's [Cause].
 //
 //	var g delivery.Group
 //	g.Moved(logOfA, 0)     // the group begins at offset 0

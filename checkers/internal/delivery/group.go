@@ -34,7 +34,7 @@ type Skip struct {
 	production.Act // where and when the group moved past it
 
 	Cause     Cause
-	Standing  Standing // Committed, Uncommitted or Uncopied
+	Standing  Standing // what the log had of it: anything but Foreign, Compacted or Deleted
 	Deletions int      // how many deletions the record had then
 	Received  bool     // the group has received it since
 }
@@ -86,7 +86,7 @@ func (g *Group) ReadThrough(log Log, from, to int64) {
 			continue
 		}
 		switch standing := log.Standing(w); {
-		case standing == Uncommitted:
+		case standing == Open, standing == Aborted:
 			g.withheld.add(w.ID())
 		case standing == Compacted, standing != Committed && w.Compacted: // the log may have changed since it responded
 			g.waived.add(w.ID())

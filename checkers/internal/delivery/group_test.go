@@ -18,13 +18,13 @@ const (
 
 // textLog is a log with one letter for each offset. A letter is the record's value; these stand for the record x:
 //
-//	?  in an open or aborted transaction    _  compacted    .  deleted by production    ,  uncopied
+//	?  aborted    o  in an open transaction    _  compacted    .  deleted by production    ,  uncopied
 type textLog struct {
 	cluster id.Cluster
 	text    string
 }
 
-var marks = map[byte]Standing{'?': Uncommitted, '_': Compacted, '.': Deleted, ',': Uncopied}
+var marks = map[byte]Standing{'?': Aborted, 'o': Open, '_': Compacted, '.': Deleted, ',': Uncopied}
 
 func onA(text string) textLog { return textLog{clusterA, text} }
 func onB(text string) textLog { return textLog{clusterB, text} }
@@ -134,6 +134,7 @@ var skipCases = []struct {
 	{"resets past a gap", func(c *consumer) { c.resetTo(onB("xx_"), 3); c.resume(onA("xxx"), 3) }, ""},
 	{"reads past an abort", func(c *consumer) { c.poll(onA("xx?x"), 2); c.resume(onB("xx?x"), 4) }, ""},
 	{"finds the abort replaced", func(c *consumer) { c.poll(onA("xx?x"), 2); c.poll(onA("xxxx"), 4) }, "2x"},
+	{"resumes above an open transaction", func(c *consumer) { c.resume(onB("xxo"), 3) }, "2x"},
 	{"commits above a record", func(c *consumer) { c.Committed(onA("xxx"), 3) }, "2x"},
 	{"outlives its topic", func(c *consumer) { c.TopicDeleted(clusterA); c.poll(onA("xyy"), 2) }, "1yt"},
 	{"is moved by an operator", func(c *consumer) {
@@ -191,6 +192,17 @@ func TestFinding(t *testing.T) {
 	c.resetTo(onA("xxxxx"), 7) // above the high watermark
 	if c.poll(onA("xxxxxxx"), 7); c.last.Resumed || c.last.Skipped != 2 || !c.last.Stale {
 		t.Errorf("%+v", c.last)
+	}
+}
+
+func TestASkipInAnOpenTransactionIsFoundAtItsCommit(t *testing.T) {
+	c := consumer{width: 1}
+	c.resetTo(onA("xx"), 0)
+	if c.resume(onB("xxo"), 3); c.last.Skipped != 0 {
+		t.Errorf("before the commit: %+v", c.last)
+	}
+	if c.poll(onB("xxx"), 3); c.last.Skipped != 1 || c.skipped() != "2x" {
+		t.Errorf("after the commit: %+v, skips %q", c.last, c.skipped())
 	}
 }
 

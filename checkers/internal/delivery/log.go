@@ -35,10 +35,11 @@ type Standing uint8
 
 // The standings.
 const (
-	Foreign     Standing = iota // the log has another record at its offset, or ends before it
-	Committed                   // a read_committed consumer receives it
-	Uncommitted                 // its transaction is open or aborted
-	Compacted                   // the cleaner has removed it, and not because it was aborted
-	Deleted                     // it is below the log start offset, and no group can be owed it
-	Uncopied                    // it is below the log start offset, although production may not have deleted it
+	Foreign   Standing = iota // the log has another record at its offset, or ends before it
+	Committed                 // a read_committed consumer receives it
+	Open                      // its transaction has no marker below the high watermark
+	Aborted                   // its transaction has been aborted
+	Compacted                 // the cleaner has removed it, and not because it was aborted
+	Deleted                   // it is below the log start offset, and no group can be owed it
+	Uncopied                  // it is below the log start offset, although production may not have deleted it
 )

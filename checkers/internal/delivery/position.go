@@ -184,21 +184,27 @@ func (g *Group) judge(log Log, m *member, position int64) (finding Finding) {
 
 // pass applies that the group's position is above w. It reports whether that skips a record which the log has as committed.
 func (g *Group) pass(log Log, w *account.Write, cause Cause) bool {
+	k := w.ID()
+	at, skipped := g.findSkip(k)
+	undecided := skipped && g.skips[at].Standing == Open && g.skips[at].Cause == ByOffset
 	lapsed := cause == ByResetPolicy && w.Offset >= g.latest
-	if g.accountsFor(w) || w.Offset < g.setTo && !lapsed {
+	if g.received.has(k) || g.waived.has(k) || skipped && !undecided || w.Offset < g.setTo && !lapsed {
 		return false
 	}
 	standing := log.Standing(w)
 	if standing == Committed && w.RemovedBy != 0 && w.Offset < g.raisedTo {
 		standing = Uncopied
 	}
+	skip := Skip{Key: k, Act: log.Bounds().Now, Cause: cause, Standing: standing, Deletions: len(w.Deletions)}
 	switch {
+	case standing == Foreign, standing == Aborted && (cause != ByResetPolicy || g.withheld.has(k)):
+	case undecided && standing == Committed:
+		g.skips[at] = skip
+	case undecided:
 	case standing == Deleted, standing == Compacted:
-		g.waived.add(w.ID())
-	case standing == Committed, standing == Uncopied, standing == Uncommitted && cause == ByResetPolicy && !g.withheld.has(w.ID()):
-		i, _ := g.findSkip(w.ID())
-		skip := Skip{Key: w.ID(), Act: log.Bounds().Now, Cause: cause, Standing: standing, Deletions: len(w.Deletions)}
-		g.skips = slices.Insert(g.skips, i, skip)
+		g.waived.add(k)
+	default:
+		g.skips = slices.Insert(g.skips, at, skip)
 	}
 	return standing == Committed
 }

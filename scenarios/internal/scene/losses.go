@@ -156,11 +156,18 @@ func (t lossTotal) String() string {
 	}
 	switch {
 	case t.harmless == t.records:
-		line += "; no loss: never committed, or deleted on purpose"
+		line += "; no loss, because " + t.whyHarmless()
 	case t.harmless > 0:
-		line += fmt.Sprintf("; %d never committed, or deleted on purpose", t.harmless)
+		line += fmt.Sprintf("; %d are no loss, because %s", t.harmless, t.whyHarmless())
 	}
 	return line
+}
+
+func (t lossTotal) whyHarmless() string {
+	if t.acknowledged == 0 {
+		return "no producer was told of their commit"
+	}
+	return "they were never committed, or production removed them on purpose"
 }
 
 // notMirrored returns the records that a failover lost, except those that the destination once had.
