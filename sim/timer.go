@@ -17,6 +17,7 @@ type timer struct {
 	name  node.Timer
 	node  id.Node
 	armed bool
+	long  bool        // it was armed for more than shortWait
 	at    id.Duration // when it fires
 	seq   uint64      // its age, for the calm order
 	// The queue's entry of this slot; queuedSeq 0: none. It may be earlier than the timer, which was armed anew in the
@@ -88,6 +89,7 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	}
 	t := &w.timers.slots[s]
 	w.seq++
+	t.long = after > shortWait
 	t.armed, t.at, t.seq = true, w.tick(w.now+after), w.timerSeq(t)
 	if t.queuedSeq != 0 && t.queuedAt <= t.at {
 		return
@@ -119,6 +121,9 @@ func (w *World) takeTimer(e entry) bool {
 	if t.seq != e.seq || t.at != e.at {
 		w.queueTimer(e.slot)
 		return false
+	}
+	if t.long {
+		w.waited = max(w.waited, e.at)
 	}
 	if w.nodes[t.node].hinders() {
 		w.hold(t.node, held{Fire, e.slot, t.seq, e.at})

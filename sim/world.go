@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/sim/choice"
 )
@@ -57,10 +58,11 @@ type Spec struct {
 // monitors, choosers and boot functions share allows it.
 type World struct {
 	now         id.Duration
-	seq         uint64 // of the last thing that was queued, from 1
-	queue       queue  // of timers
-	near        queue  // of messages and backlogs, which are few and due soon, and so need not pass the timers in a heap
-	stale       int    // entries of the queues whose message or timer is gone
+	waited      id.Duration // when the last long timer fired, or the last slow message arrives; see Skip
+	seq         uint64      // of the last thing that was queued, from 1
+	queue       queue       // of timers
+	near        queue       // of messages and backlogs, which are few and due soon, and so need not pass the timers in a heap
+	stale       int         // entries of the queues whose message or timer is gone
 	messages    []message
 	free        int32 // the first free slot of messages, -1 if none
 	timers      timers
@@ -223,7 +225,7 @@ func (w *World) observe(n id.Node, e *event.Event) {
 	if e.Kind == event.Appended {
 		appended := typed.AsAppended(e)
 		if appended.Batch != nil && appended.Origin.Creates() { // nothing shares the new batch yet
-			appended.Batch.Origin.Event, appended.Batch.Origin.Node = e.Index, n
+			appended.Batch.Origin = record.Origin{Event: e.Index, Node: n, At: w.now}
 		}
 	}
 	w.events++

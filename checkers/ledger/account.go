@@ -314,7 +314,11 @@ func (a *audit) leftBehind(w *account.Write, c id.Cluster) AccountEntry {
 			r.cluster = lastToC.Source
 		}
 	}
-	return a.removed(w, c, r)
+	entry := a.removed(w, c, r)
+	if r.fate == account.NotMirrored && w.RemovedBy.Has(c) {
+		entry.Why += ", because " + a.name(c) + " had deleted its copy before the promotion"
+	}
+	return entry
 }
 
 // removed returns the entry of a record whose fate on cluster c is the removal r.

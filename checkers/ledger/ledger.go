@@ -75,6 +75,7 @@ type Ledger struct {
 		Epoch       Epoch // EpochAdded: the newest entry before, noEpoch if it is not judged
 		LeaderEpoch int32 // of the partition's registration
 		lostTail    bool  // Recovered: the log came back shorter
+		Outlived    bool  // StartMoved: a leader has removed only records that were older than its cluster's retention.ms
 		FirstOwn    bool  // Appended: the broker's first local batch after a stop
 		Next        int64 // ConsumerRead: the position before; -1 if unknown
 		Judgeable   bool  // ConsumerRead: the serving log has not been cut since it answered
@@ -237,7 +238,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	if int(e.Node) >= len(l.Nodes) {
 		return
 	}
-	if e.Kind != event.PointReached {
+	if e.Kind != event.PointReached && e.Kind != event.TimeSkipped {
 		l.Calm = e.At
 		l.Outages.Observe(e)
 	}

@@ -41,6 +41,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	if source == NoCluster {
 		source = f.Destination
 	}
+	l.bookOverdue(pt, f.Destination)
 	f.moment = l.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
 	x.moved = f.moment

@@ -177,7 +177,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	}
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	if appended.Origin != event.FromLeader || l.Log(s.Leader, pt.ID) == nil { // a follower appends nothing new
-		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e.Index)
+		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e)
 	}
 	if s.deleted { // the broker has not heard of the topic's deletion yet
 		for w := range pt.book.Of(b) {

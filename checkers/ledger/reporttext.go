@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -104,8 +105,17 @@ func (x *TurnedTransaction) text(names *id.Names) string {
 		Several(x.Records, "record", "records") + ", aborted at offset " + Num(x.Abort)
 }
 
-// SpellAge is a time in whole milliseconds.
-func SpellAge(d id.Duration) string { return (d / id.Millisecond * id.Millisecond).String() }
+// SpellAge formats a time in whole milliseconds, or from one hour on in days, hours and whole minutes.
+func SpellAge(d id.Duration) string {
+	const hour, day = 60 * id.Minute, 24 * 60 * id.Minute
+	switch {
+	case d >= day:
+		return fmt.Sprintf("%dd%02dh%02dm", d/day, d%day/hour, d%hour/id.Minute)
+	case d >= hour:
+		return fmt.Sprintf("%dh%02dm", d/hour, d%hour/id.Minute)
+	}
+	return (d / id.Millisecond * id.Millisecond).String()
+}
 
 // printed returns the records that a verbose report lists under a category. No record is both copied again and not.
 func (r *LossReport) printed(c account.Category) []LostRecord {

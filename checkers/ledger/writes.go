@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -33,7 +34,7 @@ func (l *Ledger) foldBatchSent(sent typed.BatchSent) {
 // bookAcknowledged notes that cluster c has acknowledged o at offset base. That promises the records, unless they are in a transaction.
 // Another cluster may have appended them: a promoted one recognizes the retry of a batch that it has mirrored. No cluster has if
 // the broker took them for the retry of another producer's batch with the same ID, epoch and sequence.
-func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, index uint64) {
+func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, e *event.Event) {
 	if o.Acks == 0 {
 		return
 	}
@@ -41,7 +42,7 @@ func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, ind
 	b := cmp.Or(appended, pt.book.BatchAt(base, o.Crc))
 	if b == nil && o.built != nil && base >= pt.In[c].highestStart { // the book forgets deleted records
 		b = o.built.At(base, pt.In[c].LeaderEpoch)
-		pt.book.AddUnstored(b, l.actOf(c), index)
+		pt.book.AddUnstored(b, l.actOf(c), e)
 	}
 	if b == nil {
 		return
@@ -108,18 +109,22 @@ func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionRe
 	l.openWrites = others
 }
 
-// bookStartMoving notes the records that a writable leader is about to delete by moving the start of its log s.
+// bookStartMoving notes the records that a leader is about to delete by moving the start of its log s. A read-only leader deletes
+// records of its own accord only if they have outlived its retention.ms. Otherwise it follows its source.
 func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int64) {
-	c := l.Cluster(broker)
-	knowsOfMirror := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
-	if s.Role != Leading || knowsOfMirror { // it follows its leader or its source
-		return
-	}
-	log := searchable{Shadow: s}
-	below := pt.book.Between(s.Start, start)
-	for i := range below {
+	c, log := l.Cluster(broker), searchable{Shadow: s}
+	var removed []*account.Write
+	l.Was.Outlived = s.Role == Leading && start <= s.End
+	for below, i := pt.book.Between(s.Start, start), 0; s.Role == Leading && i < len(below); i++ {
 		if found, _ := log.find(&below[i]); found != absent {
-			below[i].Delete(l.deletionOf(pt, c, &below[i]))
+			removed = append(removed, &below[i])
+			l.Was.Outlived = l.Was.Outlived && (found == cleaned || l.outlived(pt, c, &below[i]))
+		}
+	}
+	readOnly := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
+	for _, w := range removed {
+		if !readOnly || l.outlived(pt, c, w) {
+			w.Delete(l.deletionOf(pt, c, w))
 		}
 	}
 }

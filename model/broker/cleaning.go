@@ -9,15 +9,16 @@ import (
 // retain is a pass of retention over a partition that this broker leads; its followers hear of the new log start with their
 // next fetch. In Kafka every replica does this by itself, by its own clock, with the same outcome.
 //
-// The log of a mirrored topic that is not STOPPED begins where the source's begins (section 10 of the design), so that its
-// leader does no retention of its own: what it deleted by its own clock the source might still have, and the two logs would
-// have no common start. An internal topic is compacted, and nothing is deleted from it by age.
+// A read-only mirror follows its source's log start offset. Whether it also applies retention.ms is the decision mirror-retention. An
+// internal topic is compacted, and nothing is deleted from it by age.
 func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 	t, r := b.image.Topic(c.Partition.Topic), b.find(c.Partition)
-	if t == nil || r == nil || !r.IsLeader() || t.Internal != record.NotInternal || !b.mirror.Writable(r, env) {
+	if t == nil || r == nil || !r.IsLeader() || t.Internal != record.NotInternal {
 		return
 	}
-	r.Retain(c.Before, env)
+	if b.mirror.Writable(r, env) || c.ByClock && env.Config.RetainsOnMirror() {
+		r.Retain(c.Before, env)
+	}
 }
 
 // compact is a pass of this broker's cleaner over its replica of a partition, leading or following: every replica is cleaned

@@ -42,6 +42,10 @@ func (b *Broker) receiveGroup(from id.Node, body wire.Body, env *replica.Env) bo
 		b.commitOffset(from, m, env)
 	case *wire.OffsetFetchRequest:
 		b.group.Fetch(from, m, env)
+	case *wire.OffsetRetentionCommand:
+		r := b.groupsOf(m.Group)
+		b.group.Expire(m, r, env)
+		b.after(r, env)
 	case *wire.ListGroupsRequest:
 		env.Out.Send(from, &wire.ListGroupsResponse{Groups: b.group.List(), Correlation: m.Correlation})
 	case *wire.LowerOffsetsRequest:

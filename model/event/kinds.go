@@ -202,9 +202,11 @@ const (
 	GroupFilterValue Kind = 94
 	// ProductionNamed says that the operator has declared a topic to be in production on the admin's cluster.
 	ProductionNamed Kind = 95
+	// TimeSkipped says that the simulator has moved its clock over a period in which the nodes would only have polled. The period ends at this event, whose node means nothing.
+	TimeSkipped Kind = 96
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 95 + 1
+	Kinds int = 96 + 1
 )
 
 var groups = [Kinds]Group{
@@ -303,6 +305,7 @@ var groups = [Kinds]Group{
 	GroupFilterChanged:    MetadataEvents,
 	GroupFilterValue:      OutsideEvents,
 	ProductionNamed:       AdminEvents,
+	TimeSkipped:           WorldEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -401,6 +404,7 @@ var schemas = [Kinds]Schema{
 	GroupFilterChanged:    {"group-filter-changed", []string{"Mirror", "Peer:group", "From:exclude", "To:passes"}},
 	GroupFilterValue:      {"group-filter-value", []string{"Cause:stage", "Op", "Mirror", "Peer:group", "From:exclude", "To:passes"}},
 	ProductionNamed:       {"production-named", []string{"Partition:topic"}},
+	TimeSkipped:           {"time-skipped", []string{"Offset:duration"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1139,6 +1143,10 @@ func (e *Event) values() []value {
 	case ProductionNamed:
 		return []value{
 			{"topic", e.Partition.Topic},
+		}
+	case TimeSkipped:
+		return []value{
+			{"duration", id.Duration(e.Offset)},
 		}
 	}
 	return nil

@@ -9,11 +9,11 @@ import (
 var units = []struct {
 	name string
 	size Duration
-}{{"h", 60 * Minute}, {"m", Minute}, {"s", Second}, {"ms", Millisecond}, {"us", Microsecond}}
+}{{"d", 24 * 60 * Minute}, {"h", 60 * Minute}, {"m", Minute}, {"s", Second}, {"ms", Millisecond}, {"us", Microsecond}}
 
-// String is the duration in the largest unit that gives a whole number: 1500ms, 2s, 1m.
+// String is the duration in the largest unit up to hours that gives a whole number: 1500ms, 2s, 1m, 48h.
 func (d Duration) String() string {
-	for _, u := range units {
+	for _, u := range units[1:] {
 		if d%u.size == 0 && d != 0 {
 			return strconv.FormatInt(int64(d/u.size), 10) + u.name
 		}
@@ -21,7 +21,7 @@ func (d Duration) String() string {
 	return "0s"
 }
 
-// ParseDuration reads a whole number and a unit: us, ms, s, m or h. The result is at most 2^53 microseconds.
+// ParseDuration reads a whole number and a unit: us, ms, s, m, h or d. The result is at most 2^53 microseconds.
 func ParseDuration(s string) (Duration, error) {
 	i := len(s) - len(strings.TrimLeft(s, "0123456789"))
 	n, err := strconv.ParseInt(s[:i], 10, 64)
@@ -32,5 +32,5 @@ func ParseDuration(s string) (Duration, error) {
 			}
 		}
 	}
-	return 0, fmt.Errorf("%q is not a time: a whole number and us, ms, s, m or h, such as 500ms", s)
+	return 0, fmt.Errorf("%q is not a time: a whole number and us, ms, s, m, h or d, such as 500ms", s)
 }

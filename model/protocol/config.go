@@ -85,6 +85,7 @@ type Config struct {
 	AlignmentTruncation AlignmentTruncation // D76
 	FailoverCompaction  FailoverCompaction  // D77
 	TieredCheck         TieredCheck         // D78
+	MirrorRetention     MirrorRetention     // D79
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -66,6 +66,7 @@ var simpleAnswers = []answer{
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
 	yes("D74", (*protocol.Config).KeepsELRSafe, false, true),
 	yes("D78", (*protocol.Config).FailsTieredInAnyState, false, true),
+	yes("D79", (*protocol.Config).RetainsOnMirror, false, true),
 	yes("D77", (*protocol.Config).KeepsFailoverValues, false, true),
 	yes("D76", func(c *protocol.Config) bool {
 		safe := *c

@@ -219,6 +219,7 @@ func hardened() Preset {
 			{"D60", "local-leader", Changed, asAligned},
 			{"D64", "consecutive", Changed, asAligned},
 			{"D70", "live-replicas", Changed, asAligned},
+			{"D79", "own", Changed, "As in aligned: with source, a standby cannot have a shorter retention than production."},
 		},
 	}
 }
@@ -369,4 +370,5 @@ var table = []row{
 	choose("D76", "lme", "lme", "lme†").in("ReplicaManager.maybeTruncateForLeaderEpoch, July 2026"),
 	choose("D77", "across*", "across*", "across*"),
 	choose("D78", "while-mirroring*", "while-mirroring*", "any-state†").in("MirrorMetadataManager.applyStateTransition"),
+	choose("D79", "source*", "source*", "own†").in("LogManager.cleanupLogs, July 2026"),
 }

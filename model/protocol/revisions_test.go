@@ -90,6 +90,7 @@ D75 deposed-fetcher    none*            none*            none*
 D76 alignment-truncation lme            lme              lme†
 D77 failover-compaction across*         across*          across*
 D78 tiered-check       while-mirroring* while-mirroring* any-state†
+D79 mirror-retention   source*          source*          own†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

@@ -44,6 +44,7 @@ var readers = map[string]string{
 	"AlignmentTruncation": "TruncatesOnlyAtDivergence",
 	"FailoverCompaction":  "KeepsFailoverValues",
 	"TieredCheck":         "FailsTieredInAnyState",
+	"MirrorRetention":     "RetainsOnMirror",
 	"ACLSync":             "ReplacesACLs",
 	"ELRUpkeep":           "KeepsELRSafe",
 	"SourceEpoch":         "StoresSourceEpoch",

@@ -87,6 +87,7 @@ type Batch struct {
 type Origin struct {
 	Event uint64
 	Node  id.Node
+	At    id.Duration // the batch's timestamp; 0 in an initial log
 }
 
 // Count is the number of offsets that the batch takes.

@@ -46,6 +46,9 @@ type Settings struct {
 	LongPollTimeout id.Duration // replaces FetchTimeout for a fetch that the leader may hold; 0: FetchTimeout
 
 	EligibleReplicas int64 // 1: eligible leader replicas (KIP-966), the default since Kafka 4.1; 0: the last ISR member stays in the ISR
+
+	RetentionCheck   id.Duration // log.retention.check.interval.ms; 0: records, tombstones, markers and offsets never expire
+	OffsetsRetention id.Duration // offsets.retention.minutes
 }
 
 // FetchDeadline returns how long a follower or mirror fetcher waits for the response to a fetch that the leader may hold
@@ -92,6 +95,9 @@ func Default() Settings {
 		ProducerIdBlock: 1000,
 
 		EligibleReplicas: 1,
+
+		RetentionCheck:   5 * id.Minute,
+		OffsetsRetention: 7 * 24 * 60 * id.Minute,
 	}
 }
 
@@ -165,6 +171,8 @@ func (s *Settings) Table() []Setting {
 			Number: &s.EligibleReplicas,
 			Max:    1,
 		},
+		from0("retention-check", "interval at which records, tombstones, markers and group offsets expire; 0s: never", &s.RetentionCheck),
+		d("offsets-retention", "offsets.retention.minutes", &s.OffsetsRetention),
 	}
 }
 

@@ -1,6 +1,9 @@
 package wire
 
-import "mirrorsim/model/id"
+import (
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
 
 // ProduceCommand has a producer client write Count records to a partition. The runner sends it, from id.None.
 type ProduceCommand struct {
@@ -61,6 +64,22 @@ type AdminCommand struct{ Request Body }
 type RetentionCommand struct {
 	Partition id.Partition
 	Before    int64 // an offset
+
+	ByClock bool // it is the periodic check of retention.ms, which the protocol may run on a read-only mirror too
+}
+
+// OffsetRetentionCommand is the moment at which a group's committed offset has gone unused for offsets.retention.minutes.
+type OffsetRetentionCommand struct {
+	Group     record.Group
+	Partition id.Partition
+}
+
+// API is that of a RetentionCommand.
+func (*OffsetRetentionCommand) API() API { return RetentionCommandAPI }
+
+// Words of the message; see Body.
+func (b *OffsetRetentionCommand) Words(dst []uint64) []uint64 {
+	return append(dst, uint64(b.Partition.Word()), uint64(b.Group.Client), 0)
 }
 
 // CompactCommand is a pass of a broker's log cleaner over its replica of a partition.

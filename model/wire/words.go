@@ -228,7 +228,7 @@ func (b *ControllerHeartbeatRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *RetentionCommand) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.Before))
+	return append(dst, uint64(b.Partition.Word())|id.Bit64(b.ByClock)<<32, uint64(b.Before))
 }
 
 // Words of the message; see Body.

@@ -1020,4 +1020,11 @@ var rows = [event.Kinds]row{
 			{name: "topic", slot: slotTopic, form: topic},
 		},
 	},
+	event.TimeSkipped: {
+		doc:  "TimeSkipped says that the simulator has moved its clock over a period in which the nodes would only have polled. The period ends at this event, whose node means nothing.",
+		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
+		fields: []field{
+			{name: "duration_us", slot: slotOffset, form: duration, means: "the length of the period"},
+		},
+	},
 }

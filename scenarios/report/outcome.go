@@ -206,7 +206,7 @@ func (s *screen) writeScene(x *scene.Scene) {
 	}
 	s.writeExchanges(x)
 	if len(x.Logs) > 0 {
-		heading := "Logs at " + narrate.InSeconds(int64(x.At)) + "s"
+		heading := "Logs at " + narrate.Time(x.At)
 		if len(x.Logs) > s.logs {
 			heading += fmt.Sprintf(" (%d of %d)", s.logs, len(x.Logs))
 		}

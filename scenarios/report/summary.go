@@ -35,7 +35,7 @@ func (s *Summary) Narrator() runner.Narrator {
 func (s *Summary) Text(r *runner.Result) string {
 	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, failures: r.Failures, refused: r.Refused,
 		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures,
-		totals: totals(r.Events, r.Virtual) + fmt.Sprintf(", hash %016x", r.Hash)}
+		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if !r.Violated() {
 		o.warnings = len(r.Warnings)
 	}
@@ -84,5 +84,12 @@ func (s *Summary) HistoryText(r *CheckedHistory) string {
 }
 
 func totals(events uint64, elapsed id.Duration) string {
-	return checkers.Several(events, "event", "events") + " in " + narrate.InSeconds(int64(elapsed)) + "s"
+	return checkers.Several(events, "event", "events") + " in " + narrate.Time(elapsed)
+}
+
+func skippedTime(d id.Duration) string {
+	if d == 0 {
+		return ""
+	}
+	return ", of which " + narrate.Time(d) + " was idle and skipped"
 }

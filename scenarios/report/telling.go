@@ -46,7 +46,9 @@ func writeLosses(b *strings.Builder, r *runner.Result) {
 	for i := range reports {
 		text := string(reports[i].AppendText(nil, r.Names))
 		name := r.Names.Partition(reports[i].Partition)
-		text = bothWritable.ReplaceAllString(text, fmt.Sprintf("${1}%.1fs", float64(reports[i].BothWritable)/float64(id.Second)))
+		if both := reports[i].BothWritable; both < 60*id.Minute {
+			text = bothWritable.ReplaceAllString(text, fmt.Sprintf("${1}%.1fs", float64(both)/float64(id.Second)))
+		}
 		text = strings.TrimPrefix(text, "partition "+name)
 		if named[text] == nil {
 			texts = append(texts, text)

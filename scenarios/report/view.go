@@ -132,7 +132,7 @@ func (x *Inspection) Finish(r *runner.Result) error {
 	case x.event != math.MaxUint64 && x.event >= r.Events:
 		return badView("at", v.At, fmt.Sprint("the last event is ", r.Events-1))
 	case x.at != math.MaxInt64 && x.at-id.Millisecond > r.Virtual:
-		return badView("at", v.At, "the run ends at "+narrate.InSeconds(int64(r.Virtual))+"s")
+		return badView("at", v.At, "the run ends at "+narrate.Time(r.Virtual))
 	}
 	if x.shown = cmp.Or(x.states[x.shownProperty], x.states[""]); x.shown.state != nil { // some properties are checked at the end
 		x.rows = x.rows[:x.shown.rows]
@@ -178,7 +178,7 @@ func (x *Inspection) Text() string {
 		b.WriteString("\nNOTE a view is empty, because nothing matches its filters at that time\n")
 	}
 	if s := x.shown.state; s != nil {
-		fmt.Fprintf(&b, "\nState at %ss, after event #%d", narrate.InSeconds(int64(s.At)), s.Event)
+		fmt.Fprintf(&b, "\nState at %s, after event #%d", narrate.Time(s.At), s.Event)
 		if x.shownProperty != "" {
 			fmt.Fprintf(&b, ", where the failure of %s was detected", x.shownProperty)
 		} else if x.event < s.Event {

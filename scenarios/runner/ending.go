@@ -11,7 +11,7 @@ import (
 // cutShort records why the run ends before its scenario does. The first reason stands.
 func (r *Execution) cutShort(why string) {
 	if r.Result.CutShort == "" {
-		r.Result.CutShort = fmt.Sprintf("the run was cut short at %ss, because %s", narrate.InSeconds(int64(r.World.Now())), why)
+		r.Result.CutShort = fmt.Sprintf("the run was cut short at %s, because %s", narrate.Time(r.World.Now()), why)
 	}
 }
 

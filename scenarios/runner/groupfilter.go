@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
@@ -62,4 +63,33 @@ func changesGroupFilter(s *format.Scenario, steps []format.Step, m *format.Mirro
 		}
 		return false
 	})
+}
+
+// changedFilter is the last change to a group filter of a mirror on a cluster, for one group.
+type changedFilter struct {
+	cluster id.Cluster
+	typed.GroupFilterChanged
+}
+
+// observeGroupFilters keeps the filters that differ from those of a mirror's statement.
+func (w *watch) observeGroupFilters(e *event.Event) {
+	c := w.cluster[e.Node]
+	if e.Kind == event.GroupFilterChanged {
+		w.filters = append(slices.Clip(w.filters), changedFilter{c, typed.AsGroupFilterChanged(e)})
+		return
+	}
+	removed := typed.AsMirrorRemoved(e).Mirror
+	w.filters = slices.DeleteFunc(slices.Clone(w.filters), func(x changedFilter) bool { return x.cluster == c && x.Mirror == removed })
+}
+
+// syncsGroup reports whether the present filters of mirror m on cluster c let a group through.
+func (r *Execution) syncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool {
+	declared, name := r.Scenario.FindMirror(format.MirrorRef{Cluster: r.Names.Cluster(c), Name: r.Names.Mirror(m)}), r.Names.Node(group)
+	passes := map[bool]bool{false: passesFilter(false, declared.Groups, name), true: passesFilter(true, declared.NoGroups, name)}
+	for _, x := range r.watch().filters {
+		if x.cluster == c && x.Mirror == m && x.Group == group {
+			passes[x.Exclude] = x.Passes
+		}
+	}
+	return passes[false] && passes[true]
 }

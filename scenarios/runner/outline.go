@@ -174,6 +174,9 @@ func (o *Outline) add(n outlineRow) {
 
 func (o *Outline) write(r *outlineRow) {
 	at := fmt.Sprintf("%.1fs", float64(r.at)/float64(id.Second))
+	if r.at >= 60*id.Minute {
+		at = narrate.Time(r.at)
+	}
 	if at == o.said {
 		at = ""
 	} else {

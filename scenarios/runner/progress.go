@@ -32,6 +32,9 @@ type Execution struct {
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
+	clocks      clocks
+	skipAgainAt id.Duration // idle time is not looked for before then
+
 	quietHint uint // where isQuiet resumes its search; no result depends on it
 
 	FaultsEnd bool // faults that have not fallen yet never do
@@ -161,17 +164,24 @@ func (r *Execution) Waiting() bool {
 	return false
 }
 
-// Elapse lets one thing happen, at most at that time: an input is handled, or a fault ends. It answers false when nothing is
-// left to happen by then, or nothing at all.
+// Elapse lets one thing happen, at most at that time: an input is handled, a fault ends, or retention is checked. It returns false when
+// nothing is left to happen by then, or nothing at all.
 func (r *Execution) Elapse(at id.Duration) bool {
 	limit := at
 	if len(r.Due) > 0 && r.Due[0].At < at {
 		limit = r.Due[0].At
 	}
+	r.skipIdle(limit)
+	check := r.nextCheck()
 	switch {
-	case r.World.NextUntil(limit):
+	case r.World.NextUntil(min(limit, check)):
 		return true
-	case r.failed() || limit == at:
+	case r.failed():
+		return false
+	case check < limit:
+		r.check()
+		return true
+	case limit == at:
 		return false
 	}
 	d := r.Due[0]

@@ -44,6 +44,8 @@ type Options struct {
 	Strict bool
 	// Tap, if not nil, sees every message and is called between steps.
 	Tap sim.Tap
+
+	neverSkip bool // simulate idle time too; for the test that skipping changes nothing
 }
 
 // Result is what a run came to.
@@ -69,6 +71,7 @@ type Result struct {
 
 	Deliveries, Events, Choices uint64
 	Virtual                     id.Duration
+	Skipped                     id.Duration // the part of Virtual that was idle, and was not simulated
 	Coverage                    Coverage
 	Reach                       Reach
 	Cost                        Cost

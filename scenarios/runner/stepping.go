@@ -90,9 +90,9 @@ func (h *Hooks) end(r *Execution) {
 // NextOwn is when the run does something by itself, if nothing happens before.
 func (r *Execution) NextOwn() id.Duration {
 	if len(r.Due) > 0 && r.Due[0].At < r.At.Limit {
-		return r.Due[0].At
+		return min(r.Due[0].At, r.nextCheck())
 	}
-	return r.At.Limit
+	return min(r.At.Limit, r.nextCheck())
 }
 
 // properties are those that a run is judged by; none means all. Of an explored run noHotLoop is not asked: between two ticks no

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/sim"
 )
@@ -33,7 +34,10 @@ type watch struct {
 	points  []pointReached        // so far
 	last    pointReached          // where the last event was: its node and partition
 	waiting waitingPartition      // since the previous turn
-	holders atomic.Int32          // how many worlds share it at most; 0: it is one world's alone
+	idle    idleness
+	offsets expiry.Offsets
+	filters []changedFilter // oldest first; never changed in place
+	holders atomic.Int32    // how many worlds share it at most; 0: it is one world's alone
 
 	led    bool    // a mirrored partition has entered a state, so its leader has run
 	breach *breach // nil unless a leader under test has ended the run
@@ -141,7 +145,12 @@ func (w *watch) Observe(e *event.Event) {
 		w.reach.Node = e.Node // who is there
 	}
 	w.note(e)
+	w.idle.observe(e)
 	switch e.Kind {
+	case event.GroupStored, event.OffsetStored:
+		w.observeOffsets(e)
+	case event.GroupFilterChanged, event.MirrorRemoved:
+		w.observeGroupFilters(e)
 	case event.TopicCreated:
 		w.topicCreated(topicOn{w.cluster[e.Node], w.bare(e.Partition.Topic)}, e.Partition.Topic)
 	case event.StateEntered:
@@ -262,6 +271,9 @@ func (w *watch) Clone() sim.Monitor {
 		bare:    w.bare,
 		led:     w.led,
 		breach:  w.breach,
+		idle:    w.idle,
+		filters: w.filters,
+		offsets: w.offsets.Clone(),
 	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()

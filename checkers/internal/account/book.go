@@ -52,10 +52,11 @@ func KeysOf(b *record.Batch) iter.Seq[Key] {
 type Write struct {
 	Offset int64
 	record.Record
-	Batch    *record.Batch     // as first appended
-	Appended uint64            // the event that first appended it
-	Cluster  id.Cluster        // where it was written
-	Written  production.Moment // and when
+	Batch     *record.Batch     // as first appended
+	Appended  uint64            // the event that first appended it
+	Cluster   id.Cluster        // where it was written
+	Written   production.Moment // and when
+	Timestamp id.Duration       // the virtual time of that
 
 	Acknowledged bool // its producer got a successful response
 	Promised     bool // acknowledged and, in a transaction, committed; or committed in an initial log
@@ -189,22 +190,31 @@ func (b *Book) Of(batch *record.Batch) iter.Seq[*Write] {
 }
 
 // Add notes that a cluster has appended a batch at the given event.
-func (b *Book) Add(batch *record.Batch, by production.Act, index uint64) {
-	b.add(batch, by, Only(by.Cluster), index)
+func (b *Book) Add(batch *record.Batch, by production.Act, e *event.Event) {
+	b.add(batch, by, Only(by.Cluster), e)
 }
 
 // AddUnstored notes that a cluster has acknowledged a batch at the given event, although no cluster has appended it.
-func (b *Book) AddUnstored(batch *record.Batch, by production.Act, index uint64) {
-	b.add(batch, by, 0, index)
+func (b *Book) AddUnstored(batch *record.Batch, by production.Act, e *event.Event) {
+	b.add(batch, by, 0, e)
 }
 
-func (b *Book) add(batch *record.Batch, by production.Act, copies Clusters, index uint64) {
+func (b *Book) add(batch *record.Batch, by production.Act, copies Clusters, e *event.Event) {
 	for k := range KeysOf(batch) {
 		if w := b.Find(k); w != nil {
 			w.Copies |= copies
 			continue
 		}
-		w := Write{Offset: k.Offset, Record: k.Record, Batch: batch, Appended: index, Cluster: by.Cluster, Written: by.At, Copies: copies}
+		w := Write{
+			Offset:    k.Offset,
+			Record:    k.Record,
+			Batch:     batch,
+			Appended:  e.Index,
+			Cluster:   by.Cluster,
+			Written:   by.At,
+			Timestamp: e.At,
+			Copies:    copies,
+		}
 		b.writes = slices.Insert(b.writes, b.search(k.Offset+1), w)
 	}
 }

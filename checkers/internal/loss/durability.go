@@ -85,13 +85,14 @@ func reportLost(l *ledger.Ledger, at depend.Place, replica string, a ledger.Ack,
 	}
 }
 
-// startMoved checks that a follower deletes no more than a leader has, and a mirror no more than a source has.
+// startMoved checks that a follower deletes no more than a leader has, and a mirror no more than a source has or its own
+// retention.ms allows.
 func (c *durability) startMoved(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, logStart int64, e *event.Event, r *check.Reporter) {
 	s, allowed := pt.Replicas[e.Node], *c.At(l, pt, cl)
 	readOnly := l.Topics[pt.Topic].Seen[e.Node] != record.WantNone && s.Knows && s.Known != record.Stopped
 	switch {
 	case logStart <= allowed:
-	case s.LeaderEpoch < 0, s.Role == ledger.Leading && !readOnly: // an initial state, retention or DeleteRecords
+	case s.LeaderEpoch < 0, s.Role == ledger.Leading && (!readOnly || l.Was.Outlived): // an initial state, retention or DeleteRecords
 		allowed = logStart
 	case s.Role == ledger.Following && l.Log(s.Leader, pt.ID) == nil: // the history omits the leader
 		return

@@ -204,6 +204,8 @@ func Unpack(e *event.Event) Event {
 		return AsGroupFilterValue(e)
 	case event.ProductionNamed:
 		return AsProductionNamed(e)
+	case event.TimeSkipped:
+		return AsTimeSkipped(e)
 	}
 	return nil
 }
@@ -3177,3 +3179,25 @@ func (x ProductionNamed) Pack() event.Event {
 
 // String describes x on one line.
 func (x ProductionNamed) String() string { return x.Pack().Description() }
+
+// AsTimeSkipped unpacks e. It panics if e is of another kind.
+func AsTimeSkipped(e *event.Event) TimeSkipped {
+	if e.Kind != event.TimeSkipped {
+		panic(wrongKind{e.Kind, event.TimeSkipped})
+	}
+	return TimeSkipped{
+		Duration: id.Duration(e.Offset),
+	}
+}
+
+// Pack returns the packed form of x.
+func (x TimeSkipped) Pack() event.Event {
+	return event.Event{
+		Kind:   event.TimeSkipped,
+		Offset: int64(x.Duration),
+		Peer:   id.None,
+	}
+}
+
+// String describes x on one line.
+func (x TimeSkipped) String() string { return x.Pack().Description() }

@@ -70,3 +70,11 @@ type PointReached struct {
 //
 //event:kind number=8 group=World from=any
 type Asserted struct{}
+
+// TimeSkipped says that the simulator has moved its clock over a period in which the nodes would only have polled. The period ends
+// at this event, whose node means nothing.
+//
+//event:kind number=96 group=World from=any
+type TimeSkipped struct {
+	Duration id.Duration `slot:"Offset" file:"duration_us"` // the length of the period
+}

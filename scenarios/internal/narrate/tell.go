@@ -77,12 +77,15 @@ func offset(o int64) string {
 
 // Row is an event as a line of fixed columns: virtual time, node, what it did.
 func (t *Teller) Row(e *event.Event, text string) string {
+	if e.Kind == event.TimeSkipped {
+		return Columns(e.At, "", text)
+	}
 	return Columns(e.At, t.Names.Node(e.Node), text)
 }
 
 // Columns formats a line of a trace.
 func Columns(at id.Duration, who, text string) string {
-	return fmt.Sprintf("  %9.3fs  %-14s %s", float64(at)/float64(id.Second), who, text)
+	return fmt.Sprintf("  %10s  %-14s %s", Time(at), who, text)
 }
 
 // TextColumn indents a line to the text of [Columns].

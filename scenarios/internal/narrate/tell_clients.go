@@ -22,6 +22,9 @@ func (t *Teller) coordinator(e *event.Event) string {
 		return fmt.Sprintf("group %s is empty", t.Names.Node(x.Group))
 	case typed.OffsetStored:
 		p, group := t.Names.Partition(x.Partition), t.Names.Node(x.Group)
+		if x.Tombstone && x.Origin == record.CommitAdmin {
+			return fmt.Sprintf("%s offset of group %s expires (offsets.retention.minutes)", p, group)
+		}
 		if x.Tombstone {
 			return fmt.Sprintf("%s offset of group %s is deleted with the topic", p, group)
 		}

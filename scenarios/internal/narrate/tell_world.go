@@ -36,6 +36,8 @@ func (t *Teller) world(e *event.Event) string {
 			return fmt.Sprintf("the batch at offset %d of %s is corrupted on disk", x.BaseOffset, t.Names.Partition(x.Partition))
 		}
 		return fmt.Sprintf("the corrupt batch at offset %d of %s is repaired", x.BaseOffset, t.Names.Partition(x.Partition))
+	case typed.TimeSkipped:
+		return Time(x.Duration) + " of idle time skipped"
 	case typed.Asserted:
 		return "fails a model assertion"
 	}

@@ -71,7 +71,7 @@ func (r *requests) remark(l *checkers.Ledger, e *event.Event) string {
 			}
 		}
 		if a := r.asked[granted]; a.overtaken && !intent.Discovered {
-			return "; last requested at " + narrate.InSeconds(int64(a.at)) + "s"
+			return "; last requested at " + narrate.Time(a.at)
 		}
 	}
 	return ""

@@ -1,0 +1,95 @@
+package expiry
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+)
+
+// Offsets knows since when each committed offset has gone unused. It applies the same rule as a failover plan:
+//
+//   - Offsets do not expire while the group has a member.
+//   - Once a classic group has had a member, the time counts from when it became empty, whatever is committed later.
+//   - Otherwise it counts from the last commit. The KIP does not require a sync to commit an unchanged offset, so a sync counts only
+//     for as long as the group has a member on the source.
+type Offsets struct {
+	groups  []membership
+	commits []Commit
+}
+
+// Group is a consumer group on one cluster.
+type Group struct {
+	Cluster id.Cluster
+	Client  id.Node
+}
+
+// membership is the state of a group that has had a member.
+type membership struct {
+	Group
+	active  bool
+	emptied id.Duration
+}
+
+// Commit is a committed offset that has not been deleted.
+type Commit struct {
+	Group
+	Partition id.Partition
+	renewed   id.Duration
+}
+
+// Clone returns an independent copy.
+func (o *Offsets) Clone() Offsets { return Offsets{slices.Clone(o.groups), slices.Clone(o.commits)} }
+
+// Commits returns the committed offsets. The caller must not change them.
+func (o *Offsets) Commits() []Commit { return o.commits }
+
+func (o *Offsets) membership(g Group) *membership {
+	if i := slices.IndexFunc(o.groups, func(m membership) bool { return m.Group == g }); i >= 0 {
+		return &o.groups[i]
+	}
+	return nil
+}
+
+// Active reports whether the group has a member.
+func (o *Offsets) Active(g Group) bool {
+	m := o.membership(g)
+	return m != nil && m.active
+}
+
+// SetActive records that the group has a member now, or is empty.
+func (o *Offsets) SetActive(g Group, active bool, now id.Duration) {
+	if o.membership(g) == nil {
+		o.groups = append(o.groups, membership{Group: g})
+	}
+	m := o.membership(g)
+	m.active, m.emptied = active, now
+}
+
+// Renew records a commit, or a sync that counts as one.
+func (o *Offsets) Renew(g Group, p id.Partition, now id.Duration) {
+	i := slices.IndexFunc(o.commits, func(c Commit) bool { return c.Group == g && c.Partition == p })
+	if i < 0 {
+		i, o.commits = len(o.commits), append(o.commits, Commit{Group: g, Partition: p})
+	}
+	o.commits[i].renewed = now
+}
+
+// Delete records that an offset is gone. An empty group goes with its last offset, so a later commit creates a new one.
+func (o *Offsets) Delete(g Group, p id.Partition) {
+	o.commits = slices.DeleteFunc(o.commits, func(c Commit) bool { return c.Group == g && c.Partition == p })
+	if !slices.ContainsFunc(o.commits, func(c Commit) bool { return c.Group == g }) {
+		o.groups = slices.DeleteFunc(o.groups, func(m membership) bool { return m.Group == g && !m.active })
+	}
+}
+
+// Expires returns when a commit expires unless it is renewed, or Never. synced says that syncs keep renewing it.
+func (o *Offsets) Expires(c Commit, limit id.Duration, synced bool) id.Duration {
+	switch m := o.membership(c.Group); {
+	case m == nil && synced, m != nil && m.active:
+		return Never
+	case m == nil:
+		return c.renewed + limit
+	default:
+		return m.emptied + limit
+	}
+}

@@ -1,0 +1,99 @@
+package sim
+
+import (
+	"math"
+
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+)
+
+// shortWait is the longest wait of a timer that polls. With Kafka's defaults, no timer waits for more than five minutes.
+const shortWait = 6 * id.Minute
+
+// slowTransit is the time in transit above which a message is no longer part of an exchange that repeats.
+const slowTransit = id.Minute
+
+// Skip moves the clock forward as if every node had only polled meanwhile. Nodes store no absolute time, so they cannot tell:
+// messages and short timers keep their distance from the present. Long timers keep their time.
+//
+// It skips the largest multiple of unit that is at most limit and passes no long timer, and returns that. It skips nothing within
+// settle of a long timer or a slow message, whose effects may be under way. The caller must know that the polls change nothing.
+// The history gets a TimeSkipped event of node n.
+func (w *World) Skip(n id.Node, limit, unit, settle id.Duration) id.Duration {
+	w.notBusy("Skip")
+	if w.quantum > 0 || w.now < w.waited+settle || w.hasSlowInput() {
+		return 0
+	}
+	skipped := min(limit, w.nextLongTimer()-w.now-shortWait) / unit * unit
+	if skipped <= 0 {
+		return 0
+	}
+	w.before(w.now + skipped)
+	w.shiftMessages(skipped)
+	w.shiftTimers(skipped)
+	w.now += skipped
+	w.report(n, typed.TimeSkipped{Duration: skipped}.Pack())
+	return skipped
+}
+
+// hasSlowInput reports whether a message may be on its way for longer than slowTransit.
+func (w *World) hasSlowInput() bool {
+	for i := range w.nodes {
+		if w.nodes[i].slow > slowTransit {
+			return true
+		}
+	}
+	for _, e := range w.near {
+		if e.at-w.now > slowTransit {
+			w.waited = max(w.waited, e.at)
+		}
+	}
+	return w.waited > w.now
+}
+
+func (w *World) nextLongTimer() id.Duration {
+	next := id.Duration(math.MaxInt64)
+	for i := range w.timers.slots {
+		if t := &w.timers.slots[i]; t.armed && t.long {
+			next = min(next, t.at)
+		}
+	}
+	return next
+}
+
+func (w *World) shiftMessages(by id.Duration) {
+	for i := range w.near {
+		w.near[i].at += by
+	}
+	for i := range w.messages {
+		w.messages[i].sent += by
+		w.messages[i].at += by
+	}
+	for i := range w.flows {
+		w.flows[i].last += by
+	}
+	for i := range w.nodes {
+		for k := range w.nodes[i].backlog {
+			w.nodes[i].backlog[k].came += by
+		}
+	}
+}
+
+// shiftTimers moves every entry of the queue, which keeps their order. A long timer whose entry is then too late gets a new one.
+func (w *World) shiftTimers(by id.Duration) {
+	for i := range w.queue {
+		w.queue[i].at += by
+	}
+	for i := range w.timers.slots {
+		w.timers.slots[i].queuedAt += by
+	}
+	for i := range w.timers.slots {
+		switch t := &w.timers.slots[i]; {
+		case !t.armed || !t.long:
+			t.at += by
+		case t.queuedSeq != 0 && t.queuedAt > t.at:
+			w.queueTimer(uint32(i))
+			w.forget()
+		}
+	}
+}
