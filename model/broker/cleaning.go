@@ -16,7 +16,14 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 	if t == nil || r == nil || !r.IsLeader() || t.Internal != record.NotInternal {
 		return
 	}
-	if b.mirror.Writable(r, env) || c.ByClock && env.Config.RetainsOnMirror() {
+	retains, keepsNewest := env.Config.RetainsOnMirror()
+	switch newest := r.Log.LastBatch(); {
+	case b.mirror.Writable(r, env):
+		r.Retain(c.Before, env)
+	case !c.ByClock || !retains || newest == nil:
+	case keepsNewest:
+		r.Retain(min(c.Before, newest.Base), env)
+	default:
 		r.Retain(c.Before, env)
 	}
 }

@@ -66,7 +66,8 @@ var simpleAnswers = []answer{
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
 	yes("D74", (*protocol.Config).KeepsELRSafe, false, true),
 	yes("D78", (*protocol.Config).FailsTieredInAnyState, false, true),
-	yes("D79", (*protocol.Config).RetainsOnMirror, false, true),
+	yes("D79", func(c *protocol.Config) bool { retains, _ := c.RetainsOnMirror(); return retains }, false, true, true),
+	yes("D79", func(c *protocol.Config) bool { _, keepsNewest := c.RetainsOnMirror(); return keepsNewest }, false, false, true),
 	yes("D77", (*protocol.Config).KeepsFailoverValues, false, true),
 	yes("D76", func(c *protocol.Config) bool {
 		safe := *c

@@ -219,7 +219,8 @@ func hardened() Preset {
 			{"D60", "local-leader", Changed, asAligned},
 			{"D64", "consecutive", Changed, asAligned},
 			{"D70", "live-replicas", Changed, asAligned},
-			{"D79", "own", Changed, "As in aligned: with source, a standby cannot have a shorter retention than production."},
+			{"D79", "keep-newest", Changed, "With source, a standby cannot have a shorter retention than production. With own, it empties " +
+				"its log, which divergence=refill-first then copies again at every check."},
 		},
 	}
 }

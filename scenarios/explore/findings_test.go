@@ -90,6 +90,7 @@ var insides = []inside{
 	{name: "config-sync-after-failover"},
 	{name: "consumer-ahead-of-the-epoch"},
 	{name: "consumer-that-waits"},
+	{name: "copy-runs-its-own-retention", unexplored: "it waits for days"},
 	{name: "cut-into-a-gap"},
 	{name: "gap-after-a-restart", crashes: []way{{kept: "fault crash a0"}}},
 	{name: "gap-on-a-follower",

@@ -29,6 +29,9 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	}
 	g.live()
 	g.detachTransactions()
+	if level.Budget().Portfolio {
+		g.maybeStayLong()
+	}
 	return g.s
 }
 
@@ -106,6 +109,7 @@ const (
 	episodeOf
 	reloadOf
 	settingOf
+	staysOf
 )
 
 // The bounds of the number of records of a run.

@@ -139,11 +139,17 @@ func (r *Execution) limit(pt *ledger.Part, c id.Cluster, key record.ConfigKey, k
 func (r *Execution) lookAtRecords(pt *ledger.Part, c id.Cluster, found *findings) {
 	l, leader := r.Ledger(), pt.In[c].Leader
 	log := l.LeaderLog(pt, c)
-	if !pt.In[c].Current(leader, log) || !r.config.RetainsOnMirror() && !l.PartWritable(pt, c) {
+	onMirror, keepsNewest := r.config.RetainsOnMirror()
+	writable := l.PartWritable(pt, c)
+	if !pt.In[c].Current(leader, log) || !writable && !onMirror {
 		return
 	}
+	batches := log.Batches()
+	if !writable && keepsNewest && len(batches) > 0 { // the broker would ignore a command to delete that one
+		batches = batches[:len(batches)-1]
+	}
 	limit := r.limit(pt, c, record.RetentionMs, expiry.DefaultRetention)
-	before, next := expiry.Retention(log.Batches(), log.HighWatermark, limit, r.World.Now())
+	before, next := expiry.Retention(batches, log.HighWatermark, limit, r.World.Now())
 	found.next = min(found.next, next)
 	if before > log.Start {
 		found.expired = append(found.expired, expired{c, pt.ID, leader, log.Version, expiredRecords, before})

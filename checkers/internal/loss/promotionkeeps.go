@@ -209,7 +209,8 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 	}
 }
 
-// startMoved accounts for the records that the leader's log start offset has passed. A writable leader deletes them on purpose.
+// startMoved accounts for the records that the leader's log start offset has passed. A writable leader deletes them on purpose, and
+// so does a mirror on which they have outlived retention.ms.
 func (c *promotionKeeps) startMoved(e replicaEvent) {
 	list, moved := c.list(e), typed.AsStartMoved(e.Event)
 	records := list.Between(moved.LogStartBefore, moved.LogStart)
@@ -217,7 +218,7 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
 	drop := dropBy(e)
 	for i := range records {
-		if !readOnly {
+		if !readOnly || e.ledger.Was.Outlived {
 			records[i].Status = owed.Deleted
 		} else if records[i].Status == owed.Owed {
 			c.dropped(e, &records[i], drop)

@@ -13,8 +13,8 @@ import (
 )
 
 // promotedConfigs checks that a topic that has reached MIRRORING is promoted with the configs that its source had at the
-// start. Later changes are asynchronous like records, and a failover may lose them. A missing config is outside the fault
-// model if the source's brokers may not have known of it yet.
+// start, and that its retention deletes nothing before it has them. Later changes are asynchronous like records, and a failover may
+// lose them. A missing config is outside the fault model if the source's brokers may not have known of it yet.
 type promotedConfigs struct {
 	check.Defaults
 	runs []mirrorRun // by topic and cluster
@@ -36,7 +36,7 @@ type mirrorRun struct {
 func (*promotedConfigs) Properties() []property.ID { return []property.ID{property.PromotedConfigs} }
 
 func (*promotedConfigs) Kinds() []event.Kind {
-	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted}
+	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted, event.StartMoved}
 }
 
 func (c *promotedConfigs) Clone() check.Checker {
@@ -52,16 +52,22 @@ func (c *promotedConfigs) AppendState(dst []byte) []byte {
 
 func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	dst := l.Cluster(e.Node)
-	if dst == ledger.NoCluster {
+	if dst == ledger.NoCluster || e.Kind == event.StartMoved && !l.Was.Outlived {
 		return
 	}
 	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
 	for len(c.runs) <= k {
 		c.runs = append(c.runs, mirrorRun{})
 	}
-	run, src := &c.runs[k], l.SourceCluster(dst, e.Mirror)
+	mirror := e.Mirror
+	if e.Kind == event.StartMoved {
+		mirror = l.Topics[l.TopicIndex(e.Partition.Topic)].Mirror[dst]
+	}
+	run, src := &c.runs[k], l.SourceCluster(dst, mirror)
 	switch {
 	case src == ledger.NoCluster:
+	case e.Kind == event.StartMoved:
+		run.checkRetention(l, e, mirror, src, dst, r)
 	case e.Kind == event.StateStored:
 		if run.firstMirroring(l, typed.AsStateStored(e).State, e.Partition, dst) {
 			// Alignment is over, so a later fault at the source excuses nothing.
@@ -96,27 +102,54 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 
 // check compares the configs of both clusters at the stop e.
 func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *check.Reporter) {
-	lists := syncLists(l, dst, e.Mirror)
-	if lists == nil {
+	for k := range record.ConfigKey(record.ConfigKeys) {
+		c := configCheck{l, e, e.Mirror, src, dst, k}
+		run.require(c, " was promoted on "+l.Topology.Names.Cluster(dst), 0, r)
+	}
+}
+
+// checkRetention compares the configs that decide retention when the copy's own retention, at e, deletes records that the source keeps.
+func (run *mirrorRun) checkRetention(l *ledger.Ledger, e *event.Event, m id.Mirror, src, dst id.Cluster, r *check.Reporter) {
+	pt, moved := l.Part(e.Partition), typed.AsStartMoved(e)
+	source := l.StandingLog(pt, src)
+	if !run.mirrored || !pt.In[dst].Mirrored || source == nil || moved.LogStart <= max(source.Start, moved.LogStartBefore) {
 		return
 	}
-	t, names := l.Topics[l.TopicIndex(e.Partition.Topic)], l.Topology.Names
-	for k := range record.ConfigKey(record.ConfigKeys) {
-		want, got := t.Config(src, k), t.Config(dst, k)
-		if overridden := got.Index > run.index && got.Asked >= run.at; !want.Set || lists.Excluded[k] || want.Index > run.index || overridden {
-			continue
-		}
-		r.Exercised(property.PromotedConfigs)
-		if got.Set && got.Number == want.Number {
-			continue
-		}
-		config := k.String() + "=" + record.ConfigText(k, want.Number)
-		effect := names.Topic(t.ID) + " was promoted on " + names.Cluster(dst) + " without " + config
-		class := check.Structural(r)
-		if run.stale || run.at-want.Since < configPropagation(&l.Topology) {
-			class = check.Limit(r, "the brokers of "+names.Cluster(src)+" may not have known of "+config+" when mirroring started")
-		}
-		class.Violated(property.PromotedConfigs, ledger.Complaint(effect+", which "+names.Cluster(src)+" had before mirroring started",
-			names.Cluster(src)+" has "+config, effect, want.Index, e))
+	effect := " deleted the records below offset " + ledger.Num(moved.LogStart) + " by its own retention on " + l.Topology.Names.Cluster(dst) + ","
+	for _, k := range []record.ConfigKey{record.RetentionMs, record.CleanupPolicy} {
+		run.require(configCheck{l, e, m, src, dst, k}, effect, property.DataLost, r)
 	}
+}
+
+// configCheck is the comparison of one config of a mirrored topic at an event.
+type configCheck struct {
+	ledger   *ledger.Ledger
+	event    *event.Event
+	mirror   id.Mirror
+	src, dst id.Cluster
+	key      record.ConfigKey
+}
+
+// require reports a config that the source had when the run began, and the copy lacks. did says what the topic did without it.
+func (run *mirrorRun) require(c configCheck, did string, harm property.Harm, r *check.Reporter) {
+	l := c.ledger
+	t, names := l.Topics[l.TopicIndex(c.event.Partition.Topic)], l.Topology.Names
+	want, got, lists := t.Config(c.src, c.key), t.Config(c.dst, c.key), syncLists(l, c.dst, c.mirror)
+	overridden := got.Index > run.index && got.Asked >= run.at
+	if !want.Set || lists == nil || lists.Excluded[c.key] || want.Index > run.index || overridden {
+		return
+	}
+	r.Exercised(property.PromotedConfigs)
+	if got.Set && got.Number == want.Number {
+		return
+	}
+	config := c.key.String() + "=" + record.ConfigText(c.key, want.Number)
+	effect := names.Topic(t.ID) + did + " without " + config
+	class := check.Structural(r)
+	if run.stale || run.at-want.Since < configPropagation(&l.Topology) {
+		class = check.Limit(r, "the brokers of "+names.Cluster(c.src)+" may not have known of "+config+" when mirroring started")
+	}
+	v := ledger.Complaint(effect+", which "+names.Cluster(c.src)+" had before mirroring started",
+		names.Cluster(c.src)+" has "+config, effect, want.Index, c.event)
+	class.Violated(property.PromotedConfigs, check.WithHarm(harm, v))
 }

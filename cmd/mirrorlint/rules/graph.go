@@ -112,6 +112,7 @@ var graph = map[string][]string{
 
 	"scenarios/runner": scenario("format", "history", "internal/kiptext", "internal/noise", "internal/readback", "runner/internal/..."),
 
+	"scenarios/runner/internal/expiry":  {"model/id", "model/record"},
 	"scenarios/runner/internal/measure": scenario(),
 
 	"scenarios/brokers":                  scenario("catalogue", "findings", "format", "runner", "internal/brokers/..."),

@@ -138,5 +138,6 @@ var evidence = map[string][]fact{
 	"config-sync-after-failover":       {stoppedConfig, (*scene).revertsUsersConfig},
 	"retention-after-failover":         {stoppedConfig, (*scene).copiesShorterRetention},
 	"partitions-synced-after-failover": {says("added partitions", "whose desired state is stopped")},
-	"promoted-without-configs":         {violates("promoted-configs")},
+	"promoted-without-configs":         {violates("promoted-configs"), says("was promoted")},
+	"copy-runs-its-own-retention":      {violates("promoted-configs"), says("by its own retention")},
 }
