@@ -75,7 +75,7 @@ func (o *Outline) end(r *Execution) {
 // take adds what an outline says of a line, if anything.
 func (o *Outline) take(line *narrate.Line) {
 	e := &line.Event
-	who, text := o.tell.Tell(&narrate.Line{Event: *e, Links: line.Links}) // in short: without roles and reasons
+	who, text := o.tell.Tell(&narrate.Line{Event: *e, Links: line.Links, Intent: line.Intent}) // in short: without roles and reasons
 	if text == "" || !o.matters(e) {
 		return
 	}

@@ -19,6 +19,7 @@ type Line struct {
 	event.Event
 	Role   string       // of the node, for this event; "" if it has none
 	Links  [][2]id.Node // all that changed together with the first, by sender and receiver
+	Intent IntentCause  // of an IntentChanged event
 	Remark string       // what is unusual about it, such as a transaction that its producer did not ask to abort
 }
 
@@ -26,6 +27,7 @@ type Line struct {
 type Feed struct {
 	emit     func(*Line)
 	idle     *Idle
+	intents  *intents
 	faulty   map[[2]id.Node]bool // the links that are down or slow
 	aborting map[id.Node]bool    // the producers that have asked to abort their transaction
 	links    Line                // not emitted yet
@@ -33,7 +35,8 @@ type Feed struct {
 
 // NewFeed returns a feed for nodes that belong to the given clusters. emit must copy what it keeps.
 func NewFeed(cluster []id.Cluster, emit func(*Line)) *Feed {
-	return &Feed{emit: emit, idle: NewIdle(cluster), faulty: map[[2]id.Node]bool{}, aborting: map[id.Node]bool{}}
+	return &Feed{emit: emit, idle: NewIdle(cluster), intents: newIntents(cluster), faulty: map[[2]id.Node]bool{},
+		aborting: map[id.Node]bool{}}
 }
 
 // Add takes the next event. l has folded it in, and is nil while the nodes boot.
@@ -43,7 +46,7 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 		return
 	}
 	f.Flush()
-	line := Line{Event: *e, Role: role(l, e)}
+	line := Line{Event: *e, Role: role(l, e), Intent: f.intents.observe(l, e)}
 	switch e.Kind {
 	case event.TransactionCalled:
 		f.aborting[e.Node] = !typed.AsTransactionCalled(e).Commit
@@ -179,7 +182,10 @@ func MirrorState(l *checkers.Ledger, c id.Cluster, p id.Partition) string {
 // Tell returns who acts in a line and what happens. what is "" for a line that traces omit.
 func (t *Teller) Tell(x *Line) (who, what string) {
 	if x.Kind != event.LinkSet || x.Links == nil {
-		return strings.TrimSpace(t.Names.Node(x.Node) + " " + x.Role), t.Sentence(&x.Event) + x.Remark
+		if what = t.Sentence(&x.Event); x.Intent != plainRequest {
+			what = t.intentChanged(typed.AsIntentChanged(&x.Event), x.Intent)
+		}
+		return strings.TrimSpace(t.Names.Node(x.Node) + " " + x.Role), what + x.Remark
 	}
 	change := typed.AsLinkSet(&x.Event)
 	switch {

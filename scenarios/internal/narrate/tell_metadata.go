@@ -32,7 +32,7 @@ func (t *Teller) metadata(e *event.Event) string {
 	case typed.MirrorRemoved:
 		return fmt.Sprintf("mirror %s is deleted", t.Names.Mirror(x.Mirror))
 	case typed.IntentChanged:
-		return t.intentChanged(x)
+		return t.intentChanged(x, plainRequest)
 	case typed.ConfigChanged:
 		return t.configChanged(x)
 	case typed.AclChanged:
@@ -82,7 +82,7 @@ func (t *Teller) outsideISR(change typed.PartitionChanged) (text string) {
 
 func (t *Teller) set(s id.Set) string { return fmt.Sprint(t.Brokers(s)) }
 
-func (t *Teller) intentChanged(intent typed.IntentChanged) string {
+func (t *Teller) intentChanged(intent typed.IntentChanged, cause IntentCause) string {
 	topic, mirror := t.Names.Topic(intent.Topic), t.Names.Mirror(intent.Mirror)
 	action := "start mirroring"
 	switch intent.Desired {
@@ -92,6 +92,14 @@ func (t *Teller) intentChanged(intent typed.IntentChanged) string {
 		action = "pause mirroring"
 	case record.WantStopped:
 		action = "stop mirroring and fail over"
+	}
+	switch cause {
+	case resumed:
+		action = "resume mirroring"
+	case recovered:
+		action = "recover its FAILED partitions"
+	case sourceDeleted:
+		return fmt.Sprintf("%s is stopped automatically, because the source deleted it (mirror %s, source-deleted=stop)", topic, mirror)
 	}
 	text := fmt.Sprintf("%s is asked to %s (mirror %s)", topic, action, mirror)
 	if intent.Discovered {
