@@ -262,5 +262,5 @@ func (r *Execution) fail(line int, text, got string) {
 	if r.breached() { // the run was cut short, so this says nothing
 		return
 	}
-	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.refused()})
+	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.recoveryHint(text, got) + r.refused()})
 }

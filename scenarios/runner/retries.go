@@ -1,0 +1,111 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// recoveryHint names the recover steps that a failed wait needs, because a partition that it depends on is FAILED and will not be
+// retried. The result is a suffix for got, or "".
+func (r *Execution) recoveryHint(text, got string) string {
+	if !strings.HasPrefix(text, "until ") {
+		return ""
+	}
+	l := r.Ledger()
+	var first string
+	var steps []string
+	awaited := r.awaitedPartitions(text, got)
+	for _, p := range l.Partitions() {
+		for i := range r.Names.Clusters {
+			c := id.Cluster(i)
+			why := r.whyNotRetried(c, p)
+			if why == "" || len(awaited) > 0 && !slices.ContainsFunc(awaited, func(tp format.TP) bool { return r.feeds(c, p, tp) }) {
+				continue
+			}
+			if first == "" {
+				first = l.Where(l.Seek(p), c) + " " + why
+			}
+			if step := "`" + r.recoverStep(c, p) + "`"; !slices.Contains(steps, step) {
+				steps = append(steps, step)
+			}
+		}
+	}
+	if first == "" {
+		return ""
+	}
+	return fmt.Sprintf("; %s, so add %s before this step, once the cause is gone", first, strings.Join(steps, " and "))
+}
+
+// whyNotRetried describes a FAILED partition that waits for the operator. It returns "" for any other partition.
+func (r *Execution) whyNotRetried(c id.Cluster, p id.Partition) string {
+	reason, attempts := r.Ledger().Failure(c, p)
+	switch {
+	case r.Ledger().State(c, p) != record.Failed || r.Ledger().Desired(c, p) == record.WantNone:
+		return ""
+	case attempts == record.NotRetryable:
+		return fmt.Sprintf("is FAILED with an error that is not retried (%v)", reason)
+	case int64(attempts) > r.Settings.FailureAttempts:
+		return fmt.Sprintf("is FAILED and has no retries left (attempt %d: %v)", attempts, reason)
+	}
+	return ""
+}
+
+// awaitedPartitions returns the partitions that a failed wait names, or else those that its consumer reads. A wait with neither, such
+// as one for a config, can depend on any partition.
+func (r *Execution) awaitedPartitions(text, got string) (list []format.TP) {
+	words := strings.FieldsFunc(text+" "+got, func(c rune) bool { return strings.ContainsRune(" =<>,;:@", c) })
+	for _, p := range r.Ledger().Partitions() {
+		for _, cluster := range r.Names.Clusters {
+			tp := format.TP{Cluster: cluster, Topic: r.bareName(p.Topic), Partition: int(p.Index)}
+			all := format.TP{Cluster: cluster, Topic: tp.Topic, Partition: format.AllPartitions}
+			if slices.Contains(words, tp.String()) || slices.Contains(words, all.String()) {
+				list = append(list, tp)
+			}
+		}
+	}
+	if len(list) > 0 {
+		return list
+	}
+	for _, due := range r.At.Steps[1 : r.At.Next+1] {
+		if consume, ok := due.Step.Do.(*format.Consume); ok && slices.Contains(words, consume.Client) {
+			list = append(list, consume.From)
+		}
+	}
+	return list
+}
+
+// feeds reports whether tp is partition p on cluster c, or mirrors it through any number of clusters.
+func (r *Execution) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
+	if tp.Topic != r.bareName(p.Topic) || tp.Partition != int(p.Index) && tp.Partition != format.AllPartitions {
+		return false
+	}
+	l, at := r.Ledger(), r.clusterOf(tp.Cluster)
+	for range r.Names.Clusters {
+		if at == c {
+			return true
+		}
+		source, ok := l.Source(at, l.Topics[l.Seek(p).Topic].Mirror[at])
+		if !ok || l.Desired(at, p) != record.WantMirroring {
+			break
+		}
+		at = source
+	}
+	return false
+}
+
+// recoverStep returns the statement that recovers p on cluster c.
+func (r *Execution) recoverStep(c id.Cluster, p id.Partition) string {
+	l := r.Ledger()
+	mirror := format.MirrorRef{Name: r.Names.Mirror(l.Topics[l.Seek(p).Topic].Mirror[c])}
+	cluster := r.Names.Cluster(c)
+	if slices.ContainsFunc(r.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == mirror.Name && m.To != cluster }) {
+		mirror.Cluster = cluster
+	}
+	step := format.Operate{Request: format.RecoverTopics, Topics: []string{r.bareName(p.Topic)}, Mirror: mirror}
+	return string(step.AppendText(nil))
+}
