@@ -66,11 +66,11 @@ func (t *Teller) client(e *event.Event) string {
 		return fmt.Sprintf("%s on %s %s", request, t.Names.Cluster(x.Cluster), response(x.Code))
 	case typed.OffsetFetched:
 		if x.Offset < 0 {
-			return p + " has no committed offset"
+			return p + " has no committed offset on " + t.Names.Cluster(x.Cluster)
 		}
-		return fmt.Sprintf("%s committed offset is %d@%d", p, x.Offset, x.Epoch)
+		return fmt.Sprintf("%s committed offset is %d@%d on %s", p, x.Offset, x.Epoch, t.Names.Cluster(x.Cluster))
 	case typed.ConsumerRead:
-		return fmt.Sprintf("%s consumes %s", p, Span(x.From, x.To-1))
+		return fmt.Sprintf("%s consumes %s on %s", p, Span(x.From, x.To-1), t.Names.Cluster(x.Cluster))
 	case typed.ConsumerMoved:
 		return fmt.Sprintf("%s consumer is at offset %d (%s)", p, x.Position, x.Code)
 	}

@@ -143,7 +143,7 @@ func TestGroupSentences(t *testing.T) {
 		{typed.OffsetStored{Partition: partition, Group: group, Tombstone: true}, "t-2 offset of group g is deleted with the topic"},
 		{typed.GroupJoined{Cluster: 1, Generation: 2}, "joins its group on B, generation 2"},
 		{typed.GroupReturned{Cluster: 1, Leave: true}, "leaving the group on B succeeds"},
-		{typed.OffsetFetched{Partition: partition, Offset: -1}, "t-2 has no committed offset"},
-		{typed.OffsetFetched{Partition: partition, Offset: 7, Epoch: 1}, "t-2 committed offset is 7@1"},
+		{typed.OffsetFetched{Partition: partition, Offset: -1}, "t-2 has no committed offset on A"},
+		{typed.OffsetFetched{Partition: partition, Offset: 7, Epoch: 1}, "t-2 committed offset is 7@1 on A"},
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
@@ -26,7 +27,10 @@ type Observer struct {
 	alignments map[subject]Alignment     // the latest of each partition
 	exchanges  map[string][]*inspect.Row // by partition, the last of a leader under test
 	detected   []Violation               // in order of detection, each with its property's first violation
-	unmet      *Scene                    // at the first unmet expectation
+	scenario   *format.Scenario          // nil for a history
+	usage      map[string]usage          // by client
+	reads      map[reader]*readLog
+	unmet      *Scene // at the first unmet expectation
 }
 
 // NewObserver returns an observer that has seen nothing.
@@ -34,6 +38,8 @@ func NewObserver() *Observer {
 	return &Observer{
 		timeline:   timeline{entries: map[subject]map[class][]*entry{}, latest: map[subject]*entry{}},
 		requests:   requests{open: map[call]string{}, asked: map[wish]asking{}},
+		usage:      map[string]usage{},
+		reads:      map[reader]*readLog{},
 		alignments: map[subject]Alignment{},
 		exchanges:  map[string][]*inspect.Row{},
 	}
@@ -57,6 +63,7 @@ type cause struct {
 // Narrator returns the hooks that feed o from a run. They also call next, which may be nil.
 func (o *Observer) Narrator(next runner.Narrator) runner.Narrator {
 	start := func(r *runner.Execution) {
+		o.scenario = r.Scenario
 		r.AlsoListen(func(e *event.Event) {
 			switch {
 			case r.World == nil: // the nodes are booting
@@ -71,6 +78,7 @@ func (o *Observer) Narrator(next runner.Narrator) runner.Narrator {
 	step := func(r *runner.Execution, number int, _ string) {
 		o.noticeUnmet(r)
 		o.step = number
+		o.noteStep(r.At.Steps[r.At.Next].Step.Do)
 	}
 	return &runner.Hooks{Start: start, Step: step, End: o.noticeUnmet, Next: next}
 }
@@ -97,6 +105,9 @@ func (o *Observer) take(x *narrate.Line) {
 	o.last = *x
 	o.last.Remark += o.requests.remark(o.ledger, &x.Event)
 	o.timeline.add(o.ledger, &o.last)
+	if x.Kind == event.ConsumerRead {
+		o.noteRead(x)
+	}
 }
 
 // check captures the scenes of the properties that are newly violated. trigger is the event that revealed them, or nil.
@@ -150,8 +161,7 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) [
 // Unmet returns the scene of the first unmet expectation, or nil. It is captured at the first call that has one.
 func (o *Observer) Unmet(l *checkers.Ledger, failures []runner.Failure) *Scene {
 	if o.unmet == nil && len(failures) > 0 {
-		text := failures[0].Text + " " + failures[0].Got
-		o.unmet = o.capture(l, text, &checkers.Violation{Sentence: text})
+		o.unmet = o.captureFailure(l, failures[0])
 	}
 	return o.unmet
 }

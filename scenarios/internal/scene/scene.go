@@ -20,6 +20,7 @@ import (
 type Scene struct {
 	At        id.Duration
 	Partition string // such as t-0; "" if the run has none
+	Title     string // what the rows are about, if that is more than the partition
 	Offset    int64  // the part of a long log to show
 	Pivot     uint64 // the event that did the damage, as far as the history shows it; 0 if it shows none
 	Rows      []Row  // oldest first
@@ -84,19 +85,24 @@ func (o *Observer) capture(l *checkers.Ledger, failure string, v *checkers.Viola
 	return s
 }
 
-// subjectIn returns the first partition that a message names. Failing that it returns the most eventful partition of a topic
-// that the message names, or of any topic.
-func (o *Observer) subjectIn(l *checkers.Ledger, message string) subject {
-	var all []subject
+// partitions returns the partitions of the scenario's topics, the most eventful first.
+func (o *Observer) partitions(l *checkers.Ledger) (all []subject) {
 	for _, p := range l.Partitions() {
 		if s := partitionSubject(l.Topology.Names, p); !format.Internal(s.topic) {
 			all = append(all, s)
 		}
 	}
+	slices.SortStableFunc(all, func(a, b subject) int { return len(o.timeline.entries[b]) - len(o.timeline.entries[a]) })
+	return all
+}
+
+// subjectIn returns the first partition that a message names. Failing that it returns the most eventful partition of a topic
+// that the message names, or of any topic.
+func (o *Observer) subjectIn(l *checkers.Ledger, message string) subject {
+	all := o.partitions(l)
 	if len(all) == 0 {
 		return subject{}
 	}
-	slices.SortStableFunc(all, func(a, b subject) int { return len(o.timeline.entries[b]) - len(o.timeline.entries[a]) })
 	words := namePattern.FindAllString(message, -1)
 	for _, word := range words {
 		if i := slices.IndexFunc(all, func(s subject) bool { return s.String() == word }); i >= 0 {

@@ -35,7 +35,7 @@ type entry struct {
 	class      class
 	cluster    id.Cluster
 	lastIndex  uint64 // of the last merged event
-	lastOffset int64  // of merged appends
+	lastOffset int64  // of merged appends or polls
 }
 
 // timeline keeps the latest entries of each subject and class, so its size does not depend on the length of the run and a
@@ -178,6 +178,12 @@ func (x *entry) format(l *checkers.Ledger) string {
 		merged := typed.AsAppended(&x.Event)
 		merged.Batch = new(*merged.Batch)
 		merged.Batch.Last = max(merged.Batch.Last, x.lastOffset)
+		line.Event = merged.Pack()
+		line.Node = x.Node
+	}
+	if x.Kind == event.ConsumerRead {
+		merged := typed.AsConsumerRead(&x.Event)
+		merged.To = max(merged.To, x.lastOffset+1)
 		line.Event = merged.Pack()
 		line.Node = x.Node
 	}
