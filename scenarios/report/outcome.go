@@ -24,6 +24,7 @@ type outcome struct {
 	refused         []runner.Refusal
 	observer        *scene.Observer // knows what caused them
 	ending          string          // how the run ended, if that is remarkable
+	mayHaveLost     bool            // the summary must not say that no record was lost
 	brief           bool            // no scene is shown
 	warnings        int
 	accepted        []string
@@ -71,7 +72,7 @@ func (o *outcome) text(verbose bool, maxLines int) string {
 func (s *screen) write() {
 	violated := s.violations
 	s.writeViolations()
-	list(s, s.failures, "unmet", failureText)
+	s.writeFailures()
 	if len(violated) == 0 && s.fallback != nil {
 		s.writeScene(s.fallback)
 	}
@@ -90,7 +91,7 @@ func (s *screen) write() {
 	if s.verbose {
 		s.writeTables()
 	} else {
-		for _, line := range scene.LossLines(s.ledger, len(violated) > 0) {
+		for _, line := range scene.LossLines(s.ledger, len(violated) > 0 || s.mayHaveLost) {
 			s.say(line)
 		}
 	}
@@ -138,11 +139,22 @@ func list[T any](s *screen, items []T, what string, text func(T) string) {
 }
 
 func failureText(f runner.Failure) string {
-	label := "UNFINISHED STEP"
-	if strings.HasPrefix(f.Text, "expect ") {
-		label = "UNMET EXPECTATION"
+	label := "UNMET EXPECTATION"
+	if scene.Unfinished(f) {
+		label = "UNFINISHED STEP"
 	}
 	return fmt.Sprintf("%s %s%s: %s", label, runner.AtLine(f.Line), f.Text, f.Got)
+}
+
+// writeFailures lists the unmet expectations. It prints an unfinished step in full, because the end of its message names the next step.
+func (s *screen) writeFailures() {
+	unmet := slices.DeleteFunc(slices.Clone(s.failures), scene.Unfinished)
+	list(s, unmet, "unmet", failureText)
+	for _, f := range s.failures {
+		if scene.Unfinished(f) {
+			s.lines = append(s.lines, narrate.Wrap(failureText(f), "    ")...)
+		}
+	}
 }
 
 // writeViolations explains the lead violation in full.
@@ -193,8 +205,8 @@ func (s *screen) writeScene(x *scene.Scene) {
 	s.blank()
 	if len(x.Rows) > 0 {
 		heading := "Key events:"
-		if x.Partition != "" {
-			heading = fmt.Sprintf("Key events for %v (3-4@1 means offsets 3 to 4, written in leader epoch 1):", x.Partition)
+		if about := cmp.Or(x.Title, x.Partition); about != "" {
+			heading = fmt.Sprintf("Key events for %v (3-4@1 means offsets 3 to 4, written in leader epoch 1):", about)
 		}
 		s.say(heading)
 	}
@@ -254,7 +266,7 @@ func (o *outcome) verdictLine() string {
 	if count[checkers.Violated] > 0 {
 		parts[0] = fmt.Sprintf("%v; %s", runner.Worst(o.verdicts...).Harm, parts[0])
 	} else if len(o.failures) > 0 {
-		verdict = "not as expected"
+		verdict = scene.NotAsExpected
 	}
 	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)
 }

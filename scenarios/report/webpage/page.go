@@ -9,6 +9,7 @@ import (
 	"errors"
 	"html/template"
 	"io"
+	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
@@ -22,6 +23,8 @@ var assets embed.FS
 
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"simulation": runner.SimulationVersion,
+	"unfinished": scene.Unfinished,
+	"className":  func(words string) string { return strings.ReplaceAll(words, " ", "-") },
 	"style":      inline[template.CSS]("style.css"),
 	"script":     inline[template.JS]("draw.js", "timeline.js", "logs.js", "consumers.js", "sequence.js", "state.js", "main.js"),
 }).ParseFS(assets, "assets/pages.html"))
@@ -55,8 +58,9 @@ type runPage struct {
 	Trace            []byte // gzipped JSON, which the template writes as base64
 }
 
-// explainedEvents bounds the runs that a page repeats to name their findings.
-const explainedEvents = 50_000
+// explainedEvents bounds the runs that a page repeats to name their findings. It allows for a mirror that retries a dead source for
+// ten hours.
+const explainedEvents = 3_000_000
 
 type explainer func(*runner.Result) ([]explain.Finding, error)
 
@@ -67,7 +71,7 @@ func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*ru
 }
 
 // RunExplained is [Run] under design d. The page also names the findings behind the first violation, which takes further runs,
-// unless the run has more than 50,000 events. It writes nothing if ctx ends first.
+// unless the run has more than 3 million events. It writes nothing if ctx ends first.
 func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runner.Design, o runner.Options,
 	command string) (*runner.Result, error) {
 	return run(w, s, o, command, func(r *runner.Result) ([]explain.Finding, error) {
@@ -92,6 +96,9 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	if page.Findings, err = findings(result); err != nil {
 		return nil, err
 	}
+	if len(page.Violations) == 0 && len(page.Unmet) > 0 {
+		page.Verdict = scene.NotAsExpected
+	}
 	if !result.Violated() {
 		page.Caveats = result.Caveats()
 		page.Unexercised, page.Caveats.NotExercised = len(page.Caveats.NotExercised), nil // the table of properties names them
@@ -99,7 +106,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	if s.Title.Text != "" {
 		page.Title += ": " + s.Title.Text
 	}
-	page.LossTotals = scene.LossLines(result.Ledger, len(page.Violations) > 0)
+	page.LossTotals = scene.LossLines(result.Ledger, scene.LossNotRuledOut(result))
 	for _, losses := range result.Ledger.LossReports() {
 		page.Losses += string(losses.AppendText(nil, result.Names))
 	}

@@ -1,0 +1,22 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/runner"
+)
+
+// NotAsExpected is the verdict on a run that violates no property, but has an unmet expectation or an unfinished step.
+const NotAsExpected = "not as expected"
+
+// Unfinished reports whether f is a step that did not finish, and not an unmet expectation.
+func Unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
+
+// LossNotRuledOut reports whether a report must not say that r lost no record: the run violated a property, ended early, or failed a
+// no-loss expectation.
+func LossNotRuledOut(r *runner.Result) bool {
+	return runner.AnyIs(r.Verdicts, checkers.Violated) || r.Stopped || r.CutShort != "" ||
+		slices.ContainsFunc(r.Failures, func(f runner.Failure) bool { return Unfinished(f) || strings.HasPrefix(f.Text, "expect no-loss") })
+}
