@@ -9,18 +9,26 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// maxHintEvents is the longest run that is repeated unasked. Finding a fix takes a few dozen runs.
-const maxHintEvents = 100_000
+// Finding a fix takes up to a few dozen runs. These limits count events, so virtual time in which nothing happens is free.
+const (
+	// maxHintEvents is the largest run that is repeated unasked. It allows for a mirror that retries a dead source for ten hours.
+	maxHintEvents = 3_000_000
+	// slowHintEvents is the size from which the search takes long enough to be announced.
+	slowHintEvents = 200_000
+)
 
-// hintFix says with which fix a written scenario would pass, if it had a false expectation or an unfinished step.
+// hintFix names the next step for a written scenario, if it had a false expectation or an unfinished step.
 func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) {
 	switch {
 	case x.made || len(r.Failures) == 0 || x.design.Config.Leader != nil:
 	case r.Events > maxHintEvents:
-		fmt.Fprintln(diag, "mirrorsim: this run is too long to try the fixes; mirrorsim scenarios verify does that")
+		fmt.Fprintf(diag, "mirrorsim: this run has too many events (%d) to try the fixes; mirrorsim scenarios verify does that\n", r.Events)
 	default:
-		if fixes, err := explain.PassesWith(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
-			fmt.Fprintln(diag, "mirrorsim:", explain.Remedy(fixes))
+		if r.Events > slowHintEvents {
+			fmt.Fprintln(diag, "mirrorsim: repeating the run with the published fixes; press Ctrl-C to skip that")
+		}
+		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
+			fmt.Fprintln(diag, "mirrorsim:", advice)
 		}
 	}
 }

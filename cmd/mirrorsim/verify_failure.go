@@ -43,7 +43,7 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	failure.New = known.Why
 	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
 		if d.Config.Leader == nil { // the fixes are options of the built-in leader
-			failure.PassesWith, failure.remedy = known.PassesWith, explain.Remedy(known.PassesWith)
+			failure.PassesWith, failure.remedy = known.PassesWith, known.Advice
 		}
 		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
 			failure.Problem = unmetText(failure.Unmet[0])
@@ -68,9 +68,7 @@ func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source
 	if len(x.Unmet) == 0 || d.Config.Leader != nil || slices.ContainsFunc(rep.Problems, sameLine) {
 		return nil
 	}
-	if x.PassesWith, err = explain.PassesWith(ctx, run.scenario, d, run.options, r); err == nil {
-		x.remedy = explain.Remedy(x.PassesWith)
-	}
+	x.PassesWith, x.remedy, err = explain.Advise(ctx, run.scenario, d, run.options, r)
 	return err
 }
 

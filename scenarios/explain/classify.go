@@ -28,6 +28,8 @@ type Verdict struct {
 	Result *runner.Result
 	// PassesWith is the result of [PassesWith] if New is a false expectation or an unfinished step.
 	PassesWith []string
+	// Advice is the sentence of [Advise] in that case.
+	Advice string
 }
 
 // Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
@@ -57,9 +59,9 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 		return nil, err
 	}
 	unmet := runner.Unmet(r.Failures[0])
-	v.PassesWith, err = PassesWith(ctx, s, d, o, r)
+	v.PassesWith, v.Advice, err = Advise(ctx, s, d, o, r)
 	v.New, v.Fixes, v.Result = &unmet, []string{}, r
-	v.Why = "a false expectation or an unfinished step is never accepted as known; " + Remedy(v.PassesWith)
+	v.Why = "a false expectation or an unfinished step is never accepted as known; " + v.Advice
 	return v, err
 }
 
@@ -251,8 +253,7 @@ func (c *inquiry) familiar(p runner.Problem) bool {
 // problems returns the failures of the run under d. An expectation that the user's protocol meets does not count, since it may
 // describe what a fix changes. All count if a step ended the user's run early.
 func (c *inquiry) problems(ctx context.Context, d *runner.Design) []runner.Problem {
-	ofStep := func(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
-	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, ofStep)
+	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, unfinished)
 	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool {
 		return p.Property == runner.Expectation && !cutShort && !c.shows(ctx, c.design.Config, p)
 	})

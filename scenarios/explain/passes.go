@@ -2,6 +2,9 @@ package explain
 
 import (
 	"context"
+	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 
 	"mirrorsim/scenarios/format"
@@ -15,23 +18,144 @@ func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o run
 	if err != nil || c.design.Config.Leader != nil || !r.Violated() {
 		return nil, err
 	}
-	config := c.design.Config
-	var suspects []*flaw
-	for _, p := range r.Problems() {
-		suspects = appendNew(suspects, c.occurred(ctx, config, p).first(c.suspects(config, p.Property, r, s))...)
-	}
-	passes := func(f fix) bool { return !c.run(ctx, f.on(config)).Violated() }
-	f := cure(config, suspects, c.own, passes)
+	f := c.smallestFix(ctx, c.suspectsOf(ctx, r), passed)
 	if c.err != nil {
 		return nil, c.err
 	}
-	return reduce(f, passes).strings(), c.err
+	return f.strings(), nil
 }
 
-// Remedy puts the result of [PassesWith] into words.
+// Remedy puts the result of [PassesWith] into words. [Advise] says more about a run that no fix makes pass.
 func Remedy(fixes []string) string {
 	if len(fixes) == 0 {
 		return "no published fix of the protocol makes this run pass, so check the scenario's steps and expectations first"
 	}
-	return "this run passes only with a fix: --set " + strings.Join(fixes, " --set ")
+	return "this run passes only with a fix: " + setFlags(fixes)
+}
+
+// Advise is like [PassesWith], and also returns a sentence that names the next step. If no fix makes the whole run pass, the sentence
+// names the fix of the first failure and what fails next with it, or a missing recover step, or says that the scenario's own
+// steps lose records.
+func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (
+	passesWith []string, advice string, err error) {
+	c, err := newInquiry(s, d, o)
+	if err != nil || c.design.Config.Leader != nil || !r.Violated() {
+		return nil, "", err
+	}
+	suspects := c.suspectsOf(ctx, r)
+	passesWith = c.smallestFix(ctx, suspects, passed).strings()
+	if advice = Remedy(passesWith); len(passesWith) == 0 && len(r.Failures) > 0 {
+		advice = c.partialRemedy(ctx, suspects, r)
+	}
+	if c.err != nil {
+		return nil, "", c.err
+	}
+	return passesWith, advice, nil
+}
+
+func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " --set ") }
+
+func passed(r *runner.Result) bool { return !r.Violated() }
+
+// suspectsOf returns the flaws that can cause a failure of r, the likeliest first.
+func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []*flaw) {
+	config := c.design.Config
+	for _, p := range r.Problems() {
+		suspects = appendNew(suspects, c.occurred(ctx, config, p).first(c.suspects(config, p.Property, r, c.scenario))...)
+	}
+	return suspects
+}
+
+// smallestFix returns a minimal list of published fixes with which the run is acceptable, or nil.
+func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable func(*runner.Result) bool) fix {
+	works := func(f fix) bool { return acceptable(c.run(ctx, f.on(c.design.Config))) }
+	return reduce(cure(c.design.Config, suspects, c.own, works), works)
+}
+
+// recoverSteps matches the advice in the message of a wait for a partition that is no longer retried.
+var recoverSteps = regexp.MustCompile("add `recover [^;]*")
+
+// partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
+func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) string {
+	first := r.Failures[0]
+	if f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool { return getsPast(fixed, r) }); len(f) > 0 {
+		return fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()), runner.AtLine(first.Line), first.Text,
+			nextFailure(c.run(ctx, f.on(c.design.Config))))
+	}
+	if steps := recoverSteps.FindString(first.Got); steps != "" {
+		return fmt.Sprintf("%sthe mirror has stopped retrying, so %s", runner.AtLine(first.Line), steps)
+	}
+	const ownLoss = "the runbook's own steps lose the records, and no published fix of the protocol prevents that"
+	losesRecords := c.stepsLoseRecords(ctx, r)
+	lead := r.Ranked()[0]
+	if lead.Property == runner.Expectation {
+		if losesRecords {
+			return ownLoss
+		}
+		return Remedy(nil)
+	}
+	f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool {
+		_, remains := fixed.Find(lead.Property, lead.Group)
+		return !remains
+	})
+	if len(f) == 0 {
+		return Remedy(nil)
+	}
+	removes := fmt.Sprintf("%s removes the violation of %s, but ", setFlags(f.strings()), lead.Property)
+	if losesRecords {
+		return removes + ownLoss
+	}
+	return fmt.Sprintf("%sno published fix helps with %s%s, so check the scenario's steps and expectations", removes,
+		runner.AtLine(first.Line), first.Text)
+}
+
+func unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
+
+// failsAt reports whether r fails at the statement of f.
+func failsAt(r *runner.Result, f runner.Failure) bool {
+	return slices.ContainsFunc(r.Failures, func(g runner.Failure) bool { return g.Line == f.Line && g.Text == f.Text })
+}
+
+// getsPast reports whether the fixed run passes the statement at which the original run first failed. A fix that makes an earlier
+// statement fail does not count, and neither does one that ends the run before an expectation could be checked.
+func getsPast(fixed, original *runner.Result) bool {
+	first := original.Failures[0]
+	hides := func(f runner.Failure) bool {
+		return !failsAt(original, f) && (f.Line < first.Line || unfinished(f) && !unfinished(first))
+	}
+	return !failsAt(fixed, first) && fixed.Assertion == "" && !slices.ContainsFunc(fixed.Failures, hides)
+}
+
+// nextFailure describes the first failed statement of r, or else its worst violation.
+func nextFailure(r *runner.Result) string {
+	if len(r.Failures) > 0 {
+		f := r.Failures[0]
+		return "the next failure is " + runner.AtLine(f.Line) + f.Text + ": " + f.Got
+	}
+	if ranked := r.Ranked(); len(ranked) > 0 {
+		return "the run violates " + ranked[0].String()
+	}
+	return "the run passes"
+}
+
+// stepsLoseRecords reports whether every failed statement of r is about lost records, and whether the first one also fails without
+// the user's own options and with every published fix.
+func (c *inquiry) stepsLoseRecords(ctx context.Context, r *runner.Result) bool {
+	first := r.Failures[0]
+	return !slices.ContainsFunc(r.Failures, func(f runner.Failure) bool { return !reportsLoss(f) }) &&
+		failsAt(c.run(ctx, allFixes(c.design.Config, c.own).on(c.design.Config)), first) &&
+		(c.baseline == c.design.Config || failsAt(c.run(ctx, c.baseline), first))
+}
+
+var (
+	lossHeadings = []format.Heading{format.Lost, format.TakenAfter, format.CutByStop, format.Discarded, format.Trimmed, format.Followed,
+		format.TurnedRound, format.Faulted}
+	zeroCount = regexp.MustCompile(`^[^;]* 0 (records|transactions) `)
+)
+
+// reportsLoss reports whether f is a no-loss expectation, or a count of lost or skipped records that found some.
+func reportsLoss(f runner.Failure) bool {
+	keyword, _, _ := strings.Cut(strings.TrimPrefix(f.Text, "expect "), " ")
+	counts := keyword == "passed-over" || slices.ContainsFunc(lossHeadings, func(h format.Heading) bool { return h.String() == keyword })
+	return !unfinished(f) && (keyword == "no-loss" || counts && !zeroCount.MatchString(f.Got))
 }

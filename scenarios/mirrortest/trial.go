@@ -134,8 +134,8 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	if c.known == nil && len(result.Failures) > 0 && x.design.Config.Leader == nil { // AllowKnown has named the fix already
 		ctx, cancel := halfOfTimeLeft(deadlineOf(t))
 		defer cancel()
-		if fixes, err := explain.PassesWith(ctx, x.scenario, x.design, x.options, result); err == nil {
-			t.Logf("%s", explain.Remedy(fixes))
+		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, result); err == nil {
+			t.Logf("%s", advice)
 		}
 	}
 	if p.Property == runner.Expectation {
