@@ -40,7 +40,8 @@ type Verdict struct {
 // until it passes, and once with all of them, so a known failure cannot hide a later one.
 //
 // A failure is always new if it needs the caller's rules or options, if it violates a custom invariant, or if this build violates
-// the property in a finding's scenario where the published revision does not.
+// the property in a finding's scenario where the published revision does not. A published fix among those options does not make a
+// failure new if the scenario needs that fix to finish, or if a finding describes the failure.
 //
 // A run with a false expectation or an unfinished step always has a new failure, even if a finding is the cause: the scenario does
 // not do what it says under d. Why then names the fix with which it would.
@@ -213,11 +214,20 @@ func (c *inquiry) behindLead(ctx context.Context) []Finding {
 	return slices.DeleteFunc(summary(name(c.design.Config, f.cure, f.causes, occurred), occurred), func(x Finding) bool { return x.SameFix })
 }
 
-// attribute finds the cause of failure p of the run under d.
+// attribute finds the cause of failure p of the run under d. That is a finding, or else the published fixes that the user has set.
 func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
+	f := c.findCure(ctx, d, p)
+	if f.New == "" && c.knownDespiteUsersFixes(ctx, d, p, f) {
+		return f
+	}
 	if why := c.needsUsersFixes(ctx, d, p); why != "" {
 		return &Failure{New: why}
 	}
+	return f
+}
+
+// findCure returns the fix that removes failure p of the run under d, and the findings that account for it.
+func (c *inquiry) findCure(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
 	suspects := c.occurred(ctx, d.Config, p).first(c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario))
 	removes := func(f fix) bool { return !c.shows(ctx, f.on(d.Config), p) }
 	f := &Failure{cure: cure(d.Config, suspects, c.own, removes)}

@@ -151,12 +151,29 @@ func TestAWeakerFixThanTheRevisionsOwnIsTheUsersChange(t *testing.T) {
 	}
 }
 
-func TestAFailureThatNeedsTheUsersFixIsNew(t *testing.T) {
-	s, d := anonymous("failed-over-own-records"), design("aligned", "lookup-missing=fail-over-records")
-	o := runner.Options{Protocol: d.Config}
-	v := must(Classify(t.Context(), s, d, o, must(runner.Run(s, o))))
-	if !strings.Contains(v.Why, "without lookup-missing=fail-over-records") {
-		t.Errorf("got %+v", v)
+func TestAFindingThatNeedsTheUsersFixIsKnown(t *testing.T) {
+	for finding, set := range map[string]string{
+		"failed-over-own-records":  "lookup-missing=fail-over-records",
+		"failed-and-never-stopped": "stop-from=any",
+		"stop-of-an-empty-log":     "stop-from=any",
+	} {
+		s, d := anonymous(finding), design("aligned", set)
+		o := runner.Options{Protocol: d.Config}
+		if v := must(classifyCauses(t.Context(), s, d, o, must(runner.Run(s, o)))); v.New != nil || len(v.Findings) == 0 {
+			t.Errorf("%s: findings %v; %s", finding, v.Findings, v.Why)
+		}
+	}
+}
+
+func TestAFailureThatOnlyTheUsersFixCausesNamesThatFix(t *testing.T) {
+	d := design("aligned", "lookup-missing=fail-over-records")
+	c := must(newInquiry(anonymous("failed-over-own-records"), d, runner.Options{}))
+	p := c.run(t.Context(), d.Config).Problems()[0]
+	if c.knownDespiteUsersFixes(t.Context(), d, p, &Failure{}) {
+		t.Error("a failure without a finding is known")
+	}
+	if why := c.needsUsersFixes(t.Context(), d, p); !strings.Contains(why, "without lookup-missing=fail-over-records") {
+		t.Errorf("got %q", why)
 	}
 }
 

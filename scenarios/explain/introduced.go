@@ -40,6 +40,27 @@ func (c *inquiry) introduced(ctx context.Context, d *runner.Design, p runner.Pro
 	return "the run does not fail this way without " + strings.Join(changes, " and ")
 }
 
+// knownDespiteUsersFixes reports whether the findings of f account for p even if the run fails that way only with the published fixes
+// that the user has set. That is so if the run shows a finding's mechanism, if a finding's scenario has this violation with such
+// fixes, or if the scenario cannot finish without them.
+func (c *inquiry) knownDespiteUsersFixes(ctx context.Context, d *runner.Design, p runner.Problem, f *Failure) bool {
+	if c.baseline == c.published {
+		return true
+	}
+	describes := func(w format.Wrong) bool {
+		return w.Revision == c.revision && w.Property == p.Property && len(w.Sets) > 0 &&
+			difference(must(w.Config(hardened())), c.published).on(c.baseline) == c.baseline
+	}
+	for _, finding := range name(d.Config, f.cure, f.causes, c.occurred(ctx, d.Config, p)) {
+		if !finding.SameFix || slices.ContainsFunc(findingNamed(finding.Name).Wrong, describes) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.run(ctx, c.published).Failures, func(x runner.Failure) bool {
+		return unfinished(x) && !failsAt(c.run(ctx, c.design.Config), x)
+	})
+}
+
 // needsUsersFixes names the published fixes that the user has set if the run under d fails by p only with them, and otherwise
 // returns "". A fix often just lets a run get further, so the minimized scenario decides.
 func (c *inquiry) needsUsersFixes(ctx context.Context, d *runner.Design, p runner.Problem) string {
