@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 )
@@ -59,6 +60,24 @@ func TestNothingToInjectInto(t *testing.T) {
 	for _, s := range []*format.Scenario{nil, {}, {Steps: []format.Step{{Do: &format.Wait{For: 1}}}}} {
 		if _, err := Faults(s, 0, faults.Light); err == nil {
 			t.Errorf("no error for %v", s)
+		}
+	}
+}
+
+func TestALongWaitDoesNotProlongTheEnd(t *testing.T) {
+	s, err := format.Parse("long", []byte("scenario long\ncluster A brokers=3\ntopic t on A partitions=1 replicas=3\nwait 720h\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for seed := range uint64(20) {
+		faulty, err := Faults(s, seed, faults.Light)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, step := range faulty.Steps {
+			if wait, ok := step.Do.(*format.Wait); ok && step.Line == 0 && wait.For > 15*id.Minute {
+				t.Fatalf("seed %d adds a wait of %v", seed, wait.For)
+			}
 		}
 	}
 }

@@ -19,6 +19,9 @@ const (
 	stepTime = 300 * id.Millisecond
 	// settleTime bounds the wait for recovery, as at the end of any run.
 	settleTime = 2 * id.Minute
+	// maxPendingDelay bounds the part of a fault's delay that the end of the run waits for. A longer delay comes from a long step,
+	// such as a wait of days, and has passed when that step ends.
+	maxPendingDelay = 10 * id.Minute
 )
 
 // Inject implements inject.Faults.
@@ -129,7 +132,7 @@ func roles(s *format.Scenario) (list []string) {
 	return list
 }
 
-// place returns the fault steps to put before each step of s, and the longest that a fault lasts from its step on.
+// place returns the fault steps to put before each step of s, and how long the end of the run must wait for them.
 func place(plan []faults.Planned, s *format.Scenario) (before [][]format.Step, longest id.Duration) {
 	spans := spansOf(s)
 	before = make([][]format.Step, len(s.Steps))
@@ -140,7 +143,7 @@ func place(plan []faults.Planned, s *format.Scenario) (before [][]format.Step, l
 			in = 1 // arm it before the step reaches the failpoint
 		}
 		before[i] = append(before[i], format.Step{When: spans[i].start, Do: &format.Fault{Plan: p, In: in}})
-		longest = max(longest, in+p.Fault.For)
+		longest = max(longest, min(in, maxPendingDelay)+p.Fault.For)
 	}
 	return before, longest
 }
