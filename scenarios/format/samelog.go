@@ -10,6 +10,8 @@ import (
 //
 //	expect same-log A/orders-0 B/orders-0
 //	until same-log B/orders-0@b0 B/orders-0@b1
+//
+// A wait for it ([Becomes]) also accepts logs that differ only by compaction or retention, or that retention has emptied.
 type SameLog struct{ A, B TP } // without a node: the leader's log
 
 var errEmptyLogs = errors.New("both logs are empty, so there is nothing to compare")
@@ -43,6 +45,10 @@ func (e SameLog) Check(v View) error {
 	if !ok {
 		return unknownLog(e.B)
 	}
+	return compareLogs(a, b)
+}
+
+func compareLogs(a, b Log) error {
 	n := 0
 	for n < min(len(a.Batches), len(b.Batches)) && a.Batches[n].Same(b.Batches[n]) {
 		n++
@@ -53,11 +59,15 @@ func (e SameLog) Check(v View) error {
 	case n < len(a.Batches) || n < len(b.Batches):
 		return fmt.Errorf("the logs first differ where %s has %s and %s has %s", a.Node, a.batchText(n), b.Node, b.batchText(n))
 	case a.End != b.End:
-		return fmt.Errorf("the log ends at offset %d on %s and at %d on %s", a.End, a.Node, b.End, b.Node)
+		return differentEnds(a, b)
 	case n == 0:
 		return errEmptyLogs
 	}
 	return nil
+}
+
+func differentEnds(a, b Log) error {
+	return fmt.Errorf("the log ends at offset %d on %s and at %d on %s", a.End, a.Node, b.End, b.Node)
 }
 
 // batchText describes the log's batch with index i.

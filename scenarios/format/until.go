@@ -82,7 +82,7 @@ func becomes(parse func(*line) Expectation) func(*line) Condition {
 
 // Met checks the expectation.
 func (c Becomes) Met(v View) (string, bool) {
-	if err := c.Check(v); err != nil {
+	if err := forWait(c.Expectation).Check(v); err != nil {
 		return err.Error(), false
 	}
 	return "", true

@@ -159,6 +159,27 @@ func (v view) Partitions(cluster, topic string) int {
 	return int(n)
 }
 
+// Mirrors reports whether the desired states have tp mirrored from the source cluster, directly or through other clusters.
+func (v view) Mirrors(tp format.TP, source string) bool {
+	l := v.Ledger()
+	c, p := v.partition(tp)
+	part := l.Seek(p)
+	if part == nil {
+		return false
+	}
+	t := l.Topics[part.Topic]
+	for range v.Names.Clusters { // mirrors can form a cycle
+		next, ok := l.Source(c, t.Mirror[c])
+		if !ok || t.Desired[c] != record.WantMirroring {
+			return false
+		}
+		if c = next; c == v.clusterOf(source) {
+			return true
+		}
+	}
+	return false
+}
+
 // Code is the result of a step.
 func (v view) Code(step int) (wire.Code, bool) { return v.watch().result(step) }
 
