@@ -17,14 +17,17 @@ type GroupReadIs struct {
 	Client     string
 	TP         TP
 	N          int64
+
+	// AtMost makes N a bound, which a run checks again when it ends. With PassedOver, it also counts the unread records that the
+	// group's reset policy has skipped.
+	AtMost bool
 }
 
 var groupReadWords = []string{"read-again", "passed-over"}
 
 func parseGroupReadIs(l *line) Expectation {
 	e := GroupReadIs{PassedOver: l.keywordIndex(groupReadWords) == 1, Client: l.client("be read", Group)}
-	tp, word, value := l.partitionIs("TP=N")
-	e.TP, e.N = tp, l.number(word, value, 0, math.MaxInt64)
+	e.TP, e.N, e.AtMost = l.partitionCount(math.MaxInt64)
 	return e
 }
 
@@ -34,13 +37,16 @@ func (e GroupReadIs) AppendText(dst []byte) []byte {
 	if e.PassedOver {
 		word = groupReadWords[1]
 	}
-	return fmt.Appendf(dst, "%s %s %v=%d", word, e.Client, e.TP, e.N)
+	return fmt.Appendf(dst, "%s %s %v%s%d", word, e.Client, e.TP, countOperator(e.AtMost), e.N)
 }
 
 // Check compares the number.
 func (e GroupReadIs) Check(v View) error {
 	n := total(e, v, func(e GroupReadIs) int64 {
 		again, skipped := v.GroupReads(e.Client, e.TP)
+		if view, ok := v.(boundView); ok && e.PassedOver && e.AtMost {
+			skipped += view.SkippedByReset(e.Client, e.TP)
+		}
 		if e.PassedOver {
 			return skipped
 		}
@@ -50,8 +56,11 @@ func (e GroupReadIs) Check(v View) error {
 	if e.PassedOver {
 		what = "skipped %s of %v"
 	}
-	if n != e.N {
-		return fmt.Errorf("%s has "+what, e.Client, checkers.Several(n, "record", "records"), e.TP)
+	if n == e.N || e.AtMost && n < e.N {
+		return nil
 	}
-	return nil
+	if e.AtMost {
+		what += fmt.Sprint(", above the bound of ", e.N)
+	}
+	return fmt.Errorf("%s has "+what, e.Client, checkers.Several(n, "record", "records"), e.TP)
 }

@@ -50,12 +50,16 @@ func (e NoLoss) Check(v View) error {
 	if !ok {
 		return errors.New("this view does not show losses")
 	}
-	losses := view.Losses(e)
+	if losses := view.Losses(e); len(losses) > 0 {
+		return errors.New(joinLosses(losses))
+	}
+	return nil
+}
+
+// joinLosses lists the first few losses.
+func joinLosses(losses []string) string {
 	if more := len(losses) - namedLosses; more > 0 {
 		losses = append(losses[:namedLosses], fmt.Sprint("and ", more, " more"))
 	}
-	if len(losses) > 0 {
-		return errors.New(strings.Join(losses, "; "))
-	}
-	return nil
+	return strings.Join(losses, "; ")
 }

@@ -1,7 +1,9 @@
 package format
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers"
 )
@@ -13,10 +15,15 @@ import (
 //	expect cut-by-stop B/orders-0=0
 //	expect copied-again A/orders-0=10
 //	expect turned-round B/orders-0=1
+//	expect lost A/orders<=2
 type ReportIs struct {
 	Heading Heading
 	TP      TP
 	N       int64
+
+	// AtMost makes N a bound, which a run checks again when it ends. A bound on lost records also counts the records that
+	// [NoLoss] would miss, unless another bound names their category.
+	AtMost bool
 }
 
 // Heading is a heading of the loss report.
@@ -77,24 +84,40 @@ func Headings() (list []Heading) {
 
 func parseReportIs(l *line) Expectation {
 	heading := Heading(l.keywordIndex(headings))
-	tp, word, value := l.partitionIs("TP=N")
-	return ReportIs{heading, tp, l.number(word, value, 0, 1<<53)}
+	tp, n, atMost := l.partitionCount(1 << 53)
+	return ReportIs{heading, tp, n, atMost}
 }
 
 // AppendText appends the expectation.
 func (e ReportIs) AppendText(dst []byte) []byte {
-	return fmt.Appendf(dst, "%v %v=%d", e.Heading, e.TP, e.N)
+	return fmt.Appendf(dst, "%v %v%s%d", e.Heading, e.TP, countOperator(e.AtMost), e.N)
 }
 
 // Check compares the number of records.
 func (e ReportIs) Check(v View) error {
 	n := total(e, v, func(e ReportIs) int64 { return v.Listed(e.Heading, e.TP) })
-	if n != e.N {
-		what := "record"
-		if e.Heading == TurnedRound || e.Heading == Hanging {
-			what = "transaction"
-		}
-		return fmt.Errorf("the loss report has %s of %v as %v", checkers.Several(n, what, what+"s"), e.TP, e.Heading)
+	unit := "record"
+	if e.Heading == TurnedRound || e.Heading == Hanging {
+		unit = "transaction"
 	}
-	return nil
+	listed := func() string {
+		return fmt.Sprintf("the loss report has %s of %v as %v", checkers.Several(n, unit, unit+"s"), e.TP, e.Heading)
+	}
+	var others int64
+	var losses []string
+	if view, ok := v.(boundView); ok && e.AtMost {
+		others, losses = view.OtherLosses(e)
+	}
+	switch {
+	case n+others == e.N, e.AtMost && n+others < e.N:
+		return nil
+	case !e.AtMost:
+		return errors.New(listed())
+	case others == 0:
+		return fmt.Errorf("%s, above the bound of %d", listed(), e.N)
+	case n > 0:
+		losses = slices.Insert(losses, 0, listed())
+	}
+	return fmt.Errorf("%s lost in all categories, above the bound of %d: %s",
+		checkers.Several(n+others, "record is", "records are"), e.N, joinLosses(losses))
 }

@@ -12,6 +12,7 @@ topic t on A partitions=2 replicas=1
 topic t-1 on A partitions=1 replicas=1
 topic logs-2024 on A partitions=1 replicas=1
 client p producer on A
+client g group on A
 mirror m from A to B
 `
 
@@ -21,6 +22,10 @@ func TestWholeTopicsPrintWithAStar(t *testing.T) {
 		"until hw B/t-*@b0>=2 within 5s":         "until hw B/t-*@b0>=2 within 5s",
 		"until same-log A/t B/t":                 "until same-log A/t-* B/t-*",
 		"expect lost A/t=0":                      "expect lost A/t-*=0",
+		"expect lost A/t<=2":                     "expect lost A/t-*<=2",
+		"expect hanging A/t-0<=0":                "expect hanging A/t-0<=0",
+		"expect read-again g B/t<=2":             "expect read-again g B/t-*<=2",
+		"expect passed-over g B/t-0<=2":          "expect passed-over g B/t-0<=2",
 		"expect lost A/t-1=0":                    "expect lost A/t-1=0",
 		"expect lost A/t-1-*=0":                  "expect lost A/t-1-*=0",
 		"expect lost A/logs-2024=0":              "expect lost A/logs-2024-*=0",
@@ -37,7 +42,9 @@ func TestWholeTopicsPrintWithAStar(t *testing.T) {
 
 func TestMistakesWithTopicsAndComparisons(t *testing.T) {
 	for line, want := range map[string]string{
-		"expect lost A/t-0<=5":            "cannot compare with <=; accepted: TP=N",
+		"expect lost A/t-0>=5":            "cannot compare with >=; accepted: TP=N, TP<=N",
+		"expect lost A/t-0<5":             "cannot compare with <",
+		"expect lost A/t<=-1":             "invalid number",
 		"expect lost A/t>0":               "cannot compare with >",
 		"until hw A/t-0<=5":               "cannot compare with <=; accepted: TP=N, TP>=N",
 		"expect lost A/t-7=0":             "no such partition",
@@ -50,7 +57,7 @@ func TestMistakesWithTopicsAndComparisons(t *testing.T) {
 		"produce p A/t-* 1":               "not a partition",
 	} {
 		_, err := Parse("x.scn", []byte(topicsLikePartitions+line+"\n"))
-		if err == nil || !strings.HasPrefix(err.Error(), "x.scn:9: ") || !strings.Contains(err.Error(), want) {
+		if err == nil || !strings.HasPrefix(err.Error(), "x.scn:10: ") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", line, err, want)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// judgeLossesAtEnd checks each no-loss expectation again, because a loss can happen or become known after its line.
+// judgeLossesAtEnd checks each no-loss expectation and each bound again, because a loss can happen or become known after its line.
 func (r *Execution) judgeLossesAtEnd() {
 	if !r.At.complete {
 		return
@@ -20,20 +20,23 @@ func (r *Execution) judgeLossesAtEnd() {
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
 		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }
-		if _, ok := e.Do.(format.NoLoss); ok && !slices.ContainsFunc(r.Result.Failures, failed) {
+		if _, noLoss := e.Do.(format.NoLoss); (noLoss || isBound(e.Do)) && !slices.ContainsFunc(r.Result.Failures, failed) {
 			r.judge([]*format.Expect{e})
 		}
 	}
 }
 
 // reviewNoLoss warns of a no-loss expectation that had no record to protect, or that leaves out records which a user would miss.
+// The second applies to a bound on lost records too.
 func (r *Execution) reviewNoLoss() {
 	for _, e := range r.Scenario.Expect {
-		x, ok := e.Do.(format.NoLoss)
-		if !ok {
+		x, noLoss := e.Do.(format.NoLoss)
+		if bound, ok := e.Do.(format.ReportIs); ok && boundsLostRecords(bound) {
+			x.TP = bound.TP
+		} else if !noLoss {
 			continue
 		}
-		if !slices.ContainsFunc(r.reportsOf(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
+		if noLoss && !slices.ContainsFunc(r.reportsOf(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
 			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
 				"add `produce`, and commit a transaction")
 		}
@@ -121,26 +124,38 @@ func (v view) Losses(e format.NoLoss) (losses []string) {
 	return losses
 }
 
-// lossesOf describes the losses of one partition. A record that may still become readable counts only when the run ends.
-func (v view) lossesOf(report *checkers.LossReport) (losses []string) {
-	l := v.Ledger()
-	pt := l.Seek(report.Partition)
-	var lost lostRecords
+// eachLoss visits the records of one partition that break the promise. A record that may still become readable counts only when the
+// run ends.
+func (v view) eachLoss(report *checkers.LossReport, visit func(x checkers.LostRecord, how string)) {
 	for _, x := range report.Owed {
 		if v.At.complete || !x.Fate.Provisional() {
-			lost.add(x.LostRecord, x.Why+v.missingFrom(report, x))
+			visit(x.LostRecord, x.Why+v.missingFrom(report, x))
 		}
 	}
 	for _, x := range report.Undeleted {
-		lost.add(x, "kept, because the key's tombstone expired before it was mirrored")
+		visit(x, "kept, because the key's tombstone expired before it was mirrored")
 	}
 	for _, x := range report.Uncommitted {
-		lost.add(x, "no longer committed, because the COMMIT marker expired before it was copied")
+		visit(x, "no longer committed, because the COMMIT marker expired before it was copied")
 	}
+}
+
+func (v view) describeLost(p id.Partition, lost lostRecords) (losses []string) {
+	l := v.Ledger()
 	for _, g := range lost {
 		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
-			l.Where(pt, g.cluster), offsetRanges(g.offsets), g.how))
+			l.Where(l.Seek(p), g.cluster), offsetRanges(g.offsets), g.how))
 	}
+	return losses
+}
+
+// lossesOf describes the losses of one partition.
+func (v view) lossesOf(report *checkers.LossReport) []string {
+	l := v.Ledger()
+	pt := l.Seek(report.Partition)
+	var lost lostRecords
+	v.eachLoss(report, lost.add)
+	losses := v.describeLost(report.Partition, lost)
 	for _, t := range report.Turned {
 		if slices.ContainsFunc(report.Owed, func(x ledger.AccountEntry) bool { return t.First <= x.Offset && x.Offset < t.Abort }) {
 			losses = append(losses, fmt.Sprintf("a transaction of %s (from offset %d) committed, but aborted by the failover to %s",

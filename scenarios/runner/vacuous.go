@@ -30,8 +30,11 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 // vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
 // A total of zero losses also hides any partition with records that its category does not count.
 func (r *Execution) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
-	if _, noLoss := e.(format.NoLoss); noLoss {
+	if _, noLoss := e.(format.NoLoss); noLoss || isBound(e) && !r.At.complete {
 		return false, "", "" // decided when the run ends
+	}
+	if bound, ok := e.(format.ReportIs); ok && boundsLostRecords(bound) {
+		return r.vacuousLossBound(bound)
 	}
 	each := format.PerPartition(e, view{r})
 	if len(each) == 0 {
@@ -69,7 +72,7 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		consuming := hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
 		return !consuming, e.Client + " is not consuming", "put `consume` before it"
 	case format.GroupReadIs:
-		if c, p := r.partition(e.TP); e.PassedOver && !r.Ledger().GroupResumed(r.Node[e.Client], c, p) {
+		if c, p := r.partition(e.TP); e.PassedOver && !e.AtMost && !r.Ledger().GroupResumed(r.Node[e.Client], c, p) {
 			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
 				"put `until committed` before `consume`, or use `expect reads`"
 		}
@@ -119,9 +122,10 @@ func (r *Execution) written(tp format.TP) bool {
 		slices.ContainsFunc(r.Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 })
 }
 
-// vacuousLoss reports whether e expects no loss of an empty partition, or on a cluster or at a time where its category does not count.
+// vacuousLoss reports whether e expects no loss or bounds it, of an empty partition, or on a cluster or at a time where its
+// category does not count.
 func (r *Execution) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy string) {
-	if e.N > 0 {
+	if e.N > 0 && !e.AtMost {
 		return false, "", ""
 	}
 	if !r.written(e.TP) {

@@ -130,9 +130,7 @@ func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	case format.Hanging:
 		return count(r.Hanging, func(x *checkers.HangingTransaction) bool { return x.Cluster == c })
 	}
-	categories := r.Categories()
-	i := slices.IndexFunc(categories, func(x ledger.LossCategory) bool { return x.Name == h.String() })
-	return count(categories[i].Records, func(x *checkers.LostRecord) bool { return x.Cluster == c })
+	return count(recordsOf(&r, h), func(x *checkers.LostRecord) bool { return x.Cluster == c })
 }
 
 func count[T any](list []T, is func(*T) bool) (n int64) {
