@@ -4,11 +4,12 @@ package format
 //
 //	consume r B/orders-0
 //	consume r B/orders-0 read-committed reset=latest
+//	consume g B/orders
 //
 // It has completed when the consumer was told. How far it got is for `until read` and `expect`.
 type Consume struct {
 	Client        string
-	From          TP
+	From          TP // a partition or a whole topic
 	ReadCommitted bool
 	Reset         Reset
 }
@@ -29,6 +30,7 @@ var resets = []string{"earliest", "latest", "none"}
 func (r Reset) String() string { return resets[r] }
 
 func parseConsume(l *line) Act {
+	l.acceptsTopics = true
 	a := &Consume{Client: l.client("consume", Consumer, Group), From: l.tp()}
 	l.options("consume",
 		flagOption("read-committed", &a.ReadCommitted),
@@ -36,6 +38,21 @@ func parseConsume(l *line) Act {
 			a.Reset = Reset(l.index(word, value, "unknown reset policy", resets, "reset=earliest", "reset=latest", "reset=none"))
 		}})
 	return a
+}
+
+// Partitions returns the partitions that the step would assign now. Those of a whole topic include any that its mirror has yet to
+// create. The result is empty if that topic does not exist.
+func (a *Consume) Partitions(v View) []TP {
+	if a.From.Partition != AllPartitions {
+		return []TP{a.From}
+	}
+	view, ok := v.(partitionsView)
+	if !ok {
+		return nil
+	}
+	return numbered(view.Partitions(a.From.Cluster, a.From.Topic), func(n int) TP {
+		return TP{Cluster: a.From.Cluster, Topic: a.From.Topic, Partition: n}
+	})
 }
 
 // Keyword is consume.
@@ -51,10 +68,14 @@ func (a *Consume) AppendText(dst []byte) []byte {
 	return dst
 }
 
-// Simpler is the same without options.
-func (a *Consume) Simpler() []Act {
+// Simpler returns the step without its options, and for a whole topic the step for its first partition.
+func (a *Consume) Simpler() (simpler []Act) {
 	if plain := (Consume{Client: a.Client, From: a.From}); plain != *a {
-		return []Act{&plain}
+		simpler = append(simpler, &plain)
 	}
-	return nil
+	if first := *a; a.From.Partition == AllPartitions {
+		first.From.Partition = 0
+		simpler = append(simpler, &first)
+	}
+	return simpler
 }

@@ -36,9 +36,13 @@ func (l *line) parseTP(word, text string) TP {
 	forms := []string{"CLUSTER/TOPIC-N", "CLUSTER/TOPIC-N@BROKER"}
 	if l.acceptsTopics {
 		forms = append(forms, "CLUSTER/TOPIC")
-		if topic, whole := l.p.s.parseWholeTopic(text); whole {
-			t, ok, l.namesTopic = topic, true, true
-		}
+	}
+	switch named, whole := l.p.s.parseWholeTopic(text); {
+	case whole && l.acceptsTopics:
+		t, ok, l.namesTopic = named, true, true
+	case whole && l.p.s.hasTopic(named):
+		named.Partition = 0
+		l.fail(word, "this statement takes one partition: write a line for each, such as "+named.String())
 	}
 	if !ok {
 		l.fail(word, "not a partition", forms...)

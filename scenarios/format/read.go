@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"strconv"
+	"strings"
 
 	"mirrorsim/checkers"
 )
@@ -20,6 +21,13 @@ func parseReadIs(l *line) Condition { return l.clientRead(math.MaxInt64) }
 
 // clientRead reads CLIENT=N.
 func (l *line) clientRead(most int64) ReadIs {
+	const overAll = "this counts a client's records over all topics and clusters, so it names no topic or partition"
+	if rest := l.words[l.next:]; l.more() && strings.Contains(rest[0], "/") {
+		l.fail(rest[0], overAll, "CLIENT=N")
+	} else if len(rest) > 1 && strings.Contains(rest[1], "/") {
+		client, _, _ := strings.Cut(rest[0], "=")
+		l.fail(rest[1], overAll, client+"=N")
+	}
 	key, value := l.pair("CLIENT=N")
 	word := key + "=" + value
 	l.checkClient(word, key, "read", Consumer, Group)

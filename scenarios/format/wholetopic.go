@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// AllPartitions is the Partition of a TP that names a whole topic, written B/orders or B/orders-*. Only waits and expectations
-// accept it. A count of lost, repeated or skipped records is then the topic's total. Anything else must hold for each partition.
+// AllPartitions is the Partition of a TP that names a whole topic, written B/orders or B/orders-*. Only waits, expectations and
+// [Consume] accept it. A count of lost, repeated or skipped records is then the topic's total. Anything else applies to each partition.
 const AllPartitions = -1
 
 // partitionsView is the optional part of a View that a whole topic needs.

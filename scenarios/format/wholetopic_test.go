@@ -22,6 +22,10 @@ func TestWholeTopicsPrintWithAStar(t *testing.T) {
 		"until hw B/t-*@b0>=2 within 5s":         "until hw B/t-*@b0>=2 within 5s",
 		"until same-log A/t B/t":                 "until same-log A/t-* B/t-*",
 		"expect lost A/t=0":                      "expect lost A/t-*=0",
+		"consume g B/t reset=none":               "consume g B/t-* reset=none",
+		"consume g B/t-*":                        "consume g B/t-*",
+		"consume g B/t-1":                        "consume g B/t-1",
+		"until committed g B/t=2":                "until committed g B/t-*=2",
 		"expect lost A/t<=2":                     "expect lost A/t-*<=2",
 		"expect hanging A/t-0<=0":                "expect hanging A/t-0<=0",
 		"expect read-again g B/t<=2":             "expect read-again g B/t-*<=2",
@@ -53,12 +57,26 @@ func TestMistakesWithTopicsAndComparisons(t *testing.T) {
 		"expect same-log A/t B/t-0":       "a whole topic cannot be compared with one partition",
 		"expect no-loss B/__mirror_state": "an internal topic",
 		"expect no-loss A":                "not a partition",
-		"produce p A/t 1":                 "not a partition",
-		"produce p A/t-* 1":               "not a partition",
+		"produce p A/t 1":                 "write a line for each, such as A/t-0",
+		"produce p A/t-* 1":               "write a line for each, such as A/t-0",
+		"produce p A/x 1":                 "not a partition",
+		"compact B/logs-2024":             "write a line for each, such as B/logs-2024-0",
+		"retention A/t before=1":          "write a line for each, such as A/t-0",
+		"consume g B/x":                   "cluster B has no topic x",
+		"consume g B/t@b0":                "not a replica",
+		"expect reads g B/t=3":            "names no topic or partition; accepted: g=N",
+		"until read B/t=3":                "names no topic or partition; accepted: CLIENT=N",
 	} {
 		_, err := Parse("x.scn", []byte(topicsLikePartitions+line+"\n"))
 		if err == nil || !strings.HasPrefix(err.Error(), "x.scn:10: ") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", line, err, want)
 		}
+	}
+}
+
+func TestConsumeOfATopicShrinksToOnePartition(t *testing.T) {
+	simpler := parse(t, topicsLikePartitions+"consume g B/t\n").Steps[0].Do.Simpler()
+	if len(simpler) != 1 || string(simpler[0].AppendText(nil)) != "consume g B/t-0" {
+		t.Errorf("got %v", simpler)
 	}
 }

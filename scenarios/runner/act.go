@@ -45,9 +45,7 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Produce:
 		return r.produce(step, a)
 	case *format.Consume:
-		c, p := r.partition(a.From)
-		r.World.Inject(r.Node[a.Client], &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]})
-		return atOnce
+		return r.consume(a)
 	case *format.Move:
 		return r.move(step, a)
 	case *format.Commit:
@@ -85,6 +83,22 @@ func (r *Execution) do(step int, a format.Act) done {
 }
 
 var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest: wire.ResetLatest, format.NoReset: wire.NoReset}
+
+// consume assigns partitions to a consumer. The step fails if it names a whole topic that does not exist.
+func (r *Execution) consume(a *format.Consume) done {
+	partitions := a.Partitions(view{r})
+	if len(partitions) == 0 {
+		r.fail(r.doing.Line, string(a.AppendText(nil)), "the topic does not exist on that cluster: create it, or wait for its mirror, first")
+	}
+	for _, tp := range partitions {
+		c, p := r.partition(tp)
+		r.World.Inject(r.Node[a.Client], &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]})
+		if r.review != nil {
+			r.review.assigned = append(r.review.assigned, assignment{a.Client, tp})
+		}
+	}
+	return atOnce
+}
 
 func (r *Execution) produce(step int, a *format.Produce) done {
 	c, p := r.partition(a.To)

@@ -76,7 +76,7 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
 				"put `until committed` before `consume`, or use `expect reads`"
 		}
-		return !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client && a.From == e.TP }),
+		return !slices.Contains(r.review.assigned, assignment{e.Client, e.TP}),
 			fmt.Sprintf("%s has not consumed %v", e.Client, e.TP), "name the partition that it reads, after `consume`"
 	case format.AclIs:
 		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
@@ -90,6 +90,12 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		return e.Value == "" && !configured, "no step has set this config", "put `config` before it"
 	}
 	return false, "", ""
+}
+
+// assignment is a partition that a consume step has given to a client.
+type assignment struct {
+	client    string
+	partition format.TP
 }
 
 // hasStep reports whether a matching step of type A has begun.

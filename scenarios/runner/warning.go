@@ -60,6 +60,7 @@ type review struct {
 	faults   []*faultUse
 	revoked  []revocation
 	effects  []effect
+	assigned []assignment
 	warnings []Warning
 	skipped  bool // a seed skipped an expectation for the default schedule
 }

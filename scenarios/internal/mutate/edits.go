@@ -53,6 +53,9 @@ func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Lev
 			a.ReadBack = true
 		}
 	}
+	for i := range e.steps {
+		e.splitConsume(i)
+	}
 	for i, step := range e.steps {
 		c.Steps[i], before[i] = step, append(before[i], e.added[i]...)
 	}
@@ -126,6 +129,26 @@ func OperatesMirror(a format.Act) bool {
 		return true
 	}
 	return false
+}
+
+// splitConsume replaces a consume step for a whole topic by one for each declared partition. After an edit the topic may not exist
+// yet, which would fail the step for the whole topic.
+func (e *editor) splitConsume(i int) {
+	whole, ok := e.steps[i].Do.(*format.Consume)
+	if !ok || whole.From.Partition != format.AllPartitions || format.Internal(whole.From.Topic) {
+		return
+	}
+	step := e.steps[i]
+	for n := range e.s.TopicOf(whole.From.Cluster, whole.From.Topic).Partitions {
+		if n > 0 {
+			e.added[i] = append(e.added[i], step)
+			step.When = format.When{}
+		}
+		one := *whole
+		one.From.Partition = n
+		step.Do = &one
+	}
+	e.steps[i] = step
 }
 
 func (e *editor) add(before int, a format.Act) {

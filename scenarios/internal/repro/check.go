@@ -27,8 +27,8 @@ var (
 
 // checks returns the candidates, with the most direct evidence of harm first.
 func (p *prediction) checks() (list []check) {
-	if a, ok := p.steps[len(p.steps)-1].Do.(*format.Consume); ok {
-		list = append(list, check{subject: "the consumer of " + place(a.From) + " prints", pattern: valueLine,
+	if tp, ok := p.consumedLast(); ok {
+		list = append(list, check{subject: "the consumer of " + place(tp) + " prints", pattern: valueLine,
 			predict: func(s snapshot) ([]string, bool) { return s.read, true }})
 	}
 	for _, kind := range []func(format.TP) check{p.recordsCheck, p.leaderCheck, p.replicasCheck} {
@@ -44,6 +44,17 @@ func (p *prediction) checks() (list []check) {
 		}
 	}
 	return list
+}
+
+// consumedLast returns the partition that the last step consumes, if it is only one. The records of several have no fixed order.
+func (p *prediction) consumedLast() (tp format.TP, ok bool) {
+	a, ok := p.steps[len(p.steps)-1].Do.(*format.Consume)
+	if !ok {
+		return tp, false
+	}
+	tp = a.From
+	tp.Partition = max(tp.Partition, 0)
+	return tp, tp == a.From || partitionCount(p.last(), tp) == 1
 }
 
 func place(tp format.TP) string {

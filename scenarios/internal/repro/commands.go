@@ -115,7 +115,7 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 	case *format.Produce:
 		return x.produce(i, after)
 	case *format.Consume:
-		if a.Reset != format.Earliest || x.IsGroup(a.Client) && partitionCount(after, a.From) > 1 {
+		if a.Reset != format.Earliest || x.IsGroup(a.Client) && a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1 {
 			return nil, refuse(step, "the consumer starts at the earliest offset, and a group reads every partition")
 		}
 		return []string{x.consumer(a.Client, a.From, a.ReadCommitted)}, nil
@@ -219,6 +219,8 @@ func (x *script) consumer(client string, tp format.TP, readCommitted bool) strin
 	from := fmt.Sprintf("--partition %d --offset earliest", tp.Partition)
 	if x.IsGroup(client) {
 		from = "--group " + client + " --from-beginning"
+	} else if tp.Partition == format.AllPartitions {
+		from = "--from-beginning"
 	}
 	if readCommitted {
 		from += " --isolation-level read_committed"

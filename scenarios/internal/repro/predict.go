@@ -15,7 +15,7 @@ import (
 // snapshot is what the tools can see once the model has settled after a step.
 type snapshot struct {
 	result     wire.Code
-	read       []string // the values that a consume step printed
+	read       []string // the values that a consume step printed, if it read one partition
 	partitions map[format.TP]partition
 }
 
@@ -110,8 +110,8 @@ func (p *prediction) observe(v format.View, i, number int) {
 		}
 	}
 	now.partitions = p.partitionsIn(v)
-	if a, ok := p.steps[i].Do.(*format.Consume); ok { // a settled consumer has read up to the end
-		visible, count := now.partitions[a.From].visible, int(v.Read(a.Client)-p.reads[a.Client])
+	if a, ok := p.steps[i].Do.(*format.Consume); ok && len(a.Partitions(v)) > 0 { // a settled consumer has read up to the end
+		visible, count := now.partitions[a.Partitions(v)[0]].visible, int(v.Read(a.Client)-p.reads[a.Client])
 		now.read, p.reads[a.Client] = visible[max(0, len(visible)-count):], v.Read(a.Client)
 	}
 	p.snapshots = append(p.snapshots, now)

@@ -119,3 +119,16 @@ func TestEveryBlockParses(t *testing.T) {
 		}
 	}
 }
+
+func TestConsumerOfAWholeTopic(t *testing.T) {
+	for client, want := range map[string]string{
+		"consumer": "--topic t --from-beginning --timeout-ms",
+		"group":    "--topic t --group r --from-beginning --timeout-ms",
+	} {
+		steps := stepsOf(t, "failover-with-dead-source", "partitions=1", "partitions=2", "mirror m from", "client r "+client+" on B\nmirror m from",
+			"stop t in m\n", "stop t in m\nconsume r B/t\n")
+		if !strings.Contains(steps.Block, want) || strings.Contains(steps.Expected, "t--1") {
+			t.Errorf("no %q in\n%s\n%s", want, steps.Block, steps.Expected)
+		}
+	}
+}

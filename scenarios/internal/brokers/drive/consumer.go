@@ -32,7 +32,11 @@ func (r *Run) consume(ctx context.Context, a *format.Consume) (err error) {
 	}
 	c := r.consumers[who]
 	h := r.history
-	h.add(h.node(a.Client), typed.ConsumerAssigned{Partition: h.partition(a.From), Cluster: h.cluster(a.From.Cluster)}.Pack())
+	var indexes []int32
+	for _, tp := range r.Assigned[a] {
+		h.add(h.node(a.Client), typed.ConsumerAssigned{Partition: h.partition(tp), Cluster: h.cluster(tp.Cluster)}.Pack())
+		indexes = append(indexes, int32(tp.Partition))
+	}
 	if c.client == nil {
 		// With control records, the committed offset passes markers as the Java consumer's does.
 		opts := []kgo.Opt{
@@ -45,8 +49,12 @@ func (r *Run) consume(ctx context.Context, a *format.Consume) (err error) {
 			opts = append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 		}
 		if r.Scenario.IsGroup(a.Client) {
-			if err := r.commitAtEnd(ctx, a); err != nil {
-				return err
+			for _, tp := range r.Assigned[a] {
+				one := *a
+				one.From = tp
+				if err := r.commitAtEnd(ctx, &one); err != nil {
+					return err
+				}
 			}
 			opts = append(opts, kgo.ConsumerGroup(r.name(a.Client)), kgo.GreedyAutoCommit(), kgo.AutoCommitInterval(pollInterval))
 		}
@@ -59,7 +67,7 @@ func (r *Run) consume(ctx context.Context, a *format.Consume) (err error) {
 		c.polling.Go(func() { r.poll(ctx, c, who) })
 	}
 	c.client.AddConsumeTopics(topic)
-	c.client.ResumeFetchPartitions(map[string][]int32{topic: {int32(a.From.Partition)}})
+	c.client.ResumeFetchPartitions(map[string][]int32{topic: indexes})
 	return nil
 }
 

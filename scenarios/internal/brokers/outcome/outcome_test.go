@@ -161,3 +161,19 @@ func TestLostStops(t *testing.T) {
 		}
 	}
 }
+
+func TestConsumeOfATopicReadsThePartitionsThatItHasThen(t *testing.T) {
+	m := must(modelOf("repeat 2; consume g A/t; create-partitions t on A partitions=3; end; consume g A/t-1"))
+	var got []int
+	for _, step := range m.Steps {
+		if a, ok := step.Do.(*format.Consume); ok {
+			got = append(got, len(m.Assigned[a]))
+		}
+	}
+	if want := []int{1, 3, 1}; !slices.Equal(got, want) {
+		t.Errorf("the steps read %v partitions, want %v", got, want)
+	}
+	if _, err := modelOf("consume g B/t"); err == nil || !strings.Contains(err.Error(), "does not exist") {
+		t.Errorf("without the topic: got %v", err)
+	}
+}

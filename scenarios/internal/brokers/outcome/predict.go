@@ -26,6 +26,8 @@ type Prediction struct {
 	Warnings []string // such as a request that was refused
 	Topology checkers.Topology
 	Declared []event.Event // the topics and mirrors that the run starts with, for the outside view
+
+	Assigned map[*format.Consume][]format.TP // the partitions that each consume step of the script reads
 }
 
 // probe is a condition that looks at the run and is met at once.
@@ -51,13 +53,16 @@ func quietAfter(a format.Act) id.Duration {
 
 // Predict runs the script on the model.
 func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
-	p, paced := &Prediction{Trace: make(Trace, len(x.Steps))}, *x.Scenario
+	p, paced := &Prediction{Trace: make(Trace, len(x.Steps)), Assigned: map[*format.Consume][]format.TP{}}, *x.Scenario
 	paced.Steps, paced.Expect, paced.Settings = nil, nil, x.settings
 	add := func(a format.Act) { paced.Steps = append(paced.Steps, format.Step{Do: a}) }
 	var ledger *checkers.Ledger
 	add(&format.Wait{For: 10300 * id.Millisecond}) // between two syncs
 	add(&format.Until{Cond: probe(func(v format.View) { p.Initial = x.observe(v, ledger, 1) })})
 	for i, step := range x.Steps {
+		if a, ok := step.Do.(*format.Consume); ok {
+			add(&format.Until{Cond: probe(func(v format.View) { p.Assigned[a] = a.Partitions(v) })})
+		}
 		paced.Steps = append(paced.Steps, step)
 		number := len(paced.Steps)
 		add(&format.Wait{For: quietAfter(step.Do)})

@@ -105,7 +105,11 @@ func (x *Script) add(step *format.Step) {
 	case *format.Abort:
 		undo = x.abort(a.Client, a.On)
 	}
-	x.Steps = append(x.Steps, format.Step{Pos: step.Pos, Do: step.Do})
+	act := step.Do
+	if a, ok := act.(*format.Consume); ok {
+		act = new(*a) // a key of Prediction.Assigned, so each round of a repeat needs its own
+	}
+	x.Steps = append(x.Steps, format.Step{Pos: step.Pos, Do: act})
 	x.cleanup = slices.DeleteFunc(x.cleanup, func(a format.Act) bool { return undo != nil && text(a) == text(undo) })
 	if _, heal := undo.(*format.Fault); pending && heal {
 		x.cleanup = slices.Insert(x.cleanup, 0, undo)

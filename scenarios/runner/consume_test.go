@@ -1,0 +1,34 @@
+package runner
+
+import (
+	"slices"
+	"testing"
+)
+
+func TestConsumeOfAWholeTopic(t *testing.T) {
+	met(t, twoTopics+"produce p A/t-2 3\nconsume g B/t\nuntil read g=5\ncommit g on B\nexpect committed g B/t-2=3\nexpect reads g=5\n")
+	// The mirror has yet to create u-1 on B.
+	met(t, twoTopics+"create-partitions u on A partitions=2\nconsume g B/u\nexpect leader B/u-1=none\nproduce p A/u-1 1\nuntil read g=3\n")
+	met(t, twoTopics+"consume g A/u\ncreate-partitions u on A partitions=2\nproduce p A/u-1 1\nwait 1m\nexpect reads g=2\n")
+}
+
+func TestConsumeOfAMissingTopicFails(t *testing.T) {
+	const deleted = twoTopics + "stop u in m\nuntil writable B/u\ndelete-topics u on B\n"
+	wantUnmet(t, deleted+"consume g B/u\n", "consume g B/u-*", "does not exist")
+	wantUnmet(t, deleted+"consume g B/u\nat 5m produce p A/u-0 1\n", "consume g B/u-*", "does not exist")
+}
+
+func TestOnlyAssignedPartitionsCountAsConsumed(t *testing.T) {
+	const grown = twoTopics + "consume g A/u\ncreate-partitions u on A partitions=2\n"
+	for line, warns := range map[string]bool{
+		"expect read-again g A/u=0\n":   false,
+		"expect read-again g A/u-0=0\n": false,
+		"expect read-again g A/u-1=0\n": true,
+		"expect read-again g B/u=0\n":   true,
+	} {
+		r := play(t, grown+line, nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != warns || r.Violated() {
+			t.Errorf("%q: warnings %v, %s", line, r.Warnings, r.Summary())
+		}
+	}
+}
