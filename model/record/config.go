@@ -1,6 +1,8 @@
 package record
 
 import (
+	"cmp"
+	"math"
 	"strconv"
 	"strings"
 
@@ -8,7 +10,7 @@ import (
 	"mirrorsim/model/kip1279"
 )
 
-// ConfigKey is a dynamic topic config. The model knows those that mirroring or a log is concerned with.
+// ConfigKey is a dynamic topic config. The model knows those of Kafka's LogConfig, and the KIP's.
 type ConfigKey uint8
 
 // The dynamic topic configs.
@@ -27,6 +29,31 @@ const (
 	UncleanElection
 	MirrorUncleanElection
 	DeleteRetentionMs
+
+	// These have no effect in the model. They are only stored and synced.
+	compressionGzipLevel
+	compressionLz4Level
+	compressionType
+	compressionZstdLevel
+	fileDeleteDelayMs
+	flushMessages
+	flushMs
+	indexIntervalBytes
+	localRetentionBytes
+	localRetentionMs
+	maxCompactionLagMs
+	minCleanableDirtyRatio
+	minCompactionLagMs
+	preallocate
+	remoteCopyLagBytes
+	remoteCopyLagMs
+	remoteLogCopyDisable
+	remoteLogDeleteOnDisable
+	segmentBytes
+	segmentIndexBytes
+	segmentJitterMs
+	segmentMs
+
 	ConfigKeys int = iota
 )
 
@@ -34,12 +61,15 @@ const (
 // stored, set and synced, and ParseConfigKey does not know it.
 const MirrorName ConfigKey = 255
 
-// configKind is what values a config takes: one of the words, or a number from least on where there are none.
+// configKind says which values a config accepts: one of the words, a ratio, or else an integer in a range.
 type configKind struct {
-	name  string
-	alias string // an earlier name, which is accepted too
-	words []string
-	least int64
+	name    string
+	alias   string // an earlier name, which is accepted too
+	words   []string
+	ratio   bool // from 0 to 1; its ConfigValue.Number has the bits of the float64
+	least   int64
+	most    int64 // 0: the largest int64
+	nonzero bool
 }
 
 var booleans = []string{"false", "true"}
@@ -49,11 +79,11 @@ var configKinds = [ConfigKeys]configKind{
 	CleanupPolicy:       {name: "cleanup.policy", words: []string{"delete", "compact", "compact,delete"}},
 	FollowerThrottled:   {name: "follower.replication.throttled.replicas", words: []string{"*"}},
 	LeaderThrottled:     {name: "leader.replication.throttled.replicas", words: []string{"*"}},
-	MaxMessageBytes:     {name: "max.message.bytes"},
+	MaxMessageBytes:     {name: "max.message.bytes", most: math.MaxInt32},
 	TimestampAfterMax:   {name: "message.timestamp.after.max.ms"},
 	TimestampBeforeMax:  {name: "message.timestamp.before.max.ms"},
 	TimestampType:       {name: "message.timestamp.type", words: []string{"CreateTime", "LogAppendTime"}},
-	MinInsyncReplicas:   {name: "min.insync.replicas", least: 1},
+	MinInsyncReplicas:   {name: "min.insync.replicas", least: 1, most: math.MaxInt32},
 	RemoteStorageEnable: {name: "remote.storage.enable", words: booleans},
 	RetentionBytes:      {name: "retention.bytes", least: -1},
 	RetentionMs:         {name: "retention.ms", least: -1},
@@ -61,6 +91,29 @@ var configKinds = [ConfigKeys]configKind{
 
 	MirrorUncleanElection: {name: "mirror.unclean.leader.election.enable", alias: "mirror.support.unclean.leader.election", words: booleans},
 	DeleteRetentionMs:     {name: "delete.retention.ms"},
+
+	compressionGzipLevel:     {name: "compression.gzip.level", least: -1, most: 9, nonzero: true},
+	compressionLz4Level:      {name: "compression.lz4.level", least: 1, most: 17},
+	compressionType:          {name: "compression.type", words: []string{"producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"}},
+	compressionZstdLevel:     {name: "compression.zstd.level", least: -131072, most: 22},
+	fileDeleteDelayMs:        {name: "file.delete.delay.ms"},
+	flushMessages:            {name: "flush.messages", least: 1},
+	flushMs:                  {name: "flush.ms"},
+	indexIntervalBytes:       {name: "index.interval.bytes", most: math.MaxInt32},
+	localRetentionBytes:      {name: "local.retention.bytes", least: -2},
+	localRetentionMs:         {name: "local.retention.ms", least: -2},
+	maxCompactionLagMs:       {name: "max.compaction.lag.ms", least: 1},
+	minCleanableDirtyRatio:   {name: "min.cleanable.dirty.ratio", ratio: true},
+	minCompactionLagMs:       {name: "min.compaction.lag.ms"},
+	preallocate:              {name: "preallocate", words: booleans},
+	remoteCopyLagBytes:       {name: "remote.copy.lag.bytes", least: -1},
+	remoteCopyLagMs:          {name: "remote.copy.lag.ms", least: -1},
+	remoteLogCopyDisable:     {name: "remote.log.copy.disable", words: booleans},
+	remoteLogDeleteOnDisable: {name: "remote.log.delete.on.disable", words: booleans},
+	segmentBytes:             {name: "segment.bytes", least: 1 << 20, most: math.MaxInt32},
+	segmentIndexBytes:        {name: "segment.index.bytes", least: 4, most: math.MaxInt32},
+	segmentJitterMs:          {name: "segment.jitter.ms"},
+	segmentMs:                {name: "segment.ms", least: 1},
 }
 
 // DefaultConfigExclude are the topic configs that are not synchronised where a mirror does not say which: throttles,
@@ -91,11 +144,9 @@ func (k ConfigKey) Names() []string {
 
 // ParseConfigKey returns the config that has name among its Names.
 func ParseConfigKey(name string) (ConfigKey, bool) {
-	for k := range ConfigKey(ConfigKeys) {
-		for _, accepted := range k.Names() {
-			if accepted == name {
-				return k, true
-			}
+	for k := range configKinds {
+		if kind := &configKinds[k]; name == kind.name || name == kind.alias && name != "" {
+			return ConfigKey(k), true
 		}
 	}
 	return 0, false
@@ -105,6 +156,14 @@ func ParseConfigKey(name string) (ConfigKey, bool) {
 // config; ok is false where the config does not take it.
 func ParseConfig(k ConfigKey, value string) (c ConfigValue, ok bool) {
 	kind := &configKinds[k]
+	if k == CleanupPolicy && value == "delete,compact" {
+		value = "compact,delete"
+	}
+	if kind.ratio {
+		ratio, err := strconv.ParseFloat(value, 64)
+		bits := int64(math.Float64bits(math.Abs(ratio))) // -0 is 0
+		return ConfigValue{ConfigText(k, bits), bits}, err == nil && ratio >= 0 && ratio <= 1
+	}
 	if len(kind.words) > 0 {
 		for i, w := range kind.words {
 			if w == value {
@@ -114,11 +173,8 @@ func ParseConfig(k ConfigKey, value string) (c ConfigValue, ok bool) {
 		return ConfigValue{}, false
 	}
 	n, err := strconv.ParseInt(value, 10, 64)
-	most := int64(1<<63 - 1)
-	if k == MaxMessageBytes || k == MinInsyncReplicas {
-		most = 1<<31 - 1
-	}
-	return ConfigValue{strconv.FormatInt(n, 10), n}, err == nil && n >= kind.least && n <= most
+	inRange := n >= kind.least && n <= cmp.Or(kind.most, math.MaxInt64) && (n != 0 || !kind.nonzero)
+	return ConfigValue{strconv.FormatInt(n, 10), n}, err == nil && inRange
 }
 
 // ConfigValue is a value that a config takes.
@@ -131,6 +187,9 @@ type ConfigValue struct {
 func ConfigText(k ConfigKey, number int64) string {
 	if words := configKinds[k].words; len(words) > 0 && number >= 0 && number < int64(len(words)) {
 		return words[number]
+	}
+	if configKinds[k].ratio {
+		return strconv.FormatFloat(math.Float64frombits(uint64(number)), 'g', -1, 64)
 	}
 	return strconv.FormatInt(number, 10)
 }
@@ -145,10 +204,19 @@ func ConfigNames() (names []string) {
 
 // ConfigForm says in words what values a config takes.
 func ConfigForm(k ConfigKey) string {
-	if kind := &configKinds[k]; len(kind.words) == 0 {
-		return "a whole number of at least " + strconv.FormatInt(kind.least, 10)
+	kind := &configKinds[k]
+	least, most := strconv.FormatInt(kind.least, 10), strconv.FormatInt(kind.most, 10)
+	switch {
+	case len(kind.words) > 0:
+		return strings.Join(kind.words, " or ")
+	case kind.ratio:
+		return "a number from 0 to 1"
+	case kind.most == 0:
+		return "a whole number of at least " + least
+	case kind.nonzero:
+		return "a whole number from " + least + " to " + most + ", but not 0"
 	}
-	return strings.Join(configKinds[k].words, " or ")
+	return "a whole number from " + least + " to " + most
 }
 
 // TopicConfigRecord sets a dynamic config of a topic, or deletes it: Kafka's ConfigRecord of a topic.

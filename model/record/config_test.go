@@ -1,6 +1,7 @@
 package record_test
 
 import (
+	"strings"
 	"testing"
 
 	"mirrorsim/model/record"
@@ -47,5 +48,37 @@ func TestConfigValues(t *testing.T) {
 	}
 	if got := record.ConfigForm(record.TimestampType) + "; " + record.ConfigForm(record.RetentionMs); got != "CreateTime or LogAppendTime; a whole number of at least -1" {
 		t.Errorf("forms: %s", got)
+	}
+}
+
+func TestRangesOfKafkasConfigs(t *testing.T) {
+	for setting, want := range map[string]string{ // "" if the value is invalid
+		"cleanup.policy=delete,compact":     "compact,delete",
+		"compression.type=zstd":             "zstd",
+		"compression.type=none":             "",
+		"compression.gzip.level=-1":         "-1",
+		"compression.gzip.level=0":          "",
+		"compression.gzip.level=10":         "",
+		"local.retention.ms=-2":             "-2",
+		"local.retention.ms=-3":             "",
+		"min.cleanable.dirty.ratio=.50":     "0.5",
+		"min.cleanable.dirty.ratio=1.0":     "1",
+		"min.cleanable.dirty.ratio=-0":      "0",
+		"min.cleanable.dirty.ratio=-0.1":    "",
+		"min.cleanable.dirty.ratio=1.01":    "",
+		"min.cleanable.dirty.ratio=NaN":     "",
+		"preallocate=true":                  "true",
+		"segment.bytes=1048575":             "",
+		"segment.bytes=2147483647":          "2147483647",
+		"segment.bytes=2147483648":          "",
+		"segment.ms=0":                      "",
+		"max.compaction.lag.ms=99999999999": "99999999999",
+	} {
+		name, text, _ := strings.Cut(setting, "=")
+		key, known := record.ParseConfigKey(name)
+		value, valid := record.ParseConfig(key, text)
+		if !known || valid != (want != "") || valid && (value.Text != want || record.ConfigText(key, value.Number) != want) {
+			t.Errorf("%s: known %v, valid %v, %+v; want %q", setting, known, valid, value, want)
+		}
 	}
 }
