@@ -16,7 +16,7 @@ type topicConfig struct {
 	Asked  id.Duration // when a user set or deleted it last
 }
 
-// topicConfigs are those of a topic on one cluster; nil where none was ever set.
+// topicConfigs are those of a topic on one cluster, by key, up to the highest key that was ever set.
 type topicConfigs []topicConfig
 
 // foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was. Clones share the
@@ -24,7 +24,7 @@ type topicConfigs []topicConfig
 func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 	change := typed.AsConfigChanged(e)
 	t := l.topicToChange(l.TopicIndex(change.Topic))
-	next := make(topicConfigs, record.ConfigKeys)
+	next := make(topicConfigs, max(len(t.configs[c]), int(change.Config)+1))
 	copy(next, t.configs[c])
 	t.configs[c] = next
 	config := &next[change.Config]
@@ -44,10 +44,15 @@ func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 
 // Config is a config of a topic on cluster c.
 func (t *Topic) Config(c id.Cluster, k record.ConfigKey) topicConfig {
-	if t.configs[c] == nil {
+	if int(k) >= len(t.configs[c]) {
 		return topicConfig{}
 	}
 	return t.configs[c][k]
+}
+
+// ConfigLimit returns a key above every config that the topic has on cluster c, so that a loop need not visit all keys.
+func (t *Topic) ConfigLimit(c id.Cluster) record.ConfigKey {
+	return record.ConfigKey(len(t.configs[c]))
 }
 
 // AllowsUnclean reports whether the topic has unclean.leader.election.enable on cluster c.

@@ -111,9 +111,9 @@ func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *check.R
 		if began < 0 || t.DesiredAt[cl] < began {
 			began = t.DesiredAt[cl]
 		}
-		for k := range record.ConfigKeys {
-			if x := t.Config(src, record.ConfigKey(k)); x.Set && !lists.Excluded[k] {
-				c.dueConfig(l, lists, src, t, record.ConfigKey(k), r)
+		for k := range t.ConfigLimit(src) {
+			if x := t.Config(src, k); x.Set && !lists.Excluded[k] {
+				c.dueConfig(l, lists, src, t, k, r)
 			}
 		}
 		c.dueGrowth(l, lists, src, t, r)

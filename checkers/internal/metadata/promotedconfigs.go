@@ -1,6 +1,7 @@
 package metadata
 
 import (
+	"fmt"
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
@@ -102,7 +103,7 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 
 // check compares the configs of both clusters at the stop e.
 func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *check.Reporter) {
-	for k := range record.ConfigKey(record.ConfigKeys) {
+	for k := range l.Topics[l.TopicIndex(e.Partition.Topic)].ConfigLimit(src) {
 		c := configCheck{l, e, e.Mirror, src, dst, k}
 		run.require(c, " was promoted on "+l.Topology.Names.Cluster(dst), 0, r)
 	}
@@ -115,7 +116,7 @@ func (run *mirrorRun) checkRetention(l *ledger.Ledger, e *event.Event, m id.Mirr
 	if !run.mirrored || !pt.In[dst].Mirrored || source == nil || moved.LogStart <= max(source.Start, moved.LogStartBefore) {
 		return
 	}
-	effect := " deleted the records below offset " + ledger.Num(moved.LogStart) + " by its own retention on " + l.Topology.Names.Cluster(dst) + ","
+	effect := fmt.Sprintf(" deleted the records below offset %d by its own retention on %s,", moved.LogStart, l.Topology.Names.Cluster(dst))
 	for _, k := range []record.ConfigKey{record.RetentionMs, record.CleanupPolicy} {
 		run.require(configCheck{l, e, m, src, dst, k}, effect, property.DataLost, r)
 	}
