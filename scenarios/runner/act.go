@@ -92,7 +92,8 @@ func (r *Execution) consume(a *format.Consume) done {
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)
-		r.World.Inject(r.Node[a.Client], &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]})
+		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]}
+		r.World.Inject(r.Node[a.Client], command)
 		if r.review != nil {
 			r.review.assigned = append(r.review.assigned, assignment{a.Client, tp})
 		}

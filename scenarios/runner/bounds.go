@@ -23,7 +23,11 @@ func isBound(e format.Expectation) bool {
 
 // boundsLostRecords reports whether e is a bound on a category of lost records. Such a bound also counts the other categories.
 func boundsLostRecords(e format.ReportIs) bool {
-	return e.AtMost && !slices.Contains([]format.Heading{format.CopiedAgain, format.Duplicates, format.TurnedRound, format.Hanging}, e.Heading)
+	switch e.Heading {
+	case format.CopiedAgain, format.Duplicates, format.TurnedRound, format.Hanging:
+		return false
+	}
+	return e.AtMost
 }
 
 // recordID identifies a record on every cluster.
