@@ -23,6 +23,9 @@ func emitArguments(request wire.Body, c id.Cluster, op uint32, out *node.Effects
 				Partitions: int32(t.Record.Partitions),
 				Unclean:    t.Record.Unclean,
 			}.Pack())
+			for _, config := range t.Configs {
+				emitConfigChange(wire.TopicConfig{Topic: config.Topic, Key: config.Key.String(), Value: config.Value}, op, out)
+			}
 		}
 	case *wire.CreatePartitionsRequest:
 		for _, t := range r.Topics {

@@ -30,6 +30,9 @@ func (c *Controller) createTopics(q request, req *wire.CreateTopicsRequest, out 
 // newTopic are the records of a topic with its first registrations.
 func (c *Controller) newTopic(t wire.NewTopic) ([]record.Metadata, wire.Code) {
 	list := []record.Metadata{t.Record}
+	for _, config := range t.Configs {
+		list = append(list, &config)
+	}
 	for i, replicas := range t.Replicas {
 		isr := id.SetOf(replicas...) & c.image.Live()
 		if isr == 0 {

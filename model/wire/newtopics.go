@@ -15,7 +15,8 @@ type CreateTopicsRequest struct {
 // NewTopic is a topic to be created.
 type NewTopic struct {
 	Record   *record.TopicRecord
-	Replicas [][]id.Node // by partition, in assignment order
+	Replicas [][]id.Node                // by partition, in assignment order
+	Configs  []record.TopicConfigRecord // valid, and with the topic of Record
 }
 
 // CreateTopicsResponse has one result per topic, in the order of the request. Code is for the request as a whole.
@@ -35,6 +36,9 @@ func (b *CreateTopicsRequest) Words(dst []uint64) []uint64 {
 	dst = append(dst, uint64(b.Client), uint64(len(b.Topics)))
 	for _, t := range b.Topics {
 		dst = t.Record.Words(dst)
+		for i := range t.Configs {
+			dst = t.Configs[i].Words(dst)
+		}
 		for _, replicas := range t.Replicas {
 			dst = append(dst, uint64(id.SetOf(replicas...)))
 		}

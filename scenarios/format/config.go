@@ -27,6 +27,7 @@ func parseConfig(l *line) Act {
 	a := &Config{}
 	a.Topics, a.On = l.topicsOnCluster()
 	a.Key, a.Value = l.setting()
+	l.noteMisspelledConfig(a.Key)
 	return a
 }
 
@@ -81,7 +82,7 @@ func parseConfigIs(l *line) Expectation {
 	if key == record.MirrorName.String() {
 		e.Key = record.MirrorName
 	} else if e.Key, known = record.ParseConfigKey(key); !known {
-		l.fail(key, "unknown config", append(record.ConfigNames(), record.MirrorName.String())...)
+		l.fail(key, unknownConfig(key))
 	} else if v, ok := record.ParseConfig(e.Key, value); ok {
 		e.Value = v.Text
 	} else if value != "" {

@@ -129,6 +129,8 @@ func drawTopology(t *rapid.T, s *Scenario) {
 		for _, flag := range []*bool{&b.Unclean, &b.MirrorUnclean, &a.RemoteStorage, &a.Absent} {
 			*flag = rapid.Bool().Draw(t, "flag")
 		}
+		a.Configs = rapid.SampledFrom([]map[string]string{nil, {"preallocate": "true"},
+			{"retention.ms": "-1", "cleanup.policy": "compact,delete", "min.cleanable.dirty.ratio": "0.25"}}).Draw(t, "configs")
 		s.Topics = append(s.Topics, a, b)
 	}
 	if rapid.Bool().Draw(t, "state topic") {

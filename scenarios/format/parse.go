@@ -80,6 +80,8 @@ type parser struct {
 	errors   []*SyntaxError  // so far
 	doubtful []string        // names that refused lines were to declare
 	lost     bool            // a step was refused: steps are numbered otherwise than the file means
+
+	misspelled *SyntaxError // of the first config step with a misspelled name
 }
 
 // Parse reads a scenario file; file is its name for errors, which are of type *SyntaxError: the first one, which has up to
@@ -223,6 +225,7 @@ func (p *parser) finish() {
 	if l.err != nil {
 		p.errors = append(p.errors, l.err)
 	}
+	p.refuseMisspelledConfig()
 	p.s.EndNote = strings.Join(p.notes, "\n")
 }
 

@@ -13,6 +13,7 @@ import (
 //	topic orders on A partitions=1 replicas=2
 //	topic orders on B partitions=1 replicas=2 min-isr=2 id-of=A assign=b1,b0
 //	topic logs on A partitions=1 replicas=2 unclean mirror-unclean remote-storage
+//	topic users on A partitions=1 replicas=2 cleanup.policy=compact segment.ms=3600000
 //	topic later on A partitions=1 replicas=2 absent
 //	topic __mirror_state on B partitions=2 replicas=1 assign=b2
 //	topic __transaction_state on A partitions=1 replicas=1
@@ -33,6 +34,9 @@ type Topic struct {
 	MirrorUnclean bool // mirror.unclean.leader.election.enable
 	RemoteStorage bool // remote.storage.enable
 	Absent        bool // it does not exist when the run begins
+
+	// Configs has the dynamic configs that the topic is created with, by Kafka's names. They override MinISR and the flags.
+	Configs map[string]string
 }
 
 const maxPartitions = 1000
@@ -81,7 +85,7 @@ func parseTopic(l *line) {
 	}
 	l.keyword("on")
 	c := l.cluster()
-	t.On = c.Name
+	t.On, t.Configs = c.Name, l.takeConfigs()
 	l.options("topic",
 		numberOption(l, "partitions", &t.Partitions, 1, maxPartitions),
 		option{"replicas=N", func(word, value string) {
@@ -137,6 +141,8 @@ func (l *line) checkTopic(t *Topic, c *Cluster) {
 			"assign="+strings.Join(c.brokers()[:t.Replicas], ","))
 	case Internal(t.Name) && t.IDOf != "":
 		l.fail("id-of="+t.IDOf, "an internal topic cannot share a topic id")
+	case Internal(t.Name) && len(t.Configs) > 0:
+		l.fail(t.Name, "an internal topic cannot have configs")
 	case Internal(t.Name) && t.Absent:
 		l.fail("absent", "an internal topic cannot be absent")
 	case Internal(t.Name) && (t.MirrorUnclean || t.RemoteStorage):
@@ -154,7 +160,7 @@ func (t *Topic) appendText(dst []byte) []byte {
 	dst = appendFlag(dst, " unclean", t.Unclean)
 	dst = appendFlag(dst, " mirror-unclean", t.MirrorUnclean)
 	dst = appendFlag(dst, " remote-storage", t.RemoteStorage)
-	return appendFlag(dst, " absent", t.Absent)
+	return t.appendConfigs(appendFlag(dst, " absent", t.Absent))
 }
 
 // InternalTopic is an internal topic of a cluster: as its topic statement says, otherwise with as many partitions as the

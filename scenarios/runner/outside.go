@@ -35,6 +35,11 @@ func (r *Execution) declare() {
 				Partitions: int32(t.Partitions),
 				Unclean:    t.Unclean,
 			}.Pack())
+			for _, config := range configRecords(t, r.topic[topicOn{c, t.Name}]) {
+				value, _ := record.ParseConfig(config.Key, config.Value)
+				declared := typed.ConfigValue{Stage: event.Declared, Topic: config.Topic, Config: config.Key, Set: true, Value: value.Number}
+				r.World.Report(r.admin[c], declared.Pack())
+			}
 		}
 	}
 	for i := range r.Scenario.Mirrors {

@@ -56,6 +56,7 @@ func (r *Execution) anotherTopic(c id.Cluster, t *format.Topic) wire.NewTopic {
 	}
 	if n >= 0 {
 		made.Record.Topic = r.again[at][n]
+		made.Configs = configRecords(t, made.Record.Topic)
 	}
 	return made
 }

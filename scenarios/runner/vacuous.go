@@ -82,7 +82,8 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
-		configured := hasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) })
+		configured := hasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
+			slices.ContainsFunc(r.Scenario.Topics, func(t format.Topic) bool { return t.Configs[e.Key.String()] != "" })
 		if e.Key == record.MirrorName {
 			started := configured || hasStep(r, func(*format.Operate) bool { return true })
 			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"

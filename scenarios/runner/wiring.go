@@ -303,6 +303,9 @@ func (w *wiring) internalTopic(c id.Cluster, name string) *format.Topic {
 func (w *wiring) topicRecords(c id.Cluster, t *format.Topic) []record.Metadata {
 	made := w.newTopic(c, t)
 	list := []record.Metadata{made.Record}
+	for _, config := range made.Configs {
+		list = append(list, &config)
+	}
 	for i, replicas := range made.Replicas {
 		list = append(list, &record.PartitionRecord{Partition: id.Partition{Topic: made.Record.Topic, Index: uint16(i)}, Replicas: replicas,
 			ISR: id.SetOf(replicas...), Leader: replicas[0], Cause: uint8(event.PartitionCreated)})
@@ -323,7 +326,7 @@ func (w *wiring) newTopic(c id.Cluster, t *format.Topic) wire.NewTopic {
 	case format.GroupTopic:
 		made.Internal = record.ConsumerOffsetsTopic
 	}
-	list := wire.NewTopic{Record: made}
+	list := wire.NewTopic{Record: made, Configs: configRecords(t, topic)}
 	brokers := w.brokersOf(c)
 	for i := range t.Partitions {
 		var replicas []id.Node
@@ -333,6 +336,15 @@ func (w *wiring) newTopic(c id.Cluster, t *format.Topic) wire.NewTopic {
 		list.Replicas = append(list.Replicas, replicas)
 	}
 	return list
+}
+
+// configRecords returns the configs of a topic statement, for the topic with the given id.
+func configRecords(t *format.Topic, topic id.Topic) []record.TopicConfigRecord {
+	configs := t.ConfigRecords()
+	for i := range configs {
+		configs[i].Topic = topic
+	}
+	return configs
 }
 
 // topology is what the checkers must know beforehand.

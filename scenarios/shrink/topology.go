@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 
@@ -111,6 +112,12 @@ func (k *shrinker) plainTopic(i int) {
 	k.smaller(func(s *format.Scenario) { s.Topics[i].MirrorUnclean = false })
 	k.smaller(func(s *format.Scenario) { s.Topics[i].RemoteStorage = false })
 	k.smaller(func(s *format.Scenario) { s.Topics[i].Absent = false })
+	for _, name := range slices.Sorted(maps.Keys(k.best.Topics[i].Configs)) {
+		k.smaller(func(s *format.Scenario) {
+			s.Topics[i].Configs = maps.Clone(s.Topics[i].Configs)
+			delete(s.Topics[i].Configs, name)
+		})
+	}
 }
 
 // plainMirror takes the lists from a mirror, one at a time, and has it exist when the run begins.

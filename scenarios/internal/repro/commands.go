@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
@@ -97,7 +98,10 @@ func (x *script) createTopic(t *format.Topic) string {
 		assignment = append(assignment, strings.ReplaceAll(commaList(t.Brokers(x.cluster(t.On), i)), ",", ":"))
 	}
 	line := tool("topics", t.On, "--create --topic %s --replica-assignment %s", t.Name, strings.Join(assignment, ","))
-	if t.MinInSync() > 1 {
+	for _, config := range t.ConfigRecords() {
+		line += " --config " + quote(config.Key.String()+"="+config.Value)
+	}
+	if t.MinInSync() > 1 && t.Configs[record.MinInsyncReplicas.String()] == "" {
 		line += fmt.Sprint(" --config min.insync.replicas=", t.MinInSync())
 	}
 	if format.Internal(t.Name) {
@@ -115,7 +119,8 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 	case *format.Produce:
 		return x.produce(i, after)
 	case *format.Consume:
-		if a.Reset != format.Earliest || x.IsGroup(a.Client) && a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1 {
+		partOfTopic := a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1
+		if a.Reset != format.Earliest || x.IsGroup(a.Client) && partOfTopic {
 			return nil, refuse(step, "the consumer starts at the earliest offset, and a group reads every partition")
 		}
 		return []string{x.consumer(a.Client, a.From, a.ReadCommitted)}, nil
@@ -132,7 +137,9 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 		return lines, nil
 	case *format.Config:
 		change := "--add-config " + quote(a.Key+"="+a.Value)
-		if a.Value == "" {
+		if strings.Contains(a.Value, ",") { // the tool separates configs by commas
+			change = "--add-config " + quote(a.Key+"=["+a.Value+"]")
+		} else if a.Value == "" {
 			change = "--delete-config " + quote(a.Key)
 		}
 		for _, topic := range a.Topics {

@@ -125,10 +125,20 @@ func TestConsumerOfAWholeTopic(t *testing.T) {
 		"consumer": "--topic t --from-beginning --timeout-ms",
 		"group":    "--topic t --group r --from-beginning --timeout-ms",
 	} {
-		steps := stepsOf(t, "failover-with-dead-source", "partitions=1", "partitions=2", "mirror m from", "client r "+client+" on B\nmirror m from",
-			"stop t in m\n", "stop t in m\nconsume r B/t\n")
+		steps := stepsOf(t, "failover-with-dead-source", "partitions=1", "partitions=2",
+			"mirror m from", "client r "+client+" on B\nmirror m from", "stop t in m\n", "stop t in m\nconsume r B/t\n")
 		if !strings.Contains(steps.Block, want) || strings.Contains(steps.Expected, "t--1") {
 			t.Errorf("no %q in\n%s\n%s", want, steps.Block, steps.Expected)
+		}
+	}
+}
+
+func TestTopicIsCreatedWithItsConfigs(t *testing.T) {
+	steps := stepsOf(t, "failover-with-dead-source", "replicas=1", "replicas=1 segment.ms=60000",
+		"wait 5s", "config t on A cleanup.policy=delete,compact")
+	for _, want := range []string{"--config segment.ms=60000", "cleanup.policy=[delete,compact]"} {
+		if !strings.Contains(steps.Block, want) {
+			t.Errorf("no %q in\n%s", want, steps.Block)
 		}
 	}
 }

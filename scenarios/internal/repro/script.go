@@ -104,7 +104,7 @@ func checkDeclarations(s *format.Scenario) error {
 	}
 	for _, t := range s.Topics {
 		if t.Absent || t.IDOf != "" || t.RemoteStorage || t.Unclean || t.MirrorUnclean {
-			return fmt.Errorf("line %d: a topic can have only partitions=, replicas=, min-isr= and assign=", t.Line)
+			return fmt.Errorf("line %d: a topic can have only partitions=, replicas=, min-isr=, assign= and configs", t.Line)
 		}
 	}
 	for _, m := range s.Mirrors {

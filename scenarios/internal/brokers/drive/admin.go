@@ -19,6 +19,11 @@ func (r *Run) createTopic(ctx context.Context, s *site, tp format.TP) error {
 	t := r.Scenario.TopicOf(tp.Cluster, tp.Topic)
 	call := r.history.request(tp, typed.AdminCalled{Request: event.AdminRequest(wire.CreateTopics)})
 	call.carries(typed.TopicValue{Stage: event.Requested, Op: call.op, Topic: call.partition.Topic, Partitions: int32(t.Partitions)})
+	for _, config := range t.ConfigRecords() {
+		requested := configValue(event.Requested, call.partition.Topic, config.Key, config.Value)
+		requested.Op = call.op
+		call.carries(requested)
+	}
 	return call.done(s.createTopic(ctx, r.name(t.Name), t))
 }
 

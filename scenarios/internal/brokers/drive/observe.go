@@ -86,7 +86,7 @@ func (r *Run) readGroups(ctx context.Context, s *snapshot) error {
 	return nil
 }
 
-// readConfigs reads the configs that the script changes. In the model, the flags of a topic statement are not configs.
+// readConfigs reads the configs that the script declares or changes. In the model, the flags of a topic statement are not configs.
 func (r *Run) readConfigs(ctx context.Context, s *snapshot, t *format.Topic) error {
 	s.Configs = map[record.ConfigKey]string{}
 	for _, key := range r.ConfigKeys() {
@@ -102,9 +102,12 @@ func (r *Run) readConfigs(ctx context.Context, s *snapshot, t *format.Topic) err
 			return a.Changes(key) && a.On == s.where.site.Name
 		})
 		for _, c := range res.Resources[0].Configs {
-			declared := t != nil && s.where.site.declaredConfigs(t)[c.Name] != ""
+			declared := t != nil && s.where.site.declaredConfigs(t)[c.Name] != "" && t.Configs[key.String()] == ""
 			if c.Source == kmsg.ConfigSourceDynamicTopicConfig && c.Value != nil && (changed || !declared) {
 				s.Configs[key] = *c.Value
+				if value, valid := record.ParseConfig(key, *c.Value); valid { // Kafka prints a ratio of 1 as 1.0
+					s.Configs[key] = value.Text
+				}
 			}
 		}
 	}

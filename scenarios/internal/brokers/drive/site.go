@@ -57,6 +57,10 @@ func (s *site) declaredConfigs(t *format.Topic) map[string]string {
 	if t.MirrorUnclean {
 		configs["mirror.support.unclean.leader.election"] = "true"
 	}
+	for _, config := range t.ConfigRecords() {
+		names := config.Key.Names()
+		configs[names[len(names)-1]] = config.Value // the prototype has the earlier name
+	}
 	if format.Internal(t.Name) {
 		configs["cleanup.policy"], configs["segment.ms"] = "compact", "86400000"
 	}

@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -175,5 +176,12 @@ func TestConsumeOfATopicReadsThePartitionsThatItHasThen(t *testing.T) {
 	}
 	if _, err := modelOf("consume g B/t"); err == nil || !strings.Contains(err.Error(), "does not exist") {
 		t.Errorf("without the topic: got %v", err)
+	}
+}
+
+func TestDeclaredConfigsAreCompared(t *testing.T) {
+	m := must(modelOf("topic u on A partitions=1 replicas=1 segment.ms=60000; start u in toB"))
+	if got := fmt.Sprint(m.Trace[0]); !strings.Contains(got, "B/u segment.ms:60000") {
+		t.Errorf("the facts are %s", got)
 	}
 }

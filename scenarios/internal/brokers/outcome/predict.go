@@ -51,6 +51,9 @@ func quietAfter(a format.Act) id.Duration {
 	return 22 * id.Second
 }
 
+// declarations are the events that tell the outside view what a run starts with.
+var declarations = []event.Kind{event.RecordingStarted, event.TopicValue, event.ConfigValue, event.MirrorValue, event.MirrorIncludes}
+
 // Predict runs the script on the model.
 func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	p, paced := &Prediction{Trace: make(Trace, len(x.Steps)), Assigned: map[*format.Consume][]format.TP{}}, *x.Scenario
@@ -78,7 +81,6 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	result, err := runner.Run(&paced, runner.Options{Protocol: config, CrossCheck: true,
 		BeforeStep: func(l *checkers.Ledger, _ *format.Step) { ledger = l },
 		Listen: func(e *event.Event) {
-			declarations := []event.Kind{event.RecordingStarted, event.TopicValue, event.MirrorValue, event.MirrorIncludes}
 			if ledger == nil && slices.Contains(declarations, e.Kind) {
 				p.Declared = append(p.Declared, *e)
 			}
@@ -156,10 +158,11 @@ func (x *Script) observe(v format.View, l *checkers.Ledger, step int) Facts {
 	return f
 }
 
-// ConfigKeys returns the topic configs that the script changes.
+// ConfigKeys returns the topic configs that the script declares or changes.
 func (x *Script) ConfigKeys() (keys []record.ConfigKey) {
 	for key := range record.ConfigKey(record.ConfigKeys) {
-		if Has(x.Steps, func(a *format.Config) bool { return a.Changes(key) }) {
+		declared := slices.ContainsFunc(x.Scenario.Topics, func(t format.Topic) bool { return t.Configs[key.String()] != "" })
+		if declared || Has(x.Steps, func(a *format.Config) bool { return a.Changes(key) }) {
 			keys = append(keys, key)
 		}
 	}

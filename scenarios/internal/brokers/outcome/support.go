@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
@@ -19,7 +20,7 @@ func (x *Script) checkDeclarations(refuse func(line int, why string)) {
 	for _, t := range x.Scenario.Topics {
 		duplicate := seen[t.Name] && !format.Internal(t.Name)
 		refuse(t.Line, when(duplicate, "declare "+t.Name+" on one cluster, without id-of, and let a start create the copy"))
-		refuse(t.Line, when(t.RemoteStorage, "remote-storage is not supported"))
+		refuse(t.Line, when(t.RemoteStorage || t.Configs[record.RemoteStorageEnable.String()] == "true", "remote-storage is not supported"))
 		seen[t.Name] = true
 	}
 	for _, set := range x.Scenario.Settings {
