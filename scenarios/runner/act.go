@@ -88,7 +88,8 @@ var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest:
 func (r *Execution) consume(a *format.Consume) done {
 	partitions := a.Partitions(view{r})
 	if len(partitions) == 0 {
-		r.fail(r.doing.Line, string(a.AppendText(nil)), "the topic does not exist on that cluster: create it, or wait for its mirror, first")
+		const missing = "the topic does not exist on that cluster: first create it, or wait for its mirror"
+		r.fail(r.doing.Line, string(a.AppendText(nil)), missing)
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)

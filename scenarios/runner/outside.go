@@ -37,8 +37,13 @@ func (r *Execution) declare() {
 			}.Pack())
 			for _, config := range configRecords(t, r.topic[topicOn{c, t.Name}]) {
 				value, _ := record.ParseConfig(config.Key, config.Value)
-				declared := typed.ConfigValue{Stage: event.Declared, Topic: config.Topic, Config: config.Key, Set: true, Value: value.Number}
-				r.World.Report(r.admin[c], declared.Pack())
+				r.World.Report(r.admin[c], typed.ConfigValue{
+					Stage:  event.Declared,
+					Topic:  config.Topic,
+					Config: config.Key,
+					Set:    true,
+					Value:  value.Number,
+				}.Pack())
 			}
 		}
 	}
