@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -96,7 +97,7 @@ func TestTopicLeftBehindIsALoss(t *testing.T) {
 	}
 }
 
-func readFile(t *testing.T, path string) string {
+func readFile(t testing.TB, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -106,7 +107,13 @@ func readFile(t *testing.T, path string) string {
 }
 
 // runText runs a scenario on the default schedule, under the protocol that it names.
-func runText(t *testing.T, text string) *runner.Result {
+func runText(t testing.TB, text string) *runner.Result {
+	t.Helper()
+	return listenTo(t, text, nil)
+}
+
+// listenTo is runText with a listener for the events.
+func listenTo(t testing.TB, text string, listen func(*event.Event)) *runner.Result {
 	t.Helper()
 	s, err := format.Parse(t.Name(), []byte(text))
 	if err != nil {
@@ -116,7 +123,7 @@ func runText(t *testing.T, text string) *runner.Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{Protocol: design.Config})
+	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Listen: listen})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -308,7 +308,7 @@ func (p MirrorPosition) Append(dst []byte) []byte {
 }
 
 func (x *Losses) appendState(dst []byte) []byte {
-	dst = Words(x.timeline.AppendState(append(dst, byte(x.Authority))), uint64(x.moved))
+	dst = Words(x.timeline.AppendState(append(dst, byte(x.Authority))), uint64(x.moved), uint64(x.repointed))
 	for i := range x.Failovers {
 		f := &x.Failovers[i]
 		dst = Words(dst, uint64(f.Source)<<32|uint64(f.Destination)<<24|uint64(f.Mirror)<<8|id.Bit64(f.Undone), uint64(f.Run),

@@ -234,6 +234,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 
 // truncationFate justifies a leader's truncation of x, or returns None. A mirror may give up whatever its source lacks, unless it
 // is responsible for the batch: as the active cluster, as its writer before any failover, or as the heir of a deleted source.
+// An active cluster that is re-pointed to an unrelated source stays responsible until it has aligned: no LME covers its records.
 // It is not responsible for a batch that it has copied in this run and that a fault has removed from the source.
 // Whether the active cluster lacks a batch legitimately was decided when it lost the batch, or at the failover.
 func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) committed.Fate {
@@ -257,7 +258,8 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
 		sourceFateIs(committed.Deleted)
 	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && sourceFateIs(committed.Faulted)
-	protected := !promoting && !x.Expired && !sourceLost && (t.c == loss.Authority || lastCopy || local && !failedOver && !trimmed)
+	active := t.c == loss.Authority || loss.repointed.Has(t.c) && !t.cp.followed && !trimmed && t.pt.book.Promises(x.Batch)
+	protected := !promoting && !x.Expired && !sourceLost && (active || lastCopy || local && !failedOver && !trimmed)
 	switch {
 	case cause == event.CutToLastStable:
 		return committed.CutByStop

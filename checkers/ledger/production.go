@@ -44,7 +44,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	l.bookOverdue(pt, f.Destination)
 	f.moment = l.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
-	x.moved = f.moment
+	x.moved, x.repointed = f.moment, x.repointed&^account.Only(f.Destination)
 	l.topicToChange(pt.Topic).failedOver = &pt.ID
 	l.applyTimeline(pt, f.Source == x.Authority)
 	l.bookActive(pt, f.Destination)
@@ -56,17 +56,22 @@ func (l *Ledger) recordFollowing(pt *Part, c, source id.Cluster) {
 	if source == NoCluster || x.timeline.Unchanged(c, source) {
 		return
 	}
+	wasActive := x.Authority == c
 	if own := l.StandingLog(pt, c); own == nil || own.End == 0 {
 		x.timeline.Relay(c, source, l.nextMoment())
 	} else {
 		x.timeline.Follow(c, source, l.nextMoment())
 	}
 	l.applyTimeline(pt, false)
+	if wasActive && x.Authority != c && x.between(c, source) < 0 {
+		x.repointed |= account.Only(c)
+	}
 }
 
 // recordTopicDeletion applies that cluster c is about to delete the topic.
 func (l *Ledger) recordTopicDeletion(pt *Part, c id.Cluster) {
 	pt.Loss.timeline.Delete(c, l.nextMoment())
+	pt.Loss.repointed &^= account.Only(c)
 	l.applyTimeline(pt, false)
 }
 

@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/production"
@@ -22,6 +23,7 @@ type Losses struct {
 	Authority   id.Cluster // NoCluster before the first mirror is started, and once production has deleted the topic
 	timeline    production.Timeline
 	moved       production.Moment // when production was last promoted, named or given back; 0 before the first two
+	repointed   account.Clusters  // they gave up production to follow a cluster with which they have had no failover
 	Failovers   []Failover
 	alignments  []Alignment
 	Lost        LossList

@@ -140,7 +140,7 @@ func runShellBlock(t *testing.T, block string) (output string) {
 	variables := ""
 	for line := range strings.Lines(block) {
 		variables += shellVariable.FindString(line)
-		if !strings.HasPrefix(line, "mirrorsim ") || strings.Contains(line, "# not run") {
+		if !strings.HasPrefix(line, "mirrorsim ") && !strings.HasPrefix(line, "sed ") || strings.Contains(line, "# not run") {
 			continue
 		}
 		cmd := exec.Command("sh", "-c", variables+line)

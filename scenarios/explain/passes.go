@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -85,6 +86,10 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if steps := recoverSteps.FindString(first.Got); steps != "" {
 		return fmt.Sprintf("%sthe mirror has stopped retrying, so %s", runner.AtLine(first.Line), steps)
 	}
+	if losing := slices.IndexFunc(r.Ledger.LossReports(), isLossy); losing >= 0 && unfinished(first) && len(r.ViolatedProperties()) == 0 {
+		return fmt.Sprintf("%s has lost records, which may be why this step cannot finish; no published fix of the protocol helps",
+			r.Names.Partition(r.Ledger.LossReports()[losing].Partition))
+	}
 	const ownLoss = "the runbook's own steps lose the records, and no published fix of the protocol prevents that"
 	losesRecords := c.stepsLoseRecords(ctx, r)
 	lead := r.Ranked()[0]
@@ -108,6 +113,8 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	return fmt.Sprintf("%sno published fix helps with %s%s, so check the scenario's steps and expectations", removes,
 		runner.AtLine(first.Line), first.Text)
 }
+
+func isLossy(report checkers.LossReport) bool { return !report.Lossless() }
 
 func unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
 

@@ -2,10 +2,14 @@ package plan
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 func idlePlan(t *testing.T, pairs ...string) (*Plan, error) {
@@ -24,7 +28,13 @@ func idlePlan(t *testing.T, pairs ...string) (*Plan, error) {
 	return Parse("idle.yaml", []byte(text))
 }
 
-func TestCommittedOffsetsExpire(t *testing.T) {
+// expiryCase is a variant of the idle group's plan.
+type expiryCase struct {
+	changes []string
+	expires string // on this cluster; "" for a GO
+}
+
+func expiryCases() map[string]expiryCase {
 	const move = "  - move-groups: {groups: batch, to: west}\n"
 	var (
 		active    = edit("active: false", "active: true", "east: 500, west: 500", "east: 1000, west: 1000")
@@ -35,10 +45,7 @@ func TestCommittedOffsetsExpire(t *testing.T) {
 					"\n  - move-groups: {to: east}\n"))
 		}
 	)
-	for name, c := range map[string]struct {
-		changes []string
-		expires string // on this cluster; "" for a GO
-	}{
+	return map[string]expiryCase{
 		"as reported":                   {nil, "west"},
 		"short wait":                    {edit("192h", "167h"), ""},
 		"waits add up":                  {edit("192h", "96h", "steps:\n", "steps:\n  - wait: 96h\n"), "west"},
@@ -59,7 +66,11 @@ func TestCommittedOffsetsExpire(t *testing.T) {
 		"old readings":                  {edit("192h", "48h", "protocol:", "measured: 144h\nprotocol:"), "west"},
 		"empty since the failover":      {failback("144h", "48h"), "east"},
 		"created again by a later sync": {failback("192h", "48h"), ""},
-	} {
+	}
+}
+
+func TestCommittedOffsetsExpire(t *testing.T) {
+	for name, c := range expiryCases() {
 		t.Run(name, func(t *testing.T) {
 			p, err := idlePlan(t, c.changes...)
 			if err != nil {
@@ -127,5 +138,64 @@ func TestMisspeltExclusionIsAWarning(t *testing.T) {
 		if warned := strings.Contains(strings.Join(r.Warnings, " "), "no listed group"); warned != want {
 			t.Errorf("exclude-groups: %s: warnings %q", entry, r.Warnings)
 		}
+	}
+}
+
+// idleScenario is testdata/operations/offsets-expire.yaml as a scenario, up to the plan's first step.
+const idleScenario = `scenario idle-group
+protocol aligned
+cluster east brokers=1
+cluster west brokers=1
+topic orders on east partitions=1 replicas=1 retention.ms=-1
+client app producer on east
+client batch group on east
+mirror dr from east to west
+mirror back from west to east
+start orders in dr
+produce app east/orders-0 5
+consume batch east/orders-0
+until committed batch west/orders-0=5
+`
+
+func TestPlansAndScenariosAgreeOnExpiry(t *testing.T) {
+	const (
+		stop     = "stop orders in dr\nuntil writable west/orders\n"
+		leave    = "leave batch on east\n"
+		failback = stop + leave + "consume batch west/orders-0\nwait 10s\nstart orders in back\nwait %s\nstop orders in back\nwait %s\n"
+	)
+	steps := map[string]struct{ text, on string }{
+		"as reported":                   {leave + stop + "wait 192h\n", "west"},
+		"short wait":                    {leave + stop + "wait 167h\n", "west"},
+		"waits add up":                  {leave + "wait 96h\n" + stop + "wait 96h\n", "west"},
+		"idle while the mirror runs":    {leave + "wait 192h\n" + stop, "west"},
+		"active while the mirror runs":  {"wait 192h\n" + stop, "west"},
+		"active after the move":         {stop + leave + "consume batch west/orders-0\nwait 192h\n", "west"},
+		"active, but no longer synced":  {stop + "wait 192h\n", "west"},
+		"active, but excluded":          {"config dr on west exclude-groups=batch\nwait 192h\n" + stop, "west"},
+		"stopped by a step":             {leave + "wait 192h\n" + stop, "west"},
+		"never moved":                   {leave + stop + "wait 192h\n", "east"},
+		"empty since the failover":      {fmt.Sprintf(failback, "144h", "48h"), "east"},
+		"created again by a later sync": {fmt.Sprintf(failback, "192h", "48h"), "east"},
+	}
+	cases := expiryCases()
+	for name, x := range steps {
+		t.Run(name, func(t *testing.T) {
+			s, err := format.Parse(name, []byte(idleScenario+x.text+"expect committed batch "+x.on+"/orders-0=none\n"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			config, err := s.Config("")
+			if err != nil {
+				t.Fatal(err)
+			}
+			r, err := runner.Run(s, runner.Options{Protocol: config})
+			if err != nil {
+				t.Fatal(err)
+			}
+			kept := len(r.Failures) == 1 && strings.HasPrefix(r.Failures[0].Text, "expect committed")
+			if planned, known := cases[name]; !known || kept != (planned.expires == "") || !kept && len(r.Failures) > 0 {
+				t.Errorf("the plan has the offset expire on %q, and the scenario ends with %v", planned.expires, r.Failures)
+			}
+		})
 	}
 }

@@ -72,6 +72,9 @@ func (s *script) writeHeader(b *strings.Builder) {
 		given[x.Key] = true
 		fmt.Fprintf(b, "setting %s=%s\n", x.Key, x.Value)
 	}
+	if !given["retention-check"] { // the forecast applies the clocks, at the plan's own times
+		b.WriteString("setting retention-check=0s\n")
+	}
 	if !given["failure-attempts"] && !s.config.CountsAlignmentFailures() { // there a scenario defaults to fewer retries than Kafka
 		fmt.Fprintf(b, "setting failure-attempts=%d\n", setting.Default().FailureAttempts)
 	}

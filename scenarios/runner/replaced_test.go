@@ -67,15 +67,15 @@ until state B/t-0=FAILED within 1m
 expect reason B/t-0=position-missing
 expect log B/t-0=0-2@0 3:reset@1 on-schedule calm
 `},
-		// Where an answer without a row counts as -1 nothing is taken to be in common: B's log is cut to nothing and C's is copied. B's
-		// promotion was no failover, since it now mirrors C. The record that A took after the failover to C is lost.
+		// Where an answer without a row counts as -1 nothing is taken to be in common: B's log is cut to nothing and C's is copied. What
+		// C had not got from A is gone from B too, and nothing accounts for it: case C10 has this for a wrong option.
 		{"another history, copied anew", lostSourceWith("lookup-missing=minus-one") + anew + `start t in m
 expect error last=NONE
 until state B/t-0=MIRRORING
 until leo B/t-0=7
 expect log C/t-0=0-1@0 2:reset@1 3-6@1 on-schedule calm
 expect log B/t-0=0-1@0 2:reset@1 3-6@1 on-schedule calm
-expect discarded B/t-0=1
+expect unexplained B/t-0=1
 expect copied-again B/t-0=2
 `},
 		{"a copy that is deleted first", lostSourceWith("start-topic=create") + anew + `start t in m
@@ -110,7 +110,7 @@ expect error last=CLUSTER_MIRROR_ALREADY_EXISTS
 				t.Errorf("line %d: %s: %s", f.Line, f.Text, f.Got)
 			}
 			for _, v := range r.Verdicts {
-				if v.Status == checkers.Violated {
+				if wrong := strings.Contains(c.lines, "minus-one") && v.Property == checkers.LossAccounted.String(); (v.Status == checkers.Violated) != wrong {
 					t.Errorf("%s: %v", v.Property, v.Violations)
 				}
 			}

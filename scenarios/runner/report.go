@@ -37,6 +37,7 @@ type Report struct {
 	Choices      uint64            `json:"choices"`               // questions that were asked of chance
 	Deviations   int               `json:"deviations"`            // answers that were not the calm one
 	VirtualUs    int64             `json:"virtual_us"`            // virtual time of the whole run, in microseconds
+	SkippedUs int64 `json:"skipped_us,omitempty"` // the part of it that was idle, and was not simulated
 	Hash         string            `json:"hash"`                  // of the whole history: 16 hex digits
 	Reproduce    string            `json:"reproduce"`             // the command that repeats it
 	StoppedEarly bool              `json:"stopped_early"`         // it was interrupted: nothing of it is judged
@@ -157,6 +158,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		Properties: []ReportProperty{}, Violations: []ReportViolation{}, NotPromised: []ReportExcuse{},
 		Accepted: []string{}, Failures: []ReportFailure{}, Refused: []ReportRefusal{}, Assertion: r.Assertion,
 		Deliveries: r.Deliveries, Events: r.Events, Choices: r.Choices, Deviations: len(r.Deviations),
+		SkippedUs: int64(r.Skipped),
 		VirtualUs: int64(r.Virtual), Hash: fmt.Sprintf("%016x", r.Hash), Reproduce: Reproduce(name, d, seed), StoppedEarly: r.Stopped,
 		Harm: Worst(r.Verdicts...).Harm, Strict: r.Strict, Warnings: []Warning{}, NotExercised: []string{}}
 	if rep.StoppedEarly {

@@ -133,6 +133,16 @@ func (b *Book) Promise(w *Write) {
 	}
 }
 
+// Promises reports whether a producer may rely on a record of the batch.
+func (b *Book) Promises(batch *record.Batch) bool {
+	for w := range b.Of(batch) {
+		if w.Promised {
+			return true
+		}
+	}
+	return false
+}
+
 // Below returns the records below an offset.
 func (b *Book) Below(offset int64) []Write { return b.writes[:b.search(offset)] }
 

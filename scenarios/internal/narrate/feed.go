@@ -56,6 +56,10 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 		if l != nil && EntersOwnRange(l, e) {
 			line.Remark = ", the first of a range that only this cluster uses (stop-bump=own-era)"
 		}
+	case event.StartMoved:
+		if moved := typed.AsStartMoved(e); l != nil && l.Was.Outlived && moved.LogStart > moved.LogStartBefore {
+			line.Remark = " (past retention.ms)"
+		}
 	case event.StopStepDone:
 		if l != nil && typed.AsStopStepDone(e).Step == protocol.StepTransactions {
 			line.Remark = openTransactionRemark(l, e.Node, e.Partition)

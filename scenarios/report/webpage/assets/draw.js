@@ -2,7 +2,13 @@
 
 const WIDTH = 1200;
 const byId = id => document.getElementById(id);
-const seconds = event => event.seconds.toFixed(3) + " s";
+const twoDigits = n => String(Math.floor(n)).padStart(2, "0");
+const seconds = ({ seconds: s }) => {
+  if (s < 3600) return s.toFixed(3) + " s";
+  const minutes = twoDigits(s % 3600 / 60) + "m";
+  if (s < 86400) return Math.floor(s / 3600) + "h" + minutes + twoDigits(s % 60) + "s";
+  return Math.floor(s / 86400) + "d" + twoDigits(s % 86400 / 3600) + "h" + minutes;
+};
 const clamp = (n, low, high) => Math.max(low, Math.min(n, high));
 
 const shortened = (text, room) => text.length <= room ? text : text.slice(0, Math.max(1, room - 1)) + "…";

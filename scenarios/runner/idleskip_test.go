@@ -1,0 +1,116 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim/choice"
+)
+
+// withLongWait draws a built-in scenario, and inserts a wait that is long enough to be skipped. Half of them get clocks that run out
+// during that wait.
+func withLongWait(t *rapid.T) (*format.Scenario, Options) {
+	file := rapid.SampledFrom(catalogue.All()).Draw(t, "file")
+	s, err := file.Scenario()
+	if err != nil {
+		t.Fatal(err)
+	}
+	design, err := Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wait := id.Duration(rapid.IntRange(15*60, 40*60).Draw(t, "seconds")) * id.Second
+	s.Steps = slices.Insert(s.Steps, rapid.IntRange(0, len(s.Steps)-1).Draw(t, "index"), format.Step{Do: &format.Wait{For: wait}})
+	s.Expect = []format.Expect{{Do: format.NoLoss{}, After: len(s.Steps)}}
+	if rapid.Bool().Draw(t, "short clocks") {
+		topic := s.Topics[0]
+		retention := &format.Config{Topics: []string{topic.Name}, On: topic.On, Key: "retention.ms", Value: "800000"}
+		s.Steps = slices.Insert(s.Steps, 0, format.Step{Do: retention})
+		s.Expect[0].After++
+		s.Settings = append(s.Settings, format.Set{Key: "offsets-retention", Token: "12m"})
+	}
+	return s, Options{Protocol: design.Config}
+}
+
+// conclusion describes the verdicts and the loss report of a run.
+func conclusion(r *Result) (lines []string) {
+	for _, v := range r.Verdicts {
+		lines = append(lines, fmt.Sprint(v.Property, " ", v.Status))
+	}
+	for _, f := range r.Failures {
+		lines = append(lines, f.Text)
+	}
+	for _, x := range ReportRecords(r.Ledger) {
+		lines = append(lines, fmt.Sprintf("%+v", x))
+	}
+	return lines
+}
+
+func mustRun(t *rapid.T, s *format.Scenario, o Options) *Result {
+	r, err := Run(s, o)
+	if err != nil {
+		t.Fatalf("%v\n%v", err, s)
+	}
+	return r
+}
+
+func TestSkippingChangesNoVerdict(t *testing.T) {
+	runs, skipping := 0, 0
+	rapid.Check(t, func(t *rapid.T) {
+		s, o := withLongWait(t)
+		skipped := mustRun(t, s, o)
+		o.neverSkip = true
+		whole := mustRun(t, s, o)
+		if diff := cmp.Diff(conclusion(whole), conclusion(skipped)); diff != "" || whole.Skipped > 0 {
+			t.Fatalf("(-simulated +skipped):\n%s\n%v", diff, s)
+		}
+		runs, skipping = runs+1, skipping+int(id.Bit(skipped.Skipped > 0))
+	})
+	if 2*skipping < runs {
+		t.Errorf("only %d of %d runs skipped any time", skipping, runs)
+	}
+}
+
+func TestSeededRunsWithSkipsReplayExactly(t *testing.T) {
+	runs, skipping := 0, 0
+	rapid.Check(t, func(t *rapid.T) {
+		s, o := withLongWait(t)
+		seed := rapid.Uint64().Draw(t, "seed")
+		first, again := mustRun(t, s, o.WithSeed(seed)), mustRun(t, s, o.WithSeed(seed))
+		o = o.WithSeed(seed)
+		o.Choices = choice.Replay(first.Deviations, nil)
+		replayed := mustRun(t, s, o)
+		if again.Hash != first.Hash || replayed.Hash != first.Hash || replayed.Skipped != first.Skipped {
+			t.Fatalf("hashes %x, %x again and %x replayed, of\n%v", first.Hash, again.Hash, replayed.Hash, s)
+		}
+		runs, skipping = runs+1, skipping+int(id.Bit(first.Skipped > 0))
+	})
+	if 2*skipping < runs {
+		t.Errorf("only %d of %d runs skipped any time", skipping, runs)
+	}
+}
+
+// Each of these happens in the middle of a stay of days, at its own time.
+func TestSkippingPassesOverNothing(t *testing.T) {
+	const head = "scenario stay\nprotocol hardened\nsetting transaction-timeout=5h\ncluster A brokers=2\n" +
+		"topic t on A partitions=1 replicas=2 min-isr=1\nclient p producer on A\nclient tx transactional on A\n"
+	for _, steps := range []string{
+		"produce tx A/t-0 1\nwait 299m\nexpect aborted A/t-0=0\nwait 2m\nexpect aborted A/t-0=1\n",
+		"produce tx A/t-0 1\nconfig t on A retention.ms=18000000\nwait 2d\nexpect start A/t-0=2\n",
+		"fault crash a1 for 1d\nwait 2d\nexpect isr A/t-0=2\n",
+		"produce p A/t-0 1\nwait 167h\nexpect start A/t-0=0\nwait 66m\nexpect start A/t-0=1\n",
+		"fault late p>A by=3h api=ProduceRequest overtaken\nproduce p A/t-0 1\nwait 2d\nexpect leo A/t-0=1\n",
+	} {
+		r := play(t, head+steps+"wait 1s\n", nil)
+		if r.Summary() != "" || r.Skipped < r.Virtual/2 || len(r.Warnings) > 0 {
+			t.Errorf("%s%v of %v skipped; %s %v", steps, r.Skipped, r.Virtual, r.Summary(), r.Warnings)
+		}
+	}
+}
