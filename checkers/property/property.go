@@ -160,7 +160,7 @@ var Table = [Count]Property{
 	SafeDiscovery: {ID: "safe-discovery", Harm: Unavailable, Beside: true,
 		Doc: "an include pattern never turns a writable topic into a mirror of its own copy"},
 	PromotedConfigs: {ID: "promoted-configs", Harm: Hazard, Beside: true,
-		Doc: "a promoted topic has the configs that its source had when mirroring started"},
+		Doc: "a copy has the configs that its source had when mirroring started, before it is promoted or its retention deletes records"},
 	ClientRecords: {ID: "client-records", Harm: ConsumersAffected,
 		Doc: "consumers and every replica return the records that producers were acknowledged for, once, in order and at the same offsets"},
 	ClientTransactions: {ID: "client-transactions", Harm: ConsumersAffected,

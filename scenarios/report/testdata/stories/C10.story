@@ -114,16 +114,11 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
 21. live
      60.7s  network is restored between cluster A and all other nodes
 
-t-0: B is the active cluster
+t-0: C is the active cluster
   failover A -> C by mirror k: mirrored up to offset 2, source log end 2, LME 0
-  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0, undone
   alignment C <- A by mirror k: no LME, so the log is copied from scratch
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 60.4s
-  lost: 4 not yet mirrored when the failover began
-    C 3@1 key=14 value=1, acknowledged
-    C 4@1 key=14 value=2, acknowledged
-    C 5@1 key=14 value=3, acknowledged
-    C 6@1 key=14 value=4, acknowledged
   after: 1 written to the old source after the failover and stored only there
     A 2@0 key=13 value=3, acknowledged

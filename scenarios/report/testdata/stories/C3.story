@@ -72,3 +72,4 @@ orders-eu-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 25.0s
   no records lost
+orders-jp-0: no failover completed

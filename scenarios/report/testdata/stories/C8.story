@@ -75,8 +75,8 @@ unaffected by the refusal.
             b1      orders-0 state in mirror m is deleted
   | A/orders-0  0-2@0  leader a0 in epoch 0
 
-orders-0: no active cluster, the topic was deleted
-  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
+orders-0: A is the active cluster
+  failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0, undone
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 0.0s
   no records lost

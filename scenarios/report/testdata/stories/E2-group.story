@@ -32,7 +32,7 @@ forever.
 5. consume g A/t-0
 6. until read g=3
             g       joins its group on A, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on A
             g       t-0 consumes 0-2
 
 7. leave g
@@ -79,7 +79,7 @@ forever.
             b1      t-0 appends 4@8 from a producer
             q       t-0 acknowledged at 4 by b1
      60.2s  g       joins its group on B, generation 1
-            g       t-0 committed offset is 3@7
+            g       t-0 committed offset is 3@7 on B
      60.3s  g       t-0 consumes 3-4
   | A/t-0  0-2@7  leader a1 in epoch 7
   | B/t-0  0-2@7 3:reset@8 4@8  leader b1 in epoch 8

@@ -87,3 +87,9 @@ orders-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 150.0s
   no records lost
+logs-0: no failover completed
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  topic-deleted: 3 deleted with the topic
+    A 0@0 key=9 value=4, acknowledged
+    A 1@0 key=9 value=5, acknowledged
+    A 2@0 key=9 value=6, acknowledged

@@ -13,7 +13,7 @@ might skip the remaining records.
 2. consume g A/t-0
 3. until read g=30
             g       joins its group on A, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on A
             g       t-0 consumes 0-29
 
 4. leave g
@@ -80,7 +80,7 @@ might skip the remaining records.
 18. consume g B/t-0
 19. until read g=40
     120.2s  g       joins its group on B, generation 1
-            g       t-0 committed offset is 100@-1
+            g       t-0 committed offset is 100@-1 on B
     120.3s  g       t-0 consumes 100-109
 
 20. leave g on B

@@ -36,7 +36,7 @@ Expected: The group skips none of the destination's new records. It resumes at 7
 6. consume g A/t-0
 7. until read g=10
             g       joins its group on A, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on A
             g       t-0 consumes 0-9
 
 8. leave g
@@ -67,7 +67,7 @@ Expected: The group skips none of the destination's new records. It resumes at 7
 14. consume g B/t-0
 15. until read g=14 within 1m or-go-on
      62.2s  g       joins its group on B, generation 1
-            g       t-0 committed offset is 7@0
+            g       t-0 committed offset is 7@0 on B
      62.3s  g       t-0 consumes 7-11
 
 17. leave g on B

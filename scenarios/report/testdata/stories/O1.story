@@ -36,7 +36,7 @@ Expected: A synced offset always lies within the destination's log. It is 7, the
 6. consume g A/t-0
 7. until read g=10
             g       joins its group on A, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on A
             g       t-0 consumes 0-9
 
 8. leave g

@@ -13,7 +13,7 @@ Expected: Commits made after the failover are not overwritten. The offset stays 
 2. consume g A/t-0
 3. until read g=50
             g       joins its group on A, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on A
             g       t-0 consumes 0-49
 
 4. leave g
@@ -50,7 +50,7 @@ Expected: Commits made after the failover are not overwritten. The offset stays 
 10. until committed g B/t-0=51
             b0      t-0 is writable
      60.2s  g       joins its group on B, generation 1
-            g       t-0 committed offset is 50@0
+            g       t-0 committed offset is 50@0 on B
      60.3s  g       t-0 consumes 50
      65.2s  b1      t-0 offset of group g is set to 51@1 by its consumer
 

@@ -26,7 +26,7 @@ Expected: An active group's offsets are not overwritten. B stays at 5 for three 
 4. consume g B/t-0
 5. until committed g B/t-0=5
             g       joins its group on B, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on B
             g       t-0 consumes 0-4
       5.4s  b1      t-0 offset of group g is set to 5@0 by its consumer
 

@@ -61,7 +61,7 @@ Expected: Offsets are synced only for topics that are being mirrored.
 13. until committed g A/v-0=2
 14. until committed g B/t-0=2
             g       joins its group on A, generation 1
-            g       t-0, u-0, v-0 has no committed offset
+            g       t-0, u-0, v-0 has no committed offset on A
             g       t-0, u-0, v-0 consumes 0-1
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
             b0      t-0 appends 0-1@0 from the source

@@ -14,7 +14,7 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
 3. start t in m
 4. until committed g B/t-0=5
             g       joins its group on A, generation 1
-            g       t-0 has no committed offset
+            g       t-0 has no committed offset on A
             g       t-0 consumes 0-4
             b-log   t is asked to start mirroring (mirror m)
       0.2s  b1      t-0 state UNKNOWN -> PREPARING
@@ -63,7 +63,7 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
 13. until committed g B/t-0=11
             b0      t-0 is writable
             g       joins its group on B, generation 1
-     60.3s  g       t-0 committed offset is 5@0
+     60.3s  g       t-0 committed offset is 5@0 on B
      60.4s  g       t-0 consumes 5-10
      65.3s  b1      t-0 offset of group g is set to 11@1 by its consumer
 
