@@ -94,14 +94,18 @@ func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) pro
 	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{lost}})
 	v := property.Violation{Site: property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
+	removed := ""
 	if ack, by := acknowledgement(pt, x.LostRecord); ack != nil {
 		v.Facts[0], v.Events[0] = l.Where(pt, by)+" acknowledged "+what+" to "+l.Name(ack.Client), ack.Index
+		if x.Cluster != by && x.Cluster != x.On {
+			removed = "was removed from " + l.Where(pt, x.Cluster) + " and "
+		}
 	}
 	why := "no failover explains the loss"
 	if s := l.StandingLog(pt, x.On); s != nil && x.Offset < s.Start {
 		v.Site.Check, why = "below-log-start", "no failover or retention explains why that log starts at offset "+ledger.Num(s.Start)
 	}
-	v.Facts[1] = "the batch is missing from the final log of " + check.StandingReplica(l, pt, x.On)
+	v.Facts[1] = "the batch " + removed + "is missing from the final log of " + check.StandingReplica(l, pt, x.On)
 	v.Sentence = v.Facts[0] + ", but " + v.Facts[1] + ": " + why
 	return v
 }
