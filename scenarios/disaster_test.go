@@ -56,6 +56,24 @@ func TestClocksDecideTheLoss(t *testing.T) {
 	}
 }
 
+// What another cluster deletes settles nothing, unless production had the record and would have deleted it too.
+func TestALossOutlastsTheRecordsRetention(t *testing.T) {
+	for name, want := range map[string]string{
+		"unmirrored-then-expired":   "8 records of east/t-0 (offsets 10-17) lost at failover",
+		"written-late-then-expired": "8 records of east/t-0 (offsets 10-17) written to the old source after the failover",
+		"standby-compacts":          "9 records of east/t-0 (offsets 0-8) lost at failover, because west had deleted its copy",
+	} {
+		r := runText(t, disaster(t, name))
+		if len(r.Failures) != 1 || !strings.Contains(r.Failures[0].Got, want) || len(r.ViolatedProperties()) > 0 {
+			t.Errorf("%s: unmet expectations %v, want %q; violated %v", name, r.Failures, want, r.ViolatedProperties())
+		}
+	}
+	bothCompact := strings.Replace(disaster(t, "standby-compacts"), "retention.ms=-1", "cleanup.policy=compact", 1)
+	if r := runText(t, bothCompact); r.Violated() {
+		t.Errorf("production compacts too: %s", r.Summary())
+	}
+}
+
 func TestAnExpiredTombstoneIsAWarningToo(t *testing.T) {
 	r := runText(t, strings.Replace(disaster(t, "tombstone-expires-before-failback"), "expect no-loss\n", "", 1))
 	if !slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.TombstoneExpired }) {

@@ -132,9 +132,13 @@ func (a *audit) deletedOnEvery(w *account.Write) bool {
 // owed reports whether the absence of w, which the entry describes, breaks the promise of no loss.
 func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 	d, deleted := a.deletion(w, entry.On)
-	superseded := slices.ContainsFunc(w.Supersessions, func(act production.Act) bool { return a.timeline.ByProduction(entry.On, act) })
-	settled := deleted && w.Unmirrored(d) == 0 || superseded
+	settled := deleted && w.Unmirrored(d) == 0 || a.supersededByProduction(w, entry.On)
 	return w.Promised && (!settled || a.logs[entry.On].servesOlderValue(w) || entry.Fate == account.Reversed)
+}
+
+// supersededByProduction reports whether the cleaner of the cluster then in production removed w, if production ends on cluster c.
+func (a *audit) supersededByProduction(w *account.Write, c id.Cluster) bool {
+	return slices.ContainsFunc(w.Supersessions, func(act production.Act) bool { return a.timeline.ByProduction(c, act) })
 }
 
 // appendFates appends the entries of w: all of them, or only the losses.
@@ -208,8 +212,11 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 }
 
 // superseded reports whether a newer record stands in for w on cluster c. None does if the cluster became active without w, and a consumer
-// ends up with an older value: then the newer records are lost too.
+// ends up with an older value: then the newer records are lost too. Nor does one if production was to keep every value.
 func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
+	if w.KeptByProduction && !a.supersededByProduction(w, c) {
+		return false
+	}
 	return a.logs[c].supersedes(w) && (!w.LeftBehind.Has(c) || !a.logs[c].servesOlderValue(w))
 }
 
@@ -325,8 +332,8 @@ func (a *audit) leftBehind(w *account.Write, c id.Cluster) AccountEntry {
 func (a *audit) removed(w *account.Write, c id.Cluster, r removal) AccountEntry {
 	entry := a.entry(w, c, r.fate, "")
 	entry.Cluster, entry.Epoch = r.cluster, r.epoch
-	if f := a.pt.Loss.latestOf(r.cluster); r.fate == account.WrittenAfter && f != nil && f.Destination == r.cluster {
-		entry.Why = "written to a promoted cluster that is a mirror again or not the only one, and only there"
+	if r.fate == account.WrittenAfter && a.pt.Loss.wasPromoted(production.Act{Cluster: r.cluster, At: w.Written}) {
+		entry.Why = "written only to a promoted cluster on which production does not end"
 	}
 	return entry
 }

@@ -196,12 +196,13 @@ func (pt *Part) responsible(w *account.Write, serving account.Clusters) account.
 	return account.Only(w.Cluster)
 }
 
-// latestOf returns the latest failover to or from cluster c, or nil. One from c that was undone has taken nothing from it.
-func (x *Losses) latestOf(c id.Cluster) *Failover {
-	for i, f := range slices.Backward(x.Failovers) {
-		if f.Destination == c || f.Source == c && !f.Undone {
-			return &x.Failovers[i]
+// wasPromoted reports whether the last failover that involved the cluster of an act, before that act, was to it. A failover from it that
+// was undone has taken nothing from it.
+func (x *Losses) wasPromoted(act production.Act) bool {
+	for _, f := range slices.Backward(x.Failovers) {
+		if f.moment <= act.At && (f.Destination == act.Cluster || f.Source == act.Cluster && !f.Undone) {
+			return f.Destination == act.Cluster
 		}
 	}
-	return nil
+	return false
 }

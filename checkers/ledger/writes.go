@@ -142,6 +142,10 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 		case left.HoldsAt(w.Offset):
 		case compacted.ByKey || log.supersedes(w):
 			w.Supersede(l.actOf(c))
+			if l.compactsUnlikeProduction(pt, c) {
+				w.KeptByProduction = true
+				w.RemovedBy |= account.Only(c)
+			}
 		case pt.In[c].Mirrored: // which settles nothing, because the source still has to serve it
 			w.Compacted = true
 			w.RemovedBy |= account.Only(c)

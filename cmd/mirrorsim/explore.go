@@ -127,7 +127,7 @@ func (f *exploreFlags) parse() error {
 	if f.quantum != "" {
 		q, err := id.ParseDuration(f.quantum)
 		if err != nil || q <= 0 {
-			return wrongValue("quantum", f.quantum, "not a positive duration", "a whole number followed by us, ms, s, m or h, such as 500ms")
+			return wrongValue("quantum", f.quantum, "not a positive duration", "a whole number followed by us, ms, s, m, h or d, such as 500ms")
 		}
 		f.o.Quantum = q
 	}

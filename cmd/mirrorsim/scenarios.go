@@ -442,7 +442,11 @@ func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check
 	for _, f := range known.Findings {
 		if !slices.Contains(rep.Findings, f) {
 			rep.Findings = append(rep.Findings, f)
-			fmt.Fprintf(out, "KNOWN %v\n", f)
+			subject := ""
+			if f.SameFix {
+				subject = "a violation "
+			}
+			fmt.Fprintf(out, "KNOWN %s%v\n", subject, f)
 		}
 	}
 }

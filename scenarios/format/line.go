@@ -141,7 +141,7 @@ func (l *line) count(what string, most int64) int {
 func (l *line) time(word, text string) id.Duration {
 	d, err := id.ParseDuration(text)
 	if l.err == nil && err != nil {
-		l.fail(word, "not a duration", "an integer with unit us, ms, s, m or h, such as 500ms")
+		l.fail(word, "not a duration", "an integer with unit us, ms, s, m, h or d, such as 500ms")
 	}
 	return d
 }

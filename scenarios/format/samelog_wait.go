@@ -128,7 +128,8 @@ func (c logContents) coveredBy(other logContents) error {
 		case entry.control != record.Data:
 			return fmt.Errorf("%s has a %v marker at offset %d that %s lacks", c.broker, entry.control, offset, other.broker)
 		case other.newest[entry.record.Key] <= offset:
-			return fmt.Errorf("%s has offset %d (key %d), but %s has neither that record nor a newer one of the key",
+			return fmt.Errorf("broker %s has offset %d (key %d), but broker %s has neither that record nor a newer one of the key; "+
+				"if the key was deleted, its tombstone expired before it was mirrored, so raise delete.retention.ms or mirror sooner",
 				c.broker, offset, entry.record.Key, other.broker)
 		}
 	}

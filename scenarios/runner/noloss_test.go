@@ -194,7 +194,7 @@ func TestNoLossWarnsOfATopicLeftBehind(t *testing.T) {
 
 func TestNoLossTellsAPromotedClusterFromAnOldSource(t *testing.T) {
 	wantUnmet(t, failedOverAndUsed+"fault isolate A\nstart t in m\nwait 1m\nexpect no-loss\n", "expect no-loss",
-		"2 records of B/t-0 (offsets 4-5) written to a promoted cluster that is a mirror again")
+		"2 records of B/t-0 (offsets 4-5) written only to a promoted cluster on which production does not end")
 	wantUnmet(t, failedOverAndUsed+"produce p A/t-0 1\nexpect no-loss\n", "expect no-loss",
 		"1 record of A/t-0 (offset 3) written to the old source")
 }

@@ -62,6 +62,8 @@ type Write struct {
 	Promised     bool // acknowledged and, in a transaction, committed; or committed in an initial log
 	LeaderOnly   bool // it was acknowledged with acks=1, and no high watermark is known to have passed it
 	Compacted    bool // some cleaner has removed it
+	// KeptByProduction says that a cleaner removed it while production's cleanup.policy kept every value of a key.
+	KeptByProduction bool
 
 	Copies       Clusters // those that have ever appended it
 	LeftBehind   Clusters // those that could not serve it when they last became active
@@ -250,7 +252,7 @@ func (b *Book) Digest() (sum uint64) {
 	sum = uint64(b.forgotten)
 	for i := range b.writes {
 		w := &b.writes[i]
-		h := uint64(w.Written)<<12 | uint64(w.Cluster)<<4 |
+		h := uint64(w.Written)<<13 | uint64(w.Cluster)<<5 | id.Bit64(w.KeptByProduction)<<4 |
 			id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
 		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.TopicDeleted} {
 			h = event.Mix(h, uint64(set))

@@ -158,7 +158,7 @@ func (t lossTotal) String() string {
 	case t.harmless == t.records:
 		line += "; no loss, because " + t.whyHarmless()
 	case t.harmless > 0:
-		line += fmt.Sprintf("; %d are no loss, because %s", t.harmless, t.whyHarmless())
+		line += fmt.Sprintf("; no loss for %d, because %s", t.harmless, t.whyHarmless())
 	}
 	return line
 }
@@ -167,7 +167,7 @@ func (t lossTotal) whyHarmless() string {
 	if t.acknowledged == 0 {
 		return "no producer was told of their commit"
 	}
-	return "they were never committed, or production removed them on purpose"
+	return "their transaction never committed, or production removed them on purpose"
 }
 
 // notMirrored returns the records that a failover lost, except those that the destination once had.

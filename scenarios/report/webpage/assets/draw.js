@@ -9,6 +9,10 @@ const seconds = ({ seconds: s }) => {
   if (s < 86400) return Math.floor(s / 3600) + "h" + minutes + twoDigits(s % 60) + "s";
   return Math.floor(s / 86400) + "d" + twoDigits(s % 86400 / 3600) + "h" + minutes;
 };
+const roughly = s => {
+  if (s < 1) return Math.round(s * 1000) + " ms";
+  return s < 3600 ? Math.round(s) + " s" : seconds({ seconds: s });
+};
 const clamp = (n, low, high) => Math.max(low, Math.min(n, high));
 
 const shortened = (text, room) => text.length <= room ? text : text.slice(0, Math.max(1, room - 1)) + "…";

@@ -103,7 +103,7 @@ function drawStates(svg, changes, shown, x, y) {
     if (states[to] === state) continue;
     if (state) {
       const lasted = (shown[to] ?? shown.at(-1)).seconds - shown[from].seconds;
-      const duration = lasted < 1 ? Math.round(lasted * 1000) + " ms" : Math.round(lasted) + " s";
+      const duration = roughly(lasted);
       const band = withTooltip(svg, `${state} for ${duration}`), room = Math.floor(width / 5);
       box(band, x(from), y - 12, width, 26, "box", STATE_COLOURS[state] ?? "#ffedb8");
       const name = state.length <= room ? state : state.slice(0, room - 1) + "…";
