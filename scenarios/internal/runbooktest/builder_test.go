@@ -11,6 +11,10 @@ type step struct {
 	text string
 	// current has the clusters whose logs are production's history or a prefix of it.
 	current []string
+	// production is the one of them that is in production.
+	production string
+	// dropsCopy is the cluster whose copy the step deletes, or "".
+	dropsCopy string
 	// deletes has the records that the step deletes or compacts away on purpose, in production.
 	deletes []serial
 	// mayDelete has the records that it can delete too, if production has more than the model's log. That happens under aligned, where
@@ -163,7 +167,7 @@ func (b *builder) declare(format string, args ...any) {
 
 // do adds a step. The result is valid until the next one is added.
 func (b *builder) do(format string, args ...any) *step {
-	s := step{text: fmt.Sprintf(format, args...)}
+	s := step{text: fmt.Sprintf(format, args...), production: b.active().name}
 	if b.comment != "" {
 		s.text, b.comment = s.text+" # "+b.comment, ""
 	}

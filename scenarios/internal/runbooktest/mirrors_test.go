@@ -201,7 +201,7 @@ func (b *builder) dropCopy(c *cluster, scope string) {
 		}
 		b.promote(c, vacant)
 	}
-	b.do("%sdelete-topics %s on %s", scope, topicList(c), c.name)
+	b.do("%sdelete-topics %s on %s", scope, topicList(c), c.name).dropsCopy = c.name
 	b.do("wait 1s")
 	clear(c.logs)
 	c.role, c.leftBehind = vacant, false

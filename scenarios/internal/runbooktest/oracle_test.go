@@ -2,6 +2,7 @@ package runbooktest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"mirrorsim/model/event"
@@ -34,13 +35,17 @@ type groupView struct {
 	begun     bool
 	positions map[id.Cluster]int64 // on the clusters where it is a member
 	settled   map[serial]bool      // received, before its first position, or waived by the operator
-	passed    map[serial]bool      // below a position that it had on a current cluster, while production still had to serve them
+	// passed has the records below a position that it had on a current cluster, while production still had to serve them.
+	passed map[serial]bool
+	// passedOnCopy has them by cluster, until that cluster is in production. Deleting a copy erases what the group passed there.
+	passedOnCopy map[string]map[serial]bool
 }
 
 // An oracle decides what was lost from the events of clients and the operator's intent. It never sees a broker's state.
 type oracle struct {
-	names   *id.Names
-	current []string // as in step
+	names      *id.Names
+	current    []string // as in step
+	production string   // as in step
 
 	records  []*sentRecord // by serial-1
 	byValue  map[record.Record]*sentRecord
@@ -60,8 +65,11 @@ func newOracle() *oracle {
 
 // beginStep takes in the intent of a step.
 func (o *oracle) beginStep(s step) {
-	o.current = s.current
+	o.current, o.production = s.current, s.production
 	for _, g := range o.groups {
+		maps.Copy(g.passed, g.passedOnCopy[s.production])
+		delete(g.passedOnCopy, s.production)
+		delete(g.passedOnCopy, s.dropsCopy)
 		o.markPassed(g)
 	}
 	for _, n := range s.deletes {
@@ -152,7 +160,13 @@ func (o *oracle) group(name string) *groupView {
 	if i := slices.IndexFunc(o.groups, func(g *groupView) bool { return g.name == name }); i >= 0 {
 		return o.groups[i]
 	}
-	g := &groupView{name: name, positions: map[id.Cluster]int64{}, settled: map[serial]bool{}, passed: map[serial]bool{}}
+	g := &groupView{
+		name:         name,
+		positions:    map[id.Cluster]int64{},
+		settled:      map[serial]bool{},
+		passed:       map[serial]bool{},
+		passedOnCopy: map[string]map[serial]bool{},
+	}
 	o.groups = append(o.groups, g)
 	return g
 }
@@ -171,12 +185,32 @@ func (o *oracle) moved(g *groupView, p id.Partition, c id.Cluster, position int6
 // markPassed ignores positions on drill copies and old sources, where an offset can belong to another record than in production.
 func (o *oracle) markPassed(g *groupView) {
 	for c, position := range g.positions {
-		if slices.Contains(o.current, o.names.Cluster(c)) {
-			for _, r := range o.below(g.partition, position) {
-				g.passed[r.serial] = g.passed[r.serial] || !r.deleted
+		name := o.names.Cluster(c)
+		if !slices.Contains(o.current, name) {
+			continue
+		}
+		passed := g.passed
+		if name != o.production {
+			if g.passedOnCopy[name] == nil {
+				g.passedOnCopy[name] = map[serial]bool{}
+			}
+			passed = g.passedOnCopy[name]
+		}
+		for _, r := range o.below(g.partition, position) {
+			if !r.deleted {
+				passed[r.serial] = true
 			}
 		}
 	}
+}
+
+// skipped reports whether g moved past a record without receiving it, in production or on a copy that still exists.
+func (g *groupView) skipped(n serial) bool {
+	passed := g.passed[n]
+	for _, onCopy := range g.passedOnCopy {
+		passed = passed || onCopy[n]
+	}
+	return passed && !g.settled[n]
 }
 
 // below returns the records of p that were acknowledged with an offset below the given one.
@@ -197,7 +231,7 @@ func (o *oracle) losses() (losses []string) {
 			losses = append(losses, "production lacks "+name)
 		}
 		for _, g := range o.groups {
-			if g.passed[r.serial] && !g.settled[r.serial] {
+			if g.skipped(r.serial) {
 				losses = append(losses, g.name+" skipped "+name)
 			}
 		}
