@@ -32,6 +32,7 @@ type runbook struct {
 	production   string   // the cluster in production at the end
 	failedOver   bool     // production has moved at least once
 	harm         string   // the harmful phase; "" if there is none
+	longestStay  hours    // 0 if it has no stay
 	features     []string // the phases and variations that it has
 }
 
@@ -59,35 +60,58 @@ func (r *runbook) stepAt(line int) step {
 type builder struct {
 	runbook
 	layout
+	required     layout // the layout that the steps so far need
 	clusters     []*cluster
 	groups       []*group
 	transactions []*transaction // those that are open in production
+	unended      []*transaction // those that their coordinator still has open, on any cluster
 
 	phase   phase // being written
 	picked  int   // choices of that phase that are used up
 	comment string
 
+	now        hours
 	names      map[string]int // the last number given out, by prefix
 	lastSerial serial
 	lastKey    int
 	disturbed  bool // an outage has ended, and members may still wait for a request to time out
 }
 
-// settings shorten the waits. No transaction times out and no mirror gives up, so only steps change the logs.
-var settings = []string{
-	"setting metadata-refresh=5s",
-	"setting request-timeout=3s",
-	"setting failure-retry-max=1s",
-	"setting failure-attempts=1000",
-	"setting transaction-timeout=1h",
-	"setting state-partitions=1",
-	"setting group-partitions=1",
-	"setting transaction-partitions=1",
+// build writes the runbook of a plan. A phase can find that the layout does not suit it, and the runbook then starts again.
+func build(p plan) *runbook {
+	for {
+		b := buildAsPlanned(p)
+		if b.required == p.layout {
+			b.declarations = slices.Concat(b.settings(), b.declarations)
+			return &b.runbook
+		}
+		p.layout = b.required
+	}
 }
 
-func build(p plan) *runbook {
-	b := &builder{layout: p.layout, names: map[string]int{}, lastKey: sharedKeys}
-	b.declarations = slices.Clone(settings)
+// settings shorten the waits. Only during a stay does a transaction time out, a mirror give up or a clock change a log.
+func (b *builder) settings() []string {
+	attempts, timeout := "1000", "1h"
+	if b.longestStay > 0 {
+		attempts = "150" // time is not skipped while a mirror retries
+	}
+	if b.endlessTransactions {
+		timeout = "365d"
+	}
+	return []string{
+		"setting metadata-refresh=5s",
+		"setting request-timeout=3s",
+		"setting failure-retry-max=1s",
+		"setting failure-attempts=" + attempts,
+		"setting transaction-timeout=" + timeout,
+		"setting state-partitions=1",
+		"setting group-partitions=1",
+		"setting transaction-partitions=1",
+	}
+}
+
+func buildAsPlanned(p plan) *builder {
+	b := &builder{layout: p.layout, required: p.layout, names: map[string]int{}, lastKey: sharedKeys}
 	for _, name := range []string{"A", "B", "C"}[:p.clusterCount] {
 		c := &cluster{name: name, logs: map[partition]*partitionLog{}}
 		b.clusters = append(b.clusters, c)
@@ -100,12 +124,13 @@ func build(p plan) *runbook {
 		b.run(ph)
 	}
 	b.run(phase{kind: &phaseKind{name: "finish", write: (*builder).finish}})
-	return &b.runbook
+	return b
 }
 
 func (b *builder) setUp() {
 	topic := b.newName("t")
 	b.declare("topic %s on A partitions=%d replicas=%d", topic, b.partitionCount, b.brokers)
+	b.configure(topic)
 	for i := range b.partitionCount {
 		b.addPartition(partition{topic, i})
 	}

@@ -5,11 +5,14 @@
 //   - Every record whose commit a producer was told of is readable where production ends, or was superseded or deleted on purpose by
 //     the cluster then in production.
 //   - No group that had begun to consume has moved past such a record without receiving it, unless an operator set its offset.
-//     A record that production had already deleted on purpose is not owed to a group.
+//     A record that production had already deleted on purpose is not owed to a group. A skip on a copy is erased with that copy.
 //
 // A plan is a random list of phases, of which at most one does harm. A builder turns it into a .scn text, and keeps a small model of the
 // clusters so that every step can finish. The right verdict follows from the plan alone. An oracle that sees only client events checks
 // the generator in turn. Neither uses the ledger.
+//
+// A stay is a wait of hours or weeks, in which Kafka's clocks expire records, tombstones and committed offsets. The model runs the same
+// clocks. Every age is hours away from every limit, so the intent does not depend on when a check happens.
 //
 // To add a phase, write a method of builder and list it in plan_test.go. A phase must establish its own preconditions, so that it can
 // stand anywhere in a plan. A harmless phase must neither lose a record nor bring back one that an earlier phase lost.

@@ -3,8 +3,10 @@ package runbooktest
 import "slices"
 
 // failoverTarget returns a standby that has every record of production. If it has deleted some, production now deletes them too.
-func (b *builder) failoverTarget() *cluster {
-	target := b.standby()
+func (b *builder) failoverTarget() *cluster { return b.alignStarts(b.standby()) }
+
+// alignStarts has production delete the records that target has deleted, and returns target.
+func (b *builder) alignStarts(target *cluster) *cluster {
 	for _, p := range target.partitions() {
 		if start := target.logs[p].start; start > b.active().logs[p].start {
 			b.note("production deletes what its standby lacks")
@@ -187,7 +189,7 @@ func (b *builder) undoDrill(c *cluster) {
 }
 
 func (b *builder) endDrill(c *cluster) {
-	if !b.maybe("drill copy deleted") {
+	if !b.maybe("drill copy deleted") && !c.leftBehind {
 		b.undoDrill(c)
 		return
 	}

@@ -3,7 +3,7 @@ package runbooktest
 import "slices"
 
 func (b *builder) newGroup(home *cluster, p partition) *group {
-	g := &group{name: b.newName("g"), home: home, partition: p, readCommitted: b.maybe("read-committed"), offsetOn: map[*cluster]bool{}}
+	g := &group{name: b.newName("g"), home: home, partition: p, readCommitted: b.maybe("read-committed"), offsetOn: map[*cluster]hours{}}
 	b.declare("client %s group on %s", g.name, home.name)
 	b.groups = append(b.groups, g)
 	return g
@@ -51,7 +51,7 @@ func (b *builder) leave(g *group) {
 	b.reachClient(g)
 	b.awaitMembers()
 	b.do("leave %s on %s", g.name, g.on.name)
-	g.offsetOn[g.on], g.on = true, nil
+	g.offsetOn[g.on], g.on = b.now, nil
 }
 
 // join starts a new group on c. Records before its first position are not owed to it, so either reset policy is harmless.
@@ -70,7 +70,8 @@ func (b *builder) join(c *cluster, p partition) *group {
 // resume moves g to c. It uses reset=latest only if g has an offset there that cannot be out of range.
 func (b *builder) resume(g *group, c *cluster) {
 	b.leave(g)
-	inRange := g.offsetOn[c] && c.logs[g.partition].start == 0
+	_, hasOffset := g.offsetOn[c]
+	inRange := hasOffset && c.logs[g.partition].start == 0
 	b.consume(g, c, inRange && b.maybe("group resumes with latest"))
 }
 
@@ -108,7 +109,7 @@ func (b *builder) setOffset(g *group, offset int) {
 	c := b.active()
 	s := b.do("reset-offset %s %s to=%d", g.name, c.at(g.partition), offset)
 	s.waivedFor, s.waives = g.name, c.logs[g.partition].serials(0, offset)
-	g.offsetOn[c] = true
+	g.offsetOn[c] = b.now
 	b.resume(g, c)
 }
 

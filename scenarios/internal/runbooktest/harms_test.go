@@ -115,11 +115,7 @@ func (b *builder) deleteTopic() {
 
 // failOverBeforeDiscovery fails over before the next metadata sync can find the topic or partition that create adds.
 func (b *builder) failOverBeforeDiscovery(create func()) {
-	target := b.failoverTarget()
-	if target.source != b.active() {
-		b.follow(target, b.active())
-	}
-	b.dropOtherCopies(target) // their mirrors would find it
+	target := b.directStandby() // the mirrors of other copies would find it
 	b.awaitSync(target)
 	create()
 	if b.pick(2) == 1 {

@@ -107,6 +107,10 @@ func (b *builder) catchUp(c *cluster) {
 		return
 	}
 	b.catchUp(c.source)
+	if c.exhausted {
+		b.do("recover %s in %s", topicList(c), c.mirror())
+		c.exhausted = false
+	}
 	if c.unsettled {
 		b.do("wait 2s")
 	}
@@ -158,7 +162,10 @@ func (b *builder) promote(c *cluster, as role) {
 	byPattern := b.patterns && as != drillCopy
 	// A pattern does not stop FAILED partitions.
 	byName := !byPattern || c.source.outage != noOutage || c.unsettled
-	c.role = as
+	if c.exhausted {
+		b.declare("set failed-stop=at-once") // or else the stop would wait for a retry
+	}
+	c.role, c.exhausted = as, false
 	if byName {
 		b.do("stop %s in %s", topicList(c), c.mirror())
 	}
@@ -172,10 +179,9 @@ func (b *builder) promote(c *cluster, as role) {
 		l.shared, l.promoted = l.end(), true
 		for tx, first := range l.open { // the stop aborts them
 			l.forget(first, tx.end)
-			l.appendMarker()
+			l.close(tx, abort, b.now)
 		}
-		clear(l.open)
-		l.appendMarker() // the reset marker
+		l.appendMarker(b.now) // the reset marker
 	}
 }
 

@@ -22,6 +22,9 @@ type entry struct {
 	serial     serial // 0 for a marker or a forgotten record
 	key        int
 	startsStep bool // a batch starts here, whatever the batch size
+	tombstone  bool
+	aborts     *transaction // of an ABORT marker
+	at         hours        // when it was first appended
 }
 
 // A partitionLog is one cluster's log of a partition under hardened. Deletion and compaction leave its entries in place.
@@ -41,7 +44,23 @@ func (l *partitionLog) lastStableOffset() int {
 	return slices.Min(append(slices.Collect(maps.Values(l.open)), l.end()))
 }
 
-func (l *partitionLog) appendMarker() { l.entries = append(l.entries, entry{startsStep: true}) }
+func (l *partitionLog) appendMarker(now hours) {
+	l.entries = append(l.entries, entry{startsStep: true, at: now})
+}
+
+func (l *partitionLog) isOpen(tx *transaction) bool {
+	_, open := l.open[tx]
+	return open
+}
+
+// close appends the marker of an open transaction.
+func (l *partitionLog) close(tx *transaction, o outcome, now hours) {
+	l.appendMarker(now)
+	if o == abort {
+		l.entries[l.end()-1].aborts = tx
+	}
+	delete(l.open, tx)
+}
 
 // serials returns the records at the offsets from first up to, but excluding, end.
 func (l *partitionLog) serials(first, end int) (records []serial) {
@@ -77,6 +96,7 @@ type transaction struct {
 	client    string
 	cluster   *cluster
 	partition partition
+	first     int // the offset of its first record
 	end       int // the offset after its records
 }
 
@@ -108,7 +128,10 @@ type cluster struct {
 
 	// unsettled means that the cluster's mirror may still have to reconnect or truncate, so equal end offsets prove nothing yet.
 	unsettled bool
-	// leftBehind means that this old source has a topic or partition that production lacks, so it cannot follow with its logs.
+	// exhausted means that the cluster's mirror has no retries left, so it needs a recover step.
+	exhausted bool
+	// leftBehind means that this old source or drill copy cannot follow with its logs. It has a topic or partition that production
+	// lacks, or it needs a tombstone or marker that has expired there.
 	leftBehind bool
 }
 
@@ -146,9 +169,9 @@ type group struct {
 	partition     partition
 	readCommitted bool
 
-	on       *cluster          // where its member is; nil if it has left
-	latest   bool              // the member has reset=latest
-	last     *cluster          // where its member was last
-	offsetOn map[*cluster]bool // the clusters that are certain to have a committed offset
-	harmed   bool              // it has skipped records, and must not resume anywhere, lest it receive them
+	on       *cluster           // where its member is; nil if it has left
+	latest   bool               // the member has reset=latest
+	last     *cluster           // where its member was last
+	offsetOn map[*cluster]hours // the clusters that are certain to have a committed offset, and when its retention began
+	harmed   bool               // it has skipped records, and must not resume anywhere, lest it receive them
 }

@@ -8,10 +8,10 @@ import (
 )
 
 type phaseKind struct {
-	name          string
-	write         func(*builder)
-	harmful       bool
-	needsPatterns bool
+	name    string
+	write   func(*builder)
+	harmful bool
+	adjust  func(*layout) // makes a layout suit a harmful phase; nil if all do
 }
 
 // activities neither start nor stop a mirror, so they can also run during a drill.
@@ -45,7 +45,7 @@ var operations = []*phaseKind{
 
 var harms = []*phaseKind{
 	{name: "failover-with-lag", harmful: true, write: (*builder).failOverWithLag},
-	{name: "topic-left-behind", harmful: true, write: (*builder).leaveTopicBehind, needsPatterns: true},
+	{name: "topic-left-behind", harmful: true, write: (*builder).leaveTopicBehind, adjust: (*layout).usePatterns},
 	{name: "skip-without-synced-offset", harmful: true, write: (*builder).skipWithoutSyncedOffset},
 	{name: "failover-to-trimmed-drill-copy", harmful: true, write: (*builder).failOverToTrimmedDrillCopy},
 	{name: "write-to-old-source", harmful: true, write: (*builder).writeToOldSource},
@@ -57,6 +57,25 @@ var harms = []*phaseKind{
 	{name: "partition-left-behind", harmful: true, write: (*builder).leavePartitionBehind},
 	{name: "skip-after-retention", harmful: true, write: (*builder).skipAfterRetention},
 	{name: "delete-topic", harmful: true, write: (*builder).deleteTopic},
+}
+
+// stays let time pass. Each costs as much as several runbooks without one, so plans draws them separately.
+var stays = []*phaseKind{
+	{name: "stay", write: (*builder).workAndStay},
+	{name: "stay-on-standby", write: (*builder).stayOnStandby},
+	{name: "stay-in-drill", write: (*builder).stayInDrill},
+	{name: "stay-with-idle-group", write: (*builder).stayWithIdleGroup},
+	{name: "stay-with-backlog", write: (*builder).stayWithBacklog},
+	{name: "stay-before-failover", write: (*builder).stayBeforeFailover},
+	{name: "stay-with-shorter-standby", write: (*builder).stayWithShorterStandby},
+}
+
+var harmfulStays = []*phaseKind{
+	{name: "outage-outlasts-retention", harmful: true, write: (*builder).outlastRetention, adjust: (*layout).letRecordsExpire},
+	{name: "skip-after-offset-expired", harmful: true, write: (*builder).skipAfterOffsetExpired},
+	{name: "shorter-standby-promoted", harmful: true, write: (*builder).failOverToShorterStandby, adjust: (*layout).lengthenRetention},
+	{name: "stale-failback", harmful: true, write: (*builder).failBackAfterTombstoneExpired, adjust: (*layout).letTombstonesExpireFirst},
+	{name: "stale-failover", harmful: true, write: (*builder).failOverAfterTombstoneExpired, adjust: (*layout).letTombstonesExpireFirst},
 }
 
 // A phase is a kind and its parameters. Choices are taken modulo the number of options, so a phase is valid in every state.
@@ -72,7 +91,12 @@ type layout struct {
 	brokers        int  // of each cluster
 	partitionCount int  // of the first topic
 	patterns       bool // the mirrors have include= patterns
+	// endlessTransactions means that transaction.timeout.ms outlasts the runbook. Otherwise it is shorter than every stay.
+	endlessTransactions bool
+	topicConfig
 }
+
+func (l *layout) usePatterns() { l.patterns = true }
 
 type plan struct {
 	layout
@@ -121,23 +145,47 @@ var (
 	nestedPhases = rapid.SliceOfN(phasesOf(activities, rapid.Just[[]phase](nil)), 0, 3)
 	// The two kinds of drill have the most variations, so they are listed three times.
 	harmlessPhases = phasesOf(slices.Concat(activities, slices.Repeat(operations[:2], 2), operations), nestedPhases)
-	harmfulPhases  = phasesOf(harms, nestedPhases)
+	stayPhases     = phasesOf(slices.Concat(stays[:2], stays), nestedPhases)
+	harmfulPhases  = phasesOf(slices.Concat(harms, harms, harmfulStays), nestedPhases)
 )
+
+func oneOf[T any](options ...T) *rapid.Generator[T] {
+	return rapid.Map(uniform(len(options)), func(i int) T { return options[i] })
+}
+
+var topicConfigs = rapid.Custom(func(t *rapid.T) topicConfig {
+	limits := oneOf(defaultLimit, short, unlimited)
+	return topicConfig{
+		policy:          oneOf(deleteOnly, compactAndDelete, compactOnly).Draw(t, "cleanup.policy"),
+		retention:       limits.Draw(t, "retention.ms"),
+		deleteRetention: limits.Draw(t, "delete.retention.ms"),
+	}
+})
+
+// stayCounts draws the number of harmless stays in a plan.
+var stayCounts = oneOf(slices.Concat(slices.Repeat([]int{0}, 12), []int{1, 1, 1, 2})...)
 
 // plans draws a plan. Half of the plans have one harmful phase, and the others have none.
 var plans = rapid.Custom(func(t *rapid.T) plan {
 	p := plan{layout: layout{
-		clusterCount:   2 + min(1, uniform(3).Draw(t, "clusters")),
-		brokers:        1 + uniform(3).Draw(t, "brokers")/2,
-		partitionCount: 1 + uniform(3).Draw(t, "partitions")/2,
-		patterns:       rapid.Bool().Draw(t, "patterns"),
+		clusterCount:        2 + min(1, uniform(3).Draw(t, "clusters")),
+		brokers:             1 + uniform(3).Draw(t, "brokers")/2,
+		partitionCount:      1 + uniform(3).Draw(t, "partitions")/2,
+		patterns:            rapid.Bool().Draw(t, "patterns"),
+		endlessTransactions: rapid.Bool().Draw(t, "endless transactions"),
+		topicConfig:         topicConfigs.Draw(t, "config"),
 	}}
 	p.phases = rapid.SliceOfN(harmlessPhases, 0, 10).Draw(t, "before")
 	if rapid.Bool().Draw(t, "harmful") {
 		harm := harmfulPhases.Draw(t, "harm")
-		p.patterns = p.patterns || harm.kind.needsPatterns
+		if harm.kind.adjust != nil {
+			harm.kind.adjust(&p.layout)
+		}
 		p.phases = append(p.phases, harm)
 	}
 	p.phases = append(p.phases, rapid.SliceOfN(harmlessPhases, 0, 4).Draw(t, "after")...)
+	for range stayCounts.Draw(t, "stays") {
+		p = p.with(uniform(len(p.phases)+1).Draw(t, "index"), stayPhases.Draw(t, "stay"))
+	}
 	return p
 })

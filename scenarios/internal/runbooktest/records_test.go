@@ -10,12 +10,15 @@ import (
 // write supersedes them.
 const sharedKeys = 4
 
+const tombstoneSuffix = " tombstone"
+
 // produce writes count records with the keys from firstKey on.
 func (b *builder) produce(client string, c *cluster, p partition, count, firstKey int, suffix string) {
 	b.do("produce %s %s %d batch=%d key=%d%s", client, c.at(p), count, b.phase.batch, firstKey, suffix)
 	for i := range count {
 		b.lastSerial++
-		c.logs[p].entries = append(c.logs[p].entries, entry{serial: b.lastSerial, key: firstKey + i, startsStep: i == 0})
+		e := entry{serial: b.lastSerial, key: firstKey + i, startsStep: i == 0, tombstone: suffix == tombstoneSuffix, at: b.now}
+		c.logs[p].entries = append(c.logs[p].entries, e)
 	}
 }
 
@@ -37,16 +40,17 @@ func (b *builder) writeToProduction() { b.write(b.active(), b.pickPartition()) }
 func (b *builder) updateKeys(p partition) {
 	suffix := ""
 	if b.maybe("tombstone") {
-		suffix = " tombstone"
+		suffix = tombstoneSuffix
 	}
 	b.produce(b.active().producer(), b.active(), p, 1+b.pick(sharedKeys), 1, suffix)
 }
 
 // begin opens a transaction and writes a few records in it.
 func (b *builder) begin(c *cluster, p partition) *transaction {
-	tx := &transaction{client: b.newName("tx"), cluster: c, partition: p}
+	tx := &transaction{client: b.newName("tx"), cluster: c, partition: p, first: c.logs[p].end()}
 	b.declare("client %s transactional on %s", tx.client, c.name)
-	c.logs[p].open[tx] = c.logs[p].end()
+	c.logs[p].open[tx] = tx.first
+	b.unended = append(b.unended, tx)
 	count := 1 + b.pick(4)
 	b.produce(tx.client, c, p, count, b.newKeys(count), "")
 	tx.end = c.logs[p].end()
@@ -62,8 +66,8 @@ const (
 
 func (b *builder) end(tx *transaction, o outcome) {
 	l := tx.cluster.logs[tx.partition]
-	l.appendMarker()
-	delete(l.open, tx)
+	l.close(tx, o, b.now)
+	b.unended = slices.DeleteFunc(b.unended, func(other *transaction) bool { return other == tx })
 	b.note(string(o))
 	b.do("%s %s", o, tx.client)
 	b.until("hw %s=%d", tx.cluster.at(tx.partition), l.end())
@@ -92,6 +96,7 @@ func (b *builder) deleteBefore(c *cluster, p partition, offset int) *step {
 		verb = "retention"
 	}
 	b.note(verb)
+	b.required.allowDeletion()
 	l.start = offset
 	return b.do("%s %s before=%d", verb, c.at(p), offset)
 }
@@ -163,7 +168,7 @@ func (b *builder) expireTombstone(between func()) (expire func() (*step, []seria
 	first := l.end()
 	b.produce(c.producer(), c, p, 1, key, "")
 	between()
-	b.produce(c.producer(), c, p, 1, key, " tombstone")
+	b.produce(c.producer(), c, p, 1, key, tombstoneSuffix)
 	b.write(c, p) // the cleaner keeps the newest batch
 	return func() (*step, []serial) {
 		keep := []string{"markers"}
@@ -189,7 +194,7 @@ func (b *builder) expireMirroredTombstone() {
 func (b *builder) addPartition(p partition) {
 	b.active().logs[p] = newLog()
 	if b.active().logs[partition{p.topic, 0}].promoted { // a new partition of a stopped topic goes through the stop sequence too
-		b.active().logs[p].appendMarker()
+		b.active().logs[p].appendMarker(b.now)
 	}
 	b.write(b.active(), p)
 }
@@ -199,6 +204,7 @@ func (b *builder) createTopic(prefix string) string {
 	b.declare("topic %s on %s partitions=1 replicas=%d absent", topic, b.active().name, b.brokers)
 	b.do("create-topics %s on %s", topic, b.active().name)
 	b.do("wait 100ms")
+	b.configure(topic)
 	b.addPartition(partition{topic, 0})
 	return topic
 }

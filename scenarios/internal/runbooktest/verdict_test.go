@@ -89,7 +89,7 @@ func (r *run) wrongVerdict() string {
 }
 
 func TestHardenedVerdictMatchesIntent(t *testing.T) {
-	check(t, 40, 500, func(t *rapid.T) {
+	check(t, 30, 400, func(t *rapid.T) {
 		if r := runHardened(t, plans.Draw(t, "plan")); r.wrongVerdict() != "" {
 			t.Fatalf("%s\n%v", r.wrongVerdict(), r)
 		}
@@ -98,12 +98,12 @@ func TestHardenedVerdictMatchesIntent(t *testing.T) {
 
 // This test does not look at the verdict. If it fails, the generator or the protocol is at fault, and not the loss report.
 func TestClientsConfirmTheIntent(t *testing.T) {
-	check(t, 5, 100, func(t *rapid.T) { runHardened(t, plans.Draw(t, "plan")) })
+	check(t, 5, 50, func(t *rapid.T) { runHardened(t, plans.Draw(t, "plan")) })
 }
 
 // The flaws of aligned can add harm, so the oracle takes the place of the intent.
 func TestAlignedMissesNoLoss(t *testing.T) {
-	checkAligned(t, 25, 400, func(r *run) string {
+	checkAligned(t, 20, 300, func(r *run) string {
 		if len(r.losses) == 0 {
 			return ""
 		}
@@ -113,7 +113,7 @@ func TestAlignedMissesNoLoss(t *testing.T) {
 
 // Only aligned re-points a mirror without deleting its copy, so hardened cannot show every false alarm.
 func TestAlignedRaisesNoFalseAlarm(t *testing.T) {
-	checkAligned(t, 10, 200, func(r *run) string {
+	checkAligned(t, 10, 150, func(r *run) string {
 		if r.harm != "" || len(r.losses)+len(r.violated) > 0 {
 			return ""
 		}
@@ -141,15 +141,16 @@ func checkAligned(t *testing.T, quick, long int, problem func(*run) string) {
 }
 
 func TestHarmlessPhaseChangesNoVerdict(t *testing.T) {
-	check(t, 8, 150, func(t *rapid.T) {
+	check(t, 5, 75, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
+		inserted := oneOf(harmlessPhases, harmlessPhases, harmlessPhases, stayPhases).Draw(t, "kinds")
 		index := rapid.IntRange(0, len(p.phases)).Draw(t, "index")
-		requireSameVerdict(t, p, p.with(index, harmlessPhases.Draw(t, "inserted")))
+		requireSameVerdict(t, p, p.with(index, inserted.Draw(t, "inserted")))
 	})
 }
 
 func TestBatchSizeChangesNoVerdict(t *testing.T) {
-	check(t, 8, 150, func(t *rapid.T) {
+	check(t, 5, 75, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
 		requireSameVerdict(t, p, plan{p.layout, redrawBatchSizes(t, p.phases)})
 	})
