@@ -130,7 +130,7 @@ func buildAsPlanned(p plan) *builder {
 func (b *builder) setUp() {
 	topic := b.newName("t")
 	b.declare("topic %s on A partitions=%d replicas=%d", topic, b.partitionCount, b.brokers)
-	b.configure(topic)
+	b.configure(topic, "")
 	for i := range b.partitionCount {
 		b.addPartition(partition{topic, i})
 	}

@@ -129,9 +129,18 @@ func (l *layout) letTombstonesExpireFirst() {
 	}
 }
 
-// configure gives a topic of production the runbook's config.
-func (b *builder) configure(topic string) {
-	set := func(name, value string) { b.do("config %s on %s %s=%s", topic, b.active().name, name, value) }
+// restoreConfigs makes certain that production runs the runbook's clocks. Under aligned, a copy can be promoted before it has the configs.
+func (b *builder) restoreConfigs() {
+	if b.failedOver {
+		for _, topic := range b.active().topics() {
+			b.configure(topic, "under aligned: ")
+		}
+	}
+}
+
+// configure gives a topic of production the runbook's config. scope is a prefix for the steps.
+func (b *builder) configure(topic, scope string) {
+	set := func(name, value string) { b.do("%sconfig %s on %s %s=%s", scope, topic, b.active().name, name, value) }
 	if b.policy != deleteOnly {
 		set("cleanup.policy", string(b.policy))
 	}

@@ -14,7 +14,7 @@ func (b *builder) pass(length hours) {
 	s := b.do("wait %v", length)
 	for _, p := range b.active().partitions() {
 		l := b.active().logs[p]
-		s.mayDelete = append(s.mayDelete, l.serials(0, b.retainedFrom(l, b.shortestRecordLife()))...)
+		s.mayDelete = append(s.mayDelete, l.serials(0, b.retainedFrom(l, b.recordLife()))...)
 		s.deletes = append(s.deletes, b.expireTombstones(p)...)
 		s.deletes = append(s.deletes, b.expireRecords(l)...)
 	}
@@ -26,14 +26,6 @@ func (b *builder) pass(length hours) {
 			b.giveUp(c)
 		}
 	}
-}
-
-// shortestRecordLife allows for aligned, where a copy can be promoted before it has the topic's configs, and keeps the defaults.
-func (b *builder) shortestRecordLife() hours {
-	if b.failedOver {
-		return min(b.recordLife(), week)
-	}
-	return b.recordLife()
 }
 
 // giveUp records that the mirror of c has used up its retries during a stay.

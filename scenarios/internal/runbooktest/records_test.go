@@ -204,7 +204,7 @@ func (b *builder) createTopic(prefix string) string {
 	b.declare("topic %s on %s partitions=1 replicas=%d absent", topic, b.active().name, b.brokers)
 	b.do("create-topics %s on %s", topic, b.active().name)
 	b.do("wait 100ms")
-	b.configure(topic)
+	b.configure(topic, "")
 	b.addPartition(partition{topic, 0})
 	return topic
 }

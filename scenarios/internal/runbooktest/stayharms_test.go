@@ -2,18 +2,9 @@ package runbooktest
 
 // Each phase in this file lets a clock lose at least one committed record, in a way that no later phase repairs.
 
-// reconfigure makes certain that production and c run the runbook's clocks. Under aligned, a promoted copy can lack the configs.
-func (b *builder) reconfigure(c *cluster) {
-	for _, topic := range b.active().topics() {
-		b.configure(topic)
-	}
-	b.awaitSync(c)
-}
-
 func (b *builder) outlastRetention() {
 	b.endTransactions()
 	c := b.standby()
-	b.reconfigure(c)
 	b.prepareStay()
 	restore := b.interrupt(c)
 	p := b.pickPartition()
@@ -48,7 +39,6 @@ func (b *builder) pickTombstoneStay() hours {
 func (b *builder) failBackAfterTombstoneExpired() {
 	b.endTransactions()
 	target := b.directStandby()
-	b.reconfigure(target)
 	deleteKey := b.writeValue()
 	old, _ := b.failOver(failover{target: target, outage: b.pickOutage()})
 	deleteKey()
@@ -60,7 +50,6 @@ func (b *builder) failBackAfterTombstoneExpired() {
 func (b *builder) failOverAfterTombstoneExpired() {
 	b.endTransactions()
 	c := b.directStandby()
-	b.reconfigure(c)
 	deleteKey := b.writeValue()
 	restore := b.interrupt(c)
 	deleteKey()

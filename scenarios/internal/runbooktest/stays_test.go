@@ -29,6 +29,7 @@ func (b *builder) couldExpireOpenRecords(length hours) bool {
 }
 
 func (b *builder) prepareStay() {
+	b.restoreConfigs()
 	if slices.ContainsFunc(b.clusters, func(c *cluster) bool { return c.role == drillCopy }) {
 		for _, p := range b.active().partitions() {
 			// The drill copy's reset marker has started this tombstone's clock. A write starts it in production too.
