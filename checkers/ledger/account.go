@@ -133,12 +133,23 @@ func (a *audit) deletedOnEvery(w *account.Write) bool {
 func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 	d, deleted := a.deletion(w, entry.On)
 	settled := deleted && w.Unmirrored(d) == 0 || a.supersededByProduction(w, entry.On)
-	return w.Promised && (!settled || a.logs[entry.On].servesOlderValue(w) || entry.Fate == account.Reversed)
+	servedWrongly := a.logs[entry.On].servesOlderValue(w) || a.servedDeletedValue(w, entry.On) ||
+		entry.Fate == account.Reversed || a.pt.Loss.reverses(w)
+	return w.Promised && (!settled || servedWrongly)
 }
 
 // supersededByProduction reports whether the cleaner of the cluster then in production removed w, if production ends on cluster c.
 func (a *audit) supersededByProduction(w *account.Write, c id.Cluster) bool {
-	return slices.ContainsFunc(w.Supersessions, func(act production.Act) bool { return a.timeline.ByProduction(c, act) })
+	return a.anyByProduction(c, w.Supersessions)
+}
+
+// servedDeletedValue reports whether production has at some time served a value that the expired tombstone w had deleted.
+func (a *audit) servedDeletedValue(w *account.Write, c id.Cluster) bool {
+	return a.anyByProduction(c, w.Undeletions)
+}
+
+func (a *audit) anyByProduction(end id.Cluster, acts []production.Act) bool {
+	return slices.ContainsFunc(acts, func(act production.Act) bool { return a.timeline.ByProduction(end, act) })
 }
 
 // appendFates appends the entries of w: all of them, or only the losses.
@@ -199,6 +210,8 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.NeverStored, "")
 	case w.Promised && a.pt.Loss.reverses(w) && len(removals) == 0 && (entry == nil || log.aborts(entry)):
 		return a.entry(w, c, account.Reversed, "")
+	case a.servedDeletedValue(w, c):
+		return a.entry(w, c, account.TombstoneExpired, "")
 	case found == cleaned && (a.superseded(w, c) || !w.Promised && entry != nil && log.aborts(entry)):
 		return a.entry(w, c, account.Superseded, "")
 	case found == cleaned && w.Tombstone() && (log.servesOlderValue(w) || a.leftValueOnMirror(w, c)):

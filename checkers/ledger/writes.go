@@ -194,8 +194,12 @@ func (l *Ledger) bookActive(pt *Part, c id.Cluster) {
 	for i := range all {
 		w := &all[i]
 		w.LeftBehind &^= account.Only(c)
-		if found, _ := log.find(w); found != held {
+		found, _ := log.find(w)
+		if found != held {
 			w.LeftBehind |= account.Only(c)
+		}
+		if found == cleaned && w.Tombstone() && w.Promised && log.servesOlderValue(w) {
+			w.Undeletions = append(slices.Clip(w.Undeletions), l.actOf(c))
 		}
 	}
 }
@@ -207,7 +211,7 @@ func (l *Ledger) forgetWrites(pt *Part, low int64) {
 	}
 	timeline := l.productionOf(pt)
 	pt.book.Forget(low, func(w *account.Write) bool {
-		deleted := slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) && w.Unmirrored(d) == 0 })
+		deleted := slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
 		return (deleted || unpromised) && !pt.Loss.mentions(w) && !l.skipped(pt, w)
 	})

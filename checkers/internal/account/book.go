@@ -73,6 +73,7 @@ type Write struct {
 	// These are oldest first, and never changed in place.
 	Deletions     []Deletion
 	Supersessions []production.Act // the cleaner removed it in favour of a newer record, or because it was aborted
+	Undeletions   []production.Act // it is an expired tombstone, and a cluster became active with a value that it had deleted
 }
 
 // Deletion says that a writable cluster has deleted a record on purpose. That settles the record only if the cluster was in
@@ -107,6 +108,11 @@ func (w *Write) Unmirrored(d Deletion) Clusters {
 		return 0
 	}
 	return d.AwaitedBy &^ w.Copies
+}
+
+// Contested reports whether a deletion of w has done harm on some cluster. No later deletion settles that.
+func (w *Write) Contested() bool {
+	return len(w.Undeletions) > 0 || slices.ContainsFunc(w.Deletions, func(d Deletion) bool { return w.Unmirrored(d) != 0 })
 }
 
 // Book has the records of one partition, by offset. Records of diverged logs can share an offset.
@@ -259,6 +265,9 @@ func (b *Book) Digest() (sum uint64) {
 		}
 		for _, act := range w.Supersessions {
 			h = event.Mix(h, uint64(act.At)<<8|uint64(act.Cluster))
+		}
+		for _, act := range w.Undeletions {
+			h = event.Mix(^h, uint64(act.At)<<8|uint64(act.Cluster))
 		}
 		for _, d := range w.Deletions {
 			h = event.Mix(event.Mix(h, uint64(d.At)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
