@@ -5,7 +5,7 @@
 //   - Every record whose commit a producer was told of is readable where production ends, or was superseded or deleted on purpose by
 //     the cluster then in production.
 //   - No group that had begun to consume has moved past such a record without receiving it, unless an operator set its offset.
-//     A record that production had already deleted on purpose is not owed to a group. A skip on a copy is erased with that copy.
+//     A record that production had already deleted on purpose is not owed to a group. A skip in a drill is erased with the drill.
 //
 // A plan is a random list of phases, of which at most one does harm. A builder turns it into a .scn text, and keeps a small model of the
 // clusters so that every step can finish. The right verdict follows from the plan alone. An oracle that sees only client events checks

@@ -54,6 +54,12 @@ func (b *builder) leave(g *group) {
 	g.offsetOn[g.on], g.on = b.now, nil
 }
 
+// retire ends a group that has skipped records. Even a member that stayed could receive them, if its log were copied again.
+func (b *builder) retire(g *group) {
+	b.leave(g)
+	g.harmed = true
+}
+
 // join starts a new group on c. Records before its first position are not owed to it, so either reset policy is harmless.
 func (b *builder) join(c *cluster, p partition) *group {
 	g := b.newGroup(c, p)

@@ -131,7 +131,7 @@ func (b *builder) leavePartitionBehind() {
 	b.failOverBeforeDiscovery(b.createPartition)
 }
 
-func (b *builder) skipWithoutSyncedOffset() { b.skipAtFailover().harmed = true }
+func (b *builder) skipWithoutSyncedOffset() { b.retire(b.skipAtFailover()) }
 
 // skipAfterRetention resumes a group below the log start offset. With reset=latest it also skips records that are still there.
 func (b *builder) skipAfterRetention() {
@@ -145,5 +145,5 @@ func (b *builder) skipAfterRetention() {
 	b.write(b.active(), g.partition)
 	b.deleteOnPurpose(g.partition, before)
 	b.consume(g, b.active(), true)
-	g.harmed = true
+	b.retire(g)
 }

@@ -53,6 +53,8 @@ type oracle struct {
 	pending  map[producerOn][]*sentRecord
 	groups   []*groupView
 	polled   []*record.Batch // by the read in progress
+
+	erasedSkip bool // a group skipped a record on a copy that was then deleted
 }
 
 func newOracle() *oracle {
@@ -69,6 +71,9 @@ func (o *oracle) beginStep(s step) {
 	for _, g := range o.groups {
 		maps.Copy(g.passed, g.passedOnCopy[s.production])
 		delete(g.passedOnCopy, s.production)
+		for n := range g.passedOnCopy[s.dropsCopy] {
+			o.erasedSkip = o.erasedSkip || !g.settled[n]
+		}
 		delete(g.passedOnCopy, s.dropsCopy)
 		o.markPassed(g)
 	}

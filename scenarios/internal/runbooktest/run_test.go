@@ -36,6 +36,7 @@ type run struct {
 	violated   []string // properties
 	unfinished []string // steps that timed out, and requests that failed
 	losses     []string // according to the oracle
+	erasedSkip bool     // as in oracle
 }
 
 // fataler is the part of testing.TB that rapid.T has too.
@@ -79,7 +80,7 @@ func execute(t fataler, book *runbook, revision string) *run {
 	r.takeResult(execution.Result)
 	fork.SetListener(clients.observe)
 	readback.New(fork.World, []readback.Cluster{clusterNamed(fork, book.production)}, nil, 0, 10*id.Second).ReadLeaders()
-	r.losses = clients.losses()
+	r.losses, r.erasedSkip = clients.losses(), clients.erasedSkip
 	return r
 }
 

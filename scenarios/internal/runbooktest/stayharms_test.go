@@ -61,7 +61,7 @@ func (b *builder) failOverAfterTombstoneExpired() {
 func (b *builder) skipAfterOffsetExpired() {
 	g, _ := b.idleGroup(b.pickLengthWhere(func(h hours) bool { return h > offsetsRetention }))
 	b.consume(g, b.active(), true)
-	g.harmed = true
+	b.retire(g)
 }
 
 func (b *builder) failOverToShorterStandby() {

@@ -112,9 +112,12 @@ func TestAlignedMissesNoLoss(t *testing.T) {
 }
 
 // Only aligned re-points a mirror without deleting its copy, so hardened cannot show every false alarm.
+//
+// A flaw of aligned can make a group skip on a copy that is later deleted. That is a loss unless it happened in a drill. The oracle does
+// not know about drills, so it cannot call an alarm for such a run false.
 func TestAlignedRaisesNoFalseAlarm(t *testing.T) {
 	checkAligned(t, 10, 150, func(r *run) string {
-		if r.harm != "" || len(r.losses)+len(r.violated) > 0 {
+		if r.harm != "" || r.erasedSkip || len(r.losses)+len(r.violated) > 0 {
 			return ""
 		}
 		return r.falseAlarm()
