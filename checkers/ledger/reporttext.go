@@ -18,6 +18,8 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 		dst = append(dst, ": no active cluster, the topic was deleted\n"...)
 	case r.Decided:
 		dst = append(dst, ": "+names.Cluster(r.Authority)+" is the active cluster\n"...)
+	case r.StayedOn != NoCluster:
+		dst = append(dst, ": left behind on "+names.Cluster(r.StayedOn)+", although the pattern of a stopped mirror covers it\n"...)
 	case r.empty():
 		return append(dst, ": no failover completed\n"...)
 	case r.Authority == NoCluster:
@@ -44,6 +46,7 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 			dst = records[i].appendText(dst, names)
 		}
 	}
+	dst = r.appendMissed(dst, names)
 	if r.empty() {
 		dst = append(dst, "  no records lost\n"...)
 	} else {
@@ -53,6 +56,18 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 		group := names.Node(g.Group) + " on " + names.Cluster(g.Cluster)
 		counts := Several(g.Again, "record", "records") + " read again, " + Num(g.PassedOver) + " skipped"
 		dst = append(dst, "  group "+group+": "+counts+"\n"...)
+	}
+	return dst
+}
+
+// appendMissed appends the records that a group has skipped and never received.
+func (r *LossReport) appendMissed(dst []byte, names *id.Names) []byte {
+	for i := range r.Missed {
+		missed := &r.Missed[i]
+		if i == 0 || r.Missed[i-1].Group != missed.Group {
+			dst = append(dst, "  never received by group "+names.Node(missed.Group)+":\n"...)
+		}
+		dst = missed.appendText(dst, names)
 	}
 	return dst
 }
@@ -130,8 +145,8 @@ func (r *LossReport) printed(c account.Category) []LostRecord {
 }
 
 func (r *LossReport) empty() bool {
-	return len(r.Missing) == 0 && !slices.ContainsFunc(r.Categories(), func(c LossCategory) bool { return len(c.Records) > 0 }) &&
-		len(r.Turned)+len(r.Hanging)+len(r.Duplicates) == 0
+	return len(r.Missing)+len(r.Missed)+len(r.Turned)+len(r.Hanging)+len(r.Duplicates) == 0 &&
+		!slices.ContainsFunc(r.Categories(), func(c LossCategory) bool { return len(c.Records) > 0 })
 }
 
 func (f *Failover) appendText(dst []byte, names *id.Names) []byte {

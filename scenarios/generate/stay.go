@@ -6,8 +6,8 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// A run with a long stay costs about as much as ten others, so one in longStayOdds has one.
-const longStayOdds = 160
+// A run with a long stay costs about as much as 16 others, so only one in longStayOdds has one.
+const longStayOdds = 320
 
 const day = 24 * 60 * id.Minute
 
