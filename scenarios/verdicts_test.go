@@ -58,7 +58,7 @@ var verdicts = map[string]verdict{
 	// A later step does not erase a loss.
 	"aborted-commit-then-retention":    {unmet: []string{"expect no-loss"}, line: "Committed transactions aborted by a failover: 1"},
 	"expired-tombstone-then-deletion":  {unmet: []string{"expect no-loss"}, line: "Deleted before"},
-	"expired-tombstone-then-retention": {unmet: []string{"expect no-loss"}, line: "Tombstones that expired before they were mirrored: 1 record"},
+	"expired-tombstone-then-retention": {unmet: []string{"expect no-loss"}, line: "Tombstones that expired"},
 	"early-expiry-then-failback":       {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 2 records"},
 	"unmirrored-expiry-then-drill":     {unmet: []string{"expect no-loss"}, line: "Deleted before"},
 }

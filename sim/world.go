@@ -6,7 +6,6 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
-	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/sim/choice"
 )
@@ -225,7 +224,8 @@ func (w *World) observe(n id.Node, e *event.Event) {
 	if e.Kind == event.Appended {
 		appended := typed.AsAppended(e)
 		if appended.Batch != nil && appended.Origin.Creates() { // nothing shares the new batch yet
-			appended.Batch.Origin = record.Origin{Event: e.Index, Node: n, At: w.now}
+			origin := &appended.Batch.Origin
+			origin.Event, origin.Node, origin.At = e.Index, n, w.now
 		}
 	}
 	w.events++

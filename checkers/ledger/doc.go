@@ -153,8 +153,8 @@
 // an [Ack] to ClusterPart.Acked. For a consumer, the ledger keeps its position and the state of the log that last responded to it. A read
 // can be compared with that log only if Was.Judgeable is true. Ledger.Txns has the last stored state of each transactional id.
 //
-// A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads] has
-// the records that it has received on any cluster, and those that it has skipped. [mirrorsim/checkers/internal/delivery] judges that.
+// A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads]
+// has the records that it has received on any cluster, and those that it has skipped. [mirrorsim/checkers/internal/delivery] judges that.
 //
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer; BatchPolled.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupevents.go (what package

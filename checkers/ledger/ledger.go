@@ -75,7 +75,6 @@ type Ledger struct {
 		Epoch       Epoch // EpochAdded: the newest entry before, noEpoch if it is not judged
 		LeaderEpoch int32 // of the partition's registration
 		lostTail    bool  // Recovered: the log came back shorter
-		Outlived    bool  // StartMoved: a leader has removed only records that were older than its cluster's retention.ms
 		FirstOwn    bool  // Appended: the broker's first local batch after a stop
 		Next        int64 // ConsumerRead: the position before; -1 if unknown
 		Judgeable   bool  // ConsumerRead: the serving log has not been cut since it answered
@@ -99,6 +98,7 @@ type Ledger struct {
 	endedInGap  bool      // Truncated: compaction had removed the last batch of the log
 	startBefore int64     // Truncated: the log start offset before
 	Missing     []missing // committed batches that this event showed to be lost
+	Expired     bool      // StartMoved: a leader has removed only records that were older than its cluster's retention.ms
 	Report      replicaReport
 
 	damaged        bool   // some History has damage

@@ -114,11 +114,11 @@ func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionRe
 func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int64) {
 	c, log := l.Cluster(broker), searchable{Shadow: s}
 	var removed []*account.Write
-	l.Was.Outlived = s.Role == Leading && start <= s.End
+	l.Expired = s.Role == Leading && start <= s.End
 	for below, i := pt.book.Between(s.Start, start), 0; s.Role == Leading && i < len(below); i++ {
 		if found, _ := log.find(&below[i]); found != absent {
 			removed = append(removed, &below[i])
-			l.Was.Outlived = l.Was.Outlived && (found == cleaned || l.outlived(pt, c, &below[i]))
+			l.Expired = l.Expired && (found == cleaned || l.outlived(pt, c, &below[i]))
 		}
 	}
 	readOnly := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped

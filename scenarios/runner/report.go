@@ -37,7 +37,7 @@ type Report struct {
 	Choices      uint64            `json:"choices"`               // questions that were asked of chance
 	Deviations   int               `json:"deviations"`            // answers that were not the calm one
 	VirtualUs    int64             `json:"virtual_us"`            // virtual time of the whole run, in microseconds
-	SkippedUs int64 `json:"skipped_us,omitempty"` // the part of it that was idle, and was not simulated
+	SkippedUs    int64             `json:"skipped_us,omitempty"`  // the part of it that was idle, and was not simulated
 	Hash         string            `json:"hash"`                  // of the whole history: 16 hex digits
 	Reproduce    string            `json:"reproduce"`             // the command that repeats it
 	StoppedEarly bool              `json:"stopped_early"`         // it was interrupted: nothing of it is judged

@@ -186,7 +186,8 @@ func TestFinding(t *testing.T) {
 	c := consumer{width: 10}
 	c.resetTo(onA("x?x"), 0)
 	c.resume(onB("xxxxx"), 4)
-	if f := c.last; !f.Resumed || f.Skipped != 2 || f.First.Base != 1 || !f.Withheld || f.Stale || !c.Resumed(clusterB) || c.Resumed(clusterA) {
+	resumedOnB := c.Resumed(clusterB) && !c.Resumed(clusterA)
+	if f := c.last; !f.Resumed || f.Skipped != 2 || f.First.Base != 1 || !f.Withheld || f.Stale || !resumedOnB {
 		t.Errorf("%+v", f)
 	}
 	c.resetTo(onA("xxxxx"), 7) // above the high watermark

@@ -92,7 +92,7 @@ func (c *durability) startMoved(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster
 	readOnly := l.Topics[pt.Topic].Seen[e.Node] != record.WantNone && s.Knows && s.Known != record.Stopped
 	switch {
 	case logStart <= allowed:
-	case s.LeaderEpoch < 0, s.Role == ledger.Leading && (!readOnly || l.Was.Outlived): // an initial state, retention or DeleteRecords
+	case s.LeaderEpoch < 0, s.Role == ledger.Leading && (!readOnly || l.Expired): // an initial state, retention or DeleteRecords
 		allowed = logStart
 	case s.Role == ledger.Following && l.Log(s.Leader, pt.ID) == nil: // the history omits the leader
 		return

@@ -218,7 +218,7 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
 	drop := dropBy(e)
 	for i := range records {
-		if !readOnly || e.ledger.Was.Outlived {
+		if !readOnly || e.ledger.Expired {
 			records[i].Status = owed.Deleted
 		} else if records[i].Status == owed.Owed {
 			c.dropped(e, &records[i], drop)

@@ -53,7 +53,7 @@ func (c *promotedConfigs) AppendState(dst []byte) []byte {
 
 func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	dst := l.Cluster(e.Node)
-	if dst == ledger.NoCluster || e.Kind == event.StartMoved && !l.Was.Outlived {
+	if dst == ledger.NoCluster || e.Kind == event.StartMoved && !l.Expired {
 		return
 	}
 	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)

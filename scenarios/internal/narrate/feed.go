@@ -57,7 +57,7 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 			line.Remark = ", the first of a range that only this cluster uses (stop-bump=own-era)"
 		}
 	case event.StartMoved:
-		if moved := typed.AsStartMoved(e); l != nil && l.Was.Outlived && moved.LogStart > moved.LogStartBefore {
+		if moved := typed.AsStartMoved(e); l != nil && l.Expired && moved.LogStart > moved.LogStartBefore {
 			line.Remark = " (past retention.ms)"
 		}
 	case event.StopStepDone:

@@ -72,4 +72,6 @@ orders-eu-0: B is the active cluster
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   both clusters were writable for 25.0s
   no records lost
-orders-jp-0: no failover completed
+orders-jp-0: left behind on A, although the pattern of a stopped mirror covers it
+  alignment B <- A by mirror m: no LME, so the log is copied from scratch
+  no records lost
