@@ -115,6 +115,16 @@ func TestALossCanBeBounded(t *testing.T) {
 	}
 }
 
+func TestAMissedDeletionCountsOnceTowardsABound(t *testing.T) {
+	text := disaster(t, "three-missed-deletions")
+	if r := runText(t, text); len(r.Failures) > 0 {
+		t.Errorf("a bound of 3 ends with %v", r.Failures)
+	}
+	if r := runText(t, strings.Replace(text, "<=3", "<=2", 1)); len(r.Failures) != 1 {
+		t.Errorf("a bound of 2 ends with %v", r.Failures)
+	}
+}
+
 // BenchmarkLongStay reports what a runbook costs with a stay of days, as a multiple of its cost with a stay of 20 minutes.
 func BenchmarkLongStay(b *testing.B) {
 	spent := map[string]time.Duration{}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -86,9 +85,8 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if steps := recoverSteps.FindString(first.Got); steps != "" {
 		return fmt.Sprintf("%sthe mirror has stopped retrying, so %s", runner.AtLine(first.Line), steps)
 	}
-	if losing := slices.IndexFunc(r.Ledger.LossReports(), isLossy); losing >= 0 && unfinished(first) && len(r.ViolatedProperties()) == 0 {
-		return fmt.Sprintf("%s has lost records, which may be why this step cannot finish; no published fix of the protocol helps",
-			r.Names.Partition(r.Ledger.LossReports()[losing].Partition))
+	if losing := awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties()) == 0 {
+		return losing + " has lost records, which may be why this step cannot finish; no published fix of the protocol helps"
 	}
 	const ownLoss = "the runbook's own steps lose the records, and no published fix of the protocol prevents that"
 	losesRecords := c.stepsLoseRecords(ctx, r)
@@ -114,7 +112,17 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 		runner.AtLine(first.Line), first.Text)
 }
 
-func isLossy(report checkers.LossReport) bool { return !report.Lossless() }
+// awaitedLoss names a partition that has lost records and that step f may be waiting for, or returns "". A step that names no topic
+// can wait for any.
+func awaitedLoss(r *runner.Result, f runner.Failure) string {
+	for _, report := range r.Ledger.LossReports() {
+		awaited := !strings.Contains(f.Text, "/") || strings.Contains(f.Text, "/"+r.Names.Topic(report.Partition.Topic)+"-")
+		if awaited && !report.Lossless() {
+			return r.Names.Partition(report.Partition)
+		}
+	}
+	return ""
+}
 
 func unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
 

@@ -77,6 +77,11 @@ func (v view) OtherLosses(e format.ReportIs) (n int64, losses []string) {
 	}
 	counted := v.boundedRecords(e)
 	for _, report := range v.reportsOf(format.NoLoss{TP: e.TP}) {
+		for _, kept := range report.Undeleted { // a missed deletion is one loss: that of its tombstone
+			if slices.ContainsFunc(report.ExpiredTombstones, func(x checkers.LostRecord) bool { return x.Key == kept.Key }) {
+				counted[idOf(report.Partition, kept)] = true
+			}
+		}
 		var lost lostRecords
 		v.eachLoss(&report, func(x checkers.LostRecord, how string) {
 			if record := idOf(report.Partition, x); !counted[record] {

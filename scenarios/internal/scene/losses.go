@@ -44,6 +44,7 @@ func LossLines(l *checkers.Ledger, violated bool) (lines []string) {
 	}
 	for _, total := range totals {
 		if total.records > 0 {
+			total.transactions = len(l.Txns) > 0
 			lines = append(lines, total.String())
 		}
 	}
@@ -123,6 +124,7 @@ type lossTotal struct {
 	records, acknowledged int
 	repeated              int                     // the records that an earlier line, or another log of this one, has too
 	harmless              int                     // the records that were not committed, or that production has deleted
+	transactions          bool                    // the run has any, so an acknowledged record need not be committed
 	logs                  map[string][]format.Run // by cluster and partition
 }
 
@@ -164,10 +166,14 @@ func (t lossTotal) String() string {
 }
 
 func (t lossTotal) whyHarmless() string {
-	if t.acknowledged == 0 {
-		return "no producer was told of their commit"
+	const uncommitted, removed = "no producer was told of their commit", "production removed them on purpose"
+	switch {
+	case t.acknowledged == 0:
+		return uncommitted
+	case t.acknowledged == t.records && !t.transactions:
+		return removed
 	}
-	return "their transaction never committed, or production removed them on purpose"
+	return uncommitted + ", or " + removed
 }
 
 // notMirrored returns the records that a failover lost, except those that the destination once had.
