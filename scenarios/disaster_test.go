@@ -82,15 +82,15 @@ func TestAnExpiredTombstoneIsAWarningToo(t *testing.T) {
 }
 
 func TestAStandbyWithAShorterRetentionCopiesEachRecordOnce(t *testing.T) {
-	for _, revision := range []string{"hardened", "aligned"} {
+	for design, once := range map[string]bool{"hardened": true, "aligned": true, "hardened\nset mirror-retention=own": false} {
 		copied := 0
-		listenTo(t, strings.Replace(disaster(t, "standby-shorter"), "hardened", revision, 1), func(e *event.Event) {
+		listenTo(t, strings.Replace(disaster(t, "standby-shorter"), "hardened", design, 1), func(e *event.Event) {
 			if e.Kind == event.Appended && typed.AsAppended(e).Origin == event.FromMirror {
 				copied++
 			}
 		})
-		if copied != 10 {
-			t.Errorf("%s copies %d batches, want 10", revision, copied)
+		if copied < 10 || once != (copied == 10) {
+			t.Errorf("%s copies %d batches; the source has 10", design, copied)
 		}
 	}
 }

@@ -71,6 +71,9 @@ func TestSearchDetectsEveryChoiceThatHardenedChanges(t *testing.T) {
 		if d.Name != "marker" && hardened.Get(d.ID) == aligned.Get(d.ID) {
 			continue // first's choice is harmless, but hardened follows the prototype
 		}
+		if d.Name == savesCopying {
+			continue
+		}
 		option := d.Name + "=" + first.Get(d.ID)
 		t.Run(option, func(t *testing.T) {
 			t.Parallel()

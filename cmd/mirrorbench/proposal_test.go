@@ -55,6 +55,10 @@ func safeguardsOf(name string) (options []string) {
 	return options
 }
 
+// savesCopying is the one decision in which hardened prevents work, and no violation. No property can show the need for it, so
+// TestAStandbyWithAShorterRetentionCopiesEachRecordOnce in package scenarios does.
+const savesCopying = "mirror-retention"
+
 func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
 	for _, g := range proposed().groups {
 		_, list, _ := strings.Cut(g.text, "Findings:")
@@ -73,7 +77,7 @@ func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
 			fixes = append(fixes, safeguardsOf(name)...)
 		}
 		for _, set := range g.sets {
-			if !slices.Contains(fixes, set) {
+			if !slices.Contains(fixes, set) && !strings.HasPrefix(set, savesCopying+"=") {
 				t.Errorf("%s: none of its findings names %s as a fix", g.title, set)
 			}
 		}
@@ -116,7 +120,7 @@ func TestEverySafeguardIsNeeded(t *testing.T) {
 			}
 			option += " and " + newer + "=" + aligned.Get(newer)
 		}
-		if hardened.Get(d.Name) != aligned.Get(d.Name) && !neededIn(base, d) {
+		if hardened.Get(d.Name) != aligned.Get(d.Name) && d.Name != savesCopying && !neededIn(base, d) {
 			t.Errorf("no scenario fails with %s: add one, or list the safeguard that masks it in maskedBy", option)
 		}
 	}

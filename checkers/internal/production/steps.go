@@ -23,7 +23,7 @@ func (t *Timeline) Follow(c, source id.Cluster, now Moment) {
 	t.mirrors = append(t.mirrors, mirror{c, source})
 	own := t.ensureTerm(c)
 	chain, loops := t.chain(c)
-	if loops {
+	if loops && !t.terms[own].deleted { // a cluster that has deleted the topic is nobody's source, so it closes no loop
 		return
 	}
 	head := t.ensureTerm(chain[len(chain)-1])
