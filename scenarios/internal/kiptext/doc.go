@@ -9,8 +9,8 @@
 //
 // Two rules make that sound:
 //
-//   - Every command with an effect is refused unless the text calls for it at that point (states.go, prepare.go, mirror.go, stop.go).
-//     Reads and waits have no effect, so a leader may add them.
+//   - Every command with an effect is refused unless the text calls for it at that point (states.go, record.go, prepare.go, mirror.go,
+//     stop.go). Reads and waits have no effect, so a leader may add them.
 //   - Whenever the text has work to do, the leader must be waiting for something that leads there (progress.go).
 //
 // The monitor shares the rules of package kip1279 with leader.NewKIP, and no other code. Each is the other's test.

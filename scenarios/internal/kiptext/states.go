@@ -43,11 +43,7 @@ func (m *Monitor) writeState(r *leader.Record) error {
 	if err := m.checkTransition(r); err != nil {
 		return err
 	}
-	startsRun := r.State == kip1279.Preparing && (m.record.State == kip1279.Unknown || m.record.State == kip1279.Stopped)
-	if r.Run < m.record.Run || startsRun && r.Run == m.record.Run || r.State != kip1279.Preparing && r.Run > m.record.Run {
-		return fmt.Errorf("stores %s with run %d after run %d; the number rises at PREPARING, and only there", r.State, r.Run, m.record.Run)
-	}
-	return nil
+	return m.checkRecord(r)
 }
 
 func (m *Monitor) checkTransition(r *leader.Record) error {

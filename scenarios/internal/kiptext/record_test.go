@@ -1,0 +1,52 @@
+package kiptext
+
+import (
+	"strings"
+	"testing"
+
+	"mirrorsim/model/kip1279"
+	"mirrorsim/model/leader"
+)
+
+func TestANewLeaderStoresWhatItInherits(t *testing.T) {
+	failed := leader.Record{
+		State:    kip1279.Failed,
+		Previous: kip1279.Mirroring,
+		Run:      1,
+		Reason:   leader.SourceUnreachable,
+		Attempts: 2,
+		Recovery: 1,
+	}
+	mirroring := leader.Record{State: kip1279.Mirroring, Run: 1, Attempts: 2, Recovery: 1}
+	for _, c := range []struct {
+		inherited leader.Record
+		requests  int32 // for a recovery, so far
+		change    func(*leader.Record)
+		want      string // or "" if the write is right
+	}{
+		{failed, 1, func(*leader.Record) {}, ""},
+		{failed, 1, func(r *leader.Record) { r.Attempts = -1 }, "attempts=-1 after attempts=2"},
+		{failed, 1, func(r *leader.Record) { r.Attempts = 0 }, "attempts=0 after attempts=2"},
+		{failed, 1, func(r *leader.Record) { r.Reason = leader.SourceDeleted }, "again with the reason"},
+		{failed, 1, func(r *leader.Record) { r.Recovery = 0 }, "recovery=0, but has read 1"},
+		{failed, 1, func(r *leader.Record) { r.Recovery = 2 }, "the last request is 1"},
+		{failed, 2, func(r *leader.Record) { r.Recovery, r.Attempts = 2, 0 }, "takes recovery request 2, but stores FAILED again"},
+		{mirroring, 1, func(r *leader.Record) { r.Attempts = 0 }, ""},
+		{mirroring, 1, func(r *leader.Record) { r.Attempts = 3 }, "attempts=3 after attempts=2"},
+		{mirroring, 1, func(r *leader.Record) { r.Reason = leader.CorruptBatch }, "only FAILED has one"},
+	} {
+		m := NewMonitor(kip1279.StartStop())
+		view := leader.View{Desired: kip1279.WantMirroring, Recovery: c.requests}
+		read := leader.Output{Commands: []leader.Command{{Kind: leader.ReadState}}}
+		if err := m.Observe(leader.Input{Kind: leader.Elected, Config: &leader.Config{RetryAttempts: 10}, View: view}, read); err != nil {
+			t.Fatal(err)
+		}
+		stored := c.inherited
+		c.change(&stored)
+		write := leader.Output{Commands: []leader.Command{{Kind: leader.WriteState, Record: &stored}}}
+		err := m.Observe(leader.Input{Kind: leader.ReadState, Record: &c.inherited, View: view}, write)
+		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("storing %+v: got %v, want %q", stored, err, c.want)
+		}
+	}
+}
