@@ -163,7 +163,11 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		if r.committed || h.compacted(r.place, r, a.entry, s.called, false) || slices.ContainsFunc(h.sends, s.collides) {
 			class = Derived
 		}
-		missing := h.report(property.ClientRecords, anomaly, evidence{r.place, s.returned, r.at, class},
+		promised := s.returned
+		if r.committed && s.transaction != nil { // this reader is owed the record only by the commit
+			promised = max(promised, s.transaction.commit.returned)
+		}
+		missing := h.report(property.ClientRecords, anomaly, evidence{r.place, promised, r.at, class},
 			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
 			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
 		missing.Offset = a.offset
