@@ -111,7 +111,7 @@ func TestInBrowser(t *testing.T) {
 	page, _ = render(t, s, options(t, s, "aligned"))
 	b.open(page)
 	b.do(chromedp.Click("body > .problem button"))
-	b.expect(`[data-consumer="A/g"] text`, "group g .* 1 skipped read read read, then truncated skipped committed 5@11")
+	b.expect(`[data-consumer="A/g"] text`, "group g position 5.* 1 skipped read read, then truncated skipped committed 5@11")
 	b.expect("#timeline text", "group g.*■.*↷")
 	b.expect("#events .skip", "skipped 1 record")
 	b.expect("#events .read", "consumes 0-4 .*consumes 5")
