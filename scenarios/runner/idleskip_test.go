@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
@@ -39,10 +40,13 @@ func withLongWait(t *rapid.T) (*format.Scenario, Options) {
 	return s, Options{Protocol: design.Config}
 }
 
-// conclusion describes the verdicts and the loss report of a run.
+// conclusion describes the verdicts and the loss report of a run. It does not say which of the unviolated properties were exercised.
+// A skip shifts the phase of long polls, and that decides whether a follower sees a new log start offset before the next step.
 func conclusion(r *Result) (lines []string) {
 	for _, v := range r.Verdicts {
-		lines = append(lines, fmt.Sprint(v.Property, " ", v.Status))
+		if v.Status != checkers.Holds && v.Status != checkers.NotExercised {
+			lines = append(lines, fmt.Sprint(v.Property, " ", v.Status))
+		}
 	}
 	for _, f := range r.Failures {
 		lines = append(lines, f.Text)
