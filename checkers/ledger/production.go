@@ -48,6 +48,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	l.topicToChange(pt.Topic).failedOver = &pt.ID
 	l.applyTimeline(pt, f.Source == x.Authority)
 	l.bookActive(pt, f.Destination)
+	x.inheritAborts(l.StandingLog(pt, f.Destination))
 }
 
 // recordFollowing applies that cluster c is about to align its log to source.

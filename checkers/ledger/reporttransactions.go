@@ -60,6 +60,24 @@ func (x *Losses) inDrill(y *turned) bool {
 	return i >= 0 && later[i].Undone
 }
 
+// inheritAborts attributes to the latest failover the aborts that an earlier stop has left in the promoted log s, which may be nil. A
+// drill that was undone before its log was aligned has not taken them back.
+func (x *Losses) inheritAborts(s *Shadow) {
+	latest := len(x.Failovers) - 1
+	for i := range x.turned {
+		y := &x.turned[i]
+		if s != nil && y.destination == x.Failovers[latest].Destination && x.inDrill(y) && s.endsAt(y) {
+			x.turned = slices.Clone(x.turned)
+			x.turned[i].failovers = latest
+		}
+	}
+}
+
+// endsAt reports whether the log has the transaction of y as aborted, by a marker at the offset of the stop's.
+func (s *Shadow) endsAt(y *turned) bool {
+	return slices.ContainsFunc(s.Ended, func(x txn) bool { return y.is(&x) && x.marker == y.marker && x.How != committedTxn })
+}
+
 // is tells whether x, of some log, is the transaction that y tells of. A log may have lost its first batches, but no two
 // transactions of one producer overlap.
 func (y *turned) is(x *txn) bool {
