@@ -20,6 +20,7 @@ type clocks struct {
 	checked id.Duration // the time of the last check
 	issued  []expired   // the commands of the last check; never changed in place
 	stirred id.Duration // idleness.stirred at that check
+	stopped bool        // for the read-back, which compares logs that it reads at different times
 }
 
 // expired is something that a check has found to have expired. Equal values mean that the command of the earlier one had no effect.
@@ -52,7 +53,7 @@ func (r *Execution) nextCheck() id.Duration { return r.checkAtOrAfter(r.clocks.c
 
 func (r *Execution) checkAtOrAfter(t id.Duration) id.Duration {
 	interval := r.Settings.RetentionCheck
-	if interval == 0 || t >= expiry.Never {
+	if interval == 0 || r.clocks.stopped || t >= expiry.Never {
 		return expiry.Never
 	}
 	return (t + interval - 1) / interval * interval
