@@ -53,7 +53,32 @@ func reportUnexplained(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry,
 		lossCheck(r, l, pt, x, committed.Producer(b.ProducerID)).Violated(property.LossAccounted, uncommittedBatch(l, pt, x, b))
 		return
 	}
-	lossCheck(r, l, pt, x, committed.Record(x.Key, x.Value)).Violated(property.LossAccounted, missingRecord(l, pt, x))
+	evidence := recordAndSuccessors(l.StandingLog(pt, x.On), x.LostRecord)
+	lossCheck(r, l, pt, x, evidence).Violated(property.LossAccounted, missingRecord(l, pt, x))
+}
+
+// recordAndSuccessors selects x. If the cleaner of the log has removed x, it also selects the markers of the transactions that have a
+// newer record of its key, because those decide whether x is superseded. The log may be nil.
+func recordAndSuccessors(log *ledger.Shadow, x ledger.LostRecord) committed.Evidence {
+	own := committed.Record(x.Key, x.Value)
+	if log == nil || log.Outlived() || x.Offset < log.Start {
+		return own
+	}
+	rest := log.Log[log.Position(x.Offset):]
+	if len(rest) == 0 || !contains(rest[0].Batch, x) || contains(rest[0].Now, x) {
+		return own
+	}
+	var producers []int64
+	for _, entry := range rest {
+		for k := range account.KeysOf(entry.Now) {
+			if k.Key == x.Key && k.Offset > x.Offset && entry.Batch.Transactional {
+				producers = append(producers, entry.Batch.ProducerID)
+			}
+		}
+	}
+	return func(b *record.Batch) bool {
+		return own(b) || !b.IsData() && b.Base > x.Offset && slices.Contains(producers, b.ProducerID)
+	}
 }
 
 // batchWith returns the batch in which a log has x, or had it until compaction removed it as aborted. Otherwise it returns nil. The log
