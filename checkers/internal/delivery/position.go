@@ -130,11 +130,13 @@ func (g *Group) reset(log Log, position int64) {
 		g.startAt(log, position)
 		return
 	}
-	// The group has gone back below these waived records, so they were ahead of it again.
-	g.waived = slices.Delete(g.waived, g.waived.below(min(g.latest, position)), g.waived.below(position))
 	writes := log.Writes(0, position)
 	for i := range writes {
-		g.pass(log, &writes[i], ByResetPolicy)
+		w := &writes[i]
+		if w.Offset >= g.latest && log.Standing(w) != Foreign { // the group has gone back below it, so it was ahead of the group again
+			g.waived = slices.DeleteFunc(g.waived, func(k account.Key) bool { return k == w.ID() })
+		}
+		g.pass(log, w, ByResetPolicy)
 	}
 }
 

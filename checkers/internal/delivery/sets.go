@@ -79,8 +79,3 @@ func (s *keys) add(k account.Key) {
 		*s = slices.Insert(*s, i, k)
 	}
 }
-
-// below returns how many records lie below an offset.
-func (s keys) below(offset int64) int {
-	return sort.Search(len(s), func(i int) bool { return s[i].Offset >= offset })
-}
