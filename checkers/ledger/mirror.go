@@ -375,7 +375,7 @@ func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
 		return nil
 	}
 	log := pt.Replicas[cp.holder.node]
-	if log != nil && (log.Role == Leading || log.LostEnd == 0 && cp.replicas.Has(cp.holder.node)) {
+	if log != nil && (log.Role == Leading || log.LostEnd == 0 && !cp.handedOver(log)) {
 		return log
 	}
 	for n, s := range pt.Replicas {
@@ -384,6 +384,12 @@ func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
 		}
 	}
 	return log
+}
+
+// handedOver reports whether a reassignment has taken the newest leader's replica, whose log is given. Another reassignment may have
+// given that broker an empty one since.
+func (cp *ClusterPart) handedOver(log *Shadow) bool {
+	return !cp.replicas.Has(cp.holder.node) || log.End == 0 && !cp.Electable().Has(cp.holder.node)
 }
 
 // leadsStanding reports whether broker n acts as the leader and its log is the standing one. It may not have heard yet that it
