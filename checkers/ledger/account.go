@@ -99,11 +99,16 @@ func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
 
 // leftByFailovers returns the batches that a failover has left behind. A drill has left nothing.
 func (x *Losses) leftByFailovers() []Loss {
-	var standing uint64
+	standing := x.standingFailovers()
+	return slices.DeleteFunc(slices.Clone(x.Lost.All()), func(g Loss) bool { return g.failovers != 0 && g.failovers&standing == 0 })
+}
+
+// standingFailovers returns the bit set of the failovers that were no drills. The last bit stands for all later ones too.
+func (x *Losses) standingFailovers() (standing uint64) {
 	for i, f := range x.Failovers {
 		standing |= id.Bit64(!f.Undone) << min(i, 63)
 	}
-	return slices.DeleteFunc(slices.Clone(x.Lost.All()), func(g Loss) bool { return g.failovers != 0 && g.failovers&standing == 0 })
+	return standing
 }
 
 // deletion returns the first deletion of w by the cluster then in production, if production ends on cluster c.

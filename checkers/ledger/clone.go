@@ -315,7 +315,7 @@ func (x *Losses) appendState(dst []byte) []byte {
 			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
 	}
 	for _, y := range x.turned {
-		dst = Words(dst, uint64(y.failovers)<<24|uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed),
+		dst = Words(dst, uint64(y.failovers)<<24|uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed), y.promotedBy,
 			uint64(y.first), uint64(y.marker))
 	}
 	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))

@@ -48,27 +48,25 @@ type turned struct {
 	producer            int64
 	epoch               int32
 	first, marker       int64
-	committed           bool // at the source
-	active              bool // no failover had made another cluster active in place of the destination
-	failovers           int  // how many the partition had had when the stop aborted it
+	committed           bool   // at the source
+	active              bool   // no failover had made another cluster active in place of the destination
+	failovers           int    // how many the partition had had when the stop aborted it
+	promotedBy          uint64 // the bit set of the failovers whose promoted log had that abort
 }
 
-// inDrill reports whether the stop that aborted y turned out to be a drill.
+// inDrill reports whether the stop that aborted y turned out to be a drill, and no failover has promoted a log with that abort.
 func (x *Losses) inDrill(y *turned) bool {
 	later := x.Failovers[min(y.failovers, len(x.Failovers)):]
 	i := slices.IndexFunc(later, func(f Failover) bool { return f.Destination == y.destination })
-	return i >= 0 && later[i].Undone
+	return i >= 0 && later[i].Undone && y.promotedBy&x.standingFailovers() == 0
 }
 
-// inheritAborts attributes to the latest failover the aborts that an earlier stop has left in the promoted log s, which may be nil. A
-// drill that was undone before its log was aligned has not taken them back.
+// inheritAborts notes which aborts of earlier stops the log s of the latest failover has. s may be nil.
 func (x *Losses) inheritAborts(s *Shadow) {
-	latest := len(x.Failovers) - 1
 	for i := range x.turned {
-		y := &x.turned[i]
-		if s != nil && y.destination == x.Failovers[latest].Destination && x.inDrill(y) && s.endsAt(y) {
+		if s != nil && s.endsAt(&x.turned[i]) {
 			x.turned = slices.Clone(x.turned)
-			x.turned[i].failovers = latest
+			x.turned[i].promotedBy |= 1 << min(len(x.Failovers)-1, 63)
 		}
 	}
 }
