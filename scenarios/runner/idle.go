@@ -7,8 +7,8 @@ import (
 )
 
 // A run is idle once every periodic timer has fired twice, and nothing but polls has happened. It then repeats itself until the next
-// step, the end of a fault or an expiry, so the runner moves the clock there. Syncs and checkpoints keep their times. Long polls go on where
-// they were, so each returns up to one period earlier or later than it would have.
+// step, the end of a fault or an expiry, so the runner moves the clock there. Syncs and checkpoints keep their times. Long polls go on
+// where they were, so each returns up to one period earlier or later than it would have.
 
 // settleTime is twice the longest period of a timer with Kafka's defaults, metadata.max.age.ms. The world knows of longer timers.
 const settleTime = 10 * id.Minute
