@@ -173,5 +173,5 @@ type group struct {
 	latest   bool               // the member has reset=latest
 	last     *cluster           // where its member was last
 	offsetOn map[*cluster]hours // the clusters that are certain to have a committed offset, and when its retention began
-	harmed   bool               // it has skipped records, and must not resume anywhere, lest it receive them
+	harmed   bool               // it has skipped records, and would receive them if it resumed anywhere
 }
