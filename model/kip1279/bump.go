@@ -48,6 +48,9 @@ func (r FetchRules) AdmitsEpoch(batchEpoch, leaderEpoch int32) bool {
 // BumpAhead is MirrorFetcherThread.validateLeaderEpoch: it requests a bump once mirrored batches come close to the leader epoch.
 // An empty fetch response counts as a batch of epoch None. Unless needed is true, minimum is not used.
 func (r FetchRules) BumpAhead(batchEpoch, sourceLeaderEpoch, leaderEpoch int32) (minimum int32, needed bool) {
+	if r.OtherBump != nil {
+		return r.OtherBump(batchEpoch, sourceLeaderEpoch, leaderEpoch)
+	}
 	const margin, headroom = 3, 10
 	return sourceLeaderEpoch + headroom, r.FencesEpochs && leaderEpoch-batchEpoch < margin
 }

@@ -27,6 +27,8 @@ type FetchRules struct {
 	// unclean is the topic's mirror.unclean.leader.election.enable, which the KIP's text calls mirror.support.unclean.leader.election.
 	OnDivergence, OnDiscard func(unclean bool) State
 	FencesEpochs            bool // see AdmitsEpoch and BumpAhead
+	// OtherBump replaces the prototype's rule in BumpAhead, unless it is nil.
+	OtherBump func(batchEpoch, sourceLeaderEpoch, leaderEpoch int32) (minimum int32, needed bool)
 }
 
 // ActionKind is what the mirror fetcher does with a response.

@@ -17,6 +17,7 @@ type Revision struct {
 	OnlyAtDivergence bool
 	Fetch            FetchRules
 	Reset            ResetScope
+	Fixes            Fixes
 }
 
 // AddRemove is our reading of the early text of KIP-1279, with AddTopicsToMirror and RemoveTopicsFromMirror.
@@ -122,5 +123,14 @@ func Hardened() Revision {
 			FencesEpochs: true,
 		},
 		Reset: ExpireProducersAndAbort,
+		Fixes: Fixes{
+			LooksUpOwnLME:          true,
+			KeepsUnmirroredRecords: true,
+			ComparesLogs:           true,
+			RefillsGaps:            true,
+			StoresSourceEpoch:      true,
+			LowersOffsets:          true,
+			CommitsBeforeLME:       true,
+		},
 	}
 }

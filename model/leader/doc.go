@@ -11,9 +11,9 @@
 // A host creates a Machine when its broker becomes the partition's leader, and drops it when the broker no longer is. So a Machine
 // inherits nothing from its predecessor but the log and the coordinator's records.
 //
-// To learn the protocol, read kip.go from the top. reference.go adds the safeguards of the hardened revision. To test your own Machine,
-// in Go or as a child process in any language, see docs/implementing.md. The JSON tags and string constants of this package are the
-// child's protocol. An absent JSON field has its zero value.
+// To learn the protocol, read kip.go from the top. kip_fixes.go has the fixes that it can apply one by one, and reference.go has all
+// safeguards of the hardened revision. To test your own Machine, in Go or as a child process in any language, see docs/implementing.md.
+// The JSON tags and string constants of this package are the child's protocol. An absent JSON field has its zero value.
 package leader
 
 // Many protocol options act inside the part that the host owns, so the built-in leader in model/mirror cannot be a Machine. A fix to

@@ -7,6 +7,8 @@ import (
 )
 
 // This leader does what the text of KIP-1279 says, in that order. It has no safeguards, so it has the text's flaws.
+// Its rules can add fixes to the text. Those are all in kip_fixes.go, and this file reaches them only through the methods named fix...,
+// which do nothing under the text's own rules.
 //
 // A comment that starts with a procedure and a number marks that step of the text. "Add" and "Remove" are from the early text, the
 // revision add-remove. "Stop", "Pause" and "Resume" are from the later one, start-stop. The steps that are not here belong to the
@@ -15,7 +17,8 @@ import (
 // Like a Kafka broker, the leader has two parts that run side by side. The state machine stores a state and then does that state's
 // work, one request at a time. The fetcher runs from MIRRORING until it is removed.
 
-// NewKIP returns the leader of the KIP as published. rules must be those of [kip1279.AddRemove] or [kip1279.StartStop].
+// NewKIP returns the leader of the KIP as published. rules must be those of [kip1279.AddRemove] or [kip1279.StartStop], perhaps
+// with other values or with [kip1279.Fixes].
 func NewKIP(rules kip1279.Revision) Machine { return &kip{rules: &rules} }
 
 // kip never changes anything that its fields point to, so a shallow copy is a clone.
@@ -28,6 +31,7 @@ type kip struct {
 	fetching Kind   // the fetcher's outstanding request, or "" if there is no fetcher
 	step     int    // in STOPPING: the index of the next step
 	retryDue bool   // in FAILED: the back-off is over
+	facts    facts  // for the rules that the text does not have
 
 	view     View      // of the current input
 	commands []Command // of the current output
@@ -37,9 +41,10 @@ func (m *kip) Clone() Machine { return new(*m) }
 
 func (m *kip) Step(in Input) Output {
 	m.view, m.commands = in.View, nil
+	m.facts.note(in)
 	switch in.Kind {
 	case Elected:
-		if m.rules.Fetch.FencesEpochs {
+		if in.Config.Revision == "aligned" || in.Config.Revision == "hardened" {
 			panic("leader.NewKIP implements add-remove and start-stop, not " + in.Config.Revision)
 		}
 		m.config = *in.Config
@@ -53,7 +58,7 @@ func (m *kip) Step(in Input) Output {
 		m.replied(in)
 	case m.fetching:
 		m.fetch(in)
-	default: // the reply to the fetcher's Truncate
+	default: // the reply to a request for which nothing waits
 	}
 	return Output{Access: m.access(), Commands: m.commands}
 }
@@ -126,11 +131,15 @@ func (m *kip) transition(next kip1279.State) {
 		r.Run++ // not in the text: the checkers tell one period of mirroring from the next by this number
 		r.Attempts = 0
 	}
+	m.fixTransition(&r)
 	m.ask(Command{Kind: WriteState, Record: &r})
 }
 
 // work is first called with the reply to WriteState, and then with the reply to each request of that state.
 func (m *kip) work(in Input) {
+	if m.fixWork(in) {
+		return
+	}
 	switch m.record.State {
 	case kip1279.Preparing:
 		m.prepare(in)
@@ -160,11 +169,15 @@ func (m *kip) prepare(in Input) {
 		}
 		m.ask(Command{Kind: Truncate, Offset: m.rules.Truncate(m.view.Log, lme)})
 	case Truncate:
-		// Add 7: wait until the ISR has truncated, or all replicas with mirror.support.unclean.leader.election.
-		m.ask(Command{Kind: Await, Until: Replication{ISRTruncated: true, AllTruncated: m.view.Unclean}})
+		m.awaitFollowers()
 	default:
 		m.transition(kip1279.Mirroring) // Add 8
 	}
+}
+
+// awaitFollowers is the end of Add 7: wait until the ISR has truncated, or all replicas with mirror.support.unclean.leader.election.
+func (m *kip) awaitFollowers() {
+	m.ask(Command{Kind: Await, Until: Replication{ISRTruncated: true, AllTruncated: m.view.Unclean}})
 }
 
 // stop is the work of STOPPING. Remove 4, Stop 5: the steps run one after the other, in the order of the revision.
@@ -186,7 +199,11 @@ func (m *kip) stop(in Input) {
 			m.transition(kip1279.Stopped) // Remove 5, Stop 6
 			return
 		}
-		m.startStep(m.rules.Stop.Steps[m.step])
+		step := m.rules.Stop.Steps[m.step]
+		if m.fixBeforeStep(step) {
+			return
+		}
+		m.startStep(step)
 		m.step++
 	}
 }
@@ -194,19 +211,20 @@ func (m *kip) stop(in Input) {
 // startStep sends the request of a step, unless the step has nothing to wait for.
 func (m *kip) startStep(step kip1279.Step) {
 	view := m.view
-	stop := kip1279.Stop{Log: view.Log, Batches: view.Tail, LeaderEpoch: view.LeaderEpoch}
+	stop := m.fixStop(kip1279.Stop{Log: view.Log, Batches: view.Tail, LeaderEpoch: view.LeaderEpoch})
 	switch step {
 	case kip1279.RemoveFetchers: // Remove 4.1, Stop 5.1
 		m.removeFetcher()
 	case kip1279.RecordLME: // Remove 4.4, Stop 5.2: persist the LME in __mirror_state, for a later failback
-		if lme, exists := m.rules.Stop.LME(stop); exists {
+		if lme, exists := m.rules.Stop.LME(stop); exists && !m.fixWithholdsLME() {
 			r := m.record
 			r.LeaderEpoch = view.LeaderEpoch
-			m.ask(Command{Kind: WriteLME, Record: &r, LME: &lme})
+			m.ask(Command{Kind: WriteLME, Record: &r, LME: &lme, KeepFirst: !m.rules.Stop.ReplacesLME(stop)})
 		}
 	case kip1279.BumpEpoch: // Remove 4.2, Stop 5.3: local records get a higher leader epoch than mirrored ones
-		epoch, _ := m.rules.Stop.Bump(stop)
-		m.ask(Command{Kind: Bump, Epoch: epoch})
+		if epoch, needed := m.rules.Stop.Bump(stop); needed {
+			m.ask(Command{Kind: Bump, Epoch: epoch})
+		}
 	case kip1279.TruncateToLSO: // Remove 4.3
 		if view.LastStable < view.Log.End {
 			m.ask(Command{Kind: Truncate, Offset: view.LastStable})
@@ -234,7 +252,8 @@ func (m *kip) fetch(in Input) {
 		m.sourceFailed(in, m.askSource)
 	case in.Error != "", in.Rejected:
 		m.askSource(Command{Kind: FindSource, BackOff: true})
-	case in.Kind == FindSource:
+	case m.fixFetcher(in):
+	case in.Kind == FindSource, in.Kind == Truncate:
 		m.askSource(Command{Kind: Fetch, LongPoll: true})
 	case in.Kind == Fetch:
 		m.follow(in.Fetched)
@@ -249,8 +268,7 @@ func (m *kip) follow(res *Fetched) {
 	case kip1279.Append:
 		m.append(res)
 	case kip1279.Truncate: // Add 8: truncate to the exact offset at which the source's epoch ends
-		m.do(Command{Kind: Truncate, Offset: action.Offset})
-		m.askSource(Command{Kind: Fetch, LongPoll: true})
+		m.askSource(Command{Kind: Truncate, Offset: action.Offset})
 	case kip1279.Restart:
 		m.do(Command{Kind: Restart, Offset: action.Offset})
 		m.askSource(Command{Kind: Fetch, LongPoll: true})
@@ -281,7 +299,7 @@ func (m *kip) fetchSucceeded() {
 // askSource sends the fetcher's next request.
 func (m *kip) askSource(request Command) {
 	m.fetching = request.Kind
-	m.do(request)
+	m.do(m.fixRequest(request))
 }
 
 func (m *kip) removeFetcher() {
@@ -339,7 +357,10 @@ func (m *kip) ask(request Command) {
 	m.do(request)
 }
 
-func (m *kip) do(command Command) { m.commands = append(m.commands, command) }
+func (m *kip) do(command Command) {
+	m.facts.sent(command)
+	m.commands = append(m.commands, command)
+}
 
 // stateInDoubt reports whether the stored state is being read or written.
 func (m *kip) stateInDoubt() bool { return m.waiting == ReadState || m.waiting == WriteState }

@@ -116,20 +116,21 @@ func (f EpochFloor) LeaderAccepts(batchEpoch, leaderEpoch int32) bool {
 }
 
 func (f EpochFloor) rules() kip1279.FetchRules {
-	return kip1279.FetchRules{FencesEpochs: f >= FloorFenced}
+	r := kip1279.FetchRules{FencesEpochs: f >= FloorFenced}
+	switch f {
+	case FloorExact:
+		r.OtherBump = bumpToSourceEpoch
+	case FloorFencedPlusOne:
+		r.OtherBump = bumpAheadPlusOne
+	}
+	return r
 }
 
 // Bump tells whether the destination's leader epoch is to be raised over the source's epoch, a batch's or its leader's,
 // and to which minimum: under fenced, where the leader epoch is less than 3 above it, to the source's leader epoch + 10;
 // under fenced-exactly, where it is below, to the source's leader epoch.
 func (f EpochFloor) Bump(sourceEpoch, sourceLeaderEpoch, leaderEpoch int32) (minimum int32, needed bool) {
-	if f == FloorExact {
-		return sourceLeaderEpoch, leaderEpoch < sourceEpoch
-	}
-	if minimum, needed = f.rules().BumpAhead(sourceEpoch, sourceLeaderEpoch, leaderEpoch); f == FloorFencedPlusOne {
-		minimum++
-	}
-	return minimum, needed
+	return f.rules().BumpAhead(sourceEpoch, sourceLeaderEpoch, leaderEpoch)
 }
 
 // KeepsAhead reports whether the leader epoch is bumped before the source's epochs reach it.

@@ -2,7 +2,7 @@ package protocol
 
 import "slices"
 
-// leaderSide are the decisions that a partition's leader makes, wholly or in part. Only the built-in leader follows their options.
+// leaderSide are the decisions that a partition's leader makes, wholly or in part. Only the built-in leader reads their options.
 var leaderSide = []string{
 	"marker", "epoch-source", "stop-order", "open-transactions", "marker-rerun", "marker-write", "stop-bump", "batch-epoch",
 	"producer-ids", "divergence", "alignment-wait", "lookup-failure", "lookup-above", "epoch-floor", "coordinator-fence",
@@ -12,8 +12,8 @@ var leaderSide = []string{
 	"stopped-sync", "cancelled-start", "source-epoch", "deposed-fetcher", "alignment-truncation", "offset-reclamp", "tiered-check",
 }
 
-// LeaderSide returns the names of the decisions in which c differs from base, and which a [Leader] makes by itself. A run with a
-// Leader would ignore those options, so the caller must refuse or skip it.
+// LeaderSide returns the names of the decisions in which c differs from base, and which a [Leader] makes by itself. Unless the
+// Leader is known to follow those options, the caller must refuse or skip the run.
 func (c *Config) LeaderSide(base *Config) []string {
 	return slices.DeleteFunc(slices.Clone(leaderSide), func(name string) bool { return c.Get(name) == base.Get(name) })
 }

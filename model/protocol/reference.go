@@ -10,7 +10,21 @@ func (c *Config) Reference() kip1279.Revision {
 		reset = kip1279.ExpireProducersAndAbort
 	}
 	return kip1279.Revision{MirrorName: c.MirrorNameRules(), Requests: c.RequestRules(), Machine: c.Machine(), Stop: c.StopRules(),
-		Truncate: c.truncation(), OnlyAtDivergence: c.TruncatesOnlyAtDivergence(), Fetch: c.FetchRules(), Reset: reset}
+		Truncate: c.truncation(), OnlyAtDivergence: c.TruncatesOnlyAtDivergence(), Fetch: c.FetchRules(), Reset: reset, Fixes: c.fixes()}
+}
+
+func (c *Config) fixes() kip1279.Fixes {
+	_, comparesLogs := c.AlignmentWaits(false)
+	lowersOffsets, _ := c.LowersOffsets()
+	return kip1279.Fixes{
+		LooksUpOwnLME:          c.LookupOver() == LookupOwnToo,
+		KeepsUnmirroredRecords: c.MissingRowFails(true),
+		ComparesLogs:           comparesLogs,
+		RefillsGaps:            c.RefillsGaps(),
+		StoresSourceEpoch:      c.StoresSourceEpoch(),
+		LowersOffsets:          lowersOffsets,
+		CommitsBeforeLME:       c.PositionAwaitsHW(),
+	}
 }
 
 // MirrorNameRules returns Reference().MirrorName. The prototype, which renamed PREPARING, also replaced mirror.name by a metadata record.
@@ -43,8 +57,9 @@ func (c *Config) Machine() kip1279.Machine {
 
 // FetchRules returns Reference().Fetch.
 func (c *Config) FetchRules() kip1279.FetchRules {
-	r := kip1279.FetchRules{Answer: kip1279.AnswerLikeKafka, Diverged: kip1279.ReportedDivergence, Discards: kip1279.DiscardNever,
-		OnDivergence: kip1279.KeepMirroring, OnDiscard: kip1279.KeepMirroring, FencesEpochs: c.Floor().rules().FencesEpochs}
+	r := c.Floor().rules()
+	r.Answer, r.Diverged, r.Discards = kip1279.AnswerLikeKafka, kip1279.ReportedDivergence, kip1279.DiscardNever
+	r.OnDivergence, r.OnDiscard = kip1279.KeepMirroring, kip1279.KeepMirroring
 	if c.AnswersNewestAbove() {
 		r.Answer = kip1279.AnswerWithLatestEpoch
 	}

@@ -80,6 +80,17 @@ func bumpAboveLME(s kip1279.Stop) (int32, bool) {
 	return kip1279.BumpAboveLog(s)
 }
 
+// bumpToSourceEpoch is epoch-floor=fenced-exactly.
+func bumpToSourceEpoch(batchEpoch, sourceLeaderEpoch, leaderEpoch int32) (int32, bool) {
+	return sourceLeaderEpoch, leaderEpoch < batchEpoch
+}
+
+// bumpAheadPlusOne is epoch-floor=fenced-plus-one.
+func bumpAheadPlusOne(batchEpoch, sourceLeaderEpoch, leaderEpoch int32) (int32, bool) {
+	minimum, needed := kip1279.FetchRules{FencesEpochs: true}.BumpAhead(batchEpoch, sourceLeaderEpoch, leaderEpoch)
+	return minimum + 1, needed
+}
+
 // truncateNothing is marker=none.
 func truncateNothing(log kip1279.Log, _ kip1279.LME) int64 { return log.End }
 
