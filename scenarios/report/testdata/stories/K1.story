@@ -32,7 +32,7 @@ Expected: B aborts the transaction. A discards its late writes and ends with B's
   | B/t-0  0-3@0  leader b0 in epoch 10
 
 6. stop t in B/m
-7. until state B/t-0=STOPPED
+7. until writable B/t-0
             b0      t-0 stops fetching at offset 4
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b0      t-0 state MIRRORING -> STOPPING
@@ -79,7 +79,7 @@ Expected: B aborts the transaction. A discards its late writes and ends with B's
   | B/t-0  0-3@0 4:abort@10 5:reset@10 6@10  leader b0 in epoch 10
 
 14. stop t in A/m
-15. until state A/t-0=STOPPED
+15. until writable A/t-0
             a-log   t is asked to stop mirroring and fail over (mirror m)
             a0      t-0 state MIRRORING -> STOPPING
             a0      t-0 stops fetching at offset 7

@@ -27,7 +27,8 @@ reason and the attempts.
 7. describe B/t-0 in m
 8. until state B/t-0=MIRRORING
 9. until lag B/t-0=0
-10. until quiet
+10. until attempts B/t-0=0
+11. until quiet
             b-admin t-0 described: desired mirroring, FAILED (no broker of the source answers), attempts 1, lag unknown, last mirrored epoch -1
      11.2s  b1      t-0 state FAILED -> PREPARING
      15.2s  network is restored from cluster A to cluster B
@@ -41,10 +42,10 @@ reason and the attempts.
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
 
-11. describe B/t-0 in m
+12. describe B/t-0 in m
             b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
 
-12. elect B/t-0 to=b1
+13. elect B/t-0 to=b1
             b-log   t-0 elects leader b1 in epoch 1
             b0      t-0 stops fetching at offset 3
             b1      t-0 reads its mirror state: MIRRORING
@@ -52,30 +53,30 @@ reason and the attempts.
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b1 in epoch 1
 
-13. fault cut A>B
+14. fault cut A>B
             network partition from cluster A to cluster B
 
-14. describe B/t-0 in m
+15. describe B/t-0 in m
             b-admin t-0 described: desired mirroring, MIRRORING, lag unknown, last mirrored epoch -1
 
-15. fault heal A>B
-16. until lag B/t-0=0
-17. until quiet
+16. fault heal A>B
+17. until lag B/t-0=0
+18. until quiet
             network is restored from cluster A to cluster B
             b1      t-0 fetches from a0 at offset 3 (source leader epoch 0)
 
-18. pause t in m
-19. until state B/t-0=PAUSED
+19. pause t in m
+20. until state B/t-0=PAUSED
      16.0s  b-log   t is asked to pause mirroring (mirror m)
             b1      t-0 state MIRRORING -> PAUSING
             b1      t-0 stops fetching at offset 3
             b1      t-0 state PAUSING -> PAUSED
 
-20. describe B/t-0 in m
+21. describe B/t-0 in m
             b-admin t-0 described: desired paused, PAUSED, lag unknown, last mirrored epoch -1
 
-21. stop t in m
-25. until state B/t-0=STOPPED
+22. stop t in m
+26. until state B/t-0=STOPPED
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state PAUSED -> STOPPING
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
@@ -86,7 +87,7 @@ reason and the attempts.
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@2  leader b1 in epoch 2
 
-26. describe B/t-0 in m
+27. describe B/t-0 in m
             b-admin t-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
 
 t-0: B is the active cluster

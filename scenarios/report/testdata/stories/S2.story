@@ -24,24 +24,24 @@ Expected: The new leader waits for the state and does not truncate. It resumes f
   | A/t-0  0-5@0  leader a0 in epoch 0
   | B/t-0  0-5@0  leader b0 in epoch 0
 
-5. fault delay b2>b1 by=3s
+6. fault delay b2>b1 by=3s
             network delay of 3s from b2 to b1
 
-6. elect B/t-0 to=b1
+7. elect B/t-0 to=b1
             b-log   t-0 elects leader b1 in epoch 1
             b0      t-0 stops fetching at offset 6
   | A/t-0  0-5@0  leader a0 in epoch 0
   | B/t-0  0-5@0  leader b1 in epoch 1
 
-7. produce p A/t-0 1
+8. produce p A/t-0 1
             a0      t-0 appends 6@0 from a producer
             p       t-0 acknowledged at 6 by a0
   | A/t-0  0-6@0  leader a0 in epoch 0
   | B/t-0  0-5@0  leader b1 in epoch 1
 
-8. fault heal b2>b1
-9. until lag B/t-0=0
-10. until quiet
+9. fault heal b2>b1
+10. until lag B/t-0=0
+11. until quiet
             network is restored from b2 to b1
       3.4s  b1      t-0 reads its mirror state: MIRRORING
             b2      t-0 state MIRRORING is stored again

@@ -49,6 +49,8 @@ Expected: Short outages cause no failure and no duplicates. Both partitions stay
 7. until leo B/t-0=6
 8. until leo B/t-1=6
 9. until quiet
+10. until attempts B/t-0=0 within 5s
+11. until attempts B/t-1=0 within 5s
             network partition from cluster A to cluster B
       0.5s  a0      t-0 appends 3-5@0 from a producer
             p       t-0 acknowledged at 3-5 by a0

@@ -57,6 +57,7 @@ Expected: The partition fails and recovers by itself. The first successful fetch
 11. produce p A/t-0 1
 12. until leo B/t-0=4
 13. until quiet
+14. until attempts B/t-0=0 within 5s
      20.5s  a1      t-0 appends 3@3 from a producer
             p       t-0 acknowledged at 3 by a1
      21.4s  b0      t-0 stops fetching at offset 3

@@ -30,7 +30,7 @@ Expected: The stop waits for the marker and does not append it twice. The reset 
 6. fault cut b1>b0 for 45s at-point stop.epoch-bumped
 
 8. stop t in m
-9. until leo B/t-0=3
+9. until leo B/t-0>=3
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b2      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 2
