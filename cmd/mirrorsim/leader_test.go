@@ -26,7 +26,7 @@ func commandSays(t *testing.T, line string, status int, words ...string) string 
 
 func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 	for _, c := range []string{"run F1", "sweep --count 1", "shrink F1", "scenarios verify F1"} {
-		commandSays(t, c+" --leader reference --set D1=none", 2, "marker=none", "built-in leader")
+		commandSays(t, c+" --leader reference --set D6=fire-and-forget", 2, "marker-write=fire-and-forget", "built-in leader")
 		commandSays(t, c+" --leader reference --protocol first", 2, "first", "hardened")
 		commandSays(t, c+" --leader ./no-such-leader", 2, "no-such-leader")
 	}
@@ -48,7 +48,7 @@ func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
 	sweeps(t)
 	for _, revision := range []string{"start-stop", "add-remove"} {
 		commandSays(t, "scenarios verify --leader kip --allow-known --protocol "+revision, 0,
-			"Put down to the design: ", "A pass says little about: ", "No step of the leader contradicted the KIP's text.")
+			"Put down to the design: ", "A pass says little about: ", "The leader followed the KIP's text")
 	}
 	commandSays(t, "scenarios verify E2-group --leader kip", 1, "client-epoch")
 	commandSays(t, "scenarios verify E2-group --leader kip --allow-known --json", 0,
@@ -59,8 +59,8 @@ func TestAllowKnownGivesALeaderAVerdict(t *testing.T) {
 	commandSays(t, sweep+"kip --allow-known --json", 0, `"violated":0,"unknown":0`, `"nonconforming":0`)
 	commandSays(t, sweep+"kip --allow-known --set loading-answer=from-memory", 1, "without loading-answer=from-memory")
 	// The reference leader's safeguards are not in the text.
-	commandSays(t, "scenarios verify F1 --protocol start-stop --leader reference --allow-known", 4, "did not follow the KIP's text")
-	commandSays(t, "sweep --count 1 --protocol start-stop --leader reference --allow-known", 4, "did not follow the KIP's text")
+	commandSays(t, "scenarios verify F1 --protocol start-stop --leader reference --allow-known", 4, "broke a rule")
+	commandSays(t, "sweep --count 1 --protocol start-stop --leader reference --allow-known", 4, "broke a rule")
 }
 
 func TestLeaderSideOptionOfAFile(t *testing.T) {
@@ -68,10 +68,27 @@ func TestLeaderSideOptionOfAFile(t *testing.T) {
 	if err := os.WriteFile(file, []byte("scenario x\nset marker=none\ncluster A brokers=1\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	commandSays(t, "run --leader reference "+file, 2, "marker=none")
+	commandSays(t, "run --leader reference "+file, 2, "declare that with --set marker=none")
+	commandSays(t, "run --leader reference --set marker=none "+file, 0, "--set marker=none --leader reference")
 	commandSays(t, "scenarios verify --leader reference "+file, 4, "SKIPPED", "marker=none", "every scenario was skipped")
 	commandSays(t, "scenarios verify --leader reference --json F1 "+file, 0,
 		`"scenarios":1,`, `"needs":["marker=none"]`, `"leader":"reference"`)
+}
+
+func TestALeaderDeclaresItsChoices(t *testing.T) {
+	const declared = " --leader kip --set epoch-floor=fenced-exactly"
+	commandSays(t, "run E2-group --leader kip", 1, "client-epoch")
+	commandSays(t, "run E2-group"+declared, 0)
+	commandSays(t, "run F1 --leader kip --set stop-order=record,fetchers,bump,transactions,reset", 2, "docs/rules.md")
+	commandSays(t, "run F1 --leader reference --set source-epoch=per-fetcher", 2, "docs/rules.md")
+	commandSays(t, "scenarios verify T1 --leader kip --allow-known --set open-transactions=leave", 1, "without open-transactions=leave")
+
+	dir := t.TempDir()
+	recording, small := filepath.Join(dir, "led.rec"), filepath.Join(dir, "small.scn")
+	commandSays(t, "run E2-group --record "+recording+declared, 0)
+	commandSays(t, "run --leader kip --json --replay "+recording, 0, `"same":true`)
+	commandSays(t, "shrink F2 --runs 3 -o "+small+declared, 4)
+	commandSays(t, "run --leader kip "+small, 1, "--set epoch-floor=fenced-exactly")
 }
 
 func TestStoredFilesNeedTheirLeader(t *testing.T) {

@@ -47,7 +47,7 @@ To see inside a run, --trace lists its messages and events, and --at shows every
 flight at one moment. Together they show the trace up to that moment. Neither changes the run.
 PREPARING and LOG_ALIGNMENT are one state: aligned prints the second name, and a scenario may use either.
 
---leader runs another partition leader in place of the built-in one. Options that belong to the leader are then refused.
+--leader runs another partition leader in place of the built-in one. --set then declares an option that this leader follows.
 A file that was stored from such a run needs the same --leader again; a file never starts a program.
 
 ` + exitStatusHelp,

@@ -240,10 +240,11 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"With --allow-known, a run passes if published findings cause all its violations. A false expectation, an unfinished step\n" +
 			"or a false \"wrong\" line always fails. For the first two, the output names the fix with which the run would pass.\n" +
 			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
-			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either.\n" +
+			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
+			"broken no rule and the line depends on timing or on the handling of a failure. --set declares an option of the leader.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
 			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
-			"With --leader, a scenario or \"wrong\" line that needs a leader-side option is skipped and named. So is one that\n" +
+			"With --leader, a scenario or \"wrong\" line that needs an undeclared option is skipped and named. So is one that\n" +
 			"describes the built-in leader under a revision other than hardened; --protocol runs such a scenario all the same.\n" +
 			"A \"wrong\" line that fails differently with the leader depends on the built-in leader's timing, and is skipped too.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
@@ -344,7 +345,7 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	case code == 0:
 		fmt.Fprintln(out, rep.passedLine(warnings))
 	case nonconforming:
-		fmt.Fprintln(out, "UNKNOWN: the leader does not follow the KIP's text; no harm was traced to that, but the text's flaws can hide it")
+		fmt.Fprintln(out, "UNKNOWN: the leader breaks a rule; no harm was traced to that, but the text's flaws can hide it")
 	case code == exitUnknown:
 		fmt.Fprintf(out, "UNKNOWN: %s, %s\n",
 			checkers.Several(warnings, "warning", "warnings"),

@@ -47,10 +47,11 @@ type Verdict struct {
 // not do what it says under d. Why then names the fix with which it would.
 //
 // With a leader under test, the question is whether that leader or the KIP's text is at fault, and no findings are named. Under
-// add-remove and start-stop, a violation is put down to the design if the leader has followed the text throughout the run (see
-// [runner.Result.Nonconformance]), or if the same run with leader.NewKIP fails the same check on the same partition. With changed
-// options only the latter counts. An unmet line of a built-in scenario is put down to the design if that run has it too. Under other
-// revisions every failure of a leader is new.
+// add-remove and start-stop, a violation is put down to the design if the leader has followed its rules throughout the run (see
+// [runner.Result.Nonconformance]), or if the same run with leader.NewKIP fails the same check on the same partition. With an option
+// that can add flaws only the latter counts, and that run is without the option. An unmet line of a built-in scenario is put down to
+// the design if that run has it too, or if the leader has followed its rules and the line depends on timing or on the handling of a
+// failure. Under other revisions every failure of a leader is new.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	v, err := classifyCauses(ctx, s, d, o, r)
 	if err != nil || len(r.Failures) == 0 || v.Design.Config.Leader != nil || v.New != nil && v.New.Property != runner.Expectation {

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/declared"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -20,12 +21,16 @@ import (
 type leaderInquiry struct {
 	*inquiry
 	result *runner.Result
-	kip    protocol.Config // the same run with the kip leader, and without the user's own options
+	// risky are the changed options that can add flaws to the text's: all but the fixes, and the text's own words.
+	risky fix
+	kip   protocol.Config // the same run with the kip leader, and without those
 }
 
 // classifyLeader is [Classify] for a leader under test, whose run is r.
 func (c *inquiry) classifyLeader(ctx context.Context, r *runner.Result) *Verdict {
-	l := leaderInquiry{inquiry: c, result: r, kip: c.baseline}
+	l := leaderInquiry{inquiry: c, result: r}
+	l.risky = c.own.without(func(s runner.Set) bool { return declared.Option(s).NoWorseThanText(c.revision) })
+	l.kip = c.own.without(l.risky.decides).on(c.baseline)
 	l.kip.Leader = protocol.KIPLeader()
 	l.kip.Leader.Revision = c.revision
 	v := &Verdict{Design: c.design, Result: r}
@@ -49,29 +54,39 @@ func (l leaderInquiry) whyNew(ctx context.Context, p runner.Problem) string {
 		return l.whyUnmet(ctx, p)
 	case p.Property == checkers.Assertion.String(), !slices.Contains(format.Properties(), p.Property):
 		return "no flaw of the KIP's text violates " + p.Property
-	case nonconformance == "" && len(difference(l.design.Config, l.published)) == 0:
+	case l.followsText():
 		return ""
 	case violatesAt(l.run(ctx, l.kip), p.Property, siteOf(l.result, p)):
 		return ""
 	case nonconformance != "":
 		return "the kip leader does not fail this way, and " + nonconformance
-	case len(l.own) > 0:
-		return "the kip leader does not fail this way without " + strings.Join(l.own.strings(), " and ")
 	}
-	return "the kip leader does not fail this way; with changed options, that may be a matter of timing"
+	return "the kip leader does not fail this way without " + l.riskyOptions()
+}
+
+// followsText reports whether the leader has broken no rule, and its rules are no worse than the text.
+func (l leaderInquiry) followsText() bool { return l.result.Nonconformance == "" && len(l.risky) == 0 }
+
+func (l leaderInquiry) riskyOptions() string {
+	return strings.Join(l.risky.strings(), " and ") + ", which no finding has as its fix"
 }
 
 // whyUnmet is whyNew for a false expectation or an unfinished step. Some built-in scenarios expect more than the text gives.
 // Any other scenario is the user's own claim, and does not pass while it is false.
 func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
 	_, same := l.run(ctx, l.kip).Find(p.Property, p.Group)
+	line, builtIn := builtInLine(l.scenario, l.result, p)
+	// Such a line describes one of several right outcomes, and the monitor has accepted the leader's.
+	leavesChoice := strings.HasSuffix(line.Text, " on-schedule calm") || l.result.LeaderMetFailure
 	switch {
-	case same && builtInLine(l.scenario, l.result, p):
+	case builtIn && (same || leavesChoice && l.followsText()):
 		return ""
 	case same:
 		return "this line of your own scenario is never accepted as known; the kip leader does not meet it either, so suspect the design"
 	case l.result.Nonconformance != "":
 		return "the kip leader does not fail here, and " + l.result.Nonconformance
+	case len(l.risky) > 0:
+		return "the kip leader does not fail here without " + l.riskyOptions()
 	}
 	return "the kip leader does not fail here"
 }
@@ -96,14 +111,18 @@ func violatesAt(r *runner.Result, id string, site property.Site) bool {
 	})
 }
 
-// builtInLine reports whether s is a built-in scenario, perhaps with injected faults, that has the unmet line p of its run r.
-func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) bool {
+// builtInLine returns the unmet line p of run r, if s is a built-in scenario that has that line. s may have injected faults.
+func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) (line runner.Failure, ok bool) {
 	file, err := findings.Find(s.Name)
 	if err != nil {
-		return false
+		return line, false
 	}
 	original := must(file.Scenario())
-	return original.Story == s.Story && slices.ContainsFunc(r.Failures, func(f runner.Failure) bool {
+	i := slices.IndexFunc(r.Failures, func(f runner.Failure) bool {
 		return runner.Unmet(f).Sentence == p.Sentence && strings.Contains(original.String(), f.Text)
 	})
+	if i < 0 || original.Story != s.Story {
+		return line, false
+	}
+	return r.Failures[i], true
 }

@@ -86,7 +86,7 @@ func TestLeaderTallyDoesNotDependOnOrder(t *testing.T) {
 	}
 	const want = `Put down to the design: 4 violations in 3 runs.
 A pass says little about: client-epoch (3), exact-cut (1)
-The leader did not follow the KIP's text in 3 runs.
+The leader broke a rule in 3 runs.
   Example:   early
   Reproduce: run --seed 9
 `

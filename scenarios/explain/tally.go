@@ -17,7 +17,7 @@ type LeaderTally struct {
 	// Runs counts the runs whose failures were all put down to the design, and Properties those of them that violate each property.
 	Runs       int            `json:"runs"`
 	Properties map[string]int `json:"properties,omitempty"`
-	// Nonconforming counts the runs, failed or not, in which the leader did not follow the KIP's text.
+	// Nonconforming counts the runs, failed or not, in which the leader broke a rule.
 	Nonconforming int `json:"nonconforming"`
 	// Example is the [runner.Result.Nonconformance] of one of those, and Reproduce is that run's command or name.
 	Example   string `json:"example,omitempty"`
@@ -70,10 +70,10 @@ func (t *LeaderTally) Text() string {
 		narrate.WriteFolded(&b, "A pass says little about: ", strings.Join(list, ", "))
 	}
 	if t.Nonconforming == 0 {
-		b.WriteString("No step of the leader contradicted the KIP's text.\n")
+		b.WriteString("The leader followed the KIP's text, as we read it and with the options that it has declared.\n")
 		return b.String()
 	}
-	fmt.Fprintf(&b, "The leader did not follow the KIP's text in %s.\n", checkers.Several(t.Nonconforming, "run", "runs"))
+	fmt.Fprintf(&b, "The leader broke a rule in %s.\n", checkers.Several(t.Nonconforming, "run", "runs"))
 	narrate.WriteFolded(&b, "  Example:   ", t.Example)
 	fmt.Fprintf(&b, "  Reproduce: %s\n", t.Reproduce)
 	return b.String()

@@ -13,8 +13,9 @@ import (
 //
 //	mirrortest.Sweep(t, faults.Swarm, mirrortest.Leader(leader.NewReference))
 //
-// The default revision is then hardened, also for a scenario that names first. The test fails at once if it asks for something that
-// only the built-in leader has: the revision first, a leader-side option in [Protocol] or in a set line, [Rules] or [CheckRules].
+// The default revision is then hardened, also for a scenario that names first. A leader-side option in [Protocol] declares that the
+// machines follow it, and the rules then have it. The test fails at once if it asks for something that only the built-in leader has: the
+// revision first, an option that cannot be declared, an undeclared one in a set line, [Rules] or [CheckRules].
 //
 // To test a leader of the KIP as published, choose its revision and accept the flaws of the text:
 //

@@ -92,7 +92,7 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 		c.tally.Add(result, nil, x.where())
 	}
 	if result.Nonconformance != "" {
-		t.Logf("the KIP's text was not followed: %s", result.Nonconformance)
+		t.Logf("a rule was broken: %s", result.Nonconformance)
 	}
 	if i := slices.IndexFunc(problems, func(p runner.Problem) bool { return p.Property == c.want }); i >= 0 {
 		t.Logf("%s is violated, as expected (%v): %s", c.want, problems[i].Harm, problems[i].Sentence)
@@ -110,7 +110,7 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 		}
 	}
 	if c.known != nil && c.want == "" && result.Nonconformance != "" {
-		t.Fatalf("inconclusive: the leader does not follow the KIP's text in %s, and the text's flaws can hide the harm", x.where())
+		t.Fatalf("inconclusive: the leader breaks a rule in %s, and the text's flaws can hide the harm", x.where())
 	}
 	if c.strict && c.want == "" && runner.AnyIs(result.Verdicts, checkers.Unknown) {
 		t.Fatalf("inconclusive: a property is undecided in strict mode")

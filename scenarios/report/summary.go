@@ -46,7 +46,7 @@ func (s *Summary) Text(r *runner.Result) string {
 		o.notes = append(o.notes, "NOTE no user was affected in this run, but other steps or faults can turn the hazard into harm")
 	}
 	if r.Nonconformance != "" {
-		o.notes = append(o.notes, "NOTE the KIP's text was not followed: "+r.Nonconformance)
+		o.notes = append(o.notes, "NOTE a rule was broken: "+r.Nonconformance)
 	}
 	if r.Unpromised {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")

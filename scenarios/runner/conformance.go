@@ -5,14 +5,13 @@ import (
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/id"
-	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/internal/kiptext"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
-// monitoredMachine compares a leader under test with the KIP's text. It changes no input or output.
+// monitoredMachine compares a leader under test with the KIP's text and the options that it has declared. It changes no input or output.
 type monitoredMachine struct {
 	inner   leader.Machine
 	monitor kiptext.Monitor
@@ -21,11 +20,11 @@ type monitoredMachine struct {
 }
 
 // monitored returns m under a monitor if the revision is one of the KIP's texts. A nil machine stays nil, for the host to report.
-func (r *Execution) monitored(m leader.Machine, revision string, rules kip1279.Revision) leader.Machine {
+func (r *Execution) monitored(m leader.Machine, revision string) leader.Machine {
 	if m == nil || !protocol.KIPLeader().Implements(revision) {
 		return m
 	}
-	return &monitoredMachine{inner: m, monitor: kiptext.NewMonitor(rules), run: r}
+	return &monitoredMachine{inner: m, monitor: kiptext.NewMonitor(revision, &r.config), run: r}
 }
 
 func (m *monitoredMachine) Step(in leader.Input) leader.Output {
@@ -38,6 +37,7 @@ func (m *monitoredMachine) Step(in leader.Input) leader.Output {
 	if in.Kind == leader.Elected {
 		m.config = in.Config
 	}
+	r.Result.LeaderMetFailure = r.Result.LeaderMetFailure || in.Failure != "" || in.Error == leader.TimedOut
 	if err := m.monitor.Observe(in, out); err != nil {
 		var now id.Duration
 		if r.World != nil { // which it is not while the nodes boot

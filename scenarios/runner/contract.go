@@ -42,7 +42,7 @@ func (r *Execution) leaseLeader() *protocol.Lease {
 			if tenant, ok := m.(protocol.Tenant); ok {
 				tenant.Join(lease)
 			}
-			return r.monitored(m, original.Revision, rules)
+			return r.monitored(m, original.Revision)
 		}
 		r.config.Leader = &leased
 	}

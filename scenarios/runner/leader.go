@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/declared"
 )
 
 // leaderRevision is the default revision of a run with a leader. DefaultRevision has no literal in package kip1279.
@@ -20,12 +21,14 @@ type LeaderSideError struct {
 
 // Error names the options.
 func (e *LeaderSideError) Error() string {
-	return strings.Join(e.Options, ", ") + ": only the built-in leader has this option, and another leader would ignore it"
+	return strings.Join(e.Options, ", ") + ": the built-in leader follows this option, but another leader would ignore it"
 }
 
 // ChooseWithLeader is [Choose] for a run with leader l, or with the built-in leader if l is nil. If s names no revision that l can run,
-// the default is the first of l.Revisions, or else hardened. The design has a copy of l with its revision. A changed leader-side option
-// is a *LeaderSideError.
+// the default is the first of l.Revisions, or else hardened. The design has a copy of l with its revision.
+//
+// A leader-side option in sets declares that l follows it, and so does one in a scenario that was stored from a run with a leader.
+// Any other, and one that only the built-in leader can follow, is a *LeaderSideError.
 func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *protocol.Leader) (*Design, error) {
 	if l == nil {
 		return Choose(s, revision, sets)
@@ -46,10 +49,30 @@ func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *pro
 		return nil, err
 	}
 	d.lead(l)
-	if ignored := d.ignored(); len(ignored) > 0 {
-		return nil, &LeaderSideError{ignored}
+	isDeclared := func(o declared.Option) bool {
+		onCommandLine := slices.ContainsFunc(sets, func(set string) bool { return DecisionName(strings.Split(set, "=")[0]) == o.Name })
+		return o.Accepted(d.Revision) && (onCommandLine || s != nil && s.Leader != "")
+	}
+	if ignored := slices.DeleteFunc(d.leaderSide(), isDeclared); len(ignored) > 0 {
+		return nil, refusal(ignored, d.Revision)
 	}
 	return d, nil
+}
+
+// refusal returns the error for options that a leader has not declared.
+func refusal(ignored []declared.Option, revision string) error {
+	err := &LeaderSideError{Options: spelled(ignored)}
+	if slices.ContainsFunc(ignored, func(o declared.Option) bool { return !o.Accepted(revision) }) {
+		return fmt.Errorf("%w; docs/rules.md lists the options that it can declare", err)
+	}
+	return fmt.Errorf("%w; if it follows the option, declare that with --set %s", err, strings.Join(err.Options, " --set "))
+}
+
+func spelled(options []declared.Option) (list []string) {
+	for _, o := range options {
+		list = append(list, o.String())
+	}
+	return list
 }
 
 func leaderRevisions() (names []string) {
@@ -69,14 +92,14 @@ func (d *Design) lead(l *protocol.Leader) {
 	}
 }
 
-// ignored returns the options of d that its leader would ignore, as NAME=TOKEN.
-func (d *Design) ignored() (options []string) {
+// leaderSide returns the options in which d differs from its revision, and which its leader has to follow by itself.
+func (d *Design) leaderSide() (options []declared.Option) {
 	base, err := protocol.Revision(d.Revision)
 	if d.Config.Leader == nil || err != nil {
 		return nil
 	}
 	for _, name := range d.Config.LeaderSide(&base) {
-		options = append(options, name+"="+d.Config.Get(name))
+		options = append(options, declared.Option{Name: name, Token: d.Config.Get(name)})
 	}
 	return options
 }
@@ -123,7 +146,9 @@ func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	reasons = slices.Compact(slices.Sorted(slices.Values(append(broken.ignored(), mended.ignored()...))))
+	needed := slices.Concat(broken.leaderSide(), mended.leaderSide())
+	needed = slices.DeleteFunc(needed, func(o declared.Option) bool { return slices.Contains(d.leaderSide(), o) })
+	reasons = slices.Compact(slices.Sorted(slices.Values(spelled(needed))))
 	if broken.Revision != leaderRevision || broken.Revision != d.Revision {
 		reasons = slices.Insert(reasons, 0, "protocol "+broken.Revision)
 	}

@@ -52,7 +52,7 @@ type Report struct {
 	CutShort   string `json:"cut_short,omitempty"`  // why the run ended before its scenario did
 	Unanswered []int  `json:"unanswered,omitempty"` // the steps that had no response yet when the run ended
 
-	Nonconformance string `json:"nonconformance,omitempty"` // where a leader under test first did not follow the KIP's text
+	Nonconformance string `json:"nonconformance,omitempty"` // where a leader under test first broke one of its rules
 
 	LossReport []ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }

@@ -65,9 +65,11 @@ type Result struct {
 	Strict     bool      // Options.Strict
 	Warnings   []Warning // ordered by line; set by [Run] only
 
-	// Nonconformance says where a leader under test first did not follow the KIP's text. It is "" if the leader always did, and under any
-	// revision but add-remove and start-stop. By itself it is no violation.
+	// Nonconformance says where a leader under test first broke a rule of the KIP's text, of our reading of it, or of an option that it
+	// has declared. It is "" if the leader never did, and under any revision but add-remove and start-stop. By itself it is no violation.
 	Nonconformance string
+	// LeaderMetFailure says that such a leader had to handle a failure, which the KIP's text does not cover.
+	LeaderMetFailure bool
 
 	Deliveries, Events, Choices uint64
 	Virtual                     id.Duration

@@ -39,12 +39,12 @@ func (r *SweepReport) tallyText() string {
 	return r.LeaderTally.Text()
 }
 
-// nonconformingLeader says that the leader has not followed the KIP's text. The text's flaws may then hide the harm that this does.
+// nonconformingLeader says that the leader has broken a rule. The text's flaws may then hide the harm that this does.
 func (r *SweepReport) nonconformingLeader() []string {
 	if r.LeaderTally == nil || r.LeaderTally.Nonconforming == 0 || r.Violated > 0 {
 		return nil
 	}
-	return []string{"the leader does not follow the KIP's text; no harm was traced to that, but the text's flaws can hide it"}
+	return []string{"the leader breaks a rule; no harm was traced to that, but the text's flaws can hide it"}
 }
 
 // describeHang returns the lines that name a run in which the leader did not answer.

@@ -1,8 +1,6 @@
 package kiptext
 
 import (
-	"fmt"
-
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 )
@@ -35,13 +33,13 @@ func (f *failures) entered(request leader.Kind, previous, r leader.Record) {
 	}
 }
 
-func (m *Monitor) checkFailure(r *leader.Record) error {
+func (m *Monitor) checkFailure(r *leader.Record) *departure {
 	tiered := r.Reason == leader.RemoteStorage && m.view.Tiered
-	if !tiered && (r.Reason == "" || r.Reason != m.failures.cause) {
-		return fmt.Errorf("stores FAILED with the reason %q, which no reply has given it", r.Reason)
+	if r.Reason == "" || !tiered && r.Reason != m.failures.cause && r.Reason != m.refusal() {
+		return departs("stores FAILED with the reason %q, which no reply has given it", r.Reason)
 	}
 	if count := m.failures.consecutive + 1; r.Reason.Retryable() && count <= m.config.RetryAttempts && !m.retries(*r) {
-		return fmt.Errorf("gives up with attempts=%d, but this is consecutive failure %d of %d", r.Attempts, count, m.config.RetryAttempts)
+		return departs("gives up with attempts=%d, but this is consecutive failure %d of %d", r.Attempts, count, m.config.RetryAttempts)
 	}
 	return nil
 }
@@ -51,13 +49,29 @@ func (m *Monitor) retries(failed leader.Record) bool {
 	return failed.Reason.Retryable() && failed.Attempts >= 0 && int64(failed.Attempts) <= m.config.RetryAttempts
 }
 
-// checkBackOff judges a sleep in FAILED. It allows one doubling more than the manual has.
-func (m *Monitor) checkBackOff(millis int64) error {
+// backOff adds up the sleeps in FAILED, in milliseconds.
+type backOff struct{ slept, sleeping int64 }
+
+func (b *backOff) note(in leader.Input) {
+	if in.Kind == leader.Sleep {
+		b.slept, b.sleeping = b.slept+b.sleeping, 0
+	}
+}
+
+// backedOff reports whether a FAILED partition may be retried. Half of the first delay leaves room for jitter. Only a divergence needs
+// the operator: a retry after any other failure finds its cause again.
+func (m *Monitor) backedOff() bool {
+	return m.record.Reason != leader.SourceDiverged && m.work.backOff.slept >= min(m.config.RetryMillis, m.config.RetryMaxMillis)/2
+}
+
+// checkBackOff judges a sleep in FAILED. The sleeps may exceed the configured delay by one doubling, and by those of any other state.
+func (m *Monitor) checkBackOff(millis int64) *departure {
 	const maxDoublings = 20
+	b := &m.work.backOff
+	b.sleeping = millis
 	doublings := min(max(m.record.Attempts, 1), maxDoublings)
-	least, most := min(m.config.RetryMillis, m.config.RetryMaxMillis), min(m.config.RetryMillis<<doublings, m.config.RetryMaxMillis)
-	if millis < least || millis > most {
-		return fmt.Errorf("backs off for %d ms after failure %d, instead of %d to %d ms", millis, m.record.Attempts, least, most)
+	if most := min(m.config.RetryMillis<<doublings, m.config.RetryMaxMillis) + maxSleepMillis; m.retries(m.record) && b.slept+millis > most {
+		return departs("backs off for %d ms after failure %d, instead of at most %d ms", b.slept+millis, m.record.Attempts, most)
 	}
 	return nil
 }

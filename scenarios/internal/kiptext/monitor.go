@@ -1,54 +1,71 @@
 package kiptext
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
 )
 
 // Monitor follows one machine through its term of leadership. It never changes anything that its fields point to, so a copy is a clone.
+// What it remembers does not depend on the rules, wherever that is possible, so that one step can be judged under other rules.
 type Monitor struct {
-	rules  *kip1279.Revision
-	config leader.Config
-	view   leader.View
+	revision string
+	options  *protocol.Config
+	rules    *kip1279.Revision
+	config   leader.Config
+	view     leader.View
 
 	outstanding []leader.Kind // the requests that have no reply yet
 	record      leader.Record // as last read or stored
 	known       bool          // record has been read, and no write has been rejected since
 	writing     kip1279.State // of the last WriteState
 
-	work     work
-	failures failures
-	progress progress
+	work      work
+	told      told
+	lowering  lowering
+	failures  failures
+	progress  progress
+	lastSleep int64 // in milliseconds
+	late      int   // consecutive inputs after which the leader has put off something that was due
 }
 
 // work is how far the leader is in its state. Storing or reading the same state again does not reset it.
 type work struct {
 	preparing preparing
-	mirroring mirroring
+	fetcher   fetcher
 	stopping  stopping
-	backedOff bool // FAILED: a sleep has ended
+	backOff   backOff
 }
 
-// NewMonitor returns a monitor for a machine that has had no input yet. rules are those of add-remove or start-stop.
-func NewMonitor(rules kip1279.Revision) Monitor { return Monitor{rules: &rules} }
+// NewMonitor returns a monitor for a machine that has had no input yet. revision is add-remove or start-stop, and options are that
+// revision's with those that the leader has declared.
+func NewMonitor(revision string, options *protocol.Config) Monitor {
+	return Monitor{revision: revision, options: options, rules: new(options.Reference())}
+}
 
-// Observe takes one step of the machine. The error continues the sentence "the leader ...", and says what the text has instead.
+// Observe takes one step of the machine. The error continues the sentence "the leader ...", and says which rule the step breaks.
 // The monitor must not be used after an error.
 func (m *Monitor) Observe(in leader.Input, out leader.Output) error {
+	before := *m
+	if d := m.observe(in, out); d != nil {
+		return before.explain(d, in, out)
+	}
+	return nil
+}
+
+func (m *Monitor) observe(in leader.Input, out leader.Output) *departure {
 	m.input(in)
 	for _, c := range out.Commands {
-		if err := m.command(c); err != nil {
-			return err
+		if d := m.command(c); d != nil {
+			return d
 		}
 	}
-	if err := m.checkAccess(out.Access); err != nil {
-		return err
+	if d := m.checkAccess(out.Access); d != nil {
+		return d
 	}
-	return m.checkProgress()
+	return m.checkProgress(out.Access)
 }
 
 func (m *Monitor) input(in leader.Input) {
@@ -61,29 +78,31 @@ func (m *Monitor) input(in leader.Input) {
 		m.progress.replied(in)
 	}
 	m.failures.note(in)
+	m.told.note(in)
+	m.lowering.note(in)
 	switch {
 	case in.Rejected && in.Kind != leader.Append:
 		m.known = false
 	case in.Record != nil:
 		m.adopt(in.Kind, *in.Record)
 	}
+	m.fetcherInput(in)
 	switch m.state() {
-	case kip1279.Preparing:
+	case kip1279.Preparing, kip1279.ULERecovery:
 		m.preparingInput(in)
-	case kip1279.Mirroring:
-		m.mirroringInput(in)
 	case kip1279.Stopping:
 		m.stoppingInput(in)
 	case kip1279.Failed:
-		m.work.backedOff = m.work.backedOff || in.Kind == leader.Sleep
+		m.work.backOff.note(in)
 	default:
 	}
 }
 
-func (m *Monitor) command(c leader.Command) error {
-	if err := m.checkCommand(c); err != nil {
-		return err
+func (m *Monitor) command(c leader.Command) *departure {
+	if d := m.checkCommand(c); d != nil {
+		return d
 	}
+	m.lowering.sent(c, m.view.Log)
 	switch c.Kind {
 	case leader.Cancel:
 		m.forget(c.Of)
@@ -95,50 +114,66 @@ func (m *Monitor) command(c leader.Command) error {
 	return nil
 }
 
-func (m *Monitor) checkCommand(c leader.Command) error {
-	if err := m.checkWait(c); err != nil {
-		return err
+func (m *Monitor) checkCommand(c leader.Command) *departure {
+	if d := m.checkWait(c); d != nil {
+		return d
 	}
 	if m.waitsFor(leader.WriteState) && (c.Of == leader.WriteState || c.Kind == leader.WriteState) {
-		return fmt.Errorf("abandons its write of %s, which may still take effect", m.writing)
+		return departs("abandons its write of %s, which may still take effect", m.writing)
 	}
 	if c.Record != nil && c.Record.LeaderEpoch != m.view.LeaderEpoch {
-		return fmt.Errorf("sends %s with leader epoch %d, but leads in epoch %d", c.Kind, c.Record.LeaderEpoch, m.view.LeaderEpoch)
+		return departs("sends %s with leader epoch %d, but leads in epoch %d", c.Kind, c.Record.LeaderEpoch, m.view.LeaderEpoch)
 	}
 	switch c.Kind {
-	case leader.ReadState, leader.LookUpOwn, leader.Refill, leader.LowerOffsets, leader.Await, leader.Sleep, leader.Cancel:
-		return nil // under these revisions they change nothing
+	case leader.ReadState, leader.LookUpOwn, leader.Await, leader.Sleep, leader.Cancel: // these change nothing
+		return nil
+	case leader.Refill:
+		m.work.fetcher.refill = refill{offset: c.Offset}
+		return nil
+	case leader.LowerOffsets:
+		return m.checkLowering(c)
 	case leader.WriteState:
 		return m.writeState(c.Record)
 	case leader.StopTopic:
 		if m.failures.cause != leader.SourceDeleted {
-			return errors.New("sends stop-topic, but the source has not deleted the topic")
+			return departs("sends stop-topic, but the source has not deleted the topic")
 		}
 		return nil
 	}
 	switch m.state() {
 	case kip1279.Preparing:
 		return m.preparingCommand(c)
-	case kip1279.Mirroring:
-		return m.mirroringCommand(c)
 	case kip1279.Stopping:
 		return m.stoppingCommand(c)
 	default:
-		return m.outOfPlace(c)
+		return m.otherCommand(c)
 	}
 }
 
-// outOfPlace judges a command that is no part of the current state's work.
-func (m *Monitor) outOfPlace(c leader.Command) error {
+// otherCommand judges a command that is the fetcher's, or no part of the current state's work.
+func (m *Monitor) otherCommand(c leader.Command) *departure {
 	switch {
-	case c.Kind == leader.LookUp, c.Kind == leader.FindSource, c.Kind == leader.Truncate && !m.changesLog(c.Offset):
+	case c.Kind == leader.LookUp, c.Kind == leader.FindSource:
+		return nil
+	case c.Kind == leader.Bump && m.state() != kip1279.Stopping && m.state() != kip1279.Stopped && m.known:
+		return m.checkFencingBump(c)
+	case m.fetches() && c.Kind != leader.AppendMarkers && c.Kind != leader.WriteLME:
+		return m.fetcherCommand(c)
+	case c.Kind == leader.Truncate && !m.changesLog(c.Offset):
 		return nil
 	case !m.known:
-		return fmt.Errorf("sends %s without knowing the stored state (Add 5)", c.Kind)
+		return departs("sends %s without knowing the stored state", c.Kind).from("Add 5")
 	case c.Kind == leader.Fetch || c.Kind == leader.Append:
-		return fmt.Errorf("sends %s in %s, where the text has no fetcher (Add 8, Pause 4, Remove 4.1, Stop 5.1)", c.Kind, m.state())
+		return departs("sends %s in %s, where it has no fetcher", c.Kind, m.state()).from(withoutFetcher[m.state()])
 	}
-	return fmt.Errorf("sends %s in %s, where the text has no such step", c.Kind, m.state())
+	return departs("sends %s in %s, which has no such step", c.Kind, m.state())
+}
+
+// withoutFetcher cites the steps that rule out a fetcher in a state.
+var withoutFetcher = map[kip1279.State]string{
+	kip1279.Paused:   "Pause 4",
+	kip1279.Stopping: "Remove 4.1, Stop 5.1",
+	kip1279.Stopped:  "Remove 4.1, Stop 5.1",
 }
 
 // changesLog reports whether a truncation to offset removes a batch or an entry of the epoch cache.

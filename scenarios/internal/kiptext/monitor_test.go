@@ -5,13 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/faults"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	_ "mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
@@ -90,12 +88,17 @@ func add(commands ...leader.Command) func(*leader.Output) {
 	return func(out *leader.Output) { out.Commands = append(out.Commands, commands...) }
 }
 
-func options(t *testing.T, revision string, e edit) runner.Options {
-	t.Helper()
+func editedLeader(e edit) *protocol.Leader {
 	l := protocol.KIPLeader()
 	if e != nil {
 		l.New = func(rules kip1279.Revision) leader.Machine { return edited{leader.NewKIP(rules), e} }
 	}
+	return l
+}
+
+func options(t *testing.T, revision string, e edit) runner.Options {
+	t.Helper()
+	l := editedLeader(e)
 	d, err := runner.ChooseWithLeader(nil, revision, nil, l)
 	if err != nil {
 		t.Fatal(err)
@@ -123,28 +126,6 @@ func named(t *testing.T, name string) *format.Scenario {
 		t.Fatal(err)
 	}
 	return s
-}
-
-func TestTimingIsFree(t *testing.T) {
-	seeds := uint64(100)
-	if testing.Short() {
-		seeds = 4
-	}
-	for name, e := range map[string]edit{
-		"the kip leader": nil,
-		"slow writes":    onCommand(leader.WriteState, func(c *leader.Command) { c.BackOff = true }),
-		"longer waits":   onCommand(leader.Await, func(c *leader.Command) { c.Until.MinISR = true }),
-		"extra requests": onOutput(leader.Changed, add(leader.Command{Kind: leader.LookUpOwn}, leader.Command{Kind: leader.LowerOffsets})),
-		"single appends": onCommand(leader.Append, func(c *leader.Command) { c.Count = 1 }),
-	} {
-		for seed := range seeds {
-			revision := protocol.KIPLeader().Revisions[seed%2]
-			o := options(t, revision, e).WithLevel(seed, faults.Swarm)
-			if got := nonconformance(t, generate.Generate(seed, faults.Swarm), o); got != "" {
-				t.Errorf("%s, %s, seed %d: %s", name, revision, seed, got)
-			}
-		}
-	}
 }
 
 type mistake struct {
@@ -181,7 +162,7 @@ func TestMistakesInTheStateMachine(t *testing.T) {
 		{"F1", onOutput(leader.ReadState, produce(true)), "accepts writes while it is storing PREPARING"},
 		{"F1", onOutput(leader.WriteState, produce(false)), "refuses writes in STOPPED"},
 		{"F1", onOutput(leader.LookUp, add(leader.Command{Kind: leader.StopTopic})), "the source has not deleted the topic"},
-		{"F1", onInput(func(in *leader.Input) { in.View.Desired = kip1279.WantMirroring }), "the text goes to STOPPING at once"},
+		{"F1", onInput(func(in *leader.Input) { in.View.Desired = kip1279.WantMirroring }), "stays in MIRRORING instead of going to STOPPING"},
 		{"F1", onOutput(leader.LookUp, add(leader.Command{Kind: leader.Sleep, Millis: 60_000})), "sleeps for 60000 ms in PREPARING"},
 		{"F1", onOutput(leader.Bump, func(out *leader.Output) { out.Commands = nil }), "no request outstanding that continues the work"},
 	})
@@ -206,7 +187,7 @@ func TestMistakesInTheFetcher(t *testing.T) {
 		{"F1", onOutput(leader.Append, add(leader.Command{Kind: leader.Truncate})), "calls for no change to the log"},
 		{"F1", onOutput(leader.Append, add(leader.Command{Kind: leader.MoveStart, Offset: 1})), "but the source's is 0"},
 		{"F1", onOutput(leader.Append, add(leader.Command{Kind: leader.Bump, Epoch: 9})), "sends bump in MIRRORING"},
-		{"F1", onOutput(leader.WriteLME, add(leader.Command{Kind: leader.Fetch})), "sends fetch in STOPPING, where the text has no fetcher"},
+		{"F1", onOutput(leader.WriteLME, add(leader.Command{Kind: leader.Fetch})), "sends fetch in STOPPING, where it has no fetcher"},
 		{"L3", onCommand(leader.MoveStart, func(c *leader.Command) { c.Offset = 0 }), "without moving the log start offset"},
 		{"E3", onInput(func(in *leader.Input) {
 			if in.Error != "" {
@@ -218,21 +199,21 @@ func TestMistakesInTheFetcher(t *testing.T) {
 
 func TestMistakesInStopping(t *testing.T) {
 	checkMistakes(t, "start-stop", []mistake{
-		{"F1", without(leader.WriteLME), "starts the epoch bump before the write of the LME has finished (Stop 5.2)"},
+		{"F1", without(leader.WriteLME), "before the write of the LME has finished. That contradicts the KIP's text (Stop 5.2)"},
 		{"F1", onCommand(leader.WriteLME, func(c *leader.Command) { c.LME = &kip1279.LME{Epoch: 7, Offset: -1} }), "writes the LME 7"},
 		{"F1", onCommand(leader.WriteLME, func(c *leader.Command) { c.Record.Run = 0 }), "writes the LME under run 0"},
 		{"F1", onCommand(leader.WriteLME, func(c *leader.Command) { c.KeepFirst = true }), "writes the LME with keepFirst"},
-		{"F1", without(leader.Bump), "before the epoch bump has finished (Stop 5.3)"},
+		{"F1", without(leader.Bump), "before the epoch bump has finished"},
 		{"F1", onCommand(leader.Bump, func(c *leader.Command) { c.Epoch = 0 }), "bumps the leader epoch to 0, instead of at least 1"},
 		{"F1", onOutput(leader.AppendMarkers, add(leader.Command{Kind: leader.Bump, Epoch: 5})), "goes back to the epoch bump"},
-		{"F1", onOutput(leader.Bump, add(leader.Command{Kind: leader.Truncate})), "which this revision does not have"},
-		{"F1", onCommand(leader.Await, func(c *leader.Command) { c.Until.Committed = false }), "stores STOPPED before the write of MIRROR_PID"},
-		{"T1", onInput(func(in *leader.Input) { in.View.Open = nil }), "before the abort of every open transaction has finished (Stop 5.4)"},
+		{"F1", onOutput(leader.Bump, add(leader.Command{Kind: leader.Truncate})), "which is no step of its stop"},
+		{"F1", onCommand(leader.Await, func(c *leader.Command) { c.Until.Committed = false }), "stores STOPPED before the ISR has the MIRROR_PID"},
+		{"T1", onInput(func(in *leader.Input) { in.View.Open = nil }), "before the abort of every open transaction has finished"},
 		{"T1", onCommand(leader.AppendMarkers, func(c *leader.Command) { c.Markers[0].ProducerID += 50 }), "which has no open transaction"},
 		{"T1", onCommand(leader.AppendMarkers, func(c *leader.Command) { c.Markers[0].ProducerEpoch++ }), "another producer epoch"},
 	})
 	checkMistakes(t, "add-remove", []mistake{
-		{"T1", onInput(func(in *leader.Input) { in.View.LastStable = in.View.Log.End }), "the truncation to the LSO has finished (Remove 4.3)"},
+		{"T1", onInput(func(in *leader.Input) { in.View.LastStable = in.View.Log.End }), "the truncation to the LSO has finished"},
 		{"T1", onInput(func(in *leader.Input) { in.View.LastStable++ }), "but the LSO is"},
 	})
 }
@@ -241,7 +222,8 @@ func TestMistakesInFailing(t *testing.T) {
 	checkMistakes(t, "start-stop", []mistake{
 		{"F1", onRecord(kip1279.Mirroring, func(r *leader.Record) { r.State = kip1279.Failed }), "which no reply has given it"},
 		{"S9", onRecord(kip1279.Failed, func(r *leader.Record) { r.Attempts = -1 }), "gives up with attempts=-1"},
-		{"S9", onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 0 }), "backs off for 0 ms"},
+		{"S9", onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 60_000 }), "backs off for 60000 ms"},
+		{"S9", onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 1 }), "goes from FAILED to MIRRORING"},
 		{"S9", without(leader.Sleep), "goes from FAILED to MIRRORING"},
 		{"S9-recover", onInput(func(in *leader.Input) { in.View.Recovery = 0 }), "stays in FAILED"},
 	})

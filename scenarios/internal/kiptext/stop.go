@@ -1,7 +1,7 @@
 package kiptext
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -11,7 +11,7 @@ import (
 
 // stopping is the progress through Remove 4 or Stop 5. Every step before the current one has finished.
 type stopping struct {
-	step      int            // the index of the last step that has started
+	step      kip1279.Step   // the last one that has started, or ""
 	request   leader.Command // that started it
 	replied   bool
 	committed bool                      // a view has shown the whole log committed since the reply
@@ -26,12 +26,16 @@ var stepNames = map[kip1279.Step]string{
 	kip1279.ResetProducers:    "the write of MIRROR_PID_RESET",
 }
 
-// cite returns the number that the text gives the step at an index.
-func (m *Monitor) cite(index int) string {
-	if slices.Contains(m.rules.Stop.Steps[:], kip1279.TruncateToLSO) {
-		return fmt.Sprintf("Remove 4.%d", index+1)
+// cite returns the number that the revision's text gives a step, or the whole stop if it lacks that step.
+func (m *Monitor) cite(step kip1279.Step) string {
+	stop, steps := "Stop 5", kip1279.StartStop().Stop.Steps
+	if m.revision == "add-remove" {
+		stop, steps = "Remove 4", kip1279.AddRemove().Stop.Steps
 	}
-	return fmt.Sprintf("Stop 5.%d", index+1)
+	if i := slices.Index(steps[:], step); i >= 0 {
+		return fmt.Sprintf("%s.%d", stop, i+1)
+	}
+	return stop
 }
 
 func (m *Monitor) stoppingInput(in leader.Input) {
@@ -40,135 +44,200 @@ func (m *Monitor) stoppingInput(in leader.Input) {
 	s.replied = s.replied || in.Kind == s.request.Kind || bumped
 	s.committed = s.committed || s.replied && m.view.Replication.Committed
 	s.open = m.view.Open
+	if in.Kind == leader.WriteLME && !in.Rejected {
+		m.told.storedLME, m.told.storedRun = in.LME, m.record.Run
+	}
 }
 
-func (m *Monitor) stoppingCommand(c leader.Command) error {
+func (m *Monitor) stoppingCommand(c leader.Command) *departure {
 	switch {
 	case c.Kind == leader.WriteLME && c.LME != nil:
 		return m.recordLME(c)
 	case c.Kind == leader.Bump:
 		return m.bumpEpoch(c)
-	case c.Kind == leader.Truncate && c.Offset < m.view.Log.End:
-		return m.truncateToLSO(c)
-	case c.Kind == leader.Truncate:
-		return nil // it removes no record
 	case c.Kind == leader.AppendMarkers:
 		return m.appendMarkers(c)
+	case c.Kind != leader.Truncate, m.fetches() && m.work.fetcher.due.Kind == kip1279.Truncate:
+		return m.otherCommand(c)
+	case c.Offset < m.view.Log.End:
+		return m.truncateToLSO(c)
 	}
-	return m.outOfPlace(c)
+	return nil // it removes no record
+}
+
+// position returns the index of the current step.
+func (m *Monitor) position() int {
+	return max(slices.Index(m.rules.Stop.Steps[:], m.work.stopping.step), 0)
 }
 
 // start judges the first request of a step, or one that replaces it.
-func (m *Monitor) start(step kip1279.Step, request leader.Command) error {
+func (m *Monitor) start(step kip1279.Step, request leader.Command) *departure {
 	s, name := &m.work.stopping, stepNames[step]
 	index := slices.Index(m.rules.Stop.Steps[:], step)
 	switch {
 	case index < 0:
-		return fmt.Errorf("starts %s, which this revision does not have", name)
-	case index < s.step, index == s.step && s.replied && step != kip1279.AbortTransactions: // each marker may have its own request
-		return fmt.Errorf("goes back to %s (%s)", name, m.cite(index))
+		return departs("starts %s, which is no step of its stop", name).from(m.cite(step)).under("open-transactions")
+	case index < m.position(), step == s.step && s.replied && step != kip1279.AbortTransactions: // each marker may have its own request
+		return departs("goes back to %s", name).from(m.cite(step)).under("stop-order")
 	}
-	if err := m.checkStepsBefore(index, "starts "+name); err != nil {
-		return err
+	if d := m.checkStepsBefore(index, "starts "+name); d != nil {
+		return d
 	}
-	*s = stopping{step: index, request: request, open: s.open}
+	*s = stopping{step: step, request: request, open: s.open}
 	return nil
 }
 
-// checkStepsBefore returns an error unless every step below the index has finished. action is what the leader does now.
-func (m *Monitor) checkStepsBefore(index int, action string) error {
-	for i := m.work.stopping.step; i < index; i++ {
-		if !m.finished(i) {
-			return fmt.Errorf("%s before %s has finished (%s)", action, stepNames[m.rules.Stop.Steps[i]], m.cite(i))
+// checkStepsBefore refuses an action unless every step below the index has finished.
+func (m *Monitor) checkStepsBefore(index int, action string) *departure {
+	s := &m.work.stopping
+	for _, step := range m.rules.Stop.Steps[m.position():index] {
+		switch {
+		case m.finished(step):
+		case step == kip1279.ResetProducers && step == s.step && s.replied:
+			return departs("%s before the ISR has the MIRROR_PID_RESET marker", action)
+		default:
+			return departs("%s before %s has finished", action, stepNames[step]).from(m.cite(step))
 		}
 	}
 	return nil
 }
 
 // finished reports whether the current step or a later one has finished, or has nothing to do.
-func (m *Monitor) finished(index int) bool {
+func (m *Monitor) finished(step kip1279.Step) bool {
 	s := &m.work.stopping
-	step := m.rules.Stop.Steps[index]
 	switch {
-	case step == kip1279.RemoveFetchers: // the monitor refuses every fetch and append in STOPPING
+	case stepNames[step] == "": // fetcherCommand refuses the fetcher once another step has started
 		return true
 	case step == kip1279.AbortTransactions:
 		return len(s.open) == 0
-	case index == s.step && step == kip1279.ResetProducers:
+	case step == s.step && step == kip1279.ResetProducers:
 		return s.committed
-	case index == s.step:
+	case step == s.step:
 		return s.replied
+	case m.inheritsFinishedStop():
+		return step != kip1279.ResetProducers || m.view.Replication.Committed
 	case step == kip1279.RecordLME:
-		_, exists := m.rules.Stop.LME(m.stopState())
-		return !exists
+		return !m.mustRecordLME()
+	case step == kip1279.BumpEpoch:
+		_, needed := m.rules.Stop.Bump(m.stopState())
+		return !needed
 	default:
 		return step == kip1279.TruncateToLSO && max(m.view.LastStable, m.firstOpenOffset()) == m.view.Log.End
 	}
 }
 
-func (m *Monitor) recordLME(c leader.Command) error {
-	if err := m.start(kip1279.RecordLME, c); err != nil {
-		return err
+// inheritsFinishedStop reports whether an earlier leader has run every step. Its reset marker is in an epoch above the LME of this run,
+// which tells it from a mirrored one.
+func (m *Monitor) inheritsFinishedStop() bool {
+	steps, tail, lme := m.rules.Stop.Steps, m.view.Tail, m.stopState().Stored
+	if m.work.stopping.step != "" || steps[len(steps)-1] != kip1279.ResetProducers || lme == nil || len(tail) == 0 {
+		return false
 	}
-	cite := m.cite(m.work.stopping.step)
-	switch want, _ := m.rules.Stop.LME(m.stopState()); {
-	case *c.LME != want:
-		return fmt.Errorf("writes the LME %d with offset %d, instead of %d with offset %d (%s)",
-			c.LME.Epoch, c.LME.Offset, want.Epoch, want.Offset, cite)
-	case c.Record != nil && c.Record.Run != m.record.Run:
-		return fmt.Errorf("writes the LME under run %d, instead of %d (%s)", c.Record.Run, m.record.Run, cite)
-	case c.KeepFirst:
-		return fmt.Errorf("writes the LME with keepFirst, so an earlier one may stay (%s)", cite)
+	last := tail[len(tail)-1]
+	return last.Type == kip1279.PIDReset && last.LeaderEpoch > lme.Epoch
+}
+
+func (m *Monitor) mustRecordLME() bool {
+	stop := m.stopState()
+	_, exists := m.rules.Stop.LME(stop)
+	kept := stop.Stored != nil && !m.rules.Stop.ReplacesLME(stop)
+	return exists && !kept && !m.withholdsLME()
+}
+
+func (m *Monitor) withholdsLME() bool { return m.rules.Fixes.ComparesLogs && !m.record.Aligned }
+
+func (m *Monitor) recordLME(c leader.Command) *departure {
+	if d := m.start(kip1279.RecordLME, c); d != nil {
+		return d
+	}
+	switch {
+	case c.Record == nil: // the host ends the run
+		return nil
+	case c.Record.Run != m.record.Run:
+		return departs("writes the LME under run %d, instead of %d", c.Record.Run, m.record.Run)
+	case m.withholdsLME():
+		return departs("writes an LME, although PREPARING has not finished in this run").under("alignment-wait")
+	case m.rules.Fixes.CommitsBeforeLME && !m.view.Replication.Committed:
+		return departs("writes the LME before the high watermark has reached the log end").under("position-end")
+	}
+	return cmp.Or(m.checkLME(*c.LME, c.KeepFirst), m.checkSharedFields(c.Record))
+}
+
+// checkLME judges the LME that a write leaves stored.
+func (m *Monitor) checkLME(lme kip1279.LME, keepFirst bool) *departure {
+	stop := m.stopState()
+	want, _ := m.rules.Stop.LME(stop)
+	switch replaces := m.rules.Stop.ReplacesLME(stop); {
+	case stop.Stored != nil && !replaces && (keepFirst || lme == *stop.Stored):
+		return nil
+	case stop.Stored != nil && !replaces:
+		return departs("overwrites the LME %d, which this stop has stored already", stop.Stored.Epoch).under("marker-rerun")
+	case keepFirst && replaces && (stop.Stored != nil || !m.rules.Stop.RecordsEmptyLog):
+		return departs("writes the LME with keepFirst, so an earlier one may stay").under("marker-rerun")
+	case lme.Epoch != want.Epoch:
+		return departs("writes the LME %d, instead of %d", lme.Epoch, want.Epoch).under("epoch-source")
+	case lme.Offset != want.Offset:
+		return departs("writes the LME with offset %d, instead of %d", lme.Offset, want.Offset).under("marker")
 	}
 	return nil
 }
 
-func (m *Monitor) bumpEpoch(c leader.Command) error {
-	if err := m.start(kip1279.BumpEpoch, c); err != nil {
-		return err
+func (m *Monitor) bumpEpoch(c leader.Command) *departure {
+	if d := m.start(kip1279.BumpEpoch, c); d != nil {
+		return d
 	}
-	if want, _ := m.rules.Stop.Bump(m.stopState()); c.Epoch < want {
-		return fmt.Errorf("bumps the leader epoch to %d, instead of at least %d (%s)", c.Epoch, want, m.cite(m.work.stopping.step))
+	stop := m.stopState()
+	want, _ := m.rules.Stop.Bump(stop)
+	switch {
+	case c.Epoch < want:
+		return departs("bumps the leader epoch to %d, instead of at least %d", c.Epoch, want).from(m.cite(kip1279.BumpEpoch)).under("stop-bump")
+	case m.bumpsToOwnRange() && !kip1279.OwnsEpoch(stop.Cluster, c.Epoch):
+		return departs("bumps the leader epoch to %d, outside this cluster's ranges", c.Epoch).under("stop-bump")
 	}
 	return nil
+}
+
+func (m *Monitor) bumpsToOwnRange() bool {
+	first, _ := m.rules.Stop.Bump(kip1279.Stop{})
+	return kip1279.OwnsEpoch(0, first)
 }
 
 // truncateToLSO also accepts the offset that the LSO will have once the whole log is committed.
-func (m *Monitor) truncateToLSO(c leader.Command) error {
-	if err := m.start(kip1279.TruncateToLSO, c); err != nil {
-		return err
+func (m *Monitor) truncateToLSO(c leader.Command) *departure {
+	if d := m.start(kip1279.TruncateToLSO, c); d != nil {
+		return d
 	}
 	if c.Offset != m.view.LastStable && c.Offset != m.firstOpenOffset() {
-		return fmt.Errorf("truncates to offset %d, but the LSO is %d (%s)", c.Offset, m.view.LastStable, m.cite(m.work.stopping.step))
+		return departs("truncates to offset %d, but the LSO is %d", c.Offset, m.view.LastStable).from(m.cite(kip1279.TruncateToLSO))
 	}
 	return nil
 }
 
-func (m *Monitor) appendMarkers(c leader.Command) error {
+func (m *Monitor) appendMarkers(c leader.Command) *departure {
 	for _, marker := range c.Markers {
 		if marker.Type == kip1279.PIDReset {
-			if err := m.start(kip1279.ResetProducers, c); err != nil {
-				return err
+			if d := m.start(kip1279.ResetProducers, c); d != nil {
+				return d
 			}
-		} else if err := m.abort(marker, c); err != nil {
-			return err
+		} else if d := m.abort(marker, c); d != nil {
+			return d
 		}
 	}
 	m.work.stopping.open = m.view.Open // a further request would replace this one, so these markers count only once they are in the log
-	return nil
+	return m.checkLowered(c.Kind)
 }
 
-func (m *Monitor) abort(marker kip1279.Batch, c leader.Command) error {
-	if err := m.start(kip1279.AbortTransactions, c); err != nil {
-		return err
+func (m *Monitor) abort(marker kip1279.Batch, c leader.Command) *departure {
+	if d := m.start(kip1279.AbortTransactions, c); d != nil {
+		return d
 	}
 	s := &m.work.stopping
 	i := slices.IndexFunc(s.open, func(t kip1279.OpenTransaction) bool { return t.ProducerID == marker.ProducerID })
 	switch {
 	case i < 0:
-		return fmt.Errorf("appends an ABORT marker for producer %d, which has no open transaction (Stop 5.4)", marker.ProducerID)
+		return departs("appends an ABORT marker for producer %d, which has no open transaction", marker.ProducerID).from("Stop 5.4")
 	case marker.ProducerEpoch != s.open[i].ProducerEpoch, marker.CoordinatorEpoch != s.open[i].CoordinatorEpoch:
-		return errors.New("appends an ABORT marker with another producer epoch or coordinator epoch than the transaction's (Stop 5.4)")
+		return departs("appends an ABORT marker with another producer epoch or coordinator epoch than the transaction's")
 	}
 	s.open = slices.Delete(slices.Clone(s.open), i, i+1)
 	return nil
@@ -183,6 +252,17 @@ func (m *Monitor) firstOpenOffset() int64 {
 	return offset
 }
 
+// stopState leaves out RequestedEpoch, which can only raise the least epoch of a bump.
 func (m *Monitor) stopState() kip1279.Stop {
-	return kip1279.Stop{Log: m.view.Log, Batches: m.view.Tail, LeaderEpoch: m.view.LeaderEpoch}
+	stop := kip1279.Stop{
+		Log:         m.view.Log,
+		Batches:     m.view.Tail,
+		LeaderEpoch: m.view.LeaderEpoch,
+		Cluster:     m.config.ClusterNumber - 1,
+		Repeated:    m.record.Previous == kip1279.Stopping,
+	}
+	if m.told.storedRun == m.record.Run {
+		stop.Stored = m.told.storedLME
+	}
+	return stop
 }
