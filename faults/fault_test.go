@@ -178,7 +178,7 @@ func draw(t *rapid.T) Planned {
 		f.For = id.Duration(rapid.Int64Range(1, 1<<40).Draw(t, "for"))
 	}
 	if f.Kind.OfMessages() {
-		f.API = rapid.SampledFrom(wire.Messages()).Draw(t, "api")
+		f.API = rapid.SampledFrom(append(wire.Messages(), wire.ActionMessages()...)).Draw(t, "api")
 		if f.For == 0 {
 			f.Nth = rapid.Uint32Range(1, 9).Draw(t, "nth message")
 		}

@@ -235,7 +235,7 @@ func (r *reader) past(f *Fault) {
 
 func messages() []string {
 	var names []string
-	for _, a := range wire.Messages() {
+	for _, a := range append(wire.Messages(), wire.ActionMessages()...) {
 		names = append(names, a.String())
 	}
 	return names

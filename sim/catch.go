@@ -36,7 +36,7 @@ func (c *Catch) same(d *Catch) bool {
 
 func (c *Catch) matches(b wire.Body) bool {
 	if c.Partition == (id.Partition{}) {
-		return c.API == b.API()
+		return c.API.Covers(b)
 	}
 	res, ok := b.(*wire.FetchResponse)
 	return ok && res.Partition == c.Partition

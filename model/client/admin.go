@@ -458,7 +458,7 @@ func (a *admin) Waits(yield func(what string) bool) {
 		if c.correlation != 0 {
 			what = "a response from " + describeNode(c.peer)
 		}
-		if !yield(c.request.API().String() + " waits for " + what) {
+		if !yield(wire.MessageOf(c.request).String() + " waits for " + what) {
 			return
 		}
 	}

@@ -61,7 +61,7 @@ func TestAdminRetries(t *testing.T) {
 	d := newAdmin(t)
 	stopTopics(d)
 	late := request[*wire.MirrorTopicsRequest](d, 2)
-	if diff := cmp.Diff([]string{"MirrorTopicsRequest waits for a response from node2"}, waits(d.node)); diff != "" {
+	if diff := cmp.Diff([]string{"StopMirrorTopicsRequest waits for a response from node2"}, waits(d.node)); diff != "" {
 		t.Error(diff)
 	}
 	d.fire(requestTimer)
@@ -70,7 +70,7 @@ func TestAdminRetries(t *testing.T) {
 	d.fire(retryTimer)
 	r := request[*wire.MirrorTopicsRequest](d, 3)
 	d.answer(3, &wire.MirrorTopicsResponse{Code: wire.NotController, Correlation: r.Correlation})
-	if diff := cmp.Diff([]string{"MirrorTopicsRequest waits for its back-off after NOT_CONTROLLER"}, waits(d.node)); diff != "" {
+	if diff := cmp.Diff([]string{"StopMirrorTopicsRequest waits for its back-off after NOT_CONTROLLER"}, waits(d.node)); diff != "" {
 		t.Error(diff)
 	}
 	if op := d.fire(retryTimer); op.After != 200*id.Millisecond {

@@ -14,7 +14,7 @@ import (
 // The answer has one result per topic (seed 000, "Add", 3 and 4; section 2 of the design), behind them one for each topic
 // that the patterns of a stop stopped. A topic that the request names twice has its result from the first time.
 func (c *Controller) mirrorTopics(q request, req *wire.MirrorTopicsRequest, out *node.Effects) {
-	res := &wire.MirrorTopicsResponse{Client: req.Client, Correlation: req.Correlation}
+	res := &wire.MirrorTopicsResponse{Action: req.Action, Client: req.Client, Correlation: req.Correlation}
 	records, code, repeated := c.validatePatternsOnce(req)
 	if res.Code = code; code != wire.OK {
 		c.commit(q, records, res, out)

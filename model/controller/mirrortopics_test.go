@@ -67,7 +67,7 @@ func (test mirrorCase) run(t *testing.T, action wire.MirrorAction) {
 	res := call[*wire.MirrorTopicsResponse](r, a, x, &wire.MirrorTopicsRequest{Action: action, Mirror: test.mirror,
 		Topics: []id.Topic{test.topic}, Actual: test.actual, Client: admin, Correlation: 5})
 	equal(t, "answer", *res, wire.MirrorTopicsResponse{Results: []wire.TopicResult{{Topic: test.topic, Code: test.code}},
-		Client: admin, Correlation: 5})
+		Action: action, Client: admin, Correlation: 5})
 	var want []record.Metadata
 	if test.writes != record.WantNone {
 		written := &record.MirrorTopicRecord{Topic: test.topic, Mirror: test.mirror, Desired: test.writes}

@@ -57,10 +57,10 @@ func TestStopByPattern(t *testing.T) {
 			r := active(t, append(mirrored(), mirror), append([]string{"state-check=desired"}, test.set...)...)
 			before := len(r.records())
 			res := stop(r, test.patterns, test.topics...)
-			equal(t, "answer", *res, wire.MirrorTopicsResponse{Results: test.results, Client: admin})
+			equal(t, "answer", *res, wire.MirrorTopicsResponse{Action: wire.StopMirrorTopics, Results: test.results, Client: admin})
 			equal(t, "records", written(r, before), test.records)
 			again := stop(r, test.patterns)
-			equal(t, "again", *again, wire.MirrorTopicsResponse{Client: admin})
+			equal(t, "again", *again, wire.MirrorTopicsResponse{Action: wire.StopMirrorTopics, Client: admin})
 			equal(t, "records again", len(r.records()), before+len(test.records))
 			if res := start(r, nil, mirroring); len(test.records) > 1 {
 				equal(t, "what was stopped is excluded", res.Results, []wire.TopicResult{{Topic: mirroring, Code: wire.InvalidRequest}})
@@ -98,7 +98,7 @@ func TestPatternsAreRefused(t *testing.T) {
 			before := len(r.records())
 			res := call[*wire.MirrorTopicsResponse](r, a, x, &wire.MirrorTopicsRequest{Action: test.action, Mirror: test.mirror,
 				Topics: []id.Topic{mirroring}, Patterns: test.patterns, Client: admin, Correlation: 5})
-			equal(t, "answer", *res, wire.MirrorTopicsResponse{Code: test.code, Client: admin, Correlation: 5})
+			equal(t, "answer", *res, wire.MirrorTopicsResponse{Action: test.action, Code: test.code, Client: admin, Correlation: 5})
 			equal(t, "records", len(r.records()), before)
 		})
 	}

@@ -1,6 +1,9 @@
 package id
 
-import "strconv"
+import (
+	"strconv"
+	"strings"
+)
 
 // Names puts names on ids for printing. A missing name prints as a number, never as an empty string.
 type Names struct {
@@ -11,6 +14,17 @@ type Names struct {
 	Acls     map[uint64]string // the ACL bindings that a run may have, by their numbers; looked up, never ranged over
 
 	LogAlignment bool // the PREPARING state is printed as LOG_ALIGNMENT
+	AddRemove    bool // a start and a stop are printed as AddTopicsToMirror and RemoveTopicsFromMirror
+}
+
+var addRemoveRequests = strings.NewReplacer("StartMirrorTopics", "AddTopicsToMirror", "StopMirrorTopics", "RemoveTopicsFromMirror")
+
+// Request returns the revision's name for a request or response, given its name in the start-stop revision.
+func (n *Names) Request(name string) string {
+	if n.AddRemove {
+		return addRemoveRequests.Replace(name)
+	}
+	return name
 }
 
 // Cluster is the name of c.

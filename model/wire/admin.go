@@ -67,6 +67,7 @@ type MirrorTopicsResponse struct {
 	Results     []TopicResult
 	Client      id.Node
 	Correlation uint32
+	Action      MirrorAction // of the request. It only names the response, so it is not among the Words
 }
 
 // TopicResult is what became of one topic of a request.

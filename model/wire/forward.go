@@ -93,7 +93,7 @@ func (b DeleteAclsResponse) clone() fields              { return fields{&b, &b.C
 func Refuse(b Body, code Code) Body {
 	switch b := b.(type) {
 	case *MirrorTopicsRequest:
-		return &MirrorTopicsResponse{Code: code, Client: b.Client, Correlation: b.Correlation}
+		return &MirrorTopicsResponse{Action: b.Action, Code: code, Client: b.Client, Correlation: b.Correlation}
 	case *CreateMirrorRequest:
 		return &CreateMirrorResponse{Code: code, Client: b.Client, Correlation: b.Correlation}
 	case *DeleteMirrorRequest:

@@ -95,9 +95,9 @@ func Messages() []API {
 	return list
 }
 
-// ParseAPI is the request or response of that name.
+// ParseAPI is the request or response of that name, among Messages and ActionMessages.
 func ParseAPI(s string) (API, bool) {
-	for _, a := range Messages() {
+	for _, a := range append(Messages(), ActionMessages()...) {
 		if a.String() == s {
 			return a, true
 		}
@@ -107,11 +107,15 @@ func ParseAPI(s string) (API, bool) {
 
 // String is Kafka's name: "FetchRequest", "FetchResponse"; a command's is its own.
 func (a API) String() string {
-	if a >= apis {
-		return "?"
+	var name string
+	if x, ok := a.narrowed(); ok {
+		name = x.name
+	} else if a < apis {
+		name = apiNames[a/2]
 	}
-	name := apiNames[a/2]
 	switch {
+	case name == "":
+		return "?"
 	case a.command():
 		return name
 	case a%2 == 0:

@@ -56,7 +56,7 @@ func TestBodiesAreComplete(t *testing.T) {
 	}
 }
 
-// Every field of every message but its correlation is among its words.
+// Every field of every message is among its words, except those that only refer to the request.
 func TestWordsCoverEveryField(t *testing.T) {
 	for _, b := range bodies() {
 		before := b.Words(nil)
@@ -65,7 +65,8 @@ func TestWordsCoverEveryField(t *testing.T) {
 			name := v.Type().Field(i).Name
 			set(t, v.Field(i))
 			after := b.Words(nil)
-			if same := slices.Equal(before, after); same != (name == "Correlation") {
+			ofRequest := name == "Correlation" || name == "Action" && b.API().Answer()
+			if same := slices.Equal(before, after); same != ofRequest {
 				t.Errorf("%T: changing %s changed its words: %v", b, name, !same)
 			}
 			before = after

@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -26,8 +27,8 @@ var (
 	configWords      = configForm()
 	pointWords       = called("a point", list(point.Points, func(i int) string { return point.Point(i).String() }))
 	codeWords        = called("an error code", until(func(i int) string { return wire.Code(i).String() }))
-	apiWords         = called("a request or response by its name in Kafka", messageNames())
-	adminWords       = called("a request by its name in Kafka or the KIP", adminRequests())
+	apiWords         = called("a request or response by its name in Kafka", messageNames(append(wire.Messages(), wire.ActionMessages()...)))
+	adminWords       = adminForm()
 	reasonWords      = called("a reason", list(record.NumReasons, reason))
 )
 
@@ -93,9 +94,28 @@ func reason(i int) string {
 	return record.Reason(i).Token()
 }
 
+// adminForm writes a request by its name in the start-stop revision, and reads it by its name in either KIP text.
+func adminForm() form {
+	words, older := adminRequests(), id.Names{AddRemove: true}
+	numbers := map[string]int64{}
+	for i, word := range words {
+		if word != "" {
+			numbers[word], numbers[older.Request(word)] = int64(i), int64(i)
+		}
+	}
+	accepted := func() []string {
+		return slices.DeleteFunc(adminRequests(), func(word string) bool { return word == "" })
+	}
+	f := called("a request by its name in Kafka or the KIP", words)
+	f.take = func(raw jsontext.Value, n *names) (int64, *refusal) {
+		return found(raw, n, numbers, "unknown value", accepted)
+	}
+	return f
+}
+
 // adminRequests are the words of admin-called: the mirror actions, and above them the other requests.
 func adminRequests() []string {
-	words := messageNames()
+	words := messageNames(wire.Messages())
 	for i := 1; i < len(words); i += 2 {
 		words[i] = "" // a response
 	}
@@ -104,8 +124,7 @@ func adminRequests() []string {
 }
 
 // messageNames returns the names of the requests and responses, indexed by API.
-func messageNames() []string {
-	all := wire.Messages()
+func messageNames(all []wire.API) []string {
 	words := make([]string, all[len(all)-1]+1)
 	for _, a := range all {
 		words[a] = a.String()

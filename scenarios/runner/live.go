@@ -177,7 +177,7 @@ func (r *Execution) settleNodes(up []bool) {
 func (r *Execution) Waits() []string {
 	var list []string
 	r.World.Waits(func(n id.Node, what string) bool {
-		list = append(list, r.Names.Node(n)+" says: "+r.withNodes(what))
+		list = append(list, r.Names.Node(n)+" says: "+r.withNodes(r.Names.Request(what)))
 		return true
 	})
 	return list

@@ -59,6 +59,7 @@ func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 		w.Settings.FailureAttempts = upstreamAttempts
 	}
 	w.Names.LogAlignment = config.SaysLogAlignment()
+	w.Names.AddRemove = config.Names() == protocol.OlderNames
 	w.Names.Topics = map[id.Topic]string{}
 	for _, set := range s.Settings {
 		if err := w.Settings.Set(set.Key, set.Token); err != nil {

@@ -151,7 +151,7 @@ func (k *recorder) deliver(_ id.Duration, from, to id.Node, b wire.Body) {
 	if len(k.now.told) == 0 || k.now.node == id.None {
 		k.now.node = to
 	}
-	if k.heard = "handles " + b.API().String(); from != id.None {
+	if k.heard = "handles " + k.r.Names.Request(wire.MessageOf(b).String()); from != id.None {
 		k.heard += " from " + k.r.Names.Node(from)
 	}
 }

@@ -51,7 +51,7 @@ func peerOf(e *event.Event) id.Node {
 // apiOf returns the API of an admin request, and the name of the request.
 func (h *history) apiOf(c *call) (wire.API, string) {
 	if action, ok := c.admin.Request.Action(); ok {
-		return wire.MirrorTopics, action.String()
+		return wire.MirrorTopics, h.Names.Request(action.String())
 	}
 	api := wire.API(c.admin.Request)
 	return api, api.String()

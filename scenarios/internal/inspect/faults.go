@@ -84,7 +84,7 @@ func (p *Probe) trackCatches() {
 		if c.Nth > 0 {
 			form = "will %s one %v %s"
 		}
-		waiting = append(waiting, fmt.Sprintf(form, effect, c.API, p.teller.Links(c.Links)))
+		waiting = append(waiting, fmt.Sprintf(form, effect, p.run.Names.Request(c.API.String()), p.teller.Links(c.Links)))
 	}
 	p.end(func(o *Outage) bool {
 		if o.key.kind != event.Caught {

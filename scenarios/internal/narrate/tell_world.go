@@ -83,7 +83,7 @@ func hindranceEnds(h event.Hindrance) string {
 }
 
 func (t *Teller) caught(fault typed.Caught) string {
-	text := fault.Message.String() + " to " + t.Names.Node(fault.To)
+	text := t.Names.Request(fault.Message.String()) + " to " + t.Names.Node(fault.To)
 	switch fault.Became {
 	case event.Late:
 		return fmt.Sprintf("%s is delayed by %v", text, fault.Delay)

@@ -51,7 +51,7 @@ func (r *requests) remark(l *checkers.Ledger, e *event.Event) string {
 		request := typed.AsAdminCalled(e)
 		name := strings.TrimSuffix(wire.API(request.Request).String(), "Request")
 		if action, ok := request.Request.Action(); ok {
-			name = action.String()
+			name = l.Topology.Names.Request(action.String())
 			r.asked[wish{request.Cluster, request.Topic, desiredBy[action]}] = asking{at: e.At}
 		}
 		r.open[call{e.Node, request.Op, request.Topic}] = name
