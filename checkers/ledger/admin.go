@@ -23,6 +23,8 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 		}
 	case event.MirrorIncludes:
 		l.foldMirrorIncludes(l.Cluster(e.Node), typed.AsMirrorIncludes(e))
+	case event.TopicFilterValue:
+		l.foldTopicFilterValue(l.Cluster(e.Node), typed.AsTopicFilterValue(e))
 	case event.ProductionNamed:
 		l.foldProductionNamed(l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
 	case event.AdminCalled:

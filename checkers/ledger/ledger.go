@@ -44,30 +44,31 @@ type Topology struct {
 // Ledger is one fold of a history. Every checker, wait, expectation, report and story reads it, so that they cannot
 // disagree about what happened. It holds nothing that grows with the length of the run but what was lost for good.
 type Ledger struct {
-	Topology   Topology
-	Clusters   int
-	Index      []slotOf // sorted by word
-	last       slotOf   // the partition of the last event: events of one partition come in runs
-	Parts      []*Part  // by slot, in the order in which they were first seen
-	Topics     []*Topic
-	Nodes      []nodeState
-	control    []id.Node         // by cluster: the active controller as the metadata log says, id.None before the first
-	Sources    [][]id.Cluster    // of mirrors: by destination cluster, then mirror; noCluster where none
-	Clients    []*client         // by node; nil for a node that is no client
-	entries    int               // how many (cluster, mirror, partition) have an entry number
-	Txns       []Coordinated     // by cluster and transactional id
-	Groups     []GroupReads      // in the order in which they first read
-	commits    []GroupCommit     // committed offsets, in the order in which they were first committed
-	started    bool              // a node has started, so the initial state is complete
-	openWrites []openWrite       // never changed in place
-	brokenLogs []brokenLog       // never changed in place
-	inclusions []inclusion       // never changed in place
-	moment     production.Moment // of the latest step of any partition's timeline
-	SyncPasses []passes          // ordered by cluster and mirror
-	acls       [][]ACLBinding    // by cluster, ordered by word
-	Now        id.Duration       // of the last event
-	Calm       id.Duration       // since when no node, link, registration or controller has changed
-	Outages    outage.Set        // when each injected fault was in force
+	Topology     Topology
+	Clusters     int
+	Index        []slotOf // sorted by word
+	last         slotOf   // the partition of the last event: events of one partition come in runs
+	Parts        []*Part  // by slot, in the order in which they were first seen
+	Topics       []*Topic
+	Nodes        []nodeState
+	control      []id.Node         // by cluster: the active controller as the metadata log says, id.None before the first
+	Sources      [][]id.Cluster    // of mirrors: by destination cluster, then mirror; noCluster where none
+	Clients      []*client         // by node; nil for a node that is no client
+	entries      int               // how many (cluster, mirror, partition) have an entry number
+	Txns         []Coordinated     // by cluster and transactional id
+	Groups       []GroupReads      // in the order in which they first read
+	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
+	started      bool              // a node has started, so the initial state is complete
+	openWrites   []openWrite       // never changed in place
+	brokenLogs   []brokenLog       // never changed in place
+	inclusions   []inclusion       // never changed in place
+	topicFilters []topicFilter     // oldest first; never changed in place
+	moment       production.Moment // of the latest step of any partition's timeline
+	SyncPasses   []passes          // ordered by cluster and mirror
+	acls         [][]ACLBinding    // by cluster, ordered by word
+	Now          id.Duration       // of the last event
+	Calm         id.Duration       // since when no node, link, registration or controller has changed
+	Outages      outage.Set        // when each injected fault was in force
 
 	// What the event that was folded in last has changed, for the checkers that are asked about it.
 	Was struct {

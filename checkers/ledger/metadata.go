@@ -36,6 +36,9 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 		l.foldMirrorCreated(typed.AsMirrorCreated(e), c)
 	case event.MirrorRemoved:
 		l.foldMirrorRemoved(e.Mirror, c)
+		l.restoreTopicFilters(c, e.Mirror)
+	case event.TopicFilterChanged:
+		l.foldTopicFilterChanged(c, typed.AsTopicFilterChanged(e), e.At)
 	case event.BrokerChanged:
 		l.Calm = e.At
 		change := typed.AsBrokerChanged(e)

@@ -144,14 +144,14 @@ func (l *Ledger) leadingPart(pt *Part) *Part {
 // coveringPart returns a partition that has failed over through a mirror whose patterns cover the topic of pt, or nil. It also returns
 // nil once that topic has failed over itself.
 func (l *Ledger) coveringPart(pt *Part) *Part {
-	if len(l.inclusions) == 0 || l.Topics[pt.Topic].failedOver != nil {
+	if len(l.inclusions)+len(l.topicFilters) == 0 || l.Topics[pt.Topic].failedOver != nil {
 		return nil
 	}
-	covers := func(f Failover) bool {
-		hadTopic := f.Source != NoCluster && (pt.In[f.Source].Registered || pt.In[f.Source].born > 0)
-		return !f.Undone && hadTopic && slices.Contains(l.inclusions, inclusion{f.Destination, f.Mirror, pt.ID.Topic})
-	}
 	for _, other := range l.Parts {
+		covers := func(f Failover) bool {
+			hadTopic := f.Source != NoCluster && (pt.In[f.Source].Registered || pt.In[f.Source].born > 0)
+			return !f.Undone && hadTopic && l.movesWith(pt.ID.Topic, f, other.ID.Topic)
+		}
 		if slices.ContainsFunc(other.Loss.Failovers, covers) {
 			return other
 		}

@@ -200,9 +200,10 @@ func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
 	o.value = intentState{change.Desired, change.Mirror}
 	recovers := change.Recoveries > o.recoveries
 	o.recoveries = change.Recoveries
+	bySync := change.Discovered || change.Excluded
 	i := slices.IndexFunc(o.ops, func(r crossRequest) bool {
 		resumes := r.request.IsAction(wire.ResumeMirrorTopics)
-		return !change.Discovered && r.changed == 0 && r.mirror == change.Mirror && asksFor[r.request] == o.value.desired &&
+		return !bySync && r.changed == 0 && r.mirror == change.Mirror && asksFor[r.request] == o.value.desired &&
 			(o.value.desired != record.WantMirroring || resumes == (before.desired == record.WantPaused))
 	})
 	switch how := c.command(o, change); {
@@ -235,6 +236,8 @@ func (c *CrossCheck) command(o *crossIntent, change typed.IntentChanged) string 
 	switch {
 	case change.Discovered:
 		return "the discovery of the topic"
+	case change.Excluded:
+		return "the stop of an excluded topic"
 	case o.value.desired == record.WantNone && asked(event.AdminRequest(wire.DeleteMirror)):
 		return "the deletion of the mirror"
 	case o.value.desired == record.WantStopped && asked(event.AdminRequest(wire.StopMirrorTopics)):

@@ -362,6 +362,9 @@ func subjectsOf(request wire.Body) []subject {
 		if r.GroupFilter != nil {
 			m = r.GroupFilter.Mirror
 		}
+		if r.TopicFilter != nil {
+			m = r.TopicFilter.Mirror
+		}
 	case *wire.AlterPartitionReassignmentsRequest:
 		p = r.Partition
 	case *wire.ElectLeadersRequest:

@@ -38,6 +38,9 @@ func emitArguments(request wire.Body, c id.Cluster, op uint32, out *node.Effects
 		if r.GroupFilter != nil {
 			emitGroupFilter(r.GroupFilter, op, out)
 		}
+		if r.TopicFilter != nil {
+			emitTopicFilter(r.TopicFilter, op, out)
+		}
 	case *wire.CreateAclsRequest:
 		for _, a := range r.Acls {
 			out.Report(typed.ACLValue{Stage: event.Requested, Op: op, ACL: a.Word(), Present: true}.Pack())
@@ -86,6 +89,20 @@ func emitGroupFilter(filter *record.GroupFilterRecord, op uint32, out *node.Effe
 			Op:      op,
 			Mirror:  filter.Mirror,
 			Group:   x.Group,
+			Exclude: filter.Exclude,
+			Passes:  x.Passes,
+		}.Pack())
+	}
+}
+
+// emitTopicFilter reports what a requested list does to each topic.
+func emitTopicFilter(filter *record.TopicFilterRecord, op uint32, out *node.Effects) {
+	for _, x := range filter.Intent {
+		out.Report(typed.TopicFilterValue{
+			Stage:   event.Requested,
+			Op:      op,
+			Mirror:  filter.Mirror,
+			Topic:   x.Topic,
 			Exclude: filter.Exclude,
 			Passes:  x.Passes,
 		}.Pack())

@@ -13,8 +13,11 @@ import (
 func (c *Controller) alterConfigs(q request, req *wire.IncrementalAlterConfigsRequest, out *node.Effects) {
 	res := &wire.IncrementalAlterConfigsResponse{Client: req.Client, Correlation: req.Correlation}
 	var records []record.Metadata
-	if req.GroupFilter != nil {
-		records, res.Code = c.validateGroupFilter(req.GroupFilter)
+	if f := req.GroupFilter; f != nil {
+		records, res.Code = c.validateFilter(f, f.Mirror, f.Patterns)
+	}
+	if f := req.TopicFilter; f != nil {
+		records, res.Code = c.validateFilter(f, f.Mirror, f.Patterns)
 	}
 	for _, t := range req.Topics() {
 		list, code := c.validateConfigs(req, t)

@@ -234,6 +234,10 @@ func emit(r record.Metadata, offset int64, out *node.Effects) {
 		for _, x := range r.Intent {
 			out.Report(typed.GroupFilterChanged{Mirror: r.Mirror, Group: x.Group, Exclude: r.Exclude, Passes: x.Passes}.Pack())
 		}
+	case *record.TopicFilterRecord:
+		for _, x := range r.Intent {
+			out.Report(typed.TopicFilterChanged{Mirror: r.Mirror, Topic: x.Topic, Exclude: r.Exclude, Passes: x.Passes}.Pack())
+		}
 	case *record.TopicPartitionsRecord:
 		out.Report(typed.TopicGrown{Topic: r.Topic, Partitions: int32(r.Partitions), ByMirror: r.Mirror}.Pack())
 	case *record.RemoveTopicRecord:
@@ -247,6 +251,7 @@ func emit(r record.Metadata, offset int64, out *node.Effects) {
 			Desired:    r.Desired,
 			Recoveries: r.Recovery,
 			Discovered: r.Discovered,
+			Excluded:   r.Excluded,
 		}.Pack())
 	case *record.AclRecord:
 		out.Report(typed.AclChanged{ACL: r.Acl.Word(), Added: !r.Removed, ByMirror: r.Mirror}.Pack())

@@ -3,6 +3,7 @@ package controller
 import (
 	"cmp"
 
+	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
@@ -44,12 +45,12 @@ func (c *Controller) validateMirror(m *record.MirrorRecord) wire.Code {
 	return wire.OK
 }
 
-// validateGroupFilter returns the record that replaces a group filter. The mirror must exist, and the patterns must be valid.
-func (c *Controller) validateGroupFilter(filter *record.GroupFilterRecord) ([]record.Metadata, wire.Code) {
+// validateFilter returns the record that replaces a filter of mirror m. The mirror must exist, and the patterns must be valid.
+func (c *Controller) validateFilter(filter record.Metadata, m id.Mirror, patterns []string) ([]record.Metadata, wire.Code) {
 	switch {
-	case c.image.Mirror(filter.Mirror) == nil:
+	case c.image.Mirror(m) == nil:
 		return nil, wire.UnknownClusterMirror
-	case !metadata.ValidEntries(filter.Patterns):
+	case !metadata.ValidEntries(patterns):
 		return nil, wire.InvalidConfig
 	}
 	return []record.Metadata{filter}, wire.OK

@@ -72,13 +72,17 @@ func (c *Controller) validate(req *wire.MirrorTopicsRequest, t id.Topic) ([]reco
 		return c.validateStart(req, t, topic)
 	case req.Action == wire.RecoverMirrorTopics:
 		return validateRecover(req, topic)
+	case req.Excluded && (topic == nil || !c.image.StopsExcluded(req.Mirror, topic)): // the sync has read older metadata
+		return nil, wire.InvalidRequest
 	}
 	desired, code := c.checkState(req, topic)
 	// A numbered request is recorded even if nothing changes, so that an older one cannot change the state any more.
 	if code != wire.OK || desired == topic.Desired && !c.numbers(req) {
 		return nil, code
 	}
-	return []record.Metadata{intent(topic, desired)}, code
+	r := intent(topic, desired)
+	r.Excluded = req.Excluded
+	return []record.Metadata{r}, code
 }
 
 // intent is the record of another desired state of a topic in its mirror.

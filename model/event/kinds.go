@@ -204,9 +204,13 @@ const (
 	ProductionNamed Kind = 95
 	// TimeSkipped says that the simulator has moved its clock over a period in which the nodes would only have polled. The period ends at this event, whose node means nothing.
 	TimeSkipped Kind = 96
+	// TopicFilterChanged says that a config change has replaced a topic list of a mirror. There is one event for each topic.
+	TopicFilterChanged Kind = 97
+	// TopicFilterValue is what one topic list of a mirror does to a topic, as the operator knows it. A history has these events only if it changes a list by config. They then take precedence over MirrorIncludes.
+	TopicFilterValue Kind = 98
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 96 + 1
+	Kinds int = 98 + 1
 )
 
 var groups = [Kinds]Group{
@@ -306,6 +310,8 @@ var groups = [Kinds]Group{
 	GroupFilterValue:      OutsideEvents,
 	ProductionNamed:       AdminEvents,
 	TimeSkipped:           WorldEvents,
+	TopicFilterChanged:    MetadataEvents,
+	TopicFilterValue:      OutsideEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -323,7 +329,7 @@ var schemas = [Kinds]Schema{
 	TopicGrown:            {"topic-grown", []string{"Partition:topic", "Sequence:partitions", "Mirror:by mirror"}},
 	MirrorCreated:         {"mirror-created", []string{"Mirror", "To:source"}},
 	MirrorRemoved:         {"mirror-removed", []string{"Mirror"}},
-	IntentChanged:         {"intent-changed", []string{"Partition:topic", "Mirror", "To:desired", "Sequence:recoveries", "Cause:discovered"}},
+	IntentChanged:         {"intent-changed", []string{"Partition:topic", "Mirror", "To:desired", "Sequence:recoveries", "Cause:discovered", "From:excluded"}},
 	AclChanged:            {"acl-changed", []string{"Digest:acl", "To:added", "Mirror:by mirror"}},
 	ConfigChanged:         {"config-changed", []string{"Partition:topic", "To:config", "From:set", "Offset:value", "Mirror:by mirror"}},
 	BrokerChanged:         {"broker-changed", []string{"Peer:broker", "Sequence:incarnation", "To:fenced"}},
@@ -405,6 +411,8 @@ var schemas = [Kinds]Schema{
 	GroupFilterValue:      {"group-filter-value", []string{"Cause:stage", "Op", "Mirror", "Peer:group", "From:exclude", "To:passes"}},
 	ProductionNamed:       {"production-named", []string{"Partition:topic"}},
 	TimeSkipped:           {"time-skipped", []string{"Offset:duration"}},
+	TopicFilterChanged:    {"topic-filter-changed", []string{"Mirror", "Partition:topic", "From:exclude", "To:passes"}},
+	TopicFilterValue:      {"topic-filter-value", []string{"Cause:stage", "Op", "Mirror", "Partition:topic", "From:exclude", "To:passes"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -496,6 +504,7 @@ func (e *Event) values() []value {
 			{"desired", record.Desired(e.To)},
 			{"recoveries", e.Sequence},
 			{"discovered", e.Cause != 0},
+			{"excluded", e.From != 0},
 		}
 	case AclChanged:
 		return []value{
@@ -1147,6 +1156,22 @@ func (e *Event) values() []value {
 	case TimeSkipped:
 		return []value{
 			{"duration", id.Duration(e.Offset)},
+		}
+	case TopicFilterChanged:
+		return []value{
+			{"mirror", e.Mirror},
+			{"topic", e.Partition.Topic},
+			{"exclude", e.From != 0},
+			{"passes", e.To != 0},
+		}
+	case TopicFilterValue:
+		return []value{
+			{"stage", Stage(e.Cause)},
+			{"op", e.Op},
+			{"mirror", e.Mirror},
+			{"topic", e.Partition.Topic},
+			{"exclude", e.From != 0},
+			{"passes", e.To != 0},
 		}
 	}
 	return nil

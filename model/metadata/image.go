@@ -38,6 +38,8 @@ func (t *Topic) SyncedBy(x id.Mirror, stopped bool) bool {
 type Mirror struct {
 	*record.MirrorRecord
 	CreatedAt int64 // offset of the record that created it
+
+	Exclusion *record.TopicFilterRecord // the last config change of mirror.topics.exclude; nil if there was none
 }
 
 // Broker is what an image holds of a broker.
@@ -104,6 +106,8 @@ func (m *Image) Apply(r record.Metadata) {
 		m.applyMirror(r)
 	case *record.GroupFilterRecord:
 		m.applyGroupFilter(r)
+	case *record.TopicFilterRecord:
+		m.applyTopicFilter(r)
 	case *record.RemoveMirrorRecord:
 		m.removeMirror(r.Mirror)
 	case *record.MirrorTopicRecord:
@@ -152,7 +156,7 @@ func (m *Image) growTopic(r *record.TopicPartitionsRecord) {
 func (m *Image) applyMirror(r *record.MirrorRecord) {
 	i := m.mirror(r.Mirror)
 	if i < 0 {
-		m.Mirrors = append(m.Mirrors, Mirror{r, m.Offset})
+		m.Mirrors = append(m.Mirrors, Mirror{MirrorRecord: r, CreatedAt: m.Offset})
 		return
 	}
 	m.Mirrors = slices.Clone(m.Mirrors)
@@ -168,6 +172,20 @@ func (m *Image) applyGroupFilter(r *record.GroupFilterRecord) {
 		changed.Groups = r.Patterns
 	}
 	m.applyMirror(&changed)
+}
+
+func (m *Image) applyTopicFilter(r *record.TopicFilterRecord) {
+	i := m.mirror(r.Mirror)
+	assert.That(i >= 0, "a topic filter belongs to an existing mirror")
+	changed := *m.Mirrors[i].MirrorRecord
+	m.Mirrors = slices.Clone(m.Mirrors) // clones share the list
+	m.Mirrors[i].MirrorRecord = &changed
+	if r.Exclude {
+		changed.Exclude = r.Patterns
+		m.Mirrors[i].Exclusion = r
+	} else {
+		changed.Include = r.Patterns
+	}
 }
 
 // removeMirror forgets a mirror; clones share the list, so that this image gets another one.

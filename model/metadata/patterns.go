@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
@@ -23,6 +24,16 @@ func ExcludeOf(r *record.MirrorRecord) []string {
 // Excluded tells whether mirror.topics.exclude of r matches a topic of that name. It wins over mirror.topics.include.
 func Excluded(r *record.MirrorRecord, topic string) bool {
 	return slices.ContainsFunc(ExcludeOf(r), func(entry string) bool { return Matches(entry, topic) })
+}
+
+// StopsExcluded reports whether the metadata sync of mirror x is to stop t: the mirror is mirroring it, and a config change has
+// excluded it (MirrorSourceSyncer.enforceExcludePatterns). A paused topic is stopped once it is resumed.
+func (m *Image) StopsExcluded(x id.Mirror, t *Topic) bool {
+	i := m.mirror(x)
+	if i < 0 || m.Mirrors[i].Exclusion == nil || t.Mirror != x || t.Desired != record.WantMirroring {
+		return false
+	}
+	return Excluded(&record.MirrorRecord{Exclude: m.Mirrors[i].Exclusion.Patterns}, t.Name)
 }
 
 // IncludesGroup tells whether the offsets of a group of that id are synchronised by the mirror: mirror.groups.include, which is

@@ -24,6 +24,8 @@ func visibleToSync(r record.Metadata) bool {
 	case *record.TopicRecord, *record.RemoveTopicRecord, *record.TopicPartitionsRecord, *record.TopicConfigRecord, *record.AclRecord,
 		*record.MirrorRecord, *record.RemoveMirrorRecord, *record.MirrorTopicRecord:
 		return true
+	case *record.TopicFilterRecord: // discovery=skip-copies reads the source's lists
+		return true
 	}
 	return false
 }

@@ -85,6 +85,8 @@ type MirrorTopicRecord struct {
 	Recovery int32
 	// Discovered: mirror-wide work has started it, and no user. For histories only.
 	Discovered bool
+	// Excluded: the metadata sync has stopped it, as mirror.topics.exclude matches. For histories only.
+	Excluded bool
 	// Number is that of the request of Admin that asked for it (D47); 0: it is not kept, or no admin has asked.
 	Admin  id.Node
 	Number uint32
@@ -138,7 +140,7 @@ func (r *MirrorRecord) Words(dst []uint64) []uint64 {
 // Words of the record; see Metadata.
 func (r *MirrorTopicRecord) Words(dst []uint64) []uint64 {
 	return append(dst, 4, uint64(r.Topic), uint64(r.Mirror), uint64(r.Desired), uint64(uint32(r.Recovery)),
-		uint64(r.Number)<<16|uint64(r.Admin)<<8|id.Bit64(r.Discovered))
+		uint64(r.Number)<<16|uint64(r.Admin)<<8|id.Bit64(r.Excluded)<<1|id.Bit64(r.Discovered))
 }
 
 // Words of the record; see Metadata.

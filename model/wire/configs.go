@@ -27,8 +27,9 @@ type IncrementalAlterConfigsRequest struct {
 	// must still be current, so that a delayed request or a duplicate overwrites no later change.
 	Seen int64
 
-	// GroupFilter is set in place of Changes if the resource is a mirror. The result is then the response's Code.
+	// One of the filters is set in place of Changes if the resource is a mirror. The result is then the response's Code.
 	GroupFilter *record.GroupFilterRecord
+	TopicFilter *record.TopicFilterRecord
 }
 
 // IncrementalAlterConfigsResponse has one result per topic, in the order in which the request names them first. Code is for
@@ -75,6 +76,9 @@ func (b *IncrementalAlterConfigsRequest) Topics() []id.Topic {
 func (b *IncrementalAlterConfigsRequest) Words(dst []uint64) []uint64 {
 	if b.GroupFilter != nil {
 		dst = b.GroupFilter.Words(dst)
+	}
+	if b.TopicFilter != nil {
+		dst = b.TopicFilter.Words(dst)
 	}
 	return configWords(append(b.Synced.Words(dst), uint64(b.Mirror), uint64(b.Client), uint64(b.Seen)), b.Changes)
 }

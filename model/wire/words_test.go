@@ -117,6 +117,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = &record.MirrorRecord{Mirror: 2}
 	case **record.GroupFilterRecord:
 		*x = &record.GroupFilterRecord{Mirror: 2}
+	case **record.TopicFilterRecord:
+		*x = &record.TopicFilterRecord{Mirror: 2}
 	case *record.MirrorState:
 		x.Run++
 	case *record.SourceVersion:

@@ -69,6 +69,9 @@ type ConfigIs struct {
 }
 
 func parseConfigIs(l *line) Expectation {
+	if l.configuresMirror() {
+		return mirrorFilterIs{*parseConfigMirror(l)}
+	}
 	topics, on := l.topicsOnCluster()
 	key, value := l.setting()
 	e := ConfigIs{On: on, Value: value}

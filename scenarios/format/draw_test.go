@@ -272,7 +272,7 @@ func drawRequest(t *rapid.T, s *Scenario) Act {
 	case 8:
 		if len(s.Mirrors) > 0 && rapid.Bool().Draw(t, "of a mirror") {
 			m := rapid.SampledFrom(s.Mirrors).Draw(t, "mirror")
-			return &ConfigMirror{MirrorRef{m.To, m.Name}, rapid.Bool().Draw(t, "exclude"), drawPatterns(t)}
+			return &ConfigMirror{MirrorRef{m.To, m.Name}, rapid.Bool().Draw(t, "exclude"), drawPatterns(t), rapid.Bool().Draw(t, "topics")}
 		}
 		return &Config{topics, on, rapid.SampledFrom([]string{"retention.ms", "mirror.name"}).Draw(t, "key"),
 			rapid.SampledFrom([]string{"", "1000", "x=y,*"}).Draw(t, "value")}

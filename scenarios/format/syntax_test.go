@@ -352,14 +352,31 @@ func refused(t *testing.T, text, want string) {
 	}
 }
 
-func TestMalformedGroupFilters(t *testing.T) {
+func TestMalformedMirrorFilters(t *testing.T) {
 	for line, want := range map[string]string{
 		"config n on A groups=g":           `"n": cluster A is not the destination of a mirror with this name; accepted: m on B, m on A, n on B`,
 		"config n on B exclude-groups=g,g": `"exclude-groups=g,g": the list has an empty or duplicate entry; accepted: ENTRY,ENTRY`,
 		"config n on B groups=(":           `"(": not an RE2 pattern: error parsing regexp: missing closing ): ` + "`(`",
-		"config n on B include=t": `"include=t": only a mirror's group filters can change; ` +
-			`accepted: groups=PATTERN,PATTERN, exclude-groups=PATTERN,PATTERN`,
+		"config n on B acls=t":             `"acls=t": not a topic or group filter of a mirror; accepted: include=, exclude=, groups=, exclude-groups=`,
+		"config n on B exclude=t,,u":       `"exclude=t,,u": the list has an empty or duplicate entry; accepted: ENTRY,ENTRY`,
+		"expect config n on B include=(":   `"(": not an RE2 pattern: error parsing regexp: missing closing ): ` + "`(`",
+		"until config n on A exclude=t":    `"n": cluster A is not the destination of a mirror with this name; accepted: m on B, m on A, n on B`,
 	} {
 		refused(t, head+line, "x.scn:14: "+want)
+	}
+}
+
+func TestMirrorFiltersPrintAsWritten(t *testing.T) {
+	for _, keyword := range []string{"config", "expect config", "until config"} {
+		for _, setting := range []string{"include=t,u-.*", "include=", "exclude=__.*,t", "exclude=", "groups=g", "exclude-groups="} {
+			line := keyword + " n on B " + setting + "\n"
+			s, err := Parse("x.scn", []byte(head+line))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !strings.HasSuffix(s.String(), "\n"+line) {
+				t.Errorf("%q is printed as\n%s", line, s)
+			}
+		}
 	}
 }

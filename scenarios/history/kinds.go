@@ -141,6 +141,7 @@ var rows = [event.Kinds]row{
 			{name: "desired", slot: slotTo, form: enumeration[record.Desired](), means: "the desired state"},
 			{name: "recoveries", slot: slotSequence, form: number(0, 2147483647), optional: true, means: "counts the RecoverMirrorTopics requests"},
 			{name: "discovered", slot: slotCause, form: flag, optional: true, means: "the mirror's patterns started the topic"},
+			{name: "excluded", slot: slotFrom, form: flag, optional: true, means: "the mirror's exclude list stopped the topic"},
 		},
 	},
 	event.AclChanged: {
@@ -1025,6 +1026,28 @@ var rows = [event.Kinds]row{
 		from: []Role{Broker, MetadataLog, Controller, Client, Admin},
 		fields: []field{
 			{name: "duration_us", slot: slotOffset, form: duration, means: "the length of the period"},
+		},
+	},
+	event.TopicFilterChanged: {
+		doc:  "TopicFilterChanged says that a config change has replaced a topic list of a mirror. There is one event for each topic.",
+		from: []Role{MetadataLog},
+		fields: []field{
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "topic", slot: slotTopic, form: topic},
+			{name: "exclude", slot: slotFrom, form: flag, means: "the list is mirror.topics.exclude, not mirror.topics.include"},
+			{name: "passes", slot: slotTo, form: flag, means: "the new list lets the topic through"},
+		},
+	},
+	event.TopicFilterValue: {
+		doc:  "TopicFilterValue is what one topic list of a mirror does to a topic, as the operator knows it. A history has these events only if it changes a list by config. They then take precedence over MirrorIncludes.",
+		from: []Role{Admin},
+		fields: []field{
+			{name: "stage", slot: slotCause, form: enumeration[event.Stage](), means: "how the value is known"},
+			{name: "op", slot: slotOp, form: number(0, 4294967295), optional: true, means: "the request that carries it, if any"},
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "topic", slot: slotTopic, form: topic},
+			{name: "exclude", slot: slotFrom, form: flag, means: "the list is mirror.topics.exclude, not mirror.topics.include"},
+			{name: "passes", slot: slotTo, form: flag, means: "the list lets the topic through"},
 		},
 	},
 }

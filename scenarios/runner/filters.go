@@ -42,7 +42,15 @@ func orDefault(entries []string, defaults ...string) []string {
 }
 
 func includesTopic(m *format.Mirror, name string) bool {
-	return matchesAny(m.Include, name) && !matchesAny(orDefault(m.Excludes(), "__.*"), name)
+	return passesTopicFilter(false, m.Include, name) && passesTopicFilter(true, m.Exclude, name)
+}
+
+// passesTopicFilter reports whether mirror.topics.exclude, or else mirror.topics.include, lets a topic through.
+func passesTopicFilter(exclude bool, entries []string, topic string) bool {
+	if exclude {
+		return !matchesAny(orDefault(entries, "__.*"), topic)
+	}
+	return matchesAny(entries, topic)
 }
 
 func includesGroup(m *format.Mirror, name string) bool {

@@ -21,7 +21,7 @@ func (r *Execution) groupFilter(m *format.Mirror, exclude bool, entries []string
 
 // declareGroupFilters tells the outside view the two filters that m is created with, if a step changes either of them.
 func (r *Execution) declareGroupFilters(m *format.Mirror) {
-	if !changesGroupFilter(r.Scenario, r.Scenario.Steps, m) {
+	if !r.changesFilter(m, false) {
 		return
 	}
 	for _, filter := range []*record.GroupFilterRecord{r.groupFilter(m, false, m.Groups), r.groupFilter(m, true, m.NoGroups)} {
@@ -41,7 +41,7 @@ func (r *Execution) declareGroupFilters(m *format.Mirror) {
 func (r *Execution) reviewGroupFilters() {
 	for _, due := range r.At.Steps[1:] {
 		a, ok := due.Step.Do.(*format.ConfigMirror)
-		if !ok || !a.Exclude {
+		if !ok || !a.Exclude || a.Topics {
 			continue
 		}
 		for _, entry := range a.Patterns {
@@ -53,16 +53,19 @@ func (r *Execution) reviewGroupFilters() {
 	}
 }
 
-func changesGroupFilter(s *format.Scenario, steps []format.Step, m *format.Mirror) bool {
-	return slices.ContainsFunc(steps, func(step format.Step) bool {
+// changesFilter reports whether a step changes one of the topic filters of m, or else one of its group filters.
+func (r *Execution) changesFilter(m *format.Mirror, topics bool) bool {
+	var changes func(format.Step) bool
+	changes = func(step format.Step) bool {
 		switch a := step.Do.(type) {
 		case *format.ConfigMirror:
-			return s.FindMirror(a.Mirror) == m
+			return a.Topics == topics && r.Scenario.FindMirror(a.Mirror) == m
 		case *format.Repeat:
-			return changesGroupFilter(s, a.Body, m)
+			return slices.ContainsFunc(a.Body, changes)
 		}
 		return false
-	})
+	}
+	return slices.ContainsFunc(r.Scenario.Steps, changes)
 }
 
 // changedFilter is the last change to a group filter of a mirror on a cluster, for one group.

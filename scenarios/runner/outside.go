@@ -60,6 +60,7 @@ func (r *Execution) declare() {
 			}
 		}
 		r.declareGroupFilters(m)
+		r.declareTopicFilters(m)
 	}
 }
 

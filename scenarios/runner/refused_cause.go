@@ -46,7 +46,8 @@ func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
 			return false
 		}
 		intent := typed.AsIntentChanged(e)
-		return intent.Mirror == r.mirror[a.Mirror.Name] && named(a.Topics) && intent.Desired == desiredAfter[a.Request] && !intent.Discovered
+		bySync := intent.Discovered || intent.Excluded
+		return intent.Mirror == r.mirror[a.Mirror.Name] && named(a.Topics) && intent.Desired == desiredAfter[a.Request] && !bySync
 	case *format.CreateTopics:
 		return e.Kind == event.TopicCreated && named(a.Topics)
 	case *format.DeleteTopics:

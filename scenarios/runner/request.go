@@ -47,8 +47,13 @@ func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, resu
 		}
 		return r.clusterOf(a.On), req, len(a.Topics)
 	case *format.ConfigMirror:
-		filter := r.groupFilter(r.Scenario.FindMirror(a.Mirror), a.Exclude, a.Patterns)
-		return r.clusterOf(a.Mirror.Cluster), &wire.IncrementalAlterConfigsRequest{GroupFilter: filter, Client: id.None}, 1
+		req := &wire.IncrementalAlterConfigsRequest{Client: id.None}
+		if m := r.Scenario.FindMirror(a.Mirror); a.Topics {
+			req.TopicFilter = r.topicFilter(m, a.Exclude, a.Patterns)
+		} else {
+			req.GroupFilter = r.groupFilter(m, a.Exclude, a.Patterns)
+		}
+		return r.clusterOf(a.Mirror.Cluster), req, 1
 	case *format.AlterAcl:
 		if a.Remove {
 			return r.clusterOf(a.On), &wire.DeleteAclsRequest{Acls: []record.Acl{a.Acl}, Client: id.None}, 1

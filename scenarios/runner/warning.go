@@ -87,6 +87,7 @@ func (r *Execution) warnings() []Warning {
 	r.reviewLosses()
 	r.reviewNoLoss()
 	r.reviewGroupFilters()
+	r.reviewTopicFilters()
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.review.warnings
 }

@@ -68,6 +68,8 @@ func (c *metadataSync) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 		}
 	case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Discovered:
 		c.discovered(l, e, r)
+	case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Excluded:
+		c.excluded(l, e, r)
 	case e.Kind == event.IntentChanged || e.Mirror == 0: // a user's
 	case e.Kind == event.ConfigChanged:
 		c.configWritten(l, e, r)

@@ -188,6 +188,21 @@ func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *check.Rep
 		reportWrite(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", whose desired state was already "+
 			l.Was.Desired.String(), l.Was.DesiredBy, r)
 	}
+	if byInclude, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); byInclude || byExclude {
+		reportWrite(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", which its topic lists reject", l.Was.DesiredBy, r)
+	}
+}
+
+// excluded judges a stop by the sync. It is a failover, so only the operator's exclusion of a mirroring topic justifies it.
+func (c *metadataSync) excluded(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	r.Exercised(property.MetadataSync)
+	stopped := "stopped " + l.Topology.Names.Topic(e.Partition.Topic)
+	switch _, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); {
+	case !byExclude:
+		reportWrite(l, e, stopped+", which mirror.topics.exclude does not match", l.Was.DesiredBy, r)
+	case l.Was.Desired != record.WantMirroring:
+		reportWrite(l, e, stopped+", whose desired state was "+l.Was.Desired.String(), l.Was.DesiredBy, r)
+	}
 }
 
 // reportWrite reports what mirror-wide work should not have written; index is the event that shows why.

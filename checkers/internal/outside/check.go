@@ -20,7 +20,7 @@ var Kinds = []event.Kind{
 	event.GroupJoined, event.GroupReturned, event.OffsetFetched,
 	event.AdminCalled, event.AdminReturned, event.MirrorDescribed, event.LogCleaned, event.MirrorIncludes,
 	event.MirrorValue, event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue, event.GroupFilterValue,
-	event.RecordingStarted, event.ClusterRead, event.LogRead,
+	event.TopicFilterValue, event.RecordingStarted, event.ClusterRead, event.LogRead,
 }
 
 // Setup is what the operator knows before the run.

@@ -113,6 +113,8 @@ func (h *history) pairCalls() []*call {
 			if listing := typed.AsClusterRead(e); listing.Round != round {
 				round, h.lastRound = listing.Round, at
 			}
+		case event.TopicFilterValue: // its request names no topic
+			calls[at] = open[operation{op: number}]
 		default:
 			if number != 0 {
 				calls[at] = open[op]

@@ -88,7 +88,8 @@ func (h *history) syncLimit(log *read) int64 {
 // mustDiscover reports whether m's patterns select a missing topic, and the operator has done nothing that could prevent its creation.
 func (h *history) mustDiscover(m *Mirror, topic answer) bool {
 	t := topic.key.partition.Topic
-	return topic.value == unset && h.included[inclusion{m.Cluster, m.ID, t, id.None}] &&
+	_, selected := h.selectsTopic(m, t, h.lastRound, h.end())
+	return topic.value == unset && selected &&
 		typed.AsRecordingStarted(&h.events[0]).StartCreatesTopics && len(h.writes[desiredKey(m, t)]) == 1 &&
 		!slices.ContainsFunc(h.topics, func(other id.Topic) bool { return other != t && h.baseName(other) == h.baseName(t) })
 }

@@ -14,7 +14,7 @@ import (
 type key struct {
 	place
 	kind event.Kind // of the event that shows the value. MirrorDescribed stands for the desired state
-	name uint64     // the mirror, config, ACL binding, group or group filter
+	name uint64     // the mirror, config, ACL binding, group or filter
 }
 
 // unset is the value of a register that was never written or was deleted.
@@ -60,6 +60,8 @@ func (h *history) valueOf(e *event.Event) (registerValue, bool) {
 		return registerValue{register(e.Kind, uint64(mirror.Mirror)), int64(mirror.Source), mirror.Stage}, true
 	case event.GroupFilterValue:
 		return h.filterValue(e), true
+	case event.TopicFilterValue:
+		return h.topicFilterValue(e), true
 	case event.ConfigValue:
 		config := typed.AsConfigValue(e)
 		return registerValue{register(e.Kind, uint64(config.Config)), valueIf(config.Set, config.Value), config.Stage}, true
@@ -201,7 +203,8 @@ func (h *history) indexDesired(m *Mirror, t id.Topic) {
 			}
 		}
 	}
-	if h.included[inclusion{m.Cluster, m.ID, t, id.None}] {
+	h.indexExclusions(m, t)
+	if discoverable, _ := h.selectsTopic(m, t, 0, h.end()); discoverable {
 		h.add(k, write{value: int64(record.WantMirroring), until: discoverableUntil})
 	}
 }

@@ -206,6 +206,10 @@ func Unpack(e *event.Event) Event {
 		return AsProductionNamed(e)
 	case event.TimeSkipped:
 		return AsTimeSkipped(e)
+	case event.TopicFilterChanged:
+		return AsTopicFilterChanged(e)
+	case event.TopicFilterValue:
+		return AsTopicFilterValue(e)
 	}
 	return nil
 }
@@ -264,6 +268,8 @@ func Op(e *event.Event) (uint32, bool) {
 	case event.OffsetValue:
 		return e.Op, true
 	case event.GroupFilterValue:
+		return e.Op, true
+	case event.TopicFilterValue:
 		return e.Op, true
 	}
 	return 0, false
@@ -772,6 +778,7 @@ func AsIntentChanged(e *event.Event) IntentChanged {
 		Desired:    record.Desired(e.To),
 		Recoveries: e.Sequence,
 		Discovered: e.Cause != 0,
+		Excluded:   e.From != 0,
 	}
 }
 
@@ -783,6 +790,7 @@ func (x IntentChanged) Pack() event.Event {
 		To:        uint8(x.Desired),
 		Sequence:  x.Recoveries,
 		Cause:     id.Bit(x.Discovered),
+		From:      id.Bit(x.Excluded),
 		Partition: id.Partition{Topic: x.Topic},
 		Peer:      id.None,
 	}
@@ -3201,3 +3209,63 @@ func (x TimeSkipped) Pack() event.Event {
 
 // String describes x on one line.
 func (x TimeSkipped) String() string { return x.Pack().Description() }
+
+// AsTopicFilterChanged unpacks e. It panics if e is of another kind.
+func AsTopicFilterChanged(e *event.Event) TopicFilterChanged {
+	if e.Kind != event.TopicFilterChanged {
+		panic(wrongKind{e.Kind, event.TopicFilterChanged})
+	}
+	return TopicFilterChanged{
+		Mirror:  e.Mirror,
+		Topic:   e.Partition.Topic,
+		Exclude: e.From != 0,
+		Passes:  e.To != 0,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x TopicFilterChanged) Pack() event.Event {
+	return event.Event{
+		Kind:      event.TopicFilterChanged,
+		Mirror:    x.Mirror,
+		From:      id.Bit(x.Exclude),
+		To:        id.Bit(x.Passes),
+		Partition: id.Partition{Topic: x.Topic},
+		Peer:      id.None,
+	}
+}
+
+// String describes x on one line.
+func (x TopicFilterChanged) String() string { return x.Pack().Description() }
+
+// AsTopicFilterValue unpacks e. It panics if e is of another kind.
+func AsTopicFilterValue(e *event.Event) TopicFilterValue {
+	if e.Kind != event.TopicFilterValue {
+		panic(wrongKind{e.Kind, event.TopicFilterValue})
+	}
+	return TopicFilterValue{
+		Stage:   event.Stage(e.Cause),
+		Op:      e.Op,
+		Mirror:  e.Mirror,
+		Topic:   e.Partition.Topic,
+		Exclude: e.From != 0,
+		Passes:  e.To != 0,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x TopicFilterValue) Pack() event.Event {
+	return event.Event{
+		Kind:      event.TopicFilterValue,
+		Cause:     uint8(x.Stage),
+		Op:        x.Op,
+		Mirror:    x.Mirror,
+		From:      id.Bit(x.Exclude),
+		To:        id.Bit(x.Passes),
+		Partition: id.Partition{Topic: x.Topic},
+		Peer:      id.None,
+	}
+}
+
+// String describes x on one line.
+func (x TopicFilterValue) String() string { return x.Pack().Description() }

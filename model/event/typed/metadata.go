@@ -72,6 +72,7 @@ type IntentChanged struct {
 	Desired    record.Desired `slot:"To"`                        // the desired state
 	Recoveries int32          `slot:"Sequence" file:",optional"` // counts the RecoverMirrorTopics requests
 	Discovered bool           `slot:"Cause" file:",optional"`    // the mirror's patterns started the topic
+	Excluded   bool           `slot:"From" file:",optional"`     // the mirror's exclude list stopped the topic
 }
 
 // AclChanged says that an ACL binding was added or removed.
@@ -119,4 +120,14 @@ type GroupFilterChanged struct {
 	Group   id.Node `slot:"Peer" role:"client"` // the group, named by its client
 	Exclude bool    `slot:"From"`               // the filter is mirror.groups.exclude, not mirror.groups.include
 	Passes  bool    `slot:"To"`                 // the new filter lets the group through
+}
+
+// TopicFilterChanged says that a config change has replaced a topic list of a mirror. There is one event for each topic.
+//
+//event:kind number=97 group=Metadata from=metadata-log
+type TopicFilterChanged struct {
+	Mirror  id.Mirror
+	Topic   id.Topic
+	Exclude bool `slot:"From"` // the list is mirror.topics.exclude, not mirror.topics.include
+	Passes  bool `slot:"To"`   // the new list lets the topic through
 }

@@ -135,3 +135,16 @@ type GroupFilterValue struct {
 	Exclude bool    `slot:"From"`               // the filter is mirror.groups.exclude, not mirror.groups.include
 	Passes  bool    `slot:"To"`                 // the filter lets the group through
 }
+
+// TopicFilterValue is what one topic list of a mirror does to a topic, as the operator knows it. A history has these events only if
+// it changes a list by config. They then take precedence over MirrorIncludes.
+//
+//event:kind number=98 group=Outside from=admin
+type TopicFilterValue struct {
+	Stage   event.Stage `slot:"Cause"`     // how the value is known
+	Op      uint32      `file:",optional"` // the request that carries it, if any
+	Mirror  id.Mirror
+	Topic   id.Topic
+	Exclude bool `slot:"From"` // the list is mirror.topics.exclude, not mirror.topics.include
+	Passes  bool `slot:"To"`   // the list lets the topic through
+}

@@ -82,6 +82,8 @@ func (t *intents) causeOf(l *checkers.Ledger, e *event.Event) IntentCause {
 	switch {
 	case l == nil || e.At == t.started[e.Node]: // a metadata log that starts reports its old records again
 		return plainRequest
+	case intent.Excluded: // the event has its cause
+		return plainRequest
 	case intent.Desired == before.Desired && intent.Recoveries > before.Recoveries:
 		return recovered
 	case intent.Desired == record.WantMirroring && before.Desired == record.WantPaused:

@@ -29,6 +29,7 @@ var silentKinds = []event.Kind{
 	// The contents of client and operator calls, recorded for the outside view.
 	event.RecordingStarted, event.BatchSent, event.BatchPolled, event.LogCleaned, event.MirrorIncludes, event.MirrorValue,
 	event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue, event.GroupFilterValue, event.ClusterRead, event.LogRead,
+	event.TopicFilterValue,
 }
 
 // sampleEvent returns an event of the given kind that has a batch, and n in every integer field.

@@ -2,6 +2,7 @@ package narrate
 
 import (
 	"fmt"
+	"strings"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -29,6 +30,11 @@ func (t *Teller) metadata(e *event.Event) string {
 	case typed.GroupFilterChanged:
 		return fmt.Sprintf("the new %s of mirror %s %s group %s", choose(x.Exclude, "mirror.groups.exclude", "mirror.groups.include"),
 			t.Names.Mirror(x.Mirror), choose(x.Passes, "allows", "rejects"), t.Names.Node(x.Group))
+	case typed.TopicFilterChanged:
+		if topic := t.Names.Topic(x.Topic); !strings.HasPrefix(topic, "__") {
+			return fmt.Sprintf("the new %s of mirror %s %s topic %s", choose(x.Exclude, "mirror.topics.exclude", "mirror.topics.include"),
+				t.Names.Mirror(x.Mirror), choose(x.Passes, "allows", "rejects"), topic)
+		}
 	case typed.MirrorRemoved:
 		return fmt.Sprintf("mirror %s is deleted", t.Names.Mirror(x.Mirror))
 	case typed.IntentChanged:
@@ -104,6 +110,9 @@ func (t *Teller) intentChanged(intent typed.IntentChanged, cause IntentCause) st
 	text := fmt.Sprintf("%s is asked to %s (mirror %s)", topic, action, mirror)
 	if intent.Discovered {
 		text += " by topic discovery"
+	}
+	if intent.Excluded {
+		text += " by the metadata sync, because mirror.topics.exclude matches it"
 	}
 	if intent.Recoveries > 0 {
 		text += fmt.Sprintf(", recovery request %d", intent.Recoveries)

@@ -60,7 +60,7 @@ func metadataVariant(e *event.Event) variant {
 	case typed.PartitionChanged:
 		return variant{cause: x.Cause, outcome: x.Reassigning}
 	case typed.IntentChanged:
-		return variant{cause: x.Discovered, outcome: x.Desired}
+		return variant{cause: x.Discovered || x.Excluded, outcome: x.Desired}
 	case typed.AclChanged:
 		return variant{outcome: x.Added}
 	case typed.ConfigChanged:

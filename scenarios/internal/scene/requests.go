@@ -70,7 +70,7 @@ func (r *requests) remark(l *checkers.Ledger, e *event.Event) string {
 				r.asked[w] = asking{a.at, true}
 			}
 		}
-		if a := r.asked[granted]; a.overtaken && !intent.Discovered {
+		if a := r.asked[granted]; a.overtaken && !intent.Discovered && !intent.Excluded {
 			return "; last requested at " + narrate.Time(a.at)
 		}
 	}

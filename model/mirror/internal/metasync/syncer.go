@@ -42,6 +42,7 @@ func (m *Syncer) Run(env Env) {
 		if x := env.Image.Mirrors[i].Mirror; responsible(x, env) {
 			m.syncTopics(x, env)
 			m.syncGroups(x, env)
+			stopExcluded(x, env)
 		} else if env.Watches(x, env.Env) {
 			m.syncTopics(x, env)
 		}

@@ -55,6 +55,21 @@ func (m *Syncer) syncTopics(x id.Mirror, env Env) {
 	env.Out.Send(p.server, &wire.DescribeTopicPartitionsRequest{Correlation: m.inquire(p, listing, env)})
 }
 
+// stopExcluded asks to stop the topics that a config change has excluded. It needs nothing from the source. The request goes through
+// this broker as an operator's would, so stop-from applies. After a refusal, the next sync asks again.
+func stopExcluded(x id.Mirror, env Env) {
+	var topics []id.Topic
+	for i := range env.Image.Topics {
+		if t := &env.Image.Topics[i]; env.Image.StopsExcluded(x, t) {
+			topics = append(topics, t.Topic)
+		}
+	}
+	if len(topics) > 0 {
+		env.Out.Send(env.Self, &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x, Topics: topics, Excluded: true,
+			Client: id.None, Correlation: env.NextCorrelation()})
+	}
+}
+
 // synchronised returns the topics that the sync of x covers.
 func synchronised(x id.Mirror, env Env) []id.Topic {
 	var list []id.Topic

@@ -58,7 +58,7 @@ func (x *Script) unsupported(step *format.Step) string {
 	case *format.Compact:
 		return when(a.Keep != nil || len(x.Partitions) > len(x.Scenario.Clusters), "compact needs a scenario with one partition, and no keep=")
 	case *format.ConfigMirror:
-		return "changing a mirror's group filters is not supported: set them in the mirror statement"
+		return "changing a mirror's filters is not supported: set them in the mirror statement"
 	case *format.Retention:
 		return "retention cannot stop at an offset: use delete-records"
 	case *format.Live:
