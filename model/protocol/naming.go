@@ -1,9 +1,6 @@
 package protocol
 
-import (
-	"mirrorsim/model/id"
-	"mirrorsim/model/kip1279"
-)
+import "mirrorsim/model/kip1279"
 
 // Naming is what a revision calls things: the requests of section 2 of the design, and the suffixes by which the topic
 // config mirror.name marks the desired state. It decides nothing, so it is no decision point; a revision sets it.
@@ -38,8 +35,13 @@ func (n Naming) rules() kip1279.MirrorName {
 
 // Request is the name in this revision of the request that the newer one calls name, such as "StopMirrorTopics".
 func (n Naming) Request(name string) string {
-	names := id.Names{AddRemove: n == OlderNames}
-	return names.Request(name)
+	switch {
+	case n == OlderNames && name == "StartMirrorTopics":
+		return "AddTopicsToMirror"
+	case n == OlderNames && name == "StopMirrorTopics":
+		return "RemoveTopicsFromMirror"
+	}
+	return name
 }
 
 // TakesPatterns tells whether a stop may carry patterns: the newer form does (seed 004, Stop, 1 and 2).

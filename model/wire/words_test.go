@@ -115,10 +115,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = &DescribeConfigsResponse{}
 	case **record.MirrorRecord:
 		*x = &record.MirrorRecord{Mirror: 2}
-	case **record.GroupFilterRecord:
-		*x = &record.GroupFilterRecord{Mirror: 2}
-	case **record.TopicFilterRecord:
-		*x = &record.TopicFilterRecord{Mirror: 2}
+	case **record.GroupFilterRecord, **record.TopicFilterRecord:
+		v.Set(reflect.New(v.Type().Elem()))
 	case *record.MirrorState:
 		x.Run++
 	case *record.SourceVersion:

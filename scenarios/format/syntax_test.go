@@ -357,10 +357,12 @@ func TestMalformedMirrorFilters(t *testing.T) {
 		"config n on A groups=g":           `"n": cluster A is not the destination of a mirror with this name; accepted: m on B, m on A, n on B`,
 		"config n on B exclude-groups=g,g": `"exclude-groups=g,g": the list has an empty or duplicate entry; accepted: ENTRY,ENTRY`,
 		"config n on B groups=(":           `"(": not an RE2 pattern: error parsing regexp: missing closing ): ` + "`(`",
-		"config n on B acls=t":             `"acls=t": not a topic or group filter of a mirror; accepted: include=, exclude=, groups=, exclude-groups=`,
-		"config n on B exclude=t,,u":       `"exclude=t,,u": the list has an empty or duplicate entry; accepted: ENTRY,ENTRY`,
-		"expect config n on B include=(":   `"(": not an RE2 pattern: error parsing regexp: missing closing ): ` + "`(`",
-		"until config n on A exclude=t":    `"n": cluster A is not the destination of a mirror with this name; accepted: m on B, m on A, n on B`,
+		"config n on B acls=t": `"acls=t": not a topic or group filter of a mirror; ` +
+			`accepted: include=, exclude=, groups=, exclude-groups=`,
+		"config n on B exclude=t,,u":     `"exclude=t,,u": the list has an empty or duplicate entry; accepted: ENTRY,ENTRY`,
+		"expect config n on B include=(": `"(": not an RE2 pattern: error parsing regexp: missing closing ): ` + "`(`",
+		"until config n on A exclude=t": `"n": cluster A is not the destination of a mirror with this name; ` +
+			`accepted: m on B, m on A, n on B`,
 	} {
 		refused(t, head+line, "x.scn:14: "+want)
 	}

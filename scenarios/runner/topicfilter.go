@@ -51,7 +51,8 @@ func (r *Execution) pendingExclusions() (list []exclusion) {
 	for _, t := range l.Topics {
 		for c := range id.Cluster(l.Clusters) {
 			if _, excluded := l.TopicRejected(c, t.Mirror[c], t.ID); excluded && t.Desired[c] == record.WantMirroring {
-				list = append(list, exclusion{format.MirrorRef{Cluster: r.Names.Cluster(c), Name: r.Names.Mirror(t.Mirror[c])}, r.bareName(t.ID)})
+				mirror := format.MirrorRef{Cluster: r.Names.Cluster(c), Name: r.Names.Mirror(t.Mirror[c])}
+				list = append(list, exclusion{mirror, r.bareName(t.ID)})
 			}
 		}
 	}

@@ -189,7 +189,8 @@ func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *check.Rep
 			l.Was.Desired.String(), l.Was.DesiredBy, r)
 	}
 	if byInclude, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); byInclude || byExclude {
-		reportWrite(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", which its topic lists reject", l.Was.DesiredBy, r)
+		topic := l.Topology.Names.Topic(e.Partition.Topic)
+		reportWrite(l, e, "started mirroring "+topic+", which its topic lists reject", l.Was.DesiredBy, r)
 	}
 }
 

@@ -27,7 +27,8 @@ func traceUnder(t *testing.T, revision, steps string) []*Row {
 func TestTraceUsesTheRevisionsNames(t *testing.T) {
 	for revision, c := range map[string]struct{ want, not []string }{
 		"add-remove": {
-			[]string{"AddTopicsToMirrorRequest", "AddTopicsToMirrorResponse", "RemoveTopicsFromMirrorRequest", "RemoveTopicsFromMirrorResponse",
+			[]string{"AddTopicsToMirrorRequest", "AddTopicsToMirrorResponse",
+				"RemoveTopicsFromMirrorRequest", "RemoveTopicsFromMirrorResponse",
 				"ConfigRecord{t mirror.name=m}", "ConfigRecord{t mirror.name=m.removed}"},
 			[]string{"MirrorTopic"},
 		},
