@@ -362,6 +362,9 @@ func subjectsOf(request wire.Body) []subject {
 		if r.GroupFilter != nil {
 			m = r.GroupFilter.Mirror
 		}
+		if r.TopicFilter != nil {
+			m = r.TopicFilter.Mirror
+		}
 	case *wire.AlterPartitionReassignmentsRequest:
 		p = r.Partition
 	case *wire.ElectLeadersRequest:
@@ -458,7 +461,7 @@ func (a *admin) Waits(yield func(what string) bool) {
 		if c.correlation != 0 {
 			what = "a response from " + describeNode(c.peer)
 		}
-		if !yield(c.request.API().String() + " waits for " + what) {
+		if !yield(wire.MessageOf(c.request).String() + " waits for " + what) {
 			return
 		}
 	}
