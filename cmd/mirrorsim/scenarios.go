@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -241,7 +242,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"or a false \"wrong\" line always fails. For the first two, the output names the fix with which the run would pass.\n" +
 			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
 			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
-			"broken no rule and the line depends on timing or on the handling of a failure. --set declares an option of the leader.\n" +
+			"broken no rule and differs only in timing or in its way of handling a failure. --set declares an option of the leader.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
 			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
 			"With --leader, a scenario or \"wrong\" line that needs an undeclared option is skipped and named. So is one that\n" +
@@ -392,6 +393,7 @@ func (rep *verified) verifyScenario(
 		skippedLines = io.Discard
 	}
 	before, caveats := *rep, verifyCaveats{Scenario: name}
+	var leaders explain.LeaderTally // of this scenario
 	for _, x := range checks {
 		if x.Skipped != "" {
 			rep.skip(skippedLines, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
@@ -400,6 +402,9 @@ func (rep *verified) verifyScenario(
 		failure, known, err := rep.diagnose(ctx, s, d, x, level)
 		if err == nil || ctx.Err() != nil && failure != nil { // an interruption loses only the names of a failure's findings
 			rep.add(out, &caveats, x, failure, known)
+			if rep.LeaderTally != nil && known != nil {
+				leaders.Add(x.Result, known, "")
+			}
 		} else if ctx.Err() == nil {
 			return err
 		}
@@ -412,6 +417,9 @@ func (rep *verified) verifyScenario(
 	runs := checkers.Several(rep.Runs-before.Runs, "run", "runs")
 	failed := len(rep.Problems) - len(before.Problems)
 	fmt.Fprintf(out, "%-18s %s, %d failed\n", name, runs, failed)
+	if leaders.Runs > 0 {
+		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
+	}
 	for _, line := range (&runner.Caveats{Excused: caveats.Excused, OutOfScope: caveats.OutOfScope}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}

@@ -45,7 +45,11 @@ func (f *verifyFlags) describesBuiltIn(s *format.Scenario) bool {
 
 func (rep *verified) skip(out io.Writer, x verifySkipped) {
 	rep.Skipped = append(rep.Skipped, x)
-	fmt.Fprintf(out, "SKIPPED %s: needs the built-in leader for %s\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), strings.Join(x.Needs, ", "))
+	reason := "needs the built-in leader for %s"
+	if x.Wrong == "" && strings.Contains(x.Needs[0], "=") {
+		reason = "needs %s, which the leader has not declared"
+	}
+	fmt.Fprintf(out, "SKIPPED %s: "+reason+"\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), strings.Join(x.Needs, ", "))
 }
 
 // skippedScenarios counts the scenarios of which nothing was run.

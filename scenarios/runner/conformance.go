@@ -37,8 +37,9 @@ func (m *monitoredMachine) Step(in leader.Input) leader.Output {
 	if in.Kind == leader.Elected {
 		m.config = in.Config
 	}
-	r.Result.LeaderMetFailure = r.Result.LeaderMetFailure || in.Failure != "" || in.Error == leader.TimedOut
-	if err := m.monitor.Observe(in, out); err != nil {
+	err := m.monitor.Observe(in, out)
+	r.Result.OwnFailureHandling = r.Result.OwnFailureHandling || m.monitor.OwnFailureHandling()
+	if err != nil {
 		var now id.Duration
 		if r.World != nil { // which it is not while the nodes boot
 			now = r.World.Now()

@@ -68,8 +68,8 @@ type Result struct {
 	// Nonconformance says where a leader under test first broke a rule of the KIP's text, of our reading of it, or of an option that it
 	// has declared. It is "" if the leader never did, and under any revision but add-remove and start-stop. By itself it is no violation.
 	Nonconformance string
-	// LeaderMetFailure says that such a leader had to handle a failure, which the KIP's text does not cover.
-	LeaderMetFailure bool
+	// OwnFailureHandling says that such a leader has handled a failure in another way than the kip leader, as the rules allow.
+	OwnFailureHandling bool
 
 	Deliveries, Events, Choices uint64
 	Virtual                     id.Duration

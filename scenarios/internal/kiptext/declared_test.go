@@ -117,7 +117,7 @@ func TestAnUndeclaredOptionIsNamed(t *testing.T) {
 // Stop 5.2 says "the current leader epoch", and Stop 4 moves any partition to STOPPING.
 func TestTheTextIsNotBlamedForOurReading(t *testing.T) {
 	for scenario, option := range map[string]string{"epoch-of-the-leader": "epoch-source=leader", "grown-and-stopped": "unknown-stop=stopping"} {
-		if got := brokenRule(t, scenario, following(t, "start-stop", option)); !strings.Contains(got, "The KIP's text allows that") {
+		if got := brokenRule(t, scenario, following(t, "start-stop", option)); !strings.Contains(got, "That rule is our reading") {
 			t.Errorf("%s: %q", option, got)
 		}
 	}
@@ -189,4 +189,23 @@ func TestGivingUpOnAnInheritedFailureIsCaught(t *testing.T) {
 		}
 	}
 	t.Error("no run shows the mistake")
+}
+
+// The freedom to handle failures must not excuse a leader whose short outages add up until it gives up.
+func TestFailuresThatAreNeverForgottenAreCaught(t *testing.T) {
+	keepsCount := func(in leader.Input, step func(leader.Input) leader.Output) leader.Output {
+		if in.Kind == leader.WriteState && in.Record != nil && in.Record.State == kip1279.Mirroring {
+			in.Record = new(*in.Record)
+			in.Record.Attempts = 0 // so that the kip leader sees no need to store 0
+		}
+		return step(in)
+	}
+	s := named(t, "S9")
+	d, err := runner.ChooseWithLeader(s, "start-stop", nil, editedLeader(keepsCount))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, failure := verdict(t, s, d, runner.Options{}); !strings.Contains(failure, "attempts") {
+		t.Errorf("the failure is %q", failure)
+	}
 }

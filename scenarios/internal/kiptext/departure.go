@@ -57,9 +57,9 @@ func (m Monitor) explain(d *departure, in leader.Input, out leader.Output) error
 	case d.steps != "":
 		message += "That contradicts the KIP's text (" + d.steps + ")"
 	default:
-		message += "The KIP's text allows that, but our reading of it does not"
+		message += "That rule is our reading: the KIP's text does not state it"
 	}
-	if len(fitting) > 0 {
+	if len(fitting) > 0 && len(broken) == 0 {
 		message += ". If it is intended, declare it with " + strings.Join(fitting, " or ")
 	}
 	return errors.New(message)

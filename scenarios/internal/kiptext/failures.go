@@ -1,6 +1,8 @@
 package kiptext
 
 import (
+	"slices"
+
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 )
@@ -33,13 +35,34 @@ func (f *failures) entered(request leader.Kind, previous, r leader.Record) {
 	}
 }
 
+// OwnFailureHandling reports whether the leader has handled a failure otherwise than the kip leader, in a way that the rules allow.
+func (m *Monitor) OwnFailureHandling() bool { return m.ownFailureHandling }
+
+// noteFailureHandling compares the answer to a failure with the kip leader's.
+func (m *Monitor) noteFailureHandling(in leader.Input, out leader.Output) {
+	fails := slices.ContainsFunc(out.Commands, func(c leader.Command) bool { return c.Record != nil && c.Record.State == kip1279.Failed })
+	stops := slices.ContainsFunc(out.Commands, func(c leader.Command) bool { return c.Kind == leader.StopTopic })
+	switch {
+	case in.Failure == leader.SourceDeleted && !stops,
+		in.Failure != "" && in.Failure != leader.SourceDeleted && !m.waitsForState(),
+		in.Error == leader.TimedOut && fails:
+		m.ownFailureHandling = true
+	}
+}
+
 func (m *Monitor) checkFailure(r *leader.Record) *departure {
 	tiered := r.Reason == leader.RemoteStorage && m.view.Tiered
 	if r.Reason == "" || !tiered && r.Reason != m.failures.cause && r.Reason != m.refusal() {
 		return departs("stores FAILED with the reason %q, which no reply has given it", r.Reason)
 	}
-	if count := m.failures.consecutive + 1; r.Reason.Retryable() && count <= m.config.RetryAttempts && !m.retries(*r) {
+	switch count := m.failures.consecutive + 1; {
+	case !r.Reason.Retryable():
+	case count <= m.config.RetryAttempts && !m.retries(*r):
 		return departs("gives up with attempts=%d, but this is consecutive failure %d of %d", r.Attempts, count, m.config.RetryAttempts)
+	case int64(r.Attempts) > count:
+		return departs("stores FAILED with attempts=%d, but this is consecutive failure %d", r.Attempts, count)
+	case int64(r.Attempts) < count:
+		m.ownFailureHandling = true
 	}
 	return nil
 }
@@ -49,19 +72,27 @@ func (m *Monitor) retries(failed leader.Record) bool {
 	return failed.Reason.Retryable() && failed.Attempts >= 0 && int64(failed.Attempts) <= m.config.RetryAttempts
 }
 
-// backOff adds up the sleeps in FAILED, in milliseconds.
-type backOff struct{ slept, sleeping int64 }
+// backOff is the wait in FAILED.
+type backOff struct {
+	slept, sleeping int64 // in milliseconds
+	sourceAnswered  bool
+}
 
 func (b *backOff) note(in leader.Input) {
 	if in.Kind == leader.Sleep {
 		b.slept, b.sleeping = b.slept+b.sleeping, 0
 	}
+	b.sourceAnswered = b.sourceAnswered || (in.Kind == leader.FindSource || in.Kind == leader.LookUp) && in.Failure == ""
 }
 
 // backedOff reports whether a FAILED partition may be retried. Half of the first delay leaves room for jitter. Only a divergence needs
 // the operator: a retry after any other failure finds its cause again.
 func (m *Monitor) backedOff() bool {
-	return m.record.Reason != leader.SourceDiverged && m.work.backOff.slept >= min(m.config.RetryMillis, m.config.RetryMaxMillis)/2
+	b := &m.work.backOff
+	if m.record.Reason == leader.SourceUnreachable && b.sourceAnswered {
+		return true
+	}
+	return m.record.Reason != leader.SourceDiverged && b.slept >= min(m.config.RetryMillis, m.config.RetryMaxMillis)/2
 }
 
 // checkBackOff judges a sleep in FAILED. The sleeps may exceed the configured delay by one doubling, and by those of any other state.
@@ -69,8 +100,9 @@ func (m *Monitor) checkBackOff(millis int64) *departure {
 	const maxDoublings = 20
 	b := &m.work.backOff
 	b.sleeping = millis
-	doublings := min(max(m.record.Attempts, 1), maxDoublings)
-	if most := min(m.config.RetryMillis<<doublings, m.config.RetryMaxMillis) + maxSleepMillis; m.retries(m.record) && b.slept+millis > most {
+	delay := min(m.config.RetryMillis<<min(max(m.record.Attempts, 1)-1, maxDoublings), m.config.RetryMaxMillis)
+	m.ownFailureHandling = m.ownFailureHandling || millis != delay || !m.retries(m.record)
+	if most := min(2*delay, m.config.RetryMaxMillis) + maxSleepMillis; m.retries(m.record) && b.slept+millis > most {
 		return departs("backs off for %d ms after failure %d, instead of at most %d ms", b.slept+millis, m.record.Attempts, most)
 	}
 	return nil

@@ -80,10 +80,9 @@ func (m *Monitor) fetched(res *leader.Fetched) {
 	if !f.agreed || m.state() != kip1279.Mirroring {
 		return
 	}
-	// A leader may drop a response while it reads or stores the state, and one that it cannot append yet.
-	waits := f.blocked || m.checkLowered(leader.Append) != nil
-	f.startDue = res.LogStart > m.view.Log.Start && !m.waitsForState() && !waits
-	if len(res.Batches) > 0 || waits {
+	// A leader may drop a response while it reads or stores the state, and one that has to wait for a bump.
+	f.startDue = res.LogStart > m.view.Log.Start && !m.waitsForState() && !f.blocked
+	if len(res.Batches) > 0 {
 		return
 	}
 	if f.fetch.LongPoll {
@@ -91,7 +90,9 @@ func (m *Monitor) fetched(res *leader.Fetched) {
 	} else {
 		m.progress.mustBackOff = true
 	}
-	m.fetchSucceeded()
+	if m.checkLowered(leader.Append) == nil { // otherwise the leader may drop the response
+		m.fetchSucceeded()
+	}
 }
 
 func (m *Monitor) fetchSucceeded() {

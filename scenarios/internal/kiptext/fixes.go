@@ -133,5 +133,8 @@ func (m *Monitor) checkLowering(c leader.Command) *departure {
 	if state := m.state(); c.Lower && m.rules.Fixes.LowersOffsets && (state == kip1279.Unknown || state == kip1279.Stopped) {
 		return departs("lowers the group offsets in %s", state).under("offset-reclamp")
 	}
+	if m.checkLowered(leader.Append) != nil { // it may drop the last response for this
+		m.work.fetcher.startDue = false
+	}
 	return nil
 }

@@ -127,21 +127,32 @@ func resumesStop(in leader.Input, step func(leader.Input) leader.Output) leader.
 	}
 }
 
+// truncatesInSteps removes the last batch before it truncates to the LME.
+func truncatesInSteps(in leader.Input, step func(leader.Input) leader.Output) leader.Output {
+	out := step(in)
+	tail := in.View.Tail
+	if in.Kind == leader.LookUp && in.Failure == "" && len(tail) > 0 && out.Commands[0].Offset < tail[len(tail)-1].Base {
+		out.Commands = slices.Insert(out.Commands, 0, leader.Command{Kind: leader.Truncate, Offset: tail[len(tail)-1].Base})
+	}
+	return out
+}
+
 // freeLeaders differ from the kip leader only where the text is silent.
 func freeLeaders() map[string]*protocol.Leader {
 	leaders := map[string]*protocol.Leader{"short sleeps": hesitantLeader(1, 20), "longer sleeps": hesitantLeader(2, 200)}
 	for name, e := range map[string]edit{
-		"the kip leader":      nil,
-		"slow writes":         onCommand(leader.WriteState, func(c *leader.Command) { c.BackOff = true }),
-		"longer waits":        onCommand(leader.Await, func(c *leader.Command) { c.Until.MinISR = true }),
-		"extra requests":      onOutput(leader.Changed, add(leader.Command{Kind: leader.LookUpOwn}, leader.Command{Kind: leader.LowerOffsets})),
-		"single appends":      onCommand(leader.Append, func(c *leader.Command) { c.Count = 1 }),
-		"a larger bump":       onCommand(leader.Bump, func(c *leader.Command) { c.Epoch += 5 }),
-		"a constant back-off": onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 5000 }),
-		"all markers at once": allMarkersAtOnce,
-		"no FAILED":           neverFails,
-		"no stop-topic":       keepsDeletedTopic,
-		"a resumed stop":      resumesStop,
+		"the kip leader":        nil,
+		"slow writes":           onCommand(leader.WriteState, func(c *leader.Command) { c.BackOff = true }),
+		"longer waits":          onCommand(leader.Await, func(c *leader.Command) { c.Until.MinISR = true }),
+		"extra requests":        onOutput(leader.Changed, add(leader.Command{Kind: leader.LookUpOwn}, leader.Command{Kind: leader.LowerOffsets})),
+		"single appends":        onCommand(leader.Append, func(c *leader.Command) { c.Count = 1 }),
+		"a larger bump":         onCommand(leader.Bump, func(c *leader.Command) { c.Epoch += 5 }),
+		"a constant back-off":   onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 5000 }),
+		"all markers at once":   allMarkersAtOnce,
+		"no FAILED":             neverFails,
+		"no stop-topic":         keepsDeletedTopic,
+		"a stepwise truncation": truncatesInSteps,
+		"a resumed stop":        resumesStop,
 	} {
 		leaders[name] = editedLeader(e)
 	}

@@ -29,6 +29,8 @@ type Monitor struct {
 	progress  progress
 	lastSleep int64 // in milliseconds
 	late      int   // consecutive inputs after which the leader has put off something that was due
+
+	ownFailureHandling bool
 }
 
 // work is how far the leader is in its state. Storing or reading the same state again does not reset it.
@@ -62,6 +64,7 @@ func (m *Monitor) observe(in leader.Input, out leader.Output) *departure {
 			return d
 		}
 	}
+	m.noteFailureHandling(in, out)
 	if d := m.checkAccess(out.Access); d != nil {
 		return d
 	}
@@ -154,6 +157,7 @@ func (m *Monitor) checkCommand(c leader.Command) *departure {
 func (m *Monitor) otherCommand(c leader.Command) *departure {
 	switch {
 	case c.Kind == leader.LookUp, c.Kind == leader.FindSource:
+		m.ownFailureHandling = m.ownFailureHandling || m.state() == kip1279.Failed
 		return nil
 	case c.Kind == leader.Bump && m.state() != kip1279.Stopping && m.state() != kip1279.Stopped && m.known:
 		return m.checkFencingBump(c)

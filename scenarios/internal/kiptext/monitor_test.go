@@ -224,6 +224,7 @@ func TestMistakesInFailing(t *testing.T) {
 		{"S9", onRecord(kip1279.Failed, func(r *leader.Record) { r.Attempts = -1 }), "gives up with attempts=-1"},
 		{"S9", onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 60_000 }), "backs off for 60000 ms"},
 		{"S9", onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 1 }), "goes from FAILED to MIRRORING"},
+		{"S9", onRecord(kip1279.Failed, func(r *leader.Record) { r.Attempts++ }), "attempts=2, but this is consecutive failure 1"},
 		{"S9", without(leader.Sleep), "goes from FAILED to MIRRORING"},
 		{"S9-recover", onInput(func(in *leader.Input) { in.View.Recovery = 0 }), "stays in FAILED"},
 	})

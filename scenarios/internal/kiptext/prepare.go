@@ -132,14 +132,17 @@ func (m *Monitor) truncateToLME(offset int64) *departure {
 	if d := m.checkLookUps(); d != nil {
 		return d
 	}
-	if want := min(m.truncation(), m.view.Log.End); min(offset, m.view.Log.End) != want {
+	want := min(m.truncation(), m.view.Log.End)
+	if offset < want {
 		epoch := int32(kip1279.None)
 		if lme := m.lme(); lme != nil {
 			epoch = lme.Epoch
 		}
 		return departs("truncates to offset %d, but LME %d gives offset %d", offset, epoch, want).from("Add 7").under("marker")
 	}
-	m.work.preparing.phase = truncated
+	if min(offset, m.view.Log.End) == want { // otherwise a further truncation has to follow
+		m.work.preparing.phase = truncated
+	}
 	m.work.fetcher.due = kip1279.Action{} // a response from before says nothing about the truncated log
 	return m.checkRefilled(offset)
 }

@@ -131,7 +131,7 @@ func (m *Monitor) busy() bool {
 	case kip1279.Pausing, kip1279.Stopping:
 		return m.waitsFor(leader.WriteLME, leader.Bump, leader.Truncate, leader.AppendMarkers, leader.LowerOffsets, leader.Await, leader.Sleep)
 	case kip1279.Failed:
-		return m.waitsFor(leader.Sleep) || !m.retries(m.record) || m.requested(true) == kip1279.Failed
+		return m.waitsFor(leader.Sleep, leader.FindSource, leader.LookUp) || !m.retries(m.record) || m.requested(true) == kip1279.Failed
 	default:
 		return true
 	}

@@ -147,6 +147,10 @@ func (m *Monitor) mustRecordLME() bool {
 func (m *Monitor) withholdsLME() bool { return m.rules.Fixes.ComparesLogs && !m.record.Aligned }
 
 func (m *Monitor) recordLME(c leader.Command) *departure {
+	stored, index := m.stopState().Stored, slices.Index(m.rules.Stop.Steps[:], kip1279.RecordLME)
+	if index < m.position() && stored != nil && *stored == *c.LME && c.Record != nil && c.Record.Run == m.record.Run {
+		return m.checkSharedFields(c.Record) // the write changes nothing
+	}
 	if d := m.start(kip1279.RecordLME, c); d != nil {
 		return d
 	}
