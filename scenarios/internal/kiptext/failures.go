@@ -75,14 +75,21 @@ func (m *Monitor) retries(failed leader.Record) bool {
 // backOff is the wait in FAILED.
 type backOff struct {
 	slept, sleeping int64 // in milliseconds
+	untried         int64 // the part of slept since the source was last asked
 	sourceAnswered  bool
 }
 
 func (b *backOff) note(in leader.Input) {
-	if in.Kind == leader.Sleep {
-		b.slept, b.sleeping = b.slept+b.sleeping, 0
+	switch in.Kind {
+	case leader.Sleep:
+		b.slept, b.untried, b.sleeping = b.slept+b.sleeping, b.untried+b.sleeping, 0
+	case leader.FindSource, leader.LookUp:
+		b.sourceAnswered = in.Failure == ""
+		if !b.sourceAnswered {
+			b.untried = 0
+		}
+	default:
 	}
-	b.sourceAnswered = b.sourceAnswered || (in.Kind == leader.FindSource || in.Kind == leader.LookUp) && in.Failure == ""
 }
 
 // backedOff reports whether a FAILED partition may be retried. Half of the first delay leaves room for jitter. Only a divergence needs
@@ -102,8 +109,8 @@ func (m *Monitor) checkBackOff(millis int64) *departure {
 	b.sleeping = millis
 	delay := min(m.config.RetryMillis<<min(max(m.record.Attempts, 1)-1, maxDoublings), m.config.RetryMaxMillis)
 	m.ownFailureHandling = m.ownFailureHandling || millis != delay || !m.retries(m.record)
-	if most := min(2*delay, m.config.RetryMaxMillis) + maxSleepMillis; m.retries(m.record) && b.slept+millis > most {
-		return departs("backs off for %d ms after failure %d, instead of at most %d ms", b.slept+millis, m.record.Attempts, most)
+	if most := min(2*delay, m.config.RetryMaxMillis) + maxSleepMillis; m.retries(m.record) && b.untried+millis > most {
+		return departs("backs off for %d ms after failure %d, instead of at most %d ms", b.untried+millis, m.record.Attempts, most)
 	}
 	return nil
 }
