@@ -2,17 +2,21 @@ package main
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 )
 
 // outcome classifies a sequence by its first difference.
 type outcome string
 
-// docs/fidelity.md explains the one deliberate difference, failedReplay.
+// docs/fidelity.md explains the deliberate differences.
 const (
-	identical    outcome = "identical"
-	failedReplay outcome = "deliberate (failed replay)"
-	unexplained  outcome = "unexplained"
+	identical     outcome = "identical"
+	failedReplay  outcome = "deliberate (failed replay)"
+	partialAppend outcome = "deliberate (partial append)"
+	epochReturns  outcome = "deliberate (producer epoch falls within an append)"
+	unexplained   outcome = "unexplained"
 )
 
 // comparison is a sequence up to and including its first difference, with the two answers that differ.
@@ -46,11 +50,54 @@ func compare(kafka oracle, ops []op) (comparison, error) {
 		return comparison{}, err
 	}
 	c := firstDifference(ops, answers)
-	if c.kafka == "offline INVALID_TXN_STATE" {
+	const rejected = "INVALID_TXN_STATE"
+	switch {
+	case c.outcome == identical:
+	case c.kafka == "offline "+rejected:
 		c.outcome = failedReplay
+	case endsWithChunk(c.ops) && strings.HasPrefix(c.kafka, rejected) && strings.HasPrefix(c.model, rejected):
+		c.outcome = partialAppend
+	case epochFallsInChunk(c.ops) && c.differsInProducerState():
+		c.outcome = epochReturns
 	}
 	return c, nil
 }
+
+// endsWithChunk reports whether the last operation is a batch that is appended together with an earlier one.
+func endsWithChunk(ops []op) bool {
+	if last := ops[len(ops)-1].verb; last != stage && last != replicate {
+		return false
+	}
+	for _, o := range slices.Backward(ops[:len(ops)-1]) {
+		if o.verb == stage || o.verb == replicate {
+			return o.verb == stage
+		}
+	}
+	return false
+}
+
+// epochFallsInChunk reports whether an append of several batches has one whose producer epoch is below an earlier one of its producer.
+func epochFallsInChunk(ops []op) bool {
+	highest := map[int64]int64{}
+	for i, o := range ops {
+		if producer, epoch := o.args[argProducer], o.args[argProducerEpoch]; o.kind != "" && producer >= 0 {
+			if epoch < highest[producer] && endsWithChunk(ops[:i+1]) {
+				return true
+			}
+			highest[producer] = max(highest[producer], epoch)
+		}
+	}
+	return false
+}
+
+// differsInProducerState reports whether the difference is in the producer entries, or in a write that is checked against them.
+func (c comparison) differsInProducerState() bool {
+	return c.ops[len(c.ops)-1].verb == produce || withoutProducers(c.kafka) == withoutProducers(c.model)
+}
+
+var producerEntries = regexp.MustCompile(`; producers[^;]*`)
+
+func withoutProducers(answer string) string { return producerEntries.ReplaceAllString(answer, "") }
 
 // minimize removes operations and lowers offsets until no such step preserves the outcome.
 func minimize(kafka oracle, c comparison) (comparison, error) {

@@ -1,6 +1,9 @@
 package main
 
-import "math/rand/v2"
+import (
+	"math/rand/v2"
+	"slices"
+)
 
 const sequenceLength = 60
 
@@ -12,6 +15,7 @@ type generator struct {
 	sent        []op // earlier appends, for retries
 
 	gaps, fallingEpochs, badProducers bool
+	manyAborts                        bool // most batches are transactional, and most transactions are short and aborted
 }
 
 // generate returns the sequence of a seed. Each sequence enables a random subset of the features (swarm testing).
@@ -19,6 +23,9 @@ func generate(seed uint64) []op {
 	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), log: newModelLog()}
 	g.gaps, g.fallingEpochs, g.badProducers = g.oneIn(2), g.oneIn(3), g.oneIn(2)
 	verbs := []verb{produce, produce, produce, produce, produce, produce, replicate, replicate, highWatermark, highWatermark}
+	if g.manyAborts = g.oneIn(2); g.oneIn(2) { // a follower that catches up, and a consumer
+		verbs = append(verbs[4:], slices.Repeat([]verb{stage, fetch, fetch}, 3)...)
+	}
 	for _, v := range []verb{elect, deleteRecords, deleteRecords, truncate, truncate, roll, restart, crash, powerLoss} {
 		if g.oneIn(2) {
 			verbs = append(verbs, v)
@@ -26,8 +33,16 @@ func generate(seed uint64) []op {
 	}
 	ops := make([]op, sequenceLength)
 	for i := range ops {
-		ops[i] = g.draw(verbs[g.IntN(len(verbs))])
-		g.log.apply(ops[i])
+		choices := verbs
+		if i > 0 && ops[i-1].verb == stage {
+			choices = []verb{stage, stage, stage, stage, stage, stage, replicate}
+		}
+		ops[i] = g.draw(choices[g.IntN(len(choices))])
+		applied := ops[i]
+		if applied.verb == stage { // so that the next batch continues this one
+			applied.verb = replicate
+		}
+		g.log.apply(applied)
 	}
 	return ops
 }
@@ -37,14 +52,14 @@ func (g *generator) oneIn(n int) bool { return g.IntN(n) == 0 }
 func (g *generator) draw(v verb) op {
 	o := op{verb: v}
 	switch v {
-	case produce, replicate:
+	case produce, replicate, stage:
 		o = g.batch()
 		o.verb = v
 		if g.oneIn(10) {
 			g.changeLeader()
 		}
 		o.args[argLeaderEpoch] = g.leaderEpoch
-		if v == replicate && g.gaps {
+		if v != produce && g.gaps {
 			o.args[argGap] = g.Int64N(3)
 		}
 	case elect:
@@ -52,6 +67,11 @@ func (g *generator) draw(v verb) op {
 		o.args[0] = g.leaderEpoch
 	case powerLoss:
 		o.args = arguments{g.offset(), g.Int64N(4), g.Int64N(3)}
+	case fetch:
+		if g.log.HighWatermark() < g.log.End() && g.oneIn(2) {
+			return op{verb: highWatermark, args: arguments{g.log.End()}}
+		}
+		o.args = arguments{g.log.Start() + g.Int64N(g.log.LastStable()-min(g.log.Start(), g.log.LastStable())+2), 1 + g.Int64N(8)}
 	case roll:
 	default:
 		o.args[0] = g.offset()
@@ -85,6 +105,9 @@ func (g *generator) batch() op {
 		return g.sent[n-1-g.IntN(min(n, 15))]
 	}
 	producer, records := g.Int64N(4), 1+g.Int64N(3)
+	if g.manyAborts && !g.oneIn(6) {
+		producer = 2 + g.Int64N(6)/5
+	}
 	if producer == 0 {
 		return op{kind: data, args: arguments{0, records, -1, -1, -1}}
 	}
@@ -97,6 +120,9 @@ func (g *generator) batch() op {
 	kind := data
 	if producer > 1 || g.badProducers && g.oneIn(5) {
 		kind = []batchKind{txn, txn, txn, verified, commit, abort}[g.IntN(6)]
+	}
+	if g.manyAborts && producer > 1 && g.oneIn(3) {
+		kind = abort
 	}
 	if kind == commit || kind == abort {
 		records, epoch, sequence = 1, epoch+1, 1

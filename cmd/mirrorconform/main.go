@@ -23,7 +23,7 @@ func main() {
 	classPath := flag.String("classpath", "", "Java class `path` with kafka-storage and its dependencies (make conformance sets it)")
 	ops := flag.Int("ops", 100000, "compare at least this many operations")
 	seed := flag.Uint64("seed", uint64(rand.Uint32()), "seed of the first sequence; the default is random")
-	examples := flag.Bool("examples", false, "also print a minimized example of the deliberate difference")
+	examples := flag.Bool("examples", false, "also print a minimized example of each deliberate difference")
 	testdata := flag.String("record", "", "instead of comparing, rewrite Kafka's recorded answers in this `directory`")
 	flag.Parse()
 	if *classPath == "" || *ops < 1 || flag.NArg() > 0 {
@@ -64,7 +64,7 @@ func sweep(w io.Writer, kafka oracle, first uint64, ops int, examples bool) erro
 		}
 	}
 	fmt.Fprintf(w, "Compared %d operations in %d sequences (seeds %d-%d):\n", compared, seed-first, first, seed-1)
-	for _, o := range []outcome{identical, failedReplay, unexplained} {
+	for _, o := range []outcome{identical, failedReplay, partialAppend, epochReturns, unexplained} {
 		fmt.Fprintf(w, "%8d  %s\n", counts[o], o)
 	}
 	if counts[unexplained] > 0 {
@@ -86,7 +86,7 @@ func recordAnswers(kafka oracle, dir string) error {
 		if err != nil {
 			return fmt.Errorf("seed %d: %w", seed, err)
 		}
-		if c.outcome == failedReplay {
+		if c.outcome != identical && c.outcome != unexplained {
 			c.ops = c.ops[:len(c.ops)-1]
 		}
 		random = append(random, transcript{name: fmt.Sprint("seed ", seed), ops: c.ops})

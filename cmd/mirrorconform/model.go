@@ -2,7 +2,7 @@ package main
 
 import (
 	"fmt"
-	"math"
+	"slices"
 	"strings"
 
 	"mirrorsim/model/disk"
@@ -18,21 +18,25 @@ import (
 // modelLog runs operations on a plog.Log, with the calls that model/replica makes.
 type modelLog struct {
 	*plog.Log
-	disk  disk.Disk
-	files *disk.Partition
-	out   node.Effects
+	disk   disk.Disk
+	files  *disk.Partition
+	out    node.Effects
+	staged []op
 }
 
-// noResets is the log's configuration. It is never consulted: Kafka 4.4.0 has no MIRROR_PID_RESET.
-type noResets struct{}
+// kafkaRules is the log's configuration.
+type kafkaRules struct{}
 
-// ResetClearsTransactions implements plog.Rules.
-func (noResets) ResetClearsTransactions() bool { return false }
+// ResetClearsTransactions implements plog.Rules. It is never consulted: Kafka 4.4.0 has no MIRROR_PID_RESET.
+func (kafkaRules) ResetClearsTransactions() bool { return false }
+
+// IndexesAfterFetch is abort-index=kafka.
+func (kafkaRules) IndexesAfterFetch() bool { return true }
 
 func newModelLog() *modelLog {
 	m := &modelLog{}
 	m.files = m.disk.Create(id.Partition{Topic: 1})
-	m.Log = plog.Open(m.files, noResets{}, &m.out)
+	m.Log = plog.Open(m.files, kafkaRules{}, &m.out)
 	return m
 }
 
@@ -50,11 +54,11 @@ func (m *modelLog) apply(o op) string {
 	case produce:
 		return m.produce(o)
 	case replicate:
-		b := batchOf(o).At(m.End()+o.args[argGap], int32(n))
-		if m.AppendAsIs(b, b.LeaderEpoch, event.FromLeader, &m.out); m.End() <= b.Base {
-			return wire.InvalidTxnState.String()
-		}
-		return fmt.Sprint("at ", b.Base)
+		return m.replicate(o)
+	case stage:
+		m.staged = append(m.staged, o)
+	case fetch:
+		return m.fetch(n, int(o.args[1]))
 	case elect:
 		m.AssignEpoch(int32(n), m.End(), &m.out)
 	case highWatermark:
@@ -74,6 +78,44 @@ func (m *modelLog) apply(o op) string {
 		m.reopen(n, int(o.args[1]), int(o.args[2]))
 	}
 	return "ok"
+}
+
+// replicate appends the staged batches and that of last, as a follower appends a fetch response.
+func (m *modelLog) replicate(last op) string {
+	ops, before := append(m.staged, last), m.End()
+	m.staged = nil
+	defer m.FinishAppend(before)
+	for _, o := range ops {
+		b := batchOf(o).At(m.End()+o.args[argGap], int32(o.args[argLeaderEpoch]))
+		if m.AppendAsIs(b, b.LeaderEpoch, event.FromLeader, &m.out); m.End() <= b.Base {
+			return wire.InvalidTxnState.String()
+		}
+	}
+	return fmt.Sprint("at ", before+ops[0].args[argGap])
+}
+
+// fetch returns the offsets of at most limit batches from one segment, as Kafka reads them, and the aborted transactions that are listed.
+func (m *modelLog) fetch(from int64, limit int) string {
+	if next := m.Read(m.HighWatermark(), m.End(), 1); m.HighWatermark() < m.End() && (next == nil || next[0].Base != m.HighWatermark()) {
+		return "skipped" // Kafka's read would move the high watermark to the start of a batch
+	}
+	m.SetHighWatermark(m.HighWatermark(), 0, &m.out) // Kafka's read can refresh the last stable offset, so both sides do
+	if from < m.Start() || from > m.End() {
+		return wire.OffsetOutOfRange.String()
+	}
+	batches := m.Read(from, m.LastStable(), limit)
+	if len(batches) == 0 || from >= m.LastStable() {
+		return "nothing"
+	}
+	if i := slices.IndexFunc(m.files.Segments, func(base int64) bool { return base > batches[0].Base }); i >= 0 {
+		batches = m.Read(from, min(m.LastStable(), m.files.Segments[i]), limit)
+	}
+	last := batches[len(batches)-1].Last
+	answer := fmt.Sprintf("read %d-%d aborted", batches[0].Base, last)
+	for _, t := range m.AbortedInFetch(from, last+1) {
+		answer += fmt.Sprintf(" %d:%d", t.ProducerID, t.First)
+	}
+	return answer
 }
 
 func (m *modelLog) produce(o op) string {
@@ -125,7 +167,7 @@ func (m *modelLog) reopen(hw int64, lostBatches, lostEpochs int) {
 	f.BatchesSynced = len(f.Batches) - len(m.Read(active, m.End(), lostBatches))
 	f.EpochsSynced = max(0, len(f.Epochs)-lostEpochs)
 	m.disk.PowerLoss(func(_ disk.File, synced, _ int64) int64 { return synced })
-	m.Log = plog.Open(f, noResets{}, &m.out)
+	m.Log = plog.Open(f, kafkaRules{}, &m.out)
 }
 
 // producers returns the producer entries, as the log reports them.
@@ -142,7 +184,8 @@ func (m *modelLog) producers() []typed.ProducerReported {
 }
 
 // state lists the offsets, the leader-epoch cache (epoch:start), endOffsetFor of every epoch (epoch:end), the producers
-// (id:epoch:last sequence:start of the open transaction) and the aborted transactions (producer:first-last).
+// (id:epoch:last sequence:start of the open transaction) and the aborted transactions (producer:first-last, and >last stable
+// offset if that is above the offset after the marker).
 func (m *modelLog) state() string {
 	var s strings.Builder
 	fmt.Fprintf(&s, "; start %d lso %d hw %d end %d; epochs", m.Start(), m.LastStable(), m.HighWatermark(), m.End())
@@ -162,8 +205,14 @@ func (m *modelLog) state() string {
 		fmt.Fprintf(&s, " %d:%d:%d:%d", p.ProducerID, p.ProducerEpoch, p.LastSequence, p.TransactionStart)
 	}
 	s.WriteString("; aborted")
-	for _, t := range m.Aborted(m.Start(), math.MaxInt64) {
+	for _, t := range m.files.Aborted {
+		if t.Last < m.Start() {
+			continue
+		}
 		fmt.Fprintf(&s, " %d:%d-%d", t.ProducerID, t.First, t.Last)
+		if t.RaisedStable > 0 {
+			fmt.Fprintf(&s, ">%d", t.RaisedStable)
+		}
 	}
 	return s.String()
 }

@@ -13,6 +13,8 @@ type verb string
 const (
 	produce       verb = "produce"        // batch kind, then the arguments argLeaderEpoch to argSequence
 	replicate     verb = "replicate"      // the same, and argGap
+	stage         verb = "stage"          // as replicate, but the batch is appended with that of the next replicate, in one call
+	fetch         verb = "fetch"          // offset, batches; as a read_committed consumer
 	elect         verb = "elect"          // leader epoch
 	highWatermark verb = "high-watermark" // offset
 	deleteRecords verb = "delete-records" // offset, capped at the high watermark
@@ -24,7 +26,7 @@ const (
 	powerLoss     verb = "power-loss" // checkpointed high watermark, lost batches, lost epoch entries
 )
 
-var arity = map[verb]int{produce: 5, replicate: 6, elect: 1, highWatermark: 1, deleteRecords: 1, truncate: 1, startAt: 1,
+var arity = map[verb]int{produce: 5, replicate: 6, stage: 6, fetch: 2, elect: 1, highWatermark: 1, deleteRecords: 1, truncate: 1, startAt: 1,
 	roll: 0, restart: 1, crash: 1, powerLoss: 3}
 
 type batchKind string
@@ -39,14 +41,14 @@ const (
 
 var batchKinds = []batchKind{data, txn, verified, commit, abort}
 
-// The arguments of produce and replicate.
+// The arguments of produce, replicate and stage.
 const (
 	argLeaderEpoch = iota
 	argRecords
 	argProducer
 	argProducerEpoch
 	argSequence // for a marker, the coordinator epoch
-	argGap      // distance from the log end to the base offset
+	argGap      // distance from the log end, or from the end of the last staged batch, to the base offset
 )
 
 type arguments [argGap + 1]int64
@@ -77,7 +79,7 @@ func parseOp(line string) (op, error) {
 		return op{}, fmt.Errorf("unknown operation %q", name)
 	}
 	var least arguments
-	if o.verb == produce || o.verb == replicate {
+	if o.verb == produce || o.verb == replicate || o.verb == stage {
 		if len(words) == 0 || !slices.Contains(batchKinds, batchKind(words[0])) {
 			return op{}, fmt.Errorf("%s needs a batch kind, one of %v", name, batchKinds)
 		}

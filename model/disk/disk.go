@@ -71,6 +71,8 @@ type Partition struct {
 type Aborted struct {
 	ProducerID  int64
 	First, Last int64
+	// RaisedStable is the entry's last stable offset if that is above Last+1, and otherwise 0. Only such a one can hide later entries.
+	RaisedStable int64
 }
 
 // Disk is what one node keeps.
@@ -214,7 +216,7 @@ func (d *Disk) AppendState(dst []byte) []byte {
 			dst = word(dst, uint64(base))
 		}
 		for _, t := range p.Aborted {
-			dst = word(word(word(dst, uint64(t.ProducerID)), uint64(t.First)), uint64(t.Last))
+			dst = word(word(word(dst, uint64(t.ProducerID)), uint64(t.First)), uint64(t.Last)^uint64(t.RaisedStable)<<32)
 		}
 		for _, e := range p.Epochs {
 			dst = word(dst, uint64(e.Epoch))

@@ -45,6 +45,7 @@ func (l leader) appendFetched(res *wire.FetchResponse) nextFetch {
 	if l.Config.DropsBelowSourceStart() {
 		log.MoveStart(res.LogStart, l.Out) // first, because a reset marker would expose transactions that the source has deleted
 	}
+	before := log.End()
 	for _, b := range res.Batches {
 		if !l.admit(b) {
 			return fetchLater
@@ -60,6 +61,7 @@ func (l leader) appendFetched(res *wire.FetchResponse) nextFetch {
 			return fetchLater
 		}
 	}
+	log.FinishAppend(before)
 	if start := min(res.LogStart, log.HighWatermark()); start > log.Start() {
 		log.MoveStart(start, l.Out)
 	}

@@ -15,13 +15,6 @@ import (
 // and epoch, and the coordinator epoch of the producer's entry, 0 if there is none (section 7 of the design).
 type OpenTransaction = kip1279.OpenTransaction
 
-// AbortedTransaction is an entry of the aborted-transaction index: a reader in read_committed skips the producer's
-// transactional batches from First up to the ABORT marker at Last.
-type AbortedTransaction struct {
-	ProducerID  int64
-	First, Last int64
-}
-
 // transaction is one that a marker ended.
 type transaction struct {
 	start, marker int64
@@ -55,23 +48,6 @@ func (l *Log) CheckMarker(producerID int64, producerEpoch int16, coordinatorEpoc
 		return false, wire.TransactionCoordinatorFenced
 	}
 	return false, wire.OK
-}
-
-// Aborted is the aborted transactions with an offset at or above from and below to, in the order of their markers; nil
-// if there is none.
-func (l *Log) Aborted(from, to int64) []AbortedTransaction {
-	var found []AbortedTransaction
-	index := l.files.Aborted
-	first := len(index)
-	for first > 0 && index[first-1].Last >= from {
-		first--
-	}
-	for _, t := range index[first:] {
-		if t.First < to {
-			found = append(found, AbortedTransaction(t))
-		}
-	}
-	return found
 }
 
 // apply folds the newest batch into what the log derives, and reports a reset with the entries that are really left.

@@ -69,7 +69,7 @@ func (l *Log) MoveStart(offset int64, out *node.Effects) {
 	l.files.BatchesSynced = max(0, l.files.BatchesSynced-gone)
 	l.files.Start = offset
 	l.raiseEpochs(offset)
-	l.files.Aborted = without(l.files.Aborted, func(t disk.Aborted) bool { return t.Last < offset })
+	l.files.Aborted = without(l.files.Aborted, func(t disk.Aborted) bool { return !l.isNeededFrom(t, offset) })
 	l.markReplicated(offset)
 	l.deleteSegments()
 	if len(l.files.Hidden) >= maxHidden && len(l.files.Segments) == 0 {

@@ -86,6 +86,7 @@ type Config struct {
 	FailoverCompaction  FailoverCompaction  // D77
 	TieredCheck         TieredCheck         // D78
 	MirrorRetention     MirrorRetention     // D79
+	AbortIndex          AbortIndex          // D80
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -161,6 +161,8 @@ func first() Preset {
 				"entry in the leader epoch cache."},
 			{"D74", "safe", Changed, "With kafka, a replica that was moved away and back can be elected with an empty log, and a config " +
 				"change can leave a partition without any electable replica."},
+			{"D80", "at-marker", Changed, "With kafka, a replica or mirror that has caught up in bulk can serve aborted records to " +
+				"read_committed consumers."},
 		},
 	}
 }
@@ -372,4 +374,5 @@ var table = []row{
 	choose("D77", "across*", "across*", "across*"),
 	choose("D78", "while-mirroring*", "while-mirroring*", "any-state†").in("MirrorMetadataManager.applyStateTransition"),
 	choose("D79", "source*", "source*", "own†").in("LogManager.cleanupLogs, July 2026"),
+	choose("D80", "kafka*", "kafka*", "kafka†").in("ProducerStateManager.lastStableOffset, Kafka 4.4.0"),
 }

@@ -91,6 +91,7 @@ D76 alignment-truncation lme            lme              lme†
 D77 failover-compaction across*         across*          across*
 D78 tiered-check       while-mirroring* while-mirroring* any-state†
 D79 mirror-retention   source*          source*          own†
+D80 abort-index        kafka*           kafka*           kafka†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

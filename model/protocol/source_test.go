@@ -44,6 +44,7 @@ var readers = map[string]string{
 	"AlignmentTruncation": "TruncatesOnlyAtDivergence",
 	"FailoverCompaction":  "KeepsFailoverValues",
 	"TieredCheck":         "FailsTieredInAnyState",
+	"AbortIndex":          "IndexesAfterFetch",
 	"MirrorRetention":     "RetainsOnMirror",
 	"ACLSync":             "ReplacesACLs",
 	"ELRUpkeep":           "KeepsELRSafe",

@@ -130,7 +130,7 @@ func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env
 		res.GapEpochs = l.GapEpochs(req.FetchOffset, res.Batches)
 	}
 	if n := len(res.Batches); n > 0 && req.ReadCommitted && !req.Mirror {
-		for _, t := range l.Aborted(req.FetchOffset, res.Batches[n-1].Last+1) {
+		for _, t := range l.AbortedInFetch(req.FetchOffset, res.Batches[n-1].Last+1) {
 			res.Aborted = append(res.Aborted, wire.AbortedTransaction{ProducerID: t.ProducerID, First: t.First})
 		}
 	}

@@ -206,6 +206,7 @@ func (r *Replica) appendFetched(res *wire.FetchResponse, env *Env) bool {
 			r.Report(event.ReportStopped, env)
 		}
 	}
+	r.Log.FinishAppend(before)
 	r.Log.SetHighWatermark(min(res.HighWatermark, r.Log.End()), r.Reg.LeaderEpoch, env.Out)
 	if start := min(res.LogStart, r.Log.HighWatermark()); start > r.Log.Start() {
 		r.Log.MoveStart(start, env.Out)

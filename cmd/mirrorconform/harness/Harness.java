@@ -1,4 +1,5 @@
 import java.io.*;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.*;
 import java.util.*;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.common.RequestLocal;
+import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.checkpoint.LeaderEpochCheckpointFile;
 import org.apache.kafka.storage.internals.log.*;
@@ -22,13 +24,17 @@ import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
  */
 public class Harness {
     private static final short TRANSACTION_VERSION = 2;
+    private static final int MAX_BATCH_BYTES = 1024;
     private static final int NEVER = Integer.MAX_VALUE;
-    private static final LogConfig CONFIG = new LogConfig(Map.of("segment.index.bytes", "1024", "retention.ms", "-1"));
+    // Every batch has an entry in the offset index, as the model assumes.
+    private static final LogConfig CONFIG =
+        new LogConfig(Map.of("segment.index.bytes", "1024", "index.interval.bytes", "0", "retention.ms", "-1"));
 
     private final BrokerTopicStats stats = new BrokerTopicStats();
     private final LogDirFailureChannel failures = new LogDirFailureChannel(1);
     private final long now = System.currentTimeMillis();
     private final File dir;
+    private final List<String[]> staged = new ArrayList<>();
     private UnifiedLog log; // null after Kafka has failed to load it
 
     private Harness(File dir) throws IOException {
@@ -53,6 +59,7 @@ public class Harness {
 
     private void reset() throws IOException {
         close();
+        staged.clear();
         Utils.delete(dir);
         open(0, 0, true);
     }
@@ -69,7 +76,12 @@ public class Harness {
 
     private String answer(String[] op) throws IOException {
         if (log == null) return "offline";
-        if (op[0].equals("produce") || op[0].equals("replicate")) return append(op) + state();
+        switch (op[0]) {
+            case "produce": return produce(op) + state();
+            case "replicate": return replicate(op) + state();
+            case "fetch": return fetch(Long.parseLong(op[1]), Integer.parseInt(op[2])) + state();
+            case "stage": staged.add(op); return "ok" + state();
+        }
         try {
             apply(op[0], numbers(op, 1));
             return "ok" + state();
@@ -125,38 +137,91 @@ public class Harness {
         log.updateHighWatermark(highWatermark);
     }
 
-    private String append(String[] op) {
+    private MemoryRecords batch(String[] op, long base) {
         String kind = op[1];
         int[] args = numbers(op, 2);
         int leaderEpoch = args[0], producer = args[2], sequence = args[4];
         short producerEpoch = (short) args[3];
-        boolean replicated = op[0].equals("replicate"), marker = kind.equals("commit") || kind.equals("abort");
-        long base = replicated ? log.logEndOffset() + args[5] : 0;
-
-        MemoryRecords batch;
-        if (marker) {
+        if (isMarker(kind)) {
             var type = kind.equals("commit") ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
-            batch = MemoryRecords.withEndTransactionMarker(
+            return MemoryRecords.withEndTransactionMarker(
                 base, now, leaderEpoch, producer, producerEpoch, new EndTransactionMarker(type, sequence));
-        } else {
-            var records = new SimpleRecord[args[1]];
-            Arrays.fill(records, new SimpleRecord(now, new byte[1]));
-            batch = kind.equals("data")
-                ? MemoryRecords.withIdempotentRecords(base, Compression.NONE, producer, producerEpoch, sequence, leaderEpoch, records)
-                : MemoryRecords.withTransactionalRecords(base, Compression.NONE, producer, producerEpoch, sequence, leaderEpoch, records);
         }
+        var records = new SimpleRecord[args[1]];
+        Arrays.fill(records, new SimpleRecord(now, new byte[1]));
+        return kind.equals("data")
+            ? MemoryRecords.withIdempotentRecords(base, Compression.NONE, producer, producerEpoch, sequence, leaderEpoch, records)
+            : MemoryRecords.withTransactionalRecords(base, Compression.NONE, producer, producerEpoch, sequence, leaderEpoch, records);
+    }
+
+    private static boolean isMarker(String kind) {
+        return kind.equals("commit") || kind.equals("abort");
+    }
+
+    private String produce(String[] op) {
+        int[] args = numbers(op, 2);
+        int leaderEpoch = args[0], producer = args[2], sequence = args[4];
         try {
-            if (replicated) return "at " + log.appendAsFollower(batch, Integer.MAX_VALUE).firstOffset();
-            if (kind.equals("verified")) {
-                log.producerStateManager().maybeCreateVerificationStateEntry(producer, sequence, producerEpoch, true);
+            if (op[1].equals("verified")) {
+                log.producerStateManager().maybeCreateVerificationStateEntry(producer, sequence, (short) args[3], true);
             }
-            return "at " + log.appendAsLeader(batch, leaderEpoch, marker ? AppendOrigin.COORDINATOR : AppendOrigin.CLIENT,
+            return "at " + log.appendAsLeader(batch(op, 0), leaderEpoch, isMarker(op[1]) ? AppendOrigin.COORDINATOR : AppendOrigin.CLIENT,
                 RequestLocal.noCaching(), VerificationGuard.SENTINEL, TRANSACTION_VERSION).firstOffset();
         } catch (ApiException e) {
             return Errors.forException(e).name();
         } finally {
             log.producerStateManager().clearVerificationStateEntry(producer);
         }
+    }
+
+    /** Appends the staged batches and that of last in one call, as a follower appends a fetch response. */
+    private String replicate(String[] last) {
+        staged.add(last);
+        var bytes = ByteBuffer.allocate(MAX_BATCH_BYTES * staged.size());
+        long end = log.logEndOffset();
+        for (var op : staged) {
+            var batch = batch(op, end + numbers(op, 2)[5]);
+            end = batch.batches().iterator().next().nextOffset();
+            bytes.put(batch.buffer());
+        }
+        staged.clear();
+        try {
+            return "at " + log.appendAsFollower(MemoryRecords.readableRecords(bytes.flip()), Integer.MAX_VALUE).firstOffset();
+        } catch (ApiException e) {
+            return Errors.forException(e).name();
+        }
+    }
+
+    /** Reads as a read_committed consumer whose max.partition.fetch.bytes is the size of the next batches. */
+    private String fetch(long from, int limit) throws IOException {
+        if (!isBatchBoundary(log.highWatermark())) return "skipped";
+        log.updateHighWatermark(log.highWatermark());
+        try {
+            int bytes = 0, count = 0;
+            for (var batch : log.read(from, Integer.MAX_VALUE, FetchIsolation.TXN_COMMITTED, false).records.batches()) {
+                if (count++ < limit) bytes += batch.sizeInBytes();
+            }
+            if (bytes == 0) return "nothing";
+            var read = log.read(from, bytes, FetchIsolation.TXN_COMMITTED, false);
+            long first = read.records.batches().iterator().next().baseOffset(), last = first;
+            for (var batch : read.records.batches()) last = batch.lastOffset();
+            var answer = new StringBuilder("read " + first + "-" + last + " aborted");
+            for (var t : read.abortedTransactions.orElseThrow()) {
+                if (t.firstOffset() <= last) answer.append(" " + t.producerId() + ":" + t.firstOffset()); // a consumer ignores the others
+            }
+            return answer.toString();
+        } catch (ApiException e) {
+            return Errors.forException(e).name();
+        }
+    }
+
+    private boolean isBatchBoundary(long offset) {
+        for (var segment : log.logSegments()) {
+            for (var batch : segment.log().batches()) {
+                if (batch.baseOffset() == offset) return true;
+            }
+        }
+        return offset == log.logEndOffset();
     }
 
     /** Has the format of modelLog.state in ../model.go. */
@@ -173,7 +238,8 @@ public class Harness {
             s.append(" " + p.producerId() + ":" + p.producerEpoch() + ":" + p.lastSequence() + ":" + p.currentTxnStartOffset()));
         s.append("; aborted");
         log.collectAbortedTransactions(log.logStartOffset(), Long.MAX_VALUE).forEach(t ->
-            s.append(" " + t.producerId() + ":" + t.firstOffset() + "-" + t.lastOffset()));
+            s.append(" " + t.producerId() + ":" + t.firstOffset() + "-" + t.lastOffset()
+                + (t.lastStableOffset() > t.lastOffset() + 1 ? ">" + t.lastStableOffset() : "")));
         return s.toString();
     }
 

@@ -62,7 +62,7 @@ func (p partition) truncate(offset int64) {
 
 // append appends batches of the last fetch up to the first that fails, and returns the reply.
 func (p partition) append(count int) leader.Input {
-	in := leader.Input{Kind: leader.Append}
+	in, before := leader.Input{Kind: leader.Append}, p.replica.Log.End()
 	for _, b := range p.fetched.Batches[:count] {
 		if in.Rejected = b.Base < p.replica.Log.End() && !p.replica.StartsInside(b); in.Rejected {
 			break
@@ -72,6 +72,7 @@ func (p partition) append(count int) leader.Input {
 		}
 		p.busy = 0
 	}
+	p.replica.Log.FinishAppend(before)
 	return in
 }
 
