@@ -63,9 +63,9 @@ func compare(kafka oracle, ops []op) (comparison, error) {
 	return c, nil
 }
 
-// endsWithChunk reports whether the last operation is a batch that is appended together with an earlier one.
+// endsWithChunk reports whether the last operation appends several batches.
 func endsWithChunk(ops []op) bool {
-	if last := ops[len(ops)-1].verb; last != stage && last != replicate {
+	if ops[len(ops)-1].verb != replicate {
 		return false
 	}
 	for _, o := range slices.Backward(ops[:len(ops)-1]) {
@@ -81,7 +81,7 @@ func epochFallsInChunk(ops []op) bool {
 	highest := map[int64]int64{}
 	for i, o := range ops {
 		if producer, epoch := o.args[argProducer], o.args[argProducerEpoch]; o.kind != "" && producer >= 0 {
-			if epoch < highest[producer] && endsWithChunk(ops[:i+1]) {
+			if epoch < highest[producer] && (o.verb == stage || endsWithChunk(ops[:i+1])) {
 				return true
 			}
 			highest[producer] = max(highest[producer], epoch)

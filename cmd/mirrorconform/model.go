@@ -210,8 +210,8 @@ func (m *modelLog) state() string {
 			continue
 		}
 		fmt.Fprintf(&s, " %d:%d-%d", t.ProducerID, t.First, t.Last)
-		if t.RaisedStable > 0 {
-			fmt.Fprintf(&s, ">%d", t.RaisedStable)
+		if t.LastStable > t.Last+1 {
+			fmt.Fprintf(&s, ">%d", t.LastStable)
 		}
 	}
 	return s.String()

@@ -71,8 +71,9 @@ type Partition struct {
 type Aborted struct {
 	ProducerID  int64
 	First, Last int64
-	// RaisedStable is the entry's last stable offset if that is above Last+1, and otherwise 0. Only such a one can hide later entries.
-	RaisedStable int64
+	// LastStable is the first offset of the oldest transaction that was open when the entry was written, or else Last+1. Only a value
+	// above that can hide later entries.
+	LastStable int64
 }
 
 // Disk is what one node keeps.
@@ -216,7 +217,7 @@ func (d *Disk) AppendState(dst []byte) []byte {
 			dst = word(dst, uint64(base))
 		}
 		for _, t := range p.Aborted {
-			dst = word(word(word(dst, uint64(t.ProducerID)), uint64(t.First)), uint64(t.Last)^uint64(t.RaisedStable)<<32)
+			dst = word(word(word(dst, uint64(t.ProducerID)), uint64(t.First)), uint64(t.Last)^uint64(t.LastStable)<<32)
 		}
 		for _, e := range p.Epochs {
 			dst = word(dst, uint64(e.Epoch))

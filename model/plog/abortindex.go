@@ -45,7 +45,7 @@ func overlapping(index []disk.Aborted, from, to int64) (found []AbortedTransacti
 func (l *Log) AbortedInFetch(from, to int64) []AbortedTransaction {
 	index := l.files.Aborted
 	for i, t := range index {
-		if t.RaisedStable >= to && t.Last >= l.segmentOf(from) && t.RaisedStable >= l.upperBound(to) {
+		if t.LastStable >= to && isRaised(t) && t.Last >= l.segmentOf(from) && t.LastStable >= l.upperBound(to) {
 			return overlapping(index[:i+1], from, to)
 		}
 	}
@@ -85,22 +85,20 @@ func (l *Log) FinishAppend(from int64) {
 	}
 	index = slices.Clone(index) // a clone may share the array
 	for i := len(index) - 1; i >= 0 && index[i].Last >= from; i-- {
-		index[i].RaisedStable = l.raisedStable(index[i])
+		t := &index[i]
+		later := l.files.Batches[l.find(t.Last+1):]
+		begins := func(b *record.Batch) bool { return b.IsData() && b.Transactional && b.ProducerID != t.ProducerID }
+		if k := slices.IndexFunc(later, begins); k >= 0 && t.LastStable > t.Last {
+			t.LastStable = later[k].Base
+		}
 	}
 	l.files.Aborted = index
 }
 
-// raisedStable returns [disk.Aborted.RaisedStable] for an entry whose append ends at the log end.
-func (l *Log) raisedStable(t disk.Aborted) int64 {
-	later := l.files.Batches[l.find(t.Last+1):]
-	i := slices.IndexFunc(later, func(b *record.Batch) bool { return b.IsData() && b.Transactional && b.ProducerID != t.ProducerID })
-	if i < 0 || later[i].Base == t.Last+1 || len(l.stateAt(t.Last+1).Open) > 0 {
-		return 0
-	}
-	return later[i].Base
-}
+// isRaised reports whether FinishAppend has raised an entry's last stable offset. Any other entry ends only a search that is complete.
+func isRaised(t disk.Aborted) bool { return t.LastStable > t.Last+1 }
 
 // isNeededFrom reports whether an entry of the index can still affect a fetch from offset start or above.
 func (l *Log) isNeededFrom(t disk.Aborted, start int64) bool {
-	return t.Last >= start || t.RaisedStable > start && t.Last >= l.segmentOf(start)
+	return t.Last >= start || isRaised(t) && t.LastStable > start && t.Last >= l.segmentOf(start)
 }

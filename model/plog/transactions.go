@@ -54,7 +54,8 @@ func (l *Log) CheckMarker(producerID int64, producerEpoch int16, coordinatorEpoc
 func (l *Log) apply(b *record.Batch, out *node.Effects) {
 	for _, t := range l.applyToProducers(b) {
 		if t.Aborted {
-			l.files.Aborted = append(l.files.Aborted, disk.Aborted{ProducerID: t.ProducerID, First: t.Start, Last: t.Marker})
+			entry := disk.Aborted{ProducerID: t.ProducerID, First: t.Start, Last: t.Marker, LastStable: l.state.LastStable(t.Marker + 1)}
+			l.files.Aborted = append(l.files.Aborted, entry)
 		}
 	}
 	if b.Control == record.MirrorPidReset {

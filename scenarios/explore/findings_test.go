@@ -6,6 +6,14 @@ var slowStories = []string{"beside-a-failed-partition", "consumer-that-waits", "
 // tooLate is why lines are not found of which all departures that there may be put off messages to one node.
 const tooLate = "what is late has to be later"
 
+// readsBack are the lines of an aborted read that only a whole run's history shows.
+var readsBack = []string{
+	"add-remove violates client-transactions", "add-remove violates cross-check",
+	"start-stop violates client-transactions", "start-stop violates cross-check",
+	"aligned violates client-transactions", "aligned violates cross-check",
+	"hardened set abort-index=kafka violates client-transactions", "hardened set abort-index=kafka violates cross-check",
+}
+
 // insides is where each finding lies, by name. One with a name only is shown whole by the run without a departure and a crash,
 // and has no fault of its own.
 var insides = []inside{
@@ -17,6 +25,8 @@ var insides = []inside{
 				without: "fault crash b1, fault heal b1", crashes: 1, from: 5, to: 5},
 		},
 	},
+	{name: "aborted-read-after-bulk-copy", unjudged: readsBack},
+	{name: "aborted-read-from-a-mirror", unjudged: readsBack},
 	{name: "acknowledged-after-truncation",
 		unjudged: []string{
 			"add-remove set start-topic=create violates cross-check",

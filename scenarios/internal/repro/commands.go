@@ -58,6 +58,9 @@ func (x *script) declarations() []string {
 		}
 		lines = append(lines, tool("cluster-mirrors", m.To, "--create --mirror %s --mirror-config <(%s)", m.Name, config))
 	}
+	if x.endsTransactions() {
+		lines = append(lines, transactionProgram)
+	}
 	return lines
 }
 
@@ -118,6 +121,10 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 		return []string{fmt.Sprint("sleep ", int64(a.For/id.Second))}, nil
 	case *format.Produce:
 		return x.produce(i, after)
+	case *format.Commit, *format.Abort:
+		if x.endsPreviousWrite(i) {
+			return nil, nil
+		}
 	case *format.Consume:
 		partOfTopic := a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1
 		if a.Reset != format.Earliest || x.IsGroup(a.Client) && partOfTopic {
@@ -242,6 +249,9 @@ func (x *script) produce(i int, after snapshot) ([]string, error) {
 		return nil, refuse(x.steps[i], "acks=, pid=, batch= and tombstone are not supported")
 	}
 	if x.client(a.Client).Kind == format.Transactional {
+		if x.endsTransactions() {
+			return x.transact(i)
+		}
 		if a.Count > openTransaction || partitions > 1 {
 			return nil, refuse(x.steps[i], "no tool leaves such a transaction open")
 		}

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers"
 	"mirrorsim/faults"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -54,15 +56,15 @@ func (f look) Met(v format.View) (string, bool) {
 type prediction struct {
 	*script
 	snapshots []snapshot
-	values    map[record.Record]string // of the acknowledged records that are outside transactions
-	reads     map[string]int64         // by consumer
+	values    map[record.Record]string // of the acknowledged records, except those of kafka-producer-perf-test.sh
+	polled    []record.Record          // by any consumer, since the last snapshot
 }
 
 func (p *prediction) last() snapshot { return p.snapshots[len(p.snapshots)-1] }
 
 // predict runs the script on the model.
 func (x *script) predict(revision string, options []format.Set) (*prediction, error) {
-	p := &prediction{script: x, values: map[record.Record]string{}, reads: map[string]int64{}}
+	p := &prediction{script: x, values: map[record.Record]string{}}
 	paced := *x.Scenario
 	paced.Revision, paced.Sets, paced.Settings = revision, options, slices.Concat(x.Settings, pacing)
 	paced.Steps, paced.Expect, paced.Wrong = nil, nil, nil
@@ -78,7 +80,7 @@ func (x *script) predict(revision string, options []format.Set) (*prediction, er
 			add(&format.Leave{Client: a.Client, On: a.From.Cluster})
 		}
 	}
-	result, err := runner.Run(&paced, runner.Options{})
+	result, err := runner.Run(&paced, runner.Options{Invariants: []runner.Invariant{{Name: "polls", Check: p.notePoll}}})
 	if err != nil {
 		return nil, err
 	}
@@ -86,6 +88,13 @@ func (x *script) predict(revision string, options []format.Set) (*prediction, er
 		return nil, fmt.Errorf("the model does not complete %q: %s", result.Failures[0].Text, result.Failures[0].Got)
 	}
 	return p, nil
+}
+
+func (p *prediction) notePoll(_ *checkers.Ledger, e *event.Event) error {
+	if e.Kind == event.BatchPolled && e.Batch.IsData() {
+		p.polled = append(p.polled, e.Batch.Records...)
+	}
+	return nil
 }
 
 // withDuration gives a shutdown the duration that the model requires. A heal ends it sooner.
@@ -102,7 +111,8 @@ func withDuration(a format.Act) format.Act {
 func (p *prediction) observe(v format.View, i, number int) {
 	var now snapshot
 	now.result, _ = v.Code(number)
-	if a, ok := p.steps[i].Do.(*format.Produce); ok && now.result == wire.OK && p.client(a.Client).Kind == format.Producer {
+	a, writes := p.steps[i].Do.(*format.Produce)
+	if writes && now.result == wire.OK && (p.client(a.Client).Kind == format.Producer || p.endsTransactions()) {
 		log, _ := v.Log(a.To)
 		written := records(log, log.End)
 		for n, value := range p.script.values(i) {
@@ -110,10 +120,7 @@ func (p *prediction) observe(v format.View, i, number int) {
 		}
 	}
 	now.partitions = p.partitionsIn(v)
-	if a, ok := p.steps[i].Do.(*format.Consume); ok && len(a.Partitions(v)) > 0 { // a settled consumer has read up to the end
-		visible, count := now.partitions[a.Partitions(v)[0]].visible, int(v.Read(a.Client)-p.reads[a.Client])
-		now.read, p.reads[a.Client] = visible[max(0, len(visible)-count):], v.Read(a.Client)
-	}
+	now.read, p.polled = p.named(p.polled), nil
 	p.snapshots = append(p.snapshots, now)
 }
 
@@ -126,7 +133,7 @@ func (p *prediction) partitionsIn(v format.View) map[format.TP]partition {
 		}
 		now.isr, _ = v.ISR(tp)
 		if log, ok := v.Log(tp); ok {
-			now.leader, now.end, now.visible = log.Node, log.HighWatermark, p.named(records(log, log.LastStable))
+			now.leader, now.end, now.visible = log.Node, log.HighWatermark, p.named(records(withoutAborted(log), log.LastStable))
 		}
 		for i, c := 0, p.cluster(tp.Cluster); i < c.Brokers; i++ {
 			log, _ := v.Log(format.TP{Cluster: tp.Cluster, Topic: tp.Topic, Partition: tp.Partition, Node: c.Node(i)})
@@ -154,7 +161,23 @@ func records(log format.Log, end int64) (list []record.Record) {
 	return list
 }
 
-// named leaves out the records of transactions, which a script never commits.
+func withoutAborted(log format.Log) format.Log {
+	var kept []*record.Batch
+	aborted := map[int64]bool{} // by producer, according to its next marker
+	for _, b := range slices.Backward(log.Batches) {
+		if !b.IsData() {
+			aborted[b.ProducerID] = b.Control == record.Abort
+		}
+		if !b.Transactional || !aborted[b.ProducerID] {
+			kept = append(kept, b)
+		}
+	}
+	slices.Reverse(kept)
+	log.Batches = kept
+	return log
+}
+
+// named leaves out the records that have no value.
 func (p *prediction) named(list []record.Record) (values []string) {
 	for _, r := range list {
 		if value, ok := p.values[r]; ok {

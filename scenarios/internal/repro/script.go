@@ -70,18 +70,13 @@ func newScript(s *format.Scenario) (*script, error) {
 			untimed := *a
 			untimed.Plan.Fault.For = 0
 			step.Do = &untimed
-		case *format.Produce:
-			if x.client(a.Client).Kind == format.Transactional {
-				longer := *a
-				longer.Count = max(a.Count, openTransaction)
-				step.Do = &longer
-			}
 		}
 		x.steps = append(x.steps, step)
 	}
 	open = slices.DeleteFunc(open, func(f faults.Fault) bool { return f.For == 0 })
 	slices.SortStableFunc(open, func(f, g faults.Fault) int { return cmp.Compare(f.For, g.For) })
 	x.heal(open)
+	x.lengthenOpenTransactions()
 	x.listPartitions()
 	for i, step := range x.steps { // the model would reject some faults without their duration, with a less helpful message
 		if _, ok := step.Do.(*format.Fault); ok {
@@ -91,6 +86,17 @@ func newScript(s *format.Scenario) (*script, error) {
 		}
 	}
 	return x, nil
+}
+
+// lengthenOpenTransactions gives each transaction the records that kafka-producer-perf-test.sh writes, if the script uses that tool.
+func (x *script) lengthenOpenTransactions() {
+	for i, step := range x.steps {
+		if a, ok := step.Do.(*format.Produce); ok && x.client(a.Client).Kind == format.Transactional && !x.endsTransactions() {
+			longer := *a
+			longer.Count = max(a.Count, openTransaction)
+			x.steps[i].Do = &longer
+		}
+	}
 }
 
 func checkDeclarations(s *format.Scenario) error {

@@ -3,6 +3,7 @@ package mechanism
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
@@ -71,4 +72,27 @@ func (s *scene) recreatesTopic() bool {
 func (s *scene) deletesOpenTransaction() bool {
 	first := s.number(transactionOffset)
 	return first >= 0 && s.here.has(is(func(move typed.StartMoved) bool { return move.LogStart > first }))
+}
+
+// copiesLaterTransaction: a replica copied an ABORT marker and, in the same fetch but not right after it, a transactional batch of
+// another producer.
+func copiesLaterTransaction(origin event.Origin) fact {
+	return func(s *scene) bool {
+		aborts := map[id.Node]*event.Event{} // each replica's first one in its latest fetch
+		for i := range s.here {
+			e := &s.here[i]
+			if e.Kind != event.Appended || typed.AsAppended(e).Origin != origin {
+				continue
+			}
+			b, abort := typed.AsAppended(e).Batch, aborts[e.Node]
+			sameFetch := abort != nil && abort.At == e.At
+			switch {
+			case !sameFetch && b.Control == record.Abort:
+				aborts[e.Node] = e
+			case sameFetch && b.IsData() && b.Transactional && b.ProducerID != abort.Batch.ProducerID && b.Base > abort.Batch.Last+1:
+				return true
+			}
+		}
+		return false
+	}
 }

@@ -14,6 +14,7 @@ var (
 	stuck      = violates("reaches-desired", "becomes-writable")
 	skipsStart = either(says("starts at offset"), says("log start offset is too high"))
 
+	abortedRead     = violates("transaction-isolation", "linearizable-log", "client-transactions", "cross-check")
 	withheld        = says("withheld from it as aborted")
 	skipsNewRecords = all(says("skipped"), not(withheld))
 
@@ -118,6 +119,8 @@ var evidence = map[string][]fact{
 	"min-isr-changed-without-a-leader":  {says("no leader"), (*scene).minISRChangedWithoutLeader},
 
 	// Producers and consumers.
+	"aborted-read-after-bulk-copy":      {abortedRead, copiesLaterTransaction(event.FromLeader)},
+	"aborted-read-from-a-mirror":        {abortedRead, copiesLaterTransaction(event.FromMirror)},
 	"moved-producer-id":                 {(*scene).sharesProducerID},
 	"consumer-ahead-of-the-epoch":       {violates("client-epoch", "consumer-progress"), (*scene).mirrorsHigherEpoch},
 	"consumer-that-waits":               {violates("consumer-progress"), (*scene).mirrorsHigherEpoch, (*scene).resumesGroup},
