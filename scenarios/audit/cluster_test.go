@@ -308,6 +308,39 @@ func TestGapsNeedACleaner(t *testing.T) {
 	})
 }
 
+// A reassigned replica has the gaps of a compacted log, and no entry in its broker's cleaner-offset-checkpoint.
+func TestGapsAfterAReassignment(t *testing.T) {
+	runTwins(t, []twinCase{{"moved-compacted", "exit 4, 1 of 1; customers-0 unproven", "a reassignment may have copied a compacted log",
+		edits{"source" + cleanerFile: "entries customers 0 50"}, pass}})
+
+	const moved, whole = "log 0@0:a=1 2@0:b=2 4@0:c=2", "log 0@0:a=1 1@0:b=1 2@0:b=2 3@0:c=1 4@0:c=2"
+	const lostOnBoth = defective + "uncleaned-gap source@2, uncleaned-gap mirror@2"
+	both := func(log string) edits { return edits{"source/t-0": log, "mirror/t-0": log} }
+	runCases(t, edits{"source" + cleanerFile: "entries", "mirror" + cleanerFile: "entries"}, []clusterCase{
+		{"both sides moved", unproven, both(moved)},
+		{"the last gap ends at a new segment", unproven, both("log 0@0:a=1 2@0:b=2 |4 4@0:c=2")},
+		{"a thinned batch, then a new segment", unproven, both("log 0@0:a=1,_,b=2 |4 4@0:c=2")},
+		{"a key repeats after the gaps", unproven, both(moved + " 5@0:a=2")},
+		{"the mirror is not compacted", unproven, edits{"source/t-0": moved, "mirror/t-0": whole}},
+		{"the source is less compacted", unproven,
+			edits{"source/t-0": "log 0@0:a=1 2@0:b=2 3@0:c=1 4@0:c=2", "source" + cleanerFile: "entries t 0 3", "mirror/t-0": moved}},
+		{"the mirror copied only the last gap", unproven, edits{"source/t-0": moved, "mirror/t-0": "log 0@0:a=1 1@0:b=1 2@0:b=2 4@0:c=2"}},
+		{"the new broker has cleaned a part", unproven, edits{"source/t-0": "log 0@0:a=1 |2 2@0:b=2 4@0:c=2",
+			"source" + cleanerFile: "entries t 0 2", "mirror/t-0": moved}},
+
+		{"a latest value is missing", defective + "missing-key mirror@1",
+			edits{"source/t-0": "log 0@0:a=1 1@0:x=1 2@0:b=2 4@0:c=2", "mirror/t-0": moved}},
+		{"a key repeats before the gap", lostOnBoth, both("log 0@0:a=1 1@0:a=2 3@0:b=1")},
+		{"a record has no key", lostOnBoth, both("log 0@0:a=1 1@0:=2 3@0:b=1")},
+		{"a lost segment after the copied gaps", defective + "uncleaned-gap source@4, uncleaned-gap mirror@4",
+			both("log 0@0:a=1 2@0:b=2 3@0:a=2 |6 6@0:c=1")},
+		{"the mirror copied the gap of a lost segment", defective + "uncleaned-gap source@2",
+			edits{"source/t-0": twoRecords + " |4 4@0:c=1", "mirror/t-0": twoRecords + " 4@0:c=1"}},
+		{"a lost segment after the cleaned range", defective + "uncleaned-gap source@3", edits{"mirror/t-0": "log 0@0:a=1 2@0:b=2",
+			"source/t-0": "log 0@0:a=1 2@0:b=2 |5 5@0:c=1", "source" + cleanerFile: "entries t 0 3"}},
+	})
+}
+
 func TestListedProblemsAreBounded(t *testing.T) {
 	var r Report
 	for range 2 * maxListedInReport / maxListed {

@@ -29,7 +29,7 @@
 //     topic);
 //   - a broker's checkpoint lists a partition of an audited topic without a directory;
 //   - two logs neither overlap nor adjoin, or a batch contradicts leader-epoch-checkpoint;
-//   - a gap hides only obsolete records, but lies beyond the cleaner's checkpoint, as after a broker stopped during a cleaning;
+//   - a gap lies beyond every cleaner's checkpoint but looks like compaction, as after a reassignment or an interrupted cleaning;
 //   - nothing was compared and no partition is MIRRORING, or both sides have one cluster.id. Two ids on one side are bad input (exit
 //     2).
 //

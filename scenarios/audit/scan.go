@@ -26,16 +26,18 @@ type scan struct {
 	records *kafkalog.Records
 	head    *kafkalog.Batch // the next batch to consume; nil at the end
 
-	index          []indexEntry
-	unindexed      int   // bytes since the last index entry
-	counted        int64 // data records consumed, including those below the log start
-	newest         int64 // the highest timestamp consumed
-	lastGapEnd     int64 // no record is absent from this offset on
-	cleanedTo      int64 // by the checkpoint, or the end of the last batch that has lost records, which only the cleaner causes
-	duplicateAt    int64 // the first repeated key that inferCleanedTo found, or noOffset
-	mayBeCleanedTo int64 // how far an interrupted cleaning can have come
-	unreadable     spans // offsets in corrupt or unsupported batches
-	crashed        bool  // the log ends with a write that a broker will cut off
+	index      []indexEntry
+	unindexed  int   // bytes since the last index entry
+	counted    int64 // data records consumed, including those below the log start
+	newest     int64 // the highest timestamp consumed
+	lastGapEnd int64 // no record is absent from this offset on
+	cleanedTo  int64 // by the checkpoint, or the end of the last batch that has lost records, which only the cleaner causes
+	unreadable spans // offsets in corrupt or unsupported batches
+	crashed    bool  // the log ends with a write that a broker will cut off
+
+	// lastInnerGapEnd is lastGapEnd for the gaps within a segment. A lost or shortened file leaves none: its gap ends at a base offset.
+	lastInnerGapEnd int64
+	sample          *keySample // nil until sampleKeys has run
 
 	epoch         int32        // of the last batch
 	epochs        []disk.Epoch // the leader epoch cache, rebuilt from the batches
@@ -60,7 +62,7 @@ func (a *partitionAudit) newScan(r *replicaDir, name string, records *kafkalog.R
 		replica: r, name: name, ctx: a.ctx, result: a.result, files: r.files, records: records,
 		reader: kafkalog.NewReader(r.files.Segments, kafkalog.Position{}), index: []indexEntry{{}},
 		epoch: -1, mirroredEpoch: -1, open: map[int64]int64{}, uncommitted: map[int64]spans{}, pair: pair,
-		cleanedTo: max(r.Cleaned, 0), duplicateAt: noOffset, checkpoint: r.files.Epochs, txnIndex: txnIndexCheck{ended: map[int64]int64{}},
+		cleanedTo: max(r.Cleaned, 0), checkpoint: r.files.Epochs, txnIndex: txnIndexCheck{ended: map[int64]int64{}},
 	}
 	if len(r.files.Segments) > 0 {
 		s.End = r.files.Segments[0].Base
@@ -181,9 +183,12 @@ func (s *scan) advance(twin *kafkalog.Batch) {
 		}
 	}
 	if b.Count <= b.Last-b.Base {
-		s.lastGapEnd, s.cleanedTo = b.Last+1, max(s.cleanedTo, b.Last+1)
+		s.lastGapEnd, s.lastInnerGapEnd, s.cleanedTo = b.Last+1, b.Last+1, max(s.cleanedTo, b.Last+1)
 	} else if b.Base > s.End {
 		s.lastGapEnd = b.Base
+		if b.Base > s.files.Segments[b.Position.Segment].Base {
+			s.lastInnerGapEnd = b.Base
+		}
 	}
 	if b.LeaderEpoch != s.epoch {
 		s.changeEpoch(b)
