@@ -2,6 +2,7 @@ package audit
 
 import (
 	"encoding/binary"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -123,6 +124,60 @@ func TestTransactionIndex(t *testing.T) {
 			edits{index: txnIndex(first), "mirror/t-0/00000000000000000007.txnindex": txnIndex(second)}},
 		{"torn", defective + "bad-file mirror@0", edits{index: txnIndex(first, second) + "\x00"}},
 	})
+}
+
+func TestLastStableOffsetAfterABulkCopy(t *testing.T) {
+	const index = "/big-0/" + firstTxnIndex
+	runTwins(t, []twinCase{{"bulk-txnindex",
+		"exit 1, 1 of 1; big-0 defective, transaction-index mirror@43, transaction-index mirror@76, transaction-index mirror@109",
+		"the last stable offset 132 is too high in the entry for offset 10 ", edits{"mirror" + index: "cp source" + index}, pass}})
+	text := run(t, "testdata/bulk-txnindex/source", "testdata/bulk-txnindex/mirror").String()
+	for _, want := range []string{
+		"ends below 132 stops there and misses the transaction of producer 0 from offset 66 (aborted at 76), so a read_committed consumer",
+		"remedy: stop the broker, delete " + filepath.FromSlash("testdata/bulk-txnindex/mirror/big-0/00000000000000000000.index"),
+	} {
+		if strings.Count(text, want) != 1 {
+			t.Errorf("want %q once in:\n%s", want, text)
+		}
+	}
+}
+
+func TestTheEntryThatHidesATransactionIsNamed(t *testing.T) {
+	const three = "0@0:a=1:7 1@0:abort:7 2@0:a=2:7 3@0:abort:7 4@0:a=3:7 "
+	for _, c := range []struct {
+		name, log  string
+		lastStable [3]int64 // of the entries for offsets 1, 3 and 5
+		want       string   // OFFSET<HIDDEN_BY
+	}{
+		{"correct", three + "5@0:abort:7", [3]int64{2, 4, 6}, ""},
+		{"the first hides both", three + "5@0:abort:7", [3]int64{6, 6, 6}, "3<1 5<1"},
+		{"the second", three + "5@0:abort:7", [3]int64{2, 6, 6}, "5<3"},
+		{"each hides the next", three + "5@0:abort:7", [3]int64{4, 6, 6}, "3<1 5<3"},
+		{"across a correct entry", three + "5@0:abort:7", [3]int64{6, 4, 6}, "3<1 5<1"},
+		{"only a commit follows", three + "5@0:commit:7", [3]int64{2, 6}, ""},
+		{"an open transaction follows", three + "5@0:b=1:8", [3]int64{2, 5}, "4<3"},
+		{"an open transaction at the last stable offset", three, [3]int64{2, 4}, ""},
+		{"the marker is in a segment that will be rebuilt", three + "|5 5@0:abort:7", [3]int64{2, 6}, "5<3"},
+	} {
+		var index string
+		for i, lastStable := range c.lastStable {
+			if lastStable > 0 {
+				index += txnIndex([4]int64{7, int64(2 * i), int64(2*i + 1), lastStable})
+			}
+		}
+		mirror := writeLog(t, c.log)
+		edits{firstTxnIndex: index, "00000000000000000000.index": ""}.apply(t, mirror)
+		var got []string
+		for _, x := range run(t, writeLog(t, c.log), mirror).Partitions[0].Problems {
+			if x.HiddenBy == nil || x.File != segment(mirror, 0) {
+				t.Fatalf("%s: %+v", c.name, x)
+			}
+			got = append(got, fmt.Sprintf("%d<%d", x.Offset, *x.HiddenBy))
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
 }
 
 func TestOversizedInputIsRefused(t *testing.T) {

@@ -133,6 +133,10 @@ type Problem struct {
 	Position   *int64      `json:"position,omitempty"`    // for Corrupt: the batch's byte position in File
 	ProducerID *int64      `json:"producer_id,omitempty"` // for transactions
 	Key        string      `json:"key,omitempty"`         // for MissingKey: the first 64 bytes, with Go escapes
+	// HiddenBy is set for a TransactionIndex problem if an entry's last stable offset is too high. It is the offset of that entry's
+	// ABORT marker, in File. Offset is then the hidden transaction's marker, or its first offset if it is still open.
+	HiddenBy *int64 `json:"hidden_by,omitempty"`
+	Remedy   string `json:"remedy,omitempty"` // for TransactionIndex: how to rebuild the index
 }
 
 // Failback predicts the result of mirroring the promoted side back onto the other.

@@ -249,6 +249,7 @@ func (s *scan) finish() {
 		s.lastGapEnd = s.End
 	}
 	s.End = max(s.End, s.LocalStart)
+	s.reportHiddenOpen()
 	s.abandonTransactions()
 	s.Records = s.recordsFrom(s.LocalStart)
 	s.skipEntries(len(s.files.Segments), noOffset)

@@ -112,6 +112,9 @@ func (p *Partition) write(b *strings.Builder) {
 			fmt.Fprintf(b, "  %s: ... and %d more\n", kind, more)
 		}
 	}
+	for _, line := range capped("  remedy: ", p.remedies()) {
+		fmt.Fprintln(b, textfile.Escape(line))
+	}
 	for _, why := range p.Unaccounted {
 		fmt.Fprintf(b, "  unaccounted: %s\n", textfile.Escape(why))
 	}
@@ -123,6 +126,16 @@ func (p *Partition) write(b *strings.Builder) {
 	for _, w := range p.Warnings {
 		fmt.Fprintf(b, "  warning: %s\n", textfile.Escape(w))
 	}
+}
+
+// remedies returns each remedy of the listed problems once.
+func (p *Partition) remedies() (list []string) {
+	for _, x := range p.Problems {
+		if x.Remedy != "" && !slices.Contains(list, x.Remedy) {
+			list = append(list, x.Remedy)
+		}
+	}
+	return list
 }
 
 func (l *Log) write(b *strings.Builder, name, other string) {

@@ -77,10 +77,14 @@ func (s *scan) endTransaction(producer int64, o outcome) {
 	}
 }
 
+// openProducers returns the producers with an open transaction, oldest transaction first.
+func (s *scan) openProducers() []int64 {
+	return slices.SortedFunc(maps.Keys(s.open), func(a, b int64) int { return cmp.Compare(s.open[a], s.open[b]) })
+}
+
 // reportOpenAt reports the transactions that are open at a reset. The promoted cluster has no coordinator for them.
 func (s *scan) reportOpenAt(reset int64) {
-	byOffset := func(a, b int64) int { return cmp.Compare(s.open[a], s.open[b]) }
-	for _, producer := range slices.SortedFunc(maps.Keys(s.open), byOffset) {
+	for _, producer := range s.openProducers() {
 		s.addOnce(Problem{Kind: OpenAcrossReset, Offset: s.open[producer], ProducerID: new(producer)},
 			"the transaction of producer %d from offset %d is still open at the %s's reset marker at offset %d, "+
 				"which blocks read_committed consumers", producer, s.open[producer], s.name, reset)
