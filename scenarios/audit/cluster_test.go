@@ -184,6 +184,27 @@ func TestPrototypeFailback(t *testing.T) {
 	}
 }
 
+// On brokers of the July 2026 prototype, this failback removed offsets 0-99 from the source.
+func TestFailbackDeletesHistory(t *testing.T) {
+	root := t.TempDir()
+	check(t, os.CopyFS(root, os.DirFS("testdata/failback-deletes-history")))
+	wantVerdict(t, root, pass, "and a failback would remove 100 records from the source.\n")
+	wantVerdict(t, root, pass, "the source loses 100 records: 0 by truncating to offset 110, and 100 by taking")
+
+	r := run(t, root+"/mirror", root+"/source")
+	if f := r.Partitions[0].Failback; f.Truncates != Mirror || f.Deleted != 100 {
+		t.Errorf("with the sides swapped:\n%v", r)
+	}
+
+	check(t, os.CopyFS(root+"/mirror/2/dfl-0", os.DirFS(root+"/mirror/dfl-0")))
+	edits{"mirror/2" + startFile: "entries dfl 0 104"}.apply(t, root)
+	r, err := RunClusters(t.Context(), []string{root + "/source"}, []string{root + "/mirror", root + "/mirror/2"}, Options{})
+	check(t, err)
+	if f := r.Partitions[0].Failback; f.Deleted != 104 || f.DeletesBelow != 104 {
+		t.Errorf("with a replica that starts higher:\n%v", r)
+	}
+}
+
 type clusterCase struct {
 	name, want string
 	edits      edits

@@ -76,6 +76,14 @@ func TestFailback(t *testing.T) {
 			Failback{AlignedTo: 2, TruncateTo: 2, Survives: true, Surviving: 1, Stalls: true}},
 		{"into a gap", "0@0:a=1 3@0:b=2,c=2", "0@0:a=1 1@0:b=1,c=1 3@9:c=3", LME{},
 			Failback{AlignedTo: 5, TruncateTo: 3, Discarded: 2, LostKeys: 1}},
+		{"a higher log start", "0@0:a=1,b=1 2@0:c=1 3@0:d=1", "|2 2@0:c=1 3@9:e=1", LME{},
+			Failback{AlignedTo: 4, TruncateTo: 3, Discarded: 1, Deleted: 2, DeletesBelow: 2}},
+		{"a lower log start", "|1 1@0:b=1", "0@0:a=1 1@0:b=1", LME{}, Failback{AlignedTo: 2, TruncateTo: 2}},
+		{"a log start beyond the end", "0@0:a=1 1@0:b=1 2@2:c=1", "|7 7@9:d=1", LME{},
+			Failback{AlignedTo: 2, TruncateTo: 2, Discarded: 1, Deleted: 2, DeletesBelow: 7}},
+		{"discarded records are not deleted again", "0@0:a=1 1@0:b=1", "|1 1@0:b=1", LME{Epoch: -1}, Failback{Discarded: 2}},
+		{"a stall deletes nothing", "0@0:a=1 1@0:b=1 2@5:c=1", "|1 1@0:b=1 2@2:c=2", LME{Epoch: 5},
+			Failback{AlignedTo: 3, TruncateTo: 3, Survives: true, Surviving: 1, Stalls: true}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, err := Run(t.Context(), writeLog(t, c.source), writeLog(t, c.mirror), Options{LME: map[string]LME{"t-0": c.lme}})

@@ -13,7 +13,8 @@ import (
 	"mirrorsim/scenarios/internal/kafkalog"
 )
 
-// predictFailback runs the truncation rules of the aligned revision on the two logs, if an LME is known.
+// predictFailback runs the truncation rules of the aligned revision on the two logs, if an LME is known. The truncated log then
+// follows the promoted side's log start offset, as every mirror does.
 func (c *comparison) predictFailback(given *LME) error {
 	promoted, f := c.findLME(given)
 	if f == nil {
@@ -38,8 +39,25 @@ func (c *comparison) predictFailback(given *LME) error {
 	if f.Survives = c.diverged() && kept > c.common.to; f.Survives {
 		f.Surviving = old.recordsFrom(c.common.to) - f.Discarded
 	}
+	// A stalled fetch brings no log start offset. A log that ends below the leader's start is discarded without one.
+	if start := c.logStartOf(promoted.Side); !f.Stalls || f.TruncateTo < start {
+		f.Deleted = old.Records - old.recordsFrom(min(start, kept))
+		if f.Deleted > 0 {
+			f.DeletesBelow = start
+		}
+	}
 	c.failback = f
 	return nil
+}
+
+// logStartOf returns the highest log start offset among a side's replicas, since any of them may lead.
+func (a *partitionAudit) logStartOf(side Side) (start int64) {
+	for _, r := range a.replicas {
+		if r.in.side == side {
+			start = max(start, r.localStart())
+		}
+	}
+	return start
 }
 
 // fetchUntilAgreed truncates log from end until the leader accepts its last fetched epoch.

@@ -151,6 +151,10 @@ type Failback struct {
 	Surviving  int64  `json:"surviving_records"`   // divergent records that remain
 	LostKeys   int    `json:"lost_keys"`           // keys compacted away in favor of records that are discarded
 	Stalls     bool   `json:"stalls"`              // the promoted side answers the fetch with OFFSET_OUT_OF_RANGE
+	// Deleted counts the records that the truncating side loses besides Discarded, when it takes the promoted side's log start
+	// offset. DeletesBelow is that offset, or 0 if no record is deleted.
+	Deleted      int64 `json:"deleted_records"`
+	DeletesBelow int64 `json:"deletes_below,omitempty"`
 }
 
 // LME is a last mirrored epoch, with the last mirrored offset if that is known.

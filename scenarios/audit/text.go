@@ -156,8 +156,13 @@ func (l *Log) write(b *strings.Builder, name, other string) {
 }
 
 func (f *Failback) write(b *strings.Builder, diverged bool) {
-	fmt.Fprintf(b, "  failback: with LME %d (%s), the %s truncates to offset %d and discards %s\n",
-		f.LME.Epoch, f.LMEFrom, f.Truncates, f.TruncateTo, plural(f.Discarded, "record"))
+	fmt.Fprintf(b, "  failback: with LME %d (%s), the %s ", f.LME.Epoch, f.LMEFrom, f.Truncates)
+	if f.Deleted > 0 {
+		fmt.Fprintf(b, "loses %s: %d by truncating to offset %d, and %d by taking the promoted side's log start offset %d\n",
+			plural(f.Discarded+f.Deleted, "record"), f.Discarded, f.TruncateTo, f.Deleted, f.DeletesBelow)
+	} else {
+		fmt.Fprintf(b, "truncates to offset %d and discards %s\n", f.TruncateTo, plural(f.Discarded, "record"))
+	}
 	if f.Survives {
 		fmt.Fprintf(b, "  failback: THE LOGS WOULD STILL DIFFER; %s would survive\n", plural(f.Surviving, "divergent record"))
 	} else if diverged {

@@ -40,7 +40,7 @@ func (r *Report) verdict() string {
 	return text + "."
 }
 
-// caveats say what keeps a match from being a working mirror.
+// caveats say what keeps a match from being a working mirror, or a safe start for a failback.
 func (r *Report) caveats() (caveats []string) {
 	add := func(what string, has func(*Partition) bool) {
 		if n := len(r.names(has)); n > 0 {
@@ -50,7 +50,20 @@ func (r *Report) caveats() (caveats []string) {
 	add("not MIRRORING", func(p *Partition) bool { return p.unusualState() != "" })
 	add("promoted", func(p *Partition) bool { return p.Promoted })
 	add("far from committed on the mirror", func(p *Partition) bool { return p.Uncommitted > 0 })
+	for _, side := range []Side{Source, Mirror} {
+		if n := r.sum(func(p *Partition) int64 { return p.removedByFailback(side) }); n > 0 {
+			caveats = append(caveats, fmt.Sprintf("a failback would remove %s from the %s", plural(n, "record"), side))
+		}
+	}
 	return caveats
+}
+
+// removedByFailback counts the records that the predicted failback takes from a side, at either end of its log.
+func (p *Partition) removedByFailback(side Side) int64 {
+	if p.Failback == nil || p.Failback.Truncates != side {
+		return 0
+	}
+	return p.Failback.Discarded + p.Failback.Deleted
 }
 
 // hasEmptyCopy reports whether a replica of the mirror has none of the source's records.
