@@ -59,7 +59,7 @@ func newImage(f *disk.Partition, roll func() bool) *image {
 		s.batches, end = append(s.batches, b), b.Last+1
 		for _, t := range f.Aborted {
 			if t.Last == b.Base && b.Control == record.Abort { // hardened also indexes reset markers
-				s.aborted = append(s.aborted, [4]int64{t.ProducerID, t.First, t.Last, stableAfter(f.Aborted, t.Last)})
+				s.aborted = append(s.aborted, [4]int64{t.ProducerID, t.First, t.Last, stableAfter(f.Aborted, batches, t.Last)})
 			}
 		}
 	}
@@ -69,8 +69,17 @@ func newImage(f *disk.Partition, roll func() bool) *image {
 	return m
 }
 
-func stableAfter(aborted []disk.Aborted, marker int64) int64 {
+// stableAfter returns the last stable offset after a marker, as held back by the transactions that abort later or never end.
+func stableAfter(aborted []disk.Aborted, batches []*record.Batch, marker int64) int64 {
 	stable := marker + 1
+	ended := map[int64]bool{}
+	for _, b := range slices.Backward(batches) {
+		if !b.IsData() {
+			ended[b.ProducerID] = true
+		} else if b.Transactional && !ended[b.ProducerID] {
+			stable = min(stable, b.Base)
+		}
+	}
 	for _, t := range aborted {
 		if t.Last > marker {
 			stable = min(stable, t.First)
