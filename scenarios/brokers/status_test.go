@@ -28,10 +28,11 @@ func TestFixedClaimsOnlyTheMeasuredOutage(t *testing.T) {
 	}{
 		{patched.except(outageFinding, held(31900*time.Millisecond)).except("control", held(time.Hour)), []string{
 			"finding " + outageFinding + ": passed (outage: 31s)",
-			"match the model with the fix, through outages of up to 31s\n",
+			"): fixed (longest outage: 31s)\n",
 			"outages of more than 31s, so a fix that gives up later also passes: " + outageFinding +
 				" held `fault crash a0` for 41s, 31s of it after `elect A/t-0`"}},
-		{patched.except("control", held(time.Hour)), []string{"match the model with the fix\n", "outages: no run of the finding"}},
+		{patched.except("control", held(time.Hour)), []string{"): fixed\n", "outages: no run of the finding"}},
+		{simulated(nil).except("", held(12*time.Second)), []string{"): still present (longest outage: 12s)\n"}},
 	} {
 		text := verify(t, v, test.build).Text(false)
 		for _, want := range test.want {

@@ -76,7 +76,14 @@ func (r *Report) printFix(out io.Writer, verbose bool) {
 			printSteps(out, r.Runs[i])
 		}
 	}
-	fmt.Fprintf(out, "\n%s (%s): %s\n  %s\n", f.Finding, strings.Join(f.Options, ", "), f.Verdict, f.Reason)
+	fmt.Fprintf(out, "\n%s (%s): %s", f.Finding, strings.Join(f.Options, ", "), f.Verdict)
+	if f.OutageSeconds > 0 {
+		fmt.Fprintf(out, " (longest outage: %ds)", f.OutageSeconds)
+	}
+	if f.Symptom != "" {
+		fmt.Fprintf(out, "\n  %s", f.Symptom)
+	}
+	fmt.Fprintf(out, "\n  %s\n", f.Reason)
 	if len(f.Untested) > 0 {
 		fmt.Fprintf(out, "Not tested:\n  %s\n", strings.Join(f.Untested, "\n  "))
 	}

@@ -3,6 +3,7 @@ package brokers
 import (
 	"cmp"
 	"embed"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -62,7 +63,10 @@ func (o Options) planFix(finding *format.Scenario) (*verification, error) {
 	}
 	for _, s := range variantsOf(finding) {
 		if err := v.add(&o, s, variant); err != nil {
-			reason := strings.NewReplacer("scenario "+s.Name+" cannot run on brokers:\n  ", "", "\n  ", "; ").Replace(err.Error())
+			reason := err.Error()
+			if refusal, ok := errors.AsType[*outcome.Refusal](err); ok {
+				reason = refusal.Summary()
+			}
 			v.skip(s, Check{Scenario: s.Name, Role: variant, Verdict: notRun, Reason: reason})
 		}
 	}
@@ -103,6 +107,9 @@ func (v *verification) add(o *Options, s *format.Scenario, role string) error {
 func (v *verification) simulate(o *Options, s *format.Scenario, role string) ([]*drive.Run, Check, error) {
 	c := Check{Scenario: s.Name, Role: role, Verdict: pending}
 	runs, err := o.plan([]*format.Scenario{s})
+	if refusal, ok := errors.AsType[*outcome.Refusal](err); ok { // whoever verifies a fix did not write the scenario
+		return nil, c, refusal.WithoutAdvice()
+	}
 	if err != nil {
 		return nil, c, err
 	}
@@ -110,7 +117,7 @@ func (v *verification) simulate(o *Options, s *format.Scenario, role string) ([]
 	model.Rivals = v.flaws
 	switch {
 	case len(model.Violated) > 0:
-		c.Verdict, c.Reason = inconclusive, "with the fix and any --set options, the model violates "+model.Worst
+		c.Verdict, c.Reason = inconclusive, "with the fix and any --set options, the model violates "+withoutWaits(model.Worst)
 	case role != control && !model.ShowsFlaw():
 		c.Verdict, c.Reason = notRun, "when its steps run one at a time, the flaw does not occur or cannot be seen from outside"
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -22,6 +23,11 @@ type Fix struct {
 	Checks  []Check  `json:"checks"` // one for each of Report.Runs, and then the scenarios that were not run
 	// Untested says what the verdict "fixed" does not cover.
 	Untested []string `json:"untested,omitempty"`
+	// Symptom is set if the verdict is "still present". It is the title of the finding or variant that failed, and then what goes wrong
+	// in the simulated run that the brokers matched, if there is one.
+	Symptom string `json:"symptom,omitempty"`
+	// OutageSeconds is the longest outage of the finding and its variants.
+	OutageSeconds int `json:"outage_seconds,omitempty"`
 }
 
 // Check is what one scenario says about a fix.
@@ -94,12 +100,16 @@ func (v *verification) report(results map[*drive.Run]Result) *Report {
 	report := reportOf(v.runs(), results, nil)
 	f := &Fix{Finding: v.finding, Options: v.options}
 	report.Fix = f
+	if t := v.longestOutage(); t != nil {
+		f.OutageSeconds = t.OutageSeconds
+	}
 	failure := v.failure()
 	doubt := cmp.Or(v.find("", inconclusive), v.find(subject, notRun))
 	skipped := "the command was stopped"
 	switch {
 	case failure != nil:
 		f.Verdict, f.Reason = failure.Verdict, failure.Scenario+": "+failure.Reason
+		f.Symptom = failure.symptom()
 		report.Exit = 1
 	case doubt != nil:
 		f.Verdict, f.Reason = inconclusive, doubt.Scenario+": "+doubt.Reason
@@ -109,9 +119,6 @@ func (v *verification) report(results map[*drive.Run]Result) *Report {
 		report.Exit = 4
 	default:
 		f.Verdict, f.Reason = fixed, fmt.Sprintf("%d runs match the model with the fix", len(results))
-		if t := v.longestOutage(); t != nil {
-			f.Reason += fmt.Sprintf(", through outages of up to %ds", t.OutageSeconds)
-		}
 		f.Untested = v.untested()
 		report.Exit = 0
 	}
@@ -132,6 +139,24 @@ func (v *verification) report(results map[*drive.Run]Result) *Report {
 	f.Checks = append(f.Checks, rest...)
 	return report
 }
+
+// symptom says how a finding shows in a run that still has it. It is "" for any other verdict.
+func (t *trial) symptom() string {
+	if t.Verdict != present {
+		return ""
+	}
+	r := t.run
+	title := cmp.Or(r.Scenario.Title.Text, t.Scenario)
+	if p := r.Matching(r.Rival(r.Actual), r.Actual); p != nil && p.Symptom != "" && len(r.Actual) == len(r.Steps) {
+		return title + ": " + withoutWaits(p.Symptom)
+	}
+	return title
+}
+
+// waits matches the end of a liveness violation: what the model's nodes wait for, and which option would help a scenario's author.
+var waits = regexp.MustCompile(`; (\S+ says: |no node reports waiting).*`)
+
+func withoutWaits(violation string) string { return waits.ReplaceAllString(violation, "") }
 
 // untested lists the ways in which a build that passed every run may still lack a part of the fix.
 func (v *verification) untested() (list []string) {
@@ -181,7 +206,8 @@ func check(r *drive.Run, res Result, role string) (verdict, reason string) {
 	switch unfixed := r.Matching(r.Rival(r.Actual), r.Actual); {
 	case res.MatchesWith != nil && len(r.Actual) == len(r.Steps) && unfixed.Worst != "":
 		options := strings.Join(res.MatchesWith, ", ")
-		return present, difference + ". The run matches the model with " + options + ", which violates " + unfixed.Worst
+		violated := strings.Join(unfixed.Violated, ", ")
+		return present, difference + ". The run matches the model with " + options + ", which violates " + violated
 	case res.MatchesWith != nil:
 		return inconclusive, difference + ". The run matches the model with " + strings.Join(res.MatchesWith, ", ") + ", but shows no violation"
 	case res.Faults != nil && role != control && r.DiffersWhereTheFixActs(r.Actual):
@@ -193,7 +219,8 @@ func check(r *drive.Run, res Result, role string) (verdict, reason string) {
 	case res.Model == differs:
 		return inconclusive, difference + ". The model without the fix does not match either"
 	case res.Brokers != passed || len(r.Actual) < len(r.Steps):
-		return inconclusive, strings.Join(slices.Concat(res.Listed, res.Doubts, slices.Collect(strings.Lines(res.Worst))), "; ")
+		worst := slices.Collect(strings.Lines(withoutWaits(res.Worst)))
+		return inconclusive, strings.Join(slices.Concat(res.Listed, res.Doubts, worst), "; ")
 	case role != control && r.Matching(r.Rivals, r.Actual) != nil:
 		return inconclusive, "on this build, the run would look the same without the fix"
 	}

@@ -154,6 +154,9 @@ func TestFixVerdicts(t *testing.T) {
 		{"unknown behavior", patched.except("retention", without("B/t-0 isr")), inconclusive, "does not match either", 4},
 	} {
 		report := verify(t, v, test.build)
+		if (report.Fix.Symptom != "") != (test.verdict == present) {
+			t.Errorf("%s: the symptom is %q", test.name, report.Fix.Symptom)
+		}
 		if fix := report.Fix; fix.Verdict != test.verdict || !strings.Contains(fix.Reason, test.reason) || report.Exit != test.exit {
 			t.Errorf("%s: exit %d:\n%s", test.name, report.Exit, report.Text(false))
 		}
@@ -191,6 +194,41 @@ func TestFixedListsWhatItDidNotTest(t *testing.T) {
 		if !strings.Contains(untested, want) || !strings.Contains(text, "variant own-epoch-recorded: not run: line ") {
 			t.Errorf("want %q among the untested:\n%s", want, text)
 		}
+	}
+}
+
+// The recorded run first differs in its LME, which is not what the finding is about. Two variants cannot run on brokers.
+func TestAFailureLeadsWithTheSymptomAndGivesNoAdvice(t *testing.T) {
+	testenv.Long(t)
+	text := verify(t, plannedFix(t, "failover-with-dead-source"), recordedIn("../findings/evidence")).Text(false)
+	for _, want := range []string{
+		"): still present\n  Failover is refused when the source is dead: B/t-0 is FAILED and cannot reach its source A",
+		"\n  failover-with-dead-source: after `stop t in m`, B/t-0 lme is none",
+		"topic t cannot exist on two clusters from the start\n",
+	} {
+		if !strings.Contains(text, want) {
+			t.Errorf("want %q in:\n%s", want, text)
+		}
+	}
+}
+
+func TestASymptomNamesNoOptionOfTheModel(t *testing.T) {
+	r := replay(t, "../findings/evidence/failed-and-never-stopped.yaml")[0]
+	got := (&trial{Check: Check{Verdict: present}, run: r}).symptom()
+	if !strings.Contains(r.Compare(r.Actual).Worst, "stop-from=any") || !strings.HasSuffix(got, "cannot be stopped in that state") {
+		t.Errorf("got %q for %q", got, r.Compare(r.Actual).Worst)
+	}
+}
+
+func TestOnlyAScenariosAuthorGetsAdvice(t *testing.T) {
+	const fact, advice = "topic t cannot exist on two clusters", "declare t on one cluster"
+	s := finding("stop-during-a-recovery")
+	if _, err := Run(t.Context(), []*format.Scenario{s}, Options{}); err == nil || !strings.Contains(err.Error(), advice) {
+		t.Errorf("Run: %v", err)
+	}
+	_, err := VerifyFix(t.Context(), s, Options{})
+	if err == nil || !strings.Contains(err.Error(), fact) || strings.Contains(err.Error(), advice) {
+		t.Errorf("VerifyFix: %v", err)
 	}
 }
 
@@ -241,7 +279,8 @@ func TestAFixForOnlyOneOfSeveralIsStillPresent(t *testing.T) {
 	} {
 		v := plannedFix(t, name)
 		report := verify(t, v, simulated(nil, slices.Concat(july, v.options)...).except(widened, recordedIn("testdata/patched")))
-		if report.Fix.Verdict != present || !strings.HasPrefix(report.Fix.Reason, widened) {
+		if f := report.Fix; f.Verdict != present || !strings.HasPrefix(f.Reason, widened) ||
+			!strings.HasPrefix(f.Symptom, finding(strings.TrimSuffix(widened, "-widened")).Title.Text) {
 			t.Error(report.Text(false))
 		}
 	}

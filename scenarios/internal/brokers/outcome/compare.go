@@ -43,8 +43,7 @@ func NewModel(s *format.Scenario, design *runner.Design) (*Model, error) {
 	}
 	for i, step := range x.Steps {
 		if a, ok := step.Do.(*format.Elect); ok && a.Unclean && (i == 0 || m.Trace[i-1][a.Partition.String()+" log"] != "") {
-			return nil, fmt.Errorf("scenario %s cannot run on brokers:\n  line %d: an unclean election needs a partition without a leader",
-				s.Name, step.Line)
+			return nil, &Refusal{s.Name, []Reason{{step.Line, "an unclean election needs a partition without a leader"}}}
 		}
 	}
 	if _, err = m.predictWith(m.july); err != nil || design.Revision == Revision && len(design.Sets) == 0 {

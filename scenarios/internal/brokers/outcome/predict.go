@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -23,6 +24,7 @@ type Prediction struct {
 	Trace    Trace
 	Violated []string // properties
 	Worst    string   // the most harmful violation, in words
+	Symptom  string   // the violation of the scenario's first wrong line for Revision that the run shows, or else the most harmful
 	Warnings []string // such as a request that was refused
 	Topology checkers.Topology
 	Declared []event.Event // the topics and mirrors that the run starts with, for the outside view
@@ -99,6 +101,7 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 			p.Worst = fmt.Sprintf("%s (%v): %s", v.Property, worst.Harm, worst.Sentence)
 		}
 	}
+	p.Symptom = cmp.Or(x.ownViolation(result), worst.Sentence)
 	for _, w := range result.Warnings {
 		if w.Line > 0 && !slices.ContainsFunc(x.Scenario.Expect, func(e format.Expect) bool {
 			want, ok := e.Do.(format.ErrorIs)
@@ -108,6 +111,18 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 		}
 	}
 	return p, nil
+}
+
+// ownViolation describes the first violation in result that the scenario was written to show, or returns "".
+func (x *Script) ownViolation(result *runner.Result) string {
+	for _, w := range x.Scenario.Wrong {
+		for _, v := range result.Verdicts {
+			if w.Revision == Revision && w.Property == v.Property && v.Status == checkers.Violated {
+				return v.Violations[0].Sentence
+			}
+		}
+	}
+	return ""
 }
 
 // notRetrying is the condition that a partition is not in the middle of a retry from FAILED.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
@@ -41,13 +40,13 @@ var syncing = []format.Set{
 var allowedSettings = []string{"failure-retry", "failure-retry-max", "failure-attempts", "state-partitions", "group-partitions",
 	"transaction-partitions", "metadata-refresh", "latency-inside", "latency-between", "group-commit", "checkpoint"}
 
-// NewScript returns the script of s, or an error that lists the lines without a real equivalent.
+// NewScript returns the script of s, or a *Refusal that lists the lines without a real equivalent.
 func NewScript(s *format.Scenario) (*Script, error) {
 	x := &Script{Scenario: s, settings: slices.Concat(pacing, s.Settings, syncing)}
-	var problems []string
+	var reasons []Reason
 	refuse := func(line int, why string) {
-		if text := fmt.Sprintf("\n  line %d: %s", line, why); why != "" && !slices.Contains(problems, text) {
-			problems = append(problems, text)
+		if reason := (Reason{line, why}); why != "" && !slices.Contains(reasons, reason) {
+			reasons = append(reasons, reason)
 		}
 	}
 	x.listPartitions()
@@ -57,10 +56,10 @@ func NewScript(s *format.Scenario) (*Script, error) {
 		x.add(due.Step)
 	}
 	if len(s.Schedule) > 0 || len(s.Initial.AppendText(nil)) > 0 || len(x.Steps) == 0 {
-		problems = append(problems, "\n  it needs at least one action, and no choose or initial lines")
+		refuse(0, "it needs at least one action, and no choose or initial lines")
 	}
-	if problems != nil {
-		return nil, fmt.Errorf("scenario %s cannot run on brokers:%s", s.Name, strings.Join(problems, ""))
+	if reasons != nil {
+		return nil, &Refusal{s.Name, reasons}
 	}
 	for _, a := range append(x.cleanup, &format.Wait{For: 5 * id.Second}) {
 		x.Steps = append(x.Steps, format.Step{Do: a})

@@ -1,12 +1,54 @@
 package outcome
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/faults"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
+
+// Refusal is the error for a scenario that brokers cannot run.
+type Refusal struct {
+	Scenario string
+	Reasons  []Reason
+}
+
+// Reason is why brokers cannot run a line, or the whole scenario if Line is 0.
+type Reason struct {
+	Line int
+	Why  string // a fact, which a colon and advice for the scenario's author may follow
+}
+
+// Error lists the reasons, one on each line.
+func (r *Refusal) Error() string {
+	return "scenario " + r.Scenario + " cannot run on brokers:\n  " + strings.Join(r.lines(), "\n  ")
+}
+
+// Summary returns the reasons in one line.
+func (r *Refusal) Summary() string { return strings.Join(r.lines(), "; ") }
+
+// WithoutAdvice returns the refusal for a reader who cannot change the scenario.
+func (r *Refusal) WithoutAdvice() *Refusal {
+	plain := &Refusal{Scenario: r.Scenario}
+	for _, reason := range r.Reasons {
+		reason.Why, _, _ = strings.Cut(reason.Why, ": ")
+		plain.Reasons = append(plain.Reasons, reason)
+	}
+	return plain
+}
+
+func (r *Refusal) lines() (lines []string) {
+	for _, reason := range r.Reasons {
+		if reason.Line > 0 {
+			reason.Why = fmt.Sprintf("line %d: %s", reason.Line, reason.Why)
+		}
+		lines = append(lines, reason.Why)
+	}
+	return lines
+}
 
 func when(condition bool, why string) string {
 	if condition {
@@ -19,7 +61,8 @@ func (x *Script) checkDeclarations(refuse func(line int, why string)) {
 	seen := map[string]bool{}
 	for _, t := range x.Scenario.Topics {
 		duplicate := seen[t.Name] && !format.Internal(t.Name)
-		refuse(t.Line, when(duplicate, "declare "+t.Name+" on one cluster, without id-of, and let a start create the copy"))
+		refuse(t.Line, when(duplicate, "topic "+t.Name+" cannot exist on two clusters from the start: "+
+			"declare "+t.Name+" on one cluster, without id-of, and let a start create the copy"))
 		refuse(t.Line, when(t.RemoteStorage || t.Configs[record.RemoteStorageEnable.String()] == "true", "remote-storage is not supported"))
 		seen[t.Name] = true
 	}
@@ -79,7 +122,7 @@ func (x *Script) unsupportedFault(p faults.Planned) string {
 		return "brokers have no failpoints"
 	case onBroker && slices.Contains([]faults.Kind{faults.Crash, faults.Pause, faults.Heal}, f.Kind),
 		onLink && (f.Kind == faults.Cut || f.Kind == faults.Heal):
-		return when(f.For != 0, `steps take longer on brokers: replace "for" with a "fault heal" step`)
+		return when(f.For != 0, `steps take too long on brokers for a timed fault: replace "for" with a "fault heal" step`)
 	}
 	return "the supported faults are crash and pause of a named broker, and cut between two clusters"
 }
