@@ -184,6 +184,27 @@ func TestPrototypeFailback(t *testing.T) {
 	}
 }
 
+// On brokers of the July 2026 prototype, this failback removed offsets 0-99 from the source.
+func TestFailbackDeletesHistory(t *testing.T) {
+	root := t.TempDir()
+	check(t, os.CopyFS(root, os.DirFS("testdata/failback-deletes-history")))
+	wantVerdict(t, root, pass, "and a failback would remove 100 records from the source.\n")
+	wantVerdict(t, root, pass, "the source loses 100 records: 0 by truncating to offset 110, and 100 by taking")
+
+	r := run(t, root+"/mirror", root+"/source")
+	if f := r.Partitions[0].Failback; f.Truncates != Mirror || f.Deleted != 100 {
+		t.Errorf("with the sides swapped:\n%v", r)
+	}
+
+	check(t, os.CopyFS(root+"/mirror/2/dfl-0", os.DirFS(root+"/mirror/dfl-0")))
+	edits{"mirror/2" + startFile: "entries dfl 0 104"}.apply(t, root)
+	r, err := RunClusters(t.Context(), []string{root + "/source"}, []string{root + "/mirror", root + "/mirror/2"}, Options{})
+	check(t, err)
+	if f := r.Partitions[0].Failback; f.Deleted != 104 || f.DeletesBelow != 104 {
+		t.Errorf("with a replica that starts higher:\n%v", r)
+	}
+}
+
 type clusterCase struct {
 	name, want string
 	edits      edits
@@ -305,6 +326,39 @@ func TestGapsNeedACleaner(t *testing.T) {
 			"source/1" + cleanerFile: never, "source/2/t-0": compacted, "source/2" + cleanerFile: "entries t 0 4"}},
 		{"the cleaned replica has the records", defective + "uncleaned-gap mirror@0",
 			edits{"mirror/t-0": compacted, "mirror" + cleanerFile: never, "source/1" + cleanerFile: "entries t 0 4"}},
+	})
+}
+
+// A reassigned replica has the gaps of a compacted log, and no entry in its broker's cleaner-offset-checkpoint.
+func TestGapsAfterAReassignment(t *testing.T) {
+	runTwins(t, []twinCase{{"moved-compacted", "exit 4, 1 of 1; customers-0 unproven", "a reassignment may have copied a compacted log",
+		edits{"source" + cleanerFile: "entries customers 0 50"}, pass}})
+
+	const moved, whole = "log 0@0:a=1 2@0:b=2 4@0:c=2", "log 0@0:a=1 1@0:b=1 2@0:b=2 3@0:c=1 4@0:c=2"
+	const lostOnBoth = defective + "uncleaned-gap source@2, uncleaned-gap mirror@2"
+	both := func(log string) edits { return edits{"source/t-0": log, "mirror/t-0": log} }
+	runCases(t, edits{"source" + cleanerFile: "entries", "mirror" + cleanerFile: "entries"}, []clusterCase{
+		{"both sides moved", unproven, both(moved)},
+		{"the last gap ends at a new segment", unproven, both("log 0@0:a=1 2@0:b=2 |4 4@0:c=2")},
+		{"a thinned batch, then a new segment", unproven, both("log 0@0:a=1,_,b=2 |4 4@0:c=2")},
+		{"a key repeats after the gaps", unproven, both(moved + " 5@0:a=2")},
+		{"the mirror is not compacted", unproven, edits{"source/t-0": moved, "mirror/t-0": whole}},
+		{"the source is less compacted", unproven,
+			edits{"source/t-0": "log 0@0:a=1 2@0:b=2 3@0:c=1 4@0:c=2", "source" + cleanerFile: "entries t 0 3", "mirror/t-0": moved}},
+		{"the mirror copied only the last gap", unproven, edits{"source/t-0": moved, "mirror/t-0": "log 0@0:a=1 1@0:b=1 2@0:b=2 4@0:c=2"}},
+		{"the new broker has cleaned a part", unproven, edits{"source/t-0": "log 0@0:a=1 |2 2@0:b=2 4@0:c=2",
+			"source" + cleanerFile: "entries t 0 2", "mirror/t-0": moved}},
+
+		{"a latest value is missing", defective + "missing-key mirror@1",
+			edits{"source/t-0": "log 0@0:a=1 1@0:x=1 2@0:b=2 4@0:c=2", "mirror/t-0": moved}},
+		{"a key repeats before the gap", lostOnBoth, both("log 0@0:a=1 1@0:a=2 3@0:b=1")},
+		{"a record has no key", lostOnBoth, both("log 0@0:a=1 1@0:=2 3@0:b=1")},
+		{"a lost segment after the copied gaps", defective + "uncleaned-gap source@4, uncleaned-gap mirror@4",
+			both("log 0@0:a=1 2@0:b=2 3@0:a=2 |6 6@0:c=1")},
+		{"the mirror copied the gap of a lost segment", defective + "uncleaned-gap source@2",
+			edits{"source/t-0": twoRecords + " |4 4@0:c=1", "mirror/t-0": twoRecords + " 4@0:c=1"}},
+		{"a lost segment after the cleaned range", defective + "uncleaned-gap source@3", edits{"mirror/t-0": "log 0@0:a=1 2@0:b=2",
+			"source/t-0": "log 0@0:a=1 2@0:b=2 |5 5@0:c=1", "source" + cleanerFile: "entries t 0 3"}},
 	})
 }
 

@@ -133,6 +133,10 @@ type Problem struct {
 	Position   *int64      `json:"position,omitempty"`    // for Corrupt: the batch's byte position in File
 	ProducerID *int64      `json:"producer_id,omitempty"` // for transactions
 	Key        string      `json:"key,omitempty"`         // for MissingKey: the first 64 bytes, with Go escapes
+	// HiddenBy is set for a TransactionIndex problem if an entry's last stable offset is too high. It is the offset of that entry's
+	// ABORT marker, in File. Offset is then the hidden transaction's marker, or its first offset if it is still open.
+	HiddenBy *int64 `json:"hidden_by,omitempty"`
+	Remedy   string `json:"remedy,omitempty"` // for TransactionIndex: how to rebuild the index
 }
 
 // Failback predicts the result of mirroring the promoted side back onto the other.
@@ -147,6 +151,10 @@ type Failback struct {
 	Surviving  int64  `json:"surviving_records"`   // divergent records that remain
 	LostKeys   int    `json:"lost_keys"`           // keys compacted away in favor of records that are discarded
 	Stalls     bool   `json:"stalls"`              // the promoted side answers the fetch with OFFSET_OUT_OF_RANGE
+	// Deleted counts the records that the truncating side loses besides Discarded, when it takes the promoted side's log start
+	// offset. DeletesBelow is that offset, or 0 if no record is deleted.
+	Deleted      int64 `json:"deleted_records"`
+	DeletesBelow int64 `json:"deletes_below,omitempty"`
 }
 
 // LME is a last mirrored epoch, with the last mirrored offset if that is known.

@@ -112,6 +112,9 @@ func (p *Partition) write(b *strings.Builder) {
 			fmt.Fprintf(b, "  %s: ... and %d more\n", kind, more)
 		}
 	}
+	for _, line := range capped("  remedy: ", p.remedies()) {
+		fmt.Fprintln(b, textfile.Escape(line))
+	}
 	for _, why := range p.Unaccounted {
 		fmt.Fprintf(b, "  unaccounted: %s\n", textfile.Escape(why))
 	}
@@ -123,6 +126,16 @@ func (p *Partition) write(b *strings.Builder) {
 	for _, w := range p.Warnings {
 		fmt.Fprintf(b, "  warning: %s\n", textfile.Escape(w))
 	}
+}
+
+// remedies returns each remedy of the listed problems once.
+func (p *Partition) remedies() (list []string) {
+	for _, x := range p.Problems {
+		if x.Remedy != "" && !slices.Contains(list, x.Remedy) {
+			list = append(list, x.Remedy)
+		}
+	}
+	return list
 }
 
 func (l *Log) write(b *strings.Builder, name, other string) {
@@ -143,8 +156,13 @@ func (l *Log) write(b *strings.Builder, name, other string) {
 }
 
 func (f *Failback) write(b *strings.Builder, diverged bool) {
-	fmt.Fprintf(b, "  failback: with LME %d (%s), the %s truncates to offset %d and discards %s\n",
-		f.LME.Epoch, f.LMEFrom, f.Truncates, f.TruncateTo, plural(f.Discarded, "record"))
+	fmt.Fprintf(b, "  failback: with LME %d (%s), the %s ", f.LME.Epoch, f.LMEFrom, f.Truncates)
+	if f.Deleted > 0 {
+		fmt.Fprintf(b, "loses %s: %d by truncating to offset %d, and %d by taking the promoted side's log start offset %d\n",
+			plural(f.Discarded+f.Deleted, "record"), f.Discarded, f.TruncateTo, f.Deleted, f.DeletesBelow)
+	} else {
+		fmt.Fprintf(b, "truncates to offset %d and discards %s\n", f.TruncateTo, plural(f.Discarded, "record"))
+	}
 	if f.Survives {
 		fmt.Fprintf(b, "  failback: THE LOGS WOULD STILL DIFFER; %s would survive\n", plural(f.Surviving, "divergent record"))
 	} else if diverged {
