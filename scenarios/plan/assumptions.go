@@ -173,7 +173,7 @@ func (s *simulation) groupAssumptions() []assumption {
 		applies:   s.anyGroup(mayRead),
 		statement: fmt.Sprintf("An active group commits every %v, and when it stops or moves.", s.settings.GroupCommit),
 		override:  "settings: group-commit",
-		check:     func() []conflict { return s.lateCommits(rules) },
+		check:     func() []conflict { return append(s.missingCommits(), s.lateCommits(rules)...) },
 	}, {
 		name: "keeping-up",
 		applies: s.anyGroup(func(p *part, g *Group) bool {

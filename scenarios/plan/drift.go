@@ -136,6 +136,35 @@ func (s *study) describeCommits(p *part, o groupOnPart) string {
 	return "its commit was " + commit(p.from) + " and " + commit(p.to)
 }
 
+// neverCommitted reports whether a group that may have a member has no commit for p, although it has had records to read there.
+// An empty log excuses that, unless producers write to it and the group has no commit for any other partition either.
+func (s *study) neverCommitted(p *part, o groupOnPart) bool {
+	g, c := &s.Groups[o.group], s.lastReadOn(p, o)
+	committed := func(x GroupOffset) bool { return x.At[c] >= 0 || x.facts[c].unknown }
+	if committed(*o.GroupOffset) || s.hasMember(g, p) == forecast.No {
+		return false
+	}
+	return p.sides[c].end > p.sides[c].start || s.growth(p).Most > 0 && !slices.ContainsFunc(g.Offsets, committed)
+}
+
+// missingCommits checks that each active group commits at all.
+func (s *study) missingCommits() (conflicts []conflict) {
+	for _, p := range s.parts {
+		for _, o := range p.groups {
+			if !s.neverCommitted(p, o) {
+				continue
+			}
+			g, c := &s.Groups[o.group], s.lastReadOn(p, o)
+			why := fmt.Sprintf("it %s a member on %s and has never committed there. Without a commit, it %s when it moves; "+
+				"make it commit and measure again, or leave it out if it need not keep its position%s",
+				cmp.Or(when(g.Active, "has"), "may have"), s.Clusters[c].Name, g.withoutOffset(),
+				when(!g.Active, "; add active: false if it has no member"))
+			conflicts = append(conflicts, conflict{g.Name + " of " + p.title(), why, []Question{Groups}})
+		}
+	}
+	return conflicts
+}
+
 // lateCommits checks the commit interval against each active group's position and commit.
 func (s *study) lateCommits(rules []forecast.GroupRules) []conflict {
 	const warning = "which takes a burst of reading to explain; check how often it commits, and give that as group-commit in settings"

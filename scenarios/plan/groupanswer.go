@@ -72,6 +72,10 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		if x.BadEpoch {
 			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
 		}
+		if a.neverCommitted(p, o) { // the counts rest on commits, and missingCommits leaves the question open
+			a.applies = true
+			continue
+		}
 		unknown := o.facts[0].unknown || o.facts[1].unknown
 		if x.BadOffset && !unknown && a.unknownOffsets(p) == "" {
 			a.violate(checkers.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
@@ -80,7 +84,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 			continue
 		}
 		if unknown {
-			a.open(subject, "a committed offset is unknown")
+			a.open(subject, "a committed offset is unknown; give it, or none")
 			continue
 		}
 		for c := range letters {

@@ -62,11 +62,16 @@ func inMinutes(seconds float64) string {
 	return when(minutes >= 60, fmt.Sprint(minutes/60, "h")) + when(minutes%60 > 0, fmt.Sprint(minutes%60, "m"))
 }
 
-var afterExpiry = map[string]string{"latest": "skips what it has not read", "earliest": "reads the log again"}
+var resetEffects = map[string]string{"latest": "skips what it has not read", "earliest": "reads the log again"}
+
+// withoutOffset says what the group's auto.offset.reset does.
+func (g *Group) withoutOffset() string {
+	return cmp.Or(resetEffects[g.Reset], "skips or rereads records")
+}
 
 func (s *study) whyExpires(g *Group, c int, unrenewed float64) string {
 	return fmt.Sprintf("its committed offsets on %s can expire, and it then %s. No member or sync is sure to renew them for %s, and "+
 		"offsets.retention.minutes is %s. Shorten that time, or raise the config and give it as the cluster's offsets-retention%s",
-		s.Clusters[c].Name, cmp.Or(afterExpiry[g.Reset], "skips or rereads records"), inMinutes(unrenewed),
+		s.Clusters[c].Name, g.withoutOffset(), inMinutes(unrenewed),
 		inMinutes(seconds(s.Clusters[c].retainsOffsets())), when(g.activityUnknown, "; add active: true if the group has a member"))
 }
