@@ -209,6 +209,7 @@ var factNames = [...]string{
 	forecast.SyncBack:    "the mirror's next-sync",
 	forecast.MoveTime:    stepTiming,
 	forecast.LeaveTime:   stepTiming,
+	forecast.ResetTime:   stepTiming,
 	forecast.ReadRate:    "the group's rate and position",
 	forecast.CommitEpoch: "the epoch of the committed offset",
 	forecast.Membership:  "whether the group is active",

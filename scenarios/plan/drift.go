@@ -101,7 +101,7 @@ func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 	return s.drifts(rules, warning, advice, func(p *part, o groupOnPart) drift {
 		g, r := &s.Groups[o.group], &rules[o.group]
 		read := !o.facts[0].unknown && !o.facts[1].unknown && o.At[p.from] >= 0
-		needsSync := s.lastReadOn(p, o) == p.from && slices.Contains(r.Moves, true)
+		needsSync := s.lastReadOn(p, o) == p.from && slices.Contains(r.Moves, true) && !s.replacesSync(p, o, r)
 		if !read || !needsSync || !s.seenRunning(p) || !r.Synced[p.load.topic.Mirror] {
 			return drift{}
 		}
@@ -123,6 +123,22 @@ func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 		}
 		return d
 	})
+}
+
+// replacesSync reports whether a step sets the group's offset on p's mirror after the stop, and before the group first moves.
+func (s *study) replacesSync(p *part, o groupOnPart, rules *forecast.GroupRules) bool {
+	stopped := false
+	resets := s.resetsOf(p, o.group)
+	for k, step := range s.Steps {
+		if rules.Moves[k+1] || resets == nil {
+			break
+		}
+		if _, set := resets[k+1]; set && stopped && step.To == p.to {
+			return true
+		}
+		stopped = stopped || step.Act == actStop && p.load.applies[k]
+	}
+	return false
 }
 
 func (s *study) describeCommits(p *part, o groupOnPart) string {

@@ -124,7 +124,7 @@ type EpochStart struct{ Epoch, Start int64 }
 type Group struct {
 	Name    string
 	Active  bool   // a member reads on the cluster that has the topic's writers, until the group stops or moves
-	Reset   string // auto.offset.reset: earliest, latest; empty: not said
+	Reset   string // auto.offset.reset: earliest, latest, none, by_duration:DURATION; empty: not said
 	Offsets []GroupOffset
 
 	activityUnknown bool        // the file does not say whether it is active
@@ -167,6 +167,8 @@ type Step struct {
 	State  record.State
 	Within id.Duration
 	For    id.Duration
+
+	offsets map[partitionRef]int64 // reset-offsets: what it sets, before that is limited to the log
 }
 
 // The acts of steps.
@@ -184,10 +186,11 @@ const (
 	actWait          = "wait"
 	actRestore       = "restore"
 	actStopGroups    = "stop-groups"
+	actResetOffsets  = "reset-offsets"
 )
 
 var acts = []string{actStopProducers, actMoveProducers, actMoveGroups, actStart, actStop, actPause, actResume, actRecover,
-	actWaitForLag, actWaitForState, actWait, actRestore, actStopGroups}
+	actWaitForLag, actWaitForState, actWait, actRestore, actStopGroups, actResetOffsets}
 
 // operates tells whether an act is a request for topics of a mirror.
 func operates(act string) bool {

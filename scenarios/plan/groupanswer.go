@@ -60,6 +60,10 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		if x.Evicted {
 			a.open(subject, "the truncation puts its member out of the group, which then rereads what it read until it noticed")
 		}
+		if x.ResetRefused {
+			a.open(subject, "reset-offsets can fail, since the group has a member on that cluster or the partition has no leader; "+
+				"put it after stop-groups and before move-groups, while the partition has a leader")
+		}
 		if why := a.unknownCluster(p, o, a.rules[o.group].Moves); why != "" {
 			a.open(g.Name, why)
 		}
@@ -108,19 +112,21 @@ func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, 
 }
 
 var stallReasons = map[forecast.Stall]string{forecast.NoLeader: "the partition has no leader",
-	forecast.EpochAbove: "it has seen a leader epoch above the partition's, and so ignores its metadata"}
+	forecast.EpochAbove: "it has seen a leader epoch above the partition's, and so ignores its metadata",
+	forecast.NoPosition: "its committed offset is missing, out of range or truncated, and auto.offset.reset is none; " +
+		"have the offset synced, or add a reset-offsets step"}
 
 func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
 	if t.Runs == 0 {
 		return
 	}
 	stalls := when(t.Least == 0, "can stall") + when(t.Least > 0, "stalls")
-	why := "the consumer " + stalls + " on " + a.Clusters[c].Name + ": " + stallReasons[t.Stall()]
+	why := "the consumer " + stalls + " on " + a.Clusters[c].Name + ": " + stallReasons[t.Worst.Stall()]
 	i := a.unfinished(p, c, &t.Tally, why)
 	i.What, i.Group, i.Subject, i.Sentence = "stalled", g.Name, subject, i.Why
 	a.result.Items = append(a.result.Items, i)
 	a.open(subject, "its position after a stall is not known")
-	if a.stalls.add(subject, i.Why); t.Stall() == forecast.EpochAbove {
+	if a.stalls.add(subject, i.Why); t.Worst.Stall() == forecast.EpochAbove {
 		a.violate(checkers.ClientEpoch, subject+": "+i.Why)
 	}
 }
@@ -164,6 +170,8 @@ func (s *study) syncWait(mirror int) id.Duration {
 // explain says how a group's position on a cluster relates to where it had read.
 func explain(m *forecast.Move, cluster string) (why string) {
 	switch {
+	case m.Stall() == forecast.NoPosition:
+		why = "the consumer has no valid offset on " + cluster + ", and stops"
 	case m.How == forecast.NoOffset:
 		why = "the group has no committed offset on " + cluster + ", so auto.offset.reset applies"
 	case m.How == forecast.OutOfRange:

@@ -15,7 +15,7 @@ const afterLastStep = id.Second
 
 var stepKinds = map[string]forecast.StepKind{actStart: forecast.Starts, actResume: forecast.Starts, actRecover: forecast.Starts,
 	actRestore: forecast.Restores, actStop: forecast.Stops, actPause: forecast.Stops, actWaitForLag: forecast.AwaitsLag,
-	actMoveGroups: forecast.MovesGroups, actStopGroups: forecast.StopsGroups}
+	actMoveGroups: forecast.MovesGroups, actStopGroups: forecast.StopsGroups, actResetOffsets: forecast.SetsOffsets}
 
 // forecastInput joins the file's quantities with the traces of the simulated runs. The forecast's step k is the file's step k,
 // counted from 1.
@@ -133,7 +133,8 @@ func (s *study) writeRate(producer int, p *part) interval {
 	return interval{Least: total.Least / s.fanOut[producer], Most: total.Most / s.fanOut[producer]}
 }
 
-var resetsToLatest = map[string]forecast.Maybe{"earliest": forecast.No, "latest": forecast.Yes}
+// resetsToLatest lacks by_duration, whose offset may lie anywhere from earliest to latest.
+var resetsToLatest = map[string]forecast.Maybe{"earliest": forecast.No, "latest": forecast.Yes, "none": forecast.No}
 
 func (s *study) groupRules() []forecast.GroupRules {
 	rules := make([]forecast.GroupRules, len(s.Groups))
@@ -141,6 +142,7 @@ func (s *study) groupRules() []forecast.GroupRules {
 	for i, moves := range s.namedBy(len(s.Groups), actMoveGroups) {
 		g := &s.Groups[i]
 		rules[i] = forecast.GroupRules{Latest: resetsToLatest[g.Reset], Moves: padded(moves), Stops: padded(stops[i]), Idle: seconds(g.idle)}
+		rules[i].NoReset = g.Reset == "none"
 		for _, m := range s.Mirrors {
 			rules[i].Synced = append(rules[i].Synced, metadata.IncludesGroup(&record.MirrorRecord{Groups: m.Groups, NoGroups: m.NoGroups}, g.Name))
 		}
@@ -180,12 +182,27 @@ func (s *study) groupInput(p *part, o groupOnPart, rules *forecast.GroupRules) f
 	} else if total := g.rate.total; total != nil {
 		in.Rate = &interval{Least: total.Least / float64(len(g.Offsets)), Most: total.Most}
 	}
+	in.Resets = s.resetsOf(p, o.group)
 	in.Unplaced = o.facts[in.Cluster].unknown
 	in.Position = asFloat(o.facts[in.Cluster].position)
 	for c := range in.Commits {
 		in.Commits[c] = p.commitInput(c, o.At[c], o.facts[c].epoch)
 	}
 	return in
+}
+
+// resetsOf returns the offsets of p that steps set for a group, by the forecast's step.
+func (s *study) resetsOf(p *part, group int) map[int]float64 {
+	if s.resets[group] == nil {
+		return nil
+	}
+	resets := map[int]float64{}
+	for _, k := range s.resets[group] {
+		if offset, set := s.Steps[k].offsets[p.ref]; set {
+			resets[k+1] = float64(offset)
+		}
+	}
+	return resets
 }
 
 func (p *part) commitInput(c int, offset int64, epoch *int64) forecast.Commit {

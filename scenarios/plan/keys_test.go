@@ -151,6 +151,7 @@ var keyEffects = map[string]keyEffect{
 	"step/wait":           {nil, edit("wait: 2s", "wait: 3s")},
 	"step/stop-producers": {nil, edit("wait: 2s", "stop-producers: app, takes: 2s")},
 	"step/stop-groups":    {afterSync, edit("wait: 2m", "stop-groups: g}, {wait: 119s")},
+	"step/reset-offsets":  {nil, edit("{move-groups:", "{reset-offsets: {cluster: west, to: earliest}}, {move-groups:")},
 	"step/move-producers": {nil, lastStep("move-producers: {to: east}")},
 	"step/move-groups":    {nil, lastStep("move-groups: {to: east}")},
 	"step/start":          {nil, withFailback},

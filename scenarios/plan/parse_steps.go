@@ -3,7 +3,9 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v4"
 
@@ -26,7 +28,7 @@ func (p *parser) groups(n *yaml.Node) {
 			}
 		}
 		if v := f["reset"]; v != nil && !isUnknown(v) {
-			g.Reset = p.oneOf(v, "a value of auto.offset.reset", "earliest", "latest")
+			g.Reset = p.resetPolicy(v)
 		}
 		if v := f["offsets"]; v != nil {
 			before := len(p.errs)
@@ -45,6 +47,17 @@ func (p *parser) groups(n *yaml.Node) {
 		p.groupNames.add(g.Name)
 		p.plan.Groups = append(p.plan.Groups, g)
 	}
+}
+
+// byDuration matches the policy with an ISO 8601 duration in days, hours, minutes and seconds. A final P or T lacks its number.
+var byDuration = regexp.MustCompile(`(?i)^by_duration:\+?P(\d+D)?(T(\d+H)?(\d+M)?(\d+([.,]\d{0,9})?S)?)?$`)
+
+// resetPolicy reads a value of auto.offset.reset.
+func (p *parser) resetPolicy(n *yaml.Node) string {
+	if byDuration.MatchString(n.Value) && strings.TrimRight(n.Value, "PTpt") == n.Value {
+		return n.Value
+	}
+	return p.oneOf(n, "a value of auto.offset.reset", "earliest", "latest", "none", "by_duration:PT1H")
 }
 
 func (p *parser) groupOffset(x pair, g *Group, ref partitionRef) {
@@ -191,6 +204,8 @@ func (w *intent) body(n *yaml.Node, s *Step) {
 		w.stop(n, s, "group", w.groupNames)
 	case s.Act == actMoveProducers, s.Act == actMoveGroups:
 		w.move(n, s)
+	case s.Act == actResetOffsets:
+		w.resetOffsets(n, s)
 	case s.Act == actWait:
 		s.For = w.duration(n, "how long to wait")
 	case s.Act == actRestore:
@@ -296,17 +311,64 @@ func (w *intent) move(n *yaml.Node, s *Step) {
 		s.To = w.index(v, "cluster", w.text(v, "a cluster"), w.clusterNames)
 		w.lit(v, s, s.To)
 	}
-	if v := f[what+"s"]; v != nil {
-		s.Names = w.indexes(v, what, names)
+	s.Names = w.selected(n, f[what+"s"], what, names)
+	for _, i := range s.Names {
+		delete(w.stopped, application{what, i})
+	}
+}
+
+// selected returns the groups or producers that a step lists, or all if it has no list.
+func (w *intent) selected(step, list *yaml.Node, what string, names nameList) (indexes []int) {
+	if list != nil {
+		indexes = w.indexes(list, what, names)
 	} else {
 		for i := range names.names {
-			s.Names = append(s.Names, i)
+			indexes = append(indexes, i)
 		}
 	}
 	if len(names.names) == 0 {
-		w.none(n, "", what)
+		w.none(step, "", what)
 	}
-	for _, i := range s.Names {
-		delete(w.stopped, application{what, i})
+	return indexes
+}
+
+// logEnds are the offsets that become either end of a log once they are limited to it.
+var logEnds = map[string]int64{"earliest": 0, "latest": largest}
+
+// resetOffsets reads a step that sets committed offsets, as kafka-consumer-groups --reset-offsets does.
+func (w *intent) resetOffsets(n *yaml.Node, s *Step) {
+	before := len(w.errs)
+	f := w.fields(n, s.Act, []string{"groups", "cluster", "to"}, []string{"cluster", "to"})
+	if v := f["cluster"]; v != nil {
+		s.To = w.index(v, "cluster", w.text(v, "a cluster"), w.clusterNames)
+		w.lit(v, s, s.To)
+	}
+	s.Names = w.selected(n, f["groups"], "group", w.groupNames)
+	to := f["to"]
+	if len(w.errs) > before || to == nil {
+		return
+	}
+	target, everywhere := logEnds[strings.ToLower(to.Value)]
+	read := map[partitionRef]int64{}
+	for _, g := range s.Names {
+		for _, o := range w.plan.Groups[g].Offsets {
+			read[partitionRef{o.Topic, o.Partition}] = target
+		}
+	}
+	if everywhere {
+		s.offsets = read
+		return
+	}
+	s.offsets = map[partitionRef]int64{}
+	if to.Kind == yaml.MappingNode {
+		w.eachPartition(to, "the new offsets", func(ref partitionRef, x pair) {
+			s.offsets[ref] = w.number(x.value, "an offset", 0, largest)
+			if _, listed := read[ref]; !listed {
+				w.fail(x.key, w.plan.Topics[ref.topic].Name+"-"+x.name, "this offset would have no effect: no group of the step lists the partition")
+			}
+		})
+	}
+	if len(s.offsets) == 0 && len(w.errs) == before {
+		w.fail(to, wordOf(to), "not a target of reset-offsets", shapeOf(s.Act, "to", ""))
 	}
 }

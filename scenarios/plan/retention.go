@@ -62,7 +62,8 @@ func inMinutes(seconds float64) string {
 	return when(minutes >= 60, fmt.Sprint(minutes/60, "h")) + when(minutes%60 > 0, fmt.Sprint(minutes%60, "m"))
 }
 
-var resetEffects = map[string]string{"latest": "skips what it has not read", "earliest": "reads the log again"}
+var resetEffects = map[string]string{"latest": "skips what it has not read", "earliest": "reads the log again",
+	"none": "stops with an error"}
 
 // withoutOffset says what the group's auto.offset.reset does.
 func (g *Group) withoutOffset() string {

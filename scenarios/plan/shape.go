@@ -12,6 +12,7 @@ var shapes = map[string]string{
 	"a plan/groups":    "{NAME: {offsets: {TOPIC: {PARTITION: {CLUSTER: OFFSET, CLUSTER: OFFSET}}}}}",
 	"a plan/producers": "{NAME: {cluster: CLUSTER, topics: [TOPIC], rate: RECORDS-A-SECOND}}",
 	"a plan/steps":     "[stop: {mirror: MIRROR}], one entry for each step",
+	"reset-offsets/to": "earliest, latest or {TOPIC: {PARTITION: OFFSET}}",
 	"from":             "CLUSTER",
 	"to":               "CLUSTER",
 	"cluster":          "CLUSTER",

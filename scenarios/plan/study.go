@@ -17,6 +17,7 @@ type study struct {
 	down     [2]bool   // every broker of the cluster is down
 	fanOut   []float64 // by producer: the number of partitions that share its rate
 	parts    []*part
+	resets   map[int][]int // by group: the steps that set its offsets
 
 	// durations are the least lengths of the steps. The first of several consecutive waits has the length of all.
 	durations []id.Duration
@@ -36,6 +37,14 @@ func newStudy(p *Plan, config *protocol.Config) *study {
 			s.durations[k], s.durations[k+1] = step.For+s.durations[k+1], 0
 		case step.Act == actWait:
 			s.durations[k] = step.For
+		}
+	}
+	s.resets = map[int][]int{}
+	for k, step := range p.Steps {
+		if step.Act == actResetOffsets {
+			for _, g := range step.Names {
+				s.resets[g] = append(s.resets[g], k)
+			}
 		}
 	}
 	s.fanOut = make([]float64, len(p.Producers))

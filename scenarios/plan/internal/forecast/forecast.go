@@ -15,7 +15,8 @@ type Forecast struct {
 // New finds the pace of the steps in every world.
 func New(p *Plan) *Forecast {
 	f := &Forecast{plan: p}
-	for kind, fact := range map[StepKind]Fact{Stops: StopTime, Restores: RestoreTime, MovesGroups: MoveTime, StopsGroups: LeaveTime} {
+	times := map[StepKind]Fact{Stops: StopTime, Restores: RestoreTime, MovesGroups: MoveTime, StopsGroups: LeaveTime, SetsOffsets: ResetTime}
+	for kind, fact := range times {
 		if !slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Kind == kind }) {
 			f.free = f.free.with(fact)
 		}
@@ -179,6 +180,7 @@ type GroupPrediction struct {
 	BadOffset               bool // a sync can store an offset outside the log, or a committed offset skips records
 	BadEpoch                bool // a sync can store an offset whose epoch is above the leader epoch
 	Evicted                 bool // a truncation can put its member out of the group, and what it then reads again is not counted
+	ResetRefused            bool // a step can fail to set its offset
 	// Unrenewed is, by cluster, the most seconds for which a commit has been expiring when the group needs it.
 	Unrenewed [2]float64
 
@@ -191,9 +193,6 @@ type MoveTally struct {
 	Tally
 	Worst Move
 }
-
-// Stall returns why the group makes no progress in the worst case.
-func (t *MoveTally) Stall() Stall { return t.Worst.stall }
 
 func (t *MoveTally) add(at point, m *Move, least, most float64) {
 	if t.take(at, least, most) {
@@ -303,6 +302,7 @@ func (g *GroupPrediction) explore(at point, first *reader, frames []frame, fixed
 func (g *GroupPrediction) add(at point, r *reader) {
 	g.End, g.BadOffset = r.at, g.BadOffset || !at.assumed && (r.badOffset || r.moves[0].skipsByCommit || r.moves[1].skipsByCommit)
 	g.BadEpoch, g.Evicted = g.BadEpoch || r.badEpoch, g.Evicted || r.evicted
+	g.ResetRefused = g.ResetRefused || r.resetRefused
 	g.reached = Interval{min(g.reached.Least, r.reached), max(g.reached.Most, r.reached)}
 	for c := range r.moves {
 		m := &r.moves[c]

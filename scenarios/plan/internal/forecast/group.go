@@ -42,6 +42,9 @@ type Move struct {
 	dependsOnEpoch bool
 }
 
+// Stall returns why the group then makes no progress.
+func (m *Move) Stall() Stall { return m.stall }
+
 // Obstacle is the reason why the offset sync has not carried a group's position to the cluster on which it resumes.
 type Obstacle uint8
 
@@ -64,12 +67,14 @@ const (
 	NoStall    Stall = iota
 	NoLeader         // the partition ends without a leader
 	EpochAbove       // the consumer has seen an epoch above the leader epoch, and ignores the partition's metadata
+	NoPosition       // the consumer cannot resume at a commit, and auto.offset.reset is none
 )
 
 // storedCommit is a Commit during the replay.
 type storedCommit struct {
 	Commit
 	synced bool // a mirror wrote it
+	byHand bool // the operator chose the offset
 }
 
 // reader replays one group against the frames of one world.
@@ -94,6 +99,8 @@ type reader struct {
 	seen             [2]float64
 	commits          [2]storedCommit
 	session          [2]float64 // seconds of uptime for which a cluster keeps a member that could not leave it
+
+	resetRefused bool
 
 	moves       [2]Move
 	resumptions int
@@ -145,6 +152,8 @@ func (r *reader) replay(frames []frame) {
 				r.leave(f)
 				r.stopped = true
 			}
+		case resetting:
+			r.reset(f)
 		case committing:
 			if r.reading && f.sides[r.at].Up {
 				r.commit()
@@ -243,10 +252,29 @@ func (r *reader) sync(f *frame, c int) {
 	x.synced = true
 	r.badOffset = r.badOffset || x.Offset < f.start[c] || x.Offset > f.high[c]
 	r.badEpoch = r.badEpoch || x.HasEpoch != No && (f.sides[c].EpochAhead || f.sides[c].EpochBehind && x.Offset > f.common)
+	r.overwrite(c, x)
+}
+
+// overwrite stores a commit that the group did not make. The group has no member on that cluster.
+func (r *reader) overwrite(c int, x storedCommit) {
 	if r.at == c && x.Offset != r.commits[c].Offset && !r.disturbed {
 		r.disturbed, r.seen[c] = true, max(r.seen[c], r.position)
 	}
 	r.commits[c] = x
+}
+
+// reset follows kafka-consumer-groups --reset-offsets, which keeps the offset within the log and commits it without an epoch.
+func (r *reader) reset(f *frame) {
+	offset, applies := r.Resets[f.step]
+	c := r.plan.Steps[f.step].Cluster
+	switch {
+	case !applies:
+	case r.reading && r.at == c || r.session[c] > 0 || !f.sides[c].Up:
+		r.resetRefused = true
+	default:
+		offset = max(min(offset, f.high[c]), f.start[c])
+		r.overwrite(c, storedCommit{Commit: Commit{offset, c, math.Inf(1), No, -1}, byHand: true})
+	}
 }
 
 // syncBack lets the reverse mirror overwrite the commit of a group that stayed behind without a member. The worst case is an old
@@ -294,7 +322,7 @@ func (r *reader) leave(f *frame) {
 // obstacle is called when the group has left its cluster and is about to resume on cluster c.
 func (r *reader) obstacle(f *frame, c int, wasReading bool) Obstacle {
 	switch {
-	case r.commits[c].Offset == r.position || r.position < f.start[c]:
+	case r.commits[c].Offset == r.position || r.position < f.start[c] || r.commits[c].byHand:
 		return NoObstacle
 	case !r.mirrored[c]:
 		return NotMirrored
@@ -353,6 +381,10 @@ func (r *reader) resume(f *frame, c int) {
 	later := f.logs
 	later.common = f.reach
 	read := max(r.seen[c], min(r.seen[1-c], f.reach))
+	if r.NoReset && m.How != AtCommitted { // the consumer throws, so it neither skips nor rereads
+		m.stall = NoPosition
+		m.Resume = max(read, f.start[c])
+	}
 	again := later.records(c, m.Resume, read)
 	if m.again.Least += again; f.slowed { // a faster mirror would have copied more of what the group has read
 		again = later.records(c, m.Resume, max(read, r.seen[1-c]))
@@ -360,7 +392,7 @@ func (r *reader) resume(f *frame, c int) {
 	passed := later.records(c, max(read, f.start[c]), m.Resume)
 	m.Deleted = max(f.start[c]-max(read, min(r.part.Start[0], r.part.Start[1])), 0) // not those that neither cluster had at the start
 	m.again.Most, m.skipped = m.again.Most+again, m.skipped+passed+m.Deleted
-	m.skipsByCommit = m.skipsByCommit || passed > 0 && m.How == AtCommitted && !m.dependsOnEpoch
+	m.skipsByCommit = m.skipsByCommit || passed > 0 && m.How == AtCommitted && !m.dependsOnEpoch && !x.byHand
 	r.at, r.position, r.latest, r.disturbed = c, m.Resume, m.Resume, false
 	r.mirrored[1-c] = f.sides[1-c].Copying
 }

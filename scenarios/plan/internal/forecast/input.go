@@ -52,6 +52,7 @@ const (
 	AwaitsLag            // the step lasts until Mirror, which leads to Cluster, has caught up
 	MovesGroups          // to Cluster
 	StopsGroups          // they commit, and read nothing until they are moved
+	SetsOffsets          // of groups, on Cluster
 )
 
 // Mirror holds what is known about a mirror's pace. Nil means unknown.
@@ -118,17 +119,19 @@ type Group struct {
 	Cluster  int   // where it last read
 	Unplaced bool  // its commit there is unknown
 	Commits  [2]Commit
-	Position *float64  // nil: unknown
-	Rate     *Interval // nil: unknown
+	Position *float64        // nil: unknown
+	Rate     *Interval       // nil: unknown
+	Resets   map[int]float64 // by step: the offset that it sets
 }
 
 // GroupRules are the same for all partitions of a group.
 type GroupRules struct {
-	Latest Maybe   // auto.offset.reset is latest
-	Moves  []bool  // by step
-	Stops  []bool  // by step
-	Synced []bool  // by mirror
-	Idle   float64 // seconds for which it had been without a member when it was measured
+	Latest  Maybe   // auto.offset.reset is latest
+	NoReset bool    // auto.offset.reset is none
+	Moves   []bool  // by step
+	Stops   []bool  // by step
+	Synced  []bool  // by mirror
+	Idle    float64 // seconds for which it had been without a member when it was measured
 }
 
 // Commit is a committed offset.

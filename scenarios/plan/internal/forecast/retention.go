@@ -45,6 +45,10 @@ func (p *Plan) unrenewed(part *Partition, g *Group, frames []frame) (longest [2]
 			r.pass(f)
 		case f.kind == leaving && g.Stops[f.step]:
 			r.reading = false
+		case f.kind == resetting:
+			if _, applies := g.Resets[f.step]; applies {
+				r.commit(p.Steps[f.step].Cluster, f.time)
+			}
 		case f.kind == moving && g.Moves[f.step]:
 			to := p.Steps[f.step].Cluster
 			needs(to, f.time)
@@ -81,15 +85,19 @@ func (r *retention) pass(f *frame) {
 		if !side.Copying || !r.group.Synced[side.Mirror] || !r.has[1-c] || r.reading && r.at == c {
 			continue
 		}
-		synced := min(end, r.since[1-c]) - r.plan.SyncInterval
-		if !r.has[c] {
-			r.has[c], r.since[c] = true, math.Inf(-1)
-		}
-		if synced > r.since[c]+r.plan.OffsetsRetention[c]+expiryCheck { // the empty group has expired, and a sync has created it again
-			r.hadMember[c] = false
-		}
-		if !r.hadMember[c] {
-			r.since[c] = max(r.since[c], synced)
-		}
+		r.commit(c, min(end, r.since[1-c])-r.plan.SyncInterval)
+	}
+}
+
+// commit notes that a sync or the operator commits for the group, which has no member on cluster c.
+func (r *retention) commit(c int, now float64) {
+	if !r.has[c] {
+		r.has[c], r.since[c] = true, math.Inf(-1)
+	}
+	if now > r.since[c]+r.plan.OffsetsRetention[c]+expiryCheck { // the empty group has expired, and the commit creates it again
+		r.hadMember[c] = false
+	}
+	if !r.hadMember[c] {
+		r.since[c] = max(r.since[c], now)
 	}
 }

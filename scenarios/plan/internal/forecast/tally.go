@@ -15,6 +15,7 @@ const (
 	NextSync                // offsets were synced as recently as possible
 	MoveTime                // groups move late in their step
 	LeaveTime               // groups stop late in their step
+	ResetTime               // offsets are set late in their step
 	ReadRate                // the group is fast
 	CommitEpoch             // its committed offset has a leader epoch
 	Membership              // it has a member

@@ -24,6 +24,7 @@ const (
 	switching            // the step's events happen
 	moving               // groups move
 	leaving              // groups stop
+	resetting            // the operator sets offsets
 	committing           // consumers commit their positions
 	syncing
 )
@@ -101,7 +102,7 @@ func (p *Plan) phases(t []phase, class *Class, trace Trace, k int, seconds float
 var groupActions = map[StepKind]struct {
 	phase phaseKind
 	late  Fact
-}{MovesGroups: {moving, MoveTime}, StopsGroups: {leaving, LeaveTime}}
+}{MovesGroups: {moving, MoveTime}, StopsGroups: {leaving, LeaveTime}, SetsOffsets: {resetting, ResetTime}}
 
 // timeline lays out all steps at a pace, with the offset syncs that matter. drift is how uncertain the end of each step is.
 func (p *Plan) timeline(class *Class, trace Trace, pace *pace, drift []float64, w world) (t timeline) {
