@@ -74,7 +74,8 @@ type Topic struct {
 	deletes       [2]bool // false if that cluster's cleanup.policy is given without delete
 	transactional bool    // its logs hold transaction markers
 	minISRGiven   [2]bool
-	tiered        [2]bool // remote.storage.enable
+	tiered        [2]bool              // remote.storage.enable
+	given         [2]map[string]string // cleanup.policy and the configs that are not simulated; nil for a cluster without an entry
 }
 
 // Configs are the topic configs that matter here.

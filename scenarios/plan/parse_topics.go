@@ -56,6 +56,7 @@ func (p *parser) configs(n *yaml.Node, t *Topic) {
 			continue
 		}
 		said := false
+		t.given[c] = map[string]string{}
 		for _, x := range p.pairs(side.value, "the configs of a topic") {
 			switch k := &t.Configs[c]; x.name {
 			case "min.insync.replicas":
@@ -79,6 +80,7 @@ func (p *parser) configs(n *yaml.Node, t *Topic) {
 				if near := format.Nearest(x.name, simulatedConfigs); near != "" {
 					p.fail(x.key, x.name, "not a topic config", near)
 				}
+				t.given[c][x.name] = clip(x.value.Value)
 				p.plan.ignored = append(p.plan.ignored, clip(x.name))
 			}
 		}
@@ -88,6 +90,7 @@ func (p *parser) configs(n *yaml.Node, t *Topic) {
 // cleanupPolicy reads the policy of cluster c, as a list or with commas. Kafka accepts an empty one.
 func (p *parser) cleanupPolicy(n *yaml.Node, t *Topic, c int) {
 	for _, v := range append([]*yaml.Node{n}, n.Content...) {
+		t.given[c]["cleanup.policy"] += "," + v.Value
 		for word := range strings.FieldsFuncSeq(v.Value, func(c rune) bool { return strings.ContainsRune(", []", c) }) {
 			switch word {
 			case "compact":

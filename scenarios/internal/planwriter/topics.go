@@ -180,17 +180,45 @@ func (w *writer) transactional(p kafkastate.Partition) (may bool) {
 // unreachable matches the errors of a mirror that has lost its connection to the source.
 var unreachable = regexp.MustCompile(`Fetch IO error|requires source metadata refresh`)
 
-func (w *writer) writeTopic(t *topic) {
-	w.printf("  %q:\n    mirror: %s\n%s    configs:\n", t.name, w.key(t.link), when(t.transactional, "    transactional: true\n"))
+// writeConfigs writes the configs that a plan uses, and those that make the clusters delete different records.
+// A cluster whose configs were not read gets no entry.
+func (w *writer) writeConfigs(t *topic) {
+	var configs [2]map[string]string
 	for c, x := range w.clusters {
+		if on := x.Topics[t.name]; on != nil && (len(on.Configs) > 0 || x.Time.IsZero()) {
+			configs[c] = on.Configs
+		}
+	}
+	keys := slices.Clone(w.Configs)
+	for _, d := range kafkastate.DeletionDifferences(configs) {
+		w.unknown.add(t.name, fmt.Sprintf("%s differs (%.40s on the source, %.40s on the mirror), so one may delete records that the other keeps: ",
+			d.Name, d.Values[source], d.Values[mirror])+kafkastate.DeletionRemedy)
+		if !slices.Contains(keys, d.Name) {
+			keys = append(keys, d.Name)
+		}
+	}
+	w.printf("%s", when(configs[source] != nil || configs[mirror] != nil, "    configs:\n"))
+	for c, x := range w.clusters {
+		if configs[c] == nil {
+			continue
+		}
+		if x.Time.IsZero() && configs[c]["retention.ms"] == "" {
+			w.assumed.add("", "retention.ms where kafka-topics prints none, taken to be 7 days: "+
+				"compare kafka-configs --describe --all for the topic on both clusters")
+		}
 		var entries []string
-		for _, key := range w.Configs {
-			if value, ok := cmp.Or(x.Topics[t.name], &kafkastate.Topic{}).Configs[key]; ok {
+		for _, key := range keys {
+			if value, ok := configs[c][key]; ok {
 				entries = append(entries, fmt.Sprintf("%s: %q", key, value))
 			}
 		}
 		w.printf("      %s: {%s}\n", clusterNames[c], strings.Join(entries, ", "))
 	}
+}
+
+func (w *writer) writeTopic(t *topic) {
+	w.printf("  %q:\n    mirror: %s\n%s", t.name, w.key(t.link), when(t.transactional, "    transactional: true\n"))
+	w.writeConfigs(t)
 	w.printf("    partitions:\n")
 	for _, p := range t.partitions {
 		w.printf("      %d:\n        source: %s\n        mirror: %s\n        state: %s\n", p.Index,
