@@ -25,8 +25,8 @@ import (
 // ImportOptions say how to read two clusters: from the saved output of Kafka's tools, or from running brokers.
 type ImportOptions struct {
 	// Source and Mirror are files or directories with the output of kafka-topics --describe, of kafka-get-offsets (with
-	// "earliest" or "latest" in the file name), of kafka-consumer-groups --describe and of kafka-cluster-mirrors --describe, and
-	// with partition directories that hold a leader-epoch-checkpoint. Only topics and offsets are required.
+	// "earliest" or "latest" in the file name), of kafka-consumer-groups, kafka-streams-groups and kafka-cluster-mirrors --describe,
+	// and with partition directories that hold a leader-epoch-checkpoint. Only topics and offsets are required.
 	// A source that is not given is taken to be down, provided that Mirror has the mirror states or State is FAILED.
 	Source, Mirror []string
 	// State is MIRRORING, PAUSED, STOPPED or FAILED. It applies to the partitions that have no saved mirror state.
@@ -70,7 +70,7 @@ func ImportContext(ctx context.Context, o ImportOptions) (*ImportReport, error) 
 	in := planwriter.Input{State: state, Configs: simulatedConfigs, States: states}
 	in.SourceDown = o.Source == nil && source.client == nil && (mirror.States != nil || state == "FAILED")
 	if in.SourceDown {
-		source.Gap("", "every broker is taken to be down, since no output was given")
+		source.Gap("", "every broker is taken to be down, since no output was given: give --source or --source-bootstrap if one is up")
 	} else if err := source.complete(); err != nil {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func checkDistinct(source, mirror *importSide) {
 		a, errA := os.Stat(path)
 		for _, other := range mirror.paths {
 			if b, errB := os.Stat(other); errA == nil && errB == nil && os.SameFile(a, b) {
-				source.Gap(path, "given as both --source and --mirror, so a cluster is compared with itself")
+				source.Gap(path, "given as both --source and --mirror, so a cluster is compared with itself: give each its own output")
 			}
 		}
 	}
@@ -183,10 +183,13 @@ func readRunning(ctx context.Context, source, mirror *importSide, sample time.Du
 				return ctx.Err()
 			case s == source && errors.Is(err, kafkaadmin.ErrNoAnswer):
 				s.down = true
-				s.Gap("", fmt.Sprint("every broker is taken to be down, since ", err))
+				s.Gap("", fmt.Sprintf("every broker is taken to be down, since %.200v: check that from the mirror's brokers", err))
 			case err != nil:
 				want := "a running broker, with its TLS and SASL settings in " + s.flag + "-config" +
 					when(s == source, "; for a dead source, no --source-bootstrap and --state FAILED")
+				if errors.Is(err, kafkaadmin.ErrAdvertised) {
+					want = "a listener whose advertised.listeners lead from this machine to its own brokers; or saved output in " + s.flag
+				}
 				return &format.InputError{
 					Word:    s.bootstrap,
 					Message: fmt.Sprintf("%s-bootstrap %s: %s", s.flag, s.bootstrap, textfile.Escape(err.Error())),

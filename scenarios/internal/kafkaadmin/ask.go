@@ -111,7 +111,12 @@ func (r *reading) unread(subject, what string, err error) {
 	if code, ok := errors.AsType[*kerr.Error](err); ok {
 		cause = code.Message
 	}
-	r.Gap(subject, what+" could not be read ("+cause+")")
+	if strings.HasSuffix(cause, "AUTHORIZATION_FAILED") {
+		r.Gap(subject, what+" could not be read ("+cause+"): grant this user Describe on the cluster and all groups, "+
+			"and Read and DescribeConfigs on all topics")
+		return
+	}
+	r.Gap(subject, fmt.Sprintf("%s could not be read (%.200s): check the brokers, and import again", what, cause))
 }
 
 // askBrokers sends a request to every broker, and returns those that gave no reply or one with an error code.

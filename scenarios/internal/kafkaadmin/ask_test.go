@@ -96,7 +96,8 @@ func TestOfflineLogDirectory(t *testing.T) {
 			r.Dirs = append(r.Dirs, kmsg.DescribeLogDirsResponseDir{Dir: "/disk2", ErrorCode: code})
 		})})
 	}
-	const want = "[{broker 0 a log directory is offline, and its topics could not be read (KAFKA_STORAGE_ERROR)}]"
+	const want = "[{broker 0 a log directory is offline, and its topics could not be read (KAFKA_STORAGE_ERROR): " +
+		"check the brokers, and import again}]"
 	if c := withDirectory(kerr.KafkaStorageError.Code); fmt.Sprint(c.Gaps) != want || !c.TopicsPartial || c.GroupsPartial {
 		t.Errorf("%+v", c)
 	}

@@ -21,6 +21,9 @@ import (
 // The cluster may be down.
 var ErrNoAnswer = errors.New("no broker answered")
 
+// ErrAdvertised means that the bootstrap server answered, but the addresses that it gave do not lead to its cluster.
+var ErrAdvertised = errors.New("the advertised address")
+
 // requestTimeout is the default of Kafka's request.timeout.ms.
 const requestTimeout = 30 * time.Second
 
@@ -31,6 +34,7 @@ type Client struct {
 	client   *kgo.Client
 	admin    *kadm.Client
 	unprobed []string // the bootstrap servers, until one has accepted a connection
+	id       string   // of the cluster that answered first
 }
 
 // NewClient returns a client that closes when ctx ends. It does not connect. The path of the properties is empty for plaintext.
@@ -53,7 +57,7 @@ func NewClient(ctx context.Context, bootstrap []string, properties string) (_ *C
 		return nil, err
 	}
 	context.AfterFunc(ctx, client.Close)
-	return &Client{client, kadm.NewClient(client), bootstrap}, nil
+	return &Client{client: client, admin: kadm.NewClient(client), unprobed: bootstrap}, nil
 }
 
 // probe connects to every bootstrap server, and starts from the first that accepts. It alone decides that a cluster is silent.
@@ -104,13 +108,15 @@ func (c *Client) metadata(ctx context.Context) (m kadm.Metadata, err error) {
 		m, err = c.admin.Metadata(ctx)
 		return retriable(err)
 	})
+	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
+		return m, fmt.Errorf("a server that was up cannot be reached any more (%w): import again", err)
+	}
 	if err != nil || len(m.Brokers) == 0 {
 		return m, fmt.Errorf("a server accepted the connection but gave no metadata (%w): check security.protocol, the login and the "+
 			"certificates, and that the port is a broker's and not a controller's", cmp.Or(err, errors.New("it lists no broker")))
 	}
-	var running []string // kgo would send some requests to a dead bootstrap server
-	for _, b := range m.Brokers {
-		running = append(running, net.JoinHostPort(b.Host, fmt.Sprint(b.Port)))
+	if c.id = cmp.Or(c.id, m.Cluster); m.Cluster != c.id {
+		return m, fmt.Errorf("%w of a broker now leads to another cluster: %s, not %s", ErrAdvertised, m.Cluster, c.id)
 	}
-	return m, c.client.UpdateSeedBrokers(running...)
+	return m, nil
 }

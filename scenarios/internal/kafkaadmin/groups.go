@@ -21,7 +21,8 @@ func (r *reading) listGroups(ctx context.Context) []string {
 		for _, g := range reply.Groups {
 			kind := strings.ToLower(g.GroupType)
 			if !slices.Contains([]string{"", "classic", "consumer", "streams"}, kind) || g.ProtocolType == "share" {
-				r.Gap(g.Group, "this "+cmp.Or(kind, g.ProtocolType)+" group may have read a mirrored topic, but a plan cannot describe it")
+				r.Gap(g.Group, "this "+cmp.Or(kind, g.ProtocolType)+" group may have read a mirrored topic, but a plan cannot describe it: "+
+					"check its position by hand")
 			} else if g.ProtocolType != "connect" && g.ProtocolType != "sr" { // Kafka Connect and Schema Registry have no offsets
 				r.Group(g.Group).Active = g.GroupState != "Empty" && g.GroupState != "Dead"
 			}

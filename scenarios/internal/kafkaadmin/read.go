@@ -6,7 +6,9 @@ import (
 	"encoding/base64"
 	"fmt"
 	"maps"
+	"net"
 	"slices"
+	"sync"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -73,6 +75,9 @@ func (c *Client) begin(ctx context.Context) (*reading, error) {
 	for _, b := range m.Brokers {
 		r.running = append(r.running, broker(b.NodeID))
 	}
+	if err := r.checkAdvertised(ctx, m.Brokers); err != nil {
+		return nil, err
+	}
 	failed := ask(ctx, r, "metadata", m.Topics.Names(), func(_ []string, accept func(string, error) bool) (err error) {
 		if m.Topics == nil { // a retry
 			m, err = c.admin.Metadata(ctx)
@@ -88,6 +93,45 @@ func (c *Client) begin(ctx context.Context) (*reading, error) {
 	r.TopicsPartial = failed != nil
 	_, err = r.CheckCounts()
 	return r, err
+}
+
+// checkAdvertised asks each broker for its cluster id at the address that it advertises, to which all later requests go.
+// It fails if another cluster answers there, or if no broker does. Those that answer become the bootstrap servers.
+func (r *reading) checkAdvertised(ctx context.Context, brokers kadm.BrokerDetails) error {
+	replies := make([]*kmsg.MetadataResponse, len(brokers))
+	errs := make([]error, len(brokers))
+	var requests sync.WaitGroup
+	for i, b := range brokers {
+		requests.Go(func() {
+			request := kmsg.NewPtrMetadataRequest()
+			request.Topics = []kmsg.MetadataRequestTopic{} // nil means all
+			retry(ctx, func() bool {
+				replies[i], errs[i] = request.RequestWith(ctx, r.client.Broker(int(b.NodeID)))
+				return retriable(errs[i])
+			})
+		})
+	}
+	requests.Wait()
+	var reachable []string
+	var unreachable error
+	for i, b := range brokers {
+		address := net.JoinHostPort(b.Host, fmt.Sprint(b.Port))
+		if errs[i] != nil {
+			cause := fmt.Sprintf("%.80s, which cannot be reached (%.150v)", address, errs[i])
+			r.Gap(broker(b.NodeID), "its advertised address is "+cause+": check the broker and its advertised.listeners, and import again")
+			unreachable = cmp.Or(unreachable, fmt.Errorf("%w of %s is %s", ErrAdvertised, broker(b.NodeID), cause))
+			continue
+		}
+		if id := *cmp.Or(replies[i].ClusterID, new("")); id != r.ID {
+			return fmt.Errorf("%w of %s is %s, where another cluster answers: %s, not %s",
+				ErrAdvertised, broker(b.NodeID), address, id, r.ID)
+		}
+		reachable = append(reachable, address)
+	}
+	if reachable == nil {
+		return fmt.Errorf("the bootstrap server answered, but %w; this is common behind Docker or a port-forward", unreachable)
+	}
+	return r.client.UpdateSeedBrokers(reachable...) // kgo would send some requests to a dead bootstrap server
 }
 
 func (r *reading) addTopic(t kadm.TopicDetail) {
@@ -153,7 +197,8 @@ func (r *reading) findHiddenTopics(ctx context.Context) {
 		r.unread(broker, "a log directory is offline, and its topics", offline[broker])
 	}
 	for _, topic := range slices.Sorted(maps.Keys(hidden)) {
-		r.Gap(topic, "a broker stores partitions of the topic that the metadata omits: this client may not be allowed to describe it")
+		r.Gap(topic, "a broker stores partitions of the topic that the metadata omits: this client may not be allowed to describe it; "+
+			"grant it Describe on the topic")
 	}
 }
 

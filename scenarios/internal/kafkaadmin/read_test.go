@@ -71,7 +71,8 @@ func TestEligibleReplicasOfEveryPage(t *testing.T) {
 			t.Error(name, diff)
 		}
 	}
-	if got := fmt.Sprint(c.Gaps); got != "[{t1-0 eligible leader replicas could not be read (missing from the reply)}]" {
+	if got := fmt.Sprint(c.Gaps); got != "[{t1-0 eligible leader replicas could not be read (missing from the reply): "+
+		"check the brokers, and import again}]" {
 		t.Error(got)
 	}
 }
