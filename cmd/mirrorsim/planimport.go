@@ -24,7 +24,8 @@ func planImportCommand(asJSON *bool) *cobra.Command {
 			"  kafka-topics.sh --describe                                  > topics.txt\n" +
 			"  kafka-get-offsets.sh --time earliest                        > earliest.txt\n" +
 			"  kafka-get-offsets.sh --time latest                          > latest.txt\n" +
-			"  kafka-consumer-groups.sh --describe --all-groups --verbose  > groups.txt   (optional)\n\n" +
+			"  kafka-consumer-groups.sh --describe --all-groups --verbose  > groups.txt   (optional)\n" +
+			"  kafka-streams-groups.sh --describe --all-groups --verbose   > streams-groups.txt   (optional)\n\n" +
 			"In both cases, pass the output of kafka-cluster-mirrors.sh --describe to --mirror, or give --state.\n" +
 			"If topics are also mirrored the other way, pass the source's to --source. The steps leave those alone.\n" +
 			"Files are recognised by content; those with offsets need \"earliest\" or \"latest\" in their names.\n" +

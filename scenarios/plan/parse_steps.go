@@ -364,7 +364,8 @@ func (w *intent) resetOffsets(n *yaml.Node, s *Step) {
 		w.eachPartition(to, "the new offsets", func(ref partitionRef, x pair) {
 			s.offsets[ref] = w.number(x.value, "an offset", 0, largest)
 			if _, listed := read[ref]; !listed {
-				w.fail(x.key, w.plan.Topics[ref.topic].Name+"-"+x.name, "this offset would have no effect: no group of the step lists the partition")
+				w.fail(x.key, w.plan.Topics[ref.topic].Name+"-"+x.name,
+					"this offset would have no effect: no group of the step lists the partition")
 			}
 		})
 	}

@@ -24,6 +24,7 @@ type Cluster struct {
 
 	Groups        map[string]*Group
 	GroupsPartial bool                  // groups or their offsets may be missing from Groups
+	StreamsGroups map[string]*Group     // from kafka-streams-groups; a reading of brokers has them in Groups
 	GroupEnds     map[Partition][]int64 // the LOG-END-OFFSET of each row of kafka-consumer-groups
 
 	States        map[Partition]MirrorState // of the mirrors that write to this cluster
@@ -76,6 +77,8 @@ type Group struct {
 	Active  bool // it has a member
 	Partial bool // offsets may be missing
 	Offsets map[Partition]Commit
+
+	Assigned []Partition // those that it reads, and for which the tool printed no offset
 }
 
 // Commit is a committed offset.
@@ -91,14 +94,19 @@ type MirrorState struct {
 }
 
 // Group returns the group of that name, which it adds if necessary. Groups must not be nil.
-func (c *Cluster) Group(name string) *Group {
-	if c.Groups[name] == nil {
-		c.Groups[name] = &Group{Offsets: map[Partition]Commit{}}
+func (c *Cluster) Group(name string) *Group { return group(c.Groups, name) }
+
+// StreamsGroup is Group for StreamsGroups.
+func (c *Cluster) StreamsGroup(name string) *Group { return group(c.StreamsGroups, name) }
+
+func group(groups map[string]*Group, name string) *Group {
+	if groups[name] == nil {
+		groups[name] = &Group{Offsets: map[Partition]Commit{}}
 	}
-	return c.Groups[name]
+	return groups[name]
 }
 
-// Gap records an error that may hide a fact.
+// Gap records an error that may hide a fact. The text ends with its remedy.
 func (c *Cluster) Gap(subject, text string) { c.Gaps = append(c.Gaps, Remark{subject, text}) }
 
 // CheckCounts refuses partition counts far above the partitions that are listed, since a plan has an entry for each that is counted.

@@ -37,7 +37,7 @@ var errUnknownFile = errors.New("not the output of a known tool")
 
 // Read reads files and directories. A directory may hold tool output, partition directories, or both. Files are recognised by
 // content, except that the name of kafka-get-offsets output must contain "earliest" or "latest", and that of empty
-// kafka-consumer-groups output "group".
+// kafka-consumer-groups output "group" but not "streams".
 func Read(paths []string) (*kafkastate.Cluster, error) {
 	c := &reader{Cluster: &kafkastate.Cluster{}, counted: map[string]format.SyntaxError{}}
 	for _, path := range paths {
@@ -49,7 +49,8 @@ func Read(paths []string) (*kafkastate.Cluster, error) {
 		default:
 			if err = c.readFile(path); err == errUnknownFile {
 				err = &format.SyntaxError{File: path, Line: 1, Message: err.Error(),
-					Want: []string{"kafka-topics --describe", "kafka-get-offsets", "kafka-consumer-groups --describe", "kafka-cluster-mirrors --describe"}}
+					Want: []string{"kafka-topics --describe", "kafka-get-offsets", "kafka-consumer-groups --describe",
+						"kafka-streams-groups --describe", "kafka-cluster-mirrors --describe"}}
 			}
 		}
 		if err != nil {
@@ -144,7 +145,7 @@ func (c *reader) readFile(path string) error {
 	lines.Buffer(nil, maxLine)
 	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
 		if atEOF && !bytes.ContainsAny(data, "\r\n") && offsetLine.Match(data) { // a row with fewer digits is still a valid row
-			c.Gap(fmt.Sprint(path, ":", number), "the file ends without a newline, so its last offset may be cut short")
+			c.Gap(fmt.Sprint(path, ":", number), "the file ends without a newline, so its last offset may be cut short: save it again")
 		}
 		return bufio.ScanLines(data, atEOF)
 	})

@@ -37,12 +37,13 @@ func (c *reader) readLine(parse func(string) error, place, line string) error {
 	switch group := namedGroup.FindStringSubmatch(line); {
 	case !failure.MatchString(line):
 		c.Notes = append(c.Notes, kafkastate.Remark{Subject: place, Text: "skipped, not a row of the tool"})
-	case group != nil && c.Groups != nil:
+	case group != nil && err == notRow(groupRow):
+		allocate(&c.Groups)
 		c.Group(group[1]).Partial = true
-		c.Gap(group[1], "kafka-consumer-groups could not describe the group")
+		c.Gap(group[1], "kafka-consumer-groups could not describe the group: save its output again")
 	default:
 		c.GroupsPartial = c.GroupsPartial || err == notRow(groupRow)
-		c.Gap(place, "the tool reported an error, so its output may be incomplete")
+		c.Gap(place, "the tool reported an error, so its output may be incomplete: fix the error and save it again")
 	}
 	return nil
 }

@@ -215,7 +215,8 @@ func expandMirrors(c *kafkastate.Cluster) {
 	const remedy = ": correct its name, or add the output of kafka-cluster-mirrors --describe --json"
 	for _, short := range slices.Sorted(maps.Keys(unresolved)) {
 		if slices.Sort(fits[short]); fits[short] != nil {
-			c.Gap(short, "the table has shortened a mirror's name, which may be "+strings.Join(fits[short], " or ")+remedy)
+			names := strings.Join(fits[short], " or ")
+			c.Gap(short, fmt.Sprintf("the table has shortened a mirror's name, which may be %.200s", names)+remedy)
 			continue
 		}
 		c.Notes = append(c.Notes, kafkastate.Remark{Subject: short,

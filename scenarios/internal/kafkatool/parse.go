@@ -16,7 +16,7 @@ import (
 var (
 	topicLine  = regexp.MustCompile(`(?m)^\s*Topic:\s*\S+\s.*Partition(Count)?:`)
 	offsetLine = regexp.MustCompile(`(?m)^[ \t]*([\w.-]{1,249}):(\d+):(-1|\d*)\s*$`)
-	groupHead  = regexp.MustCompile(`(?m)^\s*GROUP\s+TOPIC\s+PARTITION\s.*CURRENT-OFFSET`)
+	groupHead  = regexp.MustCompile(`(?m)^\s*GROUP\s+TOPIC\s+PARTITION\s.*(CURRENT-OFFSET|OFFSET-LAG)`)
 	topicField = regexp.MustCompile(`(?:^|\s)((?:Adding |Removing )?[A-Z][A-Za-z]*):`)
 	topicName  = regexp.MustCompile(`^[\w.-]{1,249}$`)
 )
@@ -41,8 +41,14 @@ func (c *reader) parserFor(name string, head []byte) func(line string) error {
 	case mirrorHead.Match(head):
 		allocate(&c.States)
 		return (&mirrorTable{cluster: c}).parse
-	case groupHead.Match(head), rowless && strings.Contains(name, "group"):
-		allocate(&c.Groups)
+	case groupHead.Match(head), streamsStatus.Match(head):
+		return (&groupTable{cluster: c}).parse
+	case rowless && strings.Contains(name, "group"):
+		if strings.Contains(name, "streams") {
+			allocate(&c.StreamsGroups)
+		} else {
+			allocate(&c.Groups)
+		}
 		return (&groupTable{cluster: c}).parse
 	case offsetLine.Match(head), rowless && strings.Contains(name, "earliest") != strings.Contains(name, "latest"):
 		return c.offsetParser(name)
@@ -195,49 +201,76 @@ func brokers(what, text string) (ids []int64, err error) {
 	return ids, nil
 }
 
-// groupTable parses kafka-consumer-groups --describe. Each group has its own header, whose columns depend on version and flags.
+// groupTable parses kafka-consumer-groups --describe and kafka-streams-groups --describe. Each group has its own header, whose
+// columns depend on tool, version and flags.
 type groupTable struct {
 	cluster *reader
 	columns []string
 	last    string // the group of the previous row
+	empty   string // the last streams group that was said to have no member
 }
 
 var (
-	countCell   = regexp.MustCompile(`^(-|-?\d+)$`)
-	groupStatus = regexp.MustCompile(`^(?:Warning: )?Consumer group '(.*)' (has no active members|is rebalancing)`)
+	countCell     = regexp.MustCompile(`^(-|-?\d+)$`)
+	groupStatus   = regexp.MustCompile(`^(?:Warning: )?Consumer group '(.*)' (has no active members|is rebalancing)`)
+	streamsStatus = regexp.MustCompile(`(?m)^Streams group '(.*)' has no active members`)
 )
 
-const groupRow = "a row of kafka-consumer-groups --describe below its header"
+const groupRow = "a row of kafka-consumer-groups or kafka-streams-groups --describe below its header"
 
 func (t *groupTable) parse(line string) error {
 	cells := strings.Fields(line)
 	if groupHead.MatchString(line) {
 		t.columns, t.last = cells, ""
+		if slices.Contains(cells, "OFFSET-LAG") {
+			allocate(&t.cluster.StreamsGroups)
+		} else {
+			allocate(&t.cluster.Groups)
+		}
+		return nil
+	}
+	if m := streamsStatus.FindStringSubmatch(line); m != nil {
+		allocate(&t.cluster.StreamsGroups)
+		t.cluster.StreamsGroup(m[1]).Partial = true // the tool may print no rows for it
+		t.empty = m[1]
 		return nil
 	}
 	if m := groupStatus.FindStringSubmatch(line); m != nil {
 		if m[2] == "is rebalancing" { // its rows show no members
+			allocate(&t.cluster.Groups)
 			t.cluster.Group(m[1]).Active = true
 		}
 		return nil
 	}
 	// A group id may contain spaces. It ends where the numeric columns, PARTITION to LAG, line up.
-	lag := slices.Index(t.columns, "LAG")
+	streams := slices.Contains(t.columns, "OFFSET-LAG")
+	lag := max(slices.Index(t.columns, "LAG"), slices.Index(t.columns, "OFFSET-LAG"))
 	notCount := func(c string) bool { return !countCell.MatchString(c) }
 	for lag > 2 && len(cells) > lag && len(cells) < maxWords && slices.ContainsFunc(cells[2:lag+1], notCount) {
 		cells = append([]string{cells[0] + " " + cells[1]}, cells[2:]...)
 	}
 	offset := slices.Index(t.columns, "CURRENT-OFFSET")
 	// If cells were joined and columns are missing, the cause is a damaged number.
-	if offset < 0 || lag < offset || len(cells) <= lag+1 || strings.Contains(cells[0], " ") && len(cells) < len(t.columns) {
+	whole := offset >= 0 && lag >= offset && len(cells) > lag+1
+	if streams {
+		whole = lag > offset && len(cells) == len(t.columns) && !slices.ContainsFunc(cells[2:], notCount)
+	}
+	if !whole || strings.Contains(cells[0], " ") && len(cells) < len(t.columns) {
 		if t.columns != nil && len(strings.Fields(line)) <= 2 && (t.last == "" || strings.HasPrefix(line, t.last)) && !logLine.MatchString(line) {
 			return errors.New("expected " + groupRow) // a row that was cut short
 		}
 		return notRow(groupRow)
 	}
 	t.last = cells[0]
-	g := t.cluster.Group(cells[0])
-	g.Active = g.Active || cells[lag+1] != "-" // CONSUMER-ID
+	var g *kafkastate.Group
+	if streams { // the rows are those of its members' tasks, and no offset of a repartition topic is looked up
+		g = t.cluster.StreamsGroup(cells[0])
+		g.Active = g.Active || cells[0] != t.empty
+		g.Partial = g.Partial || offset < 0 || cells[offset] == "-" && strings.HasSuffix(cells[1], "-repartition")
+	} else {
+		g = t.cluster.Group(cells[0])
+		g.Active = g.Active || cells[lag+1] != "-" // CONSUMER-ID
+	}
 	if end := slices.Index(t.columns[:lag], "LOG-END-OFFSET"); end >= 0 && !strings.HasPrefix(cells[end], "-") {
 		p, n, err := partitionOffset(cells[1], cells[2], cells[end])
 		if err != nil {
@@ -246,14 +279,19 @@ func (t *groupTable) parse(line string) error {
 		allocate(&t.cluster.GroupEnds)
 		t.cluster.GroupEnds[p] = append(t.cluster.GroupEnds[p], n)
 	}
-	if cells[offset] == "-" {
+	if offset >= 0 && cells[offset] != "-" {
+		return t.commit(g, cells, offset, lag)
+	}
+	if cells[2] == "-" || !g.Active && !streams { // a member without an assignment, or a partition that nobody reads
 		return nil
 	}
-	return t.commit(g, cells, offset)
+	p, _, err := partitionOffset(cells[1], cells[2], "0")
+	g.Assigned = append(g.Assigned, p)
+	return err
 }
 
 // commit adds the offset of a row. Its leader epoch is printed by --verbose, since Kafka 4.0.
-func (t *groupTable) commit(g *kafkastate.Group, cells []string, column int) error {
+func (t *groupTable) commit(g *kafkastate.Group, cells []string, column, lag int) error {
 	p, offset, err := partitionOffset(cells[1], cells[2], cells[column])
 	if err != nil {
 		return err
@@ -262,7 +300,7 @@ func (t *groupTable) commit(g *kafkastate.Group, cells []string, column int) err
 	if seen && commit.Offset != offset {
 		return conflict(commit.Offset)
 	}
-	if i := slices.Index(t.columns[:column], "LEADER-EPOCH"); i >= 0 {
+	if i := slices.Index(t.columns[:lag], "LEADER-EPOCH"); i >= 0 {
 		epoch := int64(-1)
 		if !strings.HasPrefix(cells[i], "-") {
 			epoch, err = number("the leader epoch", cells[i], brokerBits)

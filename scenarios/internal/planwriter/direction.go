@@ -57,14 +57,16 @@ func (w *writer) linkOf(name string) (link, bool) {
 		return back(onSource.resource), true
 	case onMirror.resource != "" || w.State != "":
 		if onSource.running {
-			w.unknown.add(name, "the source is itself a mirror of it, but the plan takes the source to be writable")
+			w.unknown.add(name, "the source is itself a mirror of it, but the plan takes the source to be writable: "+
+				"check which mirror runs, and import again")
 		} else if onSource.resource != "" && onMirror.resource != "" && !onMirror.running {
 			w.unknown.add(name, "STOPPED on both clusters; the plan takes it to have failed over to the mirror last: "+
 				"if it has failed back since, swap --source and --mirror")
 		}
 		return forward(cmp.Or(onMirror.resource, unnamed)), true
 	case onSource.resource != "":
-		w.unknown.add(name, "it has failed over to the source and is not mirrored back: a failover leaves its new records behind")
+		w.unknown.add(name, "it has failed over to the source and is not mirrored back: a failover leaves its new records behind; "+
+			"start a mirror back, or check that they are not needed")
 		return back(onSource.resource), true
 	}
 	return forward(unnamed), !w.listsEveryTopic
@@ -87,5 +89,5 @@ func (w *writer) raiseOrigin(p *partition) {
 	}
 	*origin = raised
 	w.unknown.add(p.String(), "its copy on the source is ahead, as when the mirror is measured first; "+
-		"the end on the mirror is raised to that of the copy, so its lag is not known")
+		"the end on the mirror is raised to that of the copy, so its lag is not known: measure the source first, and correct end")
 }

@@ -3,6 +3,7 @@ package planwriter
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -14,7 +15,7 @@ type group struct {
 	name       string
 	on         [2]*kafkastate.Group
 	active     [2]bool
-	partitions []*partition // of the plan, for which either cluster has an offset
+	partitions []*partition // of the plan, that it reads or has an offset for, on either cluster
 }
 
 // writeGroups writes the groups that have offsets in the plan's topics.
@@ -23,12 +24,13 @@ func (w *writer) writeGroups() (groups clients) {
 		if x.Groups == nil {
 			w.unknown.add("", "consumer groups on the "+clusterNames[c]+": add the output of kafka-consumer-groups --describe")
 		} else if len(x.Groups) == 0 && x.Time.IsZero() {
-			w.unknown.add("", "the kafka-consumer-groups output of the "+clusterNames[c]+" is empty: it has no groups, or the tool failed")
+			w.unknown.add("", "the kafka-consumer-groups output of the "+clusterNames[c]+" is empty: it has no groups, or the tool failed; "+
+				"check with kafka-consumer-groups --list")
 		}
 	}
-	for _, name := range sortedKeys(w.Source.Groups, w.Mirror.Groups) {
+	for _, name := range sortedKeys(w.Source.Groups, w.Mirror.Groups, w.Source.StreamsGroups, w.Mirror.StreamsGroups) {
 		if g := w.group(name); g.partitions != nil && len(fmt.Sprintf("%q", name)) > 1024 { // YAML's limit for a key
-			w.unknown.add(name, "left out, since the group's name is too long for a plan")
+			w.unknown.add(name, "left out, since the group's name is too long for a plan: add it under a shorter one")
 		} else if g.partitions != nil {
 			w.printf("%s", when(groups.count == 0, "groups:\n"))
 			w.writeGroup(g)
@@ -48,9 +50,11 @@ func (w *writer) groupsComplete() bool {
 		if x.Groups == nil || x.GroupsPartial {
 			return false
 		}
-		for _, g := range x.Groups {
-			if g.Partial {
-				return false
+		for _, groups := range []map[string]*kafkastate.Group{x.Groups, x.StreamsGroups} {
+			for _, g := range groups {
+				if g.Partial {
+					return false
+				}
 			}
 		}
 	}
@@ -59,12 +63,23 @@ func (w *writer) groupsComplete() bool {
 
 func (w *writer) group(name string) *group {
 	g := &group{name: name}
+	streams := w.Source.StreamsGroups[name] != nil || w.Mirror.StreamsGroups[name] != nil
+	reads := map[kafkastate.Partition]kafkastate.Commit{}
 	for c, x := range w.clusters {
-		g.on[c] = cmp.Or(x.Groups[name], &kafkastate.Group{Partial: x.Groups == nil || x.GroupsPartial})
+		hidden := streams && x.Time.IsZero() // neither tool prints the offsets of a streams group without members
+		g.on[c] = cmp.Or(x.StreamsGroups[name], x.Groups[name], &kafkastate.Group{Partial: x.Groups == nil || x.GroupsPartial || hidden})
 		g.active[c] = g.on[c].Active
+		if streams && g.on[c].Partial {
+			w.unknown.add(name, "on the "+clusterNames[c]+", offsets of this streams group are missing: "+
+				"add the output of kafka-streams-groups --describe --verbose if it runs there, or else read the running clusters")
+		}
+		maps.Copy(reads, g.on[c].Offsets)
+		for _, p := range g.on[c].Assigned {
+			reads[p] = kafkastate.Commit{}
+		}
 	}
 	committed := map[*topic]int{}
-	for _, p := range sortedPartitions(g.on[source].Offsets, g.on[mirror].Offsets) {
+	for _, p := range sortedPartitions(reads, nil) {
 		if t := w.byName[p.Topic]; t != nil && p.Index < len(t.partitions) {
 			g.partitions = append(g.partitions, &t.partitions[p.Index])
 			committed[t]++
@@ -74,12 +89,13 @@ func (w *writer) group(name string) *group {
 			}
 		}
 	}
-	gaps := len(g.on[source].Offsets)+len(g.on[mirror].Offsets) == 0
+	gaps := len(reads) == 0
 	for t, n := range committed {
 		gaps = gaps || n < len(t.partitions)
 	}
 	if gaps && (g.active[source] || g.active[mirror]) {
-		w.unknown.add(name, "the group is active and may read partitions for which it has no committed offset; the plan leaves those out")
+		w.unknown.add(name, "the group is active and may read partitions for which it has no committed offset: "+
+			"add each that it reads to its offsets, with none")
 	}
 	return g
 }
@@ -103,7 +119,7 @@ func (w *writer) cluster(g *group) int {
 		twoHomes = twoHomes || of.to != t.to && of.home() != t.home()
 	}
 	if g.active[source] && g.active[mirror] {
-		w.unknown.add(g.name, "the group is active on both clusters, but the plan has it on one")
+		w.unknown.add(g.name, "the group is active on both clusters, but the plan has it on one: stop it on the other and import again")
 		return t.home()
 	}
 	for c := range w.clusters {
@@ -125,7 +141,7 @@ func (w *writer) writeGroup(g *group) {
 	active := g.active[c] || g.on[c].Partial
 	if !active {
 		w.unknown.add(g.name, "the group has no members and is taken to be stopped, "+
-			"but a consumer that assigns its own partitions is never a member")
+			"but a consumer that assigns its own partitions is never a member: set active: true if one runs")
 	}
 	w.printf("  %q:\n    cluster: %s\n    active: %t\n%s    offsets:\n", g.name, clusterNames[c],
 		active, w.groupRate(g, c))
@@ -136,9 +152,14 @@ func (w *writer) writeGroup(g *group) {
 			w.printf("      %q:\n", p.Topic)
 		}
 		if s := &p.sides[c]; s.measured && g.on[c].Offsets[p.Partition].Offset > s.end {
-			w.unknown.add(p.String(), "a group has committed beyond the log end on the "+clusterNames[c]+": the log has grown, or was truncated")
+			w.unknown.add(p.String(), "a group has committed beyond the log end on the "+clusterNames[c]+": "+
+				"the log has grown, or was truncated; read the groups first and import again")
 		}
 		commits := [2]string{commitText(g.on[source], p.Partition), commitText(g.on[mirror], p.Partition)}
+		if g.active[c] && commits[c] == "none" {
+			w.unknown.add(g.name, "the group is active and may read partitions for which it has no committed offset, "+
+				"where auto.offset.reset decides after a move: make it commit and import again, or check that they are empty")
+		}
 		if to := w.byName[p.Topic].to; commits[to] == "none" && p.State != "STOPPED" {
 			w.unknown.add(g.name, "the "+clusterNames[to]+" lacks offsets of the group and may not sync it: check groups and exclude-groups")
 		}

@@ -70,7 +70,7 @@ func (w *writer) throughput(l link) string {
 			behind := backlogged(from, p.Partition, to.Latest[p.Partition])
 			if n == 0 && behind {
 				w.unknown.add(p.String(), "MIRRORING and behind, yet nothing was copied during the sample: "+
-					"it may be stuck, or its state is out of date")
+					"it may be stuck, or its state is out of date; check it with kafka-cluster-mirrors --describe")
 			}
 			copied, caughtUp = copied+n, caughtUp || n > 0 && !behind
 		}
@@ -112,7 +112,8 @@ func (w *writer) writeProducers() (producers clients) {
 				case known || p.sides[c].absent:
 					rates.add(p.Partition, "0")
 				case x.Earlier != nil:
-					w.unknown.add(p.String(), "on the "+clusterNames[c]+", the rate of writes could not be measured")
+					w.unknown.add(p.String(), "on the "+clusterNames[c]+", the rate of writes could not be measured: "+
+						"add it to the producer's rate")
 				}
 			}
 			if written {

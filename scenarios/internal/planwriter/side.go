@@ -67,12 +67,12 @@ func (w *writer) side(c int, p kafkastate.Partition) (s side) {
 	}
 	disagrees := func(witness string, offset int64) {
 		w.unknown.add(p.String(), on+"kafka-get-offsets and "+witness+
-			" disagree about the log end; the highest is used, and the log may still be growing")
+			" disagree about the log end; the highest is used, and the log may still be growing: list its producers, or measure again")
 		s.end, s.highWatermark = max(s.end, offset), max(s.end, offset)
 	}
 	for _, offset := range x.GroupEnds[p] {
 		if offset != latest {
-			disagrees("kafka-consumer-groups", offset)
+			disagrees(when(x.StreamsGroups != nil, "kafka-streams-groups or ")+"kafka-consumer-groups", offset)
 		}
 	}
 	if n := len(s.epochs); n > 0 && s.epochs[n-1].Start > s.end {
@@ -143,11 +143,12 @@ func (w *writer) failoverOffset(t *topic, p *partition) int64 {
 	switch {
 	case p.State != "STOPPED":
 		if found || a.measured && b.end > a.end {
-			w.unknown.add(p.String(), "the "+to+" has records that the "+from+" lacks: it was failed over, or measured after the "+from)
+			w.unknown.add(p.String(), "the "+to+" has records that the "+from+" lacks: it was failed over, or measured after the "+from+
+				"; check its state, and measure the "+to+" first")
 		}
 	case found:
 		w.unknown.add(p.String(), "the failover offset: mirrored-end is taken to be where the "+to+"'s first own epoch starts; "+
-			"mirrorsim audit finds it in the logs")
+			"run mirrorsim audit, which finds it in the logs")
 		return offset
 	default:
 		w.assumed.add(p.String(), "the failover offset, mirrored-end; mirrorsim audit finds it in the logs")

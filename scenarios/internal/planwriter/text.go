@@ -72,7 +72,11 @@ func quoted(names []string) string {
 	return "[" + strings.Join(list, ", ") + "]"
 }
 
-// sortedKeys returns the keys of two maps, each once.
-func sortedKeys[V any](a, b map[string]V) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))))
+// sortedKeys returns the keys of the maps, each once.
+func sortedKeys[V any](all ...map[string]V) (keys []string) {
+	for _, m := range all {
+		keys = slices.AppendSeq(keys, maps.Keys(m))
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
 }

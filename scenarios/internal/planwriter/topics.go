@@ -45,18 +45,21 @@ func (w *writer) selectTopics() error {
 		switch a, b := w.Source.Topics[name], w.Mirror.Topics[name]; {
 		case kafkastate.Internal(name):
 			if a != nil && b != nil && a.ID != "" && a.ID == b.ID {
-				w.unknown.add(name, "this internal topic has the same id on both sides, so both outputs are from one cluster")
+				w.unknown.add(name, "this internal topic has the same id on both sides, so both outputs are from one cluster: "+
+					"save each cluster's again")
 			}
 		case strings.HasPrefix(name, "__"):
-			w.unknown.add(name, "left out, since a plan cannot have a topic whose name starts with __")
+			w.unknown.add(name, "left out, since a plan cannot have a topic whose name starts with __: "+
+				"check by hand that it is copied, or not needed")
 		case b == nil:
 			only[source] = append(only[source], name)
-			w.unknown.add(name, "left out, since the mirror does not have it: a failover leaves all of it behind")
+			w.unknown.add(name, "left out, since the mirror does not have it: a failover leaves all of it behind; "+
+				"add it to a mirror, or check that it is not needed")
 		case a == nil && w.listed[mirror][name].resource == "" && (w.sourceListed() || w.State == "" && w.Mirror.States != nil):
 			only[mirror] = append(only[mirror], name)
 		default:
 			if a != nil && a.ID != b.ID && a.ID != "" && b.ID != "" {
-				w.unknown.add(name, "the topic ids differ, so one is not a mirror of the other")
+				w.unknown.add(name, "the topic ids differ, so one is not a mirror of the other: check the clusters and the mirror's topics")
 			}
 			if l, mirrored := w.linkOf(name); mirrored {
 				w.addTopic(name, l, max(b.Count, cmp.Or(a, b).Count))
@@ -69,7 +72,7 @@ func (w *writer) selectTopics() error {
 	}
 	for _, p := range sortedPartitions(w.Source.Latest, nil) {
 		if w.Source.Topics[p.Topic] == nil && !kafkastate.Internal(p.Topic) {
-			w.unknown.add(p.Topic, "on the source, kafka-topics does not list it")
+			w.unknown.add(p.Topic, "on the source, kafka-topics does not list it: save that output again, for all topics")
 		}
 	}
 	renamed := ""
@@ -77,7 +80,7 @@ func (w *writer) selectTopics() error {
 		w.assumed.add(name, "left out, since only the mirror has it")
 		if _, original, ok := strings.Cut(name, "."); ok && slices.Contains(only[source], original) {
 			renamed = "; KIP-1279 keeps topic names, so a copy with a prefix, as MirrorMaker 2 makes it, is not a mirror"
-			w.unknown.add(name, "left out"+renamed)
+			w.unknown.add(name, "left out"+renamed+": check its failover by other means")
 		}
 	}
 	if w.topics == nil && unmirrored == nil {
@@ -115,7 +118,8 @@ func (w *writer) sourceListed() bool { return w.Source.Topics != nil && !w.Sourc
 func (w *writer) addTopic(name string, l link, count int) {
 	t := &topic{name: name, link: l, stopped: true}
 	if w.sourceListed() && w.Source.Topics[name] == nil {
-		w.unknown.add(name, "the topic is in a mirror, but the source does not list it: it was deleted, or has another source")
+		w.unknown.add(name, "the topic is in a mirror, but the source does not list it: it was deleted, or has another source; "+
+			"check the mirror's source")
 	}
 	for i := range count {
 		p := partition{Partition: kafkastate.Partition{Topic: name, Index: i}}
@@ -146,7 +150,7 @@ func (w *writer) state(t *topic, p *partition) kafkastate.MirrorState {
 	s.State = strings.Replace(s.State, "LOG_TRUNCATION", "LOG_ALIGNMENT", 1) // its name in July 2026
 	switch {
 	case listed && !slices.Contains(w.States, s.State):
-		w.unknown.add(p.String(), "the mirror state "+s.State+" is not simulated")
+		w.unknown.add(p.String(), "the mirror state "+s.State+" is not simulated: wait until it has passed, and import again")
 		s.State = "UNKNOWN"
 	case listed:
 	case p.sides[t.to].absent:
@@ -155,7 +159,7 @@ func (w *writer) state(t *topic, p *partition) kafkastate.MirrorState {
 		s.State = w.State
 	default:
 		w.unknown.add(when(w.clusters[t.to].States != nil, p.String()),
-			"the mirror state is assumed to be MIRRORING; the output of kafka-cluster-mirrors --describe, or --state, gives it")
+			"the mirror state is assumed to be MIRRORING: add the output of kafka-cluster-mirrors --describe, or give --state")
 		s.State = "MIRRORING"
 	}
 	if s.State == "FAILED" && t.from == source && w.Source.Time.IsZero() && !w.SourceDown {
@@ -191,7 +195,8 @@ func (w *writer) writeConfigs(t *topic) {
 	}
 	keys := slices.Clone(w.Configs)
 	for _, d := range kafkastate.DeletionDifferences(configs) {
-		w.unknown.add(t.name, fmt.Sprintf("%s differs (%.40s on the source, %.40s on the mirror), so one may delete records that the other keeps: ",
+		w.unknown.add(t.name, fmt.Sprintf("%s differs (%.40s on the source, %.40s on the mirror), "+
+			"so one may delete records that the other keeps: ",
 			d.Name, d.Values[source], d.Values[mirror])+kafkastate.DeletionRemedy)
 		if !slices.Contains(keys, d.Name) {
 			keys = append(keys, d.Name)

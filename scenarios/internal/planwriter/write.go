@@ -41,7 +41,7 @@ type writer struct {
 	byName  map[string]*topic
 	mirrors []string // the names of the mirror resources
 	body    strings.Builder
-	unknown remarks // facts without which no answer is an all-clear
+	unknown remarks // facts without which no answer is an all-clear; each ends with its remedy
 	assumed remarks // facts that have a harmless default, or that the report asks for
 }
 
@@ -102,8 +102,18 @@ func (w *writer) inspectCluster(c int) {
 	if x.Time.IsZero() && x.Topics != nil {
 		w.unknown.add("", "records above the high watermark, which kafka-get-offsets does not show: correct end")
 		if x.Topics["__share_group_state"] != nil { // Kafka creates it for the first share group
-			w.unknown.add("", on+"share groups may have read a mirrored topic, but a plan cannot describe them")
+			w.unknown.add("", on+"share groups may have read a mirrored topic, but a plan cannot describe them: "+
+				"check them with kafka-share-groups --describe")
 		}
+		if x.StreamsGroups == nil {
+			w.unknown.add(clusterNames[c], "streams groups (Kafka 4.1 and later), which kafka-consumer-groups omits: "+
+				"add the output of kafka-streams-groups --describe --all-groups --verbose")
+		} else {
+			w.unknown.add(clusterNames[c], "streams groups without members, for which kafka-streams-groups --describe prints no offsets: "+
+				"compare the plan with kafka-streams-groups --list, and add those")
+		}
+		w.unknown.add("", "ACLs may hide groups and topics, since Kafka's tools silently omit those that their user may not describe: "+
+			"check that the output is from a user with Describe on all groups and topics")
 		w.assumed.add("", "brokers that are down, unless kafka-topics prints Offline: add down")
 		if c == source && w.SourceDown {
 			w.unknown.add("", "what the source accepted after its output was saved: add the age of that output")
@@ -121,7 +131,8 @@ func (w *writer) inspectCluster(c int) {
 				}
 			}
 			if kafkastate.Internal(name) && (a.Leader < 0 || len(a.ISR) < min(2, len(a.Replicas))) {
-				w.unknown.add(name, on+"this internal topic lacks a leader or in-sync replicas, but the plan takes it to be healthy")
+				w.unknown.add(name, on+"this internal topic lacks a leader or in-sync replicas, but the plan takes it to be healthy: "+
+					"restore its brokers and import again")
 				x.GroupsPartial = x.GroupsPartial || name == "__consumer_offsets" && a.Leader < 0
 			}
 		}

@@ -7,10 +7,12 @@ plan: imported
 protocol: aligned # the revision closest to real brokers
 unknown: # there is no GO until you settle and delete these
   - "records above the high watermark, which kafka-get-offsets does not show: correct end"
+  - "source, mirror: streams groups (Kafka 4.1 and later), which kafka-consumer-groups omits: add the output of kafka-streams-groups --describe --all-groups --verbose"
+  - "ACLs may hide groups and topics, since Kafka's tools silently omit those that their user may not describe: check that the output is from a user with Describe on all groups and topics"
   - "transactions, which saved output does not show: check transactional, and add last-stable-offset"
   - "mixed-0: leader epochs: add leader-epoch-checkpoint files, or read the running clusters"
-  - "new-epoch-0: the failover offset: mirrored-end is taken to be where the mirror's first own epoch starts; mirrorsim audit finds it in the logs"
-  - "audit, billing: the group has no members and is taken to be stopped, but a consumer that assigns its own partitions is never a member"
+  - "new-epoch-0: the failover offset: mirrored-end is taken to be where the mirror's first own epoch starts; run mirrorsim audit, which finds it in the logs"
+  - "audit, billing: the group has no members and is taken to be stopped, but a consumer that assigns its own partitions is never a member: set active: true if one runs"
   - "which groups the mirror syncs, taken to be all: add groups and exclude-groups"
   - "billing: the group may never have moved to the mirror: check its cluster"
   - "producers and their rates: add producers, or producers: {} for none"

@@ -15,7 +15,8 @@ type Forecast struct {
 // New finds the pace of the steps in every world.
 func New(p *Plan) *Forecast {
 	f := &Forecast{plan: p}
-	times := map[StepKind]Fact{Stops: StopTime, Restores: RestoreTime, MovesGroups: MoveTime, StopsGroups: LeaveTime, SetsOffsets: ResetTime}
+	times := map[StepKind]Fact{Stops: StopTime, Restores: RestoreTime,
+		MovesGroups: MoveTime, StopsGroups: LeaveTime, SetsOffsets: ResetTime}
 	for kind, fact := range times {
 		if !slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Kind == kind }) {
 			f.free = f.free.with(fact)
