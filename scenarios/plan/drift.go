@@ -101,7 +101,7 @@ func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 	return s.drifts(rules, warning, advice, func(p *part, o groupOnPart) drift {
 		g, r := &s.Groups[o.group], &rules[o.group]
 		read := !o.facts[0].unknown && !o.facts[1].unknown && o.At[p.from] >= 0
-		needsSync := s.lastReadOn(p, o) == p.from && slices.Contains(r.Moves, true)
+		needsSync := s.lastReadOn(p, o) == p.from && slices.Contains(r.Moves, true) && !s.replacesSync(p, o, r)
 		if !read || !needsSync || !s.seenRunning(p) || !r.Synced[p.load.topic.Mirror] {
 			return drift{}
 		}
@@ -125,6 +125,22 @@ func (s *study) staleSyncs(rules []forecast.GroupRules) []conflict {
 	})
 }
 
+// replacesSync reports whether a step sets the group's offset on p's mirror after the stop, and before the group first moves.
+func (s *study) replacesSync(p *part, o groupOnPart, rules *forecast.GroupRules) bool {
+	stopped := false
+	resets := s.resetsOf(p, o.group)
+	for k, step := range s.Steps {
+		if rules.Moves[k+1] || resets == nil {
+			break
+		}
+		if _, set := resets[k+1]; set && stopped && step.To == p.to {
+			return true
+		}
+		stopped = stopped || step.Act == actStop && p.load.applies[k]
+	}
+	return false
+}
+
 func (s *study) describeCommits(p *part, o groupOnPart) string {
 	commit := func(c int) string {
 		offset := "none"
@@ -134,6 +150,35 @@ func (s *study) describeCommits(p *part, o groupOnPart) string {
 		return fmt.Sprintf("%s on %s (%s)", offset, s.Clusters[c].Name, ago(int64(s.age(&p.Sides[c]))))
 	}
 	return "its commit was " + commit(p.from) + " and " + commit(p.to)
+}
+
+// neverCommitted reports whether a group that may have a member has no commit for p, although it has had records to read there.
+// An empty log excuses that, unless producers write to it and the group has no commit for any other partition either.
+func (s *study) neverCommitted(p *part, o groupOnPart) bool {
+	g, c := &s.Groups[o.group], s.lastReadOn(p, o)
+	committed := func(x GroupOffset) bool { return x.At[c] >= 0 || x.facts[c].unknown }
+	if committed(*o.GroupOffset) || s.hasMember(g, p) == forecast.No {
+		return false
+	}
+	return p.sides[c].end > p.sides[c].start || s.growth(p).Most > 0 && !slices.ContainsFunc(g.Offsets, committed)
+}
+
+// missingCommits checks that each active group commits at all.
+func (s *study) missingCommits() (conflicts []conflict) {
+	for _, p := range s.parts {
+		for _, o := range p.groups {
+			if !s.neverCommitted(p, o) {
+				continue
+			}
+			g, c := &s.Groups[o.group], s.lastReadOn(p, o)
+			why := fmt.Sprintf("it %s a member on %s and has never committed there. Without a commit, it %s when it moves; "+
+				"make it commit and measure again, or leave it out if it need not keep its position%s",
+				cmp.Or(when(g.Active, "has"), "may have"), s.Clusters[c].Name, g.withoutOffset(),
+				when(!g.Active, "; add active: false if it has no member"))
+			conflicts = append(conflicts, conflict{g.Name + " of " + p.title(), why, []Question{Groups}})
+		}
+	}
+	return conflicts
 }
 
 // lateCommits checks the commit interval against each active group's position and commit.
