@@ -104,18 +104,14 @@ func explorable(name string) (*format.Scenario, error) {
 		return load(name)
 	}
 	want := []string{"a scenario file without choose lines", "a name from mirrorsim scenarios list"}
-	src, err := read(name, strings.Join(want, ", or "))
+	f, err := read(name, strings.Join(want, ", or "), runner.ReadFile)
 	if err != nil {
 		return nil, err
 	}
-	if !runner.IsRecording(src) {
-		return format.Parse(name, src)
-	}
-	s, err := load(name)
-	if err == nil && len(s.Schedule) > 0 {
+	if f.Recording != nil && len(f.Scenario.Schedule) > 0 {
 		err = &format.InputError{Word: name, Message: name + " has a recorded schedule, but explore starts from the default one", Want: want}
 	}
-	return s, err
+	return f.Scenario, err
 }
 
 // parse reads the flags that can be judged without the scenario.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -12,46 +11,32 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// read is the content of a file that the command line names; want is what it is to be, for the error.
-func read(file, want string) ([]byte, error) {
-	src, err := readBounded(file)
-	if err != nil {
-		return nil, unreadable(file, want, err)
+// read parses a file that the command line names; want is what it is to be, for the error.
+func read[T any](file, want string, readFile func(path string) (T, error)) (T, error) {
+	content, err := readFile(file)
+	if errors.As(err, new(*fs.PathError)) {
+		err = unreadable(file, want, err)
 	}
-	return src, nil
+	return content, err
 }
 
-// Size limits of an input that is read whole. The size of a pipe is not known until it has been buffered, so its limit is lower.
-const (
-	maxFileBytes   = 1 << 30
-	maxStreamBytes = 128 << 20
-)
-
-func readBounded(file string) ([]byte, error) {
-	if !isStream(file) {
-		if info, err := os.Stat(file); err == nil && info.Size() > maxFileBytes {
-			return nil, fmt.Errorf("the file is larger than %d GiB", maxFileBytes>>30)
-		}
-		return os.ReadFile(file)
-	}
-	stream, err := os.Open(file)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = stream.Close() }()
-	src, err := io.ReadAll(io.LimitReader(stream, maxStreamBytes+1))
-	if len(src) > maxStreamBytes {
-		return nil, fmt.Errorf("the stream is longer than %d MiB", maxStreamBytes>>20)
-	}
-	return src, err
-}
-
-// rewritable refuses a file with the content src that cannot be rewritten in place as plain text.
-func rewritable(file string, src []byte) error {
-	if isStream(file) || bytes.HasPrefix(src, []byte("\x1f\x8b")) {
+// rewritable refuses a file that cannot be rewritten in place as plain text.
+func rewritable(file string) error {
+	if isStream(file) || isGzip(file) {
 		return wrongValue("write", file, "cannot rewrite a pipe or a gzip file", "a plain text file")
 	}
 	return creatable("write", file)
+}
+
+func isGzip(file string) bool {
+	f, err := os.Open(file)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = f.Close() }()
+	var magic [2]byte
+	_, err = io.ReadFull(f, magic[:])
+	return err == nil && string(magic[:]) == "\x1f\x8b"
 }
 
 // unreadable says of a file that the command line names why it cannot be read.

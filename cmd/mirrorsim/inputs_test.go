@@ -175,7 +175,7 @@ func TestLongWordsGiveShortErrors(t *testing.T) {
 func TestOversizedInputs(t *testing.T) {
 	inInputs(t)
 	saveAs(t, "huge.scn", "")
-	noError(t, os.Truncate("huge.scn", maxFileBytes+1))
+	noError(t, os.Truncate("huge.scn", 1<<30+1))
 	wantExit(t, 2, "run huge.scn", "larger than 1 GiB")
 	wantExit(t, 2, "guide --compare 2000000000", "too large")
 	wantExit(t, 2, "scenarios verify F1 --seeds 2000000000", "too large")

@@ -123,11 +123,7 @@ func (f *planFlags) parse() (o plan.Options, err error) {
 
 // load reads the file, and puts the command line over it.
 func (f *planFlags) load(file string) (*plan.Plan, error) {
-	src, err := read(file, "a plan; mirrorsim plan --example prints one")
-	if err != nil {
-		return nil, err
-	}
-	p, err := plan.Parse(file, src)
+	p, err := read(file, "a plan; mirrorsim plan --example prints one", plan.ReadFile)
 	if err != nil {
 		return nil, err
 	}

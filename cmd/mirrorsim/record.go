@@ -23,14 +23,11 @@ func (f *runFlags) record(x *source) (*runner.Result, error) {
 
 // replay runs a recording, and says whether it is the recorded run before it says what it came to.
 func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
-	src, err := read(f.replayFrom, "a recording written by run --record FILE")
+	file, err := read(f.replayFrom, "a recording written by run --record FILE", runner.ReadRecording)
 	if err != nil {
 		return err
 	}
-	rec, err := runner.ParseRecording(f.replayFrom, src)
-	if err != nil {
-		return err
-	}
+	rec := file.Recording
 	d, err := f.what.design.choose(rec.Scenario)
 	if err != nil {
 		return err
@@ -46,7 +43,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 		name:     f.replayFrom,
 		design:   d,
 		options:  runner.Options{Protocol: d.Config, CrossCheck: true, Strict: f.strict},
-		text:     src,
+		chosenAt: file.ChooseLines,
 		command:  "mirrorsim run --replay " + runnable(f.replayFrom),
 	}
 	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {

@@ -172,7 +172,7 @@ func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 	}
 	const shown = 10
 	unused := 0
-	for i, line := range format.ChooseLines(x.text) {
+	for i, line := range x.chosenAt {
 		if d := x.scenario.Schedule[i]; !applied[d] {
 			if unused++; unused <= shown {
 				fmt.Fprintf(diag, "%s:%d: warning: \"choose %v\" never applied: %s\n", x.name, line, d, why)

@@ -463,14 +463,10 @@ func fmtCommand(asJSON *bool) *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			l := listing{Schema: "mirrorsim.scenarios/1"}
 			for _, file := range args { // all are parsed before one is written
-				src, err := read(file, "a scenario file")
+				s, err := read(file, "a scenario file", format.ReadFile)
 				if err == nil && write {
-					err = rewritable(file, src)
+					err = rewritable(file)
 				}
-				if err != nil {
-					return err
-				}
-				s, err := format.Parse(file, src)
 				if err != nil {
 					return err
 				}

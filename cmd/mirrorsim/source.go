@@ -69,7 +69,7 @@ type source struct {
 	made     bool   // the scenario is generated, with the faults of the level
 	injected bool   // faults of the level were added to a written scenario
 	command  string // that repeats it
-	text     []byte // of the scenario's file; nil if it is generated
+	chosenAt []int  // the lines of the scenario's file that have its schedule
 	summary  report.Summary
 }
 
@@ -109,7 +109,7 @@ func (f *runSource) load() (*source, error) {
 		return nil, wrongValue("faults", f.level, "adds no faults to a written scenario, and its random delays need a seed",
 			"--inject "+f.level+" --seed N, for faults", "with --seed N, for delays and lost messages", "none")
 	default:
-		if x.scenario, x.text, err = loadWithText(f.name); err != nil {
+		if x.scenario, x.chosenAt, err = loadWithLines(f.name); err != nil {
 			return nil, err
 		}
 		if !isFile(f.name) && !strings.HasPrefix(f.name, corpusPrefix) {
@@ -152,12 +152,12 @@ func isFile(name string) bool { return strings.ContainsAny(name, "/.") }
 // load returns the catalogue case or finding of that name, or reads a file when the name looks like a path. The file may be a
 // recording: then its scenario with its choose lines.
 func load(name string) (*format.Scenario, error) {
-	s, _, err := loadWithText(name)
+	s, _, err := loadWithLines(name)
 	return s, err
 }
 
-// loadWithText is like load and also returns the text that it parsed.
-func loadWithText(name string) (*format.Scenario, []byte, error) {
+// loadWithLines is like load and also returns the numbers of the choose lines.
+func loadWithLines(name string) (*format.Scenario, []int, error) {
 	if !isFile(name) {
 		f, err := findBuiltIn(name)
 		var unknown *format.InputError
@@ -168,19 +168,11 @@ func loadWithText(name string) (*format.Scenario, []byte, error) {
 			return nil, nil, err
 		}
 		s, err := f.Scenario()
-		return s, f.Source, err
+		return s, format.ChooseLines(f.Source), err
 	}
-	src, err := read(name, "a scenario file, a recording, or a name from mirrorsim scenarios list")
+	f, err := read(name, "a scenario file, a recording, or a name from mirrorsim scenarios list", runner.ReadFile)
 	if err != nil {
 		return nil, nil, err
 	}
-	if runner.IsRecording(src) {
-		rec, err := runner.ParseRecording(name, src)
-		if err != nil {
-			return nil, nil, err
-		}
-		return rec.Scenario, src, nil
-	}
-	s, err := format.Parse(name, src)
-	return s, src, err
+	return f.Scenario, f.ChooseLines, nil
 }

@@ -47,9 +47,11 @@ func ChooseLines(src []byte) (lines []int) {
 	if err != nil {
 		return nil
 	}
-	for i, line := range strings.Split(text, "\n") {
+	number := 0
+	for line := range strings.Lines(text) {
+		number++
 		if words, _, _ := splitLine(line); len(words) > 0 && words[0] == "choose" {
-			lines = append(lines, i+1)
+			lines = append(lines, number)
 		}
 	}
 	return lines

@@ -2,8 +2,11 @@ package format
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 func TestLimits(t *testing.T) {
@@ -31,5 +34,21 @@ func TestParsingStopsAfterManyBadLines(t *testing.T) {
 	_, err := Parse("x.scn", []byte("scenario x\n"+strings.Repeat("foo\n", maxBadLines)+"bar\n"))
 	if err == nil || strings.Contains(err.Error(), `"bar"`) {
 		t.Errorf("got %v, want only the error for foo", err)
+	}
+}
+
+func TestLongLines(t *testing.T) {
+	long := "# " + strings.Repeat("x", textfile.MaxLine)
+	s, err := ParseLines("x.scn", slices.Values([]string{"# kept\n", long, "end of the comment\n", "scenario x\n", "cluster A brokers=1\n"}))
+	if err != nil || strings.TrimSpace(s.Story) != "kept" || s.Clusters[0].Line != 4 {
+		t.Errorf("after a long comment: got %v", err)
+	}
+	_, err = ParseLines("x.scn", func(yield func(string) bool) {
+		if yield("scenario x\n") && yield(long[2:]) {
+			t.Error("the parser read on after the long line")
+		}
+	})
+	if err == nil || !strings.HasPrefix(err.Error(), "x.scn:2:") || !strings.Contains(err.Error(), "64 MiB") {
+		t.Errorf("got %v, want the limit of line 2", err)
 	}
 }

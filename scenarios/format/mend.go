@@ -26,7 +26,7 @@ func (p *parser) follows(words []string) bool {
 	if p.lost && (counts || words[0] == "end") {
 		return true
 	}
-	for _, token := range strings.FieldsFunc(strings.Join(words[1:], " "), notInNames) {
+	for token := range strings.FieldsFuncSeq(strings.Join(words[1:], " "), notInNames) {
 		for _, name := range p.doubtful {
 			if rest, ok := strings.CutPrefix(token, name); ok && strings.Trim(rest, "-*0123456789") == "" {
 				return true

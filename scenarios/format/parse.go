@@ -1,6 +1,11 @@
 package format
 
 import (
+	"bytes"
+	"errors"
+	"io"
+	"iter"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -64,15 +69,15 @@ type parser struct {
 	file     string
 	line     int
 	s        *Scenario
-	notes    []string // comment lines that wait for their statement
-	scope    string   // of the current line
-	named    bool     // the scenario statement was seen
-	open     []*Step  // the repeats that are not ended yet, outermost first
-	steps    int      // steps of the run so far, repeats counted out
-	records  int64    // produced by those steps
-	batches  int64    // in which they are produced
-	replicas int      // of all partitions that exist at the start
-	badLines int      // refused so far, whether reported or not
+	notes    notes
+	scope    string  // of the current line
+	named    bool    // the scenario statement was seen
+	open     []*Step // the repeats that are not ended yet, outermost first
+	steps    int     // steps of the run so far, repeats counted out
+	records  int64   // produced by those steps
+	batches  int64   // in which they are produced
+	replicas int     // of all partitions that exist at the start
+	badLines int     // refused so far, whether reported or not
 	chosen   map[choice.Key]bool
 	grown    []*CreatePartitions
 	replaced []*CreateMirror // those with another source
@@ -87,13 +92,50 @@ type parser struct {
 // Parse reads a scenario file; file is its name for errors, which are of type *SyntaxError: the first one, which has up to
 // nine others of the file with it. src is UTF-8 or UTF-16, optionally compressed with gzip.
 func Parse(file string, src []byte) (*Scenario, error) {
-	decoded, err := textfile.Decode(src)
-	if err != nil {
-		return nil, &SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{textfile.Accepted}}
+	return parseStream(file, bytes.NewReader(src), int64(len(src)))
+}
+
+// ReadFile is Parse for a file, which it reads as a stream. An error from opening or reading the file is an *fs.PathError.
+func ReadFile(path string) (*Scenario, error) {
+	return textfile.Stream(path, func(src io.Reader, size int64) (*Scenario, error) { return parseStream(path, src, size) })
+}
+
+func parseStream(file string, src io.Reader, size int64) (*Scenario, error) {
+	lines := textfile.NewLines(src, size)
+	s, err := parseLines(file, lines.All(), math.MaxInt)
+	if undecodable, ok := errors.AsType[textfile.Error](lines.Err()); ok {
+		return nil, &SyntaxError{File: file, Line: 1, Message: undecodable.Error(), Want: []string{textfile.Accepted}}
+	} else if lines.Err() != nil {
+		return nil, lines.Err()
 	}
-	p := &parser{file: file, s: &Scenario{}, chosen: map[choice.Key]bool{}, created: map[string]int{}}
-	for text := range strings.Lines(decoded) {
-		p.line++
+	return s, err
+}
+
+// ParseLines is Parse for the UTF-8 lines of a scenario that is to be run: it keeps only the first 16 MiB of comments. A line of
+// 64 MiB or more that does not end with a newline is continued by the next one. Only a comment may be that long.
+func ParseLines(file string, lines iter.Seq[string]) (*Scenario, error) {
+	return parseLines(file, lines, 16<<20)
+}
+
+func parseLines(file string, lines iter.Seq[string], commentBytes int) (*Scenario, error) {
+	p := &parser{file: file, s: &Scenario{}, notes: notes{room: commentBytes}, chosen: map[choice.Key]bool{}, created: map[string]int{}}
+	continued, inComment := false, false
+	for text := range lines {
+		if !continued {
+			p.line, inComment = p.line+1, false
+		}
+		continued = textfile.Partial(text)
+		if inComment {
+			p.notes.add(strings.TrimRight(text, "\r\n"))
+			continue
+		}
+		if continued {
+			var words []string
+			if words, _, inComment = splitLine(text); !inComment && len(words) > 0 {
+				p.refuseLongLine(words[0])
+				break
+			}
+		}
 		if !p.parseLine(text) || len(p.errors) == maxErrors || p.badLines == maxBadLines {
 			break
 		}
@@ -109,11 +151,18 @@ func Parse(file string, src []byte) (*Scenario, error) {
 	return p.s, nil
 }
 
+// refuseLongLine ends the parse: the rest of the file is not read, so nothing can be said of it.
+func (p *parser) refuseLongLine(word string) {
+	l := &line{p: p}
+	l.fail(word, "the line is too long", "less than "+itoa(textfile.MaxLine>>20)+" MiB before its comment")
+	p.errors, p.badLines = append(p.errors, l.err), maxBadLines
+}
+
 // parseLine reads a line. It answers false when the file is none of a scenario, so that nothing can be said of the others.
 func (p *parser) parseLine(text string) bool {
 	words, comment, commented := splitLine(text)
 	if commented {
-		p.notes = append(p.notes, comment)
+		p.notes.addLine(comment)
 	}
 	if len(words) == 0 {
 		return true
@@ -202,11 +251,7 @@ func keywords() []string {
 }
 
 // pos takes the comment lines that were waiting.
-func (p *parser) pos() Pos {
-	pos := Pos{p.line, strings.Join(p.notes, "\n"), p.scope}
-	p.notes = p.notes[:0]
-	return pos
-}
+func (p *parser) pos() Pos { return Pos{p.line, p.notes.take(), p.scope} }
 
 // finish looks at what only the end of the file shows.
 func (p *parser) finish() {
@@ -226,7 +271,7 @@ func (p *parser) finish() {
 		p.errors = append(p.errors, l.err)
 	}
 	p.refuseMisspelledConfig()
-	p.s.EndNote = strings.Join(p.notes, "\n")
+	p.s.EndNote = p.notes.take()
 }
 
 // parseScenario reads:

@@ -5,7 +5,6 @@ import (
 	"flag"
 	"fmt"
 	"hash/fnv"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,6 +19,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
+	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -120,7 +120,7 @@ func (z *fuzzer) bases(f *testing.F) (list []uint64) {
 	f.Helper()
 	count := z.count
 	for _, path := range z.config.bases {
-		text, err := os.ReadFile(path)
+		text, err := textfile.ReadFile(path, textfile.MaxFile)
 		must(f, err)
 		s, err := format.Parse(path, text)
 		must(f, err)

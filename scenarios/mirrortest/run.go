@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -43,9 +42,7 @@ func Run(t TB, s *format.Scenario, options ...Option) *runner.Result {
 // RunFile is [Run] for a .scn file.
 func RunFile(t TB, path string, options ...Option) *runner.Result {
 	t.Helper()
-	text, err := os.ReadFile(path)
-	must(t, err)
-	s, err := format.Parse(path, text)
+	s, err := format.ReadFile(path)
 	must(t, err)
 	path, err = filepath.Abs(path)
 	must(t, err)

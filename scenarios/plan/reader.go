@@ -194,9 +194,11 @@ func (r *reader) err() error {
 
 // oddInLines names an odd character in the last of the lines from first to last that has one outside its comment.
 func (r *reader) oddInLines(first, last int) (text string) {
+	const searched = 1 << 20 // bytes of a line
 	n := 0
 	for line := range bytes.Lines(bytes.TrimPrefix(r.src, []byte("\ufeff"))) {
 		if n++; first <= n && n <= last {
+			line = line[:min(len(line), searched)]
 			text = cmp.Or(oddCharacter(fmt.Sprint(" in line ", n), comment.ReplaceAllString(string(line), ""), false), text)
 		}
 	}

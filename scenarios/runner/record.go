@@ -3,15 +3,11 @@ package runner
 import (
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/sim/choice"
 )
 
@@ -212,63 +208,6 @@ func (r *Recording) AppendText(dst []byte) []byte {
 		dst = append(fmt.Appendf(dst, "%08x", h), end)
 	}
 	return dst
-}
-
-// IsRecording tells whether a file is meant as a recording, by its first word.
-func IsRecording(src []byte) bool {
-	text, err := textfile.Decode(src)
-	return err == nil && strings.HasPrefix(strings.TrimSpace(text), recordingHead)
-}
-
-// ParseRecording reads a recording; file is its name for errors, which are of type *format.SyntaxError.
-func ParseRecording(file string, src []byte) (*Recording, error) {
-	text, err := textfile.Decode(src)
-	if err != nil {
-		return nil, &format.SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{textfile.Accepted}}
-	}
-	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
-	bad := func(index int, word, message, want string) error {
-		return &format.SyntaxError{File: file, Line: index + 1, Word: textfile.Clip(word), Message: message, Want: []string{want}}
-	}
-	top := max(0, slices.IndexFunc(lines, func(l string) bool { return strings.TrimSpace(l) != "" }))
-	events := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(strings.TrimSpace(l), eventsWord+" ") })
-	words := strings.Fields(lines[top])
-	switch {
-	case len(words) == 0 || words[0] != recordingHead:
-		return nil, bad(top, strings.Join(words[:min(len(words), 1)], ""), "not a recording of this version", recordingHead)
-	case len(words) != 2 || !strings.HasPrefix(words[1], deviationsWord):
-		return nil, bad(top, strings.Join(words[1:], " "), "the number of deviations is missing", deviationsWord+"N")
-	}
-	made, err := strconv.ParseUint(words[1][len(deviationsWord):], 10, 31)
-	switch {
-	case err != nil:
-		return nil, bad(top, words[1], "invalid number", "a whole number from 0")
-	case events < 0:
-		return nil, bad(len(lines)-1, "", "the recording has no events line", eventsWord+" N")
-	}
-	lines[top] = "" // blank out the header, so that line numbers are those of the file
-	r := &Recording{Made: int(made)}
-	if r.Scenario, err = format.Parse(file, []byte(strings.Join(lines[:events], "\n"))); err != nil {
-		return nil, err
-	}
-	count := strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(lines[events]), eventsWord))
-	want, err := strconv.ParseUint(count, 10, 31)
-	if err != nil {
-		return nil, bad(events, count, "invalid number", "a whole number from 0")
-	}
-	for i := events + 1; i < len(lines); i++ {
-		for word := range strings.FieldsSeq(lines[i]) {
-			h, err := strconv.ParseUint(word, 16, 32)
-			if err != nil || len(word) != 8 {
-				return nil, bad(i, word, "not a hash", "8 hexadecimal digits")
-			}
-			r.Hashes = append(r.Hashes, uint32(h))
-		}
-	}
-	if n := len(r.Hashes); n != int(want) {
-		return nil, bad(events, count, checkers.Several(n, "hash follows", "hashes follow"), fmt.Sprint(eventsWord, " ", n))
-	}
-	return r, nil
 }
 
 // Reread prints a scenario and parses it: nil when it names something that it does not have.

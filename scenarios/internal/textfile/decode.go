@@ -16,7 +16,7 @@ import (
 const Accepted = "UTF-8 or UTF-16 text, optionally compressed with gzip"
 
 const (
-	maxExpanded = 64 << 20 // bytes that Decode decompresses
+	maxExpanded = 64 << 20 // bytes that Lines decompresses
 	headBytes   = 4        // enough to recognize every format
 	gzipMagic   = "\x1f\x8b"
 	utf8BOM     = "\xef\xbb\xbf"
@@ -74,23 +74,23 @@ func NewReader(src io.Reader) (io.Reader, error) {
 
 // Decode is NewReader for a file in memory. It bounds decompression, and converts line ends that are carriage returns alone.
 func Decode(src []byte) (string, error) {
-	r, err := NewReader(bytes.NewReader(src))
-	if err != nil {
-		return "", err
-	}
-	limit := max(maxExpanded, 2*int64(len(src))) // only gzip can double the size
 	var text strings.Builder
 	text.Grow(len(src))
-	switch n, err := io.CopyBuffer(&text, io.LimitReader(r, limit+1), make([]byte, 1024)); {
-	case err != nil:
-		return "", err
-	case n > limit:
-		return "", Error(fmt.Sprintf("the gzip data expands to more than %d MiB; decompress it first", maxExpanded>>20))
-	case !strings.Contains(text.String(), "\n"):
-		return strings.ReplaceAll(text.String(), "\r", "\n"), nil
+	lines := NewLines(bytes.NewReader(src), int64(len(src)))
+	for line := range lines.All() {
+		text.WriteString(line)
 	}
-	return text.String(), nil
+	return text.String(), lines.Err()
 }
+
+// bounded is NewReader with a limit on decompression, for a file of size bytes.
+func bounded(src io.Reader, size int64) (io.Reader, error) {
+	r, err := NewReader(src)
+	limit := max(maxExpanded, 2*size) // only gzip can double the size
+	return &limited{r, limit, errExpands}, err
+}
+
+var errExpands = Error(fmt.Sprintf("the gzip data expands to more than %d MiB; decompress it first", maxExpanded>>20))
 
 func peek(src io.Reader) (*bufio.Reader, string, error) {
 	r := bufio.NewReader(src)
