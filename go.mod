@@ -2,6 +2,9 @@ module mirrorsim
 
 go 1.26.0
 
+// Java accepts certificates with negative serial numbers, which some private CAs issue.
+godebug x509negativeserial=1
+
 require (
 	github.com/Shopify/toxiproxy/v2 v2.11.0
 	github.com/anishathalye/porcupine v1.3.1

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -21,6 +20,7 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl/scram"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // clientConfig is a Kafka client properties file. Its errors never quote a whole value: after a stray backslash, any value can
@@ -31,13 +31,16 @@ type clientConfig struct {
 	values map[string]string
 }
 
+// maxFileBytes bounds a properties file, a trust store and a key store.
+const maxFileBytes = 16 << 20
+
 // continuation matches an escaped line end. Its group matches text whose backslashes do not continue a line.
 var continuation = regexp.MustCompile(`(?m)(^[ \t\f]*[#!].*|\\\\)|\\(?:\n[ \t\f]*|\z)`)
 
 // securityOptions returns the TLS and SASL options of a client properties file.
 func securityOptions(path string) (opts []kgo.Opt, err error) {
 	c := &clientConfig{path: path}
-	if c.text, err = os.ReadFile(path); err != nil {
+	if c.text, err = textfile.ReadFile(path, maxFileBytes); err != nil {
 		return nil, err
 	}
 	c.text = []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(string(c.text), "\ufeff")))
@@ -201,7 +204,7 @@ func (c *clientConfig) store(prefix string, inline ...string) (key string, data 
 	if key == "" {
 		if key = prefix + ".location"; c.get(key) == "" {
 			return "", nil, nil
-		} else if data, err = os.ReadFile(c.get(key)); err != nil {
+		} else if data, err = textfile.ReadFile(c.get(key), maxFileBytes); err != nil {
 			return "", nil, c.errorAt(key, fmt.Sprint("cannot be read: ", errors.Unwrap(err)))
 		}
 	}

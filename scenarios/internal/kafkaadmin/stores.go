@@ -4,15 +4,19 @@ import (
 	"bytes"
 	"cmp"
 	"crypto"
+	"crypto/sha1"
 	"crypto/x509"
 	"encoding/base64"
+	"encoding/binary"
 	"encoding/pem"
 	"errors"
 	"regexp"
 	"slices"
+	"unicode/utf16"
 
 	"github.com/pavlo-v-chernykh/keystore-go/v4"
 	"github.com/youmark/pkcs8"
+	"golang.org/x/text/encoding/charmap"
 	"software.sslmate.com/src/go-pkcs12"
 )
 
@@ -55,9 +59,15 @@ func (s *store) read(data []byte) error {
 // readJKS takes the first key of a key store.
 func (s *store) readJKS(data []byte) error {
 	jks := keystore.New(keystore.WithOrderedAliases(), keystore.WithCaseExactAliases())
-	// The digest is checked last. As in Java, a store without a password skips that check.
-	if err := jks.Load(bytes.NewReader(data), []byte(s.password)); err != nil && (s.password != "" || err.Error() != "got invalid digest") {
+	// The library checks the digest last, and only for ISO 8859-1 passwords. As in Java, a store without a password skips that check.
+	rest := bytes.NewReader(data)
+	err := jks.Load(rest, nil)
+	if err != nil && err.Error() != "got invalid digest" || s.password != "" && !signedWith(s.password, data[:len(data)-rest.Len()]) {
 		return errors.New("the password is wrong, or the file is damaged")
+	}
+	keyPassword, err := charmap.ISO8859_1.NewEncoder().String(cmp.Or(s.keyPassword, s.password))
+	if err != nil && s.withKey {
+		return errors.New("the password of a JKS key must be in ISO 8859-1: change it with keytool -keypasswd")
 	}
 	for _, alias := range jks.Aliases() {
 		chain, _ := jks.GetPrivateKeyEntryCertificateChain(alias) // nil for a trusted certificate
@@ -67,7 +77,7 @@ func (s *store) readJKS(data []byte) error {
 		for _, c := range chain {
 			s.add("CERTIFICATE", c.Content)
 		}
-		if entry, err := jks.GetPrivateKeyEntry(alias, []byte(cmp.Or(s.keyPassword, s.password))); err == nil && s.withKey {
+		if entry, err := jks.GetPrivateKeyEntry(alias, []byte(keyPassword)); err == nil && s.withKey {
 			s.add("PRIVATE KEY", entry.PrivateKey)
 			break
 		}
@@ -75,8 +85,19 @@ func (s *store) readJKS(data []byte) error {
 	return nil
 }
 
+// signedWith reports whether a JKS file ends with the digest of a password, as in Java's JavaKeyStore.getPreKeyedHash.
+func signedWith(password string, jks []byte) bool {
+	signed, _ := binary.Append(nil, binary.BigEndian, utf16.Encode([]rune(password))) // a slice of integers always encodes
+	digest := sha1.Sum(slices.Concat(signed, []byte("Mighty Aphrodite"), jks[:len(jks)-sha1.Size]))
+	return bytes.HasSuffix(jks, digest[:])
+}
+
 func (s *store) readPKCS12(data []byte) error {
 	key, first, list, err := pkcs12.DecodeChain(data, s.password)
+	if err != nil && err.Error() == "pkcs12: no MAC in data" { // Java ignores the password of a store that has none
+		s.password = ""
+		key, first, list, err = pkcs12.DecodeChain(data, s.password)
+	}
 	if signer, ok := key.(crypto.Signer); ok {
 		list = append([]*x509.Certificate{first}, list...)
 		public := signer.Public().(interface{ Equal(crypto.PublicKey) bool })

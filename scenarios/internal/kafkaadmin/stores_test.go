@@ -59,6 +59,26 @@ func TestStoresOfKeytool(t *testing.T) {
 	}
 }
 
+func TestTrustStoresThatKafkaLoads(t *testing.T) {
+	for name, c := range map[string]struct{ file, password, want string }{
+		"no password":                {"passwordless.p12", "changeit", ""},
+		"ISO 8859-1":                 {"umlaut.jks", `gr\u00FC\u00DFe2026`, ""},
+		"beyond ISO 8859-1":          {"euro.jks", `hunter\u20AC`, ""},
+		"negative serial":            {"negative.p12", "changeit", ""},
+		"wrong JKS password":         {"umlaut.jks", `gr\u00F6\u00DFe2026`, "the password is wrong"},
+		"only the low byte is right": {"euro.jks", `hunter\u00AC`, "the password is wrong"},
+		"wrong PKCS12 password":      {"negative.p12", "hunter2", "password incorrect"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := "security.protocol=SSL\nssl.truststore.location=testdata/" + c.file + "\nssl.truststore.password=" + c.password
+			_, err := securityOptions(WriteFile(t, "p", text))
+			if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+				t.Errorf("got %v, want %q", err, c.want)
+			}
+		})
+	}
+}
+
 func TestCommonName(t *testing.T) {
 	roots, pair := fixture()
 	with := func(change func(*x509.Certificate)) *x509.Certificate {

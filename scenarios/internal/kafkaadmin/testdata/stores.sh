@@ -1,7 +1,8 @@
 #!/bin/sh
 # Writes the stores in this directory with keytool (Java 17) and OpenSSL. Their keys protect nothing.
 set -e
-rm -f ./*.jks ./*.p12 ./*.pem
+# It does not write passwordless.p12, umlaut.jks and negative.p12, which each hold one throwaway CA certificate.
+rm -f both.* ca.* euro.jks key.p12 legacy.p12 pbes?.pem trust.*
 k() { keytool -noprompt -storepass hunter2 "$@"; }
 new="-genkeypair -keyalg EC -validity 36500 -startdate 2020/01/01"
 k $new -keystore ca.p12 -alias ca -dname CN=ca -ext bc:c
@@ -11,6 +12,7 @@ cp ca.p12 key.p12
 k $new -keystore key.p12 -alias key -dname CN=broker.test -signer ca
 k -delete -keystore key.p12 -alias ca
 k -importcert -keystore trust.jks -storetype JKS -alias ca -file ca.pem
+LC_ALL=C.UTF-8 keytool -noprompt -storepass hunter€ -importcert -keystore euro.jks -storetype JKS -alias ca -file ca.pem
 k -importcert -keystore trust.p12 -alias ca -file ca.pem
 k -J-Dkeystore.pkcs12.legacy -importcert -keystore legacy.p12 -alias ca -file ca.pem
 copy="-importkeystore -srckeystore key.p12 -srcstorepass hunter2 -srcalias key"
