@@ -84,7 +84,7 @@ func (m *watchedMachine) Step(in leader.Input) leader.Output {
 	row := m.row(in)
 	answer := "no valid answer" // unless Step returns
 	defer func() {
-		row.Text += " -> " + answer
+		row.Text += " -> " + shortened(answer)
 		m.watch.report(row)
 	}()
 	out := m.inner.Step(in)
@@ -96,6 +96,15 @@ func (m *watchedMachine) Step(in leader.Input) leader.Output {
 	row.Routine = out.Access == m.access && copiesBatches(in, out)
 	m.access = out.Access
 	return out
+}
+
+// shortened bounds the text of an answer, which the host has not checked yet.
+func shortened(answer string) string {
+	const longest = 400 // bytes
+	if len(answer) <= longest {
+		return answer
+	}
+	return strings.ToValidUTF8(answer[:longest], "") + "..."
 }
 
 // row returns the row of an input, without the answer.

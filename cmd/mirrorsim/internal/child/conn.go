@@ -19,12 +19,18 @@ const (
 	version = 1
 	hello   = `{"protocol":1}`
 	maxLine = 1 << 20 // bytes in an answer
+
+	// The host has the same limits. Here they apply before decoding, in which an entry of two bytes becomes a large struct.
+	maxCommands = 100
+	maxMarkers  = 1000 // of a command
 )
 
 var (
-	errSilent  = errors.New("no answer in time")
-	errTooLong = errors.New("a line of more than 1 MiB")
-	errEnded   = errors.New("the process has ended")
+	errSilent   = errors.New("no answer in time")
+	errTooLong  = errors.New("a line of more than 1 MiB")
+	errCommands = fmt.Errorf("it returned more than %d commands at once", maxCommands)
+	errMarkers  = fmt.Errorf("it returned more than %d markers in one command", maxMarkers)
+	errEnded    = errors.New("the process has ended")
 )
 
 // conn speaks the protocol with one process. The caller's goroutine does all reading and writing.
@@ -132,6 +138,8 @@ func (c *conn) diagnose(line []byte, err error) (text, cause string) {
 		return "the leader's process ended without answering", "Process: " + c.status()
 	case errors.Is(err, errTooLong):
 		return "the leader wrote " + err.Error(), oneLine
+	case errors.Is(err, errCommands), errors.Is(err, errMarkers):
+		return err.Error(), "Send the rest in a later answer."
 	case !json.Valid(line):
 		return "the leader wrote a line that is not JSON", oneLine
 	}
@@ -150,6 +158,9 @@ type answer struct {
 // decode accepts exactly one JSON object with known fields.
 func decode(line []byte) (answer, error) {
 	var a answer
+	if err := checkCounts(line); err != nil {
+		return a, err
+	}
 	d := json.NewDecoder(bytes.NewReader(line))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&a); err != nil {
@@ -159,4 +170,25 @@ func decode(line []byte) (answer, error) {
 		return a, errors.New("text after the object")
 	}
 	return a, nil
+}
+
+// checkCounts counts the commands and markers of a line as empty structs, which take no memory. It leaves other errors to decode.
+func checkCounts(line []byte) error {
+	if bytes.Count(line, []byte(",")) < maxCommands {
+		return nil
+	}
+	var outer struct{ Commands []struct{} }
+	if _ = json.Unmarshal(line, &outer); len(outer.Commands) > maxCommands {
+		return errCommands
+	}
+	var inner struct {
+		Commands [maxCommands]struct{ Markers []struct{} }
+	}
+	_ = json.Unmarshal(line, &inner)
+	for _, c := range inner.Commands {
+		if len(c.Markers) > maxMarkers {
+			return errMarkers
+		}
+	}
+	return nil
 }

@@ -147,6 +147,12 @@ func spoil(mistake, line string, seq uint64) string {
 		return fmt.Sprintf("{\"seq\":%d}\n%s", seq-1, line)
 	case "oversized":
 		return strings.Repeat("x", 2*maxLine)
+	case "commands":
+		return fmt.Sprintf(`{"seq":%d,"commands":[%s{}]}`, seq, strings.Repeat("{}, ", 200_000))
+	case "markers":
+		return fmt.Sprintf(`{"seq":%d,"commands":[{"kind":"append-markers","markers":[%s{}]}]}`, seq, strings.Repeat("{},", maxMarkers))
+	case "padded":
+		return line + strings.Repeat(" ", maxLine/2)
 	case "illegal":
 		return fmt.Sprintf(`{"seq":%d,"commands":[{"kind":"dance"}]}`, seq)
 	}

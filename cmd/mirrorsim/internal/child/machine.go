@@ -14,7 +14,7 @@ type exchange struct {
 	previous *exchange // nil for the first input
 	input    []byte    // the leader.Input
 	request  header    // of the line that first carried the input
-	answer   []byte    // the whole line
+	answer   []byte    // the whole line, or a shorter one that decodes to the same
 }
 
 // machine is a leader.Machine whose state is in a process, or can be rebuilt there.

@@ -90,6 +90,8 @@ func TestMistakes(t *testing.T) {
 		"wrong-type":    {"wrong type", `"commands":"sleep"`},
 		"stray":         {"wrong seq", "Expected seq 2"},
 		"oversized":     {"more than 1 MiB", "more bytes"},
+		"commands":      {"more than 100 commands", "more bytes"},
+		"markers":       {"more than 1000 markers", "more bytes"},
 		"hang":          {"did not answer", "answer: none"},
 	} {
 		t.Run(mistake, func(t *testing.T) {
@@ -112,6 +114,23 @@ func TestMistakes(t *testing.T) {
 				t.Errorf("after a restart: %v", b)
 			}
 		})
+	}
+}
+
+func TestPaddingOfAnAnswerIsNotKept(t *testing.T) {
+	m := newMachine(startFake(t, "padded", "", patient))
+	m.Step(elected)
+	m.Step(stateRead)
+	if n := len(m.(*machine).last.answer); n > quotedLine {
+		t.Errorf("the machine keeps %d bytes of the answer", n)
+	}
+}
+
+func TestAnswerAtTheLimits(t *testing.T) {
+	markers := `{"markers":[` + strings.Repeat("{},", maxMarkers-1) + "{}]}"
+	a, err := decode([]byte(`{"commands":[` + strings.Repeat("{},", maxCommands-1) + markers + "]}"))
+	if err != nil || len(a.Commands) != maxCommands {
+		t.Errorf("got %d commands and %v", len(a.Commands), err)
 	}
 }
 

@@ -1,6 +1,7 @@
 package child
 
 import (
+	"encoding/json"
 	"reflect"
 	"slices"
 	"sync"
@@ -62,9 +63,19 @@ func (w *worker) send(x *exchange) (leader.Output, *assert.Breach) {
 	if breach != nil {
 		return out, breach
 	}
-	x.request, x.answer = header{w.conn.seq, s}, slices.Clone(line)
+	x.request, x.answer = header{w.conn.seq, s}, kept(line, answer{w.conn.seq, out})
 	w.slots[s] = slot{last: x, used: w.conn.seq}
 	return out, nil
+}
+
+// kept returns the copy of an answer that lasts as long as its machine. A long line is encoded again, so that padding takes no memory.
+func kept(line []byte, a answer) []byte {
+	if len(line) > quotedLine {
+		if encoded, err := json.Marshal(a); err == nil && len(encoded) < len(line) {
+			return encoded
+		}
+	}
+	return slices.Clone(line)
 }
 
 // find returns the slot whose last exchange is last, or else the least recently used one.

@@ -64,14 +64,14 @@ func (p partition) breach(err error) {
 
 func checkOutput(out *leader.Output) error {
 	if m := out.Access.Markers; m != leader.RetryMarkers && m != leader.AcceptMarkers && m != leader.RefuseMarkers {
-		return fmt.Errorf("access.markers is %q, and must be accept, refuse or absent", m)
+		return fmt.Errorf("access.markers is %.80q, and must be accept, refuse or absent", m)
 	}
 	if len(out.Commands) > maxCommands {
 		return fmt.Errorf("it returned more than %d commands at once", maxCommands)
 	}
 	for i := range out.Commands {
 		if err := checkCommand(&out.Commands[i]); err != nil {
-			return fmt.Errorf("illegal command %q: %w", out.Commands[i].Kind, err)
+			return fmt.Errorf("illegal command %.80q: %w", out.Commands[i].Kind, err)
 		}
 	}
 	return nil
@@ -143,7 +143,7 @@ func checkValues(c *leader.Command) error {
 	case c.Kind == leader.AppendMarkers:
 		return checkMarkers(c.Markers)
 	case c.Kind == leader.Cancel && !slices.Contains(requestKinds[:], c.Of):
-		return fmt.Errorf(`"of" is %q, which is not a request`, c.Of)
+		return fmt.Errorf(`"of" is %.80q, which is not a request`, c.Of)
 	}
 	return nil
 }
@@ -153,10 +153,10 @@ func checkRecord(r *leader.Record) error {
 		return errors.New(`it lacks "record"`)
 	}
 	if state, ok := record.ParseState(string(r.State)); !ok || state == record.Unknown || plain.State(state) != r.State {
-		return fmt.Errorf("%q is not a state that can be stored", r.State)
+		return fmt.Errorf("%.80q is not a state that can be stored", r.State)
 	}
 	if reason, ok := record.ParseReason(string(r.Reason)); r.Reason != "" && (!ok || reason == record.NoReason) {
-		return fmt.Errorf("%q is not a reason", r.Reason)
+		return fmt.Errorf("%.80q is not a reason", r.Reason)
 	}
 	return nil
 }
@@ -168,7 +168,7 @@ func checkMarkers(markers []kip1279.Batch) error {
 	for _, m := range markers {
 		switch {
 		case m.Type != kip1279.Abort && m.Type != kip1279.PIDReset:
-			return fmt.Errorf("a marker has type %q, and must be %s or %s", m.Type, kip1279.Abort, kip1279.PIDReset)
+			return fmt.Errorf("a marker has type %.80q, and must be %s or %s", m.Type, kip1279.Abort, kip1279.PIDReset)
 		case m.Type == kip1279.Abort && (m.ProducerID < 0 || m.ProducerEpoch < 0):
 			return errors.New("an ABORT marker has no producer")
 		}
