@@ -9,9 +9,11 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/mirrorsim/internal/memory"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
@@ -43,7 +45,16 @@ func exitWith(code int) error {
 	return status(code)
 }
 
-func main() { os.Exit(execute(context.Background(), os.Args[1:], os.Stdout, os.Stderr)) }
+func main() {
+	args := os.Args[1:]
+	memory.Guard(func(limit uint64) {
+		err := fmt.Errorf("%.300q needs more memory than the limit of %d MiB allows; raise ulimit -v, or use a smaller input or fewer jobs",
+			strings.Join(args, " "), limit>>20)
+		tellError(err, slices.Contains(args, "--json"), os.Stdout, os.Stderr)
+		os.Exit(exitBadInput)
+	})
+	os.Exit(execute(context.Background(), args, os.Stdout, os.Stderr))
+}
 
 // internal tells whether an error is a fault of this program.
 func internal(err error) bool {

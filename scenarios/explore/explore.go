@@ -93,7 +93,7 @@ func Explore(ctx context.Context, s *format.Scenario, o ExploreOptions) (*Explor
 		return nil, err
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(memoryLimit))
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(min(memoryLimit, debug.SetMemoryLimit(-1))))
 	began := time.Now()
 	if err := x.search(ctx, first); err != nil {
 		return nil, err
