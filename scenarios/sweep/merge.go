@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -107,27 +105,26 @@ func (r *SweepReport) duration() time.Duration {
 }
 
 func readReport(file string) (*SweepReport, error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return nil, err
-	}
-	data, err := io.ReadAll(io.LimitReader(f, maxReportBytes+1))
-	if err := errors.Join(err, f.Close()); err != nil {
+	data, err := textfile.ReadFile(file, maxReportBytes)
+	if tooLarge, ok := errors.AsType[textfile.TooLarge](err); ok {
+		return nil, notShard(file, tooLarge)
+	} else if err != nil {
 		return nil, err
 	}
 	r, err := decodeShard(data)
 	if err != nil {
-		return nil, &format.SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{"the output of sweep --shard I/N --json"}}
+		return nil, notShard(file, err)
 	}
 	return r, nil
 }
 
+func notShard(file string, err error) error {
+	return &format.SyntaxError{File: file, Line: 1, Message: err.Error(), Want: []string{"the output of sweep --shard I/N --json"}}
+}
+
 func decodeShard(data []byte) (*SweepReport, error) {
-	switch {
-	case len(data) == 0:
+	if len(data) == 0 {
 		return nil, errors.New("the file is empty; its shard may have been killed")
-	case len(data) > maxReportBytes:
-		return nil, fmt.Errorf("the file is larger than %d MiB", maxReportBytes>>20)
 	}
 	text, err := textfile.Decode(data)
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -92,7 +93,7 @@ func readResumeFile(name string) (*resumeFile, error) {
 		return nil, err
 	}
 	defer func() { _ = in.Close() }()
-	return f, f.parse(in)
+	return f, f.parse(textfile.Limit(in, info.Size(), maxResumeBytes))
 }
 
 func (f *resumeFile) parse(in io.Reader) error {
@@ -116,7 +117,10 @@ func (f *resumeFile) parse(in io.Reader) error {
 	if errors.Is(lines.Err(), bufio.ErrTooLong) {
 		return f.errorAt(n, fmt.Sprintf("not a resume file: the line is longer than %d MiB", maxReportBytes>>20))
 	}
-	return lines.Err()
+	if err := lines.Err(); err != nil {
+		return f.errorAt(n, err.Error())
+	}
+	return nil
 }
 
 // tornReport reports whether line is the beginning of a report, as a crash could leave it in a version 1 file.
@@ -126,6 +130,9 @@ func tornReport(line []byte) bool {
 }
 
 func (f *resumeFile) parseLine(n int, line []byte) error {
+	if tooManyEntries(line) {
+		return errTooManyEntries
+	}
 	var head soakHead
 	err := json.Unmarshal(line, &head)
 	switch {

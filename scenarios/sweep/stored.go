@@ -1,11 +1,15 @@
 package sweep
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/go-json-experiment/json/jsontext"
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/runner"
@@ -14,11 +18,16 @@ import (
 const (
 	reportSchema   = "mirrorsim.sweep/1"
 	maxReportBytes = 64 << 20
+	maxEntries     = 1_000_000 // of all lists in a report, other than seeds
+	maxResumeBytes = 1 << 30
 	byteOrderMark  = "\ufeff"
 )
 
 // decodeReport parses a stored report and checks everything that summing and printing rely on.
 func decodeReport(data []byte) (*SweepReport, error) {
+	if tooManyEntries(data) {
+		return nil, errTooManyEntries
+	}
 	r := &SweepReport{}
 	if err := json.Unmarshal(data, r); err != nil || r.Schema != reportSchema {
 		return nil, errors.New("not a complete " + reportSchema + " report")
@@ -29,6 +38,31 @@ func decodeReport(data []byte) (*SweepReport, error) {
 	}
 	r.Earlier = nil // results of other simulation versions are never summed
 	return r, nil
+}
+
+var errTooManyEntries = fmt.Errorf("the report has more than %d list entries", maxEntries)
+
+// tooManyEntries bounds the memory of decoding, in which an entry of two bytes can become a struct of hundreds.
+func tooManyEntries(data []byte) bool {
+	if len(data) < 2*maxEntries {
+		return false
+	}
+	d := jsontext.NewDecoder(bytes.NewBuffer(data), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+	for entries := 0; entries <= maxEntries; {
+		parent, _ := d.StackIndex(d.StackDepth())
+		token, err := d.ReadToken()
+		switch {
+		case err != nil: // json.Unmarshal checks the syntax before it allocates
+			return false
+		case parent == '[' && token.Kind() != ']':
+			entries++
+		case token.Kind() == '"' && token.String() == "seeds" && d.PeekKind() == '[':
+			if d.SkipValue() != nil {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func (r *SweepReport) consistent() bool {

@@ -3,6 +3,7 @@ package kafkalog
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -130,10 +131,19 @@ func ReadTopicID(dir string) (string, error) {
 
 // ReadFile returns a file's contents. It refuses more than limit bytes, and pipes and devices, which could block forever.
 func ReadFile(path string, limit int64) ([]byte, error) {
+	f, err := openRegular(path, limit)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }()
+	return io.ReadAll(io.LimitReader(f, limit))
+}
+
+func openRegular(path string, limit int64) (*os.File, error) {
 	if info, err := os.Stat(path); err == nil && (!info.Mode().IsRegular() || info.Size() > limit) {
 		return nil, fmt.Errorf("%s: not a regular file of at most %d bytes", path, limit)
 	}
-	return os.ReadFile(path)
+	return os.Open(path)
 }
 
 func exists(path string) bool {

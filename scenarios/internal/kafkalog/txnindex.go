@@ -1,8 +1,9 @@
 package kafkalog
 
 import (
+	"bufio"
 	"fmt"
-	"slices"
+	"io"
 	"strings"
 )
 
@@ -21,12 +22,25 @@ func (s Segment) sibling(extension string) string {
 func (s Segment) ReadTxnIndex() (entries []AbortedTxn, _ error) {
 	const entryBytes = 2 + 4*8 // the version and the fields
 	path := s.sibling(".txnindex")
-	data, err := optional(ReadFile(path, s.Size/headerSize*entryBytes))
-	for e := range slices.Chunk(data, entryBytes) {
-		if len(e) < entryBytes || e[0] != 0 || e[1] != 0 {
+	f, err := optional(openRegular(path, s.Size/headerSize*entryBytes))
+	if f == nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }()
+	index, e := bufio.NewReader(f), make([]byte, entryBytes)
+	for {
+		switch _, err := io.ReadFull(index, e); {
+		case err == io.EOF:
+			return entries, nil
+		case err != nil && err != io.ErrUnexpectedEOF:
+			return entries, err
+		case err != nil || e[0] != 0 || e[1] != 0:
 			return entries, fmt.Errorf("%s: entry %d is incomplete or not of version 0", path, len(entries)+1)
 		}
-		entries = append(entries, AbortedTxn{int64At(e, 2), int64At(e, 10), int64At(e, 18), int64At(e, 26)})
+		entry := AbortedTxn{int64At(e, 2), int64At(e, 10), int64At(e, 18), int64At(e, 26)}
+		if entry == (AbortedTxn{}) { // a hole in the file: a marker follows its first offset
+			return entries, fmt.Errorf("%s: entry %d is all zeros", path, len(entries)+1)
+		}
+		entries = append(entries, entry)
 	}
-	return entries, err
 }

@@ -16,6 +16,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafkalog"
 	"mirrorsim/scenarios/internal/kafkastate"
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // reader fills a snapshot.
@@ -29,8 +30,11 @@ const (
 	checkpointName = "leader-epoch-checkpoint"
 	sniffBytes     = 64 << 10 // of a file, to recognise the tool
 	maxLine        = 1 << 20
-	maxEpochs      = 10_000 // of a partition
-	maxWords       = 1000   // of a broker list or a group id
+	maxFileBytes   = 1 << 30
+	maxJSONBytes   = 128 << 20 // lower, because JSON is read whole
+	maxRemarks     = 100_000   // lines of a cluster's files that are not rows
+	maxEpochs      = 10_000    // of a partition
+	maxWords       = 1000      // of a broker list or a group id
 )
 
 var errUnknownFile = errors.New("not the output of a known tool")
@@ -131,7 +135,7 @@ func (c *reader) readFile(path string) error {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	if findMirrorJSON(plainJSON(head)) >= 0 {
-		return c.parseMirrorJSON(path, text)
+		return c.parseMirrorJSON(path, textfile.Limit(text, textfile.Size(f), maxJSONBytes))
 	}
 	parse := c.parserFor(strings.ToLower(filepath.Base(path)), []byte(plain(string(head))))
 	if parse == nil {
@@ -140,7 +144,7 @@ func (c *reader) readFile(path string) error {
 	if bytes.Contains(head, []byte("\r")) && !bytes.Contains(head, []byte("\n")) {
 		return &format.SyntaxError{File: path, Line: 1, Message: "lines end in CR alone", Want: []string{"LF", "CRLF"}}
 	}
-	lines, number := bufio.NewScanner(text), 1
+	lines, number := bufio.NewScanner(textfile.Limit(text, textfile.Size(f), maxFileBytes)), 1
 	lines.Buffer(nil, maxLine)
 	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
 		if atEOF && !bytes.ContainsAny(data, "\r\n") && offsetLine.Match(data) { // a row with fewer digits is still a valid row
@@ -148,14 +152,19 @@ func (c *reader) readFile(path string) error {
 		}
 		return bufio.ScanLines(data, atEOF)
 	})
-	for ; lines.Scan(); number++ {
+	for ; lines.Scan() && lines.Err() == nil; number++ { // after a read error, Scan still yields the partial line
 		line := strings.TrimSpace(plain(lines.Text()))
 		c.at.File, c.at.Line = path, number
 		if err := c.readLine(parse, fmt.Sprint(path, ":", number), line); err != nil {
 			return &format.SyntaxError{File: path, Line: number, Word: fmt.Sprintf("%.60s", line), Message: err.Error()}
 		}
+		if len(c.Notes)+len(c.Gaps) > maxRemarks {
+			return &format.SyntaxError{File: path, Line: number, Message: fmt.Sprint("more than ", maxRemarks, " lines are not rows of a tool")}
+		}
 	}
-	if err := lines.Err(); err != nil {
+	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
+		return &format.SyntaxError{File: path, Line: number, Message: fmt.Sprintf("the line is longer than %d MiB", maxLine>>20)}
+	} else if err != nil {
 		return &format.SyntaxError{File: path, Line: number, Message: err.Error()}
 	}
 	return nil

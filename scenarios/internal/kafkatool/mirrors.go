@@ -78,7 +78,7 @@ func hasKey(object []byte, key string) bool {
 func (c *reader) parseMirrorJSON(path string, text io.Reader) error {
 	all, err := io.ReadAll(text)
 	if err != nil {
-		return err
+		return &format.SyntaxError{File: path, Line: 1, Message: err.Error()}
 	}
 	all = plainJSON(all)
 	allocate(&c.States)

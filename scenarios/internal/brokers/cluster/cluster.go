@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -103,8 +104,10 @@ func (c *Cluster) format(ctx context.Context, n *node) error {
 	if c.kafka.Mirrors() {
 		args = append(args, "--feature", "mirror.version=1")
 	}
-	if out, err := c.kafka.Java(ctx, n.dir, nil, args...).CombinedOutput(); err != nil {
-		return fmt.Errorf("formatting storage: %w: %s", err, cause(out))
+	cmd, out := c.kafka.Java(ctx, n.dir, nil, args...), &output{}
+	cmd.Stdout, cmd.Stderr = out, out
+	if err := cmd.Run(); err != nil {
+		return fmt.Errorf("formatting storage: %w: %s", err, cause(out.text))
 	}
 	return nil
 }
@@ -142,8 +145,16 @@ func (n *node) kill() {
 	}
 }
 
+// log returns the node's output, without the middle of a long one. It only adds detail to messages, so an error shortens it.
 func (n *node) log() []byte {
-	text, _ := os.ReadFile(filepath.Join(n.dir, "server.log")) // it only adds detail to messages
+	f, err := os.Open(filepath.Join(n.dir, "server.log"))
+	if err != nil {
+		return nil
+	}
+	defer func() { _ = f.Close() }()
+	const half = maxOutput / 2
+	size, _ := f.Seek(0, io.SeekEnd)
+	text, _ := io.ReadAll(io.MultiReader(io.NewSectionReader(f, 0, half), io.NewSectionReader(f, max(half, size-half), half)))
 	return text
 }
 

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -43,19 +42,22 @@ func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]by
 	defer cancel()
 	cmd := c.kafka.script(ctx, c.dir, []string{flag, "-Xlog:disable"}, MirrorTool,
 		append([]string{"--bootstrap-server", strings.Join(c.Addresses(), ",")}, args...))
-	var diagnostics bytes.Buffer
-	cmd.Stderr = &diagnostics
-	out, err := cmd.Output()
-	if err == nil {
-		return out, nil
+	var out, diagnostics output
+	cmd.Stdout, cmd.Stderr = &out, &diagnostics
+	err := cmd.Run()
+	if out.truncated {
+		return nil, fmt.Errorf("%s wrote more than %d MiB", MirrorTool, maxOutput>>20)
 	}
-	if match := apiException.FindStringSubmatch(diagnostics.String()); match != nil {
+	if err == nil {
+		return out.text, nil
+	}
+	if match := apiException.FindStringSubmatch(string(diagnostics.text)); match != nil {
 		return nil, &kerr.Error{Message: cmp.Or(exceptionCodes[match[1]], strings.ToUpper(innerCapital.ReplaceAllString(match[1], "_$0")))}
 	}
-	if strings.Contains(diagnostics.String(), "not found or has no configuration") { // the tool's own check before a start
+	if strings.Contains(string(diagnostics.text), "not found or has no configuration") { // the tool's own check before a start
 		return nil, &kerr.Error{Message: "UNKNOWN_CLUSTER_MIRROR"}
 	}
-	return nil, fmt.Errorf("%s: %w: %s", MirrorTool, err, cause(diagnostics.Bytes()))
+	return nil, fmt.Errorf("%s: %w: %s", MirrorTool, err, cause(diagnostics.text))
 }
 
 // CreateMirror creates a mirror of source on this cluster, with additional mirror properties.
