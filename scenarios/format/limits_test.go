@@ -19,6 +19,7 @@ func TestLimits(t *testing.T) {
 		{"batches", "repeat 10\nproduce p A/t-0 1000000\nend\n", "produce p A/t-0 1", "too many records"},
 		{"records", "repeat 200\nproduce p A/t-0 1000000 batch=1000\nend\n", "produce p A/t-0 1", "too many records"},
 		{"replicas", topics.String(), "topic u on A partitions=1 replicas=1", "too many partition replicas"},
+		{"items", "title a" + strings.Repeat(",", maxItems-1), ",", "too many items"},
 		{"words", "title" + strings.Repeat(" a", maxWords-1), " a", "too many words"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

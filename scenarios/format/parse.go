@@ -62,6 +62,7 @@ var statements = []statement{
 const (
 	maxBadLines = 1000      // repeated errors are reported once, so maxErrors alone does not stop the parser
 	maxWords    = 1_000_000 // per line
+	maxItems    = 8_000_000 // of a comma-separated list; no valid one has as many within a line
 )
 
 // parser is the state between the lines.
@@ -190,6 +191,10 @@ func (p *parser) parseWords(words []string) *SyntaxError {
 	l := &line{p: p, words: words}
 	if len(words) > maxWords {
 		l.fail(words[0], "the line has too many words", "at most "+itoa(maxWords))
+		return l.err
+	}
+	if i := slices.IndexFunc(words, func(w string) bool { return strings.Count(w, ",") >= maxItems }); i >= 0 {
+		l.fail(words[i], "the list has too many items", "at most "+itoa(maxItems))
 		return l.err
 	}
 	l.statement()
