@@ -154,5 +154,5 @@ func TestAllowKnownTellsTheLeaderFromTheText(t *testing.T) {
 	wantAll(t, failureOf(t, func(r *recorder) { RunNamed(r, "T1", forgetful, text, AllowKnown()) }),
 		"this failure is new: the kip leader does not fail this way", "(Stop 5.4)")
 	wantAll(t, failureOf(t, func(r *recorder) { RunNamed(r, "F1", Leader(leader.NewReference), text, AllowKnown()) }),
-		"inconclusive: the leader does not follow the KIP's text")
+		"inconclusive: the leader breaks a rule")
 }

@@ -42,8 +42,8 @@ reason and the attempts.
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0  leader b0 in epoch 0
 
-12. describe B/t-0 in m
-            b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
+12. after 2s describe B/t-0 in m
+     17.4s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
 
 13. elect B/t-0 to=b1
             b-log   t-0 elects leader b1 in epoch 1
@@ -67,7 +67,7 @@ reason and the attempts.
 
 19. pause t in m
 20. until state B/t-0=PAUSED
-     16.0s  b-log   t is asked to pause mirroring (mirror m)
+     18.0s  b-log   t is asked to pause mirroring (mirror m)
             b1      t-0 state MIRRORING -> PAUSING
             b1      t-0 stops fetching at offset 3
             b1      t-0 state PAUSING -> PAUSED
