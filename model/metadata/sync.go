@@ -24,10 +24,9 @@ func visibleToSync(r record.Metadata) bool {
 	case *record.TopicRecord, *record.RemoveTopicRecord, *record.TopicPartitionsRecord, *record.TopicConfigRecord, *record.AclRecord,
 		*record.MirrorRecord, *record.RemoveMirrorRecord, *record.MirrorTopicRecord:
 		return true
-	case *record.TopicFilterRecord: // discovery=skip-copies reads the source's lists
-		return true
 	}
-	return false
+	_, isFilter := r.(*record.TopicFilterRecord) // discovery=skip-copies reads the source's lists
+	return isFilter
 }
 
 // Synced returns the newest version of a source cluster's metadata that a sync has applied. It outlives the mirrors of that source.
