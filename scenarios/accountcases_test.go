@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -60,6 +60,8 @@ var accountCases = []accountCase{
 	{"a refill replaces a corrupt batch", "refilled-over-corruption", nil, []string{"discarded on A: t-0 [5 6 7]"}},
 }
 
+func summaryLines(r *runner.Result) []string { return strings.Split(new(report.Summary).Text(r), "\n") }
+
 // The JSON report, the summary and expect no-loss agree on each case, and none of its losses violates a property.
 func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 	for _, c := range accountCases {
@@ -69,10 +71,10 @@ func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 				t.Errorf("the JSON report differs (-want +got):\n%s", diff)
 			}
 			lossy := len(c.want) > 0
-			if lines := scene.LossLines(r.Ledger, false); slices.Contains(lines, allClear) == lossy {
+			if lines := summaryLines(r); slices.Contains(lines, allClear) == lossy {
 				t.Errorf("the summary is %q", lines)
 			}
-			if lines := scene.LossLines(r.Ledger, false); c.file == "two-promoted" && slices.Contains(lines, "Missing from C: 3 records") != lossy {
+			if lines := summaryLines(r); c.file == "two-promoted" && slices.Contains(lines, "Missing from C: 3 records") != lossy {
 				t.Errorf("the summary is %q", lines)
 			}
 			failed := len(r.Failures) == 1 && r.Failures[0].Text == "expect no-loss"

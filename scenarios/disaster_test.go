@@ -9,7 +9,6 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -39,7 +38,7 @@ func TestClocksDecideTheLoss(t *testing.T) {
 			if !slices.EqualFunc(r.Failures, want, matches) || len(r.ViolatedProperties()) > 0 {
 				t.Errorf("unmet expectations %v, want %q; violated %v", r.Failures, want, r.ViolatedProperties())
 			}
-			if lines := scene.LossLines(r.Ledger, false); slices.Contains(lines, allClear) != (want == nil) {
+			if lines := summaryLines(r); slices.Contains(lines, allClear) != (want == nil) {
 				t.Errorf("the summary is %q", lines)
 			}
 			if name == "outage-outlasts-retention" && r.Failures[0].Got != clicks {

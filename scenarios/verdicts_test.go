@@ -11,7 +11,6 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -81,7 +80,7 @@ func TestRunbooksGetTheRightVerdict(t *testing.T) {
 			if violated := r.ViolatedProperties(); !slices.Equal(violated, want.violated) {
 				t.Errorf("violated %v, want %v", violated, want.violated)
 			}
-			lines := scene.LossLines(r.Ledger, false)
+			lines := summaryLines(r)
 			hasLine := slices.ContainsFunc(lines, func(line string) bool { return strings.HasPrefix(line, want.line) })
 			if !hasLine || slices.Contains(lines, allClear) != (want.line == allClear) {
 				t.Errorf("the summary is %q, want %q", lines, want.line)

@@ -1,8 +1,8 @@
 package brokers
 
 import (
-	"mirrorsim/scenarios/internal/brokers/drive"
-	"mirrorsim/scenarios/internal/brokers/outcome"
+	"mirrorsim/scenarios/brokers/internal/drive"
+	"mirrorsim/scenarios/brokers/internal/outcome"
 )
 
 // Report is the result of Run, schema mirrorsim.brokers/1.

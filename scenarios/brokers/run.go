@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/scenarios/brokers/internal/drive"
+	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/brokers/drive"
-	"mirrorsim/scenarios/internal/brokers/outcome"
 	"mirrorsim/scenarios/runner"
 )
 

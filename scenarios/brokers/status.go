@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"mirrorsim/scenarios/internal/brokers/drive"
+	"mirrorsim/scenarios/brokers/internal/drive"
 )
 
 // statusInterval is the time between two lines of progress.

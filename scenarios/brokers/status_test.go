@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"mirrorsim/scenarios/internal/brokers/drive"
+	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/internal/testenv"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"mirrorsim/scenarios/internal/brokers/outcome"
+	"mirrorsim/scenarios/brokers/internal/outcome"
 )
 
 // Text formats the report for a terminal. It shows the steps of every run if verbose is set, and otherwise of those that differ.

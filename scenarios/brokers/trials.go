@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/scenarios/brokers/internal/drive"
+	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/brokers/drive"
-	"mirrorsim/scenarios/internal/brokers/outcome"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/scenarios/brokers/internal/drive"
+	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/brokers/drive"
-	"mirrorsim/scenarios/internal/brokers/outcome"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/brokers/internal/drive"
+	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/brokers/drive"
-	"mirrorsim/scenarios/internal/brokers/outcome"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )

@@ -21,4 +21,4 @@ package format
 //  1. Implement format.Act with a parser, and list its keyword in step.go. If "expect error" may follow it, list it in expect_error.go.
 //  2. Perform it in scenarios/runner: an admin request in request.go, anything else in act.go.
 //  3. Describe it in docs/scenario-language.md. To have it drawn at random, add it to scenarios/generate, which changes what every seed
-//     means. "mirrorsim brokers" refuses the step until scenarios/internal/brokers/drive can perform it.
+//     means. "mirrorsim brokers" refuses the step until scenarios/brokers/internal/drive can perform it.

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/kafkaadmin"
-	"mirrorsim/scenarios/internal/kafkastate"
-	"mirrorsim/scenarios/internal/kafkatool"
-	"mirrorsim/scenarios/internal/planwriter"
 	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/plan/internal/kafkaadmin"
+	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/plan/internal/kafkatool"
+	"mirrorsim/scenarios/plan/internal/planwriter"
 )
 
 // ImportOptions say how to read two clusters: from the saved output of Kafka's tools, or from running brokers.

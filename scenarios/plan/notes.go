@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkastate"
+	"mirrorsim/scenarios/plan/internal/kafkastate"
 )
 
 // warnings lists what needs attention whichever questions are asked.

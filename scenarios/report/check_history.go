@@ -14,7 +14,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -3,9 +3,9 @@ package report
 import (
 	"fmt"
 
-	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/inspect"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

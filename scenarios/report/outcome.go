@@ -9,7 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -14,9 +14,9 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/inspect"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

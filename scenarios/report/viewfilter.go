@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/scenarios/internal/inspect"
+	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/runner"
 )
 

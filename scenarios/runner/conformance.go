@@ -7,8 +7,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/kiptext"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner/internal/kiptext"
 )
 
 // monitoredMachine compares a leader under test with the KIP's text and the options that it has declared. It changes no input or output.

@@ -89,7 +89,7 @@ func callersStack() string {
 // callsBack reports whether f belongs to a package that calls the caller's functions.
 func callsBack(f runtime.Frame) bool {
 	in := func(pkg string) bool { return strings.HasPrefix(f.Function, "mirrorsim/scenarios/"+pkg+".") }
-	return (in("runner") || in("internal/inspect") || in("mirrortest")) && !strings.HasSuffix(f.File, "_test.go")
+	return (in("runner") || in("report/internal/inspect") || in("mirrortest")) && !strings.HasSuffix(f.File, "_test.go")
 }
 
 // guarded returns c with its rules and its Go leader under guard.

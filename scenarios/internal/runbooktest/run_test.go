@@ -10,7 +10,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/readback"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -31,7 +31,8 @@ type run struct {
 	revision string
 
 	verdict
-	lossLines  []string
+	summary    []string
+	listsLoss  bool
 	unmet      string   // why no-loss is not met
 	violated   []string // properties
 	unfinished []string // steps that timed out, and requests that failed
@@ -100,8 +101,9 @@ func clusterNamed(execution *runner.Execution, name string) readback.Cluster {
 
 func (r *run) takeResult(result *runner.Result) {
 	r.violated = result.ViolatedProperties()
-	r.lossLines = scene.LossLines(result.Ledger, len(r.violated) > 0)
-	r.allClear = slices.ContainsFunc(r.lossLines, func(line string) bool { return strings.HasPrefix(line, "No record was lost") })
+	r.summary = strings.Split(new(report.Summary).Text(result), "\n")
+	r.listsLoss = slices.ContainsFunc(result.Ledger.LossReports(), func(x checkers.LossReport) bool { return !x.Lossless() })
+	r.allClear = slices.ContainsFunc(r.summary, func(line string) bool { return strings.HasPrefix(line, "No record was lost") })
 	r.noLossMet = true
 	for _, f := range result.Failures {
 		if strings.HasPrefix(f.Text, "expect no-loss") {
@@ -130,7 +132,7 @@ func isTolerated(x runner.Refusal) bool {
 }
 
 // reassures reports whether the loss lines tell the user that all is well. Without a failover, silence does.
-func (r *run) reassures() bool { return r.allClear || !r.failedOver && len(r.lossLines) == 0 }
+func (r *run) reassures() bool { return r.allClear || !r.failedOver && !r.listsLoss }
 
 // String returns a .scn file whose leading comments give the result.
 func (r *run) String() string {
@@ -144,7 +146,7 @@ func (r *run) String() string {
 	if !r.noLossMet {
 		list("Unmet", r.unmet)
 	}
-	list("Loss line", r.lossLines...)
+	list("Summary", r.summary...)
 	list("Violated", r.violated...)
 	list("Unfinished", r.unfinished...)
 	list("Oracle", r.losses...)

@@ -7,7 +7,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/inspect"
+	"mirrorsim/scenarios/report/internal/inspect"
 )
 
 // logTail is how many batches of each log the node state lists. The picture of the logs has them all.

@@ -14,7 +14,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

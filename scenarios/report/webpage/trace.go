@@ -8,9 +8,9 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/inspect"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/inspect"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
-	"mirrorsim/scenarios/internal/inspect"
-	"mirrorsim/scenarios/internal/scene"
+	"mirrorsim/scenarios/report/internal/inspect"
+	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -1,0 +1,118 @@
+package drive
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+	"time"
+
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/cluster"
+	"mirrorsim/scenarios/internal/kafkalog"
+)
+
+// description is a partition in the mirror tool's output.
+type description struct {
+	Mirror, Topic, State string
+	Partition            int32
+	Lag                  int64
+}
+
+func (d description) state() record.State {
+	state, _ := record.ParseState(strings.Replace(d.State, "LOG_TRUNCATION", "LOG_ALIGNMENT", 1))
+	return state
+}
+
+func (s *site) describe(ctx context.Context) (list []description, err error) {
+	out, err := s.Mirrors(ctx, "--describe", "--json")
+	if err == nil {
+		err = json.Unmarshal(out, &list)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s --describe: %w", cluster.MirrorTool, err)
+	}
+	return list, nil
+}
+
+type partitionID struct {
+	topic string // its id
+	index int32
+}
+
+func (p *partition) id() partitionID {
+	return partitionID{base64.RawURLEncoding.EncodeToString(p.topicID[:]), p.Partition}
+}
+
+// stored is the newest state and LME of a partition, in whichever mirror.
+type stored struct {
+	state kafkalog.StoredState
+	lme   *kafkalog.LastMirrored
+}
+
+// mirrorState returns what __mirror_state holds of p. Runs share each reading for a moment.
+func (s *site) mirrorState(ctx context.Context, p *partition) (_ stored, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if time.Since(s.storedAt) > pollInterval/2 {
+		if s.stored, err = s.readStored(ctx); err == nil {
+			s.storedAt = time.Now()
+		}
+	}
+	return s.stored[p.id()], err
+}
+
+// readStored reads the coordinators' files, because polling the tool costs a JVM each time.
+func (s *site) readStored(ctx context.Context) (map[partitionID]stored, error) {
+	partitions, err := s.partitions(ctx, format.StateTopic)
+	if err != nil {
+		return nil, err
+	}
+	states, newest, unknown := map[kafkalog.MirrorKey]kafkalog.StoredState{}, map[partitionID]stored{}, false
+	for _, p := range partitions {
+		if p.Leader < 0 {
+			p.Leader = p.Replicas[0]
+		}
+		some, known, stateErr := kafkalog.ReadStates(p.dir(p.Leader))
+		lmes, lmeErr := kafkalog.ReadLastMirrored(p.dir(p.Leader))
+		if err := errors.Join(stateErr, lmeErr); err != nil {
+			return nil, err
+		}
+		maps.Copy(states, some)
+		unknown = unknown || !known
+		for key, lme := range lmes {
+			if id := (partitionID{key.TopicID, key.Partition}); newest[id].lme == nil || newest[id].lme.Timestamp < lme.Timestamp {
+				newest[id] = stored{lme: &lme}
+			}
+		}
+	}
+	if unknown {
+		return newest, s.addDescribed(ctx, newest)
+	}
+	for key, state := range states {
+		if id := (partitionID{key.TopicID, key.Partition}); newest[id].state.Timestamp < state.Timestamp {
+			newest[id] = stored{state, newest[id].lme}
+		}
+	}
+	return newest, nil
+}
+
+// addDescribed takes the states from the tool, for a Kafka whose state records have an unknown layout.
+func (s *site) addDescribed(ctx context.Context, newest map[partitionID]stored) error {
+	list, err := s.describe(ctx)
+	for _, d := range list {
+		partitions, err := s.partitions(ctx, d.Topic)
+		if err != nil && !absent(err) {
+			return err
+		}
+		if int(d.Partition) < len(partitions) {
+			id := partitions[d.Partition].id()
+			newest[id] = stored{kafkalog.StoredState{State: d.state()}, newest[id].lme}
+		}
+	}
+	return err
+}

@@ -1,0 +1,178 @@
+package planwriter_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"mirrorsim/scenarios/plan"
+	"mirrorsim/scenarios/plan/internal/kafkastate"
+)
+
+func unknowns(t *testing.T, o plan.ImportOptions) string {
+	t.Helper()
+	return unknownList.FindString(imported(t, o))
+}
+
+func TestConfigsThatDelete(t *testing.T) {
+	o := saved(t, "retention-differs", "")
+	contains(t, unknowns(t, o), "orders: retention.ms differs (-1 on the source, 86400000 on the mirror)")
+	contains(t, strings.Join(settled(t, imported(t, o)).Warnings, "\n"), "orders: retention.ms differs: -1 on source, 86400000 on mirror")
+	for _, c := range []struct{ east, west, differs string }{
+		{"retention.bytes=-1", "retention.bytes=1024", "retention.bytes"},
+		{"retention.ms=9", "segment.ms=5", "retention.ms"},
+		{"segment.ms=5", "delete.retention.ms=5", "delete.retention.ms"},
+		{"min.compaction.lag.ms=9", "min.compaction.lag.ms=0", "min.compaction.lag.ms"},
+		{"cleanup.policy=compact", "cleanup.policy=compact,delete", "cleanup.policy"},
+		{"cleanup.policy=", "segment.ms=5", "cleanup.policy"},
+		{"cleanup.policy=delete,compact", "cleanup.policy=compact,delete", ""},
+		{"retention.ms=604800000,cleanup.policy=delete", "segment.ms=5", ""},
+		{"retention.ms=5", "retention.ms=5", ""},
+	} {
+		text := imported(t, saved(t, "retention-differs", "",
+			edit{"east/topics.txt", "retention.ms=-1", c.east}, edit{"west/topics.txt", "retention.ms=86400000", c.west}))
+		r := settled(t, text)
+		want := "orders: " + c.differs + " differs"
+		if c.differs == "" {
+			want = "! differs"
+		}
+		contains(t, unknownList.FindString(text), want)
+		contains(t, strings.Join(r.Warnings, "\n"), want)
+		if r.Exit != 0 {
+			t.Errorf("%v:\n%s", c, r.AppendText(nil))
+		}
+	}
+	o.Source = nil
+	contains(t, imported(t, o), "! differs")
+}
+
+func TestSavedOutputMayHideGroups(t *testing.T) {
+	for name, want := range map[string]string{
+		"streams-omitted":  "source, mirror: streams groups (Kafka 4.1 and later), which kafka-consumer-groups omits",
+		"acl-hidden-group": "ACLs may hide groups and topics",
+	} {
+		o := saved(t, name, "MIRRORING")
+		contains(t, unknowns(t, o), want)
+		passes(t, o)
+	}
+}
+
+func TestStreamsGroups(t *testing.T) {
+	const (
+		file    = "east/streams-groups.txt"
+		enrich  = "\"enrich\":\n    cluster: source\n    active: true"
+		missing = "offsets of this streams group are missing"
+	)
+	synced := edit{"west/groups.txt", "", "enrich clicks 0 0 100 100 0 - - -\n"}
+	with := func(text string) string {
+		o := saved(t, "streams-output", "MIRRORING", synced)
+		if err := os.WriteFile(filepath.Join(o.Source[0], "streams-groups.txt"), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return imported(t, o)
+	}
+	text := imported(t, saved(t, "streams-output", "MIRRORING"))
+	contains(t, text, enrich, "{source: {offset: 100, epoch: 0}, mirror: unknown}", "enrich: on the mirror, "+missing,
+		"source: streams groups without members", "mirror: streams groups (Kafka 4.1")
+	if r := settled(t, text); r.Verdict != plan.Unknown {
+		t.Errorf("%s", r.AppendText(nil))
+	}
+	passes(t, saved(t, "streams-output", "MIRRORING", synced))
+
+	const verbose = "GROUP TOPIC PARTITION CURRENT-OFFSET LEADER-EPOCH LOG-END-OFFSET OFFSET-LAG\n"
+	contains(t, with("GROUP TOPIC PARTITION OFFSET-LAG\nenrich clicks 0 0\n"), enrich, "{source: unknown,", "on the source, "+missing)
+	contains(t, with(verbose+"enrich clicks 0 - - 100 100\n"), enrich, "{source: none,", "make it commit")
+	contains(t, with(verbose+"my app clicks 0 90 - 100 10\n"), `"my app":`, "{offset: 90, epoch: none}")
+	contains(t, with("\nStreams group 'enrich' has no active members.\n"), "{source: unknown,", "on the source, "+missing)
+	contains(t, with(""), "source: streams groups without members", "!is empty")
+	for _, row := range []string{"enrich clicks 0 100", "enrich clicks 0 1x0 0 100 0", "enrich"} {
+		_, err := plan.Import(saved(t, "streams-output", "MIRRORING", edit{file, "", row + "\n"}))
+		if err == nil || !strings.Contains(err.Error(), file+":3") {
+			t.Errorf("%q: %v", row, err)
+		}
+	}
+
+	o := saved(t, "streams-output", "MIRRORING")
+	if err := os.Remove(filepath.Join(o.Source[0], "groups.txt")); err != nil {
+		t.Fatal(err)
+	}
+	contains(t, unknowns(t, o), "consumer groups on the source: add")
+}
+
+func TestGroupWithoutACommitStaysInThePlan(t *testing.T) {
+	text := imported(t, saved(t, "streams-omitted", "MIRRORING",
+		edit{"east/groups.txt", "", "fresh clicks 0 - - 100 - c h c\nfresh - - - - - - d h d\n"}))
+	contains(t, text, "0: {source: none, mirror: none}", "make it commit and import again")
+	if r := settled(t, text); r.Verdict != plan.Unknown || !strings.Contains(answer(r, "Q3").Sentence, "has never committed") {
+		t.Errorf("%s", r.AppendText(nil))
+	}
+}
+
+// remedy matches an instruction that follows a fact.
+var remedy = regexp.MustCompile(`[:;] (if [^,]+, )?` +
+	`(add|check|compare|correct|fix|give|grant|list|make|measure|read|restore|run|save|set|start|stop|swap|wait) `)
+
+// The test reads the source, so that it also covers the unknowns that no input of another test produces.
+func TestEveryUnknownNamesItsRemedy(t *testing.T) {
+	checked := 0
+	for _, dir := range []string{".", "../kafkatool", "../kafkaadmin", "../kafkastate", "../.."} {
+		files, _ := filepath.Glob(dir + "/*.go")
+		for _, name := range files {
+			if strings.HasSuffix(name, "_test.go") {
+				continue
+			}
+			positions := token.NewFileSet()
+			file, err := parser.ParseFile(positions, name, nil, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for node := range ast.Preorder(file) {
+				call, ok := node.(*ast.CallExpr)
+				if !ok || !addsUnknown(call) {
+					continue
+				}
+				checked++
+				if text := literalText(file, call.Args[1]); !remedy.MatchString(text) {
+					t.Errorf("%v: %q names no remedy", positions.Position(call.Pos()), text)
+				}
+			}
+		}
+	}
+	if checked < 50 {
+		t.Errorf("found only %d unknowns", checked)
+	}
+}
+
+// addsUnknown skips the call that passes on a gap, whose text is checked where it is made.
+func addsUnknown(call *ast.CallExpr) bool {
+	name := types.ExprString(call.Fun)
+	return strings.HasSuffix(name, ".Gap") || strings.HasSuffix(name, ".unknown.add") && types.ExprString(call.Args[1]) != "on + r.Text"
+}
+
+// literalText joins the strings of an expression, with those of the constants that it names.
+func literalText(file *ast.File, x ast.Expr) (text string) {
+	for node := range ast.Preorder(x) {
+		switch n := node.(type) {
+		case *ast.BasicLit:
+			s, _ := strconv.Unquote(n.Value)
+			text += s
+		case *ast.Ident:
+			if n.Name == "DeletionRemedy" {
+				text += kafkastate.DeletionRemedy
+			}
+			for other := range ast.Preorder(file) {
+				if spec, ok := other.(*ast.ValueSpec); ok && spec.Names[0].Name == n.Name && spec.Values != nil {
+					text += literalText(file, spec.Values[0])
+				}
+			}
+		}
+	}
+	return text
+}
