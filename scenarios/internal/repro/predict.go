@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -91,8 +92,11 @@ func (x *script) predict(revision string, options []format.Set) (*prediction, er
 }
 
 func (p *prediction) notePoll(_ *checkers.Ledger, e *event.Event) error {
-	if e.Kind == event.BatchPolled && e.Batch.IsData() {
-		p.polled = append(p.polled, e.Batch.Records...)
+	if e.Kind != event.BatchPolled {
+		return nil
+	}
+	if b := typed.AsBatchPolled(e).Batch; b.IsData() {
+		p.polled = append(p.polled, b.Records...)
 	}
 	return nil
 }

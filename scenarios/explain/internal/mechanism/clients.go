@@ -86,11 +86,12 @@ func copiesLaterTransaction(origin event.Origin) fact {
 			}
 			b, abort := typed.AsAppended(e).Batch, aborts[e.Node]
 			sameFetch := abort != nil && abort.At == e.At
-			switch {
-			case !sameFetch && b.Control == record.Abort:
+			if !sameFetch && b.Control == record.Abort {
 				aborts[e.Node] = e
-			case sameFetch && b.IsData() && b.Transactional && b.ProducerID != abort.Batch.ProducerID && b.Base > abort.Batch.Last+1:
-				return true
+			} else if sameFetch && b.IsData() && b.Transactional {
+				if marker := typed.AsAppended(abort).Batch; b.ProducerID != marker.ProducerID && b.Base > marker.Last+1 {
+					return true
+				}
 			}
 		}
 		return false
