@@ -8,6 +8,8 @@ import (
 	"io"
 	"os"
 	"strings"
+
+	"mirrorsim/scenarios/atomicfile"
 )
 
 // transcript is a sequence with Kafka's answers. In a file it is a line "# name", then one line "operation => answer"
@@ -81,8 +83,5 @@ func writeTranscripts(kafka oracle, path string, all []transcript) error {
 		}
 		text = compressed.Bytes()
 	}
-	if err := os.WriteFile(path+".tmp", text, 0o644); err != nil {
-		return err
-	}
-	return os.Rename(path+".tmp", path)
+	return atomicfile.Write(path, text)
 }

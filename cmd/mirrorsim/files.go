@@ -67,11 +67,11 @@ func creatable(flag, file string) error {
 	} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return wrongValue(flag, file, reason(err).Error(), "a valid path")
 	}
-	b, err := writeBeside(file)
+	b, err := openOutput(file)
 	if err != nil {
 		return wrongValue(flag, file, reason(err).Error(), "a file in a directory that exists and may be written to")
 	}
-	b.drop()
+	b.Discard()
 	return nil
 }
 

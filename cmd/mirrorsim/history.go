@@ -16,7 +16,7 @@ func (f *runFlags) takeDown(x *source) (put func() error, drop func(), err error
 	if err := creatable("history", f.historyTo); err != nil {
 		return nil, nil, err
 	}
-	to, err := writeBeside(f.historyTo)
+	to, err := openOutput(f.historyTo)
 	if err != nil {
 		return nil, nil, fmt.Errorf("--history: %w", err)
 	}
@@ -24,11 +24,11 @@ func (f *runFlags) takeDown(x *source) (put func() error, drop func(), err error
 	return func() error {
 		err := x.options.History.Close()
 		if err == nil {
-			err = to.put()
+			err = to.Commit()
 		}
 		if err != nil {
 			return fmt.Errorf("--history: %w", err)
 		}
 		return nil
-	}, to.drop, nil
+	}, to.Discard, nil
 }

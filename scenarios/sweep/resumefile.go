@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/scenarios/atomicfile"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/scenarios/runner"
@@ -61,7 +62,6 @@ func (h *soakHead) settings() []string {
 type resumeFile struct {
 	name     string // as the user gave it
 	path     string // with symbolic links resolved
-	mode     fs.FileMode
 	sections []*section
 }
 
@@ -74,7 +74,7 @@ type section struct {
 
 // readResumeFile parses a resume file. A missing file has no sections.
 func readResumeFile(name string) (*resumeFile, error) {
-	f := &resumeFile{name: name, path: name, mode: 0o644}
+	f := &resumeFile{name: name, path: name}
 	if _, err := os.Lstat(name); errors.Is(err, fs.ErrNotExist) {
 		return f, nil
 	}
@@ -82,7 +82,7 @@ func readResumeFile(name string) (*resumeFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f.mode = info.Mode(); !f.mode.IsRegular() {
+	if !info.Mode().IsRegular() {
 		return nil, f.errorAt(1, "not a regular file")
 	}
 	if f.path, err = filepath.EvalSymlinks(name); err != nil {
@@ -203,16 +203,8 @@ func (f *resumeFile) save(head soakHead, r *SweepReport) error {
 	if err != nil {
 		return err
 	}
-	temp, err := os.CreateTemp(filepath.Dir(f.path), ".mirrorsim-*")
-	if err != nil {
+	if err := atomicfile.Write(f.path, text.Bytes()); err != nil {
 		return fmt.Errorf("saving %s: %w", f.name, err)
-	}
-	_, err = temp.Write(text.Bytes())
-	if err = errors.Join(err, temp.Chmod(f.mode), temp.Sync(), temp.Close()); err == nil {
-		err = os.Rename(temp.Name(), f.path)
-	}
-	if err != nil {
-		return fmt.Errorf("saving %s: %w", f.name, errors.Join(err, os.Remove(temp.Name())))
 	}
 	return nil
 }

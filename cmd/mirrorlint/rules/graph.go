@@ -75,6 +75,7 @@ var graph = map[string][]string{
 	"checkers/internal/replication": family(),
 
 	"scenarios":                         scenario("..."),
+	"scenarios/atomicfile":              {},
 	"scenarios/apart":                   scenario(),
 	"scenarios/format":                  scenario(),
 	"scenarios/history":                 scenario("format"),
@@ -88,7 +89,7 @@ var graph = map[string][]string{
 	"scenarios/report/internal/scene":   scenario("format", "report/internal/inspect", "runner"),
 	"scenarios/report/internal/inspect": scenario("format", "runner"),
 	"scenarios/shrink":                  scenario("format", "runner"),
-	"scenarios/sweep":                   scenario("apart", "explain", "format", "generate", "report/webpage", "runner", "shrink"),
+	"scenarios/sweep":                   scenario("apart", "atomicfile", "explain", "format", "generate", "report/webpage", "runner", "shrink"),
 	"scenarios/explain":                 scenario("explain/internal/mechanism", "findings", "format", "internal/declared", "runner", "shrink"),
 	"scenarios/explore":                 scenario("format", "runner"),
 	"scenarios/guide":                   scenario("format", "generate", "runner"),
@@ -136,7 +137,7 @@ var graph = map[string][]string{
 	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
 	"cmd/mirrorlint/...":             {"cmd/mirrorlint/..."},
 	"cmd/mirrorconform": {
-		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire",
+		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire", "scenarios/atomicfile",
 	},
 	"cmd/mirrormutants/...": {
 		"cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",
