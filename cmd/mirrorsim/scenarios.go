@@ -242,7 +242,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"or a false \"wrong\" line always fails. For the first two, the output names the fix with which the run would pass.\n" +
 			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
 			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
-			"broken no rule and differs only in timing or in its way of handling a failure. --set declares an option of the leader.\n" +
+			"broken no rule and differs only in timing or in a choice that the rules leave open. --set declares an option of the leader.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
 			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
 			"With --leader, a scenario or \"wrong\" line that needs an undeclared option is skipped and named. So is one that\n" +

@@ -51,7 +51,7 @@ type Verdict struct {
 // [runner.Result.Nonconformance]), or if the same run with leader.NewKIP fails the same check on the same partition. With an option
 // that can add flaws only the latter counts, and that run is without the option. An unmet line of a built-in scenario is put down to
 // the design if that run has it too, or if the leader has followed its rules and the line depends on timing, or the leader has
-// handled a failure in its own way. Under other revisions every failure of a leader is new.
+// used a freedom of the rules ([runner.Result.UsedFreedom]). Under other revisions every failure of a leader is new.
 func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	v, err := classifyCauses(ctx, s, d, o, r)
 	if err != nil || len(r.Failures) == 0 || v.Design.Config.Leader != nil || v.New != nil && v.New.Property != runner.Expectation {

@@ -77,7 +77,7 @@ func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
 	_, same := l.run(ctx, l.kip).Find(p.Property, p.Group)
 	line, builtIn := builtInLine(l.scenario, l.result, p)
 	// Such a line describes one of several right outcomes, and the monitor has accepted the leader's.
-	leavesChoice := strings.HasSuffix(line.Text, " on-schedule calm") || l.result.OwnFailureHandling
+	leavesChoice := strings.HasSuffix(line.Text, " on-schedule calm") || l.result.UsedFreedom
 	switch {
 	case builtIn && (same || leavesChoice && l.followsText()):
 		return ""

@@ -38,7 +38,7 @@ func (m *monitoredMachine) Step(in leader.Input) leader.Output {
 		m.config = in.Config
 	}
 	err := m.monitor.Observe(in, out)
-	r.Result.OwnFailureHandling = r.Result.OwnFailureHandling || m.monitor.OwnFailureHandling()
+	r.Result.UsedFreedom = r.Result.UsedFreedom || m.monitor.UsedFreedom()
 	if err != nil {
 		var now id.Duration
 		if r.World != nil { // which it is not while the nodes boot

@@ -68,8 +68,8 @@ type Result struct {
 	// Nonconformance says where a leader under test first broke a rule of the KIP's text, of our reading of it, or of an option that it
 	// has declared. It is "" if the leader never did, and under any revision but add-remove and start-stop. By itself it is no violation.
 	Nonconformance string
-	// OwnFailureHandling says that such a leader has handled a failure in another way than the kip leader, as the rules allow.
-	OwnFailureHandling bool
+	// UsedFreedom says that such a leader has gone through other states than the kip leader would, as the rules allow.
+	UsedFreedom bool
 
 	Deliveries, Events, Choices uint64
 	Virtual                     id.Duration

@@ -193,19 +193,23 @@ func TestGivingUpOnAnInheritedFailureIsCaught(t *testing.T) {
 
 // The freedom to handle failures must not excuse a leader whose short outages add up until it gives up.
 func TestFailuresThatAreNeverForgottenAreCaught(t *testing.T) {
+	var stored int16
 	keepsCount := func(in leader.Input, step func(leader.Input) leader.Output) leader.Output {
-		if in.Kind == leader.WriteState && in.Record != nil && in.Record.State == kip1279.Mirroring {
-			in.Record = new(*in.Record)
-			in.Record.Attempts = 0 // so that the kip leader sees no need to store 0
+		out := clearsCountInMemory(in, step)
+		for _, c := range out.Commands {
+			if c.Record != nil && c.Record.State == kip1279.Failed {
+				stored++
+				c.Record.Attempts = stored
+			}
 		}
-		return step(in)
+		return out
 	}
 	s := named(t, "S9")
 	d, err := runner.ChooseWithLeader(s, "start-stop", nil, editedLeader(keepsCount))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, failure := verdict(t, s, d, runner.Options{}); !strings.Contains(failure, "attempts") {
+	if _, failure := verdict(t, s, d, runner.Options{}); !strings.Contains(failure, "but this is consecutive failure 1") {
 		t.Errorf("the failure is %q", failure)
 	}
 }

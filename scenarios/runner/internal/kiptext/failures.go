@@ -35,9 +35,6 @@ func (f *failures) entered(request leader.Kind, previous, r leader.Record) {
 	}
 }
 
-// OwnFailureHandling reports whether the leader has handled a failure otherwise than the kip leader, in a way that the rules allow.
-func (m *Monitor) OwnFailureHandling() bool { return m.ownFailureHandling }
-
 // noteFailureHandling compares the answer to a failure with the kip leader's.
 func (m *Monitor) noteFailureHandling(in leader.Input, out leader.Output) {
 	fails := slices.ContainsFunc(out.Commands, func(c leader.Command) bool { return c.Record != nil && c.Record.State == kip1279.Failed })
@@ -45,8 +42,9 @@ func (m *Monitor) noteFailureHandling(in leader.Input, out leader.Output) {
 	switch {
 	case in.Failure == leader.SourceDeleted && !stops,
 		in.Failure != "" && in.Failure != leader.SourceDeleted && !m.waitsForState(),
-		in.Error == leader.TimedOut && fails:
-		m.ownFailureHandling = true
+		in.Error == leader.TimedOut && fails,
+		m.state() == kip1279.Mirroring && m.failures.consecutive == 0 && m.record.Attempts > 0 && !m.waitsForState():
+		m.usedFreedom = true
 	}
 }
 
@@ -62,7 +60,7 @@ func (m *Monitor) checkFailure(r *leader.Record) *departure {
 	case int64(r.Attempts) > count:
 		return departs("stores FAILED with attempts=%d, but this is consecutive failure %d", r.Attempts, count)
 	case int64(r.Attempts) < count:
-		m.ownFailureHandling = true
+		m.usedFreedom = true
 	}
 	return nil
 }
@@ -108,7 +106,7 @@ func (m *Monitor) checkBackOff(millis int64) *departure {
 	b := &m.work.backOff
 	b.sleeping = millis
 	delay := min(m.config.RetryMillis<<min(max(m.record.Attempts, 1)-1, maxDoublings), m.config.RetryMaxMillis)
-	m.ownFailureHandling = m.ownFailureHandling || millis != delay || !m.retries(m.record)
+	m.usedFreedom = m.usedFreedom || millis != delay || !m.retries(m.record)
 	if most := min(2*delay, m.config.RetryMaxMillis) + maxSleepMillis; m.retries(m.record) && b.untried+millis > most {
 		return departs("backs off for %d ms after failure %d, instead of at most %d ms", b.untried+millis, m.record.Attempts, most)
 	}

@@ -10,7 +10,7 @@ import (
 // fetcher is the state of the fetcher of Add 8. With some declared options it also runs before MIRRORING, and then only truncates.
 type fetcher struct {
 	fetch      leader.Command  // the last one sent
-	lostSource bool            // it got an error, and the source's leader has not been found since
+	errors     int             // of the fetches since the source's leader was found or has answered
 	response   *leader.Fetched // to it
 	due        kip1279.Action  // what the response calls for; zero once that is done
 	startDue   bool            // the leader has taken the response, but not yet its log start offset
@@ -19,6 +19,9 @@ type fetcher struct {
 	agreed     bool            // the response shows no divergence
 	refill     refill
 }
+
+// maxRepeatedFetches is how often a leader may repeat a failed fetch before it looks for the source's leader again.
+const maxRepeatedFetches = 3
 
 // inheritedFetcher returns the fetcher with which a state starts. The text removes the fetcher during PAUSING and STOPPING, not before.
 func (m *Monitor) inheritedFetcher(state kip1279.State) fetcher {
@@ -52,7 +55,7 @@ func (m *Monitor) fetcherInput(in leader.Input) {
 	switch {
 	case in.Failure != "", in.Rejected:
 	case in.Kind == leader.FindSource:
-		f.lostSource = false
+		f.errors = 0
 	case in.Kind == leader.Refill:
 		f.refill.done = in.Error == ""
 	case f.fetch.Kind == "": // not a reply to this state's fetcher
@@ -62,7 +65,7 @@ func (m *Monitor) fetcherInput(in leader.Input) {
 		m.fetchSucceeded()
 	case in.Kind != leader.Fetch:
 	case in.Fetched == nil:
-		f.lostSource = true
+		f.errors++
 	default:
 		m.fetched(in.Fetched)
 	}
@@ -70,7 +73,7 @@ func (m *Monitor) fetcherInput(in leader.Input) {
 
 func (m *Monitor) fetched(res *leader.Fetched) {
 	f := &m.work.fetcher
-	f.response = res
+	f.response, f.errors = res, 0
 	f.due = m.rules.Fetch.OnFetch(m.view.Log, res.FetchResponse, m.view.Unclean)
 	f.agreed = f.due.Kind == kip1279.Append
 	f.blocked = f.agreed && !m.rules.Fetch.AdmitsEpoch(m.told.batchEpoch, m.view.LeaderEpoch)
@@ -138,8 +141,8 @@ func (m *Monitor) discards() bool {
 func (m *Monitor) fetchAgain(c leader.Command) *departure {
 	f := &m.work.fetcher
 	switch {
-	case f.lostSource:
-		return departs("fetches again after an error, without finding the source's leader")
+	case f.errors > maxRepeatedFetches:
+		return departs("fetches again after %d errors, without finding the source's leader", f.errors)
 	case f.startDue:
 		return departs("fetches again without moving the log start offset to the source's, %d", f.response.LogStart)
 	case f.discardDue:

@@ -35,6 +35,7 @@ func (t *told) note(in leader.Input) {
 
 // checkFencingBump judges a bump outside a stop.
 func (m *Monitor) checkFencingBump(c leader.Command) *departure {
+	m.usedFreedom = m.usedFreedom || m.work.fetcher.blocked // the kip leader stores EPOCH_FENCING first
 	target, _ := m.rules.Fetch.BumpAhead(m.told.batchEpoch, max(m.told.sourceEpoch, m.record.SourceEpoch), m.view.LeaderEpoch)
 	switch {
 	case !m.rules.Fetch.FencesEpochs:

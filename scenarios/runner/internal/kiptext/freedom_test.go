@@ -137,6 +137,15 @@ func truncatesInSteps(in leader.Input, step func(leader.Input) leader.Output) le
 	return out
 }
 
+// clearsCountInMemory does not store that a fetch has succeeded after a failure.
+func clearsCountInMemory(in leader.Input, step func(leader.Input) leader.Output) leader.Output {
+	if in.Kind == leader.WriteState && in.Record != nil && in.Record.State == kip1279.Mirroring {
+		in.Record = new(*in.Record)
+		in.Record.Attempts = 0
+	}
+	return step(in)
+}
+
 // freeLeaders differ from the kip leader only where the text is silent.
 func freeLeaders() map[string]*protocol.Leader {
 	leaders := map[string]*protocol.Leader{"short sleeps": hesitantLeader(1, 20), "longer sleeps": hesitantLeader(2, 200)}
@@ -149,6 +158,7 @@ func freeLeaders() map[string]*protocol.Leader {
 		"a larger bump":         onCommand(leader.Bump, func(c *leader.Command) { c.Epoch += 5 }),
 		"a constant back-off":   onCommand(leader.Sleep, func(c *leader.Command) { c.Millis = 5000 }),
 		"all markers at once":   allMarkersAtOnce,
+		"a count in memory":     clearsCountInMemory,
 		"no FAILED":             neverFails,
 		"no stop-topic":         keepsDeletedTopic,
 		"a stepwise truncation": truncatesInSteps,

@@ -30,7 +30,7 @@ type Monitor struct {
 	lastSleep int64 // in milliseconds
 	late      int   // consecutive inputs after which the leader has put off something that was due
 
-	ownFailureHandling bool
+	usedFreedom bool
 }
 
 // work is how far the leader is in its state. Storing or reading the same state again does not reset it.
@@ -56,6 +56,10 @@ func (m *Monitor) Observe(in leader.Input, out leader.Output) error {
 	}
 	return nil
 }
+
+// UsedFreedom reports whether the leader has taken another way than the kip leader through a failure or a bump for a fetched batch.
+// The rules allow that, but a test case may wait for the kip leader's states.
+func (m *Monitor) UsedFreedom() bool { return m.usedFreedom }
 
 func (m *Monitor) observe(in leader.Input, out leader.Output) *departure {
 	m.input(in)
@@ -157,7 +161,7 @@ func (m *Monitor) checkCommand(c leader.Command) *departure {
 func (m *Monitor) otherCommand(c leader.Command) *departure {
 	switch {
 	case c.Kind == leader.LookUp, c.Kind == leader.FindSource:
-		m.ownFailureHandling = m.ownFailureHandling || m.state() == kip1279.Failed
+		m.usedFreedom = m.usedFreedom || m.state() == kip1279.Failed
 		return nil
 	case c.Kind == leader.Bump && m.state() != kip1279.Stopping && m.state() != kip1279.Stopped && m.known:
 		return m.checkFencingBump(c)
