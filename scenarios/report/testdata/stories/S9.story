@@ -57,7 +57,6 @@ Expected: The partition fails and recovers by itself. The first successful fetch
 11. produce p A/t-0 1
 12. until leo B/t-0=4
 13. until quiet
-14. until attempts B/t-0=0 within 5s
      20.5s  a1      t-0 appends 3@3 from a producer
             p       t-0 acknowledged at 3 by a1
      21.4s  b0      t-0 stops fetching at offset 3
@@ -71,6 +70,42 @@ Expected: The partition fails and recovers by itself. The first successful fetch
             b0      t-0 fetches from a1 at offset 3 (source leader epoch 3)
      23.6s  b0      t-0 appends 3@3 from the source
             b1      t-0 state MIRRORING is stored again
+            b0      t-0 fetches from a1 at offset 4 (source leader epoch 3)
   | A/t-0  0-2@0 3@3  leader a1 in epoch 3
+  | B/t-0  0-2@0 3@3  leader b0 in epoch 3
+
+14. after 2s describe B/t-0 in m
+     25.6s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
+
+15. fault crash a0 for 20s
+            a0      crashes
+
+16. fault crash a1 for 20s
+17. until state B/t-0=FAILED
+18. until state B/t-0=MIRRORING
+            a1      crashes
+     33.4s  a-log   a0 is fenced
+            a-log   t-0 ISR is [a1]
+            a-log   a1 is fenced
+            a-log   t-0, __mirror_state-0 has no leader in epoch 4; eligible: [a1]
+            a-log   __mirror_state-1 has no leader in epoch 3; eligible: [a1]
+     35.2s  b0      t-0 stops fetching at offset 4
+            b1      t-0 state MIRRORING -> FAILED: no broker of the source answers; attempt 1
+     36.2s  b1      t-0 state FAILED -> MIRRORING
+     45.6s  a0      restarts (incarnation 3)
+            a1      restarts (incarnation 3)
+            a-log   a0 is fenced
+            a-log   a1 is fenced
+            a-log   t-0 ISR is []; last known leader: [a1]
+            a-log   a0 is unfenced
+            a-log   a1 is unfenced
+            a-log   t-0, __mirror_state-0 elects leader a1 in epoch 5
+            a-log   __mirror_state-1 elects leader a1 in epoch 4
+            a-log   t-0 ISR is [a0 a1]
+     46.2s  b0      t-0 stops fetching at offset 4
+            b1      t-0 state MIRRORING -> FAILED: no broker of the source answers; attempt 2
+     48.2s  b1      t-0 state FAILED -> MIRRORING
+     48.3s  b0      t-0 fetches from a1 at offset 4 (source leader epoch 5)
+  | A/t-0  0-2@0 3@3  leader a1 in epoch 5
   | B/t-0  0-2@0 3@3  leader b0 in epoch 3
 
