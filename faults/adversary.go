@@ -55,6 +55,8 @@ const (
 	weightOf
 	rankOf
 	thereOf // does it fall upon whoever is at the point?
+	netHold
+	netEcho
 )
 
 // even are the odds under which each of n answers is as likely as the calm one.

@@ -110,6 +110,10 @@ func (l Level) Network(seed uint64) sim.Network {
 	odds := func(of planned) uint16 {
 		return uint16(c.Int(choice.Plan, uint32(of), 9, 1<<15)) << 5 // calm in half of the runs, else 1/2048 to 1/256
 	}
+	sometimes := func(of planned, odds uint16) uint16 { // in one run of five
+		return odds * uint16(c.Int(choice.Plan, uint32(of), 2, 1<<16/5))
+	}
 	return sim.Network{Drop: odds(netDrop), Delay: odds(netDelay), Duplicate: odds(netDuplicate),
-		Reorder: odds(netReorder), Jitter: 8 * odds(netJitter), Outage: 1 << 16 / 64}
+		Reorder: odds(netReorder), Jitter: 8 * odds(netJitter), Outage: 1 << 16 / 64,
+		Hold: sometimes(netHold, 1<<16/5), Echo: sometimes(netEcho, 1<<16*3/4)}
 }

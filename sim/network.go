@@ -20,6 +20,8 @@ type Network struct {
 	MaxDelay id.Duration
 	// Outage is for the runner: the odds that it tries a lasting outage when a partition enters a waiting state.
 	Outage uint16
+	// Hold and Echo are the odds that a broker's request to change state is late, or arrives again, by up to a minute.
+	Hold, Echo uint16
 }
 
 // DefaultMaxDelay is the longest delay where a network names none.
@@ -153,7 +155,8 @@ func (w *World) send(from, to id.Node, b wire.Body) {
 	}
 	at := w.now + l.latency + l.delay + w.answerDelay(from, b) + caughtLate + w.late(k, choice.NetDelay, w.net.Delay)
 	at = max(at, f.last)
-	if late := overtaken + w.late(k, choice.NetReorder, w.net.Reorder); late > 0 {
+	held, echo := w.straggle(k, b)
+	if late := overtaken + held + w.late(k, choice.NetReorder, w.net.Reorder); late > 0 {
 		at += late
 	} else {
 		f.last = at
@@ -162,8 +165,10 @@ func (w *World) send(from, to id.Node, b wire.Body) {
 	if late := w.late(k, choice.NetDuplicate, w.net.Duplicate); late > 0 {
 		w.put(from, to, b, at+late).copy = true
 	}
-	if twice > 0 {
-		w.put(from, to, b, at+twice).copy = true
+	for _, late := range [...]id.Duration{twice, echo} {
+		if late > 0 {
+			w.put(from, to, b, at+late).copy = true
+		}
 	}
 }
 

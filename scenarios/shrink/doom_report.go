@@ -133,7 +133,7 @@ func drawn(c choice.Deviation, n *id.Names) string {
 		return fmt.Sprintf("%s=%d", c.Key.Label, c.Value)
 	case choice.NodeFault:
 		return fmt.Sprintf("%s %s=%d", c.Key.Label, n.Node(id.Node(c.Key.Subject)), c.Value)
-	case choice.NetDrop, choice.NetDelay, choice.NetDuplicate, choice.NetReorder:
+	case choice.NetDrop, choice.NetDelay, choice.NetDuplicate, choice.NetReorder, choice.NetHold, choice.NetEcho:
 		return fmt.Sprintf("%s %s>%s=%d", c.Key.Label, n.Node(id.Node(a)), n.Node(id.Node(b)), c.Value)
 	}
 	return fmt.Sprintf("%s %s=%d", c.Key.Label, n.Node(id.Node(a)), c.Value)

@@ -150,7 +150,7 @@ func renumbered(from, to *format.Scenario) []choice.Deviation {
 		ok := true
 		a, b := choice.Unpair(d.Key.Subject)
 		switch d.Key.Label {
-		case choice.NetDrop, choice.NetDelay, choice.NetDuplicate, choice.NetReorder:
+		case choice.NetDrop, choice.NetDelay, choice.NetDuplicate, choice.NetReorder, choice.NetHold, choice.NetEcho:
 			var okA, okB bool
 			a, okA = number(a)
 			b, okB = number(b)

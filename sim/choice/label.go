@@ -22,11 +22,13 @@ const (
 	Order                      // which of the enabled things happens in this turn, in calm order? Subject: 0
 	NodeFault                  // what befalls this node right before this turn? Subject: node
 	Outage                     // which lasting outage does a fork try? Subject: the mirror state that a partition has entered
+	NetHold                    // how long is this request of a broker held back, while later messages overtake it? Subject: link
+	NetEcho                    // how long after this request does an earlier attempt of it arrive? Subject: link
 	Labels        int   = iota
 )
 
 var labelNames = [Labels]string{"net-drop", "net-delay", "net-duplicate", "net-reorder", "timer-jitter",
-	"power-loss-keep", "point-fault", "plan", "workload", "order", "node-fault", "outage"}
+	"power-loss-keep", "point-fault", "plan", "workload", "order", "node-fault", "outage", "net-hold", "net-echo"}
 
 // labelDocs say what is asked, and about what.
 var labelDocs = [Labels]struct{ asks, subject string }{
@@ -42,6 +44,8 @@ var labelDocs = [Labels]struct{ asks, subject string }{
 	Order:         {"with timer-quantum: the enabled action to take in this turn", "0"},
 	NodeFault:     {"with timer-quantum: 1 starts, 2 crashes, 3 restarts before this turn", "node"},
 	Outage:        {"try a failover without 1 a follower, 2 the source, 3 the coordinator; the run ends there if it fails", "state entered"},
+	NetHold:       {"a broker's request that changes state is late, from 1 (0.25 s) to 32 (56 s); later messages overtake it", "link"},
+	NetEcho:       {"a broker's request that it would retry arrives again, from 1 (0.25 s) to 32 (56 s) later", "link"},
 }
 
 // Doc says which question is asked, and what its subject is. A link and the two halves of a node and something of it are one
