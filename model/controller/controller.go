@@ -219,6 +219,7 @@ func (c *Controller) commit(q request, records []record.Metadata, answer wire.Bo
 		if answer != nil {
 			out.Send(q.from, answer)
 		}
+		c.reportSync(q.body, nil, out)
 		return
 	}
 	c.sequence++
@@ -263,6 +264,7 @@ func (c *Controller) answer(out *node.Effects) {
 	if done.answer != nil {
 		out.Send(done.request.from, done.answer)
 	}
+	c.reportSync(done.request.body, done.append.Records, out)
 	c.next(out)
 }
 

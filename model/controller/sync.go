@@ -1,7 +1,11 @@
 package controller
 
 import (
+	"slices"
+
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
@@ -42,4 +46,17 @@ func (c *Controller) withSyncRecord(records []record.Metadata, body wire.Body) [
 		return append(records, &record.SyncRecord{Source: version})
 	}
 	return records
+}
+
+// reportSync reports the answer to a request, if that is a sync's. records are those that it has committed.
+func (c *Controller) reportSync(body wire.Body, records []record.Metadata, out *node.Effects) {
+	mirror, version, ok := c.syncWrite(body)
+	if !ok {
+		return
+	}
+	changed := slices.ContainsFunc(records, func(r record.Metadata) bool {
+		_, onlyVersion := r.(*record.SyncRecord)
+		return !onlyVersion
+	})
+	out.Report(typed.SyncAcknowledged{Mirror: mirror, Source: version.Cluster, Version: version.Offset, Changed: changed}.Pack())
 }

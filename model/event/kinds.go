@@ -208,9 +208,11 @@ const (
 	TopicFilterChanged Kind = 97
 	// TopicFilterValue is what one topic list of a mirror does to a topic, as the operator knows it. A history has these events only if it changes a list by config. They then take precedence over MirrorIncludes.
 	TopicFilterValue Kind = 98
+	// SyncAcknowledged says that the controller has answered a request of a metadata sync that carries the version of its source's metadata.
+	SyncAcknowledged Kind = 99
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 98 + 1
+	Kinds int = 99 + 1
 )
 
 var groups = [Kinds]Group{
@@ -312,6 +314,7 @@ var groups = [Kinds]Group{
 	TimeSkipped:           WorldEvents,
 	TopicFilterChanged:    MetadataEvents,
 	TopicFilterValue:      OutsideEvents,
+	SyncAcknowledged:      MetadataEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -413,6 +416,7 @@ var schemas = [Kinds]Schema{
 	TimeSkipped:           {"time-skipped", []string{"Offset:duration"}},
 	TopicFilterChanged:    {"topic-filter-changed", []string{"Mirror", "Partition:topic", "From:exclude", "To:passes"}},
 	TopicFilterValue:      {"topic-filter-value", []string{"Cause:stage", "Op", "Mirror", "Partition:topic", "From:exclude", "To:passes"}},
+	SyncAcknowledged:      {"sync-acknowledged", []string{"Mirror", "From:source", "Offset:version", "To:changed"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1172,6 +1176,13 @@ func (e *Event) values() []value {
 			{"topic", e.Partition.Topic},
 			{"exclude", e.From != 0},
 			{"passes", e.To != 0},
+		}
+	case SyncAcknowledged:
+		return []value{
+			{"mirror", e.Mirror},
+			{"source", id.Cluster(e.From)},
+			{"version", e.Offset},
+			{"changed", e.To != 0},
 		}
 	}
 	return nil

@@ -1050,4 +1050,14 @@ var rows = [event.Kinds]row{
 			{name: "passes", slot: slotTo, form: flag, means: "the list lets the topic through"},
 		},
 	},
+	event.SyncAcknowledged: {
+		doc:  "SyncAcknowledged says that the controller has answered a request of a metadata sync that carries the version of its source's metadata.",
+		from: []Role{Controller},
+		fields: []field{
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "source", slot: slotFrom, form: cluster},
+			{name: "version", slot: slotOffset, form: number(0, 9007199254740992), means: "the end of the source's last change that the sync had read"},
+			{name: "changed", slot: slotTo, form: flag, means: "the request has changed a topic, a config or an ACL"},
+		},
+	},
 }

@@ -8,6 +8,7 @@ func Checkers() []check.Checker {
 		topicIdentityChecker{},
 		&metadataSync{},
 		&syncOrder{},
+		&syncVersions{},
 		&offsetSyncOrder{},
 		safeDiscoveryChecker{},
 		&promotedConfigs{},

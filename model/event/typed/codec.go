@@ -210,6 +210,8 @@ func Unpack(e *event.Event) Event {
 		return AsTopicFilterChanged(e)
 	case event.TopicFilterValue:
 		return AsTopicFilterValue(e)
+	case event.SyncAcknowledged:
+		return AsSyncAcknowledged(e)
 	}
 	return nil
 }
@@ -3269,3 +3271,31 @@ func (x TopicFilterValue) Pack() event.Event {
 
 // String describes x on one line.
 func (x TopicFilterValue) String() string { return x.Pack().Description() }
+
+// AsSyncAcknowledged unpacks e. It panics if e is of another kind.
+func AsSyncAcknowledged(e *event.Event) SyncAcknowledged {
+	if e.Kind != event.SyncAcknowledged {
+		panic(wrongKind{e.Kind, event.SyncAcknowledged})
+	}
+	return SyncAcknowledged{
+		Mirror:  e.Mirror,
+		Source:  id.Cluster(e.From),
+		Version: e.Offset,
+		Changed: e.To != 0,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x SyncAcknowledged) Pack() event.Event {
+	return event.Event{
+		Kind:   event.SyncAcknowledged,
+		Mirror: x.Mirror,
+		From:   uint8(x.Source),
+		Offset: x.Version,
+		To:     id.Bit(x.Changed),
+		Peer:   id.None,
+	}
+}
+
+// String describes x on one line.
+func (x SyncAcknowledged) String() string { return x.Pack().Description() }

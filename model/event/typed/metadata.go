@@ -131,3 +131,13 @@ type TopicFilterChanged struct {
 	Exclude bool `slot:"From"` // the list is mirror.topics.exclude, not mirror.topics.include
 	Passes  bool `slot:"To"`   // the new list lets the topic through
 }
+
+// SyncAcknowledged says that the controller has answered a request of a metadata sync that carries the version of its source's metadata.
+//
+//event:kind number=99 group=Metadata from=controller
+type SyncAcknowledged struct {
+	Mirror  id.Mirror
+	Source  id.Cluster `slot:"From"`
+	Version int64      `slot:"Offset"` // the end of the source's last change that the sync had read
+	Changed bool       `slot:"To"`     // the request has changed a topic, a config or an ACL
+}
