@@ -24,6 +24,8 @@ const (
 	drillOf
 	hindranceOf
 	lmeWriteOf
+	migrationOf
+	briefStateOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario, including drills.
@@ -48,6 +50,7 @@ type dense struct {
 	partition      int               // of t: the one that the faults aim at
 	shortRetention bool              // the source deletes its records before every operator request
 	drilled        bool              // the scenario consists of drills
+	migrates       bool              // A runs unmodified Kafka, and stays the source
 	deposes        bool              // each failover deposes the writer of the LME
 	menu           []ingredient
 }
@@ -56,6 +59,7 @@ type dense struct {
 func (g *generator) denseScenario() {
 	d := &dense{generator: g, from: "A", to: "B", source: map[string]string{}, leader: map[string]int{}}
 	d.drilled = d.chance(drillOf, 42)
+	d.migrates = d.drilled && d.chance(migrationOf, migrationPercent)
 	d.world()
 	// Nothing touches a destination before its first start: in Kafka, that start is what creates the topic.
 	d.then(request(format.StartTopics, "B"))
@@ -78,6 +82,9 @@ func (g *generator) denseScenario() {
 	}
 	d.now += id.Second
 	d.flush()
+	if d.migrates {
+		d.keepWithinPromises()
+	}
 	if d.drilled && d.chance(otherOf, 25) {
 		d.addCompanion()
 	}
@@ -124,6 +131,9 @@ func (d *dense) world() {
 		d.spare = "C"
 		d.cluster(d.spare)
 		d.s.Mirrors = append(d.s.Mirrors, format.Mirror{Name: "m", From: pick(d, sideOf, "A", "B"), To: d.spare})
+	}
+	if d.migrates {
+		d.leaveSourceUnmodified()
 	}
 	for _, m := range d.s.Mirrors {
 		d.source[m.To] = m.From

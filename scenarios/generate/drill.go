@@ -24,6 +24,10 @@ func (d *dense) drill(all needs, operation func()) {
 	if d.chance(durationOf, 5) { // sessions, transactions and requests time out
 		length = pick(d, durationOf, 17*id.Second, 33*id.Second)
 	}
+	if d.chance(briefStateOf, briefStatePercent) {
+		d.meetNewLeader(n.log, length, operation)
+		return
+	}
 	d.hinder(n, length)
 	if d.chance(drillOf, 25) {
 		d.hinder(pick(d, drillOf, all...), length)
@@ -38,6 +42,25 @@ func (d *dense) drill(all needs, operation func()) {
 	if d.chance(drillOf, 50) {
 		d.now = max(d.now, end) + 3*roundTrips
 	}
+}
+
+// briefStatePercent is the share of drills that aim at a new leader's first moments.
+const briefStatePercent = 15
+
+// meetNewLeader runs an operation, and makes its later requests meet a new leader of tp whose high watermark is below its log end.
+// A coordinator is loading for as long. That state normally lasts one round trip.
+func (d *dense) meetNewLeader(tp format.TP, length id.Duration, operation func()) {
+	// The first response has the operation's first write, and the second the high watermark that commits it.
+	nth := pick[uint32](d, briefStateOf, 2, 2, 2, 3, 4)
+	d.inject(faults.Fault{Kind: faults.Drop, Target: leaderOf(tp), TP: tp.String(), API: wire.Fetch + 1, Nth: nth})
+	operation()
+	d.now += roundTrips * pick[id.Duration](d, briefStateOf, 1, 1, 2)
+	for i := range d.clusterNamed(tp.Cluster).Brokers {
+		d.inject(faults.Fault{Kind: faults.Drop, Target: faults.Target{Node: d.broker(tp.Cluster, i)}, TP: tp.String(), API: wire.Fetch,
+			For: length})
+	}
+	d.do(&format.Elect{Partition: tp})
+	d.now += pick(d, briefStateOf, roundTrips, length+3*roundTrips)
 }
 
 // hinder impairs a dependency for the given time, counted from when it returns.
@@ -110,7 +133,10 @@ func (d *dense) chooseDrills() {
 		all = append(all, (*dense).drillUncleanElection, (*dense).drillUncleanElection)
 	}
 	if d.spare != "" {
-		all = append(all, (*dense).drillSuspension, (*dense).drillSuspension, (*dense).drillLoop)
+		all = append(all, (*dense).drillSuspension, (*dense).drillSuspension)
+	}
+	if d.spare != "" && !d.migrates {
+		all = append(all, (*dense).drillLoop)
 	}
 	d.menu = []ingredient{pick(d, drillOf, all...), pick(d, drillOf, all...)}
 }

@@ -300,7 +300,7 @@ func (d *dense) drillStart() {
 		d.removeRecords()
 	}
 	d.stopped = false
-	if !d.chance(restartOf, 12) {
+	if !d.chance(restartOf, 12) && !d.migrates {
 		d.from, d.to = d.to, d.from
 	}
 	lookup := on(d.internal(d.from, format.StateTopic), wire.ReadMirrorStates, wire.LastMirroredPosition)
