@@ -106,7 +106,7 @@ func (LeaderCut) decision() Decision {
 	return decide("D52", "leader-cut",
 		"Does a leader keep its followers' log end offsets after it truncates its own log?",
 		"docs/protocol.md, section 4",
-		option("forget", "No. Each is unknown until that follower fetches again."),
+		option("forget", "No. Each is unknown until that follower fetches again. The leader also computes its last stable offset again."),
 		option("keep", "Yes, even though they may refer to truncated records."))
 }
 

@@ -202,6 +202,10 @@ func (r *Replica) TruncateOwn(offset int64, cause event.TruncateCause, env *Env)
 	if cause != event.CutToLastStable && env.Config.RecopiesHiddenRecords() && r.solidEnd() < r.Log.End() {
 		r.Log.TruncateTo(r.cutOutsideCleaned(r.solidEnd(), 0, env), r.Reg.LeaderEpoch, cause, env.Out)
 	}
+	if env.Config.ForgetsFollowers() {
+		// Kafka caches the last stable offset until the next append or high watermark. The truncation may have removed a marker.
+		r.Log.SetHighWatermark(r.Log.HighWatermark(), r.Reg.LeaderEpoch, env.Out)
+	}
 	r.cutOwn(env)
 }
 
