@@ -29,7 +29,7 @@ const (
 
 const exitStatusHelp = "Exit status: 0 passed, 1 failed, 2 bad input, 3 internal error, 4 inconclusive or interrupted."
 
-const protocolHelp = `Which --protocol: aligned for runbooks (what real brokers would do), hardened to test a leader or a rule (our fixes).
+const protocolHelp = `Which --protocol: aligned for runbooks (closest to real brokers), hardened to test a leader or a rule (our fixes).
 first, which is ours too, is the default of run and sweep.`
 
 // status is an error that has been told already and only sets the exit status.
@@ -231,7 +231,7 @@ func printJSON(out io.Writer, v any) {
 // The default revision and its alternatives, for a command that generates its scenarios and for one that is given one.
 const (
 	ofSeeds = runner.DefaultRevision + ",\nours, so that an ordinary failover and failback pass;\n" +
-		"use aligned for what real brokers would do, and hardened, which has all our fixes, to test a leader or a rule"
+		"use aligned to come closest to real brokers, and hardened, which has all our fixes, to test a leader or a rule"
 	ofScenario = "the scenario's, else " + ofSeeds
 )
 
