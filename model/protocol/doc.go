@@ -17,5 +17,23 @@
 //     otherwise in variants.go, and select it in reference.go.
 //  2. Record each revision's choice and its basis. A published revision takes only what the KIP or the prototype does. Our own
 //     safeguards belong to first or hardened.
-//  3. Add a scenario to scenarios/decisions that tells the option from the others.
+//  3. For a new decision, add a row to three test tables: readers in source_test.go, the table of choices in revisions_test.go, and
+//     the answers in methods_test.go. A new option of an old decision needs its answer in the last of these.
+//  4. If package mirror reads the decision, list it in leaderside.go. If it takes full effect under any leader, list it in
+//     outsideLeader in leaderside_test.go instead.
+//  5. If hardened's leader takes the option, implement it in model/leader/reference.go too. model/leader/doc.go lists the other copies.
+//  6. If a leader under test may declare the option, list it in scenarios/internal/declared, and give its rule in docs/rules.md.
+//     If it changes that leader, implement it in model/leader/kip.go or kip_fixes.go, and in the monitor in
+//     scenarios/runner/internal/kiptext. Check first whether Config.Reference already passes it to both as a rule.
+//  7. Add a scenario to scenarios/decisions that tells the option from the others.
+//  8. Name the option in its section of docs/protocol.md. If hardened takes it and aligned does not, add it to docs/proposal.md.
+//  9. List the new exported names in cmd/mirrorcompat/next.txt, and run make generate.
+//
+// If the option fixes a new finding, the finding needs:
+//
+//   - its scenario in scenarios/findings
+//   - the events that identify it, in scenarios/explain/internal/mechanism/evidence.go
+//   - a row of insides in scenarios/explore/findings_test.go
+//   - its anchor in scenarios/internal/pages/testdata/published-anchors.txt
+//   - a recording in scenarios/internal/repro, if its page is to have steps for Kafka's tools
 package protocol
