@@ -2,11 +2,13 @@ package main
 
 import (
 	"encoding/json"
+	"io"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -28,6 +30,22 @@ func TestExplain(t *testing.T) {
 	}
 	if code, _, diag := command("explain", "F1"); code != 2 || !strings.Contains(diag, "does not fail") {
 		t.Errorf("a run that passes: exit status %d: %s", code, diag)
+	}
+}
+
+func TestAFindingsNameSelectsItsFlaw(t *testing.T) {
+	wantOutput(t, "explain acl-that-changes-sides --runs 1", 0, "using --protocol aligned", "known: acl-that-changes-sides")
+	wantOutput(t, "explain acl-that-changes-sides --protocol hardened", 2, "does not fail with --protocol hardened")
+	for _, file := range findings.All() {
+		what := runSource{name: file.Name, level: "none"}
+		what.chooseFlaw(io.Discard)
+		x, err := what.load()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r, err := runner.Run(x.scenario, x.options); err != nil || !r.Violated() {
+			t.Errorf("%s does not fail (error: %v)", x.command, err)
+		}
 	}
 }
 

@@ -128,15 +128,20 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	fmt.Fprint(out, preface, x.summary.Text(r), next)
 }
 
-// failureHint returns a line with the command under which the scenario says that it fails, or "". It prefers the last
-// unmodified revision. For a finding it also says that the fix is on, since the description is that of the flaw.
-func (x *source) failureHint() string {
-	var flaw *format.Wrong
-	for _, w := range x.scenario.Wrong {
+// statedFlaw returns a wrong line that names a revision, or nil. It prefers the last unmodified revision.
+func statedFlaw(s *format.Scenario) (flaw *format.Wrong) {
+	for _, w := range s.Wrong {
 		if w.Revision != "" && (flaw == nil || len(w.Sets) == 0) {
 			flaw = &w
 		}
 	}
+	return flaw
+}
+
+// failureHint returns a line with the command under which the scenario says that it fails, or "".
+// For a finding it also says that the fix is on, since the description is that of the flaw.
+func (x *source) failureHint() string {
+	flaw := statedFlaw(x.scenario)
 	if flaw == nil || x.design.Override != "" || x.design.Config.Leader != nil { // a wrong line describes the built-in leader
 		return ""
 	}

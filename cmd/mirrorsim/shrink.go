@@ -35,11 +35,36 @@ func (f *failingRun) add(c *cobra.Command, groupUsage string, run func(ctx conte
 			return &format.InputError{Word: c.Name(), Message: c.Name() + " needs a failing run",
 				Want: []string{"the name of a scenario", "a file with a scenario or recording", "--seed N --faults LEVEL"}}
 		}
+		f.what.chooseFlaw(c.ErrOrStderr())
 		return interruptible(c, run)
 	}
 	f.what.add(c, faultsGenerated)
 	c.Flags().StringVar(&f.property, "property", "", "select the violation of `PROPERTY` (default: the failure that run prints first)")
 	c.Flags().StringVar(&f.group, "group", "", groupUsage+": the `HEX` ID that sweep and run --json print")
+}
+
+// chooseFlaw selects a design that has the flaw, if the command line names a built-in finding and leaves the run to its file.
+// The file names hardened, which has the fix.
+func (f *runSource) chooseFlaw(diag io.Writer) {
+	d := &f.design
+	if f.generated || isFile(f.name) || f.seed != "" || d.revision != "" || len(d.sets) > 0 || d.leaderName != "" {
+		return
+	}
+	s, err := load(f.name)
+	if err != nil || s.Finding == nil { // the command reports an unknown name
+		return
+	}
+	flaw := statedFlaw(s)
+	if flaw == nil {
+		return
+	}
+	d.revision = flaw.Revision
+	flags := "--protocol " + flaw.Revision
+	for _, set := range flaw.Sets {
+		d.sets = append(d.sets, set.Key+"="+set.Token)
+		flags += " --set " + set.Key + "=" + set.Token
+	}
+	fmt.Fprintf(diag, "mirrorsim: note: using %s, which has this finding's flaw\n", flags)
 }
 
 // check validates the flags. properties are those that the command can select.
@@ -70,6 +95,9 @@ func (x *source) unusable(diag io.Writer, err error, want string) error {
 		err = fmt.Errorf("%w with --faults %v %s", err, x.level, x.design.Flags())
 		want += " (for a seed from a sweep, pass the same --faults, --protocol and --set)"
 	}
+	if !x.made && x.scenario.Finding != nil && len(none.Fails) == 0 {
+		err = fmt.Errorf("%w with %s", err, x.design.Flags())
+	}
 	bad := &format.InputError{Word: cmp.Or(none.Group, none.Property, none.Name), Message: err.Error(), Want: []string{want}}
 	if len(none.Fails) > 0 {
 		bad.Message, bad.Want = bad.Message+"; it has other failures", nil
@@ -97,6 +125,7 @@ way. The result is a scenario file that fails without any flags but the same --l
 Ctrl-C keeps the smallest one so far.
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
+A finding's name alone selects a revision that has its flaw.
 
 Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no failure, 3 internal error,
 4 stopped early (the result still fails).`,
