@@ -100,6 +100,14 @@ func mistaken(d *runner.Design) (wrong *runner.Design, change string, err error)
 	return wrong, x.Name + "=" + x.Token, wrong.Set(x.Name, x.Token)
 }
 
+// caught says that the sweep can fail.
+func (c *SweepCanary) caught(verbose bool) string {
+	if verbose {
+		return fmt.Sprintf("Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
+	}
+	return "Self-test passed: the checks caught a bug that was planted in a separate run.\n"
+}
+
 // missed says why a sweep without its canary proves nothing.
 func (c *SweepCanary) missed() string {
 	return fmt.Sprintf("the canary was not found: %s is a planted bug, but the first %s did not catch it",

@@ -40,11 +40,14 @@ func TestHarmAndBlindChecks(t *testing.T) {
 	}
 	for _, want := range []string{
 		fmt.Sprintf("\nviolated: %v; 24 runs", worst),
-		fmt.Sprintf("damaged partitions: %.2f%% of all", *r.BlindPercent),
+		fmt.Sprintf("\n%.2f%% of the checks could not be judged", *r.BlindPercent),
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing from:\n%s", want, text)
 		}
+	}
+	if want := fmt.Sprintf("damaged partitions: %.2f%% of all", *r.BlindPercent); !strings.Contains(r.Text(true), want) {
+		t.Errorf("%q is missing from:\n%s", want, r.Text(true))
 	}
 }
 
@@ -54,7 +57,7 @@ func TestReleasedShardsHaveNoHarm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := r.Text(false) + reportText(t, r)
+	text := r.Text(true) + reportText(t, r)
 	for _, want := range []string{"\nviolated: harm unknown; ", "damaged partitions: not recorded", `"unknown"`} {
 		if !strings.Contains(text, want) || r.BlindPercent != nil {
 			t.Errorf("%q is missing from:\n%s", want, text)

@@ -62,7 +62,7 @@ func (r *SweepReport) body(verbose bool) string {
 	b.WriteString(r.findingsText(verbose) + r.tallyText())
 	b.WriteString(r.otherProperties(verbose))
 	if c := r.Canary; c != nil && c.Seed != nil {
-		fmt.Fprintf(&b, "Canary: seed %d caught the planted bug %s.\n", *c.Seed, c.Change)
+		b.WriteString(c.caught(verbose))
 	}
 	b.WriteString(r.Hang)
 	for _, reason := range reasons {
@@ -359,11 +359,22 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 			rarest = append(rarest, inRuns(p.ID, p.Exercised))
 		}
 	}
-	text := propertyCounts(held, violated, len(undecided), len(unexercised)) + labelled("Excused (outside the fault model): ", excused)
-	if verbose {
-		text += labelled("Not exercised: ", unexercised)
+	text := propertyCounts(held, violated, len(undecided), len(unexercised))
+	if !verbose {
+		return text + labelled("Checked in the fewest runs: ", rarest) + labelled("Inconclusive: ", undecided) +
+			labelled("Skipped where a fault or operator mistake voids the guarantee: ", excused) + r.blindShare()
 	}
-	return text + labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+	return text + labelled("Excused (outside the fault model): ", excused) + labelled("Not exercised: ", unexercised) +
+		labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+}
+
+// blindShare is the short form of blindChecks. It is empty if the share rounds to zero or was not recorded.
+func (r *SweepReport) blindShare() string {
+	if r.BlindPercent == nil || *r.BlindPercent < 0.005 {
+		return ""
+	}
+	return fmt.Sprintf("%.2f%% of the checks could not be judged, because a fault such as an unclean election had changed the log.\n",
+		*r.BlindPercent)
 }
 
 // propertyCounts leads with the violations, so that properties which the runs never reached do not read as failures.

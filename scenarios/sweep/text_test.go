@@ -56,3 +56,24 @@ func TestAFailureUnderFirstSaysWhichRevisionIsMeantToPass(t *testing.T) {
 		}
 	}
 }
+
+// A passing sweep is the first that a newcomer sees. It keeps its caveats, and leaves the manual's terms for them to --verbose.
+func TestAPassIsToldInPlainWords(t *testing.T) {
+	r := newSweepReport(&SweepOptions{Count: 1, Level: faults.Light, Designs: []*runner.Design{designOf(t)}})
+	r.add(sweptRun(0, checkers.Holds))
+	r.Canary = &SweepCanary{Change: "producer-ids=keep", Seed: new(uint64(0))}
+	r.Properties[0].NotPromised, r.BlindPercent = 1, new(0.25)
+	plain, verbose := r.Text(false), r.Text(true)
+	for term, words := range map[string]string{
+		"canary":   "Self-test passed",
+		"excused":  "voids the guarantee: " + r.Properties[0].ID + " (1 run)",
+		"given up": "0.25% of the checks could not be judged",
+	} {
+		if strings.Contains(strings.ToLower(plain), term) || !strings.Contains(plain, words) {
+			t.Errorf("want %q and not %q in:\n%s", words, term, plain)
+		}
+		if !strings.Contains(strings.ToLower(verbose), term) {
+			t.Errorf("want %q in:\n%s", term, verbose)
+		}
+	}
+}
