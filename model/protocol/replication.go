@@ -40,7 +40,8 @@ func (Divergence) decision() Decision {
 		option("fail-or-recover", "The leader truncates and is FAILED with no retry. With mirror.unclean.leader.election.enable it "+
 			"enters ULE_RECOVERY instead."),
 		option("truncate-or-recover", "The leader truncates, through ULE_RECOVERY with mirror.unclean.leader.election.enable. It also "+
-			"copies again any range that compaction, a gap or an empty log could hide."),
+			"copies again any range that compaction or a gap could hide. An empty log that starts above the source's is restarted at "+
+			"the source's log start offset."),
 		option("refill-first", "As truncate-or-recover, but no shared record is truncated. Before any truncation, the leader and each "+
 			"follower fetch the range with their compaction gaps into a side log, and restore the missing records."))
 }

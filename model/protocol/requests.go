@@ -111,7 +111,7 @@ const (
 func (RepeatRequest) decision() Decision {
 	return decide("D47", "repeat-request", "How is a repeated start, stop, pause or resume answered?",
 		"add-remove text, Add 3; start-stop text, Pause 2 and Resume 2; docs/protocol.md, section 2",
-		option("error", "With an error such as TOPIC_ALREADY_IN_CLUSTER_MIRROR. A repeated stop succeeds if stop-from is any."),
+		option("error", "With an error such as TOPIC_ALREADY_IN_CLUSTER_MIRROR. A repeated stop succeeds with stop-from=any."),
 		option("success", "With success. Nothing changes."),
 		option("numbered", "As error, but requests carry a sequence number. A retry of the latest one succeeds, and an older one gets "+
 			"INVALID_REQUEST. A refused request stays refused, and the coordinator refuses an outdated duplicate write."),

@@ -33,7 +33,7 @@ func (ConfigSync) decision() Decision {
 	return decide("D66", "config-sync", "When are topic configs copied from the source?",
 		"add-remove text, Add 11; docs/protocol.md, section 9",
 		option("periodic", "Once per metadata refresh interval."),
-		option("before-mirroring", "Also with the LME lookup. Alignment waits for them."),
+		option("before-mirroring", "Once per metadata refresh interval, and with the LME lookup. Alignment waits for them."),
 		option("even-if-paused", "As before-mirroring, even if a pause was accepted before the alignment ended."))
 }
 
