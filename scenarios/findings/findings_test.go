@@ -164,3 +164,16 @@ func TestDeadSourceFailsAtTheFirstFetch(t *testing.T) {
 		t.Errorf("not FAILED within one fetch timeout: %v", r.Failures)
 	}
 }
+
+// The page of this finding tells its fix from a sync that does nothing by what follows the return of b1.
+func TestTheClampedOffsetIsSyncedOnceItIsCommitted(t *testing.T) {
+	file, err := findings.Find("group-offset-without-records")
+	if err != nil {
+		t.Fatal(err)
+	}
+	steps, _, _ := strings.Cut(string(file.Source), "\nwrong ")
+	const check = "\nexpect committed g B/t-0=none\nfault heal b1\nuntil hw B/t-0=1\nwait 12s\nexpect committed g B/t-0=1\n"
+	if r := run(t, parse(t, []byte(steps+check)), "aligned", "offset-clamp=hw-and-epoch"); r.Violated() || len(r.Failures) > 0 {
+		t.Error(r.Summary())
+	}
+}

@@ -20,9 +20,7 @@ var shownBy = map[string]property.Harm{
 
 // readFromTheTrace lists the findings whose harm is in the run's trace, but is not what a checker reports.
 var readFromTheTrace = map[string]string{
-	"acknowledged-after-truncation": "no log has the acknowledged record",
-	"start-that-undoes-a-stop":      "the promoted topic ends in MIRRORING",
-	"mirrored-in-a-circle":          "A truncates its record and copies it back",
+	"mirrored-in-a-circle": "A truncates its record and copies it back",
 }
 
 // A root cause's harm is no worse than what the command on its page shows, if the scenario goes on to the liveness phase. A variant

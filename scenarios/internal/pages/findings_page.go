@@ -9,6 +9,7 @@ import (
 	"sync"
 	"text/template"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/repro"
 )
 
@@ -20,8 +21,15 @@ var labels = map[string]string{
 	"kafka": "Kafka bug", "design": "design flaw", "prototype": "prototype bug", "question": "question for the KIP",
 	"interpretation": "result of our interpretation of the KIP", "operator": "operator mistake", "fixed": "fixed upstream",
 
-	"unavailable": "unavailable", "divergence": "logs diverge", "loss": "data loss", "consumers": "consumers affected",
-	"failover": "failover blocked", "misconfiguration": "wrong configs", "recopy": "needless recopy", "bookkeeping": "wrong stored state",
+	// A harm begins with the words that mirrorsim run prints.
+	"loss":             property.DataLost.String(),
+	"divergence":       property.LogsDiverged.String(),
+	"failover":         property.Unavailable.String() + " (failover blocked)",
+	"unavailable":      property.Unavailable.String(),
+	"consumers":        property.ConsumersAffected.String(),
+	"recopy":           property.NeedlessRecopy.String(),
+	"misconfiguration": property.Hazard.String() + " (wrong configs)",
+	"bookkeeping":      property.Hazard.String(),
 
 	"reproduced": "reproduced on the prototype", "read": "read in upstream code", "documented": "documented", "simulation": "simulation only",
 }

@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 func currentReadme() (string, error) {
@@ -57,6 +58,24 @@ func TestFindingsPageIsShort(t *testing.T) {
 	}
 }
 
+func TestPagesStateTheHarmThatTheirCommandPrints(t *testing.T) {
+	for _, e := range must(rank()).All() {
+		design := must(new(runner.Design).Under(e.Violation))
+		r := must(runner.Run(e.Scenario, runner.Options{Protocol: design.Config, CrossCheck: true}))
+		stated, _, _ := strings.Cut(labels[e.Finding.Harm], " (")
+		if printed := runner.Worst(r.Verdicts...).Harm.String(); stated != printed {
+			t.Errorf("the page says %q, but %s prints %q", stated, e.Command(), printed)
+		}
+	}
+}
+
+func TestPagesSayWhichRevisionsFail(t *testing.T) {
+	const want = "the scenario violates a property under `add-remove` and `aligned`, and none under `start-stop`."
+	if page := must(findingPages())["failover-with-dead-source.md"]; !strings.Contains(page, want) {
+		t.Errorf("want %q in:\n%s", want, page)
+	}
+}
+
 func TestPagesExplainTheirOptions(t *testing.T) {
 	const row = "| `epoch-source=log` | Which epoch is recorded as the LME? | That of the last batch"
 	if page := must(findingPages())["grown-and-stopped.md"]; strings.Count(page, row) != 1 {
@@ -65,6 +84,23 @@ func TestPagesExplainTheirOptions(t *testing.T) {
 	misspelt := &entry{Scenario: &format.Scenario{Fix: format.Text{Text: "`epoch-source=logs`"}}, Violation: &format.Wrong{}}
 	if _, err := misspelt.Options(); err == nil || !strings.Contains(err.Error(), "epoch-source has no option logs") {
 		t.Errorf("got %v for an option that does not exist", err)
+	}
+}
+
+func TestOptionRowsReferOnlyToRowsOfTheirPage(t *testing.T) {
+	vague := regexp.MustCompile(`^Also |\(see |\b(As|Then as) [a-z-]+[,.]`)
+	for _, e := range must(rank()).All() {
+		rows := must(e.Options())
+		for _, row := range rows {
+			if vague.MatchString(row.Answer) {
+				t.Errorf("%s: the row of %s does not name the option that it refers to: %s", e.Name, row.Set, row.Answer)
+			}
+			for _, set := range assignment.FindAllString(row.Answer, -1) {
+				if !slices.ContainsFunc(rows, func(o option) bool { return o.Set == set }) {
+					t.Errorf("%s: the row of %s refers to %s, which has no row", e.Name, row.Set, set)
+				}
+			}
+		}
 	}
 }
 

@@ -147,6 +147,28 @@ func setFlags(sets []format.Set) (flags string) {
 	return flags
 }
 
+// Revisions says under which published revisions the scenario violates a property. Package findings tests that the wrong lines are
+// complete. They may set start-topic, because add-remove cannot create a copy.
+func (e *entry) Revisions() string {
+	var failing, others []string
+	for _, revision := range []string{"add-remove", "start-stop", "aligned"} {
+		if slices.ContainsFunc(e.Wrong, func(w format.Wrong) bool {
+			return w.Revision == revision && (len(w.Sets) == 0 || len(w.Sets) == 1 && w.Sets[0].Key == "start-topic")
+		}) {
+			failing = append(failing, code(revision))
+		} else {
+			others = append(others, code(revision))
+		}
+	}
+	switch {
+	case len(failing) == 0:
+		return "the scenario violates no property under the first three"
+	case len(others) == 0:
+		return "the scenario violates a property under each of the first three"
+	}
+	return "the scenario violates a property under " + strings.Join(failing, " and ") + ", and none under " + strings.Join(others, " or ")
+}
+
 // Status says how the finding is known.
 func (e *entry) Status() string {
 	if release, ok := strings.CutPrefix(e.Finding.Version, "apache/kafka@"); ok {
