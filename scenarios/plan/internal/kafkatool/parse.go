@@ -242,6 +242,11 @@ func (t *groupTable) parse(line string) error {
 		}
 		return nil
 	}
+	return t.row(line, cells)
+}
+
+// row adds what a line below the header says about one partition.
+func (t *groupTable) row(line string, cells []string) error {
 	// A group id may contain spaces. It ends where the numeric columns, PARTITION to LAG, line up.
 	streams := slices.Contains(t.columns, "OFFSET-LAG")
 	lag := max(slices.Index(t.columns, "LAG"), slices.Index(t.columns, "OFFSET-LAG"))
