@@ -292,10 +292,10 @@ func TestGoShowsItsWarningsFirst(t *testing.T) {
 
 func TestGoFitsOnOneScreen(t *testing.T) {
 	const side = "{replicas: [1, 2, 3], log-start: 5000, end: 1000000}"
-	partitions := numberedList(300, "%d: {east: "+side+", west: "+side+", state: MIRRORING}")
-	groups := numberedList(300, strings.Repeat("g", 200)+"%d: {offsets: {idle: {%[1]d: {east: 900, west: 900}}}}")
+	topics := numberedList(300, "  idle%d: {mirror: dr, partitions: {0: {east: "+side+", west: "+side+", state: MIRRORING}}}\n")
+	groups := numberedList(300, strings.Repeat("g", 200)+"%d: {offsets: {idle%[1]d: {0: {east: 900, west: 900}}}}")
 	r := answered(t, edited(t, drainedFailover, "plan: drill", "plan: "+strings.Repeat("p", 60), "protocol: aligned", "protocol: hardened",
-		"topics:\n", "topics:\n  idle: {mirror: dr, partitions: {"+partitions+"}}\n", "groups: {billing", "groups: {"+groups+", billing"),
+		"topics:\n", "topics:\n"+strings.ReplaceAll(topics, "\n, ", "\n"), "groups: {billing", "groups: {"+groups+", billing"),
 		Options{Count: 1})
 	checkOneScreen(t, r, screenLines)
 

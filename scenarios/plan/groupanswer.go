@@ -18,26 +18,42 @@ type groupAnswerer struct {
 }
 
 func newGroupAnswerer(a *answerer) *groupAnswerer {
-	offsets := 0
+	offsets, rules := 0, a.groupRules()
 	for g := range a.Groups {
 		offsets += len(a.Groups[g].Offsets)
-		a.openUnlisted(&a.Groups[g])
+		a.openUnlisted(g, &rules[g])
 	}
 	a.result.Items = slices.Grow(a.result.Items, 2*offsets)
-	return &groupAnswerer{answerer: a, rules: a.groupRules()}
+	return &groupAnswerer{answerer: a, rules: rules}
 }
 
-// openUnlisted leaves an active group open if the file gives its offsets for only some partitions of a topic.
-func (a *answerer) openUnlisted(g *Group) {
+// openUnlisted leaves a group open if it may read a topic, and the file gives its offsets for only some partitions of that topic.
+func (a *answerer) openUnlisted(group int, rules *forecast.GroupRules) {
+	g, started := &a.Groups[group], slices.Contains(rules.Moves, true)
 	listed := map[int]int{}
 	for _, o := range g.Offsets {
 		listed[o.Topic]++
 	}
 	for _, o := range g.Offsets {
-		if t := &a.Topics[o.Topic]; g.Active && listed[o.Topic] < len(t.Partitions) {
+		t := &a.Topics[o.Topic]
+		if listed[o.Topic] < len(t.Partitions) && (g.Active || a.needsOffsets(group, o.Topic, started)) {
 			a.open(g.Name, "it has offsets for only some partitions of "+t.Name+"; add the others, with none where it has not committed")
 		}
+		listed[o.Topic] = len(t.Partitions) // each topic is judged once
 	}
+}
+
+// needsOffsets reports whether a group that is not said to be active can stall, skip or reread on a partition that it does not list.
+// With auto.offset.reset none, a consumer stalls even on an empty one.
+func (s *study) needsOffsets(group, topic int, started bool) bool {
+	g := &s.Groups[group]
+	return slices.ContainsFunc(s.parts, func(p *part) bool {
+		if p.ref.topic != topic || slices.ContainsFunc(p.groups, func(o groupOnPart) bool { return o.group == group }) {
+			return false
+		}
+		empty := p.sides[0].start == p.sides[0].end && p.sides[1].start == p.sides[1].end && s.unknownOffsets(p) == ""
+		return (started || s.hasMember(g, p) != forecast.No) && (!empty || s.growth(p).Most > 0 || g.Reset == "none")
+	})
 }
 
 func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {

@@ -32,3 +32,38 @@ func TestGroupMoves(t *testing.T) {
 		})
 	}
 }
+
+// checkIdleGroup asks Q3 of the idle group's plan, with a wait of a second and further changes.
+func checkIdleGroup(t *testing.T, want result, changes ...string) {
+	t.Helper()
+	p, err := idlePlan(t, append(edit("wait: 192h", "wait: 1s", "protocol:", "ask: Q3\nprotocol:"), changes...)...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want.check(t, p)
+}
+
+var groupIsSafe = result{answers: Never}
+
+func TestPartitionThatAnIdleGroupOmits(t *testing.T) {
+	second := func(end string, more ...string) []string {
+		side := "log-start: 0, end: " + end + "}"
+		return append(more, "groups:\n", "      1: {east: {replicas: [1], "+side+", west: {replicas: [11], "+side+", state: MIRRORING}\ngroups:\n")
+	}
+	open := result{4, NotAnswered, nil, "only some partitions of orders"}
+	writes := edit("producers: {}", "producers: {app: {cluster: east, topics: orders, rate: 1}}")
+	for name, c := range map[string]struct {
+		changes []string
+		want    result
+	}{
+		"would skip":         {second("700"), open},
+		"would stall":        {second("700", "latest", "none"), open},
+		"empty":              {second("0"), groupIsSafe},
+		"empty, would stall": {second("0", "latest", "none"), open},
+		"empty, but written": {second("0", writes...), open},
+		"read from the start": {second("700", "latest", "earliest", "west: 500}", "west: 500}, 1: {east: none, west: none}"),
+			groupIsSafe},
+	} {
+		t.Run(name, func(t *testing.T) { checkIdleGroup(t, c.want, c.changes...) })
+	}
+}

@@ -231,10 +231,11 @@ func TestIncompletePlansAndTheirTwins(t *testing.T) {
 		return append(more, "MIRRORING}", "MIRRORING}\n      "+n+": {east: "+side+", west: "+side+", state: MIRRORING}")
 	}
 	idle := []string{"active: true", "active: false"}
+	listed := func(n string) []string { return append(idle, commit, commit+", "+n+": {east: 1000, west: 1000}") }
 	for want, c := range map[string]struct{ changes, twin []string }{
 		"no failover was checked":       {[]string{stop, "", move, ""}, append(ask("Q5"), stop, "", move, "")},
 		"no failback was checked":       {ask("Q2"), ask("[Q1, Q2]")},
-		"leaves out a lower partition":  {partition("2", idle...), partition("1", idle...)},
+		"leaves out a lower partition":  {partition("2", listed("2")...), partition("1", listed("1")...)},
 		"only some partitions":          {partition("1"), partition("1", commit, commit+", 1: {east: 1000, west: 1000}")},
 		"is above the log end":          {append(idle, "east: 1000,", "east: 5000,"), idle},
 		"a committed offset is unknown": {append(idle, "east: 1000,", "east: unknown,"), idle},

@@ -15,7 +15,7 @@ type group struct {
 	name       string
 	on         [2]*kafkastate.Group
 	active     [2]bool
-	partitions []*partition // of the plan, that it reads or has an offset for, on either cluster
+	partitions []*partition // all of each topic of the plan that it reads or has an offset in, on either cluster
 }
 
 // writeGroups writes the groups that have offsets in the plan's topics.
@@ -78,22 +78,23 @@ func (w *writer) group(name string) *group {
 			reads[p] = kafkastate.Commit{}
 		}
 	}
-	committed := map[*topic]int{}
-	for _, p := range sortedPartitions(reads, nil) {
-		if t := w.byName[p.Topic]; t != nil && p.Index < len(t.partitions) {
-			g.partitions = append(g.partitions, &t.partitions[p.Index])
-			committed[t]++
+	var last *topic
+	for _, read := range sortedPartitions(reads, nil) {
+		t := w.byName[read.Topic]
+		if t == nil || t == last || read.Index >= len(t.partitions) {
+			continue
+		}
+		last = t
+		for i := range t.partitions {
+			p := &t.partitions[i]
+			g.partitions = append(g.partitions, p)
 			// A consumer that assigns its own partitions commits without being a member. On a running mirror, syncs do that too.
 			for c := range w.clusters {
-				g.active[c] = g.active[c] || (c == t.from || t.stopped) && w.committedSince(c, name, p) > 0
+				g.active[c] = g.active[c] || (c == t.from || t.stopped) && w.committedSince(c, name, p.Partition) > 0
 			}
 		}
 	}
-	gaps := len(reads) == 0
-	for t, n := range committed {
-		gaps = gaps || n < len(t.partitions)
-	}
-	if gaps && (g.active[source] || g.active[mirror]) {
+	if len(reads) == 0 && (g.active[source] || g.active[mirror]) {
 		w.unknown.add(name, "the group is active and may read partitions for which it has no committed offset: "+
 			"add each that it reads to its offsets, with none")
 	}
@@ -160,7 +161,7 @@ func (w *writer) writeGroup(g *group) {
 			w.unknown.add(g.name, "the group is active and may read partitions for which it has no committed offset, "+
 				"where auto.offset.reset decides after a move: make it commit and import again, or check that they are empty")
 		}
-		if to := w.byName[p.Topic].to; commits[to] == "none" && p.State != "STOPPED" {
+		if to := w.byName[p.Topic].to; commits[to] == "none" && commits[1-to] != "none" && p.State != "STOPPED" {
 			w.unknown.add(g.name, "the "+clusterNames[to]+" lacks offsets of the group and may not sync it: check groups and exclude-groups")
 		}
 		w.printf("        %d: {source: %s, mirror: %s}\n", p.Index, commits[source], commits[mirror])

@@ -176,3 +176,19 @@ func literalText(file *ast.File, x ast.Expr) (text string) {
 	}
 	return text
 }
+
+func TestPartitionWithoutACommit(t *testing.T) {
+	text := imported(t, saved(t, "retention-differs", "",
+		edit{"*/topics.txt", "PartitionCount: 1", "PartitionCount: 2"},
+		edit{"east/topics.txt", "", "Topic: orders Partition: 1 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n"},
+		edit{"west/topics.txt", "", "Topic: orders Partition: 1 Leader: 11 Replicas: 11,12,13 Isr: 11,12,13\n"},
+		edit{"*/earliest.txt", "", "orders:1:0\n"},
+		edit{"*/latest.txt", "", "orders:1:700\n"},
+		edit{"west/mirrors.txt", "", "dr orders 1 700 700 0 MIRRORING\n"}))
+	contains(t, text, "1: {source: none, mirror: none}", "!lacks offsets")
+	for reset, exit := range map[string]int{"none": 1, "latest": 1, "earliest": 0} {
+		if r := settled(t, strings.Replace(text, "    offsets:\n", "    reset: "+reset+"\n    offsets:\n", 1)); r.Exit != exit {
+			t.Errorf("reset: %s:\n%s", reset, r.AppendText(nil))
+		}
+	}
+}
