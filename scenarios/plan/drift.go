@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
 
@@ -137,6 +138,24 @@ func (s *study) replacesSync(p *part, o groupOnPart, rules *forecast.GroupRules)
 			return true
 		}
 		stopped = stopped || step.Act == actStop && p.load.applies[k]
+	}
+	return false
+}
+
+// overwritesUnused reports whether a step sets the group's offset on the cluster where it did not last read, before a move or a sync
+// can use the old one.
+func (s *study) overwritesUnused(p *part, o groupOnPart, rules *forecast.GroupRules) bool {
+	c, resets := 1-s.lastReadOn(p, o), s.resetsOf(p, o.group)
+	if c == p.from && p.state != record.Stopped {
+		return false
+	}
+	for k, step := range s.Steps {
+		if rules.Moves[k+1] || step.Act == actStart && p.load.applies[k] && s.Mirrors[step.Mirror].From == c {
+			break
+		}
+		if _, set := resets[k+1]; set && step.To == c {
+			return true
+		}
 	}
 	return false
 }

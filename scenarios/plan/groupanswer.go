@@ -96,7 +96,8 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 			a.applies = true
 			continue
 		}
-		unknown := o.facts[0].unknown || o.facts[1].unknown
+		last := a.lastReadOn(p, o)
+		unknown := o.facts[last].unknown || o.facts[1-last].unknown && !a.overwritesUnused(p, o, &a.rules[o.group])
 		if x.BadOffset && !unknown && a.unknownOffsets(p) == "" {
 			a.violate(checkers.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
 		}

@@ -67,3 +67,14 @@ func TestPartitionThatAnIdleGroupOmits(t *testing.T) {
 		t.Run(name, func(t *testing.T) { checkIdleGroup(t, c.want, c.changes...) })
 	}
 }
+
+func TestUnknownOffsetThatAStepOverwrites(t *testing.T) {
+	set := func(cluster string) string {
+		return "reset-offsets: {cluster: " + cluster + ", to: {orders: {0: 500}}}"
+	}
+	open := result{4, NotAnswered, nil, "a committed offset is unknown"}
+	checkIdleGroup(t, groupIsSafe, "west: 500", "west: unknown", "wait: 1s", set("west"))
+	checkIdleGroup(t, open, "west: 500", "west: unknown", "wait: 1s", set("east"))
+	checkIdleGroup(t, open, "east: 500", "east: unknown", "wait: 1s", set("west"))
+	checkIdleGroup(t, open, "west: 500", "west: unknown", "wait: 1s", "move-groups: {to: west}\n  - stop-groups: batch\n  - "+set("west"))
+}
