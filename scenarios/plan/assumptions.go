@@ -75,7 +75,7 @@ func (s *simulation) clusterAssumptions(revision string) []assumption {
 		applies:   true,
 		statement: "Brokers and replicas are healthy unless listed, and stay as they are. Retention deletes nothing.",
 		override:  "down, isr",
-		check:     s.stuckWatermarks,
+		check:     func() []conflict { return slices.Concat(s.invalidLimits(), s.stuckWatermarks(), s.expiringRecords()) },
 	}, {
 		name:    "takes",
 		applies: true,

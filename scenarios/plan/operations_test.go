@@ -246,7 +246,7 @@ func TestUnusableFactsAreRefused(t *testing.T) {
 			"abandoned-group",
 			config,
 			"east: {min.insync.replica: 2",
-			"east: {retention.ms: 2",
+			"east: {retention.ms: 259200000",
 		},
 		"\"compcat\": not a cleanup policy": {
 			"abandoned-group",

@@ -104,7 +104,7 @@ func TestBadRetentionIsRefused(t *testing.T) {
 	for want, change := range map[string][]string{
 		`idle.yaml:4: "10080": offsets-retention must be a duration`: edit("west: {}", "west: {offsets-retention: 10080}"),
 		`idle.yaml:4: "0m": offsets-retention must be a duration`:    edit("west: {}", "west: {offsets-retention: 0m}"),
-		`idle.yaml:15: "1h": group batch is active`:                  edit("active: false", "active: true, idle: 1h"),
+		`idle.yaml:16: "1h": group batch is active`:                  edit("active: false", "active: true, idle: 1h"),
 	} {
 		if _, err := idlePlan(t, change...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)

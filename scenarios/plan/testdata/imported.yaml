@@ -25,8 +25,8 @@ topics:
   "compacted":
     mirror: forward
     configs:
-      source: {min.insync.replicas: "1", cleanup.policy: "compact"}
-      mirror: {min.insync.replicas: "1", cleanup.policy: "compact"}
+      source: {min.insync.replicas: "1", cleanup.policy: "compact", retention.ms: "-1"}
+      mirror: {min.insync.replicas: "1", cleanup.policy: "compact", retention.ms: "-1"}
     partitions:
       0:
         source: {replicas: [1], log-start: 0, end: 128, epochs: {0: 0, 2: 38, 4: 68}}
@@ -36,8 +36,8 @@ topics:
   "mixed":
     mirror: forward
     configs:
-      source: {min.insync.replicas: "1"}
-      mirror: {min.insync.replicas: "1"}
+      source: {min.insync.replicas: "1", retention.ms: "-1"}
+      mirror: {min.insync.replicas: "1", retention.ms: "-1"}
     partitions:
       0:
         source: {replicas: [1], log-start: 0, end: 67, epochs: {0: 0, 2: 40, 4: 60}}
@@ -47,8 +47,8 @@ topics:
   "new-epoch":
     mirror: forward
     configs:
-      source: {min.insync.replicas: "1"}
-      mirror: {min.insync.replicas: "1"}
+      source: {min.insync.replicas: "1", retention.ms: "-1"}
+      mirror: {min.insync.replicas: "1", retention.ms: "-1"}
     partitions:
       0:
         source: {replicas: [1], log-start: 0, end: 29, epochs: {0: 0, 2: 12, 4: 29}}
@@ -58,8 +58,8 @@ topics:
   "same-epoch":
     mirror: forward
     configs:
-      source: {min.insync.replicas: "1"}
-      mirror: {min.insync.replicas: "1"}
+      source: {min.insync.replicas: "1", retention.ms: "-1"}
+      mirror: {min.insync.replicas: "1", retention.ms: "-1"}
     partitions:
       0:
         source: {replicas: [1], log-start: 0, end: 26, epochs: {0: 0, 2: 10, 4: 20}}
@@ -69,8 +69,8 @@ topics:
   "trimmed":
     mirror: forward
     configs:
-      source: {min.insync.replicas: "1"}
-      mirror: {min.insync.replicas: "1"}
+      source: {min.insync.replicas: "1", retention.ms: "-1"}
+      mirror: {min.insync.replicas: "1", retention.ms: "-1"}
     partitions:
       0:
         source: {replicas: [1], log-start: 22, end: 40, epochs: {0: 22, 2: 30, 4: 40}}

@@ -192,3 +192,8 @@ func TestPartitionWithoutACommit(t *testing.T) {
 		}
 	}
 }
+
+func TestEqualRetentionIsImported(t *testing.T) {
+	text := imported(t, saved(t, "retention-differs", "", edit{"east/topics.txt", "retention.ms=-1", "retention.ms=86400000"}))
+	contains(t, text, `mirror: {min.insync.replicas: "2", retention.ms: "86400000"}`, "! differs")
+}

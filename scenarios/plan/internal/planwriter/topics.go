@@ -202,6 +202,13 @@ func (w *writer) writeConfigs(t *topic) {
 			keys = append(keys, d.Name)
 		}
 	}
+	for _, given := range configs { // a plan takes a limit that it lacks to be Kafka's default
+		for _, d := range kafkastate.DeletionDifferences([2]map[string]string{given, {}}) {
+			if strings.HasPrefix(d.Name, "retention.") && !slices.Contains(keys, d.Name) {
+				keys = append(keys, d.Name)
+			}
+		}
+	}
 	w.printf("%s", when(configs[source] != nil || configs[mirror] != nil, "    configs:\n"))
 	for c, x := range w.clusters {
 		if configs[c] == nil {

@@ -6,6 +6,7 @@ mirrors: {dr: {from: east, to: west}}
 topics:
   orders:
     mirror: dr
+    configs: {east: {retention.ms: -1}, west: {retention.ms: -1}}
     partitions:
       0:
         east: {replicas: [1], log-start: 0, end: 1000, epochs: {0: 0}}
