@@ -23,6 +23,7 @@ func TestAudit(t *testing.T) {
 		{"--source a --mirror b --lme 4", 1, "6 divergent records would survive"},
 		{"--source a --mirror b --lme 4 --lme same-epoch-0=4:20", 1, "truncates to offset 20 and discards 6 records"},
 		{"--source a --mirror a", 4, "the same directory"},
+		{"--source a/trimmed-0 --mirror a/trimmed-0", 4, "UNKNOWN: in trimmed-0, the source and the mirror are the same directory"},
 		{"--source a --mirror a --json", 4, `"consistent":false`},
 		{"--source @/source/broker-1 --source @/source/broker-2 --mirror @/mirror/broker-1 --mirror @/mirror/broker-2", 1,
 			"orders-1: diverged at offset 5"},

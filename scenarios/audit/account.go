@@ -47,10 +47,14 @@ const (
 // recentMillis is how much older than the source's newest record a new one can seem, as producers set the timestamps.
 const recentMillis = 60 * 60_000
 
+const sameDirectory = "the source and the mirror are the same directory"
+
 // accountForOverlap reports whether the newest logs of the two sides overlap, or have evidence for why they do not.
 func (a *partitionAudit) accountForOverlap(s, m *scan) bool {
 	p := a.result
 	switch {
+	case s.replica.Resolved == m.replica.Resolved:
+		p.doubt(sameDirectory)
 	case m.Records == 0 && s.BelowOtherStart > 0:
 		p.doubt("the mirror is empty: it has deleted or skipped %s that the source still has", plural(s.BelowOtherStart, "record"))
 	case p.Compared || m.replica.unsupported || s.replica.unsupported:

@@ -163,7 +163,7 @@ func (a *partitionAudit) compareSides(source, mirror *replicaDir, given *LME) er
 		p.OnlyOnSource, p.OnlyOnMirror = c.source.recordsFrom(c.common.to), c.mirror.recordsFrom(c.common.to)
 	}
 	if source.Resolved == mirror.Resolved {
-		p.warn("the source and the mirror are the same directory")
+		p.warn(sameDirectory)
 	} else {
 		p.Compared, p.ComparedRecords = c.matchedEnd > 0 || c.diverged(), c.matchedRecords
 	}

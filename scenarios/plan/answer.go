@@ -198,7 +198,7 @@ func rounded(n interval) (least, most int64, about bool) {
 // factSet has a bit for each forecast.Fact.
 type factSet uint16
 
-// factNames are the keys of the file that settle each fact.
+// factNames say what settles each fact, which is usually a key of the file.
 var factNames = [...]string{
 	forecast.Throughput:  "the mirror's throughput",
 	forecast.Timing:      stepTiming,
@@ -214,13 +214,17 @@ var factNames = [...]string{
 	forecast.CommitEpoch: "the epoch of the committed offset",
 	forecast.Membership:  "whether the group is active",
 	forecast.OffsetReset: "the group's reset",
+	recordTimes:          "the timestamps by which by_duration finds an offset",
 }
+
+// recordTimes takes the place of forecast.OffsetReset for a group whose reset is by_duration. It follows the last forecast.Fact.
+const recordTimes = forecast.SyncBack + 1
 
 const stepTiming = "the timing of the steps"
 
 func factsOf(t *forecast.Tally) (set factSet) {
-	for f := range factNames {
-		if t.DependsOn(forecast.Fact(f)) {
+	for f := range recordTimes {
+		if t.DependsOn(f) {
 			set |= 1 << f
 		}
 	}

@@ -11,6 +11,7 @@ import (
 type expiries [2]struct {
 	records float64
 	parts   []*part
+	besides bool // other records of these partitions count as a loss
 }
 
 func (e *expiries) add(s *study, p *part, f *forecast.Prediction) {
@@ -19,6 +20,7 @@ func (e *expiries) add(s *study, p *part, f *forecast.Prediction) {
 		if n > 0 && s.unknownOffsets(p) == "" && s.unknownExpiry(p, c, n) == "" {
 			e[c].records += n
 			e[c].parts = append(e[c].parts, p)
+			e[c].besides = e[c].besides || f.Lost[c].Most+f.Discarded[c].Most > 0
 		}
 	}
 }
@@ -26,8 +28,8 @@ func (e *expiries) add(s *study, p *part, f *forecast.Prediction) {
 func (e *expiries) warnings(s *study) (lines []string) {
 	for c, x := range e {
 		if x.parts != nil {
-			lines = append(lines, fmt.Sprintf("%s: %s expired on %s but not yet on %s. No group has any left to read, so this is not a loss",
-				list(few(titles(x.parts))), records(roundUp(x.records)), s.Clusters[1-c].Name, s.Clusters[c].Name))
+			lines = append(lines, fmt.Sprintf("%s: %s expired on %s but not yet on %s. No group has any of these left to read, so they are not a loss",
+				list(few(titles(x.parts))), when(x.besides, "another ")+records(roundUp(x.records)), s.Clusters[1-c].Name, s.Clusters[c].Name))
 		}
 	}
 	return lines

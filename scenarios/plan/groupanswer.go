@@ -87,7 +87,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 			a.open(subject, why)
 		}
 		for c := range letters {
-			a.addStall(subject, p, g, c, &x.Stalled[c])
+			a.addStall(subject, p, o, c, &x.Stalled[c])
 		}
 		if x.BadEpoch {
 			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
@@ -118,7 +118,12 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 }
 
 func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
+	earlier := a.depends
 	i, m := a.item(what, p, c, &t.Tally, p.load.stored(t.Interval), p.load.sparse()), &t.Worst
+	if t.DependsOn(forecast.OffsetReset) && byDuration.MatchString(g.Reset) {
+		facts := factsOf(&t.Tally)&^(1<<forecast.OffsetReset) | 1<<recordTimes
+		i.Depends, a.depends = facts.names(), earlier|facts
+	}
 	i.Group, i.Subject = g.Name, subject
 	i.Before, i.Resume, i.BeforePast = new(roundUp(m.Before)), new(roundUp(m.Resume)), m.Before > float64(p.sides[1-c].end)
 	i.Why = explain(m, i.Cluster)
@@ -130,17 +135,20 @@ func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, 
 
 var stallReasons = map[forecast.Stall]string{forecast.NoLeader: "the partition has no leader",
 	forecast.EpochAbove: "it has seen a leader epoch above the partition's, and so ignores its metadata",
-	forecast.NoPosition: "its committed offset is missing, out of range or truncated, and auto.offset.reset is none; " +
-		"have the offset synced, or add a reset-offsets step"}
+	forecast.NoPosition: "its committed offset is missing, out of range or truncated, and auto.offset.reset is none"}
 
-func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
+func (a *groupAnswerer) addStall(subject string, p *part, o groupOnPart, c int, t *forecast.MoveTally) {
 	if t.Runs == 0 {
 		return
 	}
 	stalls := when(t.Least == 0, "can stall") + when(t.Least > 0, "stalls")
 	why := "the consumer " + stalls + " on " + a.Clusters[c].Name + ": " + stallReasons[t.Worst.Stall()]
+	if t.Worst.Stall() == forecast.NoPosition {
+		hasOffset := o.At[1-c] >= 0 || o.facts[1-c].unknown
+		why += "; " + when(hasOffset, "have the offset synced, or ") + "add a reset-offsets step"
+	}
 	i := a.unfinished(p, c, &t.Tally, why)
-	i.What, i.Group, i.Subject, i.Sentence = "stalled", g.Name, subject, i.Why
+	i.What, i.Group, i.Subject, i.Sentence = "stalled", a.Groups[o.group].Name, subject, i.Why
 	a.result.Items = append(a.result.Items, i)
 	a.open(subject, "its position after a stall is not known")
 	if a.stalls.add(subject, i.Why); t.Worst.Stall() == forecast.EpochAbove {

@@ -57,11 +57,11 @@ func TestPartitionThatAnIdleGroupOmits(t *testing.T) {
 		want    result
 	}{
 		"would skip":         {second("700"), open},
-		"would stall":        {second("700", "latest", "none"), open},
+		"would stall":        {second("700", "latest,", "none,"), open},
 		"empty":              {second("0"), groupIsSafe},
-		"empty, would stall": {second("0", "latest", "none"), open},
+		"empty, would stall": {second("0", "latest,", "none,"), open},
 		"empty, but written": {second("0", writes...), open},
-		"read from the start": {second("700", "latest", "earliest", "west: 500}", "west: 500}, 1: {east: none, west: none}"),
+		"read from the start": {second("700", "latest,", "earliest,", "west: 500}", "west: 500}, 1: {east: none, west: none}"),
 			groupIsSafe},
 	} {
 		t.Run(name, func(t *testing.T) { checkIdleGroup(t, c.want, c.changes...) })
@@ -77,4 +77,15 @@ func TestUnknownOffsetThatAStepOverwrites(t *testing.T) {
 	checkIdleGroup(t, open, "west: 500", "west: unknown", "wait: 1s", set("east"))
 	checkIdleGroup(t, open, "east: 500", "east: unknown", "wait: 1s", set("west"))
 	checkIdleGroup(t, open, "west: 500", "west: unknown", "wait: 1s", "move-groups: {to: west}\n  - stop-groups: batch\n  - "+set("west"))
+}
+
+func TestAdviceFitsTheGroup(t *testing.T) {
+	noOffset := edit("east: 500, west: 500", "east: none, west: none")
+	checkIdleGroup(t, result{1, Certain, nil, "is none; add a reset-offsets step"}, append(noOffset, "latest,", "none,")...)
+	checkIdleGroup(t, result{1, Certain, nil, "is none; have the offset synced, or add"},
+		"west: 500", "west: none", "latest,", "none,", "from: east", "exclude-groups: batch, from: east")
+	checkIdleGroup(t, result{1, Possible, atMost("skipped", 1000), "It depends on the timestamps by which by_duration"},
+		append(noOffset, "latest,", "by_duration:PT1H,")...)
+	checkIdleGroup(t, result{1, Certain, counts{"skipped": 300}, "another 500 records expired on west"},
+		"[11], log-start: 0", "[11], log-start: 800", "latest,", "earliest,")
 }

@@ -51,7 +51,7 @@ type counts = map[string]int64
 func TestReportedInputs(t *testing.T) {
 	example := result{1, "never never possible never never", counts{"read-again": 90, "read-again at best": 0}, ""}
 	noted := example
-	noted.text = "ignored: retention.ms"
+	noted.text = "not simulated: retention.ms"
 	for name, want := range map[string]result{
 		"form-plan-false-loss":              {0, "never never", nil, "12 partitions"},
 		"form-plan-101-partitions":          {0, "never never", nil, "101 partitions"},

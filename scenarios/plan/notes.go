@@ -104,7 +104,7 @@ func (s *simulation) notes(report *PlanReport) []string {
 	note(counted && len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
 	note(slices.ContainsFunc(s.Steps, func(x Step) bool { return max(x.For, x.Within, x.Takes) > longestWait }), "",
 		fmt.Sprintf("A step is simulated for at most %v. Writes are counted for its whole length.", longestWait))
-	note(len(s.ignored) > 0, "", "These topic configs are not simulated and were ignored: "+list(few(s.ignored))+".")
+	note(len(s.ignored) > 0, "", "These topic configs are not simulated: "+list(few(s.ignored))+".")
 	note(max(s.Clusters[0].Controllers, s.Clusters[1].Controllers) > maxControllers, "",
 		fmt.Sprintf("Only %d controllers of a cluster are simulated.", maxControllers))
 	for _, p := range s.parts {
