@@ -19,7 +19,7 @@ const liveStep = 250 * id.Millisecond
 
 // live runs the liveness phase of a step, and the read-back.
 func (r *Execution) live(a *format.Live) {
-	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return len(r.pendingExclusions()) == 0 })
+	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, r.exclusionsSettled)
 	switch {
 	case !judged && !r.ended():
 		r.cutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")

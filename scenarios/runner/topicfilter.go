@@ -43,20 +43,27 @@ func (r *Execution) declareTopicFilters(m *format.Mirror) {
 type exclusion struct {
 	mirror format.MirrorRef
 	topic  string
+	paused bool // its failover waits for a resume
 }
 
-// pendingExclusions returns the excluded topics that are still mirrored. Each has a failover ahead that no verdict covers yet.
+// pendingExclusions returns the excluded topics that are still mirrored or paused. Each has a failover ahead that no verdict covers yet.
 func (r *Execution) pendingExclusions() (list []exclusion) {
 	l := r.Ledger()
 	for _, t := range l.Topics {
 		for c := range id.Cluster(l.Clusters) {
-			if _, excluded := l.TopicRejected(c, t.Mirror[c], t.ID); excluded && t.Desired[c] == record.WantMirroring {
+			paused := t.Desired[c] == record.WantPaused
+			if _, excluded := l.TopicRejected(c, t.Mirror[c], t.ID); excluded && (paused || t.Desired[c] == record.WantMirroring) {
 				mirror := format.MirrorRef{Cluster: r.Names.Cluster(c), Name: r.Names.Mirror(t.Mirror[c])}
-				list = append(list, exclusion{mirror, r.bareName(t.ID)})
+				list = append(list, exclusion{mirror, r.bareName(t.ID), paused})
 			}
 		}
 	}
 	return list
+}
+
+// exclusionsSettled reports whether every failover by exclusion that needs no further step has begun.
+func (r *Execution) exclusionsSettled() bool {
+	return !slices.ContainsFunc(r.pendingExclusions(), func(x exclusion) bool { return !x.paused })
 }
 
 // reviewTopicFilters warns of an exclusion whose failover the run has not reached, and of an entry that excludes no topic.
@@ -73,7 +80,11 @@ func (r *Execution) reviewTopicFilters() {
 		ofStep := func(x exclusion) bool { return x.mirror == a.Mirror && !passesTopicFilter(true, a.Patterns, x.topic) }
 		if i := slices.IndexFunc(pending, ofStep); i >= 0 {
 			topic := a.Mirror.Cluster + "/" + pending[i].topic
-			warn("has not stopped "+topic+" yet, so the run does not show the cost of its failover", "add `until writable "+topic+"`")
+			remedy := "add `until writable " + topic + "`"
+			if pending[i].paused {
+				remedy = "an exclusion does not stop a paused topic, so resume it and " + remedy
+			}
+			warn("has not stopped "+topic+" yet, so the run does not show the cost of its failover", remedy)
 			pending = slices.DeleteFunc(pending, ofStep)
 		}
 		for _, entry := range a.Patterns {

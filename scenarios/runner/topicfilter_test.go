@@ -178,3 +178,13 @@ func TestUnrequestedStopOrStartIsAViolation(t *testing.T) {
 		}
 	}
 }
+
+func TestExcludingAPausedTopicIsAWarning(t *testing.T) {
+	for _, end := range []string{"wait 20s\n", "live\n"} {
+		text := topicsTAndU + bothMirrored + "pause u in m\nuntil state B/u-0=PAUSED\n" + excludeU + end
+		r := runText(t, text, Options{Protocol: withLeader(t, "hardened", nil), Strict: true})
+		if got := complaints(r); len(r.Failures)+len(r.ViolatedProperties()) > 0 || !strings.Contains(got, "does not stop a paused topic") {
+			t.Errorf("with %s got %q", end, got)
+		}
+	}
+}
