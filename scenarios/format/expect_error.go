@@ -24,7 +24,7 @@ type ErrorIs struct {
 }
 
 // withResult are the steps that an error can be expected of.
-const withResult = "a step with produce, move, commit, abort, leave, elect or a request"
+const withResult = "a step with produce, consume, move, commit, abort, leave, elect or a request"
 
 func parseErrorIs(l *line) Expectation {
 	key, value := l.pair("STEP=CODE")
@@ -59,7 +59,7 @@ func parseErrorIs(l *line) Expectation {
 // answers tells whether an act is answered with an error code.
 func answers(a Act) bool {
 	switch a.(type) {
-	case *Produce, *Move, *Commit, *Abort, *Operate, *CreateMirror, *DeleteMirror, *Describe, *DeleteTopics, *CreatePartitions,
+	case *Produce, *Consume, *Move, *Commit, *Abort, *Operate, *CreateMirror, *DeleteMirror, *Describe, *DeleteTopics, *CreatePartitions,
 		*DeleteRecords, *Elect, *Reassign, *Leave, *ResetOffset, *ResetOffsetWithEpoch,
 		*CreateTopics, *Config, *ConfigMirror, *AlterAcl:
 		return true

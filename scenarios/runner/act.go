@@ -45,7 +45,7 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Produce:
 		return r.produce(step, a)
 	case *format.Consume:
-		return r.consume(a)
+		return r.consume(step, a)
 	case *format.Move:
 		return r.move(step, a)
 	case *format.Commit:
@@ -85,7 +85,7 @@ func (r *Execution) do(step int, a format.Act) done {
 var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest: wire.ResetLatest, format.NoReset: wire.NoReset}
 
 // consume assigns partitions to a consumer. The step fails if it names a whole topic that does not exist.
-func (r *Execution) consume(a *format.Consume) done {
+func (r *Execution) consume(step int, a *format.Consume) done {
 	partitions := a.Partitions(view{r})
 	if len(partitions) == 0 {
 		const missing = "the topic does not exist on that cluster: first create it, or wait for its mirror"
@@ -94,6 +94,8 @@ func (r *Execution) consume(a *format.Consume) done {
 	for _, tp := range partitions {
 		c, p := r.partition(tp)
 		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]}
+		w := r.watchToChange()
+		w.consumed = append(w.consumed, consumption{of: r.doing, step: step, client: r.Node[a.Client], cluster: c, partition: p})
 		r.World.Inject(r.Node[a.Client], command)
 		if r.review != nil {
 			r.review.assigned = append(r.review.assigned, assignment{a.Client, tp})

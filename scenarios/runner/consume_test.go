@@ -1,8 +1,11 @@
 package runner
 
 import (
+	"fmt"
 	"slices"
 	"testing"
+
+	"mirrorsim/scenarios/format"
 )
 
 func TestConsumeOfAWholeTopic(t *testing.T) {
@@ -29,6 +32,26 @@ func TestOnlyAssignedPartitionsCountAsConsumed(t *testing.T) {
 		r := play(t, grown+line, nil)
 		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", line, r.Warnings, r.Summary())
+		}
+	}
+}
+
+func TestConsumerThatStopsIsAWarning(t *testing.T) {
+	const stops = "consume g B/u reset=none\n"
+	s, err := format.Parse("x.scn", []byte(twoTopics+stops))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for steps, warns := range map[string]bool{
+		stops + "wait 1m\n":                         true,
+		stops + "live\n":                            true,
+		stops + "expect error last=NONE\nwait 1m\n": true,
+		stops + fmt.Sprintf("wait 1m\nexpect error %d=OFFSET_OUT_OF_RANGE\n", len(s.Steps)): false,
+		"reset-offset g B/u-0 to=0\n" + stops + "wait 1m\n":                                 false,
+	} {
+		r := play(t, twoTopics+steps, nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == RequestFailed }); got != warns || r.Violated() {
+			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}
 }

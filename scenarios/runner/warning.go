@@ -80,6 +80,7 @@ func (r *Execution) warnings() []Warning {
 	r.reviewFaults()
 	r.reviewRequests()
 	r.reviewUnanswered()
+	r.reviewConsumers()
 	r.reviewHolds()
 	r.reviewExcuses()
 	r.reviewScenario()

@@ -20,24 +20,25 @@ import (
 // watch is what a world's history goes to: the checkers' suite, the results of the scenario's steps, and, when somebody
 // tells the story, a listener.
 type watch struct {
-	suite   *checkers.Suite
-	cover   measure.Covering
-	reach   measure.Reaching
-	cost    measure.Costing
-	lean    bool                 // cover, reach and cost are nobody's business
-	cluster []id.Cluster         // by node
-	clients []clientWork         // by node
-	cross   *checkers.CrossCheck // nil: nobody asked for it
-	listen  func(*event.Event)
-	topics  []namedTopic          // in the order in which the names were first used
-	bare    func(id.Topic) string // the name of a topic, also of one that was created anew
-	points  []pointReached        // so far
-	last    pointReached          // where the last event was: its node and partition
-	waiting waitingPartition      // since the previous turn
-	idle    idleness
-	offsets expiry.Offsets
-	filters []changedFilter // oldest first; never changed in place
-	holders atomic.Int32    // how many worlds share it at most; 0: it is one world's alone
+	suite    *checkers.Suite
+	cover    measure.Covering
+	reach    measure.Reaching
+	cost     measure.Costing
+	lean     bool                 // cover, reach and cost are nobody's business
+	cluster  []id.Cluster         // by node
+	clients  []clientWork         // by node
+	cross    *checkers.CrossCheck // nil: nobody asked for it
+	listen   func(*event.Event)
+	topics   []namedTopic          // in the order in which the names were first used
+	bare     func(id.Topic) string // the name of a topic, also of one that was created anew
+	points   []pointReached        // so far
+	last     pointReached          // where the last event was: its node and partition
+	waiting  waitingPartition      // since the previous turn
+	idle     idleness
+	offsets  expiry.Offsets
+	filters  []changedFilter // oldest first; never changed in place
+	consumed []consumption   // oldest first; never changed in place
+	holders  atomic.Int32    // how many worlds share it at most; 0: it is one world's alone
 
 	led    bool    // a mirrored partition has entered a state, so its leader has run
 	breach *breach // nil unless a leader under test has ended the run
@@ -113,6 +114,7 @@ func (w *watch) requested(admin id.Node, nth int) (request wire.Body, results in
 }
 
 // result is the first error code of a step's operations, and whether all have returned. A step without any is never done.
+// The result of a consume step is the error with which its consumer has stopped so far.
 func (w *watch) result(step int) (code wire.Code, done bool) {
 	done, asked := true, false
 	for i := range w.clients {
@@ -123,6 +125,11 @@ func (w *watch) result(step int) (code wire.Code, done bool) {
 			asked = true
 			done = done && s.done(&w.clients[i])
 			code = cmp.Or(code, s.code)
+		}
+	}
+	for _, x := range w.consumed {
+		if x.step == step {
+			asked, code = true, cmp.Or(code, x.code)
 		}
 	}
 	return code, done && asked
@@ -156,6 +163,8 @@ func (w *watch) Observe(e *event.Event) {
 	case event.StateEntered:
 		w.led = true
 		w.stateEntered(e)
+	case event.ConsumerMoved:
+		w.consumerMoved(e.Node, typed.AsConsumerMoved(e))
 	case event.AdminCalled:
 		w.clients[e.Node].called(typed.AsAdminCalled(e).Op)
 	case event.AdminReturned:
@@ -257,23 +266,24 @@ func (w *watch) Own() sim.Monitor {
 // Clone is a copy that nobody listens to, and that is not cross-checked: a CrossCheck watches one run from its start.
 func (w *watch) Clone() sim.Monitor {
 	c := &watch{
-		suite:   w.suite.Clone(),
-		lean:    w.lean,
-		cover:   w.cover,
-		reach:   w.reach,
-		cost:    w.cost,
-		cluster: w.cluster,
-		clients: slices.Clone(w.clients),
-		points:  slices.Clip(w.points),
-		last:    w.last,
-		waiting: w.waiting,
-		topics:  slices.Clone(w.topics),
-		bare:    w.bare,
-		led:     w.led,
-		breach:  w.breach,
-		idle:    w.idle,
-		filters: w.filters,
-		offsets: w.offsets.Clone(),
+		suite:    w.suite.Clone(),
+		lean:     w.lean,
+		cover:    w.cover,
+		reach:    w.reach,
+		cost:     w.cost,
+		cluster:  w.cluster,
+		clients:  slices.Clone(w.clients),
+		points:   slices.Clip(w.points),
+		last:     w.last,
+		waiting:  w.waiting,
+		topics:   slices.Clone(w.topics),
+		bare:     w.bare,
+		led:      w.led,
+		breach:   w.breach,
+		idle:     w.idle,
+		filters:  w.filters,
+		consumed: slices.Clip(w.consumed),
+		offsets:  w.offsets.Clone(),
 	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()
