@@ -18,26 +18,42 @@ type groupAnswerer struct {
 }
 
 func newGroupAnswerer(a *answerer) *groupAnswerer {
-	offsets := 0
+	offsets, rules := 0, a.groupRules()
 	for g := range a.Groups {
 		offsets += len(a.Groups[g].Offsets)
-		a.openUnlisted(&a.Groups[g])
+		a.openUnlisted(g, &rules[g])
 	}
 	a.result.Items = slices.Grow(a.result.Items, 2*offsets)
-	return &groupAnswerer{answerer: a, rules: a.groupRules()}
+	return &groupAnswerer{answerer: a, rules: rules}
 }
 
-// openUnlisted leaves an active group open if the file gives its offsets for only some partitions of a topic.
-func (a *answerer) openUnlisted(g *Group) {
+// openUnlisted leaves a group open if it may read a topic, and the file gives its offsets for only some partitions of that topic.
+func (a *answerer) openUnlisted(group int, rules *forecast.GroupRules) {
+	g, started := &a.Groups[group], slices.Contains(rules.Moves, true)
 	listed := map[int]int{}
 	for _, o := range g.Offsets {
 		listed[o.Topic]++
 	}
 	for _, o := range g.Offsets {
-		if t := &a.Topics[o.Topic]; g.Active && listed[o.Topic] < len(t.Partitions) {
+		t := &a.Topics[o.Topic]
+		if listed[o.Topic] < len(t.Partitions) && (g.Active || a.needsOffsets(group, o.Topic, started)) {
 			a.open(g.Name, "it has offsets for only some partitions of "+t.Name+"; add the others, with none where it has not committed")
 		}
+		listed[o.Topic] = len(t.Partitions) // each topic is judged once
 	}
+}
+
+// needsOffsets reports whether a group that is not said to be active can stall, skip or reread on a partition that it does not list.
+// With auto.offset.reset none, a consumer stalls even on an empty one.
+func (s *study) needsOffsets(group, topic int, started bool) bool {
+	g := &s.Groups[group]
+	return slices.ContainsFunc(s.parts, func(p *part) bool {
+		if p.ref.topic != topic || slices.ContainsFunc(p.groups, func(o groupOnPart) bool { return o.group == group }) {
+			return false
+		}
+		empty := p.sides[0].start == p.sides[0].end && p.sides[1].start == p.sides[1].end && s.unknownOffsets(p) == ""
+		return (started || s.hasMember(g, p) != forecast.No) && (!empty || s.growth(p).Most > 0 || g.Reset == "none")
+	})
 }
 
 func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
@@ -71,7 +87,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 			a.open(subject, why)
 		}
 		for c := range letters {
-			a.addStall(subject, p, g, c, &x.Stalled[c])
+			a.addStall(subject, p, o, c, &x.Stalled[c])
 		}
 		if x.BadEpoch {
 			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
@@ -80,7 +96,8 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 			a.applies = true
 			continue
 		}
-		unknown := o.facts[0].unknown || o.facts[1].unknown
+		last := a.lastReadOn(p, o)
+		unknown := o.facts[last].unknown || o.facts[1-last].unknown && !a.overwritesUnused(p, o, &a.rules[o.group])
 		if x.BadOffset && !unknown && a.unknownOffsets(p) == "" {
 			a.violate(checkers.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
 		}
@@ -101,7 +118,12 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 }
 
 func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
+	earlier := a.depends
 	i, m := a.item(what, p, c, &t.Tally, p.load.stored(t.Interval), p.load.sparse()), &t.Worst
+	if t.DependsOn(forecast.OffsetReset) && byDuration.MatchString(g.Reset) {
+		facts := factsOf(&t.Tally)&^(1<<forecast.OffsetReset) | 1<<recordTimes
+		i.Depends, a.depends = facts.names(), earlier|facts
+	}
 	i.Group, i.Subject = g.Name, subject
 	i.Before, i.Resume, i.BeforePast = new(roundUp(m.Before)), new(roundUp(m.Resume)), m.Before > float64(p.sides[1-c].end)
 	i.Why = explain(m, i.Cluster)
@@ -113,17 +135,20 @@ func (a *groupAnswerer) addMove(what, subject string, p *part, g *Group, c int, 
 
 var stallReasons = map[forecast.Stall]string{forecast.NoLeader: "the partition has no leader",
 	forecast.EpochAbove: "it has seen a leader epoch above the partition's, and so ignores its metadata",
-	forecast.NoPosition: "its committed offset is missing, out of range or truncated, and auto.offset.reset is none; " +
-		"have the offset synced, or add a reset-offsets step"}
+	forecast.NoPosition: "its committed offset is missing, out of range or truncated, and auto.offset.reset is none"}
 
-func (a *groupAnswerer) addStall(subject string, p *part, g *Group, c int, t *forecast.MoveTally) {
+func (a *groupAnswerer) addStall(subject string, p *part, o groupOnPart, c int, t *forecast.MoveTally) {
 	if t.Runs == 0 {
 		return
 	}
 	stalls := when(t.Least == 0, "can stall") + when(t.Least > 0, "stalls")
 	why := "the consumer " + stalls + " on " + a.Clusters[c].Name + ": " + stallReasons[t.Worst.Stall()]
+	if t.Worst.Stall() == forecast.NoPosition {
+		hasOffset := o.At[1-c] >= 0 || o.facts[1-c].unknown
+		why += "; " + when(hasOffset, "have the offset synced, or ") + "add a reset-offsets step"
+	}
 	i := a.unfinished(p, c, &t.Tally, why)
-	i.What, i.Group, i.Subject, i.Sentence = "stalled", g.Name, subject, i.Why
+	i.What, i.Group, i.Subject, i.Sentence = "stalled", a.Groups[o.group].Name, subject, i.Why
 	a.result.Items = append(a.result.Items, i)
 	a.open(subject, "its position after a stall is not known")
 	if a.stalls.add(subject, i.Why); t.Worst.Stall() == forecast.EpochAbove {

@@ -35,6 +35,9 @@ func (t *Teller) metadata(e *event.Event) string {
 			return fmt.Sprintf("the new %s of mirror %s %s topic %s", choose(x.Exclude, "mirror.topics.exclude", "mirror.topics.include"),
 				t.Names.Mirror(x.Mirror), choose(x.Passes, "allows", "rejects"), topic)
 		}
+	case typed.SyncAcknowledged:
+		return fmt.Sprintf("answers the sync of mirror %s for version %d of %s%s",
+			t.Names.Mirror(x.Mirror), x.Version, t.Names.Cluster(x.Source), choose(x.Changed, "", ", with no change"))
 	case typed.MirrorRemoved:
 		return fmt.Sprintf("mirror %s is deleted", t.Names.Mirror(x.Mirror))
 	case typed.IntentChanged:
